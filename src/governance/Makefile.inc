@@ -99,6 +99,7 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/trustees.c \
 	src/governance/offices/calls.c src/governance/offices/departures.c \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
+	src/governance/offices/shortlist.c \
 	src/governance/offices/office.c src/governance/offices/office.h \
 	src/governance/offices/offices.c src/governance/offices/offices.h \
 	src/governance/offices/rules.c src/governance/offices/rules.h \

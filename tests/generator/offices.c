@@ -66,7 +66,8 @@ struct actor *gen_office(struct generator *gen, struct payload *p)
 	memcpy(step->name, o->rules.name, sizeof(step->name));
 	if (election && election->state == STATE_SUBMITTED) {
 		step->proposal = o->election;
-		step->step = o->rules.endorsers && !gen_one_in(gen, 3)
+		step->step = (o->rules.endorsers || o->shortlist) &&
+					     !gen_one_in(gen, 3)
 				     ? OFFICE_ENDORSE
 				     : OFFICE_STAND;
 	} else if (gen_one_in(gen, 40)) {

@@ -115,6 +115,11 @@ json_t *office_value(const struct office *o, const struct proposal *election,
 	const struct settings *s = source->settings;
 	const bool is_pending =
 		election && office_election_is_pending(election);
+	const uint64_t opens_ms =
+		is_pending && election->state == STATE_SUBMITTED
+			? election->voting_start_ms
+			: 0;
+	const uint32_t places = opens_ms > 0 ? o->shortlist : 0;
 	const uint32_t thresholds[OFFICE_NAMED + 1] = {
 		[OFFICE_COUNCIL] = s->council.threshold,
 		[OFFICE_REGISTRARS] = s->registrars.threshold};
@@ -133,9 +138,10 @@ json_t *office_value(const struct office *o, const struct proposal *election,
 	json_put(row, "called_ms",
 		 time_value(is_pending ? election->submitted_ms : 0));
 	json_put(row, "nominations_end_ms",
-		 time_value(is_pending && election->state == STATE_SUBMITTED
-				    ? election->voting_start_ms
-				    : 0));
+		 time_value(places > 0 ? 0 : opens_ms));
+	json_put(row, "shortlist_end_ms",
+		 time_value(places > 0 ? opens_ms : 0));
+	json_put(row, "shortlist_places", json_count(places));
 	json_put(row, "holders", holders_value(o, source));
 	json_put(row, "endorsed",
 		 is_pending ? endorsed_value(o, source) : json_array());

@@ -145,10 +145,12 @@ static const struct rpc_field OFFICE_EVENT[] = {
 	{"office", "string", UNIT_TEXT, "Name of the office"},
 	{"step", "string", UNIT_NONE,
 	 "Change: defined, abolished, nominated, endorsed, unendorsed (dropped "
-	 "from the list), elected, chosen (by one holder for a vacancy), "
+	 "from the list), shortlisting (began), elected, chosen (by one holder "
+	 "for a vacancy), "
 	 "appointed, resigned or removed"},
 	{"account", "hash or absent", UNIT_ACCOUNT,
-	 "Candidate or holder; absent for a change of the definition"},
+	 "Candidate or holder; absent for a change of the definition and for "
+	 "shortlisting"},
 	{"proposal", "number or absent", UNIT_ID,
 	 "Number of the election; absent if the change concerns none"},
 	FIELDS_END};

@@ -32,6 +32,12 @@ static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	 "Submission time of the pending election; null if there is none"},
 	{"offices[].nominations_end_ms", "decimal or null", UNIT_TIME,
 	 "Planned end of the nominations; null unless they are open"},
+	{"offices[].shortlist_end_ms", "decimal or null", UNIT_TIME,
+	 "Planned end of the shortlisting period, in which each voter can "
+	 "endorse one candidate; null outside that period"},
+	{"offices[].shortlist_places", "number", UNIT_COUNT,
+	 "Number of candidates who remain after the shortlisting period; 0 "
+	 "outside that period"},
 	{"offices[].holders[].seat", "number", UNIT_ID,
 	 "Number of the seat, from 1"},
 	{"offices[].holders[].account", "hash or null", UNIT_ACCOUNT,
@@ -50,7 +56,7 @@ static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	{"offices[].holders[].appointee_name", "string or null", UNIT_TEXT,
 	 "Member name of `appointee`; null for none"},
 	{"offices[].endorsed[].account", "hash", UNIT_ACCOUNT,
-	 "Candidate with an endorsement, while nominations are open"},
+	 "Candidate with an endorsement, until voting opens"},
 	{"offices[].endorsed[].endorsers", "number", UNIT_COUNT,
 	 "Number of that candidate's endorsers"},
 	{"offices[].endorsed[].name", "string or null", UNIT_TEXT,

@@ -1,4 +1,4 @@
-/* The list of candidates while an office's nominations are open. */
+/* The list of candidates of an office until voting opens. */
 #include "cli/offices/offices.h"
 
 #include "cli/core/names.h"
@@ -45,7 +45,10 @@ static uint64_t introduce(struct cli *cli, const json_t *office,
 static bool show_candidate(struct cli *cli, const json_t *office,
 			   const json_t *option, const char *consent)
 {
-	const uint64_t needed = json_get_number(office, "endorsers");
+	const bool is_shortlisting =
+		json_get_number(office, "shortlist_places") > 0;
+	const uint64_t needed =
+		is_shortlisting ? 0 : json_get_number(office, "endorsers");
 	const uint64_t count = introduce(cli, office, option);
 	const bool accepted = strcmp(consent, "accepted") == 0;
 
@@ -54,6 +57,8 @@ static bool show_candidate(struct cli *cli, const json_t *office,
 		return false;
 	}
 	fputs(accepted ? "candidate" : "has not consented yet", stdout);
+	if (is_shortlisting)
+		printf(", %s", show_some(count, "endorser"));
 	if (needed > 0)
 		printf(", %" PRIu64 " of %s %s", count,
 		       show_some(needed, "endorser"),

@@ -212,6 +212,7 @@ static void show_office(struct cli *cli, const json_t *o)
 {
 	const char *name = json_get_text(o, "office");
 	const uint64_t until_ms = json_get_number(o, "nominations_end_ms");
+	const uint64_t places = json_get_number(o, "shortlist_places");
 	json_t *rows = json_array();
 	const json_t *row = NULL;
 	uint64_t now_ms = 0;
@@ -230,6 +231,13 @@ static void show_office(struct cli *cli, const json_t *o)
 		       "until the next election\n");
 	if (until_ms > 0) {
 		printf("nominations are open until %s\n", show_time(until_ms));
+		office_show_candidates(cli, o);
+	} else if (places > 0) {
+		printf("the ballot can list only the %s with the most "
+		       "endorsements\n"
+		       "each voter can endorse one candidate until %s\n",
+		       show_some(places, "candidate"),
+		       show_time(json_get_number(o, "shortlist_end_ms")));
 		office_show_candidates(cli, o);
 	}
 	json_array_foreach (json_object_get(o, "holders"), i, row)

@@ -11,12 +11,17 @@ static void explain(struct cli *cli, const json_t *office,
 {
 	const uint64_t endorsers = json_get_number(office, "endorsers");
 	const uint64_t threshold = json_get_number(office, "threshold");
+	const bool is_shortlisting =
+		json_get_number(office, "shortlist_places") > 0;
 
-	if (step == OFFICE_STAND && endorsers > 0)
+	if (step == OFFICE_STAND && endorsers > 0 && !is_shortlisting)
 		cli_note(cli, "a candidate needs %s by %s",
 			 show_some(endorsers, "endorser"),
 			 show_time(json_get_number(office,
 						   "nominations_end_ms")));
+	if (step == OFFICE_ENDORSE && is_shortlisting)
+		cli_note(cli, "each voter can endorse only one candidate for "
+			      "the shortlist");
 	if (step == OFFICE_APPOINT && json_get_flag(office, "appoints"))
 		cli_note(cli, "an appointment needs the same choice from %s",
 			 show_some(office_count_holders(office) / 2 + 1,
@@ -41,7 +46,8 @@ static int send_step(struct cli *cli, enum office_step step,
 	if (!failed && (step == OFFICE_STAND || step == OFFICE_ENDORSE)) {
 		payload.office.proposal =
 			(uint32_t)json_get_number(office, "proposal");
-		if (json_get_number(office, "nominations_end_ms") == 0)
+		if (json_get_number(office, "nominations_end_ms") == 0 &&
+		    json_get_number(office, "shortlist_end_ms") == 0)
 			failed = cli_fail_with(
 				cli, ERR_WRONG_STATE,
 				"nominations for this office are not open",
@@ -105,7 +111,9 @@ const struct cli_command COMMAND_OFFICE_ENDORSE = {
 	.arguments = "OFFICE MEMBER",
 	.doc = "Endorse a candidate for an office",
 	.details = "Candidates without enough endorsers leave the list when "
-		   "voting opens. An endorsement is public and final.",
+		   "voting opens. If more qualify than a hidden ballot can "
+		   "list, each voter can endorse one for the shortlist. An "
+		   "endorsement is public and final.",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_OFFICE_ENDORSE,

@@ -87,6 +87,12 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 	const uint32_t options = d.option_count + (option == NO_OPTION);
 	const uint32_t places = privacy_options_max(e);
 
+	if (o->shortlist > 0)
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"nominations for election %u have closed; voters are "
+			"endorsing candidates for its shortlist",
+			e->p.number);
 	if (option != NO_OPTION && (option_set_has(&s->consented, option) ||
 				    option_set_has(&s->declined, option)))
 		return err_set(text, ERR_WRONG_STATE,
@@ -145,6 +151,8 @@ static enum err check_endorse(const struct governance *g,
 			       "an endorsement must name another account that "
 			       "is a candidate in election %u",
 			       o->election);
+	if (o->shortlist > 0)
+		return shortlist_check(g, o, sender, text);
 	if (endorsers_of(o, candidate) >= o->rules.endorsers)
 		return err_set(text, ERR_WRONG_STATE,
 			       "the candidate needs no further endorsement");
@@ -234,6 +242,7 @@ void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
 
 	const uint32_t candidate = accounts_index(&g->accounts, &p->account);
 
+	shortlist_make_room(g, o);
 	o->endorsements =
 		mem_resize(o->endorsements, (o->endorsement_count + 1) *
 						    sizeof(*o->endorsements));
@@ -259,6 +268,25 @@ static bool lacks_stake(const struct governance *g, const struct entry *e,
 	       stake_held(a) < e->p.least_stake;
 }
 
+static struct option_set select_qualified(const struct governance *g,
+					  const struct office *o,
+					  const struct election_definition *d)
+{
+	const struct entry *e = entry_of(g, o->election);
+	struct option_set kept = {0};
+
+	for (uint32_t i = 0; i < d->option_count; i++) {
+		const uint32_t account =
+			accounts_index(&g->accounts, &d->options[i].account);
+
+		option_set_put(
+			&kept, i,
+			endorsers_of(o, account) >= o->rules.endorsers &&
+				(i < o->listed || !lacks_stake(g, e, account)));
+	}
+	return kept;
+}
+
 static void drop_unqualified(struct governance *g, struct office *o,
 			     struct entry *e)
 {
@@ -267,14 +295,18 @@ static void drop_unqualified(struct governance *g, struct office *o,
 	struct election_definition d;
 
 	read_definition(&d, e);
+
+	const struct option_set kept = o->shortlist > 0
+					       ? shortlist_select(g, o, &d)
+					       : select_qualified(g, o, &d);
+
 	s->consented = s->declined = (struct option_set){0};
 	d.option_count = 0;
 	for (uint32_t i = 0; i < before.options; i++) {
 		const uint32_t account =
 			accounts_index(&g->accounts, &d.options[i].account);
 
-		if (endorsers_of(o, account) < o->rules.endorsers ||
-		    (i >= o->listed && lacks_stake(g, e, account))) {
+		if (!option_set_has(&kept, i)) {
 			office_report(g, o, OFFICE_UNENDORSED, account);
 			continue;
 		}
@@ -301,11 +333,14 @@ enum proposal_reason nominations_close(struct governance *g, struct entry *e)
 		return REASON_NONE;
 	if (e->p.election.options == 0)
 		return REASON_NO_WINNER;
-	/* Any shortening of the list would let the faction that nominated first
-	 * exclude its rivals. */
-	return e->p.election.options > privacy_options_max(e)
-		       ? REASON_TOO_MANY_CANDIDATES
-		       : REASON_NONE;
+	if (e->p.election.options <= privacy_options_max(e))
+		return REASON_NONE;
+	/* A superseded election takes no endorsements, and cannot take effect.
+	 */
+	if (!o)
+		return REASON_TOO_MANY_CANDIDATES;
+	shortlist_begin(g, o, e);
+	return REASON_NONE;
 }
 
 /* A mark keeps its meaning only in a list that has never lost an option. */

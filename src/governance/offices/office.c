@@ -5,10 +5,16 @@
 #include "counting/count.h"
 #include "governance/governance.h"
 #include "governance/prose.h"
+#include "governance/records/records.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+_Static_assert(sizeof(struct office) + SHORTLIST_ENDORSEMENTS_MAX *
+					       sizeof(struct endorsement) <=
+		       GOVERNANCE_RECORD_BYTES_MAX,
+	       "a record has room for all endorsements");
 
 const char *office_change_name(uint32_t change)
 {
@@ -23,6 +29,7 @@ const char *office_change_name(uint32_t change)
 		[OFFICE_RESIGNED] = "resigned",
 		[OFFICE_REMOVED] = "removed",
 		[OFFICE_UNENDORSED] = "unendorsed",
+		[OFFICE_SHORTLISTING] = "shortlisting",
 	};
 
 	return change < sizeof(names) / sizeof(*names) ? names[change] : NULL;
@@ -130,6 +137,7 @@ void office_fini(struct office *o)
 	free(o->endorsements);
 	o->endorsements = NULL;
 	o->endorsement_count = 0;
+	o->shortlist = 0;
 }
 
 static uint32_t stored_seats(const struct office *o)
@@ -162,6 +170,8 @@ void office_record_write(struct writer *w, const struct office *o)
 	}
 	write_u8(w, (uint8_t)o->listed);
 	write_u8(w, o->was_shortened);
+	if (o->shortlist > 0)
+		write_u8(w, (uint8_t)o->shortlist);
 }
 
 static bool read_flag(struct reader *r)
@@ -200,7 +210,7 @@ bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
 
 	const uint32_t count = read_u16(&r);
 
-	if (count > COUNT_OPTIONS_MAX * out->rules.endorsers ||
+	if (count > SHORTLIST_ENDORSEMENTS_MAX ||
 	    out->size > (slot < OFFICES_BUILT_IN ? OFFICE_SEATS_MAX : 0))
 		return false;
 	out->endorsement_count = count;
@@ -213,5 +223,11 @@ bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
 	}
 	out->listed = read_u8(&r);
 	out->was_shortened = read_flag(&r);
-	return reader_done(&r) && out->listed <= COUNT_OPTIONS_MAX / 2;
+	if (!reader_done(&r)) {
+		out->shortlist = read_u8(&r);
+		r.bad |= out->shortlist == 0;
+	}
+	return reader_done(&r) && out->listed <= COUNT_OPTIONS_MAX / 2 &&
+	       (out->shortlist > 0 ||
+		count <= COUNT_OPTIONS_MAX * out->rules.endorsers);
 }

@@ -12,6 +12,9 @@ struct governance;
 
 /* The longest time from the call of an election to its chosen end. */
 #define OFFICE_ELECTION_MAX_MS (60 * MS_DAY)
+/* The stored endorsements of a shortlisting period: one for every member of the
+ * largest secret vote. */
+#define SHORTLIST_ENDORSEMENTS_MAX 16384U
 
 struct office_seat {
 	uint32_t holder;  /* an account; NO_ACCOUNT if the seat is vacant */
@@ -42,6 +45,9 @@ struct office {
 	/* Built-in: the end of the period that earlier elections have reserved
 	 * for routine elections. */
 	uint64_t reserved_ms;
+	/* The places on the ballot during a shortlisting period, otherwise 0.
+	 */
+	uint32_t shortlist;
 	uint32_t endorsement_count;
 	struct endorsement *endorsements; /* Owned; ascending by candidate. */
 };
@@ -58,6 +64,7 @@ enum office_change {
 	OFFICE_RESIGNED = 8,
 	OFFICE_REMOVED = 9,
 	OFFICE_UNENDORSED = 10,
+	OFFICE_SHORTLISTING = 11,
 };
 
 /* NULL for an unknown number. */

@@ -47,7 +47,8 @@ void office_report(struct governance *g, const struct office *o,
 {
 	const bool is_of_election =
 		change == OFFICE_NOMINATED || change == OFFICE_ENDORSED ||
-		change == OFFICE_UNENDORSED || change == OFFICE_ELECTED;
+		change == OFFICE_UNENDORSED || change == OFFICE_ELECTED ||
+		change == OFFICE_SHORTLISTING;
 	const struct governance_event event = {
 		.kind = EVENT_OFFICE,
 		.proposal = is_of_election ? o->election : 0,

@@ -72,9 +72,26 @@ void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
 MUST_USE enum err office_check_unbound_marks(const struct governance *g,
 					     uint32_t number,
 					     struct err_text *text);
-/* Fix the list as voting opens. Returns the reason to cancel the election, or
- * REASON_NONE. */
+/* Fix the list as voting opens, or begin a shortlisting period. Returns the
+ * reason to cancel the election, or REASON_NONE. */
 enum proposal_reason nominations_close(struct governance *g, struct entry *e);
+
+/* ---- shortlist.c: more candidates than a hidden ballot can list ---- */
+
+bool shortlist_is_open(const struct governance *g, const struct proposal *p);
+void shortlist_begin(struct governance *g, struct office *o, struct entry *e);
+/* Move the opening of the election, and its chosen end, to a later time. */
+void shortlist_postpone(struct governance *g, struct entry *e,
+			uint64_t start_ms);
+MUST_USE enum err shortlist_check(const struct governance *g,
+				  const struct office *o, uint32_t sender,
+				  struct err_text *text);
+/* Remove the lightest endorsement if the record is full. */
+void shortlist_make_room(const struct governance *g, struct office *o);
+/* The options that remain when the period ends. */
+struct option_set shortlist_select(const struct governance *g,
+				   const struct office *o,
+				   const struct election_definition *d);
 
 /* ---- seats.c: the holders ---- */
 

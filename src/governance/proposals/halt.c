@@ -2,6 +2,7 @@
  * can still vote, veto, object or appeal when it resumes. SPEC governance 19.
  */
 #include "governance/internal.h"
+#include "governance/offices/offices.h"
 
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
@@ -109,6 +110,13 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {
 		vote_extend(g, e, halt_extension_ms(h, p->voting_end_ms));
+		return true;
+	}
+	if (shortlist_is_open(g, p)) {
+		shortlist_postpone(
+			g, e,
+			later(p->voting_start_ms,
+			      halt_extension_ms(h, p->voting_start_ms)));
 		return true;
 	}
 	/* It opens in this block, which also writes its record. */

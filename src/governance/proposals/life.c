@@ -152,6 +152,8 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 		end_proposal(g, e, STATE_CANCELLED, obstacle, time_ms);
 		return;
 	}
+	if (shortlist_is_open(g, &e->p))
+		return;
 	/* Closing the nominations can change the list. */
 	p.id = e->p.id;
 	p.actions_hash = e->p.actions_hash;

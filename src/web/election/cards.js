@@ -51,19 +51,23 @@ function effectNotice({ proposal }, definition) {
 	return place;
 }
 
-/** A notice for each office that takes nominations.
+/** A notice for each office that takes nominations, or endorsements for its shortlist.
  * @param {number} [only] the election whose page shows the notice */
 export async function nominationPrompts(only) {
 	if (!hasOffices()) return [];
 	const { offices } = await ask("office.list");
 	return offices
-		.filter(({ proposal, nominations_end_ms }) => nominations_end_ms && (!only || proposal === only))
-		.map(({ office, endorsers, nominations_end_ms }) =>
+		.filter(({ nominations_end_ms, shortlist_end_ms }) => nominations_end_ms || shortlist_end_ms)
+		.filter(({ proposal }) => !only || proposal === only)
+		.map(({ office, endorsers, nominations_end_ms, shortlist_end_ms, shortlist_places: count }) =>
 			notice(
 				"info",
 				!only && h("strong", "", said(officeName(office))),
-				h("p", "", t("elect.nominations", { time: moment(nominations_end_ms) })),
-				Boolean(only && endorsers) && h("p", "", t("elect.endorsers", { count: endorsers })),
+				h("p", "", count
+					? t("elect.shortlist", { count, time: moment(shortlist_end_ms) })
+					: t("elect.nominations", { time: moment(nominations_end_ms) })),
+				Boolean(only && endorsers && !count) &&
+					h("p", "", t("elect.endorsers", { count: endorsers })),
 				link("/offices", t("elect.toNominations")),
 			),
 		);

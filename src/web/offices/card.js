@@ -48,16 +48,17 @@ const endorsements = ({ endorsed }, account) =>
 
 /** @param {Office} office @param {Option} option */
 async function candidateLine(office, { account, description }) {
-	const { proposal, endorsers: needed } = office;
+	const { proposal, endorsers: needed, shortlist_places: places } = office;
 	const member = await findMember(`${account}`);
 	const count = endorsements(office, member?.account);
-	const mayEndorse = count < needed && session.me && session.me.account !== member?.account;
+	const mayEndorse =
+		(places > 0 || count < needed) && session.me && session.me.account !== member?.account;
 	return h(
 		"li",
 		{ id: `candidate-${proposal}-${account}`, class: "field" },
 		person(`${account}`, member?.name),
 		(await loadElections()).optionText({ account, description }),
-		quiet(t("office.endorsed", { count, needed })),
+		quiet(t(places ? "office.endorsements" : "office.endorsed", { count, needed })),
 		mayEndorse &&
 			action(`endorse-${proposal}-${account}`, t("office.endorse"), () =>
 				take(office, "endorse", { proposal, account }),
@@ -85,6 +86,12 @@ function standForm(office) {
 async function nominations(office, own) {
 	/** @type {Option[]} */
 	const options = definitionOf(await readProposal(`${office.proposal}`))?.options ?? [];
+	const { shortlist_places: count, shortlist_end_ms } = office;
+	if (count)
+		return [
+			notice("info", t("elect.shortlist", { count, time: moment(shortlist_end_ms) })),
+			h("ul", "lines", await Promise.all(options.map((each) => candidateLine(office, each)))),
+		];
 	const isListed = options.some(({ account }) => account === session.me?.account);
 	const missing = office.endorsers - endorsements(office, session.me?.account);
 	const keepsSeat = Number(own?.due_ms) > Number(office.called_ms);
@@ -147,7 +154,7 @@ export async function officeCard(office) {
 		said(officeName(office.office)),
 		quiet(officePowers(office.office)),
 		holders.length > 0 && h("ul", "lines", holders.map(seatLine)),
-		office.nominations_end_ms && (await nominations(office, own)),
+		(office.nominations_end_ms || office.shortlist_end_ms) && (await nominations(office, own)),
 		proposal !== null && row(linkButton(`/proposal/${proposal}`, t("office.toElection"))),
 		h(
 			"div",

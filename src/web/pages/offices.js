@@ -15,8 +15,8 @@ export const live = () => ({ types: hasOffices() ? ["office"] : [], everybody: t
 
 /** Open nominations come first, and the built-in offices last.
  * @param {import("../protocol/offices.js").Office} office */
-const rank = ({ nominations_end_ms, office }) =>
-	nominations_end_ms ? -1 : Number(hasPowers(office));
+const rank = ({ nominations_end_ms, shortlist_end_ms, office }) =>
+	nominations_end_ms || shortlist_end_ms ? -1 : Number(hasPowers(office));
 
 /** @param {Route} route */
 export default async function officesPage({ query }) {

@@ -14,6 +14,7 @@ import { decodeAccount, recordKey } from "./records.js";
 /** A row of `office.list`.
  * @typedef {Rules & {threshold: number, threshold_delayed: number, proposal: number | null,
  *   called_ms: string | null, nominations_end_ms: string | null, holders: Seat[],
+ *   shortlist_end_ms: string | null, shortlist_places: number,
  *   endorsed: {account: string, endorsers: number}[]}} Office */
 
 const FIRST_NAMED_SLOT = 2;

@@ -3,16 +3,20 @@
 import json
 import pathlib
 import re
+import time
 from typing import Any
 
 import pytest
 
-from lib import elections
+from lib import elections, offices
 from lib.app import DAY_S, PARAMS, App, account, open_vote, run
 from lib.assertions import expect
+from lib.basics import wait_until
 from lib.clock import Clock
 from lib.context import Context
+from lib.output import plain
 from lib.pages import cooperative, flip
+from lib.remote import Member, wait_proven
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 # Records every write to storage, because a saved choice would be deleted after voting.
@@ -322,3 +326,39 @@ def test_pages_secret(context: Context) -> None:
         app.look("secret-progress", "shuffle 2 of 2", "Awaited", "1 can be spared")
         app.lacks("does not show whether a delegate voted")
         name_trustees(app)
+
+
+def test_pages_shortlist(context: Context) -> None:
+    """Eight members stand for the seven places of a ballot with very many points."""
+    names = "ana", "ben", "cho", "dev", "eve", "fay", "gus", "hal"
+    net = context.network(validators=1, voters=[(name, 1, 0) for name in names],
+                          params=[*PARAMS, "constitutional.delay_ms=3600000"],
+                          preset="association", settings=["http.access=public"],
+                          clock=Clock(context))
+    node = net.nodes[0]
+    run(net, "election", "create", "--as", "ana", "--title", "Council", "--office", "council",
+        "--method", "points", "--points", 2**32 - 1, "--candidate", "ana")
+    for name in names:
+        run(net, "office", "stand", "council", "--as", name)
+    wait_until("the key exists", 60, lambda: node.rpc("proposal.get", proposal=1).get("vote_key"))
+    planned = int(node.rpc("proposal.get", proposal=1)["voting_start_ms"])
+    net.move_on(planned / 1000 - time.time() - net.ahead + 1)
+    wait_until("shortlisting begins", 60,
+               lambda: node.rpc("office.list")["offices"][0]["shortlist_places"] == 7)
+    assert "only one candidate" in node.cli(
+        "office", "endorse", "council", "hal", "--as", "ben", expect=0).err
+    assert "hal: candidate, 1 endorser" in plain(net, "office", "show", "council")
+    wait_proven(node)
+    assert '"shortlist_places": 7' in json.dumps(Member(net)("office", "show", "council").data)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        app.go("/")
+        app.says("only the 7 candidates with the most endorsements")
+        app.press("Go to the nominations")
+        app.look("office-shortlist", "You can endorse one candidate", "Endorsements: 1")
+        app.lacks("Stand for this office")
+        app.press("Endorse", f"#candidate-1-{account(net, 'hal')}")
+        app.says("Endorsements: 2")
+    offices.open_voting(net, 1)
+    options = node.rpc("election.get", proposal=1)["definition"]["options"]
+    expect("shortlist", [each["label"] for each in options], [*names[:6], "hal"])

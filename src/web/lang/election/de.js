@@ -68,6 +68,7 @@ const phrases = {
 	"elect.noCandidates": "Es gab keine gültige Kandidatur.",
 	"elect.noCancel": "Sie können diese Wahl nicht zurückziehen, weil andere Mitglieder kandidieren.",
 	"elect.endorsers": "Auf den Stimmzettel kommt nur, wen bis dahin ein anderes Mitglied unterstützt.|Auf den Stimmzettel kommt nur, wen bis dahin {count} andere Mitglieder unterstützen.",
+	"elect.shortlist": "Auf den Stimmzettel passen nur die {count} Personen mit der meisten Unterstützung. Bis {time} können Sie eine Person unterstützen. Das ist öffentlich und endgültig.",
 	"elect.toNominations": "Zu den Kandidaturen",
 	"elect.otherOffices": "Vorstand oder anderes Amt wählen",
 	"elect.otherOfficesHint": "Die reguläre Wahl für jedes Amt. Die Mitglieder melden ihre Kandidatur selbst an.",

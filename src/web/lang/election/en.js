@@ -66,6 +66,7 @@ const phrases = {
 	"elect.noCandidates": "No candidate qualified for the ballot.",
 	"elect.noCancel": "You cannot withdraw this election, because other members are standing in it.",
 	"elect.endorsers": "Only candidates whom another member has endorsed by then will be on the ballot.|Only candidates whom {count} other members have endorsed by then will be on the ballot.",
+	"elect.shortlist": "The ballot can list only the {count} candidates with the most endorsements. You can endorse one candidate until {time}. Your endorsement is public and final.",
 	"elect.toNominations": "Go to the nominations",
 	"elect.otherOffices": "Elect a board or another office",
 	"elect.otherOfficesHint": "The regular election of any office. Members nominate themselves.",

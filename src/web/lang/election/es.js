@@ -68,6 +68,7 @@ const phrases = {
 	"elect.noCandidates": "No hubo ninguna candidatura válida.",
 	"elect.noCancel": "No puede retirar esta elección porque se presentan otros miembros.",
 	"elect.endorsers": "Solo figurará en la papeleta quien tenga para entonces el aval de otro miembro.|Solo figurará en la papeleta quien tenga para entonces el aval de otros {count} miembros.",
+	"elect.shortlist": "En la papeleta solo caben las {count} candidaturas con más avales. Puede avalar una hasta el {time}. Su aval es público y definitivo.",
 	"elect.toNominations": "Ir a las candidaturas",
 	"elect.otherOffices": "Elegir una junta u otro cargo",
 	"elect.otherOfficesHint": "La elección ordinaria de cualquier cargo. Los miembros presentan su propia candidatura.",

@@ -68,6 +68,7 @@ const phrases = {
 	"elect.noCandidates": "Il n’y avait aucune candidature valable.",
 	"elect.noCancel": "Vous ne pouvez pas retirer cette élection, car d’autres membres s’y présentent.",
 	"elect.endorsers": "Seuls les candidats parrainés d’ici là par un autre membre figureront sur le bulletin.|Seuls les candidats parrainés d’ici là par {count} autres membres figureront sur le bulletin.",
+	"elect.shortlist": "Le bulletin ne peut contenir que les {count} candidats les plus parrainés. Vous pouvez en parrainer un jusqu’au {time}. Votre parrainage est public et définitif.",
 	"elect.toNominations": "Voir les candidatures",
 	"elect.otherOffices": "Élire un bureau ou une autre fonction",
 	"elect.otherOfficesHint": "L’élection ordinaire de toute fonction. Les membres se présentent eux-mêmes.",

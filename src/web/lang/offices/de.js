@@ -52,6 +52,7 @@ const phrases = {
 	"office.nominateMe": "Kandidatur einreichen",
 	"office.listed": "Sie stehen auf der Liste. Auf der Seite der Wahl können Sie annehmen oder zurückziehen.",
 	"office.endorsed": "Unterstützung: {count} von {needed}",
+	"office.endorsements": "Unterstützung: {count}",
 	"office.endorse": "Unterstützen",
 	"office.fill": "Sitz nachbesetzen",
 	"office.appointee": "Zu berufendes Mitglied",

@@ -50,6 +50,7 @@ const phrases = {
 	"office.nominateMe": "Submit my candidacy",
 	"office.listed": "You are on the list. You can accept or withdraw on the election’s page.",
 	"office.endorsed": "Endorsements: {count} of {needed}",
+	"office.endorsements": "Endorsements: {count}",
 	"office.endorse": "Endorse",
 	"office.fill": "Fill a vacancy",
 	"office.appointee": "Member to appoint",

@@ -52,6 +52,7 @@ const phrases = {
 	"office.nominateMe": "Presentar mi candidatura",
 	"office.listed": "Usted figura en la lista. Puede aceptar o retirarse en la página de la elección.",
 	"office.endorsed": "Avales: {count} de {needed}",
+	"office.endorsements": "Avales: {count}",
 	"office.endorse": "Avalar",
 	"office.fill": "Cubrir una vacante",
 	"office.appointee": "Miembro que se designa",

@@ -52,6 +52,7 @@ const phrases = {
 	"office.nominateMe": "Déposer ma candidature",
 	"office.listed": "Vous figurez sur la liste. Vous pouvez accepter ou vous retirer sur la page de l’élection.",
 	"office.endorsed": "Parrainages : {count} sur {needed}",
+	"office.endorsements": "Parrainages : {count}",
 	"office.endorse": "Parrainer",
 	"office.fill": "Pourvoir un siège vacant",
 	"office.appointee": "Membre à coopter",

@@ -70,7 +70,7 @@ const phrases = {
 	"mode.refused": "Die Regeln erlauben diese Stimmabgabe hier nicht. Wählen Sie eine andere.",
 	"mode.staysHidden": "Ein versiegelter oder geheimer Entwurf kann nicht öffentlich werden. Schreiben Sie stattdessen einen neuen Antrag.",
 	"mode.options": "Bei diesem Verfahren passen höchstens {count} Optionen auf einen verschlüsselten Stimmzettel.",
-	"mode.candidates": "Bei diesem Verfahren passen höchstens {count} Personen auf einen verschlüsselten Stimmzettel. Werden mehr zugelassen, wird die Wahl abgebrochen.",
+	"mode.candidates": "Bei diesem Verfahren passen höchstens {count} Personen auf einen verschlüsselten Stimmzettel. Gibt es mehr, entscheiden zuerst öffentliche Unterstützungen über die Liste.",
 	"mode.members": "Eine geheime Abstimmung kann höchstens {count} Stimmberechtigte haben.",
 	"trustees.keys": "Schlüssel der Treuhandserver",
 	"trustees.keysHint": "Geben Sie bis zu {count} verschiedene Serverschlüssel ein, einen je Zeile. Ohne Eintrag sind die Prüfserver die Treuhandserver.",

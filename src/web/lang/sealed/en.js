@@ -68,7 +68,7 @@ const phrases = {
 	"mode.refused": "The rules do not allow such ballots here. Choose another kind.",
 	"mode.staysHidden": "A sealed or secret draft cannot become public. Write a new proposal instead.",
 	"mode.options": "With this method, an encrypted ballot can list at most {count} options.",
-	"mode.candidates": "With this method, an encrypted ballot can list at most {count} candidates. If more qualify, the election is cancelled.",
+	"mode.candidates": "With this method, an encrypted ballot can list at most {count} candidates. If more qualify, voters first choose a shortlist by endorsement.",
 	"mode.members": "A secret vote can have at most {count} eligible members.",
 	"trustees.keys": "Keys of the trustees’ servers",
 	"trustees.keysHint": "Enter up to {count} different node keys, one on each line. Without any, the validators are the trustees.",

@@ -70,7 +70,7 @@ const phrases = {
 	"mode.refused": "Las reglas no permiten aquí este tipo de votación. Elija otro.",
 	"mode.staysHidden": "Un borrador de votación sellada o secreta no puede pasar a votación pública. Escriba una propuesta nueva.",
 	"mode.options": "Con este método, en una papeleta cifrada caben como máximo {count} opciones.",
-	"mode.candidates": "Con este método, en una papeleta cifrada caben como máximo {count} candidaturas. Si hay más, la elección se cancela.",
+	"mode.candidates": "Con este método, en una papeleta cifrada caben como máximo {count} candidaturas. Si hay más, los avales deciden primero cuáles figuran.",
 	"mode.members": "Una votación secreta admite como máximo {count} miembros con derecho a voto.",
 	"trustees.keys": "Claves de los servidores custodios",
 	"trustees.keysHint": "Introduzca hasta {count} claves de nodo distintas, una por línea. Sin ninguna, los custodios son los validadores.",

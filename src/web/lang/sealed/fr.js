@@ -70,7 +70,7 @@ const phrases = {
 	"mode.refused": "Les règles n’autorisent pas ici ce type de scrutin. Choisissez-en un autre.",
 	"mode.staysHidden": "Un brouillon de vote scellé ou secret ne peut pas passer au scrutin public. Rédigez une nouvelle proposition.",
 	"mode.options": "Avec cette méthode, un bulletin chiffré peut contenir au plus {count} options.",
-	"mode.candidates": "Avec cette méthode, un bulletin chiffré peut contenir au plus {count} candidatures. S’il y en a davantage, l’élection est annulée.",
+	"mode.candidates": "Avec cette méthode, un bulletin chiffré peut contenir au plus {count} candidatures. S’il y en a plus, les parrainages décident d’abord de la liste.",
 	"mode.members": "Un vote secret admet au plus {count} membres ayant le droit de vote.",
 	"trustees.keys": "Clés des serveurs dépositaires",
 	"trustees.keysHint": "Saisissez jusqu’à {count} clés de nœud différentes, une par ligne. Sans clé, les validateurs sont les dépositaires.",

@@ -10,7 +10,7 @@
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/proposals/minutes.h"
 #include "governance/query/voter_power.h"
-#include "governance/offices/office.h"
+#include "governance/offices/offices.h"
 #include "governance/voting/closed.h"
 #include "tests/unit/support/hidden_fixture.h"
 
@@ -1035,27 +1035,232 @@ static void nominations_continue_during_key_generation(void **state)
 		is_key_of(&governance_settings(gov())->council.members[0], 6));
 }
 
-static void the_first_candidates_cannot_exclude_a_rival(void **state)
+/* ---- Shortlists ---- */
+
+#define FACTION 2000U /* its first member */
+
+static const struct office *council(void)
+{
+	return governance_office(gov(), 0);
+}
+
+static struct payload stand_in(uint32_t n)
+{
+	return (struct payload){PAYLOAD_OFFICE,
+				.office = {OFFICE_STAND, "council", n}};
+}
+
+static struct payload endorse(uint32_t n, uint32_t who)
+{
+	return (struct payload){
+		PAYLOAD_OFFICE,
+		.office = {OFFICE_ENDORSE, "council", n, account_key(who)}};
+}
+
+/* Whether the person is that option of the election. */
+static bool is_option(uint32_t n, uint32_t option, uint32_t who)
+{
+	struct election_definition d;
+
+	assert_true(contents_election(entry_of(gov(), n), &d));
+	return is_key_of(&d.options[option].account, who);
+}
+
+static void add_faction(uint32_t size, uint64_t stake)
+{
+	for (uint32_t i = 0; i < size; i++) {
+		const struct public_key key = account_key(FACTION + i);
+
+		assert_int_equal(genesis_add_account(&club->genesis, &key,
+						     stake, 0, "", NULL),
+				 ERR_OK);
+	}
+}
+
+/* All nine members stand for seven places, and the planned opening passes. */
+static uint32_t overfill(struct payload p)
+{
+	const uint32_t n = call(p);
+
+	for (uint32_t who = 0; who < MEMBERS; who++)
+		assert_does(who, stand_in(n));
+	run_until(n, HIDDEN_KEYED);
+	return n;
+}
+
+static void a_faction_of_39_cannot_block_or_exclude_a_rival(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+	plan(TRUSTEES);
+	add_faction(39, 1);
+	genesis_preset_members(&club->genesis);
+	governance_params_permit_hidden(&club->genesis.governance);
+	world_start(club);
+
+	struct election_definition *d = definition_begin(COUNT_STV, 0);
+
+	d->office = OFFICE_COUNCIL;
+	d->threshold = d->threshold_delayed = 1;
+	election_count_rules(&rules, d);
+
+	struct payload p = propose(TYPE_CONSTITUTIONAL, definition_action());
+
+	p.submit.privacy = PRIVACY_SECRET;
+	assert_does(0, p);
+
+	const uint32_t n = latest();
+
+	club_begin(1);
+	for (uint32_t i = 0; i < 39; i++)
+		assert_int_equal(club_apply(FACTION + i, stand_in(n)), ERR_OK);
+	club_end();
+	assert_does(8, stand_in(n));
+	assert_gets(0, endorse(n, 8), ERR_WRONG_STATE);
+	run_until(n, HIDDEN_KEYED);
+	wait_until(proposal_of(n)->voting_start_ms);
+	assert_int_equal(proposal_of(n)->state, STATE_SUBMITTED);
+	assert_int_equal(council()->shortlist, 38);
+	assert_gets(7, stand_in(n), ERR_WRONG_STATE);
+	assert_gets(8, endorse(n, 8), ERR_UNAUTHORISED);
+	assert_gets(VALIDATOR, endorse(n, 8), ERR_NOT_ELIGIBLE);
+	club_begin(1);
+	for (uint32_t i = 0; i < 39; i++)
+		assert_int_equal(club_apply(FACTION + i,
+					    endorse(n, FACTION + (i + 1) % 39)),
+				 ERR_OK);
+	club_end();
+	/* The fixture reloads the ledger before each of these blocks. */
+	assert_gets(FACTION, endorse(n, FACTION + 5), ERR_WRONG_STATE);
+	assert_does(0, endorse(n, 8));
+	assert_does(1, endorse(n, 8));
+	open_voting(n);
+	assert_int_equal(proposal_of(n)->privacy, PRIVACY_SECRET);
+	assert_int_equal(proposal_of(n)->election.options, 38);
+	assert_true(is_option(n, 36, FACTION + 36) && is_option(n, 37, 8));
+	assert_int_equal(council()->shortlist + council()->endorsement_count,
+			 0);
+	rules.options = 38;
+	assert_does(0, encrypted(0, n, marked(&rules, 37), &rules));
+}
+
+static void shortlisting_moves_a_chosen_end_and_survives_a_halt(void **state)
 {
 	struct count_rules rules;
 
 	(void)state;
 	plan(TRUSTEES);
 	genesis_preset_members(&club->genesis);
+	parameters()[PARAM_HALT_MIN_MS] = MS_HOUR;
 	world_start(club);
 
-	const uint32_t n = call(council_election(0, &rules));
-	const struct payload stand = {PAYLOAD_OFFICE,
-				      .office = {OFFICE_STAND, "council", n}};
+	const struct governance_params *params = governance_params(gov());
+	const uint64_t period_ms = governance_param_type(
+		params, TYPE_CONSTITUTIONAL, PARAM_TYPE_VOTING_MS);
+	struct payload p = council_election(0, &rules);
 
-	for (uint32_t who = 0; who < 8; who++)
-		assert_does(who, stand);
-	run_until(n, HIDDEN_KEYED);
+	p.submit.ends_ms = club->time_ms + WAIT_MS + period_ms +
+			   governance_param_type(params, TYPE_CONSTITUTIONAL,
+						 PARAM_TYPE_DELAY_MS);
+
+	const uint32_t n = overfill(p);
+	const uint64_t length_ms =
+		proposal_of(n)->ends_ms - proposal_of(n)->voting_start_ms;
+
+	wait_until(proposal_of(n)->voting_start_ms);
+	assert_int_equal(proposal_of(n)->voting_start_ms,
+			 club->time_ms + period_ms);
+	club_wait(period_ms + MS_DAY);
+	assert_int_equal(proposal_of(n)->state, STATE_SUBMITTED);
+	assert_does(0, endorse(n, 8));
+	assert_does(1, endorse(n, 0));
+	assert_does(0,
+		    ((struct payload){PAYLOAD_CONSENT,
+				      .consent = {.proposal = n,
+						  .id = proposal_of(n)->id}}));
+	open_voting(n);
+	assert_int_equal(proposal_of(n)->voting_end_ms,
+			 club->time_ms + length_ms);
+	assert_true(is_option(n, 0, 1) && is_option(n, 6, 8));
+	rules.options = 7;
+	for (uint32_t who = 0; who < 5; who++)
+		assert_does(who, encrypted(who, n, marked(&rules, 6), &rules));
+	end_voting(n);
+	decrypt(n, NOBODY);
+	assert_int_equal(see_out(n), STATE_EXECUTED);
+	assert_true(
+		is_key_of(&governance_settings(gov())->council.members[0], 8));
+}
+
+static void a_shortlist_weighs_endorsements_by_tokens(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+
+	const uint32_t n = overfill(council_election(0, &rules));
+
+	wait_until(proposal_of(n)->voting_start_ms);
+	for (uint32_t who = 0; who < 7; who++)
+		assert_does(who + 1, endorse(n, who));
+	assert_does(8, endorse(n, 7));
+	open_voting(n);
+	assert_true(is_option(n, 0, 1) && is_option(n, 6, 7));
+}
+
+static void a_full_record_keeps_the_heaviest_endorsements(void **state)
+{
+	struct count_rules rules;
+	const uint32_t n = overfill(council_election(0, &rules));
+	struct office o = *council();
+
+	(void)state;
+	assert_int_equal(o.election, n);
+	o.endorsement_count = SHORTLIST_ENDORSEMENTS_MAX;
+	o.endorsements =
+		mem_take(o.endorsement_count * sizeof(*o.endorsements));
+	for (uint32_t i = 0; i < o.endorsement_count; i++)
+		o.endorsements[i] =
+			(struct endorsement){0, index_of(i == 9 ? 3 : 8)};
+	assert_int_equal(shortlist_check(gov(), &o, index_of(2), NULL),
+			 ERR_TOO_LARGE);
+	assert_int_equal(shortlist_check(gov(), &o, index_of(4), NULL), ERR_OK);
+	shortlist_make_room(gov(), &o);
+	assert_int_equal(o.endorsement_count, SHORTLIST_ENDORSEMENTS_MAX - 1);
+	assert_int_equal(o.endorsements[9].endorser, index_of(8));
+	office_fini(&o);
+}
+
+static void a_superseded_election_gets_no_shortlist(void **state)
+{
+	struct count_rules rules;
+
+	(void)state;
+	plan(TRUSTEES);
+	genesis_preset_members(&club->genesis);
+	parameters()[PARAM_STANDARD_DELAY_MAX_MS +
+		     (TYPE_CONSTITUTIONAL - 1) * PARAM_DATES] = 50 * MS_DAY;
+	parameters()[PARAM_TRUSTEE_WAIT_MS] = 7 * MS_DAY;
+	world_start(club);
+
+	struct payload p = council_election(0, &rules);
+
+	p.submit.starts_ms = club->time_ms + MS_DAY;
+
+	const uint32_t n = overfill(p);
+	const struct action replace = {
+		ACTION_COUNCIL, .council = {.threshold = 1,
+					    .threshold_delayed = 1,
+					    .members = keys_of(4, 1).list,
+					    .count = 1}};
+
+	assert_int_equal(
+		decide(open_vote(0, propose(TYPE_CONSTITUTIONAL, replace)),
+		       CHOICE_FOR),
+		STATE_EXECUTED);
 	wait_until(proposal_of(n)->voting_start_ms);
 	assert_ended(n, STATE_CANCELLED, REASON_TOO_MANY_CANDIDATES);
-	assert_int_equal(record_of(n)->phase, HIDDEN_ENDED);
-	club_wait(1);
-	assert_does(0, council_election(0, &rules));
 }
 
 static void only_a_new_network_permits_sealed_votes_by_default(void **state)
@@ -1208,7 +1413,12 @@ int main(void)
 		cmocka_unit_test(
 			a_client_makes_no_spoiled_or_distinctive_plaintext),
 		WITH_OWN_PLAN(nominations_continue_during_key_generation),
-		WITH_OWN_PLAN(the_first_candidates_cannot_exclude_a_rival),
+		WITH_OWN_PLAN(a_faction_of_39_cannot_block_or_exclude_a_rival),
+		WITH_OWN_PLAN(
+			shortlisting_moves_a_chosen_end_and_survives_a_halt),
+		WITH_TOKENS(a_shortlist_weighs_endorsements_by_tokens),
+		WITH_TOKENS(a_full_record_keeps_the_heaviest_endorsements),
+		WITH_OWN_PLAN(a_superseded_election_gets_no_shortlist),
 		WITH_OWN_PLAN(
 			only_a_new_network_permits_sealed_votes_by_default),
 		WITH_OWN_PLAN(an_appeal_is_public),
