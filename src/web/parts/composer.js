@@ -77,7 +77,9 @@ export class Composer extends HTMLElement {
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
-		this.mode = hasHiddenVotes() ? new ModeField([], { chosen: draft && (draft.privacy ?? "public") }) : null;
+		const chosen = draft && (draft.privacy ?? "public");
+		const mayElectPeople = election?.purpose === "choice";
+		this.mode = hasHiddenVotes() ? new ModeField([], { chosen, mayElectPeople }) : null;
 		this.offerTypes();
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";

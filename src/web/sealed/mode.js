@@ -60,9 +60,10 @@ export class ModeField {
 	modes = [];
 
 	/** @param {string[]} modes as for `permit`
-	 * @param {{chosen?: string, actions?: Action[]}} [known] The mode of a draft, and the
-	 *	actions if the form cannot change them. */
-	constructor(modes, { chosen, actions = [] } = {}) {
+	 * @param {{chosen?: string, actions?: Action[], mayElectPeople?: boolean}} [known] The mode of
+	 *	a draft, the actions if the form cannot change them, and whether options can be people. */
+	constructor(modes, { chosen, actions = [], mayElectPeople = false } = {}) {
+		this.mayElectPeople = mayElectPeople;
 		this.chosen = chosen;
 		this.isHiddenDraft = Boolean(chosen) && chosen !== "public";
 		this.actions = actions;
@@ -93,7 +94,8 @@ export class ModeField {
 		if (!mode) return t("mode.eachHint");
 		if (!this.modes.includes(mode)) return t(mode === "public" ? "mode.repairOnly" : "mode.refused");
 		const hint = term("mode", `${mode}Hint`);
-		return mode === "public" ? hint : [hint, ...limits(mode, this.actions)].join(" ");
+		if (mode !== "public") return [hint, ...limits(mode, this.actions)].join(" ");
+		return this.mayElectPeople && this.modes.includes("secret") ? `${hint} ${t("mode.peopleHint")}` : hint;
 	}
 
 	/** Returns the field of a submission.

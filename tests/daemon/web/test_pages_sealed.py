@@ -202,6 +202,8 @@ def propose_secret(app: App) -> None:
     app.press("Call an election")
     app.look("secret-office", "at most 232 candidates", "at most 16,384 eligible members")
     expect("mode of an office", app.value("[name^=call-] [name=privacy]"), "secret")
+    app.go("/propose?election=choice")
+    app.says("If the options are people, choose “Secret”")
     app.go("/propose")
     expect("mode of a motion", app.value("[name=privacy]"), "public")
     app.enter("Title", "A cargo bike")
@@ -323,7 +325,8 @@ def test_pages_secret(context: Context) -> None:
         elections.wait_result(node, 2)
         check_secret_results(app)
         app.go("/proposal/3")
-        app.look("secret-progress", "shuffle 2 of 2", "Awaited", "1 can be spared")
+        app.look("secret-progress", "shuffle 2 of 2", "Awaited",
+                 "1 can be spared, minus any that are offline")
         app.lacks("does not show whether a delegate voted")
         name_trustees(app)
 
