@@ -213,3 +213,17 @@ const char *summary_ballot_cell(struct cli *cli, const json_t *row)
 {
 	return summary_ballot(cli, row, row);
 }
+
+const char *summary_plaintext_cell(struct cli *cli, const json_t *row)
+{
+	const uint64_t number = json_get_number(row, "proposal");
+	json_t *subject = json_object();
+
+	json_put(subject, "proposal", json_count((uint32_t)number));
+	json_put_flag(subject, "election", definition_of(cli, number) != NULL);
+
+	const char *text = summary_ballot(cli, subject, row);
+
+	json_decref(subject);
+	return text;
+}

@@ -26,6 +26,9 @@ const char *summary_ballot(struct cli *cli, const json_t *subject,
 			   const json_t *ballot);
 /* The same as a callback for a table's column. */
 const char *summary_ballot_cell(struct cli *cli, const json_t *row);
+/* The same for a row of plaintext.list, which does not show whether a ballot
+ * without marks belongs to an election. */
+const char *summary_plaintext_cell(struct cli *cli, const json_t *row);
 
 /* Print the support that winners need; and the options that lacked it, with the
  * separate payments. `state` is a result of election.get. */

@@ -9,7 +9,7 @@ static void show_ballots(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
 		{"POSITION", "position", CELL_NUMBER, NULL},
-		{"CHOICE", "choice", CELL_TEXT, summary_ballot_cell},
+		{"CHOICE", "choice", CELL_TEXT, summary_plaintext_cell},
 	};
 
 	show_rows_of(cli, "plaintext.list:ballots", list, COLUMNS, 2);

@@ -1,5 +1,6 @@
 #include "cli/governance/voter_power.h"
 
+#include "base/clock.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/newer.h"
@@ -135,6 +136,11 @@ static void show_heading(const json_t *vote)
 	putchar('\n');
 	if (json_get_flag(vote, "waits_for_slot"))
 		puts("opens       when a voting slot is free");
+	else if (strcmp(state, "submitted") == 0 &&
+		 *json_get_text(vote, "privacy") &&
+		 json_get_number(vote, "voting_start_ms") <= clock_wall_ms())
+		puts("opens       as soon as its trustees have generated the "
+		     "key");
 	else if (strcmp(state, "submitted") == 0)
 		printf("opens       %s\n",
 		       show_time(json_get_number(vote, "voting_start_ms")));

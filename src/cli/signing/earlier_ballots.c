@@ -6,16 +6,16 @@
 
 #include <inttypes.h>
 
-static bool has_ballot(const json_t *agenda, uint32_t proposal)
+static const json_t *find_ballot(const json_t *agenda, uint32_t proposal)
 {
 	const json_t *row;
 	size_t i;
 
 	json_array_foreach (agenda, i, row) {
 		if (json_get_number(row, "proposal") == proposal)
-			return json_is_object(json_object_get(row, "ballot"));
+			return json_object_get(row, "ballot");
 	}
-	return false;
+	return NULL;
 }
 
 void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
@@ -31,11 +31,17 @@ void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
 	hex_encode(account, voter.b, PUBLIC_KEY_BYTES);
 	agenda = agenda_as_reported(cli, account);
 	for (uint32_t i = 0; i < vote->count; i++) {
-		if (has_ballot(agenda, vote->ballots[i].proposal))
+		const json_t *earlier =
+			find_ballot(agenda, vote->ballots[i].proposal);
+
+		if (json_is_object(earlier))
 			cli_note(cli,
-				 "the node reports an earlier ballot of yours "
-				 "on proposal #%" PRIu32
+				 "the node reports %s on proposal #%" PRIu32
 				 ", which this ballot replaces",
+				 *json_get_text(earlier, "proxy")
+					 ? "a ballot that your proxy cast for "
+					   "you"
+					 : "an earlier ballot of yours",
 				 vote->ballots[i].proposal);
 	}
 	json_decref(agenda);

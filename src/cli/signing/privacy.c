@@ -45,8 +45,9 @@ static bool permits(uint64_t modes, enum privacy mode)
 /* A failed lookup is an error, because it would make a secret election public.
  */
 static int find_default(struct cli *cli, struct payload_submit *s,
-			bool elects_people)
+			const struct election_definition *election)
 {
+	const bool elects_people = election && election->office != OFFICE_NONE;
 	char name[PARAM_NAME_BYTES];
 	json_t *list = NULL;
 	const int failed = cli_call(cli, "params.list", NULL, &list);
@@ -71,6 +72,13 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 			 permits(modes, PRIVACY_PUBLIC)
 				 ? "; --privacy public calls a public vote"
 				 : "");
+	/* Only the proposer knows whether an option's label is a person. */
+	else if (election && !count_method_is_budget(election->method) &&
+		 permits(modes, PRIVACY_SECRET))
+		cli_note(cli,
+			 "warning: each ballot will be public with its voter, "
+			 "because this election fills no office; if the "
+			 "options are people, give --privacy secret");
 	return failed;
 }
 
@@ -122,7 +130,7 @@ int privacy_complete(struct cli *cli, struct payload_submit *s)
 
 	if (is_default && !cli_signs_offline(cli) &&
 	    rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES)
-		failed = find_default(cli, s, elects_people);
+		failed = find_default(cli, s, is_election ? &d : NULL);
 	else if (is_default && elects_people && cli->offline)
 		cli_note(cli, "without a node, the election is public; "
 			      "--privacy secret makes it secret");
@@ -236,6 +244,8 @@ static void put_turn(const json_t *trustees)
 	       (step < threshold ? step : step - threshold) + 1, threshold);
 }
 
+/* The ledger's count of spare trustees includes a node that has stopped but has
+ * not yet missed a deadline. */
 static void show_step(const json_t *trustees)
 {
 	static const char *const STEPS[HIDDEN_VERIFYING + 1] = {
@@ -268,7 +278,8 @@ static void show_step(const json_t *trustees)
 	else if (phase != HIDDEN_WAITING && spare == 0)
 		fputs("; no trustee can be spared", stdout);
 	else if (phase != HIDDEN_WAITING)
-		printf("; %s can be spared", show_some(spare, "trustee"));
+		printf("; %s can be spared, minus any that are offline",
+		       show_some(spare, "trustee"));
 	putchar('\n');
 }
 

@@ -235,6 +235,11 @@ int sealing_add(struct sealing *s, struct cli *cli,
 				 : query_node(&facts, cli, proposal, &voter);
 	if (!failed)
 		failed = take_facts(b, cli, facts);
+	/* The signing prompt cannot show an encrypted choice. An election's
+	 * ballot has already been printed. */
+	if (!failed && !b->is_election)
+		cli_note(cli, "your ballot on proposal #%" PRIu32 ": %s",
+			 proposal->number, choice_name(ballot->choice));
 	if (!failed && b->proposal.privacy == PRIVACY_SECRET)
 		failed = add_members(s, cli, proposal, &voter);
 	json_decref(facts);

@@ -3,6 +3,7 @@
 import json
 import pathlib
 import re
+import subprocess
 
 import pytest
 
@@ -83,6 +84,10 @@ def test_association_votes_in_secret(context):
     assert "secret by this network's default" in called.err
     assert run(net, "office", "elect", "Board", "--as", "ana", "--title", "Board",
                "--dry-run").data["privacy"] == "secret"
+    chair = "election", "create", "--as", "ana", "--title", "Chair", "--method", "single", \
+        "--option", "ana", "--option", "ben", "--dry-run"
+    assert "if the options are people" in run(net, *chair).err
+    assert "if the options are people" not in run(net, *chair, "--privacy", "public").err
     error = run(net, "election", "create", "--as", "ana", "--title", "Many", "--method", "meek",
                 *SECRET, *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
     assert "the limit is 38" in error["message"] and "--privacy public" in error["hint"]
@@ -93,17 +98,23 @@ def test_association_votes_in_secret(context):
 
     cast = member("vote", str(motion), "against", "--as", "ben")
     assert "for dev" in cast.err and "read your ballot with your name" in cast.err
+    assert f"your ballot on proposal #{motion}: against" in cast.err
     assert "the proxy ben" in plain(net, "voter", "power", "dev", str(motion))
     assert run(net, "voter", "ballot", "dev", motion).data["tx"] == cast.data["tx"]
     account = run(net, "voter", "show", "dev").data["account"]
     assert "cast a secret ballot for you" in \
         Listener(node).get(f"/api/feed.atom?account={account}").body.decode()
-    run(net, "vote", motion, "against", "--as", "eve")
+    replaced = subprocess.run(
+        [f"{net.build}/bcai-gov", "--data-dir", node.folder, "--keys", net.keys, "vote",
+         str(motion), "against", "--as", "eve"],
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=150, check=True)
+    assert "a ballot that your proxy cast for you" in replaced.stderr
     assert "eve: the member has voted in person" in \
         vote_offline(net, context.folder, motion, "for", "ben").err
     run(net, "vote", motion, "for", "--as", "ana")
     elections.vote(node, election, "ben", "ben", "ana")
     elections.vote(node, election, "cho", "ana")
+    elections.vote(node, election, "ana", "--none")
     wait_proven(node)
     assert signers(member, motion) == {"ben": None, "dev": "ben", "eve": None, "ana": None}
     assert "PROXY" in plain(net, "vote", "list", str(motion))
@@ -120,7 +131,8 @@ def test_association_votes_in_secret(context):
     rows = member("vote", "anonymous", str(motion)).data
     assert sorted(row["choice"] for row in rows) == ["against", "for", "for", "for"]
     assert {name for row in rows for name in row} == {"proposal", "position", "choice"}
-    assert len(re.findall("ben .* > ana", plain(net, "vote", "anonymous", str(election)))) == 3
+    listed = plain(net, "vote", "anonymous", str(election))
+    assert len(re.findall("ben .* > ana", listed)) == 3 and "none of these" in listed
     file = f"{context.folder}/council.blt"
     assert member("election", "export", str(election), "--file", file).data["ballots"] == 4
     assert run(net, "count", file, "--method", "stv").data["winners"] == [2]
@@ -135,7 +147,13 @@ def test_trustees_can_be_named(context):
     key = run(net, "voter", "show", "eve").data["account"]
     assert net.nodes[0].rpc("network.get")["trustees"] == \
         sorted([key, *(node.node_id for node in net.nodes[1:])])
+    net.nodes[2].stop()
     number = submit(net, *SECRET)
+    wait_until("the agenda waits for the key", 60, lambda: "as soon as its trustees" in plain(
+        net, "voter", "agenda", "ben"))
+    wait_until("key generation", 60, lambda: "1 trustee can be spared, minus any that are offline"
+               in plain(net, "tally", str(number)))
+    net.nodes[2].start()
     net.wait_state(number, "voting", seconds=120)
     assert "absent    eve" in plain(net, "proposal", "show", str(number))
     run(net, "vote", number, "against", "--as", "ben")
