@@ -86,8 +86,10 @@ static void descriptors_are_complete(void **state)
 		assert_non_null(m->errors);
 		assert_true(m->exposure == RPC_PRIVATE || m->role == RPC_READ ||
 			    id == RPC_TX_SUBMIT);
+		/* The `proof` of power.request is a signature. */
 		for (const struct rpc_param *p = m->params; p->name; p++)
-			takes_proof |= strcmp(p->name, "proof") == 0;
+			takes_proof |= strcmp(p->name, "proof") == 0 &&
+				       p->kind == RPC_BOOL;
 		assert_int_equal(takes_proof, proven_method(id) != NULL);
 	}
 }

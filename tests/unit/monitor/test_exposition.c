@@ -129,6 +129,12 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_trustee_awaited_seconds gauge -",
 		"bcai_trustees_barred_total counter -",
 		"bcai_hidden_votes_without_spare gauge -",
+		"bcai_power_holders gauge -",
+		"bcai_power_outage gauge -",
+		"bcai_power_reading_age_seconds gauge -",
+		"bcai_power_calls_total counter -",
+		"bcai_power_limited_total counter -",
+		"bcai_power_disputes_total counter -",
 	};
 	const size_t count = sizeof(RELEASED) / sizeof(RELEASED[0]);
 
