@@ -334,13 +334,18 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 
 /* --- The account's ballots --- */
 
-/* Mail also reminds the other people in the list of missing voters: those who
+/* A holder's power is usually attested only when the holder votes.
+ * Mail also reminds the other people in the list of missing voters: those who
  * must first accept their invitation, or must use a former key. */
 static bool can_vote(const struct news *n, const json_t *vote)
 {
 	if (json_get_flag(vote, "may_vote"))
 		return true;
-	if (!n->reader || !says(vote, "state", "voting"))
+	if (!says(vote, "state", "voting"))
+		return false;
+	if (says(json_object_get(vote, "obstacle"), "why", "power_unknown"))
+		return true;
+	if (!n->reader)
 		return false;
 	return json_object_get(vote, "voting_key") ||
 	       (says(json_object_get(vote, "obstacle"), "why", "invited") &&

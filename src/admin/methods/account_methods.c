@@ -6,6 +6,8 @@
 #include "base/arena.h"
 #include "governance/members/key_limits.h"
 #include "governance/members/wallets.h"
+#include "governance/power/power.h"
+#include "governance/query/voter_power.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>
@@ -108,9 +110,7 @@ static void put_budget(json_t *o, struct rpc_call *call, uint32_t account)
 		return;
 	json_put(o, "bytes_used",
 		 json_u64(ledger_bytes_used(call_ledger(call), account, 0)));
-	json_put(o, "bytes_limit",
-		 json_u64(governance_param_global(governance_params(g),
-						  PARAM_BYTES_PER_EPOCH)));
+	json_put(o, "bytes_limit", json_u64(budget_limit(g, account)));
 }
 
 enum err rpc_VOTER_GET_handler(struct rpc_call *call)
@@ -125,15 +125,18 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	if (!governance_find_account(g, &account, &key))
 		return call_unknown_account(call, &key);
 	a = governance_account(g, account);
+
+	const struct holding holding = governance_holding(g, account);
+
 	o = json_object();
 	put_account(o, "account", g, account);
 	json_put(o, "index", json_count(account));
-	json_put(o, "stake", json_u64(a->power.tokens + a->maturing));
-	json_put(o, "stake_mature", json_u64(a->power.tokens));
-	json_put(o, "quadratic", json_u64(a->power.quadratic));
+	json_put(o, "stake", json_u64(holding.stake + a->maturing));
+	json_put(o, "stake_mature", json_u64(holding.stake));
+	json_put(o, "quadratic", json_u64(power_quadratic(holding.stake)));
 	json_put(o, "reputation", json_u64(a->power.reputation));
 	json_put(o, "reputation_decay", decay_value(g, a));
-	json_put(o, "eligible", json_boolean(a->eligible));
+	json_put(o, "eligible", json_boolean(holding.is_eligible));
 	json_put(o, "excluded", json_boolean(a->excluded));
 	json_put(o, "state",
 		 json_word(member_state_name(
@@ -159,6 +162,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	json_put(o, "participation", participation_value(g, a));
 	json_put(o, "proposals_open", json_count(a->open));
 	json_put(o, "drafts", json_count(a->drafts));
+	json_put_flag(o, "power_unknown", holding.is_unknown);
 	call->result = o;
 	return ERR_OK;
 }
@@ -168,16 +172,64 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 static json_t *holder_value(const struct governance *g, uint32_t account)
 {
 	const struct governance_account *a = governance_account(g, account);
+	const struct holding holding = governance_holding(g, account);
 	json_t *o = json_object();
 
 	put_account(o, "account", g, account);
-	json_put(o, "stake", json_u64(a->power.tokens));
+	json_put(o, "stake", json_u64(holding.stake));
 	json_put(o, "reputation", json_u64(a->power.reputation));
-	json_put(o, "eligible", json_boolean(a->eligible));
+	json_put(o, "eligible", json_boolean(holding.is_eligible));
 	json_put(o, "participation", participation_value(g, a));
 	if (a->maturing > 0)
 		json_put(o, "stake_maturing", json_u64(a->maturing));
+	json_put_flag(o, "power_unknown", holding.is_unknown);
 	return o;
+}
+
+struct ranked_holder {
+	uint64_t power;
+	uint32_t account;
+};
+
+static int compare_holders(const void *left, const void *right)
+{
+	const struct ranked_holder *a = left;
+	const struct ranked_holder *b = right;
+
+	if (a->power != b->power)
+		return a->power < b->power ? 1 : -1;
+	return (a->account > b->account) - (a->account < b->account);
+}
+
+/* The ledger keeps no ranking of holders, because every reading changes it. One
+ * pass finds the `end` largest, with memory for twice as many. Returns the rank
+ * after the last row. */
+static uint64_t push_largest_holders(json_t *list, const struct governance *g,
+				     uint64_t first, uint32_t limit)
+{
+	const size_t end = first + limit;
+	struct ranked_holder *best = mem_alloc(2 * end * sizeof(*best));
+	uint64_t least = 0;
+	size_t count = 0;
+
+	for (uint32_t i = 0; i < governance_account_count(g); i++) {
+		const uint64_t power = governance_holding(g, i).stake;
+
+		if (power >= least)
+			best[count++] = (struct ranked_holder){power, i};
+		if (count < 2 * end)
+			continue;
+		qsort(best, count, sizeof(*best), compare_holders);
+		count = end;
+		least = best[end - 1].power + 1;
+	}
+	qsort(best, count, sizeof(*best), compare_holders);
+	if (count > end)
+		count = end;
+	for (size_t rank = first; rank < count; rank++)
+		json_push(list, holder_value(g, best[rank].account));
+	free(best);
+	return count;
 }
 
 /* Returns the rank behind the last row. */
@@ -230,11 +282,14 @@ enum err rpc_VOTER_LIST_handler(struct rpc_call *call)
 			       LARGEST_READ_MAX);
 	list = json_array();
 	rows_begin();
-	at = by_index ? push_by_index(list, g, at, limit)
-		      : push_largest(list, g,
-				     by_reputation ? UNIT_REPUTATION
-						   : UNIT_STAKE,
-				     at, limit);
+	if (by_index)
+		at = push_by_index(list, g, at, limit);
+	else if (!by_reputation && governance_token(g))
+		at = push_largest_holders(list, g, at, limit);
+	else
+		at = push_largest(list, g,
+				  by_reputation ? UNIT_REPUTATION : UNIT_STAKE,
+				  at, limit);
 	rows_end();
 	call->result = json_object();
 	json_put(call->result, "voters", list);

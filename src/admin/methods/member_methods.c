@@ -5,6 +5,7 @@
 #include "base/fold.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/query/voter_power.h"
+#include "governance/query/voter_power.h"
 
 #include <string.h>
 
@@ -37,7 +38,7 @@ static json_t *member_value(const struct governance *g, uint32_t account)
 		 json_word(member_state_name(
 			 governance_member_state(g, account))));
 	json_put(o, "eligible",
-		 json_boolean(governance_account(g, account)->eligible));
+		 json_boolean(governance_holding(g, account).is_eligible));
 	json_put(o, "invitation", invitation_key_value(g, account));
 	put_account(o, "invited_by", g, act ? act->author : NO_ACCOUNT);
 	json_put(o, "invited_act", json_ordinal(profile->invited_by));

@@ -333,12 +333,15 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	if (e)
 		return e;
 	a = governance_account(g, account);
+
+	const struct holding holding = governance_holding(g, account);
+
 	o = call->result = json_object();
 	put_account(o, "account", g, account);
-	json_put(o, "eligible", json_boolean(a->eligible));
+	json_put(o, "eligible", json_boolean(holding.is_eligible));
 	json_put(o, "obstacle",
 		 obstacle_value(governance_obstacle(g, account)));
-	json_put(o, "stake", json_u64(a->power.tokens));
+	json_put(o, "stake", json_u64(holding.stake));
 	json_put(o, "reputation", json_u64(a->power.reputation));
 	json_put(o, "locked", json_u64(a->locked));
 	if (governance_main_chain(g))
@@ -359,6 +362,7 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 	json_put(json_object_get(o, "borrowed"), "stake",
 		 json_u64(put_castable(call, o, account)));
 	put_ended_roles(call, o, account);
+	json_put_flag(o, "power_unknown", holding.is_unknown);
 	return ERR_OK;
 }
 

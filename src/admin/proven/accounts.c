@@ -63,12 +63,13 @@ static uint64_t reputation_of(struct proven *s, const struct account_view *a)
 bool account_is_eligible(struct proven *s, const struct account_view *a)
 {
 	struct governance_params params;
+	uint64_t stake;
 
-	return !a->excluded &&
+	return !a->excluded && record_stake(s, &stake, a) &&
 	       (reputation_of(s, a) > 0 ||
 		(record_params(s, &params, NULL) &&
-		 a->stake >= governance_param_global(&params,
-						     PARAM_VOTE_MIN_STAKE)));
+		 stake >= governance_param_global(&params,
+						  PARAM_VOTE_MIN_STAKE)));
 }
 
 /* --- Delegations --- */
@@ -143,12 +144,16 @@ json_t *expect_delegation(struct proven *s, const json_t *params,
 
 /* --- Holdings --- */
 
-static json_t *holder_value(struct proven *s, const struct account_view *a)
+static json_t *holder_value(struct proven *s, const struct account_view *a,
+			    const json_t *said)
 {
 	json_t *o = json_object();
+	uint64_t stake;
 
+	json_put_flag(o, "power_unknown", !record_stake(s, &stake, a));
+	expect_absent(o, said, (const char *const[]){"power_unknown", NULL});
 	json_put(o, "account", json_key(&a->key));
-	json_put(o, "stake", json_u64(a->stake));
+	json_put(o, "stake", json_u64(stake));
 	json_put(o, "reputation", json_u64(reputation_of(s, a)));
 	json_put(o, "eligible", json_boolean(account_is_eligible(s, a)));
 	return o;
@@ -175,7 +180,8 @@ static uint64_t put_lots(json_t *o, const char *name,
 }
 
 /* `r` is positioned after the nonce window of record `N`. */
-static void put_budget(json_t *o, struct proven *s, struct reader *r)
+static void put_budget(json_t *o, struct proven *s,
+		       const struct account_view *a, struct reader *r)
 {
 	struct governance_params params;
 	uint32_t epoch, bytes;
@@ -187,26 +193,25 @@ static void put_budget(json_t *o, struct proven *s, struct reader *r)
 		 json_u64(epoch == record_totals(s).epoch ? bytes : 0));
 	if (record_params(s, &params, NULL))
 		json_put(o, "bytes_limit",
-			 json_u64(governance_param_global(
-				 &params, PARAM_BYTES_PER_EPOCH)));
+			 json_u64(record_byte_limit(s, a, &params)));
 }
 
 /* SPEC ledger 4. An absent record or field means that its values are zero. Only
  * a network of version 9 or later reports a budget. */
-static void put_nonces(json_t *o, struct proven *s, uint32_t account,
-		       const json_t *said)
+static void put_nonces(json_t *o, struct proven *s,
+		       const struct account_view *a, const json_t *said)
 {
 	struct governance_key key;
 	struct bytes record;
 	struct reader r;
 
-	key.size = ledger_key_nonces(key.data, account);
+	key.size = ledger_key_nonces(key.data, a->index);
 	record = record_at(s, &key);
 	reader_init(&r, record.data, record.size);
 	json_put(o, "nonce", json_u64(read_u64(&r)));
 	json_put(o, "nonces_used", json_u64(read_u64(&r)));
 	if (json_object_get(said, "bytes_limit"))
-		put_budget(o, s, &r);
+		put_budget(o, s, a, &r);
 }
 
 json_t *linked_address(struct proven *s, uint32_t account)
@@ -231,7 +236,7 @@ json_t *expect_holder(struct proven *s, const json_t *params,
 	(void)params;
 	if (!record_account_of(s, &a, json_object_get(said, "account")))
 		return NULL;
-	o = holder_value(s, &a);
+	o = holder_value(s, &a, said);
 	maturing = put_lots(o, "lots", &a);
 	json_object_del(o, "lots");
 	/* An older node omits the field. */
@@ -245,10 +250,9 @@ json_t *expect_power(struct proven *s, const json_t *params, const json_t *said)
 	struct account_view a;
 	json_t *o;
 
-	(void)said;
 	if (!record_account_of(s, &a, json_object_get(params, "account")))
 		return NULL;
-	o = holder_value(s, &a);
+	o = holder_value(s, &a, said);
 	put_lots(o, "maturing", &a);
 	json_put(o, "lent", delegations_of(s, &a));
 	return o;
@@ -261,15 +265,18 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 
 	if (!record_account_of(s, &a, json_object_get(params, "account")))
 		return NULL;
-	o = holder_value(s, &a);
+	o = holder_value(s, &a, said);
+
+	const uint64_t stake = json_get_number(o, "stake");
+
 	json_put(o, "index", json_count(a.index));
-	json_put(o, "stake", json_u64(a.stake + put_lots(o, "lots", &a)));
-	json_put(o, "stake_mature", json_u64(a.stake));
-	json_put(o, "quadratic", json_u64(power_quadratic(a.stake)));
+	json_put(o, "stake", json_u64(stake + put_lots(o, "lots", &a)));
+	json_put(o, "stake_mature", json_u64(stake));
+	json_put(o, "quadratic", json_u64(power_quadratic(stake)));
 	json_put(o, "excluded", json_boolean(a.excluded));
 	json_put(o, "one_member_one_vote", json_boolean(counts_heads(s)));
 	put_member_state(o, s, &a, said);
-	put_nonces(o, s, a.index, said);
+	put_nonces(o, s, &a, said);
 	json_put(o, "eth_address", linked_address(s, a.index));
 	json_put_flag(o, "wallet_recovery",
 		      record_numbered(s, RECORD_LINK, a.index).size >

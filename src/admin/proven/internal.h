@@ -135,6 +135,12 @@ void expect_minutes(json_t *o, struct proven *s, const struct proposal *p,
 expectation expect_reading, expect_token_holder;
 /* The total of a vote that would open now, on any network. */
 struct power_sum record_eligible(struct proven *s);
+/* The mature stake, or a holder's current power (SPEC token-power 7). Returns
+ * false, with 0, for a holder whose power is unknown. */
+bool record_stake(struct proven *s, uint64_t *out,
+		  const struct account_view *a);
+uint64_t record_byte_limit(struct proven *s, const struct account_view *a,
+			   const struct governance_params *params);
 /* Add "token", from the genesis. */
 void expect_token(json_t *o, const struct proven *s, const json_t *said);
 /* offices.c */

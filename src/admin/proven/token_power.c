@@ -27,14 +27,12 @@ static struct power_status record_status(struct proven *s)
 	return status;
 }
 
-/* Every later epoch is proven to have no reading. */
-static bool record_newest(struct proven *s, struct reading *out)
+/* The last reading up to `epoch`. The epochs between are proven to have no
+ * reading. */
+static bool record_latest(struct proven *s, struct reading *out, uint32_t epoch)
 {
-	uint32_t epoch = record_totals(s).epoch;
 	uint32_t missing = 0;
 
-	if (record_status(s).readings == 0)
-		return false;
 	do {
 		struct governance_key key;
 
@@ -45,6 +43,85 @@ static bool record_newest(struct proven *s, struct reading *out)
 					(struct bytes){key.data, key.size});
 	} while (epoch-- > 0 && missing < SEARCH_STEP && !s->enough);
 	return false;
+}
+
+static bool record_newest(struct proven *s, struct reading *out)
+{
+	const uint32_t epoch = record_totals(s).epoch;
+
+	return record_status(s).readings > 0 && record_latest(s, out, epoch);
+}
+
+static bool record_current_power(struct proven *s, uint64_t *out,
+				 const struct holder *holder)
+{
+	struct reading reading;
+
+	if (!record_newest(s, &reading))
+		return false;
+	if (holder_power_in(holder, reading.epoch, out))
+		return true;
+	return reading.epoch > 0 && record_status(s).readings > 1 &&
+	       record_latest(s, &reading, reading.epoch - 1) &&
+	       holder_power_in(holder, reading.epoch, out);
+}
+
+/* NULL data unless the account is a holder's. */
+static struct bytes holder_record(struct proven *s,
+				  const struct account_view *a)
+{
+	struct evm_address unused;
+
+	return holder_account_address(&unused, &a->key)
+		       ? record_numbered(s, RECORD_HOLDER, a->index)
+		       : (struct bytes){NULL, 0};
+}
+
+bool record_stake(struct proven *s, uint64_t *out, const struct account_view *a)
+{
+	const struct bytes record = holder_record(s, a);
+	struct holder holder;
+
+	*out = a->stake;
+	if (!record.data ||
+	    !record_is_read(s, !holder_record_read(&holder, record)))
+		return true;
+
+	const bool is_known = record_current_power(s, out, &holder);
+
+	holder_fini(&holder);
+	return is_known;
+}
+
+static bool is_on_council(struct proven *s, const struct public_key *key)
+{
+	const struct bytes record = record_single(s, RECORD_SETTINGS);
+	struct settings settings = {0};
+
+	if (!record.data ||
+	    !record_is_read(s, settings_record_read(&settings, record)))
+		return false;
+	for (uint32_t i = 0; i < settings.council.count; i++) {
+		if (public_key_equal(&settings.council.members[i], key))
+			return true;
+	}
+	return false;
+}
+
+uint64_t record_byte_limit(struct proven *s, const struct account_view *a,
+			   const struct governance_params *params)
+{
+	const uint64_t limit =
+		governance_param_global(params, PARAM_BYTES_PER_EPOCH);
+	const uint64_t needed =
+		governance_param_global(params, PARAM_PROPOSAL_MIN_STAKE);
+	uint64_t power = 0;
+
+	(void)record_stake(s, &power, a);
+	if (limit <= HOLDER_BYTES_PER_EPOCH || !holder_record(s, a).data ||
+	    (power > 0 && power >= needed) || is_on_council(s, &a->key))
+		return limit;
+	return HOLDER_BYTES_PER_EPOCH;
 }
 
 /* The reading that the request selects. */

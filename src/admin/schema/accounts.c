@@ -4,6 +4,16 @@
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
 
+#define FIELD_POWER_UNKNOWN(prefix)                                            \
+	{                                                                      \
+		prefix "power_unknown", "boolean or absent", UNIT_NONE,        \
+			"True for a token holder without attested power in "   \
+			"the two newest "                                      \
+			"readings, whose `stake` is then 0. For other "        \
+			"holders, `stake` is "                                 \
+			"the later of those values"                            \
+	}
+
 static const struct rpc_param ACCOUNT_PARAMS[] = {
 	{"account", RPC_HASH, true, "Public key of the account"},
 	PARAM_PROOF,
@@ -72,7 +82,8 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	 "Part of the byte budget that the account has used in this governance "
 	 "epoch, from protocol version 9 on"},
 	{"bytes_limit", "decimal or absent", UNIT_SIZE,
-	 "The byte budget, account.bytes_per_epoch"},
+	 "The byte budget: account.bytes_per_epoch, or at most 16 KiB for a "
+	 "token holder below proposal.min_stake who is not on the council"},
 	{"delegations[]", "delegation", UNIT_NONE,
 	 "Delegations that the account has made"},
 	{"delegations_received.count", "number", UNIT_COUNT,
@@ -86,6 +97,7 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	 "Number of the account's proposals in state submitted or voting"},
 	{"drafts", "number", UNIT_COUNT,
 	 "Number of the account's draft proposals"},
+	FIELD_POWER_UNKNOWN(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -208,6 +220,7 @@ static const struct rpc_field VOTER_POWER_RESULT[] = {
 	{"ended_roles[]", "ended_role or absent", UNIT_NONE,
 	 "A delegate or guardian who is no longer a member; absent if there "
 	 "is none"},
+	FIELD_POWER_UNKNOWN(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -355,6 +368,7 @@ static const struct rpc_field VOTER_LIST_RESULT[] = {
 	{"voters[].stake_maturing", "decimal or absent", UNIT_TOKENS,
 	 "Stake that does not count in votes yet, in micro-tokens; absent if "
 	 "there is none"},
+	FIELD_POWER_UNKNOWN("voters[]."),
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

@@ -630,11 +630,12 @@ static const struct rpc_field OBSTACLE[] = {
 	 "Reason why the account has no voting power: excluded, no_member, "
 	 "invited, new_key (the current key is too new for this vote), "
 	 "came_later (joined after voting opened), probation (joined too "
-	 "recently for a vote on the register), no_reputation, maturing or "
-	 "too_little_stake"},
+	 "recently for a vote on the register), no_reputation, maturing, "
+	 "too_little_stake or power_unknown (the validators have not attested "
+	 "the holder's power in the vote's reading)"},
 	{"remedy", "string", UNIT_NONE,
 	 "Recommended next step: ask_registrar, accept_invitation, next_vote, "
-	 "earn_reputation, wait or get_stake"},
+	 "earn_reputation, wait, get_stake or request_power (`power.request`)"},
 	{"until_ms", "time or null", UNIT_TIME,
 	 "Time at which enough stake will have matured, or at which probation "
 	 "ends; null unless `why` is maturing or probation"},

@@ -183,8 +183,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 	if (json_object_get(v, "lacking"))
 		printf("incomplete  %s\n", json_get_text(v, "lacking"));
 	show_recent_proposals(json_object_get(v, "proposals"));
-	/* A holder's limit depends on the power. */
-	if (json_get_number(v, "bytes_limit") > 0 && !cli_power_token(cli))
+	if (json_get_number(v, "bytes_limit") > 0)
 		printf("budget      %s of %s bytes used in this governance "
 		       "epoch; resets %s\n",
 		       show_count(json_get_number(v, "bytes_used")),

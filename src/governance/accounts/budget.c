@@ -98,12 +98,19 @@ uint32_t budget_used(const struct governance *g, struct budget_usage usage,
 	return usage.epoch == g->accounts.epoch && !is_over ? usage.bytes : 0;
 }
 
+uint64_t budget_limit(const struct governance *g, uint32_t account)
+{
+	return power_byte_limit(
+		g, account,
+		governance_param_global(&g->params, PARAM_BYTES_PER_EPOCH));
+}
+
 enum err budget_check(const struct governance *g, uint32_t account,
 		      uint32_t used, size_t size, struct err_text *text)
 {
 	const uint64_t general =
 		governance_param_global(&g->params, PARAM_BYTES_PER_EPOCH);
-	const uint64_t limit = power_byte_limit(g, account, general);
+	const uint64_t limit = budget_limit(g, account);
 
 	if (used + size <= limit)
 		return ERR_OK;

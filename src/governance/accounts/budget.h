@@ -39,6 +39,9 @@ size_t budget_charge_of(const struct payload *payload, size_t size);
 uint32_t budget_used(const struct governance *g, struct budget_usage usage,
 		     uint64_t time_ms);
 
+/* The size of the account's budget. */
+uint64_t budget_limit(const struct governance *g, uint32_t account);
+
 /* Check that `size` more bytes fit. Fails with ERR_BYTE_BUDGET. */
 enum err budget_check(const struct governance *g, uint32_t account,
 		      uint32_t used, size_t size,

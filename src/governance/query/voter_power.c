@@ -27,7 +27,34 @@ static struct carry_graph graph_of_now(const struct governance *g,
 	};
 }
 
+struct holding governance_holding(const struct governance *g, uint32_t account)
+{
+	const struct governance_account *a = governance_account(g, account);
+	struct holding out = {a->power.tokens, a->eligible, false};
+
+	if (!governance_holder(g, account))
+		return out;
+	out.is_unknown = !governance_current_power(g, account, &out.stake);
+	out.is_eligible =
+		!out.is_unknown && !a->excluded && out.stake >= min_stake(g);
+	return out;
+}
+
 /* ---- Obstacles ---- */
+
+static struct obstacle holder_obstacle(const struct holder *holder,
+				       uint32_t reading, uint64_t minimum)
+{
+	const uint64_t needed = minimum > 0 ? minimum : 1;
+	uint64_t power = 0;
+
+	if (!holder_power_in(holder, reading, &power))
+		return (struct obstacle){.kind = OBSTACLE_POWER_UNKNOWN};
+	if (power >= needed)
+		return (struct obstacle){.kind = OBSTACLE_NONE};
+	return (struct obstacle){.kind = OBSTACLE_TOO_LITTLE_STAKE,
+				 .stake = needed - power};
+}
 
 /* The account's mature stake gives it no weight. */
 static struct obstacle stake_obstacle(const struct governance *g,
@@ -73,11 +100,11 @@ struct obstacle governance_obstacle(const struct governance *g,
 {
 	const struct governance_account *a = governance_account(g, account);
 	enum obstacle_kind kind = register_obstacle(g, account);
-	uint64_t power;
+	const struct holder *holder = governance_holder(g, account);
 
-	if (governance_current_power(g, account, &power) &&
-	    power >= min_stake(g))
-		return (struct obstacle){.kind = kind};
+	if (holder && kind == OBSTACLE_NONE)
+		return holder_obstacle(holder, power_snapshot_epoch(g),
+				       min_stake(g));
 	if (kind != OBSTACLE_NONE || (a->eligible && !power_is_zero(&a->power)))
 		return (struct obstacle){.kind = kind};
 	return stake_obstacle(g, account);
@@ -86,12 +113,16 @@ struct obstacle governance_obstacle(const struct governance *g,
 /* The reason why an account has no weight in this vote. */
 static struct obstacle vote_obstacle(const struct governance *g,
 				     const struct rules *rules,
+				     const struct snapshot *at,
 				     uint32_t account)
 {
 	const struct governance_account *a = governance_account(g, account);
+	const struct holder *holder = governance_holder(g, account);
 
 	if (register_obstacle(g, account) != OBSTACLE_NONE)
 		return governance_obstacle(g, account);
+	if (holder)
+		return holder_obstacle(holder, at->epoch, at->vote_min_stake);
 	if (a->eligible &&
 	    tally_weight(rules, &governance_total(g)->power, &a->power) > 0)
 		return (struct obstacle){.kind = OBSTACLE_CAME_LATER};
@@ -324,7 +355,7 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	else if (member_is_invitation(g, account) && is_eligible)
 		out->obstacle.kind = OBSTACLE_INVITED;
 	else if (tally_weight(&p->rules, &out->total, &out->own) == 0)
-		out->obstacle = vote_obstacle(g, &p->rules, account);
+		out->obstacle = vote_obstacle(g, &p->rules, &graph.at, account);
 	else if (is_key_new)
 		out->obstacle.kind = OBSTACLE_NEW_KEY;
 	if (b) {

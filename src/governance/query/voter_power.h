@@ -19,7 +19,8 @@
 	X(PROBATION, "probation", "next_vote")                                 \
 	X(NO_REPUTATION, "no_reputation", "earn_reputation")                   \
 	X(MATURING, "maturing", "wait")                                        \
-	X(TOO_LITTLE_STAKE, "too_little_stake", "get_stake")
+	X(TOO_LITTLE_STAKE, "too_little_stake", "get_stake")                   \
+	X(POWER_UNKNOWN, "power_unknown", "request_power")
 
 enum obstacle_kind {
 	OBSTACLE_NONE,
@@ -34,6 +35,15 @@ struct obstacle {
 	uint64_t until_ms; /* the end of OBSTACLE_MATURING or _PROBATION */
 	uint64_t stake;	   /* OBSTACLE_TOO_LITTLE_STAKE: what it lacks */
 };
+
+/* An account's mature stake, or a holder's current power. */
+struct holding {
+	uint64_t stake;
+	bool is_eligible;
+	bool is_unknown; /* the holder has no current power; `stake` is 0 */
+};
+
+struct holding governance_holding(const struct governance *g, uint32_t account);
 
 /* In any vote that opened now. */
 struct obstacle governance_obstacle(const struct governance *g,

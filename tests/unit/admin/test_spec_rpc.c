@@ -216,6 +216,8 @@ static bool is_tested_with_processes(const char *name)
 		"previous_guardians[].name",
 		"previous_threshold",
 		"voters[].stake_maturing",
+		"voters[].power_unknown",
+		"power_unknown",
 		"[].gateway_age_ms",
 		"[].excess_backing",
 		"wallet_recovery",
