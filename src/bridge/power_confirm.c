@@ -24,6 +24,9 @@ struct page_check {
 	struct page_bits proven; /* the grant's proof is valid */
 	struct page_bits by_key; /* so is its ECDSA signature */
 	struct page_bits good, bad;
+	uint32_t reading;
+	struct page_bits awaited; /* called before the ledger had the power */
+	struct evm_address addresses[PAGE_ENTRIES_MAX]; /* of those bits */
 	UT_hash_handle hh;
 };
 
@@ -140,6 +143,41 @@ static enum err verify_grant(struct pass *p, uint32_t index,
 	return ERR_OK;
 }
 
+static bool has_power(const struct power_work *w, uint32_t reading,
+		      const struct evm_address *address)
+{
+	const struct holder *holder =
+		governance_find_holder(power_governance(w), NULL, address);
+	uint64_t unused = 0;
+
+	return holder && holder_power_in(holder, reading, &unused);
+}
+
+static void note_call(const struct pass *p, uint32_t index,
+		      const struct evm_address *address)
+{
+	if (has_power(p->w, p->page->reading, address))
+		return;
+	p->check->reading = p->page->reading;
+	p->check->addresses[index] = *address;
+	page_bits_add(&p->check->awaited, index);
+}
+
+/* A quorum can settle a page before this validator has checked it. Without this
+ * refund, the slowest validator would spend its allowance on an honest
+ * sponsor's entries, and then stop confirming them. */
+static void refund_settled(struct power_work *w, const struct page_check *check)
+{
+	const struct reading *reading =
+		governance_reading(power_governance(w), check->reading);
+
+	for (uint32_t i = 0; reading && i < PAGE_ENTRIES_MAX; i++) {
+		if (page_bits_has(&check->awaited, i) &&
+		    has_power(w, check->reading, &check->addresses[i]))
+			power_call_refund(w, reading, &check->addresses[i]);
+	}
+}
+
 /* The call is queued first, so that a page needs only one batch. A wallet's
  * refusal is no dispute, because its owners can change between two calls. */
 static enum err check_entry(struct pass *p, uint32_t index,
@@ -155,6 +193,8 @@ static enum err check_entry(struct pass *p, uint32_t index,
 	if (!e)
 		e = power_call_votes(p->w, &power, reading, &entry->address,
 				     &p->payer);
+	if (e == ERR_BUSY)
+		note_call(p, index, &entry->address);
 	if (!e && power != entry->power) {
 		reject(p, index, "a holder's voting power");
 		return ERR_CHAIN_ANSWER;
@@ -260,8 +300,10 @@ void power_confirm_poll(struct power_work *w)
 		struct page_check *check = next;
 
 		next = check->hh.next;
-		if (!governance_page(g, check->number))
-			drop(&w->confirm, check);
+		if (governance_page(g, check->number))
+			continue;
+		refund_settled(w, check);
+		drop(&w->confirm, check);
 	}
 	for (uint32_t i = 0; governance_page_at(g, i); i++) {
 		struct page_bits open;

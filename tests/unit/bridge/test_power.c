@@ -1,6 +1,8 @@
 /* Tests of the validators' work for voting power from a token. */
 #include "tests/unit/bridge/power_network.h"
 
+#include "bridge/mainchain.h"
+#include "bridge/power_work.h"
 #include "chain/abi.h"
 #include "crypto/power_request.h"
 
@@ -108,7 +110,7 @@ static const struct admin_check *row(unsigned node, const char *name)
 			return &rows[i];
 	}
 	fail_msg("there is no row %s", name);
-	return NULL;
+	return rows;
 }
 
 static void expect_text(const struct admin_check *check, const char *part)
@@ -583,6 +585,32 @@ static void a_crowd_costs_one_call_for_each_voter(void **state)
 				MOCK_HOLDERS * 11 / 10);
 }
 
+static void a_slow_validator_keeps_its_allowance(void **state)
+{
+	struct client v;
+
+	(void)state;
+	net.chain_settings = ", calls_per_day: 100000";
+	network_start();
+
+	const struct bucket *bucket =
+		&net.nodes[3].bridge->power->confirm.allowances[0].votes;
+
+	sign_up(&v, 0, 5, 0);
+	expect_power(0, &v, 5, 2);
+	network_run(MS_SECOND);
+
+	const uint64_t before = bucket->milli;
+
+	assert_true(before > 0);
+	chain.is_slow[3] = true;
+	sign_up(&v, 1, 5, 0);
+	expect_power(0, &v, 5, 3);
+	chain.is_slow[3] = false;
+	network_run(MS_SECOND);
+	assert_true(bucket->milli >= before);
+}
+
 static void strangers_cannot_delay_known_holders(void **state)
 {
 	struct client v;
@@ -647,6 +675,7 @@ int main(void)
 		TEST(a_contract_wallet_decides_about_its_grant),
 		TEST(an_outage_uses_no_voting_time),
 		TEST(a_crowd_costs_one_call_for_each_voter),
+		TEST(a_slow_validator_keeps_its_allowance),
 		TEST(strangers_cannot_delay_known_holders),
 		TEST(a_holder_cannot_fill_blocks_with_grants),
 	};

@@ -204,8 +204,16 @@ static void respond(struct chain_post *post)
 
 void token_chain_respond(void)
 {
-	while (pending)
-		respond(pending);
+	struct chain_post *post = pending;
+
+	while (post) {
+		if (chain.is_slow[post->endpoint]) {
+			post = post->next;
+			continue;
+		}
+		respond(post);
+		post = pending;
+	}
 }
 
 /* --- chain/http.h --- */

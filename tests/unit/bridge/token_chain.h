@@ -30,6 +30,7 @@ struct token_chain {
 	uint64_t supply;
 	enum endpoint_mode mode[MOCK_ENDPOINTS];
 	unsigned calls[MOCK_ENDPOINTS];
+	bool is_slow[MOCK_ENDPOINTS]; /* its responses wait */
 	struct {
 		struct evm_address address;
 		uint64_t tokens;
