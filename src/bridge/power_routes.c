@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "bridge/bridge.h"
 #include "bridge/mainchain.h"
+#include "bridge/power_wire.h"
 #include "bridge/power_work.h"
 #include "crypto/keyed_uthash.h"
 #include "crypto/power_request.h"
@@ -19,12 +20,7 @@
 #define RELAY_MS    1000U
 #define PAUSE_MS    1000U /* between rounds */
 #define VERDICT_MS  5000U /* a wallet can approve a grant later */
-#define HOPS_MAX    4U
 #define PEER_RATE   1000U /* requests per second */
-
-#define REQUEST_BYTES_MAX                                                      \
-	(1 + 4 + PUBLIC_KEY_BYTES + SIGNATURE_BYTES + POWER_ENTRY_BYTES_MAX)
-#define RESULT_BYTES (HASH_BYTES + 2 + 8)
 
 /* The peers that have returned the same result in a round. */
 struct agreement {
@@ -63,25 +59,6 @@ struct power_route {
 };
 
 /* --- Requests --- */
-
-static bool read_request(struct power_request *out, struct bytes message)
-{
-	struct reader in;
-
-	*out = (struct power_request){0};
-	reader_init(&in, message.data, message.size);
-
-	const uint8_t hops = read_u8(&in);
-
-	out->reading = read_u32(&in);
-	read_copy(&in, out->key.b, PUBLIC_KEY_BYTES);
-	read_copy(&in, out->signature.b, SIGNATURE_BYTES);
-	power_entry_read(&in, &out->entry);
-	return reader_done(&in) && hops <= HOPS_MAX && out->entry.power == 0 &&
-	       !evm_address_is_zero(&out->entry.address) &&
-	       (!out->entry.has_grant ||
-		public_key_equal(&out->entry.grant.key, &out->key));
-}
 
 static struct hash id_of(struct bytes message)
 {
@@ -225,7 +202,8 @@ static enum err add(struct mainchain *m, struct power_route **out,
 	memcpy(route->message, message.data, message.size);
 	route->size = message.size;
 	route->request.id = id_of(message);
-	(void)read_request(&r, (struct bytes){route->message, message.size});
+	(void)power_request_read(&r,
+				 (struct bytes){route->message, message.size});
 
 	enum err e = check_state(m->power, &unused, &r, text);
 
@@ -468,7 +446,7 @@ static void route_request(struct mainchain *m, struct power_progress *out,
 	struct power_request r;
 
 	*out = (struct power_progress){.state = POWER_PENDING};
-	(void)read_request(&r, message);
+	(void)power_request_read(&r, message);
 
 	enum err e = check_state(m->power, &out->power, &r, &out->text);
 
@@ -497,16 +475,12 @@ static void route_request(struct mainchain *m, struct power_progress *out,
 void mainchain_request_power(struct mainchain *m, struct power_progress *out,
 			     const struct power_request *request)
 {
-	uint8_t message[REQUEST_BYTES_MAX];
+	uint8_t message[POWER_REQUEST_BYTES_MAX];
 	struct writer w;
 
 	writer_init(&w, message, sizeof(message));
-	write_u8(&w, 0);
-	write_u32(&w, request->reading);
-	write_bytes(&w, request->key.b, PUBLIC_KEY_BYTES);
-	write_bytes(&w, request->signature.b, SIGNATURE_BYTES);
-	power_entry_write(&w, &request->entry);
-	route_request(m, out, (struct bytes){message, w.size}, HOPS_MAX);
+	power_request_write(&w, request);
+	route_request(m, out, (struct bytes){message, w.size}, POWER_HOPS_MAX);
 }
 
 /* --- Peers --- */
@@ -529,13 +503,11 @@ static void take_result(struct mainchain *m, const struct public_key *peer,
 static void send_result(struct mainchain *m, const struct public_key *peer,
 			const struct hash *id, enum err code, uint64_t power)
 {
-	uint8_t message[RESULT_BYTES];
+	uint8_t message[POWER_RESULT_BYTES];
 	struct writer w;
 
 	writer_init(&w, message, sizeof(message));
-	write_bytes(&w, id->b, HASH_BYTES);
-	write_u16(&w, (uint16_t)code);
-	write_u64(&w, power);
+	power_result_write(&w, &(struct power_result){*id, code, power});
 	(void)m->host.send(m->host.context, peer, BRIDGE_POWER_RESULT,
 			   (struct bytes){message, w.size});
 }
@@ -577,7 +549,7 @@ static bool on_request(struct mainchain *m, const struct public_key *peer,
 	struct power_progress progress = {.reason = ERR_NOT_READY};
 	struct power_request r;
 
-	if (!read_request(&r, message))
+	if (!power_request_read(&r, message))
 		return false;
 
 	const struct hash id = id_of(message);
@@ -597,21 +569,14 @@ static bool on_request(struct mainchain *m, const struct public_key *peer,
 bool mainchain_on_message(struct mainchain *m, const struct public_key *peer,
 			  enum bridge_message kind, struct bytes message)
 {
-	struct reader in;
-	struct hash id;
+	struct power_result result;
 
 	if (!m->power)
 		return false;
 	if (kind == BRIDGE_POWER_REQUEST)
 		return on_request(m, peer, message);
-	reader_init(&in, message.data, message.size);
-	read_copy(&in, id.b, HASH_BYTES);
-
-	const enum err code = error_from_number(read_u16(&in));
-	const uint64_t power = read_u64(&in);
-
-	if (!reader_done(&in))
+	if (!power_result_read(&result, message))
 		return false;
-	take_result(m, peer, &id, code, power);
+	take_result(m, peer, &result.id, result.code, result.power);
 	return true;
 }

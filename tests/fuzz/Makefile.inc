@@ -152,7 +152,16 @@ tests_fuzz_replay_sealed_record_SOURCES = \
 	tests/fuzz/fuzz_sealed_record.c tests/fuzz/replay.c
 tests_fuzz_replay_sealed_record_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
 
+check_PROGRAMS += tests/fuzz/replay_power_wire
+tests_fuzz_replay_power_wire_SOURCES = \
+	tests/fuzz/fuzz_power_wire.c tests/fuzz/replay.c
+tests_fuzz_replay_power_wire_LDADD = $(BRIDGE_LIBS)
+
 if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_power_wire
+tests_fuzz_fuzz_power_wire_SOURCES = tests/fuzz/fuzz_power_wire.c
+tests_fuzz_fuzz_power_wire_LDADD = $(BRIDGE_LIBS)
+tests_fuzz_fuzz_power_wire_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_sealed_record
 tests_fuzz_fuzz_sealed_record_SOURCES = tests/fuzz/fuzz_sealed_record.c
 tests_fuzz_fuzz_sealed_record_LDADD = $(tests_fuzz_replay_jsonrpc_LDADD)
