@@ -11,7 +11,8 @@ import pytest
 
 from lib import wallet
 from lib.anvil import KEYS
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
+from lib.backups import at
 from lib.daemon import Daemon
 from lib.holders import FOR, Holder
 from lib.joining import Joiner, address, certified
@@ -19,14 +20,19 @@ from lib.listener import Listener
 from lib.metrics import metrics
 from lib.network import Rpc, wait_until
 from lib.openapi import faults
+from lib.output import plain
 from lib.passes import make_pass
+from lib.postgres import Postgres
+from lib.remote import Member, wait_proven
 from lib.rpcproxy import Refusal, RpcProxy
 from lib.safe import create_safe, sign_as_safe
-from lib.token_power import FAUCET, Token, Wallet, start_network, token_chain
+from lib.token_power import FAUCET, Token, Wallet, start_network, token_chain, wait_reading
+from lib.topology import hide, set_peers
 
 MICRO = 10 ** 6
 DAY_MS = 86400000
 PARAMS = [f"epoch.length_ms={DAY_MS}", "standard.voting_ms=3600000", "power.outage_ms=6000"]
+PROPOSERS = f"proposal.min_stake={100 * MICRO}"
 STANDARD = 1
 
 
@@ -61,6 +67,10 @@ class Site:
             content = document["paths"][f"/api/{method}"]["get"]["responses"]["200"]["content"]
             expect(method, list(faults(result, content["application/json"]["schema"],
                                        document["components"]["schemas"])), [])
+
+
+def account_of(holder):
+    return "00" * 12 + str(holder)[2:].lower()
 
 
 def rows_of(node):
@@ -100,6 +110,21 @@ def check_parameters(site, request):
             ("power.get", {"reading": 0, "proposal": 1}, "invalid_params"),
             ("power.get", {"proposal": 7}, "unknown_proposal")]:
         expect(f"{method} {params}", site.post(method, **params).refusal[1], error)
+
+
+def check_voters(net, large, small):
+    """`large` has 50,000 tokens, and `small` has 20."""
+    node = net.nodes[0]
+    rows = node.rpc("voter.list", limit=1)
+    rows = rows["voters"] + node.rpc("voter.list", limit=1, cursor=rows["cursor"])["voters"]
+    expect("the ranking", [(row["account"], row["stake"], row["eligible"]) for row in rows],
+           [(account_of(large), str(50000 * MICRO), True),
+            (account_of(small), str(20 * MICRO), True)])
+    general = node.rpc("voter.get", account=node.node_id)["bytes_limit"]
+    for holder, tokens, limit in (large, 50000, general), (small, 20, "16384"):
+        voter = node.rpc("voter.get", account=account_of(holder))
+        expect("voter.get", (voter["stake"], voter["eligible"], voter["bytes_limit"]),
+               (str(tokens * MICRO), True, limit))
 
 
 def check_limit(site, request):
@@ -151,7 +176,7 @@ def test_power_requests(context):
         safe = token.fund(create_safe(chain, FAUCET, signs=True), 20)
         chain.anvil.mine(4)
         net = start_network(context, token, url=proxy.url, validators=2, observers=1,
-                            params=PARAMS, settings=["http.access=members"])
+                            params=[*PARAMS, PROPOSERS], settings=["http.access=members"])
         proxy.lie = refuse_history
         node, observer = net.nodes[0], net.nodes[-1]
         wait_until("a reading", 60, lambda: observer.rpc("power.get")["reading"])
@@ -183,6 +208,7 @@ def test_power_requests(context):
                "bad_grant")
         owners = functools.partial(sign_as_safe, chain, safe, "0x" + KEYS[0])
         expect("the Safe", Holder(node, safe, owners).attest(site, 0)["power"], str(20 * MICRO))
+        check_voters(net, ada, safe)
         site.check_results()
         check_parameters(site, first.request(0))
         check_limit(site, first.request(0))
@@ -192,3 +218,96 @@ def test_power_requests(context):
         wait_until("the replaced key loses access", 30,
                    lambda: site.post("proposal.list").status == 403)
         expect("requests for logs", proxy.seen["eth_getLogs"], 0)
+
+
+def check_postgres(context, net, holder):
+    with Postgres(context.folder) as pg:
+        net.nodes[0].cli("export", "postgres", "--once", expect=0)
+        expect("the exported ballot", pg.rows(
+            "SELECT account, weight FROM ballots JOIN accounts USING (account)"),
+            [[account_of(holder), 20 * MICRO]])
+
+
+@pytest.mark.slow
+def test_reports_of_power_that_is_not_attested(context):
+    """A holder's value is current for two readings, and counts in no later vote."""
+    with token_chain(context) as chain:
+        token = Token(chain)
+        ada, ben = token.fund(Wallet("ada"), 50000), token.fund(Wallet("ben"), 20)
+        chain.anvil.mine(4)
+        net = start_network(context, token, params=[
+            "epoch.length_ms=8000", "standard.voting_ms=3600000", "checkpoint.ms=300", PROPOSERS])
+        node, account = net.nodes[0], account_of(ben)
+        first, second = Holder(node, ada, ada.sign), Holder(node, ben, ben.sign)
+
+        def attest(holder):
+            reading = node.rpc("power.get")["reading"]
+            return reading and holder.attest(node.rpc, reading["number"])["state"] == "attested"
+        wait_until("Ben is attested", 60, lambda: attest(second))
+        remote = Member(net)
+
+        def proven():
+            wait_proven(node)
+            remote("voter", "list")
+            return remote("voter", "show", account).data
+        for _ in range(2):
+            proven()
+            wait_reading(net, chain)
+        voter = proven()
+        expect("two readings later", (voter["stake"], voter["eligible"], voter["power_unknown"]),
+               ("0", False, True))
+        expect_in("power_unknown", plain(net, "voter", "list", "-o", "csv"))
+
+        wait_until("Ada is attested", 60, lambda: attest(first))
+        first.send(node, 0, wallet.proposal(STANDARD, b"Fund the relay"))
+        net.wait_state(1, "voting", node)
+
+        def standing():
+            return node.rpc("voter.agenda", account=account)["votes"][0]
+        for result in standing(), node.rpc("voter.power", account=account):
+            expect("the obstacle", (result["obstacle"]["why"], result["obstacle"]["remedy"]),
+                   ("power_unknown", "request_power"))
+        second.attest(node.rpc, node.rpc("power.get", proposal=1)["reading"]["number"])
+        expect("after the request", (standing()["may_vote"], standing()["obstacle"]), (True, None))
+        second.send(node, 0, wallet.vote([(1, FOR)]))
+        check_postgres(context, net, ben)
+
+
+@pytest.mark.slow
+def test_a_hidden_validator_confirms_after_a_state_sync(context):
+    """No entry settles without the hidden validator, because there are only two."""
+    with token_chain(context) as chain:
+        token = Token(chain)
+        wallets = [token.fund(Wallet(name), 50000) for name in ("ada", "ben", "cleo", "dan")]
+        eve = Wallet("eve")
+        token.mint(eve, 700)
+        chain.anvil.mine(4)
+        net = start_network(context, token, validators=2, observers=2, params=[
+            *PARAMS[:2], "consensus.heartbeat_ms=300", "checkpoint.ms=300"])
+        other, hidden, sentry, observer = net.nodes
+        wait_until("a reading", 60, lambda: other.rpc("power.get")["reading"])
+        ada, ben, cleo, dan = [Holder(other, each, each.sign) for each in wallets]
+        ada.attest(other.rpc, 0)
+        ada.send(other, 0, wallet.proposal(STANDARD, b"Fund the relay"))
+        net.wait_state(1, "voting", other)
+
+        certified(other)
+        certified(sentry)
+        for node in hidden, sentry, observer:
+            node.stop()
+        at(net, hidden.folder)("db", "wipe", "--yes")
+        hide(hidden, [sentry])
+        set_peers(sentry, [other], sentry_for=f"[{hidden.node_id}]")
+        for node in sentry, observer, hidden:
+            node.start(ready=False)
+        wait_until("the state sync", 90, lambda: "installed the state snapshot" in hidden.log())
+        for node in net.nodes:
+            node.wait_ready(90)
+        for holder, node in (ben, observer), (cleo, sentry), (dan, hidden):
+            expect(node.name, holder.attest(node.rpc, 0)["power"], str(50000 * MICRO))
+            holder.send(node, 0, wallet.vote([(1, FOR)]))
+        expect("the tally", hidden.rpc("tally.get", proposal=1)["choices"]["for"]["voters"], 3)
+
+        result = Holder(other, eve, eve.sign).attest(observer.rpc, 0)
+        expect("a verdict", (result["state"], "not verified" in result["text"]),
+               ("no_power", False))
