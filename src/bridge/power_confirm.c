@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
+#include "bridge/power_routes.h"
 #include "bridge/power_work.h"
 #include "crypto/keyed_uthash.h"
 
@@ -207,10 +208,12 @@ static enum err check_entry(struct pass *p, uint32_t index,
 		e = power_call_wallet(p->w, entry, &p->payer);
 	if (e == ERR_BAD_GRANT)
 		page_bits_add(&p->check->bad, index);
-	if (!e) {
+	if (!e)
 		page_bits_add(&p->check->good, index);
+	/* Otherwise a sponsor could repeat more settled entries than the cache
+	 * keeps, at no cost. */
+	if (!e && !power_entry_has_settled(p->w, reading->epoch, entry))
 		power_call_refund(p->w, reading, &entry->address);
-	}
 	return e;
 }
 

@@ -18,7 +18,8 @@ struct power_sponsor {
 	struct payload_power_page entries, probe; /* being submitted */
 	uint8_t data[PAGE_DATA_BYTES];
 	uint64_t next_page_ms, next_probe_ms;
-	uint64_t limited; /* requests refused for an allowance */
+	uint64_t probed_alive_ms; /* alive_ms when the last probe was sent */
+	uint64_t limited;	  /* requests refused for an allowance */
 };
 
 size_t power_peer_slot(const struct public_key *peer);

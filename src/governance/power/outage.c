@@ -4,6 +4,8 @@
 
 /* Probes are due after this fraction of power.outage_ms. */
 #define PROBE_DIVISOR 3U
+/* A probe that is due has this fraction of power.outage_ms to settle. */
+#define GRACE_DIVISOR 6U
 /* Votes are extended ahead by this fraction of the outage so far, so that a
  * long outage rewrites them only a few dozen times. */
 #define ADVANCE_DIVISOR 8U
@@ -13,11 +15,55 @@ static uint64_t outage_ms(const struct governance *g)
 	return g->params.value[PARAM_POWER_OUTAGE_MS];
 }
 
+static uint64_t grace_ms(const struct governance *g)
+{
+	return outage_ms(g) / GRACE_DIVISOR;
+}
+
+/* An emergency vote ends early if no further ballots can change it. */
+static bool ends_early(const struct proposal *p)
+{
+	return p->type == TYPE_EMERGENCY && !proposal_has_fixed_end(p) &&
+	       !proposal_is_hidden(p) && tally_voters(&p->tally) > 0 &&
+	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
+}
+
+/* The earliest end of an open vote that still needs a probe from its last
+ * grace period, or UINT64_MAX. A vote within one grace period needs none. */
+static uint64_t unprobed_end_ms(const struct governance *g)
+{
+	uint64_t end_ms = UINT64_MAX;
+	uint32_t left = g->power.open_votes;
+
+	for (uint32_t number = g->entry_count; left > 0; number--) {
+		const struct proposal *p = &entry_of(g, number)->p;
+
+		if (p->state != STATE_VOTING)
+			continue;
+		left--;
+		if (p->voting_end_ms < end_ms &&
+		    p->voting_end_ms >
+			    later(g->power.status.alive_ms, grace_ms(g)) &&
+		    p->voting_end_ms > later(p->voting_start_ms, grace_ms(g)) &&
+		    !ends_early(p))
+			end_ms = p->voting_end_ms;
+	}
+	return end_ms;
+}
+
+static uint64_t regular_probe_ms(const struct governance *g)
+{
+	return later(g->power.status.alive_ms, outage_ms(g) / PROBE_DIVISOR);
+}
+
 uint64_t governance_probe_due_ms(const struct governance *g)
 {
 	if (g->power.open_votes == 0)
 		return 0;
-	return later(g->power.status.alive_ms, outage_ms(g) / PROBE_DIVISOR);
+
+	const uint64_t last_ms = unprobed_end_ms(g) - grace_ms(g);
+
+	return last_ms < regular_probe_ms(g) ? last_ms : regular_probe_ms(g);
 }
 
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms)
@@ -26,7 +72,7 @@ bool governance_power_is_out(const struct governance *g, uint64_t now_ms)
 	       now_ms > later(g->power.status.alive_ms, outage_ms(g));
 }
 
-void outage_note_alive(struct governance *g, uint64_t time_ms)
+static void outage_note_alive(struct governance *g, uint64_t time_ms)
 {
 	if (time_ms <= g->power.status.alive_ms)
 		return;
@@ -43,14 +89,6 @@ void outage_note_opening(struct governance *g, struct entry *e)
 		outage_note_alive(g, now_ms);
 	if (g->power.status.held_ms > now_ms)
 		vote_extend(g, e, g->power.status.held_ms - now_ms);
-}
-
-/* An emergency vote ends early if no further ballots can change it. */
-static bool ends_early(const struct proposal *p)
-{
-	return p->type == TYPE_EMERGENCY && !proposal_has_fixed_end(p) &&
-	       !proposal_is_hidden(p) && tally_voters(&p->tally) > 0 &&
-	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
 }
 
 static void extend_votes(struct governance *g, uint64_t by_ms)
@@ -78,24 +116,16 @@ static void skip_halt(struct governance *g)
 		status->held_ms = later(status->held_ms, g->halt.length_ms);
 }
 
-void outage_advance(struct governance *g)
+/* Extend the open votes by the part of the time from alive_ms to `until_ms`
+ * that they have not been credited with. */
+static void hold_until(struct governance *g, uint64_t until_ms)
 {
 	struct power_status *status = &g->power.status;
-	const uint64_t now_ms = g->advance.time_ms;
-
-	if (g->power.open_votes > 0 && g->halt.length_ms > 0)
-		skip_halt(g);
-	if (!governance_power_is_out(g, now_ms) || now_ms < status->held_ms)
-		return;
-
-	const uint64_t share_ms = (now_ms - status->alive_ms) / ADVANCE_DIVISOR;
 	const uint64_t since_ms = status->held_ms > status->alive_ms
 					  ? status->held_ms
 					  : status->alive_ms;
 	const uint64_t limit_ms = later(
 		status->alive_ms, g->params.value[PARAM_POWER_HOLD_MAX_MS]);
-	uint64_t until_ms = later(
-		now_ms, share_ms > outage_ms(g) ? share_ms : outage_ms(g));
 
 	if (until_ms > limit_ms)
 		until_ms = limit_ms;
@@ -104,4 +134,35 @@ void outage_advance(struct governance *g)
 	extend_votes(g, until_ms - since_ms);
 	status->held_ms = until_ms;
 	g->power.status_changed = true;
+}
+
+void outage_note_probe(struct governance *g, uint64_t created_ms)
+{
+	if (g->power.open_votes > 0 &&
+	    g->advance.time_ms > later(regular_probe_ms(g), grace_ms(g)))
+		hold_until(g, g->advance.time_ms);
+	outage_note_alive(g, created_ms);
+}
+
+void outage_advance(struct governance *g)
+{
+	const struct power_status *status = &g->power.status;
+	const uint64_t now_ms = g->advance.time_ms;
+	const bool has_halted = g->halt.length_ms > 0;
+
+	if (g->power.open_votes == 0)
+		return;
+	if (has_halted)
+		skip_halt(g);
+	if (now_ms < status->held_ms)
+		return;
+	/* After a halt, the ends of the votes have yet to move. */
+	if (!governance_power_is_out(g, now_ms) &&
+	    (has_halted || now_ms < unprobed_end_ms(g)))
+		return;
+
+	const uint64_t share_ms = (now_ms - status->alive_ms) / ADVANCE_DIVISOR;
+
+	hold_until(g, later(now_ms,
+			    share_ms > outage_ms(g) ? share_ms : outage_ms(g)));
 }

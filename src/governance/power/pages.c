@@ -148,9 +148,12 @@ static uint32_t settle_bits(struct governance *g, struct power_page *page)
 			continue;
 		}
 		page_bits_add(&page->settled, i);
-		outage_note_alive(g, page->created_ms);
+		/* Validators can confirm entries from their caches, so entries
+		 * do not show that the endpoints work. */
 		if (page->kind == PAGE_ENTRIES)
 			entry_settle(g, page->reading, &entry);
+		else
+			outage_note_probe(g, page->created_ms);
 	}
 	return left;
 }

@@ -155,7 +155,7 @@ const struct power_status *governance_power_status(const struct governance *g);
 /* The time from which validators should send a probe, or 0 if no vote is open.
  */
 uint64_t governance_probe_due_ms(const struct governance *g);
-/* Whether a vote is open and no page has settled for power.outage_ms. */
+/* Whether a vote is open and no probe has settled for power.outage_ms. */
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms);
 
 /* ---- Records ---- */

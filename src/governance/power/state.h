@@ -103,7 +103,8 @@ bool page_has_quorum(const struct governance *g, const struct power_page *page,
 /* Extend open votes during an outage. Call at the start of a block. */
 void outage_advance(struct governance *g);
 void outage_note_opening(struct governance *g, struct entry *e);
-void outage_note_alive(struct governance *g, uint64_t time_ms);
+/* Record that a probe or a candidate of that time has settled. */
+void outage_note_probe(struct governance *g, uint64_t created_ms);
 
 /* ---- power_rules.c: each check passes on a network without a token ---- */
 

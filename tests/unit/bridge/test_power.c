@@ -564,6 +564,30 @@ static void an_outage_uses_no_voting_time(void **state)
 			     STATE_VOTING);
 }
 
+/* The last probes of the three votes are due shortly after each other. */
+static void a_vote_without_an_outage_ends_on_time(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&v, 0, 50000, 0);
+	expect_power(OBSERVER, &v, 50000, 2);
+	for (uint32_t i = 0; i < 3; i++) {
+		assert_int_equal(network_apply(&v.request.key, i, submit()),
+				 ERR_OK);
+		network_run(2500);
+	}
+	network_run(6 * MS_SECOND);
+
+	const uint64_t end_ms = governance_proposal(gov(), 3)->voting_end_ms;
+
+	network_run(end_ms + MS_SECOND - net.now_ms);
+	assert_int_not_equal(governance_proposal(gov(), 3)->state,
+			     STATE_VOTING);
+	assert_int_equal(governance_power_status(gov())->held_ms, 0);
+}
+
 /* --- Costs --- */
 
 static void a_crowd_costs_one_call_for_each_voter(void **state)
@@ -674,6 +698,7 @@ int main(void)
 		TEST(a_restarted_validator_confirms_open_pages),
 		TEST(a_contract_wallet_decides_about_its_grant),
 		TEST(an_outage_uses_no_voting_time),
+		TEST(a_vote_without_an_outage_ends_on_time),
 		TEST(a_crowd_costs_one_call_for_each_voter),
 		TEST(a_slow_validator_keeps_its_allowance),
 		TEST(strangers_cannot_delay_known_holders),
