@@ -6,6 +6,7 @@
 #include <string.h>
 
 static const struct public_key NOBODY;
+static const struct signature NO_PROOF;
 
 /* ---- Checks ---- */
 
@@ -90,6 +91,21 @@ static bool take_replace(struct payload_replace *out,
 	       take_owner(&out->owner, pb->owner);
 }
 
+static bool has_proof(const struct payload_sponsor *s)
+{
+	return memcmp(&s->proof, &NO_PROOF, sizeof(NO_PROOF)) != 0;
+}
+
+static bool take_sponsor(struct payload_sponsor *out,
+			 const Bcai__Tx__Sponsor *pb)
+{
+	memset(out, 0, sizeof(*out));
+	return data_take(out->node.b, PUBLIC_KEY_BYTES, pb->node) &&
+	       (pb->proof.len == 0 ||
+		(data_take(out->proof.b, SIGNATURE_BYTES, pb->proof) &&
+		 has_proof(out)));
+}
+
 bool codec_take_validators(struct payload *out, const Bcai__Tx__TxBody *pb)
 {
 	if (out->kind == PAYLOAD_DECLARE)
@@ -97,8 +113,7 @@ bool codec_take_validators(struct payload *out, const Bcai__Tx__TxBody *pb)
 	if (out->kind == PAYLOAD_REPLACE)
 		return take_replace(&out->replace, pb->replace);
 	if (out->kind == PAYLOAD_SPONSOR)
-		return data_take(out->sponsor.node.b, PUBLIC_KEY_BYTES,
-				 pb->sponsor->node);
+		return take_sponsor(&out->sponsor, pb->sponsor);
 	if (out->kind == PAYLOAD_EVIDENCE)
 		out->evidence.raw = (struct bytes){pb->evidence->evidence.data,
 						   pb->evidence->evidence.len};
@@ -146,6 +161,9 @@ bool codec_give_validators(Bcai__Tx__TxBody *body,
 		bcai__tx__sponsor__init(&part->sponsor);
 		part->sponsor.node =
 			data_lend(p->sponsor.node.b, PUBLIC_KEY_BYTES);
+		if (has_proof(&p->sponsor))
+			part->sponsor.proof =
+				data_lend(p->sponsor.proof.b, SIGNATURE_BYTES);
 		body->sponsor = &part->sponsor;
 	} else {
 		bcai__tx__evidence__init(&part->evidence);

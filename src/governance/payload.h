@@ -310,6 +310,7 @@ struct payload_replace {
 
 struct payload_sponsor {
 	struct public_key node;
+	struct signature proof; /* by `node`; zeros: none */
 };
 
 struct payload_evidence {

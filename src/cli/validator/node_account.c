@@ -1,15 +1,18 @@
 #include "cli/validator/node_account.h"
 
+#include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "governance/validators/sponsor.h"
+#include "base/files.h"
 
 #include <string.h>
 
 /* The way of creating an account that the connected network has. */
-enum account_way { BY_TRANSFER, BY_SPONSOR, BY_ELECTION };
+enum account_way { BY_TRANSFER, BY_SPONSOR, BY_VALIDATOR, BY_ELECTION };
 
 /* `params` is the result of params.list. If the version is unknown, the node
  * decides whether sponsoring is possible. */
@@ -17,6 +20,8 @@ static enum account_way way_of(struct cli *cli, const json_t *params)
 {
 	uint64_t protocol;
 
+	if (rules_listed_param(params, "power.token"))
+		return BY_VALIDATOR;
 	if (!rules_listed_param(params, "members.equal"))
 		return BY_TRANSFER;
 	protocol = rules_protocol(cli);
@@ -36,7 +41,7 @@ static int refuse_old_protocol(struct cli *cli)
 }
 
 /* Build the transaction that creates an account for `node`. */
-static int make_payload(struct cli *cli, struct payload *out,
+static int make_payload(struct cli *cli, struct payload *out, bool *needs_proof,
 			const struct public_key *node)
 {
 	enum account_way way;
@@ -46,6 +51,7 @@ static int make_payload(struct cli *cli, struct payload *out,
 	if (failed)
 		return failed;
 	way = way_of(cli, params);
+	*needs_proof = way == BY_VALIDATOR;
 	if (way == BY_TRANSFER)
 		*out = (struct payload){
 			.kind = PAYLOAD_TRANSFER,
@@ -86,21 +92,74 @@ static int refuse_without_member(struct cli *cli)
 	return cli_refused(cli, &error);
 }
 
+/* Sign the proof with the key of the node in the data directory. */
+static int prove(struct cli *cli, struct payload_sponsor *s)
+{
+	char keys[sizeof(cli->keys)];
+	struct secret_key *key = NULL;
+	struct hash genesis, digest;
+	uint64_t now_ms;
+	int failed = cli_network(cli, &genesis, &now_ms);
+
+	memcpy(keys, cli->keys, sizeof(keys));
+	if (!failed)
+		failed = node_account_sign_as_node(cli);
+	if (!failed)
+		failed = cli_open_key(cli, cli->signer, &key);
+	memcpy(cli->keys, keys, sizeof(keys));
+	cli->signer = NULL;
+	if (failed)
+		return failed;
+	sponsor_proof_digest(&digest, &genesis, &s->node);
+	failed = cli_sign_digest(cli, &s->proof, key, &digest);
+	secret_key_free(&key);
+	return failed;
+}
+
+static int refuse_without_validator(struct cli *cli,
+				    const struct payload_sponsor *s)
+{
+	char node[2 * PUBLIC_KEY_BYTES + 1], proof[2 * SIGNATURE_BYTES + 1];
+	char hint[ERR_TEXT_BYTES];
+
+	hex_encode(node, s->node.b, PUBLIC_KEY_BYTES);
+	hex_encode(proof, s->proof.b, SIGNATURE_BYTES);
+	snprintf(
+		hint, sizeof(hint),
+		"on a validator, run: bcai-gov validator sponsor %s --proof %s",
+		node, proof);
+	return cli_fail_with(cli, ERR_UNKNOWN_ACCOUNT,
+			     "the node key has no account yet", hint);
+}
+
+int node_account_sign_as_node(struct cli *cli)
+{
+	cli->signer = "node";
+	return file_path(cli->keys, cli->data_dir, "keys")
+		       ? cli_fail_code(cli, ERR_IO, cli->data_dir)
+		       : CLI_EXIT_OK;
+}
+
 int node_account_ensure(struct cli *cli, bool *exists,
 			const struct public_key *node)
 {
 	const bool finalized = cli->finalized;
 	struct payload payload;
+	bool needs_proof = false;
 	json_t *result;
 	int failed = find_account(cli, exists, node);
 
 	if (failed || *exists)
 		return failed;
-	failed = make_payload(cli, &payload, node);
+	failed = make_payload(cli, &payload, &needs_proof, node);
+	if (!failed && needs_proof)
+		failed = prove(cli, &payload.sponsor);
 	if (failed)
 		return failed;
 	if (!cli_option(cli, "as"))
-		return refuse_without_member(cli);
+		return needs_proof
+			       ? refuse_without_validator(cli, &payload.sponsor)
+			       : refuse_without_member(cli);
 	cli->finalized = true;
 	failed = cli_transact(cli, &payload, &result);
 	cli->finalized = finalized;
@@ -128,11 +187,26 @@ void node_account_warn_owner(struct cli *cli)
 	json_decref(params);
 }
 
+/* Only validators can sponsor here, so the node key signs by default. */
+static int take_proof(struct cli *cli, struct payload_sponsor *s)
+{
+	const char *proof = cli_option(cli, "proof");
+
+	if (!proof ||
+	    !hex_decode(s->proof.b, SIGNATURE_BYTES, proof, strlen(proof)))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "this network needs --proof with the 128 "
+				     "hex digits that \"validator declare\" "
+				     "prints on the new node");
+	return cli_option(cli, "as") ? CLI_EXIT_OK
+				     : node_account_sign_as_node(cli);
+}
+
 static int cmd_VALIDATOR_SPONSOR(struct cli *cli)
 {
 	struct payload payload;
 	struct public_key node;
-	bool exists = false;
+	bool exists = false, needs_proof = false;
 	int failed = cli_public_key(cli, cli->words[0], &node);
 
 	if (!failed)
@@ -143,9 +217,21 @@ static int cmd_VALIDATOR_SPONSOR(struct cli *cli)
 			"continue on the node with \"bcai-gov validator "
 			"declare\" or \"validator replace-key\"");
 	if (!failed)
-		failed = make_payload(cli, &payload, &node);
+		failed = make_payload(cli, &payload, &needs_proof, &node);
+	if (!failed && needs_proof)
+		failed = take_proof(cli, &payload.sponsor);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
+
+static const struct cli_option SPONSOR_OPTIONS[] = {
+	{"proof", "HEX", false,
+	 "Node key's signature, which \"validator declare\" prints (required "
+	 "if voting power comes from a token)"},
+	OPTION_AS,
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END,
+};
 
 const struct cli_command COMMAND_VALIDATOR_SPONSOR = {
 	.words = "validator sponsor",
@@ -157,9 +243,11 @@ const struct cli_command COMMAND_VALIDATOR_SPONSOR = {
 	.details = "A node needs an account to link an EVM address, declare "
 		   "itself or replace a validator. With one vote per member, "
 		   "the account has no vote, each member can sponsor 16 nodes, "
-		   "and the network needs protocol version 10. In other "
+		   "and the network needs protocol version 10. If voting power "
+		   "comes from a token, run it on a validator, whose node key "
+		   "signs. In other "
 		   "networks, the command transfers the minimum stake.",
-	.options = CLI_SIGN_OPTIONS,
+	.options = SPONSOR_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_VALIDATOR_SPONSOR,
 };

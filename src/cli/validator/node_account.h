@@ -1,6 +1,6 @@
 /* The account that a node key needs before it can send transactions. A member
  * creates it by a transfer of the minimum stake or, with one vote per member,
- * by sponsoring the node. */
+ * by sponsoring the node. With token power, a validator sponsors it. */
 #ifndef BCAI_CLI_VALIDATOR_NODE_ACCOUNT_H
 #define BCAI_CLI_VALIDATOR_NODE_ACCOUNT_H
 
@@ -11,6 +11,9 @@
  * which must then end, because only an account can sign. */
 int node_account_ensure(struct cli *cli, bool *exists,
 			const struct public_key *node);
+
+/* Sign further transactions with the node key instead of a user's key. */
+int node_account_sign_as_node(struct cli *cli);
 
 /* Warn if an owner key could not replace a node key on this network. */
 void node_account_warn_owner(struct cli *cli);

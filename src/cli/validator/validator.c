@@ -47,15 +47,6 @@ static enum err find_node_key(const struct cli *cli, struct public_key *out,
 	return e;
 }
 
-/* Sign further transactions with the node key instead of a user's key. */
-static int sign_as_node(struct cli *cli)
-{
-	cli->signer = "node";
-	return file_path(cli->keys, cli->data_dir, "keys")
-		       ? cli_fail_code(cli, ERR_IO, cli->data_dir)
-		       : CLI_EXIT_OK;
-}
-
 /* ---- Declaration ---- */
 
 static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
@@ -121,7 +112,7 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 		failed = node_account_ensure(cli, &has_account, &key);
 	if (failed || !has_account)
 		return failed;
-	failed = sign_as_node(cli);
+	failed = node_account_sign_as_node(cli);
 	if (!failed)
 		failed = declaration_fill(cli, &p.declare);
 	if (!failed && cli_option(cli, "owner"))
@@ -321,7 +312,7 @@ static int cmd_VALIDATOR_REPLACE_KEY(struct cli *cli)
 		failed = node_account_ensure(cli, &has_account, &x.fresh);
 	if (failed || !has_account)
 		return failed;
-	failed = sign_as_node(cli);
+	failed = node_account_sign_as_node(cli);
 	if (!failed)
 		failed = declare_first(cli);
 	if (!failed)
@@ -493,7 +484,7 @@ static int cmd_VALIDATOR_LEAVE(struct cli *cli)
 	int failed = e ? cli_fail_code(cli, e, text.text) : weigh(cli, &key);
 
 	if (!failed)
-		failed = sign_as_node(cli);
+		failed = node_account_sign_as_node(cli);
 	if (failed)
 		return failed;
 	key_rotate_note_outgoing(cli, "this node");

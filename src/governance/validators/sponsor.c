@@ -2,6 +2,37 @@
 
 #include "governance/internal.h"
 
+void sponsor_proof_digest(struct hash *out, const struct hash *genesis,
+			  const struct public_key *node)
+{
+	uint8_t input[HASH_BYTES + PUBLIC_KEY_BYTES];
+	struct writer w;
+
+	writer_init(&w, input, sizeof(input));
+	write_bytes(&w, genesis->b, HASH_BYTES);
+	write_bytes(&w, node->b, PUBLIC_KEY_BYTES);
+	hash_bytes(out, "bcai-gov/sponsor/1", input, w.size);
+}
+
+/* Without a proof, a validator could occupy the voting key of a grant that has
+ * not settled yet. SPEC token-power 7. */
+static enum err check_proof(const struct governance *g,
+			    const struct payload_sponsor *s,
+			    struct err_text *text)
+{
+	struct hash digest;
+
+	if (!governance_token(g))
+		return ERR_OK;
+	sponsor_proof_digest(&digest, &g->genesis, &s->node);
+	if (sign_verify(&s->node, digest.b, HASH_BYTES, &s->proof))
+		return ERR_OK;
+	return err_set(
+		text, ERR_BAD_SIGNATURE,
+		"the node key's proof is missing or invalid; \"validator "
+		"declare\" on that node prints it");
+}
+
 enum err sponsor_check(const struct governance *g, uint32_t sender,
 		       const struct payload_sponsor *s, struct err_text *text)
 {
@@ -24,7 +55,10 @@ enum err sponsor_check(const struct governance *g, uint32_t sender,
 	if (!public_key_is_usable(&s->node))
 		return err_set(text, ERR_UNUSABLE_RECIPIENT,
 			       "the node key is not a valid public key");
-	return member_check_new_key(g, &s->node, false, text);
+
+	const enum err err = member_check_new_key(g, &s->node, false, text);
+
+	return err ? err : check_proof(g, s, text);
 }
 
 void sponsor_apply(struct governance *g, const struct governance_context *ctx,

@@ -9,6 +9,10 @@
 #include "governance/governance.h"
 #include "governance/payload.h"
 
+/* The digest that a node key signs to consent to its account. */
+void sponsor_proof_digest(struct hash *out, const struct hash *genesis,
+			  const struct public_key *node);
+
 enum err sponsor_check(const struct governance *g, uint32_t sender,
 		       const struct payload_sponsor *s,
 		       struct err_text *text) MUST_USE;

@@ -28,6 +28,7 @@ from lib.rpcproxy import Refusal, RpcProxy
 from lib.safe import create_safe, sign_as_safe
 from lib.token_power import FAUCET, Token, Wallet, start_network, token_chain, wait_reading
 from lib.topology import hide, set_peers
+from lib.validators import of_node
 
 MICRO = 10 ** 6
 DAY_MS = 86400000
@@ -153,6 +154,19 @@ def check_outage(net, proxy, holder):
     wait_until("the outage is over", 60, lambda: not observer.rpc("power.get")["outage"])
 
 
+def check_sponsor(net):
+    """A new node proves its key, and a validator creates its account."""
+    validator, new = net.nodes[0], net.nodes[-1]
+    hint = of_node(net, new, "declare", expect=1).data["error"]["hint"]
+    words = hint.split("bcai-gov validator ")[1].split()
+    of_node(net, validator, *words[:2], expect=2)
+    refusal = of_node(net, validator, *words[:3], "11" * 64, expect=1)
+    expect("a false proof", refusal.data["error"]["name"], "bad_signature")
+    of_node(net, validator, *words, expect=0)
+    wait_until("the node has an account", 60,
+               lambda: validator.cli("voter", "show", new.node_id).code == 0)
+
+
 def check_state_sync(context, node, holder):
     checkpoint = certified(node)
     joiner = Joiner(context, node)
@@ -213,6 +227,7 @@ def test_power_requests(context):
         check_parameters(site, first.request(0))
         check_limit(site, first.request(0))
 
+        check_sponsor(net)
         check_outage(net, proxy, Holder(node, ben, ben.sign))
         check_state_sync(context, node, Holder(node, ada, ada.sign, device="phone"))
         wait_until("the replaced key loses access", 30,

@@ -143,6 +143,10 @@ static void a_signed_transaction_is_decoded_again(void **state)
 	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_SPONSORED_NODES),
 			 ERR_OK);
 	assert_memory_equal(&tx.payload.sponsor, &p.sponsor, sizeof(p.sponsor));
+	p.sponsor.proof = (struct signature){{0}};
+	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_SPONSORED_NODES),
+			 ERR_OK);
+	assert_memory_equal(&tx.payload.sponsor, &p.sponsor, sizeof(p.sponsor));
 
 	p = (struct payload){.kind = PAYLOAD_LEAVE};
 	assert_int_equal(read_as(&tx, sign(&p), PROTOCOL_VALIDATOR_CHANGES),

@@ -2,6 +2,8 @@
 #include "tests/unit/governance/power/fixture.h"
 
 #include "base/arena.h"
+#include "governance/elections/definition.h"
+#include "governance/validators/sponsor.h"
 
 #include <stdlib.h>
 
@@ -451,8 +453,6 @@ static void test_features_of_stake_and_members_are_refused(void **state)
 		 ERR_PARAMETER_BOUNDS},
 	};
 	struct payload secret = motion(NULL);
-	struct payload sponsor = {.kind = PAYLOAD_SPONSOR,
-				  .sponsor = {key_of(9)}};
 
 	(void)state;
 	network_start();
@@ -468,11 +468,108 @@ static void test_features_of_stake_and_members_are_refused(void **state)
 	}
 	secret.submit.privacy = PRIVACY_SECRET;
 	assert_int_equal(send_tx(VOTER, secret), ERR_TOKEN_POWER);
-	assert_int_equal(send_tx(VOTER, sponsor), ERR_CANNOT_SPONSOR);
-	assert_int_equal(send_tx(0, sponsor), ERR_OK);
-	attest(0, granted(1, RICH, 10));
-	sponsor.sponsor.node = key_of(10);
-	assert_int_equal(send_tx(0, sponsor), ERR_KEY_IN_USE);
+}
+
+static void test_registrars_cannot_be_elected(void **state)
+{
+	static struct election_definition d = {.seats = 1,
+					       .office = OFFICE_REGISTRARS,
+					       .threshold = 1,
+					       .option_count = 2};
+	struct action a = {ACTION_OFFICE, .office = {"registrars"}};
+	uint8_t layout[512];
+	struct writer w;
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	assert_int_equal(admit_tx(VOTER, motion(&a), now_ms()),
+			 ERR_TOKEN_POWER);
+	d.method = COUNT_APPROVAL;
+	d.options[0].account = account_key_of(0);
+	d.options[1].account = key_of(0);
+	writer_init(&w, layout, sizeof(layout));
+	election_write(&w, &d);
+	a = (struct action){ACTION_ELECTION, .election = {{layout, w.size}}};
+	assert_int_equal(admit_tx(VOTER, motion(&a), now_ms()),
+			 ERR_TOKEN_POWER);
+}
+
+static void test_a_council_names_addresses(void **state)
+{
+	const struct public_key member = account_key_of(0);
+	const struct action a = {ACTION_COUNCIL, .council = {&member, 1, 1, 1}};
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	assert_int_equal(send_tx(VOTER, motion(&a)), ERR_OK);
+}
+
+static void test_a_holder_without_power_cannot_propose(void **state)
+{
+	(void)state;
+	set("proposal.min_stake", 0);
+	network_start();
+	join(0, TOKEN);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+	read_again();
+	attest(1, plain(0, 0));
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_BELOW_MINIMUM_STAKE);
+}
+
+static void test_an_excluded_address_cannot_vote(void **state)
+{
+	(void)state;
+	net->genesis.accounts[SPARE_NODE].key = account_key_of(1);
+	genesis_exclude_account(&net->genesis, SPARE_NODE);
+	network_start();
+	join(0, RICH);
+	join(1, RICH);
+	assert_int_equal(power_of(1, 0), RICH);
+	assert_int_equal(
+		send_tx(VOTER + 1, ballot(open_vote(motion(NULL)), CHOICE_FOR)),
+		ERR_NOT_ELIGIBLE);
+}
+
+static struct payload proven_sponsor(const struct hash *genesis, uint8_t seed)
+{
+	struct secret_key *key =
+		secret_key_from_seed((const uint8_t[SEED_BYTES]){seed});
+	struct payload p = {.kind = PAYLOAD_SPONSOR,
+			    .sponsor.node = *secret_key_public(key)};
+	struct hash digest;
+
+	sponsor_proof_digest(&digest, genesis, &p.sponsor.node);
+	sign_message(&p.sponsor.proof, key, digest.b, HASH_BYTES);
+	secret_key_free(&key);
+	return p;
+}
+
+static void test_a_validator_cannot_occupy_a_voting_key(void **state)
+{
+	(void)state;
+	network_start();
+	join(0, RICH);
+
+	const struct hash *genesis =
+		ledger_genesis_hash(net->twins.running.ledger);
+	const struct payload node = proven_sponsor(genesis, 1);
+	struct payload theft = proven_sponsor(&(const struct hash){{1}}, 2);
+	struct power_entry entry = granted(1, RICH, 0);
+
+	entry.grant.key = theft.sponsor.node;
+	assert_int_equal(send_tx(3, theft), ERR_BAD_SIGNATURE);
+	theft.sponsor.proof = node.sponsor.proof;
+	assert_int_equal(send_tx(3, theft), ERR_BAD_SIGNATURE);
+	theft.sponsor.proof = entry.grant.proof;
+	assert_int_equal(send_tx(3, theft), ERR_BAD_SIGNATURE);
+	attest(0, entry);
+	assert_int_equal(power_of(1, 0), RICH);
+	assert_int_equal(send_tx(3, proven_sponsor(genesis, 2)),
+			 ERR_KEY_IN_USE);
+	assert_int_equal(send_tx(VOTER, node), ERR_CANNOT_SPONSOR);
+	assert_int_equal(send_tx(0, node), ERR_OK);
 }
 
 /* ---- Outages ---- */
@@ -489,7 +586,7 @@ static void test_an_outage_uses_no_voting_time(void **state)
 	open_vote(motion(NULL));
 	assert_int_equal(governance_probe_due_ms(gov()),
 			 now_ms() + 2 * MINUTE_MS);
-	pass_time(5 * MINUTE_MS);
+	pass_time(2 * MINUTE_MS);
 	settle(probe_page(), 1);
 
 	const uint64_t alive_ms = now_ms(), end_ms = proposal(1)->voting_end_ms;
@@ -509,8 +606,83 @@ static void test_an_outage_uses_no_voting_time(void **state)
 	pass_time(alive_ms + 3 * MS_HOUR - now_ms());
 	pass_time(1);
 	assert_int_equal(proposal(1)->voting_end_ms, end_ms + 3 * MS_HOUR);
-	pass_time(5 * MINUTE_MS);
+	pass_time(8 * MINUTE_MS);
 	assert_int_equal(proposal(1)->state, STATE_REJECTED);
+}
+
+/* Open a vote of five minutes, and return its end. */
+static uint64_t open_short_vote(void)
+{
+	set("standard.voting_ms", 5 * MINUTE_MS);
+	network_start();
+	join(0, RICH);
+	return proposal(open_vote(motion(NULL)))->voting_end_ms;
+}
+
+static void probe_when_due(void)
+{
+	pass_time(governance_probe_due_ms(gov()) - now_ms());
+	settle(probe_page(), 1);
+}
+
+static void test_a_vote_ends_on_time_after_its_last_probe(void **state)
+{
+	const uint64_t end_ms = open_short_vote();
+
+	(void)state;
+	pass_time(150 * MS_SECOND);
+	settle(probe_page(), 1);
+	assert_int_equal(governance_probe_due_ms(gov()), end_ms - MINUTE_MS);
+	probe_when_due();
+	assert_true(governance_probe_due_ms(gov()) > end_ms);
+	pass_time(end_ms - now_ms());
+	assert_int_equal(proposal(1)->state, STATE_REJECTED);
+}
+
+static void test_an_outage_at_the_end_of_a_vote_is_credited(void **state)
+{
+	const uint64_t end_ms = open_short_vote();
+
+	(void)state;
+	probe_when_due();
+
+	const uint64_t left_ms = end_ms - now_ms();
+
+	pass_time(left_ms);
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+	assert_int_equal(proposal(1)->voting_end_ms,
+			 end_ms + left_ms + 6 * MINUTE_MS);
+
+	/* An idle network makes its next block only at the new end. */
+	for (uint32_t i = 0; i < 5; i++) {
+		pass_time(proposal(1)->voting_end_ms - now_ms());
+		assert_int_equal(proposal(1)->state, STATE_VOTING);
+		assert_true(proposal(1)->voting_end_ms - now_ms() >= left_ms);
+	}
+}
+
+static void test_a_late_probe_credits_a_short_outage(void **state)
+{
+	const uint64_t end_ms = open_short_vote();
+
+	(void)state;
+	pass_time(4 * MINUTE_MS - 1);
+	settle(probe_page(), 1);
+	assert_int_equal(proposal(1)->voting_end_ms, end_ms + 4 * MINUTE_MS);
+	probe_when_due();
+	assert_int_equal(proposal(1)->voting_end_ms, end_ms + 4 * MINUTE_MS);
+}
+
+static void test_cached_entries_do_not_hide_an_outage(void **state)
+{
+	const uint64_t end_ms = open_short_vote();
+
+	(void)state;
+	while (now_ms() < end_ms) {
+		attest(0, plain(0, RICH));
+		pass_time(30 * MS_SECOND);
+	}
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
 }
 
 static void test_a_halt_is_no_outage(void **state)
@@ -638,7 +810,16 @@ int main(void)
 		TEST(test_grants_expire),
 		TEST(test_replaced_keys_take_bounded_space),
 		TEST(test_features_of_stake_and_members_are_refused),
+		TEST(test_registrars_cannot_be_elected),
+		TEST(test_a_council_names_addresses),
+		TEST(test_a_holder_without_power_cannot_propose),
+		TEST(test_an_excluded_address_cannot_vote),
+		TEST(test_a_validator_cannot_occupy_a_voting_key),
 		TEST(test_an_outage_uses_no_voting_time),
+		TEST(test_a_vote_ends_on_time_after_its_last_probe),
+		TEST(test_an_outage_at_the_end_of_a_vote_is_credited),
+		TEST(test_a_late_probe_credits_a_short_outage),
+		TEST(test_cached_entries_do_not_hide_an_outage),
 		TEST(test_a_halt_is_no_outage),
 		TEST(test_a_settled_emergency_vote_ends_in_an_outage),
 		TEST(test_damaged_records_are_refused),
