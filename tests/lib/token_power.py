@@ -204,8 +204,9 @@ def attach_safe(net, chain):
 
 
 EPOCH_S = 7200
-# A test with a SharedClock decides when readings are taken and votes end.
-STEPPED = [f"epoch.length_ms={EPOCH_S * 1000}", "power.outage_ms=86400000",
+# A test with a SharedClock decides when readings are taken and votes end. Its steps skip probes,
+# so they would otherwise count as outages.
+STEPPED = [f"epoch.length_ms={EPOCH_S * 1000}", "power.outage_ms=86400000", "power.hold_max_ms=1000",
            "standard.delay_ms=0", f"standard.voting_ms={5 * EPOCH_S * 1000}",
            "standard.late_window_bp=0", "checkpoint.ms=500", "consensus.heartbeat_ms=500"]
 
