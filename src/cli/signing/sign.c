@@ -439,6 +439,7 @@ static bool waits_for_node(const struct payload *payload,
 			   const struct admin_error *error, uint64_t until_ms)
 {
 	const bool is_of_node = payload->kind == PAYLOAD_DECLARE ||
+				payload->kind == PAYLOAD_SPONSOR ||
 				payload->kind == PAYLOAD_LEAVE ||
 				payload->kind == PAYLOAD_REPLACE;
 

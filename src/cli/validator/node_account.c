@@ -120,16 +120,17 @@ static int refuse_without_validator(struct cli *cli,
 				    const struct payload_sponsor *s)
 {
 	char node[2 * PUBLIC_KEY_BYTES + 1], proof[2 * SIGNATURE_BYTES + 1];
-	char hint[ERR_TEXT_BYTES];
+	struct admin_error error;
 
 	hex_encode(node, s->node.b, PUBLIC_KEY_BYTES);
 	hex_encode(proof, s->proof.b, SIGNATURE_BYTES);
+	admin_error_set(&error, ERR_UNKNOWN_ACCOUNT,
+			"the node key has no account yet");
 	snprintf(
-		hint, sizeof(hint),
+		error.hint, sizeof(error.hint),
 		"on a validator, run: bcai-gov validator sponsor %s --proof %s",
 		node, proof);
-	return cli_fail_with(cli, ERR_UNKNOWN_ACCOUNT,
-			     "the node key has no account yet", hint);
+	return cli_refused(cli, &error);
 }
 
 int node_account_sign_as_node(struct cli *cli)

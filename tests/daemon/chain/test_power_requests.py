@@ -159,7 +159,7 @@ def check_sponsor(net):
     validator, new = net.nodes[0], net.nodes[-1]
     hint = of_node(net, new, "declare", expect=1).data["error"]["hint"]
     words = hint.split("bcai-gov validator ")[1].split()
-    of_node(net, validator, *words[:2], expect=2)
+    of_node(net, validator, *words[:2], expect=3)
     refusal = of_node(net, validator, *words[:3], "11" * 64, expect=1)
     expect("a false proof", refusal.data["error"]["name"], "bad_signature")
     of_node(net, validator, *words, expect=0)

@@ -486,6 +486,8 @@ static void test_registrars_cannot_be_elected(void **state)
 	assert_int_equal(admit_tx(VOTER, motion(&a), now_ms()),
 			 ERR_TOKEN_POWER);
 	d.method = COUNT_APPROVAL;
+	d.options[0].label = (struct bytes){(const uint8_t *)"A", 1};
+	d.options[1].label = (struct bytes){(const uint8_t *)"B", 1};
 	d.options[0].account = account_key_of(0);
 	d.options[1].account = key_of(0);
 	writer_init(&w, layout, sizeof(layout));
@@ -521,8 +523,8 @@ static void test_a_holder_without_power_cannot_propose(void **state)
 static void test_an_excluded_address_cannot_vote(void **state)
 {
 	(void)state;
-	net->genesis.accounts[SPARE_NODE].key = account_key_of(1);
-	genesis_exclude_account(&net->genesis, SPARE_NODE);
+	net->genesis.accounts[0].key = account_key_of(1);
+	genesis_exclude_account(&net->genesis, 0);
 	network_start();
 	join(0, RICH);
 	join(1, RICH);
