@@ -5,6 +5,8 @@
 
 /* An old genesis may give one name to any number of accounts. */
 #define NAMESAKES_MAX 256
+/* An abbreviated address begins with this many digits. */
+#define ADDRESS_DIGITS_MIN 4U
 
 const char *governance_name(const struct governance *g, uint32_t account)
 {
@@ -72,6 +74,21 @@ enum err naming_check_free(const struct governance *g, uint32_t account,
 	return ERR_OK;
 }
 
+/* A name is displayed in place of its holder's address, so it must not pass for
+ * another holder's. SPEC token-power 7. */
+static bool imitates_address(struct bytes name)
+{
+	char folded[NAME_FOLDED_BYTES];
+
+	if (!name_fold(folded, name))
+		return false;
+	for (const char *at = strstr(folded, "0x"); at;
+	     at = strstr(at + 1, "0x"))
+		if (strspn(at + 2, "0123456789abcdef") >= ADDRESS_DIGITS_MIN)
+			return true;
+	return false;
+}
+
 /* SPEC members 2.3. Removing a name is always allowed. */
 enum err naming_check(const struct governance *g, uint32_t account,
 		      struct bytes name, struct err_text *text)
@@ -82,6 +99,11 @@ enum err naming_check(const struct governance *g, uint32_t account,
 
 	if (name.size == 0)
 		return ERR_OK;
+	if (governance_token(g) && imitates_address(name))
+		return err_set(text, ERR_BAD_NAME,
+			       "a name with \"0x\" and %u or more hexadecimal "
+			       "digits could be mistaken for an address",
+			       ADDRESS_DIGITS_MIN);
 	err = member_check_standing(g, account, text);
 	if (!err)
 		err = naming_check_free(g, account, name, text);

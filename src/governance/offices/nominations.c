@@ -14,6 +14,7 @@
 /* The layout of a nomination without its statement, at most. */
 #define NOMINATION_BYTES (52U + LABEL_BYTES)
 #define NO_OPTION	 UINT32_MAX
+#define LABEL_KEY_BYTES	 8U
 
 /* Whether the definition leaves room for every further candidate's name. */
 static bool fits(size_t size, uint32_t options)
@@ -197,11 +198,16 @@ static struct bytes make_label(char room[LABEL_BYTES],
 {
 	const char *name = governance_name(g, account);
 	struct bytes label = {(const uint8_t *)room, 0};
-	char key[17];
+	const struct public_key *key = &g->accounts.list[account].key;
+	char digits[EVM_ADDRESS_TEXT_BYTES];
+	struct evm_address address;
 
-	hex_encode(key, g->accounts.list[account].key.b, sizeof(key) / 2);
+	if (governance_token(g) && holder_account_address(&address, key))
+		evm_address_format(digits, &address);
+	else
+		hex_encode(digits, key->b, LABEL_KEY_BYTES);
 	if (!*name)
-		name = key;
+		name = digits;
 	label.size = (size_t)snprintf(room, LABEL_BYTES, "%s", name);
 	for (uint32_t n = 2; has_label(d, label); n++)
 		label.size =
