@@ -3,6 +3,7 @@
 #include "admin/json/marks_json.h"
 #include "admin/json/count_json.h"
 #include "admin/json/election_json.h"
+#include "admin/methods/power_methods.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount_hidden.h"
@@ -337,6 +338,23 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 	return proposal_is_election(p) ? count_election(c, contents) : count(c);
 }
 
+/* SPEC proofs 6: the count does not depend on the reading, so a file may omit
+ * it. */
+static void put_reading(json_t *o, struct recount *c)
+{
+	const uint32_t epoch = c->proposal.snapshot_epoch;
+	struct governance_key key;
+	struct reading reading;
+
+	governance_key_reading(&key, epoch);
+
+	const struct bytes record = records_get(
+		c->state.records, (struct bytes){key.data, key.size});
+
+	if (record.data && !reading_record_read(&reading, epoch, record))
+		json_put(o, "reading", reading_value(&reading));
+}
+
 static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 {
 	json_t *params =
@@ -368,6 +386,7 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	json_put(o, "ratifies", json_ordinal(c->proposal.ratifies));
 	json_object_update_new(o, contents);
 	expect_token(o, &c->state, NULL);
+	put_reading(o, c);
 	if (c->verified)
 		json_put(o, "verified", json_incref(c->verified));
 	if (c->anonymous.count > 0)

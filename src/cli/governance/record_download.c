@@ -201,6 +201,16 @@ static enum err prove_voters(struct download *d)
 	return prove(d, keys);
 }
 
+static enum err prove_reading(struct download *d)
+{
+	json_t *keys = json_array();
+
+	if (cli_power_token(d->cli))
+		json_push(keys,
+			  key_of(RECORD_READING, d->proposal.snapshot_epoch));
+	return prove(d, keys);
+}
+
 static enum err fetch_parts(struct download *d)
 {
 	const struct hidden_vote *v = &d->trustees;
@@ -306,6 +316,8 @@ static enum err fetch(struct download *d)
 		e = fetch_ballots(d);
 	if (!e)
 		e = prove_voters(d);
+	if (!e)
+		e = prove_reading(d);
 	if (!e)
 		e = fetch_parts(d);
 	if (!e)

@@ -653,6 +653,21 @@ static void show_tally(struct cli *cli, const json_t *tally)
 	summary_show_outcome(cli, tally);
 }
 
+static void show_reading(const json_t *tally)
+{
+	const json_t *reading = json_object_get(tally, "reading");
+	const json_t *token = json_object_get(tally, "token");
+
+	if (reading)
+		printf("the validators read the token %s at timepoint %s, in "
+		       "block %s (%s); `bcai-gov power verify` compares the "
+		       "ballots with the token\n",
+		       json_get_text(token, "address"),
+		       json_get_text(reading, "timepoint"),
+		       json_get_text(reading, "block"),
+		       json_get_text(reading, "block_hash"));
+}
+
 static void show_recount(struct cli *cli, const json_t *tally)
 {
 	tally_show_headline(cli, tally);
@@ -671,6 +686,7 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		printf("recounted the marks: all rounds match the certified "
 		       "result %s\n",
 		       show_mark(true));
+	show_reading(tally);
 	hidden_record_show_limits(tally);
 	if (json_object_get(tally, "saved_record"))
 		printf("saved the vote record in %s\n",
@@ -857,6 +873,7 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT_FROM("", "proposal.get"),
 	OUT_FROM("", "election.get"),
 	OUT_FROM("token", "voting_token"),
+	OUT_FROM("reading", "power.get:reading"),
 	OUT_END,
 };
 

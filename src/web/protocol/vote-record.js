@@ -144,6 +144,10 @@ export function voteRecord(client, number, id) {
 		const named = count <= NAMED_MAX;
 		if (named)
 			proofs.push(...await proveVoters(client, closed.slice(0, count)));
+		if (client.token) {
+			const keys = [recordKey("i", proposal.snapshot_epoch)];
+			proofs.push((await persist(client.patienceMs, () => client.state.readSome(keys, 0))).proof);
+		}
 		const file = {
 			format: "bcai-gov/vote-record/1",
 			head: toHex(client.network.head),

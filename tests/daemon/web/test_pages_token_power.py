@@ -257,8 +257,10 @@ def check_results(app: App, election: int) -> None:
     app.go("/minutes/1")
     app.look("token-minutes", "Passed", "Voting power as of")
     app.press("Download the full record")
-    run(app.net, "tally", 1, "--record", app.download(".json"),
-        "--genesis-hash", app.net.nodes[0].status()["genesis_hash"])
+    recounted = run(app.net, "tally", 1, "--record", app.download(".json"),
+                    "--genesis-hash", app.net.nodes[0].status()["genesis_hash"])
+    expect("the record's reading", recounted["reading"]["block_hash"],
+           app.net.nodes[0].rpc("power.get", proposal=1)["reading"]["block_hash"])
     app.lie("proposal.get", "answer.tally.eligible.weight += '0'")
     app.go("/proposal/1")
     app.says(WARNING)
