@@ -196,6 +196,14 @@ static int stem_of(const char *header, const char *suffix)
 					       : (int)strlen(header);
 }
 
+/* A holder is listed by its address, as in the token's own exports. */
+static bool is_holder(struct cli *cli, const json_t *account)
+{
+	const char *key = json_string_value(account);
+
+	return key && show_holder(key) != key && cli_power_token(cli);
+}
+
 static void put_cell(const struct row *row, const struct part *p,
 		     enum field_unit unit)
 {
@@ -217,6 +225,9 @@ static void put_cell(const struct row *row, const struct part *p,
 	} else if (unit == UNIT_CHOICE && json_is_string(p->value)) {
 		json_put(row->cells, name,
 			 text_cell(choice_text(p->election, p->parent)));
+	} else if (unit == UNIT_ACCOUNT && is_holder(row->cli, p->value)) {
+		json_put(row->cells, name,
+			 text_cell(show_holder(json_string_value(p->value))));
 	} else if (unit == UNIT_MARKS) {
 		json_put(row->cells, name, text_cell(choice_marks(p->value)));
 	} else {

@@ -303,9 +303,9 @@ static enum err read_candidate(struct creation *c, struct election_option *out,
 	/* An invitation link contains a secret, which a label would publish. */
 	if (out->label.size == 0 && !strchr(account, '/'))
 		out->label = cli_bytes(colon ? colon + 1 : account);
-	return id_resolve(c->cli, &out->account,
-			  *account ? account : json_get_text(option, "label"),
-			  &c->text);
+	return id_resolve_candidate(
+		c->cli, &out->account,
+		*account ? account : json_get_text(option, "label"), &c->text);
 }
 
 static enum err read_option(struct creation *c, uint32_t index)

@@ -2,6 +2,7 @@
 
 #include "admin/json/json.h"
 #include "base/fold.h"
+#include "governance/power/token.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -41,6 +42,25 @@ static bool is_label(struct bytes label, const char *word, bool exactly)
 	return is_equal;
 }
 
+/* A holder's address selects its candidacy, whatever the labels claim. */
+static bool match_address(uint32_t *out, const struct election_definition *d,
+			  const char *word)
+{
+	struct evm_address address;
+	struct public_key account;
+
+	if (!d->office || !evm_address_parse(&address, word))
+		return false;
+	holder_account_key(&account, &address);
+	for (uint32_t i = 0; i < d->option_count; i++) {
+		if (public_key_equal(&d->options[i].account, &account)) {
+			*out = i;
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Returns the number of options that `word` can mean; *out is the last. */
 static unsigned match(uint32_t *out, const struct election_definition *d,
 		      const char *word)
@@ -48,7 +68,7 @@ static unsigned match(uint32_t *out, const struct election_definition *d,
 	uint64_t number;
 	const bool is_number = parse_u64(word + (*word == '#'), &number);
 	const bool may_be_label = !is_number || *word != '#';
-	unsigned matches = 0;
+	unsigned matches = match_address(out, d, word);
 
 	for (int pass = 0; pass < 2 && matches == 0; pass++) {
 		for (uint32_t i = 0; i < d->option_count; i++) {

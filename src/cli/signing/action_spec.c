@@ -111,7 +111,7 @@ static enum err take_account(const struct spec *s, char *word,
 		word[size - 1] = '\0';
 		word++;
 	}
-	return s->cli ? id_resolve(s->cli, out, word, s->text)
+	return s->cli ? id_resolve_candidate(s->cli, out, word, s->text)
 		      : cli_find_key(out, s->keys, word, s->text);
 }
 

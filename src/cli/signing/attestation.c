@@ -68,6 +68,13 @@ int attestation_take_proposal(struct cli *cli, uint32_t *proposal)
 
 /* ---- Errors ---- */
 
+int attestation_fail_unlinked(struct cli *cli)
+{
+	(void)cli_fail_with(cli, ERR_UNKNOWN_ACCOUNT,
+			    "this key is not linked to a wallet", LINK_HINT);
+	return CLI_EXIT_REFUSED;
+}
+
 /* `state` is a result of power.request or power.holder. */
 static int fail_without_power(struct cli *cli, const json_t *state)
 {
@@ -227,12 +234,8 @@ static int find_holder(struct cli *cli, const struct attestation *order,
 
 	const enum err e = cli_ask(cli, "power.holder", params, holder, &error);
 
-	if (e == ERR_UNKNOWN_ACCOUNT) {
-		(void)cli_fail_with(cli, e,
-				    "this key is not linked to a wallet",
-				    LINK_HINT);
-		return CLI_EXIT_REFUSED;
-	}
+	if (e == ERR_UNKNOWN_ACCOUNT)
+		return attestation_fail_unlinked(cli);
 	return e ? cli_refused(cli, &error) : CLI_EXIT_OK;
 }
 

@@ -38,6 +38,8 @@ int attestation_prepare(struct cli *cli, const struct secret_key *key,
 			const struct hash *genesis,
 			const struct payload *payload);
 
+/* Report that the signing key is the voting key of no holder. */
+int attestation_fail_unlinked(struct cli *cli);
 /* Fail if the network has a token. `subject` begins the message. */
 int attestation_refuse(struct cli *cli, const char *subject);
 

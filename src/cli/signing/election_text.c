@@ -81,7 +81,7 @@ static void print_account(FILE *out, const struct cli *cli,
 
 	hex_encode(digits, key->b, PUBLIC_KEY_BYTES);
 	name = cli ? names_find(cli, digits) : NULL;
-	fprintf(out, INDENT "account %s", digits);
+	fprintf(out, INDENT "account %s", show_holder(digits));
 	if (name && prose_is_line(cli_bytes(name)))
 		fprintf(out, " (%s)", name);
 	fputc('\n', out);

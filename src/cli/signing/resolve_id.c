@@ -10,10 +10,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #define DIGITS	 "0123456789abcdefABCDEF"
 #define FEW	 4u    /* matches to collect; at most FEW - 1 are listed */
 #define OLDER_MS 5000u /* for blocks that the node has to fetch */
+/* A longer word that begins with 0x is taken for a mistyped address. */
+#define ADDRESS_LIKE 36U
 
 static const struct {
 	const char *what;   /* expected form, for errors */
@@ -437,6 +440,11 @@ static enum err resolve_link(struct public_key *out, const char *link,
 	return e;
 }
 
+static bool resembles_address(const char *word)
+{
+	return strncasecmp(word, "0x", 2) == 0 && strlen(word) > ADDRESS_LIKE;
+}
+
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text)
 {
@@ -450,6 +458,12 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		holder_account_key(out, &address);
 		return ERR_OK;
 	}
+	if (resembles_address(word) && cli_power_token(cli))
+		return err_set(text, ERR_USAGE,
+			       "\"%.50s\" is not an EVM address: expected 0x "
+			       "and 40 hex digits, either with a valid "
+			       "checksum or all in one case",
+			       word);
 	if (key)
 		return cli_find_key(out, cli->keys, key, text);
 	if (name)
@@ -458,6 +472,36 @@ enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 	if (is_link(word))
 		return resolve_link(out, word, text);
 	return resolve_name(cli, out, word, text);
+}
+
+/* A seat belongs to the holder's account, which outlasts its voting key. The
+ * ledger refuses a voting key that this lookup has missed. */
+static void follow_grant(struct cli *cli, struct public_key *key)
+{
+	struct evm_address address;
+	struct admin_error error;
+	json_t *holder = NULL;
+
+	if (holder_account_address(NULL, key) || !cli_power_token(cli))
+		return;
+
+	json_t *params = json_object();
+
+	json_put(params, "key", json_key(key));
+	if (!cli_ask(cli, "power.holder", params, &holder, &error) &&
+	    evm_address_parse(&address, json_get_text(holder, "address")))
+		holder_account_key(key, &address);
+	json_decref(holder);
+}
+
+enum err id_resolve_candidate(struct cli *cli, struct public_key *out,
+			      const char *word, struct err_text *text)
+{
+	const enum err e = id_resolve(cli, out, word, text);
+
+	if (!e)
+		follow_grant(cli, out);
+	return e;
 }
 
 int id_whole_account(struct cli *cli, const char *word, struct public_key *out)
@@ -474,7 +518,12 @@ int id_recipient(struct cli *cli, const char *word, struct public_key *out)
 	if (!is_link(word) &&
 	    !hex_decode(out->b, PUBLIC_KEY_BYTES, word, strlen(word)))
 		cli->recipient = word;
-	return id_whole_account(cli, word, out);
+
+	const int failed = id_whole_account(cli, word, out);
+
+	if (!failed)
+		follow_grant(cli, out);
+	return failed;
 }
 
 int id_account(struct cli *cli, const char *word, struct public_key *out)

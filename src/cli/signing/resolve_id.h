@@ -55,6 +55,9 @@ json_t *id_params(struct cli *cli, enum id_kind kind, const char *word,
  */
 enum err id_resolve(struct cli *cli, struct public_key *out, const char *word,
 		    struct err_text *text) MUST_USE;
+/* Like id_resolve(), but replace a voting key by its token holder's account. */
+enum err id_resolve_candidate(struct cli *cli, struct public_key *out,
+			      const char *word, struct err_text *text) MUST_USE;
 /* Like id_resolve(), but print any error and return the exit code. */
 int id_whole_account(struct cli *cli, const char *word, struct public_key *out);
 /* Like id_whole_account(). If `word` is a name, also set cli->recipient, so

@@ -6,6 +6,7 @@
 #include "cli/core/epochs.h"
 #include "cli/core/render.h"
 #include "cli/signing/privacy.h"
+#include "cli/signing/attestation.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "crypto/group.h"
@@ -77,8 +78,12 @@ static int query_node(json_t **facts, struct cli *cli,
 		      const struct public_key *voter)
 {
 	struct admin_error error;
+	const enum err e = cli_ask(cli, "voter.get", id_params_account(voter),
+				   facts, &error);
 
-	if (cli_ask(cli, "voter.get", id_params_account(voter), facts, &error))
+	if (e == ERR_UNKNOWN_ACCOUNT && cli_power_token(cli))
+		return attestation_fail_unlinked(cli);
+	if (e)
 		return cli_refused(cli, &error);
 	json_object_set(*facts, "vote_key",
 			json_object_get(r->shown, "vote_key"));

@@ -53,6 +53,12 @@ int cli_open_key(struct cli *cli, const char *name, struct secret_key **out)
 	*out = remote_opened_key(cli, name);
 	if (!*out)
 		e = input_key(cli, name, out, &text);
+	if (e == ERR_KEY_KIND && cli_power_token(cli))
+		return cli_fail_with(
+			cli, e,
+			"an EVM key cannot sign the ledger's transactions",
+			"link a voting key with `bcai-gov power link KEY --evm "
+			"WALLET`, and sign with --as KEY");
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	remote_offer_key(cli, name, *out);

@@ -144,7 +144,7 @@ def test_token_holders(context):
     """On the demonstration network, holders link wallets, delegate, change devices and vote, also
     remotely and in a sealed vote. The vote can be recounted and compared with the token."""
     net = context.network(validators=1, chains=1, clock=SharedClock(context), params=STEPPED,
-                          words=["--token", "demo"])
+                          words=["--token", "demo", "--office", "board seats=1 nominations=30m"])
     node, chain, member = net.nodes[0], net.chains[0], Member(net)
     url = ["--endpoint", chain.url]
     expect_in("1,000,000 BCAI", plain(net, "power", "link", "alice", "--evm", "alice-wallet"))
@@ -168,6 +168,10 @@ def test_token_holders(context):
     link_by_signature(net, "bob-wallet")
     expect("an unlinked key", error_of(node.cli("vote", "1", "for", "--as", "stranger", expect=1)),
            "unknown_account")
+    refuses(node.cli, [
+        (["vote", str(sealed), "for", "--as", "stranger"], REFUSED, "not linked to a wallet"),
+        (["vote", "1", "for", "--as", "bob-wallet"], USAGE, "an EVM key cannot sign"),
+        (["voter", "show", "0x" + dave[2:].swapcase()], USAGE, "valid checksum")])
     node.cli("vote", str(number), "for", "--as", "bob", expect=0)
     node.cli("power", "link", "phone", "--evm", "bob-wallet", expect=0)
     expect("the old device", error_of(node.cli("vote", "1", "for", "--as", "bob", expect=1)),
@@ -176,6 +180,7 @@ def test_token_holders(context):
     member("vote", str(number), "abstain", str(sealed), "against", "--as", "dave")
     sent = member("vote", str(number), "for", str(sealed), "for", "--as", "alice").data
     expect_in(dave, plain(net, "vote", "list", str(number)))
+    expect_in(f"\n{dave},", plain(net, "vote", "list", str(number), "-o", "csv"))
     expect_in("20,000 BCAI", plain(net, "voter", "show", dave))
 
     # Carol's key is linked in a later reading, and obtains her power in the vote's reading.
@@ -199,6 +204,7 @@ def test_token_holders(context):
     wait_proven(node)
     check_proofs(net, member, dave, sent["tx"])
     check_verification(net, member)
+    check_candidates(net, member, dave)
     refuses(node.cli, [
         (["stake", "deposit", "alice", "5", "--from", "alice-wallet"], REFUSED, "no deposits"),
         (["key", "recover", "new", "--evm", "bob-wallet"], REFUSED, "without recovery"),
@@ -213,6 +219,30 @@ def test_token_holders(context):
         (["power", "delegate"], USAGE, "--from is required"),
         (["power", "delegate", "nobody", "--from", dave], USAGE, "neither")])
     plain(net, "chain", "doctor")
+
+
+def check_candidates(net, member, dave):
+    """Candidates are identified by their addresses, which no name can imitate."""
+    node = net.nodes[0]
+    refuses(node.cli, [(["members", "name", name, "--as", "carol"], REFUSED, "for an address")
+                       for name in (dave, f"Dave ({dave[:6]}…{dave[-4:]})", "０Ｘ１２３４")])
+    node.cli("members", "name", "0xCarol", "--as", "carol", expect=0)
+    number = node.cli("office", "elect", "board", "--as", "alice", "--title", "Board",
+                      expect=0).data["proposal"]
+    for name in ("dave", "carol"):
+        node.cli("office", "stand", "board", "--as", name, expect=0)
+    expect_in(f"1. {dave}\n       account {dave}\n", plain(net, "election", "show", str(number)))
+    net.move_on(1800)
+    net.wait_state(number, "voting")
+    carol = net.cli("key", "show", "carol-wallet", expect=0).data["address"]
+    node.cli("election", "vote", str(number), carol, "--as", "alice", expect=0)
+    expect_in("0xCarol", plain(net, "voter", "ballot", "alice", str(number)))
+
+    # The ledger refuses a voting key in both places.
+    member("proposal", "submit", "--as", "alice", "--type", "constitutional", "--title", "Council",
+           "--action", "council threshold=1 dave")
+    node.cli("election", "create", "--as", "alice", "--title", "Council", "--office", "council",
+             "--method", "approval", "--candidate", "dave", "--candidate", "phone", expect=0)
 
 
 def link_by_signature(net, wallet):
@@ -248,6 +278,10 @@ def check_proofs(net, member, address, tx):
         member("tally", number, "--save-record", record)
         recounted = member("tally", number, "--record", record).data
         expect_in(address[2:].lower().zfill(64), [row["account"] for row in recounted["ballots"]])
+        reading = node.rpc("power.get", proposal=int(number))["reading"]
+        expect("the reading's block", recounted["reading"]["block_hash"], reading["block_hash"])
+    expect_in(f"{net.chains[0].token} at timepoint {reading['timepoint']},".lower(),
+              plain(net, "tally", "2", "--record", record).lower())
 
 
 def check_verification(net, member):
