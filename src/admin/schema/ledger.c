@@ -190,7 +190,7 @@ RPC_METHOD(NETWORK_GET, "network.get", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return the genesis data that a client needs to verify the "
 		  "founding validators against a known genesis hash.",
 	   .params = NETWORK_PARAMS, .result = NETWORK_GET_RESULT,
-	   .errors = RPC_NO_ERRORS);
+	   .errors = RPC_NO_ERRORS, .in_dashboard = true);
 
 static const struct rpc_param KEYS_PARAMS[] = {
 	{"keys", RPC_STRINGS, true,

@@ -1,5 +1,6 @@
 // Loading of the current view's panels. Each panel polls its own RPC method.
 import { h } from "../lib/dom.js";
+import { TOKEN_PLACES } from "../lib/format.js";
 import { notice, quiet, said } from "../parts/basics.js";
 import { messageOf, source } from "./nodes.js";
 
@@ -18,6 +19,16 @@ export function forgetPanels() {
 	known = new Map();
 }
 
+/** The result of a panel with amounts also gets their decimal `places`, which depend on the
+ * network's token.
+ * @param {Panel} panel @param {Watched} node */
+async function load(panel, node) {
+	const result = await node.ask(panel.method, panel.params);
+	if (!panel.hasAmounts) return result;
+	const { token } = await node.ask("network.get");
+	return { ...result, places: token ? token.decimals - token.unit_exponent : TOKEN_PLACES };
+}
+
 /** @param {Panel} panel @param {Watched} node @param {() => void} changed */
 function latest(panel, node, changed) {
 	const own = known;
@@ -25,8 +36,7 @@ function latest(panel, node, changed) {
 	const age = Math.abs(Date.now() - last.at);
 	if (age >= AGAIN_MS && !last.busy && !document.hidden) {
 		own.set(panel, { ...last, busy: true });
-		node
-			.ask(panel.method, panel.params)
+		load(panel, node)
 			.then(
 				(answer) => ({ answer }),
 				(error) => ({ problem: messageOf(error) }),

@@ -1,7 +1,7 @@
 // The security view: detector alerts, evidence of equivocation, council acts
 // and refused RPC calls.
 import { h } from "../lib/dom.js";
-import { TOKEN_PLACES, decimal, duration, moment, percent } from "../lib/format.js";
+import { decimal, duration, moment, percent } from "../lib/format.js";
 import { quiet, said } from "../parts/basics.js";
 import { keyOf, state, table, who } from "./shapes.js";
 
@@ -27,27 +27,27 @@ const SHARES = new Map([
 ]);
 const HIDDEN = ["finding", "weight_cast", "quorum_required"];
 
-/** @param {string} name @param {Record<string, string>} figures */
-function figureText(name, figures) {
+/** @param {string} name @param {Record<string, string>} figures @param {number} places */
+function figureText(name, figures, places) {
 	const value = figures[name];
 	const share = SHARES.get(name);
 	if (share) return `${percent(value, figures[share[0]])} ${share[1]}`;
 	if (name.endsWith("_bp")) return percent(value);
 	if (name.endsWith("_ms")) return duration(value);
-	return decimal(value, name.startsWith("tokens") ? TOKEN_PLACES : 0);
+	return decimal(value, name.startsWith("tokens") ? places : 0);
 }
 
-/** @param {string} name @param {Record<string, string>} figures */
-const figure = (name, figures) =>
+/** @param {string} name @param {Record<string, string>} figures @param {number} places */
+const figure = (name, figures, places) =>
 	h(
 		"li",
 		"",
 		`${name.replace(/_(bp|ms)$/, "").replaceAll("_", " ")} `,
-		h("strong", "", figureText(name, figures)),
+		h("strong", "", figureText(name, figures, places)),
 	);
 
-/** @param {any} alert */
-const finding = (alert) =>
+/** @param {any} alert @param {number} places */
+const finding = (alert, places) =>
 	h(
 		"li",
 		"stack",
@@ -73,7 +73,7 @@ const finding = (alert) =>
 			"chips",
 			Object.keys(alert.figures ?? {})
 				.filter((name) => !HIDDEN.includes(name))
-				.map((name) => figure(name, alert.figures)),
+				.map((name) => figure(name, alert.figures, places)),
 		),
 		alert.accounts.length > 0 && quiet("Accounts: ", people(alert.accounts, alert.accounts_names)),
 	);
@@ -84,8 +84,11 @@ export const SECURITY = [
 		title: "Detector alerts",
 		method: "alert.list",
 		params: NEWEST,
-		draw: ({ alerts, cursor }) => [
-			alerts.length ? h("ul", "lines", alerts.map(finding)) : quiet("No detector alerts."),
+		hasAmounts: true,
+		draw: ({ alerts, cursor, places }) => [
+			alerts.length
+				? h("ul", "lines", alerts.map((/** @type {any} */ alert) => finding(alert, places)))
+				: quiet("No detector alerts."),
 			more(cursor, "alerts"),
 		],
 	},

@@ -1,7 +1,7 @@
 // The detail views of a node. A view is a list of panels, and each panel shows
 // the result of one RPC method.
 import { h } from "../lib/dom.js";
-import { COIN_PLACES, TOKEN_PLACES, decimal, moment, percent, roughly } from "../lib/format.js";
+import { COIN_PLACES, decimal, moment, percent, roughly } from "../lib/format.js";
 import { facts, quiet, row, said } from "../parts/basics.js";
 import { actionButton } from "./actions.js";
 import { presenceOf } from "./overview.js";
@@ -12,7 +12,7 @@ import { keyOf, state, table } from "./shapes.js";
 /** @import { Overview } from "./nodes.js" */
 /** `needs` is the minimum access level.
  * @typedef {{title: string, method: string, params?: object,
- *	needs?: "reader" | "operator",
+ *	needs?: "reader" | "operator", hasAmounts?: boolean,
  *	draw: (answer: any, overview: Overview) => Child}} Panel */
 
 /** The values of `waits_for` in the result of validator.list. */
@@ -160,8 +160,8 @@ function treasury(t, o) {
 	);
 	return [
 		facts(
-			["Held in the ledger", `${decimal(t.ledger, TOKEN_PLACES)} tokens`],
-			["Deposits of open proposals", `${decimal(t.deposits, TOKEN_PLACES)} tokens`],
+			["Held in the ledger", `${decimal(t.ledger, t.places)} tokens`],
+			["Deposits of open proposals", `${decimal(t.deposits, t.places)} tokens`],
 		),
 		h("h3", "", "On chains"),
 		table(held, "No on-chain balances are available.", {
@@ -213,7 +213,10 @@ export const VIEWS = new Map([
 			{ title: "Latest executions", method: "execution.list", params: { limit: 20 }, draw: executions },
 		],
 	],
-	["treasury", [{ title: "Treasury", method: "treasury.get", params: { limit: 20 }, draw: treasury }]],
+	[
+		"treasury",
+		[{ title: "Treasury", method: "treasury.get", params: { limit: 20 }, hasAmounts: true, draw: treasury }],
+	],
 	["security", SECURITY],
 	["machine", [{ title: "Health checks", method: "node.health", needs: "reader", draw: health }]],
 ]);

@@ -202,6 +202,8 @@ def check_alert_shares(page, poser, number):
         "late weight 12.50% of the voting power cast",
         "quorum before 75.00% of the required quorum", "quorum now 125.00% of the required quorum",
         "share 42.5%", "tokens cast 1.5", "submissions 6", "window 2 hours"])
+    poser.result = {**poser.result, "token": {"decimals": 2, "unit_exponent": 0}}
+    page.says("15,000")
     poser.result = before
 
 
