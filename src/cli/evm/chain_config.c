@@ -269,9 +269,10 @@ static enum err complete_entry(char **data, const char *old,
 enum err chain_config_check(const char *path, uint64_t chain,
 			    struct err_text *text)
 {
+	/* Placeholders, which no deployed contract has as its address. */
 	const struct chain_section unmade = {
 		.chain = chain,
-		.contracts = {{{1}}, {{2}}, {{3}}, {{4}}, {{5}}},
+		.contracts = {{{11}}, {{12}}, {{13}}, {{14}}, {{15}}},
 		.payer = "payer",
 		.assets = &(struct evm_address){{6}},
 		.asset_count = 1,
