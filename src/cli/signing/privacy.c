@@ -100,8 +100,8 @@ static int check_capacity(struct cli *cli, const struct payload_submit *s,
 			cli_note(cli,
 				 "a %s ballot can list %" PRIu32
 				 " candidates with this "
-				 "method; if more qualify, the election is "
-				 "cancelled",
+				 "method; if more qualify, voters first choose "
+				 "a shortlist",
 				 privacy_name(s->privacy), fit);
 		return CLI_EXIT_OK;
 	}
@@ -128,8 +128,10 @@ int privacy_complete(struct cli *cli, struct payload_submit *s)
 				!privacy_is_always_permitted(&s->actions);
 	int failed = CLI_EXIT_OK;
 
+	/* The protocol version is not proven, so it must not decide whether an
+	 * election of people is secret. */
 	if (is_default && !cli_signs_offline(cli) &&
-	    rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES)
+	    (elects_people || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
 		failed = find_default(cli, s, is_election ? &d : NULL);
 	else if (is_default && elects_people && cli->offline)
 		cli_note(cli, "without a node, the election is public; "
