@@ -115,7 +115,12 @@ static enum err check_state(const struct power_work *w, uint64_t *power,
 		(void)holder_power_in(holder, r->reading, &least.power);
 	else
 		least.power = governance_holder_minimum(g, now_ms);
-	return governance_check_entry(g, r->reading, &least, now_ms, text);
+
+	const enum err e =
+		governance_check_entry(g, r->reading, &least, now_ms, text);
+
+	/* The address may have no power, which only the token can show. */
+	return e == ERR_ABOVE_SUPPLY ? ERR_OK : e;
 }
 
 static enum err check_signatures(const struct power_work *w,

@@ -210,6 +210,11 @@ static void a_compound_token_uses_the_configured_supply(void **state)
 	sign_up(&v, 1, 31, 0);
 	expect_failure(pursue(OBSERVER, &v, 5), POWER_REFUSED,
 		       ERR_ABOVE_SUPPLY);
+	sign_up(&v, 2, 30, 0);
+	expect_power(OBSERVER, &v, 30, 5);
+	sign_up(&v, 3, 0, 0);
+	expect_failure(pursue(OBSERVER, &v, 5), POWER_TOO_LITTLE,
+		       ERR_BELOW_MINIMUM_STAKE);
 }
 
 static void expect_no_reading(const char *cause)
