@@ -173,6 +173,10 @@ def test_token_holders(context):
         (["vote", "1", "for", "--as", "bob-wallet"], USAGE, "an EVM key cannot sign"),
         (["voter", "show", "0x" + dave[2:].swapcase()], USAGE, "valid checksum")])
     node.cli("vote", str(number), "for", "--as", "bob", expect=0)
+    unlocked = {"BCAI_GOV_PASSPHRASE": "a long word"}
+    node.cli("power", "link", "tablet", "--evm", "bob-wallet", "--encrypt", "--proposal",
+             str(number), expect=0, environment=unlocked)
+    assert node.cli("key", "show", "tablet", expect=0).data["encrypted"]
     node.cli("power", "link", "phone", "--evm", "bob-wallet", expect=0)
     expect("the old device", error_of(node.cli("vote", "1", "for", "--as", "bob", expect=1)),
            "key_replaced")

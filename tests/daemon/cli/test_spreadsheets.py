@@ -209,6 +209,7 @@ def test_spreadsheets_members(context):
     shown = printed(here, "table", "genesis", "make", entry, "--file",
                     entry + ".json", *members, "--registrars", "a,b",
                     "--office", "Board seats=5", "--trustees", "a,b")
+    assert len(genesis_of(context, here, *members, "--trustees", "a")["trustees"]) == 1
     assert "Trustees, of whom a majority can read" in shown
     assert "the office Board: seats 5" in shown
     if "2 members with one vote each" not in shown or \

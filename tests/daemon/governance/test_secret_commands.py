@@ -131,6 +131,7 @@ def test_association_votes_in_secret(context):
     rows = member("vote", "anonymous", str(motion)).data
     assert sorted(row["choice"] for row in rows) == ["against", "for", "for", "for"]
     assert {name for row in rows for name in row} == {"proposal", "position", "choice"}
+    assert member("vote", "anonymous", str(motion), "--limit", "2").data == rows[:2]
     listed = plain(net, "vote", "anonymous", str(election))
     assert len(re.findall("ben .* > ana", listed)) == 3 and "none of these" in listed
     file = f"{context.folder}/council.blt"

@@ -300,6 +300,7 @@ def test_access_follows_the_register(context):
            (["not_a_member"], SHUT_OUT))
     expect("a valid invitation", site.outcome(site.sign(lapsing[1])), 200)
     net.move_on(400 * DAY_S)
+    net.end_vote(1)  # The step can count as a halt, which extends the vote.
     net.wait_state(1, "rejected")
     expect("the old key, after its appeal", site.remote("members", "list", "--read-as", CHO,
                                                         expect=4).data["error"]["name"], SHUT_OUT[1])
