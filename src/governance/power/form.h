@@ -96,7 +96,7 @@ struct page_bits {
 
 static inline bool page_bits_has(const struct page_bits *bits, uint32_t index)
 {
-	return (bits->b[index / 8] >> index % 8 & 1U) != 0;
+	return (bits->b[index / 8] & 1U << index % 8) != 0;
 }
 
 static inline void page_bits_add(struct page_bits *bits, uint32_t index)

@@ -13,6 +13,7 @@ from lib.basics import wait_until
 from lib.chain_network import SharedClock
 from lib.daemon import Daemon
 from lib.founders import free_ports
+from lib.metrics import metrics
 from lib.network import CommandLine, refuses
 from lib.output import plain
 from lib.remote import Member, wait_proven
@@ -186,6 +187,10 @@ def test_token_holders(context):
     expect_in(dave, plain(net, "vote", "list", str(number)))
     expect_in(f"\n{dave},", plain(net, "vote", "list", str(number), "-o", "csv"))
     expect_in("20,000 BCAI", plain(net, "voter", "show", dave))
+
+    assert {name for name in metrics(node) if name.startswith("power_")} == {
+        "power_holders", "power_outage", "power_reading_age_seconds", "power_calls_total",
+        "power_disputes_total", "power_limited_total"}
 
     # Carol's key is linked in a later reading, and obtains her power in the vote's reading.
     next_reading(net, chain)

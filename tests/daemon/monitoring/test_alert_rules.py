@@ -470,7 +470,9 @@ def ask_board(net, prometheus):
         empty.discard("build_commit_info")
     expect("panels without data", empty, {
         "backup_last_success_timestamp_seconds", "hardware_key_failing",
-        "disk_full_in_seconds", "tls_certificate_expires_in_seconds"})
+        "disk_full_in_seconds", "tls_certificate_expires_in_seconds",
+        "power_holders", "power_outage", "power_reading_age_seconds",
+        *(f"power_{name}_total, per second" for name in ("calls", "disputes", "limited"))})
     for variable in board["templating"]["list"][1:]:
         selector, label = variable["query"][len("label_values("):-1].rsplit(", ", 1)
         if not prometheus.get(f"label/{label}/values", **{

@@ -46,7 +46,9 @@ def test_metrics_validators(context):
     net = context.network(validators=1, observers=1)
     first, observer = net.nodes
     table = reference(context)
-    counters = {name for name, (kind, _) in table.items() if kind == "counter"}
+    # Only networks with a token have the metrics of its power; see cli/test_power.py.
+    counters = {name for name, (kind, _) in table.items()
+                if kind == "counter" and not name.startswith("power_")}
     own = {name for name, (_, only) in table.items() if only}
     expect("counters that are missing", counters - names(metrics(first)), set())
     expect("a validator's series", own - names(metrics(first)), set())
