@@ -613,6 +613,7 @@ static void a_corrupt_record_is_refused(void **state)
 	bytes[w.size - 3] = 1; /* an endorsement, although none is needed */
 	assert_false(office_record_read(&back, OFFICES_BUILT_IN,
 					(struct bytes){bytes, w.size}));
+	office_fini(&back);
 }
 
 #define WITH_BOARD(test) CLUB_TEST(10, test, with_board)
