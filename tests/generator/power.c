@@ -135,7 +135,7 @@ struct actor *gen_power_page(struct generator *gen, struct payload *p)
 	const size_t room = (size_t)ADDRESSES * POWER_ENTRY_BYTES_MAX;
 	const struct validator_set *set = running_set(gen);
 	const uint32_t seat = gen_roll(gen, set->count);
-	/* A sponsor that is a quorum by itself cannot be caught. */
+	/* A sponsor with a quorum of the weight could settle a false page. */
 	const bool may_lie =
 		set->list[seat].weight < validator_set_quorum(set) &&
 		gen_one_in(gen, 8);

@@ -179,7 +179,7 @@ static enum err check_list(const char *list, struct err_text *text)
 		       "one entry per line, or add the chain manually");
 }
 
-/* The file, "" when there is none; the caller frees. */
+/* Read the file, or "" if it does not exist. The caller frees *old. */
 static enum err read_old(char **old, const char *path,
 			 const struct chain_section *s, enum presence *there,
 			 struct err_text *text)

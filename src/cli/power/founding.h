@@ -27,7 +27,7 @@ enum err founding_add_endpoint(const struct cli *cli,
 			       struct err_text *text) MUST_USE;
 
 /* The token of the running node's network, or else of --genesis or of the
- * data directory's genesis. Returns false if there is none. */
+ * data directory's genesis. Returns false if the network has no token. */
 bool founding_find_token(struct power_token *out, struct cli *cli);
 
 /* Print a result of voting_token_value() on one line. */

@@ -24,7 +24,8 @@ void hidden_schedule_fini(struct hidden_schedule *s);
 void hidden_note_state(struct governance *g, struct entry *e);
 /* Whether a vote that has not ended relies on the account as a trustee. */
 bool hidden_needs_account(const struct governance *g, uint32_t account);
-/* Move a running deadline after a halt. Returns false if there is none. */
+/* Extend the trustees' deadline after a halt. Returns false if no deadline is
+ * running. */
 bool hidden_extend(struct governance *g, struct entry *e);
 /* Call before the time of the last block is replaced by `time_ms`. */
 void hidden_begin_block(struct governance *g, uint64_t time_ms);

@@ -28,8 +28,8 @@ struct reading {
 
 /* Whether validators should propose a reading at this time. */
 bool governance_reading_is_due(const struct governance *g, uint64_t now_ms);
-/* NULL if there is none. An opened proposal uses the reading of its
- * snapshot_epoch. */
+/* Returns NULL if the epoch has no reading. An opened proposal uses the reading
+ * of its snapshot_epoch. */
 const struct reading *governance_reading(const struct governance *g,
 					 uint32_t epoch);
 const struct reading *governance_newest_reading(const struct governance *g);

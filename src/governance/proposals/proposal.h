@@ -124,8 +124,8 @@ bool proposal_has_key(const struct proposal *p);
 bool proposal_awaits_key(const struct proposal *p);
 /* Voting opened once: the snapshot is there. */
 bool proposal_was_opened(const struct proposal *p);
-/* When block time moves it on by itself: expiry, opening or end; 0: never.
- * UINT64_MAX while it awaits its key. */
+/* The block time at which the proposal expires, opens or ends. Returns 0 if it
+ * has no deadline, and UINT64_MAX while it awaits its key. */
 uint64_t proposal_deadline_ms(const struct proposal *p);
 /* Could its actions still be executed? */
 bool proposal_needs_actions(const struct proposal *p);

@@ -48,7 +48,7 @@ struct public_key key_of(uint32_t index);
 struct evm_address address_of(uint32_t index);
 struct public_key account_key_of(uint32_t index);
 const struct holder *holder_of(uint32_t index);
-/* The attested power, or UINT64_MAX if there is none. */
+/* The attested power, or UINT64_MAX if the power is not attested. */
 uint64_t power_of(uint32_t index, uint32_t reading);
 
 void block_begin(uint64_t later_ms);
