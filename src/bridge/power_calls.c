@@ -18,6 +18,10 @@
 #define PAUSE_MAX_MS  16000U
 #define WALLET_MS     60000U /* its owners can change, or approve a message */
 #define PROBE_WINDOWS 12U    /* in power.outage_ms */
+/* Probes are withheld for this fraction of power.outage_ms after a failure. It
+ * exceeds the time for which a vote waits for its last probe, so a vote is
+ * extended if a holder's request failed shortly before its end. */
+#define WITHHOLD_DIVISOR 4U
 
 /* Buckets count in units of 1/86,400 of a call, so that their rate per second
  * is the number of calls per day. */
@@ -35,6 +39,7 @@ struct power_call {
 	uint64_t until_ms; /* when the result expires */
 	uint64_t power;
 	uint32_t reading;
+	bool is_probe;
 	json_t *request;	  /* owned, until it is sent */
 	struct power_payer payer; /* zeros once it is refunded */
 	struct bucket entries;
@@ -207,6 +212,7 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 	if (e)
 		return e;
 	call->reading = reading->epoch;
+	call->is_probe = window > 0;
 	call->request = token_request_votes(
 		&w->token->address, w->token->source == TOKEN_SOURCE_COMPOUND,
 		address, reading->point.timepoint);
@@ -222,18 +228,56 @@ enum err power_call_votes(struct power_work *w, uint64_t *out,
 	return look_up(w, out, reading, address, 0, payer);
 }
 
-enum err power_call_probe(struct power_work *w, const struct reading *reading,
-			  uint64_t time_ms)
+static uint64_t outage_ms(const struct power_work *w)
 {
-	const uint64_t window_ms =
-		1 +
-		governance_param_global(governance_params(power_governance(w)),
-					PARAM_POWER_OUTAGE_MS) /
-			PROBE_WINDOWS;
-	uint64_t unused = 0;
+	return governance_param_global(governance_params(power_governance(w)),
+				       PARAM_POWER_OUTAGE_MS);
+}
 
-	return look_up(w, &unused, reading, &w->token->address,
-		       1 + time_ms / window_ms, NULL);
+/* Probes share their calls within a window. The end of a vote begins a new
+ * window. */
+static uint64_t probe_window(const struct power_work *w, uint64_t time_ms)
+{
+	const uint64_t start_ms =
+		time_ms - time_ms % (1 + outage_ms(w) / PROBE_WINDOWS);
+	const uint64_t end_ms =
+		governance_passed_end_ms(power_governance(w), time_ms);
+
+	return 1 + (end_ms > start_ms ? end_ms : start_ms);
+}
+
+enum err power_call_probe(struct power_work *w, uint64_t time_ms)
+{
+	const struct governance *g = power_governance(w);
+	const bool has_votes = governance_probe_due_ms(g) > 0;
+	const uint64_t window = probe_window(w, time_ms);
+	enum err result = ERR_OK;
+
+	for (uint32_t i = 0; governance_live_reading(g, i); i++) {
+		const struct reading *r = governance_live_reading(g, i);
+		uint64_t unused = 0;
+
+		if (has_votes ? !governance_reading_has_vote(g, r->epoch)
+			      : i > 0)
+			continue;
+
+		const enum err e = look_up(w, &unused, r, &w->token->address,
+					   window, NULL);
+
+		result = result ? result : e;
+	}
+	if (result || clock_mono_ms() >= w->calls.withheld_ms)
+		return result;
+	mainchain_look_at(w->main, w->calls.withheld_ms);
+	return ERR_CHAIN_UNREACHABLE;
+}
+
+/* Only a failure that can keep a holder out of an open vote counts. */
+static void withhold_probes(struct power_work *w, const struct power_call *call)
+{
+	if (governance_reading_has_vote(power_governance(w), call->reading))
+		w->calls.withheld_ms =
+			clock_mono_ms() + outage_ms(w) / WITHHOLD_DIVISOR;
 }
 
 void power_call_refund(struct power_work *w, const struct reading *reading,
@@ -293,13 +337,19 @@ static void take_votes(struct power_work *w, struct power_call *call,
 {
 	struct err_text why = {"the result is not an amount of votes"};
 	struct u256 votes;
+	const bool is_amount = token_amount(&votes, result);
 
-	if (token_amount(&votes, result) &&
-	    power_from_votes(&call->power, w->token, &votes)) {
+	if (is_amount && power_from_votes(&call->power, w->token, &votes)) {
 		finish(call, ERR_OK, 0);
 		return;
 	}
-	(void)chain_result_error(result, &why);
+
+	const bool has_reverted =
+		chain_result_error(result, &why) == ERR_CHAIN_REVERTED;
+
+	/* A token can refuse one address, which must not extend votes. */
+	if (call->is_probe || (!is_amount && !has_reverted))
+		withhold_probes(w, call);
 	w->calls.problem = why;
 	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
 }
@@ -327,6 +377,8 @@ static void on_batch(void *context, enum err e, const json_t *results,
 		else
 			finish(all->batch[i], ERR_CHAIN_UNREACHABLE,
 			       PAUSE_MIN_MS);
+		if (!is_valid)
+			withhold_probes(w, all->batch[i]);
 		/* The pause bounds these calls. */
 		if (e)
 			refund(all->batch[i]);

@@ -40,6 +40,7 @@ struct power_calls {
 	struct hash missing;	      /* the block of a reading */
 	uint64_t missing_ms;	      /* no call for it before then */
 	struct err_text problem;      /* of the last batch; empty: none */
+	uint64_t withheld_ms;	      /* no probe succeeds before then */
 	uint64_t sent;
 };
 
@@ -59,9 +60,9 @@ void power_call_refund(struct power_work *w, const struct reading *reading,
  * if it has sponsored too many. */
 bool power_call_count_entry(struct power_work *w, const struct reading *reading,
 			    const struct evm_address *address);
-/* Whether the token could be read at about the wall-clock time `time_ms`. */
-enum err power_call_probe(struct power_work *w, const struct reading *reading,
-			  uint64_t time_ms) MUST_USE;
+/* Whether the readings of the open votes could be read at about the wall-clock
+ * time `time_ms`, and no call has failed recently. Needs a first reading. */
+enum err power_call_probe(struct power_work *w, uint64_t time_ms) MUST_USE;
 /* ERC-1271's verdict on an entry's grant: ERR_OK or ERR_BAD_GRANT. */
 enum err power_call_wallet(struct power_work *w,
 			   const struct power_entry *entry,

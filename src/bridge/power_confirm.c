@@ -14,7 +14,7 @@
 /* How long confirmed entries wait for the slower ones of their page. */
 #define GATHER_MS	1500U
 #define GRANTS_A_POLL	16U /* about 2 ms of signature checks */
-#define CANDIDATE_CALLS 7U
+#define CANDIDATE_CALLS 8U
 #define RETRY_MIN_MS	500U
 #define RETRY_MAX_MS	30000U
 
@@ -248,8 +248,7 @@ static void check_probe(const struct pass *p)
 	const struct governance *g = power_governance(p->w);
 
 	if (p->page->created_ms > governance_power_status(g)->alive_ms &&
-	    power_call_probe(p->w, governance_reading(g, p->page->reading),
-			     p->page->created_ms) == ERR_OK)
+	    power_call_probe(p->w, p->page->created_ms) == ERR_OK)
 		page_bits_add(&p->check->good, 0);
 }
 

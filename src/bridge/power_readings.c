@@ -9,11 +9,16 @@
 
 #include <inttypes.h>
 
-#define WINDOW_S     900U /* how much older than the finalised block */
-#define RETRY_MIN_MS 500U
-#define RETRY_MAX_MS 60000U
+#define CLOCK_LEAD 900U /* of clock() over the latest block */
+/* Without a fixed block, a candidate can be this much older than the finalised
+ * block, because validators poll at different times. */
+#define SLACK_S	      15U
+#define IDLE_MS	      (60 * MS_SECOND)
+#define SEARCH_FACTOR 8U
+#define RETRY_MIN_MS  500U
+#define RETRY_MAX_MS  60000U
 
-enum { AT_HEADER, AT_FINAL };
+enum { AT_HEADER, AT_NEXT };
 enum { AT_SUPPLY, AT_CLOCK, AT_LATEST, AT_SAME_HEADER };
 
 static uint64_t clock_of(const struct power_token *token,
@@ -36,7 +41,7 @@ static void propose(struct power_work *w)
 					     .data = {r->own_data, out.size}};
 }
 
-/* `why` is NULL if `point` is complete. */
+/* `why` is NULL if `point` is complete, and empty for a regular wait. */
 static void finish(struct power_work *w, const struct err_text *why)
 {
 	struct power_readings *r = &w->readings;
@@ -83,7 +88,7 @@ static enum err check_clock(const struct power_work *w, const json_t *results,
 		return unusable(text, "clock()", result);
 	/* Some endpoints run a call in the context of the next block. */
 	if (clock <= w->readings.point.timepoint ||
-	    clock > clock_of(w->token, &latest) + WINDOW_S)
+	    clock > clock_of(w->token, &latest) + CLOCK_LEAD)
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "clock() returns %" PRIu64
 			       ", which does not match the clock \"%s\" of the "
@@ -169,20 +174,32 @@ static void request_token(struct power_work *w)
 		on_token);
 }
 
+static bool is_before(const struct token_header *header, uint64_t time_ms)
+{
+	return header->time_s < (time_ms + MS_SECOND - 1) / MS_SECOND;
+}
+
 static enum err take_headers(struct power_work *w, const json_t *results,
 			     struct err_text *text)
 {
 	struct power_readings *r = &w->readings;
 	const json_t *first = json_array_get(results, AT_HEADER);
-	const json_t *second = json_array_get(results, AT_FINAL);
+	const json_t *second = json_array_get(results, AT_NEXT);
 	struct token_header header;
-	struct token_header final;
+	struct token_header next = {0};
 
 	if (!token_header(&header, first) || header.number != r->block)
 		return unusable(text, "the finalised block", first);
-	if (!token_header(&final, second ? second : first))
+	if (r->is_fixed &&
+	    (!token_header(&next, second) || next.number != r->block + 1))
 		return unusable(text, "the finalised block", second);
-	if (header.time_s + WINDOW_S < final.time_s)
+	if (r->is_fixed &&
+	    (!is_before(&header, r->start_ms) || is_before(&next, r->start_ms)))
+		return err_set(text, ERR_CHAIN_ANSWER,
+			       "block %" PRIu64 " is not the last block before "
+			       "the governance epoch",
+			       header.number);
+	if (!r->is_fixed && header.time_s + SLACK_S < r->final_s)
 		return err_set(text, ERR_CHAIN_ANSWER, "the block is too old");
 	if (clock_of(w->token, &header) == 0)
 		return err_set(
@@ -212,58 +229,162 @@ static void on_headers(void *context, enum err e, const json_t *results,
 		request_token(context);
 }
 
-static enum err find_final(const struct power_work *w, uint64_t *out,
-			   const json_t *result, struct err_text *text)
+static void request_headers(struct power_work *w, uint64_t block)
 {
-	const uint64_t depth = w->chain->config->finality_depth;
-	struct token_header tip;
+	w->readings.block = block;
+	request(w,
+		json_pack("[oo*]", token_request_header(block),
+			  w->readings.is_fixed ? token_request_header(block + 1)
+					       : NULL),
+		on_headers);
+}
 
+/* --- The choice of the block --- */
+
+static chain_rpc_done on_searched;
+
+/* Step back from the finalised block in growing steps, and then bisect, so that
+ * no header is much older than the result. */
+static void search(struct power_work *w)
+{
+	struct power_readings *r = &w->readings;
+
+	if (r->after == 0 || (r->step == 0 && r->after - r->before == 1)) {
+		request_headers(w, r->before);
+		return;
+	}
+	if (r->step == 0)
+		r->block = r->before + (r->after - r->before) / 2;
+	else
+		r->block = r->after > r->step ? r->after - r->step : 0;
+	request(w, json_pack("[o]", token_request_header(r->block)),
+		on_searched);
+}
+
+static void on_searched(void *context, enum err e, const json_t *results,
+			const char *data, const struct err_text *text)
+{
+	struct power_work *w = context;
+	struct power_readings *r = &w->readings;
+	const json_t *result = json_array_get(results, 0);
+	struct token_header header;
+	struct err_text why = {""};
+
+	(void)data;
+	if (e || !token_header(&header, result)) {
+		(void)unusable(&why, "a finalised block", result);
+		finish(w, e ? text : &why);
+		return;
+	}
+	if (is_before(&header, r->start_ms)) {
+		r->before = r->block;
+		r->step = 0;
+	} else {
+		r->after = r->block;
+		if (r->step < UINT32_MAX)
+			r->step *= SEARCH_FACTOR;
+	}
+	search(w);
+}
+
+/* Whether the reading must use the last block before its epoch. A new network
+ * does not wait for that block's finality. Neither does one whose chain is
+ * idle, has a wrong clock, or could not finalise the block within the epoch. */
+static bool has_fixed_block(const struct power_work *w,
+			    const struct token_header *final)
+{
+	const struct governance *g = power_governance(w);
+	const uint64_t now_ms = power_now_ms(w);
+	const uint64_t half_ms =
+		governance_param_global(governance_params(g), PARAM_EPOCH_MS) /
+		2;
+
+	if (!governance_newest_reading(g) ||
+	    !is_before(final, now_ms + IDLE_MS))
+		return false;
+	return !is_before(final, w->readings.start_ms) ||
+	       (!w->readings.is_idle && !is_before(final, now_ms - half_ms));
+}
+
+static void choose(struct power_work *w, const struct token_header *final)
+{
+	static const struct err_text WAIT = {""};
+	struct power_readings *r = &w->readings;
+
+	r->is_fixed = has_fixed_block(w, final);
+	r->final_s = final->time_s;
+	if ((r->is_fixed && is_before(final, r->start_ms)) ||
+	    (r->page != 0 && (r->block > final->number ||
+			      (r->is_fixed && r->block == final->number)))) {
+		finish(w, &WAIT);
+	} else if (r->page != 0 || !r->is_fixed) {
+		request_headers(w, r->page != 0 ? r->block : final->number);
+	} else {
+		r->before = 0;
+		r->after = final->number;
+		r->step = 1;
+		search(w);
+	}
+}
+
+static void on_final(void *context, enum err e, const json_t *results,
+		     const char *data, const struct err_text *text)
+{
+	const json_t *result = json_array_get(results, 0);
+	struct token_header final;
+	struct err_text why = {""};
+
+	(void)data;
+	if (!e && token_header(&final, result)) {
+		choose(context, &final);
+		return;
+	}
+	(void)unusable(&why,
+		       "the finalised block (if the chain has no finality, set "
+		       "finality_depth)",
+		       result);
+	finish(context, e ? text : &why);
+}
+
+static enum err take_tip(const struct power_work *w, struct token_header *out,
+			 const json_t *result, struct err_text *text)
+{
 	if (endpoint_check_problem(w->chain, text))
 		return ERR_CHAIN_ANSWER;
-	if (!token_header(&tip, result))
-		return unusable(text,
-				depth ? "the latest block"
-				      : "the finalised block (if the chain has "
-					"no finality, set finality_depth)",
-				result);
-	*out = tip.number > depth ? tip.number - depth : 0;
-	if (w->readings.page != 0 && w->readings.block > *out)
-		return err_set(text, ERR_NOT_READY,
-			       "the block is not finalised");
-	return ERR_OK;
+	return token_header(out, result)
+		       ? ERR_OK
+		       : unusable(text, "the latest block", result);
 }
 
 static void on_tip(void *context, enum err e, const json_t *results,
 		   const char *data, const struct err_text *text)
 {
 	struct power_work *w = context;
-	struct power_readings *r = &w->readings;
+	const uint64_t depth = w->chain->config->finality_depth;
+	struct token_header tip = {0};
 	struct err_text why;
-	uint64_t final = 0;
 
 	(void)data;
-	if (e || find_final(w, &final, json_array_get(results, 0), &why)) {
+	if (e || take_tip(w, &tip, json_array_get(results, 0), &why)) {
 		finish(w, e ? text : &why);
 		return;
 	}
-	if (r->page == 0)
-		r->block = final;
+	w->readings.is_idle = is_before(&tip, power_now_ms(w) - IDLE_MS);
+
+	const uint64_t deep = tip.number > depth ? tip.number - depth : 0;
+
 	request(w,
-		json_pack("[oo*]", token_request_header(r->block),
-			  final > r->block ? token_request_header(final)
-					   : NULL),
-		on_headers);
+		json_pack("[o]", depth > 0 ? token_request_header(deep)
+					   : token_request_tagged("finalized")),
+		on_final);
 }
 
-static void begin(struct power_work *w, uint64_t page)
+static void begin(struct power_work *w, uint64_t page, uint32_t epoch)
 {
 	w->readings.page = page;
-	request(w,
-		json_pack("[o]", token_request_tagged(
-					 w->chain->config->finality_depth > 0
-						 ? "latest"
-						 : "finalized")),
-		on_tip);
+	w->readings.start_ms =
+		governance_epoch_start_ms(power_governance(w), epoch);
+	request(w, json_pack("[o]", token_request_tagged("latest")), on_tip);
 }
 
 void power_readings_check(struct power_work *w, const struct power_page *page)
@@ -274,7 +395,7 @@ void power_readings_check(struct power_work *w, const struct power_page *page)
 	reader_init(&in, page->data, page->size);
 	reading_point_read(&in, &point);
 	w->readings.block = point.block;
-	begin(w, page->number);
+	begin(w, page->number, page->reading);
 }
 
 void power_readings_poll(struct power_work *w)
@@ -296,5 +417,6 @@ void power_readings_poll(struct power_work *w)
 	if (now_ms < r->again_ms)
 		mainchain_look_at(w->main, r->again_ms);
 	else if (!r->is_busy)
-		begin(w, 0);
+		begin(w, 0,
+		      power_epoch_at(power_governance(w), power_now_ms(w)));
 }

@@ -12,6 +12,13 @@ struct power_readings {
 	uint64_t page;	/* the page that is being checked; 0: our own */
 	uint64_t block; /* of that candidate */
 	struct reading_point point;
+	uint64_t start_ms; /* of the candidate's epoch */
+	bool is_fixed;	   /* the block is the last one before start_ms */
+	bool is_idle;	   /* the chain has no recent block */
+	uint64_t final_s;  /* the timestamp of the finalised block */
+	/* The search for that block. `after` is not before start_ms. `before`
+	 * is, and is known once `step` is 0. */
+	uint64_t before, after, step;
 
 	uint64_t due_ms;   /* since when a reading is due; 0: it is not */
 	uint64_t again_ms; /* no own candidate before then */

@@ -268,7 +268,7 @@ static void send_probe(struct power_work *w)
 	struct power_sponsor *all = &w->sponsor;
 	const uint64_t alive_ms = governance_power_status(g)->alive_ms;
 	const uint64_t turn_ms = due_ms + power_turn_ms(w);
-	/* The probe before a vote's end can be due soon after another probe. */
+	/* The probe at a vote's end can be due soon after another probe. */
 	const bool is_due = due_ms > 0 && now_ms >= turn_ms &&
 			    (now_ms >= all->next_probe_ms ||
 			     alive_ms != all->probed_alive_ms);
@@ -277,7 +277,7 @@ static void send_probe(struct power_work *w)
 		mainchain_look_at(w->main, clock_mono_ms() + turn_ms - now_ms);
 	if (power_submit_page(w, &all->probe) || !reading ||
 	    (!is_due && !w->calls.problem.text[0]) ||
-	    power_call_probe(w, reading, now_ms) != ERR_OK || !is_due)
+	    power_call_probe(w, now_ms) != ERR_OK || !is_due)
 		return;
 	all->probed_alive_ms = alive_ms;
 	all->next_probe_ms =

@@ -268,8 +268,12 @@ uint64_t governance_next_deadline_ms(const struct governance *g)
 	uint64_t next = chain_batches_next_ms(g);
 	struct deadline first;
 
-	if (slots_next_deadline(g, &first) && first.time_ms < next)
-		next = first.time_ms;
+	if (slots_next_deadline(g, &first)) {
+		const uint64_t due_ms = outage_deadline_ms(
+			g, entry_of(g, first.number), first.time_ms);
+
+		next = due_ms < next ? due_ms : next;
+	}
 	if (withdrawals_next_ms(g) < next)
 		next = withdrawals_next_ms(g);
 	if (members_next_ms(g) < next)

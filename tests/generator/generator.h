@@ -61,7 +61,8 @@ bool generator_next(struct generator *gen, struct generated_tx *out,
 		    uint64_t valid_ms);
 
 /* With `token`: whether every running tally equals the model's votes of its
- * voters at the vote's reading, with each address counted once. */
+ * voters at the vote's reading, with each address counted once, and
+ * every endorsement rests on the reading of its nominations. */
 bool generator_power_is_true(const struct governance *g);
 
 #endif

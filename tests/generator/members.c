@@ -15,6 +15,11 @@ static struct bytes name(struct generator *gen)
 struct actor *gen_set_name(struct generator *gen, struct payload *p)
 {
 	p->set_name.name = name(gen);
+	/* With a Cyrillic x and a, only the first imitates an address. */
+	if (gen->options.token && gen_one_in(gen, 4))
+		p->set_name.name =
+			gen_text(gen_one_in(gen, 2) ? "0\u0445\u0430123"
+						    : "0\u0445\u0430lice");
 	return gen_member(gen);
 }
 

@@ -2,6 +2,7 @@
  * attest it, and sponsors that lie. */
 #include "tests/generator/internal.h"
 
+#include "governance/offices/office.h"
 #include "governance/power/power.h"
 
 #define ADDRESSES   10U
@@ -130,6 +131,15 @@ static uint32_t open_pages(const struct generator *gen)
 	return governance_power_status(gen->g)->pages;
 }
 
+/* The endpoints fail for a part of every minute. */
+static bool sends_probe(struct generator *gen)
+{
+	const uint64_t due_ms = governance_probe_due_ms(gen->g);
+
+	return due_ms > 0 && due_ms <= gen->now_ms &&
+	       gen->now_ms / MS_SECOND % 60 < 45 && gen_one_in(gen, 2);
+}
+
 struct actor *gen_power_page(struct generator *gen, struct payload *p)
 {
 	const size_t room = (size_t)ADDRESSES * POWER_ENTRY_BYTES_MAX;
@@ -157,6 +167,8 @@ struct actor *gen_power_page(struct generator *gen, struct payload *p)
 
 		page->kind = PAGE_READING;
 		reading_point_write(&w, &point);
+	} else if (reading && sends_probe(gen)) {
+		page->reading = reading->epoch;
 	} else if (reading) {
 		page->reading = reading->epoch;
 		if (!gen_one_in(gen, 10))
@@ -240,12 +252,39 @@ static bool tally_is_true(const struct governance *g, const struct proposal *p)
 	return p->total.power.tokens == true_base();
 }
 
+/* Every endorser has its true power in one live reading. */
+static bool endorsements_are_true(const struct governance *g,
+				  const struct office *o)
+{
+	const struct proposal *p = governance_proposal(g, o->election);
+
+	if (!p || p->state != STATE_SUBMITTED)
+		return true;
+	for (uint32_t i = 0; i < o->endorsement_count; i++) {
+		const uint32_t account = o->endorsements[i].endorser;
+		struct evm_address address;
+		uint64_t power = 0;
+
+		if (!holder_account_address(
+			    &address, &governance_account(g, account)->key) ||
+		    !holder_power_in(governance_holder(g, account),
+				     p->snapshot_epoch, &power) ||
+		    power == 0 ||
+		    power != true_power(&address, p->snapshot_epoch))
+			return false;
+	}
+	return governance_reading_is_live(g, p->snapshot_epoch);
+}
+
 bool generator_power_is_true(const struct governance *g)
 {
 	const struct proposal *p;
 
 	for (uint32_t n = 1; (p = governance_proposal(g, n)); n++)
 		if (proposal_needs_ballots(p) && !tally_is_true(g, p))
+			return false;
+	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++)
+		if (!endorsements_are_true(g, governance_office(g, slot)))
 			return false;
 	return true;
 }

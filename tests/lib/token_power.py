@@ -155,16 +155,18 @@ class Governor:
         return sums, {3: False, 4: True}[state]
 
 
-def start_network(context, token, url=None, **options):
+def start_network(context, token, url=None, words=(), **options):
     """Start a network that only signals. The token needs a supply. To make the endpoint fail, pass
     the `url` of a lib.rpcproxy.RpcProxy. `options` are those of lib.network.Network."""
     return context.network(**{"validators": 1, **options},
-                           words=["--token", token.address, "--endpoint", url or token.chain.url])
+                           words=["--token", token.address, "--endpoint", url or token.chain.url,
+                                  *words])
 
 
-def wait_reading(net, chain):
+def wait_reading(net, chain, step_s=0):
     """Wait until every node has a reading that includes all transactions so far, and return it.
-    A reading is taken in each governance epoch."""
+    A reading is of the last block before its governance epoch. `step_s` moves the test's clock into
+    the next epoch."""
     block = chain.block()
 
     def current():
@@ -173,6 +175,10 @@ def wait_reading(net, chain):
         return all(row and int(row["block"]) > block and int(row["time_ms"]) > time_ms
                    for row in rows) and rows[0]
     time_ms = 1000 * int(chain.rpc("eth_getBlockByNumber", hex(block), False)["timestamp"], 16)
+    if step_s:
+        net.move_on(2)
+        chain.rpc("evm_mine")
+        net.move_on(step_s)
     return wait_until("the validators have read the token again", 120, current, 0.3)
 
 

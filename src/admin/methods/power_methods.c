@@ -107,7 +107,7 @@ static enum err take_reading(struct rpc_call *call, const struct reading **out)
 			       "give either \"proposal\" or \"reading\"");
 	if (!e && is_given(call, "proposal"))
 		e = call_proposal(call, &p);
-	if (!e && p && proposal_was_opened(p))
+	if (!e && p && proposal_has_reading(p))
 		*out = governance_reading(g, p->snapshot_epoch);
 	if (e || !is_given(call, "reading"))
 		return e;

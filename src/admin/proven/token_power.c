@@ -132,7 +132,7 @@ static bool select_reading(struct proven *s, struct reading *out,
 	uint64_t number;
 
 	if (record_proposal(s, &p, json_get_number(params, "proposal")) &&
-	    proposal_was_opened(&p))
+	    proposal_has_reading(&p))
 		return record_reading(s, out, p.snapshot_epoch);
 	if (json_get_u64(json_object_get(params, "reading"), &number))
 		return record_reading(s, out, number);

@@ -35,7 +35,8 @@ const struct rpc_field READING_FIELDS[] = {
 
 #define READING_PARAMS                                                         \
 	{"proposal", RPC_NUMBER, false,                                        \
-	 "Use this proposal's reading, or the newest until voting opens"},     \
+	 "Use the reading of this proposal's vote or nominations, or else "    \
+	 "the newest"},                                                        \
 	{                                                                      \
 		"reading", RPC_NUMBER, false,                                  \
 			"Number of the reading (default: the newest)"          \

@@ -330,7 +330,7 @@ static bool is_other_account(struct cli *cli, const struct secret_key *key)
 }
 
 /* SPEC token-power 7. */
-static bool needs_current_power(const struct payload *payload)
+static bool needs_power(const struct payload *payload)
 {
 	const enum payload_kind kind = payload->kind;
 
@@ -349,9 +349,11 @@ int attestation_prepare(struct cli *cli, const struct secret_key *key,
 	const bool is_vote = payload->kind == PAYLOAD_VOTE;
 	int failed = CLI_EXIT_OK;
 
-	if ((!is_vote && !needs_current_power(payload)) ||
-	    !cli_power_token(cli) || is_other_account(cli, key))
+	if ((!is_vote && !needs_power(payload)) || !cli_power_token(cli) ||
+	    is_other_account(cli, key))
 		return CLI_EXIT_OK;
+	if (payload->kind == PAYLOAD_OFFICE)
+		order.proposal = payload->office.proposal;
 	if (!is_vote)
 		return obtain_some(cli, &order);
 	for (uint32_t i = 0; !failed && i < payload->vote.count; i++) {

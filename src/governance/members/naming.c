@@ -2,6 +2,7 @@
 #include "governance/internal.h"
 
 #include <string.h>
+#include <utf8proc.h>
 
 /* An old genesis may give one name to any number of accounts. */
 #define NAMESAKES_MAX 256
@@ -74,17 +75,69 @@ enum err naming_check_free(const struct governance *g, uint32_t account,
 	return ERR_OK;
 }
 
+#define ASCII_END   0x80
+#define MARKS_FIRST 0x300
+#define MARKS_LAST  0x36f
+
+/* x, and its look-alikes that folding keeps. */
+static bool resembles_x(int32_t point)
+{
+	static const int32_t TWINS[] = {
+		'x',	0xd7,	0x3c7,	0x445,	0x4b3,	0x4fd,	0x4ff,
+		0x1541, 0x157d, 0x166d, 0x166e, 0x16b7, 0x2573, 0x2715,
+		0x292b, 0x292c, 0x2a2f, 0x2cad, 0x2d5d, 0xa4eb, 0xab53};
+
+	for (size_t i = 0; i < sizeof(TWINS) / sizeof(*TWINS); i++)
+		if (TWINS[i] == point)
+			return true;
+	return false;
+}
+
+static bool is_digit(int32_t point)
+{
+	return point >= '0' && point <= '9';
+}
+
+/* Too many scripts have look-alikes of digits for a table, so every character
+ * outside ASCII counts as one. In place of the zero, a letter counts only at
+ * the start of a word and before a real digit, so that ordinary words pass. */
+static bool begins_address(const int32_t *at, bool begins_word)
+{
+	bool has_digit = false;
+
+	if (!resembles_x(at[1]))
+		return false;
+	for (uint32_t i = 2; i < 2 + ADDRESS_DIGITS_MIN; i++) {
+		if (!is_digit(at[i]) && (at[i] < 'a' || at[i] > 'f') &&
+		    at[i] < ASCII_END)
+			return false;
+		has_digit |= is_digit(at[i]);
+	}
+	return at[0] == '0' || (begins_word && has_digit &&
+				(at[0] == 'o' || at[0] >= ASCII_END));
+}
+
 /* A name is displayed in place of its holder's address, so it must not pass for
  * another holder's. SPEC token-power 7. */
 static bool imitates_address(struct bytes name)
 {
 	char folded[NAME_FOLDED_BYTES];
+	int32_t points[NAME_FOLDED_BYTES];
+	size_t count = 0;
 
 	if (!name_fold(folded, name))
 		return false;
-	for (const char *at = strstr(folded, "0x"); at;
-	     at = strstr(at + 1, "0x"))
-		if (strspn(at + 2, "0123456789abcdef") >= ADDRESS_DIGITS_MIN)
+	for (const uint8_t *at = (const uint8_t *)folded; *at;) {
+		const utf8proc_ssize_t size =
+			utf8proc_iterate(at, -1, &points[count]);
+
+		assert(size > 0);
+		at += size;
+		count += points[count] < MARKS_FIRST ||
+			 points[count] > MARKS_LAST;
+	}
+	for (size_t i = 0; i + 2 + ADDRESS_DIGITS_MIN <= count; i++)
+		if (begins_address(&points[i], i == 0 || points[i - 1] < 'a'))
 			return true;
 	return false;
 }

@@ -167,7 +167,7 @@ enum err office_check_call(const struct governance *g,
 	return err ? err : check_dates(g, o, p, now_ms, text);
 }
 
-void office_call(struct governance *g, const struct entry *e)
+void office_call(struct governance *g, struct entry *e)
 {
 	struct election_definition d;
 	struct office *o =
@@ -183,6 +183,7 @@ void office_call(struct governance *g, const struct entry *e)
 	o->is_routine = is_routine(g, o, &d);
 	o->listed = d.option_count;
 	o->was_shortened = false;
+	power_nominations_opened(g, e);
 	office_touch(g, o);
 }
 

@@ -101,8 +101,8 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			       "`election consent` changes its answer",
 			       e->p.number);
 	if (option == NO_OPTION && governance_token(g)) {
-		const enum err err =
-			power_check_current(g, sender, e->p.least_stake, text);
+		const enum err err = power_check_nominating(
+			g, sender, &e->p, e->p.least_stake, text);
 
 		if (err)
 			return err;
@@ -138,8 +138,9 @@ static enum err check_endorse(const struct governance *g,
 
 	read_definition(&d, entry_of(g, o->election));
 	if (governance_token(g)) {
-		const enum err err = power_check_current(
-			g, sender, g->params.value[PARAM_VOTE_MIN_STAKE], text);
+		const enum err err = power_check_nominating(
+			g, sender, &entry_of(g, o->election)->p,
+			g->params.value[PARAM_VOTE_MIN_STAKE], text);
 
 		if (err)
 			return err;

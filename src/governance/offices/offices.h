@@ -43,7 +43,7 @@ MUST_USE enum err office_check_call(const struct governance *g,
 				    const struct action_list *actions,
 				    struct err_text *text);
 /* Register a submitted proposal as its office's election, if it is one. */
-void office_call(struct governance *g, const struct entry *e);
+void office_call(struct governance *g, struct entry *e);
 /* The office whose latest valid election has that number, or NULL. */
 struct office *office_of_proposal(const struct governance *g, uint32_t number);
 /* Adapt the rules that a proposal has just taken from its type. */

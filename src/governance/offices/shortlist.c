@@ -34,17 +34,23 @@ void shortlist_begin(struct governance *g, struct office *o, struct entry *e)
 							 PARAM_TYPE_VOTING_MS);
 
 	o->shortlist = privacy_options_max(e);
+	power_nominations_opened(g, e);
 	shortlist_postpone(g, e, later(g->advance.time_ms, period_ms));
 	office_report(g, o, OFFICE_SHORTLISTING, NO_ACCOUNT);
 }
 
 /* Tokens count, because a holder can split them among many accounts. */
-static uint64_t weight_of(const struct governance *g, uint32_t account)
+static uint64_t weight_of(const struct governance *g, const struct office *o,
+			  uint32_t account)
 {
+	const struct holder *holder = governance_holder(g, account);
+	const uint32_t reading = entry_of(g, o->election)->p.snapshot_epoch;
 	uint64_t power = 0;
 
 	if (governance_token(g))
-		return governance_current_power(g, account, &power) ? power : 0;
+		return holder && holder_power_in(holder, reading, &power)
+			       ? power
+			       : 0;
 	return governance_counts_heads(g)
 		       ? 1
 		       : g->accounts.list[account].power.tokens;
@@ -58,7 +64,7 @@ static const struct endorsement *lightest(const struct governance *g,
 
 	for (uint32_t i = 0; i < o->endorsement_count; i++) {
 		const uint64_t weight =
-			weight_of(g, o->endorsements[i].endorser);
+			weight_of(g, o, o->endorsements[i].endorser);
 
 		if (weight <= least) {
 			least = weight;
@@ -82,7 +88,8 @@ enum err shortlist_check(const struct governance *g, const struct office *o,
 				       "the account has already endorsed a "
 				       "candidate for the shortlist");
 	if (o->endorsement_count == SHORTLIST_ENDORSEMENTS_MAX &&
-	    weight_of(g, sender) <= weight_of(g, lightest(g, o)->endorser))
+	    weight_of(g, o, sender) <=
+		    weight_of(g, o, lightest(g, o)->endorser))
 		return err_set(text, ERR_TOO_LARGE,
 			       "election %u has %u endorsements with at least "
 			       "this account's weight",
@@ -109,7 +116,7 @@ static uint64_t support_of(const struct governance *g, const struct office *o,
 
 	for (uint32_t i = 0; i < o->endorsement_count; i++)
 		if (o->endorsements[i].candidate == candidate)
-			sum += weight_of(g, o->endorsements[i].endorser);
+			sum += weight_of(g, o, o->endorsements[i].endorser);
 	return sum;
 }
 

@@ -1,6 +1,8 @@
-/* Extension of open votes while the validators cannot read the token. SPEC
- * token-power 8. */
+/* Extension and postponement of votes while the validators cannot read the
+ * token. SPEC token-power 8. */
 #include "governance/internal.h"
+
+#include "governance/proposals/dates.h"
 
 /* Probes are due after this fraction of power.outage_ms. */
 #define PROBE_DIVISOR 3U
@@ -28,8 +30,17 @@ static bool ends_early(const struct proposal *p)
 	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
 }
 
-/* The earliest end of an open vote that still needs a probe from its last
- * grace period, or UINT64_MAX. A vote within one grace period needs none. */
+/* Whether a vote lacks a probe from after its end. A vote within one grace
+ * period needs none. */
+static bool needs_probe(const struct governance *g, const struct proposal *p)
+{
+	return p->state == STATE_VOTING &&
+	       p->voting_end_ms > g->power.status.alive_ms &&
+	       p->voting_end_ms > later(p->voting_start_ms, grace_ms(g)) &&
+	       !ends_early(p);
+}
+
+/* The earliest end of such a vote, or UINT64_MAX. */
 static uint64_t unprobed_end_ms(const struct governance *g)
 {
 	uint64_t end_ms = UINT64_MAX;
@@ -38,17 +49,48 @@ static uint64_t unprobed_end_ms(const struct governance *g)
 	for (uint32_t number = g->entry_count; left > 0; number--) {
 		const struct proposal *p = &entry_of(g, number)->p;
 
-		if (p->state != STATE_VOTING)
-			continue;
-		left--;
-		if (p->voting_end_ms < end_ms &&
-		    p->voting_end_ms >
-			    later(g->power.status.alive_ms, grace_ms(g)) &&
-		    p->voting_end_ms > later(p->voting_start_ms, grace_ms(g)) &&
-		    !ends_early(p))
+		left -= p->state == STATE_VOTING;
+		if (p->voting_end_ms < end_ms && needs_probe(g, p))
 			end_ms = p->voting_end_ms;
 	}
 	return end_ms;
+}
+
+uint64_t governance_passed_end_ms(const struct governance *g, uint64_t time_ms)
+{
+	uint64_t end_ms = 0;
+	uint32_t left = g->power.open_votes;
+
+	for (uint32_t number = g->entry_count; left > 0; number--) {
+		const struct proposal *p = &entry_of(g, number)->p;
+
+		if (p->state != STATE_VOTING)
+			continue;
+		left--;
+		if (p->voting_end_ms > end_ms && p->voting_end_ms <= time_ms)
+			end_ms = p->voting_end_ms;
+	}
+	return end_ms;
+}
+
+static uint64_t hold_limit_ms(const struct governance *g)
+{
+	return later(g->power.status.alive_ms,
+		     g->params.value[PARAM_POWER_HOLD_MAX_MS]);
+}
+
+/* The time until which a vote with that end waits for its probe. */
+static uint64_t probe_timeout_ms(const struct governance *g, uint64_t end_ms)
+{
+	return end_ms < hold_limit_ms(g) ? later(end_ms, grace_ms(g)) : end_ms;
+}
+
+uint64_t outage_deadline_ms(const struct governance *g, const struct entry *e,
+			    uint64_t due_ms)
+{
+	return governance_token(g) && needs_probe(g, &e->p)
+		       ? probe_timeout_ms(g, due_ms)
+		       : due_ms;
 }
 
 static uint64_t regular_probe_ms(const struct governance *g)
@@ -61,7 +103,7 @@ uint64_t governance_probe_due_ms(const struct governance *g)
 	if (g->power.open_votes == 0)
 		return 0;
 
-	const uint64_t last_ms = unprobed_end_ms(g) - grace_ms(g);
+	const uint64_t last_ms = unprobed_end_ms(g);
 
 	return last_ms < regular_probe_ms(g) ? last_ms : regular_probe_ms(g);
 }
@@ -124,8 +166,7 @@ static void hold_until(struct governance *g, uint64_t until_ms)
 	const uint64_t since_ms = status->held_ms > status->alive_ms
 					  ? status->held_ms
 					  : status->alive_ms;
-	const uint64_t limit_ms = later(
-		status->alive_ms, g->params.value[PARAM_POWER_HOLD_MAX_MS]);
+	const uint64_t limit_ms = hold_limit_ms(g);
 
 	if (until_ms > limit_ms)
 		until_ms = limit_ms;
@@ -152,17 +193,52 @@ void outage_advance(struct governance *g)
 
 	if (g->power.open_votes == 0)
 		return;
+	/* A halt extends only the votes that had not reached their end. */
+	if (has_halted && unprobed_end_ms(g) <= later(g->halt.since_ms, 1))
+		hold_until(g, later(g->halt.since_ms, outage_ms(g)));
 	if (has_halted)
 		skip_halt(g);
 	if (now_ms < status->held_ms)
 		return;
 	/* After a halt, the ends of the votes have yet to move. */
 	if (!governance_power_is_out(g, now_ms) &&
-	    (has_halted || now_ms < unprobed_end_ms(g)))
+	    (has_halted || now_ms < probe_timeout_ms(g, unprobed_end_ms(g))))
 		return;
 
 	const uint64_t share_ms = (now_ms - status->alive_ms) / ADVANCE_DIVISOR;
 
 	hold_until(g, later(now_ms,
 			    share_ms > outage_ms(g) ? share_ms : outage_ms(g)));
+}
+
+/* Tokens that were sold since an old reading would vote. The wait is limited,
+ * because the token's chain can be gone permanently. */
+static bool awaits_reading(const struct governance *g)
+{
+	const struct reading *newest = governance_newest_reading(g);
+	const uint64_t now_ms = g->advance.time_ms;
+
+	if (!newest || g->accounts.epoch - newest->epoch < 2)
+		return false;
+
+	const uint64_t due_ms = governance_epoch_start_ms(g, newest->epoch + 1);
+	const uint64_t old_ms = governance_epoch_start_ms(g, newest->epoch + 2);
+
+	return now_ms > later(due_ms, outage_ms(g)) &&
+	       now_ms < later(old_ms, g->params.value[PARAM_POWER_HOLD_MAX_MS]);
+}
+
+bool outage_postpone(struct governance *g, struct entry *e)
+{
+	struct proposal *p = &e->p;
+
+	if (!awaits_reading(g))
+		return false;
+	entry_delist(g, e);
+	if (p->ends_ms > 0)
+		p->ends_ms = later(p->ends_ms, grace_ms(g));
+	dates_schedule(p, &g->params, later(g->advance.time_ms, grace_ms(g)));
+	entry_enlist(g, e);
+	pending_proposal(g, e);
+	return true;
 }

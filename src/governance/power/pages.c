@@ -152,7 +152,7 @@ static uint32_t settle_bits(struct governance *g, struct power_page *page)
 		 * do not show that the endpoints work. */
 		if (page->kind == PAGE_ENTRIES)
 			entry_settle(g, page->reading, &entry);
-		else
+		else if (page->kind == PAGE_PROBE)
 			outage_note_probe(g, page->created_ms);
 	}
 	return left;

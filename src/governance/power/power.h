@@ -6,10 +6,12 @@
 #ifndef BCAI_GOVERNANCE_POWER_POWER_H
 #define BCAI_GOVERNANCE_POWER_POWER_H
 
+#include "governance/offices/rules.h"
 #include "governance/power/form.h"
 #include "governance/records/records.h"
 
 struct governance;
+struct proposal;
 
 /* Set the token of the genesis, before any record is loaded. */
 void governance_set_token(struct governance *g,
@@ -33,7 +35,16 @@ bool governance_reading_is_due(const struct governance *g, uint64_t now_ms);
 const struct reading *governance_reading(const struct governance *g,
 					 uint32_t epoch);
 const struct reading *governance_newest_reading(const struct governance *g);
-/* Whether it is one of the two newest readings, or that of an open vote. */
+/* Whether the proposal's snapshot_epoch names a reading: that of its vote, or
+ * before then that of its nominations. Only for a network with a token. */
+bool proposal_has_reading(const struct proposal *p);
+/* The start of a governance epoch, assuming the current length of epochs. */
+uint64_t governance_epoch_start_ms(const struct governance *g, uint32_t epoch);
+/* The governance epoch of a block at this time. */
+uint32_t power_epoch_at(const struct governance *g, uint64_t now_ms);
+bool governance_reading_has_vote(const struct governance *g, uint32_t epoch);
+/* Whether it is one of the two newest readings, or that of an open vote or of
+ * open nominations. */
 bool governance_reading_is_live(const struct governance *g, uint32_t epoch);
 /* The live readings, newest first. Returns NULL after the last one. */
 const struct reading *governance_live_reading(const struct governance *g,
@@ -45,7 +56,7 @@ const struct reading *governance_live_reading(const struct governance *g,
 /* A transaction may be valid for this long after the time of its block, and a
  * replaced key stays reserved for as long. */
 #define HOLDER_RETIRED_MS (LIMIT_VALIDITY_MS + MS_HOUR)
-#define HOLDER_POWERS_MAX (LIMIT_VOTES_OPEN + 2U)
+#define HOLDER_POWERS_MAX (LIMIT_VOTES_OPEN + OFFICES_MAX + 2U)
 /* The byte budget of a holder below proposal.min_stake. */
 #define HOLDER_BYTES_PER_EPOCH (16U << 10)
 
@@ -86,7 +97,7 @@ const struct holder *governance_holder(const struct governance *g,
 const struct holder *governance_find_holder(const struct governance *g,
 					    uint32_t *account,
 					    const struct evm_address *address);
-/* The power that counts for proposing and endorsing: the account's power in the
+/* The power that counts for proposing and naming: the account's power in the
  * newest reading, or else in the one before. Returns false if neither is
  * attested. */
 bool governance_current_power(const struct governance *g, uint32_t account,
@@ -155,6 +166,9 @@ const struct power_status *governance_power_status(const struct governance *g);
 /* The time from which validators should send a probe, or 0 if no vote is open.
  */
 uint64_t governance_probe_due_ms(const struct governance *g);
+/* The latest end of an open vote that is not after `time_ms`, or 0. The calls
+ * for a probe of that time must not be older. */
+uint64_t governance_passed_end_ms(const struct governance *g, uint64_t time_ms);
 /* Whether a vote is open and no probe has settled for power.outage_ms. */
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms);
 

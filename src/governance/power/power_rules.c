@@ -150,17 +150,11 @@ static enum err refuse_non_holder(struct err_text *text)
 		       "the account belongs to no holder of the token");
 }
 
-enum err power_check_current(const struct governance *g, uint32_t account,
-			     uint64_t least, struct err_text *text)
+static enum err check_least(const struct governance *g, uint64_t power,
+			    uint64_t least, struct err_text *text)
 {
 	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
-	uint64_t power;
 
-	if (!governance_holder(g, account))
-		return least == 0 ? ERR_OK : refuse_non_holder(text);
-	if (!governance_current_power(g, account, &power))
-		return err_set(text, ERR_POWER_UNKNOWN, "in reading %u",
-			       power_snapshot_epoch(g));
 	/* Accounts are permanent, so those without power must stay passive. */
 	if (least == 0)
 		least = 1;
@@ -170,6 +164,36 @@ enum err power_check_current(const struct governance *g, uint32_t account,
 		       "the address had votes of %s; this requires %s",
 		       power_text(has, &g->power.token, power),
 		       power_text(needs, &g->power.token, least));
+}
+
+enum err power_check_current(const struct governance *g, uint32_t account,
+			     uint64_t least, struct err_text *text)
+{
+	uint64_t power;
+
+	if (!governance_holder(g, account))
+		return least == 0 ? ERR_OK : refuse_non_holder(text);
+	if (!governance_current_power(g, account, &power))
+		return err_set(text, ERR_POWER_UNKNOWN, "in reading %u",
+			       power_snapshot_epoch(g));
+	return check_least(g, power, least, text);
+}
+
+enum err power_check_nominating(const struct governance *g, uint32_t account,
+				const struct proposal *p, uint64_t least,
+				struct err_text *text)
+{
+	const struct holder *holder = governance_holder(g, account);
+	uint64_t power;
+
+	if (!holder)
+		return least == 0 ? ERR_OK : refuse_non_holder(text);
+	if (!holder_power_in(holder, p->snapshot_epoch, &power))
+		return err_set(text, ERR_POWER_UNKNOWN,
+			       "in reading %u, which the nominations for "
+			       "election %u use",
+			       p->snapshot_epoch, p->number);
+	return check_least(g, power, least, text);
 }
 
 enum err power_refuse_voter(const struct governance *g, uint32_t account,

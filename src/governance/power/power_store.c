@@ -254,6 +254,8 @@ static bool load_votes(struct governance *g)
 		struct reading_entry *reading =
 			reading_find(g, e->p.snapshot_epoch);
 
+		if (!reading && proposal_has_reading(&e->p))
+			return false;
 		if (!proposal_was_opened(&e->p))
 			continue;
 		if (!reading ||

@@ -62,6 +62,18 @@ uint32_t power_epoch_at(const struct governance *g, uint64_t now_ms)
 	return epoch < UINT32_MAX ? (uint32_t)epoch : UINT32_MAX;
 }
 
+uint64_t governance_epoch_start_ms(const struct governance *g, uint32_t epoch)
+{
+	const uint64_t length_ms = g->params.value[PARAM_EPOCH_MS];
+	const uint32_t current = g->accounts.epoch;
+
+	if (epoch >= current)
+		return later(g->epoch_start_ms, (epoch - current) * length_ms);
+	if (current - epoch > g->epoch_start_ms / length_ms)
+		return 0;
+	return g->epoch_start_ms - (current - epoch) * length_ms;
+}
+
 const struct reading *governance_newest_reading(const struct governance *g)
 {
 	const uint32_t count = g->power.status.readings;
@@ -103,19 +115,52 @@ const struct reading *governance_reading(const struct governance *g,
 	return entry ? &entry->reading : NULL;
 }
 
-static bool is_live(const struct token_power *t,
+bool proposal_has_reading(const struct proposal *p)
+{
+	return proposal_was_opened(p) || (p->state == STATE_SUBMITTED &&
+					  p->election.office != OFFICE_NONE);
+}
+
+bool governance_reading_has_vote(const struct governance *g, uint32_t epoch)
+{
+	const struct reading_entry *entry = reading_find(g, epoch);
+
+	return entry && entry->votes > 0;
+}
+
+/* The number of offices with open nominations whose reading is in the range. */
+static uint32_t count_nominations(const struct governance *g, uint32_t first,
+				  uint32_t last)
+{
+	uint32_t count = 0;
+
+	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++) {
+		const struct entry *e = entry_of(g, g->offices[slot].election);
+
+		count += e && e->p.state == STATE_SUBMITTED &&
+			 e->p.snapshot_epoch >= first &&
+			 e->p.snapshot_epoch <= last;
+	}
+	return count;
+}
+
+static bool is_live(const struct governance *g,
 		    const struct reading_entry *entry)
 {
+	const struct token_power *t = &g->power;
+	const uint32_t epoch = entry->reading.epoch;
+
 	return entry->votes > 0 ||
 	       (size_t)(entry - t->readings) + ALWAYS_LIVE >=
-		       t->status.readings;
+		       t->status.readings ||
+	       count_nominations(g, epoch, epoch) > 0;
 }
 
 bool governance_reading_is_live(const struct governance *g, uint32_t epoch)
 {
 	const struct reading_entry *entry = reading_find(g, epoch);
 
-	return entry && is_live(&g->power, entry);
+	return entry && is_live(g, entry);
 }
 
 const struct reading *governance_live_reading(const struct governance *g,
@@ -127,10 +172,11 @@ const struct reading *governance_live_reading(const struct governance *g,
 	for (uint32_t i = t->status.readings; i > 0; i--) {
 		const struct reading_entry *entry = &t->readings[i - 1];
 
-		if (is_live(t, entry)) {
+		if (is_live(g, entry)) {
 			if (index-- == 0)
 				return &entry->reading;
-		} else if (votes_left == 0) {
+		} else if (votes_left == 0 &&
+			   count_nominations(g, 0, entry->reading.epoch) == 0) {
 			break;
 		}
 		votes_left -= entry->votes;
@@ -165,6 +211,12 @@ uint32_t power_snapshot_epoch(const struct governance *g)
 	const struct reading *newest = governance_newest_reading(g);
 
 	return newest ? newest->epoch : g->accounts.epoch;
+}
+
+void power_nominations_opened(const struct governance *g, struct entry *e)
+{
+	if (governance_token(g))
+		e->p.snapshot_epoch = power_snapshot_epoch(g);
 }
 
 void power_vote_opened(struct governance *g, struct entry *e)

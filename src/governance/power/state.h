@@ -53,8 +53,6 @@ void *power_list_grow(void *list, uint32_t count, size_t element_size);
 /* ---- readings.c ---- */
 
 void power_fini(struct governance *g);
-/* The governance epoch of a block at this time. */
-uint32_t power_epoch_at(const struct governance *g, uint64_t now_ms);
 struct reading_entry *reading_find(const struct governance *g, uint32_t epoch);
 /* Append a reading that is newer than all others. */
 struct reading_entry *reading_add(struct governance *g,
@@ -62,6 +60,8 @@ struct reading_entry *reading_add(struct governance *g,
 void reading_changed(struct governance *g, struct reading_entry *entry);
 /* The snapshot_epoch of a vote that opens now. */
 uint32_t power_snapshot_epoch(const struct governance *g);
+/* Fix the reading of a period of nominations or of shortlisting. */
+void power_nominations_opened(const struct governance *g, struct entry *e);
 void power_vote_opened(struct governance *g, struct entry *e);
 void power_vote_ended(struct governance *g, const struct entry *e);
 
@@ -103,7 +103,14 @@ bool page_has_quorum(const struct governance *g, const struct power_page *page,
 /* Extend open votes during an outage. Call at the start of a block. */
 void outage_advance(struct governance *g);
 void outage_note_opening(struct governance *g, struct entry *e);
-/* Record that a probe or a candidate of that time has settled. */
+/* The time at which the proposal's deadline `due_ms` takes effect. It is later
+ * for a vote that still needs a probe from after its end. */
+uint64_t outage_deadline_ms(const struct governance *g, const struct entry *e,
+			    uint64_t due_ms);
+/* Postpone the opening of a vote if the newest reading is too old. Returns
+ * whether it did. */
+bool outage_postpone(struct governance *g, struct entry *e);
+/* Record that a probe of that time has settled. */
 void outage_note_probe(struct governance *g, uint64_t created_ms);
 
 /* ---- power_rules.c: each check passes on a network without a token ---- */
@@ -116,6 +123,10 @@ enum err power_check_action(const struct governance *g, const struct action *a,
  */
 enum err power_check_current(const struct governance *g, uint32_t account,
 			     uint64_t least, struct err_text *text);
+/* The same for its power in the reading of the nominations of `p`. */
+enum err power_check_nominating(const struct governance *g, uint32_t account,
+				const struct proposal *p, uint64_t least,
+				struct err_text *text);
 /* Only with a token: the reason why the account cannot vote on `p`. */
 enum err power_refuse_voter(const struct governance *g, uint32_t account,
 			    const struct proposal *p, struct err_text *text);

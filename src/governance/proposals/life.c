@@ -130,6 +130,8 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	struct proposal p = e->p;
 	struct snapshot snapshot;
 
+	if (outage_postpone(g, e))
+		return;
 	rules_from_params(&p.rules, &g->params, p.type);
 	office_adapt_rules(g, &p);
 	dates_schedule(&p, &g->params, time_ms);
@@ -307,7 +309,8 @@ static bool do_next_due(struct governance *g)
 	if (!slots_next_deadline(g, &due) || due.time_ms > time_ms)
 		return false;
 	e = entry_of(g, due.number);
-	if (proposal_awaits_key(&e->p))
+	if (proposal_awaits_key(&e->p) ||
+	    outage_deadline_ms(g, e, due.time_ms) > time_ms)
 		return false;
 	if (e->p.state == STATE_DRAFT)
 		end_proposal(g, e, STATE_EXPIRED, REASON_DRAFT_EXPIRED,

@@ -72,19 +72,20 @@ const requests = new Map();
 /** The readings of proposals whose voting has opened. @type {Map<number, Reading>} */
 const readings = new Map();
 
-/** @param {number} [proposal] whose voting has opened
+/** @param {number | undefined} proposal @param {boolean} isVoting
  * @returns {Promise<Reading | null>} */
-async function readingOf(proposal) {
-	const known = proposal && readings.get(proposal);
+async function readingOf(proposal, isVoting) {
+	const known = isVoting && proposal && readings.get(proposal);
 	const reading = known || (await client().call("power.get", { proposal })).reading;
-	if (proposal && reading) readings.set(proposal, reading);
+	if (isVoting && proposal && reading) readings.set(proposal, reading);
 	return reading;
 }
 
 /** Returns null before the token's first reading.
- * @param {HolderKey} entry @param {number} [proposal] (default: the newest reading) */
-export async function powerRequest(entry, proposal) {
-	const reading = await readingOf(proposal);
+ * @param {HolderKey} entry @param {number} [proposal] (default: the newest reading)
+ * @param {boolean} [isVoting] False for nominations, whose reading the vote replaces. */
+export async function powerRequest(entry, proposal, isVoting = true) {
+	const reading = await readingOf(proposal, isVoting);
 	if (!reading) return null;
 	const name = `${entry.account} ${reading.number}`;
 	const request = requests.get(name) ?? new PowerRequest(entry, reading);

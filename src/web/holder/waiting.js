@@ -73,7 +73,7 @@ async function needsRequest({ account, grant }, { vote, submit, publish, office 
 }
 
 /** Resolves once the ledger has the voting power that a transaction needs: for each ballot
- * at its proposal's reading, and otherwise at the newest reading.
+ * or nomination at its proposal's reading, and otherwise at the newest reading.
  * @param {Payload} payload */
 export async function awaitPower(payload) {
 	const entry = holder();
@@ -83,15 +83,13 @@ export async function awaitPower(payload) {
 	addEventListener("hashchange", () => wait.abort(), { signal });
 	navigation.addEventListener("go", () => wait.abort(), { signal });
 	try {
-		for (const proposal of payload.vote?.ballots.map((each) => each.proposal) ?? [undefined]) {
-			const request = await powerRequest(entry, proposal);
+		const { vote, office } = payload;
+		const proposals = vote?.ballots.map((each) => each.proposal) ?? [office?.proposal];
+		for (const proposal of proposals) {
+			const request = await powerRequest(entry, proposal, Boolean(vote));
 			if (!request) throw new Mistake("holder.noReading");
 			await verdict(request, wait);
-			if (
-				proposal
-					? lacksPower(request.status)
-					: !session.me && request.status?.state === "no_power"
-			)
+			if (vote ? lacksPower(request.status) : !session.me && request.status?.state === "no_power")
 				throw new Mistake("holder.needsPower", { time: moment(request.reading.time_ms) });
 		}
 	} finally {

@@ -133,7 +133,7 @@ export const isFinal = ({ state }) => state !== "pending" && state !== "unavaila
  * is `attested`, `no_power` or `refused`. After `attested`, `client.send` can use the key.
  * @param {Client} client @param {Key} key @param {Grant} grant
  * @param {object} [options]
- * @param {number} [options.proposal] Selects the reading of that vote.
+ * @param {number} [options.proposal] Selects the reading of that vote, or of its nominations.
  * @param {number} [options.reading] (default: the newest, which a new proposal needs)
  * @param {(status: PowerStatus) => void} [options.onStatus]
  * @param {AbortSignal} [options.signal] The only time limit, because an outage of the validators'

@@ -145,7 +145,7 @@ def test_token_holders(context):
     """On the demonstration network, holders link wallets, delegate, change devices and vote, also
     remotely and in a sealed vote. The vote can be recounted and compared with the token."""
     net = context.network(validators=1, chains=1, clock=SharedClock(context), params=STEPPED,
-                          words=["--token", "demo", "--office", "board seats=1 nominations=30m"])
+                          words=["--token", "demo", "--office", "board seats=1 nominations=3h"])
     node, chain, member = net.nodes[0], net.chains[0], Member(net)
     url = ["--endpoint", chain.url]
     expect_in("1,000,000 BCAI", plain(net, "power", "link", "alice", "--evm", "alice-wallet"))
@@ -238,10 +238,13 @@ def check_candidates(net, member, dave):
     node.cli("members", "name", "0xCarol", "--as", "carol", expect=0)
     number = node.cli("office", "elect", "board", "--as", "alice", "--title", "Board",
                       expect=0).data["proposal"]
-    for name in ("dave", "carol"):
-        node.cli("office", "stand", "board", "--as", name, expect=0)
+    # The commands request the power in the reading of the nominations, which is not the newest.
+    newest = next_reading(net, net.chains[0])["number"]
+    assert node.rpc("power.get", proposal=number)["reading"]["number"] < newest
+    node.cli("office", "stand", "board", "--as", "dave", expect=0)
+    member("office", "stand", "board", "--as", "carol")
     expect_in(f"1. {dave}\n       account {dave}\n", plain(net, "election", "show", str(number)))
-    net.move_on(1800)
+    net.move_on(3600)
     net.wait_state(number, "voting")
     carol = net.cli("key", "show", "carol-wallet", expect=0).data["address"]
     node.cli("election", "vote", str(number), carol, "--as", "alice", expect=0)

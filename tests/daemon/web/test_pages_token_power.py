@@ -267,6 +267,18 @@ def check_results(app: App, election: int) -> None:
     app.lie()
 
 
+def stand(app: App, wallet: BrowserWallet, chain: Any) -> None:
+    """The app requests the power in the reading of the nominations, which is not the newest."""
+    app.run(SUBMIT, {"title": "Board", "actions": [
+        {"kind": "election", "office": "board", "method": "approval", "seats": 1, "options": []}]})
+    wait_reading(app.net, chain, DAY_S)
+    sign_in(app, wallet, BEN, "/power")
+    app.go("/offices")
+    app.press("Stand for this office")
+    app.press("Submit my candidacy")
+    app.says("You are on the list")
+
+
 def test_pages_token_power(context: Context) -> None:
     """Holders who deposited nothing pass a payment, and a Safe pays it."""
     clock = Clock(context).for_all_processes()
@@ -275,7 +287,8 @@ def test_pages_token_power(context: Context) -> None:
         token.fund(ADA, 6000)
         token.fund(BEN, 2500)
         token.mint(CHO, 500)
-        net = start_network(context, token, proxy.url, clock=clock, params=RULES)
+        net = start_network(context, token, proxy.url, clock=clock, params=RULES,
+                            words=["--office", "board seats=1 method=approval nominations=3d"])
         safe = chain.cast("to-check-sum-address", attach_safe(net, chain))
         chain.rpc("anvil_setBalance", safe, hex(7 * COIN))
         token.mint(safe, 1000)
@@ -284,8 +297,7 @@ def test_pages_token_power(context: Context) -> None:
         execute_as_safe(chain, safe, FAUCET, safe, chain.selector(
             "addOwnerWithThreshold(address,uint256)") + word(DEV) + word(2))
         chain.finalise()
-        net.move_on(DAY_S)
-        wait_reading(net, chain)
+        wait_reading(net, chain, DAY_S)
 
         with App(context, net) as app, BrowserWallet(app, chain) as wallet:
             app.go("/")
@@ -315,6 +327,7 @@ def test_pages_token_power(context: Context) -> None:
             app.says("votes with 6,000 ")
             sign_in(app, wallet, CHO, "/power")
             app.says("votes with 500 ")
+            stand(app, wallet, chain)
             app.go("/account")
             app.press("Sign out")
             app.says("Vote with your wallet")

@@ -297,6 +297,62 @@ static void a_candidate_must_be_finalised_and_recent(void **state)
 			100060);
 }
 
+#define EPOCH_MS      (200 * MS_SECOND)
+#define GENESIS_BLOCK 100000U
+
+static void start_short_epochs(void)
+{
+	net.world->genesis.governance.value[PARAM_EPOCH_MS] = EPOCH_MS;
+	network_start();
+}
+
+static void a_sponsor_cannot_choose_the_block(void **state)
+{
+	const uint64_t last = GENESIS_BLOCK + EPOCH_MS / MS_SECOND - 1;
+	uint8_t data[READING_POINT_BYTES];
+	struct writer w;
+
+	(void)state;
+	net.chain_settings = ", finality_depth: 20";
+	start_short_epochs();
+	network_run(EPOCH_MS);
+	assert_int_equal(governance_newest_reading(gov())->epoch, 0);
+	expect_healthy(1);
+
+	/* The false candidates are finalised when the endpoints return. */
+	set_endpoints(0, ENDPOINT_DOWN);
+	network_run(40 * MS_SECOND);
+	for (uint64_t block = last - 1; block <= last + 1; block += 2) {
+		const struct reading_point point = {
+			.block = block,
+			.block_hash = abi_number_word(block),
+			.block_time_s = START_MS / 1000 - GENESIS_BLOCK + block,
+			.timepoint = block - 1,
+			.base = MOCK_SUPPLY * TOKEN};
+
+		writer_init(&w, data, sizeof(data));
+		reading_point_write(&w, &point);
+		forge_page(PAGE_READING, &w);
+	}
+	set_endpoints(0, ENDPOINT_WORKS);
+	chain.lost_block = last;
+	network_run(40 * MS_SECOND);
+	assert_int_equal(governance_newest_reading(gov())->epoch, 0);
+	chain.lost_block = 0;
+	network_run(40 * MS_SECOND);
+	assert_int_equal(governance_newest_reading(gov())->point.block, last);
+}
+
+static void an_idle_chain_is_read_at_its_finalised_block(void **state)
+{
+	(void)state;
+	chain.idle_ms = START_MS + EPOCH_MS - 50 * MS_SECOND;
+	start_short_epochs();
+	network_run(EPOCH_MS + 10 * MS_SECOND);
+	assert_int_equal(governance_newest_reading(gov())->point.block,
+			 GENESIS_BLOCK + 150 - MOCK_FINALITY);
+}
+
 /* --- Requests --- */
 
 static void a_holder_is_attested_through_any_node(void **state)
@@ -569,6 +625,55 @@ static void an_outage_uses_no_voting_time(void **state)
 			     STATE_VOTING);
 }
 
+/* Returns the end of the vote. */
+static uint64_t open_vote(void)
+{
+	struct client v;
+
+	sign_up(&v, 0, 50000, 0);
+	expect_power(OBSERVER, &v, 50000, 2);
+	assert_int_equal(network_apply(&v.request.key, 0, submit()), ERR_OK);
+	network_run(6 * MS_SECOND);
+	return governance_proposal(gov(), 1)->voting_end_ms;
+}
+
+/* The endpoints work again before the end, and no probe hits the outage. */
+static void a_failed_request_extends_the_vote(void **state)
+{
+	struct client v;
+
+	(void)state;
+	net.world->genesis.governance.value[PARAM_POWER_OUTAGE_MS] =
+		300 * MS_SECOND;
+	network_start();
+
+	const uint64_t end_ms = open_vote();
+
+	network_run(end_ms - 5 * MS_SECOND - net.now_ms);
+	set_endpoints(0, ENDPOINT_ERROR);
+	sign_up(&v, 1, 5, 0);
+	assert_int_not_equal(pursue(OBSERVER, &v, 3).state, POWER_ATTESTED);
+	set_endpoints(0, ENDPOINT_WORKS);
+	network_run(60 * MS_SECOND);
+	assert_true(governance_proposal(gov(), 1)->voting_end_ms >
+		    net.now_ms + 60 * MS_SECOND);
+	expect_power(OBSERVER, &v, 5, 5);
+}
+
+static void probes_cover_the_reading_of_the_vote(void **state)
+{
+	(void)state;
+	net.world->genesis.governance.value[PARAM_EPOCH_MS] = 30 * MS_SECOND;
+	network_start();
+
+	const uint64_t end_ms = open_vote();
+
+	chain.lost_block = governance_reading(gov(), 0)->point.block;
+	network_run(end_ms + 10 * MS_SECOND - net.now_ms);
+	assert_true(governance_newest_reading(gov())->epoch > 0);
+	assert_true(governance_proposal(gov(), 1)->voting_end_ms > net.now_ms);
+}
+
 /* The last probes of the three votes are due shortly after each other. */
 static void a_vote_without_an_outage_ends_on_time(void **state)
 {
@@ -691,6 +796,8 @@ int main(void)
 		TEST(an_unusable_token_gives_no_reading),
 		TEST(stalled_endpoints_give_no_reading),
 		TEST(a_false_candidate_is_not_confirmed),
+		TEST(a_sponsor_cannot_choose_the_block),
+		TEST(an_idle_chain_is_read_at_its_finalised_block),
 		TEST(a_candidate_must_be_finalised_and_recent),
 		TEST(a_holder_is_attested_through_any_node),
 		TEST(a_known_holder_needs_no_grant_and_can_have_zero),
@@ -703,6 +810,8 @@ int main(void)
 		TEST(a_restarted_validator_confirms_open_pages),
 		TEST(a_contract_wallet_decides_about_its_grant),
 		TEST(an_outage_uses_no_voting_time),
+		TEST(a_failed_request_extends_the_vote),
+		TEST(probes_cover_the_reading_of_the_vote),
 		TEST(a_vote_without_an_outage_ends_on_time),
 		TEST(a_crowd_costs_one_call_for_each_voter),
 		TEST(a_slow_validator_keeps_its_allowance),

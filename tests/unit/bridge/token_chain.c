@@ -32,6 +32,8 @@ static struct chain_post *pending;
 
 static uint64_t head(unsigned endpoint)
 {
+	if (chain.idle_ms > 0 && chain.idle_ms < clock_wall_ms())
+		return chain.idle_ms / 1000 - FIRST_S;
 	return (chain.mode[endpoint] == ENDPOINT_STALLED ? START_MS - MS_HOUR
 							 : clock_wall_ms()) /
 		       1000 -
@@ -62,7 +64,8 @@ static json_t *header(unsigned endpoint, const json_t *which)
 		number -= MOCK_FINALITY;
 	else if (strcmp(json_string_value(which), "latest") != 0)
 		assert_true(json_read_quantity(&number, which));
-	if (number > head(endpoint))
+	if (number > head(endpoint) ||
+	    (number > 0 && number == chain.lost_block))
 		return json_null();
 	return json_pack("{sososososo*}", "number", json_quantity(number),
 			 "timestamp", json_quantity(FIRST_S + number), "hash",

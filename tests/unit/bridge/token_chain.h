@@ -28,6 +28,8 @@ struct token_chain {
 	enum token_clock clock; /* the token's real one */
 	bool is_compound;
 	uint64_t supply;
+	uint64_t idle_ms;    /* it has no block after this time; 0: it runs */
+	uint64_t lost_block; /* its header is not available; 0: none */
 	enum endpoint_mode mode[MOCK_ENDPOINTS];
 	unsigned calls[MOCK_ENDPOINTS];
 	bool is_slow[MOCK_ENDPOINTS]; /* its responses wait */

@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "governance/elections/definition.h"
+#include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
 
 #include <stdlib.h>
@@ -190,6 +191,8 @@ static void test_a_vote_uses_one_reading(void **state)
 		governance_check_entry(gov(), 1, &late, now_ms(), NULL),
 		ERR_NO_READING);
 	pass_time(proposal(number)->voting_end_ms - now_ms());
+	settle(probe_page(), 1);
+	pass_time(1);
 	assert_int_equal(proposal(number)->state, STATE_PASSED);
 	assert_null(governance_live_reading(gov(), 2));
 	attest(3, plain(1, RICH));
@@ -497,6 +500,124 @@ static void test_registrars_cannot_be_elected(void **state)
 			 ERR_TOKEN_POWER);
 }
 
+static struct payload office_step(enum office_step step, uint32_t candidate)
+{
+	struct payload p = {PAYLOAD_OFFICE, .office = {step, "board", 1}};
+
+	if (step == OFFICE_ENDORSE)
+		p.office.account = account_key_of(candidate);
+	return p;
+}
+
+static void test_nominations_use_one_reading(void **state)
+{
+	static struct election_definition d = {.seats = 1,
+					       .method = COUNT_APPROVAL,
+					       .office = OFFICE_NAMED,
+					       .office_name = "board"};
+	uint8_t layout[512];
+	struct writer w;
+
+	(void)state;
+	net->genesis.offices[net->genesis.office_count++] =
+		(struct office_rules){"board",
+				      .seats = 1,
+				      .method = 1 + COUNT_APPROVAL,
+				      .groups = 1,
+				      .endorsers = 2,
+				      .nomination_ms = 5 * MS_HOUR};
+	network_start();
+	read_again();
+	for (uint32_t i = 0; i < 3; i++)
+		join(i, RICH);
+	writer_init(&w, layout, sizeof(layout));
+	election_write(&w, &d);
+
+	const struct action a = {ACTION_ELECTION,
+				 .election = {{layout, w.size}}};
+	struct payload call = motion(&a);
+
+	call.submit.type = TYPE_STANDARD;
+	assert_int_equal(send_tx(VOTER, call), ERR_OK);
+	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
+	assert_int_equal(send_tx(VOTER + 1, office_step(OFFICE_ENDORSE, 0)),
+			 ERR_OK);
+
+	/* The tokens of address 1 move to address 3. */
+	for (uint32_t i = 0; i < 3; i++)
+		read_again();
+	attest(4, plain(1, 0));
+	join(3, RICH);
+	assert_int_equal(governance_live_reading(gov(), 2)->epoch, 1);
+	assert_null(governance_live_reading(gov(), 3));
+	assert_int_equal(send_tx(VOTER + 3, office_step(OFFICE_ENDORSE, 0)),
+			 ERR_POWER_UNKNOWN);
+	attest(1, plain(3, 0));
+	assert_int_equal(send_tx(VOTER + 3, office_step(OFFICE_ENDORSE, 0)),
+			 ERR_BELOW_MINIMUM_STAKE);
+	assert_int_equal(send_tx(VOTER + 3, office_step(OFFICE_STAND, 0)),
+			 ERR_BELOW_MINIMUM_STAKE);
+	assert_int_equal(send_tx(0, office_step(OFFICE_ENDORSE, 0)),
+			 ERR_NOT_ELIGIBLE);
+	assert_int_equal(send_tx(VOTER + 2, office_step(OFFICE_ENDORSE, 0)),
+			 ERR_OK);
+
+	/* In a shortlist, these endorsements would outweigh an earlier option.
+	 */
+	struct office o = *governance_office(gov(), OFFICES_BUILT_IN);
+	static struct election_definition two = {.option_count = 2};
+
+	o.shortlist = 1;
+	two.options[0].account = account_key_of(3);
+	two.options[1].account = account_key_of(0);
+
+	const struct option_set kept = shortlist_select(gov(), &o, &two);
+
+	assert_true(option_set_has(&kept, 1) && !option_set_has(&kept, 0));
+	pass_time(proposal(1)->voting_start_ms - now_ms() - MS_HOUR / 2);
+	settle(reading_page(BASE), 1);
+	pass_time(proposal(1)->voting_start_ms - now_ms());
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+	assert_int_equal(proposal(1)->snapshot_epoch, 5);
+	assert_false(governance_reading_is_live(gov(), 1));
+}
+
+static enum err admit_name(const char *name)
+{
+	const struct payload p = {
+		PAYLOAD_SET_NAME,
+		.set_name = {{(const uint8_t *)name, strlen(name)}}};
+
+	return admit_tx(VOTER, p, now_ms());
+}
+
+static void test_a_name_cannot_imitate_an_address(void **state)
+{
+	static const char *const REFUSED[] = {"0xAa89…b192",
+					      "0x\u0410\u043089",
+					      "0\u0445\u0441\u0435\u0430\u0417",
+					      "０ｘ１２３４",
+					      "Ada (0×1234)",
+					      "OxAa89",
+					      "\u041e\u0425Aa89",
+					      "0\u03a7\u0392\u039512",
+					      "0xá1b2",
+					      "0x\u13aa\u13f412"};
+	static const char *const ACCEPTED[] = {
+		"0xMaki",  "0xAlice", "0xabc",	  "Foxface",	   "Max1990",
+		"Rox1990", "Охотник", "Алех1990", "2020年東京大会"};
+
+	(void)state;
+	network_start();
+	join(0, RICH);
+	for (size_t i = 0; i < sizeof(REFUSED) / sizeof(*REFUSED); i++)
+		if (admit_name(REFUSED[i]) != ERR_BAD_NAME)
+			fail_msg("\"%s\" is accepted", REFUSED[i]);
+	for (size_t i = 0; i < sizeof(ACCEPTED) / sizeof(*ACCEPTED); i++)
+		if (admit_name(ACCEPTED[i]) != ERR_OK)
+			fail_msg("\"%s\" is refused", ACCEPTED[i]);
+}
+
 static void test_a_council_names_addresses(void **state)
 {
 	const struct public_key member = account_key_of(0);
@@ -627,18 +748,82 @@ static void probe_when_due(void)
 	settle(probe_page(), 1);
 }
 
-static void test_a_vote_ends_on_time_after_its_last_probe(void **state)
+/* Open that vote, and settle a probe one second before its end. */
+static uint64_t approach_end(void)
 {
 	const uint64_t end_ms = open_short_vote();
 
-	(void)state;
-	pass_time(150 * MS_SECOND);
-	settle(probe_page(), 1);
-	assert_int_equal(governance_probe_due_ms(gov()), end_ms - MINUTE_MS);
 	probe_when_due();
-	assert_true(governance_probe_due_ms(gov()) > end_ms);
-	pass_time(end_ms - now_ms());
+	probe_when_due();
+	pass_time(end_ms - MS_SECOND - 1 - now_ms());
+	settle(probe_page(), 1);
+	return end_ms;
+}
+
+static void test_a_vote_closes_after_a_probe_from_its_end(void **state)
+{
+	const uint64_t end_ms = approach_end();
+
+	(void)state;
+	assert_int_equal(governance_probe_due_ms(gov()), end_ms);
+	assert_int_equal(governance_next_deadline_ms(gov()),
+			 end_ms + MINUTE_MS);
+	assert_int_equal(governance_passed_end_ms(gov(), end_ms - 1), 0);
+	assert_int_equal(governance_passed_end_ms(gov(), end_ms), end_ms);
+
+	/* A single validator can delay the result, but not the end. */
+	pass_time(50 * MS_SECOND);
+	assert_int_equal(send_tx(3, probe_page()), ERR_OK);
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+	assert_int_not_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+	settle(probe_page(), 1);
+	assert_int_equal(governance_next_deadline_ms(gov()), end_ms);
+	pass_time(1);
 	assert_int_equal(proposal(1)->state, STATE_REJECTED);
+	assert_int_equal(proposal(1)->voting_end_ms, end_ms);
+}
+
+static void test_an_outage_in_the_last_second_reopens_a_vote(void **state)
+{
+	const uint64_t end_ms = approach_end();
+
+	(void)state;
+	pass_time(end_ms + MINUTE_MS - now_ms());
+	assert_int_equal(proposal(1)->voting_end_ms,
+			 now_ms() + 6 * MINUTE_MS + MS_SECOND);
+	assert_int_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+}
+
+static void test_a_halt_does_not_replace_the_last_probe(void **state)
+{
+	(void)state;
+	set("halt.min_ms", MINUTE_MS);
+	approach_end();
+	pass_time(2 * MS_SECOND);
+	pass_time(MS_HOUR);
+	assert_int_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+}
+
+static void test_a_vote_does_not_open_on_an_old_reading(void **state)
+{
+	(void)state;
+	set("power.hold_max_ms", 3 * MS_HOUR);
+	network_start();
+	join(0, RICH);
+	pass_time(2 * MS_HOUR);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+	pass_time(MS_SECOND);
+	assert_int_equal(proposal(1)->state, STATE_SUBMITTED);
+	assert_int_equal(proposal(1)->voting_start_ms, now_ms() + MINUTE_MS);
+	settle(reading_page(BASE), 1);
+	pass_time(MINUTE_MS);
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+	assert_int_equal(proposal(1)->snapshot_epoch, 2);
+	assert_int_equal(proposal(1)->voting_end_ms, now_ms() + VOTING_MS);
+
+	/* The token's chain is gone. */
+	pass_time(5 * MS_HOUR);
+	assert_int_equal(proposal(open_vote(motion(NULL)))->snapshot_epoch, 2);
 }
 
 static void test_an_outage_at_the_end_of_a_vote_is_credited(void **state)
@@ -650,10 +835,10 @@ static void test_an_outage_at_the_end_of_a_vote_is_credited(void **state)
 
 	const uint64_t left_ms = end_ms - now_ms();
 
-	pass_time(left_ms);
+	pass_time(left_ms + MINUTE_MS);
 	assert_int_equal(proposal(1)->state, STATE_VOTING);
 	assert_int_equal(proposal(1)->voting_end_ms,
-			 end_ms + left_ms + 6 * MINUTE_MS);
+			 end_ms + left_ms + 7 * MINUTE_MS);
 
 	/* An idle network makes its next block only at the new end. */
 	for (uint32_t i = 0; i < 5; i++) {
@@ -813,12 +998,17 @@ int main(void)
 		TEST(test_replaced_keys_take_bounded_space),
 		TEST(test_features_of_stake_and_members_are_refused),
 		TEST(test_registrars_cannot_be_elected),
+		TEST(test_nominations_use_one_reading),
+		TEST(test_a_name_cannot_imitate_an_address),
 		TEST(test_a_council_names_addresses),
 		TEST(test_a_holder_without_power_cannot_propose),
 		TEST(test_an_excluded_address_cannot_vote),
 		TEST(test_a_validator_cannot_occupy_a_voting_key),
 		TEST(test_an_outage_uses_no_voting_time),
-		TEST(test_a_vote_ends_on_time_after_its_last_probe),
+		TEST(test_a_vote_closes_after_a_probe_from_its_end),
+		TEST(test_an_outage_in_the_last_second_reopens_a_vote),
+		TEST(test_a_halt_does_not_replace_the_last_probe),
+		TEST(test_a_vote_does_not_open_on_an_old_reading),
 		TEST(test_an_outage_at_the_end_of_a_vote_is_credited),
 		TEST(test_a_late_probe_credits_a_short_outage),
 		TEST(test_cached_entries_do_not_hide_an_outage),
