@@ -148,6 +148,7 @@ struct admin_stop {
 	struct admin_absentee missing[LIMIT_VALIDATORS];
 	char trustee[ERR_TEXT_BYTES]; /* its most urgent hidden vote, or "" */
 	bool is_needed_trustee;
+	bool can_restart; /* a hidden vote forbids only a lasting stop */
 };
 
 struct admin_evidence {

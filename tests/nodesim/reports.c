@@ -59,7 +59,7 @@ struct admin_check reports_health_row(struct host *h, const char *name)
 	sim_fail("reports: %s has no health check %s", h->name, name);
 }
 
-bool reports_can_stop(struct host *h)
+static bool permits_stop(struct host *h, bool is_restart)
 {
 	const uint64_t start = sim.now;
 	struct admin_stop stop;
@@ -78,7 +78,17 @@ bool reports_can_stop(struct host *h)
 	} while (stop.is_unconfirmed && sim.now < start + 3 * CONFIRMATION);
 	sim_log("can-stop on %s: %s: %s", h->name, stop.can_stop ? "yes" : "no",
 		stop.text);
-	return stop.can_stop;
+	return stop.can_stop || (is_restart && stop.can_restart);
+}
+
+bool reports_can_stop(struct host *h)
+{
+	return permits_stop(h, false);
+}
+
+bool reports_can_restart(struct host *h)
+{
+	return permits_stop(h, true);
 }
 
 static void disable(struct outage *o, struct host *h)

@@ -10,6 +10,8 @@
 struct admin_check reports_health_row(struct host *h, const char *name);
 /* `validator can-stop`, with the command's wait for fresh evidence. */
 bool reports_can_stop(struct host *h);
+/* The same with --restart. */
+bool reports_can_restart(struct host *h);
 
 /* Disable random nodes of a healthy network in random ways, and check the
  * reports of all nodes. The faults remain. Returns false if a change of the

@@ -176,7 +176,8 @@ DIRECTED_TEST(reports_name_an_overdue_trustee_and_the_lost_spare)
 	EXPECT(row_has(hosts, "can spare none; node3"));
 	EXPECT(reports_metric(hosts, METRIC_TRUSTEE_AWAITED) == 0);
 	EXPECT(reports_metric(hosts, METRIC_VOTES_WITHOUT_SPARE) == 1);
-	EXPECT(AWAIT(reports_can_stop(hosts), 20 * SECOND));
+	EXPECT(AWAIT(reports_can_restart(hosts), 20 * SECOND));
+	EXPECT(!reports_can_stop(hosts));
 	expect_opening(vote);
 }
 
@@ -223,7 +224,7 @@ DIRECTED_TEST(a_needed_former_validator_cannot_be_stopped)
 
 	leave(VICTIM);
 	task_sleep(10 * SECOND);
-	EXPECT(!reports_can_stop(VICTIM));
+	EXPECT(!reports_can_restart(VICTIM));
 	expect_opening(vote);
 	EXPECT(reports_can_stop(VICTIM));
 }

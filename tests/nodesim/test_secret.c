@@ -241,7 +241,8 @@ DIRECTED_TEST(named_observers_decrypt_a_secret_vote)
 
 	const struct sealed_vote *vote = secret_hold_vote();
 
-	EXPECT(AWAIT(reports_can_stop(&hosts[4]), 5 * SECOND));
+	EXPECT(AWAIT(reports_can_restart(&hosts[4]), 5 * SECOND));
+	EXPECT(!reports_can_stop(&hosts[4]));
 	EXPECT(!sealed_has_seed(hosts, vote->proposal.number));
 	restart(hold_up(vote, 1));
 	secret_expect_result(vote);

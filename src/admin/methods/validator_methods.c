@@ -313,6 +313,7 @@ enum err rpc_VALIDATOR_CAN_STOP_handler(struct rpc_call *call)
 			 json_text(stop->trustee, strlen(stop->trustee)));
 		json_put(o, "trustee_needed",
 			 json_boolean(stop->is_needed_trustee));
+		json_put_flag(o, "can_restart", stop->can_restart);
 	}
 	free(stop);
 	return ERR_OK;

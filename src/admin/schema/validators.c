@@ -145,7 +145,7 @@ static const struct rpc_field VALIDATOR_CAN_STOP_RESULT[] = {
 	 "Whether the current validator set, and the next set if it is "
 	 "decided, have a quorum without this node. Also true for a duplicate "
 	 "process that signs nothing while the other process signs. False "
-	 "while a hidden vote needs the node to keep running"},
+	 "while a hidden vote cannot spare the node as a trustee"},
 	{"unconfirmed", "boolean", UNIT_NONE,
 	 "Whether `can_stop` is false only because validators were not heard "
 	 "within `max_age_ms`, so that a later request may succeed"},
@@ -162,6 +162,9 @@ static const struct rpc_field VALIDATOR_CAN_STOP_RESULT[] = {
 	{"trustee_needed", "boolean or absent", UNIT_NONE,
 	 "Whether a hidden vote has too few available trustees without this "
 	 "node, so that the node must return with its seeds"},
+	{"can_restart", "boolean or absent", UNIT_NONE,
+	 "True if `can_stop` is false only because a hidden vote needs this "
+	 "node when voting ends, so that a restart is harmless"},
 	FIELDS_END};
 
 RPC_METHOD(

@@ -82,13 +82,21 @@ static enum err ask(struct cli *cli, uint64_t elapsed_ms, json_t **result,
 	return e == ERR_RPC_METHOD ? ask_older_release(cli, result, error) : e;
 }
 
+static bool is_permitted(const struct cli *cli, const json_t *result)
+{
+	return json_get_flag(result, "can_stop") ||
+	       (cli_flag(cli, "restart") &&
+		json_get_flag(result, "can_restart"));
+}
+
 static void show_verdict(struct cli *cli, const json_t *result)
 {
 	const char *verdict = "do NOT stop this node";
 
-	(void)cli;
 	if (json_get_flag(result, "can_stop"))
 		verdict = "this node can be stopped";
+	else if (is_permitted(cli, result))
+		verdict = "this node can be restarted, but must not stay down";
 	else if (json_get_flag(result, "observer"))
 		verdict = "stopping this observer does not affect the quorum, "
 			  "but the network is not confirmed to be working";
@@ -99,12 +107,14 @@ static void show_verdict(struct cli *cli, const json_t *result)
 	if (json_get_flag(result, "trustee_needed"))
 		puts("the vote expires unless this node runs with its seeds "
 		     "when voting has ended");
+	if (json_get_flag(result, "can_restart") && !is_permitted(cli, result))
+		puts("a restart is harmless; to check for one, give --restart");
 }
 
 static bool is_final(const struct cli *cli, const json_t *result,
 		     uint64_t elapsed_ms)
 {
-	if (json_get_flag(result, "can_stop"))
+	if (is_permitted(cli, result))
 		return true;
 	if (cli_flag(cli, "wait"))
 		return elapsed_ms >= cli->timeout_ms;
@@ -133,7 +143,7 @@ static int cmd_VALIDATOR_CAN_STOP(struct cli *cli)
 		json_decref(result);
 		clock_sleep_ms(POLL_MS);
 	}
-	can_stop = json_get_flag(result, "can_stop");
+	can_stop = is_permitted(cli, result);
 	failed = cli_emit(cli, result, show_verdict);
 	return can_stop ? failed : CLI_EXIT_CHECK_FAILED;
 }
@@ -141,6 +151,10 @@ static int cmd_VALIDATOR_CAN_STOP(struct cli *cli)
 static const struct cli_option CAN_STOP_OPTIONS[] = {
 	{"wait", NULL, false,
 	 "Wait until the node can be stopped, at most for --timeout"},
+	{"restart", NULL, false,
+	 "Check for a restart with the same data directory, which a hidden "
+	 "vote "
+	 "permits during voting even without a spare trustee"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_VALIDATOR_CAN_STOP = {
@@ -157,10 +171,8 @@ const struct cli_command COMMAND_VALIDATOR_CAN_STOP = {
 		"on a duplicate that signs nothing, if the other process "
 		"confirms that it signs. A sentry does not count the "
 		"validators that it protects. A trustee of a hidden vote "
-		"must not stop during key generation. If the vote has no "
-		"spare trustee, it must not stop while it is needed to "
-		"decrypt, "
-		"or after it has left the validator set.",
+		"must not stop during key generation, or while the vote needs "
+		"it and has no spare trustee.",
 	.options = CAN_STOP_OPTIONS,
 	.is_local = true,
 	.output = OUTPUT_OF("validator.can_stop"),

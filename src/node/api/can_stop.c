@@ -164,6 +164,17 @@ static bool check_duplicate(struct admin_stop *out, const struct diagnosis *d,
 	return true;
 }
 
+/* A vote without a spare trustee expires unless this node returns. */
+static void require_return(struct admin_stop *out)
+{
+	out->can_stop = out->is_observer = false;
+	out->can_restart = true;
+	out->text[0] = '\0';
+	diagnosis_append(out->text,
+			 "a hidden vote needs this node as a trustee "
+			 "when voting ends");
+}
+
 /* The age of the evidence matters only if the answer would otherwise be yes. */
 void can_stop_check(void *node, uint64_t max_age_ms, struct admin_stop *out)
 {
@@ -175,6 +186,9 @@ void can_stop_check(void *node, uint64_t max_age_ms, struct admin_stop *out)
 	check(out, &d, AGE_NEVER);
 	if (!out->can_stop)
 		return;
+
+	const bool lacks_spare = out->is_needed_trustee;
+
 	check(out, &d, max_age_ms < AGE_NEVER ? max_age_ms : AGE_NEVER - 1);
 	if (out->can_stop && !has_progress(&d, max_age_ms)) {
 		out->can_stop = false;
@@ -183,5 +197,8 @@ void can_stop_check(void *node, uint64_t max_age_ms, struct admin_stop *out)
 				 "no new block was finalised during the check; "
 				 "see bcai-gov health");
 	}
-	out->is_unconfirmed = !out->can_stop;
+	out->is_unconfirmed =
+		!out->can_stop || (out->is_needed_trustee && !lacks_spare);
+	if (out->can_stop && out->is_needed_trustee)
+		require_return(out);
 }

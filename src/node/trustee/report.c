@@ -332,7 +332,7 @@ void trustee_check_stop(struct admin_stop *out, const struct diagnosis *d,
 
 	presence_make(&presence, d, max_age_ms);
 	out->trustee[0] = '\0';
-	out->is_needed_trustee = false;
+	out->is_needed_trustee = out->can_restart = false;
 	DL_FOREACH (d->node->trustee->votes, vote) {
 		if (!review_make(&r, &presence, vote))
 			continue;
