@@ -135,8 +135,14 @@ bool generator_next(struct generator *gen, struct generated_tx *out,
 	gen->protocol =
 		governance_protocol(gen->g, ledger_last_block(ledger)->height);
 	gen->now_ms = now_ms;
+
+	const bool is_rush = !gen->options.live_nodes &&
+			     gen_crowded_office(gen) && gen_one_in(gen, 2);
+
 	for (uint32_t i = 0; i < KIND_ATTEMPTS; i++) {
-		const enum payload_kind kind = gen_payload_kind(gen);
+		const enum payload_kind kind = i == 0 && is_rush
+						       ? PAYLOAD_OFFICE
+						       : gen_payload_kind(gen);
 
 		for (uint32_t k = 0; k < PAYLOAD_ATTEMPTS; k++)
 			if (attempt(gen, out, kind, now_ms + valid_ms, filter))

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
+#include "governance/offices/office.h"
 #include "tests/generator/dice.h"
 #include "tests/generator/generator.h"
 
@@ -222,5 +223,10 @@ gen_action_fn gen_action_validators, gen_action_upgrade;
 gen_payload_fn gen_chain_word, gen_chain_sign, gen_chain_report, gen_withdraw;
 gen_action_fn gen_action_transfer, gen_action_call, gen_action_reconcile,
 	gen_action_close_chain;
+
+/* To reach the shortlist rule, some elections have few places, hidden ballots
+ * and a rush of nominations. The office of such an election, or NULL. */
+const struct office *gen_crowded_office(const struct generator *gen);
+bool gen_has_few_places(const struct action_list *actions);
 
 #endif

@@ -4,6 +4,9 @@
 #include "governance/elections/definition.h"
 #include "governance/offices/office.h"
 
+/* A hidden ballot then has 7 places, which the founders can overfill. */
+#define CROWDED_POINTS UINT32_MAX
+
 static const char *const NAMES[] = {"Board", "Auditors", "council",
 				    "registrars"};
 
@@ -42,6 +45,11 @@ bool gen_office_election(struct generator *gen, struct action *a)
 		.office = office_kind_of(o->rules.name),
 	};
 
+	if (!o->rules.method && !gen->options.live_nodes &&
+	    !gen_one_in(gen, 4)) {
+		d.method = COUNT_POINTS;
+		d.points = CROWDED_POINTS;
+	}
 	memcpy(d.office_name, o->rules.name, sizeof(d.office_name));
 	for (uint32_t i = 0; i < office_seat_count(o, s); i++)
 		d.seats += office_seat_due_ms(o, i) <= gen->now_ms;
@@ -54,9 +62,32 @@ bool gen_office_election(struct generator *gen, struct action *a)
 	return election_pack(a, &gen->arena, &d, NULL) == ERR_OK;
 }
 
+bool gen_has_few_places(const struct action_list *actions)
+{
+	struct election_definition d;
+
+	return election_of_actions(&d, actions) && d.points == CROWDED_POINTS;
+}
+
+const struct office *gen_crowded_office(const struct generator *gen)
+{
+	for (uint32_t i = 0; i < 4; i++) {
+		const struct office *o = governance_office(gen->g, i);
+		const struct proposal *p =
+			governance_proposal(gen->g, o->election);
+
+		if (p && p->state == STATE_SUBMITTED && proposal_is_hidden(p) &&
+		    p->election.method == COUNT_POINTS && !o->shortlist)
+			return o;
+	}
+	return NULL;
+}
+
 struct actor *gen_office(struct generator *gen, struct payload *p)
 {
-	const struct office *o = governance_office(gen->g, gen_roll(gen, 4));
+	const struct office *crowded = gen_crowded_office(gen);
+	const struct office *o =
+		crowded ? crowded : governance_office(gen->g, gen_roll(gen, 4));
 	const struct proposal *election =
 		governance_proposal(gen->g, o->election);
 	struct payload_office *step = &p->office;

@@ -4,6 +4,7 @@
 #define RECENT_PROPOSALS 48U
 #define BALLOTS_MAX	 12U
 #define ACTIONS_MAX	 3U
+#define NOMINATION_MS	 6000U
 
 static uint32_t oldest_recent(const struct generator *gen)
 {
@@ -97,6 +98,13 @@ struct actor *gen_submit(struct generator *gen, struct payload *p)
 	s->description = description(gen);
 	choose_dates(gen, &s->starts_ms, &s->ends_ms);
 	s->privacy = gen_privacy(gen);
+	if (gen_has_few_places(&s->actions)) {
+		if (s->privacy == PRIVACY_PUBLIC)
+			s->privacy = PRIVACY_SEALED;
+		s->starts_ms = gen->now_ms + NOMINATION_MS;
+		s->ends_ms = 0;
+		s->draft = false;
+	}
 	if (s->actions.list[0].kind == ACTION_APPEAL && gen_one_in(gen, 2))
 		return gen_appellant(gen, s->actions.list[0].appeal.act);
 	return gen_member(gen);

@@ -92,11 +92,12 @@ static void print_totals(const char *name, const struct walk_totals *t)
 		      "executed, %u validator changes, %u timing changes, %u "
 		      "upgrades, %u halts, %u votes decrypted (%u secret, %u "
 		      "turns abandoned), %u lost by "
-		      "their trustees\n",
+		      "their trustees, %u opened after shortlisting\n",
 		      name, t->successes, t->transactions, t->executions,
 		      t->validator_changes, t->timing_changes, t->upgrades,
 		      t->halts, t->decryptions, t->secret_decryptions,
-		      t->abandoned_turns, t->trustee_failures);
+		      t->abandoned_turns, t->trustee_failures,
+		      t->shortlisted_votes);
 }
 
 static void test_a_reloaded_ledger_agrees(void **state)
@@ -127,9 +128,28 @@ static void test_a_reloaded_ledger_agrees(void **state)
 	assert_true(totals.successes > totals.transactions / 2);
 }
 
+/* Shortlists are too rare to require under each preset. Only a genesis with the
+ * highest version permits the hidden votes that they need. */
+static void require_shortlist(struct walk_totals *t)
+{
+	for (uint64_t i = 0;
+	     t->shortlisted_votes == 0 || t->shortlist_endorsements == 0; i++) {
+		const struct walk_options options = {
+			(i / PRESET_COUNT + 2) * COMBINATIONS - 1 -
+				i % PRESET_COUNT,
+			PROTOCOL_VERSION};
+
+		if (i == COVERAGE_SEEDS_MAX)
+			fail_msg("no walk reached a shortlist");
+		walk_run(t, &options);
+	}
+}
+
 /* The number of seeds adapts, because any new rule changes every history. */
 static void test_every_kind_takes_effect_under_every_preset(void **state)
 {
+	struct walk_totals shortlists = {0};
+
 	(void)state;
 	for (enum preset preset = 0; preset < PRESET_COUNT; preset++) {
 		struct walk_kinds forbidden = forbidden_by(preset);
@@ -149,7 +169,10 @@ static void test_every_kind_takes_effect_under_every_preset(void **state)
 		print_totals(preset_name(preset), &t);
 		assert_int_equal(t.effective.payloads & forbidden.payloads, 0);
 		assert_int_equal(t.effective.actions & forbidden.actions, 0);
+		shortlists.shortlisted_votes += t.shortlisted_votes;
+		shortlists.shortlist_endorsements += t.shortlist_endorsements;
 	}
+	require_shortlist(&shortlists);
 }
 
 /* The walk compares every tally with the token after each block. */

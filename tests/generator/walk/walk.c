@@ -4,6 +4,7 @@
 #include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
+#include "governance/offices/office.h"
 #include "proto/codec_tx.h"
 #include "tests/generator/walk/twins.h"
 
@@ -33,6 +34,7 @@ struct walk {
 		size_t size;
 	} delayed[DELAYED_MAX];
 	uint64_t actions[PROPOSALS_MAX + 1]; /* kinds, by proposal number */
+	bool was_shortlisted[PROPOSALS_MAX + 1];
 	uint64_t verified; /* transaction kinds with a checked signature */
 };
 
@@ -142,6 +144,17 @@ static void count_epoch(struct walk *w, uint32_t epoch)
 	w->totals->validator_changes += now->count != old->count;
 }
 
+static void count_shortlist(struct walk *w, const struct governance_event *e)
+{
+	if (e->kind == EVENT_OFFICE && e->from == OFFICE_SHORTLISTING)
+		w->was_shortlisted[e->proposal] = true;
+	if (e->kind == EVENT_OFFICE && e->from == OFFICE_ENDORSED)
+		w->totals->shortlist_endorsements +=
+			w->was_shortlisted[e->proposal];
+	if (e->kind == EVENT_STATE && e->state == STATE_VOTING)
+		w->totals->shortlisted_votes += w->was_shortlisted[e->proposal];
+}
+
 static void count_event(struct walk *w, const struct governance_event *e)
 {
 	struct walk_totals *t = w->totals;
@@ -168,6 +181,7 @@ static void count_event(struct walk *w, const struct governance_event *e)
 			governance_proposal(w->g, e->proposal)->privacy ==
 				PRIVACY_SECRET;
 	}
+	count_shortlist(w, e);
 	t->halts += e->kind == EVENT_HALT;
 	t->timing_changes += e->kind == EVENT_PARAMETER &&
 			     e->from >= EVENT_NETWORK_PARAMETER;

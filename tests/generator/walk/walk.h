@@ -35,6 +35,8 @@ struct walk_totals {
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
 	uint32_t secret_decryptions, abandoned_turns;
+	uint32_t shortlist_endorsements;
+	uint32_t shortlisted_votes; /* opened after a shortlisting period */
 };
 
 static inline enum preset walk_preset(uint64_t seed)
