@@ -3,10 +3,12 @@
 import contextlib
 import ctypes
 import ctypes.util
+import io
 import pathlib
 import re
 import time
 
+from lib.basics import wait_until
 from lib.wallet import Key, field_bytes, field_number, fixed, keyed
 
 DEALER, DONTWAIT, LINGER = 5, 1, 17
@@ -33,6 +35,22 @@ def curve_public(public):
     out = ctypes.create_string_buffer(32)
     assert sodium.crypto_sign_ed25519_pk_to_curve25519(out, public) == 0
     return out.raw
+
+
+def fields(message, tag):
+    """The values of a protobuf message's field of bytes."""
+    stream, found = io.BytesIO(message), []
+
+    def varint():
+        byte = stream.read(1)[0]
+        return byte if byte < 128 else byte - 128 + (varint() << 7)
+
+    while stream.tell() < len(message):
+        key, number = varint(), varint()
+        value = stream.read(number) if key & 7 == 2 else number
+        if key >> 3 == tag:
+            found.append(value)
+    return found
 
 
 class RawPeer(contextlib.AbstractContextManager):
@@ -63,8 +81,8 @@ class RawPeer(contextlib.AbstractContextManager):
     def request_genesis(self):
         self.send("genesis_request", field_bytes(1, self.genesis) + field_number(3, 1 << 18))
 
-    def request_ledger(self):
-        """Request the genesis, send a valid HELLO, and request all blocks."""
+    def request_ledger(self, height=1, count=256):
+        """Request the genesis, send a valid HELLO, and request blocks from that height."""
         public, now = self.key.public, int(time.time() * 1000)
         digest = keyed(b"bcai-gov/address/1",
                        b"\1" + self.genesis + public + bytes(6) + fixed(now))
@@ -73,7 +91,7 @@ class RawPeer(contextlib.AbstractContextManager):
         self.request_genesis()
         self.send("hello", field_number(1, 1) + field_bytes(3, self.genesis)
                   + field_bytes(4, public) + field_bytes(5, address))
-        self.send("sync_request", field_number(1, 1) + field_number(2, 256))
+        self.send("sync_request", field_number(1, height) + field_number(2, count))
 
     def send_every_kind(self):
         self.request_ledger()
@@ -81,10 +99,18 @@ class RawPeer(contextlib.AbstractContextManager):
             for body in (b"", bytes(8), field_number(1, 1)):
                 self.send(kind, body)
 
-    def received(self):
-        """All messages that have arrived since the last call, joined."""
-        data = b""
+    def messages(self):
+        """Yield the messages that have arrived since the last call."""
         while (size := zmq.zmq_recv(self.socket, self.buffer, ctypes.c_size_t(len(self.buffer)),
                                     DONTWAIT)) >= 0:
-            data += self.buffer[:size]
-        return data
+            yield self.buffer[:size]
+
+    def received(self):
+        return b"".join(self.messages())
+
+    def fetch_batches(self, height):
+        """The transaction batches of a block, as the node sends them to its peers."""
+        self.request_ledger(height, 1)
+        message = wait_until("the block arrives", 60, lambda: next(
+            (each for each in self.messages() if each[0] == self.kinds["sync_blocks"]), None))
+        return fields(fields(message[1:], 1)[0], 3)

@@ -299,7 +299,34 @@ def without_chance(value):
     return re.sub(r'("(\w*_ms|\w*height|position)": ?)"?\d+"?', r"\1", text)
 
 
-def observe(context, mode, choice, marks):
+def peer_sizes(context, node, sent):
+    """The sizes of the batches in which peers receive those transactions."""
+    sizes = []
+    for tx in (node.rpc("tx.get", tx=tx) for tx in sent):
+        with raw_peer.RawPeer(context, node, wallet.Key()) as peer:
+            batch, = (each for each in peer.fetch_batches(int(tx["height"]))
+                      if bytes.fromhex(tx["raw"]) in each)
+        sizes.append(len(batch))
+    return sizes
+
+
+def exported_tables(net, pg):
+    """The rows of the PostgreSQL export, without blocks, times and heights."""
+    pg.sql("DROP SCHEMA IF EXISTS bcai CASCADE")
+    run(net, "export", "postgres", "--once")
+    tables = {
+        f"table {name}": sorted(
+            without_chance({column: value for column, value in row.items()
+                            if not re.search("_at$|height|^time$", column)})
+            for row, in pg.rows(f"SELECT row_to_json(t) FROM {name} t")
+            if row.get("type") not in ("block", "checkpoint"))
+        for name, in pg.rows("SELECT tablename FROM pg_tables WHERE schemaname = 'bcai'")
+        if name != "blocks"}
+    assert tables["table ballots"]
+    return tables
+
+
+def observe(context, mode, choice, marks, pg=None):
     """Everything that an observer gets before the end of a motion and an election."""
     net = start(context, "standard.privacy=7", preset="members")
     node = net.nodes[0]
@@ -320,6 +347,8 @@ def observe(context, mode, choice, marks):
     ballots = 2 if mode == "secret" else 1
     seen["events"] = run(net, "watch", "ballot", "--from", first, "--count", 2 * ballots).out
     seen["sizes"] = [len(node.rpc("tx.get", tx=tx)["raw"]) for tx in sent]
+    seen["peer sizes"] = peer_sizes(context, node, sent)
+    seen.update(exported_tables(net, pg) if pg else {})
     seen["exports"] = [refusal(run(net, *words, election, expect=None))
                        for words in (("election", "export"), ("vote", "anonymous"))]
     listener = Listener(node)
@@ -337,6 +366,14 @@ def observe(context, mode, choice, marks):
 @pytest.mark.parametrize("mode", ["sealed", "secret"])
 def test_opposite_choices_look_the_same(context, mode):
     assert observe(context, mode, "for", "ABC") == observe(context, mode, "against", ["--none"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mode", ["sealed", "secret"])
+def test_opposite_choices_look_the_same_in_postgres(context, mode):
+    with Postgres(context.folder) as pg:
+        assert observe(context, mode, "for", "ABC", pg) == \
+            observe(context, mode, "against", ["--none"], pg)
 
 
 @pytest.mark.slow
