@@ -66,6 +66,9 @@ struct cli {
 	/* The name by which the user chose the recipient of a transfer or
 	 * delegation, or NULL. For display only. */
 	const char *recipient;
+	/* The names of the voters of encrypted ballots, by account index, or
+	 * NULL. For display only. */
+	const json_t *voters;
 	struct power_token token; /* of cli_power_token() */
 	bool knows_token;
 	/* Removes the command's unfinished work if memory runs out; or NULL. */

@@ -99,7 +99,20 @@ static void print_consent(FILE *out, const struct payload_consent *c)
 		c->accept ? "accept" : "decline", c->proposal, id);
 }
 
-static void tell_vote(FILE *out, const struct payload_vote *vote)
+static void print_voter(FILE *out, const struct ballot *b, const json_t *voters)
+{
+	char index[sizeof("4294967295")];
+
+	snprintf(index, sizeof(index), "%" PRIu32, ballot_voter(b, 0));
+
+	const char *name = json_get_text(voters, index);
+
+	fputs(" for ", out);
+	tell_bytes(out, (struct bytes){(const uint8_t *)name, strlen(name)});
+}
+
+static void tell_vote(FILE *out, const struct payload_vote *vote,
+		      const json_t *voters)
 {
 	for (uint32_t i = 0; i < vote->count; i++) {
 		const struct ballot *b = &vote->ballots[i];
@@ -111,8 +124,7 @@ static void tell_vote(FILE *out, const struct payload_vote *vote)
 		fprintf(out, "vote %s on proposal #%" PRIu32,
 			choice ? choice : "?", b->proposal);
 		if (ballot_is_hidden(b))
-			fprintf(out, " for account index %" PRIu32,
-				ballot_voter(b, 0));
+			print_voter(out, b, voters);
 		if (b->has_id) {
 			char id[HASH_HEX_BYTES];
 
@@ -428,7 +440,8 @@ static void print_office(FILE *out, const struct payload_office *p,
 	fputc('\n', out);
 }
 
-void payload_tell(FILE *out, const struct payload *p, const char *recipient)
+void payload_tell(FILE *out, const struct payload *p, const char *recipient,
+		  const json_t *voters)
 {
 	const char *type;
 
@@ -462,7 +475,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient)
 			p->cancel.proposal);
 		break;
 	case PAYLOAD_VOTE:
-		tell_vote(out, &p->vote);
+		tell_vote(out, &p->vote, voters);
 		break;
 	case PAYLOAD_DELEGATE:
 		tell_delegate(out, &p->delegate, recipient);

@@ -14,8 +14,10 @@
 #include <stdio.h>
 
 /* One line a deed, as it follows "NAME signs: ". `recipient` is the name that
- * the user gave for the target of a transfer or delegation, or NULL. */
-void payload_tell(FILE *out, const struct payload *p, const char *recipient);
+ * the user gave for the target of a transfer or delegation, or NULL.
+ * `voters` maps the account indexes of encrypted ballots to names. */
+void payload_tell(FILE *out, const struct payload *p, const char *recipient,
+		  const json_t *voters);
 void payload_tell_actions(FILE *out, const struct action_list *actions);
 
 /* Name of a kind of chain signature, such as "batch"; "?" if unknown. */

@@ -16,6 +16,7 @@
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -106,6 +107,16 @@ static int take_facts(struct sealed_ballot *b, struct cli *cli,
 	return CLI_EXIT_OK;
 }
 
+static void name_voter(struct sealing *s, uint32_t index, const char *name)
+{
+	char key[sizeof("4294967295")];
+
+	snprintf(key, sizeof(key), "%" PRIu32, index);
+	if (!s->voters)
+		s->voters = json_object();
+	json_put(s->voters, key, json_text(name, strlen(name)));
+}
+
 /* ---- Proxies ---- */
 
 static void add_member(struct sealing *s, const struct sealed_ballot *own,
@@ -153,6 +164,7 @@ static int add_members(struct sealing *s, struct cli *cli,
 
 		if (json_get_flag(row, "can_cast")) {
 			add_member(s, own, row);
+			name_voter(s, s->ballots->voter, who);
 			cli_note(cli,
 				 "as a proxy, you cast the same ballot on "
 				 "proposal #%" PRIu32 " for %s",
@@ -240,6 +252,7 @@ int sealing_add(struct sealing *s, struct cli *cli,
 				 : query_node(&facts, cli, proposal, &voter);
 	if (!failed)
 		failed = take_facts(b, cli, facts);
+	name_voter(s, b->voter, "yourself");
 	/* The signing prompt cannot show an encrypted choice. An election's
 	 * ballot has already been printed. */
 	if (!failed && !b->is_election)
@@ -311,22 +324,25 @@ int sealing_send(const struct sealing *s, struct cli *cli,
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS];
 	struct payload payload = {.kind = PAYLOAD_VOTE, .vote = *own};
+	int failed = CLI_EXIT_OK;
 
 	memcpy(ballots, own->ballots, own->count * sizeof(*ballots));
 	payload.vote.ballots = ballots;
-	for (const struct sealed_ballot *b = s->ballots; b; b = b->next) {
+	cli->voters = s->voters;
+	for (const struct sealed_ballot *b = s->ballots; b && !failed;
+	     b = b->next) {
 		if (b->ballot != &b->copy)
 			continue;
 		if (payload.vote.count == LIMIT_TX_BALLOTS) {
-			const int failed = send_part(cli, &payload);
-
-			if (failed)
-				return failed;
+			failed = send_part(cli, &payload);
 			payload.vote.count = 0;
 		}
 		ballots[payload.vote.count++] = b->copy;
 	}
-	return cli_transact_show(cli, &payload);
+	if (!failed)
+		failed = cli_transact_show(cli, &payload);
+	cli->voters = NULL;
+	return failed;
 }
 
 void sealing_fini(struct sealing *s)
@@ -337,6 +353,8 @@ void sealing_fini(struct sealing *s)
 		s->ballots = b->next;
 		free(b);
 	}
+	json_decref(s->voters);
+	s->voters = NULL;
 }
 
 /* ---- Transactions that were signed elsewhere ---- */

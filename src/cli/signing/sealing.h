@@ -13,6 +13,7 @@ struct sealed_ballot;
 /* Zeros initially. */
 struct sealing {
 	struct sealed_ballot *ballots; /* Owned. */
+	json_t *voters;		       /* Owned; as in struct cli. */
 };
 
 /* If the vote is hidden, note who could read the ballot, and remember to

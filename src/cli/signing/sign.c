@@ -538,7 +538,7 @@ static int transact(struct cli *cli, const struct payload *payload,
 	/* Before the passphrase is asked for: who gives it, signs. */
 	if (cli->format == FORMAT_TABLE && signer_name(cli)) {
 		fprintf(stderr, "%s signs: ", signer_name(cli));
-		payload_tell(stderr, payload, cli->recipient);
+		payload_tell(stderr, payload, cli->recipient, cli->voters);
 	}
 	failed = prepare(cli, &s, payload);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
