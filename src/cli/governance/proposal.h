@@ -25,7 +25,7 @@
 		 "(default: "                                                  \
 		 "none)"},                                                     \
 		OPTION_PRIVACY(                                                \
-			"secret for an election to an office if the network "  \
+			"secret for an election if the network "               \
 			"permits that; otherwise the first permitted mode"),   \
 	{                                                                      \
 		"draft", NULL, false,                                          \

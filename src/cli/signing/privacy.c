@@ -42,18 +42,18 @@ static bool permits(uint64_t modes, enum privacy mode)
 	return modes >> mode & 1;
 }
 
-/* A failed lookup is an error, because it would make a secret election public.
- */
+/* Every election is secret if that is permitted, because any label can be a
+ * person. A failed lookup is an error, because it would make it public. */
 static int find_default(struct cli *cli, struct payload_submit *s,
 			const struct election_definition *election)
 {
-	const bool elects_people = election && election->office != OFFICE_NONE;
+	const bool is_office = election && election->office != OFFICE_NONE;
 	char name[PARAM_NAME_BYTES];
 	json_t *list = NULL;
 	const int failed = cli_call(cli, "params.list", NULL, &list);
 
 	snprintf(name, sizeof(name), "%s.privacy",
-		 elects_people ? "office" : proposal_type_name(s->type));
+		 is_office ? "office" : proposal_type_name(s->type));
 
 	uint64_t modes = rules_listed_param(list, name);
 
@@ -61,7 +61,7 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 		modes &= ~(UINT64_C(1) << PRIVACY_SECRET);
 	json_decref(list);
 	if (permits(modes, PRIVACY_SECRET) &&
-	    (elects_people || modes == 1U << PRIVACY_SECRET))
+	    (election || modes == 1U << PRIVACY_SECRET))
 		s->privacy = PRIVACY_SECRET;
 	else if (permits(modes, PRIVACY_SEALED) &&
 		 !permits(modes, PRIVACY_PUBLIC))
@@ -72,13 +72,6 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 			 permits(modes, PRIVACY_PUBLIC)
 				 ? "; --privacy public calls a public vote"
 				 : "");
-	/* Only the proposer knows whether an option's label is a person. */
-	else if (election && !count_method_is_budget(election->method) &&
-		 permits(modes, PRIVACY_SECRET))
-		cli_note(cli,
-			 "warning: each ballot will be public with its voter, "
-			 "because this election fills no office; if the "
-			 "options are people, give --privacy secret");
 	return failed;
 }
 
@@ -122,18 +115,17 @@ int privacy_complete(struct cli *cli, struct payload_submit *s)
 {
 	struct election_definition d;
 	const bool is_election = election_of_actions(&d, &s->actions);
-	const bool elects_people = is_election && d.office != OFFICE_NONE;
 	const bool is_default = !cli_option(cli, "privacy") &&
 				cli_option(cli, "as") &&
 				!privacy_is_always_permitted(&s->actions);
 	int failed = CLI_EXIT_OK;
 
 	/* The protocol version is not proven, so it must not decide whether an
-	 * election of people is secret. */
+	 * election is secret. */
 	if (is_default && !cli_signs_offline(cli) &&
-	    (elects_people || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
+	    (is_election || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
 		failed = find_default(cli, s, is_election ? &d : NULL);
-	else if (is_default && elects_people && cli->offline)
+	else if (is_default && is_election)
 		cli_note(cli, "without a node, the election is public; "
 			      "--privacy secret makes it secret");
 	return failed || !is_election || s->privacy == PRIVACY_PUBLIC
@@ -280,7 +272,8 @@ static void show_step(const json_t *trustees)
 	else if (phase != HIDDEN_WAITING && spare == 0)
 		fputs("; no trustee can be spared", stdout);
 	else if (phase != HIDDEN_WAITING)
-		printf("; %s can be spared, minus any that are offline",
+		printf("; %s can be spared, minus any that are offline "
+		       "(`bcai-gov health` counts those)",
 		       show_some(spare, "trustee"));
 	putchar('\n');
 }

@@ -20,9 +20,8 @@ uint32_t privacy_of(const json_t *o);
 /* Without --privacy, *privacy is unchanged. */
 MUST_USE enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
 				      struct err_text *text);
-/* Without --privacy, choose the network's default mode. Warn if nominations
- * could cancel a hidden election. Prints any error and returns the exit code.
- */
+/* Without --privacy, choose the network's default mode. Refuse an election
+ * that does not fit it. Prints any error and returns the exit code. */
 int privacy_complete(struct cli *cli, struct payload_submit *s);
 
 /* Print the mode, key, trustees and progress of a hidden vote. */

@@ -80,7 +80,8 @@ static enum err check_options(const struct election_definition *d,
 		return err_set(
 			text, ERR_TOO_LARGE,
 			"the election has %u options; with hidden ballots "
-			"and this method, the limit is %u",
+			"and this method, the limit is %u; list fewer, or "
+			"propose a public vote",
 			d->option_count, most);
 	return ERR_OK;
 }
@@ -100,7 +101,7 @@ static enum err check_members(const struct governance *g,
 		return err_set(
 			text, ERR_TOO_LARGE,
 			"%u members are eligible; the limit for a secret "
-			"vote is %u",
+			"vote is %u; propose a sealed or public vote",
 			members, SECRET_MEMBERS_MAX);
 	/* An invitation has an account, so most networks need no count. */
 	if (g->accounts.count <= SECRET_MEMBERS_MAX)
@@ -113,7 +114,7 @@ static enum err check_members(const struct governance *g,
 			text, ERR_TOO_LARGE,
 			"%u members and %u open invitations are eligible "
 			"(invitation.may_vote); the limit for a secret "
-			"vote is %u",
+			"vote is %u; propose a sealed or public vote",
 			members, invitations, SECRET_MEMBERS_MAX);
 	return ERR_OK;
 }

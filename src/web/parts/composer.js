@@ -78,8 +78,7 @@ export class Composer extends HTMLElement {
 			ends: localInput(draft?.ends_ms),
 		};
 		const chosen = draft && (draft.privacy ?? "public");
-		const mayElectPeople = election?.purpose === "choice";
-		this.mode = hasHiddenVotes() ? new ModeField([], { chosen, mayElectPeople }) : null;
+		this.mode = hasHiddenVotes() ? new ModeField([], { chosen }) : null;
 		this.offerTypes();
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";
@@ -181,7 +180,7 @@ export class Composer extends HTMLElement {
 	showType() {
 		this.election?.update(this.fields.type.value);
 		this.mode?.permit(
-			permittedModes(this.context.rules, this.fields.type.value, this.election?.purpose === "office"),
+			permittedModes(this.context.rules, this.fields.type.value, this.election?.purpose === "office", this.election),
 		);
 		fill(
 			this.usual,

@@ -9,7 +9,7 @@ import { decodeProposal, recordKey } from "./records.js";
 /** @import { Bytes } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 /** @import { ProposalRecord } from "./records.js" */
-/** @import { Ballot } from "./tx.js" */
+/** @import { Ballot, Payload } from "./tx.js" */
 
 /** The encryption code, which the web app loads only for hidden votes. */
 export const loadSealing = () => import("./sealing.js").catch((error) => {
@@ -86,4 +86,19 @@ export async function sealBallots(client, account, ballots) {
 export async function proxyDuties(client, account, ballots) {
 	const secret = await ballotsFor(client, ballots, ["secret"]);
 	return secret.length ? (await loadSealing()).findDuties(client, account, secret) : [];
+}
+
+/** Makes an election that names no mode secret, if the node reports that this is permitted.
+ * @param {Client} client @param {Payload} payload @returns {Promise<Payload>} */
+export async function withDefaultPrivacy(client, payload) {
+	const { submit } = payload;
+	const election = submit?.actions?.[0];
+	if (!submit || submit.privacy || election?.kind !== "election")
+		return payload;
+	/** @type {{params: {name: string, value: string}[]}} */
+	const { params } = await client.call("params.list");
+	const value = (/** @type {string} */ wanted) => Number(params.find(({ name }) => name === wanted)?.value);
+	const modes = value(`${election.office ? "office" : submit.type}.privacy`);
+	return value("members.equal") && modes >> PRIVACY_MODES.indexOf("secret") & 1 ?
+		{ submit: { ...submit, privacy: "secret" } } : payload;
 }

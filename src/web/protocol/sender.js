@@ -8,7 +8,7 @@
 import { CheckFailed, isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
 import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
-import { proxyDuties, sealBallots } from "./privacy.js";
+import { proxyDuties, sealBallots, withDefaultPrivacy } from "./privacy.js";
 import { idsHash } from "./proposal.js";
 import { checkPayload, signTx } from "./tx.js";
 
@@ -106,7 +106,8 @@ export class Sender {
 	/** Sends transactions one at a time, in call order.
 	 * @param {Payload} payload @param {bigint} [nonce] */
 	send(payload, nonce) {
-		const sent = this.queue.then(() => this.sendWithProxied(payload, nonce));
+		const sent = this.queue.then(async () =>
+			this.sendWithProxied(await withDefaultPrivacy(this.client, payload), nonce));
 		this.queue = sent.catch(() => null);
 		return sent;
 	}

@@ -14,13 +14,14 @@ import { PRIVACY_MODES } from "../protocol/proposal.js";
 
 /** The modes that the rules permit, with the default first.
  * @param {Record<string, {value: string}>} rules @param {string} type
- * @param {unknown} [office] truthy for the election of an office */
-export function permittedModes(rules, type, office) {
+ * @param {unknown} [office] truthy for the election of an office
+ * @param {unknown} [election] truthy for any election */
+export function permittedModes(rules, type, office, election = office) {
 	const mask = Number(rules[`${office ? "office" : type}.privacy`]?.value ?? 1);
 	const modes = PRIVACY_MODES.filter(
 		(mode, bit) => (mask >> bit) & 1 && (mode !== "secret" || session.oneVoteEach),
 	);
-	return office && modes.includes("secret") ? [...new Set(["secret", ...modes])] : modes;
+	return election && modes.includes("secret") ? [...new Set(["secret", ...modes])] : modes;
 }
 
 /** The limits that a mode sets for a proposal.
@@ -60,10 +61,9 @@ export class ModeField {
 	modes = [];
 
 	/** @param {string[]} modes as for `permit`
-	 * @param {{chosen?: string, actions?: Action[], mayElectPeople?: boolean}} [known] The mode of
-	 *	a draft, the actions if the form cannot change them, and whether options can be people. */
-	constructor(modes, { chosen, actions = [], mayElectPeople = false } = {}) {
-		this.mayElectPeople = mayElectPeople;
+	 * @param {{chosen?: string, actions?: Action[]}} [known] The mode of a draft, and the actions
+	 *	if the form cannot change them. */
+	constructor(modes, { chosen, actions = [] } = {}) {
 		this.chosen = chosen;
 		this.isHiddenDraft = Boolean(chosen) && chosen !== "public";
 		this.actions = actions;
@@ -94,8 +94,7 @@ export class ModeField {
 		if (!mode) return t("mode.eachHint");
 		if (!this.modes.includes(mode)) return t(mode === "public" ? "mode.repairOnly" : "mode.refused");
 		const hint = term("mode", `${mode}Hint`);
-		if (mode !== "public") return [hint, ...limits(mode, this.actions)].join(" ");
-		return this.mayElectPeople && this.modes.includes("secret") ? `${hint} ${t("mode.peopleHint")}` : hint;
+		return mode === "public" ? hint : [hint, ...limits(mode, this.actions)].join(" ");
 	}
 
 	/** Returns the field of a submission.

@@ -34,6 +34,14 @@ def run(net, *words, expect=0):
     return net.nodes[0].cli(*map(str, words), expect=expect)
 
 
+def prompt(net, *words):
+    """The text that a person sees before signing."""
+    return subprocess.run(
+        [f"{net.build}/bcai-gov", "--data-dir", net.nodes[0].folder, "--keys", net.keys,
+         *map(str, words)],
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=150, check=True).stderr
+
+
 def submit(net, *words):
     return run(net, "proposal", "submit", "--as", "ana", "--title", "Hall", *words).data["proposal"]
 
@@ -86,10 +94,10 @@ def test_association_votes_in_secret(context):
                "--dry-run").data["privacy"] == "secret"
     chair = "election", "create", "--as", "ana", "--title", "Chair", "--method", "single", \
         "--option", "ana", "--option", "ben", "--dry-run"
-    assert "if the options are people" in run(net, *chair).err
-    assert "if the options are people" not in run(net, *chair, "--privacy", "public").err
+    assert run(net, *chair).data["privacy"] == "secret"
+    assert "privacy" not in run(net, *chair, "--privacy", "public").data
     error = run(net, "election", "create", "--as", "ana", "--title", "Many", "--method", "meek",
-                *SECRET, *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
+                *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
     assert "the limit is 38" in error["message"] and "--privacy public" in error["hint"]
     for number in motion, election:
         net.wait_state(number, "voting", seconds=120)
@@ -104,11 +112,10 @@ def test_association_votes_in_secret(context):
     account = run(net, "voter", "show", "dev").data["account"]
     assert "cast a secret ballot for you" in \
         Listener(node).get(f"/api/feed.atom?account={account}").body.decode()
-    replaced = subprocess.run(
-        [f"{net.build}/bcai-gov", "--data-dir", node.folder, "--keys", net.keys, "vote",
-         str(motion), "against", "--as", "eve"],
-        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=150, check=True)
-    assert "a ballot that your proxy cast for you" in replaced.stderr
+    assert sorted(re.findall(r"encrypted choice on proposal #\d+ for (\w+)", prompt(
+        net, "vote", motion, "for", "--as", "ben", "--dry-run"))) == ["dev", "eve", "yourself"]
+    assert "a ballot that your proxy cast for you" in \
+        prompt(net, "vote", motion, "against", "--as", "eve")
     assert "eve: the member has voted in person" in \
         vote_offline(net, context.folder, motion, "for", "ben").err
     run(net, "vote", motion, "for", "--as", "ana")
@@ -140,6 +147,14 @@ def test_association_votes_in_secret(context):
     check_false_plaintexts(net, motion)
 
 
+def check_needed_trustee(net, trustee):
+    """Without a spare, a trustee may restart during voting, but not stop."""
+    check = "validator", "can-stop", "--socket", trustee.socket
+    assert "can be restarted" in plain(net, *check, "--restart", "--wait")
+    refused = plain(net, *check, code=6)
+    assert "do NOT stop this node" in refused and "give --restart" in refused
+
+
 @pytest.mark.core
 def test_trustees_can_be_named(context):
     """Two observers decrypt a vote, although the third trustee runs no node."""
@@ -157,6 +172,7 @@ def test_trustees_can_be_named(context):
     net.nodes[2].start()
     net.wait_state(number, "voting", seconds=120)
     assert "absent    eve" in plain(net, "proposal", "show", str(number))
+    check_needed_trustee(net, net.nodes[1])
     run(net, "vote", number, "against", "--as", "ben")
     action = "--type", "constitutional", "--action"
     named = submit(net, *action, f"trustees {key},{net.nodes[0].node_id}")

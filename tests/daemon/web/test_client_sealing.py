@@ -143,17 +143,20 @@ const records = new Map([
         [toHex(gov.recordKey("P", i + 1)), proposal(i + 1, state, mode)]),
 ]);
 const sent = [];
+const rules = { "members.equal": "1", "standard.privacy": "7", "constitutional.privacy": "3", "office.privacy": "7" };
 // The member with index 101 votes between the proxy's request and its first ballots.
 const members = Array.from({ length: 131 }, (_, i) => ({ index: 100 + i, can_cast: i > 0 }));
 globalThis.fetch = async (url, { body }) => {
     if (`${url}`.includes("tx.submit")) {
         const { payload } = gov.decodeBody((await gov.checkSignedTx(fromHex(JSON.parse(body).tx), zeros(32))).body);
-        if (payload.vote.ballots.map(voterOf).includes(101)) {
+        if (payload.vote?.ballots.map(voterOf).includes(101)) {
             members[1].can_cast = false;
             return Response.json({ result: { code: 489, name: "proxy_ballot_refused" }, height: "9" });
         }
         sent.push(payload);
     }
+    if (`${url}`.includes("params.list"))
+        return Response.json({ params: Object.entries(rules).map(([name, value]) => ({ name, value })) });
     if (`${url}`.includes("proxy.list"))
         return Response.json(`${url} ${body}`.includes("cursor") ?
             { members: members.slice(100), cursor: null } : { members: members.slice(0, 100), cursor: "100" });
@@ -204,6 +207,20 @@ const submit = { type: "standard", title: "A motion" };
 assert.equal(gov.checkPayload({ submit: { ...submit, privacy: "public" } }), gov.checkPayload({ submit }));
 assert.match(gov.checkPayload({ submit: { ...submit, privacy: "sealed" } }), /4001$/);
 assert.throws(() => gov.checkPayload({ submit: { ...submit, privacy: true } }), { field: "privacy" });
+
+// An election is secret by default wherever that is permitted.
+async function modeOf(more) {
+    await client.send(key, { submit: { ...submit, ...more } });
+    return sent.at(-1).submit.privacy ?? "public";
+}
+const chair = { kind: "election", method: "single", seats: 1, options: [{ label: "Ana" }, { label: "Ben" }] };
+const board = { ...chair, office: "Board", options: [] };
+assert.deepEqual([
+    await modeOf({}), await modeOf({ actions: [chair] }), await modeOf({ actions: [chair], privacy: "public" }),
+    await modeOf({ type: "constitutional", actions: [chair] }), await modeOf({ type: "constitutional", actions: [board] }),
+], ["public", "secret", "public", "public", "secret"]);
+rules["members.equal"] = "0";
+assert.equal(await modeOf({ actions: [chair] }), "public");
 console.log("done");
 """
 

@@ -195,7 +195,7 @@ def test_pages_sealed(context: Context) -> None:
 
 
 def propose_secret(app: App) -> None:
-    """A motion is public by default, and the election of an office is secret."""
+    """A motion is public by default, and an election is secret."""
     # The proxies must have equal nonces, which affect the size of a transaction.
     app.sign_in("cho")
     app.go("/offices")
@@ -203,7 +203,7 @@ def propose_secret(app: App) -> None:
     app.look("secret-office", "at most 232 candidates", "at most 16,384 eligible members")
     expect("mode of an office", app.value("[name^=call-] [name=privacy]"), "secret")
     app.go("/propose?election=choice")
-    app.says("If the options are people, choose “Secret”")
+    expect("mode of an election", app.value("[name=privacy]"), "secret")
     app.go("/propose")
     expect("mode of a motion", app.value("[name=privacy]"), "public")
     app.enter("Title", "A cargo bike")
@@ -329,6 +329,63 @@ def test_pages_secret(context: Context) -> None:
                  "1 can be spared, minus any that are offline")
         app.lacks("does not show whether a delegate voted")
         name_trustees(app)
+
+
+def submit_secret_agenda(app: App) -> list[int]:
+    """A drafted election and the election of an office are secret, and a motion stays public."""
+    net = app.net
+    run(net, "proposal", "submit", "--as", "ana", "--title", "Solar panels", "--draft")
+    app.go("/propose?election=choice")
+    app.enter("Title", "Chair")
+    for place, name in ((1, "Ben"), (2, "Cho")):
+        app.enter("Name", name, f".option-editor:nth-child({place})")
+    app.press("Preview")
+    app.says("Secret vote")
+    app.press("Save as draft")
+    app.says("Draft", "Secret vote")
+    app.go("/agenda")
+    for title in ("Solar panels", "Chair", "Election: Board"):
+        app.press(title)
+    app.look("secret-agenda", "Secret vote", "An item is public unless")
+    for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
+        app.choose(label, app.run(LOCAL_TIME, hours))
+    app.press("Submit the agenda")
+    app.wait_text("The agenda is submitted")
+    rows = net.nodes[0].rpc("proposal.list", ascending=True)["proposals"]
+    expect("items", [(row["state"], row.get("privacy")) for row in rows],
+           [("submitted", None), ("submitted", "secret"), ("submitted", "secret")])
+    return [row["proposal"] for row in rows]
+
+
+def test_pages_secret_agenda_and_expiry(context: Context) -> None:
+    """The only trustee of a secret item loses its seed, so the item expires without a count."""
+    names = "ana", "ben", "cho"
+    net = context.network(
+        validators=1, voters=[(name, 1, 0) for name in names], params=PARAMS, clock=Clock(context),
+        preset="association", settings=["http.access=public"],
+        office="Board seats=1 nominations=1h")
+    node = net.nodes[0]
+    with App(context, net) as app:
+        app.sign_in("ana")
+        _, chair, _ = submit_secret_agenda(app)
+        wait_until("the key exists", 60, lambda: node.rpc("proposal.get", proposal=chair).get("vote_key"))
+        offices.open_voting(net, chair)
+        for name in names:
+            elections.vote(node, chair, name, "Ben")
+        pathlib.Path(node.folder, f"keys/trustee-{chair}.seed").unlink()
+        net.end_vote(chair)
+        app.go(f"/proposal/{chair}")
+        app.says("Being decrypted", "shuffle 1 of 1", "Awaited", "None can be spared")
+        net.move_on(8 * DAY_S)
+        net.wait_state(chair, "expired")
+        app.go(f"/proposal/{chair}")
+        app.look("secret-expired", "too few trustees helped to decrypt", "Missed a deadline",
+                 "there is no count")
+        for page in ("voters", "minutes"):
+            app.go(f"/{page}/{chair}")
+            app.look(f"secret-expired-{page}", "there is no count")
+            for words in ("Rejected", "Decrypted ballots"):
+                app.lacks(words)
 
 
 def test_pages_shortlist(context: Context) -> None:
