@@ -21,11 +21,12 @@
 #define TICK_S	     0.2
 
 /* These values match the web app: lib/live.js, parts/tally.js,
- * protocol/http.js. */
+ * protocol/client.js, protocol/http.js. */
 #define SPREAD_US_PER_VOTER    10000u
 #define SPREAD_MAX_US	       (120 * SECOND_US)
 #define PROOF_LAG_US	       (3 * SECOND_US)
 #define BACKOFF_US	       250000u
+#define RESULT_DELAY_US	       300000u
 #define CHECKPOINT_WAIT_MAX_MS 5000u
 #define PAGE_EVENTS	       "events?types=proposal,register,tally,alert,veto&proposal=P"
 #define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
@@ -120,12 +121,13 @@ static uint64_t staggered_us(struct crowd *c, uint64_t earliest_us)
 
 static uint64_t backoff_us(struct crowd *c, uint32_t attempt)
 {
-	uint64_t us = (uint64_t)BACKOFF_US << (attempt < 2 ? attempt : 2);
+	uint64_t us = (uint64_t)BACKOFF_US << (attempt < 3 ? attempt : 3);
 
 	return us + random_below(c, us / 2);
 }
 
-/* Time until the checkpoint announced in the response, plus up to a second. */
+/* Time until the checkpoint announced in the response, plus a jitter of at most
+ * that time and at most a second. */
 static uint64_t checkpoint_wait_us(struct crowd *c, const char *answer)
 {
 	static const char BEFORE[] = "\"checkpoint_in_ms\":\"";
@@ -134,7 +136,7 @@ static uint64_t checkpoint_wait_us(struct crowd *c, const char *answer)
 
 	if (ms > CHECKPOINT_WAIT_MAX_MS)
 		ms = CHECKPOINT_WAIT_MAX_MS;
-	return ms ? 1000 * ms + random_below(c, SECOND_US) : 0;
+	return 1000 * ms + random_below(c, ms < 1000 ? 1000 * ms : SECOND_US);
 }
 
 static void await_next_act(struct person *p)
@@ -301,13 +303,14 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 		latencies_add(&c->report->page, p->act_us, now_us);
 	} else if (p->act == ACT_CLICK) {
 		latencies_add(&c->report->finality, p->click_us, now_us);
-		p->due_us[ACT_NEXT] = p->due_us[ACT_RECEIPT] = now_us;
+		p->due_us[ACT_NEXT] = now_us;
+		p->due_us[ACT_RECEIPT] = now_us + RESULT_DELAY_US;
 	} else if (p->act == ACT_RECEIPT && says_counted(c, answer)) {
 		latencies_add(&c->report->receipt, p->click_us, now_us);
 	} else if (p->act == ACT_RECEIPT) {
 		p->due_us[ACT_RECEIPT] = now_us +
 					 checkpoint_wait_us(c, answer) +
-					 backoff_us(c, p->receipts_asked++);
+					 backoff_us(c, p->receipts_asked++) / 2;
 	} else if (p->act == ACT_PROVE) {
 		p->due_us[ACT_PROVE] = staggered_us(c, now_us + PROOF_LAG_US);
 	}

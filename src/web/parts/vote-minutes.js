@@ -39,7 +39,7 @@ export async function readPeople(indices) {
 	const accounts = {};
 	while (left.length) {
 		const some = left.splice(0, ACCOUNTS_PER_REQUEST);
-		const { records } = await session.client.state.read(some.map((i) => recordKey("A", i)));
+		const records = await session.client.state.readEach(some.map((i) => recordKey("A", i)));
 		for (const [i, record] of records.entries()) {
 			if (!record) throw new CheckFailed("proposal", "the minutes name an unknown account");
 			accounts[some[i]] = decodeAccount(record);

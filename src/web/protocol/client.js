@@ -24,6 +24,8 @@ import { genesisToken } from "./token.js";
 // Behind a load balancer, the next node may not have the latest block yet.
 const LAG_PATIENCE_MS = 1500;
 const RESULT_PATIENCE_MS = 10000;
+// By then a checkpoint usually covers a finalised transaction: SPEC ledger 6.
+const RESULT_DELAY_MS = 300;
 const CHECKPOINT_WAIT_MAX_MS = 5000;
 const CROWD_SPREAD_MS = 1000;
 const EPOCHS_A_PAGE = 50;
@@ -54,6 +56,8 @@ export class Client {
 		this.epochProofs = [];
 		/** @type {Map<string, Sender>} */
 		this.senders = new Map();
+		/** The last transaction sent, and when its result is expected to be provable. */
+		this.lastSent = { tx: "", provableAt: 0 };
 		/** The proven privacy modes, by proposal number. @type {Map<number, string>} */
 		this.provenPrivacy = new Map();
 		/** Keeps payments and proposals with an unknown outcome for a later client.
@@ -113,10 +117,12 @@ export class Client {
 	 * @param {{nonce?: bigint | number | string}} [options] With the `nonce`
 	 *   of a `timeout`, any client can safely repeat the payload.
 	 */
-	send(key, payload, { nonce } = {}) {
+	async send(key, payload, { nonce } = {}) {
 		const sender = this.senders.get(key.account) ?? new Sender(this, key);
 		this.senders.set(key.account, sender);
-		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
+		const sent = await sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
+		this.lastSent = { tx: sent.tx, provableAt: performance.now() + RESULT_DELAY_MS };
+		return sent;
 	}
 
 	/** Fetches a proposal and checks that its id matches its text and
@@ -186,6 +192,10 @@ export class Client {
 	 * @param {string} tx
 	 */
 	async receipt(tx) {
+		// An earlier receipt would lack the result, and be fetched and verified twice.
+		const earlyMs = this.lastSent.provableAt - performance.now();
+		if (tx === this.lastSent.tx && earlyMs > 0)
+			await pause(earlyMs);
 		const end = performance.now() + RESULT_PATIENCE_MS;
 		for (let attempt = 0; ; attempt++) {
 			const { dueMs, ...receipt } = await this.receiptNow(tx);
@@ -193,9 +203,9 @@ export class Client {
 				return receipt;
 			// Add jitter, because all recent voters wait for the same
 			// checkpoint.
-			const waitMs = dueMs > 0 ? Math.min(dueMs, CHECKPOINT_WAIT_MAX_MS) +
-				Math.random() * CROWD_SPREAD_MS : 0;
-			await pause(waitMs + backoffMs(Math.min(attempt, 2)));
+			const waitMs = Math.min(dueMs, CHECKPOINT_WAIT_MAX_MS) +
+				Math.random() * Math.min(dueMs, CROWD_SPREAD_MS);
+			await pause(waitMs + backoffMs(Math.min(attempt, 3)) / 2);
 		}
 	}
 

@@ -100,4 +100,20 @@ export class StateReader {
 			persist(this.client.patienceMs, () => this.readAll(keys, minHeight)));
 		return { height, time_ms, records };
 	}
+
+	/**
+	 * Reads independent records, possibly at different checkpoints. A long list
+	 * takes several requests, which can outlast a checkpoint of a busy network.
+	 * @param {Bytes[]} keys
+	 */
+	async readEach(keys) {
+		/** @type {(Bytes | null)[]} */
+		const records = [];
+		while (records.length < keys.length) {
+			const some = await checking("state", () => persist(this.client.patienceMs,
+				() => this.readSome(keys.slice(records.length), 0)));
+			records.push(...some.records);
+		}
+		return records;
+	}
 }

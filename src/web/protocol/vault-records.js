@@ -104,7 +104,7 @@ function decodeDeposit(record) {
  * @param {number} count
  */
 export async function provenDeposits(client, chain, first, count) {
-	const { records } = await client.state.read(Array.from({ length: count },
+	const records = await client.state.readEach(Array.from({ length: count },
 		(_, i) => concat(recordKey("T"), fixed(chain, 8), fixed(first + BigInt(i), 8))));
 	return records.flatMap((record) => record && decodeDeposit(record) || []);
 }
@@ -131,7 +131,7 @@ function decodeWithdrawal(record) {
 export async function provenWithdrawals(client, numbers) {
 	if (!numbers.length)
 		return [];
-	const { records } = await client.state.read(
+	const records = await client.state.readEach(
 		numbers.map((number) => recordKey("J", number)));
 	return records.flatMap((record, i) =>
 		record ? { number: numbers[i], ...decodeWithdrawal(record) } : []);
