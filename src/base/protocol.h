@@ -208,6 +208,8 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_SEPARATE_PAYMENTS 10u
 /* Traffic cannot shorten the time between anchors. SPEC main-chain 6. */
 #define PROTOCOL_PACED_ANCHORS 10u
+/* Early checkpoints shorten the wait for receipts and proofs. SPEC ledger 6. */
+#define PROTOCOL_EARLY_CHECKPOINTS 10u
 /* Withdrawals leave in shared rounds, and an account has few open. SPEC
  * main-chain 7. */
 #define PROTOCOL_WITHDRAWAL_ROUNDS 10u

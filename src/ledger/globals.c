@@ -1,8 +1,14 @@
 #include "ledger/globals.h"
 
+#include "base/protocol.h"
+
 #include <string.h>
 
 #define VERSION 1u
+/* An early checkpoint is due after this fraction of checkpoint.ms. The lower
+ * limit bounds the signatures and disk space that traffic can cause. */
+#define EARLY_DIVISOR 8u
+#define EARLY_MIN_MS  250u
 
 void globals_init(struct globals *g, const struct hash *genesis,
 		  uint64_t time_ms)
@@ -13,8 +19,14 @@ void globals_init(struct globals *g, const struct hash *genesis,
 	block_genesis(&header, &g->last.digest, genesis, time_ms);
 	g->last.time_ms = time_ms;
 	g->checkpoint_time_ms = time_ms;
+	g->regular_time_ms = time_ms;
 	g->checkpoint_block = g->last.digest;
 	merkle_init(&g->outcomes);
+}
+
+bool globals_is_early(const struct globals *g)
+{
+	return g->regular_time_ms < g->checkpoint_time_ms;
 }
 
 void globals_write(struct writer *w, const struct globals *g)
@@ -34,6 +46,8 @@ void globals_write(struct writer *w, const struct globals *g)
 	write_bytes(w, g->checkpoint_outcome.b, HASH_BYTES);
 	write_u32(w, g->fresh_blocks);
 	merkle_write(w, &g->outcomes);
+	if (globals_is_early(g))
+		write_u64(w, g->regular_time_ms);
 }
 
 void globals_read(struct reader *r, struct globals *g)
@@ -54,23 +68,57 @@ void globals_read(struct reader *r, struct globals *g)
 	read_copy(r, g->checkpoint_outcome.b, HASH_BYTES);
 	g->fresh_blocks = read_u32(r);
 	merkle_read(r, &g->outcomes);
+	g->regular_time_ms = g->checkpoint_time_ms;
+	if (reader_left(r) > 0) {
+		g->regular_time_ms = read_u64(r);
+		if (!globals_is_early(g))
+			r->bad = true;
+	}
 	if (g->checkpoint_height > g->last.height)
 		r->bad = true;
 }
 
 /* SPEC ledger 6. */
-static bool is_due(const struct globals *g, const struct network_params *params)
+static uint64_t interval_ms(const struct network_params *params,
+			    uint32_t protocol)
 {
-	uint64_t age = g->last.time_ms - g->checkpoint_time_ms;
+	const uint64_t regular_ms = params->value[NETWORK_CHECKPOINT_MS];
+	const uint64_t early_ms = regular_ms / EARLY_DIVISOR;
 
+	if (protocol < PROTOCOL_EARLY_CHECKPOINTS || regular_ms <= EARLY_MIN_MS)
+		return regular_ms;
+	return early_ms > EARLY_MIN_MS ? early_ms : EARLY_MIN_MS;
+}
+
+uint64_t globals_deadline_ms(const struct globals *g,
+			     const struct network_params *params,
+			     uint32_t protocol)
+{
+	if (g->fresh_blocks == 0)
+		return 0;
+	return g->checkpoint_time_ms + interval_ms(params, protocol);
+}
+
+static bool is_regular(const struct globals *g,
+		       const struct network_params *params)
+{
+	return g->fresh_blocks >= params->value[NETWORK_CHECKPOINT_BLOCKS] ||
+	       g->last.time_ms - g->regular_time_ms >=
+		       params->value[NETWORK_CHECKPOINT_MS];
+}
+
+static bool is_due(const struct globals *g, const struct network_params *params,
+		   uint32_t protocol)
+{
 	if (g->fresh_blocks == 0)
 		return false;
 	return g->fresh_blocks >= params->value[NETWORK_CHECKPOINT_BLOCKS] ||
-	       age >= params->value[NETWORK_CHECKPOINT_MS];
+	       g->last.time_ms - g->checkpoint_time_ms >=
+		       interval_ms(params, protocol);
 }
 
 void globals_advance(struct globals *g, const struct network_params *params,
-		     const struct ledger_update *up)
+		     uint32_t protocol, const struct ledger_update *up)
 {
 	g->last = up->block;
 	g->result_count += up->result_count;
@@ -82,8 +130,10 @@ void globals_advance(struct globals *g, const struct network_params *params,
 	}
 	if (up->result_count > 0 || up->event_count > 0)
 		g->fresh_blocks++;
-	if (!is_due(g, params))
+	if (!is_due(g, params, protocol))
 		return;
+	if (is_regular(g, params))
+		g->regular_time_ms = g->last.time_ms;
 	g->checkpoint_previous = g->checkpoint_height;
 	g->checkpoint_height = g->last.height;
 	g->checkpoint_time_ms = g->last.time_ms;

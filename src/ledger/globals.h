@@ -17,6 +17,8 @@ struct globals {
 	struct hash checkpoint_block;
 	uint32_t checkpoint_epoch;
 	struct hash checkpoint_outcome;
+	uint64_t
+		regular_time_ms; /* of the last checkpoint that was not early */
 
 	/* Since then. */
 	uint32_t fresh_blocks;	/* with results or events */
@@ -25,7 +27,7 @@ struct globals {
 
 #define GLOBALS_BYTES_MAX                                                      \
 	(1 + 8 + 8 + 4 + 8 + 32 + 8 + 8 + 8 + 8 + 32 + 4 + 32 + 4 +            \
-	 MERKLE_STATE_BYTES)
+	 MERKLE_STATE_BYTES + 8)
 
 void globals_init(struct globals *g, const struct hash *genesis,
 		  uint64_t time_ms);
@@ -36,7 +38,14 @@ void globals_read(struct reader *r, struct globals *g);
 /* A block ended. Decides whether it makes a checkpoint due: then
  * checkpoint_height is its height. */
 void globals_advance(struct globals *g, const struct network_params *params,
-		     const struct ledger_update *up);
+		     uint32_t protocol, const struct ledger_update *up);
+/* The block time from which a block gets a checkpoint, or 0 if no block since
+ * the last checkpoint is fresh. */
+uint64_t globals_deadline_ms(const struct globals *g,
+			     const struct network_params *params,
+			     uint32_t protocol);
+/* Whether the last checkpoint is an early checkpoint. */
+bool globals_is_early(const struct globals *g);
 /* The record of the last checkpoint, without its state root. */
 void globals_checkpoint(struct checkpoint *out, const struct globals *g);
 

@@ -730,8 +730,13 @@ static void note_checkpoint(struct ledger *l)
 	globals_checkpoint(&checkpoint, &l->globals);
 	statetree_root(l->tree, &checkpoint.state_root);
 	checkpoint_digest(&digest, &l->genesis, &checkpoint);
-	governance_note_checkpoint(l->governance, checkpoint.height, &digest,
-				   &checkpoint.state_root);
+	if (globals_is_early(&l->globals))
+		governance_note_early_checkpoint(l->governance,
+						 checkpoint.height, &digest,
+						 &checkpoint.state_root);
+	else
+		governance_note_checkpoint(l->governance, checkpoint.height,
+					   &digest, &checkpoint.state_root);
 }
 
 enum err ledger_block_check(const struct ledger *l,
@@ -943,7 +948,9 @@ void ledger_block_end(struct ledger *l, struct ledger_update *up,
 	up->result_count = l->result_count;
 	merkle_root(&up->results_root, &l->result_leaves);
 	up->events = governance_events(l->governance, &up->event_count);
-	globals_advance(&l->globals, ledger_params(l), up);
+	globals_advance(&l->globals, ledger_params(l),
+			governance_protocol(l->governance, l->block.height),
+			up);
 	up->checkpoint_due = l->globals.checkpoint_height == l->block.height;
 	if (up->checkpoint_due) {
 		l->checkpoint_due = true;
@@ -1039,6 +1046,11 @@ uint64_t ledger_checkpoint_height(const struct ledger *l)
 	return l->globals.checkpoint_height;
 }
 
+bool ledger_checkpoint_is_early(const struct ledger *l)
+{
+	return globals_is_early(&l->globals);
+}
+
 uint64_t ledger_result_count(const struct ledger *l)
 {
 	return l->globals.result_count;
@@ -1060,8 +1072,7 @@ struct statetree *ledger_tree(struct ledger *l)
 
 uint64_t ledger_checkpoint_deadline_ms(const struct ledger *l)
 {
-	if (l->globals.fresh_blocks == 0)
-		return 0;
-	return l->globals.checkpoint_time_ms +
-	       ledger_params(l)->value[NETWORK_CHECKPOINT_MS];
+	return globals_deadline_ms(
+		&l->globals, ledger_params(l),
+		governance_protocol(l->governance, l->globals.last.height + 1));
 }

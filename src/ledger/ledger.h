@@ -200,6 +200,9 @@ uint32_t ledger_bytes_used(const struct ledger *l, uint32_t account,
 			   uint64_t now_ms);
 /* Height of the last checkpoint; 0 before the first. */
 uint64_t ledger_checkpoint_height(const struct ledger *l);
+/* Whether the last checkpoint is early, and so does not count towards an
+ * anchor. SPEC ledger 6. */
+bool ledger_checkpoint_is_early(const struct ledger *l);
 /* Results recorded since height 0. */
 uint64_t ledger_result_count(const struct ledger *l);
 /* Bytes held by tree and windows, without governance. */

@@ -68,6 +68,10 @@ class Checkpoint:
         self.epoch = epoch
         self.outcomes = outcomes
         self.root = self.digest = None
+        self.regular_ms = time_ms  # The time of the last regular checkpoint
+
+    def is_early(self):
+        return self.regular_ms < self.time_ms
 
     def finish(self, genesis, root):
         self.root = root
@@ -130,7 +134,8 @@ class State:
         checkpoint that becomes due, or None."""
         height, time_ms = int(block["height"]), int(block["time_ms"])
         validate = self.electorates
-        if self.checkpoint.digest:
+        if self.checkpoint.digest and not (
+                self.checkpoint.is_early() and validate.checkpoints[0][0]):
             validate.note_checkpoint(self.checkpoint.height,
                                      self.checkpoint.digest)
         validate.begin(height, int(block["epoch"]),
@@ -204,13 +209,18 @@ class State:
 
     def make_checkpoint(self, height, epoch, time_ms):
         network = self.genesis.network
-        if not self.fresh or (
-                self.fresh < network["checkpoint.blocks"] and
-                time_ms < self.checkpoint.time_ms + network["checkpoint.ms"]):
+        interval = network["checkpoint.ms"]
+        if self.electorates.running.version >= 10:
+            interval = min(interval, max(interval // 8, 250))
+        is_full = self.fresh >= network["checkpoint.blocks"]
+        if not self.fresh or (not is_full and time_ms < self.checkpoint.time_ms + interval):
             return None
+        regular_ms = self.checkpoint.regular_ms
         self.checkpoint = Checkpoint(
             time_ms, self.last[28:], height, self.checkpoint.height, epoch,
             merkle_root(self.outcomes))
+        if not is_full and time_ms < regular_ms + network["checkpoint.ms"]:
+            self.checkpoint.regular_ms = regular_ms
         self.fresh, self.outcomes = 0, []
         self.checkpoint.finish(self.genesis.hash, self.root())
         return self.checkpoint
@@ -281,7 +291,8 @@ class State:
                 for key, weight in running) + bytes(2),
             b"L": b"\1" + self.last + fixed(self.results) +
                   self.checkpoint.record() + fixed(self.fresh, 4) +
-                  fixed(len(self.outcomes)) + b"".join(peaks(self.outcomes)),
+                  fixed(len(self.outcomes)) + b"".join(peaks(self.outcomes)) +
+                  (fixed(self.checkpoint.regular_ms) if self.checkpoint.is_early() else b""),
         }
 
     def globals(self):

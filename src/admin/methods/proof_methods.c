@@ -62,10 +62,16 @@ enum err rpc_TX_GET_handler(struct rpc_call *call)
 	return ERR_OK;
 }
 
+/* A checkpoint that only lacks its certificate may cover the transaction, so
+ * the client must not wait for the next checkpoint then. */
 static uint64_t checkpoint_in_ms(const struct admin_server *s)
 {
 	const struct ledger *l = s->backend->ledger(s->ctx);
+	struct admin_certified c;
 
+	if (!s->backend->certified(s->ctx, &c, NULL) &&
+	    c.height < ledger_checkpoint_height(l))
+		return 0;
 	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
 }
 

@@ -143,8 +143,8 @@ static const struct rpc_field RECEIPT_GET_RESULT[] = {
 	 "from `validator.history`"},
 	{"checkpoint_in_ms", "decimal or absent", UNIT_DURATION,
 	 "Milliseconds until the next checkpoint, which a receipt needs before "
-	 "it can include the result; 0 if no checkpoint is due or it is "
-	 "overdue; absent unless `when` is set"},
+	 "it can include the result; 0 if no checkpoint is due, or if it is "
+	 "overdue or being certified; absent unless `when` is set"},
 	FIELDS_END};
 
 RPC_METHOD(RECEIPT_GET, "receipt.get", RPC_READ, RPC_PUBLIC,

@@ -189,22 +189,40 @@ bool governance_wants_checkpoints(const struct governance *g)
 	return g->chains.main || g->validators.begun;
 }
 
-void governance_note_checkpoint(struct governance *g, uint64_t height,
-				const struct hash *checkpoint,
-				const struct hash *state_root)
+/* An early checkpoint counts only where no checkpoint is on record, because an
+ * idle network may not make a regular checkpoint for a day. */
+static void note_checkpoint(struct governance *g, uint64_t height,
+			    const struct hash *checkpoint,
+			    const struct hash *state_root, bool early)
 {
 	struct chains *c = &g->chains;
 
 	work_finish(g);
-	validators_note_checkpoint(g, height, checkpoint);
+	if (!early || g->validators.checkpoints[0].height == 0)
+		validators_note_checkpoint(g, height, checkpoint);
 	if (!c->main)
 		return;
-	c->checkpoints++;
+	if (!early || c->checkpoints == 0)
+		c->checkpoints++;
 	c->noted.height = height;
 	c->noted.checkpoint = *checkpoint;
 	c->noted.state_root = *state_root;
 	c->noted.leaves = c->outcomes.count;
 	g->globals_pending = true;
+}
+
+void governance_note_checkpoint(struct governance *g, uint64_t height,
+				const struct hash *checkpoint,
+				const struct hash *state_root)
+{
+	note_checkpoint(g, height, checkpoint, state_root, false);
+}
+
+void governance_note_early_checkpoint(struct governance *g, uint64_t height,
+				      const struct hash *checkpoint,
+				      const struct hash *state_root)
+{
+	note_checkpoint(g, height, checkpoint, state_root, true);
 }
 
 /* Well within the shortest silence after which a recovery set may speak. */

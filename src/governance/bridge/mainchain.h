@@ -473,5 +473,10 @@ bool governance_wants_checkpoints(const struct governance *g);
 void governance_note_checkpoint(struct governance *g, uint64_t height,
 				const struct hash *checkpoint,
 				const struct hash *state_root);
+/* The same for an early checkpoint, which neither advances the count towards an
+ * anchor nor outdates a declaration. SPEC ledger 6. */
+void governance_note_early_checkpoint(struct governance *g, uint64_t height,
+				      const struct hash *checkpoint,
+				      const struct hash *state_root);
 
 #endif

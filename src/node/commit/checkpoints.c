@@ -43,6 +43,9 @@
 #define REST_MS 60000u
 
 #define WAITERS_MAX 128u
+/* Votes kept of each validator for heights that this node has not reached. They
+ * cover a lag of two seconds at the default rate of checkpoints. */
+#define AHEAD_MAX 8u
 
 /* A peer that has requested a certificate before it was stored. */
 struct waiter {
@@ -53,6 +56,7 @@ struct waiter {
 struct slot {
 	struct checkpoint_votes votes; /* height 0: free */
 	bool certified;
+	bool early;
 	struct checkpoint_vote own; /* height 0: not signed */
 	uint64_t asked_ms;
 	uint32_t requests; /* so far; selects the next peer */
@@ -74,8 +78,8 @@ struct wanted {
 struct checkpoints_state {
 	struct lasting other_state, two_checkpoints;
 	struct slot slots[SLOTS];
-	/* The last vote of each for a height not reached here; 0: none. */
-	struct checkpoint_vote ahead[VOTERS_MAX];
+	/* For heights not reached here, the newest first; height 0: none. */
+	struct checkpoint_vote ahead[VOTERS_MAX][AHEAD_MAX];
 	uint64_t certified_height; /* the highest */
 	struct wanted wanted;
 	struct waiter waiters[WAITERS_MAX];
@@ -265,6 +269,7 @@ static void on_stored(struct node *n, struct pending_write *w)
 static void store_certificate(struct node *n,
 			      const struct checkpoint_certificate *c)
 {
+	const struct slot *s = find_slot(n, c->checkpoint.height);
 	struct store_key key = key_checkpoint(c->checkpoint.height);
 	struct write_job *job = write_job_new();
 	size_t size = checkpoint_certificate_size(c);
@@ -280,7 +285,8 @@ static void store_certificate(struct node *n,
 	drive_write(n, &job, on_stored,
 		    mem_copy(&c->checkpoint.height, sizeof(uint64_t)), NULL);
 	free(raw);
-	local_anchors_keep(n, &c->checkpoint);
+	if (!s || !s->early)
+		local_anchors_keep(n, &c->checkpoint);
 }
 
 static void take_wanted(struct node *n, const struct checkpoint_certificate *c);
@@ -447,8 +453,9 @@ static void add_vote(struct node *n, struct slot *s,
 static void open_vote(struct node *n, struct slot *s)
 {
 	vote(n, s);
-	for (uint32_t i = 0; i < VOTERS_MAX; i++) {
-		const struct checkpoint_vote *v = &n->checkpoints->ahead[i];
+	for (uint32_t i = 0; i < VOTERS_MAX * AHEAD_MAX; i++) {
+		const struct checkpoint_vote *v =
+			&n->checkpoints->ahead[i / AHEAD_MAX][i % AHEAD_MAX];
 
 		if (v->height == s->votes.height && v->epoch == epoch_of(s))
 			add_vote(n, s, v);
@@ -523,6 +530,7 @@ void checkpoints_after_block(struct node *n)
 	certified_state_on_checkpoint(n, own.height);
 	s = make_slot(n, &own);
 	s->certified = certified;
+	s->early = ledger_checkpoint_is_early(n->ledger);
 	if (own.height <= commit_durable_height(n))
 		open_vote(n, s);
 }
@@ -555,7 +563,7 @@ static bool is_wanted(struct node *n, const struct checkpoint_vote *v,
 	if (*slot)
 		return (!(*slot)->certified || differs(*slot, v)) &&
 		       !voter_set_has(&(*slot)->votes.voted, v->voter);
-	ahead = &n->checkpoints->ahead[v->voter];
+	ahead = &n->checkpoints->ahead[v->voter][0];
 	/* The root of the last block may still be in the making. */
 	return v->height >= ledger_last_block(n->ledger)->height &&
 	       (v->height > ahead->height || v->epoch != ahead->epoch);
@@ -589,7 +597,10 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 		return;
 	}
 	if (!s) {
-		n->checkpoints->ahead[v.voter] = v;
+		struct checkpoint_vote *ahead = n->checkpoints->ahead[v.voter];
+
+		memmove(ahead + 1, ahead, (AHEAD_MAX - 1) * sizeof(*ahead));
+		ahead[0] = v;
 		return;
 	}
 	add_vote(n, s, &v);

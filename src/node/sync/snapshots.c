@@ -22,7 +22,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define PINS_MAX 32u
+/* Enough for PIN_MS at four checkpoints per second. */
+#define PINS_MAX 48u
 /* How long a superseded pin stays: the time from an offer to its request. */
 #define PIN_MS	  10000u
 #define FILES_MAX 3u

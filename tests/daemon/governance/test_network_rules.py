@@ -82,9 +82,9 @@ def test_timing_change(context):
         expect_new_timing(node)
         expect("the consensus epoch", epoch_of(node), 1)
 
-    # Less than the old interval, so only the new interval makes a checkpoint due.
+    # The interval is an eighth of checkpoint.ms. Only the new interval makes a checkpoint due.
     sent = first.cli("stake", "transfer", "ben", "1", "--as", "ana", expect=0).data
-    net.move_on(HOUR_S // 4 + 1)
+    net.move_on(HOUR_S // 4 // 8 + 1)
     wait_until("a checkpoint covers the transfer", 30, lambda: int(first.rpc(
         "checkpoint.get")["height"]) >= int(sent["height"]))
     follower = Follower(first, context.source / "doc" / "spec")

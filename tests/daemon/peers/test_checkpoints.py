@@ -3,7 +3,11 @@
 import os
 import shutil
 
+import pytest
+
 from lib import invariants
+from lib.assertions import expect
+from lib.clock import Clock
 from lib.faults import PARAMS, VOTERS
 from lib.load import Load
 from lib.network import Rpc, RpcError, wait_until
@@ -50,3 +54,32 @@ def test_checkpoints_of_a_late_node(context):
                lambda: certified(late)[-1:] == certified(first)[-1:] and
                len(certified(late)) >= MANY, pause=0.5)
     invariants.all_hold(net, "witness", number)
+
+
+@pytest.mark.core
+def test_early_checkpoints(context):
+    """Checkpoints follow each other within a fraction of `checkpoint.ms`, and
+    only the regular ones count towards a local anchor."""
+    hour_s, offset_s = 3600, 0
+    clock = Clock(context)
+    net = context.network(validators=1, clock=clock, params=[
+        f"checkpoint.ms={hour_s * 1000}", "anchor.checkpoints=8", "consensus.heartbeat_ms=0",
+        f"epoch.length_ms={24 * hour_s * 1000}", "stake.maturity_ms=0"])
+    node = net.nodes[0]
+
+    def checkpoint_after(seconds):
+        nonlocal offset_s
+        offset_s += seconds
+        clock.set(offset_s)
+        height = int(node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale",
+                              expect=0).data["height"])
+        wait_until("a checkpoint covers the transfer", 60,
+                   lambda: certified(node)[:1] >= [height])
+
+    for _ in range(4):
+        checkpoint_after(hour_s // 8)
+    for _ in range(7):
+        checkpoint_after(hour_s)
+    expect("anchors", node.rpc("anchor.list")["anchors"], [])
+    checkpoint_after(hour_s)
+    expect("anchors", len(node.rpc("anchor.list")["anchors"]), 1)

@@ -65,6 +65,8 @@ static const char *missing(const struct walk_totals *t,
 		return "decrypted vote";
 	if (t->halts == 0)
 		return "halt";
+	if (t->early_checkpoints == 0)
+		return "early checkpoint";
 	if (t->timing_changes == 0)
 		return "timing change";
 	if (t->validator_changes == 0)

@@ -365,6 +365,9 @@ void walk_run(struct walk_totals *totals, const struct walk_options *options)
 		if (!w->block.seals)
 			fill_block(w);
 		update = twins_end(&w->twins);
+		totals->early_checkpoints +=
+			update->checkpoint_due &&
+			ledger_checkpoint_is_early(w->twins.running.ledger);
 		for (size_t i = 0; i < update->event_count; i++)
 			count_event(w, &update->events[i]);
 		if (options->live_nodes)

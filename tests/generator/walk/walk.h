@@ -37,6 +37,7 @@ struct walk_totals {
 	uint32_t secret_decryptions, abandoned_turns;
 	uint32_t shortlist_endorsements;
 	uint32_t shortlisted_votes; /* opened after a shortlisting period */
+	uint32_t early_checkpoints;
 };
 
 static inline enum preset walk_preset(uint64_t seed)

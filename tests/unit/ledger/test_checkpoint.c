@@ -1,6 +1,8 @@
 #include "tests/unit/support/ledger_fixture.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
+#include "governance/validators/candidates.h"
 #include "ledger/checkpoint.h"
 #include "ledger/stored.h"
 
@@ -124,6 +126,98 @@ static void a_checkpoint_survives_the_next_block_and_a_restart(void **state)
 	l = reload(w);
 	assert_false(ledger_checkpoint(l, &c));
 	ledger_free(&l);
+	world_free(w);
+}
+
+/* ---- Early checkpoints ---- */
+
+static struct world *world_with(uint32_t protocol, uint64_t checkpoint_ms)
+{
+	struct world *plan = world_new();
+	struct world *w = mem_alloc(sizeof(*w));
+
+	w->genesis = plan->genesis;
+	genesis_init(&plan->genesis);
+	world_free(plan);
+	w->genesis.protocol = protocol;
+	w->genesis.network.value[NETWORK_CHECKPOINT_BLOCKS] = 1000;
+	w->genesis.network.value[NETWORK_CHECKPOINT_MS] = checkpoint_ms;
+	w->time_ms = START_MS;
+	world_start(w);
+	return w;
+}
+
+/* The ballot is for no proposal, so the block has a result and no other effect.
+ */
+static void fresh_block(struct world *w, uint64_t later_ms)
+{
+	const struct ballot ballot = {.proposal = 9, .choice = CHOICE_FOR};
+	const uint64_t height = ledger_last_block(w->l)->height;
+	const struct tx tx = tx_of(0, height, vote(&ballot));
+
+	begin(w, later_ms);
+	assert_int_equal(apply(w, NULL, &tx), ERR_OK);
+	end(w);
+}
+
+static void the_interval_depends_on_the_protocol_version(void **state)
+{
+	static const struct {
+		uint32_t protocol;
+		uint64_t checkpoint_ms, interval_ms;
+	} CASES[] = {
+		{PROTOCOL_EARLY_CHECKPOINTS - 1, 2000, 2000},
+		{PROTOCOL_EARLY_CHECKPOINTS, 2000, 250},
+		{PROTOCOL_EARLY_CHECKPOINTS, 8000, 1000},
+		{PROTOCOL_EARLY_CHECKPOINTS, 500, 250},
+		{PROTOCOL_EARLY_CHECKPOINTS, 50, 50},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		const uint64_t interval_ms = CASES[i].interval_ms;
+		struct world *w =
+			world_with(CASES[i].protocol, CASES[i].checkpoint_ms);
+
+		fresh_block(w, interval_ms - 1);
+		assert_false(w->up.checkpoint_due);
+		assert_int_equal(ledger_checkpoint_deadline_ms(w->l),
+				 START_MS + interval_ms);
+		idle(w, 1);
+		assert_true(w->up.checkpoint_due);
+		assert_int_equal(ledger_checkpoint_is_early(w->l),
+				 interval_ms < CASES[i].checkpoint_ms);
+		/* An idle network needs no regular checkpoint afterwards. */
+		assert_int_equal(ledger_checkpoint_deadline_ms(w->l), 0);
+		idle(w, CASES[i].checkpoint_ms);
+		assert_false(w->up.checkpoint_due);
+		world_free(w);
+	}
+}
+
+static void only_regular_checkpoints_outdate_declarations(void **state)
+{
+	struct world *w = world_with(PROTOCOL_EARLY_CHECKPOINTS, 2000);
+	/* The first checkpoint is on record although it is early. */
+	uint64_t recorded = 1, height;
+	struct hash digest;
+
+	(void)state;
+	fresh_block(w, 250);
+	for (uint64_t i = 2; i <= 17; i++) {
+		struct ledger *restarted = reload(w);
+
+		ledger_free(&w->l);
+		w->l = restarted;
+		fresh_block(w, 250);
+		assert_int_equal(ledger_checkpoint_height(w->l), i);
+		assert_int_equal(ledger_checkpoint_is_early(w->l), i % 8 != 0);
+		assert_true(governance_last_checkpoint(ledger_governance(w->l),
+						       &height, &digest));
+		assert_int_equal(height, recorded);
+		if (i % 8 == 0)
+			recorded = i;
+	}
 	world_free(w);
 }
 
@@ -437,6 +531,8 @@ int main(void)
 		cmocka_unit_test(the_age_of_what_is_new_makes_a_checkpoint_due),
 		cmocka_unit_test(
 			a_checkpoint_survives_the_next_block_and_a_restart),
+		cmocka_unit_test(the_interval_depends_on_the_protocol_version),
+		cmocka_unit_test(only_regular_checkpoints_outdate_declarations),
 		cmocka_unit_test(a_quorum_of_equal_votes_is_a_certificate),
 		cmocka_unit_test(less_than_a_quorum_is_no_certificate),
 		cmocka_unit_test(a_quorum_for_another_state_is_noticed),

@@ -232,6 +232,30 @@ static void a_checkpoint_vote_counts_only_from_its_voter(void **state)
 	scene_free(s);
 }
 
+static bool has_written(struct scene *s, void *context)
+{
+	(void)context;
+	return !s->node->drive.writes;
+}
+
+static void a_lagging_node_keeps_votes_for_several_checkpoints(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	struct checkpoint_vote v;
+
+	(void)state;
+	for (uint64_t height = 1; height <= 8; height++) {
+		checkpoint_vote_sign(&v, s->b.hosts[1].key, 1, &s->genesis,
+				     &OTHER);
+		v.height = height == 1 ? 1 : HEIGHTS + height;
+		say_vote(s, 1, &v);
+	}
+	import_blocks(s);
+	scene_wait(s, has_written, NULL);
+	assert_true(mismatches(s) == 1);
+	scene_free(s);
+}
+
 static void forged_checkpoint_votes_do_not_count(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
@@ -266,12 +290,6 @@ static void keep_votes(struct host *h, const struct public_key *peer,
 	checkpoint_vote_read(&r, &v);
 	assert_in_range(v.height, 1, HEIGHTS);
 	votes[v.height] = v;
-}
-
-static bool has_written(struct scene *s, void *context)
-{
-	(void)context;
-	return !s->node->drive.writes;
 }
 
 static bool has_all_votes(struct scene *s, void *context)
@@ -614,6 +632,8 @@ int main(void)
 		cmocka_unit_test(
 			only_a_certified_conflicting_checkpoint_stops_a_node),
 		cmocka_unit_test(a_checkpoint_vote_counts_only_from_its_voter),
+		cmocka_unit_test(
+			a_lagging_node_keeps_votes_for_several_checkpoints),
 		cmocka_unit_test(forged_checkpoint_votes_do_not_count),
 		cmocka_unit_test(
 			a_checkpoint_is_certified_even_after_later_ones),

@@ -22,6 +22,38 @@ static void checkpoint(struct test_chain *c)
 	gov_sleep(&c->n, 1000);
 }
 
+static void early_checkpoints(struct test_chain *c, int count)
+{
+	const struct hash digest = {{1}};
+
+	for (int i = 0; i < count; i++) {
+		governance_note_early_checkpoint(c->n.g, c->n.height, &digest,
+						 &digest);
+		gov_sleep(&c->n, 250);
+	}
+}
+
+static void early_checkpoints_count_as_one_towards_an_anchor(void **state)
+{
+	struct governance_params params;
+	struct test_chain c;
+
+	(void)state;
+	gov_params(&params);
+	params.value[PARAM_ANCHOR_CHECKPOINTS] = 8;
+	chain_init(&c, &params, 4, (const uint64_t[]){1, 1, 1, 1});
+	chain_link_all(&c);
+	chain_open_now(&c, CHAIN_MAIN);
+	for (int i = 0; i < 7; i++) {
+		early_checkpoints(&c, 7);
+		chain_restart(&c);
+		assert_int_equal(governance_anchor_count(c.n.g), 0);
+		checkpoint(&c);
+	}
+	assert_int_equal(governance_anchor_count(c.n.g), 1);
+	chain_fini(&c);
+}
+
 static void some_checkpoints_are_anchored_and_the_last_is_signed(void **state)
 {
 	const struct chain_anchor *a, *b;
@@ -275,6 +307,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			some_checkpoints_are_anchored_and_the_last_is_signed),
+		cmocka_unit_test(
+			early_checkpoints_count_as_one_towards_an_anchor),
 		cmocka_unit_test(what_ended_is_anchored_when_time_has_passed),
 		cmocka_unit_test(every_outcome_is_proven_in_every_tree),
 		cmocka_unit_test(a_payload_says_how_it_ended),
