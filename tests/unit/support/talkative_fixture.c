@@ -97,6 +97,7 @@ static void get_can_stop(void *ctx, uint64_t max_age_ms, struct admin_stop *out)
 	(void)ctx;
 	(void)max_age_ms;
 	out->is_observer = true;
+	out->can_restart = true;
 	strcpy(out->trustee, "proposal 1 (keyed) needs 3 of 4 trustees");
 	out->missing[out->missing_count++].absence = "syncing";
 }
