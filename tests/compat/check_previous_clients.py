@@ -20,6 +20,7 @@ from lib.context import SOURCE
 from lib.network import CommandLine
 from lib.recorded import RECORDS, RecordedNetwork, differences
 from lib.remote import wait_proven
+from lib.token_power import Token, Wallet, start_network, token_chain
 from lib.upgrade import BUILD
 
 PREVIOUS = int(os.environ["PREVIOUS_PROTOCOL"])
@@ -30,6 +31,7 @@ READS = ["proposal list", "voter list", "voter show ben", "voter power dev", "vo
          "voter ballots ben", "delegate list dev", "delegates", "params", "stats", "alerts",
          "council show", "council show 1", "council list", "members list", "members show",
          "members show ben", "members acts", "treasury", "block 1", "validators --history"]
+ACCOUNT_READS = {"voter show ben", "voter agenda dev", "voter ballots ben", "members list"}
 LIVE_READS = ["status", "checkpoint", "anchor list", "watch --from 1 --count 20"]
 SOCKET_READS = ["ready", "peers", "validators", "validator status", "monitor metrics", "db stats",
                 "audit tail", "evidence"]
@@ -134,6 +136,76 @@ def test_previous_command_line(context, founded, protocol, transport, preset):
     old.reads([*shown, *READS])
     for command in LIVE_READS + (SOCKET_READS if transport == "socket" else []):
         old(command)
+
+
+def expect_refusals(old, commands, refused):
+    """The commands in `refused` require a newer client, and the others agree with the current one."""
+    wait_proven(old.node)
+    for command in refused:
+        assert old.cli(*command.split(), expect=6).data["error"]["name"] == "data_newer", command
+    old.reads(sorted(commands - refused))
+
+
+def permit_secret_votes(net):
+    node = net.nodes[0]
+    number = node.cli("proposal", "submit", "--as", "ana", "--type", "parameter", "--title", "Permit",
+                      "--action", "parameter standard.privacy=7", expect=0).data["proposal"]
+    net.wait_state(number, "voting")
+    net.vote([str(number), "for"], [name for name, _, _ in VOTERS])
+    net.end_vote(number)
+    net.step_until("the parameter changes", 3600, lambda: any(
+        (row["name"], row["value"]) == ("standard.privacy", "7") for row in node.cli("params").data))
+
+
+@pytest.mark.parametrize("transport", ["socket", "node"])
+@pytest.mark.parametrize("mode", ["sealed", "secret"])
+def test_previous_command_line_with_a_hidden_vote(context, transport, mode):
+    """The client refuses the records that it cannot decode, and reports nothing false. A node
+    that omitted them from a list would make the list look complete."""
+    net = network(context, CURRENT, CURRENT, preset="members", registrars="threshold=1 ana")
+    old, node = PreviousClient(net, transport), net.nodes[0]
+    if mode == "secret":
+        permit_secret_votes(net)
+    hidden = node.cli("proposal", "submit", "--as", "ana", "--title", "Hall", "--privacy", mode,
+                      expect=0).data["proposal"]
+    net.wait_state(hidden, "voting", seconds=120)
+    net.vote([str(hidden), "against"], ["ben", "cho"])
+    public = net.propose("cho")
+    net.wait_state(public, "voting")
+    wait_proven(node)
+    # Proofs of accounts include the record of the parameters, which now has a new one.
+    lacks_accounts = (transport, mode) == ("node", "secret")
+    old.cli("vote", str(public), "for", "--as", "ben", expect=1 if lacks_accounts else 0)
+    assert old.cli("vote", str(hidden), "for", "--as", "dev", expect=None).code
+    assert len(node.rpc("vote.list", proposal=hidden)["votes"]) == 2
+
+    tallies = {f"proposal show {hidden}", f"tally {hidden}"}
+    records = {*tallies, f"vote list {hidden}", "proposal list", "voter agenda dev",
+               "voter ballots ben", "voter show ben"}
+    commands = {*records, *ACCOUNT_READS, "params", f"proposal show {public}", f"tally {public}"}
+    if lacks_accounts:
+        records |= {*ACCOUNT_READS, "params"}
+    expect_refusals(old, commands, records if transport == "node" else tallies)
+    net.end_vote(public)
+    net.wait_state(hidden, "rejected", seconds=120)
+    expect_refusals(old, tallies, tallies if transport == "node" else set())
+
+
+def test_previous_command_line_with_token_power(context):
+    """Queries work over the socket. With --node, the client cannot verify the genesis."""
+    with token_chain(context) as chain:
+        token = Token(chain)
+        ada = token.fund(Wallet("ada"), 1500)
+        chain.finalise()
+        net = start_network(context, token, params=PARAMS)
+        node = net.nodes[0]
+        node.cli("power", "link", "ada", "--evm", ada.save(net), expect=0)
+        net.wait_state(net.propose("ada"), "voting")
+        node.cli("vote", "1", "for", "--as", "ada", expect=0)
+        PreviousClient(net, "socket").reads(
+            ["proposal list", "proposal show 1", "tally 1", "vote list 1", "params"])
+        error = PreviousClient(net, "node").cli("proposal", "list", expect=6).data["error"]
+        assert "install a newer release" in error["message"]
 
 
 def test_previous_client_proves_a_paid_budget(context):
