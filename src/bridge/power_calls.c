@@ -104,25 +104,21 @@ static struct power_call *find(const struct power_calls *all,
 	return call;
 }
 
-static void drop(struct power_calls *all, struct power_call *call)
+static void release(struct power_call *call)
 {
-	HASH_DEL(all->by_id, call);
 	json_decref(call->request);
 	free(call);
 }
 
+static void drop(struct power_calls *all, struct power_call *call)
+{
+	HASH_DEL(all->by_id, call);
+	release(call);
+}
+
 void power_calls_fini(struct power_calls *calls)
 {
-	struct power_call *next = calls->by_id;
-
-	HASH_CLEAR(hh, calls->by_id);
-	while (next) {
-		struct power_call *item = next;
-
-		next = item->hh.next;
-		json_decref(item->request);
-		free(item);
-	}
+	TABLE_FREE(calls->by_id, release);
 }
 
 static bool make_room(struct power_calls *all)

@@ -66,15 +66,7 @@ static void drop(struct power_confirm *all, struct page_check *check)
 
 void power_confirm_fini(struct power_confirm *confirm)
 {
-	struct page_check *next = confirm->checks;
-
-	HASH_CLEAR(hh, confirm->checks);
-	while (next) {
-		struct page_check *item = next;
-
-		next = item->hh.next;
-		free(item);
-	}
+	TABLE_FREE(confirm->checks, free);
 }
 
 static void reject(const struct pass *p, uint32_t index, const char *subject)

@@ -175,25 +175,21 @@ static void link_route(struct power_routes *all, struct power_route *route)
 	HASH_ADD(hh, all->by_id, request.id, sizeof(struct hash), route);
 }
 
-static void drop(struct power_routes *all, struct power_route *route)
+static void release(struct power_route *route)
 {
-	unlink_route(all, route);
 	free(route->round.results);
 	free(route);
 }
 
+static void drop(struct power_routes *all, struct power_route *route)
+{
+	unlink_route(all, route);
+	release(route);
+}
+
 void power_routes_fini(struct power_routes *routes)
 {
-	struct power_route *next = routes->by_id;
-
-	HASH_CLEAR(hh, routes->by_id);
-	while (next) {
-		struct power_route *item = next;
-
-		next = item->hh.next;
-		free(item->round.results);
-		free(item);
-	}
+	TABLE_FREE(routes->by_id, release);
 }
 
 static enum err add(struct mainchain *m, struct power_route **out,

@@ -19,4 +19,18 @@
 
 #include <uthash.h> /* IWYU pragma: export */
 
+/* Empty a table whose handle is `hh`, and call `release` for each item. */
+#define TABLE_FREE(head, release)                                              \
+	do {                                                                   \
+		__typeof__(head) next_ = (head);                               \
+                                                                               \
+		HASH_CLEAR(hh, head);                                          \
+		while (next_) {                                                \
+			__typeof__(head) item_ = next_;                        \
+                                                                               \
+			next_ = item_->hh.next;                                \
+			release(item_);                                        \
+		}                                                              \
+	} while (0)
+
 #endif

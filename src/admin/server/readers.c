@@ -108,13 +108,7 @@ void readers_review(struct admin_server *s)
 
 void readers_fini(struct admin_server *s)
 {
-	struct granted_key *k = s->granted.keys;
-
-	HASH_CLEAR(hh, s->granted.keys);
-	for (struct granted_key *next; k; k = next) {
-		next = k->hh.next;
-		free(k);
-	}
+	TABLE_FREE(s->granted.keys, free);
 	ev_timer_stop(s->loop, &s->granted.timer);
 }
 

@@ -85,15 +85,7 @@ void reserved_keys_remove(struct member_register *r,
 
 void reserved_keys_fini(struct member_register *r)
 {
-	struct reserved_key *entry = r->reserved;
-
-	HASH_CLEAR(hh, r->reserved);
-	while (entry) {
-		struct reserved_key *next = entry->hh.next;
-
-		free(entry);
-		entry = next;
-	}
+	TABLE_FREE(r->reserved, free);
 }
 
 const struct register_act *reserved_keys_attempt(const struct governance *g,

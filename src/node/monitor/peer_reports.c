@@ -34,13 +34,7 @@ static struct report_entry *find(const struct peer_reports *reports,
 
 void peer_reports_fini(struct peer_reports *reports)
 {
-	struct report_entry *entry = reports->by_key, *next;
-
-	HASH_CLEAR(hh, reports->by_key);
-	for (; entry; entry = next) {
-		next = entry->hh.next;
-		free(entry);
-	}
+	TABLE_FREE(reports->by_key, free);
 }
 
 void peer_reports_on_peer_up(struct node *n, const struct public_key *peer)
