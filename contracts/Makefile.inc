@@ -5,6 +5,7 @@ dist_abi_DATA = \
 	contracts/abi/ERC1967Proxy.json \
 	contracts/abi/GovernanceGateway.json \
 	contracts/abi/GovernanceToken.json \
+	contracts/abi/PowerScreen.json \
 	contracts/abi/SafeTreasury.json \
 	contracts/abi/StakeVault.json \
 	contracts/abi/SystemParameters.json \
@@ -35,6 +36,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/src/GatewayState.sol \
 	contracts/src/GovernanceGateway.sol \
 	contracts/src/GovernanceToken.sol \
+	contracts/src/PowerScreen.sol \
 	contracts/src/QuorumVerifier.sol \
 	contracts/src/SafeTreasury.sol \
 	contracts/src/StakeVault.sol \
@@ -52,6 +54,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/test/Invariants.t.sol \
 	contracts/test/Network.sol \
 	contracts/test/Nonces.t.sol \
+	contracts/test/PowerScreen.t.sol \
 	contracts/test/Protected.sol \
 	contracts/test/Quorum.t.sol \
 	contracts/test/Recovery.t.sol \

@@ -4,20 +4,20 @@
 // usage: node artefacts.js FORGE-OUT-DIR
 //
 // Selectors and topics are keyed by signature. `creation` is present for
-// contracts that are deployed by their own transaction. `codeHash` is present
-// for contracts without immutables, because their deployed code is always the
-// same. The functions of GatewaySafeguards are listed under GovernanceGateway,
-// because callers reach them at the gateway's address.
+// contracts that are deployed by their own transaction, or run by eth_call.
+// `codeHash` is present for contracts without immutables, because their deployed
+// code is always the same. The functions of GatewaySafeguards are listed under
+// GovernanceGateway, because callers reach them at the gateway's address.
 const fs = require("fs");
 const path = require("path");
 const out = path.resolve(process.argv[2]);
 const { keccak256 } = require(require.resolve("js-sha3", { paths: [out] }));
 
 const CONTRACTS = ["Deployment", "ERC1967Proxy", "GatewaySafeguards",
-	"GovernanceGateway", "GovernanceToken", "SafeTreasury", "StakeVault",
-	"SystemParameters", "Treasury"];
+	"GovernanceGateway", "GovernanceToken", "PowerScreen", "SafeTreasury",
+	"StakeVault", "SystemParameters", "Treasury"];
 const DEPLOYED = ["Deployment", "GovernanceGateway", "GovernanceToken",
-	"SystemParameters"];
+	"PowerScreen", "SystemParameters"];
 
 function type(input) {
 	if (!input.type.startsWith("tuple"))

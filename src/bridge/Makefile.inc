@@ -35,6 +35,7 @@ libbridge_a_SOURCES = \
 	src/bridge/power_confirm.c src/bridge/power_confirm.h \
 	src/bridge/power_readings.c src/bridge/power_readings.h \
 	src/bridge/power_routes.c src/bridge/power_routes.h \
+	src/bridge/power_screen.c src/bridge/power_screen.h \
 	src/bridge/power_sponsor.c src/bridge/power_sponsor.h \
 	src/bridge/power_wire.c src/bridge/power_wire.h \
 	src/bridge/power_work.c src/bridge/power_work.h \

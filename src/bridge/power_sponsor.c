@@ -1,14 +1,17 @@
 #include "bridge/power_sponsor.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "base/clock.h"
 #include "bridge/bridge.h"
 #include "bridge/mainchain.h"
 #include "bridge/power_routes.h"
 #include "bridge/power_work.h"
+#include "chain/token_votes.h"
 #include "crypto/keyed_uthash.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define REQUESTS_MAX	      2048U
 #define STRANGER_REQUESTS_MAX 1536U /* the rest is reserved for holders */
@@ -16,12 +19,23 @@
 #define GATHER_MS	      1000U /* between pages that are not full */
 /* A page that has not settled in this time may be displaced. Otherwise four
  * entries that others cannot confirm would block this validator. */
-#define DISPLACE_MS 5000U
+#define DISPLACE_MS	    5000U
+#define WALLET_PASS	    (MS_HOUR / MS_SECOND) /* one an hour */
+#define WALLET_PASSES_BURST 12U
+
+enum stage {
+	STAGE_NEW,
+	STAGE_WAITING, /* for the screening, because an allowance is spent */
+	STAGE_SCREENED,
+	STAGE_READY, /* for a page */
+};
 
 struct sponsored {
 	struct checked_request request;
 	struct public_key peer;
-	bool is_ready;
+	uint16_t *queued; /* the count of its source; NULL for a known holder */
+	enum stage stage;
+	enum err refusal; /* by the screening */
 	UT_hash_handle hh;
 	uint8_t signature[]; /* of the grant */
 };
@@ -33,21 +47,16 @@ size_t power_peer_slot(const struct public_key *peer)
 
 static void drop(struct power_sponsor *all, struct sponsored *s)
 {
+	if (s->queued)
+		--*s->queued;
 	HASH_DEL(all->by_id, s);
 	free(s);
 }
 
 void power_sponsor_fini(struct power_sponsor *sponsor)
 {
-	struct sponsored *next = sponsor->by_id;
-
-	HASH_CLEAR(hh, sponsor->by_id);
-	while (next) {
-		struct sponsored *item = next;
-
-		next = item->hh.next;
-		free(item);
-	}
+	TABLE_FREE(sponsor->by_id, free);
+	memset(sponsor->queued, 0, sizeof(sponsor->queued));
 }
 
 static struct sponsored *find(const struct power_sponsor *all,
@@ -59,6 +68,40 @@ static struct sponsored *find(const struct power_sponsor *all,
 	return s;
 }
 
+static unsigned kind_of(const struct checked_request *r)
+{
+	return r->needs_wallet ? SCREEN_WALLETS : SCREEN_KEYS;
+}
+
+static uint16_t *queued_by(struct power_sponsor *all,
+			   const struct checked_request *r,
+			   const struct public_key *peer)
+{
+	return &all->queued[power_peer_slot(peer) * SCREEN_KINDS + kind_of(r)];
+}
+
+/* Drop the newest request of the source with the most requests, unless that
+ * source has hardly more than `queued`. Its client repeats the request. */
+static bool displace(struct power_sponsor *all, uint16_t queued)
+{
+	const uint16_t *most = all->queued;
+	struct sponsored *newest = NULL;
+
+	for (size_t i = 0; i < sizeof(all->queued) / sizeof(*most); i++) {
+		if (all->queued[i] > *most)
+			most = &all->queued[i];
+	}
+	if (*most <= queued + 1)
+		return false;
+	for (struct sponsored *s = all->by_id; s; s = s->hh.next) {
+		if (s->queued == most)
+			newest = s;
+	}
+	assert(newest);
+	drop(all, newest);
+	return true;
+}
+
 static void add(struct power_sponsor *all, const struct checked_request *r,
 		const struct public_key *peer)
 {
@@ -67,6 +110,10 @@ static void add(struct power_sponsor *all, const struct checked_request *r,
 
 	s->request = *r;
 	s->peer = *peer;
+	if (!r->is_holder) {
+		s->queued = queued_by(all, r, peer);
+		++*s->queued;
+	}
 	if (signature.size > 0)
 		memcpy(s->signature, signature.data, signature.size);
 	s->request.entry.grant.signature.data = s->signature;
@@ -86,7 +133,8 @@ enum err power_sponsor_add(struct power_work *w,
 	if (HASH_COUNT(all->by_id) >=
 	    (request->is_holder ? REQUESTS_MAX : STRANGER_REQUESTS_MAX)) {
 		all->limited++;
-		return ERR_RATE_LIMITED;
+		if (!displace(all, *queued_by(all, request, peer)))
+			return ERR_RATE_LIMITED;
 	}
 	add(all, request, peer);
 	mainchain_on_block(w->main); /* polls soon, for several requests */
@@ -100,6 +148,8 @@ static struct power_payer payer_of(struct power_sponsor *all,
 {
 	if (s->request.is_holder)
 		return (struct power_payer){&all->holders, 1, NULL};
+	if (s->stage == STAGE_SCREENED)
+		return (struct power_payer){&all->screened, 1, NULL};
 	return (struct power_payer){&all->peers[power_peer_slot(&s->peer)],
 				    PEER_DIVISOR, &all->strangers};
 }
@@ -171,28 +221,103 @@ static enum err check(struct power_work *w, struct sponsored *s)
 	return e;
 }
 
+static enum err advance(struct power_work *w, struct sponsored *s,
+			bool can_screen)
+{
+	if (s->refusal || s->stage == STAGE_READY)
+		return s->refusal;
+	if (s->stage != STAGE_WAITING) {
+		const enum err e = check(w, s);
+
+		if (!e)
+			s->stage = STAGE_READY;
+		if (e != ERR_RATE_LIMITED || s->stage != STAGE_NEW ||
+		    s->request.is_holder)
+			return e;
+		s->stage = STAGE_WAITING;
+	}
+	return can_screen ? ERR_BUSY : ERR_RATE_LIMITED;
+}
+
 /* Returns the number of requests that are ready for a page. */
 static size_t check_all(struct power_work *w)
 {
 	struct power_sponsor *all = &w->sponsor;
 	struct sponsored *next = all->by_id;
+	const bool can_screen = power_screen_is_available(w);
 	size_t ready = 0;
 
 	while (next) {
 		struct sponsored *s = next;
-		const enum err e = s->is_ready ? ERR_OK : check(w, s);
+		const enum err e = advance(w, s, can_screen);
 
-		next = s->hh.next;
-		s->is_ready = e == ERR_OK;
-		ready += s->is_ready;
-		if (e == ERR_OK || e == ERR_BUSY)
-			continue;
-		all->limited += e == ERR_RATE_LIMITED;
-		if (e != ERR_ALREADY_KNOWN)
+		ready += e == ERR_OK;
+		if (e != ERR_OK && e != ERR_BUSY && e != ERR_ALREADY_KNOWN)
 			power_routes_report(w->main, &s->peer, &s->request, e);
-		drop(all, s);
+		next = s->hh.next;
+		all->limited += e == ERR_RATE_LIMITED;
+		if (e != ERR_OK && e != ERR_BUSY)
+			drop(all, s);
 	}
 	return ready;
+}
+
+/* --- Screening --- */
+
+/* A stranger's contract could accept any number of grants in the screening,
+ * and so spend the allowance for the single calls that follow. */
+static bool count_wallet_pass(struct power_sponsor *all,
+			      const struct evm_address *address)
+{
+	const size_t slot =
+		table_hash(address, sizeof(*address)) % POWER_WALLET_SLOTS;
+
+	return bucket_take(&all->wallets[slot], clock_mono_ms(), WALLET_PASS, 1,
+			   WALLET_PASSES_BURST * WALLET_PASS);
+}
+
+void power_sponsor_screened(struct power_work *w, const struct hash *id,
+			    const struct token_screened *result)
+{
+	struct sponsored *s = find(&w->sponsor, id);
+	struct err_text unused;
+
+	if (!s || s->stage != STAGE_WAITING)
+		return;
+
+	struct checked_request *r = &s->request;
+
+	s->stage = STAGE_SCREENED;
+	r->entry.power = result->power;
+	if (result->has_power)
+		s->refusal = governance_check_entry(power_governance(w),
+						    r->reading, &r->entry,
+						    power_now_ms(w), &unused);
+	if (s->refusal || !r->needs_wallet)
+		return;
+	if (result->wallet_refuses)
+		s->refusal = ERR_BAD_GRANT;
+	else if (!count_wallet_pass(&w->sponsor, &r->entry.address))
+		s->refusal = ERR_RATE_LIMITED;
+}
+
+static const struct sponsored *next_waiting(const struct sponsored *s,
+					    unsigned kind)
+{
+	while (s && (s->stage != STAGE_WAITING || kind_of(&s->request) != kind))
+		s = s->hh.next;
+	return s;
+}
+
+static void screen(struct power_work *w, unsigned kind)
+{
+	const struct sponsored *s = next_waiting(w->sponsor.by_id, kind);
+
+	if (!s || !power_screen_begin(w, kind))
+		return;
+	for (; s; s = next_waiting(s->hh.next, kind))
+		power_screen_add(w, &s->request);
+	power_screen_send(w);
 }
 
 /* --- Pages --- */
@@ -228,7 +353,7 @@ static void fill_page(struct power_work *w)
 		const struct checked_request *r = &s->request;
 
 		next = s->hh.next;
-		if (!s->is_ready ||
+		if (s->stage != STAGE_READY ||
 		    (count > 0 && r->reading != all->entries.reading))
 			continue;
 		if (!power_entry_has_settled(w, r->reading, &r->entry)) {
@@ -292,5 +417,7 @@ static void send_probe(struct power_work *w)
 void power_sponsor_poll(struct power_work *w)
 {
 	send_entries(w, check_all(w));
+	screen(w, SCREEN_KEYS);
+	screen(w, SCREEN_WALLETS);
 	send_probe(w);
 }

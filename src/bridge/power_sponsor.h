@@ -3,19 +3,25 @@
 #ifndef BCAI_BRIDGE_POWER_SPONSOR_H
 #define BCAI_BRIDGE_POWER_SPONSOR_H
 
-#include "bridge/power_calls.h"
+#include "bridge/power_screen.h"
 
 struct checked_request;
 struct sponsored;
+struct token_screened;
 
 /* Peers whose keys have the same hash share their limits. */
 #define POWER_PEER_SLOTS 256U
+/* The same applies to the addresses of contract wallets. */
+#define POWER_WALLET_SLOTS 4096U
 
 struct power_sponsor {
 	struct sponsored *by_id; /* owned; the oldest first */
-	struct power_allowance holders, strangers;
+	struct power_allowance holders, strangers, screened;
 	struct power_allowance peers[POWER_PEER_SLOTS];
-	struct payload_power_page entries, probe; /* being submitted */
+	/* The queued requests of each source, except those of known holders. */
+	uint16_t queued[SCREEN_KINDS * POWER_PEER_SLOTS];
+	struct bucket wallets[POWER_WALLET_SLOTS]; /* passes of the screening */
+	struct payload_power_page entries, probe;  /* being submitted */
 	uint8_t data[PAGE_DATA_BYTES];
 	uint64_t next_page_ms, next_probe_ms;
 	uint64_t probed_alive_ms; /* alive_ms when the last probe was sent */
@@ -31,6 +37,9 @@ void power_sponsor_fini(struct power_sponsor *sponsor);
 enum err power_sponsor_add(struct power_work *w,
 			   const struct checked_request *request,
 			   const struct public_key *peer) MUST_USE;
+/* The result of the screening for a request, which may have been dropped. */
+void power_sponsor_screened(struct power_work *w, const struct hash *id,
+			    const struct token_screened *result);
 void power_sponsor_poll(struct power_work *w);
 
 #endif

@@ -2,8 +2,9 @@
  * scheduling and monitoring. SPEC token-power.
  *
  * power_calls.c reads the token, power_readings.c proposes and checks readings,
- * power_sponsor.c turns requests into pages, and power_confirm.c confirms the
- * pages of other validators. None of this state has to survive a restart. */
+ * power_sponsor.c turns requests into pages, power_screen.c filters a flood of
+ * them, and power_confirm.c confirms the pages of other validators. None of
+ * this state has to survive a restart. */
 #ifndef BCAI_BRIDGE_POWER_WORK_H
 #define BCAI_BRIDGE_POWER_WORK_H
 
@@ -11,6 +12,7 @@
 #include "bridge/power_calls.h"
 #include "bridge/power_confirm.h"
 #include "bridge/power_readings.h"
+#include "bridge/power_screen.h"
 #include "bridge/power_sponsor.h"
 #include "governance/validators/validators.h"
 
@@ -28,6 +30,7 @@ struct power_work {
 	struct power_calls calls;
 	struct power_readings readings;
 	struct power_sponsor sponsor;
+	struct power_screen screen;
 	struct power_confirm confirm;
 	uint64_t disputes, disputed_ms;
 	struct err_text dispute; /* the last */

@@ -10,6 +10,19 @@
 
 #define IS_VALID_SIGNATURE "isValidSignature(bytes32,bytes)"
 
+#define SCREEN_GAS	      16000000U /* below the limit of EIP-7825 */
+#define SCREEN_ARGUMENTS      4U
+#define SCREEN_ITEM_BYTES     (EVM_ADDRESS_BYTES + 8U + 2U)
+#define SCREEN_RESULT_BYTES   8U
+#define SCREEN_HAS_POWER      (UINT64_C(1) << 56)
+#define SCREEN_WALLET_REFUSES (UINT64_C(2) << 56)
+
+static const char *votes_function(bool is_compound)
+{
+	return is_compound ? "getPriorVotes(address,uint256)"
+			   : "getPastVotes(address,uint256)";
+}
+
 json_t *token_request_votes(const struct evm_address *token, bool is_compound,
 			    const struct evm_address *holder,
 			    uint64_t timepoint)
@@ -17,10 +30,8 @@ json_t *token_request_votes(const struct evm_address *token, bool is_compound,
 	const struct hash arguments[] = {abi_address_word(holder),
 					 abi_number_word(timepoint)};
 
-	return view_request_with(token,
-				 is_compound ? "getPriorVotes(address,uint256)"
-					     : "getPastVotes(address,uint256)",
-				 arguments, 2, NULL);
+	return view_request_with(token, votes_function(is_compound), arguments,
+				 2, NULL);
 }
 
 json_t *token_request_supply(const struct evm_address *token,
@@ -38,25 +49,79 @@ json_t *token_request_clock(const struct evm_address *token,
 	return view_request(token, "clock()", block);
 }
 
+static size_t signature_call_bytes(struct bytes signature)
+{
+	return ABI_SELECTOR_BYTES + (size_t)2 * EVM_WORD_BYTES +
+	       abi_bytes_room(signature.size);
+}
+
+static void write_signature_call(struct writer *w, const struct hash *digest,
+				 struct bytes signature)
+{
+	abi_write_selector(w, IS_VALID_SIGNATURE);
+	word_write_hash(w, digest);
+	word_write_u64(w, (uint64_t)2 * EVM_WORD_BYTES);
+	abi_write_bytes(w, signature.data, signature.size);
+}
+
 json_t *token_request_signature(const struct evm_address *wallet,
 				const struct hash *digest,
 				struct bytes signature)
 {
-	const size_t size = ABI_SELECTOR_BYTES + (size_t)2 * EVM_WORD_BYTES +
-			    abi_bytes_room(signature.size);
+	const size_t size = signature_call_bytes(signature);
 	struct writer w;
 
 	writer_init(&w, mem_alloc(size), size);
-	abi_write_selector(&w, IS_VALID_SIGNATURE);
-	word_write_hash(&w, digest);
-	word_write_u64(&w, (uint64_t)2 * EVM_WORD_BYTES);
-	abi_write_bytes(&w, signature.data, signature.size);
+	write_signature_call(&w, digest, signature);
 
 	json_t *request =
 		view_call(NULL, wallet, (struct bytes){w.data, w.size}, NULL);
 
 	json_object_set_new(json_array_get(json_array_get(request, 1), 0),
 			    "gas", json_quantity(TOKEN_SIGNATURE_GAS));
+	free(w.data);
+	return request;
+}
+
+size_t token_screen_item_bytes(const struct token_screen_item *item)
+{
+	return SCREEN_ITEM_BYTES +
+	       (item->digest ? signature_call_bytes(item->signature) : 0);
+}
+
+void token_screen_item_write(struct writer *w,
+			     const struct token_screen_item *item)
+{
+	write_bytes(w, item->holder->b, EVM_ADDRESS_BYTES);
+	write_u64(w, item->timepoint);
+	write_u16(w, (uint16_t)(token_screen_item_bytes(item) -
+				SCREEN_ITEM_BYTES));
+	if (item->digest)
+		write_signature_call(w, item->digest, item->signature);
+}
+
+json_t *token_request_screen(const struct evm_address *token, bool is_compound,
+			     unsigned unit_exponent, struct bytes items)
+{
+	const struct bytes code = chain_creation_code("PowerScreen");
+	const size_t head = (size_t)SCREEN_ARGUMENTS * EVM_WORD_BYTES;
+	const size_t size = code.size + head + abi_bytes_room(items.size);
+	struct hash selector = {{0}};
+	struct writer w;
+
+	abi_selector(selector.b, votes_function(is_compound));
+	writer_init(&w, mem_alloc(size), size);
+	write_bytes(&w, code.data, code.size);
+	word_write_address(&w, token);
+	word_write_hash(&w, &selector);
+	word_write_u64(&w, unit_exponent);
+	word_write_u64(&w, head);
+	abi_write_bytes(&w, items.data, items.size);
+
+	json_t *request = json_pack("[s[{soso}s]]", "eth_call", "data",
+				    json_data(w.data, w.size), "gas",
+				    json_quantity(SCREEN_GAS), "latest");
+
 	free(w.data);
 	return request;
 }
@@ -93,6 +158,28 @@ enum token_verdict token_signature_verdict(const json_t *result)
 	return view_words(&word, 1, result) && hash_equal(&word, &magic)
 		       ? TOKEN_SIGNATURE_VALID
 		       : TOKEN_SIGNATURE_INVALID;
+}
+
+size_t token_screen_count(struct bytes output)
+{
+	return output.size % SCREEN_RESULT_BYTES
+		       ? 0
+		       : output.size / SCREEN_RESULT_BYTES;
+}
+
+struct token_screened token_screened(struct bytes output, size_t index)
+{
+	struct reader in;
+
+	reader_init(&in, output.data + index * SCREEN_RESULT_BYTES,
+		    SCREEN_RESULT_BYTES);
+
+	const uint64_t result = read_u64(&in);
+
+	return (struct token_screened){
+		.has_power = (result & SCREEN_HAS_POWER) != 0,
+		.wallet_refuses = (result & SCREEN_WALLET_REFUSES) != 0,
+		.power = result % SCREEN_HAS_POWER};
 }
 
 bool token_header(struct token_header *out, const json_t *result)

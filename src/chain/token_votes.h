@@ -23,6 +23,20 @@ struct token_header {
 	struct hash hash, parent;
 };
 
+/* One request of a screening; see contracts/src/PowerScreen.sol. */
+struct token_screen_item {
+	const struct evm_address *holder;
+	uint64_t timepoint;
+	const struct hash *digest; /* NULL: the wallet is not called */
+	struct bytes signature;
+};
+
+struct token_screened {
+	bool has_power; /* false if the token's call has failed */
+	bool wallet_refuses;
+	uint64_t power;
+};
+
 /* getPastVotes, or getPriorVotes if `is_compound`. */
 json_t *token_request_votes(const struct evm_address *token, bool is_compound,
 			    const struct evm_address *holder,
@@ -36,6 +50,12 @@ json_t *token_request_clock(const struct evm_address *token,
 json_t *token_request_signature(const struct evm_address *wallet,
 				const struct hash *digest,
 				struct bytes signature);
+size_t token_screen_item_bytes(const struct token_screen_item *item);
+void token_screen_item_write(struct writer *w,
+			     const struct token_screen_item *item);
+/* One call for all `items`. Power is the votes divided by 10^unit_exponent. */
+json_t *token_request_screen(const struct evm_address *token, bool is_compound,
+			     unsigned unit_exponent, struct bytes items);
 /* The header of a block. */
 json_t *token_request_header(uint64_t number);
 /* The same for a tag such as "latest". */
@@ -45,6 +65,9 @@ json_t *token_request_tagged(const char *tag);
  * revert or the empty result of an address without code is never zero. */
 bool token_amount(struct u256 *out, const json_t *result);
 enum token_verdict token_signature_verdict(const json_t *result);
+/* The number of results in the output of a screening; 0 if it is malformed. */
+size_t token_screen_count(struct bytes output);
+struct token_screened token_screened(struct bytes output, size_t index);
 bool token_header(struct token_header *out, const json_t *result);
 
 #endif

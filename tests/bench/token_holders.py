@@ -19,7 +19,7 @@ from lib import processes, wallet
 from lib.basics import Skip, wait_until
 from lib.context import Context
 from lib.ethrpc import OPENER
-from lib.holders import Holder
+from lib.holders import Flood, Holder
 from lib.network import Rpc
 from lib.rpcproxy import RpcProxy
 from lib.token_power import Token, Wallet, start_network, token_chain, word
@@ -27,6 +27,8 @@ from lib.token_power import Token, Wallet, start_network, token_chain, word
 VALIDATORS = 4
 LONE_VOTERS = 10
 AT_A_TIME = 500
+FLOOD_RATE = 1000
+FLOOD_S = 30
 REPEAT_S = 0.25
 PARAMS = ["epoch.length_ms=86400000", "standard.voting_ms=7200000"]
 Voter = tuple[dict[str, Any], str]
@@ -65,9 +67,10 @@ def fund(token: Token, addresses: list[str]) -> None:
 class Poll:
     """A network with one open vote. Voters use its observer."""
 
-    def __init__(self, context: Context, token: Token, proposer: Wallet, proxy: RpcProxy) -> None:
+    def __init__(self, context: Context, token: Token, proposer: Wallet, proxy: RpcProxy,
+                 validators: int) -> None:
         self.build, self.token = context.build, token
-        self.net = start_network(context, token, url=proxy.url, validators=VALIDATORS, observers=1,
+        self.net = start_network(context, token, url=proxy.url, validators=validators, observers=1,
                                  params=PARAMS)
         self.proxy, self.node = proxy, self.net.nodes[-1]
         wait_until("a reading", 60, lambda: self.node.rpc("power.get")["reading"])
@@ -119,11 +122,27 @@ class Poll:
 
 
 @contextlib.contextmanager
-def poll(context: Context, token: Token, proposer: Wallet) -> Iterator[Poll]:
+def poll(context: Context, token: Token, proposer: Wallet,
+         validators: int = VALIDATORS) -> Iterator[Poll]:
     with contextlib.closing(RpcProxy(token.chain.url)) as proxy:
-        made = Poll(context, token, proposer, proxy)
+        made = Poll(context, token, proposer, proxy, validators)
         with made.net:
             yield made
+
+
+def measure_flood(flooded: Poll, show: Callable[..., None]) -> None:
+    """The only validator gets requests of new addresses without tokens."""
+    voters = flooded.voters(0, LONE_VOTERS)
+    with Flood(flooded.build, flooded.net.nodes[0], FLOOD_RATE * FLOOD_S, FLOOD_RATE) as flood:
+        wait_until("the allowance is spent", 120, lambda: flood.sent > 5 * FLOOD_RATE)
+        flooded.proxy.seen.clear()
+        start, sent = time.monotonic(), flood.sent
+        flooded.node = flooded.net.nodes[0]  # The voters share the flood's allowance.
+        times = [flooded.vote([voter]) for voter in voters]
+        seconds = time.monotonic() - start
+        show("token_flood_requests_per_s", (flood.sent - sent) / seconds, "1/s")
+        show("token_flood_calls_per_s", flooded.proxy.seen.total() / seconds, "1/s", 1)
+        show("token_flood_ballot_max_ms", 1000 * max(times), "ms")
 
 
 def measure(context: Context, token: Token, show: Callable[..., None]) -> None:
@@ -134,6 +153,8 @@ def measure(context: Context, token: Token, show: Callable[..., None]) -> None:
     fund(token, addresses[:few])
     with poll(context, token, proposer) as small:
         alone = small.calls(small.voters(0, few))
+    with poll(context, token, proposer, validators=1) as flooded:
+        measure_flood(flooded, show)
     fund(token, addresses[few:])
     with poll(context, token, proposer) as large:
         times = []

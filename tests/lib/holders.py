@@ -1,11 +1,16 @@
 """A token holder's client, written only from doc/spec/token-power.md 4 and doc/spec/wire.md 5.10."""
 
 import hashlib
+import itertools
+import json
+import subprocess
+import threading
 import time
 
 from lib import wallet
 from lib.basics import wait_until
 from lib.cast import cast
+from lib.network import Rpc
 
 FOR = 1
 
@@ -51,3 +56,33 @@ class Holder:
         body = wallet.tx_body(self.key.public, nonce, payload)
         return node.rpc("tx.submit", tx=wallet.signed_tx(self.key, self.genesis, body).hex(),
                         wait="finalized")
+
+
+class Flood(threading.Thread):
+    """Requests of `count` addresses without tokens in reading 0. While the context is open, they
+    are sent to the node's socket in a cycle, at up to `rate` a second."""
+
+    def __init__(self, build, node, count, rate):
+        super().__init__()
+        network = node.rpc("network.get")
+        lines = subprocess.check_output(
+            [f"{build}/tests/bench/holder-requests", str(1 << 32), str(count),
+             network["genesis_hash"], network["token"]["chain"], network["token"]["address"], "0"],
+            text=True).splitlines()
+        self.requests = [json.loads(line.split("\t")[0]) for line in lines]
+        self.socket, self.rate, self.sent = node.socket, rate, 0
+        self.ended = threading.Event()
+
+    def run(self):
+        cycle, start = itertools.cycle(self.requests), time.monotonic()
+        with Rpc(self.socket, timeout=120) as rpc:
+            while not self.ended.wait(max(0, start + self.sent / self.rate - time.monotonic())):
+                self.sent += len(rpc.call_many("power.request", list(itertools.islice(cycle, 50))))
+
+    def __enter__(self):
+        self.start()
+        return self
+
+    def __exit__(self, *_):
+        self.ended.set()
+        self.join()

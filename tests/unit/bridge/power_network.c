@@ -125,9 +125,10 @@ static bool send_message(void *context, const struct public_key *peer,
 	struct test_node *from = context;
 	struct test_node *to = net.nodes;
 
-	while (!public_key_equal(&to->key, peer))
+	while (to < net.nodes + NODES && !public_key_equal(&to->key, peer))
 		to++;
-	if (to->is_cut_off || (from == &net.nodes[REMOTE] && is_validator(to)))
+	if (to == net.nodes + NODES || to->is_cut_off ||
+	    (from == &net.nodes[REMOTE] && is_validator(to)))
 		return false;
 
 	struct message *m = mem_alloc(sizeof(*m) + body.size);

@@ -2,6 +2,7 @@
 #include "tests/unit/bridge/power_network.h"
 
 #include "bridge/mainchain.h"
+#include "bridge/power_routes.h"
 #include "bridge/power_work.h"
 #include "chain/abi.h"
 #include "crypto/power_request.h"
@@ -751,6 +752,7 @@ static void strangers_cannot_delay_known_holders(void **state)
 
 	(void)state;
 	net.chain_settings = ", calls_per_day: 100000";
+	chain.refuses_screens = true;
 	network_start();
 	sign_up(&v, 0, 5, 0);
 	expect_power(0, &v, 5, 2);
@@ -768,6 +770,119 @@ static void strangers_cannot_delay_known_holders(void **state)
 	expect_failure(pursue(0, &v, 3), POWER_UNAVAILABLE, ERR_RATE_LIMITED);
 	sign_up(&v, 0, 6, 0);
 	expect_power(0, &v, 6, 2);
+	assert_int_equal(chain.screens, 1);
+}
+
+/* Queue requests of a peer at validator 0, for addresses without votes or with
+ * false grants for `wallet`. Returns the number that were accepted. The
+ * signatures have been checked at this point, so the test needs none. */
+static unsigned flood(uint8_t peer, unsigned count,
+		      const struct evm_address *wallet)
+{
+	static uint64_t serial;
+	const struct public_key source = {{peer}};
+	unsigned accepted = 0;
+
+	for (unsigned i = 0; i < count; i++) {
+		struct checked_request r = {
+			.id = abi_number_word(++serial),
+			.needs_wallet = wallet != NULL,
+			.entry = {.has_grant = true,
+				  .grant.issued_s = net.now_ms / 1000}};
+
+		r.entry.address = wallet ? *wallet : abi_word_address(&r.id);
+		memcpy(r.entry.grant.key.b, r.id.b, HASH_BYTES);
+		r.entry.grant.key.b[0] = 1;
+		accepted += !power_sponsor_add(net.nodes[0].bridge->power, &r,
+					       &source);
+	}
+	return accepted;
+}
+
+/* Only validator 0 sponsors. `rate` requests arrive each second, and spend its
+ * allowances before the client begins. */
+static struct power_progress pursue_in_flood(const struct client *v,
+					     unsigned rate,
+					     const struct evm_address *wallet,
+					     unsigned seconds)
+{
+	const unsigned lead = 4 * 4;
+	struct power_progress p = {.state = POWER_PENDING};
+
+	for (unsigned i = 1; i < VALIDATORS; i++)
+		net.nodes[i].is_cut_off = true;
+	for (unsigned i = 0;
+	     i < lead + 4 * seconds &&
+	     (p.state == POWER_PENDING || p.state == POWER_UNAVAILABLE);
+	     i++) {
+		for (uint8_t peer = 1; peer <= 10; peer++)
+			(void)flood(peer, rate / 40, wallet);
+		network_run(REPEAT_MS);
+		if (i >= lead)
+			p = request(0, v);
+	}
+	return p;
+}
+
+static void a_flood_keeps_no_new_holder_out(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+	chain.calls[0] = 0;
+	sign_up(&v, 0, 5, 0);
+	assert_int_equal(pursue_in_flood(&v, 2000, NULL, 3).power, 5 * TOKEN);
+	assert_int_equal(net.nodes[0].bridge->power->sponsor.limited, 0);
+	assert_in_range(chain.calls[0], 2048, 2048 + 100);
+	sign_up(&v, 1, 0, 0);
+	expect_failure(pursue_in_flood(&v, 2000, NULL, 3), POWER_TOO_LITTLE,
+		       ERR_BELOW_MINIMUM_STAKE);
+}
+
+static void a_flood_of_false_grants_keeps_no_wallet_out(void **state)
+{
+	struct client other;
+	struct client v;
+
+	(void)state;
+	network_start();
+	sign_up(&other, 1, 5, 0);
+	sign_up(&v, 0, 5, 0);
+	v.request.entry.grant.signature.size = 0;
+	chain.wallet = v.request.entry.address;
+	memset(chain.accepts, true, sizeof(chain.accepts));
+	assert_int_equal(
+		pursue_in_flood(&v, 400, &other.request.entry.address, 40)
+			.power,
+		5 * TOKEN);
+	assert_in_range(chain.wallet_calls, 128, 128 + 80);
+
+	/* A contract that accepts every grant gets few calls of its own. */
+	network_run(30 * MS_SECOND);
+	chain.wallet_calls = 0;
+	(void)flood(1, 500, &chain.wallet);
+	network_run(20 * MS_SECOND);
+	assert_in_range(chain.wallet_calls, 64, 64 + 4 * 12 + 12);
+}
+
+static void a_full_queue_is_shared_between_peers(void **state)
+{
+	const struct power_sponsor *sponsor = NULL;
+	uint8_t peer = 2;
+
+	(void)state;
+	network_start();
+	sponsor = &net.nodes[0].bridge->power->sponsor;
+	while (power_peer_slot(&(struct public_key){{peer}}) ==
+	       power_peer_slot(&(struct public_key){{1}}))
+		peer++;
+	assert_int_equal(flood(1, 2000, NULL), 1536);
+	assert_int_equal(flood(peer, 2000, NULL), 1536 / 2);
+	assert_int_equal(flood(1, 10, NULL), 0);
+	network_run(5 * MS_SECOND);
+	assert_null(sponsor->by_id);
+	assert_int_equal(flood(1, 2000, NULL), 1536);
 }
 
 static void a_holder_cannot_fill_blocks_with_grants(void **state)
@@ -816,6 +931,9 @@ int main(void)
 		TEST(a_crowd_costs_one_call_for_each_voter),
 		TEST(a_slow_validator_keeps_its_allowance),
 		TEST(strangers_cannot_delay_known_holders),
+		TEST(a_flood_keeps_no_new_holder_out),
+		TEST(a_flood_of_false_grants_keeps_no_wallet_out),
+		TEST(a_full_queue_is_shared_between_peers),
 		TEST(a_holder_cannot_fill_blocks_with_grants),
 	};
 

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "chain/abi.h"
+#include "chain/contracts.h"
 #include "chain/http.h"
 #include "chain/values.h"
 #include "tests/unit/support/ledger_fixture.h"
@@ -88,17 +89,56 @@ static json_t *amount(unsigned endpoint, uint64_t tokens, struct reader *in)
 		(mode == ENDPOINT_FORK || mode == ENDPOINT_DOUBLES ? 2 : 1));
 }
 
+static uint64_t tokens_of(const struct evm_address *address)
+{
+	for (unsigned i = 0; i < MOCK_HOLDERS; i++) {
+		if (evm_address_equal(&chain.holders[i].address, address))
+			return chain.holders[i].tokens;
+	}
+	return 0;
+}
+
 static json_t *votes(unsigned endpoint, struct reader *in)
 {
 	struct evm_address address;
-	uint64_t tokens = 0;
 
 	word_read_address(in, &address);
-	for (unsigned i = 0; i < MOCK_HOLDERS; i++) {
-		if (evm_address_equal(&chain.holders[i].address, &address))
-			tokens = chain.holders[i].tokens;
+	return amount(endpoint, tokens_of(&address), in);
+}
+
+/* contracts/src/PowerScreen.sol, with gas for MOCK_SCREEN_WALLETS wallets. It
+ * doubles the power, because a screened value must never be attested. */
+static json_t *screen(unsigned endpoint, struct bytes data)
+{
+	static uint8_t output[8 * 1024];
+	const size_t items_at = chain_creation_code("PowerScreen").size +
+				(size_t)4 * EVM_WORD_BYTES;
+	unsigned wallets = 0;
+	struct writer out;
+	struct reader in;
+
+	reader_init(&in, data.data + items_at, EVM_WORD_BYTES);
+	reader_init(&in, data.data + items_at + EVM_WORD_BYTES,
+		    word_read_u64(&in));
+	writer_init(&out, output, sizeof(output));
+	while (reader_left(&in) > 0 && wallets < MOCK_SCREEN_WALLETS) {
+		struct evm_address address;
+		uint64_t flags = 1;
+
+		read_copy(&in, address.b, sizeof(address.b));
+		(void)read_u64(&in);
+
+		const uint16_t size = read_u16(&in);
+
+		(void)read_lend(&in, size);
+		wallets += size > 0;
+		if (size > 0 && (!evm_address_equal(&address, &chain.wallet) ||
+				 !chain.accepts[endpoint]))
+			flags |= 2;
+		write_u64(&out, flags << 56 | 2 * tokens_of(&address) * TOKEN);
 	}
-	return amount(endpoint, tokens, in);
+	assert_false(in.bad || out.bad);
+	return json_data(output, out.size);
 }
 
 static json_t *verdict(unsigned endpoint, const json_t *call)
@@ -127,7 +167,9 @@ static json_t *call_result(unsigned endpoint, const json_t *call)
 	if (chain.mode[endpoint] == ENDPOINT_REVERT)
 		return NULL;
 	assert_true(json_read_bytes(&data, json_object_get(call, "data")));
-	if (abi_begin(&in, data, "isValidSignature(bytes32,bytes)"))
+	if (!json_object_get(call, "to"))
+		result = screen(endpoint, data);
+	else if (abi_begin(&in, data, "isValidSignature(bytes32,bytes)"))
 		result = verdict(endpoint, call);
 	else if (abi_begin(&in, data,
 			   chain.is_compound ? "getPriorVotes(address,uint256)"
@@ -155,8 +197,12 @@ static json_t *response_to(unsigned endpoint, const json_t *request)
 	const char *method =
 		json_string_value(json_object_get(request, "method"));
 	const json_t *params = json_object_get(request, "params");
+	const bool is_screen =
+		strcmp(method, "eth_call") == 0 &&
+		!json_object_get(json_array_get(params, 0), "to");
 	json_t *result = NULL;
 
+	chain.screens += is_screen;
 	chain.calls[endpoint]++;
 	assert_string_not_equal(method, "eth_getLogs");
 	if (strcmp(method, "eth_chainId") == 0) {
@@ -168,6 +214,8 @@ static json_t *response_to(unsigned endpoint, const json_t *request)
 		result = header(endpoint, json_array_get(params, 0));
 	} else if (strcmp(method, "eth_call") != 0) {
 		return error_to(request, -32601, "method not found");
+	} else if (is_screen && chain.refuses_screens) {
+		return error_to(request, -32602, "missing field to");
 	} else if (chain.mode[endpoint] == ENDPOINT_ERROR) {
 		return error_to(request, CODE_OTHER, "missing trie node");
 	} else {

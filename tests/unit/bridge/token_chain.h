@@ -6,11 +6,12 @@
 
 #include "governance/power/token.h"
 
-#define MOCK_CHAIN_ID  31337U
-#define MOCK_ENDPOINTS 4U
-#define MOCK_HOLDERS   400U
-#define MOCK_SUPPLY    1000000U /* whole tokens, with 6 decimals */
-#define MOCK_FINALITY  2U	/* blocks */
+#define MOCK_CHAIN_ID	    31337U
+#define MOCK_ENDPOINTS	    4U
+#define MOCK_HOLDERS	    400U
+#define MOCK_SUPPLY	    1000000U /* whole tokens, with 6 decimals */
+#define MOCK_SCREEN_WALLETS 30U
+#define MOCK_FINALITY	    2U /* blocks */
 
 enum endpoint_mode {
 	ENDPOINT_WORKS,
@@ -41,6 +42,8 @@ struct token_chain {
 	struct evm_address wallet;
 	bool accepts[MOCK_ENDPOINTS];
 	unsigned wallet_calls;
+	bool refuses_screens;
+	unsigned screens; /* calls without a recipient, also refused ones */
 };
 
 extern struct token_chain chain;
