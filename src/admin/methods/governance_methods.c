@@ -12,6 +12,7 @@
 #include "governance/elections/enact.h"
 #include "governance/governance.h"
 #include "governance/hidden/privacy.h"
+#include "governance/power/thresholds.h"
 #include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
 
@@ -630,6 +631,7 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 		json_t *row;
 
 		governance_param_info_in(&info, i, protocol);
+		power_adapt_step(&info, g, i);
 		row = param_value(&info, p->value[i]);
 		put_change(row, &settings->change[i], next_epoch_ms);
 		json_push(list, row);

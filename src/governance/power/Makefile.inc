@@ -11,6 +11,7 @@ libgovernance_a_SOURCES += \
 	src/governance/power/power_store.c \
 	src/governance/power/readings.c \
 	src/governance/power/state.h \
+	src/governance/power/thresholds.c src/governance/power/thresholds.h \
 	src/governance/power/token.c src/governance/power/token.h
 
 if HAVE_CMOCKA

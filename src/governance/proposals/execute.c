@@ -6,6 +6,7 @@
 #include "governance/internal.h"
 #include "governance/elections/enact.h"
 #include "governance/offices/offices.h"
+#include "governance/power/thresholds.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -182,6 +183,7 @@ static enum err stage_parameter(struct stage *s, struct change *out,
 	if (index == PARAM_COUNT)
 		return refuse_unknown(s, p->key, text);
 	governance_param_info_in(&info, index, protocol);
+	power_adapt_step(&info, s->g, index);
 	if (s->x->reverts && protocol >= PROTOCOL_FULL_REVERT)
 		info.step = 0;
 	c = &s->settings.change[index];

@@ -1,6 +1,7 @@
 #include "governance/proposals/slots.h"
 
 #include "governance/internal.h"
+#include "governance/power/thresholds.h"
 
 /* Chosen dates could occupy a reserved slot for months. */
 enum slot_kind slot_kind_of(const struct proposal *p)
@@ -13,7 +14,7 @@ enum slot_kind slot_kind_of(const struct proposal *p)
 	return SLOT_ORDINARY;
 }
 
-static enum err check_ordinary(const struct governance *g,
+static enum err check_ordinary(const struct governance *g, uint32_t account,
 			       struct err_text *text)
 {
 	uint32_t open = g->open;
@@ -22,7 +23,7 @@ static enum err check_ordinary(const struct governance *g,
 	     rule_applies(g, PROTOCOL_RESERVED_SLOTS) && i < SLOT_ORDINARY; i++)
 		open -= g->slots[i].queue.count;
 	if (open < LIMIT_PROPOSALS_OPEN)
-		return ERR_OK;
+		return power_check_slot(g, account, open, text);
 	return err_set(text, ERR_TOO_MANY_OPEN,
 		       "the network has reached its limit of %u open proposals",
 		       LIMIT_PROPOSALS_OPEN);
@@ -47,7 +48,7 @@ enum err slots_check(const struct governance *g, uint32_t account,
 	uint32_t open, places;
 
 	if (kind == SLOT_ORDINARY || !rule_applies(g, PROTOCOL_RESERVED_SLOTS))
-		return check_ordinary(g, text);
+		return check_ordinary(g, account, text);
 	open = g->slots[kind].voting + g->slots[kind].queue.count;
 	places = places_in_queue(g, account, guaranteed);
 	if (open < LIMIT_RESERVED_VOTES ||

@@ -473,6 +473,53 @@ static void test_features_of_stake_and_members_are_refused(void **state)
 	assert_int_equal(send_tx(VOTER, secret), ERR_TOKEN_POWER);
 }
 
+static enum err propose_change(const char *name, uint64_t value)
+{
+	const struct action action = parameter(name, value);
+	struct payload p = motion(&action);
+
+	p.submit.type = TYPE_PARAMETER;
+	return admit_tx(VOTER, p, now_ms());
+}
+
+static void test_steps_of_the_minimums_follow_the_supply(void **state)
+{
+	(void)state;
+	set("proposal.min_stake", TOKEN);
+	network_start();
+	join(0, RICH);
+	assert_int_equal(propose_change("proposal.min_stake", 5001 * TOKEN),
+			 ERR_OK);
+	assert_int_equal(propose_change("proposal.min_stake", 5001 * TOKEN + 1),
+			 ERR_PARAMETER_BOUNDS);
+	assert_int_equal(propose_change("vote.min_stake", 11 * TOKEN), ERR_OK);
+	assert_int_equal(propose_change("vote.min_stake", 11 * TOKEN + 1),
+			 ERR_PARAMETER_BOUNDS);
+}
+
+static void test_a_small_holder_cannot_occupy_every_slot(void **state)
+{
+	struct payload reserved = motion(NULL);
+	uint32_t open = 0;
+
+	(void)state;
+	set("proposal.min_stake", TOKEN);
+	set("proposal.max_open", LIMIT_PROPOSALS_OPEN);
+	set("proposal.max_per_epoch", 10000);
+	network_start();
+	join(0, 2 * TOKEN);
+	join(1, 4 * TOKEN);
+	block_begin(1);
+	while (apply_tx(VOTER, motion(NULL)) == ERR_OK)
+		open++;
+	block_end();
+	assert_int_equal(open, 512 + 32);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_TOO_MANY_OPEN);
+	reserved.submit.type = TYPE_CONSTITUTIONAL;
+	assert_int_equal(send_tx(VOTER, reserved), ERR_OK);
+	assert_int_equal(send_tx(VOTER + 1, motion(NULL)), ERR_OK);
+}
+
 static void test_registrars_cannot_be_elected(void **state)
 {
 	static struct election_definition d = {.seats = 1,
@@ -997,6 +1044,8 @@ int main(void)
 		TEST(test_grants_expire),
 		TEST(test_replaced_keys_take_bounded_space),
 		TEST(test_features_of_stake_and_members_are_refused),
+		TEST(test_steps_of_the_minimums_follow_the_supply),
+		TEST(test_a_small_holder_cannot_occupy_every_slot),
 		TEST(test_registrars_cannot_be_elected),
 		TEST(test_nominations_use_one_reading),
 		TEST(test_a_name_cannot_imitate_an_address),
