@@ -184,15 +184,16 @@ def wait_reading(net, chain, step_s=0):
 
 def attach_safe(net, chain):
     """Deploy the contracts with a new Safe, which FAUCET owns, and restart the validators. Returns
-    the Safe's address once the chain is open. `chain` gets the contracts as attributes."""
+    the Safe's address once the chain is open. `chain` gets the contracts and the deployment's
+    `warnings` as attributes."""
     safe = create_safe(chain, FAUCET, signs=True)
     net.cli("key", "import", "deployer", "--evm", stdin=KEYS[0], expect=0)
     first, *others = [node for node in net.alive if node.role == "validator"]
     wait_until("the validators have linked their chain keys", 60, lambda: first.cli(
         "chain", "signers").code == 0)
     made = first.cli("chain", "deploy", "--data-dir", first.folder, "--endpoint", chain.url,
-                     "--payer", "deployer", "--safe", safe, expect=0).data["contracts"]
-    vars(chain).update(made)
+                     "--payer", "deployer", "--safe", safe, expect=0).data
+    vars(chain).update(made["contracts"], warnings=made["warnings"])
     for node in others:
         node.cli("chain", "adopt", "--data-dir", node.folder, "--endpoint", chain.url,
                  "--gateway", chain.gateway, expect=0)

@@ -189,8 +189,10 @@ static enum err take_listing(struct rpc_call *call, struct listing *l)
 bool vote_waits_for(const struct governance *g, uint32_t number,
 		    uint32_t account)
 {
-	return governance_may_vote(g, governance_proposal(g, number),
-				   account) &&
+	const struct proposal *p = governance_proposal(g, number);
+
+	return (governance_may_vote(g, p, account) ||
+		governance_awaits_power(g, p, account)) &&
 	       !governance_ballot_of(g, number, account, NULL);
 }
 

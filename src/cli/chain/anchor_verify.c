@@ -146,9 +146,7 @@ static enum err ask_gateway(struct check *c, const json_t *chain,
 	enum err e;
 
 	if (gateway && !address_spec_parse(&at, gateway))
-		return err_set(text, ERR_USAGE,
-			       "--gateway: \"%.64s\" is not an EVM address",
-			       gateway);
+		return address_spec_refuse("--gateway", gateway, text);
 	if (!gateway &&
 	    !evm_address_parse(
 		    &at, json_get_text(json_object_get(chain, "contracts"),

@@ -44,13 +44,13 @@ static enum err take_address(struct deploy *d, const char *option,
 			     struct evm_address *out)
 {
 	const char *given = cli_option(d->cli, option);
+	char subject[32];
 
-	if (given &&
-	    (!address_spec_parse(out, given) || evm_address_is_zero(out)))
-		return err_set(&d->text, ERR_USAGE,
-			       "--%s: \"%.64s\" is not an EVM address", option,
-			       given);
-	return ERR_OK;
+	if (!given ||
+	    (address_spec_parse(out, given) && !evm_address_is_zero(out)))
+		return ERR_OK;
+	snprintf(subject, sizeof(subject), "--%s", option);
+	return address_spec_refuse(subject, given, &d->text);
 }
 
 static enum err take_options(struct deploy *d)

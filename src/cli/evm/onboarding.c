@@ -5,6 +5,7 @@
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
+#include "cli/power/founding.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -123,6 +124,8 @@ enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 	enum err e;
 
 	o->ready = group_check(warnings, cli, o->client, &spec->terms, signers);
+	if (o->token.source)
+		founding_check_thresholds(warnings, cli);
 	if (evm_address_is_zero(&spec->safe))
 		return ERR_OK;
 	e = safe_modules_read(&o->modules, o->client, &spec->safe, contracts,

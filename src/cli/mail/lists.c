@@ -5,6 +5,7 @@
 #include "cli/core/people.h"
 #include "cli/core/render.h"
 #include "cli/mail/phrases.h"
+#include "governance/power/token.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -77,13 +78,24 @@ static const char *take_link(const struct reading *r, json_t *out,
 	return NULL;
 }
 
+/* A token holder's account is named by its address. */
+static bool take_key(struct public_key *out, const char *cell)
+{
+	struct evm_address address;
+
+	if (!evm_address_parse(&address, cell))
+		return people_key(out, cell);
+	holder_account_key(out, &address);
+	return true;
+}
+
 static const char *take_account(const struct reading *r, json_t *out,
 				size_t row)
 {
 	const char *link = sheet_cell(r->sheet, row, LINK);
 	struct public_key key, invitation;
 	const bool has_key =
-		people_key(&key, sheet_cell(r->sheet, row, PEOPLE_KEY));
+		take_key(&key, sheet_cell(r->sheet, row, PEOPLE_KEY));
 	const bool is_invitation =
 		link[0] || people_key(&invitation, sheet_cell(r->sheet, row,
 							      INVITATION_KEY));
@@ -99,7 +111,8 @@ static const char *take_account(const struct reading *r, json_t *out,
 	return is_invitation || has_key
 		       ? NULL
 		       : "the row has neither an invitation link nor an "
-			 "account key of 64 hex digits; names are not matched";
+			 "account key of 64 hex digits, nor a holder's address "
+			 "with a valid checksum; names are not matched";
 }
 
 /* The row is usable even with a problem. */
@@ -187,6 +200,7 @@ void mail_lists_parse(struct mail_lists *lists, struct bytes raw,
 	enum err e;
 
 	memcpy(columns, PEOPLE_COLUMNS, LINK * sizeof(*columns));
+	columns[PEOPLE_KEY].headers = WORDS_KEY "|wallet|holder";
 	e = sheet_parse(&r.sheet, raw, origin, &format, &text);
 	if (!e && !has_addresses(r.sheet))
 		e = err_set(&text, ERR_MALFORMED, "%s has no column \"email\"",

@@ -223,7 +223,11 @@ static enum err match_row(struct mail_sender *s, json_t *row)
 	if (index < 0 && json_get_flag(row, "is_invitation"))
 		s->unregistered++;
 	else if (index < 0)
-		add_problem(s, row, "no account has this key");
+		add_problem(
+			s, row,
+			cli_power_token(s->cli)
+				? "the holder has not linked a voting key yet"
+				: "no account has this key");
 	else if (second != index)
 		add_problem(s, row,
 			    "the invitation and the key belong to different "

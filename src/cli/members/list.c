@@ -9,6 +9,32 @@
 
 #include <string.h>
 
+static const char *address_text(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return show_holder(json_get_text(row, "account"));
+}
+
+/* Node accounts are not holders. The register's columns do not apply. */
+static void show_holders(struct cli *cli, const json_t *list)
+{
+	static const struct column COLUMNS[] = {
+		{"HOLDER", "account", CELL_UNIT, NULL},
+		{"ADDRESS", "account", CELL_TEXT, address_text},
+	};
+	json_t *holders = json_array(), *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		if (strncmp(address_text(cli, row), "0x", 2) == 0)
+			json_array_append(holders, row);
+	}
+	SHOW_ROWS_OF(cli, "member", holders, COLUMNS);
+	json_decref(holders);
+	cli_note(cli, "note: only holders who have linked a voting key are "
+		      "listed; `voter list` shows their power");
+}
+
 static void show_members(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -74,7 +100,9 @@ static int cmd_MEMBERS_LIST(struct cli *cli)
 	if (!failed && search)
 		listed_search(members, search, limit);
 	if (!failed)
-		failed = cli_emit(cli, json_incref(members), show_members);
+		failed = cli_emit(cli, json_incref(members),
+				  cli_power_token(cli) ? show_holders
+						       : show_members);
 	json_decref(members);
 	json_decref(params);
 	return failed;
@@ -101,7 +129,7 @@ const struct cli_command COMMAND_MEMBERS_LIST = {
 	.words = "members list",
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
-	.doc = "List members and invitations",
+	.doc = "List members and invitations, or a token's holders",
 	.options = MEMBERS_LIST_OPTIONS,
 	.list = {RPC_MEMBER_LIST, "members[]"},
 	.run = cmd_MEMBERS_LIST,

@@ -2,7 +2,9 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "cli/core/network_rules.h"
+#include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/setup/setup.h"
@@ -19,6 +21,8 @@
 #define QUORUM_BP	 400U
 #define PROPOSER_DIVISOR 1000U
 #define VOTER_DIVISOR	 1000000U
+#define DUST_DIVISOR	 1000000000U
+#define NOTICE_MIN_MS	 (3 * MS_DAY)
 #define DEPTH_MAX	 100000U /* the configuration's limit */
 
 /* The largest power of ten up to `value`, and at least 1. */
@@ -44,7 +48,9 @@ void founding_apply(struct genesis *genesis, const struct token_facts *facts)
 {
 	uint64_t *value = genesis->governance.value;
 	const uint64_t least = round_down(facts->base / VOTER_DIVISOR);
-	const uint64_t one = one_token(&facts->token);
+	const uint64_t dust = round_down(facts->base / DUST_DIVISOR);
+	const uint64_t token = one_token(&facts->token);
+	const uint64_t one = token > dust ? token : dust;
 
 	preset_apply(genesis, PRESET_TOKENS);
 	genesis_set_token(genesis, &facts->token);
@@ -83,9 +89,7 @@ enum err founding_probe(struct token_facts *out, const struct cli *cli,
 	struct evm_address address;
 
 	if (!address_spec_parse(&address, word))
-		return err_set(text, ERR_USAGE,
-			       "the token \"%.64s\" is not an EVM address",
-			       word);
+		return address_spec_refuse("the token", word, text);
 
 	enum err e = open_endpoint(&client, cli, 0, text);
 
@@ -232,6 +236,56 @@ bool founding_find_token(struct power_token *out, struct cli *cli)
 		return read_token(out, file);
 	return !file_path(path, cli->data_dir, "genesis.json") &&
 	       read_token(out, path);
+}
+
+/* A pending change counts if it lowers the value. */
+static uint64_t lowest_value(const json_t *list, uint32_t type,
+			     const char *field)
+{
+	char name[PARAM_NAME_BYTES];
+	const json_t *row;
+	size_t i;
+
+	(void)snprintf(name, sizeof(name), "%s.%s", proposal_type_name(type),
+		       field);
+
+	const uint64_t value = rules_listed_param(list, name);
+
+	json_array_foreach (json_object_get(list, "params"), i, row) {
+		if (strcmp(json_get_text(row, "name"), name) == 0 &&
+		    json_get_text(row, "pending")[0] &&
+		    json_get_number(row, "pending") < value)
+			return json_get_number(row, "pending");
+	}
+	return value;
+}
+
+void founding_check_thresholds(json_t *warnings, struct cli *cli)
+{
+	/* A parameter proposal can lower the rules of the first two. */
+	static const uint32_t TYPES[] = {TYPE_TREASURY, TYPE_CROSSCHAIN,
+					 TYPE_CONSTITUTIONAL, TYPE_PARAMETER};
+	json_t *list = rules_lookup(cli, "params.list", NULL);
+
+	for (size_t i = 0; list && i < sizeof(TYPES) / sizeof(*TYPES); i++) {
+		const uint32_t type = TYPES[i];
+		const uint64_t quorum = lowest_value(list, type, "quorum_bp");
+		const uint64_t notice_ms =
+			lowest_value(list, type, "delay_ms") +
+			lowest_value(list, type, "voting_ms");
+
+		if (quorum < QUORUM_BP || notice_ms < NOTICE_MIN_MS)
+			json_push(
+				warnings,
+				json_sprintf("%s of the supply can pass a %s "
+					     "proposal within %s if nobody "
+					     "objects; review `params` before "
+					     "the network controls funds",
+					     show_bp(quorum),
+					     proposal_type_name(type),
+					     show_duration(notice_ms)));
+	}
+	json_decref(list);
 }
 
 /* ---- Output ---- */

@@ -79,9 +79,7 @@ static enum err take_wallet(struct link *l, struct err_text *text)
 		return err_set(text, ERR_USAGE,
 			       "--signature requires --address");
 	if (address && !address_spec_parse(&l->order.address, address))
-		return err_set(text, ERR_USAGE,
-			       "--address: \"%.64s\" is not an EVM address",
-			       address);
+		return address_spec_refuse("--address", address, text);
 	if (address)
 		return take_signature(l, text);
 

@@ -35,6 +35,28 @@ bool address_spec_parse(struct evm_address *out, const char *word)
 	return evm_address_parse(out, address_spec_bare(word));
 }
 
+enum err address_spec_refuse(const char *subject, const char *word,
+			     struct err_text *text)
+{
+	const char *bare = address_spec_bare(word);
+	const size_t digits = (size_t)2 * EVM_ADDRESS_BYTES;
+	struct evm_address address;
+
+	if (strlen(bare) == 2 + digits && strncmp(bare, "0x", 2) == 0 &&
+	    strspn(bare + 2, "0123456789abcdefABCDEF") == digits &&
+	    !evm_address_parse(&address, bare))
+		return err_set(text, ERR_USAGE,
+			       "%s: the checksum of \"%.64s\" is wrong, so a "
+			       "digit or a letter's case was changed; copy the "
+			       "address again",
+			       subject, word);
+	return err_set(
+		text, ERR_USAGE,
+		"%s: \"%.64s\" is not an EVM address: expected 0x and 40 "
+		"hex digits, not all zero",
+		subject, word);
+}
+
 /* Returns 0 for an unknown prefix. */
 static uint64_t chain_of(const char *prefix)
 {

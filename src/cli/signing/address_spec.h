@@ -11,6 +11,10 @@
 const char *address_spec_bare(const char *word);
 /* Parse an address and ignore its prefix, which the caller must check. */
 bool address_spec_parse(struct evm_address *out, const char *word);
+/* Describe why `word`, the value of `subject`, is not a usable address, and
+ * return ERR_USAGE. */
+enum err address_spec_refuse(const char *subject, const char *word,
+			     struct err_text *text);
 /* Returns ERR_USAGE if `word` has a prefix that is unknown or names another
  * chain. A `chain` of 0 is unknown, and matches no prefix. */
 enum err address_spec_check(const char *word, uint64_t chain,

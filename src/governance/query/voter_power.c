@@ -141,11 +141,24 @@ uint64_t governance_probation_end_ms(const struct governance *g,
 			     1);
 }
 
+bool governance_awaits_power(const struct governance *g,
+			     const struct proposal *p, uint32_t account)
+{
+	const struct holder *holder = governance_holder(g, account);
+	uint64_t unused = 0;
+
+	return holder && p->state == STATE_VOTING &&
+	       governance_member_state(g, account) == MEMBER_ACTIVE &&
+	       !holder_power_in(holder, p->snapshot_epoch, &unused);
+}
+
 bool governance_can_still_vote(const struct governance *g,
 			       const struct proposal *p, uint32_t account)
 {
 	struct power power;
 
+	if (governance_awaits_power(g, p, account))
+		return true;
 	if (governance_ballot_of(g, p->number, account, NULL) ||
 	    !accounts_power_in(&g->accounts, account, p, &power))
 		return false;

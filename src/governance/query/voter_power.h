@@ -54,9 +54,14 @@ struct obstacle governance_obstacle(const struct governance *g,
 uint64_t governance_probation_end_ms(const struct governance *g,
 				     uint32_t account);
 
+/* Whether the account is a holder that may have power in this open vote, but
+ * has not requested it. Most holders request it only when they vote. */
+bool governance_awaits_power(const struct governance *g,
+			     const struct proposal *p, uint32_t account);
+
 /* Whether the account has no ballot on a proposal in voting and can still cast
- * it: with its current key, with a former key, or after accepting its
- * invitation. */
+ * it: with its current key, with a former key, after accepting its invitation,
+ * or after requesting its power. */
 bool governance_can_still_vote(const struct governance *g,
 			       const struct proposal *p, uint32_t account);
 

@@ -4,6 +4,7 @@ import contextlib
 import json
 import pathlib
 import subprocess
+import types
 
 import pytest
 
@@ -13,12 +14,14 @@ from lib.basics import wait_until
 from lib.chain_network import SharedClock
 from lib.daemon import Daemon
 from lib.founders import free_ports
+from lib.listener import Listener
+from lib.mail import Mailer, MailServer
 from lib.metrics import metrics
 from lib.network import CommandLine, refuses
 from lib.output import plain
 from lib.remote import Member, wait_proven
 from lib.rpcproxy import Refusal, RpcProxy
-from lib.token_power import (FAUCET, STEPPED, Token, Wallet, attach_safe, next_reading,
+from lib.token_power import (EPOCH_S, FAUCET, STEPPED, Token, Wallet, attach_safe, next_reading,
                              start_network, token_chain)
 
 pytestmark = pytest.mark.core
@@ -53,7 +56,7 @@ def test_token_founding(context):
 
         for kind, decimals, supply, source, clock, exponent, minimums in (
                 ("BlockToken", 18, 25 * MICRO, "erc5805", "block", 12, (10 ** 10, MICRO)),
-                ("BlockToken", 18, 10 ** 11, "erc5805", "block", 13, (10 ** 13, 10 ** 5)),
+                ("BlockToken", 18, 10 ** 11, "erc5805", "block", 13, (10 ** 13, 10 ** 7)),
                 ("CompoundToken", 0, 5000, "compound", "block", 0, (1, 1)),
                 ("TimestampToken", 8, 500, "erc5805", "timestamp", 2, (10 ** 5, 100))):
             token = made(kind, decimals, supply)
@@ -72,6 +75,7 @@ def test_token_founding(context):
             (check(made("BlockToken", 0, 10 ** 17)), CHECK_FAILED, "more than 10^16"),
             (check(made("BlockToken", 37, 1)), CHECK_FAILED, "more than 36 decimals"),
             (check("0x12"), USAGE, "not an EVM address"),
+            (check("0xF" + FAUCET[3:]), USAGE, "checksum of"),
             (check(token)[:3], USAGE, "--endpoint URL is required")])
         proxy.lie = failing
         expect_in("internal error", cli(*check(token, proxy.url), expect=REFUSED).out)
@@ -195,6 +199,7 @@ def test_token_holders(context):
     # Carol's key is linked in a later reading, and obtains her power in the vote's reading.
     next_reading(net, chain)
     node.cli("power", "link", "carol", "--evm", "carol-wallet", expect=0)
+    check_reminders(context, net, dave)
     signed = node.cli("vote", str(number), "for", "--as", "carol", "--dry-run", expect=0)
     expect_in("power request", signed.err)
     member("power", "request", "carol", "--proposal", str(number))
@@ -228,6 +233,34 @@ def test_token_holders(context):
         (["power", "delegate"], USAGE, "--from is required"),
         (["power", "delegate", "nobody", "--from", dave], USAGE, "neither")])
     plain(net, "chain", "doctor")
+
+
+def check_reminders(context, net, dave):
+    """Dave has voted twice. Carol has not, and her power in the votes' reading is unknown."""
+    node, web = net.nodes[0], Listener(net.nodes[0])
+    carol = net.cli("key", "show", "carol-wallet", expect=0).data["address"]
+    listed = plain(net, "members", "list", "--not-voted", "1")
+    expect(listed, ("HOLDER" in listed, carol in listed, dave in listed), (True, True, False))
+    expect("the holders", plain(net, "members", "list").count(" 0x"), 4)
+    with MailServer(pathlib.Path(context.folder)) as server:
+        mailer = Mailer(types.SimpleNamespace(net=net, node=node,
+                                              folder=pathlib.Path(context.folder)), server)
+        mailer.write_list("holders.csv", [
+            "Wallet,Email", f"{carol},carol@example.org", f"{dave.lower()},dave@example.org",
+            f"{FAUCET},new@example.org", f"0xF{FAUCET[3:]},typo@example.org"])
+        problems = " ".join(mailer.run("--once", expect=None)["problems"])
+        expect_in("4: the holder has not linked", problems)
+        expect_in("valid checksum", problems)
+        net.move_on(2 * EPOCH_S)
+        for holder, count in (carol, 2), (dave, 0):
+            query = f"?account={holder[2:].lower().zfill(64)}"
+            wait_until("the reminders in the feed", 60, lambda query=query, count=count: web.get(
+                f"/api/feed.atom{query}").body.count(b'term="ending"') == count)
+            expect("deadlines", web.get(f"/api/calendar.ics{query}").body.count(b"BEGIN:VEVENT"),
+                   count)
+        mailer.run("--once", expect=None)
+        expect("reminded", {each.address for each in server.take()
+                            if "you have not voted" in each.text}, {"carol@example.org"})
 
 
 def check_candidates(net, member, dave):
@@ -285,7 +318,8 @@ def check_proofs(net, member, address, tx):
             expect(remote.err, "power.holder" in remote.err, False)
     receipt, record = (f"{net.folder}.{name}" for name in ("receipt", "record"))
     member("receipt", "get", tx, "--file", receipt)
-    member("receipt", "verify", receipt)
+    signer = member("receipt", "verify", receipt).data["account"]
+    expect("a receipt proves the key", signer, node.rpc("power.holder", key=signer)["key"])
     for number in "12":
         member("tally", number, "--save-record", record)
         recounted = member("tally", number, "--record", record).data
@@ -339,7 +373,8 @@ def test_token_with_few_decimals_gets_a_safe(context):
         token = Token(chain, "CompoundToken", 2)
         ada = token.fund(Wallet("ada"), 1500)
         chain.finalise()
-        net = start_network(context, token, clock=clock, params=STEPPED)
+        net = start_network(context, token, clock=clock, params=[
+            *STEPPED, "treasury.quorum_bp=50", "parameter.delay_ms=864000000"])
         node = net.nodes[0]
         expect_in("1,500 TEST", plain(net, "power", "link", "ada", "--evm", ada.save(net)))
         net.wait_state(net.propose("ada"), "voting")
@@ -351,6 +386,9 @@ def test_token_with_few_decimals_gets_a_safe(context):
         deploy = ["chain", "deploy", "--data-dir", node.folder, "--endpoint", chain.url,
                   "--payer", "other"]
         attach_safe(net, chain)
+        warnings = " ".join(chain.warnings)
+        expect_in("0.5% of the supply can pass a treasury proposal", warnings)
+        expect(warnings, "a parameter proposal" in warnings, False)
         refuses(node.cli, [([*deploy, "--limit", "token=5tokens"], USAGE, "placeholder"),
                            ([*deploy, "--token", token.address], USAGE, "omit --token")])
         expect_in(token.address.lower(), json.dumps(node.cli("treasury", expect=0).data).lower())
