@@ -1,17 +1,21 @@
 #include "cli/evm/onboarding.h"
 
+#include "base/clock.h"
 #include "cli/core/network_rules.h"
+#include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/terms_spec.h"
-#include "cli/power/founding.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #define NODE_PAYER "payer" /* the name of a key in the node's key directory */
 #define DEPTH_MAX  100000u /* the configuration's limit */
+
+#define QUORUM_MIN_BP 400u
+#define NOTICE_MIN_MS (3 * MS_DAY)
 
 enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
 				 struct err_text *text)
@@ -114,6 +118,58 @@ bool onboarding_is_test_chain(uint64_t chain)
 	return chain == 1337 || chain == 31337 || chain == 31338;
 }
 
+/* A pending change counts if it lowers the value. */
+static uint64_t lowest_value(const json_t *list, uint32_t type,
+			     const char *field)
+{
+	char name[PARAM_NAME_BYTES];
+	const json_t *row;
+	size_t i;
+
+	(void)snprintf(name, sizeof(name), "%s.%s", proposal_type_name(type),
+		       field);
+
+	const uint64_t value = rules_listed_param(list, name);
+
+	json_array_foreach (json_object_get(list, "params"), i, row) {
+		if (strcmp(json_get_text(row, "name"), name) == 0 &&
+		    json_get_text(row, "pending")[0] &&
+		    json_get_number(row, "pending") < value)
+			return json_get_number(row, "pending");
+	}
+	return value;
+}
+
+/* While a network only signals, few holders oppose a lower quorum or a shorter
+ * vote. */
+static void check_thresholds(json_t *warnings, struct cli *cli)
+{
+	/* A parameter proposal can lower the rules of the first two. */
+	static const uint32_t TYPES[] = {TYPE_TREASURY, TYPE_CROSSCHAIN,
+					 TYPE_CONSTITUTIONAL, TYPE_PARAMETER};
+	json_t *list = rules_lookup(cli, "params.list", NULL);
+
+	for (size_t i = 0; list && i < sizeof(TYPES) / sizeof(*TYPES); i++) {
+		const uint32_t type = TYPES[i];
+		const uint64_t quorum = lowest_value(list, type, "quorum_bp");
+		const uint64_t notice_ms =
+			lowest_value(list, type, "delay_ms") +
+			lowest_value(list, type, "voting_ms");
+
+		if (quorum < QUORUM_MIN_BP || notice_ms < NOTICE_MIN_MS)
+			json_push(
+				warnings,
+				json_sprintf("%s of the supply can pass a %s "
+					     "proposal within %s if nobody "
+					     "objects; review `params` before "
+					     "the network controls funds",
+					     show_bp(quorum),
+					     proposal_type_name(type),
+					     show_duration(notice_ms)));
+	}
+	json_decref(list);
+}
+
 enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 				     struct cli *cli,
 				     const struct deploy_spec *spec,
@@ -125,7 +181,7 @@ enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 
 	o->ready = group_check(warnings, cli, o->client, &spec->terms, signers);
 	if (o->token.source)
-		founding_check_thresholds(warnings, cli);
+		check_thresholds(warnings, cli);
 	if (evm_address_is_zero(&spec->safe))
 		return ERR_OK;
 	e = safe_modules_read(&o->modules, o->client, &spec->safe, contracts,

@@ -2,9 +2,7 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
-#include "base/clock.h"
 #include "cli/core/network_rules.h"
-#include "cli/core/render.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
 #include "cli/setup/setup.h"
@@ -22,7 +20,6 @@
 #define PROPOSER_DIVISOR 1000U
 #define VOTER_DIVISOR	 1000000U
 #define DUST_DIVISOR	 1000000000U
-#define NOTICE_MIN_MS	 (3 * MS_DAY)
 #define DEPTH_MAX	 100000U /* the configuration's limit */
 
 /* The largest power of ten up to `value`, and at least 1. */
@@ -103,7 +100,7 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 			     struct err_text *text)
 {
 	const char *word = cli_option(cli, "token");
-	struct token_facts facts;
+	struct token_facts facts = {.base = 0};
 
 	if (!word)
 		return cli_option(cli, "endpoint")
@@ -236,56 +233,6 @@ bool founding_find_token(struct power_token *out, struct cli *cli)
 		return read_token(out, file);
 	return !file_path(path, cli->data_dir, "genesis.json") &&
 	       read_token(out, path);
-}
-
-/* A pending change counts if it lowers the value. */
-static uint64_t lowest_value(const json_t *list, uint32_t type,
-			     const char *field)
-{
-	char name[PARAM_NAME_BYTES];
-	const json_t *row;
-	size_t i;
-
-	(void)snprintf(name, sizeof(name), "%s.%s", proposal_type_name(type),
-		       field);
-
-	const uint64_t value = rules_listed_param(list, name);
-
-	json_array_foreach (json_object_get(list, "params"), i, row) {
-		if (strcmp(json_get_text(row, "name"), name) == 0 &&
-		    json_get_text(row, "pending")[0] &&
-		    json_get_number(row, "pending") < value)
-			return json_get_number(row, "pending");
-	}
-	return value;
-}
-
-void founding_check_thresholds(json_t *warnings, struct cli *cli)
-{
-	/* A parameter proposal can lower the rules of the first two. */
-	static const uint32_t TYPES[] = {TYPE_TREASURY, TYPE_CROSSCHAIN,
-					 TYPE_CONSTITUTIONAL, TYPE_PARAMETER};
-	json_t *list = rules_lookup(cli, "params.list", NULL);
-
-	for (size_t i = 0; list && i < sizeof(TYPES) / sizeof(*TYPES); i++) {
-		const uint32_t type = TYPES[i];
-		const uint64_t quorum = lowest_value(list, type, "quorum_bp");
-		const uint64_t notice_ms =
-			lowest_value(list, type, "delay_ms") +
-			lowest_value(list, type, "voting_ms");
-
-		if (quorum < QUORUM_BP || notice_ms < NOTICE_MIN_MS)
-			json_push(
-				warnings,
-				json_sprintf("%s of the supply can pass a %s "
-					     "proposal within %s if nobody "
-					     "objects; review `params` before "
-					     "the network controls funds",
-					     show_bp(quorum),
-					     proposal_type_name(type),
-					     show_duration(notice_ms)));
-	}
-	json_decref(list);
 }
 
 /* ---- Output ---- */

@@ -33,8 +33,4 @@ bool founding_find_token(struct power_token *out, struct cli *cli);
 /* Print a result of voting_token_value() on one line. */
 void founding_show_token(const json_t *token);
 
-/* Add a warning for each type of proposal with a low quorum or a short vote.
- * While a network only signals, few holders oppose a change of these rules. */
-void founding_check_thresholds(json_t *warnings, struct cli *cli);
-
 #endif
