@@ -125,6 +125,7 @@ libcli_a_SOURCES = \
 	src/cli/load/bulk.c src/cli/load/bulk.h \
 	src/cli/load/election.c src/cli/load/election.h \
 	src/cli/load/http_connection.c src/cli/load/http_connection.h \
+	src/cli/load/http_groups.c src/cli/load/http_groups.h \
 	src/cli/load/http_users.c src/cli/load/http_users.h \
 	src/cli/load/lab.c src/cli/load/lab.h \
 	src/cli/load/latency.c src/cli/load/latency.h \

@@ -111,7 +111,8 @@ static uint64_t arrival_us(struct crowd *c, uint32_t number, uint64_t minute_us)
  * the run. */
 static uint64_t staggered_us(struct crowd *c, uint64_t earliest_us)
 {
-	uint64_t spread_us = (uint64_t)c->voters * SPREAD_US_PER_VOTER;
+	uint64_t spread_us =
+		(uint64_t)c->plan->ballots->count * SPREAD_US_PER_VOTER;
 	uint64_t at_us = earliest_us + random_below(c, spread_us < SPREAD_MAX_US
 							       ? spread_us
 							       : SPREAD_MAX_US);
@@ -405,8 +406,10 @@ static void let_in(struct crowd *c, uint32_t number)
 
 	p->crowd = c;
 	p->device = (struct http_device){.site = &c->site,
-					 .number = number,
+					 .number = c->plan->first + number,
 					 .is_slow = number >= c->voters};
+	if (p->device.is_slow)
+		p->device.number = c->plan->ballots->count + number - c->voters;
 	if (c->plan->open_key)
 		sign_pass(c, &p->device);
 	p->link = (struct http_connection){
@@ -497,8 +500,10 @@ enum err http_users_run(struct http_users_report *out,
 {
 	struct crowd c = {.plan = plan,
 			  .report = out,
-			  .voters = plan->ballots->count,
-			  .count = plan->ballots->count + plan->slow_readers};
+			  .voters = plan->users,
+			  .count = plan->users + plan->slow_readers,
+			  .chance = {0, (unsigned short)plan->first,
+				     (unsigned short)(plan->first >> 16)}};
 	ev_timer tick;
 	enum err e = http_site_init(&c.site, plan->url, text);
 

@@ -14,6 +14,7 @@
 struct http_users_plan {
 	const struct cli *cli;
 	const char *url;
+	uint32_t first, users; /* the range of users who visit `url` */
 	uint32_t proposal;
 	const struct bulk *ballots;    /* one per user */
 	const struct public_key *keys; /* one per user */

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "base/hex.h"
+#include "cli/load/load_http.h"
 #include "crypto/group.h"
 #include "governance/hidden/ballot.h"
 
@@ -57,13 +58,15 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 		      struct err_text *text)
 {
 	const char *tmp = getenv("TMPDIR");
-	char made[FILE_PATH_BYTES];
+	char made[FILE_PATH_BYTES], settings[LOAD_HTTP_SETTINGS_BYTES];
 	uint64_t validators = 4;
 	enum err e = cli_number(lab->cli, "validators", LIMIT_VALIDATORS,
 				&validators, text);
 	struct network_spec spec = {.validators = (uint32_t)validators,
 				    .genesis = genesis};
 
+	if (!e && cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http"))
+		e = load_http_describe(&spec, settings, lab->cli, text);
 	if (e)
 		return e;
 	if (!dir) {
@@ -74,12 +77,6 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 				    "cannot create the temporary directory %s",
 				    made);
 		lab->temporary = true;
-	}
-	if (cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http")) {
-		spec.observers = 1;
-		spec.tls = cli_flag(lab->cli, "tls");
-		if (cli_flag(lab->cli, "private"))
-			spec.settings = "http.access: members\n";
 	}
 	spec.dir = dir ? dir : made;
 	if (!e)

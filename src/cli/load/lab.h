@@ -37,7 +37,7 @@ struct lab {
 
 /* Use the network in folder `running`, or else start one with `genesis`
  * (which gets the validators) in `dir`, or NULL for a folder that is removed
- * at the end. With --http its last node is an observer. */
+ * at the end. With --http, load_http_describe() selects its observers. */
 enum err lab_open(struct lab *lab, struct cli *cli, const char *running,
 		  const char *dir, struct genesis *genesis,
 		  struct err_text *text) MUST_USE;

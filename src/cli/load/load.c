@@ -58,15 +58,18 @@ static enum err take_http_options(struct load *l)
 	static const char *const OTHERS[] = {"network",	  "rate",
 					     "txs",	  "ballots-per-tx",
 					     "in-flight", "limit"};
+	static const char *const SITE[] = {"private", "observers", "proxy",
+					   "upstream", NULL};
 	struct cli *cli = l->cli;
 	enum err e;
 
 	if (!l->http && (cli_flag(cli, "tls") || cli_flag(cli, "slow-readers")))
 		return err_set(&l->text, ERR_USAGE,
 			       "--tls and --slow-readers require --http");
-	if (!l->http && cli_flag(cli, "private"))
-		return err_set(&l->text, ERR_USAGE,
-			       "--private requires --http");
+	for (const char *const *name = SITE; !l->http && *name; name++)
+		if (cli_flag(cli, *name))
+			return err_set(&l->text, ERR_USAGE,
+				       "--%s requires --http", *name);
 	if (!l->http)
 		return ERR_OK;
 	for (size_t i = 0; i < sizeof(OTHERS) / sizeof(OTHERS[0]); i++)
@@ -78,7 +81,9 @@ static enum err take_http_options(struct load *l)
 				       OTHERS[i]);
 	l->total = l->clients;
 	e = cli_number(cli, "slow-readers", 40000, &l->slow_readers, &l->text);
-	return e ? e : load_http_prepare(l->clients, l->slow_readers, &l->text);
+	return e ? e
+		 : load_http_prepare(cli, l->clients, l->slow_readers,
+				     &l->text);
 }
 
 /* At a fixed rate, clients are scattered over the validators. In round-robin
@@ -810,6 +815,16 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"private", NULL, false,
 	 "With --http, use a members-only site, to which each user sends a "
 	 "read pass"},
+	{"observers", "N", false,
+	 "With --http, divide the users among this many observers, and report "
+	 "their total CPU time and memory (default: 1)"},
+	{"proxy", "URL", false,
+	 "With --http, connect through your reverse proxy at "
+	 "https://127.0.0.1:PORT. The first validator then serves the users, "
+	 "as "
+	 "after setup"},
+	{"upstream", "ADDRESS", false,
+	 "With --proxy, listen for the proxy's requests at 127.0.0.1:PORT"},
 	{"slow-readers", "N", false,
 	 "With --http, number of additional streams that subscribe to all "
 	 "events but never read them (default: 0)"},
@@ -854,6 +869,7 @@ static const struct cli_field LOAD_OUTPUT[] = {
 	OUT("cpu_s_of{}", VARIES),
 	OUT("rss_mb", VARIES),
 	OUT("peak_rss_mb", VARIES),
+	OUT("start_rss_mb", VARIES),
 	OUT_END,
 };
 

@@ -2,6 +2,7 @@
 
 #include "cli/core/process.h"
 #include "cli/core/render.h"
+#include "cli/load/http_groups.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -12,14 +13,88 @@
 
 #define SPARE_FILES 256u
 
-/* Each user needs a stream, and recently active users need a second
- * connection. */
-enum err load_http_prepare(uint64_t people, uint64_t slow_readers,
+static enum err take_sites(const struct cli *cli, uint64_t *count,
 			   struct err_text *text)
 {
-	uint64_t needed = people + people * 3 / 4 + slow_readers + SPARE_FILES;
-	struct rlimit files = {0, 0};
+	const enum err e =
+		cli_number(cli, "observers", HTTP_GROUPS_MAX, count, text);
 
+	if (!e && *count == 0)
+		return err_set(text, ERR_USAGE,
+			       "--observers must be at least 1");
+	if (!e && cli_flag(cli, "proxy") != cli_flag(cli, "upstream"))
+		return err_set(text, ERR_USAGE,
+			       "--proxy and --upstream require each other");
+	if (!e && cli_flag(cli, "proxy") &&
+	    (cli_flag(cli, "observers") || cli_flag(cli, "tls")))
+		return err_set(text, ERR_USAGE,
+			       "--observers and --tls cannot be used with "
+			       "--proxy, which forwards plain HTTP to the "
+			       "first validator");
+	return e;
+}
+
+/* The text is copied into config.yaml, so nothing else may be in it. */
+static bool is_loopback_address(const char *address)
+{
+	static const char HOST[] = "127.0.0.1:";
+	uint64_t port;
+
+	return strncmp(address, HOST, strlen(HOST)) == 0 &&
+	       parse_u64(address + strlen(HOST), &port) && port > 0 &&
+	       port <= UINT16_MAX;
+}
+
+static const char *proxy_address(const char *url)
+{
+	if (strncmp(url, "https://", strlen("https://")) == 0)
+		return url + strlen("https://");
+	return strncmp(url, "http://", strlen("http://")) == 0
+		       ? url + strlen("http://")
+		       : "";
+}
+
+enum err load_http_describe(struct network_spec *spec,
+			    char settings[LOAD_HTTP_SETTINGS_BYTES],
+			    const struct cli *cli, struct err_text *text)
+{
+	const char *proxy = cli_option(cli, "proxy");
+	const char *access =
+		cli_flag(cli, "private") ? "http.access: members\n" : "";
+	uint64_t observers = 1;
+	const enum err e = take_sites(cli, &observers, text);
+
+	spec->observers = proxy ? 0 : (uint32_t)observers;
+	spec->tls = cli_flag(cli, "tls");
+	spec->settings = access;
+	if (e || !proxy)
+		return e;
+	spec->http_listen = cli_option(cli, "upstream");
+	if (!is_loopback_address(proxy_address(proxy)) ||
+	    !is_loopback_address(spec->http_listen))
+		return err_set(text, ERR_USAGE,
+			       "--proxy must have the form "
+			       "https://127.0.0.1:PORT, and --upstream the "
+			       "form 127.0.0.1:PORT");
+	snprintf(settings, LOAD_HTTP_SETTINGS_BYTES,
+		 "%shttp.hosts: \"%s\"\nhttp.trusted_proxies: 127.0.0.1\n",
+		 access, proxy_address(proxy));
+	spec->settings = settings;
+	return ERR_OK;
+}
+
+/* Each user needs a stream, and recently active users need a second
+ * connection. */
+enum err load_http_prepare(const struct cli *cli, uint64_t people,
+			   uint64_t slow_readers, struct err_text *text)
+{
+	struct rlimit files = {0, 0};
+	uint64_t sites = 1, needed;
+	const enum err e = take_sites(cli, &sites, text);
+
+	if (e)
+		return e;
+	needed = people / sites * 7 / 4 + slow_readers + SPARE_FILES;
 	getrlimit(RLIMIT_NOFILE, &files);
 	files.rlim_cur = files.rlim_max;
 	if (files.rlim_max >= needed && setrlimit(RLIMIT_NOFILE, &files) == 0)
@@ -41,8 +116,15 @@ uint32_t load_http_choice(uint64_t number)
 
 /* --- Resource usage --- */
 
+/* The nodes that serve the users. */
+struct sites {
+	const struct network_node *nodes;
+	uint32_t count;
+};
+
 struct usage {
 	uint64_t nodes_us, observer_us, own_us;
+	double peak_mb; /* summed over the sites */
 };
 
 static uint64_t cpu_us_of(pid_t pid)
@@ -50,12 +132,6 @@ static uint64_t cpu_us_of(pid_t pid)
 	struct process_facts facts;
 
 	return process_facts(&facts, pid) ? facts.cpu_us : 0;
-}
-
-static struct usage usage_now(const struct network *net, pid_t observer)
-{
-	return (struct usage){network_cpu_us(net), cpu_us_of(observer),
-			      cpu_us_of(getpid())};
 }
 
 static json_t *cpu_value(struct usage before, struct usage after)
@@ -69,10 +145,10 @@ static json_t *cpu_value(struct usage before, struct usage after)
 }
 
 /* Peak resident memory, as reported by the kernel. */
-static json_t *peak_mb_value(pid_t pid)
+static double peak_mb_of(pid_t pid)
 {
 	static const char NAME[] = "VmHWM:";
-	json_t *value = json_null();
+	double value = 0;
 	char line[256];
 	FILE *status;
 
@@ -82,10 +158,41 @@ static json_t *peak_mb_value(pid_t pid)
 		return value;
 	while (fgets(line, sizeof(line), status))
 		if (strncmp(line, NAME, strlen(NAME)) == 0)
-			value = json_real(strtod(line + strlen(NAME), NULL) /
-					  1024);
+			value = strtod(line + strlen(NAME), NULL) / 1024;
 	fclose(status);
 	return value;
+}
+
+static uint64_t us_of(struct timeval t)
+{
+	return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_usec;
+}
+
+static struct usage usage_now(const struct network *net, struct sites sites)
+{
+	struct usage u = {.nodes_us = network_cpu_us(net),
+			  .own_us = cpu_us_of(getpid())};
+	struct rusage groups;
+
+	if (getrusage(RUSAGE_CHILDREN, &groups) == 0)
+		u.own_us += us_of(groups.ru_utime) + us_of(groups.ru_stime);
+	for (uint32_t i = 0; i < sites.count; i++) {
+		u.observer_us += cpu_us_of(sites.nodes[i].pid);
+		u.peak_mb += peak_mb_of(sites.nodes[i].pid);
+	}
+	return u;
+}
+
+/* Without observers, the first validator serves the users. */
+static struct sites sites_of(const struct network *net)
+{
+	uint32_t first = net->count;
+
+	while (net->nodes[first - 1].observer)
+		first--;
+	return first == net->count
+		       ? (struct sites){net->nodes, 1}
+		       : (struct sites){net->nodes + first, net->count - first};
 }
 
 /* --- Results --- */
@@ -139,21 +246,25 @@ static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 enum err load_http_run(json_t **figures, const struct lab *lab,
 		       struct http_users_plan *plan, struct err_text *text)
 {
-	const uint32_t last = lab->net->count - 1;
-	const struct network_node *observer = &lab->net->nodes[last];
-	const struct usage before = usage_now(lab->net, observer->pid);
+	const struct sites sites = sites_of(lab->net);
+	const struct usage before = usage_now(lab->net, sites);
+	const char *proxy = cli_option(lab->cli, "proxy");
+	const char *urls[HTTP_GROUPS_MAX] = {NULL};
+	struct usage after;
 	struct http_users_report report;
 	json_t *o = json_object(), *tally;
 	enum err e;
 
-	plan->url = observer->http;
-	e = http_users_run(&report, plan, text);
-	json_put(o, "url", json_cstring(plan->url));
+	for (uint32_t i = 0; i < sites.count; i++)
+		urls[i] = proxy ? proxy : sites.nodes[i].http;
+	e = http_groups_run(&report, plan, urls, sites.count, text);
+	json_put(o, "url", json_cstring(urls[0]));
 	json_put(o, "clients", json_count(plan->ballots->count));
 	json_put(o, "slow_readers", json_count(plan->slow_readers));
 	put_report(o, &report);
 	if (!e)
-		e = lab_call(lab, last, "tally.get",
+		e = lab_call(lab, (uint32_t)(sites.nodes - lab->net->nodes),
+			     "tally.get",
 			     cli_params_number("proposal", plan->proposal),
 			     &tally, text);
 	if (e) {
@@ -162,10 +273,11 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 	}
 	put_verdict(o, tally, plan->ballots->count);
 	json_decref(tally);
-	json_put(o, "peak_rss_mb", peak_mb_value(observer->pid));
-	json_put(o, "cpu_s_of",
-		 cpu_value(before, usage_now(lab->net, observer->pid)));
+	after = usage_now(lab->net, sites);
+	json_put(o, "peak_rss_mb", json_real(after.peak_mb));
+	json_put(o, "cpu_s_of", cpu_value(before, after));
 	json_put(o, "unknown", json_count(report.unknown));
+	json_put(o, "start_rss_mb", json_real(before.peak_mb));
 	*figures = o;
 	return ERR_OK;
 }

@@ -3,6 +3,7 @@
 import os
 
 from lib.assertions import expect
+from lib.founders import free_ports
 from lib.network import CommandLine, refuses
 
 
@@ -64,6 +65,12 @@ def test_load_leaves_nothing(context):
         (["--network", place], 5, "contains no test network"),
         (["--clients", "1", "--txs", "20000"], 3, "increase --clients"),
         (["--tls"], 3, "require --http"),
+        (["--observers", "2"], 3, "--observers requires --http"),
+        (["--http", "--observers", "0"], 3, "--observers must be at least 1"),
+        (["--http", "--upstream", "127.0.0.1:1"], 3, "require each other"),
+        (["--http", "--tls", "--proxy", "x", "--upstream", "x"], 3, "cannot be used with --proxy"),
+        (["--http", "--clients", "1", "--proxy", "127.0.0.1:1", "--upstream", "127.0.0.1:1"], 3,
+         "--proxy must have the form"),
         (["--http", "--network", place], 3, "--network cannot be used with --http"),
         (["--clients", "2", "--validators", "0"], 3, "1 to 128 validators"),
     ])
@@ -75,8 +82,12 @@ def test_load_leaves_nothing(context):
 
 def test_load_http(context):
     """Every ballot that simulated users send over HTTP or HTTPS is counted and has a
-    receipt, even while slow readers are connected, and also on a private site."""
-    for scheme, words in (("http", []), ("https", ["--tls", "--private"])):
+    receipt, even while slow readers are connected, and also on a private site
+    with two observers."""
+    # A proxy that changes nothing is the same as no proxy.
+    address = f"127.0.0.1:{free_ports(1)[0]}"
+    for scheme, words in (("http", ["--proxy", f"http://{address}", "--upstream", address]),
+                          ("https", ["--tls", "--private", "--observers", "2"])):
         told = CommandLine(context.build).cli(
             "load", "--http", "--validators", "1", "--clients", "100",
             "--seconds", "2", "--slow-readers", "5", *words, expect=0,
