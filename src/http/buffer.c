@@ -1,5 +1,6 @@
 #include "http/buffer.h"
 
+#include "admin/json/writer.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "crypto/hash.h"
@@ -59,17 +60,18 @@ void buffer_print(struct buffer *b, const char *format, ...)
 	free(text);
 }
 
-static int add_piece(const char *piece, size_t size, void *b)
+void buffer_add_text(struct buffer *b, const char *text)
 {
-	buffer_add(b, piece, size);
-	return 0;
+	buffer_add(b, text, strlen(text));
 }
 
 void buffer_add_json(struct buffer *b, const json_t *value)
 {
-	int failed = json_dump_callback(value, add_piece, b, JSON_COMPACT);
+	struct json_writer w = {NULL, 0, 0};
 
-	assert(!failed);
+	json_write(&w, value);
+	buffer_add(b, w.data, w.size);
+	free(w.data);
 }
 
 void buffer_consume(struct buffer *b, size_t size)

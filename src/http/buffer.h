@@ -24,6 +24,7 @@ struct buffer *buffer_share(struct buffer *b);
 void buffer_drop(struct buffer **b);
 
 void buffer_add(struct buffer *b, const void *data, size_t size);
+void buffer_add_text(struct buffer *b, const char *text);
 void buffer_print(struct buffer *b, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 void buffer_add_json(struct buffer *b, const json_t *value);

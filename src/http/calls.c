@@ -307,7 +307,9 @@ void calls_ask(struct calls *calls, struct waiter *waiter,
 	enum err e = ERR_NOT_READY;
 
 	assert(!waiter->call);
-	buffer_print(text, "\"method\":\"%s\",\"params\":", question->method);
+	buffer_add_text(text, "\"method\":\"");
+	buffer_add_text(text, question->method);
+	buffer_add_text(text, "\",\"params\":");
 	buffer_add_json(text, question->params);
 	json_decref(question->params);
 	if (text->size > HTTP_BODY_BYTES)
@@ -379,6 +381,17 @@ static bool take_result(struct calls *all, const char *line, size_t size)
 	return true;
 }
 
+/* Almost every call causes this notification, so it is not parsed either. */
+static bool take_count(struct calls *all, const char *line)
+{
+	static const char START[] = PUBLIC_TAKEN_START;
+
+	if (strncmp(line, START, strlen(START)) != 0)
+		return false;
+	on_taken(all, strtoull(line + strlen(START), NULL, 10));
+	return true;
+}
+
 static void take_other(struct calls *all, const char *line)
 {
 	json_t *o = json_loads(line, JSON_ALLOW_NUL, NULL);
@@ -387,8 +400,6 @@ static void take_other(struct calls *all, const char *line)
 
 	if (error) {
 		take_answer(all, json_get_number(o, "id"), wrap_error(error));
-	} else if (strcmp(json_get_text(o, "method"), PUBLIC_TAKEN) == 0) {
-		on_taken(all, json_get_number(params, "lines"));
 	} else {
 		assert(strcmp(json_get_text(o, "method"), PUBLIC_NOTICE) == 0);
 		all->hooks.notice(all->hooks.arg, params);
@@ -400,7 +411,7 @@ static void on_line(void *all, const char *line, size_t size)
 {
 	if (!line)
 		calls_attach(all, -1);
-	else if (!take_result(all, line, size))
+	else if (!take_result(all, line, size) && !take_count(all, line))
 		take_other(all, line);
 }
 

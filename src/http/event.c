@@ -152,9 +152,9 @@ void event_init(struct event *event, const json_t *value)
 		event->place = place_of(value);
 		place_write_id(event->text, place_after(event->place));
 	}
-	buffer_print(event->text, "data: ");
+	buffer_add_text(event->text, "data: ");
 	buffer_add_json(event->text, value);
-	buffer_print(event->text, "\n\n");
+	buffer_add_text(event->text, "\n\n");
 }
 
 json_t *page_params(uint64_t types, struct place from)

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -161,6 +162,14 @@ static void on_writable(struct ev_loop *loop, ev_io *w, int events)
 	conn_flush(c);
 }
 
+static void report_taken(struct admin_conn *c, unsigned lines)
+{
+	char line[sizeof(PUBLIC_TAKEN_START "4294967295}}\n")];
+
+	snprintf(line, sizeof(line), PUBLIC_TAKEN_START "%u}}\n", lines);
+	conn_write(c, line, strlen(line));
+}
+
 /* Answer the lines that are whole. Returns false when more of them are left
  * for the next turn, so that one client cannot hold the loop. */
 static bool take_lines(struct admin_conn *c)
@@ -193,8 +202,7 @@ static bool take_lines(struct admin_conn *c)
 			break;
 	}
 	if (c->is_public && lines > 0)
-		rpc_notify(c, PUBLIC_TAKEN,
-			   json_pack("{s:i}", "lines", (int)lines));
+		report_taken(c, lines);
 	if (start > 0) {
 		memmove(c->in, c->in + start, c->in_size - start);
 		c->in_size -= start;

@@ -30,8 +30,9 @@
 /* The only field of a PUBLIC_NOTICE that ends grants: an array of keys that
  * have lost access, or true if all keys must be looked up again. */
 #define PUBLIC_REVOKED "revoked"
-/* Notification {lines}: the number of additional requests that were read. */
-#define PUBLIC_TAKEN "public.taken"
+/* Start of the notification with the number of additional requests that were
+ * read. The number and two closing braces follow. */
+#define PUBLIC_TAKEN_START "{\"method\":\"public.taken\",\"params\":{\"lines\":"
 /* Notification: an event that belongs to no block. */
 #define PUBLIC_NOTICE "public.notice"
 

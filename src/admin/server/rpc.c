@@ -1,6 +1,7 @@
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
+#include "admin/json/writer.h"
 #include "admin/methods/state_methods.h"
 #include "base/json_bounds.h"
 #include "base/limits.h"
@@ -23,19 +24,19 @@ static rpc_handler *const HANDLERS[RPC_METHOD_COUNT] = {
 #undef RPC_HANDLER
 };
 
+static void write_line(struct admin_conn *c, struct json_writer *w)
+{
+	json_write_raw(w, "\n");
+	conn_write(c, w->data, w->size);
+	free(w->data);
+}
+
 static void write_json(struct admin_conn *c, const json_t *value)
 {
-	char *text = json_dumps(value, JSON_COMPACT);
-	size_t size;
+	struct json_writer w = {NULL, 0, 0};
 
-	if (!text) {
-		conn_kill(c);
-		return;
-	}
-	size = strlen(text);
-	text[size] = '\n';
-	conn_write(c, text, size + 1);
-	free(text);
+	json_write(&w, value);
+	write_line(c, &w);
 }
 
 static json_t *id_value(const struct rpc_id *id)
@@ -49,18 +50,20 @@ static json_t *id_value(const struct rpc_id *id)
 
 void rpc_answer(struct admin_conn *c, const struct rpc_id *id, json_t *result)
 {
-	json_t *line;
+	struct json_writer w = {NULL, 0, 0};
 
 	if (!id->present) {
 		json_decref(result);
 		return;
 	}
-	line = json_object();
-	json_put(line, "jsonrpc", json_string("2.0"));
-	json_put(line, "id", id_value(id));
-	json_put(line, "result", result ? result : json_object());
-	write_json(c, line);
-	json_decref(line);
+	json_write_raw(&w, "{\"jsonrpc\":\"2.0\",\"id\":");
+	json_write_raw(&w, id->text);
+	json_write_raw(&w, ",\"result\":");
+	if (result)
+		json_write(&w, result);
+	json_write_raw(&w, result ? "}" : "{}}");
+	write_line(c, &w);
+	json_decref(result);
 }
 
 void rpc_notify(struct admin_conn *c, const char *method, json_t *params)

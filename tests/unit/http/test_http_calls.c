@@ -98,9 +98,7 @@ static void answer(int id)
 
 static void take(int lines)
 {
-	dprintf(node,
-		"{\"method\":\"" PUBLIC_TAKEN "\",\"params\":{\"lines\":%d}}\n",
-		lines);
+	dprintf(node, PUBLIC_TAKEN_START "%d}}\n", lines);
 }
 
 /* Replaces base/clock at link time, so that cached responses do not expire by
