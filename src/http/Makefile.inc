@@ -30,6 +30,7 @@ libhttp_a_SOURCES = \
 	src/http/mhd.c src/http/mhd.h \
 	src/http/news.c src/http/news.h \
 	src/http/openapi.c \
+	src/http/packets.c \
 	src/http/params.c src/http/params.h \
 	src/http/power_limit.c src/http/power_limit.h \
 	src/http/passes.c src/http/passes.h \
@@ -68,6 +69,11 @@ TESTS += test_http_calls
 test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
 test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
 test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_tls_x25519
+TESTS += test_tls_x25519
+test_tls_x25519_SOURCES = tests/unit/crypto/test_tls_x25519.c src/crypto/tls_x25519.c
+test_tls_x25519_LDADD = $(CRYPTO_LIBS) $(MICROHTTPD_LIBS) $(CMOCKA_LIBS) -ldl
 
 check_PROGRAMS += test_passes
 TESTS += test_passes

@@ -181,6 +181,8 @@ static bool listen_at(int fd, const struct addrinfo *a)
 	/* Accepted sockets inherit this option. It limits the kernel memory
 	 * used by a client that does not read. */
 	set_option(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, UNSENT_BYTES);
+	/* Otherwise a piece of a TLS handshake can wait a round trip. */
+	set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1);
 	return bind(fd, a->ai_addr, a->ai_addrlen) == 0 &&
 	       listen(fd, SOMAXCONN) == 0;
 }

@@ -192,6 +192,7 @@ void connection_free(struct connection *c)
 
 	connection_set_idle(c, false);
 	release(c);
+	buffer_drop(&c->unsent);
 	ev_timer_stop(s->loop, &c->deadline);
 	client_leave(&s->clients, &c->client, clock_mono_ms());
 	DL_DELETE(s->connections, c);

@@ -38,6 +38,7 @@ void handshake_begin(struct connection *c)
 				    TLS_TICKET_KEY_BYTES};
 
 	gnutls_session_ticket_enable_server(session_of(c), &key);
+	packets_begin(c, session_of(c));
 	ev_init(&c->handshake, on_ready);
 	c->handshake.data = c;
 }

@@ -79,21 +79,22 @@ void reply_with(struct request *r, unsigned status, const char *type,
 	assert(response && !r->response);
 	r->status = status;
 	r->response = response;
-	reply_header(r, "Content-Type", type);
-	reply_header(r, "Cache-Control",
-		     is_private && !is_open_file ? "private, no-store"
-						 : "no-cache");
-	reply_header(r, "X-Content-Type-Options", "nosniff");
-	reply_header(r, "Content-Security-Policy",
-		     "default-src 'none'; frame-ancestors 'none'");
+	MHD_add_response_header(response, "Content-Type", type);
+	MHD_add_response_header(
+		response, "Cache-Control",
+		is_private && !is_open_file ? "private, no-store" : "no-cache");
+	MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
+	MHD_add_response_header(response, "Content-Security-Policy",
+				"default-src 'none'; frame-ancestors 'none'");
 	if (r->connection->server->tls)
-		reply_header(r, "Strict-Transport-Security",
-			     "max-age=31536000");
+		MHD_add_response_header(response, "Strict-Transport-Security",
+					"max-age=31536000");
 	/* There are no cookies and no sessions: only signatures authorise. */
 	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS) {
-		reply_header(r, "Access-Control-Allow-Origin", "*");
-		reply_header(
-			r, "Access-Control-Expose-Headers",
+		MHD_add_response_header(response, "Access-Control-Allow-Origin",
+					"*");
+		MHD_add_response_header(
+			response, "Access-Control-Expose-Headers",
 			is_private ? "ETag, Retry-After, WWW-Authenticate, Date"
 				   : "ETag, Retry-After");
 	}
@@ -129,6 +130,7 @@ static void reply_bytes(struct request *r, unsigned status, const char *type,
 		r, status, type,
 		MHD_create_response_from_buffer_with_free_callback_cls(
 			body->size, body->data, drop_body, buffer_share(body)));
+	r->has_body = body->size > 0 && status != MHD_HTTP_NOT_MODIFIED;
 	if (has_etag)
 		reply_header(r, "ETag", buffer_etag(body));
 	connection_allow(r->connection, body->size);

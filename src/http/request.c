@@ -219,6 +219,7 @@ static enum MHD_Result send_reply(struct request *r)
 	enum MHD_Result queued =
 		MHD_queue_response(r->connection->mhd, r->status, r->response);
 
+	r->connection->keeps_next = r->has_body && strcmp(r->verb, "HEAD") != 0;
 	metrics_on_reply(r);
 	log_debug(HTTP, "%s: %u", r->route->path, r->status);
 	MHD_destroy_response(r->response);

@@ -16,6 +16,7 @@
 #include "http/tls.h"
 #include "monitor/readings.h"
 
+#include <gnutls/gnutls.h>
 #include <microhttpd.h>
 #include <pthread.h>
 
@@ -85,6 +86,10 @@ struct connection {
 	bool is_proxy, is_idle, is_suspended, is_dropped;
 	struct client *client; /* for a proxy: the current request's client */
 	struct buffer *held;
+	/* With TLS (packets.c). Set `keeps_next` only if at least two more
+	 * records follow, because the first waits for the second. */
+	struct buffer *unsent;
+	bool keeps_next, is_corked;
 	ev_timer deadline;
 	ev_io handshake;
 	struct connection *prev_greeting,
@@ -121,6 +126,7 @@ struct request {
 	struct waiter waiter;
 	void (*done)(void *r, const struct answer *answer); /* of its call */
 	unsigned status;
+	bool has_body;		       /* of the response */
 	struct MHD_Response *response; /* until passed to the library */
 	/* State of the route's handler, released when the request ends. */
 	void *state;
@@ -165,6 +171,11 @@ void handshake_begin(struct connection *c);
  * over. */
 bool handshake_wait(struct connection *c);
 void handshake_resume(struct connection *c);
+
+/* --- packets.c --- */
+void packets_begin(struct connection *c, gnutls_session_t session);
+/* Send the output of the handshake. Call this after each run of the library. */
+void packets_flush(struct connection *c);
 
 /* --- connection.c --- */
 /* Returns NULL if the client has too many connections or opens them too

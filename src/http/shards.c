@@ -102,6 +102,7 @@ static void run(struct shard *shard)
 	MHD_run(shard->daemon);
 	for (struct connection *c = shard->greeting, *next; c; c = next) {
 		next = c->next_greeting;
+		packets_flush(c);
 		if (!handshake_wait(c))
 			end_greeting(shard, c);
 	}

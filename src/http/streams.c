@@ -14,6 +14,7 @@
 #include <utlist.h>
 
 #define SLICE_STREAMS	24u
+#define SLICE_TALLIES	6u
 #define SLICE_PAUSE_S	0.002
 #define KEEP_ALIVE_MS	20000u /* plus up to 50% of jitter */
 #define RETRY_MS	1000u
@@ -28,6 +29,7 @@
 enum stream_state {
 	STREAM_WRITING,	  /* the library is sending its output */
 	STREAM_LISTENING, /* at the feed's end, in the audience */
+	STREAM_WATCHING,  /* the same, and waits for tallies */
 	STREAM_DUE,	  /* has more to write, and waits for its slice */
 	STREAM_BEHIND,	  /* waits to fetch a page from the store */
 	STREAM_FETCHING,
@@ -59,6 +61,7 @@ struct streams {
 	struct audience audience;
 	struct stream *in[STREAM_STATES];
 	uint32_t count, tally_listeners;
+	uint32_t unswept;   /* watching streams that may lack a tally */
 	struct waiter page; /* of the one stream that is fetching */
 	uint64_t page_round;
 	ev_timer slice;
@@ -74,6 +77,22 @@ static uint32_t random_below(uint32_t bound)
 
 /* --- States --- */
 
+static bool wants_tallies(const struct stream *s)
+{
+	return s->listener.filter.types >> EVENT_TALLY & 1;
+}
+
+static bool is_in_audience(const struct stream *s)
+{
+	return s->state == STREAM_LISTENING || s->state == STREAM_WATCHING;
+}
+
+static void plan_slice(struct streams *all)
+{
+	if (!ev_is_active(&all->slice))
+		ev_timer_again(all->loop, &all->slice);
+}
+
 static void leave_state(struct stream *s)
 {
 	struct streams *all = s->all;
@@ -81,12 +100,14 @@ static void leave_state(struct stream *s)
 	DL_DELETE(all->in[s->state], s);
 	if (s->state == STREAM_FETCHING)
 		calls_cancel(all->calls, &all->page);
-	if (s->state == STREAM_LISTENING) {
-		/* No event since it began listening matched its filter. */
+	if (is_in_audience(s)) {
+		/* No event since it began listening matched its filter, except
+		 * perhaps a tally. */
 		const struct cursor end = feed_end(all->feed);
 
 		audience_leave(&all->audience, &s->listener);
-		s->cursor.next_notice = end.next_notice;
+		if (s->state == STREAM_LISTENING)
+			s->cursor.next_notice = end.next_notice;
 		if (place_is_before(s->cursor.next, end.next))
 			s->cursor.next = end.next;
 	}
@@ -101,10 +122,10 @@ static void set_state(struct stream *s, enum stream_state state)
 	DL_APPEND(all->in[state], s);
 	if (state == STREAM_WRITING)
 		connection_resume(s->connection);
-	else if (state == STREAM_LISTENING)
+	else if (is_in_audience(s))
 		audience_join(&all->audience, &s->listener);
-	else if (!ev_is_active(&all->slice))
-		ev_timer_again(all->loop, &all->slice);
+	else
+		plan_slice(all);
 }
 
 static void wake(void *arg, bool is_personal)
@@ -241,6 +262,26 @@ static void fetch_page(struct stream *s)
 
 /* --- Writing --- */
 
+static void gather(struct stream *s);
+
+/* Tallies are due for most streams at the same moment, and writing them all
+ * quickly would delay requests. A few streams therefore get theirs in each
+ * slice. The others stay in the audience, so other events do not wait. */
+static void sweep(struct streams *all)
+{
+	for (unsigned i = 0; i < SLICE_TALLIES && all->unswept > 0; i++) {
+		struct stream *s = all->in[STREAM_WATCHING];
+
+		all->unswept = s ? all->unswept - 1 : 0;
+		if (!s)
+			return;
+		set_state(s, STREAM_WATCHING); /* last, and at the feed's end */
+		gather(s);
+		if (s->connection->held)
+			set_state(s, STREAM_WRITING);
+	}
+}
+
 /* The pause between slices leaves CPU time for requests and consensus. */
 static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 {
@@ -249,9 +290,10 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 	(void)events;
 	for (unsigned i = 0; i < SLICE_STREAMS && all->in[STREAM_DUE]; i++)
 		set_state(all->in[STREAM_DUE], STREAM_WRITING);
+	sweep(all);
 	if (all->in[STREAM_BEHIND] && !all->in[STREAM_FETCHING])
 		fetch_page(all->in[STREAM_BEHIND]);
-	if (all->in[STREAM_DUE] || all->in[STREAM_BEHIND])
+	if (all->in[STREAM_DUE] || all->in[STREAM_BEHIND] || all->unswept > 0)
 		ev_timer_again(loop, w);
 	else
 		ev_timer_stop(loop, w);
@@ -307,7 +349,8 @@ static ssize_t on_writable(void *arg, uint64_t offset, char *out, size_t room)
 	if (c->held)
 		set_state(s, STREAM_DUE);
 	else if (feed_has(s->all->feed, s->cursor.next))
-		set_state(s, STREAM_LISTENING);
+		set_state(s, wants_tallies(s) ? STREAM_WATCHING
+					      : STREAM_LISTENING);
 	else
 		set_state(s, STREAM_BEHIND);
 	connection_suspend(c);
@@ -321,7 +364,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	(void)loop;
 	(void)events;
 	s->owes_id = true;
-	if (s->state == STREAM_LISTENING || s->state == STREAM_RESTING)
+	if (is_in_audience(s) || s->state == STREAM_RESTING)
 		set_state(s, STREAM_DUE);
 }
 
@@ -341,6 +384,11 @@ static void on_event(void *arg, const struct event *event)
 {
 	struct streams *all = arg;
 
+	if (event->type == EVENT_TALLY) {
+		all->unswept = all->tally_listeners;
+		plan_slice(all);
+		return;
+	}
 	tallies_note(all->tallies, event, all->tally_listeners);
 	audience_tell(&all->audience, event, wake);
 }
@@ -386,11 +434,6 @@ void streams_notice(struct streams *streams, const json_t *event)
 }
 
 /* --- Opening and closing --- */
-
-static bool wants_tallies(const struct stream *s)
-{
-	return s->listener.filter.types >> EVENT_TALLY & 1;
-}
 
 static void stream_free(void *arg)
 {
@@ -477,6 +520,7 @@ enum err stream_serve(struct request *r, struct err_text *text)
 		   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN,
 						     BLOCK_BYTES, on_writable,
 						     r->state, NULL));
+	r->has_body = true; /* the greeting */
 	if (!r->connection->server->gate.is_private)
 		reply_header(r, "Cache-Control", "no-store");
 	reply_header(r, "X-Accel-Buffering", "no");

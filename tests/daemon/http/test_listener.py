@@ -21,7 +21,7 @@ from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
 from lib.inputs import key_of
-from lib.listener import Listener
+from lib.listener import Listener, read_to_end
 from lib.network import wait_until
 from lib.openapi import faults
 
@@ -179,6 +179,22 @@ def test_listener_calendar(context):
     expect("an unknown account", web.get("/api/calendar.ics?account=" + "1" * 64).status, 404)
 
 
+def heads_wait_only_for_a_body(web):
+    """With TLS, a head is sent together with its body. Responses without a body arrive
+    too, and so do many responses that fill the socket."""
+    path = "/api/council.get?proof=false"
+    first = web.get(path)
+    for verb, headers, status in (("HEAD", {}, 200), ("OPTIONS", {}, 204),
+                                  ("GET", {"If-None-Match": first.headers["ETag"]}, 304)):
+        expect(verb, web.ask(verb, path, headers=headers).status, status)
+    request = f"GET {path} HTTP/1.1\r\nHost: localhost\r\n"
+    with web.connect(window=1) as link:
+        link.sendall(((request + "\r\n") * 99 + request + "Connection: close\r\n\r\n").encode())
+        time.sleep(0.3)
+        responses = read_to_end(link).split(b"HTTP/1.1 200 OK")[1:]
+    expect("bodies", [each.split(b"\r\n\r\n")[1] for each in responses], [first.body] * 100)
+
+
 @pytest.mark.core
 def test_listener_tls(context):
     """The TLS certificate can be reloaded without interrupting streams, and an
@@ -187,6 +203,7 @@ def test_listener_tls(context):
     node, web = net.nodes[0], Listener(net.nodes[0])
     cert, key = (os.path.join(net.folder, name) for name in ("cert.pem", "key.pem"))
     stream = web.stream("types=proposal")
+    heads_wait_only_for_a_body(web)
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "90", "-subj",
          "/CN=new", "-addext", "subjectAltName=DNS:localhost,DNS:*.coop.example",

@@ -43,6 +43,8 @@ def test_listener_events(context):
     mine = f"types=ballot,proposal&account={bob}"
     own, later = one.stream(mine), one.stream(f"types=ballot,proposal&proposal={number + 1}")
     tallies, checkpoints = other.stream("types=tally"), other.stream("types=checkpoint")
+    # These are more than get a tally in one slice. Half of them filter it out.
+    watchers = [other.stream(f"types=tally,proposal&proposal={number + i % 2}") for i in range(20)]
     voters = ["alice_whale", "bob_dev", "charlie_user"]
     net.vote([str(number), "for"], voters)
     second = net.propose("alice_whale")
@@ -58,6 +60,10 @@ def test_listener_events(context):
     expect("a proposal's", later.until(is_last), events[-1:])
     tally = tallies.until(lambda e: e["tally"]["choices"]["for"]["voters"] == len(voters))[-1]
     expect("the tally", tally["tally"], net.nodes[0].rpc("proposal.get", proposal=number)["tally"])
+    for stream in watchers[::2]:
+        stream.until(lambda event: event.get("tally") == tally["tally"])
+    for stream in watchers[1::2]:
+        expect("another proposal's", {e["proposal"] for e in stream.until(is_last)}, {second})
     checkpoints.until(lambda event: "state_root" in event)
     net.nodes[0].stop()
     expect("a client that had read no event", take(other.stream("types=ballot", {
