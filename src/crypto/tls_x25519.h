@@ -2,7 +2,7 @@
  *
  * GnuTLS computes a key exchange with these two functions of Nettle, and has no
  * interface to replace them. They dominate a resumed handshake, and libsodium
- * is several times faster. The dynamic linker prefers a program's own
+ * takes half the time. The dynamic linker prefers a program's own
  * definitions, so only the daemon links this file. If GnuTLS stops calling the
  * functions, they have no effect.
  *
