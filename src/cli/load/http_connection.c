@@ -14,7 +14,11 @@
 
 #define READ_BYTES   32768u /* larger than a TLS record */
 #define ANSWER_BYTES (4u << 20)
-#define HEAD_BYTES   512u /* request head, excluding the path */
+#define HEAD_BYTES   640u /* request head, excluding the path */
+/* Without Accept-Encoding, Caddy requests gzip and decompresses the response,
+ * which then has no Content-Length. */
+#define COMMON_HEADERS                                                         \
+	"User-Agent: " USER_AGENT "\r\nAccept-Encoding: identity\r\n"
 /* The TLS version, group and cipher that browsers prefer. */
 #define TLS_PRIORITY                                                           \
 	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-GROUP-ALL:+GROUP-X25519:"              \
@@ -305,16 +309,16 @@ static void write_request(struct http_connection *link, const char *path,
 	link->buffer = mem_alloc(room);
 	if (body)
 		size = snprintf(link->buffer, room,
-				"POST %s HTTP/1.1\r\nHost: 127.0.0.1:%u\r\n"
-				"User-Agent: " USER_AGENT "\r\n"
+				"POST %s HTTP/1.1\r\nHost: "
+				"127.0.0.1:%u\r\n" COMMON_HEADERS
 				"Content-Type: application/json\r\n"
 				"Content-Length: %zu\r\n%s\r\n%s",
 				path, port, strlen(body), link->device->pass,
 				body);
 	else
 		size = snprintf(link->buffer, room,
-				"GET %s HTTP/1.1\r\nHost: 127.0.0.1:%u\r\n"
-				"User-Agent: " USER_AGENT "\r\n%s\r\n",
+				"GET %s HTTP/1.1\r\nHost: "
+				"127.0.0.1:%u\r\n" COMMON_HEADERS "%s\r\n",
 				path, port, link->device->pass);
 	link->size = (size_t)size;
 }
