@@ -1,6 +1,7 @@
 #include "governance/voting/ballots.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "base/prefetch.h"
 #include "crypto/table_hash.h"
 #include "governance/voting/mark_store.h"
@@ -18,6 +19,10 @@ _Static_assert(LIMIT_ACCOUNTS <= 1u << 24 && RECORDED_CHOICES < 8 &&
 #define POSITION_MASK ((UINT32_C(1) << POSITION_BITS) - 1)
 _Static_assert(LIMIT_ACCOUNTS <= POSITION_MASK + 1, "a slot holds a position");
 
+/* Ballots moved to a doubled table with each new ballot. Moving all at once
+ * would take time in proportion to the size of the vote. */
+#define MOVES_A_BALLOT 16u
+
 void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
 		uint32_t changes)
 {
@@ -26,10 +31,19 @@ void ballot_set(struct governance_ballot *b, uint32_t account, uint32_t choice,
 	b->changes = changes & 31u;
 }
 
+static void release_old_slots(struct ballots *b)
+{
+	if (b->old_slots)
+		mem_release(b->old_slots,
+			    b->slot_count / 2 * sizeof(*b->slots));
+	b->old_slots = NULL;
+}
+
 void ballots_fini(struct ballots *b)
 {
 	mem_release(b->list, b->capacity * sizeof(*b->list));
 	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
+	release_old_slots(b);
 	free(b->hidden);
 	mark_store_free(&b->marks);
 	memset(b, 0, sizeof(*b));
@@ -84,24 +98,33 @@ static void make_room(struct ballots *b)
 		ballots_reserve(b, b->count ? 2 * b->count : 16);
 	if (b->count + 1 <= b->slot_count / 4 * 3)
 		return;
-	mem_release(b->slots, b->slot_count * sizeof(*b->slots));
+	assert(b->unmoved == 0);
+	b->old_slots = b->slots;
+	b->unmoved = b->count;
 	b->slot_count = b->slot_count ? 2 * b->slot_count : 32;
 	b->slots = mem_alloc(b->slot_count * sizeof(*b->slots));
-	for (uint32_t i = 0; i < b->count; i++)
-		enter(b, i);
+}
+
+static void move_some(struct ballots *b)
+{
+	for (uint32_t i = 0; i < MOVES_A_BALLOT && b->unmoved > 0; i++)
+		enter(b, --b->unmoved);
+	if (b->unmoved == 0)
+		release_old_slots(b);
 }
 
 struct governance_ballot *ballots_add(struct ballots *b,
 				      const struct governance_ballot *ballot)
 {
 	make_room(b);
+	move_some(b);
 	b->list[b->count++] = *ballot;
 	enter(b, b->count - 1);
 	return &b->list[b->count - 1];
 }
 
-struct governance_ballot *ballots_find(const struct ballots *b,
-				       uint32_t account)
+static struct governance_ballot *search(const struct ballots *b,
+					uint32_t account)
 {
 	if (b->slot_count == 0)
 		return NULL;
@@ -114,6 +137,19 @@ struct governance_ballot *ballots_find(const struct ballots *b,
 			return held;
 	}
 	return NULL;
+}
+
+struct governance_ballot *ballots_find(const struct ballots *b,
+				       uint32_t account)
+{
+	struct governance_ballot *held = search(b, account);
+
+	if (held || !b->old_slots)
+		return held;
+	return search(&(struct ballots){.list = b->list,
+					.slots = b->old_slots,
+					.slot_count = b->slot_count / 2},
+		      account);
 }
 
 void ballots_fetch(const struct ballots *const *each, uint32_t count,

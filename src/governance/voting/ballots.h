@@ -14,7 +14,11 @@ struct ballots {
 	uint32_t count;
 	uint32_t capacity;
 	uint32_t *slots; /* Owned; tag and position, open addressing; 0: free */
-	uint32_t slot_count;	  /* a power of two, or 0 */
+	uint32_t slot_count; /* a power of two, or 0 */
+	/* Owned. After the table has doubled, the previous table still finds
+	 * the ballots below position `unmoved`. NULL when that is 0. */
+	uint32_t *old_slots;
+	uint32_t unmoved;
 	struct mark_store *marks; /* Owned; NULL in an ordinary vote. */
 	/* Owned; by position. NULL in a public vote. */
 	struct hidden_ballot *hidden;
