@@ -131,6 +131,8 @@ struct parts {
 	uint64_t
 		stored[SECRET_ROW_LISTS]; /* a bit for each part in the state */
 	uint32_t pending[SECRET_ROW_LISTS * TRUSTEE_PARTS_MAX];
+	/* Computed as parts arrive, so that closing does not read them all. */
+	struct hash hashes[SECRET_ROW_LISTS * TRUSTEE_PARTS_MAX];
 	struct verifier verifier;
 	struct group_scalar weights[DKG_THRESHOLD_MAX]; /* of the decryptions */
 	struct tally tally; /* of the plaintexts so far */

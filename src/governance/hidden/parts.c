@@ -102,6 +102,7 @@ void parts_flush(struct writer *w, struct entry *e, uint32_t index)
 	const struct bytes record = record_of(e, index);
 
 	e->parts->pending[index] = 0;
+	secret_part_hash(&e->parts->hashes[index], record);
 	write_bytes(w, record.data, record.size);
 }
 
@@ -119,7 +120,6 @@ static void close_part(struct entry *e, uint32_t step, uint32_t part,
 	const uint32_t index = secret_part_index(step, part);
 	const size_t at = (size_t)step * secret_parts(e->hidden) + part;
 	struct governance_key room;
-	struct hash hash;
 
 	governance_key_part(&room, e->p.number, index);
 
@@ -130,8 +130,8 @@ static void close_part(struct entry *e, uint32_t step, uint32_t part,
 			host->remove(host->context, key);
 		return;
 	}
-	secret_part_hash(&hash, record_of(e, index));
-	memcpy(e->parts->summary + 1 + at * HASH_BYTES, hash.b, HASH_BYTES);
+	memcpy(e->parts->summary + 1 + at * HASH_BYTES,
+	       e->parts->hashes[index].b, HASH_BYTES);
 	host->retire(host->context, key);
 }
 
@@ -169,6 +169,7 @@ bool parts_load(struct entry *e, uint32_t index, struct bytes value)
 		return false;
 	copy_rows(e, step, index % TRUSTEE_PARTS_MAX * TRUSTEE_PART_ROWS,
 		  value);
+	secret_part_hash(&e->parts->hashes[index], value);
 	return true;
 }
 
