@@ -229,5 +229,8 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_HIDDEN_VOTES 10u
 /* Voting power can come from a token on an EVM chain. SPEC token-power 1. */
 #define PROTOCOL_TOKEN_POWER 10u
+/* Nodes repack and index a large vote after the block that closes it. Older
+ * programs cannot read the store in between. SPEC ledger 13.4. */
+#define PROTOCOL_DEFERRED_VOTES 10u
 
 #endif

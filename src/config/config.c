@@ -66,6 +66,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(account_rate, NUMBER, "1000", 0, 1000000, "")                        \
 	X(connection_rate, NUMBER, "50000", 0, 1000000, "")                    \
 	X(write_bytes, NUMBER, "268435456", 65536, 4294967296, "")             \
+	X(closing_ballots, NUMBER, "16384", 0, 4294967296, "")                 \
 	X(main_chain, CHAINS, "", 0, 0, "")
 
 /* The keys "http.KEY"; a file may also have them in a mapping `http`. */

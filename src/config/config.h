@@ -51,6 +51,7 @@ struct config {
 	uint64_t account_rate;	  /* transactions a second; 0 = any */
 	uint64_t connection_rate; /* the same of one socket or peer */
 	uint64_t write_bytes;	  /* waiting to be written to the disk */
+	uint64_t closing_ballots; /* that one block repacks and indexes */
 	struct config_chain *main_chain[CONFIG_CHAINS_MAX];
 	unsigned main_chain_count;
 	struct http_settings http;

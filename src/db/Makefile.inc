@@ -5,6 +5,7 @@ libdb_a_SOURCES = \
 	src/db/ballot_packing.c src/db/ballot_packing.h \
 	src/db/ballot_pages.c src/db/ballot_pages.h \
 	src/db/ballot_root.c src/db/ballot_root.h \
+	src/db/deferred_votes.c src/db/deferred_votes.h \
 	src/db/retired_records.c src/db/retired_records.h \
 	src/db/ballot_run_counts.c src/db/ballot_run_counts.h \
 	src/db/block_pack.c src/db/block_pack.h \
@@ -48,7 +49,7 @@ endif
 
 check_PROGRAMS += tests/bench/closing
 tests_bench_closing_SOURCES = tests/bench/closing.c
-tests_bench_closing_LDADD = $(LEDGER_LIBS)
+tests_bench_closing_LDADD = $(tests_bench_lists_LDADD)
 
 if HAVE_CMOCKA
 check_PROGRAMS += test_blockstore

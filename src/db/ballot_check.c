@@ -2,6 +2,7 @@
 
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"
+#include "db/deferred_votes.h"
 #include "db/stored_state.h"
 
 #include <stdlib.h>
@@ -11,8 +12,9 @@ struct check {
 	struct store *store;
 	struct closed_ballots_summary *sum;
 	struct err_text *text;
-	uint64_t keys;	/* that the indexes should have */
-	enum err error; /* of comparing them */
+	uint64_t keys;	  /* that the indexes should have */
+	enum err error;	  /* of comparing them */
+	bool is_deferred; /* the current vote may lack index keys */
 };
 
 static void compare(void *context, struct bytes key, struct bytes value)
@@ -26,6 +28,11 @@ static void compare(void *context, struct bytes key, struct bytes value)
 		return;
 	c->error =
 		store_get(c->store, &stored, &size, key.data, key.size, NULL);
+	if (c->error == ERR_NOT_FOUND && c->is_deferred) {
+		c->error = ERR_OK;
+		c->keys--;
+		return;
+	}
 	if (c->error == ERR_NOT_FOUND ||
 	    (!c->error &&
 	     (size != value.size || memcmp(stored, value.data, size) != 0)))
@@ -37,7 +44,9 @@ static enum err check_records(struct check *c, struct ballot_root *g)
 {
 	const uint32_t number = g->next.number;
 	struct ballot_indexer x;
-	enum err e = ballot_index_each(c->store, g->next, ballot_root_add, g);
+	enum err e = c->is_deferred ? deferred_vote_read(g, c->store)
+				    : ballot_index_each(c->store, g->next,
+							ballot_root_add, g);
 
 	if (e || g->state != BALLOT_ROOT_COMPLETE)
 		return err_set(
@@ -82,6 +91,9 @@ static enum err check_vote(struct check *c, uint32_t number)
 	struct ballot_root *g;
 	enum err e = ballot_index_has(c->store, number);
 
+	c->is_deferred = e == ERR_NOT_FOUND;
+	if (c->is_deferred)
+		e = deferred_vote_find(c->store, number);
 	if (e == ERR_NOT_FOUND) {
 		c->sum->lacking++;
 		return ERR_OK;

@@ -4,13 +4,13 @@
 #include "base/protocol.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_run_counts.h"
+#include "db/deferred_votes.h"
 #include "governance/records/records.h"
+#include "ledger/vote_cut.h"
 
 #include <stdlib.h>
 
 #define RUN_BYTES 16384u
-/* Looking one ballot up reads a page; it fits a block of LevelDB. */
-#define PAGE_BYTES 3072u
 /* Runs deleted per ballot of a closing vote, which spreads the deletions over
  * its slices. This suffices even if every ballot changes as often as
  * allowed. */
@@ -158,8 +158,21 @@ static void on_closed(void *context, struct bytes key, struct bytes value)
 	drop_runs(p, RUNS_A_BALLOT);
 	if (value.size <= BALLOT_PAGES_RECORD_BYTES_MAX)
 		ballot_pages_entry_write(&p->w, account, value);
-	if (p->w.size >= PAGE_BYTES)
+	if (p->w.size >= BALLOT_PAGES_PAGE_BYTES)
 		put_filled(p, BALLOT_PAGES_PAGE, account);
+}
+
+static void on_deferred(void *context, uint32_t number)
+{
+	const struct ballot_packing *p = context;
+	const struct store_key key = deferred_vote_key(number);
+
+	blockstore_put(p->to, &key, "", 0);
+}
+
+uint32_t ballot_packing_take_runs(struct ballot_packing *p, uint32_t number)
+{
+	return ballot_run_counts_take(&p->counts, number);
 }
 
 struct ledger_sink ballot_packing_begin(struct ballot_packing *p,
@@ -173,7 +186,8 @@ struct ledger_sink ballot_packing_begin(struct ballot_packing *p,
 	return (struct ledger_sink){.put = on_put,
 				    .context = p,
 				    .remove = on_remove,
-				    .closed = on_closed};
+				    .closed = on_closed,
+				    .deferred = on_deferred};
 }
 
 void ballot_packing_end(struct ballot_packing *p)
@@ -182,23 +196,46 @@ void ballot_packing_end(struct ballot_packing *p)
 	p->to = NULL;
 }
 
+/* Runs have no index, so a ballot that may be in one is read from memory. So
+ * are the records of a deferred vote, whose last block may not be written yet.
+ */
+static bool find_in_memory(const struct ballot_packing *p,
+			   struct statetree_value *value, struct bytes key,
+			   uint32_t number)
+{
+	const struct vote_cut *c = ledger_vote_cut(p->ledger);
+	const struct deferred_vote *v = vote_cut_deferred(c, number);
+	const bool is_carried = key.data[0] == RECORD_CARRIED;
+
+	if (v)
+		return statetree_branch_get(
+			c->tree, is_carried ? &v->carried : &v->ballots, value,
+			key);
+	return !is_carried && ballot_run_counts_has(&p->counts, number) &&
+	       statetree_get(c->tree, value, key);
+}
+
 enum err ballot_packing_get(const struct ballot_packing *p, struct store *s,
 			    uint8_t **record, size_t *size, struct bytes key,
 			    uint64_t written_height)
 {
 	const struct store_key stored = key_state(key);
+	const bool is_carried = key.data[0] == RECORD_CARRIED;
 	struct statetree_value value;
 	struct ballot_record ballot;
 	uint32_t number, account;
 
-	if (!is_ballot(key, &number, &account))
+	if (!(is_carried || key.data[0] == RECORD_BALLOT) ||
+	    !key_numbered_read(key, &number, &account))
 		return blockstore_get(s, &stored, record, size);
-	if (!ballot_run_counts_has(&p->counts, number) ||
-	    !statetree_get(ledger_tree(p->ledger), &value, key) ||
+	if (!find_in_memory(p, &value, key, number) ||
 	    value.size > BALLOT_PAGES_RECORD_BYTES_MAX)
-		return ballot_pages_get(s, record, size, number, account);
-	if (ballot_record_read(&ballot, (struct bytes){value.b, value.size}) ||
-	    ballot.height > written_height)
+		return is_carried ? blockstore_get(s, &stored, record, size)
+				  : ballot_pages_get(s, record, size, number,
+						     account);
+	if (!is_carried &&
+	    (ballot_record_read(&ballot, (struct bytes){value.b, value.size}) ||
+	     ballot.height > written_height))
 		return ERR_NOT_FOUND;
 	*record = mem_copy(value.b, value.size);
 	*size = value.size;

@@ -25,6 +25,9 @@ struct ledger_sink ballot_packing_begin(struct ballot_packing *p,
 					struct store_batch *to);
 /* Call after ledger_block_end, before `to` is written. */
 void ballot_packing_end(struct ballot_packing *p);
+/* Hand over the runs of a deferred vote whose closing block has ended. Returns
+ * their number. */
+uint32_t ballot_packing_take_runs(struct ballot_packing *p, uint32_t number);
 
 /* Read a state record or a ballot of a closed vote; the caller frees *record.
  * While blocks are waiting to be written, the record may be missing or older

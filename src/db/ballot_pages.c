@@ -281,6 +281,16 @@ enum err ballot_pages_each(struct store *s, uint32_t number, uint32_t from,
 	return e;
 }
 
+enum err ballot_pages_each_deferred(struct store *s, uint32_t number,
+				    ballot_pages_visit *visit, void *context)
+{
+	const enum err e = has_pages(s, number);
+
+	if (e == ERR_NOT_FOUND)
+		return ballot_pages_each_open(s, number, visit, context);
+	return e ? e : ballot_pages_each(s, number, 0, visit, context);
+}
+
 struct finding {
 	uint32_t account;
 	uint8_t record[BALLOT_PAGES_RECORD_BYTES_MAX];

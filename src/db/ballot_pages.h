@@ -15,6 +15,9 @@
 
 enum ballot_pages_key { BALLOT_PAGES_PAGE = 'n', BALLOT_PAGES_RUN = 'o' };
 #define BALLOT_PAGES_END UINT32_MAX
+/* A page ends with the entry that reaches this size. A lookup reads one page,
+ * which fits a block of LevelDB. */
+#define BALLOT_PAGES_PAGE_BYTES 3072u
 /* Runs contain only records that the state tree stores inline, so that they can
  * be read from memory instead of from the run. */
 #define BALLOT_PAGES_RECORD_BYTES_MAX (HASH_BYTES - 1u)
@@ -38,6 +41,11 @@ enum err ballot_pages_each_open(struct store *s, uint32_t number,
 /* Visit the ballots of a vote without runs, starting at account `from`. */
 enum err ballot_pages_each(struct store *s, uint32_t number, uint32_t from,
 			   ballot_pages_visit *visit, void *context) MUST_USE;
+/* Visit all ballots of a deferred vote (deferred_votes.h), which may have both
+ * runs and pages. */
+enum err ballot_pages_each_deferred(struct store *s, uint32_t number,
+				    ballot_pages_visit *visit,
+				    void *context) MUST_USE;
 /* Read one ballot of a vote without runs; the caller frees *record.
  * ERR_NOT_FOUND. */
 enum err ballot_pages_get(struct store *s, uint8_t **record, size_t *size,

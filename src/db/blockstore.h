@@ -4,6 +4,7 @@
  *	!pruned, !growth                see prune.h, node/pruning/forecast.h
  *	!undo                           see certified_state.c
  *	!checksum                       of the state: stored_state.h
+ *	!deferred number(4)             see deferred_votes.h
  *	!retired                        see retired_records.h
  *	!compacting                     see compaction.c
  *	!packed                         see pack_step.h

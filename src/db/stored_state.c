@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "db/ballot_pages.h"
 #include "db/ballot_run_counts.h"
+#include "db/deferred_votes.h"
 #include "governance/records/retired.h"
 
 #include <inttypes.h>
@@ -188,6 +189,8 @@ static enum err visit_runs(struct walk *w, struct store *s,
 	w->next = key_of_vote(RECORD_BALLOT, number + 1);
 	if (!vote_numbers_has(&w->closed, number))
 		e = ballot_pages_each_open(s, number, visit_ballot, w);
+	else if (deferred_vote_find(s, number) == ERR_OK)
+		e = ERR_OK;
 	if (e)
 		return err_set(text, e,
 			       "the ballots of proposal %u cannot be read",

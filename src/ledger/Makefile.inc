@@ -18,6 +18,7 @@ libledger_a_SOURCES = \
 	src/ledger/receipt_make.c \
 	src/ledger/snapshot.c src/ledger/snapshot.h \
 	src/ledger/statetree.c src/ledger/statetree.h \
+	src/ledger/statetree_branch.c src/ledger/statetree_branch.h \
 	src/ledger/statetree_parts.h src/ledger/statetree_pins.c \
 	src/ledger/statetree_undo.c src/ledger/statetree_undo.h \
 	src/ledger/stored.c src/ledger/stored.h \

@@ -40,6 +40,7 @@ struct ledger {
 	bool voters_written; /* their windows' records say what they voted on */
 	uint32_t next_voter; /* until then */
 	struct vote_cut cut;
+	uint64_t closing_records; /* that a block may visit */
 	bool holds_ballots;
 
 	bool in_block;
@@ -87,7 +88,8 @@ static struct ledger *make(const struct hash *genesis_hash,
 	governance_set_network(l->governance, &head->network);
 	governance_set_token(l->governance, &head->token);
 	governance_set_judge(l->governance, &ledger_judge);
-	l->tree = statetree_new();
+	l->tree = l->cut.tree = statetree_new();
+	l->closing_records = UINT64_MAX;
 	globals_init(&l->globals, genesis_hash, head->time_ms);
 	return l;
 }
@@ -120,6 +122,7 @@ void ledger_free(struct ledger **l)
 	if (!*l)
 		return;
 	governance_free(&(*l)->governance);
+	vote_cut_fini(&(*l)->cut);
 	statetree_free(&(*l)->tree);
 	free((*l)->windows);
 	free((*l)->usage);
@@ -161,7 +164,7 @@ struct outlet {
 static void emit(void *context, struct bytes key, struct bytes value)
 {
 	const struct outlet *o = context;
-	enum err err = statetree_put(o->l->tree, key, value);
+	enum err err = vote_cut_put(&o->l->cut, key, value);
 
 	assert(!err);
 	o->sink->put(o->sink->context, key, value);
@@ -201,14 +204,20 @@ static void remove_record(void *context, struct bytes key)
 		o->sink->remove(o->sink->context, key);
 }
 
-static bool cut_vote(void *context, struct hash *root, uint32_t number,
+static bool cut_vote(void *context, struct closed_vote *vote, uint32_t number,
 		     uint32_t *budget)
 {
 	const struct outlet *o = context;
 
-	return vote_cut_some(
-		&o->l->cut, root, o->l->tree, number, budget,
-		(struct vote_witness){o->sink->closed, o->sink->context});
+	return vote_cut_some(&o->l->cut, &vote->root, number,
+			     vote->ballots + vote->carried, budget, o->sink);
+}
+
+static bool is_deferred(void *context, uint32_t number)
+{
+	const struct outlet *o = context;
+
+	return ledger_is_deferred(o->l, number);
 }
 
 static bool close_votes(struct outlet *o, uint32_t budget)
@@ -217,6 +226,7 @@ static bool close_votes(struct outlet *o, uint32_t budget)
 		.put = emit,
 		.remove = remove_record,
 		.cut = cut_vote,
+		.is_deferred = is_deferred,
 		.retire = retire_record,
 		.store = store_record,
 		.context = o,
@@ -463,7 +473,7 @@ enum err ledger_load(struct ledger *l, struct bytes key, struct bytes value,
 		     struct err_text *text)
 {
 	if (key.size == 0 || key.size > STATETREE_KEY_BYTES ||
-	    !is_ascending(l, key) || statetree_put(l->tree, key, value))
+	    !is_ascending(l, key) || vote_cut_put(&l->cut, key, value))
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "a record key is invalid or out of order");
 	if (key.data[0] == KEY_NONCES)
@@ -785,6 +795,11 @@ void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 			    block->time_ms);
 	governance_note_digest(l->governance, &block->digest);
 	governance_advance(l->governance, block->height, block->time_ms);
+	l->cut.height = block->height;
+	l->cut.allowance = governance_protocol(l->governance, block->height) >=
+					   PROTOCOL_DEFERRED_VOTES
+				   ? l->closing_records
+				   : UINT64_MAX;
 }
 
 bool ledger_work_some(struct ledger *l, uint32_t budget)
@@ -967,6 +982,27 @@ void ledger_hold_ballots(struct ledger *l)
 void ledger_release_ballots(struct ledger *l)
 {
 	governance_release(l->governance);
+}
+
+void ledger_defer_votes(struct ledger *l, uint64_t records)
+{
+	l->closing_records = records;
+}
+
+bool ledger_is_deferred(const struct ledger *l, uint32_t number)
+{
+	return vote_cut_deferred(&l->cut, number) != NULL;
+}
+
+struct vote_cut *ledger_vote_cut(struct ledger *l)
+{
+	return &l->cut;
+}
+
+void ledger_release_deferred(struct ledger *l)
+{
+	governance_release_vote(l->governance, l->cut.deferred->number);
+	vote_cut_release(&l->cut);
 }
 
 /* ---- State root and checkpoints ---- */

@@ -25,6 +25,7 @@
 #include "ledger/tx.h"
 
 struct ledger;
+struct vote_cut;
 
 /* Takes records for storage; key and value are lent for the call. */
 struct ledger_sink {
@@ -37,6 +38,9 @@ struct ledger_sink {
 	/* May be NULL. Each ballot of a vote that closes, ascending, with what
 	 * stood for its record in the state tree. */
 	statetree_leaf *closed;
+	/* May be NULL. Called instead of `closed`, once, for a deferred vote.
+	 */
+	void (*deferred)(void *context, uint32_t number);
 };
 
 /* The state of height 0: every account of the genesis. All its records go to
@@ -160,6 +164,16 @@ void ledger_block_end(struct ledger *l, struct ledger_update *up,
  * and frees them itself, a vote with each call (governance_unreleased). */
 void ledger_hold_ballots(struct ledger *l);
 void ledger_release_ballots(struct ledger *l);
+/* From PROTOCOL_DEFERRED_VOTES on, defer each vote that would make a block
+ * visit more than this many records of closing votes (vote_cut.h). Such a vote
+ * is not among governance_unreleased, and stays in memory until the host
+ * releases it. */
+void ledger_defer_votes(struct ledger *l, uint64_t records);
+/* Whether the vote is deferred and not yet released. */
+bool ledger_is_deferred(const struct ledger *l, uint32_t number);
+struct vote_cut *ledger_vote_cut(struct ledger *l);
+/* Release the first deferred vote. vote_cut_free_some frees its tree nodes. */
+void ledger_release_deferred(struct ledger *l);
 
 /* A result's leaf: H("bcai-gov/result/1", tx id || code u32). */
 void ledger_result_leaf(struct hash *out, const struct hash *tx, enum err code);

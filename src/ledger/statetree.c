@@ -564,18 +564,25 @@ bool statetree_drop_some(struct statetree *t, struct hash *root,
 	return statetree_give_some(t, root, budget, NULL, NULL);
 }
 
+bool statetree_hash_cutting(struct statetree *t, uint32_t *budget)
+{
+	struct cutting *c = &t->cutting;
+
+	assert(c->count > 0);
+	if (!c->hashed && hash_below(t, c->left[0], budget)) {
+		c->root = *hash_of(t, c->left[0]);
+		c->hashed = true;
+	}
+	return c->hashed;
+}
+
 bool statetree_give_some(struct statetree *t, struct hash *root,
 			 uint32_t *budget, statetree_leaf *tell, void *context)
 {
 	struct cutting *c = &t->cutting;
 
-	assert(c->count > 0);
-	if (!c->hashed) {
-		if (!hash_below(t, c->left[0], budget))
-			return false;
-		c->root = *hash_of(t, c->left[0]);
-		c->hashed = true;
-	}
+	if (!statetree_hash_cutting(t, budget))
+		return false;
 	for (; c->count > 0 && *budget > 0; --*budget) {
 		uint32_t ref = c->left[--c->count];
 

@@ -127,7 +127,8 @@ enum err statetree_prove_pinned(const struct statetree *t,
 typedef bool statetree_change(void *context, struct bytes key,
 			      const struct statetree_value *before);
 /* Each key whose record differs from that of the last version made, which must
- * still be pinned; once, in no order. False when the visit was ended. */
+ * still be pinned; once, in no order. False when the visit was ended, or if a
+ * branch was detached since that version (statetree_branch.h). */
 bool statetree_each_change(const struct statetree *t, statetree_change *visit,
 			   void *context);
 

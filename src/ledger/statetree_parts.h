@@ -1,5 +1,5 @@
-/* Internal structures of the state tree, shared by statetree.c and
- * statetree_pins.c. */
+/* Internal structures of the state tree, shared by statetree.c,
+ * statetree_pins.c and statetree_branch.c. */
 #ifndef BCAI_LEDGER_STATETREE_PARTS_H
 #define BCAI_LEDGER_STATETREE_PARTS_H
 
@@ -69,9 +69,10 @@ struct statetree {
 	struct places spare_leaves; /* Slots that are NULL. */
 	struct cutting cutting;
 	struct trail trail;
-	uint32_t version;     /* that the next pin gets */
-	struct pin *pins;     /* Owned; the newest first. */
-	struct pin *unpinned; /* Owned; still to be swept. */
+	uint32_t version;	   /* that the next pin gets */
+	uint32_t detached_version; /* `version` at the last detachment */
+	struct pin *pins;	   /* Owned; the newest first. */
+	struct pin *unpinned;	   /* Owned; still to be swept. */
 };
 
 static inline bool is_leaves(uint32_t ref)
@@ -97,6 +98,8 @@ static inline bool is_shared(const struct statetree *t, uint32_t ref)
 }
 
 void places_push(struct places *s, uint32_t place);
+/* Hash the subtree that was cut out. Returns true when its root is set. */
+bool statetree_hash_cutting(struct statetree *t, uint32_t *budget);
 /* Without what is below it. */
 void statetree_free_child(struct statetree *t, uint32_t ref);
 /* statetree_get and statetree_prove for any root. For a proof, the root must

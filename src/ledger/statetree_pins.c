@@ -139,7 +139,7 @@ bool statetree_each_change(const struct statetree *t, statetree_change *visit,
 	const struct comparison c = {t, visit, context};
 
 	assert(t->pins && t->pins->version + 1 == t->version);
-	if (!compare_live(&c, t->root))
+	if (t->detached_version == t->version || !compare_live(&c, t->root))
 		return false;
 	for (uint32_t i = 0; i < t->pins->retired.count; i++) {
 		uint32_t ref = t->pins->retired.list[i];

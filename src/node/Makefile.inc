@@ -66,6 +66,7 @@ libnode_a_SOURCES = \
 	src/node/sync/ballot_message.c src/node/sync/ballot_message.h \
 	src/node/sync/batchcheck.c src/node/sync/batchcheck.h \
 	src/node/sync/claims.c src/node/sync/claims.h \
+	src/node/commit/repacker.c src/node/commit/repacker.h \
 	src/node/sync/closed_ballots.c src/node/sync/closed_ballots.h \
 	src/node/sync/fetch_peer.c src/node/sync/fetch_peer.h \
 	src/node/sync/peer_rotation.c src/node/sync/peer_rotation.h \

@@ -16,6 +16,7 @@
 #include "config/preflight.h"
 #include "config/version.h"
 #include "db/ballot_packing.h"
+#include "db/deferred_votes.h"
 #include "db/stored_state.h"
 #include "ledger/epochs.h"
 #include "node/api/backend.h"
@@ -291,6 +292,8 @@ static enum err open_state(struct node *n, struct err_text *text)
 		e = make_state(n, text);
 	if (e == ERR_OK)
 		e = check_last_block(n, text);
+	if (e == ERR_OK)
+		e = deferred_votes_resume(n->store, n->ledger, text);
 	if (e == ERR_OK)
 		e = ballot_packing_new(&n->packing, n->ledger, n->store, text);
 	if (e == ERR_OK)

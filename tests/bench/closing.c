@@ -2,13 +2,19 @@
  * that closing a vote takes.
  *
  * usage: closing [VOTERS [VOTES]]   (default: 100000 100)
+ *        closing VOTERS blocks
  *
  * The votes run one after another, and every voter takes part in each. Prints
  * one "name value unit" line per figure. Memory is the resident size of the
- * process, and time is the thread's CPU time. */
+ * process, and time is the thread's CPU time. The second form instead times
+ * the blocks of one vote, including the preparation of their writes, first
+ * without and then with deferral. */
 #include "ledger/ledger.h"
 
 #include "base/protocol.h"
+#include "db/ballot_packing.h"
+#include "db/deferred_votes.h"
+#include "ledger/vote_cut.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,6 +34,11 @@ struct bench {
 	struct ledger *l;
 	struct ledger_block block;
 	double close_ms, slice_ms; /* of the last vote */
+	struct ledger_sink sink;
+	struct ballot_packing *packing; /* NULL unless blocks are timed */
+	struct store_batch batch;
+	double began_ms, block_ms; /* of the last block; of the longest */
+	size_t block_bytes;	   /* of the largest write */
 };
 
 static void drop(void *context, struct bytes key, struct bytes value)
@@ -84,6 +95,7 @@ static void make_ledger(struct bench *b, uint32_t voters)
 					 POINT, "", NULL));
 	}
 	must(genesis_add_validator(&b->genesis, &key, 1, "v", NULL));
+	b->sink = NOWHERE;
 	must(ledger_new(&b->l, &b->genesis, &NOWHERE, NULL));
 }
 
@@ -91,14 +103,42 @@ static void begin(struct bench *b, uint64_t later_ms)
 {
 	b->block.height++;
 	b->block.time_ms += later_ms;
+	b->began_ms = spent_ms();
 	ledger_block_begin(b->l, &b->block);
+	if (b->packing)
+		b->sink = ballot_packing_begin(b->packing, &b->batch);
+}
+
+/* Account for the work since began_ms, and discard its write. */
+static void note_cost(struct bench *b)
+{
+	const double ms = spent_ms() - b->began_ms;
+
+	b->block_ms = ms > b->block_ms ? ms : b->block_ms;
+	if (b->batch.size > b->block_bytes)
+		b->block_bytes = b->batch.size;
+	store_batch_clear(&b->batch);
+	b->began_ms = spent_ms();
 }
 
 static void end(struct bench *b)
 {
+	const struct governance *g = ledger_governance(b->l);
+	struct ballot_indexer x;
 	struct ledger_update up;
 
-	ledger_block_end(b->l, &up, &NOWHERE);
+	ledger_block_end(b->l, &up, &b->sink);
+	if (!b->packing)
+		return;
+	ballot_packing_end(b->packing);
+	if (governance_unreleased(g, 0)) {
+		ballot_indexer_init(&x, g, governance_unreleased(g, 0));
+		while (!ballot_indexer_some(&x, ballot_index_put_batch,
+					    &b->batch))
+			continue;
+	}
+	note_cost(b);
+	ledger_release_ballots(b->l);
 }
 
 static void apply(struct bench *b, uint64_t turn, struct payload payload)
@@ -150,7 +190,7 @@ static void close_vote(struct bench *b)
 		while (!done) {
 			double began = spent_ms(), took;
 
-			done = ledger_block_flush_some(b->l, &NOWHERE,
+			done = ledger_block_flush_some(b->l, &b->sink,
 						       SLICE_UNITS);
 			took = spent_ms() - began;
 			b->close_ms += took;
@@ -170,6 +210,50 @@ static double hold_votes(struct bench *b, uint32_t votes, uint32_t voters)
 	return resident_bytes();
 }
 
+static void report(struct bench *b, const char *mode, const char *name)
+{
+	printf("%s_%s_ms %.2f ms\n%s_%s_kb %zu kB\n", mode, name, b->block_ms,
+	       mode, name, b->block_bytes / 1000);
+	b->block_ms = 0;
+	b->block_bytes = 0;
+}
+
+static void time_vote(struct bench *b, const char *mode, uint32_t voters)
+{
+	open_vote(b, voters);
+	report(b, mode, "voting_block");
+	/* Checkpoints have hashed a real vote while it was open. */
+	while (!ledger_root_some(b->l, UINT32_MAX))
+		continue;
+	close_vote(b);
+	report(b, mode, "closing_block");
+}
+
+static void time_blocks(struct bench *b, uint32_t voters)
+{
+	static struct repacking repacking;
+	struct store *empty = store_new_memory();
+
+	store_batch_init(&b->batch);
+	must(ballot_packing_new(&b->packing, b->l, empty, NULL));
+	time_vote(b, "immediate", voters);
+	ledger_defer_votes(b->l, 0);
+	time_vote(b, "deferred", voters);
+
+	const double began = b->began_ms = spent_ms();
+
+	repacking_begin(&repacking, b->l,
+			ballot_packing_take_runs(b->packing, 2));
+	while (!repacking_some(&repacking, b->l, &b->batch))
+		note_cost(b);
+	report(b, "deferred", "slice");
+	ledger_release_deferred(b->l);
+	printf("deferred_release_ms %.2f ms\n", spent_ms() - b->began_ms);
+	while (vote_cut_free_some(ledger_vote_cut(b->l), SLICE_UNITS))
+		continue;
+	printf("deferred_background_ms %.1f ms\n", spent_ms() - began);
+}
+
 int main(int argc, char **argv)
 {
 	static struct bench b;
@@ -177,9 +261,15 @@ int main(int argc, char **argv)
 		argc > 1 ? (uint32_t)strtoul(argv[1], NULL, 10) : 100000;
 	uint32_t votes = argc > 2 ? (uint32_t)strtoul(argv[2], NULL, 10) : 100;
 	double before, after;
+	const bool times_blocks = argc > 2 && strcmp(argv[2], "blocks") == 0;
 
-	must(voters >= 1000 && votes >= 10 ? crypto_init() : ERR_USAGE);
+	must(voters >= 1000 && (votes >= 10 || times_blocks) ? crypto_init()
+							     : ERR_USAGE);
 	make_ledger(&b, voters);
+	if (times_blocks) {
+		time_blocks(&b, voters);
+		return 0;
+	}
 	before = hold_votes(&b, votes / 10, voters);
 	after = hold_votes(&b, votes - votes / 10, voters);
 	printf("closed_rss_mb %.1f MiB\nclosed_10x_rss_mb %.1f MiB\n"

@@ -1,6 +1,7 @@
 """Benchmark of the finality of ordinary ballots while four validators count an election."""
 
 import concurrent.futures
+import functools
 import os
 import pathlib
 import shutil
@@ -15,11 +16,12 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 from lib import processes
 from lib.clock import Clock
 from lib.context import Context
-from lib.network import Network, Node
+from lib.network import Failure, Network, Node, wait_until
 
 RATE = 200
 SECONDS_MAX = 150
 VOTING_S = 1200
+FREEING_S = 5
 PARAMS = ["standard.delay_ms=0", f"standard.voting_ms={VOTING_S * 1000}", "technical.delay_ms=0",
           "standard.quorum_bp=100", "proposal.deposit=0", "consensus.heartbeat_ms=0"]
 
@@ -76,6 +78,21 @@ def closing_height(node: Node) -> int:
                 if int(node.rpc("block.get", height=height)["time_ms"]) == ended_ms)
 
 
+def await_storage(net: Network) -> None:
+    """Wait for the result, and until every node has repacked and freed the ballots."""
+    net.wait_state(1, "passed", seconds=120)
+    for node in net.nodes:
+        wait_until("the ballots are stored", 60, functools.partial(serves_ballots, node), 0.25)
+    time.sleep(FREEING_S)
+
+
+def serves_ballots(node: Node) -> bool:
+    try:
+        return bool(node.rpc("state.closed", proposal=1)["records"])
+    except Failure:
+        return False
+
+
 def run(build: str, work: str, show: Callable[..., None]) -> None:
     processes.adopt()
     context = Context(build, work, soak=False)
@@ -85,12 +102,14 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
         measure(net, ballots, lambda: time.sleep(10))  # the first checkpoint hashes the state
         usual = measure(net, ballots, lambda: time.sleep(15))
         net.move_on(VOTING_S)
-        during = measure(net, ballots, lambda: net.wait_state(1, "passed", seconds=120))
+        during = measure(net, ballots, lambda: await_storage(net))
         closing = closing_height(net.nodes[0])
-    show("election_count_s", len(during) / RATE, "s", 1)
     counting = [each for each in during if each.height < closing]
+    show("election_count_s", len(counting) / RATE, "s", 1)
+    show("election_closing_s", (len(during) - len(counting)) / RATE, "s", 1)
     p99 = {}
-    for name, samples in ("usual", usual), ("counting", counting), ("with_closing", during):
+    for name, samples in (("usual", usual), ("counting", counting), ("with_closing", during),
+                          ("closing", [each for each in during if each.height >= closing])):
         latencies = [each.ms for each in samples]
         p99[name] = statistics.quantiles(latencies, n=100, method="inclusive")[-1]
         show(f"election_{name}_p50_ms", statistics.median(latencies), "ms", 1)

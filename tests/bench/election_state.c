@@ -4,10 +4,13 @@
  *
  * Verifying a million ballots on four validators would take many minutes. This
  * program applies them unsigned, and writes the records into the database of a
- * stopped node that is still at height 0. Proposal 1 is the election, and
- * proposal 2 an ordinary vote, for which it prints signed ballots in hex. */
+ * stopped node that is still at height 0. Short ballots are stored in runs, as
+ * under load, so that the nodes must repack them. Proposal 1 is the election,
+ * and proposal 2 an ordinary vote, for which it prints signed ballots in hex.
+ */
 #include "admin/json/genesis_json.h"
 #include "base/hex.h"
+#include "db/ballot_packing.h"
 #include "db/blockstore.h"
 #include "governance/elections/definition.h"
 #include "governance/voting/marks.h"
@@ -26,6 +29,8 @@ static struct genesis genesis;
 static struct ledger *ledger;
 static struct store *store;
 static struct store_batch batch;
+static struct ballot_packing *packing;
+static struct ledger_sink packed; /* has no `put` for the genesis */
 static struct arena arena;
 static struct err_text why;
 
@@ -53,8 +58,11 @@ static void put(void *context, struct bytes key, struct bytes value)
 	/* The records of the last block stay as they are at height 0. */
 	if (key.data[0] == 'L' || key.data[0] == RECORD_PRESENCE)
 		return;
-	blockstore_put(&batch, &stored, value.data, value.size);
-	if (batch.count == BATCH_RECORDS)
+	if (packed.put)
+		packed.put(packed.context, key, value);
+	else
+		blockstore_put(&batch, &stored, value.data, value.size);
+	if (batch.count >= BATCH_RECORDS)
 		write_batch();
 }
 
@@ -65,6 +73,7 @@ static void begin_block(uint64_t height)
 	ledger_block_begin(ledger,
 			   &(struct ledger_block){.height = height,
 						  .time_ms = genesis.time_ms});
+	packed = ballot_packing_begin(packing, &batch);
 }
 
 static void end_block(void)
@@ -72,6 +81,7 @@ static void end_block(void)
 	struct ledger_update up;
 
 	ledger_block_end(ledger, &up, &SINK);
+	ballot_packing_end(packing);
 }
 
 static void apply(uint32_t account, struct payload payload)
@@ -185,6 +195,7 @@ int main(int argc, char **argv)
 	require(genesis_json_read(&genesis, argv[1], &why));
 	require(store_open(&store, argv[4], &why));
 	require(ledger_new(&ledger, &genesis, &SINK, &why));
+	require(ballot_packing_new(&packing, ledger, store, &why));
 
 	const uint32_t first =
 		governance_account_count(ledger_governance(ledger));

@@ -24,6 +24,9 @@ static void plan_host(struct host *h)
 	h->config = config_new();
 	host_configure(h, "data_dir", h->name);
 	host_configure(h, "token_pin_file", "pin");
+	/* Half of the nodes defer every closed vote, and must still agree. */
+	if (index % 2 == 1)
+		host_configure(h, "closing_ballots", "0");
 }
 
 void world_plan(enum preset preset, uint32_t protocol, unsigned validators)

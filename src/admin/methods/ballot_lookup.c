@@ -2,6 +2,7 @@
 
 #include "admin/json/election_json.h"
 #include "governance/voting/closed.h"
+#include "ledger/ledger.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -78,8 +79,10 @@ static enum err find_delegated(struct rpc_call *call, struct power *out,
 		governance_carried_by(g, p->number, account, out);
 	if (!closed || closed->carried == 0)
 		return ERR_OK;
-	/* Until a vote is released, its last records may not be stored yet. */
+	/* Until a vote is released, its last records may not be stored yet.
+	 * The records of a deferred vote are read from memory. */
 	if (governance_ballot_of(g, p->number, account, NULL) &&
+	    !ledger_is_deferred(call_ledger(call), p->number) &&
 	    call_await_store(call))
 		return ERR_NOT_READY;
 	governance_key_carried(&key, p->number, account);

@@ -302,6 +302,11 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 			       "ballots have been moved out of the state",
 			       p->number);
 	e = s->backend->closed_ready(s->ctx, p->number, &call->text);
+	if (!e && ledger_is_deferred(call_ledger(call), p->number))
+		e = err_set(&call->text, ERR_NOT_READY,
+			    "the node is still storing the ballots of proposal "
+			    "%u; retry in a few seconds",
+			    p->number);
 	if (e) {
 		call->retry_after_ms = RETRY_MS;
 		return e;

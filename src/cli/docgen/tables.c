@@ -282,6 +282,11 @@ static const struct doc_setting THROUGHPUT[] = {
 	 "Limit for data that is queued for writing to disk. Above a quarter "
 	 "of it, the node accepts no new work",
 	 NULL},
+	{"closing_ballots",
+	 "Limit for the ballots of ended votes that the node repacks and "
+	 "indexes within one block. From protocol version 10 on, votes beyond "
+	 "it are stored in the background. Results do not depend on it",
+	 NULL},
 	{NULL, NULL, NULL}};
 
 static const struct doc_setting HTTP[] = {

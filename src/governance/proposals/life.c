@@ -70,7 +70,6 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 	if (e->p.state == STATE_VOTING) {
 		watch_ended(g, e, to != STATE_CANCELLED);
 		minutes_note_proxies(g, e);
-		voters_fini(&e->carry.voters);
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);
 		power_vote_ended(g, e);

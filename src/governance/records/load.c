@@ -345,8 +345,7 @@ static bool take_ballots(struct governance *g, struct entry *e,
 		if (b->pending != i || !take_power(g, &power, &list[i], &e->p))
 			return false;
 		ballots_add(&e->ballots, b)->pending = 0;
-		if (e->p.state == STATE_VOTING)
-			voters_add(&e->carry.voters, b->account);
+		voters_add(&e->carry.voters, b->account);
 		tally_add(sum, b->choice, &power);
 	}
 	return true;

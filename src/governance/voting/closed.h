@@ -38,9 +38,11 @@ struct closing_host {
 	void (*remove)(void *context, struct bytes key);
 	/* Remove the vote's records from the state, deducting the work from
 	 * *budget. Called repeatedly until it returns true and sets their
-	 * Merkle root. */
-	bool (*cut)(void *context, struct hash *root, uint32_t number,
+	 * Merkle root in `vote`, which already has their numbers. */
+	bool (*cut)(void *context, struct closed_vote *vote, uint32_t number,
 		    uint32_t *budget);
+	/* Whether the host releases this vote with governance_release_vote. */
+	bool (*is_deferred)(void *context, uint32_t number);
 	/* Remove a record from the state, if it exists, but not from storage.
 	 */
 	void (*retire)(void *context, struct bytes key);
@@ -62,6 +64,8 @@ uint32_t governance_unreleased(const struct governance *g, uint32_t index);
 /* Free the ballots of the oldest unreleased vote. Returns false if there is
  * none. */
 bool governance_release(struct governance *g);
+/* Free the ballots of a deferred vote, which the two functions above omit. */
+void governance_release_vote(struct governance *g, uint32_t number);
 
 /* Load the number of proposals on which the account has ever voted, and the
  * lowest of their numbers. Call after loading ballots and before loading

@@ -8,12 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Number of ballots or carriers examined per unit of budget. */
+/* Number of carriers examined per unit of budget. */
 #define LOOKS_A_UNIT 32u
 /* Budget units charged for writing or removing a record. */
 #define RECORD_UNITS 4u
-/* Budget units charged for hashing and retiring a part. */
-#define PART_UNITS 128u
 
 void number_queue_push(struct number_queue *q, uint32_t number)
 {
@@ -125,22 +123,19 @@ static void rank(struct closed_vote *v, const struct entry *e,
 	v->carriers[at] = carrier_of(e, one);
 }
 
-static void rank_some(struct governance *g, const struct entry *e)
+static void rank_some(struct governance *g, struct entry *e)
 {
 	struct closing *c = &g->closing;
 
 	for (uint32_t i = 0; i < LOOKS_A_UNIT && c->at < e->carry.count; i++)
 		rank(&c->made->vote, e, &e->carry.list[c->at++]);
-	if (c->at == e->carry.count)
-		go_to(c, watch_reaches(g, e) ? CLOSING_COLLECT : CLOSING_WRITE);
-}
-
-static void collect_some(struct closing *c, const struct entry *e)
-{
-	for (uint32_t i = 0; i < LOOKS_A_UNIT && c->at < e->ballots.count; i++)
-		voters_add(&c->made->voters, e->ballots.list[c->at++].account);
-	if (c->at == e->ballots.count)
-		go_to(c, CLOSING_WRITE);
+	if (c->at < e->carry.count)
+		return;
+	if (watch_reaches(g, e)) {
+		c->made->voters = e->carry.voters;
+		e->carry.voters = (struct voters){0};
+	}
+	go_to(c, CLOSING_WRITE);
 }
 
 /* Move on to a page that somebody voted in; false when none is left. */
@@ -151,13 +146,15 @@ static bool find_page(struct closing *c, const struct voters *v)
 	return c->at < v->pages;
 }
 
-static void finish(struct closing *c, struct entry *e)
+static void finish(struct closing *c, struct entry *e,
+		   const struct closing_host *host)
 {
 	e->closed = c->made;
 	c->made = NULL;
 	carry_fini(&e->carry);
 	largest_fini(&e->carriers);
-	number_queue_push(&c->unreleased, c->number);
+	if (!host->is_deferred(host->context, c->number))
+		number_queue_push(&c->unreleased, c->number);
 	go_to(c, CLOSING_NEXT);
 }
 
@@ -176,7 +173,7 @@ static void write_one(struct closing *c, struct entry *e,
 	} else {
 		governance_key_closed(&key, c->number);
 		closed_record_write(&w, &c->made->vote);
-		finish(c, e);
+		finish(c, e, host);
 	}
 	assert(!w.bad);
 	host->put(host->context, (struct bytes){key.data, key.size},
@@ -219,18 +216,15 @@ bool governance_close_some(struct governance *g,
 		case CLOSING_PARTS:
 			if (parts_close_one(e, c->at++, host))
 				go_to(c, CLOSING_CUT);
-			units = PART_UNITS;
+			units = RECORD_UNITS;
 			break;
 		case CLOSING_CUT:
-			if (host->cut(host->context, &c->made->vote.root,
-				      c->number, &budget))
+			if (host->cut(host->context, &c->made->vote, c->number,
+				      &budget))
 				go_to(c, CLOSING_RANK);
 			break;
 		case CLOSING_RANK:
 			rank_some(g, e);
-			break;
-		case CLOSING_COLLECT:
-			collect_some(c, e);
 			break;
 		case CLOSING_WRITE:
 			write_one(c, e, host);
@@ -253,13 +247,19 @@ uint32_t governance_unreleased(const struct governance *g, uint32_t index)
 	return index < q->end - q->first ? q->list[q->first + index] : 0;
 }
 
-bool governance_release(struct governance *g)
+void governance_release_vote(struct governance *g, uint32_t number)
 {
-	struct entry *e = entry_of(g, number_queue_pop(&g->closing.unreleased));
+	struct entry *e = entry_of(g, number);
 
-	if (!e)
-		return false;
 	ballots_fini(&e->ballots);
 	parts_free(e);
-	return true;
+}
+
+bool governance_release(struct governance *g)
+{
+	const uint32_t number = number_queue_pop(&g->closing.unreleased);
+
+	if (number > 0)
+		governance_release_vote(g, number);
+	return number > 0;
 }

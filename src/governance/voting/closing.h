@@ -35,8 +35,7 @@ enum closing_step {
 	CLOSING_NEXT,
 	CLOSING_PARTS, /* of a secret vote */
 	CLOSING_CUT,
-	CLOSING_RANK,	 /* voters with the most delegated power */
-	CLOSING_COLLECT, /* who voted */
+	CLOSING_RANK, /* voters with the most delegated power */
 	CLOSING_WRITE,
 	CLOSING_FORGET, /* who voted in one that was closed earlier */
 };

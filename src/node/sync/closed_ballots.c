@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "node/commit/repacker.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
 #include "node/sync/retired_fetch.h"
@@ -18,6 +19,7 @@
 struct closed_ballots {
 	struct ballot_fetch *fetch;    /* Owned. */
 	struct retired_fetch *retired; /* Owned. */
+	struct repacker *repacker;     /* Owned. */
 	/* How many of the ledger's unreleased votes, counted from the first,
 	 * are included in a write, and how many are on disk. */
 	uint32_t indexed, durable;
@@ -50,6 +52,7 @@ enum err closed_ballots_open(struct node *n, struct err_text *text)
 	ev_timer_init(&c->release, on_release, 0, 0);
 	c->release.data = n;
 	ledger_hold_ballots(n->ledger);
+	c->repacker = repacker_new(n);
 	c->retired = retired_fetch_new(n);
 	return ballot_fetch_new(&c->fetch, n, text);
 }
@@ -61,6 +64,7 @@ void closed_ballots_free(struct node *n)
 	if (!c)
 		return;
 	ev_timer_stop(n->loop, &c->release);
+	repacker_free(c->repacker);
 	ballot_fetch_free(&c->fetch);
 	retired_fetch_free(&c->retired);
 	ballot_indexer_fini(&c->indexer);
@@ -88,6 +92,7 @@ bool closed_ballots_index_some(struct node *n, struct store_batch *to,
 
 void closed_ballots_on_durable(struct node *n, uint32_t votes)
 {
+	repacker_wake(n->closed_ballots->repacker);
 	n->closed_ballots->durable += votes;
 	if (votes > 0)
 		node_arm(n, &n->closed_ballots->release, clock_mono_ms());

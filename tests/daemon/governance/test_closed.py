@@ -363,3 +363,55 @@ def test_closed_packed_killed(context):
     expect("what it tells", answers(late, numbers), before)
     expect("records", follows_spec(late), [1, 1])
     expect("it has the block", has_the_block(), True)
+
+
+def interrupt_repacking(node, runs):
+    """Put the store of a stopped node into the state after the block that closed vote 1."""
+    later = [key for key in stores.read(node.folder) if key[:1] in (b"n", b"i", b"j", b"l")]
+    stores.write(node.folder, {**dict.fromkeys(later), **runs, b"!deferred\0\0\0\1": b""})
+
+
+@pytest.mark.core
+def test_closed_deferred(context):
+    """A vote that is stored in the background can be listed, verified offline, fetched by a
+    new node, and restored from a backup that was made before it was stored."""
+    net = network(context, "checkpoint.blocks=1", validators=2, settings=["closing_ballots=8"])
+    node, other = net.nodes
+    node.cli("delegate", "set", VOTERS[0], "--as", NAMES[-1], expect=0)
+    numbers = [net.propose(NAMES[0])]
+    net.wait_state(1, "voting")
+    vote_in_a_crowd(net, ["1", "for"])
+    node.cli("vote", "1", "abstain", "--reason", "why " * 20 + "not", "--as", VOTERS[1], expect=0)
+    invariants.height_everywhere(net.nodes)
+    listed = node.cli("vote", "list", "1", expect=0).data
+    node.kill()
+    runs = {key: value for key, value in stores.read(node.folder).items() if key[:1] == b"o"}
+    node.start(environment={"BCAI_GOVD_LOG_LEVEL": "debug"})
+    end_votes(net, numbers)
+    expect("closed", node.cli("vote", "list", "1", expect=0).data, listed)
+    record = os.path.join(context.folder, "record")
+    node.cli("tally", "1", "--save-record", record, expect=0)
+    genesis = node.status()["genesis_hash"]
+    net.cli("tally", "1", "--record", record, "--genesis-hash", genesis, expect=0)
+    expect("deferred", "stored the ballots of proposal 1" in node.log(), True)
+    folder = os.path.join(context.folder, "guest")
+    net.cli("--data-dir", folder, "join", peer_address(other), "--genesis-hash", genesis, expect=0)
+    with Daemon(context, folder) as guest:
+        wait_until("the guest has the ballots", 60, lambda: net.cli(
+            "--socket", guest.socket, "vote", "list", "1").data == listed)
+    expect("records", follows_spec(node), [1, 1])
+    expect("stored", kinds_in(node), {b"n"})
+    whole = ballots_of(node)
+    other.stop()
+    interrupt_repacking(node, runs)
+    expect("verified ballots", check(node)["closed_ballots"], str(len(VOTERS)))
+    file = os.path.join(context.folder, "backup")
+    net.cli("--data-dir", node.folder, "backup", "create", file, expect=0)
+    net.cli("backup", "verify", file, "--full", expect=0)
+    shutil.rmtree(os.path.join(node.folder, "db"))
+    net.cli("--data-dir", node.folder, "restore", file, expect=0)
+    expect("restored", kinds_in(node), {b"o"})
+    node.start(ready=False)
+    expect("alone", node.cli("vote", "list", "1", expect=0).data, listed)
+    node.stop()
+    expect("completed", (kinds_in(node), ballots_of(node)), ({b"n"}, whole))

@@ -1,6 +1,7 @@
 #include "tests/generator/walk/twins.h"
 
 #include "base/arena.h"
+#include "ledger/vote_cut.h"
 #include "tests/generator/walk/trace.h"
 #include "tests/unit/support/genesis_bytes.h"
 
@@ -68,6 +69,7 @@ void twins_init(struct twins *t, const struct genesis *genesis, uint64_t seed,
 	start(t, &t->running);
 	start(t, &t->reloaded);
 	ledger_hold_ballots(t->running.ledger);
+	ledger_defer_votes(t->running.ledger, dice_roll(&t->dice, 8));
 	reload(t);
 	writer_init(&t->frame, mem_take(TRACE_CONTENT_BYTES),
 		    TRACE_CONTENT_BYTES);
@@ -196,6 +198,16 @@ static void compare_updates(const struct twins *t)
 			      "the events differ");
 }
 
+/* Deferred votes stay in memory for a random number of blocks. */
+static void release_deferred(struct twins *t)
+{
+	struct ledger *l = t->running.ledger;
+
+	if (ledger_vote_cut(l)->deferred && dice_one_in(&t->dice, 3))
+		ledger_release_deferred(l);
+	vote_cut_free_some(ledger_vote_cut(l), slice(t));
+}
+
 const struct ledger_update *twins_end(struct twins *t)
 {
 	struct twin *a = &t->running, *b = &t->reloaded;
@@ -211,6 +223,10 @@ const struct ledger_update *twins_end(struct twins *t)
 	ledger_root(a->ledger, &root);
 	ledger_root(b->ledger, &other);
 	twins_require(t, hash_equal(&root, &other), "the state roots differ");
+	twins_require(t,
+		      statetree_checksum(ledger_tree(a->ledger)) ==
+			      statetree_checksum(ledger_tree(b->ledger)),
+		      "the checksums differ");
 	write_bytes(&t->frame, a->update.results_root.b, HASH_BYTES);
 	write_bytes(&t->frame, root.b, HASH_BYTES);
 	emit_frame(t, TRACE_END);
@@ -219,6 +235,7 @@ const struct ledger_update *twins_end(struct twins *t)
 		ledger_checkpoint(a->ledger, &checkpoint);
 	if (dice_one_in(&t->dice, 2))
 		ledger_release_ballots(a->ledger);
+	release_deferred(t);
 	reload(t);
 	return &a->update;
 }

@@ -1,7 +1,8 @@
 /* Two ledgers that apply the same blocks and must agree.
  *
- * One runs through and works in random slices. The other is rebuilt from its
- * records after every block. A difference prints the seed and aborts. */
+ * One runs through, works in random slices and defers most closed votes. The
+ * other is rebuilt from its records after every block. A difference prints the
+ * seed and aborts. */
 #ifndef BCAI_TESTS_GENERATOR_WALK_TWINS_H
 #define BCAI_TESTS_GENERATOR_WALK_TWINS_H
 

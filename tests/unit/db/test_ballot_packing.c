@@ -8,9 +8,11 @@
 #include "db/ballot_index.h"
 #include "db/ballot_packing.h"
 #include "db/ballot_pages.h"
+#include "db/deferred_votes.h"
 #include "db/stored_state.h"
 #include "governance/elections/definition.h"
 #include "governance/voting/marks.h"
+#include "ledger/vote_cut.h"
 #include "node/sync/closed_ballots.h"
 
 #include <setjmp.h>
@@ -36,6 +38,7 @@ struct pair {
 	struct ballot_packing *packing;
 	struct chance *c;
 	struct ledger_block block;
+	struct repacking repacking;
 };
 
 static void put_plainly(void *context, struct bytes key, struct bytes value)
@@ -86,7 +89,10 @@ static enum err restart(struct pair *p)
 	ballot_packing_free(&p->packing);
 	ledger_free(&s->l);
 	s->l = ledger_open(ledger_genesis_hash(p->plain.l), &p->genesis);
+	repacking_fini(&p->repacking);
 	e = stored_state_load(s->store, s->l, NULL);
+	if (!e)
+		e = deferred_votes_resume(s->store, s->l, NULL);
 	return e ? e : ballot_packing_new(&p->packing, s->l, s->store, NULL);
 }
 
@@ -127,6 +133,7 @@ static struct pair *pair_new(struct chance *c, uint32_t protocol)
 static void pair_free(struct pair *p)
 {
 	ballot_packing_free(&p->packing);
+	repacking_fini(&p->repacking);
 	side_fini(&p->plain);
 	side_fini(&p->packed);
 	genesis_fini(&p->genesis);
@@ -181,6 +188,7 @@ static void end(struct pair *p)
 	side_end(&p->plain, UINT32_MAX);
 	side_end(&p->packed, 1 + chance_below(p->c, 50));
 	ballot_packing_end(p->packing);
+	stored_state_put_checksum(&p->packed.batch, p->packed.l);
 	write_batch(&p->plain);
 	write_batch(&p->packed);
 }
@@ -274,6 +282,15 @@ static void close_all(struct pair *p)
 	}
 }
 
+/* From version 9 on, a long pause would count as a halt. */
+static void close_first(struct pair *p)
+{
+	while (!governance_closed(ledger_governance(p->plain.l), 1)) {
+		begin(p, VOTING_MS / 10);
+		end(p);
+	}
+}
+
 /* --- Comparing --- */
 
 /* The records that a visit received, up to a limit. */
@@ -355,7 +372,8 @@ static void assert_same(struct pair *p)
 
 		for (uint32_t i = 0; i < 10; i++)
 			assert_same_ballot(p, n, chance_below(p->c, PEOPLE));
-		if (!governance_closed(g, n))
+		if (!governance_closed(g, n) ||
+		    ledger_is_deferred(p->packed.l, n))
 			continue;
 		assert_same_visit(p, from, UINT32_MAX);
 		from.account = chance_below(p->c, PEOPLE);
@@ -441,10 +459,7 @@ static void marks_survive_runs_pages_and_restarts(void **state)
 		assert_int_equal(restart(p), ERR_OK);
 	}
 	assert_true(records(p, "o") > 0 && records(p, "sB") > 0);
-	while (!governance_closed(ledger_governance(p->plain.l), 1)) {
-		begin(p, VOTING_MS / 10);
-		end(p);
-	}
+	close_first(p);
 	assert_same(p);
 	assert_true(records(p, "n") > 0);
 	assert_int_equal(check(p), ERR_OK);
@@ -631,6 +646,242 @@ static void pages_can_be_dropped_before_a_fetch(void **state)
 	pair_free(p);
 }
 
+/* --- Deferred votes --- */
+
+/* One write of the first deferred vote. Returns false if there is none. */
+static bool repack_some(struct pair *p)
+{
+	struct ledger *l = p->packed.l;
+	const struct deferred_vote *v = ledger_vote_cut(l)->deferred;
+
+	if (!v)
+		return false;
+	if (p->repacking.number == 0)
+		repacking_begin(
+			&p->repacking, l,
+			ballot_packing_take_runs(p->packing, v->number));
+
+	const bool done = repacking_some(&p->repacking, l, &p->packed.batch);
+
+	assert_true(p->packed.batch.size < 32768);
+	write_batch(&p->packed);
+	if (done)
+		ledger_release_deferred(l);
+	return true;
+}
+
+static void assert_same_state(struct pair *p)
+{
+	struct statetree *trees[] = {ledger_tree(p->plain.l),
+				     ledger_tree(p->packed.l)};
+	struct hash roots[2];
+
+	statetree_root(trees[0], &roots[0]);
+	statetree_root(trees[1], &roots[1]);
+	assert_true(hash_equal(&roots[0], &roots[1]));
+	assert_int_equal(statetree_count(trees[0]), statetree_count(trees[1]));
+	assert_int_equal(statetree_checksum(trees[0]),
+			 statetree_checksum(trees[1]));
+}
+
+/* A closed vote with runs, single records, and a delegate. */
+static struct pair *deferred_vote(struct chance *c)
+{
+	struct pair *p = pair_new(c, PROTOCOL_DEFERRED_VOTES);
+	struct payload delegation = {.kind = PAYLOAD_DELEGATE,
+				     .delegate = {.kind = DELEGATION_FULL, .has_target = true}};
+
+	test_key(&delegation.delegate.target, 1);
+	begin(p, 1);
+	assert_int_equal(apply(p, PEOPLE - 1, delegation), ERR_OK);
+	end(p);
+	begin(p, 1);
+	submit(p, 0);
+	end(p);
+	first_vote_by(p, 20, true);
+	first_vote_by(p, PEOPLE - 1, false);
+	assert_int_equal(restart(p), ERR_OK);
+	first_vote_by(p, 10, true);
+	ledger_defer_votes(p->packed.l, PEOPLE - 1);
+	close_first(p);
+	assert_true(ledger_is_deferred(p->packed.l, 1));
+	return p;
+}
+
+static void assert_same_delegate(const struct pair *p)
+{
+	struct governance_key room;
+	const struct bytes key = vote_place_key(
+		&room, &(struct vote_place){1, RECORD_CARRIED, 1});
+	struct power power;
+	uint8_t *record;
+	size_t size;
+
+	/* In memory, the record needs no store. */
+	struct store *empty = store_new_memory();
+	struct store *s =
+		ledger_is_deferred(p->packed.l, 1) ? empty : p->packed.store;
+
+	assert_int_equal(ballot_packing_get(p->packing, s, &record, &size, key,
+					    p->block.height),
+			 ERR_OK);
+	assert_int_equal(
+		carried_record_read(&power, (struct bytes){record, size}),
+		ERR_OK);
+	assert_int_equal(power.tokens, TOKEN * 20000);
+	free(record);
+	store_close(&empty);
+}
+
+static void assert_verified(struct pair *p)
+{
+	struct closed_ballots_summary sum;
+
+	assert_same(p);
+	assert_same_delegate(p);
+	assert_same_state(p);
+	assert_int_equal(closed_ballots_check(&sum, p->packed.store, NULL),
+			 ERR_OK);
+	assert_int_equal(sum.ballots, PEOPLE - 1);
+}
+
+static void a_deferred_vote_survives_a_stop_after_any_write(void **state)
+{
+	bool is_complete = false;
+
+	for (uint32_t writes = 0; !is_complete; writes++) {
+		struct pair *p = deferred_vote(*state);
+
+		assert_int_equal(records(p, "n") + records(p, "i"), 0);
+		for (uint32_t i = 0; i < writes; i++)
+			assert_true(repack_some(p));
+		is_complete = !ledger_is_deferred(p->packed.l, 1);
+		assert_int_equal(records(p, "!deferred"), !is_complete);
+		assert_int_equal(records(p, "l"), is_complete);
+		assert_verified(p);
+		assert_int_equal(restart(p), ERR_OK);
+		assert_verified(p);
+		assert_int_equal(records(p, "o") + records(p, "!deferred"), 0);
+		assert_int_equal(records(p, "l"), 1);
+		pair_free(p);
+	}
+}
+
+static void corruption_of_a_deferred_vote_is_detected(void **state)
+{
+	static const char *const PREFIXES[] = {"o", "sC"};
+	const struct store_key stray = deferred_vote_key(2);
+	struct pair *p;
+
+	for (size_t i = 0; i < 2; i++) {
+		p = deferred_vote(*state);
+		harm(p, PREFIXES[i], HARMS + LOSE);
+		assert_int_equal(check(p), ERR_DATA_DAMAGED);
+		assert_int_equal(restart(p), ERR_DATA_DAMAGED);
+		assert_int_equal(records(p, "l"), 0);
+		pair_free(p);
+	}
+	p = open_vote(*state, PROTOCOL_DEFERRED_VOTES);
+	blockstore_put(&p->packed.batch, &stray, "", 0);
+	write_batch(&p->packed);
+	assert_int_equal(restart(p), ERR_DATA_DAMAGED);
+	pair_free(p);
+}
+
+/* Returns a bit for each deferred vote among votes of 30, 30 and 10 ballots. */
+static uint32_t deferred_of_three(struct chance *c, uint32_t protocol)
+{
+	struct pair *p = pair_new(c, protocol);
+	uint32_t deferred = 0;
+
+	ledger_defer_votes(p->packed.l, 40);
+	begin(p, 1);
+	for (uint32_t i = 0; i < 3; i++)
+		submit(p, i);
+	end(p);
+	begin(p, 1);
+	for (uint32_t i = 0; i < 70; i++)
+		assert_int_equal(vote(p, i, 1 + i / 30, true), ERR_OK);
+	end(p);
+	begin(p, VOTING_MS);
+	end(p);
+	for (uint32_t n = 1; n <= 3; n++) {
+		assert_non_null(
+			governance_closed(ledger_governance(p->packed.l), n));
+		deferred |= ledger_is_deferred(p->packed.l, n) ? 1U << n : 0;
+	}
+	while (repack_some(p))
+		continue;
+	assert_same(p);
+	assert_int_equal(records(p, "l"), 3);
+	assert_int_equal(check(p), ERR_OK);
+	pair_free(p);
+	return deferred;
+}
+
+static void votes_that_end_together_share_the_limit(void **state)
+{
+	assert_int_equal(deferred_of_three(*state, PROTOCOL_DEFERRED_VOTES),
+			 1U << 2);
+	assert_int_equal(deferred_of_three(*state, PROTOCOL_DEFERRED_VOTES - 1),
+			 0);
+}
+
+static bool any_change(void *context, struct bytes key,
+		       const struct statetree_value *before)
+{
+	(void)context;
+	(void)key;
+	(void)before;
+	return true;
+}
+
+static void a_pinned_state_keeps_the_ballots_of_a_deferred_vote(void **state)
+{
+	struct pair *p = open_vote(*state, PROTOCOL_DEFERRED_VOTES);
+	struct vote_cut *c = ledger_vote_cut(p->packed.l);
+	struct governance_key room;
+	const struct bytes key = vote_place_key(
+		&room, &(struct vote_place){1, RECORD_BALLOT, 7});
+	struct statetree_proof proof;
+	struct arena arena;
+	struct hash root;
+
+	ledger_defer_votes(p->packed.l, 0);
+	first_vote_by(p, PEOPLE, false);
+
+	const uint32_t version = statetree_pin(c->tree, &root);
+
+	close_first(p);
+	while (repack_some(p))
+		continue;
+	assert_false(statetree_each_change(c->tree, any_change, NULL));
+	assert_false(vote_cut_free_some(c, 10));
+	arena_init(&arena, 2 * STATETREE_PROOF_BYTES_MAX);
+	assert_int_equal(
+		statetree_prove_pinned(c->tree, &proof, &arena, version, key),
+		ERR_OK);
+	assert_int_equal(statetree_verify(&proof, &root, key, NULL),
+			 STATETREE_PRESENT);
+	arena_fini(&arena);
+
+	statetree_pin(c->tree, &root);
+	assert_true(statetree_each_change(c->tree, any_change, NULL));
+	statetree_unpin(c->tree, version);
+
+	const size_t before = statetree_memory(c->tree);
+
+	while (vote_cut_free_some(c, 10))
+		continue;
+	assert_null(c->released);
+	assert_true(before - statetree_memory(c->tree) > 20 * PEOPLE);
+	begin(p, 1);
+	submit(p, 1);
+	end(p);
+	assert_same_state(p);
+	pair_free(p);
+}
+
 int main(void)
 {
 	struct chance c;
@@ -654,6 +905,15 @@ int main(void)
 			a_corrupt_page_is_detected_by_the_check, &c),
 		cmocka_unit_test_prestate(pages_can_be_dropped_before_a_fetch,
 					  &c),
+		cmocka_unit_test_prestate(
+			a_deferred_vote_survives_a_stop_after_any_write, &c),
+		cmocka_unit_test_prestate(
+			corruption_of_a_deferred_vote_is_detected, &c),
+		cmocka_unit_test_prestate(
+			votes_that_end_together_share_the_limit, &c),
+		cmocka_unit_test_prestate(
+			a_pinned_state_keeps_the_ballots_of_a_deferred_vote,
+			&c),
 	};
 
 	if (crypto_init())
