@@ -102,7 +102,8 @@ static struct trio *trio_new(struct chance *c, uint32_t accounts)
 			 ERR_OK);
 	for (struct replica *r = t->r; r < t->r + REPLICAS; r++) {
 		r->store = store_new_memory();
-		r->sink = (struct ledger_sink){put, r, drop, NULL};
+		r->sink = (struct ledger_sink){
+			.put = put, .context = r, .remove = drop};
 		store_batch_init(&r->batch);
 		assert_int_equal(ledger_new(&r->l, &t->genesis, &r->sink, NULL),
 				 ERR_OK);

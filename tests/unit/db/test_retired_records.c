@@ -101,7 +101,8 @@ static struct pair *pair_new(void)
 	test_key(&t->genesis.council.members[0], COUNCIL);
 	for (struct replica *r = t->r; r < t->r + REPLICAS; r++) {
 		r->store = store_new_memory();
-		r->sink = (struct ledger_sink){put, r, drop, NULL};
+		r->sink = (struct ledger_sink){
+			.put = put, .context = r, .remove = drop};
 		store_batch_init(&r->batch);
 		assert_int_equal(ledger_new(&r->l, &t->genesis, &r->sink, NULL),
 				 ERR_OK);
