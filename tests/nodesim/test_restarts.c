@@ -1,6 +1,8 @@
 /* Directed tests of restarts, downtimes and lost data. */
 #include "tests/nodesim/directed.h"
 
+#include "db/deferred_votes.h"
+#include "node/commit/repacker.h"
 #include "node/sync/snapshots.h"
 #include "tests/nodesim/disk.h"
 
@@ -179,4 +181,43 @@ DIRECTED_TEST(restarted_voters_serve_an_empty_block_without_its_leader)
 		host_kill(h);
 	faults_end(&hosts[3]);
 	EXPECT(liveness_check_finality());
+}
+
+static bool stalls_repacking;
+
+WRAP(repacker_wake);
+void wrap_repacker_wake(struct repacker *r)
+{
+	if (!stalls_repacking)
+		real_repacker_wake(r);
+}
+
+DIRECTED_TEST(a_deferred_vote_is_stored_after_a_power_cut)
+{
+	const struct payload motion = {
+		PAYLOAD_SUBMIT,
+		.submit = {.type = TYPE_STANDARD,
+			   .title = {(const uint8_t *)"It", 2}}};
+	const struct ballot ballot = {.proposal = 1, .choice = CHOICE_FOR};
+	const struct payload vote = {PAYLOAD_VOTE,
+				     .vote = {.ballots = &ballot, .count = 1}};
+	struct host *h = &hosts[1];
+
+	plan();
+	world_set("standard.delay_ms", 0);
+	start();
+	stalls_repacking = true;
+	clients_send(h, world.probe_key, &motion, ADMIN_WAIT_FINALIZED, HOUR);
+	task_sleep(10 * SECOND);
+	clients_send(h, world.probe_key, &vote, ADMIN_WAIT_FINALIZED, HOUR);
+	EXPECT(AWAIT(ledger_is_deferred(h->node->ledger, 1), HOUR));
+	finalise(h, 2);
+	EXPECT(deferred_vote_find(h->node->store, 1) == ERR_OK);
+	host_cut_power(h);
+	EXPECT(operator_back_up(h));
+	host_start(h);
+	EXPECT(liveness_check_finality());
+	EXPECT(ballot_index_has(h->node->store, 1) == ERR_OK);
+	EXPECT(deferred_vote_find(h->node->store, 1) == ERR_NOT_FOUND);
+	liveness_check_checkpoints();
 }
