@@ -2,13 +2,13 @@
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
-import { moment } from "../lib/format.js";
+import { fullKey, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { findMember, send, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { locale, rich, t } from "../lib/words.js";
-import { badge, card, fold, linkButton, notice, person, quiet, row, said } from "../parts/basics.js";
+import { badge, card, fold, linkButton, notice, person, quiet, recordedPerson, row, said } from "../parts/basics.js";
 import { action, field, form, readText, submit, textarea } from "../parts/form.js";
 import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
@@ -56,7 +56,8 @@ async function candidateLine(office, { account, description }) {
 	return h(
 		"li",
 		{ id: `candidate-${proposal}-${account}`, class: "field" },
-		person(`${account}`, member?.name),
+		// A holder can choose any free name.
+		(fullKey(`${account}`) === account ? person : recordedPerson)(`${account}`, member?.name),
 		(await loadElections()).optionText({ account, description }),
 		quiet(t(places ? "office.endorsements" : "office.endorsed", { count, needed })),
 		mayEndorse &&

@@ -2,6 +2,7 @@
 import { h } from "../lib/dom.js";
 import { moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
+import { tokenPower } from "../lib/token-power.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import { isPlaceholder } from "../protocol/newer.js";
@@ -78,6 +79,9 @@ export function deadline(about) {
 					}),
 				),
 				h("small", "", t("time.until", { end })),
+				tokenPower.parts &&
+					Number(about.voting_end_ms) <= session.client.now() &&
+					h("small", "", t("time.confirming")),
 			);
 		case "submitted":
 			// It may wait for a slot beyond its planned start: SPEC governance 7.

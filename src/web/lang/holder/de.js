@@ -85,6 +85,7 @@ const phrases = {
 	"rule.power.hold_max_ms": "Längste Verlängerung bei einem Ausfall der Endpunkte",
 	"rule.power.outage_ms": "Ausfalldauer der Endpunkte, die Abstimmungen verlängert",
 	"rule.power.supply": "Token-Menge für das Quorum",
+	"time.confirming": "Die Abstimmung endet, sobald die Validatoren bestätigen, dass sie den Token lesen können. Andernfalls wird sie in Kürze wieder geöffnet.",
 	"why.no_power": "Ihr Stimmgewicht reichte nicht aus, als der Token für diese Abstimmung abgelesen wurde.",
 	"why.power_unknown": "Dieses Konto hat in dieser Abstimmung kein bestätigtes Stimmgewicht. Melden Sie sich mit Ihrer Wallet an.",
 	"error.bad_grant": "Die Validatoren akzeptieren die Signatur Ihrer Wallet nicht. Melden Sie sich erneut an.",
@@ -98,6 +99,7 @@ const phrases = {
 	"error.wallet_no_erc1271": "Dieser Safe akzeptiert keine signierten Nachrichten. Prüfen Sie seinen Fallback-Handler oder lassen Sie ihn seine Token an eine gewöhnliche Adresse delegieren.",
 	// These replace phrases of other networks.
 	"error.key_replaced": "Ein anderes Gerät stimmt jetzt für diese Adresse ab. Laden Sie die Seite neu und melden Sie sich erneut an.",
+	"error.not_voting": "Die Abstimmung ist nicht geöffnet. Ihre Stimme wurde deshalb nicht angenommen. Wenn ein Ausfall Sie gerade am Abstimmen gehindert hat, versuchen Sie es in einigen Minuten erneut.",
 	"error.wallet_signature": "Die Signatur der Wallet ist für ihre Adresse ungültig. Eine Vertrags-Wallet muss auf der Blockchain des Tokens bestehen.",
 	"counts.turnout": "Beteiligung: {share} aller Token.",
 	"more.account": "Adresse und Abmeldung",

@@ -84,6 +84,7 @@ export default {
 	"rule.power.hold_max_ms": "Longest extension for an outage of the endpoints",
 	"rule.power.outage_ms": "Outage of the endpoints that extends votes",
 	"rule.power.supply": "Supply of the token for the quorum",
+	"time.confirming": "The vote closes once the validators confirm that they can read the token. Otherwise, voting reopens shortly.",
 	"why.no_power": "You had too little voting power when the token was read for this vote.",
 	"why.power_unknown": "This account has no attested voting power in this vote. Sign in with your wallet.",
 	"error.bad_grant": "The validators do not accept your wallet’s signature. Sign in again.",
@@ -97,6 +98,7 @@ export default {
 	"error.wallet_no_erc1271": "This Safe does not accept signed messages. Check its fallback handler, or let it delegate its tokens to an ordinary address.",
 	// These replace phrases of other networks.
 	"error.key_replaced": "Another device now votes for this address. Reload the page and sign in again.",
+	"error.not_voting": "Voting is not open, so your ballot was not accepted. If an outage has just kept you from voting, try again in a few minutes.",
 	"error.wallet_signature": "The wallet’s signature is not valid for its address. A contract wallet must be deployed on the token’s chain.",
 	"counts.turnout": "Turnout: {share} of the token’s supply.",
 	"more.account": "Address and sign-out",

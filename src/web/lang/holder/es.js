@@ -85,6 +85,7 @@ const phrases = {
 	"rule.power.hold_max_ms": "Prórroga máxima por un fallo de los puntos de acceso",
 	"rule.power.outage_ms": "Fallo de los puntos de acceso que prorroga las votaciones",
 	"rule.power.supply": "Suministro del token para el cuórum",
+	"time.confirming": "La votación se cierra cuando los validadores confirmen que pueden leer el token. De lo contrario, se reabrirá en breve.",
 	"why.no_power": "No tenía suficiente poder de voto cuando se leyó el token para esta votación.",
 	"why.power_unknown": "Esta cuenta no tiene poder de voto confirmado en esta votación. Entre con su cartera.",
 	"error.bad_grant": "Los validadores no aceptan la firma de su cartera. Entre de nuevo.",
@@ -98,6 +99,7 @@ const phrases = {
 	"error.wallet_no_erc1271": "Esta Safe no acepta mensajes firmados. Revise su fallback handler o haga que delegue sus tokens a una dirección normal.",
 	// These replace phrases of other networks.
 	"error.key_replaced": "Otro dispositivo vota ahora por esta dirección. Recargue la página y entre de nuevo.",
+	"error.not_voting": "La votación no está abierta y este voto no se aceptó. Si una interrupción le acaba de impedir votar, inténtelo de nuevo en unos minutos.",
 	"error.wallet_signature": "La firma de la cartera no es válida para su dirección. Una cartera de contrato debe estar desplegada en la cadena del token.",
 	"counts.turnout": "Participación: {share} del suministro del token.",
 	"more.account": "Dirección y cierre de sesión",

@@ -85,6 +85,7 @@ const phrases = {
 	"rule.power.hold_max_ms": "Prolongation maximale en cas de panne des points d’accès",
 	"rule.power.outage_ms": "Durée de panne des points d’accès qui prolonge les scrutins",
 	"rule.power.supply": "Offre du jeton pour le quorum",
+	"time.confirming": "Le scrutin sera clos dès que les validateurs auront confirmé qu’ils peuvent lire le jeton. Sinon, il rouvrira sous peu.",
 	"why.no_power": "Votre poids de vote ne suffisait pas lors du relevé du jeton pour ce scrutin.",
 	"why.power_unknown": "Ce compte n’a pas de poids de vote confirmé pour ce scrutin. Connectez-vous avec votre portefeuille.",
 	"error.bad_grant": "Les validateurs n’acceptent pas la signature de votre portefeuille. Reconnectez-vous.",
@@ -98,6 +99,7 @@ const phrases = {
 	"error.wallet_no_erc1271": "Ce Safe n’accepte pas les messages signés. Vérifiez son fallback handler, ou faites-lui déléguer ses jetons à une adresse ordinaire.",
 	// These replace phrases of other networks.
 	"error.key_replaced": "Un autre appareil vote désormais pour cette adresse. Rechargez la page et reconnectez-vous.",
+	"error.not_voting": "Le scrutin n’est pas ouvert : ce vote n’a pas été accepté. Si une panne vient de vous empêcher de voter, réessayez dans quelques minutes.",
 	"error.wallet_signature": "La signature du portefeuille n’est pas valide pour son adresse. Un portefeuille de contrat doit être déployé sur la chaîne du jeton.",
 	"counts.turnout": "Participation : {share} de l’offre du jeton.",
 	"more.account": "Adresse et déconnexion",
