@@ -505,7 +505,8 @@ static enum err check_voter(const struct governance *g,
 		       p->number, token_text(least, p->rules.vote_min_stake));
 }
 
-static enum err refuse_not_voting(const struct proposal *p,
+static enum err refuse_not_voting(const struct governance *g,
+				  const struct proposal *p,
 				  struct err_text *text)
 {
 	if (p->state == STATE_DRAFT)
@@ -517,6 +518,13 @@ static enum err refuse_not_voting(const struct proposal *p,
 	if (p->state == STATE_EXPIRED)
 		return err_set(text, ERR_NOT_VOTING, "proposal #%u has expired",
 			       p->number);
+	/* SPEC token-power 8. */
+	if (p->state == STATE_VOTING && governance_token(g))
+		return err_set(
+			text, ERR_NOT_VOTING,
+			"voting on proposal #%u has ended, but reopens "
+			"shortly if the validators cannot read the token",
+			p->number);
 	return err_set(text, ERR_NOT_VOTING, "voting on proposal #%u has %s",
 		       p->number,
 		       p->state == STATE_SUBMITTED ? "not opened yet"
@@ -570,7 +578,7 @@ static enum err check_ballot(const struct governance *g,
 	    is_expected_voter(g, ctx, &e->p))
 		return ERR_OK;
 	if (e->p.state != STATE_VOTING || ctx->time_ms >= e->p.voting_end_ms)
-		return refuse_not_voting(&e->p, text);
+		return refuse_not_voting(g, &e->p, text);
 	err = check_voter(g, ctx, &e->p, text);
 	if (!err && voter != ctx->account)
 		err = proxy_check_ballot(g, &e->p, ctx->account, voter, text);

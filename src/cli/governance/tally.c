@@ -490,17 +490,39 @@ static uint64_t closed_ms(const json_t *o)
 	return ended > 0 && (planned == 0 || ended < planned) ? ended : planned;
 }
 
+static void show_token_outage(struct cli *cli, int indent)
+{
+	json_t *power = cli_power_token(cli)
+				? rules_lookup(cli, "power.get", NULL)
+				: NULL;
+
+	if (json_get_flag(power, "outage"))
+		printf("%-*sthe node reports that the validators cannot read "
+		       "the token; open votes are being extended\n",
+		       indent, "outage");
+	json_decref(power);
+}
+
+static const char *overdue_outlook(struct cli *cli)
+{
+	if (cli_power_token(cli))
+		return "the validators must first confirm that they can read "
+		       "the token; if they cannot, voting reopens shortly";
+	return rules_protocol(cli) >= PROTOCOL_HALT_EXTENSION
+		       ? "if the network is halted, the vote is extended when "
+			 "it resumes, but only after a long halt"
+		       : "if the network is halted, the vote closes when it "
+			 "resumes";
+}
+
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 {
-	if (strcmp(json_get_text(o, "state"), "voting") != 0 ||
-	    json_get_number(o, "voting_end_ms") > clock_wall_ms())
+	if (strcmp(json_get_text(o, "state"), "voting") != 0)
 		return;
-	printf("%-*sno block has closed this vote yet%s\n", indent, "overdue",
-	       rules_protocol(cli) >= PROTOCOL_HALT_EXTENSION
-		       ? "; if the network is halted, the vote is extended "
-			 "when it resumes, but only after a long halt"
-		       : "; if the network is halted, the vote closes when it "
-			 "resumes");
+	show_token_outage(cli, indent);
+	if (json_get_number(o, "voting_end_ms") <= clock_wall_ms())
+		printf("%-*sno block has closed this vote yet; %s\n", indent,
+		       "overdue", overdue_outlook(cli));
 }
 
 /* The state records only the error of a failed execution, not its details. */
@@ -516,11 +538,13 @@ static void show_failed_upgrade(const json_t *o)
 
 /* The proposal's record does not show whether ballots or an alert moved the
  * end, and it shows a halt only for a vote with a fixed end. */
-static void show_extension(const json_t *o)
+static void show_extension(struct cli *cli, const json_t *o)
 {
 	if (json_get_number(o, "halted_ms") > 0)
-		printf("extended  by %s, because the network was halted\n",
-		       show_duration(json_get_number(o, "halted_ms")));
+		printf("extended  by %s, because the network was halted%s\n",
+		       show_duration(json_get_number(o, "halted_ms")),
+		       cli_power_token(cli) ? " or could not read the token"
+					    : "");
 	if (json_get_number(o, "extended_ms") > 0)
 		printf("extended  by %s, after a late change of outcome or a "
 		       "detector alert\n",
@@ -566,7 +590,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	else if (closed_ms(o) > 0)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
-	show_extension(o);
+	show_extension(cli, o);
 	if (strcmp(state, "queued") == 0 &&
 	    json_get_number(o, "execute_after_ms"))
 		printf("timelock  until %s\n",

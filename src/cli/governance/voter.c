@@ -434,6 +434,15 @@ static const char *address_cell(struct cli *cli, const json_t *row)
 	return address == account ? "–" : address;
 }
 
+/* The ledger knows only the power that a holder has requested recently. */
+static const char *power_cell(struct cli *cli, const json_t *row)
+{
+	(void)cli;
+	return json_get_flag(row, "power_unknown")
+		       ? "unknown"
+		       : show_tokens(json_get_text(row, "stake"));
+}
+
 static void show_voters(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -451,6 +460,7 @@ static void show_voters(struct cli *cli, const json_t *list)
 	static const struct column OF_HOLDERS[] = {
 		{"ACCOUNT", "account", CELL_UNIT, NULL},
 		{"ADDRESS", "account", CELL_TEXT, address_cell},
+		{"POWER", "stake", CELL_NUMBER, power_cell},
 	};
 
 	if (cli_power_token(cli))

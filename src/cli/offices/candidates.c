@@ -20,6 +20,19 @@ static uint64_t endorsers_of_key(const json_t *endorsed, const json_t *key)
 	return 0;
 }
 
+/* A holder can choose any free name, and endorsers need the full address. */
+static void show_identity(struct cli *cli, const char *account)
+{
+	const char *address = show_holder(account);
+
+	if (address == account)
+		printf("  %s: ", show_account(cli, account));
+	else if (names_find(cli, account))
+		printf("  %s (%s): ", address, show_account(cli, account));
+	else
+		printf("  %s: ", address);
+}
+
 /* Print the candidate's name, and return the number of endorsers. */
 static uint64_t introduce(struct cli *cli, const json_t *office,
 			  const json_t *option)
@@ -34,9 +47,7 @@ static uint64_t introduce(struct cli *cli, const json_t *office,
 		endorsers_of_key(json_object_get(office, "endorsed"), key);
 
 	names_learn(member);
-	printf("  %s: ",
-	       show_account(cli, json_get_text(member ? member : option,
-					       "account")));
+	show_identity(cli, json_get_text(member ? member : option, "account"));
 	json_decref(member);
 	return count;
 }

@@ -6,6 +6,8 @@
 #include "cli/signing/sign.h"
 #include "crypto/power_request.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #define POLL_MS	      250U
@@ -75,27 +77,38 @@ int attestation_fail_unlinked(struct cli *cli)
 	return CLI_EXIT_REFUSED;
 }
 
-/* `state` is a result of power.request or power.holder. */
-static int fail_without_power(struct cli *cli, const json_t *state)
+/* `state` is a result of power.request or power.holder. A proposal can have an
+ * older reading than the one that `power show` uses by default. */
+static int fail_without_power(struct cli *cli, const json_t *state,
+			      uint32_t proposal)
 {
 	const char *address = json_get_text(state, "address");
+	char subject[32] = "";
+	char option[32] = "";
 	struct err_text message;
 	struct err_text hint;
 
+	if (proposal) {
+		(void)snprintf(subject, sizeof(subject),
+			       " for proposal #%" PRIu32, proposal);
+		(void)snprintf(option, sizeof(option), " --proposal %" PRIu32,
+			       proposal);
+	}
 	if (json_get_number(state, "power") == 0)
 		err_set(&message, ERR_BELOW_MINIMUM_STAKE,
-			"%.42s had no votes when the validators read the token",
-			address);
+			"%.42s had no votes when the validators read the "
+			"token%s",
+			address, subject);
 	else
 		err_set(&message, ERR_BELOW_MINIMUM_STAKE,
 			"%.42s had %s of votes when the validators read the "
-			"token, but needs %s",
+			"token%s, but needs %s",
 			address, show_tokens(json_get_text(state, "power")),
-			show_tokens(json_get_text(state, "minimum")));
+			subject, show_tokens(json_get_text(state, "minimum")));
 	err_set(&hint, ERR_BELOW_MINIMUM_STAKE,
 		"tokens count only if they were delegated before that reading; "
-		"`bcai-gov power show %.42s --endpoint URL` finds the cause",
-		address);
+		"`bcai-gov power show %.42s%s --endpoint URL` finds the cause",
+		address, option);
 	return cli_fail_with(cli, ERR_BELOW_MINIMUM_STAKE, message.text,
 			     hint.text);
 }
@@ -115,16 +128,26 @@ static int fail_refused(struct cli *cli, const json_t *state)
 			     json_get_text(state, "text"));
 }
 
+/* A request has no text while the calls to the token are in progress. */
+static const char *waiting_cause(const json_t *state)
+{
+	const char *text = json_get_text(state, "text");
+
+	return *text ? text : "they or their RPC endpoints have not responded";
+}
+
 static int fail_waiting(struct cli *cli, const json_t *state)
 {
 	struct err_text message;
 
 	err_set(&message, ERR_TIMEOUT,
 		"the validators have not attested the voting power yet: %.150s",
-		json_get_text(state, "text"));
+		waiting_cause(state));
 	return cli_fail_with(cli, ERR_TIMEOUT, message.text,
 			     "no transaction was sent; repeat the command, "
-			     "with a longer --timeout or another node");
+			     "with a longer --timeout or another node; an "
+			     "outage of the validators' RPC endpoints extends "
+			     "open votes");
 }
 
 /* ---- Requests ---- */
@@ -167,18 +190,19 @@ static bool has_state(const json_t *response, const char *state)
 	return strcmp(json_get_text(response, "state"), state) == 0;
 }
 
-static int conclude(struct cli *cli, const json_t *state)
+static int conclude(struct cli *cli, const json_t *state, uint32_t proposal)
 {
 	if (has_state(state, "attested"))
 		return CLI_EXIT_OK;
 	if (has_state(state, "no_power"))
-		return fail_without_power(cli, state);
+		return fail_without_power(cli, state, proposal);
 	return has_state(state, "refused") ? fail_refused(cli, state)
 					   : fail_waiting(cli, state);
 }
 
 /* The node forgets a request unless it is repeated. */
-static int repeat_request(struct cli *cli, const json_t *request)
+static int repeat_request(struct cli *cli, const json_t *request,
+			  uint32_t proposal)
 {
 	const uint64_t start_ms = clock_mono_ms();
 	bool is_noted = false;
@@ -194,13 +218,13 @@ static int repeat_request(struct cli *cli, const json_t *request)
 		if (waited_ms >= cli->timeout_ms ||
 		    (!has_state(state, "pending") &&
 		     !has_state(state, "unavailable"))) {
-			code = conclude(cli, state);
+			code = conclude(cli, state, proposal);
 			json_decref(state);
 			return code;
 		}
 		if (!is_noted && waited_ms >= NOTE_AFTER_MS)
 			cli_note(cli, "waiting for the validators: %s",
-				 json_get_text(state, "text"));
+				 waiting_cause(state));
 		is_noted = waited_ms >= NOTE_AFTER_MS;
 		json_decref(state);
 		clock_sleep_ms(POLL_MS);
@@ -249,7 +273,7 @@ static int request(struct cli *cli, const struct attestation *order,
 	int failed = sign_request(cli, &params, order, *holder);
 
 	if (!failed)
-		failed = repeat_request(cli, params);
+		failed = repeat_request(cli, params, order->proposal);
 	json_decref(params);
 	if (failed)
 		return failed;
@@ -307,7 +331,7 @@ static int obtain_some(struct cli *cli, const struct attestation *order)
 	int failed = attestation_obtain(cli, order, &holder);
 
 	if (!failed && order->proposal && json_get_number(holder, "power") == 0)
-		failed = fail_without_power(cli, holder);
+		failed = fail_without_power(cli, holder, order->proposal);
 	json_decref(holder);
 	return failed;
 }

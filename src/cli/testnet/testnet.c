@@ -418,8 +418,8 @@ static int cmd_TESTNET_DOWN(struct cli *cli)
 				    : network_save(net, &text);
 	if (!e && !is_gone)
 		cli_note(cli,
-			 "deleted the network's keys and data, but kept the "
-			 "directory %s, because it contains files "
+			 "deleted the keys and data that `testnet up` created, "
+			 "but kept the directory %s, because it contains files "
 			 "that may be your own",
 			 net->dir);
 	o = json_object();

@@ -147,6 +147,7 @@ def check_outage(net, proxy, holder):
     expect("during the outage", (result["state"], result["power"]), ("unavailable", None))
     wait_until("the vote is extended", 60, lambda: end_ms() > before)
     wait_until("the outage is reported", 60, lambda: metrics(observer)["power_outage"])
+    expect_in("cannot read the token; open votes are being extended", plain(net, "tally", "1"))
     expect("the observer warns", rows_of(observer)["power"].get("warning"), True)
     wait_until("the validator fails", 60, lambda: not rows_of(net.nodes[0])["power"]["ok"])
     proxy.mode = "pass"
@@ -272,6 +273,7 @@ def test_reports_of_power_that_is_not_attested(context):
         expect("two readings later", (voter["stake"], voter["eligible"], voter["power_unknown"]),
                ("0", False, True))
         expect_in("power_unknown", plain(net, "voter", "list", "-o", "csv"))
+        expect_in(" unknown\n", plain(net, "voter", "list"))
 
         wait_until("Ada is attested", 60, lambda: attest(first))
         first.send(node, 0, wallet.proposal(STANDARD, b"Fund the relay"))

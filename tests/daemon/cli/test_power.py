@@ -191,6 +191,7 @@ def test_token_holders(context):
     expect_in(dave, plain(net, "vote", "list", str(number)))
     expect_in(f"\n{dave},", plain(net, "vote", "list", str(number), "-o", "csv"))
     expect_in("20,000 BCAI", plain(net, "voter", "show", dave))
+    expect_in("20,000 BCAI", plain(net, "voter", "list"))
 
     assert {name for name in metrics(node) if name.startswith("power_")} == {
         "power_holders", "power_outage", "power_reading_age_seconds", "power_calls_total",
@@ -277,9 +278,16 @@ def check_candidates(net, member, dave):
     node.cli("office", "stand", "board", "--as", "dave", expect=0)
     member("office", "stand", "board", "--as", "carol")
     expect_in(f"1. {dave}\n       account {dave}\n", plain(net, "election", "show", str(number)))
+    carol = net.cli("key", "show", "carol-wallet", expect=0).data["address"]
+    for line in f"  {dave}: candidate", f"  {carol} (0xCarol): candidate":
+        expect_in(line, plain(net, "office", "show", "board"))
+    net.cli("key", "new", "empty-wallet", "--evm", expect=0)
+    error = node.cli("power", "link", "empty", "--evm", "empty-wallet", "--proposal", str(number),
+                     expect=REFUSED).data["error"]
+    expect_in(f"read the token for proposal #{number}", error["message"])
+    expect_in(f" --proposal {number} ", error["hint"])
     net.move_on(3600)
     net.wait_state(number, "voting")
-    carol = net.cli("key", "show", "carol-wallet", expect=0).data["address"]
     node.cli("election", "vote", str(number), carol, "--as", "alice", expect=0)
     expect_in("0xCarol", plain(net, "voter", "ballot", "alice", str(number)))
 

@@ -209,6 +209,17 @@ enum err admit_tx(uint32_t key, struct payload payload, uint64_t clock_ms)
 			    NULL);
 }
 
+struct err_text refusal_of(uint32_t key, struct payload payload)
+{
+	const struct tx tx = tx_of(key, payload, now_ms());
+	struct err_text text = {""};
+
+	assert_int_not_equal(ledger_admit(net->twins.running.ledger, NULL, &tx,
+					  now_ms(), &text),
+			     ERR_OK);
+	return text;
+}
+
 /* ---- Pages ---- */
 
 static struct payload page_of(enum page_kind kind, uint32_t reading,

@@ -58,6 +58,8 @@ void pass_time(uint64_t later_ms);
 enum err apply_tx(uint32_t key, struct payload payload);
 enum err send_tx(uint32_t key, struct payload payload);
 enum err admit_tx(uint32_t key, struct payload payload, uint64_t clock_ms);
+/* The text with which the mempool refuses the payload now. */
+struct err_text refusal_of(uint32_t key, struct payload payload);
 
 /* The data of a page is valid until the next page is made. */
 struct payload reading_page(uint64_t base);

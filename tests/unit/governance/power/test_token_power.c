@@ -823,6 +823,12 @@ static void test_a_vote_closes_after_a_probe_from_its_end(void **state)
 	assert_int_equal(send_tx(3, probe_page()), ERR_OK);
 	assert_int_equal(proposal(1)->state, STATE_VOTING);
 	assert_int_not_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+
+	const struct err_text why = refusal_of(VOTER, ballot(1, CHOICE_FOR));
+
+	assert_string_equal(why.text,
+			    "voting on proposal #1 has ended, but reopens "
+			    "shortly if the validators cannot read the token");
 	settle(probe_page(), 1);
 	assert_int_equal(governance_next_deadline_ms(gov()), end_ms);
 	pass_time(1);
