@@ -560,13 +560,20 @@ struct admin_backend {
 	const struct admin_genesis *(*genesis)(void *ctx);
 	/* Optional: the name of the node with this key, or "". */
 	const char *(*node_name)(void *ctx, const struct public_key *key);
-	/* The checkpoint that `prove` goes by. ERR_NOT_READY says why there is
+	/* The newest certified checkpoint. ERR_NOT_READY says why there is
 	 * none. */
 	enum err (*certified)(void *ctx, struct admin_certified *out,
 			      struct err_text *text);
-	/* A record as of that checkpoint, without data when there was none, and
-	 * its path, which lives in the arena. ERR_DATA_DAMAGED, ERR_IO. */
-	enum err (*prove)(void *ctx, struct admin_bytes *record,
+	/* Optional, as a pair: keep the checkpoint of a partial response for a
+	 * while, and return it once for the same `token`. SPEC proofs 2.3. */
+	void (*suspend_proof)(void *ctx, uint64_t height, uint32_t token);
+	bool (*resume_proof)(void *ctx, struct admin_certified *out,
+			     uint64_t height, uint32_t token);
+	/* A record as of a checkpoint that was just returned, without data when
+	 * there was none, and its path, which lives in the arena.
+	 * ERR_DATA_DAMAGED, ERR_IO. */
+	enum err (*prove)(void *ctx, uint64_t height,
+			  struct admin_bytes *record,
 			  struct statetree_proof *path, struct arena *arena,
 			  struct bytes key);
 	/* Have at hand what the next calls will read; NULL: all always is.

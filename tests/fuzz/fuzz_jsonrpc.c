@@ -162,10 +162,12 @@ static enum err back_certified(void *ctx, struct admin_certified *out,
 	return ERR_OK;
 }
 
-static enum err back_proof(void *ctx, struct admin_bytes *record,
+static enum err back_proof(void *ctx, uint64_t height,
+			   struct admin_bytes *record,
 			   struct statetree_proof *path, struct arena *arena,
 			   struct bytes key)
 {
+	(void)height;
 	if (back_record(ctx, key, record))
 		*record = (struct admin_bytes){NULL, 0};
 	return ledger_prove(world.ledger, path, arena, key);

@@ -9,6 +9,7 @@
 #include "admin/proven/proven.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "crypto/table_hash.h"
 #include "ledger/ledger.h"
 
 #include <inttypes.h>
@@ -69,7 +70,8 @@ enum err rpc_NETWORK_GET_handler(struct rpc_call *call)
 
 struct proving {
 	const struct admin_server *server;
-	json_t *rows; /* Borrowed. */
+	uint64_t height; /* of the checkpoint */
+	json_t *rows;	 /* Borrowed. */
 	struct arena arena;
 	size_t bytes;
 	size_t record_bytes_max; /* longer records are omitted */
@@ -83,6 +85,7 @@ static json_t *proving_init(struct proving *p, const struct rpc_call *call,
 	json_t *o = json_object();
 
 	*p = (struct proving){.server = call->server,
+			      .height = c->height,
 			      .rows = json_array(),
 			      .record_bytes_max = SIZE_MAX,
 			      .work = &call->work};
@@ -115,8 +118,8 @@ static enum err prove(struct proving *p, struct admin_bytes *record,
 	enum err e;
 
 	arena_reset(&p->arena);
-	e = p->server->backend->prove(p->server->ctx, record, &path, &p->arena,
-				      key);
+	e = p->server->backend->prove(p->server->ctx, p->height, record, &path,
+				      &p->arena, key);
 	if (e)
 		return e;
 	if (record->size > p->record_bytes_max)
@@ -183,26 +186,55 @@ static enum err find_checkpoint(struct rpc_call *call,
 	return e;
 }
 
+/* Identifies the list of the keys from index `first` on. */
+static uint32_t token_of(const json_t *keys, size_t first)
+{
+	uint32_t token = 0;
+
+	for (size_t i = first; i < json_array_size(keys); i++) {
+		uint8_t room[STATETREE_KEY_BYTES];
+		const struct bytes key =
+			take_key(room, json_array_get(keys, i));
+
+		token = table_hash_u32(token) ^ table_hash(key.data, key.size);
+	}
+	return token;
+}
+
+/* Whether the request continues a partial response. SPEC proofs 2.3. */
+static bool resume(struct rpc_call *call, struct admin_certified *c,
+		   const json_t *keys)
+{
+	const struct admin_server *s = call->server;
+	const uint64_t height = call_number(call, "min_height", 0);
+
+	return height > 0 && s->backend->resume_proof &&
+	       s->backend->resume_proof(s->ctx, c, height, token_of(keys, 0));
+}
+
 enum err rpc_STATE_PROOF_handler(struct rpc_call *call)
 {
 	const json_t *keys = json_object_get(call->params, "keys");
 	struct admin_certified c = {.stalled = false};
+	const struct admin_server *s = call->server;
 	struct proving p;
+	size_t i = 0;
 	enum err e = check_keys(call, keys);
 
-	if (!e)
+	if (!e && !resume(call, &c, keys))
 		e = find_checkpoint(call, &c);
 	if (e)
 		return e;
 	call->result = proving_init(&p, call, &c);
-	for (size_t i = 0; !e && i < json_array_size(keys) && has_room(&p);
-	     i++) {
+	for (; !e && i < json_array_size(keys) && has_room(&p); i++) {
 		uint8_t room[STATETREE_KEY_BYTES];
 		struct admin_bytes record = {NULL, 0};
 
 		e = prove(&p, &record, take_key(room, json_array_get(keys, i)));
 		free(record.data);
 	}
+	if (!e && i < json_array_size(keys) && s->backend->suspend_proof)
+		s->backend->suspend_proof(s->ctx, c.height, token_of(keys, i));
 	arena_fini(&p.arena);
 	return e;
 }

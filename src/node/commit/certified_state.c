@@ -2,7 +2,8 @@
  *
  * At each checkpoint the state tree is pinned (for Merkle paths) and a read
  * view of the store is opened (for records). Both are released when a later
- * checkpoint is certified. Neither survives a restart, and an idle network
+ * checkpoint is certified, or checkpoint.ms afterwards if a client has yet to
+ * continue a partial response. Neither survives a restart, and an idle network
  * makes no new checkpoint. Therefore blocks that schedule no checkpoint, and a
  * clean shutdown, store an undo list from which the checkpoint's state can be
  * reconstructed:
@@ -23,6 +24,10 @@
 #include <string.h>
 
 #define PASTS_MAX 8u
+/* Superseded checkpoints that are kept: the early ones of one checkpoint.ms. */
+#define KEPT_MAX 8U
+/* Partial responses that are remembered for each checkpoint. */
+#define TOKENS_MAX 256U
 /* Tree pieces freed per event-loop iteration; takes about 0.5 ms. */
 #define SWEEP_PIECES	 4096u
 #define UNDO_BLOCK_BYTES (32u << 10)
@@ -39,14 +44,19 @@ struct past {
 	/* Owned. NULL until the checkpoint's block is written. Shows the store
 	 * at that block, or at a later block to which `undo` applies. */
 	struct store *view;
-	struct admin_bytes undo; /* Owned. */
-	uint64_t undo_height;	 /* of the last list that was stored */
+	struct admin_bytes undo;     /* Owned. */
+	uint64_t undo_height;	     /* of the last list that was stored */
+	uint32_t tokens[TOKENS_MAX]; /* of partial responses, oldest first */
+	size_t token_count;
+	uint64_t kept_until_ms; /* once it is superseded */
 };
 
 struct certified_state {
 	struct past
 		pasts[PASTS_MAX]; /* ascending; only the first is certified */
 	size_t count;
+	struct past kept[KEPT_MAX]; /* ascending */
+	size_t kept_count;
 	struct ev_timer sweep;
 	struct admin_genesis genesis; /* Owns the head. */
 };
@@ -65,6 +75,16 @@ static struct past *find(struct certified_state *c, uint64_t height)
 	return NULL;
 }
 
+/* A checkpoint for which proofs can be made, or NULL. */
+static struct past *find_provable(struct certified_state *c, uint64_t height)
+{
+	for (size_t i = 0; i < c->kept_count; i++) {
+		if (c->kept[i].height == height)
+			return &c->kept[i];
+	}
+	return c->count > 0 && c->pasts[0].height == height ? c->pasts : NULL;
+}
+
 static uint64_t applied_height(const struct node *n)
 {
 	return ledger_last_block(n->ledger)->height;
@@ -80,17 +100,49 @@ static void on_sweep(struct ev_loop *loop, ev_timer *w, int events)
 		node_arm(n, w, clock_mono_ms());
 }
 
+static void release(struct node *n, struct past *p)
+{
+	statetree_unpin(ledger_tree(n->ledger), p->version);
+	store_close(&p->view);
+	free(p->certificate.data);
+	free(p->undo.data);
+	node_arm(n, &n->certified->sweep, clock_mono_ms());
+}
+
 static void drop(struct node *n, size_t at)
 {
 	struct certified_state *c = n->certified;
 	struct past *p = &c->pasts[at];
 
-	statetree_unpin(ledger_tree(n->ledger), p->version);
-	store_close(&p->view);
-	free(p->certificate.data);
-	free(p->undo.data);
+	release(n, p);
 	memmove(p, p + 1, (--c->count - at) * sizeof(*p));
-	node_arm(n, &c->sweep, clock_mono_ms());
+}
+
+static void drop_oldest_kept(struct node *n)
+{
+	struct certified_state *c = n->certified;
+
+	release(n, c->kept);
+	memmove(c->kept, c->kept + 1, --c->kept_count * sizeof(*c->kept));
+}
+
+/* A client that needs all its keys at one checkpoint would otherwise never
+ * finish if its requests take longer than the interval of early checkpoints. */
+static void supersede_oldest(struct node *n)
+{
+	struct certified_state *c = n->certified;
+
+	if (c->pasts[0].token_count == 0) {
+		drop(n, 0);
+		return;
+	}
+	if (c->kept_count == KEPT_MAX)
+		drop_oldest_kept(n);
+	c->pasts[0].kept_until_ms =
+		clock_mono_ms() +
+		ledger_params(n->ledger)->value[NETWORK_CHECKPOINT_MS];
+	c->kept[c->kept_count++] = c->pasts[0];
+	memmove(c->pasts, c->pasts + 1, --c->count * sizeof(*c->pasts));
 }
 
 /* Read the record that the tree value `value` represents. */
@@ -171,7 +223,7 @@ void certified_state_on_certificate(struct node *n, uint64_t height)
 	reader_init(&r, p->certificate.data, p->certificate.size);
 	checkpoint_read(&r, &checkpoint);
 	while (c->pasts[0].height < height)
-		drop(n, 0);
+		supersede_oldest(n);
 	if (hash_equal(&checkpoint.state_root, &c->pasts[0].root))
 		return;
 	log_warn(STORAGE,
@@ -261,8 +313,11 @@ static bool view_store(struct node *n, struct past *p)
 /* Renew the view, because an old view prevents the store from freeing space. */
 void certified_state_on_second(struct node *n)
 {
-	struct past *p = newest(n->certified);
+	struct certified_state *c = n->certified;
+	struct past *p = newest(c);
 
+	while (c->kept_count > 0 && c->kept[0].kept_until_ms <= clock_mono_ms())
+		drop_oldest_kept(n);
 	if (p && p->view && commit_durable_height(n) == applied_height(n) &&
 	    p->undo_height == applied_height(n))
 		view_store(n, p);
@@ -339,6 +394,8 @@ void certified_state_close(struct node *n)
 		write_last_undo(n);
 	while (c->count > 0)
 		drop(n, 0);
+	while (c->kept_count > 0)
+		drop_oldest_kept(n);
 	ev_timer_stop(n->loop, &c->sweep);
 	free((void *)c->genesis.head.data);
 	free(c);
@@ -352,6 +409,21 @@ const struct admin_genesis *backend_genesis(void *ctx)
 	const struct node *n = ctx;
 
 	return &n->certified->genesis;
+}
+
+static void describe(struct admin_certified *out, const struct node *n,
+		     const struct past *p)
+{
+	const bool in_block = ledger_is_in_block(n->ledger);
+
+	*out = (struct admin_certified){
+		.height = p->height,
+		.certificate = {p->certificate.data, p->certificate.size},
+		.node_height = applied_height(n) + in_block,
+		.current = !in_block &&
+			   p->height == ledger_checkpoint_height(n->ledger) &&
+			   ledger_checkpoint_deadline_ms(n->ledger) == 0,
+	};
 }
 
 enum err backend_certified(void *ctx, struct admin_certified *out,
@@ -375,23 +447,48 @@ enum err backend_certified(void *ctx, struct admin_certified *out,
 		return err_set(text, ERR_NOT_READY,
 			       "checkpoint %" PRIu64 " has no certificate yet",
 			       p->height);
-	*out = (struct admin_certified){
-		.height = p->height,
-		.certificate = {p->certificate.data, p->certificate.size},
-		.node_height = applied_height(n) + in_block,
-		.current = !in_block &&
-			   p->height == ledger_checkpoint_height(n->ledger) &&
-			   ledger_checkpoint_deadline_ms(n->ledger) == 0,
-	};
+	describe(out, n, p);
 	return ERR_OK;
 }
 
-enum err backend_prove(void *ctx, struct admin_bytes *record,
+static void forget_token(struct past *p, size_t at)
+{
+	memmove(&p->tokens[at], &p->tokens[at + 1],
+		(--p->token_count - at) * sizeof(*p->tokens));
+}
+
+void backend_suspend_proof(void *ctx, uint64_t height, uint32_t token)
+{
+	const struct node *n = ctx;
+	struct past *p = find_provable(n->certified, height);
+
+	if (p->token_count == TOKENS_MAX)
+		forget_token(p, 0);
+	p->tokens[p->token_count++] = token;
+}
+
+bool backend_resume_proof(void *ctx, struct admin_certified *out,
+			  uint64_t height, uint32_t token)
+{
+	const struct node *n = ctx;
+	struct past *p = find_provable(n->certified, height);
+
+	for (size_t i = 0; p && i < p->token_count; i++) {
+		if (p->tokens[i] != token)
+			continue;
+		forget_token(p, i);
+		describe(out, n, p);
+		return true;
+	}
+	return false;
+}
+
+enum err backend_prove(void *ctx, uint64_t height, struct admin_bytes *record,
 		       struct statetree_proof *path, struct arena *arena,
 		       struct bytes key)
 {
 	const struct node *n = ctx;
-	const struct past *p = &n->certified->pasts[0];
+	const struct past *p = find_provable(n->certified, height);
 	enum err e = statetree_prove_pinned(ledger_tree(n->ledger), path, arena,
 					    p->version, key);
 

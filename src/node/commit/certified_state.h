@@ -30,7 +30,10 @@ bool certified_state_lacks_view(const struct node *n);
 const struct admin_genesis *backend_genesis(void *ctx);
 enum err backend_certified(void *ctx, struct admin_certified *out,
 			   struct err_text *text) MUST_USE;
-enum err backend_prove(void *ctx, struct admin_bytes *record,
+void backend_suspend_proof(void *ctx, uint64_t height, uint32_t token);
+bool backend_resume_proof(void *ctx, struct admin_certified *out,
+			  uint64_t height, uint32_t token);
+enum err backend_prove(void *ctx, uint64_t height, struct admin_bytes *record,
 		       struct statetree_proof *path, struct arena *arena,
 		       struct bytes key) MUST_USE;
 

@@ -126,6 +126,43 @@ def test_state_proofs_exclude_blocks_after_the_checkpoint(context):
         expect(f"keys like {keys[0]}", refusal(node, keys=keys), -32602)
 
 
+@pytest.mark.core
+def test_a_partial_proof_continues_at_its_checkpoint(context):
+    """Released clients need all keys of a read at one checkpoint, however many
+    checkpoints are certified between their requests."""
+    net = context.network(validators=1, voters=VOTERS[:2], params=[
+        NO_TURN, "checkpoint.ms=3600000", "checkpoint.blocks=1"])
+    node = net.nodes[0]
+    keys = ["46"] * 255 + ["47"]  # The parameters' record takes several kilobytes.
+
+    def advance():
+        node.cli("stake", "transfer", "v1", "1", "--as", "v0", expect=0)
+        return cover(node, node.height())[0]
+
+    def read(some, height):
+        proof = node.rpc("state.proof", keys=some, min_height=height)
+        expect("the root", {root_of(row) for row in proof["records"]},
+               {proof["certificate"][120:184]})
+        return int(proof["height"]), some[len(proof["records"]):]
+
+    advance()
+    first, rest = read(keys, 0)
+    newest = advance()
+    expect("another list", read(["47"], first), (newest, []))
+    expect("the continuation", read(rest, first)[0], first)
+    expect("its repetition", read(rest, first)[0], newest)
+
+    begun = []
+    for _ in range(9):
+        begun.append(read(keys, 0))
+        newest = advance()
+    expect("the ninth checkpoint back", read(begun[0][1], begun[0][0])[0], newest)
+    first, rest = begun[1]
+    while rest:
+        height, rest = read(rest, first)
+        expect("the eighth checkpoint back", height, first)
+
+
 def test_state_proofs_survive_a_restore(context):
     """State proofs survive a backup and restore. If the undo record is missing or
     invalid, members get an error until the next transaction."""

@@ -60,10 +60,12 @@ static enum err get_certified(void *ctx, struct admin_certified *out,
 	return ERR_OK;
 }
 
-static enum err get_proof(void *ctx, struct admin_bytes *record,
+static enum err get_proof(void *ctx, uint64_t height,
+			  struct admin_bytes *record,
 			  struct statetree_proof *path, struct arena *arena,
 			  struct bytes key)
 {
+	(void)height;
 	if (get_record(ctx, key, record))
 		*record = (struct admin_bytes){NULL, 0};
 	return ledger_prove(the_world->l, path, arena, key);
