@@ -2,6 +2,8 @@
  * new parameter needs no code here. */
 #include "tests/generator/internal.h"
 
+#include "governance/power/thresholds.h"
+
 static uint64_t clamp(uint64_t value, uint64_t min, uint64_t max)
 {
 	if (value < min)
@@ -52,6 +54,7 @@ static uint64_t choose(struct generator *gen, struct governance_param_info *out)
 	const size_t index = gen_roll(gen, PARAM_COUNT);
 
 	governance_param_info(out, index);
+	power_adapt_step(out, gen->g, index);
 	return governance_params(gen->g)->value[index];
 }
 
