@@ -186,6 +186,21 @@ static struct hash votes_id(const struct reading *reading,
 	return id;
 }
 
+static uint64_t outage_ms(const struct power_work *w)
+{
+	return governance_param_global(governance_params(power_governance(w)),
+				       PARAM_POWER_OUTAGE_MS);
+}
+
+/* Only a failure that can keep a holder out of an open vote or of nominations
+ * counts. */
+static void withhold_probes(struct power_work *w, uint32_t reading)
+{
+	if (governance_reading_is_probed(power_governance(w), reading))
+		w->calls.withheld_ms =
+			clock_mono_ms() + outage_ms(w) / WITHHOLD_DIVISOR;
+}
+
 static enum err look_up(struct power_work *w, uint64_t *out,
 			const struct reading *reading,
 			const struct evm_address *address, uint64_t window,
@@ -205,6 +220,9 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 
 	const enum err e = begin(w, &call, &id, payer, false);
 
+	/* A call for another reading can have caused the pause. */
+	if (e == ERR_CHAIN_UNREACHABLE && window == 0)
+		withhold_probes(w, reading->epoch);
 	if (e)
 		return e;
 	call->reading = reading->epoch;
@@ -222,12 +240,6 @@ enum err power_call_votes(struct power_work *w, uint64_t *out,
 			  const struct power_payer *payer)
 {
 	return look_up(w, out, reading, address, 0, payer);
-}
-
-static uint64_t outage_ms(const struct power_work *w)
-{
-	return governance_param_global(governance_params(power_governance(w)),
-				       PARAM_POWER_OUTAGE_MS);
 }
 
 /* Probes share their calls within a window. The end of a vote begins a new
@@ -253,7 +265,7 @@ enum err power_call_probe(struct power_work *w, uint64_t time_ms)
 		const struct reading *r = governance_live_reading(g, i);
 		uint64_t unused = 0;
 
-		if (has_votes ? !governance_reading_has_vote(g, r->epoch)
+		if (has_votes ? !governance_reading_is_probed(g, r->epoch)
 			      : i > 0)
 			continue;
 
@@ -266,14 +278,6 @@ enum err power_call_probe(struct power_work *w, uint64_t time_ms)
 		return result;
 	mainchain_look_at(w->main, w->calls.withheld_ms);
 	return ERR_CHAIN_UNREACHABLE;
-}
-
-/* Only a failure that can keep a holder out of an open vote counts. */
-static void withhold_probes(struct power_work *w, const struct power_call *call)
-{
-	if (governance_reading_has_vote(power_governance(w), call->reading))
-		w->calls.withheld_ms =
-			clock_mono_ms() + outage_ms(w) / WITHHOLD_DIVISOR;
 }
 
 void power_call_refund(struct power_work *w, const struct reading *reading,
@@ -345,7 +349,7 @@ static void take_votes(struct power_work *w, struct power_call *call,
 
 	/* A token can refuse one address, which must not extend votes. */
 	if (call->is_probe || (!is_amount && !has_reverted))
-		withhold_probes(w, call);
+		withhold_probes(w, call->reading);
 	w->calls.problem = why;
 	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
 }
@@ -374,7 +378,7 @@ static void on_batch(void *context, enum err e, const json_t *results,
 			finish(all->batch[i], ERR_CHAIN_UNREACHABLE,
 			       PAUSE_MIN_MS);
 		if (!is_valid)
-			withhold_probes(w, all->batch[i]);
+			withhold_probes(w, all->batch[i]->reading);
 		/* The pause bounds these calls. */
 		if (e)
 			refund(all->batch[i]);

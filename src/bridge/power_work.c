@@ -13,6 +13,7 @@
 #include <stdlib.h>
 
 #define TURN_MS		 2000U
+#define TURNS_DIVISOR	 12U /* of power.outage_ms */
 #define DISPUTE_SHOWN_MS MS_HOUR
 
 struct power_work *power_work_new(struct mainchain *m)
@@ -84,8 +85,9 @@ uint64_t power_now_ms(const struct power_work *w)
 	return wall_ms > block_ms ? wall_ms : block_ms;
 }
 
-/* All turns fit into a third of power.outage_ms, so that the last validator's
- * probe is still in time. */
+/* All turns fit into half a grace period, so that the last validator's probe is
+ * still in time. Many silent validators with little weight could otherwise
+ * reopen every vote. */
 uint64_t power_turn_ms(const struct power_work *w)
 {
 	const struct governance *g = power_governance(w);
@@ -93,7 +95,7 @@ uint64_t power_turn_ms(const struct power_work *w)
 	const uint64_t step_ms =
 		governance_param_global(governance_params(g),
 					PARAM_POWER_OUTAGE_MS) /
-		(3 * count);
+		(TURNS_DIVISOR * count);
 	uint64_t ends_ms = 0;
 
 	return ((uint64_t)power_seat(w) + governance_epoch(g, &ends_ms)) %

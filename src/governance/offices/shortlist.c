@@ -36,6 +36,7 @@ void shortlist_begin(struct governance *g, struct office *o, struct entry *e)
 	o->shortlist = privacy_options_max(e);
 	power_nominations_opened(g, e);
 	shortlist_postpone(g, e, later(g->advance.time_ms, period_ms));
+	outage_note_opening(g, e);
 	office_report(g, o, OFFICE_SHORTLISTING, NO_ACCOUNT);
 }
 

@@ -1,7 +1,8 @@
-/* Extension and postponement of votes while the validators cannot read the
- * token. SPEC token-power 8. */
+/* Extension and postponement of votes and nominations while the validators
+ * cannot read the token. SPEC token-power 8. */
 #include "governance/internal.h"
 
+#include "governance/offices/offices.h"
 #include "governance/proposals/dates.h"
 
 /* Probes are due after this fraction of power.outage_ms. */
@@ -20,6 +21,12 @@ static uint64_t outage_ms(const struct governance *g)
 static uint64_t grace_ms(const struct governance *g)
 {
 	return outage_ms(g) / GRACE_DIVISOR;
+}
+
+/* Open votes, and open periods of nominations or of shortlisting. */
+static uint32_t open_periods(const struct governance *g)
+{
+	return g->power.open_votes + power_count_nominations(g, 0, UINT32_MAX);
 }
 
 /* An emergency vote ends early if no further ballots can change it. */
@@ -100,7 +107,7 @@ static uint64_t regular_probe_ms(const struct governance *g)
 
 uint64_t governance_probe_due_ms(const struct governance *g)
 {
-	if (g->power.open_votes == 0)
+	if (!governance_token(g) || open_periods(g) == 0)
 		return 0;
 
 	const uint64_t last_ms = unprobed_end_ms(g);
@@ -110,7 +117,7 @@ uint64_t governance_probe_due_ms(const struct governance *g)
 
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms)
 {
-	return g->power.open_votes > 0 &&
+	return governance_token(g) && open_periods(g) > 0 &&
 	       now_ms > later(g->power.status.alive_ms, outage_ms(g));
 }
 
@@ -122,21 +129,38 @@ static void outage_note_alive(struct governance *g, uint64_t time_ms)
 	g->power.status_changed = true;
 }
 
+static void extend(struct governance *g, struct entry *e, uint64_t by_ms)
+{
+	if (e->p.state == STATE_VOTING)
+		vote_extend(g, e, by_ms);
+	else
+		shortlist_postpone(g, e, later(e->p.voting_start_ms, by_ms));
+}
+
 void outage_note_opening(struct governance *g, struct entry *e)
 {
 	const uint64_t now_ms = g->advance.time_ms;
 
-	/* Validators send no probes while no vote is open. */
-	if (g->power.open_votes == 0)
+	if (!governance_token(g) ||
+	    (e->p.state != STATE_VOTING && !office_of_proposal(g, e->p.number)))
+		return;
+	/* Validators send no probes while no period is open. */
+	if (open_periods(g) == 1)
 		outage_note_alive(g, now_ms);
 	if (g->power.status.held_ms > now_ms)
-		vote_extend(g, e, g->power.status.held_ms - now_ms);
+		extend(g, e, g->power.status.held_ms - now_ms);
 }
 
-static void extend_votes(struct governance *g, uint64_t by_ms)
+static void extend_periods(struct governance *g, uint64_t by_ms)
 {
 	uint32_t left = g->power.open_votes;
 
+	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++) {
+		struct entry *e = entry_of(g, g->offices[slot].election);
+
+		if (e && e->p.state == STATE_SUBMITTED)
+			extend(g, e, by_ms);
+	}
 	for (uint32_t number = g->entry_count; left > 0; number--) {
 		struct entry *e = entry_of(g, number);
 
@@ -144,7 +168,7 @@ static void extend_votes(struct governance *g, uint64_t by_ms)
 			continue;
 		left--;
 		if (!ends_early(&e->p))
-			vote_extend(g, e, by_ms);
+			extend(g, e, by_ms);
 	}
 }
 
@@ -158,7 +182,7 @@ static void skip_halt(struct governance *g)
 		status->held_ms = later(status->held_ms, g->halt.length_ms);
 }
 
-/* Extend the open votes by the part of the time from alive_ms to `until_ms`
+/* Extend the open periods by the part of the time from alive_ms to `until_ms`
  * that they have not been credited with. */
 static void hold_until(struct governance *g, uint64_t until_ms)
 {
@@ -172,14 +196,14 @@ static void hold_until(struct governance *g, uint64_t until_ms)
 		until_ms = limit_ms;
 	if (until_ms <= since_ms)
 		return;
-	extend_votes(g, until_ms - since_ms);
+	extend_periods(g, until_ms - since_ms);
 	status->held_ms = until_ms;
 	g->power.status_changed = true;
 }
 
 void outage_note_probe(struct governance *g, uint64_t created_ms)
 {
-	if (g->power.open_votes > 0 &&
+	if (open_periods(g) > 0 &&
 	    g->advance.time_ms > later(regular_probe_ms(g), grace_ms(g)))
 		hold_until(g, g->advance.time_ms);
 	outage_note_alive(g, created_ms);
@@ -191,7 +215,7 @@ void outage_advance(struct governance *g)
 	const uint64_t now_ms = g->advance.time_ms;
 	const bool has_halted = g->halt.length_ms > 0;
 
-	if (g->power.open_votes == 0)
+	if (!governance_token(g) || open_periods(g) == 0)
 		return;
 	/* A halt extends only the votes that had not reached their end. */
 	if (has_halted && unprobed_end_ms(g) <= later(g->halt.since_ms, 1))

@@ -42,7 +42,8 @@ bool proposal_has_reading(const struct proposal *p);
 uint64_t governance_epoch_start_ms(const struct governance *g, uint32_t epoch);
 /* The governance epoch of a block at this time. */
 uint32_t power_epoch_at(const struct governance *g, uint64_t now_ms);
-bool governance_reading_has_vote(const struct governance *g, uint32_t epoch);
+/* Whether an open vote or open nominations use the reading. */
+bool governance_reading_is_probed(const struct governance *g, uint32_t epoch);
 /* Whether it is one of the two newest readings, or that of an open vote or of
  * open nominations. */
 bool governance_reading_is_live(const struct governance *g, uint32_t epoch);
@@ -163,13 +164,13 @@ struct power_status {
 
 /* NULL without a token. */
 const struct power_status *governance_power_status(const struct governance *g);
-/* The time from which validators should send a probe, or 0 if no vote is open.
- */
+/* The time from which validators should send a probe, or 0 if neither a vote
+ * nor nominations are open. */
 uint64_t governance_probe_due_ms(const struct governance *g);
 /* The latest end of an open vote that is not after `time_ms`, or 0. The calls
  * for a probe of that time must not be older. */
 uint64_t governance_passed_end_ms(const struct governance *g, uint64_t time_ms);
-/* Whether a vote is open and no probe has settled for power.outage_ms. */
+/* Whether probes are needed, and none has settled for power.outage_ms. */
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms);
 
 /* ---- Records ---- */

@@ -121,16 +121,8 @@ bool proposal_has_reading(const struct proposal *p)
 					  p->election.office != OFFICE_NONE);
 }
 
-bool governance_reading_has_vote(const struct governance *g, uint32_t epoch)
-{
-	const struct reading_entry *entry = reading_find(g, epoch);
-
-	return entry && entry->votes > 0;
-}
-
-/* The number of offices with open nominations whose reading is in the range. */
-static uint32_t count_nominations(const struct governance *g, uint32_t first,
-				  uint32_t last)
+uint32_t power_count_nominations(const struct governance *g, uint32_t first,
+				 uint32_t last)
 {
 	uint32_t count = 0;
 
@@ -144,6 +136,14 @@ static uint32_t count_nominations(const struct governance *g, uint32_t first,
 	return count;
 }
 
+bool governance_reading_is_probed(const struct governance *g, uint32_t epoch)
+{
+	const struct reading_entry *entry = reading_find(g, epoch);
+
+	return (entry && entry->votes > 0) ||
+	       power_count_nominations(g, epoch, epoch) > 0;
+}
+
 static bool is_live(const struct governance *g,
 		    const struct reading_entry *entry)
 {
@@ -153,7 +153,7 @@ static bool is_live(const struct governance *g,
 	return entry->votes > 0 ||
 	       (size_t)(entry - t->readings) + ALWAYS_LIVE >=
 		       t->status.readings ||
-	       count_nominations(g, epoch, epoch) > 0;
+	       power_count_nominations(g, epoch, epoch) > 0;
 }
 
 bool governance_reading_is_live(const struct governance *g, uint32_t epoch)
@@ -176,7 +176,8 @@ const struct reading *governance_live_reading(const struct governance *g,
 			if (index-- == 0)
 				return &entry->reading;
 		} else if (votes_left == 0 &&
-			   count_nominations(g, 0, entry->reading.epoch) == 0) {
+			   power_count_nominations(g, 0,
+						   entry->reading.epoch) == 0) {
 			break;
 		}
 		votes_left -= entry->votes;
@@ -223,9 +224,9 @@ void power_vote_opened(struct governance *g, struct entry *e)
 {
 	if (!governance_token(g))
 		return;
-	outage_note_opening(g, e);
 	reading_find(g, e->p.snapshot_epoch)->votes++;
 	g->power.open_votes++;
+	outage_note_opening(g, e);
 }
 
 void power_vote_ended(struct governance *g, const struct entry *e)

@@ -60,6 +60,9 @@ struct reading_entry *reading_add(struct governance *g,
 void reading_changed(struct governance *g, struct reading_entry *entry);
 /* The snapshot_epoch of a vote that opens now. */
 uint32_t power_snapshot_epoch(const struct governance *g);
+/* The number of offices with open nominations whose reading is in the range. */
+uint32_t power_count_nominations(const struct governance *g, uint32_t first,
+				 uint32_t last);
 /* Fix the reading of a period of nominations or of shortlisting. */
 void power_nominations_opened(const struct governance *g, struct entry *e);
 void power_vote_opened(struct governance *g, struct entry *e);
@@ -100,8 +103,10 @@ bool page_has_quorum(const struct governance *g, const struct power_page *page,
 
 /* ---- outage.c ---- */
 
-/* Extend open votes during an outage. Call at the start of a block. */
+/* Extend open periods during an outage. Call at the start of a block. */
 void outage_advance(struct governance *g);
+/* Call after a submission, and after a shortlisting period or a vote has begun.
+ */
 void outage_note_opening(struct governance *g, struct entry *e);
 /* The time at which the proposal's deadline `due_ms` takes effect. It is later
  * for a vote that still needs a probe from after its end. */

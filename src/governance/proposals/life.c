@@ -117,6 +117,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	if (e->p.ratifies == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
+	outage_note_opening(g, e);
 	watch_submitted(g, e);
 }
 

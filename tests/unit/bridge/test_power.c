@@ -1,6 +1,7 @@
 /* Tests of the validators' work for voting power from a token. */
 #include "tests/unit/bridge/power_network.h"
 
+#include "base/clock.h"
 #include "bridge/mainchain.h"
 #include "bridge/power_routes.h"
 #include "bridge/power_work.h"
@@ -661,6 +662,43 @@ static void a_failed_request_extends_the_vote(void **state)
 	expect_power(OBSERVER, &v, 5, 5);
 }
 
+/* The failure that paused the calls was for a reading without a vote. */
+static void a_request_during_a_pause_extends_the_vote(void **state)
+{
+	struct client v;
+
+	(void)state;
+	net.world->genesis.governance.value[PARAM_POWER_OUTAGE_MS] =
+		300 * MS_SECOND;
+	network_start();
+
+	const uint64_t end_ms = open_vote();
+
+	network_run(end_ms - 5 * MS_SECOND - net.now_ms);
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		net.nodes[i].bridge->power->calls.paused_ms =
+			clock_mono_ms() + 5 * MS_SECOND;
+	sign_up(&v, 1, 5, 0);
+	assert_int_not_equal(pursue(OBSERVER, &v, 3).state, POWER_ATTESTED);
+	network_run(60 * MS_SECOND);
+	assert_true(governance_proposal(gov(), 1)->voting_end_ms >
+		    net.now_ms + 60 * MS_SECOND);
+}
+
+/* The validators before it may be silent, and have little weight. */
+static void every_turn_is_within_the_grace_period(void **state)
+{
+	const uint64_t grace_ms = 4 * MS_SECOND;
+
+	(void)state;
+	net.world->genesis.governance.value[PARAM_POWER_OUTAGE_MS] =
+		6 * grace_ms;
+	network_start();
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		assert_in_range(power_turn_ms(net.nodes[i].bridge->power), 0,
+				grace_ms / 2);
+}
+
 static void probes_cover_the_reading_of_the_vote(void **state)
 {
 	(void)state;
@@ -926,6 +964,8 @@ int main(void)
 		TEST(a_contract_wallet_decides_about_its_grant),
 		TEST(an_outage_uses_no_voting_time),
 		TEST(a_failed_request_extends_the_vote),
+		TEST(a_request_during_a_pause_extends_the_vote),
+		TEST(every_turn_is_within_the_grace_period),
 		TEST(probes_cover_the_reading_of_the_vote),
 		TEST(a_vote_without_an_outage_ends_on_time),
 		TEST(a_crowd_costs_one_call_for_each_voter),

@@ -556,7 +556,8 @@ static struct payload office_step(enum office_step step, uint32_t candidate)
 	return p;
 }
 
-static void test_nominations_use_one_reading(void **state)
+/* Start a network with three holders, and call an election. */
+static void call_election(void)
 {
 	static struct election_definition d = {.seats = 1,
 					       .method = COUNT_APPROVAL,
@@ -565,7 +566,6 @@ static void test_nominations_use_one_reading(void **state)
 	uint8_t layout[512];
 	struct writer w;
 
-	(void)state;
 	net->genesis.offices[net->genesis.office_count++] =
 		(struct office_rules){"board",
 				      .seats = 1,
@@ -586,6 +586,38 @@ static void test_nominations_use_one_reading(void **state)
 
 	call.submit.type = TYPE_STANDARD;
 	assert_int_equal(send_tx(VOTER, call), ERR_OK);
+}
+
+static void test_an_outage_extends_nominations(void **state)
+{
+	(void)state;
+	call_election();
+
+	const uint64_t start_ms = proposal(1)->voting_start_ms;
+
+	assert_true(governance_reading_is_probed(gov(), 1));
+	assert_int_equal(governance_probe_due_ms(gov()),
+			 now_ms() + 2 * MINUTE_MS);
+	pass_time(2 * MINUTE_MS);
+	settle(probe_page(), 1);
+	assert_int_equal(proposal(1)->voting_start_ms, start_ms);
+
+	/* The endpoints return just after the period would have ended. */
+	const uint64_t left_ms = start_ms - now_ms();
+
+	pass_time(left_ms);
+	settle(reading_page(BASE), 1);
+	settle(probe_page(), 1);
+	pass_time(2 * MINUTE_MS);
+	assert_true(proposal(1)->voting_start_ms >= now_ms() + left_ms);
+	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
+}
+
+static void test_nominations_use_one_reading(void **state)
+{
+	(void)state;
+	set("power.outage_ms", MS_DAY); /* so that no probe is needed */
+	call_election();
 	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
 	assert_int_equal(send_tx(VOTER + 1, office_step(OFFICE_ENDORSE, 0)),
 			 ERR_OK);
@@ -1053,6 +1085,7 @@ int main(void)
 		TEST(test_steps_of_the_minimums_follow_the_supply),
 		TEST(test_a_small_holder_cannot_occupy_every_slot),
 		TEST(test_registrars_cannot_be_elected),
+		TEST(test_an_outage_extends_nominations),
 		TEST(test_nominations_use_one_reading),
 		TEST(test_a_name_cannot_imitate_an_address),
 		TEST(test_a_council_names_addresses),
