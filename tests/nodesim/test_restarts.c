@@ -192,32 +192,105 @@ void wrap_repacker_wake(struct repacker *r)
 		real_repacker_wake(r);
 }
 
-DIRECTED_TEST(a_deferred_vote_is_stored_after_a_power_cut)
+/* Start the network, and end two votes that the host defers. */
+static void defer_two_votes(struct host *h)
 {
 	const struct payload motion = {
 		PAYLOAD_SUBMIT,
 		.submit = {.type = TYPE_STANDARD,
 			   .title = {(const uint8_t *)"It", 2}}};
-	const struct ballot ballot = {.proposal = 1, .choice = CHOICE_FOR};
+	const struct ballot ballots[] = {{.proposal = 1, .choice = CHOICE_FOR},
+					 {.proposal = 2, .choice = CHOICE_FOR}};
 	const struct payload vote = {PAYLOAD_VOTE,
-				     .vote = {.ballots = &ballot, .count = 1}};
-	struct host *h = &hosts[1];
+				     .vote = {.ballots = ballots, .count = 2}};
 
-	plan();
 	world_set("standard.delay_ms", 0);
 	start();
 	stalls_repacking = true;
-	clients_send(h, world.probe_key, &motion, ADMIN_WAIT_FINALIZED, HOUR);
+	for (unsigned i = 0; i < 2; i++)
+		clients_send(h, world.probe_key, &motion, ADMIN_WAIT_FINALIZED,
+			     HOUR);
 	task_sleep(10 * SECOND);
 	clients_send(h, world.probe_key, &vote, ADMIN_WAIT_FINALIZED, HOUR);
-	EXPECT(AWAIT(ledger_is_deferred(h->node->ledger, 1), HOUR));
+	EXPECT(AWAIT(ledger_is_deferred(h->node->ledger, 1) &&
+			     ledger_is_deferred(h->node->ledger, 2),
+		     HOUR));
 	finalise(h, 2);
 	EXPECT(deferred_vote_find(h->node->store, 1) == ERR_OK);
+	EXPECT(deferred_vote_find(h->node->store, 2) == ERR_OK);
+}
+
+static bool has_stored_both(const struct host *h)
+{
+	for (uint32_t number = 1; number <= 2; number++)
+		if (!h->node || ballot_index_has(h->node->store, number) ||
+		    deferred_vote_find(h->node->store, number) != ERR_NOT_FOUND)
+			return false;
+	return true;
+}
+
+DIRECTED_TEST(deferred_votes_are_stored_after_a_power_cut)
+{
+	struct host *h = &hosts[1];
+
+	plan();
+	defer_two_votes(h);
 	host_cut_power(h);
 	EXPECT(operator_back_up(h));
 	host_start(h);
 	EXPECT(liveness_check_finality());
-	EXPECT(ballot_index_has(h->node->store, 1) == ERR_OK);
-	EXPECT(deferred_vote_find(h->node->store, 1) == ERR_NOT_FOUND);
+	EXPECT(has_stored_both(h));
 	liveness_check_checkpoints();
+}
+
+/* Its disk becomes full between the writes of two deferred votes. */
+static struct host *disk_to_fill;
+
+WRAP(ledger_release_deferred);
+void wrap_ledger_release_deferred(struct ledger *l)
+{
+	real_ledger_release_deferred(l);
+	if (sim.host == disk_to_fill)
+		disk_to_fill->is_disk_full = true;
+}
+
+DIRECTED_TEST(deferred_votes_are_stored_after_a_full_disk)
+{
+	struct host *h = &hosts[1];
+
+	plan();
+	defer_two_votes(h);
+	stalls_repacking = false;
+	disk_to_fill = h;
+	clients_probe(h);
+	EXPECT(AWAIT(!h->node, MINUTE));
+	task_sleep(MINUTE);
+	h->is_disk_full = false;
+	h->checks_db = true;
+	EXPECT(AWAIT(has_stored_both(h), LIVENESS_LIMIT));
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(deferred_votes_outlast_the_pruning_of_their_blocks)
+{
+	struct host *h = &hosts[1];
+
+	plan();
+	host_configure(h, "keep", "10s");
+	defer_two_votes(h);
+
+	const uint64_t closed = commit_durable_height(h->node);
+
+	for (unsigned i = 0; i < 20 && commit_base(h->node) <= closed; i++) {
+		finalise(h, 2);
+		task_sleep(10 * SECOND);
+	}
+	EXPECT(commit_base(h->node) > closed);
+	EXPECT(ledger_is_deferred(h->node->ledger, 1));
+	stalls_repacking = false;
+	finalise(h, 1);
+	EXPECT(AWAIT(has_stored_both(h), MINUTE));
+	h->checks_db = true;
+	restart(h);
+	EXPECT(liveness_check_finality());
 }

@@ -20,9 +20,10 @@ from lib.basics import choose_seed
 from lib.daemon import Daemon, peer_address
 from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
-from lib.network import Failure, Rpc, wait_until
+from lib.network import Failure, Rpc, RpcError, all_rows, wait_until
 from lib.output import short_key
 from lib.partition import Cables
+from lib.preload import preload
 from lib.states import state_root
 
 FETCHED = "fetched the ballots of all closed votes"
@@ -415,3 +416,39 @@ def test_closed_deferred(context):
     expect("alone", node.cli("vote", "list", "1", expect=0).data, listed)
     node.stop()
     expect("completed", (kinds_in(node), ballots_of(node)), ({b"n"}, whole))
+
+
+def refusal_of_records(node):
+    try:
+        node.rpc("state.closed", proposal=1)
+    except RpcError as error:
+        return str(error)
+    return ""
+
+
+@pytest.mark.core
+def test_closed_while_storing(context):
+    """While a slow disk delays a deferred vote, the node lists its ballots from memory, and
+    refuses to return its records, which would be incomplete."""
+    net = network(context, "consensus.heartbeat_ms=0", validators=1, observers=1,
+                  settings=["closing_ballots=0"])
+    node, slow = net.nodes
+    stall = pathlib.Path(context.folder, "stall")
+    slow.stop()
+    slow.start(environment={
+        "LD_PRELOAD": f"{net.clock.environment['LD_PRELOAD']}:{preload(context, 'slowsync.so')}",
+        "BCAI_STALL_FILE": str(stall)})
+    node.cli("delegate", "set", VOTERS[0], "--as", NAMES[-1], expect=0)
+    net.wait_state(net.propose(NAMES[0]), "voting")
+    net.vote(["1", "for"], VOTERS[:3])
+    invariants.height_everywhere(net.nodes)
+    listed = node.cli("vote", "list", "1", expect=0).data
+    stall.touch()
+    try:
+        net.end_vote(1)
+        wait_until("the refusal", 60, lambda: "still storing" in refusal_of_records(slow))
+        expect("meanwhile", slow.cli("vote", "list", "1", expect=0).data, listed)
+    finally:
+        stall.unlink()
+    wait_until("the ballots are stored", 60, lambda: not refusal_of_records(slow))
+    expect("records", len(all_rows(slow.rpc, "state.closed", "records", proposal=1)), 4)
