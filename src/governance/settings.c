@@ -234,15 +234,27 @@ static bool is_implied(const struct governance_params *now, size_t index)
 	       governance_param_is_default(index, now->value[index]);
 }
 
+/* Clients of protocol version 9 refuse a record F with an unknown parameter,
+ * and need that record for every account. */
+static bool belongs_in_supplement(size_t index)
+{
+	struct governance_param_info info;
+
+	governance_param_info(&info, index);
+	return info.since >= PROTOCOL_HIDDEN_VOTES;
+}
+
 /* SPEC governance 12: later ones at the end that were never anything but their
- * default are left out. */
+ * default are left out, and so are those of the supplement. */
 static size_t params_written(const struct governance_params *now,
 			     const struct settings *s)
 {
 	size_t count = PARAM_COUNT;
 
-	while (count > PARAM_ALWAYS && s->change[count - 1].changed_ms == 0 &&
-	       is_implied(now, count - 1))
+	while (count > PARAM_ALWAYS &&
+	       (s->change[count - 1].changed_ms
+			? belongs_in_supplement(count - 1)
+			: is_implied(now, count - 1)))
 		count--;
 	return count;
 }
@@ -270,6 +282,18 @@ void params_record_write(struct writer *w, const struct governance_params *now,
 			continue;
 		write_u8(w, (uint8_t)i);
 		write_param(w, s->network.value[i], &s->network_change[i]);
+	}
+}
+
+void params_supplement_write(struct writer *w,
+			     const struct governance_params *now,
+			     const struct settings *s)
+{
+	for (size_t i = params_written(now, s); i < PARAM_COUNT; i++) {
+		if (s->change[i].changed_ms == 0)
+			continue;
+		write_u16(w, (uint16_t)i);
+		write_param(w, now->value[i], &s->change[i]);
 	}
 }
 
@@ -311,6 +335,16 @@ static bool read_network(struct reader *r, struct settings *s)
 	return true;
 }
 
+static bool read_bounded(struct reader *r, struct governance_params *now,
+			 struct settings *s, size_t index)
+{
+	const struct param_change *c = &s->change[index];
+
+	read_param(r, &now->value[index], &s->change[index]);
+	return governance_param_in_bounds(index, now->value[index]) &&
+	       (!c->pending || governance_param_in_bounds(index, c->next));
+}
+
 bool params_record_read(struct governance_params *now, struct settings *s,
 			struct bytes value)
 {
@@ -324,15 +358,30 @@ bool params_record_read(struct governance_params *now, struct settings *s,
 	if (count < PARAM_ALWAYS || count > PARAM_COUNT)
 		return false;
 	for (size_t i = 0; i < count; i++) {
-		const struct param_change *c = &s->change[i];
-
-		read_param(&r, &now->value[i], &s->change[i]);
-		if (!governance_param_in_bounds(i, now->value[i]) ||
-		    (c->pending && !governance_param_in_bounds(i, c->next)))
+		if (s->change[i].changed_ms || !read_bounded(&r, now, s, i))
 			return false;
 	}
 	return read_network(&r, s) && reader_done(&r) &&
 	       params_written(now, s) == count;
+}
+
+bool params_supplement_read(struct governance_params *now, struct settings *s,
+			    struct bytes value)
+{
+	struct reader r;
+	size_t least = PARAM_ALWAYS;
+
+	reader_init(&r, value.data, value.size);
+	do {
+		const size_t i = read_u16(&r);
+
+		if (i < least || i >= PARAM_COUNT ||
+		    !read_bounded(&r, now, s, i) ||
+		    s->change[i].changed_ms == 0)
+			return false;
+		least = i + 1;
+	} while (!r.bad && reader_left(&r) > 0);
+	return reader_done(&r);
 }
 
 void settings_record_write(struct writer *w, const struct settings *s)

@@ -130,6 +130,14 @@ void params_record_write(struct writer *w, const struct governance_params *now,
 bool params_record_read(struct governance_params *now, struct settings *s,
 			struct bytes value);
 
+/* The supplement holds the changed parameters that the record omits. It is
+ * empty, and not stored, if there are none. Read it before the record. */
+void params_supplement_write(struct writer *w,
+			     const struct governance_params *now,
+			     const struct settings *s);
+bool params_supplement_read(struct governance_params *now, struct settings *s,
+			    struct bytes value);
+
 /* The record of the rest. */
 #define SETTINGS_RECORD_BYTES_MAX                                              \
 	(1u + 4u + 8u * CONTRIBUTIONS + 3u + 32u * LIMIT_COUNCIL + 4u +        \

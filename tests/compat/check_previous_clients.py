@@ -173,9 +173,7 @@ def test_previous_command_line_with_a_hidden_vote(context, transport, mode):
     public = net.propose("cho")
     net.wait_state(public, "voting")
     wait_proven(node)
-    # Proofs of accounts include the record of the parameters, which now has a new one.
-    lacks_accounts = (transport, mode) == ("node", "secret")
-    old.cli("vote", str(public), "for", "--as", "ben", expect=1 if lacks_accounts else 0)
+    old.cli("vote", str(public), "for", "--as", "ben", expect=0)
     assert old.cli("vote", str(hidden), "for", "--as", "dev", expect=None).code
     assert len(node.rpc("vote.list", proposal=hidden)["votes"]) == 2
 
@@ -183,8 +181,6 @@ def test_previous_command_line_with_a_hidden_vote(context, transport, mode):
     records = {*tallies, f"vote list {hidden}", "proposal list", "voter agenda dev",
                "voter ballots ben", "voter show ben"}
     commands = {*records, *ACCOUNT_READS, "params", f"proposal show {public}", f"tally {public}"}
-    if lacks_accounts:
-        records |= {*ACCOUNT_READS, "params"}
     expect_refusals(old, commands, records if transport == "node" else tallies)
     net.end_vote(public)
     net.wait_state(hidden, "rejected", seconds=120)

@@ -34,9 +34,12 @@ struct totals {
 };
 /* Returns all zeros if the record is missing. */
 struct totals record_totals(struct proven *s);
-/* `settings` may be NULL. Only its parameter changes are set. */
+/* `settings` may be NULL. Only its parameter changes are set. The parameters
+ * of version 10 and later are current only after record_params_supplement(). */
 bool record_params(struct proven *s, struct governance_params *out,
 		   struct settings *settings);
+bool record_params_supplement(struct proven *s, struct governance_params *now,
+			      struct settings *settings);
 bool record_proposal(struct proven *s, struct proposal *out, uint64_t number);
 
 /* The fields of record `A` that this module uses. Byte ranges point into the

@@ -167,6 +167,24 @@ bool record_params(struct proven *s, struct governance_params *out,
 	return record_is_read(s, read_params(out, settings, record));
 }
 
+bool record_params_supplement(struct proven *s, struct governance_params *now,
+			      struct settings *settings)
+{
+	const struct bytes record = record_single(s, RECORD_SUPPLEMENT);
+	struct reader r;
+
+	reader_init(&r, record.data, record.size);
+	while (!r.bad && reader_left(&r) > 0) {
+		const size_t i = read_u16(&r);
+
+		if (i < PARAM_COUNT)
+			read_param(&r, &now->value[i], &settings->change[i]);
+		else
+			read_lend(&r, PARAM_BYTES);
+	}
+	return record_is_read(s, !r.bad);
+}
+
 bool record_proposal(struct proven *s, struct proposal *out, uint64_t number)
 {
 	const struct bytes record = record_numbered(s, RECORD_PROPOSAL, number);

@@ -53,7 +53,8 @@ json_t *expect_param(struct proven *s, const json_t *params, const json_t *said)
 	json_t *o = json_object();
 
 	(void)params;
-	if (!record_params(s, &now, &settings))
+	if (!record_params(s, &now, &settings) ||
+	    !record_params_supplement(s, &now, &settings))
 		return o;
 	index = genesis_param_find(name);
 	if (!record_is_read(s, index < GENESIS_PARAM_COUNT))

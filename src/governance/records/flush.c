@@ -679,6 +679,10 @@ static void flush_single(struct governance *g, struct output *out)
 		governance_key_single(&out->key, RECORD_PARAMS);
 		params_record_write(&out->w, &g->params, &g->settings);
 		emit(out);
+		governance_key_single(&out->key, RECORD_SUPPLEMENT);
+		params_supplement_write(&out->w, &g->params, &g->settings);
+		if (out->w.size > 0)
+			emit(out);
 	}
 	if (g->settings_pending) {
 		governance_key_single(&out->key, RECORD_SETTINGS);

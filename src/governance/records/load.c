@@ -258,6 +258,15 @@ static enum err load_globals(struct governance *g, struct reader *key,
 	return ERR_OK;
 }
 
+static enum err load_supplement(struct governance *g, struct reader *key,
+				struct bytes value, struct err_text *text)
+{
+	if (!reader_done(key) ||
+	    !params_supplement_read(&g->params, &g->settings, value))
+		return damaged(text, "the parameter supplement is invalid");
+	return ERR_OK;
+}
+
 static enum err load_params(struct governance *g, struct reader *key,
 			    struct bytes value, struct err_text *text)
 {
@@ -946,6 +955,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_POWER_PAGE] = power_load,
 		[RECORD_POWER_STATUS] = power_load,
 		[RECORD_EDGES] = load_edges,
+		[RECORD_SUPPLEMENT] = load_supplement,
 		[RECORD_PARAMS] = load_params,
 		[RECORD_GLOBALS] = load_globals,
 		[RECORD_PUBLIC_KEY] = load_public_key,

@@ -19,7 +19,7 @@
 bool governance_owns_key(struct bytes key)
 {
 	static const char kinds[] =
-		"ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
+		"0ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;

@@ -20,6 +20,7 @@ _Static_assert(ACTIONS_BYTES_MAX <= GOVERNANCE_RECORD_BYTES_MAX,
 	       "texts are the longest");
 
 enum governance_record {
+	RECORD_SUPPLEMENT = '0',    /* -: parameters that F omits; before F */
 	RECORD_ACCOUNT = 'A',	    /* index(4) */
 	RECORD_BALLOT = 'B',	    /* number(4) index(4) */
 	RECORD_CARRIED = 'C',	    /* number(4) index(4) */

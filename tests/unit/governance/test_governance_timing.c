@@ -230,6 +230,42 @@ static void an_upgrade_stays_while_its_set_waits_for_a_chain(void **state)
 	chain_fini(&c);
 }
 
+static void a_new_parameter_changes_only_the_supplement(void **state)
+{
+	static const struct {
+		size_t offset;
+		uint8_t byte;
+	} CASES[] = {{0, 0xff}, {1, 0}, {2, 0xff}, {18, 2}, {19, 0xff}};
+	struct map_record *record;
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HIDDEN_VOTES);
+	chain_restart(&c);
+	assert_null(map_find(&c.disk, "0", 1));
+
+	const size_t size = map_find(&c.disk, "F", 1)->size;
+
+	assert_int_equal(change(&c, "election.min_support_bp", 100), ERR_OK);
+	chain_restart(&c);
+	assert_int_equal(map_find(&c.disk, "F", 1)->size, size);
+	record = map_find(&c.disk, "0", 1);
+	assert_int_equal(record->size, 27);
+	assert_true(governance_settings(c.n.g)
+			    ->change[PARAM_ELECTION_MIN_SUPPORT]
+			    .changed_ms > 0);
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		uint8_t *at = record->value + CASES[i].offset;
+		const uint8_t good = *at;
+
+		*at = CASES[i].byte;
+		assert_int_equal(map_try_load(&c.disk, c.n.g),
+				 ERR_DATA_DAMAGED);
+		*at = good;
+	}
+	chain_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -239,6 +275,7 @@ int main(void)
 		cmocka_unit_test(a_change_takes_effect_with_one_new_epoch),
 		cmocka_unit_test(a_heartbeat_restarts_with_at_least_a_second),
 		cmocka_unit_test(a_corrupt_timing_record_is_refused),
+		cmocka_unit_test(a_new_parameter_changes_only_the_supplement),
 		cmocka_unit_test(
 			an_upgrade_stays_while_its_set_waits_for_a_chain),
 	};
