@@ -23,15 +23,17 @@ _Static_assert(ADMIN_PAGE_MAX <= LARGEST_READ_MAX, "a page can be filled");
 json_t *participation_value(const struct governance *g,
 			    const struct governance_account *a)
 {
+	/* Votes that opened since there is the account. */
+	const uint32_t opened =
+		a->eligible || a->voted > 0
+			? index_opened_after(governance_index(g), a->birth)
+			: 0;
 	json_t *o = json_object();
 
 	json_put(o, "voted", json_count(a->voted));
-	/* Votes that opened since there is the account. */
+	/* A token holder can also take part in votes that opened earlier. */
 	json_put(o, "eligible",
-		 json_count(a->eligible || a->voted > 0
-				    ? index_opened_after(governance_index(g),
-							 a->birth)
-				    : 0));
+		 json_count(opened > a->voted ? opened : a->voted));
 	return o;
 }
 

@@ -206,6 +206,8 @@ def test_token_holders(context):
     member("power", "request", "carol", "--proposal", str(number))
     node.cli("tx", "submit", signed.data["raw"], expect=0)
     member("vote", str(sealed), "abstain", "--as", "carol")
+    expect("late holder", node.cli("voter", "show", "carol", expect=0).data["participation"],
+           {"voted": 2, "eligible": 2})
 
     for each, sums in ((number, [1050000, 300000, 20000]), (sealed, [1000000, 20000, 50000])):
         net.end_vote(each)
