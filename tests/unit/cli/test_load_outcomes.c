@@ -148,8 +148,11 @@ static void an_unknown_outcome_over_http_is_no_refusal(void **state)
 	socklen_t size = sizeof(address);
 	const struct public_key key = {{0}};
 	char url[32];
-	const struct http_users_plan plan = {
-		.cli = &cli, .url = url, .ballots = &bulk, .keys = &key};
+	const struct http_users_plan plan = {.cli = &cli,
+					     .url = url,
+					     .users = 1,
+					     .ballots = &bulk,
+					     .keys = &key};
 
 	(void)state;
 	listen_at((struct sockaddr *)&address, size);
