@@ -688,8 +688,9 @@ static void assert_same_state(struct pair *p)
 static struct pair *deferred_vote(struct chance *c)
 {
 	struct pair *p = pair_new(c, PROTOCOL_DEFERRED_VOTES);
-	struct payload delegation = {.kind = PAYLOAD_DELEGATE,
-				     .delegate = {.kind = DELEGATION_FULL, .has_target = true}};
+	struct payload delegation = {
+		.kind = PAYLOAD_DELEGATE,
+		.delegate = {.kind = DELEGATION_FULL, .has_target = true}};
 
 	test_key(&delegation.delegate.target, 1);
 	begin(p, 1);
