@@ -449,6 +449,9 @@ void end_counting(struct governance *g, struct entry *e,
 		  enum proposal_reason reason);
 /* Submit it: its rules and times as they are planned. */
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms);
+/* Move the opening of a submitted proposal to a later time, and its chosen end
+ * by the same amount. */
+void postpone_voting(struct governance *g, struct entry *e, uint64_t start_ms);
 /* Block times are far from the end of 64 bits; a hostile one must not wrap. */
 uint64_t later(uint64_t time_ms, uint64_t by_ms);
 

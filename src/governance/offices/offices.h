@@ -80,9 +80,6 @@ enum proposal_reason nominations_close(struct governance *g, struct entry *e);
 
 bool shortlist_is_open(const struct governance *g, const struct proposal *p);
 void shortlist_begin(struct governance *g, struct office *o, struct entry *e);
-/* Move the opening of the election, and its chosen end, to a later time. */
-void shortlist_postpone(struct governance *g, struct entry *e,
-			uint64_t start_ms);
 MUST_USE enum err shortlist_check(const struct governance *g,
 				  const struct office *o, uint32_t sender,
 				  struct err_text *text);

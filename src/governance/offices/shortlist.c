@@ -3,7 +3,6 @@
 #include "governance/offices/offices.h"
 
 #include "governance/hidden/internal.h"
-#include "governance/proposals/dates.h"
 
 #include <string.h>
 
@@ -14,19 +13,6 @@ bool shortlist_is_open(const struct governance *g, const struct proposal *p)
 	return o && o->shortlist > 0 && p->state == STATE_SUBMITTED;
 }
 
-void shortlist_postpone(struct governance *g, struct entry *e,
-			uint64_t start_ms)
-{
-	struct proposal *p = &e->p;
-
-	entry_delist(g, e);
-	if (p->ends_ms > 0)
-		p->ends_ms = later(p->ends_ms, start_ms - p->voting_start_ms);
-	dates_schedule(p, &g->params, start_ms);
-	entry_enlist(g, e);
-	pending_proposal(g, e);
-}
-
 /* The proposer's dates do not affect the length of the period. */
 void shortlist_begin(struct governance *g, struct office *o, struct entry *e)
 {
@@ -35,7 +21,7 @@ void shortlist_begin(struct governance *g, struct office *o, struct entry *e)
 
 	o->shortlist = privacy_options_max(e);
 	power_nominations_opened(g, e);
-	shortlist_postpone(g, e, later(g->advance.time_ms, period_ms));
+	postpone_voting(g, e, later(g->advance.time_ms, period_ms));
 	outage_note_opening(g, e);
 	office_report(g, o, OFFICE_SHORTLISTING, NO_ACCOUNT);
 }

@@ -3,7 +3,6 @@
 #include "governance/internal.h"
 
 #include "governance/offices/offices.h"
-#include "governance/proposals/dates.h"
 
 /* Probes are due after this fraction of power.outage_ms. */
 #define PROBE_DIVISOR 3U
@@ -29,55 +28,92 @@ static uint32_t open_periods(const struct governance *g)
 	return g->power.open_votes + power_count_nominations(g, 0, UINT32_MAX);
 }
 
+/* A position in the list of open periods. Zero is its start. */
+struct period_cursor {
+	uint32_t slot, passed, votes;
+};
+
+/* The proposal of the next open period, or NULL. */
+static struct entry *next_period(const struct governance *g,
+				 struct period_cursor *at)
+{
+	while (at->slot < OFFICES_MAX) {
+		struct entry *e = entry_of(g, g->offices[at->slot++].election);
+
+		if (e && e->p.state == STATE_SUBMITTED)
+			return e;
+	}
+	while (at->votes < g->power.open_votes) {
+		struct entry *e = entry_of(g, g->entry_count - at->passed++);
+
+		if (e->p.state == STATE_VOTING) {
+			at->votes++;
+			return e;
+		}
+	}
+	return NULL;
+}
+
+static uint64_t period_start_ms(const struct proposal *p)
+{
+	return p->state == STATE_VOTING ? p->voting_start_ms : p->submitted_ms;
+}
+
+static uint64_t period_end_ms(const struct proposal *p)
+{
+	return p->state == STATE_VOTING ? p->voting_end_ms : p->voting_start_ms;
+}
+
 /* An emergency vote ends early if no further ballots can change it. */
 static bool ends_early(const struct proposal *p)
 {
-	return p->type == TYPE_EMERGENCY && !proposal_has_fixed_end(p) &&
-	       !proposal_is_hidden(p) && tally_voters(&p->tally) > 0 &&
+	return p->type == TYPE_EMERGENCY && p->state == STATE_VOTING &&
+	       !proposal_has_fixed_end(p) && !proposal_is_hidden(p) &&
+	       tally_voters(&p->tally) > 0 &&
 	       tally_is_settled(&p->tally, &p->rules, &p->total.power);
 }
 
-/* Whether a vote lacks a probe from after its end. A vote within one grace
- * period needs none. */
+/* Whether an open period lacks a probe from after its end. A period within one
+ * grace period needs none, and a late key moves the end of nominations. */
 static bool needs_probe(const struct governance *g, const struct proposal *p)
 {
-	return p->state == STATE_VOTING &&
-	       p->voting_end_ms > g->power.status.alive_ms &&
-	       p->voting_end_ms > later(p->voting_start_ms, grace_ms(g)) &&
-	       !ends_early(p);
+	return period_end_ms(p) > g->power.status.alive_ms &&
+	       period_end_ms(p) > later(period_start_ms(p), grace_ms(g)) &&
+	       !ends_early(p) && !proposal_awaits_key(p);
 }
 
-/* The earliest end of such a vote, or UINT64_MAX. */
+/* The earliest end of such a period, or UINT64_MAX. */
 static uint64_t unprobed_end_ms(const struct governance *g)
 {
+	struct period_cursor at = {0};
 	uint64_t end_ms = UINT64_MAX;
-	uint32_t left = g->power.open_votes;
 
-	for (uint32_t number = g->entry_count; left > 0; number--) {
-		const struct proposal *p = &entry_of(g, number)->p;
-
-		left -= p->state == STATE_VOTING;
-		if (p->voting_end_ms < end_ms && needs_probe(g, p))
-			end_ms = p->voting_end_ms;
-	}
+	for (const struct entry *e; (e = next_period(g, &at));)
+		if (period_end_ms(&e->p) < end_ms && needs_probe(g, &e->p))
+			end_ms = period_end_ms(&e->p);
 	return end_ms;
 }
 
 uint64_t governance_passed_end_ms(const struct governance *g, uint64_t time_ms)
 {
-	uint64_t end_ms = 0;
-	uint32_t left = g->power.open_votes;
+	struct period_cursor at = {0};
+	uint64_t last_ms = 0;
 
-	for (uint32_t number = g->entry_count; left > 0; number--) {
-		const struct proposal *p = &entry_of(g, number)->p;
+	for (const struct entry *e; (e = next_period(g, &at));) {
+		const uint64_t end_ms = period_end_ms(&e->p);
 
-		if (p->state != STATE_VOTING)
-			continue;
-		left--;
-		if (p->voting_end_ms > end_ms && p->voting_end_ms <= time_ms)
-			end_ms = p->voting_end_ms;
+		if (end_ms > last_ms && end_ms <= time_ms)
+			last_ms = end_ms;
 	}
-	return end_ms;
+	return last_ms;
+}
+
+static bool has_open_period(const struct governance *g,
+			    const struct proposal *p)
+{
+	return governance_token(g) &&
+	       (p->state == STATE_VOTING || (p->state == STATE_SUBMITTED &&
+					     office_of_proposal(g, p->number)));
 }
 
 static uint64_t hold_limit_ms(const struct governance *g)
@@ -86,7 +122,7 @@ static uint64_t hold_limit_ms(const struct governance *g)
 		     g->params.value[PARAM_POWER_HOLD_MAX_MS]);
 }
 
-/* The time until which a vote with that end waits for its probe. */
+/* The time until which a period with that end waits for its probe. */
 static uint64_t probe_timeout_ms(const struct governance *g, uint64_t end_ms)
 {
 	return end_ms < hold_limit_ms(g) ? later(end_ms, grace_ms(g)) : end_ms;
@@ -95,7 +131,7 @@ static uint64_t probe_timeout_ms(const struct governance *g, uint64_t end_ms)
 uint64_t outage_deadline_ms(const struct governance *g, const struct entry *e,
 			    uint64_t due_ms)
 {
-	return governance_token(g) && needs_probe(g, &e->p)
+	return has_open_period(g, &e->p) && needs_probe(g, &e->p)
 		       ? probe_timeout_ms(g, due_ms)
 		       : due_ms;
 }
@@ -134,15 +170,14 @@ static void extend(struct governance *g, struct entry *e, uint64_t by_ms)
 	if (e->p.state == STATE_VOTING)
 		vote_extend(g, e, by_ms);
 	else
-		shortlist_postpone(g, e, later(e->p.voting_start_ms, by_ms));
+		postpone_voting(g, e, later(e->p.voting_start_ms, by_ms));
 }
 
 void outage_note_opening(struct governance *g, struct entry *e)
 {
 	const uint64_t now_ms = g->advance.time_ms;
 
-	if (!governance_token(g) ||
-	    (e->p.state != STATE_VOTING && !office_of_proposal(g, e->p.number)))
+	if (!has_open_period(g, &e->p))
 		return;
 	/* Validators send no probes while no period is open. */
 	if (open_periods(g) == 1)
@@ -153,26 +188,14 @@ void outage_note_opening(struct governance *g, struct entry *e)
 
 static void extend_periods(struct governance *g, uint64_t by_ms)
 {
-	uint32_t left = g->power.open_votes;
+	struct period_cursor at = {0};
 
-	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++) {
-		struct entry *e = entry_of(g, g->offices[slot].election);
-
-		if (e && e->p.state == STATE_SUBMITTED)
-			extend(g, e, by_ms);
-	}
-	for (uint32_t number = g->entry_count; left > 0; number--) {
-		struct entry *e = entry_of(g, number);
-
-		if (e->p.state != STATE_VOTING)
-			continue;
-		left--;
+	for (struct entry *e; (e = next_period(g, &at));)
 		if (!ends_early(&e->p))
 			extend(g, e, by_ms);
-	}
 }
 
-/* proposals/halt.c extends the votes for a halt. */
+/* proposals/halt.c extends the periods for a halt. */
 static void skip_halt(struct governance *g)
 {
 	struct power_status *status = &g->power.status;
@@ -254,15 +277,8 @@ static bool awaits_reading(const struct governance *g)
 
 bool outage_postpone(struct governance *g, struct entry *e)
 {
-	struct proposal *p = &e->p;
-
 	if (!awaits_reading(g))
 		return false;
-	entry_delist(g, e);
-	if (p->ends_ms > 0)
-		p->ends_ms = later(p->ends_ms, grace_ms(g));
-	dates_schedule(p, &g->params, later(g->advance.time_ms, grace_ms(g)));
-	entry_enlist(g, e);
-	pending_proposal(g, e);
+	postpone_voting(g, e, later(g->advance.time_ms, grace_ms(g)));
 	return true;
 }

@@ -1,6 +1,6 @@
 /* Extension of running deadlines after a halt of the network, so that members
- * can still vote, veto, object or appeal when it resumes. SPEC governance 19.
- */
+ * can still stand, vote, veto, object or appeal when it resumes.
+ * SPEC governance 19. */
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
 
@@ -98,25 +98,34 @@ uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms)
 	return h->length_ms - loss_ms;
 }
 
+/* Shortlisting is extended in the same way. */
+static bool extend_nominations(struct governance *g, struct entry *e)
+{
+	const uint64_t end_ms = e->p.voting_start_ms;
+
+	if (e->p.state != STATE_SUBMITTED ||
+	    !office_of_proposal(g, e->p.number))
+		return false;
+	postpone_voting(g, e,
+			later(end_ms, halt_extension_ms(&g->halt, end_ms)));
+	return true;
+}
+
 static bool extend_proposal(struct governance *g, struct entry *e)
 {
 	const struct halt *h = &g->halt;
+	const bool takes_nominations = extend_nominations(g, e);
 	struct proposal *p = &e->p;
 
 	/* A late key moves the dates itself. */
 	if (proposal_awaits_key(p) || p->state == STATE_DECRYPTING)
-		return hidden_extend(g, e);
+		return hidden_extend(g, e) || takes_nominations;
+	if (takes_nominations)
+		return true;
 	/* An emergency vote whose outcome is settled ends 1 ms later. */
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {
 		vote_extend(g, e, halt_extension_ms(h, p->voting_end_ms));
-		return true;
-	}
-	if (shortlist_is_open(g, p)) {
-		shortlist_postpone(
-			g, e,
-			later(p->voting_start_ms,
-			      halt_extension_ms(h, p->voting_start_ms)));
 		return true;
 	}
 	/* It opens in this block, which also writes its record. */

@@ -121,6 +121,18 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	watch_submitted(g, e);
 }
 
+void postpone_voting(struct governance *g, struct entry *e, uint64_t start_ms)
+{
+	struct proposal *p = &e->p;
+
+	entry_delist(g, e);
+	if (p->ends_ms > 0)
+		p->ends_ms = later(p->ends_ms, start_ms - p->voting_start_ms);
+	dates_schedule(p, &g->params, start_ms);
+	entry_enlist(g, e);
+	pending_proposal(g, e);
+}
+
 /* The snapshot: rules and totals as of this block, and its height, as of which
  * accounts are read from now on. The proposal stays due, and unchanged, until
  * its electorate has been counted. */

@@ -616,6 +616,19 @@ static void a_corrupt_record_is_refused(void **state)
 	office_fini(&back);
 }
 
+static void a_halt_extends_nominations(void **state)
+{
+	const uint32_t number = nominate("Board", 3, "1");
+	const uint64_t left_ms =
+		proposal_of(number)->voting_start_ms - club->time_ms;
+
+	(void)state;
+	club_wait(2 * YEAR_MS);
+	assert_int_equal(proposal_of(number)->voting_start_ms,
+			 club->time_ms + left_ms - 5 * MS_SECOND);
+	assert_does(2, stand("Board"));
+}
+
 #define WITH_BOARD(test) CLUB_TEST(10, test, with_board)
 
 int main(void)
@@ -627,6 +640,7 @@ int main(void)
 			  with_board_and_tokens),
 		WITH_BOARD(ballots_commit_to_the_endorsed_list),
 		WITH_BOARD(a_proposer_cannot_block_the_office),
+		WITH_BOARD(a_halt_extends_nominations),
 		CLUB_TEST(10, long_statements_leave_room_for_every_candidate,
 			  NULL),
 		HEADS_IN(10, only_a_routine_election_passes_by_simple_majority),

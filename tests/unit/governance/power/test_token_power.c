@@ -613,10 +613,52 @@ static void test_an_outage_extends_nominations(void **state)
 	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
 }
 
+/* Call that election, and settle a probe one second before nominations end. */
+static uint64_t approach_end_of_nominations(void)
+{
+	call_election();
+
+	const uint64_t end_ms = proposal(1)->voting_start_ms;
+
+	while (end_ms - now_ms() > 2 * MINUTE_MS + MS_SECOND) {
+		pass_time(2 * MINUTE_MS);
+		settle(probe_page(), 1);
+	}
+	settle(reading_page(BASE), 1);
+	pass_time(end_ms - MS_SECOND - 1 - now_ms());
+	settle(probe_page(), 1);
+	assert_int_equal(governance_probe_due_ms(gov()), end_ms);
+	return end_ms;
+}
+
+static void test_nominations_close_after_a_probe_from_their_end(void **state)
+{
+	const uint64_t end_ms = approach_end_of_nominations();
+
+	(void)state;
+	assert_int_equal(governance_passed_end_ms(gov(), end_ms), end_ms);
+	pass_time(30 * MS_SECOND);
+	assert_int_equal(proposal(1)->state, STATE_SUBMITTED);
+	settle(probe_page(), 1);
+	pass_time(1);
+	assert_int_equal(proposal(1)->reason, REASON_NO_WINNER);
+}
+
+static void test_an_outage_in_the_last_second_extends_nominations(void **state)
+{
+	const uint64_t end_ms = approach_end_of_nominations();
+
+	(void)state;
+	pass_time(end_ms + MINUTE_MS - now_ms());
+	assert_int_equal(proposal(1)->voting_start_ms,
+			 now_ms() + 6 * MINUTE_MS + MS_SECOND);
+	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
+}
+
 static void test_nominations_use_one_reading(void **state)
 {
 	(void)state;
-	set("power.outage_ms", MS_DAY); /* so that no probe is needed */
+	set("power.outage_ms", MS_DAY); /* so that probes are rare */
 	call_election();
 	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
 	assert_int_equal(send_tx(VOTER + 1, office_step(OFFICE_ENDORSE, 0)),
@@ -656,6 +698,8 @@ static void test_nominations_use_one_reading(void **state)
 	pass_time(proposal(1)->voting_start_ms - now_ms() - MS_HOUR / 2);
 	settle(reading_page(BASE), 1);
 	pass_time(proposal(1)->voting_start_ms - now_ms());
+	settle(probe_page(), 1);
+	pass_time(1);
 	assert_int_equal(proposal(1)->state, STATE_VOTING);
 	assert_int_equal(proposal(1)->snapshot_epoch, 5);
 	assert_false(governance_reading_is_live(gov(), 1));
@@ -1086,6 +1130,8 @@ int main(void)
 		TEST(test_a_small_holder_cannot_occupy_every_slot),
 		TEST(test_registrars_cannot_be_elected),
 		TEST(test_an_outage_extends_nominations),
+		TEST(test_nominations_close_after_a_probe_from_their_end),
+		TEST(test_an_outage_in_the_last_second_extends_nominations),
 		TEST(test_nominations_use_one_reading),
 		TEST(test_a_name_cannot_imitate_an_address),
 		TEST(test_a_council_names_addresses),
