@@ -15,6 +15,8 @@ from lib.remote import Member
 VOTERS = [(f"v{i}", 100000, 0) for i in range(40)]
 # A governance epoch rollover would create a checkpoint.
 NO_TURN = "epoch.length_ms=86400000"
+# So would transferred stake when it matures.
+NO_MATURITY = "stake.maturity_ms=86400000"
 PROPOSAL = "5000000001"
 # Record L changes with each block, p with the block's proposer, P and B with ballots.
 KEYS = ["4c", "70", "47", PROPOSAL, "420000000100000003", "ff"]
@@ -131,7 +133,7 @@ def test_a_partial_proof_continues_at_its_checkpoint(context):
     """Released clients need all keys of a read at one checkpoint, however many
     checkpoints are certified between their requests."""
     net = context.network(validators=1, voters=VOTERS[:2], params=[
-        NO_TURN, "checkpoint.ms=3600000", "checkpoint.blocks=1"])
+        NO_TURN, NO_MATURITY, "checkpoint.ms=3600000", "checkpoint.blocks=1"])
     node = net.nodes[0]
     keys = ["46"] * 255 + ["47"]  # The parameters' record takes several kilobytes.
 
@@ -168,7 +170,7 @@ def test_state_proofs_survive_a_restore(context):
     invalid, members get an error until the next transaction."""
     net = context.network(validators=1, voters=VOTERS, params=[
         NO_TURN, "checkpoint.ms=50", "consensus.heartbeat_ms=100",
-        "stake.maturity_ms=86400000"])
+        NO_MATURITY])
     node, member = net.nodes[0], Member(net)
 
     def pay_and_rest():
