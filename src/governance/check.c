@@ -538,7 +538,8 @@ static bool is_opening(const struct governance *g,
 		       const struct proposal *p)
 {
 	return p->state == STATE_SUBMITTED && !proposal_awaits_key(p) &&
-	       p->voting_start_ms <= ctx->time_ms && !slots_keep_waiting(g, p);
+	       p->voting_start_ms <= ctx->time_ms &&
+	       !slots_keep_waiting(g, p) && !outage_delays_opening(g, p);
 }
 
 /* There is no snapshot yet, so the present state must do. Other accounts are

@@ -282,3 +282,10 @@ bool outage_postpone(struct governance *g, struct entry *e)
 	postpone_voting(g, e, later(g->advance.time_ms, grace_ms(g)));
 	return true;
 }
+
+/* Deadlines are processed in order, so an earlier one that waits counts too. */
+bool outage_delays_opening(const struct governance *g, const struct proposal *p)
+{
+	return governance_token(g) &&
+	       (unprobed_end_ms(g) <= p->voting_start_ms || awaits_reading(g));
+}

@@ -167,8 +167,8 @@ const struct power_status *governance_power_status(const struct governance *g);
 /* The time from which validators should send a probe, or 0 if neither a vote
  * nor nominations are open. */
 uint64_t governance_probe_due_ms(const struct governance *g);
-/* The latest end of an open vote that is not after `time_ms`, or 0. The calls
- * for a probe of that time must not be older. */
+/* The latest end of an open vote or of nominations that is not after `time_ms`,
+ * or 0. The calls for a probe of that time must not be older. */
 uint64_t governance_passed_end_ms(const struct governance *g, uint64_t time_ms);
 /* Whether probes are needed, and none has settled for power.outage_ms. */
 bool governance_power_is_out(const struct governance *g, uint64_t now_ms);

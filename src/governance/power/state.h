@@ -109,12 +109,15 @@ void outage_advance(struct governance *g);
  */
 void outage_note_opening(struct governance *g, struct entry *e);
 /* The time at which the proposal's deadline `due_ms` takes effect. It is later
- * for a vote that still needs a probe from after its end. */
+ * for a period that still needs a probe from after its end. */
 uint64_t outage_deadline_ms(const struct governance *g, const struct entry *e,
 			    uint64_t due_ms);
 /* Postpone the opening of a vote if the newest reading is too old. Returns
  * whether it did. */
 bool outage_postpone(struct governance *g, struct entry *e);
+/* Whether a proposal that is due waits for a probe or for a newer reading. */
+bool outage_delays_opening(const struct governance *g,
+			   const struct proposal *p);
 /* Record that a probe of that time has settled. */
 void outage_note_probe(struct governance *g, uint64_t created_ms);
 

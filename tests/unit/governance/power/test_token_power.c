@@ -698,6 +698,8 @@ static void test_nominations_use_one_reading(void **state)
 	pass_time(proposal(1)->voting_start_ms - now_ms() - MS_HOUR / 2);
 	settle(reading_page(BASE), 1);
 	pass_time(proposal(1)->voting_start_ms - now_ms());
+	assert_int_equal(admit_tx(VOTER, ballot(1, CHOICE_ABSTAIN), now_ms()),
+			 ERR_NOT_VOTING);
 	settle(probe_page(), 1);
 	pass_time(1);
 	assert_int_equal(proposal(1)->state, STATE_VOTING);
