@@ -6,10 +6,12 @@ import pathlib
 import sys
 import tarfile
 import tempfile
+import time
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS))
 
+import hidden_networks  # noqa: E402
 from lib import columns, elections, invariants, processes, public_names  # noqa: E402
 from lib.basics import wait_until  # noqa: E402
 from lib.context import Context  # noqa: E402
@@ -35,6 +37,8 @@ QUERIES = {
     "council-election": "election show 7",
     "rankings": "vote list 7",
     "budget-election": "election show 8",
+    "sealed-tally": "tally 9",
+    "sealed-votes": "vote list 9",
 }
 
 
@@ -105,7 +109,10 @@ def make_history(network: Network) -> dict[str, str]:
     # Proposal 6 would ratify the council's act. Nobody votes, so the act is reverted.
     for number, state in (1, "passed"), (2, "executed"), (3, "executed"), (6, "rejected"):
         wait_for(number, state)
-    return sent | hold_elections(network)
+    sent |= hold_elections(network)
+    wait_for(hidden_networks.open_vote(network, "sealed", ("alice_whale", "henry_dao", "bob_dev")),
+             "passed")
+    return sent
 
 
 def stored_file(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
@@ -116,7 +123,32 @@ def stored_file(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
     return entry
 
 
+def save(network: Network, queries: dict[str, str], files: dict[str, str],
+         out: pathlib.Path) -> None:
+    """Stop the network, and write its data, the results of the queries and the files."""
+    for name, query in queries.items():
+        files[f"answers/{name}.json"] = network.nodes[0].cli(*query.split(), expect=0).out
+    files["answers/commands.tsv"] = "".join(f"{n}\t{q}\n" for n, q in queries.items())
+    invariants.same_state_root(network.nodes)
+    # Network.down() would kill the chain before it has saved its state.
+    for process in (*network.nodes, *network.chains):
+        process.process.expected = 0
+    network.cli("testnet", "down", "--dir", network.folder, expect=0)
+    for name, text in files.items():
+        (out / name).parent.mkdir(parents=True, exist_ok=True)
+        (out / name).write_text(text, "utf-8")
+    with tarfile.open(out / "net.tar.xz", "w:xz") as archive:
+        archive.add(network.folder, "net", filter=stored_file)
+
+
 def record_data(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
+    for name, plan in hidden_networks.PLANS.items():
+        with plan.start(build, str(work / name)) as network:
+            plan.make_history(network)
+            last = network.nodes[0].rpc("proposal.get", proposal=2)
+            save(network, plan.queries, {}, out / name)
+            if time.time() * 1000 >= int(last["voting_end_ms"]):
+                raise SystemExit(f"record: the last vote of {name} ended too early; try again")
     files = {"version": public_names.run(f"{build}/bcai-gov", "version")}
     periods = [f"{kind}.voting_ms={VOTING_MS}"
                for kind in ("standard", "parameter", "treasury", "constitutional")]
@@ -130,20 +162,7 @@ def record_data(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
             wait_until(f"the receipt of {name}", 60, lambda tx=tx, receipt=receipt: node.cli(
                 "receipt", "get", tx, "--file", str(receipt), expect=0))
             files[f"receipts/{name}.json"] = receipt.read_text()
-        queries = {**QUERIES, "tx": f"tx show {sent['vote']}"}
-        for name, query in queries.items():
-            files[f"answers/{name}.json"] = node.cli(*query.split(), expect=0).out
-        files["answers/commands.tsv"] = "".join(f"{n}\t{q}\n" for n, q in queries.items())
-        invariants.same_state_root(network.nodes)
-        # Network.down() would kill the chain before it has saved its state.
-        for process in (*network.nodes, *network.chains):
-            process.process.expected = 0
-        network.cli("testnet", "down", "--dir", network.folder, expect=0)
-    for name, text in files.items():
-        (out / name).parent.mkdir(parents=True, exist_ok=True)
-        (out / name).write_text(text, "utf-8")
-    with tarfile.open(out / "net.tar.xz", "w:xz") as archive:
-        archive.add(work / "net", "net", filter=stored_file)
+        save(network, {**QUERIES, "tx": f"tx show {sent['vote']}"}, files, out)
 
 
 def record_names(build: str, source: pathlib.Path, work: pathlib.Path, out: pathlib.Path) -> None:

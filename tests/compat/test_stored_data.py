@@ -22,9 +22,7 @@ def test_comparison_allows_only_new_fields_and_new_prose(current, count):
     assert len(list(differences({"a": [{"b": 1}], "words": "text"}, current))) == count
 
 
-@pytest.mark.idle
-@pytest.mark.parametrize("record", records_with("net.tar.xz"))
-def test_stored_network_gives_the_same_answers_and_continues(context, record):
+def start_and_compare(context, record):
     network = RecordedNetwork(context, record, needs_chain=False)
     for node in network.nodes:
         node.wait_ready(60)
@@ -38,6 +36,13 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
         recorded = json.loads((answers / f"{name}.json").read_text("utf-8"))
         changed += differences(recorded, first.cli(*command.split(), expect=0).data, command + " ")
     assert not changed, "\n".join(changed)
+    return network
+
+
+@pytest.mark.idle
+@pytest.mark.parametrize("record", records_with("net.tar.xz"))
+def test_stored_network_gives_the_same_answers_and_continues(context, record):
+    network = start_and_compare(context, record)
     if record in columns.NETWORKS:
         columns.check(network, record, context.build)
 
@@ -47,6 +52,16 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
     observer.cli("vote", str(number), "for", "--as", "alice_whale", expect=0)
     invariants.same_history(network.nodes)
     invariants.same_state_root(network.nodes)
+
+
+@pytest.mark.idle
+@pytest.mark.parametrize("record", sorted(
+    str(path.parent.relative_to(RECORDS)) for path in RECORDS.glob("*/*/net.tar.xz")))
+def test_stored_hidden_vote_is_counted(context, record):
+    network = start_and_compare(context, record)
+    network.wait_state(2, "passed", seconds=120)
+    choices = network.nodes[0].rpc("tally.get", proposal=2)["choices"]
+    assert [choices[name]["voters"] for name in ("for", "against", "abstain")] == [2, 1, 0]
 
 
 def test_columns_with_proxies(context):

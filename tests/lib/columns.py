@@ -83,7 +83,8 @@ def collect(network, record):
 def released_headers(record):
     """The format, command and header of each list of this network, from all releases."""
     lines = {line for path in RECORDS.glob(f"*/{FILE}")
-             for line in path.read_text("utf-8").splitlines() if line.startswith(record)}
+             for line in path.read_text("utf-8").splitlines()
+             if line.startswith(f"{record}\t")}
     assert lines
     return [line.split("\t")[1:] for line in sorted(lines)]
 
