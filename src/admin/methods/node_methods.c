@@ -172,7 +172,7 @@ enum err rpc_LOG_LEVEL_handler(struct rpc_call *call)
 
 /* --- Lists --- */
 
-static json_t *peer_value(const struct admin_peer *p)
+static json_t *peer_value(const struct admin_peer *p, bool with_admission)
 {
 	json_t *o = json_object();
 
@@ -200,7 +200,9 @@ static json_t *peer_value(const struct admin_peer *p)
 	json_put(o, "bytes_in", json_u64(p->bytes_in));
 	json_put(o, "bytes_out", json_u64(p->bytes_out));
 	json_put(o, "last_error", word(p->last_error));
-	json_put(o, "operator_admitted", json_boolean(p->is_added));
+	/* Released clients print every field, before the node's name. */
+	if (with_admission)
+		json_put(o, "operator_admitted", json_boolean(p->is_added));
 	return o;
 }
 
@@ -230,7 +232,9 @@ enum err rpc_PEER_LIST_handler(struct rpc_call *call)
 		    PEERS_MAX);
 	list = json_array();
 	for (; at < n && json_array_size(list) < limit; at++)
-		json_push(list, peer_value(&peers[at]));
+		json_push(list,
+			  peer_value(&peers[at],
+				     json_get_flag(call->params, "admission")));
 	free(peers);
 	put_node_names(list, "node_id", call);
 	put_page(call, "peers", list, at, n);

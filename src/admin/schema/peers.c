@@ -1,8 +1,12 @@
 /* Descriptors of the methods for peers. */
 #include "admin/schema/descriptor.h"
 
-static const struct rpc_param PAGE_PARAMS[] = {PARAM_LIMIT, PARAM_CURSOR,
-					       PARAMS_END};
+static const struct rpc_param PAGE_PARAMS[] = {
+	PARAM_LIMIT,
+	PARAM_CURSOR,
+	{"admission", RPC_BOOL, false,
+	 "Include `operator_admitted` (default: false)"},
+	PARAMS_END};
 
 static const struct rpc_field PEER_LIST_RESULT[] = {
 	{"peers[].node_id", "hash", UNIT_NODE, "Public key of the peer"},
@@ -58,9 +62,9 @@ static const struct rpc_field PEER_LIST_RESULT[] = {
 	{"peers[].last_error", "string", UNIT_NONE,
 	 "Latest connection error or protocol violation of the peer; empty if "
 	 "there was none"},
-	{"peers[].operator_admitted", "boolean", UNIT_NONE,
+	{"peers[].operator_admitted", "boolean or absent", UNIT_NONE,
 	 "True if the operator has admitted the peer, with `peer.add` or in "
-	 "the configuration"},
+	 "the configuration; absent without `admission`"},
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};

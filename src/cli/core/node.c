@@ -177,7 +177,8 @@ enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
 		/* Nodes of earlier releases reject this request for more
 		 * fields. */
 		if (error->code == ERR_RPC_PARAMS &&
-		    json_object_del(params, "indirect") == 0)
+		    (json_object_del(params, "indirect") == 0 ||
+		     json_object_del(params, "admission") == 0))
 			continue;
 		if (!is_fetching(error) || error->retry_after_ms > *wait_ms) {
 			json_object_del(params, "cursor");

@@ -106,7 +106,9 @@ static void show_peers(struct cli *cli, const json_t *list)
 static int cmd_PEERS(struct cli *cli)
 {
 	json_t *list;
-	int failed = cli_call_pages(cli, "peer.list", NULL, "peers", 0, &list);
+	int failed = cli_call_pages(cli, "peer.list",
+				    json_pack("{sb}", "admission", true),
+				    "peers", 0, &list);
 
 	return failed ? failed : cli_emit(cli, list, show_peers);
 }

@@ -176,7 +176,10 @@ def test_join_private_site(context):
         wait_until("the new node has the proposal", 60, lambda: TITLE in str(
             new.rpc("proposal.list")))
         expect("the row privacy", privacy(doctor()), [])
-        require(peer_row(node, request["node_id"])["operator_admitted"], "no admission is listed")
+        require(any(row["node_id"] == request["node_id"] and row["operator_admitted"]
+                    for row in node.cli("peers", expect=0).data), "no admission is listed")
+        require("operator_admitted" not in peer_row(node, request["node_id"]),
+                "released clients would print the field among their columns")
     with Daemon(context, str(folder), "http.access=public") as new:
         wait_until("the node reports its private peer", 60, lambda: "a peer of this node is "
                    "private" in str(privacy(new.rpc("node.health")["checks"])))
