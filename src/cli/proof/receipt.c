@@ -23,6 +23,9 @@
 #include <string.h>
 #include <unistd.h>
 
+/* Four intervals of early checkpoints with the default parameters. */
+#define OUTCOME_WAIT_MS 1000u
+
 static void show_saved(struct cli *cli, const json_t *o)
 {
 	printf("%s: receipt of %s, %zu bytes\n", cli_option(cli, "file"),
@@ -45,29 +48,60 @@ static int fetch_receipt(struct cli *cli, json_t *params, json_t **out)
 	}
 }
 
-/* Up to which its validators have to be proven. */
-static uint32_t epoch_of(const json_t *o)
+/* Unverified facts from a node's response. */
+struct outline {
+	uint32_t epoch; /* up to which the validators have to be proven */
+	bool lacks_outcome;
+};
+
+static struct outline outline_of(const json_t *o)
 {
 	const char *digits = json_get_text(o, "receipt");
 	struct receipt *r = mem_alloc(sizeof(*r));
 	struct bytes raw = {NULL, 0};
-	uint32_t epoch = 0;
+	struct outline outline = {0};
 	struct arena arena;
 
 	arena_init(&arena, INPUT_ARENA_MAX);
 	if (!input_from_text((char *)(uintptr_t)digits, strlen(digits),
 			     "receipt", &raw, NULL) &&
 	    !receipt_read(r, &arena, raw, NULL))
-		epoch = receipt_epoch(r);
+		outline = (struct outline){receipt_epoch(r), !r->has_outcome};
 	arena_fini(&arena);
 	free((void *)(uintptr_t)raw.data);
 	free(r);
-	return epoch;
+	return outline;
+}
+
+/* Replace a receipt without an outcome, if a checkpoint follows soon. */
+static void await_outcome(struct cli *cli, json_t *params, json_t **o)
+{
+	const uint64_t until_ms =
+		clock_mono_ms() + (cli->timeout_ms < OUTCOME_WAIT_MS
+					   ? cli->timeout_ms
+					   : OUTCOME_WAIT_MS);
+	struct admin_error error;
+	json_t *newer;
+
+	while (outline_of(*o).lacks_outcome) {
+		if (!retry_pause(RETRY_NOT_READY, ERR_NOT_READY, until_ms)) {
+			cli_note(cli,
+				 "no checkpoint covers the transaction yet, so "
+				 "this receipt does not prove that it "
+				 "succeeded; fetch it again later");
+			return;
+		}
+		if (cli_ask(cli, "receipt.get", json_copy(params), &newer,
+			    &error))
+			continue;
+		json_decref(*o);
+		*o = newer;
+	}
 }
 
 static int add_epochs(struct cli *cli, json_t *o)
 {
-	uint32_t epoch = epoch_of(o);
+	uint32_t epoch = outline_of(o).epoch;
 	json_t *list;
 	int failed;
 
@@ -85,6 +119,8 @@ static int cmd_RECEIPT_GET(struct cli *cli)
 
 	if (!failed)
 		failed = fetch_receipt(cli, params, &o);
+	if (!failed)
+		await_outcome(cli, params, &o);
 	json_decref(params);
 	if (failed)
 		return failed;
@@ -103,9 +139,11 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.arguments_max = 1,
 	.arguments = "TX",
 	.doc = "Fetch the proof that a transaction is finalised",
-	.details = "Waits up to --timeout until the node can produce the "
-		   "receipt. TX may be abbreviated. Check the result with "
-		   "\"receipt verify\".",
+	.details =
+		"Waits up to --timeout until the node can produce the "
+		"receipt, and up to a second more for a checkpoint that proves "
+		"the outcome. TX may be abbreviated. Check the result with "
+		"\"receipt verify\".",
 	.options = CLI_RECEIPT_OPTIONS,
 	.output = OUTPUT_OF("receipt.get"),
 	.run = cmd_RECEIPT_GET,
