@@ -9,6 +9,7 @@
 #include "governance/hidden/ballot.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -54,6 +55,35 @@ static enum err learn(struct lab *lab, struct err_text *text)
 	return e;
 }
 
+/* The temporary network of this process, for the signal handler. */
+static const struct network *_Atomic temporary;
+
+/* The nodes have their own sessions, so they do not get a terminal's signal. */
+static void on_interrupt(int number)
+{
+	const struct network *net = temporary;
+
+	for (uint32_t i = 0; net && i < net->count; i++)
+		if (net->nodes[i].pid > 0)
+			kill(net->nodes[i].pid, SIGTERM);
+	raise(number);
+}
+
+static void stop_on_interrupt(const struct network *net)
+{
+	static const int SIGNALS[] = {SIGINT, SIGTERM, SIGHUP};
+	const struct sigaction action = {
+		.sa_handler = on_interrupt,
+		.sa_flags = (int)(SA_RESETHAND | SA_NODEFER)};
+	struct sigaction old;
+
+	temporary = net;
+	for (size_t i = 0; i < sizeof(SIGNALS) / sizeof(SIGNALS[0]); i++)
+		if (sigaction(SIGNALS[i], NULL, &old) == 0 &&
+		    old.sa_handler != SIG_IGN)
+			sigaction(SIGNALS[i], &action, NULL);
+}
+
 static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 		      struct err_text *text)
 {
@@ -82,6 +112,8 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 	if (!e)
 		e = network_up(lab->net, lab->cli, &spec, text);
 	lab->own = e == ERR_OK;
+	if (lab->own && lab->temporary)
+		stop_on_interrupt(lab->net);
 	if (e && lab->temporary && lab->net->dir[0] &&
 	    network_remove(lab->net->dir, text))
 		cli_note(lab->cli, "cannot remove the temporary directory %s",
@@ -107,6 +139,7 @@ void lab_close(struct lab *lab)
 {
 	struct err_text text = {""};
 
+	temporary = NULL;
 	if (lab->own && lab->temporary) {
 		network_down(lab->net, STOP_TIMEOUT_MS);
 		if (network_remove(lab->net->dir, &text))

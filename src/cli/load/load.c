@@ -141,6 +141,10 @@ static enum err take_options(struct load *l)
 			text, ERR_USAGE,
 			"--bystanders cannot be used with --network: accounts "
 			"are only created for a newly started network");
+	if (!e && l->privacy == PRIVACY_SECRET && !cli_option(cli, "network"))
+		e = err_set(text, ERR_USAGE,
+			    "--privacy secret requires --network with one vote "
+			    "per member, and therefore excludes --http");
 	if (!e && (!l->clients || !l->seconds || !l->ballots || !l->in_flight))
 		e = err_set(text, ERR_USAGE,
 			    "--clients, --seconds, --ballots-per-tx and "
@@ -787,7 +791,7 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "Number of validators in the new network (default: 4)"},
 	{"dir", "DIR", false,
 	 "Start the network in DIR and leave it running (default: a temporary "
-	 "directory, removed at the end)"},
+	 "directory, removed at the end; an interrupt only stops the nodes)"},
 	{"clients", "C", false,
 	 "Number of accounts that send transactions (default: 500, or 10000 "
 	 "with --http)"},
@@ -816,7 +820,7 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "With --http, use a members-only site, to which each user sends a "
 	 "read pass"},
 	{"observers", "N", false,
-	 "With --http, divide the users among this many observers, and report "
+	 "With --http, divide the users among 1 to 16 observers, and report "
 	 "their total CPU time and memory (default: 1)"},
 	{"proxy", "URL", false,
 	 "With --http, connect through your reverse proxy at "

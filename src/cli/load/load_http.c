@@ -318,7 +318,7 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	fputs("cpu      ", stdout);
 	json_object_foreach (json_object_get(o, "cpu_s_of"), name, value)
 		printf("  %s %.1f s", name, json_number_value(value));
-	printf("\nmemory     %.0f MiB peak on the observer\n",
+	printf("\nmemory     %.0f MiB peak, summed over the observers\n",
 	       json_number_value(json_object_get(o, "peak_rss_mb")));
 	printf("complete   %s\n", show_mark(json_get_flag(o, "complete")));
 }

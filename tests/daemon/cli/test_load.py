@@ -1,10 +1,13 @@
 """The `load` command, which measures a network's throughput and latency."""
 
 import os
+import pathlib
+import signal
+import subprocess
 
 from lib.assertions import expect
 from lib.founders import free_ports
-from lib.network import CommandLine, refuses
+from lib.network import CommandLine, refuses, wait_until
 
 
 def test_load_options(context):
@@ -65,6 +68,7 @@ def test_load_leaves_nothing(context):
         (["--network", place], 5, "contains no test network"),
         (["--clients", "1", "--txs", "20000"], 3, "increase --clients"),
         (["--tls"], 3, "require --http"),
+        (["--privacy", "secret"], 3, "requires --network"),
         (["--observers", "2"], 3, "--observers requires --http"),
         (["--http", "--observers", "0"], 3, "--observers must be at least 1"),
         (["--http", "--upstream", "127.0.0.1:1"], 3, "require each other"),
@@ -113,3 +117,20 @@ def test_load_names_the_budget(context):
         node.cli(*amend, expect=0)
     refuses(net.cli, [(["load", "--network", net.folder, "--txs", "1"], 1,
                        "account.bytes_per_epoch")])
+
+
+def test_an_interrupt_stops_the_temporary_network(context):
+    place = pathlib.Path(context.folder, "tmp")
+    place.mkdir()
+    with subprocess.Popen([f"{context.build}/bcai-gov", "load", "--validators", "1", "--clients", "5",
+                           "--rate", "1", "--seconds", "300"], env={**os.environ, "TMPDIR": str(place)},
+                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as load:
+        try:
+            folder = wait_until("the node has started", 60, lambda: next(
+                place.glob("*/node0/admin.sock"), None)).parent
+            status = ["--data-dir", str(folder), "proposal", "show", "1"]
+            wait_until("the load has begun", 60, lambda: CommandLine(context.build).cli(*status).code == 0)
+        finally:
+            load.terminate()
+    expect("the exit code", load.returncode, -signal.SIGTERM)
+    wait_until("the node has stopped", 60, lambda: not (folder / "admin.sock").exists())
