@@ -18,7 +18,7 @@ from lib.basics import wait_until
 from lib.clock import Clock
 from lib.context import SOURCE
 from lib.network import CommandLine
-from lib.recorded import RECORDS, RecordedNetwork, differences
+from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
 from lib.remote import wait_proven
 from lib.token_power import Token, Wallet, start_network, token_chain
 from lib.upgrade import BUILD
@@ -238,11 +238,18 @@ def test_previous_library(context, founded, protocol):
     stage("verify", election)
 
 
-@pytest.mark.parametrize("record", columns.NETWORKS)
+RELEASE = next(record for record in records_with(columns.FILE)
+               if f"protocol 1-{PREVIOUS}," in (RECORDS / record / "version").read_text())
+RELEASED_NETWORKS = {line.partition("\t")[0]
+                     for line in (RECORDS / RELEASE / columns.FILE).read_text().splitlines()}
+
+
+@pytest.mark.parametrize("record", sorted(RELEASED_NETWORKS - {columns.PROXIES}))
 def test_previous_columns(context, record):
     """That client takes its columns from the order of the daemon's fields."""
-    columns.check(RecordedNetwork(context, record), record, os.environ["PREVIOUS_BUILD"])
+    columns.check(RecordedNetwork(context, record), record, os.environ["PREVIOUS_BUILD"], RELEASE)
 
 
 def test_previous_columns_with_proxies(context):
-    columns.check(columns.proxy_network(context), columns.PROXIES, os.environ["PREVIOUS_BUILD"])
+    columns.check(columns.proxy_network(context), columns.PROXIES, os.environ["PREVIOUS_BUILD"],
+                  RELEASE)

@@ -62,6 +62,8 @@ def test_stored_hidden_vote_is_counted(context, record):
     network.wait_state(2, "passed", seconds=120)
     choices = network.nodes[0].rpc("tally.get", proposal=2)["choices"]
     assert [choices[name]["voters"] for name in ("for", "against", "abstain")] == [2, 1, 0]
+    if record in columns.NETWORKS:
+        columns.check(network, record, context.build)
 
 
 def test_columns_with_proxies(context):

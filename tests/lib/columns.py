@@ -80,9 +80,9 @@ def collect(network, record):
             if (names := header(network, network.build, form, command))]
 
 
-def released_headers(record):
-    """The format, command and header of each list of this network, from all releases."""
-    lines = {line for path in RECORDS.glob(f"*/{FILE}")
+def released_headers(record, release="*"):
+    """The format, command and header of each list of this network, from one or all releases."""
+    lines = {line for path in RECORDS.glob(f"{release}/{FILE}")
              for line in path.read_text("utf-8").splitlines()
              if line.startswith(f"{record}\t")}
     assert lines
@@ -95,10 +95,10 @@ def released_names(record, form, command):
                               if case == [form, command]))
 
 
-def check(network, record, build):
+def check(network, record, build, release="*"):
     """Each header that the command line in `build` prints starts with the released columns."""
     prepare(network, record)
-    pending = [case for case in released_headers(record)
+    pending = [case for case in released_headers(record, release)
                if case[1] not in CHAIN_LISTS or network.chains]
 
     def are_in_order():
