@@ -175,6 +175,7 @@ def record_names(build: str, source: pathlib.Path, work: pathlib.Path, out: path
 def record_columns(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
     lines = []
     for record in columns.NETWORKS:
+        (work / record).mkdir(parents=True)
         with RecordedNetwork(Context(build, str(work / record), False), record) as network:
             lines += columns.collect(network, record)
     (work / columns.PROXIES).mkdir()
