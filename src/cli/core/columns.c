@@ -36,6 +36,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "spoiled",
 					   "proxy",
 					   "proxy_name",
+					   "power_unknown",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
