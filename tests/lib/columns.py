@@ -73,6 +73,7 @@ def header(network, build, form, command):
 def collect(network, record):
     """The lines of FILE: network, format, command and columns."""
     prepare(network, record)
+    await_order(network, network.build, released_headers(record))
     commands = PROXY_LISTS if record == PROXIES else NETWORKS[record]
     return [f"{record}\t{form}\t{command}\t{names}\n"
             for command in commands for form in SEPARATORS
@@ -85,7 +86,6 @@ def released_headers(record, release="*"):
     lines = {line for path in RECORDS.glob(f"{release}/{FILE}")
              for line in path.read_text("utf-8").splitlines()
              if line.startswith(f"{record}\t")}
-    assert lines
     return [line.split("\t")[1:] for line in sorted(lines)]
 
 
@@ -97,9 +97,14 @@ def released_names(record, form, command):
 
 def check(network, record, build, release="*"):
     """Each header that the command line in `build` prints starts with the released columns."""
+    headers = released_headers(record, release)
+    assert headers
     prepare(network, record)
-    pending = [case for case in released_headers(record, release)
-               if case[1] not in CHAIN_LISTS or network.chains]
+    await_order(network, build, headers)
+
+
+def await_order(network, build, headers):
+    pending = [case for case in headers if case[1] not in CHAIN_LISTS or network.chains]
 
     def are_in_order():
         moved = []
