@@ -95,7 +95,7 @@ def check_connections(club, mailer, server):
         return mailer.run("test", "Zoë <zoë@bücher.example>", expect=expect)["reply"]
 
     assert "certificate" in reply(ca_file=make_certificate(club.folder, "other")[0])
-    assert "host name" in reply(server=f"smtp://127.0.0.1:{server.port}")
+    assert "certificate subject name" in reply(server=f"smtp://127.0.0.1:{server.port}")
     assert server.logins == 0
     assert "465 smtps://" in reply(server=f"smtps://localhost:{server.port}")
     assert reply(user="other").startswith("535 login failed")
