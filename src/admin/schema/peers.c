@@ -1,7 +1,7 @@
 /* Descriptors of the methods for peers. */
 #include "admin/schema/descriptor.h"
 
-static const struct rpc_param PAGE_PARAMS[] = {
+static const struct rpc_param PEER_LIST_PARAMS[] = {
 	PARAM_LIMIT,
 	PARAM_CURSOR,
 	{"admission", RPC_BOOL, false,
@@ -72,7 +72,7 @@ static const struct rpc_field PEER_LIST_RESULT[] = {
 RPC_METHOD(PEER_LIST, "peer.list", RPC_READ, RPC_PRIVATE,
 	   .doc = "List the peers in the address book with their connection "
 		  "status.",
-	   .params = PAGE_PARAMS, .result = PEER_LIST_RESULT,
+	   .params = PEER_LIST_PARAMS, .result = PEER_LIST_RESULT,
 	   .errors = RPC_NO_ERRORS, .in_dashboard = true);
 
 static const struct rpc_param ADDRESS_PARAMS[] = {

@@ -48,14 +48,10 @@ static void publish_key(struct governance *g, struct entry *e)
 	}
 	entry_delist(g, e);
 	p->vote_key = key;
-	if (now_ms > p->voting_start_ms) {
-		if (p->ends_ms > 0)
-			p->ends_ms =
-				later(p->ends_ms, now_ms - p->voting_start_ms);
-		dates_schedule(p, &g->params, now_ms);
-	}
 	entry_enlist(g, e);
 	pending_proposal(g, e);
+	if (now_ms > p->voting_start_ms)
+		postpone_voting(g, e, now_ms);
 	hidden_enter(g, e, HIDDEN_KEYED, 0);
 	hidden_report(g, e, TRUSTEE_EVENT_KEY, p->proposer);
 }

@@ -195,6 +195,12 @@ struct office *office_of_proposal(const struct governance *g, uint32_t number)
 	return NULL;
 }
 
+bool office_takes_nominations(const struct governance *g,
+			      const struct proposal *p)
+{
+	return p->state == STATE_SUBMITTED && office_of_proposal(g, p->number);
+}
+
 void office_adapt_rules(const struct governance *g, struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);

@@ -46,6 +46,9 @@ MUST_USE enum err office_check_call(const struct governance *g,
 void office_call(struct governance *g, struct entry *e);
 /* The office whose latest valid election has that number, or NULL. */
 struct office *office_of_proposal(const struct governance *g, uint32_t number);
+/* Whether `p` is the election of an office, and has not opened yet. */
+bool office_takes_nominations(const struct governance *g,
+			      const struct proposal *p);
 /* Adapt the rules that a proposal has just taken from its type. */
 void office_adapt_rules(const struct governance *g, struct proposal *p);
 MUST_USE enum err office_check_cancel(const struct governance *g,

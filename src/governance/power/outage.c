@@ -112,8 +112,7 @@ static bool has_open_period(const struct governance *g,
 			    const struct proposal *p)
 {
 	return governance_token(g) &&
-	       (p->state == STATE_VOTING || (p->state == STATE_SUBMITTED &&
-					     office_of_proposal(g, p->number)));
+	       (p->state == STATE_VOTING || office_takes_nominations(g, p));
 }
 
 static uint64_t hold_limit_ms(const struct governance *g)

@@ -103,8 +103,7 @@ static bool extend_nominations(struct governance *g, struct entry *e)
 {
 	const uint64_t end_ms = e->p.voting_start_ms;
 
-	if (e->p.state != STATE_SUBMITTED ||
-	    !office_of_proposal(g, e->p.number))
+	if (!office_takes_nominations(g, &e->p))
 		return false;
 	postpone_voting(g, e,
 			later(end_ms, halt_extension_ms(&g->halt, end_ms)));
