@@ -46,6 +46,7 @@ libcli_a_SOURCES = \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
 	src/cli/core/newer.c src/cli/core/newer.h \
+	src/cli/core/interrupt.c src/cli/core/interrupt.h \
 	src/cli/core/node.c \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "base/hex.h"
+#include "cli/core/interrupt.h"
 #include "cli/load/load_http.h"
 #include "crypto/group.h"
 #include "governance/hidden/ballot.h"
@@ -59,29 +60,13 @@ static enum err learn(struct lab *lab, struct err_text *text)
 static const struct network *_Atomic temporary;
 
 /* The nodes have their own sessions, so they do not get a terminal's signal. */
-static void on_interrupt(int number)
+static void stop_temporary(void)
 {
 	const struct network *net = temporary;
 
 	for (uint32_t i = 0; net && i < net->count; i++)
 		if (net->nodes[i].pid > 0)
 			kill(net->nodes[i].pid, SIGTERM);
-	raise(number);
-}
-
-static void stop_on_interrupt(const struct network *net)
-{
-	static const int SIGNALS[] = {SIGINT, SIGTERM, SIGHUP};
-	const struct sigaction action = {
-		.sa_handler = on_interrupt,
-		.sa_flags = (int)(SA_RESETHAND | SA_NODEFER)};
-	struct sigaction old;
-
-	temporary = net;
-	for (size_t i = 0; i < sizeof(SIGNALS) / sizeof(SIGNALS[0]); i++)
-		if (sigaction(SIGNALS[i], NULL, &old) == 0 &&
-		    old.sa_handler != SIG_IGN)
-			sigaction(SIGNALS[i], &action, NULL);
 }
 
 static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
@@ -112,8 +97,10 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 	if (!e)
 		e = network_up(lab->net, lab->cli, &spec, text);
 	lab->own = e == ERR_OK;
-	if (lab->own && lab->temporary)
-		stop_on_interrupt(lab->net);
+	if (lab->own && lab->temporary) {
+		temporary = lab->net;
+		interrupt_catch(stop_temporary);
+	}
 	if (e && lab->temporary && lab->net->dir[0] &&
 	    network_remove(lab->net->dir, text))
 		cli_note(lab->cli, "cannot remove the temporary directory %s",

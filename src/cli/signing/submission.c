@@ -2,12 +2,12 @@
 
 #include "base/arena.h"
 #include "base/hex.h"
+#include "cli/core/interrupt.h"
 #include "cli/core/render.h"
 #include "cli/signing/nonce.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -128,27 +128,9 @@ static void report_write(const struct report *report)
 static struct report last_success;
 static const struct report *_Atomic on_interrupt = &last_success;
 
-static void interrupt(int number)
+static void report_interruption(void)
 {
 	report_write(on_interrupt);
-	raise(number);
-	/* The default action does not end a container's first process. */
-	_exit(128 + number);
-}
-
-static void catch_signals(void)
-{
-	static const int SIGNALS[] = {SIGINT, SIGTERM, SIGHUP};
-	const struct sigaction action = {
-		.sa_handler = interrupt,
-		.sa_flags = (int)(SA_RESETHAND | SA_NODEFER)};
-	struct sigaction old;
-
-	for (size_t i = 0; i < sizeof(SIGNALS) / sizeof(SIGNALS[0]); i++) {
-		if (sigaction(SIGNALS[i], NULL, &old) == 0 &&
-		    old.sa_handler != SIG_IGN)
-			sigaction(SIGNALS[i], &action, NULL);
-	}
 }
 
 void submission_remind(void)
@@ -240,7 +222,7 @@ enum err submission_send(struct cli *cli, struct submission *out,
 	report_unknown(&interrupted, cli, out);
 	fflush(stdout);
 	on_interrupt = &interrupted;
-	catch_signals();
+	interrupt_catch(report_interruption);
 	e = call_node(cli, out, result);
 	if (!e)
 		succeed(cli, out, *result);
