@@ -48,6 +48,8 @@ enum proxy proxy_of_program(const char *program)
 	"\t\ttransport http {\n" \
 	"\t\t\t# The node closes idle connections after 15 s.\n" \
 	"\t\t\tkeepalive 10s\n" \
+	"\t\t\t# With the default of 32, a busy site reconnects for most requests.\n" \
+	"\t\t\tkeepalive_idle_conns_per_host 1024\n" \
 	"\t\t}\n" \
 	"\t}\n" \
 	"\t# Caddy would log an unhandled error with the URL and all headers.\n" \
@@ -57,6 +59,13 @@ enum proxy proxy_of_program(const char *program)
 	"}\n"
 
 #define NGINX_SITE \
+	"# Each open app holds up to three connections. For more than a few hundred,\n" \
+	"# raise worker_connections and worker_rlimit_nofile in nginx.conf.\n" \
+	"upstream bcai-gov.%s {\n" \
+	"    server %s;\n" \
+	"    keepalive 256;\n" \
+	"    keepalive_timeout 10s;\n" \
+	"}\n" \
 	"server {\n" \
 	"    listen 443 ssl http2;\n" \
 	"    listen [::]:443 ssl http2;\n" \
@@ -67,9 +76,10 @@ enum proxy proxy_of_program(const char *program)
 	"    access_log off;\n" \
 	"    error_log /dev/null;\n" \
 	"    location / {\n" \
-	"        proxy_pass http://%s;\n" \
+	"        proxy_pass http://bcai-gov.%s;\n" \
 	"        proxy_http_version 1.1;\n" \
 	"        proxy_buffering off;\n" \
+	"        proxy_set_header Connection \"\";\n" \
 	"        proxy_set_header Host $host;\n" \
 	"        proxy_set_header X-Forwarded-For $remote_addr;\n" \
 	"        proxy_set_header X-Forwarded-Proto https;\n" \
@@ -122,8 +132,8 @@ json_t *proxy_snippet(enum proxy proxy, const char *domain,
 	case PROXY_CADDY:
 		return json_format(CADDY_SITE, domain, upstream);
 	case PROXY_NGINX:
-		return json_format(NGINX_SITE, domain, domain, domain,
-				   upstream);
+		return json_format(NGINX_SITE, domain, upstream, domain, domain,
+				   domain, domain);
 	case PROXY_APACHE:
 		return json_format(APACHE_SITE, domain, domain, domain,
 				   upstream);

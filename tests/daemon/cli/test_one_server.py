@@ -180,7 +180,8 @@ def test_one_server_resumes(context):
         (folder / "Caddyfile").write_text(text)
         assert cause in step(gov(*words, expect=CHECK_FAILED).data["steps"], "proxy")["text"]
         assert (folder / "Caddyfile").read_text() == text
-    for proxy, line in (("nginx", "proxy_pass http://127.0.0.1:8080;"),
+    for proxy, line in (("nginx", f"upstream bcai-gov.{DOMAIN} {{\n    server 127.0.0.1:8080;"),
+                        ("nginx", f"proxy_pass http://bcai-gov.{DOMAIN};"),
                         ("apache", f"ServerName {DOMAIN}"), ("other", "Keep the Host header")):
         assert line in gov(*words, "--proxy", proxy).data["snippet"]
     (folder / "genesis.json").unlink()
