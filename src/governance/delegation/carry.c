@@ -8,31 +8,45 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* Carriers moved to a doubled table with each new carrier. Moving all at once
+ * would take time in proportion to the size of the vote. */
+#define MOVES_A_CARRIER 16u
+
 void carry_fini(struct carry *c)
 {
 	voters_fini(&c->voters);
 	free(c->list);
 	free(c->slots);
+	free(c->old_slots);
 	memset(c, 0, sizeof(*c));
 }
 
 /* The slot that holds the account, or the free one for it. */
-static uint32_t *seek(const struct carry *c, uint32_t account)
+static uint32_t *seek(const struct carry *c, uint32_t *slots, uint32_t count,
+		      uint32_t account)
 {
-	uint32_t mask = c->slot_count - 1;
+	uint32_t mask = count - 1;
 	uint32_t at = table_hash_u32(account) & mask;
 
-	while (c->slots[at] != 0 &&
-	       c->list[c->slots[at] - 1].account != account)
+	while (slots[at] != 0 && c->list[slots[at] - 1].account != account)
 		at = (at + 1) & mask;
-	return &c->slots[at];
+	return &slots[at];
 }
 
 struct carried *carry_of(const struct carry *c, uint32_t account)
 {
-	uint32_t held = c->slot_count == 0 ? 0 : *seek(c, account);
+	uint32_t held = 0;
 
+	if (c->slots)
+		held = *seek(c, c->slots, c->slot_count, account);
+	if (!held && c->old_slots)
+		held = *seek(c, c->old_slots, c->slot_count / 2, account);
 	return held ? &c->list[held - 1] : NULL;
+}
+
+static void enter(struct carry *c, uint32_t place)
+{
+	*seek(c, c->slots, c->slot_count, c->list[place].account) = place + 1;
 }
 
 static void make_room(struct carry *c)
@@ -43,24 +57,31 @@ static void make_room(struct carry *c)
 	}
 	if (c->count + 1 <= c->slot_count / 4 * 3)
 		return;
-	free(c->slots);
+	assert(c->unmoved == 0);
+	c->old_slots = c->slots;
+	c->unmoved = c->count;
 	c->slot_count = c->slot_count ? 2 * c->slot_count : 16;
 	c->slots = mem_alloc(c->slot_count * sizeof(*c->slots));
-	for (uint32_t i = 0; i < c->count; i++)
-		*seek(c, c->list[i].account) = i + 1;
+}
+
+static void move_some(struct carry *c)
+{
+	for (uint32_t i = 0; i < MOVES_A_CARRIER && c->unmoved > 0; i++)
+		enter(c, --c->unmoved);
+	if (c->unmoved > 0)
+		return;
+	free(c->old_slots);
+	c->old_slots = NULL;
 }
 
 struct carried *carry_add(struct carry *c, uint32_t account)
 {
-	struct carried *held;
-
 	assert(!carry_of(c, account));
 	make_room(c);
-	held = &c->list[c->count++];
-	memset(held, 0, sizeof(*held));
-	held->account = account;
-	*seek(c, account) = c->count;
-	return held;
+	move_some(c);
+	c->list[c->count] = (struct carried){.account = account};
+	enter(c, c->count);
+	return &c->list[c->count++];
 }
 
 /* ---- Parcels ---- */

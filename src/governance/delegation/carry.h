@@ -42,6 +42,10 @@ struct carry {
 	uint32_t capacity;
 	uint32_t *slots; /* Owned; 1 + index, open addressing; 0: free */
 	uint32_t slot_count;
+	/* Owned; the table before the last doubling, until the first `unmoved`
+	 * carriers are in the new one. */
+	uint32_t *old_slots;
+	uint32_t unmoved;
 };
 
 /* All zeros is an empty one. */

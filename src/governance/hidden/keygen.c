@@ -2,8 +2,6 @@
  * hidden-votes 4.3. */
 #include "governance/hidden/internal.h"
 
-#include "governance/proposals/dates.h"
-
 void keygen_begin(struct governance *g, struct entry *e)
 {
 	struct hidden_vote *v = e->hidden;

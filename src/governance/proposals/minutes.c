@@ -82,7 +82,7 @@ static void list_proxies(struct minutes *m, const struct governance *g,
 	struct carry_graph graph;
 
 	cast_graph(&graph, g, &e->p);
-	for (uint32_t i = 0; i < e->carry.count; i++)
+	for (uint32_t i = 0; m->proxy_count < count && i < e->carry.count; i++)
 		if (e->carry.list[i].power.tokens > 0)
 			list_principals(m, &e->carry, &graph,
 					e->carry.list[i].account, count);
@@ -118,6 +118,7 @@ static void note_signers(struct governance *g, struct entry *e)
 void minutes_note_proxies(struct governance *g, struct entry *e)
 {
 	struct power delegated = {0};
+	bool lists = true;
 
 	if (!rule_applies(g, PROTOCOL_MINUTES))
 		return;
@@ -125,12 +126,13 @@ void minutes_note_proxies(struct governance *g, struct entry *e)
 		note_signers(g, e);
 		return;
 	}
-	for (uint32_t i = 0; i < e->carry.count; i++)
+	for (uint32_t i = 0; lists && i < e->carry.count; i++) {
 		power_add(&delegated, &e->carry.list[i].power);
+		lists = power_is_zero(&delegated) ||
+			(governance_counts_heads(g) &&
+			 delegated.tokens <= MINUTES_PROXIES_MAX);
+	}
 
-	const bool lists = power_is_zero(&delegated) ||
-			   (governance_counts_heads(g) &&
-			    delegated.tokens <= MINUTES_PROXIES_MAX);
 	const uint64_t count = lists ? delegated.tokens : 0;
 
 	e->minutes = minutes_new(g->advance.height, count);

@@ -494,9 +494,38 @@ static void running_batch_and_naive_tallies_agree(void **state)
 	assert_true(checks >= worlds && late >= worlds / 10);
 }
 
+static uint32_t used_slots(const struct carry *c)
+{
+	uint32_t used = 0;
+
+	for (uint32_t i = 0; i < c->slot_count; i++)
+		used += c->slots[i] != 0;
+	return used;
+}
+
+static void a_new_carrier_moves_few_others_and_hides_none(void **state)
+{
+	struct carry c = {0};
+
+	(void)state;
+	for (uint32_t added = 0; added < 1000; added++) {
+		const uint32_t slots = c.slot_count, used = used_slots(&c);
+
+		carry_add(&c, 7 * added);
+		assert_in_range(used_slots(&c) -
+					(c.slot_count == slots ? used : 0),
+				1, 17);
+		for (uint32_t i = 0; i <= added; i++)
+			assert_ptr_equal(carry_of(&c, 7 * i), &c.list[i]);
+		assert_null(carry_of(&c, 7 * added + 1));
+	}
+	carry_fini(&c);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_new_carrier_moves_few_others_and_hides_none),
 		cmocka_unit_test(running_batch_and_naive_tallies_agree),
 	};
 
