@@ -92,15 +92,13 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 				    "cannot create the temporary directory %s",
 				    made);
 		lab->temporary = true;
+		temporary = lab->net;
+		interrupt_catch(stop_temporary);
 	}
 	spec.dir = dir ? dir : made;
 	if (!e)
 		e = network_up(lab->net, lab->cli, &spec, text);
 	lab->own = e == ERR_OK;
-	if (lab->own && lab->temporary) {
-		temporary = lab->net;
-		interrupt_catch(stop_temporary);
-	}
 	if (e && lab->temporary && lab->net->dir[0] &&
 	    network_remove(lab->net->dir, text))
 		cli_note(lab->cli, "cannot remove the temporary directory %s",

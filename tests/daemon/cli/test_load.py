@@ -5,6 +5,8 @@ import pathlib
 import signal
 import subprocess
 
+import pytest
+
 from lib.assertions import expect
 from lib.founders import free_ports
 from lib.network import CommandLine, refuses, wait_until
@@ -119,7 +121,8 @@ def test_load_names_the_budget(context):
                        "account.bytes_per_epoch")])
 
 
-def test_an_interrupt_stops_the_temporary_network(context):
+@pytest.mark.parametrize("phase", ["start", "load"])
+def test_an_interrupt_stops_the_temporary_network(context, phase):
     place = pathlib.Path(context.folder, "tmp")
     place.mkdir()
     with subprocess.Popen([f"{context.build}/bcai-gov", "load", "--validators", "1", "--clients", "5",
@@ -127,9 +130,10 @@ def test_an_interrupt_stops_the_temporary_network(context):
                           stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as load:
         try:
             folder = wait_until("the node has started", 60, lambda: next(
-                place.glob("*/node0/admin.sock"), None)).parent
+                place.glob("*/node0/admin.sock"), None), 0.002).parent
             status = ["--data-dir", str(folder), "proposal", "show", "1"]
-            wait_until("the load has begun", 60, lambda: CommandLine(context.build).cli(*status).code == 0)
+            wait_until("the phase has begun", 60, lambda: phase == "start" or
+                       CommandLine(context.build).cli(*status).code == 0)
         finally:
             load.terminate()
     expect("the exit code", load.returncode, -signal.SIGTERM)
