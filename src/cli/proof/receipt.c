@@ -85,10 +85,12 @@ static void await_outcome(struct cli *cli, json_t *params, json_t **o)
 
 	while (outline_of(*o).lacks_outcome) {
 		if (!retry_pause(RETRY_NOT_READY, ERR_NOT_READY, until_ms)) {
-			cli_note(cli,
-				 "no checkpoint covers the transaction yet, so "
-				 "this receipt does not prove that it "
-				 "succeeded; fetch it again later");
+			cli_note(
+				cli,
+				"this receipt contains the transaction but not "
+				"its outcome, so it does not prove that it "
+				"succeeded; fetch it again after the next "
+				"checkpoint");
 			return;
 		}
 		if (cli_ask(cli, "receipt.get", json_copy(params), &newer,

@@ -46,7 +46,7 @@ enum proxy proxy_of_program(const char *program)
 	"\t\theader_up -Cookie\n" \
 	"\t\theader_up -X-Forwarded-Prefix\n" \
 	"\t\ttransport http {\n" \
-	"\t\t\t# The node closes idle connections after 15 s.\n" \
+	"\t\t\t# This must stay below the node's timeout for idle connections.\n" \
 	"\t\t\tkeepalive 10s\n" \
 	"\t\t\t# With the default of 32, a busy site reconnects for most requests.\n" \
 	"\t\t\tkeepalive_idle_conns_per_host 1024\n" \
