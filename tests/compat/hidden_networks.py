@@ -7,7 +7,6 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from lib import elections
-from lib.basics import wait_until
 from lib.network import Network
 
 PARAMS = [f"{kind}.{rule}" for kind in ("standard", "constitutional")
@@ -68,8 +67,7 @@ def use_token(network: Network) -> None:
         node.cli("power", "link", key, "--evm", f"{wallet}-wallet", expect=0)
     voters = "alice", "phone", "carol"
     number = open_vote(network, "sealed", voters)
-    wait_until("the vote is counted", 120,
-               lambda: node.rpc("proposal.get", proposal=number)["state"] == "passed")
+    network.wait_state(number, "passed", seconds=120)
     open_vote(network, "sealed", voters)
 
 
