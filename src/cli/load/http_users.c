@@ -82,7 +82,8 @@ struct crowd {
 	struct person *people; /* Owned; the voters, then slow readers. */
 	uint32_t voters, count;
 	uint32_t arrived;
-	uint32_t busy; /* people who have something left to do */
+	unsigned lost_status; /* of the last lost stream; 0: no response */
+	uint32_t busy;	      /* people who have something left to do */
 	uint64_t end_us;
 	unsigned short chance[3]; /* the same in every run */
 	struct arena arena;
@@ -361,6 +362,7 @@ static void on_events(struct http_connection *link, unsigned status,
 	if (status != 200 || strstr(text, "event: refused")) {
 		http_connection_close(link);
 		r->streams_lost++;
+		p->crowd->lost_status = status;
 		return;
 	}
 	p->crowd->arrived += !p->has_arrived;
@@ -423,6 +425,20 @@ static void let_in(struct crowd *c, uint32_t number)
 		c->report->streams_lost++;
 }
 
+static enum err explain_missing_streams(const struct crowd *c,
+					struct err_text *text)
+{
+	char cause[64] = "a connection got no response";
+
+	if (c->lost_status != 0)
+		snprintf(cause, sizeof(cause),
+			 "one was refused with HTTP status %u", c->lost_status);
+	return err_set(text, ERR_UNREACHABLE,
+		       "%s accepted only %" PRIu32 " of %" PRIu32
+		       " event streams; %s",
+		       c->plan->url, c->arrived, c->count, cause);
+}
+
 static enum err gather(struct crowd *c, struct err_text *text)
 {
 	struct progress progress;
@@ -432,10 +448,7 @@ static enum err gather(struct crowd *c, struct err_text *text)
 	progress_begin(&progress, c->plan->cli, "connecting", "", c->count);
 	while (c->arrived < c->count) {
 		if (c->report->streams_lost > 0 || clock_mono_us() > until_us)
-			return err_set(text, ERR_UNREACHABLE,
-				       "%s accepted only %" PRIu32
-				       " of %" PRIu32 " event streams",
-				       c->plan->url, c->arrived, c->count);
+			return explain_missing_streams(c, text);
 		while (next < c->count && next - c->arrived < ARRIVING_MAX) {
 			let_in(c, next++);
 			until_us = clock_mono_us() + PATIENCE_US;
@@ -464,7 +477,7 @@ static void pass_hour(struct crowd *c)
 	c->end_us = start_us + c->plan->seconds * SECOND_US;
 	for (uint32_t i = 0; i < c->voters; i++)
 		plan_hour(&c->people[i], start_us);
-	progress_begin(&progress, c->plan->cli, "votes", "tx", c->voters);
+	progress_begin(&progress, c->plan->cli, "ballots", "tx", c->voters);
 	while (!is_over(c)) {
 		ev_run(c->site.loop, EVRUN_ONCE);
 		progress_step(&progress, c->report->finality.count);

@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define CALL_TIMEOUT_MS 30000u
 #define WAIT_MS		60000u
@@ -59,6 +60,11 @@ static enum err learn(struct lab *lab, struct err_text *text)
 /* The temporary network of this process, for the signal handler. */
 static const struct network *_Atomic temporary;
 
+static bool write_error(const char *words)
+{
+	return write(STDERR_FILENO, words, strlen(words)) >= 0;
+}
+
 /* The nodes have their own sessions, so they do not get a terminal's signal. */
 static void stop_temporary(void)
 {
@@ -67,6 +73,10 @@ static void stop_temporary(void)
 	for (uint32_t i = 0; net && i < net->count; i++)
 		if (net->nodes[i].pid > 0)
 			kill(net->nodes[i].pid, SIGTERM);
+	if (net && net->dir[0] &&
+	    write_error("\nthe network's files remain in ") &&
+	    write_error(net->dir))
+		write_error("\n");
 }
 
 static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,

@@ -777,6 +777,11 @@ static int cmd_LOAD(struct cli *cli)
 	free(l.proposals);
 	free(l.names);
 	free(l.keys);
+	if (e == ERR_UNREACHABLE && cli_flag(cli, "proxy"))
+		return cli_fail_with(cli, e, l.text.text,
+				     "check that the proxy listens at --proxy, "
+				     "offers TLS 1.3, forwards to --upstream, "
+				     "and keeps the port in the Host header");
 	if (e)
 		return cli_fail_code(cli, e, l.text.text);
 	return l.http ? emit_crowd(cli, value)
@@ -824,8 +829,8 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "their total CPU time and memory (default: 1)"},
 	{"proxy", "URL", false,
 	 "With --http, connect through your reverse proxy at "
-	 "https://127.0.0.1:PORT. The first validator then serves the users, "
-	 "as "
+	 "https://127.0.0.1:PORT, which must offer TLS 1.3, or at "
+	 "http://127.0.0.1:PORT. The first validator then serves the users, as "
 	 "after setup"},
 	{"upstream", "ADDRESS", false,
 	 "With --proxy, listen for the proxy's requests at 127.0.0.1:PORT"},
@@ -889,7 +894,10 @@ const struct cli_command COMMAND_LOAD = {
 		"measured from the time at which a transaction was due to be "
 		"sent. With --http, one hour of user activity is compressed "
 		"into --seconds, and the command exits with 6 if a request was "
-		"lost or refused or a ballot is missing from the tally.",
+		"lost or refused or a ballot is missing from the tally. Its "
+		"report times one read request, all requests of a proposal's "
+		"page, and the delay from the click to finality and to a "
+		"receipt.",
 	.options = LOAD_OPTIONS,
 	.no_dry_run = true,
 	.output = LOAD_OUTPUT,

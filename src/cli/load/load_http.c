@@ -287,15 +287,33 @@ static const char *count_of(const json_t *o, const char *name)
 	return show_count(json_get_number(o, name));
 }
 
+/* With a proxy, the field "observer" describes the first validator. */
+static void show_usage(const json_t *o, bool has_proxy)
+{
+	const json_t *cpu = json_object_get(o, "cpu_s_of");
+	const char *site = has_proxy ? "first validator" : "observers";
+
+	printf("cpu        %s %.1f s  %svalidators %.1f s  simulated users "
+	       "%.1f s\n",
+	       site, json_number_value(json_object_get(cpu, "observer")),
+	       has_proxy ? "other " : "",
+	       json_number_value(json_object_get(cpu, "validators")),
+	       json_number_value(json_object_get(cpu, "crowd")));
+	printf("memory     %.0f MiB at the peak, in the %s\n",
+	       json_number_value(json_object_get(o, "peak_rss_mb")), site);
+}
+
 void load_http_show(struct cli *cli, const json_t *figures)
 {
 	const json_t *o = figures, *value;
+	const uint64_t slow_readers = json_get_number(o, "slow_readers");
 	const char *name;
 
-	(void)cli;
-	printf("users      %s at %s, plus %s\n", count_of(o, "clients"),
-	       json_get_text(o, "url"),
-	       show_some(json_get_number(o, "slow_readers"), "slow reader"));
+	printf("users      %s at %s", count_of(o, "clients"),
+	       json_get_text(o, "url"));
+	if (slow_readers > 0)
+		printf(", plus %s", show_some(slow_readers, "slow reader"));
+	putchar('\n');
 	printf("ballots    %s finalised, %s with a receipt, %s in the tally\n",
 	       count_of(o, "finalised"), count_of(o, "receipts"),
 	       count_of(o, "counted"));
@@ -312,13 +330,9 @@ void load_http_show(struct cli *cli, const json_t *figures)
 		printf("  %s: %.0f", name, json_number_value(value));
 	putchar('\n');
 	latencies_show("finality", json_object_get(o, "latency_ms"));
-	latencies_show("reading", json_object_get(o, "read_ms"));
+	latencies_show("read", json_object_get(o, "read_ms"));
 	latencies_show("page", json_object_get(o, "page_ms"));
 	latencies_show("receipt", json_object_get(o, "receipt_ms"));
-	fputs("cpu      ", stdout);
-	json_object_foreach (json_object_get(o, "cpu_s_of"), name, value)
-		printf("  %s %.1f s", name, json_number_value(value));
-	printf("\nmemory     %.0f MiB peak, summed over the observers\n",
-	       json_number_value(json_object_get(o, "peak_rss_mb")));
+	show_usage(o, cli_flag(cli, "proxy"));
 	printf("complete   %s\n", show_mark(json_get_flag(o, "complete")));
 }

@@ -1,9 +1,11 @@
 """The `load` command, which measures a network's throughput and latency."""
 
+import http.server
 import os
 import pathlib
 import signal
 import subprocess
+import threading
 
 import pytest
 
@@ -106,6 +108,19 @@ def test_load_http(context):
             told["peak_rss_mb"]) > 0, True)
 
 
+def test_load_http_names_a_fault_of_the_proxy(context):
+    upstream, closed = (f"127.0.0.1:{port}" for port in free_ports(2))
+    with http.server.HTTPServer(("127.0.0.1", 0), http.server.BaseHTTPRequestHandler) as proxy:
+        threading.Thread(target=proxy.serve_forever, daemon=True).start()
+        for address, cause in ((closed, "no response"),
+                               (f"127.0.0.1:{proxy.server_port}", "HTTP status 501")):
+            error = CommandLine(context.build).cli(
+                "load", "--http", "--validators", "1", "--clients", "1", "--proxy", f"http://{address}",
+                "--upstream", upstream, expect=2, environment={"TMPDIR": context.folder}).data["error"]
+            assert cause in error["message"] and "forwards to --upstream" in error["hint"]
+        proxy.shutdown()
+
+
 def test_load_names_the_budget(context):
     """On a network whose byte budget is used up, `load` names the parameter."""
     net = context.network(validators=1, voters=[("ann", 9000000, 0)], params=[
@@ -127,7 +142,8 @@ def test_an_interrupt_stops_the_temporary_network(context, phase):
     place.mkdir()
     with subprocess.Popen([f"{context.build}/bcai-gov", "load", "--validators", "1", "--clients", "5",
                            "--rate", "1", "--seconds", "300"], env={**os.environ, "TMPDIR": str(place)},
-                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL) as load:
+                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.PIPE, text=True) as load:
         try:
             folder = wait_until("the node has started", 60, lambda: next(
                 place.glob("*/node0/admin.sock"), None), 0.002).parent
@@ -136,5 +152,6 @@ def test_an_interrupt_stops_the_temporary_network(context, phase):
                        CommandLine(context.build).cli(*status).code == 0)
         finally:
             load.terminate()
+        assert f"files remain in {folder.parent.resolve()}" in load.communicate()[1]
     expect("the exit code", load.returncode, -signal.SIGTERM)
     wait_until("the node has stopped", 60, lambda: not (folder / "admin.sock").exists())
