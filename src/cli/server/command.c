@@ -110,6 +110,9 @@ static enum err take_options(struct server *s, struct err_text *text)
 		e = err_set(text, ERR_USAGE,
 			    "--proxy must be caddy, nginx, apache, haproxy or "
 			    "other");
+	if (!e && proxy && s->domain.is_trial)
+		cli_note(s->cli, "--proxy is ignored, because a trial on "
+				 "localhost needs no web server");
 	return e;
 }
 

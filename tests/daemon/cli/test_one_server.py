@@ -69,6 +69,7 @@ def test_one_server_trial(context):
              "--param", "standard.quorum_bp=2500")
     code, text = on_terminal(context, folder, " Meetings", *words)
     assert code == 0
+    assert "--proxy is ignored" in gov(*words, "--votes", "meetings", "--proxy", "nginx").err
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
                  "changes these rules of ordinary votes opens after 1 day",
                  "exclude a member (after 14 days)", "first member decides those alone",
