@@ -13,7 +13,8 @@
 	  "a checkpoint immediately")                                          \
 	X(CHECKPOINT_MS, "checkpoint.ms", "ms", 1, MS_HOUR, 2 * MS_SECOND,     \
 	  "block time after which a checkpoint is made if anything has "       \
-	  "changed")                                                           \
+	  "changed; from protocol version 10, a transaction causes an "        \
+	  "earlier one")                                                       \
 	X(CONSENSUS_DELTA_MS, "consensus.delta_ms", "ms", 1, MS_HOUR, 200,     \
 	  "expected upper bound on the message delay between validators; "     \
 	  "consensus timeouts derive from it")                                 \

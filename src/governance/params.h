@@ -160,7 +160,10 @@
 	  "time that the remaining validators have to link an EVM address "    \
 	  "once more than two thirds have done so")                            \
 	X(ANCHOR_CHECKPOINTS, "anchor.checkpoints", "checkpoints", 8, 1000000, \
-	  30, "number of checkpoints between two anchors on the main chain")   \
+	  30,                                                                  \
+	  "number of regular checkpoints that causes an anchor on the main "   \
+	  "chain; from protocol version 10, as many periods of "               \
+	  "anchor.ms must also pass")                                          \
 	X(ANCHOR_MS, "anchor.ms", "ms", MS_SECOND, 365 * MS_DAY,               \
 	  600 * MS_SECOND,                                                     \
 	  "time between two anchors if a proposal has ended since the last "   \

@@ -276,9 +276,9 @@ enum err rpc_OUTCOME_PROOF_handler(struct rpc_call *call)
 		e = find_tree(call, &tree, height);
 	if (e)
 		return e;
-	call->hint = "wait until the proposal has ended and, with a main "
-		     "chain, a later anchor is confirmed; `bcai-gov anchor "
-		     "list` shows the anchors";
+	call->hint = "the proposal must have ended and, with a main chain, a "
+		     "later anchor must be confirmed, which can take "
+		     "anchor.ms; `bcai-gov anchor list` shows the anchors";
 	if (!height && governance_main_chain(g))
 		return err_set(
 			&call->text, ERR_NOT_FOUND,

@@ -43,7 +43,7 @@ def test_records_shown(context):
                         ("block 999999", "the latest height"),
                         ("voter ballot bob_dev 1", "voter ballots"),
                         ("anchor get 999999", "anchor list"),
-                        ("anchor prove 1", "wait until the proposal has ended")]:
+                        ("anchor prove 1", "the proposal must have ended")]:
         expect_in(hint, node.cli(*words.split(), expect=5).data["error"]["hint"])
     receipt = os.path.join(context.folder, "receipt")
     node.cli("receipt", "get", done["tx"], "--file", receipt, expect=0)
