@@ -9,6 +9,7 @@ import threading
 
 import pytest
 
+from lib import processes
 from lib.assertions import expect
 from lib.founders import free_ports
 from lib.network import CommandLine, refuses, wait_until
@@ -145,8 +146,8 @@ def test_an_interrupt_stops_the_temporary_network(context, phase):
                           stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                           stderr=subprocess.PIPE, text=True) as load:
         try:
-            folder = wait_until("the node has started", 60, lambda: next(
-                place.glob("*/node0/admin.sock"), None), 0.002).parent
+            folder = wait_until("the node is spawned", 60, lambda: next(
+                place.glob("*/testnet.json"), None), 0.002).parent / "node0"
             status = ["--data-dir", str(folder), "proposal", "show", "1"]
             wait_until("the phase has begun", 60, lambda: phase == "start" or
                        CommandLine(context.build).cli(*status).code == 0)
@@ -154,4 +155,6 @@ def test_an_interrupt_stops_the_temporary_network(context, phase):
             load.terminate()
         assert f"files remain in {folder.parent.resolve()}" in load.communicate()[1]
     expect("the exit code", load.returncode, -signal.SIGTERM)
-    wait_until("the node has stopped", 60, lambda: not (folder / "admin.sock").exists())
+    nodes = processes.left_behind()
+    assert len(nodes) == 1
+    wait_until("the node has exited", 60, lambda: not nodes[0].runs())
