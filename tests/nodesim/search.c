@@ -68,6 +68,11 @@ static void recover_without_one(struct host *unreliable)
 	host_kill(&hosts[NODES]);
 	faults_end(absent);
 	liveness_check_finality();
+	/* Without a quorum, that check does not wait for a frozen node. */
+	EACH_NODE (h) {
+		if (h->frozen_until > sim.now)
+			task_sleep(h->frozen_until - sim.now);
+	}
 }
 
 static void recover(void)
