@@ -55,6 +55,10 @@ class Site:
         reply = self.web.get(path, {**header(text), **headers})
         return 200 if reply.status == 200 else reply.refusal
 
+    def wait_shut_out(self, text):
+        """The admin socket can show a change before the listener has its revocation."""
+        wait_until("the key has lost access", 10, lambda: self.outcome(text) == SHUT_OUT)
+
     def key_of(self, name):
         return self.club.run("key", "show", name)["public_key"]
 
@@ -125,7 +129,7 @@ def test_private_site_discloses_nothing(context):
     stream = web.stream("", header(former))
     left = site.remote("members", "leave", "--as", DEV, "--yes")
     assert "proven by its receipt" in left.err and "members acts" not in left.err
-    expect("after the resignation", site.outcome(former), SHUT_OUT)
+    site.wait_shut_out(former)
     expect("its stream", last_error(stream), ["not_a_member"])
 
     secrets = [each.encode() for each in (*NAMES, TITLE, REASON)] + \
@@ -251,13 +255,13 @@ def test_access_follows_the_register(context):
     expect("invitations", [site.outcome(site.sign(key)) for _, key in (joining, withdrawn, lapsing)],
            [200] * 3)
     club.members("withdraw", withdrawn[1].public.hex(), "--as", ANA)
-    expect("withdrawn", site.outcome(site.sign(withdrawn[1])), SHUT_OUT)
+    site.wait_shut_out(site.sign(withdrawn[1]))
     expect("accepting it", site.remote("members", "accept", withdrawn[0], "--as", "late",
                                        expect=1).data["error"]["name"], "invitation_void")
     joined = site.remote("members", "accept", joining[0], "--as", "newcomer", "--yes")
     assert "proven by its receipt" in joined.err
-    expect("after accepting", [site.outcome(site.sign(joining[1])),
-                               site.outcome(site.pass_of("newcomer"))], [SHUT_OUT, 200])
+    site.wait_shut_out(site.sign(joining[1]))
+    expect("the new member", site.outcome(site.pass_of("newcomer")), 200)
     assert site.remote("members", "accept", joining[0], "--as", "newcomer").data["earlier"]
 
     # A key without access may not probe for names, or even for accounts.
@@ -282,8 +286,8 @@ def test_access_follows_the_register(context):
     replacement, exclusion = sorted(club.acts())[-2:]
     streams = [web.stream("types=ballot", header(each)) for each in (old, excluded)]
     club.wait_done(exclusion)
-    expect("the replaced key", (site.outcome(old), last_error(streams[0])),
-           (SHUT_OUT, ["not_a_member"]))
+    expect("the replaced key", (last_error(streams[0]), site.outcome(old)),
+           (["not_a_member"], SHUT_OUT))
     site.remote("members", "list", *empty)
     expect("an excluded member, during the appeal period", site.outcome(excluded), 200)
     assert f"members appeal {replacement}" in site.remote(
