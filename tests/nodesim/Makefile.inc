@@ -23,6 +23,7 @@ nodesim_SOURCES = \
 	tests/nodesim/loop.c \
 	tests/nodesim/loop.h \
 	tests/nodesim/main.c \
+	tests/nodesim/memo.c \
 	tests/nodesim/net_api.c \
 	tests/nodesim/network.c \
 	tests/nodesim/network.h \
