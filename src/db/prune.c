@@ -361,14 +361,23 @@ static bool take_checkpoint(void *context, struct bytes key, struct bytes value)
 
 	if (height >= s->mark.swept)
 		return false;
-	if (key.data[0] == 'w') {
-		store_batch_delete(&s->changes, key.data, key.size);
-	} else if (s->anchors.count == 0 ||
-		   !bsearch(&height, s->anchors.list, s->anchors.count,
-			    sizeof(height), compare_heights)) {
+	if (s->anchors.count == 0 ||
+	    !bsearch(&height, s->anchors.list, s->anchors.count, sizeof(height),
+		     compare_heights)) {
 		add_height(&s->checkpoints, height);
 		s->bytes += value.size;
 	}
+	return true;
+}
+
+static bool delete_note(void *context, struct bytes key, struct bytes value)
+{
+	struct prune_step *s = context;
+
+	(void)value;
+	if (key_height(key) + PRUNE_NOTE_BLOCKS >= s->mark.swept)
+		return false;
+	store_batch_delete(&s->changes, key.data, key.size);
 	return true;
 }
 
@@ -378,13 +387,16 @@ static enum err find_checkpoints(struct prune_step *s, uint64_t from,
 				 struct err_text *text)
 {
 	const struct store_key keys[] = {key_checkpoint(from),
-					 key_term_proof(from),
-					 key_missing_checkpoint(from)};
+					 key_term_proof(from)};
+	const uint64_t oldest_note =
+		from > PRUNE_NOTE_BLOCKS ? from - PRUNE_NOTE_BLOCKS : 1;
 	enum err e = read_anchors(s, from, text);
 
 	for (size_t i = 0; !e && i < sizeof(keys) / sizeof(keys[0]); i++)
 		e = scan(s, keys[i], 0, take_checkpoint, s, text);
-	return e;
+	return e ? e
+		 : scan(s, key_missing_checkpoint(oldest_note), 0, delete_note,
+			s, text);
 }
 
 /* ---- Blocks ---- */

@@ -9,6 +9,9 @@
 /* A step ends with the block that reaches this number of changes, which take
  * the writer about a millisecond. */
 #define PRUNE_CHANGES 1024u
+/* A checkpoint's note outlives its block by this number of blocks, because the
+ * other validators may still need this node's vote. SPEC ledger 6.1. */
+#define PRUNE_NOTE_BLOCKS 1024u
 
 /* The progress of pruning, written with each step. */
 struct prune_mark {

@@ -121,6 +121,69 @@ DIRECTED_TEST(an_archive_gets_the_last_certificate_before_a_long_halt)
 	EXPECT(AWAIT(commit_base(hosts[1].node) > 0, LIVENESS_LIMIT));
 }
 
+static bool withholds_checkpoints_of_n2(const struct host *from,
+					const struct host *to, uint8_t kind)
+{
+	return from == &hosts[2] &&
+	       (kind == WIRE_CHECKPOINT || kind == WIRE_CHECKPOINT_VOTE);
+}
+
+static bool withholds_checkpoints_and_votes(const struct host *from,
+					    const struct host *to, uint8_t kind)
+{
+	return withholds_checkpoints_of_n2(from, to, kind) ||
+	       (to == &hosts[2] && kind == WIRE_CHECKPOINT_VOTE);
+}
+
+static bool withholds_requests(const struct host *from, const struct host *to,
+			       uint8_t kind)
+{
+	return kind == WIRE_CHECKPOINT_REQUEST;
+}
+
+/* All three validators are needed. The votes of one are lost, and it prunes the
+ * checkpoints before a request reaches it. */
+static void prune_before_peers_have_the_vote(bool forms_certificate,
+					     bool restarts_peers)
+{
+	uint64_t height;
+
+	plan_with(PROTOCOL_VERSION, 3);
+	host_configure(&hosts[2], "keep", "10s");
+	start();
+	network.drops = forms_certificate ? withholds_checkpoints_of_n2
+					  : withholds_checkpoints_and_votes;
+	finalise(hosts, 2);
+	height = oracle.height;
+	EXPECT(AWAIT(oracle.checkpoint_height >= height, MINUTE));
+	task_sleep(SECOND);
+	if (restarts_peers) {
+		finalise(hosts, 1);
+		restart(&hosts[0]);
+		restart(&hosts[1]);
+	}
+	restart(&hosts[2]);
+	network.drops = withholds_requests;
+	EXPECT(liveness_check_finality());
+	for (unsigned i = 0; i < 20; i++) {
+		finalise(hosts, 1);
+		task_sleep(SECOND);
+	}
+	EXPECT(commit_base(hosts[2].node) > height + 2);
+	network.drops = NULL;
+	liveness_check_checkpoints();
+}
+
+DIRECTED_TEST(a_validator_repeats_its_vote_from_a_pruned_certificate)
+{
+	prune_before_peers_have_the_vote(true, false);
+}
+
+DIRECTED_TEST(a_validator_repeats_its_vote_for_a_pruned_open_checkpoint)
+{
+	prune_before_peers_have_the_vote(false, true);
+}
+
 DIRECTED_TEST(an_interrupted_state_sync_is_not_reported_as_damage)
 {
 	struct host *h = &hosts[FOUNDERS];

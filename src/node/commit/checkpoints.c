@@ -57,6 +57,7 @@ struct slot {
 	struct checkpoint_votes votes; /* height 0: free */
 	bool certified;
 	bool early;
+	bool polled;		    /* the request went to all validators */
 	struct checkpoint_vote own; /* height 0: not signed */
 	uint64_t asked_ms;
 	uint32_t requests; /* so far; selects the next peer */
@@ -71,7 +72,6 @@ struct wanted {
 	size_t peers; /* there are */
 	/* Used if this node is a validator of its epoch and has its record. */
 	struct slot slot;
-	bool polled;   /* the request went to all validators */
 	bool attested; /* its note allows a new signature */
 };
 
@@ -290,7 +290,7 @@ static void store_certificate(struct node *n,
 }
 
 static void take_wanted(struct node *n, const struct checkpoint_certificate *c);
-static void poll_validators(struct node *n);
+static void poll_validators(struct node *n, struct slot *s);
 static size_t request(struct node *n, uint64_t height, size_t turn);
 
 static void certify(struct node *n, struct slot *s)
@@ -605,8 +605,8 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 	}
 	add_vote(n, s, &v);
 	/* A vote in place of the certificate: perhaps no node has that. */
-	if (s == &n->checkpoints->wanted.slot && !n->checkpoints->wanted.polled)
-		poll_validators(n);
+	if (s == &n->checkpoints->wanted.slot && !s->polled)
+		poll_validators(n, s);
 	look(n, s);
 }
 
@@ -625,21 +625,20 @@ static void send_request(struct node *n, const struct public_key *peer,
 		log_debug(NET, "failed to send a checkpoint request");
 }
 
-/* Request the wanted checkpoint from each validator whose vote is missing. */
-static void poll_validators(struct node *n)
+/* Request the checkpoint from each validator whose vote is missing, including
+ * those that have pruned the block. */
+static void poll_validators(struct node *n, struct slot *s)
 {
-	struct wanted *w = &n->checkpoints->wanted;
 	struct electorate room;
-	const struct electorate *voters =
-		epoch_voters(n, epoch_of(&w->slot), &room);
+	const struct electorate *voters = epoch_voters(n, epoch_of(s), &room);
 
-	w->polled = true;
+	s->polled = true;
 	for (uint32_t i = 0; voters && i < voters->count; i++) {
 		const struct public_key *key = &voters->voters[i].key;
 
-		if (!voter_set_has(&w->slot.votes.voted, i) &&
+		if (!voter_set_has(&s->votes.voted, i) &&
 		    net_peer_is_up(n->net, key))
-			send_request(n, key, w->height);
+			send_request(n, key, s->votes.height);
 	}
 }
 
@@ -790,9 +789,10 @@ static void ask_for_wanted(struct node *n)
 	if (w->height == 0)
 		return;
 	w->asked_ms = clock_mono_ms();
-	if (w->asked > 0 && w->slot.votes.has_own)
-		poll_validators(n);
 	w->peers = request(n, w->height, n->checkpoints->turn);
+	/* With fewer than two peers to ask, there is no second attempt. */
+	if ((w->asked > 0 || w->peers < 2) && w->slot.votes.has_own)
+		poll_validators(n, &w->slot);
 	/* What no peer keeps must not hold up those behind it. */
 	net_counters(n->net, &counters);
 	w->asked += counters.peers_up > 0;
@@ -848,6 +848,8 @@ void checkpoints_on_second(struct node *n)
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
+		if (s->requests > 0 && s->own.height > 0)
+			poll_validators(n, s);
 		request(n, s->votes.height, i + s->requests++);
 		vote_again(n, s);
 	}

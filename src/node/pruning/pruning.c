@@ -8,6 +8,7 @@
 #include "base/background_job.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/checkpoint_note.h"
 #include "db/retired_records.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
@@ -116,6 +117,34 @@ static bool may_be_anchored(const struct node *n, struct page_cache *cache,
 	       anchor_page_find(&cache->page, height) < ANCHOR_PAGE_ANCHORS;
 }
 
+/* This node may have been the only one to form the certificate. Its vote lets
+ * the other validators form it again. */
+static void keep_own_vote(const struct node *n, struct prune_step *s,
+			  uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+	struct checkpoint_certificate c;
+	uint32_t me, position = 0;
+	struct reader r;
+	uint8_t *raw;
+	size_t size;
+
+	if (height + PRUNE_NOTE_BLOCKS < s->mark.swept ||
+	    blockstore_get(n->store, &key, &raw, &size) != ERR_OK)
+		return;
+	reader_init(&r, raw, size);
+	checkpoint_certificate_read(&r, &c);
+	me = reader_done(&r) ? epoch_me(n, c.checkpoint.epoch)
+			     : CONSENSUS_OBSERVER;
+	if (me != CONSENSUS_OBSERVER && voter_set_has(&c.voters, me)) {
+		for (uint32_t i = 0; i < me; i++)
+			position += voter_set_has(&c.voters, i);
+		checkpoint_note_put(&s->changes, &n->genesis_hash,
+				    &c.checkpoint, &c.signatures[position]);
+	}
+	free(raw);
+}
+
 static void delete_checkpoints(const struct node *n, struct prune_step *s)
 {
 	struct page_cache *cache = mem_alloc(sizeof(*cache));
@@ -123,8 +152,10 @@ static void delete_checkpoints(const struct node *n, struct prune_step *s)
 	for (size_t i = 0; i < s->checkpoints.count; i++) {
 		const uint64_t height = s->checkpoints.list[i];
 
-		if (!may_be_anchored(n, cache, height))
-			blockstore_delete_checkpoint(&s->changes, height);
+		if (may_be_anchored(n, cache, height))
+			continue;
+		keep_own_vote(n, s, height);
+		blockstore_delete_checkpoint(&s->changes, height);
 	}
 	free(cache);
 }

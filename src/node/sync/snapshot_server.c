@@ -89,7 +89,7 @@ static bool may_be_missing(const struct node *n, uint64_t height)
 {
 	const struct store_key note = key_missing_checkpoint(height);
 
-	return blockstore_has(n->store, &note) ||
+	return (height >= commit_base(n) && blockstore_has(n->store, &note)) ||
 	       (height >= checkpoints_certified_height(n) &&
 		height <= ledger_checkpoint_height(n->ledger));
 }

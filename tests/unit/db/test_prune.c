@@ -169,9 +169,29 @@ static void whole_heights_are_pruned_up_to_a_checkpoint(void **state)
 	expect_records(s.store, "hfvbp", 10);
 	expect_records(s.store, "t", (size_t)10 * RESULTS);
 	expect_records(s.store, "kq", 3);
-	expect_records(s.store, "wz", 1);
+	expect_records(s.store, "z", 1);
+	expect_records(s.store, "w", 2);
 	prune(&s, UINT64_MAX);
 	assert_int_equal(s.base, BLOCKS - SPAN);
+	end(&s);
+}
+
+static void a_note_is_deleted_a_fixed_distance_below_the_base(void **state)
+{
+	const uint64_t last = PRUNE_NOTE_BLOCKS + 3 * SPAN;
+	struct prune_step s;
+
+	(void)state;
+	begin(&s);
+	for (uint64_t height = BLOCKS + 1; height <= last; height++)
+		put_block(&s.changes, height);
+	store(s.store, &s.changes);
+	s.tip = s.allowed = last;
+	prune(&s, PRUNE_NOTE_BLOCKS + SPAN);
+	assert_true(has(s.store, key_missing_checkpoint(SPAN)));
+	prune(&s, UINT64_MAX);
+	assert_false(has(s.store, key_missing_checkpoint(SPAN)));
+	assert_true(has(s.store, key_missing_checkpoint(0)));
 	end(&s);
 }
 
@@ -448,6 +468,8 @@ int main(void)
 			a_large_store_is_measured_outside_the_event_loop),
 		cmocka_unit_test(the_highest_pruned_batch_is_recorded),
 		cmocka_unit_test(whole_heights_are_pruned_up_to_a_checkpoint),
+		cmocka_unit_test(
+			a_note_is_deleted_a_fixed_distance_below_the_base),
 		cmocka_unit_test(
 			a_batch_is_pruned_with_the_last_block_that_lists_it),
 		cmocka_unit_test(
