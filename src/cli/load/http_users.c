@@ -430,7 +430,9 @@ static enum err explain_missing_streams(const struct crowd *c,
 {
 	char cause[64] = "a connection got no response";
 
-	if (c->lost_status != 0)
+	if (c->lost_status == 200)
+		strcpy(cause, "one ended because its read pass was refused");
+	else if (c->lost_status != 0)
 		snprintf(cause, sizeof(cause),
 			 "one was refused with HTTP status %u", c->lost_status);
 	return err_set(text, ERR_UNREACHABLE,

@@ -129,8 +129,8 @@ def test_private_site_discloses_nothing(context):
     stream = web.stream("", header(former))
     left = site.remote("members", "leave", "--as", DEV, "--yes")
     assert "proven by its receipt" in left.err and "members acts" not in left.err
-    site.wait_shut_out(former)
     expect("its stream", last_error(stream), ["not_a_member"])
+    expect("after the resignation", site.outcome(former), SHUT_OUT)
 
     secrets = [each.encode() for each in (*NAMES, TITLE, REASON)] + \
         [bytes.fromhex(site.key_of(BEN)), bytes.fromhex(ballot)]
