@@ -22,7 +22,7 @@
  *	z epoch(4)                      what ended that epoch: epoch_seal.h
  *	k height(8)                     checkpoint certificate
  *	q height(8)                     proof of who validated, under its root
- *	w height(8)                     it is missing: checkpoint_note.h
+ *	w height(8)                     missing or pruned: checkpoint_note.h
  *	w 0(8)                          all that are missing are noted so
  *	e evidence id                   evidence
  *	v height(8)                     what changed in that block

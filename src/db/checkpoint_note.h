@@ -1,5 +1,5 @@
-/* The stored note of a checkpoint that has no certificate yet. It lets a
- * validator repeat its vote after a restart, when the state has moved on. SPEC
+/* The stored note of a checkpoint whose certificate is missing or was recently
+ * pruned. It lets a validator repeat its vote when the state has moved on. SPEC
  * ledger 6.1.
  *
  *	w height(8)	digest [ record [ signature ] ]

@@ -217,8 +217,8 @@ static enum err compact_pruned(const struct run *r)
 	struct store_key end = key_block(r->order->swept + 1);
 	enum err e = compact_batches(r);
 
-	for (const char *letter = "dfhkpqtuv"; !e && *letter; letter++) {
-		const bool by_height = strchr("dfhkqv", *letter) != NULL;
+	for (const char *letter = "dfhkpqtuvw"; !e && *letter; letter++) {
+		const bool by_height = strchr("dfhkqvw", *letter) != NULL;
 
 		end.data[0] = (uint8_t)*letter;
 		e = compact(r, place_of_letter(*letter),

@@ -290,8 +290,10 @@ static void store_certificate(struct node *n,
 }
 
 static void take_wanted(struct node *n, const struct checkpoint_certificate *c);
-static void poll_validators(struct node *n, struct slot *s);
-static size_t request(struct node *n, uint64_t height, size_t turn);
+static void poll_validators(struct node *n, struct slot *s,
+			    const struct public_key *except);
+static size_t request(struct node *n, uint64_t height, size_t turn,
+		      struct public_key *chosen);
 
 static void certify(struct node *n, struct slot *s)
 {
@@ -466,7 +468,7 @@ static void open_vote(struct node *n, struct slot *s)
 		return;
 	/* Too few votes will arrive, and receipts wait for the certificate. */
 	for (size_t i = 0, peers = 1; i < peers && i < ASK_PEERS; i++)
-		peers = request(n, s->votes.height, i);
+		peers = request(n, s->votes.height, i, NULL);
 }
 
 /* The digest of the checkpoint's stored certificate, if there is any. */
@@ -606,7 +608,7 @@ void checkpoints_on_vote(struct node *n, const struct public_key *peer,
 	add_vote(n, s, &v);
 	/* A vote in place of the certificate: perhaps no node has that. */
 	if (s == &n->checkpoints->wanted.slot && !s->polled)
-		poll_validators(n, s);
+		poll_validators(n, s, peer);
 	look(n, s);
 }
 
@@ -627,7 +629,8 @@ static void send_request(struct node *n, const struct public_key *peer,
 
 /* Request the checkpoint from each validator whose vote is missing, including
  * those that have pruned the block. */
-static void poll_validators(struct node *n, struct slot *s)
+static void poll_validators(struct node *n, struct slot *s,
+			    const struct public_key *except)
 {
 	struct electorate room;
 	const struct electorate *voters = epoch_voters(n, epoch_of(s), &room);
@@ -637,13 +640,16 @@ static void poll_validators(struct node *n, struct slot *s)
 		const struct public_key *key = &voters->voters[i].key;
 
 		if (!voter_set_has(&s->votes.voted, i) &&
+		    !public_key_equal(key, except) &&
 		    net_peer_is_up(n->net, key))
 			send_request(n, key, s->votes.height);
 	}
 }
 
-/* Answers how many there are to be asked. */
-static size_t request(struct node *n, uint64_t height, size_t turn)
+/* Send the request to one peer, which is copied to `chosen` unless that is
+ * NULL. Returns the number of peers that may have the certificate. */
+static size_t request(struct node *n, uint64_t height, size_t turn,
+		      struct public_key *chosen)
 {
 	const size_t count = net_peers(n->net, NULL, 0);
 	struct net_peer_info *peers = mem_alloc((count + 1) * sizeof(*peers));
@@ -658,6 +664,8 @@ static size_t request(struct node *n, uint64_t height, size_t turn)
 	}
 	if (up > 0)
 		send_request(n, &peers[turn % up].key, height);
+	if (up > 0 && chosen)
+		*chosen = peers[turn % up].key;
 	free(peers);
 	return up;
 }
@@ -784,15 +792,16 @@ static void want_next(struct node *n)
 static void ask_for_wanted(struct node *n)
 {
 	struct wanted *w = &n->checkpoints->wanted;
+	struct public_key chosen = {{0}};
 	struct net_counters counters;
 
 	if (w->height == 0)
 		return;
 	w->asked_ms = clock_mono_ms();
-	w->peers = request(n, w->height, n->checkpoints->turn);
-	/* With fewer than two peers to ask, there is no second attempt. */
+	w->peers = request(n, w->height, n->checkpoints->turn, &chosen);
+	/* With fewer than two such peers, there is no second attempt. */
 	if ((w->asked > 0 || w->peers < 2) && w->slot.votes.has_own)
-		poll_validators(n, &w->slot);
+		poll_validators(n, &w->slot, &chosen);
 	/* What no peer keeps must not hold up those behind it. */
 	net_counters(n->net, &counters);
 	w->asked += counters.peers_up > 0;
@@ -842,15 +851,16 @@ void checkpoints_on_second(struct node *n)
 
 	for (unsigned i = 0; i < SLOTS; i++) {
 		struct slot *s = &n->checkpoints->slots[i];
+		struct public_key chosen = {{0}};
 
 		if (!s->votes.has_own || s->certified ||
 		    s->votes.height < commit_base(n) ||
 		    now < s->asked_ms + ASK_AFTER_MS)
 			continue;
 		s->asked_ms = now;
-		if (s->requests > 0 && s->own.height > 0)
-			poll_validators(n, s);
-		request(n, s->votes.height, i + s->requests++);
+		request(n, s->votes.height, i + s->requests++, &chosen);
+		if (s->requests > 1 && s->own.height > 0)
+			poll_validators(n, s, &chosen);
 		vote_again(n, s);
 	}
 	certified_state_on_second(n);

@@ -148,13 +148,18 @@ static void keep_own_vote(const struct node *n, struct prune_step *s,
 static void delete_checkpoints(const struct node *n, struct prune_step *s)
 {
 	struct page_cache *cache = mem_alloc(sizeof(*cache));
+	uint64_t highest = 0;
 
 	for (size_t i = 0; i < s->checkpoints.count; i++) {
 		const uint64_t height = s->checkpoints.list[i];
 
 		if (may_be_anchored(n, cache, height))
 			continue;
-		keep_own_vote(n, s, height);
+		/* The list repeats the heights that have a term proof. */
+		if (height > highest) {
+			highest = height;
+			keep_own_vote(n, s, height);
+		}
 		blockstore_delete_checkpoint(&s->changes, height);
 	}
 	free(cache);
