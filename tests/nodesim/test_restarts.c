@@ -1,6 +1,7 @@
 /* Directed tests of restarts, downtimes and lost data. */
 #include "tests/nodesim/directed.h"
 
+#include "base/clock.h"
 #include "db/deferred_votes.h"
 #include "node/commit/repacker.h"
 #include "node/sync/snapshots.h"
@@ -217,6 +218,27 @@ DIRECTED_TEST(snapshots_continue_after_a_suspension_inside_one)
 	sim.now += HOUR;
 	finalise(hosts, 30);
 	EXPECT(commit_base(h->node) > 10);
+}
+
+DIRECTED_TEST(the_pause_after_a_slow_snapshot_does_not_fail_health)
+{
+	struct host *h = &hosts[FOUNDERS];
+
+	plan();
+	host_configure(h, "keep", "10s");
+	world_start();
+	EXPECT(AWAIT(h->node, MINUTE));
+	h->slow_disk_delay = 2 * SECOND;
+	clients_probe(hosts);
+	EXPECT(AWAIT(snapshots_newest(h->node), MINUTE));
+	h->slow_disk_delay = 0;
+	EXPECT(snapshots_pause_end_ms(h->node) > clock_mono_ms() + 35000);
+	for (unsigned i = 0; i < 90; i++) {
+		finalise(hosts, 1);
+		task_sleep(SECOND);
+		EXPECT(reports_health_row(h, "keep").ok);
+	}
+	EXPECT(commit_base(h->node) > oracle.height / 2);
 }
 
 /* Whether the node has just left a view of validator 3 that is not finalised.

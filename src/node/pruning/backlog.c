@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/span.h"
 #include "node/commit/commit.h"
+#include "node/sync/snapshots.h"
 
 #include <inttypes.h>
 
@@ -22,6 +23,16 @@ static uint64_t patience_ms(uint64_t keep)
 	return keep < PATIENCE_MS_MAX ? keep : PATIENCE_MS_MAX;
 }
 
+/* The planned pause after a slow snapshot does not count as waiting. */
+static bool lacks_snapshot(const struct node *n, uint64_t mono)
+{
+	const uint64_t since = n->keep->pruning.waits_since_ms;
+	const uint64_t patience = patience_ms(n->config->keep_ms);
+
+	return since > 0 && mono > since + patience &&
+	       mono > snapshots_pause_end_ms(n) + patience;
+}
+
 struct backlog backlog_of(const struct node *n)
 {
 	const struct prune_state *p = &n->keep->pruning;
@@ -36,8 +47,7 @@ struct backlog backlog_of(const struct node *n)
 		d.held_ms = clock_span_ms(first.time_ms, newest);
 	if (p->trouble.text[0])
 		d.blocked = p->trouble.text;
-	else if (p->waits_since_ms &&
-		 mono > p->waits_since_ms + patience_ms(keep))
+	else if (lacks_snapshot(n, mono))
 		d.blocked = "no state snapshot covers the old blocks; unless "
 			    "the log shows an error, one is being created or "
 			    "will be after the next transaction";

@@ -418,6 +418,11 @@ bool snapshots_health(const struct node *n, struct admin_check *out)
 	return !out->ok;
 }
 
+uint64_t snapshots_pause_end_ms(const struct node *n)
+{
+	return n->snapshots->failure.text[0] ? 0 : n->snapshots->asked_from_ms;
+}
+
 void snapshots_hurry(struct node *n)
 {
 	n->snapshots->hurried = n->snapshots->pin_count > 0;

@@ -26,6 +26,9 @@ uint64_t snapshots_bytes(const struct node *n);
 /* Fill in the row of `health`. Returns false, for no row, unless the last
  * attempt to create a snapshot failed. */
 bool snapshots_health(const struct node *n, struct admin_check *out);
+/* The monotonic time at which the pause after the last snapshot ends, or 0 if
+ * that attempt failed. */
+uint64_t snapshots_pause_end_ms(const struct node *n);
 /* The height up to which blocks may be pruned, at most `wanted`. A node that
  * starts from a snapshot needs the blocks after it. Schedules a newer snapshot
  * if that would allow more pruning. */
