@@ -6,5 +6,9 @@
  * signal. `action` must be async-signal-safe, and replaces any earlier one.
  * Ignored signals stay ignored, for example under nohup. */
 void interrupt_catch(void (*action)(void));
+/* Block these signals until interrupt_allow(), for example between starting a
+ * process and recording its ID. The calls do not nest. */
+void interrupt_defer(void);
+void interrupt_allow(void);
 
 #endif

@@ -1,6 +1,7 @@
 #include "cli/core/process.h"
 
 #include "base/files.h"
+#include "cli/core/interrupt.h"
 #include "crypto/sign.h"
 
 #include <arpa/inet.h>
@@ -126,6 +127,7 @@ static void become(char *const argv[], const char *log, int fd)
 			close(null);
 		if (out > 2)
 			close(out);
+		interrupt_allow();
 		execvp(argv[0], argv);
 		why.is_program = true;
 	}

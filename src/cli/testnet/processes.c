@@ -2,6 +2,7 @@
 #include "cli/testnet/internal.h"
 
 #include "base/clock.h"
+#include "cli/core/interrupt.h"
 #include "cli/core/process.h"
 #include "cli/core/render.h"
 
@@ -190,6 +191,22 @@ static enum err wait_for(const struct network_node *nodes, uint32_t count,
 	return ERR_OK;
 }
 
+/* An interrupt must not leave a running node that the manifest does not list.
+ */
+static enum err spawn_and_save(struct network *net, uint32_t first,
+			       uint32_t count, struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	interrupt_defer();
+	for (uint32_t i = 0; !e && i < count; i++)
+		e = spawn(&net->nodes[first + i], text);
+	if (!e)
+		e = network_save(net, text);
+	interrupt_allow();
+	return e;
+}
+
 enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 		       struct err_text *text)
 {
@@ -201,9 +218,7 @@ enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
 			       n->name);
 	e = net->former_dir[0] ? network_save(net, text) : ERR_OK;
 	if (!e)
-		e = spawn(n, text);
-	if (!e)
-		e = network_save(net, text);
+		e = spawn_and_save(net, index, 1, text);
 	if (!e)
 		e = wait_for(n, 1, 0, &UP, clock_mono_ms() + timeout_ms, text);
 	return e;
@@ -319,13 +334,10 @@ enum err network_start_all(struct network *net, const struct cli *cli,
 			   struct err_text *text)
 {
 	struct progress progress;
-	enum err e = ERR_OK;
+	enum err e;
 
 	progress_begin(&progress, cli, "starting", "nodes", net->count);
-	for (uint32_t i = 0; !e && i < net->count; i++)
-		e = spawn(&net->nodes[i], text);
-	if (!e)
-		e = network_save(net, text);
+	e = spawn_and_save(net, 0, net->count, text);
 	return e ? e : wait_all(net, &READY, &progress, text);
 }
 

@@ -137,7 +137,7 @@ def test_load_names_the_budget(context):
                        "account.bytes_per_epoch")])
 
 
-@pytest.mark.parametrize("phase", ["start", "load"])
+@pytest.mark.parametrize("phase", ["spawn", "start", "load"])
 def test_an_interrupt_stops_the_temporary_network(context, phase):
     place = pathlib.Path(context.folder, "tmp")
     place.mkdir()
@@ -146,15 +146,17 @@ def test_an_interrupt_stops_the_temporary_network(context, phase):
                           stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                           stderr=subprocess.PIPE, text=True) as load:
         try:
-            folder = wait_until("the node is spawned", 60, lambda: next(
-                place.glob("*/testnet.json"), None), 0.002).parent / "node0"
+            sign = "node0/log" if phase == "spawn" else "testnet.json"
+            wait_until("the node is spawned", 60, lambda: any(place.glob(f"*/{sign}")), 0.0005)
+            folder = next(place.iterdir()) / "node0"
             status = ["--data-dir", str(folder), "proposal", "show", "1"]
-            wait_until("the phase has begun", 60, lambda: phase == "start" or
+            wait_until("the phase has begun", 60, lambda: phase != "load" or
                        CommandLine(context.build).cli(*status).code == 0)
         finally:
             load.terminate()
         assert f"files remain in {folder.parent.resolve()}" in load.communicate()[1]
     expect("the exit code", load.returncode, -signal.SIGTERM)
+    assert (folder.parent / "testnet.json").exists()
     nodes = processes.left_behind()
     assert len(nodes) == 1
     wait_until("the node has exited", 60, lambda: not nodes[0].runs())
