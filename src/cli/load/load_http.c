@@ -70,12 +70,14 @@ enum err load_http_describe(struct network_spec *spec,
 	if (e || !proxy)
 		return e;
 	spec->http_listen = cli_option(cli, "upstream");
-	if (!is_loopback_address(proxy_address(proxy)) ||
-	    !is_loopback_address(spec->http_listen))
+	if (!is_loopback_address(proxy_address(proxy)))
 		return err_set(text, ERR_USAGE,
 			       "--proxy must have the form "
-			       "https://127.0.0.1:PORT, and --upstream the "
-			       "form 127.0.0.1:PORT");
+			       "https://127.0.0.1:PORT or "
+			       "http://127.0.0.1:PORT, without a path");
+	if (!is_loopback_address(spec->http_listen))
+		return err_set(text, ERR_USAGE,
+			       "--upstream must have the form 127.0.0.1:PORT");
 	snprintf(settings, LOAD_HTTP_SETTINGS_BYTES,
 		 "%shttp.hosts: \"%s\"\nhttp.trusted_proxies: 127.0.0.1\n",
 		 access, proxy_address(proxy));

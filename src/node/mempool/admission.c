@@ -28,12 +28,16 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 	    (e == ERR_KEY_REPLACED && tx->payload.kind == PAYLOAD_ACCEPT))
 		return e;
 	/* The current state may accept what an old state refuses. */
-	if (e != ERR_OK && !sync_is_current(n))
-		e = err_set(text, ERR_NOT_READY,
-			    "the node is not in sync: at height %llu of %llu",
-			    (unsigned long long)commit_durable_height(n),
-			    (unsigned long long)n->sync.target);
-	return e;
+	if (e == ERR_OK || sync_is_current(n))
+		return e;
+	if (sync_is_level(n))
+		return err_set(text, ERR_NOT_READY,
+			       "the node is not in sync: too few validators "
+			       "have reported their height");
+	return err_set(text, ERR_NOT_READY,
+		       "the node is not in sync: at height %llu of %llu",
+		       (unsigned long long)commit_durable_height(n),
+		       (unsigned long long)n->sync.target);
 }
 
 static uint32_t account_of(const struct node *n, const struct public_key *key)
