@@ -431,7 +431,7 @@ static enum err explain_missing_streams(const struct crowd *c,
 	char cause[64] = "a connection got no response";
 
 	if (c->lost_status == 200)
-		strcpy(cause, "one ended because its read pass was refused");
+		strcpy(cause, "the node ended one with the event \"refused\"");
 	else if (c->lost_status != 0)
 		snprintf(cause, sizeof(cause),
 			 "one was refused with HTTP status %u", c->lost_status);

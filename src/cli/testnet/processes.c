@@ -196,15 +196,17 @@ static enum err wait_for(const struct network_node *nodes, uint32_t count,
 static enum err spawn_and_save(struct network *net, uint32_t first,
 			       uint32_t count, struct err_text *text)
 {
-	enum err e = ERR_OK;
+	enum err e = ERR_OK, saved = ERR_OK;
+	uint32_t running = 0;
 
 	interrupt_defer();
-	for (uint32_t i = 0; !e && i < count; i++)
-		e = spawn(&net->nodes[first + i], text);
-	if (!e)
-		e = network_save(net, text);
+	while (running < count &&
+	       !(e = spawn(&net->nodes[first + running], text)))
+		running++;
+	if (running > 0)
+		saved = network_save(net, e ? NULL : text);
 	interrupt_allow();
-	return e;
+	return e ? e : saved;
 }
 
 enum err network_start(struct network *net, uint32_t index, uint64_t timeout_ms,
