@@ -23,8 +23,8 @@ NETWORKS = {
         "audit tail", "validators", "validators --history", "watch --from 1 --count 1",
         "testnet status --dir .", "count ballots.blt --method stv", *CHAIN_LISTS],
     "75f5610": ["members list", "members acts", "voter list", "vote list 1"],
-    "3ef57fb/association": ["office list", "vote list 1", "vote anonymous 1", "proposal proxies 1"],
-    "3ef57fb/token": ["members list", "vote list 1"],
+    "6d9c567/association": ["office list", "vote list 1", "vote anonymous 1", "proposal proxies 1"],
+    "6d9c567/token": ["members list", "vote list 1"],
 }
 # The lists of proxy_network(), which is created afresh because it needs open votes.
 PROXIES = "proxies"
