@@ -103,7 +103,9 @@ def equal_network(context, **options):
     net.cli("key", "new", "owner", expect=0)
     net.propose("ana")
     wait_checkpoint(*net.nodes)
-    return net, of_node(net, net.nodes[0], "declare", "--owner", "owner", expect=0)
+    declared = of_node(net, net.nodes[0], "declare", "--owner", "owner", expect=0)
+    invariants.height_everywhere(net.nodes)
+    return net, declared
 
 
 def test_keys_one_vote_per_member(context):
