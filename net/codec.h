@@ -48,6 +48,7 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(RECORDS, 25, "records", CONSENSUS, RAW)                              \
 	X(ALIVE, 26, "alive", CONSENSUS, RAW)                                  \
 	X(STATUS, 27, "status", CONTROL, RAW)                                  \
+	X(EPOCH_PROOF, 28, "epoch_proof", CONTROL, RAW)                        \
 	X(BATCH, 32, "batch", BATCH, RAW)                                      \
 	X(BATCH_REQUEST, 33, "batch_request", CONTROL, PROTO)                  \
 	X(VOUCH, 34, "vouch", CONSENSUS, RAW)                                  \
@@ -95,6 +96,8 @@ enum net_class wire_kind_class(uint8_t kind);
 #define WIRE_INSTANCE_BYTES	   16u
 #define WIRE_ADDRESS_BYTES_MAX	   (WIRE_HOST_BYTES_MAX + 8u) /* "[host]:port" */
 #define WIRE_DUPLICATE_STEP_MAX	   3u
+
+#define WIRE_EPOCH_PROOF_BYTES_MAX (128u * 1024u)
 
 /* The random id of a process. All zero for releases that send no id. */
 struct wire_instance {

@@ -34,6 +34,9 @@ struct net; /* Opaque. */
 #define NET_VERSION_BYTES 64
 /* The sentries of one validator, and the validators of one sentry. */
 #define NET_SENTRIES_MAX 4u
+/* The longest time that a running node needs to reach a validator or a
+ * configured peer that returns at its previous address. */
+#define NET_REDIAL_MAX_MS 4000u
 
 struct net_callbacks {
 	void *context;
@@ -56,6 +59,12 @@ struct net_callbacks {
 	 * received this process's address. `text` describes the other process.
 	 */
 	void (*on_outranked)(void *context, const char *text);
+	/* Optional: a dialled peer does not admit this node, but accepts
+	 * net_send_proof(). Repeated while the refusal lasts. */
+	void (*on_peer_refuses)(void *context, const struct public_key *peer);
+	/* Optional: an unverified EPOCH_PROOF from a key that this node does
+	 * not admit. `body` is borrowed until the callback returns. */
+	void (*on_proof)(void *context, struct bytes body);
 };
 
 /* Zero means the default. */
@@ -195,6 +204,10 @@ size_t net_broadcast_peers(struct net *net, enum net_class class_, uint8_t kind,
  * ones at most. Returns by how many it went. */
 size_t net_send_links(struct net *net, const struct public_key *peer,
 		      uint8_t kind, struct bytes body);
+/* Send an EPOCH_PROOF to a peer that refuses this node. Call it only from
+ * on_peer_refuses(), and at most once for each call. */
+void net_send_proof(struct net *net, const struct public_key *peer,
+		    struct bytes body);
 bool net_peer_is_up(const struct net *net, const struct public_key *peer);
 /* Whether the peer refused this node's last handshake because of a ban. */
 bool net_peer_bans_us(const struct net *net, const struct public_key *peer);
