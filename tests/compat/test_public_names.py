@@ -5,10 +5,14 @@ import re
 from lib import public_names
 from lib.recorded import RECORDS, records_with
 
+# Releases whose record was written by an earlier commit with the same programs.
+RECORDED_BY = {"211e03f": "6d9c567"}
+
 
 def test_every_released_commit_has_data_and_names():
     page = (RECORDS / "../../doc/reference/protocol-versions.md").read_text("utf-8")
-    released = set(re.findall(r"^\| \d+\.\d+\.\d+[^|]*\| `(\w+)` \|", page, re.M))
+    commits = re.findall(r"^\| \d+\.\d+\.\d+[^|]*\| `(\w+)` \|", page, re.M)
+    released = {RECORDED_BY.get(commit, commit) for commit in commits}
     assert released == set(records_with("names.txt"))
     assert released <= set(records_with("net.tar.xz")) & set(records_with("receipts"))
 

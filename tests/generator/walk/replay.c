@@ -4,10 +4,7 @@
 #include "tests/generator/walk/trace.h"
 
 #include "proto/codec_tx.h"
-/* Release 0.2.0 has genesis_read() in its library instead. */
-#if __has_include("tests/unit/support/genesis_bytes.h")
 #include "tests/unit/support/genesis_bytes.h"
-#endif
 
 #include <inttypes.h>
 #include <stdio.h>
