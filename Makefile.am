@@ -77,7 +77,7 @@ include doc/Makefile.inc
 print-tests:
 	@echo $(TESTS)
 print-programs:
-	@echo $(check_PROGRAMS)
+	@echo $(check_PROGRAMS) $(check_SCRIPTS) $(check_DATA)
 .PHONY: print-tests print-programs
 
 # Without cmocka most tests are missing, and the sums above this line read like
@@ -87,6 +87,6 @@ TESTS += tests/unit/scripts/without_cmocka.sh
 check-local: check-TESTS
 	@echo "make check: NOT COMPLETE. cmocka is missing, so" \
 		"$(words $(wildcard $(srcdir)/tests/unit/*/test_*.c \
-		$(srcdir)/tests/unit/*/*/test_*.c)) programs of" \
+		$(srcdir)/tests/unit/*/*/test_*.c)) files of" \
 		"unit tests were left out. Install libcmocka-dev, configure again."
 endif

@@ -33,31 +33,3 @@ proto/libproto_a-codec_members.$(OBJEXT): proto/tx.pb-c.h
 proto/libproto_a-codec_validators.$(OBJEXT): proto/tx.pb-c.h
 
 PROTO_LIBS = libproto.a libpb.a $(LEDGER_LIBS) $(PROTOBUF_C_LIBS)
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_codec_tx test_codec_payloads test_codec_validators
-TESTS += test_codec_tx test_codec_payloads test_codec_validators
-CODEC_FIXTURE = tests/unit/support/codec_fixture.c tests/unit/support/codec_fixture.h
-test_codec_tx_SOURCES = tests/unit/proto/test_codec_tx.c $(CODEC_FIXTURE)
-test_codec_tx_LDADD = $(PROTO_LIBS) $(CMOCKA_LIBS)
-test_codec_payloads_SOURCES = tests/unit/proto/test_codec_payloads.c \
-	tests/unit/support/action_samples.c tests/unit/support/action_samples.h $(CODEC_FIXTURE)
-test_codec_payloads_LDADD = $(test_codec_tx_LDADD)
-check_PROGRAMS += test_codec_hidden
-TESTS += test_codec_hidden
-test_codec_hidden_SOURCES = tests/unit/proto/test_codec_hidden.c $(CODEC_FIXTURE)
-test_codec_hidden_LDADD = $(test_codec_tx_LDADD)
-tests/unit/proto/test_codec_hidden.$(OBJEXT): proto/tx.pb-c.h
-check_PROGRAMS += test_codec_members
-TESTS += test_codec_members
-test_codec_members_SOURCES = tests/unit/proto/test_codec_members.c $(CODEC_FIXTURE)
-test_codec_members_LDADD = $(test_codec_tx_LDADD)
-test_codec_validators_SOURCES = tests/unit/proto/test_codec_validators.c \
-	$(CODEC_FIXTURE)
-test_codec_validators_LDADD = $(test_codec_tx_LDADD)
-tests/unit/support/codec_fixture.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/proto/test_codec_members.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/proto/test_codec_payloads.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/proto/test_codec_tx.$(OBJEXT): proto/tx.pb-c.h
-tests/unit/proto/test_codec_validators.$(OBJEXT): proto/tx.pb-c.h
-endif

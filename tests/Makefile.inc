@@ -1,3 +1,8 @@
+VOUCH_FIXTURE = tests/unit/support/vouch_fixture.c tests/unit/support/vouch_fixture.h
+
+if HAVE_CMOCKA
+include tests/unit/Makefile.inc
+endif
 include tests/sim/Makefile.inc
 include tests/nodesim/Makefile.inc
 include tests/daemon/Makefile.inc
@@ -17,6 +22,7 @@ EXTRA_DIST += tests/conftest.py tests/pytest.ini tests/lib tests/compat
 EXTRA_DIST += tests/README.md tests/unit/scripts/test_lint.sh \
 	tests/unit/scripts/test_mutants.sh tests/unit/scripts/test_scripts.sh \
 	tests/unit/scripts/demo-election.md tests/unit/scripts/without_cmocka.sh
+EXTRA_DIST += tests/unit/scripts/test_releases.sh
 EXTRA_DIST += tests/unit/scripts/test_package.sh tests/package/life \
 	tests/package/mixed tests/package/systemctl
 TESTS += tests/unit/scripts/test_package.sh

@@ -10,10 +10,3 @@ libbackup_a_SOURCES = \
 	src/backup/unpack.c src/backup/unpack.h
 libbackup_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/backup/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_backup
-TESTS += test_backup
-test_backup_SOURCES = tests/unit/backup/test_backup.c
-test_backup_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
-endif

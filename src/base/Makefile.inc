@@ -43,37 +43,3 @@ libbase_a_SOURCES = \
 	src/base/work_timer.c src/base/work_timer.h
 SHEET_LIBS = libbase.a $(CSV_LIBS) $(UTF8PROC_LIBS)
 EXTRA_DIST += src/base/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_decimal
-TESTS += test_decimal
-test_decimal_SOURCES = tests/unit/base/test_decimal.c
-test_decimal_LDADD = libbase.a $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_base test_files test_json_bounds test_sheet test_work_timer
-TESTS += test_base test_files test_json_bounds test_sheet test_work_timer
-test_base_SOURCES = tests/unit/base/test_base.c
-test_base_LDADD = libbase.a $(CMOCKA_LIBS)
-test_files_SOURCES = tests/unit/base/test_files.c
-test_files_LDADD = libbase.a $(CMOCKA_LIBS)
-test_json_bounds_SOURCES = tests/unit/base/test_json_bounds.c
-test_json_bounds_LDADD = libbase.a $(CMOCKA_LIBS)
-test_sheet_SOURCES = tests/unit/base/test_sheet.c
-test_sheet_LDADD = $(SHEET_LIBS) $(CMOCKA_LIBS)
-test_work_timer_SOURCES = tests/unit/base/test_work_timer.c
-test_work_timer_LDADD = libbase.a $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_log_writer
-TESTS += test_log_writer
-test_log_writer_SOURCES = tests/unit/base/test_log_writer.c
-test_log_writer_LDADD = libbase.a $(PTHREAD_LIBS) $(CMOCKA_LIBS)
-
-# The second program is compiled without config.h, so it tests the fallbacks.
-check_PROGRAMS += test_libc test_libc_fallbacks
-TESTS += test_libc test_libc_fallbacks
-test_libc_SOURCES = tests/unit/base/test_libc.c
-test_libc_LDADD = libbase.a $(CMOCKA_LIBS)
-test_libc_fallbacks_SOURCES = tests/unit/base/test_libc.c src/base/libc.c
-test_libc_fallbacks_CFLAGS = $(AM_CFLAGS) -UHAVE_CONFIG_H
-test_libc_fallbacks_LDADD = $(CMOCKA_LIBS)
-endif

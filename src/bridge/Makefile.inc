@@ -54,39 +54,7 @@ libbridge_a_SOURCES = \
 	src/bridge/vault_check.c src/bridge/vault_check.h
 EXTRA_DIST += src/bridge/README.md tests/unit/bridge/recording.json
 
-if HAVE_CMOCKA
 # Without libnode.a, so that the tests do not link if the bridge uses the node.
 BRIDGE_LIBS = libbridge.a libconfig.a libdb.a libadmin.a libmonitor.a $(NET_LIBS) \
 	$(GENESIS_LIBS) $(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \
 	$(CRYPTO_LIBS) $(LIBCYAML_LIBS) $(JANSSON_LIBS) $(EV_LIBS) $(M_LIBS) $(PTHREAD_LIBS)
-
-check_PROGRAMS += test_bridge
-TESTS += test_bridge
-test_bridge_SOURCES = tests/unit/bridge/test_bridge.c $(LEDGER_FIXTURE) \
-	tests/unit/bridge/recorded_chain.c tests/unit/bridge/recorded_chain.h
-test_bridge_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms,--wrap=clock_wall_ms
-test_bridge_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_power
-TESTS += test_power
-test_power_SOURCES = tests/unit/bridge/test_power.c $(LEDGER_FIXTURE) \
-	tests/unit/bridge/power_network.c tests/unit/bridge/power_network.h \
-	tests/unit/bridge/token_chain.c tests/unit/bridge/token_chain.h
-test_power_LDFLAGS = $(test_bridge_LDFLAGS)
-test_power_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_spending
-TESTS += test_spending
-test_spending_SOURCES = tests/unit/bridge/test_spending.c
-test_spending_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_turns
-TESTS += test_turns
-test_turns_SOURCES = tests/unit/bridge/test_turns.c
-test_turns_LDADD = libbridge.a $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_effects
-TESTS += test_effects
-test_effects_SOURCES = tests/unit/bridge/test_effects.c
-test_effects_LDADD = $(BRIDGE_LIBS) $(CMOCKA_LIBS)
-endif

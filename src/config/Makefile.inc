@@ -31,12 +31,3 @@ record-commit:
 	$(COMMIT_ID) $(distdir)
 CLEANFILES += version_commit.c
 EXTRA_DIST += src/config/README.md src/config/commit-id.sh
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_config
-TESTS += test_config
-test_config_SOURCES = tests/unit/config/test_config.c
-test_config_LDADD = libconfig.a $(NET_LIBS) $(CHAIN_LIBS) $(CRYPTO_LIBS) \
-	$(LIBCYAML_LIBS) \
-	$(CMOCKA_LIBS)
-endif

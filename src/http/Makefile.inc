@@ -63,29 +63,6 @@ web_assets.c: $(WEB_FILES) src/web/bundle.sh src/http/embed.sh Makefile
 HTTP_TEST_LIBS = libhttp.a libadmin.a libmonitor.a $(GENESIS_LIBS) $(PROTO_LIBS) \
 	$(JANSSON_LIBS) $(EV_LIBS)
 
-if HAVE_CMOCKA
-check_PROGRAMS += test_http_calls
-TESTS += test_http_calls
-test_http_calls_SOURCES = tests/unit/http/test_http_calls.c
-test_http_calls_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=clock_mono_ms
-test_http_calls_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_tls_x25519
-TESTS += test_tls_x25519
-test_tls_x25519_SOURCES = tests/unit/crypto/test_tls_x25519.c src/crypto/tls_x25519.c
-test_tls_x25519_LDADD = $(CRYPTO_LIBS) $(MICROHTTPD_LIBS) $(CMOCKA_LIBS) -ldl
-
-check_PROGRAMS += test_passes
-TESTS += test_passes
-test_passes_SOURCES = tests/unit/http/test_passes.c
-test_passes_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_refused_hosts
-TESTS += test_refused_hosts
-test_refused_hosts_SOURCES = tests/unit/http/test_refused_hosts.c
-test_refused_hosts_LDADD = $(HTTP_TEST_LIBS) $(CMOCKA_LIBS)
-endif
-
 check_PROGRAMS += tests/fuzz/replay_http
 tests_fuzz_replay_http_SOURCES = tests/fuzz/fuzz_http.c tests/fuzz/replay.c
 tests_fuzz_replay_http_LDADD = $(HTTP_TEST_LIBS)

@@ -13,10 +13,3 @@ libstatesync_a_SOURCES = \
 	src/statesync/trust_anchor.c
 libstatesync_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 EXTRA_DIST += src/statesync/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_join_epoch_proofs
-TESTS += test_join_epoch_proofs
-test_join_epoch_proofs_SOURCES = tests/unit/statesync/test_join_epoch_proofs.c $(EPOCHS_FIXTURE)
-test_join_epoch_proofs_LDADD = libstatesync.a $(LEDGER_LIBS) $(CMOCKA_LIBS)
-endif

@@ -11,10 +11,3 @@ libcli_a_SOURCES += \
 	src/cli/mail/smtp.c src/cli/mail/smtp.h \
 	src/cli/mail/unsubscribe.c src/cli/mail/unsubscribe.h
 EXTRA_DIST += src/cli/mail/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_mail
-TESTS += test_mail
-test_mail_SOURCES = tests/unit/cli/test_mail.c
-test_mail_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
-endif

@@ -21,10 +21,3 @@ $(SQL_STRINGS): $(srcdir)/src/cli/postgres/tables.sql \
 	$(AM_V_GEN)$(MKDIR_P) cli/postgres && \
 	sed -e 's/[\\"]/\\&/g' -e 's/.*/"&\\n"/' \
 		$(srcdir)/src/$(@:.inc=.sql) > $@.new && mv $@.new $@
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_postgres_words
-TESTS += test_postgres_words
-test_postgres_words_SOURCES = tests/unit/cli/test_postgres_words.c
-test_postgres_words_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
-endif

@@ -8,10 +8,3 @@ libcli_a_SOURCES += \
 	src/cli/server/rules.c src/cli/server/rules.h \
 	src/cli/server/server.h
 EXTRA_DIST += src/cli/server/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_domain
-TESTS += test_domain
-test_domain_SOURCES = tests/unit/cli/test_domain.c
-test_domain_LDADD = $(CLI_LIBS) $(CMOCKA_LIBS)
-endif

@@ -14,11 +14,6 @@ libnode_a_SOURCES += \
 	src/node/archive/witnesses.c
 EXTRA_DIST += src/node/archive/README.md
 
-check_PROGRAMS += test_block_range
-TESTS += test_block_range
-test_block_range_SOURCES = tests/unit/node/test_block_range.c $(NODE_FIXTURE)
-test_block_range_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
-
 check_PROGRAMS += tests/daemon/programs/bad-archive
 tests_daemon_programs_bad_archive_SOURCES = tests/daemon/programs/bad_archive.c src/node/main.c
 tests_daemon_programs_bad_archive_LDFLAGS = $(AM_LDFLAGS) \

@@ -16,20 +16,3 @@ libnode_a_SOURCES += \
 	src/node/monitor/proposals.c \
 	src/node/monitor/validators.c
 EXTRA_DIST += src/node/monitor/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_missed_blocks
-TESTS += test_missed_blocks
-test_missed_blocks_SOURCES = tests/unit/node/test_missed_blocks.c
-test_missed_blocks_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_assessment
-TESTS += test_assessment
-test_assessment_SOURCES = tests/unit/node/test_assessment.c
-test_assessment_LDADD = libnode.a libconsensus.a $(CRYPTO_LIBS) $(CMOCKA_LIBS)
-
-check_PROGRAMS += test_monitor
-TESTS += test_monitor
-test_monitor_SOURCES = tests/unit/node/test_monitor.c $(NODE_FIXTURE)
-test_monitor_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
-endif

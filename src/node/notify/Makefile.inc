@@ -8,10 +8,3 @@ libnode_a_SOURCES += \
 	src/node/notify/sender.c src/node/notify/sender.h \
 	src/node/notify/stale_alerts.c src/node/notify/stale_alerts.h
 EXTRA_DIST += src/node/notify/README.md
-
-if HAVE_CMOCKA
-check_PROGRAMS += test_notify
-TESTS += test_notify
-test_notify_SOURCES = tests/unit/node/test_notify.c
-test_notify_LDADD = $(bcai_govd_LDADD) $(CMOCKA_LIBS)
-endif

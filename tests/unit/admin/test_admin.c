@@ -6,6 +6,8 @@
 #include <fcntl.h>
 #include <sys/resource.h>
 
+#include "tests/unit/support/suite.h"
+
 #define FOUR(text) text text text text
 #define LONGEST_ID FOUR(FOUR("0123456789abcdef"))
 
@@ -792,7 +794,7 @@ a_node_out_of_descriptors_listens_again_when_it_has_some(void **state)
 	admin_client_close(&c);
 }
 
-int main(void)
+TEST_SUITE(test_admin)
 {
 	const struct CMUnitTest tests[] = {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)

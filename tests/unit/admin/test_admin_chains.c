@@ -5,6 +5,7 @@
 #include "admin/proven/compare.h"
 #include "governance/internal.h"
 #include "ledger/ledger.h"
+#include "tests/unit/support/suite.h"
 
 static json_t *ask(struct fake *f, struct admin_client *c, const char *method,
 		   const char *params)
@@ -211,7 +212,7 @@ static void a_client_accepts_only_the_two_wordings_of_a_reason(void **state)
 			     "approval not met"));
 }
 
-int main(void)
+TEST_SUITE(test_admin_chains)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -1,5 +1,6 @@
 /* Subscriptions of the admin socket: no gaps, no silent loss. */
 #include "tests/unit/support/admin_fixture.h"
+#include "tests/unit/support/suite.h"
 
 /* --- Events --- */
 
@@ -255,7 +256,7 @@ static void who_reads_the_past_does_so_by_turns(void **state)
 	tear_down((void **)&f);
 }
 
-int main(void)
+TEST_SUITE(test_admin_events)
 {
 	const struct CMUnitTest tests[] = {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)

@@ -3,6 +3,7 @@
 #include "tests/unit/support/ledger_fixture.h"
 
 #include "admin/server/rows.h"
+#include "tests/unit/support/suite.h"
 
 #define PROPOSALS 30u
 
@@ -297,7 +298,7 @@ static void rows_give_their_memory_back(void **state)
 	json_decref(before);
 }
 
-int main(void)
+TEST_SUITE(test_admin_lists)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -16,6 +16,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VECTOR_BYTES_MAX (1U << 20)
 #define TAR_BLOCK	 512U
 #define TAR_SIZE_AT	 124U
@@ -360,7 +362,7 @@ static void recorded_votes_give_their_verdicts_and_archives(void **state)
 	json_decref(all);
 }
 
-int main(void)
+TEST_SUITE(test_bulletin)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

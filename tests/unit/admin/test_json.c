@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define REPLACEMENT "\xef\xbf\xbd"
 
 static void assert_text(json_t *value, const char *expected)
@@ -73,7 +75,7 @@ static void the_writer_has_the_output_of_jansson(void **state)
 	json_decref(value);
 }
 
-int main(void)
+TEST_SUITE(test_json)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_invalid_bytes_are_replaced),

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct admin_overview node;
 static struct admin_status status;
 
@@ -152,7 +154,7 @@ static void the_public_overview_hides_host_details(void **state)
 	assert_null(strstr(said(2, true), "/var/lib"));
 }
 
-int main(void)
+TEST_SUITE(test_overview)
 {
 #define TEST(name) cmocka_unit_test_setup(name, be_well)
 	const struct CMUnitTest tests[] = {

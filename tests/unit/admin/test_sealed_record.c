@@ -12,6 +12,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define TRUSTEES 4U
 #define VOTERS	 4U
 #define WAIT_MS	 60000U
@@ -676,7 +678,7 @@ static void a_secret_vote_without_ballots_has_only_a_key(void **state)
 	assert_outcome("\"shuffles\":0,\"decryptions\":0,\"openings\":0,");
 }
 
-int main(void)
+TEST_SUITE(test_sealed_record)
 {
 	const struct CMUnitTest election[] = {
 		cmocka_unit_test(an_honest_election_is_verified),

@@ -16,6 +16,7 @@
 #include "base/hex.h"
 #include "governance/elections/definition.h"
 #include "admin/json/office_json.h"
+#include "tests/unit/support/suite.h"
 
 /* --- Comparison with the documentation --- */
 
@@ -802,7 +803,7 @@ static void every_documented_object_field_has_occurred(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_spec_rpc)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(results_have_the_documented_fields),

@@ -19,6 +19,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call)    assert_int_equal(call, ERR_OK)
 #define LARGE_BYTES 600000u
 
@@ -303,7 +305,7 @@ static void secrets_may_name_only_key_and_mail_files(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_backup)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(pages_return_the_same_results_as_the_store),

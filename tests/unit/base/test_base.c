@@ -19,6 +19,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void errors_have_unique_numbers_and_names(void **state)
 {
 	size_t count;
@@ -515,7 +517,7 @@ static void growing_within_a_power_of_two_keeps_the_buffer(void **state)
 	free(data);
 }
 
-int main(void)
+TEST_SUITE(test_base)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_trouble_that_lasts_is_told_ever_more_rarely),

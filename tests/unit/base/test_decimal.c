@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void numbers_are_exact_and_have_no_trailing_zeros(void **state)
 {
 	static const struct {
@@ -47,7 +49,7 @@ static void a_short_buffer_is_not_overrun(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_decimal)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(numbers_are_exact_and_have_no_trailing_zeros),

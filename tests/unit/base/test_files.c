@@ -21,6 +21,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static char folder[64];
 static char path[FILE_PATH_BYTES];
 
@@ -448,7 +450,7 @@ static void a_path_that_does_not_fit_is_refused(void **state)
 #define IN_FOLDER(test)                                                        \
 	cmocka_unit_test_setup_teardown(test, make_folder, remove_folder)
 
-int main(void)
+TEST_SUITE(test_files)
 {
 	const struct CMUnitTest tests[] = {
 		IN_FOLDER(a_file_is_created_replaced_and_read),

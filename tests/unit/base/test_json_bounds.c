@@ -6,6 +6,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct bytes bytes_of(const char *text)
 {
 	return (struct bytes){(const uint8_t *)text, strlen(text)};
@@ -67,7 +69,7 @@ static void the_limits_are_inclusive(void **state)
 	assert_non_null(strstr(text.text, "f has more than the limit of 2 "));
 }
 
-int main(void)
+TEST_SUITE(test_json_bounds)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(depth_and_values_are_measured),

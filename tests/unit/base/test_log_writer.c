@@ -19,6 +19,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* More than the queue and the pipe can hold. */
 #define LINES	   40000ul
 #define DEADLINE_S 120u
@@ -261,7 +263,7 @@ static void a_failed_reopen_keeps_the_destination(void **state)
 	expect_last_line(fail_to_reopen);
 }
 
-int main(void)
+TEST_SUITE(test_log_writer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_line_is_written_or_reported_as_dropped),

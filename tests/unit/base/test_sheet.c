@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define RAW(s)	    ((struct bytes){(const uint8_t *)(s), sizeof(s) - 1})
 #define COUNT(list) (sizeof(list) / sizeof((list)[0]))
 
@@ -326,7 +328,7 @@ static void times_are_distinguished_from_numbers_and_names(void **state)
 		assert_false(cell_is_time(OTHERS[i]));
 }
 
-int main(void)
+TEST_SUITE(test_sheet)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_form_of_unicode_gives_the_same_text),

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SECOND_US UINT64_C(1000000)
 
 static struct work_timer preempted_for(uint64_t us)
@@ -54,7 +56,7 @@ static void cpu_time_counts(void **state)
 	assert_true(work_timer_exceeds(&timer, 1000));
 }
 
-int main(void)
+TEST_SUITE(test_work_timer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(preemption_does_not_count),

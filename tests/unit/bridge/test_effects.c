@@ -11,6 +11,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct arena arena;
 
 static struct evm_address address(uint8_t last)
@@ -258,7 +260,7 @@ static void events_tell_of_their_own_contract_and_holder(void **state)
 	json_decref(logs);
 }
 
-int main(void)
+TEST_SUITE(test_effects)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(events_tell_of_their_own_contract_and_holder),

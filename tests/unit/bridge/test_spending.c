@@ -9,6 +9,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void add(struct spending *s, const char *text, uint64_t now_ms)
 {
 	json_t *receipt = json_loads(text, 0, NULL);
@@ -62,7 +64,7 @@ static void the_period_begins_with_the_start(void **state)
 	assert_int_equal(shown.spent_period_ms, MS_DAY);
 }
 
-int main(void)
+TEST_SUITE(test_spending)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(receipts_count_for_a_day),

@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void everybody_has_another_turn_and_one_is_first(void **state)
 {
 	(void)state;
@@ -38,7 +40,7 @@ static void each_turn_is_a_stagger_behind_the_one_before(void **state)
 	assert_int_equal(turn_due_ms(0, 63, 86400000), UINT64_C(5443200000));
 }
 
-int main(void)
+TEST_SUITE(test_turns)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(everybody_has_another_turn_and_one_is_first),

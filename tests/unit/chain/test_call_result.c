@@ -12,6 +12,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ONES   "0x1111111111111111111111111111111111111111"
 #define MODULE "execTransactionFromModule(address,uint256,bytes,uint8)"
 #define MODULE_DATA                                                            \
@@ -231,7 +233,7 @@ static void errors_of_the_safeguards_are_explained(void **state)
 			    "IsFrozen(): the guards have frozen the gateway");
 }
 
-int main(void)
+TEST_SUITE(test_call_result)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(false_is_never_a_success),

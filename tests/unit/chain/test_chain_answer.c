@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define CHAIN "{'id':0,'result':'0x1'}"
 #define ONE   "{'id':1,'result':'one'}"
 #define TWO   "{'id':2,'result':'two'}"
@@ -229,7 +231,7 @@ static void missing_history_is_recognised(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_chain_answer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_result_is_matched_to_its_request),

@@ -11,6 +11,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS	(24 * HOUR_MS)
 
@@ -147,7 +149,7 @@ static void calls_settle_near_the_allowed_rate(void **state)
 	assert_int_equal(chain_throttle_burst(&t), UINT_MAX);
 }
 
-int main(void)
+TEST_SUITE(test_chain_budget)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_day_uses_most_of_its_budget_and_no_more),

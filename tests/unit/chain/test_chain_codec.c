@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SIGNER "0xFCAd0B19bB29D4674531d6f115237E16AfCE377c"
 
 static struct evm_key *signer_key(void)
@@ -360,7 +362,7 @@ static int start(void **state)
 	return crypto_init() == ERR_OK ? 0 : -1;
 }
 
-int main(void)
+TEST_SUITE(test_chain_codec)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_wallet_signs_the_same_digest_of_a_batch),

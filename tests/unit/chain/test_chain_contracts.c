@@ -15,6 +15,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define TWOS	   "2222222222222222222222222222222222222222"
 #define THREES	   "3333333333333333333333333333333333333333"
 #define SIXES	   "66666666666666666666666666666666"
@@ -575,7 +577,7 @@ static void the_size_bound_is_that_of_a_full_certificate(void **state)
 	arena_fini(&a);
 }
 
-int main(void)
+TEST_SUITE(test_chain_contracts)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(certified_calls_are_encoded_as_wallets_do),

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NOW_S  INT64_C(1800000000)
 #define MINUTE INT64_C(60)
 #define HOUR   INT64_C(3600)
@@ -150,7 +152,7 @@ static void a_spare_cannot_win_by_claiming_early_finality(void **state)
 			 FRESHNESS_FINAL_BEHIND);
 }
 
-int main(void)
+TEST_SUITE(test_chain_freshness)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_single_endpoint_is_compared_with_the_clock),

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNT(array) (sizeof(array) / sizeof(*(array)))
 #define WORDS(...)                                                             \
 	words((const uint64_t[]){__VA_ARGS__},                                 \
@@ -412,7 +414,7 @@ static void recent_logs_need_no_history(void **state)
 		expect_scan(&p, queries[i], LOG_SCAN_COMPLETE, 3);
 }
 
-int main(void)
+TEST_SUITE(test_chain_reader)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_gateway_version_is_decoded),

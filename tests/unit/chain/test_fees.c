@@ -8,6 +8,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define GWEI UINT64_C(1000000000)
 
 static void the_first_has_room_for_the_base_fee_to_double(void **state)
@@ -118,7 +120,7 @@ static void the_cost_is_gas_times_fee_and_the_value(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_fees)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_first_has_room_for_the_base_fee_to_double),

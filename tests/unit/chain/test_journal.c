@@ -14,6 +14,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define CHAIN 31337
 #define COUNT 4u
 #define BYTES (64u * 1024u)
@@ -352,7 +354,7 @@ static void a_record_with_oversized_data_is_damage(void **state)
 	assert_int_equal(open_it(&j, &told), ERR_DATA_DAMAGED);
 }
 
-int main(void)
+TEST_SUITE(test_journal)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
 	const struct CMUnitTest tests[] = {

@@ -16,6 +16,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static char keys[] = "/tmp/test-spec-XXXXXX";
 static char bob[2 * PUBLIC_KEY_BYTES + 1];
 static struct arena arena;
@@ -356,7 +358,7 @@ static void burn_and_system_addresses_are_recognised(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_action_spec)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_people_write_is_what_they_read_again),

@@ -19,6 +19,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define A(digit) "\"0x" digit "00000000000000000000000000000000000000\"\n"
 #define ADDRESSES(blanks, gateway)                                             \
 	blanks "  gateway: " A(gateway) blanks "  treasury: " A("02") blanks   \
@@ -297,7 +299,7 @@ static int remove_folder(void **state)
 	return rmdir(folder);
 }
 
-int main(void)
+TEST_SUITE(test_chain_config)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_chain_is_added_and_all_else_stays),

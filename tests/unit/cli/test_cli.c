@@ -30,6 +30,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* --- The table --- */
 
 static void
@@ -1084,7 +1086,7 @@ static void it_is_said_when_one_more_failure_would_be_fatal(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_cli)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

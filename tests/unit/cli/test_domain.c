@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNT(list) (sizeof(list) / sizeof(*(list)))
 
 static const char *const ACCEPTED[][2] = {
@@ -113,7 +115,7 @@ static void a_name_never_needs_quoting(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_domain)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(spellings_give_the_same_name),

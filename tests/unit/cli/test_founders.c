@@ -15,6 +15,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static char path[] = "/tmp/bcai-founders-XXXXXX";
 static struct founders *founders;
 static struct err_text text;
@@ -305,7 +307,7 @@ static void a_hash_is_compared_in_full_or_short_form(void **state)
 	assert_int_equal(setup_check_hash("", &hash, &text), ERR_USAGE);
 }
 
-int main(void)
+TEST_SUITE(test_founders)
 {
 #define WITH_FILE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {

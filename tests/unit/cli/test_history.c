@@ -24,6 +24,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define START_MS UINT64_C(1767225600000)
 #define DAY	 UINT64_C(86400000)
 #define BATCHES	 2 /* a proposal, and the vote on it */
@@ -895,7 +897,7 @@ static void a_forged_ballot_is_named_before_and_after_a_snapshot(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_history)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_sound_history_is_counted),

@@ -16,6 +16,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 struct script {
 	enum err responses[3];
 	uint32_t final, refused, unknown;
@@ -174,7 +176,7 @@ static void an_unknown_outcome_over_http_is_no_refusal(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_load_outcomes)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(

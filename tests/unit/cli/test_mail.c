@@ -13,6 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "tests/unit/support/suite.h"
+
 #define HEX16(d) d d d d d d d d d d d d d d d d
 #define HEX64(d) HEX16(d d d d)
 #define LINK	 "/#/join/" HEX64("a") "/" HEX64("0")
@@ -447,7 +449,7 @@ static void settings_name_the_problem(void **state)
 	assert_string_equal(s.password_file, "mail/password");
 }
 
-int main(void)
+TEST_SUITE(test_mail)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(plain_message_is_exact),

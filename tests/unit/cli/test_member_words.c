@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNT(list) (sizeof(list) / sizeof((list)[0]))
 #define HOUR_MS	    UINT64_C(3600000)
 #define MARCH_25_MS UINT64_C(1805932800000) /* 2027-03-25 00:00 UTC */
@@ -133,7 +135,7 @@ static void no_digit_of_a_request_can_be_changed(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_member_words)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_date_formats_give_the_same_time),

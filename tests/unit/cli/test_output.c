@@ -14,6 +14,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static bool ends_with(const char *text, const char *end)
 {
 	const size_t n = strlen(text), m = strlen(end);
@@ -245,7 +247,7 @@ static void csv_converts_by_unit(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_output)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(descriptors_are_complete),

@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void expect_field(const char *json, const char *line)
 {
 	json_t *value =
@@ -103,7 +105,7 @@ static void a_schema_name_must_be_a_plain_sql_identifier(void **state)
 	assert_int_equal(schema_name(name, longer + 1, NULL), ERR_OK);
 }
 
-int main(void)
+TEST_SUITE(test_postgres_words)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(text_cannot_end_its_field_or_be_read_as_null),

@@ -8,6 +8,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void an_error_without_a_class_is_final(void **state)
 {
 	(void)state;
@@ -57,7 +59,7 @@ static void a_pause_needs_a_selected_class_and_time(void **state)
 		retry_pause_as_requested(RETRY_BUSY, &error, clock_mono_ms()));
 }
 
-int main(void)
+TEST_SUITE(test_retry)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_error_without_a_class_is_final),

@@ -11,6 +11,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err load_text(struct config_set *set, const char *yaml,
 			  struct err_text *text)
 {
@@ -581,7 +583,7 @@ static void http_is_a_mapping_or_keys_with_a_dot(void **state)
 	config_free(&set);
 }
 
-int main(void)
+TEST_SUITE(test_config)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

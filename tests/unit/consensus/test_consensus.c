@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OTHERS_OF_0 0xeu /* Voters 1, 2, 3. */
 
 /* Rule 1, 3, 4, 7: the path of a block nobody disturbs. */
@@ -787,7 +789,7 @@ static void nothing_happens_before_the_start(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_block_is_final_after_two_rounds_of_votes),

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 5u
 
 static struct electorate make(const uint64_t *weights, uint32_t count)
@@ -151,7 +153,7 @@ static void the_local_clock_gets_the_smallest_correction(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_consensus_clocks)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 
@@ -801,7 +803,7 @@ static void a_finalised_parent_of_a_later_view_is_a_fork(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_edges)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nothing_is_signed_before_the_start),

@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 #define NOT_1 0xdu
@@ -462,7 +464,7 @@ static void only_a_vote_that_changes_nothing_is_surplus(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_host)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_first_verdict_on_a_payload_counts),

@@ -7,6 +7,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALIDATORS    16u
 #define QUORUM	      11u
 #define LAST_QUORUM   0xffe0u /* validators 5 to 15 */
@@ -151,7 +153,7 @@ static void an_empty_block_waits_a_delta_for_the_finalization(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_large)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_standstill_repeats_certificates_in_turns),

@@ -6,6 +6,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BASE_MS 100u
 #define ALL	0xfu
 
@@ -186,7 +188,7 @@ static void a_leader_does_not_outwait_nodes_that_have_not_adapted(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, end)
 
-int main(void)
+TEST_SUITE(test_consensus_latency)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(delta_stays_adapted_and_shrinks_again),

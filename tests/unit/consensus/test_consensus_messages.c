@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOT_0 0xeu
 
@@ -503,7 +505,7 @@ static void only_the_next_four_leaders_broadcast_a_certificate(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_consensus_messages)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct hash GENESIS = {.b = {7, 7, 7}};
 
 static void toy_sign(const struct public_key *key, const void *bytes,
@@ -719,7 +721,7 @@ static void config_defaults_are_those_of_the_contract(void **state)
 	assert_int_equal(c.window, CONSENSUS_DEFAULT_WINDOW);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_parts)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(two_quorums_share_an_honest_validator),

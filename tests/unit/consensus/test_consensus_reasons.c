@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Voter sets as bit masks. The leader of a view is view mod 4. */
 #define NOBODY 0x0u
 #define ALL    0xfu
@@ -912,7 +914,7 @@ static void a_reason_is_formatted_as_a_sentence(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_consensus_reasons)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_situation_reports_exactly_its_reasons),

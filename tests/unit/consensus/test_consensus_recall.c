@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEERS  7u
 #define OTHERS 0xeu /* 1, 2 and 3 */
 
@@ -466,7 +468,7 @@ static void only_signed_votes_count(void **state)
 	end(4);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_recall)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OTHERS_OF_0 0xeu
 
 /* Half the nodes hold the notarization and half the nullification: a node
@@ -974,7 +976,7 @@ static void the_gate_refuses_every_contradiction(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_scars)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_nullified_keeps_the_notarization),

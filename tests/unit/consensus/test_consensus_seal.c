@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static unsigned int others(const struct bench *b)
 {
 	unsigned int all = (1u << b->voters.count) - 1;
@@ -396,7 +398,7 @@ static void a_response_to_the_previous_instance_is_ignored(void **state)
 	bench_fini(&peer);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_seal)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

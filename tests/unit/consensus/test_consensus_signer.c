@@ -6,6 +6,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct bench b;
 
 static void begin(uint32_t me, unsigned int delayed_kinds)
@@ -194,7 +196,7 @@ static void a_delayed_vote_binds_the_node_after_a_restart(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_consensus_signer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_proposal_waits_for_both_signatures),

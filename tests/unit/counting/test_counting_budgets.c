@@ -12,6 +12,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct count_rules three_projects(enum count_method method,
 					 uint64_t budget, uint64_t a,
 					 uint64_t b, uint64_t c)
@@ -212,7 +214,7 @@ static void fractions_are_compared_in_256_bits(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_counting_budgets)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(greedy_skips_or_stops_at_a_misfit),

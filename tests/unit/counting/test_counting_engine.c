@@ -7,6 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct count_rules valid_rules(enum count_method method)
 {
 	struct count_rules rules;
@@ -210,7 +212,7 @@ static void method_names_parse_to_their_methods(void **state)
 	assert_false(count_method_parse(&parsed, "borda"));
 }
 
-int main(void)
+TEST_SUITE(test_counting_engine)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(invalid_rules_are_rejected_with_the_cause),

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OPTIONS_MAX 8U
 #define BALLOTS_MAX 24U
 #define SEEDS	    200U
@@ -358,7 +360,7 @@ static void instant_run_off_elects_the_winner_of_stv(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_counting_properties)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_result_has_one_encoding),

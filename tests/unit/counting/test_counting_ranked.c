@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Count ballots such as "3AB 2C": a weight, then the candidates by rank. */
 static struct count *run(const struct count_rules *rules, const char *ballots)
 {
@@ -289,7 +291,7 @@ static void the_largest_weight_and_256_options_do_not_overflow(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_counting_ranked)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(withdrawn_and_unranked_candidates_never_win),

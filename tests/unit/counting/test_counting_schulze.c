@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void the_weakest_link_of_a_cycle_is_ignored(void **state)
 {
 	struct count_rules rules;
@@ -156,7 +158,7 @@ static void the_largest_election_takes_the_specified_work(void **state)
 	count_free(c);
 }
 
-int main(void)
+TEST_SUITE(test_counting_schulze)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_weakest_link_of_a_cycle_is_ignored),

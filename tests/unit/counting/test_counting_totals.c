@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void the_highest_totals_win(void **state)
 {
 	struct count_rules rules;
@@ -61,7 +63,7 @@ static void totals_exceed_64_bits(void **state)
 	trace_expect(&rules, "0x1000000000000000:A15B16", "+B most-votes");
 }
 
-int main(void)
+TEST_SUITE(test_counting_totals)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_highest_totals_win),

@@ -10,6 +10,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COST KEY_COST_INTERACTIVE
 
 static char dir[64];
@@ -170,7 +172,7 @@ static void concurrent_rotations_lose_no_key(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_chain_keystore)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(each_rotation_keeps_all_earlier_keys),

@@ -15,6 +15,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void assert_hash(const struct hash *h, const char *expected)
 {
 	char hex[HASH_HEX_BYTES];
@@ -260,7 +262,7 @@ static int start(void **state)
 	return crypto_init() == ERR_OK ? 0 : -1;
 }
 
-int main(void)
+TEST_SUITE(test_crypto)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(hashes_are_those_of_an_independent_blake2b),

@@ -15,6 +15,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* ---- Keccak ---- */
 
 /* Around the 136 bytes that the sponge takes at a time. */
@@ -403,7 +405,7 @@ static int start(void **state)
 	return crypto_init() == ERR_OK ? 0 : -1;
 }
 
-int main(void)
+TEST_SUITE(test_evm)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(hashes_are_those_of_an_independent_keccak),

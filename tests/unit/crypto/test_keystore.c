@@ -21,6 +21,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static char folder[64];
 static char key_path[FILE_PATH_BYTES];
 static struct secret_key *key;
@@ -810,7 +812,7 @@ static int start(void **state)
 	return crypto_init() == ERR_OK ? 0 : -1;
 }
 
-int main(void)
+TEST_SUITE(test_keystore)
 {
 	const struct CMUnitTest tests[] = {
 		IN_FOLDER(an_encrypted_key_opens_with_its_passphrase_only),

@@ -15,6 +15,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BALLOTS_MAX 8U
 
 struct vote {
@@ -326,7 +328,7 @@ static void plaintexts_and_points_match_their_vectors(void **state)
 	json_decref(all);
 }
 
-int main(void)
+TEST_SUITE(test_vote_vectors)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_recorded_vote_gives_its_verdict),

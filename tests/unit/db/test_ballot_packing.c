@@ -22,6 +22,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEOPLE	  1200u /* a block with all voters needs more than one run */
 #define VOTING_MS 10000u
 
@@ -883,7 +885,7 @@ static void a_pinned_state_keeps_the_ballots_of_a_deferred_vote(void **state)
 	pair_free(p);
 }
 
-int main(void)
+TEST_SUITE(test_ballot_packing)
 {
 	struct chance c;
 	const struct CMUnitTest tests[] = {

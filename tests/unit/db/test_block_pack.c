@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PACK   ((uint64_t)BLOCK_PACK_HEIGHTS)
 #define BLOCKS (3 * PACK + 1)
 /* The offset of the second entry in a pack. */
@@ -262,7 +264,7 @@ static void a_pack_is_pruned_with_its_last_height(void **state)
 	prune_packed(1);
 }
 
-int main(void)
+TEST_SUITE(test_block_pack)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(packing_preserves_blocks_and_their_proofs),

@@ -15,6 +15,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BATCHES	    64u
 #define BATCH_BYTES (256u * 1024u)
 
@@ -387,7 +389,7 @@ static void a_checkpoint_of_absurd_height_allocates_little(void **state)
 	store_close(&store);
 }
 
-int main(void)
+TEST_SUITE(test_blockstore)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_batch_is_there_under_all_of_its_name),

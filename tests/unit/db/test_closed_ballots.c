@@ -18,6 +18,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEOPLE 40u
 #define CROWD  4200u /* more than a page of any kind */
 #define ALL    ((struct bytes){NULL, 0})
@@ -539,7 +541,7 @@ static void corruption_is_detected_at_start_up_or_by_the_check(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_closed_ballots)
 {
 	struct chance c;
 	const struct CMUnitTest tests[] = {

@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALUE_BYTES  UINT64_C(4096)
 #define HEIGHT_BYTES (3 * VALUE_BYTES)
 
@@ -176,7 +178,7 @@ static void data_pinned_by_a_view_is_compacted_the_next_time(void **state)
 	remove_store(&c);
 }
 
-int main(void)
+TEST_SUITE(test_compaction)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

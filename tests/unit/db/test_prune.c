@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BLOCKS	40u
 #define SPAN	5u   /* blocks from checkpoint to checkpoint */
 #define RESULTS 300u /* so that a span is more than a step */
@@ -459,7 +461,7 @@ static void runs_and_pages_count_as_ballots(void **state)
 	store_close(&memory);
 }
 
-int main(void)
+TEST_SUITE(test_prune)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_batch_is_kept_for_a_block_in_flight),

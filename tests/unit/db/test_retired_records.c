@@ -16,6 +16,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEOPLE	  4u
 #define VALIDATOR 3u
 #define COUNCIL	  2u
@@ -661,7 +663,7 @@ static void anchors_remain_in_the_state_for_a_week(void **state)
 	pair_free(t);
 }
 
-int main(void)
+TEST_SUITE(test_retired_records)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(cancelled_drafts_add_no_texts_to_the_state),

@@ -6,6 +6,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ANN 3u
 #define BEN (ANN + (1u << 20)) /* in the same bucket */
 
@@ -119,7 +121,7 @@ static void a_record_of_the_wrong_size_gives_no_date(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_stake_maturity)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_newest_lots_survive_a_restart),

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct hash GENESIS = {{7}};
 
 struct signed_tx {
@@ -106,7 +108,7 @@ static void the_largest_malformed_transactions_are_counted(void **state)
 		       "cannot be decoded");
 }
 
-int main(void)
+TEST_SUITE(test_verify_pool)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

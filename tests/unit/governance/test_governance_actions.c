@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err form_of(const struct action *a)
 {
 	const struct action_list list = {a, 1};
@@ -628,7 +630,7 @@ static void damaged_actions_are_refused(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_actions)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(names_and_kinds_belong_together),

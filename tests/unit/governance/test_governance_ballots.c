@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct bytes repeat(char c, size_t count)
 {
 	static char many[LIMIT_REASON_BYTES + 1];
@@ -378,7 +380,7 @@ static void each_of_many_ballots_is_flushed_once(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_ballots)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

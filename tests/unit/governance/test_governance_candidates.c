@@ -15,11 +15,13 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NEW 7u /* not a founder */
 
 static uint32_t account_of(const struct net *t, uint32_t validator)
 {
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 	uint32_t account;
 
 	assert_true(governance_find_account(t->n.g, &account, &key));
@@ -72,7 +74,7 @@ static void begin_five(struct net *t)
 	struct payload p = {.kind = PAYLOAD_TRANSFER};
 
 	net_init(t, 4, PROTOCOL_VALIDATOR_CHANGES);
-	p.transfer.to = key_of(NEW);
+	p.transfer.to = validator_key_of(NEW);
 	p.transfer.amount = governance_param_global(governance_params(t->n.g),
 						    PARAM_ACCOUNT_MIN_STAKE);
 	net_rounds(t, 1, NOBODY);
@@ -196,7 +198,8 @@ static void a_declaration_names_one_of_the_last_two_checkpoints(void **state)
 
 static void a_declared_owner_is_kept(void **state)
 {
-	const struct public_key mine = key_of(50), other = key_of(51);
+	const struct public_key mine = validator_key_of(50),
+				other = validator_key_of(51);
 	const struct candidate *x;
 	struct payload p;
 	uint32_t account;
@@ -293,13 +296,13 @@ static enum err declare_owner(struct net *t, uint32_t validator, uint8_t owner)
 static struct payload replacement(uint32_t old, uint32_t fresh, uint8_t owner,
 				  uint8_t next)
 {
-	const struct public_key key = key_of(fresh);
+	const struct public_key key = validator_key_of(fresh);
 	struct payload p = {.kind = PAYLOAD_REPLACE};
 	struct secret_key *signer = owner_key(owner);
 	struct secret_key *follows = owner_key(next);
 	struct hash digest;
 
-	p.replace.old = key_of(old);
+	p.replace.old = validator_key_of(old);
 	if (next)
 		p.replace.owner = *secret_key_public(follows);
 	governance_replace_digest(&digest, &test_genesis, &p.replace.old, &key,
@@ -334,7 +337,7 @@ static void begin_owned(struct net *t)
 static void a_new_key_takes_the_index_and_weight_of_the_old(void **state)
 {
 	const struct payload p = replacement(OLD, NEW, 1, 0);
-	const struct public_key fresh = key_of(NEW);
+	const struct public_key fresh = validator_key_of(NEW);
 	struct governance *read;
 	struct payload again;
 	struct net t;
@@ -369,8 +372,10 @@ static void a_new_key_cannot_evade_a_vote(void **state)
 {
 	const struct payload p = replacement(OLD, NEW, 1, 0);
 	const struct action actions[] = {
-		{.kind = ACTION_VALIDATORS, .validators = {key_of(OLD), 0}},
-		{.kind = ACTION_VALIDATORS, .validators = {key_of(NEW), 100}},
+		{.kind = ACTION_VALIDATORS,
+		 .validators = {validator_key_of(OLD), 0}},
+		{.kind = ACTION_VALIDATORS,
+		 .validators = {validator_key_of(NEW), 100}},
 	};
 	const struct action_list out = {actions, 1}, both = {actions, 2};
 	const struct execution x = {.type = TYPE_CONSTITUTIONAL,
@@ -463,7 +468,7 @@ static void transfer_to(struct net *t, uint32_t validator)
 {
 	struct payload p = {.kind = PAYLOAD_TRANSFER};
 
-	p.transfer.to = key_of(validator);
+	p.transfer.to = validator_key_of(validator);
 	p.transfer.amount = governance_param_global(governance_params(t->n.g),
 						    PARAM_ACCOUNT_MIN_STAKE);
 	net_begin(t, NOBODY);
@@ -510,7 +515,7 @@ static void set_from(struct validator_set *out, uint32_t digits)
 	for (uint32_t i = 0; i < FIVE; i++, digits /= WEIGHTS_OF) {
 		if (digits % WEIGHTS_OF == 0)
 			continue;
-		out->list[out->count].key = key_of(i);
+		out->list[out->count].key = validator_key_of(i);
 		out->list[out->count++].weight = digits % WEIGHTS_OF;
 	}
 }
@@ -633,7 +638,7 @@ static void corrupt_records_are_refused(void **state)
 	net_fini(&t);
 }
 
-int main(void)
+TEST_SUITE(test_governance_candidates)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_vote_and_a_declaration_make_a_validator),

@@ -20,6 +20,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTES 2
 
 /* One world, lived through twice: by the engine and by the model. */
@@ -522,7 +524,7 @@ static void a_new_carrier_moves_few_others_and_hides_none(void **state)
 	carry_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_governance_carry)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_carrier_moves_few_others_and_hides_none),

@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define FULL	    DELEGATION_FULL
 #define CONDITIONAL DELEGATION_CONDITIONAL
 #define LIMITED	    DELEGATION_LIMITED
@@ -783,7 +785,7 @@ static void typical_ballots_and_burdens_are_short(void **state)
 	assert_in_range(w.size, 1, 31);
 }
 
-int main(void)
+TEST_SUITE(test_governance_cast)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_delegate_carries_who_does_not_vote),

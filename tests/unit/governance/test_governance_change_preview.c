@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ABSENT 7u /* not a founder, and never online */
 
 static void look(const struct net *t, uint32_t who, uint64_t weight,
@@ -17,7 +19,7 @@ static void look(const struct net *t, uint32_t who, uint64_t weight,
 {
 	const struct action action = {
 		.kind = ACTION_VALIDATORS,
-		.validators = {.key = key_of(who), .weight = weight},
+		.validators = {.key = validator_key_of(who), .weight = weight},
 	};
 	const struct action_list one = {&action, 1};
 	struct validator_plan plan;
@@ -87,7 +89,7 @@ static void nobody_leaves_until_enough_have_joined(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < 5; i++) {
 		all[i] = (struct action){.kind = ACTION_VALIDATORS};
-		all[i].validators.key = key_of(i < 4 ? i : ABSENT);
+		all[i].validators.key = validator_key_of(i < 4 ? i : ABSENT);
 		all[i].validators.weight = i < 4 ? 0 : 100;
 	}
 	net_init(&t, 4, PROTOCOL_VALIDATOR_CHANGES);
@@ -183,7 +185,7 @@ static void expect_upshot(const struct net *t, uint32_t who, uint64_t weight,
 {
 	const struct action action = {
 		.kind = ACTION_VALIDATORS,
-		.validators = {.key = key_of(who), .weight = weight},
+		.validators = {.key = validator_key_of(who), .weight = weight},
 	};
 	struct change_result got;
 
@@ -246,7 +248,7 @@ static void an_absent_validator_is_awaited_until_overruled(void **state)
 	net_fini(&t);
 }
 
-int main(void)
+TEST_SUITE(test_governance_change_preview)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

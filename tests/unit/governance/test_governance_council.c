@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 enum { MEMBERS = 5, AT_ONCE = 4, DELAYED = 3, OUTSIDER = MEMBERS };
 
 static int by_bytes(const void *a, const void *b)
@@ -662,7 +664,7 @@ static void the_council_survives_restarts(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_council)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

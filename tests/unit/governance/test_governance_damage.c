@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* It says no more than its absence would: a reason, for many give none; what a
  * voter carries no longer; the actions that were taken out. */
 static bool says_nothing(const struct map_record *r)
@@ -504,7 +506,7 @@ static void another_network_s_records_are_refused(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_damage)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_missing_record_is_noticed),

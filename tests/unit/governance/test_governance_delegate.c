@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define FULL	      DELEGATION_FULL
 #define CONDITIONAL   DELEGATION_CONDITIONAL
 #define LIMITED	      DELEGATION_LIMITED
@@ -747,7 +749,7 @@ static void random_changes_leave_what_they_should(void **state)
 	world_fini(&w);
 }
 
-int main(void)
+TEST_SUITE(test_governance_delegate)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_full_one_takes_the_place_of_the_old),

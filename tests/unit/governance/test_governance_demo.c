@@ -14,6 +14,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 enum { WHALE, DEV, CHARLIE, DIANA, EVE, FRANK, GRACE, HENRY, VOTERS };
 
 static const struct {
@@ -215,7 +217,7 @@ static void a_quadratic_vote_was_compared_with_tokens(void **state)
 	assert_true(votes < quorum / 100);
 }
 
-int main(void)
+TEST_SUITE(test_governance_demo)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

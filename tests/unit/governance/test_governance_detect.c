@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* A token-weighted vote of 10,000 tokens of stake, quorum a tenth, half of
  * for and against to pass; ballots weigh what they say. */
 struct vote {
@@ -734,7 +736,7 @@ static void the_real_attack_is_named_and_nothing_else(void **state)
 	printf("%zu ballots of %zu voters\n", r.count, r.voters);
 }
 
-int main(void)
+TEST_SUITE(test_governance_detect)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err send(struct test_gov *n, uint32_t from, uint32_t to,
 		     uint64_t amount)
 {
@@ -526,7 +528,7 @@ static void settled_means_that_no_way_of_voting_changes_it(void **state)
 	assert_true(settled > 500 && open > 500);
 }
 
-int main(void)
+TEST_SUITE(test_governance_ends)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_deposit_grows_with_what_is_open),

@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err run_as(struct test_gov *n, enum proposal_type type,
 		       const struct action *list, uint32_t count)
 {
@@ -775,7 +777,7 @@ static void what_is_settled_is_told_once_when_it_is_in_force(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_execute)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_value_is_in_force_from_the_next_epoch),

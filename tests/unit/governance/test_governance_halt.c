@@ -3,6 +3,7 @@
 #include "tests/unit/support/members_fixture.h"
 
 #include "base/protocol.h"
+#include "tests/unit/support/suite.h"
 
 #define HALT_MS	    (3 * MS_DAY)
 #define MIN_MS	    (10 * MS_SECOND)
@@ -398,7 +399,7 @@ static void a_quiet_vote_needs_hourly_blocks_from_version_10_on(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, club_close)
 
-int main(void)
+TEST_SUITE(test_governance_halt)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_gap_is_a_halt_only_beyond_both_bounds),

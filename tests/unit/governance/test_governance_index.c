@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ROWS_MAX 4096
 
 /* ---- The slow way ---- */
@@ -489,7 +491,7 @@ static void the_largest_accounts_are_known_by_stake_and_reputation(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_index)
 {
 	const struct CMUnitTest tests[] = {
 #define TEST(f) cmocka_unit_test(f)

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void only_the_table_s_transitions_are_allowed(void **state)
 {
 	enum { STATES = PROPOSAL_STATES + 1 };
@@ -687,7 +689,7 @@ static void a_ballot_is_admitted_before_the_block_that_opens(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_life)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_account_makes_so_many_proposals_an_epoch),

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Evidence in the format of this test's stub verifier. */
 struct piece {
 	struct charge charge;
@@ -52,7 +54,7 @@ static void start(struct net *t, uint32_t validators, uint32_t down)
 
 static uint32_t account_of(const struct net *t, uint32_t validator)
 {
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 	uint32_t account;
 
 	assert_true(governance_find_account(t->n.g, &account, &key));
@@ -94,7 +96,7 @@ static enum err accuse(struct net *t, uint32_t epoch, uint32_t place)
 
 static uint64_t planned(const struct net *t, uint32_t validator)
 {
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 
 	return validator_plan_weight(&governance_settings(t->n.g)->validators,
 				     &key);
@@ -102,7 +104,7 @@ static uint64_t planned(const struct net *t, uint32_t validator)
 
 static const struct offence *offence(const struct net *t, uint32_t validator)
 {
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 
 	return governance_offence(t->n.g, &key);
 }
@@ -373,7 +375,7 @@ static void old_evidence_has_no_effect_after_re_election(void **state)
 {
 	(void)state;
 	for (int by_vote = 0; by_vote < 2; by_vote++) {
-		struct public_key key = key_of(1);
+		struct public_key key = validator_key_of(1);
 		struct net t;
 		uint32_t at;
 
@@ -552,7 +554,7 @@ static void corrupt_records_are_refused(void **state)
 	net_fini(&t);
 }
 
-int main(void)
+TEST_SUITE(test_governance_offences)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_equivocator_is_removed_one_epoch_later),

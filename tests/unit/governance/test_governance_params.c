@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void every_default_is_within_its_bounds(void **state)
 {
 	struct governance_param_info info;
@@ -239,7 +241,7 @@ static void texts_are_clean_utf8(void **state)
 	assert_false(prose_is_text(nul));
 }
 
-int main(void)
+TEST_SUITE(test_governance_params)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_default_is_within_its_bounds),

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static uint32_t finding(enum proposal_type type, const char *text,
 			const struct action *actions, uint32_t count,
 			const struct public_key *known, uint32_t known_count)
@@ -250,7 +252,7 @@ static void a_text_full_of_addresses_is_read_to_its_bound(void **state)
 			 FINDING_DISAGREES);
 }
 
-int main(void)
+TEST_SUITE(test_governance_payload)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_selector_belongs_to_types),

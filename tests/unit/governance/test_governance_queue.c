@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Two accounts that hold most; an epoch of three days, so that its turn is not
  * mistaken for the timelock; no cool-down. */
 static void queue_init(struct test_gov *n)
@@ -236,7 +238,7 @@ static void a_queue_survives_a_restart(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_queue)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(actions_wait_for_the_timelock_to_the_ms),

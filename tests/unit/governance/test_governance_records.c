@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void genesis_accounts_are_flushed_once(void **state)
 {
 	struct governance_key key;
@@ -453,7 +455,7 @@ static void the_first_deadline_is_the_least_of_all(void **state)
 	deadlines_fini(&d);
 }
 
-int main(void)
+TEST_SUITE(test_governance_records)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(genesis_accounts_are_flushed_once),

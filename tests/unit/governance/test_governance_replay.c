@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 typedef unsigned __int128 u128;
 
 /* ---- Real ballots ---- */
@@ -183,7 +185,7 @@ static void real_elections_come_out_with_the_file_s_sums(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_replay)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(real_elections_come_out_with_the_file_s_sums),

@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SLOTS LIMIT_RESERVED_VOTES
 
 static struct test_gov net;
@@ -200,7 +202,7 @@ static void an_account_has_as_many_drafts_as_open_proposals(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, stop)
 
-int main(void)
+TEST_SUITE(test_governance_slots)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_full_network_refuses_every_type_before_version_9),

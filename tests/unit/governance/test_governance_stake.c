@@ -15,6 +15,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct governance_params params_with(const char *name, uint64_t value)
 {
 	struct governance_params p;
@@ -676,7 +678,7 @@ static void maturity_lies_on_a_grid_and_never_wraps(void **state)
 	assert_int_equal(stake_mature_ms(UINT64_MAX - 1610, 1600), UINT64_MAX);
 }
 
-int main(void)
+TEST_SUITE(test_governance_stake)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -4,6 +4,7 @@
 #include "tests/unit/support/members_fixture.h"
 
 #include "base/protocol.h"
+#include "tests/unit/support/suite.h"
 
 #define OLD	  (PROTOCOL_STATUTE_RULES - 1)
 #define NEW	  PROTOCOL_STATUTE_RULES
@@ -407,7 +408,7 @@ static void a_vote_of_dormant_accounts_alone_raises_an_alert(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, club_close)
 
-int main(void)
+TEST_SUITE(test_governance_statutes)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct submission_limits limits = {
 	.window_ms = 1000, .by_account = 3, .by_all = 5};
 
@@ -465,7 +467,7 @@ static void impossible_counts_of_replays_are_noticed(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_submissions)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 typedef unsigned __int128 u128;
 
 /* The root by trying: the largest r with r * r <= tokens * 2^40. */
@@ -518,7 +520,7 @@ static void a_type_has_the_rules_of_the_parameters(void **state)
 	assert_int_equal(rules.floor_bp, 200);
 }
 
-int main(void)
+TEST_SUITE(test_governance_tally)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_quadratic_power_is_the_floor_of_the_root),

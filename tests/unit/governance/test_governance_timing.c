@@ -12,6 +12,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define DELTA	  "consensus.delta_ms"
 #define HEARTBEAT "consensus.heartbeat_ms"
 
@@ -266,7 +268,7 @@ static void a_new_parameter_changes_only_the_supplement(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_governance_timing)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_timing_is_fixed_before_version_9),

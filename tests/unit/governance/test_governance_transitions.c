@@ -16,6 +16,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define KEYS	 8u  /* current and possible validators */
 #define WALLETS	 40u /* on chains */
 #define FOUNDERS 4u
@@ -451,7 +453,7 @@ static void gateways_eventually_follow_the_validator_set(void **state)
 	run(true, 10, 400);
 }
 
-int main(void)
+TEST_SUITE(test_governance_transitions)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(decisions_eventually_take_effect),

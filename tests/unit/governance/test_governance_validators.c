@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void decisions_become_a_set_that_can_reach_a_quorum(void **state)
 {
 	static const struct {
@@ -196,7 +198,7 @@ static void a_lapsed_set_can_be_followed_by_another(void **state)
 /* An older release must not encounter unknown records. */
 static void earlier_versions_store_no_validator_sets(void **state)
 {
-	struct public_key key = key_of(7);
+	struct public_key key = validator_key_of(7);
 	uint32_t account;
 	struct net t;
 
@@ -215,7 +217,7 @@ static void earlier_versions_store_no_validator_sets(void **state)
 
 static void an_elected_validator_gets_an_account(void **state)
 {
-	struct public_key key = key_of(7);
+	struct public_key key = validator_key_of(7);
 	uint32_t account;
 	struct net t;
 
@@ -327,7 +329,7 @@ static void corrupt_records_are_refused(void **state)
 	net_fini(&t);
 }
 
-int main(void)
+TEST_SUITE(test_governance_validators)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NOW   PROTOCOL_VALIDATOR_CHANGES
 #define LATER (PROTOCOL_VALIDATOR_CHANGES + 1)
 #define NEW   7u /* not a founder */
@@ -21,7 +23,7 @@
 static void declare(struct net *t, uint32_t validator, uint32_t version)
 {
 	struct payload p = {.kind = PAYLOAD_DECLARE};
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 	uint32_t account;
 
 	p.declare.protocol = version;
@@ -442,7 +444,7 @@ static void a_later_transaction_kind_is_refused_by_name(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_versions)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_version_activates_when_enough_support_it),

@@ -10,6 +10,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEOPLE 12u
 #define WORLDS 300u
 
@@ -184,7 +186,7 @@ static void an_account_without_voting_power_gets_the_reason(void **state)
 	gov_fini(&n);
 }
 
-int main(void)
+TEST_SUITE(test_governance_voter_power)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reported_delegated_power_matches_the_tally),

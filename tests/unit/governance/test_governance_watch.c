@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define MANY 20
 
 /* Emergency proposals: token-weighted, open at once, for a day. */
@@ -773,7 +775,7 @@ static void damage_anywhere_in_what_is_kept_is_survived(void **state)
 	world_fini(&w);
 }
 
-int main(void)
+TEST_SUITE(test_governance_watch)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -11,6 +11,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define RUNS	    120U
 #define PEOPLE	    12U /* of equal power; the minority has the low numbers */
 #define VICTIM	    (PEOPLE - 1)
@@ -645,7 +647,7 @@ static void play_seeds(void **state)
 	((struct CMUnitTest){#play, play_seeds, NULL, club_close,              \
 			     &(struct path){play}})
 
-int main(void)
+TEST_SUITE(test_least_support)
 {
 	const struct CMUnitTest tests[] = {
 		PATH(proposals),     PATH(options),	 PATH(budgets),

@@ -9,6 +9,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BYTES(literal)                                                         \
 	((struct bytes){(const uint8_t *)(literal), sizeof(literal) - 1})
 #define NO_MARKS BYTES("")
@@ -459,7 +461,7 @@ static void dormant_accounts_that_mark_options_raise_no_alert(void **state)
 
 #define OWN_CLUB(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_marked_ballots)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(encoding_sorts_and_omits_zeros),

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define EXPIRY_MS UINT64_C(1800000000000)
 #define DAY_MS	  UINT64_C(86400000)
 
@@ -225,7 +227,7 @@ static void the_shared_limit_leaves_each_prefix_its_allowance(void **state)
 	clients_fini(&all);
 }
 
-int main(void)
+TEST_SUITE(test_passes)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

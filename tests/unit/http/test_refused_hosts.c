@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct err_text text;
 
 static enum site_state refuse(struct refused_hosts *r, const char *name,
@@ -71,7 +73,7 @@ many_or_long_names_hide_neither_the_site_nor_the_remedy(void **state)
 	assert_non_null(strstr(text.text, "restart the node"));
 }
 
-int main(void)
+TEST_SUITE(test_refused_hosts)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define TXS 5u
 
 static const struct hash GENESIS = {{4, 2}};
@@ -176,7 +178,7 @@ static void two_nodes_write_the_same_bytes(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_batch_fault)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_shows_each_transaction_of_a_batch),

@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define BUDGET	     LIMIT_TX_BYTES
 #define SMALL	     200u
 #define SPENDER	     5u
@@ -283,7 +285,7 @@ static void a_withdrawal_pays_for_its_chain_batch(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, club_close)
 
-int main(void)
+TEST_SUITE(test_budget)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(version_8_has_no_budget_and_stores_no_usage),

@@ -14,6 +14,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* ---- Checkpoints ---- */
 
 static void a_checkpoint_covers_the_blocks_since_the_last(void **state)
@@ -522,7 +524,7 @@ static void a_block_is_read_as_it_was_stored(void **state)
 	arena_fini(&arena);
 }
 
-int main(void)
+TEST_SUITE(test_checkpoint)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_checkpoint_covers_the_blocks_since_the_last),

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define KEYS   7u
 #define EPOCHS 3u
@@ -158,7 +160,7 @@ static void every_byte_of_a_proof_is_verified(void **state)
 	made_free(m);
 }
 
-int main(void)
+TEST_SUITE(test_epoch_proofs)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_epoch_is_proven_by_the_one_before),

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define EPOCH  3u
 
@@ -217,7 +219,7 @@ static void the_certificate_must_have_the_view_of_the_last_header(void **state)
 	made_free(&m);
 }
 
-int main(void)
+TEST_SUITE(test_epoch_seal)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_seal_changed_anywhere_is_refused),

@@ -17,6 +17,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct public_key key_of(uint32_t i)
 {
 	struct public_key key;
@@ -821,7 +823,7 @@ static void a_club_is_in_every_form(void **state)
 	drop(g);
 }
 
-int main(void)
+TEST_SUITE(test_genesis)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_club_is_in_every_form,

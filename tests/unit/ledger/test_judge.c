@@ -14,6 +14,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALIDATORS 4u
 #define BAD	   2u /* the equivocating validator */
 
@@ -296,7 +298,7 @@ static void a_false_vouch_is_malformed_before_its_version(void **state)
 	end_net(&t);
 }
 
-int main(void)
+TEST_SUITE(test_judge)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_kind_of_equivocation_removes_a_validator),

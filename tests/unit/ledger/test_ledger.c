@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static unsigned int seed_of_run(void)
 {
 	const char *given = getenv("BCAI_SEED");
@@ -731,7 +733,7 @@ static void a_genesis_with_time_zero_admits_transactions(void **state)
 	world_free(w);
 }
 
-int main(void)
+TEST_SUITE(test_ledger)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_new_ledger_is_what_its_records_say),

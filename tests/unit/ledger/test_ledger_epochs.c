@@ -12,6 +12,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALIDATORS 4u
 #define NEWCOMER   2000u
 
@@ -200,7 +202,7 @@ static void absent_validators_are_known_after_a_restart(void **state)
 	world_free(w);
 }
 
-int main(void)
+TEST_SUITE(test_ledger_epochs)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_epoch_has_the_validator_set_that_was_named),

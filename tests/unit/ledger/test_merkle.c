@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define LEAVES 70
 
 static struct hash leaf_of(uint32_t i)
@@ -586,7 +588,7 @@ static void payloads_out_of_order_or_too_long_are_refused(void **state)
 	assert_int_equal(payload_read(&r, again, &count, NULL), ERR_TOO_LARGE);
 }
 
-int main(void)
+TEST_SUITE(test_merkle)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_root_is_what_the_definition_says),

@@ -15,6 +15,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALIDATORS 4
 #define TXS	   5
 #define HEADERS	   3
@@ -733,7 +735,7 @@ static void impossible_headers_and_codes_are_refused(void **state)
 	history_free(h);
 }
 
-int main(void)
+TEST_SUITE(test_receipt)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_receipt_proves_what_it_says),

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define CHUNK_BYTES 400u
 #define ROOM	    65536u
 
@@ -275,7 +277,7 @@ static void a_peer_cannot_send_parts_without_end(void **state)
 	free(first);
 }
 
-int main(void)
+TEST_SUITE(test_snapshot)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_record_above_the_cut_is_a_chunk_by_itself),

@@ -18,6 +18,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PAGE_BYTES (1u << 20)
 
 static char *page_of(const char *name)
@@ -236,7 +238,7 @@ static void the_election_vector_is_in_the_specification(void **state)
 	table_expect(&t, "elections");
 }
 
-int main(void)
+TEST_SUITE(test_spec)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

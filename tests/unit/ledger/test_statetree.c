@@ -14,6 +14,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static unsigned int seed_of_run(void)
 {
 	const char *given = getenv("BCAI_SEED");
@@ -715,7 +717,7 @@ what_is_cut_from_between_others_goes_back_to_the_system(void **state)
 	statetree_free(&alone);
 }
 
-int main(void)
+TEST_SUITE(test_statetree)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

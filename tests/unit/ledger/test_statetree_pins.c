@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define GROUPS	6u
 #define MEMBERS 50u
 #define PINS	4u
@@ -254,7 +256,7 @@ static void a_merged_undo_list_gives_the_earlier_records(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_statetree_pins)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_merged_undo_list_gives_the_earlier_records),

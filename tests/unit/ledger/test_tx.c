@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void a_nonce_is_used_once_within_its_window(void **state)
 {
 	struct nonce_window w = {0, 0};
@@ -73,7 +75,7 @@ static void the_window_equals_a_set_of_used_nonces(void **state)
 	assert_true(lowest > 400);
 }
 
-int main(void)
+TEST_SUITE(test_tx)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_nonce_is_used_once_within_its_window),

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct hash GENESIS = {{4, 2}};
 
 static struct secret_key *key, *other_key;
@@ -147,7 +149,7 @@ static void a_transaction_without_an_account_counts_as_forged(void **state)
 	assert_false(vouch_is_refuted_by(tx.raw, &GENESIS));
 }
 
-int main(void)
+TEST_SUITE(test_vouch)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_a_forgery_in_the_batch_refutes_a_vouch),

@@ -10,6 +10,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 struct bench {
 	struct evaluator e;
 	struct readings r;
@@ -207,7 +209,7 @@ static void an_alert_text_shows_the_value_in_its_unit(void **state)
 				    ROWS[i].says);
 }
 
-int main(void)
+TEST_SUITE(test_evaluator)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_condition_must_be_true_without_interruption),

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static bool is_in_table(const char *row)
 {
 	char line[128];
@@ -238,7 +240,7 @@ static void a_label_stays_within_its_quotes(void **state)
 	expect_text(&r, "{network=\"a\\\"} 0\\nb\\\\\"} 1\n");
 }
 
-int main(void)
+TEST_SUITE(test_exposition)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(released_names_keep_their_kind_and_label),

@@ -19,6 +19,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 10000u
 
 static int setup(void **state)
@@ -811,7 +813,7 @@ static void a_validator_is_dialled_where_it_declared_to_be(void **state)
 
 #define NET_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net)
 {
 	const struct CMUnitTest tests[] = {
 		NET_TEST(who_will_validate_is_let_in),

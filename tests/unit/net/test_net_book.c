@@ -15,6 +15,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NOW UINT64_C(1000000000)
 
 static struct hash genesis = {{1, 2, 3}};
@@ -609,7 +611,7 @@ static void a_lookup_ends_found_or_failed(void **state)
 
 #define BOOK_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net_book)
 {
 	const struct CMUnitTest tests[] = {
 		BOOK_TEST(addresses_are_split_and_joined),

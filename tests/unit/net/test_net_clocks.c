@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SECOND UINT64_C(1000000)
 
 /* This node's monotonic clock shows `now_s`. */
@@ -94,7 +96,7 @@ static void pings_are_distrusted_after_a_stall(void **state)
 	assert_false(clock_was_stalled(&n, 147001));
 }
 
-int main(void)
+TEST_SUITE(test_net_clocks)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_offset_is_accurate_to_the_round_trip_time),

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct arena arena;
 
 static int setup(void **state)
@@ -584,7 +586,7 @@ static void a_queue_keeps_its_order_when_it_grows(void **state)
 
 #define WIRE_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net_codec)
 {
 	const struct CMUnitTest tests[] = {
 		WIRE_TEST(a_hello_comes_back),

@@ -14,6 +14,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 10000u
 
 static uint16_t port_of(int fd, int (*get)(int, struct sockaddr *, socklen_t *))
@@ -129,7 +131,7 @@ static void a_peer_is_disconnected_only_for_its_own_faults(void **state)
 	bench_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_net_cut)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(other_sockets_stay_open),

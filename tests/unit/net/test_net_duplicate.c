@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 30000u
 #define PEER	    0u
 #define FIRST	    1u
@@ -525,7 +527,7 @@ announcements_start_again_for_the_next_missing_validator(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net_duplicate)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_first_process_keeps_its_links_and_its_address),

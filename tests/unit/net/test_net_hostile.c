@@ -23,6 +23,8 @@
 #include <zmq.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 10000u
 #define STRANGER    2 /* host 2 is never started: its key is the stranger's */
 
@@ -903,7 +905,7 @@ static void a_private_node_dials_no_discovered_address(void **state)
 
 #define NET_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net_hostile)
 {
 	const struct CMUnitTest tests[] = {
 		NET_TEST(a_client_with_manners_is_let_in),

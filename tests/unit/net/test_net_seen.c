@@ -17,6 +17,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 10000u
 
 static int setup(void **state)
@@ -199,7 +201,7 @@ static void an_unreachable_validator_warns_about_its_address(void **state)
 
 #define SEEN_TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
-int main(void)
+TEST_SUITE(test_net_seen)
 {
 	const struct CMUnitTest tests[] = {
 		SEEN_TEST(validators_on_wildcard_addresses_find_each_other),

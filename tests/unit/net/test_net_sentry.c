@@ -13,6 +13,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATIENCE_MS 60000u
 #define LARGE_COUNT 8u
 
@@ -561,7 +563,7 @@ static void random_tunnel_messages_leave_the_validator_reachable(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_net_sentry)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_largest_messages_pass_each_sentry_once),

@@ -7,6 +7,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define LARGE  (ALLOWANCE_BYTES / 4)
 #define BALLOT 160u
 #define DAY_S  86400u
@@ -95,7 +97,7 @@ static void an_entry_is_freed_when_it_has_recovered(void **state)
 	assert_int_equal(allowances_count(&all), 0);
 }
 
-int main(void)
+TEST_SUITE(test_allowance)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(bytes_with_effect_are_released),

@@ -7,6 +7,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNT 4u
 #define ALL   0x0fu
 
@@ -277,7 +279,7 @@ static void a_newcomer_counts_if_it_is_in_sync(void **state)
 	assert_int_equal(assessment_of_newcomer(peer, 9), ABSENCE_SYNCING);
 }
 
-int main(void)
+TEST_SUITE(test_assessment)
 {
 #define TEST(name) cmocka_unit_test_setup(name, be_well)
 	const struct CMUnitTest tests[] = {

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t ALONE[] = {1};
 
 static bool is_stored(struct scene *s, void *key)
@@ -291,7 +293,7 @@ static void too_many_headers_for_a_receipt_are_detected(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_block_range)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_change_to_any_byte_is_detected),

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t ONE_EACH[] = {1, 1, 1, 1};
 
 static struct public_key key_of(unsigned int i)
@@ -263,7 +265,7 @@ static void who_has_pruned_a_block_is_not_asked_for_it(void **state)
 	claims_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_claims)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(one_of_four_is_not_believed_two_are),

@@ -23,6 +23,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define ME     3u
 #define NEW    4u /* replaces validator 0 from the next epoch on */
@@ -832,7 +834,7 @@ static void a_network_continues_after_an_epoch_change(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_epoch)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_header_names_the_set_that_the_state_names),

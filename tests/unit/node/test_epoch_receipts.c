@@ -11,6 +11,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define EPOCHS 3u
 
 static const uint64_t ALONE[] = {1};
@@ -136,7 +138,7 @@ static void each_epoch_can_be_proven(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_epoch_receipts)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_epoch_can_be_proven),

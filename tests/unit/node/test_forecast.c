@@ -9,6 +9,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void the_retention_clock_does_not_jump(void **state)
 {
 	(void)state;
@@ -100,7 +102,7 @@ static void a_week_of_samples_is_kept_and_no_future_ones(void **state)
 	assert_int_equal(g.count, 2);
 }
 
-int main(void)
+TEST_SUITE(test_forecast)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_retention_clock_does_not_jump),

@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS	 4u
 #define OBSERVER VOTERS
 
@@ -614,7 +616,7 @@ static void one_validator_cannot_cause_the_advice_to_wipe(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_forward)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -18,6 +18,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t ALONE[] = {1};
 static const uint64_t FOUR[] = {1, 1, 1, 1};
 
@@ -383,7 +385,7 @@ static void only_halts_of_the_last_hour_are_counted(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_health)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_validator_that_signs_is_healthy),

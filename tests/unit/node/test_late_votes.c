@@ -9,6 +9,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Three of the others are a quorum. */
 #define VOTERS 5u
 #define LATE   0u
@@ -163,7 +165,7 @@ static void a_late_vote_is_returned_in_recovery(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_late_votes)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_vote_after_its_quorum_is_not_verified),

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define GRACE_MS 100u
 
 /* Play one view per letter. The validator: v votes, l votes too late, o votes
@@ -215,7 +217,7 @@ static void the_margin_applies_to_any_choice_of_failures(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_missed_blocks)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(blocks_are_classified_by_the_validators_votes),

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define ME     3u
 
@@ -107,7 +109,7 @@ static void no_vote_is_due_from_a_validator_that_syncs(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_monitor)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(leaders_that_fail_together_are_not_blamed),

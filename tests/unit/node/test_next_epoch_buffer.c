@@ -7,6 +7,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SENDERS 4u
 
 static uint8_t body[NEXT_EPOCH_BUFFER_BYTES_MAX + 1];
@@ -95,7 +97,7 @@ static void the_total_size_is_bounded(void **state)
 	next_epoch_buffer_forget(&e);
 }
 
-int main(void)
+TEST_SUITE(test_next_epoch_buffer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(messages_are_delivered_once_in_arrival_order),

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NOW    UINT64_C(1800000000000)
 #define REPEAT 60000u
 
@@ -331,7 +333,7 @@ static void other_parameters_of_a_url_are_kept(void **state)
 	alert_request_fini(&r);
 }
 
-int main(void)
+TEST_SUITE(test_notify)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_rule_is_repeated_and_cleared_once),

@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Block 1 has batches of four origins, is proposed at 1000 and is finalised
  * after the given time. */
 static struct pacing after_one(bool is_near, uint64_t took_ms)
@@ -178,7 +180,7 @@ static void the_loop_verifies_small_jobs_and_lanes_alternate(void **state)
 	ev_loop_destroy(loop);
 }
 
-int main(void)
+TEST_SUITE(test_pacing)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_lone_vote_waits_for_nothing),

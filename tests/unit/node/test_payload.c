@@ -12,6 +12,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define ME     3u
 
@@ -237,7 +239,7 @@ static void an_own_block_without_its_payload_is_tolerated(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_payload)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_missing_batch_is_requested_from_every_peer),

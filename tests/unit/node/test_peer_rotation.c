@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNT	3u
 #define FAST_MS 100u
 
@@ -90,7 +92,7 @@ static void warnings_are_limited_across_items(void **state)
 	assert_true(peer_rotation_should_warn(&r, 61000));
 }
 
-int main(void)
+TEST_SUITE(test_peer_rotation)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_peer_is_tried_once_for_an_item),

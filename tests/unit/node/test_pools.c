@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VALIDATORS 2u
 
 struct world {
@@ -768,7 +770,7 @@ static void every_bit_of_a_batchs_name_is_in_its_key(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_pools)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_batch_its_origin_did_not_sign_is_forgotten),

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct public_key key_of(unsigned int i)
 {
 	struct public_key key;
@@ -123,7 +125,7 @@ static void only_who_is_idle_for_a_second_is_forgotten(void **state)
 	quotas_fini(&q);
 }
 
-int main(void)
+TEST_SUITE(test_quota)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

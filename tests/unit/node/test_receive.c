@@ -16,6 +16,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define LIAR   0u
 #define ME     3u
@@ -621,7 +623,7 @@ static void nonsensical_values_are_refused_without_a_crash(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_receive)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(forged_votes_end_no_view),

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t FOUR[] = {1, 1, 1, 1};
 
 /* The last message of one kind that validator 1 received. */
@@ -174,7 +176,7 @@ static void only_a_live_process_with_the_key_stops_another(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_sign_recovery)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_recovery_request_gets_a_response),

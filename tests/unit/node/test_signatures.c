@@ -11,6 +11,8 @@
 #include <stdarg.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define ME     3u
 /* Release 0.1.0 relied on vouches for batches of this size. */
@@ -307,7 +309,7 @@ static void batches_of_one_origin_stay_in_order(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_signatures)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(vouches_do_not_replace_verification),

@@ -20,6 +20,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS	 4u
 #define OBSERVER VOTERS
 
@@ -771,7 +773,7 @@ static void a_replayed_certificate_does_not_stop_a_quorum(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_sync)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_invalid_response_is_not_imported),

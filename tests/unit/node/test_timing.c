@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void every_time_of_the_genesis_is_used(void **state)
 {
 	struct network_params p;
@@ -42,7 +44,7 @@ static void a_bound_below_what_it_bounds_is_raised(void **state)
 	assert_int_equal(c.delta_max_ms, 200);
 }
 
-int main(void)
+TEST_SUITE(test_timing)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(every_time_of_the_genesis_is_used),

@@ -12,6 +12,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PROPOSAL 7U
 
 static char keys[64];
@@ -295,7 +297,7 @@ static void only_a_later_block_of_its_network_orphans_a_seed(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_trustee_task)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_commit_is_repeated_from_its_private_file),

@@ -18,6 +18,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ANSWERS_MAX 1024u
 #define WORKERS_MAX (1024u * 1024u)
 
@@ -921,7 +923,7 @@ static void accepted_automatic_kinds_use_the_allowance(void **state)
 	assert_in_range(passed, 1950, 2050);
 }
 
-int main(void)
+TEST_SUITE(test_txpool)
 {
 	const struct CMUnitTest tests[] = {
 		POOL_TEST(a_used_nonce_is_answered_without_sealing),

@@ -7,6 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define MINUTE UINT64_C(60000)
 
 static void it_presses_more_as_the_height_comes_nearer(void **state)
@@ -71,7 +73,7 @@ static void what_is_new_is_said_at_once(void **state)
 	assert_false(urgency_tell(&told, 3, URGENCY_NEAR, 8));
 }
 
-int main(void)
+TEST_SUITE(test_urgency)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_presses_more_as_the_height_comes_nearer),

@@ -15,6 +15,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define VOTERS 4u
 #define ME     3u
 
@@ -390,7 +392,7 @@ static void no_voter_can_make_a_torn_record_look_corrupt(void **state)
 	scene_free(s);
 }
 
-int main(void)
+TEST_SUITE(test_writeahead)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -9,6 +9,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err decode_as_9(struct bytes raw)
 {
 	struct tx tx;
@@ -157,7 +159,7 @@ static void each_step_of_a_trustee_has_its_sizes(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_codec_hidden)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_privacy_mode_needs_version_10),

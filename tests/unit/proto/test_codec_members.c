@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define ONE "0101010101010101010101010101010101010101010101010101010101010101"
 #define TWO "0202020202020202020202020202020202020202020202020202020202020202"
 
@@ -186,7 +188,7 @@ static void only_a_long_description_makes_a_transaction_large(void **state)
 	assert_int_equal(decode(&tx, loose(&pb)), ERR_TOO_LARGE);
 }
 
-int main(void)
+TEST_SUITE(test_codec_members)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(

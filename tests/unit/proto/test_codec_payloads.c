@@ -15,6 +15,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void a_delegation_says_what_its_kind_needs(void **state)
 {
 	static const struct {
@@ -645,7 +647,7 @@ static void a_full_arena_stops_actions_too(void **state)
 	assert_true(decoded && signed_it);
 }
 
-int main(void)
+TEST_SUITE(test_codec_payloads)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_delegation_says_what_its_kind_needs),

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct ballot THREE[3] = {
 	{.proposal = 1, .choice = CHOICE_FOR},
 	{.proposal = 300, .choice = CHOICE_AGAINST},
@@ -960,7 +962,7 @@ static void a_body_names_its_signer(void **state)
 						" which is no body at all")));
 }
 
-int main(void)
+TEST_SUITE(test_codec_tx)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_is_signed_is_decoded_again),

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define B32 "0101010101010101010101010101010101010101010101010101010101010101"
 #define Z32 "0000000000000000000000000000000000000000000000000000000000000000"
 
@@ -170,7 +172,7 @@ static void payload_sizes_are_bounded(void **state)
 	assert_int_equal(codec_tx_check_payload(&p, NULL), ERR_TOO_LARGE);
 }
 
-int main(void)
+TEST_SUITE(test_codec_validators)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_payload_has_one_encoding),

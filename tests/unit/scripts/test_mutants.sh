@@ -32,9 +32,9 @@ mutants() {
 	(cd "$tree" && scripts/mutants "$@") >"$work/out" 2>&1
 }
 
-mkdir -p "$TMPDIR" "$tree/scripts" "$tree/src"
+mkdir -p "$TMPDIR" "$tree/scripts" "$tree/src/vote"
 cp "$scripts/mutants" "$tree/scripts"
-cat >"$tree/src/rule.c" <<'C'
+cat >"$tree/src/vote/rule.c" <<'C'
 #define HALF(x) ((x) / 2)
 static const int table[] = {1 + 1};
 int may_pass(int votes, int vetoes);
@@ -47,7 +47,7 @@ int may_pass(int votes, int vetoes)
 	return 1;
 }
 C
-cat >"$tree/src/odd.c" <<'C'
+cat >"$tree/src/vote/odd.c" <<'C'
 int is_odd(int number);
 int is_odd(int number)
 {
@@ -68,16 +68,16 @@ cat >"$tree/configure" <<'SH'
 #!/bin/sh
 cat >Makefile <<'MAKE'
 srcdir = ..
-test_rule: librule.a ../src/test_rule.c
-	cc -o test_rule ../src/test_rule.c librule.a
+tests/unit/vote/test_rule: librule.a ../src/test_rule.c
+	mkdir -p $(@D) && cc -o $@ ../src/test_rule.c librule.a
 librule.a: src/rule.o src/odd.o
 	ar cr librule.a src/rule.o src/odd.o
-src/rule.o: ../src/rule.c
-	mkdir -p src && cc -c -o src/rule.o ../src/rule.c
-src/odd.o: ../src/odd.c
-	mkdir -p src && cc -c -o src/odd.o ../src/odd.c
+src/rule.o: ../src/vote/rule.c
+	mkdir -p src && cc -c -o src/rule.o ../src/vote/rule.c
+src/odd.o: ../src/vote/odd.c
+	mkdir -p src && cc -c -o src/odd.o ../src/vote/odd.c
 print-tests:
-	@echo test_rule
+	@echo tests/unit/vote/test_rule
 MAKE
 SH
 chmod +x "$tree/configure"
@@ -86,35 +86,35 @@ git -C "$tree" init -q && git -C "$tree" add -A &&
 		commit -qm first
 cp -r "$tree" "$work/before"
 
-mutants --list src/rule.c && [ "$(cat "$work/out")" = \
-"src/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> false])
-src/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> true])
-src/rule.c:7: if (votes [<= -> >] table[0] ||
-src/rule.c:7: if (votes [<= -> <] table[0] ||
-src/rule.c:7: if (votes <= table[0] [|| -> &&]
-src/rule.c:7: if ([votes <= table[0] -> false] ||
-src/rule.c:8: [vetoes > 0 -> false])
-src/rule.c:8: vetoes [> -> <=] 0)
-src/rule.c:8: vetoes [> -> >=] 0)
-src/rule.c:8: vetoes > [0 -> 1])" ]
+mutants --list src/vote/rule.c && [ "$(cat "$work/out")" = \
+"src/vote/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> false])
+src/vote/rule.c:7: if ([votes <= table[0] || vetoes > 0 -> true])
+src/vote/rule.c:7: if (votes [<= -> >] table[0] ||
+src/vote/rule.c:7: if (votes [<= -> <] table[0] ||
+src/vote/rule.c:7: if (votes <= table[0] [|| -> &&]
+src/vote/rule.c:7: if ([votes <= table[0] -> false] ||
+src/vote/rule.c:8: [vetoes > 0 -> false])
+src/vote/rule.c:8: vetoes [> -> <=] 0)
+src/vote/rule.c:8: vetoes [> -> >=] 0)
+src/vote/rule.c:8: vetoes > [0 -> 1])" ]
 result $? "only code inside functions is mutated"
 
-mutants --jobs 1 src/odd.c src/rule.c &&
+mutants --jobs 1 src/vote/odd.c src/vote/rule.c &&
 	grep -q '^13 of 13 mutants .*: 11 detected, 2 survived, 0' "$work/out" && [ "$(grep -c '^src' "$work/out")" = 2 ] &&
-	grep -qF 'src/rule.c:8: [vetoes > 0 -> false])' "$work/out" &&
-	grep -qF 'src/rule.c:8: vetoes > [0 -> 1])' "$work/out"
+	grep -qF 'src/vote/rule.c:8: [vetoes > 0 -> false])' "$work/out" &&
+	grep -qF 'src/vote/rule.c:8: vetoes > [0 -> 1])' "$work/out"
 result $? "exactly the surviving mutants are listed"
 
 [ -z "$(ls "$TMPDIR")" ] && diff -r "$tree" "$work/before" >"$work/out"
 result $? "the project is unchanged and the copies are removed"
 
-sed -i 's/vetoes > 0)/vetoes > 5)/' "$tree/src/rule.c"
-mutants --list && [ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
+sed -i 's/vetoes > 0)/vetoes > 5)/' "$tree/src/vote/rule.c"
+mutants --list && [ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/vote/rule.c:8 ]
 result $? "without a file, the changed lines are mutated"
 
-! mutants --list --base HEAD src/odd.c && mutants --list --base HEAD \
-	src/odd.c src/rule.c:1-8 &&
-	[ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/rule.c:8 ]
+! mutants --list --base HEAD src/vote/odd.c && mutants --list --base HEAD \
+	src/vote/odd.c src/vote/rule.c:1-8 &&
+	[ "$(cut -d: -f1,2 "$work/out" | sort -u)" = src/vote/rule.c:8 ]
 result $? "with a file and a revision, only changed lines of that file are mutated"
 
 mutants --list --count 3 && cp "$work/out" "$work/first" &&
@@ -140,7 +140,7 @@ int main(void)
 	return pause();
 }
 C
-(cd "$tree" && exec scripts/mutants --jobs 1 src/rule.c) >"$work/out" 2>&1 &
+(cd "$tree" && exec scripts/mutants --jobs 1 src/vote/rule.c) >"$work/out" 2>&1 &
 process=$!
 while [ ! -e "$work/waits" ] && kill -0 $process 2>/dev/null; do
 	sleep 0.1

@@ -13,6 +13,8 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct hash GENESIS = {{7}};
 
 /* A founder that has named two successor sets: [0] legitimately, and [1] after
@@ -133,7 +135,7 @@ static void a_real_checkpoint_does_not_validate_a_forged_history(void **state)
 	assert_false(epoch_chain_is_in_state(&w->lines[1], &shown));
 }
 
-int main(void)
+TEST_SUITE(test_join_epoch_proofs)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_epoch_has_no_checkpoint_after_its_end),

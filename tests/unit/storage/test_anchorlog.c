@@ -9,6 +9,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PATH "test-anchors.log"
 
 static const struct hash GENESIS = {{7}};
@@ -92,7 +94,7 @@ static void other_words_are_no_anchor(void **state)
 	assert_false(anchorlog_read(&e, "x"));
 }
 
-int main(void)
+TEST_SUITE(test_anchorlog)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(anchors_are_read_as_they_were_written),

@@ -11,6 +11,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct export_file SAMPLE = {
 	.is = {{{1, 2, 3}}, {{4, 5, 6}}},
 	.part = {
@@ -140,7 +142,7 @@ static void a_file_without_a_key_is_refused(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_exportfile)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_export_is_read_back_unchanged),

@@ -17,6 +17,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define HEADER 80u
 #define HEAD   8u
 
@@ -652,7 +654,7 @@ static void a_full_disk_stays_an_error_and_leaves_whole_records(void **state)
 
 #define IN_FOLDER(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_signlog)
 {
 	const struct CMUnitTest tests[] = {
 		IN_FOLDER(what_was_appended_is_read_back_in_order),

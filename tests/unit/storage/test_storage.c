@@ -23,6 +23,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static char folder[64];
 static char db_path[FILE_PATH_BYTES];
 static const struct bytes NONE = {NULL, 0};
@@ -856,7 +858,7 @@ static void a_copy_changes_nothing_in_the_original(void **state)
 	run_in_folder("diff -r before db");
 }
 
-int main(void)
+TEST_SUITE(test_storage)
 {
 	const struct CMUnitTest tests[] = {
 		IN_FOLDER(leveldb_gets_puts_and_scans_in_order),

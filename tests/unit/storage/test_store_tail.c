@@ -17,6 +17,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SECTOR	     512u
 #define BLOCK	     32768u
 #define SMALL	     10u /* writes, each synced */
@@ -426,7 +428,7 @@ static void a_slow_copy_is_an_earlier_state_or_refused(void **state)
 	assert_true(opened > 4 && refused > 4);
 }
 
-int main(void)
+TEST_SUITE(test_store_tail)
 {
 #define ON_FILES(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 	const struct CMUnitTest tests[] = {

@@ -22,6 +22,8 @@
 #include <unistd.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const struct signlog_identity ME = {{{1}}, {{2}}};
 static char folder[64];
 static char db_path[FILE_PATH_BYTES];
@@ -726,7 +728,7 @@ static void a_full_disk_stops_acknowledging_and_loses_nothing(void **state)
 
 #define IN_FOLDER(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
-int main(void)
+TEST_SUITE(test_writer)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_waits_is_written_as_one_group),

@@ -1,6 +1,6 @@
 /* Selection of cmocka cases by name, linked into every unit test program:
  *
- *     CMOCKA_TEST_FILTER='a_vote_*' ./test_governance_tally
+ *     CMOCKA_TEST_FILTER='a_vote_*' tests/unit/governance/test_governance_cast
  *
  * Later releases of cmocka read this variable themselves. */
 #include <setjmp.h>

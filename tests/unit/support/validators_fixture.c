@@ -10,7 +10,7 @@
 
 #define FIRST 1000u /* of the validators' keys */
 
-struct public_key key_of(uint32_t validator)
+struct public_key validator_key_of(uint32_t validator)
 {
 	struct public_key key;
 
@@ -23,7 +23,7 @@ void net_init(struct net *t, uint32_t validators, uint32_t protocol)
 	memset(t, 0, sizeof(*t));
 	gov_init_five(&t->n);
 	for (uint32_t i = 0; i < validators; i++) {
-		struct public_key key = key_of(i);
+		struct public_key key = validator_key_of(i);
 
 		assert_int_equal(
 			governance_add_validator(t->n.g, &key, 100, NULL),
@@ -67,7 +67,8 @@ enum err net_try_weigh(struct net *t, uint32_t validator, uint64_t weight)
 {
 	const struct action action = {
 		.kind = ACTION_VALIDATORS,
-		.validators = {.key = key_of(validator), .weight = weight},
+		.validators = {.key = validator_key_of(validator),
+			       .weight = weight},
 	};
 	const struct action_list one = {&action, 1};
 	const struct execution x = {
@@ -94,7 +95,7 @@ void net_decide(struct net *t, uint32_t validator, uint64_t weight)
 uint64_t next_weight(const struct net *t, uint32_t validator)
 {
 	const struct validator_set *next = governance_next_validators(t->n.g);
-	struct public_key key = key_of(validator);
+	struct public_key key = validator_key_of(validator);
 	uint32_t at = next ? validator_set_find(next, &key) : 0;
 
 	return next && at < next->count ? next->list[at].weight : 0;

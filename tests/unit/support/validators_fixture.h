@@ -14,7 +14,7 @@ struct net {
 	uint32_t epoch; /* of the last block */
 };
 
-struct public_key key_of(uint32_t validator);
+struct public_key validator_key_of(uint32_t validator);
 /* Each validator has weight 100. */
 void net_init(struct net *t, uint32_t validators, uint32_t protocol);
 void net_fini(struct net *t);

@@ -12,6 +12,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t FOUR[] = {1, 1, 1, 1};
 
 /* ---- What proposals may do there ---- */
@@ -870,7 +872,7 @@ static void a_restart_in_the_middle_is_none(void **state)
 	chain_fini(&b);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_proposal_acts_on_one_open_chain_or_here),

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* ---- Anchors ---- */
 
 static void checkpoint(struct test_chain *c)
@@ -302,7 +304,7 @@ static void a_payload_says_how_it_ended(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_anchors)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

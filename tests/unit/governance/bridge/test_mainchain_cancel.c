@@ -14,6 +14,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static void start(struct test_chain *c, uint32_t protocol)
 {
 	chain_init_open(c, NULL);
@@ -750,7 +752,7 @@ static void binding_another_network_is_not_admitted_or_signed(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_cancel)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

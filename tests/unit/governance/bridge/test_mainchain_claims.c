@@ -11,6 +11,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static const struct chain_state *main_chain(const struct test_chain *c)
@@ -435,7 +437,7 @@ static void a_claim_that_is_missing_or_too_large_is_corrupt(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_claims)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(unbacked_stake_cannot_take_a_deposit),

@@ -11,6 +11,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static const struct chain_state *main_chain(const struct test_chain *c)
@@ -343,7 +345,7 @@ static void attestations_must_agree_on_the_binding(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_closing)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_vault_is_paid_out_last_and_claims_survive),

@@ -9,6 +9,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static uint64_t batches(const struct test_chain *c)
@@ -150,7 +152,7 @@ static void refunds_share_the_rounds(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_costs)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(traffic_does_not_shorten_the_anchor_interval),

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 static const uint64_t FOUR[] = {1, 1, 1, 1};
 
 /* ---- Links ---- */
@@ -625,7 +627,7 @@ static void every_chain_follows(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_members)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_address_has_one_account_that_it_signed_for),

@@ -10,6 +10,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static uint64_t batches(const struct test_chain *c)
@@ -297,7 +299,7 @@ static void only_a_payment_is_replaced_after_a_later_decision(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_postponing)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_postponed_decision_outlasts_its_deadline),

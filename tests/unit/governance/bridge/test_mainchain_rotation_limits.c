@@ -9,6 +9,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 #define LIMITED	  PROTOCOL_ROTATION_LIMITS
@@ -204,7 +206,7 @@ static void a_node_key_is_replaced_once_in_30_days(void **state)
 	secret_key_free(&owner);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_rotation_limits)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(

@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static const struct chain_state *main_chain(const struct test_chain *c)
@@ -324,7 +326,7 @@ static void a_declaration_makes_the_next_set_ready(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_safety)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(payments_that_would_be_lost_are_refused),

@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Of what is on its way out, what was an account's, and the rest. */
 static uint64_t leaving(const struct test_chain *c, bool of_accounts)
 {
@@ -460,7 +462,7 @@ static void where_heads_count_a_deposit_goes_back(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_stake)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(where_heads_count_a_deposit_goes_back),

@@ -13,6 +13,8 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OK(call) assert_int_equal(call, ERR_OK)
 
 static const struct chain_state *main_chain(const struct test_chain *c)
@@ -223,7 +225,7 @@ static void reloading_never_changes_the_result(void **state)
 	assert_true(outcomes[CHAIN_ABANDONED] > 0 && outcomes[CHAIN_LOST] > 0);
 }
 
-int main(void)
+TEST_SUITE(test_mainchain_walk)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reloading_never_changes_the_result),

@@ -12,6 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define OPTIONS	   5U
 #define SLOW	   UINT64_C(1024)
 #define FAST	   (UINT64_C(1) << 19)
@@ -445,7 +447,7 @@ static void damaged_records_are_refused(void **state)
 
 #define CLOSING(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_election_count)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(delegation_with_override_equals_a_naive_count),

@@ -5,6 +5,7 @@
 #include "proto/codec_tx.h"
 #include "tests/unit/support/action_samples.h"
 #include "tests/unit/support/definition_fixture.h"
+#include "tests/unit/support/suite.h"
 
 #define TEXT(literal)                                                          \
 	((struct bytes){(const uint8_t *)(literal), sizeof(literal) - 1})
@@ -323,7 +324,7 @@ static void a_corrupt_summary_is_refused(void **state)
 	}
 }
 
-int main(void)
+TEST_SUITE(test_election_definition)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_corrupt_summary_is_refused),

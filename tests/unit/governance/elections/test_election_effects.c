@@ -2,6 +2,7 @@
  * every block to a reloaded state. SPEC elections 1.3 to 1.5. */
 #include "tests/unit/support/definition_fixture.h"
 #include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/suite.h"
 
 #define CANDIDATE  4U /* the first of four */
 #define COUNCILLOR 3U
@@ -257,7 +258,7 @@ static void the_winners_awards_stay_within_the_cap(void **state)
 		POINT + 30 * (cap / 40));
 }
 
-int main(void)
+TEST_SUITE(test_election_effects)
 {
 	const struct CMUnitTest tests[] = {
 		HEADS_IN(9, only_consenting_candidates_are_seated),

@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define SEEDS	  4000U
 #define VOTERS	  20U
 #define OPTIONS	  14U
@@ -267,7 +269,7 @@ static void the_number_of_counts_is_limited(void **state)
 	assert_int_equal(won.shortfalls.reason[11], SHORTFALL_RECOUNTS);
 }
 
-int main(void)
+TEST_SUITE(test_election_minority)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_minority_gains_no_more_than_the_rules_allow),

@@ -5,6 +5,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 /* Project i pays the address whose last byte is i. */
 static enum err propose_budget(struct test_chain *c, uint64_t chain,
 			       uint32_t *number)
@@ -246,7 +248,7 @@ static void separate_payments_cannot_be_vetoed(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_election_payments)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_winners_share_the_gas_of_one_chain_batch),

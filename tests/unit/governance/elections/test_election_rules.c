@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 static void set(const char *key, uint64_t value)
 {
 	assert_int_equal(genesis_param_set(&club->genesis, key, value, NULL),
@@ -170,7 +172,7 @@ static void elections_begin_with_the_upgrade(void **state)
 
 #define CLOSING(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_election_rules)
 {
 	const struct CMUnitTest tests[] = {
 		CLOSING(opponents_do_not_complete_the_quorum),

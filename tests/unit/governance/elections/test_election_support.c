@@ -3,6 +3,7 @@
 #include "governance/elections/progress.h"
 #include "tests/unit/support/definition_fixture.h"
 #include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/suite.h"
 
 static void start(uint32_t protocol)
 {
@@ -248,7 +249,7 @@ static void the_version_at_the_end_of_voting_applies(void **state)
 
 #define CLOSING(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_election_support)
 {
 	const struct CMUnitTest tests[] = {
 		CLOSING(an_option_with_actions_passes_its_own_tally),

@@ -16,6 +16,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 /* ---- Networks ---- */
 
 static int with_tokens(void **state)
@@ -1378,7 +1380,7 @@ static void faults_and_events_have_names(void **state)
 	cmocka_unit_test_setup_teardown(test, with_tokens, club_close)
 #define WITH_OWN_PLAN(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_sealed_votes)
 {
 	const struct CMUnitTest tests[] = {
 		WITH_OWN_PLAN(a_sealed_motion_equals_its_public_twin),

@@ -15,6 +15,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define TURN_MS (ROUND_MS + 2000U) /* of a first turn with one part */
 #define STEPS	6U		   /* with 3 of 4 trustees */
 
@@ -1102,7 +1104,7 @@ static void a_retired_part_is_verified_by_its_hash(void **state)
 	cmocka_unit_test_setup_teardown(test, with_members, club_close)
 #define WITH_OWN_PLAN(test) cmocka_unit_test_teardown(test, club_close)
 
-int main(void)
+TEST_SUITE(test_secret_votes)
 {
 	const struct CMUnitTest tests[] = {
 		WITH_MEMBERS(a_motion_is_counted_without_its_voters),

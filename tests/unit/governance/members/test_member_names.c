@@ -10,6 +10,8 @@
 #include <string.h>
 #include <utf8proc.h>
 
+#include "tests/unit/support/suite.h"
+
 /* The digest was computed with Python's unicodedata, from SPEC members 2.2. A
  * utf8proc that fails this test would make its node diverge from the network.
  * The marks around each code point make the result depend on its combining
@@ -159,7 +161,7 @@ static void a_label_replaces_control_characters_with_spaces(void **state)
 	assert_label("w\xc2\x85x\xe2\x80\xa8y\xffz", "w x y z (d4bb92…bd65)");
 }
 
-int main(void)
+TEST_SUITE(test_member_names)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_fold_of_every_code_point_is_pinned),

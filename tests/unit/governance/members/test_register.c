@@ -2,6 +2,7 @@
  * appeals. */
 #include "governance/detectors/detect.h"
 #include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/suite.h"
 
 static uint32_t voters(void)
 {
@@ -443,7 +444,7 @@ static void the_last_member_cannot_be_removed(void **state)
 	assert_gets(1, exclude(50), ERR_UNKNOWN_ACCOUNT);
 }
 
-int main(void)
+TEST_SUITE(test_register)
 {
 	const struct CMUnitTest tests[] = {
 		HEADS(an_act_needs_its_threshold_of_registrars),

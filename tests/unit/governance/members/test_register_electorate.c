@@ -3,6 +3,7 @@
 #include "governance/detectors/detect.h"
 #include "governance/query/voter_power.h"
 #include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/suite.h"
 
 #define PROBATION_MS (30 * MS_DAY)
 
@@ -419,7 +420,7 @@ static void own_key_changes_give_no_further_places_in_the_queue(void **state)
 	assert_gets(5, appeal(LIMIT_RESERVED_VOTES + 1), ERR_KEY_REPLACED);
 }
 
-int main(void)
+TEST_SUITE(test_register_electorate)
 {
 	const struct CMUnitTest tests[] = {
 		HEADS_IN(

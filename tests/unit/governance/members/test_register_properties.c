@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define FIRST_KEY    2000 /* of those that are not in the genesis */
 #define PEOPLE_MAX   64
 #define VOTES_MAX    256
@@ -653,7 +655,7 @@ static void a_majority_that_appeals_keeps_its_votes(void **state)
 	run_seeds(run_attack, 12);
 }
 
-int main(void)
+TEST_SUITE(test_register_properties)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_teardown(every_vote_counts_each_person_once,

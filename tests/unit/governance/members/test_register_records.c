@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define PEOPLE 40
 #define BLOCKS 150
 
@@ -373,7 +375,7 @@ static void impossible_times_of_an_account_are_refused(void **state)
 			 ERR_DATA_DAMAGED);
 }
 
-int main(void)
+TEST_SUITE(test_register_records)
 {
 	const struct CMUnitTest tests[] = {
 		HEADS(a_reloaded_one_member_one_vote_club_stays_equal),

@@ -4,6 +4,7 @@
  * Member 4 is the owner whose key was stolen, and NEW is the owner's new key.
  * Members 5 and 6 are the owner's guardians, and 7 and 8 help the thief. */
 #include "tests/unit/support/members_fixture.h"
+#include "tests/unit/support/suite.h"
 
 #define NEW    204
 #define THIEFS 304 /* a key that only the thief has */
@@ -414,7 +415,7 @@ static void a_replacement_from_before_the_upgrade_moves_no_seat(void **state)
 	assert_true(governance_is_registrar(gov(), 2));
 }
 
-int main(void)
+TEST_SUITE(test_register_recovery)
 {
 	const struct CMUnitTest tests[] = {
 		TOKENS_IN(8, before_version_9_a_transfer_makes_an_act_fail),

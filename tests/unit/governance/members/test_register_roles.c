@@ -8,6 +8,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define COUNCILLOR 3
 #define NEW	   203
 
@@ -308,7 +310,7 @@ static void test_damaged_minutes_are_refused(void **state)
 
 #define BOTH(test) HEADS_IN(9, test), HEADS_IN(10, test)
 
-int main(void)
+TEST_SUITE(test_register_roles)
 {
 	const struct CMUnitTest tests[] = {
 		BOTH(test_votes_do_not_pass_through_a_former_member),

@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 static struct payload dated(uint64_t starts_in_ms, uint64_t ends_in_ms)
 {
 	struct payload p = submit();
@@ -330,7 +332,7 @@ static void the_names_of_an_old_genesis_survive_the_upgrade(void **state)
 	assert_string_equal(governance_name(gov(), 7), "member-7");
 }
 
-int main(void)
+TEST_SUITE(test_register_votes)
 {
 	const struct CMUnitTest tests[] = {
 		HEADS(a_ballot_names_the_id_of_its_proposal),

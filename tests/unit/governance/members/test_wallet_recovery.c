@@ -5,6 +5,7 @@
 
 #include "governance/members/key_limits.h"
 #include "governance/members/wallets.h"
+#include "tests/unit/support/suite.h"
 
 #define NEW    204
 #define WALLET 44
@@ -203,7 +204,7 @@ static void recovery_continues_at_a_limited_rate(void **state)
 	carry_through(replace(key, 104));
 }
 
-int main(void)
+TEST_SUITE(test_wallet_recovery)
 {
 	const struct CMUnitTest tests[] = {
 		TOKENS_IN(8, an_earlier_link_gives_no_authority),

@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/unit/support/suite.h"
+
 #define YEAR_MS (300 * MS_DAY) /* shorter than the fixture's halt */
 #define NOBODY	UINT32_MAX
 
@@ -631,7 +633,7 @@ static void a_halt_extends_nominations(void **state)
 
 #define WITH_BOARD(test) CLUB_TEST(10, test, with_board)
 
-int main(void)
+TEST_SUITE(test_offices)
 {
 	const struct CMUnitTest tests[] = {
 		WITH_BOARD(terms_are_staggered_and_keep_their_rhythm),

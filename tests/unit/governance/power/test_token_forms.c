@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "tests/unit/support/suite.h"
+
 static enum err check_genesis(void)
 {
 	return genesis_check(&net->genesis, NULL);
@@ -299,7 +301,7 @@ static void test_transactions_decode_from_version_10_on(void **state)
 #define TEST(name)                                                             \
 	cmocka_unit_test_setup_teardown(name, network_plan, network_free)
 
-int main(void)
+TEST_SUITE(test_token_forms)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_the_genesis_head_names_the_token),

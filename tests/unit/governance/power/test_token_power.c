@@ -8,6 +8,8 @@
 
 #include <stdlib.h>
 
+#include "tests/unit/support/suite.h"
+
 #define NONE	  UINT64_MAX
 #define MINUTE_MS (60 * MS_SECOND)
 
@@ -1112,7 +1114,7 @@ static void test_damaged_records_are_refused(void **state)
 #define TEST(name)                                                             \
 	cmocka_unit_test_setup_teardown(name, network_plan, network_free)
 
-int main(void)
+TEST_SUITE(test_token_power)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(test_the_first_candidate_with_a_quorum_is_the_reading),
