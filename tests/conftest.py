@@ -105,7 +105,8 @@ def pytest_runtest_makereport(item):
     report = (yield).get_result()
     if report.failed:
         item.stash[FAILED] = True
-    if report.skipped and item.config.option.runs and \
+    # The check of options must not be waived merely because the user is not root.
+    if report.skipped and item.config.option.runs and not item.get_closest_marker("root") and \
             item.path.is_relative_to(SOURCE / "tests/daemon"):
         usage.note_skip(pathlib.Path(item.config.option.runs))
 

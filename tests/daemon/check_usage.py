@@ -25,4 +25,4 @@ def test_every_command_and_option_is_run(request, runs):
     if missing and (runs / usage.SKIPPED).exists():
         pytest.skip(f"other tests were skipped, so {len(missing)} commands and options "
                     "were not run")
-    assert not missing, f"no test outside the slow part runs: {', '.join(missing)}"
+    assert not missing, f"no test of the slow part runs: {', '.join(missing)}"

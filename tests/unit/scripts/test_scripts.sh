@@ -176,11 +176,11 @@ done
 [ $? = 2 ] && grep -q 'cannot be combined' "$work/out"
 result $? "check runs only one part at a time"
 
-"$scripts/check" --help | sed -nE 's/^  (quick|process|slow|   ) +//p' | xargs -n 1 |
+"$scripts/check" --help | sed -nE 's/^  (quick|process|analysis|slow|   ) +//p' | xargs -n 1 |
 	sort -u >"$work/out"
 sed -nE 's/^\t+([^ #]+ )?step ([a-z-]+) .*/\2/p' "$scripts/check" | sort -u |
 	diff - "$work/out" && grep -qx unit "$work/out"
-result $? "check --help lists the steps of the three parts"
+result $? "check --help lists the steps of all parts"
 
 # A machine without dpkg, played by an empty PATH folder.
 mkdir -p "$work/bin"
