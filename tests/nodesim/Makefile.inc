@@ -5,6 +5,8 @@ nodesim_SOURCES = \
 	tests/nodesim/clients.c \
 	tests/nodesim/clients.h \
 	tests/nodesim/clock.c \
+	tests/nodesim/crowd.c \
+	tests/nodesim/crowd.h \
 	tests/nodesim/database.c \
 	tests/nodesim/directed.c \
 	tests/nodesim/directed.h \
@@ -16,8 +18,12 @@ nodesim_SOURCES = \
 	tests/nodesim/host.h \
 	tests/nodesim/keys.c \
 	tests/nodesim/keys.h \
+	tests/nodesim/late_copy.c \
+	tests/nodesim/late_copy.h \
 	tests/nodesim/latency.c \
 	tests/nodesim/latency.h \
+	tests/nodesim/light_client.c \
+	tests/nodesim/light_client.h \
 	tests/nodesim/liveness.c \
 	tests/nodesim/liveness.h \
 	tests/nodesim/loop.c \
@@ -33,8 +39,12 @@ nodesim_SOURCES = \
 	tests/nodesim/oracle.h \
 	tests/nodesim/planted.c \
 	tests/nodesim/planted.h \
+	tests/nodesim/readback.c \
+	tests/nodesim/readback.h \
 	tests/nodesim/reports.c \
 	tests/nodesim/reports.h \
+	tests/nodesim/rpc_client.c \
+	tests/nodesim/rpc_client.h \
 	tests/nodesim/run.c \
 	tests/nodesim/run.h \
 	tests/nodesim/scenario.h \
@@ -53,6 +63,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_monitoring.c \
 	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_forwarding.c \
+	tests/nodesim/test_readback.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_sealed.c \
 	tests/nodesim/test_secret.c \

@@ -19,6 +19,12 @@ unsigned clients_number(const struct submission *s)
 	return (unsigned)(s - submissions) + 1;
 }
 
+const struct submission *clients_next(const struct submission *s)
+{
+	s = s ? s + 1 : submissions;
+	return s < end ? s : NULL;
+}
+
 /* Call between host_enter and host_leave. */
 static struct submission *submit(struct submission draft, const char *kind)
 {
@@ -123,7 +129,7 @@ static void repeat_recent(void)
 
 	if (is_refused(s))
 		return;
-	s->was_repeated = draft.is_repetition = true;
+	draft.is_repetition = true;
 	sim_log("tx %u: repeat", clients_number(s));
 	submit(draft, "repetition");
 }
@@ -172,10 +178,20 @@ void clients_generate(uint64_t interval)
 /* --- Invariants --- */
 
 /* A refusal covers only its own submission of the bytes. */
+static bool are_all_refused(const struct hash *id)
+{
+	for (const struct submission *s = submissions; s < end; s++) {
+		if (hash_equal(&s->id, id) &&
+		    (!is_refused(s) || s->host->is_byzantine))
+			return false;
+	}
+	return true;
+}
+
+/* A failed result counts too, because it uses the nonce. */
 static void check_refusal(const struct submission *s)
 {
-	REQUIRE(!is_refused(s) || !s->height || s->code || s->is_repetition ||
-			s->was_repeated || s->host->is_byzantine,
+	REQUIRE(!is_refused(s) || !s->height || !are_all_refused(&s->id),
 		"outcome: %s refused tx %u with %s, but block %" PRIu64
 		" executes it",
 		s->host->name, clients_number(s), error_name(s->error),
@@ -204,6 +220,9 @@ void wrap_admin_submit_done(struct admin_server *server, uint64_t ticket,
 
 void clients_on_result(uint64_t height, const struct ledger_result *result)
 {
+	static unsigned order;
+
+	order++;
 	for (struct submission *s = submissions; s < end; s++) {
 		if (memcmp(s->id.b, result->id.b, HASH_BYTES) != 0)
 			continue;
@@ -214,6 +233,8 @@ void clients_on_result(uint64_t height, const struct ledger_result *result)
 		s->height = height;
 		s->code = result->code;
 		s->proposal = result->proposal;
+		s->account = result->account;
+		s->order = order;
 		check_refusal(s);
 	}
 }

@@ -13,7 +13,7 @@ struct submission {
 	struct bytes raw;
 	struct hash id;
 	uint64_t sent;
-	bool is_repetition, was_repeated;
+	bool is_repetition;
 
 	uint64_t answered; /* the time, or 0 */
 	enum err error;
@@ -22,7 +22,8 @@ struct submission {
 	bool was_skipped; /* by a block, without a result */
 	uint64_t height;  /* 0: it has no result */
 	enum err code;
-	uint32_t proposal;
+	uint32_t proposal, account;
+	unsigned order; /* among all results */
 };
 
 /* Sign with the key's next nonce, submit, and do not wait. The node must be
@@ -51,6 +52,8 @@ void clients_generate(uint64_t interval);
 void clients_on_result(uint64_t height, const struct ledger_result *result);
 /* An accepted transaction that is still valid, and yet in no block; or NULL. */
 const struct submission *clients_find_lost(void);
+/* The submission after `s`, or the first if `s` is NULL; NULL at the end. */
+const struct submission *clients_next(const struct submission *s);
 unsigned clients_number(const struct submission *s);
 unsigned clients_finalised_count(void);
 

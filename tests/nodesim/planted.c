@@ -2,6 +2,7 @@
 #include "tests/nodesim/planted.h"
 
 #include "db/checkpoint_note.h"
+#include "ledger/statetree_branch.h"
 #include "node/api/backend.h"
 #include "node/api/health.h"
 #include "node/monitor/assessment.h"
@@ -59,7 +60,26 @@ void wrap_backend_answer(void *node, uint64_t ticket,
 	if (planted == PLANTED_PENDING_IS_REFUSED &&
 	    outcome->refused == ERR_SHUTTING_DOWN)
 		reported.refused = ERR_BUSY;
+	/* As if set_unknown in txpool.c returned a certain refusal. */
+	if (planted == PLANTED_SET_UNKNOWN && outcome->refused == ERR_TIMEOUT)
+		reported.refused = ERR_WRONG_STATE;
 	real_backend_answer(node, ticket, &reported);
+}
+
+static void drop_leaf(void *context, struct bytes key, struct bytes value)
+{
+}
+
+/* The only visitor is add_leaf in deferred_votes.c. */
+WRAP(statetree_branch_visit_some);
+bool wrap_statetree_branch_visit_some(const struct statetree *t,
+				      struct statetree_branch *b,
+				      uint32_t budget, statetree_leaf *visit,
+				      void *context)
+{
+	return real_statetree_branch_visit_some(
+		t, b, budget, planted == PLANTED_ADD_LEAF ? drop_leaf : visit,
+		context);
 }
 
 WRAP(governance_note_gap);

@@ -12,6 +12,8 @@
 	X(SMALL_QUORUM, "small-quorum")                                        \
 	X(NO_CHECKPOINT_NOTES, "no-checkpoint-notes")                          \
 	X(PENDING_IS_REFUSED, "pending-is-refused")                            \
+	X(SET_UNKNOWN, "set_unknown")                                          \
+	X(ADD_LEAF, "add_leaf")                                                \
 	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
 	X(ALWAYS_READY, "always-ready")                                        \
 	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \

@@ -1,9 +1,12 @@
 /* The scenario that a seed generates. */
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/crowd.h"
 #include "tests/nodesim/faults.h"
+#include "tests/nodesim/late_copy.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
+#include "tests/nodesim/readback.h"
 #include "tests/nodesim/reports.h"
 #include "tests/nodesim/scenario.h"
 #include "tests/nodesim/sealed.h"
@@ -96,12 +99,18 @@ void scenario_search(void)
 	has_sealed_votes = world.genesis.protocol >= PROTOCOL_HIDDEN_VOTES;
 	if (has_sealed_votes)
 		plan_sealed_votes();
+	crowd_plan();
+	late_copy_plan();
 	world_start();
+	crowd_generate(true);
+	late_copy_generate(true);
 	sealed_generate(has_sealed_votes);
 	clients_generate(200 * MS + sim_below(400 * MS));
 	task_sleep(sim_below(10 * SECOND));
 	faults_inject(unreliable, fault_time);
 	clients_generate(0);
+	crowd_generate(false);
+	late_copy_generate(false);
 	sealed_generate(false);
 	end = sim.now - fault_time + scenario_seconds * SECOND;
 
@@ -119,6 +128,7 @@ void scenario_search(void)
 	recover();
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
+	readback_check();
 	sim_pass("preset %s, protocol %u to %u, %" PRIu64
 		 " blocks, %u transactions, %u sealed and %u secret votes, %u "
 		 "epochs%s%s%s, "
