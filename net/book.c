@@ -45,7 +45,15 @@ uint32_t book_count(const struct book *b)
 
 bool book_admits(const struct book_entry *e)
 {
-	return e && (e->pinned || e->listings > 0 || e->is_added);
+	return e && (e->pinned || e->is_remembered || e->listings > 0 ||
+		     e->is_added);
+}
+
+bool book_accepts(const struct book *b, const struct public_key *key,
+		  bool admit_strangers, uint64_t now_ms)
+{
+	return !book_is_banned(b, key, now_ms) &&
+	       (admit_strangers || book_admits(book_find(b, key)));
 }
 
 static bool stays(const struct book_entry *e)
@@ -121,8 +129,10 @@ void book_certify(struct book *b, const struct public_key *key,
 	    at_ms > now_ms + ADDRESS_AHEAD_MAX_MS ||
 	    (is_set && !curve_public_from_sign(e->cert_curve, &cert->key)))
 		return;
-	if (is_set || transport_cert_is_set(&e->cert))
+	if (is_set || transport_cert_is_set(&e->cert)) {
 		b->changed = true;
+		b->is_urgent |= book_admits(e);
+	}
 	e->cert = *cert;
 	e->is_cert_foreign = false;
 	e->authorised_ms = at_ms;
@@ -185,7 +195,7 @@ void book_configure(struct book *b, const struct public_key *key,
 void book_add(struct book *b, const struct public_key *key)
 {
 	book_get(b, key)->is_added = true;
-	b->changed = true;
+	b->changed = b->is_urgent = true;
 }
 
 struct place {
@@ -239,9 +249,42 @@ void book_pin(struct book *b, const struct public_key *key, bool pinned)
 	struct book_entry *e = book_get(b, key);
 
 	e->pinned = pinned;
-	if (!pinned)
+	if (!pinned && e->is_remembered && !b->is_ahead) {
+		e->is_remembered = false;
+		b->changed = b->is_urgent = true;
+	}
+	if (!pinned && !e->is_remembered)
 		e->declared_host[0] = '\0';
 	drop_if_empty(b, e);
+}
+
+/* A network that was rolled back may never reach the epoch again, but its first
+ * new block has a later time. */
+static bool has_caught_up(const struct book *b, uint32_t epoch,
+			  uint64_t block_time_ms)
+{
+	return epoch > b->epoch || block_time_ms > b->block_time_ms ||
+	       (epoch == b->epoch && block_time_ms == b->block_time_ms);
+}
+
+void book_set_epoch(struct book *b, uint32_t epoch, uint64_t block_time_ms)
+{
+	struct book_entry *e, *next;
+
+	if (b->is_ahead && !has_caught_up(b, epoch, block_time_ms))
+		return;
+	b->is_ahead = false;
+	b->changed |= epoch != b->epoch;
+	b->epoch = epoch;
+	b->block_time_ms = block_time_ms;
+	HASH_ITER (hh, b->entries, e, next) {
+		if (e->is_remembered == (e->pinned && !e->is_paired))
+			continue;
+		e->is_remembered = !e->is_remembered;
+		b->changed = b->is_urgent = true;
+		if (!e->pinned)
+			book_pin(b, &e->record.key, false);
+	}
 }
 
 void book_list(struct book *b, const struct public_key *key, bool adds)
@@ -267,13 +310,15 @@ void book_declare(struct book *b, const struct public_key *key,
 	struct book_entry *e = book_find(b, key);
 	size_t size = strlen(host);
 
-	if (!e || !e->pinned ||
+	if (!e || !(e->pinned || e->is_remembered) ||
+	    (b->is_ahead && e->is_remembered && e->declared_host[0]) ||
 	    (port == e->declared_port && strcmp(host, e->declared_host) == 0) ||
 	    (size > 0 && (port == 0 || !address_host_is_valid(host, size))))
 		return;
 	memcpy(e->declared_host, host, size + 1);
 	e->declared_port = port;
 	e->forgotten = false;
+	b->changed = true;
 }
 
 void book_seen(struct book *b, const struct public_key *key, uint64_t now_ms)
@@ -330,6 +375,16 @@ void book_explain_ban(struct book *b, const struct public_key *key,
 	b->changed = true;
 }
 
+bool book_pardon(struct book *b, const struct public_key *key)
+{
+	const struct book_entry *e = book_find(b, key);
+
+	if (!e || !e->ban_reason[0])
+		return false;
+	book_ban(b, key, 0);
+	return true;
+}
+
 bool book_is_banned(const struct book *b, const struct public_key *key,
 		    uint64_t now_ms)
 {
@@ -342,13 +397,14 @@ bool book_remove(struct book *b, const struct public_key *key)
 {
 	struct book_entry *e = book_find(b, key);
 
-	if (!e || !(e->is_added || book_has_address(e)))
+	if (!e || !(e->is_added || e->is_remembered || book_has_address(e)))
 		return false;
 	e->is_added = false;
 	memset(e->record.host, 0, sizeof(e->record.host));
 	memset(e->configured_host, 0, sizeof(e->configured_host));
 	e->forgotten = true;
-	b->changed = true;
+	e->is_remembered = false;
+	b->changed = b->is_urgent = true;
 	drop_if_empty(b, e);
 	return true;
 }

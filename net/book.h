@@ -11,11 +11,12 @@
 #include "crypto/keyed_uthash.h"
 #include "net/address.h"
 
-#define BOOK_BUCKETS	    64u
-#define BOOK_BUCKET_ENTRIES 16u
-#define BOOK_BANS_MAX	    1024u
-#define BOOK_TEXT_BYTES_MAX (16u * 1024u * 1024u)
-#define BOOK_REASON_BYTES   96u
+#define BOOK_BUCKETS	       64u
+#define BOOK_BUCKET_ENTRIES    16u
+#define BOOK_BANS_MAX	       1024u
+#define BOOK_TEXT_BYTES_MAX    (16u * 1024u * 1024u)
+#define BOOK_REASON_BYTES      96u
+#define BOOK_SENTRY_LIST_BYTES 352u
 
 struct book_entry {
 	struct address_record record; /* signed by the peer; host "" if none */
@@ -38,6 +39,12 @@ struct book_entry {
 	uint8_t cert_curve[CURVE_KEY_BYTES];
 	bool is_cert_foreign;	/* another node uses that key; not on disk */
 	uint64_t authorised_ms; /* of the latest record or certificate */
+	bool is_paired; /* pinned only as a sentry or its node; not on disk */
+	bool is_remembered; /* see book_set_epoch() */
+	/* The peer's signed sentry list, which sentry.c encodes and verifies.
+	 */
+	uint8_t sentry_list[BOOK_SENTRY_LIST_BYTES];
+	size_t sentry_list_size;
 	UT_hash_handle hh;
 };
 
@@ -46,7 +53,12 @@ struct book {
 	struct hash genesis;
 	struct public_key self; /* never an entry */
 	struct hash salt;
-	bool changed; /* since the last book_text() */
+	bool changed;	/* since the last book_text() */
+	bool is_urgent; /* such a change affects admission */
+	/* The state to which the remembered entries belong. */
+	uint32_t epoch;
+	uint64_t block_time_ms;
+	bool is_ahead; /* the node has not reached that state since its start */
 };
 
 void book_init(struct book *b, const struct hash *genesis,
@@ -69,9 +81,18 @@ void book_configure(struct book *b, const struct public_key *key,
 		    const char *host, uint16_t port);
 /* Admit a peer on the operator's behalf, without an address. */
 void book_add(struct book *b, const struct public_key *key);
-/* Whether the operator, the ledger or a validator's sentry list admits the
- * peer. `e` may be NULL. */
+/* Whether the operator, the ledger, a remembered later state or a validator's
+ * sentry list admits the peer. `e` may be NULL. */
 bool book_admits(const struct book_entry *e);
+/* The admission rule: whether this node exchanges messages with the key. */
+bool book_accepts(const struct book *b, const struct public_key *key,
+		  bool admit_strangers, uint64_t now_ms);
+/* Remember the pinned entries as those of this consensus epoch and last block.
+ * After book_read(), the stored entries stay admitted instead, until the node
+ * has caught up. SPEC wire 3.5 */
+void book_set_epoch(struct book *b, uint32_t epoch, uint64_t block_time_ms);
+/* Lift a ban for penalty points. Returns false if there is no such ban. */
+bool book_pardon(struct book *b, const struct public_key *key);
 /* Note the transport key of a verified record, unless a later one is known.
  * Does nothing for a node without an entry. */
 void book_certify(struct book *b, const struct public_key *key,
@@ -84,8 +105,8 @@ void book_pin(struct book *b, const struct public_key *key, bool pinned);
 /* Add or remove one listing as a sentry. A listed entry stays. */
 void book_list(struct book *b, const struct public_key *key, bool adds);
 bool book_is_listed(const struct book *b, const struct public_key *key);
-/* What the ledger says of one that is pinned; nothing of others. Not on disk,
- * and forgotten with the pin. */
+/* Set the address in the ledger of a pinned or remembered entry. An older state
+ * does not replace a remembered address. */
 void book_declare(struct book *b, const struct public_key *key,
 		  const char *host, uint16_t port);
 void book_seen(struct book *b, const struct public_key *key, uint64_t now_ms);

@@ -12,7 +12,7 @@
 
 static json_t *json_hex(const void *data, size_t size)
 {
-	char text[2 * sizeof(struct transport_cert) + 1];
+	char text[2 * BOOK_SENTRY_LIST_BYTES + 1];
 
 	hex_encode(text, data, size);
 	return json_string(text);
@@ -31,6 +31,23 @@ static void put_cert(json_t *o, const char *name,
 {
 	if (transport_cert_is_set(cert))
 		json_object_set_new(o, name, json_hex(cert, sizeof(*cert)));
+}
+
+static void put_validator(json_t *o, const struct book_entry *e)
+{
+	char declared[NET_ADDRESS_BYTES];
+
+	if (e->sentry_list_size > 0 && book_admits(e))
+		json_object_set_new(
+			o, "sentry_list",
+			json_hex(e->sentry_list, e->sentry_list_size));
+	if (!e->is_remembered)
+		return;
+	json_object_set_new(o, "remembered", json_true());
+	if (e->declared_host[0] && !e->forgotten) {
+		address_join(declared, e->declared_host, e->declared_port);
+		json_object_set_new(o, "declared", json_string(declared));
+	}
 }
 
 static json_t *entry_json(const struct book_entry *e)
@@ -70,6 +87,7 @@ static json_t *entry_json(const struct book_entry *e)
 	if (e->ban_reason[0])
 		json_object_set_new(o, "ban_reason",
 				    json_string(e->ban_reason));
+	put_validator(o, e);
 	return o;
 }
 
@@ -85,10 +103,14 @@ char *book_text(struct book *b)
 	}
 	json_object_set_new(root, "format", json_integer(FORMAT));
 	json_object_set_new(root, "salt", json_hex(b->salt.b, HASH_BYTES));
+	json_object_set_new(root, "genesis",
+			    json_hex(b->genesis.b, HASH_BYTES));
+	json_object_set_new(root, "epoch", json_u64(b->epoch));
+	json_object_set_new(root, "block_time_ms", json_u64(b->block_time_ms));
 	json_object_set_new(root, "peers", peers);
 	text = json_dumps(root, JSON_INDENT(1));
 	json_decref(root);
-	b->changed = false;
+	b->changed = b->is_urgent = false;
 	return text;
 }
 
@@ -164,9 +186,34 @@ static bool read_entry(struct book *b, const json_t *o, uint64_t now_ms)
 	return true;
 }
 
+static void read_validator(struct book *b, const struct public_key *key,
+			   const json_t *o)
+{
+	const size_t size =
+		json_string_length(json_object_get(o, "sentry_list")) / 2;
+	const char *declared =
+		json_string_value(json_object_get(o, "declared"));
+	char host[ADDRESS_HOST_BYTES];
+	uint16_t port;
+
+	if (json_is_true(json_object_get(o, "remembered"))) {
+		book_get(b, key)->is_remembered = true;
+		b->is_ahead = true;
+	}
+	if (declared && address_split(host, &port, declared) == ERR_OK)
+		book_declare(b, key, host, port);
+	if (size > 0 && size <= BOOK_SENTRY_LIST_BYTES) {
+		struct book_entry *e = book_get(b, key);
+
+		if (get_hex(e->sentry_list, size, o, "sentry_list"))
+			e->sentry_list_size = size;
+	}
+}
+
 /* An admitted peer may have no address, and is pinned only after loading. Call
  * this after all records are read, because a record can evict its entry. */
-static void read_authorisation(struct book *b, const json_t *o, uint64_t now_ms)
+static void read_authorisation(struct book *b, const json_t *o,
+			       bool is_own_network, uint64_t now_ms)
 {
 	const uint64_t authorised_ms = get_u64(o, "authorised_ms");
 	struct transport_cert cert;
@@ -179,9 +226,21 @@ static void read_authorisation(struct book *b, const json_t *o, uint64_t now_ms)
 		memset(&cert, 0, sizeof(cert));
 	else if (!transport_cert_verify(&cert, &key))
 		return;
-	if (authorised_ms > 0)
+	if (authorised_ms > 0 && !book_find(b, &key)) {
 		book_get(b, &key);
+		read_entry(b, o, now_ms);
+	}
+	if (is_own_network)
+		read_validator(b, &key, o);
 	book_certify(b, &key, &cert, authorised_ms, now_ms);
+}
+
+static bool is_of_network(const struct book *b, const json_t *root)
+{
+	struct hash genesis;
+
+	return get_hex(genesis.b, HASH_BYTES, root, "genesis") &&
+	       hash_equal(&genesis, &b->genesis);
 }
 
 enum err book_read(struct book *b, const char *text, size_t size,
@@ -213,7 +272,10 @@ enum err book_read(struct book *b, const char *text, size_t size,
 					 "entry %zu is invalid", i);
 	}
 	for (size_t i = 0; !result && i < json_array_size(peers); i++)
-		read_authorisation(b, json_array_get(peers, i), now_ms);
+		read_authorisation(b, json_array_get(peers, i),
+				   is_of_network(b, root), now_ms);
+	b->epoch = (uint32_t)get_u64(root, "epoch");
+	b->block_time_ms = get_u64(root, "block_time_ms");
 	json_decref(root);
 	return result;
 }

@@ -246,7 +246,8 @@ static void want_validators(struct net *n)
 		for (p = n->peers; p && left > 0; p = p->hh.next) {
 			struct book_entry *e = book_find(&n->book, &p->key);
 
-			if (!(p->validator || (all && p->neighbour)) ||
+			if (!(p->validator || p->is_remembered ||
+			      (all && p->neighbour)) ||
 			    (p->dealer != NULL) != !pass || p->wanted ||
 			    !may_dial(n, e))
 				continue;
@@ -500,6 +501,11 @@ static void send_selection(struct net *n, const struct selection *s,
 	}
 }
 
+static bool is_needed_by_all(const struct book_entry *e)
+{
+	return e->pinned || e->is_remembered || e->listings > 0;
+}
+
 /* Validators first: they are what a newcomer needs most. */
 void gossip_send_sample(struct net *n, struct peer *p)
 {
@@ -508,7 +514,7 @@ void gossip_send_sample(struct net *n, struct peer *p)
 	uint32_t skip = 0;
 
 	for (e = n->book.entries; e; e = e->hh.next) {
-		if (e->pinned || e->listings > 0)
+		if (is_needed_by_all(e))
 			select_entry(&s, e);
 	}
 	if (book_count(&n->book) > WIRE_ADDRESSES_MAX) {
@@ -518,7 +524,7 @@ void gossip_send_sample(struct net *n, struct peer *p)
 	for (e = n->book.entries; e; e = e->hh.next) {
 		if (skip > 0)
 			skip--;
-		else if (!e->pinned && e->listings == 0)
+		else if (!is_needed_by_all(e))
 			select_entry(&s, e);
 	}
 	send_selection(n, &s, p);

@@ -157,10 +157,11 @@ struct peer {
 	char certified_id[ZAP_USER_ID_BYTES]; /* of its last HELLO with a
 						 certificate */
 	bool validator;
-	bool neighbour;	 /* net_set_neighbours() */
-	bool recalls;	 /* as its last HELLO told */
-	bool is_private; /* likewise */
-	bool wanted;	 /* to be dialled */
+	bool neighbour;	    /* net_set_neighbours() */
+	bool is_remembered; /* as either, in a state that this node has lost */
+	bool recalls;	    /* as its last HELLO told */
+	bool is_private;    /* likewise */
+	bool wanted;	    /* to be dialled */
 	bool up;
 	/* A validator, a neighbour, or paired with this node. */
 	bool is_admitted;
@@ -235,6 +236,7 @@ struct book_saver {
 	pthread_t thread;
 	bool running;
 	atomic_bool done;
+	bool has_failed;
 	char *text;
 	const char *path;
 	struct lasting failing;
@@ -311,6 +313,11 @@ struct net {
 	struct net_counters counters;
 	struct arena arena; /* one message at a time */
 };
+
+/* net.c */
+
+/* Start to save a changed address book, if that is urgent or due. */
+void net_save_book(struct net *n, uint64_t now_ms);
 
 /* socket.c */
 
@@ -450,7 +457,7 @@ enum err peer_queue(struct net *n, struct peer *p, enum net_class class_,
 		    struct net_frame *f);
 /* Queue a message in the class of its kind, if the peer is up and has room. */
 void peer_post(struct net *n, struct peer *p, uint8_t kind, struct bytes body);
-/* Whether the peer is a validator or a neighbour. */
+/* Whether the peer is a validator or a neighbour, or is remembered as such. */
 bool peer_validates(const struct peer *p);
 /* Whether one of this node and the peer is configured as the other's sentry. */
 bool peer_is_paired(const struct peer *p);

@@ -544,8 +544,8 @@ static enum err admit(struct net *n, const struct wire_hello *h,
 	if (book_is_banned(&n->book, &p->key, clock_wall_ms()))
 		return err_set(why, ERR_PEER_BANNED, "the peer is banned");
 	/* The operator may have removed the peer since its handshake. */
-	if (!n->admit_strangers && is_stranger(n, p) &&
-	    net_peer_origin(n, &p->key) != NET_CONFIGURED)
+	if (!book_accepts(&n->book, &p->key, n->admit_strangers,
+			  clock_wall_ms()))
 		return err_set(why, ERR_PEER_UNKNOWN,
 			       "refused a peer that is no longer admitted");
 	if (!has_room_for(n, p))

@@ -91,8 +91,9 @@ static void *save_book(void *argument)
 	struct book_saver *s = argument;
 	struct err_text why;
 
-	if (file_replace(s->path, s->text, strlen(s->text), 0600, &why) ==
-	    ERR_OK) {
+	s->has_failed = file_replace(s->path, s->text, strlen(s->text), 0600,
+				     &why) != ERR_OK;
+	if (!s->has_failed) {
 		if (lasting_is_over(&s->failing))
 			log_info(NET, "saving the address book works again");
 	} else if (lasting_is_due(&s->failing, clock_mono_ms())) {
@@ -109,6 +110,7 @@ static void finish_save(struct net *n)
 	if (!s->running)
 		return;
 	pthread_join(s->thread, NULL);
+	n->book.changed |= s->has_failed;
 	free(s->text);
 	s->text = NULL;
 	s->running = false;
@@ -130,12 +132,12 @@ static void start_save(struct net *n)
 	n->book.changed = true;
 }
 
-static void book_tick(struct net *n, uint64_t now_ms)
+void net_save_book(struct net *n, uint64_t now_ms)
 {
 	if (n->saver.running && atomic_load(&n->saver.done))
 		finish_save(n);
 	if (!n->book_path || !n->book.changed || n->saver.running ||
-	    now_ms < n->saved_ms + BOOK_SAVE_MS)
+	    (!n->book.is_urgent && now_ms < n->saved_ms + BOOK_SAVE_MS))
 		return;
 	n->saved_ms = now_ms;
 	start_save(n);
@@ -178,7 +180,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int revents)
 	duplicate_tick(n, now);
 	trouble_tick(n, now);
 	peers_tick(n);
-	book_tick(n, now);
+	net_save_book(n, now);
 	for (s = n->socks; s; s = s->next)
 		sock_mark(s);
 }
@@ -272,6 +274,36 @@ static void take_config(struct net *n, const struct net_config *c)
 	arena_init(&n->arena, LIMIT_DECODE_BYTES);
 }
 
+/* A ban for penalty points may stem from data that this node no longer has, and
+ * consensus may need the peer. */
+static void pardon(struct net *n, const struct peer *p)
+{
+	if (book_pardon(&n->book, &p->key))
+		zap_ban(n->zap, p->curve, 0);
+}
+
+static void admit_remembered(struct net *n)
+{
+	for (struct book_entry *e = n->book.entries; e; e = e->hh.next) {
+		struct peer *p =
+			e->is_remembered ? peer_get(n, &e->record.key) : NULL;
+
+		if (!p)
+			continue;
+		p->is_remembered = true;
+		pardon(n, p);
+		peer_update_admission(n, p);
+	}
+}
+
+static void forget_remembered(struct net *n, struct peer *p)
+{
+	if (!p || !p->is_remembered)
+		return;
+	p->is_remembered = false;
+	peer_update_admission(n, p);
+}
+
 static enum err start(struct net *n, const struct net_config *c,
 		      struct err_text *why)
 {
@@ -297,6 +329,7 @@ static enum err start(struct net *n, const struct net_config *c,
 		if (e->banned_until_ms)
 			zap_ban(n->zap, curve, e->banned_until_ms);
 	}
+	admit_remembered(n);
 	net_set_validators(n, c->validators, c->validator_count);
 	result = sentry_configure(n, c, why);
 	if (result != ERR_OK)
@@ -418,6 +451,8 @@ static void set_standing(struct net *n, struct peer *p, bool validator,
 {
 	if ((validator || neighbour) && !peer_validates(p))
 		n->sentry.must_request = true;
+	if ((validator && !p->validator) || (neighbour && !p->neighbour))
+		pardon(n, p);
 	p->validator = validator;
 	p->neighbour = neighbour;
 	peer_update_admission(n, p);
@@ -465,6 +500,15 @@ void net_set_neighbours(struct net *net, const struct public_key *keys,
 		if (p)
 			set_standing(net, p, p->validator, true);
 	}
+}
+
+void net_set_epoch(struct net *net, uint32_t epoch, uint64_t block_time_ms)
+{
+	book_set_epoch(&net->book, epoch, block_time_ms);
+	if (net->book.is_ahead)
+		return;
+	for (struct peer *p = net->peers; p; p = p->hh.next)
+		forget_remembered(net, p);
 }
 
 void net_set_declared(struct net *net, const struct public_key *key,
@@ -695,6 +739,7 @@ enum err net_peer_remove(struct net *net, const struct public_key *peer)
 		return e;
 	if (!book_remove(&net->book, peer) && !p)
 		return ERR_PEER_UNKNOWN;
+	forget_remembered(net, p);
 	if (p && !p->is_admitted)
 		zap_forget(net->zap, p->curve);
 	certified_admit(net);
@@ -715,6 +760,7 @@ enum err net_peer_ban(struct net *net, const struct public_key *peer,
 	if (seconds > 0 && seconds < (UINT64_MAX - now) / 1000)
 		until = now + seconds * 1000;
 	book_ban(&net->book, peer, until);
+	net->book.is_urgent |= book_admits(book_find(&net->book, peer));
 	zap_ban(net->zap, p->curve, until);
 	peer_disconnect(net, p, "banned");
 	return ERR_OK;
@@ -728,6 +774,7 @@ enum err net_peer_unban(struct net *net, const struct public_key *peer)
 	    !curve_public_from_sign(curve, peer))
 		return ERR_PEER_UNKNOWN;
 	book_ban(&net->book, peer, 0);
+	net->book.is_urgent = true;
 	zap_ban(net->zap, curve, 0);
 	return ERR_OK;
 }

@@ -35,7 +35,9 @@ struct net; /* Opaque. */
 /* The sentries of one validator, and the validators of one sentry. */
 #define NET_SENTRIES_MAX 4u
 /* The longest time that a running node needs to reach a validator or a
- * configured peer that returns at its previous address. */
+ * configured peer that returns at its previous address, with round trips of up
+ * to 300 ms. If the peer's machine vanished without closing its connections,
+ * the time starts 7 s after that at the earliest. SPEC wire 1.9 */
 #define NET_REDIAL_MAX_MS 4000u
 
 struct net_callbacks {
@@ -60,7 +62,8 @@ struct net_callbacks {
 	 */
 	void (*on_outranked)(void *context, const char *text);
 	/* Optional: a dialled peer does not admit this node, but accepts
-	 * net_send_proof(). Repeated while the refusal lasts. */
+	 * net_send_proof(). Repeated while the refusal lasts. A peer that has
+	 * just returned may be reported before it has decided. */
 	void (*on_peer_refuses)(void *context, const struct public_key *peer);
 	/* Optional: an unverified EPOCH_PROOF from a key that this node does
 	 * not admit. `body` is borrowed until the callback returns. */
@@ -143,6 +146,10 @@ void net_set_validators(struct net *net, const struct public_key *keys,
  * validators; what goes to all validators does not go to them. */
 void net_set_neighbours(struct net *net, const struct public_key *keys,
 			size_t count);
+/* Report the consensus epoch and the last block's time, once the validators and
+ * neighbours of that state are set. A node that restarts with an older state
+ * admits and dials them until it has caught up. */
+void net_set_epoch(struct net *net, uint32_t epoch, uint64_t block_time_ms);
 /* Where one of these says in the ledger that it is; "": nowhere. Dialled when
  * neither the operator nor a peer knows better. */
 void net_set_declared(struct net *net, const struct public_key *key,
@@ -316,6 +323,12 @@ size_t net_peers(const struct net *net, struct net_peer_info *out,
  * validator misses each other one. */
 size_t net_missed_peers(const struct net *net, struct net_peer_info *out,
 			size_t capacity);
+
+/* The nodes that have dialled this node within the last minute, and that it
+ * does not admit. Anybody can appear here. Returns their number. */
+#define NET_REFUSED_MAX 8u
+size_t net_refused_peers(const struct net *net,
+			 struct net_peer_info out[NET_REFUSED_MAX]);
 
 /* Since the start; all for metrics. */
 struct net_counters {

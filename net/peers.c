@@ -52,7 +52,7 @@ struct peer *peer_get(struct net *n, const struct public_key *key)
 
 bool peer_validates(const struct peer *p)
 {
-	return p->validator || p->neighbour;
+	return p->validator || p->neighbour || p->is_remembered;
 }
 
 bool peer_is_paired(const struct peer *p)
@@ -63,14 +63,17 @@ bool peer_is_paired(const struct peer *p)
 void peer_update_admission(struct net *n, struct peer *p)
 {
 	const bool is_admitted = peer_validates(p) || peer_is_paired(p);
-	const struct book_entry *e;
+	const bool is_in_state = p->validator || p->neighbour;
+	struct book_entry *e;
 
 	sentry_apply_list(n, p);
-	if (is_admitted == p->is_admitted)
+	if (!is_admitted && !p->is_admitted)
 		return;
 	p->is_admitted = is_admitted;
-	book_pin(&n->book, &p->key, is_admitted);
+	book_pin(&n->book, &p->key, is_in_state || peer_is_paired(p));
 	e = book_find(&n->book, &p->key);
+	if (e)
+		e->is_paired = !is_in_state && peer_is_paired(p);
 	if (is_admitted || (e && e->is_added))
 		zap_know(n->zap, p->curve);
 	else
@@ -230,7 +233,7 @@ void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 	if (p->penalty < NET_PENALTY_LIMIT)
 		return;
 	p->penalty = 0;
-	if (p->validator || peer_is_paired(p)) {
+	if (p->validator || p->is_remembered || peer_is_paired(p)) {
 		mute(n, p, now);
 		return;
 	}

@@ -14,6 +14,9 @@
 /* Two processes with one key would otherwise correct each other endlessly. */
 #define SIGN_EVERY_S 10u
 
+_Static_assert(LIST_BYTES_MAX <= BOOK_SENTRY_LIST_BYTES,
+	       "the address book stores lists");
+
 enum operation { OP_LIST, OP_REQUEST, OP_CONFIRM };
 
 /* --- Roles --- */
@@ -65,14 +68,6 @@ static void set_listed(struct net *n, const struct sentry_list *list, bool adds)
 	}
 }
 
-void sentry_apply_list(struct net *n, struct peer *p)
-{
-	if (p->sentry.is_list_applied == may_have_list(p))
-		return;
-	p->sentry.is_list_applied = may_have_list(p);
-	set_listed(n, &p->sentry.list, p->sentry.is_list_applied);
-}
-
 size_t net_sentries(const struct net *net,
 		    struct net_sentry_info out[NET_SENTRIES_MAX])
 {
@@ -96,6 +91,14 @@ static void write_signed(struct writer *w, const struct sentry_list *list)
 	write_u8(w, list->count);
 	for (size_t i = 0; i < list->count; i++)
 		write_bytes(w, list->keys[i].b, PUBLIC_KEY_BYTES);
+}
+
+static void write_list(struct writer *w, const struct sentry_list *list)
+{
+	write_signed(w, list);
+	write_bytes(w, list->signature.b, SIGNATURE_BYTES);
+	if (transport_cert_is_set(&list->cert))
+		write_bytes(w, &list->cert, sizeof(list->cert));
 }
 
 static bool read_list(struct reader *r, struct sentry_list *list)
@@ -139,12 +142,8 @@ static void send_message(struct net *n, struct peer *p,
 		return;
 	writer_init(&w, data, sizeof(data));
 	write_u8(&w, (uint8_t)operation);
-	if (list) {
-		write_signed(&w, list);
-		write_bytes(&w, list->signature.b, SIGNATURE_BYTES);
-		if (transport_cert_is_set(&list->cert))
-			write_bytes(&w, &list->cert, sizeof(list->cert));
-	}
+	if (list)
+		write_list(&w, list);
 	if (p)
 		peer_post(n, p, WIRE_SENTRIES, (struct bytes){data, w.size});
 	else
@@ -174,6 +173,7 @@ static void send_lists(struct net *n, struct peer *to)
 		send_message(n, to, OP_LIST, &p->sentry.list);
 }
 
+/* `sender` is NULL unless the list is from a connected peer. */
 static bool verify(struct net *n, struct peer *sender,
 		   const struct sentry_list *list)
 {
@@ -182,9 +182,48 @@ static bool verify(struct net *n, struct peer *sender,
 	if (transport_cert_verify_signed(&list->cert, &list->owner, &digest,
 					 &list->signature))
 		return true;
-	peer_penalise(n, sender, NET_PENALTY_LIMIT,
-		      "sent a sentry list with an invalid signature");
+	if (sender)
+		peer_penalise(n, sender, NET_PENALTY_LIMIT,
+			      "sent a sentry list with an invalid signature");
 	return false;
+}
+
+static void store_list(struct net *n, const struct sentry_list *list)
+{
+	struct book_entry *e = book_find(&n->book, &list->owner);
+	struct writer w;
+
+	if (!e)
+		return;
+	writer_init(&w, e->sentry_list, sizeof(e->sentry_list));
+	write_list(&w, list);
+	e->sentry_list_size = w.size;
+	n->book.changed = n->book.is_urgent = true;
+}
+
+static void load_list(struct net *n, struct peer *p)
+{
+	const struct book_entry *e = book_find(&n->book, &p->key);
+	struct sentry_list list = {.count = 0};
+	struct reader r;
+
+	if (!e)
+		return;
+	reader_init(&r, e->sentry_list, e->sentry_list_size);
+	if (read_list(&r, &list) && public_key_equal(&list.owner, &p->key) &&
+	    !book_is_revoked(&n->book, &p->key, &list.cert) &&
+	    verify(n, NULL, &list))
+		p->sentry.list = list;
+}
+
+void sentry_apply_list(struct net *n, struct peer *p)
+{
+	if (p->sentry.is_list_applied == may_have_list(p))
+		return;
+	p->sentry.is_list_applied = may_have_list(p);
+	if (p->sentry.is_list_applied && p->sentry.list.time_ms == 0)
+		load_list(n, p);
+	set_listed(n, &p->sentry.list, p->sentry.is_list_applied);
 }
 
 static bool is_later(const struct sentry_list *a, const struct sentry_list *b)
@@ -232,6 +271,7 @@ static void on_list(struct net *n, struct peer *sender,
 		set_listed(n, &owner->sentry.list, false);
 	}
 	owner->sentry.list = *list;
+	store_list(n, list);
 	book_certify(&n->book, &list->owner, &list->cert, list->time_ms,
 		     clock_wall_ms());
 	send_message(n, NULL, OP_LIST, list);
@@ -254,9 +294,12 @@ void sentry_on_message(struct net *n, struct peer *p, struct bytes body)
 			peer_penalise(n, p, 20, "sent a malformed sentry list");
 		break;
 	case OP_REQUEST:
-		if (bucket_take(&p->sentry.requests, clock_mono_ms(), 1, 1,
-				BURST))
-			send_lists(n, p);
+		if (!bucket_take(&p->sentry.requests, clock_mono_ms(), 1, 1,
+				 BURST))
+			break;
+		send_lists(n, p);
+		/* The peer may have ignored the addresses too. */
+		gossip_send_sample(n, p);
 		break;
 	case OP_CONFIRM:
 		p->sentry.relays = true;

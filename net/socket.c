@@ -281,6 +281,8 @@ static void on_prepare(struct ev_loop *loop, ev_prepare *w, int revents)
 	struct net *n = w->data;
 
 	(void)revents;
+	if (n->book.is_urgent)
+		net_save_book(n, clock_mono_ms());
 	dealers_reap(n);
 	flush_waiting(n);
 	for (struct sock *s = n->marked, *next; s; s = next) {

@@ -31,7 +31,7 @@ bool trouble_is_missed(const struct net *n, const struct peer *p)
 	/* A validator without an address is missing even if not dialled. */
 	if (p->validator)
 		return n->is_validator || p->wanted || !has_address(n, p);
-	return p->wanted && e && e->configured_host[0];
+	return p->wanted && (p->is_remembered || (e && e->configured_host[0]));
 }
 
 const char *trouble_reason(const struct net *n, const struct peer *p)

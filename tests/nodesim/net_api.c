@@ -365,3 +365,13 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 {
 	return ERR_PEER_UNKNOWN;
 }
+
+void net_set_epoch(struct net *net, uint32_t epoch, uint64_t block_time_ms)
+{
+}
+
+size_t net_refused_peers(const struct net *net,
+			 struct net_peer_info out[NET_REFUSED_MAX])
+{
+	return 0;
+}

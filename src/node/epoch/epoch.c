@@ -369,6 +369,8 @@ void epoch_look(struct node *n)
 		ledger_governance(n->ledger), n->voters.epoch + 1);
 
 	epoch_update_neighbours(n);
+	net_set_epoch(n->net, n->voters.epoch,
+		      ledger_last_block(n->ledger)->time_ms);
 	if (!lacks_proposers(n))
 		n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
 	if (!next || (n->epoch.listed_epoch == next->set.epoch &&
