@@ -16,7 +16,8 @@ struct generator *generator_new(const struct generator_options *options)
 	struct generator *gen = mem_alloc(sizeof(*gen));
 
 	assert(options->protocol >= PROTOCOL_MEMBERS);
-	assert(options->validator_count <= options->node_count);
+	assert(options->first_validator + options->validator_count <=
+	       options->node_count);
 	gen->options = *options;
 	if (options->protocol_max == 0)
 		gen->options.protocol_max = PROTOCOL_VERSION;

@@ -21,7 +21,8 @@ struct generator_options {
 	uint64_t time_ms;      /* of the genesis */
 	struct secret_key *const *nodes; /* The keys outlive the generator. */
 	size_t node_count;
-	size_t validator_count; /* the first nodes, which found the network */
+	/* The consecutive nodes that found the network. */
+	size_t validator_count, first_validator;
 	/* Real nodes use the node keys, and no EVM chain runs. The generator
 	 * then signs only `leave` with these keys, elects no other keys,
 	 * schedules only supported versions and keeps the timing workable. */

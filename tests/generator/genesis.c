@@ -118,7 +118,9 @@ static void add_nodes(struct generator *gen, struct genesis *out)
 		struct err_text why;
 
 		snprintf(name, sizeof(name), "node%u", i);
-		if (i < gen->options.validator_count)
+		if (i >= gen->options.first_validator &&
+		    i - gen->options.first_validator <
+			    gen->options.validator_count)
 			require(genesis_add_validator(out, key, 1, name, &why),
 				&why);
 		else if (!gen->options.live_nodes && gen_one_in(gen, 2))

@@ -2,6 +2,8 @@ check_PROGRAMS += nodesim
 nodesim_SOURCES = \
 	$(VOUCH_FIXTURE) \
 	tests/daemon/programs/byzantine.c \
+	tests/nodesim/admission.c \
+	tests/nodesim/admission.h \
 	tests/nodesim/clients.c \
 	tests/nodesim/clients.h \
 	tests/nodesim/clock.c \
@@ -14,6 +16,8 @@ nodesim_SOURCES = \
 	tests/nodesim/disk.h \
 	tests/nodesim/faults.c \
 	tests/nodesim/faults.h \
+	tests/nodesim/growth.c \
+	tests/nodesim/growth.h \
 	tests/nodesim/host.c \
 	tests/nodesim/host.h \
 	tests/nodesim/keys.c \
@@ -41,6 +45,8 @@ nodesim_SOURCES = \
 	tests/nodesim/planted.h \
 	tests/nodesim/readback.c \
 	tests/nodesim/readback.h \
+	tests/nodesim/recovery.c \
+	tests/nodesim/recovery.h \
 	tests/nodesim/reports.c \
 	tests/nodesim/reports.h \
 	tests/nodesim/rpc_client.c \
@@ -64,6 +70,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_readback.c \
+	tests/nodesim/test_recovery.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_sealed.c \
 	tests/nodesim/test_secret.c \

@@ -2,7 +2,7 @@
 
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/network.h"
-#include "tests/nodesim/operator.h"
+#include "tests/nodesim/recovery.h"
 #include "tests/nodesim/task.h"
 
 static struct host *unreliable_host;
@@ -150,27 +150,19 @@ static void set_clock(struct host *h)
 		h->clock_error_ms);
 }
 
-static void wipe(struct host *h)
+static void lose_data(struct host *h)
 {
 	crash(h);
-	operator_wipe(h, sim_one_in(4));
+	recovery_apply(h);
 	host_start(h);
 	if (sim_one_in(2))
 		crash_in_write(h);
 }
 
-static void back_up_or_restore(struct host *h)
+static void back_up(struct host *h)
 {
 	crash(h);
-	if (sim_one_in(4) || !operator_restore(h))
-		operator_back_up(h);
-	host_start(h);
-}
-
-static void lose_sign_log(struct host *h)
-{
-	crash(h);
-	operator_replace_sign_log(h);
+	recovery_prepare(h);
 	host_start(h);
 }
 
@@ -179,24 +171,12 @@ static const struct fault {
 	unsigned weight;
 	bool needs_unreliable;
 } FAULTS[] = {
-	{crash, 3},
-	{crash_in_write, 8},
-	{crash_all, 3},
-	{restart, 3},
-	{change_role, 1},
-	{freeze, 3},
-	{pause_for_hours, 1},
-	{partition, 3},
-	{isolate, 3},
-	{disturb_links, 3},
-	{fill_disk, 2},
-	{slow_disk, 3},
-	{remove_token, 2},
-	{set_clock, 1},
-	{set_clock, 2, true},
-	{wipe, 2, true},
-	{back_up_or_restore, 4, true},
-	{lose_sign_log, 1, true},
+	{crash, 3},	      {crash_in_write, 8}, {crash_all, 3},
+	{restart, 3},	      {change_role, 1},	   {freeze, 3},
+	{pause_for_hours, 1}, {partition, 3},	   {isolate, 3},
+	{disturb_links, 3},   {fill_disk, 2},	   {slow_disk, 3},
+	{remove_token, 2},    {set_clock, 1},	   {set_clock, 2, true},
+	{lose_data, 5, true}, {back_up, 2, true},
 };
 
 void faults_end(const struct host *absent)
@@ -231,7 +211,10 @@ void faults_inject(struct host *unreliable, uint64_t duration)
 
 		if (!(kinds >> kind & 1) || sim_below(8) >= f->weight)
 			continue;
-		f->inject(f->needs_unreliable ? unreliable : any_host());
+		if (!f->needs_unreliable)
+			f->inject(any_host());
+		else if (unreliable)
+			f->inject(unreliable);
 		task_sleep(sim_below(sim_one_in(4) ? 100 * MS : pause));
 		if (sim_one_in(2))
 			faults_end(NULL);

@@ -1,11 +1,15 @@
 #include "tests/nodesim/host.h"
 
+#include "base/hex.h"
 #include "node/state.h"
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/loop.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/task.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 
 #define BOOT_TIME     (10 * SECOND)
 #define RESTART_DELAY (2 * SECOND)
@@ -15,6 +19,21 @@ struct host hosts[HOSTS];
 const struct public_key *host_key(const struct host *h)
 {
 	return secret_key_public(h->key);
+}
+
+unsigned host_bit(const struct host *h)
+{
+	return 1U << h->identity;
+}
+
+const char *host_address(const struct host *h)
+{
+	static char address[NET_ADDRESS_BYTES];
+	char key[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(key, host_key(h)->b, PUBLIC_KEY_BYTES);
+	snprintf(address, sizeof(address), "%s@%s:%u", key, h->name, HOST_PORT);
+	return address;
 }
 
 struct host *host_with_key(const struct public_key *key)
@@ -47,6 +66,21 @@ const char *host_path(const struct host *h, const char *name)
 void host_configure(struct host *h, const char *setting, const char *value)
 {
 	MUST(config_set_value(h->config, setting, value, CONFIG_FLAG, NULL));
+}
+
+void host_set_bootstrap(struct host *h, unsigned peers)
+{
+	/* The product has no reason to shorten a list. */
+	struct config_list *list =
+		(struct config_list *)&config_get(h->config)->bootstrap;
+
+	while (list->count > 0)
+		free(list->items[--list->count]);
+	h->bootstrap = peers;
+	EACH_NODE (peer) {
+		if (peers & host_bit(peer) & ~host_bit(h))
+			host_configure(h, "bootstrap", host_address(peer));
+	}
 }
 
 /* The equivalent of run() in the daemon's main.c. */
@@ -90,6 +124,8 @@ static void run_process(struct host *h)
 	enum err e = ERR_OK;
 
 	host_configure(h, "role", h->runs_as_observer ? "observer" : "auto");
+	while (h->is_joining && !operator_run_join(h))
+		task_sleep(RESTART_DELAY);
 	if (h->checks_db)
 		operator_check_db(h);
 	h->checks_db = false;

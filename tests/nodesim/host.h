@@ -5,17 +5,22 @@
 #include "crypto/sign.h"
 #include "tests/nodesim/sim.h"
 
+/* The first hosts found the network, or are elected when it grows. */
 #define FOUNDERS 4u
 #define NODES	 6u
 /* The last host is used only for a twin, which has the key of TWINNED. */
 #define HOSTS	(NODES + 1)
 #define TWINNED 3u
+/* The first hosts keep all blocks. */
+#define ARCHIVES  2U
+#define HOST_PORT 7946U
 
 struct host {
 	char name[8];	   /* also its data directory */
 	unsigned identity; /* the index of the first host with its key */
 	struct secret_key *key;
 	struct config_set *config;
+	unsigned bootstrap; /* the hosts in that setting */
 	bool is_byzantine;
 
 	uint64_t sync_delay;
@@ -26,7 +31,9 @@ struct host {
 	uint64_t frozen_until, disk_stalled_until, slow_disk_delay;
 	bool is_disk_full, is_token_removed;
 	bool runs_as_observer, checks_db; /* both apply at the next start */
+	bool is_joining; /* `join` must succeed before the next start */
 	unsigned data_losses;
+	uint64_t keys_lost_height; /* of the last loss of trustee seeds */
 
 	bool is_enabled; /* the supervisor restarts its process */
 	bool is_running;
@@ -39,6 +46,10 @@ extern struct host hosts[HOSTS];
 #define EACH_HOST(h) for (struct host * (h) = hosts; (h) < hosts + HOSTS; (h)++)
 
 const struct public_key *host_key(const struct host *h);
+/* Its bit in a set of hosts. */
+unsigned host_bit(const struct host *h);
+/* PUBKEY@HOST:PORT; valid until the next call. */
+const char *host_address(const struct host *h);
 /* NULL for a key that no host has. */
 struct host *host_with_key(const struct public_key *key);
 /* The host's clocks. NULL gives the scenario's. */
@@ -47,6 +58,7 @@ uint64_t host_uptime(const struct host *h);
 /* A path in the data directory; valid until the next call. */
 const char *host_path(const struct host *h, const char *name);
 void host_configure(struct host *h, const char *setting, const char *value);
+void host_set_bootstrap(struct host *h, unsigned peers);
 
 /* Start the daemon, and start it again whenever it exits. */
 void host_start(struct host *h);

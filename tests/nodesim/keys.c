@@ -71,6 +71,17 @@ int wrap_crypto_sign_verify_detached(const unsigned char *signature,
 	return memcmp(expected, signature, sizeof(expected)) == 0 ? 0 : -1;
 }
 
+/* Argon2 would cost more than the rest of a run. */
+WRAP(crypto_pwhash);
+int wrap_crypto_pwhash(unsigned char *out, unsigned long long out_size,
+		       const char *passphrase, unsigned long long size,
+		       const unsigned char *salt, unsigned long long passes,
+		       size_t memory, int algorithm)
+{
+	return crypto_generichash(out, out_size, (const uint8_t *)passphrase,
+				  size, salt, crypto_pwhash_SALTBYTES);
+}
+
 WRAP(preflight_open_key);
 enum err wrap_preflight_open_key(struct secret_key **out,
 				 const struct config *config,

@@ -65,6 +65,25 @@ bool liveness_check_finality(void)
 	return !lacks_quorum();
 }
 
+static bool is_any_recovering(void)
+{
+	char text[ERR_TEXT_BYTES];
+
+	EACH_NODE (h) {
+		if (h->node &&
+		    (h->node->voters.epoch != oracle.validators.epoch ||
+		     sign_recovery_waits(h->node, text)))
+			return true;
+	}
+	return false;
+}
+
+void liveness_check_signing(void)
+{
+	REQUIRE(AWAIT(!is_any_recovering(), LIVENESS_LIMIT),
+		"finality: a validator does not resume signing");
+}
+
 static bool is_certified(const struct host *h, uint64_t height)
 {
 	const struct store_key key = key_checkpoint(height);

@@ -11,6 +11,8 @@ unsigned liveness_enabled_hosts(void);
 /* Each of them catches up and finalises a transaction, for as long as they are
  * a quorum. Returns false if they are not. */
 bool liveness_check_finality(void);
+/* Each is in the current epoch, and has recovered its signing history. */
+void liveness_check_signing(void);
 /* Each has the certificates of all checkpoints in its blocks. */
 void liveness_check_checkpoints(void);
 /* Every accepted transaction is finalised, or has become invalid. */

@@ -1,6 +1,6 @@
 /* The interface of net/net.h on the simulated network. */
 #include "net/peer_check.h"
-#include "tests/nodesim/network.h"
+#include "tests/nodesim/admission.h"
 #include "tests/nodesim/oracle.h"
 
 #include <stdio.h>
@@ -16,7 +16,7 @@ enum err net_new(struct net **out, const struct net_config *config,
 	*net = (struct net){.host = sim.host,
 			    .loop = config->loop,
 			    .callbacks = config->callbacks};
-	net_set_validators(net, config->validators, config->validator_count);
+	admission_open(net, config);
 	network_plug(net);
 	*out = net;
 	return ERR_OK;
@@ -28,21 +28,10 @@ void net_free(struct net **net)
 		return;
 	network_unplug((*net)->host, false);
 	ev_async_stop((*net)->loop, &(*net)->readable);
+	admission_save(*net);
+	book_fini(&(*net)->book);
 	free(*net);
 	*net = NULL;
-}
-
-void net_set_validators(struct net *net, const struct public_key *keys,
-			size_t count)
-{
-	for (unsigned i = 0; i < NODES; i++)
-		net->peers[i].is_validator = false;
-	for (size_t i = 0; i < count; i++) {
-		const struct host *h = host_with_key(&keys[i]);
-
-		if (h)
-			net->peers[h->identity].is_validator = true;
-	}
 }
 
 void net_set_height(struct net *net, uint64_t height)
@@ -77,6 +66,14 @@ size_t net_send_links(struct net *net, const struct public_key *peer,
 {
 	return net_send(net, peer, wire_kind_class(kind), kind, body.data,
 			body.size) == ERR_OK;
+}
+
+void net_send_proof(struct net *net, const struct public_key *peer,
+		    struct bytes body)
+{
+	REQUIRE(body.size <= WIRE_EPOCH_PROOF_BYTES_MAX,
+		"blame: %s sent an oversized epoch proof", net->host->name);
+	network_send_proof(net->host, host_with_key(peer), body);
 }
 
 static size_t broadcast(struct net *net, bool to_validators,
@@ -171,26 +168,61 @@ void net_forget_clocks(struct net *net)
 	net->wants_clocks = true;
 }
 
+static struct net_peer_info describe(const struct net *net,
+				     const struct host *h)
+{
+	const struct book_entry *e = book_find(&net->book, host_key(h));
+	const struct peer *p = &net->peers[h->identity];
+	struct net_peer_info info = {
+		.key = *host_key(h),
+		.validator = p->is_validator,
+		.is_added = e && e->is_added,
+		.outbound = p->connections != 0,
+		.height = p->height,
+		.first = p->first,
+	};
+
+	if (e && book_has_address(e))
+		address_join(info.address, h->name, HOST_PORT);
+	if (p->connections) {
+		info.state = NET_PEER_UP;
+		info.latency_us = (uint32_t)(2 * network.delay);
+	} else if (admission_dials(net, h)) {
+		info.state = NET_PEER_CONNECTING;
+	}
+	return info;
+}
+
 size_t net_peers(const struct net *net, struct net_peer_info *out,
 		 size_t capacity)
 {
 	size_t count = 0;
 
 	EACH_NODE (h) {
+		if (net->peers[h->identity].connections && count++ < capacity)
+			out[count - 1] = describe(net, h);
+	}
+	EACH_NODE (h) {
+		if (!net->peers[h->identity].connections &&
+		    book_find(&net->book, host_key(h)) && count++ < capacity)
+			out[count - 1] = describe(net, h);
+	}
+	return count;
+}
+
+size_t net_missed_peers(const struct net *net, struct net_peer_info *out,
+			size_t capacity)
+{
+	size_t count = 0;
+
+	EACH_NODE (h) {
+		const struct book_entry *e = book_find(&net->book, host_key(h));
 		const struct peer *p = &net->peers[h->identity];
 
-		if (!p->connections || count++ >= capacity)
-			continue;
-		out[count - 1] = (struct net_peer_info){
-			.key = *host_key(h),
-			.address = ADDRESS,
-			.state = NET_PEER_UP,
-			.validator = p->is_validator,
-			.outbound = true,
-			.height = p->height,
-			.first = p->first,
-			.latency_us = (uint32_t)(2 * network.delay),
-		};
+		if (e && !p->connections &&
+		    (p->is_validator || e->configured_host[0]) &&
+		    count++ < capacity)
+			out[count - 1] = describe(net, h);
 	}
 	return count;
 }
@@ -215,7 +247,7 @@ void net_peer_penalise(struct net *net, const struct public_key *peer,
 		"blame: %s penalised %s: %s", net->host->name, h->name, why);
 }
 
-/* --- Not simulated: addresses, sentries, bans and queue limits --- */
+/* --- Not simulated: reachability, sentries, bans and queue limits --- */
 
 const char *net_listen_address(const struct net *net)
 {
@@ -227,27 +259,6 @@ const struct net_duplicate *net_duplicate(const struct net *net)
 	static const struct net_duplicate NONE;
 
 	return &NONE;
-}
-
-enum net_origin net_peer_origin(const struct net *net,
-				const struct public_key *peer)
-{
-	return NET_CONFIGURED;
-}
-
-void net_set_neighbours(struct net *net, const struct public_key *keys,
-			size_t count)
-{
-}
-
-void net_set_declared(struct net *net, const struct public_key *key,
-		      const char *host, uint16_t port)
-{
-}
-
-bool net_own_address(const struct net *net, char out[NET_ADDRESS_BYTES])
-{
-	return false;
 }
 
 bool net_is_hidden(const struct net *net)
@@ -296,18 +307,6 @@ size_t net_bans(const struct net *net, const char *preferred,
 		struct net_ban *out)
 {
 	return 0;
-}
-
-size_t net_missed_peers(const struct net *net, struct net_peer_info *out,
-			size_t capacity)
-{
-	return 0;
-}
-
-enum err net_peer_add(struct net *net, const char *address,
-		      struct err_text *why)
-{
-	return ERR_PEER_UNKNOWN;
 }
 
 enum err net_peer_remove(struct net *net, const struct public_key *peer)

@@ -1,6 +1,7 @@
 #include "tests/nodesim/network.h"
 
 #include "base/log.h"
+#include "tests/nodesim/admission.h"
 #include "tests/nodesim/task.h"
 
 #include <sodium.h>
@@ -10,8 +11,13 @@
 #define PING_INTERVAL	(5 * SECOND)
 #define SILENCE_TIMEOUT (15 * SECOND)
 #define DRAIN_MAX	64u
-/* A packet kind beside those of enum wire_kind. */
-#define CLOSE 0
+#define TICK		(100 * MS)
+#define SAVE_INTERVAL	(2 * SECOND)
+#define BACKOFF_MAX	(NET_REDIAL_MAX_MS * MS - TICK)
+/* Packet kinds beside those of enum wire_kind. */
+#define CLOSE	       0
+#define REFUSAL	       254
+#define STRANGER_PROOF 255
 
 struct packet {
 	struct packet *next;
@@ -42,6 +48,16 @@ struct network network;
 static struct link *link_of(const struct host *from, const struct host *to)
 {
 	return &links[from - hosts][to - hosts];
+}
+
+struct net *network_of(const struct host *h)
+{
+	return nets[h - hosts];
+}
+
+bool network_is_connected(const struct host *a, const struct host *b)
+{
+	return link_of(a, b)->is_open;
 }
 
 void network_stall(const struct host *from, const struct host *to,
@@ -110,6 +126,27 @@ void network_send(const struct net *net, unsigned identity,
 	}
 }
 
+void network_send_proof(const struct host *from, const struct host *to,
+			struct bytes body)
+{
+	if (!link_of(from, to)->is_blocked)
+		post(from, to, NET_CONTROL, STRANGER_PROOF, body);
+}
+
+static void receive_unconnected(const struct net *net, const struct packet *p)
+{
+	const struct net_callbacks *c = &net->callbacks;
+
+	if (log_enabled(LOG_NET, LOG_DEBUG))
+		sim_log("receives %s from %s",
+			p->kind == REFUSAL ? "a refusal" : "a stranger's proof",
+			p->from->name);
+	if (p->kind == REFUSAL && c->on_peer_refuses)
+		c->on_peer_refuses(c->context, host_key(p->from));
+	if (p->kind == STRANGER_PROOF && c->on_proof)
+		c->on_proof(c->context, (struct bytes){p->body, p->size});
+}
+
 static void receive_ping(struct peer *peer, const struct packet *p)
 {
 	const int64_t error_ms = (int64_t)(network.delay / MS) + 1;
@@ -163,7 +200,10 @@ static void on_readable(struct ev_loop *loop, ev_async *w, int events)
 		struct packet *p = net->inbox;
 
 		net->inbox = p->next;
-		receive(net, p);
+		if (p->kind == REFUSAL || p->kind == STRANGER_PROOF)
+			receive_unconnected(net, p);
+		else
+			receive(net, p);
 		free(p);
 	}
 	if (net->inbox)
@@ -266,8 +306,42 @@ static bool responds(const struct host *h)
 	return nets[h - hosts] && h->frozen_until <= sim.now;
 }
 
-static void maintain(const struct host *from, const struct host *to)
+/* Directed tests expect a prompt connection after an outage. */
+static void back_off(struct dial *d, bool is_refused)
 {
+	d->backoff = 2 * d->backoff + TICK;
+	if (d->backoff > BACKOFF_MAX)
+		d->backoff = BACKOFF_MAX;
+	if (is_refused || !sim.is_steady)
+		d->due = sim.now + d->backoff;
+}
+
+static void dial(struct net *net, const struct host *to)
+{
+	const struct host *from = net->host;
+	struct dial *d = &net->dials[to - hosts];
+	struct net *peer = network_of(to);
+
+	if (sim.now < d->due || !admission_dials(net, to) ||
+	    (d->backoff == 0 && !sim_one_in(3)))
+		return;
+	if (link_of(from, to)->is_blocked || !responds(to) || peer->is_guest) {
+		back_off(d, false);
+	} else if (!admission_accepts(peer, from)) {
+		post(to, from, NET_CONTROL, REFUSAL, (struct bytes){0});
+		back_off(d, true);
+	} else {
+		*d = peer->dials[from - hosts] = (struct dial){0};
+		send_ping(from, to);
+		send_ping(to, from);
+		admission_greet(peer, net);
+		admission_greet(net, peer);
+	}
+}
+
+static void maintain(struct net *net, const struct host *from)
+{
+	const struct host *to = net->host;
 	struct link *link = link_of(from, to);
 
 	if (link->timeout > 0 && sim.now >= link->timeout) {
@@ -276,14 +350,23 @@ static void maintain(const struct host *from, const struct host *to)
 	}
 	if (link->is_open && sim.now > link->ping_due + SILENCE_TIMEOUT)
 		network_disconnect(from, to);
-	if (link->is_blocked || !responds(from) || !responds(to))
-		return;
-	if (link->is_open) {
-		if (sim.now >= link->ping_due || nets[to - hosts]->wants_clocks)
-			send_ping(from, to);
-	} else if (from->identity != to->identity && sim_one_in(3)) {
+	if (!link->is_open)
+		dial(net, from);
+	else if (!admission_keeps(net, from))
+		network_disconnect(from, to);
+	else if (responds(from) &&
+		 (sim.now >= link->ping_due || net->wants_clocks))
 		send_ping(from, to);
-		send_ping(to, from);
+}
+
+static void tick(struct net *net)
+{
+	EACH_HOST (from)
+		maintain(net, from);
+	net->wants_clocks = false;
+	if (net->book.changed && sim.now >= net->save_due) {
+		net->save_due = sim.now + SAVE_INTERVAL;
+		admission_save(net);
 	}
 }
 
@@ -295,12 +378,10 @@ void *network_run(void *unused)
 		EACH_HOST (to) {
 			if (!responds(to))
 				continue;
-			EACH_HOST (from)
-				maintain(from, to);
-			nets[to - hosts]->wants_clocks = false;
+			tick(network_of(to));
 			is_active = true;
 		}
-		task_sleep(is_active ? 100 * MS : SECOND);
+		task_sleep(is_active ? TICK : SECOND);
 	}
 	return NULL;
 }

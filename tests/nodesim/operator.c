@@ -1,23 +1,66 @@
 #include "tests/nodesim/operator.h"
 
 #include "backup/output.h"
+#include "backup/secrets.h"
 #include "backup/source.h"
 #include "backup/unpack.h"
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
 #include "cli/data/history.h"
 #include "consensus/consensus.h"
-#include "db/join_stage.h"
+#include "statesync/join.h"
 #include "storage/signlog.h"
 #include "storage/store_wipe.h"
+#include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/world.h"
 
 #include <fcntl.h>
+#include <fts.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#define BACKUP_FILE "backup"
+#define SAVED_MAX	8U
+#define JOIN_TIMEOUT_MS 10000U
+
+/* The backups or the directory copies of a host, kept on another machine. */
+static struct saved_list {
+	struct saved {
+		char path[32];
+		unsigned bootstrap; /* stands for config.yaml */
+		bool has_keys;
+	} items[SAVED_MAX];
+	unsigned count;
+} backups[HOSTS], copies[HOSTS];
+
+/* A full list loses its newest item. */
+static struct saved *add_saved(struct saved_list *lists, const struct host *h,
+			       const char *kind)
+{
+	struct saved_list *list = &lists[h - hosts];
+
+	list->count += list->count < SAVED_MAX;
+
+	struct saved *s = &list->items[list->count - 1];
+
+	snprintf(s->path, sizeof(s->path), "%s.%s%u", h->name, kind,
+		 list->count);
+	s->bootstrap = h->bootstrap;
+	MUST(file_remove_tree(".", s->path, NULL));
+	sim_log("create %s", s->path);
+	return s;
+}
+
+static const struct saved *any_saved(const struct saved_list *lists,
+				     const struct host *h)
+{
+	const struct saved_list *list = &lists[h - hosts];
+
+	return list->count ? &list->items[sim_below(list->count)] : NULL;
+}
 
 WRAP(progress_step);
 void wrap_progress_step(struct progress *p, uint64_t done)
@@ -74,23 +117,61 @@ void operator_wipe(struct host *h, bool is_full)
 	MUST(store_wipe_finish(host_path(h, "db"), NULL));
 }
 
+void operator_remove_database(struct host *h)
+{
+	sim_log("remove the database of %s", h->name);
+	h->data_losses++;
+	MUST(file_remove_tree(h->name, "db", NULL));
+}
+
+void operator_replace_machine(struct host *h)
+{
+	sim_log("remove the data directory of %s", h->name);
+	h->data_losses++;
+	h->keys_lost_height = oracle.height;
+	MUST(file_remove_tree(".", h->name, NULL));
+}
+
+static const struct passphrase *backup_passphrase(void)
+{
+	static struct passphrase *passphrase;
+
+	if (!passphrase)
+		MUST(passphrase_from_bytes(&passphrase, "backup", 6));
+	return passphrase;
+}
+
 static enum err put(void *output, struct bytes data, struct err_text *text)
 {
 	return backup_output_put(output, data, text);
 }
 
-static void write_backup(const char *path, struct backup_source *source,
+static void put_keys(struct backup_output *output, const struct host *h)
+{
+	struct err_text omitted = {""};
+	struct bytes sealed;
+
+	MUST(backup_secrets_seal(&sealed, h->name, host_path(h, "config.yaml"),
+				 backup_passphrase(), &omitted, NULL));
+	MUST(backup_put_frame(put, output, BACKUP_SECRETS, sealed, NULL));
+	free((void *)sealed.data);
+}
+
+static void write_backup(const struct host *h, struct backup_source *source,
 			 const struct backup_about *about)
 {
+	struct saved *backup = add_saved(backups, h, "backup");
 	char words[BACKUP_WORDS_BYTES];
 	struct backup_output output;
 
-	unlink(path);
-	backup_words(words, about, false);
-	MUST(backup_output_init(&output, path, NULL, NULL));
+	backup->has_keys = sim_one_in(2);
+	backup_words(words, about, backup->has_keys);
+	MUST(backup_output_init(&output, backup->path, NULL, NULL));
 	MUST(put(&output, (struct bytes){(uint8_t *)words, strlen(words) + 1},
 		 NULL));
 	MUST(backup_put_about(put, &output, about, NULL));
+	if (backup->has_keys)
+		put_keys(&output, h);
 	MUST(backup_source_write(source, put, &output, NULL));
 	MUST(backup_output_end(&output, NULL));
 	MUST(backup_output_publish(&output, NULL));
@@ -115,7 +196,7 @@ bool operator_back_up(struct host *h)
 	if (!e)
 		e = backup_source_about(source, &about, &text);
 	if (!e)
-		write_backup(host_path(h, BACKUP_FILE), source, &about);
+		write_backup(h, source, &about);
 	backup_source_close(&source);
 	stopped_node_close(&n);
 	return succeeded(h, "backup create", e, &text);
@@ -127,45 +208,196 @@ static enum err ignore_piece(void *context, const struct backup_piece *piece,
 	return ERR_OK;
 }
 
-bool operator_restore(struct host *h)
+static void restore(struct host *h, const struct saved *backup)
 {
-	const int fd = open(host_path(h, BACKUP_FILE), O_RDONLY);
+	const int fd = open(backup->path, O_RDONLY);
+	struct bytes keys = {0};
 	struct backup_file *file = NULL;
 	struct err_text text = {""};
 	char stage[FILE_PATH_BYTES];
 	enum err e;
 
-	if (fd < 0)
-		return false;
+	MUST(fd < 0);
 	h->data_losses++;
 	e = backup_file_open(&file, fd, 1024, NULL, NULL, &text);
+	if (!e && backup->has_keys)
+		e = backup_secrets_open(&keys, file, backup_passphrase(),
+					&text);
 	if (!e)
 		e = unpack_fill(stage, h->name, file, ignore_piece, NULL,
 				&text);
 	if (!e)
-		e = unpack_settings(stage, file->about.config,
-				    (struct bytes){0}, &text);
+		e = unpack_settings(stage, file->about.config, keys, &text);
 	if (!e)
 		e = unpack_commit(h->name, &file->hash, &text);
+	backup_secrets_forget(&keys);
 	backup_file_close(&file);
 	close(fd);
-	sim_log("restore %s", h->name);
+	sim_log("restore %s", backup->path);
 	REQUIRE(!e, "storage: restore on %s failed: %s", h->name, text.text);
+}
+
+bool operator_restore(struct host *h)
+{
+	const struct saved *backup = any_saved(backups, h);
+
+	if (backup)
+		restore(h, backup);
+	return backup != NULL;
+}
+
+bool operator_restore_machine(struct host *h)
+{
+	const struct saved *backup = any_saved(backups, h);
+
+	if (!backup)
+		return false;
+	operator_replace_machine(h);
+	MUST(mkdir(h->name, 0700));
+	if (!backup->has_keys)
+		world_install_key(h);
+	restore(h, backup);
+	host_set_bootstrap(h, backup->bootstrap);
 	return true;
 }
 
-void operator_replace_sign_log(struct host *h)
+static void copy_file(const char *to, const char *from)
+{
+	uint8_t *data;
+	size_t size;
+
+	MUST(file_read(&data, &size, from, INT32_MAX, NULL));
+	MUST(file_create(to, data, size, 0600, NULL));
+	free(data);
+}
+
+static void copy_tree(const char *to, const char *from)
+{
+	char *const roots[] = {(char *)from, NULL};
+	FTS *walk = fts_open(roots, FTS_PHYSICAL | FTS_NOCHDIR, NULL);
+	char path[FILE_PATH_BYTES];
+
+	MUST(!walk);
+	for (const FTSENT *e; (e = fts_read(walk));) {
+		MUST(file_path(path, to, e->fts_path + strlen(from)));
+		if (e->fts_info == FTS_D)
+			MUST(mkdir(path, 0700));
+		else if (e->fts_info == FTS_F)
+			copy_file(path, e->fts_path);
+	}
+	fts_close(walk);
+}
+
+void operator_copy_directory(struct host *h)
+{
+	copy_tree(add_saved(copies, h, "copy")->path, h->name);
+}
+
+bool operator_return_to_copy(struct host *h)
+{
+	const struct saved *copy = any_saved(copies, h);
+
+	if (!copy)
+		return false;
+	MUST(rename(host_path(h, "keys/sign.log"), "sign.log"));
+	operator_replace_machine(h);
+	sim_log("return to %s", copy->path);
+	copy_tree(h->name, copy->path);
+	MUST(rename("sign.log", host_path(h, "keys/sign.log")));
+	host_set_bootstrap(h, copy->bootstrap);
+	return true;
+}
+
+void operator_replace_sign_log(struct host *h, bool confirms)
 {
 	const struct signlog_identity identity = {world.genesis_hash,
 						  *host_key(h)};
 	const char *path = host_path(h, "keys/sign.log");
 	uint8_t record[CONSENSUS_LOST_BYTES];
 
-	sim_log("replace the sign log of %s", h->name);
+	sim_log("replace the sign log of %s%s", h->name,
+		confirms ? ", with --yes" : "");
 	h->data_losses++;
 	oracle_forget_statements(h);
 	consensus_lost_record(record);
-	MUST(unlink(path));
+	unlink(path);
 	MUST(signlog_create_with(path, &identity,
 				 (struct bytes){record, sizeof(record)}, NULL));
+}
+
+void operator_join(struct host *h, unsigned peers, bool is_full)
+{
+	sim_log("%s joins%s", h->name, is_full ? " with --full" : "");
+	host_set_bootstrap(h, peers);
+	MUST(join_mark_full(h->name, is_full, NULL));
+	h->is_joining = true;
+}
+
+static void log_note(void *context, const char *sentence)
+{
+	sim_log("join: %s", sentence);
+}
+
+static void ignore_progress(void *context, uint64_t had, uint64_t have,
+			    uint64_t total)
+{
+}
+
+bool operator_run_join(struct host *h)
+{
+	const struct config_list *peers = &config_get(h->config)->bootstrap;
+	const bool is_full = file_is_there(h->name, JOIN_FULL_MARK);
+	struct join_order order = {
+		.data_dir = h->name,
+		.genesis = &world.genesis,
+		.genesis_hash = world.genesis_hash,
+		.key = h->key,
+		.peers = (const char *const *)peers->items,
+		.peer_count = peers->count,
+		.compare_only = is_full,
+		.needs_all_blocks = is_full,
+		.may_replay = true,
+		.yields = true,
+		.patience_ms = JOIN_TIMEOUT_MS,
+		.teller = {NULL, log_note, ignore_progress},
+	};
+	struct err_text text = {""};
+	struct join_result result;
+	enum join_stage stage;
+	enum err e = join_look(&stage, h->name, &text);
+
+	if (!e && stage == JOIN_INSTALLED)
+		e = join_undo(h->name, &text);
+	if (!e && stage != JOIN_HAS_STORE)
+		e = join_run(&result, &order, &text);
+	if (!e)
+		e = join_end(h->name, &text);
+	/* The peer with all blocks may be down. */
+	if (e == ERR_NO_SOURCE || e == ERR_TIMEOUT || e == ERR_PRUNED)
+		log_note(NULL, text.text);
+	else
+		h->is_joining = !succeeded(h, "join", e, &text);
+	return !h->is_joining;
+}
+
+void operator_admit(const struct host *h, const struct host *peer)
+{
+	struct net *net = network_of(h);
+
+	if (net && !net->is_guest &&
+	    net_peer_origin(net, host_key(peer)) != NET_CONFIGURED) {
+		sim_log("%s admits %s", h->name, peer->name);
+		book_add(&net->book, host_key(peer));
+	}
+}
+
+void operator_add_peer(const struct host *h, const struct host *peer)
+{
+	struct net *net = network_of(h);
+
+	if (net && !net->is_guest &&
+	    !book_get(&net->book, host_key(peer))->configured_host[0]) {
+		sim_log("%s adds the address of %s", h->name, peer->name);
+		MUST(net_peer_add(net, host_address(peer), NULL));
+	}
 }

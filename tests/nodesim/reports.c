@@ -24,11 +24,6 @@ struct outage {
 	bool has_stalled_disk;
 };
 
-static unsigned bit_of(const struct host *h)
-{
-	return 1u << h->identity;
-}
-
 static struct node *enter(struct host *h)
 {
 	struct node *n = host_enter(h);
@@ -95,13 +90,13 @@ static void disable(struct outage *o, struct host *h)
 {
 	const uint64_t way = sim_below(h->token_delay ? 5 : 4);
 
-	o->voting &= ~bit_of(h);
+	o->voting &= ~host_bit(h);
 	if (way == 4) {
 		sim_log("remove the token of %s", h->name);
 		h->is_token_removed = true;
 		return;
 	}
-	o->connected &= ~bit_of(h);
+	o->connected &= ~host_bit(h);
 	if (way == 0) {
 		host_kill(h);
 	} else if (way == 1) {
@@ -123,7 +118,7 @@ static bool is_outdated(const struct outage *o)
 
 static bool finalises(const struct outage *o, const struct host *h)
 {
-	return (o->connected & bit_of(h)) && oracle_is_quorum(o->voting);
+	return (o->connected & host_bit(h)) && oracle_is_quorum(o->voting);
 }
 
 /* These rows fail for states of the ledger that the generator produces. */
@@ -152,7 +147,7 @@ static bool is_truthful(const struct outage *o, struct host *h,
 	err_set(why, ERR_OK, "ready: %.100s; health: %.120s",
 		is_ready ? "yes" : text.text, failed ? failed->text : "passes");
 	return is_ready == finalises(o, h) &&
-	       !failed == (finalises(o, h) && (o->voting & bit_of(h)));
+	       !failed == (finalises(o, h) && (o->voting & host_bit(h)));
 }
 
 static void check_node(const struct outage *o, const struct submission *probe)
@@ -180,7 +175,7 @@ static void check_node(const struct outage *o, const struct submission *probe)
 static void check_can_stop(const struct outage *o, struct host *h,
 			   bool is_detected)
 {
-	const bool is_spare = oracle_is_quorum(o->voting & ~bit_of(h));
+	const bool is_spare = oracle_is_quorum(o->voting & ~host_bit(h));
 
 	if (!h->is_enabled || !oracle_is_validator(h))
 		return;
@@ -197,28 +192,14 @@ static void check_can_stop(const struct outage *o, struct host *h,
 			h->name);
 }
 
-/* A validator that is recovering its signing history counts as failed too. */
-static bool is_any_recovering(void)
-{
-	char text[ERR_TEXT_BYTES];
-
-	EACH_NODE (h) {
-		if (h->node &&
-		    (h->node->voters.epoch != oracle.validators.epoch ||
-		     sign_recovery_waits(h->node, text)))
-			return true;
-	}
-	return false;
-}
-
 bool reports_check_outage(void)
 {
 	const unsigned all = liveness_enabled_hosts();
 	struct outage o = {all, all};
 	const struct submission *probes[NODES] = {0};
 
-	REQUIRE(AWAIT(!is_any_recovering(), LIVENESS_LIMIT),
-		"finality: a validator does not resume signing");
+	/* A validator that is recovering would count as failed too. */
+	liveness_check_signing();
 	o.epoch = oracle.validators.epoch;
 	sim_log("check the reports");
 	for (uint64_t i = sim_below(4); i > 0; i--)

@@ -394,9 +394,11 @@ bool sealed_is_running(void)
 	return false;
 }
 
-/* A wipe or a restore keeps the seeds, so such a node still counts. */
-static bool has_enough_trustees(const struct hidden_vote *v)
+/* A wipe or a restore keeps the seeds, so such a node still counts. A new
+ * machine lacks the seeds of earlier votes. */
+static bool has_enough_trustees(const struct sealed_vote *vote)
 {
+	const struct hidden_vote *v = &vote->trustees;
 	unsigned count = 0;
 
 	for (uint32_t i = 0; i < v->count; i++) {
@@ -405,7 +407,9 @@ static bool has_enough_trustees(const struct hidden_vote *v)
 
 		count += t->sent == SENT_SHARE ||
 			 (!t->fault && h && h->is_enabled && !h->is_byzantine &&
-			  !trustee_on(h)->has_lied);
+			  !trustee_on(h)->has_lied &&
+			  h->keys_lost_height <
+				  vote->phase_heights[HIDDEN_COMMIT]);
 	}
 	return count >= v->dkg.threshold;
 }
@@ -415,7 +419,8 @@ void sealed_check_liveness(void)
 	for (uint32_t i = 1; i <= last_vote; i++) {
 		const struct hidden_vote *v = &votes[i].trustees;
 
-		REQUIRE(AWAIT(!is_running(v) || !has_enough_trustees(v) ||
+		REQUIRE(AWAIT(!is_running(v) ||
+				      !has_enough_trustees(&votes[i]) ||
 				      !oracle_is_quorum(
 					      liveness_enabled_hosts()),
 			      LIVENESS_LIMIT),

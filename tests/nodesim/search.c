@@ -2,11 +2,14 @@
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/crowd.h"
 #include "tests/nodesim/faults.h"
+#include "tests/nodesim/growth.h"
 #include "tests/nodesim/late_copy.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/network.h"
+#include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/readback.h"
+#include "tests/nodesim/recovery.h"
 #include "tests/nodesim/reports.h"
 #include "tests/nodesim/scenario.h"
 #include "tests/nodesim/sealed.h"
@@ -14,9 +17,33 @@
 #include "tests/nodesim/world.h"
 
 #define OLDEST_PROTOCOL 8u
-#define ARCHIVES	2u
 
 uint64_t scenario_seconds = 200;
+
+/* The founder through which the other nodes join. */
+static struct host *sponsor;
+
+/* A twin needs three correct validators from the start. Otherwise the founders
+ * often include TWINNED, because that host usually loses data. */
+static void choose_founders(enum preset preset, uint32_t protocol,
+			    bool has_twin)
+{
+	unsigned count = FOUNDERS;
+	unsigned first = 0;
+
+	if (!has_twin) {
+		count = sim_one_in(3) ? 1 : 1 + (unsigned)sim_below(FOUNDERS);
+		first = sim_one_in(3) ? TWINNED + 1 - count
+				      : (unsigned)sim_below(NODES + 1 - count);
+	}
+	world_plan_founders(preset, protocol, first, count);
+	hosts[TWINNED].is_byzantine = hosts[NODES].is_byzantine = has_twin;
+	sponsor = &hosts[first];
+	if (sim_one_in(2))
+		world_make_private();
+	if (world_grows())
+		growth_plan();
+}
 
 /* Every quorum has an archive node, so that no node is stranded permanently. */
 static void choose_network(enum preset preset)
@@ -28,7 +55,7 @@ static void choose_network(enum preset preset)
 		protocol =
 			OLDEST_PROTOCOL +
 			(uint32_t)sim_below(PROTOCOL_VERSION - OLDEST_PROTOCOL);
-	world_plan(preset, protocol, FOUNDERS);
+	choose_founders(preset, protocol, sim_one_in(6));
 	network.delay = UINT64_C(200) << sim_below(10);
 	if (sim_one_in(5))
 		world_set("consensus.heartbeat_ms", 0);
@@ -38,10 +65,9 @@ static void choose_network(enum preset preset)
 		h->sync_delay = UINT64_C(200) << sim_below(8);
 		if (has_many_tokens || sim_one_in(6))
 			h->token_delay = MS << sim_below(7);
-		if (h >= hosts + ARCHIVES && sim_one_in(3))
+		if (h >= hosts + ARCHIVES && h != sponsor && sim_one_in(3))
 			host_configure(h, "keep", "10s");
 	}
-	hosts[TWINNED].is_byzantine = hosts[NODES].is_byzantine = sim_one_in(6);
 }
 
 /* With the generator's short wait, faults make many votes expire. */
@@ -85,6 +111,84 @@ static void recover(void)
 		"finality: the correct nodes are no quorum");
 }
 
+static void back_up(struct host *h)
+{
+	if (!h->is_enabled || h->is_byzantine)
+		return;
+	host_stop(h);
+	recovery_prepare(h);
+	host_start(h);
+}
+
+/* A sole validator's confirmation is true now, but must not outlast the growth.
+ */
+static void run_founders(struct host *unreliable)
+{
+	liveness_check_finality();
+	if (world.founders == host_bit(sponsor) && sim_one_in(6)) {
+		host_stop(sponsor);
+		operator_replace_sign_log(sponsor, true);
+		host_start(sponsor);
+		liveness_check_finality();
+	}
+	back_up(unreliable);
+}
+
+/* Founders beyond the first four hosts are voted out, leave, or stay. */
+static void elect_validators(void)
+{
+	const unsigned extra = world.founders >> FOUNDERS << FOUNDERS;
+	const unsigned removed = extra & (unsigned)sim_below(1U << NODES);
+
+	growth_elect(removed);
+	if (sim_one_in(4)) {
+		task_sleep(2 * SECOND + sim_below(6 * SECOND));
+		faults_inject(NULL, 5 * SECOND);
+		faults_end(NULL);
+	}
+	growth_await_validators();
+	growth_admit_observers();
+	recover();
+	EACH_NODE (h) {
+		if ((extra & ~removed & host_bit(h)) && !sim_one_in(4))
+			growth_leave(h);
+	}
+}
+
+/* One node at a time loses data, so it need not be the unreliable node. */
+static void check_recovery(struct host *unreliable)
+{
+	if (unreliable->is_byzantine)
+		return;
+
+	struct host *h =
+		sim_one_in(3) ? &hosts[ARCHIVES + sim_below(NODES - ARCHIVES)]
+			      : unreliable;
+
+	recovery_check(h, sim_one_in(4) ? &hosts[sim_below(NODES)] : sponsor);
+}
+
+static void found_and_grow(struct host *unreliable)
+{
+	world_found();
+	if (world_grows())
+		run_founders(unreliable);
+	growth_join(sponsor);
+	if (!world_grows()) {
+		growth_admit_observers();
+		return;
+	}
+	recover();
+	if (sim_one_in(2))
+		back_up(unreliable);
+	elect_validators();
+	if (sim_one_in(2))
+		check_recovery(unreliable);
+	/* These losses are repaired, and excuse no later failure. */
+	EACH_NODE (h)
+		h->data_losses = 0;
+}
+
 void scenario_search(void)
 {
 	const enum preset preset = (enum preset)sim_below(PRESET_COUNT);
@@ -101,7 +205,7 @@ void scenario_search(void)
 		plan_sealed_votes();
 	crowd_plan();
 	late_copy_plan();
-	world_start();
+	found_and_grow(unreliable);
 	crowd_generate(true);
 	late_copy_generate(true);
 	sealed_generate(has_sealed_votes);
@@ -124,17 +228,20 @@ void scenario_search(void)
 	recover();
 	liveness_check_accepted();
 	sealed_check_liveness();
+	if (sim_one_in(4))
+		check_recovery(unreliable);
 	checked_reports = reports_check_outage();
 	recover();
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
 	readback_check();
-	sim_pass("preset %s, protocol %u to %u, %" PRIu64
+	sim_pass("preset %s, %s, founded by %d, protocol %u to %u, %" PRIu64
 		 " blocks, %u transactions, %u sealed and %u secret votes, %u "
 		 "epochs%s%s%s, "
 		 "trace %016" PRIx64,
-		 preset_name(preset), world.genesis.protocol, oracle.protocol,
-		 oracle.height, clients_finalised_count(),
+		 preset_name(preset), world.is_private ? "private" : "public",
+		 __builtin_popcount(world.founders), world.genesis.protocol,
+		 oracle.protocol, oracle.height, clients_finalised_count(),
 		 sealed_opened_count(PRIVACY_SEALED),
 		 sealed_opened_count(PRIVACY_SECRET),
 		 oracle.validators.epoch + 1,

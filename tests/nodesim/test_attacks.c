@@ -58,6 +58,8 @@ static void send_false_tip(struct ev_loop *loop, ev_timer *w, int events)
 static void *claim_height(void *height)
 {
 	const struct net_config config = {.loop = ev_loop_new(0),
+					  .genesis = world.genesis_hash,
+					  .admit_strangers = true,
 					  .callbacks.on_message = ignore};
 	struct net *net;
 	ev_timer tick;

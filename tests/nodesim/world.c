@@ -31,6 +31,12 @@ static void plan_host(struct host *h)
 
 void world_plan(enum preset preset, uint32_t protocol, unsigned validators)
 {
+	world_plan_founders(preset, protocol, 0, validators);
+}
+
+void world_plan_founders(enum preset preset, uint32_t protocol, unsigned first,
+			 unsigned count)
+{
 	static struct secret_key *keys[HOSTS];
 	const struct generator_options options = {
 		.seed = sim_below(UINT64_MAX),
@@ -40,7 +46,8 @@ void world_plan(enum preset preset, uint32_t protocol, unsigned validators)
 		.time_ms = sim_wall_ms(),
 		.nodes = keys,
 		.node_count = NODES,
-		.validator_count = validators,
+		.validator_count = count,
+		.first_validator = first,
 		.live_nodes = true,
 	};
 	struct genesis *g = &world.genesis;
@@ -50,6 +57,7 @@ void world_plan(enum preset preset, uint32_t protocol, unsigned validators)
 		keys[h - hosts] = h->key;
 	}
 	network.delay = MS;
+	world.founders = ((1U << count) - 1) << first;
 	world.generator = generator_new(&options);
 	generator_genesis(world.generator, g);
 	network_params_default(&g->network);
@@ -58,13 +66,33 @@ void world_plan(enum preset preset, uint32_t protocol, unsigned validators)
 				 g->accounts[0].stake, 0, "", NULL));
 }
 
+bool world_grows(void)
+{
+	return world.founders != (1U << FOUNDERS) - 1;
+}
+
+void world_make_private(void)
+{
+	world.is_private = true;
+	EACH_HOST (h) {
+		host_configure(h, "strangers", "refuse");
+		host_configure(h, "http.access", "members");
+	}
+}
+
 void world_set(const char *parameter, uint64_t value)
 {
 	sim_log("%s = %" PRIu64, parameter, value);
 	MUST(genesis_param_set(&world.genesis, parameter, value, NULL));
 }
 
-static void install(const struct host *h)
+void world_install_key(const struct host *h)
+{
+	MUST(keystore_create(host_path(h, "keys"), "node", h->key, NULL,
+			     KEY_COST_INTERACTIVE, NULL));
+}
+
+void world_install(struct host *h)
 {
 	const struct signlog_identity identity = {world.genesis_hash,
 						  *host_key(h)};
@@ -77,21 +105,34 @@ static void install(const struct host *h)
 	MUST(mkdir(h->name, 0700));
 	MUST(genesis_json_write(&world.genesis, host_path(h, "genesis.json"),
 				NULL));
-	MUST(keystore_create(host_path(h, "keys"), "node", h->key, NULL,
-			     KEY_COST_INTERACTIVE, NULL));
-	MUST(signlog_create(host_path(h, "keys/sign.log"), &identity, NULL));
+	world_install_key(h);
+	host_set_bootstrap(h, world.founders);
+	if (h->data_losses == 0)
+		MUST(signlog_create(host_path(h, "keys/sign.log"), &identity,
+				    NULL));
 }
 
-void world_start(void)
+static void start_hosts(unsigned members)
 {
 	sim_log("protocol %u, link delay %" PRIu64 " us",
 		world.genesis.protocol, network.delay);
 	genesis_hash(&world.genesis_hash, &world.genesis);
 	EACH_HOST (h) {
-		if (h < hosts + NODES || h->is_byzantine) {
-			install(h);
+		if ((members & host_bit(h)) &&
+		    (h < hosts + NODES || h->is_byzantine)) {
+			world_install(h);
 			host_start(h);
 		}
 	}
 	task_spawn(NULL, network_run, NULL);
+}
+
+void world_start(void)
+{
+	start_hosts(~0U);
+}
+
+void world_found(void)
+{
+	start_hosts(world.founders);
 }
