@@ -62,7 +62,10 @@ void consensus_config_next(struct consensus_config *next,
 	next->root.digest = c->root.digest;
 	next->log_position = c->log_position;
 	next->recalls = consensus_signed_before(c, c->root.view);
-	next->log_is_old = next->recalls && c->from_view != 0;
+	/* A recovery that ended well before the seal also covers the next
+	 * epoch, because that epoch had not begun. */
+	next->log_is_old = next->recalls && c->from_view != 0 &&
+			   c->from_view >= c->root.view - 1;
 }
 
 /* An answer or a command of the host that is of no use any more. */

@@ -248,6 +248,10 @@ static enum err read_record(struct consensus *c, struct bytes record)
 		return ERR_OK;
 	}
 	if (r.epoch > c->voters.epoch) {
+		/* The records of that epoch show whether its history is known.
+		 */
+		if (r.type == RECORD_FROM || c->from_view != UINT64_MAX)
+			read_from(c, 0);
 		c->unkept_view = UINT64_MAX;
 		return ERR_OK;
 	}

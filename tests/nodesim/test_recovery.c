@@ -35,3 +35,41 @@ DIRECTED_TEST(grown_private_network_outlives_its_founder)
 		restart(h);
 	EXPECT(liveness_check_finality());
 }
+
+static void recover_sign_log(struct host *h)
+{
+	host_kill(h);
+	operator_replace_sign_log(h, false);
+	host_start(h);
+	EXPECT(liveness_check_finality());
+	liveness_check_signing();
+	finalise(h, 3);
+	host_stop(h);
+}
+
+/* With an unknown history, it would wait for the absent validator. */
+static void expect_quorum_with(struct host *h)
+{
+	host_kill(&hosts[1]);
+	host_start(h);
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(recovered_history_stays_known_after_a_wipe)
+{
+	plan_with(PROTOCOL_VERSION, FOUNDERS + 1);
+	start();
+	leave(&hosts[FOUNDERS]);
+	recover_sign_log(FOUNDER);
+	operator_wipe(FOUNDER, true);
+	expect_quorum_with(FOUNDER);
+}
+
+DIRECTED_TEST(recovered_history_stays_known_after_a_missed_epoch)
+{
+	plan_with(PROTOCOL_VERSION, FOUNDERS + 1);
+	start();
+	recover_sign_log(FOUNDER);
+	leave(&hosts[FOUNDERS]);
+	expect_quorum_with(FOUNDER);
+}
