@@ -138,14 +138,6 @@ def test_previous_command_line(context, founded, protocol, transport, preset):
         old(command)
 
 
-def expect_refusals(old, commands, refused):
-    """The commands in `refused` require a newer client, and the others agree with the current one."""
-    wait_proven(old.node)
-    for command in refused:
-        assert old.cli(*command.split(), expect=6).data["error"]["name"] == "data_newer", command
-    old.reads(sorted(commands - refused))
-
-
 def permit_secret_votes(net):
     node = net.nodes[0]
     number = node.cli("proposal", "submit", "--as", "ana", "--type", "parameter", "--title", "Permit",
@@ -160,8 +152,7 @@ def permit_secret_votes(net):
 @pytest.mark.parametrize("transport", ["socket", "node"])
 @pytest.mark.parametrize("mode", ["sealed", "secret"])
 def test_previous_command_line_with_a_hidden_vote(context, transport, mode):
-    """The client refuses the records that it cannot decode, and reports nothing false. A node
-    that omitted them from a list would make the list look complete."""
+    """The client casts an encrypted ballot, and reads the vote before and after its count."""
     net = network(context, CURRENT, CURRENT, preset="members", registrars="threshold=1 ana")
     old, node = PreviousClient(net, transport), net.nodes[0]
     if mode == "secret":
@@ -174,21 +165,23 @@ def test_previous_command_line_with_a_hidden_vote(context, transport, mode):
     net.wait_state(public, "voting")
     wait_proven(node)
     old.cli("vote", str(public), "for", "--as", "ben", expect=0)
-    assert old.cli("vote", str(hidden), "for", "--as", "dev", expect=None).code
-    assert len(node.rpc("vote.list", proposal=hidden)["votes"]) == 2
+    old.cli("vote", str(hidden), "against", "--as", "dev", expect=0)
+    assert len(node.rpc("vote.list", proposal=hidden)["votes"]) == 3
 
     tallies = {f"proposal show {hidden}", f"tally {hidden}"}
     records = {*tallies, f"vote list {hidden}", "proposal list", "voter agenda dev",
                "voter ballots ben", "voter show ben"}
     commands = {*records, *ACCOUNT_READS, "params", f"proposal show {public}", f"tally {public}"}
-    expect_refusals(old, commands, records if transport == "node" else tallies)
+    wait_proven(node)
+    old.reads(sorted(commands))
     net.end_vote(public)
     net.wait_state(hidden, "rejected", seconds=120)
-    expect_refusals(old, tallies, tallies if transport == "node" else set())
+    wait_proven(node)
+    old.reads(sorted(tallies))
 
 
 def test_previous_command_line_with_token_power(context):
-    """Queries work over the socket. With --node, the client cannot verify the genesis."""
+    """Queries work over the socket and with --node."""
     with token_chain(context) as chain:
         token = Token(chain)
         ada = token.fund(Wallet("ada"), 1500)
@@ -198,10 +191,10 @@ def test_previous_command_line_with_token_power(context):
         node.cli("power", "link", "ada", "--evm", ada.save(net), expect=0)
         net.wait_state(net.propose("ada"), "voting")
         node.cli("vote", "1", "for", "--as", "ada", expect=0)
-        PreviousClient(net, "socket").reads(
-            ["proposal list", "proposal show 1", "tally 1", "vote list 1", "params"])
-        error = PreviousClient(net, "node").cli("proposal", "list", expect=6).data["error"]
-        assert "install a newer release" in error["message"]
+        wait_proven(node)
+        for transport in "socket", "node":
+            PreviousClient(net, transport).reads(
+                ["proposal list", "proposal show 1", "tally 1", "vote list 1", "params"])
 
 
 def test_previous_client_proves_a_paid_budget(context):
