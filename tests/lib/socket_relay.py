@@ -7,10 +7,8 @@ import tempfile
 import threading
 
 
-def serve(listener, path, respond):
-    """Serve one client. respond(method, forward) returns each response, or None to close the
-    connection. forward() sends the request to the node at `path` and returns its response."""
-    with listener.accept()[0] as client, socket.socket(socket.AF_UNIX) as node:
+def relay(client, path, respond):
+    with client, socket.socket(socket.AF_UNIX) as node:
         node.connect(path)
         with client.makefile("rb") as requests, node.makefile("rb") as responses:
             for line in requests:
@@ -22,6 +20,22 @@ def serve(listener, path, respond):
                 if response is None:
                     break
                 client.sendall(json.dumps(response).encode() + b"\n")
+
+
+def relay_unaltered(listener, path):
+    """A command opens further connections for single lookups, and would wait for its timeout
+    on each."""
+    with contextlib.suppress(OSError):
+        while True:
+            relay(listener.accept()[0], path, lambda _, forward: forward())
+
+
+def serve(listener, path, respond):
+    """Serve one command. respond(method, forward) returns each response on its first connection,
+    or None to close it. forward() sends the request to the node at `path` and returns its response."""
+    client = listener.accept()[0]
+    threading.Thread(target=relay_unaltered, args=(listener, path), daemon=True).start()
+    relay(client, path, respond)
 
 
 @contextlib.contextmanager

@@ -1,6 +1,7 @@
 """The sign log over a long time: it stays short and forgets nothing needed."""
 
 import os
+import pathlib
 import random
 import shutil
 import threading
@@ -17,6 +18,9 @@ from lib.network import Failure, wait_until
 CUT_BYTES = 512 * 1024  # As in src/node/driver/drive.c.
 # The cut comes within a second, and at most so much is written in one.
 SLACK_BYTES = 384 * 1024
+NEARLY_FULL_BYTES = CUT_BYTES - 32 * 1024
+# As in src/storage/signlog.c and src/node/driver/payload_record.h.
+HEADER_BYTES, RECORD_HEAD_BYTES, PAYLOAD_KIND = 80, 8, 128
 
 
 class Watch:
@@ -48,6 +52,25 @@ class Watch:
                 self.last[i] = size
 
 
+def nearly_fill(node):
+    """Restart the node with a sign log that is almost due for compaction. Copies of a
+    payload record fill it, because repeating such a record has no effect."""
+    node.stop()
+    path = pathlib.Path(node.folder, "keys", "sign.log")
+    log, at = path.read_bytes(), HEADER_BYTES
+    while at < len(log):
+        record = log[at:at + RECORD_HEAD_BYTES + int.from_bytes(log[at:at + 2], "big")]
+        if record[RECORD_HEAD_BYTES] == PAYLOAD_KIND:
+            # Not truncated, which Watch would count as a compaction.
+            with path.open("r+b") as file:
+                file.seek(at)
+                file.write(record * ((NEARLY_FULL_BYTES - len(log)) // len(record)) + log[at:])
+            break
+        at += len(record)
+    node.start()
+    wait_signing(node)
+
+
 @pytest.mark.slow
 def test_sign_log_stays_short(context):
     """The sign log stays short under load, whatever moment around a cut a
@@ -57,6 +80,8 @@ def test_sign_log_stays_short(context):
     rounds = context.rounds(2, 40)
     net, numbers = start(context, proposals=60 if context.soak else 5)
     names = [name for name, *_ in VOTERS[:120]]
+    for node in net.nodes[rounds:]:
+        nearly_fill(node)
     with Watch(net) as watch, \
             Load(net, names, numbers, threads=4, pinned=True) as work:
         for turn in range(rounds):
@@ -64,6 +89,8 @@ def test_sign_log_stays_short(context):
             node = net.nodes[victim]
             # On a busy machine the cut may come between two looks.
             cuts = watch.cuts[victim]
+            if not context.soak:
+                nearly_fill(node)
             wait_until(f"{node.name} has a long sign log", 300, lambda:
                        watch.last[victim] > CUT_BYTES or watch.cuts[victim] > cuts)
             time.sleep(chance.random() * 1.1)
