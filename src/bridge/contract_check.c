@@ -348,6 +348,19 @@ static enum err say_unlinked(const struct bridge_chain *c,
 		       count, key);
 }
 
+static enum err compare_signers(const struct bridge_chain *c,
+				struct err_text *text)
+{
+	const struct contract_check *check = &c->contract_check;
+
+	if (signers_are_ours(c, check->epoch, &check->signers))
+		return ERR_OK;
+	return err_set(text, ERR_CHAIN_CONTRACTS,
+		       "gateway: its signers of epoch %" PRIu64
+		       " differ from this network's validator set",
+		       check->epoch);
+}
+
 static enum err check_members(struct bridge_chain *c, const json_t *answers,
 			      struct err_text *text)
 {
@@ -362,18 +375,14 @@ static enum err check_members(struct bridge_chain *c, const json_t *answers,
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "gateway: invalid signers in the response");
 	c->contract_check.epoch = epoch;
+	c->contract_check.signers = signers;
 	/* An open chain stays in use whoever its signers are, because guards
 	 * and members must learn what happens at the gateway after a theft. */
 	if (client_is_open(c)) {
 		theft_note_signers(c, epoch, &signers);
 		return ERR_OK;
 	}
-	if (!signers_are_ours(c, epoch, &signers))
-		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "gateway: its signers of epoch %" PRIu64
-			       " differ from this network's validator set",
-			       epoch);
-	return ERR_OK;
+	return compare_signers(c, text);
 }
 
 /* --- Contact --- */
@@ -526,11 +535,23 @@ static void note_links(struct bridge_chain *c)
 	c->contract_check.members = count;
 }
 
+/* A gateway gets no rotations until its chain is open, so a change of the
+ * validator set invalidates an earlier verification. */
+static void recheck_signers(struct bridge_chain *c)
+{
+	struct err_text text;
+
+	if (c->contract_check.good && !client_is_open(c) &&
+	    compare_signers(c, &text) != ERR_OK)
+		note(c, ERR_CHAIN_CONTRACTS, &text);
+}
+
 void contract_check_look(struct bridge_chain *c)
 {
 	struct mainchain *m = c->main;
 	uint32_t seat = mainchain_seat(m);
 
+	recheck_signers(c);
 	note_links(c);
 	/* A node that was behind may have rejected the gateway as used, and the
 	 * chain may have opened with other contracts than the configured ones.

@@ -16,6 +16,7 @@ struct contract_check {
 	uint64_t again_ms;
 	uint64_t changed_ms;	 /* last change of `good` or `problem` */
 	uint64_t epoch;		 /* the gateway's; 0: not read yet */
+	struct hash signers;	 /* the gateway's, in that epoch */
 	uint32_t members;	 /* number of signers at the last poll */
 	struct err_text problem; /* empty: none is known */
 	bool is_mismatch; /* `problem` is about the contracts themselves */
