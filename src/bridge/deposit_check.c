@@ -16,6 +16,10 @@ bool unbacked_problem(const struct bridge_chain *c, struct err_text *text)
 	if (!client_is_open(c) || !client_is_main(c) ||
 	    mainchain_protocol(c->main) >= PROTOCOL_BACKED_STAKE)
 		return false;
+	/* With one vote per member, nobody can withdraw stake. */
+	if (governance_param_global(governance_params(client_governance(c)),
+				    PARAM_MEMBERS_EQUAL))
+		return false;
 	unbacked = governance_unbacked(client_governance(c));
 	if (unbacked == 0)
 		return false;
