@@ -4,6 +4,8 @@ nodesim_SOURCES = \
 	tests/daemon/programs/byzantine.c \
 	tests/nodesim/admission.c \
 	tests/nodesim/admission.h \
+	tests/nodesim/bridge.c \
+	tests/nodesim/bridge.h \
 	tests/nodesim/clients.c \
 	tests/nodesim/clients.h \
 	tests/nodesim/clock.c \
@@ -14,8 +16,18 @@ nodesim_SOURCES = \
 	tests/nodesim/directed.h \
 	tests/nodesim/disk.c \
 	tests/nodesim/disk.h \
+	tests/nodesim/endpoints.c \
+	tests/nodesim/endpoints.h \
+	tests/nodesim/evm.c \
+	tests/nodesim/evm.h \
+	tests/nodesim/evm_faults.c \
+	tests/nodesim/evm_faults.h \
+	tests/nodesim/evm_rpc.c \
+	tests/nodesim/evm_rpc.h \
 	tests/nodesim/faults.c \
 	tests/nodesim/faults.h \
+	tests/nodesim/gateway.c \
+	tests/nodesim/gateway.h \
 	tests/nodesim/growth.c \
 	tests/nodesim/growth.h \
 	tests/nodesim/host.c \
@@ -41,6 +53,8 @@ nodesim_SOURCES = \
 	tests/nodesim/operator.h \
 	tests/nodesim/oracle.c \
 	tests/nodesim/oracle.h \
+	tests/nodesim/payments.c \
+	tests/nodesim/payments.h \
 	tests/nodesim/planted.c \
 	tests/nodesim/planted.h \
 	tests/nodesim/readback.c \
@@ -65,6 +79,7 @@ nodesim_SOURCES = \
 	tests/nodesim/task.c \
 	tests/nodesim/task.h \
 	tests/nodesim/test_attacks.c \
+	tests/nodesim/test_bridge.c \
 	tests/nodesim/test_epochs.c \
 	tests/nodesim/test_monitoring.c \
 	tests/nodesim/test_pauses.c \

@@ -113,8 +113,11 @@ void growth_leave(struct host *h)
 {
 	static const struct payload LEAVE = {.kind = PAYLOAD_LEAVE};
 
-	for (unsigned i = 0; transact(h, h->key, &LEAVE)->error; i++)
+	for (unsigned i = 0; transact(h, h->key, &LEAVE)->error; i++) {
 		REQUIRE(i < ATTEMPTS, "set-up: %s cannot leave", h->name);
+		/* The node's own transactions use the same nonces. */
+		task_sleep(3 * SECOND);
+	}
 }
 
 static bool is_observer(const struct host *h)

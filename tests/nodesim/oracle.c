@@ -2,6 +2,7 @@
 
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/payments.h"
 #include "tests/nodesim/sealed.h"
 #include "tests/nodesim/world.h"
 
@@ -99,6 +100,7 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	sealed_on_block(g, &up->block);
 	for (size_t i = 0; i < up->result_count; i++)
 		clients_on_result(height, &up->results[i]);
+	payments_on_block(g);
 }
 
 WRAP(ledger_block_end);

@@ -3,6 +3,7 @@
 
 #include "db/checkpoint_note.h"
 #include "ledger/statetree_branch.h"
+#include "governance/bridge/chain_postponing.h"
 #include "node/api/backend.h"
 #include "node/api/health.h"
 #include "node/monitor/assessment.h"
@@ -89,6 +90,22 @@ void wrap_governance_note_gap(struct governance *g, uint64_t since_ms,
 	if (planted == PLANTED_EVERY_GAP_IS_A_HALT)
 		since_ms -= HOUR / MS;
 	real_governance_note_gap(g, since_ms, time_ms);
+}
+
+WRAP(postponed_batch_replace);
+bool wrap_postponed_batch_replace(struct governance *g,
+				  struct chain_batch_entry *b)
+{
+	const enum chain_outcome outcome = b->b.settled.outcome;
+
+	if (planted == PLANTED_EXECUTED_PAYMENT_REPLACED &&
+	    outcome == CHAIN_EXECUTED)
+		b->b.settled.outcome = CHAIN_FAILED;
+
+	const bool is_replaced = real_postponed_batch_replace(g, b);
+
+	b->b.settled.outcome = outcome;
+	return is_replaced;
 }
 
 WRAP(health_is_ready);

@@ -15,6 +15,7 @@
 	X(SET_UNKNOWN, "set_unknown")                                          \
 	X(ADD_LEAF, "add_leaf")                                                \
 	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
+	X(EXECUTED_PAYMENT_REPLACED, "executed-payment-replaced")              \
 	X(ALWAYS_READY, "always-ready")                                        \
 	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \
 	X(SEEDS_KEPT, "seeds-kept")

@@ -1,4 +1,5 @@
 /* The scenario that a seed generates. */
+#include "tests/nodesim/bridge.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/crowd.h"
 #include "tests/nodesim/faults.h"
@@ -203,11 +204,13 @@ void scenario_search(void)
 	has_sealed_votes = world.genesis.protocol >= PROTOCOL_HIDDEN_VOTES;
 	if (has_sealed_votes)
 		plan_sealed_votes();
+	bridge_plan_sometimes();
 	crowd_plan();
 	late_copy_plan();
 	found_and_grow(unreliable);
 	crowd_generate(true);
 	late_copy_generate(true);
+	bridge_generate();
 	sealed_generate(has_sealed_votes);
 	clients_generate(200 * MS + sim_below(400 * MS));
 	task_sleep(sim_below(10 * SECOND));
@@ -216,6 +219,7 @@ void scenario_search(void)
 	crowd_generate(false);
 	late_copy_generate(false);
 	sealed_generate(false);
+	bridge_stop_generating();
 	end = sim.now - fault_time + scenario_seconds * SECOND;
 
 	recover_without_one(unreliable);
@@ -232,19 +236,20 @@ void scenario_search(void)
 		check_recovery(unreliable);
 	checked_reports = reports_check_outage();
 	recover();
+	bridge_check_liveness();
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
 	readback_check();
 	sim_pass("preset %s, %s, founded by %d, protocol %u to %u, %" PRIu64
 		 " blocks, %u transactions, %u sealed and %u secret votes, %u "
-		 "epochs%s%s%s, "
+		 "epochs%s%s%s%s, "
 		 "trace %016" PRIx64,
 		 preset_name(preset), world.is_private ? "private" : "public",
 		 __builtin_popcount(world.founders), world.genesis.protocol,
 		 oracle.protocol, oracle.height, clients_finalised_count(),
 		 sealed_opened_count(PRIVACY_SEALED),
 		 sealed_opened_count(PRIVACY_SECRET),
-		 oracle.validators.epoch + 1,
+		 oracle.validators.epoch + 1, bridge_summary(),
 		 oracle.evidence ? ", evidence" : "",
 		 timed_vote ? "" : ", no timed vote",
 		 checked_reports ? "" : ", reports inconclusive", sim.trace);

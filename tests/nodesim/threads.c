@@ -1,4 +1,5 @@
 /* POSIX threads and semaphores, implemented with tasks. */
+#include "admin/server/rows.h"
 #include "tests/nodesim/task.h"
 
 #include <pthread.h>
@@ -101,4 +102,16 @@ WRAP(sysconf);
 long wrap_sysconf(int name)
 {
 	return name == _SC_NPROCESSORS_ONLN ? 2 : real_sysconf(name);
+}
+
+/* The allocator for JSON rows is selected by a thread-local flag, which all
+ * coroutines would share. */
+WRAP(rows_begin);
+void wrap_rows_begin(void)
+{
+}
+
+WRAP(rows_end);
+void wrap_rows_end(void)
+{
 }
