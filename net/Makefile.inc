@@ -9,10 +9,12 @@ libnet_a_SOURCES = \
 	net/duplicate.c \
 	net/genesis.c \
 	net/internal.h \
+	net/introduction.c net/introduction.h \
 	net/link.c \
 	net/local_socket.c net/local_socket.h \
 	net/net.c net/net.h \
 	net/peer_check.h net/peers.c \
+	net/probe.c net/probe.h \
 	net/queue.c net/queue.h \
 	net/reach.c \
 	net/resolve.c net/resolve.h \

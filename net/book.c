@@ -226,6 +226,19 @@ bool book_has_address(const struct book_entry *e)
 	return places_of(e, all) > 0;
 }
 
+int book_address_index(const struct book_entry *e, const char *host,
+		       uint16_t port)
+{
+	struct place all[3];
+	const uint32_t count = places_of(e, all);
+
+	for (uint32_t i = 0; i < count; i++) {
+		if (all[i].port == port && strcmp(all[i].host, host) == 0)
+			return (int)i;
+	}
+	return -1;
+}
+
 bool book_address(const struct book_entry *e, char host[ADDRESS_HOST_BYTES],
 		  uint16_t *port)
 {

@@ -126,6 +126,9 @@ bool book_remove(struct book *b, const struct public_key *key);
  * address. */
 bool book_address(const struct book_entry *e, char host[ADDRESS_HOST_BYTES],
 		  uint16_t *port);
+/* The value of `failures` that selects this address, or -1. */
+int book_address_index(const struct book_entry *e, const char *host,
+		       uint16_t port);
 bool book_has_address(const struct book_entry *e);
 
 /* Borrowed until the next change; NULL when it is not there. */

@@ -28,8 +28,8 @@ static bool connect_endpoint(struct dealer *d, const char *endpoint)
 			   zmq_strerror(errno));
 		return false;
 	}
-	/* A sentry cannot dial back to announce that it has returned. */
-	if (d->peer->sentry.is_own)
+	/* A peer that returns may be unable to dial this node. */
+	if (!d->is_tunnelled && book_admits(book_find(&n->book, &d->peer->key)))
 		socket_set(zmq, ZMQ_RECONNECT_IVL_MAX, 1000);
 	sock_join(n, &d->socket, zmq, d, dealer_receive);
 	monitor = socket_monitor(n, zmq, MONITORED);
@@ -190,6 +190,25 @@ void dealer_hurry(struct net *n, struct peer *p)
 		dealer_close(p->dealer, "the peer is online; reconnecting");
 }
 
+void dealer_retry_at(struct dealer *d, const struct probe_target *target)
+{
+	struct book_entry *e = book_find(&d->socket.net->book, &d->peer->key);
+	const int index = book_address_index(e, target->host, target->port);
+
+	if (index < 0)
+		return;
+	e->failures = (uint32_t)index;
+	close_sockets(d);
+	lookup_drop(&d->lookup);
+	memcpy(d->host, target->host, sizeof(d->host));
+	d->port = target->port;
+	d->addresses.count = 0;
+	d->trying_ms = d->redial_ms = 0;
+	d->has_failed = false;
+	if (!dealer_connect(d, target->number))
+		dealer_close(d, d->peer->last_error);
+}
+
 /* Whom to dial. */
 
 static bool may_dial(const struct net *n, const struct book_entry *e)
@@ -230,14 +249,14 @@ static bool is_promising(const struct peer *p)
 		clock_mono_ms() < p->dealer->opened_ms + NET_REDIAL_MS);
 }
 
-static bool dials_all(const struct net *n)
+bool dial_wants_all(const struct net *n)
 {
 	return n->is_validator || n->is_neighbour || n->sentry.protects;
 }
 
 static void want_validators(struct net *n)
 {
-	bool all = dials_all(n);
+	bool all = dial_wants_all(n);
 	uint32_t left = all ? UINT32_MAX : n->limits.validators_max;
 	struct peer *p;
 
@@ -261,7 +280,8 @@ static void want_validators(struct net *n)
 /* An observer needs only some sentries, as it needs only some validators. */
 static void want_sentries(struct net *n)
 {
-	uint32_t left = dials_all(n) ? UINT32_MAX : n->limits.validators_max;
+	uint32_t left =
+		dial_wants_all(n) ? UINT32_MAX : n->limits.validators_max;
 
 	for (struct book_entry *e = n->book.entries; e && left > 0;
 	     e = e->hh.next) {

@@ -8,7 +8,9 @@
 #include "crypto/keyed_uthash.h"
 #include "governance/node_label.h"
 #include "net/book.h"
+#include "net/introduction.h"
 #include "net/net.h"
+#include "net/probe.h"
 #include "net/queue.h"
 #include "net/resolve.h"
 #include "net/sentry.h"
@@ -166,6 +168,7 @@ struct peer {
 	/* A validator, a neighbour, or paired with this node. */
 	bool is_admitted;
 	struct peer_sentry sentry;
+	struct peer_probes probes;
 	struct dealer *dealer; /* or NULL */
 	struct route *route;   /* or NULL */
 	struct outbox outbox;
@@ -295,6 +298,8 @@ struct net {
 	struct reach reach;
 	struct net_sentry sentry;
 	struct tunnels tunnels;
+	struct probes probes;
+	struct introductions introductions;
 	uint64_t announced_ms;	/* the own certificate; monotonic */
 	unsigned announcements; /* since a validator has been missing */
 	struct wire_instance instance;
@@ -498,6 +503,11 @@ void dealer_close(struct dealer *d, const char *why);
 void dealers_reap(struct net *n);
 /* Now, whatever the back-off says: the peer is alive. */
 void dealer_hurry(struct net *n, struct peer *p);
+/* Connect again immediately, at an address where the peer has just responded.
+ */
+void dealer_retry_at(struct dealer *d, const struct probe_target *target);
+/* Whether this node needs every validator, unlike an ordinary observer. */
+bool dial_wants_all(const struct net *n);
 void dial_tick(struct net *n, uint64_t now_ms);
 /* Pass on the node's address record with the next tick. */
 void gossip_later(struct net *n, const struct public_key *key);

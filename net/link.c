@@ -416,6 +416,7 @@ static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body)
 	if (duplicate_holds(n, p, &h, &DEALER_PATH, d->number))
 		return;
 	note_hello(n, p, &h, d->number);
+	probes_on_accepted(d);
 	link_turn(n, &d->link, p, LINK_ACCEPTED, "");
 	if (!d->closing)
 		dealer_ping(n, d, clock_mono_ms());
@@ -694,7 +695,14 @@ static void router_on_message(struct net *n, struct arrival *a)
 	const uint8_t *data = zmq_msg_data(&a->body);
 	struct bytes body = {data + 1, zmq_msg_size(&a->body) - 1};
 	struct route *r = route_of(n, a->id, a->id_size);
+	const uint64_t probe = user ? zap_probe_serial(user) : 0;
 
+	if (probe > 0) {
+		introduction_receive(n, probe,
+				     (struct bytes){data, 1 + body.size});
+		cut_off(n, a);
+		return;
+	}
 	/* A connection outlives the admission of its key, and the genesis is
 	 * served without a HELLO. */
 	if (!user || (r && strcmp(r->user_id, user) != 0) ||
@@ -886,6 +894,7 @@ static void on_no_connection(struct dealer *d)
 		why = "timeout";
 	d->trying_ms = 0;
 	d->has_failed = true;
+	d->peer->probes.reached = 0;
 	peer_error(d->peer, "cannot connect to %s: %s", place_of(place, d),
 		   why);
 }

@@ -172,6 +172,8 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int revents)
 	links_tick(n, now);
 	certified_tick(n, now);
 	dial_tick(n, now);
+	probes_tick(n, now);
+	introductions_tick(n);
 	sentry_tick(n, now);
 	tunnels_tick(n, now);
 	gossip_tick(n);
@@ -317,6 +319,7 @@ static enum err start(struct net *n, const struct net_config *c,
 		return err_set(
 			why, ERR_IO,
 			"failed to start the handler that authenticates peers");
+	probes_init(n);
 	if (n->book_path)
 		load_book(n);
 	for (e = n->book.entries; e; e = e->hh.next) {
@@ -379,6 +382,7 @@ static void close_links(struct net *n)
 	for (d = n->dealers; d; d = d->next)
 		dealer_close(d, "stopping");
 	dealers_reap(n);
+	probes_close(n);
 	seen_close(n);
 	lookup_drop(&n->reach.lookup);
 	HASH_ITER (hh, n->routes, r, next) {

@@ -10,6 +10,9 @@
 #include <string.h>
 #include <utlist.h>
 
+static const char BANNED_HERE[] =
+	"banned by this node's operator; \"bcai-gov peer unban\" lifts the ban";
+
 struct peer *peer_find(const struct net *n, const struct public_key *key)
 {
 	struct peer *p;
@@ -329,6 +332,12 @@ static void describe(const struct net *n, const struct public_key *key,
 	if (p && !p->up)
 		snprintf(out->last_error, sizeof(out->last_error), "%s",
 			 trouble_reason(n, p));
+	if (n->is_private && out->state == NET_PEER_KNOWN && !book_admits(e) &&
+	    !net_is_hidden(n))
+		introduction_explain_refusal(out->last_error, key);
+	if (out->state == NET_PEER_BANNED)
+		snprintf(out->last_error, sizeof(out->last_error), "%s",
+			 BANNED_HERE);
 	if (e && e->ban_reason[0])
 		snprintf(out->last_error, sizeof(out->last_error), "banned: %s",
 			 e->ban_reason);

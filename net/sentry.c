@@ -280,6 +280,43 @@ static void on_list(struct net *n, struct peer *sender,
 		gossip_later(n, &list->keys[i]);
 }
 
+void sentry_write_protected(struct writer *w, const struct net *n)
+{
+	const struct sentry_list *lists[NET_SENTRIES_MAX];
+	uint8_t count = 0;
+
+	for (const struct peer *p = n->peers; p && count < NET_SENTRIES_MAX;
+	     p = p->hh.next) {
+		if (p->sentry.is_protected && p->sentry.list.count > 0)
+			lists[count++] = &p->sentry.list;
+	}
+	write_u8(w, count);
+	for (size_t i = 0; i < count; i++) {
+		uint8_t data[LIST_BYTES_MAX];
+		struct writer one;
+
+		writer_init(&one, data, sizeof(data));
+		write_list(&one, lists[i]);
+		write_blob(w, data, one.size);
+	}
+}
+
+/* A former sentry could replay a list. A connected owner sends its own list,
+ * and a later record with a host shows that the owner has left its sentries. */
+void sentry_on_introduced(struct net *n, struct bytes encoded)
+{
+	struct sentry_list list = {.count = 0};
+	const struct book_entry *e;
+	struct reader r;
+
+	reader_init(&r, encoded.data, encoded.size);
+	if (!read_list(&r, &list) || net_peer_is_up(n, &list.owner))
+		return;
+	e = book_find(&n->book, &list.owner);
+	if (e && e->record.time_ms <= list.time_ms)
+		on_list(n, NULL, &list);
+}
+
 void sentry_on_message(struct net *n, struct peer *p, struct bytes body)
 {
 	struct sentry_list list = {.count = 0};

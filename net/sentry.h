@@ -49,6 +49,10 @@ enum err sentry_configure(struct net *n, const struct net_config *c,
 void sentry_apply_list(struct net *n, struct peer *p);
 void sentry_on_hello(struct net *n, struct peer *p, bool is_first);
 void sentry_on_message(struct net *n, struct peer *p, struct bytes body);
+/* Write the lists of the nodes that this node protects, for an introduction. */
+void sentry_write_protected(struct writer *w, const struct net *n);
+/* Process one such list, which anybody may have sent. */
+void sentry_on_introduced(struct net *n, struct bytes encoded);
 void sentry_tick(struct net *n, uint64_t now_ms);
 
 /* Whether the peer's address is neither dialled nor passed on. `p` may be NULL.

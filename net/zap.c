@@ -1,13 +1,17 @@
 #include "net/zap.h"
 
 #include "base/arena.h"
+#include "base/bucket.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
 #include "crypto/keyed_uthash.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zmq.h>
@@ -17,6 +21,27 @@
 	7 /* version, id, domain, address, routing id, mechanism,              \
 	   * key */
 #define ZAP_ID_BYTES 255
+
+#define REFUSALS   64u
+#define PROBE_USER "probe:"
+/* The rate of probes from one IPv4 address or IPv6 /64 prefix. */
+#define SOURCE_BUCKETS 256u
+#define SOURCE_PER_S   2u
+#define SOURCE_BURST   8u
+#define WATCH_PAUSE_MS 10u
+/* Longer than the life of a connection without a message; see incoming.h. */
+#define WATCH_MS 15000u
+
+struct probe_gate {
+	uint8_t key[CURVE_KEY_BYTES];
+	void (*watch)(void *context); /* NULL: there is no key */
+	void *context;
+	uint32_t allowed;
+	/* Only for the handler's thread: */
+	struct bucket sources[SOURCE_BUCKETS];
+	uint64_t serial;
+	uint64_t watch_at_ms, watch_until_ms; /* 0: no probe is open */
+};
 
 struct zap_entry {
 	uint8_t key[CURVE_KEY_BYTES];
@@ -38,6 +63,8 @@ struct zap {
 	uint64_t tokens_milli; /* strangers that may come now, times 1000 */
 	uint64_t refilled_ms;
 	struct zap_counters counters;
+	uint8_t refusals[REFUSALS][CURVE_KEY_BYTES]; /* a ring */
+	struct probe_gate probes;
 };
 
 struct zap_request {
@@ -45,6 +72,8 @@ struct zap_request {
 	size_t id_size;
 	uint8_t key[CURVE_KEY_BYTES];
 	bool sound; /* CURVE, our domain, a key */
+	char address[INET6_ADDRSTRLEN];
+	uint64_t probe; /* the serial number, if admitted as a probe */
 };
 
 static bool take_stranger_token(struct zap *z)
@@ -78,7 +107,34 @@ static bool is_known(const struct zap *z, const struct zap_entry *e,
 	return (e && (e->known || e->listings > 0)) || is_certified(z, key);
 }
 
-static const char *decide(struct zap *z, const struct zap_request *r)
+static unsigned source_bucket(const char *address)
+{
+	struct in6_addr source = {0};
+	unsigned hash;
+
+	if (inet_pton(AF_INET, address, &source) != 1 &&
+	    inet_pton(AF_INET6, address, &source) == 1 &&
+	    !IN6_IS_ADDR_V4MAPPED(&source))
+		memset(source.s6_addr + 8, 0, 8);
+	HASH_VALUE(&source, sizeof(source), hash);
+	return hash % SOURCE_BUCKETS;
+}
+
+static bool admit_probe(struct probe_gate *g, struct zap_request *r)
+{
+	const uint64_t now_ms = clock_mono_ms();
+
+	if (g->allowed == 0 ||
+	    !bucket_take(&g->sources[source_bucket(r->address)], now_ms, 1,
+			 SOURCE_PER_S, SOURCE_BURST))
+		return false;
+	g->allowed--;
+	g->watch_until_ms = now_ms + WATCH_MS;
+	r->probe = ++g->serial;
+	return true;
+}
+
+static const char *decide(struct zap *z, struct zap_request *r)
 {
 	const char *status = "300";
 	struct zap_entry *e;
@@ -87,7 +143,9 @@ static const char *decide(struct zap *z, const struct zap_request *r)
 		return "400";
 	pthread_mutex_lock(&z->lock);
 	HASH_FIND(hh, z->entries, r->key, sizeof(r->key), e);
-	if (e && e->banned_until_ms > clock_wall_ms()) {
+	if (memcmp(r->key, z->probes.key, sizeof(r->key)) == 0) {
+		status = admit_probe(&z->probes, r) ? "200" : "300";
+	} else if (e && e->banned_until_ms > clock_wall_ms()) {
 		status = "400";
 		z->counters.banned++;
 	} else if (is_known(z, e, r->key) ||
@@ -95,7 +153,8 @@ static const char *decide(struct zap *z, const struct zap_request *r)
 		status = "200";
 		z->counters.admitted++;
 	} else {
-		z->counters.refused++;
+		memcpy(z->refusals[z->counters.refused++ % REFUSALS], r->key,
+		       sizeof(r->key));
 	}
 	pthread_mutex_unlock(&z->lock);
 	return status;
@@ -119,6 +178,8 @@ static void take_frame(struct zap_request *r, int index, zmq_msg_t *m)
 	}
 	if (index == 2 && !frame_is(m, ZAP_DOMAIN))
 		r->sound = false;
+	if (index == 3 && size < sizeof(r->address))
+		memcpy(r->address, zmq_msg_data(m), size);
 	if (index == 5 && !frame_is(m, "CURVE"))
 		r->sound = false;
 	if (index == 6 && size == sizeof(r->key))
@@ -159,7 +220,9 @@ static void reply(struct zap *z, const struct zap_request *r,
 {
 	char user[ZAP_USER_ID_BYTES] = "";
 
-	if (strcmp(status, "200") == 0)
+	if (r->probe > 0)
+		snprintf(user, sizeof(user), PROBE_USER "%" PRIu64, r->probe);
+	else if (strcmp(status, "200") == 0)
 		hex_encode(user, r->key, sizeof(r->key));
 	zmq_send(z->socket, "1.0", 3, ZMQ_SNDMORE);
 	zmq_send(z->socket, r->id, r->id_size, ZMQ_SNDMORE);
@@ -169,13 +232,40 @@ static void reply(struct zap *z, const struct zap_request *r,
 	zmq_send(z->socket, "", 0, 0);
 }
 
+/* Watch until a request arrives. This thread does so because the event loop can
+ * stall, and it pauses long enough to spend a tenth of its time at most. */
+static void watch_probes(struct zap *z)
+{
+	zmq_pollitem_t request = {.socket = z->socket, .events = ZMQ_POLLIN};
+	struct probe_gate *g = &z->probes;
+
+	while (g->watch && g->watch_until_ms > 0) {
+		const uint64_t now_ms = clock_mono_ms();
+		int ready;
+
+		if (now_ms >= g->watch_at_ms) {
+			g->watch(g->context);
+			g->watch_at_ms =
+				now_ms +
+				WATCH_PAUSE_MS * (1 + clock_mono_ms() - now_ms);
+			if (now_ms > g->watch_until_ms)
+				g->watch_until_ms = 0;
+		}
+		ready = zmq_poll(&request, 1, WATCH_PAUSE_MS);
+		if (ready > 0 || (ready < 0 && errno != EINTR))
+			return;
+	}
+}
+
 static void *run(void *argument)
 {
 	struct zap *z = argument;
 	struct zap_request r;
 
-	while (read_request(z, &r))
+	while (read_request(z, &r)) {
 		reply(z, &r, decide(z, &r));
+		watch_probes(z);
+	}
 	zmq_close(z->socket);
 	return NULL;
 }
@@ -313,6 +403,47 @@ bool zap_admits(struct zap *z, const char *user_id)
 		 !(e && e->banned_until_ms > clock_wall_ms());
 	pthread_mutex_unlock(&z->lock);
 	return admits;
+}
+
+bool zap_take_refusal(struct zap *z, const uint8_t key[CURVE_KEY_BYTES])
+{
+	bool is_found = false;
+
+	pthread_mutex_lock(&z->lock);
+	for (size_t i = 0; i < REFUSALS; i++) {
+		if (memcmp(z->refusals[i], key, CURVE_KEY_BYTES) != 0)
+			continue;
+		memset(z->refusals[i], 0, CURVE_KEY_BYTES);
+		is_found = true;
+	}
+	pthread_mutex_unlock(&z->lock);
+	return is_found;
+}
+
+void zap_set_probe_key(struct zap *z, const uint8_t key[CURVE_KEY_BYTES],
+		       void (*watch)(void *context), void *context)
+{
+	pthread_mutex_lock(&z->lock);
+	memcpy(z->probes.key, key, CURVE_KEY_BYTES);
+	z->probes.watch = watch;
+	z->probes.context = context;
+	pthread_mutex_unlock(&z->lock);
+}
+
+void zap_allow_probes(struct zap *z, uint32_t count)
+{
+	pthread_mutex_lock(&z->lock);
+	z->probes.allowed = count;
+	pthread_mutex_unlock(&z->lock);
+}
+
+uint64_t zap_probe_serial(const char *user_id)
+{
+	const size_t size = strlen(PROBE_USER);
+
+	return strncmp(user_id, PROBE_USER, size) == 0
+		       ? strtoull(user_id + size, NULL, 10)
+		       : 0;
 }
 
 void zap_count(struct zap *z, struct zap_counters *out)

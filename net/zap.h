@@ -45,6 +45,20 @@ void zap_ban(struct zap *zap, const uint8_t key[CURVE_KEY_BYTES],
 /* Whether the key of this user id is still admitted, other than as a stranger.
  */
 bool zap_admits(struct zap *zap, const char *user_id);
+/* Whether a handshake with the key was recently refused with 300. Each refusal
+ * is reported once. */
+bool zap_take_refusal(struct zap *zap, const uint8_t key[CURVE_KEY_BYTES]);
+
+/* Treat handshakes with this key as probes (probe.h), which no counter
+ * includes. While a probe may be open, the handler's thread calls `watch` about
+ * every 10 ms. */
+void zap_set_probe_key(struct zap *zap, const uint8_t key[CURVE_KEY_BYTES],
+		       void (*watch)(void *context), void *context);
+/* Admit at most `count` probes until the next call. */
+void zap_allow_probes(struct zap *zap, uint32_t count);
+/* The number of a probe's handshake, or 0 for any other user id. */
+uint64_t zap_probe_serial(const char *user_id);
+
 void zap_count(struct zap *zap, struct zap_counters *out);
 
 #endif

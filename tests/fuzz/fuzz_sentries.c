@@ -1,11 +1,13 @@
-/* Fuzz target for SENTRIES messages. A node must keep only lists that a
- * validator has signed, and never replace a list with an older list.
+/* Fuzz target for SENTRIES messages and introductions. A node must keep only
+ * lists that a validator has signed, and never replace a list with an older
+ * list.
  *
  * input = the node's role u8, then any number of
  *         sender u8, signer u8, size u8, body
  *
  * If `signer` is a role, its signature is appended to the body, because a
- * fuzzer cannot sign. */
+ * fuzzer cannot sign. If `sender` is the node itself, the body is parsed as an
+ * introduction. */
 #include "base/assert.h"
 #include "tests/fuzz/offline_net.h"
 
@@ -42,6 +44,7 @@ static void check_lists(const struct net *n, unsigned signer, uint64_t *times)
 
 static void deliver(struct net *n, struct reader *r, uint64_t *times)
 {
+	static uint64_t serial;
 	struct peer *sender = offline_peer(n, read_u8(r) % ROLES);
 	const unsigned signer = read_u8(r);
 	const size_t size = read_u8(r);
@@ -54,6 +57,8 @@ static void deliver(struct net *n, struct reader *r, uint64_t *times)
 		append_signature(body, size, signer);
 	if (sender)
 		sentry_on_message(n, sender, (struct bytes){body, total});
+	else
+		introduction_receive(n, ++serial, (struct bytes){body, total});
 	check_lists(n, signer, times);
 	free(body);
 }

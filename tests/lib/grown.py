@@ -59,8 +59,11 @@ class Grown(Founders):
         self.addresses.append(f"127.0.0.1:{free_ports(1)[0]}")
         key = self.make_key(index)
         through.cli("peer", "admit", key, expect=0)
-        self.at(index, "join", address(through), "--genesis-hash", self.genesis_hash, "--full",
-                "--listen", self.addresses[index], expect=0)
+        words = ["join", address(through), "--genesis-hash", self.genesis_hash, "--full",
+                 "--listen", self.addresses[index]]
+        # Without a state snapshot, `join` waits for its whole timeout.
+        if self.at(index, *words, "--timeout", "1").code != 0:
+            self.at(index, *words, expect=0)
         self.configure(index, *self.settings, *settings)
         self.nodes.append(Node(self, index, {
             "name": f"server{index}", "role": "observer", "node_id": key, "log": folder + ".log",

@@ -182,11 +182,35 @@ static bool are_up(void *ctx, const struct validator_set *set)
 	return epoch_can_begin(ctx, set);
 }
 
+/* Append the refused nodes to a complete list, and return its new length. */
+static size_t add_refused(const struct node *n, struct net_peer_info *list,
+			  size_t count)
+{
+	struct net_peer_info refused[NET_REFUSED_MAX];
+	const size_t refused_count = net_refused_peers(n->net, refused);
+
+	for (size_t i = 0; i < refused_count; i++) {
+		size_t at = 0;
+
+		while (at < count &&
+		       !public_key_equal(&list[at].key, &refused[i].key))
+			at++;
+		if (at == count)
+			list[count++] = refused[i];
+		else if (list[at].state == NET_PEER_KNOWN)
+			list[at] = refused[i];
+	}
+	return count;
+}
+
 static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 {
 	struct node *n = ctx;
-	struct net_peer_info *list = mem_alloc((max + 1) * sizeof(*list));
-	size_t count = net_peers(n->net, list, max);
+	const size_t known = net_peers(n->net, NULL, 0);
+	struct net_peer_info *list =
+		mem_alloc((known + NET_REFUSED_MAX) * sizeof(*list));
+	const size_t count =
+		add_refused(n, list, net_peers(n->net, list, known));
 
 	for (size_t i = 0; i < count && i < max; i++) {
 		const struct net_peer_info *p = &list[i];

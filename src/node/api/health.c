@@ -332,6 +332,8 @@ static void check_peers(struct admin_check *out, const struct diagnosis *d)
 	const struct node *n = d->node;
 	struct net_peer_info missed[MISSED_NAMED];
 	size_t count = net_missed_peers(n->net, missed, MISSED_NAMED);
+	struct net_peer_info refused[NET_REFUSED_MAX];
+	const size_t refused_count = net_refused_peers(n->net, refused);
 	size_t named = 0;
 	struct net_counters counters;
 	char key[NODE_LABEL_BYTES];
@@ -344,6 +346,9 @@ static void check_peers(struct admin_check *out, const struct diagnosis *d)
 					       electorate_quorum(&n->voters));
 	snprintf(out->text, sizeof(out->text), "%u connected",
 		 counters.peers_up);
+	if (refused_count > 0)
+		append(out, "; this node refuses %zu more (see bcai-gov peers)",
+		       refused_count);
 	for (; named < count && named < MISSED_NAMED; named++) {
 		const struct net_peer_info *p = &missed[named];
 		const size_t used = strlen(out->text);
@@ -360,7 +365,7 @@ static void check_peers(struct admin_check *out, const struct diagnosis *d)
 		}
 	}
 	out->is_warning = out->ok && net_misses_protected(n->net);
-	if (!out->ok && count == 0)
+	if (!out->ok && count == 0 && refused_count == 0)
 		append(out, "; check the settings bootstrap and listen, and "
 			    "the firewall");
 	if (count > named)

@@ -7,6 +7,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <string.h>
 #include <zmq.h>
 #include <cmocka.h>
@@ -32,11 +33,12 @@ uint64_t clock_wall_ms(void)
 struct gate {
 	void *context, *socket;
 	struct zap *zap;
+	const char *source;
 };
 
 static struct gate open_gate(uint32_t strangers_per_s)
 {
-	struct gate g = {.context = zmq_ctx_new()};
+	struct gate g = {.context = zmq_ctx_new(), .source = "127.0.0.1"};
 
 	assert_int_equal(zap_start(&g.zap, g.context, true, strangers_per_s),
 			 ERR_OK);
@@ -56,14 +58,14 @@ static void close_gate(struct gate *g)
 /* The status for a key: 200, 300 or 400. */
 static int knock(const struct gate *g, const uint8_t key[CURVE_KEY_BYTES])
 {
-	static const char *const WORDS[] = {"1.0",	 "1", ZAP_DOMAIN,
-					    "127.0.0.1", "",  "CURVE"};
+	const char *const words[] = {"1.0",	"1", ZAP_DOMAIN,
+				     g->source, "",  "CURVE"};
 	char frame[128];
 	int status = 0, more = 1;
 	size_t size = sizeof(more);
 
-	for (size_t i = 0; i < sizeof(WORDS) / sizeof(WORDS[0]); i++)
-		assert_true(zmq_send(g->socket, WORDS[i], strlen(WORDS[i]),
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		assert_true(zmq_send(g->socket, words[i], strlen(words[i]),
 				     ZMQ_SNDMORE) >= 0);
 	assert_true(zmq_send(g->socket, key, CURVE_KEY_BYTES, 0) >= 0);
 	for (int i = 0; more; i++) {
@@ -123,12 +125,55 @@ static void a_known_peer_is_admitted_unless_banned(void **state)
 	close_gate(&g);
 }
 
+static void watch(void *context)
+{
+	(void)context;
+}
+
+static int count_probes(struct gate *g, const char *source)
+{
+	const uint8_t key[CURVE_KEY_BYTES] = {7, 7};
+	int admitted = 0;
+
+	g->source = source;
+	for (int i = 0; i < 20; i++)
+		admitted += knock(g, key) == 200;
+	return admitted;
+}
+
+static void probes_are_limited_per_source_and_in_total(void **state)
+{
+	const uint8_t key[CURVE_KEY_BYTES] = {7, 7};
+	struct gate g = open_gate(5);
+	struct zap_counters counters;
+	char source[32];
+	int others = 0;
+
+	(void)state;
+	zap_set_probe_key(g.zap, key, watch, NULL);
+	assert_int_equal(count_probes(&g, "2001:db8::1"), 0);
+	zap_allow_probes(g.zap, 16);
+	assert_int_equal(count_probes(&g, "2001:db8::1"), 8);
+	assert_int_equal(count_probes(&g, "2001:db8::2"), 0);
+	now_ms += 1000;
+	assert_int_equal(count_probes(&g, "2001:db8::3"), 2);
+	for (int i = 0; i < 8; i++) {
+		snprintf(source, sizeof(source), "::ffff:192.0.2.%d", i);
+		others += count_probes(&g, source);
+	}
+	assert_int_equal(others, 6);
+	zap_count(g.zap, &counters);
+	assert_int_equal(counters.admitted + counters.refused, 0);
+	close_gate(&g);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			unknown_peers_are_rate_limited_even_after_idling),
 		cmocka_unit_test(a_known_peer_is_admitted_unless_banned),
+		cmocka_unit_test(probes_are_limited_per_source_and_in_total),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
