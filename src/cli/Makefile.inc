@@ -166,6 +166,7 @@ libcli_a_SOURCES = \
 	src/cli/operate/top.c \
 	src/cli/operate/version.c \
 	src/cli/operate/wait.c \
+	src/cli/operate/rollback.c src/cli/operate/rollback.h \
 	src/cli/operate/watch.c \
 	src/cli/proof/audit.c \
 	src/cli/proof/block.c \

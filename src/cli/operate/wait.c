@@ -24,9 +24,10 @@ enum goal { GOAL_HEIGHT, GOAL_SYNCED, GOAL_PROPOSAL };
 
 struct goal_of {
 	enum goal kind;
-	uint64_t number;   /* of the height or the proposal; what others had
-			    * when the node was first synced */
-	const char *state; /* of the proposal */
+	uint64_t number;       /* of the height or the proposal; what others had
+				* when the node was first synced */
+	const char *state;     /* of the proposal */
+	uint64_t submitted_ms; /* of the proposal; 0 until it is known */
 };
 
 static enum err take_goal(const struct cli *cli, struct goal_of *g,
@@ -204,7 +205,17 @@ static void show_waited(struct cli *cli, const json_t *o)
 		       json_get_flag(o, "synced") ? "in sync" : "syncing");
 }
 
-static enum err ask_goal(struct cli *cli, const struct goal_of *g, json_t **out,
+/* After a rollback, another proposal can have the same number. */
+static bool is_other_proposal(struct goal_of *g, const json_t *o)
+{
+	const uint64_t submitted_ms = json_get_number(o, "submitted_ms");
+
+	if (!g->submitted_ms)
+		g->submitted_ms = submitted_ms;
+	return submitted_ms && submitted_ms != g->submitted_ms;
+}
+
+static enum err ask_goal(struct cli *cli, struct goal_of *g, json_t **out,
 			 struct admin_error *error)
 {
 	enum err e = g->kind == GOAL_PROPOSAL
@@ -213,6 +224,16 @@ static enum err ask_goal(struct cli *cli, const struct goal_of *g, json_t **out,
 				       out, error)
 			     : cli_ask(cli, "node.status", NULL, out, error);
 
+	if (!e && is_other_proposal(g, *out)) {
+		json_decref(*out);
+		*out = NULL;
+		return cli_error_set(error, ERR_CHECK_FAILED,
+				     "the node's history was rolled back, and "
+				     "another proposal now has this number");
+	}
+	/* The node may return with a lower height. */
+	if (e && g->kind == GOAL_SYNCED)
+		g->number = 0;
 	if (e == ERR_UNREACHABLE)
 		admin_client_close(&cli->client);
 	return e;

@@ -1,6 +1,7 @@
 /* The stream of events, a line each. A reader that was too slow, or a node
  * that restarted, is no reason to end: the stream goes on behind the last
- * event shown, which its height and its position in the block name. */
+ * event shown, which its height and its position in the block name. A
+ * rollback of the node ends the stream with an error. */
 #include "cli/core/cli.h"
 
 #include "admin/schema/results.h"
@@ -14,12 +15,14 @@
 #include "cli/remote/remote.h"
 #include "cli/core/choices.h"
 #include "cli/core/retry.h"
+#include "cli/operate/rollback.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define WAIT_MS	 60000u
 #define AGAIN_MS 500u
+#define QUIET_MS 20u
 
 static bool ends_with(const char *name, const char *end)
 {
@@ -119,6 +122,7 @@ struct stream {
 	uint64_t left; /* events to show */
 	bool counted;
 	struct event_names names;
+	struct seen_block seen;
 	uint64_t until_ms; /* by the monotonic clock; with --timeout */
 };
 
@@ -139,6 +143,21 @@ static void emit_event(struct stream *s, json_t *event)
 	fflush(stdout);
 }
 
+static bool is_block(const json_t *event)
+{
+	return strcmp(json_get_text(event, "type"), "block") == 0;
+}
+
+/* Block events are always subscribed to, for their hashes. */
+static bool hides_blocks(const struct cli *cli)
+{
+	for (int i = 0; i < cli->word_count; i++) {
+		if (strcmp(cli->words[i], "block") == 0)
+			return false;
+	}
+	return cli->word_count > 0;
+}
+
 /* Events of no block stand nowhere. */
 static void remember(struct stream *s, const json_t *event)
 {
@@ -146,6 +165,8 @@ static void remember(struct stream *s, const json_t *event)
 		return;
 	s->from = json_get_number(event, "height");
 	s->from_position = json_get_number(event, "position") + 1;
+	if (is_block(event))
+		rollback_note_block(&s->seen, event);
 }
 
 static enum err subscribe(struct stream *s, struct admin_error *error)
@@ -157,6 +178,8 @@ static enum err subscribe(struct stream *s, struct admin_error *error)
 		types = json_array();
 		for (int i = 0; i < s->cli->word_count; i++)
 			json_push(types, json_cstring(s->cli->words[i]));
+		if (hides_blocks(s->cli))
+			json_push(types, json_string("block"));
 		json_put(params, "types", types);
 	}
 	if (s->from)
@@ -171,6 +194,37 @@ static enum err subscribe(struct stream *s, struct admin_error *error)
 	return e;
 }
 
+static enum err open_stream(struct stream *s, struct admin_error *error)
+{
+	enum err e = rollback_check(&s->seen, s->cli, error);
+
+	if (!e)
+		e = subscribe(s, error);
+	/* Over HTTP, the node may have restarted between the two requests. */
+	if (!e && s->cli->remote)
+		e = rollback_check(&s->seen, s->cli, error);
+	return e;
+}
+
+/* An idle network sends no block event, so the latest block is requested. */
+static enum err next_event(struct stream *s, uint64_t wait_ms, json_t **params,
+			   struct admin_error *error)
+{
+	if (!s->seen.is_known && wait_ms > QUIET_MS) {
+		enum err e = admin_client_next(s->cli->client, QUIET_MS, params,
+					       error);
+
+		if (e != ERR_TIMEOUT)
+			return e;
+		e = rollback_note_latest(&s->seen, s->cli, error);
+		/* Events that arrived meanwhile have not been shown. */
+		error->from_height = 0;
+		if (e)
+			return e;
+	}
+	return admin_client_next(s->cli->client, wait_ms, params, error);
+}
+
 /* Until the stream breaks, enough was shown (ERR_OK), or time is up. */
 static enum err follow(struct stream *s, struct admin_error *error)
 {
@@ -182,12 +236,18 @@ static enum err follow(struct stream *s, struct admin_error *error)
 
 		if (s->until_ms && s->until_ms < now + wait)
 			wait = s->until_ms > now ? s->until_ms - now : 0;
-		e = admin_client_next(s->cli->client, wait, &params, error);
+		e = next_event(s, wait, &params, error);
 		if (e == ERR_TIMEOUT &&
 		    (!s->until_ms || clock_mono_ms() < s->until_ms))
 			continue;
 		if (e)
 			break;
+		if (hides_blocks(s->cli) &&
+		    is_block(json_object_get(params, "event"))) {
+			remember(s, json_object_get(params, "event"));
+			json_decref(params);
+			continue;
+		}
 		if (!cli_flag(s->cli, "no-names") &&
 		    !event_names_add(&s->names, s->cli,
 				     json_object_get(params, "event"))) {
@@ -238,9 +298,9 @@ static bool can_resume(const struct stream *s, enum err e)
 {
 	if (s->until_ms && clock_mono_ms() >= s->until_ms)
 		return false;
-	return retry_covers(RETRY_OUTAGE, e) ||
-	       (s->cli->remote &&
-		retry_covers(RETRY_NOT_READY | RETRY_OVERLOAD, e));
+	return retry_covers(RETRY_OUTAGE | RETRY_NOT_READY | RETRY_OVERLOAD |
+				    RETRY_TIMEOUT,
+			    e);
 }
 
 static int cmd_WATCH(struct cli *cli)
@@ -248,7 +308,7 @@ static int cmd_WATCH(struct cli *cli)
 	struct stream s = {.cli = cli};
 	struct err_text text = {""};
 	struct admin_error error;
-	bool begun = false;
+	bool begun = false, was_behind = false;
 	enum err e = take_from(&s, &text);
 
 	if (!e)
@@ -261,7 +321,7 @@ static int cmd_WATCH(struct cli *cli)
 	if (cli->timeout_given)
 		s.until_ms = clock_mono_ms() + cli->timeout_ms;
 	for (;;) {
-		e = subscribe(&s, &error);
+		e = open_stream(&s, &error);
 		if (!e) {
 			begun = true;
 			e = follow(&s, &error);
@@ -269,18 +329,20 @@ static int cmd_WATCH(struct cli *cli)
 		}
 		if (!e)
 			return CLI_EXIT_OK;
-		if (begun && e == ERR_TIMEOUT && s.until_ms &&
-		    clock_mono_ms() >= s.until_ms)
+		if (begun && (e == ERR_TIMEOUT || e == ERR_NOT_READY) &&
+		    s.until_ms && clock_mono_ms() >= s.until_ms)
 			return cli_fail_with(
-				cli, e,
+				cli, ERR_TIMEOUT,
 				"stopped watching because --timeout expired",
 				"without --timeout, watch runs until it is "
 				"interrupted or has printed --count events");
 		if (!begun || !can_resume(&s, e))
 			return cli_fail(cli, &error);
 		note_break(&s, error.from_height);
-		cli_note(cli, "%s; resuming at height %llu", error.message,
-			 (unsigned long long)s.from);
+		if (e != ERR_NOT_READY || !was_behind)
+			cli_note(cli, "%s; resuming at height %llu",
+				 error.message, (unsigned long long)s.from);
+		was_behind = e == ERR_NOT_READY;
 		admin_client_close(&cli->client);
 		clock_sleep_ms(AGAIN_MS);
 	}
@@ -310,7 +372,8 @@ const struct cli_command COMMAND_WATCH = {
 	.details = "Prints one line per event, only of the given TYPEs if "
 		   "there are any. If the connection breaks, it reconnects and "
 		   "resumes after the last event printed. Runs until it is "
-		   "interrupted, unless --count or --timeout is given.",
+		   "interrupted, unless --count or --timeout is given. "
+		   "Exits with 6 if the node's history was rolled back.",
 	.options = WATCH_OPTIONS,
 	.output = WATCH_OUTPUT,
 	.run = cmd_WATCH,

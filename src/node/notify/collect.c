@@ -210,11 +210,20 @@ static json_t *event_notice(const struct collector *news,
 	return o;
 }
 
+static uint64_t alert_time(const void *governance, uint32_t number)
+{
+	const struct alert *a = governance_alert(governance, number);
+
+	return a ? a->time_ms : 0;
+}
+
 static void enter_events(const struct collector *news,
 			 struct delivery_state *delivery)
 {
 	const struct governance *g = ledger_governance(news->n->ledger);
 
+	delivery_state_rewind(delivery, governance_alert_count(g), alert_time,
+			      g);
 	for (uint32_t looks = 0; looks < LOOKS_MAX; looks++) {
 		const struct alert *a = governance_alert(
 			g, delivery_state_next_event(delivery));
@@ -224,6 +233,7 @@ static void enter_events(const struct collector *news,
 			return;
 		delivery_state_event(delivery, event_notice(news, delivery, a),
 				     clock_wall_ms());
+		delivery_state_set_event_time(delivery, a->time_ms);
 	}
 }
 

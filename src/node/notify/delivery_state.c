@@ -170,6 +170,36 @@ void delivery_state_event(struct delivery_state *d, json_t *notice,
 		post(d, notice, now_ms);
 }
 
+void delivery_state_set_event_time(struct delivery_state *d, uint64_t time_ms)
+{
+	json_put(d->all, "last_event_ms", json_u64(time_ms));
+	d->changed = true;
+}
+
+void delivery_state_rewind(struct delivery_state *d, uint32_t count,
+			   delivery_state_alert_time *time_of,
+			   const void *context)
+{
+	const uint32_t last = (uint32_t)json_get_number(d->all, "last_event");
+	const uint64_t last_ms = json_get_number(d->all, "last_event_ms");
+	const uint32_t shared = last < count ? last : count;
+	uint32_t old = shared;
+
+	/* Older releases stored no time. */
+	if (last_ms == 0) {
+		if (last > 0 && last <= count)
+			delivery_state_set_event_time(d,
+						      time_of(context, last));
+		return;
+	}
+	while (old > 0 && time_of(context, old) > last_ms)
+		old--;
+	if (old < shared) {
+		json_put(d->all, "last_event", json_count(old));
+		d->changed = true;
+	}
+}
+
 static uint32_t tries_of(const json_t *notice)
 {
 	const uint64_t tries = json_get_number(notice, "tries");

@@ -49,6 +49,19 @@ bool delivery_state_is_news(const struct delivery_state *d, uint64_t time_ms,
 void delivery_state_event(struct delivery_state *d, json_t *notice,
 			  uint64_t now_ms);
 
+/* Returns the time of the detector alert with this number. */
+typedef uint64_t delivery_state_alert_time(const void *context,
+					   uint32_t number);
+/* Align the position with a ledger that has `count` detector alerts. After a
+ * rollback, new alerts reuse numbers. They are later than the last alert that
+ * was examined, unlike those that a node replays while it syncs. Call it before
+ * each round of delivery_state_event(). */
+void delivery_state_rewind(struct delivery_state *d, uint32_t count,
+			   delivery_state_alert_time *time_of,
+			   const void *context);
+/* Record the time of the alert that was examined last. */
+void delivery_state_set_event_time(struct delivery_state *d, uint64_t time_ms);
+
 /* Returns the next notice to deliver (borrowed), or NULL. The notice with the
  * fewest failed attempts goes first, but a resolution never precedes its alert.
  * A detector's notice overtakes a rule's notice only if the rule's notice has

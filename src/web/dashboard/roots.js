@@ -3,7 +3,7 @@
 // so their recent roots are cached.
 
 /** @import { Watched } from "./nodes.js" */
-/** @typedef {{genesis: string, roots: Map<number, string>,
+/** @typedef {{genesis: string, height: number, roots: Map<number, string>,
  *	verdicts: WeakMap<Trail, {height: number, differ: boolean}>}} Trail */
 
 const KEPT = 64;
@@ -14,9 +14,14 @@ const trails = new WeakMap();
 function note(node) {
 	if (!node.overview) return;
 	const genesis = node.overview.genesis_hash;
-	if (trails.get(node)?.genesis !== genesis)
-		trails.set(node, { genesis, roots: new Map(), verdicts: new WeakMap() });
-	const { roots } = /** @type {Trail} */ (trails.get(node));
+	const latest = Number(node.overview.height);
+	let trail = trails.get(node);
+	// After a rollback, the cached roots and verdicts belong to another history.
+	if (trail?.genesis !== genesis || latest < trail.height)
+		trail = { genesis, height: 0, roots: new Map(), verdicts: new WeakMap() };
+	trail.height = latest;
+	trails.set(node, trail);
+	const { roots } = trail;
 	for (const each of node.overview.roots.slice(0, KEPT))
 		if (Number(each?.height)) roots.set(Number(each.height), each.state_root);
 	for (const height of roots.keys()) if (roots.size > KEPT) roots.delete(height);

@@ -105,7 +105,9 @@ async function reopen() {
 	// A hidden tab has no stream, because a browser allows only six connections
 	// to a host.
 	if (document.hidden || !filter.types.length) return;
-	stop = openStream(access, filter, onEvent, onState);
+	// The page reloads after each gap, so the stream need not resume. After a
+	// rollback, its old position would hide new events.
+	stop = openStream(access, filter, onEvent, onState, false);
 	gap = await new Promise((resolve) => {
 		news.addEventListener("open", () => resolve(false), { once: true });
 		setTimeout(resolve, OPENING_MS, true);

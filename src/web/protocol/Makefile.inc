@@ -14,6 +14,7 @@ WEB_FILES += \
 	src/web/protocol/encryption.js \
 	src/web/protocol/errors.js \
 	src/web/protocol/events.js \
+	src/web/protocol/rollback.js \
 	src/web/protocol/evm.js \
 	src/web/protocol/hash.js \
 	src/web/protocol/http.js \

@@ -1,11 +1,13 @@
 // Subscription to a node's event stream. After a disconnection it resumes from
 // the last event received.
 import { accessTo } from "./access.js";
-import { demand, Refusal } from "./errors.js";
+import { CheckFailed, demand, Refusal } from "./errors.js";
 import { backoffMs, noResponse, refusalOf } from "./http.js";
+import { blockOf, checkHistory, latestBlock } from "./rollback.js";
 import { readMessages } from "./sse.js";
 
 /** @import { Access } from "./access.js" */
+/** @import { SeenBlock } from "./rollback.js" */
 
 /**
  * The parameters of the stream: SPEC http 4.
@@ -15,7 +17,8 @@ import { readMessages } from "./sse.js";
 /**
  * Called when the stream opens, and with the error when it breaks or cannot be
  * opened. Tallies and pruned events are not replayed, so reload the data
- * whenever the stream becomes live.
+ * whenever the stream becomes live. After a rollback of the node, the error is
+ * `check_failed`, and the stream continues with the node's next block.
  * @typedef {(live: boolean, error?: Refusal) => void} OnState
  */
 
@@ -55,10 +58,18 @@ async function openStream(access, query, signal) {
  * @param {Filter} filter
  * @param {(event: any) => void} onEvent
  * @param {OnState} [onState]
+ * @param {boolean} [resumes] If false, each connection starts at the next block.
  * @returns {() => void} Closes the stream.
  */
-export function listen(site, filter, onEvent, onState) {
+export function listen(site, filter, onEvent, onState, resumes = true) {
 	const access = accessTo(site);
+	// A stream that resumes needs the hashes of the block events.
+	const { types = [] } = filter;
+	const hidesBlocks = resumes && types.length > 0 && !types.includes("block");
+	if (hidesBlocks)
+		filter = { ...filter, types: [types, "block"].flat() };
+	/** @type {SeenBlock | undefined} */
+	let seen;
 	let lastId = "";
 	let failures = 0;
 	let retryMs = RETRY_MS;
@@ -85,6 +96,10 @@ export function listen(site, filter, onEvent, onState) {
 		expectData();
 		const { response, messages } = await openStream(
 			access, queryOf(filter, lastId), connection.signal);
+		if (seen)
+			await checkHistory(access, seen);
+		else if (resumes)
+			seen = await latestBlock(access);
 		notify(() => onState?.(true));
 		for await (const { data, event, id, retry } of messages) {
 			expectData();
@@ -98,7 +113,10 @@ export function listen(site, filter, onEvent, onState) {
 				retryMs = Number(retry) || RETRY_MS;
 			else
 				failures = 0;
-			if (value)
+			const isBlock = value?.type === "block";
+			if (isBlock)
+				seen = blockOf(value);
+			if (value && !(isBlock && hidesBlocks))
 				notify(() => onEvent(value));
 		}
 	}
@@ -108,7 +126,8 @@ export function listen(site, filter, onEvent, onState) {
 		const cause = await read().catch((error) => error);
 		const error = cause instanceof Refusal ? cause : noResponse();
 		connection.abort();
-		if (error.name === "pruned") {
+		if (!resumes || error.name === "pruned" || error instanceof CheckFailed) {
+			seen = undefined;
 			lastId = "";
 			filter = { ...filter, from_height: 0, from_position: 0 };
 		}

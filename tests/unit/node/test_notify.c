@@ -189,6 +189,33 @@ static void an_alert_of_unknown_state_is_not_cleared(void **state)
 	assert_false(doubts(&d, RULE_NOT_SIGNING));
 }
 
+static uint64_t time_in(const void *times, uint32_t number)
+{
+	return ((const uint64_t *)times)[number - 1];
+}
+
+static void alerts_that_reuse_numbers_after_a_rollback_are_sent(void **state)
+{
+	static const uint64_t FIRST[] = {10, 20, 30},
+			      SECOND[] = {10, 40, 50, 60};
+
+	(void)state;
+	for (uint32_t count = 2; count <= 4; count++) {
+		struct delivery_state d;
+
+		delivery_state_init(&d, NULL, NOW);
+		for (unsigned i = 0; i < 3; i++)
+			delivery_state_event(&d, NULL, NOW);
+		delivery_state_rewind(&d, 3, time_in, FIRST);
+		for (uint32_t synced = 0; synced <= 3; synced++)
+			delivery_state_rewind(&d, synced, time_in, FIRST);
+		assert_int_equal(delivery_state_next_event(&d), 4);
+		delivery_state_rewind(&d, count, time_in, SECOND);
+		assert_int_equal(delivery_state_next_event(&d), 2);
+		delivery_state_fini(&d);
+	}
+}
+
 static void events_wait_for_capacity_and_old_ones_are_not_sent(void **state)
 {
 	struct delivery_state d;
@@ -346,6 +373,8 @@ TEST_SUITE(test_notify)
 		cmocka_unit_test(
 			events_wait_for_capacity_and_old_ones_are_not_sent),
 		cmocka_unit_test(an_invalid_delivery_state_is_reset),
+		cmocka_unit_test(
+			alerts_that_reuse_numbers_after_a_rollback_are_sent),
 		cmocka_unit_test(a_title_is_sent_as_plain_text),
 		cmocka_unit_test(each_format_escapes_its_markup),
 		cmocka_unit_test(a_long_text_is_cut_between_characters),
