@@ -11,6 +11,7 @@ libbase_a_SOURCES = \
 	src/base/decimal.c src/base/decimal.h \
 	src/base/error.c src/base/error.h \
 	src/base/files.c src/base/files.h \
+	src/base/open_file.c src/base/open_file.h \
 	src/base/fold.c src/base/fold.h \
 	src/base/hex.c src/base/hex.h \
 	src/base/histogram.c src/base/histogram.h \

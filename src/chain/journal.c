@@ -6,13 +6,13 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
+#include "base/open_file.h"
 #include "chain/evm_tx.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define MAGIC	       0x42434a31u
@@ -303,23 +303,28 @@ void journal_close(struct journal **owned)
 
 /* ---- writing */
 
+static enum err check_name(const struct journal *j, struct err_text *text)
+{
+	const char *loss = open_file_loss(j->fd, j->path, j->size);
+
+	return loss ? err_set(text, ERR_IO, "%s %s", j->path, loss) : ERR_OK;
+}
+
 static enum err append(struct journal *j, const struct writer *w,
 		       struct err_text *text)
 {
-	struct stat st;
-
 	if (j->fd < 0 && open_again(j, text) != ERR_OK)
 		return ERR_IO;
-	/* Nobody would find again what goes into a file without a name. */
-	if (fstat(j->fd, &st) != 0 || st.st_nlink == 0)
-		return err_set(text, ERR_IO, "%s was removed or replaced",
-			       j->path);
+	if (check_name(j, text) != ERR_OK)
+		return ERR_IO;
 	if (j->rest && ftruncate(j->fd, (off_t)j->size) != 0)
 		return file_fail(text, errno, "truncate", j->path);
 	j->rest = true;
 	if (lseek(j->fd, (off_t)j->size, SEEK_SET) < 0 ||
 	    !file_write_all(j->fd, w->data, w->size) || fdatasync(j->fd) != 0)
 		return file_fail(text, errno, "write", j->path);
+	if (check_name(j, text) != ERR_OK)
+		return ERR_IO;
 	j->rest = false;
 	j->size += w->size;
 	return ERR_OK;

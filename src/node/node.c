@@ -250,6 +250,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	snapshots_on_second(n);
 	pruning_on_second(n);
 	drive_compact(n);
+	store_writer_verify_files(n->writer);
 	clocks_on_second(n);
 	monitor_on_second(n);
 	alerts_on_second(n);

@@ -35,6 +35,7 @@
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
+#include "node/lost_files.h"
 #include "node/mempool/admission.h"
 #include "node/mempool/seal.h"
 #include "node/monitor/alerts.h"
@@ -99,7 +100,7 @@ static enum err advise(enum err e, struct err_text *text, const char *what)
 {
 	struct err_text found = *text;
 
-	return e == ERR_DATA_DAMAGED
+	return e == ERR_DATA_DAMAGED && !store_error_has_repair(found.text)
 		       ? err_set(text, e, "%.120s; %s", found.text, what)
 		       : e;
 }
@@ -608,6 +609,7 @@ static enum err open_writer(struct node *n, struct err_text *text)
 	const struct store_writer_options options = {
 		.store = n->store,
 		.signlog = n->signlog,
+		.lock = n->lock,
 		.signlog_keep = keep_signed,
 		.queue_bytes = n->config->write_bytes,
 		.waits_for_go = true,
@@ -937,6 +939,8 @@ void node_free(struct node **pn)
 	closed_ballots_free(n);
 	ballot_packing_free(&n->packing);
 	ledger_free(&n->ledger);
+	if (n->lock && n->store)
+		lost_files_handle(n);
 	signlog_close(&n->signlog);
 	store_close(&n->store);
 	auditlog_close(&n->audit);

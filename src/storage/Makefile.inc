@@ -12,6 +12,8 @@ libstorage_a_SOURCES = \
 	src/storage/signlog.c src/storage/signlog.h \
 	src/storage/store.c src/storage/store.h \
 	src/storage/store_copy.c src/storage/store_copy.h \
+	src/storage/store_files.c src/storage/store_files.h \
+	src/storage/store_rescue.c src/storage/store_rescue.h \
 	src/storage/store_impl.h \
 	src/storage/store_leveldb.c \
 	src/storage/store_memory.c \

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/files.h"
+#include "base/open_file.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -28,6 +29,7 @@
 struct data_lock {
 	int fd;
 	struct owner_ids previous;
+	char path[FILE_PATH_BYTES];
 };
 
 /* Who holds the lock, from what the holder wrote into the file. */
@@ -139,8 +141,26 @@ enum err data_lock_take(struct data_lock **out, const char *dir,
 		return e;
 	}
 	*out = mem_alloc(sizeof(**out));
-	**out = (struct data_lock){fd, previous};
+	**out = (struct data_lock){.fd = fd, .previous = previous};
+	strcpy((*out)->path, path);
 	return ERR_OK;
+}
+
+enum err data_lock_renew(struct data_lock *lock, struct err_text *text)
+{
+	enum err e;
+	int fd;
+
+	if (!open_file_loss(lock->fd, lock->path, 0))
+		return ERR_OK;
+	fd = open(lock->path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0640);
+	if (fd < 0)
+		return file_fail(text, errno, "open", lock->path);
+	e = lock_and_sign(fd, lock->path, text);
+	close(e ? fd : lock->fd);
+	if (!e)
+		lock->fd = fd;
+	return e;
 }
 
 void data_lock_release(struct data_lock **lock)

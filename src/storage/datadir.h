@@ -27,6 +27,10 @@ struct data_lock;
  * ERR_IO */
 enum err data_lock_take(struct data_lock **out, const char *dir,
 			struct err_text *text) MUST_USE;
+/* Take the lock again if its file was deleted or replaced. Errors as above, or
+ * ERR_NOT_FOUND without the directory. */
+enum err data_lock_renew(struct data_lock *lock,
+			 struct err_text *text) MUST_USE;
 /* Unlock, free and null. */
 void data_lock_release(struct data_lock **lock);
 /* Check for a holder of the lock without writing. *pid is 0 if unknown. */

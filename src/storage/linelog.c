@@ -5,6 +5,8 @@
 #include "base/assert.h"
 #include "base/files.h"
 #include "base/hex.h"
+#include "base/log.h"
+#include "base/open_file.h"
 #include "storage/datadir.h"
 
 #include <errno.h>
@@ -28,6 +30,7 @@ struct linelog {
 	size_t size;  /* Up to the end of the last whole line. */
 	uint64_t number;
 	struct hash last;
+	struct hash genesis;
 	enum err error; /* Half a line could not be cut off. */
 	char path[FILE_PATH_BYTES];
 };
@@ -266,6 +269,7 @@ enum err linelog_open(struct linelog **out, const char *path,
 		return ERR_IO;
 	log = mem_alloc(sizeof(*log));
 	log->kind = kind;
+	log->genesis = *genesis;
 	log->first = title_size(kind);
 	strcpy(log->path, path);
 	e = open_or_create(log, genesis, text);
@@ -302,15 +306,41 @@ uint64_t linelog_count(const struct linelog *log)
 
 /* --- Writing --- */
 
+/* If the file has lost its name, continue as a restart would. */
+static enum err follow_name(struct linelog *log, struct err_text *text)
+{
+	const char *loss = open_file_loss(log->fd, log->path, log->size);
+	struct linelog *next;
+	enum err e;
+
+	if (!loss)
+		return ERR_OK;
+	e = linelog_open(&next, log->path, log->kind, &log->genesis, text);
+	if (!next)
+		return e;
+	log_warn(STORAGE,
+		 "%s %s after record %" PRIu64
+		 "; continuing with record %" PRIu64,
+		 log->path, loss, log->number, next->number + 1);
+	close(log->fd);
+	*log = *next;
+	free(next);
+	return ERR_OK;
+}
+
 enum err linelog_append(struct linelog *log, struct linelog_line *entry,
 			struct err_text *text)
 {
 	char line[LINE_BYTES_MAX];
 	size_t size;
+	enum err e;
 
 	assert(log->kind->is_record(entry->words));
 	if (log->error != ERR_OK)
 		return err_set(text, log->error, "an earlier append failed");
+	e = follow_name(log, text);
+	if (e != ERR_OK)
+		return e;
 	entry->number = log->number + 1;
 	size = format_content(line, entry->number, entry->words);
 	chain(&entry->hash, log->kind, &log->last, line, size);
@@ -319,8 +349,7 @@ enum err linelog_append(struct linelog *log, struct linelog_line *entry,
 	size += HEX_BYTES;
 	line[size++] = '\n';
 	if (!file_write_all(log->fd, line, size)) {
-		enum err e = file_fail(text, errno, "append to", log->path);
-
+		e = file_fail(text, errno, "append to", log->path);
 		if (ftruncate(log->fd, (off_t)log->size) != 0)
 			log->error = e;
 		return e;

@@ -18,6 +18,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/files.h"
+#include "base/open_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -32,6 +33,7 @@
 #define VERSION		   1u
 #define HEADER_BYTES	   (MAGIC_BYTES + 4 + HASH_BYTES + PUBLIC_KEY_BYTES + 4)
 #define RECORD_HEAD_BYTES  8u
+#define TAIL_BYTES	   64u
 #define SECTOR_BYTES	   512u
 #define SIGNLOG_BYTES_MAX  (1024u * 1024u * 1024u)
 #define SIGNLOG_PERMISSION 0600
@@ -40,6 +42,10 @@ struct signlog {
 	int fd;
 	size_t size; /* Up to the end of the last good record. */
 	enum err error;
+	/* The bytes before `size`. Because of compaction, an older copy is not
+	 * always shorter. */
+	uint8_t tail[TAIL_BYTES];
+	const char *loss; /* NULL while the file is intact */
 	struct signlog_identity identity;
 	char path[FILE_PATH_BYTES];
 };
@@ -298,6 +304,58 @@ static enum err open_file(struct signlog *log, struct err_text *text)
 	return log->fd < 0 ? file_fail(text, errno, "open", log->path) : ERR_OK;
 }
 
+static bool read_tail(uint8_t out[TAIL_BYTES], int fd, size_t size)
+{
+	return pread(fd, out, TAIL_BYTES, (off_t)(size - TAIL_BYTES)) ==
+	       TAIL_BYTES;
+}
+
+static enum err set_size(struct signlog *log, size_t size,
+			 struct err_text *text)
+{
+	log->size = size;
+	if (!read_tail(log->tail, log->fd, size))
+		log->error = err_set(text, ERR_IO, "cannot read the end of %s",
+				     log->path);
+	return log->error;
+}
+
+static bool has_tail(const struct signlog *log, int fd)
+{
+	uint8_t tail[TAIL_BYTES];
+
+	return read_tail(tail, fd, log->size) &&
+	       memcmp(tail, log->tail, TAIL_BYTES) == 0;
+}
+
+enum err signlog_verify_file(struct signlog *log, struct err_text *text)
+{
+	if (!log->loss)
+		log->loss = open_file_loss(log->fd, log->path, log->size);
+	if (!log->loss && !log->error && !has_tail(log, log->fd))
+		log->loss = "was overwritten";
+	if (!log->loss)
+		return ERR_OK;
+	return err_set(text, ERR_DATA_DAMAGED,
+		       "keys/sign.log %s while it was in use", log->loss);
+}
+
+bool signlog_is_outdated(const struct signlog *log)
+{
+	const enum err e = signlog_check(log->path, &log->identity, NULL);
+	bool is_complete;
+	int fd;
+
+	if (e != ERR_OK)
+		return e != ERR_DATA_OTHER_KEY && e != ERR_DATA_OTHER_NETWORK;
+	fd = open(log->path, O_RDONLY | O_CLOEXEC);
+	if (fd < 0)
+		return true;
+	is_complete = has_tail(log, fd);
+	close(fd);
+	return !is_complete;
+}
+
 /* Read what is there and cut an unfinished record off. */
 static enum err recover(struct signlog *log, struct signlog_summary *summary,
 			signlog_visit visit, void *context,
@@ -315,7 +373,8 @@ static enum err recover(struct signlog *log, struct signlog_summary *summary,
 	free(data);
 	if (e != ERR_OK)
 		return e;
-	log->size = summary->good_bytes;
+	if (set_size(log, summary->good_bytes, text) != ERR_OK)
+		return log->error;
 	if (summary->torn_bytes > 0 &&
 	    ftruncate(log->fd, (off_t)log->size) != 0)
 		return file_fail(text, errno, "truncate", log->path);
@@ -417,10 +476,12 @@ enum err signlog_append(struct signlog *log,
 
 	if (log->error != ERR_OK)
 		return err_set(text, log->error, "an earlier append failed");
-	if (append_all(log, groups, count, &added)) {
-		log->size += added;
-		return ERR_OK;
-	}
+	if (signlog_verify_file(log, text) != ERR_OK)
+		return ERR_DATA_DAMAGED;
+	if (append_all(log, groups, count, &added))
+		return signlog_verify_file(log, text) != ERR_OK
+			       ? ERR_DATA_DAMAGED
+			       : set_size(log, log->size + added, text);
 	/* After a failed sync the kernel may have dropped the pages while the
 	 * file looks whole: only a fresh start can tell what is there. */
 	log->error = file_fail(text, errno, "append to", log->path);
@@ -494,9 +555,8 @@ static enum err replace_file(struct signlog *log,
 	}
 	close(log->fd);
 	log->fd = fd;
-	log->size = HEADER_BYTES + kept->size;
 	log->error = file_sync_folder(log->path, text);
-	return log->error;
+	return set_size(log, HEADER_BYTES + kept->size, text);
 }
 
 enum err signlog_compact(struct signlog *log,
@@ -511,6 +571,8 @@ enum err signlog_compact(struct signlog *log,
 
 	if (log->error != ERR_OK)
 		return err_set(text, log->error, "an earlier append failed");
+	if (signlog_verify_file(log, text) != ERR_OK)
+		return ERR_DATA_DAMAGED;
 	e = file_read(&data, &size, log->path, SIGNLOG_BYTES_MAX, text);
 	if (e != ERR_OK)
 		return e;

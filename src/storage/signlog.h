@@ -116,6 +116,7 @@ void signlog_group_add(struct signlog_group *g, const void *payload,
 /* Append all groups with one fdatasync; on ERR_OK they are on the disk. An
  * error stays: every later append returns it.
  *
+ * ERR_DATA_DAMAGED  see signlog_verify_file
  * ERR_DISK_FULL, ERR_IO */
 enum err signlog_append(struct signlog *log,
 			const struct signlog_group *const *groups, size_t count,
@@ -132,6 +133,14 @@ enum err signlog_append(struct signlog *log,
 enum err signlog_compact(struct signlog *log,
 			 bool (*keep)(void *context, struct bytes payload),
 			 void *context, struct err_text *text) MUST_USE;
+
+/* Check that the file was not deleted, replaced or overwritten, as each append
+ * does. ERR_DATA_DAMAGED, after which all appends fail. */
+enum err signlog_verify_file(struct signlog *log,
+			     struct err_text *text) MUST_USE;
+/* True if the file that now has the log's name lacks the last record, unless it
+ * belongs to another key or network. */
+bool signlog_is_outdated(const struct signlog *log);
 
 /* Bytes of the file. */
 size_t signlog_size(const struct signlog *log);

@@ -175,6 +175,14 @@ enum err store_write(struct store *s, const struct store_batch *const *batches,
 	return s->methods->write(s, batches, count, sync, text);
 }
 
+enum err store_verify_files(struct store *s, bool is_periodic,
+			    struct err_text *text)
+{
+	return s->methods->verify_files
+		       ? s->methods->verify_files(s, is_periodic, text)
+		       : ERR_OK;
+}
+
 enum err store_scan(struct store *s, struct bytes prefix, struct bytes from,
 		    size_t limit, store_visit visit, void *context,
 		    struct err_text *text)

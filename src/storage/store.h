@@ -46,6 +46,9 @@ struct store;
  * ERR_DISK_FULL, ERR_IO */
 enum err store_open(struct store **out, const char *path,
 		    struct err_text *text) MUST_USE;
+/* True if a message that quotes an error of store_open includes a repair. No
+ * advice to discard the database may then be added. */
+bool store_error_has_repair(const char *message);
 /* A store that lives as long as its handle. */
 struct store *store_new_memory(void);
 /* The store as it is now, for reading, whatever is written later. Close it
@@ -72,6 +75,12 @@ enum err store_get(struct store *s, uint8_t **value, size_t *size,
  * ERR_DISK_FULL, ERR_IO, ERR_DATA_DAMAGED  further writes fail, too */
 enum err store_write(struct store *s, const struct store_batch *const *batches,
 		     size_t count, bool sync, struct err_text *text) MUST_USE;
+
+/* Check that no file of the open store was deleted or replaced, as each write
+ * does. Only periodic calls, about one per second, cover all tables of a large
+ * store. ERR_DATA_DAMAGED, after which all writes fail. */
+enum err store_verify_files(struct store *s, bool is_periodic,
+			    struct err_text *text) MUST_USE;
 
 /* Return false to stop. The bytes are borrowed for the call. Must not write to
  * the same store. */

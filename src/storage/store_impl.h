@@ -33,6 +33,9 @@ struct store_methods {
 			 struct err_text *text);
 	enum err (*check)(struct store *s, struct store_stats *stats,
 			  struct err_text *text);
+	/* NULL for a store without files. */
+	enum err (*verify_files)(struct store *s, bool is_periodic,
+				 struct err_text *text);
 	void (*compact)(struct store *s, struct bytes from, struct bytes to);
 	uint64_t (*size)(struct store *s);
 	uint64_t (*range_size)(struct store *s, struct bytes from,

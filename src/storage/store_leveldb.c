@@ -4,6 +4,7 @@
 #include "base/files.h"
 #include "base/log.h"
 #include "storage/datadir.h"
+#include "storage/store_files.h"
 #include "storage/store_impl.h"
 #include "storage/store_tail.h"
 #include "storage/store_wipe.h"
@@ -42,6 +43,7 @@ struct ldb {
 	pthread_mutex_t write_lock;
 	enum err write_error;
 	leveldb_writebatch_t *batch; /* empty between writes */
+	struct store_files files;    /* under write_lock */
 };
 
 static struct ldb *ldb_of(struct store *s)
@@ -123,9 +125,7 @@ static enum err refuse_headless(const char *path, struct err_text *text)
 	}
 	closedir(d);
 	if (has_data && !has_current)
-		return err_set(text, ERR_DATA_DAMAGED,
-			       "%s has LevelDB tables but no CURRENT file",
-			       path);
+		return store_tail_refuse_current(path, "is missing", text);
 	return ERR_OK;
 }
 
@@ -224,7 +224,11 @@ static enum err write_all(struct ldb *l,
 {
 	char *message = NULL;
 	size_t bytes = 0;
+	enum err e =
+		store_files_check(&l->files, STORE_FILES_BEFORE_WRITE, text);
 
+	if (e != ERR_OK)
+		return e;
 	for (size_t i = 0; i < count; i++) {
 		add_changes(l->batch, batches[i]);
 		bytes += batches[i]->size;
@@ -235,7 +239,25 @@ static enum err write_all(struct ldb *l,
 		leveldb_writebatch_destroy(l->batch);
 		l->batch = leveldb_writebatch_create();
 	}
-	return take_error(message, text);
+	if (message)
+		return take_error(message, text);
+	return store_files_check(&l->files, STORE_FILES_AFTER_WRITE, text);
+}
+
+static enum err ldb_verify_files(struct store *s, bool is_periodic,
+				 struct err_text *text)
+{
+	struct ldb *l = ldb_of(s);
+	enum err e;
+
+	assert(!l->snapshot);
+	pthread_mutex_lock(&l->write_lock);
+	e = store_files_check(&l->files,
+			      is_periodic ? STORE_FILES_PERIODIC
+					  : STORE_FILES_BEFORE_WRITE,
+			      text);
+	pthread_mutex_unlock(&l->write_lock);
+	return e;
 }
 
 static enum err ldb_write(struct store *s,
@@ -418,6 +440,7 @@ static const struct store_methods LEVELDB_METHODS = {
 	.scan = ldb_scan,
 	.last = ldb_last,
 	.check = ldb_check,
+	.verify_files = ldb_verify_files,
 	.compact = ldb_compact,
 	.size = ldb_size,
 	.range_size = ldb_range_size,
@@ -483,6 +506,8 @@ enum err store_open(struct store **out, const char *path, struct err_text *text)
 		e = file_sync_folder(current, text);
 	if (e == ERR_OK)
 		e = file_sync_folder(path, text);
+	if (e == ERR_OK)
+		e = store_files_init(&l->files, l->db, l->path, text);
 	if (e != ERR_OK) {
 		ldb_free(l);
 		return e;

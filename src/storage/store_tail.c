@@ -14,6 +14,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 #include "base/files.h"
+#include "storage/store.h"
 #include "storage/store_gaps.h"
 
 #include <dirent.h>
@@ -31,7 +32,9 @@
 #define CRC_MASK     0xa282ead8u
 #define NAME_BYTES   32u /* "MANIFEST-" and 20 digits are the longest */
 /* Far above a write buffer plus the largest write batch. */
-#define LOG_BYTES_MAX (UINT64_C(4) << 30)
+#define LOG_BYTES_MAX	(UINT64_C(4) << 30)
+#define MANIFEST_PREFIX "MANIFEST-"
+#define REPAIR		"; keep the database, and repair this file with: "
 
 enum type { TYPE_WHOLE = 1, TYPE_FIRST, TYPE_MIDDLE, TYPE_LAST };
 
@@ -252,6 +255,65 @@ static enum err look_at_all(struct log_file *logs, size_t count,
 	return e;
 }
 
+/* Returns 0 if `name` is not the name of a manifest. */
+static uint64_t manifest_number(const char *name)
+{
+	const size_t prefix = strlen(MANIFEST_PREFIX);
+
+	if (strlen(name) >= NAME_BYTES ||
+	    strncmp(name, MANIFEST_PREFIX, prefix) != 0 ||
+	    name[prefix + strspn(name + prefix, "0123456789")])
+		return 0;
+	return strtoull(name + prefix, NULL, 10);
+}
+
+/* An unfinished or outdated manifest names no log that exists. With an outdated
+ * manifest, LevelDB would delete the later tables. */
+static bool is_usable_manifest(const char *folder, const char *name)
+{
+	struct log_file manifest = {.is_manifest = true};
+	struct store_gaps gaps = {.folder = folder};
+	char log[NAME_BYTES];
+	enum err e;
+
+	memcpy(manifest.name, name, strlen(name));
+	e = read_and_look(&manifest, &gaps, NULL);
+	snprintf(log, sizeof(log), "%06" PRIu64 ".log", gaps.first_log);
+	store_gaps_fini(&gaps);
+	return e == ERR_OK && file_is_there(folder, log);
+}
+
+enum err store_tail_refuse_current(const char *folder, const char *problem,
+				   struct err_text *text)
+{
+	DIR *d = opendir(folder);
+	uint64_t newest = 0;
+
+	if (!d)
+		return file_fail(text, errno, "open directory", folder);
+	for (struct dirent *e = readdir(d); e; e = readdir(d)) {
+		const uint64_t number = manifest_number(e->d_name);
+
+		if (number > newest && is_usable_manifest(folder, e->d_name))
+			newest = number;
+	}
+	closedir(d);
+	if (newest == 0)
+		return err_set(text, ERR_DATA_DAMAGED,
+			       "db/CURRENT %s, and no MANIFEST file matches "
+			       "the database's logs",
+			       problem);
+	return err_set(text, ERR_DATA_DAMAGED,
+		       "db/CURRENT %s" REPAIR "echo " MANIFEST_PREFIX
+		       "%06" PRIu64 " > '%s/CURRENT'",
+		       problem, newest, folder);
+}
+
+bool store_error_has_repair(const char *message)
+{
+	return strstr(message, REPAIR) != NULL;
+}
+
 /* The manifest in use; its name stays empty in a new database. */
 static enum err look_at_manifest(struct log_file *out, struct store_gaps *gaps,
 				 struct err_text *text)
@@ -265,16 +327,24 @@ static enum err look_at_manifest(struct log_file *out, struct store_gaps *gaps,
 	if (e != ERR_OK)
 		return err_set(text, e, "path too long");
 	e = file_read(&name, &size, path, NAME_BYTES, text);
-	/* LevelDB itself reports a missing or invalid CURRENT file. */
-	if (e == ERR_NOT_FOUND || e == ERR_TOO_LARGE)
+	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
+	if (e == ERR_TOO_LARGE)
+		return store_tail_refuse_current(gaps->folder, "is corrupt",
+						 text);
 	if (e != ERR_OK)
 		return e;
 	if (size > 1 && name[size - 1] == '\n')
 		memcpy(out->name, name, size - 1);
 	free(name);
-	e = out->name[0] ? read_and_look(out, gaps, text) : ERR_OK;
-	return e == ERR_NOT_FOUND ? ERR_OK : e;
+	if (manifest_number(out->name) == 0)
+		return store_tail_refuse_current(gaps->folder, "is corrupt",
+						 text);
+	e = read_and_look(out, gaps, text);
+	if (e == ERR_NOT_FOUND)
+		return store_tail_refuse_current(gaps->folder,
+						 "names a missing file", text);
+	return e;
 }
 
 enum err store_tail_next_file(uint64_t *out, const char *folder,

@@ -31,4 +31,9 @@ enum err store_tail_mend(size_t *cut_bytes, const char *folder,
 enum err store_tail_next_file(uint64_t *out, const char *folder,
 			      struct err_text *text) MUST_USE;
 
+/* Returns ERR_DATA_DAMAGED for a file CURRENT that has the given `problem`,
+ * with the command that repairs the file if a manifest matches the logs. */
+enum err store_tail_refuse_current(const char *folder, const char *problem,
+				   struct err_text *text) MUST_USE;
+
 #endif

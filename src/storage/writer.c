@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "storage/datadir.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -28,6 +29,7 @@ struct store_writer {
 	uint64_t submitted;
 	uint64_t due; /* Up to this sequence jobs do not wait. */
 	bool stopping;
+	bool must_verify;
 	enum err error;
 	struct err_text error_text;
 	struct store_writer_stats stats;
@@ -164,12 +166,16 @@ static enum err group_write(struct store_writer *w, struct group *g,
 	if (g->change_count > 0)
 		e = store_write(w->options.store, g->changes, g->change_count,
 				g->sync, text);
+	else if (w->options.store) /* A vote relies on earlier batches. */
+		e = store_verify_files(w->options.store, false, text);
 	if (e == ERR_OK && g->view)
 		*g->view = store_view(w->options.store);
 	middle = clock_mono_us();
 	if (e == ERR_OK && g->record_count > 0)
 		e = signlog_append(w->options.signlog, g->records,
 				   g->record_count, text);
+	else if (e == ERR_OK && w->options.signlog)
+		e = signlog_verify_file(w->options.signlog, text);
 	g->store_us = middle - start;
 	g->signlog_us = clock_mono_us() - middle;
 	if (e == ERR_OK && g->compacts)
@@ -178,6 +184,20 @@ static enum err group_write(struct store_writer *w, struct group *g,
 		atomic_store(&w->signlog_bytes,
 			     signlog_size(w->options.signlog));
 	return e;
+}
+
+/* Keep the first error, and drop all queued jobs. With the lock. */
+static void set_error(struct store_writer *w, enum err e,
+		      const struct err_text *text)
+{
+	if (w->error != ERR_OK)
+		return;
+	w->error = e;
+	w->error_text = *text;
+	free_jobs(w->first);
+	w->first = NULL;
+	w->last = NULL;
+	atomic_store(&w->queued_bytes, 0);
 }
 
 /* Account for a finished group. With the lock. */
@@ -196,16 +216,30 @@ static void group_done(struct store_writer *w, const struct group *g,
 		histogram_add(&s->synced, us);
 	if (us > s->slowest_us)
 		s->slowest_us = us;
-	if (e == ERR_OK) {
+	if (e == ERR_OK)
 		atomic_store(&w->durable, g->last_sequence);
+	else
+		set_error(w, e, text);
+}
+
+/* Without the lock. */
+static void verify_files(struct store_writer *w)
+{
+	const struct store_writer_options *o = &w->options;
+	struct err_text text = {""};
+	enum err e = store_verify_files(o->store, true, &text);
+
+	if (e == ERR_OK && o->signlog)
+		e = signlog_verify_file(o->signlog, &text);
+	if (e == ERR_OK && o->lock &&
+	    data_lock_renew(o->lock, &text) == ERR_DATA_LOCKED)
+		e = ERR_DATA_LOCKED;
+	if (e == ERR_OK)
 		return;
-	}
-	w->error = e;
-	w->error_text = *text;
-	free_jobs(w->first);
-	w->first = NULL;
-	w->last = NULL;
-	atomic_store(&w->queued_bytes, 0);
+	pthread_mutex_lock(&w->lock);
+	set_error(w, e, &text);
+	pthread_mutex_unlock(&w->lock);
+	o->notify(o->context);
 }
 
 static bool has_work(const struct store_writer *w)
@@ -223,8 +257,15 @@ static void *run(void *argument)
 		struct err_text text = {""};
 		enum err e;
 
-		while (!has_work(w) && !w->stopping)
+		while (!has_work(w) && !w->stopping && !w->must_verify)
 			pthread_cond_wait(&w->wake, &w->lock);
+		if (w->must_verify) {
+			w->must_verify = false;
+			pthread_mutex_unlock(&w->lock);
+			verify_files(w);
+			pthread_mutex_lock(&w->lock);
+			continue;
+		}
 		if (!w->first)
 			break;
 		group_take(g, w);
@@ -335,6 +376,14 @@ void store_writer_go(struct store_writer *w)
 {
 	pthread_mutex_lock(&w->lock);
 	w->due = w->submitted;
+	pthread_mutex_unlock(&w->lock);
+	pthread_cond_signal(&w->wake);
+}
+
+void store_writer_verify_files(struct store_writer *w)
+{
+	pthread_mutex_lock(&w->lock);
+	w->must_verify = true;
 	pthread_mutex_unlock(&w->lock);
 	pthread_cond_signal(&w->wake);
 }

@@ -50,11 +50,13 @@ void write_job_free(struct write_job **job);
 /* What the queue counts for it. */
 size_t write_job_bytes(const struct write_job *job);
 
+struct data_lock;
 struct store_writer;
 
 struct store_writer_options {
 	struct store *store;	 /* Borrowed until stopped. */
 	struct signlog *signlog; /* Borrowed; NULL: jobs carry no records. */
+	struct data_lock *lock;	 /* Borrowed; may be NULL. */
 	size_t queue_bytes;	 /* Most bytes queued and in work. */
 	/* Jobs wait for store_writer_go, and so share their syncs. */
 	bool waits_for_go;
@@ -82,6 +84,10 @@ uint64_t store_writer_submit(struct store_writer *w, struct write_job **job);
 
 /* Begin with what is queued. */
 void store_writer_go(struct store_writer *w);
+
+/* Make the thread check that the files still have their names. A loss is
+ * reported like a failed write. Call it about once per second. */
+void store_writer_verify_files(struct store_writer *w);
 
 /* Every job up to this sequence is finished: written, and on the disk if it
  * asked for that. Published after the fact, read without a lock. */

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/files.h"
 #include "storage/store.h"
+#include "storage/writer.h"
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/planted.h"
 #include "tests/nodesim/task.h"
@@ -211,6 +212,13 @@ void wrap_leveldb_options_set_compression(leveldb_options_t *options, int kind)
 WRAP(leveldb_readoptions_set_verify_checksums);
 void wrap_leveldb_readoptions_set_verify_checksums(
 	leveldb_readoptions_t *options, uint8_t verifies)
+{
+}
+
+/* No simulated fault removes a file of a running node, so the periodic check
+ * would only cost CPU time. The checks of each write still run. */
+WRAP(store_writer_verify_files);
+void wrap_store_writer_verify_files(struct store_writer *w)
 {
 }
 

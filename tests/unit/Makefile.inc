@@ -523,6 +523,7 @@ tests_unit_statesync_suites_LDADD = $(UNIT_LIBS) libstatesync.a $(LEDGER_LIBS)
 UNIT_STORAGE = \
 	tests/unit/storage/test_anchorlog.c \
 	tests/unit/storage/test_exportfile.c \
+	tests/unit/storage/test_lost_files.c \
 	tests/unit/storage/test_signlog.c \
 	tests/unit/storage/test_storage.c \
 	tests/unit/storage/test_store_tail.c \

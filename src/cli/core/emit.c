@@ -10,6 +10,7 @@
 #include "cli/core/protected_files.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
+#include "storage/store.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -503,6 +504,10 @@ static const char *specific_hint(const struct cli *cli, enum err code,
 {
 	if (code == ERR_USAGE && cli->command == CLI_COMMAND_COUNT)
 		return "`bcai-gov help` gives an overview of the commands";
+	if (code == ERR_DATA_DAMAGED && context &&
+	    store_error_has_repair(context))
+		return "run that command as the node's user, and then "
+		       "`bcai-gov db check`";
 	if (context && is_of_list(cli, code, context) &&
 	    cli_takes(cli, "layout"))
 		return "doc/reference/ballot-files.md describes ballot files";

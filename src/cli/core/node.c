@@ -9,6 +9,7 @@
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
 #include "ledger/genesis.h"
+#include "storage/lastword.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -84,13 +85,32 @@ static enum err check_network(struct cli *cli, struct admin_error *error)
 	return e;
 }
 
+/* The usual hint, to start the node, is wrong if its data needs a repair. */
+static enum err fail_unreachable(const struct cli *cli, enum err e,
+				 const char *text, struct admin_error *error)
+{
+	char own[FILE_PATH_BYTES];
+	struct last_word word;
+
+	admin_error_set(error, e, text);
+	if (e == ERR_UNREACHABLE &&
+	    !file_path(own, cli->data_dir, "admin.sock") &&
+	    strcmp(own, cli->socket) == 0 &&
+	    last_word_read(&word, cli->data_dir) &&
+	    word.code == ERR_DATA_DAMAGED)
+		snprintf(error->hint, sizeof(error->hint),
+			 "the node last stopped because of lost or corrupt "
+			 "data; `bcai-gov doctor` shows the next step");
+	return e;
+}
+
 static enum err open_socket(struct cli *cli, struct admin_error *error)
 {
 	struct err_text text = {""};
 	enum err e = admin_client_open(&cli->client, cli->socket, &text);
 
 	if (e)
-		return admin_error_set(error, e, text.text);
+		return fail_unreachable(cli, e, text.text, error);
 	if (names_network(cli) || !hash_is_zero(&cli->link_genesis))
 		e = check_network(cli, error);
 	if (e)

@@ -46,6 +46,8 @@ bool protected_is_node_entry(const char *name)
 					    "chain-[0-9]*.mark",
 					    "config.yaml",
 					    "db",
+					    "db.rescued-[0-9]*",
+					    "db.rescuing",
 					    "from-genesis",
 					    "genesis.json",
 					    "joining",

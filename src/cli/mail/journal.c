@@ -1,6 +1,7 @@
 #include "cli/mail/journal.h"
 
 #include "base/files.h"
+#include "base/open_file.h"
 #include "cli/mail/message.h"
 
 #include <dirent.h>
@@ -333,6 +334,7 @@ static enum err lock(struct mail_journal *j, const char *path,
 		if (e && e != ERR_FILE_EXISTS)
 			return e;
 	}
+	snprintf(j->path, sizeof(j->path), "%s", path);
 	j->fd = open(path, O_WRONLY | O_APPEND | O_CLOEXEC | O_NOFOLLOW);
 	if (j->fd < 0)
 		return file_fail(text, errno, "open", path);
@@ -398,6 +400,11 @@ enum err mail_journal_add(struct mail_journal *j, const char *event,
 	if (j->fd >= 0 && (!file_write_all(j->fd, line->data, line->size) ||
 			   fdatasync(j->fd) != 0))
 		e = file_fail(text, errno, "write", "mail/" JOURNAL_FILE);
+	else if (j->fd >= 0 && open_file_loss(j->fd, j->path, 0))
+		e = err_set(text, ERR_IO,
+			    "mail/" JOURNAL_FILE
+			    " was deleted, moved or replaced while it was in "
+			    "use; without it, current notices are sent again");
 	else
 		apply(j, record);
 	j->grown_bytes += line->size;

@@ -16,6 +16,7 @@
 #define BCAI_CLI_MAIL_JOURNAL_H
 
 #include "admin/json/json.h"
+#include "base/files.h"
 
 #include <stdio.h>
 
@@ -26,6 +27,7 @@
 
 struct mail_journal {
 	int fd; /* -1: records change only the state in memory */
+	char path[FILE_PATH_BYTES];	  /* of `fd` */
 	char network[2 * HASH_BYTES + 1]; /* empty before the first record */
 	uint64_t height;		  /* of the last message */
 	uint64_t grown_bytes;	 /* the size of the records after the first */

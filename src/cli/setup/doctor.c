@@ -21,6 +21,7 @@
 #include "storage/lastword.h"
 #include "storage/reserve.h"
 #include "storage/signlog.h"
+#include "storage/store_rescue.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -441,6 +442,17 @@ static void check_first_backup(const struct cli *cli, json_t *list,
 			"--with-keys");
 }
 
+static const char *exit_advice(const struct cli *cli,
+			       const struct last_word *word)
+{
+	if (word->code == ERR_DISK_FULL)
+		return reserve_advice(cli->data_dir);
+	if (store_error_has_repair(word->text.text) ||
+	    strstr(word->text.text, STORE_RESCUE_PREFIX))
+		return "`bcai-gov db check` verifies the result";
+	return error_info(word->code)->hint;
+}
+
 /* What it said when it ended by itself. */
 static void check_last_word(const struct cli *cli, json_t *list)
 {
@@ -451,9 +463,7 @@ static void check_last_word(const struct cli *cli, json_t *list)
 			    show_time(word.time_ms),
 			    error_info(word.code)->sentence,
 			    word.text.text[0] ? ": " : "", word.text.text,
-			    word.code == ERR_DISK_FULL
-				    ? reserve_advice(cli->data_dir)
-				    : error_info(word.code)->hint);
+			    exit_advice(cli, &word));
 }
 
 /* A node removes its socket whenever it exits in an orderly way. */

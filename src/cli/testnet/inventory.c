@@ -224,6 +224,7 @@ static enum err remove_entries(const char *dir, const char *name,
 static bool is_written_by_node(const char *entry)
 {
 	return strcmp(entry, "sign.log") == 0 ||
+	       strcmp(entry, "sign.log.outdated") == 0 ||
 	       fnmatch(TRUSTEE_SEED_PATTERN, entry, 0) == 0;
 }
 
