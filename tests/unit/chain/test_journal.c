@@ -288,6 +288,7 @@ static void what_the_disk_refuses_leaves_no_trace(void **state)
 
 static void a_file_that_was_removed_takes_nothing_more(void **state)
 {
+	char moved[sizeof(path) + 8];
 	struct chain_attempt a = sample(1);
 	struct journal *j;
 	struct told told;
@@ -295,6 +296,11 @@ static void a_file_that_was_removed_takes_nothing_more(void **state)
 	(void)state;
 	assert_int_equal(open_it(&j, &told), ERR_OK);
 	add(j, 0);
+	snprintf(moved, sizeof(moved), "%s.moved", path);
+	assert_int_equal(rename(path, moved), 0);
+	assert_int_equal(journal_attempt(j, &a, NULL), ERR_IO);
+	assert_int_equal(rename(moved, path), 0);
+	add(j, 1);
 	assert_int_equal(unlink(path), 0);
 	assert_int_equal(journal_attempt(j, &a, NULL), ERR_IO);
 	journal_close(&j);

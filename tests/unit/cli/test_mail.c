@@ -174,6 +174,20 @@ static enum err begin(struct mail_journal *j, const char *dir)
 	return e;
 }
 
+static void a_deleted_journal_accepts_no_record(void **state)
+{
+	char dir[] = "/tmp/test_mail.XXXXXX";
+	json_t *m = message_to("a@example.org");
+	struct mail_journal j;
+
+	(void)state;
+	assert_int_equal(begin(&j, mkdtemp(dir)), ERR_OK);
+	assert_false(file_remove_tree("/tmp", strrchr(dir, '/') + 1, NULL));
+	assert_int_equal(mail_journal_add(&j, "sending", 2, m, NULL), ERR_IO);
+	mail_journal_fini(&j);
+	json_decref(m);
+}
+
 static void journal_survives_any_truncation(void **state)
 {
 	char dir[] = "/tmp/test_mail.XXXXXX", path[FILE_PATH_BYTES];
@@ -456,6 +470,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(user_text_stays_text),
 		cmocka_unit_test(long_text_is_folded_between_characters),
 		cmocka_unit_test(addresses_are_read_or_refused),
+		cmocka_unit_test(a_deleted_journal_accepts_no_record),
 		cmocka_unit_test(journal_survives_any_truncation),
 		cmocka_unit_test(corrected_address_gets_what_is_missing),
 		cmocka_unit_test(backoff_and_rate_follow_the_records),
