@@ -8,6 +8,7 @@ libnet_a_SOURCES = \
 	net/dial.c \
 	net/duplicate.c \
 	net/genesis.c \
+	net/incoming.c net/incoming.h \
 	net/internal.h \
 	net/introduction.c net/introduction.h \
 	net/link.c \

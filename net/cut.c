@@ -79,8 +79,10 @@ void route_name(const struct net *n, struct route *r, int fd,
 {
 	int held = hold(n, fd, number, r->from);
 
-	if (held >= 0)
-		close(held);
+	if (held < 0)
+		return;
+	incoming_attach(n->incoming, r, held);
+	close(held);
 }
 
 static bool is_another_s(const struct net *n, const struct route *own,

@@ -8,6 +8,7 @@
 #include "crypto/keyed_uthash.h"
 #include "governance/node_label.h"
 #include "net/book.h"
+#include "net/incoming.h"
 #include "net/introduction.h"
 #include "net/net.h"
 #include "net/probe.h"
@@ -97,6 +98,7 @@ struct route {
 	uint8_t id[NET_ROUTE_ID_MAX];
 	size_t id_size;
 	char from[CONNECTION_BYTES]; /* "" when it is not known */
+	uint64_t inode;		     /* of its socket; 0: unknown */
 	char user_id[ZAP_USER_ID_BYTES];
 	/* The address at which the peer dialled this node. */
 	char dialled[ADDRESS_NUMBER_BYTES];
@@ -268,6 +270,7 @@ struct net {
 
 	void *context;
 	struct zap *zap;
+	struct incoming *incoming;
 	struct sock router;
 	struct sock router_monitor;
 	struct sock *socks;

@@ -437,6 +437,7 @@ void route_free(struct net *n, struct route *r, const char *why)
 	struct peer *p = r->peer;
 
 	HASH_DEL(n->routes, r);
+	incoming_detach(n->incoming, r);
 	p->route = NULL;
 	link_turn(n, &r->link, p, LINK_LOST, why);
 	free(r);
@@ -1013,7 +1014,8 @@ void router_monitor_receive(struct sock *s)
 			continue;
 		n->emfile_logged_ms = now;
 		log_error(NET, "cannot accept a peer connection: %s",
-			  strerror(value));
+			  value == ECONNABORTED ? "too many connections"
+						: strerror(value));
 	}
 }
 

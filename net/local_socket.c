@@ -1,5 +1,6 @@
 #include "net/local_socket.h"
 
+#include "base/descriptors.h"
 #include "base/hex.h"
 #include "crypto/sign.h"
 
@@ -73,6 +74,8 @@ int local_connect(const struct local_name *name)
 	const socklen_t size = address_of(&address, name);
 	const int fd = socket(AF_UNIX, SOCK_STREAM | FLAGS, 0);
 
+	if (descriptor_is_reserved(fd))
+		return fail(fd, EMFILE);
 	if (fd >= 0 && connect(fd, (struct sockaddr *)&address, size) != 0)
 		return fail(fd, errno);
 	return fd;

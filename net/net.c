@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/descriptors.h"
 #include "base/files.h"
 #include "base/log.h"
 #include "net/peer_check.h"
@@ -11,7 +12,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 
 #define MIB		(1024u * 1024u)
 #define CONTEXT_SOCKETS 4096
@@ -36,23 +36,11 @@ static void fill_limits(struct net_limits *l)
 	}
 	if (l->queue_bytes_total == 0)
 		l->queue_bytes_total = 256 * MIB;
-	set_default(&l->inbound_max, 64);
+	set_default(&l->inbound_max,
+		    descriptors_allow(SHARE_UNKNOWN_PEERS, 64));
 	set_default(&l->outbound_max, 4);
 	set_default(&l->validators_max, 8);
 	set_default(&l->strangers_per_s, 20);
-}
-
-/* Many half-open connections must not use up the descriptors. */
-static void raise_descriptor_limit(void)
-{
-	struct rlimit limit;
-
-	if (getrlimit(RLIMIT_NOFILE, &limit) != 0)
-		return;
-	limit.rlim_cur = limit.rlim_max;
-	if (setrlimit(RLIMIT_NOFILE, &limit) != 0)
-		log_warn(NET, "cannot raise the limit on open files: %s",
-			 strerror(errno));
 }
 
 /* The book. */
@@ -356,8 +344,9 @@ enum err net_new(struct net **out, const struct net_config *config,
 	struct net *n = mem_alloc(sizeof(*n));
 	enum err e;
 
-	raise_descriptor_limit();
+	descriptors_raise_limit();
 	take_config(n, config);
+	n->incoming = incoming_new();
 	loop_join(n);
 	ev_timer_init(&n->tick, on_tick, 0.05, 1.);
 	n->tick.data = n;
@@ -419,6 +408,7 @@ void net_free(struct net **net)
 	zmq_ctx_shutdown(n->context);
 	zap_stop(&n->zap);
 	zmq_ctx_term(n->context);
+	incoming_free(n->incoming);
 	finish_save(n);
 	if (n->book_path && n->book.changed) {
 		start_save(n);

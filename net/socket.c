@@ -99,7 +99,7 @@ static bool bind_router(struct net *n, void *zmq, const char *address)
 	size_t size = sizeof(endpoint);
 
 	snprintf(endpoint, sizeof(endpoint), "tcp://%s", address);
-	if (zmq_bind(zmq, endpoint) != 0 ||
+	if (!incoming_bind(n, endpoint) ||
 	    zmq_getsockopt(zmq, ZMQ_LAST_ENDPOINT, endpoint, &size) != 0)
 		return false;
 	snprintf(n->listen, sizeof(n->listen), "%.*s",
@@ -128,7 +128,8 @@ enum err socket_listen(struct net *n, const char *address, struct err_text *why)
 		return err_set(why, ERR_IO, "cannot create a socket: %s",
 			       zmq_strerror(errno));
 	sock_join(n, &n->router, zmq, NULL, router_receive);
-	monitor = socket_monitor(n, zmq, ZMQ_EVENT_ACCEPT_FAILED);
+	monitor = socket_monitor(n, zmq,
+				 ZMQ_EVENT_LISTENING | ZMQ_EVENT_ACCEPT_FAILED);
 	if (monitor)
 		sock_join(n, &n->router_monitor, monitor, NULL,
 			  router_monitor_receive);

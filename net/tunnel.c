@@ -391,7 +391,7 @@ static int connect_to_router(struct net *n)
 		const struct local_name name = local_name_new();
 
 		sock_mark(&n->router);
-		if (!n->router.zmq || zmq_bind(n->router.zmq, name.endpoint))
+		if (!n->router.zmq || !incoming_bind(n, name.endpoint))
 			return -1;
 		n->tunnels.router = name;
 	}

@@ -9,6 +9,7 @@ libbase_a_SOURCES = \
 	src/base/clock.c src/base/clock.h \
 	src/base/container.c src/base/container.h \
 	src/base/decimal.c src/base/decimal.h \
+	src/base/descriptors.c src/base/descriptors.h \
 	src/base/error.c src/base/error.h \
 	src/base/files.c src/base/files.h \
 	src/base/open_file.c src/base/open_file.h \

@@ -4,6 +4,7 @@
 
 #include "admin/json/json.h"
 #include "base/clock.h"
+#include "base/descriptors.h"
 #include "base/log.h"
 #include "http/head.h"
 
@@ -11,14 +12,12 @@
 #include <inttypes.h>
 #include <netdb.h>
 #include <netinet/tcp.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
-#define ACCEPTS_A_TURN	 8
-#define ACCEPT_RETRY_S	 0.1
-#define REFUSED_RETRY_S	 5u
-#define NODE_DESCRIPTORS UINT64_C(2048) /* reserved for store and peers */
-#define UNSENT_BYTES	 (16 << 10)
+#define ACCEPTS_A_TURN	8
+#define ACCEPT_RETRY_S	0.1
+#define REFUSED_RETRY_S 5u
+#define UNSENT_BYTES	(16 << 10)
 
 /* Reject a connection. With TLS no error is sent, because that would require a
  * handshake. */
@@ -31,7 +30,8 @@ static void refuse(struct http_server *s, int fd, enum err code)
 
 	if (lasting_is_due(&s->full, clock_mono_ms()))
 		log_warn(HTTP, "refusing connections: reached %s",
-			 s->metrics.is_alone
+			 descriptor_is_reserved(fd) ? "the open file limit"
+			 : s->metrics.is_alone
 				 ? "the connection limit of metrics.listen"
 			 : code == ERR_RPC_BUSY
 				 ? "the limit http.connections"
@@ -56,7 +56,9 @@ static void admit(struct http_server *s, int fd,
 	const bool is_full = s->connection_count >= s->connections_max;
 	struct connection *c;
 
-	if (is_full && !s->idle) {
+	if (descriptor_is_reserved(fd) || (is_full && !s->idle)) {
+		if (s->idle)
+			connection_drop(s->idle);
 		refuse(s, fd, ERR_RPC_BUSY);
 		return;
 	}
@@ -107,17 +109,13 @@ static void on_accept_again(struct ev_loop *loop, ev_timer *w, int events)
 
 /* Cap the connections so that public clients cannot use up the file descriptors
  * that the node needs. */
-static uint64_t connections_max(uint64_t wanted)
+static uint64_t connections_max(const struct http_server *s)
 {
-	struct rlimit limit;
-	uint64_t files, room;
+	const uint64_t wanted = s->settings->connections;
+	const uint64_t files = descriptors_limit();
+	const uint64_t room = descriptors_allow(
+		s->metrics.is_alone ? SHARE_METRICS : SHARE_HTTP, wanted);
 
-	if (getrlimit(RLIMIT_NOFILE, &limit) != 0)
-		return wanted;
-	files = limit.rlim_cur;
-	room = files > 2 * NODE_DESCRIPTORS ? files - NODE_DESCRIPTORS
-					    : files / 2;
-	room -= room / 32; /* two for each shard */
 	if (room >= wanted)
 		return wanted;
 	log_info(HTTP,
@@ -207,7 +205,8 @@ enum err accept_open(struct http_server *s, struct err_text *text)
 			close(fd);
 	} else {
 		log_address(s, fd, a);
-		s->connections_max = connections_max(s->settings->connections);
+		descriptors_raise_limit();
+		s->connections_max = connections_max(s);
 		ev_io_init(&s->acceptable, on_acceptable, fd, EV_READ);
 		ev_timer_init(&s->accept_again, on_accept_again, 0.,
 			      ACCEPT_RETRY_S);

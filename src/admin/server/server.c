@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/descriptors.h"
 #include "base/files.h"
 #include "base/log.h"
 
@@ -39,6 +40,16 @@ static void on_retry(struct ev_loop *loop, ev_timer *w, int events)
 	ev_io_start(loop, &l->io);
 }
 
+/* Every local user can connect to the read-only socket. */
+static uint32_t connections_max(const struct admin_listener *l)
+{
+	const uint32_t wanted = l->server->connections_max;
+
+	return l->most == RPC_OPERATE
+		       ? wanted
+		       : descriptors_allow(SHARE_READ_SOCKET, wanted);
+}
+
 static void on_connection(struct ev_loop *loop, ev_io *w, int events)
 {
 	struct admin_listener *l = w->data;
@@ -63,7 +74,8 @@ static void on_connection(struct ev_loop *loop, ev_io *w, int events)
 			log_info(ADMIN, "accepting connections on %s again",
 				 l->path);
 		l->server->counters.accepted++;
-		if (l->connections >= l->server->connections_max)
+		if (l->connections >= connections_max(l) ||
+		    descriptor_is_reserved(fd))
 			refuse_connection(l->server, fd);
 		else
 			conn_new(l, fd);

@@ -146,6 +146,6 @@ def test_stranger_half_open(context):
             connection.close()
     print(f"{wanted} connections tried, {refused} refused at once, "
           f"{standing} of the last {len(open_now)} stand")
-    if standing < len(open_now) / 2:
+    if not all("closing the oldest" in node.log() for node in net.nodes):
         raise Failure("the nodes had few connections to hold")
     still_well(net, number, peers)

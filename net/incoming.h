@@ -1,0 +1,30 @@
+/* The limit on pending connections: incoming connections without a route.
+ *
+ * libzmq accepts connections in its I/O thread. It has no option to limit them,
+ * and its monitor reports them too late for a hard bound. This module therefore
+ * defines accept4(), which the linker prefers to the C library's function. For
+ * listeners other than those of incoming_bind(), it is the plain system call.
+ *
+ * Older pending connections are closed to make room for new ones, so that idle
+ * connections cannot lock out a validator. */
+#ifndef BCAI_NET_INCOMING_H
+#define BCAI_NET_INCOMING_H
+
+#include <stdbool.h>
+
+struct incoming;
+struct net;
+struct route;
+
+struct incoming *incoming_new(void);
+/* Call after the ZeroMQ context has ended. */
+void incoming_free(struct incoming *in);
+/* Bind the ROUTER, at most once for TCP and once for tunnels. Returns false
+ * with errno set. */
+bool incoming_bind(struct net *n, const char *endpoint);
+/* Exempt the route's connection from the limit. `fd` may be a duplicate. */
+void incoming_attach(struct incoming *in, struct route *r, int fd);
+/* Make the route's connection pending again. */
+void incoming_detach(struct incoming *in, struct route *r);
+
+#endif
