@@ -23,27 +23,31 @@ void progress_begin(struct progress *p, const struct cli *cli, const char *what,
 static void progress_show(struct progress *p, uint64_t done, uint64_t now)
 {
 	uint64_t spent = now - p->started_ms;
-	uint64_t rate = spent ? (done - p->had) * 1000 / spent : 0;
-	char part[24], whole[24], left[48] = "";
+	/* A shorter time is too imprecise for a rate. */
+	bool has_rate = spent >= PROGRESS_MS && done >= p->had;
+	uint64_t rate = has_rate ? (done - p->had) * 1000 / spent : 0;
+	char part[24], whole[24], speed[64] = "", left[48] = "";
 
 	snprintf(part, sizeof(part), "%" PRIu64, done);
 	snprintf(whole, sizeof(whole), "%" PRIu64, p->total);
 	if (rate && p->total > done)
 		snprintf(left, sizeof(left), "  %s left",
 			 show_duration((p->total - done) * 1000 / rate));
+	if (has_rate)
+		snprintf(speed, sizeof(speed), "  %s %s/s", show_count(rate),
+			 p->unit);
 	if (p->total == 0)
-		fprintf(stderr, "%s%s  %s %s  %s/s%s",
-			p->cli->progress ? "\r" : "", p->what,
-			show_thousands(part), p->unit, show_count(rate),
+		fprintf(stderr, "%s%s  %s %s%s%s", p->cli->progress ? "\r" : "",
+			p->what, show_thousands(part), p->unit, speed,
 			p->cli->progress ? "\033[K" : "\n");
 	else if (!p->cli->progress)
-		fprintf(stderr, "%s %s / %s  %s %s/s%s\n", p->what,
-			show_thousands(part), show_thousands(whole),
-			show_count(rate), p->unit, left);
+		fprintf(stderr, "%s %s / %s%s%s\n", p->what,
+			show_thousands(part), show_thousands(whole), speed,
+			left);
 	else
-		fprintf(stderr, "\r%s  %s  %s / %s  %s %s/s%s\033[K", p->what,
+		fprintf(stderr, "\r%s  %s  %s / %s%s%s\033[K", p->what,
 			show_bar(part, whole), show_thousands(part),
-			show_thousands(whole), show_count(rate), p->unit, left);
+			show_thousands(whole), speed, left);
 }
 
 void progress_step(struct progress *p, uint64_t done)

@@ -617,9 +617,18 @@ static void put_usage(const struct load *l, json_t *o, bool known,
 		 known ? json_real(rss / l->lab.net->count) : json_null());
 }
 
+/* A short burst only fills the send buffers, so its duration does not show how
+ * fast the nodes accept transactions. Use the entire run then. */
+static uint64_t sending_us(const struct bulk_run *run)
+{
+	const bool is_burst = run->sent_us < run->started_us + 1000000;
+
+	return (is_burst ? run->ended_us : run->sent_us) - run->started_us;
+}
+
 static json_t *figures(const struct load *l, const struct bulk_run *run)
 {
-	uint64_t sending = run->sent_us - run->started_us;
+	uint64_t sending = sending_us(run);
 	uint64_t all = run->ended_us - run->started_us;
 	uint32_t good = 0;
 	json_t *o = json_object();

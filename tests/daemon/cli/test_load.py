@@ -86,6 +86,7 @@ def test_load_leaves_nothing(context):
     told = here.cli("load", "--validators", "1", "--clients", "5", "--txs",
                     "20", expect=0, environment=environment).data
     expect("finalised", told["finalised"], 20)
+    expect("the rate of a burst", round(told["submitted_per_s"] * told["seconds"]), 20)
     expect("what is left", os.listdir(place), [])
 
 
