@@ -59,7 +59,7 @@ def test_idle_connections_to_every_listener(context):
     web, metrics = free_ports(2)
     reader = f"{node.folder}/ro"
     config = Path(node.folder, "config.yaml")
-    config.write_text(re.sub(r"(?m)^http:\n(  .*\n)*", "", config.read_text()))
+    config.write_text(re.sub(r"(?m)^http\.listen:.*\n", "", config.read_text()))
     restart_with_limit(node, f"socket_ro: {reader}\nhttp:\n  listen: 127.0.0.1:{web}\n"
                              f"metrics:\n  listen: 127.0.0.1:{metrics}\n")
     assert re.findall(r"at most (\d+) connections", node.log())[-2:] == ["124", "4"]
