@@ -1,5 +1,4 @@
-/* The selection of the columns of CSV and TSV lists (--columns), and the
- * position of columns that are newer than a release. */
+/* The selection of the columns of CSV and TSV lists (--columns). */
 #ifndef BCAI_CLI_CORE_COLUMNS_H
 #define BCAI_CLI_CORE_COLUMNS_H
 
