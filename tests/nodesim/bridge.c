@@ -13,7 +13,7 @@
 
 #include <stdio.h>
 
-#define SEEDS_PER_BRIDGE       6u
+#define SEEDS_PER_BRIDGE       8u
 #define GENERATED_PAYMENTS_MAX 12u
 #define DECISION_ATTEMPTS      12u
 /* The ledger cancels a chain batch this long after its deadline. */
