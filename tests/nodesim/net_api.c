@@ -374,3 +374,11 @@ size_t net_refused_peers(const struct net *net,
 {
 	return 0;
 }
+
+/* net/ replaces accept4 too, and its version would link the real
+ * transport. */
+int refuse_accept(void) __asm__("accept4");
+int refuse_accept(void)
+{
+	sim_fail("set-up: listening sockets are not simulated");
+}
