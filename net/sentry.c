@@ -45,7 +45,8 @@ bool net_misses_protected(const struct net *net)
 bool sentry_hides(const struct peer *p)
 {
 	return p && !p->sentry.is_own &&
-	       (p->sentry.is_protected || p->sentry.list.count > 0);
+	       (p->sentry.is_protected ||
+		(p->sentry.list.count > 0 && !p->sentry.is_list_unconfirmed));
 }
 
 static bool may_have_list(const struct peer *p)
@@ -212,8 +213,22 @@ static void load_list(struct net *n, struct peer *p)
 	reader_init(&r, e->sentry_list, e->sentry_list_size);
 	if (read_list(&r, &list) && public_key_equal(&list.owner, &p->key) &&
 	    !book_is_revoked(&n->book, &p->key, &list.cert) &&
-	    verify(n, NULL, &list))
+	    verify(n, NULL, &list)) {
 		p->sentry.list = list;
+		p->sentry.is_list_unconfirmed = !net_is_hidden(n);
+	}
+}
+
+static void confirm_lists(struct net *n)
+{
+	for (struct peer *p = n->peers; p; p = p->hh.next) {
+		struct peer_sentry *s = &p->sentry;
+
+		for (size_t i = 0; s->is_list_unconfirmed && i < s->list.count;
+		     i++)
+			s->is_list_unconfirmed =
+				!net_peer_is_up(n, &s->list.keys[i]);
+	}
 }
 
 void sentry_apply_list(struct net *n, struct peer *p)
@@ -271,6 +286,7 @@ static void on_list(struct net *n, struct peer *sender,
 		set_listed(n, &owner->sentry.list, false);
 	}
 	owner->sentry.list = *list;
+	owner->sentry.is_list_unconfirmed = false;
 	store_list(n, list);
 	book_certify(&n->book, &list->owner, &list->cert, list->time_ms,
 		     clock_wall_ms());
@@ -348,6 +364,7 @@ void sentry_on_message(struct net *n, struct peer *p, struct bytes body)
 
 void sentry_on_hello(struct net *n, struct peer *p, bool is_first)
 {
+	confirm_lists(n);
 	if (is_first)
 		p->sentry.relays = false;
 	if (p->sentry.is_protected)
@@ -371,6 +388,7 @@ void sentry_tick(struct net *n, uint64_t now_ms)
 	struct net_sentry *s = &n->sentry;
 
 	drop_revoked_lists(n);
+	confirm_lists(n);
 	if (s->other_ms > s->own.time_ms &&
 	    bucket_take(&s->signings, now_ms, SIGN_EVERY_S, 1, SIGN_EVERY_S))
 		sign_own(n, s->other_ms);

@@ -27,6 +27,9 @@ struct peer_sentry {
 	bool relays;	   /* an own sentry has confirmed its role */
 	struct sentry_list list;
 	bool is_list_applied; /* its sentries are admitted */
+	/* The list is from disk, and none of its sentries has connected. The
+	 * peer may have left them, so it is still dialled directly. */
+	bool is_list_unconfirmed;
 	/* For each position in `list`, then for the peer itself; see tunnel.c.
 	 */
 	uint64_t debt_ms[NET_SENTRIES_MAX + 1];
