@@ -7,6 +7,8 @@
 #include "net/internal.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <linux/tcp.h>
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,6 +30,7 @@ struct accepted {
 	uint32_t routes;
 	uint32_t newer; /* evictable connections from the same source */
 	bool is_evicted;
+	uint64_t silent_until_ms; /* 0: it needs no further check */
 	struct accepted *prev, *next;
 };
 
@@ -177,6 +180,7 @@ static bool admit(struct incoming *in, int fd)
 		return false;
 	c = mem_alloc(sizeof(*c));
 	c->fd = fd;
+	c->silent_until_ms = clock_mono_ms() + INCOMING_SILENT_MS;
 	c->inode = inode_of(fd);
 	c->source = source_of(fd);
 	DL_APPEND(in->connections, c);
@@ -295,4 +299,54 @@ void incoming_attach(struct incoming *in, struct route *r, int fd)
 void incoming_detach(struct incoming *in, struct route *r)
 {
 	move_route(in, r, 0);
+}
+
+/* --- Connections without a message --- */
+
+void incoming_note_message(struct incoming *in, int fd)
+{
+	pthread_mutex_lock(&lock);
+	for (struct accepted *c = in->connections; c; c = c->next) {
+		if (c->fd == fd)
+			c->silent_until_ms = 0;
+	}
+	pthread_mutex_unlock(&lock);
+}
+
+static uint64_t received_bytes(int fd)
+{
+	struct tcp_info info = {0};
+	socklen_t size = sizeof(info);
+
+	getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+	return info.tcpi_bytes_received;
+}
+
+/* libzmq may close the descriptor at any time, so a duplicate is checked. The
+ * first check avoids closing a duplicate of a file, which would drop its locks.
+ */
+static void cut(struct accepted *c)
+{
+	if (inode_of(c->fd) == c->inode) {
+		const int held = fcntl(c->fd, F_DUPFD_CLOEXEC, 0);
+
+		if (held < 0)
+			return;
+		if (inode_of(held) == c->inode)
+			shutdown(held, SHUT_RDWR);
+		close(held);
+	}
+	c->silent_until_ms = 0;
+}
+
+void incoming_cut_silent(struct incoming *in, uint64_t now_ms)
+{
+	pthread_mutex_lock(&lock);
+	for (struct accepted *c = in->connections; c; c = c->next) {
+		if (c->silent_until_ms > 0 && c->routes == 0 &&
+		    (now_ms >= c->silent_until_ms ||
+		     received_bytes(c->fd) > INCOMING_SILENT_BYTES))
+			cut(c);
+	}
+	pthread_mutex_unlock(&lock);
 }

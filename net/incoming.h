@@ -11,6 +11,11 @@
 #define BCAI_NET_INCOMING_H
 
 #include <stdbool.h>
+#include <stdint.h>
+
+/* The limits until a connection's first message. */
+#define INCOMING_SILENT_MS    10000U
+#define INCOMING_SILENT_BYTES 262144U
 
 struct incoming;
 struct net;
@@ -26,5 +31,10 @@ bool incoming_bind(struct net *n, const char *endpoint);
 void incoming_attach(struct incoming *in, struct route *r, int fd);
 /* Make the route's connection pending again. */
 void incoming_detach(struct incoming *in, struct route *r);
+/* Exempt a connection from incoming_cut_silent(). */
+void incoming_note_message(struct incoming *in, int fd);
+/* Shut down the connections that exceed those limits. libzmq itself buffers any
+ * number of frames of an unfinished message. Any thread may call this. */
+void incoming_cut_silent(struct incoming *in, uint64_t now_ms);
 
 #endif

@@ -16,9 +16,15 @@ struct introduction {
 	struct bytes proof;
 };
 
+static void watch_connections(void *context)
+{
+	incoming_cut_silent(context, clock_mono_ms());
+}
+
 void introductions_start(struct net *n)
 {
-	zap_set_probe_key(n->zap, n->probes.curve_public, NULL, NULL);
+	zap_set_probe_key(n->zap, n->probes.curve_public, watch_connections,
+			  n->incoming);
 	introductions_tick(n);
 }
 

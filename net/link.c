@@ -715,6 +715,9 @@ static void router_on_message(struct net *n, struct arrival *a)
 	reset_arena(n, body.size);
 	if (r)
 		r->link.heard_ms = clock_mono_ms();
+	else
+		incoming_note_message(n->incoming,
+				      zmq_msg_get(&a->body, ZMQ_SRCFD));
 	if (data[0] == WIRE_HELLO)
 		router_on_hello(n, a, user, body);
 	else if (data[0] == WIRE_GENESIS_REQUEST) {

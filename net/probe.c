@@ -1,6 +1,7 @@
 #include "net/internal.h"
 
 #include "base/clock.h"
+#include "base/descriptors.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -182,6 +183,8 @@ static bool connect_probe(struct net *n, struct probe *probe)
 	if (!monitor)
 		return false;
 	sock_join(n, &probe->monitor, monitor, NULL, on_events);
+	if (descriptor_is_reserved(probe->monitor.io.fd))
+		return false;
 	snprintf(endpoint, sizeof(endpoint), "tcp://%s:%u",
 		 probe->target.number, (unsigned)probe->target.port);
 	/* The event of the handshake can precede the pipe of ZMQ_IMMEDIATE. */

@@ -143,7 +143,8 @@ static const char *decide(struct zap *z, struct zap_request *r)
 		return "400";
 	pthread_mutex_lock(&z->lock);
 	HASH_FIND(hh, z->entries, r->key, sizeof(r->key), e);
-	if (memcmp(r->key, z->probes.key, sizeof(r->key)) == 0) {
+	if (z->probes.watch &&
+	    memcmp(r->key, z->probes.key, sizeof(r->key)) == 0) {
 		status = admit_probe(&z->probes, r) ? "200" : "300";
 	} else if (e && e->banned_until_ms > clock_wall_ms()) {
 		status = "400";
@@ -239,7 +240,7 @@ static void watch_probes(struct zap *z)
 	zmq_pollitem_t request = {.socket = z->socket, .events = ZMQ_POLLIN};
 	struct probe_gate *g = &z->probes;
 
-	while (g->watch && g->watch_until_ms > 0) {
+	while (g->watch_until_ms > 0) {
 		const uint64_t now_ms = clock_mono_ms();
 		int ready;
 

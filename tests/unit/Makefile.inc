@@ -426,6 +426,7 @@ UNIT_NET = \
 	tests/unit/net/test_net_duplicate.c \
 	tests/unit/net/test_net_hostile.c \
 	tests/unit/net/test_net_incoming.c \
+	tests/unit/net/test_net_probe.c \
 	tests/unit/net/test_net_seen.c \
 	tests/unit/net/test_net_sentry.c
 UNIT_SUITES += $(UNIT_NET:.c=)

@@ -546,6 +546,28 @@ static void a_book_of_another_network_keeps_no_records(void **state)
 	free(text);
 }
 
+static void remembered_addresses_survive_only_in_their_network(void **state)
+{
+	const unsigned count = 2 * BOOK_BUCKET_ENTRIES;
+
+	(void)state;
+	for (unsigned i = 1; i <= count; i++) {
+		const struct address_record r = record_of(i, "192.0.2.1", NOW);
+
+		book_pin(&book, &r.key, true);
+		book_learn(&book, &r, &self, NOW);
+	}
+	book_set_epoch(&book, 1, NOW);
+	reload();
+	assert_int_equal(book_count(&book), count);
+	for (const struct book_entry *e = book.entries; e; e = e->hh.next)
+		assert_true(book_admits(e) && book_has_address(e));
+	book.genesis.b[0]++;
+	reload();
+	for (const struct book_entry *e = book.entries; e; e = e->hh.next)
+		assert_false(book_admits(e));
+}
+
 static void what_is_no_book_is_refused(void **state)
 {
 	static const char *const TEXTS[] = {
@@ -632,6 +654,7 @@ TEST_SUITE(test_net_book)
 		BOOK_TEST(bans_end_and_are_bounded),
 		BOOK_TEST(the_text_brings_everything_back),
 		BOOK_TEST(a_book_of_another_network_keeps_no_records),
+		BOOK_TEST(remembered_addresses_survive_only_in_their_network),
 		BOOK_TEST(what_is_no_book_is_refused),
 		BOOK_TEST(numbers_are_told_from_names),
 		BOOK_TEST(a_lookup_ends_found_or_failed),
