@@ -74,7 +74,6 @@ def test_gateway_changes_networks_only_by_a_handover(context):
     expect("an alarm", "ALARM" in successor.log(), False)
 
 
-@pytest.mark.slow
 def test_closed_chain_opens_again(context):
     """Validators do not attest the contracts of a closed chain again until the gateway starts
     at the network's next epoch and nonce."""

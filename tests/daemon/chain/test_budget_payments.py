@@ -137,7 +137,7 @@ def test_budget_pays_64_of_256_projects(context: Context) -> None:
     expect_in("option 3: action 1 pays to", try_out(is_valid=False))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_budget_pays_winners_separately(context: Context) -> None:
     """A payee that rejects coins does not block the others. After the chain has lost these
     blocks, nobody is paid twice, and the payment that the ledger records as unpaid is not made."""

@@ -84,7 +84,6 @@ def test_false_result_is_not_executed(context):
         "simulation"]["frozen"], True)
 
 
-@pytest.mark.slow
 def test_older_network_is_warned(context):
     """Under protocol version 8 a call is signed without the requirement, a false result is still
     not shown as a success, and payments that would be lost are refused before signing."""

@@ -281,7 +281,6 @@ FAULTS = [fault for fault in FAULTS
           if re.search(os.environ.get("CHAIN_FAULT", ""), fault.__name__)]
 
 
-@pytest.mark.slow
 def test_chainfaults_once(context):
     """Whatever happens to the chain, the payers, the blocks and the validators,
     each payment is made exactly once"""
@@ -308,7 +307,7 @@ def failed_instead(chain):
     return lie
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_liar(context):
     """One end point that lies changes nothing; two of four keep the proposal
     from its end, until one of them tells the truth"""
@@ -336,7 +335,7 @@ def test_chainfaults_liar(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_left_out(context):
     """Events that end points left out are found by the contracts' own counts,
     and read again"""
@@ -356,7 +355,7 @@ def test_chainfaults_left_out(context):
         wait_status(net.nodes[1], "nothing is left out", lambda row: not row["problem"])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_lost(context):
     """A chain that loses what was final is told of, with the command that brings
     it there again: nothing can follow what it lost"""
@@ -395,7 +394,7 @@ def test_chainfaults_told(context):
                f"chain {chain.id}: the problem is resolved" in node.log())
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_killed(context):
     """A validator that dies between its journal and the chain, or between the
     chain and the receipt, pays once when it is back, though nobody else can"""
@@ -430,7 +429,7 @@ def test_chainfaults_killed(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_expired(context):
     """What no chain could carry out in its time is cancelled there, the proposal
     says so, and the next payment goes through"""
@@ -453,7 +452,6 @@ def test_chainfaults_expired(context):
 
 # --- Validators that sign what was not decided, and what nobody may read
 
-@pytest.mark.slow
 def test_chainfaults_misconduct(context):
     """A validator that signs another batch than the one decided is told of, its
     signature does not count, and the right batch is carried out"""
@@ -511,7 +509,7 @@ def answers_of(node):
         yield " ".join(words), (done.out + done.err).encode()
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_chainfaults_secrets(context):
     """Neither keys nor the credentials of an end point stand in a log, an
     answer, an error or any file but their own"""

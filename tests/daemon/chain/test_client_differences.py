@@ -17,7 +17,6 @@ from lib.safeguards import chain_health
 pytestmark = pytest.mark.idle
 
 
-@pytest.mark.slow
 def test_reports_agree_without_a_gas_price(context):
     """A payment settles with an unknown fee if one of two validators gets no
     `effectiveGasPrice`. This needs no rule of protocol version 9."""
@@ -28,7 +27,6 @@ def test_reports_agree_without_a_gas_price(context):
     expect("the fee", execution(net, number)["settled"]["fee_wei"], "0")
 
 
-@pytest.mark.slow
 def test_new_validator_starts_at_the_last_settled_block(context):
     """A validator without a stored position does not read the logs that are settled."""
     net, node, main = verified_network(context)
@@ -44,7 +42,6 @@ def test_new_validator_starts_at_the_last_settled_block(context):
     wait_status(node, "no event is missing", lambda row: row["vault"] and not row["problem"])
 
 
-@pytest.mark.slow
 def test_payer_with_a_delegation_fails_health(context):
     """The gateway rejects a payer that has an EIP-7702 delegation, so the node reports it."""
     _, node, main = verified_network(context)
@@ -56,7 +53,6 @@ def test_payer_with_a_delegation_fails_health(context):
     expect_in("EIP-7702", chain_health(node)["text"])
 
 
-@pytest.mark.slow
 def test_true_result_is_cancelled_on_an_older_gateway(context):
     """A call that must return true is cancelled if the gateway cannot check that, so that it
     blocks no payment. The RPC endpoint reports gateway version 2."""

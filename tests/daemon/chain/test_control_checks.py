@@ -91,7 +91,6 @@ def test_deposit_through_an_observer_is_checked_on_the_chain(context):
     expect_in("the freeze must remain", doctor(observer)["members"]["text"])
 
 
-@pytest.mark.slow
 def test_unfreeze_through_an_observer_needs_confirmation(context):
     """An observer that reports no theft does not prove that there was none."""
     net, _, main = verified_network(context, observers=1)
@@ -100,7 +99,6 @@ def test_unfreeze_through_an_observer_needs_confirmation(context):
     refuses(net.nodes[1].cli, [(["chain", "unfreeze", "--from", "faucet"], 3, "can miss a theft")])
 
 
-@pytest.mark.slow
 def test_deposits_are_not_credited_under_foreign_signers(context):
     """A thief who owns the gateway gains no voting power by depositing the vault's tokens."""
     net, node, main = verified_network(context)
@@ -115,7 +113,6 @@ def test_deposits_are_not_credited_under_foreign_signers(context):
     expect("the thief's stake", node.cli("voter", "show", "thief").data.get("stake"), None)
 
 
-@pytest.mark.slow
 def test_replaced_batch_is_reported_until_the_keys_change(context):
     """A foreign chain batch that took the nonce of a payment raises the alarm again after a
     restart, but not once the gateway has new keys."""
@@ -136,7 +133,6 @@ def test_replaced_batch_is_reported_until_the_keys_change(context):
         row["gateway_epoch"] == "2" and "keys_stolen" not in row))
 
 
-@pytest.mark.slow
 def test_rotation_follows_an_anchor_stored_by_the_old_key(context):
     """The anchor that was pending during a key change settles before the rotation is relayed, so
     the new key needs another anchor as its proof."""
@@ -165,7 +161,6 @@ def test_rotation_follows_an_anchor_stored_by_the_old_key(context):
     wait_status(node, "the gateway has rotated", lambda row: row["gateway_epoch"] == "2")
 
 
-@pytest.mark.slow
 def test_restored_node_does_not_link_a_replaced_key(context):
     """A node whose keys come from a backup made before a rotation keeps the newer link."""
     net, node, _ = verified_network(context)
@@ -187,7 +182,6 @@ def test_restored_node_does_not_link_a_replaced_key(context):
     expect("the doctor's verdict on the keys", doctor(node)["chain keys"]["ok"], False)
 
 
-@pytest.mark.slow
 def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
     """`stopAll` and the end of a freeze end the delayed proposals without the delay."""
     net, node, main = verified_network(context)
@@ -209,7 +203,6 @@ def test_batches_stopped_in_bulk_are_settled_before_their_delay_ends(context):
     expect("the payments", main.balance(FRIEND), 0)
 
 
-@pytest.mark.slow
 def test_release_of_former_signers_does_not_block_payments(context):
     """A release that was certified but not relayed before a rotation is cancelled if the vault
     has come to differ from the ledger."""
@@ -228,7 +221,6 @@ def test_release_of_former_signers_does_not_block_payments(context):
     expect("the release", node.rpc("execution.show", chain=main.id, nonce=0)["state"], "cancelled")
 
 
-@pytest.mark.slow
 def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
     """The node confirms the signers of each pending rotation in turn."""
     net, node, main = verified_network(context)
@@ -261,7 +253,6 @@ def test_guards_approve_when_the_gateway_is_two_rotations_behind(context):
     expect_in("chain doctor", node.cli("chain", "approve", "--from", GUARD).data["error"]["hint"])
 
 
-@pytest.mark.slow
 def test_takeovers_are_checked(context):
     """A recovery cannot return to an epoch with that epoch's keys. A handover reports stake
     that moved after the successor's genesis, and a pending handover to somebody else."""

@@ -20,7 +20,7 @@ from lib.relaying import pay, wait_delayed
 from lib.safeguards import (CERTIFICATE, GUARD, TERMS, as_guard, certificate, send_as,
                             set_delay, signers)
 
-pytestmark = [pytest.mark.idle, pytest.mark.slow]
+pytestmark = pytest.mark.idle
 
 FORWARDER = "0x000000000000000000000000000000000000f04d"
 BATCH = ("Batch(uint64 epoch,uint64 nonce,uint64 deadline,bool emergency,Action[] actions)"
@@ -66,6 +66,7 @@ def wait_forged(node, nonce):
         f"accepted the cancellation of batch {nonce}" in row.get("deposits_refused", "")))
 
 
+@pytest.mark.critical
 def test_alarm_names_the_keys_that_were_used(context):
     """A forged cancellation raises the alarm after the deadline too, before and after a
     rotation. After a restart, the old keys' forgeries are not blamed on the new keys."""
@@ -102,6 +103,7 @@ def test_alarm_names_the_keys_that_were_used(context):
     wait_forged(node, second)
 
 
+@pytest.mark.slow
 def test_version_2_cancellation_through_a_contract(context):
     """A cancellation that another contract sends to gateway version 2 raises the alarm, unless
     a guard has voted against the chain batch."""
@@ -126,6 +128,7 @@ def test_version_2_cancellation_through_a_contract(context):
                                           if f"cancellation of batch {n}," in node.log()], [])
 
 
+@pytest.mark.slow
 def test_version_1_cancels_a_lost_batch(context):
     """Gateway version 1 does not return the chain's time, but a chain batch that it has lost is
     still cancelled after its deadline."""

@@ -21,7 +21,7 @@ from lib.relaying import known, nobody_signed_another, status
 from lib.safe import create_safe, execute_as_safe, sign_as_safe
 from lib.thief import THIEF, Thief
 
-pytestmark = [pytest.mark.idle, pytest.mark.slow]
+pytestmark = pytest.mark.idle
 
 CHECK_FAILED = 6
 MICRO = 10 ** 6
@@ -77,6 +77,7 @@ def expect_forgotten_restart_is_named(net):
     expect("the row of the payer", "payer" in failures(output), False)
 
 
+@pytest.mark.critical
 def test_drill_four_operators_deploy(context):
     """Four operators connect their network to a chain that requires safeguards. All see the same
     policy, the deployer keeps no tokens, and only a payment above the limit is delayed."""
@@ -204,6 +205,7 @@ def repair_and_pay(net, repair, thief, pending):
            (994 * COIN, STAKE * COIN))
 
 
+@pytest.mark.critical
 def test_drill_theft_stopped_in_time(context):
     """The guards freeze the gateway during the delay of a thief's payment and rotation, approve
     the rotations to the new keys, and lift the freeze."""
@@ -236,6 +238,7 @@ def test_drill_theft_stopped_in_time(context):
     repair_and_pay(net, repair, thief, pending)
 
 
+@pytest.mark.critical
 def test_drill_theft_after_the_thief_rotated(context):
     """The guards react only when the thief has become the gateway's only signer. They freeze it
     during the delay of the thief's payment, and the recovery set installs the new keys."""
@@ -253,6 +256,7 @@ def test_drill_theft_after_the_thief_rotated(context):
     repair_and_pay(net, repair, thief, pending)
 
 
+@pytest.mark.critical
 def test_drill_half_of_the_keys_lost(context):
     """Two of four validators lose their chain keys, so a payment cannot be certified. After a
     freeze and a recovery, that payment is made once, and so is a new payment."""
@@ -290,6 +294,7 @@ def test_drill_half_of_the_keys_lost(context):
 # --- Other contracts and other networks
 
 
+@pytest.mark.critical
 def test_drill_token_and_safe(context):
     """A DAO with a token and a Safe connects a network. A member who has deposited tokens makes a
     payment from the Safe, whose owner has enabled the module with a real Safe transaction."""
@@ -347,6 +352,7 @@ def test_drill_token_and_safe(context):
     expect_healthy(net)
 
 
+@pytest.mark.critical
 def test_drill_token_with_votes(context):
     """A DAO founds a network with its token and votes without any contract. It then connects its
     Safe, from which holders who have deposited nothing make a payment."""
@@ -420,6 +426,7 @@ def test_drill_token_with_votes(context):
     expect("coins", chain.balance(FRIEND), COIN // 1000)
 
 
+@pytest.mark.critical
 def test_drill_handover(context):
     """A network that has used its gateway hands it to a successor with the same accounts. The
     successor pays and releases stake, and the old network stops using the gateway."""
@@ -462,6 +469,7 @@ def test_drill_handover(context):
     expect("a false alarm", "are stolen" in old.nodes[0].log(), False)
 
 
+@pytest.mark.critical
 def test_drill_move_to_new_contracts(context):
     """A network with safeguards moves its treasury and its stake to new contracts, from which it
     then pays and releases stake."""

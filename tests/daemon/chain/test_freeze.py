@@ -127,7 +127,7 @@ def postponed_certificate(context, validators):
     return net, number, later, data, first
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_signed_batch_is_replaced_in_order_after_its_deadline(context):
     net, number, later, _, _ = postponed_certificate(context, 4)
     net.move_on(31 * DAY_S)
@@ -140,7 +140,6 @@ def test_signed_batch_is_replaced_in_order_after_its_deadline(context):
     expect("the payments", [net.chains[0].balance(to) for to in (FRIEND, OTHER)], [COIN, COIN])
 
 
-@pytest.mark.slow
 def test_lost_cancellation_causes_no_second_payment(context):
     net, number, later, data, first = postponed_certificate(context, 1)
     main, = net.chains
@@ -153,7 +152,6 @@ def test_lost_cancellation_causes_no_second_payment(context):
     expect("the payments", [main.balance(to) for to in (FRIEND, OTHER)], [COIN, COIN])
 
 
-@pytest.mark.slow
 def test_decision_outlasts_a_freeze_that_no_validator_saw(context):
     """The freeze begins, receives the certificate and ends while the validator is stopped."""
     net, _, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
@@ -172,7 +170,6 @@ def test_decision_outlasts_a_freeze_that_no_validator_saw(context):
     expect("the payment", main.balance(FRIEND), COIN)
 
 
-@pytest.mark.slow
 def test_batch_under_a_cancelled_forgery_is_replaced_after_its_deadline(context):
     """A thief's chain batch takes the nonce of a certified payment during a freeze."""
     net, _, main = verified_network(context, f"execution.window_ms={3 * DAY_S * 1000}")
@@ -202,7 +199,6 @@ def execute_delayed(main, data):
     ) + data[10:])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_relayed", [False, True], ids=["withheld", "relayed"])
 def test_replacement_after_a_lost_cancellation(context, is_relayed):
     """The chain loses a cancellation after the replacement was certified, so the gateway delays
@@ -238,7 +234,7 @@ def test_replacement_after_a_lost_cancellation(context, is_relayed):
     expect("the payment", main.balance(FRIEND), 2 * COIN if is_relayed else COIN)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_request_for_guards_precedes_a_payment_before_version_10(context):
     """The payment must be sent to make way, and its expiry names the cause."""
     net, _, main, number = frozen_network(context, "protocol=9")
@@ -250,7 +246,7 @@ def test_request_for_guards_precedes_a_payment_before_version_10(context):
     expect_in("propose its actions again", " ".join(shown.split()))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 @pytest.mark.parametrize("protocol", [9, 10])
 def test_lost_failure_is_not_paid_unnoticed(context, protocol):
     """No validator repeats a failed payment that would now succeed. If somebody else does, version

@@ -13,7 +13,6 @@ from lib.safeguards import as_guard, chain_health, send_as, set_delay
 pytestmark = pytest.mark.idle
 
 
-@pytest.mark.slow
 def test_node_completes_its_delayed_rotation(context):
     """A payment waits for a delayed rotation and names it as the cause. The node submits the
     rotation again after the guards stop it, and completes it after the delay."""
@@ -36,7 +35,6 @@ def test_node_completes_its_delayed_rotation(context):
     expect("an alarm", "ALARM" in node.log(), False)
 
 
-@pytest.mark.slow
 def test_delayed_batch_outlives_its_deadline(context):
     """Validators execute a delayed payment after its deadline, unless their operators cancel
     it."""
@@ -56,7 +54,6 @@ def test_delayed_batch_outlives_its_deadline(context):
     expect("an alarm", "ALARM" in node.log(), False)
 
 
-@pytest.mark.slow
 def test_delayed_changes_wait_for_earlier_ones(context):
     """A change of the gateway whose delay ends first waits for the earlier change, and names
     it."""
@@ -78,7 +75,6 @@ def test_delayed_changes_wait_for_earlier_ones(context):
     expect("the limit", main.call(main.gateway, "limits(address)(uint112)", main.token), 1)
 
 
-@pytest.mark.slow
 def test_lost_batch_is_cancelled_after_its_deadline(context):
     """A payment that the chain lost cannot be resent after its deadline. The operator's retry
     fills its nonce with the cancellation, and the payment is no longer reported as made."""

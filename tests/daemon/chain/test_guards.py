@@ -578,7 +578,6 @@ def test_guards_new_contracts_after_closing(context):
     wait_until("the row of health disappears", 60, lambda: not safe_rows(node))
 
 
-@pytest.mark.slow
 def test_guards_safe_balances_and_payment(context):
     """A node reports the balance of the Safe whose module is the treasury, explains a module
     that is not enabled, and simulates and executes a payment from the Safe."""

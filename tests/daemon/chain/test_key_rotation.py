@@ -54,7 +54,7 @@ def rotation_waits(node):
         "signer" if address in known(node) else is_named() and "waits"), 0.3) == "waits"
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_all_validators_rotate_at_once(context):
     """All validators rotate together: running, stopped and twice. The gateway ends
     with only the new keys, and makes a payment."""
@@ -86,7 +86,6 @@ def test_all_validators_rotate_at_once(context):
            any(rotation_waits(net.nodes[1]) for _ in range(3)), True)
 
 
-@pytest.mark.slow
 def test_a_needed_key_is_not_lost_silently(context):
     """A node reports a needed key that was deleted, and loads it when it is imported.
     A running node keeps a key whose file is replaced without `key rotate`."""
@@ -113,7 +112,7 @@ def test_a_needed_key_is_not_lost_silently(context):
     expect("coins", main.balance(FRIEND), 9)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_encrypted_keys(context):
     """`key passwd chain` covers the retired keys. A node opens them at its start, and
     opens a new encrypted key while it runs."""

@@ -419,7 +419,6 @@ def link(chain, node):
                     "chain")
 
 
-@pytest.mark.slow
 def test_mainchain_joined(context):
     """A network that began without a chain gets one: validators link their
     addresses, one operator deploys, all take it into their configuration"""
@@ -455,7 +454,7 @@ def test_mainchain_joined(context):
            chain.call(chain.gateway, "nextNonce()(uint64)"), 0)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_mainchain_absent(context):
     """A validator who never links an address does not keep the others from
     their main chain; when he comes at last he counts from the next epoch on"""

@@ -244,7 +244,7 @@ def check_postgres(context, net, holder):
             [[account_of(holder), 20 * MICRO]])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_reports_of_power_that_is_not_attested(context):
     """A holder's value is current for two readings, and counts in no later vote."""
     with token_chain(context) as chain:
@@ -290,7 +290,6 @@ def test_reports_of_power_that_is_not_attested(context):
         check_postgres(context, net, ben)
 
 
-@pytest.mark.slow
 def test_a_hidden_validator_confirms_after_a_state_sync(context):
     """No entry settles without the hidden validator, because there are only two."""
     with token_chain(context) as chain:

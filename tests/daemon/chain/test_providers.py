@@ -71,7 +71,6 @@ def whole_path(context, profile, *refusals):
     return net
 
 
-@pytest.mark.slow
 def test_providers_full_node(context):
     """All chain operations work through a full node that prunes, is still starting up
     and is still indexing."""
@@ -101,7 +100,6 @@ def test_providers_free_plan(context):
     whole_path(context, "free", "throughput")
 
 
-@pytest.mark.slow
 def test_providers_small_batches(context):
     """All chain operations work with a limit of three calls per JSON-RPC batch."""
     whole_path(context, "batchless", "batch")
@@ -120,7 +118,6 @@ def test_providers_flapping(context):
     whole_path(context, "flapping", "failing")
 
 
-@pytest.mark.slow
 def test_providers_legacy(context):
     """All chain operations work on a chain without EIP-1559 and without a finalised
     block."""

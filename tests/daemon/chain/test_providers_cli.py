@@ -77,6 +77,7 @@ def refuse(words):
     return own
 
 
+@pytest.mark.slow
 def test_providers_cli_profiles(context):
     """With every kind of provider, the contracts are deployed once and each deposit
     command pays exactly once."""

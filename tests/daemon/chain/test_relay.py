@@ -26,7 +26,6 @@ def without_chain(config):
     return re.sub(r"main_chain:\n(  .*\n)+", "", config)
 
 
-@pytest.mark.slow
 def test_relay_cancelled(context):
     """The council vetoes what waits to be signed: it is cancelled on the chain,
     and the next batch goes through"""
@@ -51,7 +50,6 @@ def test_relay_cancelled(context):
     expect("coins of the next", main.balance(OTHER), 5)
 
 
-@pytest.mark.slow
 def test_relay_simulated(context):
     """What actions would do is said before anybody votes on them, with what
     they change; a batch that fails is tried, sent all the same, and settled
@@ -80,7 +78,6 @@ def test_relay_simulated(context):
         raise Failure(f"the reason is {settled['reason']!r}, {told!r}")
 
 
-@pytest.mark.slow
 def test_relay_vault_differs(context):
     """While the vault counts less than the ledger, every node reports it and a
     release is cancelled. Stake is released once the sums agree again."""
@@ -112,7 +109,6 @@ def test_relay_vault_differs(context):
     wait_final(net, "the tokens are there", lambda: main.tokens(OTHER) == 20 * COIN)
 
 
-@pytest.mark.slow
 def test_relay_taking_power(context):
     """In a network of the first version a technical proposal may decide to use
     the gateway's own functions, and no validator signs that; from the version
@@ -168,7 +164,6 @@ def configure(node, text):
     node.start()
 
 
-@pytest.mark.slow
 def test_relay_unlinked(context):
     """A validator without a chain in its configuration does its part of
     everything else, and the others name it until it has one"""

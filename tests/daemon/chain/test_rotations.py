@@ -35,7 +35,6 @@ def wait_epoch(net, epoch):
         epoch_of(node) == epoch for node in net.alive))
 
 
-@pytest.mark.slow
 def test_rotations_after_a_chain_outage(context):
     """The validator set changes three times while the chain is unreachable. The gateway
     then applies each rotation in order, and payments approved before and after the
@@ -64,7 +63,7 @@ def test_rotations_after_a_chain_outage(context):
     nobody_signed_another(net)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_rotations_to_another_address(context):
     """A validator replaces its chain key. From the next consensus epoch, the new key
     counts on every chain, even when a quorum needs it."""
@@ -95,7 +94,7 @@ def test_rotations_to_another_address(context):
     nobody_signed_another(net)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_rotations_to_a_new_validator(context):
     """A new validator links its EVM address before it joins the set. It then signs for
     the chain, and completes the quorum when another validator is down."""
@@ -154,7 +153,7 @@ def turn_and_pay(net, epoch):
            (9 * epoch, epoch + 1))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_rotations_of_a_released_gateway(context):
     """A gateway of the first release follows changes of the validator set, before and
     after a proposal upgrades it to the current code."""
@@ -296,7 +295,6 @@ def goes_on_behind(net):
     nobody_signed_another(net)
 
 
-@pytest.mark.slow
 def test_rotations_after_lost_blocks(context):
     """A chain loses a finalised payment and the rotation after it. The rotation is
     relayed again only after the payment, which the previous validators signed, is
@@ -308,7 +306,6 @@ def test_rotations_after_lost_blocks(context):
     goes_on_behind(net)
 
 
-@pytest.mark.slow
 def test_rotations_replayed_too_early(context):
     """A chain loses a finalised payment and the rotation after it, and a third party
     replays the rotation first. The new validators sign the payment again, and it is

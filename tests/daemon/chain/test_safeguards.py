@@ -47,7 +47,7 @@ def new_terms(node, *words, more=()):
         "chain", "policy", *words, expect=0).data["actions"]])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_safeguards_retry_failing_payments(context):
     """A failing payment is retried until it succeeds, and an emergency batch overtakes
     it. A payment that fails for the whole retry period ends with the reason."""
@@ -75,7 +75,6 @@ def test_safeguards_retry_failing_payments(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_safeguards_emergencies_in_order(context):
     """Of two emergency batches for the same contract, the later batch is not signed
     until the earlier batch is executed."""
@@ -237,7 +236,6 @@ def test_safeguards_stolen_keys(context):
     expect("what he has", main.balance(THIEF), 6)
 
 
-@pytest.mark.slow
 def test_safeguards_hidden_digest(context):
     """If an endpoint omits the event that identifies the settled batch, a forged batch
     is not mistaken for the approved batch. No outcome is reported until a receipt
@@ -268,7 +266,6 @@ def test_safeguards_hidden_digest(context):
     expect_in("NonceTaken", wait_outcome(net, ours, "execution-failed")["reason"])
 
 
-@pytest.mark.slow
 def test_safeguards_forged_anchors(context):
     """Forged anchors, at the height of a real anchor or far above it, are not
     confirmed. The node reports them, also after a restart, until a proposal drops
@@ -356,7 +353,6 @@ def test_safeguards_lost_keys(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_safeguards_proxy(context):
     """A call to a third-party proxy is bound to the implementation at submission. If
     the implementation changes, before or after signing, the call is cancelled instead

@@ -45,7 +45,7 @@ def test_forged_rotation_raises_the_alarm(context):
         m[f"chain_deposits_unsafe:{main.id}"], m["chain_alerts_total:gateway-frozen"]) == (1,) * 4)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_omitted_rotation_event_is_detected(context):
     """An RPC endpoint cannot hide a pending rotation by omitting its event."""
     net, node, main = verified_network(context)
@@ -60,7 +60,6 @@ def test_omitted_rotation_event_is_detected(context):
     wait_theft(node, "accepted a rotation to epoch 2")
 
 
-@pytest.mark.slow
 def test_forged_cancellation_raises_the_alarm(context):
     """A forged cancellation of a chain batch that never reached the gateway is reported, also
     after a restart. The decision is executed after the chain batch's deadline."""
@@ -81,7 +80,6 @@ def test_forged_cancellation_raises_the_alarm(context):
     expect("the payment", main.balance(FRIEND), 1)
 
 
-@pytest.mark.slow
 def test_guards_and_thieves_cancel_delayed_batches(context):
     """A guard's stop of a delayed chain batch raises no alarm. A forged cancellation does."""
     net, node, main = verified_network(context)

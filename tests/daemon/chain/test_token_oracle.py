@@ -11,8 +11,6 @@ from lib.safe import create_safe, execute_as_safe, sign_as_safe
 from lib.token_power import (FAUCET, STEPPED, SUPPORT, Governor, Token, Wallet, next_reading,
                              start_network, token_chain, word)
 
-pytestmark = pytest.mark.slow
-
 UNIT = 10 ** 12
 
 

@@ -89,7 +89,6 @@ def test_deposit_after_a_rollback_is_credited(context):
     expect_in("gateway     last read", text)
 
 
-@pytest.mark.slow
 def test_rollback_is_reported_before_version_9(context):
     """A network that cannot record lost deposits reports them and refuses new deposits."""
     net, node, _ = verified_network(context, "protocol=8")
@@ -99,7 +98,6 @@ def test_rollback_is_reported_before_version_9(context):
     expect_in("activates protocol version 9", chain_health(node)["text"])
 
 
-@pytest.mark.slow
 def test_unbacked_stake_fails_health_before_version_9(context):
     """Before version 9, genesis stake can withdraw what members deposit into an unfunded vault.
     The node reports that and refuses deposits."""
@@ -118,7 +116,6 @@ def test_unbacked_stake_fails_health_before_version_9(context):
                    lambda: "is not backed by the vault" in chain_health(node)["text"])
 
 
-@pytest.mark.slow
 def test_membership_network_refunds_deposits(context):
     """The command warns of the refund, and the rest of the smallest backing is no excess."""
     net, node, _ = verified_network(context, voters=[("ann", 1, 0)], preset="members")

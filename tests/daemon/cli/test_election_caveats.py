@@ -3,8 +3,6 @@
 import subprocess
 from pathlib import Path
 
-import pytest
-
 from lib import chain_network
 from lib.clock import Clock
 from lib.context import Context
@@ -70,7 +68,6 @@ def test_weights_have_a_unit(context: Context) -> None:
         assert f"total ballot weight {weight}" in plain(net, "election", "show", str(number))
 
 
-@pytest.mark.slow
 def test_members_budget_exceeds_treasury(context: Context) -> None:
     """Members have a main chain, and their queued payments are simulated. Needs anvil."""
     net = chain_network.network(context, "treasury.timelock_ms=86400000", validators=1,
@@ -86,7 +83,6 @@ def test_members_budget_exceeds_treasury(context: Context) -> None:
     assert "InsufficientBalance" in plain(net, "proposal", "show", "1")
 
 
-@pytest.mark.slow
 def test_policy_change_during_count(context: Context) -> None:
     """An election in its count still conflicts with another policy change. Needs anvil."""
     net = chain_network.network(context, "election.work_per_block=64", validators=1,

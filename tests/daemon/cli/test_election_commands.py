@@ -8,8 +8,6 @@ import shlex
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from lib.clock import Clock
 from lib.club import LONG_EPOCH
 from lib.context import Context
@@ -383,7 +381,6 @@ def test_election_without_majority(context: Context) -> None:
         assert "its own support missed the approval threshold" in shown
 
 
-@pytest.mark.slow
 def test_election_payees(context: Context) -> None:
     """A spreadsheet's winning project is paid on the main chain. Needs anvil."""
     net = network(context, "tokens", chains=1)

@@ -148,7 +148,6 @@ def seed_of(context):
     return random.Random(seed)
 
 
-@pytest.mark.slow
 def test_events_killed(context):
     """A node and the watchers on it are killed at drawn moments; what they
     wrote down has no gap and no double, is the log, and is what a node that
@@ -234,7 +233,6 @@ def test_events_killed(context):
             raise Failure(f"{number} is {shown}, the stream says {state}")
 
 
-@pytest.mark.slow
 def test_events_one_run(context):
     """One watcher outlives its node: it goes on by itself, and the numbers of
     what it prints have no gap"""

@@ -179,7 +179,6 @@ def test_files_key_import(context):
         (["key", "import", "x", ann["seed"]], 3, "in a file or on stdin")])
 
 
-@pytest.mark.slow
 def test_files_texts_and_receipts(context):
     """Descriptions, transactions and receipts are read intact in every encoding, and a
     description with control characters is rejected."""

@@ -101,7 +101,6 @@ def expect_code(what, got, wanted):
         raise Failure(f"{what}: error {got}, not {wanted}")
 
 
-@pytest.mark.slow
 def test_input_second_implementation(context):
     """A vote made by an independent implementation of the specification is
     accepted, counted, and verifies by its receipt"""
@@ -122,7 +121,6 @@ def test_input_second_implementation(context):
 
 
 @pytest.mark.core
-@pytest.mark.slow
 def test_input_transactions(context):
     """Each wrong transaction gets its own error and changes nothing"""
     desk = Desk(context)
@@ -193,7 +191,6 @@ def test_input_transactions(context):
 
 
 @pytest.mark.core
-@pytest.mark.slow
 def test_input_command_line(context):
     """The command line tells refusals by exit code, number and name"""
     desk = Desk(context)

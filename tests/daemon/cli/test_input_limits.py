@@ -11,6 +11,8 @@ import shutil
 import subprocess
 import threading
 
+import pytest
+
 from lib.network import Failure, Skip
 
 KIB, MIB, GIB = 1 << 10, 1 << 20, 1 << 30
@@ -188,6 +190,7 @@ def try_arguments(programs, rows):
             programs.expect(line.replace("@", "/dev/zero"), code, f"/dev/zero {too_long}")
 
 
+@pytest.mark.slow
 def test_input_limits_of_arguments(context):
     """Oversized or deeply nested files named on the command line are rejected, and
     nothing is written."""

@@ -30,6 +30,7 @@ def subjects(server):
     return sorted((message.address.split("@")[0], message["Subject"]) for message in server.take())
 
 
+@pytest.mark.slow
 def test_mail_to_300_members(context):
     """300 members get each notice across a crash of the sender and a restart of the
     mail server, and nobody who has voted gets a reminder"""
@@ -300,6 +301,7 @@ def check_backup(club, mailer):
         str(journal), expect=1).data["error"]["message"]
 
 
+@pytest.mark.slow
 @pytest.mark.core
 def test_mail_of_a_club(context):
     """Invitations, notices, reminders, results and warnings reach the right people, and
@@ -348,7 +350,6 @@ def test_mail_of_a_club(context):
             if secret in texts] == []
 
 
-@pytest.mark.slow
 def test_mail_about_a_secret_vote(context):
     """A member whose proxy has voted gets no reminder, and the result follows the decryption"""
     club = Club(context, voters=[(name, 1, 0) for name in ("ana", "ben", "cho")],

@@ -206,6 +206,7 @@ def haproxy(context, cert, key, backend):
         proxy.wait()
 
 
+@pytest.mark.slow
 def test_one_server_other_proxy(context):
     """The server on port 443 gets a snippet, and the link needs trusted HTTPS to this node."""
     use_private_hosts(context, "192.0.2.1 elsewhere.test")

@@ -377,7 +377,6 @@ def test_operator_stop(context):
         raise Failure(f"came back at {node.height()}, was at {height}")
 
 
-@pytest.mark.slow
 def test_operator_standstill(context):
     """While too few validators run, each node says that work waits in vain, and
     that all is well when they are back"""

@@ -145,6 +145,7 @@ def error_of(result):
     return result.data["error"]["name"]
 
 
+@pytest.mark.slow
 def test_token_holders(context):
     """On the demonstration network, holders link wallets, delegate, change devices and vote, also
     remotely and in a sealed vote. The vote can be recounted and compared with the token."""

@@ -34,7 +34,6 @@ def test_preset_tokens_keeps_fast_periods(context):
         "mechanism", "delay_ms", "timelock_ms")], [1, 1000, 1000])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("preset", "warns"), [(None, True), ("tokens", False)])
 def test_deployment_warns_of_quadratic_weights(context, preset, warns):
     """`chain deploy` names the proposal types in which splitting a deposit pays."""

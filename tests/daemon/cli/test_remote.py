@@ -173,7 +173,6 @@ def as_lag(lie):
 
 
 @pytest.mark.core
-@pytest.mark.slow
 def test_remote_other_lies(context):
     """Missing, forged or outdated proofs and false responses are detected, and no
     transaction is sent on the basis of them."""
@@ -262,7 +261,6 @@ def test_remote_half_truths(context):
             expect(words, words in lost.err, True)
 
 
-@pytest.mark.slow
 def test_remote_during_a_busy_vote(context):
     """While the tally is changing, a client sees certified values and its own ballot,
     and never a false value that is disguised as lag."""
@@ -295,7 +293,6 @@ def test_remote_during_a_busy_vote(context):
         refuses(member, [(["tally", "1"], 6, "a later checkpoint has only")])
 
 
-@pytest.mark.slow
 def test_remote_long_lists(context):
     """Ballot lists that exceed one proof or one page are verified, for open and closed
     votes."""

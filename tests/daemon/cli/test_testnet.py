@@ -199,7 +199,6 @@ def test_testnet_chain_is_open(context):
             raise Failure(f"{node.name}: {chain}")
 
 
-@pytest.mark.slow
 def test_testnet_chain_stays_closed(context):
     """If the main chain does not open within --timeout, `testnet up` reports that as
     the cause."""

@@ -48,7 +48,6 @@ def submit_together(node, raws):
     return [answer.get("error") for answer in answers]
 
 
-@pytest.mark.slow
 def test_bounds_account_rate(context):
     """An account that sends faster than it may is told when to go on, others
     do not feel it, and one nonce is waited for once"""
@@ -101,7 +100,6 @@ def test_bounds_connection_rate(context):
         node.rpc, "vote.list", "votes", proposal=number)) == 5)
 
 
-@pytest.mark.slow
 def test_bounds_slow_disk(context):
     """When less may wait for the disk than one batch brings, a node takes on
     less and goes on"""
@@ -221,7 +219,6 @@ def test_bounds_observer_reports_a_lost_nonce(context):
         expect("refusal", connection.read_line()["error"]["data"]["name"], "replay")
 
 
-@pytest.mark.slow
 def test_bounds_pending_bytes_count(context):
     """Pending votes with long reasons, each exempt on its own, do not exceed the
     byte budget together. An ordinary ballot does not wait for them."""
@@ -244,7 +241,6 @@ def large_draft(sender):
     return sender.sign(wallet.proposal(1, b"Draft", b"x" * 16384, draft=True))
 
 
-@pytest.mark.slow
 def test_bounds_refused_bytes_are_limited(context):
     """Also without a byte budget, an account whose refused transactions have
     filled a megabyte of blocks must wait, but not for a small transaction."""

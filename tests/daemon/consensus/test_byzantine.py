@@ -47,7 +47,6 @@ def is_told_final(error):
         "with result ok" in error["message"]
 
 
-@pytest.mark.slow
 def test_byzantine_copies(context):
     """One transaction handed to every node at once, eight of them together:
     each node tells the result, none a refusal; an alert about the copies is
@@ -91,7 +90,6 @@ def test_byzantine_copies(context):
 
 
 @pytest.mark.core
-@pytest.mark.slow
 def test_byzantine_poison(context):
     """A batch whose origin's signature does not hold at one node is fetched
     again there"""
@@ -104,7 +102,6 @@ def test_byzantine_poison(context):
             raise Failure(f"no node's log contains {words!r}")
 
 
-@pytest.mark.slow
 def test_byzantine_blocks(context):
     """2,100 blocks that nobody asked for keep no block out"""
     net, number = start(context)
@@ -117,7 +114,6 @@ def certified(node):
     return int(node.rpc("checkpoint.get")["height"])
 
 
-@pytest.mark.slow
 def test_byzantine_checkpoints(context):
     """Votes for checkpoints far ahead, forged or not, keep none from being
     certified"""
@@ -136,7 +132,6 @@ def test_byzantine_checkpoints(context):
 
 
 @pytest.mark.core
-@pytest.mark.slow
 def test_byzantine_mangled(context):
     """A chain told with the batches' own sequences changed is refused, and
     what is fetched from others gives receipts"""
@@ -163,7 +158,6 @@ def test_byzantine_mangled(context):
         still_well(net, number)
 
 
-@pytest.mark.slow
 def test_byzantine_misname(context):
     """A leader's block that lists a batch under another sequence does not
     become final, and whoever joins later gets the whole chain"""
@@ -180,7 +174,6 @@ def test_byzantine_misname(context):
     invariants.same_history(net.alive)
 
 
-@pytest.mark.slow
 def test_byzantine_forgery(context):
     """A batch with a forged transaction inside is evidence against its origin,
     on every node, also on one that never got the batch or was away, and after
@@ -244,7 +237,6 @@ def test_byzantine_confessions(context):
         raise Failure("evidence was lost with a restart")
 
 
-@pytest.mark.slow
 def test_byzantine_refusals(context):
     """A validator that invents refusals is believed neither by another one nor
     by an observer"""
@@ -294,7 +286,6 @@ def cost(node, seconds):
     return (ticks(node.pid) - before) / 100 / (time.monotonic() - since)
 
 
-@pytest.mark.slow
 def test_byzantine_questions(context):
     """A stranger that asks for the chain without end gets its share and no
     more"""
@@ -308,7 +299,7 @@ def test_byzantine_questions(context):
         still_well(net, number)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_byzantine_votes(context):
     """Thousands of votes a second with bad signatures cost a validator little,
     and stop nobody"""
@@ -321,7 +312,6 @@ def test_byzantine_votes(context):
         still_well(net, number)
 
 
-@pytest.mark.slow
 def test_byzantine_heights(context):
     """A stranger that claims the highest of heights stops no validator, and no
     observer takes it for the truth"""

@@ -99,7 +99,6 @@ def test_clock_behind(context):
     expect_finding(victim, "health", False, "is 10 min 0 s behind")
 
 
-@pytest.mark.slow
 def test_clock_idle(context):
     """A node that is an hour ahead neither moves block time nor makes an idle
     network end a vote before its time"""
@@ -129,7 +128,6 @@ def test_clock_idle(context):
                lambda: victim.rpc("node.ready")["ready"])
 
 
-@pytest.mark.slow
 def test_clock_all_ahead(context):
     """When all clocks were an hour ahead and are put right, votes become final as
     before, and every node tells that block time is ahead until it is not"""

@@ -119,7 +119,7 @@ def nobody_logs_errors(net):
                 raise Failure(f"{node.name} logged: {line}")
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_rounds(context):
     """A network under load survives repeated kills, lost databases and outdated
     directory copies: votes are finalised again within seconds, no

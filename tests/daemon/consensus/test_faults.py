@@ -141,7 +141,6 @@ def is_final(net, tx):
         return None
 
 
-@pytest.mark.slow
 def test_fault_accepted(context):
     """What was said to be accepted becomes final, though every node is killed
     in the moment of saying so"""
@@ -170,7 +169,6 @@ def test_fault_accepted(context):
     invariants.same_history(net.nodes)
 
 
-@pytest.mark.slow
 def test_fault_stop_in_order(context):
     """Nodes stopped with TERM exit cleanly and come back where they were"""
     net, numbers = start(context)
@@ -193,7 +191,6 @@ def test_fault_stop_in_order(context):
     settle(net, numbers, work.acknowledged)
 
 
-@pytest.mark.slow
 def test_fault_data_removed(context):
     """A node whose database was removed, with key and sign log kept, fetches
     everything again from the others"""
@@ -209,7 +206,6 @@ def test_fault_data_removed(context):
     settle(net, numbers, work.acknowledged)
 
 
-@pytest.mark.slow
 def test_fault_young_data_removed(context):
     """The database is removed while the sign log still tells which blocks were
     agreed on: what was in them comes from the others"""
@@ -227,7 +223,6 @@ def test_fault_young_data_removed(context):
     settle(net, numbers, None)
 
 
-@pytest.mark.slow
 def test_fault_directory_removed(context):
     """A node whose whole data directory was removed joins anew with its key
     from a backup: it gets everything that was acknowledged, and does not
@@ -257,7 +252,6 @@ def test_fault_directory_removed(context):
         victim.alive = False
 
 
-@pytest.mark.slow
 def test_fault_one_absent(context):
     """With one of four absent for good the network goes on"""
     net, numbers = start(context)
@@ -267,7 +261,6 @@ def test_fault_one_absent(context):
     settle(net, numbers, work.acknowledged)
 
 
-@pytest.mark.slow
 def test_fault_two_absent(context):
     """With two of four absent nothing becomes final, and when one is back
     the network goes on by itself"""
@@ -291,7 +284,6 @@ def test_fault_two_absent(context):
     settle(net, numbers, None)
 
 
-@pytest.mark.slow
 def test_fault_sign_log_removed(context):
     """A node whose sign log is gone while its key is not new follows as an
     observer and says so"""

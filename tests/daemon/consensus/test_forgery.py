@@ -1,8 +1,6 @@
 """Forged transactions in the batches of colluding validators, and evidence of a
 false vouch from a node of an earlier release."""
 
-import pytest
-
 from lib import invariants
 from lib.assertions import expect
 from lib.byzantine import Villain, doctor_says, evidence, start, wait_alert
@@ -67,7 +65,6 @@ def test_forged_ballot_of_two_validators(context):
                    [True, False])
 
 
-@pytest.mark.slow
 def test_false_vouch_evidence(context):
     """Evidence of a false vouch from a peer is stored and removes its signer. After a
     restart, the nodes still verify it and show it to their operators."""

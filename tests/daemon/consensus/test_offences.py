@@ -1,7 +1,5 @@
 """Exclusion of a validator that signs conflicting messages."""
 
-import pytest
-
 from lib import invariants
 from lib.byzantine import alerts, contradict, doctor_says, wait_alert
 from lib.network import Failure, wait_until
@@ -47,7 +45,6 @@ def test_offence_excludes_validator(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_offence_of_needed_validator(context):
     """An offender that is needed for a quorum only raises an alert, and is
     excluded once the offline validator returns."""

@@ -10,7 +10,6 @@ from lib.network import Failure, wait_until
 from lib.partition import VOTERS, boot, finish, start
 
 
-@pytest.mark.slow
 def test_partition_minority(context):
     """A node cut off finalises nothing, the three others go on, and after the
     heal it has what they have"""

@@ -15,7 +15,7 @@ from lib.faults import load, nobody_contradicts, settle, signs, start
 from lib.network import Failure, wait_until
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_sign_recovery_old_copy_of_three(context):
     """One of three validators, restored under load from an outdated copy,
     resumes signing automatically and does not double-sign."""
@@ -36,7 +36,7 @@ def test_sign_recovery_old_copy_of_three(context):
     nobody_contradicts(net)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_sign_recovery_all_old_copies(context):
     """Copies of all directories, taken at different times, form a working
     network again after each node's sign log is recovered."""
@@ -84,7 +84,6 @@ def test_sign_recovery_second_process(context):
     nobody_contradicts(net)
 
 
-@pytest.mark.slow
 def test_sign_recovery_lost_log(context):
     """A validator with a lost or corrupt sign log signs again after its
     operator confirms that no other machine uses the key."""

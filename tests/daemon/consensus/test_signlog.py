@@ -71,7 +71,7 @@ def nearly_fill(node):
     wait_signing(node)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_sign_log_stays_short(context):
     """The sign log stays short under load, whatever moment around a cut a
     node is killed at, and what is left of it keeps everybody honest"""

@@ -108,13 +108,13 @@ def test_guide_quickstart_join(context):
             process.wait(20, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.core
 def test_guide_tour(context):
     """The commands of the tour print the output that the page shows."""
     follow(context, "doc/guide/tour.md")
 
 
-@pytest.mark.slow
 @pytest.mark.operations_guide
 def test_guide_join(context):
     """The guide to joining a network matches the real output."""

@@ -3,8 +3,6 @@
 import pathlib
 import re
 
-import pytest
-
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.guide import follow
@@ -45,7 +43,6 @@ def test_guide_grow_settings(context):
                                    expect=0)
 
 
-@pytest.mark.slow
 def test_guide_grow(context):
     """A private network grows from one validator to four, and then finalises a
     transaction without its first server"""

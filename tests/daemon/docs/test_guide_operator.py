@@ -69,6 +69,7 @@ class Days:
         self.thread.join()
 
 
+@pytest.mark.slow
 @pytest.mark.operations_guide
 def test_guide_operator(context):
     """The commands for founding, monitoring, upgrading and recovering a network

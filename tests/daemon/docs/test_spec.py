@@ -7,8 +7,6 @@ import json
 import os
 import re
 
-import pytest
-
 from lib.assertions import expect_equal
 from lib.genesis import Genesis
 from lib.network import Failure, wait_until
@@ -77,7 +75,6 @@ def test_spec_genesis(context):
                      Genesis(each, spec).hash.hex())
 
 
-@pytest.mark.slow
 def test_spec_receipt(context):
     """An independent verifier accepts a receipt, and rejects it if a byte is
     changed."""

@@ -113,7 +113,6 @@ def check_receipts(follower, folder):
             raise Failure(f"the receipt of {tx} shows {shown}")
 
 
-@pytest.mark.slow
 def test_spec_epochs(context):
     """An independent implementation can declare, replace a validator, leave and submit
     evidence, and it reproduces every validator set and verifies receipts from every
@@ -164,7 +163,6 @@ def test_spec_false_vouch(context):
         raise Failure("it keeps its seat")
 
 
-@pytest.mark.slow
 def test_spec_lapse(context):
     """A pending validator set with too few nodes online does not take effect, and after
     ten minutes it is replaced by a set without the absent candidate."""
@@ -268,7 +266,6 @@ def test_spec_upgrade(context):
         raise Failure(f"version 4 says {error}")
 
 
-@pytest.mark.slow
 def test_spec_rotation(context):
     """A candidate can link an EVM address as specified and become a validator, and the
     rotation digest and the gateway's signers can be computed from the blocks."""

@@ -62,7 +62,6 @@ def test_actions_shown(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_actions_second_implementation(context):
     """What the command line signs for every kind of action, delegation and
     transfer is what an independent implementation of the specification
@@ -275,7 +274,6 @@ def test_actions_executed(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_actions_all_or_none(context):
     """What can no longer be executed fails as a whole: the award beside a
     step that has become too large is not made"""
@@ -302,7 +300,6 @@ def test_actions_all_or_none(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_actions_upgrade(context):
     """A version that the network decides on is told loudly by nodes that lack
     it, the more so the nearer its height is, and after a restart; its proposer

@@ -53,7 +53,7 @@ def check(node):
                             expect=0).data
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_answers(context):
     """Queries return the same results before, while and after votes close and after a
     restart, and the state matches the specification."""
@@ -110,7 +110,7 @@ def kill_around_a_block(late, rounds, has_the_block):
     print(f"{behind} of {kills} kills came behind the block")
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_migration(context):
     """The first block of protocol version 5 closes all ended votes atomically, whenever
     a node is killed."""
@@ -177,7 +177,7 @@ def shows_what_it_has(node, numbers, lacking):
         len(numbers)), expect=0).data, voter["ballots"])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_fetched(context):
     """A node without the ballots of closed votes reports them as missing, logs a peer
     that sends wrong ballots, and fetches the correct ones after being killed."""
@@ -224,7 +224,7 @@ def test_closed_fetched(context):
            before["lists"][0])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_slow_peer(context):
     """A node spreads its ballot requests over slow peers that respond within the
     timeout."""
@@ -295,7 +295,7 @@ def kinds_in(node):
     return {key[:1] for key in stores.read(node.folder)} & {b"n", b"o"}
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_packed(context):
     """Ballots that arrive together are stored in runs and later in pages, and work with
     queries, restarts, backups and state sync."""
@@ -339,7 +339,7 @@ def test_closed_packed(context):
     expect("and pages", kinds_in(node), set())
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_closed_packed_killed(context):
     """Whenever a node is killed, it stores a vote's ballots in runs or in pages, never
     both."""

@@ -53,7 +53,6 @@ def test_minutes_include_proxies(context):
     expect("the released TSV columns", header.split("\t")[11:13], ["name", "delegated"])
 
 
-@pytest.mark.slow
 def test_proxies_are_verified(context):
     """A remote client rejects invented proxies, and restores omitted proxies from the proof."""
     club = cooperative(context, params=[LONG_EPOCH])

@@ -78,7 +78,7 @@ def checked(net, folder):
     return int(result["retired_records"]), int(result["lacking_records"])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_retired_upgrade_join_restore(context):
     """A text that the upgrade to version 9 removes from the state is still returned and
     proven, also by a node that joins later, and after that node is restored."""
@@ -133,7 +133,7 @@ def test_retired_proven(context):
             member("proposal", "list", expect=code)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_retired_lacking(context):
     """A node reports a retired record that it lacks as not fetched, and fetches it once
     a peer has it."""
@@ -162,7 +162,7 @@ def test_retired_lacking(context):
     expect("after the fetch", checked(net, folder), (3, 0))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 @pytest.mark.parametrize("protocol", [8, 9])
 def test_retired_vote_record(context, protocol):
     """The web client verifies the texts of a cancelled vote and exports a record that

@@ -269,7 +269,7 @@ def test_election_altered_responses(context: Any) -> None:
         expect_in("too_few_elected", str(member("proposal", "show", "1", expect=6)))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_election_payments(context: Any) -> None:
     """The treasury and the chain batches list only the winners' payments, also after the
     definition has left the state."""

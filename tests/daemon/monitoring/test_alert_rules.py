@@ -259,7 +259,6 @@ def test_rules_slow_network(context):
             vote("eve_researcher", 8)
 
 
-@pytest.mark.slow
 def test_rules_behind(context):
     """An observer that needs blocks that all peers have pruned raises
     NodeBehind."""

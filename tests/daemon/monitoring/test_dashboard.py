@@ -80,7 +80,6 @@ def test_dashboard_top(context):
     net.cli("top", "ftp://127.0.0.1", expect=3)
 
 
-@pytest.mark.slow
 def test_dashboard_many(context):
     """Twenty nodes fit on 24 lines, and a node that hangs, disagrees or sends
     invalid data is marked without blocking the others."""

@@ -99,7 +99,6 @@ def test_health_frozen_validator(context):
     observer.wait_ready()
 
 
-@pytest.mark.slow
 def test_health_state_sync(context):
     """A validator in state sync sends no reports, and does not count as online."""
     net = context.network()
@@ -192,7 +191,6 @@ def test_health_sign_log_ahead(context):
     wait_until("the probe passes", 60, lambda: probe(port, "/ready")[0] == 200)
 
 
-@pytest.mark.slow
 def test_health_failed_link(context):
     """If two validators lose only their link to each other, the others report no margin
     and refuse to stop, although they reach every validator."""
@@ -224,7 +222,6 @@ def event_loop_suspended(node):
         libc.ptrace(PTRACE_DETACH, node.pid, None, None)
 
 
-@pytest.mark.slow
 def test_health_event_loop_hangs(context):
     """Both probes fail while the event loop hangs, and pass again afterwards."""
     net = context.network(validators=1)

@@ -40,7 +40,6 @@ def names(values):
     return {name.partition(":")[0] for name in values}
 
 
-@pytest.mark.slow
 def test_metrics_validators(context):
     """Counters are exported from the start, and only validators export validator metrics."""
     net = context.network(validators=1, observers=1)
@@ -56,7 +55,6 @@ def test_metrics_validators(context):
     expect("its role", metrics(observer)["is_validator"], 0)
 
 
-@pytest.mark.slow
 def test_metrics_cut_off(context):
     """Blocks that a validator fetches after a partition count as missed, but
     blocks from while it was stopped do not."""
@@ -105,7 +103,6 @@ def test_metrics_far_away(context):
         expect("offline", metrics(net.nodes[0])[OFFLINE], 0)
 
 
-@pytest.mark.slow
 def test_metrics_refused(context):
     """A validator that is mute or lacks its sign log misses blocks and appears
     offline to the others, and a state root mismatch is counted."""

@@ -127,7 +127,6 @@ def test_notify_validator_failure(context):
            and over["startsAt"] == alert["startsAt"] < over["endsAt"], over)
 
 
-@pytest.mark.slow
 def test_notify_repeat_and_clear(context):
     """A firing alert is repeated, a restart neither resends nor resolves it,
     and an alert that ended while the node was stopped is reported as
@@ -155,7 +154,6 @@ def test_notify_repeat_and_clear(context):
                lambda: course(hook, name)[before:] == ["resolved"])
 
 
-@pytest.mark.slow
 def test_notify_detectors(context):
     """Each new detector alert is sent once, with its evidence and with markup
     in titles neutralised; old alerts are skipped, and a short outage loses
@@ -202,7 +200,6 @@ def test_notify_detectors(context):
         expect_told(first, second, third)
 
 
-@pytest.mark.slow
 def test_notify_failing_receivers(context):
     """A hanging command and an unresponsive webhook are logged once, counted
     and shown by `health`, stop only the ping, and get their alerts when they

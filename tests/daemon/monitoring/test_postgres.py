@@ -180,6 +180,7 @@ def vote_with_tokens(club, level):
                lambda: club.node.rpc("block.get")["epoch"] == "1")
 
 
+@pytest.mark.slow
 def test_postgres_tables(context):
     """The tables match the output of the commands, whether they are exported
     through the read-only socket or over HTTP."""

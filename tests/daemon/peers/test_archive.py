@@ -106,7 +106,6 @@ def proves_outcome(node, tx):
                     expect=0).data["result"] is not None
 
 
-@pytest.mark.slow
 def test_archive_same_responses(context):
     """A node that joined by state sync returns the same older blocks,
     transactions, receipts, checkpoints and events as a node with all
@@ -141,7 +140,6 @@ def test_archive_same_responses(context):
         alike(guest, node, "watch", *OF_BLOCKS, "--from", "1.1", "--count", "5")
 
 
-@pytest.mark.slow
 def test_archive_pruned(context):
     """A validator returns the same responses after pruning as before."""
     net = context.network(validators=2, params=[*PARAMS, "consensus.heartbeat_ms=500"])
@@ -167,7 +165,6 @@ def pages(node, begins):
     return all_rows(node.rpc, "tx.find", "txs", begins=begins, limit=1)
 
 
-@pytest.mark.slow
 def test_archive_unavailable(context):
     """While its only archive is unavailable, a node reports which blocks it
     has, which it searched and which peers may have more; it recovers when
@@ -209,7 +206,6 @@ def test_archive_unavailable(context):
         expect("when nobody has the checkpoint", proves_outcome(guest, old["tx"]), False)
 
 
-@pytest.mark.slow
 def test_archive_liar(context):
     """A validator that sends false data about older blocks is named in the log,
     and the next peer supplies the data."""
@@ -253,7 +249,6 @@ def test_archive_liar(context):
         expect(f"different requests to the slow peer, {stalled}", len(stalled), 1)
 
 
-@pytest.mark.slow
 def test_archive_dissent(context):
     """A node rejects an observer's data that conflicts with a validator's."""
     net = context.network(observers=1, params=PARAMS)

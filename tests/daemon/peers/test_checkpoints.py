@@ -33,6 +33,7 @@ def certified(node):
             return heights
 
 
+@pytest.mark.slow
 def test_checkpoints_of_a_late_node(context):
     """A node that starts with an empty database obtains the certificates of
     many checkpoints, even if it is killed meanwhile."""

@@ -4,8 +4,6 @@ ledger."""
 import os
 import time
 
-import pytest
-
 from lib.assertions import expect, expect_in
 from lib.clock import Clock
 from lib.daemon import Daemon, peer_address
@@ -109,7 +107,6 @@ def declare(node):
         "--address", address).code == 0, 0.5)
 
 
-@pytest.mark.slow
 def test_peers_declared(context):
     """A node that has lost its address book and its only bootstrap peer finds
     the validators at the addresses that they declared in the ledger."""

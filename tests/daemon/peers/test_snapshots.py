@@ -32,7 +32,7 @@ def holds(context, folder, snapshot):
            (snapshot["height"], snapshot["state_root"]))
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_snapshots_from_bad_peers(context):
     """A join reports peers that send invalid data, stall, exit or offer an old
     snapshot, and continues with another peer; it downloads from good peers
@@ -201,7 +201,6 @@ def test_snapshots_three_ways(context):
         net.cli("--data-dir", heir.folder, "db", "check", expect=0)
 
 
-@pytest.mark.slow
 def test_snapshots_by_the_daemon(context):
     """If all peers have pruned, a validator that lost its database runs state
     sync automatically and signs again, but a node that joined with --full or

@@ -54,7 +54,6 @@ def uncertified(kind, body):
         b"\tk" + bytes(7), b"\tj" + bytes(7))
 
 
-@pytest.mark.slow
 def test_backup_refused(context):
     """An invalid backup is rejected with its cause and restores nothing. No file is
     overwritten, and a full disk leaves no partial file."""

@@ -2,8 +2,6 @@
 
 import os
 
-import pytest
-
 from lib import invariants, stores
 from lib.assertions import expect
 from lib.backups import at, lose_database
@@ -36,7 +34,6 @@ def count(node, letter, last):
                for key in stores.read(node.folder))
 
 
-@pytest.mark.slow
 def test_packs_keep_the_history(context):
     """Packed blocks survive a kill and a restore, and reach peers by block sync and
     by archive fetch."""
@@ -85,7 +82,6 @@ def test_packs_keep_the_history(context):
     at(net, peer.folder)("db", "check")
 
 
-@pytest.mark.slow
 def test_packs_need_protocol_9(context):
     """A store that an older release may open has no packs."""
     net = context.network(validators=1, voters=PEOPLE, params=[*RAPID, "protocol=8"])

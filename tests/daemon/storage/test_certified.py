@@ -82,7 +82,6 @@ def outlives_kills(node):
     return before
 
 
-@pytest.mark.slow
 def test_state_proofs_are_always_available(context):
     """State proofs are available immediately: before the first checkpoint, under load,
     on an idle network, after kill -9 and after a join."""

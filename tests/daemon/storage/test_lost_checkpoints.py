@@ -37,7 +37,6 @@ def certificate(node, height):
     return found["certified"] and int(found["height"]) == height and found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("votes", ["stored", "lost"])
 def test_checkpoints_after_a_kill_of_all(context, votes):
     """Checkpoints on both sides of an epoch transition are certified on validators

@@ -51,7 +51,7 @@ def votes_alone(net, victim, numbers, acknowledged):
     settle(net, numbers, acknowledged)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_powercut_torn_write(context):
     """A validator whose last database write is incomplete starts without intervention,
     fetches the missing data and votes again."""

@@ -65,7 +65,7 @@ def is_whole(node):
            [block["hash"] for block in blocks[:-1]])
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_keep_killed(context):
     """A node that is killed 50 times while pruning resumes where it stopped, and its
     database then shrinks automatically."""
@@ -96,7 +96,6 @@ def test_keep_killed(context):
     db(node, "check")
 
 
-@pytest.mark.slow
 def test_keep_offline_too_long(context):
     """When all validators prune, a validator that was offline for too long reports the
     remedy. It catches up from an archive node, and after `db wipe` by state sync."""
@@ -142,7 +141,6 @@ def has_checkpoint(node, height):
         return False
 
 
-@pytest.mark.slow
 def test_keep_changes(context):
     """Neither a young network nor a clock jump causes early pruning, and `keep` can be
     lowered and raised. Anchors keep their certificates, and the growth estimate
@@ -328,21 +326,18 @@ def prune_recorded(context, version):
     db(node, "check")
 
 
-@pytest.mark.slow
 def test_keep_recorded_4e0cb6f(context):
     """Data recorded at commit 4e0cb6f can be pruned, even if the node is killed
     meanwhile."""
     prune_recorded(context, "4e0cb6f")
 
 
-@pytest.mark.slow
 def test_keep_recorded_b154755(context):
     """Data recorded at commit b154755 can be pruned, even if the node is killed
     meanwhile."""
     prune_recorded(context, "b154755")
 
 
-@pytest.mark.slow
 def test_keep_recorded_fd88bfd(context):
     """Data recorded at commit fd88bfd can be pruned, even if the node is killed
     meanwhile."""

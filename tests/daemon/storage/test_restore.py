@@ -79,7 +79,6 @@ def test_restore_validator(context):
     nobody_contradicts(net)
 
 
-@pytest.mark.slow
 def test_restore_all(context):
     """Networks of one and of four validators are restored from backups of different
     ages. After `key recover-sign-log`, they continue from the newest backup."""
@@ -169,7 +168,6 @@ def change_store(folder, delete, put):
     call("close", db)
 
 
-@pytest.mark.slow
 def test_restore_unproven_survivor(context):
     """A network continues from copies of a pruned database that has no state snapshot,
     no certificate for its last block, and an oversized key."""
@@ -243,7 +241,6 @@ def test_restored_node_serves_state_sync(context):
     refuses(at(net, first), [(["db", "check"], 6, "no state snapshot proves")])
 
 
-@pytest.mark.slow
 def test_restore_pruned(context):
     """A backup taken during pruning restores the ballots of closed votes whose blocks
     were pruned."""
@@ -291,7 +288,7 @@ def root_unless_half(context, net, folder):
     return None
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_restore_killed(context):
     """A restore that is killed at any of its more than 50 steps leaves the old node,
     the new node, or a directory in which the daemon refuses to start. The next run

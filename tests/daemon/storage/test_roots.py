@@ -48,7 +48,7 @@ def something(dice, node, opened):
                  dice.choice(["for", "against", "abstain"]), "--as", voter)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_roots_of_every_way(context):
     """After votes, delegations, transfers, deposits, executed actions and
     turns of the epoch, a node that was killed and started again, one that

@@ -110,7 +110,6 @@ def test_stranded_archive(context):
                    lambda: node.rpc("receipt.get", tx=cast["tx"]), 0.5)
 
 
-@pytest.mark.slow
 def test_stranded_validator(context):
     """A validator that knows none of the running validators verifies that the network is
     ahead, reports the cause, and recovers as advised."""

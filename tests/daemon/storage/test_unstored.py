@@ -77,7 +77,6 @@ def rows(*names):
     return lambda answer: [members(*names)(row) for row in answer["proposals"]]
 
 
-@pytest.mark.slow
 def test_unstored_texts(context):
     """Weights, reasons, titles and actions from a block that is not stored yet are
     never shown as empty or outdated."""

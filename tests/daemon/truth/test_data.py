@@ -18,7 +18,7 @@ from lib.truth.probe import FINAL_S
 from lib.truth.remedies import Remedy, guide, runbook
 from lib.truth.reports import firing, output
 
-pytestmark = [pytest.mark.slow, pytest.mark.idle]
+pytestmark = pytest.mark.idle
 
 AHEAD = "sign log is ahead of the data"
 PRUNING = {"params": ["checkpoint.ms=300"], "settings": ["keep=2s"]}
@@ -84,6 +84,7 @@ def rejoin(truth, remedy, condition, observer):
     truth.check_cured(condition, observer)
 
 
+@pytest.mark.critical
 def test_truth_rollback(context):
     """Validators that are restored beside newer sign logs report the halt and its cause. The
     guide's rollback cures it, and also observers that kept the abandoned blocks, banned or not."""
@@ -176,6 +177,7 @@ def test_truth_abandoned_snapshot(context):
     truth.check_cured("the abandoned snapshot", wiped)
 
 
+@pytest.mark.critical
 @pytest.mark.parametrize("cure", ["connect", "copy", "copy-to-all"])
 def test_truth_newer_data_exists(context, cure):
     """Validators that are restored beside newer sign logs continue without any loss if a stopped
@@ -295,6 +297,7 @@ def test_truth_moved_only_node(context):
     assert node.height() > height
 
 
+@pytest.mark.critical
 def test_truth_stranded_validator(context):
     """A validator whose next block is pruned everywhere does not count as online and does not
     report a halted network. `db wipe` cures it."""

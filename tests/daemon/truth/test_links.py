@@ -14,7 +14,7 @@ from lib.truth.conditions import Conditions
 from lib.truth.remedies import Remedy, runbook
 from lib.truth.reports import output
 
-pytestmark = [pytest.mark.slow, pytest.mark.idle]
+pytestmark = pytest.mark.idle
 
 
 @pytest.fixture
@@ -30,6 +30,7 @@ def wired(context):
         yield truth, cables
 
 
+@pytest.mark.slow
 def test_truth_even_split(wired):
     """In a 2 | 2 split, both sides report the halt. So does an observer that reaches all
     four validators."""
@@ -45,6 +46,7 @@ def test_truth_even_split(wired):
     truth.check_cured("the split", *truth.nodes)
 
 
+@pytest.mark.slow
 def test_truth_minority(wired):
     """In a 3 | 1 split, the majority finalises but has no margin. The other validator and its
     observer report that they finalise nothing, as does a node without any peer."""
@@ -65,6 +67,7 @@ def test_truth_minority(wired):
     truth.check_cured("the split", *truth.nodes)
 
 
+@pytest.mark.slow
 def test_truth_behind_an_observer(wired):
     """A validator that reaches only an observer, which is not its sentry, follows the ledger but
     cannot vote, and counts as offline."""
@@ -82,6 +85,7 @@ def test_truth_behind_an_observer(wired):
     truth.check_cured("the partition", first, hidden)
 
 
+@pytest.mark.slow
 def test_truth_sentries(context):
     """A hidden validator counts as online, and names a sentry that does not relay for it. A
     sentry cannot stop while the network may depend on it."""

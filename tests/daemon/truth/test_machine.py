@@ -21,7 +21,7 @@ from lib.truth.conditions import Conditions
 from lib.truth.remedies import Remedy, guide, runbook
 from lib.upgrade import decide_upgrade, later_programs, replace_program
 
-pytestmark = [pytest.mark.slow, pytest.mark.idle]
+pytestmark = pytest.mark.idle
 
 KEY_IN_USE, TOO_OLD = 20, 22
 
@@ -38,6 +38,7 @@ class Copy(Daemon):
         return self.rpc("node.status")
 
 
+@pytest.mark.slow
 def test_truth_lost_sign_log(context):
     """A validator without its sign log serves transactions but does not count as online, and
     `key recover-sign-log` cures it. The recovery names the validator for which it waits."""
@@ -158,6 +159,7 @@ def test_truth_blocked_log(context):
         node.stop()
 
 
+@pytest.mark.slow
 def test_truth_unsupported_upgrade(context):
     """A validator that lacks a scheduled protocol version reports it, and exits with the reason
     at the activation. Installing the release cures it."""
@@ -195,6 +197,7 @@ def test_truth_unsupported_upgrade(context):
     truth.check_cured("the missed upgrade", old)
 
 
+@pytest.mark.slow
 @pytest.mark.root
 def test_truth_full_disk(context):
     """A validator warns about a nearly full disk, and stops when it is full. `doctor` then

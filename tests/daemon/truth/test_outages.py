@@ -13,7 +13,7 @@ from lib.truth.conditions import Conditions
 from lib.truth.remedies import Remedy, runbook
 from lib.truth.reports import command
 
-pytestmark = [pytest.mark.slow, pytest.mark.idle]
+pytestmark = pytest.mark.idle
 
 
 def freeze(node):
@@ -27,6 +27,7 @@ def with_elections(context, **options):
         "constitutional.delay_ms=0", "constitutional.voting_ms=60000"], **options)
 
 
+@pytest.mark.slow
 def test_truth_stopped_validators(context):
     """The reports are true on a healthy network, with one validator stopped, and with a
     second one killed. Starting the validators cures the halt."""
@@ -61,6 +62,7 @@ def test_truth_stopped_validators(context):
         truth.pager.wait_for(node, "NetworkHalted", "resolved")
 
 
+@pytest.mark.slow
 def test_truth_seven_validators(context):
     """Seven validators can spare a second one while one is stopped, but not a third. Starting
     one of them and voting out the other cures the alerts."""

@@ -254,7 +254,6 @@ class RenamesMethod(socketserver.BaseRequestHandler):
                 node.sendall(data)
 
 
-@pytest.mark.slow
 def test_newer_kinds_in_postgres(context):
     """The export continues, and stores no tally for an unknown method."""
     net, path = network(context), f"{context.folder}/relay"
@@ -287,6 +286,7 @@ def test_newer_kinds_in_the_library(context):
     assert dict(zip(cases, results)) == cases
 
 
+@pytest.mark.slow
 def test_newer_kinds_in_the_app(context):
     """Pages keep their other rows, and a proposal's page detects a false claim."""
     net, notice = network(context), "needs a newer version of this app"

@@ -140,7 +140,7 @@ def activate_newest_version(net, step):
     wait_until(f"version {version} is active", 180, is_active)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_upgrade_with_current_contracts(context):
     """The network of release 0.2.0 activates the newest protocol version, and still pays."""
     net = recorded_network(context, "f7d55c8")
@@ -153,7 +153,7 @@ def test_upgrade_with_current_contracts(context):
     nobody_signed_another(net)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 @pytest.mark.parametrize("release", ["f22af8d", "80ceb8d"])
 def test_drill_upgrade_from_release(context, release):
     """The network of a 0.1.0 release follows the guide to the newest protocol, a new gateway and

@@ -82,7 +82,7 @@ def test_upgrade_missed(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_upgrade_missed_by_all(context):
     """If no node supports the approved version, the network halts before the upgrade
     height. It resumes without data loss once the nodes are upgraded."""
@@ -119,7 +119,7 @@ def upgrade_text(node):
                 if row["name"] == "upgrade")
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_upgrade_with_an_epoch(context):
     """A version that half of the validators lack does not activate, and every node
     names those validators. It activates with a new consensus epoch when the third

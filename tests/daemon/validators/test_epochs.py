@@ -91,7 +91,7 @@ def open_vote(net):
     return number
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_epochs_after_an_upgrade(context):
     """In a network founded with protocol version 2, a vote on validators takes
     effect only when version 3 activates."""
@@ -121,7 +121,7 @@ def test_epochs_after_an_upgrade(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_epochs_killed(context):
     """Killing one node or all nodes under load around the end of an epoch loses
     nothing, and the next epoch begins."""
@@ -163,7 +163,7 @@ def told_away(node):
     return re.findall(r"; ([^;]+) has proposed no block since height [1-9]\d*, \d.*? ago", text)
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_epochs_missed(context):
     """A validator stays in the set, catches up and signs after ten epochs
     offline, after losing its database, or after being restored from an

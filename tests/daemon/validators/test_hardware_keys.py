@@ -154,7 +154,6 @@ def test_token_key_stays_with_the_validator(context):
     expect(done.stderr, (done.returncode, "needs a transport key" in done.stderr), (78, True))
 
 
-@pytest.mark.slow
 def test_token_disappears_and_returns(context):
     """Without its token, a validator raises an alert and finalises a vote. The payment follows
     once the token is back and the PIN is right, without a restart."""
@@ -186,7 +185,6 @@ def test_token_disappears_and_returns(context):
     wait_outcome(net, numbers[0])
 
 
-@pytest.mark.slow
 def test_token_hangs_and_is_retired(context):
     """A token that hangs blocks neither the start, nor transactions, nor the shutdown. A retired
     key in a token signs the rotation to a key in a file."""

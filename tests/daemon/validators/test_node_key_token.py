@@ -111,7 +111,6 @@ class TokenFounders(Founders):
                                      "BCAI_GOVD_STRANGERS": "refuse"})
 
 
-@pytest.mark.slow
 def test_all_founders_use_tokens(context):
     """The network forms and re-forms, reports a missing or hanging token, and stops a copy."""
     net = TokenFounders(context, 4)
@@ -145,7 +144,6 @@ def test_all_founders_use_tokens(context):
         expect_in("another process uses this node's key", copy.text())
 
 
-@pytest.mark.slow
 def test_tokens_behind_a_sentry(context):
     """Two hidden validators connect through a sentry. A new transport key revokes the old key,
     and a return to the key file needs no change at the peers."""
@@ -179,7 +177,6 @@ def test_tokens_behind_a_sentry(context):
     pay(first)
 
 
-@pytest.mark.slow
 def test_token_node_is_elected(context):
     """A validator that refuses strangers learns the certificate of a new validator from a peer."""
     net = open_network(context, validators=1, observers=2)

@@ -264,7 +264,7 @@ def move(net, node):
     return old
 
 
-@pytest.mark.slow
+@pytest.mark.critical
 def test_keys_moved_with_a_chain(context):
     """A moved validator of a network with a main chain refuses to start without
     its payer key; with that key it signs for the gateway and pays for the

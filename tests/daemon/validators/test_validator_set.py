@@ -92,7 +92,6 @@ def signing_row(node):
                 if row["name"] == "signing")
 
 
-@pytest.mark.slow
 def test_validator_configured_as_observer(context):
     """A node configured as an observer does not validate when voted in and
     reports why; it joins the validator set once the setting is removed."""
@@ -126,7 +125,6 @@ def test_validator_configured_as_observer(context):
     nobody_is_accused(net)
 
 
-@pytest.mark.slow
 def test_validator_leaves(context):
     """`validator leave` needs confirmation if it reduces fault tolerance, and
     is rejected while the remaining validators could not reach a quorum."""

@@ -4,8 +4,6 @@ import json
 import pathlib
 import shutil
 
-import pytest
-
 from lib import npm
 from lib.anvil import ACCOUNTS
 from lib.assertions import expect
@@ -63,7 +61,6 @@ console.log(JSON.stringify({
 """
 
 
-@pytest.mark.slow
 def test_client_token_wallets(context: Context) -> None:
     """A grant counts as signed only if the address or its contract accepts the signature."""
     npm.require_node(20)

@@ -218,6 +218,7 @@ def check_waiting_changes(page, posers, first):
     expect("a notice without a waiting change", "is waiting" in page.text(), False)
 
 
+@pytest.mark.slow
 def test_dashboard_page(context):
     """The public page shows an offline validator and a detector alert but no
     private data, and the operator's console shows twenty nodes and acts on

@@ -188,6 +188,7 @@ def rank_many(app: App, net: Network) -> None:
     assert order(app) != first
 
 
+@pytest.mark.slow
 def test_pages_election_ballots(context: Context) -> None:
     """Every kind of ballot reaches the ledger as marked, also after a reload or a change."""
     net = cooperative(context, 1)
@@ -231,6 +232,7 @@ def check_offline(app: App, page: pathlib.Path) -> None:
     app.wait_text("#1: 2\n#4: 1", "#content")
 
 
+@pytest.mark.slow
 def test_pages_council_election(context: Context) -> None:
     """Members elect a council by STV in the browser, and the council then acts."""
     net = cooperative(context, 1, "council.expiry_ms=86400000")

@@ -234,6 +234,7 @@ def distrust_the_node(app: App) -> None:
     app.says("highest total: 11")
 
 
+@pytest.mark.slow
 def test_pages_election_results(context: Context) -> None:
     """An election of each method is created on a phone, and its proven result is explained."""
     net = cooperative(context, 1, "treasury.delay_ms=0", "treasury.voting_ms=70200000",
@@ -296,6 +297,7 @@ def refuse_too_many_payments(app: App, payee: str) -> None:
     app.refuses("Preview", "at most 64 payments")
 
 
+@pytest.mark.slow
 def test_pages_budget_pays(context: Context) -> None:
     """A budget vote that is created and cast in the browser pays three projects on anvil."""
     net = chain_network.network(context, *PARAMS, "treasury.mechanism=1",

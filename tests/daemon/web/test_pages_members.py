@@ -232,6 +232,7 @@ def exclude_and_appeal(desk, net):
               not in desk.text("main"))
 
 
+@pytest.mark.slow
 def test_pages_registrars(context):
     """Over HTTPS, two registrars invite and exclude a member who then appeals,
     changes her name and leaves, and names and reasons are never rendered as

@@ -11,7 +11,7 @@ from lib.context import Context
 from lib.invariants import wait_block_after
 from lib.pages import NAME, cooperative, invite
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 PROTECT = "Protect my key with a passkey"
 WITHOUT = "Try again, or continue without a passkey"
 
@@ -23,6 +23,7 @@ def cancel_next_prompt(app: App, method: str) -> None:
     };""", method)
 
 
+@pytest.mark.slow
 def test_pages_passkey_prompts(context: Context) -> None:
     """A passkey has the community's name, and the advice after a cancelled prompt
     is one that the member can follow."""
@@ -60,6 +61,7 @@ def test_pages_passkey_prompts(context: Context) -> None:
         app.says("You are a member now")
 
 
+@pytest.mark.slow
 def test_pages_extension_has_hours(context: Context) -> None:
     net = cooperative(context, 1, f"halt.min_ms={DAY_S * 1000}", "protocol=9")
     end = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=5)

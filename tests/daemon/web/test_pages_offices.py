@@ -63,6 +63,7 @@ def nominate(app, net):
     app.says("You are on the list")
 
 
+@pytest.mark.slow
 def test_pages_offices(context):
     """A member defines an office, is elected to it, fills a vacancy and resigns."""
     net = cooperative(context, 2, "halt.min_ms=31536000000", office="Auditors seats=1")

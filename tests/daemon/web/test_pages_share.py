@@ -168,6 +168,7 @@ def refuse_false_files(net, path, words):
         refused(cause, *words)
 
 
+@pytest.mark.slow
 def test_pages_share(context):
     """The author's summary is signed and shown first, another site can embed
     the tally but no other page, and the saved vote record can be recounted

@@ -10,7 +10,7 @@ from lib.pages import NAME, cooperative, invite
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+pytestmark = pytest.mark.timeout(900)
 CHECKED = "This device has checked these figures"
 
 
@@ -32,6 +32,7 @@ def test_pages_halt(context):
         app.says("Approved, waiting")
 
 
+@pytest.mark.slow
 def test_pages_electorate(context):
     """An invited person can vote in an open vote but not on an appeal, on which
     an excluded member can vote. Her admission raises a growth alert."""
@@ -81,6 +82,7 @@ def test_pages_electorate(context):
         app.says("Your vote was counted")
 
 
+@pytest.mark.slow
 def test_pages_statutes(context):
     """A page shows unanimity and a fixed end, follows the end after a halt, and
     refuses a result with another quorum rule. Only the council is offered
@@ -111,6 +113,7 @@ def test_pages_statutes(context):
         assert "Emergency" not in types_offered(app)
 
 
+@pytest.mark.slow
 def test_pages_proxies_and_endings(context):
     """The count and the list of ballots include proxies, and the pages of ended proposals
     do not speak of a decision that is still to come or was never made. An agenda survives
@@ -147,6 +150,7 @@ def test_pages_proxies_and_endings(context):
         list_absentees(app, net, items)
 
 
+@pytest.mark.slow
 def test_pages_cost_of_a_recovery(context):
     """The pages warn that a recovery removes guardians and a council seat, mark the
     unusable seat, and distinguish a member's own replacement from a recovery."""

@@ -1,6 +1,8 @@
 """Tests of the JavaScript client against honest, unreachable and dishonest
 nodes."""
 
+import pytest
+
 from lib.assertions import expect_equal
 from lib.clock import Clock
 from lib.modules import load, modules
@@ -305,6 +307,7 @@ def check_version_5(browser, context):
                              proven["validators"]), (None, 4))
 
 
+@pytest.mark.slow
 def test_web_client(context):
     """The JavaScript client executes each transaction at most once when
     responses are lost, verifies the node's responses, and rejects forged

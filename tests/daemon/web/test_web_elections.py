@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from lib import elections
 from lib.app import account
 from lib.assertions import expect
@@ -76,6 +78,7 @@ def check_codecs(browser: Browser) -> None:
                                         valid | change), "malformed definition")
 
 
+@pytest.mark.slow
 def test_web_elections(context: Context) -> None:
     """The library creates elections, votes in them and verifies every field of the results."""
     net = cooperative(context, 1, "standard.quorum_bp=1000")
