@@ -194,12 +194,13 @@ class App(Browser):
         self.run("if (window.tabs) tabs.style.position = args[0];"
                  "document.body.style.position = 'relative'", "absolute" if size == PHONE else "")
         self.axe()
-        self.screenshot(name)
+        if self.context.soak:
+            self.screenshot(name)
         self.run("if (window.tabs) tabs.style.position = ''")
 
     def look(self, name, *texts, both=False):
-        """Wait for `texts`, check the page and take a screenshot. With `both`,
-        and in a soak test, repeat this on the other device size."""
+        """Wait for `texts` and check the page. With `both`, repeat this on the other
+        device size. A soak test always does so, and takes screenshots."""
         self.says(*texts)
         self.inspect(name, self.size)
         if both or self.context.soak:

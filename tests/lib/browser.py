@@ -86,6 +86,7 @@ class Browser:
     def __init__(self, context, size=PHONE, dark=False, lang="en", full=False):
         """Start Chromium's headless shell, or with `full` the whole browser. The shell
         has the same engine and uses less CPU time, but has no notifications."""
+        pathlib.Path(context.build, "screenshots").mkdir(exist_ok=True)
         self.context = context
         self.selenium = import_selenium()
         self.folder = pathlib.Path(

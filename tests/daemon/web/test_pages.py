@@ -1,5 +1,5 @@
 """Browser tests of the web app in token-weighted networks, against real nodes.
-Screenshots are saved in the build directory."""
+With --soak, screenshots are saved in the build directory."""
 
 import csv
 import datetime
