@@ -3,8 +3,6 @@ overrides them."""
 
 import json
 
-import pytest
-
 from lib import invariants
 from lib.assertions import expect
 from lib.clock import Clock
@@ -141,7 +139,6 @@ def test_council_acts(context):
     invariants.same_state_root(net.nodes)
 
 
-@pytest.mark.slow
 def test_council_veto(context):
     """Two of three members stop a proposal that has passed; a constitutional
     one overrides them, and it is executed; the same veto is not possible

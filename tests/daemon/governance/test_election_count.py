@@ -3,8 +3,6 @@
 import os
 import struct
 
-import pytest
-
 from lib import elections, receipts, wallet
 from lib.club import LONG_EPOCH
 from lib.context import Context
@@ -42,7 +40,6 @@ def tie_order(node: Node, number: int) -> list[int]:
         b"bcai-gov/tie-order/1", seed + bytes([option - 1])))
 
 
-@pytest.mark.slow
 def test_election_rounds_after_state_sync(context: Context) -> None:
     """An idle network without a heartbeat finishes a count of many blocks. The result is
     larger than any state record, and survives a state sync, a backup and a restore."""

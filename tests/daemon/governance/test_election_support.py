@@ -2,8 +2,6 @@
 
 from pathlib import Path
 
-import pytest
-
 from lib import columns
 from lib.clock import Clock
 from lib.club import LONG_EPOCH
@@ -87,7 +85,6 @@ def test_election_support_in_version_9(context: Context) -> None:
         assert "version 10" in refused.out + refused.err
 
 
-@pytest.mark.slow
 def test_election_support_in_postgres(context: Context) -> None:
     """An option without support has neither won nor been withdrawn."""
     node = hold_budget(context, 10)[0].nodes[0]

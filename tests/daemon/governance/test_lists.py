@@ -5,8 +5,6 @@ import json
 import os
 import subprocess
 
-import pytest
-
 from lib.assertions import expect
 from lib.clock import Clock
 from lib.network import Failure, RpcError, wait_until
@@ -192,7 +190,6 @@ def test_lists_accounts(context):
         node.start()
 
 
-@pytest.mark.slow
 def test_lists_stake(context):
     """Stake sent to another account leaves at once, counts after it matured,
     and is shown as it stands on the way; a new account is made by it"""

@@ -5,8 +5,6 @@ import shutil
 import subprocess
 from typing import Any
 
-import pytest
-
 from lib import elections, wallet
 from lib.assertions import expect
 from lib.daemon import Daemon
@@ -154,7 +152,6 @@ def test_marks_tie(context: Any) -> None:
         assert "TIE: the tie order decided round 201." in text
 
 
-@pytest.mark.slow
 def test_marks_join_and_restore(context: Any) -> None:
     """The largest possible ballots survive state sync, the fetch of a closed vote, a
     backup and a restore."""

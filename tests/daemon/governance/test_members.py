@@ -68,7 +68,6 @@ def test_register_invitation(context):
     expect("its acts", club.acts("--about", key), [4, 2])
 
 
-@pytest.mark.slow
 def test_register_list_resumed(context):
     """If the second act of a bulk invitation is rejected, a later run resumes with the
     same links."""
@@ -308,7 +307,6 @@ def test_register_dates(context):
            [f"{first} 09:00", f"{last} 15:00"])
 
 
-@pytest.mark.slow
 def test_register_after_upgrade(context):
     """A network on protocol version 5 has the names from its genesis, and gains the
     full register by voting for an upgrade and for registrars."""
@@ -337,7 +335,6 @@ def test_register_after_upgrade(context):
            ["Ana Ruiz", *BOARD[1:], "Éva"])
 
 
-@pytest.mark.slow
 def test_register_sample(context):
     """scripts/sample-cooperative runs from the invitations to the result of the
     vote."""
@@ -359,7 +356,6 @@ def test_register_sample(context):
            (0, f"passed: {result} abstain\n"))
 
 
-@pytest.mark.slow
 def test_register_guide(context):
     """The commands in doc/guide/cooperative.md print the output shown there."""
     follow(context, "doc/guide/cooperative.md")

@@ -4,8 +4,6 @@ corrected upgrades and the byte budget."""
 import os
 import re
 
-import pytest
-
 from lib import invariants
 from lib.assertions import expect, expect_in, require
 from lib.backups import at, wait_snapshot
@@ -62,7 +60,6 @@ def expect_new_timing(node):
     expect(f"the timing on {node.name}", values, NEW_TIMING)
 
 
-@pytest.mark.slow
 def test_timing_change(context):
     """A vote changes the timing with a new consensus epoch, also on a validator that
     was offline and on validators that restart, and the stored history verifies."""
@@ -98,7 +95,6 @@ def test_timing_change(context):
     at(net, net.nodes[1].folder)("db", "check")
 
 
-@pytest.mark.slow
 def test_timing_change_with_chain(context):
     """A change of the timing begins a new consensus epoch while an EVM chain is open,
     without waiting for a rotation of the gateway's signers."""
@@ -110,7 +106,6 @@ def test_timing_change_with_chain(context):
     open_chains(net)
 
 
-@pytest.mark.slow
 def test_halt_keeps_deadlines(context):
     """A ballot and an objection that are submitted during a halt count, although their
     original deadlines have passed."""

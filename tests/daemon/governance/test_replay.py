@@ -79,7 +79,6 @@ def test_replay_recorded(context):
         raise Failure(f"{figures}")
 
 
-@pytest.mark.slow
 def test_replay_independent(context):
     """The same with an account for each ballot and all votes at once"""
     rows = replay(context, recorded(context), "--independent")
@@ -87,7 +86,6 @@ def test_replay_independent(context):
         raise Failure("alerts without any history")
 
 
-@pytest.mark.slow
 def test_replay_sample(context):
     """A sample election with all three choices comes out as generated"""
     path = os.path.join(context.folder, "sample.csv")
@@ -97,7 +95,6 @@ def test_replay_sample(context):
     replay(context, path)
 
 
-@pytest.mark.slow
 def test_replay_running_network(context):
     """An election goes twice through a network that runs already, made with
     the voters and parameters that replay tells"""

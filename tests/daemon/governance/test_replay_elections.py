@@ -135,7 +135,6 @@ def test_replay_ballot_files(context):
         (["replay", *altered, "--titles", projects], 3, "--titles does not apply")])
 
 
-@pytest.mark.slow
 def test_replay_ballot_file_on_a_new_network(context):
     """With 120 options, the result has several pages."""
     names = "".join(f'"Candidate {number}"\n' for number in range(1, 121))

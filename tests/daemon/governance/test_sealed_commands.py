@@ -376,7 +376,6 @@ def test_opposite_choices_look_the_same_in_postgres(context, mode):
             observe(context, mode, "against", ["--none"], pg)
 
 
-@pytest.mark.slow
 def test_sealed_vote_in_postgres(context):
     with Postgres(context.folder) as pg:
         net = start(context)

@@ -207,7 +207,6 @@ def test_proxy_of_many_members(context):
         [(position, "for") for position in range(261)]
 
 
-@pytest.mark.slow
 def test_secret_vote_in_postgres(context):
     with Postgres(context.folder) as pg:
         net = start(context)

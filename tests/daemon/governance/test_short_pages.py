@@ -34,7 +34,6 @@ def test_new_member_sees_all_open_votes(context):
                      "you can vote: #2 #3\n", "you cannot vote: #1\n")
 
 
-@pytest.mark.slow
 def test_conflicting_policy_change_on_a_later_page(context):
     """Needs anvil."""
     net = chain_network.network(context, validators=1, voters=[("ann", 1, 0)], preset="members")
@@ -47,7 +46,6 @@ def test_conflicting_policy_change_on_a_later_page(context):
     refuses(node.cli, [(submit, 3, "proposal #1 also changes the gateway policy")])
 
 
-@pytest.mark.slow
 def test_treasury_has_the_token_of_a_later_page(context):
     """Needs anvil."""
     net = chain_network.network(context, validators=1)

@@ -185,7 +185,6 @@ def test_a_trustee_stays_absent_in_each_round(context):
         expect_erased(net, number)
 
 
-@pytest.mark.slow
 def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
     """One seed is lost, so the wiped node and the former validator are both needed. The
     network is private by then."""

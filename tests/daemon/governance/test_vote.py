@@ -136,7 +136,6 @@ def test_vote_several(context):
             raise Failure(f"ballots of {number}: {rows}")
 
 
-@pytest.mark.slow
 @pytest.mark.idle
 def test_vote_directly_after_submission(context):
     """A ballot that follows an emergency proposal immediately is applied, although slow links

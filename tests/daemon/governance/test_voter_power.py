@@ -8,8 +8,6 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-import pytest
-
 from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import cooperative, in_days
@@ -128,7 +126,6 @@ def test_voter_power_statement(context):
            (False, "came_later"))
 
 
-@pytest.mark.slow
 def test_voter_power_maturity(context):
     """Transferred stake keeps its maturity date across restarts, genesis stake has no
     date, and the database still passes its checks."""

@@ -76,7 +76,6 @@ def test_wallet_commands(context: Any) -> None:
                      f"the wallet {address} can also replace")
 
 
-@pytest.mark.slow
 def test_wallet_through_observer(context: Any) -> None:
     """An observer forwards a request from a key without an account. Of rival requests
     one succeeds, and all nodes agree on the new key, also after a restart."""
@@ -106,7 +105,6 @@ def test_wallet_through_observer(context: Any) -> None:
                    lambda node=node: node.rpc("member.get", address=address)["account"] == key)
 
 
-@pytest.mark.slow
 def test_wallet_history(context: Any) -> None:
     """A node that joins during the delay completes the replacement, and fetches the
     receipts of both keys from an archive. The export follows the key."""
@@ -140,7 +138,6 @@ def test_wallet_history(context: Any) -> None:
                                      " ORDER BY height"), [["wallet"], ["key"]])
 
 
-@pytest.mark.slow
 def test_wallet_specification(context: Any) -> None:
     """Another implementation signs the specified texts. The signature binds key and nonce,
     and the new key gets the claim and later deposits for the old key."""
@@ -183,7 +180,6 @@ def test_wallet_specification(context: Any) -> None:
     deposit(new, 1000)
 
 
-@pytest.mark.slow
 def test_limit_of_version_9_is_announced(context: Any) -> None:
     """From the twelfth key change on, the commands warn that wallet recovery will end."""
     club = Club(context, voters=[("ana", 50000, 0)], params=[

@@ -199,7 +199,6 @@ def test_election_while_counting(context: Any) -> None:
            ranking(*range(256, 0, -1)))
 
 
-@pytest.mark.slow
 def test_election_pages(context: Any) -> None:
     """The largest results come in bounded pages, which a remote client verifies and joins."""
     club = cooperative(context, params=[LONG_EPOCH])

@@ -243,7 +243,6 @@ def test_listener_tls(context):
     is_refused("expired on", **clock.environment)
 
 
-@pytest.mark.slow
 @pytest.mark.operations_guide
 def test_listener_guide(context):
     """The commands in doc/operations/http.md print the output that the page

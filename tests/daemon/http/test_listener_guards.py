@@ -309,7 +309,6 @@ def test_listener_handshake_rate(context):
     expect("its neighbour", Listener(node, "127.0.1.2").get("/ready").status, 200)
 
 
-@pytest.mark.slow
 def test_listener_aborted_requests(context):
     """Requests that are corrupt or aborted at any point leave no open
     connection, and the listener keeps working."""

@@ -87,7 +87,6 @@ def test_news_feed(context):
                lambda: entries(web, mine)[0] == "Your account has a new key", 0.5)
 
 
-@pytest.mark.slow
 def test_news_bounds(context):
     """The feed and the calendar list all open votes, even across several pages,
     and the feed keeps the last 50 results."""
