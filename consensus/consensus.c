@@ -204,6 +204,7 @@ enum err consensus_step(struct consensus *c, const struct consensus_event *ev,
 	c->now_ms = ev->now_ms > c->now_ms ? ev->now_ms : c->now_ms;
 	c->wall_ms = ev->wall_ms;
 	if (c->started || ev->kind == CONSENSUS_START) {
+		recall_set_paused(c, ev->is_paused);
 		err = dispatch(c, ev);
 		rules_settle(c);
 		sign_judge(c, ev->log_durable);
@@ -275,7 +276,7 @@ void consensus_status(const struct consensus *c, struct consensus_status *out)
 	out->working = c->clock_ms != CONSENSUS_NEVER;
 	out->syncing = c->syncing;
 	out->may_sign = sign_blocked(c) == WHY_NONE;
-	out->recalling = c->recall.open;
+	out->recalling = c->recall.open || c->is_paused;
 	out->log_is_old = c->from_view > c->view;
 	recall_missing(c, &out->untold);
 	for (uint32_t i = 0; i < c->voters.count; i++) {

@@ -174,6 +174,9 @@ struct consensus_event {
 	 * which position is the sign log durable? */
 	bool explain;
 	uint64_t log_durable;
+	/* The validator set may have been replaced. The core signs nothing, and
+	 * does not complete signing-history recovery. */
+	bool is_paused;
 	union {
 		/* An unfinalised batch is held, or block time must reach a
 		 * deadline. */
@@ -384,6 +387,9 @@ enum err consensus_records_verify(struct bytes records, uint32_t asker,
  * signed is asked of others. */
 #define CONSENSUS_LOST_BYTES 13
 void consensus_lost_record(uint8_t out[CONSENSUS_LOST_BYTES]);
+/* Call with each record of a log, in order. Afterwards, *is_unknown is true if
+ * the log marks the signing history as unknown. Initialise it to false. */
+void consensus_track_unknown(bool *is_unknown, struct bytes record);
 
 /* No record is longer. */
 #define CONSENSUS_RECORD_MAX (1 + CERTIFICATE_BYTES_MAX)

@@ -62,6 +62,17 @@ void recall_begin(struct consensus *c)
 		recall_found(c);
 }
 
+/* A validator that is a quorum alone has completed its recovery without any
+ * response. A pause shows that its key may have signed more. */
+void recall_set_paused(struct consensus *c, bool is_paused)
+{
+	c->is_paused = is_paused;
+	if (is_paused && c->config.recalls &&
+	    c->config.me != CONSENSUS_OBSERVER &&
+	    own_weight(c) >= electorate_quorum(&c->voters))
+		c->recall.open = true;
+}
+
 /* A key signs in the next epoch only after the block that ends this epoch is
  * finalised. If that had happened before this process started, a quorum would
  * have reported a later view. An observer has sent no requests. */
@@ -199,7 +210,7 @@ void recall_run(struct consensus *c)
 		return;
 	if (c->now_ms >= c->recall.ask_ms)
 		ask(c);
-	if (is_held_up(c))
+	if (is_held_up(c) && !c->is_paused)
 		judge(c);
 }
 

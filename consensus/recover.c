@@ -138,6 +138,14 @@ static bool record_parse(struct record *out, struct bytes record)
 	return record_read(out, &r) && reader_done(&r);
 }
 
+void consensus_track_unknown(bool *is_unknown, struct bytes record)
+{
+	struct record r;
+
+	if (record_parse(&r, record) && r.type == RECORD_FROM)
+		*is_unknown = r.view == 0;
+}
+
 /* Does it say what only a record of this node can? */
 static bool is_own(const struct consensus *c, const struct record *r)
 {

@@ -58,7 +58,7 @@ enum consensus_reason sign_blocked(const struct consensus *c)
 	/* SPEC consensus 16. */
 	if (c->view < c->from_view)
 		return WHY_LOG_OLD;
-	return c->recall.open ? WHY_UNTOLD : WHY_NONE;
+	return c->recall.open || c->is_paused ? WHY_UNTOLD : WHY_NONE;
 }
 
 enum consensus_reason sign_refusal(const struct consensus *c,

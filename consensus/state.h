@@ -116,6 +116,7 @@ struct consensus {
 
 	bool started;
 	bool syncing;
+	bool is_paused;
 	bool stopped; /* Signs no more: the key is used elsewhere. */
 	bool forked;
 	uint64_t resume_view; /* Nothing below it is signed. */
@@ -245,6 +246,7 @@ void record_certificate(struct consensus *c,
 
 /* recall.c */
 void recall_begin(struct consensus *c);
+void recall_set_paused(struct consensus *c, bool is_paused);
 /* Ask who has not told, and see whether enough have. */
 void recall_run(struct consensus *c);
 /* It has caught up: answers from beyond its window may be within. */

@@ -205,6 +205,10 @@
 	  "keep a copy of db and notify the other operators; a node that "     \
 	  "stopped here can skip the block with `bcai-gov db wipe`; see "      \
 	  "doc/operations/join.md")                                            \
+	X(OTHER_HISTORY, 316, "other_history",                                 \
+	  "this node's blocks conflict with another certified history",        \
+	  "keep the data of all nodes, and follow \"A second history\" in "    \
+	  "doc/operations/recovery.md")                                        \
 	/* Governance and transactions. */                                     \
 	X(MALFORMED, 400, "malformed",                                         \
 	  "the transaction or input is malformed",                             \

@@ -62,8 +62,8 @@ void epoch_proof_write(struct writer *w, const struct validator_set *s,
 	write_bytes(w, seal.data, seal.size);
 }
 
-static bool read_proof(struct validator_set *next, struct epoch_seal *seal,
-		       struct bytes proof)
+bool epoch_proof_read(struct validator_set *next, struct epoch_seal *seal,
+		      struct bytes proof)
 {
 	struct reader r, inner;
 	struct bytes set;
@@ -88,7 +88,7 @@ static const char *turn(struct electorate *e, struct epoch_seal *seal,
 	struct electorate after;
 	struct hash named;
 
-	if (!read_proof(&next, seal, proof))
+	if (!epoch_proof_read(&next, seal, proof))
 		return "it is malformed";
 	validator_set_hash(&named, genesis, &next);
 	if (next.epoch != e->epoch + 1 ||

@@ -30,6 +30,9 @@ enum err epochs_first(struct electorate *out, const struct genesis *g) MUST_USE;
 size_t epoch_proof_size(const struct validator_set *s, struct bytes seal);
 void epoch_proof_write(struct writer *w, const struct validator_set *s,
 		       struct bytes seal);
+/* Parse a proof without verifying it. The seal borrows from `proof`. */
+bool epoch_proof_read(struct validator_set *next, struct epoch_seal *seal,
+		      struct bytes proof);
 
 /* Advance *e to the validator set of `epoch`, which must not be an earlier
  * epoch. On ERR_CHECK_FAILED, `text` names the proof that is missing or

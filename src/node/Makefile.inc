@@ -54,6 +54,9 @@ libnode_a_SOURCES = \
 	src/node/mempool/tx_relay.c src/node/mempool/tx_relay.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
+	src/node/driver/sign_pause.c src/node/driver/sign_pause.h \
+	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
+	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \
 	src/node/peers/history.c src/node/peers/history.h \
 	src/node/peers/peer_health.c src/node/peers/peer_health.h \
 	src/node/pruning/auto_compact.c \

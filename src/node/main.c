@@ -219,7 +219,7 @@ static int exit_code(enum err e)
 	    e == ERR_INVALID_FINAL_TX)
 		return EXIT_DOUBLE_SIGN;
 	if (e == ERR_DATA_DAMAGED || e == ERR_ROOT_DIVERGED ||
-	    e == ERR_AUDIT_DAMAGED)
+	    e == ERR_AUDIT_DAMAGED || e == ERR_OTHER_HISTORY)
 		return EXIT_DATA_DAMAGED;
 	if (e == ERR_DATA_NEWER || e == ERR_DATA_OLDER || e == ERR_PROTOCOL_OLD)
 		return EXIT_DATA_NEWER;

@@ -13,6 +13,7 @@
 #include "node/driver/evidence_submit.h"
 #include "node/driver/payload.h"
 #include "node/epoch/candidate.h"
+#include "node/epoch/later_epoch.h"
 #include "node/epoch/transition.h"
 #include "node/mempool/forward.h"
 #include "node/mempool/seal.h"
@@ -244,6 +245,8 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	txpool_expire(n->txpool, commit_durable_time_ms(n));
 	tx_relay_on_second(n);
 	forward_stale(n);
+	later_epoch_on_second(n);
+	sign_pause_on_second(n);
 	peer_health_on_second(n);
 	checkpoints_on_second(n);
 	epoch_update_neighbours(n);

@@ -33,6 +33,8 @@
 #include "node/driver/payload_record.h"
 #include "node/driver/receive.h"
 #include "node/driver/sign_recovery.h"
+#include "node/epoch/later_epoch.h"
+#include "node/epoch/proof_exchange.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
 #include "node/lost_files.h"
@@ -650,6 +652,8 @@ static enum err open_net(struct node *n, struct err_text *text)
 			      .on_peer_down = receive_peer_down,
 			      .name_of = node_name_of,
 			      .signs = receive_signs,
+			      .on_peer_refuses = proof_exchange_on_refusal,
+			      .on_proof = proof_exchange_on_proof,
 			      .on_outranked = receive_outranked},
 	};
 
@@ -786,6 +790,8 @@ static enum err load_data(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = epoch_open(n, text);
 	if (e == ERR_OK)
+		e = later_epoch_open(n, text);
+	if (e == ERR_OK)
 		e = upgrade_check(n, ledger_last_block(n->ledger)->height,
 				  text);
 	if (e == ERR_OK)
@@ -836,6 +842,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	sync_init(n);
 	serve_init(n);
 	sign_recovery_init(n);
+	sign_pause_begin(n);
 	notify_open(n);
 	return ERR_OK;
 }
@@ -947,6 +954,7 @@ void node_free(struct node **pn)
 	local_anchors_close(n);
 	evidence_fini(n);
 	epoch_close(n);
+	later_epoch_close(n);
 	transition_fini(n);
 	signer_free(&n->signer);
 	secret_key_free(&n->key);

@@ -26,6 +26,7 @@
 #include "node/driver/late_votes.h"
 #include "node/driver/pacing.h"
 #include "node/driver/payload.h"
+#include "node/driver/sign_pause.h"
 #include "node/driver/sign_recovery.h"
 #include "node/driver/writeahead.h"
 #include "node/epoch/epoch.h"
@@ -72,6 +73,7 @@ struct node {
 	struct signer *signer;	  /* makes every signature of `key` */
 	struct electorate voters; /* of the running epoch */
 	struct epoch_state epoch;
+	struct later_epoch *later;
 	struct transition_state transition;
 	uint32_t me;	  /* index, or CONSENSUS_OBSERVER */
 	const char *note; /* why it does not sign; NULL */
@@ -112,6 +114,7 @@ struct node {
 	struct history_state history;
 	struct peer_health_state peer_health;
 	struct sign_recovery_state recall;
+	struct sign_pause_state pause;
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;

@@ -10,6 +10,7 @@
 #include "consensus/consensus.h"
 #include "statesync/join.h"
 #include "storage/signlog.h"
+#include "storage/sole_validator.h"
 #include "storage/store_wipe.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
@@ -319,6 +320,7 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 		confirms ? ", with --yes" : "");
 	h->data_losses++;
 	oracle_forget_statements(h);
+	MUST(sole_validator_confirm(h->name, confirms, NULL));
 	consensus_lost_record(record);
 	unlink(path);
 	MUST(signlog_create_with(path, &identity,

@@ -10,6 +10,7 @@
 #include "cli/validator/key_rotate.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
+#include "storage/sole_validator.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -290,11 +291,13 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 
 static void show_log(struct cli *cli, const json_t *o)
 {
-	(void)cli;
 	printf("created a new sign log at %s\n\nstart the node; it will sign "
 	       "once it has recovered its signing history from the other "
 	       "validators\n",
 	       json_get_text(o, "sign_log"));
+	if (sole_validator_is_confirmed(cli->data_dir))
+		puts("if neither its data nor a peer shows another validator, "
+		     "it will sign alone");
 }
 
 static int cmd_KEY_RECALL(struct cli *cli)
@@ -302,6 +305,7 @@ static int cmd_KEY_RECALL(struct cli *cli)
 	char path[FILE_PATH_BYTES];
 	struct err_text text = {""};
 	json_t *o;
+	bool is_sole;
 	enum err e;
 
 	if (!cli_confirm(cli, "Is every other machine that has used this key "
@@ -310,8 +314,12 @@ static int cmd_KEY_RECALL(struct cli *cli)
 			cli, ERR_USAGE,
 			"two machines that sign with one key can double-sign, "
 			"which excludes the validator; if no other machine "
-			"uses the key, confirm with --yes");
-	e = key_recall_begin_log(cli, path, &text);
+			"uses the key, confirm with --yes, which also lets a "
+			"node sign alone if it finds no other validator");
+	is_sole = cli_confirm(
+		cli, "Is this node the only validator of its network today? A "
+		     "wrong \"y\" can start a second history.");
+	e = key_recall_begin_log(cli, path, is_sole, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	o = json_object();
@@ -331,7 +339,10 @@ const struct cli_command COMMAND_KEY_RECALL = {
 		"its next start, the node recovers its signing history from "
 		"the other validators before it signs. A damaged log is kept "
 		"as keys/sign.log.damaged. The node must be stopped, and you "
-		"must confirm that no other machine uses its key.",
+		"must confirm that no other machine uses its key. A node that "
+		"is the only validator in its data also needs your "
+		"confirmation that no other validator exists; --yes gives "
+		"both.",
 	.is_local = true,
 	.output = PLAIN_OUTPUT,
 	.run = cmd_KEY_RECALL,

@@ -8,6 +8,7 @@
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
 #include "storage/signlog.h"
+#include "storage/sole_validator.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -38,10 +39,50 @@ static enum err make_way(const char *path,
 		       : file_fail(text, errno, "rename", path);
 }
 
-enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
-			      struct err_text *text)
+static enum err track_unknown(void *is_unknown, struct bytes record)
+{
+	consensus_track_unknown(is_unknown, record);
+	return ERR_OK;
+}
+
+static bool awaits_recovery(const char *path,
+			    const struct signlog_identity *identity)
+{
+	struct signlog_summary summary;
+	struct signlog *log = NULL;
+	bool is_unknown = false;
+	const enum err e = signlog_open(&log, &summary, path, identity,
+					track_unknown, &is_unknown, NULL);
+
+	signlog_close(&log);
+	return !e && is_unknown;
+}
+
+static enum err prepare(const char *dir, const char *path,
+			const struct signlog_identity *identity, bool is_sole,
+			struct err_text *text)
 {
 	uint8_t record[CONSENSUS_LOST_BYTES];
+	enum err e = make_way(path, identity, text);
+
+	/* The operator can change the statement until the node has recovered.
+	 */
+	if (e == ERR_FILE_EXISTS &&
+	    is_sole != sole_validator_is_confirmed(dir) &&
+	    awaits_recovery(path, identity))
+		return sole_validator_confirm(dir, is_sole, text);
+	if (!e)
+		e = sole_validator_confirm(dir, is_sole, text);
+	consensus_lost_record(record);
+	return e ? e
+		 : signlog_create_with(path, identity,
+				       (struct bytes){record, sizeof(record)},
+				       text);
+}
+
+enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
+			      bool is_sole, struct err_text *text)
+{
 	struct signlog_identity identity;
 	struct data_lock *lock = NULL;
 	enum err e = file_path(path, cli->data_dir, "keys/sign.log");
@@ -54,12 +95,7 @@ enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
 	if (!e)
 		e = data_lock_take(&lock, cli->data_dir, text);
 	if (!e)
-		e = make_way(path, &identity, text);
-	consensus_lost_record(record);
-	if (!e)
-		e = signlog_create_with(path, &identity,
-					(struct bytes){record, sizeof(record)},
-					text);
+		e = prepare(cli->data_dir, path, &identity, is_sole, text);
 	data_lock_release(&lock);
 	return e;
 }

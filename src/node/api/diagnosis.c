@@ -163,9 +163,13 @@ void diagnosis_explain(char out[ERR_TEXT_BYTES], const struct diagnosis *d,
 				 "is unknown; see bcai-gov peers");
 		break;
 	case CONDITION_NO_QUORUM:
-		explain_no_quorum(out, d);
+		if (!epoch_is_own_quorum(d->node, d->facts.voters) ||
+		    !sign_pause_explain(d->node, out))
+			explain_no_quorum(out, d);
 		break;
 	case CONDITION_HEIGHT_UNKNOWN:
+		if (sign_pause_explain(d->node, out))
+			break;
 		diagnosis_append(out,
 				 "unknown: at height %" PRIu64
 				 ", and too few peers have reported their "

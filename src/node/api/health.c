@@ -159,7 +159,7 @@ static const char *signing_text(char waits[ERR_TEXT_BYTES],
 	if (d->result.own == ABSENCE_SIGN_LOG_AHEAD)
 		return "not yet: this validator's key has already signed for "
 		       "later blocks than this node has; see the row synced";
-	if (sign_recovery_waits(n, waits))
+	if (sign_pause_explain(n, waits) || sign_recovery_waits(n, waits))
 		return waits;
 	if (d->result.own == ABSENCE_SYNCING)
 		return "paused until this validator is in sync";

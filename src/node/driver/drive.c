@@ -574,6 +574,7 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	ev->wall_ms = clocks_now_ms(n);
 	ev->explain = log_enabled(LOG_CONSENSUS, LOG_DEBUG);
 	ev->log_durable = n->drive.durable_position;
+	ev->is_paused = sign_pause_is_active(n);
 	e = consensus_step(n->consensus, ev, &up);
 	(void)e; /* Among the judgements, if it is worth a word. */
 	if (n->signed_before.list && node_is_validator(n) &&

@@ -14,6 +14,7 @@
 #include "node/driver/evidence.h"
 #include "node/driver/payload.h"
 #include "node/driver/sign_recovery.h"
+#include "node/epoch/proof_exchange.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/forward.h"
@@ -431,6 +432,7 @@ static void on_tip(struct node *n, const struct public_key *peer,
 		blame(n, peer, ERR_PEER_MALFORMED, "tip", &text);
 		return;
 	}
+	proof_exchange_on_tip(n, peer, &m);
 	history_on_tip(n, peer, &m);
 	sync_on_tip(n, peer, m.height);
 }
@@ -564,6 +566,7 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		snapshots_on_request(n, peer, body);
 		break;
 	case WIRE_SNAPSHOT:
+		proof_exchange_on_response(n, peer, body);
 		stranded_on_response(n, peer, body);
 		break;
 	case WIRE_ARCHIVE_REQUEST:

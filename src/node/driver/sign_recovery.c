@@ -348,8 +348,15 @@ void sign_recovery_watch(struct node *n)
 	if (c.log_is_old == n->recall.log_is_old)
 		return;
 	n->recall.log_is_old = c.log_is_old;
+	if (c.log_is_old && n->voters.count == 1)
+		return; /* The pause logs its own reasons. */
 	if (sign_recovery_waits(n, waits) && c.log_is_old)
 		log_warn(NODE, "NOT SIGNING: %s", waits);
+	else if (n->voters.count == 1)
+		log_warn(NODE,
+			 "signing resumes at height %llu as the only "
+			 "validator; any later blocks of this key are lost",
+			 (unsigned long long)c.finalised_height + 1);
 	else
 		log_info(NODE, "recovered the signing history from peers; "
 			       "signing resumes");

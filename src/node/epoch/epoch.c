@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "config/config_peers.h"
 #include "node/commit/checkpoints.h"
+#include "node/epoch/later_epoch.h"
 #include "node/monitor/monitor.h"
 #include "node/trustee/trustee.h"
 
@@ -55,6 +56,14 @@ uint32_t epoch_me(const struct node *n, uint32_t epoch)
 	struct electorate room;
 
 	return find_me(n, epoch_voters(n, epoch, &room));
+}
+
+bool epoch_is_own_quorum(const struct node *n, const struct electorate *set)
+{
+	const uint32_t me = find_me(n, set);
+
+	return me != CONSENSUS_OBSERVER &&
+	       set->voters[me].weight >= electorate_quorum(set);
 }
 
 /* --- Batches --- */
@@ -157,12 +166,13 @@ bool epoch_may_end(const struct node *n)
 
 void epoch_update_neighbours(struct node *n)
 {
-	struct public_key list[4 * LIMIT_VALIDATORS + NAMED_TRUSTEES_MAX];
+	const struct electorate *latest = later_epoch_validators(n);
+	struct public_key list[5 * LIMIT_VALIDATORS + NAMED_TRUSTEES_MAX];
 	size_t count, size;
 
-	if (!epoch_may_end(n))
-		return;
-	count = list_neighbours(n, list);
+	count = epoch_may_end(n) ? list_neighbours(n, list) : 0;
+	for (uint32_t i = 0; latest != &n->voters && i < latest->count; i++)
+		add_neighbour(n, list, &count, &latest->voters[i].key);
 	size = count * sizeof(list[0]);
 	if (count == n->epoch.neighbour_count &&
 	    (count == 0 || memcmp(list, n->epoch.neighbours, size) == 0))

@@ -75,6 +75,8 @@ bool epoch_key(const struct node *n, uint32_t epoch, uint32_t voter,
 /* This node's index in that epoch, or CONSENSUS_OBSERVER if it does not
  * sign. */
 uint32_t epoch_me(const struct node *n, uint32_t epoch);
+/* Whether this node signs, and its key alone is a quorum of the set. */
+bool epoch_is_own_quorum(const struct node *n, const struct electorate *set);
 
 /* The key of an origin number whose batches a payload of the current epoch may
  * list, or NULL. */

@@ -14,6 +14,7 @@
 #include "node/driver/payload.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/candidate.h"
+#include "node/epoch/later_epoch.h"
 #include "node/epoch/upgrade.h"
 #include "node/mempool/seal.h"
 #include "node/monitor/hooks.h"
@@ -188,6 +189,7 @@ void transition_if_due(struct node *n)
 	old = n->voters;
 	if (!epoch_enter_next(n))
 		return;
+	later_epoch_on_transition(n);
 	drive_configure(n, &c);
 	consensus_config_next(&c, n->consensus);
 	c.recalls = c.recalls || observed;

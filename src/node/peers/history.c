@@ -5,6 +5,7 @@
 
 #include "node/peers/history.h"
 #include "base/clock.h"
+#include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
 
 #include <string.h>
@@ -14,14 +15,16 @@
 /* A validator that takes part in consensus may lag by this many blocks. */
 #define LAG_BLOCKS 4u
 
-/* The index of the validator with that key, or -1. */
+/* The index of that key in the latest proven validator set, or -1. */
 static int validator_of(struct node *n, const struct public_key *peer)
 {
-	if (n->history.epoch != n->voters.epoch) {
+	const struct electorate *set = later_epoch_validators(n);
+
+	if (n->history.epoch != set->epoch) {
 		memset(&n->history, 0, sizeof(n->history));
-		n->history.epoch = n->voters.epoch;
+		n->history.epoch = set->epoch;
 	}
-	return electorate_find(&n->voters, peer);
+	return electorate_find(set, peer);
 }
 
 static bool is_due(uint64_t *last_ms)
@@ -40,8 +43,8 @@ static bool is_due(uint64_t *last_ms)
 static bool votes_far_below(const struct node *n, int validator,
 			    uint64_t height)
 {
-	const struct peer_facts p =
-		peer_reports_of(n, &n->voters.voters[validator].key);
+	const struct peer_facts p = peer_reports_of(
+		n, &later_epoch_validators(n)->voters[validator].key);
 
 	return p.has_report && p.report.absence == ABSENCE_NONE &&
 	       p.report.has_quorum &&
@@ -80,6 +83,8 @@ void history_on_tip(struct node *n, const struct public_key *peer,
 {
 	const int v = validator_of(n, peer);
 
+	if (v >= 0)
+		n->history.validators[v].epoch = tip->epoch;
 	if (v >= 0 && is_comparable(n, tip->height) &&
 	    !hash_is_zero(&tip->digest) &&
 	    is_due(&n->history.validators[v].tip_ms))
@@ -105,22 +110,34 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 		compare(n, v, first.height - 1, &first.parent);
 }
 
-uint64_t history_conflict(const struct node *n)
+/* Counts only validators whose last block is in `epoch` or a later one. */
+static uint64_t conflict_from(const struct node *n, uint32_t epoch)
 {
+	const struct electorate *set = later_epoch_validators(n);
 	uint64_t weight = 0, height = 0;
 
-	if (n->history.epoch != n->voters.epoch)
+	if (n->history.epoch != set->epoch)
 		return 0;
-	for (uint32_t i = 0; i < n->voters.count; i++) {
+	for (uint32_t i = 0; i < set->count; i++) {
 		const uint64_t conflict = n->history.validators[i].conflict;
 
-		if (conflict == 0)
+		if (conflict == 0 || n->history.validators[i].epoch < epoch)
 			continue;
-		weight += n->voters.voters[i].weight;
+		weight += set->voters[i].weight;
 		/* Histories that differ at one height differ at all later
 		 * heights. */
 		if (conflict > height)
 			height = conflict;
 	}
-	return weight > electorate_faulty(&n->voters) ? height : 0;
+	return weight > electorate_faulty(set) ? height : 0;
+}
+
+uint64_t history_conflict(const struct node *n)
+{
+	return conflict_from(n, 0);
+}
+
+bool history_is_refuted(const struct node *n)
+{
+	return conflict_from(n, later_epoch_validators(n)->epoch) > 0;
 }

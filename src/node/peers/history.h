@@ -12,6 +12,7 @@ struct history_state {
 	uint32_t epoch; /* of the validator indexes below */
 	struct {
 		uint64_t conflict; /* height with another block; 0: none */
+		uint64_t epoch;	   /* of its last block */
 		uint64_t tip_ms, blocks_ms; /* of the last comparisons */
 	} validators[VOTERS_MAX];
 };
@@ -23,5 +24,8 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 /* The height of a block that is not in the validators' history, or 0. They
  * must have more than f of the weight, so that one of them is honest. */
 uint64_t history_conflict(const struct node *n);
+/* Whether those validators have reached the latest proven epoch. Otherwise they
+ * may be the side with old data. */
+bool history_is_refuted(const struct node *n);
 
 #endif

@@ -94,6 +94,13 @@ static bool check_history(const struct node *n, struct admin_check *out)
 	const uint64_t height = history_conflict(n);
 	char key[KEY_TEXT_BYTES];
 
+	if (height > 0 && !history_is_refuted(n))
+		return row(out, false,
+			   "validators have another block %llu, but this node "
+			   "has a later certified validator set than they "
+			   "have; keep its data, and see \"A second history\" "
+			   "in doc/operations/recovery.md",
+			   (unsigned long long)height);
 	return height > 0 &&
 	       row(out, false,
 		   "block %llu is not in the validators' history, as after a "
@@ -147,9 +154,10 @@ static bool check_bans(const struct node *n, struct admin_check *out)
 			   key, ban.reason, more);
 	out->is_warning = true;
 	return row(out, true,
-		   "peer %s is banned for an hour: %s; after a rollback, its "
-		   "operator keeps a copy of its data and runs \"bcai-gov db "
-		   "wipe\"; then run \"bcai-gov peer unban %s\" here%s",
+		   "peer %s is banned for an hour: %s; it may have another "
+		   "history; compare both nodes as \"A second history\" in "
+		   "doc/operations/recovery.md describes; \"bcai-gov peer "
+		   "unban %s\" lifts the ban%s",
 		   key, ban.reason, key, more);
 }
 

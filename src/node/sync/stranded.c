@@ -134,7 +134,7 @@ uint64_t stranded_proven(const struct node *n)
 {
 	uint64_t weight = claims_weight(n->stranded.claims);
 
-	if (node_is_validator(n))
+	if (node_is_validator(n) && !sign_pause_is_active(n))
 		weight += n->voters.voters[n->me].weight;
 	return weight < electorate_quorum(&n->voters) ? n->stranded.proven : 0;
 }

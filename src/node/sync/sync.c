@@ -18,6 +18,7 @@
 #include "net/codec.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
+#include "node/epoch/later_epoch.h"
 #include "node/epoch/transition.h"
 #include "node/sync/batchcheck.h"
 #include "node/sync/serve.h"
@@ -154,8 +155,10 @@ static bool has_heard(const struct node *n)
 uint64_t sync_proven(const struct node *n)
 {
 	const uint64_t pruned = stranded_proven(n);
+	const uint64_t later = later_epoch_height(n);
+	const uint64_t remote = pruned > later ? pruned : later;
 
-	return pruned > n->sync.proven ? pruned : n->sync.proven;
+	return remote > n->sync.proven ? remote : n->sync.proven;
 }
 
 /* Up to which height others have blocks, as far as that is believed. An
@@ -391,13 +394,14 @@ bool sync_is_level(const struct node *n)
 
 	/* A block or two are on their way while there are votes, but what was
 	 * there before this node must be here. */
-	return !n->sync.syncing && height + BEHIND_BLOCKS >= n->sync.target &&
+	return !n->sync.syncing && !later_epoch_is_proven(n) &&
+	       height + BEHIND_BLOCKS >= n->sync.target &&
 	       (height >= n->sync.entry || height >= n->sync.target);
 }
 
 bool sync_is_current(const struct node *n)
 {
-	return sync_is_level(n) && has_heard(n);
+	return sync_is_level(n) && has_heard(n) && !sign_pause_is_active(n);
 }
 
 bool sync_is_whole(const struct node *n)
@@ -743,7 +747,13 @@ static void refuse_answer(struct node *n, const struct public_key *peer,
 	if (lasting_is_due(&n->sync.bad_answers, clock_mono_ms()))
 		log_warn(NODE, "rejected a block sync response: %s: %s",
 			 error_name(e), text->text);
-	net_peer_penalise(n->net, peer, 50, "sent invalid blocks");
+	/* This node's own blocks may be the wrong ones, so ask another peer. */
+	if (later_epoch_is_proven(n) &&
+	    electorate_find(later_epoch_validators(n), peer) >= 0)
+		claims_silent(&n->sync.claims, peer,
+			      clock_mono_ms() + SILENT_MS);
+	else
+		net_peer_penalise(n->net, peer, 50, "sent invalid blocks");
 }
 
 static void fill(struct node *n, const struct public_key *peer,

@@ -1,0 +1,188 @@
+#include "node/state.h"
+
+#include "node/driver/sign_pause.h"
+#include "base/arena.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/epoch/later_epoch.h"
+#include "storage/sole_validator.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+/* Periods are counted in ticks of the event loop, so that a frozen process does
+ * not use them up. The longer applies while no known peer has responded. */
+#define LISTEN_S       (NET_REDIAL_MAX_MS / 1000 + 2)
+#define LISTEN_KNOWN_S (LISTEN_S + 9)
+/* An intact sign log beside blocks of this age may be part of an old copy. */
+#define OLD_DATA_MS 60000u
+
+/* The peers that the operator has configured or added. */
+struct known_peers {
+	bool is_one_up, is_one_down, is_one_ahead;
+};
+
+static struct known_peers survey(const struct node *n)
+{
+	const size_t count = net_peers(n->net, NULL, 0);
+	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
+	struct known_peers known = {false, false, false};
+
+	net_peers(n->net, all, count);
+	for (const struct net_peer_info *p = all; p < all + count; p++) {
+		const bool is_up = p->state == NET_PEER_UP;
+
+		if (!p->is_added)
+			continue;
+		known.is_one_up |= is_up;
+		known.is_one_down |= !is_up;
+		known.is_one_ahead |=
+			is_up && p->height > commit_final_height(n);
+	}
+	free(all);
+	return known;
+}
+
+static bool is_history_unknown(const struct node *n)
+{
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	return c.log_is_old;
+}
+
+/* No other validator can contradict a node that is a quorum alone. */
+static enum sign_pause_reason judge_own_quorum(struct node *n)
+{
+	struct sign_pause_state *s = &n->pause;
+	const struct known_peers known = survey(n);
+	const uint64_t height = commit_final_height(n);
+	bool misses_peers;
+
+	if (height > s->height && s->quiet_s >= LISTEN_S)
+		s->quiet_s = LISTEN_S - 2;
+	s->height = height;
+	s->has_met_peer |= known.is_one_up;
+	if (s->quiet_s < LISTEN_S)
+		return PAUSE_LISTENING;
+	if (!is_history_unknown(n))
+		return PAUSE_NONE;
+	if (known.is_one_ahead || sync_proven(n) > height)
+		return PAUSE_PEER_AHEAD;
+	if (n->voters.count > 1)
+		return PAUSE_NONE;
+	if (!s->is_confirmed)
+		return PAUSE_UNCONFIRMED;
+	misses_peers = known.is_one_down && !s->has_met_peer;
+	/* After `join` or a wipe, the blocks can only be on the peers. */
+	if (misses_peers && height == commit_base(n))
+		return PAUSE_NO_PEER;
+	return misses_peers && s->quiet_s < LISTEN_KNOWN_S ? PAUSE_LISTENING
+							   : PAUSE_NONE;
+}
+
+static enum sign_pause_reason judge(struct node *n)
+{
+	if (later_epoch_is_proven(n) || !node_is_validator(n))
+		return PAUSE_LISTENING;
+	if (epoch_is_own_quorum(n, &n->voters))
+		return judge_own_quorum(n);
+	return n->pause.quiet_s < LISTEN_S ? PAUSE_LISTENING : PAUSE_NONE;
+}
+
+static void set_reason(struct node *n, enum sign_pause_reason reason)
+{
+	char text[ERR_TEXT_BYTES];
+
+	if (reason == n->pause.reason)
+		return;
+	n->pause.reason = reason;
+	if (!sign_pause_explain(n, text))
+		return;
+	if (reason == PAUSE_LISTENING)
+		log_info(NODE, "not signing yet: %s", text);
+	else
+		log_warn(NODE, "NOT SIGNING: %s", text);
+}
+
+void sign_pause_begin(struct node *n)
+{
+	const uint64_t age_ms = clock_span_ms(
+		ledger_last_block(n->ledger)->time_ms, clock_wall_ms());
+	bool is_unknown = false;
+
+	/* An observer's log counts too, because its key may join a later set.
+	 */
+	for (size_t i = 0; i < n->signed_before.count; i++)
+		consensus_track_unknown(&is_unknown, n->signed_before.list[i]);
+	n->pause.is_confirmed =
+		sole_validator_is_confirmed(n->config->data_dir);
+	if (is_unknown ||
+	    (epoch_is_own_quorum(n, &n->voters) && age_ms > OLD_DATA_MS))
+		set_reason(n, PAUSE_LISTENING);
+}
+
+/* A confirmation is valid for one recovery, because the network may grow. */
+static void expire_confirmation(struct node *n)
+{
+	if (n->pause.is_confirmed && node_is_validator(n) &&
+	    !is_history_unknown(n) && !n->drive.writes &&
+	    sole_validator_confirm(n->config->data_dir, false, NULL) == ERR_OK)
+		n->pause.is_confirmed = false;
+}
+
+void sign_pause_on_second(struct node *n)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+
+	if (n->pause.reason == PAUSE_NONE) {
+		expire_confirmation(n);
+		return;
+	}
+	n->pause.quiet_s++;
+	set_reason(n, judge(n));
+	if (n->pause.reason == PAUSE_NONE)
+		drive_event(n, &ev);
+}
+
+bool sign_pause_is_active(const struct node *n)
+{
+	return node_is_validator(n) &&
+	       (n->pause.reason != PAUSE_NONE || later_epoch_is_proven(n));
+}
+
+bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
+{
+	static const char *const TEXTS[] = {
+		[PAUSE_NONE] = "",
+		[PAUSE_LISTENING] =
+			"this node's data may be old, so it waits a few "
+			"seconds for peers that have a later validator set",
+		[PAUSE_PEER_AHEAD] =
+			"a peer has later blocks, which this node must fetch "
+			"before it signs; see bcai-gov peers",
+		[PAUSE_NO_PEER] =
+			"this node has no blocks, and reaches none of its "
+			"peers; connect one of them (see bcai-gov peers), or "
+			"restore a backup",
+		[PAUSE_UNCONFIRMED] =
+			"this node is the only validator in its data, which "
+			"may be old; connect a node of the network with "
+			"\"bcai-gov peer add\"; if no other validator exists, "
+			"stop this node and confirm that with \"bcai-gov key "
+			"recover-sign-log\"",
+	};
+
+	if (!sign_pause_is_active(n))
+		return false;
+	if (later_epoch_is_proven(n))
+		snprintf(out, ERR_TEXT_BYTES,
+			 "this node's validator set of consensus epoch %u was "
+			 "replaced; it signs nothing until it has caught up "
+			 "with epoch %u; if no peer connects, see "
+			 "doc/operations/recovery.md",
+			 n->voters.epoch, later_epoch_validators(n)->epoch);
+	else
+		snprintf(out, ERR_TEXT_BYTES, "%s", TEXTS[n->pause.reason]);
+	return true;
+}

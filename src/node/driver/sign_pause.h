@@ -1,0 +1,41 @@
+/* The pause of a validator whose stored validator set may be outdated.
+ *
+ * Signing-history recovery asks only the validators of the stored set. After a
+ * loss of data, they may all have been replaced, or this node may be the only
+ * one. The node therefore first gives its peers time to prove a later epoch.
+ * SPEC consensus 16. */
+#ifndef BCAI_NODE_DRIVER_SIGN_PAUSE_H
+#define BCAI_NODE_DRIVER_SIGN_PAUSE_H
+
+#include "base/error.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct node;
+
+enum sign_pause_reason {
+	PAUSE_NONE,
+	PAUSE_LISTENING,
+	PAUSE_PEER_AHEAD,
+	PAUSE_NO_PEER,
+	PAUSE_UNCONFIRMED,
+};
+
+struct sign_pause_state {
+	enum sign_pause_reason reason;
+	uint32_t quiet_s;  /* since the start, or since the last synced block */
+	uint64_t height;   /* at the start of that period */
+	bool is_confirmed; /* as the only validator, by the operator */
+	bool has_met_peer;
+};
+
+/* Call before the first consensus event. */
+void sign_pause_begin(struct node *n);
+void sign_pause_on_second(struct node *n);
+/* Whether consensus must not sign, which includes a proven later epoch. */
+bool sign_pause_is_active(const struct node *n);
+/* Describe the reason and the remedy. Returns false if there is no pause. */
+bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES]);
+
+#endif
