@@ -108,7 +108,7 @@ const struct doc_entry DOC_DAEMON_EXITS[] = {
 	       "another machine, a quorum has certified conflicting or invalid "
 	       "blocks, or a finalised block contains an invalid transaction "
 	       "(error 315)"},
-	{"21", "Stored data is corrupt"},
+	{"21", "Stored data is corrupt, or belongs to another history"},
 	{"22",
 	 "The data was written by an incompatible release, or the network uses "
 	 "a protocol version that this release does not support"},

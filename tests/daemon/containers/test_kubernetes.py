@@ -88,8 +88,8 @@ def test_stateful_set_founds_halts_and_recovers(context):
         wait_for_setup(cluster, "bcai-govd-2", "is in maintenance")
         setup = cluster.pods["bcai-govd-2"].setup
         setup.run(documented("bcai-gov key import node"), stdin=key)
-        setup.run(documented(
-            "bcai-gov init --genesis /genesis/genesis.json --entries /genesis/entries"))
+        setup.run(documented("bcai-gov join --network /dev/stdin"),
+                  stdin=first.node.run(documented("bcai-gov network export")))
         setup.run(documented("bcai-gov key recover-sign-log --yes"))
         cluster.update({"bcai-govd-maintenance": None})
         cluster.wait_until_ready()

@@ -217,8 +217,9 @@ def test_ban_after_rollback(context):
     pay(net, validator)
     observer.start(ready=False)
     unban = f'"bcai-gov peer unban {observer.node_id[:12]}"'
-    for text in (wait_row(validator, "bans", True), wait_row(observer, "history", False)):
-        expect_in('"bcai-gov db wipe"', text)
+    for text, remedy in ((wait_row(validator, "bans", True), '"A second history"'),
+                         (wait_row(observer, "history", False), '"bcai-gov db wipe"')):
+        expect_in(remedy, text)
         expect_in(unban, text)
     expect_in(unban, wait_row(observer, "banned", False))
     validator.cli("health", expect=0)
