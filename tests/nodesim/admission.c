@@ -1,6 +1,7 @@
 #include "tests/nodesim/admission.h"
 
 #include "base/clock.h"
+#include "tests/nodesim/planted.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,12 +15,13 @@ static const struct book_entry *entry_of(const struct net *net,
 
 bool admission_accepts(const struct net *net, const struct host *peer)
 {
-	return net->admits_strangers || book_admits(entry_of(net, peer));
+	return book_accepts(&net->book, host_key(peer), net->admits_strangers,
+			    host_wall_ms(net->host));
 }
 
 bool admission_keeps(const struct net *net, const struct host *peer)
 {
-	return !net->is_private || book_admits(entry_of(net, peer));
+	return !net->is_private || admission_accepts(net, peer);
 }
 
 bool admission_dials(const struct net *net, const struct host *peer)
@@ -160,6 +162,12 @@ void net_set_neighbours(struct net *net, const struct public_key *keys,
 	EACH_NODE (h)
 		net->peers[h->identity].is_neighbour = is_among(h, keys, count);
 	update_pins(net);
+}
+
+void net_set_epoch(struct net *net, uint32_t epoch, uint64_t block_time_ms)
+{
+	if (planted != PLANTED_ADMITS_BY_OLD_DATA)
+		book_set_epoch(&net->book, epoch, block_time_ms);
 }
 
 void net_set_declared(struct net *net, const struct public_key *key,

@@ -211,7 +211,8 @@ void wrap_admin_submit_done(struct admin_server *server, uint64_t ticket,
 	s->answered = sim.now;
 	s->error = r->refused;
 	check_refusal(s);
-	if (!r->refused && (r->height || s->wait == ADMIN_WAIT_FINALIZED))
+	if (!r->refused && !s->host->is_forking &&
+	    (r->height || s->wait == ADMIN_WAIT_FINALIZED))
 		REQUIRE(s->height && r->height == s->height &&
 				r->code == (uint32_t)s->code,
 			"outcome: %s reported a false result of tx %u",

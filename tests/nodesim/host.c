@@ -132,8 +132,10 @@ static void run_process(struct host *h)
 	while (!e && starts_over)
 		e = run_node(h, &starts_over, &text);
 	sim_log("exits with %s", error_name(e));
+	h->exit_error = e;
 	/* State sync gives up if its sources disappear during a download. */
 	REQUIRE(!e || e == ERR_NO_SOURCE || h->is_byzantine ||
+			(e == ERR_OTHER_HISTORY && h->is_forking) ||
 			(e == ERR_DISK_FULL && h->met_full_disk),
 		"running: %s exited with %s: %s", h->name, error_name(e),
 		text.text);

@@ -22,6 +22,9 @@ struct host {
 	struct config_set *config;
 	unsigned bootstrap; /* the hosts in that setting */
 	bool is_byzantine;
+	/* In directed tests: it makes a second history, which is not checked.
+	 */
+	bool is_forking;
 
 	uint64_t sync_delay;
 	uint64_t token_delay; /* 0: the key is in a file */
@@ -37,8 +40,9 @@ struct host {
 
 	bool is_enabled; /* the supervisor restarts its process */
 	bool is_running;
-	bool met_full_disk; /* since the process started */
-	struct node *node;  /* NULL while it starts or stops */
+	enum err exit_error; /* of the last process */
+	bool met_full_disk;  /* since the process started */
+	struct node *node;   /* NULL while it starts or stops */
 };
 extern struct host hosts[HOSTS];
 

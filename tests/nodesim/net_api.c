@@ -243,7 +243,8 @@ void net_peer_penalise(struct net *net, const struct public_key *peer,
 {
 	const struct host *h = host_with_key(peer);
 
-	REQUIRE(h->is_byzantine || net->host->is_byzantine,
+	REQUIRE(h->is_byzantine || net->host->is_byzantine || h->is_forking ||
+			net->host->is_forking,
 		"blame: %s penalised %s: %s", net->host->name, h->name, why);
 }
 
@@ -363,10 +364,6 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 			   struct err_text *why)
 {
 	return ERR_PEER_UNKNOWN;
-}
-
-void net_set_epoch(struct net *net, uint32_t epoch, uint64_t block_time_ms)
-{
 }
 
 size_t net_refused_peers(const struct net *net,

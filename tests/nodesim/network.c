@@ -8,12 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PING_INTERVAL	(5 * SECOND)
-#define SILENCE_TIMEOUT (15 * SECOND)
-#define DRAIN_MAX	64u
-#define TICK		(100 * MS)
-#define SAVE_INTERVAL	(2 * SECOND)
-#define BACKOFF_MAX	(NET_REDIAL_MAX_MS * MS - TICK)
+#define PING_INTERVAL	 (5 * SECOND)
+#define SILENCE_TIMEOUT	 (15 * SECOND)
+#define DRAIN_MAX	 64u
+#define TICK		 (100 * MS)
+#define SAVE_INTERVAL	 (2 * SECOND)
+#define REFUSED_INTERVAL (2 * SECOND)
+#define BACKOFF_MAX	 (NET_REDIAL_MAX_MS * MS - TICK)
 /* Packet kinds beside those of enum wire_kind. */
 #define CLOSE	       0
 #define REFUSAL	       254
@@ -307,12 +308,12 @@ static bool responds(const struct host *h)
 }
 
 /* Directed tests expect a prompt connection after an outage. */
-static void back_off(struct dial *d, bool is_refused)
+static void back_off(struct dial *d)
 {
 	d->backoff = 2 * d->backoff + TICK;
 	if (d->backoff > BACKOFF_MAX)
 		d->backoff = BACKOFF_MAX;
-	if (is_refused || !sim.is_steady)
+	if (!sim.is_steady)
 		d->due = sim.now + d->backoff;
 }
 
@@ -326,10 +327,10 @@ static void dial(struct net *net, const struct host *to)
 	    (d->backoff == 0 && !sim_one_in(3)))
 		return;
 	if (link_of(from, to)->is_blocked || !responds(to) || peer->is_guest) {
-		back_off(d, false);
+		back_off(d);
 	} else if (!admission_accepts(peer, from)) {
 		post(to, from, NET_CONTROL, REFUSAL, (struct bytes){0});
-		back_off(d, true);
+		d->due = sim.now + REFUSED_INTERVAL;
 	} else {
 		*d = peer->dials[from - hosts] = (struct dial){0};
 		send_ping(from, to);
@@ -364,7 +365,8 @@ static void tick(struct net *net)
 	EACH_HOST (from)
 		maintain(net, from);
 	net->wants_clocks = false;
-	if (net->book.changed && sim.now >= net->save_due) {
+	if (net->book.changed &&
+	    (net->book.is_urgent || sim.now >= net->save_due)) {
 		net->save_due = sim.now + SAVE_INTERVAL;
 		admission_save(net);
 	}

@@ -294,18 +294,24 @@ void operator_copy_directory(struct host *h)
 	copy_tree(add_saved(copies, h, "copy")->path, h->name);
 }
 
-bool operator_return_to_copy(struct host *h)
+void operator_start_from_copy(struct host *h)
 {
 	const struct saved *copy = any_saved(copies, h);
 
-	if (!copy)
-		return false;
-	MUST(rename(host_path(h, "keys/sign.log"), "sign.log"));
+	MUST(!copy);
 	operator_replace_machine(h);
 	sim_log("return to %s", copy->path);
 	copy_tree(h->name, copy->path);
-	MUST(rename("sign.log", host_path(h, "keys/sign.log")));
 	host_set_bootstrap(h, copy->bootstrap);
+}
+
+bool operator_return_to_copy(struct host *h)
+{
+	if (copies[h - hosts].count == 0)
+		return false;
+	MUST(rename(host_path(h, "keys/sign.log"), "sign.log"));
+	operator_start_from_copy(h);
+	MUST(rename("sign.log", host_path(h, "keys/sign.log")));
 	return true;
 }
 

@@ -110,6 +110,8 @@ void wrap_ledger_block_end(struct ledger *l, struct ledger_update *up,
 	uint64_t height;
 
 	real_ledger_block_end(l, up, sink);
+	if (sim.host->is_forking)
+		return;
 	height = up->block.height;
 	if (height > oracle.height)
 		record_block(l, up);
@@ -138,6 +140,8 @@ bool wrap_ledger_checkpoint(struct ledger *l, struct checkpoint *out)
 
 	if (!real_ledger_checkpoint(l, out))
 		return false;
+	if (sim.host && sim.host->is_forking)
+		return true;
 	checkpoint_digest(&digest, &world.genesis_hash, out);
 	if (hash_is_zero(&blocks[out->height].checkpoint))
 		blocks[out->height].checkpoint = digest;
@@ -218,7 +222,7 @@ void oracle_on_message(uint8_t kind, struct bytes body)
 	struct reader r;
 
 	/* A node that is starting has no peers yet. */
-	if (sim.host->is_byzantine || !sim.host->node)
+	if (sim.host->is_byzantine || sim.host->is_forking || !sim.host->node)
 		return;
 	reader_init(&r, body.data, body.size);
 	if (kind == WIRE_PROPOSAL) {

@@ -6,6 +6,7 @@
 #include "governance/bridge/chain_postponing.h"
 #include "node/api/backend.h"
 #include "node/api/health.h"
+#include "node/epoch/later_epoch.h"
 #include "node/monitor/assessment.h"
 #include "node/state.h"
 #include "storage/store_tail.h"
@@ -106,6 +107,22 @@ bool wrap_postponed_batch_replace(struct governance *g,
 
 	b->b.settled.outcome = outcome;
 	return is_replaced;
+}
+
+WRAP(sign_pause_begin);
+void wrap_sign_pause_begin(struct node *n)
+{
+	if (planted != PLANTED_SIGNS_ON_OLD_DATA)
+		real_sign_pause_begin(n);
+}
+
+/* The remembered validators, which admission.c drops, are the second remedy. */
+WRAP(later_epoch_take);
+bool wrap_later_epoch_take(struct node *n, struct bytes proofs)
+{
+	return (planted != PLANTED_ADMITS_BY_OLD_DATA ||
+		epoch_is_own_quorum(n, &n->voters)) &&
+	       real_later_epoch_take(n, proofs);
 }
 
 WRAP(health_is_ready);

@@ -18,6 +18,8 @@
 	X(EXECUTED_PAYMENT_REPLACED, "executed-payment-replaced")              \
 	X(ALWAYS_READY, "always-ready")                                        \
 	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \
+	X(SIGNS_ON_OLD_DATA, "signs-on-old-data")                              \
+	X(ADMITS_BY_OLD_DATA, "admits-by-old-data")                            \
 	X(SEEDS_KEPT, "seeds-kept")
 
 enum planted {

@@ -1,23 +1,31 @@
-/* Recoveries in a network that has grown from one validator to four. */
+/* Recoveries in a network that has grown from its founders to four validators.
+ */
+#include "node/api/receipts.h"
+#include "node/epoch/later_epoch.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
 
+#include <stdlib.h>
+
 #define FOUNDER (&hosts[3])
 
-/* The founder has a backup and a copy from before the growth. */
-static void grow(bool is_private)
+/* Each founder has a backup and a copy from before the growth. */
+static void grow(unsigned founders, bool is_private)
 {
-	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, 3, 1);
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - founders,
+			    founders);
 	world_set("epoch.length_ms", 24 * HOUR / MS);
 	growth_plan();
 	if (is_private)
 		world_make_private();
 	world_found();
 	EXPECT(liveness_check_finality());
-	host_stop(FOUNDER);
-	EXPECT(operator_back_up(FOUNDER));
-	operator_copy_directory(FOUNDER);
-	host_start(FOUNDER);
+	for (struct host *h = FOUNDER + 1 - founders; h <= FOUNDER; h++) {
+		host_stop(h);
+		EXPECT(operator_back_up(h));
+		operator_copy_directory(h);
+		host_start(h);
+	}
 	growth_join(FOUNDER);
 	EXPECT(liveness_check_finality());
 	for (unsigned i = FOUNDERS; i < NODES; i++)
@@ -29,7 +37,7 @@ static void grow(bool is_private)
 
 DIRECTED_TEST(grown_private_network_outlives_its_founder)
 {
-	grow(true);
+	grow(1, true);
 	host_kill(FOUNDER);
 	for (struct host *h = hosts; h < FOUNDER; h++)
 		restart(h);
@@ -72,4 +80,275 @@ DIRECTED_TEST(recovered_history_stays_known_after_a_missed_epoch)
 	recover_sign_log(FOUNDER);
 	leave(&hosts[FOUNDERS]);
 	expect_quorum_with(FOUNDER);
+}
+
+/* --- Old data --- */
+
+/* `init` and `key recover-sign-log` on a new machine. */
+static void init_founder_again(bool confirms)
+{
+	host_kill(FOUNDER);
+	operator_replace_machine(FOUNDER);
+	world_install(FOUNDER);
+	operator_replace_sign_log(FOUNDER, confirms);
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+}
+
+static void expect_founder_validates(void)
+{
+	network_heal();
+	EXPECT(liveness_check_finality());
+	liveness_check_signing();
+	expect_quorum_with(FOUNDER);
+}
+
+static void expect_founder_waits(void)
+{
+	task_sleep(40 * SECOND);
+	EXPECT(commit_final_height(FOUNDER->node) == 0);
+	EXPECT(!reports_health_row(FOUNDER, "signing").ok);
+}
+
+DIRECTED_TEST(private_node_without_database_needs_no_founder)
+{
+	grow(1, true);
+	host_kill(FOUNDER);
+	host_kill(&hosts[2]);
+	operator_remove_database(&hosts[2]);
+	host_start(&hosts[2]);
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(reachable_founder_ignores_a_false_confirmation)
+{
+	grow(1, true);
+	init_founder_again(true);
+	expect_founder_validates();
+}
+
+DIRECTED_TEST(unreachable_founder_waits_for_a_confirmation)
+{
+	grow(1, false);
+	network_isolate(FOUNDER);
+	init_founder_again(false);
+	expect_founder_waits();
+	expect_founder_validates();
+}
+
+DIRECTED_TEST(founder_returns_from_an_unmodified_old_copy)
+{
+	grow(1, true);
+	host_kill(FOUNDER);
+	task_sleep(MINUTE);
+	operator_start_from_copy(FOUNDER);
+	host_start(FOUNDER);
+	expect_founder_validates();
+}
+
+DIRECTED_TEST(two_founders_return_from_backups_before_the_growth)
+{
+	grow(2, true);
+	for (struct host *h = FOUNDER - 1; h <= FOUNDER; h++) {
+		host_kill(h);
+		EXPECT(operator_restore_machine(h));
+		operator_replace_sign_log(h, true);
+		host_start(h);
+	}
+	expect_founder_validates();
+}
+
+/* --- Epoch proofs --- */
+
+/* The message that proves the node's epoch 1; valid until the next call. */
+static struct writer first_proof(struct host *h)
+{
+	static uint8_t message[4096];
+	struct admin_bytes proof;
+	struct writer w;
+
+	EXPECT(host_enter(h));
+	MUST(backend_epoch_proof(h->node, 1, &proof));
+	host_leave();
+	writer_init(&w, message, sizeof(message));
+	write_blob(&w, proof.data, proof.size);
+	free(proof.data);
+	EXPECT(!w.bad);
+	return w;
+}
+
+/* A stranger delivers it, because the node's other links may be blocked. */
+static void deliver(const struct host *h, const uint8_t *message, size_t size)
+{
+	network_send_proof(&hosts[NODES], h, (struct bytes){message, size});
+	task_sleep(10 * MS);
+}
+
+static void cut_off(const struct host *h)
+{
+	EACH_NODE (other)
+		network_block(h, other);
+}
+
+DIRECTED_TEST(only_an_intact_epoch_proof_counts)
+{
+	grow(1, true);
+	cut_off(FOUNDER);
+	init_founder_again(false);
+
+	const struct writer proof = first_proof(hosts);
+
+	for (size_t i = 0; i < proof.size; i++) {
+		deliver(FOUNDER, proof.data, i);
+		proof.data[i] ^= 1;
+		deliver(FOUNDER, proof.data, proof.size);
+		deliver(hosts, proof.data, proof.size);
+		proof.data[i] ^= 1;
+		REQUIRE(!later_epoch_is_proven(FOUNDER->node) &&
+				!later_epoch_is_proven(hosts->node),
+			"agreement: byte %zu of an epoch proof is not verified",
+			i);
+	}
+	deliver(FOUNDER, proof.data, proof.size);
+	EXPECT(later_epoch_is_proven(FOUNDER->node));
+}
+
+DIRECTED_TEST(an_epoch_proof_survives_a_power_loss)
+{
+	grow(1, true);
+	cut_off(FOUNDER);
+	init_founder_again(true);
+
+	const struct writer proof = first_proof(hosts);
+
+	deliver(FOUNDER, proof.data, proof.size);
+	host_cut_power(FOUNDER);
+	host_start(FOUNDER);
+	expect_founder_waits();
+	expect_founder_validates();
+}
+
+static bool leaves_only_blocks(const struct host *from, const struct host *to,
+			       uint8_t kind)
+{
+	return to == FOUNDER && kind != WIRE_PROPOSAL && kind != WIRE_BATCH;
+}
+
+DIRECTED_TEST(an_epoch_proof_finalises_the_last_block)
+{
+	plan_with(PROTOCOL_VERSION, FOUNDERS + 1);
+	start();
+	network.drops = leaves_only_blocks;
+	leave(&hosts[FOUNDERS]);
+	task_sleep(SECOND);
+	cut_off(FOUNDER);
+	EXPECT(FOUNDER->node->voters.epoch == 0);
+
+	const struct writer proof = first_proof(hosts);
+
+	deliver(FOUNDER, proof.data, proof.size);
+	EXPECT(AWAIT(FOUNDER->node->voters.epoch == 1, 10 * SECOND));
+}
+
+/* --- A false confirmation on an unreachable node --- */
+
+static void fork_founder(bool is_private)
+{
+	grow(1, is_private);
+	cut_off(FOUNDER);
+	FOUNDER->is_forking = true;
+	init_founder_again(true);
+	EXPECT(AWAIT(commit_final_height(FOUNDER->node) > 1, MINUTE));
+}
+
+static void expect_fork_ends(void)
+{
+	network_heal();
+	EXPECT(AWAIT(FOUNDER->exit_error == ERR_OTHER_HISTORY, 10 * SECOND));
+	cut_off(FOUNDER);
+	EXPECT(!AWAIT(FOUNDER->node, 10 * SECOND));
+	host_kill(FOUNDER);
+	EXPECT(liveness_check_finality());
+
+	FOUNDER->is_forking = false;
+	operator_replace_machine(FOUNDER);
+	world_install(FOUNDER);
+	operator_join(FOUNDER, host_bit(hosts), false);
+	operator_replace_sign_log(FOUNDER, true);
+	host_start(FOUNDER);
+	expect_founder_validates();
+}
+
+static void change_validators_of_fork(void)
+{
+	const struct action action = {
+		.kind = ACTION_VALIDATORS,
+		.validators = {.key = *host_key(FOUNDER), .weight = 2}};
+	const struct payload motion = {
+		.kind = PAYLOAD_SUBMIT,
+		.submit = {.type = TYPE_CONSTITUTIONAL,
+			   .title = {(const uint8_t *)"Weight", 6},
+			   .actions = {&action, 1}},
+	};
+	const struct ballot ballot = {1, CHOICE_FOR};
+	const struct payload vote = {.kind = PAYLOAD_VOTE,
+				     .vote = {&ballot, 1}};
+
+	clients_send(FOUNDER, world.probe_key, &motion, ADMIN_WAIT_FINALIZED,
+		     HOUR);
+	task_sleep(2 * SECOND);
+	clients_send(FOUNDER, world.probe_key, &vote, ADMIN_WAIT_FINALIZED,
+		     HOUR);
+	EXPECT(AWAIT(FOUNDER->node->voters.epoch == 1, MINUTE));
+	task_sleep(SECOND);
+}
+
+DIRECTED_TEST(private_fork_stops_on_proof)
+{
+	fork_founder(true);
+	expect_fork_ends();
+}
+
+DIRECTED_TEST(private_fork_with_its_own_epoch_stops_on_proof)
+{
+	fork_founder(true);
+	change_validators_of_fork();
+	expect_fork_ends();
+}
+
+DIRECTED_TEST(public_fork_stops_on_proof)
+{
+	fork_founder(false);
+	expect_fork_ends();
+}
+
+DIRECTED_TEST(public_fork_with_its_own_epoch_stops_on_proof)
+{
+	fork_founder(false);
+	change_validators_of_fork();
+	expect_fork_ends();
+}
+
+DIRECTED_TEST(longer_public_fork_stops_on_proof)
+{
+	fork_founder(false);
+	change_validators_of_fork();
+	while (commit_final_height(FOUNDER->node) < oracle.height + 8) {
+		clients_probe(FOUNDER);
+		task_sleep(200 * MS);
+	}
+	expect_fork_ends();
+}
+
+DIRECTED_TEST(a_founders_other_epoch_does_not_stop_the_network)
+{
+	fork_founder(true);
+	change_validators_of_fork();
+
+	const struct writer proof = first_proof(FOUNDER);
+
+	host_kill(FOUNDER);
+	for (struct host *h = hosts; h < FOUNDER; h++)
+		deliver(h, proof.data, proof.size);
+	EXPECT(liveness_check_finality());
 }
