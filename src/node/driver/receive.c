@@ -610,6 +610,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 	peer_reports_on_peer_up(n, peer);
 	sync_on_peer_up(n);
 	epoch_on_peer_up(n);
+	proof_exchange_on_peer_up(n, peer);
 	sync_tell_peer(n, peer);
 	evidence_tell(n, peer);
 	tx_relay_on_peer_up(n, peer);

@@ -41,6 +41,14 @@ static bool is_ordinary_transition(const struct node *n,
 	       tip->height <= height + TRANSITION_BLOCKS;
 }
 
+/* A second history can be longer than the first, so no TIP need reveal it. */
+void proof_exchange_on_peer_up(struct node *n, const struct public_key *peer)
+{
+	if (n->voters.epoch > 0 && epoch_is_own_quorum(n, &n->voters) &&
+	    net_peer_first(n->net, peer) > 0)
+		request(n, peer, 1);
+}
+
 void proof_exchange_on_tip(struct node *n, const struct public_key *peer,
 			   const struct wire_tip *tip)
 {

@@ -10,6 +10,7 @@
 
 struct node;
 
+void proof_exchange_on_peer_up(struct node *n, const struct public_key *peer);
 void proof_exchange_on_tip(struct node *n, const struct public_key *peer,
 			   const struct wire_tip *tip);
 /* Call with every SNAPSHOT message. */
