@@ -71,6 +71,9 @@ struct consensus_config {
 	bool recalls;
 	/* It is one: the instance before found that. Only with `recalls`. */
 	bool log_is_old;
+	/* The epoch began after this process started, so a lost log had no
+	 * record of it. */
+	bool is_new_epoch;
 
 	/* Records the sign log holds already: positions count from here. */
 	uint64_t log_position;

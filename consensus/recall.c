@@ -51,6 +51,12 @@ void recall_missing(const struct consensus *c, struct voter_set *who)
 	}
 }
 
+static void sign_from(struct consensus *c, uint64_t view)
+{
+	c->from_view = view;
+	record_from(c, view);
+}
+
 void recall_begin(struct consensus *c)
 {
 	if (!c->config.recalls || c->config.me == CONSENSUS_OBSERVER)
@@ -60,6 +66,8 @@ void recall_begin(struct consensus *c)
 	c->recall.root_view = c->root.view;
 	if (c->config.log_is_old)
 		recall_found(c);
+	if (c->config.is_new_epoch && c->from_view == UINT64_MAX)
+		sign_from(c, c->view);
 }
 
 /* A validator that is a quorum alone has completed its recovery without any
@@ -155,12 +163,6 @@ static uint64_t others_due(const struct consensus *c)
 			return c->recall.up_ms + 2 * c->config.delta_ms;
 	}
 	return 0;
-}
-
-static void sign_from(struct consensus *c, uint64_t view)
-{
-	c->from_view = view;
-	record_from(c, view);
 }
 
 /* Decide whether enough validators have responded.

@@ -82,6 +82,20 @@ DIRECTED_TEST(recovered_history_stays_known_after_a_missed_epoch)
 	expect_quorum_with(FOUNDER);
 }
 
+DIRECTED_TEST(observer_with_a_lost_sign_log_is_elected_without_a_halt)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, 1, FOUNDERS);
+	growth_plan();
+	start();
+	recover_sign_log(hosts);
+	expect_quorum_with(hosts);
+	growth_elect(0);
+	growth_await_validators();
+	EXPECT(liveness_check_finality());
+	restart(hosts);
+	EXPECT(liveness_check_finality());
+}
+
 /* --- Old data --- */
 
 /* `init` and `key recover-sign-log` on a new machine. */

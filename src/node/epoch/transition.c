@@ -193,6 +193,7 @@ void transition_if_due(struct node *n)
 	drive_configure(n, &c);
 	consensus_config_next(&c, n->consensus);
 	c.recalls = c.recalls || observed;
+	c.is_new_epoch = observed && own_txs_precede(n->own_txs, c.root.height);
 	drive_on_epoch(n, &old);
 	forget_indexes(n);
 	sign_recovery_turn(n, &old);

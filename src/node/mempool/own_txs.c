@@ -42,6 +42,7 @@ struct own_txs {
 	struct item *items;
 	size_t count, room;
 	uint64_t tickets;
+	uint64_t first_height; /* of a finalised transaction; 0: none */
 	/* The body with the latest ticket, in `arena`, until it is signed. */
 	struct bytes unsigned_body;
 };
@@ -316,10 +317,17 @@ void own_txs_answer(struct own_txs *o, const struct txpool_outcome *outcome,
 	}
 	if (!item)
 		return;
+	if (!e && o->first_height == 0)
+		o->first_height = outcome->height;
 	item->ticket = 0;
 	/* Said before, or nobody needs to hear it any more. */
 	item->said = e == ERR_OK || e == ERR_CHAIN_SETTLED;
 	if (!item->said)
 		refused(item, outcome, e);
 	o->config.decided(o->config.context);
+}
+
+bool own_txs_precede(const struct own_txs *o, uint64_t height)
+{
+	return o->first_height > 0 && o->first_height <= height;
 }

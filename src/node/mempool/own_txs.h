@@ -47,6 +47,10 @@ enum err own_txs_problem(const struct own_txs *o,
 /* The number of submitted transactions of that kind without an outcome. */
 size_t own_txs_pending(const struct own_txs *o, enum payload_kind kind);
 
+/* Whether a block up to `height` has a transaction that this process signed.
+ * Later blocks are then younger than the process. */
+bool own_txs_precede(const struct own_txs *o, uint64_t height);
+
 /* Submit the transaction that waits for its signature, if that is ready. */
 void own_txs_on_signature(struct own_txs *o);
 
