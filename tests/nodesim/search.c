@@ -166,7 +166,9 @@ static void check_recovery(struct host *unreliable)
 		sim_one_in(3) ? &hosts[ARCHIVES + sim_below(NODES - ARCHIVES)]
 			      : unreliable;
 
-	recovery_check(h, sim_one_in(4) ? &hosts[sim_below(NODES)] : sponsor);
+	recovery_check(h, h == sponsor || sim_one_in(4)
+				  ? &hosts[sim_below(NODES)]
+				  : sponsor);
 }
 
 static void found_and_grow(struct host *unreliable)
@@ -183,7 +185,7 @@ static void found_and_grow(struct host *unreliable)
 	if (sim_one_in(2))
 		back_up(unreliable);
 	elect_validators();
-	if (sim_one_in(2))
+	if (world.is_private || sim_one_in(2))
 		check_recovery(unreliable);
 	/* These losses are repaired, and excuse no later failure. */
 	EACH_NODE (h)
