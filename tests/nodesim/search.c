@@ -185,6 +185,8 @@ static void found_and_grow(struct host *unreliable)
 	if (sim_one_in(2))
 		back_up(unreliable);
 	elect_validators();
+	/* Until then, a founder may have the only copy of a certificate. */
+	liveness_check_checkpoints();
 	if (world.is_private || sim_one_in(2))
 		check_recovery(unreliable);
 	/* These losses are repaired, and excuse no later failure. */
