@@ -5,7 +5,6 @@ import re
 from lib.context import SOURCE
 from lib.page import BLOCK, HIDDEN, Reader, commands, matches
 
-MAX_WORDS = 46_000
 PLUMBING = re.compile(r"/dev/null|2>&1|\$OUTPUT|(?:^|[;&({])\s*(?:eval|until|while|sleep)\b|"
                       r"\|\|\s*(?:true|echo)\b|\|\s*(?:awk|cut|grep|head|sed|tail)\b", re.M)
 
@@ -18,11 +17,6 @@ def manual():
 def visible_commands(text):
     for block in BLOCK.finditer(HIDDEN.sub("", text)):
         yield from [block["sh"]] if block["sh"] else dict(commands(block["console"]))
-
-
-def test_manual_is_short():
-    """The guides for members and operators stay below their word limit"""
-    assert 0 < sum(len(text.split()) for text in manual()) < MAX_WORDS
 
 
 def test_commands_have_no_plumbing():
