@@ -36,8 +36,6 @@ libcli_a_SOURCES = \
 	src/cli/core/commands.c src/cli/core/commands.h \
 	src/cli/core/choices.c src/cli/core/choices.h \
 	src/cli/core/columns.c src/cli/core/columns.h \
-	src/cli/core/fixed_columns.c src/cli/core/fixed_columns.h \
-	src/cli/core/layouts.c src/cli/core/layouts.h \
 	src/cli/core/csv.c src/cli/core/csv.h \
 	src/cli/core/date.c src/cli/core/date.h \
 	src/cli/core/emit.c \

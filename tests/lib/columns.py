@@ -1,6 +1,6 @@
 """The order of the CSV and TSV columns of each list, on the data of recorded networks.
 
-Up to release 0.3.0, optional and nested columns depended on the data, so several lists appear more than once."""
+Optional and nested columns depend on the data, so several lists appear more than once."""
 
 import subprocess
 import time
@@ -33,12 +33,6 @@ PROXY_LISTS = ["delegates", "voter agenda ben", "voter agenda dev", "delegate li
                "vote list 1", "voter ballots dev"]
 # In TSV, these commands print no header.
 CSV_ONLY = ("health", "watch")
-# In these releases, the position of each of these columns depended on the data, and so did the
-# positions of the columns after it.
-VARYING_RELEASES = ("f7d55c8", "6d9c567")
-VARYING = {"vote list": ["counted"], "voter ballots": ["election", "election.method"],
-           "voter agenda": ["ballot.stake", "lent.1.stake"], "delegates": ["castable"],
-           "election show": ["state"]}
 
 
 def proxy_network(context):
@@ -109,27 +103,6 @@ def check(network, record, build, release="*"):
     assert headers
     prepare(network, record)
     await_order(network, build, headers)
-    if build == network.build:
-        check_fixed(network, record)
-
-
-def keeps_positions(form, command, released, current):
-    old, new = released.split(","), current.split(",")
-    may_vary = any(f"\t{form}\t{command}\t{released}\n" in (RECORDS / each / FILE).read_text("utf-8")
-                   for each in VARYING_RELEASES)
-    varying = VARYING.get(" ".join(command.split()[:2]), []) if may_vary else []
-    fixed = min((old.index(name) for name in varying if name in old), default=len(old))
-    return new[:fixed] == old[:fixed] and set(old) <= set(new)
-
-
-def check_fixed(network, record):
-    """The arguments of a list select its rows, and do not change its header."""
-    commands = PROXY_LISTS if record == PROXIES else NETWORKS[record]
-    for name in ("proposal list", "delegate list", "members list", *VARYING):
-        for form in SEPARATORS:
-            headers = {header(network, network.build, form, command)
-                       for command in commands if command.startswith(name)}
-            assert len(headers - {""}) <= 1, headers
 
 
 def await_order(network, build, headers):
@@ -140,7 +113,7 @@ def await_order(network, build, headers):
         for case in pending.copy():
             form, command, released = case
             current = header(network, build, form, command)
-            if keeps_positions(form, command, released, current):
+            if f"{current},".startswith(f"{released},"):
                 pending.remove(case)
             else:
                 moved.append(f"\n{command} -o {form}\n  was {released}\n  is  {current}")

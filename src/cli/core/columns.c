@@ -2,7 +2,6 @@
 
 #include "admin/proven/placeholder.h"
 #include "base/nearest.h"
-#include "cli/core/layouts.h"
 #include "cli/core/output.h"
 
 #include <stdio.h>
@@ -11,11 +10,53 @@
 #define NAME_BYTES	    256
 #define SUGGESTION_DISTANCE 4U
 
+/* Scripts count columns, so these follow all others, even optional and nested
+ * ones. Append a new column here if tests/compat finds that it shifts another.
+ */
+static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
+					   "castable",
+					   "castable_min",
+					   "represented",
+					   "gateway_age_ms",
+					   "excess_backing",
+					   "stake_maturing",
+					   "module_disabled",
+					   "retired_module",
+					   "retired_safe",
+					   "key_changes",
+					   "cause",
+					   "spent_transactions",
+					   "spent_gas",
+					   "spent_wei",
+					   "spent_period_ms",
+					   "endpoint_warning",
+					   "partly_paid",
+					   "operator_admitted",
+					   "privacy",
+					   "spoiled",
+					   "proxy",
+					   "proxy_name",
+					   "power_unknown",
+					   NULL};
+
+/* The commands that print a list, besides those that have `list.rows`. */
+static const enum cli_command_id OTHER_LISTS[] = {
+	CLI_CHAIN_DOCTOR,  CLI_CHAIN_SIGNERS,  CLI_CHAIN_STATUS,
+	CLI_CONFIG_SHOW,   CLI_COUNT,	       CLI_DOCTOR,
+	CLI_ELECTION_SHOW, CLI_KEY_LIST,       CLI_MONITOR_ALERTS,
+	CLI_PARAMS,	   CLI_TESTNET_STATUS, CLI_VALIDATORS,
+};
+
 static bool prints_list(const struct cli *cli)
 {
 	if (cli->command == CLI_HEALTH || cli->command == CLI_WATCH)
 		return cli->format == FORMAT_CSV;
-	return list_layout_of(cli) || cli_command(cli->command)->list.rows;
+	for (size_t i = 0; i < sizeof(OTHER_LISTS) / sizeof(OTHER_LISTS[0]);
+	     i++) {
+		if (OTHER_LISTS[i] == cli->command)
+			return true;
+	}
+	return cli_command(cli->command)->list.rows != NULL;
 }
 
 /* The names in `list`, as keys. NULL if one is empty, repeated or invalid. */
@@ -176,6 +217,10 @@ int columns_arrange(const struct cli *cli, json_t *columns)
 	int failed = CLI_EXIT_OK;
 	json_t *names, *unused;
 
+	for (const char *const *last = LAST_COLUMNS; *last; last++) {
+		if (json_object_del(columns, *last) == 0)
+			json_put(columns, *last, json_null());
+	}
 	if (!list)
 		return CLI_EXIT_OK;
 	names = parse_names(list);

@@ -1,4 +1,5 @@
-/* The selection of the columns of CSV and TSV lists (--columns). */
+/* The selection of the columns of CSV and TSV lists (--columns), and the
+ * position of columns that are newer than a release. */
 #ifndef BCAI_CLI_CORE_COLUMNS_H
 #define BCAI_CLI_CORE_COLUMNS_H
 

@@ -1,12 +1,12 @@
 #include "cli/core/csv.h"
 
+#include "admin/proven/placeholder.h"
 #include "admin/schema/results.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/numeral.h"
 #include "base/sheet.h"
 #include "cli/core/columns.h"
-#include "cli/core/fixed_columns.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
@@ -51,6 +51,15 @@ static bool is(const char *path, const char *member)
 		path++;
 	}
 	return true;
+}
+
+/* Whether any part of the path is `member`. */
+static bool is_within(const char *path, const char *member)
+{
+	const char *at = strstr(path, member);
+
+	return at && (at == path || at[-1] == '.') &&
+	       strchr(".", at[strlen(member)]);
 }
 
 /* --- Cells, without their quotes --- */
@@ -361,6 +370,57 @@ static json_t *row_of(struct cli *cli, const json_t *value)
 	return row_with(cli, NULL, value);
 }
 
+/* --- The header of an empty list --- */
+
+/* Build a row of nulls from the fields below `prefix` that every row has. */
+static json_t *blank_row(const struct rpc_field *f, const char *prefix)
+{
+	json_t *row = json_object();
+
+	for (; f->name; f++) {
+		const struct rpc_field *inner =
+			strchr(f->type, ' ') ? NULL
+					     : rpc_object_fields(f->type);
+		char member[PATH_BYTES];
+		const char *rest;
+
+		if (strncmp(f->name, prefix, strlen(prefix)) != 0)
+			continue;
+		rest = f->name + strlen(prefix);
+		rest += *rest == '.';
+		if (strstr(f->type, "absent") || strstr(f->type, "object") ||
+		    strchr(rest, '{') || strstr(rest, "[]."))
+			continue;
+		snprintf(member, sizeof(member), "%.*s",
+			 (int)strcspn(rest, "["), rest);
+		if (member[0])
+			json_put(row, member,
+				 inner ? blank_row(inner, "") : json_null());
+		else if (inner)
+			json_object_update_new(row, blank_row(inner, ""));
+	}
+	return row;
+}
+
+/* Derive the columns from the result schema of the command's RPC method. */
+static json_t *columns_without_rows(struct cli *cli)
+{
+	const struct cli_command *c = cli_command(cli->command);
+	json_t *blank, *columns;
+
+	if (!c->list.rows)
+		return json_object();
+	blank = blank_row(rpc_method(c->list.method)->result, c->list.rows);
+	/* The schema has these as optional, but the command requests them. */
+	if (cli->command == CLI_DELEGATES) {
+		json_put(blank, "castable", json_null());
+		json_put(blank, "castable_min", json_null());
+	}
+	columns = row_of(cli, blank);
+	json_decref(blank);
+	return columns;
+}
+
 /* --- Printing --- */
 
 /* Quote a cell that contains any common separator, because the importing
@@ -404,17 +464,42 @@ static void drop_stake_of_heads(struct cli *cli, json_t *columns)
 	}
 }
 
+void csv_move_elections_last(json_t *columns)
+{
+	json_t *before = json_copy(columns), *unused;
+	const char *header;
+
+	json_object_foreach (before, header, unused) {
+		if (is_within(header, "election") ||
+		    is_within(header, "candidacy") || is(header, "marks") ||
+		    strcmp(header, "counted") == 0) {
+			json_object_del(columns, header);
+			json_put(columns, header, json_null());
+		}
+	}
+	json_decref(before);
+}
+
+/* Placeholders come last, so that they shift no column. */
 static json_t *columns_of(struct cli *cli, const json_t *list)
 {
 	json_t *columns = json_object(), *item;
-	json_t *blank = fixed_columns_blank_row(cli);
 	size_t i;
 
-	json_array_foreach (list, i, item)
-		json_object_update_missing_new(columns, row_of(cli, item));
-	fixed_columns_apply(cli, columns, row_of(cli, blank));
-	json_decref(blank);
+	json_array_foreach (list, i, item) {
+		if (!is_placeholder(item))
+			json_object_update_missing_new(columns,
+						       row_of(cli, item));
+	}
+	if (json_object_size(columns) == 0)
+		json_object_update_new(columns, columns_without_rows(cli));
+	json_array_foreach (list, i, item) {
+		if (is_placeholder(item))
+			json_object_update_missing_new(columns,
+						       row_of(cli, item));
+	}
 	drop_stake_of_heads(cli, columns);
+	csv_move_elections_last(columns);
 	return columns;
 }
 

@@ -23,4 +23,8 @@ void csv_print_event(struct cli *cli, const json_t *event);
  * spreadsheets will treat as text. */
 void csv_write_texts(const struct cli *cli, FILE *out, const json_t *rows);
 
+/* Reorder the keys of `columns`, so that an election in a list does not shift
+ * the columns that scripts count. */
+void csv_move_elections_last(json_t *columns);
+
 #endif

@@ -5,7 +5,6 @@
 #include "cli/core/advice.h"
 #include "cli/core/columns.h"
 #include "cli/core/csv.h"
-#include "cli/core/fixed_columns.h"
 #include "cli/core/names.h"
 #include "cli/core/newer.h"
 #include "cli/core/protected_files.h"
@@ -87,7 +86,7 @@ static void print_row(const json_t *row, const json_t *columns)
 	putchar('\n');
 }
 
-/* In a list without a layout, members' names follow the other columns. */
+/* Scripts count columns, so members' names stand behind all others. */
 static void move_names_last(json_t *columns)
 {
 	json_t *before = json_copy(columns), *value;
@@ -100,6 +99,9 @@ static void move_names_last(json_t *columns)
 			json_put(columns, beside, json_null());
 	}
 	json_decref(before);
+	/* This column of `vote list` is newer than the names. */
+	if (json_object_del(columns, "delegated") == 0)
+		json_put(columns, "delegated", json_null());
 }
 
 /* A header with the members of all rows, and the rows. */
@@ -109,10 +111,17 @@ static int print_rows(const struct cli *cli, const json_t *list)
 	const char *name, *gap = "";
 	size_t i;
 
-	json_array_foreach (list, i, row)
-		json_object_update_missing(columns, row);
+	json_array_foreach (list, i, row) {
+		if (!is_placeholder(row))
+			json_object_update_missing(columns, row);
+	}
+	/* Placeholders come last, so that they shift no column. */
+	json_array_foreach (list, i, row) {
+		if (is_placeholder(row))
+			json_object_update_missing(columns, row);
+	}
 	move_names_last(columns);
-	fixed_columns_apply(cli, columns, fixed_columns_blank_row(cli));
+	csv_move_elections_last(columns);
 	if (columns_arrange(cli, columns)) {
 		json_decref(columns);
 		return CLI_EXIT_USAGE;

@@ -59,7 +59,7 @@ def test_spreadsheets_lists(context):
     expect("the tally", [fields["choices.for.voters"],
                          fields["approval.threshold_percent"]], ["2", "66.67"])
     first = printed(node, "tsv", "vote", "list", "1").split("\n")[1].split("\t")
-    expect("what scripts cut out of tsv", [first[1], first[9], first[11]],
+    expect("what scripts cut out of tsv", [first[1], first[9], first[-1]],
            ["for", REASON.replace("\n", "\\n"), "Zoë Müller"])
     watch = ["watch", "proposal", "--from", "1", "--count", "1"]
     [event] = rows_of(printed(node, "csv", *watch))

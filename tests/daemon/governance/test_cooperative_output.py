@@ -50,7 +50,7 @@ def test_minutes_include_proxies(context):
     expect("closed", exported(), [("ana", "1", ""), ("cho", "1", "1")])
     club.expect_text(["vote", "list", number], "VOTES  DELEGATED")
     header = printed(club.node, "tsv", "vote", "list", number).split("\n")[0]
-    expect("the released TSV columns", header.split("\t")[11:13], ["name", "delegated"])
+    expect("the released TSV columns", header.split("\t")[-2:], ["name", "delegated"])
 
 
 def test_proxies_are_verified(context):
