@@ -99,7 +99,7 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 		if (seen)
 			await checkHistory(access, seen);
 		else if (resumes)
-			seen = await latestBlock(access);
+			seen = await latestBlock(access).catch(() => undefined);
 		notify(() => onState?.(true));
 		for await (const { data, event, id, retry } of messages) {
 			expectData();
