@@ -75,10 +75,13 @@ void recall_begin(struct consensus *c)
 void recall_set_paused(struct consensus *c, bool is_paused)
 {
 	c->is_paused = is_paused;
-	if (is_paused && c->config.recalls &&
-	    c->config.me != CONSENSUS_OBSERVER &&
-	    own_weight(c) >= electorate_quorum(&c->voters))
-		c->recall.open = true;
+	if (!is_paused || !c->started || c->recall.open || !c->config.recalls ||
+	    c->config.me == CONSENSUS_OBSERVER ||
+	    own_weight(c) < electorate_quorum(&c->voters))
+		return;
+	c->recall.open = true;
+	if (c->from_view != 0)
+		recall_found(c);
 }
 
 /* A key signs in the next epoch only after the block that ends this epoch is

@@ -172,6 +172,43 @@ DIRECTED_TEST(two_founders_return_from_backups_before_the_growth)
 	expect_founder_validates();
 }
 
+static bool withholds_blocks(const struct host *from, const struct host *to,
+			     uint8_t kind)
+{
+	return kind == WIRE_SYNC_BLOCKS;
+}
+
+DIRECTED_TEST(only_validator_waits_for_the_blocks_of_a_peer_that_restarts)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	start();
+	finalise(FOUNDER, 3);
+	network.drops = withholds_blocks;
+	init_founder_again(true);
+	operator_add_peer(FOUNDER, hosts);
+	task_sleep(10 * SECOND);
+	network_isolate(FOUNDER);
+	expect_founder_waits();
+	network.drops = NULL;
+	network_heal();
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 2, 2);
+	start();
+	leave(FOUNDER - 1);
+	finalise(FOUNDER, 3);
+	network_isolate(FOUNDER);
+	init_founder_again(false);
+	expect_founder_waits();
+	network_heal();
+	task_sleep(MINUTE);
+	EXPECT(FOUNDER->node && FOUNDER->node->voters.count == 1);
+	EXPECT(FOUNDER->node->pause.reason == PAUSE_UNCONFIRMED);
+}
+
 /* --- Epoch proofs --- */
 
 /* The message that proves the node's epoch 1; valid until the next call. */

@@ -433,6 +433,7 @@ static void on_tip(struct node *n, const struct public_key *peer,
 		return;
 	}
 	proof_exchange_on_tip(n, peer, &m);
+	sign_pause_on_tip(n, peer, m.height);
 	history_on_tip(n, peer, &m);
 	sync_on_tip(n, peer, m.height);
 }

@@ -11,36 +11,34 @@
 #include <stdlib.h>
 
 /* Periods are counted in ticks of the event loop, so that a frozen process does
- * not use them up. The longer applies while no known peer has responded. */
+ * not use them up. The longer applies while no known peer has reported blocks.
+ */
 #define LISTEN_S       (NET_REDIAL_MAX_MS / 1000 + 2)
 #define LISTEN_KNOWN_S (LISTEN_S + 9)
 /* An intact sign log beside blocks of this age may be part of an old copy. */
 #define OLD_DATA_MS 60000u
 
-/* The peers that the operator has configured or added. */
-struct known_peers {
-	bool is_one_up, is_one_down, is_one_ahead;
-};
-
-static struct known_peers survey(const struct node *n)
+/* Known peers are those that the operator has configured or added. */
+static bool is_known_peer_down(const struct node *n)
 {
 	const size_t count = net_peers(n->net, NULL, 0);
 	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
-	struct known_peers known = {false, false, false};
+	bool is_down = false;
 
 	net_peers(n->net, all, count);
-	for (const struct net_peer_info *p = all; p < all + count; p++) {
-		const bool is_up = p->state == NET_PEER_UP;
-
-		if (!p->is_added)
-			continue;
-		known.is_one_up |= is_up;
-		known.is_one_down |= !is_up;
-		known.is_one_ahead |=
-			is_up && p->height > commit_final_height(n);
-	}
+	for (size_t i = 0; i < count; i++)
+		is_down |= all[i].is_added && all[i].state != NET_PEER_UP;
 	free(all);
-	return known;
+	return is_down;
+}
+
+/* The blocks still exist when the peer disconnects, so its height is kept. */
+void sign_pause_on_tip(struct node *n, const struct public_key *peer,
+		       uint64_t height)
+{
+	if (height > n->pause.peer_height &&
+	    net_peer_origin(n->net, peer) == NET_CONFIGURED)
+		n->pause.peer_height = height;
 }
 
 static bool is_history_unknown(const struct node *n)
@@ -55,25 +53,23 @@ static bool is_history_unknown(const struct node *n)
 static enum sign_pause_reason judge_own_quorum(struct node *n)
 {
 	struct sign_pause_state *s = &n->pause;
-	const struct known_peers known = survey(n);
 	const uint64_t height = commit_final_height(n);
 	bool misses_peers;
 
 	if (height > s->height && s->quiet_s >= LISTEN_S)
 		s->quiet_s = LISTEN_S - 2;
 	s->height = height;
-	s->has_met_peer |= known.is_one_up;
 	if (s->quiet_s < LISTEN_S)
 		return PAUSE_LISTENING;
 	if (!is_history_unknown(n))
 		return PAUSE_NONE;
-	if (known.is_one_ahead || sync_proven(n) > height)
+	if (s->peer_height > height || sync_proven(n) > height)
 		return PAUSE_PEER_AHEAD;
 	if (n->voters.count > 1)
 		return PAUSE_NONE;
 	if (!s->is_confirmed)
 		return PAUSE_UNCONFIRMED;
-	misses_peers = known.is_one_down && !s->has_met_peer;
+	misses_peers = s->peer_height == 0 && is_known_peer_down(n);
 	/* After `join` or a wipe, the blocks can only be on the peers. */
 	if (misses_peers && height == commit_base(n))
 		return PAUSE_NO_PEER;
@@ -117,18 +113,26 @@ void sign_pause_begin(struct node *n)
 		consensus_track_unknown(&is_unknown, n->signed_before.list[i]);
 	n->pause.is_confirmed =
 		sole_validator_is_confirmed(n->config->data_dir);
+	n->pause.has_confirmation_file = n->pause.is_confirmed;
 	if (is_unknown ||
 	    (epoch_is_own_quorum(n, &n->voters) && age_ms > OLD_DATA_MS))
+		set_reason(n, PAUSE_LISTENING);
+}
+
+void sign_pause_on_transition(struct node *n, bool log_is_old)
+{
+	if (epoch_is_own_quorum(n, &n->voters) &&
+	    (log_is_old || is_history_unknown(n)))
 		set_reason(n, PAUSE_LISTENING);
 }
 
 /* A confirmation is valid for one recovery, because the network may grow. */
 static void expire_confirmation(struct node *n)
 {
-	if (n->pause.is_confirmed && node_is_validator(n) &&
+	if (n->pause.has_confirmation_file && node_is_validator(n) &&
 	    !is_history_unknown(n) && !n->drive.writes &&
 	    sole_validator_confirm(n->config->data_dir, false, NULL) == ERR_OK)
-		n->pause.is_confirmed = false;
+		n->pause.has_confirmation_file = false;
 }
 
 void sign_pause_on_second(struct node *n)
@@ -159,8 +163,10 @@ bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 			"this node's data may be old, so it waits a few "
 			"seconds for peers that have a later validator set",
 		[PAUSE_PEER_AHEAD] =
-			"a peer has later blocks, which this node must fetch "
-			"before it signs; see bcai-gov peers",
+			"a peer has reported later blocks, which this node "
+			"must fetch "
+			"before it signs; see bcai-gov peers; if that peer is "
+			"lost permanently, restart this node",
 		[PAUSE_NO_PEER] =
 			"this node has no blocks, and reaches none of its "
 			"peers; connect one of them (see bcai-gov peers), or "

@@ -8,6 +8,7 @@
 #define BCAI_NODE_DRIVER_SIGN_PAUSE_H
 
 #include "base/error.h"
+#include "crypto/sign.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -27,11 +28,16 @@ struct sign_pause_state {
 	uint32_t quiet_s;  /* since the start, or since the last synced block */
 	uint64_t height;   /* at the start of that period */
 	bool is_confirmed; /* as the only validator, by the operator */
-	bool has_met_peer;
+	bool has_confirmation_file;
+	uint64_t peer_height; /* the highest that a known peer has reported */
 };
 
 /* Call before the first consensus event. */
 void sign_pause_begin(struct node *n);
+/* Call before the first event of a later epoch's consensus instance. */
+void sign_pause_on_transition(struct node *n, bool log_is_old);
+void sign_pause_on_tip(struct node *n, const struct public_key *peer,
+		       uint64_t height);
 void sign_pause_on_second(struct node *n);
 /* Whether consensus must not sign, which includes a proven later epoch. */
 bool sign_pause_is_active(const struct node *n);

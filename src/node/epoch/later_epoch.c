@@ -24,7 +24,9 @@ struct later_epoch {
 	uint64_t height; /* after which `latest` began; 0: nothing is proven */
 	struct writer stored; /* the verified proofs, as in PROOFS_FILE */
 	bool is_unsaved;
-	struct hash *abandoned; /* the last blocks of abandoned epochs */
+	/* The blocks in abandoned proofs. A proof stays valid without its first
+	 * headers, so each header counts. */
+	struct hash *abandoned;
 	size_t abandoned_count;
 	/* The proof that read_next() has parsed last. */
 	struct bytes proof;
@@ -276,10 +278,12 @@ static enum err load_abandoned(struct node *n, struct err_text *text)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
 	reader_init(&r, data, size);
 	while (read_next(n, &r)) {
-		l->abandoned =
-			mem_resize(l->abandoned, (l->abandoned_count + 1) *
-							 sizeof(*l->abandoned));
-		l->abandoned[l->abandoned_count++] = l->last_block;
+		l->abandoned = mem_resize(l->abandoned,
+					  (l->abandoned_count + l->seal.count) *
+						  sizeof(*l->abandoned));
+		for (uint32_t i = 0; i < l->seal.count; i++)
+			block_digest(&l->abandoned[l->abandoned_count++],
+				     &n->genesis_hash, &l->seal.headers[i]);
 	}
 	free(data);
 	return ERR_OK;

@@ -78,7 +78,7 @@ def expect_rejoined(net):
     wait_online(net.nodes)
     last.stop()
     net.propose(MEMBER, founder)
-    assert not second.cli("evidence", expect=0).data["evidence"]
+    assert second.cli("evidence", expect=0).data == []
 
 
 def fork(net):
