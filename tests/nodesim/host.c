@@ -32,7 +32,8 @@ const char *host_address(const struct host *h)
 	char key[2 * PUBLIC_KEY_BYTES + 1];
 
 	hex_encode(key, host_key(h)->b, PUBLIC_KEY_BYTES);
-	snprintf(address, sizeof(address), "%s@%s:%u", key, h->name, HOST_PORT);
+	snprintf(address, sizeof(address), "%s@%.16s:%u", key, h->name,
+		 HOST_PORT);
 	return address;
 }
 
