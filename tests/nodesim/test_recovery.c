@@ -403,3 +403,26 @@ DIRECTED_TEST(a_founders_other_epoch_does_not_stop_the_network)
 		deliver(h, proof.data, proof.size);
 	EXPECT(liveness_check_finality());
 }
+
+DIRECTED_TEST(node_with_a_proof_downloads_no_fork)
+{
+	struct host *const wiped = &hosts[2];
+
+	fork_founder(false);
+	change_validators_of_fork();
+	host_kill(wiped);
+	operator_remove_database(wiped);
+	cut_off(wiped);
+	host_start(wiped);
+	EXPECT(AWAIT(wiped->node, MINUTE));
+
+	const struct writer proof = first_proof(hosts);
+
+	deliver(wiped, proof.data, proof.size);
+	network_heal();
+	cut_off(&hosts[0]);
+	cut_off(&hosts[1]);
+	task_sleep(30 * SECOND);
+	EXPECT(net_peer_is_up(wiped->node->net, host_key(FOUNDER)));
+	EXPECT(commit_final_height(wiped->node) == 0);
+}

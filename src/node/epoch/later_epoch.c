@@ -104,6 +104,17 @@ static bool contradicts_own_blocks(const struct node *n)
 	       own->time_ms > end->time_ms;
 }
 
+bool later_epoch_excludes(struct node *n, const struct block_header *h)
+{
+	const struct block_header *end = &n->later->seal.headers[0];
+
+	if (!later_epoch_is_proven(n) || !read_stored(n, h->epoch + 1))
+		return false;
+	return h->height > end->height || h->time_ms > end->time_ms ||
+	       (block_seals(h) &&
+		!hash_equal(&h->set_change, &end->set_change));
+}
+
 static enum err check_own_blocks(struct node *n, struct err_text *text)
 {
 	const struct electorate *latest = later_epoch_validators(n);

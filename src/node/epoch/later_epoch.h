@@ -8,6 +8,7 @@
 #define BCAI_NODE_EPOCH_LATER_EPOCH_H
 
 #include "base/bytes.h"
+#include "consensus/block.h"
 #include "consensus/electorate.h"
 
 struct node;
@@ -20,6 +21,8 @@ void later_epoch_close(struct node *n);
 /* Verify an untrusted sequence of blobs, each with the proof of one epoch.
  * Returns true if it proves a further epoch. May stop the node. */
 bool later_epoch_take(struct node *n, struct bytes proofs);
+/* Whether the proven end of the node's epoch excludes this block. */
+bool later_epoch_excludes(struct node *n, const struct block_header *h);
 /* Call when the node has switched to its next validator set. */
 void later_epoch_on_transition(struct node *n);
 void later_epoch_on_second(struct node *n);

@@ -592,6 +592,10 @@ static enum err check_answer(struct node *n, struct import *im,
 {
 	enum err e = check_links(n, m, im->headers, im->digests, text);
 
+	if (e == ERR_OK && later_epoch_excludes(n, &im->headers[m->count - 1]))
+		return err_set(text, ERR_BAD_BLOCK,
+			       "the blocks conflict with the proven end of "
+			       "their consensus epoch");
 	/* More cannot be kept, nor stand there while a third is honest. */
 	if (e == ERR_OK && block_seals(&im->headers[m->count - 1]) &&
 	    m->header_count >= EPOCH_SEAL_HEADERS_MAX)
