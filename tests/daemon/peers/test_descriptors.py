@@ -1,7 +1,6 @@
 """Idle connections leave a node the file descriptors that it needs."""
 
 import contextlib
-import os
 import re
 import resource
 import socket
@@ -9,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 from lib.founders import free_ports
-from lib.network import wait_until
+from lib.network import Rpc, wait_until
 
 LIMIT, RESERVED = 256, 16
 VOTERS = [("proposer", 1000000, 10)]
@@ -52,6 +51,12 @@ def is_open(connection):
     return False
 
 
+def open_files(connection):
+    """Only root can list a node's descriptors in /proc."""
+    text = connection.call("node.metrics")["text"]
+    return int(re.search(r"(?m)^bcai_file_descriptors (\d+)", text)[1])
+
+
 def test_idle_connections_to_every_listener(context):
     """With all listeners full, the operator and a validator connect, and blocks are finalised."""
     net = context.network(validators=2, voters=VOTERS)
@@ -77,9 +82,10 @@ def test_reserved_descriptors(context):
     node = context.network(validators=1).nodes[0]
     restart_with_limit(node)
     with contextlib.ExitStack() as stack:
+        operator = stack.enter_context(Rpc(node.socket))
         for address in (node.socket, peer_port(node)):
             last = hold(stack, address, LIMIT)[-1]
             wait_until("the last is refused", 30, lambda last=last: not is_open(last))
         wait_until("the reserve is free", 30,
-                   lambda: len(os.listdir(f"/proc/{node.pid}/fd")) <= LIMIT - RESERVED)
+                   lambda: open_files(operator) <= LIMIT - RESERVED)
     assert "Too many open files" not in node.log()
