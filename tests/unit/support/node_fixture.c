@@ -38,7 +38,8 @@ static void write_genesis(struct scene *s, const uint64_t *weights,
 
 	genesis_init(g);
 	memcpy(g->chain_id, "scene", 6);
-	g->time_ms = s->time_ms = clock_wall_ms() - 60000;
+	/* With a genesis of over a minute ago, a sole validator would pause. */
+	g->time_ms = s->time_ms = clock_wall_ms() - 20000;
 	genesis_params_fast(g);
 	/* A checkpoint after each non-empty block. */
 	g->network.value[NETWORK_CHECKPOINT_BLOCKS] = 1;
