@@ -30,15 +30,22 @@ def plain(net, *words, code=0, terminal=False, environment=None):
     done = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=theirs,
                             stderr=subprocess.DEVNULL, env=environment)
     os.close(theirs)
+    text = drain_terminal(ours)
+    if done.wait(20) != code:
+        raise Failure(f"{words}: exit {done.returncode}")
+    return text
+
+
+def drain_terminal(terminal):
+    """Read a pseudo-terminal until its other side is closed, and close it. A single read can
+    miss output even after the writer has exited, because the kernel forwards it asynchronously."""
     text = b""
     while True:
         try:
-            text += os.read(ours, 4096)
+            text += os.read(terminal, 4096)
         except OSError:
             break
-    os.close(ours)
-    if done.wait(20) != code:
-        raise Failure(f"{words}: exit {done.returncode}")
+    os.close(terminal)
     return text.decode()
 
 

@@ -17,7 +17,7 @@ from lib.evm import COIN
 from lib.gateway_calls import later, run_actions
 from lib.metrics import wait_for
 from lib.network import refuses, wait_until
-from lib.output import plain
+from lib.output import drain_terminal, plain
 from lib.payments import without_events
 from lib.providers import use
 from lib.relaying import known, pay, status, wait_batch, wait_delayed
@@ -52,9 +52,7 @@ def decline_in_terminal(net, *words):
          *words, "--endpoint", net.chains[0].url], check=False, stdin=inner, stdout=inner,
         stderr=inner, timeout=60, env={**os.environ, "no_proxy": "*"})
     os.close(inner)
-    shown = os.read(terminal, 65536).decode()
-    os.close(terminal)
-    return done.returncode, shown
+    return done.returncode, drain_terminal(terminal)
 
 
 def doctor(node):

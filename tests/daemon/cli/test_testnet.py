@@ -14,6 +14,7 @@ import pytest
 from lib.assertions import expect
 from lib.evm import find_program
 from lib.network import CommandLine, Failure, wait_until
+from lib.output import drain_terminal
 from lib.processes import left_behind
 
 pytestmark = pytest.mark.idle
@@ -232,9 +233,7 @@ def vote_in_terminal(net, path, answer):
          net.keys, "vote", "1", "for", "--as", "bob_dev"], check=False,
         stdin=inner, stdout=inner, stderr=inner, timeout=60)
     os.close(inner)
-    shown = os.read(terminal, 65536).decode()
-    os.close(terminal)
-    return done.returncode, shown
+    return done.returncode, drain_terminal(terminal)
 
 
 def test_testnet_does_not_ask(context):

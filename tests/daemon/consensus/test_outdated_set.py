@@ -11,6 +11,7 @@ import pytest
 from lib.grown import MEMBER, Grown, wait_online
 from lib.joining import address
 from lib.network import wait_until
+from lib.output import drain_terminal
 
 pytestmark = pytest.mark.idle
 
@@ -37,9 +38,8 @@ def recover_sign_log(net, is_sole):
     os.write(terminal, b"y\ny\n" if is_sole else b"y\nn\n")
     subprocess.run([os.path.join(net.build, "bcai-gov"), "--data-dir", net.folders[0], "key",
                     "recover-sign-log"], stdin=inner, stderr=inner, timeout=60, check=True)
-    assert b"the only validator" in os.read(terminal, 4096)
     os.close(inner)
-    os.close(terminal)
+    assert "the only validator" in drain_terminal(terminal)
 
 
 def found_again(net):
