@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 /* The highest version that this program supports. */
-#define PROTOCOL_VERSION 10u
+#define PROTOCOL_VERSION 11u
 /* The version of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 
@@ -232,5 +232,27 @@ uint32_t protocol_version_supported(void);
 /* Nodes repack and index a large vote after the block that closes it. Older
  * programs cannot read the store in between. SPEC ledger 13.4. */
 #define PROTOCOL_DEFERRED_VOTES 10u
+
+/* --- Version 11 --- */
+
+/* The effect of a proposal sets its thresholds. SPEC authority 1.1. */
+#define PROTOCOL_REQUIRED_THRESHOLDS 11u
+/* A halt moves an election's chosen dates only if its nominations need the
+ * time. SPEC authority 1.2. */
+#define PROTOCOL_KEPT_DATES 11u
+/* An ended vote never shows a name that was taken later. SPEC authority 1.3. */
+#define PROTOCOL_DATED_NAMES 11u
+/* The parameter members.protection. SPEC authority 2. */
+#define PROTOCOL_MEMBER_PROTECTION 11u
+/* One appeal can cover many acts of the registrars. SPEC authority 2.4. */
+#define PROTOCOL_GENERAL_APPEALS 11u
+/* A vote can remove the holder of an office. SPEC authority 2.8. */
+#define PROTOCOL_OFFICE_REMOVAL 11u
+/* An office can limit marks and require a majority. SPEC authority 2.8. */
+#define PROTOCOL_OFFICE_BALLOTS 11u
+/* An exclusion can record a death or a resignation. SPEC authority 2.10. */
+#define PROTOCOL_DEPARTURES 11u
+/* A proxy can decline a delegation. SPEC authority 2.10. */
+#define PROTOCOL_DECLINED_PROXIES 11u
 
 #endif

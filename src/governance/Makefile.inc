@@ -13,6 +13,11 @@ libgovernance_a_SOURCES = \
 	src/governance/prose.c src/governance/prose.h \
 	src/governance/statute_parameters.h \
 	src/governance/association_parameters.h \
+	src/governance/authority/conditions.c \
+	src/governance/authority/conditions.h \
+	src/governance/authority/parameters.h \
+	src/governance/authority/protection.c \
+	src/governance/authority/protection.h \
 	src/governance/token_text.c src/governance/token_text.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \

@@ -375,6 +375,10 @@ static enum err check_equal(const struct governance_params *p,
 			text, ERR_PARAMETER_BOUNDS,
 			"members.equal requires vote.min_stake = 1, "
 			"proposal.min_stake = 0 and proposal.deposit = 0");
+	if (p->value[PARAM_MEMBERS_PROTECTION] &&
+	    !p->value[PARAM_MEMBERS_EQUAL])
+		return err_set(text, ERR_PARAMETER_BOUNDS,
+			       "members.protection requires members.equal = 1");
 	return ERR_OK;
 }
 

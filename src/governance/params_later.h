@@ -10,6 +10,7 @@
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
 #include "governance/association_parameters.h"
+#include "governance/authority/parameters.h"
 #include "governance/elections/parameters.h"
 #include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
@@ -27,7 +28,8 @@
 	PARAM_PROXIES_TABLE(X)                                                 \
 	PARAM_OFFICES_TABLE(X)                                                 \
 	PARAM_HIDDEN_TABLE(X)                                                  \
-	PARAM_POWER_TABLE(X)
+	PARAM_POWER_TABLE(X)                                                   \
+	PARAM_AUTHORITY_TABLE(X)
 
 /* X(symbol, name, unit, min, max, default, sentence) */
 #define NETWORK_PARAM_LATER_TABLE(X)

@@ -30,6 +30,14 @@ static void apply_tokens(struct genesis *genesis)
 	}
 }
 
+static bool is_fast(const struct genesis *genesis)
+{
+	const size_t index = type_param(TYPE_STANDARD, PARAM_TYPE_VOTING_MS);
+
+	return !governance_param_is_default(index,
+					    genesis->governance.value[index]);
+}
+
 /* SPEC members 7.5. */
 static void apply_association(struct genesis *genesis)
 {
@@ -39,6 +47,9 @@ static void apply_association(struct genesis *genesis)
 		genesis->governance.value[PARAM_DELEGATION_MAX_PROXIES] = 2;
 	if (genesis->protocol >= PROTOCOL_HIDDEN_VOTES)
 		governance_params_permit_hidden(&genesis->governance);
+	if (genesis->protocol >= PROTOCOL_MEMBER_PROTECTION &&
+	    !is_fast(genesis))
+		genesis->governance.value[PARAM_MEMBERS_PROTECTION] = 1;
 }
 
 static const struct {

@@ -4,6 +4,7 @@
 #include "governance/voting/cast.h"
 
 #include "governance/accounts/stake.h"
+#include "governance/authority/protection.h"
 #include "governance/elections/counter.h"
 #include "governance/elections/enact.h"
 #include "governance/hidden/internal.h"
@@ -104,6 +105,7 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	rules_from_params(&e->p.rules, &g->params, e->p.type);
+	protection_classify(g, e, &e->p);
 	office_call(g, e);
 	office_adapt_rules(g, &e->p);
 	e->p.least_stake =
@@ -145,6 +147,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	if (outage_postpone(g, e))
 		return;
 	rules_from_params(&p.rules, &g->params, p.type);
+	protection_classify(g, e, &p);
 	office_adapt_rules(g, &p);
 	dates_schedule(&p, &g->params, time_ms);
 	p.snapshot_height = height;

@@ -8,6 +8,7 @@
 #include "crypto/hash.h"
 #include "crypto/sign.h"
 #include "governance/accounts/snapshot.h"
+#include "governance/authority/conditions.h"
 #include "governance/voting/tally.h"
 #include "governance/elections/summary.h"
 
@@ -46,6 +47,7 @@ struct proposal {
 	enum proposal_state state;
 	enum proposal_reason reason;
 	struct rules rules; /* the type's; frozen when voting opens */
+	struct vote_conditions conditions;
 
 	uint64_t created_ms;
 	uint64_t expires_ms;	  /* of the draft; 0 if it never was one */

@@ -8,6 +8,7 @@
 #define RECORD_VERSION 4
 /* Of a hidden vote's proposal, which earlier clients must not misread. */
 #define HIDDEN_VERSION	 5
+#define WITH_CONDITIONS	 2 /* added to the version of a proposal */
 #define FLAG_ABSTAIN	 1u
 #define FLAG_STRICT	 2u
 #define FLAG_AGAINST	 4u
@@ -566,7 +567,15 @@ static void read_hidden(struct reader *r, struct proposal *p)
 
 void proposal_record_write(struct writer *w, const struct proposal *p)
 {
-	write_u8(w, proposal_is_hidden(p) ? HIDDEN_VERSION : RECORD_VERSION);
+	const uint8_t version =
+		proposal_is_hidden(p) ? HIDDEN_VERSION : RECORD_VERSION;
+
+	if (conditions_exist(&p->conditions)) {
+		write_u8(w, (uint8_t)(version + WITH_CONDITIONS));
+		conditions_write(w, &p->conditions);
+	} else {
+		write_u8(w, version);
+	}
 	write_bytes(w, p->id.b, sizeof(p->id.b));
 	write_bytes(w, p->text_hash.b, sizeof(p->text_hash.b));
 	write_bytes(w, p->actions_hash.b, sizeof(p->actions_hash.b));
@@ -618,6 +627,10 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	reader_init(&r, value.data, value.size);
 	out->number = number;
 	version = read_u8(&r);
+	if (version > HIDDEN_VERSION) {
+		version -= WITH_CONDITIONS;
+		conditions_read(&r, &out->conditions);
+	}
 	if (version != RECORD_VERSION && version != HIDDEN_VERSION)
 		return ERR_DATA_DAMAGED;
 	read_copy(&r, out->id.b, sizeof(out->id.b));

@@ -25,6 +25,7 @@ WEB_FILES += \
 	src/web/protocol/marks.js \
 	src/web/protocol/merkle.js \
 	src/web/protocol/network.js \
+	src/web/protocol/conditions.js \
 	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
 	src/web/protocol/offices.js \

@@ -2,6 +2,7 @@
 // members 10. New fields are appended to a record (SPEC ledger 11.1). They are
 // ignored, except in proposals and ballots, whose meaning they could change.
 import { concat, fixed, fromUtf8, isZero, Reader, toHex, utf8 } from "./bytes.js";
+import { readConditions } from "./conditions.js";
 import { readElectionSummary } from "./election.js";
 import { decodeVerified, demand, demandKnown } from "./errors.js";
 import { decodeMarks } from "./marks.js";
@@ -23,6 +24,7 @@ const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
 const RULE_FLAGS = 63;
 const FORMAT = { public: 4, hidden: 5 };
+const WITH_CONDITIONS = 2;
 const INVITATIONS_MAX = 1000;
 const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
 
@@ -116,9 +118,11 @@ export function readHiddenProgress(reader) {
 
 /** @param {Reader} reader */
 function readProposal(reader) {
-	const format = reader.u8();
+	const version = reader.u8();
+	const format = version > FORMAT.hidden ? version - WITH_CONDITIONS : version;
 	demand(format === FORMAT.public || format === FORMAT.hidden, "unknown proposal record format");
 	return {
+		conditions: readConditions(version === format ? null : reader),
 		id: reader.hex(32),
 		text_hash: reader.hex(32),
 		actions_hash: reader.hex(32),

@@ -4,6 +4,7 @@
 #define BCAI_GOVERNANCE_PARAMS_LATER_H
 
 #include "governance/association_parameters.h"
+#include "governance/authority/parameters.h"
 #include "governance/elections/parameters.h"
 #include "governance/hidden/parameters.h"
 #include "governance/members/parameters.h"
@@ -18,6 +19,7 @@
 	PARAM_OFFICES_TABLE(X)                                                 \
 	PARAM_HIDDEN_TABLE(X)                                                  \
 	PARAM_POWER_TABLE(X)                                                   \
+	PARAM_AUTHORITY_TABLE(X)                                               \
 	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
 	  1000, "what nobody thought of before")
 

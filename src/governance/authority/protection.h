@@ -1,0 +1,18 @@
+/* Member protection: the switch for the restrictions that keep a minority from
+ * taking over a network with one vote per member. SPEC authority 2. */
+#ifndef BCAI_GOVERNANCE_AUTHORITY_PROTECTION_H
+#define BCAI_GOVERNANCE_AUTHORITY_PROTECTION_H
+
+#include "governance/governance.h"
+
+struct entry;
+
+bool protection_applies(const struct governance *g);
+/* Whether a vote fills an office, or can execute any action except `text`. */
+bool protection_concerns_authority(const struct action_list *actions);
+/* Classify `p`, which is the proposal of `e` or a copy of it, at its submission
+ * and again at its opening. */
+void protection_classify(const struct governance *g, const struct entry *e,
+			 struct proposal *p);
+
+#endif

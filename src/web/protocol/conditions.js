@@ -1,0 +1,23 @@
+// The decoder for the conditions of a vote: SPEC authority 3.
+import { demandKnown } from "./errors.js";
+
+/** @import { Reader } from "./bytes.js" */
+
+/** Reads the list, or returns zeros for a record without conditions.
+ * @param {Reader | null} reader */
+export function readConditions(reader) {
+	let next = reader ? reader.u8() : 0;
+	/** @param {number} tag */
+	const take = (tag) => {
+		if (!reader || next !== tag) return 0n;
+		const value = reader.u64();
+		next = reader.u8();
+		return value;
+	};
+	const conditions = {
+		is_protected: take(1) > 0n,
+		is_on_authority: take(2) > 0n,
+	};
+	demandKnown(next === 0, "unknown condition of a vote");
+	return conditions;
+}
