@@ -1,5 +1,10 @@
 noinst_LIBRARIES += libgovernance.a
 libgovernance_a_SOURCES = \
+	src/governance/actions/chain_kinds.c \
+	src/governance/actions/decision_kinds.c \
+	src/governance/actions/descriptor.c \
+	src/governance/actions/descriptor.h \
+	src/governance/actions/setting_kinds.c \
 	src/governance/apply.c \
 	src/governance/check.c \
 	src/governance/governance.c src/governance/governance.h \

@@ -1,6 +1,8 @@
 /* Queries on a valid definition of an election. */
 #include "governance/elections/definition.h"
 
+#include "governance/actions/descriptor.h"
+
 #include <stdlib.h>
 
 const char *election_office_title(const struct election_definition *d)
@@ -60,9 +62,8 @@ bool election_option_needs_approval(const struct election_option *option)
 	struct action_list actions = election_option_actions(option, room);
 
 	for (uint32_t i = 0; i < actions.count; i++)
-		if (room[i].kind != ACTION_TEXT &&
-		    room[i].kind != ACTION_TRANSFER &&
-		    room[i].kind != ACTION_REPUTATION)
+		if (action_descriptor(room[i].kind)->options !=
+		    ACTION_IN_ANY_OPTION)
 			return true;
 	return false;
 }

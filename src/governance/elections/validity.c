@@ -2,6 +2,7 @@
  * 1.2. */
 #include "governance/elections/definition.h"
 
+#include "governance/actions/descriptor.h"
 #include "base/protocol.h"
 #include "governance/prose.h"
 
@@ -149,8 +150,7 @@ static enum err check_actions(const struct election_definition *d,
 	for (uint32_t i = 0; i < actions->count; i++) {
 		enum action_kind kind = actions->list[i].kind;
 
-		if (kind == ACTION_ELECTION || kind == ACTION_APPEAL ||
-		    kind == ACTION_OVERRIDE)
+		if (action_descriptor(kind)->options == ACTION_IN_NO_OPTION)
 			return err_set(
 				text, ERR_MALFORMED,
 				"the action %s needs a proposal of its own",

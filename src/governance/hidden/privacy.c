@@ -2,6 +2,7 @@
  * accepts. SPEC hidden-votes 4.1 and 4.4. */
 #include "governance/hidden/internal.h"
 
+#include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/privacy.h"
@@ -21,22 +22,11 @@ bool proposal_conceals_choices(const struct proposal *p)
 		p->tally.choice[CHOICE_HIDDEN - 1].voters > 0);
 }
 
-static bool concerns_trustees(const struct action *a)
-{
-	if (a->kind != ACTION_PARAMETER)
-		return a->kind == ACTION_VALIDATORS ||
-		       a->kind == ACTION_TRUSTEES;
-
-	const size_t index = governance_param_find_bytes(a->parameter.key);
-
-	return index >= PARAM_STANDARD_PRIVACY && index <= PARAM_TRUSTEE_WORK;
-}
-
 /* A network that has lost its trustees must be able to replace them. */
 static bool is_repair(const struct action_list *actions)
 {
 	for (uint32_t i = 0; i < actions->count; i++)
-		if (!concerns_trustees(&actions->list[i]))
+		if (action_subject(&actions->list[i]) != ACTION_ON_TRUSTEES)
 			return false;
 	return actions->count > 0;
 }

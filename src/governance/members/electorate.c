@@ -3,6 +3,7 @@
  * own acts, so recent admissions, exclusions and key replacements have no
  * effect on such a vote. SPEC members 5.4, 7.4. */
 #include "governance/internal.h"
+#include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/internal.h"
 
@@ -10,16 +11,6 @@
 
 /* Accounts counted in one unit of governance_work. */
 #define CENSUS_SLICE 128u
-
-static bool concerns_register(const struct action *a)
-{
-	return a->kind == ACTION_APPEAL || a->kind == ACTION_REGISTRARS ||
-	       (a->kind == ACTION_OFFICE &&
-		office_kind_of(a->office.name) == OFFICE_REGISTRARS) ||
-	       (a->kind == ACTION_PARAMETER &&
-		governance_param_binds_registrars(
-			governance_param_find_bytes(a->parameter.key)));
-}
 
 /* The subjects of a proposal. An election has those of all its options. */
 struct subjects {
@@ -36,7 +27,11 @@ static struct subjects subjects_of(const struct action_list *actions)
 					     d.office == OFFICE_REGISTRARS};
 
 	for (uint32_t i = 0; i < all.count; i++) {
-		if (concerns_register(&all.list[i]))
+		const enum action_subject subject =
+			action_subject(&all.list[i]);
+
+		if (subject == ACTION_ON_REGISTER ||
+		    subject == ACTION_ON_REGISTER_RULE)
 			s.has_register = true;
 		else if (s.other == 0)
 			s.other = i + 1;

@@ -2,7 +2,7 @@
  * the power that they need. SPEC token-power 7. */
 #include "governance/internal.h"
 
-#include "governance/elections/definition.h"
+#include "governance/actions/descriptor.h"
 
 static const char NO_STAKE[] = "this network has no stake; tokens stay in the "
 			       "holders' wallets";
@@ -96,22 +96,6 @@ enum err power_check_sender(const struct governance *g, uint32_t account,
 	return ERR_OK;
 }
 
-static bool elects_registrars(const struct action *a)
-{
-	struct election_definition d;
-
-	return election_read(&d, a->election.definition) &&
-	       d.office == OFFICE_REGISTRARS;
-}
-
-static bool concerns_register(const struct action *a)
-{
-	return a->kind == ACTION_REGISTRARS || a->kind == ACTION_APPEAL ||
-	       (a->kind == ACTION_OFFICE &&
-		office_kind_of(a->office.name) == OFFICE_REGISTRARS) ||
-	       (a->kind == ACTION_ELECTION && elects_registrars(a));
-}
-
 /* A voting key would get a seat that its holder cannot use. */
 static enum err check_council(const struct governance *g,
 			      const struct action_council *council,
@@ -138,7 +122,7 @@ enum err power_check_action(const struct governance *g, const struct action *a,
 	if (a->kind == ACTION_REPUTATION)
 		return err_set(text, ERR_TOKEN_POWER,
 			       "reputation gives no voting power");
-	if (concerns_register(a))
+	if (action_subject(a) == ACTION_ON_REGISTER)
 		return err_set(text, ERR_TOKEN_POWER, "%s", NO_REGISTER);
 	return a->kind == ACTION_COUNCIL ? check_council(g, &a->council, text)
 					 : ERR_OK;

@@ -11,24 +11,30 @@
 #include "governance/params.h"
 #include "governance/payload.h"
 
-/* The field numbers of Action.kind. */
+/* X(symbol, field number of Action.kind). Each kind has a descriptor in
+ * governance/actions. */
+#define ACTION_KIND_TABLE(X)                                                   \
+	X(TEXT, 1)                                                             \
+	X(PARAMETER, 2)                                                        \
+	X(REPUTATION, 3)                                                       \
+	X(VALIDATORS, 4)                                                       \
+	X(COUNCIL, 5)                                                          \
+	X(UPGRADE, 6)                                                          \
+	X(TRANSFER, 7)                                                         \
+	X(CALL, 8)                                                             \
+	X(OVERRIDE, 9)                                                         \
+	X(REGISTRARS, 10)                                                      \
+	X(APPEAL, 11)                                                          \
+	X(RECONCILE, 12)                                                       \
+	X(CLOSE_CHAIN, 13)                                                     \
+	X(ELECTION, 14)                                                        \
+	X(OFFICE, 15)                                                          \
+	X(TRUSTEES, 16)
+
 enum action_kind {
-	ACTION_TEXT = 1,
-	ACTION_PARAMETER = 2,
-	ACTION_REPUTATION = 3,
-	ACTION_VALIDATORS = 4,
-	ACTION_COUNCIL = 5,
-	ACTION_UPGRADE = 6,
-	ACTION_TRANSFER = 7,
-	ACTION_CALL = 8,
-	ACTION_OVERRIDE = 9,
-	ACTION_REGISTRARS = 10,
-	ACTION_APPEAL = 11,
-	ACTION_RECONCILE = 12,
-	ACTION_CLOSE_CHAIN = 13,
-	ACTION_ELECTION = 14,
-	ACTION_OFFICE = 15,
-	ACTION_TRUSTEES = 16,
+#define ACTION_ENUM(KIND, number) ACTION_##KIND = (number),
+	ACTION_KIND_TABLE(ACTION_ENUM)
+#undef ACTION_ENUM
 };
 #define ACTION_KINDS 16
 

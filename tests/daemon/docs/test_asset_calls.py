@@ -19,7 +19,7 @@ def test_asset_calls_agree():
     delayed = functions("contracts/src/AssetCalls.sol", "function movesAssets", "}")
     gateway = sorted([*delayed, "transfer(address,uint256)"])
     assert len(gateway) >= 20
-    assert functions("src/governance/proposals/actions.c",
+    assert functions("src/governance/actions/chain_kinds.c",
                      "bool action_call_moves_assets", "};") == gateway
     # That unit test checks the ledger's precomputed selectors.
     assert functions("tests/unit/governance/elections/test_election_rules.c",
