@@ -329,6 +329,11 @@ void bridge_check_liveness(void)
 	REQUIRE(bridge_open(PROGRESS_LIMIT),
 		"settlement: the chain does not open");
 	bridge_settle();
+	if (payments.needs_reputation) {
+		sim_log("no new payment: a vote has changed "
+			"treasury.mechanism");
+		return;
+	}
 	executed = payments_executed_count();
 	if (oracle.protocol >= PROTOCOL_POSTPONED_BATCHES)
 		race_cancellation();

@@ -177,12 +177,23 @@ void clients_generate(uint64_t interval)
 
 /* --- Invariants --- */
 
+/* A Byzantine node can refuse a copy, and then submit it like any client. */
+void clients_on_forward(struct bytes raw)
+{
+	for (struct submission *s = submissions;
+	     sim.host->is_byzantine && s < end; s++)
+		s->reached_byzantine |=
+			s->raw.size == raw.size &&
+			memcmp(s->raw.data, raw.data, raw.size) == 0;
+}
+
 /* A refusal covers only its own submission of the bytes. */
 static bool are_all_refused(const struct hash *id)
 {
 	for (const struct submission *s = submissions; s < end; s++) {
 		if (hash_equal(&s->id, id) &&
-		    (!is_refused(s) || s->host->is_byzantine))
+		    (!is_refused(s) || s->host->is_byzantine ||
+		     s->reached_byzantine))
 			return false;
 	}
 	return true;

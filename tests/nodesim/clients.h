@@ -19,6 +19,7 @@ struct submission {
 	enum err error;
 
 	/* The truth. */
+	bool reached_byzantine;
 	bool was_skipped; /* by a block, without a result */
 	uint64_t height;  /* 0: it has no result */
 	enum err code;
@@ -49,6 +50,8 @@ bool clients_is_confirmed(const struct submission *s);
  * The interval 0 stops. */
 void clients_generate(uint64_t interval);
 
+/* Call when a peer has forwarded a transaction to the current host. */
+void clients_on_forward(struct bytes raw);
 void clients_on_result(uint64_t height, const struct ledger_result *result);
 /* An accepted transaction that is still valid, and yet in no block; or NULL. */
 const struct submission *clients_find_lost(void);

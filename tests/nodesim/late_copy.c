@@ -26,6 +26,7 @@ WRAP(forward_on_tx);
 void wrap_forward_on_tx(struct node *n, const struct public_key *peer,
 			struct bytes body)
 {
+	clients_on_forward(body);
 	if (!awaited || body.size != awaited->raw.size ||
 	    memcmp(body.data, awaited->raw.data, body.size) != 0) {
 		real_forward_on_tx(n, peer, body);

@@ -155,7 +155,13 @@ static void check_batch(const struct governance *g, const struct chain_batch *b)
 
 static void record_payment(const struct governance *g, struct payment *p)
 {
-	p->state = governance_proposal(g, proposal_of(p))->state;
+	const struct proposal *vote = governance_proposal(g, proposal_of(p));
+
+	if (vote->state != p->state)
+		sim_log("payment proposal %u is %s %s", vote->number,
+			proposal_state_name(vote->state),
+			proposal_reason_text(vote->reason));
+	p->state = vote->state;
 	p->batches = 0;
 	for (uint64_t n = 0; n < payments.chain.next_nonce; n++) {
 		const struct chain_batch *b =
@@ -181,6 +187,10 @@ void payments_on_block(const struct governance *g)
 
 	if (!treasurer)
 		return;
+	payments.needs_reputation =
+		governance_param_type(governance_params(g), TYPE_TREASURY,
+				      PARAM_TYPE_MECHANISM) ==
+		MECHANISM_REPUTATION;
 	record_signers(g);
 	if (!c || !c->open)
 		return;

@@ -26,6 +26,7 @@ struct payments {
 	/* Of the first chain batch that is not settled. */
 	uint64_t deadline_s;
 	bool is_postponed;
+	bool needs_reputation; /* which the deciding account lacks */
 	struct payment list[GATEWAY_PAYEES];
 	unsigned count;
 };
