@@ -105,6 +105,14 @@ def check(network, record, build, release="*"):
     await_order(network, build, headers)
 
 
+def keeps_positions(released, current):
+    """In released agendas, a ballot or a delegation shifted the columns after `own.weight`."""
+    old, new = released.split(","), current.split(",")
+    shifted = [old.index(name) for name in ("ballot.stake", "lent.1.stake") if name in old]
+    fixed = min(shifted, default=len(old))
+    return new[:fixed] == old[:fixed] and set(old) <= set(new)
+
+
 def await_order(network, build, headers):
     pending = [case for case in headers if case[1] not in CHAIN_LISTS or network.chains]
 
@@ -113,7 +121,7 @@ def await_order(network, build, headers):
         for case in pending.copy():
             form, command, released = case
             current = header(network, build, form, command)
-            if f"{current},".startswith(f"{released},"):
+            if keeps_positions(released, current):
                 pending.remove(case)
             else:
                 moved.append(f"\n{command} -o {form}\n  was {released}\n  is  {current}")

@@ -211,6 +211,23 @@ static int fail_unknown(const struct cli *cli, json_t *columns,
 			     "they differ between CSV and TSV");
 }
 
+/* An agenda has optional objects in the middle of its rows. */
+json_t *columns_fixed_in_csv(const struct cli *cli)
+{
+	if (cli->command != CLI_VOTER_AGENDA)
+		return json_object();
+	return parse_names(
+		"proposal,id,type,mechanism,state,reason,title,proposer,"
+		"proposer_name,submitted,voting_start,voting_end,execute_after,"
+		"expires,ended,deposit,snapshot_height,turnout_percent,"
+		"action_count,may_vote,obstacle,own.stake,own.weight,ballot,"
+		"lent,borrowed.stake,borrowed.weight,borrowed.counted,"
+		"ballot.stake,ballot.weight,ballot.choice,ballot.reason,"
+		"ballot.changes,ballot.changes_left,ballot.height,ballot.nonce,"
+		"lent.1.stake,lent.1.weight,lent.1.to,lent.1.to_name,"
+		"lent.1.carrier,lent.1.carrier_name,lent.1.choice");
+}
+
 int columns_arrange(const struct cli *cli, json_t *columns)
 {
 	const char *list = cli_option(cli, "columns"), *name;

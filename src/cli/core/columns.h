@@ -16,4 +16,7 @@ int columns_refuse(const struct cli *cli);
  * to print, in order. */
 int columns_arrange(const struct cli *cli, json_t *columns);
 
+/* The leading columns that the list has for any data, as keys; may be empty. */
+json_t *columns_fixed_in_csv(const struct cli *cli);
+
 #endif

@@ -483,7 +483,7 @@ void csv_move_elections_last(json_t *columns)
 /* Placeholders come last, so that they shift no column. */
 static json_t *columns_of(struct cli *cli, const json_t *list)
 {
-	json_t *columns = json_object(), *item;
+	json_t *columns = columns_fixed_in_csv(cli), *item;
 	size_t i;
 
 	json_array_foreach (list, i, item) {

@@ -352,7 +352,9 @@ def test_election_columns(context: Context) -> None:
 
     node.cli("delegate", "set", "bob", "--as", "cy", expect=0)
     net.wait_state(net.propose("ann"), "voting")
+    agenda = list(rows(net, "voter", "agenda", "bob")[0])
     node.cli("vote", "1", "for", "--as", "bob", expect=0)
+    assert list(rows(net, "voter", "agenda", "bob")[0]) == agenda and agenda[24] == "lent"
     before = headers()
     net.wait_state(create(node, "ann", "points", ["A", "B"], points=5), "voting")
     vote(node, 2, "bob", "A=5")
