@@ -60,7 +60,7 @@ static void bind_sign_log(struct cli *cli, const struct genesis *genesis,
 	if (e == ERR_NOT_FOUND)
 		err_set(&text, e,
 			"%s is missing, so the key's signing history is "
-			"unknown",
+			"unknown; run \"bcai-gov key recover-sign-log\"",
 			path);
 	if (e && setup_validator(genesis, key))
 		cli_note(cli, "this validator will not sign: %s", text.text);

@@ -325,8 +325,8 @@ bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES])
 		snprintf(who, sizeof(who), "late responses");
 	if (c.log_is_old)
 		snprintf(out, ERR_TEXT_BYTES,
-			 "keys/sign.log lacks votes signed with this key "
-			 "(restored backup?); signing resumes automatically "
+			 "keys/sign.log lacks votes signed with this key; "
+			 "signing resumes automatically "
 			 "once they are recovered from peers; waiting for %s",
 			 who);
 	else if (c.recalling)
@@ -355,7 +355,8 @@ void sign_recovery_watch(struct node *n)
 	else if (n->voters.count == 1)
 		log_warn(NODE,
 			 "signing resumes at height %llu as the only "
-			 "validator; any later blocks of this key are lost",
+			 "validator; if this key had signed later blocks, they "
+			 "are lost",
 			 (unsigned long long)c.finalised_height + 1);
 	else
 		log_info(NODE, "recovered the signing history from peers; "
