@@ -4,6 +4,7 @@
 #include "statesync/steps.h"
 
 #include "base/clock.h"
+#include "storage/signed_epochs.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -90,6 +91,33 @@ static void gather(struct join_peers *s, uint64_t begun)
 	}
 }
 
+/* Unless the operator has chosen a trusted checkpoint, a peer's history must
+ * contain the epochs that this node reached before it lost its store. */
+static bool has_signed_epochs(struct join_peers *s, struct join_source *p)
+{
+	if (s->order->witness_count > 0)
+		return true;
+
+	const struct bytes proofs = signed_epochs_load(s->order->data_dir);
+	struct epoch_chain own = {s->order->genesis, &s->order->genesis_hash};
+	struct reader r;
+	enum err e = ERR_OK;
+
+	reader_init(&r, proofs.data, proofs.size);
+	while (!e && reader_left(&r) > 0)
+		e = epoch_chain_add(&own, read_blob(&r, proofs.size), NULL);
+	free((void *)proofs.data);
+
+	const bool agrees = offers_prove(s, p, own.last) &&
+			    epoch_chain_fork(&own, &p->lineage) == 0;
+
+	epoch_chain_fini(&own);
+	if (!agrees && p->up)
+		join_source_drop(s, p,
+				 "has other validator sets than this node had");
+	return agrees;
+}
+
 static void take_offer(struct join_peers *s, struct join_source *p,
 		       struct bytes answer)
 {
@@ -101,6 +129,8 @@ static void take_offer(struct join_peers *s, struct join_source *p,
 	raw = read_blob(&r, CHECKPOINT_CERTIFICATE_BYTES_MAX);
 	reader_init(&r, raw.data, raw.size);
 	checkpoint_certificate_read(&r, &c);
+	if (!has_signed_epochs(s, p))
+		return;
 	if (reader_done(&r) && offers_prove(s, p, c.checkpoint.epoch) &&
 	    epoch_chain_certifies(&p->lineage, &c))
 		p->offer = c.checkpoint;

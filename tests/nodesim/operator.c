@@ -10,6 +10,7 @@
 #include "consensus/consensus.h"
 #include "statesync/join.h"
 #include "storage/signlog.h"
+#include "storage/signed_epochs.h"
 #include "storage/sole_validator.h"
 #include "storage/store_wipe.h"
 #include "tests/nodesim/network.h"
@@ -327,6 +328,7 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 	h->data_losses++;
 	oracle_forget_statements(h);
 	MUST(sole_validator_confirm(h->name, confirms, NULL));
+	MUST(signed_epochs_remove(h->name, NULL));
 	consensus_lost_record(record);
 	unlink(path);
 	MUST(signlog_create_with(path, &identity,

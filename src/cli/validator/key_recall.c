@@ -8,6 +8,7 @@
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
 #include "storage/signlog.h"
+#include "storage/signed_epochs.h"
 #include "storage/sole_validator.h"
 
 #include <errno.h>
@@ -73,6 +74,8 @@ static enum err prepare(const char *dir, const char *path,
 		return sole_validator_confirm(dir, is_sole, text);
 	if (!e)
 		e = sole_validator_confirm(dir, is_sole, text);
+	if (!e)
+		e = signed_epochs_remove(dir, text);
 	consensus_lost_record(record);
 	return e ? e
 		 : signlog_create_with(path, identity,

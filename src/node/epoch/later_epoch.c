@@ -4,6 +4,8 @@
 #include "base/arena.h"
 #include "base/log.h"
 #include "ledger/epochs.h"
+#include "node/epoch/proof_exchange.h"
+#include "storage/signed_epochs.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -24,6 +26,9 @@ struct later_epoch {
 	uint64_t height; /* after which `latest` began; 0: nothing is proven */
 	struct writer stored; /* the verified proofs, as in PROOFS_FILE */
 	bool is_unsaved;
+	uint64_t began_height; /* of the node's epoch; 0 after a start */
+	uint32_t
+		signed_epoch; /* the last in signed_epochs.h; 0 after a start */
 	/* The blocks in abandoned proofs. A proof stays valid without its first
 	 * headers, so each header counts. */
 	struct hash *abandoned;
@@ -254,6 +259,7 @@ bool later_epoch_take(struct node *n, struct bytes proofs)
  * at the node's validator set any more. */
 void later_epoch_on_transition(struct node *n)
 {
+	n->later->began_height = ledger_last_block(n->ledger)->height;
 	if (n->later->height > 0 &&
 	    (!later_epoch_is_proven(n) ||
 	     (read_stored(n, n->voters.epoch) &&
@@ -262,12 +268,37 @@ void later_epoch_on_transition(struct node *n)
 		forget(n);
 }
 
+/* A validator that is a quorum alone may have no peer with the later blocks,
+ * and an observer must be able to follow a rollback after `db wipe`. */
+static void save_signed(struct node *n)
+{
+	const char *dir = n->config->data_dir;
+	struct writer w;
+	enum err e;
+
+	if (n->later->signed_epoch == n->voters.epoch ||
+	    later_epoch_is_proven(n) ||
+	    commit_durable_height(n) < n->later->began_height)
+		return;
+	if (node_is_validator(n) && !epoch_is_own_quorum(n, &n->voters)) {
+		writer_init(&w, mem_take(STORED_BYTES_MAX), STORED_BYTES_MAX);
+		proof_exchange_write(n, &w, 1);
+		e = signed_epochs_save(dir, (struct bytes){w.data, w.size});
+		free(w.data);
+	} else {
+		e = signed_epochs_remove(dir, NULL);
+	}
+	if (!e)
+		n->later->signed_epoch = n->voters.epoch;
+}
+
 void later_epoch_on_second(struct node *n)
 {
 	struct err_text text = {""};
 	const enum err e = check_own_blocks(n, &text);
 
 	save(n);
+	save_signed(n);
 	if (e)
 		node_fail(n, e, "%s", text.text);
 	else
@@ -316,6 +347,17 @@ static enum err load_proofs(struct node *n, struct err_text *text)
 	return e;
 }
 
+static enum err load_signed(struct node *n, struct err_text *text)
+{
+	const struct bytes proofs = signed_epochs_load(n->config->data_dir);
+	const enum err e = verify(n, proofs, UINT32_MAX, text);
+
+	free((void *)proofs.data);
+	/* A copy in PROOFS_FILE would outlive the sign log. */
+	n->later->is_unsaved = false;
+	return e;
+}
+
 enum err later_epoch_open(struct node *n, struct err_text *text)
 {
 	enum err e;
@@ -324,6 +366,8 @@ enum err later_epoch_open(struct node *n, struct err_text *text)
 	writer_init(&n->later->stored, mem_take(STORED_BYTES_MAX),
 		    STORED_BYTES_MAX);
 	e = load_abandoned(n, text);
+	if (!e)
+		e = load_signed(n, text);
 	return e ? e : load_proofs(n, text);
 }
 

@@ -54,8 +54,11 @@ void proof_exchange_on_tip(struct node *n, const struct public_key *peer,
 {
 	const uint32_t known = later_epoch_validators(n)->epoch;
 
-	if (tip->epoch > known && !is_ordinary_transition(n, tip))
+	if (tip->epoch > known && !is_ordinary_transition(n, tip)) {
 		request(n, peer, known + 1);
+		if (known == 0)
+			return;
+	}
 	/* No peer can be ahead of a quorum, so the histories may differ in any
 	 * epoch. */
 	if (epoch_is_own_quorum(n, &n->voters) && !later_epoch_is_proven(n) &&
@@ -84,8 +87,7 @@ void proof_exchange_on_response(struct node *n, const struct public_key *peer,
 
 /* --- Peers that do not admit each other --- */
 
-/* Returns false if a proof did not fit. */
-static bool write_proofs(struct node *n, struct writer *w, uint32_t first)
+bool proof_exchange_write(struct node *n, struct writer *w, uint32_t first)
 {
 	struct admin_bytes proof;
 	bool fits = true;
@@ -112,10 +114,11 @@ void proof_exchange_on_refusal(void *context, const struct public_key *peer)
 	if (n->stopping || n->voters.epoch == 0)
 		return;
 	writer_init(&w, mem_take(MESSAGE_BYTES), MESSAGE_BYTES);
-	if (!write_proofs(n, &w, 1)) {
+	if (!proof_exchange_write(n, &w, 1)) {
 		random_bytes(&choice, sizeof(choice));
 		if (choice % 2)
-			write_proofs(n, &w, 1 + choice / 2 % n->voters.epoch);
+			proof_exchange_write(n, &w,
+					     1 + choice / 2 % n->voters.epoch);
 	}
 	if (w.size > 0)
 		net_send_proof(n->net, peer, (struct bytes){w.data, w.size});

@@ -17,6 +17,10 @@ void proof_exchange_on_tip(struct node *n, const struct public_key *peer,
 void proof_exchange_on_response(struct node *n, const struct public_key *peer,
 				struct bytes body);
 
+/* Write the node's stored proofs from epoch `first` on, in at most
+ * WIRE_EPOCH_PROOF_BYTES_MAX. Returns false if a proof did not fit. */
+bool proof_exchange_write(struct node *n, struct writer *w, uint32_t first);
+
 /* Callbacks of net. The context is the node. */
 void proof_exchange_on_refusal(void *context, const struct public_key *peer);
 void proof_exchange_on_proof(void *context, struct bytes body);

@@ -170,6 +170,34 @@ def test_second_history_stops(context, settings):
     expect_rejoined(net)
 
 
+@pytest.mark.parametrize("uses_snapshot", [False, True], ids=["blocks", "snapshot"])
+def test_second_history_captures_no_validator(context, uses_snapshot):
+    """A validator without a database meets the founder's second history first."""
+    net = Grown(context, settings=("http.access: public", "strangers: allow"))
+    founder, *others = net.grow()
+    victim = others[-1]
+    wait_until("the epoch is saved", 60, pathlib.Path(victim.folder, "signed-epochs").exists)
+    stop(others)
+    found_again(net)
+    shutil.copy(os.path.join(victim.folder, "signed-epochs"),
+                os.path.join(founder.folder, "abandoned-epochs"))
+    founder.start()
+    net.decide(f"validators add {founder.node_id} 200")
+    wait_until("the second history has a snapshot", 60,
+               lambda: any(pathlib.Path(founder.folder).glob("snapshots/[0-9]*")))
+    if uses_snapshot:
+        net.at(3, "db", "wipe", "--yes", expect=0)
+    else:
+        shutil.rmtree(os.path.join(victim.folder, "db"))
+    victim.start(ready=False)
+    refusal = "falling back to block sync" if uses_snapshot else "conflict with the proven end"
+    wait_until(refusal, 60, lambda: refusal in victim.log())
+    founder.stop()
+    start(others[:-1])
+    wait_online(others)
+    net.propose(MEMBER, victim)
+
+
 def test_abandoned_set_is_ignored(context):
     """After a deliberate rollback, the proof of the abandoned set cannot halt the network."""
     net = Grown(context)
