@@ -23,6 +23,10 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/parameters.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \
+	src/governance/authority/second_call.c \
+	src/governance/authority/second_call.h \
+	src/governance/authority/short_vote.c \
+	src/governance/authority/short_vote.h \
 	src/governance/token_text.c src/governance/token_text.h \
 	src/governance/settings.c src/governance/settings.h \
 	src/governance/types.h \

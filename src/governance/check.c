@@ -246,7 +246,8 @@ static enum err check_submit(const struct governance *g,
 	if (err == ERR_OK)
 		err = check_proposer(g, ctx->account, s->type, text);
 	if (err == ERR_OK)
-		err = check_room(g, ctx->account, slot_kind_of(&p), s->draft,
+		err = check_room(g, ctx->account,
+				 slots_choose(g, &p, &s->actions), s->draft,
 				 text);
 	if (err == ERR_OK)
 		err = check_pace(g, ctx->account, text);
@@ -279,8 +280,8 @@ static enum err check_publish(const struct governance *g,
 	if (err == ERR_OK)
 		err = check_proposer(g, ctx->account, e->p.type, text);
 	if (err == ERR_OK)
-		err = check_room(g, ctx->account, slot_kind_of(&e->p), false,
-				 text);
+		err = check_room(g, ctx->account,
+				 slots_choose(g, &e->p, &actions), false, text);
 	if (err == ERR_OK)
 		err = deposit_check(g, ctx->account, text);
 	return err;

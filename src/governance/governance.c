@@ -78,6 +78,7 @@ void governance_free(struct governance **g)
 	watchers_fini(&old->watchers);
 	free(old->entries);
 	deadlines_fini(&old->deadlines);
+	deadlines_fini(&old->missed_calls);
 	hidden_schedule_fini(&old->hidden);
 	for (size_t i = 0; i < SLOT_ORDINARY; i++)
 		deadlines_fini(&old->slots[i].queue);

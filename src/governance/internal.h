@@ -300,6 +300,7 @@ struct governance {
 	uint32_t vetoes; /* of all proposals */
 	struct deadlines deadlines;
 	struct reserved_slots slots[SLOT_ORDINARY];
+	struct deadlines missed_calls; /* by second_call_until_ms */
 	struct census census;
 	struct halt halt;
 	struct watchers watchers;

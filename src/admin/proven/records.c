@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/hex.h"
 #include "governance/hidden/privacy.h"
+#include "governance/proposals/slots.h"
 #include "ledger/statetree.h"
 
 #include <string.h>
@@ -263,7 +264,7 @@ bool record_account(struct proven *s, struct account_view *out, uint32_t index)
 	out->lot_count = read_varint_max(&r, LIMIT_STAKE_LOTS);
 	out->lots = r;
 	skip_varints(&r, 2 * out->lot_count);
-	skip_varints(&r, 4 * read_varint_max(&r, LIMIT_VOTES_OPEN));
+	skip_varints(&r, 4 * read_varint_max(&r, SLOTS_MAX));
 	read_member_parts(&r, out, flags);
 	return record_is_read(s, !r.bad);
 }

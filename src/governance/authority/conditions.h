@@ -9,7 +9,14 @@
 /* X(tag, type, field, maximum), in ascending order of the tags. */
 #define VOTE_CONDITIONS(X)                                                     \
 	X(1, bool, is_protected, 1)                                            \
-	X(2, bool, is_on_authority, 1)
+	X(2, bool, is_on_authority, 1)                                         \
+	X(60, uint64_t, continuation_ms, UINT64_MAX)                           \
+	X(61, uint32_t, own_ballots, UINT32_MAX)                               \
+	X(62, bool, is_continued, 1)                                           \
+	X(63, uint8_t, call_subject, 33)                                       \
+	X(64, uint8_t, quorum_halvings, 13)                                    \
+	X(65, bool, has_own_slot, 1)                                           \
+	X(66, bool, is_overflow, 1)
 
 struct vote_conditions {
 #define CONDITION_FIELD(tag, type, field, max) type field;

@@ -105,6 +105,7 @@ void member_parts_write(struct writer *w, const struct accounts *a,
 			uint32_t account)
 {
 	unsigned parts = member_parts_of(&a->list[account]);
+	const struct member_profile *profile = a->list[account].profile;
 
 	if (parts & MEMBER_PART_NAME) {
 		const char *name = directory_name(&a->names, account);
@@ -118,6 +119,8 @@ void member_parts_write(struct writer *w, const struct accounts *a,
 		write_profile(w, a->list[account].profile);
 	if (parts & MEMBER_PART_TIMES)
 		write_times(w, &a->list[account]);
+	if (profile && profile->stores_named_ms)
+		write_varint(w, profile->named_ms);
 }
 
 static void read_name(struct reader *r, struct accounts *a, uint32_t account)
@@ -208,5 +211,10 @@ void member_parts_read(struct reader *r, struct accounts *a, uint32_t account,
 		read_profile(r, x->profile);
 	if (parts & MEMBER_PART_TIMES)
 		read_times(r, x);
+	if (x->named && x->profile && reader_left(r) > 0) {
+		x->profile->named_ms = read_varint(r);
+		x->profile->stores_named_ms = true;
+		r->bad |= x->profile->named_ms == 0;
+	}
 	r->bad |= parts != member_parts_of(x) || (x->standing && !x->profile);
 }

@@ -19,6 +19,12 @@ bool governance_counts_heads(const struct governance *g);
 /* "" when the account has none. */
 const char *governance_name(const struct governance *g, uint32_t account);
 
+/* Whether the account took its name after voting on the proposal had ended.
+ * For display only: before PROTOCOL_DATED_NAMES, nodes can differ.
+ * SPEC authority 1.3. */
+bool governance_name_is_later(const struct governance *g, uint32_t account,
+			      const struct proposal *p);
+
 /* Find the account whose folded name matches. Returns ERR_UNKNOWN_ACCOUNT if
  * there is none. Returns ERR_NAME_AMBIGUOUS if a genesis before version 6 gave
  * the name to several accounts, unless exactly one of them has this exact
@@ -118,6 +124,8 @@ struct member_profile {
 	uint64_t former_guardians_until_ms;
 	uint32_t quota_epoch;
 	uint32_t used[MEMBER_QUOTAS]; /* in that epoch */
+	uint64_t named_ms;	      /* when it took its name; 0: unknown */
+	bool stores_named_ms;	      /* from PROTOCOL_DATED_NAMES on */
 
 	/* The newest act that concerns only this member, and the newest such
 	 * act that is pending; 0 if there is none. */

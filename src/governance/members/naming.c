@@ -14,6 +14,35 @@ const char *governance_name(const struct governance *g, uint32_t account)
 	return directory_name(&g->accounts.names, account);
 }
 
+/* Without a stored time, the quota can still show the governance epoch. */
+static uint64_t earliest_naming_ms(const struct governance *g, uint32_t account)
+{
+	const struct member_profile *m = governance_profile(g, account);
+
+	if (m->named_ms > 0 || m->used[QUOTA_NAMES] == 0)
+		return m->named_ms;
+
+	const uint64_t length_ms =
+		governance_param_global(&g->params, PARAM_EPOCH_MS);
+	const uint64_t epochs = g->accounts.epoch - m->quota_epoch;
+
+	return epochs < g->epoch_start_ms / length_ms
+		       ? g->epoch_start_ms - epochs * length_ms
+		       : 0;
+}
+
+bool governance_name_is_later(const struct governance *g, uint32_t account,
+			      const struct proposal *p)
+{
+	if (p->state == STATE_DRAFT || proposal_is_open(p))
+		return false;
+
+	const uint64_t named_ms = earliest_naming_ms(g, account);
+
+	return (p->ended_ms > 0 && named_ms >= p->ended_ms) ||
+	       (proposal_was_opened(p) && named_ms >= p->voting_end_ms);
+}
+
 const char *account_label(char out[NODE_LABEL_BYTES],
 			  const struct governance *g, uint32_t account)
 {
@@ -166,6 +195,12 @@ enum err naming_check(const struct governance *g, uint32_t account,
 
 void naming_apply(struct governance *g, uint32_t account, struct bytes name)
 {
+	if (name.size > 0 && !is_spelt(governance_name(g, account), name)) {
+		struct member_profile *m = member_profile(g, account);
+
+		m->named_ms = g->advance.time_ms;
+		m->stores_named_ms = rule_applies(g, PROTOCOL_DATED_NAMES);
+	}
 	directory_set(&g->accounts.names, account, name);
 	g->accounts.list[account].named = true;
 	accounts_mark(&g->accounts, account);

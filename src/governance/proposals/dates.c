@@ -1,6 +1,7 @@
 #include "governance/proposals/dates.h"
 
 #include "base/span.h"
+#include "governance/authority/short_vote.h"
 #include "governance/internal.h"
 
 static uint64_t bound_of(const struct governance_params *params,
@@ -99,7 +100,12 @@ void dates_schedule(struct proposal *p, const struct governance_params *params,
 		    uint64_t start_ms)
 {
 	struct rules *rules = &p->rules;
+	const uint64_t default_ms =
+		governance_param_type(params, p->type, PARAM_TYPE_VOTING_MS);
 
+	/* SPEC authority 2.9. */
+	if (p->conditions.quorum_halvings > 0 && p->ends_ms > 0)
+		p->ends_ms = greater(p->ends_ms, later(start_ms, default_ms));
 	if (proposal_has_fixed_end(p))
 		rules->late_window_ms = 0;
 	if (proposal_has_fixed_end(p) && p->ends_ms > start_ms) {
@@ -114,4 +120,10 @@ void dates_schedule(struct proposal *p, const struct governance_params *params,
 	}
 	p->voting_start_ms = start_ms;
 	p->voting_end_ms = later(start_ms, rules->voting_ms);
+	if (p->conditions.is_protected)
+		p->conditions.continuation_ms =
+			p->ends_ms > 0 && period_is_short(rules->voting_ms,
+							  default_ms)
+				? default_ms
+				: 0;
 }

@@ -3,6 +3,7 @@
  * SPEC governance 19. */
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
+#include "governance/proposals/dates.h"
 
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
@@ -98,13 +99,54 @@ uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms)
 	return h->length_ms - loss_ms;
 }
 
-/* Shortlisting is extended in the same way. */
+/* A chosen end stays if it still leaves the default voting period. */
+static void postpone_opening(struct governance *g, struct entry *e,
+			     uint64_t start_ms)
+{
+	struct proposal *p = &e->p;
+	uint64_t least_ms = governance_param_type(&g->params, p->type,
+						  PARAM_TYPE_VOTING_MS);
+
+	if (least_ms > p->rules.voting_ms)
+		least_ms = p->rules.voting_ms;
+	entry_delist(g, e);
+	if (p->ends_ms > 0 && p->ends_ms < later(start_ms, least_ms))
+		p->ends_ms = later(start_ms, least_ms);
+	dates_schedule(p, &g->params, start_ms);
+	entry_enlist(g, e);
+}
+
+/* The stored delay grows, so that several halts add up. Returns whether the
+ * opening moved. SPEC authority 1.2. */
+static bool extend_minimum_nominations(struct governance *g, struct entry *e)
+{
+	struct proposal *p = &e->p;
+	uint64_t end_ms = later(p->submitted_ms, p->rules.delay_ms);
+
+	if (p->starts_ms == 0 || end_ms > p->voting_start_ms)
+		end_ms = p->voting_start_ms;
+	if (end_ms <= g->halt.since_ms)
+		return false;
+	end_ms = later(end_ms, halt_extension_ms(&g->halt, end_ms));
+	p->rules.delay_ms = end_ms - p->submitted_ms;
+	pending_proposal(g, e);
+	if (end_ms <= p->voting_start_ms)
+		return false;
+	postpone_opening(g, e, end_ms);
+	return true;
+}
+
+/* Shortlisting has no chosen dates, so it is extended in full. */
 static bool extend_nominations(struct governance *g, struct entry *e)
 {
 	const uint64_t end_ms = e->p.voting_start_ms;
 
 	if (!office_takes_nominations(g, &e->p))
 		return false;
+	if (rule_applies(g, PROTOCOL_KEPT_DATES) &&
+	    (e->p.starts_ms > 0 || e->p.ends_ms > 0) &&
+	    !shortlist_is_open(g, &e->p))
+		return extend_minimum_nominations(g, e);
 	postpone_voting(g, e,
 			later(end_ms, halt_extension_ms(&g->halt, end_ms)));
 	return true;

@@ -5,6 +5,8 @@
 
 #include "governance/accounts/stake.h"
 #include "governance/authority/protection.h"
+#include "governance/authority/second_call.h"
+#include "governance/authority/short_vote.h"
 #include "governance/elections/counter.h"
 #include "governance/elections/enact.h"
 #include "governance/hidden/internal.h"
@@ -40,6 +42,7 @@ void entry_enlist(struct governance *g, const struct entry *e)
 		g->open++;
 	}
 	slots_enlist(g, &e->p);
+	second_call_enlist(g, &e->p);
 	index_add(g->index, &e->p, governance_turnout(g, &e->p));
 }
 
@@ -108,6 +111,9 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	protection_classify(g, e, &e->p);
 	office_call(g, e);
 	office_adapt_rules(g, &e->p);
+	second_call_plan(g, e);
+	second_call_halve(g, e, &e->p);
+	slots_assign(g, e);
 	e->p.least_stake =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	e->p.submitted_ms = time_ms;
@@ -149,7 +155,9 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	rules_from_params(&p.rules, &g->params, p.type);
 	protection_classify(g, e, &p);
 	office_adapt_rules(g, &p);
+	second_call_halve(g, e, &p);
 	dates_schedule(&p, &g->params, time_ms);
+	short_vote_open(&p, &e->p);
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
 	proposal_snapshot(&snapshot, &p);
@@ -259,7 +267,7 @@ static bool is_secret_below_quorum(const struct proposal *p)
 static void close_voting(struct governance *g, struct entry *e,
 			 uint64_t time_ms)
 {
-	if (watch_closing(g, e))
+	if (short_vote_continue(g, e) || watch_closing(g, e))
 		return;
 	office_end_candidacies(g, e);
 	if (is_secret_below_quorum(&e->p))

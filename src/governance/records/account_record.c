@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "governance/accounts/stake.h"
 #include "governance/members/records.h"
+#include "governance/proposals/slots.h"
 
 #include <string.h>
 
@@ -75,7 +76,7 @@ static void read_lots(struct reader *r, struct accounts *a, uint32_t account)
 
 static void read_history(struct reader *r, struct governance_account *x)
 {
-	uint32_t count = (uint32_t)read_varint_max(r, LIMIT_VOTES_OPEN);
+	uint32_t count = (uint32_t)read_varint_max(r, SLOTS_MAX);
 	uint64_t least = 0;
 
 	if (r->bad || count == 0)

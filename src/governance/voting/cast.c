@@ -1,5 +1,6 @@
 #include "governance/voting/cast.h"
 
+#include "governance/authority/short_vote.h"
 #include "governance/voting/mark_store.h"
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
@@ -141,6 +142,7 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	accounts_power_in(&g->accounts, voter, &e->p, &power);
 	of_voter.account = voter;
 	watch_ballot(g, e, &of_voter, held, ballot, &power);
+	short_vote_note_ballot(e, voter, ctx->account);
 	if (held) {
 		cast_move(e, held, choice, &power);
 		ballot_set(held, voter, choice,

@@ -17,6 +17,13 @@ export function readConditions(reader) {
 	const conditions = {
 		is_protected: take(1) > 0n,
 		is_on_authority: take(2) > 0n,
+		continuation_ms: take(60),
+		own_ballots: take(61),
+		is_continued: take(62) > 0n,
+		call_subject: take(63),
+		quorum_halvings: Number(take(64)),
+		has_own_slot: take(65) > 0n,
+		is_overflow: take(66) > 0n,
 	};
 	demandKnown(next === 0, "unknown condition of a vote");
 	return conditions;

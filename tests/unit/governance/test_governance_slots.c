@@ -3,6 +3,8 @@
 #include "tests/unit/support/governance_fixture.h"
 
 #include "base/protocol.h"
+#include "governance/offices/office.h"
+#include "tests/unit/support/definition_fixture.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -200,6 +202,69 @@ static void an_account_has_as_many_drafts_as_open_proposals(void **state)
 	}
 }
 
+static void start_protected(void)
+{
+	const struct office_rules board = {.name = "Board",
+					   .seats = 2,
+					   .method = COUNT_APPROVAL + 1,
+					   .groups = 1,
+					   .nomination_ms = 3 * MS_DAY};
+	struct governance_params params;
+	struct public_key key;
+
+	gov_params(&params);
+	governance_params_members(&params, PROTOCOL_MEMBER_PROTECTION);
+	params.value[PARAM_MEMBERS_PROTECTION] = 1;
+	params.value[PARAM_PROPOSAL_MAX_OPEN] = LIMIT_PROPOSALS_OPEN;
+	params.value[PARAM_PROPOSAL_MAX_PER_EPOCH] = 10000;
+	gov_init(&net, &params);
+	for (uint32_t i = ALICE; i <= ERIN; i++) {
+		test_key(&key, i);
+		assert_int_equal(
+			governance_add_account(net.g, &key, 1, 0, NULL),
+			ERR_OK);
+	}
+	governance_set_protocol(net.g, PROTOCOL_MEMBER_PROTECTION);
+	governance_found_office(net.g, &board);
+}
+
+static void a_flood_blocks_no_election_and_no_motion(void **state)
+{
+	struct election_definition *d = definition_begin(COUNT_APPROVAL, 1);
+	struct payload p = {PAYLOAD_SUBMIT,
+			    .submit = {.type = TYPE_STANDARD,
+				       .title = text_of("Later"),
+				       .starts_ms = T0 + 80 * MS_DAY}};
+	struct action election;
+	uint32_t board, motion;
+
+	(void)state;
+	start_protected();
+	for (uint32_t i = 0; i < LIMIT_PROPOSALS_OPEN; i++)
+		assert_int_equal(gov_apply(&net, ALICE, &p, NULL), ERR_OK);
+	assert_int_equal(gov_apply(&net, BOB, &p, NULL), ERR_TOO_MANY_OPEN);
+	assert_int_equal(fill(BOB, TYPE_STANDARD, false), SLOTS);
+	gov_sleep(&net, MS_DAY);
+	d->office = OFFICE_NAMED;
+	d->seats = 2;
+	office_name_set(d->office_name, text_of("Board"));
+	test_key(&d->options[0].account, CAROL);
+	election = definition_action();
+	p.submit.actions = (struct action_list){&election, 1};
+	p.submit.starts_ms = net.time_ms + 3 * MS_DAY;
+	assert_int_equal(gov_apply(&net, CAROL, &p, &board), ERR_OK);
+	motion = gov_submit(&net, CAROL, TYPE_STANDARD, true, NULL);
+	assert_int_equal(gov_publish(&net, CAROL, motion), ERR_OK);
+	restart();
+	gov_sleep(&net, 3 * MS_DAY);
+	assert_int_equal(state_of(board), STATE_VOTING);
+	assert_int_equal(state_of(motion), STATE_SUBMITTED);
+	restart();
+	gov_sleep(&net, 4 * MS_DAY);
+	assert_int_equal(gov_see(&net, motion)->voting_end_ms,
+			 net.time_ms + 7 * MS_DAY);
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, stop)
 
 TEST_SUITE(test_governance_slots)
@@ -209,6 +274,7 @@ TEST_SUITE(test_governance_slots)
 		TEST(a_full_network_takes_a_constitutional_proposal),
 		TEST(reserved_proposals_count_only_while_in_voting),
 		TEST(the_queue_opens_in_order_as_slots_become_free),
+		TEST(a_flood_blocks_no_election_and_no_motion),
 		TEST(votes_from_version_8_occupy_the_slots),
 		TEST(an_account_has_as_many_drafts_as_open_proposals),
 	};

@@ -1,0 +1,33 @@
+/* Short votes, which end on time only if enough members attend. Otherwise a
+ * proposer could choose an hour at which the others are away.
+ * SPEC authority 2.6. */
+#ifndef BCAI_GOVERNANCE_AUTHORITY_SHORT_VOTE_H
+#define BCAI_GOVERNANCE_AUTHORITY_SHORT_VOTE_H
+
+#include "governance/proposals/proposal.h"
+
+#define SHORT_VOTE_MS (3 * MS_DAY)
+
+struct entry;
+struct governance;
+
+/* Numbers of members who cast their own ballots. */
+struct attendance {
+	uint64_t required, reached;
+};
+
+static inline bool period_is_short(uint64_t voting_ms, uint64_t default_ms)
+{
+	return voting_ms < SHORT_VOTE_MS && voting_ms < default_ms;
+}
+
+struct attendance short_vote_attendance(const struct proposal *p,
+					const struct power *base);
+/* Keep the wait for the opening block from making a vote short. */
+void short_vote_open(struct proposal *p, const struct proposal *planned);
+/* Note a ballot that `signer` casts for `voter`, before it is stored. */
+void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer);
+/* Call at the end of voting. Returns true if voting continues. */
+bool short_vote_continue(struct governance *g, struct entry *e);
+
+#endif
