@@ -12,6 +12,8 @@ libgovernance_a_SOURCES = \
 	src/governance/names.c \
 	src/governance/network_params.c src/governance/network_params.h \
 	src/governance/node_label.c src/governance/node_label.h \
+	src/governance/param_info.h \
+	src/governance/param_value.c src/governance/param_value.h \
 	src/governance/params.c src/governance/params.h \
 	src/governance/params_later.h \
 	src/governance/payload.c src/governance/payload.h \
@@ -20,6 +22,7 @@ libgovernance_a_SOURCES = \
 	src/governance/association_parameters.h \
 	src/governance/authority/conditions.c \
 	src/governance/authority/conditions.h \
+	src/governance/authority/floors.c src/governance/authority/floors.h \
 	src/governance/authority/parameters.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \

@@ -1,19 +1,22 @@
 #include "governance/network_params.h"
 
 #include "base/assert.h"
+#include "governance/param_value.h"
 
 #include <string.h>
 
-static const struct row {
-	const char *name;
-	const char *unit;
-	uint64_t min;
-	uint64_t max;
-	uint64_t value_default;
-	const char *sentence;
-} ROWS[NETWORK_PARAM_COUNT] = {
-#define NETWORK_PARAM_ROW(symbol, name, unit, min, max, value, sentence)       \
-	[NETWORK_##symbol] = {name, unit, min, max, value, sentence},
+static const struct governance_param_info ROWS[NETWORK_PARAM_COUNT] = {
+#define NETWORK_PARAM_ROW(symbol, key, in, least, most, value, kind, needs,    \
+			  by, text)                                            \
+	[NETWORK_##symbol] = {.name = {key},                                   \
+			      .unit = PARAM_UNIT_##in,                         \
+			      .min = (least),                                  \
+			      .max = (most),                                   \
+			      .value_default = (value),                        \
+			      .class = PARAM_##kind,                           \
+			      .thresholds = PARAM_##needs,                     \
+			      .proposal_types = PARAM_##by,                    \
+			      .sentence = (text)},
 	NETWORK_PARAM_TABLE(NETWORK_PARAM_ROW)
 		NETWORK_PARAM_LATER_TABLE(NETWORK_PARAM_ROW)
 #undef NETWORK_PARAM_ROW
@@ -27,28 +30,15 @@ void network_params_default(struct network_params *p)
 
 void network_param_info(struct governance_param_info *out, size_t index)
 {
-	const struct row *row;
-
 	assert(index < NETWORK_PARAM_COUNT);
-	row = &ROWS[index];
-	assert(strlen(row->name) < sizeof(out->name));
-	memcpy(out->name, row->name, strlen(row->name) + 1);
-	out->type = 0;
+	*out = ROWS[index];
 	out->class = PARAM_FIXED;
-	out->step = 0;
-	out->since = 0;
-	out->unit = row->unit;
-	out->sentence = row->sentence;
-	out->value_default = row->value_default;
-	out->min = row->min;
-	out->max = row->max;
 }
 
-/* The minimum block interval and the clock drift stay fixed. */
 static bool is_changeable(size_t index, uint32_t protocol)
 {
 	return protocol >= PROTOCOL_TIMING_CHANGES &&
-	       index <= NETWORK_CONSENSUS_HEARTBEAT_MS;
+	       ROWS[index].class != PARAM_FIXED;
 }
 
 void network_param_info_in(struct governance_param_info *out, size_t index,
@@ -56,16 +46,38 @@ void network_param_info_in(struct governance_param_info *out, size_t index,
 {
 	network_param_info(out, index);
 	if (is_changeable(index, protocol))
-		out->class = PARAM_NORMAL;
+		out->class = ROWS[index].class;
 }
 
 size_t network_param_changeable(struct bytes name, uint32_t protocol)
 {
-	for (size_t i = 0; is_changeable(i, protocol); i++)
-		if (name.size == strlen(ROWS[i].name) &&
+	for (size_t i = 0; i < NETWORK_PARAM_COUNT; i++)
+		if (is_changeable(i, protocol) &&
+		    name.size == strlen(ROWS[i].name) &&
 		    memcmp(name.data, ROWS[i].name, name.size) == 0)
 			return i;
 	return NETWORK_PARAM_COUNT;
+}
+
+bool governance_param_lookup(struct governance_param_info *out,
+			     struct bytes name, uint32_t protocol)
+{
+	size_t index = governance_param_known(name, protocol);
+
+	if (index < PARAM_COUNT) {
+		governance_param_info_in(out, index, protocol);
+		return true;
+	}
+	index = network_param_changeable(name, protocol);
+	if (index < NETWORK_PARAM_COUNT) {
+		network_param_info_in(out, index, protocol);
+		return true;
+	}
+	*out = (struct governance_param_info){.unit = PARAM_UNIT_NUMBER,
+					      .thresholds = PARAM_NEEDS_NONE,
+					      .proposal_types =
+						      PARAM_BY_PARAMETER};
+	return false;
 }
 
 size_t network_param_find(const char *name)
@@ -80,16 +92,9 @@ size_t network_param_find(const char *name)
 enum err network_param_set(struct network_params *p, size_t index,
 			   uint64_t value, struct err_text *text)
 {
-	const struct row *row;
-
 	assert(index < NETWORK_PARAM_COUNT);
-	row = &ROWS[index];
-	if (value < row->min || value > row->max)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s is %llu; the allowed range is %llu to %llu",
-			       row->name, (unsigned long long)value,
-			       (unsigned long long)row->min,
-			       (unsigned long long)row->max);
+	if (param_check_range(&ROWS[index], value, TOKEN_UNIT_UNKNOWN, text))
+		return ERR_PARAMETER_BOUNDS;
 	p->value[index] = value;
 	return ERR_OK;
 }

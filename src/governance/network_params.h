@@ -6,29 +6,33 @@
 
 #include "governance/params.h"
 
-/* X(symbol, name, unit, min, max, default, sentence) */
+/* X(symbol, name, unit, min, max, default, class, thresholds, proposal types,
+ *   sentence), as in param_info.h. The class applies from version 9. */
 #define NETWORK_PARAM_TABLE(X)                                                 \
-	X(CHECKPOINT_BLOCKS, "checkpoint.blocks", "blocks", 1, 100000, 1000,   \
+	X(CHECKPOINT_BLOCKS, "checkpoint.blocks", BLOCKS, 1, 100000, 1000,     \
+	  NORMAL, NEEDS_NONE, BY_PARAMETER,                                    \
 	  "number of blocks with transaction results or events that triggers " \
 	  "a checkpoint immediately")                                          \
-	X(CHECKPOINT_MS, "checkpoint.ms", "ms", 1, MS_HOUR, 2 * MS_SECOND,     \
+	X(CHECKPOINT_MS, "checkpoint.ms", MS, 1, MS_HOUR, 2 * MS_SECOND,       \
+	  NORMAL, NEEDS_NONE, BY_PARAMETER,                                    \
 	  "block time after which a checkpoint is made if anything has "       \
 	  "changed; from protocol version 10, a transaction causes an "        \
 	  "earlier one")                                                       \
-	X(CONSENSUS_DELTA_MS, "consensus.delta_ms", "ms", 1, MS_HOUR, 200,     \
+	X(CONSENSUS_DELTA_MS, "consensus.delta_ms", MS, 1, MS_HOUR, 200,       \
+	  NORMAL, NEEDS_NONE, BY_PARAMETER,                                    \
 	  "expected upper bound on the message delay between validators; "     \
 	  "consensus timeouts derive from it")                                 \
-	X(CONSENSUS_DELTA_MAX_MS, "consensus.delta_max_ms", "ms", 1, MS_HOUR,  \
-	  5 * MS_SECOND,                                                       \
+	X(CONSENSUS_DELTA_MAX_MS, "consensus.delta_max_ms", MS, 1, MS_HOUR,    \
+	  5 * MS_SECOND, NORMAL, NEEDS_NONE, BY_PARAMETER,                     \
 	  "maximum to which back-off can raise consensus.delta_ms")            \
-	X(CONSENSUS_HEARTBEAT_MS, "consensus.heartbeat_ms", "ms", 0, MS_HOUR,  \
-	  5 * MS_SECOND,                                                       \
+	X(CONSENSUS_HEARTBEAT_MS, "consensus.heartbeat_ms", MS, 0, MS_HOUR,    \
+	  5 * MS_SECOND, NORMAL, NEEDS_NONE, BY_PARAMETER,                     \
 	  "interval between blocks when the network is idle; 0 disables idle " \
 	  "blocks")                                                            \
-	X(CONSENSUS_INTERVAL_MS, "consensus.interval_ms", "ms", 0, MS_HOUR, 6, \
-	  "minimum time between two blocks")                                   \
-	X(CONSENSUS_DRIFT_MS, "consensus.drift_ms", "ms", 1, MS_HOUR,          \
-	  MS_SECOND,                                                           \
+	X(CONSENSUS_INTERVAL_MS, "consensus.interval_ms", MS, 0, MS_HOUR, 6,   \
+	  FIXED, NEEDS_NONE, BY_PARAMETER, "minimum time between two blocks")  \
+	X(CONSENSUS_DRIFT_MS, "consensus.drift_ms", MS, 1, MS_HOUR, MS_SECOND, \
+	  FIXED, NEEDS_NONE, BY_PARAMETER,                                     \
 	  "maximum amount by which a block's time may be ahead of a "          \
 	  "validator's clock")
 
@@ -55,6 +59,11 @@ void network_param_info_in(struct governance_param_info *out, size_t index,
 /* The index of a parameter that a proposal can change in this protocol version,
  * or NETWORK_PARAM_COUNT. */
 size_t network_param_changeable(struct bytes name, uint32_t protocol);
+/* Describe the governance or network parameter that an action names. If the
+ * protocol version has none, return false and describe a plain number that only
+ * a proposal of type parameter can name. */
+bool governance_param_lookup(struct governance_param_info *out,
+			     struct bytes name, uint32_t protocol);
 /* The index of a name, or NETWORK_PARAM_COUNT. */
 size_t network_param_find(const char *name);
 /* ERR_PARAMETER_BOUNDS; `p` is unchanged then. */

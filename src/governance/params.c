@@ -1,168 +1,80 @@
 #include "governance/params.h"
 
 #include "base/assert.h"
+#include "governance/param_value.h"
 #include "governance/power/token.h"
 #include "governance/voting/tally.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
-struct row {
-	const char *name; /* of a type's parameter: without the type */
-	const char *unit;
-	const char *sentence;
-	uint64_t min;
-	uint64_t max;
-	uint64_t value[PROPOSAL_TYPES]; /* a global's default stands first */
-};
+#define TYPE_GLOBAL 0
 
-static const struct row global_rows[PARAM_GLOBALS] = {
-#define PARAM_ROW(symbol, name, unit, min, max, value, sentence)               \
-	[PARAM_##symbol] = {name, unit, sentence, min, max, {value}},
-	PARAM_GLOBAL_TABLE(PARAM_ROW)
-#undef PARAM_ROW
-};
+/* Only a constitutional proposal changes the constitutional rules, because a
+ * lower bar must not lower the higher one. */
+#define ROW(index, key, in, least, most, value, stride, lowest, kind, scope,   \
+	    on, needs, by, version, text)                                      \
+	[index] = {.name = {key},                                              \
+		   .unit = PARAM_UNIT_##in,                                    \
+		   .min = (least),                                             \
+		   .max = (most),                                              \
+		   .value_default = (value),                                   \
+		   .step = (stride),                                           \
+		   .floor = (lowest),                                          \
+		   .class = PARAM_##kind,                                      \
+		   .type = TYPE_##scope,                                       \
+		   .subject = PARAM_##on,                                      \
+		   .thresholds = PARAM_##needs,                                \
+		   .proposal_types =                                           \
+			   PARAM_##by & (TYPE_##scope == TYPE_CONSTITUTIONAL   \
+						 ? PARAM_BY_CONSTITUTIONAL     \
+						 : ~0U),                       \
+		   .since = (version),                                         \
+		   .sentence = (text)},
 
-static const struct row type_rows[PARAM_TYPES] = {
-#define PARAM_ROW(symbol, name, unit, min, max, a, b, c, d, e, f, g, sentence) \
-	[PARAM_TYPE_##symbol] = {name, unit, sentence,                         \
-				 min,  max,  {a, b, c, d, e, f, g}},
-	PARAM_TYPE_TABLE(PARAM_ROW)
-#undef PARAM_ROW
-};
+#define SINGLE_ROW(symbol, ...) ROW(PARAM_##symbol, __VA_ARGS__)
 
-/* How it may change; without a row: by any step, in the normal way. */
-struct change {
-	uint64_t step;
-	enum param_class class;
-};
+#define TYPE_ROW(TYPE, key, value, symbol, unit, min, max, step, floor, class, \
+		 needs, by, sentence)                                          \
+	ROW(PARAM_GLOBALS + (TYPE_##TYPE - 1) * PARAM_TYPES +                  \
+		    PARAM_TYPE_##symbol,                                       \
+	    key, unit, min, max, value, step, floor, class, TYPE, ON_OTHER,    \
+	    needs, by, 0, sentence)
 
-static const struct change global_changes[PARAM_GLOBALS] = {
-	[PARAM_PROPOSAL_MIN_STAKE] = {50000 * TOKEN, PARAM_EMERGENCY},
-	[PARAM_PROPOSAL_MAX_OPEN] = {16, PARAM_EMERGENCY},
-	[PARAM_PROPOSAL_MAX_PER_EPOCH] = {100, PARAM_EMERGENCY},
-	[PARAM_PROPOSAL_DEPOSIT] = {50000 * TOKEN, PARAM_EMERGENCY},
-	[PARAM_DEPOSIT_GROWTH_BP] = {1000, PARAM_EMERGENCY},
-	[PARAM_ACCOUNT_MIN_STAKE] = {1000 * TOKEN, PARAM_EMERGENCY},
-	[PARAM_DRAFT_EXPIRY_MS] = {30 * MS_DAY, PARAM_NORMAL},
-	[PARAM_VOTE_MIN_STAKE] = {1000 * TOKEN, PARAM_NORMAL},
-	/* Decay is applied for many epochs at once. */
-	[PARAM_REPUTATION_KEPT_BP] = {0, PARAM_FIXED},
-	[PARAM_STAKE_MATURITY_MS] = {2 * MS_DAY, PARAM_NORMAL},
-	[PARAM_EPOCH_MS] = {7 * MS_DAY, PARAM_NORMAL},
-	[PARAM_COUNCIL_DELAY_MS] = {2 * MS_DAY, PARAM_NORMAL},
-	[PARAM_COUNCIL_EXPIRY_MS] = {7 * MS_DAY, PARAM_NORMAL},
-	[PARAM_PARAMETER_COOLDOWN_MS] = {7 * MS_DAY, PARAM_NORMAL},
-	[PARAM_REPUTATION_TECHNICAL_PROPOSAL] = {50 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_CODE_COMMIT] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_BUG_REPORT] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_SECURITY_AUDIT] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_DOCUMENTATION] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_COMMUNITY_SUPPORT] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_RESEARCH] = {1000 * POINT, PARAM_NORMAL},
-	[PARAM_REPUTATION_CAP_GOVERNANCE_PROPOSAL] = {1000 * POINT,
-						      PARAM_NORMAL},
-	[PARAM_EXECUTION_WINDOW] = {14 * MS_DAY, PARAM_NORMAL},
-	[PARAM_LINK_GRACE] = {MS_DAY, PARAM_NORMAL},
-	[PARAM_ANCHOR_CHECKPOINTS] = {100, PARAM_NORMAL},
-	[PARAM_ANCHOR_MS] = {MS_DAY, PARAM_NORMAL},
-	[PARAM_DELEGATION_DEPTH] = {4, PARAM_NORMAL},
-	[PARAM_DELEGATION_MAX_PER_EPOCH] = {32, PARAM_EMERGENCY},
-	[PARAM_TOKENS_FLOOR_BP] = {500, PARAM_NORMAL},
-};
+#define TYPE_ROWS(symbol, name, unit, min, max, a, b, c, d, e, f, g, ...)      \
+	TYPE_ROW(STANDARD, "standard." name, a, symbol, unit, min, max,        \
+		 __VA_ARGS__)                                                  \
+	TYPE_ROW(TECHNICAL, "technical." name, b, symbol, unit, min, max,      \
+		 __VA_ARGS__)                                                  \
+	TYPE_ROW(EMERGENCY, "emergency." name, c, symbol, unit, min, max,      \
+		 __VA_ARGS__)                                                  \
+	TYPE_ROW(CONSTITUTIONAL, "constitutional." name, d, symbol, unit, min, \
+		 max, __VA_ARGS__)                                             \
+	TYPE_ROW(TREASURY, "treasury." name, e, symbol, unit, min, max,        \
+		 __VA_ARGS__)                                                  \
+	TYPE_ROW(PARAMETER, "parameter." name, f, symbol, unit, min, max,      \
+		 __VA_ARGS__)                                                  \
+	TYPE_ROW(CROSSCHAIN, "crosschain." name, g, symbol, unit, min, max,    \
+		 __VA_ARGS__)
 
-static const struct change type_changes[PARAM_TYPES] = {
-	[PARAM_TYPE_WEIGHT_TOKENS] = {25, PARAM_NORMAL},
-	[PARAM_TYPE_WEIGHT_REPUTATION] = {25, PARAM_NORMAL},
-	[PARAM_TYPE_DELAY_MS] = {2 * MS_DAY, PARAM_NORMAL},
-	[PARAM_TYPE_VOTING_MS] = {7 * MS_DAY, PARAM_NORMAL},
-	[PARAM_TYPE_TIMELOCK_MS] = {2 * MS_DAY, PARAM_NORMAL},
-	[PARAM_TYPE_LATE_WINDOW_BP] = {1250, PARAM_NORMAL},
-	[PARAM_TYPE_CARRY_CAP_BP] = {2500, PARAM_NORMAL},
-	[PARAM_TYPE_QUORUM_BP] = {1000, PARAM_NORMAL},
-	[PARAM_TYPE_APPROVAL_BP] = {1000, PARAM_NORMAL},
-};
-
-/* One more than there are: an array has at least one. */
-static const struct later {
-	struct row row;
-	struct change change;
-	uint32_t since;
-} later_rows[PARAM_COUNT - PARAM_ALWAYS + 1] = {
-#define PARAM_ROW(symbol, name, unit, min, max, value, step, class, since,     \
-		  sentence)                                                    \
-	[PARAM_##symbol -                                                      \
-		PARAM_ALWAYS] = {{name, unit, sentence, min, max, {value}},    \
-				 {step, class},                                \
-				 since},
-	PARAM_LATER_TABLE(PARAM_ROW)
-#undef PARAM_ROW
-};
+static const struct governance_param_info ROWS[PARAM_COUNT] = {
+	PARAM_GLOBAL_TABLE(SINGLE_ROW) PARAM_TYPE_TABLE(TYPE_ROWS)
+		PARAM_LATER_TABLE(SINGLE_ROW)};
 
 static size_t type_index(enum proposal_type type, enum param_type which)
 {
 	return PARAM_GLOBALS + ((size_t)type - 1) * PARAM_TYPES + (size_t)which;
 }
 
-static const struct row *row_of(size_t index, uint32_t *type)
+static const struct governance_param_info *row_of(size_t index)
 {
 	assert(index < PARAM_COUNT);
-	*type = 0;
-	if (index >= PARAM_ALWAYS)
-		return &later_rows[index - PARAM_ALWAYS].row;
-	if (index < PARAM_GLOBALS)
-		return &global_rows[index];
-	index -= PARAM_GLOBALS;
-	*type = 1 + (uint32_t)(index / PARAM_TYPES);
-	return &type_rows[index % PARAM_TYPES];
-}
-
-static const struct change *change_of(size_t index)
-{
-	if (index >= PARAM_ALWAYS)
-		return &later_rows[index - PARAM_ALWAYS].change;
-	return index < PARAM_GLOBALS
-		       ? &global_changes[index]
-		       : &type_changes[(index - PARAM_GLOBALS) % PARAM_TYPES];
-}
-
-/* The proposal type to which a later parameter belongs, or 0. */
-static uint32_t later_type(size_t index)
-{
-	if (index >= PARAM_STANDARD_DELAY_MAX_MS &&
-	    index <= PARAM_CROSSCHAIN_VOTING_MAX_MS)
-		return 1 + (uint32_t)(index - PARAM_STANDARD_DELAY_MAX_MS) /
-				   PARAM_DATES;
-	if (index >= PARAM_STANDARD_QUORUM_AGAINST &&
-	    index <= PARAM_CROSSCHAIN_QUORUM_AGAINST)
-		return 1 + (uint32_t)(index - PARAM_STANDARD_QUORUM_AGAINST);
-	if (index >= PARAM_STANDARD_PRIVACY &&
-	    index <= PARAM_CROSSCHAIN_PRIVACY)
-		return 1 + (uint32_t)(index - PARAM_STANDARD_PRIVACY);
-	return index == PARAM_EMERGENCY_COUNCIL_ONLY ? TYPE_EMERGENCY : 0;
+	return &ROWS[index];
 }
 
 void governance_param_info(struct governance_param_info *out, size_t index)
 {
-	uint32_t type;
-	const struct row *row = row_of(index, &type);
-	const struct change *change = change_of(index);
-
-	out->type = type ? type : later_type(index);
-	out->class = change->class;
-	out->step = change->step;
-	out->since = index < PARAM_ALWAYS
-			     ? 0
-			     : later_rows[index - PARAM_ALWAYS].since;
-	snprintf(out->name, sizeof(out->name), "%s%s%s",
-		 type ? proposal_type_name(type) : "", type ? "." : "",
-		 row->name);
-	out->unit = row->unit;
-	out->sentence = row->sentence;
-	out->value_default = row->value[type ? type - 1 : 0];
-	out->min = row->min;
-	out->max = row->max;
+	*out = *row_of(index);
 }
 
 void governance_param_info_in(struct governance_param_info *out, size_t index,
@@ -177,40 +89,13 @@ void governance_param_info_in(struct governance_param_info *out, size_t index,
 		out->max = 9000;
 }
 
-bool governance_param_binds_registrars(size_t index)
-{
-	return (index >= PARAM_REGISTER_REPLACE_DELAY_MS &&
-		index <= PARAM_INVITATION_MAX_PER_EPOCH) ||
-	       (index >= PARAM_REGISTER_PROBATION_MS &&
-		index <= PARAM_INVITATION_MAY_VOTE);
-}
-
-/* `name` is "TYPE.rest": the rest, or NULL. */
-static const char *after_type(const char *name, uint32_t type)
-{
-	const char *word = proposal_type_name(type);
-	size_t size = strlen(word);
-
-	return strncmp(name, word, size) == 0 && name[size] == '.'
-		       ? name + size + 1
-		       : NULL;
-}
-
-/* Asked for every action of every submission, before its signature. */
+/* Runs for every action of every submission, before its signature is verified.
+ */
 size_t governance_param_find(const char *name)
 {
-	for (size_t i = 0; i < PARAM_GLOBALS; i++)
-		if (strcmp(global_rows[i].name, name) == 0)
-			return i;
-	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
-		const char *rest = after_type(name, t);
-
-		for (size_t i = 0; rest && i < PARAM_TYPES; i++)
-			if (strcmp(type_rows[i].name, rest) == 0)
-				return type_index(t, i);
-	}
-	for (size_t i = PARAM_ALWAYS; i < PARAM_COUNT; i++)
-		if (strcmp(later_rows[i - PARAM_ALWAYS].row.name, name) == 0)
+	for (size_t i = 0; i < PARAM_COUNT; i++)
+		if (ROWS[i].name[0] == name[0] &&
+		    strcmp(ROWS[i].name, name) == 0)
 			return i;
 	return PARAM_COUNT;
 }
@@ -232,10 +117,8 @@ size_t governance_param_known(struct bytes name, uint32_t protocol)
 {
 	size_t index = governance_param_find_bytes(name);
 
-	return index >= PARAM_ALWAYS && index < PARAM_COUNT &&
-			       later_rows[index - PARAM_ALWAYS].since > protocol
-		       ? PARAM_COUNT
-		       : index;
+	return index < PARAM_COUNT && ROWS[index].since > protocol ? PARAM_COUNT
+								   : index;
 }
 
 const char *governance_param_class_name(enum param_class class)
@@ -251,12 +134,8 @@ const char *governance_param_class_name(enum param_class class)
 
 void governance_params_default(struct governance_params *p)
 {
-	struct governance_param_info info;
-
-	for (size_t i = 0; i < PARAM_COUNT; i++) {
-		governance_param_info(&info, i);
-		p->value[i] = info.value_default;
-	}
+	for (size_t i = 0; i < PARAM_COUNT; i++)
+		p->value[i] = ROWS[i].value_default;
 }
 
 void governance_params_fast(struct governance_params *p)
@@ -349,18 +228,12 @@ uint64_t governance_param_type(const struct governance_params *p,
 
 bool governance_param_in_bounds(size_t index, uint64_t value)
 {
-	uint32_t type;
-	const struct row *row = row_of(index, &type);
-
-	return value >= row->min && value <= row->max;
+	return value >= row_of(index)->min && value <= row_of(index)->max;
 }
 
 bool governance_param_is_default(size_t index, uint64_t value)
 {
-	uint32_t type;
-	const struct row *row = row_of(index, &type);
-
-	return value == row->value[type ? type - 1 : 0];
+	return value == row_of(index)->value_default;
 }
 
 /* SPEC members 7.3. */
@@ -412,15 +285,8 @@ enum err governance_params_check(const struct governance_params *p,
 static enum err check_bounds(size_t index, uint64_t value,
 			     struct err_text *text)
 {
-	struct governance_param_info info;
-
-	governance_param_info(&info, index);
-	if (value >= info.min && value <= info.max)
-		return ERR_OK;
-	return err_set(text, ERR_PARAMETER_BOUNDS,
-		       "%s is %" PRIu64 "; the allowed range is %" PRIu64
-		       " to %" PRIu64 " (%s)",
-		       info.name, value, info.min, info.max, info.unit);
+	return param_check_range(row_of(index), value, TOKEN_UNIT_UNKNOWN,
+				 text);
 }
 
 enum err governance_param_set(struct governance_params *p, const char *name,

@@ -17,9 +17,7 @@
 #include "governance/power/parameters.h"
 #include "governance/statute_parameters.h"
 
-/* X(symbol, name, unit, min, max, default, step, class, since, sentence)
- * step, class: as in struct governance_param_info
- * since: first protocol version in which the value may differ from the default
+/* X is as in param_info.h.
  * A per-type parameter needs seven rows, "standard.NAME" first. */
 #define PARAM_LATER_TABLE(X)                                                   \
 	PARAM_MEMBERS_TABLE(X)                                                 \
@@ -31,7 +29,7 @@
 	PARAM_POWER_TABLE(X)                                                   \
 	PARAM_AUTHORITY_TABLE(X)
 
-/* X(symbol, name, unit, min, max, default, sentence) */
+/* X is as in network_params.h. */
 #define NETWORK_PARAM_LATER_TABLE(X)
 
 #endif

@@ -97,6 +97,11 @@ tests_fuzz_replay_records_SOURCES = \
 	tests/fuzz/fuzz_records.c tests/fuzz/replay.c
 tests_fuzz_replay_records_LDADD = $(GOVERNANCE_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_param_value
+tests_fuzz_replay_param_value_SOURCES = \
+	tests/fuzz/fuzz_param_value.c tests/fuzz/replay.c
+tests_fuzz_replay_param_value_LDADD = $(GOVERNANCE_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_wire
 tests_fuzz_replay_wire_SOURCES = tests/fuzz/fuzz_wire.c tests/fuzz/replay.c
 tests_fuzz_replay_wire_LDADD = $(NET_LIBS)
@@ -174,6 +179,10 @@ noinst_PROGRAMS += tests/fuzz/fuzz_election_form
 tests_fuzz_fuzz_election_form_SOURCES = tests/fuzz/fuzz_election_form.c
 tests_fuzz_fuzz_election_form_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_election_form_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_param_value
+tests_fuzz_fuzz_param_value_SOURCES = tests/fuzz/fuzz_param_value.c
+tests_fuzz_fuzz_param_value_LDADD = $(GOVERNANCE_LIBS)
+tests_fuzz_fuzz_param_value_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_marking
 tests_fuzz_fuzz_marking_SOURCES = tests/fuzz/fuzz_marking.c
 tests_fuzz_fuzz_marking_LDADD = $(CLI_LIBS)

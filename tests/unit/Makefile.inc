@@ -315,6 +315,8 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/test_governance_life.c \
 	tests/unit/governance/test_governance_offences.c \
 	tests/unit/governance/test_governance_params.c \
+	tests/unit/governance/test_param_floors.c \
+	tests/unit/governance/test_param_value.c \
 	tests/unit/governance/test_governance_payload.c \
 	tests/unit/governance/test_governance_queue.c \
 	tests/unit/governance/test_governance_records.c \

@@ -47,7 +47,7 @@ static const char *plural(const char *amount)
 
 static void parameter_words(char *out, const struct action_parameter *p)
 {
-	struct governance_param_info info = {.unit = ""};
+	struct governance_param_info info = {.unit = PARAM_UNIT_NUMBER};
 	size_t index = governance_param_find_bytes(p->key);
 	char value[PARAM_WORDS_BYTES];
 
@@ -56,7 +56,7 @@ static void parameter_words(char *out, const struct action_parameter *p)
 	index = network_param_changeable(p->key, PROTOCOL_VERSION);
 	if (index < NETWORK_PARAM_COUNT)
 		network_param_info(&info, index);
-	param_words(value, info.unit, p->value);
+	param_words(value, param_unit_name(info.unit), p->value);
 	snprintf(out, ACTION_WORDS_BYTES, "set %.*s to %s", (int)p->key.size,
 		 (const char *)p->key.data, value);
 }

@@ -24,14 +24,14 @@ static void put_parameter(json_t *o, const struct governance *g,
 		put_change(o, "next_validators",
 			   governance_settings(g)->network.value[timing],
 			   p->value);
-		json_put(o, "unit", json_string(info.unit));
+		json_put(o, "unit", json_string(param_unit_name(info.unit)));
 	}
 	if (index == PARAM_COUNT)
 		return;
 	governance_param_info(&info, index);
 	put_change(o, x->type == TYPE_EMERGENCY ? "at_once" : "next_epoch",
 		   governance_params(g)->value[index], p->value);
-	json_put(o, "unit", json_string(info.unit));
+	json_put(o, "unit", json_string(param_unit_name(info.unit)));
 }
 
 /* Includes the reputation that earlier actions award to the same account. */

@@ -587,7 +587,7 @@ static json_t *param_value(const struct governance_param_info *info,
 
 	json_put(o, "name", json_string(info->name));
 	json_put(o, "value", json_u64(value));
-	json_put(o, "unit", json_string(info->unit));
+	json_put(o, "unit", json_string(param_unit_name(info->unit)));
 	json_put(o, "default", json_u64(info->value_default));
 	json_put(o, "min", json_u64(info->min));
 	json_put(o, "max", json_u64(info->max));

@@ -198,7 +198,7 @@ static json_t *defaults(void)
 		genesis_param_info(&info, i);
 		json_put(row, "name", json_string(info.name));
 		json_put(row, "default", json_u64(info.value_default));
-		json_put(row, "unit", json_string(info.unit));
+		json_put(row, "unit", json_string(param_unit_name(info.unit)));
 		json_put(row, "min", json_u64(info.min));
 		json_put(row, "max", json_u64(info.max));
 		json_put(row, "doc", json_string(info.sentence));

@@ -64,9 +64,10 @@ static json_t *proposed_parameters(const struct genesis *genesis)
 
 		genesis_param_info(&info, index);
 		if (value > 0)
-			json_push(rows, json_pack("{sssoss}", "name", NAMES[i],
-						  "value", json_u64(value),
-						  "unit", info.unit));
+			json_push(rows,
+				  json_pack("{sssoss}", "name", NAMES[i],
+					    "value", json_u64(value), "unit",
+					    param_unit_name(info.unit)));
 	}
 	return rows;
 }

@@ -215,7 +215,7 @@ static json_t *parameters_value(const struct genesis *g)
 		json_put(row, "name", json_string(info.name));
 		json_put(row, "value", json_u64(genesis_param_get(g, i)));
 		json_put(row, "default", json_u64(info.value_default));
-		json_put(row, "unit", json_string(info.unit));
+		json_put(row, "unit", json_string(param_unit_name(info.unit)));
 		json_put(row, "doc", json_string(info.sentence));
 		json_push(list, row);
 	}

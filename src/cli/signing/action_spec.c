@@ -299,14 +299,14 @@ enum err action_spec_parameter(uint64_t *out, const char *name,
 			       const char *value, struct err_text *text)
 {
 	const size_t index = genesis_param_find(name);
-	struct governance_param_info info = {.unit = ""};
+	struct governance_param_info info = {.unit = PARAM_UNIT_NUMBER};
 	uint64_t ms;
 
 	if (parse_u64(value, out))
 		return ERR_OK;
 	if (index < GENESIS_PARAM_COUNT)
 		genesis_param_info(&info, index);
-	if (strcmp(info.unit, "ms") != 0)
+	if (strcmp(param_unit_name(info.unit), "ms") != 0)
 		return err_set(text, ERR_USAGE,
 			       "%.47s: invalid or out-of-range number "
 			       "\"%.32s\"%s",

@@ -10,40 +10,6 @@
 
 /* --- parameter --- */
 
-/* These apply to votes of every type, including constitutional votes. */
-static bool is_rule_of_all_votes(size_t index)
-{
-	return index == PARAM_HALT_MIN_MS || index == PARAM_VOTE_FIXED_END ||
-	       index == PARAM_VOTE_IGNORE_UNOPPOSED ||
-	       index == PARAM_ELECTION_WORK ||
-	       index == PARAM_COUNCIL_VETO_SUCCESSORS ||
-	       index == PARAM_ELECTION_MIN_SUPPORT ||
-	       (index >= PARAM_POWER_SUPPLY &&
-		index <= PARAM_HOLDER_PER_EPOCH) ||
-	       (index >= PARAM_OFFICE_PRIVACY && index <= PARAM_TRUSTEE_WORK);
-}
-
-/* The rules of constitutional proposals are changed by those alone: a lower
- * bar must not lower the higher one. */
-static unsigned parameter_types(const struct action_parameter *p,
-				uint32_t protocol)
-{
-	struct governance_param_info info;
-	size_t index = governance_param_known(p->key, protocol);
-
-	if (index == PARAM_COUNT)
-		return TYPE_BIT(PARAMETER);
-	governance_param_info(&info, index);
-	if (info.type == TYPE_CONSTITUTIONAL || is_rule_of_all_votes(index) ||
-	    governance_param_binds_registrars(index))
-		return TYPE_BIT(CONSTITUTIONAL);
-	if (info.type)
-		return TYPE_BIT(CONSTITUTIONAL) | TYPE_BIT(PARAMETER);
-	return info.class == PARAM_EMERGENCY
-		       ? TYPE_BIT(PARAMETER) | TYPE_BIT(EMERGENCY)
-		       : TYPE_BIT(PARAMETER);
-}
-
 static bool is_key(struct bytes key)
 {
 	if (key.size == 0 || key.size >= PARAM_NAME_BYTES)
@@ -60,12 +26,17 @@ static bool is_key(struct bytes key)
 static void refine_parameter(struct action_traits *t, const struct action *a,
 			     uint32_t protocol)
 {
-	const size_t index = governance_param_find_bytes(a->parameter.key);
+	struct governance_param_info info;
 
-	t->types = parameter_types(&a->parameter, protocol);
-	if (governance_param_binds_registrars(index))
+	governance_param_lookup(&info, a->parameter.key, protocol);
+	t->types = info.proposal_types;
+	if (info.thresholds == PARAM_NEEDS_OWN_TYPE)
+		t->thresholds = 1U << info.type;
+	if (info.thresholds == PARAM_NEEDS_CONSTITUTIONAL)
+		t->thresholds = TYPE_BIT(CONSTITUTIONAL);
+	if (info.subject == PARAM_ON_REGISTER)
 		t->subject = ACTION_ON_REGISTER_RULE;
-	if (index >= PARAM_STANDARD_PRIVACY && index <= PARAM_TRUSTEE_WORK)
+	if (info.subject == PARAM_ON_TRUSTEES)
 		t->subject = ACTION_ON_TRUSTEES;
 }
 

@@ -6,10 +6,11 @@
 
 #define PARAM_MIN_SUPPORT_DEFAULT 1000U
 
-/* X as in params_later.h. */
+/* X as in param_info.h. */
 #define PARAM_ELECTIONS_TABLE(X)                                               \
-	X(ELECTION_MIN_SUPPORT, "election.min_support_bp", "bp", 0, 5000,      \
-	  PARAM_MIN_SUPPORT_DEFAULT, 0, PARAM_NORMAL, PROTOCOL_WINNER_SUPPORT, \
+	X(ELECTION_MIN_SUPPORT, "election.min_support_bp", SHARE, 0, 5000,     \
+	  PARAM_MIN_SUPPORT_DEFAULT, 0, 0, NORMAL, GLOBAL, ON_OTHER,           \
+	  NEEDS_CONSTITUTIONAL, BY_CONSTITUTIONAL, PROTOCOL_WINNER_SUPPORT,    \
 	  "share of the votes that a candidate or a project with "             \
 	  "actions must exceed to win; applies from protocol version "         \
 	  "10")

@@ -3,9 +3,12 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "base/span.h"
+#include "governance/authority/floors.h"
 #include "governance/internal.h"
 #include "governance/elections/enact.h"
 #include "governance/offices/offices.h"
+#include "governance/param_value.h"
 #include "governance/power/thresholds.h"
 
 #include <inttypes.h>
@@ -46,22 +49,23 @@ static uint32_t epoch_of(const struct governance *g)
 
 /* ---- Parameters: SPEC governance 12 ---- */
 
-static enum err check_step(const struct governance_param_info *info,
+static enum err check_step(const struct stage *s,
+			   const struct governance_param_info *info,
 			   uint64_t from, uint64_t to, struct err_text *text)
 {
+	const struct token_unit token = token_unit_of(governance_token(s->g));
 	uint64_t step = to > from ? to - from : from - to;
 
-	if (to < info->min || to > info->max)
+	if (param_check_range(info, to, token, text))
+		return ERR_PARAMETER_BOUNDS;
+	if (info->step != 0 && step > info->step)
 		return err_set(
 			text, ERR_PARAMETER_BOUNDS,
-			"%s would be %" PRIu64 "; the allowed range is %" PRIu64
-			" to %" PRIu64 " (%s)",
-			info->name, to, info->min, info->max, info->unit);
-	if (info->step != 0 && step > info->step)
-		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "%s would change from %" PRIu64 " to %" PRIu64
-			       "; the largest allowed step is %" PRIu64 " (%s)",
-			       info->name, from, to, info->step, info->unit);
+			"%s would change from %s to %s; the largest allowed "
+			"step is %s",
+			info->name, param_format(info->unit, from, token).text,
+			param_format(info->unit, to, token).text,
+			param_format(info->unit, info->step, token).text);
 	return ERR_OK;
 }
 
@@ -75,13 +79,15 @@ static enum err check_cooldown(const struct stage *s,
 	uint64_t since_ms = s->x->time_ms > c->changed_ms
 				    ? s->x->time_ms - c->changed_ms
 				    : 0;
+	char ago[SPAN_BYTES];
 
 	if (c->changed_ms == 0 || since_ms >= wait_ms || s->x->reverts)
 		return ERR_OK;
-	return err_set(text, ERR_PARAMETER_COOLDOWN,
-		       "%s was changed %" PRIu64
-		       " ms ago; the minimum interval is %" PRIu64 " ms",
-		       info->name, since_ms, wait_ms);
+	return err_set(
+		text, ERR_PARAMETER_COOLDOWN,
+		"%s was changed %s ago; the minimum interval is %s", info->name,
+		span_text(ago, since_ms),
+		param_format(PARAM_UNIT_MS, wait_ms, TOKEN_UNIT_UNKNOWN).text);
 }
 
 static void describe_parameter(struct change *out, const struct stage *s,
@@ -89,7 +95,9 @@ static void describe_parameter(struct change *out, const struct stage *s,
 			       uint64_t from, uint64_t to)
 {
 	snprintf(out->what, sizeof(out->what), "%s (%s)", info->name,
-		 info->unit);
+		 param_unit_label(info->unit,
+				  token_unit_of(governance_token(s->g)))
+			 .text);
 	snprintf(out->from, sizeof(out->from), "%" PRIu64, from);
 	snprintf(out->to, sizeof(out->to), "%" PRIu64, to);
 	snprintf(out->when, sizeof(out->when), "%s",
@@ -132,15 +140,18 @@ static enum err check_factor(const struct governance_param_info *info,
 	if (from == 0 && to > 0 && to < MS_SECOND)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
 			       "%s is turned off and must restart with at "
-			       "least 1000 ms",
+			       "least 1 s",
 			       info->name);
 	if (from == 0 || to == 0 ||
 	    (to <= from * TIMING_FACTOR_MAX && from <= to * TIMING_FACTOR_MAX))
 		return ERR_OK;
 	return err_set(text, ERR_PARAMETER_BOUNDS,
-		       "%s would change from %" PRIu64 " to %" PRIu64
-		       "; one change can multiply or divide it by at most %u",
-		       info->name, from, to, TIMING_FACTOR_MAX);
+		       "%s would change from %s to %s; "
+		       "one change can multiply or divide it by at most %u",
+		       info->name,
+		       param_format(info->unit, from, TOKEN_UNIT_UNKNOWN).text,
+		       param_format(info->unit, to, TOKEN_UNIT_UNKNOWN).text,
+		       TIMING_FACTOR_MAX);
 }
 
 /* SPEC governance 12.1. */
@@ -153,7 +164,7 @@ static enum err stage_timing(struct stage *s, struct change *out, size_t index,
 	enum err err;
 
 	network_param_info(&info, index);
-	err = check_step(&info, from, to, text);
+	err = check_step(s, &info, from, to, text);
 	if (!err)
 		err = check_factor(&info, from, to, text);
 	if (!err)
@@ -192,7 +203,7 @@ static enum err stage_parameter(struct stage *s, struct change *out,
 			text, ERR_PARAMETER_BOUNDS,
 			"%s is fixed by the genesis and cannot be changed",
 			info.name);
-	err = check_step(&info, s->params.value[index], p->value, text);
+	err = check_step(s, &info, s->params.value[index], p->value, text);
 	if (!err)
 		err = check_cooldown(s, &info, c, text);
 	if (err)
@@ -770,7 +781,10 @@ static enum err stage_all(struct stage *s, const struct action_list *actions,
 	if (members && s->settings.validators.count == 0)
 		return err_set(text, ERR_BAD_ELECTORATE,
 			       "no validator would remain");
-	return s->params_changed ? check_invariants(s, text) : ERR_OK;
+	if (!s->params_changed)
+		return ERR_OK;
+	err = floors_enforce(&s->settings, s->g, actions, text);
+	return err ? err : check_invariants(s, text);
 }
 
 static struct stage *stage_new(const struct governance *g,

@@ -95,7 +95,7 @@ static void the_parameters_of_the_network_are_in_the_specification(void **state)
 		network_param_info(&info, i);
 		assert_int_equal(info.class, PARAM_FIXED);
 		fprintf(t.out, "| `%s` | %s | %" PRIu64 " |", info.name,
-			info.unit, info.value_default);
+			param_unit_name(info.unit), info.value_default);
 		put_bounds(t.out, &info);
 		fprintf(t.out, " %s |\n", info.sentence);
 	}
@@ -112,7 +112,7 @@ static void expect_parameters(const char *page, size_t first, size_t end)
 
 		governance_param_info(&info, i);
 		fprintf(t.out, "| `%s` | %s | %" PRIu64 " |", info.name,
-			info.unit, info.value_default);
+			param_unit_name(info.unit), info.value_default);
 		put_bounds(t.out, &info);
 		put_change(t.out, &info);
 	}
@@ -138,7 +138,7 @@ static void the_parameters_of_types_are_in_the_specification(void **state)
 
 		governance_param_info(&info, PARAM_GLOBALS + i);
 		fprintf(t.out, "| `TYPE%s` | %s |", strchr(info.name, '.'),
-			info.unit);
+			param_unit_name(info.unit));
 		for (size_t type = 0; type < PROPOSAL_TYPES; type++) {
 			governance_param_info(
 				&info, PARAM_GLOBALS + type * PARAM_TYPES + i);

@@ -20,11 +20,12 @@
 	PARAM_HIDDEN_TABLE(X)                                                  \
 	PARAM_POWER_TABLE(X)                                                   \
 	PARAM_AUTHORITY_TABLE(X)                                               \
-	X(LATER_SAMPLE, "later.sample", "ms", 0, 100, 7, 50, PARAM_EMERGENCY,  \
-	  1000, "what nobody thought of before")
+	X(LATER_SAMPLE, "later.sample", MS, 0, 100, 7, 50, 0, EMERGENCY,       \
+	  GLOBAL, ON_OTHER, NEEDS_NONE, BY_EMERGENCY, 1000,                    \
+	  "what nobody thought of before")
 
 #define NETWORK_PARAM_LATER_TABLE(X)                                           \
-	X(LATER_PACE, "later.pace", "blocks", 1, 100, 3,                       \
-	  "what no network needed before")
+	X(LATER_PACE, "later.pace", BLOCKS, 1, 100, 3, FIXED, NEEDS_NONE,      \
+	  BY_PARAMETER, "what no network needed before")
 
 #endif

@@ -1,0 +1,19 @@
+/* The floors of parameters under member protection, which keep the remedies
+ * against registrars usable. SPEC authority 2.4. */
+#ifndef BCAI_GOVERNANCE_AUTHORITY_FLOORS_H
+#define BCAI_GOVERNANCE_AUTHORITY_FLOORS_H
+
+#include "governance/governance.h"
+#include "governance/settings.h"
+
+/* The lowest value that protection permits for a governance parameter. */
+uint64_t floor_of(const struct governance *g, size_t index);
+
+/* `staged` has the settings of `g` after `actions`. Returns
+ * ERR_PARAMETER_BOUNDS if an action breaks a floor. If the actions enable
+ * protection, earlier pending changes that break a floor are dropped. */
+enum err floors_enforce(struct settings *staged, const struct governance *g,
+			const struct action_list *actions,
+			struct err_text *text) MUST_USE;
+
+#endif
