@@ -167,6 +167,10 @@ static enum err check_undelegate(const struct payload_undelegate *u,
 			text, ERR_TOO_LARGE,
 			"undelegate: %u serial numbers given; the limit is %u",
 			u->count, LIMIT_DELEGATIONS);
+	if (u->has_principal && u->count > 0)
+		return err_set(text, ERR_MALFORMED,
+			       "undelegate: give serial numbers or a "
+			       "principal, not both");
 	for (uint32_t i = 1; i < u->count; i++)
 		if (u->serials[i] <= u->serials[i - 1])
 			return err_set(text, ERR_MALFORMED,
@@ -368,6 +372,9 @@ static enum err take_undelegate(struct payload_undelegate *out,
 		return ERR_TOO_LARGE;
 	out->serials = pb->serials; /* in the arena, as all that was unpacked */
 	out->count = (uint32_t)pb->n_serials;
+	out->has_principal = pb->principal.len > 0;
+	if (out->has_principal && !take_key(&out->principal, pb->principal))
+		return ERR_MALFORMED;
 	return ERR_OK;
 }
 
@@ -917,6 +924,10 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		p->undelegate.n_serials = payload->undelegate.count;
 		p->undelegate.serials =
 			(uint32_t *)(uintptr_t)payload->undelegate.serials;
+		if (payload->undelegate.has_principal)
+			p->undelegate.principal =
+				data_lend(payload->undelegate.principal.b,
+					  PUBLIC_KEY_BYTES);
 		p->body.undelegate = &p->undelegate;
 		return true;
 	case PAYLOAD_TRANSFER:

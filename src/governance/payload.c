@@ -131,6 +131,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_LOST_BATCHES);
 	if (p->kind == PAYLOAD_LINK && p->link.recovery)
 		require(&since, PROTOCOL_WALLET_RECOVERY);
+	if (p->kind == PAYLOAD_UNDELEGATE && p->undelegate.has_principal)
+		require(&since, PROTOCOL_DECLINED_PROXIES);
 	if (attests_binding(p))
 		require(&since, PROTOCOL_BOUND_GATEWAYS);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&

@@ -124,6 +124,9 @@ struct payload_delegate {
 struct payload_undelegate {
 	const uint32_t *serials; /* Borrowed; ascending. */
 	uint32_t count;		 /* 0: all of the account's */
+	/* The signer declines all delegations of this account to it. */
+	bool has_principal;
+	struct public_key principal;
 };
 
 struct payload_transfer {

@@ -1,6 +1,8 @@
 /* The membership register: registrars, their acts, objections and appeals. */
 #include "tests/generator/internal.h"
 
+#include "governance/members/general_appeal.h"
+
 static struct actor *registrar(struct generator *gen)
 {
 	const struct registrars *all = governance_registrars(gen->g);
@@ -36,7 +38,8 @@ static struct actor *replace_key(struct generator *gen,
 				 struct payload_register_act *out)
 {
 	const struct register_act *earlier = recent_act(gen);
-	const bool contests = earlier && earlier->state == REGISTER_OBJECTED;
+	const bool contests = earlier && earlier->state == REGISTER_OBJECTED &&
+			      earlier->kind == REGISTER_REPLACE;
 	struct actor *member =
 		contests ? gen_owner(gen, earlier->member) : gen_member(gen);
 	const struct actor *fresh =
@@ -60,7 +63,8 @@ static struct actor *exclude(struct generator *gen,
 	if (!member)
 		return NULL;
 	out->member = member->key;
-	out->ground = gen_text("Unpaid dues");
+	out->ground =
+		gen_text(gen_one_in(gen, 2) ? "Death: letter" : "Unpaid dues");
 	return registrar(gen);
 }
 
@@ -125,7 +129,7 @@ bool gen_action_appeal(struct generator *gen, struct action *a)
 
 	if (!act)
 		return false;
-	a->appeal.act = act->number;
+	a->appeal.act = gen_one_in(gen, 4) ? APPEAL_GENERAL : act->number;
 	return true;
 }
 
@@ -134,6 +138,8 @@ struct actor *gen_appellant(struct generator *gen, uint32_t number)
 	const struct register_act *act =
 		governance_register_act(gen->g, number);
 
+	if (!act)
+		return gen_member(gen);
 	return act->kind == REGISTER_REPLACE ? gen_find(gen, &act->old_key)
 					     : gen_owner(gen, act->member);
 }

@@ -50,6 +50,11 @@ struct actor *gen_undelegate(struct generator *gen, struct payload *p)
 		const uint32_t count =
 			governance_delegations(gen->g, list, account);
 
+		if (count > 0 && gen_one_in(gen, 3)) {
+			p->undelegate.has_principal = true;
+			p->undelegate.principal = principal->key;
+			return gen_owner(gen, list[0].target);
+		}
 		p->undelegate.serials = &list[gen_roll(gen, count)].serial;
 		p->undelegate.count = 1;
 	}

@@ -292,6 +292,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/members/test_register_properties.c \
 	tests/unit/governance/members/test_register_records.c \
 	tests/unit/governance/members/test_register_recovery.c \
+	tests/unit/governance/members/test_register_remedies.c \
 	tests/unit/governance/members/test_register_roles.c \
 	tests/unit/governance/members/test_register_votes.c \
 	tests/unit/governance/members/test_wallet_recovery.c \

@@ -10,6 +10,8 @@
 #define VOTE_CONDITIONS(X)                                                     \
 	X(1, bool, is_protected, 1)                                            \
 	X(2, bool, is_on_authority, 1)                                         \
+	X(40, uint32_t, last_act, UINT32_MAX)                                  \
+	X(41, uint64_t, undo_steps, UINT64_MAX)                                \
 	X(60, uint64_t, continuation_ms, UINT64_MAX)                           \
 	X(61, uint32_t, own_ballots, UINT32_MAX)                               \
 	X(62, bool, is_continued, 1)                                           \

@@ -222,18 +222,18 @@ static void before_change(struct governance *g, uint32_t account,
 	entrust_undo(g, account);
 }
 
-static void tell(struct governance *g, const struct governance_context *ctx,
+static void tell(struct governance *g, uint32_t account,
 		 const struct trusted *before)
 {
 	const struct governance_event event = {
 		.kind = EVENT_DELEGATION,
-		.account = ctx->account,
+		.account = account,
 	};
 
-	entrust_do(g, ctx->account);
-	watch_delegations(g, ctx->account, before);
-	g->globals_pending |= g->edges.owner[ctx->account].last_serial == 1;
-	pending_edges(g, ctx->account);
+	entrust_do(g, account);
+	watch_delegations(g, account, before);
+	g->globals_pending |= g->edges.owner[account].last_serial == 1;
+	pending_edges(g, account);
 	event_add(g, &event);
 }
 
@@ -261,7 +261,7 @@ void delegate_apply(struct governance *g, const struct governance_context *ctx,
 		edges_add(e, &plan.made[i]);
 	}
 	edges_prune(e, ctx->account, plan.oldest);
-	tell(g, ctx, &before);
+	tell(g, ctx->account, &before);
 }
 
 /* ---- Ending ---- */
@@ -287,11 +287,56 @@ static bool has_alive(const struct governance *g, uint32_t account)
 	return next != EDGE_NONE;
 }
 
+/* An alive edge between the two accounts, or EDGE_NONE. */
+static uint32_t find_between(const struct edges *e, uint32_t principal,
+			     uint32_t target)
+{
+	uint32_t next = edges_owner(e, principal).first_out;
+
+	while (next != EDGE_NONE && (e->pool[next].target != target ||
+				     !edge_is_alive(&e->pool[next])))
+		next = e->pool[next].next_out;
+	return next;
+}
+
+/* SPEC authority 2.10. */
+static enum err check_decline(const struct governance *g, uint32_t proxy,
+			      const struct payload_undelegate *u,
+			      struct err_text *text)
+{
+	uint32_t principal;
+
+	if (u->count > 0)
+		return err_set(text, ERR_MALFORMED,
+			       "give serial numbers or a principal, not both");
+	if (!accounts_find(&g->accounts, &principal, &u->principal) ||
+	    find_between(&g->edges, principal, proxy) == EDGE_NONE)
+		return err_set(text, ERR_UNKNOWN_DELEGATION,
+			       "that account has no delegation to the signer");
+	return ERR_OK;
+}
+
+static void decline(struct governance *g, const struct governance_context *ctx,
+		    uint32_t principal)
+{
+	struct trusted before;
+	uint32_t edge;
+
+	before_change(g, principal, &before);
+	while ((edge = find_between(&g->edges, principal, ctx->account)) !=
+	       EDGE_NONE)
+		edges_end(&g->edges, edge, ctx->height + 1);
+	edges_prune(&g->edges, principal, oldest_snapshot(g));
+	tell(g, principal, &before);
+}
+
 enum err undelegate_check(const struct governance *g,
 			  const struct governance_context *ctx,
 			  const struct payload_undelegate *u,
 			  struct err_text *text)
 {
+	if (u->has_principal)
+		return check_decline(g, ctx->account, u, text);
 	if (u->count > LIMIT_DELEGATIONS)
 		return err_set(
 			text, ERR_TOO_LARGE,
@@ -322,6 +367,10 @@ void undelegate_apply(struct governance *g,
 	uint32_t next = edges_owner(e, ctx->account).first_out;
 	struct trusted before;
 
+	if (u->has_principal) {
+		decline(g, ctx, accounts_index(&g->accounts, &u->principal));
+		return;
+	}
 	before_change(g, ctx->account, &before);
 	for (uint32_t i = 0; i < u->count; i++)
 		edges_end(e, find_serial(g, ctx->account, u->serials[i]),
@@ -331,5 +380,63 @@ void undelegate_apply(struct governance *g,
 		if (edge_is_alive(&e->pool[next]))
 			edges_end(e, next, ctx->height + 1);
 	edges_prune(e, ctx->account, oldest_snapshot(g));
-	tell(g, ctx, &before);
+	tell(g, ctx->account, &before);
+}
+
+/* ---- Suspending: SPEC authority 2.10 ---- */
+
+static bool has_capacity(const struct edges *e, uint32_t account)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = e->owner[account].first_out; i != EDGE_NONE;
+	     i = e->pool[i].next_out)
+		kept++;
+	return kept < EDGES_KEPT_MAX &&
+	       e->owner[account].last_serial < UINT32_MAX;
+}
+
+/* Open votes keep the ended edge, and a copy waits for the resumption. */
+void delegations_suspend(struct governance *g, uint32_t account)
+{
+	struct governance_delegation list[LIMIT_DELEGATIONS];
+	const uint32_t count = governance_delegations(g, list, account);
+	struct edges *e = &g->edges;
+	struct trusted before;
+
+	if (count == 0)
+		return;
+	before_change(g, account, &before);
+	for (uint32_t i = 0; i < count; i++) {
+		const uint32_t index = find_serial(g, account, list[i].serial);
+		struct edge copy = e->pool[index];
+
+		edges_end(e, index, g->advance.height + 1);
+		edges_prune(e, account, oldest_snapshot(g));
+		if (!has_capacity(e, account))
+			continue;
+		copy.from = EDGE_SUSPENDED;
+		copy.serial = e->owner[account].last_serial + 1;
+		edges_add(e, &copy);
+	}
+	tell(g, account, &before);
+}
+
+void delegations_resume(struct governance *g, uint32_t account)
+{
+	struct edges *e = &g->edges;
+	bool resumed = false;
+
+	for (uint32_t i = edges_owner(e, account).first_out; i != EDGE_NONE;
+	     i = e->pool[i].next_out) {
+		if (e->pool[i].from != EDGE_SUSPENDED)
+			continue;
+		e->pool[i].from = g->advance.height + 1;
+		resumed = true;
+	}
+	if (!resumed)
+		return;
+	pending_edges(g, account);
+	event_add(g, &(struct governance_event){.kind = EVENT_DELEGATION,
+						.account = account});
 }

@@ -28,6 +28,10 @@ void undelegate_apply(struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct payload_undelegate *u);
 
+/* Hide the account's delegations from later snapshots, or show them again. */
+void delegations_suspend(struct governance *g, uint32_t account);
+void delegations_resume(struct governance *g, uint32_t account);
+
 /* ERR_TOO_MANY_DELEGATIONS if the target of the new delegation would exceed
  * delegation.max_proxies. */
 enum err proxy_cap_check(const struct governance *g, const struct edge *made,

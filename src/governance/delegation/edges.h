@@ -15,6 +15,9 @@
 #define EDGE_NOBODY  UINT32_MAX /* the target of an opt-out */
 #define EDGE_FOREVER UINT64_MAX /* `until` of an alive edge; never expires */
 
+/* `from` of a suspended edge, which no snapshot sees. SPEC authority 2.10. */
+#define EDGE_SUSPENDED ((uint64_t)INT64_MAX)
+
 /* Of one account: alive ones, and those that open votes need. */
 #define EDGES_KEPT_MAX 64u
 

@@ -2,11 +2,15 @@ libgovernance_a_SOURCES += \
 	src/governance/members/act_record.c \
 	src/governance/members/acts.c \
 	src/governance/members/appeals.c \
+	src/governance/members/departure.c \
+	src/governance/members/departure.h \
 	src/governance/members/directory.c \
 	src/governance/members/directory.h \
 	src/governance/members/electorate.c \
 	src/governance/members/form.c \
 	src/governance/members/form.h \
+	src/governance/members/general_appeal.c \
+	src/governance/members/general_appeal.h \
 	src/governance/members/guardians.c \
 	src/governance/members/invitations.c \
 	src/governance/members/joins.c \

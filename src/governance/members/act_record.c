@@ -14,7 +14,8 @@
 #define FLAG_CONTESTED	4u
 #define FLAG_HOLDS_SEAT 8u
 #define FLAG_WALLET	16u
-#define FLAGS_ALL	31u
+#define FLAG_DEPARTURE	32u
+#define FLAGS_ALL	63u
 
 void register_act_keep(struct register_act *a, struct bytes ground,
 		       const struct public_key *keys)
@@ -49,7 +50,7 @@ static void write_subject(struct writer *w, const struct register_act *a)
 
 static bool has_tail(const struct register_act *a)
 {
-	return a->has_guardians || a->not_registrars > 0 ||
+	return a->has_guardians || a->is_departure || a->not_registrars > 0 ||
 	       a->appeal_until_ms > 0;
 }
 
@@ -57,6 +58,7 @@ static void write_tail(struct writer *w, const struct register_act *a)
 {
 	write_varint(w, (a->has_guardians ? FLAG_GUARDIANS : 0) |
 				(a->is_own ? FLAG_OWN : 0) |
+				(a->is_departure ? FLAG_DEPARTURE : 0) |
 				(a->by_wallet ? FLAG_WALLET : 0) |
 				(a->is_contested ? FLAG_CONTESTED : 0) |
 				(a->holds_seat ? FLAG_HOLDS_SEAT : 0));
@@ -133,13 +135,15 @@ static void read_tail(struct reader *r, struct register_act *a)
 	a->is_contested = (flags & FLAG_CONTESTED) != 0;
 	a->holds_seat = (flags & FLAG_HOLDS_SEAT) != 0;
 	a->by_wallet = (flags & FLAG_WALLET) != 0;
+	a->is_departure = (flags & FLAG_DEPARTURE) != 0;
 	a->not_registrars = read_varint(r);
 	a->appeal_until_ms = read_varint(r);
 	if (a->has_guardians)
 		guardian_set_read(r, &a->guardians);
 	r->bad = r->bad || !has_tail(a) ||
 		 a->not_registrars >> a->approval_count > 0 ||
-		 (flags > 0 &&
+		 (a->is_departure && a->kind != REGISTER_EXCLUDE) ||
+		 ((flags & ~FLAG_DEPARTURE) > 0 &&
 		  (!a->has_guardians || a->kind != REGISTER_REPLACE)) ||
 		 (a->is_own && register_act_is_pending(a)) ||
 		 (a->holds_seat &&

@@ -1,6 +1,7 @@
 /* Life cycle of the acts of the membership register. SPEC members 3. */
 #include "base/arena.h"
 #include "governance/internal.h"
+#include "governance/members/departure.h"
 #include "governance/members/records.h"
 
 #include <stdlib.h>
@@ -78,6 +79,8 @@ static void enlist(struct governance *g, struct register_act *a)
 	if (p) {
 		a->previous = p->last_act;
 		p->last_act = a->number;
+		if (a->is_departure)
+			p->last_departure = a->number;
 	}
 	if (a->kind == REGISTER_INVITE) {
 		struct member_profile *author = member_profile(g, a->author);
@@ -181,6 +184,8 @@ void register_become(struct governance *g, struct register_act *a,
 	register_arm(g, a);
 	pending_register(g, a->number);
 	event_add(g, &event);
+	if (a->is_departure)
+		departure_note_state(g, a);
 }
 
 static void carry_out(struct governance *g, struct register_act *a)

@@ -3,6 +3,8 @@
 
 /* Number of open proposals at which check_free_room starts to refuse. */
 #define OPEN_BEFORE_FREE_APPEAL 64u
+/* A higher quorum would let a boycott protect an act. SPEC authority 2.4. */
+#define APPEAL_QUORUM_MAX_BP 1000u
 
 uint32_t appeal_of(const struct action_list *actions)
 {
@@ -16,12 +18,20 @@ static bool is_running(const struct governance *g, uint32_t proposal)
 	return proposal > 0 && entry_of(g, proposal)->p.ended_ms == 0;
 }
 
-uint32_t governance_open_appeal(const struct governance *g,
-				const struct register_act *a)
+uint32_t appeal_individual(const struct governance *g,
+			   const struct register_act *a)
 {
 	if (is_running(g, a->own_appeal))
 		return a->own_appeal;
 	return is_running(g, a->appeal) ? a->appeal : 0;
+}
+
+uint32_t governance_open_appeal(const struct governance *g,
+				const struct register_act *a)
+{
+	const uint32_t individual = appeal_individual(g, a);
+
+	return individual > 0 ? individual : general_appeal_against(g, a);
 }
 
 static bool has_replaced(const struct register_act *a)
@@ -42,7 +52,7 @@ bool appeal_is_own(const struct governance *g,
 
 bool appeal_is_free(const struct governance *g, const struct proposal *p)
 {
-	return p->appeals > 0 &&
+	return p->appeals > 0 && p->appeals != APPEAL_GENERAL &&
 	       register_act_of(g, p->appeals)->own_appeal == p->number;
 }
 
@@ -85,7 +95,7 @@ static enum err check_turn(const struct governance *g,
 	uint32_t earlier = own ? a->own_appeal : a->appeal;
 
 	if (earlier == 0 || has_admitted_since(g, a, earlier))
-		earlier = governance_open_appeal(g, a);
+		earlier = appeal_individual(g, a);
 	if (earlier > 0)
 		return err_set(
 			text, ERR_NO_APPEAL,
@@ -133,27 +143,51 @@ enum err appeal_check(const struct governance *g,
 	bool own = appeal_is_own(g, ctx, number);
 	enum err err;
 
-	if (!a)
+	if (!a && number != APPEAL_GENERAL)
 		return ERR_OK;
 	if (s->draft || s->starts_ms > 0 || s->ends_ms > 0)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "an appeal cannot be a draft or set its own "
 			       "voting dates");
+	if (!a)
+		return general_appeal_check(g, text);
 	err = check_turn(g, a, own, ctx->time_ms, text);
 	return err || !own ? err : check_free_room(g, a, text);
 }
 
 void appeal_lodge(struct governance *g, const struct governance_context *ctx,
-		  const struct proposal *p)
+		  struct proposal *p)
 {
 	struct register_act *a = register_act_of(g, p->appeals);
 
+	if (p->appeals == APPEAL_GENERAL) {
+		general_appeal_lodge(g, p);
+		return;
+	}
 	if (appeal_is_own(g, ctx, a->number))
 		a->own_appeal = p->number;
 	else
 		a->appeal = p->number;
 	register_arm(g, a);
 	pending_register(g, a->number);
+}
+
+void appeal_ended(struct governance *g, const struct proposal *p)
+{
+	if (p->appeals == APPEAL_GENERAL)
+		general_appeal_arm(g, p);
+	else
+		register_arm(g, register_act_of(g, p->appeals));
+}
+
+void appeal_adapt_rules(struct proposal *p)
+{
+	if (p->appeals == 0 || !p->conditions.is_protected)
+		return;
+	if (p->rules.quorum_bp > APPEAL_QUORUM_MAX_BP)
+		p->rules.quorum_bp = APPEAL_QUORUM_MAX_BP;
+	if (p->appeals == APPEAL_GENERAL)
+		general_appeal_limit_periods(&p->rules);
 }
 
 /* SPEC members 5.3. */

@@ -74,7 +74,7 @@ uint64_t invite_last_joined_ms(const struct governance *g,
 static uint64_t settled_until_ms(const struct governance *g,
 				 const struct register_act *a)
 {
-	const uint32_t appeal = governance_open_appeal(g, a);
+	const uint32_t appeal = appeal_individual(g, a);
 	const uint64_t appealed_ms =
 		appeal > 0 ? entry_of(g, appeal)->p.submitted_ms
 			   : g->advance.time_ms;
@@ -111,29 +111,26 @@ enum err uninvite_check(const struct governance *g,
 
 /* An account that another act withdrew or removed is reassigned to this act, so
  * that undoing the other act does not restore it. */
+void uninvite_account(struct governance *g, const struct register_act *a,
+		      uint32_t account)
+{
+	if (member_is_invitation(g, account)) {
+		member_set_standing(g, account, MEMBER_WITHDRAWN, a->number);
+	} else if (g->accounts.list[account].standing == MEMBER_ACTIVE) {
+		member_set_standing(g, account, MEMBER_EXCLUDED, a->number);
+		member_tell(g, account, MEMBER_STEP_EXCLUDED, a->number);
+	} else if (rule_applies(g, PROTOCOL_FULL_UNINVITE)) {
+		member_set_standing(g, account, MEMBER_EXCLUDED, a->number);
+	}
+}
+
 static void uninvite(struct governance *g, const struct register_act *a)
 {
 	const uint64_t settled_ms = settled_until_ms(g, a);
 
-	for (uint32_t i = 0; i < a->count; i++) {
-		uint32_t account = a->first_account + i;
-
-		if (!is_affected(g, account, settled_ms))
-			continue;
-		if (member_is_invitation(g, account)) {
-			member_set_standing(g, account, MEMBER_WITHDRAWN,
-					    a->number);
-		} else if (g->accounts.list[account].standing ==
-			   MEMBER_ACTIVE) {
-			member_set_standing(g, account, MEMBER_EXCLUDED,
-					    a->number);
-			member_tell(g, account, MEMBER_STEP_EXCLUDED,
-				    a->number);
-		} else if (rule_applies(g, PROTOCOL_FULL_UNINVITE)) {
-			member_set_standing(g, account, MEMBER_EXCLUDED,
-					    a->number);
-		}
-	}
+	for (uint32_t i = 0; i < a->count; i++)
+		if (is_affected(g, a->first_account + i, settled_ms))
+			uninvite_account(g, a, a->first_account + i);
 }
 
 const struct register_effect INVITE_EFFECT = {check_invite, invite, uninvite};

@@ -135,6 +135,8 @@ struct member_profile {
 	uint32_t last_replacement;
 	/* The newest invite that it proposed. */
 	uint32_t last_invite;
+	/* The newest report of its death or resignation. */
+	uint32_t last_departure;
 	/* Its open proposals that use reserved voting slots. */
 	uint32_t open_reserved;
 };
@@ -206,6 +208,7 @@ struct register_act {
 	uint32_t previous;		    /* act about that member; 0: none */
 	uint32_t previous_pending;	    /* the same among those pending */
 	uint32_t previous_replacement;	    /* see last_replacement */
+	bool is_departure;		    /* an exclusion; see departure.h */
 
 	/* Replace, from version 9 on. SPEC members 4.5 to 4.7, 6.5. */
 	bool is_own;	   /* signed by the key that it replaces */
@@ -248,7 +251,7 @@ bool governance_may_approve(const struct governance *g,
 			    const struct register_act *a, uint32_t account);
 
 /* The open proposal that appeals against the act, or 0. An open appeal suspends
- * a pending act. */
+ * a pending act. An individual appeal is returned before a general appeal. */
 uint32_t governance_open_appeal(const struct governance *g,
 				const struct register_act *a);
 

@@ -4,6 +4,16 @@
 #include "governance/offices/offices.h"
 #include "governance/power/power.h"
 
+/* A false report must not hide the votes in which the member still counts. */
+static bool may_dispute_departure(const struct governance *g, uint32_t account,
+				  uint64_t now_ms)
+{
+	const struct register_act *a =
+		register_act_of(g, governance_profile(g, account)->removed_by);
+
+	return a->is_departure && now_ms < governance_appeal_end_ms(g, a);
+}
+
 static bool is_member(const struct governance *g, uint32_t account,
 		      uint64_t now_ms)
 {
@@ -17,7 +27,8 @@ static bool is_member(const struct governance *g, uint32_t account,
 			       ->expires_ms;
 	case MEMBER_EXCLUDED:
 	case MEMBER_LEFT:
-		return now_ms < member_departure_ms(g, account);
+		return now_ms < member_departure_ms(g, account) ||
+		       may_dispute_departure(g, account, now_ms);
 	case MEMBER_OUTSIDE:
 		return !governance_counts_heads(g) &&
 		       governance_registrars(g)->count == 0;

@@ -7,6 +7,7 @@
 #define BCAI_GOVERNANCE_MEMBERS_REGISTER_H
 
 #include "governance/members/form.h"
+#include "governance/members/general_appeal.h"
 #include "governance/members/members.h"
 #include "governance/members/wallets.h"
 #include "governance/payload.h"
@@ -23,9 +24,10 @@ struct member_register {
 	struct register_entry **list; /* Owned; number n stands at [n - 1]. */
 	uint32_t count, room;
 	uint32_t newest_pending;
-	struct deadlines deadlines;    /* of acts without an open appeal */
-	bool begun;		       /* the registrars have a record */
-	bool registrars_pending;       /* which is to be written */
+	uint32_t general_appeal;    /* the latest proposal of that kind, or 0 */
+	struct deadlines deadlines; /* of acts without an open appeal */
+	bool begun;		    /* the registrars have a record */
+	bool registrars_pending;    /* which is to be written */
 	struct reserved_key *reserved; /* Owned; see reserved_keys.c. */
 	uint64_t *joins; /* Owned; when invitations were accepted, ascending. */
 	uint32_t join_count, join_room;
@@ -245,6 +247,9 @@ void accept_apply(struct governance *g, uint32_t account,
 /* The latest acceptance of one of the act's invitations, or 0. */
 uint64_t invite_last_joined_ms(const struct governance *g,
 			       const struct register_act *a);
+/* Withdraw or exclude one account that the invite `a` created. */
+void uninvite_account(struct governance *g, const struct register_act *a,
+		      uint32_t account);
 /* Check that overturning an executed invite would leave a voter. */
 enum err uninvite_check(const struct governance *g,
 			const struct register_act *a, struct err_text *text);
@@ -353,6 +358,10 @@ void wallet_object(struct governance *g, uint32_t account);
 /* The act against which these actions appeal; 0: none. */
 uint32_t appeal_of(const struct action_list *actions);
 
+/* The running appeal against this act alone, or 0. */
+uint32_t appeal_individual(const struct governance *g,
+			   const struct register_act *a);
+
 /* Whether the act with this number concerns the signer. False for 0. */
 bool appeal_is_own(const struct governance *g,
 		   const struct governance_context *ctx, uint32_t number);
@@ -368,7 +377,11 @@ bool appeal_is_guaranteed(const struct governance *g,
 			  const struct governance_context *ctx,
 			  uint32_t number);
 void appeal_lodge(struct governance *g, const struct governance_context *ctx,
-		  const struct proposal *p);
+		  struct proposal *p);
+/* Release the acts that an ended appeal has suspended. */
+void appeal_ended(struct governance *g, const struct proposal *p);
+/* Limit the quorum and the periods if `p` is a protected appeal. */
+void appeal_adapt_rules(struct proposal *p);
 
 /* A member's own appeal locks no deposit. */
 bool appeal_is_free(const struct governance *g, const struct proposal *p);

@@ -144,6 +144,8 @@ static bool appeal_fits(const struct governance *g, const struct proposal *p)
 {
 	const struct register_act *a = register_act_of(g, p->appeals);
 
+	if (p->appeals == APPEAL_GENERAL)
+		return general_appeal_fits(g, p);
 	return p->appeals == 0 ||
 	       (a && (a->appeal == p->number || a->own_appeal == p->number ||
 		      (a->kind == REGISTER_INVITE && a->appeal > p->number)));

@@ -86,7 +86,7 @@ bool key_leads_to_current(const struct governance *g, uint32_t account,
 
 bool replacement_was_stopped(const struct register_act *a)
 {
-	if (a->by_wallet)
+	if (a->by_wallet || a->is_departure)
 		return false; /* Nobody can insist on it. */
 	return a->state == REGISTER_OBJECTED ||
 	       (a->state == REGISTER_FAILED && a->failure == ERR_KEY_REPLACED);

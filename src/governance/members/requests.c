@@ -1,6 +1,7 @@
 /* The transactions that propose, approve and stop acts. SPEC members 3.3. */
 #include "base/arena.h"
 #include "governance/internal.h"
+#include "governance/members/departure.h"
 #include "governance/members/records.h"
 
 /* Limited because anybody can be made a guardian, and acts are stored
@@ -27,6 +28,7 @@ static struct register_act draft_act(const struct governance *g,
 
 	register_act_keep(&a, p->ground, p->keys.list);
 	register_add_approval(g, &a, ctx->account);
+	departure_classify(g, &a);
 	if (a.kind == REGISTER_INVITE)
 		a.expires_ms = p->expires_ms
 				       ? p->expires_ms
@@ -108,6 +110,8 @@ enum err register_act_check(const struct governance *g,
 						    text);
 	if (!err && a.member != NO_ACCOUNT && !a.is_own)
 		err = check_room(g, &a, text);
+	if (!err && a.is_departure)
+		err = departure_check(g, &a, text);
 	if (!err)
 		err = register_check_pace(g, &a, text);
 	register_act_fini(&a);
@@ -213,9 +217,10 @@ void register_approve_apply(struct governance *g, uint32_t account,
 	register_consider(g, a);
 }
 
-static bool replaces_key_of(const struct register_act *a, uint32_t account)
+static bool may_object(const struct register_act *a, uint32_t account)
 {
-	return a->kind == REGISTER_REPLACE && a->member == account;
+	return (a->kind == REGISTER_REPLACE || a->is_departure) &&
+	       a->member == account;
 }
 
 enum err register_object_check(const struct governance *g, uint32_t account,
@@ -226,7 +231,7 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 	if (!a)
 		return err_set(text, ERR_UNKNOWN_ACT,
 			       "act %u of the membership register", number);
-	if (!replaces_key_of(a, account) && a->author != account)
+	if (!may_object(a, account) && a->author != account)
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"only the author of an act, or the key that it would "
@@ -234,15 +239,14 @@ enum err register_object_check(const struct governance *g, uint32_t account,
 			"(bcai-gov members appeal)");
 	if (!register_act_is_pending(a))
 		return refuse_state(a, text);
-	if (a->is_contested && replaces_key_of(a, account))
+	if (a->is_contested && may_object(a, account))
 		return err_set(
 			text, ERR_WRONG_STATE,
 			"act %u was repeated after an objection, so only an "
 			"appeal can stop it (bcai-gov members appeal %u)",
 			number, number);
-	return replaces_key_of(a, account)
-		       ? ERR_OK
-		       : roles_check(g, account, "author", text);
+	return may_object(a, account) ? ERR_OK
+				      : roles_check(g, account, "author", text);
 }
 
 void register_object_apply(struct governance *g, uint32_t account,
@@ -251,8 +255,8 @@ void register_object_apply(struct governance *g, uint32_t account,
 	struct register_act *a = register_act_of(g, number);
 
 	register_become(g, a,
-			replaces_key_of(a, account) ? REGISTER_OBJECTED
-						    : REGISTER_RETRACTED,
+			may_object(a, account) ? REGISTER_OBJECTED
+					       : REGISTER_RETRACTED,
 			g->advance.time_ms);
 	/* The thief of a wallet gets only one attempt. */
 	if (a->by_wallet)

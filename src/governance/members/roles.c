@@ -44,6 +44,10 @@ uint64_t member_departure_ms(const struct governance *g, uint32_t account)
 	    (a->kind == REGISTER_LEAVE &&
 	     !member_key_was_disputed(g, account, a->due_ms)))
 		return a->due_ms;
+	/* The holder of a replaced key had no chance to object. */
+	if (a->is_departure &&
+	    !member_key_was_disputed(g, account, a->created_ms))
+		return a->due_ms;
 	return governance_open_appeal(g, a) > 0
 		       ? UINT64_MAX
 		       : governance_appeal_end_ms(g, a);

@@ -5,9 +5,6 @@
 #include "base/span.h"
 #include "governance/proposals/dates.h"
 
-/* The values of council.veto_successors. */
-enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
-
 /* With fewer marks than seats, a majority may be unable to give enough
  * candidates the support that they need. */
 static bool limits_marks(const struct election_definition *d)
@@ -232,17 +229,6 @@ enum err office_check_cancel(const struct governance *g, const struct entry *e,
 				"has a candidate other than its proposer",
 				e->p.number);
 	return ERR_OK;
-}
-
-bool office_bars_veto(const struct governance *g, const struct proposal *p)
-{
-	const uint64_t rule = governance_param_global(
-		&g->params, PARAM_COUNCIL_VETO_SUCCESSORS);
-
-	return p->election.office == OFFICE_COUNCIL &&
-	       rule_applies(g, PROTOCOL_OFFICES) &&
-	       (rule == VETO_BARRED ||
-		(rule == VETO_BY_NETWORK && governance_counts_heads(g)));
 }
 
 bool office_is_superseded(const struct governance *g, const struct entry *e)

@@ -54,7 +54,6 @@ void office_adapt_rules(const struct governance *g, struct proposal *p);
 MUST_USE enum err office_check_cancel(const struct governance *g,
 				      const struct entry *e,
 				      struct err_text *text);
-bool office_bars_veto(const struct governance *g, const struct proposal *p);
 /* Whether a proposal is an election that can no longer be executed. */
 bool office_is_superseded(const struct governance *g, const struct entry *e);
 

@@ -5,6 +5,7 @@
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
+#include "governance/authority/veto.h"
 #include "governance/offices/offices.h"
 
 #include <inttypes.h>
@@ -124,10 +125,11 @@ enum err veto_check(const struct governance *g,
 	err = check_member(g, ctx->account, text);
 	if (!err)
 		err = check_vetoable(e, text);
-	if (!err && office_bars_veto(g, &e->p))
-		err = err_set(text, ERR_UNAUTHORISED,
-			      "the council cannot veto the election of its "
-			      "successors (council.veto_successors)");
+	if (!err && veto_is_barred(g, e))
+		err = err_set(
+			text, ERR_UNAUTHORISED,
+			"the council cannot veto a vote on its successors or "
+			"on the registrars (council.veto_successors)");
 	if (!err && is_among(ctx->account, e->vetoes.account, e->vetoes.count))
 		err = err_set(text, ERR_WRONG_STATE,
 			      "the account has already vetoed proposal %u",
@@ -143,7 +145,7 @@ bool is_vetoed(const struct governance *g, const struct entry *e)
 {
 	uint32_t needed = g->settings.council.threshold_delayed;
 
-	return !e->p.overridden && needed > 0 && !office_bars_veto(g, &e->p) &&
+	return !e->p.overridden && needed > 0 && !veto_is_barred(g, e) &&
 	       members_among(g, e->vetoes.account, e->vetoes.count) >= needed;
 }
 

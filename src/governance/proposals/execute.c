@@ -594,8 +594,19 @@ static enum err stage_appeal(struct stage *s, struct change *out,
 			     struct err_text *text)
 {
 	const struct register_act *a = register_act_of(s->g, appeal->act);
-	enum err err = overturn_check(s->g, appeal->act, text);
+	enum err err;
 
+	/* general_appeal_undo_some has the effect, and cannot fail. */
+	if (appeal->act == APPEAL_GENERAL &&
+	    rule_applies(s->g, PROTOCOL_GENERAL_APPEALS)) {
+		*out = (struct change){
+			.what = "all appealable acts of the registrars",
+			.from = "pending or done",
+			.to = "overturned",
+			.when = "immediately"};
+		return ERR_OK;
+	}
+	err = overturn_check(s->g, appeal->act, text);
 	if (err)
 		return err;
 	s->overturned = a->number;

@@ -102,7 +102,7 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 	if (e->p.ratifies > 0)
 		act_decided(g, e->p.ratifies);
 	if (e->p.appeals > 0)
-		register_arm(g, register_act_of(g, e->p.appeals));
+		appeal_ended(g, &e->p);
 }
 
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
@@ -114,6 +114,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	second_call_plan(g, e);
 	second_call_halve(g, e, &e->p);
 	slots_assign(g, e);
+	appeal_adapt_rules(&e->p);
 	e->p.least_stake =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	e->p.submitted_ms = time_ms;
@@ -156,6 +157,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	protection_classify(g, e, &p);
 	office_adapt_rules(g, &p);
 	second_call_halve(g, e, &p);
+	appeal_adapt_rules(&p);
 	dates_schedule(&p, &g->params, time_ms);
 	short_vote_open(&p, &e->p);
 	p.snapshot_height = height;
@@ -342,7 +344,8 @@ static bool do_next_due(struct governance *g)
 		open_voting(g, e, g->advance.height, time_ms);
 	else if (e->p.state == STATE_VOTING)
 		close_voting(g, e, time_ms);
-	else
+	else if (e->p.appeals != APPEAL_GENERAL ||
+		 general_appeal_undo_some(g, e))
 		execute(g, e, time_ms);
 	return true;
 }

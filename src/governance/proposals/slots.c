@@ -38,7 +38,8 @@ static bool has_own_slot(const struct action_list *actions)
 {
 	struct election_definition d;
 
-	return election_of_actions(&d, actions) && d.office != OFFICE_NONE;
+	return appeal_of(actions) == APPEAL_GENERAL ||
+	       (election_of_actions(&d, actions) && d.office != OFFICE_NONE);
 }
 
 enum slot_kind slots_choose(const struct governance *g,

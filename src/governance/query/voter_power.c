@@ -20,7 +20,7 @@ static struct carry_graph graph_of_now(const struct governance *g,
 	return (struct carry_graph){
 		.accounts = &g->accounts,
 		.edges = &g->edges,
-		.at = {.height = EDGE_FOREVER - 1,
+		.at = {.height = EDGE_SUSPENDED - 1,
 		       .time_ms = time_ms,
 		       .vote_min_stake = min_stake(g),
 		       .epoch = power_snapshot_epoch(g)},

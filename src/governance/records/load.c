@@ -550,6 +550,8 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 	e->passing = p.state == STATE_VOTING &&
 		     tally_would_pass(&p.tally, &p.rules, &p.total.power);
 	g->accounts.list[p.proposer].locked += p.deposit;
+	if (p.appeals == APPEAL_GENERAL)
+		g->roll.general_appeal = e->p.number;
 	entry_enlist(g, e);
 	if (p.deposit > LIMIT_STAKE_TOTAL ||
 	    stake_held(&g->accounts.list[p.proposer]) <

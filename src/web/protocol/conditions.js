@@ -17,6 +17,8 @@ export function readConditions(reader) {
 	const conditions = {
 		is_protected: take(1) > 0n,
 		is_on_authority: take(2) > 0n,
+		last_act: Number(take(40)),
+		undo_steps: Number(take(41)),
 		continuation_ms: take(60),
 		own_ballots: take(61),
 		is_continued: take(62) > 0n,

@@ -1,0 +1,46 @@
+#include "governance/authority/veto.h"
+
+#include "governance/elections/definition.h"
+#include "governance/internal.h"
+
+#include <stdlib.h>
+
+/* The values of council.veto_successors. */
+enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
+
+static bool changes_overseers(const struct action *a)
+{
+	return a->kind == ACTION_COUNCIL || a->kind == ACTION_REGISTRARS ||
+	       (a->kind == ACTION_OFFICE &&
+		office_kind_of(a->office.name) != OFFICE_NAMED);
+}
+
+static bool only_changes_overseers(const struct entry *e)
+{
+	struct action storage[LIMIT_ACTIONS];
+	struct action_list actions;
+	struct action_list all;
+
+	contents_actions(e, &actions, storage);
+
+	struct action *memory = election_flatten(&all, &actions);
+	bool only = e->p.election.office == OFFICE_REGISTRARS ||
+		    (e->p.election.office == OFFICE_NONE && all.count > 0);
+
+	for (uint32_t i = 0; i < all.count; i++)
+		only &= changes_overseers(&all.list[i]);
+	free(memory);
+	return only;
+}
+
+bool veto_is_barred(const struct governance *g, const struct entry *e)
+{
+	const uint64_t rule = governance_param_global(
+		&g->params, PARAM_COUNCIL_VETO_SUCCESSORS);
+
+	if (!rule_applies(g, PROTOCOL_OFFICES) || rule == VETO_ALLOWED ||
+	    (rule == VETO_BY_NETWORK && !governance_counts_heads(g)))
+		return false;
+	return e->p.election.office == OFFICE_COUNCIL ||
+	       (e->p.conditions.is_protected && only_changes_overseers(e));
+}
