@@ -26,6 +26,10 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/parameters.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \
+	src/governance/authority/roll.c \
+	src/governance/authority/roll.h \
+	src/governance/authority/roll_state.c \
+	src/governance/authority/roll_state.h \
 	src/governance/authority/second_call.c \
 	src/governance/authority/second_call.h \
 	src/governance/authority/short_vote.c \

@@ -1,4 +1,5 @@
 #include "base/span.h"
+#include "governance/authority/roll.h"
 #include "governance/delegation/delegate.h"
 #include "governance/proposals/dates.h"
 #include "governance/query/voter_power.h"
@@ -67,7 +68,8 @@ static enum err check_stake(const struct governance *g, uint32_t account,
 	uint64_t stake = x->power.tokens;
 	char has[TOKEN_TEXT_BYTES], needs[TOKEN_TEXT_BYTES];
 
-	if (governance_member_state(g, account) != MEMBER_ACTIVE)
+	if (governance_member_state(g, account) != MEMBER_ACTIVE &&
+	    !roll_has(g, account))
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "it is excluded from governance");
 	if (governance_token(g))
@@ -441,19 +443,30 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 }
 
 /* SPEC members 5.4, 6.3. */
-static enum err refuse_new_key(const struct proposal *p, struct err_text *text)
+static enum err refuse_new_key(const struct governance *g,
+			       const struct governance_context *ctx,
+			       const struct proposal *p, struct err_text *text)
 {
-	if (p->electorate_ms == 0)
+	const uint64_t end_ms = governance_key_wait_end_ms(g, p, ctx->account);
+	const uint64_t now_ms = expected_ms(ctx);
+	char left[SPAN_BYTES];
+
+	if (end_ms == 0)
 		return err_set(text, ERR_KEY_TOO_NEW,
 			       "the key was replaced after voting on proposal "
 			       "%u opened",
 			       p->number);
-	return err_set(text, ERR_KEY_TOO_NEW,
-		       "proposal %u is a vote on the register, in which a "
-		       "recent key recovery does not count; cast this ballot "
-		       "with the former key, separately from your other "
-		       "ballots",
-		       p->number);
+	return err_set(
+		text, ERR_KEY_TOO_NEW,
+		"proposal %u is a vote on %s, in which a "
+		"recent key recovery does not count; cast this ballot "
+		"with the former key, separately from your other "
+		"ballots%s%s",
+		p->number,
+		p->conditions.trusts_guardians ? "offices, funds or rules"
+					       : "the register",
+		end_ms > now_ms ? "; for later votes, the wait ends in " : "",
+		end_ms > now_ms ? span_text(left, end_ms - now_ms) : "");
 }
 
 static enum err refuse_probation(const struct governance *g,
@@ -465,6 +478,16 @@ static enum err refuse_probation(const struct governance *g,
 	const uint64_t now_ms = expected_ms(ctx);
 	char left[SPAN_BYTES];
 
+	if (p->conditions.is_on_authority && p->appeals == 0)
+		return err_set(
+			text, ERR_NOT_ELIGIBLE,
+			"proposal %u decides on offices, funds or rules, and "
+			"opened before the end of the account's probation "
+			"(register.probation_ms); for later votes, the "
+			"probation %s%s",
+			p->number, end_ms > now_ms ? "ends in " : "has ended",
+			end_ms > now_ms ? span_text(left, end_ms - now_ms)
+					: "");
 	if (end_ms <= now_ms)
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "proposal %u concerns the membership register, "
@@ -492,7 +515,7 @@ static enum err check_voter(const struct governance *g,
 	if (accounts_power_in(&g->accounts, account, p, &power)) {
 		if (ctx->former_key || governance_key_may_vote(g, p, account))
 			return ERR_OK;
-		return refuse_new_key(p, text);
+		return refuse_new_key(g, ctx, p, text);
 	}
 	if (governance_token(g))
 		return power_refuse_voter(g, account, p, text);
@@ -595,7 +618,7 @@ static enum err check_ballot(const struct governance *g,
 		return ERR_OK;
 	if (voter != ctx->account &&
 	    !electorate_key_may_replace(g, &e->p, ctx->account, standing))
-		return refuse_new_key(&e->p, text);
+		return refuse_new_key(g, ctx, &e->p, text);
 	if (ctx->nonce <= standing->nonce)
 		return err_set(text, ERR_OLDER_BALLOT,
 			       "its ballot on proposal %u has nonce %" PRIu64,

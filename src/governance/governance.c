@@ -84,6 +84,7 @@ void governance_free(struct governance **g)
 		deadlines_fini(&old->slots[i].queue);
 	acts_fini(&old->acts);
 	register_fini(&old->roll);
+	deadlines_fini(&old->roll_state.holds);
 	delegate_ranking_fini(&old->delegates);
 	chains_fini(&old->chains);
 	validators_fini(&old->validators);

@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "governance/accounts/accounts.h"
+#include "governance/authority/roll_state.h"
 #include "governance/bridge/chains.h"
 #include "governance/delegation/carry.h"
 #include "governance/delegation/edges.h"
@@ -302,6 +303,7 @@ struct governance {
 	struct reserved_slots slots[SLOT_ORDINARY];
 	struct deadlines missed_calls; /* by second_call_until_ms */
 	struct census census;
+	struct roll_state roll_state;
 	struct halt halt;
 	struct watchers watchers;
 	struct acts acts;

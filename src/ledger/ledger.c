@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/protocol.h"
+#include "governance/authority/roll.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
@@ -377,6 +378,7 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 	}
 	for (uint32_t i = 0; i < genesis->office_count; i++)
 		governance_found_office(l->governance, &genesis->offices[i]);
+	roll_found(l->governance);
 	make_windows(l);
 	emit_all(l, sink);
 	*out = l;

@@ -26,6 +26,8 @@ check_PROGRAMS += test_ledger_walk ledger_replay
 TESTS += test_ledger_walk tests/generator/walk/test_replay.sh
 test_ledger_walk_SOURCES = tests/generator/walk/test_ledger_walk.c \
 	tests/generator/walk/records.c tests/generator/walk/records.h \
+	tests/generator/walk/roll.c \
+	tests/generator/walk/roll.h \
 	tests/generator/walk/twins.c tests/generator/walk/twins.h \
 	tests/generator/walk/walk.c tests/generator/walk/walk.h
 test_ledger_walk_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)

@@ -150,6 +150,20 @@ static void fill_offices(struct generator *gen, struct genesis *out)
 				 "Board");
 }
 
+/* Under the preset `members`, a vote has to enable the protection. Some
+ * associations have one member, and therefore a founding period. */
+static void protect_members(struct generator *gen, struct genesis *out)
+{
+	if (gen->options.preset != PRESET_ASSOCIATION ||
+	    out->protocol < PROTOCOL_MEMBER_PROTECTION)
+		return;
+	out->governance.value[PARAM_MEMBERS_PROTECTION] = 1;
+	if (gen->options.live_nodes || !gen_one_in(gen, 3))
+		return;
+	for (uint32_t i = 1; i < GEN_FOUNDERS; i++)
+		out->accounts[i].stake = 0;
+}
+
 void generator_genesis(struct generator *gen, struct genesis *out)
 {
 	struct err_text why;
@@ -168,5 +182,6 @@ void generator_genesis(struct generator *gen, struct genesis *out)
 	shorten_periods(gen, out);
 	add_nodes(gen, out);
 	fill_offices(gen, out);
+	protect_members(gen, out);
 	require(genesis_check(out, &why), &why);
 }

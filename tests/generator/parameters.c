@@ -2,6 +2,8 @@
  * new parameter needs no code here. */
 #include "tests/generator/internal.h"
 
+#include "governance/authority/protection.h"
+#include "governance/members/members.h"
 #include "governance/power/thresholds.h"
 
 static uint64_t clamp(uint64_t value, uint64_t min, uint64_t max)
@@ -58,11 +60,23 @@ static uint64_t choose(struct generator *gen, struct governance_param_info *out)
 	return governance_params(gen->g)->value[index];
 }
 
+static bool can_enable_protection(const struct generator *gen)
+{
+	return governance_counts_heads(gen->g) && !protection_applies(gen->g) &&
+	       governance_protocol(gen->g,
+				   ledger_last_block(gen->ledger)->height) >=
+		       PROTOCOL_MEMBER_PROTECTION;
+}
+
 bool gen_action_parameter(struct generator *gen, struct action *a)
 {
 	struct governance_param_info info;
 
-	if (gen_roll(gen, 4) < (gen->options.live_nodes ? 3U : 1U))
+	if (can_enable_protection(gen) && gen_one_in(gen, 3))
+		*a = (struct action){
+			ACTION_PARAMETER,
+			.parameter = {gen_text("members.protection"), 1}};
+	else if (gen_roll(gen, 4) < (gen->options.live_nodes ? 3U : 1U))
 		change_timing(gen, a);
 	else
 		change_value(gen, a, &info, choose(gen, &info));

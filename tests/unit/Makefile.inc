@@ -294,6 +294,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/members/test_register_recovery.c \
 	tests/unit/governance/members/test_register_remedies.c \
 	tests/unit/governance/members/test_register_roles.c \
+	tests/unit/governance/members/test_register_roll.c \
 	tests/unit/governance/members/test_register_votes.c \
 	tests/unit/governance/members/test_wallet_recovery.c \
 	tests/unit/governance/offices/test_calls.c \

@@ -345,23 +345,41 @@ version_at(const struct governance_account *x, uint64_t height)
 	return NULL;
 }
 
+bool accounts_is_newcomer(const struct accounts *a, uint32_t account,
+			  uint64_t cutoff_ms)
+{
+	return cutoff_ms > 0 && account >= a->founding_count &&
+	       a->list[account].profile &&
+	       a->list[account].profile->joined_ms >= cutoff_ms;
+}
+
+bool accounts_is_outside_base(const struct accounts *a, uint32_t account,
+			      const struct snapshot *s)
+{
+	return s->base_before_ms > 0 && account >= a->founding_count &&
+	       a->list[account].profile &&
+	       a->list[account].profile->invited_ms >= s->base_before_ms;
+}
+
 /* Whether the membership status allows the account to vote. SPEC members 5.4,
  * 7.4. */
-static bool is_in_electorate(const struct governance_account *x,
+static bool is_in_electorate(const struct accounts *a, uint32_t account,
 			     const struct account_version *v,
 			     const struct snapshot *s)
 {
+	const struct governance_account *x = &a->list[account];
 	uint8_t standing = v ? v->standing : x->standing;
 	uint64_t standing_ms;
 
-	if (s->electorate_ms > 0 && x->profile &&
-	    x->profile->joined_ms >= s->electorate_ms)
+	if (accounts_is_newcomer(a, account, s->electorate_ms))
 		return false;
 	if (standing == MEMBER_ACTIVE)
 		return true;
 	standing_ms = v ? v->standing_ms : x->profile->standing_ms;
 	if (standing == MEMBER_INVITED)
-		return s->invitations_vote && standing_ms > s->time_ms;
+		return (s->invitations_vote ||
+			(s->is_protected && account < a->founding_count)) &&
+		       standing_ms > s->time_ms;
 	return s->electorate_ms > 0 && standing_ms >= s->electorate_ms;
 }
 
@@ -392,7 +410,7 @@ bool accounts_power_at(const struct accounts *a, uint32_t account,
 		return holder_power_at(x, s, out);
 	/* An exclusion by the genesis has no standing, and never ends. */
 	if ((x->excluded && !x->standing) || (!is_current && !v) ||
-	    !is_in_electorate(x, v, s))
+	    !is_in_electorate(a, account, v, s))
 		return false;
 	if (s->counts_heads && (v ? v->standing : x->standing)) {
 		*out = (struct power){1, power_quadratic(1), 0};

@@ -56,6 +56,8 @@ struct accounts {
 	uint32_t former_count, former_room;
 	uint32_t key_count; /* different ones, present and former */
 	struct directory names;
+	/* Invitations with a lower index date from the founding period. */
+	uint32_t founding_count;
 
 	bool has_token;		 /* voting power is that of the holders */
 	uint64_t vote_min_stake; /* in force */
@@ -139,6 +141,15 @@ bool accounts_power_at(const struct accounts *a, uint32_t account,
 /* The same for the snapshot of a proposal that was opened. */
 bool accounts_power_in(const struct accounts *a, uint32_t account,
 		       const struct proposal *p, struct power *out);
+
+/* Whether the account accepted its invitation at or after a vote's cut-off, and
+ * is not a founding member. False for a cut-off of 0. */
+bool accounts_is_newcomer(const struct accounts *a, uint32_t account,
+			  uint64_t cutoff_ms);
+/* Whether an eligible account enters the quorum's base only when its vote is
+ * cast. SPEC authority 2.5. */
+bool accounts_is_outside_base(const struct accounts *a, uint32_t account,
+			      const struct snapshot *s);
 
 /* A vote opened with, or needs no more, the state of this height. */
 void accounts_keep(struct accounts *a, uint64_t height, uint32_t epoch);

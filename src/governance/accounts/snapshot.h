@@ -18,6 +18,8 @@ struct snapshot {
 	uint64_t electorate_ms;	 /* as in struct proposal */
 	bool counts_heads;	 /* one member, one vote */
 	bool invitations_vote;	 /* valid invitations count as members */
+	bool is_protected;	 /* founding invitations count as members */
+	uint64_t base_before_ms; /* the cut-off of a resolution; otherwise 0 */
 };
 
 #endif

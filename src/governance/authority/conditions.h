@@ -10,6 +10,10 @@
 #define VOTE_CONDITIONS(X)                                                     \
 	X(1, bool, is_protected, 1)                                            \
 	X(2, bool, is_on_authority, 1)                                         \
+	X(30, bool, trusts_guardians, 1)                                       \
+	X(31, uint64_t, base_before_ms, UINT64_MAX)                            \
+	X(32, uint32_t, outside_base, UINT32_MAX)                              \
+	X(33, uint64_t, holds_roll_ms, UINT64_MAX)                             \
 	X(40, uint32_t, last_act, UINT32_MAX)                                  \
 	X(41, uint64_t, undo_steps, UINT64_MAX)                                \
 	X(60, uint64_t, continuation_ms, UINT64_MAX)                           \

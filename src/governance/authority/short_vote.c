@@ -12,10 +12,12 @@ static bool needs_attendance(const struct proposal *p)
 struct attendance short_vote_attendance(const struct proposal *p,
 					const struct power *base)
 {
+	const uint64_t members = base->tokens - p->conditions.outside_base;
+
 	return (struct attendance){
 		.required = p->conditions.is_on_authority
-				    ? (2 * base->tokens + 2) / 3
-				    : base->tokens / 2 + 1,
+				    ? (2 * members + 2) / 3
+				    : members / 2 + 1,
 		.reached = p->conditions.own_ballots,
 	};
 }

@@ -245,6 +245,7 @@ void carry_walk_begin(struct carry_walk *w, const struct carry *c,
 	w->voter = voter;
 	w->carrier = EDGE_NONE;
 	w->move_count = 0;
+	w->entering = accounts_is_outside_base(g->accounts, voter, &g->at);
 	memset(w->reached, 0, sizeof(w->reached));
 	w->level = own.first_in == EDGE_NONE ? 0 : 1;
 	w->cursor[1] = own.first_in;
@@ -253,6 +254,8 @@ void carry_walk_begin(struct carry_walk *w, const struct carry *c,
 	w->hops = 1;
 	first = carry_next(g, voter);
 	w->carrier = carrier_from(c, g, voter, first, &w->hops, budget);
+	if (w->carrier != EDGE_NONE)
+		w->entering = 0;
 	add_move(w, w->carrier, first, &(struct power){0});
 	recall(w, c, g, budget);
 }
@@ -265,6 +268,10 @@ static void take(struct carry_walk *w, const struct carry_graph *g,
 
 	parcel_over(&power, g, index);
 	power_add(&w->reached[distance], &power);
+	if (g->at.base_before_ms > 0 && !power_is_zero(&power) &&
+	    (w->carrier == EDGE_NONE || distance + w->hops > g->depth))
+		w->entering += accounts_is_outside_base(
+			g->accounts, g->edges->pool[index].principal, &g->at);
 }
 
 void carry_reached(struct power *out, const struct carry_walk *w, uint32_t hops)

@@ -92,6 +92,9 @@ struct carry_walk {
 	/* What reaches the voter, by hops; their sum is `gained` at the end. */
 	struct power reached[LIMIT_DELEGATION_DEPTH + 1];
 	struct power gained;
+	/* Accounts outside the base whose vote this ballot is the first to
+	 * cast. */
+	uint32_t entering;
 	/* What others lose: [0] is `carrier`'s, then the voter's own parcels.
 	 * A carrier may stand in several. */
 	struct carry_move moves[2 + LIMIT_DELEGATIONS];

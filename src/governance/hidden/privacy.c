@@ -1,5 +1,7 @@
 /* The privacy modes that a proposal may have, and the ballots that each mode
  * accepts. SPEC hidden-votes 4.1 and 4.4. */
+#include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/hidden/internal.h"
 
 #include "governance/actions/descriptor.h"
@@ -87,6 +89,16 @@ static enum err check_members(const struct governance *g,
 {
 	const uint32_t members = g->accounts.total.voters;
 
+	if (protection_applies(g)) {
+		if (!roll_exceeds(g, actions, SECRET_MEMBERS_MAX))
+			return ERR_OK;
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"too many members and invitations are eligible; the "
+			"limit for a secret vote is %u; propose a sealed or "
+			"public vote",
+			SECRET_MEMBERS_MAX);
+	}
 	if (members > SECRET_MEMBERS_MAX)
 		return err_set(
 			text, ERR_TOO_LARGE,

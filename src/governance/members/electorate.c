@@ -2,6 +2,8 @@
  * count. A registrar must not be able to change the outcome of a vote on their
  * own acts, so recent admissions, exclusions and key replacements have no
  * effect on such a vote. SPEC members 5.4, 7.4. */
+#include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/internal.h"
 #include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
@@ -88,7 +90,7 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 			text, ERR_ACTION_NOT_ALLOWED,
 			"register.probation_ms cannot be raised while members "
 			"are on probation, because they cannot vote on it");
-	if (s.other == 0)
+	if (s.other == 0 || protection_applies(g))
 		return ERR_OK;
 	return err_set(
 		text, ERR_ACTION_NOT_ALLOWED,
@@ -139,57 +141,90 @@ uint64_t electorate_time(const struct governance *g, const struct entry *e)
 }
 
 bool electorate_count_some(struct governance *g, const struct snapshot *s,
-			   struct power_sum *total)
+			   struct power_sum *total, uint32_t *outside)
 {
 	struct census *c = &g->census;
 	struct power power;
 
+	*outside = 0;
 	if (governance_token(g)) {
 		*total = *governance_total(g);
 		return true;
 	}
-	if (g->roll.count == 0 ||
-	    (s->electorate_ms == 0 && !s->invitations_vote)) {
+	if (g->roll.count == 0 || (s->electorate_ms == 0 &&
+				   !s->invitations_vote && !s->is_protected)) {
 		*total = g->opening;
 		return true;
 	}
 	/* The items of an agenda open in the same block and share one count. */
 	if (c->at.height != s->height ||
-	    c->at.electorate_ms != s->electorate_ms)
+	    c->at.electorate_ms != s->electorate_ms ||
+	    c->at.is_protected != s->is_protected ||
+	    c->at.base_before_ms != s->base_before_ms)
 		*c = (struct census){.at = *s};
 	for (uint32_t i = 0; i < CENSUS_SLICE && c->next < g->accounts.count;
 	     i++) {
-		if (!accounts_power_at(&g->accounts, c->next++, s, &power))
+		const uint32_t account = c->next++;
+
+		if (accounts_power_at(&g->accounts, account, s, &power))
+			c->outside += accounts_is_outside_base(&g->accounts,
+							       account, s);
+		else if (roll_counts_expired(g, account, s))
+			power = (struct power){1, power_quadratic(1), 0};
+		else
 			continue;
 		power_add(&c->total.power, &power);
 		c->total.voters++;
 	}
 	*total = c->total;
+	*outside = c->outside;
 	return c->next == g->accounts.count;
 }
 
 bool governance_is_on_probation(const struct governance *g,
 				const struct proposal *p, uint32_t account)
 {
-	return p->electorate_ms > 0 &&
-	       governance_profile(g, account)->joined_ms >= p->electorate_ms;
+	return accounts_is_newcomer(&g->accounts, account,
+				    roll_electorate_ms(g, p));
 }
 
 const struct public_key *
 governance_voting_former_key(const struct governance *g,
 			     const struct proposal *p, uint32_t account)
 {
+	const uint64_t cutoff_ms = roll_electorate_ms(g, p);
 	const struct public_key *former = NULL;
 	const struct register_act *a;
 
-	if (p->electorate_ms == 0)
+	if (cutoff_ms == 0)
 		return NULL;
 	for (a = replacement_to(g, account, &g->accounts.list[account].key);
-	     a && a->due_ms >= p->electorate_ms;
+	     a && a->due_ms >= cutoff_ms;
 	     a = replacement_to(g, account, &a->old_key))
-		if (!a->is_own)
+		if (!a->is_own &&
+		    !(p->conditions.trusts_guardians &&
+		      key_had_trusted_recovery(g, account, &a->old_key)))
 			former = &a->old_key;
 	return former;
+}
+
+/* Guardians must not be able to overwrite what the member signed. */
+static bool guardians_would_overwrite(const struct governance *g,
+				      const struct proposal *p,
+				      uint32_t account,
+				      const struct governance_ballot *cast)
+{
+	const struct accounts *all = &g->accounts;
+
+	if (!cast || !p->conditions.trusts_guardians)
+		return false;
+	for (const struct former_key *f =
+		     accounts_former(all, all->list[account].former);
+	     f && f->height > cast->height;
+	     f = accounts_former(all, f->previous))
+		if (key_had_trusted_recovery(g, account, &f->key))
+			return true;
+	return false;
 }
 
 /* Whether the same person held the account before and after the change. */
@@ -199,7 +234,8 @@ static bool keeps_holder(const struct governance *g, const struct proposal *p,
 {
 	if (f->previous == 0 &&
 	    governance_profile(g, f->account)->invited_by > 0)
-		return p->rules.invitations_vote;
+		return p->rules.invitations_vote ||
+		       f->account < g->accounts.founding_count;
 	if (key_was_given_up(g, f->account, &f->key))
 		return true;
 	/* Guardians must not be able to overwrite what the member signed. */
@@ -216,7 +252,8 @@ static bool key_may_cast(const struct governance *g, const struct proposal *p,
 		accounts_former(all, all->list[account].former);
 
 	if (p->electorate_ms > 0)
-		return !governance_voting_former_key(g, p, account);
+		return !governance_voting_former_key(g, p, account) &&
+		       !guardians_would_overwrite(g, p, account, cast);
 	/* An appeal has restored the key that the account had at the snapshot.
 	 */
 	if (f && rule_applies(g, PROTOCOL_TRUSTED_RECOVERY) &&
@@ -248,7 +285,9 @@ bool electorate_key_may_replace(const struct governance *g,
 				const struct proposal *p, uint32_t account,
 				const struct governance_ballot *cast)
 {
-	return p->electorate_ms > 0 || key_may_cast(g, p, account, cast);
+	return p->electorate_ms > 0
+		       ? !guardians_would_overwrite(g, p, account, cast)
+		       : key_may_cast(g, p, account, cast);
 }
 
 static bool casts_all(const struct governance *g, uint32_t account,

@@ -1,5 +1,6 @@
 /* Creation, acceptance and withdrawal of invitations. */
 #include "base/span.h"
+#include "governance/authority/roll.h"
 #include "governance/internal.h"
 
 /* ---- Inviting: SPEC members 4.1 ---- */
@@ -47,8 +48,10 @@ static void invite(struct governance *g, struct register_act *a)
 						g->advance.height, NO_ACCOUNT);
 
 		member_profile(g, account)->invited_by = a->number;
+		member_profile(g, account)->invited_ms = a->created_ms;
 		member_set_standing(g, account, MEMBER_INVITED, 0);
 	}
+	roll_note_invite(g);
 }
 
 /* ---- Overturning an invite: SPEC members 5.1, 5.3 ---- */

@@ -113,6 +113,7 @@ struct guardian_set {
 struct member_profile {
 	uint32_t invited_by; /* the act that let it in; 0: none */
 	uint32_t removed_by; /* the act by which it is out; 0: it is not */
+	uint64_t invited_ms; /* when its invite was proposed; not stored */
 	uint64_t joined_ms;  /* when it accepted; 0: it did not */
 	/* The expiry of an invitation, the time at which an exclusion by the
 	 * registrars took effect, or for a member who left, the time of the

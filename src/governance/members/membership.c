@@ -1,6 +1,8 @@
 /* Membership status of an account, and the permissions and quotas that follow
  * from it. */
 #include "base/arena.h"
+#include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -136,6 +138,10 @@ bool member_is_new(const struct governance *g, uint32_t account)
 	const uint64_t probation_ms = governance_param_global(
 		&g->params, PARAM_REGISTER_PROBATION_MS);
 
+	if (protection_applies(g))
+		return accounts_is_newcomer(
+			&g->accounts, account,
+			roll_cutoff_ms(g, g->advance.time_ms));
 	return joined_ms > 0 &&
 	       g->advance.time_ms < later(joined_ms, probation_ms);
 }

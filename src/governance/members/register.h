@@ -70,7 +70,7 @@ enum err member_check_standing(const struct governance *g, uint32_t account,
  * members.equal forbids it. */
 enum err member_check_signer(const struct governance *g, uint32_t account,
 			     const struct payload *p, struct err_text *text);
-/* Whether it joined less than register.probation_ms ago. */
+/* Whether it is on probation now. */
 bool member_is_new(const struct governance *g, uint32_t account);
 
 /* ---- roles.c ---- */
@@ -399,6 +399,7 @@ struct census {
 	struct snapshot at;
 	uint32_t next; /* account */
 	struct power_sum total;
+	uint32_t outside; /* of the total, those outside the base */
 };
 
 /* Refuse actions on the register that are combined with other decisions. */
@@ -417,8 +418,8 @@ bool electorate_key_may_replace(const struct governance *g,
 /* The value of `electorate_ms` for a proposal that is being submitted. */
 uint64_t electorate_time(const struct governance *g, const struct entry *e);
 /* Compute the total of a snapshot of this block. Each call does a bounded
- * amount of work; returns true when `total` is set. */
+ * amount of work; returns true when the results are set. */
 bool electorate_count_some(struct governance *g, const struct snapshot *s,
-			   struct power_sum *total);
+			   struct power_sum *total, uint32_t *outside);
 
 #endif

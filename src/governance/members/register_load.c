@@ -85,11 +85,12 @@ bool register_load_act(struct governance *g, struct bytes value)
 	register_arm(g, register_add(g, &a));
 	for (uint32_t i = 0; a.first_account != NO_ACCOUNT && i < a.count;
 	     i++) {
-		uint64_t joined_ms =
-			governance_profile(g, a.first_account + i)->joined_ms;
+		struct member_profile *p =
+			member_profile(g, a.first_account + i);
 
-		if (joined_ms > 0)
-			joins_add(&g->roll, joined_ms);
+		p->invited_ms = a.created_ms;
+		if (p->joined_ms > 0)
+			joins_add(&g->roll, p->joined_ms);
 	}
 	return true;
 }

@@ -1,5 +1,6 @@
 /* Self-nomination and endorsement. A nomination rewrites the election's
  * definition, so the proposal's id always covers the list. SPEC offices 3. */
+#include "governance/authority/roll.h"
 #include "governance/offices/offices.h"
 
 #include "base/hex.h"
@@ -144,7 +145,7 @@ static enum err check_endorse(const struct governance *g,
 
 		if (err)
 			return err;
-	} else if (!g->accounts.list[sender].eligible)
+	} else if (!g->accounts.list[sender].eligible && !roll_has(g, sender))
 		return err_set(text, ERR_NOT_ELIGIBLE,
 			       "only voters can endorse a candidate");
 	if (!accounts_find(&g->accounts, &candidate, key) ||

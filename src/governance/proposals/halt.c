@@ -1,6 +1,7 @@
 /* Extension of running deadlines after a halt of the network, so that members
  * can still stand, vote, veto, object or appeal when it resumes.
  * SPEC governance 19. */
+#include "governance/authority/roll.h"
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
 #include "governance/proposals/dates.h"
@@ -219,6 +220,7 @@ bool halt_extend_some(struct governance *g)
 		return true;
 	if (acts_extend(g) || h->extended)
 		event_add(g, &event);
+	roll_note_halt(g, h->since_ms, event.amount);
 	*h = (struct halt){0};
 	return true;
 }

@@ -5,6 +5,7 @@
 
 #include "governance/accounts/stake.h"
 #include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/authority/second_call.h"
 #include "governance/authority/short_vote.h"
 #include "governance/elections/counter.h"
@@ -42,6 +43,7 @@ void entry_enlist(struct governance *g, const struct entry *e)
 		g->open++;
 	}
 	slots_enlist(g, &e->p);
+	roll_note_proposal(g, &e->p);
 	second_call_enlist(g, &e->p);
 	index_add(g->index, &e->p, governance_turnout(g, &e->p));
 }
@@ -123,6 +125,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 		later(time_ms, e->p.ratifies > 0 ? 0 : e->p.rules.delay_ms);
 	dates_schedule(&e->p, &g->params,
 		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
+	roll_prepare(g, e, &e->p);
 	if (e->p.ratifies == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
@@ -150,6 +153,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 {
 	struct proposal p = e->p;
 	struct snapshot snapshot;
+	uint32_t outside;
 
 	if (outage_postpone(g, e))
 		return;
@@ -162,9 +166,11 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	short_vote_open(&p, &e->p);
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
+	roll_prepare(g, e, &p);
 	proposal_snapshot(&snapshot, &p);
-	if (!electorate_count_some(g, &snapshot, &p.total))
+	if (!electorate_count_some(g, &snapshot, &p.total, &outside))
 		return;
+	roll_set_outside(&p, outside);
 	if (privacy_is_too_large(p.privacy, p.total.voters)) {
 		deposit_return(g, e);
 		end_proposal(g, e, STATE_EXPIRED, REASON_TOO_MANY_MEMBERS,
@@ -269,7 +275,8 @@ static bool is_secret_below_quorum(const struct proposal *p)
 static void close_voting(struct governance *g, struct entry *e,
 			 uint64_t time_ms)
 {
-	if (short_vote_continue(g, e) || watch_closing(g, e))
+	if (roll_stops_closing(g, e) || short_vote_continue(g, e) ||
+	    watch_closing(g, e))
 		return;
 	office_end_candidacies(g, e);
 	if (is_secret_below_quorum(&e->p))
@@ -447,6 +454,7 @@ static uint32_t advance_one(struct governance *g)
 	case ADVANCE_MATURE:
 		if (mature_one(g))
 			break;
+		roll_begin_block(g);
 		g->opening = g->accounts.total;
 		g->accounts.opening = g->advance.height;
 		g->advance.phase = ADVANCE_DUE;

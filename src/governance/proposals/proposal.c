@@ -19,6 +19,8 @@ static const char *const reason_texts[] = {
 	[REASON_TOO_MANY_CANDIDATES] =
 		"more candidates qualified than a hidden ballot can list",
 	"more members are eligible than a secret vote can have",
+	[REASON_ROLL_DOUBLED] =
+		"the voting membership more than doubled during the vote",
 };
 
 enum proposal_reason proposal_reason_of(enum tally_verdict verdict)
@@ -99,6 +101,8 @@ void proposal_snapshot(struct snapshot *out, const struct proposal *p)
 	out->vote_min_stake = p->rules.vote_min_stake;
 	out->epoch = p->snapshot_epoch;
 	out->electorate_ms = p->electorate_ms;
+	out->is_protected = p->conditions.is_protected;
+	out->base_before_ms = p->conditions.base_before_ms;
 	out->counts_heads = p->rules.mechanism == MECHANISM_HEADS;
 	out->invitations_vote =
 		p->rules.invitations_vote && p->electorate_ms == 0;

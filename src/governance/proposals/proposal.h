@@ -31,9 +31,10 @@ enum proposal_reason {
 	REASON_NOT_DECRYPTED = 14,
 	REASON_TOO_MANY_CANDIDATES = 15, /* for a hidden ballot */
 	REASON_TOO_MANY_MEMBERS = 16,	 /* for a secret vote */
+	REASON_ROLL_DOUBLED = 17,
 };
 
-#define REASON_LAST REASON_TOO_MANY_MEMBERS
+#define REASON_LAST REASON_ROLL_DOUBLED
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */
@@ -66,8 +67,8 @@ struct proposal {
 
 	uint64_t starts_ms, ends_ms; /* the dates it asked for; 0: none */
 	uint32_t appeals; /* against this act of the register; 0: none */
-	/* For a vote on the register: the membership from before this time
-	 * votes. Otherwise 0. SPEC members 5.4. */
+	/* For a vote on the register or on authority: the membership from
+	 * before this time votes. Otherwise 0. SPEC members 5.4. */
 	uint64_t electorate_ms;
 
 	/* Frozen by the block that opened voting; zeros before. */

@@ -1,5 +1,6 @@
 #include "governance/query/voter_power.h"
 
+#include "governance/authority/roll.h"
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/members/members.h"
@@ -135,10 +136,15 @@ static struct obstacle vote_obstacle(const struct governance *g,
 uint64_t governance_probation_end_ms(const struct governance *g,
 				     uint32_t account)
 {
-	return later(governance_profile(g, account)->joined_ms,
-		     governance_param_global(&g->params,
-					     PARAM_REGISTER_PROBATION_MS) +
-			     1);
+	return roll_entry_ms(g, governance_profile(g, account)->joined_ms);
+}
+
+uint64_t governance_key_wait_end_ms(const struct governance *g,
+				    const struct proposal *p, uint32_t account)
+{
+	return governance_voting_former_key(g, p, account)
+		       ? roll_entry_ms(g, latest_recovery(g, account)->due_ms)
+		       : 0;
 }
 
 bool governance_awaits_power(const struct governance *g,
@@ -321,7 +327,8 @@ static struct snapshot expected_snapshot(const struct governance *g,
 {
 	struct snapshot at = graph_of_now(g, p->voting_start_ms).at;
 
-	at.electorate_ms = p->electorate_ms;
+	at.electorate_ms = roll_electorate_ms(g, p);
+	at.is_protected = p->conditions.is_protected;
 	at.counts_heads = governance_counts_heads(g);
 	return at;
 }
@@ -370,7 +377,9 @@ void governance_voter_power(const struct governance *g, struct voter_power *out,
 	else if (tally_weight(&p->rules, &out->total, &out->own) == 0)
 		out->obstacle = vote_obstacle(g, &p->rules, &graph.at, account);
 	else if (is_key_new)
-		out->obstacle.kind = OBSTACLE_NEW_KEY;
+		out->obstacle = (struct obstacle){
+			.kind = OBSTACLE_NEW_KEY,
+			.until_ms = governance_key_wait_end_ms(g, p, account)};
 	if (b) {
 		governance_carried_by(g, p->number, account, &out->borrowed);
 	} else if (is_eligible) {

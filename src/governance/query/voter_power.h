@@ -32,7 +32,7 @@ enum obstacle_kind {
 /* The reason why an account has no voting power. */
 struct obstacle {
 	enum obstacle_kind kind;
-	uint64_t until_ms; /* the end of OBSTACLE_MATURING or _PROBATION */
+	uint64_t until_ms; /* the end of the wait, if it has one */
 	uint64_t stake;	   /* OBSTACLE_TOO_LITTLE_STAKE: what it lacks */
 };
 
@@ -53,6 +53,11 @@ struct obstacle governance_obstacle(const struct governance *g,
  * member is no longer on probation. SPEC members 5.4. */
 uint64_t governance_probation_end_ms(const struct governance *g,
 				     uint32_t account);
+
+/* The same for a recovered key that cannot vote on this proposal because of the
+ * probation. Otherwise 0. */
+uint64_t governance_key_wait_end_ms(const struct governance *g,
+				    const struct proposal *p, uint32_t account);
 
 /* Whether the account is a holder that may have power in this open vote, but
  * has not requested it. Most holders request it only when they vote. */

@@ -694,6 +694,12 @@ static void flush_single(struct governance *g, struct output *out)
 		registrars_write(&out->w, &g->settings.registrars);
 		emit(out);
 	}
+	if (g->roll_state.is_pending) {
+		governance_key_single(&out->key, RECORD_ROLL);
+		roll_record_write(&out->w, g);
+		emit(out);
+		g->roll_state.is_pending = false;
+	}
 	if (g->named_trustees_pending) {
 		governance_key_single(&out->key, RECORD_NAMED);
 		named_trustees_write(

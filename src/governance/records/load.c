@@ -964,6 +964,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_PROPOSAL] = load_proposal,
 		[RECORD_ACT] = load_act,
 		[RECORD_REGISTER_ACT] = load_register_act,
+		[RECORD_ROLL] = roll_record_load,
 		[RECORD_REGISTRARS] = load_registrars,
 		[RECORD_NAMED] = load_named_trustees,
 		[RECORD_REASON] = load_reason,
@@ -1061,7 +1062,7 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 	if (!marked_are_valid(g))
 		return damaged(text,
 			       "the marks of a ballot do not fit its proposal");
-	if (!register_is_whole(g))
+	if (!register_is_whole(g) || !roll_record_fits(g))
 		return damaged(text, "the membership records are inconsistent");
 	if (!power_load_finish(g))
 		return damaged(text,

@@ -20,7 +20,7 @@
 bool governance_owns_key(struct bytes key)
 {
 	static const char kinds[] =
-		"0ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
+		"03ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -660,6 +660,8 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	out->snapshot_height = read_u64(&r);
 	out->snapshot_epoch = read_u32(&r);
 	read_sum(&r, &out->total);
+	out->rules.outside_base = out->conditions.outside_base;
+	r.bad |= out->rules.outside_base > out->total.voters;
 	tally_read(&r, &out->tally);
 	if (version == HIDDEN_VERSION)
 		read_hidden(&r, out);

@@ -1,5 +1,6 @@
 #include "governance/voting/cast.h"
 
+#include "governance/authority/roll.h"
 #include "governance/authority/short_vote.h"
 #include "governance/voting/mark_store.h"
 #include "governance/hidden/internal.h"
@@ -40,6 +41,7 @@ static void settle(struct governance *g, struct entry *e,
 	pending_proposal(g, e);
 	accounts_power_in(&g->accounts, w->voter, &e->p, &power);
 	tally_add(&e->p.tally, (enum choice)ballot->choice, &power);
+	roll_set_outside(&e->p, e->p.conditions.outside_base - w->entering);
 	for (uint32_t i = 0; i < w->move_count; i++) {
 		struct carried *held = carry_of(&e->carry, w->moves[i].carrier);
 
@@ -100,6 +102,18 @@ void cast_move(struct entry *e, struct governance_ballot *held,
 	ballot_set(held, held->account, choice, held->changes);
 }
 
+static void enter_base(const struct governance *g, struct proposal *p,
+		       uint32_t account)
+{
+	struct snapshot at;
+
+	if (p->conditions.outside_base == 0)
+		return;
+	proposal_snapshot(&at, p);
+	if (accounts_is_outside_base(&g->accounts, account, &at))
+		roll_set_outside(p, p->conditions.outside_base - 1);
+}
+
 /* True when a walk has to say first what comes along. */
 static bool add_first(struct governance *g, struct entry *e,
 		      struct governance_ballot *held, enum choice choice,
@@ -112,6 +126,7 @@ static bool add_first(struct governance *g, struct entry *e,
 	if (e->p.privacy == PRIVACY_SECRET ||
 	    (own.first_out == EDGE_NONE && own.first_in == EDGE_NONE)) {
 		tally_add(&e->p.tally, choice, power);
+		enter_base(g, &e->p, held->account);
 		return false;
 	}
 	c->account = held->account;

@@ -37,6 +37,7 @@ void rules_from_params(struct rules *out,
 		params->value[PARAM_VOTE_IGNORE_UNOPPOSED] != 0;
 	out->invitations_vote = out->mechanism == MECHANISM_HEADS &&
 				params->value[PARAM_INVITATION_MAY_VOTE] != 0;
+	out->outside_base = 0;
 	out->floor_bp = 0;
 	/* k accounts gain the square root of k, and reputation costs nothing
 	 * to hold: both need some stake behind them. */
@@ -280,7 +281,7 @@ static void stand(struct standing *out, const struct tally *t,
 	out->quorum = out->yes;
 	if (rules->quorum_counts_abstain)
 		out->quorum += tally_weight(rules, total, &abstain);
-	out->base = tally_weight(rules, total, total);
+	out->base = tally_weight(rules, total, total) - rules->outside_base;
 	out->floor = yes.tokens + abstain.tokens;
 	if (rules->quorum_counts_against) {
 		out->quorum += out->no;

@@ -46,6 +46,7 @@ struct rules {
 	uint16_t floor_bp;     /* in tokens; 0 where the mechanism needs none */
 	uint16_t carry_cap_bp; /* most of all power that one voter carries */
 	uint8_t depth;	       /* hops that delegated power goes */
+	uint32_t outside_base; /* a copy of the condition of that name */
 	uint64_t delay_ms;
 	uint64_t voting_ms;
 	uint64_t late_window_ms; /* W; at most voting_ms */

@@ -17,6 +17,10 @@ export function readConditions(reader) {
 	const conditions = {
 		is_protected: take(1) > 0n,
 		is_on_authority: take(2) > 0n,
+		trusts_guardians: take(30) > 0n,
+		base_before_ms: Number(take(31)),
+		outside_base: take(32),
+		holds_roll_ms: Number(take(33)),
 		last_act: Number(take(40)),
 		undo_steps: Number(take(41)),
 		continuation_ms: take(60),

@@ -94,7 +94,7 @@ export function tallyOf(proposal) {
 	const yes = countChoice(proposal, "for");
 	const against = countChoice(proposal, "against");
 	const abstain = countChoice(proposal, "abstain");
-	const base = weigh(proposal, electorate);
+	const base = weigh(proposal, electorate) - proposal.conditions.outside_base;
 	const opposed = counts_against ? against : { weight: 0n, stake: 0n };
 	const hidden = countHidden(proposal);
 	// A hurdle is known early only if all choices count towards it.

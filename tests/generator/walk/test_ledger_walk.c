@@ -177,6 +177,30 @@ static void test_every_kind_takes_effect_under_every_preset(void **state)
 	require_shortlist(&shortlists);
 }
 
+/* The n-th seed that founds this preset with the highest version. */
+static void walk_newest(struct walk_totals *t, enum preset preset, uint64_t n)
+{
+	const struct walk_options options = {(n + 1) * COMBINATIONS -
+						     PRESET_COUNT + preset,
+					     PROTOCOL_VERSION};
+
+	assert_true(n < COVERAGE_SEEDS_MAX);
+	walk_run(t, &options);
+}
+
+/* The walk recounts the roll of every open vote after each block. */
+static void test_protection_is_founded_and_enabled(void **state)
+{
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (uint64_t n = 0; t.protections == 0 || t.authority_votes == 0; n++)
+		walk_newest(&t, PRESET_MEMBERS, n);
+	for (uint64_t n = 0; t.founding_votes == 0 || t.reduced_bases == 0; n++)
+		walk_newest(&t, PRESET_ASSOCIATION, n);
+	print_totals("protection", &t);
+}
+
 /* The walk compares every tally with the token after each block. */
 static void test_no_token_counts_twice(void **state)
 {
@@ -224,6 +248,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_reloaded_ledger_agrees),
+		cmocka_unit_test(test_protection_is_founded_and_enabled),
 		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),

@@ -1,11 +1,14 @@
 #include "tests/generator/walk/walk.h"
 
 #include "base/assert.h"
+#include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "governance/offices/office.h"
 #include "proto/codec_tx.h"
+#include "tests/generator/walk/roll.h"
 #include "tests/generator/walk/twins.h"
 
 #include <stdlib.h>
@@ -155,6 +158,13 @@ static void count_shortlist(struct walk *w, const struct governance_event *e)
 		w->totals->shortlisted_votes += w->was_shortlisted[e->proposal];
 }
 
+static void count_opening(struct walk *w, const struct proposal *p)
+{
+	w->totals->authority_votes += p->conditions.is_on_authority;
+	w->totals->founding_votes += roll_is_founding(w->g);
+	w->totals->reduced_bases += p->conditions.outside_base > 0;
+}
+
 static void count_event(struct walk *w, const struct governance_event *e)
 {
 	struct walk_totals *t = w->totals;
@@ -181,6 +191,8 @@ static void count_event(struct walk *w, const struct governance_event *e)
 			governance_proposal(w->g, e->proposal)->privacy ==
 				PRIVACY_SECRET;
 	}
+	if (e->kind == EVENT_STATE && e->state == STATE_VOTING)
+		count_opening(w, governance_proposal(w->g, e->proposal));
 	count_shortlist(w, e);
 	t->halts += e->kind == EVENT_HALT;
 	t->timing_changes += e->kind == EVENT_PARAMETER &&
@@ -370,12 +382,17 @@ void walk_run(struct walk_totals *totals, const struct walk_options *options)
 			ledger_checkpoint_is_early(w->twins.running.ledger);
 		for (size_t i = 0; i < update->event_count; i++)
 			count_event(w, &update->events[i]);
+		twins_require(&w->twins, walk_roll_is_true(w->g),
+			      "a vote differs from the roll");
 		if (options->live_nodes)
 			check_live_nodes(w);
 		if (options->token)
 			twins_require(&w->twins, generator_power_is_true(w->g),
 				      "a tally differs from the token");
 	}
+	totals->protections +=
+		protection_applies(w->g) &&
+		!w->genesis.governance.value[PARAM_MEMBERS_PROTECTION];
 	finish(w);
 	free(w);
 }

@@ -38,6 +38,10 @@ struct walk_totals {
 	uint32_t shortlist_endorsements;
 	uint32_t shortlisted_votes; /* opened after a shortlisting period */
 	uint32_t early_checkpoints;
+	uint32_t protections; /* enabled by a vote */
+	/* Votes that opened: on authority, while founding, and with accounts
+	 * outside the base. */
+	uint32_t authority_votes, founding_votes, reduced_bases;
 };
 
 static inline enum preset walk_preset(uint64_t seed)

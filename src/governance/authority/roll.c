@@ -1,0 +1,324 @@
+#include "governance/authority/roll.h"
+
+#include "governance/authority/protection.h"
+#include "governance/internal.h"
+
+#include <string.h>
+
+static uint64_t probation_ms(const struct governance *g)
+{
+	return governance_param_global(&g->params, PARAM_REGISTER_PROBATION_MS);
+}
+
+/* ---- Founding: SPEC authority 2.3 ---- */
+
+void roll_found(struct governance *g)
+{
+	struct roll_state *s = &g->roll_state;
+
+	if (!protection_applies(g))
+		return;
+	s->protected_ms = 1;
+	s->is_pending = true;
+	if (g->accounts.total.voters != 1)
+		return;
+	s->founding_end_ms = ROLL_AWAITS_INVITE;
+	while (!g->accounts.list[s->founder].eligible)
+		s->founder++;
+}
+
+bool roll_is_founding(const struct governance *g)
+{
+	return g->advance.time_ms < g->roll_state.founding_end_ms;
+}
+
+uint32_t roll_founder(const struct governance *g)
+{
+	return roll_is_founding(g) ? g->roll_state.founder : NO_ACCOUNT;
+}
+
+void roll_note_invite(struct governance *g)
+{
+	struct roll_state *s = &g->roll_state;
+
+	if (!roll_is_founding(g))
+		return;
+	if (s->founding_end_ms == ROLL_AWAITS_INVITE)
+		s->founding_end_ms = later(g->advance.time_ms, probation_ms(g));
+	g->accounts.founding_count = g->accounts.count;
+	s->is_pending = true;
+}
+
+/* ---- Halts ---- */
+
+static uint64_t earlier(uint64_t time_ms, uint64_t by_ms)
+{
+	return time_ms > by_ms ? time_ms - by_ms : 1;
+}
+
+static uint64_t halt_end_ms(const struct roll_halt *h)
+{
+	return h->since_ms + h->length_ms;
+}
+
+/* One probation period before `time_ms`, not counting halts. */
+static uint64_t probation_before(const struct governance *g, uint64_t time_ms)
+{
+	uint64_t start_ms = earlier(time_ms, probation_ms(g));
+
+	for (uint32_t i = g->roll_state.halt_count; i > 0; i--) {
+		const struct roll_halt *h = &g->roll_state.halts[i - 1];
+
+		if (h->since_ms < time_ms && halt_end_ms(h) > start_ms)
+			start_ms = earlier(start_ms, h->length_ms);
+	}
+	return start_ms;
+}
+
+static uint64_t gap_after(const struct roll_halt *h)
+{
+	return h[1].since_ms - halt_end_ms(h);
+}
+
+/* Merging moves a halt to a later time, so it shortens no running probation. */
+static void forget_halt(struct governance *g, uint64_t now_ms)
+{
+	struct roll_state *s = &g->roll_state;
+	struct roll_halt *h = s->halts;
+	uint32_t at = 0;
+
+	if (halt_end_ms(h) > probation_before(g, now_ms)) {
+		for (uint32_t i = 1; i + 1 < s->halt_count; i++)
+			if (gap_after(&h[i]) < gap_after(&h[at]))
+				at = i;
+		h[at + 1].since_ms -= h[at].length_ms;
+		h[at + 1].length_ms += h[at].length_ms;
+	}
+	s->halt_count--;
+	memmove(&h[at], &h[at + 1], (s->halt_count - at) * sizeof(*h));
+}
+
+void roll_note_halt(struct governance *g, uint64_t since_ms, uint64_t length_ms)
+{
+	struct roll_state *s = &g->roll_state;
+
+	if (s->protected_ms == 0)
+		return;
+	if (s->halt_count == ROLL_HALTS_MAX)
+		forget_halt(g, since_ms);
+	s->halts[s->halt_count++] = (struct roll_halt){since_ms, length_ms};
+	s->is_pending = true;
+}
+
+/* ---- Appeals ---- */
+
+void roll_note_proposal(struct governance *g, const struct proposal *p)
+{
+	struct deadlines *holds = &g->roll_state.holds;
+
+	if (p->conditions.holds_roll_ms > 0 && p->ended_ms == 0)
+		deadlines_set(holds, p->number, p->conditions.holds_roll_ms);
+	else
+		deadlines_clear(holds, p->number);
+}
+
+static uint64_t first_hold_ms(const struct governance *g)
+{
+	struct deadline first;
+
+	return deadlines_first(&g->roll_state.holds, &first) ? first.time_ms
+							     : UINT64_MAX;
+}
+
+/* A snapshot does not see the effect of an appeal that its own block executes,
+ * so that appeal still holds the roll during the block's due work. */
+static uint64_t held_from_ms(const struct governance *g)
+{
+	return g->advance.phase == ADVANCE_DUE ? g->roll_state.block_hold_ms
+					       : first_hold_ms(g);
+}
+
+void roll_begin_block(struct governance *g)
+{
+	struct roll_state *s = &g->roll_state;
+
+	s->block_hold_ms = first_hold_ms(g);
+	if (s->protected_ms > 0 || !protection_applies(g))
+		return;
+	s->protected_ms = g->advance.time_ms;
+	s->is_pending = true;
+}
+
+static uint64_t appeal_end_ms(const struct proposal *p)
+{
+	return p->state == STATE_QUEUED
+		       ? p->execute_after_ms
+		       : later(p->voting_end_ms, p->rules.timelock_ms);
+}
+
+/* ---- The cut-off ---- */
+
+uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms)
+{
+	const uint64_t cutoff_ms = probation_before(g, time_ms);
+	const uint64_t held_ms = held_from_ms(g);
+
+	return held_ms < cutoff_ms ? held_ms : cutoff_ms;
+}
+
+uint64_t roll_entry_ms(const struct governance *g, uint64_t changed_ms)
+{
+	const struct roll_state *s = &g->roll_state;
+	uint64_t end_ms = later(changed_ms, probation_ms(g));
+
+	for (uint32_t i = 0; i < s->halt_count; i++) {
+		const struct roll_halt *h = &s->halts[i];
+		const uint64_t from_ms =
+			h->since_ms > changed_ms ? h->since_ms : changed_ms;
+
+		if (halt_end_ms(h) > from_ms && h->since_ms <= end_ms)
+			end_ms = later(end_ms, halt_end_ms(h) - from_ms);
+	}
+	for (uint32_t i = 0; i < s->holds.count; i++) {
+		const struct deadline *hold = &s->holds.heap[i];
+		const uint64_t decided_ms =
+			appeal_end_ms(&entry_of(g, hold->number)->p);
+
+		if (hold->time_ms <= changed_ms && decided_ms > end_ms)
+			end_ms = decided_ms;
+	}
+	return later(end_ms, 1);
+}
+
+static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
+{
+	const struct register_act *act = register_act_of(g, p->appeals);
+	const uint64_t now_ms = g->advance.time_ms;
+
+	if (p->appeals > 0)
+		return roll_cutoff_ms(g,
+				      act ? act->created_ms : p->submitted_ms);
+	return roll_cutoff_ms(
+		g, p->voting_start_ms > now_ms ? p->voting_start_ms : now_ms);
+}
+
+uint64_t roll_electorate_ms(const struct governance *g,
+			    const struct proposal *p)
+{
+	return p->state == STATE_SUBMITTED && p->conditions.is_on_authority
+		       ? cutoff_of(g, p)
+		       : p->electorate_ms;
+}
+
+/* Other appeals are ignored, or a chain of them could hold the roll forever. */
+static uint64_t hold_of(const struct governance *g, const struct proposal *p)
+{
+	const struct register_act *act = register_act_of(g, p->appeals);
+	const uint64_t start_ms = probation_before(g, p->submitted_ms);
+
+	return act && act->created_ms > start_ms ? act->created_ms : start_ms;
+}
+
+void roll_prepare(const struct governance *g, const struct entry *e,
+		  struct proposal *p)
+{
+	struct vote_conditions *c = &p->conditions;
+
+	if (!c->is_protected)
+		return;
+	if (!c->is_on_authority) {
+		c->base_before_ms = cutoff_of(g, p);
+		return;
+	}
+	p->electorate_ms = cutoff_of(g, p);
+	c->trusts_guardians = electorate_time(g, e) == 0;
+	if (p->appeals > 0)
+		c->holds_roll_ms = hold_of(g, p);
+}
+
+/* ---- Counting ---- */
+
+/* The snapshot of a vote on authority that opens now at this height. */
+static struct snapshot roll_at(const struct governance *g, uint64_t height)
+{
+	return (struct snapshot){
+		.height = height,
+		.time_ms = g->advance.time_ms,
+		.vote_min_stake = g->accounts.vote_min_stake,
+		.epoch = g->accounts.epoch,
+		.electorate_ms = roll_cutoff_ms(g, g->advance.time_ms),
+		.counts_heads = true,
+		.is_protected = true,
+	};
+}
+
+bool roll_has(const struct governance *g, uint32_t account)
+{
+	const struct snapshot at = roll_at(g, g->advance.height + 1);
+	struct power power;
+
+	return protection_applies(g) &&
+	       accounts_power_at(&g->accounts, account, &at, &power);
+}
+
+bool roll_counts_expired(const struct governance *g, uint32_t account,
+			 const struct snapshot *s)
+{
+	const struct member_profile *p = governance_profile(g, account);
+	const uint64_t protected_ms = g->roll_state.protected_ms;
+
+	return s->invitations_vote &&
+	       g->accounts.list[account].standing == MEMBER_INVITED &&
+	       p->invited_ms < s->base_before_ms && protected_ms > 0 &&
+	       p->standing_ms > protected_ms && p->standing_ms <= s->time_ms;
+}
+
+bool roll_exceeds(const struct governance *g, const struct action_list *actions,
+		  uint32_t limit)
+{
+	struct snapshot at = roll_at(g, g->advance.height + 1);
+	struct power power;
+	uint32_t count = 0;
+
+	if (g->accounts.count <= limit)
+		return false;
+	if (!protection_concerns_authority(actions)) {
+		at.base_before_ms = at.electorate_ms;
+		at.electorate_ms = 0;
+		at.invitations_vote = governance_param_global(
+			&g->params, PARAM_INVITATION_MAY_VOTE);
+	}
+	for (uint32_t i = 0; i < g->accounts.count && count <= limit; i++)
+		count += accounts_power_at(&g->accounts, i, &at, &power) ||
+			 roll_counts_expired(g, i, &at);
+	return count > limit;
+}
+
+uint32_t roll_base(const struct proposal *p)
+{
+	return p->total.voters - p->conditions.outside_base;
+}
+
+void roll_set_outside(struct proposal *p, uint32_t count)
+{
+	p->conditions.outside_base = p->rules.outside_base = count;
+}
+
+bool roll_stops_closing(struct governance *g, struct entry *e)
+{
+	const struct snapshot at = roll_at(g, g->advance.height);
+	const uint32_t limit = 2 * e->p.total.voters;
+	struct power_sum now;
+	uint32_t outside = 0;
+
+	if (!e->p.conditions.is_on_authority || e->p.appeals > 0 ||
+	    g->accounts.count <= limit)
+		return false;
+	if (!electorate_count_some(g, &at, &now, &outside))
+		return true;
+	if (now.voters <= limit)
+		return false;
+	deposit_return(g, e);
+	end_proposal(g, e, STATE_CANCELLED, REASON_ROLL_DOUBLED, at.time_ms);
+	return true;
+}
