@@ -2,6 +2,8 @@
 
 #include "base/assert.h"
 
+#define MEETING_VOTE_MS (120 * MS_SECOND)
+
 static size_t type_param(uint32_t type, enum param_type which)
 {
 	return PARAM_GLOBALS + (type - 1) * PARAM_TYPES + which;
@@ -75,4 +77,21 @@ void preset_apply(struct genesis *genesis, enum preset preset)
 	assert(preset < PRESET_COUNT);
 	if (PRESETS[preset].apply)
 		PRESETS[preset].apply(genesis);
+}
+
+/* The default length of a vote stays, because an appeal cannot choose another.
+ * Proposals that change the rules keep their notice and their timelock. */
+void preset_apply_setup(struct genesis *genesis, bool in_meetings)
+{
+	uint64_t *value = genesis->governance.value;
+
+	apply_association(genesis);
+	value[type_param(TYPE_STANDARD, PARAM_TYPE_DELAY_MS)] = 0;
+	if (!in_meetings)
+		return;
+	value[type_param(TYPE_STANDARD, PARAM_TYPE_TIMELOCK_MS)] = 0;
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
+		if (t != TYPE_EMERGENCY)
+			value[PARAM_STANDARD_VOTING_MIN_MS +
+			      (t - 1) * PARAM_DATES] = MEETING_VOTE_MS;
 }

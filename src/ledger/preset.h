@@ -16,5 +16,7 @@ enum preset {
 const char *preset_name(enum preset preset);
 /* Call this after genesis_params_fast and after the last account is added. */
 void preset_apply(struct genesis *genesis, enum preset preset);
+/* Apply the preset `association` and the periods of `setup --votes`. */
+void preset_apply_setup(struct genesis *genesis, bool in_meetings);
 
 #endif

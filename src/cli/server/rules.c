@@ -15,8 +15,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#define MS_MINUTE	(60 * MS_SECOND)
-#define MEETING_VOTE_MS (2 * MS_MINUTE)
+#define MS_MINUTE (60 * MS_SECOND)
 
 struct phrase {
 	char text[48];
@@ -57,12 +56,9 @@ static const char *ask(char *answer, int size)
 	return answer;
 }
 
-/* The default length of a vote stays, because an appeal cannot choose another.
- * Proposals that change the rules keep their notice and their timelock. */
 static enum err apply(struct genesis *g, const char *votes,
 		      struct err_text *text)
 {
-	uint64_t *value = g->governance.value;
 	const bool in_meetings = strcasecmp(votes, "meetings") == 0 ||
 				 strcasecmp(votes, "meeting") == 0;
 
@@ -70,16 +66,7 @@ static enum err apply(struct genesis *g, const char *votes,
 		return err_set(text, ERR_USAGE,
 			       "choose how votes are held, with --votes "
 			       "meetings or --votes days");
-	preset_apply(g, PRESET_ASSOCIATION);
-	value[index_of(TYPE_STANDARD, "delay_ms")] = 0;
-	if (!in_meetings)
-		return ERR_OK;
-	value[index_of(TYPE_STANDARD, "timelock_ms")] = 0;
-	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
-		if (type != TYPE_EMERGENCY)
-			value[index_of(type, "voting_min_ms")] =
-				MEETING_VOTE_MS;
-	}
+	preset_apply_setup(g, in_meetings);
 	return ERR_OK;
 }
 
