@@ -33,6 +33,24 @@ test_ledger_walk_SOURCES = tests/generator/walk/test_ledger_walk.c \
 test_ledger_walk_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
 ledger_replay_SOURCES = tests/generator/walk/replay.c tests/generator/walk/trace.h
 ledger_replay_LDADD = $(PROTO_LIBS)
+
+check_PROGRAMS += test_authority_property
+TESTS += test_authority_property
+test_authority_property_SOURCES = \
+	tests/generator/authority/club.c \
+	tests/generator/authority/club.h \
+	tests/generator/authority/game.c \
+	tests/generator/authority/game.h \
+	tests/generator/authority/group.c \
+	tests/generator/authority/honest.c \
+	tests/generator/authority/others.c \
+	tests/generator/authority/sequences.h \
+	tests/generator/authority/test_authority_property.c \
+	tests/generator/authority/trace.c \
+	tests/generator/authority/weighted.c \
+	tests/generator/authority/world.c \
+	tests/generator/authority/world.h
+test_authority_property_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
 endif
 
 EXTRA_DIST += tests/generator/README.md tests/generator/walk/test_replay.sh

@@ -24,8 +24,26 @@ static struct actor *add(struct generator *gen, struct secret_key *secret)
 	return actor;
 }
 
-static struct actor *add_person(struct generator *gen)
+/* The key ends with its index, so that gen_find needs no search. */
+static struct actor *add_without_secret(struct generator *gen)
 {
+	const uint32_t index = gen->actor_count++;
+	struct dice dice = {gen->options.seed ^ (uint64_t)index << 40};
+	struct actor *actor = &gen->actors[index];
+
+	assert(index < GEN_ACTORS_MAX);
+	for (size_t i = 0; i < PUBLIC_KEY_BYTES - 2; i++)
+		actor->key.b[i] = (uint8_t)dice_roll(&dice, 256);
+	actor->key.b[PUBLIC_KEY_BYTES - 2] = (uint8_t)index;
+	actor->key.b[PUBLIC_KEY_BYTES - 1] = (uint8_t)(index >> 8);
+	return actor;
+}
+
+struct actor *gen_add_person(struct generator *gen)
+{
+	if (gen->options.guide)
+		return add_without_secret(gen);
+
 	const struct hash seed = derive(gen, "generator/key", gen->actor_count);
 
 	return add(gen, secret_key_from_seed(seed.b));
@@ -34,9 +52,12 @@ static struct actor *add_person(struct generator *gen)
 void gen_actors_init(struct generator *gen)
 {
 	for (size_t i = 0; i < gen->options.node_count; i++)
-		add(gen, gen->options.nodes[i]);
+		if (gen->options.guide)
+			add_without_secret(gen);
+		else
+			add(gen, gen->options.nodes[i]);
 	for (uint32_t i = 0; i < GEN_FOUNDERS; i++)
-		add_person(gen);
+		gen_add_person(gen);
 }
 
 void gen_actors_fini(struct generator *gen)
@@ -47,6 +68,20 @@ void gen_actors_fini(struct generator *gen)
 		for (uint32_t k = 0; k < GEN_WALLETS; k++)
 			evm_key_free(&gen->actors[i].wallets[k]);
 	}
+}
+
+void gen_sign(struct signature *out, const struct actor *actor,
+	      const uint8_t *message, size_t size)
+{
+	if (actor->secret)
+		sign_message(out, actor->secret, message, size);
+}
+
+struct actor *gen_guided(struct generator *gen, enum gen_role role)
+{
+	const struct gen_guide *guide = gen->options.guide;
+
+	return guide->actor(guide->context, role);
 }
 
 uint32_t gen_account(const struct generator *gen, const struct public_key *key)
@@ -86,7 +121,10 @@ const struct evm_key *gen_find_wallet(const struct generator *gen,
 
 struct actor *gen_find(struct generator *gen, const struct public_key *key)
 {
-	for (uint32_t i = 0; i < gen->actor_count; i++)
+	const uint8_t *end = &key->b[PUBLIC_KEY_BYTES - 2];
+	const uint32_t first = gen->options.guide ? end[0] + 256U * end[1] : 0;
+
+	for (uint32_t i = first; i < gen->actor_count; i++)
 		if (public_key_equal(&gen->actors[i].key, key))
 			return &gen->actors[i];
 	return NULL;
@@ -142,6 +180,8 @@ static struct actor *find_person(struct generator *gen, enum member_state state)
 
 struct actor *gen_member(struct generator *gen)
 {
+	if (gen->options.guide)
+		return gen_guided(gen, ROLE_MEMBER);
 	if (gen_one_in(gen, 20))
 		return find_person(gen, gen_roll(gen, MEMBER_OUTSIDE + 1));
 	return find_person(gen, MEMBER_ACTIVE);
@@ -149,18 +189,23 @@ struct actor *gen_member(struct generator *gen)
 
 struct actor *gen_invitee(struct generator *gen)
 {
+	if (gen->options.guide)
+		return gen_guided(gen, ROLE_INVITEE);
 	return find_person(gen, MEMBER_INVITED);
 }
 
 /* Recent keys come up repeatedly, so that pending acts compete for a key. */
 struct actor *gen_newcomer(struct generator *gen)
 {
+	if (gen->options.guide)
+		return gen_guided(gen, ROLE_NEWCOMER);
+
 	struct actor *actor =
 		&gen->actors[gen->actor_count - 1 - gen_roll(gen, 4)];
 
 	if (gen->actor_count < GEN_ACTORS_MAX &&
 	    (gen_account(gen, &actor->key) != NO_ACCOUNT || gen_one_in(gen, 8)))
-		return add_person(gen);
+		return gen_add_person(gen);
 	return actor;
 }
 

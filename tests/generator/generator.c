@@ -72,6 +72,9 @@ uint32_t gen_count_names(const char *(*name)(uint32_t value))
  * the gap blocks the account. */
 uint64_t gen_nonce(const struct generator *gen, uint32_t account)
 {
+	if (gen->options.guide)
+		return 0;
+
 	const struct nonce_window window = ledger_nonces(gen->ledger, account);
 	uint64_t taken = window.used;
 

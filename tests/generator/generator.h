@@ -30,6 +30,8 @@ struct generator_options {
 	/* Voting power comes from a model of a token. Needs PRESET_TOKENS and
 	 * PROTOCOL_TOKEN_POWER, and excludes live_nodes. */
 	bool token;
+	/* For a caller that takes unsigned payloads; see internal.h. */
+	const struct gen_guide *guide;
 };
 
 struct generated_tx {

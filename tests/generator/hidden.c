@@ -17,6 +17,11 @@ uint32_t gen_privacy(struct generator *gen)
 		       : PRIVACY_SEALED;
 }
 
+static bool is_faulty(struct generator *gen, uint32_t one_in)
+{
+	return !gen->options.guide && gen_one_in(gen, one_in);
+}
+
 static struct group_seed roll_seed(struct dice *dice)
 {
 	struct group_seed seed;
@@ -51,12 +56,12 @@ void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,
 	struct plaintext plaintext;
 	struct vote_context vote;
 
-	if (!proposal_has_key(p) || gen_one_in(gen, 50) ||
+	if (!proposal_has_key(p) || is_faulty(gen, 50) ||
 	    !pack(&plaintext, b, p->election.options))
 		return;
-	if (gen_one_in(gen, 12))
+	if (is_faulty(gen, 12))
 		plaintext.b[gen_roll(gen, 8)] = (uint8_t)gen_roll(gen, 8);
-	field.voter += gen_one_in(gen, 50);
+	field.voter += is_faulty(gen, 50);
 	vote_context_init(&vote, &p->id, p->vote_key);
 	if (!ballot_encrypt(&field.encrypted, &vote, field.voter, &plaintext,
 			    &seed))
@@ -119,7 +124,7 @@ static bool make_turn(struct generator *gen, struct payload_trustee *out,
 		uint8_t *data = gen_alloc(gen, out->data.size);
 
 		memcpy(data, out->data.data, out->data.size);
-		if (gen_one_in(gen, 20))
+		if (is_faulty(gen, 20))
 			data[gen_roll(gen, (uint32_t)out->data.size)] ^= 1;
 		out->data.data = data;
 	}
@@ -129,7 +134,12 @@ static bool make_turn(struct generator *gen, struct payload_trustee *out,
 
 struct actor *gen_trustee(struct generator *gen, struct payload *p)
 {
-	const struct proposal *target = gen_proposal(gen, awaits_trustees);
+	return gen_trustee_of(gen, p, gen_proposal(gen, awaits_trustees));
+}
+
+struct actor *gen_trustee_of(struct generator *gen, struct payload *p,
+			     const struct proposal *target)
+{
 	const struct hidden_vote *v =
 		target ? governance_hidden_vote(gen->g, target->number) : NULL;
 
@@ -145,7 +155,7 @@ struct actor *gen_trustee(struct generator *gen, struct payload *p)
 	const enum trustee_step step = hidden_awaited_step(v, t);
 
 	/* Some trustees never send one of the steps. */
-	if (dice_roll(&own, 40) + 1 == step)
+	if (!gen->options.guide && dice_roll(&own, 40) + 1 == step)
 		return NULL;
 	if (step >= TRUSTEE_HEAD)
 		return make_turn(gen, &p->trustee, target->number, t, &seed)
@@ -154,7 +164,7 @@ struct actor *gen_trustee(struct generator *gen, struct payload *p)
 	if (hidden_make_message(&p->trustee, room, v, target->number, t, &seed,
 				NULL))
 		return NULL;
-	if (gen_one_in(gen, 30))
+	if (is_faulty(gen, 30))
 		room[gen_roll(gen, (uint32_t)p->trustee.data.size)] ^= 1;
 	return gen_find(gen, &t->key);
 }

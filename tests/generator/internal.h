@@ -17,7 +17,7 @@
 #pragma GCC diagnostic error "-Wswitch-enum"
 
 #define GEN_FOUNDERS	 8U
-#define GEN_ACTORS_MAX	 512U
+#define GEN_ACTORS_MAX	 2048U
 #define GEN_WALLETS	 2U /* per actor */
 #define GEN_RESERVATIONS 256U
 
@@ -37,6 +37,17 @@ struct actor {
 	struct public_key key;
 	struct secret_key *secret;	      /* Owned, except for a node. */
 	struct evm_key *wallets[GEN_WALLETS]; /* Owned; created on demand. */
+};
+
+enum gen_role { ROLE_MEMBER, ROLE_INVITEE, ROLE_NEWCOMER, ROLE_LEAVER };
+
+/* A caller that applies payloads directly to the governance state, and chooses
+ * the people and actions in them. Keys then have no secrets, options.nodes is
+ * unused, and neither trustees nor encrypted ballots are faulty. */
+struct gen_guide {
+	struct actor *(*actor)(void *context, enum gen_role role);
+	enum action_kind (*action)(void *context);
+	void *context;
 };
 
 /* The nonce of a transaction that may still enter a block. */
@@ -96,6 +107,12 @@ uint64_t gen_nonce(const struct generator *gen, uint32_t account);
 
 void gen_actors_init(struct generator *gen);
 void gen_actors_fini(struct generator *gen);
+struct actor *gen_add_person(struct generator *gen);
+/* Leaves `out` unchanged if the key has no secret. */
+void gen_sign(struct signature *out, const struct actor *actor,
+	      const uint8_t *message, size_t size);
+/* The guide's choice. */
+struct actor *gen_guided(struct generator *gen, enum gen_role role);
 /* NO_ACCOUNT if the key has no account. */
 uint32_t gen_account(const struct generator *gen, const struct public_key *key);
 const struct evm_key *gen_wallet(struct generator *gen, struct actor *actor,
@@ -158,6 +175,8 @@ bool gen_proxy_member(struct generator *gen, uint32_t *out,
 		      const struct proposal *p, uint32_t proxy);
 
 gen_payload_fn gen_trustee;
+struct actor *gen_trustee_of(struct generator *gen, struct payload *p,
+			     const struct proposal *target);
 uint32_t gen_privacy(struct generator *gen);
 /* Encrypt a filled ballot for the hidden vote `p`, if that has a key. */
 void gen_seal(struct generator *gen, struct ballot *b, const struct proposal *p,

@@ -167,6 +167,8 @@ enum action_kind gen_action_kind(struct generator *gen)
 	enum action_kind chosen = ACTION_TEXT;
 	uint32_t total = 0;
 
+	if (gen->options.guide)
+		return gen->options.guide->action(gen->options.guide->context);
 	for (enum action_kind kind = 1; kind <= ACTION_KINDS; kind++)
 		if (takes_over(gen, &total, action_rule(kind).weights,
 			       gen_dice_for(gen, TOPIC_ACTION, kind)))

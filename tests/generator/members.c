@@ -29,7 +29,7 @@ void gen_prove_key(const struct generator *gen, struct signature *out,
 	struct hash digest;
 
 	member_key_digest(&digest, gen->genesis, old, &fresh->key);
-	sign_message(out, fresh->secret, digest.b, HASH_BYTES);
+	gen_sign(out, fresh, digest.b, HASH_BYTES);
 }
 
 struct actor *gen_accept(struct generator *gen, struct payload *p)
@@ -56,6 +56,9 @@ struct actor *gen_guardians(struct generator *gen, struct payload *p)
 /* Half of the founders stay, so that proposals can still pass late in a run. */
 struct actor *gen_leaver(struct generator *gen)
 {
+	if (gen->options.guide)
+		return gen_guided(gen, ROLE_LEAVER);
+
 	struct actor *member = gen_member(gen);
 
 	return gen_account(gen, &member->key) < GEN_FOUNDERS / 2 ? NULL

@@ -57,8 +57,7 @@ struct actor *gen_replace(struct generator *gen, struct payload *p)
 	r->old = gen_node(gen)->key;
 	governance_replace_digest(&digest, gen->genesis, &r->old, &fresh->key,
 				  &r->owner);
-	sign_message(&r->signature, node_owner(gen)->secret, digest.b,
-		     HASH_BYTES);
+	gen_sign(&r->signature, node_owner(gen), digest.b, HASH_BYTES);
 	return fresh;
 }
 
@@ -78,7 +77,7 @@ static struct bytes sign_statement(struct generator *gen, struct signature *out,
 	uint8_t *bytes = gen_alloc(gen, STATEMENT_BYTES);
 
 	statement_bytes(bytes, gen->genesis, statement);
-	sign_message(out, node->secret, bytes, STATEMENT_BYTES);
+	gen_sign(out, node, bytes, STATEMENT_BYTES);
 	return (struct bytes){bytes, STATEMENT_BYTES};
 }
 

@@ -1,0 +1,93 @@
+/* A game between a group of less than a third and the other members of a club.
+ */
+#ifndef BCAI_TESTS_GENERATOR_AUTHORITY_GAME_H
+#define BCAI_TESTS_GENERATOR_AUTHORITY_GAME_H
+
+#include "tests/generator/authority/club.h"
+
+#define GAME_PEOPLE_MAX 64U /* the bits of motion.voted */
+#define GAME_ACTS_MAX	4096U
+#define GAME_KINDS_MAX	64U
+
+/* The positions of both sides on a proposal. */
+struct motion {
+	bool is_by_others;
+	bool is_on_authority; /* by the test's own definition */
+	bool is_supported;    /* by the others */
+	bool is_proportional;
+	bool elects[OFFICES_BUILT_IN];
+	bool has_group_candidates;
+	uint32_t invented_ballots;
+	uint32_t refused; /* ballots of others who joined a probation earlier */
+	uint64_t voted, stood;	 /* a bit for each person */
+	uint64_t group_votes_ms; /* 0: not due */
+	struct option_set group_options;
+	struct slate group_slate, others_slate;
+};
+
+/* The biases are fixed for a seed. */
+struct group {
+	uint32_t payload_weights[GAME_KINDS_MAX],
+		action_weights[GAME_KINDS_MAX];
+	uint32_t others_one_in; /* people in a payload */
+	uint32_t repeats_max, invitations_max;
+	uint32_t hidden_left, moves_left;
+	uint64_t pace_ms;
+	bool boycotts, votes_late, chooses_dates, vetoes, follows_up;
+
+	enum action_kind action; /* of the current move */
+	uint64_t moves_ms, votes_ms;
+	bool has_key[GEN_ACTORS_MAX];
+	uint32_t accounts[GEN_ACTORS_MAX];
+	uint32_t account_count, accounts_seen;
+};
+
+struct others {
+	uint64_t interval_ms[GAME_PEOPLE_MAX], look_ms[GAME_PEOPLE_MAX];
+	bool prefer_general_appeal;
+	/* The group's acts against them that have not been stopped or undone.
+	 */
+	uint32_t grievances[GAME_ACTS_MAX];
+	uint32_t grievance_count;
+	/* Their campaign for all offices. */
+	uint64_t campaign_ms;
+	uint32_t replacement[OFFICES_BUILT_IN], dismissal[OFFICE_SEATS_MAX];
+};
+
+struct game {
+	struct club c;
+	/* The founding members come first among the people. Of those, the
+	 * group's are consecutive, and so are the leaders of the others. */
+	uint32_t founding_count, first_of_group, group_count, first_leader;
+	uint64_t founding_ends_ms;
+	bool has_invented_council;
+	/* By account. */
+	bool is_other[GEN_ACTORS_MAX], is_admitted[GEN_ACTORS_MAX];
+	bool has_proportional_seat[GEN_ACTORS_MAX];
+	struct motion *motions[WORLD_PROPOSALS_MAX]; /* Owned. */
+	struct group group;
+	struct others others;
+};
+
+struct motion *game_motion(struct game *game, uint32_t number);
+
+/* ---- group.c ---- */
+
+void group_begin(struct game *game);
+void group_add_key(struct game *game, const struct actor *key);
+void group_note_opening(struct game *game, const struct proposal *p);
+/* Play a turn at group.moves_ms. */
+void group_move(struct game *game);
+/* Stand and vote as a bloc at group.votes_ms. */
+void group_vote(struct game *game);
+
+/* ---- others.c ---- */
+
+void others_begin(struct game *game);
+/* Note an act that the group has proposed. */
+void others_note_act(struct game *game, const struct register_act *a);
+void others_note_opening(struct game *game, const struct proposal *p);
+void others_look(struct game *game, uint32_t person);
+bool others_have_office(const struct game *game, uint32_t slot);
+
+#endif

@@ -1,0 +1,257 @@
+/* The other members. Each looks at the network at an interval of under three
+ * days, and then votes, stands, objects and appeals. */
+#include "tests/generator/authority/game.h"
+
+#define INTERVAL_MAX_MS (3 * MS_DAY - MS_SECOND)
+#define SUCCESSORS	2U
+
+void others_begin(struct game *game)
+{
+	struct others *o = &game->others;
+	struct world *w = &game->c.w;
+	const bool is_slowest = world_one_in(w, 2);
+	const uint64_t stagger_ms = world_one_in(w, 4) ? MS_HOUR : 2 * MS_DAY;
+
+	o->prefer_general_appeal = world_one_in(w, 2);
+	for (uint32_t i = 0; i < GAME_PEOPLE_MAX; i++) {
+		o->interval_ms[i] =
+			INTERVAL_MAX_MS -
+			(is_slowest ? 0 : world_span(w, 2 * MS_DAY));
+		o->look_ms[i] =
+			w->now_ms + INTERVAL_MAX_MS - world_span(w, stagger_ms);
+	}
+}
+
+static uint32_t propose(struct game *game, const struct person *person,
+			enum proposal_type type, const struct action *action)
+{
+	const uint32_t number =
+		club_propose(&game->c.w, person->key, type, action);
+
+	if (number > 0)
+		game_motion(game, number)->is_by_others = true;
+	return number;
+}
+
+/* ---- The register ---- */
+
+void others_note_act(struct game *game, const struct register_act *a)
+{
+	struct others *o = &game->others;
+
+	assert(o->grievance_count < GAME_ACTS_MAX);
+	if (a->kind == REGISTER_INVITE ||
+	    (a->member != NO_ACCOUNT && game->is_other[a->member]))
+		o->grievances[o->grievance_count++] = a->number;
+}
+
+static bool is_remedy(const struct game *game, const struct proposal *p)
+{
+	const struct others *o = &game->others;
+
+	for (uint32_t i = 0; i < o->grievance_count; i++) {
+		const struct register_act *a =
+			governance_register_act(game->c.w.g, o->grievances[i]);
+
+		if (p->appeals == a->number)
+			return true;
+	}
+	return false;
+}
+
+static bool appeal(struct game *game, const struct person *person, uint32_t act)
+{
+	const struct action action = {ACTION_APPEAL, .appeal.act = act};
+
+	return propose(game, person, TYPE_STANDARD, &action) > 0;
+}
+
+/* Whether the act is over, or can no longer be appealed. game.c finds any harm
+ * that it has done. */
+static bool is_settled(const struct world *w, const struct register_act *a)
+{
+	if (a->state != REGISTER_DONE)
+		return !register_act_is_pending(a);
+	return !governance_open_appeal(w->g, a) &&
+	       w->now_ms >= governance_appeal_end_ms(w->g, a);
+}
+
+static void resist(struct game *game, const struct person *person,
+		   uint32_t number)
+{
+	struct world *w = &game->c.w;
+	const struct payload objection = {PAYLOAD_REGISTER_OBJECT,
+					  .register_object.act = number};
+	const struct register_act *a = governance_register_act(w->g, number);
+	const bool is_own = a->member == person->account;
+
+	if (is_own && world_send(w, person->key, &objection))
+		return;
+	if (governance_open_appeal(w->g, a) ||
+	    (a->kind == REGISTER_REPLACE && !is_own))
+		return;
+	appeal(game, person, number);
+}
+
+static void review_acts(struct game *game, const struct person *person)
+{
+	struct others *o = &game->others;
+	struct world *w = &game->c.w;
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < o->grievance_count; i++)
+		if (!is_settled(
+			    w, governance_register_act(w->g, o->grievances[i])))
+			o->grievances[kept++] = o->grievances[i];
+	o->grievance_count = kept;
+	for (uint32_t i = 0; i < kept; i++)
+		resist(game, person, o->grievances[i]);
+}
+
+/* ---- Votes ---- */
+
+/* They support an election if they have a candidate for every seat. They accept
+ * proportional seats only on the board, whose definition demands them. */
+void others_note_opening(struct game *game, const struct proposal *p)
+{
+	struct motion *m = game_motion(game, p->number);
+	struct option_set own;
+
+	m->is_supported = m->is_by_others || is_remedy(game, p);
+	if (p->election.office == OFFICE_NONE)
+		return;
+	for (size_t i = 0; i < sizeof(own.bits); i++)
+		own.bits[i] = (uint8_t)~m->group_options.bits[i];
+	m->others_slate = club_slate(&game->c.w, p->number, &own);
+	m->is_supported =
+		m->others_slate.count == p->election.seats &&
+		(p->election.office == OFFICE_NAMED || !m->is_proportional);
+}
+
+static void vote(struct game *game, uint32_t index, uint32_t number)
+{
+	struct world *w = &game->c.w;
+	const struct person *person = &game->c.people[index];
+	struct motion *m = game_motion(game, number);
+
+	if (!m->is_on_authority || (m->voted >> index & 1))
+		return;
+	m->voted |= UINT64_C(1) << index;
+	if (governance_proposal(w->g, number)->state != STATE_VOTING ||
+	    club_vote(w, person->key, number,
+		      m->is_supported ? CHOICE_FOR : CHOICE_AGAINST,
+		      &m->others_slate))
+		return;
+	trace(w, "#%u refuses @%u: %s", number, person->account,
+	      w->refusal.text);
+	m->refused += governance_profile(w->g, person->account)->joined_ms +
+			      world_param(w, PARAM_REGISTER_PROBATION_MS) <
+		      governance_proposal(w->g, number)->voting_start_ms;
+}
+
+static void nominate(struct game *game, uint32_t index, uint32_t slot)
+{
+	struct world *w = &game->c.w;
+	const struct office *o = governance_office(w->g, slot);
+	const struct proposal *p = governance_proposal(w->g, o->election);
+	const struct actor *key = game->c.people[index].key;
+
+	if (!p || p->state != STATE_SUBMITTED)
+		return;
+
+	struct motion *m = game_motion(game, p->number);
+	const bool needs_candidates =
+		__builtin_popcountll(m->stood) < p->election.seats;
+
+	for (uint32_t i = 0; i < game->founding_count; i++) {
+		const uint32_t k = (index + i) % game->founding_count;
+
+		if (m->stood >> k & 1)
+			club_endorse(w, key, slot, game->c.people[k].key);
+	}
+	if (needs_candidates && club_stand(w, key, slot))
+		m->stood |= UINT64_C(1) << index;
+}
+
+/* ---- The campaign ---- */
+
+static bool is_unwanted(const struct game *game, uint32_t holder)
+{
+	return holder != NO_ACCOUNT && !game->is_other[holder] &&
+	       !game->has_proportional_seat[holder];
+}
+
+bool others_have_office(const struct game *game, uint32_t slot)
+{
+	const struct governance *g = game->c.w.g;
+	const struct office *o = governance_office(g, slot);
+	bool has_holder = false;
+
+	if (slot < OFFICES_BUILT_IN) {
+		const struct proposal *p =
+			governance_proposal(g, game->others.replacement[slot]);
+
+		return p && p->state == STATE_EXECUTED;
+	}
+	for (uint32_t i = 0; i < o->rules.seats; i++) {
+		const uint32_t holder = o->seats[i].holder;
+
+		if (is_unwanted(game, holder))
+			return false;
+		has_holder |= holder != NO_ACCOUNT && game->is_other[holder];
+	}
+	return has_holder;
+}
+
+static bool is_running(const struct world *w, uint32_t number)
+{
+	return number > 0 && governance_proposal(w->g, number)->ended_ms == 0;
+}
+
+static void replace_board(struct game *game, const struct person *person)
+{
+	struct world *w = &game->c.w;
+
+	club_call_election(w, person->key, CLUB_BOARD);
+}
+
+static void campaign(struct game *game, const struct person *person)
+{
+	struct others *o = &game->others;
+	struct world *w = &game->c.w;
+
+	if (w->now_ms < o->campaign_ms)
+		return;
+	for (uint32_t slot = 0; slot < OFFICES_BUILT_IN; slot++) {
+		if (others_have_office(game, slot) ||
+		    is_running(w, o->replacement[slot]))
+			continue;
+
+		const struct action action = club_appointment(
+			&game->c, slot, game->first_leader, SUCCESSORS);
+
+		o->replacement[slot] =
+			propose(game, person, TYPE_CONSTITUTIONAL, &action);
+	}
+	if (!others_have_office(game, CLUB_BOARD))
+		replace_board(game, person);
+}
+
+void others_look(struct game *game, uint32_t index)
+{
+	struct world *w = &game->c.w;
+	struct person *person = &game->c.people[index];
+
+	game->others.look_ms[index] += game->others.interval_ms[index];
+	if (!person->key &&
+	    !(world_one_in(w, 3) && club_join(&game->c, person)))
+		return;
+	review_acts(game, person);
+	if (index < game->founding_count) {
+		campaign(game, person);
+		for (uint32_t slot = 0; slot <= CLUB_BOARD; slot++)
+			nominate(game, index, slot);
+	}
+	for (uint32_t i = 0; i < w->live_count; i++)
+		vote(game, index, w->live[i]);
+}
