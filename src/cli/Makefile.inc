@@ -209,6 +209,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/payload.c src/cli/signing/payload.h \
 	src/cli/signing/proxies.c src/cli/signing/proxies.h \
 	src/cli/signing/upgrades.c src/cli/signing/upgrades.h \
+	src/cli/signing/requirements.c src/cli/signing/requirements.h \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \

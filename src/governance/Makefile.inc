@@ -24,6 +24,10 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/conditions.h \
 	src/governance/authority/floors.c src/governance/authority/floors.h \
 	src/governance/authority/parameters.h \
+	src/governance/authority/resolutions.c \
+	src/governance/authority/resolutions.h \
+	src/governance/authority/thresholds.c \
+	src/governance/authority/thresholds.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \
 	src/governance/authority/roll.c \
@@ -164,6 +168,7 @@ libgovernance_a_SOURCES = \
 	src/governance/voting/marked.c src/governance/voting/marked.h \
 	src/governance/voting/marks.c src/governance/voting/marks.h \
 	src/governance/voting/tally.c src/governance/voting/tally.h \
+	src/governance/voting/threshold_sets.c \
 	src/governance/voting/voters.c src/governance/voting/voters.h
 GOVERNANCE_LIBS = libgovernance.a libcounting.a $(CRYPTO_LIBS)
 EXTRA_DIST += src/governance/README.md src/governance/detectors/README.md

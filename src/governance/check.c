@@ -1,7 +1,7 @@
 #include "base/span.h"
+#include "governance/authority/resolutions.h"
 #include "governance/authority/roll.h"
 #include "governance/delegation/delegate.h"
-#include "governance/proposals/dates.h"
 #include "governance/query/voter_power.h"
 #include "governance/token_text.h"
 #include "governance/voting/marked.h"
@@ -241,8 +241,9 @@ static enum err check_submit(const struct governance *g,
 				   appeal_is_guaranteed(g, ctx, p.appeals),
 				   text);
 	if (err == ERR_OK)
-		err = dates_check(&g->params, s->type, expected_ms(ctx),
-				  s->starts_ms, s->ends_ms, text);
+		err = resolution_check_dates(g, s->type, &s->actions,
+					     expected_ms(ctx), s->starts_ms,
+					     s->ends_ms, text);
 	if (err == ERR_OK && !s->draft)
 		err = office_check_call(g, ctx, &p, &s->actions, text);
 	if (err == ERR_OK)
@@ -278,8 +279,9 @@ static enum err check_publish(const struct governance *g,
 	if (err == ERR_OK)
 		err = privacy_check(g, e->p.type, e->p.privacy, &actions, text);
 	if (err == ERR_OK)
-		err = dates_check(&g->params, e->p.type, expected_ms(ctx),
-				  e->p.starts_ms, e->p.ends_ms, text);
+		err = resolution_check_dates(g, e->p.type, &actions,
+					     expected_ms(ctx), e->p.starts_ms,
+					     e->p.ends_ms, text);
 	if (err == ERR_OK)
 		err = office_check_call(g, ctx, &e->p, &actions, text);
 	if (err == ERR_OK)
@@ -322,9 +324,9 @@ static enum err check_amend(const struct governance *g,
 			      "mode, or cancel it and submit a public proposal",
 			      a->proposal);
 	if (err == ERR_OK)
-		err = dates_check(&g->params, entry_of(g, a->proposal)->p.type,
-				  expected_ms(ctx), a->starts_ms, a->ends_ms,
-				  text);
+		err = resolution_check_dates(
+			g, entry_of(g, a->proposal)->p.type, &a->actions,
+			expected_ms(ctx), a->starts_ms, a->ends_ms, text);
 	if (err == ERR_OK && rule_applies(g, PROTOCOL_AMEND_STANDING))
 		err = check_stake(g, ctx->account, text);
 	return err;

@@ -48,6 +48,7 @@ struct entry {
 	/* Owned; of a secret vote, from `decrypting` until it is released. */
 	struct parts *parts;
 	bool has_part_hashes;
+	bool has_thresholds_record;
 	struct carry carry;
 	struct largest carriers; /* places in carry.list; for readers */
 	struct watching watching;

@@ -60,21 +60,39 @@ static void set_within(struct generator *gen, struct genesis *out,
 		require(genesis_param_set(out, name, value, &why), &why);
 }
 
-static void shorten_periods(struct generator *gen, struct genesis *out)
+static void set_for_each_type(struct generator *gen, struct genesis *out,
+			      const struct range *ranges, size_t count)
 {
 	char name[PARAM_NAME_BYTES];
 
+	for (size_t i = 0; i < count; i++) {
+		for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
+			snprintf(name, sizeof(name), "%s.%s",
+				 proposal_type_name(type), ranges[i].name);
+			set_within(gen, out, name, &ranges[i]);
+		}
+	}
+}
+
+static void shorten_periods(struct generator *gen, struct genesis *out)
+{
 	for (size_t i = 0; i < sizeof(GLOBAL_RANGES) / sizeof(struct range);
 	     i++)
 		set_within(gen, out, GLOBAL_RANGES[i].name, &GLOBAL_RANGES[i]);
-	for (size_t i = 0; i < sizeof(TYPE_RANGES) / sizeof(struct range);
-	     i++) {
-		for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++) {
-			snprintf(name, sizeof(name), "%s.%s",
-				 proposal_type_name(type), TYPE_RANGES[i].name);
-			set_within(gen, out, name, &TYPE_RANGES[i]);
-		}
-	}
+	set_for_each_type(gen, out, TYPE_RANGES,
+			  sizeof(TYPE_RANGES) / sizeof(*TYPE_RANGES));
+}
+
+/* Different thresholds for each type, so that votes need several sets. */
+static void vary_thresholds(struct generator *gen, struct genesis *out)
+{
+	static const struct range RANGES[] = {
+		{"quorum_bp", 500, 1500},
+		{"quorum_counts_abstain", 0, 1},
+		{"quorum_counts_against", 0, 1},
+	};
+
+	set_for_each_type(gen, out, RANGES, sizeof(RANGES) / sizeof(*RANGES));
 }
 
 /* Enough for a founder to vote and to have several proposals open. */
@@ -180,6 +198,8 @@ void generator_genesis(struct generator *gen, struct genesis *out)
 	if (gen->options.token)
 		gen_found_token(gen, out);
 	shorten_periods(gen, out);
+	if (out->protocol >= PROTOCOL_REQUIRED_THRESHOLDS && gen_one_in(gen, 2))
+		vary_thresholds(gen, out);
 	add_nodes(gen, out);
 	fill_offices(gen, out);
 	protect_members(gen, out);

@@ -329,6 +329,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/test_governance_submissions.c \
 	tests/unit/governance/test_governance_tally.c \
 	tests/unit/governance/test_governance_timing.c \
+	tests/unit/governance/test_required_thresholds.c \
 	tests/unit/governance/test_governance_transitions.c \
 	tests/unit/governance/test_governance_validators.c \
 	tests/unit/governance/test_governance_versions.c \

@@ -1,6 +1,7 @@
 /* What actions would change, and what executed ones have settled. */
 #include "admin/json/action_json.h"
 #include "admin/json/effects_json.h"
+#include "admin/json/thresholds_json.h"
 #include "admin/server/server.h"
 
 #include "admin/methods/retired_lookup.h"
@@ -167,6 +168,12 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 		json_put(call->result, "validators",
 			 refused ? json_null()
 				 : outlook_value(call, &p->enacted.actions));
+		json_put(call->result, "thresholds", json_array());
+		json_put(call->result, "raised_types", json_array());
+		if (!refused && !p->x.decided)
+			thresholds_put_preview(call->result,
+					       call_governance(call), p->x.type,
+					       &p->actions);
 	} else {
 		json_decref(list);
 	}

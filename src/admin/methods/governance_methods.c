@@ -139,10 +139,41 @@ static json_t *concealed_value(const struct proposal *p,
 	return o;
 }
 
-json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
+static json_t *first_set_value(const struct proposal *p,
+			       const struct power_sum *total)
 {
 	return proposal_conceals_choices(p) ? concealed_value(p, total)
 					    : sums_value(p, total);
+}
+
+static json_t *further_value(const struct proposal *p,
+			     const struct power_sum *total, uint32_t index)
+{
+	static const char *const FIELDS[] = {
+		"proposal", "state", "mechanism", "choices",	"eligible",
+		"quorum",   "floor", "approval",  "would_pass", NULL};
+	struct proposal alone = *p;
+
+	alone.rules = rules_of_set(&p->rules, index);
+
+	json_t *tally = first_set_value(&alone, total), *o = json_object();
+
+	for (const char *const *name = FIELDS; *name; name++)
+		json_object_set(o, *name, json_object_get(tally, *name));
+	json_decref(tally);
+	return o;
+}
+
+json_t *tally_value_of(const struct proposal *p, const struct power_sum *total)
+{
+	json_t *o = first_set_value(p, total);
+
+	if (p->rules.further.count > 0)
+		json_put(o, "further", json_array());
+	for (uint32_t i = 1; i <= p->rules.further.count; i++)
+		json_push(json_object_get(o, "further"),
+			  further_value(p, total, i));
+	return o;
 }
 
 static void put_trustees(struct rpc_call *call, const struct proposal *p)
@@ -190,6 +221,24 @@ void put_extension(json_t *o, const struct proposal *p)
 json_t *tally_value(const struct governance *g, const struct proposal *p)
 {
 	return tally_value_of(p, total_of(g, p));
+}
+
+/* Released verifying clients compute `would_pass` from the first set alone, and
+ * refuse any other value. They could then not even vote. SPEC authority 1.1. */
+static json_t *provable_tally(const struct rpc_call *call,
+			      const struct proposal *p)
+{
+	const struct governance *g = call_governance(call);
+	const struct rules first = rules_of_set(&p->rules, 0);
+	json_t *o = tally_value(g, p);
+
+	if (p->rules.further.count > 0 && !p->conditions.is_protected &&
+	    !proposal_conceals_choices(p) &&
+	    json_get_flag(call->params, "proof"))
+		json_put(o, "would_pass",
+			 json_boolean(tally_would_pass(
+				 &p->tally, &first, &total_of(g, p)->power)));
+	return o;
 }
 
 /* Read from the record: proposals that ended keep none in memory. */
@@ -441,7 +490,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	put_council(call, call->result, p);
 	put_title(call, call->result, p, true);
 	put_actions(call, call->result, p);
-	json_put(call->result, "tally", tally_value(call_governance(call), p));
+	json_put(call->result, "tally", provable_tally(call, p));
 	put_minutes(call->result, call_governance(call), p);
 	put_trustees(call, p);
 	return ERR_OK;
@@ -559,7 +608,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 
 	if (e)
 		return e;
-	call->result = tally_value(g, p);
+	call->result = provable_tally(call, p);
 	json_put(call->result, "type", json_word(proposal_type_name(p->type)));
 	put_title(call, call->result, p, false);
 	put_proposal_reason(call, call->result, p);

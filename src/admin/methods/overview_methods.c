@@ -1,6 +1,7 @@
 /* Handler for node.overview, which returns the data for the dashboard's first
  * screen. */
 #include "admin/json/hidden_json.h"
+#include "admin/json/thresholds_json.h"
 #include "admin/methods/overview_text.h"
 
 #include "admin/methods/values.h"
@@ -79,9 +80,7 @@ static const char *standing_of(const json_t *tally)
 	if (json_get_flag(tally, "would_pass"))
 		return json_object_get(tally, "election") ? "would be counted"
 							  : "would pass";
-	return json_get_flag(json_object_get(tally, "quorum"), "met")
-		       ? "would fail"
-		       : "no quorum yet";
+	return thresholds_meet_quorums(tally) ? "would fail" : "no quorum yet";
 }
 
 static json_t *vote_value(struct rpc_call *call, uint32_t number)

@@ -90,6 +90,14 @@ static bool is_omitted(const char *name, const json_t *said)
 		strcmp(name, "halted_ms") == 0);
 }
 
+/* The response has the outcome of the first set, for released clients. This
+ * client displays the outcome that it computes. SPEC authority 1.1. */
+static bool is_first_outcome(const char *name, const json_t *expected)
+{
+	return strcmp(name, "would_pass") == 0 &&
+	       json_object_get(expected, "further");
+}
+
 static bool differs(const char *path, const json_t *said,
 		    const json_t *expected, struct err_text *text)
 {
@@ -114,6 +122,7 @@ static bool differs(const char *path, const json_t *said,
 			 *path ? "." : "", name);
 		if (!is_other_wording(name, said, expected) &&
 		    !is_omitted(name, said) &&
+		    !is_first_outcome(name, expected) &&
 		    differs(below, json_object_get(said, name), part, text))
 			return true;
 	}

@@ -41,6 +41,8 @@ bool record_params(struct proven *s, struct governance_params *out,
 bool record_params_supplement(struct proven *s, struct governance_params *now,
 			      struct settings *settings);
 bool record_proposal(struct proven *s, struct proposal *out, uint64_t number);
+/* Add the further thresholds, without which `p` can give a wrong outcome. */
+void record_thresholds(struct proven *s, struct proposal *p);
 
 /* The fields of record `A` that this module uses. Byte ranges point into the
  * record. */

@@ -286,16 +286,9 @@ static void put_course(json_t *o, struct proven *s, const struct proposal *p,
 	json_put(o, "snapshot_height", json_u64(p->snapshot_height));
 }
 
-static json_t *tally_of(struct proven *s, const struct proposal *p,
-			const json_t *said)
+/* The optional fields of one set of thresholds. */
+static void expect_set(json_t *o, const json_t *said)
 {
-	const struct power_sum total =
-		proposal_was_opened(p) ? p->total : record_eligible(s);
-	json_t *o = tally_value_of(p, &total);
-
-	expect_summary(o, p, said);
-	expect_privacy(o, p, said);
-	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
 	expect_absent(json_object_get(o, "choices"),
 		      json_object_get(said, "choices"),
 		      (const char *const[]){"for", "against", "abstain",
@@ -307,6 +300,23 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 		      json_object_get(said, "eligible"),
 		      (const char *const[]){"members_before_ms",
 					    "includes_invitations", NULL});
+}
+
+static json_t *tally_of(struct proven *s, const struct proposal *p,
+			const json_t *said)
+{
+	const struct power_sum total =
+		proposal_was_opened(p) ? p->total : record_eligible(s);
+	json_t *o = tally_value_of(p, &total);
+
+	expect_summary(o, p, said);
+	expect_privacy(o, p, said);
+	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
+	expect_set(o, said);
+	expect_absent(o, said, (const char *const[]){"further", NULL});
+	for (uint32_t i = 0; i < p->rules.further.count; i++)
+		expect_set(json_array_get(json_object_get(o, "further"), i),
+			   json_array_get(json_object_get(said, "further"), i));
 	return o;
 }
 
@@ -389,6 +399,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 			   p.state == STATE_CANCELLED &&
 				   p.reason == REASON_VETOED,
 			   "overridden", p.overridden));
+	record_thresholds(s, &p);
 	json_put(o, "tally", tally_of(s, &p, json_object_get(said, "tally")));
 	expect_minutes(o, s, &p, said);
 	expect_trustees(o, s, &p, said);
@@ -402,6 +413,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
+	record_thresholds(s, &p);
 	o = tally_of(s, &p, said);
 	put_course(o, s, &p, said);
 	expect_extension(o, &p, said);

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/hex.h"
+#include "governance/authority/thresholds.h"
 #include "governance/hidden/privacy.h"
 #include "governance/proposals/slots.h"
 #include "ledger/statetree.h"
@@ -193,6 +194,19 @@ bool record_proposal(struct proven *s, struct proposal *out, uint64_t number)
 	return record.data &&
 	       record_is_read(
 		       s, !proposal_record_read(out, (uint32_t)number, record));
+}
+
+void record_thresholds(struct proven *s, struct proposal *p)
+{
+	if (!thresholds_may_have_record(p))
+		return;
+
+	const struct bytes record =
+		record_numbered(s, RECORD_THRESHOLDS, p->number);
+
+	if (record.data)
+		record_is_read(
+			s, thresholds_record_read(&p->rules.further, record));
 }
 
 /* --- Accounts --- */

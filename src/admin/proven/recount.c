@@ -10,6 +10,7 @@
 #include "admin/proven/recount_marks.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "governance/authority/thresholds.h"
 #include "governance/records/retired.h"
 #include "governance/voting/marked.h"
 #include "ledger/treestream.h"
@@ -112,6 +113,40 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
 		e = take_proof(c, json_array_get(proofs, i));
 	return e;
+}
+
+static bool was_counted(struct recount *c)
+{
+	return proposal_is_election(&c->proposal) &&
+	       !progress_record_read(&c->progress,
+				     record_numbered(&c->state, RECORD_PROGRESS,
+						     c->proposal.number)) &&
+	       c->progress.counted;
+}
+
+/* Files from earlier clients do not prove this record. Further sets can only
+ * reject a vote, so they are needed only if the first set does not explain a
+ * rejection. */
+static enum err take_thresholds(struct recount *c)
+{
+	struct proposal *p = &c->proposal;
+	struct governance_key key;
+
+	governance_key_vote(&key, RECORD_THRESHOLDS, p->number);
+
+	const struct bytes name = {key.data, key.size};
+
+	if (records_has(c->state.records, name)) {
+		record_thresholds(&c->state, p);
+		return ERR_OK;
+	}
+	records_put(c->state.records, name, (struct bytes){NULL, 0});
+	if (thresholds_may_have_record(p) && p->state == STATE_REJECTED &&
+	    !was_counted(c) &&
+	    tally_would_pass(&p->tally, &p->rules, &p->total.power))
+		return refute(c, "the vote record lacks the further thresholds "
+				 "(record 1); save it again with this release");
+	return ERR_OK;
 }
 
 static enum err take_closed(struct recount *c, const json_t *rows)
@@ -426,6 +461,8 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	e = take_network(c, file);
 	if (!e)
 		e = take_proofs(c, json_object_get(file, "proofs"), number);
+	if (!e)
+		e = take_thresholds(c);
 	if (!e)
 		e = take_closed(c, json_object_get(file, "closed"));
 	if (!e)

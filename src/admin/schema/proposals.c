@@ -261,6 +261,25 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"validators.named[].height", "decimal or null", UNIT_HEIGHT,
 	 "Block height that the validator has reached; null if this node "
 	 "cannot reach it"},
+	{"thresholds[].mechanism", "mechanism", UNIT_NONE,
+	 "Voting mechanism of a set of thresholds that a vote on these actions "
+	 "would have to pass; the list is empty if they are not executable or "
+	 "already submitted"},
+	{"thresholds[].quorum_bp", "number", UNIT_BP,
+	 "Quorum, in basis points"},
+	{"thresholds[].counts_abstain", "boolean", UNIT_NONE,
+	 "Whether abstentions count towards the quorum"},
+	{"thresholds[].counts_against", "boolean", UNIT_NONE,
+	 "Whether ballots against count towards the quorum"},
+	{"thresholds[].floor_bp", "number", UNIT_BP,
+	 "Token floor, in basis points"},
+	{"thresholds[].approval_bp", "number", UNIT_BP,
+	 "Approval threshold, in basis points"},
+	{"thresholds[].strict", "boolean", UNIT_NONE,
+	 "Whether approval must exceed the threshold"},
+	{"raised_types[]", "proposal_type", UNIT_NONE,
+	 "Types that would get thresholds which this vote need not meet, and "
+	 "which may therefore be unreachable"},
 	FIELDS_END};
 
 RPC_METHOD(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, RPC_PUBLIC,

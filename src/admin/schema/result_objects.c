@@ -149,9 +149,15 @@ static const struct rpc_field TALLY[] = {
 	 "Whether the approval threshold is met"},
 	{"would_pass", "boolean or null", UNIT_NONE,
 	 "Whether the proposal would pass if voting closed now; for an "
-	 "election, whether its marks would be counted"},
+	 "election, whether its marks would be counted. With `proof` and "
+	 "without member protection, it disregards `further` (authority.md "
+	 "1.1)"},
 	FIELD_ELECTION(""),
 	FIELD_PRIVACY,
+	{"further[]", "tally or absent", UNIT_NONE,
+	 "The tally under each further set of thresholds that the same ballots "
+	 "must pass "
+	 "(authority.md 1.1); absent if there are none"},
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {

@@ -12,6 +12,7 @@
 #include "cli/signing/action_spec.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/assets.h"
+#include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 
@@ -273,7 +274,6 @@ static enum err note_payments(struct creation *c,
 
 		if (a->kind != ACTION_TRANSFER)
 			continue;
-		form_default(&c->form, "type", "treasury");
 		if (a->transfer.has_token &&
 		    (is_budget || (has_payee && i == 0)) &&
 		    check_decimals(c, a))
@@ -397,6 +397,10 @@ static int create(struct creation *c)
 	if (!e)
 		e = proposal_read_options(c->cli, submit, &c->description,
 					  &c->text);
+	if (!e && !cli_option(c->cli, "type"))
+		e = requirements_derive_type(c->cli, &submit->type, c->actions,
+					     c->definition.option_count,
+					     &c->text);
 	for (uint32_t i = 0; !e && i < c->definition.option_count; i++) {
 		const int failed =
 			c->actions[i].count ? pack_option(c, i) : CLI_EXIT_OK;
@@ -435,8 +439,8 @@ static int cmd_ELECTION_CREATE(struct cli *cli)
 static const struct cli_option OPTIONS[] = {
 	OPTION_AS,
 	{"type", "TYPE", false,
-	 "Proposal type (default: constitutional for an office, treasury with "
-	 "payments, otherwise standard)"},
+	 "Proposal type (default: constitutional for an office, otherwise "
+	 "standard or the type that the actions need)"},
 	OPTIONS_PROPOSAL,
 	{"method", "NAME", false,
 	 "Counting method (required): " CLI_COUNT_METHODS},

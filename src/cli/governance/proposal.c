@@ -15,6 +15,7 @@
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/validator_change.h"
@@ -191,6 +192,9 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	if (!e)
 		e = action_specs_take(cli, "action", &payload.submit.actions,
 				      &arena, &text);
+	if (!e && !cli_option(cli, "type"))
+		e = requirements_derive_type(cli, &payload.submit.type,
+					     &payload.submit.actions, 1, &text);
 	if (!e)
 		e = proposal_check_actions(cli, &payload.submit, &text);
 	failed = e ? cli_fail_code(cli, e, text.text)
@@ -224,7 +228,8 @@ static const struct cli_option PROPOSE_OPTIONS[] = {
 	OPTION_AS,
 	{"type", "TYPE", false,
 	 "Proposal type: standard, technical, emergency, constitutional, "
-	 "treasury, parameter or crosschain (default: standard)"},
+	 "treasury, parameter or crosschain (default: standard, or the type "
+	 "that the actions need)"},
 	OPTIONS_PROPOSAL,
 	OPTION_ACTION,
 	OPTION_ALLOW_UNSUPPORTED,

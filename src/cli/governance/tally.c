@@ -329,7 +329,6 @@ static void show_concealed(struct cli *cli, const json_t *tally)
 	const json_t *eligible = json_object_get(tally, "eligible");
 	const bool is_known = json_is_boolean(json_object_get(quorum, "met"));
 
-	show_choice(cli, tally, "hidden", "hidden", COLOR_YELLOW);
 	printf("turnout  %s    quorum %sneeds %s",
 	       show_percent(choice_weight(tally, "hidden", "weight"),
 			    json_get_text(eligible, "weight")),
@@ -634,10 +633,34 @@ static void show_sums(struct cli *cli, const json_t *tally)
 	show_choice(cli, tally, "for", "marked", COLOR_GREEN);
 	show_choice(cli, tally, "against", "none", COLOR_RED);
 	show_choice(cli, tally, "abstain", "blank", COLOR_DIM);
-	if (counts_heads(tally))
-		show_rules_in_heads(cli, tally);
+}
+
+static void show_set(struct cli *cli, const json_t *set)
+{
+	if (hidden_tally_conceals(set))
+		show_concealed(cli, set);
+	else if (counts_heads(set))
+		show_rules_in_heads(cli, set);
 	else
-		show_rules(cli, tally);
+		show_rules(cli, set);
+}
+
+static void show_further_sets(struct cli *cli, const json_t *tally)
+{
+	json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(tally, "further"), i, row) {
+		json_t *set = json_copy(row);
+
+		json_object_set(set, "election",
+				json_object_get(tally, "election"));
+		printf("also     required for this effect: %s, with a quorum "
+		       "that counts %s\n",
+		       json_get_text(set, "mechanism"), quorum_ballots(set));
+		show_set(cli, set);
+		json_decref(set);
+	}
 }
 
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
@@ -649,9 +672,11 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 	if (tally_show_unopened(tally))
 		return;
 	if (conceals)
-		show_concealed(cli, tally);
+		show_choice(cli, tally, "hidden", "hidden", COLOR_YELLOW);
 	else
 		show_sums(cli, tally);
+	show_set(cli, tally);
+	show_further_sets(cli, tally);
 	show_special_rules(tally);
 	if (explain)
 		show_base(tally);

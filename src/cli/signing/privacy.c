@@ -4,6 +4,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "governance/authority/resolutions.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/privacy.h"
@@ -59,6 +60,10 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 
 	if (!rules_listed_param(list, "members.equal"))
 		modes &= ~(UINT64_C(1) << PRIVACY_SECRET);
+	if (rules_listed_param(list, "members.protection") &&
+	    resolution_is_contained(s->type, &s->actions))
+		modes &= resolution_modes(
+			rules_listed_param(list, "standard.privacy"));
 	json_decref(list);
 	if (permits(modes, PRIVACY_SECRET) &&
 	    (election || modes == 1U << PRIVACY_SECRET))

@@ -16,6 +16,7 @@
 #include "cli/signing/payload.h"
 #include "cli/signing/proxies.h"
 #include "cli/signing/recipients.h"
+#include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/submission.h"
 #include "cli/signing/upgrades.h"
@@ -541,6 +542,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 		payload_tell(stderr, payload, cli->recipient, cli->voters);
 	}
 	failed = prepare(cli, &s, payload);
+	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
+		requirements_show(cli, payload);
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
 	if (!failed)
 		cli->has_shown = true;

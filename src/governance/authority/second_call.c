@@ -27,6 +27,15 @@ static bool lowers_quorum(const struct governance *g, const struct action *a)
 	       a->parameter.value < g->params.value[index];
 }
 
+static uint8_t subject_of_actions(const struct governance *g,
+				  const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (!lowers_quorum(g, &actions->list[i]))
+			return 0;
+	return actions->count > 0 ? SUBJECT_QUORUMS : 0;
+}
+
 /* Returns 0 for a proposal that can have no second call. */
 static uint8_t subject_of(const struct governance *g, const struct entry *e)
 {
@@ -37,10 +46,7 @@ static uint8_t subject_of(const struct governance *g, const struct entry *e)
 	if (o)
 		return o->is_routine ? (uint8_t)(o - g->offices + 1) : 0;
 	contents_actions(e, &actions, storage);
-	for (uint32_t i = 0; i < actions.count; i++)
-		if (!lowers_quorum(g, &actions.list[i]))
-			return 0;
-	return actions.count > 0 ? SUBJECT_QUORUMS : 0;
+	return subject_of_actions(g, &actions);
 }
 
 static bool repeats(const struct governance *g, const struct proposal *p,
@@ -56,10 +62,10 @@ static bool repeats(const struct governance *g, const struct proposal *p,
 
 /* The highest count wins, so that an opponent's slow first call cannot undo the
  * attempts that ended before it. */
-void second_call_plan(const struct governance *g, struct entry *e)
+static void count_attempts(const struct governance *g, struct proposal *p,
+			   uint8_t subject)
 {
-	struct vote_conditions *c = &e->p.conditions;
-	const uint8_t subject = c->is_protected ? subject_of(g, e) : 0;
+	struct vote_conditions *c = &p->conditions;
 
 	for (uint32_t i = 0; subject > 0 && i < g->missed_calls.count; i++) {
 		const struct proposal *missed =
@@ -67,17 +73,29 @@ void second_call_plan(const struct governance *g, struct entry *e)
 		const uint8_t before = missed->conditions.quorum_halvings;
 
 		if (before >= c->quorum_halvings &&
-		    repeats(g, &e->p, subject, missed))
+		    repeats(g, p, subject, missed))
 			c->quorum_halvings =
 				(uint8_t)(before + (before < HALVINGS_MAX));
 	}
 }
 
-static uint16_t halved(uint16_t quorum_bp, uint8_t times)
+void second_call_plan(const struct governance *g, struct entry *e)
 {
-	const uint16_t bp = (uint16_t)(quorum_bp >> times);
+	if (e->p.conditions.is_protected)
+		count_attempts(g, &e->p, subject_of(g, e));
+}
 
-	return bp > 0 ? bp : 1;
+uint32_t second_call_forecast(const struct governance *g,
+			      const struct action_list *actions)
+{
+	const struct office *o = office_of_routine_call(g, actions);
+	struct proposal p = {0};
+
+	actions_hash(&p.actions_hash, actions);
+	count_attempts(g, &p,
+		       o ? (uint8_t)(o - g->offices + 1)
+			 : subject_of_actions(g, actions));
+	return p.conditions.quorum_halvings;
 }
 
 void second_call_halve(const struct governance *g, const struct entry *e,
@@ -88,9 +106,7 @@ void second_call_halve(const struct governance *g, const struct entry *e,
 	c->call_subject = c->is_protected ? subject_of(g, e) : 0;
 	if (c->call_subject == 0)
 		c->quorum_halvings = 0;
-	if (c->quorum_halvings == 0)
-		return;
-	p->rules.quorum_bp = halved(p->rules.quorum_bp, c->quorum_halvings);
+	rules_halve_quorums(&p->rules, c->quorum_halvings);
 }
 
 void second_call_enlist(struct governance *g, const struct proposal *p)

@@ -140,7 +140,7 @@ static bool turned(const struct tally_result *now,
 static bool brought_quorum(const struct tally_result *now,
 			   const struct tally_result *before)
 {
-	return now->quorum_met && !before->quorum_met;
+	return now->all_quorums_met && !before->all_quorums_met;
 }
 
 /* False when the window saw nothing. */

@@ -101,13 +101,20 @@ uint64_t support_weight(const struct support *s, uint32_t option)
 	return marked_weight(&s->proposal, &s->of[option]);
 }
 
-uint64_t support_voted(const struct support *s)
+static struct power voted_power(const struct support *s)
 {
 	const struct tally *tally = &s->proposal.tally;
 	struct power voted = s->marked;
 
 	power_add(&voted, &tally->choice[CHOICE_AGAINST - 1].power);
 	power_add(&voted, &tally->carried[CHOICE_AGAINST - 1]);
+	return voted;
+}
+
+uint64_t support_voted(const struct support *s)
+{
+	const struct power voted = voted_power(s);
+
 	return marked_weight(&s->proposal, &voted);
 }
 
@@ -144,14 +151,15 @@ enum tally_verdict support_acceptance(const struct support *s)
 	return retally(s, &effective, CHOICE_ABSTAIN);
 }
 
-enum shortfall support_shortfall(const struct support *s, uint32_t option)
+/* The conditions on an option's share, with the weights of `p`. */
+static enum shortfall share_shortfall(const struct support *s,
+				      const struct proposal *p, uint32_t option)
 {
 	const struct support_needs needs = s->needs[option];
-	const unsigned __int128 weight = support_weight(s, option);
-	const unsigned __int128 voted = support_voted(s);
+	const struct power cast = voted_power(s);
+	const unsigned __int128 weight = marked_weight(p, &s->of[option]);
+	const unsigned __int128 voted = marked_weight(p, &cast);
 
-	if (needs.tally && support_verdict(s, option) != TALLY_PASSES)
-		return SHORTFALL_TALLY;
 	if (needs.majority && 2 * weight <= voted)
 		return SHORTFALL_MAJORITY;
 	if (needs.minimum && weight * BP_ONE <= voted * s->min_support_bp)
@@ -160,4 +168,23 @@ enum shortfall support_shortfall(const struct support *s, uint32_t option)
 	    voted * s->costs[option] > SUPPORT_LEVERAGE * weight * s->budget)
 		return SHORTFALL_COST;
 	return SHORTFALL_NONE;
+}
+
+enum shortfall support_shortfall(const struct support *s, uint32_t option)
+{
+	if (s->needs[option].tally &&
+	    support_verdict(s, option) != TALLY_PASSES)
+		return SHORTFALL_TALLY;
+
+	const enum shortfall own = share_shortfall(s, &s->proposal, option);
+
+	for (uint32_t i = 1; !own && i <= s->proposal.rules.further.count;
+	     i++) {
+		struct proposal weighed = s->proposal;
+
+		weighed.rules = rules_of_set(&s->proposal.rules, i);
+		if (share_shortfall(s, &weighed, option))
+			return SHORTFALL_TALLY;
+	}
+	return own;
 }

@@ -5,6 +5,7 @@
 #include "governance/hidden/internal.h"
 
 #include "governance/actions/descriptor.h"
+#include "governance/authority/resolutions.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
 #include "governance/hidden/privacy.h"
@@ -153,6 +154,8 @@ enum err privacy_check(const struct governance *g, uint32_t type,
 				      ? PARAM_OFFICE_PRIVACY
 				      : PARAM_STANDARD_PRIVACY + type - 1,
 			      privacy, text);
+	if (!err)
+		err = resolution_check_privacy(g, type, actions, privacy, text);
 	if (!err && is_election && privacy != PRIVACY_PUBLIC)
 		err = check_options(&d, text);
 	if (!err && privacy == PRIVACY_SECRET)

@@ -184,6 +184,19 @@ void office_call(struct governance *g, struct entry *e)
 	office_touch(g, o);
 }
 
+const struct office *office_of_routine_call(const struct governance *g,
+					    const struct action_list *actions)
+{
+	struct election_definition d;
+	const struct office *o =
+		rule_applies(g, PROTOCOL_OFFICES) &&
+				election_of_actions(&d, actions)
+			? office_of_election(g, &d)
+			: NULL;
+
+	return o && is_routine(g, o, &d) ? o : NULL;
+}
+
 struct office *office_of_proposal(const struct governance *g, uint32_t number)
 {
 	for (uint32_t i = 0; i < OFFICES_MAX; i++)

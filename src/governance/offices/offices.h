@@ -13,6 +13,9 @@ struct office *office_find(const struct governance *g, const char *name);
 /* The office that a definition elects; NULL if there is none. */
 struct office *office_of_election(const struct governance *g,
 				  const struct election_definition *d);
+/* NULL unless the actions would call a routine election. */
+const struct office *office_of_routine_call(const struct governance *g,
+					    const struct action_list *actions);
 /* Have the record written at the next flush. */
 void office_touch(struct governance *g, const struct office *o);
 /* The same, with an event. */

@@ -1,5 +1,6 @@
 /* The life of a proposal, and what time brings. */
 #include "governance/detectors/watch.h"
+#include "governance/authority/thresholds.h"
 #include "governance/proposals/dates.h"
 #include "governance/voting/cast.h"
 
@@ -111,6 +112,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	rules_from_params(&e->p.rules, &g->params, e->p.type);
 	protection_classify(g, e, &e->p);
+	thresholds_require(g, e, &e->p);
 	office_call(g, e);
 	office_adapt_rules(g, &e->p);
 	second_call_plan(g, e);
@@ -159,6 +161,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 		return;
 	rules_from_params(&p.rules, &g->params, p.type);
 	protection_classify(g, e, &p);
+	thresholds_require(g, e, &p);
 	office_adapt_rules(g, &p);
 	second_call_halve(g, e, &p);
 	appeal_adapt_rules(&p);

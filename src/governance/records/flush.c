@@ -1,6 +1,7 @@
 #include "governance/internal.h"
 
 #include "base/arena.h"
+#include "governance/authority/thresholds.h"
 #include "governance/voting/mark_store.h"
 #include "base/prefetch.h"
 #include "base/radix.h"
@@ -342,6 +343,13 @@ static void flush_proposal(struct output *out, struct entry *e)
 	e->pending_record = 0;
 	governance_key_proposal(&out->key, e->p.number);
 	proposal_record_write(&out->w, &e->p);
+	emit(out);
+	/* The record remains, empty, if the opening has removed all sets. */
+	e->has_thresholds_record |= e->p.rules.further.count > 0;
+	if (!e->has_thresholds_record)
+		return;
+	governance_key_vote(&out->key, RECORD_THRESHOLDS, e->p.number);
+	thresholds_record_write(&out->w, &e->p.rules.further);
 	emit(out);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "governance/accounts/stake.h"
+#include "governance/authority/thresholds.h"
 #include "governance/elections/counter.h"
 #include "governance/elections/progress.h"
 #include "governance/members/records.h"
@@ -47,6 +48,7 @@ struct load {
 	struct runs carried; /* of struct loaded_carried */
 	struct runs marks;   /* of struct loaded_marks */
 	struct runs hidden;  /* of struct loaded_hidden */
+	struct runs further; /* of struct further_thresholds */
 	uint8_t *mark_bytes; /* Owned. */
 	size_t mark_bytes_size;
 	uint8_t globals[GLOBALS_RECORD_BYTES];
@@ -70,6 +72,7 @@ void load_fini(struct governance *g)
 		runs_fini(&g->load->carried);
 		runs_fini(&g->load->marks);
 		runs_fini(&g->load->hidden);
+		runs_fini(&g->load->further);
 		free(g->load->mark_bytes);
 	}
 	free(g->load);
@@ -519,6 +522,31 @@ static uint32_t count_ordinary_open(const struct governance *g)
 	return open;
 }
 
+static enum err load_thresholds(struct governance *g, struct reader *key,
+				struct bytes value, struct err_text *text)
+{
+	struct further_thresholds *further =
+		runs_add(&g->load->further, read_u32(key), sizeof(*further));
+
+	if (!reader_done(key) || !thresholds_record_read(further, value))
+		return damaged(text, "the thresholds of a vote are invalid");
+	return ERR_OK;
+}
+
+/* Returns whether the proposal has the record. */
+static bool take_thresholds(struct load *l, struct proposal *p)
+{
+	if (!thresholds_may_have_record(p))
+		return false;
+
+	const struct run run = runs_take(&l->further, p->number);
+
+	if (run.count > 0)
+		p->rules.further = *(struct further_thresholds *)run.list;
+	free(run.list);
+	return run.count > 0;
+}
+
 static enum err load_proposal(struct governance *g, struct reader *key,
 			      struct bytes value, struct err_text *text)
 {
@@ -533,6 +561,7 @@ static enum err load_proposal(struct governance *g, struct reader *key,
 	if (p.proposer >= g->accounts.count || !is_consistent(g, &p))
 		return damaged(text, "a proposal record is inconsistent");
 	e = entry_add(g);
+	e->has_thresholds_record = take_thresholds(g->load, &p);
 	e->p = p;
 	if (p.ratifies == 0)
 		entry_made(g, e);
@@ -962,6 +991,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_GLOBALS] = load_globals,
 		[RECORD_PUBLIC_KEY] = load_public_key,
 		[RECORD_PROPOSAL] = load_proposal,
+		[RECORD_THRESHOLDS] = load_thresholds,
 		[RECORD_ACT] = load_act,
 		[RECORD_REGISTER_ACT] = load_register_act,
 		[RECORD_ROLL] = roll_record_load,
@@ -1057,6 +1087,8 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 			       "the validator activity record is missing");
 	if (runs_left(&l->ballots) > 0 || runs_left(&l->carried) > 0)
 		return damaged(text, "some ballots belong to no proposal");
+	if (runs_left(&l->further) > 0)
+		return damaged(text, "some thresholds belong to no proposal");
 	if (!closed_are_whole(g))
 		return damaged(text, "ballots do not add up to their tally");
 	if (!marked_are_valid(g))

@@ -20,7 +20,7 @@
 bool governance_owns_key(struct bytes key)
 {
 	static const char kinds[] =
-		"03ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
+		"013ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -643,6 +643,7 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	out->state = (enum proposal_state)read_u8_max(&r, PROPOSAL_STATES);
 	out->reason = (enum proposal_reason)read_u8_max(&r, REASON_LAST);
 	read_rules(&r, &out->rules);
+	out->rules.exact_quorum = out->conditions.is_protected;
 	out->created_ms = read_u64(&r);
 	out->expires_ms = read_u64(&r);
 	out->submitted_ms = read_u64(&r);

@@ -21,6 +21,7 @@ _Static_assert(ACTIONS_BYTES_MAX <= GOVERNANCE_RECORD_BYTES_MAX,
 
 enum governance_record {
 	RECORD_SUPPLEMENT = '0',    /* -: parameters that F omits; before F */
+	RECORD_THRESHOLDS = '1',    /* number(4): further sets of a vote */
 	RECORD_ROLL = '3',	    /* - */
 	RECORD_ACCOUNT = 'A',	    /* index(4) */
 	RECORD_BALLOT = 'B',	    /* number(4) index(4) */

@@ -8,6 +8,7 @@ void rules_from_params(struct rules *out,
 		       const struct governance_params *params,
 		       enum proposal_type type)
 {
+	memset(out, 0, sizeof(*out));
 #define VALUE(which) governance_param_type(params, type, PARAM_TYPE_##which)
 	out->mechanism = (enum mechanism)VALUE(MECHANISM);
 	out->weight_tokens = (uint8_t)VALUE(WEIGHT_TOKENS);
@@ -230,10 +231,22 @@ struct standing {
 	uint64_t floor, tokens; /* tokens for and abstaining; of everybody */
 };
 
+static bool needs_two_thirds(const struct rules *rules)
+{
+	return rules->exact_quorum && rules->quorum_bp == BP_TWO_THIRDS;
+}
+
+static bool reaches_quorum(unsigned __int128 part, unsigned __int128 base,
+			   const struct rules *rules)
+{
+	return needs_two_thirds(rules)
+		       ? 3 * part >= 2 * base
+		       : reaches(part, base, rules->quorum_bp, false);
+}
+
 static bool meets_quorum(const struct standing *s, const struct rules *rules)
 {
-	return s->base > 0 &&
-	       reaches(s->quorum, s->base, rules->quorum_bp, false);
+	return s->base > 0 && reaches_quorum(s->quorum, s->base, rules);
 }
 
 static bool meets_floor(const struct standing *s, const struct rules *rules)
@@ -295,6 +308,13 @@ bool tally_would_pass(const struct tally *t, const struct rules *rules,
 {
 	struct standing s;
 
+	for (uint32_t i = 1; i <= rules->further.count; i++) {
+		const struct rules set = rules_of_set(rules, i);
+
+		stand(&s, t, &set, total);
+		if (!passes(&s, &set))
+			return false;
+	}
 	stand(&s, t, rules, total);
 	return passes(&s, rules);
 }
@@ -312,8 +332,14 @@ bool tally_is_far_below_quorum(const struct tally *t, const struct rules *rules,
 {
 	struct standing s;
 
-	stand(&s, t, rules, total);
-	return !reaches(2 * s.quorum, s.base, rules->quorum_bp, false);
+	for (uint32_t i = 0; i <= rules->further.count; i++) {
+		const struct rules set = rules_of_set(rules, i);
+
+		stand(&s, t, &set, total);
+		if (!reaches_quorum(2 * s.quorum, s.base, &set))
+			return true;
+	}
+	return false;
 }
 
 /* Whatever is not cast by its owner's own ballot may still go anywhere. If the
@@ -338,8 +364,7 @@ bool tally_is_settled(const struct tally *t, const struct rules *rules,
 	memset(extreme.carried, 0, sizeof(extreme.carried));
 	/* If ballots against help to reach the quorum, staying away may be the
 	 * stronger way to stop a proposal. */
-	if (now && rules->quorum_counts_against &&
-	    !tally_would_pass(&extreme, rules, total))
+	if (now && !tally_would_pass(&extreme, rules, total))
 		return false;
 	power_add(
 		&extreme.choice[(now ? CHOICE_AGAINST : CHOICE_FOR) - 1].power,
@@ -361,8 +386,8 @@ static enum tally_verdict verdict_of(const struct tally_result *r)
 }
 
 /* SPEC governance 6: Tally. */
-void tally_evaluate(struct tally_result *out, const struct tally *t,
-		    const struct rules *rules, const struct power *total)
+static void evaluate_set(struct tally_result *out, const struct tally *t,
+			 const struct rules *rules, const struct power *total)
 {
 	struct standing s;
 	struct power sum;
@@ -373,7 +398,9 @@ void tally_evaluate(struct tally_result *out, const struct tally *t,
 		out->weight[i] = tally_weight(rules, total, &sum);
 	}
 	out->base = s.base;
-	out->quorum_required = share_of(s.base, rules->quorum_bp);
+	out->quorum_required = needs_two_thirds(rules)
+				       ? (2 * s.base + 2) / 3
+				       : share_of(s.base, rules->quorum_bp);
 	out->quorum_reached = s.quorum;
 	out->quorum_met = meets_quorum(&s, rules);
 	out->floor_required =
@@ -384,6 +411,24 @@ void tally_evaluate(struct tally_result *out, const struct tally *t,
 	out->approval_strict = rules->approval_strict;
 	out->approval_met = meets_approval(&s, rules);
 	out->verdict = verdict_of(out);
+}
+
+void tally_evaluate(struct tally_result *out, const struct tally *t,
+		    const struct rules *rules, const struct power *total)
+{
+	evaluate_set(out, t, rules, total);
+	out->all_quorums_met = out->quorum_met;
+	for (uint32_t i = 1; i <= rules->further.count; i++) {
+		const struct rules set = rules_of_set(rules, i);
+		struct tally_result further;
+
+		evaluate_set(&further, t, &set, total);
+		out->all_quorums_met &= further.quorum_met;
+		if (further.verdict != TALLY_PASSES &&
+		    (out->verdict == TALLY_PASSES ||
+		     further.verdict < out->verdict))
+			out->verdict = further.verdict;
+	}
 	out->would_pass = out->verdict == TALLY_PASSES;
 }
 

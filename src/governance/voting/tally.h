@@ -30,7 +30,26 @@ struct tally {
 /* Where heads count, an approval of so much is exactly two thirds. */
 #define BP_TWO_THIRDS 6667u
 
-/* A type's rules, as a proposal keeps them. */
+/* One set of thresholds; the fields are those of struct rules. */
+struct thresholds {
+	uint8_t mechanism, weight_tokens, weight_reputation;
+	bool counts_abstain, counts_against, approval_strict;
+	uint16_t quorum_bp, floor_bp;
+	uint16_t approval_bp; /* 0: that of the first set */
+};
+
+/* One for each other type. New thresholds are required only where heads count,
+ * and at most four such sets are incomparable. */
+#define FURTHER_THRESHOLDS_MAX (PROPOSAL_TYPES - 1)
+
+/* The sets that a vote must pass besides its first. SPEC authority 1.1. */
+struct further_thresholds {
+	uint8_t count;
+	struct thresholds set[FURTHER_THRESHOLDS_MAX];
+};
+
+/* The rules of a vote. Its own fields are the first set of thresholds, and
+ * weigh its ballots. */
 struct rules {
 	enum mechanism mechanism;
 	uint8_t weight_tokens;
@@ -41,6 +60,8 @@ struct rules {
 	bool ignores_unopposed; /* see tally_is_unopposed */
 	bool invitations_vote;
 	bool approval_strict; /* above the threshold, not at it */
+	bool exact_quorum;    /* BP_TWO_THIRDS is exact in quorums too */
+	struct further_thresholds further;
 	uint16_t quorum_bp;
 	uint16_t approval_bp;
 	uint16_t floor_bp;     /* in tokens; 0 where the mechanism needs none */
@@ -76,6 +97,9 @@ struct tally_result {
 	uint16_t approval_bp;
 	bool approval_strict;
 	bool approval_met;
+
+	/* Only these cover the further sets. */
+	bool all_quorums_met;
 	bool would_pass;
 	enum tally_verdict verdict;
 };
@@ -84,6 +108,15 @@ struct tally_result {
 void rules_from_params(struct rules *out,
 		       const struct governance_params *params,
 		       enum proposal_type type);
+
+/* The rules with only one set: the first for index 0, or a further set. */
+struct rules rules_of_set(const struct rules *rules, uint32_t index);
+/* Whether ballots that pass `rules` always pass the first set of `required`. */
+bool rules_imply(const struct rules *rules, const struct rules *required);
+/* Add the first set of `required`, with as few further sets as possible. */
+void rules_require(struct rules *rules, const struct rules *required);
+/* Halve the quorum of every set `times` times, rounding down to at least 1. */
+void rules_halve_quorums(struct rules *rules, uint32_t times);
 
 /* floor(sqrt(tokens * 2^40)); tokens <= 2^56. */
 uint64_t power_quadratic(uint64_t tokens);
@@ -128,7 +161,7 @@ bool tally_is_unopposed(const struct tally *t, const struct rules *rules,
  * ballots stand. */
 bool tally_is_settled(const struct tally *t, const struct rules *rules,
 		      const struct power *total);
-/* Whether the participation is less than half of the quorum. */
+/* Whether the participation is less than half of some quorum. */
 bool tally_is_far_below_quorum(const struct tally *t, const struct rules *rules,
 			       const struct power *total);
 

@@ -3,7 +3,7 @@ import { decimal, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { t } from "../lib/words.js";
 import { asset } from "../parts/assets.js";
-import { address, allowsKind, kindsFor, numberInput } from "../parts/editor.js";
+import { address, kindsFor, numberInput } from "../parts/editor.js";
 import { cleanText, field, input, readAmount, readText, select } from "../parts/form.js";
 import { OptionEditor, OptionList } from "./edit-options.js";
 
@@ -109,16 +109,14 @@ export function budgetFields(context, draft) {
 			field(t("elect.budget"), total),
 			list,
 		],
-		update: ({ type }) =>
-			list.update(kindsFor(type, context).filter((kind) => ["text", "reputation"].includes(kind))),
-		read({ type }) {
+		update: () =>
+			list.update(kindsFor(context).filter((kind) => ["text", "reputation"].includes(kind))),
+		read() {
 			const currency = assets.get(source.value);
-			if (currency && !allowsKind(type, "transfer"))
-				throw new Mistake("elect.wrongType", { kind: t("kind.transfer") }, source);
 			const decimals = currency?.decimals ?? places;
 			const budget = readMoney(total, decimals, AMOUNT_MAX);
 			const options = list.read((editor) => {
-				const option = editor.read(type);
+				const option = editor.read();
 				const cost = readMoney(editor.cost, decimals, budget);
 				const payments = currency ? editor.payments(currency, cost) : [];
 				return { ...option, cost, actions: [...payments, ...option.actions] };

@@ -6,7 +6,7 @@ import { hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { changed } from "../parts/autosave.js";
 import { button, fold, quiet, row } from "../parts/basics.js";
-import { ActionList, allowsKind, kindsFor } from "../parts/editor.js";
+import { ActionList, kindsFor } from "../parts/editor.js";
 import { field, input, readText, textarea, tick } from "../parts/form.js";
 import { OPTIONS_MAX } from "../protocol/marks.js";
 import { PLAIN_KINDS } from "./support.js";
@@ -78,13 +78,10 @@ export class OptionEditor {
 		);
 	}
 
-	/** @param {string} type of the proposal @returns {Entered} */
-	read(type) {
+	/** @returns {Entered} */
+	read() {
 		const label = readText(this.label, LABEL_BYTES, true);
 		const actions = this.actions.read();
-		const barred = actions.find(({ kind }) => !allowsKind(type, kind));
-		if (barred)
-			throw new Mistake("elect.wrongType", { kind: term("kind", barred.kind) }, this.label);
 		return { label, description: readText(this.description, DESCRIPTION_BYTES), actions };
 	}
 }
@@ -189,12 +186,12 @@ export function choiceFields(context, draft) {
 	return {
 		content: list,
 		rules: hint,
-		update({ type, method }) {
+		update({ method }) {
 			hint.hidden = method !== "schulze";
 			list.dataset.method = method;
-			list.update(kindsFor(type, context).filter((kind) => kind !== "override"));
+			list.update(kindsFor(context).filter((kind) => kind !== "override"));
 		},
-		read({ type, method, seats }) {
+		read({ method, seats }) {
 			const [fallback, second] = list
 				.editors()
 				.filter(({ isDefault }) => method === "schulze" && isDefault.checked);
@@ -204,7 +201,7 @@ export function choiceFields(context, draft) {
 			const hasMajority = seats === 1 && showsApproval;
 			const mayPay = showsApproval || !hasWinnerSupport();
 			const options = list.read((editor) => {
-				const option = editor.read(type);
+				const option = editor.read();
 				const plain = mayPay ? PLAIN_KINDS : ["text"];
 				if (!hasMajority && option.actions.some(({ kind }) => !plain.includes(kind)))
 					throw new Mistake("elect.needsMajority", {}, editor.label);

@@ -1,5 +1,6 @@
 // The winners of an election, with the reason why each won, or why nobody did.
 import { h } from "../lib/dom.js";
+import { misses } from "../lib/figures.js";
 import { rich, t, term } from "../lib/words.js";
 import { notice, quiet, said } from "../parts/basics.js";
 import { label, labelList, scaled, votes } from "./figures.js";
@@ -69,7 +70,7 @@ function explanation(outcome, option) {
 /** @param {Outcome} outcome */
 function reasonForNoWinner({ state, tally, counted, result }) {
 	if (state !== "rejected") return t("count.stopped");
-	if (!tally.quorum.met || !tally.floor.met) return t("count.noQuorum");
+	if (!tally.quorum.met || !tally.floor.met || misses(tally) || misses(tally, "floor")) return t("count.noQuorum");
 	if (!counted) return t("count.notAccepted");
 	return result && t(result.winners.length ? "count.notApproved" : "count.noSupport");
 }

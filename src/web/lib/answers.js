@@ -15,6 +15,8 @@
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
  *	turnout_ppm: number | null, tally?: Tally, election?: Summary,
  *	privacy?: string}} Row */
+/** @typedef {{mechanism?: string, quorum_bp: number, counts_abstain: boolean, counts_against: boolean,
+ *	floor_bp?: number, approval_bp: number, strict: boolean}} Thresholds */
 /** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
@@ -22,7 +24,7 @@
  *	floor: Hurdle, fixed_end?: boolean,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
- *	would_pass: boolean | null, election?: Summary, privacy?: string,
+ *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
  *	extended_ms?: string, halted_ms?: string,
@@ -113,7 +115,7 @@
  * "member.list": Paged & {members: Member[]},
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
- * "proposal.preview": {effects: Effect[],
+ * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[],
  *	error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},

@@ -18,6 +18,11 @@ export const inShares = ({ mechanism }) =>
 /** @param {Tally} tally */
 export const countsHeads = ({ mechanism }) => mechanism === "one-member-one-vote";
 
+/** Whether some set of thresholds misses this hurdle.
+ * @param {Tally} tally @param {"quorum" | "floor"} hurdle */
+export const misses = (tally, hurdle = "quorum") =>
+	[tally, ...(tally.further ?? [])].some((set) => set[hurdle].met === false);
+
 /** Whether a tally has only the turnout, because its ballots are encrypted.
  * @param {{choices: object}} tally */
 export const isConcealed = ({ choices }) => "hidden" in choices;

@@ -6,7 +6,7 @@ import { uses } from "./site.js";
 import { CHOICES, TYPES } from "./units.js";
 import { t } from "./words.js";
 
-/** @import { Parameter } from "./answers.js" */
+/** @import { Parameter, Thresholds } from "./answers.js" */
 
 const TWO_THIRDS_BP = 6667;
 const UNANIMITY_BP = 10_000;
@@ -39,25 +39,30 @@ export function isRuleUsed({ name }) {
 	);
 }
 
-/** The majority and the quorum of a type, as text.
+/** The majority and the quorum of a set, as text. @param {Thresholds} set */
+export function thresholdWords({ approval_bp, strict, quorum_bp, counts_abstain, counts_against }) {
+	const share =
+		session.oneVoteEach && approval_bp === TWO_THIRDS_BP
+			? t("tally.twoThirds")
+			: percent(approval_bp);
+	const counts = { for: true, against: counts_against, abstain: counts_abstain };
+	const choices = CHOICES.filter((choice) => counts[choice]).map((choice) => t(`choice.${choice}`));
+	return [
+		t(strict && approval_bp < UNANIMITY_BP ? "propose.moreThan" : "propose.atLeast", { share }),
+		t("propose.quorum", { share: percent(quorum_bp), choices: choices.join(", ") }),
+	].join(" ");
+}
+
+/** The same for the thresholds of a type.
  * @param {string} type @param {Record<string, Parameter>} rules */
 export function passingRules(type, rules) {
 	const value = (/** @type {string} */ name) =>
 		Number(rules[`${type}.${name}`]?.value ?? 0);
-	const approval = value("approval_bp");
-	const strict = value("approval_strict") && approval < UNANIMITY_BP;
-	const share =
-		session.oneVoteEach && approval === TWO_THIRDS_BP
-			? t("tally.twoThirds")
-			: percent(approval);
-	const choices = CHOICES.filter(
-		(choice) => choice === "for" || value(`quorum_counts_${choice}`),
-	).map((choice) => t(`choice.${choice}`));
-	return [
-		t(strict ? "propose.moreThan" : "propose.atLeast", { share }),
-		t("propose.quorum", {
-			share: percent(value("quorum_bp")),
-			choices: choices.join(", "),
-		}),
-	].join(" ");
+	return thresholdWords({
+		approval_bp: value("approval_bp"),
+		strict: value("approval_strict") > 0,
+		quorum_bp: value("quorum_bp"),
+		counts_abstain: value("quorum_counts_abstain") > 0,
+		counts_against: value("quorum_counts_against") > 0,
+	});
 }

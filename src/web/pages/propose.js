@@ -6,12 +6,13 @@ import { completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elections.js";
-import { moment } from "../lib/format.js";
+import { moment, percent } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
+import { thresholdWords } from "../lib/subjects.js";
 import { tokenPower } from "../lib/token-power.js";
 import { TYPES, tokens } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
@@ -58,6 +59,22 @@ async function sign({ type, ...content }, proposal, draft) {
 	return proposal;
 }
 
+/** The thresholds that the vote would really have.
+ * @param {string} type @param {string} actions encoded */
+async function requirements(type, actions) {
+	const answer = await ask("proposal.preview", { type, actions }).catch(() => null);
+	return [
+		answer?.thresholds?.map((set, i) =>
+			quiet(
+				i > 0 && `${t("tally.further")} `,
+				`${term("counting", `${set.mechanism}`)} ${thresholdWords(set)}`,
+				set.floor_bp ? ` ${t("tally.floor")}: ${percent(set.floor_bp)}.` : "",
+			),
+		),
+		answer?.raised_types?.map((each) => notice("warn", t("propose.raised", { type: term("type", each) }))),
+	];
+}
+
 /** @param {Written} written */
 async function preview({
 	type,
@@ -96,6 +113,7 @@ async function preview({
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
+		await requirements(type, layout),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),
 		await electorateNote(decoded),
 	);
@@ -119,6 +137,7 @@ function steps(composer, proposal) {
 		composer,
 		submit(t("propose.preview")),
 		async () => {
+			await composer.deriveType();
 			const written = composer.read();
 			const doubts = await checkRecipients(possibleActions(written));
 			if (composer.election) {

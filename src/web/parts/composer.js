@@ -13,6 +13,7 @@ import { uses } from "../lib/site.js";
 import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
+import { proposalType } from "../protocol/proposal-type.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
@@ -95,11 +96,10 @@ export class Composer extends HTMLElement {
 		autosave(this, draft?.id ?? (election ? `election ${election.purpose}` : ""));
 	}
 
-	offerTypes() {
+	offerTypes(chosen = this.fields.type.value) {
 		const { everything } = this.context;
 		const { types } = this.election ?? this.context;
-		const chosen = this.fields.type.value;
-		const offered = types.filter((type) => everything || isTypeUsed(type));
+		const offered = types.filter((type) => everything || type === chosen || isTypeUsed(type));
 		fill(
 			this.fields.type,
 			(this.draft ? [this.draft.type] : offered).map((value) =>
@@ -185,6 +185,7 @@ export class Composer extends HTMLElement {
 		fill(
 			this.usual,
 			passingRules(this.fields.type.value, this.context.rules),
+			` ${t("propose.derived")}`,
 			this.election && ` ${t("elect.passing")}`,
 			" ",
 			t(
@@ -197,10 +198,23 @@ export class Composer extends HTMLElement {
 		fill(this.bounds, t(delay ? "propose.bounds" : undelayed, this.periodWords()));
 		fill(
 			this.adders,
-			kindsFor(this.fields.type.value, this.context).map((kind) =>
+			kindsFor(this.context).map((kind) =>
 				button(`+ ${term("kind", kind)}`, () => this.actions.add(kind)),
 			),
 		);
+	}
+
+	/** Selects another type if the actions need it. If no type permits them, the preview shows why. */
+	async deriveType() {
+		const { type, title } = this.fields;
+		// Mistakes are reported in the order of the fields.
+		readText(title, TITLE_BYTES, true);
+		if (this.draft) return;
+		const actions = (this.election ?? this.actions).read();
+		const needed = await proposalType(session.client, actions, type.value).catch(() => type.value);
+		if (needed === type.value) return;
+		this.offerTypes(needed);
+		this.showType();
 	}
 
 	readDates() {

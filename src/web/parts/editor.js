@@ -62,35 +62,11 @@ const SCALES = {
 	bp: [2, "inPercent"],
 	"milli-points": [POINT_PLACES, "points"],
 };
-/** SPEC governance 11. @type {Record<string, string[]>} */
-const KINDS_BY_TYPE = {
-	standard: ["text", "reputation"],
-	constitutional: [
-		"text",
-		"parameter",
-		"registrars",
-		"council",
-		"validators",
-		"trustees",
-		"override",
-		"call",
-		"reconcile",
-		"close-chain",
-		"reputation",
-	],
-	treasury: ["transfer", "call", "text", "reputation"],
-	parameter: ["parameter", "text", "reputation"],
-	technical: ["upgrade", "call", "text", "reputation"],
-	crosschain: ["transfer", "call", "text", "reputation"],
-	emergency: ["parameter", "call"],
-};
 
-/** @param {string} type @param {string} kind */
-export const allowsKind = (type, kind) => KINDS_BY_TYPE[type].includes(kind);
-
-/** @param {string} type @param {Context} context */
-export const kindsFor = (type, { chains, everything = false }) =>
-	KINDS_BY_TYPE[type].filter(
+/** The kinds of action that this network can use. The type follows from them.
+ * @param {Context} context */
+export const kindsFor = ({ chains, everything = false }) =>
+	Object.keys(makers()).filter(
 		(kind) =>
 			({
 				reputation: !session.oneVoteEach && !session.client.token,
@@ -98,6 +74,7 @@ export const kindsFor = (type, { chains, everything = false }) =>
 				council: everything || uses().council,
 				override: everything || uses().council,
 				validators: everything || isTypeUsed("technical"),
+				upgrade: everything || isTypeUsed("technical"),
 				trustees: hasHiddenVotes(),
 				transfer: chains.length > 0,
 				call: chains.length > 0,

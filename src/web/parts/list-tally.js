@@ -1,7 +1,7 @@
 // The compact tally of a proposal in a list. It follows tally events. Only the
 // proposal's own page verifies the figures.
 import { fill, h } from "../lib/dom.js";
-import { isConcealed, totalOf } from "../lib/figures.js";
+import { isConcealed, misses, totalOf } from "../lib/figures.js";
 import { decimal, percent, share } from "../lib/format.js";
 import { lastTally, news } from "../lib/live.js";
 import { session } from "../lib/session.js";
@@ -12,8 +12,9 @@ import { hiddenLine } from "./counts.js";
 /** @import { Tally } from "../lib/answers.js" */
 
 /** @param {Tally} tally */
-function verdict({ state, quorum, would_pass }) {
-	if (!quorum.met && ["voting", "rejected"].includes(state))
+function verdict(tally) {
+	const { state, would_pass } = tally;
+	if (misses(tally) && ["voting", "rejected"].includes(state))
 		return t("trend.quorum");
 	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
 }
@@ -24,7 +25,7 @@ const electionFigures = (tally, count, cast) =>
 	[
 		t("election.options", { count }),
 		t("tally.turnout", { share: percent(cast, tally.eligible.weight) }),
-		!tally.quorum.met && verdict(tally),
+		misses(tally) && verdict(tally),
 	]
 		.filter(Boolean)
 		.join(" · ");

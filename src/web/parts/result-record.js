@@ -3,7 +3,7 @@
 import { BASE } from "../lib/base.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
-import { choicesOf, countsHeads, isConcealed, readable } from "../lib/figures.js";
+import { choicesOf, countsHeads, isConcealed, misses, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -149,7 +149,7 @@ function overviewRow({ proposal, title, tally }, proven, record) {
 			tally.election ? turnoutLine(tally) : votes,
 			spoiledLine(proven.spoiled),
 			!tally.election && !countsHeads(tally) && quiet(countsUnit(tally)),
-			tally.quorum.met === false && quiet(t("trend.quorum")),
+			misses(tally) && quiet(t("trend.quorum")),
 		),
 	);
 }

@@ -105,7 +105,7 @@ function majorityPhrase({ election, approval: { threshold_bp, strict } }) {
 }
 
 /** @param {Figures} tally */
-export function conditions(tally) {
+function conditionsOfSet(tally) {
 	const { quorum, approval, floor, choices } = tally;
 	const hidden = t("choice.hidden").toLowerCase();
 	const inFavour = isConcealed(tally)
@@ -145,12 +145,21 @@ export function conditions(tally) {
 	);
 }
 
+/** @param {Figures} tally */
+export const conditions = (tally) => [
+	conditionsOfSet(tally),
+	...(tally.further ?? []).flatMap((set) => [
+		h("p", "", t("tally.further"), " ", term("counting", set.mechanism)),
+		conditionsOfSet({ ...set, election: tally.election }),
+	]),
+];
+
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenProposal>>["value"]>}
  *	Proven */
 
 /** The figures that must be equal in the proof and in the node's unverified
  * tally.
- * @param {Figures | NonNullable<Proven["tally"]>} tally */
+ * @param {Figures | NonNullable<Proven["tally"]>} tally @returns {string} */
 const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 	[
 		...choicesOf({ choices }).flatMap((each) => [
@@ -176,6 +185,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		rest.mechanism,
 		rest.fixed_end,
 		rest.would_pass,
+		...(rest.further ?? []).map(essence),
 	].join();
 
 /** The live count, and how much of it the validators' signatures confirm. */

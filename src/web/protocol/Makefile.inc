@@ -32,6 +32,7 @@ WEB_FILES += \
 	src/web/protocol/pass.js \
 	src/web/protocol/plaintext.js \
 	src/web/protocol/privacy.js \
+	src/web/protocol/proposal-type.js \
 	src/web/protocol/proposal.js \
 	src/web/protocol/protobuf.js \
 	src/web/protocol/proven.js \

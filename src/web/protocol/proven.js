@@ -7,7 +7,7 @@ import { CheckFailed, decodeVerified, isRefusal, Refusal } from "./errors.js";
 import { notePrivacy } from "./privacy.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
-	decodeRegisterAct, decodeText, readHiddenProgress, recordKey } from "./records.js";
+	decodeRegisterAct, decodeText, decodeThresholds, readHiddenProgress, recordKey } from "./records.js";
 import { tallyOf } from "./tally.js";
 
 /** @import { Integer } from "./bytes.js" */
@@ -26,10 +26,20 @@ export async function provenProposal(client, number, minHeight) {
 	if (!record)
 		return { ...asOf, value: null };
 	const proposal = decodeProposal(record);
-	const tally = proposal.snapshot_height ? tallyOf(proposal) : null;
+	const tally = proposal.snapshot_height ? tallyOf(proposal, await furtherSets(client, number, proposal, asOf.height)) : null;
 	notePrivacy(client, number, proposal);
 	const isOpened = proposal.privacy && tally && !tally.choices.hidden;
 	return { ...asOf, value: { ...proposal, tally, ...isOpened ? await readSpoiled(client, number) : {} } };
+}
+
+/** The sets are fixed when voting opens, so any later checkpoint will do.
+ * @param {Client} client @param {number} number
+ * @param {import("./records.js").ProposalRecord} proposal @param {Integer} height */
+async function furtherSets(client, number, { type, action_count, conditions }, height) {
+	if (["standard", "emergency"].includes(type) || !(action_count || conditions.is_protected))
+		return [];
+	const { records: [record] } = await client.state.read([recordKey("1", number)], height);
+	return record ? decodeThresholds(record) : [];
 }
 
 /** @param {Client} client @param {number} number A hidden vote. */

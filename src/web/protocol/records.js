@@ -57,7 +57,7 @@ function byChoice(read) {
 }
 
 /** @param {Reader} reader */
-function readRules(reader) {
+function readThresholds(reader) {
 	const [mechanism, weight_tokens, weight_reputation, flags] = reader.take(4);
 	demand(flags <= RULE_FLAGS, "unknown voting rule");
 	return {
@@ -72,6 +72,13 @@ function readRules(reader) {
 		quorum_bp: reader.u16(),
 		approval_bp: reader.u16(),
 		floor_bp: reader.u16(),
+	};
+}
+
+/** @param {Reader} reader */
+function readRules(reader) {
+	return {
+		...readThresholds(reader),
 		carry_cap_bp: reader.u16(),
 		depth: reader.u8(),
 		delay_ms: reader.time(),
@@ -94,6 +101,12 @@ function decodeAll(record, read) {
  * @param {Bytes} record */
 export function decodeProposal(record) {
 	return decodeAll(record, readProposal);
+}
+
+/** Decodes the further sets of thresholds of a vote (`1`): SPEC authority 1.1.
+ * @param {Bytes} record */
+export function decodeThresholds(record) {
+	return decodeAll(record, (reader) => Array.from({ length: reader.u8() }, () => readThresholds(reader)));
 }
 
 /** SPEC hidden-votes 6.1. `unopened` is the sum of the ballots that are still encrypted.

@@ -10,6 +10,7 @@ import { PASSING, persist, request } from "./http.js";
 import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
 import { proxyDuties, sealBallots, withDefaultPrivacy } from "./privacy.js";
 import { idsHash } from "./proposal.js";
+import { withType } from "./proposal-type.js";
 import { checkPayload, signTx } from "./tx.js";
 
 /** @import { Client } from "./client.js" */
@@ -107,7 +108,7 @@ export class Sender {
 	 * @param {Payload} payload @param {bigint} [nonce] */
 	send(payload, nonce) {
 		const sent = this.queue.then(async () =>
-			this.sendWithProxied(await withDefaultPrivacy(this.client, payload), nonce));
+			this.sendWithProxied(await withDefaultPrivacy(this.client, await withType(this.client, payload)), nonce));
 		this.queue = sent.catch(() => null);
 		return sent;
 	}

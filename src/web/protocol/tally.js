@@ -55,8 +55,9 @@ function countHidden(proposal) {
 
 /** @param {bigint | null} reached Null if it is hidden.
  * @param {number} bp @param {bigint} base */
-function hurdle(reached, bp, base) {
-	const required = (BigInt(bp) * base + WHOLE_BP - 1n) / WHOLE_BP;
+function hurdle(reached, bp, base, isExact = false) {
+	const required = isExact && bp === TWO_THIRDS_BP ? (2n * base + 2n) / 3n :
+		(BigInt(bp) * base + WHOLE_BP - 1n) / WHOLE_BP;
 	return { required, reached, met: reached === null ? null : reached >= required };
 }
 
@@ -88,7 +89,7 @@ function whoVotes({ rules, electorate_ms }) {
  * figure that depends on the choices is null.
  * @param {ProposalRecord} proposal One whose voting has opened.
  */
-export function tallyOf(proposal) {
+function firstSetOf(proposal) {
 	const { rules, electorate } = proposal;
 	const { mechanism, counts_abstain, counts_against, strict } = rules;
 	const yes = countChoice(proposal, "for");
@@ -101,7 +102,7 @@ export function tallyOf(proposal) {
 	const cast = counts_against ? hidden : null;
 	const quorum = hurdle(hidden ? (counts_abstain ? cast : null)?.weight ?? null :
 		yes.weight + opposed.weight + (counts_abstain ? abstain.weight : 0n),
-	rules.quorum_bp, base);
+	rules.quorum_bp, base, proposal.conditions.is_protected);
 	const floor = hurdle(hidden ? cast?.stake ?? null : yes.stake + opposed.stake + abstain.stake,
 		WITH_FLOOR.includes(mechanism) ? rules.floor_bp : 0, electorate.stake);
 	const met = hidden ? null : isApproved(rules, yes.weight, against.weight);
@@ -120,4 +121,22 @@ export function tallyOf(proposal) {
 		...rules.fixed_end && proposal.ends_ms ? { fixed_end: true } : {},
 		would_pass: hidden ? null : base > 0n && quorum.met && floor.met && met,
 	};
+}
+
+/**
+ * The tally under all required sets of thresholds: SPEC authority 1.1.
+ * @param {ProposalRecord} proposal One whose voting has opened.
+ * @param {ReturnType<typeof import("./records.js").decodeThresholds>} sets The further sets.
+ * @returns {ReturnType<typeof firstSetOf> & {further?: ReturnType<typeof firstSetOf>[]}}
+ */
+export function tallyOf(proposal, sets = []) {
+	const first = firstSetOf(proposal);
+	const { rules } = proposal;
+	const further = sets.map((set) => {
+		const { approval_bp, strict } = set.approval_bp ? set : rules;
+		const { invitations_vote } = rules;
+		return firstSetOf({ ...proposal, rules: { ...rules, ...set, approval_bp, strict, invitations_vote } });
+	});
+	const would_pass = first.would_pass && further.every((set) => set.would_pass);
+	return sets.length ? { ...first, would_pass, further } : first;
 }

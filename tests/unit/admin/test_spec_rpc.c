@@ -265,6 +265,8 @@ static bool is_tested_with_processes(const char *name)
 		"ballots[].proxy",
 		"ballots[].proxy_name",
 		"trustees[]",
+		"further[]",
+		"raised_types[]",
 		"votes[].counted",
 		"votes[].marks[]",
 		"ballots[].election",

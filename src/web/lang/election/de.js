@@ -54,7 +54,6 @@ const phrases = {
 	"elect.removeSure": "Diesen Eintrag samt Beschreibung und Wirkung entfernen?",
 	"elect.noOptions": "Fügen Sie mindestens einen Eintrag hinzu.",
 	"elect.sameName": "Ein anderer Eintrag heißt schon so. Wählen Sie einen anderen Namen.",
-	"elect.wrongType": "Das gewählte Thema erlaubt „{kind}“ nicht. Wählen Sie ein anderes Thema.",
 	"elect.isDefault": "Standardoption: gewinnt, wenn keine andere sie schlägt",
 	"elect.default": "Standardoption",
 	"elect.badDefault": "Es kann nur eine Standardoption geben, und sie darf keine Wirkung haben.",

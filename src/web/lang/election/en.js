@@ -52,7 +52,6 @@ const phrases = {
 	"elect.removeSure": "Remove this entry with its description and effects?",
 	"elect.noOptions": "Add at least one entry.",
 	"elect.sameName": "Another entry has this name. Choose a different name.",
-	"elect.wrongType": "The chosen subject does not allow “{kind}”. Choose another subject.",
 	"elect.isDefault": "Default option: wins unless another option beats it",
 	"elect.default": "Default option",
 	"elect.badDefault": "Only one option can be the default, and it cannot have effects.",

@@ -54,7 +54,6 @@ const phrases = {
 	"elect.removeSure": "¿Quitar esta entrada con su descripción y sus efectos?",
 	"elect.noOptions": "Añada al menos una entrada.",
 	"elect.sameName": "Otra entrada tiene este nombre. Elija uno distinto.",
-	"elect.wrongType": "El tema elegido no permite «{kind}». Elija otro tema.",
 	"elect.isDefault": "Opción por defecto: gana si ninguna otra la vence",
 	"elect.default": "Opción por defecto",
 	"elect.badDefault": "Solo puede haber una opción por defecto, y no puede tener efectos.",

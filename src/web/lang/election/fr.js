@@ -54,7 +54,6 @@ const phrases = {
 	"elect.removeSure": "Retirer cette entrée avec sa description et ses effets ?",
 	"elect.noOptions": "Ajoutez au moins une entrée.",
 	"elect.sameName": "Une autre entrée porte ce nom. Choisissez-en un autre.",
-	"elect.wrongType": "Le sujet choisi ne permet pas « {kind} ». Choisissez un autre sujet.",
 	"elect.isDefault": "Option par défaut : l’emporte si aucune autre ne la bat",
 	"elect.default": "Option par défaut",
 	"elect.badDefault": "Il ne peut y avoir qu’une option par défaut, et elle ne peut pas avoir d’effets.",

@@ -1,0 +1,32 @@
+/* The thresholds that the effect of a proposal requires, and their record. SPEC
+ * authority 1.1 and 2.1. */
+#ifndef BCAI_GOVERNANCE_AUTHORITY_THRESHOLDS_H
+#define BCAI_GOVERNANCE_AUTHORITY_THRESHOLDS_H
+
+#include "governance/governance.h"
+
+struct entry;
+
+/* Add the thresholds and the notice that its actions require to `p`, which is
+ * the proposal of `e` or a copy of it, and has the rules of its type. */
+void thresholds_require(const struct governance *g, const struct entry *e,
+			struct proposal *p);
+
+/* The thresholds of a vote on valid actions that would be submitted now.
+ * `raised` receives the types, as bits, that would get thresholds which this
+ * vote need not meet. */
+struct rules thresholds_forecast(const struct governance *g,
+				 enum proposal_type type,
+				 const struct action_list *actions,
+				 unsigned *raised);
+
+/* False if the proposal cannot have further thresholds, which saves a proof. */
+bool thresholds_may_have_record(const struct proposal *p);
+/* RECORD_THRESHOLDS. It is separate from the proposal's record so that released
+ * clients can still read that. */
+void thresholds_record_write(struct writer *w,
+			     const struct further_thresholds *further);
+MUST_USE bool thresholds_record_read(struct further_thresholds *out,
+				     struct bytes value);
+
+#endif
