@@ -12,6 +12,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/office_json.c src/admin/json/office_json.h \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
+	src/admin/json/call_json.c src/admin/json/call_json.h \
 	src/admin/json/hidden_json.c src/admin/json/hidden_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
 	src/admin/json/writer.c src/admin/json/writer.h \
@@ -37,6 +38,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/power_methods.c src/admin/methods/power_methods.h \
 	src/admin/power_request.h \
 	src/admin/methods/member_methods.c \
+	src/admin/methods/later_names.c src/admin/methods/later_names.h \
 	src/admin/methods/member_names.c \
 	src/admin/methods/minutes_methods.c \
 	src/admin/methods/role_values.c \
@@ -58,6 +60,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/election_fields.c src/admin/schema/election_fields.h \
 	src/admin/schema/enums.c src/admin/schema/enums.h \
 	src/admin/schema/event_fields.c \
+	src/admin/schema/call_fields.h \
 	src/admin/schema/hidden_fields.c src/admin/schema/hidden_fields.h \
 	src/admin/schema/secret_votes.c src/admin/methods/secret_methods.c \
 	src/admin/schema/result_objects.c \

@@ -12,7 +12,7 @@
 #define RESULTS_MAX   50u
 #define PROPOSALS_MAX 2048u /* twice as many as can be open */
 #define ACTS_MAX      20
-#define BODY_BYTES    192
+#define BODY_BYTES    256
 #define ENDING_MS     UINT64_C(86400000)
 
 const struct rpc_param NEWS_PARAMS[] = {
@@ -201,6 +201,9 @@ static json_t *ask_past_acts(const struct digest *d)
 static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 				    const char *kind, const char *headline)
 {
+	const bool is_short = json_get_number(vote, "continuation_ms") > 0 &&
+			      json_get_number(vote, "continued_from_ms") == 0;
+
 	return (struct atom_entry){
 		.page = "proposal",
 		.number = json_get_number(vote, "proposal"),
@@ -208,7 +211,8 @@ static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 		.time_ms = json_get_number(vote, "voting_start_ms"),
 		.headline = headline,
 		.title = json_get_text(vote, "title"),
-		.body = n->feed.words->ends,
+		.body = is_short ? n->feed.words->ends_if_attended
+				 : n->feed.words->ends,
 		.deadline_ms = json_get_number(vote, "voting_end_ms"),
 	};
 }
@@ -253,7 +257,9 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 	}
 	snprintf(body, BODY_BYTES, "%s%u%s%02u%s. %s", w->turnout,
 		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,
-		 w->percent_sign, w->see_result);
+		 w->percent_sign,
+		 json_get_number(vote, "repeat_until_ms") ? w->repeat
+							  : w->see_result);
 	entry.body = body;
 	entry.deadline_ms = 0;
 	return entry;
@@ -284,11 +290,17 @@ static struct buffer *title_with_winners(const json_t *vote)
 
 static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 {
+	const uint64_t continued_ms =
+		json_get_number(vote, "continued_from_ms");
 	struct atom_entry entry;
 	char body[BODY_BYTES];
 	struct buffer *title = NULL;
 
-	if (says(vote, "state", "voting")) {
+	if (says(vote, "state", "voting") && continued_ms > 0) {
+		entry = vote_entry(n, vote, "continued",
+				   n->feed.words->continued);
+		entry.time_ms = continued_ms;
+	} else if (says(vote, "state", "voting")) {
 		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
 	} else {
 		entry = result_entry(n, vote, body);
@@ -329,6 +341,24 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 		    n->results == RESULTS_MAX)
 			return false;
 	}
+	return true;
+}
+
+/* A flood of cancelled proposals with late dates must not hide open votes. */
+static json_t *ask_open_votes(const struct digest *d)
+{
+	return ((const struct news *)d)->proposals == PROPOSALS_MAX
+		       ? json_pack("{s:s}", "state", "voting")
+		       : NULL;
+}
+
+static bool take_open_votes(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *vote;
+	size_t i;
+
+	json_array_foreach (json_object_get(page, "proposals"), i, vote)
+		add_vote((struct news *)d, out, vote);
 	return true;
 }
 
@@ -540,6 +570,7 @@ static const struct digest_step STEPS[] = {
 	{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
 	{RPC_OFFICE_LIST, ask_offices, take_offices},
 	{RPC_PROPOSAL_LIST, ask_votes, take_votes},
+	{RPC_PROPOSAL_LIST, ask_open_votes, take_open_votes},
 	{RPC_VOTER_AGENDA, ask_agenda, take_agenda},
 	{0},
 };

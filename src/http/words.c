@@ -6,6 +6,12 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "en",
 		.votes = "Votes",
+		.ends_if_attended = "This short vote continues unless enough "
+				    "members cast their own ballots by: ",
+		.continued =
+			"Voting continues, because too few members attended: ",
+		.repeat = "The quorum was missed. A repetition within 30 days "
+			  "needs half of it.",
 		.ends = "Voting ends: ",
 		.read = "Read the proposal and vote: ",
 		.opened = "Voting is open: ",
@@ -50,6 +56,12 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "de",
 		.votes = "Abstimmungen",
+		.ends_if_attended =
+			"Diese kurze Abstimmung wird verlängert, wenn nicht "
+			"genug Mitglieder selbst abstimmen bis: ",
+		.continued = "Abstimmung wegen geringer Teilnahme verlängert: ",
+		.repeat = "Das Quorum wurde verfehlt. Für eine Wiederholung "
+			  "binnen 30 Tagen genügt die Hälfte.",
 		.ends = "Abstimmung endet: ",
 		.read = "Antrag lesen und abstimmen: ",
 		.opened = "Abstimmung eröffnet: ",
@@ -99,6 +111,12 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "es",
 		.votes = "Votaciones",
+		.ends_if_attended =
+			"Esta votación breve se prorroga si no votan "
+			"personalmente suficientes miembros antes de: ",
+		.continued = "Votación prorrogada por baja asistencia: ",
+		.repeat = "No hubo cuórum. Si se repite en 30 días, basta la "
+			  "mitad.",
 		.ends = "Fin de la votación: ",
 		.read = "Leer la propuesta y votar: ",
 		.opened = "Votación abierta: ",
@@ -147,6 +165,11 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "fr",
 		.votes = "Votes",
+		.ends_if_attended = "Ce vote court sera prolongé si trop peu "
+				    "de membres votent eux-mêmes avant : ",
+		.continued = "Vote prolongé faute de participants : ",
+		.repeat = "Le quorum a manqué. Si le vote est relancé sous 30 "
+			  "jours, la moitié suffit.",
 		.ends = "Fin du vote : ",
 		.read = "Lire la proposition et voter : ",
 		.opened = "Vote ouvert : ",

@@ -176,6 +176,7 @@ WEB_FILES = \
 	src/web/parts/publish.js \
 	src/web/parts/result-record.js \
 	src/web/parts/share.js \
+	src/web/parts/short-vote.js \
 	src/web/parts/steps.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \

@@ -1,5 +1,6 @@
 /* Proposals, tallies and parameters: read from the ledger directly. */
 #include "admin/json/action_json.h"
+#include "admin/json/call_json.h"
 #include "admin/server/server.h"
 
 #include "admin/json/hidden_json.h"
@@ -9,6 +10,7 @@
 #include "admin/proven/compare.h"
 #include "admin/server/rows.h"
 #include "base/arena.h"
+#include "governance/authority/short_vote.h"
 #include "governance/elections/enact.h"
 #include "governance/governance.h"
 #include "governance/hidden/privacy.h"
@@ -97,10 +99,14 @@ static json_t *sums_value(const struct proposal *p,
 	json_put(part, "strict", json_boolean(r.approval_strict));
 	json_put(part, "met", json_boolean(r.approval_met));
 	json_put(o, "approval", part);
-	json_put_flag(o, "fixed_end", proposal_has_fixed_end(p));
+	json_put_flag(o, "fixed_end",
+		      proposal_has_fixed_end(p) &&
+			      !short_vote_needs_attendance(p));
 	json_put(o, "would_pass", json_boolean(r.would_pass));
 	election_put_summary(o, p);
 	hidden_put_privacy(o, p);
+	json_put_call(o, p);
+	json_put_attendance(o, p, (uint64_t)r.base);
 	return o;
 }
 
@@ -207,6 +213,10 @@ void put_delegated(json_t *o, const struct proposal *p,
 void put_extension(json_t *o, const struct proposal *p)
 {
 	const uint64_t regular_ms = p->voting_start_ms + p->rules.voting_ms;
+	const uint64_t planned_ms =
+		p->ends_ms + (p->conditions.is_continued
+				      ? p->conditions.continuation_ms
+				      : 0);
 
 	if (!proposal_was_opened(p))
 		return;
@@ -214,8 +224,8 @@ void put_extension(json_t *o, const struct proposal *p)
 		json_put(o, "extended_ms",
 			 json_u64(p->voting_end_ms - regular_ms));
 	if (proposal_has_fixed_end(p) && p->ends_ms > p->voting_start_ms &&
-	    regular_ms > p->ends_ms)
-		json_put(o, "halted_ms", json_u64(regular_ms - p->ends_ms));
+	    regular_ms > planned_ms)
+		json_put(o, "halted_ms", json_u64(regular_ms - planned_ms));
 }
 
 json_t *tally_value(const struct governance *g, const struct proposal *p)
@@ -435,6 +445,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 	put_waiting(call, o, p);
 	call_put_election(call, o, p);
 	hidden_put_privacy(o, p);
+	json_put_call(o, p);
 	return o;
 }
 

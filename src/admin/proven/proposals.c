@@ -1,6 +1,7 @@
 /* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
+#include "admin/json/call_json.h"
 #include "admin/json/election_json.h"
 #include "admin/proven/compare.h"
 #include "base/arena.h"
@@ -310,6 +311,7 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 	json_t *o = tally_value_of(p, &total);
 
 	expect_summary(o, p, said);
+	expect_absent(o, said, CALL_FIELDS);
 	expect_privacy(o, p, said);
 	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
 	expect_set(o, said);
@@ -347,6 +349,8 @@ static json_t *row_of(struct proven *s, const struct proposal *p,
 		 proposal_was_opened(p) ? json_count(tally_turnout(&result))
 					: json_null());
 	json_put(o, "action_count", json_count(p->action_count));
+	json_put_call(o, p);
+	expect_absent(o, said, CALL_FIELDS);
 	expect_summary(o, p, said);
 	expect_privacy(o, p, said);
 	return o;

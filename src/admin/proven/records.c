@@ -236,7 +236,7 @@ static void read_profile(struct reader *r, struct member_profile *p)
 }
 
 static void read_member_parts(struct reader *r, struct account_view *a,
-			      unsigned flags)
+			      unsigned flags, uint64_t versions)
 {
 	if (flags & MEMBER_PART_NAME) {
 		a->name.size = read_u8(r);
@@ -254,13 +254,17 @@ static void read_member_parts(struct reader *r, struct account_view *a,
 		a->profile.standing_ms = read_varint(r);
 		a->profile.former_guardians_until_ms = read_varint(r);
 		read_guardians(r, &a->profile.former_guardians);
+		skip_varints(r, 2 * versions); /* standing and time */
 	}
+	if ((flags & MEMBER_PART_NAME) && reader_left(r) > 0)
+		a->profile.named_ms = read_varint(r);
 }
 
 bool record_account(struct proven *s, struct account_view *out, uint32_t index)
 {
 	const struct bytes record = record_numbered(s, RECORD_ACCOUNT, index);
 	struct reader r;
+	uint64_t versions;
 	unsigned flags;
 
 	*out = (struct account_view){.index = index};
@@ -278,8 +282,9 @@ bool record_account(struct proven *s, struct account_view *out, uint32_t index)
 	out->lot_count = read_varint_max(&r, LIMIT_STAKE_LOTS);
 	out->lots = r;
 	skip_varints(&r, 2 * out->lot_count);
-	skip_varints(&r, 4 * read_varint_max(&r, SLOTS_MAX));
-	read_member_parts(&r, out, flags);
+	versions = read_varint_max(&r, SLOTS_MAX);
+	skip_varints(&r, 4 * versions);
+	read_member_parts(&r, out, flags, versions);
 	return record_is_read(s, !r.bad);
 }
 

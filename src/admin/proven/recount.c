@@ -187,8 +187,11 @@ static json_t *voter_value(struct recount *c, uint32_t index)
 	json_put(o, "index", json_count(index));
 	json_put(o, "account", known ? json_key(&a.key) : json_null());
 	json_put(o, "name",
-		 known && a.name.size ? json_text(a.name.data, a.name.size)
-				      : json_null());
+		 known && a.name.size &&
+				 !proposal_was_closed_at(&c->proposal,
+							 a.profile.named_ms)
+			 ? json_text(a.name.data, a.name.size)
+			 : json_null());
 	return o;
 }
 
@@ -314,6 +317,7 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	const struct bytes terms =
 		record_numbered(&c->state, RECORD_COUNT_TERMS, p->number);
 	static const struct option_set NOBODY;
+	struct governance_key key;
 	enum err e;
 
 	if (!record.data || progress_record_read(&c->progress, record))
@@ -331,6 +335,12 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	e = count(c);
 	if (!e)
 		c->decision = recount_marks_decide(c->marks);
+	governance_key_vote(&key, RECORD_COUNT_TERMS, p->number);
+	if (!e && !c->decision &&
+	    !records_has(c->state.records, (struct bytes){key.data, key.size}))
+		return refute(c, "the vote record lacks the terms of the "
+				 "election's count (record m); save it again "
+				 "with a current client");
 	if (!e && !c->decision)
 		return refute(c, "the marks on the ballots do not give the "
 				 "certified result");

@@ -1,6 +1,7 @@
 /* Field tables of the named objects that several responses share. */
 #include "admin/schema/results.h"
 
+#include "admin/schema/call_fields.h"
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
 #include "admin/schema/power.h"
@@ -71,6 +72,7 @@ static const struct rpc_field PROPOSAL[] = {
 	 "the cancellation from its peers; `reason` is then a placeholder"},
 	FIELD_ELECTION(""),
 	FIELD_PRIVACY,
+	FIELDS_CALL,
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
@@ -158,6 +160,15 @@ static const struct rpc_field TALLY[] = {
 	 "The tally under each further set of thresholds that the same ballots "
 	 "must pass "
 	 "(authority.md 1.1); absent if there are none"},
+	FIELDS_CALL,
+	{"attendance", "object or absent", UNIT_NONE,
+	 "The condition for a short vote to end on time; absent once it was "
+	 "continued"},
+	{"attendance.required", "decimal", UNIT_COUNT,
+	 "Members who must cast their own ballots"},
+	{"attendance.reached", "decimal", UNIT_COUNT,
+	 "Members who have done so"},
+	{"attendance.met", "boolean", UNIT_NONE, "Whether they are enough"},
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {

@@ -2,6 +2,7 @@
 
 #include "admin/json/json.h"
 #include "admin/json/writer.h"
+#include "admin/methods/later_names.h"
 #include "admin/methods/state_methods.h"
 #include "base/json_bounds.h"
 #include "base/limits.h"
@@ -367,6 +368,8 @@ enum err rpc_handle(struct rpc_call *call, enum rpc_method_id method)
 	}
 	if (call->unread)
 		return call->unread;
+	if (!e)
+		call_hide_later_names(call, method);
 	if (!e && call->conn->is_public)
 		public_redact(call->result, method);
 	if (!e)

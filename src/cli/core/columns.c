@@ -37,6 +37,13 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "proxy",
 					   "proxy_name",
 					   "power_unknown",
+					   "continuation_ms",
+					   "continued_from",
+					   "quorum_halvings",
+					   "repeat_until",
+					   "attendance.required",
+					   "attendance.reached",
+					   "attendance.met",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

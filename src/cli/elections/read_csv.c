@@ -29,14 +29,32 @@
 	"ballot1|voter1|member1|paper1|respondent1|judge1|stimmzettel1|"       \
 	"wahler1|bulletin1|electeur1|papeleta1|votante1"
 #define BLANK_WORDS                                                            \
-	"abstain|abstained|abstention|blank|spoiled|spoilt|invalid|novote|"    \
-	"nopreference|enthaltung|ungultig|voteblanc|nul|abstencion|enblanco|"  \
-	"nulo"
+	"blank|spoiled|spoilt|invalid|novote|"                                 \
+	"nopreference|ungultig|voteblanc|nul|enblanco|"                        \
+	"nulo|blankvote|blankballot|blankpaper|spoiledballot|spoiltballot|"    \
+	"invalidvote|didnotvote|notvoting|noanswer|prefernottosay|"            \
+	"prefernottoanswer|keineangabe|keinestimme|leererstimmzettel|"         \
+	"ungultigestimme|bulletinblanc|bulletinnul|votenul|jevoteblanc|"       \
+	"neseprononcepas|nspp|votoenblanco|votonulo|nocontesta|ns/nc"
+/* Any of these words makes a sentence an abstention: "Je m'abstiens". */
+#define ABSTAIN_WORDS                                                          \
+	"abstain|abstains|abstained|abstaining|abstention|abstentions|"        \
+	"enthaltung|enthaltungen|stimmenthaltung|enthalte|enthalten|"          \
+	"abstiens|abstient|"                                                   \
+	"abstenir|abstengo|abstiene|abstenerme|abstenerse|abstencion"
+/* The other words of such a sentence. "Abstain from alcohol" is an option. */
+#define ABSTAIN_FILLERS                                                        \
+	"i|we|m|d|am|will|would|like|wish|want|choose|prefer|to|from|on|the|"  \
+	"this|my|vote|voting|question|election|or|no|blank|opinion|"           \
+	"preference|"                                                          \
+	"ich|mich|der|meiner|stimme|mochte|je|s|de|voter|prefere|souhaite|"    \
+	"blanc|yo|me|se|votar|prefiero|voto|en|blanco"
 
 #define NO_OPINION_WORDS                                                       \
 	"noopinion|keinemeinung|sansopinion|sansavis|sinopinion|dontknow|"     \
 	"don'tknow|don\xe2\x80\x99tknow|idon'tknow|idon\xe2\x80\x99tknow|"     \
-	"idontknow|donotknow|weissnicht|nesaispas|jenesaispas|nosabe|nolose"
+	"idontknow|donotknow|weissnicht|nesaispas|jenesaispas|nosabe|nolose|"  \
+	"idonotknow|ihavenoopinion|ichweissnicht|ichweissesnicht"
 
 struct csv {
 	struct parser *r;
@@ -49,6 +67,23 @@ struct csv {
 	json_t *folded;		    /* folded name: option from 1 */
 	json_t *spellings; /* cell: its number, to fold each spelling once */
 };
+
+static bool is_abstention(const char *cell)
+{
+	char *folded = fold_text(cell), *rest = folded;
+	bool abstains = false, has_others = false;
+
+	while (rest && !has_others) {
+		const char *word = strsep(&rest, " .!/()[]*-'’–¡");
+
+		if (cell_rank(ABSTAIN_WORDS, word))
+			abstains = true;
+		else
+			has_others = *word && !cell_rank(ABSTAIN_FILLERS, word);
+	}
+	free(folded);
+	return abstains && !has_others;
+}
 
 /* --- The header --- */
 
@@ -163,6 +198,11 @@ static bool number_options(struct csv *c)
 				column->header);
 		if (!listed && !add_option(c, column->header))
 			return false;
+		if (!listed && is_abstention(column->header))
+			ballot_file_note(c->r->file,
+					 "The column \"%.60s\" is an option, "
+					 "and can win (--withdraw).",
+					 column->header);
 		column->number = find_option(c, column->header);
 		if (!column->number || seen[column->number - 1])
 			return parser_fail(c->r,
@@ -278,7 +318,8 @@ static bool is_blank(struct csv *c, const char *cell)
 {
 	const bool no_opinion = sheet_is_word(cell, NO_OPINION_WORDS);
 
-	if (!no_opinion && !sheet_is_word(cell, EMPTY_WORDS "|" BLANK_WORDS))
+	if (!no_opinion && !sheet_is_word(cell, EMPTY_WORDS "|" BLANK_WORDS) &&
+	    !is_abstention(cell))
 		return false;
 	if (no_opinion && !c->choices && c->r->file->kind == MARKS_RANKS)
 		c->r->file->has_no_opinion = true;

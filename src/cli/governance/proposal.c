@@ -4,6 +4,7 @@
 #include "admin/schema/unknown_name.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "cli/core/names.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/date.h"
 #include "cli/core/input.h"
@@ -11,6 +12,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/policy_race.h"
 #include "cli/governance/ballot_form.h"
+#include "cli/governance/calls.h"
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
@@ -137,6 +139,8 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 
 	if (failed)
 		return failed;
+	if (completed.kind == PAYLOAD_SUBMIT)
+		calls_note_short_vote(cli, &completed.submit);
 	failed = cli_transact(cli, &completed, &result);
 	return failed || !result ? failed
 				 : proposal_emit_submitted(cli, result);
@@ -487,6 +491,13 @@ static const char *type_text(struct cli *cli, const json_t *row)
 	return text;
 }
 
+/* An account can have a name in one row and none in that of an ended vote. */
+static const char *proposer_text(struct cli *cli, const json_t *row)
+{
+	names_learn(row);
+	return show_account(cli, json_get_text(row, "proposer"));
+}
+
 static void show_proposals(struct cli *cli, const json_t *list)
 {
 	static const struct column COLUMNS[] = {
@@ -495,7 +506,7 @@ static void show_proposals(struct cli *cli, const json_t *list)
 		{"TYPE", "type", CELL_TEXT, type_text},
 		{"VOTING ENDS", "voting_end_ms", CELL_UNIT, NULL},
 		{"TURNOUT", "turnout_ppm", CELL_UNIT, NULL},
-		{"PROPOSER", "proposer", CELL_UNIT, NULL},
+		{"PROPOSER", "proposer", CELL_TEXT, proposer_text},
 		{"TITLE", "title", CELL_TEXT, NULL},
 	};
 

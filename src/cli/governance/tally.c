@@ -14,6 +14,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/governance/calls.h"
 #include "cli/signing/privacy.h"
 #include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
@@ -675,9 +676,11 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_choice(cli, tally, "hidden", "hidden", COLOR_YELLOW);
 	else
 		show_sums(cli, tally);
+	calls_show_attendance(tally);
 	show_set(cli, tally);
 	show_further_sets(cli, tally);
 	show_special_rules(tally);
+	calls_show_repetition(tally);
 	if (explain)
 		show_base(tally);
 	if (explain)
@@ -686,6 +689,8 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_not_voted(cli, tally);
 	if (voting && conceals)
 		puts("the choices are hidden until voting ends");
+	else if (voting && json_is_false(member(tally, "attendance", "met")))
+		puts("if the time were up now: WOULD CONTINUE");
 	else if (voting)
 		printf("if it closed now: %s\n",
 		       json_get_flag(tally, "would_pass")

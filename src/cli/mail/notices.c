@@ -99,14 +99,15 @@ static void put_title(json_t *notice, const char *title)
 }
 
 /* A reminder takes the time of the vote's opening, because its own time moves
- * when the vote is extended. */
+ * when the vote is extended. A continued short vote gets a second reminder. */
 static uint64_t created_ms(const struct collector *c,
 			   const struct atom_entry *entry)
 {
 	char number[24];
 
 	snprintf(number, sizeof(number), "%" PRIu64, entry->number);
-	if (strcmp(entry->kind, "opened") == 0)
+	if (strcmp(entry->kind, "opened") == 0 ||
+	    strcmp(entry->kind, "continued") == 0)
 		json_put(c->opened, number, json_u64(entry->time_ms));
 	return strcmp(entry->kind, "ending") == 0
 		       ? json_get_number(c->opened, number)

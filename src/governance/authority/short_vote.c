@@ -4,22 +4,15 @@
 
 #define OPENING_DELAY_MAX_MS MS_HOUR
 
-static bool needs_attendance(const struct proposal *p)
+bool short_vote_needs_attendance(const struct proposal *p)
 {
 	return p->conditions.continuation_ms > 0 && !p->conditions.is_continued;
 }
 
-struct attendance short_vote_attendance(const struct proposal *p,
-					const struct power *base)
+uint64_t short_vote_quorum(const struct proposal *p, uint64_t base)
 {
-	const uint64_t members = base->tokens - p->conditions.outside_base;
-
-	return (struct attendance){
-		.required = p->conditions.is_on_authority
-				    ? (2 * members + 2) / 3
-				    : members / 2 + 1,
-		.reached = p->conditions.own_ballots,
-	};
+	return p->conditions.is_on_authority ? (2 * base + 2) / 3
+					     : base / 2 + 1;
 }
 
 void short_vote_open(struct proposal *p, const struct proposal *planned)
@@ -35,7 +28,7 @@ void short_vote_open(struct proposal *p, const struct proposal *planned)
  * a secret vote is stored as the member's. */
 void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
 {
-	if (!needs_attendance(&e->p) || signer != voter)
+	if (!short_vote_needs_attendance(&e->p) || signer != voter)
 		return;
 
 	const struct governance_ballot *held = ballots_find(&e->ballots, voter);
@@ -47,9 +40,12 @@ void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
 bool short_vote_continue(struct governance *g, struct entry *e)
 {
 	struct proposal *p = &e->p;
-	const struct attendance a = short_vote_attendance(p, &p->total.power);
+	struct tally_result result;
 
-	if (!needs_attendance(p) || a.reached >= a.required)
+	governance_evaluate(g, &result, p);
+	if (!short_vote_needs_attendance(p) ||
+	    p->conditions.own_ballots >=
+		    short_vote_quorum(p, (uint64_t)result.base))
 		return false;
 	p->conditions.is_continued = true;
 	vote_extend(g, e, p->conditions.continuation_ms);

@@ -11,18 +11,15 @@
 struct entry;
 struct governance;
 
-/* Numbers of members who cast their own ballots. */
-struct attendance {
-	uint64_t required, reached;
-};
-
 static inline bool period_is_short(uint64_t voting_ms, uint64_t default_ms)
 {
 	return voting_ms < SHORT_VOTE_MS && voting_ms < default_ms;
 }
 
-struct attendance short_vote_attendance(const struct proposal *p,
-					const struct power *base);
+/* Whether the vote is short, and has not been continued. */
+bool short_vote_needs_attendance(const struct proposal *p);
+/* The own ballots that it then needs from a base of that many members. */
+uint64_t short_vote_quorum(const struct proposal *p, uint64_t base);
 /* Keep the wait for the opening block from making a vote short. */
 void short_vote_open(struct proposal *p, const struct proposal *planned);
 /* Note a ballot that `signer` casts for `voter`, before it is stored. */

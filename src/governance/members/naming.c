@@ -34,13 +34,7 @@ static uint64_t earliest_naming_ms(const struct governance *g, uint32_t account)
 bool governance_name_is_later(const struct governance *g, uint32_t account,
 			      const struct proposal *p)
 {
-	if (p->state == STATE_DRAFT || proposal_is_open(p))
-		return false;
-
-	const uint64_t named_ms = earliest_naming_ms(g, account);
-
-	return (p->ended_ms > 0 && named_ms >= p->ended_ms) ||
-	       (proposal_was_opened(p) && named_ms >= p->voting_end_ms);
+	return proposal_was_closed_at(p, earliest_naming_ms(g, account));
 }
 
 const char *account_label(char out[NODE_LABEL_BYTES],

@@ -143,6 +143,13 @@ bool proposal_was_opened(const struct proposal *p)
 	       p->snapshot_height > 0;
 }
 
+bool proposal_was_closed_at(const struct proposal *p, uint64_t time_ms)
+{
+	return (p->ended_ms > 0 && time_ms >= p->ended_ms) ||
+	       (proposal_was_opened(p) && p->state != STATE_VOTING &&
+		time_ms >= p->voting_end_ms);
+}
+
 uint64_t proposal_deadline_ms(const struct proposal *p)
 {
 	switch (p->state) {

@@ -127,6 +127,8 @@ bool proposal_has_key(const struct proposal *p);
 bool proposal_awaits_key(const struct proposal *p);
 /* Voting opened once: the snapshot is there. */
 bool proposal_was_opened(const struct proposal *p);
+/* Whether its voting, or else the proposal, had ended by that past time. */
+bool proposal_was_closed_at(const struct proposal *p, uint64_t time_ms);
 /* The block time at which the proposal expires, opens or ends. Returns 0 if it
  * has no deadline, and UINT64_MAX while it awaits its key. */
 uint64_t proposal_deadline_ms(const struct proposal *p);

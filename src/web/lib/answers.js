@@ -22,6 +22,8 @@
 /** @typedef {{proposal: number, state: string, mechanism: string,
  *	choices: Record<string, Sum & {direct: string, delegated: string}>,
  *	floor: Hurdle, fixed_end?: boolean,
+ *	attendance?: Hurdle, continuation_ms?: string, continued_from_ms?: string,
+ *	quorum_halvings?: number, repeat_until_ms?: string,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,

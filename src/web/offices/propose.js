@@ -10,6 +10,7 @@ import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
+import { shortVoteNote } from "../parts/short-vote.js";
 import { routineElection } from "../protocol/offices.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 
@@ -71,6 +72,7 @@ export async function callForm(office) {
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
+		await shortVoteNote(election.type),
 		mode?.element,
 		await depositNote(),
 	];

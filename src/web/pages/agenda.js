@@ -14,6 +14,7 @@ import { field, form, input, localInput, readTime, submit, tick } from "../parts
 import { gate } from "../parts/gate.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
 import { problem } from "../parts/problem.js";
+import { shortVoteNote } from "../parts/short-vote.js";
 import { agendaRows } from "../parts/summary.js";
 import { checkFit, ModeField, permittedModes } from "../sealed/mode.js";
 
@@ -141,6 +142,7 @@ async function agendaForm(items, rules) {
 		h("fieldset", { oninput: showBounds }, h("legend", "", t("agenda.items")), h("div", "lines", rows)),
 		when.element,
 		bounds,
+		await shortVoteNote("standard"),
 		mode?.element,
 		rules["vote.fixed_end"]?.value !== "1" && quiet(t("agenda.movingEnd")),
 		await depositNote(),

@@ -40,6 +40,7 @@ import {
 	extensions,
 	labels,
 	plannedDates,
+	secondCall,
 	specialRules,
 } from "../parts/summary.js";
 import { Tally } from "../parts/tally.js";
@@ -84,7 +85,7 @@ function foldedText(text, discussion) {
 }
 
 /** @param {Proposal} shown */
-const background = (shown) => [plannedDates(shown), extensions(shown), specialRules(shown)];
+const background = (shown) => [plannedDates(shown), extensions(shown), specialRules(shown), secondCall(shown)];
 
 /** The cards in which an election and an ordinary vote differ. The ballot of an
  * election needs the wide column.

@@ -37,6 +37,7 @@ import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { orNewer } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
+import { shortVoteNote } from "../parts/short-vote.js";
 import { Steps } from "../parts/steps.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
 import { modeNotice } from "../sealed/mode.js";
@@ -114,6 +115,7 @@ async function preview({
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
 		await requirements(type, layout),
+		ends_ms > 0 && (await shortVoteNote(type, { starts_ms, ends_ms })),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),
 		await electorateNote(decoded),
 	);

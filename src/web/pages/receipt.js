@@ -57,7 +57,7 @@ async function lookUp(ballot, { account, tx, code, payload }) {
 	// If the lookup failed, the ballot may have been replaced.
 	const stands = latest?.tx === tx;
 	const lines = await ballotLines(proposalLink(shown), shown, ballot);
-	return { reason: ballot.reason, shown, lines, stands, later: !stands && latest?.tx };
+	return { reason: ballot.reason, shown, lines, stands, isUnnamed: latest?.name === null, later: !stands && latest?.tx };
 }
 
 /** Checks the texts against `ids_hash`, which can only verify all of them
@@ -131,6 +131,8 @@ async function show(receipt) {
 	const proposals = items.map((each) => each.shown);
 	checkTexts(proven, proposals);
 	const holder = await tokenPower.parts?.provenVoter(proven);
+	// An ended vote shows no name that was taken later.
+	const name = items.some((each) => "isUnnamed" in each && each.isUnnamed) ? null : voter?.name;
 	return [
 		verdict(
 			proven,
@@ -157,7 +159,7 @@ async function show(receipt) {
 			"div",
 			"card",
 			facts(
-				[t("receipt.voter"), holder ?? person(proven.account, voter?.name)],
+				[t("receipt.voter"), holder ?? person(proven.account, name)],
 				[t("receipt.time"), moment(proven.time_ms)],
 				[t("key.public"), h("code", "", proven.account)],
 				[t("receipt.id"), h("code", "", proven.tx)],

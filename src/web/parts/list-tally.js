@@ -14,7 +14,7 @@ import { hiddenLine } from "./counts.js";
 /** @param {Tally} tally */
 function verdict(tally) {
 	const { state, would_pass } = tally;
-	if (misses(tally) && ["voting", "rejected"].includes(state))
+	if ((misses(tally) || tally.attendance?.met === false) && ["voting", "rejected"].includes(state))
 		return t("trend.quorum");
 	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
 }

@@ -65,11 +65,12 @@ function decision(proven) {
 
 /** A halt lengthens the stored voting period, so only a fixed end reveals it.
  * @param {Proven} proven */
-function provenExtensions({ rules, voting_start_ms, voting_end_ms, ends_ms }) {
+function provenExtensions({ rules, conditions: own, voting_start_ms, voting_end_ms, ends_ms }) {
 	const regular = voting_start_ms + rules.voting_ms;
+	const planned = ends_ms + (own.is_continued ? Number(own.continuation_ms) : 0);
 	const isFixed = rules.fixed_end && ends_ms > voting_start_ms;
 	return extensions({
-		halted_ms: isFixed && regular > ends_ms ? `${regular - ends_ms}` : undefined,
+		halted_ms: isFixed && regular > planned ? `${regular - planned}` : undefined,
 		extended_ms: voting_end_ms > regular ? `${voting_end_ms - regular}` : undefined,
 	});
 }

@@ -122,6 +122,9 @@ export const extensions = ({ halted_ms, extended_ms }) => [
 /** The rules in which a vote differs from an ordinary vote.
  * @param {Proposal} shown */
 export const specialRules = ({ state, tally }) => [
+	tally.attendance && ["submitted", "voting"].includes(state) && quiet(t("short.pending")),
+	tally.continued_from_ms && quiet(t("short.continued", { time: moment(tally.continued_from_ms) })),
+	Boolean(tally.quorum_halvings) && quiet(t("call.halved", { parts: 2 ** Number(tally.quorum_halvings) })),
 	tally.fixed_end &&
 		["submitted", "voting"].includes(state) &&
 		quiet(t("time.fixed")),
@@ -132,6 +135,11 @@ export const specialRules = ({ state, tally }) => [
 			}),
 		),
 ];
+
+/** @param {Proposal} shown */
+export const secondCall = ({ tally: { repeat_until_ms } }) =>
+	Number(repeat_until_ms) > session.client.now() &&
+	notice("info", t("call.repeat", { time: moment(Number(repeat_until_ms)) }));
 
 /** Explains why the member has no voting power, and what to do.
  * @param {Obstacle | null} why */

@@ -2,7 +2,7 @@
 import { fill, h } from "../lib/dom.js";
 import { withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, inShares, isConcealed, totalOf } from "../lib/figures.js";
-import { moment, percent, share } from "../lib/format.js";
+import { duration, moment, percent, share } from "../lib/format.js";
 import { lastTally, markStale, news, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { CHOICES, UNDECIDED, tokens, weight } from "../lib/units.js";
@@ -105,6 +105,19 @@ function majorityPhrase({ election, approval: { threshold_bp, strict } }) {
 }
 
 /** @param {Figures} tally */
+const attendanceLine = ({ attendance, continuation_ms }) =>
+	attendance &&
+	condition(
+		t("short.title"),
+		attendance.met,
+		t("short.needs", {
+			needed: attendance.required,
+			reached: attendance.reached ?? "",
+			time: duration(Number(continuation_ms)),
+		}),
+	);
+
+/** @param {Figures} tally */
 function conditionsOfSet(tally) {
 	const { quorum, approval, floor, choices } = tally;
 	const hidden = t("choice.hidden").toLowerCase();
@@ -114,6 +127,7 @@ function conditionsOfSet(tally) {
 	return h(
 		"ul",
 		"lines change",
+		attendanceLine(tally),
 		condition(
 			t("tally.quorum"),
 			quorum.met,
@@ -184,6 +198,12 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		eligible.includes_invitations,
 		rest.mechanism,
 		rest.fixed_end,
+		rest.attendance?.required,
+		rest.attendance?.reached,
+		rest.attendance?.met,
+		rest.continuation_ms,
+		rest.continued_from_ms,
+		rest.quorum_halvings,
 		rest.would_pass,
 		...(rest.further ?? []).map(essence),
 	].join();
@@ -304,6 +324,7 @@ export class Tally extends HTMLElement {
 				hiddenLine(tally) ||
 					(tally.state === "voting" &&
 						totalOf(tally, "voters") > 0n &&
+						tally.attendance?.met !== false &&
 						t(tally.election ? "count.later" : trend)),
 			),
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),

@@ -32,8 +32,16 @@ function decodeMinutes(record) {
 	};
 }
 
-/** Returns a function that shows any of these accounts. @param {number[]} indices */
-export async function readPeople(indices) {
+/** Omits a name that was taken after the vote: SPEC authority 1.3.
+ * @param {ReturnType<typeof decodeAccount>} who @param {Proposal} shown */
+function personThen({ account, name, named_ms }, { voting_end_ms, ended_ms }) {
+	const isLater = [voting_end_ms, ended_ms].some((end) => end && named_ms >= Number(end));
+	return recordedPerson(account, isLater ? null : name);
+}
+
+/** Returns a function that shows any of these accounts.
+ * @param {number[]} indices @param {Proposal} shown */
+export async function readPeople(indices, shown) {
 	const left = [...new Set(indices)];
 	/** @type {Record<number, ReturnType<typeof decodeAccount>>} */
 	const accounts = {};
@@ -45,19 +53,18 @@ export async function readPeople(indices) {
 			accounts[some[i]] = decodeAccount(record);
 		}
 	}
-	return (/** @type {number} */ index) =>
-		recordedPerson(accounts[index].account, accounts[index].name);
+	return (/** @type {number} */ index) => personThen(accounts[index], shown);
 }
 
-/** @param {number} proposal @param {string} key */
-async function provenVeto(proposal, key) {
+/** @param {Proposal} shown @param {string} key */
+async function provenVeto(shown, key) {
 	const { value } = await provenAccount(session.client, key);
-	const read = value && (await session.client.state.read([recordKey("V", proposal, value.index)]));
+	const read = value && (await session.client.state.read([recordKey("V", shown.proposal, value.index)]));
 	if (!value || !read?.records[0]) throw new CheckFailed("proposal", "a veto is not in the ledger");
 	const reader = new Reader(read.records[0]);
 	reader.u8(); // Its position.
 	return [
-		h("p", "", rich("minutes.vetoBy", { name: recordedPerson(value.account, value.name) })),
+		h("p", "", rich("minutes.vetoBy", { name: personThen(value, shown) })),
 		quote(fromUtf8(reader.blob())),
 	];
 }
@@ -71,13 +78,14 @@ const proxyList = (proxies, name) => [
 ];
 
 /** @param {Proposal} shown @param {bigint} minHeight */
-export async function voteMinutes({ proposal, vetoes, reason }, minHeight) {
+export async function voteMinutes(shown, minHeight) {
+	const { proposal, vetoes, reason } = shown;
 	const { records } = await session.client.state.read([recordKey("v", proposal)], minHeight);
-	const vetoed = await Promise.all(vetoes.accounts.map((key) => provenVeto(proposal, key)));
+	const vetoed = await Promise.all(vetoes.accounts.map((key) => provenVeto(shown, key)));
 	if (!records[0]) return vetoed.flat();
 	const minutes = decodeMinutes(records[0]);
 	const { cancellers, unusable, proxies } = minutes;
-	const name = await readPeople([...cancellers, ...unusable, ...proxies.flat()]);
+	const name = await readPeople([...cancellers, ...unusable, ...proxies.flat()], shown);
 	return [
 		minutes.vetoes && minutes.vetoes.count > 0 && h("p", "", t("veto.count", minutes.vetoes)),
 		vetoed.flat(),

@@ -26,7 +26,7 @@ const RULE_FLAGS = 63;
 const FORMAT = { public: 4, hidden: 5 };
 const WITH_CONDITIONS = 2;
 const INVITATIONS_MAX = 1000;
-const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32 };
+const FLAG = { excluded: 1, standing: 14, name: 16, formerKeys: 32, profile: 64, times: 128 };
 
 /** @param {string} letter @param {...number} numbers */
 export function recordKey(letter, ...numbers) {
@@ -240,6 +240,23 @@ function readFormerKeys(reader) {
 	});
 }
 
+/** SPEC authority 1.3. Returns 0 if the time is unknown.
+ * @param {Reader} reader @param {number} flags @param {bigint} versions */
+function readNamingTime(reader, flags, versions) {
+	const skipGuardians = () => skipVarints(reader, reader.u8() + 1);
+	if (flags & FLAG.profile) {
+		skipVarints(reader, 3); // Admission, removal, time of joining.
+		skipGuardians();
+		skipVarints(reader, 5); // Quotas and their epoch.
+	}
+	if (flags & FLAG.times) {
+		skipVarints(reader, 2);
+		skipGuardians();
+		skipVarints(reader, 2n * versions);
+	}
+	return reader.left && Number(reader.varint());
+}
+
 /**
  * Decodes an account record (`A`). Names from a genesis before protocol
  * version 6 are not stored in records.
@@ -254,7 +271,8 @@ export function decodeAccount(record) {
 	skipVarints(reader, 2); // Reputation, which has decayed since.
 	const lots = reader.list(reader.varint(), 1024, () =>
 		({ mature_ms: Number(reader.varint()), amount: reader.varint() }));
-	skipVarints(reader, 4n * reader.varint()); // Versions, for open votes.
+	const versions = reader.varint(); // For open votes.
+	skipVarints(reader, 4n * versions);
 	return {
 		account,
 		stake: lots.reduce((sum, lot) => sum + lot.amount, stake_mature),
@@ -264,6 +282,7 @@ export function decodeAccount(record) {
 		standing: nameOf(STANDINGS, 1 + (flags & FLAG.standing) / 2),
 		name: flags & FLAG.name ? fromUtf8(reader.short()) || null : null,
 		former_keys: flags & FLAG.formerKeys ? readFormerKeys(reader) : [],
+		named_ms: flags & FLAG.name ? readNamingTime(reader, flags, versions) : 0,
 	};
 }
 

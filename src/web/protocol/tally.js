@@ -84,6 +84,22 @@ function whoVotes({ rules, electorate_ms }) {
 	return rules.invitations_vote ? { includes_invitations: true } : {};
 }
 
+/** SPEC authority 2.6 and 2.9. @param {ProposalRecord} proposal @param {bigint} base */
+function callOf({ conditions, ends_ms }, base) {
+	const { continuation_ms, is_continued, own_ballots: reached, quorum_halvings } = conditions;
+	const required = conditions.is_on_authority ? (2n * base + 2n) / 3n : base / 2n + 1n;
+	return {
+		...continuation_ms ? { continuation_ms: `${continuation_ms}` } : {},
+		...is_continued ? { continued_from_ms: `${ends_ms}` } : {},
+		...quorum_halvings ? { quorum_halvings } : {},
+		...continuation_ms && !is_continued ? { attendance: { required, reached, met: reached >= required } } : {},
+	};
+}
+
+/** @param {ProposalRecord} proposal */
+const hasFixedEnd = ({ rules, ends_ms, conditions }) =>
+	rules.fixed_end && ends_ms && (!conditions.continuation_ms || conditions.is_continued);
+
 /**
  * While the ballots of a hidden vote are encrypted, `choices` has only `hidden`, and every
  * figure that depends on the choices is null.
@@ -118,7 +134,8 @@ function firstSetOf(proposal) {
 			...counts_against ? { counts_against } : {} },
 		floor,
 		approval: { threshold_bp: rules.approval_bp, strict, met },
-		...rules.fixed_end && proposal.ends_ms ? { fixed_end: true } : {},
+		...callOf(proposal, base),
+		...hasFixedEnd(proposal) ? { fixed_end: true } : {},
 		would_pass: hidden ? null : base > 0n && quorum.met && floor.met && met,
 	};
 }

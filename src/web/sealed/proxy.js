@@ -50,7 +50,7 @@ async function proxyItem(ballots, isAccepted) {
 	if (isAccepted && id !== shown.id) throw new CheckFailed("proposal", "the ballot is for another text");
 	// A refused ballot can name an account that does not exist.
 	const indices = isAccepted ? ballots.map(voterOf) : [];
-	const name = await readPeople(indices);
+	const name = await readPeople(indices, shown);
 	const names = h("span", "", indices.map((each, i) => [i > 0 && ", ", name(each)]));
 	const lines = [
 		h("p", "", proposalLink(shown)),

@@ -61,6 +61,19 @@ def test_count_one_column(context: Any) -> None:
         assert count(context, either, options)["weight"] == weight
 
 
+def test_count_abstentions(context: Any) -> None:
+    answers = ["I abstain", "I ABSTAIN.", "I'd like to abstain", "Abstain (no vote)", "Blank vote",
+               "Ich enthalte mich", "Enthalten", "Je m\u2019abstiens", "Me abstengo", "Abstención",
+               "Voto en blanco", "Prefer not to say"]
+    options = ["Ann", "Abstain from alcohol", "No", "Blanco"]
+    ballots = "\n".join(["Vote", *answers * 3, *options, "Ann"])
+    result = count(context, ballots, "single")
+    assert [option["name"] for option in result["options"]] == options
+    assert result["winners"] == [1]
+    columns = count(context, "Ann,I abstain\nx,\n,x\n", "single")
+    assert '"I abstain" is an option, and can win' in " ".join(columns["assumptions"])
+
+
 def test_count_no_opinion(context: Any) -> None:
     """CIVS and Elekto do not compare an option with "No opinion", and it never wins."""
     ballots = seed("no-opinion.csv")

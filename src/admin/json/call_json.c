@@ -1,0 +1,38 @@
+#include "admin/json/call_json.h"
+
+#include "admin/json/json.h"
+#include "governance/authority/second_call.h"
+#include "governance/authority/short_vote.h"
+
+const char *const CALL_FIELDS[] = {"continuation_ms", "continued_from_ms",
+				   "quorum_halvings", "repeat_until_ms",
+				   "attendance",      NULL};
+
+void json_put_call(json_t *o, const struct proposal *p)
+{
+	const struct vote_conditions *c = &p->conditions;
+
+	if (c->continuation_ms > 0)
+		json_put(o, "continuation_ms", json_u64(c->continuation_ms));
+	if (c->is_continued)
+		json_put(o, "continued_from_ms", json_u64(p->ends_ms));
+	if (c->quorum_halvings > 0)
+		json_put(o, "quorum_halvings", json_count(c->quorum_halvings));
+	if (second_call_until_ms(p) > 0)
+		json_put(o, "repeat_until_ms",
+			 json_u64(second_call_until_ms(p)));
+}
+
+void json_put_attendance(json_t *o, const struct proposal *p, uint64_t base)
+{
+	if (!short_vote_needs_attendance(p))
+		return;
+
+	const uint64_t required = short_vote_quorum(p, base);
+	const uint64_t reached = p->conditions.own_ballots;
+
+	json_put(o, "attendance",
+		 json_pack("{sososb}", "required", json_u64(required),
+			   "reached", json_u64(reached), "met",
+			   reached >= required));
+}

@@ -1,0 +1,20 @@
+/* The descriptors of the fields that json_put_call() adds. */
+#ifndef BCAI_ADMIN_SCHEMA_CALL_FIELDS_H
+#define BCAI_ADMIN_SCHEMA_CALL_FIELDS_H
+
+#define FIELDS_CALL                                                            \
+	{"continuation_ms", "decimal or absent", UNIT_DURATION,                \
+	 "For a short vote: the time by which it continues if too few "        \
+	 "members attend (authority.md 2.6)"},                                 \
+		{"continued_from_ms", "time or absent", UNIT_TIME,             \
+		 "The chosen end of a short vote that was continued"},         \
+		{"quorum_halvings", "number or absent", UNIT_COUNT,            \
+		 "For a second call: how often its quorums were halved "       \
+		 "(authority.md 2.9)"},                                        \
+	{                                                                      \
+		"repeat_until_ms", "time or absent", UNIT_TIME,                \
+			"After a missed quorum: the deadline for a second "    \
+			"call"                                                 \
+	}
+
+#endif
