@@ -1,6 +1,8 @@
 /* Proposals and ballots. */
 #include "tests/generator/internal.h"
 
+#include "governance/authority/protection.h"
+
 #define RECENT_PROPOSALS 48U
 #define BALLOTS_MAX	 12U
 #define ACTIONS_MAX	 3U
@@ -84,6 +86,9 @@ static void choose_dates(struct generator *gen, uint64_t *starts_ms,
 		*starts_ms = gen->now_ms + 2000 + gen_roll(gen, 3000);
 	if (gen_one_in(gen, 6))
 		*ends_ms = gen->now_ms + 6000 + gen_roll(gen, 8000);
+	if (*starts_ms > 0 && protection_applies(gen->g))
+		*ends_ms = *starts_ms + 3000 +
+			   gen_roll(gen, 1000); /* often short */
 }
 
 struct actor *gen_submit(struct generator *gen, struct payload *p)
@@ -168,6 +173,9 @@ static bool wants_to_vote(struct generator *gen, uint32_t account,
 			  const struct proposal *p)
 {
 	if (!proposal_is_open(p) || !gen_owner(gen, p->proposer))
+		return false;
+	/* Some votes miss their quorum, so that second calls follow. */
+	if (p->conditions.call_subject > 0 && p->number % 3 == 0)
 		return false;
 	return gen_one_in(gen, 100) ||
 	       (governance_may_vote(gen->g, p, account) &&

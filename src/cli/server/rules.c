@@ -6,6 +6,7 @@
 #include "cli/power/founding.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/address_spec.h"
+#include "governance/authority/short_vote.h"
 #include "governance/voting/tally.h"
 #include "ledger/preset.h"
 
@@ -45,7 +46,8 @@ static const char *ask(char *answer, int size)
 	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
 		return NULL;
 	fputs("How do your members vote?\n"
-	      "  meetings  A vote can be as short as 2 minutes.\n"
+	      "  meetings  A vote can be as short as 2 minutes, if most "
+	      "members attend.\n"
 	      "  days      A vote lasts at least 3 days.\n"
 	      "Type meetings or days: ",
 	      stderr);
@@ -209,11 +211,63 @@ static json_t *token_rules(const struct genesis *g)
 			      "validators,"));
 }
 
+static bool permits_short_votes(const struct genesis *g)
+{
+	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++)
+		if (type != TYPE_EMERGENCY &&
+		    period_is_short(shortest_ms(g, type),
+				    value_of(g, type, "voting_ms")))
+			return true;
+	return false;
+}
+
+static void add_protected_votes(json_t *list, const struct genesis *g)
+{
+	json_push(list,
+		  json_string("Changing the voting rules also needs the "
+			      "constitutional turnout and majority. A routine "
+			      "election needs only a simple majority; if it "
+			      "misses its quorum, a repetition within 30 days "
+			      "needs half the turnout."));
+	if (permits_short_votes(g))
+		json_push(list,
+			  json_string(
+				  "A vote that is shortened to less than 3 "
+				  "days ends on time only if more than half of "
+				  "the members vote themselves, or two thirds "
+				  "for offices, payments and rules. Otherwise "
+				  "it continues for its usual period."));
+}
+
+static json_t *describe_newcomers(const struct genesis *g)
+{
+	const uint64_t *value = g->governance.value;
+	const struct phrase probation =
+		period(value[PARAM_REGISTER_PROBATION_MS]);
+
+	if (value[PARAM_REGISTER_PROBATION_MS] == 0)
+		return json_string(
+			"New members vote on everything immediately, so a "
+			"registrar can win any vote by inventing members.");
+	if (!value[PARAM_MEMBERS_PROTECTION])
+		return json_format(
+			"For their first %s, new members cannot vote on "
+			"appeals, the registrars or the registrars' rules. "
+			"Until then, the first member decides those alone, "
+			"including later appeals against acts of that time.",
+			probation.text);
+	return json_format(
+		"Everybody invited within %s of the first invitation can vote "
+		"on everything. Later newcomers vote on resolutions "
+		"immediately, but wait %s to vote on offices, payments, rules "
+		"and appeals (register.probation_ms).",
+		probation.text, probation.text);
+}
+
 static json_t *member_rules(const struct genesis *g)
 {
 	const uint64_t *value = g->governance.value;
 	const uint64_t proxies = value[PARAM_DELEGATION_MAX_PROXIES];
-	const uint64_t probation_ms = value[PARAM_REGISTER_PROBATION_MS];
 	json_t *list = json_array();
 
 	json_push(list, json_format("Each member has one vote, can submit "
@@ -221,37 +275,27 @@ static json_t *member_rules(const struct genesis *g)
 				    proxies ? show_some(proxies, "other member")
 					    : "any number of members"));
 	json_push(list, describe_type(g, TYPE_STANDARD, "An ordinary vote"));
-	json_push(list,
-		  describe_type(
-			  g, TYPE_PARAMETER,
-			  "A vote that changes these rules of ordinary votes"));
 	json_push(list, describe_type(g, TYPE_CONSTITUTIONAL,
 				      "A constitutional vote, for example on "
 				      "the registrars or validators,"));
-	json_push(list,
-		  json_format("The first member is the only registrar, and "
-			      "invites the others. A vote includes everybody "
-			      "who %s before it opened.",
-			      value[PARAM_INVITATION_MAY_VOTE] ? "was invited"
-							       : "joined"));
+	if (value[PARAM_MEMBERS_PROTECTION])
+		add_protected_votes(list, g);
+	else
+		json_push(list,
+			  json_string(
+				  "Member protection is off, so a few members "
+				  "can take over by choosing the type or the "
+				  "hour of a vote (members.protection)."));
 	json_push(
 		list,
 		json_format(
-			"Only the registrar checks that each invitation "
-			"goes to a real person. The registrar can also "
-			"exclude a member (%s) or replace a member's key "
-			"(%s). Members can appeal.",
+			"The first member is the only registrar, who invites "
+			"the others and checks that they are real people. The "
+			"registrar can also exclude a member (%s) or replace a "
+			"member's key (%s). Members can appeal.",
 			wait_of(value[PARAM_REGISTER_EXCLUDE_DELAY_MS]).text,
 			wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text));
-	if (probation_ms > 0)
-		json_push(list,
-			  json_format(
-				  "For their first %s, new members cannot "
-				  "vote on appeals, the registrars or the "
-				  "registrars' rules. Until then, the "
-				  "first member decides those alone, including "
-				  "later appeals against acts of that time.",
-				  period(probation_ms).text));
+	json_push(list, describe_newcomers(g));
 	return list;
 }
 

@@ -71,8 +71,8 @@ def test_one_server_trial(context):
     assert code == 0
     assert "--proxy is ignored" in gov(*words, "--votes", "meetings", "--proxy", "nginx").err
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
-                 "changes these rules of ordinary votes opens after 1 day",
-                 "exclude a member (after 14 days)", "first member decides those alone",
+                 "needs the constitutional turnout", "more than half of the members vote themselves",
+                 "exclude a member (after 14 days)", "wait 30 days to vote on offices, payments",
                  "must trust its operator", "! node not started", "was not checked"):
         assert part in text
     report = gov(*words, "--votes", "meetings").data
