@@ -176,18 +176,26 @@ static uint64_t shortest_ms(const struct genesis *g, uint32_t type)
 static json_t *describe_type(const struct genesis *g, uint32_t type,
 			     const char *subject)
 {
-	const uint64_t approval = value_of(g, type, "approval_bp");
+	struct rules rules, standard;
 
+	rules_from_params(&rules, &g->governance, type);
+	rules_from_params(&standard, &g->governance, TYPE_STANDARD);
+	if (g->governance.value[PARAM_MEMBERS_PROTECTION]) {
+		rules_require(&rules, &standard);
+		/* It can be in a further set, which counts other ballots. */
+		if (rules.quorum_bp < standard.quorum_bp)
+			rules.quorum_bp = standard.quorum_bp;
+	}
 	return json_format(
 		"%s opens %s. It lasts %s, unless the proposer chooses another "
 		"end (at least %s). It needs a turnout of %s and %s %s of the "
 		"votes for and against, and takes effect %s.",
 		subject, wait_of(value_of(g, type, "delay_ms")).text,
 		period(value_of(g, type, "voting_ms")).text,
-		period(shortest_ms(g, type)).text,
-		show_bp(value_of(g, type, "quorum_bp")),
-		value_of(g, type, "approval_strict") ? "more than" : "at least",
-		approval == BP_TWO_THIRDS ? "two thirds" : show_bp(approval),
+		period(shortest_ms(g, type)).text, show_bp(rules.quorum_bp),
+		rules.approval_strict ? "more than" : "at least",
+		rules.approval_bp == BP_TWO_THIRDS ? "two thirds"
+						   : show_bp(rules.approval_bp),
 		wait_of(value_of(g, type, "timelock_ms")).text);
 }
 

@@ -84,21 +84,20 @@ function whoVotes({ rules, electorate_ms }) {
 	return rules.invitations_vote ? { includes_invitations: true } : {};
 }
 
-/** SPEC authority 2.6 and 2.9. @param {ProposalRecord} proposal @param {bigint} base */
-function callOf({ conditions, ends_ms }, base) {
+/** The fields that only the first set has: SPEC authority 2.6 and 2.9.
+ * @param {ProposalRecord} proposal @param {bigint} base */
+function callOf({ rules, conditions, ends_ms }, base) {
 	const { continuation_ms, is_continued, own_ballots: reached, quorum_halvings } = conditions;
+	const needsAttendance = continuation_ms && !is_continued;
 	const required = conditions.is_on_authority ? (2n * base + 2n) / 3n : base / 2n + 1n;
 	return {
 		...continuation_ms ? { continuation_ms: `${continuation_ms}` } : {},
 		...is_continued ? { continued_from_ms: `${ends_ms}` } : {},
 		...quorum_halvings ? { quorum_halvings } : {},
-		...continuation_ms && !is_continued ? { attendance: { required, reached, met: reached >= required } } : {},
+		...rules.fixed_end && ends_ms && !needsAttendance ? { fixed_end: true } : {},
+		...needsAttendance ? { attendance: { required, reached, met: reached >= required } } : {},
 	};
 }
-
-/** @param {ProposalRecord} proposal */
-const hasFixedEnd = ({ rules, ends_ms, conditions }) =>
-	rules.fixed_end && ends_ms && (!conditions.continuation_ms || conditions.is_continued);
 
 /**
  * While the ballots of a hidden vote are encrypted, `choices` has only `hidden`, and every
@@ -134,8 +133,6 @@ function firstSetOf(proposal) {
 			...counts_against ? { counts_against } : {} },
 		floor,
 		approval: { threshold_bp: rules.approval_bp, strict, met },
-		...callOf(proposal, base),
-		...hasFixedEnd(proposal) ? { fixed_end: true } : {},
 		would_pass: hidden ? null : base > 0n && quorum.met && floor.met && met,
 	};
 }
@@ -144,10 +141,11 @@ function firstSetOf(proposal) {
  * The tally under all required sets of thresholds: SPEC authority 1.1.
  * @param {ProposalRecord} proposal One whose voting has opened.
  * @param {ReturnType<typeof import("./records.js").decodeThresholds>} sets The further sets.
- * @returns {ReturnType<typeof firstSetOf> & {further?: ReturnType<typeof firstSetOf>[]}}
+ * @returns {ReturnType<typeof firstSetOf> & ReturnType<typeof callOf> & {further?: ReturnType<typeof firstSetOf>[]}}
  */
 export function tallyOf(proposal, sets = []) {
-	const first = firstSetOf(proposal);
+	const figures = firstSetOf(proposal);
+	const first = { ...figures, ...callOf(proposal, figures.eligible.weight) };
 	const { rules } = proposal;
 	const further = sets.map((set) => {
 		const { approval_bp, strict } = set.approval_bp ? set : rules;

@@ -70,7 +70,8 @@ def test_one_server_trial(context):
     code, text = on_terminal(context, folder, " Meetings", *words)
     assert code == 0
     assert "--proxy is ignored" in gov(*words, "--votes", "meetings", "--proxy", "nginx").err
-    for part in ("An ordinary vote opens immediately", "(at least 2 minutes)", "turnout of 25.0%",
+    for part in ("An ordinary vote opens immediately", "(at least 2 minutes)",
+                 "turnout of 25.0% and more than", "turnout of 25.0% and at least two thirds",
                  "needs the constitutional turnout", "more than half of the members vote themselves",
                  "exclude a member (after 14 days)", "wait 30 days to vote on offices, payments",
                  "must trust its operator", "! node not started", "was not checked"):
