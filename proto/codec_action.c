@@ -85,14 +85,16 @@ static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 }
 
 /* What native actions of fixed size hold. */
-static bool take_office(struct office_rules *out,
-			const Bcai__Tx__OfficeAction *pb)
+bool codec_take_office(struct office_rules *out,
+		       const Bcai__Tx__OfficeAction *pb)
 {
 	out->seats = pb->seats;
 	out->method = pb->method;
 	out->groups = pb->groups;
 	out->endorsers = pb->endorsers;
 	out->appoints = pb->appoints;
+	out->limits_marks = pb->limits_marks;
+	out->plurality = pb->plurality;
 	out->term_ms = pb->term_ms;
 	out->nomination_ms = pb->nomination_ms;
 	return office_name_set(out->name, data_text(pb->name));
@@ -137,7 +139,12 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 		return take_optional_address(&out->close_chain.stake_to,
 					     pb->close_chain->stake_to);
 	case ACTION_OFFICE:
-		return take_office(&out->office, pb->office);
+		return codec_take_office(&out->office, pb->office);
+	case ACTION_DISMISS:
+		return office_name_set(out->dismiss.name,
+				       data_text(pb->dismiss->name)) &&
+		       data_take(out->dismiss.account.b, PUBLIC_KEY_BYTES,
+				 pb->dismiss->account);
 	case ACTION_ELECTION:
 		out->election.definition =
 			(struct bytes){pb->election->definition.data,
@@ -256,11 +263,12 @@ union part {
 	Bcai__Tx__CloseChainAction close_chain;
 	Bcai__Tx__ElectionAction election;
 	Bcai__Tx__OfficeAction office;
+	Bcai__Tx__DismissAction dismiss;
 	Bcai__Tx__TrusteesAction trustees;
 };
 
-static bool give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
-			const struct office_rules *rules)
+bool codec_give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
+		       const struct office_rules *rules)
 {
 	bcai__tx__office_action__init(pb);
 	pb->name = codec_string(arena, data_text(rules->name));
@@ -269,6 +277,8 @@ static bool give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
 	pb->groups = rules->groups;
 	pb->endorsers = rules->endorsers;
 	pb->appoints = rules->appoints;
+	pb->limits_marks = rules->limits_marks;
+	pb->plurality = rules->plurality;
 	pb->term_ms = rules->term_ms;
 	pb->nomination_ms = rules->nomination_ms;
 	return pb->name != NULL;
@@ -378,7 +388,14 @@ static bool give_part(union part *p, struct arena *arena,
 		p->reconcile.correction = a->reconcile.correction;
 		return true;
 	case ACTION_OFFICE:
-		return give_office(&p->office, arena, &a->office);
+		return codec_give_office(&p->office, arena, &a->office);
+	case ACTION_DISMISS:
+		bcai__tx__dismiss_action__init(&p->dismiss);
+		p->dismiss.name =
+			codec_string(arena, data_text(a->dismiss.name));
+		p->dismiss.account =
+			data_lend(a->dismiss.account.b, PUBLIC_KEY_BYTES);
+		return p->dismiss.name != NULL;
 	case ACTION_TRUSTEES:
 		bcai__tx__trustees_action__init(&p->trustees);
 		p->trustees.n_members = a->trustees.count;

@@ -25,6 +25,12 @@ enum err codec_take_keys(struct key_list *out, struct arena *arena,
 			 size_t max) MUST_USE;
 ProtobufCBinaryData *codec_give_keys(struct arena *arena, struct key_list keys);
 
+/* The same for the rules of an office. Both return false on failure. */
+bool codec_take_office(struct office_rules *out,
+		       const Bcai__Tx__OfficeAction *pb);
+bool codec_give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
+		       const struct office_rules *rules);
+
 /* A copy with a NUL at its end; NULL when the arena is full. */
 char *codec_string(struct arena *arena, struct bytes text);
 

@@ -408,6 +408,10 @@ static enum err take_office(struct payload_office *out,
 	if (has_account(out) ? !take_key(&out->account, pb->account)
 			     : pb->account.len > 0)
 		return ERR_MALFORMED;
+	if ((pb->rules != NULL) != (out->step == OFFICE_DEFINE) ||
+	    (pb->rules && (pb->rules->base.n_unknown_fields > 0 ||
+			   !codec_take_office(&out->rules, pb->rules))))
+		return ERR_MALFORMED;
 	return office_name_set(out->name, data_text(pb->name)) ? ERR_OK
 							       : ERR_MALFORMED;
 }
@@ -762,6 +766,12 @@ static bool give_office(struct parts *p, struct arena *arena,
 			data_lend(office->account.b, PUBLIC_KEY_BYTES);
 	p->office.statement = codec_string(arena, office->statement);
 	p->body.office = &p->office;
+	if (office->step == OFFICE_DEFINE) {
+		p->office.rules = arena_alloc(arena, sizeof(*p->office.rules));
+		if (!p->office.rules ||
+		    !codec_give_office(p->office.rules, arena, &office->rules))
+			return false;
+	}
 	return p->office.name && p->office.statement;
 }
 

@@ -127,6 +127,9 @@ libgovernance_a_SOURCES = \
 	src/governance/offices/calls.c src/governance/offices/departures.c \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
 	src/governance/offices/shortlist.c \
+	src/governance/offices/dismissals.c src/governance/offices/founding.c \
+	src/governance/offices/handover.c src/governance/offices/replacement.c \
+	src/governance/offices/run_off.c \
 	src/governance/offices/office.c src/governance/offices/office.h \
 	src/governance/offices/offices.c src/governance/offices/offices.h \
 	src/governance/offices/rules.c src/governance/offices/rules.h \

@@ -221,6 +221,7 @@ static enum err check_submit(const struct governance *g,
 		.type = (enum proposal_type)s->type,
 		.starts_ms = s->starts_ms,
 		.ends_ms = s->ends_ms,
+		.privacy = (enum privacy)s->privacy,
 		.appeals = appeal_of(&s->actions),
 	};
 	enum err err;

@@ -151,6 +151,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_BALLOT_MARKS);
 	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)
 		require(&since, PROTOCOL_IDS_HASH);
+	if (p->kind == PAYLOAD_OFFICE && p->office.step == OFFICE_DEFINE)
+		require(&since, PROTOCOL_MEMBER_PROTECTION);
 	if (uses_privacy(p))
 		require(&since, PROTOCOL_HIDDEN_VOTES);
 	return since;

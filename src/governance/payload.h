@@ -160,6 +160,7 @@ enum office_step {
 	OFFICE_ENDORSE = 2,
 	OFFICE_RESIGN = 3,
 	OFFICE_APPOINT = 4,
+	OFFICE_DEFINE = 5,
 };
 
 struct payload_office {
@@ -168,6 +169,7 @@ struct payload_office {
 	uint32_t proposal;	   /* stand, endorse */
 	struct public_key account; /* endorse, appoint */
 	struct bytes statement;	   /* stand; may be empty */
+	struct office_rules rules; /* define */
 };
 
 enum trustee_step {

@@ -328,7 +328,7 @@ static enum err check_trustees(const struct genesis *g, struct err_text *text)
 		       : ERR_OK;
 }
 
-static enum err check_offices(const struct genesis *g, struct err_text *text)
+enum err genesis_check_offices(const struct genesis *g, struct err_text *text)
 {
 	uint32_t named = 0;
 
@@ -342,6 +342,11 @@ static enum err check_offices(const struct genesis *g, struct err_text *text)
 
 		if (office_rules_check(o, text))
 			return ERR_GENESIS;
+		if (office_rules_since(o) > g->protocol)
+			return err_set(text, ERR_GENESIS,
+				       "the rules of the office \"%s\" require "
+				       "protocol version %u",
+				       o->name, office_rules_since(o));
 		if (o->seats == 0)
 			return err_set(text, ERR_GENESIS,
 				       "the office \"%s\" has no seats",
@@ -500,7 +505,7 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 	if (!err)
 		err = check_registrars(g, text);
 	if (!err)
-		err = check_offices(g, text);
+		err = genesis_check_offices(g, text);
 	if (!err)
 		err = check_trustees(g, text);
 	if (!err)

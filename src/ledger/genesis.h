@@ -107,6 +107,9 @@ void genesis_set_token(struct genesis *g, const struct power_token *token);
  * none twice, weights, sums. A key with two accounts is found by ledger_new.
  * ERR_GENESIS. */
 enum err genesis_check(const struct genesis *g, struct err_text *text) MUST_USE;
+/* The part of that check that concerns the offices. */
+MUST_USE enum err genesis_check_offices(const struct genesis *g,
+					struct err_text *text);
 
 void genesis_hash(struct hash *out, const struct genesis *g);
 void genesis_accounts_hash(struct hash *out, const struct genesis *g);

@@ -195,7 +195,7 @@ struct public_key gen_identity(struct generator *gen,
 /* ---- offices.c ---- */
 
 gen_payload_fn gen_office;
-gen_action_fn gen_action_office, gen_office_election;
+gen_action_fn gen_action_dismiss, gen_action_office, gen_office_election;
 void gen_office_rules(struct generator *gen, struct office_rules *out,
 		      const char *name);
 

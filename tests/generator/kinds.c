@@ -125,6 +125,8 @@ static struct action_rule action_rule(enum action_kind kind)
 		return (struct action_rule){gen_action_close_chain, {1, 0}};
 	case ACTION_OFFICE:
 		return (struct action_rule){gen_action_office, {2, 1}};
+	case ACTION_DISMISS:
+		return (struct action_rule){gen_action_dismiss, {2, 1}};
 	case ACTION_TRUSTEES: /* Live actors run no nodes. */
 		return (struct action_rule){gen_action_trustees, {1, 0}};
 	case ACTION_ELECTION:

@@ -24,6 +24,29 @@ void gen_office_rules(struct generator *gen, struct office_rules *out,
 	out->endorsers = gen_one_in(gen, 3);
 	out->appoints = is_named && !gen_one_in(gen, 4);
 	out->nomination_ms = MS_SECOND * (1 + gen_roll(gen, 4));
+	if (gen->options.protocol < PROTOCOL_OFFICE_BALLOTS)
+		return;
+	out->limits_marks =
+		out->method == 1 + COUNT_APPROVAL && !gen_one_in(gen, 3);
+	out->plurality = is_named && gen_one_in(gen, 4);
+}
+
+bool gen_action_dismiss(struct generator *gen, struct action *a)
+{
+	const struct office *o = governance_office(gen->g, gen_roll(gen, 4));
+	const struct key_list keys =
+		office_keys(o, governance_settings(gen->g));
+	const struct governance_account *holder =
+		governance_account(gen->g, o->seats[gen_roll(gen, 2)].holder);
+
+	memcpy(a->dismiss.name, o->rules.name, sizeof(a->dismiss.name));
+	if (keys.count > 0)
+		a->dismiss.account = keys.list[gen_roll(gen, keys.count)];
+	else
+		a->dismiss.account =
+			holder ? holder->key
+			       : gen_identity(gen, gen_member(gen));
+	return o->rules.name[0];
 }
 
 bool gen_action_office(struct generator *gen, struct action *a)
@@ -83,6 +106,19 @@ const struct office *gen_crowded_office(const struct generator *gen)
 	return NULL;
 }
 
+/* Outside the founding period, the ledger refuses both steps. */
+static struct actor *found_office(struct generator *gen,
+				  struct payload_office *step)
+{
+	office_name_set(step->name, gen_text(NAMES[gen_roll(gen, 3)]));
+	step->step = gen_one_in(gen, 2) ? OFFICE_DEFINE : OFFICE_APPOINT;
+	if (step->step == OFFICE_DEFINE)
+		gen_office_rules(gen, &step->rules, step->name);
+	else
+		step->account = gen_identity(gen, gen_member(gen));
+	return gen_founder(gen, 0);
+}
+
 struct actor *gen_office(struct generator *gen, struct payload *p)
 {
 	const struct office *crowded = gen_crowded_office(gen);
@@ -92,6 +128,8 @@ struct actor *gen_office(struct generator *gen, struct payload *p)
 		governance_proposal(gen->g, o->election);
 	struct payload_office *step = &p->office;
 
+	if (gen->protocol >= PROTOCOL_MEMBER_PROTECTION && gen_one_in(gen, 30))
+		return found_office(gen, step);
 	if (!o->rules.name[0])
 		return NULL;
 	memcpy(step->name, o->rules.name, sizeof(step->name));

@@ -73,6 +73,15 @@ static void reputation_words(char *out, const struct action_reputation *r)
 		 points, plural(points), kind ? kind : "?", key);
 }
 
+static void dismiss_words(char *out, const struct action_dismiss *a)
+{
+	char key[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(key, a->account.b, PUBLIC_KEY_BYTES);
+	snprintf(out, ACTION_WORDS_BYTES, "dismiss %s from the office %s", key,
+		 a->name);
+}
+
 static void validators_words(char *out, const struct action_validators *v)
 {
 	char key[2 * PUBLIC_KEY_BYTES + 1];
@@ -238,6 +247,9 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 	case ACTION_OFFICE:
 		office_rules_words(out, &a->office);
 		return;
+	case ACTION_DISMISS:
+		dismiss_words(out, &a->dismiss);
+		return;
 	case ACTION_APPEAL:
 		snprintf(out, ACTION_WORDS_BYTES, "overturn register act #%u",
 			 a->appeal.act);
@@ -369,6 +381,10 @@ static void put_action(json_t *o, const struct action *a)
 		break;
 	case ACTION_OFFICE:
 		office_rules_put(o, &a->office);
+		break;
+	case ACTION_DISMISS:
+		json_put(o, "office", json_cstring(a->dismiss.name));
+		json_put(o, "account", json_key(&a->dismiss.account));
 		break;
 	case ACTION_APPEAL:
 		json_put(o, "act", json_count(a->appeal.act));

@@ -125,6 +125,7 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 	case ACTION_APPEAL:
 	case ACTION_ELECTION:
 	case ACTION_OFFICE:
+	case ACTION_DISMISS:
 	case ACTION_RECONCILE:
 	case ACTION_CLOSE_CHAIN:
 		break;

@@ -18,6 +18,25 @@ static json_t *null_if_empty(json_t *list)
 	return json_null();
 }
 
+static void put_number(json_t *o, const char *name, uint32_t number)
+{
+	if (number > 0)
+		json_put(o, name, json_count(number));
+}
+
+static void put_course(json_t *o, const struct proposal *p)
+{
+	const struct vote_conditions *c = &p->conditions;
+
+	json_put_flag(o, "needs_majority", c->needs_majority);
+	put_number(o, "replaces", c->replaces);
+	put_number(o, "run_off_of", c->run_off_of);
+	put_number(o, "continued_in", c->continued_in);
+	json_put_flag(o, "no_majority", p->reason == REASON_NO_MAJORITY);
+	if (c->awaits_handover)
+		json_put(o, "handover_ms", json_u64(p->execute_after_ms));
+}
+
 void election_put_summary(json_t *o, const struct proposal *p)
 {
 	const struct election_summary *s = &p->election;
@@ -37,6 +56,7 @@ void election_put_summary(json_t *o, const struct proposal *p)
 	json_put(summary, "seats",
 		 s->seats ? json_count(s->seats) : json_null());
 	json_put(summary, "winners", null_if_empty(winners));
+	put_course(summary, p);
 	json_put(o, "election", summary);
 }
 
@@ -132,6 +152,7 @@ void election_put_progress(json_t *o, const struct proposal *p,
 	json_put(o, "winners",
 		 null_if_empty(json_count_options(progress->winners.options,
 						  progress->winners.count)));
+	put_course(o, p);
 }
 
 /* Append a row for an option to a list, which the first row creates. */

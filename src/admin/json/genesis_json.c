@@ -368,8 +368,9 @@ static void read_registrars(struct parser *p, struct registrars *all)
 static void read_office(struct parser *p, struct office_rules *o)
 {
 	static const char *const WORDS[] = {
-		"name",	  "method",    "nomination_ms", "seats",
-		"groups", "endorsers", "term_ms",	"appoints"};
+		"name",		"method",    "nomination_ms", "seats",
+		"groups",	"endorsers", "term_ms",	      "appoints",
+		"limits_marks", "plurality"};
 	uint32_t *const counts[] = {&o->seats, &o->groups, &o->endorsers};
 	enum count_method method = COUNT_APPROVAL;
 	char word[WORD_BYTES];
@@ -378,7 +379,7 @@ static void read_office(struct parser *p, struct office_rules *o)
 
 	o->groups = 1;
 	while (next_member(p, &first, word)) {
-		const size_t field = find_member(p, &seen, WORDS, 8, word);
+		const size_t field = find_member(p, &seen, WORDS, 10, word);
 		uint64_t count;
 
 		switch (field) {
@@ -411,6 +412,12 @@ static void read_office(struct parser *p, struct office_rules *o)
 			break;
 		case 7:
 			o->appoints = read_flag(p);
+			break;
+		case 8:
+			o->limits_marks = read_flag(p);
+			break;
+		case 9:
+			o->plurality = read_flag(p);
 			break;
 		}
 	}
@@ -798,6 +805,10 @@ static void put_offices(struct page *page, const struct genesis *g)
 		escape_name(name, o->name);
 		put(page, "%s\n {\"name\": \"%s\", \"method\": \"%s\", ",
 		    comma(i), name, count_method_name(o->method - 1));
+		if (o->limits_marks)
+			put(page, "\"limits_marks\": 1, ");
+		if (o->plurality)
+			put(page, "\"plurality\": 1, ");
 		put(page,
 		    "\"seats\": %u, \"groups\": %u, \"endorsers\": %u, "
 		    "\"appoints\": %d, \"term_ms\": \"%" PRIu64

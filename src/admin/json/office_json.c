@@ -26,6 +26,8 @@ void office_rules_put(json_t *object, const struct office_rules *rules)
 	json_put(object, "appoints", json_boolean(rules->appoints));
 	json_put(object, "term_ms", json_u64(rules->term_ms));
 	json_put(object, "nomination_ms", json_u64(rules->nomination_ms));
+	json_put_flag(object, "limits_marks", rules->limits_marks);
+	json_put_flag(object, "plurality", rules->plurality);
 }
 
 void office_rules_words(char out[ACTION_WORDS_BYTES],
@@ -45,11 +47,13 @@ void office_rules_words(char out[ACTION_WORDS_BYTES],
 	(void)snprintf(
 		out, ACTION_WORDS_BYTES,
 		"define the office %s: seats %u, method %s, term %s, groups "
-		"%u, nominations %s, endorsers %u, vacancies by %s",
+		"%u, nominations %s, endorsers %u, vacancies by %s%s%s",
 		rules->name, rules->seats, count_method_name(rules->method - 1),
 		rules->term_ms ? span_text(term, rules->term_ms) : "none",
 		rules->groups, span_text(nomination, rules->nomination_ms),
-		rules->endorsers, rules->appoints ? "appointment" : "election");
+		rules->endorsers, rules->appoints ? "appointment" : "election",
+		rules->limits_marks ? ", one mark per seat" : "",
+		rules->plurality ? ", no majority needed" : "");
 }
 
 static void add_seat(json_t *list, json_t *holder, uint64_t ends_ms,
@@ -116,7 +120,8 @@ json_t *office_value(const struct office *o, const struct proposal *election,
 	const bool is_pending =
 		election && office_election_is_pending(election);
 	const uint64_t opens_ms =
-		is_pending && election->state == STATE_SUBMITTED
+		is_pending && election->state == STATE_SUBMITTED &&
+				election->conditions.run_off_of == 0
 			? election->voting_start_ms
 			: 0;
 	const uint32_t places = opens_ms > 0 ? o->shortlist : 0;

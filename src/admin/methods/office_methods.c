@@ -1,6 +1,7 @@
 /* Handler for the list of offices. */
 #include "admin/json/office_json.h"
 #include "admin/methods/values.h"
+#include "governance/authority/roll.h"
 
 static json_t *key_of(void *call, uint32_t account)
 {
@@ -39,5 +40,8 @@ enum err rpc_OFFICE_LIST_handler(struct rpc_call *call)
 		json_push(list, row);
 	}
 	call->result = json_pack("{so}", "offices", list);
+	if (json_get_flag(call->params, "founder"))
+		json_put(call->result, "founder",
+			 key_of(call, roll_founder(g)));
 	return ERR_OK;
 }

@@ -21,6 +21,7 @@ const struct rpc_field ELECTION_FIELDS[] = {
 	{"partly_paid", "boolean or absent", UNIT_NONE,
 	 "True if the execution failed, but at least one winner was paid "
 	 "separately; absent otherwise, and in a nested tally"},
+	FIELDS_ELECTION_COURSE,
 	FIELDS_END};
 
 const struct rpc_field MARK_FIELDS[] = {

@@ -26,6 +26,25 @@
 			"of the count, which includes only ballots with "      \
 			"marks; absent unless the proposal is an election"     \
 	}
+#define FIELDS_ELECTION_COURSE                                                 \
+	{"needs_majority", "boolean or absent", UNIT_NONE,                     \
+	 "True if the single seat needs more than half of the votes for and "  \
+	 "against; otherwise absent"},                                         \
+		{"replaces", "number or absent", UNIT_ID,                      \
+		 "Election that this call replaced; otherwise absent"},        \
+		{"run_off_of", "number or absent", UNIT_ID,                    \
+		 "First round of this run-off; otherwise absent"},             \
+		{"continued_in", "number or absent", UNIT_ID,                  \
+		 "Replacement or run-off of this election; absent without "    \
+		 "either"},                                                    \
+		{"no_majority", "boolean or absent", UNIT_NONE,                \
+		 "True if the election was rejected because no candidate won " \
+		 "a majority; otherwise absent"},                              \
+	{                                                                      \
+		"handover_ms", "decimal or absent", UNIT_TIME,                 \
+			"End of the term for which the winners wait; absent "  \
+			"unless they wait"                                     \
+	}
 
 extern const struct rpc_field ELECTION_FIELDS[];
 extern const struct rpc_field MARK_FIELDS[];

@@ -1,5 +1,6 @@
 /* Descriptors of the methods for elections. */
 #include "admin/schema/descriptor.h"
+#include "admin/schema/election_fields.h"
 
 #include "admin/schema/hidden_fields.h"
 
@@ -131,6 +132,7 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	{"result_layout", "hex or absent", UNIT_NONE,
 	 "Canonical encoding of the complete result (proofs.md 3.7); only if "
 	 "the count has ended and the request sets `proof` to true"},
+	FIELDS_ELECTION_COURSE,
 	FIELD_PRIVACY,
 	FIELD_PROOF,
 	{"min_support_bp", "number or absent", UNIT_BP,

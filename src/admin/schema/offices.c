@@ -1,7 +1,11 @@
 /* Descriptor of the method for offices. */
 #include "admin/schema/descriptor.h"
 
-static const struct rpc_param OFFICE_LIST_PARAMS[] = {PARAM_PROOF, PARAMS_END};
+static const struct rpc_param OFFICE_LIST_PARAMS[] = {
+	PARAM_PROOF,
+	{"founder", RPC_BOOL, false,
+	 "Include `founder`, which has no proof (default: false)"},
+	PARAMS_END};
 
 static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	{"offices[].office", "string", UNIT_TEXT,
@@ -19,6 +23,12 @@ static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	 "Term of office; 0 for none"},
 	{"offices[].nomination_ms", "decimal", UNIT_DURATION,
 	 "Shortest nomination period"},
+	{"offices[].limits_marks", "boolean or absent", UNIT_NONE,
+	 "True if a ballot has at most one mark for each seat; otherwise "
+	 "absent"},
+	{"offices[].plurality", "boolean or absent", UNIT_NONE,
+	 "True if a single seat needs no majority despite member protection; "
+	 "otherwise absent"},
 	{"offices[].threshold", "number", UNIT_COUNT,
 	 "Approvals that an act needs; 0 for a named office"},
 	{"offices[].threshold_delayed", "number", UNIT_COUNT,
@@ -61,6 +71,9 @@ static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	 "Number of that candidate's endorsers"},
 	{"offices[].endorsed[].name", "string or null", UNIT_TEXT,
 	 "Member name of the candidate; null for none"},
+	{"founder", "hash or null or absent", UNIT_ACCOUNT,
+	 "Member who can define offices and appoint their first holders; null "
+	 "outside the founding period, and absent unless requested"},
 	FIELD_PROOF,
 	FIELDS_END};
 

@@ -188,9 +188,11 @@ static const struct rpc_field ACTION[] = {
 	 "For kind parameter: the new value. For kind call: the amount sent "
 	 "with the call, in wei"},
 	{"account", "hash or absent", UNIT_ACCOUNT,
-	 "For kind reputation: the public key of the recipient"},
+	 "For kinds reputation and dismiss: the public key of the recipient or "
+	 "holder"},
 	{"name", "string or null or absent", UNIT_TEXT,
-	 "For kind reputation: the member name of the recipient; null if it "
+	 "For kinds reputation and dismiss: the member name of `account`; null "
+	 "if it "
 	 "has none"},
 	{"contribution", "contribution or absent", UNIT_NONE,
 	 "For kind reputation: the type of contribution, one of code_commit, "
@@ -283,7 +285,8 @@ static const struct rpc_field ACTION[] = {
 	 "For kind election: whether greedy selection stops at the first "
 	 "project that does not fit"},
 	{"office", "string or null or absent", UNIT_NONE,
-	 "For kinds office and election: the name of the office; null if an "
+	 "For kinds office, dismiss and election: the name of the office; null "
+	 "if an "
 	 "election fills none. The new thresholds of the council or the "
 	 "registrars are `threshold` and `threshold_delayed`"},
 	{"options[]", "option or absent", UNIT_NONE,
@@ -304,6 +307,11 @@ static const struct rpc_field ACTION[] = {
 	 "For kind office: term of office; 0 for none"},
 	{"nomination_ms", "decimal or absent", UNIT_DURATION,
 	 "For kind office: shortest nomination period"},
+	{"limits_marks", "boolean or absent", UNIT_NONE,
+	 "For kind office: true if a ballot has at most one mark for each "
+	 "seat"},
+	{"plurality", "boolean or absent", UNIT_NONE,
+	 "For kind office: true if a single seat needs no majority"},
 	FIELDS_END};
 
 static const struct rpc_field OPTION[] = {

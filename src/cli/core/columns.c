@@ -44,6 +44,14 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "attendance.required",
 					   "attendance.reached",
 					   "attendance.met",
+					   "limits_marks",
+					   "plurality",
+					   "needs_majority",
+					   "replaces",
+					   "run_off_of",
+					   "continued_in",
+					   "no_majority",
+					   "handover_ms",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

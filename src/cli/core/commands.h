@@ -110,6 +110,7 @@ enum cli_group {
 	X(OFFICE_ENDORSE) \
 	X(OFFICE_RESIGN) \
 	X(OFFICE_APPOINT) \
+	X(OFFICE_DEFINE) \
 	X(COUNCIL_SHOW) \
 	X(COUNCIL_LIST) \
 	X(COUNCIL_ACT) \
@@ -340,8 +341,12 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X("office NAME seats=N [RULE=VALUE…]",                                 \
 	  "Define or change an office. The rules are term=TIME, groups=N "     \
 	  "(default: 1), method=NAME (default: approval), nominations=TIME "   \
-	  "(default: 7d), endorsers=N and vacancies=appointment. With none "   \
+	  "(default: 7d), endorsers=N, vacancies=appointment, marks=seats "    \
+	  "and majority=no. With none "                                        \
 	  "in place of the rules, abolish it")                                 \
+	X("dismiss OFFICE MEMBER",                                             \
+	  "Remove a holder from an office. A proposal with only such actions " \
+	  "needs a simple majority")                                           \
 	X("override NUMBER", "Override the council's veto of a proposal")
 
 /* X(symbol, number, description): the exit codes of the command line. */

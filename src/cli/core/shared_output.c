@@ -80,6 +80,7 @@ const struct cli_field TX_OUTPUT[] = {
 	OUT_FROM("ballots", "ballot"),
 	OUT_FROM("actions", "action"),
 	OUT_FROM("revert", "action"),
+	OUT_FROM("rules", "action"),
 	OUT_FROM("preview", "proposal.preview"),
 	OUT_FROM("simulation", "action.simulate"),
 	OUT_FROM("simulation.treasury", "action.simulate:changes"),

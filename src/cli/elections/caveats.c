@@ -7,10 +7,42 @@
 #include "governance/elections/progress.h"
 #include "governance/proposals/proposal.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 static const char PARTLY_PAID[] =
 	"has taken effect in part, because each winner is paid separately";
+
+/* A result of election.get has these fields itself; others have a summary. */
+static const json_t *course_of(const json_t *o)
+{
+	const json_t *summary = json_object_get(o, "election");
+
+	return summary ? summary : o;
+}
+
+void caveat_show_course(const json_t *o)
+{
+	const json_t *course = course_of(o);
+	const uint64_t replaces = json_get_number(course, "replaces");
+	const uint64_t first = json_get_number(course, "run_off_of");
+	const uint64_t next = json_get_number(course, "continued_in");
+	const uint64_t handover_ms = json_get_number(course, "handover_ms");
+
+	if (replaces > 0)
+		printf("replaces election #%" PRIu64 "\n", replaces);
+	if (first > 0)
+		printf("run-off  of election #%" PRIu64 "\n", first);
+	if (next > 0)
+		printf("%s election #%" PRIu64 "\n",
+		       json_get_flag(course, "no_majority") ? "run-off  in"
+							    : "replaced by",
+		       next);
+	if (handover_ms > 0)
+		printf("handover %s, or as soon as a seat is vacant\n",
+		       show_time(handover_ms));
+}
 
 static const char *rejection(const json_t *o)
 {
@@ -19,6 +51,8 @@ static const char *rejection(const json_t *o)
 	if (strcmp(json_get_text(o, "reason"),
 		   proposal_reason_text(REASON_NO_WINNER)) == 0)
 		return "the count gave no winner";
+	if (json_get_flag(course_of(o), "no_majority"))
+		return proposal_reason_text(REASON_NO_MAJORITY);
 	/* Only an election that passes its tally is counted. */
 	if (json_is_object(json_object_get(o, "result")) ||
 	    json_get_flag(tally ? tally : o, "would_pass"))
@@ -90,6 +124,8 @@ const char *caveat_of_result(const json_t *o)
 	if (state == STATE_QUEUED && has_too_few_winners(o))
 		return "cannot take effect, because fewer candidates won than "
 		       "an act needs";
+	if (json_get_number(course_of(o), "handover_ms") > 0)
+		return "takes effect when the current term ends";
 	return SENTENCES[state];
 }
 

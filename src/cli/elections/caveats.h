@@ -16,5 +16,7 @@ void caveat_warn_of_labels(struct cli *cli,
 			   const struct election_definition *d);
 /* Warn of rules that are unlikely to give the result that a proposer wants. */
 void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d);
+/* Print the related elections and the time of the handover, if any. */
+void caveat_show_course(const json_t *o);
 
 #endif

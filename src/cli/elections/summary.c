@@ -66,6 +66,7 @@ void summary_show_status(const json_t *o)
 
 	if (sentence)
 		printf("result   %s\n", sentence);
+	caveat_show_course(o);
 }
 
 json_t *summary_enacted_actions(const json_t *proposal)

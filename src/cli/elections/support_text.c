@@ -26,13 +26,14 @@ static struct support_needs needs_of_any(const struct election_definition *d)
 }
 
 static void print_needs(FILE *out, const struct election_definition *d,
-			uint64_t minimum_bp)
+			const json_t *state, uint64_t minimum_bp)
 {
 	const struct support_needs needs = needs_of_any(d);
 
 	if (minimum_bp < d->min_support_bp)
 		minimum_bp = d->min_support_bp;
-	if (needs.majority && minimum_bp < BP_ONE / 2)
+	if ((needs.majority || json_get_flag(state, "needs_majority")) &&
+	    minimum_bp < BP_ONE / 2)
 		minimum_bp = BP_ONE / 2;
 	if (needs.tally)
 		fprintf(out,
@@ -76,7 +77,7 @@ void support_print_rules(FILE *out, struct cli *cli,
 		return;
 	if (json_is_integer(json_object_get(state, "min_support_bp"))) {
 		if (out)
-			print_needs(out, d, minimum_bp);
+			print_needs(out, d, state, minimum_bp);
 		return;
 	}
 	if (is_open)
@@ -92,7 +93,7 @@ void support_print_rules(FILE *out, struct cli *cli,
 				 : "the council can veto the result");
 	else if (out && protocol >= PROTOCOL_WINNER_SUPPORT &&
 		 rules_param(cli, "election.min_support_bp", &minimum_bp))
-		print_needs(out, d, minimum_bp);
+		print_needs(out, d, state, minimum_bp);
 }
 
 void support_present(struct cli *cli, const struct election_definition *d,
@@ -157,8 +158,7 @@ void support_show_outcome(const struct election_definition *d,
 		[SHORTFALL_NONE] = "was not enough",
 		[SHORTFALL_TALLY] =
 			"missed the quorum or the approval threshold",
-		[SHORTFALL_MAJORITY] = "is no majority, which a holder who can "
-				       "act alone needs",
+		[SHORTFALL_MAJORITY] = "is no majority, which this seat needs",
 		[SHORTFALL_MINIMUM] = "does not exceed the minimum",
 		[SHORTFALL_COST] = "is too little for its cost",
 		[SHORTFALL_ALLOWANCE] = "is too little beside the other "

@@ -7,6 +7,7 @@
 #include "cli/signing/sign.h"
 #include "governance/elections/definition.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 static enum err count_due(uint32_t *out, const json_t *office, uint64_t now_ms,
@@ -66,6 +67,13 @@ static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 	struct arena arena;
 	enum err err = define(&d, office, now_ms, &text);
 
+	if (json_get_number(office, "nominations_end_ms") > 0)
+		cli_note(cli,
+			 "election #%" PRIu64
+			 " is pending; if this call is accepted, it replaces "
+			 "that election, with the same candidates, the earlier "
+			 "dates and the more private mode",
+			 json_get_number(office, "proposal"));
 	arena_init(&arena, LIMIT_ELECTION_BYTES);
 	if (!err)
 		err = proposal_read_options(cli, &payload.submit, &description,
@@ -111,7 +119,9 @@ const struct cli_command COMMAND_OFFICE_ELECT = {
 	.details =
 		"Members nominate themselves with \"office stand\" until "
 		"voting opens. The council and the registrars are elected as a "
-		"whole, and keep their thresholds. Needs protocol version 10.",
+		"whole, and keep their thresholds. With member protection, a "
+		"call that ends a day earlier or is more private replaces an "
+		"election that has not opened. Needs protocol version 10.",
 	.options = OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_OFFICE_ELECT,

@@ -203,6 +203,10 @@ static void show_rules(const json_t *o)
 	       json_get_text(o, "election_method"),
 	       show_duration(json_get_number(o, "nomination_ms")),
 	       show_some(json_get_number(o, "endorsers"), "endorser"));
+	if (json_get_flag(o, "limits_marks"))
+		puts("ballots    at most one mark for each seat");
+	if (json_get_flag(o, "plurality"))
+		puts("majority   not needed for a single seat");
 	printf("vacancies  filled by %s\n", json_get_flag(o, "appoints")
 						    ? "appointment or election"
 						    : "election");

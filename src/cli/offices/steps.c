@@ -3,6 +3,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/office_spec.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 
@@ -22,8 +23,11 @@ static void explain(struct cli *cli, const json_t *office,
 	if (step == OFFICE_ENDORSE && is_shortlisting)
 		cli_note(cli, "each voter can endorse only one candidate for "
 			      "the shortlist");
-	if (step == OFFICE_APPOINT && json_get_flag(office, "appoints"))
-		cli_note(cli, "an appointment needs the same choice from %s",
+	if (step == OFFICE_APPOINT && json_get_flag(office, "appoints") &&
+	    office_count_holders(office) > 0)
+		cli_note(cli,
+			 "an appointment by the holders needs the same choice "
+			 "from %s",
 			 show_some(office_count_holders(office) / 2 + 1,
 				   "holder"));
 	if (step == OFFICE_RESIGN && threshold > 0 &&
@@ -152,8 +156,39 @@ const struct cli_command COMMAND_OFFICE_APPOINT = {
 	.doc = "Choose a member for a vacant seat of your office",
 	.details = "The member is appointed once more than half of the holders "
 		   "have made the same choice, and serves until the next "
-		   "election.",
+		   "election. During the founding period, the founder alone "
+		   "can appoint the first holders of a named office.",
 	.options = CLI_SIGN_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_OFFICE_APPOINT,
+};
+
+static int cmd_OFFICE_DEFINE(struct cli *cli)
+{
+	struct payload payload = {.kind = PAYLOAD_OFFICE,
+				  .office.step = OFFICE_DEFINE};
+	struct payload_office *p = &payload.office;
+	struct err_text text = {""};
+	const enum err err = office_spec_parse(&p->rules, cli->words[0], &text);
+
+	if (err)
+		return cli_fail_code(cli, err, text.text);
+	office_name_set(p->name, cli_bytes(p->rules.name));
+	return cli_transact_show(cli, &payload);
+}
+
+const struct cli_command COMMAND_OFFICE_DEFINE = {
+	.words = "office define",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "SPEC",
+	.doc = "Define a new office without a vote, as the founder",
+	.details =
+		"SPEC is as for \"setup --office\", for example \"Board "
+		"seats=5 term=730d\". After the founding period, and to change "
+		"an office, submit a proposal with the action \"office\".",
+	.options = CLI_SIGN_OPTIONS,
+	.output = TX_OUTPUT,
+	.run = cmd_OFFICE_DEFINE,
 };

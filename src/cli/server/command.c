@@ -682,6 +682,7 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "of at least 3 days (default: ask on the terminal)"},
 	{"param", "KEY=VALUE", true,
 	 "Set a genesis parameter, such as standard.quorum_bp=2500"},
+	OPTION_OFFICE,
 	OPTION_TOKEN,
 	OPTION_TOKEN_ENDPOINT,
 	{"proxy", "SERVER", false,

@@ -10,6 +10,7 @@
 #include "cli/server/rules.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
+#include "cli/signing/office_spec.h"
 #include "config/config.h"
 #include "config/config_file.h"
 #include "config/config_peers.h"
@@ -187,18 +188,66 @@ enum err server_read(struct server *s, struct err_text *text)
 	return e;
 }
 
+static struct hash hash_of_office(const struct office_rules *rules)
+{
+	const struct action action = {.kind = ACTION_OFFICE, .office = *rules};
+	struct hash hash;
+
+	actions_hash(&hash, &(struct action_list){&action, 1});
+	return hash;
+}
+
+static bool has_office(const struct genesis *g,
+		       const struct office_rules *rules)
+{
+	const struct hash wanted = hash_of_office(rules);
+
+	for (uint32_t i = 0; i < g->office_count; i++) {
+		const struct hash existing = hash_of_office(&g->offices[i]);
+
+		if (hash_equal(&existing, &wanted))
+			return true;
+	}
+	return false;
+}
+
+/* A repeated run cannot add an office to the genesis. */
+static enum err compare_offices(const struct server *s, struct err_text *text)
+{
+	struct office_rules rules;
+	enum err e = ERR_OK;
+	int at = 0;
+
+	for (const char *spec = NULL;
+	     !e && (spec = cli_option_next(s->cli, "office", &at));) {
+		e = office_spec_parse(&rules, spec, text);
+		if (!e && !has_office(s->genesis, &rules))
+			e = err_set(
+				text, ERR_FILE_EXISTS,
+				"the network was founded without these rules "
+				"for \"%s\"; omit --office, and use the app's "
+				"page of offices or `office define`",
+				rules.name);
+	}
+	return e;
+}
+
 enum err server_plan(struct server *s, struct err_text *text)
 {
 	char id[LIMIT_CHAIN_ID_BYTES + 1];
 	enum err e;
 
 	if (s->is_founded)
-		return ERR_OK;
+		return compare_offices(s, text);
 	snprintf(id, sizeof(id), "%.*s", (int)LIMIT_CHAIN_ID_BYTES,
 		 s->domain.name);
 	e = setup_genesis(s->genesis, id, false, text);
 	if (!e)
+		e = setup_offices(s->cli, s->genesis, text);
+	if (!e)
 		e = rules_choose(s->cli, s->genesis, text);
+	if (!e)
+		e = genesis_check_offices(s->genesis, text);
 	if (!e && s->genesis->token.source)
 		e = founding_check_endpoint(s->cli, &s->genesis->token, text);
 	return e;

@@ -13,6 +13,7 @@
 #include "crypto/keystore.h"
 #include "storage/signlog.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/office_spec.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -139,31 +140,27 @@ enum err setup_check_hash(const char *given, const struct hash *hash,
 		expected);
 }
 
-static enum err add_office(struct genesis *genesis, const char *rules,
-			   struct err_text *text)
+enum err setup_offices(struct cli *cli, struct genesis *genesis,
+		       struct err_text *text)
 {
-	json_t *spec = json_format("office %s", rules);
-	struct action action;
-	struct arena arena;
-	enum err e;
+	const char *office;
+	enum err e = ERR_OK;
 
-	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
-	e = action_spec_read(&action, &arena, "", json_string_value(spec),
-			     text);
-	if (!e && genesis->office_count == OFFICES_MAX)
-		e = err_set(text, ERR_USAGE, "more than %u offices",
-			    OFFICES_MAX);
-	if (!e)
-		genesis->offices[genesis->office_count++] = action.office;
-	arena_fini(&arena);
-	json_decref(spec);
+	for (int at = 0;
+	     !e && (office = cli_option_next(cli, "office", &at));) {
+		if (genesis->office_count == OFFICES_MAX)
+			return err_set(text, ERR_USAGE, "more than %u offices",
+				       OFFICES_MAX);
+		e = office_spec_parse(
+			&genesis->offices[genesis->office_count++], office,
+			text);
+	}
 	return e;
 }
 
 enum err setup_council(struct cli *cli, struct genesis *genesis,
 		       const char *keys, struct err_text *text)
 {
-	const char *office;
 	const char *council = cli_option(cli, "council");
 	const char *registrars = cli_option(cli, "registrars");
 	enum err e =
@@ -175,9 +172,7 @@ enum err setup_council(struct cli *cli, struct genesis *genesis,
 		e = genesis_parse_registrars(genesis, keys, registrars, text);
 	if (!e && trustees)
 		e = genesis_parse_trustees(genesis, keys, trustees, text);
-	for (int at = 0; !e && (office = cli_option_next(cli, "office", &at));)
-		e = add_office(genesis, office, text);
-	return e;
+	return e ? e : setup_offices(cli, genesis, text);
 }
 
 /* What may be set at the start: parameters, and the version of the protocol, so

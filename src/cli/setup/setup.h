@@ -48,6 +48,9 @@ enum err setup_review(struct cli *cli, const struct genesis *genesis,
  * account. */
 enum err setup_council(struct cli *cli, struct genesis *genesis,
 		       const char *keys, struct err_text *text) MUST_USE;
+/* Add the offices of --office. */
+MUST_USE enum err setup_offices(struct cli *cli, struct genesis *genesis,
+				struct err_text *text);
 /* The passphrase of a new key: when --encrypt asks for one, or a file or the
  * environment has one. Else *out is NULL, and the key is not encrypted. */
 enum err setup_passphrase(struct cli *cli, struct passphrase **out,

@@ -24,7 +24,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define WORDS_MAX 10
+#define WORDS_MAX 12
 #define LINE_MAX  (2 * LIMIT_CALL_BYTES + 2048)
 
 /* One SPEC, taken apart at its blanks. */
@@ -663,6 +663,14 @@ static enum err read_office(struct spec *s, struct action *a)
 				s->text);
 }
 
+static enum err read_dismiss(struct spec *s, struct action *a)
+{
+	const enum err e =
+		office_spec_name(a->dismiss.name, s->words[1], s->text);
+
+	return e ? e : take_account(s, s->words[2], &a->dismiss.account);
+}
+
 static enum err read_override(struct spec *s, struct action *a)
 {
 	return take_u32(s, s->words[1], &a->override.proposal);
@@ -688,7 +696,8 @@ static const struct {
 	{ACTION_REGISTRARS, 2, 3,
 	 "registrars threshold=N KEY,\"A NAME\",…, or registrars none",
 	 read_registrars},
-	{ACTION_OFFICE, 3, 9,
+	{ACTION_DISMISS, 3, 3, "dismiss OFFICE MEMBER", read_dismiss},
+	{ACTION_OFFICE, 3, 11,
 	 "office " OFFICE_SPEC_FORM ", or office NAME none", read_office},
 	{ACTION_TRUSTEES, 2, 2, "trustees NODE,NODE,…, or trustees validators",
 	 read_trustees},

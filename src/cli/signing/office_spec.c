@@ -3,6 +3,7 @@
 
 #include "base/span.h"
 #include "cli/core/cli.h"
+#include "cli/signing/action_spec.h"
 #include "counting/count.h"
 #include "governance/params.h"
 
@@ -20,6 +21,13 @@ static bool read_count(uint32_t *out, const char *value)
 static bool has_key(const char *word, const char *key)
 {
 	return strncmp(word, key, strlen(key)) == 0;
+}
+
+static bool read_flag(bool *out, const char *value, const char *on,
+		      const char *off)
+{
+	*out = strcmp(value, on) == 0;
+	return *out || strcmp(value, off) == 0;
 }
 
 static bool read_rule(struct office_rules *r, const char *word)
@@ -40,33 +48,45 @@ static bool read_rule(struct office_rules *r, const char *word)
 		return span_parse(&r->term_ms, value);
 	if (has_key(word, "nominations="))
 		return span_parse(&r->nomination_ms, value);
-	if (has_key(word, "vacancies=")) {
-		r->appoints = strcmp(value, "appointment") == 0;
-		return r->appoints || strcmp(value, "election") == 0;
-	}
+	if (has_key(word, "vacancies="))
+		return read_flag(&r->appoints, value, "appointment",
+				 "election");
+	if (has_key(word, "marks="))
+		return read_flag(&r->limits_marks, value, "seats", "any");
+	if (has_key(word, "majority="))
+		return read_flag(&r->plurality, value, "no", "yes");
 	if (!has_key(word, "method=") || !count_method_parse(&method, value))
 		return false;
 	r->method = method + 1;
 	return true;
 }
 
+enum err office_spec_name(char out[OFFICE_NAME_BYTES + 1], const char *word,
+			  struct err_text *text)
+{
+	struct bytes name = cli_bytes(word);
+
+	if (name.size >= 2 && name.data[0] == '"' &&
+	    name.data[name.size - 1] == '"')
+		name = (struct bytes){name.data + 1, name.size - 2};
+	if (!office_name_set(out, name))
+		return err_set(text, ERR_USAGE,
+			       "the name of an office has at most %u bytes",
+			       OFFICE_NAME_BYTES);
+	return ERR_OK;
+}
+
 enum err office_spec_read(struct office_rules *out, char *const *words,
 			  int count, struct err_text *text)
 {
 	const bool removes = count == 2 && strcmp(words[1], "none") == 0;
-	struct bytes name = cli_bytes(words[0]);
 
 	*out = removes ? (struct office_rules){0}
 		       : (struct office_rules){.method = COUNT_APPROVAL + 1,
 					       .groups = 1,
 					       .nomination_ms = 7 * MS_DAY};
-	if (name.size >= 2 && name.data[0] == '"' &&
-	    name.data[name.size - 1] == '"')
-		name = (struct bytes){name.data + 1, name.size - 2};
-	if (!office_name_set(out->name, name))
-		return err_set(text, ERR_USAGE,
-			       "the name of an office has at most %u bytes",
-			       OFFICE_NAME_BYTES);
+	if (office_spec_name(out->name, words[0], text))
+		return ERR_USAGE;
 	if (!removes && count > 2 && !strchr(words[1], '=') &&
 	    strcmp(words[1], "none") != 0)
 		return err_set(
@@ -85,4 +105,23 @@ enum err office_spec_read(struct office_rules *out, char *const *words,
 		return err_set(text, ERR_USAGE,
 			       "an office needs seats=N, with N from 1");
 	return office_rules_check(out, text) ? ERR_USAGE : ERR_OK;
+}
+
+enum err office_spec_parse(struct office_rules *out, const char *rules,
+			   struct err_text *text)
+{
+	json_t *spec = json_format("office %s", rules);
+	struct action action;
+	struct arena arena;
+
+	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
+
+	const enum err err = action_spec_read(&action, &arena, "",
+					      json_string_value(spec), text);
+
+	if (!err)
+		*out = action.office;
+	arena_fini(&arena);
+	json_decref(spec);
+	return err;
 }

@@ -6,11 +6,18 @@
 
 #define OFFICE_SPEC_FORM                                                       \
 	"NAME seats=N [term=TIME] [groups=N] [method=NAME] "                   \
-	"[nominations=TIME] [endorsers=N] [vacancies=appointment]"
+	"[nominations=TIME] [endorsers=N] [vacancies=appointment] "            \
+	"[marks=seats] [majority=no]"
 
+/* Read a name, which may be in double quotes. Fails with ERR_USAGE. */
+MUST_USE enum err office_spec_name(char out[OFFICE_NAME_BYTES + 1],
+				   const char *word, struct err_text *text);
 /* Read the words of OFFICE_SPEC_FORM, or "NAME none". The name may be in double
  * quotes. Fails with ERR_USAGE. */
 MUST_USE enum err office_spec_read(struct office_rules *out, char *const *words,
 				   int count, struct err_text *text);
+/* The same for one string with all words. */
+MUST_USE enum err office_spec_parse(struct office_rules *out, const char *rules,
+				    struct err_text *text);
 
 #endif

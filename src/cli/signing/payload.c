@@ -2,6 +2,7 @@
 
 #include "admin/json/action_json.h"
 #include "admin/json/marks_json.h"
+#include "admin/json/office_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/prose.h"
@@ -428,6 +429,13 @@ static void print_office(FILE *out, const struct payload_office *p,
 		[OFFICE_RESIGN] = "resign from",
 		[OFFICE_APPOINT] = "agree to give a vacant seat of"};
 
+	if (p->step == OFFICE_DEFINE) {
+		char words[ACTION_WORDS_BYTES];
+
+		office_rules_words(words, &p->rules);
+		fprintf(out, "%s\n", words);
+		return;
+	}
 	fprintf(out, "%s the office %s", VERBS[p->step], p->name);
 	if (p->step == OFFICE_ENDORSE || p->step == OFFICE_APPOINT)
 		tell_recipient(out, &p->account, recipient);
@@ -794,6 +802,11 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "step",
 			 json_string(office_step_name(p->office.step)));
 		json_put(o, "office", json_cstring(p->office.name));
+		if (p->office.step == OFFICE_DEFINE)
+			json_put(o, "rules",
+				 action_value(&(struct action){
+					 ACTION_OFFICE,
+					 .office = p->office.rules}));
 		if (p->office.proposal > 0)
 			json_put(o, "proposal", json_count(p->office.proposal));
 		if (p->office.step == OFFICE_STAND)

@@ -262,6 +262,50 @@ ACTION_KIND(OFFICE, "office", PROTOCOL_OFFICES, TYPE_BIT(CONSTITUTIONAL),
 	    refine_office, is_same_office, check_office, write_office,
 	    read_office);
 
+/* --- dismiss --- */
+
+/* A dismissal needs the same type as the office's election. */
+static void refine_dismiss(struct action_traits *t, const struct action *a,
+			   uint32_t protocol)
+{
+	const enum election_office kind = office_kind_of(a->dismiss.name);
+
+	(void)protocol;
+	if (kind != OFFICE_NAMED)
+		t->types = t->thresholds = TYPE_BIT(CONSTITUTIONAL);
+	if (kind == OFFICE_REGISTRARS)
+		t->subject = ACTION_ON_REGISTER;
+}
+
+static bool is_same_holder(const struct action *a, const struct action *b)
+{
+	return office_names_match(a->dismiss.name, b->dismiss.name) &&
+	       public_key_equal(&a->dismiss.account, &b->dismiss.account);
+}
+
+static enum err check_dismiss(const struct action *a, struct err_text *text)
+{
+	return office_check_name(a->dismiss.name, text);
+}
+
+static void write_dismiss(struct writer *w, const struct action *a)
+{
+	write_blob(w, a->dismiss.name, strlen(a->dismiss.name));
+	write_bytes(w, a->dismiss.account.b, PUBLIC_KEY_BYTES);
+}
+
+static void read_dismiss(struct reader *r, struct action *a)
+{
+	if (!office_name_set(a->dismiss.name, read_blob(r, OFFICE_NAME_BYTES)))
+		r->bad = true;
+	read_copy(r, a->dismiss.account.b, PUBLIC_KEY_BYTES);
+}
+
+ACTION_KIND(DISMISS, "dismiss", PROTOCOL_OFFICE_REMOVAL,
+	    TYPE_BIT(STANDARD) | TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(STANDARD),
+	    ACTION_ON_OTHER, ACTION_IN_NO_OPTION, refine_dismiss,
+	    is_same_holder, check_dismiss, write_dismiss, read_dismiss);
+
 /* --- trustees --- */
 
 static enum err check_trustees(const struct action *a, struct err_text *text)

@@ -16,6 +16,11 @@
 	X(33, uint64_t, holds_roll_ms, UINT64_MAX)                             \
 	X(40, uint32_t, last_act, UINT32_MAX)                                  \
 	X(41, uint64_t, undo_steps, UINT64_MAX)                                \
+	X(50, uint32_t, replaces, UINT32_MAX)                                  \
+	X(51, uint32_t, run_off_of, UINT32_MAX)                                \
+	X(52, uint32_t, continued_in, UINT32_MAX)                              \
+	X(53, bool, needs_majority, 1)                                         \
+	X(54, bool, awaits_handover, 1)                                        \
 	X(60, uint64_t, continuation_ms, UINT64_MAX)                           \
 	X(61, uint32_t, own_ballots, UINT32_MAX)                               \
 	X(62, bool, is_continued, 1)                                           \

@@ -159,7 +159,8 @@ struct rules thresholds_forecast(const struct governance *g,
 	*raised = rule_applies(g, PROTOCOL_REQUIRED_THRESHOLDS)
 			  ? compare_outcomes(&p.rules, NULL, g, actions)
 			  : TYPES_NONE;
-	if (office_of_routine_call(g, actions)) {
+	if (office_of_routine_call(g, actions) ||
+	    dismissal_is_routine(actions)) {
 		p.rules.approval_bp = BP_ONE / 2;
 		p.rules.approval_strict = true;
 	}

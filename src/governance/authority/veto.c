@@ -11,6 +11,8 @@ enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
 static bool changes_overseers(const struct action *a)
 {
 	return a->kind == ACTION_COUNCIL || a->kind == ACTION_REGISTRARS ||
+	       (a->kind == ACTION_DISMISS &&
+		office_kind_of(a->dismiss.name) != OFFICE_NAMED) ||
 	       (a->kind == ACTION_OFFICE &&
 		office_kind_of(a->office.name) != OFFICE_NAMED);
 }

@@ -131,6 +131,7 @@ static void names_of(struct names *n, const struct action *a)
 		break;
 	case ACTION_ELECTION:
 	case ACTION_OFFICE:
+	case ACTION_DISMISS:
 	case ACTION_RECONCILE:
 	case ACTION_TEXT:
 	case ACTION_PARAMETER:

@@ -100,6 +100,45 @@ static void leave_out(struct count_job *job, uint32_t option,
 	d->shortfalls.reason[option] = (uint8_t)reason;
 }
 
+/* The remaining option with the most support, other than `leader`; `leader` if
+ * no such option has support. */
+static uint32_t runner_up(const struct count_job *job, uint32_t leader)
+{
+	const struct count_rules *rules = &job->decision.rules;
+	uint32_t best = leader;
+	uint64_t most = 0;
+
+	for (uint32_t i = 0; i < rules->options; i++) {
+		const uint32_t option = rules->tie_order[i];
+		const uint64_t weight = support_weight(&job->support, option);
+
+		if (option != leader && !rules->withdrawn[option] &&
+		    weight > most) {
+			best = option;
+			most = weight;
+		}
+	}
+	return best;
+}
+
+static bool lacks_majority(const struct count_job *job, uint32_t leader)
+{
+	const struct support *s = &job->support;
+
+	return s->proposal.conditions.needs_majority &&
+	       support_shortfall(s, leader) == SHORTFALL_MAJORITY &&
+	       support_shortfall(s, runner_up(job, leader)) ==
+		       SHORTFALL_MAJORITY;
+}
+
+static struct count_list finalists_of(const struct count_job *job,
+				      uint8_t leader)
+{
+	const uint8_t second = (uint8_t)runner_up(job, leader);
+
+	return (struct count_list){second == leader ? 1 : 2, {leader, second}};
+}
+
 /* SPEC elections 3.5. The only seat does not pass to the runner-up, because the
  * voters preferred another option. */
 static enum proposal_reason rejection_of(const struct count_job *job,
@@ -110,6 +149,8 @@ static enum proposal_reason rejection_of(const struct count_job *job,
 
 	if (winners->count == 0)
 		return REASON_NO_WINNER;
+	if (lacks_majority(job, first))
+		return REASON_NO_MAJORITY;
 	if (option_set_has(&s->restricted, first) ||
 	    (job->enforces_support && job->decision.rules.seats == 1 &&
 	     s->needs[first].tally))
@@ -136,6 +177,8 @@ static void end_count(struct count_job *job)
 
 	d->result = count_result(job->count);
 	d->rejection = rejection_of(job, winners);
+	if (d->rejection == REASON_NO_MAJORITY)
+		d->finalists = finalists_of(job, winners->options[0]);
 	d->is_supported = !falls_short && !allowance_needs_check(s, winners) &&
 			  support_acceptance(s) == TALLY_PASSES;
 	if (d->rejection || d->is_supported || !job->enforces_support ||

@@ -24,6 +24,8 @@ struct count_decision {
 	const struct count_result *result;
 	struct shortfalls shortfalls;
 	enum proposal_reason rejection; /* REASON_NONE if the winners win */
+	/* With REASON_NO_MAJORITY: the leader and any runner-up. */
+	struct count_list finalists;
 	/* Whether the winners are known to meet the conditions of SPEC
 	 * elections 4, even if these do not apply. */
 	bool is_supported;

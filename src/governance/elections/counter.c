@@ -6,6 +6,7 @@
 #include "governance/elections/count_job.h"
 #include "governance/elections/progress.h"
 #include "governance/hidden/internal.h"
+#include "governance/offices/offices.h"
 #include "governance/records/retired.h"
 
 #include <stdlib.h>
@@ -174,7 +175,10 @@ static void declare(struct governance *g, struct entry *e,
 	encode_result(g->counter, e, decision->result);
 	event.amount = e->progress->winners.count;
 	event_add(g, &event);
-	end_counting(g, e, decision->rejection);
+	if (decision->rejection == REASON_NO_MAJORITY)
+		run_off_follow(g, e, &decision->finalists);
+	else
+		end_counting(g, e, decision->rejection);
 }
 
 static uint64_t least(uint64_t a, uint64_t b)

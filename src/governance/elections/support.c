@@ -47,6 +47,7 @@ void support_init(struct support *s, const struct proposal *p,
 	};
 	for (uint32_t i = 0; i < d->option_count; i++) {
 		s->needs[i] = support_needs(d, i);
+		s->needs[i].majority |= p->conditions.needs_majority;
 		s->costs[i] = d->office ? 1 : d->options[i].cost;
 		option_set_put(&s->restricted, i,
 			       election_option_needs_approval(&d->options[i]));

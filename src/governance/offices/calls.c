@@ -3,7 +3,11 @@
 #include "governance/offices/offices.h"
 
 #include "base/span.h"
+#include "governance/authority/protection.h"
 #include "governance/proposals/dates.h"
+
+/* Members who check every few days must be able to stand. */
+#define DEFAULT_NOMINATION_MS (3 * MS_DAY)
 
 /* With fewer marks than seats, a majority may be unable to give enough
  * candidates the support that they need. */
@@ -42,7 +46,38 @@ static uint64_t reserved_until_ms(const struct governance *g,
 	return later(last->ended_ms, last->rules.voting_ms);
 }
 
+/* The shortest time from a call to its opening. */
+static uint64_t delay_of(const struct governance *g, const struct office *o,
+			 enum proposal_type type)
+{
+	const uint64_t delay_ms =
+		governance_param_type(&g->params, type, PARAM_TYPE_DELAY_MS);
+	const uint64_t voting_ms =
+		governance_param_type(&g->params, type, PARAM_TYPE_VOTING_MS);
+	uint64_t least_ms = o->rules.nomination_ms;
+
+	if (least_ms == 0 && protection_applies(g))
+		least_ms = voting_ms < DEFAULT_NOMINATION_MS
+				   ? voting_ms
+				   : DEFAULT_NOMINATION_MS;
+	return delay_ms > least_ms ? delay_ms : least_ms;
+}
+
+static void plan_dates(const struct governance *g, const struct office *o,
+		       struct proposal *p, uint64_t now_ms)
+{
+	const uint64_t voting_ms = governance_param_type(&g->params, p->type,
+							 PARAM_TYPE_VOTING_MS);
+
+	p->voting_start_ms = p->starts_ms
+				     ? p->starts_ms
+				     : later(now_ms, delay_of(g, o, p->type));
+	p->voting_end_ms =
+		p->ends_ms ? p->ends_ms : later(p->voting_start_ms, voting_ms);
+}
+
 static enum err check_turn(const struct governance *g, const struct office *o,
+			   const struct proposal *p,
 			   const struct election_definition *d, uint64_t now_ms,
 			   struct err_text *text)
 {
@@ -51,6 +86,9 @@ static enum err check_turn(const struct governance *g, const struct office *o,
 
 	if (!last)
 		return ERR_OK;
+	if (office_election_is_pending(last) && protection_applies(g) &&
+	    is_routine(g, o, d) && d->option_count == 0)
+		return replacement_check_call(g, o, p, now_ms, text);
 	if (office_election_is_pending(last))
 		return err_set(text, ERR_ELECTION_PENDING,
 			       "proposal %u elects the office \"%s\"",
@@ -101,13 +139,11 @@ static enum err check_dates(const struct governance *g, const struct office *o,
 	char span[SPAN_BYTES];
 
 	rules_from_params(&rules, &g->params, p->type);
-	if (rules.delay_ms < o->rules.nomination_ms)
-		rules.delay_ms = o->rules.nomination_ms;
+	rules.delay_ms = delay_of(g, o, p->type);
 
 	const uint64_t first_ms = later(now_ms, rules.delay_ms);
-	const uint64_t start_ms = p->starts_ms ? p->starts_ms : first_ms;
-	const uint64_t end_ms =
-		p->ends_ms ? p->ends_ms : later(start_ms, rules.voting_ms);
+	const uint64_t start_ms = p->voting_start_ms;
+	const uint64_t end_ms = p->voting_end_ms;
 
 	if (start_ms < first_ms ||
 	    end_ms < later(start_ms,
@@ -151,7 +187,11 @@ enum err office_check_call(const struct governance *g,
 			       "%u bytes; others can use `office stand`",
 			       COUNT_OPTIONS_MAX / 2, LIMIT_ELECTION_BYTES / 2);
 
-	enum err err = check_turn(g, o, &d, now_ms, text);
+	struct proposal planned = *p;
+
+	plan_dates(g, o, &planned, now_ms);
+
+	enum err err = check_turn(g, o, &planned, &d, now_ms, text);
 
 	if (!err)
 		err = check_rules(o, &d, now_ms, text);
@@ -161,7 +201,7 @@ enum err office_check_call(const struct governance *g,
 			g, o,
 			accounts_index(&g->accounts, &d.options[i].account),
 			now_ms, text);
-	return err ? err : check_dates(g, o, p, now_ms, text);
+	return err ? err : check_dates(g, o, &planned, now_ms, text);
 }
 
 void office_call(struct governance *g, struct entry *e)
@@ -174,11 +214,19 @@ void office_call(struct governance *g, struct entry *e)
 
 	if (!o)
 		return;
-	office_fini(o);
+
+	const struct proposal *last = governance_proposal(g, o->election);
+
 	o->reserved_ms = reserved_until_ms(g, o);
+	if (last && office_election_is_pending(last)) {
+		plan_dates(g, o, &e->p, g->advance.time_ms);
+		replacement_take_over(g, o, e);
+	} else {
+		office_fini(o);
+		o->listed = d.option_count;
+	}
 	o->election = e->p.number;
 	o->is_routine = is_routine(g, o, &d);
-	o->listed = d.option_count;
 	o->was_shortened = false;
 	power_nominations_opened(g, e);
 	office_touch(g, o);
@@ -208,18 +256,26 @@ struct office *office_of_proposal(const struct governance *g, uint32_t number)
 bool office_takes_nominations(const struct governance *g,
 			      const struct proposal *p)
 {
-	return p->state == STATE_SUBMITTED && office_of_proposal(g, p->number);
+	return p->state == STATE_SUBMITTED && p->conditions.run_off_of == 0 &&
+	       office_of_proposal(g, p->number);
 }
 
 void office_adapt_rules(const struct governance *g, struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);
+	struct action storage[LIMIT_ACTIONS];
+	struct action_list actions;
 
-	if (!o)
-		return;
-	if (p->rules.delay_ms < o->rules.nomination_ms)
-		p->rules.delay_ms = o->rules.nomination_ms;
-	if (o->is_routine) {
+	contents_actions(entry_of(g, p->number), &actions, storage);
+	if (o) {
+		p->rules.delay_ms = p->conditions.run_off_of > 0
+					    ? 0
+					    : delay_of(g, o, p->type);
+		p->conditions.needs_majority =
+			p->conditions.is_protected && o->is_routine &&
+			p->election.seats == 1 && !o->rules.plurality;
+	}
+	if (o ? o->is_routine : dismissal_is_routine(&actions)) {
 		p->rules.approval_bp = BP_ONE / 2;
 		p->rules.approval_strict = true;
 	}
@@ -232,6 +288,11 @@ enum err office_check_cancel(const struct governance *g, const struct entry *e,
 
 	if (!office_of_proposal(g, e->p.number) || !contents_election(e, &d))
 		return ERR_OK;
+	if (e->p.conditions.replaces > 0 || e->p.conditions.run_off_of > 0)
+		return err_set(text, ERR_UNAUTHORISED,
+			       "election %u cannot be cancelled, because it "
+			       "continues another election",
+			       e->p.number);
 	for (uint32_t i = 0; i < d.option_count; i++)
 		if (!election_is_withdrawn(&e->p.election, i) &&
 		    accounts_index(&g->accounts, &d.options[i].account) !=

@@ -173,7 +173,7 @@ enum err nomination_check(const struct governance *g, const struct office *o,
 			  struct err_text *text)
 {
 	if (p->proposal != o->election ||
-	    entry_of(g, o->election)->p.state != STATE_SUBMITTED)
+	    !office_takes_nominations(g, governance_proposal(g, o->election)))
 		return err_set(text, ERR_WRONG_STATE,
 			       "proposal %u is not open for nominations to the "
 			       "office \"%s\"",
@@ -331,18 +331,36 @@ static void drop_unqualified(struct governance *g, struct office *o,
 	office_touch(g, o);
 }
 
+/* A definition cannot allow more marks than it has options, so the limit enters
+ * it with the final list. */
+static void limit_marks(struct governance *g, struct entry *e)
+{
+	struct election_definition d;
+
+	read_definition(&d, e);
+	if (d.option_count <= d.seats)
+		return;
+	d.max_choices = d.seats;
+	contents_set_candidates(g, e, &d);
+}
+
 enum proposal_reason nominations_close(struct governance *g, struct entry *e)
 {
 	struct office *o = office_of_proposal(g, e->p.number);
 
+	if (e->p.conditions.run_off_of > 0)
+		return REASON_NONE;
 	if (o)
 		drop_unqualified(g, o, e);
 	if (e->p.election.office == OFFICE_NONE)
 		return REASON_NONE;
 	if (e->p.election.options == 0)
 		return REASON_NO_WINNER;
-	if (e->p.election.options <= privacy_options_max(e))
+	if (e->p.election.options <= privacy_options_max(e)) {
+		if (o && o->rules.limits_marks)
+			limit_marks(g, e);
 		return REASON_NONE;
+	}
 	/* A superseded election takes no endorsements, and cannot take effect.
 	 */
 	if (!o)

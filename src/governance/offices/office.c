@@ -38,10 +38,9 @@ const char *office_change_name(uint32_t change)
 const char *office_step_name(uint32_t step)
 {
 	static const char *const names[] = {
-		[OFFICE_STAND] = "stand",
-		[OFFICE_ENDORSE] = "endorse",
-		[OFFICE_RESIGN] = "resign",
-		[OFFICE_APPOINT] = "appoint",
+		[OFFICE_STAND] = "stand",   [OFFICE_ENDORSE] = "endorse",
+		[OFFICE_RESIGN] = "resign", [OFFICE_APPOINT] = "appoint",
+		[OFFICE_DEFINE] = "define",
 	};
 
 	return step < sizeof(names) / sizeof(*names) ? names[step] : NULL;
@@ -92,6 +91,17 @@ uint64_t office_seat_due_ms(const struct office *o, uint32_t seat)
 	return s->ends_ms - office_notice_ms(&o->rules);
 }
 
+bool office_is_new(const struct office *o)
+{
+	for (uint32_t i = 0; i < o->rules.seats; i++)
+		if (o->seats[i].ends_ms > 0 ||
+		    (o->seats[i].holder != NO_ACCOUNT &&
+		     !o->seats[i].is_appointed))
+			return false;
+	return o->dismissal_count == 0 &&
+	       office_kind_of(o->rules.name) == OFFICE_NAMED;
+}
+
 bool office_election_is_pending(const struct proposal *p)
 {
 	return p->state != STATE_DRAFT && p->ended_ms == 0;
@@ -119,7 +129,13 @@ enum err office_check_form(const struct payload_office *p,
 	if (!prose_is_text(p->statement))
 		return err_set(text, ERR_MALFORMED,
 			       "the statement must be plain UTF-8 text");
-	return office_check_name(p->name, text);
+	if (p->step != OFFICE_DEFINE)
+		return office_check_name(p->name, text);
+	if (p->rules.seats == 0 || strcmp(p->rules.name, p->name) != 0)
+		return err_set(text, ERR_MALFORMED,
+			       "the rules need the office's name and at least "
+			       "one seat");
+	return office_rules_check(&p->rules, text);
 }
 
 void office_init(struct office *o, uint32_t slot)
@@ -170,8 +186,12 @@ void office_record_write(struct writer *w, const struct office *o)
 	}
 	write_u8(w, (uint8_t)o->listed);
 	write_u8(w, o->was_shortened);
-	if (o->shortlist > 0)
+	if (o->shortlist > 0 || o->dismissal_count > 0)
 		write_u8(w, (uint8_t)o->shortlist);
+	for (uint32_t i = 0; i < o->dismissal_count; i++) {
+		write_u32(w, o->dismissals[i].account);
+		write_u64(w, o->dismissals[i].time_ms);
+	}
 }
 
 static bool read_flag(struct reader *r)
@@ -180,6 +200,18 @@ static bool read_flag(struct reader *r)
 
 	r->bad |= flag > 1;
 	return flag == 1;
+}
+
+static void read_tail(struct reader *r, struct office *o)
+{
+	o->shortlist = read_u8(r);
+	while (reader_left(r) > 0 && o->dismissal_count < OFFICE_SEATS_MAX) {
+		struct dismissal *d = &o->dismissals[o->dismissal_count++];
+
+		d->account = read_u32(r);
+		d->time_ms = read_u64(r);
+	}
+	r->bad |= o->shortlist == 0 && o->dismissal_count == 0;
 }
 
 bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
@@ -223,10 +255,8 @@ bool office_record_read(struct office *out, uint32_t slot, struct bytes value)
 	}
 	out->listed = read_u8(&r);
 	out->was_shortened = read_flag(&r);
-	if (!reader_done(&r)) {
-		out->shortlist = read_u8(&r);
-		r.bad |= out->shortlist == 0;
-	}
+	if (!reader_done(&r))
+		read_tail(&r, out);
 	return reader_done(&r) && out->listed <= COUNT_OPTIONS_MAX / 2 &&
 	       (out->shortlist > 0 ||
 		count <= COUNT_OPTIONS_MAX * out->rules.endorsers);

@@ -27,6 +27,12 @@ struct endorsement {
 	uint32_t candidate, endorser; /* accounts */
 };
 
+/* A holder whom a vote removed. */
+struct dismissal {
+	uint32_t account;
+	uint64_t time_ms;
+};
+
 struct office {
 	/* Without seats, a built-in office has no definition, and a named
 	 * office is abolished. It keeps its slot, so that its events keep their
@@ -48,6 +54,9 @@ struct office {
 	/* The places on the ballot during a shortlisting period, otherwise 0.
 	 */
 	uint32_t shortlist;
+	/* The latest dismissals since the last election, oldest first. */
+	struct dismissal dismissals[OFFICE_SEATS_MAX];
+	uint32_t dismissal_count;
 	uint32_t endorsement_count;
 	struct endorsement *endorsements; /* Owned; ascending by candidate. */
 };
@@ -88,6 +97,8 @@ uint32_t office_seat_count(const struct office *o, const struct settings *s);
 uint64_t office_notice_ms(const struct office_rules *rules);
 /* The time from which an election of a named office includes the seat. */
 uint64_t office_seat_due_ms(const struct office *o, uint32_t seat);
+/* Whether it is a named office whose holders no vote has elected or removed. */
+bool office_is_new(const struct office *o);
 bool office_election_is_pending(const struct proposal *p);
 
 /* The checks of an `office` transaction that need no state. */

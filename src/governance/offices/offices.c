@@ -63,6 +63,7 @@ void office_report(struct governance *g, const struct office *o,
 
 void office_supersede(struct governance *g, struct office *o)
 {
+	handover_release(g, o);
 	office_fini(o);
 	o->changed_ms = g->advance.time_ms;
 	o->election = 0;
@@ -151,6 +152,8 @@ void offices_commit(struct governance *g, const struct action_list *actions)
 				      a->office.seats > 0 ? OFFICE_DEFINED
 							  : OFFICE_ABOLISHED,
 				      NO_ACCOUNT);
+		else if (a->kind == ACTION_DISMISS)
+			dismissal_apply(g, &a->dismiss);
 		else if (a->kind == ACTION_COUNCIL ||
 			 a->kind == ACTION_REGISTRARS)
 			begin_term(g,
@@ -167,16 +170,20 @@ enum err office_tx_check(const struct governance *g,
 
 	if (err)
 		return err;
-	if (!o)
+	if (!o && p->step != OFFICE_DEFINE)
 		return err_set(text, ERR_UNKNOWN_OFFICE, "\"%s\"", p->name);
 	if (member_key_was_disputed(g, ctx->account, UINT64_MAX))
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"the account's key was recovered without its "
 			"guardians; wait until that can no longer be appealed");
+	if (p->step == OFFICE_DEFINE)
+		return founder_check_define(g, ctx->account, &p->rules, text);
 	if (p->step == OFFICE_STAND || p->step == OFFICE_ENDORSE)
 		return nomination_check(g, o, ctx->account, p, text);
-	if (seat_find(g, o, ctx->account) == NO_SEAT)
+	if (seat_find(g, o, ctx->account) == NO_SEAT &&
+	    !(p->step == OFFICE_APPOINT &&
+	      founder_may_appoint(g, o, ctx->account)))
 		return err_set(text, ERR_UNAUTHORISED,
 			       "the account has no seat in the office \"%s\"",
 			       p->name);
@@ -190,7 +197,10 @@ void office_tx_apply(struct governance *g, const struct governance_context *ctx,
 {
 	struct office *o = office_find(g, p->name);
 
-	if (p->step == OFFICE_RESIGN)
+	if (p->step == OFFICE_DEFINE)
+		office_report(g, define(g, &p->rules), OFFICE_DEFINED,
+			      NO_ACCOUNT);
+	else if (p->step == OFFICE_RESIGN)
 		seat_vacate(g, o, seat_find(g, o, ctx->account),
 			    OFFICE_RESIGNED);
 	else if (p->step == OFFICE_APPOINT)
@@ -211,6 +221,9 @@ static bool has_known_accounts(const struct governance *g,
 		    (s->choice != NO_ACCOUNT && s->choice >= count))
 			return false;
 	}
+	for (uint32_t i = 0; i < o->dismissal_count; i++)
+		if (o->dismissals[i].account >= count)
+			return false;
 	for (uint32_t i = 0; i < o->endorsement_count; i++)
 		if (o->endorsements[i].candidate >= count ||
 		    o->endorsements[i].endorser >= count)

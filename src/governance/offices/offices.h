@@ -60,6 +60,58 @@ MUST_USE enum err office_check_cancel(const struct governance *g,
 /* Whether a proposal is an election that can no longer be executed. */
 bool office_is_superseded(const struct governance *g, const struct entry *e);
 
+/* ---- replacement.c: a second call during the nominations ---- */
+
+/* Check a routine call while the office's election is pending. `p` has the
+ * planned dates. */
+MUST_USE enum err replacement_check_call(const struct governance *g,
+					 const struct office *o,
+					 const struct proposal *p,
+					 uint64_t now_ms,
+					 struct err_text *text);
+/* Cancel the pending election, and move its candidates to `e`, whose dates are
+ * planned. */
+void replacement_take_over(struct governance *g, const struct office *o,
+			   struct entry *e);
+
+/* ---- run_off.c: the second round for a single seat ---- */
+
+/* Reject an election in which nobody has a majority, and submit its run-off if
+ * one is due. This moves all entries. */
+void run_off_follow(struct governance *g, struct entry *e,
+		    const struct count_list *finalists);
+
+/* ---- handover.c: the wait for the end of a term ---- */
+
+/* Keep an election queued after its timelock. Returns false if it can be
+ * executed. */
+bool handover_defer(struct governance *g, struct entry *e);
+/* End that wait, because the holders or the rules change. */
+void handover_release(struct governance *g, const struct office *o);
+
+/* ---- dismissals.c: the removal of a holder by vote ---- */
+
+MUST_USE enum err dismissal_check(const struct governance *g,
+				  const struct action_dismiss *a,
+				  struct err_text *text);
+void dismissal_apply(struct governance *g, const struct action_dismiss *a);
+/* Whether a proposal dismisses holders and does nothing else. */
+bool dismissal_is_routine(const struct action_list *actions);
+bool dismissal_bars(const struct office *o, uint32_t account);
+/* Apply the dismissals that are more recent than an executed election's
+ * ballots, and forget the others. */
+void dismissals_settle(struct governance *g, struct office *o,
+		       const struct proposal *election);
+
+/* ---- founding.c: the first offices and holders ---- */
+
+bool founder_may_appoint(const struct governance *g, const struct office *o,
+			 uint32_t sender);
+MUST_USE enum err founder_check_define(const struct governance *g,
+				       uint32_t sender,
+				       const struct office_rules *rules,
+				       struct err_text *text);
+
 /* ---- nominations.c: the list of candidates ---- */
 
 MUST_USE enum err office_check_candidate(const struct governance *g,

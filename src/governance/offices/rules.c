@@ -10,6 +10,21 @@
 #define TERM_MAX_MS	  (3660 * MS_DAY)
 #define NOMINATION_MAX_MS (60 * MS_DAY)
 
+enum { FLAG_APPOINTS = 1, FLAG_LIMITS_MARKS = 2, FLAG_PLURALITY = 4 };
+
+static uint8_t flags_of(const struct office_rules *r)
+{
+	return (r->appoints ? FLAG_APPOINTS : 0) |
+	       (r->limits_marks ? FLAG_LIMITS_MARKS : 0) |
+	       (r->plurality ? FLAG_PLURALITY : 0);
+}
+
+uint32_t office_rules_since(const struct office_rules *rules)
+{
+	return rules->limits_marks || rules->plurality ? PROTOCOL_OFFICE_BALLOTS
+						       : PROTOCOL_OFFICES;
+}
+
 enum election_office office_kind_of(const char *name)
 {
 	if (strcmp(name, "council") == 0)
@@ -77,10 +92,20 @@ static bool has_usable_method(const struct office_rules *r)
 	       (m == COUNT_IRV && r->seats == 1);
 }
 
+static const char *flaw_of_ballots(const struct office_rules *r)
+{
+	if (r->limits_marks && r->method != COUNT_APPROVAL + 1)
+		return "only the method approval can limit the marks";
+	if (r->plurality && office_kind_of(r->name) != OFFICE_NAMED)
+		return "the only holder of an office with powers always needs "
+		       "a majority";
+	return NULL;
+}
+
 static const char *flaw_of(const struct office_rules *r)
 {
 	if (r->seats == 0)
-		return r->method || r->groups || r->endorsers || r->appoints ||
+		return r->method || r->groups || r->endorsers || flags_of(r) ||
 				       r->term_ms || r->nomination_ms
 			       ? "an office without seats has no other rules"
 			       : NULL;
@@ -106,7 +131,7 @@ static const char *flaw_of(const struct office_rules *r)
 	    (r->groups > 1 || r->appoints))
 		return "an office with powers is elected as a whole, without "
 		       "groups or appointments";
-	return NULL;
+	return flaw_of_ballots(r);
 }
 
 enum err office_rules_check(const struct office_rules *rules,
@@ -128,7 +153,7 @@ void office_rules_write(struct writer *w, const struct office_rules *rules)
 	write_u8(w, (uint8_t)rules->method);
 	write_u8(w, (uint8_t)rules->groups);
 	write_u8(w, (uint8_t)rules->endorsers);
-	write_u8(w, rules->appoints);
+	write_u8(w, flags_of(rules));
 	write_u64(w, rules->term_ms);
 	write_u64(w, rules->nomination_ms);
 }
@@ -143,10 +168,12 @@ void office_rules_read(struct reader *r, struct office_rules *out)
 	out->groups = read_u8(r);
 	out->endorsers = read_u8(r);
 
-	const uint8_t appoints = read_u8(r);
+	const uint8_t flags = read_u8(r);
 
-	out->appoints = appoints == 1;
+	out->appoints = flags & FLAG_APPOINTS;
+	out->limits_marks = flags & FLAG_LIMITS_MARKS;
+	out->plurality = flags & FLAG_PLURALITY;
 	out->term_ms = read_u64(r);
 	out->nomination_ms = read_u64(r);
-	r->bad |= !has_name || appoints > 1;
+	r->bad |= !has_name || flags != flags_of(out);
 }

@@ -26,6 +26,8 @@ struct office_rules {
 	uint32_t endorsers;
 	uint64_t term_ms; /* 0: until the next election */
 	uint64_t nomination_ms;
+	bool limits_marks; /* a ballot has at most one mark for each seat */
+	bool plurality;	   /* a single seat needs no majority */
 };
 
 /* OFFICE_NAMED for any name other than "council" and "registrars". */
@@ -42,6 +44,9 @@ bool office_names_match(const char *a, const char *b);
 MUST_USE enum err office_check_name(const char *name, struct err_text *text);
 MUST_USE enum err office_rules_check(const struct office_rules *rules,
 				     struct err_text *text);
+
+/* The first protocol version that accepts the rules. */
+uint32_t office_rules_since(const struct office_rules *rules);
 
 void office_rules_write(struct writer *w, const struct office_rules *rules);
 /* Checks only the structure. */

@@ -94,6 +94,7 @@ void seat_vacate(struct governance *g, struct office *o, uint32_t seat,
 		 enum office_change why)
 {
 	o->vacated_ms = g->advance.time_ms;
+	handover_release(g, o);
 	office_report(g, o, why, seat_holder(g, o, seat));
 	if (office_kind_of(o->rules.name) == OFFICE_NAMED)
 		set_holder(o, seat, NO_ACCOUNT, false);
@@ -116,9 +117,10 @@ void seats_reduce(struct governance *g, struct office *o, uint32_t seats)
 	}
 }
 
-/* Whole terms are added, so that a late election keeps the groups apart. */
+/* Whole terms are added, so that a late election keeps the groups apart.
+ * Without groups, member protection gives late winners a full term. */
 static uint64_t next_end_ms(const struct office *o, uint32_t seat,
-			    uint64_t now_ms)
+			    uint64_t now_ms, bool is_protected)
 {
 	const struct office_rules *r = &o->rules;
 	const uint64_t ends_ms = o->seats[seat].ends_ms;
@@ -132,6 +134,8 @@ static uint64_t next_end_ms(const struct office *o, uint32_t seat,
 					     r->groups);
 	if (ends_ms > near_ms)
 		return ends_ms;
+	if (is_protected && r->groups == 1 && ends_ms < now_ms)
+		return later(now_ms, r->term_ms);
 	return later(near_ms, r->term_ms - (near_ms - ends_ms) % r->term_ms);
 }
 
@@ -149,16 +153,17 @@ static uint32_t best_vacancy(const struct office *o)
 }
 
 static void fill_named(struct governance *g, struct office *o,
-		       uint64_t called_ms, const uint32_t *winners,
+		       const struct proposal *p, const uint32_t *winners,
 		       uint32_t count)
 {
 	const struct office before = *o;
 
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
-		if (office_seat_due_ms(o, i) > called_ms)
+		if (office_seat_due_ms(o, i) > p->submitted_ms)
 			continue;
 		set_holder(o, i, NO_ACCOUNT, false);
-		o->seats[i].ends_ms = next_end_ms(o, i, g->advance.time_ms);
+		o->seats[i].ends_ms = next_end_ms(o, i, g->advance.time_ms,
+						  p->conditions.is_protected);
 	}
 	for (uint32_t i = 0; i < count && best_vacancy(o) != NO_SEAT; i++)
 		set_holder(o, best_vacancy(o), winners[i], false);
@@ -191,19 +196,21 @@ void seats_fill(struct governance *g, const struct entry *e)
 		office_report(g, o, OFFICE_ELECTED, winners[i]);
 	}
 	if (d.office == OFFICE_NAMED)
-		fill_named(g, o, e->p.submitted_ms, winners, elected.count);
+		fill_named(g, o, &e->p, winners, elected.count);
 	else
 		o->size = d.seats;
 	office_supersede(g, o);
+	dismissals_settle(g, o, &e->p);
 }
 
 enum err appointment_check(const struct governance *g, const struct office *o,
 			   uint32_t sender, const struct public_key *key,
 			   struct err_text *text)
 {
+	const bool is_founder = founder_may_appoint(g, o, sender);
 	uint32_t account = NO_ACCOUNT;
 
-	if (!o->rules.appoints)
+	if (!o->rules.appoints && !is_founder)
 		return err_set(text, ERR_UNAUTHORISED,
 			       "only an election can fill a vacancy in the "
 			       "office \"%s\"",
@@ -220,7 +227,11 @@ enum err appointment_check(const struct governance *g, const struct office *o,
 	if (seat_find(g, o, account) != NO_SEAT)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "that member already has a seat");
-	if (o->seats[seat_find(g, o, sender)].choice == account)
+	if (dismissal_bars(o, account))
+		return err_set(text, ERR_ACTION_NOT_ALLOWED,
+			       "after a dismissal by vote, only an election "
+			       "can seat that member");
+	if (!is_founder && o->seats[seat_find(g, o, sender)].choice == account)
 		return err_set(
 			text, ERR_ACTION_NOT_ALLOWED,
 			"this holder has already chosen that member; the "
@@ -228,19 +239,27 @@ enum err appointment_check(const struct governance *g, const struct office *o,
 	return office_check_candidate(g, o, account, 0, text);
 }
 
-void appointment_apply(struct governance *g, struct office *o, uint32_t sender,
-		       const struct public_key *key)
+/* Returns whether a majority of the holders has made this choice. */
+static bool choose(struct office *o, uint32_t seat, uint32_t account)
 {
-	const uint32_t account = accounts_index(&g->accounts, key);
 	uint32_t holders = 0;
 	uint32_t in_favour = 0;
 
-	o->seats[seat_find(g, o, sender)].choice = account;
+	o->seats[seat].choice = account;
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
 		holders += o->seats[i].holder != NO_ACCOUNT;
 		in_favour += o->seats[i].choice == account;
 	}
-	if (2 * in_favour <= holders) {
+	return 2 * in_favour > holders;
+}
+
+void appointment_apply(struct governance *g, struct office *o, uint32_t sender,
+		       const struct public_key *key)
+{
+	const uint32_t account = accounts_index(&g->accounts, key);
+
+	if (!founder_may_appoint(g, o, sender) &&
+	    !choose(o, seat_find(g, o, sender), account)) {
 		office_report(g, o, OFFICE_CHOSEN, account);
 		return;
 	}

@@ -152,6 +152,8 @@ uint32_t actions_since(const struct action_list *actions)
 			needed = PROTOCOL_TRUE_RESULTS;
 		if (a->kind == ACTION_ELECTION)
 			needed = election_since(a->election.definition);
+		if (a->kind == ACTION_OFFICE)
+			needed = office_rules_since(&a->office);
 		if (needed > since)
 			since = needed;
 	}

@@ -29,14 +29,15 @@
 	X(CLOSE_CHAIN, 13)                                                     \
 	X(ELECTION, 14)                                                        \
 	X(OFFICE, 15)                                                          \
-	X(TRUSTEES, 16)
+	X(TRUSTEES, 16)                                                        \
+	X(DISMISS, 17)
 
 enum action_kind {
 #define ACTION_ENUM(KIND, number) ACTION_##KIND = (number),
 	ACTION_KIND_TABLE(ACTION_ENUM)
 #undef ACTION_ENUM
 };
-#define ACTION_KINDS 16
+#define ACTION_KINDS 17
 
 /* What reputation is given for. */
 enum contribution {
@@ -136,6 +137,11 @@ struct action_election {
 	struct bytes definition; /* its layout: elections/definition.h */
 };
 
+struct action_dismiss {
+	char name[OFFICE_NAME_BYTES + 1]; /* of the office */
+	struct public_key account;
+};
+
 struct action {
 	enum action_kind kind;
 	union {
@@ -154,6 +160,7 @@ struct action {
 		struct action_close_chain close_chain;
 		struct action_election election;
 		struct office_rules office;
+		struct action_dismiss dismiss;
 		struct key_list trustees; /* ascending; none: the validators */
 	};
 };

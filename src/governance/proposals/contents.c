@@ -136,7 +136,7 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
 	pending_texts(g, e, title, description);
 }
 
-void contents_set_candidates(struct governance *g, struct entry *e,
+void contents_put_candidates(struct governance *g, struct entry *e,
 			     const struct election_definition *d)
 {
 	struct election_summary summary = e->p.election;
@@ -153,6 +153,12 @@ void contents_set_candidates(struct governance *g, struct entry *e,
 	proposal_compute_id(&e->p.id, &g->genesis,
 			    governance_proposer_key(g, &e->p), &e->p);
 	pending_proposal(g, e);
+}
+
+void contents_set_candidates(struct governance *g, struct entry *e,
+			     const struct election_definition *d)
+{
+	contents_put_candidates(g, e, d);
 	event_add(g, &(struct governance_event){.kind = EVENT_AMENDED,
 						.proposal = e->p.number,
 						.account = e->p.proposer,

@@ -35,6 +35,9 @@ void contents_set(struct governance *g, struct entry *e, struct bytes title,
  * afterwards. */
 void contents_set_candidates(struct governance *g, struct entry *e,
 			     const struct election_definition *d);
+/* The same without an event, before the proposal is submitted. */
+void contents_put_candidates(struct governance *g, struct entry *e,
+			     const struct election_definition *d);
 /* The actions that are kept; none when they are of no use any more. */
 void contents_actions(const struct entry *e, struct action_list *out,
 		      struct action room[LIMIT_ACTIONS]);

@@ -89,6 +89,11 @@ static enum err check_vetoable(const struct entry *e, struct err_text *text)
 			       "too late to veto: the validators have already "
 			       "signed the chain batch of proposal %u",
 			       e->p.number);
+	if (e->p.conditions.awaits_handover)
+		return err_set(text, ERR_WRONG_STATE,
+			       "too late to veto: the timelock of election %u "
+			       "has ended",
+			       e->p.number);
 	if (e->p.overridden)
 		return err_set(text, ERR_WRONG_STATE,
 			       "a veto of proposal %u was overridden, so it "

@@ -716,6 +716,17 @@ static enum err stage_office(const struct stage *s, struct change *out,
 	return office_check_action(s->g, actions, rules, text);
 }
 
+/* Once it is decided, one holder's resignation must not save the others. */
+static enum err stage_dismiss(const struct stage *s, struct change *out,
+			      const struct action_dismiss *a,
+			      struct err_text *text)
+{
+	*out = (struct change){.to = "vacant", .when = "immediately"};
+	snprintf(out->what, sizeof(out->what), "seat of office %s", a->name);
+	hex_encode(out->from, a->account.b, PUBLIC_KEY_BYTES);
+	return s->x->decided ? ERR_OK : dismissal_check(s->g, a, text);
+}
+
 static enum err stage_one(struct stage *s, struct change *out,
 			  const struct action_list *actions, uint32_t place,
 			  struct err_text *text)
@@ -752,6 +763,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_election(s, out, &a->election, text);
 	case ACTION_OFFICE:
 		return stage_office(s, out, actions, &a->office, text);
+	case ACTION_DISMISS:
+		return stage_dismiss(s, out, &a->dismiss, text);
 	case ACTION_TRUSTEES:
 		return stage_trustees(s, out, a->trustees, text);
 	case ACTION_APPEAL:

@@ -177,7 +177,8 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 				   g->advance.time_ms - p->voting_start_ms);
 		return true;
 	}
-	if (p->state != STATE_QUEUED || p->on_chain)
+	if (p->state != STATE_QUEUED || p->on_chain ||
+	    p->conditions.awaits_handover)
 		return false;
 	entry_delist(g, e);
 	p->execute_after_ms = later(p->execute_after_ms,

@@ -128,7 +128,8 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	dates_schedule(&e->p, &g->params,
 		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
 	roll_prepare(g, e, &e->p);
-	if (e->p.ratifies == 0 && !appeal_is_free(g, &e->p))
+	if (e->p.ratifies == 0 && e->p.conditions.run_off_of == 0 &&
+	    !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
 	outage_note_opening(g, e);
@@ -354,8 +355,8 @@ static bool do_next_due(struct governance *g)
 		open_voting(g, e, g->advance.height, time_ms);
 	else if (e->p.state == STATE_VOTING)
 		close_voting(g, e, time_ms);
-	else if (e->p.appeals != APPEAL_GENERAL ||
-		 general_appeal_undo_some(g, e))
+	else if (e->p.appeals == APPEAL_GENERAL ? general_appeal_undo_some(g, e)
+						: !handover_defer(g, e))
 		execute(g, e, time_ms);
 	return true;
 }

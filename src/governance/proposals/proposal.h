@@ -32,9 +32,11 @@ enum proposal_reason {
 	REASON_TOO_MANY_CANDIDATES = 15, /* for a hidden ballot */
 	REASON_TOO_MANY_MEMBERS = 16,	 /* for a secret vote */
 	REASON_ROLL_DOUBLED = 17,
+	REASON_REPLACED = 18,	 /* by another call for the same office */
+	REASON_NO_MAJORITY = 19, /* for a single seat */
 };
 
-#define REASON_LAST REASON_ROLL_DOUBLED
+#define REASON_LAST REASON_NO_MAJORITY
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

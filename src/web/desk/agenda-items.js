@@ -12,7 +12,7 @@ import { datedTitle } from "../offices/propose.js";
 import { encodeActions } from "../protocol/actions.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { isPlaceholder } from "../protocol/newer.js";
-import { routineElection } from "../protocol/offices.js";
+import { nominationMs, routineElection } from "../protocol/offices.js";
 import { proposalId } from "../protocol/proposal.js";
 import { provenProposal } from "../protocol/proven.js";
 
@@ -60,7 +60,7 @@ export async function readItems(proposer) {
  * @param {Item} item @param {Record<string, {value: string}>} rules */
 export function periodsOf({ type, office }, rules) {
 	const rule = (/** @type {string} */ name) => Number(rules[`${type}.${name}_ms`]?.value ?? 0);
-	const delay = Math.max(rule("delay"), Number(office?.nomination_ms ?? 0));
+	const delay = office ? nominationMs(office, type, rules) : rule("delay");
 	const usual = rule("voting");
 	return {
 		delay,

@@ -51,6 +51,29 @@ function effectNotice({ proposal }, definition) {
 	return place;
 }
 
+/** The related elections, and the winners' wait for the end of a term. The notices stay empty
+ * without a proof. @param {Proposal} shown */
+function courseNotices({ proposal }) {
+	const place = h("div", { class: "stack", hidden: true });
+	/** @param {import("../lib/words.js").Phrase} phrase @param {number} number */
+	const related = (phrase, number) =>
+		number > 0 && [t(phrase), " ", link(`/proposal/${number}`, t("proposal.number", { number }))];
+	async function prove() {
+		const { value } = await provenElection(session.client, proposal, await nodeHeight());
+		if (!value) return;
+		const lines = [
+			related("elect.replacesCall", value.replaces),
+			related("elect.runOffOf", value.run_off_of),
+			related(value.state === "rejected" ? "elect.runOff" : "elect.replaced", value.continued_in),
+			value.handover_ms && t("elect.handover", { time: moment(value.handover_ms) }),
+		].flatMap((line) => (line ? notice("info", h("p", "", line)) : []));
+		place.hidden = !lines.length;
+		fill(place, lines);
+	}
+	prove().catch(() => null);
+	return place;
+}
+
 /** A notice for each office that takes nominations, or endorsements for its shortlist.
  * @param {number} [only] the election whose page shows the notice */
 export async function nominationPrompts(only) {
@@ -118,7 +141,7 @@ export async function electionCards(shown, standing, query) {
 	]);
 	const title = optionsTitle(definition);
 	return {
-		first: [result, nominations, consent],
+		first: [definition.office && courseNotices(shown), result, nominations, consent],
 		paper,
 		last: [
 			options && !result && card("options", title, options),

@@ -26,12 +26,13 @@ import { provenProposal } from "../protocol/proven.js";
  *	pairwise?: string[][], bounded: boolean}} Result */
 /** `result` is null without a count, and while the node lacks the rounds.
  * @typedef {{definition: Election, state: string, tally: NonNullable<Proven["tally"]>,
- *	counted: boolean, winners: number[], withdrawn: number[], tieOrder: number[],
+ *	counted: boolean, lacksMajority: boolean, winners: number[], withdrawn: number[], tieOrder: number[],
  *	unsupported: Shortfall[], payouts: Payout[],
  *	result: Result | null, time_ms: number}} Outcome */
 /** @typedef {Outcome & {result: Result}} Count */
 
 const RETRY_MS = 2000;
+const REASON_NO_MAJORITY = 19;
 
 /** Whether voting has taken place and ended, and no ballot is still encrypted.
  * @param {Proposal} shown */
@@ -70,6 +71,7 @@ export async function provenOutcome(shown, definition, minHeight) {
 		state: value.state,
 		tally: value.tally,
 		counted,
+		lacksMajority: value.reason_code === REASON_NO_MAJORITY,
 		winners: progress.winners ?? [],
 		withdrawn: progress.withdrawn,
 		unsupported: progress.unsupported,

@@ -65,9 +65,10 @@ async function minimumOf(shown) {
 	if (shown && shown.snapshot_height !== "0") {
 		const { value } = await provenElection(session.client, shown.proposal, shown.snapshot_height);
 		if (value && (value.min_support_bp !== null || !OPEN.includes(value.state)))
-			return value.min_support_bp;
+			return value.needs_majority ? Math.max(HALF_BP, Number(value.min_support_bp)) : value.min_support_bp;
 	}
-	return Number((await parameters())["election.min_support_bp"].value);
+	const least = shown?.election?.needs_majority ? HALF_BP : 0;
+	return Math.max(least, Number((await parameters())["election.min_support_bp"].value));
 }
 
 /** The warning on a ballot or in a preview. @param {Election} definition */

@@ -68,9 +68,10 @@ function explanation(outcome, option) {
 }
 
 /** @param {Outcome} outcome */
-function reasonForNoWinner({ state, tally, counted, result }) {
+function reasonForNoWinner({ state, tally, counted, lacksMajority, result }) {
 	if (state !== "rejected") return t("count.stopped");
 	if (!tally.quorum.met || !tally.floor.met || misses(tally) || misses(tally, "floor")) return t("count.noQuorum");
+	if (lacksMajority) return t("count.noMajority");
 	if (!counted) return t("count.notAccepted");
 	return result && t(result.winners.length ? "count.notApproved" : "count.noSupport");
 }

@@ -8,7 +8,8 @@
 /** @typedef {import("../protocol/actions.js").Action} Action */
 /** Present only for an election.
  * @typedef {{options: number, winners?: number[] | null, labels?: string[],
- *	too_few_elected?: boolean, partly_paid?: boolean}} Summary */
+ *	too_few_elected?: boolean, partly_paid?: boolean, needs_majority?: boolean,
+ *	replaces?: number, run_off_of?: number, continued_in?: number}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
@@ -102,7 +103,7 @@
  * "execution.show": {state: string},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
- * "office.list": {offices: import("../protocol/offices.js").Office[]},
+ * "office.list": {offices: import("../protocol/offices.js").Office[], founder?: string | null},
  * "council.get": Body & {threshold_delayed: number},
  * "delegate.list": Paged & {votes: {proposal: number, title: string}[],
  *	delegates: (Who & {principals: number, stake: string, castable?: Maybe,

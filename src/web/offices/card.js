@@ -12,7 +12,7 @@ import { badge, card, fold, linkButton, notice, person, quiet, recordedPerson, r
 import { action, field, form, readText, submit, textarea } from "../parts/form.js";
 import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
-import { callForm } from "./propose.js";
+import { callForm, dismissForm } from "./propose.js";
 
 /** @import { Option } from "../protocol/election.js" */
 /** @import { Office, Seat } from "../protocol/offices.js" */
@@ -109,12 +109,18 @@ async function nominations(office, own) {
 	];
 }
 
-/** @param {Office} office */
-function appointForm(office) {
+/** Whether it is a named office without elected holders. @param {Office} office */
+const isNew = ({ office, holders }) =>
+	!hasPowers(office) && holders.every(({ account, appointed, ends_ms }) => !ends_ms && (appointed || !account));
+
+/** @param {Office} office @param {boolean} asFounder */
+function appointForm(office, asFounder) {
 	const holders = office.holders.filter(({ account }) => account).length;
-	if (!office.appoints || holders === office.seats) return null;
+	if (!(office.appoints || asFounder) || holders === office.seats) return null;
 	const who = new Picker(t("office.appointee"), [], 1);
-	const hint = quiet(t("office.appointHint", { count: Math.floor(holders / 2) + 1 }));
+	const hint = quiet(
+		asFounder ? t("office.founderHint") : t("office.appointHint", { count: Math.floor(holders / 2) + 1 }),
+	);
 	return fold(
 		t("office.fill"),
 		form(`appoint-${office.office}`, [who, hint], submit(t("office.appoint")), async () => {
@@ -146,8 +152,16 @@ function rulesFold(office) {
 	);
 }
 
-/** @param {Office} office */
-export async function officeCard(office) {
+/** @param {Office} office @param {Seat | undefined} own @param {boolean} asFounder */
+const memberForms = async (office, own, asFounder) => [
+	await callForm(office),
+	(own || asFounder) && appointForm(office, asFounder),
+	own && resignForm(office),
+	await dismissForm(office),
+];
+
+/** @param {Office} office @param {boolean} isFounder */
+export async function officeCard(office, isFounder) {
 	const { proposal, holders } = office;
 	const own = holders.find(({ account }) => account === session.me?.account);
 	return card(
@@ -160,8 +174,7 @@ export async function officeCard(office) {
 		h(
 			"div",
 			"",
-			session.me && !proposal && (await callForm(office)),
-			own && [appointForm(office), resignForm(office)],
+			session.me && (await memberForms(office, own, isFounder && isNew(office))),
 			rulesFold(office),
 		),
 	);

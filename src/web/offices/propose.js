@@ -1,6 +1,7 @@
-// The forms that submit a proposal about an office: its election, and its rules.
+// The forms that submit a proposal about an office: its election, a dismissal, and its rules.
+import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
-import { duration, parseDecimal } from "../lib/format.js";
+import { duration, fullKey, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { hasHiddenVotes, parameters, send, session } from "../lib/session.js";
@@ -11,7 +12,7 @@ import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { shortVoteNote } from "../parts/short-vote.js";
-import { routineElection } from "../protocol/offices.js";
+import { nominationMs, PROTOCOL_OFFICE_REMOVAL, routineElection } from "../protocol/offices.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 
 /** @import { Action } from "../lib/answers.js" */
@@ -30,6 +31,9 @@ const DEFAULTS = {
 	nomination_ms: 7 * DAY_MS,
 };
 
+const hasDismissals = () => session.client.protocol >= PROTOCOL_OFFICE_REMOVAL;
+const isProtected = async () => Number((await parameters())["members.protection"]?.value) > 0;
+
 /** The month keeps the title from raising a look-alike alert because of an earlier year's vote.
  * @param {import("../lib/words.js").Phrase} phrase @param {string} office */
 export function datedTitle(phrase, office) {
@@ -39,11 +43,11 @@ export function datedTitle(phrase, office) {
 }
 
 /** SPEC offices 2. @param {Office} office @param {string} type */
-async function shortestPeriods({ nomination_ms }, type) {
+async function shortestPeriods(office, type) {
 	const all = await parameters();
 	const rule = (/** @type {string} */ name) => Number(all[`${type}.${name}`].value);
 	return t("office.periods", {
-		delay: duration(Math.max(rule("delay_ms"), Number(nomination_ms))),
+		delay: duration(nominationMs(office, type, all)),
 		voting: duration(Math.min(rule("voting_min_ms") || Infinity, rule("voting_ms"))),
 	});
 }
@@ -65,10 +69,13 @@ async function propose(content) {
 export async function callForm(office) {
 	const election = routineElection(office, session.client.now());
 	if (!election) return null;
+	if (office.proposal && !(office.nominations_end_ms && (await isProtected()))) return null;
 	const [starts, ends] = ["starts", "ends"].map((name) => input(name, { type: "datetime-local" }));
 	const mode = await modeField(election.type, election.actions);
 	const fields = [
-		h("p", "", t("office.callHint", { count: election.actions[0].seats })),
+		h("p", "", office.proposal
+			? t("office.replaceHint")
+			: t("office.callHint", { count: election.actions[0].seats })),
 		field(t("office.opens"), starts),
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
@@ -77,14 +84,36 @@ export async function callForm(office) {
 		await depositNote(),
 	];
 	return fold(
-		t("office.call"),
-		form(`call-${office.office}`, fields, submit(t("office.openNominations")), () =>
+		t(office.proposal ? "office.replace" : "office.call"),
+		form(`call-${office.office}`, fields, submit(t(office.proposal ? "propose.submit" : "office.openNominations")), () =>
 			propose({
 				...election,
 				...mode?.read(),
 				title: datedTitle("office.electionTitle", office.office),
 				starts_ms: readTime(starts, session.client.now()),
 				ends_ms: readTime(ends, session.client.now()),
+			}),
+		),
+	);
+}
+
+/** Like an election, the vote is secret by default. @param {Office} office */
+export async function dismissForm({ office, holders }) {
+	const seated = holders.flatMap(({ account, name }) => (account ? [[account, name || fullKey(account)]] : []));
+	if (!hasDismissals() || !seated.length) return null;
+	const type = hasPowers(office) ? "constitutional" : "standard";
+	const [rules] = await Promise.all([parameters(), loadSealedPhrases()]);
+	const mode = new ModeField(permittedModes(rules, type, false, true));
+	const who = select("holder", seated);
+	const fields = [field(t("office.holder"), who, t("office.dismissHint")), mode.element, await depositNote()];
+	return fold(
+		t("office.dismiss"),
+		form(`dismiss-${office}`, fields, submit(t("propose.submit"), "danger"), () =>
+			propose({
+				type,
+				...mode.read(),
+				title: datedTitle("office.dismissTitle", office),
+				actions: [{ kind: "dismiss", office, account: who.value }],
 			}),
 		),
 	);
@@ -105,8 +134,26 @@ function quantity(name, value, unit = 1) {
 	return { control, read };
 }
 
+/** The limit on marks and the majority. @param {HTMLSelectElement} method @param {Office} [current] */
+async function ballotFields(method, current) {
+	const limits = [["", t("office.anyMarks")], ["true", t("office.marksPerSeat")]];
+	const marks = select("marks", limits, current?.limits_marks ? "true" : "");
+	const needs = [["", t("office.majority")], ["true", t("office.plurality")]];
+	const plurality = select("plurality", needs, current?.plurality ? "true" : "");
+	const fields = [
+		hasDismissals() && field(t("office.marks"), marks),
+		!hasPowers(current?.office ?? "") && (await isProtected()) && field(t("office.singleSeat"), plurality),
+	];
+	function read() {
+		if (marks.value && method.value !== "approval")
+			throw new Mistake("office.marksMethod", { method: term("method", "approval") }, marks);
+		return { limits_marks: Boolean(marks.value), plurality: Boolean(plurality.value) };
+	}
+	return { fields, read };
+}
+
 /** @param {Office} [current] */
-function ruleFields(current) {
+async function ruleFields(current) {
 	const from = current?.election_method ? current : { ...DEFAULTS, seats: current?.seats || 5 };
 	const seats = quantity("seats", from.seats);
 	const length = quantity("term", Number(from.term_ms), DAY_MS);
@@ -117,12 +164,14 @@ function ruleFields(current) {
 	const method = select("counting", methods, from.election_method);
 	const ways = [["false", t("office.byElection")], ["true", t("office.byHolders")]];
 	const appoints = select("appoints", ways, `${from.appoints}`);
+	const ballots = await ballotFields(method, current);
 	const isNamed = !hasPowers(current?.office ?? "");
 	const fields = [
 		field(t("elect.seats"), seats.control),
 		field(t("office.term"), length.control, t("office.termHint")),
 		isNamed && field(t("office.groups"), groups.control, t("office.groupsHint")),
 		field(t("office.method"), method),
+		ballots.fields,
 		field(t("office.nominations"), period.control, t("office.inDays")),
 		field(t("office.endorsers"), endorsers.control),
 		isNamed && field(t("office.vacancies"), appoints),
@@ -138,24 +187,50 @@ function ruleFields(current) {
 			appoints: appoints.value === "true",
 			term_ms,
 			nomination_ms: period.read(1, 60),
+			...ballots.read(),
 		};
 	}
 	return { fields, read };
 }
 
+/** @param {HTMLInputElement} control @param {Office[]} offices */
+function readNewName(control, offices) {
+	const name = readText(control, 64, true);
+	if (hasPowers(name.toLowerCase())) throw new Mistake("office.reserved", {}, control);
+	if (offices.some(({ office }) => office.toLowerCase() === name.toLowerCase()))
+		throw new Mistake("office.exists", {}, control);
+	return name;
+}
+
+/** The founder's form, which needs no vote. @param {Office[]} offices */
+export async function foundForm(offices) {
+	const name = input("office");
+	const rules = await ruleFields();
+	const fields = [field(t("office.name"), name, officePowers("")), rules.fields, quiet(t("office.foundHint"))];
+	return form("found", fields, submit(t("office.create")), async () => {
+		const office = readNewName(name, offices);
+		await confirmed(await send({ office: { step: "define", name: office, rules: { office, ...rules.read() } } }));
+		go("/offices", t("saved"));
+	});
+}
+
 /** @param {Office[]} offices @param {Office} [current] absent for a new office */
 export async function defineForm(offices, current) {
 	const name = input("office", { value: officeName(current?.office ?? "") });
-	const rules = ruleFields(current);
+	const rules = await ruleFields(current);
 	const mode = await modeField("constitutional");
+	const all = await parameters();
+	const total = ["delay", "voting", "timelock"]
+		.reduce((sum, period) => sum + Number(all[`constitutional.${period}_ms`].value), 0);
 	name.readOnly = Boolean(current);
 	return form(
 		`define-${current?.office ?? ""}`,
 		[
 			field(t("office.name"), name, officePowers(current?.office ?? "")),
 			rules.fields,
+			h("h2", "", t("office.defineVote")),
+			quiet(t("office.defineHint"), " ", t("office.defineTime", { time: duration(total) })),
 			mode?.element,
-			quiet(t("office.defineHint")),
 			await depositNote(),
 		],
 		[
@@ -163,11 +238,7 @@ export async function defineForm(offices, current) {
 			current && !hasPowers(current.office) && submit(t("office.abolish"), "danger", "abolish"),
 		],
 		({ value: abolishes }) => {
-			const office = current?.office ?? readText(name, 64, true);
-			if (!current && hasPowers(office.toLowerCase()))
-				throw new Mistake("office.reserved", {}, name);
-			if (!current && offices.some((each) => each.office.toLowerCase() === office.toLowerCase()))
-				throw new Mistake("office.exists", {}, name);
+			const office = current?.office ?? readNewName(name, offices);
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
 			return propose({
 				type: "constitutional",

@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { ask, hasOffices, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { officeCard } from "../offices/card.js";
-import { defineForm } from "../offices/propose.js";
+import { defineForm, foundForm } from "../offices/propose.js";
 import { linkButton, notice, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
@@ -23,18 +23,21 @@ export default async function officesPage({ query }) {
 	await loadOfficePhrases();
 	const heading = h("h1", "", t("offices.title"));
 	if (!hasOffices()) return [heading, notice("info", t("office.upgrade"))];
-	const { offices } = await ask("office.list");
+	const { offices, founder } = await ask("office.list", { founder: true });
+	const isFounder = Boolean(founder) && founder === session.me?.account;
+	const define = t(isFounder ? "office.found" : "office.define");
 	if (query.has("define")) {
 		const current = offices.find(({ office }) => office === query.get("define"));
-		const title = t(current ? "office.change" : "office.define");
-		return [h("h1", "", title), gate() || h("div", "card", await defineForm(offices, current))];
+		const title = current ? t("office.change") : define;
+		const form = () => (isFounder && !current ? foundForm(offices) : defineForm(offices, current));
+		return [h("h1", "", title), gate() || h("div", "card", await form())];
 	}
 	const shown = offices
 		.filter(({ seats, proposal }) => seats > 0 || proposal)
 		.sort((a, b) => rank(a) - rank(b));
 	return [
 		heading,
-		shown.length ? await Promise.all(shown.map(officeCard)) : quiet(t("noneYet")),
-		session.me ? row(linkButton("/offices?define", t("office.define"))) : gate(),
+		shown.length ? await Promise.all(shown.map((each) => officeCard(each, isFounder))) : quiet(t("noneYet")),
+		session.me ? row(linkButton("/offices?define", define)) : gate(),
 	];
 }

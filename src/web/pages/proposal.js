@@ -131,6 +131,7 @@ function cancellation(shown) {
 		return h("p", "", t("elect.noCandidates"));
 	if (shown.privacy && reason === "more candidates qualified than a hidden ballot can list")
 		return h("p", "", t("sealed.tooManyCandidates"));
+	if (shown.election?.continued_in) return null;
 	return quote(reason);
 }
 
@@ -261,12 +262,13 @@ export default async function proposalPage({ args, query }) {
 		session.me ? readCouncil().catch(later) : undefined,
 	]);
 	const stoppable = !shown.ratifies && !shown.appeals;
+	const isContinuation = shown.election?.replaces || shown.election?.run_off_of;
 	const [outcome, warned, { wide, narrow, isBallotFirst }, trustees, ...tools] = await Promise.all([
 		outcomeNotice(shown),
 		warnings(shown, alerts),
 		content(shown, standing, query),
 		shown.privacy && loadSealed().then(({ trusteesCard }) => trusteesCard(shown)),
-		stoppable && authorTools(shown),
+		stoppable && !isContinuation && authorTools(shown),
 		stoppable && councilTools(shown, council),
 	]);
 	const about = withElection(shown, shown);

@@ -13,7 +13,7 @@ import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
 import { chainStatuses } from "./chain-notices.js";
 import { describeOwnCall } from "./own-calls.js";
 import { explain } from "./problem.js";
-import { describeOffice } from "./office-rules.js";
+import { describeDismissal, describeOffice } from "./office-rules.js";
 
 /** @import { Action, Answers, Chain, ChainStatus, Change, Effect, Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -194,6 +194,7 @@ const DESCRIBE = {
 		),
 	],
 	office: describeOffice,
+	dismiss: async ({ office, account }) => describeDismissal(office, await named([account])),
 	override: ({ proposal }) =>
 		sentence("does.override", {
 			proposal: link(

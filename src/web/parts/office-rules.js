@@ -26,6 +26,8 @@ export const officeFacts = (rules) =>
 		[t("office.method"), term("method", `${rules.election_method}`)],
 		[t("office.nominations"), duration(rules.nomination_ms)],
 		[t("office.endorsers"), rules.endorsers > 0 && decimal(rules.endorsers)],
+		[t("office.marks"), rules.limits_marks && t("office.marksPerSeat")],
+		[t("office.singleSeat"), rules.plurality && t("office.plurality")],
 		[t("office.vacancies"), t(rules.appoints ? "office.byHolders" : "office.byElection")],
 	);
 
@@ -39,4 +41,11 @@ export async function describeOffice(rules) {
 		h("p", "", rich("office.defines", { name }), " ", officePowers(rules.office)),
 		officeFacts(rules),
 	];
+}
+
+/** The effect of a `dismiss` action.
+ * @param {string} office @param {import("../lib/dom.js").Child} holder */
+export async function describeDismissal(office, holder) {
+	await loadOfficePhrases();
+	return h("p", "", rich("office.dismisses", { holder, name: said(officeName(office)) }));
 }

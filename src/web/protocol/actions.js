@@ -14,7 +14,7 @@ import * as pb from "./protobuf.js";
 
 /**
  * A protobuf field that can also read and write its part of the layout.
- * @typedef {pb.Kind & {write(value: any): ArrayLike<number>,
+ * @typedef {pb.Kind & {write(value: any, all?: any): ArrayLike<number>,
  *   read(reader: Reader): unknown}} Field
  */
 
@@ -80,8 +80,17 @@ const implementation = {
 	write: (value) => fromHex(value ?? ""),
 	read: () => null,
 };
-/** The layout has it in the type number. @type {Field} */
-const requireTrue = { ...pb.flag, write: () => [], read: () => false };
+/** The layout has it as a bit of another byte. @type {Field} */
+const packedFlag = { ...pb.flag, write: () => [], read: () => false };
+/** One byte for all flags of an office. @type {Field} */
+const officeFlags = {
+	...pb.flag,
+	write: (appoints, { limits_marks, plurality }) => [appoints | limits_marks << 1 | plurality << 2],
+	read: (reader) => reader.u8(),
+};
+/** @param {number} byte */
+export const unpackOfficeFlags = (byte) =>
+	({ appoints: Boolean(byte & 1), limits_marks: Boolean(byte & 2), plurality: Boolean(byte & 4) });
 /** Two's complement in the layout. @type {Field} */
 const signed = {
 	...pb.sint64,
@@ -135,7 +144,7 @@ const FIELDS = {
 	call: {
 		chain: positive, target: address, value: amount,
 		data: sized(pb.data(8192)), gas: positive, code_hash: key,
-		implementation, require_true: requireTrue,
+		implementation, require_true: packedFlag,
 	},
 	override: { proposal: u32 },
 	registrars: { members, threshold: u8 },
@@ -155,12 +164,14 @@ const FIELDS = {
 			encode: (name) => name ? pb.named(METHODS).encode(name) : pb.u32.encode(0),
 			decode: (wire) => wire ? pb.named(METHODS).decode(wire) : null,
 		}, 1),
-		groups: u8, endorsers: u8, appoints: integer(pb.flag, 1),
-		term_ms: u64, nomination_ms: u64,
+		groups: u8, endorsers: u8, appoints: officeFlags,
+		term_ms: u64, nomination_ms: u64, limits_marks: packedFlag, plurality: packedFlag,
 	},
 	trustees: { members: { ...members, ...pb.keySet(TRUSTEES_MAX) } },
+	dismiss: { office: sized(pb.required(pb.line(64))), account: key },
 };
 export const ACTION_KINDS = Object.keys(FIELDS);
+export const officeRules = pb.inOrder(FIELDS.office);
 const NESTED = "an option cannot contain an election";
 
 /** @param {Action[]} actions */
@@ -196,7 +207,7 @@ function writeAction(given) {
 		(action.implementation ? HAS_IMPLEMENTATION : 0) +
 		(action.require_true ? REQUIRES_TRUE : 0);
 	return concat([number], ...Object.entries(FIELDS[action.kind])
-		.map(([name, field]) => field.write(fieldsOf(action)[name])));
+		.map(([name, field]) => field.write(fieldsOf(action)[name], action)));
 }
 
 /** @param {Reader} reader @param {boolean} inOption */
@@ -208,6 +219,8 @@ function readAction(reader, inOption) {
 	demand(!inOption || kind !== "election", NESTED);
 	const action = actionOf(kind, Object.fromEntries(
 		Object.entries(FIELDS[kind]).map(([name, field]) => [name, field.read(reader)])));
+	if (kind === "office")
+		Object.assign(action, unpackOfficeFlags(action.appoints));
 	if (flags & REQUIRES_TRUE)
 		action.require_true = true;
 	if (flags & HAS_IMPLEMENTATION)

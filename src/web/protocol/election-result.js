@@ -84,6 +84,7 @@ export async function provenElection(client, number, minHeight) {
 	if (!proposal?.election)
 		return { ...asOf, value: null };
 	const { id, state, election, rules } = proposal;
+	const { needs_majority, replaces, run_off_of, continued_in, awaits_handover } = proposal.conditions;
 	const progress = decodeProgress(counted);
 	if (proposal.privacy && (!terms || isZero(terms.subarray(2))))
 		progress.tie_order = null;
@@ -92,6 +93,8 @@ export async function provenElection(client, number, minHeight) {
 		.filter((option) => election.office && !election.consented.includes(option));
 	return { ...asOf, value: {
 		id, state, ...election, ...progress, withdrawn, weight_unit, weight_decimals,
+		needs_majority, replaces, run_off_of, continued_in,
+		handover_ms: awaits_handover ? proposal.execute_after_ms : null,
 		min_support_bp: terms ? new Reader(terms).u16() : null,
 		winners: state === "rejected" ? null : progress.winners,
 	} };

@@ -1,4 +1,5 @@
 // Offices: the election that their rules require, and their proven state. SPEC offices.
+import { unpackOfficeFlags } from "./actions.js";
 import { fromUtf8, Reader } from "./bytes.js";
 import { METHODS } from "./election.js";
 import { decodeAccount, recordKey } from "./records.js";
@@ -7,7 +8,8 @@ import { decodeAccount, recordKey } from "./records.js";
 /** @import { Client } from "./client.js" */
 
 /** @typedef {{office: string, seats: number, election_method: string | null, groups: number,
- *   endorsers: number, appoints: boolean, term_ms: Integer, nomination_ms: Integer}} Rules */
+ *   endorsers: number, appoints: boolean, term_ms: Integer, nomination_ms: Integer,
+ *   limits_marks?: boolean, plurality?: boolean}} Rules */
 /** @typedef {{account: string | null, name: string | null, ends_ms: string | null,
  *   due_ms: string | null, appointed: boolean, appointee: string | null,
  *   appointee_name: string | null}} Seat */
@@ -17,6 +19,8 @@ import { decodeAccount, recordKey } from "./records.js";
  *   shortlist_end_ms: string | null, shortlist_places: number,
  *   endorsed: {account: string, endorsers: number}[]}} Office */
 
+export const PROTOCOL_OFFICE_REMOVAL = 11;
+const DEFAULT_NOMINATION_MS = 3 * 86_400_000;
 const FIRST_NAMED_SLOT = 2;
 const SLOTS = 32;
 const SEATS_MAX = 32;
@@ -41,6 +45,14 @@ export function routineElection(row, nowMs) {
 	};
 }
 
+/** The shortest time from a call to its opening: SPEC offices 2.
+ * @param {Office} row @param {string} type @param {Record<string, {value: string}>} params */
+export function nominationMs({ nomination_ms }, type, params) {
+	const value = (/** @type {string} */ name) => Number(params[name]?.value ?? 0);
+	const usual = value("members.protection") && Math.min(value(`${type}.voting_ms`), DEFAULT_NOMINATION_MS);
+	return Math.max(value(`${type}.delay_ms`), Number(nomination_ms) || usual);
+}
+
 /** @param {Bytes} record */
 function decodeOffice(record) {
 	const reader = new Reader(record);
@@ -50,7 +62,7 @@ function decodeOffice(record) {
 		election_method: METHODS[reader.u8() - 1],
 		groups: reader.u8(),
 		endorsers: reader.u8(),
-		appoints: reader.flag(),
+		...unpackOfficeFlags(reader.u8()),
 		term_ms: reader.u64(),
 		nomination_ms: reader.u64(),
 	};

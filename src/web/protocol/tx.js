@@ -1,6 +1,6 @@
 // Encoding and signing of the transactions of members, registrars and the
 // council: SPEC transactions and SPEC members 1.
-import { actionList as actions } from "./actions.js";
+import { actionList as actions, officeRules } from "./actions.js";
 import { concat, equal, fromHex, Reader, toHex, varint } from "./bytes.js";
 import { demand } from "./errors.js";
 import { hash } from "./hash.js";
@@ -96,8 +96,9 @@ const BODY = pb.message({
 	})],
 	consent: [38, inOrder({ proposal: u32, id: required(pb.hex(32)), accept: pb.flag })],
 	office: [39, inOrder({
-		step: pb.named(["stand", "endorse", "resign", "appoint"]),
+		step: pb.named(["stand", "endorse", "resign", "appoint", "define"]),
 		name: required(pb.line(64)), proposal: u32, account: key, statement: reason,
+		rules: officeRules,
 	})],
 });
 

@@ -119,6 +119,33 @@ def test_one_server_trial(context):
         assert not (folder / "keys/setup-link.key").exists()
 
 
+def test_founder_enters_the_sitting_board(context):
+    folder = pathlib.Path(context.folder, "club")
+    gov = at(context, folder)
+    http, peer = free_ports()
+    words = ("setup", f"localhost:{http}", "--peer-port", peer, "--votes", "days",
+             "--office", "Board seats=2 term=365d marks=seats")
+    gov(*words, "--office", "board seats=1", expect=REFUSED)
+    assert not folder.exists()
+    gov(*words)
+    url = gov(*words).data["url"]
+    refuses(gov, [((*words, "--office", "Auditor seats=1"), REFUSED, "office define")])
+    with running(context, folder) as node:
+        gov("members", "replace-key", "--as", "setup-link", "--new-key", "ana", "--yes")
+        link = gov("members", "invite", "--as", "ana", "--url", url).data["link"]
+        gov("members", "accept", link, "--as", "ben", "--name", "ben", "--yes")
+        define = ("office", "define", '"First auditor" seats=1 majority=no', "--as")
+        refuses(gov, [((*define, "ben"), REFUSED, "only the founder")])
+        assert gov(*define, "ana", "--valid", 100, "--nonce", 7, "--dry-run").data["nonce"] == "7"
+        gov(*define, "ana")
+        for office, name in (("Board", "ana"), ("Board", "ben"), ("First auditor", "ben")):
+            gov("office", "appoint", office, name, "--as", "ana", "--yes")
+        registrar, *seats = gov("office", "list").data
+        assert [seat["state"] for seat in seats] == ["appointed"] * 3
+        assert gov("office", "show", "First auditor").data["plurality"]
+        assert node.rpc("office.list", founder=True)["founder"] == registrar["account"]
+
+
 def test_one_server_refusals(context):
     """Each check comes before the first write."""
     use_private_hosts(context)

@@ -6,6 +6,7 @@ import urllib.request
 
 import pytest
 
+from lib import elections
 from lib.app import DAY_S, PARAMS, run
 from lib.assertions import expect
 from lib.clock import Clock
@@ -191,3 +192,48 @@ def test_office_commands_apply_their_options(context):
     expect_signed("office", "endorse", "Board", "ben", "--as", "cho")
     expect_signed("office", "appoint", "Board", "ben", "--as", "ana")
     expect_signed("office", "resign", "registrars", "--as", "ana")
+
+
+def hold_secretly(club, number, state, **ballots):
+    club.net.wait_state(number, "voting")
+    for voter, mark in ballots.items():
+        elections.vote(club.node, number, voter, mark)
+    club.net.end_vote(number)
+    club.net.wait_state(number, state)
+
+
+def test_secret_run_off_handover_and_dismissal(context):
+    club = cooperative(context, preset="association",
+                       office="Board seats=1 term=100d nominations=1h marks=seats",
+                       params=["members.protection=1", f"halt.min_ms={YEAR_MS}"])
+    elect = ["office", "elect", "Board", "--title", "Board", "--as"]
+    club.run(*elect, "dev", "--privacy", "public")
+    for name in ("ana", "ben", "cho"):
+        club.run("office", "stand", "Board", "--as", name)
+    club.expect_text([*elect, "ana"], "replaces that election")
+    club.expect_text(["proposal", "show", 1], "replaced by election #2")
+    assert "a replacement must end" in refusal_text(club, *elect, "dev")
+    open_voting(club.net, 2)
+    assert club.run("election", "show", 2)["definition"]["max_choices"] == 1
+    hold_secretly(club, 2, "rejected", ana="ana", ben="ben", cho="ana", dev="ben")
+    club.expect_text(["election", "show", 2], "no candidate won a majority", "in election #3",
+                     "replaces election #1", absent=["withdrawn"])
+    hold_secretly(club, 3, "executed", ana="ana", ben="ben", cho="ben", dev="ben")
+    run_off = club.run("proposal", "show", 3)
+    assert (run_off["privacy"], run_off["election"]["run_off_of"]) == ("secret", 2)
+
+    club.net.move_on(60 * DAY_S)
+    club.run(*elect, "cho")
+    club.run("office", "stand", "Board", "--as", "cho")
+    open_voting(club.net, 4)
+    hold_secretly(club, 4, "queued", ana="cho", cho="cho", dev="cho")
+    club.expect_text(["tally", 4], "when the current term ends", "handover")
+    expect("the holder until then", states(club.net), {"ben": "held"})
+    club.carry(club.open_vote("--action", "dismiss Board ben"))
+    club.expect_text(["proposal", "show", 5], "dismiss ben")
+    expect("the successor", states(club.net), {"cho": "held"})
+
+    wait_proven(club.node)
+    member = Member(club.net)
+    assert member("office", "show", "Board", expect=0).data["limits_marks"]
+    assert member("election", "show", "2", expect=0).data["continued_in"] == 3

@@ -2,8 +2,11 @@
 
 import pytest
 
-from lib.app import App, account, run
+from lib import elections
+from lib.app import PARAMS, App, account, run
 from lib.assertions import expect
+from lib.clock import Clock
+from lib.club import URL, in_days
 from lib.offices import decide, open_voting
 from lib.pages import cooperative
 from lib.remote import wait_proven
@@ -101,3 +104,55 @@ def test_pages_offices(context):
                [None, account(net, "cho"), account(net, "ben")])
         app.go("/register")
         app.says("vacant seat")
+
+
+def found_office(app):
+    app.go("/offices")
+    app.press("Enter an office")
+    app.enter("Name of the office", "Board")
+    app.choose("Seats", "1")
+    app.choose("Marks on a ballot", "true")
+    app.press("Create the office")
+    app.press("Fill a vacancy", BOARD)
+    app.pick("Member to appoint", "ben")
+    app.press("Appoint")
+    app.look("office-founded", "Appointed until the next election")
+
+
+@pytest.mark.slow
+def test_pages_founding_run_off_and_dismissal(context):
+    net = context.network(
+        validators=1, clock=Clock(context), voters=[("ana", 1, 0)], preset="members",
+        registrars="ana", params=[*PARAMS, "members.protection=1", "halt.min_ms=31536000000",
+                                  "register.probation_ms=2592000000"])
+    link = run(net, "members", "invite", "--as", "ana", "--url", URL)["link"]
+    run(net, "members", "accept", link, "--as", "ben", "--name", "ben", "--yes")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        found_office(app)
+        assert run(net, "office", "show", "Board")["limits_marks"]
+        run(net, "office", "elect", "Board", "--as", "ben", "--title", "Late",
+            "--from", f"{in_days(50)} 03:00")
+        for name in ("ana", "ben"):
+            run(net, "office", "stand", "Board", "--as", name)
+        app.go("/offices")
+        app.press("Make the election earlier", BOARD)
+        app.press("Submit", "#call-Board")
+        app.says("replaces an earlier call", "more than 50")
+        open_voting(net, 2)
+        for name in ("ana", "ben"):
+            elections.vote(net.nodes[0], 2, name, name)
+        net.end_vote(2)
+        net.wait_state(2, "rejected")
+        app.go("/proposal/2")
+        app.look("office-no-majority", "No candidate won more than half", "The run-off between")
+        app.go("/proposal/3")
+        app.says("This is a run-off")
+        app.go("/offices")
+        app.press("Propose a dismissal", BOARD)
+        app.press("Submit", "#dismiss-Board")
+        app.says("is dismissed from the office")
+        run(net, "proposal", "submit", "--as", "ben", "--type", "constitutional", "--title", "Jury",
+            "--action", "office Jury seats=1 marks=seats majority=no")
+        app.go("/proposal/5")
+        app.says("At most one for each seat", "The most votes")

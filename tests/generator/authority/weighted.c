@@ -76,6 +76,7 @@ static unsigned action_needs(const struct world *w, const struct action *a)
 	case ACTION_REPUTATION:
 	case ACTION_APPEAL:
 	case ACTION_ELECTION:
+	case ACTION_DISMISS: /* like a routine election */
 		return 0;
 	case ACTION_PARAMETER:
 		return parameter_needs(w, &a->parameter);

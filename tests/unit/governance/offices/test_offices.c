@@ -567,6 +567,8 @@ static void invalid_rules_are_refused(void **state)
 		{"Jury", false, 1, 2, 1, 21, 0, MS_DAY},
 		{"Jury", false, 1, 2, 1, 0, UINT64_MAX, MS_DAY},
 		{"Jury", false, 1, 2, 1, 0, 0, 0},
+		{"Jury", false, 1, COUNT_STV + 1, 1, 0, 0, MS_DAY, true},
+		{"council", false, 1, 2, 1, 0, 0, MS_DAY, false, true},
 	};
 
 	(void)state;
@@ -578,7 +580,7 @@ static void invalid_rules_are_refused(void **state)
 static void a_malformed_step_is_refused(void **state)
 {
 	const struct payload_office cases[] = {
-		{.step = 5, .name = "Board"},
+		{.step = 6, .name = "Board"},
 		{.step = OFFICE_STAND, .name = "Board"},
 		{.step = OFFICE_APPOINT, .name = "Board"},
 		{.step = OFFICE_RESIGN,
@@ -631,6 +633,379 @@ static void a_halt_extends_nominations(void **state)
 	assert_does(2, stand("Board"));
 }
 
+/* --- Member protection --- */
+
+static const struct office_rules CHAIR = {
+	.name = "Chair",
+	.seats = 1,
+	.method = COUNT_APPROVAL + 1,
+	.groups = 1,
+	.term_ms = YEAR_MS,
+	.nomination_ms = 7 * MS_DAY,
+};
+
+static void set_at_genesis(const char *name, uint64_t value)
+{
+	assert_int_equal(genesis_param_set(&club->genesis, name, value, NULL),
+			 ERR_OK);
+}
+
+static void plan_protected(struct office_rules rules)
+{
+	club_plan(PROTOCOL_MEMBER_PROTECTION);
+	genesis_preset_members(&club->genesis);
+	governance_params_permit_hidden(&club->genesis.governance);
+	set_at_genesis("members.protection", 1);
+	set_at_genesis("standard.voting_ms", 7 * MS_DAY);
+	set_at_genesis("constitutional.voting_ms", 7 * MS_DAY);
+	set_at_genesis("constitutional.voting_min_ms", 3 * MS_DAY);
+	club->genesis.offices[club->genesis.office_count++] = rules;
+}
+
+static void protect(struct office_rules rules)
+{
+	plan_protected(rules);
+	world_start(club);
+}
+
+static struct payload dismiss(const char *name, uint32_t who)
+{
+	struct action a = {ACTION_DISMISS, .dismiss.account = account_key(who)};
+
+	office_name_set(a.dismiss.name, words(name));
+	return propose(office_kind_of(name) == OFFICE_NAMED
+			       ? TYPE_STANDARD
+			       : TYPE_CONSTITUTIONAL,
+		       a);
+}
+
+static struct payload cancel_latest(void)
+{
+	return (struct payload){PAYLOAD_CANCEL, .cancel.proposal = latest()};
+}
+
+static struct payload veto(uint32_t number)
+{
+	return (struct payload){PAYLOAD_VETO, .veto = {number, words("No")}};
+}
+
+/* Voter i marks the option `marks[i]`. '+' is for and '-' against. */
+static uint32_t cast(uint32_t number, const char *marks)
+{
+	if (proposal_of(number)->state == STATE_SUBMITTED)
+		await_voting(number);
+	for (uint32_t who = 0; marks[who]; who++) {
+		const struct payload p =
+			marks[who] < '0'
+				? ballot(number, marks[who] == '+'
+							 ? CHOICE_FOR
+							 : CHOICE_AGAINST)
+				: definition_ballot(
+					  number, (uint32_t)(marks[who] - '0'),
+					  1);
+		struct ballot b = p.vote.ballots[0];
+
+		b.has_id = true;
+		b.id = proposal_of(number)->id;
+		assert_does(who, vote(&b));
+	}
+	return number;
+}
+
+static void a_simple_majority_dismisses_a_holder(void **state)
+{
+	struct action both[2] = {
+		dismiss("registrars", 0).submit.actions.list[0],
+		{ACTION_OFFICE, .office = CHAIR}};
+	struct payload p = dismiss("council", 3);
+
+	(void)state;
+	protect(BOARD);
+	p.submit.type = TYPE_STANDARD;
+	assert_gets(0, p, ERR_ACTION_NOT_ALLOWED);
+	assert_gets(0, dismiss("council", 4), ERR_ACTION_NOT_ALLOWED);
+	assert_gets(0, dismiss("Jury", 4), ERR_UNKNOWN_OFFICE);
+	p.submit.type = TYPE_CONSTITUTIONAL;
+	p.submit.actions = (struct action_list){both, 2};
+	assert_int_equal(see_out(cast(open_vote(0, p), "+++++----")),
+			 STATE_REJECTED);
+	assert_int_equal(
+		see_out(cast(open_vote(0, dismiss("council", 3)), "++++----")),
+		STATE_REJECTED);
+	cast(open_vote(0, dismiss("council", 3)), "+++++----");
+	assert_gets(3, veto(latest()), ERR_UNAUTHORISED);
+	see_out(latest());
+	assert_true(office_key_is_vacancy(council()->members));
+}
+
+static void only_an_election_returns_a_dismissed_holder(void **state)
+{
+	(void)state;
+	protect(BOARD);
+	seat(3, "456");
+	pass(dismiss("Board", 4));
+	assert_string_equal(holders(), "-65");
+	open_vote(0, dismiss("Board", 6));
+	assert_does(6, step(OFFICE_RESIGN, "Board", NOBODY));
+	assert_int_equal(decide(latest(), CHOICE_FOR), STATE_EXECUTED);
+	assert_gets(5, step(OFFICE_APPOINT, "Board", 4),
+		    ERR_ACTION_NOT_ALLOWED);
+	assert_gets(5, step(OFFICE_APPOINT, "Board", 6),
+		    ERR_ACTION_NOT_ALLOWED);
+	assert_does(5, step(OFFICE_APPOINT, "Board", 7));
+	seat(2, "4");
+	assert_string_equal(holders(), "4-5");
+	assert_does(5, step(OFFICE_APPOINT, "Board", 6));
+}
+
+/* Member 4 is the chair, and `winner` is elected 55 days before the term ends.
+ */
+static uint32_t elect_early(const char *winner)
+{
+	protect(CHAIR);
+	hold(nominate("Chair", 1, "4"));
+	club_wait(YEAR_MS - 55 * MS_DAY);
+	cast(nominate("Chair", 1, winner), "00");
+	club_wait(8 * MS_DAY);
+	club_wait(MS_DAY);
+	assert_int_equal(proposal_of(latest())->state, STATE_QUEUED);
+	assert_string_equal(holders(), "4");
+	return latest();
+}
+
+static void winners_take_over_when_the_term_ends(void **state)
+{
+	const uint32_t number = elect_early("5");
+	const uint64_t ends_ms = board()->seats[0].ends_ms;
+
+	(void)state;
+	assert_gets(3, veto(number), ERR_WRONG_STATE);
+	see_out(number);
+	assert_int_equal(club->time_ms, ends_ms);
+	assert_string_equal(holders(), "5");
+	assert_int_equal(board()->seats[0].ends_ms, ends_ms + YEAR_MS);
+}
+
+static void a_halt_does_not_prolong_a_term(void **state)
+{
+	(void)state;
+	elect_early("5");
+	club_wait(2 * YEAR_MS);
+	assert_string_equal(holders(), "5");
+}
+
+static void winners_take_a_vacant_seat_immediately(void **state)
+{
+	(void)state;
+	elect_early("5");
+	assert_does(4, step(OFFICE_RESIGN, "Chair", NOBODY));
+	club_wait(1);
+	assert_string_equal(holders(), "5");
+}
+
+static void a_dismissal_prevails_over_an_earlier_re_election(void **state)
+{
+	const uint32_t number = elect_early("4");
+
+	(void)state;
+	pass(dismiss("Chair", 4));
+	assert_int_equal(proposal_of(number)->state, STATE_EXECUTED);
+	assert_string_equal(holders(), "-");
+}
+
+static void late_winners_get_a_full_term(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	hold(nominate("Chair", 1, "4"));
+	club_wait(YEAR_MS);
+	club_wait(YEAR_MS / 2);
+	hold(nominate("Chair", 1, "5"));
+	assert_int_equal(board()->seats[0].ends_ms, club->time_ms + YEAR_MS);
+}
+
+static void an_office_can_limit_the_marks(void **state)
+{
+	struct office_rules rules = BOARD;
+
+	(void)state;
+	rules.limits_marks = true;
+	protect(rules);
+	seat(3, "4");
+	await_voting(nominate("Board", 2, "567"));
+	assert_gets(0, definition_ballot(latest(), 0, 3), ERR_MALFORMED);
+	assert_does(0, definition_ballot(latest(), 1, 2));
+	assert_int_equal(see_out(latest()), STATE_EXECUTED);
+}
+
+static void the_best_two_have_a_run_off(void **state)
+{
+	struct office_rules rules = CHAIR;
+
+	(void)state;
+	rules.endorsers = 1;
+	protect(rules);
+	nominate("Chair", 1, "456");
+	for (uint32_t who = 4; who <= 6; who++)
+		assert_does(0, step(OFFICE_ENDORSE, "Chair", who));
+	see_out(cast(1, "222200011"));
+	assert_int_equal(proposal_of(1)->reason, REASON_NO_MAJORITY);
+	assert_int_equal(proposal_of(1)->conditions.continued_in, 2);
+	assert_int_equal(proposal_of(2)->state, STATE_VOTING);
+	assert_int_equal(proposal_of(2)->election.options, 2);
+	assert_int_equal(proposal_of(2)->rules.voting_ms, 7 * MS_DAY);
+	assert_int_equal(see_out(cast(2, "000011111")), STATE_EXECUTED);
+	assert_string_equal(holders(), "4");
+}
+
+static void nobody_wins_a_single_seat_without_a_majority(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	see_out(cast(nominate("Chair", 1, "45"), "000011---"));
+	assert_int_equal(see_out(cast(2, "0011")), STATE_REJECTED);
+	assert_int_equal(latest(), 2);
+	cast(nominate("Chair", 1, "45"), "00000001");
+	assert_does(4, ((struct payload){
+			       PAYLOAD_CONSENT,
+			       .consent = {3, proposal_of(3)->id, false}}));
+	assert_int_equal(see_out(3), STATE_REJECTED);
+	assert_int_equal(latest(), 3);
+
+	struct office_rules rules = CHAIR;
+
+	rules.plurality = true;
+	pass(define(rules));
+	see_out(cast(nominate("Chair", 1, "456"), "222200011"));
+	assert_string_equal(holders(), "6");
+}
+
+static struct payload on_days(struct payload p, uint64_t from, uint64_t until)
+{
+	p.submit.starts_ms = START_MS + from * MS_DAY;
+	p.submit.ends_ms = START_MS + until * MS_DAY;
+	return p;
+}
+
+static void an_earlier_call_replaces_an_election(void **state)
+{
+	struct office_rules rules = CHAIR;
+
+	(void)state;
+	rules.endorsers = 1;
+	protect(rules);
+	assert_does(0, on_days(call("Chair", 1, ""), 50, 58));
+	assert_does(4, stand("Chair"));
+	assert_does(5, step(OFFICE_ENDORSE, "Chair", 4));
+
+	struct payload p = on_days(call("Chair", 1, ""), 20, 57);
+
+	p.submit.ends_ms++;
+	assert_gets(4, p, ERR_ELECTION_PENDING);
+	assert_gets(4, on_days(call("Chair", 1, ""), 6, 14), ERR_BAD_DATES);
+	assert_gets(4, on_days(call("Chair", 1, "5"), 20, 40),
+		    ERR_ELECTION_PENDING);
+	assert_does(4, on_days(call("Chair", 1, ""), 20, 45));
+	assert_int_equal(proposal_of(1)->reason, REASON_REPLACED);
+	assert_gets(4, cancel_latest(), ERR_UNAUTHORISED);
+	assert_does(1, on_days(call("Chair", 1, ""), 30, 40));
+	assert_int_equal(proposal_of(3)->voting_start_ms,
+			 START_MS + 20 * MS_DAY);
+	cast(3, "00");
+	assert_gets(1, call("Chair", 1, ""), ERR_ELECTION_PENDING);
+	see_out(3);
+	assert_string_equal(holders(), "4");
+}
+
+static void a_replacement_keeps_the_more_private_mode(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	assert_does(0, on_days(call("Chair", 1, ""), 20, 30));
+
+	struct payload p = on_days(call("Chair", 1, ""), 50, 58);
+
+	p.submit.privacy = PRIVACY_SECRET;
+	p.submit.draft = true;
+	assert_does(1, p);
+	assert_does(1,
+		    ((struct payload){PAYLOAD_PUBLISH, .publish.proposal = 2}));
+	assert_int_equal(proposal_of(2)->voting_end_ms, START_MS + 30 * MS_DAY);
+	assert_does(0, call("Chair", 1, ""));
+	assert_int_equal(proposal_of(3)->privacy, PRIVACY_SECRET);
+	club_wait(1);
+}
+
+static void an_undated_change_of_seats_cannot_be_replaced(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	assert_does(0, call("council", 2, ""));
+	assert_int_equal(proposal_of(1)->voting_start_ms,
+			 club->time_ms + 3 * MS_DAY);
+	assert_gets(1, on_days(call("council", 1, ""), 4, 8),
+		    ERR_ELECTION_PENDING);
+	assert_does(0, cancel_latest());
+	assert_does(0, on_days(call("council", 2, "45"), 50, 58));
+	assert_gets(1, call("council", 3, ""), ERR_ELECTION_PENDING);
+	assert_does(1, call("council", 1, ""));
+	assert_does(5, stand("council"));
+	see_out(cast(latest(), "111--"));
+	assert_true(is_key_of(council()->members, 5));
+}
+
+static struct payload found(struct office_rules rules)
+{
+	struct payload p = step(OFFICE_DEFINE, rules.name, NOBODY);
+
+	p.office.rules = rules;
+	return p;
+}
+
+static void the_founder_enters_the_sitting_board(void **state)
+{
+	struct office_rules rules = CHAIR;
+
+	(void)state;
+	plan_protected(CHAIR);
+	set_at_genesis("register.probation_ms", 30 * MS_DAY);
+	for (uint32_t i = 1; i < MEMBERS; i++)
+		club->genesis.accounts[i].stake = 0;
+	registrars_set(&club->genesis.registrars,
+		       &(struct action_registrars){keys_of(0, 1), 1});
+	world_start(club);
+	assert_does(0, invite(20, 1));
+	assert_does(20, accept_as(30, ""));
+	assert_gets(30, found(BOARD), ERR_UNAUTHORISED);
+	assert_gets(30, step(OFFICE_APPOINT, "Chair", 30), ERR_UNAUTHORISED);
+	assert_gets(0, step(OFFICE_APPOINT, "council", 0), ERR_UNAUTHORISED);
+	assert_gets(0, found(CHAIR), ERR_ACTION_NOT_ALLOWED);
+	office_name_set(rules.name, words("registrars"));
+	assert_gets(0, found(rules), ERR_ACTION_NOT_ALLOWED);
+	assert_does(0, found(BOARD));
+	assert_does(0, step(OFFICE_APPOINT, "Board", 30));
+	assert_does(0, step(OFFICE_APPOINT, "Chair", 30));
+	assert_int_equal(board()->seats[0].holder, index_of(30));
+	assert_int_equal(hold(nominate("Chair", 1, "0")), STATE_EXECUTED);
+	assert_does(0, step(OFFICE_RESIGN, "Chair", NOBODY));
+	assert_gets(0, step(OFFICE_APPOINT, "Chair", 30), ERR_UNAUTHORISED);
+	club_wait(20 * MS_DAY);
+	assert_gets(0, step(OFFICE_APPOINT, "Board", 0), ERR_UNAUTHORISED);
+	office_name_set(rules.name, words("Jury"));
+	assert_gets(0, found(rules), ERR_UNAUTHORISED);
+}
+
+static void version_10_refuses_the_new_forms(void **state)
+{
+	struct office_rules rules = CHAIR;
+
+	(void)state;
+	assert_gets(0, dismiss("council", 3), ERR_MALFORMED);
+	assert_gets(0, found(rules), ERR_MALFORMED);
+	rules.plurality = true;
+	assert_gets(0, define(rules), ERR_MALFORMED);
+}
+
 #define WITH_BOARD(test) CLUB_TEST(10, test, with_board)
 
 TEST_SUITE(test_offices)
@@ -660,6 +1035,27 @@ TEST_SUITE(test_offices)
 		cmocka_unit_test(invalid_rules_are_refused),
 		cmocka_unit_test(a_malformed_step_is_refused),
 		WITH_BOARD(a_corrupt_record_is_refused),
+		CLUB_TEST(11, a_simple_majority_dismisses_a_holder, NULL),
+		CLUB_TEST(11, only_an_election_returns_a_dismissed_holder,
+			  NULL),
+		CLUB_TEST(11, winners_take_over_when_the_term_ends, NULL),
+		CLUB_TEST(11, a_halt_does_not_prolong_a_term, NULL),
+		CLUB_TEST(11, winners_take_a_vacant_seat_immediately, NULL),
+		CLUB_TEST(11, a_dismissal_prevails_over_an_earlier_re_election,
+			  NULL),
+		CLUB_TEST(11, late_winners_get_a_full_term, NULL),
+		CLUB_TEST(11, an_office_can_limit_the_marks, NULL),
+		CLUB_TEST(11, the_best_two_have_a_run_off, NULL),
+		CLUB_TEST(11, nobody_wins_a_single_seat_without_a_majority,
+			  NULL),
+		CLUB_TEST(11, an_earlier_call_replaces_an_election, NULL),
+		CLUB_TEST(11, a_replacement_keeps_the_more_private_mode, NULL),
+		CLUB_TEST(11, an_undated_change_of_seats_cannot_be_replaced,
+			  NULL),
+		CLUB_TEST(11, the_founder_enters_the_sitting_board, NULL),
+		WITH_BOARD(version_10_refuses_the_new_forms),
+		CLUB_TEST(11, terms_are_staggered_and_keep_their_rhythm,
+			  with_board),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

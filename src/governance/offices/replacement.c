@@ -1,0 +1,115 @@
+/* The replacement of an election by a call that is earlier or more private, so
+ * that the first caller fixes neither the date nor the mode. A replacement
+ * never delays the opening, and leaves a full nomination period. SPEC
+ * authority 2.7. */
+#include "governance/offices/offices.h"
+
+#include "base/span.h"
+
+#include <string.h>
+
+/* A minimum gain bounds the number of replacements. */
+static uint64_t least_gain_ms(const struct governance *g,
+			      const struct proposal *p)
+{
+	const uint64_t voting_ms = governance_param_type(&g->params, p->type,
+							 PARAM_TYPE_VOTING_MS);
+
+	return voting_ms < MS_DAY ? voting_ms : MS_DAY;
+}
+
+/* A second call lasts the default period, whatever end it asks for. */
+static uint64_t end_of(const struct governance *g, const struct proposal *p,
+		       const struct proposal *last)
+{
+	const uint64_t start_ms = p->voting_start_ms < last->voting_start_ms
+					  ? p->voting_start_ms
+					  : last->voting_start_ms;
+	const uint64_t usual_ms =
+		later(start_ms, governance_param_type(&g->params, p->type,
+						      PARAM_TYPE_VOTING_MS));
+
+	return last->conditions.quorum_halvings > 0 &&
+			       usual_ms > p->voting_end_ms
+		       ? usual_ms
+		       : p->voting_end_ms;
+}
+
+/* One member could otherwise prevent every election that changes the seats or
+ * thresholds. */
+static bool is_replaceable(const struct governance *g, const struct office *o,
+			   const struct proposal *last, uint64_t now_ms)
+{
+	return office_takes_nominations(g, last) && o->shortlist == 0 &&
+	       now_ms < last->voting_start_ms &&
+	       (o->is_routine || last->starts_ms > 0 || last->ends_ms > 0);
+}
+
+enum err replacement_check_call(const struct governance *g,
+				const struct office *o,
+				const struct proposal *p, uint64_t now_ms,
+				struct err_text *text)
+{
+	const struct proposal *last = governance_proposal(g, o->election);
+	const uint64_t gain_ms = least_gain_ms(g, p);
+	char span[SPAN_BYTES];
+
+	if (!is_replaceable(g, o, last, now_ms))
+		return err_set(text, ERR_ELECTION_PENDING,
+			       "proposal %u elects the office \"%s\", and "
+			       "cannot be replaced",
+			       last->number, o->rules.name);
+	if (p->privacy > last->privacy ||
+	    later(end_of(g, p, last), gain_ms) <= last->voting_end_ms)
+		return ERR_OK;
+	return err_set(text, ERR_ELECTION_PENDING,
+		       "proposal %u elects the office \"%s\"; a replacement "
+		       "must end at least %s earlier, or be more private",
+		       last->number, o->rules.name, span_text(span, gain_ms));
+}
+
+/* The replacement of a routine election cannot change its method. */
+static void take_candidates(struct governance *g, struct entry *e,
+			    const struct entry *last, bool was_routine)
+{
+	struct election_definition called;
+	struct election_definition before;
+	const bool are_elections = contents_election(e, &called) &&
+				   contents_election(last, &before);
+
+	assert(are_elections);
+	if (was_routine) {
+		called.method = before.method;
+		called.max_score = before.max_score;
+		called.points = before.points;
+		called.max_choices = 0;
+	}
+	called.option_count = before.option_count;
+	memcpy(called.options, before.options,
+	       before.option_count * sizeof(*before.options));
+	e->p.election.method = (uint8_t)called.method;
+	e->p.election.consented = last->p.election.consented;
+	e->p.election.declined = last->p.election.declined;
+	contents_put_candidates(g, e, &called);
+}
+
+void replacement_take_over(struct governance *g, const struct office *o,
+			   struct entry *e)
+{
+	struct entry *last = entry_of(g, o->election);
+	struct proposal *p = &e->p;
+
+	if (last->p.voting_start_ms < p->voting_start_ms)
+		p->starts_ms = last->p.voting_start_ms;
+	if (last->p.voting_end_ms < p->voting_end_ms)
+		p->ends_ms = last->p.ends_ms;
+	if (p->privacy < last->p.privacy)
+		p->privacy = last->p.privacy;
+	p->conditions.replaces = last->p.number;
+	p->conditions.quorum_halvings = last->p.conditions.quorum_halvings;
+	take_candidates(g, e, last, o->is_routine);
+	last->p.conditions.continued_in = p->number;
+	deposit_return(g, last);
+	end_proposal(g, last, STATE_CANCELLED, REASON_REPLACED,
+		     g->advance.time_ms);
+}
