@@ -139,6 +139,7 @@ libcli_a_SOURCES = \
 	src/cli/members/accept.c \
 	src/cli/members/acts.c \
 	src/cli/members/explain.c src/cli/members/explain.h \
+	src/cli/members/additions.c src/cli/members/additions.h \
 	src/cli/members/invitations.c src/cli/members/invitations.h \
 	src/cli/members/invite.c \
 	src/cli/members/list.c \

@@ -31,6 +31,7 @@ WEB_FILES = \
 	src/web/lib/format.js \
 	src/web/lib/holdings.js \
 	src/web/lib/invitations.js \
+	src/web/lib/invited-before.js \
 	src/web/lib/keyring.js \
 	src/web/lib/lead.js \
 	src/web/lib/links.js \

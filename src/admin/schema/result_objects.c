@@ -108,13 +108,15 @@ static const struct rpc_field TALLY[] = {
 	 "choices is null"},
 	{"eligible.weight", "decimal", UNIT_WEIGHT,
 	 "Total voting power of all eligible accounts; the current total "
-	 "unless voting has opened"},
+	 "unless voting has opened. In a protected resolution, the base of the "
+	 "quorum (authority.md 2.5)"},
 	{"eligible.voters", "number or null", UNIT_COUNT,
 	 "Number of eligible accounts; null if voting power comes from a "
 	 "token"},
 	{"eligible.members_before_ms", "decimal or absent", UNIT_TIME,
-	 "For a vote on the membership register: the members from before this "
-	 "time are eligible (members.md 5.4)"},
+	 "For a vote on the register or on authority: the members from before "
+	 "this "
+	 "time are eligible (members.md 5.4, authority.md 2.2)"},
 	{"eligible.includes_invitations", "boolean or absent", UNIT_NONE,
 	 "True if invitations that were valid when voting opened are eligible "
 	 "(members.md 7.4)"},
@@ -655,7 +657,7 @@ static const struct rpc_field OBSTACLE[] = {
 	 "Reason why the account has no voting power: excluded, no_member, "
 	 "invited, new_key (the current key is too new for this vote), "
 	 "came_later (joined after voting opened), probation (joined too "
-	 "recently for a vote on the register), no_reputation, maturing, "
+	 "recently for this kind of vote), no_reputation, maturing, "
 	 "too_little_stake or power_unknown (the validators have not attested "
 	 "the holder's power in the vote's reading)"},
 	{"remedy", "string", UNIT_NONE,
@@ -663,7 +665,7 @@ static const struct rpc_field OBSTACLE[] = {
 	 "earn_reputation, wait, get_stake or request_power (`power.request`)"},
 	{"until_ms", "time or null", UNIT_TIME,
 	 "Time at which enough stake will have matured, or at which probation "
-	 "ends; null unless `why` is maturing or probation"},
+	 "ends; null unless `why` is maturing, probation or new_key"},
 	{"stake", "decimal or null", UNIT_TOKENS,
 	 "Missing stake, in micro-tokens; null unless `why` is "
 	 "too_little_stake"},

@@ -410,15 +410,22 @@ static void show_special_rules(const json_t *tally)
 	const json_t *eligible = json_object_get(tally, "eligible");
 	const uint64_t before_ms =
 		json_get_number(eligible, "members_before_ms");
+	const uint64_t voters = json_get_number(eligible, "voters");
+	const uint64_t base = json_get_number(eligible, "weight");
 	const char *state = json_get_text(tally, "state");
 
 	if (before_ms > 0)
-		printf("voters   a vote on the register: admissions, "
+		printf("voters   probation applies: admissions after the "
+		       "founding, "
 		       "exclusions and key recoveries since %s do not count\n",
 		       show_time(before_ms));
 	if (json_get_flag(eligible, "includes_invitations"))
 		puts("voters   an invitation that is valid when voting opens "
 		     "counts as a member");
+	if (counts_heads(tally) && voters > base)
+		printf("base     leaves out %s recently invited, until they "
+		       "vote\n",
+		       show_count(voters - base));
 	if (strcmp(state, "submitted") == 0 &&
 	    (before_ms > 0 || json_get_flag(eligible, "includes_invitations")))
 		puts("         the total above is today's membership; this "

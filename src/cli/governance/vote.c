@@ -75,21 +75,22 @@ const struct cli_command COMMAND_VOTE = {
 	.arguments_max = 256,
 	.arguments = "NUMBER for|against|abstain [NUMBER CHOICE]…",
 	.doc = "Vote on one or more proposals",
-	.details = "NUMBER is the proposal number. Up to 128 ballots are "
-		   "signed and sent as one transaction. From protocol version "
-		   "6, the text of each proposal is printed first, and the "
-		   "ballot is valid only for that text. A later ballot on the "
-		   "same proposal replaces the earlier one, up to 16 times. "
-		   "Ballots are public, unless the vote is sealed or secret: "
-		   "the choice is then "
-		   "encrypted on this device, and no reason "
-		   "can be given. In a secret vote, a proxy also casts the "
-		   "same ballot for each member that it represents. In a vote "
-		   "on the register, an account "
-		   "whose key was recently recovered votes with its former "
-		   "key; \"voter power\" names that key. Cast such a ballot "
-		   "separately from other ballots. For an election, use "
-		   "\"election vote\".",
+	.details =
+		"NUMBER is the proposal number. Up to 128 ballots are "
+		"signed and sent as one transaction. From protocol version "
+		"6, the text of each proposal is printed first, and the "
+		"ballot is valid only for that text. A later ballot on the "
+		"same proposal replaces the earlier one, up to 16 times. "
+		"Ballots are public, unless the vote is sealed or secret: "
+		"the choice is then "
+		"encrypted on this device, and no reason "
+		"can be given. In a secret vote, a proxy also casts the "
+		"same ballot for each member that it represents. In a vote "
+		"on the register, or a protected vote on authority, an account "
+		"whose key was recently recovered votes with its former "
+		"key; \"voter power\" names that key. Cast such a ballot "
+		"separately from other ballots. For an election, use "
+		"\"election vote\".",
 	.options = VOTE_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_VOTE,

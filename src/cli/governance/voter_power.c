@@ -28,6 +28,14 @@ static const char *stake_of(const json_t *o, bool heads)
 		     : tokens_of(o, "stake");
 }
 
+static void show_probation_end(const json_t *obstacle)
+{
+	if (json_get_number(obstacle, "until_ms"))
+		printf("probation   ends for proposals, and appealed acts, "
+		       "that date from %s or later\n",
+		       show_time(json_get_number(obstacle, "until_ms")));
+}
+
 static void show_obstacle(const json_t *x, bool heads)
 {
 	static const char *const SENTENCES[][2] = {
@@ -39,8 +47,8 @@ static void show_obstacle(const json_t *x, bool heads)
 			    "counts in later votes"},
 		{"came_later", "the voting power arrived after voting opened; "
 			       "it counts in later votes"},
-		{"probation", "this is a vote on the register, and the member "
-			      "joined too recently (register.probation_ms)"},
+		{"probation", "the member joined too recently for this kind of "
+			      "vote (register.probation_ms)"},
 		{"power_unknown",
 		 "not attested yet; voting requests it from the validators"},
 		{"no_reputation",
@@ -64,10 +72,8 @@ static void show_obstacle(const json_t *x, bool heads)
 	for (size_t i = 0; i < sizeof(SENTENCES) / sizeof(SENTENCES[0]); i++)
 		if (strcmp(why, SENTENCES[i][0]) == 0)
 			printf("no power    %s\n", SENTENCES[i][1]);
-	if (strcmp(why, "probation") == 0 && json_get_number(x, "until_ms"))
-		printf("probation   ends for proposals, and appealed acts, "
-		       "that date from %s or later\n",
-		       show_time(json_get_number(x, "until_ms")));
+	if (strcmp(why, "probation") == 0)
+		show_probation_end(x);
 }
 
 /* --- In one vote --- */
@@ -224,12 +230,15 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	show_borrowed(cli, json_object_get(vote, "borrowed"), proposal, heads);
 	show_delegated(cli, vote, heads);
 	if (json_get_text(vote, "voting_key")[0])
-		printf("key         this is a vote on the register, so only "
+		printf("key         the recovery is too recent for this vote, "
+		       "so only "
 		       "the former key %s casts the ballot\n",
 		       json_get_text(vote, "voting_key"));
 	if (!json_get_text(vote, "voting_key")[0] ||
 	    strcmp(json_get_text(obstacle, "why"), "new_key") != 0)
 		show_obstacle(obstacle, heads);
+	else
+		show_probation_end(obstacle);
 	if (json_is_object(ballot))
 		show_choice(cli, vote, ballot);
 	else if (json_get_flag(vote, "may_vote"))
@@ -309,7 +318,8 @@ void voter_show_exclusion(struct cli *cli, const char *why)
 	if (strcmp(why, "excluded") == 0 &&
 	    rules_protocol(cli) >= PROTOCOL_ELECTORATES)
 		puts("            a recent exclusion does not count in votes "
-		     "on the register; see voter agenda");
+		     "on the register, nor in protected votes on authority; "
+		     "see voter agenda");
 }
 
 static void show_castable(const json_t *v, bool heads)

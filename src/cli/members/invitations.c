@@ -7,8 +7,10 @@
 #include "cli/core/render.h"
 #include "cli/signing/member_link.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* The web app names the column in the registrar's language. */
@@ -119,9 +121,29 @@ static json_t *new_rows(const struct sheet *list, const char *url,
 	return rows;
 }
 
+/* Another program, such as the mailer, may need the file's permissions. */
+static enum err replace_file(const char *path, const char *data, size_t size,
+			     struct err_text *text)
+{
+	char *target = realpath(path, NULL);
+	struct stat old;
+	enum err e;
+
+	if (!target || stat(target, &old) != 0) {
+		e = file_fail(text, errno, "read", path);
+	} else {
+		e = file_replace(target, data, size, old.st_mode & 0777, text);
+		if (!e && chown(target, old.st_uid, old.st_gid) != 0)
+			e = file_fail(text, errno, "restore the owner of",
+				      path);
+	}
+	free(target);
+	return e;
+}
+
 /* Takes ownership of `rows`. */
-static enum err create_file(const struct cli *cli, const char *path,
-			    json_t *rows, struct err_text *text)
+static enum err write_file(const struct cli *cli, const char *path,
+			   bool replaces, json_t *rows, struct err_text *text)
 {
 	char *data = NULL;
 	size_t size = 0;
@@ -131,8 +153,11 @@ static enum err create_file(const struct cli *cli, const char *path,
 	if (out)
 		csv_write_texts(cli, out, rows);
 	json_decref(rows);
-	e = !out || fclose(out) ? ERR_NO_MEMORY
-				: file_create(path, data, size, 0600, text);
+	if (!out || fclose(out))
+		e = ERR_NO_MEMORY;
+	else
+		e = replaces ? replace_file(path, data, size, text)
+			     : file_create(path, data, size, 0600, text);
 	free(data);
 	return e;
 }
@@ -141,8 +166,8 @@ enum err invitations_create(const struct cli *cli, const char *path,
 			    const struct sheet *list, const char *url,
 			    const struct hash *genesis, struct err_text *text)
 {
-	return create_file(
-		cli, path,
+	return write_file(
+		cli, path, false,
 		new_rows(list, url, genesis, cli_flag(cli, "suggest-names")),
 		text);
 }
@@ -251,12 +276,100 @@ bool invitations_are_of(const struct invitations *all, const struct sheet *list)
 	return true;
 }
 
-/* --- The review file --- */
+/* --- A longer list --- */
 
 static bool is_link_column(const struct sheet *s, unsigned index)
 {
 	return strcmp(sheet_header(s, index), sheet_title(s, 0)) == 0;
 }
+
+/* The column of `s` with the header of column `index` of `other`, or the width
+ * of `s`. Headers can repeat, so the same position is preferred. */
+static unsigned matching_column(const struct sheet *s,
+				const struct sheet *other, unsigned index)
+{
+	const char *header = sheet_header(other, index);
+	unsigned at = 0;
+
+	if (index < sheet_width(s) &&
+	    strcasecmp(sheet_header(s, index), header) == 0)
+		return index;
+	while (at < sheet_width(s) &&
+	       strcasecmp(sheet_header(s, at), header) != 0)
+		at++;
+	return at;
+}
+
+static json_t *existing_rows(const struct sheet *file)
+{
+	json_t *rows = json_array();
+
+	for (size_t line = 0; line <= sheet_rows(file); line++) {
+		json_t *cells = json_array();
+
+		for (unsigned i = 0; i < sheet_width(file); i++)
+			json_push(cells,
+				  json_string(line == 0 ? sheet_header(file, i)
+							: sheet_field(file,
+								      line - 1,
+								      i)));
+		json_push(rows, cells);
+	}
+	return rows;
+}
+
+/* Takes ownership of `link`. */
+static json_t *added_row(const struct sheet *file, const struct sheet *list,
+			 size_t row, json_t *link)
+{
+	json_t *cells = json_array();
+
+	for (unsigned i = 0; i < sheet_width(file); i++) {
+		const unsigned at = matching_column(list, file, i);
+		const char *cell = at < sheet_width(list)
+					   ? sheet_field(list, row, at)
+					   : "";
+
+		json_push(cells, is_link_column(file, i) ? json_incref(link)
+							 : json_string(cell));
+	}
+	json_decref(link);
+	return cells;
+}
+
+enum err invitations_extend(const struct cli *cli,
+			    const struct invitations *all,
+			    const struct sheet *list,
+			    const struct additions *added, const char *url,
+			    const struct hash *genesis, struct err_text *text)
+{
+	const struct sheet *file = all->sheet;
+	json_t *rows;
+
+	for (unsigned i = 0; i < sheet_width(list); i++)
+		if (matching_column(file, list, i) == sheet_width(file))
+			return err_set(
+				text, ERR_USAGE,
+				"%s has no column \"%.70s\"; add it there, or "
+				"remove it from the list",
+				sheet_origin(file), sheet_header(list, i));
+	if (cli->dry_run)
+		return ERR_OK;
+	rows = existing_rows(file);
+	for (size_t i = 0; i < added->count; i++) {
+		const size_t row = added->rows[i];
+		char *name = cli_flag(cli, "suggest-names")
+				     ? people_name(list, row)
+				     : NULL;
+
+		json_push(rows, added_row(file, list, row,
+					  new_link(url, genesis, name)));
+		free(name);
+	}
+	return write_file(cli, sheet_origin(file), true, rows, text);
+}
+
+/* --- The review file --- */
 
 static json_t *review_row(const struct invitations *all, size_t row)
 {
@@ -316,5 +429,5 @@ enum err invitations_create_review(struct cli *cli, const char *path,
 	json_push(rows, header);
 	for (size_t row = 0; row < all->count; row++)
 		json_push(rows, review_row(all, row));
-	return create_file(cli, path, rows, text);
+	return write_file(cli, path, false, rows, text);
 }

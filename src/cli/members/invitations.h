@@ -2,8 +2,8 @@
  * invitation link in each row.
  *
  * The file is meant as input for a mail merge. It is the only copy of the
- * secret links and the only record of who received which invitation, so it is
- * never overwritten.
+ * secret links and the only record of who received which invitation, so
+ * rows are only ever added.
  *
  * A review file has the invitations' public keys instead of the links, so it
  * can be given to the other registrars. */
@@ -13,6 +13,7 @@
 #include "cli/core/cli.h"
 
 #include "base/sheet.h"
+#include "cli/members/additions.h"
 
 #define INVITATIONS_LINK_HEADER "invitation_link"
 
@@ -32,6 +33,16 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
  * link. */
 enum err invitations_create(const struct cli *cli, const char *path,
 			    const struct sheet *list, const char *url,
+			    const struct hash *genesis,
+			    struct err_text *text) MUST_USE;
+
+/* Add these rows of the list, with new links, to the file that `all` was read
+ * from. ERR_USAGE if it lacks one of their columns. A dry run writes nothing.
+ */
+enum err invitations_extend(const struct cli *cli,
+			    const struct invitations *all,
+			    const struct sheet *list,
+			    const struct additions *added, const char *url,
 			    const struct hash *genesis,
 			    struct err_text *text) MUST_USE;
 

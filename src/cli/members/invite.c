@@ -18,6 +18,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <libgen.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -31,7 +32,8 @@ struct inviting {
 	struct sheet *list; /* NULL: one invitation */
 	bool is_resumed;
 	struct invitations file;
-	size_t unsent; /* count of unsent keys, first in file.keys */
+	struct additions added; /* to a resumed file */
+	size_t unsent;		/* count of unsent keys, first in file.keys */
 	size_t lapsed; /* sent before, and expired or withdrawn since */
 	json_t *acts;  /* proposed by this run, or still pending */
 };
@@ -121,16 +123,41 @@ static enum err check_creatable(const char *path, struct err_text *text)
 }
 
 /* Stand-ins for the keys of the first act, for --dry-run. */
-static void invent_keys(struct inviting *v)
+static void invent_keys(struct inviting *v, size_t count)
 {
-	v->unsent = v->file.count = v->list ? sheet_rows(v->list) : 1;
-	v->file.keys = mem_alloc(LIMIT_INVITATIONS * sizeof(*v->file.keys));
-	for (size_t i = 0; i < v->unsent && i < LIMIT_INVITATIONS; i++) {
+	size_t i = v->unsent;
+
+	v->unsent += count;
+	v->file.count += count;
+	v->file.keys = mem_resize(v->file.keys,
+				  (v->file.count + 1) * sizeof(*v->file.keys));
+	for (; i < v->unsent && i < LIMIT_INVITATIONS; i++) {
 		struct secret_key *key = secret_key_new();
 
 		v->file.keys[i] = *secret_key_public(key);
 		secret_key_free(&key);
 	}
+}
+
+static enum err add_new_people(struct inviting *v, struct err_text *text)
+{
+	enum err e = additions_find(v->cli, &v->added, v->list, v->path, text);
+
+	if (e || v->added.count == 0)
+		return e;
+	if (!v->url[0])
+		return err_set(
+			text, ERR_USAGE,
+			"--url is required, because the list has new people");
+	if (v->review_path && access(v->review_path, F_OK) == 0)
+		return check_creatable(v->review_path, text);
+	site_check_url(v->cli, &v->genesis);
+	e = invitations_extend(v->cli, &v->file, v->list, &v->added, v->url,
+			       &v->genesis, text);
+	if (e)
+		return e;
+	invitations_fini(&v->file);
+	return invitations_read(v->cli, &v->file, v->path, &v->genesis, text);
 }
 
 static int open_file(struct inviting *v)
@@ -139,7 +166,7 @@ static int open_file(struct inviting *v)
 	enum err e = ERR_OK;
 
 	if (!v->is_resumed && v->cli->dry_run) {
-		invent_keys(v);
+		invent_keys(v, v->list ? sheet_rows(v->list) : 1);
 		e = check_creatable(v->path, &text);
 		if (!e && v->review_path)
 			e = check_creatable(v->review_path, &text);
@@ -153,10 +180,7 @@ static int open_file(struct inviting *v)
 				     &text);
 	if (!e && v->is_resumed && v->list &&
 	    !invitations_are_of(&v->file, v->list))
-		e = err_set(&text, ERR_USAGE,
-			    "%s was created from a different list; omit --from "
-			    "to resume it, or give the new list its own --file",
-			    v->path);
+		e = add_new_people(v, &text);
 	if (!e && v->review_path && v->cli->dry_run &&
 	    access(v->review_path, F_OK) != 0)
 		e = check_creatable(v->review_path, &text);
@@ -354,8 +378,9 @@ static void show_invited(struct cli *cli, const json_t *o)
 	if (earlier < count)
 		show_first_votes(cli);
 	if (json_get_number(o, "void"))
-		printf("expired or withdrawn: %s; use another --file to create "
-		       "new links\n",
+		printf("expired or withdrawn: %s; to renew a link, withdraw it "
+		       "if it has expired, delete its row from that file, and "
+		       "repeat this command\n",
 		       show_count(json_get_number(o, "void")));
 	if (json_get_text(o, "link")[0])
 		puts(json_get_text(o, "link"));
@@ -391,14 +416,19 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 		failed = check_registrar(cli);
 	if (!failed && !v.is_resumed)
 		site_check_url(cli, &v.genesis);
+	if (!failed && !v.is_resumed && v.list)
+		failed = additions_note_members(cli, v.list);
 	if (!failed)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)
 		failed = find_unsent(&v);
+	if (!failed && cli->dry_run)
+		invent_keys(&v, v.added.count);
 	if (!failed && v.unsent > 0)
 		failed = cli->dry_run ? check_acts(&v) : send_acts(&v);
 	if (!failed)
 		failed = emit_invited(&v);
+	free(v.added.rows);
 	json_decref(v.acts);
 	invitations_fini(&v.file);
 	sheet_free(&v.list);
@@ -450,7 +480,9 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "are secret, and the file they are written to is the only "
 		   "copy. A link works once the registrars have approved its "
 		   "act. To resume an interrupted run, repeat the command with "
-		   "the same --file. The command contacts --url for at most 5 "
+		   "the same --file. With a longer list and the same --file, "
+		   "only the new people are invited. The command contacts "
+		   "--url for at most 5 "
 		   "seconds, and warns unless it leads to this network.",
 	.options = MEMBERS_INVITE_OPTIONS,
 	.output = MEMBERS_INVITE_OUTPUT,

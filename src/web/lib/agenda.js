@@ -2,7 +2,6 @@
 // account's current key, but in a vote on the register a replaced key may cast
 // the ballot instead: SPEC members 5.4.
 import { isPlaceholder } from "../protocol/newer.js";
-import { votingKey } from "./register.js";
 import { ask, askRows, hasElectorates, session } from "./session.js";
 import { tokenPower } from "./token-power.js";
 
@@ -24,20 +23,17 @@ function withProxyAsDelegate(vote) {
 }
 
 /** Returns nothing for a replaced key that has no part in the vote.
- * @param {Standing} reported @returns {Promise<Standing | undefined>} */
-async function forKeyInUse(reported) {
+ * @param {Standing} reported @returns {Standing | undefined} */
+function forKeyInUse(reported) {
 	if (isPlaceholder(reported)) return reported;
 	const vote = withProxyAsDelegate(reported);
 	const { entry, replaced } = session;
-	const { obstacle, ballot, proposal, state } = vote;
-	if (obstacle?.why !== "new_key" || !hasElectorates())
+	const { obstacle, ballot, state } = vote;
+	if (obstacle?.why !== "new_key" || !vote.voting_key)
 		return replaced ? undefined : vote;
-	const sinceMs = (await ask("tally.get", { proposal })).eligible
-		.members_before_ms;
-	if (!sinceMs) return replaced ? undefined : vote;
 	if (!replaced)
 		return { ...vote, obstacle: { ...obstacle, why: "recovered_key" } };
-	if ((await votingKey(replaced.account, sinceMs)) !== entry?.account)
+	if (vote.voting_key !== entry?.account)
 		return undefined;
 	const changes_left = BALLOT_CHANGES_MAX - (ballot?.changes ?? 0);
 	return {
@@ -58,9 +54,7 @@ export async function agenda() {
 	if (tokenPower.parts?.isHolder()) return tokenPower.parts.holderStandings();
 	const account = voter()?.account;
 	const votes = account ? await agendaOf(account) : [];
-	return (await Promise.all(votes.map(forKeyInUse))).flatMap(
-		(vote) => vote ?? [],
-	);
+	return votes.flatMap((vote) => forKeyInUse(vote) ?? []);
 }
 
 /** @param {number} proposal */

@@ -42,7 +42,7 @@
 /** @typedef {{choice: string, reason: string, weight: string,
  *	delegated?: string, spoiled?: boolean, proxy?: Maybe, proxy_name?: Maybe,
  *	marks?: import("../protocol/marks.js").Mark[]}} Ballot */
-/** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null,
+/** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null, voting_key?: string,
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
  *	own: {weight: string} | null, borrowed: {counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number, height: string} | null,

@@ -33,7 +33,7 @@ const STATES = [...WORDS.FORMER, ...WORDS.CURRENT, ...WORDS.NO];
 const isWord = (cell, words) => words.includes(asWord(cell));
 
 /** @param {string} cell */
-const mailsIn = (cell) =>
+export const mailsIn = (cell) =>
 	cell.split(/[ \t\n<>,;:"()]/).filter((part) => /.@./.test(part));
 
 /** The form in which names, keys and EVM addresses are compared.

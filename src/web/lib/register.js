@@ -9,27 +9,6 @@ import { askRows, hasKeyRecovery, parameters, session } from "./session.js";
 export const replacementsOf = async (account) =>
 	(await askRows("register.acts", "acts", { account })).filter((act) => act.kind === "replace");
 
-/** The key that casts the member's ballot in a vote on the register: SPEC
- * members 5.4.
- * @param {string} current the member's key
- * @param {string} sinceMs the vote's electorate time */
-export async function votingKey(current, sinceMs) {
-	const recent = (await replacementsOf(current))
-		.filter(
-			(act) => act.state === "done" && Number(act.due_ms) >= Number(sinceMs),
-		)
-		.sort((a, b) => Number(b.due_ms) - Number(a.due_ms));
-	/** @type {string | null} */
-	let key = current;
-	let voting = current;
-	for (const act of recent) {
-		if (act.new_key !== key) continue;
-		key = act.old_key;
-		if (key && !act.own) voting = key;
-	}
-	return voting;
-}
-
 /** Whether the holder of the old key has stopped a recovery, and proposing it
  * again would make it contested: SPEC members 4.6.
  * @param {Act[]} acts from `replacementsOf` @param {string | null} key the new key */

@@ -1,6 +1,8 @@
 // List of members, with who invited each of them.
 import { h } from "../lib/dom.js";
+import { heldInvitations } from "../lib/invitations.js";
 import { allMembers, nameQuery } from "../lib/member-search.js";
+import { session } from "../lib/session.js";
 import { locale, t, term } from "../lib/words.js";
 import { nameOf, person, quiet } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
@@ -29,6 +31,12 @@ const line = ({ account, name, invited_by, invited_by_name }) =>
 			),
 	);
 
+/** Gives unused invitations their names from this device's lists. @param {Member[]} members */
+function labelled(members) {
+	const held = session.me?.registrar ? heldInvitations() : {};
+	return members.map((member) => ({ ...member, name: member.name ?? held[member.account]?.label }));
+}
+
 /** Members without a name come last. @param {Member[]} members */
 function sorted(members) {
 	const { compare } = new Intl.Collator(locale, { numeric: true });
@@ -47,7 +55,7 @@ const unsorted = async (filter, fits) => [
 	await pagedList(
 		"member.list",
 		{ ...filter, limit: 50 },
-		({ members }) => members.filter(fits).map(line),
+		({ members }) => labelled(members.filter(fits)).map(line),
 		t("nothingFound"),
 		"card lines",
 	),
@@ -59,7 +67,7 @@ async function list(query) {
 	const filter = { search, state: query.get("state") ?? "member" };
 	const members = (await allMembers(filter))?.filter(fits);
 	if (members?.length === 0) return quiet(t("nothingFound"));
-	return h("div", "stack", members ? sorted(members) : await unsorted(filter, fits));
+	return h("div", "stack", members ? sorted(labelled(members)) : await unsorted(filter, fits));
 }
 
 /** @param {Route} route */

@@ -131,6 +131,8 @@ function cancellation(shown) {
 		return h("p", "", t("elect.noCandidates"));
 	if (shown.privacy && reason === "more candidates qualified than a hidden ballot can list")
 		return h("p", "", t("sealed.tooManyCandidates"));
+	if (reason === "the voting membership more than doubled during the vote" && shown.tally.eligible.members_before_ms)
+		return h("p", "", t("proposal.doubled"));
 	if (shown.election?.continued_in) return null;
 	return quote(reason);
 }

@@ -19,6 +19,20 @@ const concernsRegister = (actions) =>
 			(kind === "parameter" && /^(register|invitation)\./.test(key)),
 	);
 
+/** SPEC authority 2. @param {Action[]} actions */
+const concernsAuthority = (actions) =>
+	Boolean(definitionOf({ actions })?.office) ||
+	possibleActions({ actions }).some(({ kind }) => kind !== "text" && kind !== "election");
+
+/** Returns null without member protection. The roll is counted only when voting opens. */
+async function rollNote() {
+	const rules = await parameters();
+	const probationMs = Number(rules["register.probation_ms"]?.value);
+	return Number(rules["members.protection"]?.value) && probationMs
+		? quiet(t("propose.roll", { period: duration(probationMs) }))
+		: null;
+}
+
 /** Returns null if no member is on probation. */
 async function probationNotice() {
 	const probationMs = Number((await parameters())["register.probation_ms"].value);
@@ -35,6 +49,8 @@ async function probationNotice() {
 /** @param {Action[]} actions */
 export async function electorateNote(actions) {
 	if (session.client.token) return quiet(t("holder.electorate"));
+	const roll = concernsAuthority(actions) && (await rollNote());
+	if (roll) return roll;
 	const probation = hasElectorates() && concernsRegister(actions) && (await probationNotice());
 	if (probation) return probation;
 	const { voters } = await ask("stats.get");

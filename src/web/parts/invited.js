@@ -117,7 +117,7 @@ export function invitationList({ act, kind, pending, author, invitations }) {
 					account && account !== invitation && person(account, name),
 					secret && shareBox(t("link"), secret.link),
 					kind === "invite" &&
-						state === "invited" &&
+						(state === "invited" || state === "expired") &&
 						session.me?.registrar &&
 						withdrawal(invitation),
 				);

@@ -156,10 +156,10 @@ export function obstacle(why) {
 				? t("why.no_member")
 				: t("why.too_little_stake", { amount: tokens(why.stake ?? 0) }),
 		);
-	if (why?.why === "probation" && why.until_ms)
+	if ((why?.why === "probation" || why?.why === "recovered_key") && why.until_ms)
 		return notice(
 			"warn",
-			`${t("why.probation")} ${t("why.probationEnd", {
+			`${term("why", why.why)} ${t("why.probationEnd", {
 				time: moment(why.until_ms),
 			})}`,
 		);

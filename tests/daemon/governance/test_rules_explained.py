@@ -40,7 +40,7 @@ def test_packed_appeal(context):
     club.expect_text(["voter", "power", "p1", number], "joined too recently")
     club.expect_text(["voter", "agenda", "dev"], "ballot      none yet", absent=["no power"])
     club.carry(number, ["cho", "dev"])
-    club.expect_text(["tally", number], "2 of 4 members", "a vote on the register",
+    club.expect_text(["tally", number], "2 of 4 members", "probation applies",
                      absent=["an invitation"])
 
 

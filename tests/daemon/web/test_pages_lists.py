@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from lib.app import HOSTILE, REVERSING, App, run
+from lib.app import DAY_S, HOSTILE, REVERSING, App, run
 from lib.assertions import expect
 from lib.inputs import save
 from lib.output import rows_of
-from lib.pages import cooperative
+from lib.pages import cooperative, invite
 from lib.people_cases import CASES, KEY, Case
 
 pytestmark = pytest.mark.timeout(900)
@@ -82,6 +82,8 @@ def save_files(app: App) -> tuple[list[str], str]:
     app.says("contains a secret invitation link")
     app.choose("Whom to invite", "soren\nCHO")
     app.says("already has a link for soren", "a member is already named CHO")
+    app.choose("Whom to invite", TABLE)
+    app.says("0 people will be invited", "Already invited, and left out: 7")
     return links, files[1]
 
 
@@ -130,3 +132,28 @@ def test_pages_lists(context: Any) -> None:
         for i, name in enumerate([NAMES[0], "eva kovacs", "Änne"]):
             run(net, "members", "accept", links[i], "--name", name, "--as", f"k{i}")
         find_members(app)
+
+
+@pytest.mark.slow
+def test_pages_list_again(context: Any) -> None:
+    """Pasting a list again renews expired links and adds new people, but nobody twice."""
+    net = cooperative(context, 1, "members.protection=1", f"invitation.expiry_ms={DAY_S * 1000}")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        links = invite(app, "Eva", "Fay")
+        run(net, "members", "accept", links["Eva"], "--as", "eva")
+        net.move_on(2 * DAY_S)
+        run(net, "proposal", "submit", "--title", "A roof", "--as", "ana")
+        app.go("/members?state=expired")
+        app.driver.refresh()
+        app.says("Fay")
+        app.go("/registrar")
+        app.says("Links that expired unused: 1")
+        expect("the new links", list(invite(app, "Eva", "Fay", "Gus")), ["Fay", "Gus"])
+        expect("the states", sorted(row["state"] for row in run(net, "members", "list")
+                                    if row["invitation"]),
+               ["invited", "invited", "member", "withdrawn"])
+        number = run(net, "proposal", "submit", "--title", "A door", "--as", "ana")["proposal"]
+        net.wait_state(number, "voting")
+        app.go(f"/proposal/{number}")
+        app.says("This device has checked these figures")

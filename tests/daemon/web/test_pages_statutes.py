@@ -56,7 +56,7 @@ def test_pages_electorate(context):
         app.says("Your vote was counted", "had a valid invitation", "1 of 4 members",
                  "Needed in favour, against or abstaining: 1 vote. Reached: 1 vote", CHECKED)
         app.go(f"/proposal/{appeal}")
-        app.look("probation", "You joined too recently", "This vote concerns the register",
+        app.look("probation", "You joined too recently", "This vote has a waiting period",
                  "The wait ends for proposals", CHECKED)
         app.lacks("Cast my vote")
         app.go("/register")

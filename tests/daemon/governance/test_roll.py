@@ -1,0 +1,54 @@
+"""The roll on the command line, and invitations from a list that grows."""
+
+from typing import Any
+
+import pytest
+
+from lib.assertions import expect
+from lib.club import HOUR_S, LONG_EPOCH, URL, cooperative
+from lib.network import refuses
+from lib.output import rows_of
+
+pytestmark = pytest.mark.idle
+
+PROTECTED = ["members.protection=1", f"register.probation_ms={24 * HOUR_S * 1000}", LONG_EPOCH]
+
+
+def test_newcomers_and_unused_invitations(context: Any) -> None:
+    """A newcomer learns why and how long to wait, and enters a motion's base by voting."""
+    club = cooperative(context, params=PROTECTED)
+    club.invite()
+    club.members("accept", club.invite()["link"], "--as", "eva")
+    council = club.open_vote("--type", "constitutional", "--action", "council threshold=1 ana")
+    refuses(club.node.cli, [(["vote", str(council), "for", "--as", "eva"], 1, "probation ends in")])
+    club.expect_text(["voter", "power", "eva", council], "joined too recently", "probation   ends")
+    motion = club.open_vote()
+    club.expect_text(["tally", motion], "0 of 4 members", "2 recently invited")
+    club.run("vote", motion, "for", "--as", "eva")
+    club.expect_text(["tally", motion], "1 of 5 members", "1 recently invited")
+
+
+def test_longer_list(context: Any) -> None:
+    """Only new people get a link, whatever else has changed in the list."""
+    club = cooperative(context)
+    people, links = club.folder / "people.csv", club.folder / "links.csv"
+    words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file", links]
+    people.write_text("name,email\nZoë,z@x.org\nBo,b@x.org\nAl,a@x.org\n=Cy,\n")
+    club.run(*words)
+    before = rows_of(links.read_text())
+    people.write_text("email;name\nb2@x.org;Bo\nZ@x.org;ZOË\nb@x.org;Bo\nnew@x.org;Al\n"
+                      "z@x.org;Max\n;=Cy\n")
+    club.expect_text([*words, "--dry-run"], "would send 2 invitations")
+    expect("after a dry run", rows_of(links.read_text()), before)
+    club.expect_text(words, "6 secret links", "4 sent by an earlier run", "not invited again")
+    after = rows_of(links.read_text())
+    expect("the old rows", after[:4], before)
+    expect("the new rows", [(row["name"], row["email"]) for row in after[4:]],
+           [("Bo", "b2@x.org"), ("Max", "z@x.org")])
+    expect("who may read it", links.stat().st_mode & 0o777, 0o600)
+    expect("a repetition", (club.run(*words)["earlier"], club.acts()), (6, [2, 1]))
+    club.members("accept", after[5]["invitation_link"], "--as", "max", "--name", "Max")
+    club.expect_text([*words[:-1], club.folder / "more.csv", "--dry-run"],
+                     "a member already has this name")
+    people.write_text("name,phone\nAl,1\nNew,2\n")
+    refuses(club.node.cli, [(list(map(str, words)), 3, 'no column "phone"')])
