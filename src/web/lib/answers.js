@@ -134,7 +134,7 @@
  *	to: string, amount: string, made_ms: string, state: string}[]},
  * "plaintext.list": Paged & {ballots: Pick<Ballot, "choice" | "marks" | "spoiled">[]},
  * "proxy.list": Paged & {members: (Who & {cast_by: Maybe, can_cast: boolean})[]},
- * "vote.get": Ballot & {tx: Maybe},
+ * "vote.get": Ballot & {tx: Maybe, name: Maybe},
  * "vote.list": Paged & {votes: (Who & Ballot)[]},
  * "voter.agenda": Paged & {votes: Standing[]},
  * "voter.ballots": Paged & {ballots: (Ballot & {proposal: number,
