@@ -57,17 +57,15 @@ def test_ended_vote_never_changes(context):
     club.expect_text(commands[1], "REPRESENTED BY", "cho")
     key = before[1][0][0]["holder"]
     short = f"{key[:6]}…{key[-4:]}"
-    club.members("name", "Dev Rao", "--as", "dev")
-    club.members("name", "dev", "--as", "laptop")
-    club.expect_text(commands[1], f"Dev Rao ({short})")
-    club.expect_text(commands[3], f"Dev Rao  {short}")
-    club.members("name", "ben", "--as", "laptop")
-    club.members("name", "dev", "--as", "dev")
+    club.expect_text(commands[1], f"dev ({short})")
     club.expect_text(["proposal", "show", 2], f"cancelled by dev ({short})")
     wait_proven(club.node)
     remote = Member(club.net)
     expect("proven minutes", remote(*commands[0]).data["minutes"], before[0][0]["minutes"])
     expect("proven proxies", remote(*commands[1]).data, before[1][0])
+    club.members("name", "Dev Rao", "--as", "dev")
+    for words in (commands[1], commands[3], ["proposal", "show", 2]):
+        club.expect_text(words, short, absent=["Dev Rao"])
 
 
 def test_association_notifies_of_ended_roles(context):
