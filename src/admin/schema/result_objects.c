@@ -166,11 +166,12 @@ static const struct rpc_field TALLY[] = {
 	{"attendance", "object or absent", UNIT_NONE,
 	 "The condition for a short vote to end on time; absent once it was "
 	 "continued"},
-	{"attendance.required", "decimal", UNIT_COUNT,
+	{"attendance.required", "decimal or absent", UNIT_COUNT,
 	 "Members who must cast their own ballots"},
-	{"attendance.reached", "decimal", UNIT_COUNT,
+	{"attendance.reached", "decimal or absent", UNIT_COUNT,
 	 "Members who have done so"},
-	{"attendance.met", "boolean", UNIT_NONE, "Whether they are enough"},
+	{"attendance.met", "boolean or absent", UNIT_NONE,
+	 "Whether they are enough"},
 	FIELDS_END};
 
 static const struct rpc_field ACTION[] = {

@@ -203,7 +203,8 @@ static void check(const char *of, const struct rpc_field *fields,
  * tested in test_cooperative_output.py, test_retired.py,
  * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
  * test_vault_checks.py, test_bindings.py, test_election_api.py,
- * test_roles.py, test_freeze.py and test_client_differences.py. */
+ * test_calls.py, test_roles.py, test_freeze.py and test_client_differences.py.
+ */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
@@ -246,6 +247,10 @@ static bool is_tested_with_processes(const char *name)
 		"reason_unavailable",
 		"extended_ms",
 		"halted_ms",
+		"continuation_ms",
+		"continued_from_ms",
+		"quorum_halvings",
+		"repeat_until_ms",
 		"votes[].delegated",
 		"ballots[].delegated",
 		"delegated",
@@ -726,6 +731,7 @@ static void optional_fields_have_the_documented_types(void **state)
 	(void)state;
 	check_tally_of(&p);
 	p.electorate_ms = 1;
+	p.conditions.continuation_ms = 1;
 	check_tally_of(&p);
 	put_act_terms(o, &act);
 	put_act_timing(o, &act);

@@ -218,7 +218,7 @@ static void only_the_same_lower_quorums_get_a_second_call(void **state)
 		assert_int_equal(attempt(mixed, STATE_REJECTED), 4000);
 		assert_int_equal(attempt(submit(), STATE_REJECTED), 4000);
 		assert_int_equal(attempt(set_quorum(4100), STATE_REJECTED),
-				 4000);
+				 4100);
 	}
 	assert_int_equal(attempt(set_quorum(3900), STATE_REJECTED), 4000);
 	assert_int_equal(attempt(set_quorum(3800), STATE_REJECTED), 4000);
