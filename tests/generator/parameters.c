@@ -68,17 +68,6 @@ static bool can_enable_protection(const struct generator *gen)
 		       PROTOCOL_MEMBER_PROTECTION;
 }
 
-/* The same action recurs until it passes, as a second call requires. */
-static void lower_quorum(struct generator *gen, struct action *out)
-{
-	out->kind = ACTION_PARAMETER;
-	out->parameter.key = gen_text("standard.quorum_bp");
-	out->parameter.value =
-		governance_param_type(governance_params(gen->g), TYPE_STANDARD,
-				      PARAM_TYPE_QUORUM_BP) -
-		1;
-}
-
 bool gen_action_parameter(struct generator *gen, struct action *a)
 {
 	struct governance_param_info info;
@@ -87,8 +76,6 @@ bool gen_action_parameter(struct generator *gen, struct action *a)
 		*a = (struct action){
 			ACTION_PARAMETER,
 			.parameter = {gen_text("members.protection"), 1}};
-	else if (protection_applies(gen->g) && gen_one_in(gen, 4))
-		lower_quorum(gen, a);
 	else if (gen_roll(gen, 4) < (gen->options.live_nodes ? 3U : 1U))
 		change_timing(gen, a);
 	else

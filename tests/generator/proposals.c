@@ -49,11 +49,27 @@ static struct bytes description(struct generator *gen)
 	return (struct bytes){memset(gen_alloc(gen, size), 'd', size), size};
 }
 
+/* The same action recurs until it passes, as a second call requires. */
+static void lower_quorum(struct generator *gen, struct action *out)
+{
+	out->kind = ACTION_PARAMETER;
+	out->parameter.key = gen_text("standard.quorum_bp");
+	out->parameter.value =
+		governance_param_type(governance_params(gen->g), TYPE_STANDARD,
+				      PARAM_TYPE_QUORUM_BP) -
+		1;
+}
+
 static bool choose_actions(struct generator *gen, struct action_list *out)
 {
 	struct action *list = gen_alloc(gen, ACTIONS_MAX * sizeof(*list));
 
 	out->list = list;
+	if (protection_applies(gen->g) && gen_one_in(gen, 16)) {
+		out->count = 1;
+		lower_quorum(gen, list);
+		return true;
+	}
 	out->count = gen_one_in(gen, 4) ? gen_roll(gen, ACTIONS_MAX + 1) : 1;
 	for (uint32_t i = 0; i < out->count; i++) {
 		const enum action_kind kind = i > 0 && gen_one_in(gen, 2)
@@ -175,7 +191,9 @@ static bool wants_to_vote(struct generator *gen, uint32_t account,
 	if (!proposal_is_open(p) || !gen_owner(gen, p->proposer))
 		return false;
 	/* Some votes miss their quorum, so that second calls follow. */
-	if (p->conditions.call_subject > 0 && p->number % 3 == 0)
+	if (p->conditions.call_subject > 0 &&
+	    p->conditions.quorum_halvings == 0 &&
+	    (!proposal_is_election(p) || p->number % 3 == 0))
 		return false;
 	return gen_one_in(gen, 100) ||
 	       (governance_may_vote(gen->g, p, account) &&

@@ -196,7 +196,9 @@ static void test_protection_is_founded_and_enabled(void **state)
 	(void)state;
 	for (uint64_t n = 0; t.protections == 0 || t.authority_votes == 0; n++)
 		walk_newest(&t, PRESET_MEMBERS, n);
-	for (uint64_t n = 0; t.founding_votes == 0 || t.reduced_bases == 0; n++)
+	for (uint64_t n = 0; t.founding_votes == 0 || t.reduced_bases == 0 ||
+			     t.short_votes == 0 || t.second_calls == 0;
+	     n++)
 		walk_newest(&t, PRESET_ASSOCIATION, n);
 	print_totals("protection", &t);
 }

@@ -163,6 +163,8 @@ static void count_opening(struct walk *w, const struct proposal *p)
 	w->totals->authority_votes += p->conditions.is_on_authority;
 	w->totals->founding_votes += roll_is_founding(w->g);
 	w->totals->reduced_bases += p->conditions.outside_base > 0;
+	w->totals->short_votes += p->conditions.continuation_ms > 0;
+	w->totals->second_calls += p->conditions.quorum_halvings > 0;
 }
 
 static void count_event(struct walk *w, const struct governance_event *e)

@@ -42,6 +42,7 @@ struct walk_totals {
 	/* Votes that opened: on authority, while founding, and with accounts
 	 * outside the base. */
 	uint32_t authority_votes, founding_votes, reduced_bases;
+	uint32_t short_votes, second_calls;
 };
 
 static inline enum preset walk_preset(uint64_t seed)
