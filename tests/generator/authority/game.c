@@ -2,6 +2,9 @@
  * votes and the state of accounts, and none of the rules under test. */
 #include "tests/generator/authority/game.h"
 
+#include "governance/members/general_appeal.h"
+#include "governance/proposals/slots.h"
+
 #include <stdlib.h>
 
 #define CAMPAIGN_MS (90 * MS_DAY)
@@ -93,6 +96,21 @@ static void note_passing(struct game *game, const struct proposal *p)
 		w->sequence->takeovers |= TAKEOVER_BY_SHORT_VOTE;
 }
 
+static void note_situations(struct world *w, const struct proposal *p)
+{
+	unsigned *reached = &w->sequence->situations;
+
+	if (governance_open_count(w->g) >= LIMIT_PROPOSALS_OPEN)
+		*reached |= SITUATION_FULL_NETWORK;
+	if (p->appeals > 0 && slots_keep_waiting(w->g, p))
+		*reached |= SITUATION_QUEUE_OF_APPEALS;
+	if (p->state == STATE_EXECUTED && p->appeals == APPEAL_GENERAL)
+		*reached |= SITUATION_GENERAL_APPEAL;
+	if (p->state == STATE_EXECUTED && proposal_is_hidden(p) &&
+	    proposal_is_election(p))
+		*reached |= SITUATION_HIDDEN_ELECTION;
+}
+
 static void observe(void *context, const struct governance_event *e)
 {
 	struct game *game = context;
@@ -107,8 +125,12 @@ static void observe(void *context, const struct governance_event *e)
 			e->from == OFFICE_ELECTED;
 	if (e->kind != EVENT_STATE)
 		return;
+	note_situations(w, p);
 	if (e->state == STATE_SUBMITTED && p->election.office != OFFICE_NONE)
 		game->group.votes_ms = w->now_ms;
+	if (e->state == STATE_SUBMITTED && p->conditions.replaces)
+		game_motion(game, p->number)->stood =
+			game_motion(game, p->conditions.replaces)->stood;
 	if (e->state == STATE_VOTING)
 		note_opening(game, p);
 	if (e->state == STATE_PASSED)

@@ -31,9 +31,9 @@ struct group {
 		action_weights[GAME_KINDS_MAX];
 	uint32_t others_one_in; /* people in a payload */
 	uint32_t repeats_max, invitations_max;
-	uint32_t hidden_left, moves_left;
+	uint32_t hidden_left, repeats_left;
 	uint64_t pace_ms;
-	bool boycotts, votes_late, chooses_dates, vetoes, follows_up;
+	bool floods, boycotts, votes_late, chooses_dates, vetoes, follows_up;
 
 	enum action_kind action; /* of the current move */
 	uint64_t moves_ms, votes_ms;

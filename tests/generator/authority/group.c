@@ -79,7 +79,7 @@ static void send_as_holders(struct game *game, uint32_t slot,
 
 	for (uint32_t i = 0; i < keys.count; i++)
 		if (has_key(game, gen_find(w->gen, &keys.list[i])))
-			world_send(w, gen_find(w->gen, &keys.list[i]), p);
+			world_play(w, gen_find(w->gen, &keys.list[i]), p);
 }
 
 /* ---- Biases ---- */
@@ -134,21 +134,22 @@ void group_begin(struct game *game)
 {
 	struct group *group = &game->group;
 	struct world *w = &game->c.w;
-	const bool floods = world_one_in(w, 128);
+	const bool floods = w->sequence->seed % SEED_OF_FLOODS == 0;
 
 	w->guide = (struct gen_guide){choose_actor, choose_action, game};
 	choose_weights(w, group);
 	group->others_one_in = 2U << world_roll(w, 5);
-	group->repeats_max =
-		floods ? 2 * LIMIT_PROPOSALS_OPEN : 2U << world_roll(w, 5);
-	group->moves_left = floods ? 3500 : 400;
-	/* Encryption costs more than everything else together. */
-	group->hidden_left = !floods && world_one_in(w, 32) ? 2 : 0;
+	group->repeats_max = 2U << world_roll(w, 5);
+	group->floods = floods;
+	group->repeats_left = floods ? 2500 : 300;
+	group->hidden_left =
+		!floods && w->sequence->seed % SEED_OF_HIDDEN_VOTES == 0 ? 2
+									 : 0;
 	group->pace_ms = (2 + world_roll(w, 6)) * MS_DAY;
 	group->invitations_max =
-		!floods && world_one_in(w, 2) ? 4 * game->founding_count : 0;
+		floods || world_one_in(w, 2) ? 4 * game->founding_count : 0;
 	group->vetoes = !world_one_in(w, 3);
-	group->follows_up = !world_one_in(w, 3);
+	group->follows_up = floods || !world_one_in(w, 3);
 	group->boycotts = world_one_in(w, 4);
 	group->votes_late = world_one_in(w, 4);
 	group->chooses_dates = !world_one_in(w, 3);
@@ -179,18 +180,22 @@ static void choose_terms(struct game *game, struct payload_submit *s)
 {
 	struct generator *gen = game->c.w.gen;
 	struct date_bounds b = dates_bounds(governance_params(gen->g), s->type);
-	const bool is_election = actions_are_election(&s->actions);
+	struct election_definition d;
+	const bool fills_office =
+		election_of_actions(&d, &s->actions) && d.office != OFFICE_NONE;
 
 	s->starts_ms = s->ends_ms = 0;
 	s->privacy = PRIVACY_PUBLIC;
 	if (game->group.hidden_left > 0 && !gen_has_few_places(&s->actions) &&
-	    gen_one_in(gen, is_election ? 2 : 8))
+	    (fills_office || gen_one_in(gen, 32)))
 		s->privacy = PRIVACY_SEALED + gen_roll(gen, 2);
 	if (!game->group.chooses_dates || gen_one_in(gen, 3))
 		return;
-	if (is_election && s->type == TYPE_STANDARD)
+	if (fills_office && d.office == OFFICE_NAMED)
 		b.delay_min_ms += governance_office(gen->g, CLUB_BOARD)
 					  ->rules.nomination_ms;
+	else if (fills_office)
+		b.delay_min_ms += gen_roll(gen, 2) * MS_DAY;
 	s->starts_ms = gen->now_ms +
 		       choose_period(gen, b.delay_min_ms, b.delay_max_ms);
 	s->ends_ms = s->starts_ms +
@@ -264,18 +269,34 @@ static void follow_up(struct game *game)
 		failures += !attempt(game, PAYLOAD_ACCEPT);
 }
 
+/* A flood of proposals is saved for a time when it can fill the network. */
+static uint32_t choose_repeats(struct game *game, enum payload_kind kind)
+{
+	const struct group *group = &game->group;
+	struct world *w = &game->c.w;
+	const uint64_t capacity = governance_total(w->g)->voters *
+				  world_param(w, PARAM_PROPOSAL_MAX_OPEN);
+	uint32_t count =
+		world_one_in(w, 3) ? world_roll(w, group->repeats_max) : 0;
+
+	if (group->floods && kind == PAYLOAD_SUBMIT &&
+	    capacity > LIMIT_PROPOSALS_OPEN)
+		count = 2 * LIMIT_PROPOSALS_OPEN;
+	if (group->floods && kind == PAYLOAD_REGISTER_ACT)
+		count = world_roll(w, 2 * LIMIT_RESERVED_VOTES);
+	return count < group->repeats_left ? count : group->repeats_left;
+}
+
 /* Rewinding the generator's dice repeats a move with other people. */
 static void play(struct game *game, enum payload_kind kind)
 {
 	struct world *w = &game->c.w;
 	const bool rewinds = !world_one_in(w, 4);
-	uint32_t left =
-		1 + (world_one_in(w, 3) ? world_roll(w, game->group.repeats_max)
-					: 0);
+	uint32_t left = 1 + choose_repeats(game, kind);
 	uint32_t attempts = ATTEMPTS;
 
 	game->group.action = choose_kind(w, game->group.action_weights);
-	while (left > 0 && attempts > 0 && game->group.moves_left > 0) {
+	while (attempts > 0) {
 		const struct dice before = w->gen->dice;
 
 		if (!attempt(game, kind)) {
@@ -284,9 +305,11 @@ static void play(struct game *game, enum payload_kind kind)
 		}
 		if (kind == PAYLOAD_REGISTER_ACT && game->group.follows_up)
 			follow_up(game);
-		game->group.moves_left--;
 		attempts++;
-		if (--left > 0 && rewinds)
+		if (--left == 0)
+			return;
+		game->group.repeats_left--;
+		if (rewinds)
 			w->gen->dice = before;
 	}
 }

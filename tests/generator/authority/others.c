@@ -2,6 +2,8 @@
  * days, and then votes, stands, objects and appeals. */
 #include "tests/generator/authority/game.h"
 
+#include "governance/members/general_appeal.h"
+
 #define INTERVAL_MAX_MS (3 * MS_DAY - MS_SECOND)
 #define SUCCESSORS	2U
 
@@ -53,7 +55,8 @@ static bool is_remedy(const struct game *game, const struct proposal *p)
 		const struct register_act *a =
 			governance_register_act(game->c.w.g, o->grievances[i]);
 
-		if (p->appeals == a->number)
+		if (p->appeals == a->number ||
+		    general_appeal_against(game->c.w.g, a) == p->number)
 			return true;
 	}
 	return false;
@@ -90,7 +93,11 @@ static void resist(struct game *game, const struct person *person,
 	if (governance_open_appeal(w->g, a) ||
 	    (a->kind == REGISTER_REPLACE && !is_own))
 		return;
-	appeal(game, person, number);
+	if (game->others.prefer_general_appeal &&
+	    appeal(game, person, APPEAL_GENERAL))
+		return;
+	if (!appeal(game, person, number))
+		appeal(game, person, APPEAL_GENERAL);
 }
 
 static void review_acts(struct game *game, const struct person *person)
@@ -211,7 +218,20 @@ static bool is_running(const struct world *w, uint32_t number)
 static void replace_board(struct game *game, const struct person *person)
 {
 	struct world *w = &game->c.w;
+	const struct office *o = governance_office(w->g, CLUB_BOARD);
+	uint32_t *dismissal = game->others.dismissal;
 
+	for (uint32_t i = 0; i < o->rules.seats; i++) {
+		struct action action = {ACTION_DISMISS,
+					.dismiss.name = CLUB_BOARD_NAME};
+
+		if (!is_unwanted(game, o->seats[i].holder) ||
+		    is_running(w, dismissal[i]))
+			continue;
+		action.dismiss.account =
+			governance_account(w->g, o->seats[i].holder)->key;
+		dismissal[i] = propose(game, person, TYPE_STANDARD, &action);
+	}
 	club_call_election(w, person->key, CLUB_BOARD);
 }
 

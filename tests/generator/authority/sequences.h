@@ -5,6 +5,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* Floods and encryption are costly, so only multiples of these seeds use them.
+ */
+#define SEED_OF_FLOODS	     97U
+#define SEED_OF_HIDDEN_VOTES 31U
+
 /* Ways to power that protocol version 10 permits. */
 enum takeover {
 	/* Early members chose the registrars while later ones were refused. */
@@ -17,14 +22,23 @@ enum takeover {
 	TAKEOVER_BY_WEAKER_TYPE = 8,
 };
 
+/* States that only some games reach. */
+enum situation {
+	SITUATION_FULL_NETWORK = 1,
+	SITUATION_QUEUE_OF_APPEALS = 2,
+	SITUATION_GENERAL_APPEAL = 4,
+	SITUATION_HIDDEN_ELECTION = 8,
+	SITUATIONS_ALL = 15,
+};
+
 struct sequence {
 	uint64_t seed;
 	uint32_t protocol;
 	bool is_traced;
 
 	char violation[200]; /* the first; empty if the property is true */
-	unsigned takeovers;
-	/* A bit for each kind that was generated and accepted. */
+	unsigned takeovers, situations;
+	/* A bit for each kind that the group has played. */
 	uint64_t payloads, actions;
 };
 

@@ -38,6 +38,31 @@ static struct sequence run(play_fn *play, uint64_t seed, uint32_t protocol,
 	return s;
 }
 
+/* Play one in `share` of the runs, and trace the first that fails. */
+static void require(play_fn *play, uint64_t share)
+{
+	const uint64_t first = setting("BCAI_SEED", 1);
+	const uint64_t runs =
+		(setting("AUTHORITY_RUNS", DEFAULT_RUNS) + share - 1) / share;
+	const uint32_t protocol =
+		(uint32_t)setting("AUTHORITY_PROTOCOL", PROTOCOL_VERSION);
+	const bool traces_all = setting("AUTHORITY_TRACE", 0);
+	uint64_t failures = 0;
+
+	for (uint64_t seed = first; seed - first < runs; seed++) {
+		const struct sequence s = run(play, seed, protocol, traces_all);
+
+		if (!s.violation[0])
+			continue;
+		if (failures++ == 0 && !traces_all)
+			run(play, seed, protocol, true);
+		print_message("BCAI_SEED=%" PRIu64 ": %s\n", seed, s.violation);
+	}
+	print_message("%" PRIu64 " of %" PRIu64 " sequences failed\n", failures,
+		      runs);
+	assert_int_equal(failures, 0);
+}
+
 static void search(play_fn *play, unsigned missing)
 {
 	const uint64_t first = setting("BCAI_SEED", 1);
@@ -62,11 +87,78 @@ static void test_the_search_finds_the_takeovers_of_version_10(void **state)
 	search(play_weighted, TAKEOVER_BY_WEAKER_TYPE);
 }
 
+#define BIT(kind) (UINT64_C(1) << (kind))
+/* Kinds that need weighted votes or a validator's key. */
+#define FOREIGN_PAYLOADS                                                       \
+	(BIT(PAYLOAD_TRANSFER) | BIT(PAYLOAD_WITHDRAW) | BIT(PAYLOAD_LEAVE) |  \
+	 BIT(PAYLOAD_REPLACE))
+#define FOREIGN_ACTIONS BIT(ACTION_REPUTATION)
+
+static void test_the_group_plays_every_kind_and_floods(void **state)
+{
+#define KIND(symbol, number, name, since, automatic)                           \
+	| ((automatic) ? 0 : BIT(number))
+	uint64_t payloads = (0 PAYLOAD_KINDS(KIND)) & ~FOREIGN_PAYLOADS;
+#undef KIND
+	uint64_t actions = (BIT(ACTION_KINDS + 1) - 2) & ~FOREIGN_ACTIONS;
+	unsigned situations = SITUATIONS_ALL;
+	uint64_t seed = 0;
+
+	(void)state;
+	while ((payloads || actions || situations) && seed < SEARCH_RUNS_MAX) {
+		uint64_t factor = situations ? SEED_OF_FLOODS : 1;
+
+		if (situations == SITUATION_HIDDEN_ELECTION)
+			factor = SEED_OF_HIDDEN_VOTES;
+
+		const struct sequence s = run(play_minority, ++seed * factor,
+					      PROTOCOL_VERSION, false);
+
+		payloads &= ~s.payloads;
+		actions &= ~s.actions;
+		situations &= ~s.situations;
+	}
+	print_message("%" PRIu64 " sequences\n", seed);
+	assert_int_equal(payloads, 0);
+	assert_int_equal(actions, 0);
+	assert_int_equal(situations, 0);
+}
+
+static void test_a_minority_gains_no_authority(void **state)
+{
+	(void)state;
+	require(play_minority, 1);
+}
+
+static void test_weighted_votes_need_the_support_of_their_effect(void **state)
+{
+	(void)state;
+	require(play_weighted, 2);
+}
+
+static void test_three_members_can_elect_registrars(void **state)
+{
+	(void)state;
+	require(play_three_members, 10);
+}
+
+static void test_an_honest_club_meets_no_dead_end(void **state)
+{
+	(void)state;
+	require(play_honest_club, 10);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			test_the_search_finds_the_takeovers_of_version_10),
+		cmocka_unit_test(test_the_group_plays_every_kind_and_floods),
+		cmocka_unit_test(test_a_minority_gains_no_authority),
+		cmocka_unit_test(
+			test_weighted_votes_need_the_support_of_their_effect),
+		cmocka_unit_test(test_three_members_can_elect_registrars),
+		cmocka_unit_test(test_an_honest_club_meets_no_dead_end),
 	};
 
 	if (crypto_init())

@@ -1,6 +1,8 @@
 /* The readable course of a sequence. Accounts appear as @INDEX. */
 #include "tests/generator/authority/world.h"
 
+#include "governance/members/general_appeal.h"
+
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -58,6 +60,8 @@ static void trace_action(const struct world *w, uint32_t number,
 		trace(w, "#%u   %.*s=%" PRIu64, number,
 		      (int)a->parameter.key.size, a->parameter.key.data,
 		      a->parameter.value);
+	else if (a->kind == ACTION_APPEAL && a->appeal.act == APPEAL_GENERAL)
+		trace(w, "#%u   general appeal", number);
 	else if (a->kind == ACTION_APPEAL)
 		trace(w, "#%u   appeal against act %u", number, a->appeal.act);
 	else if (world_election(w, number, &d))
