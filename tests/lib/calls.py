@@ -7,13 +7,13 @@ from lib.club import LONG_EPOCH, Club, cooperative
 from lib.context import Context
 
 
-def protected_club(context: Context) -> Club:
+def protected_club(context: Context, *params: str) -> Club:
     """Votes last a day by default, and need three members."""
     club: Club = cooperative(
         context, preset="association", settings=["http.access=public"],
         office="Board seats=2 nominations=1h",
         params=["members.protection=1", "standard.voting_ms=1d", "standard.voting_min_ms=120s",
-                "standard.quorum_bp=7500", "election.min_support_bp=5000", LONG_EPOCH])
+                "standard.quorum_bp=7500", "election.min_support_bp=5000", LONG_EPOCH, *params])
     return club
 
 

@@ -9,10 +9,26 @@ bool short_vote_needs_attendance(const struct proposal *p)
 	return p->conditions.continuation_ms > 0 && !p->conditions.is_continued;
 }
 
+static uint64_t votes_by_proxy(const struct proposal *p)
+{
+	const uint64_t own = p->conditions.own_ballots;
+	uint64_t votes = tally_voters(&p->tally);
+
+	for (size_t i = 0; i < RECORDED_CHOICES; i++)
+		votes += p->tally.carried[i].tokens;
+	return votes > own ? votes - own : 0;
+}
+
+/* Absent members have no time to overrule their proxies, so a third of the roll
+ * must be unable to outvote the room even with all those votes. */
 uint64_t short_vote_quorum(const struct proposal *p, uint64_t base)
 {
-	return p->conditions.is_on_authority ? (2 * base + 2) / 3
-					     : base / 2 + 1;
+	if (!p->conditions.is_on_authority)
+		return base / 2 + 1;
+
+	const uint64_t quorum = (2 * base + 2) / 3 + votes_by_proxy(p);
+
+	return quorum < base ? quorum : base;
 }
 
 void short_vote_open(struct proposal *p, const struct proposal *planned)

@@ -85,11 +85,13 @@ function whoVotes({ rules, electorate_ms }) {
 }
 
 /** The fields that only the first set has: SPEC authority 2.6 and 2.9.
- * @param {ProposalRecord} proposal @param {bigint} base */
-function callOf({ rules, conditions, ends_ms }, base) {
+ * @param {ProposalRecord} proposal @param {ReturnType<typeof firstSetOf>} figures */
+function callOf({ rules, conditions, ends_ms }, { choices, eligible: { weight: base } }) {
 	const { continuation_ms, is_continued, own_ballots: reached, quorum_halvings } = conditions;
 	const needsAttendance = continuation_ms && !is_continued;
-	const required = conditions.is_on_authority ? (2n * base + 2n) / 3n : base / 2n + 1n;
+	const votes = Object.values(choices).reduce((sum, { weight }) => sum + weight, 0n);
+	const quorum = (2n * base + 2n) / 3n + (votes > reached ? votes - reached : 0n);
+	const required = conditions.is_on_authority ? (quorum < base ? quorum : base) : base / 2n + 1n;
 	return {
 		...continuation_ms ? { continuation_ms: `${continuation_ms}` } : {},
 		...is_continued ? { continued_from_ms: `${ends_ms}` } : {},
@@ -145,7 +147,7 @@ function firstSetOf(proposal) {
  */
 export function tallyOf(proposal, sets = []) {
 	const figures = firstSetOf(proposal);
-	const first = { ...figures, ...callOf(proposal, figures.eligible.weight) };
+	const first = { ...figures, ...callOf(proposal, figures) };
 	const { rules } = proposal;
 	const further = sets.map((set) => {
 		const { approval_bp, strict } = set.approval_bp ? set : rules;

@@ -51,3 +51,17 @@ def test_pages_calls(context: Context) -> None:
         app.says("so voting was extended", "dev (")
         for words in ("ben (", "outage"):
             app.lacks(words)
+
+
+def test_proxies_raise_the_attendance(context: Context) -> None:
+    club = protected_club(context, "parameter.voting_ms=1d", "parameter.voting_min_ms=120s")
+    club.run("delegate", "set", "ana", "--as", "dev")
+    club.run("proposal", "submit", "--as", "ana", "--title", "Replays", "--type", "parameter",
+             "--action", "parameter detect.replays=33", "--until", in_an_hour(club), "--yes")
+    club.net.wait_state(1, "voting")
+    club.net.vote(["1", "for"], ["ana", "ben", "cho"])
+    with App(context, club.net) as app:
+        app.go("/proposal/1")
+        app.says("themselves: 3. With fewer than 4, voting continues")
+        app.wait("the tally is proven", lambda: app.run(
+            "return document.querySelector('gov-tally').confirmed()"))

@@ -131,6 +131,38 @@ static void a_short_election_needs_two_thirds(void **state)
 		attend(dated(board_election(), WEEK_MS, MEETING_MS), 6)));
 }
 
+static void proxies_raise_the_attendance_of_a_vote_on_authority(void **state)
+{
+	(void)state;
+	parameters()[PARAM_STANDARD_VOTING_MIN_MS +
+		     (TYPE_PARAMETER - 1) * PARAM_DATES] = MEETING_MS;
+	parameters()[PARAM_PARAMETER_COOLDOWN_MS] = 0;
+	world_start(club);
+	assert_does(7, delegate_to(0));
+	assert_does(8, delegate_to(0));
+	for (enum privacy mode = 0; mode <= PRIVACY_SECRET; mode++) {
+		for (uint32_t present = 7; present <= 8; present++) {
+			const struct action change = {
+				ACTION_PARAMETER,
+				.parameter = {words("detect.replays"), 33}};
+			struct payload p = short_motion(mode);
+
+			p.submit.type = TYPE_PARAMETER;
+			p.submit.actions = (struct action_list){&change, 1};
+
+			const uint32_t n = attend(p, present);
+
+			for (uint32_t i = present;
+			     mode == PRIVACY_SECRET && i < MEMBERS; i++)
+				assert_does(0, hidden(i, n, CHOICE_FOR));
+			assert_int_equal(
+				short_vote_quorum(proposal_of(n), MEMBERS),
+				6 + MEMBERS - present);
+			assert_int_equal(continues(n), present == 7);
+		}
+	}
+}
+
 static void only_own_ballots_show_attendance(void **state)
 {
 	(void)state;
@@ -298,6 +330,7 @@ TEST_SUITE(test_calls)
 	const struct CMUnitTest tests[] = {
 		TEST(a_short_resolution_needs_more_than_half),
 		TEST(a_short_election_needs_two_thirds),
+		TEST(proxies_raise_the_attendance_of_a_vote_on_authority),
 		TEST(only_own_ballots_show_attendance),
 		TEST(three_days_are_not_short),
 		TEST(nothing_changes_without_protection),
