@@ -90,14 +90,15 @@ void calls_note_short_vote(struct cli *cli, const struct payload_submit *s)
 	    may_be_short(params, s))
 		cli_note(cli,
 			 "note: a vote of less than %s ends on time only if %s "
-			 "of the members cast their own ballots; otherwise it "
+			 "cast their own ballots; otherwise it "
 			 "continues for %s",
 			 show_duration(default_ms < SHORT_VOTE_MS
 					       ? default_ms
 					       : SHORT_VOTE_MS),
 			 protection_concerns_authority(&s->actions)
-				 ? "two thirds"
-				 : "more than half",
+				 ? "two thirds of the members, plus one for "
+				   "each vote by proxy,"
+				 : "more than half of the members",
 			 show_duration(default_ms));
 	json_decref(params);
 }

@@ -243,7 +243,8 @@ static void add_protected_votes(json_t *list, const struct genesis *g)
 				  "A vote that is shortened to less than 3 "
 				  "days ends on time only if more than half of "
 				  "the members vote themselves, or two thirds "
-				  "for offices, payments and rules. Otherwise "
+				  "plus one for each vote by proxy on offices, "
+				  "payments and rules. Otherwise "
 				  "it continues for its usual period."));
 }
 

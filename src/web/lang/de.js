@@ -34,7 +34,7 @@ const phrases = {
 	"short.continued": "Bis {time} hatten zu wenige abgestimmt. Die Abstimmung wurde daher verlängert.",
 	"short.needs": "Selbst abgestimmt haben: {reached}. Bei weniger als {needed} wird um {time} verlängert.",
 	"short.pending": "Diese kurze Abstimmung endet nur pünktlich, wenn genug Mitglieder selbst abstimmen.",
-	"short.rule": "Dauert eine Abstimmung weniger als {limit}, endet sie nur pünktlich, wenn mehr als die Hälfte der Mitglieder selbst abstimmt, bei Ämtern, Zahlungen und anderen Aktionen zwei Drittel. Sonst wird sie um {time} verlängert.",
+	"short.rule": "Dauert eine Abstimmung weniger als {limit}, endet sie nur pünktlich, wenn mehr als die Hälfte der Mitglieder selbst abstimmt, bei Ämtern, Zahlungen und anderen Aktionen zwei Drittel und je Vollmachtsstimme ein weiteres Mitglied. Sonst wird sie um {time} verlängert.",
 	"short.title": "Teilnahme",
 	"showMore": "Mehr anzeigen",
 	"signIn": "Anmelden",

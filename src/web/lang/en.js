@@ -33,7 +33,7 @@ const phrases = {
 	"short.continued": "Too few members had voted by {time}, so voting was extended.",
 	"short.needs": "Members who voted themselves: {reached}. With fewer than {needed}, voting continues for {time}.",
 	"short.pending": "This short vote ends on time only if enough members vote themselves.",
-	"short.rule": "A vote shorter than {limit} ends on time only if more than half of the members vote themselves, or two thirds for offices, payments and other actions. Otherwise it continues for {time}.",
+	"short.rule": "A vote shorter than {limit} ends on time only if more than half of the members vote themselves, or two thirds plus one for each vote by proxy on offices, payments and other actions. Otherwise it continues for {time}.",
 	"short.title": "Attendance",
 	"showMore": "Show more",
 	"signIn": "Sign in",

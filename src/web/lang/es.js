@@ -34,7 +34,7 @@ const phrases = {
 	"short.continued": "El {time} habían votado muy pocos miembros, así que la votación se prorrogó.",
 	"short.needs": "Han votado personalmente: {reached}. Con menos de {needed}, la votación se prorroga {time}.",
 	"short.pending": "Esta votación breve solo termina a tiempo si votan personalmente suficientes miembros.",
-	"short.rule": "Una votación de menos de {limit} solo termina a tiempo si vota personalmente más de la mitad de los miembros, o dos tercios para cargos, pagos y otras acciones. Si no, se prorroga {time}.",
+	"short.rule": "Una votación de menos de {limit} solo termina a tiempo si vota personalmente más de la mitad de los miembros, o dos tercios más uno por cada voto delegado para cargos, pagos y otras acciones. Si no, se prorroga {time}.",
 	"short.title": "Asistencia",
 	"showMore": "Mostrar más",
 	"signIn": "Entrar",

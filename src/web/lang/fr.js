@@ -34,7 +34,7 @@ const phrases = {
 	"short.continued": "Trop peu de membres avaient voté le {time}. Le scrutin a donc été prolongé.",
 	"short.needs": "Ont voté eux-mêmes : {reached}. En dessous de {needed}, le scrutin est prolongé de {time}.",
 	"short.pending": "Ce scrutin court ne finit à l’heure que si assez de membres votent eux-mêmes.",
-	"short.rule": "Un scrutin de moins de {limit} ne finit à l’heure que si plus de la moitié des membres votent eux-mêmes, ou les deux tiers pour les mandats, paiements et autres actions. Sinon, il est prolongé de {time}.",
+	"short.rule": "Un scrutin de moins de {limit} ne finit à l’heure que si plus de la moitié des membres votent eux-mêmes, ou les deux tiers plus un par vote par procuration pour les mandats, paiements et autres actions. Sinon, il est prolongé de {time}.",
 	"short.title": "Présence",
 	"showMore": "Afficher plus",
 	"signIn": "Connexion",
