@@ -89,21 +89,29 @@ struct token_unit token_unit_of(const struct power_token *token)
 
 /* ---- Formatting ---- */
 
+static void append(struct param_text *t, const char *word)
+{
+	size_t used = strlen(t->text);
+
+	while (*word && used < sizeof(t->text) - 1)
+		t->text[used++] = *word++;
+	t->text[used] = '\0';
+}
+
 static struct param_text text_of(const char *word)
 {
-	struct param_text t;
+	struct param_text t = {""};
 
-	snprintf(t.text, sizeof(t.text), "%s", word);
+	append(&t, word);
 	return t;
 }
 
 static struct param_text join(struct param_text t, const char *separator,
 			      const char *word)
 {
-	const size_t used = strlen(t.text);
-
-	snprintf(t.text + used, sizeof(t.text) - used, "%s%s",
-		 used ? separator : "", word);
+	if (t.text[0])
+		append(&t, separator);
+	append(&t, word);
 	return t;
 }
 

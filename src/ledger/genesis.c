@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "base/protocol.h"
 #include "governance/members/directory.h"
+#include "governance/param_value.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -284,8 +285,11 @@ static enum err check_later(const struct genesis *g, struct err_text *text)
 		if (g->governance.value[i] > info.max)
 			return err_set(
 				text, ERR_GENESIS,
-				"%s can be at most %llu in protocol version %u",
-				info.name, (unsigned long long)info.max,
+				"%s can be at most %s in protocol version %u",
+				info.name,
+				param_format(info.unit, info.max,
+					     token_unit_of(&g->token))
+					.text,
 				g->protocol);
 		if (info.since > g->protocol &&
 		    g->governance.value[i] != info.value_default)

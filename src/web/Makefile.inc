@@ -43,6 +43,7 @@ WEB_FILES = \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
 	src/web/lib/on-demand.js \
+	src/web/lib/parameter-input.js \
 	src/web/lib/passkey.js \
 	src/web/lib/people-words.js \
 	src/web/lib/people.js \
@@ -152,6 +153,7 @@ WEB_FILES = \
 	src/web/parts/effects.js \
 	src/web/parts/electorate.js \
 	src/web/parts/eviction.js \
+	src/web/parts/exposure.js \
 	src/web/parts/filter.js \
 	src/web/parts/form.js \
 	src/web/parts/frame.js \

@@ -12,7 +12,7 @@ import shutil
 
 import pytest
 
-from lib import chain_network, columns, elections, npm
+from lib import chain_network, columns, elections, exposure, npm
 from lib.app import PARAMS
 from lib.basics import wait_until
 from lib.clock import Clock
@@ -246,3 +246,29 @@ def test_previous_columns(context, record):
 def test_previous_columns_with_proxies(context):
     columns.check(columns.proxy_network(context), columns.PROXIES, os.environ["PREVIOUS_BUILD"],
                   RELEASE)
+
+
+def test_previous_association_ends_its_exposure(context, monkeypatch):
+    """The previous release founds the network, and the current programs replace it."""
+    with monkeypatch.context() as patch:
+        patch.setattr(context, "build", os.environ["PREVIOUS_BUILD"])
+        net = exposure.exposed_network(context)
+    node = net.nodes[0]
+    assert node.status()["protocol"]["version"] == PREVIOUS
+    node.stop()
+    net.build = context.build
+    node.start()
+    exposure.end_exposure(net, is_association=True)
+    PreviousClient(net, "socket")("health")
+    wait_proven(node)
+    PreviousClient(net, "node").reads(["members list --read-as ana", "voter show ben --read-as ana"])
+
+
+@pytest.mark.parametrize("votes", ["days", "meetings"])
+def test_setup_accepts_a_previous_site(context, votes):
+    site = pathlib.Path(context.folder, "site")
+    words = ("--data-dir", str(site), "setup", "localhost", "--votes", votes)
+    CommandLine(os.environ["PREVIOUS_BUILD"]).cli(*words, expect=0)
+    genesis = (site / "genesis.json").read_bytes()
+    CommandLine(context.build).cli(*words, expect=0)
+    assert (site / "genesis.json").read_bytes() == genesis

@@ -25,7 +25,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	actions_write(&w, &actions);
 	assert(!w.bad && memcmp(again, data, size) == 0);
 	free(again);
-	value = actions_value(&actions);
+	value = actions_value(&actions, TOKEN_UNIT_UNKNOWN);
 	assert(json_array_size(value) == actions.count);
 	json_decref(value);
 	return 0;

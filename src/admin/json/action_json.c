@@ -12,24 +12,6 @@
 #include <stdio.h>
 #include <string.h>
 
-void param_words(char out[PARAM_WORDS_BYTES], const char *unit, uint64_t value)
-{
-	char digits[32];
-
-	if (strcmp(unit, "micro-tokens") == 0) {
-		decimal_format_u128(digits, sizeof(digits), value, 6,
-				    DECIMAL_PLAIN);
-		unit = value == 1000000 ? "token" : "tokens";
-	} else if (strcmp(unit, "milli-points") == 0) {
-		decimal_format_u128(digits, sizeof(digits), value, 3,
-				    DECIMAL_PLAIN);
-		unit = value == 1000 ? "point" : "points";
-	} else {
-		snprintf(digits, sizeof(digits), "%" PRIu64, value);
-	}
-	snprintf(out, PARAM_WORDS_BYTES, "%s %s", digits, unit);
-}
-
 static json_t *amount_value(const struct u256 *v)
 {
 	char digits[U256_TEXT_BYTES];
@@ -45,20 +27,15 @@ static const char *plural(const char *amount)
 	return strcmp(amount, "1") == 0 ? "" : "s";
 }
 
-static void parameter_words(char *out, const struct action_parameter *p)
+static void parameter_words(char *out, const struct action_parameter *p,
+			    struct token_unit token)
 {
-	struct governance_param_info info = {.unit = PARAM_UNIT_NUMBER};
-	size_t index = governance_param_find_bytes(p->key);
-	char value[PARAM_WORDS_BYTES];
+	struct governance_param_info info;
 
-	if (index < PARAM_COUNT)
-		governance_param_info(&info, index);
-	index = network_param_changeable(p->key, PROTOCOL_VERSION);
-	if (index < NETWORK_PARAM_COUNT)
-		network_param_info(&info, index);
-	param_words(value, param_unit_name(info.unit), p->value);
+	governance_param_lookup(&info, p->key, PROTOCOL_VERSION);
 	snprintf(out, ACTION_WORDS_BYTES, "set %.*s to %s", (int)p->key.size,
-		 (const char *)p->key.data, value);
+		 (const char *)p->key.data,
+		 param_format(info.unit, p->value, token).text);
 }
 
 static void reputation_words(char *out, const struct action_reputation *r)
@@ -214,7 +191,8 @@ static void close_chain_words(char *out, const struct action_close_chain *c)
 		 to, to[0] ? "; funds in the treasury are lost" : "");
 }
 
-void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
+void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
+		  struct token_unit token)
 {
 	switch (a->kind) {
 	case ACTION_TEXT:
@@ -224,7 +202,7 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a)
 		prose_fold(out);
 		return;
 	case ACTION_PARAMETER:
-		parameter_words(out, &a->parameter);
+		parameter_words(out, &a->parameter, token);
 		return;
 	case ACTION_REPUTATION:
 		reputation_words(out, &a->reputation);
@@ -346,7 +324,8 @@ static void put_close_chain(json_t *o, const struct action_close_chain *c)
 		json_put(o, "stake_to", json_address(&c->stake_to));
 }
 
-static void put_action(json_t *o, const struct action *a)
+static void put_action(json_t *o, const struct action *a,
+		       struct token_unit token)
 {
 	switch (a->kind) {
 	case ACTION_TEXT:
@@ -377,7 +356,7 @@ static void put_action(json_t *o, const struct action *a)
 		json_put(o, "members", keys_value(a->trustees));
 		break;
 	case ACTION_ELECTION:
-		definition_put(o, &a->election);
+		definition_put(o, &a->election, token);
 		break;
 	case ACTION_OFFICE:
 		office_rules_put(o, &a->office);
@@ -412,24 +391,25 @@ static void put_action(json_t *o, const struct action *a)
 	}
 }
 
-json_t *action_value(const struct action *a)
+json_t *action_value(const struct action *a, struct token_unit token)
 {
 	const char *kind = action_kind_name(a->kind);
 	json_t *o = json_object();
 	char words[ACTION_WORDS_BYTES];
 
 	json_put(o, "kind", kind ? json_string(kind) : json_count(a->kind));
-	put_action(o, a);
-	action_words(words, a);
+	put_action(o, a, token);
+	action_words(words, a, token);
 	json_put(o, "words", json_text(words, strlen(words)));
 	return o;
 }
 
-json_t *actions_value(const struct action_list *actions)
+json_t *actions_value(const struct action_list *actions,
+		      struct token_unit token)
 {
 	json_t *list = json_array();
 
 	for (uint32_t i = 0; i < actions->count; i++)
-		json_push(list, action_value(&actions->list[i]));
+		json_push(list, action_value(&actions->list[i], token));
 	return list;
 }

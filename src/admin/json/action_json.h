@@ -3,12 +3,14 @@
 #define BCAI_ADMIN_ACTION_JSON_H
 
 #include "admin/json/json.h"
+#include "governance/param_value.h"
 #include "governance/payload.h"
 #include "governance/proposals/actions.h"
 
 /* {"kind":"parameter","key":…,"value":…,"words":"set … to …"} */
-json_t *action_value(const struct action *a);
-json_t *actions_value(const struct action_list *actions);
+json_t *action_value(const struct action *a, struct token_unit token);
+json_t *actions_value(const struct action_list *actions,
+		      struct token_unit token);
 json_t *keys_value(struct key_list keys);
 
 /* An upgrade action with this height and no build can only cancel an upgrade,
@@ -17,10 +19,7 @@ json_t *keys_value(struct key_list keys);
 
 /* One line; keys in hex, tokens and points with their decimals. Cut to fit. */
 #define ACTION_WORDS_BYTES 512
-void action_words(char out[ACTION_WORDS_BYTES], const struct action *a);
-
-/* A number in a parameter's unit: "5000 tokens", "20000 ms". */
-#define PARAM_WORDS_BYTES 64
-void param_words(char out[PARAM_WORDS_BYTES], const char *unit, uint64_t value);
+void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
+		  struct token_unit token);
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 static json_t *option_value(const struct election_option *option,
-			    bool has_account)
+			    bool has_account, struct token_unit token)
 {
 	struct action room[LIMIT_ACTIONS];
 	struct action_list actions = election_option_actions(option, room);
@@ -18,11 +18,12 @@ static json_t *option_value(const struct election_option *option,
 	json_put(o, "cost", json_u64(option->cost));
 	json_put(o, "account",
 		 has_account ? json_key(&option->account) : json_null());
-	json_put(o, "actions", actions_value(&actions));
+	json_put(o, "actions", actions_value(&actions, token));
 	return o;
 }
 
-void definition_put(json_t *object, const struct action_election *election)
+void definition_put(json_t *object, const struct action_election *election,
+		    struct token_unit token)
 {
 	struct election_definition d;
 	bool is_valid = election_read(&d, election->definition);
@@ -47,7 +48,8 @@ void definition_put(json_t *object, const struct action_election *election)
 	json_put(object, "threshold", json_count(d.threshold));
 	json_put(object, "threshold_delayed", json_count(d.threshold_delayed));
 	for (uint32_t i = 0; i < d.option_count; i++)
-		json_push(options, option_value(&d.options[i], office != NULL));
+		json_push(options,
+			  option_value(&d.options[i], office != NULL, token));
 	json_put(object, "options", options);
 	if (d.min_support_bp > 0)
 		json_put(object, "min_support_bp",

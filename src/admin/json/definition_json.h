@@ -6,7 +6,8 @@
 #include "governance/elections/definition.h"
 
 /* Both need an action whose form is valid. */
-void definition_put(json_t *object, const struct action_election *election);
+void definition_put(json_t *object, const struct action_election *election,
+		    struct token_unit token);
 void definition_words(char out[ACTION_WORDS_BYTES],
 		      const struct action_election *election);
 

@@ -2,6 +2,7 @@
  * response. */
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
+#include "governance/power/power.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -120,7 +121,9 @@ static void name_actions(const json_t *actions, const struct governance *g)
 json_t *named_actions_value(const struct governance *g,
 			    const struct action_list *actions)
 {
-	json_t *list = actions_value(actions), *option;
+	json_t *list = actions_value(actions,
+				     token_unit_of(governance_token(g))),
+	       *option;
 	const json_t *options =
 		json_object_get(json_array_get(list, 0), "options");
 	size_t i;

@@ -1,6 +1,7 @@
 /* What the node knows of itself and its peers. */
 #include "admin/server/server.h"
 
+#include "admin/methods/exposure_methods.h"
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "governance/governance.h"
@@ -135,6 +136,7 @@ enum err rpc_NODE_HEALTH_handler(struct rpc_call *call)
 	call->result = json_object();
 	json_put(call->result, "healthy", json_boolean(healthy));
 	json_put(call->result, "checks", list);
+	put_exposure(call->result, call);
 	return ERR_OK;
 }
 

@@ -167,4 +167,9 @@ void expect_contents(json_t *o, struct proven *s, const struct proposal *p,
 json_t *expect_heading(struct proven *s, const struct proposal *p,
 		       const json_t *said);
 
+static inline struct token_unit proven_token_unit(const struct proven *s)
+{
+	return s->head ? token_unit_of(&s->head->token) : TOKEN_UNIT_UNKNOWN;
+}
+
 #endif

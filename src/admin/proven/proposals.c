@@ -111,15 +111,16 @@ static void put_texts(json_t *o, struct proven *s, const struct proposal *p,
 }
 
 /* Returns false, and adds nothing, unless `layout` has the proposal's hash. */
-static bool put_layout(json_t *o, const struct proposal *p,
-		       const struct action_list *list, struct bytes layout)
+static bool put_layout(json_t *o, struct token_unit token,
+		       const struct proposal *p, const struct action_list *list,
+		       struct bytes layout)
 {
 	struct hash hash;
 
 	actions_hash(&hash, list);
 	if (!hash_equal(&hash, &p->actions_hash))
 		return false;
-	json_put(o, "actions", actions_value(list));
+	json_put(o, "actions", actions_value(list, token));
 	json_put(o, "actions_layout", json_hex(layout.data, layout.size));
 	return true;
 }
@@ -137,8 +138,8 @@ static bool is_its_layout(const struct proposal *p, struct bytes layout)
 
 /* Take the actions from the response, and verify them by their hash. Returns
  * false if they have that hash but cannot be decoded. */
-static bool put_retired_actions(json_t *o, const struct proposal *p,
-				const json_t *said)
+static bool put_retired_actions(json_t *o, struct token_unit token,
+				const struct proposal *p, const json_t *said)
 {
 	const char *digits = json_get_text(said, "actions_layout");
 	const size_t size = strlen(digits) / 2;
@@ -151,10 +152,10 @@ static bool put_retired_actions(json_t *o, const struct proposal *p,
 	    !is_its_layout(p, (struct bytes){layout, size}))
 		put_mismatch(o, "actions_layout", said);
 	else
-		is_readable =
-			actions_read(&list, room,
-				     (struct bytes){layout, size}) &&
-			put_layout(o, p, &list, (struct bytes){layout, size});
+		is_readable = actions_read(&list, room,
+					   (struct bytes){layout, size}) &&
+			      put_layout(o, token, p, &list,
+					 (struct bytes){layout, size});
 	free(layout);
 	return is_readable;
 }
@@ -172,13 +173,14 @@ static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
 	if (s->enough)
 		return;
 	if (p->action_count > 0 && !record.data && p->ended_ms > 0) {
-		record_is_read(s, put_retired_actions(o, p, said));
+		record_is_read(s, put_retired_actions(o, proven_token_unit(s),
+						      p, said));
 		return;
 	}
 	if (record.data &&
 	    !record_is_read(s, actions_read(&list, room, record)))
 		return;
-	if (!put_layout(o, p, &list, record))
+	if (!put_layout(o, proven_token_unit(s), p, &list, record))
 		s->torn = true;
 }
 
@@ -244,7 +246,7 @@ bool proposal_has_contents(const struct proposal *p, const json_t *said)
 				 text_of(said, "description"));
 
 	if (p->action_count > 0) {
-		put_retired_actions(o, p, said);
+		put_retired_actions(o, TOKEN_UNIT_UNKNOWN, p, said);
 		has = has && json_object_get(o, "actions");
 	} else {
 		const char *layout = json_get_text(said, "actions_layout");

@@ -162,13 +162,13 @@ static json_t *read_account(struct proven *s, struct reader *r)
 	return current_key(s, (uint32_t)read_varint_max(r, UINT32_MAX));
 }
 
-static json_t *read_actions(struct reader *r)
+static json_t *read_actions(const struct proven *s, struct reader *r)
 {
 	struct action room[LIMIT_ACTIONS];
 	struct action_list list;
 
 	if (actions_read(&list, room, read_blob(r, ACTIONS_BYTES_MAX)))
-		return actions_value(&list);
+		return actions_value(&list, proven_token_unit(s));
 	r->bad = true;
 	return json_null();
 }
@@ -207,8 +207,8 @@ static json_t *act_of(struct proven *s, uint64_t number, bool with_actions)
 	title = read_blob(&r, LIMIT_TITLE_BYTES);
 	json_put(o, "title", json_text(title.data, title.size));
 	if (with_actions) {
-		json_put(o, "actions", read_actions(&r));
-		json_put(o, "revert", read_actions(&r));
+		json_put(o, "actions", read_actions(s, &r));
+		json_put(o, "revert", read_actions(s, &r));
 	}
 	record_is_read(s, state && !r.bad);
 	return o;

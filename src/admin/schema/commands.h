@@ -70,6 +70,7 @@ enum rpc_exposure {
 	X(VOTER_LIST) \
 	X(VOTER_FIND) \
 	X(PARAMS_LIST) \
+	X(EXPOSURE_GET) \
 	X(MEMBER_LIST) \
 	X(MEMBER_GET) \
 	X(REGISTRARS_GET) \

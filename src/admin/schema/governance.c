@@ -36,6 +36,28 @@ RPC_METHOD(PARAMS_LIST, "params.list", RPC_READ, RPC_PUBLIC,
 	   .params = PROOF_PARAMS, .result = PARAMS_LIST_RESULT,
 	   .errors = RPC_NO_ERRORS);
 
+static const struct rpc_field EXPOSURE_GET_RESULT[] = {
+	{"needs_upgrade", "boolean", UNIT_NONE,
+	 "Whether the protocol version is below 11"},
+	{"needs_protection", "boolean", UNIT_NONE,
+	 "Whether the network has one vote per member without "
+	 "`members.protection`"},
+	{"remedy", "object or null", UNIT_NONE,
+	 "The next proposal to pass; null if none is needed, or if its effect "
+	 "is already scheduled"},
+	{"remedy.type", "string", UNIT_TEXT, "Its proposal type"},
+	{"remedy.action", "action", UNIT_NONE, "Its only action"},
+	{"remedy.proposal", "number or null", UNIT_ID,
+	 "A recent proposal for this purpose that has not ended; null if none "
+	 "was found"},
+	FIELDS_END};
+
+RPC_METHOD(EXPOSURE_GET, "exposure.get", RPC_READ, RPC_PUBLIC,
+	   .doc = "Report whether the network lacks the rules against a "
+		  "takeover by a minority, and which proposal adds them.",
+	   .params = RPC_NO_PARAMS, .result = EXPOSURE_GET_RESULT,
+	   .errors = RPC_NO_ERRORS);
+
 static const struct rpc_field COUNCIL_GET_RESULT[] = {
 	{"members[]", "hash", UNIT_ACCOUNT,
 	 "Public keys of the council members"},

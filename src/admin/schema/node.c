@@ -193,6 +193,13 @@ static const struct rpc_field NODE_HEALTH_RESULT[] = {
 	 "True if the check passed but needs attention; otherwise absent"},
 	{"checks[].text", "string", UNIT_TEXT,
 	 "Human-readable result of the check"},
+	{"exposure", "object or absent", UNIT_NONE,
+	 "Present if the network lacks the rules against a takeover by a "
+	 "minority; it does not affect `healthy`"},
+	{"exposure.text", "string", UNIT_TEXT, "The risk and the next step"},
+	{"exposure.command", "string or null", UNIT_TEXT,
+	 "Command that submits the next proposal; null if its effect is "
+	 "already scheduled"},
 	FIELDS_END};
 
 RPC_METHOD(NODE_HEALTH, "node.health", RPC_READ, RPC_PRIVATE,

@@ -1,9 +1,14 @@
 #include "cli/core/amounts.h"
 
+#include "cli/core/input.h"
+#include "ledger/genesis.h"
+
 #include <stdio.h>
+#include <string.h>
 
 static struct cli *running;
 static struct power_token given;
+static struct token_unit of_genesis;
 
 void amounts_use_node(struct cli *cli)
 {
@@ -25,6 +30,55 @@ static const struct power_token *token_in_use(void)
 		return &given;
 	return running && cli_has_node(running) ? cli_power_token(running)
 						: NULL;
+}
+
+void amounts_use_genesis(const struct power_token *token)
+{
+	of_genesis = token_unit_of(token);
+}
+
+void amounts_find_unit(struct cli *cli)
+{
+	if (!cli->offline)
+		(void)cli_power_token(cli);
+	/* With --node, the data directory can belong to another network. */
+	if (!amounts_unit().is_known && !cli->has_requested_token &&
+	    (!cli->remote || cli_option(cli, "genesis")))
+		(void)input_first_protocol(cli);
+}
+
+struct token_unit amounts_unit(void)
+{
+	const struct power_token *token = token_in_use();
+
+	if (token)
+		return token_unit_of(token);
+	if (running &&
+	    (running->remote ? cli_has_node(running) : running->knows_token))
+		return token_unit_of(&running->token);
+	return of_genesis;
+}
+
+struct param_text amounts_parameter(const char *name, uint64_t value)
+{
+	struct governance_param_info info = {.unit = PARAM_UNIT_NUMBER};
+	const size_t index = genesis_param_find(name);
+
+	if (index < GENESIS_PARAM_COUNT)
+		genesis_param_info(&info, index);
+	return param_format(info.unit, value, amounts_unit());
+}
+
+const char *amounts_unit_cell(struct cli *cli, const json_t *row)
+{
+	static struct param_text label;
+	const char *unit = json_get_text(row, "unit");
+
+	(void)cli;
+	if (strcmp(unit, param_unit_name(PARAM_UNIT_TOKENS)) != 0)
+		return unit;
+	label = param_unit_label(PARAM_UNIT_TOKENS, amounts_unit());
+	return label.text;
 }
 
 const char *amounts_symbol(void)

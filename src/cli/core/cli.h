@@ -70,7 +70,8 @@ struct cli {
 	 * NULL. For display only. */
 	const json_t *voters;
 	struct power_token token; /* of cli_power_token() */
-	bool knows_token;
+	bool has_requested_token;
+	bool knows_token; /* or that the network has none */
 	/* Removes the command's unfinished work if memory runs out; or NULL. */
 	void (*undo)(const struct cli *cli);
 };

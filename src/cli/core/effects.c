@@ -1,7 +1,28 @@
 /* Output of actions and of their previewed or simulated effects. */
 #include "cli/core/render.h"
 
+#include "cli/core/amounts.h"
+#include "ledger/genesis.h"
+
 #include <stdio.h>
+#include <string.h>
+
+/* The row of a parameter has "NAME (UNIT)" and two stored integers. Returns
+ * false for any other row. */
+static bool show_parameter_change(const json_t *row)
+{
+	char name[PARAM_NAME_BYTES];
+
+	snprintf(name, sizeof(name), "%s", json_get_text(row, "what"));
+	name[strcspn(name, " ")] = '\0';
+	if (genesis_param_find(name) == GENESIS_PARAM_COUNT)
+		return false;
+	printf("would change  %s: %s -> %s (%s)\n", name,
+	       amounts_parameter(name, json_get_number(row, "from")).text,
+	       amounts_parameter(name, json_get_number(row, "to")).text,
+	       json_get_text(row, "when"));
+	return true;
+}
 
 void show_changes(const json_t *preview)
 {
@@ -16,6 +37,8 @@ void show_changes(const json_t *preview)
 	json_array_foreach (list, i, row) {
 		const char *from = json_get_text(row, "from");
 
+		if (show_parameter_change(row))
+			continue;
 		printf("would change  %s: %s%s%s (%s)\n",
 		       json_get_text(row, "what"), from, from[0] ? " -> " : "",
 		       json_get_text(row, "to"), json_get_text(row, "when"));

@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "base/json_bounds.h"
 #include "base/text.h"
+#include "cli/core/amounts.h"
 #include "crypto/keystore.h"
 #include "governance/prose.h"
 
@@ -48,6 +49,8 @@ static enum err read_genesis(struct cli *cli, struct hash *out,
 	if (!e) {
 		genesis_hash(out, g);
 		*protocol = g->protocol;
+		if (!given || hash_equal(out, &wanted))
+			amounts_use_genesis(&g->token);
 	}
 	genesis_fini(g);
 	free(g);

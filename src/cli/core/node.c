@@ -501,12 +501,20 @@ static void ask_token(struct cli *cli)
 	uint32_t accounts;
 
 	genesis_init(head);
-	if (!admin_client_open(&client, cli->socket, &text) &&
-	    !admin_client_call(client, "network.get", NULL, cli->timeout_ms,
-			       &network, &error) &&
-	    proof_read_network(head, &accounts, &hash, network, &text))
+	if (!admin_client_open(&client, cli->socket, &text)) {
+		const enum err e =
+			admin_client_call(client, "network.get", NULL,
+					  cli->timeout_ms, &network, &error);
+
+		/* A release without this method has no tokens either. */
+		cli->knows_token =
+			e == ERR_RPC_METHOD ||
+			(!e && proof_read_network(head, &accounts, &hash,
+						  network, &text));
+		cli->has_requested_token = true;
+	}
+	if (cli->knows_token)
 		cli->token = head->token;
-	cli->knows_token = client != NULL;
 	admin_client_close(&client);
 	json_decref(network);
 	genesis_fini(head);
@@ -519,7 +527,7 @@ const struct power_token *cli_power_token(struct cli *cli)
 		(void)remote_is_shut_out(cli->remote);
 	if (cli->remote && cli_has_node(cli))
 		cli->token = remote_genesis_head(cli->remote)->token;
-	else if (!cli->remote && !cli->knows_token)
+	else if (!cli->remote && !cli->has_requested_token)
 		ask_token(cli);
 	return cli->token.source ? &cli->token : NULL;
 }

@@ -2,15 +2,18 @@
 #include "cli/core/cli.h"
 
 #include "base/protocol.h"
+#include "cli/core/amounts.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/signing/action_spec.h"
 #include "governance/proposals/actions.h"
 #include "ledger/genesis.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 /* A timing parameter that proposals can change. SPEC governance 12.1. */
 static bool is_timing(const json_t *row)
@@ -20,15 +23,21 @@ static bool is_timing(const json_t *row)
 	       strcmp(json_get_text(row, "class"), "fixed") != 0;
 }
 
+static struct param_text text_of(const json_t *row, const char *field)
+{
+	return amounts_parameter(json_get_text(row, "name"),
+				 json_get_number(row, field));
+}
+
 static const char *next_text(struct cli *cli, const json_t *row)
 {
-	static char text[96];
+	static char text[128];
 	const char *pending = json_get_text(row, "pending");
 
 	(void)cli;
 	if (!pending[0])
 		return "";
-	snprintf(text, sizeof(text), "%s from %s", pending,
+	snprintf(text, sizeof(text), "%s from %s", text_of(row, "pending").text,
 		 is_timing(row)
 			 ? "the next consensus epoch"
 			 : show_time(json_get_number(row, "pending_from_ms")));
@@ -37,22 +46,23 @@ static const char *next_text(struct cli *cli, const json_t *row)
 
 static const char *bounds_text(struct cli *cli, const json_t *row)
 {
-	static char text[64];
+	static char text[160];
 
 	(void)cli;
-	snprintf(text, sizeof(text), "%s to %s", json_get_text(row, "min"),
-		 json_get_text(row, "max"));
+	snprintf(text, sizeof(text), "%s to %s", text_of(row, "min").text,
+		 text_of(row, "max").text);
 	return text;
 }
 
 static const char *step_text(struct cli *cli, const json_t *row)
 {
-	const char *step = json_get_text(row, "step");
+	static struct param_text step;
 
 	(void)cli;
 	if (is_timing(row))
 		return "factor 4";
-	return step[0] ? step : "any";
+	step = text_of(row, "step");
+	return json_get_text(row, "step")[0] ? step.text : "any";
 }
 
 static const char *class_text(struct cli *cli, const json_t *row)
@@ -70,51 +80,20 @@ static const char *class_text(struct cli *cli, const json_t *row)
 	return "constitutional";
 }
 
-/* A duration in the largest unit that divides it, so that nothing is rounded.
- */
-static void exact_duration(char *out, size_t size, uint64_t ms)
+static bool has_unit(const json_t *row, enum param_unit unit)
 {
-	static const struct {
-		uint64_t ms;
-		const char *name;
-	} UNITS[] = {{MS_DAY, "d"},
-		     {MS_HOUR, "h"},
-		     {60 * MS_SECOND, "min"},
-		     {MS_SECOND, "s"},
-		     {1, "ms"}};
-	size_t i = 0;
-
-	while (ms % UNITS[i].ms != 0 || (ms == 0 && UNITS[i].ms > MS_SECOND))
-		i++;
-	snprintf(out, size, "%s %s", show_count(ms / UNITS[i].ms),
-		 UNITS[i].name);
+	return strcmp(json_get_text(row, "unit"), param_unit_name(unit)) == 0;
 }
 
-/* The value in everyday units, or "" if the integer needs no conversion. */
-static const char *readable(const json_t *row, const char *field, bool heads)
+/* With one vote per member, mechanisms, tokens and points are unused. */
+static json_t *readable(const json_t *row, const char *field, bool heads)
 {
-	static char text[64];
-	const char *unit = json_get_text(row, "unit");
-	const char *digits = json_get_text(row, field);
-	const uint64_t value = json_get_number(row, field);
-
-	text[0] = '\0';
-	if (strcmp(unit, "ms") == 0)
-		exact_duration(text, sizeof(text), value);
-	else if (strcmp(unit, "bp") == 0)
-		return show_bp(value);
-	else if (heads && strcmp(unit, "mechanism") == 0)
-		return "overridden by members.equal";
-	else if (heads)
-		return text; /* Tokens and points are unused. */
-	else if (strcmp(unit, "micro-tokens") == 0)
-		return show_tokens(digits);
-	else if (strcmp(unit, "milli-points") == 0)
-		return show_amount(digits, 3, "point");
-	else if (strcmp(unit, "mechanism") == 0 &&
-		 mechanism_name((uint32_t)value))
-		return mechanism_name((uint32_t)value);
-	return text;
+	if (heads && has_unit(row, PARAM_UNIT_MECHANISM))
+		return json_string("overridden by members.equal");
+	if (heads && (has_unit(row, PARAM_UNIT_TOKENS) ||
+		      has_unit(row, PARAM_UNIT_POINTS)))
+		return json_string("");
+	return json_cstring(text_of(row, field).text);
 }
 
 /* Mark a parameter that the network's protocol version does not have yet. */
@@ -143,8 +122,7 @@ static json_t *table_rows(const json_t *list, const char *field, bool heads,
 	size_t i;
 
 	json_array_foreach (rows, i, row) {
-		json_put(row, "readable",
-			 json_string(readable(row, field, heads)));
+		json_put(row, "readable", readable(row, field, heads));
 		mark_unavailable(row, protocol);
 	}
 	return rows;
@@ -157,7 +135,7 @@ static void show_params(struct cli *cli, const json_t *list)
 		{"NAME", "name", CELL_TEXT, NULL},
 		{"VALUE", "value", CELL_DIGITS, NULL},
 		{"PENDING", NULL, CELL_TEXT, next_text},
-		{"UNIT", "unit", CELL_TEXT, NULL},
+		{"UNIT", "unit", CELL_TEXT, amounts_unit_cell},
 		{"READABLE", "readable", CELL_TEXT, NULL},
 		{"RANGE", NULL, CELL_TEXT, bounds_text},
 		{"MAX STEP", NULL, CELL_NUMBER, step_text},
@@ -176,7 +154,7 @@ static void show_defaults(struct cli *cli, const json_t *list)
 	static const struct column COLUMNS[] = {
 		{"NAME", "name", CELL_TEXT, NULL},
 		{"DEFAULT", "default", CELL_DIGITS, NULL},
-		{"UNIT", "unit", CELL_TEXT, NULL},
+		{"UNIT", "unit", CELL_TEXT, amounts_unit_cell},
 		{"READABLE", "readable", CELL_TEXT, NULL},
 		{"RANGE", NULL, CELL_TEXT, bounds_text},
 		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
@@ -207,11 +185,57 @@ static json_t *defaults(void)
 	return list;
 }
 
+/* The row with this name, or else all rows whose name starts with it. */
+static json_t *select_rows(const json_t *list, const char *prefix)
+{
+	json_t *rows = json_array(), *row;
+	size_t i;
+
+	json_array_foreach (list, i, row) {
+		const char *name = json_get_text(row, "name");
+
+		if (*prefix && strcasecmp(name, prefix) == 0) {
+			json_decref(rows);
+			return json_pack("[O]", row);
+		}
+		if (strncasecmp(name, prefix, strlen(prefix)) == 0)
+			json_array_append(rows, row);
+	}
+	return rows;
+}
+
+static int emit_selected(struct cli *cli, const json_t *list,
+			 void (*table)(struct cli *cli, const json_t *rows))
+{
+	const char *prefix = cli->word_count > 0 ? cli->words[0] : "";
+	json_t *rows = select_rows(list, prefix);
+	struct err_text text;
+
+	if (json_array_size(rows) > 0 || !*prefix)
+		return cli_emit(cli, rows, table);
+	json_decref(rows);
+	if (genesis_param_find(prefix) < GENESIS_PARAM_COUNT)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"the node's release does not have this parameter");
+	return cli_fail_code(cli, action_spec_unknown_parameter(prefix, &text),
+			     text.text);
+}
+
 static int cmd_PARAMS(struct cli *cli)
 {
-	if (cli_flag(cli, "defaults"))
-		return cli_emit(cli, defaults(), show_defaults);
-	return cli_list_whole(cli, "params.list", NULL, "params", show_params);
+	json_auto_t *result = NULL;
+	int failed;
+
+	if (cli_flag(cli, "defaults")) {
+		amounts_use_genesis(NULL);
+		result = defaults();
+		return emit_selected(cli, result, show_defaults);
+	}
+	failed = cli_call(cli, "params.list", NULL, &result);
+	return failed ? failed
+		      : emit_selected(cli, json_object_get(result, "params"),
+				      show_params);
 }
 
 static const struct cli_option PARAMS_OPTIONS[] = {
@@ -223,11 +247,14 @@ static const struct cli_option PARAMS_OPTIONS[] = {
 const struct cli_command COMMAND_PARAMS = {
 	.words = "params",
 	.group = CLI_GROUP_GOVERNANCE,
-	.arguments = "",
+	.arguments_max = 1,
+	.arguments = "[NAME]",
 	.doc = "List the governance parameters and their limits",
-	.details = "VALUE, PENDING, RANGE and MAX STEP are integers in the "
-		   "given UNIT, the form that --action 'parameter KEY=VALUE' "
-		   "takes. READABLE repeats the value in everyday units. MAX "
+	.details = "NAME selects one parameter, or all that start with it. "
+		   "VALUE is an integer in the given UNIT, and READABLE is the "
+		   "same value in everyday units. --param and --action "
+		   "'parameter KEY=VALUE' take both forms, such as 25%, 2/3, "
+		   "14d, sealed or 9000tokens. MAX "
 		   "STEP is the largest change that one proposal can make. "
 		   "CLASS \"normal\" can be changed by a parameter proposal, "
 		   "\"emergency\" also by an emergency proposal or the "

@@ -1,6 +1,7 @@
 /* Totals of the agreed state. */
 #include "cli/core/cli.h"
 
+#include "cli/core/amounts.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
@@ -69,7 +70,8 @@ static void show_holdings(const json_t *s)
 	       show_amount(json_get_text(s, "reputation"), 3, "point"));
 	printf("deposits      %s locked; the next proposal locks %s\n",
 	       show_tokens(json_get_text(s, "deposits")),
-	       show_decimal(json_get_text(s, "deposit_next"), 6));
+	       show_decimal(json_get_text(s, "deposit_next"),
+			    amounts_places(UNIT_TOKENS)));
 	printf("treasury      %s\n", show_tokens(json_get_text(s, "treasury")));
 }
 

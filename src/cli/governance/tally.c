@@ -282,7 +282,8 @@ static void show_rules(struct cli *cli, const json_t *tally)
 		printf("\ntoken floor  %s %s, needs %s ",
 		       show_tokens(json_get_text(floor, "reached")),
 		       floor_ballots(tally),
-		       show_decimal(json_get_text(floor, "required"), 6));
+		       show_decimal(json_get_text(floor, "required"),
+				    amounts_places(UNIT_TOKENS)));
 		show_verdict(cli, is(tally, "floor", "met"));
 	}
 	putchar('\n');

@@ -2,6 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "cli/core/amounts.h"
 #include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -135,7 +136,8 @@ static void show_holdings(const json_t *v)
 {
 	printf("stake       %s (%s mature)\n",
 	       show_tokens(json_get_text(v, "stake")),
-	       show_decimal(json_get_text(v, "stake_mature"), 6));
+	       show_decimal(json_get_text(v, "stake_mature"),
+			    amounts_places(UNIT_TOKENS)));
 	show_lots(v);
 	show_main_chain(v);
 	printf("reputation  %s points",

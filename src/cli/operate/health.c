@@ -4,9 +4,23 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 
+#include <stdio.h>
+
+#define LABEL_WIDTH 12
+
 static void show_checks(struct cli *cli, const json_t *value)
 {
-	show_findings(cli, json_object_get(value, "checks"), 12);
+	const json_t *exposure = json_object_get(value, "exposure");
+	const char *command = json_get_text(exposure, "command");
+	json_auto_t *rows =
+		json_pack("[{sssbss}]", "name", "exposure", "warning", true,
+			  "text", json_get_text(exposure, "text"));
+
+	show_findings(cli, json_object_get(value, "checks"), LABEL_WIDTH);
+	if (exposure)
+		show_findings(cli, rows, LABEL_WIDTH);
+	if (command[0])
+		printf("  %*s %s\n", LABEL_WIDTH, "", command);
 }
 
 static int cmd_HEALTH(struct cli *cli)
@@ -30,7 +44,9 @@ const struct cli_command COMMAND_HEALTH = {
 	.details =
 		"Checks disk space and inodes, storage, quorum, the validator "
 		"set, sync, signing, finality, the mempool, upgrades, peers, "
-		"the clock and any EVM chains. Exits with 6 if a check fails.",
+		"the clock and any EVM chains. Exits with 6 if a check fails. "
+		"If the network lacks the rules against a takeover by a "
+		"minority, a warning gives the proposal that adds them.",
 	.is_local = true,
 	.output = OUTPUT_OF("node.health:checks"),
 	.run = cmd_HEALTH,

@@ -6,6 +6,7 @@
 
 #include "admin/schema/results.h"
 #include "base/clock.h"
+#include "cli/core/amounts.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
 #include "cli/core/newer.h"
@@ -68,6 +69,11 @@ static void show_text(struct cli *cli, const json_t *e, const char *name,
 		printf("  closes %s", show_time(ms));
 	} else if (strcmp(name, "extended_ms") == 0 && parse_u64(text, &ms)) {
 		printf("  deadlines extended by %s", show_duration(ms));
+	} else if (strcmp(name, "value") == 0 &&
+		   strcmp(json_get_text(e, "type"), "parameter") == 0) {
+		printf("  value %s", amounts_parameter(json_get_text(e, "name"),
+						       json_get_number(e, name))
+					     .text);
 	} else {
 		printf("  %s ", name);
 		put_folded(value_text(cli, e, name, text));

@@ -14,15 +14,12 @@
 
 static const char *value_cell(struct cli *cli, const json_t *row)
 {
-	const char *value = json_get_text(row, "value");
-	const char *unit = json_get_text(row, "unit");
+	static struct param_text shown;
 
 	(void)cli;
-	if (strcmp(unit, "bp") == 0)
-		return show_bp(json_get_number(row, "value"));
-	return strcmp(unit, "ms") == 0
-		       ? show_duration(json_get_number(row, "value"))
-		       : show_tokens(value);
+	shown = amounts_parameter(json_get_text(row, "name"),
+				  json_get_number(row, "value"));
+	return shown.text;
 }
 
 static void show_check(struct cli *cli, const json_t *o)

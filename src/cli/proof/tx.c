@@ -2,6 +2,7 @@
 #include "cli/proof/tx.h"
 
 #include "base/arena.h"
+#include "cli/core/amounts.h"
 #include "cli/core/input.h"
 #include "cli/core/names.h"
 #include "cli/core/newer.h"
@@ -99,7 +100,7 @@ static void show_line(struct cli *cli, size_t i, const json_t *value)
 		puts(show_thousands(text));
 		break;
 	case LINE_TOKENS:
-		puts(show_decimal(text, 6));
+		puts(show_decimal(text, amounts_places(UNIT_TOKENS)));
 		break;
 	}
 }

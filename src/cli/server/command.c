@@ -681,7 +681,7 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "Either meetings, for votes of at least 2 minutes, or days, for votes "
 	 "of at least 3 days (default: ask on the terminal)"},
 	{"param", "KEY=VALUE", true,
-	 "Set a genesis parameter, such as standard.quorum_bp=2500"},
+	 "Set a genesis parameter, such as standard.quorum_bp=25%"},
 	OPTION_OFFICE,
 	OPTION_TOKEN,
 	OPTION_TOKEN_ENDPOINT,

@@ -83,7 +83,9 @@ enum err rules_choose(struct cli *cli, struct genesis *genesis,
 		return err_set(text, ERR_USAGE,
 			       "--votes does not apply to a network with a "
 			       "token; set periods with --param");
-	e = founding_take_token(cli, genesis, text);
+	e = setup_early_params(cli, genesis, text);
+	if (!e)
+		e = founding_take_token(cli, genesis, text);
 	if (e || genesis->token.source)
 		return e ? e : setup_only_params(cli, genesis, text);
 	if (!votes)

@@ -312,6 +312,7 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 		json_put(o, "trustees",
 			 seats_value(g, g->trustees.keys, g->trustees.count));
 	json_put(o, "one_member_one_vote", json_boolean(setup_counts_heads(g)));
+	amounts_use_genesis(&g->token);
 	if (g->token.source) {
 		json_put(o, "token", voting_token_value(&g->token));
 		amounts_use_token(json_object_get(o, "token"));
@@ -319,9 +320,11 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 	if (g->office_count > 0)
 		json_put(o, "offices", json_array());
 	for (uint32_t i = 0; i < g->office_count; i++)
-		json_push(json_object_get(o, "offices"),
-			  action_value(&(struct action){
-				  ACTION_OFFICE, .office = g->offices[i]}));
+		json_push(
+			json_object_get(o, "offices"),
+			action_value(&(struct action){ACTION_OFFICE,
+						      .office = g->offices[i]},
+				     token_unit_of(&g->token)));
 	return o;
 }
 
@@ -396,28 +399,24 @@ static void show_accounts(struct cli *cli, const json_t *accounts)
 			     json_object_get(accounts, "largest"), COLUMNS);
 }
 
-/* The raw value, followed by a readable form of a time or of a token's amount.
- */
+/* The stored integer, followed by its text if that starts differently. */
 static const char *value_text(const json_t *row, const char *member, char *out,
 			      size_t size)
 {
 	const char *digits = json_get_text(row, member);
-	uint64_t ms = json_get_number(row, member);
+	const struct param_text shown = amounts_parameter(
+		json_get_text(row, "name"), json_get_number(row, member));
+	const size_t length = strcspn(shown.text, " ");
 
-	if (strcmp(json_get_text(row, "unit"), "micro-tokens") == 0 &&
-	    amounts_symbol() && ms > 0) {
-		snprintf(out, size, "%s (%s)", digits, show_tokens(digits));
-		return out;
-	}
-	if (strcmp(json_get_text(row, "unit"), "ms") != 0 || ms < 1000)
+	if (length == strlen(digits) && memcmp(shown.text, digits, length) == 0)
 		return digits;
-	snprintf(out, size, "%s (%s)", digits, show_duration(ms));
+	snprintf(out, size, "%s (%s)", digits, shown.text);
 	return out;
 }
 
 static const char *chosen_text(struct cli *cli, const json_t *row)
 {
-	static char text[64];
+	static char text[96];
 
 	(void)cli;
 	return value_text(row, "value", text, sizeof(text));
@@ -425,7 +424,7 @@ static const char *chosen_text(struct cli *cli, const json_t *row)
 
 static const char *default_text(struct cli *cli, const json_t *row)
 {
-	static char text[64];
+	static char text[96];
 
 	(void)cli;
 	return value_text(row, "default", text, sizeof(text));
@@ -437,7 +436,7 @@ static void show_parameters(struct cli *cli, const json_t *list)
 		{"NAME", "name", CELL_TEXT, NULL},
 		{"VALUE", "value", CELL_DIGITS, chosen_text},
 		{"DEFAULT", "default", CELL_DIGITS, default_text},
-		{"UNIT", "unit", CELL_TEXT, NULL},
+		{"UNIT", "unit", CELL_TEXT, amounts_unit_cell},
 		{"DESCRIPTION", "doc", CELL_TEXT, NULL},
 	};
 

@@ -11,6 +11,7 @@
 #include "cli/setup/presets.h"
 #include "cli/setup/genesis_council.h"
 #include "crypto/keystore.h"
+#include "governance/param_value.h"
 #include "storage/signlog.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/office_spec.h"
@@ -175,13 +176,10 @@ enum err setup_council(struct cli *cli, struct genesis *genesis,
 	return e ? e : setup_offices(cli, genesis, text);
 }
 
-/* What may be set at the start: parameters, and the version of the protocol, so
- * that an upgrade can be tried. */
-static enum err set_param(struct genesis *genesis, const char *name,
-			  uint64_t value, struct err_text *text)
+/* An earlier version lets operators rehearse an upgrade. */
+static enum err set_protocol(struct genesis *genesis, uint64_t value,
+			     struct err_text *text)
 {
-	if (strcmp(name, "protocol") != 0)
-		return genesis_param_set(genesis, name, value, text);
 	if (value < PROTOCOL_VERSION_FIRST || value > PROTOCOL_VERSION)
 		return err_set(
 			text, ERR_PARAMETER_BOUNDS,
@@ -189,6 +187,32 @@ static enum err set_param(struct genesis *genesis, const char *name,
 			PROTOCOL_VERSION_FIRST, PROTOCOL_VERSION);
 	genesis->protocol = (uint32_t)value;
 	return ERR_OK;
+}
+
+static enum err set_param(struct genesis *genesis, const char *name,
+			  const char *input, struct err_text *text)
+{
+	const struct token_unit token = token_unit_of(&genesis->token);
+	const size_t index = genesis_param_find(name);
+	struct governance_param_info info = {.name = "protocol",
+					     .unit = PARAM_UNIT_NUMBER,
+					     .max = UINT64_MAX};
+	uint64_t value;
+
+	if (index < GENESIS_PARAM_COUNT)
+		genesis_param_info(&info, index);
+	if (strcmp(name, info.name) != 0) {
+		action_spec_unknown_parameter(name, text);
+		return parse_u64(input, &value) ? ERR_PARAMETER_BOUNDS
+						: ERR_USAGE;
+	}
+	if (param_parse(&value, &info, input, token, text))
+		return ERR_USAGE;
+	if (param_check_range(&info, value, token, text))
+		return ERR_PARAMETER_BOUNDS;
+	return index < GENESIS_PARAM_COUNT
+		       ? genesis_param_set(genesis, name, value, text)
+		       : set_protocol(genesis, value, text);
 }
 
 static enum err take_preset(struct cli *cli, struct genesis *genesis,
@@ -211,8 +235,8 @@ bool setup_counts_heads(const struct genesis *genesis)
 	return genesis->governance.value[PARAM_MEMBERS_EQUAL] != 0;
 }
 
-enum err setup_only_params(struct cli *cli, struct genesis *genesis,
-			   struct err_text *text)
+static enum err take_params(struct cli *cli, struct genesis *genesis,
+			    bool is_early, struct err_text *text)
 {
 	const char *pair;
 	enum err e = ERR_OK;
@@ -220,30 +244,40 @@ enum err setup_only_params(struct cli *cli, struct genesis *genesis,
 
 	while (!e && (pair = cli_option_next(cli, "param", &at))) {
 		const char *equals = strchr(pair, '=');
-		uint64_t value = 0;
 		char *name;
 
 		if (!equals)
 			return err_set(text, ERR_USAGE,
-				       "--param takes KEY=NUMBER, not "
+				       "--param takes KEY=VALUE, not "
 				       "\"%.64s\"",
 				       pair);
 		name = strndup(pair, (size_t)(equals - pair));
-		e = name ? action_spec_parameter(&value, name, equals + 1, text)
-			 : ERR_NO_MEMORY;
-		if (!e)
-			e = set_param(genesis, name, value, text);
+		if (!name)
+			return ERR_NO_MEMORY;
+		if (!is_early || strcmp(name, "protocol") == 0 ||
+		    strcmp(name, "members.equal") == 0)
+			e = set_param(genesis, name, equals + 1, text);
 		free(name);
 	}
 	return e;
 }
 
-/* The preset depends on the protocol version, which is one of the parameters,
- * and the other parameters override the preset. So they are applied twice. */
+enum err setup_early_params(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text)
+{
+	return take_params(cli, genesis, true, text);
+}
+
+enum err setup_only_params(struct cli *cli, struct genesis *genesis,
+			   struct err_text *text)
+{
+	return take_params(cli, genesis, false, text);
+}
+
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text)
 {
-	enum err e = setup_only_params(cli, genesis, text);
+	enum err e = setup_early_params(cli, genesis, text);
 
 	if (!e)
 		e = take_preset(cli, genesis, text);

@@ -40,6 +40,10 @@ enum err setup_params(struct cli *cli, struct genesis *genesis,
 /* The same for a command that has no --preset. */
 enum err setup_only_params(struct cli *cli, struct genesis *genesis,
 			   struct err_text *text) MUST_USE;
+/* Only the parameters on which a preset and a token depend. The others follow
+ * them, because they override the preset and need the token's unit. */
+enum err setup_early_params(struct cli *cli, struct genesis *genesis,
+			    struct err_text *text) MUST_USE;
 /* Print notes on a valid new genesis. If nobody could ever join the network,
  * ask for confirmation on a terminal. ERR_USAGE if it is declined. */
 enum err setup_review(struct cli *cli, const struct genesis *genesis,

@@ -4,10 +4,11 @@
 #include "admin/json/genesis_json.h"
 #include "admin/json/json.h"
 #include "base/hex.h"
-#include "base/span.h"
 #include "base/nearest.h"
 #include "base/protocol.h"
+#include "base/text.h"
 #include "chain/abi.h"
+#include "cli/core/amounts.h"
 #include "cli/core/network_rules.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/amount_spec.h"
@@ -269,7 +270,7 @@ static enum err read_text(struct spec *s, struct action *a, const char *line)
 
 #define SUGGEST_DISTANCE_MAX 4u
 
-static enum err unknown_parameter(const struct spec *s, const char *name)
+enum err action_spec_unknown_parameter(const char *name, struct err_text *text)
 {
 	struct governance_param_info info, best = {.name = ""};
 	size_t least = SUGGEST_DISTANCE_MAX + 1;
@@ -285,61 +286,40 @@ static enum err unknown_parameter(const struct spec *s, const char *name)
 		}
 	}
 	if (!best.name[0])
-		return err_set(s->text, ERR_USAGE,
+		return err_set(text, ERR_USAGE,
 			       "unknown parameter \"%.47s\"; the params "
 			       "command lists all parameters",
 			       name);
-	return err_set(s->text, ERR_USAGE,
+	return err_set(text, ERR_USAGE,
 		       "unknown parameter \"%.47s\"; did you mean \"%s\"? The "
 		       "params command lists all parameters",
 		       name, best.name);
 }
 
-enum err action_spec_parameter(uint64_t *out, const char *name,
-			       const char *value, struct err_text *text)
-{
-	const size_t index = genesis_param_find(name);
-	struct governance_param_info info = {.unit = PARAM_UNIT_NUMBER};
-	uint64_t ms;
-
-	if (parse_u64(value, out))
-		return ERR_OK;
-	if (index < GENESIS_PARAM_COUNT)
-		genesis_param_info(&info, index);
-	if (strcmp(param_unit_name(info.unit), "ms") != 0)
-		return err_set(text, ERR_USAGE,
-			       "%.47s: invalid or out-of-range number "
-			       "\"%.32s\"%s",
-			       name, value,
-			       span_parse_in(&ms, value, 1)
-				       ? "; no parameter of this name is a "
-					 "duration"
-				       : "");
-	if (span_parse_in(out, value, 1))
-		return ERR_OK;
-	return err_set(text, ERR_USAGE,
-		       "%.47s: \"%.32s\" is neither a number of milliseconds "
-		       "nor a duration such as 500ms, 45s, 90m, 12h or 30d",
-		       name, value);
-}
-
+/* The value can contain spaces, as in "14 d". */
 static enum err read_parameter(struct spec *s, struct action *a)
 {
-	char *equals = strchr(s->words[1], '=');
+	char *name = s->words[1], *value;
+	struct governance_param_info info;
 
-	if (!equals)
-		return bad(s, "missing =VALUE after", s->words[1]);
-	*equals = '\0';
-	a->parameter.key = cli_bytes(s->words[1]);
-	if (genesis_param_find(s->words[1]) == GENESIS_PARAM_COUNT)
-		return unknown_parameter(s, s->words[1]);
-	if (governance_param_find(s->words[1]) == PARAM_COUNT &&
-	    network_param_changeable(a->parameter.key, PROTOCOL_VERSION) ==
-		    NETWORK_PARAM_COUNT)
+	for (char *at = name; at < s->words[s->count - 1]; at++)
+		if (*at == '\0')
+			*at = ' ';
+	value = strchr(name, '=');
+	if (!value)
+		return bad(s, "missing =VALUE after", name);
+	*value++ = '\0';
+	name = text_trim(name);
+	a->parameter.key = cli_bytes(name);
+	if (genesis_param_find(name) == GENESIS_PARAM_COUNT)
+		return action_spec_unknown_parameter(name, s->text);
+	if (!governance_param_lookup(&info, a->parameter.key, PROTOCOL_VERSION))
 		return err_set(s->text, ERR_USAGE,
-			       "%.47s is fixed by the genesis", s->words[1]);
-	return action_spec_parameter(&a->parameter.value, s->words[1],
-				     equals + 1, s->text);
+			       "%.47s is fixed by the genesis", name);
+	if (s->cli && info.unit == PARAM_UNIT_TOKENS)
+		amounts_find_unit(s->cli);
+	return param_parse(&a->parameter.value, &info, value, amounts_unit(),
+			   s->text);
 }
 
 static enum err read_reputation(struct spec *s, struct action *a)
@@ -684,7 +664,7 @@ static const struct {
 	const char *form;
 	enum err (*read)(struct spec *s, struct action *a);
 } KINDS[] = {
-	{ACTION_PARAMETER, 2, 2, "parameter KEY=VALUE", read_parameter},
+	{ACTION_PARAMETER, 2, WORDS_MAX, "parameter KEY=VALUE", read_parameter},
 	{ACTION_REPUTATION, 4, 4, "reputation KEY CONTRIBUTION POINTS",
 	 read_reputation},
 	{ACTION_VALIDATORS, 3, 4,

@@ -50,10 +50,7 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
  * replaces it before signing. */
 #define UPGRADE_VERSION_IN_FORCE UINT32_MAX
 
-/* The value of the parameter `name`: a number, or for a parameter in
- * milliseconds also a duration such as 1h. ERR_USAGE. */
-enum err action_spec_parameter(uint64_t *out, const char *name,
-			       const char *value,
-			       struct err_text *text) MUST_USE;
+/* Returns ERR_USAGE, and suggests a similar name. */
+enum err action_spec_unknown_parameter(const char *name, struct err_text *text);
 
 #endif

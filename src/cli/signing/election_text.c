@@ -3,6 +3,7 @@
 #include "admin/json/action_json.h"
 #include "base/hex.h"
 #include "base/u128.h"
+#include "cli/core/amounts.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
@@ -99,7 +100,7 @@ static void print_actions(FILE *out, const struct cli *cli,
 		const struct action *a = &actions.list[i];
 		struct key_list seated = {NULL, 0};
 
-		action_words(words, a);
+		action_words(words, a, amounts_unit());
 		fprintf(out, INDENT "if it wins: %s\n", words);
 		if (a->kind == ACTION_REGISTRARS)
 			seated = a->registrars.members;

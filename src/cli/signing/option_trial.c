@@ -16,7 +16,7 @@ static json_t *simulate(struct cli *cli, const struct action_list *actions)
 {
 	size_t size = 0;
 	uint8_t *layout = contents_pack(actions, &size);
-	json_t *list = actions_value(actions);
+	json_t *list = actions_value(actions, TOKEN_UNIT_UNKNOWN);
 	json_t *result =
 		cli_simulate(cli, list,
 			     json_pack("{ssso}", "type", "treasury", "actions",

@@ -5,6 +5,7 @@
 #include "admin/json/office_json.h"
 #include "base/arena.h"
 #include "base/hex.h"
+#include "cli/core/amounts.h"
 #include "governance/prose.h"
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
@@ -82,7 +83,7 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 		return;
 	}
 	for (uint32_t i = 0; i < actions->count; i++) {
-		action_words(words, &actions->list[i]);
+		action_words(words, &actions->list[i], amounts_unit());
 		fprintf(out, "  %u. %s\n", i + 1, words);
 		if (actions->list[i].kind == ACTION_REGISTRARS)
 			tell_keys(out, actions->list[i].registrars.members);
@@ -762,7 +763,8 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "draft", json_boolean(p->submit.draft));
 		json_put(o, "title", bytes_text(p->submit.title));
 		json_put(o, "description", bytes_text(p->submit.description));
-		json_put(o, "actions", actions_value(&p->submit.actions));
+		json_put(o, "actions",
+			 actions_value(&p->submit.actions, amounts_unit()));
 		put_date(o, "starts_ms", p->submit.starts_ms);
 		put_date(o, "ends_ms", p->submit.ends_ms);
 		put_privacy(o, p->submit.privacy);
@@ -774,7 +776,8 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "proposal", json_count(p->amend.proposal));
 		json_put(o, "title", bytes_text(p->amend.title));
 		json_put(o, "description", bytes_text(p->amend.description));
-		json_put(o, "actions", actions_value(&p->amend.actions));
+		json_put(o, "actions",
+			 actions_value(&p->amend.actions, amounts_unit()));
 		put_date(o, "starts_ms", p->amend.starts_ms);
 		put_date(o, "ends_ms", p->amend.ends_ms);
 		put_privacy(o, p->amend.privacy);
@@ -804,9 +807,11 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "office", json_cstring(p->office.name));
 		if (p->office.step == OFFICE_DEFINE)
 			json_put(o, "rules",
-				 action_value(&(struct action){
-					 ACTION_OFFICE,
-					 .office = p->office.rules}));
+				 action_value(
+					 &(struct action){
+						 ACTION_OFFICE,
+						 .office = p->office.rules},
+					 amounts_unit()));
 		if (p->office.proposal > 0)
 			json_put(o, "proposal", json_count(p->office.proposal));
 		if (p->office.step == OFFICE_STAND)
@@ -838,8 +843,11 @@ void payload_put(json_t *o, const struct payload *p)
 		break;
 	case PAYLOAD_COUNCIL_ACT:
 		json_put(o, "title", bytes_text(p->council_act.title));
-		json_put(o, "actions", actions_value(&p->council_act.actions));
-		json_put(o, "revert", actions_value(&p->council_act.revert));
+		json_put(
+			o, "actions",
+			actions_value(&p->council_act.actions, amounts_unit()));
+		json_put(o, "revert",
+			 actions_value(&p->council_act.revert, amounts_unit()));
 		break;
 	case PAYLOAD_COUNCIL_APPROVE:
 		json_put(o, "act", json_count(p->council_approve.act));

@@ -385,7 +385,7 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 		return;
 	if (may_change_validators(actions_of(payload)))
 		tell_outlook(cli, json_copy(params));
-	actions = actions_value(actions_of(payload));
+	actions = actions_value(actions_of(payload), TOKEN_UNIT_UNKNOWN);
 	result = cli_simulate(cli, actions, params);
 	if (result)
 		show_simulation(stderr, result);

@@ -3,6 +3,7 @@
 #include "node/monitor/internal.h"
 
 #include "base/log.h"
+#include "governance/param_value.h"
 
 #include <inttypes.h>
 
@@ -19,8 +20,9 @@ static void log_event(const struct governance_event *e, uint64_t height)
 	if (e->kind != EVENT_PARAMETER || e->from < EVENT_NETWORK_PARAMETER)
 		return;
 	network_param_info(&info, e->from - EVENT_NETWORK_PARAMETER);
-	log_info(NODE, "timing changed at height %" PRIu64 ": %s is %" PRIu64,
-		 height, info.name, e->amount);
+	log_info(NODE, "timing changed at height %" PRIu64 ": %s is %s", height,
+		 info.name,
+		 param_format(info.unit, e->amount, TOKEN_UNIT_UNKNOWN).text);
 }
 
 void rule_changes_log(struct node *n, const struct ledger_update *up)

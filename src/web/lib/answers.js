@@ -116,6 +116,8 @@
  *	ended_roles?: (Who & {role: string})[],
  *	guardians_from_ms?: string, acts: Act[]},
  * "member.list": Paged & {members: Member[]},
+ * "exposure.get": {needs_upgrade: boolean, needs_protection: boolean,
+ *	remedy: {type: string, action: Action, proposal: number | null} | null},
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
  * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[],

@@ -3,12 +3,11 @@
 import { percent } from "./format.js";
 import { session } from "./session.js";
 import { uses } from "./site.js";
-import { CHOICES, TYPES } from "./units.js";
+import { CHOICES, TWO_THIRDS_BP, TYPES } from "./units.js";
 import { t } from "./words.js";
 
 /** @import { Parameter, Thresholds } from "./answers.js" */
 
-const TWO_THIRDS_BP = 6667;
 const UNANIMITY_BP = 10_000;
 
 /** The parameters that have no effect without a feature.
@@ -18,7 +17,7 @@ const FEATURE_RULES = [
 	["stake", /^(stake|reputation|delegation|register)\.|\.(deposit|mechanism|weight_|sybil_)/],
 	["chains", /^(execution|link|anchor)\./],
 	["council", /^council\./],
-	["register", /^invitation\.|^register\.exclude/],
+	["register", /^members\.|^invitation\.|^register\.exclude/],
 ];
 
 /** The treasury type is always used: a resolution about money needs its majority,

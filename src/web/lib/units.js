@@ -24,6 +24,7 @@ export const TYPES = [
 	"crosschain",
 	"emergency",
 ];
+export const TWO_THIRDS_BP = 6667;
 export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
 /** The states of a proposal that has no result yet. */
 export const UNDECIDED = ["draft", "submitted", "voting", "decrypting", "counting"];
@@ -73,8 +74,11 @@ export function parameterName(key) {
 		: term("rule", key);
 }
 
-/** @param {Integer} value @param {string | null | undefined} unit */
-export function parameterValue(value, unit) {
+/** @param {string} key */
+export const isMajority = (key) => key.endsWith(".approval_bp");
+
+/** @param {Integer} value @param {string | null | undefined} unit @param {string} key */
+export function parameterValue(value, unit, key) {
 	switch (unit) {
 		case "micro-tokens":
 			return tokens(value);
@@ -83,7 +87,9 @@ export function parameterValue(value, unit) {
 		case "ms":
 			return duration(value);
 		case "bp":
-			return percent(value);
+			return isMajority(key) && Number(value) === TWO_THIRDS_BP ? "2/3" : percent(value);
+		case "0, 1 or 2":
+			return Number(value) ? t(Number(value) === 1 ? "yes" : "no") : t("edit.auto");
 		case "0 or 1":
 			return t(Number(value) ? "yes" : "no");
 		case "mechanism":

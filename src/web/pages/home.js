@@ -9,6 +9,7 @@ import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
 import { link, linkButton, notice, row, said } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
+import { exposureNotice } from "../parts/exposure.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
 import { newerRow } from "../parts/newer.js";
@@ -90,13 +91,14 @@ async function myVotes() {
 }
 
 export default async function home() {
-	const [votes, decided, counting, decrypting] = await Promise.all([
+	const [votes, decided, counting, decrypting, exposure] = await Promise.all([
 		myVotes().then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
 		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
 		hasElections() ? proposalsWith({ state: "counting" }) : [],
 		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
+		exposureNotice(),
 	]);
 	const results = [...decrypting, ...counting, ...decided];
 	const links = row(
@@ -110,5 +112,6 @@ export default async function home() {
 		...(results.length
 			? [columns(votes, [group("results", results)], [links])]
 			: [...votes, links]),
+		exposure,
 	];
 }

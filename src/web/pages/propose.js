@@ -33,6 +33,7 @@ import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { electorateNote } from "../parts/electorate.js";
+import { remedyProposal } from "../parts/exposure.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { orNewer } from "../parts/newer.js";
@@ -233,7 +234,8 @@ export default async function propose({ args, query }) {
 		];
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
-	const context = { rules, chains, types: await typesFor(rules, account) };
+	const template = !draft && query.has("remedy") ? await remedyProposal() : undefined;
+	const context = { rules, chains, template, types: await typesFor(rules, account) };
 	const definition = draft && definitionOf(draft);
 	const isElection = Boolean(definition) || purpose !== null;
 	if (isElection) await loadElectionPhrases();

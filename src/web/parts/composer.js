@@ -67,7 +67,7 @@ export class Composer extends HTMLElement {
 		this.context = context;
 		this.draft = draft;
 		this.election = election;
-		this.actions = new ActionList(draft && !election ? draft.actions : [], context, () =>
+		this.actions = new ActionList(draft && !election ? draft.actions : (context.template?.actions ?? []), context, () =>
 			focusOn(this.adders),
 		);
 		/** @type {Record<string, any>} */
@@ -75,12 +75,13 @@ export class Composer extends HTMLElement {
 			type: election?.type ?? "standard",
 			...draft,
 			...textFields(draft?.description),
+			...context.template,
 			starts: localInput(draft?.starts_ms),
 			ends: localInput(draft?.ends_ms),
 		};
 		const chosen = draft && (draft.privacy ?? "public");
 		this.mode = hasHiddenVotes() ? new ModeField([], { chosen }) : null;
-		this.offerTypes();
+		this.offerTypes(context.template?.type);
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";
 		this.everything.oninput = () => {
@@ -93,7 +94,7 @@ export class Composer extends HTMLElement {
 		this.draw();
 		this.showType();
 		// Earlier releases saved the texts under the same subject and names.
-		autosave(this, draft?.id ?? (election ? `election ${election.purpose}` : ""));
+		autosave(this, draft?.id ?? (election ? `election ${election.purpose}` : (context.template?.title ?? "")));
 	}
 
 	offerTypes(chosen = this.fields.type.value) {

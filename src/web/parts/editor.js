@@ -11,6 +11,7 @@ import {
 	unitOf,
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { parseWithUnit } from "../lib/parameter-input.js";
 import { hasChainRepairs, hasHiddenVotes, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
@@ -34,8 +35,10 @@ import { Picker } from "./picker.js";
 /** @import { Action, Chain, Parameter } from "../lib/answers.js" */
 
 /** @typedef {{rules: Record<string, Parameter>,
- *	chains: Chain[], types: string[], everything?: boolean}} Context
- * With `everything`, features that the network does not use are offered too. */
+ *	chains: Chain[], types: string[], everything?: boolean,
+ *	template?: {type: string, title: string, lead: string, actions: Action[]}}} Context
+ * With `everything`, features that the network does not use are offered too.
+ * A `template` is the initial content of a new proposal. */
 /** Form fields, and a reader that returns their part of the action.
  * `checkChain` throws if the fields belong to another EVM chain.
  * @typedef {{element: HTMLElement, read: () => Record<string, any>,
@@ -229,14 +232,15 @@ function period({ value }) {
 }
 
 /** @param {Parameter} rule @returns {Maker} */
-function valueMaker({ unit, max }) {
+function valueMaker({ name, unit, max }) {
 	/** @param {number[]} values */
 	const among = (values) =>
 		choice(
 			"value",
-			values.map((value) => [`${value}`, parameterValue(value, unit)]),
+			values.map((value) => [`${value}`, parameterValue(value, unit, name)]),
 		);
 	if (unit === "0 or 1") return among([0, 1]);
+	if (unit === "0, 1 or 2") return among([0, 1, 2]);
 	if (unit === "mechanism") return among(MECHANISMS.map((_, i) => i + 1));
 	if (unit === "set") return among(Array.from({ length: Number(max) }, (_, i) => i + 1));
 	return unit === "ms"
@@ -264,9 +268,9 @@ function parameter(action, context) {
 	function draw(wanted) {
 		const rule = context.rules[key.value];
 		const [now, min, max] = [rule.value, rule.min, rule.max].map((each) =>
-			parameterValue(each, rule.unit),
+			parameterValue(each, rule.unit, rule.name),
 		);
-		const isChoice = ["0 or 1", "mechanism", "set"].includes(rule.unit);
+		const isChoice = ["0 or 1", "0, 1 or 2", "mechanism", "set"].includes(rule.unit);
 		const made = valueMaker(rule)({ value: wanted ?? rule.value }, context);
 		fill(
 			place,
@@ -281,7 +285,11 @@ function parameter(action, context) {
 	};
 	return {
 		element: h("div", "stack", field(t("edit.key"), key), place),
-		read: () => ({ key: key.value, ...value.read() }),
+		read() {
+			const text = place.querySelector("input")?.value ?? "";
+			const typed = parseWithUnit(text, context.rules[key.value], session.client.token?.symbol);
+			return { key: key.value, ...(typed === null ? value.read() : { value: typed }) };
+		},
 	};
 }
 

@@ -115,9 +115,9 @@ const DESCRIBE = {
 		return [
 			sentence("does.parameter", {
 				name: parameterName(key),
-				value: strong(parameterValue(value, unit)),
+				value: strong(parameterValue(value, unit, key)),
 			}),
-			figures(known, (each) => parameterValue(each, unit)),
+			figures(known, (each) => parameterValue(each, unit, key)),
 		];
 	},
 	reputation: async (award, known) => [

@@ -111,7 +111,7 @@ def test_setup_refused(context):
         ([*new[:-1], "x" * 65], 6, "(--chain-id) must have 1 to 64 characters"),
         ([*new, "--param", "standard.quorum_bp"], 3, "--param takes"),
         ([*new, "--param", "standard.quorum=1"], 1, "standard.quorum"),
-        ([*new, "--param", "standard.quorum_bp=10001"], 1, "the allowed range is 1 to"),
+        ([*new, "--param", "standard.quorum_bp=10001"], 1, "the allowed range is 0.01% to"),
         ([*new, "--validator", "ann=1"], 3, "--validator takes"),
         ([*new, "--council", "threshold=2 ann"], 6, "not valid for 1 members"),
         ([*new, "--accounts", unknown], 5, "zoe"),

@@ -125,8 +125,8 @@ def check_readable(rows, column):
             number, unit = re.fullmatch(r"([\d,.]+) ?(\D+)", row["READABLE"]).groups()
             expect(row["NAME"], Fraction(number.replace(",", "")) * SCALES[row["UNIT"]][unit],
                    int(row[column]))
-        elif row["UNIT"] != "mechanism":
-            expect(row["NAME"], row["READABLE"], "")
+        elif row["READABLE"][0].isdigit():
+            expect(row["NAME"], row["READABLE"].split()[0].replace(",", ""), row[column])
 
 
 def test_readable_params(context):

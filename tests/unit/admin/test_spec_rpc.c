@@ -604,8 +604,8 @@ static void check_office(struct fake *f)
 	value = json_pack("{s[o]}", "offices", value);
 	check("offices", rpc_method(RPC_OFFICE_LIST)->result, "", value);
 	json_decref(value);
-	value = action_value(
-		&(struct action){ACTION_OFFICE, .office = o.rules});
+	value = action_value(&(struct action){ACTION_OFFICE, .office = o.rules},
+			     TOKEN_UNIT_UNKNOWN);
 	check("action", rpc_object_fields("action"), "", value);
 	json_decref(value);
 }

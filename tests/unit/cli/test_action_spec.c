@@ -66,9 +66,9 @@ static void what_people_write_is_what_they_read_again(void **state)
 	} CASES[] = {
 		{"text Thank the auditors", "resolve: Thank the auditors"},
 		{"parameter proposal.min_stake=5000000000",
-		 "set proposal.min_stake to 5000 tokens"},
+		 "set proposal.min_stake to 5,000 tokens"},
 		{"parameter  standard.quorum_bp=1500 ",
-		 "set standard.quorum_bp to 1500 bp"},
+		 "set standard.quorum_bp to 15%"},
 		{"reputation " K64 " code_commit 25.5",
 		 "award 25.5 points for code_commit to " K64},
 		{"validators add " K64 " 100",
@@ -142,7 +142,7 @@ static void what_people_write_is_what_they_read_again(void **state)
 
 		if (action_spec_read(&a, &arena, keys, CASES[i].spec, &text))
 			fail_msg("%s: %s", CASES[i].spec, text.text);
-		action_words(words, &a);
+		action_words(words, &a, token_unit_of(NULL));
 		assert_string_equal(words, CASES[i].words);
 		assert_int_equal(actions_check_form(&list, NULL), ERR_OK);
 	}
@@ -193,8 +193,7 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"dance", "unknown action; expected text, parameter"},
 		{"parameter", "expected: parameter KEY=VALUE"},
 		{"parameter standard.quorum_bp", "missing =VALUE after"},
-		{"parameter standard.quorum_bp=",
-		 "invalid or out-of-range number \"\""},
+		{"parameter standard.quorum_bp=", "invalid value \"\""},
 		{"parameter standard.quorum_bp=15%", "\"15%\""},
 		{"parameter standart.quorum_bp=5",
 		 "did you mean \"standard.quorum_bp\"?"},

@@ -1,0 +1,25 @@
+"""The warning of `health` for a network without the rules of authority."""
+
+import pytest
+
+from lib.context import Context
+from lib.exposure import end_exposure, exposed_network
+
+pytestmark = pytest.mark.slow
+
+
+def test_weighted_network_needs_only_the_upgrade(context: Context) -> None:
+    end_exposure(exposed_network(context, preset=None), is_association=False)
+
+
+def test_association_becomes_protected_permanently(context: Context) -> None:
+    net = exposed_network(context)
+    end_exposure(net, is_association=True)
+    node = net.nodes[0]
+    node.stop()
+    node.start()
+    for change, reason in (("members.protection=no", "cannot be turned off"),
+                           ("register.appeal_ms=13d", "no vote can lower it below 14 d")):
+        refused = node.cli("proposal", "submit", "--as", "ana", "--type", "constitutional",
+                           "--title", "Back", "--action", f"parameter {change}", expect=1)
+        assert reason in refused.out + refused.err
