@@ -36,6 +36,7 @@ struct news {
 	struct atom_feed feed;
 	json_t *status; /* owns the strings of `feed` */
 	bool has_new_key;
+	bool is_departing; /* a report of death or resignation is approved */
 	uint64_t now_ms;
 	unsigned proposals, results;
 	struct buffer *spans;
@@ -134,6 +135,9 @@ static bool take_acts(struct digest *d, struct buffer *out, json_t *page)
 	json_array_foreach (json_object_get(page, "acts"), i, act) {
 		if (says(act, "kind", "replace"))
 			add_replacement((struct news *)d, out, act);
+		if (json_get_flag(act, "departure") &&
+		    says(act, "state", "delayed"))
+			((struct news *)d)->is_departing = true;
 	}
 	return false;
 }
@@ -393,7 +397,7 @@ static void add_ending(struct news *n, struct buffer *out, const json_t *vote)
 	entry.time_ms =
 		entry.deadline_ms - (half_ms < ENDING_MS ? half_ms : ENDING_MS);
 	if (entry.time_ms <= n->now_ms && can_vote(n, vote) &&
-	    !json_get_flag(vote, "represented") &&
+	    !n->is_departing && !json_get_flag(vote, "represented") &&
 	    !json_is_object(json_object_get(vote, "ballot")))
 		add_entry(n, out, &entry);
 }

@@ -139,9 +139,9 @@ def delegate(kind, target=b"", types=(), amount=0, expires_ms=0):
                        True)
 
 
-def undelegate(serials=()):
-    return field_bytes(16, field_bytes(1, b"".join(map(number, serials))),
-                       True)
+def undelegate(serials=(), principal=b""):
+    return field_bytes(16, field_bytes(1, b"".join(map(number, serials))) +
+                       field_bytes(2, principal), True)
 
 
 def transfer(to, amount):

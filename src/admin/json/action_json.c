@@ -7,6 +7,7 @@
 #include "admin/json/definition_json.h"
 #include "base/decimal.h"
 #include "admin/json/office_json.h"
+#include "governance/members/general_appeal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -229,8 +230,14 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
 		dismiss_words(out, &a->dismiss);
 		return;
 	case ACTION_APPEAL:
-		snprintf(out, ACTION_WORDS_BYTES, "overturn register act #%u",
-			 a->appeal.act);
+		if (a->appeal.act == APPEAL_GENERAL)
+			snprintf(out, ACTION_WORDS_BYTES,
+				 "overturn all appealable acts of the "
+				 "registrars, and exclude the members on "
+				 "probation");
+		else
+			snprintf(out, ACTION_WORDS_BYTES,
+				 "overturn register act #%u", a->appeal.act);
 		return;
 	case ACTION_UPGRADE:
 		upgrade_words(out, &a->upgrade);

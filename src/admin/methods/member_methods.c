@@ -4,6 +4,7 @@
 #include "admin/server/rows.h"
 #include "base/fold.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/members/departure.h"
 #include "governance/query/voter_power.h"
 #include "governance/query/voter_power.h"
 
@@ -167,6 +168,7 @@ static bool fits(const struct filter *f, const struct governance *g,
 		return false;
 	if (f->not_voted &&
 	    (!governance_can_still_vote(g, f->not_voted, account) ||
+	     departure_is_reported(g, account) ||
 	     governance_is_represented(g, f->not_voted, account)))
 		return false;
 	if (f->by_inviter && (!act || !is_among(f->inviter, act->approvals,

@@ -2,6 +2,7 @@
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
 #include "admin/server/rows.h"
+#include "governance/members/general_appeal.h"
 
 #include <string.h>
 
@@ -53,6 +54,7 @@ void put_act_terms(json_t *o, const struct register_act *a)
 	json_put_flag(o, "contested", a->is_contested);
 	json_put_flag(o, "wallet", a->by_wallet);
 	json_put_flag(o, "holds_seat", a->holds_seat);
+	json_put_flag(o, "departure", a->is_departure);
 }
 
 void put_act_timing(json_t *o, const struct register_act *a)
@@ -85,6 +87,7 @@ static void put_appeal(json_t *o, const struct governance *g,
 		       const struct register_act *a)
 {
 	const struct proposal *p = governance_proposal(g, latest_appeal(a));
+	const uint32_t general = general_appeal_against(g, a);
 
 	json_put(o, "appeal_state",
 		 p ? json_word(proposal_state_name(p->state)) : json_null());
@@ -93,6 +96,8 @@ static void put_appeal(json_t *o, const struct governance *g,
 	json_put(o, "member_may_appeal",
 		 json_boolean(a->member != NO_ACCOUNT &&
 			      governance_may_appeal(g, a, true)));
+	if (general > 0)
+		json_put(o, "general_appeal", json_count(general));
 }
 
 json_t *register_act_value(const struct governance *g,

@@ -57,7 +57,8 @@ static json_t *act_value(struct proven *s, const struct register_act *a,
 {
 	static const char *const OPTIONAL[] = {
 		"own",	      "contested",	 "wallet",
-		"holds_seat", "appeal_until_ms", NULL};
+		"holds_seat", "appeal_until_ms", "departure",
+		NULL};
 	json_t *o = json_object();
 
 	put_act_status(o, a);

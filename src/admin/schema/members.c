@@ -15,8 +15,9 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"not_voted", RPC_NUMBER, false,
 	 "Return only members who can vote on this proposal and have not "
 	 "voted, in person or through a delegate, "
-	 "including invitations that can vote once accepted; the "
-	 "proposal must be in voting"},
+	 "including invitations that can vote once accepted, but no member "
+	 "whose death or resignation is recorded; the proposal must be in "
+	 "voting"},
 	{"invited_by", RPC_HASH, false,
 	 "Return only members whose invitation this registrar proposed or "
 	 "approved"},

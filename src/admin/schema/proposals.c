@@ -89,7 +89,7 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	 "requested"},
 	{"appeals", "number or null", UNIT_ID,
 	 "Number of the register act that the proposal would overturn; null if "
-	 "it is not an appeal"},
+	 "it is not an appeal, and 4294967295 for a general appeal"},
 	FIELD_EXTENDED,
 	FIELD_HALTED,
 	{"actions[]", "action", UNIT_NONE,

@@ -223,7 +223,8 @@ static const struct rpc_field ACTION[] = {
 	 "For kind council: the number of approvals that executes an act after "
 	 "a delay"},
 	{"act", "number or absent", UNIT_ID,
-	 "For kind appeal: the number of the register act to overturn"},
+	 "For kind appeal: the number of the register act to overturn, or "
+	 "4294967295 for a general appeal"},
 	{"version", "number or absent", UNIT_ID,
 	 "For kind upgrade: the new protocol version"},
 	{"build", "hash or absent", UNIT_ID,
@@ -435,6 +436,9 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "True if the account's linked address requested the replacement"},
 	{"holds_seat", "boolean or absent", UNIT_NONE,
 	 "True while a registrar's seat would not yet follow the new key"},
+	{"departure", "boolean or absent", UNIT_NONE,
+	 "True if the exclusion reports a death or a resignation, so that the "
+	 "member can object to it"},
 	{"appeal_until_ms", "decimal or absent", UNIT_TIME,
 	 "End of the appeal period of an act that is done, from protocol "
 	 "version 9 on"},
@@ -479,6 +483,8 @@ static const struct rpc_field REGISTER_ACT[] = {
 	{"member_may_appeal", "boolean", UNIT_NONE,
 	 "Whether the member that the act concerns can currently appeal "
 	 "against it"},
+	{"general_appeal", "number or absent", UNIT_ID,
+	 "Number of the running general appeal, if it covers the act"},
 	FIELDS_END};
 
 static const struct rpc_field SIGNED[] = {
@@ -621,7 +627,8 @@ static const struct rpc_field DELEGATION[] = {
 	 "Whether the delegation had expired at the time of the latest block"},
 	{"from_height", "decimal", UNIT_HEIGHT,
 	 "First height at which a voting-power snapshot includes the "
-	 "delegation"},
+	 "delegation; 9223372036854775807 while a reported death or "
+	 "resignation suspends it"},
 	FIELDS_END};
 
 static const struct rpc_field MINUTES[] = {

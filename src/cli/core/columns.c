@@ -52,6 +52,8 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "continued_in",
 					   "no_majority",
 					   "handover_ms",
+					   "departure",
+					   "general_appeal",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

@@ -309,7 +309,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "Appoint the registrars, N of whom must approve each act. Put a "    \
 	  "name that contains spaces or commas in double quotes")              \
 	X("registrars none", "Remove all registrars")                          \
-	X("appeal ACT", "Overturn an act of the membership register. The "     \
+	X("appeal ACT", "Overturn an act of the membership register, or with " \
+			"\"all\" every appealable act of the registrars. The " \
 			"command members appeal proposes this action")         \
 	X("upgrade VERSION BUILD HEIGHT",                                      \
 	  "Schedule protocol version VERSION from block HEIGHT. BUILD is the " \

@@ -6,6 +6,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
+#include "governance/delegation/edges.h"
 #include "governance/params.h"
 
 #include <inttypes.h>
@@ -203,6 +204,20 @@ static int ascending(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
+static int decline(struct cli *cli, const char *principal)
+{
+	struct payload payload = {.kind = PAYLOAD_UNDELEGATE,
+				  .undelegate.has_principal = true};
+	int failed;
+
+	if (cli->word_count > 0 || cli_flag(cli, "all"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--from takes neither serial numbers nor --all");
+	failed = id_recipient(cli, principal, &payload.undelegate.principal);
+	return failed ? failed : cli_transact_show(cli, &payload);
+}
+
 static int cmd_DELEGATE_CLEAR(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_UNDELEGATE};
@@ -210,6 +225,8 @@ static int cmd_DELEGATE_CLEAR(struct cli *cli)
 	struct err_text text = {""};
 	bool all = cli_flag(cli, "all");
 
+	if (cli_option(cli, "from"))
+		return decline(cli, cli_option(cli, "from"));
 	if (all == (cli->word_count > 0))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "give either serial numbers from delegate "
@@ -236,6 +253,8 @@ static int cmd_DELEGATE_CLEAR(struct cli *cli)
 static const struct cli_option CLEAR_OPTIONS[] = {
 	OPTION_AS,
 	{"all", NULL, false, "Remove all delegations of the account"},
+	{"from", "MEMBER", false,
+	 "Decline the delegations that this account has made to you"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};
@@ -285,6 +304,8 @@ static const char *expiry_text(struct cli *cli, const json_t *row)
 	uint64_t at = json_get_number(row, "expires_ms");
 
 	(void)cli;
+	if (json_get_number(row, "from_height") == EDGE_SUSPENDED)
+		return "suspended";
 	return at == 0			       ? "never"
 	       : json_get_flag(row, "expired") ? "expired"
 					       : show_time(at);

@@ -25,6 +25,7 @@
 #include "cli/elections/caveats.h"
 #include "cli/elections/summary.h"
 #include "cli/governance/representation.h"
+#include "governance/members/general_appeal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -744,7 +745,10 @@ static void show_proposal(struct cli *cli, const json_t *p)
 		printf("ratifies  council act #%" PRIu64 "\n", ratifies);
 	if (!tallied)
 		show_asked_dates(p);
-	if (json_get_number(p, "appeals"))
+	if (json_get_number(p, "appeals") == APPEAL_GENERAL)
+		puts("appeals   all appealable acts of the registrars; see "
+		     "members acts");
+	else if (json_get_number(p, "appeals"))
 		printf("appeals   a register act; see members acts %" PRIu64
 		       "\n",
 		       json_get_number(p, "appeals"));

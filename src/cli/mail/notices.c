@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "cli/mail/journal.h"
 #include "cli/mail/phrases.h"
+#include "governance/members/departure.h"
 #include "http/news.h"
 
 #include <inttypes.h>
@@ -14,8 +15,8 @@ struct collector {
 	const struct mail_settings *settings;
 	const struct words *words;
 	uint64_t now_ms, since_ms;
-	/* For an excluded member, the only proposal to report; otherwise 0. */
-	uint64_t appeal;
+	/* For an excluded member, the only proposals to report, or 0. */
+	uint64_t appeal, general_appeal;
 	/* For an invited person, who gets only reminders; otherwise NULL. */
 	const char *invitation_link;
 	json_t *opened; /* the start of each open vote, by number */
@@ -77,7 +78,9 @@ static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 		      bool is_urgent)
 {
 	if (c->appeal && (strcmp(entry->page, "proposal") != 0 ||
-			  entry->number != c->appeal || entry->account))
+			  (entry->number != c->appeal &&
+			   entry->number != c->general_appeal) ||
+			  entry->account))
 		return false;
 	if (c->invitation_link && strcmp(entry->kind, "ending") != 0)
 		return false;
@@ -171,10 +174,7 @@ static void add_invitation(const struct collector *c, const json_t *row,
  * still notified, because the record could be false. */
 static bool is_departure(const json_t *act)
 {
-	const char *ground = json_get_text(act, "ground");
-
-	return strncmp(ground, "Resignation:", strlen("Resignation:")) == 0 ||
-	       strncmp(ground, "Death:", strlen("Death:")) == 0;
+	return departure_cause(json_get_text(act, "ground")) != NULL;
 }
 
 /* The reason stays out of the mail, because it may be an accusation. */
@@ -253,6 +253,11 @@ static enum err add_excluded(struct collector *c, const json_t *member)
 		return e;
 	add_exclusion(c, act);
 	c->appeal = json_get_number(act, "appeal");
+	/* A general appeal is no reason to write to a member who has died. */
+	if (!json_get_flag(act, "departure"))
+		c->general_appeal = json_get_number(act, "general_appeal");
+	if (!c->appeal)
+		c->appeal = c->general_appeal;
 	json_decref(act);
 	return c->appeal ? add_news(c, member) : ERR_OK;
 }

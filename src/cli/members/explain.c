@@ -115,7 +115,8 @@ static void explain_contested(struct cli *cli, FILE *out, const char *indent,
 void explain_replacement(struct cli *cli, FILE *out, const char *indent,
 			 const json_t *act)
 {
-	if (!has(act, "kind", "replace"))
+	if (!has(act, "kind", "replace") &&
+	    !(json_get_flag(act, "departure") && json_get_flag(act, "pending")))
 		return;
 	if (has(act, "state", "objected") ||
 	    has(act, "failure", "key_replaced"))

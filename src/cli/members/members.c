@@ -13,6 +13,7 @@
 #include "cli/signing/resolve_id.h"
 #include "governance/proposals/actions.h"
 #include "cli/offices/offices.h"
+#include "governance/members/general_appeal.h"
 
 #include <inttypes.h>
 
@@ -189,10 +190,13 @@ const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
 	.arguments_max = 1,
 	.arguments = "MEMBER",
 	.doc = "Propose to exclude a member, as a registrar",
-	.details = "--reason is required, and can never be removed. To record "
-		   "a resignation by letter or a death, begin it with "
-		   "\"Resignation:\" or \"Death:\". The approvals, the delay "
-		   "and the right to appeal are the same.",
+	.details =
+		"--reason is required, and can never be removed. To record "
+		"a resignation by letter or a death, begin it with "
+		"\"Resignation:\" or \"Death:\". The approvals, the delay and "
+		"the right to appeal are the same. With members.protection, "
+		"approval then suspends the member's proxy, roles end when the "
+		"act takes effect, and until then the member can object.",
 	.options = CLI_REASON_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEMBERS_EXCLUDE,
@@ -316,9 +320,10 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "ACT",
-	.doc = "Block a replacement of your key, or retract your act",
+	.doc = "Stop an act about your account, or retract your act",
 	.details = "Stops a pending act of the membership register that would "
-		   "replace your key, or that you created. ACT is a number "
+		   "replace your key, that reports your death or resignation, "
+		   "or that you created. ACT is a number "
 		   "from \"members acts\". From protocol version 9, guardians "
 		   "or registrars can repeat the replacement. It is then "
 		   "contested: you cannot object to it, but \"members appeal\" "
@@ -347,18 +352,22 @@ static int appeal_without_access(struct cli *cli, const struct payload *payload,
 static int cmd_MEMBERS_APPEAL(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
-	struct action appeal = {.kind = ACTION_APPEAL};
-	char title[LIMIT_TITLE_BYTES];
+	struct action appeal = {ACTION_APPEAL, .appeal = {APPEAL_GENERAL}};
+	const bool is_general = strcmp(cli->words[0], "all") == 0;
+	char title[LIMIT_TITLE_BYTES] =
+		"Overturn the recent acts of the registrars";
 	json_t *right = NULL;
-	int failed = take_act(cli, &appeal.appeal.act);
+	int failed =
+		is_general ? CLI_EXIT_OK : take_act(cli, &appeal.appeal.act);
 
 	if (failed)
 		return failed;
 	/* The title names no member, because it would remain on record after
 	 * the member removes their name. */
-	snprintf(title, sizeof(title),
-		 "Overturn act #%" PRIu32 " of the register",
-		 appeal.appeal.act);
+	if (!is_general)
+		snprintf(title, sizeof(title),
+			 "Overturn act #%" PRIu32 " of the register",
+			 appeal.appeal.act);
 	payload.submit.type = TYPE_STANDARD;
 	payload.submit.title = cli_bytes(
 		cli_option(cli, "title") ? cli_option(cli, "title") : title);
@@ -391,10 +400,14 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 	.arguments_max = 1,
 	.arguments = "ACT",
 	.doc = "Put a register act to a vote",
-	.details = "Submits a standard proposal. If the proposal passes, the "
-		   "act is overturned. From protocol version 9, recent "
-		   "admissions, exclusions and key recoveries do not count in "
-		   "this vote (register.probation_ms).",
+	.details =
+		"Submits a standard proposal. If the proposal passes, the "
+		"act is overturned. From protocol version 9, recent "
+		"admissions, exclusions and key recoveries do not count in "
+		"this vote (register.probation_ms). With members.protection, "
+		"the ACT \"all\" starts a general appeal against every act of "
+		"the registrars that is pending or can be appealed. It also "
+		"excludes the members who are on probation.",
 	.options = MEMBERS_APPEAL_OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_MEMBERS_APPEAL,

@@ -10,6 +10,7 @@
 #include "cli/signing/attestation.h"
 #include "cli/signing/member_link.h"
 #include "crypto/keystore.h"
+#include "governance/members/departure.h"
 #include "governance/members/members.h"
 
 #include <inttypes.h>
@@ -182,6 +183,7 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 	static char words[WORDS_BYTES];
 	const char *kind = json_get_text(act, "kind");
 	const char *who = show_account(cli, json_get_text(act, "account"));
+	const char *cause = departure_cause(json_get_text(act, "ground"));
 	uint64_t count = json_get_number(act, "count");
 
 	if (json_get_flag(act, "own"))
@@ -193,6 +195,9 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 	else if (strcmp(kind, "replace") == 0)
 		snprintf(words, sizeof(words), "replace the key of %s%s", who,
 			 json_get_flag(act, "contested") ? " (contested)" : "");
+	else if (json_get_flag(act, "departure") && cause)
+		snprintf(words, sizeof(words), "record the %s of %s", cause,
+			 who);
 	else if (strcmp(kind, "exclude") == 0)
 		snprintf(words, sizeof(words), "exclude %s", who);
 	else if (strcmp(kind, "leave") == 0)
@@ -249,6 +254,11 @@ const char *register_state_words(struct cli *cli, const json_t *act)
 		snprintf(words, sizeof(words),
 			 "suspended until the vote on appeal #%" PRIu64 " ends",
 			 json_get_number(act, "appeal"));
+	} else if (json_get_number(act, "general_appeal")) {
+		snprintf(words, sizeof(words),
+			 "%s; under general appeal #%" PRIu64,
+			 is_done ? "done" : "suspended",
+			 json_get_number(act, "general_appeal"));
 	} else if (is_delayed) {
 		snprintf(words, sizeof(words), "takes effect %s",
 			 show_time(json_get_number(act, "due_ms")));

@@ -19,6 +19,7 @@
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
 #include "governance/hidden/named_trustees.h"
+#include "governance/members/general_appeal.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -464,7 +465,10 @@ static enum err read_trustees(struct spec *s, struct action *a)
 
 static enum err read_appeal(struct spec *s, struct action *a)
 {
-	return take_u32(s, s->words[1], &a->appeal.act);
+	if (strcmp(s->words[1], "all") != 0)
+		return take_u32(s, s->words[1], &a->appeal.act);
+	a->appeal.act = APPEAL_GENERAL;
+	return ERR_OK;
 }
 
 static enum err read_upgrade(struct spec *s, struct action *a)
@@ -681,7 +685,7 @@ static const struct {
 	 "office " OFFICE_SPEC_FORM ", or office NAME none", read_office},
 	{ACTION_TRUSTEES, 2, 2, "trustees NODE,NODE,…, or trustees validators",
 	 read_trustees},
-	{ACTION_APPEAL, 2, 2, "appeal ACT", read_appeal},
+	{ACTION_APPEAL, 2, 2, "appeal ACT, or appeal all", read_appeal},
 	{ACTION_UPGRADE, 2, 4,
 	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,

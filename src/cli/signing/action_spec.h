@@ -7,7 +7,7 @@
  *	council threshold=N [delayed=M] KEY,… | none
  *	registrars threshold=N KEY,… | none
  *	office NAME seats=N [RULE=VALUE…] | NAME none
- *	appeal ACT
+ *	appeal ACT|all
  *	upgrade VERSION BUILD HEIGHT | cancel CURRENT_VERSION
  *	transfer CHAIN TOKEN|coin TO AMOUNT
  *	call CHAIN TARGET DATA [NAME=VALUE…]

@@ -219,6 +219,12 @@ static void tell_delegate(FILE *out, const struct payload_delegate *d,
 
 static void tell_undelegate(FILE *out, const struct payload_undelegate *u)
 {
+	if (u->has_principal) {
+		fputs("decline the delegations of ", out);
+		tell_key(out, &u->principal);
+		fputc('\n', out);
+		return;
+	}
 	fputs(u->count ? "clear delegations" : "clear all delegations", out);
 	for (uint32_t i = 0; i < u->count; i++)
 		fprintf(out, " %" PRIu32, u->serials[i]);
@@ -796,6 +802,9 @@ void payload_put(json_t *o, const struct payload *p)
 		break;
 	case PAYLOAD_UNDELEGATE:
 		json_put(o, "serials", serials_value(&p->undelegate));
+		if (p->undelegate.has_principal)
+			json_put(o, "principal",
+				 json_key(&p->undelegate.principal));
 		break;
 	case PAYLOAD_TRANSFER:
 		json_put(o, "to", json_key(&p->transfer.to));

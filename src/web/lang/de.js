@@ -76,8 +76,10 @@ const phrases = {
 	"act.toVote": "Zur Abstimmung stellen",
 	"act.wallet": "Dieser Ersatz wurde mit der verknüpften Wallet des Kontos beantragt und braucht keine weitere Zustimmung.",
 	"act.resignation": "Austritt von {name}, gemeldet von der Registerführung",
-	"act.death": "Tod von {name}, gemeldet von der Registerführung",
+	"act.death": "{name} ist verstorben (Meldung der Registerführung)",
 	"act.recorded": "Das Mitglied hat dies nicht unterschrieben. Es gilt als Ausschluss, mit denselben Zustimmungen, derselben Frist und demselben Einspruchsrecht.",
+	"act.reported": "Das Mitglied hat dies nicht unterschrieben und kann widersprechen, bis es wirksam wird. Ab der Zustimmung ruht seine Vertretung. Seine Ämter enden, sobald es wirksam wird.",
+	"act.recordedBy": "Eingetragen von {name}, {time}",
 
 	"actState.open": "Braucht Zustimmung",
 	"actState.delayed": "Gebilligt, Frist läuft",
@@ -105,6 +107,8 @@ const phrases = {
 	"alarm.delegateLeft": "Ihre Vertretung {name} ist kein Mitglied mehr.",
 	"alarm.guardianLeft": "Ihre Vertrauensperson {name} ist kein Mitglied mehr.",
 	"alarm.departure": "Die Registerführung hat das Ende Ihrer Mitgliedschaft beantragt",
+	"alarm.deny": "Das stimmt nicht. Stoppen",
+	"alarm.denied": "Die Meldung wurde gestoppt. Sie bleiben Mitglied.",
 
 	"alert.title": "Auffällige Aktivität erkannt",
 	"alert.power-surge": "Die Beteiligung ist weit höher als bei früheren Abstimmungen, oder ein großer Teil des Stimmgewichts kam von einem Konto, das zuletzt nicht abgestimmt hat.",
@@ -669,6 +673,7 @@ const phrases = {
 
 	"members.title": "Mitglieder",
 	"members.count": "{count} Person|{count} Personen",
+	"members.ended": "Verstorben, schriftlich ausgetreten oder ausgeschlossen",
 	"members.unsorted": "Das Register ist zu groß, um es hier zu sortieren und zu zählen. Die ältesten Einträge stehen oben.",
 
 	"more.account": "Name, Schlüssel, Vertrauenspersonen",
@@ -713,6 +718,8 @@ const phrases = {
 	"power.title": "Mein Stimmrecht",
 	"power.borrowed": "An mich übertragen",
 	"power.end": "Übertragung beenden",
+	"power.suspended": "Ruht",
+	"power.decline": "Übertragung ablehnen",
 	"power.fixed": "Ihr Stimmgewicht wird zu Beginn jeder Abstimmung festgelegt. An Sie übertragenes Stimmgewicht zählt für die gewählten Themen, sofern das jeweilige Mitglied nicht selbst abstimmt.",
 	"power.lent": "An andere übertragen",
 	"power.locked": "Davon als Pfand gebunden",
@@ -824,6 +831,10 @@ const phrases = {
 	"register.waiting": "Wartet auf Ihre Zustimmung",
 	"register.what": "Die Registerführung lädt Mitglieder ein, ersetzt verlorene Schlüssel und schließt Mitglieder aus. Jeder Vorgang kann per Einspruch zur Abstimmung gestellt werden.",
 	"register.growth": "Die Mitgliederzahl ist schnell gewachsen. Neue Mitglieder ({period} bis zum {time}): {joined}. Übrige Mitglieder: {others}. Prüfen Sie die Einladungen unten und erheben Sie im Zweifel Einspruch.",
+	"general.start": "Einspruch gegen alle jüngsten Vorgänge",
+	"general.title": "Die jüngsten Vorgänge der Registerführung aufheben",
+	"general.what": "Ein erfolgreicher Sammeleinspruch hebt alle Vorgänge der Registerführung auf, die bei seiner Einreichung offen oder anfechtbar waren. Mitglieder in der Probezeit brauchen dann eine neue Einladung.",
+	"general.covered": "Von einem Sammeleinspruch erfasst",
 
 	"registrar.title": "Register führen",
 	"registrar.count": "Geben Sie 1 bis {count} Zeilen ein.",

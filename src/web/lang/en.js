@@ -77,6 +77,8 @@ const phrases = {
 	"act.resignation": "Resignation of {name}, reported by a registrar",
 	"act.death": "Death of {name}, reported by a registrar",
 	"act.recorded": "The member has not signed this. It counts as an exclusion, with the same approvals, delay and right to appeal.",
+	"act.reported": "The member has not signed this, and can stop it until it takes effect. Approval suspends their proxy. Their offices end when it takes effect.",
+	"act.recordedBy": "Recorded by {name}, {time}",
 
 	"actState.open": "Needs approval",
 	"actState.delayed": "Approved, waiting",
@@ -104,6 +106,8 @@ const phrases = {
 	"alarm.delegateLeft": "Your delegate {name} is no longer a member.",
 	"alarm.guardianLeft": "Your guardian {name} is no longer a member.",
 	"alarm.departure": "A registrar has requested the end of your membership",
+	"alarm.deny": "This is not true. Stop it",
+	"alarm.denied": "The report was stopped. You remain a member.",
 
 	"alert.title": "Unusual activity detected",
 	"alert.power-surge": "Turnout is far higher than in earlier votes, or an account that has not voted recently cast a large share of the voting power.",
@@ -668,6 +672,7 @@ const phrases = {
 
 	"members.title": "Members",
 	"members.count": "{count} person|{count} people",
+	"members.ended": "Deceased, resigned by letter or excluded",
 	"members.unsorted": "The register is too large to sort and count here, so the oldest entries come first.",
 
 	"more.account": "Name, key and guardians",
@@ -712,6 +717,8 @@ const phrases = {
 	"power.title": "My voting power",
 	"power.borrowed": "Delegated to me",
 	"power.end": "End this delegation",
+	"power.suspended": "Suspended",
+	"power.decline": "Decline this delegation",
 	"power.fixed": "Your voting power in a vote is fixed when voting opens. Voting power delegated to you counts for the subjects that each member chose, unless that member votes.",
 	"power.lent": "Delegated to others",
 	"power.locked": "Of which locked as a deposit",
@@ -823,6 +830,10 @@ const phrases = {
 	"register.waiting": "Waiting for your approval",
 	"register.what": "Registrars invite members, replace lost keys and exclude members. Each of these acts can be appealed and put to a vote.",
 	"register.growth": "The membership has grown fast. New members in the {period} before {time}: {joined}. Other members: {others}. Check the invitations below, and appeal if you have doubts.",
+	"general.start": "Appeal against all recent acts",
+	"general.title": "Overturn the recent acts of the registrars",
+	"general.what": "A successful general appeal overturns every act of the registrars that was pending or open to appeal at its submission. Members on probation then need a new invitation.",
+	"general.covered": "Covered by a general appeal",
 
 	"registrar.title": "Registrar’s desk",
 	"registrar.count": "Enter 1 to {count} lines.",

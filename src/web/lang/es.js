@@ -78,6 +78,8 @@ const phrases = {
 	"act.resignation": "Baja de {name}, comunicada por un registrador",
 	"act.death": "Fallecimiento de {name}, comunicado por un registrador",
 	"act.recorded": "El miembro no lo ha firmado. Cuenta como una exclusión, con las mismas aprobaciones, el mismo plazo y el mismo derecho de recurso.",
+	"act.reported": "El miembro no lo ha firmado y puede detenerlo hasta que surta efecto. La aprobación suspende su delegación. Sus cargos terminan cuando surte efecto.",
+	"act.recordedBy": "Registrado por {name}, {time}",
 
 	"actState.open": "Falta aprobación",
 	"actState.delayed": "Aprobado, en espera",
@@ -105,6 +107,8 @@ const phrases = {
 	"alarm.delegateLeft": "Su delegado {name} ya no es miembro.",
 	"alarm.guardianLeft": "Su persona de confianza {name} ya no es miembro.",
 	"alarm.departure": "Un registrador ha solicitado su baja como miembro",
+	"alarm.deny": "No es cierto. Detener",
+	"alarm.denied": "Se ha detenido el aviso. Sigue siendo miembro.",
 
 	"alert.title": "Actividad inusual detectada",
 	"alert.power-surge": "La participación es mucho mayor que en votaciones anteriores, o una cuenta que no ha votado recientemente aportó gran parte del poder de voto.",
@@ -669,6 +673,7 @@ const phrases = {
 
 	"members.title": "Miembros",
 	"members.count": "{count} persona|{count} personas",
+	"members.ended": "Fallecido, baja por escrito o excluido",
 	"members.unsorted": "El registro es demasiado grande para ordenarlo y contarlo aquí; las entradas más antiguas van primero.",
 
 	"more.account": "Nombre, clave y personas de confianza",
@@ -713,6 +718,8 @@ const phrases = {
 	"power.title": "Mi poder de voto",
 	"power.borrowed": "Delegado en mí",
 	"power.end": "Revocar esta delegación",
+	"power.suspended": "Suspendida",
+	"power.decline": "Rechazar esta delegación",
 	"power.fixed": "Su poder de voto se fija al abrirse cada votación. El poder delegado en usted cuenta en los temas que eligió cada miembro, salvo que ese miembro vote.",
 	"power.lent": "Delegado en otros",
 	"power.locked": "De ello, en depósito",
@@ -824,6 +831,10 @@ const phrases = {
 	"register.waiting": "Espera su aprobación",
 	"register.what": "Los registradores invitan a miembros, sustituyen claves perdidas y excluyen a miembros. Todo acto puede recurrirse y someterse a votación.",
 	"register.growth": "El número de miembros ha crecido rápido. Miembros nuevos ({period} hasta el {time}): {joined}. Demás miembros: {others}. Revise las invitaciones de abajo y recurra si tiene dudas.",
+	"general.start": "Recurrir todos los actos recientes",
+	"general.title": "Anular los actos recientes de los registradores",
+	"general.what": "Un recurso general aprobado anula todos los actos de los registradores pendientes o recurribles al presentarse. Los miembros en periodo de prueba necesitan entonces otra invitación.",
+	"general.covered": "Incluido en un recurso general",
 
 	"registrar.title": "Gestión del registro",
 	"registrar.count": "Escriba de 1 a {count} líneas.",

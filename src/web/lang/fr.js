@@ -78,6 +78,8 @@ const phrases = {
 	"act.resignation": "Départ de {name}, déclaré par un responsable du registre",
 	"act.death": "Décès de {name}, déclaré par un responsable du registre",
 	"act.recorded": "Le membre ne l’a pas signé. Cet acte compte comme une exclusion, avec les mêmes approbations, le même délai et le même droit de recours.",
+	"act.reported": "Le membre ne l’a pas signé et peut l’arrêter jusqu’à sa prise d’effet. L’approbation suspend sa délégation. Ses mandats cessent à la prise d’effet.",
+	"act.recordedBy": "Enregistré par {name}, {time}",
 
 	"actState.open": "À approuver",
 	"actState.delayed": "Approuvé, délai en cours",
@@ -105,6 +107,8 @@ const phrases = {
 	"alarm.delegateLeft": "Votre délégué {name} n’est plus membre.",
 	"alarm.guardianLeft": "Votre personne de confiance {name} n’est plus membre.",
 	"alarm.departure": "Un responsable du registre a demandé la fin de votre adhésion",
+	"alarm.deny": "C’est faux. Arrêter",
+	"alarm.denied": "La déclaration a été arrêtée. Vous restez membre.",
 
 	"alert.title": "Activité inhabituelle détectée",
 	"alert.power-surge": "La participation est bien plus forte que lors des scrutins précédents, ou un compte qui n’a pas voté récemment a apporté une grande part du poids de vote.",
@@ -669,6 +673,7 @@ const phrases = {
 
 	"members.title": "Membres",
 	"members.count": "{count} personne|{count} personnes",
+	"members.ended": "Décédé, parti par courrier ou exclu",
 	"members.unsorted": "Le registre est trop grand pour être trié et compté ici ; les entrées les plus anciennes viennent en premier.",
 
 	"more.account": "Nom, clé et personnes de confiance",
@@ -713,6 +718,8 @@ const phrases = {
 	"power.title": "Mon poids de vote",
 	"power.borrowed": "Reçu par délégation",
 	"power.end": "Révoquer cette délégation",
+	"power.suspended": "Suspendue",
+	"power.decline": "Refuser cette délégation",
 	"power.fixed": "Votre poids de vote est fixé à l’ouverture de chaque scrutin. Le poids qui vous est délégué compte pour les sujets choisis par chaque membre, sauf si ce membre vote lui-même.",
 	"power.lent": "Délégué à d’autres",
 	"power.locked": "Dont en dépôt",
@@ -824,6 +831,10 @@ const phrases = {
 	"register.waiting": "En attente de votre approbation",
 	"register.what": "Les responsables du registre invitent des membres, remplacent les clés perdues et excluent des membres. Tout acte peut faire l’objet d’un recours soumis au vote.",
 	"register.growth": "Le nombre de membres a augmenté rapidement. Nouveaux membres ({period} jusqu’au {time}) : {joined}. Autres membres : {others}. Vérifiez les invitations ci-dessous et faites un recours en cas de doute.",
+	"general.start": "Contester tous les actes récents",
+	"general.title": "Annuler les actes récents des responsables du registre",
+	"general.what": "Un recours général adopté annule tous les actes des responsables du registre en attente ou contestables lors de son dépôt. Les membres en période probatoire doivent alors être réinvités.",
+	"general.covered": "Visé par un recours général",
 
 	"registrar.title": "Tenue du registre",
 	"registrar.count": "Saisissez de 1 à {count} lignes.",

@@ -52,7 +52,7 @@
  *	carrier_name: Maybe, choice: Maybe}[]}} Standing */
 /** @typedef {{serial: number, kind: string, principal: string,
  *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
- *	amount: Maybe, expires_ms: Maybe, expired: boolean}} Delegation */
+ *	amount: Maybe, expires_ms: Maybe, expired: boolean, from_height: string}} Delegation */
 /** @typedef {Who & {state: string, joined_ms: Maybe, eligible: boolean, expires_ms: Maybe,
  *	invited_by: Maybe, invited_by_name: Maybe, invited_act: number | null,
  *	removed_act: number | null, index: number, invitation: Maybe}} Member */
@@ -65,7 +65,8 @@
  *	new_key: Maybe, ground: string, registrars: Say, guardians: Say,
  *	appeal: number | null, appeal_state: Maybe, may_appeal: boolean,
  *	member_may_appeal: boolean, own?: boolean, contested?: boolean,
- *	wallet?: boolean, holds_seat?: boolean, appeal_until_ms?: string}} Act */
+ *	wallet?: boolean, holds_seat?: boolean, appeal_until_ms?: string,
+ *	departure?: boolean, general_appeal?: number}} Act */
 /** @typedef {AnyAct & {title: string, ratification: number | null,
  *	ratification_state: Maybe}} CouncilAct */
 /** @typedef {{members: string[], members_names: Maybe[],

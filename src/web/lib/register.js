@@ -4,6 +4,9 @@ import { askRows, hasKeyRecovery, parameters, session } from "./session.js";
 
 /** @import { Act } from "./answers.js" */
 
+/** The act number of a general appeal: SPEC authority 2.4. */
+export const GENERAL_APPEAL = 0xffff_ffff;
+
 /** The replacements of a member's key in any state, newest first.
  * @param {string} account a current or former key */
 export const replacementsOf = async (account) =>

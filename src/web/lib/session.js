@@ -67,6 +67,7 @@ export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
 export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasOffices = since(PROTOCOL_OFFICES);
+export const hasDeclinedProxies = since(PROTOCOL_DECLINED_PROXIES);
 export const hasHiddenVotes = since(PROTOCOL_HIDDEN_VOTES);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 

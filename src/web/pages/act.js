@@ -1,6 +1,6 @@
 // Page of one register act, with forms to approve, withdraw or appeal it.
 import { checkName, checkRegisterAct, registerTerms } from "../lib/checks.js";
-import { departureOf } from "../lib/departure.js";
+import { departureOf, shownGround } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { failedImport } from "../lib/on-demand.js";
@@ -13,6 +13,7 @@ import {
 	actDue,
 	actLabels,
 	actTitle,
+	generalAppealLink,
 	heldSeats,
 	keyCode,
 	mayApprove,
@@ -55,7 +56,7 @@ const particulars = (act) =>
 	h(
 		"div",
 		"card",
-		quote(act.ground),
+		quote(shownGround(act)),
 		facts(
 			[
 				t("standing.member"),
@@ -168,31 +169,37 @@ async function appeal(act) {
 	)
 		return null;
 	// The title names no member, because it outlasts the removal of a name.
-	const title = input("title", { value: t("act.appealTitle", { number: act.act }) });
-	const reason = textarea("reason", 2);
+	const title = t("act.appealTitle", { number: act.act });
 	return fold(
 		t("act.toVote"),
 		h("p", "", t(hasElectorates() ? "act.appealWho" : "act.appealWhat")),
-		form(
-			"appeal",
-			[
-				field(t("propose.heading"), title),
-				field(t("reference.optional"), reason, t("reference.appeal")),
-				!own && (await depositNote()),
-			],
-			submit(t("propose.submit")),
-			async () => {
-				const { proposal } = await send({
-					submit: {
-						type: "standard",
-						title: readText(title, 200, true),
-						description: readText(reason, 16_384),
-						actions: [{ kind: "appeal", act: act.act }],
-					},
-				});
-				go(`/proposal/${proposal}`, t("propose.submitted"));
-			},
-		),
+		await appealForm(act.act, title, own),
+	);
+}
+
+/** @param {number} act @param {string} proposedTitle @param {boolean} isFree */
+export async function appealForm(act, proposedTitle, isFree) {
+	const title = input("title", { value: proposedTitle });
+	const reason = textarea("reason", 2);
+	return form(
+		"appeal",
+		[
+			field(t("propose.heading"), title),
+			field(t("reference.optional"), reason, t("reference.appeal")),
+			!isFree && (await depositNote()),
+		],
+		submit(t("propose.submit")),
+		async () => {
+			const { proposal } = await send({
+				submit: {
+					type: "standard",
+					title: readText(title, 200, true),
+					description: readText(reason, 16_384),
+					actions: [{ kind: "appeal", act }],
+				},
+			});
+			go(`/proposal/${proposal}`, t("propose.submitted"));
+		},
 	);
 }
 
@@ -205,9 +212,10 @@ export default async function actPage({ args }) {
 		actLabels(act),
 		h("h1", { "data-id": id }, actTitle(act)),
 		actByline(act),
+		generalAppealLink(act),
 		particulars(act),
 		await replacementNotes(act),
-		departureOf(act) && notice("info", t("act.recorded")),
+		departureOf(act) && notice("info", t(act.departure ? "act.reported" : "act.recorded")),
 		invited?.invitationReview(act),
 		await approval(act),
 		invited?.invitationList(act),

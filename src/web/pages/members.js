@@ -90,7 +90,7 @@ export default async function memberList(route) {
 						"state",
 						["member", ...STATES].map((state) => [
 							state,
-							term("standing", state),
+							state === "excluded" ? t("members.ended") : term("standing", state),
 						]),
 						route.query.get("state"),
 					),

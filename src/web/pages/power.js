@@ -2,7 +2,7 @@
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
-import { ask, send, session } from "../lib/session.js";
+import { ask, hasDeclinedProxies, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { points, power, tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -26,8 +26,11 @@ import { obstacle } from "../parts/summary.js";
 
 export const live = () => ({ types: ["transfer", "maturity", "delegation"] });
 
+/** The `from_height` of a suspended delegation: SPEC authority 2.10. */
+const SUSPENDED = "9223372036854775807";
+
 /** @param {Delegation} delegation */
-const scope = ({ types, expires_ms }) =>
+const scope = ({ types, expires_ms, from_height }) =>
 	h(
 		"small",
 		"",
@@ -36,6 +39,7 @@ const scope = ({ types, expires_ms }) =>
 		expires_ms
 			? t("time.until", { end: moment(expires_ms) })
 			: t("delegate.noEnd"),
+		from_height === SUSPENDED && ` · ${t("power.suspended")}`,
 	);
 
 /** @param {Statement} mine */
@@ -101,23 +105,26 @@ const loan = (lent) =>
 		}),
 	);
 
+/** @param {Delegation} each */
+const received = (each) =>
+	h(
+		"div",
+		"stack",
+		split([person(each.principal, each.principal_name), scope(each)], each.amount && tokens(each.amount)),
+		hasDeclinedProxies() &&
+			action("decline", t("power.decline"), async () => {
+				await send({ undelegate: { principal: each.principal } });
+				reload(t("delegate.done"));
+			}),
+	);
+
 /** @param {string} account */
 const lenders = (account) =>
 	pagedList(
 		"delegation.list",
 		{ account, received: true },
 		({ delegations }) =>
-			delegations.map(
-				(each) =>
-					!each.expired &&
-					split(
-						[
-							person(each.principal, each.principal_name),
-							scope(each),
-						],
-						each.amount && tokens(each.amount),
-					),
-			),
+			delegations.map((each) => !each.expired && received(each)),
 		t("nothingFound"),
 		"lines",
 	);

@@ -3,7 +3,7 @@
 import { standingIn } from "../lib/agenda.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
-import { definitionOf, loadElections, withElection } from "../lib/elections.js";
+import { definitionOf, possibleActions, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
@@ -195,10 +195,17 @@ async function authorTools(shown) {
 	);
 }
 
-/** SPEC offices 2. @param {Proposal} shown */
+/** @param {Proposal["actions"][0]} action */
+const changesOverseers = ({ kind, office }) => ["council", "registrars"].includes(office ?? kind);
+
+/** SPEC offices 2, authority 2.4. @param {Proposal} shown */
 async function isExemptFromVeto(shown) {
-	if (definitionOf(shown)?.office !== "council" || !hasOffices()) return false;
-	const { value } = (await parameters())["council.veto_successors"];
+	const office = definitionOf(shown)?.office;
+	const actions = office ? shown.actions : possibleActions(shown);
+	if (!actions.length || !actions.every(changesOverseers) || !hasOffices()) return false;
+	const all = await parameters();
+	if (office !== "council" && all["members.protection"]?.value !== "1") return false;
+	const { value } = all["council.veto_successors"];
 	return value === "2" || (value === "0" && !uses().tokens);
 }
 

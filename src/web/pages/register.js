@@ -1,11 +1,13 @@
 // The registrars and their acts.
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
-import { ask, askRows, hasElectorates, hasRegister, session } from "../lib/session.js";
+import { GENERAL_APPEAL } from "../lib/register.js";
+import { ask, askRows, hasElectorates, hasRegister, parameters, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { actCard, heldSeats, noRegister } from "../parts/acts.js";
 import {
 	card,
+	fold,
 	linkButton,
 	notice,
 	people,
@@ -13,6 +15,7 @@ import {
 	row,
 } from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
+import { appealForm } from "./act.js";
 
 export const live = () => ({ types: ["register", "alert"], everybody: true });
 
@@ -36,6 +39,16 @@ async function growthWarning() {
 		)
 	);
 }
+
+/** A recently excluded member can also submit it. */
+const generalAppeal = async () =>
+	["member", "excluded"].includes(session.me?.state ?? "") &&
+	(await parameters())["members.protection"]?.value === "1" &&
+	fold(
+		t("general.start"),
+		h("p", "", t("general.what")),
+		await appealForm(GENERAL_APPEAL, t("general.title"), true),
+	);
 
 export default async function register() {
 	const heading = h("h1", "", t("register.title"));
@@ -61,6 +74,7 @@ export default async function register() {
 			session.me?.registrar &&
 				linkButton("/registrar", t("registrar.title")),
 		),
+		await generalAppeal(),
 		h("h2", "", t("acts")),
 		await pagedList(
 			"register.acts",

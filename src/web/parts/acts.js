@@ -45,17 +45,22 @@ export const actTitle = (act) =>
 		name: nameOf(act.account ?? "", act.name),
 	});
 
+/** @param {AnyAct & Partial<Act>} act */
+const isReport = ({ kind = "", ground = "" }) => Boolean(departureOf({ kind, ground }));
+
 /** @param {AnyAct} act */
-export const actLabels = ({ act, state }) =>
+export const actLabels = (act) =>
 	row(
-		badge(TONES[state] ?? "plain", term("actState", state)),
-		h("span", "quiet", t("act.number", { number: act })),
+		isReport(act) && act.state === "done"
+			? badge("plain", t("member.ended"))
+			: badge(TONES[act.state] ?? "plain", term("actState", act.state)),
+		h("span", "quiet", t("act.number", { number: act.act })),
 	);
 
 /** @param {AnyAct} act */
 export const actByline = (act) =>
 	quiet(
-		rich("act.by", {
+		rich(isReport(act) ? "act.recordedBy" : "act.by", {
 			name: person(act.author, act.author_name),
 			time: moment(act.created_ms),
 		}),
@@ -68,6 +73,10 @@ export const actDue = (act) => [
 ];
 
 /** @param {Act} act */
+export const generalAppealLink = ({ general_appeal }) =>
+	general_appeal !== undefined && h("p", "", link(`/proposal/${general_appeal}`, t("general.covered")));
+
+/** @param {Act} act */
 export const actCard = (act) =>
 	isPlaceholder(act) ? newerRow(act) : h(
 		"article",
@@ -75,6 +84,7 @@ export const actCard = (act) =>
 		actLabels(act),
 		h("h3", "", link(`/act/${act.act}`, actTitle(act))),
 		actByline(act),
+		generalAppealLink(act),
 	);
 
 /** The acts that wait for the member as a registrar or a guardian. */

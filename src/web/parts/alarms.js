@@ -1,7 +1,7 @@
 // Warnings shown above every page when the member faces a key replacement or an
 // exclusion, or relies on a former member.
 import { confirmed } from "../lib/confirmed.js";
-import { departureOf } from "../lib/departure.js";
+import { departureOf, shownGround } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
@@ -14,21 +14,22 @@ import { orNewer } from "./newer.js";
 /** @import { Act } from "../lib/answers.js" */
 
 /** @param {Act} act */
-function due({ state, appeal_state, due_ms }) {
-	if (["submitted", "voting", "queued"].includes(appeal_state ?? ""))
+function due({ state, appeal_state, general_appeal, due_ms }) {
+	if (general_appeal || ["submitted", "voting", "queued"].includes(appeal_state ?? ""))
 		return t("alarm.suspended");
 	return state === "delayed" && t("alarm.due", { time: moment(due_ms) });
 }
 
 /** @param {Act} act */
-const objection = ({ act, wallet }) =>
+const objection = ({ act, wallet, departure }) =>
 	action(
 		"object",
-		t("alarm.object"),
+		t(departure ? "alarm.deny" : "alarm.object"),
 		async () => {
 			await confirmed(await send({ register_object: { act } }));
 			const stopped = hasKeyRecovery() ? "alarm.objectedForNow" : "alarm.objected";
-			reload(t(wallet ? "alarm.walletStopped" : stopped));
+			if (departure) reload(t("alarm.denied"));
+			else reload(t(wallet ? "alarm.walletStopped" : stopped));
 		},
 		"danger",
 	);
@@ -60,8 +61,9 @@ const exclusion = (act) =>
 	notice(
 		"bad",
 		h("strong", "", t(departureOf(act) ? "alarm.departure" : "alarm.exclude")),
-		quote(act.ground),
+		quote(shownGround(act)),
 		due(act),
+		act.departure && objection(act),
 		link(`/act/${act.act}`, t("alarm.appeal")),
 	);
 

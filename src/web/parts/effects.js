@@ -3,6 +3,7 @@
 // results come from the node and are not verified.
 import { fill, h } from "../lib/dom.js";
 import { TOKEN_PLACES, decimal } from "../lib/format.js";
+import { GENERAL_APPEAL } from "../lib/register.js";
 import { ask, findMember, parameters } from "../lib/session.js";
 import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
@@ -203,12 +204,11 @@ const DESCRIBE = {
 			),
 		}),
 	appeal: async ({ act }, { ahead }) =>
-		sentence(ahead ? "does.appeal" : "does.appealEnded", {
-			act: link(
-				`/act/${act}`,
-				actTitle(await ask("register.act", { act })),
-			),
-		}),
+		act === GENERAL_APPEAL
+			? h("p", "", t("general.what"), " ", link("/register", t("acts")))
+			: sentence(ahead ? "does.appeal" : "does.appealEnded", {
+					act: link(`/act/${act}`, actTitle(await ask("register.act", { act }))),
+				}),
 };
 
 /** @param {Change} changed

@@ -67,7 +67,7 @@ const BODY = pb.message({
 		target: key, types: pb.packed(type, TYPES.length),
 		amount: pb.u64, expires_ms: pb.time,
 	})],
-	undelegate: [16, inOrder({ serials: pb.packed(u32, 16) })],
+	undelegate: [16, inOrder({ serials: pb.packed(u32, 16), principal: key })],
 	transfer: [17, inOrder({ to: required(key), amount })],
 	veto: [18, inOrder({ proposal: u32, reason: required(reason) })],
 	council_act: [19, inOrder({

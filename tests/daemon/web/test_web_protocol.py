@@ -77,6 +77,7 @@ PAYLOADS = [
     ("delegate", dict(kind="limited", target=A.hex(), amount=8),
      wallet.delegate(3, A, amount=8)),
     ("undelegate", {}, wallet.undelegate()),
+    ("undelegate", dict(principal="07" * 32), wallet.undelegate(principal=b"\7" * 32)),
     ("undelegate", dict(serials=[200, 9]), wallet.undelegate([9, 200])),
     ("transfer", dict(to=A.hex(), amount=str(MOST)), wallet.transfer(A, MOST)),
     ("veto", dict(proposal=3, reason="R"), wallet.veto(3, b"R")),

@@ -1,0 +1,44 @@
+"""The general appeal, reported deaths and declined proxies on the command line."""
+
+from lib.app import DAY_S, account, open_vote, run
+from lib.context import Context
+from lib.pages import cooperative
+
+
+def test_general_appeal(context: Context) -> None:
+    """One vote stops two exclusions, and a verifying client can follow it."""
+    net = cooperative(context, 1, "members.protection=1")
+    remote = ("--node", net.up["nodes"][0]["http"])
+    run(net, "members", "exclude", "cho", "--as", "ana", "--reason", "Absent")
+    run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Death: letter")
+    number = run(net, "members", "appeal", "all", "--as", "cho")["proposal"]
+    net.wait_state(number, "voting")
+    acts = run(net, "members", "acts", *remote)["acts"]
+    assert [(act["general_appeal"], act.get("departure")) for act in acts] == [
+        (number, True), (number, None)]
+    assert run(net, "proposal", "show", number, *remote)["appeals"] == 2**32 - 1
+    run(net, "vote", number, "for", "--as", "dev")
+    net.move_on(10 * DAY_S)
+    net.wait_state(number, "executed")
+    assert [act["state"] for act in run(net, "members", "acts")["acts"]] == ["overturned"] * 2
+
+
+def test_false_death_and_declined_proxy(context: Context) -> None:
+    """Reminders stop until the member objects. The proxy then declines the delegation."""
+    net = cooperative(context, 1, "members.protection=1")
+    node, dev = net.nodes[0], account(net, "dev")
+    run(net, "delegate", "set", "ben", "--as", "dev")
+    run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Death: letter")
+    number = open_vote(net, "ana", "Boat")
+    net.move_on(REMIND)
+
+    def reminders() -> tuple[bool, bool]:
+        absent = node.rpc("member.list", not_voted=number)["members"]
+        with urllib.request.urlopen(FEED, timeout=30) as feed:
+            return dev in [member["account"] for member in absent], b"ending" in feed.read()
+
+    assert reminders() == (False, False)
+    run(net, "members", "object", 1, "--as", "dev")
+    assert reminders() == (True, True)
+    run(net, "delegate", "clear", "--from", "dev", "--as", "ben")
+    assert node.rpc("delegation.list", account=dev)["delegations"] == []
