@@ -27,6 +27,7 @@ const struct cli_field TX_OUTPUT[] = {
 	OUT("ids_hash", ID),
 	OUT("act", ID),
 	OUT("serials", ID),
+	OUT("principal", ACCOUNT),
 	OUT("chain", ID),
 	OUT("number", ID),
 	OUT("outcome", ID),

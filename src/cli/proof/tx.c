@@ -54,6 +54,7 @@ static const struct {
 	{"address", "address", LINE_TEXT},
 	{"chain_tx", "chain tx", LINE_TEXT},
 	{"target", "target", LINE_ACCOUNT},
+	{"principal", "principal", LINE_ACCOUNT},
 	{"to", "to", LINE_ACCOUNT},
 	{"office", "office", LINE_TEXT},
 	{"step", "step", LINE_TEXT},

@@ -100,8 +100,19 @@ void general_appeal_limit_periods(struct rules *rules)
 	rules->timelock_ms = 0;
 }
 
-/* The appeal's own voters are spared, so that registrars cannot use them as
- * hostages. Their invite stays open to an individual appeal. */
+/* The roll is spared, so that registrars cannot use its members as hostages. It
+ * includes the founding invitations. */
+static bool is_spared(const struct governance *g, const struct proposal *p,
+		      uint32_t account)
+{
+	if (member_is_invitation(g, account))
+		return account < g->accounts.founding_count;
+	return !governance_is_on_probation(g, p, account) ||
+	       removal_check_rest(g, g->accounts.list[account].eligible,
+				  NULL) != ERR_OK;
+}
+
+/* An invite with spared accounts stays open to an individual appeal. */
 static void undo_invite(struct governance *g, const struct proposal *p,
 			struct register_act *a)
 {
@@ -109,13 +120,10 @@ static void undo_invite(struct governance *g, const struct proposal *p,
 
 	for (uint32_t i = a->first_account; i < a->first_account + a->count;
 	     i++) {
-		if (member_is_invitation(g, i) ||
-		    (governance_is_on_probation(g, p, i) &&
-		     !removal_check_rest(g, g->accounts.list[i].eligible,
-					 NULL)))
-			uninvite_account(g, a, i);
-		else
+		if (is_spared(g, p, i))
 			spares = true;
+		else
+			uninvite_account(g, a, i);
 	}
 	if (!spares)
 		register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);

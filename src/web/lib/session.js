@@ -36,6 +36,7 @@ const PROTOCOL_WINNER_SUPPORT = 10;
 const PROTOCOL_TRUSTED_RECOVERY = 10;
 const PROTOCOL_PACED_RECOVERY = 10;
 const PROTOCOL_OFFICES = 10;
+const PROTOCOL_DECLINED_PROXIES = 11;
 
 export const session = {
 	/** Set before any page is shown. */

@@ -1,18 +1,23 @@
 """The general appeal, reported deaths and declined proxies on the command line."""
 
+import urllib.request
+
 from lib.app import DAY_S, account, open_vote, run
 from lib.context import Context
 from lib.pages import cooperative
+from lib.remote import wait_proven
 
 
 def test_general_appeal(context: Context) -> None:
     """One vote stops two exclusions, and a verifying client can follow it."""
     net = cooperative(context, 1, "members.protection=1")
-    remote = ("--node", net.up["nodes"][0]["http"])
+    remote = ("--node", net.up["nodes"][0]["http"],
+              "--genesis-hash", net.nodes[0].status()["genesis_hash"])
     run(net, "members", "exclude", "cho", "--as", "ana", "--reason", "Absent")
     run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Death: letter")
     number = run(net, "members", "appeal", "all", "--as", "cho")["proposal"]
     net.wait_state(number, "voting")
+    wait_proven(net.nodes[0])
     acts = run(net, "members", "acts", *remote)["acts"]
     assert [(act["general_appeal"], act.get("departure")) for act in acts] == [
         (number, True), (number, None)]
@@ -30,11 +35,12 @@ def test_false_death_and_declined_proxy(context: Context) -> None:
     run(net, "delegate", "set", "ben", "--as", "dev")
     run(net, "members", "exclude", "dev", "--as", "ana", "--reason", "Death: letter")
     number = open_vote(net, "ana", "Boat")
-    net.move_on(REMIND)
+    net.move_on(DAY_S // 2)
+    url = f"{net.up['nodes'][0]['http'].rstrip('/')}/api/feed.atom?account={dev}"
 
     def reminders() -> tuple[bool, bool]:
         absent = node.rpc("member.list", not_voted=number)["members"]
-        with urllib.request.urlopen(FEED, timeout=30) as feed:
+        with urllib.request.urlopen(url, timeout=30) as feed:
             return dev in [member["account"] for member in absent], b"ending" in feed.read()
 
     assert reminders() == (False, False)

@@ -139,6 +139,24 @@ static void excluded_members_return_before_newcomers_leave(void **state)
 	assert_int_equal(state_of(200), MEMBER_EXCLUDED);
 }
 
+static void founding_members_and_their_links_are_spared(void **state)
+{
+	(void)state;
+	plan(true);
+	for (uint32_t who = 1; who < MEMBERS; who++) {
+		club->genesis.accounts[who].excluded = true;
+		club->genesis.accounts[who].stake = 0;
+	}
+	world_start(club);
+	enact(invite(100, 2));
+	assert_does(100, accept_as(200, ""));
+	assert_does(0,
+		    ballot(open_vote(0, appeal(APPEAL_GENERAL)), CHOICE_FOR));
+	assert_int_equal(see_out(1), STATE_EXECUTED);
+	assert_int_equal(state_of(200), MEMBER_ACTIVE);
+	assert_int_equal(state_of(101), MEMBER_INVITED);
+}
+
 static void a_flood_is_undone_over_several_blocks(void **state)
 {
 	(void)state;
@@ -341,6 +359,8 @@ TEST_SUITE(test_register_remedies)
 		PROTECTED(registrars_cannot_make_it_fail),
 		PROTECTED(an_old_invite_costs_no_voter_the_vote_or_membership),
 		PROTECTED(excluded_members_return_before_newcomers_leave),
+		CLUB_TEST(11, founding_members_and_their_links_are_spared,
+			  NULL),
 		PROTECTED(a_flood_is_undone_over_several_blocks),
 		CLUB_TEST(11, statutes_cannot_stall_a_general_appeal, NULL),
 		/* The number is the value of members.protection. */
