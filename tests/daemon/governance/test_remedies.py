@@ -18,14 +18,14 @@ def test_general_appeal(context: Context) -> None:
     number = run(net, "members", "appeal", "all", "--as", "cho")["proposal"]
     net.wait_state(number, "voting")
     wait_proven(net.nodes[0])
-    acts = run(net, "members", "acts", *remote)["acts"]
+    acts = net.cli("members", "acts", *remote, expect=0).data
     assert [(act["general_appeal"], act.get("departure")) for act in acts] == [
         (number, True), (number, None)]
-    assert run(net, "proposal", "show", number, *remote)["appeals"] == 2**32 - 1
+    assert net.cli("proposal", "show", str(number), *remote, expect=0).data["appeals"] == 2**32 - 1
     run(net, "vote", number, "for", "--as", "dev")
     net.move_on(10 * DAY_S)
     net.wait_state(number, "executed")
-    assert [act["state"] for act in run(net, "members", "acts")["acts"]] == ["overturned"] * 2
+    assert [act["state"] for act in run(net, "members", "acts")] == ["overturned"] * 2
 
 
 def test_false_death_and_declined_proxy(context: Context) -> None:

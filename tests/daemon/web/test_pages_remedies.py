@@ -23,7 +23,7 @@ def test_pages_remedies(context: Context) -> None:
         app.go("/power")
         app.press("Decline this delegation")
         app.wait("the delegation has ended",
-                 lambda: not run(net, "delegate", "list", "ben")["delegations"])
+                 lambda: not run(net, "delegate", "list", "ben"))
         app.go("/register")
         app.press("Appeal against all recent acts")
         app.press("Submit")
