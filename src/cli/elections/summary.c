@@ -39,6 +39,17 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 	return is_election;
 }
 
+void summary_show_dismissed(const struct cli *cli, const json_t *proposal)
+{
+	struct action_list actions = {NULL, 0};
+	struct arena arena;
+
+	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
+	if (!proposal_actions(proposal, &actions, &arena, NULL))
+		election_print_dismissed(stdout, cli, &actions);
+	arena_fini(&arena);
+}
+
 void summary_show_support_rules(struct cli *cli, const json_t *proposal,
 				const json_t *state)
 {

@@ -35,5 +35,7 @@ const char *summary_plaintext_cell(struct cli *cli, const json_t *row);
 void summary_show_support_rules(struct cli *cli, const json_t *proposal,
 				const json_t *state);
 void summary_show_support(const json_t *proposal, const json_t *state);
+/* Print the holders whom a proposal dismisses. `cli` may be NULL. */
+void summary_show_dismissed(const struct cli *cli, const json_t *proposal);
 
 #endif

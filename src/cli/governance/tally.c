@@ -624,6 +624,7 @@ void tally_show_contents(struct cli *cli, const json_t *o,
 		return;
 	show_actions(json_get_number(o, "ratifies") ? "if rejected" : "action",
 		     actions);
+	summary_show_dismissed(cli, o);
 }
 
 bool tally_show_unopened(const json_t *o)

@@ -150,3 +150,12 @@ void election_print(FILE *out, const struct cli *cli,
 		print_actions(out, cli, option);
 	}
 }
+
+void election_print_dismissed(FILE *out, const struct cli *cli,
+			      const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_DISMISS)
+			print_account(out, cli,
+				      &actions->list[i].dismiss.account);
+}

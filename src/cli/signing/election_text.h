@@ -11,5 +11,8 @@
 void election_print(FILE *out, const struct cli *cli,
 		    const struct election_definition *d,
 		    const json_t *consents);
+/* Identify the holders whom the actions dismiss, like candidates. */
+void election_print_dismissed(FILE *out, const struct cli *cli,
+			      const struct action_list *actions);
 
 #endif

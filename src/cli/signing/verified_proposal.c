@@ -151,6 +151,7 @@ static void print_proposal(const struct verified_proposal *r,
 		election_print(stderr, cli, &election, NULL);
 	else
 		payload_tell_actions(stderr, &r->actions);
+	election_print_dismissed(stderr, cli, &r->actions);
 }
 
 int verified_proposal_present(const struct verified_proposal *r,

@@ -251,6 +251,14 @@ void watchers_add_submitted(struct watchers *w, const struct entry *e)
 	submissions_add(&w->submissions, &one);
 }
 
+/* The replacement of an election imitates nothing by keeping its title. */
+static bool inherits_title(const struct governance *g, const struct entry *e)
+{
+	const struct entry *replaced = entry_of(g, e->p.conditions.replaces);
+
+	return replaced && replaced->watching.title == e->watching.title;
+}
+
 void watch_submitted(struct governance *g, const struct entry *e)
 {
 	const struct submissions *s = &g->watchers.submissions;
@@ -267,7 +275,7 @@ void watch_submitted(struct governance *g, const struct entry *e)
 	if (detect_flooding(s, &now, &limits, &a))
 		watch_raise(g, e->p.number, &a);
 	memset(&a, 0, sizeof(a));
-	if (detect_look_alike(s, &now, &a))
+	if (!inherits_title(g, e) && detect_look_alike(s, &now, &a))
 		watch_raise(g, e->p.number, &a);
 }
 

@@ -171,7 +171,7 @@ async function ruleFields(current) {
 		field(t("office.term"), length.control, t("office.termHint")),
 		isNamed && field(t("office.groups"), groups.control, t("office.groupsHint")),
 		field(t("office.method"), method),
-		ballots.fields,
+		...ballots.fields,
 		field(t("office.nominations"), period.control, t("office.inDays")),
 		field(t("office.endorsers"), endorsers.control),
 		isNamed && field(t("office.vacancies"), appoints),

@@ -44,7 +44,7 @@ export async function describeOffice(rules) {
 }
 
 /** The effect of a `dismiss` action.
- * @param {string} office @param {import("../lib/dom.js").Child} holder */
+ * @param {string} office @param {Node | string} holder */
 export async function describeDismissal(office, holder) {
 	await loadOfficePhrases();
 	return h("p", "", rich("office.dismisses", { holder, name: said(officeName(office)) }));

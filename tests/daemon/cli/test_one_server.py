@@ -125,7 +125,7 @@ def test_founder_enters_the_sitting_board(context):
     http, peer = free_ports()
     words = ("setup", f"localhost:{http}", "--peer-port", peer, "--votes", "days",
              "--office", "Board seats=2 term=365d marks=seats")
-    gov(*words, "--office", "board seats=1", expect=REFUSED)
+    gov(*words, "--office", "board seats=1", expect=CHECK_FAILED)
     assert not folder.exists()
     gov(*words)
     url = gov(*words).data["url"]

@@ -212,6 +212,7 @@ def test_secret_run_off_handover_and_dismissal(context):
         club.run("office", "stand", "Board", "--as", name)
     club.expect_text([*elect, "ana"], "replaces that election")
     club.expect_text(["proposal", "show", 1], "replaced by election #2")
+    expect("alerts about the repeated title", club.run("alerts"), [])
     assert "a replacement must end" in refusal_text(club, *elect, "dev")
     open_voting(club.net, 2)
     assert club.run("election", "show", 2)["definition"]["max_choices"] == 1
@@ -230,10 +231,16 @@ def test_secret_run_off_handover_and_dismissal(context):
     club.expect_text(["tally", 4], "when the current term ends", "handover")
     expect("the holder until then", states(club.net), {"ben": "held"})
     club.carry(club.open_vote("--action", "dismiss Board ben"))
-    club.expect_text(["proposal", "show", 5], "dismiss ben")
+    club.expect_text(["proposal", "show", 5], "from the office Board", "(ben)")
+    assert club.run("proposal", "show", 5)["actions"][0]["name"] == "ben"
     expect("the successor", states(club.net), {"cho": "held"})
 
     wait_proven(club.node)
     member = Member(club.net)
-    assert member("office", "show", "Board", expect=0).data["limits_marks"]
-    assert member("election", "show", "2", expect=0).data["continued_in"] == 3
+    assert member("office", "show", "Board", "--read-as", "ana", expect=0).data["limits_marks"]
+    assert member("election", "show", "2", "--read-as", "ana", expect=0).data["continued_in"] == 3
+    for number in (2, 3):
+        record = club.folder / f"round-{number}"
+        club.run("tally", number, "--save-record", record)
+        club.run("tally", number, "--record", record,
+                 "--genesis-hash", club.node.status()["genesis_hash"])

@@ -137,7 +137,7 @@ def test_pages_founding_run_off_and_dismissal(context):
             run(net, "office", "stand", "Board", "--as", name)
         app.go("/offices")
         app.press("Make the election earlier", BOARD)
-        app.press("Submit", "#call-Board")
+        app.press("Submit", BOARD)
         app.says("replaces an earlier call", "more than 50")
         open_voting(net, 2)
         for name in ("ana", "ben"):
@@ -150,7 +150,7 @@ def test_pages_founding_run_off_and_dismissal(context):
         app.says("This is a run-off")
         app.go("/offices")
         app.press("Propose a dismissal", BOARD)
-        app.press("Submit", "#dismiss-Board")
+        app.press("Submit", BOARD)
         app.says("is dismissed from the office")
         run(net, "proposal", "submit", "--as", "ben", "--type", "constitutional", "--title", "Jury",
             "--action", "office Jury seats=1 marks=seats majority=no")
