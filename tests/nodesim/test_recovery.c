@@ -2,6 +2,7 @@
  */
 #include "node/api/receipts.h"
 #include "node/epoch/later_epoch.h"
+#include "storage/signed_epochs.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
 
@@ -130,6 +131,7 @@ DIRECTED_TEST(private_node_without_database_needs_no_founder)
 	host_kill(FOUNDER);
 	host_kill(&hosts[2]);
 	operator_remove_database(&hosts[2]);
+	MUST(signed_epochs_remove(hosts[2].name, NULL));
 	host_start(&hosts[2]);
 	EXPECT(liveness_check_finality());
 }
@@ -412,6 +414,7 @@ DIRECTED_TEST(node_with_a_proof_downloads_no_fork)
 	change_validators_of_fork();
 	host_kill(wiped);
 	operator_remove_database(wiped);
+	MUST(signed_epochs_remove(wiped->name, NULL));
 	cut_off(wiped);
 	host_start(wiped);
 	EXPECT(AWAIT(wiped->node, MINUTE));

@@ -1,6 +1,7 @@
 #include "node/state.h"
 
 #include "node/api/diagnosis.h"
+#include "node/epoch/later_epoch.h"
 #include "node/monitor/facts.h"
 
 #include <inttypes.h>
@@ -99,7 +100,14 @@ static void explain_behind(char *out, const struct diagnosis *d)
 
 	diagnosis_append(out, "still syncing: this node is at height %" PRIu64,
 			 height);
-	if (n->sync.target > height)
+	if (n->sync.target > height && n->sync.target == later_epoch_height(n))
+		diagnosis_append(
+			out,
+			", and has proof of height %" PRIu64
+			"; after a rollback, see \"Abandon a later validator "
+			"set\" in doc/operations/recovery.md",
+			n->sync.target);
+	else if (n->sync.target > height)
 		diagnosis_append(out, ", its peers at %" PRIu64,
 				 n->sync.target);
 	else if (d->facts.is_log_ahead)

@@ -27,8 +27,7 @@ struct later_epoch {
 	struct writer stored; /* the verified proofs, as in PROOFS_FILE */
 	bool is_unsaved;
 	uint64_t began_height; /* of the node's epoch; 0 after a start */
-	uint32_t
-		signed_epoch; /* the last in signed_epochs.h; 0 after a start */
+	uint32_t signed_epoch; /* last saved; UINT32_MAX after a start */
 	/* The blocks in abandoned proofs. A proof stays valid without its first
 	 * headers, so each header counts. */
 	struct hash *abandoned;
@@ -280,7 +279,8 @@ static void save_signed(struct node *n)
 	    later_epoch_is_proven(n) ||
 	    commit_durable_height(n) < n->later->began_height)
 		return;
-	if (node_is_validator(n) && !epoch_is_own_quorum(n, &n->voters)) {
+	if (n->voters.epoch > 0 && node_is_validator(n) &&
+	    !epoch_is_own_quorum(n, &n->voters)) {
 		writer_init(&w, mem_take(STORED_BYTES_MAX), STORED_BYTES_MAX);
 		proof_exchange_write(n, &w, 1);
 		e = signed_epochs_save(dir, (struct bytes){w.data, w.size});
@@ -363,6 +363,7 @@ enum err later_epoch_open(struct node *n, struct err_text *text)
 	enum err e;
 
 	n->later = mem_alloc(sizeof(*n->later));
+	n->later->signed_epoch = UINT32_MAX;
 	writer_init(&n->later->stored, mem_take(STORED_BYTES_MAX),
 		    STORED_BYTES_MAX);
 	e = load_abandoned(n, text);
