@@ -158,7 +158,7 @@ def test_first_council_takes_nominations(context):
 
 
 def test_proxies_of_one_hop_are_explained(context):
-    club = cooperative(context, preset="association")
+    club = cooperative(context, preset="association", params=["members.protection=1"])
     club.expect_text(["delegate", "set", "ben", "--as", "ana"], absent=["warning"])
     club.expect_text(["delegate", "set", "ana", "--as", "cho"], "has also delegated")
     club.expect_text(["delegate", "set", "dev", "--as", "ben"], "not passed on")

@@ -69,7 +69,7 @@ def test_ended_vote_never_changes(context):
 
 
 def test_association_notifies_of_ended_roles(context):
-    club = cooperative(context, preset="association")
+    club = cooperative(context, preset="association", params=["members.protection=1"])
     for name in ("ana", "ben"):
         club.run("delegate", "set", "dev", "--as", name)
     expect("a third proxy", club.refusal("delegate", "set", "dev", "--as", "cho"),

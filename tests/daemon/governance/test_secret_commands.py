@@ -25,7 +25,7 @@ SECRET = "--privacy", "secret"
 
 def start(context, *params, names=NAMES, **options):
     return context.network(validators=1, voters=[(name, 1, 0) for name in names],
-                           params=[*PARAMS, *params], preset="association",
+                           params=[*PARAMS, "members.protection=1", *params], preset="association",
                            settings=["http.access=public"],
                            clock=Clock(context).for_all_processes(), **options)
 

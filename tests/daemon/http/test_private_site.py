@@ -34,7 +34,8 @@ class Site:
         self.club = Club(
             context, voters=[(name, 1, 0) for name in NAMES], preset="association",
             registrars=f"threshold=1 {ANA}", settings=settings,
-            params=[*PARAMS, "checkpoint.ms=50", f"register.appeal_ms={2 * HOUR_S * 1000}",
+            params=[*PARAMS, "members.protection=1", "checkpoint.ms=50",
+                    f"register.appeal_ms={2 * HOUR_S * 1000}",
                     *(f"register.{act}_delay_ms={HOUR_S * 1000}"
                       for act in ("replace", "exclude"))], **options)
         self.net, self.node = self.club.net, self.club.node

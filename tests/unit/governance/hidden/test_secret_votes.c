@@ -845,6 +845,26 @@ static enum err send_alone(uint32_t who, struct payload p, struct err_text *why)
 	return err ? err : code;
 }
 
+static void newcomers_cannot_prevent_a_secret_vote_on_authority(void **state)
+{
+	struct err_text why = {""};
+
+	(void)state;
+	plan_club(1, SECRET_MEMBERS_MAX);
+	club->genesis.protocol = PROTOCOL_MEMBER_PROTECTION;
+	club->genesis.governance.value[PARAM_MEMBERS_PROTECTION] = 1;
+	club->sink = (struct ledger_sink){.put = discard};
+	assert_int_equal(
+		ledger_new(&club->l, &club->genesis, &club->sink, NULL),
+		ERR_OK);
+	club->time_ms = START_MS;
+	assert_int_equal(send_alone(0, invite(100, 1), &why), ERR_OK);
+	assert_int_equal(send_alone(1, approve(1), &why), ERR_OK);
+	assert_int_equal(send_alone(100, accept_as(101, "new"), &why), ERR_OK);
+	assert_int_equal(send_alone(0, secret(submit()), &why), ERR_TOO_LARGE);
+	assert_int_equal(send_alone(0, secret(elect(0, 3, 2)), &why), ERR_OK);
+}
+
 static void too_many_members_are_refused_with_the_limit(void **state)
 {
 	struct err_text why = {""};
@@ -1125,6 +1145,8 @@ TEST_SUITE(test_secret_votes)
 			halts_vetoes_and_cancellations_leave_turns_intact),
 		WITH_OWN_PLAN(a_vote_below_the_quorum_is_not_decrypted),
 		WITH_OWN_PLAN(only_sixteen_votes_run_at_a_time),
+		WITH_OWN_PLAN(
+			newcomers_cannot_prevent_a_secret_vote_on_authority),
 		WITH_OWN_PLAN(too_many_members_are_refused_with_the_limit),
 		WITH_MEMBERS(a_recovered_member_can_replace_the_proxy_ballot),
 		WITH_MEMBERS(guardians_cannot_overwrite_the_ballots_of_a_proxy),
