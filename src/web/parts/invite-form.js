@@ -28,7 +28,8 @@ async function readRegister() {
 
 /** @typedef {Awaited<ReturnType<typeof readRegister>>} Register */
 
-/** @param {Person[]} people @param {Register} register */
+/** @param {Person[]} people @param {Register} register
+ * @returns {import("../lib/sheet.js").Note[]} */
 function namesakes(people, { names, states }) {
 	const earlier = new Set(
 		Object.entries(heldInvitations()).flatMap(([key, { label }]) =>

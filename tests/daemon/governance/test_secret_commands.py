@@ -83,7 +83,6 @@ def test_association_votes_in_secret(context):
     node, member = net.nodes[0], Member(net)
     for name in "dev", "eve":
         run(net, "delegate", "set", "ben", "--as", name)
-    motion = submit(net, *SECRET)
     council = "election", "create", "--as", "ana", "--title", "Council", "--office", "council", \
         "--method", "stv", "--candidate", "ana", "--candidate", "ben"
     assert "privacy" not in run(net, *council, "--privacy", "public", "--dry-run").data
@@ -99,6 +98,9 @@ def test_association_votes_in_secret(context):
     error = run(net, "election", "create", "--as", "ana", "--title", "Many", "--method", "meek",
                 *(f"--option={n}x" for n in range(39)), expect=None).data["error"]
     assert "the limit is 38" in error["message"] and "--privacy public" in error["hint"]
+    planned = node.rpc("proposal.get", proposal=election)
+    net.move_on((int(planned["voting_start_ms"]) - int(planned["submitted_ms"])) // 1000)
+    motion = submit(net, *SECRET)
     for number in motion, election:
         net.wait_state(number, "voting", seconds=120)
     for name in "ana", "ben":
