@@ -45,6 +45,7 @@ struct group {
 struct others {
 	uint64_t interval_ms[GAME_PEOPLE_MAX], look_ms[GAME_PEOPLE_MAX];
 	bool prefer_general_appeal;
+	uint64_t hesitation_ms; /* before they appeal against an invite */
 	/* The group's acts against them that have not been stopped or undone.
 	 */
 	uint32_t grievances[GAME_ACTS_MAX];

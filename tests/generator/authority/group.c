@@ -283,7 +283,7 @@ static uint32_t choose_repeats(struct game *game, enum payload_kind kind)
 	    capacity > LIMIT_PROPOSALS_OPEN)
 		count = 2 * LIMIT_PROPOSALS_OPEN;
 	if (group->floods && kind == PAYLOAD_REGISTER_ACT)
-		count = world_roll(w, 2 * LIMIT_RESERVED_VOTES);
+		count = world_roll(w, 8 * LIMIT_RESERVED_VOTES);
 	return count < group->repeats_left ? count : group->repeats_left;
 }
 
@@ -404,6 +404,8 @@ static void cast_ballots(struct game *game, uint32_t number, struct motion *m)
 						 : gen_owner(w->gen, a);
 
 		if (has_key(game, key) &&
+		    (former || game->is_admitted[a] ||
+		     governance_may_vote(w->g, p, a)) &&
 		    club_vote(w, key, number, choice, &m->group_slate))
 			m->invented_ballots += !game->is_admitted[a];
 	}

@@ -15,6 +15,11 @@ void others_begin(struct game *game)
 	const uint64_t stagger_ms = world_one_in(w, 4) ? MS_HOUR : 2 * MS_DAY;
 
 	o->prefer_general_appeal = world_one_in(w, 2);
+	/* Beyond the property: an appeal on the last days must be enough. */
+	if (game->group.repeats_max <= 4 && !game->group.floods &&
+	    world_one_in(w, 2))
+		o->hesitation_ms = world_param(w, PARAM_REGISTER_PROBATION_MS) -
+				   INTERVAL_MAX_MS - MS_DAY;
 	for (uint32_t i = 0; i < GAME_PEOPLE_MAX; i++) {
 		o->interval_ms[i] =
 			INTERVAL_MAX_MS -
@@ -92,6 +97,9 @@ static void resist(struct game *game, const struct person *person,
 		return;
 	if (governance_open_appeal(w->g, a) ||
 	    (a->kind == REGISTER_REPLACE && !is_own))
+		return;
+	if (a->kind == REGISTER_INVITE &&
+	    w->now_ms < a->created_ms + game->others.hesitation_ms)
 		return;
 	if (game->others.prefer_general_appeal &&
 	    appeal(game, person, APPEAL_GENERAL))

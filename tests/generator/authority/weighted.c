@@ -118,8 +118,7 @@ static void check_passed(struct world *w, const struct proposal *p)
 
 		if (missing)
 			violate(w,
-				"#%u passed without the support of a %s "
-				"proposal",
+				"#%u passed without the support of the type %s",
 				p->number,
 				proposal_type_name(
 					(uint32_t)__builtin_ctz(missing)));
