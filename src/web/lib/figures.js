@@ -18,8 +18,10 @@ export const inShares = ({ mechanism }) =>
 /** @param {Tally} tally */
 export const countsHeads = ({ mechanism }) => mechanism === "one-member-one-vote";
 
+/** @typedef {Record<"quorum" | "floor", {met: boolean | null}>} Hurdles */
+
 /** Whether some set of thresholds misses this hurdle.
- * @param {Tally} tally @param {"quorum" | "floor"} hurdle */
+ * @param {Hurdles & {further?: Hurdles[]}} tally @param {"quorum" | "floor"} hurdle */
 export const misses = (tally, hurdle = "quorum") =>
 	[tally, ...(tally.further ?? [])].some((set) => set[hurdle].met === false);
 

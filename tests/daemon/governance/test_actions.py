@@ -183,6 +183,9 @@ def test_actions_dry_run(context):
     node = net.nodes[2]
     preview = submit(node, "parameter", "parameter standard.quorum_bp=1500",
                      words=["--dry-run"]).data["preview"]
+    expect("sets", [row["mechanism"] for row in preview.pop("thresholds")],
+           ["hybrid", "quadratic"])
+    expect("raised", preview.pop("raised_types"), ["standard"])
     expect("preview", preview, {
         "executable": True, "error": None,
         "changes": [{"what": "standard.quorum_bp (bp)", "from": "1000",

@@ -3,18 +3,20 @@
 import json
 import pathlib
 import shutil
+import subprocess
 
 import pytest
 
-from lib import npm
+from lib import chain_network, npm
 from lib.app import App
 from lib.clock import Clock
 from lib.context import SOURCE, Context
+from lib.decisions import call
 from lib.network import Network
+from lib.output import plain
 from lib.remote import Member, wait_proven
 
 LOWER = ("--title", "Housekeeping", "--action", "parameter treasury.quorum_bp=1")
-TABLE = ("-o", "table")
 ADDRESS = "0x" + "12" * 20
 SCRIPT = """
 import assert from "node:assert/strict";
@@ -43,6 +45,13 @@ def network(context: Context) -> Network:
     return net
 
 
+def notes(net: Network, *words: str) -> str:
+    """The standard error of a command with output for people."""
+    return subprocess.run(
+        [f"{net.build}/bcai-gov", "--socket", net.nodes[0].socket, "--keys", net.keys, *words],
+        capture_output=True, text=True, timeout=60, check=True).stderr
+
+
 def vote_by_abstention(net: Network) -> None:
     """Proposal 1 passes the parameter thresholds, but not the treasury's."""
     node = net.nodes[0]
@@ -66,7 +75,7 @@ def test_further_thresholds_are_proven(context: Context) -> None:
     assert node.rpc("tally.get", proposal=1, proof=True)["would_pass"], "for released clients"
     proven = member("tally", "1", expect=0).data
     assert (proven["would_pass"], proven["further"]) == (False, tally["further"])
-    assert "required for this effect: quadratic" in node.cli("tally", "1", *TABLE).out
+    assert "required for this effect: quadratic" in plain(net, "tally", "1")
     net.end_vote(1)
     path = pathlib.Path(context.folder, "record.json")
     saved = member("tally", "1", "--save-record", str(path), expect=0).data
@@ -81,17 +90,17 @@ def test_further_thresholds_are_proven(context: Context) -> None:
 
 def test_proposer_sees_type_and_thresholds(context: Context) -> None:
     """Without --type, the actions select it. A higher bar causes a warning."""
-    node = network(context).nodes[0]
+    net = network(context)
+    node = net.nodes[0]
     submit = ("proposal", "submit", "--as", "ana", "--dry-run")
     for action, wanted in [("text Hello", "standard"), ("council none", "constitutional"),
                            ("parameter proposal.max_open=4", "parameter")]:
         assert node.cli(*submit, "--title", "T", "--action", action,
                         expect=0).data["type"] == wanted
-    lowered = node.cli(*submit, *LOWER, *TABLE, expect=0).err
+    lowered = notes(net, *submit, *LOWER)
     assert "and also quorum 10.0% (only for)" in lowered
     assert "warning" not in lowered
-    raised = node.cli(*submit, "--title", "T", "--action", "parameter treasury.quorum_bp=2000",
-                      *TABLE, expect=0).err
+    raised = notes(net, *submit, "--title", "T", "--action", "parameter treasury.quorum_bp=2000")
     assert "need not meet the new treasury thresholds" in raised
     mixed = node.cli(*submit, *LOWER, "--action", f"transfer 1 coin {ADDRESS} 1000", expect=1)
     assert "separate proposals" in mixed.out + mixed.err
@@ -127,4 +136,21 @@ def test_pages_show_every_threshold(context: Context) -> None:
         app.enter("New value", "20")
         app.press("Preview")
         app.says("the same ballots must also meet", "need not meet the new thresholds")
+        app.press("Edit")
         assert app.value("[name=type]") == "parameter"
+
+
+@pytest.mark.slow
+def test_type_follows_chain_and_contract(context: Context) -> None:
+    """The node's state decides among the types that permit a call. Needs anvil."""
+    net = chain_network.network(context, chains=2)
+    main, second = net.chains
+    for wanted, action in {
+        "treasury": f"transfer {main.id} coin {ADDRESS} 5",
+        "crosschain": f"transfer {second.id} coin {ADDRESS} 5",
+        "technical": call(main, main.parameters, "pause()"),
+        "constitutional": call(main, main.gateway, "allowEmergency(address,bytes4,bool)",
+                               main.parameters, main.selector("pause()"), "true"),
+    }.items():
+        assert net.nodes[0].cli("proposal", "submit", "--as", "henry_dao", "--title", "T",
+                                "--action", action, "--dry-run", expect=0).data["type"] == wanted
