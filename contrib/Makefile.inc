@@ -1,6 +1,10 @@
 EXTRA_DIST += contrib/README.md contrib/bcai-govd.service
 EXTRA_DIST += contrib/bcai-gov-mail.service
 EXTRA_DIST += contrib/bcai-gov-backup.service contrib/bcai-gov-backup.timer
+EXTRA_DIST += contrib/bcai-gov-backup-changes.service
+EXTRA_DIST += contrib/bcai-gov-backup-changes.timer
+EXTRA_DIST += contrib/bcai-gov-doctor.service
+EXTRA_DIST += contrib/bcai-gov-doctor.timer
 EXTRA_DIST += contrib/npm/README.md contrib/npm/package.json
 
 # Written by `make reference`. The rules link to the runbook in this place.

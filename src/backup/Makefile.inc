@@ -6,6 +6,7 @@ libbackup_a_SOURCES = \
 	src/backup/pages.c src/backup/pages.h \
 	src/backup/redact.c src/backup/redact.h \
 	src/backup/secrets.c src/backup/secrets.h \
+	src/backup/site_files.c src/backup/site_files.h \
 	src/backup/source.c src/backup/source.h \
 	src/backup/unpack.c src/backup/unpack.h
 libbackup_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

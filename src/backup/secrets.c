@@ -1,8 +1,11 @@
 #include "backup/secrets.h"
 
+#include "backup/site_files.h"
 #include "base/arena.h"
+#include "base/owner.h"
 #include "crypto/envelope.h"
 #include "crypto/key_file.h"
+#include "storage/datadir.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -10,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/fsuid.h>
 #include <sys/stat.h>
 
 #define KEYS		"keys"
@@ -85,31 +89,47 @@ bool backup_is_mail_path(struct bytes path)
 	       is_file_in(path, BACKUP_REMINDERS "/");
 }
 
+bool backup_is_site_path(struct bytes path)
+{
+	return is_file_in(path, BACKUP_SITE_FILES "/");
+}
+
 static void omit(struct gathering *g, const char *name)
 {
 	if (g->omitted_count++ == 0)
 		err_set(g->omitted, ERR_IO, "%.150s", name);
 }
 
-/* Links are not followed, because root may run the backup. */
-static bool add_mail_file(struct gathering *g, const char *name)
+static bool add_optional(struct gathering *g, const char *name,
+			 const char *path, size_t max)
 {
 	const struct bytes key = {(const uint8_t *)name, strlen(name)};
 	const size_t used = g->w.size + key.size + BACKUP_RECORD_EXTRA;
-	char path[FILE_PATH_BYTES];
 	struct bytes file;
-	struct stat st;
 	uint8_t *data;
 
-	if (!backup_is_mail_path(key) || used > FILES_BYTES_MAX ||
-	    file_path(path, g->data_dir, name) || lstat(path, &st) != 0 ||
-	    !S_ISREG(st.st_mode) ||
-	    file_read(&data, &file.size, path, FILES_BYTES_MAX - used, NULL))
+	if (!(backup_is_mail_path(key) || backup_is_site_path(key)) ||
+	    used > FILES_BYTES_MAX)
+		return false;
+	if (max > FILES_BYTES_MAX - used)
+		max = FILES_BYTES_MAX - used;
+	if (file_read(&data, &file.size, path, max, NULL))
 		return false;
 	file.data = data;
 	backup_record_write(&g->w, key, file);
 	backup_secrets_forget(&file);
 	return true;
+}
+
+/* Links are not followed, because root may run the backup. */
+static bool add_regular(struct gathering *g, const char *name)
+{
+	char path[FILE_PATH_BYTES];
+	struct stat st;
+
+	return !file_path(path, g->data_dir, name) && lstat(path, &st) == 0 &&
+	       S_ISREG(st.st_mode) &&
+	       add_optional(g, name, path, FILES_BYTES_MAX);
 }
 
 static int is_journal(const struct dirent *entry)
@@ -128,8 +148,8 @@ static int descending(const struct dirent **a, const struct dirent **b)
 	return strcmp((*b)->d_name, (*a)->d_name);
 }
 
-static void add_mail_files(struct gathering *g, const char *dir,
-			   int (*is_wanted)(const struct dirent *))
+static void add_directory(struct gathering *g, const char *dir,
+			  int (*is_wanted)(const struct dirent *))
 {
 	char path[FILE_PATH_BYTES];
 	struct dirent **found = NULL;
@@ -143,19 +163,45 @@ static void add_mail_files(struct gathering *g, const char *dir,
 	for (int i = 0; i < count; i++) {
 		if (!file_path(path, dir, found[i]->d_name) &&
 		    strcmp(path, BACKUP_REMINDERS) != 0 &&
-		    !add_mail_file(g, path))
+		    !add_regular(g, path))
 			omit(g, path);
 		free(found[i]);
 	}
 	free(found);
 }
 
-/* In order of importance, because the space is limited. */
-static void add_mail(struct gathering *g)
+/* Root reads with the rights of the directory's owner, who chose the paths. */
+static void add_configured(struct gathering *g, const char *config)
 {
-	add_mail_files(g, BACKUP_REMINDERS, is_other);
-	add_mail_files(g, BACKUP_MAIL, is_other);
-	add_mail_files(g, BACKUP_MAIL, is_journal);
+	struct config_set *set = config_new();
+	struct err_text text;
+	const bool is_valid = !config_load_file(set, config, &text);
+	struct owner_ids owner;
+	const bool switches = data_dir_service_user(&owner, g->data_dir);
+	const int group = switches ? setfsgid(owner.gid) : 0;
+	const int user = switches ? setfsuid(owner.uid) : 0;
+
+	for (enum site_file f = SITE_FILE_LOGO; is_valid && f < SITE_FILE_COUNT;
+	     f++) {
+		const char *path = site_file_path(f, config_get(set));
+
+		if (path[0] && !add_optional(g, site_file_name(f), path,
+					     BACKUP_CONFIG_BYTES_MAX))
+			omit(g, path);
+	}
+	if (switches)
+		owner_leave((struct owner_ids){(uid_t)user, (gid_t)group});
+	config_free(&set);
+}
+
+/* In order of importance, because the space is limited. */
+static void add_further(struct gathering *g, const char *config)
+{
+	add_directory(g, BACKUP_SITE_FILES, is_other);
+	add_configured(g, config);
+	add_directory(g, BACKUP_REMINDERS, is_other);
+	add_directory(g, BACKUP_MAIL, is_other);
+	add_directory(g, BACKUP_MAIL, is_journal);
 	if (g->omitted_count > 1) {
 		const struct err_text first = *g->omitted;
 
@@ -174,7 +220,7 @@ static enum err gather(struct gathering *g, const char *config)
 	if (!e)
 		e = keystore_list(keys, add_key, g, g->text);
 	if (!e && !g->error)
-		add_mail(g);
+		add_further(g, config);
 	return e ? e : g->error;
 }
 
@@ -232,7 +278,7 @@ bool backup_secrets_hold(struct bytes files, const struct public_key *node)
 		struct key_file key;
 
 		if (is_named(path, BACKUP_CONFIG_NAME) ||
-		    backup_is_mail_path(path))
+		    backup_is_mail_path(path) || backup_is_site_path(path))
 			continue;
 		good = is_key_path(path) &&
 		       !key_file_decode(&key, file.data, file.size);

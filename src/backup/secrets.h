@@ -1,5 +1,6 @@
 /* The encrypted part of a backup: the keys of a data directory, its unredacted
- * configuration, and the files of `bcai-gov mail`. SPEC backup 3. */
+ * configuration, the site's files and the files of `bcai-gov mail`. SPEC
+ * backup 3. */
 #ifndef BCAI_BACKUP_SECRETS_H
 #define BCAI_BACKUP_SECRETS_H
 
@@ -9,11 +10,12 @@
 #define BACKUP_CONFIG_NAME "config.yaml"
 #define BACKUP_MAIL	   "mail"
 #define BACKUP_REMINDERS   BACKUP_MAIL "/reminders"
+#define BACKUP_SITE_FILES  "site-files"
 
 /* Encrypt the keys and the file at path `config`, which need not exist. The
  * caller frees sealed->data. Errors: those of keystore_info, ERR_TOO_LARGE,
- * ERR_NO_MEMORY. A mail file that does not fit or is unreadable must not
- * prevent a backup of the keys, so it is only reported in `omitted`. */
+ * ERR_NO_MEMORY. A mail or site file that does not fit or is unreadable must
+ * not prevent a backup of the keys, so it is only reported in `omitted`. */
 enum err backup_secrets_seal(struct bytes *sealed, const char *data_dir,
 			     const char *config,
 			     const struct passphrase *passphrase,
@@ -31,8 +33,9 @@ void backup_secrets_forget(struct bytes *files);
 
 /* Whether the path of a record names a file of `bcai-gov mail`. */
 bool backup_is_mail_path(struct bytes path);
-/* True if `files` has only a configuration, mail files and keys, including the
- * key of `node`. */
+bool backup_is_site_path(struct bytes path);
+/* True if `files` has only a configuration, mail and site files and keys,
+ * including the key of `node`. */
 bool backup_secrets_hold(struct bytes files, const struct public_key *node);
 
 #endif

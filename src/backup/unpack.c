@@ -149,7 +149,7 @@ static enum err make_mail_folders(const char *stage, struct err_text *text)
 enum err unpack_settings(const char *stage, struct bytes config,
 			 struct bytes secrets, struct err_text *text)
 {
-	char name[FILE_PATH_BYTES];
+	char name[FILE_PATH_BYTES], made[FILE_PATH_BYTES];
 	struct bytes path, content;
 	struct reader r;
 	enum err e = make_keys_folder(name, stage, text);
@@ -163,8 +163,32 @@ enum err unpack_settings(const char *stage, struct bytes config,
 		if (backup_is_mail_path(path) &&
 		    !file_is_there(stage, BACKUP_REMINDERS))
 			e = make_mail_folders(stage, text);
+		else if (backup_is_site_path(path))
+			e = file_make_folder(made, stage, BACKUP_SITE_FILES,
+					     text);
 		if (!e)
 			e = put_private(stage, name, content, text);
+	}
+	return e;
+}
+
+enum err unpack_node_files(const char *stage, const struct backup_file *f,
+			   struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	for (enum backup_kind k = BACKUP_PEERS; !e && k <= BACKUP_AUDIT; k++) {
+		uint8_t *data = NULL;
+
+		e = file_remove_tree(stage, backup_file_name(k), text);
+		if (e || f->parts[k].size == 0)
+			continue;
+		e = backup_file_part(f, &data, k, text);
+		if (!e)
+			e = put_private(stage, backup_file_name(k),
+					(struct bytes){data, f->parts[k].size},
+					text);
+		free(data);
 	}
 	return e;
 }
@@ -408,6 +432,27 @@ static enum err add_mail(const char *stage, const char *dir,
 	return add(stage, dir, BACKUP_MAIL, text);
 }
 
+/* File by file, because the credentials that fetched the backup may be there
+ * already. */
+static enum err add_site_files(const char *stage, const char *dir,
+			       struct err_text *text)
+{
+	char from[FILE_PATH_BYTES], to[FILE_PATH_BYTES];
+	DIR *d = file_path(from, stage, BACKUP_SITE_FILES) ? NULL
+							   : opendir(from);
+	enum err e;
+
+	if (!d)
+		return errno == ENOENT ? ERR_OK
+				       : file_fail(text, errno, "open",
+						   BACKUP_SITE_FILES);
+	e = file_make_folder(to, dir, BACKUP_SITE_FILES, text);
+	for (struct dirent *f = readdir(d); f && !e; f = readdir(d))
+		e = add(from, to, f->d_name, text);
+	closedir(d);
+	return e;
+}
+
 static enum err finish(const char *dir, struct err_text *text)
 {
 	char stage[FILE_PATH_BYTES];
@@ -429,6 +474,8 @@ static enum err finish(const char *dir, struct err_text *text)
 		e = add_config(stage, dir, text);
 	if (!e)
 		e = add_mail(stage, dir, text);
+	if (!e)
+		e = add_site_files(stage, dir, text);
 	for (enum backup_kind k = BACKUP_PEERS; !e && k <= BACKUP_ANCHORS; k++)
 		e = add(stage, dir, backup_file_name(k), text);
 	if (!e)

@@ -23,6 +23,10 @@ enum err unpack_recover(const char *dir, struct hash *finished,
 enum err unpack_fill(char stage[FILE_PATH_BYTES], const char *dir,
 		     const struct backup_file *f, backup_visit *watch,
 		     void *context, struct err_text *text) MUST_USE;
+/* Replace the staged address book and audit log with those of `f`, after
+ * unpack_fill() with the backup of another node. */
+enum err unpack_node_files(const char *stage, const struct backup_file *f,
+			   struct err_text *text) MUST_USE;
 /* Adds the configuration and the `secrets` of backup_secrets_open, if any. */
 enum err unpack_settings(const char *stage, struct bytes config,
 			 struct bytes secrets, struct err_text *text) MUST_USE;

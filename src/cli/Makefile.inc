@@ -56,8 +56,10 @@ libcli_a_SOURCES = \
 	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
 	src/cli/core/output.c src/cli/core/output.h src/cli/core/shared_output.c \
 	src/cli/core/table.c src/cli/core/terminal.c \
-	src/cli/data/backup_create.c \
+	src/cli/data/backup_copy.c src/cli/data/backup_copy.h \
+	src/cli/data/backup_create.c src/cli/data/backup_create.h \
 	src/cli/data/backup_rotate.c \
+	src/cli/data/backup_state.c src/cli/data/backup_state.h \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
 	src/cli/data/backup_verify.c src/cli/data/backup_verify.h \
 	src/cli/data/db.c \
@@ -67,7 +69,7 @@ libcli_a_SOURCES = \
 	src/cli/data/set_aside.c src/cli/data/set_aside.h \
 	src/cli/data/export.c \
 	src/cli/data/history.c src/cli/data/history.h \
-	src/cli/data/restore.c \
+	src/cli/data/restore.c src/cli/data/restore.h \
 	src/cli/docgen/completion.c \
 	src/cli/docgen/manual.c src/cli/docgen/manual.h \
 	src/cli/docgen/markdown.c src/cli/docgen/markdown.h \

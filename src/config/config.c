@@ -56,6 +56,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(socket_group, TEXT, "", 0, 0, "")                                    \
 	X(passphrase_file, TEXT, "", 0, 0, "")                                 \
 	X(token_pin_file, TEXT, "", 0, 0, "")                                  \
+	X(backup_copy, TEXT, "", 0, 0, "")                                     \
 	X(alert_drill_s, NUMBER, "0", 0, 3600, "")                             \
 	X(workers, NUMBER, "0", 0, 256, "")                                    \
 	X(check_signatures, TEXT, "auto", 0, 0, "auto all share")              \
@@ -1190,7 +1191,7 @@ bool config_needs_restart(const struct config_set *now,
 
 	keys->text[0] = '\0';
 	for (int i = 0; i < KEY_COUNT; i++) {
-		if (is_live((enum config_key)i) ||
+		if (is_live((enum config_key)i) || i == KEY_backup_copy ||
 		    same_value(now, wanted, (enum config_key)i))
 			continue;
 		if (used < sizeof(keys->text))

@@ -40,6 +40,7 @@ struct config {
 	char *socket_group;	/* empty = the process's */
 	char *passphrase_file;	/* empty = environment or terminal */
 	char *token_pin_file;	/* for keys in a PKCS#11 token */
+	char *backup_copy;	/* a shell command, for `backup rotate` */
 	char *keep;		/* all, or a time like 90d */
 	uint64_t keep_ms;	/* the same; 0 = all */
 	uint64_t workers;	/* 0 = one per core */

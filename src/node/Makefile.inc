@@ -3,6 +3,7 @@ libnode_a_SOURCES = \
 	src/node/bridge_host.c src/node/bridge_host.h \
 	src/node/signer.c src/node/signer.h \
 	src/node/stop_signals.c src/node/stop_signals.h \
+	src/node/supervisor.c src/node/supervisor.h \
 	src/node/lost_files.c src/node/lost_files.h \
 	src/node/names.c src/node/names.h \
 	src/node/node.c src/node/node.h \

@@ -18,6 +18,7 @@
 #include "node/api/listener.h"
 #include "node/node.h"
 #include "node/stop_signals.h"
+#include "node/supervisor.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -351,8 +352,10 @@ static int run(struct daemon *daemon)
 	ev_signal_start(loop, &hup);
 	hold_hup(SIG_UNBLOCK);
 	/* It may have found at once why it must not run. */
-	if (node_stopped_by(node) == ERR_OK)
+	if (node_stopped_by(node) == ERR_OK) {
+		supervisor_report_started();
 		ev_run(loop, 0);
+	}
 	daemon->again = node_starts_over(node);
 	if (daemon->again) { /* As before the first. */
 		hold_hup(SIG_BLOCK);

@@ -4,6 +4,7 @@
 #include "base/assert.h"
 #include "cli/mail/journal.h"
 #include "cli/mail/lists.h"
+#include "cli/mail/smtp.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -82,6 +83,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	mail_lists_fini(&lists);
 	check_journal(given, size);
 	check_encoder(given);
+	assert(smtp_classify_refusal(given) != SMTP_SENT);
 	free(given);
 	return 0;
 }

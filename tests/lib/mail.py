@@ -37,6 +37,7 @@ class MailServer:
         self.tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
         self.tls.load_cert_chain(self.cert, key)
         self.messages, self.logins = [], 0
+        self.greeting, self.mechanisms, self.login_refusal = None, None, None
         self.refusals = {}  # replies to RCPT, by address
         self.filtered = set()  # addresses whose messages are refused with a quote
         # The server stores message number `hold_at`, but replies only after `release`.
@@ -78,12 +79,19 @@ class MailServer:
 
     def login(self, _server, _session, _envelope, _mechanism, given):
         self.logins += 1
+        if self.login_refusal:
+            return AuthResult(success=False, handled=False, message=self.login_refusal)
         return AuthResult(success=tuple(given) == (b"club", PASSWORD.encode()), handled=False)
 
     def hold(self, after):
         self.holds.clear()
         self.release.clear()
         self.hold_at = len(self.messages) + after
+
+    async def handle_EHLO(self, _server, session, _envelope, name, replies):
+        session.host_name = self.greeting = name
+        return [f"250-AUTH {self.mechanisms}" if self.mechanisms and "AUTH" in line else line
+                for line in replies]
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options):
         if address not in self.refusals:
@@ -106,6 +114,17 @@ class MailServer:
     def take(self):
         taken, self.messages, self.hold_at = self.messages, [], None
         return taken
+
+
+def setup_words(server, folder):
+    """The arguments that set up mail through `server`."""
+    password = folder / "mail-password"
+    password.touch(0o600)
+    password.write_text(PASSWORD + "\r\n", "utf-8")
+    server.cert.chmod(0o644)
+    return ("mail", "setup", f"server=smtp://localhost:{server.port}", "user=club",
+            "from=club@example.org", "admin=admin@example.org", f"ca_file={server.cert}",
+            "--password-file", str(password))
 
 
 class Mailer:

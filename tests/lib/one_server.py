@@ -17,7 +17,6 @@ DOMAIN = PLAIN_HOST
 CLONE_NEWNS = 0x20000  # unshare(2)
 MS_BIND, MS_PRIVATE_TREE = 0x1000, 0x44000  # mount(2)
 DATA = pathlib.Path("/var/lib/bcai-gov")
-UNITS = ("bcai-govd.service", "bcai-gov-backup.service", "bcai-gov-backup.timer")
 
 
 def mount(source: object, target: object, kind: str = "", flags: int = 0,
@@ -63,8 +62,9 @@ def install_package(context: Context) -> None:
     """Lay out the files as the Debian package does."""
     for name in ("bcai-gov", "bcai-govd"):
         shutil.copy(pathlib.Path(context.build, name), "/usr/bin")
-    for name in UNITS:
-        shutil.copy(context.source / "contrib" / name, "/lib/systemd/system")
+    for line in (context.source / "contrib/debian/install").read_text("utf-8").splitlines():
+        if line.endswith(" lib/systemd/system"):
+            shutil.copy(context.source / line.split()[0], "/lib/systemd/system")
     if "\nbcai-gov:" not in pathlib.Path("/etc/passwd").read_text("utf-8"):
         shell("useradd", "--system", "--no-log-init", "--user-group", "--home", DATA, "bcai-gov")
     for path, mode in ((DATA, "750"), (pathlib.Path("/etc/bcai-gov"), "2750")):

@@ -1,10 +1,8 @@
-"""Receivers of a node's alert notifications: a webhook and a mail server on
-loopback, and a command."""
+"""Receivers of a node's alert notifications: a webhook on loopback, and a command."""
 
 import http.server
 import json
 import pathlib
-import socketserver
 import threading
 
 
@@ -36,24 +34,6 @@ class Webhook(http.server.HTTPServer):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.status, self.body, self.told, self.paths = 200, None, [], set()
         self.url = f"http://127.0.0.1:{self.server_port}"
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-
-
-class Mailbox(socketserver.TCPServer):
-    class Handler(socketserver.StreamRequestHandler):
-        def handle(self):
-            self.wfile.write(b"220 here\r\n")
-            for line in self.rfile:
-                if line.startswith(b"DATA"):
-                    self.wfile.write(b"354 go on\r\n")
-                    self.server.told.append(b"".join(
-                        iter(self.rfile.readline, b".\r\n")))
-                self.wfile.write(b"250 good\r\n")
-
-    def __init__(self):
-        super().__init__(("127.0.0.1", 0), self.Handler)
-        self.told = []
-        self.url = f"smtp://127.0.0.1:{self.server_address[1]}"
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 

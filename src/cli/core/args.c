@@ -419,11 +419,28 @@ bool cli_names_socket_alone(const struct cli *cli)
 	       !from(cli, "data-dir", "BCAI_GOV_DATA_DIR");
 }
 
+#define SERVICE_HOME "/var/lib/bcai-gov"
+
 /* The home of the service's user is its node's data directory. */
 static bool is_service_home(const char *home)
 {
-	return home && strcmp(home, "/var/lib/bcai-gov") == 0 &&
+	return home && strcmp(home, SERVICE_HOME) == 0 &&
 	       !file_is_there(home, ".bcai-gov");
+}
+
+/* Root means the site of this server, unless it has a node of its own, creates
+ * one, or names another. */
+static bool means_site(const struct cli *cli)
+{
+	const enum cli_command_id c = cli->command;
+
+	return geteuid() == 0 && c != CLI_SETUP && c != CLI_INIT &&
+	       c != CLI_JOIN && c != CLI_RESTORE && c != CLI_GENESIS_ENTRY &&
+	       c != CLI_VALIDATOR_IMPORT &&
+	       !from(cli, "node", "BCAI_GOV_NODE") &&
+	       file_is_there(SERVICE_HOME, "public-url.json") &&
+	       !file_is_there(cli->data_dir, "genesis.json") &&
+	       !file_is_there(cli->data_dir, "keys/node.key");
 }
 
 static enum err take_places(struct cli *cli, struct err_text *text)
@@ -450,6 +467,11 @@ static enum err take_places(struct cli *cli, struct err_text *text)
 		snprintf(cli->keys, sizeof(cli->keys), "%s", keys);
 	else if (!e)
 		e = file_path(cli->keys, cli->data_dir, "keys");
+	/* Root's own keys stay out of the service's reach. */
+	if (!e && !dir && !socket && means_site(cli)) {
+		snprintf(cli->data_dir, sizeof(cli->data_dir), SERVICE_HOME);
+		e = file_path(cli->socket, SERVICE_HOME, "admin.sock");
+	}
 	if (e)
 		return err_set(text, ERR_USAGE,
 			       "the path of the data directory, socket or key "

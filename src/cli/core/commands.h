@@ -209,6 +209,7 @@ enum cli_group {
 	X(WATCH) \
 	X(EXPORT_POSTGRES) \
 	X(MAIL) \
+	X(MAIL_SETUP) \
 	X(MAIL_TEST) \
 	X(MAIL_STATUS) \
 	X(MAIL_JOURNAL) \

@@ -26,21 +26,24 @@ const struct sheet_column PEOPLE_COLUMNS[PEOPLE_HOLDER_COLUMNS] = {
 	[PEOPLE_STATE] = {WORDS_STATE, 0},
 	[PEOPLE_STATUS] = {WORDS_STATUS, 0},
 	[PEOPLE_ELIGIBLE] = {WORDS_ELIGIBLE, 0},
+	[PEOPLE_LANGUAGE] = {"language|lang|locale|sprache|idioma|langue",
+			     SHEET_LOOSE},
 	[PEOPLE_STAKE] = {"stake|tokens",
 			  SHEET_REQUIRED | SHEET_FILLED | SHEET_NUMBERS},
 	[PEOPLE_REPUTATION] = {"reputation|points", SHEET_NUMBERS},
 	[PEOPLE_PARTICIPATION] = {"participation", 0},
 };
 
-/* Sets for sheet_seen(). The sets of the columns are left to the callers. */
+/* Sets for sheet_seen(). The sets of the other columns are left to the callers.
+ */
 enum {
 	SEEN_PERSON = PEOPLE_HOLDER_COLUMNS,
 	SEEN_KEY,
 	SEEN_NAME,
 	SEEN_MAIL,
-	SEEN_STATE
+	SEEN_STATE = PEOPLE_STATE
 };
-_Static_assert(SEEN_STATE < SHEET_COLUMNS_MAX, "a sheet has enough sets");
+_Static_assert(SEEN_MAIL < SHEET_COLUMNS_MAX, "a sheet has enough sets");
 
 struct person {
 	size_t row;

@@ -18,6 +18,7 @@ enum people_column {
 	PEOPLE_STATE,
 	PEOPLE_STATUS,
 	PEOPLE_ELIGIBLE,
+	PEOPLE_LANGUAGE, /* only mail reads it, from the file of links */
 	PEOPLE_MEMBER_COLUMNS,
 	/* Only lists of token holders have the remaining columns. */
 	PEOPLE_STAKE = PEOPLE_MEMBER_COLUMNS,

@@ -1,16 +1,18 @@
 /* The `backup create` command. This process writes the file and reads the keys,
  * so both happen with the permissions of the calling user, not those of the
  * node. */
-#include "cli/data/backup_verify.h"
+#include "cli/data/backup_create.h"
 
 #include "backup/output.h"
 #include "backup/redact.h"
 #include "backup/secrets.h"
 #include "backup/source.h"
 #include "base/clock.h"
+#include "base/owner.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/data/backup_stream.h"
+#include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
 #include "cli/validator/key_token.h"
 #include "cli/validator/seeds.h"
@@ -31,7 +33,7 @@ struct creating {
 	struct progress progress;
 	struct passphrase *passphrase; /* NULL: without keys */
 	struct bytes secrets;
-	struct err_text omitted;   /* mail files that the secrets lack */
+	struct err_text omitted;   /* files that the secrets lack */
 	struct public_key key;	   /* the data directory's */
 	struct backup_about given; /* only the fields that come from --config */
 	/* `stream` for a running node; otherwise `stopped` and `source`. */
@@ -87,7 +89,7 @@ static void note_omitted_mail(const struct creating *c)
 	if (c->omitted.text[0])
 		cli_note(c->cli,
 			 "warning: the backup omits %s; it takes only readable "
-			 "regular mail files, up to 16 MiB in total",
+			 "regular files, up to 16 MiB in total",
 			 c->omitted.text);
 	else if (!c->passphrase && file_is_there(c->cli->data_dir, BACKUP_MAIL))
 		cli_note(c->cli,
@@ -233,13 +235,17 @@ static const char *spared(const struct cli *cli, char store[FILE_PATH_BYTES])
 		       : cli->socket;
 }
 
-static enum err create(struct creating *c, struct err_text *text)
+static enum err create(struct creating *c, const char *path,
+		       struct err_text *text)
 {
 	const char *config = cli_option(c->cli, "config");
 	char store[FILE_PATH_BYTES];
-	enum err e = backup_output_init(&c->output, c->cli->words[0],
-					spared(c->cli, store), text);
+	/* The service must be able to copy a backup in its own directory. */
+	const struct owner_ids previous = owner_enter(path);
+	enum err e = backup_output_init(&c->output, path, spared(c->cli, store),
+					text);
 
+	owner_leave(previous);
 	if (!e && config)
 		e = backup_redact_file(&c->given, config, text);
 	if (!e && cli_flag(c->cli, "with-keys"))
@@ -296,24 +302,17 @@ static void tell_node(struct cli *cli)
 			 text.text);
 }
 
-static int cmd_BACKUP_CREATE(struct cli *cli)
+int backup_create(struct cli *cli, const char *path, json_t **result,
+		  struct admin_error *error)
 {
 	const uint64_t began_us = clock_mono_us();
-	const char *path = cli->words[0];
 	struct creating c = {.cli = cli};
 	struct err_text text = {""};
-	int code;
-	enum err e;
+	enum err e = cli->client ? ERR_OK : connect_if_running(cli, &text);
 
-	if (!path[0] || strcmp(path, "-") == 0)
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"specify a file name: a backup cannot go to standard "
-			"output, because it is read back for verification");
 	signal(SIGXFSZ, SIG_IGN);
-	e = connect_if_running(cli, &text);
 	if (!e)
-		e = create(&c, &text);
+		e = create(&c, path, &text);
 	if (!e) {
 		tell_node(cli);
 		seeds_warn(cli,
@@ -321,21 +320,37 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 			   "is restored elsewhere cannot help to open "
 			   "the ballots");
 	}
-	if (c.refusal.code)
-		code = cli_fail(cli, &c.refusal);
-	else if (e)
-		code = cli_fail_code(cli, e, text.text);
-	else
-		code = cli_emit(
-			cli, checked_backup_answer(c.checked, path, began_us),
-			checked_backup_show);
+	*result = e ? NULL : checked_backup_answer(c.checked, path, began_us);
 	checked_backup_close(&c.checked);
-	return code;
+	*error = c.refusal;
+	if (c.refusal.code)
+		return cli_fail(cli, error);
+	if (!e)
+		return CLI_EXIT_OK;
+	cli_error_set(error, e, text.text);
+	return cli_fail_code(cli, e, text.text);
+}
+
+static int cmd_BACKUP_CREATE(struct cli *cli)
+{
+	const char *path = cli->words[0];
+	struct admin_error error;
+	json_t *result;
+	int code;
+
+	if (!path[0] || strcmp(path, "-") == 0)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"specify a file name: a backup cannot go to standard "
+			"output, because it is read back for verification");
+	code = backup_create(cli, path, &result, &error);
+	return code ? code : cli_emit(cli, result, checked_backup_show);
 }
 
 static const struct cli_option BACKUP_OPTIONS[] = {
 	{"with-keys", NULL, false,
-	 "Include the data directory's keys, its mail directory and the "
+	 "Include the data directory's keys, its mail directory, the site's "
+	 "files and the "
 	 "credentials in its "
 	 "configuration, encrypted with a passphrase"},
 	{"config", "FILE", false,

@@ -1,18 +1,27 @@
-/* The `backup rotate` command: `backup create` for a daily job, with file names
- * by date and a bounded number of files. */
+/* The `backup rotate` command: `backup create` for a scheduled job, with file
+ * names by date and a bounded number of files. */
 #include "cli/core/cli.h"
 
 #include "base/clock.h"
 #include "base/owner.h"
+#include "cli/data/backup_copy.h"
+#include "cli/data/backup_create.h"
+#include "cli/data/backup_state.h"
+#include "cli/data/backup_verify.h"
+#include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
 #define KEEP_DEFAULT 14
 #define KEEP_MAX     3660
@@ -46,30 +55,63 @@ static bool is_sibling(const char *name, const char *fresh)
 		       name + NETWORK_DIGITS, 0) == 0;
 }
 
+struct rotation {
+	struct cli *cli;
+	char *dir; /* Owned; absolute. */
+	int lock;  /* on `dir`, because two timers use it */
+	uint64_t keep;
+	bool if_changed;
+	struct hash genesis;
+	json_t *state; /* backup_state.h */
+};
+
+static uint64_t written_ms(const char *dir, const char *name)
+{
+	char path[FILE_PATH_BYTES];
+	struct stat st;
+
+	return file_path(path, dir, name) || stat(path, &st) != 0
+		       ? 0
+		       : (uint64_t)st.st_mtim.tv_sec * 1000 +
+				 (uint64_t)st.st_mtim.tv_nsec / 1000000;
+}
+
 /* Keep `fresh`, and the last backup of each of the latest other days. Counting
- * days keeps repeated runs from displacing the older backups. */
-static enum err prune(const char *dir, const char *fresh, uint64_t keep,
+ * days keeps repeated runs from displacing the older backups. A restore begins
+ * a new day, because the backup before it may have blocks that the ledger now
+ * lacks. */
+static enum err prune(const struct rotation *r, const char *fresh,
 		      struct err_text *text)
 {
+	const uint64_t restored_ms =
+		written_ms(r->cli->data_dir, "genesis.json");
 	char path[FILE_PATH_BYTES], day[NAME_BYTES] = "";
 	struct dirent **list;
+	bool was_earlier = false;
 	uint64_t days = 1;
 	enum err e = ERR_OK;
-	int count = scandir(dir, &list, NULL, alphasort);
+	int count = scandir(r->dir, &list, NULL, alphasort);
 
 	if (count < 0)
-		return file_fail(text, errno, "list", dir);
+		return file_fail(text, errno, "list", r->dir);
 	while (count-- > 0) {
 		const char *name = list[count]->d_name;
 
 		if (!e && is_sibling(name, fresh) && strcmp(name, fresh) != 0) {
-			if (days < keep && strncmp(name, day, DAY_BYTES) != 0 &&
-			    strncmp(name, fresh, DAY_BYTES) != 0)
+			const bool is_earlier =
+				written_ms(r->dir, name) < restored_ms;
+			const bool is_last =
+				(is_earlier && !was_earlier) ||
+				(strncmp(name, day, DAY_BYTES) != 0 &&
+				 strncmp(name, fresh, DAY_BYTES) != 0);
+
+			if (days < r->keep && is_last)
 				days++;
-			else if (file_path(path, dir, name) ||
+			else if (file_path(path, r->dir, name) ||
 				 owner_unlink(path) != 0)
 				e = file_fail(text, errno, "delete", name);
 			memcpy(day, name, DAY_BYTES);
+			was_earlier |= is_earlier;
 		}
 		free(list[count]);
 	}
@@ -77,41 +119,192 @@ static enum err prune(const char *dir, const char *fresh, uint64_t keep,
 	return e;
 }
 
-static int cmd_BACKUP_ROTATE(struct cli *cli)
+/* A run with --if-changed must not shorten the retention of the daily job. */
+static void load_state(struct rotation *r)
 {
-	const char *dir = cli->words[0];
+	r->state = site_read_record(r->cli->data_dir, BACKUP_STATE_FILE);
+	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0)
+		json_object_clear(r->state);
+	json_put(r->state, "dir", json_cstring(r->dir));
+	if (r->if_changed && !cli_option(r->cli, "keep"))
+		r->keep = json_get_number(r->state, "keep");
+	if (r->keep == 0)
+		r->keep = KEEP_MAX;
+	json_put(r->state, "keep", json_u64(r->keep));
+}
+
+static enum err begin(struct rotation *r, struct err_text *text)
+{
+	const char *dir = r->cli->words[0];
+	enum err e = cli_number(r->cli, "keep", KEEP_MAX, &r->keep, text);
+
+	if (!e && r->keep == 0)
+		e = err_set(text, ERR_USAGE, "--keep must be at least 1");
+	if (!e)
+		e = data_dir_genesis(r->cli, &r->genesis, text);
+	if (!e)
+		e = setup_folder(dir, text);
+	if (e)
+		return e;
+	r->dir = realpath(dir, NULL);
+	if (!r->dir) {
+		file_fail(text, errno, "find", dir);
+		return ERR_IO;
+	}
+	/* Some network file systems cannot lock a directory. */
+	r->lock = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (r->lock >= 0)
+		(void)flock(r->lock, LOCK_EX);
+	load_state(r);
+	return ERR_OK;
+}
+
+/* An operator's own account can back up, but cannot write the record. */
+static void save_state(const struct rotation *r)
+{
+	struct err_text text = {""};
+
+	if (backup_state_save(r->state, r->cli->data_dir, &text))
+		cli_note(r->cli, "warning: the result was not recorded: %s",
+			 text.text);
+}
+
+static int write_backup(struct rotation *r, json_t *content)
+{
+	const uint64_t began_ms = clock_mono_ms();
 	char name[NAME_BYTES], path[FILE_PATH_BYTES];
 	struct err_text text = {""};
-	uint64_t keep = KEEP_DEFAULT;
-	struct hash genesis;
+	struct admin_error error;
+	json_t *result;
 	int code;
-	enum err e = cli_number(cli, "keep", KEEP_MAX, &keep, &text);
 
-	if (!e && keep == 0)
-		e = err_set(&text, ERR_USAGE, "--keep must be at least 1");
-	if (!e)
-		e = data_dir_genesis(cli, &genesis, &text);
-	if (!e) {
-		make_name(name, &genesis);
-		e = file_path(path, dir, name);
+	make_name(name, &r->genesis);
+	if (file_path(path, r->cli->words[0], name))
+		return cli_fail_code(r->cli, ERR_IO, "path too long");
+	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
+	code = backup_create(r->cli, path, &result, &error);
+	if (code) {
+		json_put(r->state, "error", json_cstring(error.message));
+	} else {
+		json_object_del(r->state, "error");
+		json_put(r->state, "file", json_format("%s/%s", r->dir, name));
+		json_object_set(r->state, "content",
+				content ? content : json_null());
+		code = cli_emit(r->cli, result, checked_backup_show);
 	}
-	if (!e)
-		e = setup_folder(dir, &text);
-	if (e)
-		return cli_fail_code(cli, e, text.text);
-	cli->words[0] = path;
-	code = COMMAND_BACKUP_CREATE.run(cli);
-	cli->words[0] = dir;
-	if (code == CLI_EXIT_OK && prune(dir, name, keep, &text)) {
-		cli_note(cli, "the backup was written, but: %s", text.text);
+	if (code == CLI_EXIT_OK && prune(r, name, &text)) {
+		cli_note(r->cli, "the backup was written, but: %s", text.text);
+		json_put(r->state, "error", json_cstring(text.text));
 		code = CLI_EXIT_REFUSED;
 	}
+	json_put(r->state, "took_ms", json_u64(clock_mono_ms() - began_ms));
+	save_state(r);
+	return code;
+}
+
+static void show_skipped(struct cli *cli, const json_t *result)
+{
+	(void)cli;
+	printf("no backup was written: %s\n", json_get_text(result, "skipped"));
+}
+
+/* A frequent job must not lock the directory of a stopped node, because a node
+ * that starts meanwhile would exit. */
+static int write_if_due(struct rotation *r)
+{
+	struct admin_error error;
+	json_t *content;
+	const enum err e = backup_state_content(r->cli, &content, &error);
+	const char *reason = e == ERR_UNREACHABLE
+				     ? "the node is not running"
+				     : backup_state_skips(r->state, content,
+							  clock_wall_ms());
+	int code;
+
+	if (e)
+		admin_client_close(&r->cli->client);
+	code = r->if_changed && reason
+		       ? cli_emit(r->cli, cli_params_text("skipped", reason),
+				  show_skipped)
+		       : write_backup(r, content);
+	json_decref(content);
+	return code;
+}
+
+/* Only a successful copy lengthens the pause, so that a broken destination does
+ * not delay the local backups. */
+static bool copy(struct rotation *r, const char *command)
+{
+	const uint64_t began_ms = clock_mono_ms();
+	const char *file = json_get_text(r->state, "file");
+	struct err_text text = {""};
+	enum err e;
+
+	if (!command[0] || !file[0] ||
+	    strcmp(file, json_get_text(r->state, "copied")) == 0)
+		return true;
+	e = backup_copy_run(r->cli, command, file, &text);
+	if (e) {
+		cli_note(r->cli, "backup_copy failed: %s", text.text);
+		json_put(r->state, "copy_error", json_cstring(text.text));
+	} else {
+		json_object_del(r->state, "copy_error");
+		json_put(r->state, "copied", json_cstring(file));
+		json_put(r->state, "took_ms",
+			 json_u64(json_get_number(r->state, "took_ms") +
+				  clock_mono_ms() - began_ms));
+	}
+	save_state(r);
+	return !e;
+}
+
+static bool copy_if_configured(struct rotation *r)
+{
+	const char *path = cli_option(r->cli, "config");
+	struct config_set *set = config_new();
+	char usual[FILE_PATH_BYTES];
+	struct err_text text = {""};
+	bool is_good = true;
+
+	if (!path && !file_path(usual, r->cli->data_dir, "config.yaml") &&
+	    access(usual, F_OK) == 0)
+		path = usual;
+	if (path && config_load_file(set, path, &text))
+		cli_note(r->cli,
+			 "warning: cannot read the setting backup_copy: %s",
+			 text.text);
+	else
+		is_good = copy(r, config_get(set)->backup_copy);
+	config_free(&set);
+	return is_good;
+}
+
+static int cmd_BACKUP_ROTATE(struct cli *cli)
+{
+	struct rotation r = {.cli = cli,
+			     .lock = -1,
+			     .keep = KEEP_DEFAULT,
+			     .if_changed = cli_flag(cli, "if-changed")};
+	struct err_text text = {""};
+	const enum err e = begin(&r, &text);
+	int code = e ? cli_fail_code(cli, e, text.text) : write_if_due(&r);
+
+	if (!e && !copy_if_configured(&r) && code == CLI_EXIT_OK)
+		code = CLI_EXIT_REFUSED;
+	if (r.lock >= 0)
+		close(r.lock);
+	json_decref(r.state);
+	free(r.dir);
 	return code;
 }
 
 static const struct cli_option ROTATE_OPTIONS[] = {
 	{"keep", "DAYS", false,
 	 "Number of days whose last backup is kept (default: 14)"},
+	{"if-changed", NULL, false,
+	 "Back up only if the running node has a new transaction, result or "
+	 "register act, or if the settings have changed. The default of --keep "
+	 "is then that of the last run without this option"},
 	{"with-keys", NULL, false,
 	 "Include the data directory's keys and the credentials in its "
 	 "configuration, encrypted with a passphrase"},
@@ -131,7 +324,11 @@ const struct cli_command COMMAND_BACKUP_ROTATE = {
 		   "network and the time in UTC. Once the new backup is "
 		   "verified, it deletes this network's other backups of the "
 		   "same day, and those beyond --keep. Days without a backup "
-		   "do not count. Files with other names are never deleted.",
+		   "do not count. Files with other names are never deleted. It "
+		   "then runs the command in the setting backup_copy, and "
+		   "exits with 1 if that fails. With --if-changed, it repeats "
+		   "a failed copy, and pauses so that backups take at most a "
+		   "tenth of the time.",
 	.options = ROTATE_OPTIONS,
 	.no_dry_run = true,
 	.is_local = true,

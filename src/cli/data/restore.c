@@ -1,9 +1,10 @@
 /* The `restore` command. It decides whether a backup may be restored into the
  * data directory, and which node key is used. It creates a sign log only for a
  * key that it has just generated. SPEC backup 6. */
-#include "cli/data/backup_verify.h"
+#include "cli/data/restore.h"
 
 #include "backup/secrets.h"
+#include "backup/site_files.h"
 #include "backup/unpack.h"
 #include "base/arena.h"
 #include "base/clock.h"
@@ -34,6 +35,12 @@ static const char REHEARSAL_CONFIG[] =
 	"node_name: rehearsal\n"
 	"role: observer\n";
 
+/* `setup` has none of the options of `restore`. */
+static bool wants(const struct cli *cli, const char *option)
+{
+	return cli_takes(cli, option) && cli_flag(cli, option);
+}
+
 /* --- Checks of the data directory --- */
 
 static enum err check_network(const struct cli *cli, const struct hash *genesis,
@@ -50,7 +57,7 @@ static enum err check_network(const struct cli *cli, const struct hash *genesis,
 			       "genesis.json in %.150s differs from the "
 			       "genesis in the backup",
 			       cli->data_dir);
-	return cli_flag(cli, "replace") ? ERR_OK : e;
+	return wants(cli, "replace") ? ERR_OK : e;
 }
 
 static enum err check_room(const struct cli *cli, struct err_text *text)
@@ -62,7 +69,7 @@ static enum err check_room(const struct cli *cli, struct err_text *text)
 		return err_set(text, ERR_KEY_MOVED,
 			       "`validator export` moved the key and the sign "
 			       "log out of this directory");
-	if (file_is_there(dir, "db/CURRENT") && !cli_flag(cli, "replace"))
+	if (file_is_there(dir, "db/CURRENT") && !wants(cli, "replace"))
 		return err_set(text, ERR_FILE_EXISTS,
 			       "%.150s already has a database; use --replace "
 			       "to move it to db/before-restore; keep the "
@@ -106,7 +113,7 @@ static bool has_node(const char *dir)
 static enum err mark_purpose(const struct cli *cli, struct err_text *text)
 {
 	const char *dir = cli->data_dir;
-	const bool rehearses = cli_flag(cli, "rehearse");
+	const bool rehearses = wants(cli, "rehearse");
 	char path[FILE_PATH_BYTES];
 
 	if (rehearses == file_is_there(dir, REHEARSAL_MARK))
@@ -162,8 +169,9 @@ static enum err check_keys(const char *dir, struct bytes secrets,
 		snprintf(name, sizeof(name), "%.*s", (int)key.size,
 			 (const char *)key.data);
 		if (strcmp(name, BACKUP_CONFIG_NAME) != 0 &&
-		    !backup_is_mail_path(key) && file_is_there(dir, name) &&
-		    !file_path(path, dir, name) && !is_same_key(path, file))
+		    !backup_is_mail_path(key) && !backup_is_site_path(key) &&
+		    file_is_there(dir, name) && !file_path(path, dir, name) &&
+		    !is_same_key(path, file))
 			return err_set(text, ERR_KEY_EXISTS,
 				       "%.150s differs from the key in the "
 				       "backup; keep it with --without-keys, "
@@ -218,13 +226,13 @@ static enum err check_place(struct cli *cli, struct checked_backup *b,
 	if (!e && file_is_there(cli->data_dir, NODE_KEY))
 		e = read_key(cli->data_dir, &key, text);
 	if (!e && b->file->parts[BACKUP_SECRETS].size > 0 &&
-	    !cli_flag(cli, "without-keys"))
+	    b->secrets.size == 0 && !wants(cli, "without-keys"))
 		e = checked_backup_unlock(b, cli, text);
 	if (e == ERR_KEY_NO_PASSPHRASE)
 		return err_set(text, e,
 			       "the backup contains encrypted keys; use "
 			       "--without-keys to restore only the data");
-	if (e || cli_flag(cli, "rehearse"))
+	if (e || wants(cli, "rehearse"))
 		return e;
 	e = check_keys(cli->data_dir, b->secrets, text);
 	return e ? e : check_log(cli->data_dir, b, text);
@@ -323,11 +331,12 @@ static char *rehearsal_config(const struct cli *cli, struct bytes original)
 	return result;
 }
 
-static enum err unpack(struct cli *cli, struct checked_backup *b,
+static enum err unpack(struct cli *cli, const struct restore_order *order,
 		       struct err_text *text)
 {
+	const struct checked_backup *b = order->node;
 	const char *dir = cli->data_dir;
-	const bool rehearses = cli_flag(cli, "rehearse");
+	const bool rehearses = wants(cli, "rehearse");
 	char *own_config =
 		rehearses ? rehearsal_config(cli, b->file->about.config) : NULL;
 	const struct bytes config =
@@ -336,17 +345,21 @@ static enum err unpack(struct cli *cli, struct checked_backup *b,
 	const bool needs_key =
 		secrets.size == 0 && !file_is_there(dir, NODE_KEY);
 	struct passphrase *passphrase = NULL;
-	struct fill fill = {.dir = dir, .file = b->file};
+	struct fill fill = {.dir = dir, .file = order->ledger->file};
 	enum err e = ERR_OK;
 
 	/* The backup's passphrase must not become that of a throwaway key. */
-	if (needs_key && (!rehearses || cli_flag(cli, "encrypt")))
+	if (needs_key && (!rehearses || wants(cli, "encrypt")))
 		e = setup_passphrase(cli, &passphrase,
 				     "Passphrase for the node's key: ", text);
 	if (!e)
-		e = prove_and_fill(cli, b, &fill, text);
+		e = prove_and_fill(cli, order->ledger, &fill, text);
+	if (!e && order->ledger != b)
+		e = unpack_node_files(fill.stage, b->file, text);
 	if (!e)
 		e = unpack_settings(fill.stage, config, secrets, text);
+	if (!e)
+		e = site_files_relink(fill.stage, dir, order->lacks_logo, text);
 	if (!e && needs_key)
 		e = make_key(fill.stage, passphrase, text);
 	passphrase_free(&passphrase);
@@ -355,12 +368,13 @@ static enum err unpack(struct cli *cli, struct checked_backup *b,
 		cli_note(cli,
 			 "cannot remove the temporary files of this restore; "
 			 "the next start or restore removes them");
-	return e ? e : unpack_commit(dir, &b->file->hash, text);
+	return e ? e : unpack_commit(dir, &order->ledger->file->hash, text);
 }
 
-static enum err restore(struct cli *cli, struct checked_backup *b,
-			struct err_text *text)
+enum err restore_run(struct cli *cli, const struct restore_order *order,
+		     struct err_text *text)
 {
+	struct checked_backup *b = order->ledger;
 	struct data_lock *lock = NULL;
 	struct hash finished = {{0}};
 	bool is_done;
@@ -380,10 +394,10 @@ static enum err restore(struct cli *cli, struct checked_backup *b,
 			 "completed an earlier restore that was interrupted");
 	is_done = hash_equal(&finished, &b->file->hash);
 	if (!e && !is_done)
-		e = check_place(cli, b, text);
+		e = check_place(cli, order->node, text);
 	if (!e)
 		e = is_done ? checked_backup_prove(b, cli, HISTORY_STATE, text)
-			    : unpack(cli, b, text);
+			    : unpack(cli, order, text);
 	if (e && lock && !has_node(cli->data_dir) &&
 	    file_remove_tree(cli->data_dir, REHEARSAL_MARK, NULL))
 		cli_note(cli, "cannot remove the file " REHEARSAL_MARK);
@@ -487,7 +501,7 @@ static int cmd_RESTORE(struct cli *cli)
 	struct err_text text = {""};
 	struct public_key node;
 	json_t *o = NULL;
-	const bool rehearses = cli_flag(cli, "rehearse");
+	const bool rehearses = wants(cli, "rehearse");
 	enum err e;
 
 	signal(SIGXFSZ, SIG_IGN);
@@ -495,7 +509,8 @@ static int cmd_RESTORE(struct cli *cli)
 	if (!e)
 		e = checked_backup_open(&b, cli, cli->words[0], -1, &text);
 	if (!e)
-		e = restore(cli, b, &text);
+		e = restore_run(cli, &(struct restore_order){b, b, NULL},
+				&text);
 	if (!e)
 		e = read_key(dir, &node, &text);
 	if (!e) {

@@ -39,7 +39,9 @@ const struct doc_entry DOC_CLI_EXITS[] = {
 const struct doc_entry DOC_CLI_ENVIRONMENT[] = {
 	{"BCAI_GOV_DATA_DIR",
 	 "Data directory, unless --data-dir is given (default: ~/.bcai-gov, or "
-	 "/var/lib/bcai-gov for the user whose home directory that is)"},
+	 "/var/lib/bcai-gov for the user whose home directory that is, and for "
+	 "root if setup has made a site there and root has no node of its "
+	 "own)"},
 	{"BCAI_GOV_SOCKET", "Admin socket, unless --socket is given (default: "
 			    "admin.sock in the data directory)"},
 	{"BCAI_GOV_KEYS", "Key directory, unless --keys is given (default: "
@@ -154,7 +156,11 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"stopped",
 	 "Reason why the node stopped itself, kept until the next start"},
 	{"backed-up", "Time of the last backup that was written and verified"},
-	{"backup.pass", "Passphrase of the daily backups that setup schedules"},
+	{"backup.pass", "Passphrase of the backups that setup schedules"},
+	{"backup-state.json",
+	 "Result of the last \"backup rotate\" and its copy"},
+	{"site-files/", "Further files for backups with keys, such as the "
+			"credentials of backup_copy"},
 	{"public-url.json", "URL that setup recorded, which doctor checks"},
 	{"peers.json", "Address book of peers"},
 	{"audit.log", "Hash-chained log of the changes requested through the "
@@ -190,6 +196,12 @@ static const struct doc_setting NODE[] = {
 	{"token_pin_file",
 	 "File that contains the PIN for the node key and chain keys in a "
 	 "PKCS#11 token",
+	 "none"},
+	{"backup_copy",
+	 "Shell command with which \"backup rotate\" copies each backup to "
+	 "another machine. It runs in the data directory, with the backup's "
+	 "path as $1. Only the configuration file can set it, and it needs no "
+	 "restart",
 	 "none"},
 	{"socket", "Path of the admin socket",
 	 "admin.sock in the data directory"},

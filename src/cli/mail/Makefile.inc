@@ -1,4 +1,5 @@
 libcli_a_SOURCES += \
+	src/cli/mail/admin_alerts.c src/cli/mail/admin_alerts.h \
 	src/cli/mail/compose.c src/cli/mail/compose.h \
 	src/cli/mail/journal.c src/cli/mail/journal.h \
 	src/cli/mail/lists.c src/cli/mail/lists.h \
@@ -7,7 +8,9 @@ libcli_a_SOURCES += \
 	src/cli/mail/notices.c src/cli/mail/notices.h \
 	src/cli/mail/phrases.c src/cli/mail/phrases.h \
 	src/cli/mail/sender.c src/cli/mail/sender.h \
+	src/cli/mail/service.c src/cli/mail/service.h \
 	src/cli/mail/settings.c src/cli/mail/settings.h \
+	src/cli/mail/setup_command.c \
 	src/cli/mail/smtp.c src/cli/mail/smtp.h \
 	src/cli/mail/unsubscribe.c src/cli/mail/unsubscribe.h
 EXTRA_DIST += src/cli/mail/README.md

@@ -95,7 +95,11 @@ uint64_t mail_journal_retry_ms(const json_t *record)
 {
 	uint64_t pause_ms = FIRST_RETRY_MS;
 
-	if (strcmp(json_get_text(record, "event"), "deferred") != 0)
+	/* If a refusal concerned only this message after all, the pause lets
+	 * the other messages pass it. */
+	if (strcmp(json_get_text(record, "event"),
+		   json_get_flag(record, "sender_refused") ? "server_failed"
+							   : "deferred") != 0)
 		return 0;
 	for (uint64_t i = 1; i < json_get_number(record, "deferrals") &&
 			     pause_ms < MAIL_HOUR_MS;
@@ -211,7 +215,7 @@ static void on_rejected(struct mail_journal *j, json_t *record)
 	keep_unsent(j, record);
 }
 
-/* No message was offered, so the attempt does not count towards the limit. */
+/* No message was taken, so the attempt does not count towards the limit. */
 static void on_server_failed(struct mail_journal *j, json_t *record)
 {
 	json_array_remove(j->attempts, json_array_size(j->attempts) - 1);

@@ -187,7 +187,7 @@ void mail_lists_parse(struct mail_lists *lists, struct bytes raw,
 	struct sheet_column columns[COLUMNS] = {
 		[LINK] = {"invitation_link|link|lien|enlace", 0},
 		[INVITATION_KEY] = {"invitation_key", 0},
-		[LANGUAGE] = {"language|lang|locale|sprache|idioma|langue", 0},
+		[LANGUAGE] = {PEOPLE_COLUMNS[PEOPLE_LANGUAGE].headers, 0},
 		[REMINDERS] = {"reminders|erinnerungen|recordatorios|rappels",
 			       0},
 	};

@@ -4,6 +4,8 @@
 #include "cli/core/retry.h"
 #include "cli/mail/compose.h"
 #include "cli/mail/sender.h"
+#include "cli/mail/service.h"
+#include "cli/server/site.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -165,7 +167,7 @@ static enum err serve_round(struct mail_sender *s, struct service *v)
 			 show_count(s->waiting));
 	if (!e)
 		log_new(s->cli, &v->problems, mail_sender_problems(s));
-	if (!s->is_server_down || s->sent > before)
+	if (s->sent > before || !s->journal.failure || !s->waiting)
 		v->down_since_ms = 0;
 	if (s->is_server_down) {
 		v->down_since_ms = v->down_since_ms ? v->down_since_ms : now_ms;
@@ -295,22 +297,6 @@ static void show_test(struct cli *cli, const json_t *result)
 	       json_get_text(result, "reply"));
 }
 
-static bool send_test(struct smtp *smtp, const struct mail_settings *settings,
-		      const char *address, struct err_text *reply)
-{
-	json_t *letter = mail_compose_test(settings, address);
-	json_t *id = mail_compose_id();
-	struct buffer *message =
-		mail_compose_encode(settings, letter, json_string_value(id));
-	const enum smtp_outcome outcome =
-		smtp_send(smtp, address, message, reply);
-
-	buffer_drop(&message);
-	json_decref(id);
-	json_decref(letter);
-	return outcome == SMTP_SENT;
-}
-
 static int cmd_MAIL_TEST(struct cli *cli)
 {
 	char address[MAIL_ADDRESS_BYTES];
@@ -329,7 +315,8 @@ static int cmd_MAIL_TEST(struct cli *cli)
 		e = smtp_new(&smtp, &settings, &text);
 	if (e)
 		return fail_code(cli, e, text.text);
-	is_accepted = send_test(smtp, &settings, address, &text);
+	is_accepted = mail_send_letter(
+		smtp, &settings, mail_compose_test(&settings, address), &text);
 	smtp_free(&smtp);
 	failed = cli_emit(cli,
 			  json_pack("{s:b, s:o}", "accepted", is_accepted,
@@ -385,8 +372,12 @@ static int put_without_address(struct mail_sender *s, json_t *report)
 static int cmd_MAIL_STATUS(struct cli *cli)
 {
 	struct mail_sender s;
+	struct err_text text;
+	const enum err e = site_become_owner(cli->data_dir, &text);
 	int failed;
 
+	if (e)
+		return fail_code(cli, e, text.text);
 	if (mail_sender_open(&s, cli, false) || run_once(&s)) {
 		failed = fail(cli, &s.error);
 	} else {

@@ -520,6 +520,7 @@ static enum err transmit(struct mail_sender *s, struct plan *p,
 		[SMTP_SENT] = "sent",
 		[SMTP_DEFERRED] = "deferred",
 		[SMTP_REJECTED] = "rejected",
+		[SMTP_SENDER_REFUSED] = "server_failed",
 		[SMTP_SERVER_FAILED] = "server_failed",
 	};
 	struct buffer *message = mail_compose_encode(
@@ -528,16 +529,19 @@ static enum err transmit(struct mail_sender *s, struct plan *p,
 	const enum smtp_outcome outcome = smtp_send(
 		s->smtp, json_get_text(letter, "address"), message, &reply);
 	const uint64_t deferrals = json_get_number(p->record, "deferrals");
+	const bool is_refused = outcome == SMTP_SENDER_REFUSED;
 	enum err e;
 
 	buffer_drop(&message);
 	json_object_set_new(p->record, "deferrals",
-			    json_count(deferrals + (outcome == SMTP_DEFERRED)));
+			    json_count(deferrals + (outcome == SMTP_DEFERRED ||
+						    is_refused)));
+	json_put_flag(p->record, "sender_refused", is_refused);
 	json_put(p->record, "reply", json_cstring(reply.text));
 	e = record(s, EVENTS[outcome], p->record);
 	s->sent += outcome == SMTP_SENT;
-	s->is_server_down = outcome == SMTP_SERVER_FAILED;
-	if (outcome == SMTP_DEFERRED || outcome == SMTP_SERVER_FAILED)
+	s->is_server_down = outcome == SMTP_SERVER_FAILED || is_refused;
+	if (outcome == SMTP_DEFERRED || s->is_server_down)
 		leave_waiting(s, mail_journal_retry_ms(mail_journal_unsent(
 					 &s->journal, p->record)));
 	return e;
@@ -662,12 +666,15 @@ static void add_delivery_problem(const struct mail_sender *s, json_t *out,
 	json_t *channel = json_copy(row);
 	const json_t *unsent;
 	const char *event;
+	bool is_refused;
 
 	json_put_flag(channel, "urgent", is_urgent);
 	unsent = mail_journal_unsent(&s->journal, channel);
-	event = json_get_text(unsent, "event");
+	is_refused = json_get_flag(unsent, "sender_refused");
+	event = is_refused ? "deferred" : json_get_text(unsent, "event");
 	if (strcmp(event, "rejected") == 0 ||
-	    (strcmp(event, "deferred") == 0 && s->waiting > 0))
+	    (mail_journal_retry_ms(unsent) && s->waiting > 0 &&
+	     !(is_refused && s->journal.failure)))
 		json_push(out, json_format("%s: %s to %s was %s: %s",
 					   json_get_text(row, "origin"),
 					   is_urgent ? "a warning" : "mail",

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "cli/mail/phrases.h"
 #include "cli/mail/smtp.h"
+#include "cli/server/site.h"
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>
@@ -11,7 +12,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define FILE_BYTES_MAX	 65536u
 #define PER_HOUR_DEFAULT 500u
 #define PER_HOUR_MAX	 100000u
 #define ZONES		 "/usr/share/zoneinfo"
@@ -23,6 +23,7 @@ struct file {
 	char reply_to[MAIL_TEXT_BYTES], name[MAIL_TEXT_BYTES];
 	char url[MEMBER_URL_BYTES], language[MAIL_TEXT_BYTES];
 	char time_zone[MAIL_TEXT_BYTES], per_hour[MAIL_TEXT_BYTES];
+	char admin[MAIL_TEXT_BYTES];
 };
 
 #define SETTING(key)                                                           \
@@ -33,7 +34,7 @@ static const cyaml_schema_field_t FIELDS[] = {
 	SETTING(ca_file),  SETTING(tls),      SETTING(from),
 	SETTING(reply_to), SETTING(name),     SETTING(url),
 	SETTING(language), SETTING(per_hour), SETTING(time_zone),
-	CYAML_FIELD_END};
+	SETTING(admin),	   CYAML_FIELD_END};
 
 static const cyaml_schema_value_t SCHEMA = {
 	CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct file, FIELDS)};
@@ -86,17 +87,20 @@ static const char *take_site(struct mail_settings *s, const struct file *f)
 			       "domain in its xn-- form";
 	}
 	size -= size > 0 && f->url[size - 1] == '/';
-	memcpy(s->url, f->url, size);
-	s->url[size] = '\0';
+	if (f->url[0])
+		snprintf(s->url, sizeof(s->url), "%.*s", (int)size, f->url);
 	if (member_link_check_url(s->url, &unused))
 		return "url must be the address of the web app, such as "
 		       "https://vote.example.org";
-	snprintf(s->name, sizeof(s->name), "%.255s",
-		 f->name[0] ? f->name : strstr(s->url, "//") + 2);
+	if (f->name[0] || !s->name[0])
+		snprintf(s->name, sizeof(s->name), "%.255s",
+			 f->name[0] ? f->name : strstr(s->url, "//") + 2);
 	if (!mail_address_parse(s->from, f->from))
 		return "from must be one email address";
 	if (f->reply_to[0] && !mail_address_parse(s->reply_to, f->reply_to))
 		return "reply_to must be one email address";
+	if (f->admin[0] && !mail_address_parse(s->admin, f->admin))
+		return "admin must be one email address";
 	return NULL;
 }
 
@@ -158,20 +162,37 @@ enum err mail_settings_parse(struct mail_settings *out, const char *yaml,
 		       : ERR_OK;
 }
 
+enum err mail_settings_init(struct mail_settings *out, const char *data_dir,
+			    struct err_text *text)
+{
+	struct config_set *set = site_config(data_dir);
+	char url[SITE_URL_BYTES];
+
+	memset(out, 0, sizeof(*out));
+	site_url(url, data_dir);
+	snprintf(out->url, sizeof(out->url), "%.*s", (int)sizeof(out->url) - 1,
+		 url);
+	snprintf(out->name, sizeof(out->name), "%s",
+		 config_get(set)->http.site.name);
+	config_free(&set);
+	return file_path(out->dir, data_dir, "mail")
+		       ? err_set(text, ERR_USAGE, "--data-dir is too long")
+		       : ERR_OK;
+}
+
 enum err mail_settings_read(struct mail_settings *out, const char *data_dir,
 			    struct err_text *text)
 {
 	char path[FILE_PATH_BYTES], *yaml = NULL;
 	enum err e;
 
-	memset(out, 0, sizeof(*out));
-	if (file_path(out->dir, data_dir, "mail") ||
+	if (mail_settings_init(out, data_dir, text) ||
 	    file_path(path, out->dir, "config.yaml"))
 		return err_set(text, ERR_USAGE, "--data-dir is too long");
-	e = text_read(&yaml, path, FILE_BYTES_MAX, text);
+	e = text_read(&yaml, path, MAIL_SETTINGS_BYTES_MAX, text);
 	if (e == ERR_NOT_FOUND)
 		return err_set(text, e,
-			       "%s is missing; create it as "
+			       "%s is missing; run `mail setup`, as "
 			       "doc/operations/mail.md describes",
 			       text_origin(path));
 	if (!e)

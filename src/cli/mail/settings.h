@@ -8,7 +8,9 @@
 #include "cli/signing/member_link.h"
 #include "http/words.h"
 
-#define MAIL_TEXT_BYTES 256
+#define MAIL_TEXT_BYTES		256
+#define MAIL_SETTINGS_FILE	"mail/config.yaml"
+#define MAIL_SETTINGS_BYTES_MAX 65536u
 
 /* An empty string means that the setting is absent. */
 struct mail_settings {
@@ -17,6 +19,7 @@ struct mail_settings {
 	char password_file[FILE_PATH_BYTES], ca_file[FILE_PATH_BYTES];
 	bool is_cleartext;
 	char from[MAIL_ADDRESS_BYTES], reply_to[MAIL_ADDRESS_BYTES];
+	char admin[MAIL_ADDRESS_BYTES]; /* receives the alerts */
 	char name[MAIL_TEXT_BYTES];
 	char url[MEMBER_URL_BYTES]; /* without a final slash */
 	char time_zone[MAIL_TEXT_BYTES];
@@ -24,6 +27,9 @@ struct mail_settings {
 	uint64_t per_hour;
 };
 
+/* Set the directory, and the site's URL and name as defaults. */
+enum err mail_settings_init(struct mail_settings *out, const char *data_dir,
+			    struct err_text *text) MUST_USE;
 /* Read the file, and make its time zone that of the process. */
 enum err mail_settings_read(struct mail_settings *out, const char *data_dir,
 			    struct err_text *text) MUST_USE;

@@ -15,6 +15,11 @@
 #define MESSAGE_S	   300L
 #define PASSWORD_BYTES_MAX 4096u
 #define NEEDS_LOGIN	   530 /* a reply to any command (RFC 4954) */
+/* A reply that shares this many bytes with the credentials repeats them. */
+#define ECHO_BYTES 6u
+/* libcurl would prefer Kerberos, which ignores the password. */
+#define MECHANISMS                                                             \
+	"AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM"
 
 /* The progress of one message, as the commands show it. */
 enum stage { STAGE_CONNECT, STAGE_LOGIN, STAGE_SENDER, STAGE_MESSAGE };
@@ -29,6 +34,7 @@ struct smtp {
 	bool is_over; /* later replies are not about the message */
 	struct err_text reply;
 	char failure[CURL_ERROR_SIZE];
+	char login[2 * PASSWORD_BYTES_MAX]; /* the last encoded credentials */
 };
 
 /* --- Names --- */
@@ -135,6 +141,18 @@ enum err smtp_new(struct smtp **out, const struct mail_settings *settings,
 	return e;
 }
 
+struct smtp *smtp_new_with(const struct mail_settings *settings,
+			   struct bytes password)
+{
+	struct smtp *s = mem_alloc(sizeof(*s));
+
+	curl_global_init(CURL_GLOBAL_DEFAULT);
+	s->settings = settings;
+	s->password = memcpy(mem_alloc(password.size + 1), password.data,
+			     password.size);
+	return s;
+}
+
 void smtp_disconnect(struct smtp *s)
 {
 	curl_easy_cleanup(s->easy);
@@ -149,6 +167,7 @@ void smtp_free(struct smtp **s)
 	if ((*s)->password)
 		secret_wipe((*s)->password, strlen((*s)->password));
 	free((*s)->password);
+	secret_wipe((*s)->login, sizeof((*s)->login));
 	free(*s);
 	*s = NULL;
 	curl_global_cleanup();
@@ -184,20 +203,43 @@ static void follow_command(struct smtp *s, const char *data, size_t size)
 		s->stage = STAGE_SENDER;
 	else if (begins(data, size, "RCPT TO:"))
 		s->stage = STAGE_MESSAGE;
+	else if (s->stage == STAGE_LOGIN)
+		snprintf(s->login, sizeof(s->login), "%.*s", (int)size, data);
 }
 
-/* A reply during the login may repeat the credentials, so only its code is
- * kept. */
+static bool repeats(const char *data, size_t size, const char *secret)
+{
+	const size_t length = strcspn(secret, "\r\n");
+	const size_t part = length < ECHO_BYTES ? length : ECHO_BYTES;
+
+	for (size_t i = 0; part > 0 && i + part <= length; i++) {
+		if (memmem(data, size, secret + i, part))
+			return true;
+	}
+	return false;
+}
+
+/* The size of "535 " or "535 5.7.8 " at the start of a line. */
+static size_t codes_size(const char *data, size_t size)
+{
+	const char *end = size > 5 && data[5] == '.'
+				  ? memchr(data + 5, ' ', size - 5)
+				  : NULL;
+
+	if (end)
+		return (size_t)(end - data) + 1;
+	return size < 4 ? size : 4;
+}
+
+/* Of a line that repeats the credentials, only the codes are kept. */
 static void follow_reply(struct smtp *s, const char *data, size_t size)
 {
 	char *text = s->reply.text;
 	size_t used = strlen(text);
 
-	if (s->stage == STAGE_LOGIN) {
-		snprintf(text, sizeof(s->reply.text), "%.*s",
-			 size < 3 ? (int)size : 3, data);
-		return;
-	}
+	if (s->stage == STAGE_LOGIN && s->password &&
+	    (repeats(data, size, s->password) || repeats(data, size, s->login)))
+		size = codes_size(data, size);
 	for (size_t i = 0; i < size && used + 1 < sizeof(s->reply.text); i++) {
 		if (data[i] != '\r')
 			text[used++] = data[i] >= ' ' && data[i] <= '~'
@@ -224,12 +266,33 @@ static int on_trace(CURL *easy, curl_infotype type, char *data, size_t size,
 	return 0;
 }
 
+/* The greeting needs a full domain name or an address literal (RFC 5321 2.3.5).
+ * libcurl takes it from the URL's path, and otherwise sends the short host
+ * name. */
+static void set_url(CURL *easy, const struct mail_settings *c)
+{
+	const char *path = strchrnul(strstr(c->server, "//") + 2, '/');
+	const char *site = strstr(c->url, "//") + 2;
+	char host[MAIL_TEXT_BYTES], url[3 * MAIL_TEXT_BYTES];
+	struct in_addr ip;
+	bool is_address;
+
+	snprintf(host, sizeof(host), "%.*s", (int)strcspn(site, ":/"), site);
+	if (!strchr(host, '.'))
+		snprintf(host, sizeof(host), "127.0.0.1");
+	is_address = inet_pton(AF_INET, host, &ip) == 1;
+	snprintf(url, sizeof(url), "%.*s/%s%s%s", (int)(path - c->server),
+		 c->server, is_address ? "%5B" : "", host,
+		 is_address ? "%5D" : "");
+	curl_easy_setopt(easy, CURLOPT_URL, strlen(path) > 1 ? c->server : url);
+}
+
 static void prepare(struct smtp *s)
 {
 	const struct mail_settings *c = s->settings;
 	CURL *easy = s->easy = curl_easy_init();
 
-	curl_easy_setopt(easy, CURLOPT_URL, c->server);
+	set_url(easy, c);
 	curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
 	/* A proxy from the environment would take cleartext off this host. */
 	curl_easy_setopt(easy, CURLOPT_PROXY, "");
@@ -243,6 +306,7 @@ static void prepare(struct smtp *s)
 	if (s->password) {
 		curl_easy_setopt(easy, CURLOPT_USERNAME, c->user);
 		curl_easy_setopt(easy, CURLOPT_PASSWORD, s->password);
+		curl_easy_setopt(easy, CURLOPT_LOGIN_OPTIONS, MECHANISMS);
 	}
 	curl_easy_setopt(easy, CURLOPT_MAIL_FROM, c->from);
 	curl_easy_setopt(easy, CURLOPT_UPLOAD, 1L);
@@ -256,6 +320,37 @@ static void prepare(struct smtp *s)
 	curl_easy_setopt(easy, CURLOPT_TIMEOUT, MESSAGE_S);
 }
 
+/* Servers often delay a refusal of the sender until RCPT or DATA, and many use
+ * the general code 5.7.1 for it, so the words count too. */
+enum smtp_outcome smtp_classify_refusal(const char *reply)
+{
+	static const char *const CODES[] = {".1.7 ", ".1.8 ", ".4.5 "};
+	static const char *const WORDS[] = {"sending limit",
+					    "send limit",
+					    "sending quota",
+					    "message quota",
+					    "daily limit",
+					    "relay limit",
+					    "emails per ",
+					    "messages per ",
+					    "SubmissionQuotaExceeded",
+					    "SendAsDenied",
+					    "sender address",
+					    "helo command",
+					    "client host",
+					    "relay access denied"};
+	const char *detail = reply + strnlen(reply, strlen("550 5"));
+	bool is_sender = begins(reply, strlen(reply), "421");
+
+	for (size_t i = 0; i < sizeof(CODES) / sizeof(*CODES); i++)
+		is_sender |= begins(detail, strlen(detail), CODES[i]);
+	for (size_t i = 0; i < sizeof(WORDS) / sizeof(*WORDS); i++)
+		is_sender |= strcasestr(reply, WORDS[i]) != NULL;
+	if (is_sender)
+		return SMTP_SENDER_REFUSED;
+	return reply[0] == '5' ? SMTP_REJECTED : SMTP_DEFERRED;
+}
+
 static enum smtp_outcome classify(const struct smtp *s, CURLcode result)
 {
 	const long code = strtol(s->reply.text, NULL, 10);
@@ -264,7 +359,7 @@ static enum smtp_outcome classify(const struct smtp *s, CURLcode result)
 		return SMTP_SERVER_FAILED;
 	if (result == CURLE_OK && code / 100 == 2)
 		return SMTP_SENT;
-	return code / 100 == 5 ? SMTP_REJECTED : SMTP_DEFERRED;
+	return smtp_classify_refusal(s->reply.text);
 }
 
 static void describe(struct smtp *s, CURLcode result, struct err_text *out)
@@ -273,8 +368,13 @@ static void describe(struct smtp *s, CURLcode result, struct err_text *out)
 	const bool is_refusal = reply[0] == '4' || reply[0] == '5';
 
 	if (s->stage == STAGE_LOGIN && is_refusal)
+		err_set(out, ERR_CHECK_FAILED, "%.3s login failed:%.230s",
+			reply, reply + strnlen(reply, 3));
+	else if (result == CURLE_LOGIN_DENIED && s->stage == STAGE_CONNECT &&
+		 !is_refusal)
 		err_set(out, ERR_CHECK_FAILED,
-			"%s login failed: check user and password_file", reply);
+			"login failed: the server offers no login with a "
+			"password");
 	else if (result == CURLE_OK || is_refusal)
 		err_set(out, ERR_CHECK_FAILED, "%s", reply);
 	else
@@ -288,6 +388,29 @@ static void describe(struct smtp *s, CURLcode result, struct err_text *out)
 	mail_mask_secrets(out->text);
 }
 
+static CURLcode perform(struct smtp *s)
+{
+	s->offset = 0;
+	s->stage = STAGE_CONNECT;
+	s->is_over = false;
+	s->reply.text[0] = s->failure[0] = '\0';
+	return curl_easy_perform(s->easy);
+}
+
+bool smtp_probe(struct smtp *s, struct err_text *reply)
+{
+	CURLcode result;
+
+	smtp_disconnect(s);
+	prepare(s);
+	curl_easy_setopt(s->easy, CURLOPT_CONNECT_ONLY, 1L);
+	curl_easy_setopt(s->easy, CURLOPT_TIMEOUT, CONNECT_S);
+	result = perform(s);
+	describe(s, result, reply);
+	smtp_disconnect(s);
+	return result == CURLE_OK;
+}
+
 enum smtp_outcome smtp_send(struct smtp *s, const char *to,
 			    const struct buffer *message,
 			    struct err_text *reply)
@@ -299,12 +422,8 @@ enum smtp_outcome smtp_send(struct smtp *s, const char *to,
 	if (!s->easy)
 		prepare(s);
 	s->message = message;
-	s->offset = 0;
-	s->stage = STAGE_CONNECT;
-	s->is_over = false;
-	s->reply.text[0] = s->failure[0] = '\0';
 	curl_easy_setopt(s->easy, CURLOPT_MAIL_RCPT, recipients);
-	result = curl_easy_perform(s->easy);
+	result = perform(s);
 	curl_easy_setopt(s->easy, CURLOPT_MAIL_RCPT, NULL);
 	curl_slist_free_all(recipients);
 	outcome = classify(s, result);

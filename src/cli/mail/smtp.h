@@ -3,6 +3,7 @@
 #ifndef BCAI_CLI_MAIL_SMTP_H
 #define BCAI_CLI_MAIL_SMTP_H
 
+#include "base/bytes.h"
 #include "cli/mail/settings.h"
 
 enum smtp_outcome {
@@ -11,6 +12,9 @@ enum smtp_outcome {
 	 * if the connection was lost. */
 	SMTP_DEFERRED,
 	SMTP_REJECTED, /* a permanent error for this message */
+	/* A refusal of this message that seems to concern the sender, such as a
+	   daily limit. */
+	SMTP_SENDER_REFUSED,
 	/* The connection, TLS, the login or the sender failed, so no message
 	 * can be sent. */
 	SMTP_SERVER_FAILED,
@@ -21,13 +25,21 @@ struct smtp;
 /* Read the password. No connection is opened yet. Borrows `settings`. */
 enum err smtp_new(struct smtp **out, const struct mail_settings *settings,
 		  struct err_text *text) MUST_USE;
+/* The same with a password that is not stored yet. */
+struct smtp *smtp_new_with(const struct mail_settings *settings,
+			   struct bytes password);
 void smtp_free(struct smtp **s);
 /* `reply` gets the server's last reply or the cause of the failure, without
  * secrets. The connection stays open for the next message. */
 enum smtp_outcome smtp_send(struct smtp *s, const char *to,
 			    const struct buffer *message,
 			    struct err_text *reply);
+/* Connect and log in, without a message. On failure, `reply` gets the cause. */
+bool smtp_probe(struct smtp *s, struct err_text *reply);
 void smtp_disconnect(struct smtp *s);
+
+/* The meaning of a reply that refuses a recipient or a message. */
+enum smtp_outcome smtp_classify_refusal(const char *reply);
 
 /* The problem with the setting `server`, or NULL. */
 const char *smtp_check_server(const char *server, bool is_cleartext);

@@ -3,12 +3,29 @@
 #include "base/hex.h"
 #include "http/reminders.h"
 
+#include <dirent.h>
+#include <fnmatch.h>
 #include <endian.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define NAME_BYTES (REMINDERS_TOKEN_DIGITS + sizeof(REMINDERS_OFF))
+
+/* A new secret would silently discard the choices of these files. */
+static bool has_tokens(const char *dir)
+{
+	DIR *d = opendir(dir);
+	bool has = false;
+
+	if (!d)
+		return false;
+	for (struct dirent *f = readdir(d); f && !has; f = readdir(d))
+		has = fnmatch("*" REMINDERS_ON, f->d_name, 0) == 0 ||
+		      fnmatch("*" REMINDERS_OFF, f->d_name, 0) == 0;
+	closedir(d);
+	return has;
+}
 
 enum err unsubscribe_open(struct unsubscribe *u, const char *data_dir,
 			  bool is_writer, struct err_text *text)
@@ -26,6 +43,11 @@ enum err unsubscribe_open(struct unsubscribe *u, const char *data_dir,
 		e = file_path(path, u->dir, "secret");
 	if (!e)
 		e = file_read(&data, &size, path, sizeof(u->secret), text);
+	if (e == ERR_NOT_FOUND && has_tokens(u->dir))
+		return err_set(text, e,
+			       "mail/reminders/secret is missing; restore it "
+			       "from a backup, or delete its directory, which "
+			       "turns all reminders on again");
 	if (e == ERR_NOT_FOUND) {
 		random_bytes(u->secret, sizeof(u->secret));
 		return is_writer ? file_create(path, u->secret,

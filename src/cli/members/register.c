@@ -9,6 +9,7 @@
 #include "cli/remote/remote.h"
 #include "cli/signing/attestation.h"
 #include "cli/signing/member_link.h"
+#include "cli/validator/key.h"
 #include "crypto/keystore.h"
 #include "governance/members/departure.h"
 #include "governance/members/members.h"
@@ -78,11 +79,9 @@ static enum err store_key(struct cli *cli, const char *name,
 			  const struct secret_key *key, struct err_text *text)
 {
 	struct passphrase *passphrase = NULL;
-	enum err e = ERR_OK;
-
 	/* On a member's own machine, the data directory may not exist yet. */
-	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) == 0)
-		e = setup_folder(cli->data_dir, text);
+	enum err e = key_prepare_folder(cli, text);
+
 	if (!e)
 		e = setup_passphrase(cli, &passphrase,
 				     "Passphrase for the new key: ", text);

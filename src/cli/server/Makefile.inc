@@ -1,4 +1,5 @@
 libcli_a_SOURCES += \
+	src/cli/server/checks.c src/cli/server/checks.h \
 	src/cli/server/command.c \
 	src/cli/server/domain.c src/cli/server/domain.h \
 	src/cli/server/files.c \
@@ -6,5 +7,7 @@ libcli_a_SOURCES += \
 	src/cli/server/proxy.c src/cli/server/proxy.h \
 	src/cli/server/public_url.c src/cli/server/public_url.h \
 	src/cli/server/rules.c src/cli/server/rules.h \
+	src/cli/server/restore_site.c \
+	src/cli/server/site.c src/cli/server/site.h \
 	src/cli/server/server.h
 EXTRA_DIST += src/cli/server/README.md

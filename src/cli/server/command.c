@@ -8,6 +8,8 @@
 #include "cli/core/process.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/mail/service.h"
+#include "cli/server/checks.h"
 #include "cli/server/host.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
@@ -25,14 +27,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* These match the units in contrib/. */
-#define SERVICE_USER "bcai-gov"
-#define SERVICE_DIR  "/var/lib/bcai-gov"
-#define BACKUP_DIR   "/var/backups/bcai-gov"
-#define NODE_UNIT    "bcai-govd.service"
-#define BACKUP_UNIT  "bcai-gov-backup.service"
-#define BACKUP_TIMER "bcai-gov-backup.timer"
-
 /* With its directory, which is not in cron's PATH. */
 #define AS_SERVICE_USER "/sbin/runuser -u " SERVICE_USER " -- "
 
@@ -48,12 +42,6 @@ static const char TRUST[] =
 
 /* --- Checks, before anything is written --- */
 
-static bool has_unit(const char *name)
-{
-	return file_is_there("/lib/systemd/system", name) ||
-	       file_is_there("/etc/systemd/system", name);
-}
-
 /* A trial never occupies the service's directory. */
 static void choose_directory(struct server *s)
 {
@@ -66,9 +54,7 @@ static void choose_directory(struct server *s)
 	s->is_packaged = geteuid() == 0 && !s->domain.is_trial &&
 			 getpwnam(SERVICE_USER) && real && service &&
 			 strcmp(real, service) == 0;
-	s->has_systemd = s->is_packaged &&
-			 file_is_there("/run/systemd", "system") &&
-			 has_unit(NODE_UNIT) && has_unit(BACKUP_TIMER);
+	s->has_systemd = s->is_packaged && site_has_units(SERVICE_DIR);
 	if (s->is_packaged) {
 		snprintf(cli->data_dir, sizeof(cli->data_dir), SERVICE_DIR);
 		if (!cli_option(cli, "socket"))
@@ -212,7 +198,9 @@ static enum err check(struct server *s, struct err_text *text)
 	if (e)
 		return e;
 	choose_directory(s);
-	e = server_read(s, text);
+	e = server_restore(s, text);
+	if (!e)
+		e = server_read(s, text);
 	if (s->domain.is_trial)
 		snprintf(s->url, sizeof(s->url), "http://localhost:%u",
 			 s->http_port);
@@ -388,6 +376,7 @@ static bool schedule_backups(struct server *s)
 	const uint64_t before_ms = backup_mark_read(s->cli->data_dir);
 	const struct word dir = quoted(s->cli->data_dir);
 	struct err_text text = {"the backup service recorded no backup"};
+	enum err failed;
 
 	if (!s->has_systemd) {
 		add_finding_warning(s->steps, "backup", "not scheduled");
@@ -400,21 +389,27 @@ static bool schedule_backups(struct server *s)
 	}
 	if (make_backup_dir(&text))
 		return fail(s, "backup", &text, "");
-	if (host_systemctl("start", BACKUP_UNIT, &text) ||
-	    backup_mark_read(s->cli->data_dir) == before_ms ||
+	/* A failed copy fails the unit, but must not keep the site offline. */
+	failed = host_systemctl("start", BACKUP_UNIT, &text);
+	if (backup_mark_read(s->cli->data_dir) == before_ms ||
 	    host_systemctl("enable", BACKUP_TIMER, &text) ||
 	    host_systemctl("start", BACKUP_TIMER, &text) ||
+	    host_systemctl("start", CHANGES_TIMER, &text) ||
 	    host_systemctl("is-active", BACKUP_TIMER, &text))
 		return fail(s, "backup", &text,
 			    "; see journalctl -u bcai-gov-backup");
-	add_finding(s->steps, "backup", true,
-		    "written to " BACKUP_DIR " and verified; " BACKUP_TIMER
-		    " repeats that daily");
+	add_finding(
+		s->steps, "backup", true,
+		"written to " BACKUP_DIR
+		" and verified; timers repeat that after changes, and daily");
+	if (failed)
+		add_finding_warning(s->steps, "backup",
+				    "the service failed after the backup; see "
+				    "journalctl -u bcai-gov-backup");
 	add_finding_warning(s->steps, "backup",
-			    "copy the backups to a private place on another "
-			    "machine regularly; only their keys are encrypted. "
-			    "Store their passphrase, " SERVICE_DIR
-			    "/" SERVER_PASSPHRASE_FILE ", apart from them");
+			    "keep a copy of the passphrase, " SERVICE_DIR
+			    "/" SERVER_PASSPHRASE_FILE
+			    ", on another machine and apart from the backups");
 	return true;
 }
 
@@ -570,9 +565,16 @@ static void find_link(struct server *s)
 
 static void run_steps(struct server *s)
 {
+	bool is_verified;
+
 	if (!write_files(s) || !start_node(s) ||
-	    !(s->domain.is_trial || (schedule_backups(s) && set_up_proxy(s))) ||
-	    !verify_site(s))
+	    !(s->domain.is_trial || (schedule_backups(s) && set_up_proxy(s))))
+		return;
+	is_verified = verify_site(s);
+	mail_service_start(s->cli, s->steps);
+	if (s->has_systemd)
+		site_check_copy(s->cli, s->steps);
+	if (!is_verified)
 		return;
 	if (!s->genesis->token.source)
 		find_link(s);
@@ -653,12 +655,14 @@ static int cmd_SETUP(struct cli *cli)
 	genesis_init(s.genesis);
 	e = check(&s, &text);
 	if (e) {
-		code = cli_fail_with(cli, e,
-				     text.text[0] ? text.text
-						  : error_info(e)->sentence,
-				     "nothing was changed; \"bcai-gov help "
-				     "setup\" lists the "
-				     "options");
+		code = cli_fail_with(
+			cli, e,
+			text.text[0] ? text.text : error_info(e)->sentence,
+			s.is_restored ? "the backup was restored; remove the "
+					"cause, and repeat the command"
+				      : "nothing was changed; \"bcai-gov help "
+					"setup\" lists the "
+					"options");
 	} else {
 		run_steps(&s);
 		code = emit_report(&s);
@@ -689,6 +693,12 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "Web server in front of the node: caddy, nginx, apache, haproxy or "
 	 "other. Only Caddy is configured; for the others, a configuration is "
 	 "printed (default: the server on port 443 or 80, otherwise caddy)"},
+	{"restore", "FILE", false,
+	 "Restore the site of a lost server from this backup and its "
+	 "passphrase, instead of founding a network"},
+	{"ledger", "FILE", false,
+	 "With --restore, take the ledger from this backup of an observer if "
+	 "it is newer"},
 	{"http-port", "PORT", false,
 	 "Loopback port of the node's HTTP listener (default: 8080)"},
 	{"peer-port", "PORT", false,
@@ -705,7 +715,8 @@ const struct cli_command COMMAND_SETUP = {
 	.details =
 		"Founds a members-only network in which each member has one "
 		"vote, starts "
-		"the node, daily backups and Caddy, and verifies that "
+		"the node, backups, Caddy and any configured mail, and "
+		"verifies that "
 		"https://DOMAIN leads to this node. It then prints a link that "
 		"makes a browser the first member and registrar. With --token, "
 		"the site is public, and holders vote with their wallets "

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "base/text.h"
+#include "cli/core/render.h"
 #include "cli/power/founding.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
@@ -19,11 +20,12 @@
 #include "governance/prose.h"
 #include "net/address.h"
 
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
+#define CONFIG_HEADER	 "# Added by bcai-gov setup."
 #define HTTP_PORT	 8080
 #define PEER_PORT	 7946
 #define NODE_WEIGHT	 100
@@ -31,18 +33,6 @@
 #define PASSPHRASE_BYTES 16
 
 /* --- Reading --- */
-
-static bool lists_host(const char *hosts, const char *name)
-{
-	while (*(hosts += strspn(hosts, ", "))) {
-		const size_t size = strcspn(hosts, ", ");
-
-		if (size == strlen(name) && strncasecmp(hosts, name, size) == 0)
-			return true;
-		hosts += size;
-	}
-	return false;
-}
 
 static uint16_t port_of(const char *address)
 {
@@ -131,8 +121,7 @@ static enum err read_config(struct server *s, struct err_text *text)
 		e = check_link(path, text);
 	if (!e && access(path, F_OK) == 0)
 		e = config_load_file(set, path, text);
-	s->is_configured = !e && c->http.listen[0] &&
-			   lists_host(c->http.hosts, s->domain.name);
+	s->is_configured = !e && site_serves(c, s->domain.name);
 	if (!e)
 		e = s->is_configured ? adopt_config(s, c, text)
 				     : check_unused(s, text);
@@ -162,6 +151,60 @@ static enum err check_name(const char *name, struct err_text *text)
 		NAME_BYTES_MAX);
 }
 
+/* The URL is recorded after the passphrase. `restore` installs neither file,
+ * but its configuration shows that the site had both. */
+static bool had_passphrase(const char *dir)
+{
+	char url[SITE_URL_BYTES], path[FILE_PATH_BYTES], *yaml = NULL;
+	const bool had = site_url(url, dir) ||
+			 (!url[0] && file_is_there(dir, "db") &&
+			  !file_path(path, dir, "config.yaml") &&
+			  !text_read(&yaml, path, CONFIG_FILE_BYTES, NULL) &&
+			  strstr(yaml, CONFIG_HEADER));
+
+	free(yaml);
+	return had;
+}
+
+static bool has_backups(void)
+{
+	glob_t found = {0};
+	const bool has =
+		glob(BACKUP_DIR "/*.backup", GLOB_NOSORT, NULL, &found) == 0;
+
+	globfree(&found);
+	return has;
+}
+
+/* A lost secret must not be replaced as in a first run. */
+static enum err check_secrets(const struct server *s, struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+
+	if (!s->is_founded && s->is_packaged && has_backups())
+		return err_set(
+			text, ERR_FILE_EXISTS,
+			BACKUP_DIR
+			" has backups of a site; bring it back with --restore "
+			"FILE, or move them away to found a new network");
+	if (!s->is_founded && file_is_there(s->keys, "sign.log") &&
+	    !file_is_there(s->keys, "node.key"))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%.100s has a sign log, but its node.key is "
+			       "missing; put that key back",
+			       s->keys);
+	if (!s->domain.is_trial &&
+	    !file_is_there(dir, SERVER_PASSPHRASE_FILE) && had_passphrase(dir))
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"%.80s/" SERVER_PASSPHRASE_FILE
+			" is missing; put your copy back, for the node's user "
+			"with mode 600. Only if you have none, write a new "
+			"passphrase there, which opens no earlier backup",
+			dir);
+	return ERR_OK;
+}
+
 enum err server_read(struct server *s, struct err_text *text)
 {
 	const char *dir = s->cli->data_dir;
@@ -175,6 +218,8 @@ enum err server_read(struct server *s, struct err_text *text)
 			    "%.100s has a ledger but no genesis.json; restore "
 			    "that file",
 			    dir);
+	if (!e)
+		e = check_secrets(s, text);
 	if (!e)
 		e = read_config(s, text);
 	if (!e && s->is_founded)
@@ -260,7 +305,7 @@ static void put_settings(FILE *f, const struct server *s)
 	const char *name = cli_option(s->cli, "name");
 	const bool is_private = !s->genesis->token.source;
 
-	fputs("# Added by bcai-gov setup.\n", f);
+	fputs(CONFIG_HEADER "\n", f);
 	if (s->domain.is_trial)
 		fprintf(f, "listen: \"127.0.0.1:%u\"\n", s->peer_port);
 	else
@@ -390,6 +435,11 @@ static enum err write_passphrase(const struct server *s, struct err_text *text)
 	hex_encode(line, secret, sizeof(secret));
 	line[sizeof(line) - 1] = '\n';
 	e = file_create(path, line, sizeof(line), 0600, text);
+	if (!e && s->is_founded)
+		add_finding_warning(
+			s->steps, "backup",
+			"wrote a new passphrase to " SERVER_PASSPHRASE_FILE
+			"; earlier backups keep theirs");
 	explicit_bzero(secret, sizeof(secret));
 	explicit_bzero(line, sizeof(line));
 	return e;

@@ -14,6 +14,7 @@
 #define SITE_HEADER    "# Written by bcai-gov setup."
 #define IMPORT_LINE    "\nimport " PROXY_SITE_FILE "\n"
 #define TRIAL_FILE     "/etc/caddy/.bcai-gov-trial"
+#define DROP_IN_DIR    "/etc/systemd/system/caddy.service.d"
 #define FILE_BYTES_MAX (4U << 20)
 #define CADDY_USER     "caddy"
 
@@ -42,6 +43,7 @@ enum proxy proxy_of_program(const char *program)
 	"# contain the members' read passes. Caddy forwards event streams\n" \
 	"# (text/event-stream) without buffering.\n" \
 	"%s {\n" \
+	"\theader Strict-Transport-Security max-age=31536000\n" \
 	"\treverse_proxy %s {\n" \
 	"\t\theader_up -Cookie\n" \
 	"\t\theader_up -X-Forwarded-Prefix\n" \
@@ -75,6 +77,7 @@ enum proxy proxy_of_program(const char *program)
 	"    # Both logs would contain the members' read passes.\n" \
 	"    access_log off;\n" \
 	"    error_log /dev/null;\n" \
+	"    add_header Strict-Transport-Security max-age=31536000 always;\n" \
 	"    location / {\n" \
 	"        proxy_pass http://bcai-gov.%s;\n" \
 	"        proxy_http_version 1.1;\n" \
@@ -97,6 +100,7 @@ enum proxy proxy_of_program(const char *program)
 	"    SSLCertificateKeyFile /etc/letsencrypt/live/%s/privkey.pem\n" \
 	"    # The access log would contain the members' read passes.\n" \
 	"    CustomLog /dev/null common\n" \
+	"    Header always set Strict-Transport-Security max-age=31536000\n" \
 	"    ProxyPreserveHost On\n" \
 	"    ProxyPass / http://%s/ flushpackets=on ttl=10\n" \
 	"    RequestHeader set X-Forwarded-Proto https\n" \
@@ -116,6 +120,7 @@ enum proxy proxy_of_program(const char *program)
 	"    http-request set-header X-Forwarded-Proto https\n" \
 	"    http-request del-header X-Forwarded-Prefix\n" \
 	"    http-request del-header Cookie\n" \
+	"    http-response set-header Strict-Transport-Security max-age=31536000\n" \
 	"    server node %s\n"
 
 #define OTHER_SITE \
@@ -287,6 +292,23 @@ static enum err append_import(struct err_text *text)
 	return e;
 }
 
+/* Debian's unit does not restart Caddy. The name sorts before an operator's
+ * override.conf, which therefore prevails. */
+static enum err restart_on_failure(struct err_text *text)
+{
+	static const char UNIT[] =
+		SITE_HEADER "\n[Service]\nRestart=on-failure\nRestartSec=5\n";
+	enum err e;
+
+	if (mkdir(DROP_IN_DIR, 0755) != 0 && errno != EEXIST)
+		return file_fail(text, errno, "create", DROP_IN_DIR);
+	e = file_create(DROP_IN_DIR "/bcai-gov.conf", UNIT, strlen(UNIT), 0644,
+			text);
+	return e && e != ERR_FILE_EXISTS
+		       ? e
+		       : host_systemctl("daemon-reload", NULL, text);
+}
+
 enum err proxy_install_caddy(const char *domain, const char *upstream,
 			     struct err_text *text)
 {
@@ -305,6 +327,8 @@ enum err proxy_install_caddy(const char *domain, const char *upstream,
 		unlink(PROXY_SITE_FILE);
 	if (!e && !is_imported)
 		e = append_import(text);
+	if (!e)
+		e = restart_on_failure(text);
 	if (!e)
 		e = host_systemctl("enable", "caddy.service", text);
 	return e ? e

@@ -3,7 +3,7 @@
 #include "base/clock.h"
 #include "cli/core/render.h"
 #include "cli/remote/transport.h"
-#include "config/config.h"
+#include "cli/server/site.h"
 #include "crypto/keystore.h"
 #include "governance/prose.h"
 
@@ -11,18 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RECORD_FILE "public-url.json"
-#define REQUEST_MS  10000U
-#define RETRY_MS    500U
-
-static json_t *read_record(const struct cli *cli)
-{
-	char path[FILE_PATH_BYTES];
-
-	return file_path(path, cli->data_dir, RECORD_FILE)
-		       ? NULL
-		       : json_load_file(path, 0, NULL);
-}
+#define REQUEST_MS 10000U
+#define RETRY_MS   500U
 
 enum err public_url_record(const struct cli *cli, const char *url,
 			   struct err_text *text)
@@ -35,7 +25,7 @@ enum err public_url_record(const struct cli *cli, const char *url,
 
 	if (given && !ca_file)
 		return file_fail(text, errno, "find", given);
-	record = read_record(cli);
+	record = site_read_record(cli->data_dir, SITE_URL_FILE);
 	if (strcmp(json_get_text(record, "url"), url) != 0) {
 		json_decref(record);
 		record = cli_params_text("url", url);
@@ -43,7 +33,8 @@ enum err public_url_record(const struct cli *cli, const char *url,
 	if (ca_file)
 		json_object_set_new(record, "ca_file", json_cstring(ca_file));
 	data = json_dumps(record, 0);
-	e = data ? file_path(path, cli->data_dir, RECORD_FILE) : ERR_NO_MEMORY;
+	e = data ? file_path(path, cli->data_dir, SITE_URL_FILE)
+		 : ERR_NO_MEMORY;
 	if (!e)
 		e = file_replace(path, data, strlen(data), 0640, text);
 	free(data);
@@ -134,12 +125,8 @@ static enum err attempt(struct attempt *a)
 
 static bool is_private(const struct cli *cli)
 {
-	struct config_set *set = config_new();
-	char path[FILE_PATH_BYTES];
-	struct err_text text;
-	const bool found = !file_path(path, cli->data_dir, "config.yaml") &&
-			   !config_load_file(set, path, &text) &&
-			   http_is_private(&config_get(set)->http);
+	struct config_set *set = site_config(cli->data_dir);
+	const bool found = http_is_private(&config_get(set)->http);
 
 	config_free(&set);
 	return found;
@@ -178,7 +165,7 @@ static void report(json_t *findings, struct attempt *a, enum err e)
 void public_url_check(struct cli *cli, json_t *findings, uint64_t wait_ms)
 {
 	const uint64_t until_us = clock_mono_us() + 1000 * wait_ms;
-	json_t *record = read_record(cli);
+	json_t *record = site_read_record(cli->data_dir, SITE_URL_FILE);
 	struct attempt a = {.cli = cli,
 			    .url = json_get_text(record, "url"),
 			    .ca_file = cli_option(cli, "ca-file")};

@@ -6,6 +6,7 @@
 
 #include "cli/server/domain.h"
 #include "cli/server/proxy.h"
+#include "cli/server/site.h"
 #include "ledger/genesis.h"
 
 /* The key of the first member until a browser replaces it. */
@@ -26,12 +27,16 @@ struct server {
 	bool is_configured; /* config.yaml has the site's settings */
 	bool is_founded;    /* genesis.json exists */
 	bool is_running;
+	bool is_restored;	 /* by this run */
 	struct genesis *genesis; /* Owned. */
 	json_t *steps;		 /* Owned: findings. */
 	json_t *commands;	 /* Owned: left to the user. */
 	json_t *snippet, *link;	 /* Owned, or NULL. */
 };
 
+/* Install the backup that --restore names, its passphrase and a sign log. An
+ * existing network is kept. */
+enum err server_restore(struct server *s, struct err_text *text) MUST_USE;
 /* Read the data directory, and compare it with the options. Writes nothing.
  * ERR_FILE_EXISTS if it has a node that does not serve the domain. */
 enum err server_read(struct server *s, struct err_text *text) MUST_USE;

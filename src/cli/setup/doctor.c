@@ -8,6 +8,8 @@
 #include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/mail/admin_alerts.h"
+#include "cli/server/checks.h"
 #include "cli/server/public_url.h"
 #include "cli/setup/daemon.h"
 #include "cli/validator/key_rotate.h"
@@ -536,7 +538,9 @@ static int cmd_DOCTOR(struct cli *cli)
 {
 	json_t *list = json_array();
 	struct owner owner = {0};
-	bool well;
+	const bool notifies = cli_flag(cli, "notify");
+	struct err_text text = {""};
+	bool well, is_unsent;
 	int code;
 
 	check_folder(cli, list);
@@ -548,10 +552,25 @@ static int cmd_DOCTOR(struct cli *cli)
 	check_sign_log(cli, list, &owner);
 	check_config(cli, list);
 	check_running(cli, list);
+	site_check(cli, list, notifies);
+	is_unsent = notifies && !cli->dry_run &&
+		    admin_alerts_send(cli, list, &text);
 	well = are_findings_good(list);
 	code = cli_emit(cli, list, show_list);
+	if (is_unsent) {
+		cli_note(cli, "mail to the administrator failed: %s",
+			 text.text);
+		return CLI_EXIT_REFUSED;
+	}
 	return well ? code : CLI_EXIT_CHECK_FAILED;
 }
+
+static const struct cli_option DOCTOR_OPTIONS[] = {
+	{"notify", NULL, false,
+	 "Mail the node's firing alerts, and checks that fail in two "
+	 "consecutive runs, to admin in the mail settings. Exits with 1 if "
+	 "that fails"},
+	OPTIONS_END};
 
 const struct cli_command COMMAND_DOCTOR = {
 	.words = "doctor",
@@ -564,8 +583,11 @@ const struct cli_command COMMAND_DOCTOR = {
 		"certificate and disk. If the node is "
 		"running, adds the checks of \"health\" and, after \"setup\", "
 		"requests the public URL; otherwise reports "
-		"why it last stopped, if it recorded a reason. Exits with 6 "
+		"why it last stopped, if it recorded a reason. Also checks the "
+		"backups, their copy and mail, and a site's host name, proxy "
+		"and timers. Exits with 6 "
 		"if a check fails.",
+	.options = DOCTOR_OPTIONS,
 	.is_local = true,
 	.output = FINDING_OUTPUT,
 	.run = cmd_DOCTOR,

@@ -12,6 +12,7 @@
 #include "crypto/token.h"
 #include "storage/sole_validator.h"
 
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,6 +105,13 @@ static enum err make_key(struct cli *cli, const struct passphrase *passphrase,
 
 enum err key_prepare_folder(const struct cli *cli, struct err_text *text)
 {
+	char parent[FILE_PATH_BYTES];
+
+	/* For root, the default can be outside the data directory. */
+	if (!cli_option(cli, "keys") && !getenv("BCAI_GOV_KEYS"))
+		return setup_folder(
+			dirname(memcpy(parent, cli->keys, sizeof(parent))),
+			text);
 	if (strncmp(cli->keys, cli->data_dir, strlen(cli->data_dir)) != 0)
 		return ERR_OK;
 	return setup_folder(cli->data_dir, text);

@@ -3,7 +3,6 @@ switch."""
 
 import ctypes
 import ctypes.util
-import email
 import errno
 import json
 import pathlib
@@ -25,7 +24,7 @@ from lib.guide import PRESET, follow
 from lib.network import CommandLine, Skip, refuses, wait_until
 from lib.output import finding
 from lib.page import Shell
-from lib.receivers import Command, Mailbox, Webhook
+from lib.receivers import Command, Webhook
 
 pytestmark = pytest.mark.idle
 
@@ -444,15 +443,11 @@ def test_notify_config_check(context):
 
 @pytest.mark.operations_guide
 def test_notify_guide(context):
-    """The examples in doc/operations/notifications.md deliver notifications.
-    Skipped without curl."""
-    if not shutil.which("curl"):
-        raise Skip("there is no curl")
-    hook, ping, mailbox = Webhook(), Webhook(), Mailbox()
+    """The examples in doc/operations/notifications.md deliver notifications."""
+    hook, ping = Webhook(), Webhook()
     node = context.network(validators=1, preset=PRESET).nodes[0]
     names = {"https://chat.example.org": hook.url,
              "https://ping.example.org": ping.url,
-             "smtps://mail.example.org": mailbox.url,
              "/srv/gov": node.folder, "/etc/bcai-gov": context.folder}
     page = (context.source / "doc/operations/notifications.md").read_text()
     require(set(re.findall(r"\w+://[\w.]+", page)) <= set(names),
@@ -467,6 +462,4 @@ def test_notify_guide(context):
 
     follow(context, "doc/operations/notifications.md", pause=0, names=names,
            shell_class=Operator)
-    mail = email.message_from_bytes(mailbox.told[0])
-    require(mail["Subject"] == f"Test firing on {node.name}"
-           and hook.told[0]["text"] in mail.get_payload(), mail)
+    require(hook.told and ping.told, "a receiver got nothing")

@@ -16,6 +16,7 @@ import pytest
 from lib.app import App
 from lib.basics import wait_until
 from lib.browser import DESKTOP, find_program
+from lib.mail import MailServer, setup_words
 from lib.network import CommandLine
 from lib.one_server import (DATA, DOMAIN, enter_machine, make_certificate, shell, stop_services,
                             wait_for_port)
@@ -148,26 +149,63 @@ def events_are_not_buffered(context):
     return secret
 
 
-def restore_on_a_new_server(context):
-    """The commands of the reference bring the vote back."""
-    stop_services("bcai-govd")
-    os.chdir(context.folder)
-    shell("cp", max(BACKUPS.iterdir()), "FILE.backup")
+def failed_rows():
+    """The failures of `doctor` as root, without options."""
+    return {row["name"]: row["text"] for row in PROGRAM.cli("doctor").data if not row["ok"]}
+
+
+def add_mail_and_copies(folder, server):
+    """Returns the directory of the copies."""
+    remote = pathlib.Path("/var/backups/remote")
+    shell("install", "-d", "-o", "bcai-gov", remote, DATA / "site-files")
+    (DATA / "site-files/target").write_text(f"{remote}/FILE.backup")
+    (DATA / "site-files/target").chmod(0o644)
+    with (DATA / "config.yaml").open("a") as file:
+        file.write('backup_copy: cp "$1" "$(cat site-files/target)"\n')
+    PROGRAM.cli("backup", "rotate", str(BACKUPS), expect=0)
+    assert (remote / "FILE.backup").owner() == "bcai-gov", "root never runs the command"
+    PROGRAM.cli(*setup_words(server, folder), expect=0)
+    server.take()
+    assert failed_rows() == {}
+    PROGRAM.cli("key", "new", "own", expect=0)
+    assert (folder / ".bcai-gov/keys/own.key").exists()
+
+    (DATA / "mail/list.csv").touch(0o600)
+    assert "cannot read mail/list.csv" in failed_rows()["mail"]
+    assert "Permission denied" in PROGRAM.cli("mail", "status", expect=6).data["problems"][0]
+    (DATA / "mail/list.csv").unlink()
+    (DATA / "backup-state.json").unlink()
+    shell("systemctl", "start", "bcai-gov-backup-changes")
+    return remote
+
+
+def restore_on_a_new_server(context, remote):
+    """The command of the manual brings the vote and all services back."""
+    stop_services("bcai-govd", "bcai-gov-doctor.timer", "bcai-gov-backup.timer")
+    os.chdir(remote)
     shell("cp", DATA / "backup.pass", ".")
     shell("find", f"{DATA}/", "-mindepth", 1, "!", "-type", "l", "-delete")
     (DATA / "config.yaml").write_bytes((context.source / "contrib/config.yaml").read_bytes())
-    page = (context.source / "doc/reference/setup.md").read_text("utf-8")
-    commands = page.split("```shell\n")[-1].split("```")[0]
-    shell("sh", "-ec", commands.replace("vote.example.org", DOMAIN).replace("-log", "-log --yes"))
-    assert "2 of 2 members" in shell("bcai-gov", "--data-dir", DATA, "tally", 1)
+    assert "--restore FILE" in run_setup(expect=1)["error"]["message"]
+    shell("sh", "-c", f"rm -r /run/*.enabled /var/lib/caddy/.local {BACKUPS} {SITE_FILE}")
+    CADDYFILE.write_text(CADDYFILE.read_text().replace(f"import {SITE_FILE}", ""))
+    page = (context.source / "doc/operations/backup.md").read_text("utf-8")
+    command = re.search("^bcai-gov setup .*--restore.*", page, re.M)[0]
+    shell(*command.replace("vote.example.org", DOMAIN).split(), "--yes",
+          "--passphrase-file", "backup.pass")
+    assert "2 of 2 members" in shell("bcai-gov", "tally", 1)
+    assert failed_rows() == {}
+    assert "succeeded" in doctor()["copy"]["text"]
 
 
 def test_one_server_https(context):
     """After failures at Caddy and at the certificate, the same command reaches a verified
     site, on which the first member and a member who was just invited vote in browsers."""
     enter_machine(context)
+    folder = pathlib.Path(context.folder)
+    os.environ["HOME"] = context.folder
     try:
-        with certificate_authority(context) as (root, caddyfile):
+        with certificate_authority(context) as (root, caddyfile), MailServer(folder) as server:
             other_sites_are_safe(caddyfile)
             root_gives_nothing_away()
             shell("systemctl", "start", "caddy")
@@ -192,6 +230,10 @@ def test_one_server_https(context):
             PROGRAM.cli("backup", "verify", str(max(BACKUPS.iterdir())), "--with-keys",
                         "--passphrase-file", str(DATA / "backup.pass"), expect=0)
 
+            assert "strict-transport-security" in curl(URL).lower()
+            assert os.path.exists("/etc/systemd/system/caddy.service.d/bcai-gov.conf")
+            remote = add_mail_and_copies(folder, server)
+
             secret = events_are_not_buffered(context)
             stop_services("bcai-govd")
             assert " 502" in curl("-H", f"Bcai-Pass: {secret}",
@@ -204,6 +246,11 @@ def test_one_server_https(context):
             shell("systemctl", "start", "bcai-govd")
             assert not wait_until("doctor checks the site", 120,
                                   lambda: doctor().get("url"))["ok"]
-            restore_on_a_new_server(context)
+            stop_services("bcai-gov-mail", "bcai-gov-backup-changes.timer")
+            for _ in range(2):
+                shell("systemctl", "start", "bcai-gov-doctor")
+            assert {"url", "proxy", "mail", "backup"} <= set(
+                re.findall(r"^(\w+): ", server.take()[-1].text, re.M))
+            restore_on_a_new_server(context, remote)
     finally:
-        stop_services("bcai-govd", "caddy")
+        stop_services("bcai-govd", "caddy", "bcai-gov-mail")

@@ -274,6 +274,8 @@ static void secrets_may_name_only_key_and_mail_files(void **state)
 	static const char *const PATHS[] = {"keys/payer.key",
 					    "mail/password",
 					    "mail/reminders/a.off",
+					    "site-files/site.logo",
+					    "site-files/../keys/sign.log",
 					    "mail/../keys/sign.log",
 					    "mail/..",
 					    "mail/",
@@ -300,7 +302,7 @@ static void secrets_may_name_only_key_and_mail_files(void **state)
 		backup_record_write(&w, text_of(PATHS[i]), file);
 		files.size = w.size;
 		assert_int_equal(backup_secrets_hold(files, &key.public_key),
-				 i < 3);
+				 i < 4);
 		assert_false(backup_secrets_hold(files, &other));
 	}
 }

@@ -8,6 +8,7 @@
 
 #include "cli/mail/journal.h"
 #include "cli/mail/lists.h"
+#include "cli/mail/smtp.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -453,6 +454,7 @@ static void settings_name_the_problem(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		s.url[0] = '\0';
 		assert_int_equal(mail_settings_parse(&s, CASES[i][0], &text),
 				 ERR_CONFIG);
 		assert_has(text.text, CASES[i][1]);
@@ -461,6 +463,29 @@ static void settings_name_the_problem(void **state)
 		&s, REQUIRED "server: smtp://[::1]:25\ntls: none", &text));
 	assert_string_equal(s.url, "https://example.org");
 	assert_string_equal(s.password_file, "mail/password");
+}
+
+static void refusals_of_the_sender_are_recognised(void **state)
+{
+	static const struct {
+		const char *reply;
+		enum smtp_outcome outcome;
+	} CASES[] = {
+		{"550-5.4.5 Try again tomorrow", SMTP_SENDER_REFUSED},
+		{"550 5.1.8 Access denied", SMTP_SENDER_REFUSED},
+		{"454 Daily message quota exceeded", SMTP_SENDER_REFUSED},
+		{"553 5.7.1 Sender address rejected", SMTP_SENDER_REFUSED},
+		{"421 Closing", SMTP_SENDER_REFUSED},
+		{"550 5.1.1 <sender@example.org>: unknown", SMTP_REJECTED},
+		{"552 5.2.2 Quota exceeded at 10.5.4.5 ", SMTP_REJECTED},
+		{"452 4.2.2 Over quota", SMTP_DEFERRED},
+		{"", SMTP_DEFERRED},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++)
+		assert_int_equal(smtp_classify_refusal(CASES[i].reply),
+				 CASES[i].outcome);
 }
 
 TEST_SUITE(test_mail)
@@ -479,6 +504,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(rotation_keeps_the_state_and_the_records),
 		cmocka_unit_test(lists_match_only_by_key),
 		cmocka_unit_test(settings_name_the_problem),
+		cmocka_unit_test(refusals_of_the_sender_are_recognised),
 	};
 
 	if (crypto_init())

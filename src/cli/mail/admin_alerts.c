@@ -1,0 +1,176 @@
+#include "cli/mail/admin_alerts.h"
+
+#include "base/clock.h"
+#include "cli/mail/service.h"
+#include "cli/server/site.h"
+#include "config/alert_check.h"
+#include "monitor/rules.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+
+/* Backups omit names with a leading dot. */
+#define STATE_FILE  ".alerts.json"
+#define STATE_BYTES 8192u
+#define REPEAT_MS   UINT64_C(86400000)
+
+struct alerting {
+	struct mail_settings settings;
+	json_t *state; /* failed and mailed, two sets of names; and sent_ms */
+	json_t *names; /* the set of current problems */
+	struct buffer *body;
+};
+
+/* The file is overwritten in place at a fixed size, which also works on most
+ * full disks. */
+static enum err save(const struct alerting *a, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], data[STATE_BYTES];
+	enum err e = file_path(path, a->settings.dir, STATE_FILE);
+	const int fd =
+		e ? -1
+		  : open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW,
+			 0600);
+
+	memset(data, ' ', sizeof(data));
+	json_dumpb(a->state, data, sizeof(data), JSON_COMPACT);
+	if (fd < 0 || !file_write_all(fd, data, sizeof(data)))
+		e = file_fail(text, errno, "write", "mail/" STATE_FILE);
+	if (fd >= 0)
+		close(fd);
+	return e;
+}
+
+static void add_problem(struct alerting *a, const json_t *row)
+{
+	json_put(a->names, json_get_text(row, "name"), json_true());
+	buffer_print(a->body, "%s: ", json_get_text(row, "name"));
+	mail_add_line(a->body, json_get_text(row, "text"));
+	buffer_print(a->body, "\n\n");
+}
+
+/* A check must fail in two consecutive runs, so that a restart sends no mail.
+ * Returns whether all checks pass. */
+static bool add_failed_checks(struct alerting *a, const json_t *findings)
+{
+	const bool remembers = save(a, NULL) == ERR_OK;
+	json_t *failed = json_object(), *row;
+	size_t i;
+
+	json_array_foreach (findings, i, row) {
+		const char *name = json_get_text(row, "name");
+
+		if (json_get_flag(row, "ok"))
+			continue;
+		json_put(failed, name, json_true());
+		if (!remembers ||
+		    json_get_flag(json_object_get(a->state, "failed"), name))
+			add_problem(a, row);
+	}
+	json_put(a->state, "failed", failed);
+	return json_object_size(failed) == 0;
+}
+
+static enum severity severity_of(const char *name)
+{
+	enum severity s = SEVERITY_CRITICAL;
+
+	while (s > SEVERITY_NONE && strcmp(name, severity_name(s)) != 0)
+		s--;
+	return s;
+}
+
+static void add_node_alerts(struct alerting *a, struct cli *cli)
+{
+	const struct alert_settings *wanted;
+	struct admin_error error;
+	struct config_set *set;
+	json_t *result, *row;
+	size_t i;
+
+	if (cli_ask(cli, "node.alerts", NULL, &result, &error))
+		return;
+	set = site_config(cli->data_dir);
+	wanted = &config_get(set)->alerts;
+	json_array_foreach (json_object_get(result, "alerts"), i, row) {
+		const char *label = json_get_text(row, "label");
+
+		if (strcmp(json_get_text(row, "state"), "firing") == 0 &&
+		    severity_of(json_get_text(row, "severity")) >=
+			    severity_of(wanted->severity) &&
+		    !alert_settings_omit(wanted, json_get_text(row, "name")) &&
+		    !(label[0] && alert_settings_omit(wanted, label)))
+			add_problem(a, row);
+	}
+	config_free(&set);
+	json_decref(result);
+}
+
+static bool is_due(const struct alerting *a, bool checks_pass)
+{
+	const json_t *mailed = json_object_get(a->state, "mailed");
+
+	if (json_object_size(a->names) == 0)
+		return checks_pass && json_object_size(mailed) > 0;
+	/* The difference is also large if the clock was set back. */
+	return !json_equal(a->names, mailed) ||
+	       clock_wall_ms() - json_get_number(a->state, "sent_ms") >=
+		       REPEAT_MS;
+}
+
+static enum err deliver(struct alerting *a, struct err_text *text)
+{
+	const struct mail_settings *s = &a->settings;
+	const char *summary =
+		json_object_size(a->names) > 0
+			? "The voting server needs attention"
+			: "The voting server passes its checks again";
+	struct smtp *smtp;
+	enum err e = smtp_new(&smtp, s, text);
+	json_t *letter;
+
+	if (e)
+		return e;
+	buffer_print(a->body,
+		     "For the current state of %s, run \"bcai-gov doctor\" and "
+		     "\"bcai-gov monitor alerts\" on its server.\n",
+		     s->url);
+	letter = cli_params_text("address", s->admin);
+	json_put(letter, "language", json_string("en"));
+	json_put(letter, "subject", json_format("%s: %s", summary, s->name));
+	json_put(letter, "body", json_text(a->body->data, a->body->size));
+	if (mail_send_letter(smtp, s, letter, text)) {
+		json_object_set(a->state, "mailed", a->names);
+		json_put(a->state, "sent_ms", json_u64(clock_wall_ms()));
+	} else {
+		e = ERR_IO;
+	}
+	smtp_free(&smtp);
+	return e;
+}
+
+enum err admin_alerts_send(struct cli *cli, const json_t *findings,
+			   struct err_text *text)
+{
+	struct alerting a;
+	enum err e = mail_settings_read(&a.settings, cli->data_dir, text),
+		 unsaved;
+	bool checks_pass;
+
+	if (e || !a.settings.admin[0])
+		return e;
+	a.state = site_read_record(a.settings.dir, STATE_FILE);
+	a.names = json_object();
+	a.body = buffer_new("", 0);
+	checks_pass = add_failed_checks(&a, findings);
+	add_node_alerts(&a, cli);
+	if (is_due(&a, checks_pass))
+		e = deliver(&a, text);
+	unsaved = save(&a, e ? NULL : text);
+	buffer_drop(&a.body);
+	json_decref(a.names);
+	json_decref(a.state);
+	return e ? e : unsaved;
+}

@@ -1,0 +1,340 @@
+"""A site after `setup`: its mail account, backups, restore, checks and alerts."""
+
+import base64
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import signal
+import socket
+import subprocess
+
+import pytest
+
+from lib.basics import wait_until
+from lib.browser import find_program
+from lib.clock import Clock
+from lib.daemon import Daemon
+from lib.mail import PASSWORD, MailServer, setup_words
+from lib.network import CommandLine, refuses
+from lib.one_server import DOMAIN, use_private_hosts
+
+REFUSED, USAGE, NOT_FOUND, CHECK_FAILED = 1, 3, 5, 6
+DAY_S = 86400
+
+
+class Site:
+    """A data directory in the test's private network."""
+
+    def __init__(self, context, name="site"):
+        self.context, self.home = context, pathlib.Path(context.folder)
+        self.folder, self.backups = self.home / name, self.home / "backups"
+
+    def __call__(self, *words, expect=0):
+        return CommandLine(self.context.build).cli("--data-dir", str(self.folder),
+                                                   *map(str, words), expect=expect)
+
+    def configure(self, lines):
+        with (self.folder / "config.yaml").open("a") as file:
+            file.write(lines + "\n")
+
+    @contextlib.contextmanager
+    def running(self, *settings):
+        with Daemon(self.context, str(self.folder), *settings, listen=None) as node:
+            wait_until("the node runs", 120, lambda: node.rpc("node.ready")["ready"])
+            self("wait", "height", 1)
+            yield node
+
+    def act(self, *words):
+        return self(*words, "--as", "setup-link", "--yes")
+
+    def failures(self, name):
+        return " ".join(row["text"] for row in self("doctor", expect=None).data
+                        if row["name"] == name and not row["ok"])
+
+    def record(self, **changes):
+        path = self.folder / "backup-state.json"
+        path.write_text(json.dumps({**json.loads(path.read_text()), **changes}))
+
+    def tick(self, *words, took_ms=0, expect=0):
+        """A run of the frequent job, as if the last backup had taken this long."""
+        self.record(took_ms=took_ms)
+        return self("backup", "rotate", self.backups, "--if-changed", *words, expect=expect)
+
+
+def found(context, domain=DOMAIN, params=()):
+    use_private_hosts(context, "127.0.0.1 new.test")
+    os.environ["no_proxy"] = "*"
+    site = Site(context)
+    site("setup", domain, "--votes", "meetings", "--name", "Club: North",
+         *(word for param in params for word in ("--param", param)))
+    return site
+
+
+def test_mail_setup(context):
+    """One command sets up mail with the site's name, and stores only settings that work."""
+    site = found(context)
+    with MailServer(site.home) as server:
+        words = setup_words(server, site.home)
+        refuses(site, [(words[:2], USAGE, "server=URL"), (words[:-2], USAGE, "--password-file"),
+                       ((*words, "admin"), USAGE, "KEY=VALUE"),
+                       ((*words, "admin=x"), CHECK_FAILED, "admin must be"),
+                       ((*words, "sever=x"), CHECK_FAILED, "sever")])
+        server.mechanisms = "GSSAPI"
+        refuses(site, [(words, CHECK_FAILED, "no login with a password")])
+        server.mechanisms = "GSSAPI LOGIN"
+        for reason, shown in (("basic login is off", " basic login is off"), (PASSWORD[2:], ""),
+                              (base64.b64encode(PASSWORD.encode()).decode(), "")):
+            server.login_refusal = f"535 5.7.139 {reason}"
+            assert site(*words, expect=CHECK_FAILED).data["error"]["message"] == \
+                f"535 login failed: 5.7.139{shown}"
+        assert not (site.folder / "mail").exists()
+
+        server.login_refusal = None
+        site(*words)
+        message, = server.take()
+        assert (server.greeting, message.address) == (DOMAIN, "admin@example.org")
+        assert message["From"].addresses[0].display_name == "Club: North"
+        assert f"https://{DOMAIN}\n" in message.text
+
+        site("mail", "setup", "url=http://127.0.0.2:8080", expect=CHECK_FAILED)
+        assert server.greeting == "[127.0.0.2]"
+        assert "messages link to http://127.0.0.2" in site.failures("mail")
+        site("mail", "setup", "url=", "admin=new@example.org")
+        assert server.take()[-1].address == "new@example.org"
+        assert site.failures("mail") == "" and server.messages == []
+        site(*words, f"server=smtp://localhost:{server.port}/own.test")
+        assert server.greeting == "own.test"
+        server.login_refusal = "535 5.7.8 expired"
+        assert "5.7.8 expired" in site.failures("mail")
+
+
+def test_mail_follows_a_new_host_name(context):
+    site = found(context)
+    config, proxy = site.folder / "config.yaml", site.folder / "Caddyfile"
+    with MailServer(site.home) as server:
+        site(*setup_words(server, site.home))
+        config.write_text(config.read_text().replace(DOMAIN, "new.test"))
+        assert "http.hosts lacks that name" in site.failures("name")
+        proxy.write_text(proxy.read_text() + proxy.read_text().replace(DOMAIN, "new.test"))
+        site("setup", "new.test")
+        site("mail", "test", "ana@example.org")
+        assert "https://new.test\n" in server.take()[-1].text and site.failures("name") == ""
+
+
+def test_daily_limit_pauses_mail(context):
+    """A sender's limit gives up no message, and one refused message blocks no other."""
+    clock = Clock(context).for_all_processes()
+    site = found(context, "localhost")
+    addresses = [f"{name}@example.org" for name in ("ben", "cho", "dev")]
+    people = site.home / "people.csv"
+    people.write_text("name,email,language\n" + "".join(f"{to[:3]},{to},de\n" for to in addresses))
+    with MailServer(site.home) as server, site.running():
+        site(*setup_words(server, site.home))
+        server.take()
+        assert "unused" not in site.act("members", "invite", "--from", people, "--file",
+                                        site.folder / "mail/links.csv",
+                                        "--url", "http://localhost:8080").err
+        server.refusals = dict.fromkeys(addresses, "550 5.4.5 Daily user sending limit exceeded")
+        assert site("mail", "--once", expect=CHECK_FAILED).data["waiting"] == 3
+        attempt, = site("mail", "journal").data
+        assert "Daily user sending limit" in site.failures("mail")
+        server.refusals = {attempt["address"]: attempt["reply"]}
+        assert site("mail", "--once", expect=CHECK_FAILED).data["sent"] == 2
+        server.refusals = {}
+        clock.set(61)
+        site("mail", "--once")
+        assert sorted(message.address for message in server.messages) == addresses
+
+        (site.folder / "mail/reminders/0.off").touch()
+        (site.folder / "mail/reminders/secret").unlink()
+        refuses(site, [(("mail", "--once"), NOT_FOUND, "secret is missing")])
+
+
+def test_backups_follow_changes(context):
+    """Ballots and results cause a backup, and empty blocks do not."""
+    clock = Clock(context).for_all_processes()
+    site = found(context, params=["consensus.heartbeat_ms=500", "standard.voting_ms=120000"])
+
+    def is_idle():
+        return "nothing has changed" in site.tick().data.get("skipped", "")
+
+    with site.running() as node:
+        first = pathlib.Path(site("backup", "rotate", site.backups, "--keep", 20).data["file"])
+        for day in range(1, 26):
+            (site.backups / f"{first.name[:8]}-2020-01-{day:02}-000000000.backup").touch()
+        site.act("proposal", "submit", "--title", "Roof")
+        site("wait", "proposal", 1, "voting")
+        wait_until("the backup is current", 60, is_idle)
+        site("wait", "height", int(node.rpc("node.status")["height"]) + 2)
+        assert is_idle()
+
+        height = int(site.act("vote", 1, "for").data["height"])
+        assert "pause" in site.tick(took_ms=60000).data["skipped"]
+        assert int(site.tick().data["height"]) >= height
+        # Short steps, so that none counts as a halt.
+        for seconds in range(10, 130, 10):
+            clock.set(seconds)
+            site("wait", "height", int(node.rpc("node.status")["height"]) + 1)
+        site("wait", "proposal", 1, "passed")
+        os.unlink(site.tick().data["file"])
+        assert "is missing" in site.failures("backup")
+        site.tick("--with-keys", "--passphrase-file", site.home / "absent", expect=NOT_FOUND)
+        assert "the last attempt failed" in site.failures("backup")
+        assert "file" in site.tick().data
+        assert site.failures("backup") == "" and len(os.listdir(site.backups)) == 20
+    assert site.tick().data == {"skipped": "the node is not running"}
+    clock.set(2 * DAY_S)
+    assert " old" in site.failures("backup")
+
+
+def test_backup_copy(context):
+    """The manual's command copies each backup. A failure is reported, and retried."""
+    find_program("rclone")
+    site = found(context)
+    page = (context.source / "doc/operations/backup.md").read_text("utf-8")
+    plain = (site.folder / "config.yaml").read_text()
+    site.configure(re.search(r"```yaml\n(backup_copy.*?)```", page, re.S)[1])
+    with site.running():
+        done = site("backup", "rotate", site.backups, expect=REFUSED)
+    assert "backup_copy failed: exit code 1" in done.err
+    assert "offsite" in site.failures("copy")
+    (site.folder / "site-files").mkdir()
+    (site.folder / "site-files/rclone.conf").write_text(
+        f"[offsite]\ntype = alias\nremote = {site.home}/remote\n")
+    site.tick()
+    copy, = (site.home / "remote/club").iterdir()
+    assert copy.read_bytes() == pathlib.Path(done.data["file"]).read_bytes()
+    assert site.failures("copy") == ""
+
+    (site.folder / "config.yaml").write_text(plain + "backup_copy: sleep 100\n")
+    site.tick()
+    context.codes = (*context.codes, -signal.SIGKILL)
+    assert "killed after" in site("backup", "rotate", site.backups, "--timeout", 1,
+                                  expect=REFUSED).err
+
+
+def test_setup_replaces_no_secret(context):
+    site = found(context)
+    (site.folder / "backup.pass").unlink()
+    refuses(site, [(("setup", DOMAIN), CHECK_FAILED, "backup.pass is missing")])
+    assert "need their passphrase" in site.failures("backup")
+    # As after `restore`.
+    (site.folder / "public-url.json").unlink()
+    (site.folder / "db").mkdir()
+    refuses(site, [(("setup", DOMAIN), CHECK_FAILED, "backup.pass is missing")])
+    (site.folder / "db").rmdir()
+    for name in ("genesis.json", "keys/node.key"):
+        (site.folder / name).unlink()
+    refuses(site, [(("setup", DOMAIN), REFUSED, "node.key is missing")])
+
+
+def test_restore_with_an_observer(context):
+    """The site returns with its files, and with a ballot that only the observer had."""
+    site, observer, new = found(context), Site(context, "observer"), Site(context, "new")
+    logo, command = site.home / "logo.svg", site.home / "alert"
+    logo.write_text('<svg xmlns="http://www.w3.org/2000/svg"/>')
+    command.write_text("#!/bin/sh\n")
+    command.chmod(0o755)
+    site.configure(f"# {logo}\nsite.logo: {logo}\nalerts.command: '{command}'")
+    secret = ("--passphrase-file", shutil.copy(site.folder / "backup.pass", site.home))
+    with site.running() as node:
+        status = node.rpc("node.status")
+        site("peer", "admit", observer("key", "new", "node").data["public_key"])
+        observer("join", f"{status['node_id']}@127.0.0.1:7946", "--full",
+                 "--genesis-hash", status["genesis_hash"])
+        site.act("proposal", "submit", "--title", "Roof")
+        site("wait", "proposal", 1, "voting")
+        backup = site("backup", "rotate", site.backups, "--with-keys", *secret).data["file"]
+        height = site.act("vote", 1, "against").data["height"]
+        with observer.running():
+            observer("wait", "height", height)
+            node.process.kill()
+            node.codes = (-signal.SIGKILL,)
+    ledger = str(site.home / "ledger")
+    observer("backup", "create", ledger)
+    logo.unlink()
+    command.unlink()
+
+    words = ("setup", DOMAIN, "--restore", backup, "--ledger", ledger, *secret)
+    refuses(new, [(("setup", DOMAIN, "--restore", ledger), USAGE, "with its keys"),
+                  (("setup", DOMAIN, "--ledger", ledger), USAGE, "needs --restore"),
+                  (words, USAGE, "confirm with --yes")])
+    assert not new.folder.exists()
+    assert "from the observer's backup" in new(*words, "--yes").data["steps"][0]["text"]
+    assert "nothing was restored" in new(*words).data["steps"][0]["text"]
+    assert (new.folder / "backup.pass").read_text() == \
+        (site.folder / "backup.pass").read_text().strip()
+    assert f"site.logo: {new.folder}/site-files/site.logo" in \
+        (new.folder / "config.yaml").read_text()
+    with new.running() as node, observer.running():
+        assert len(new("vote", "list", 1).data) == 1
+        new("monitor", "test")
+        wait_until("the node signs", 120, lambda: node.rpc("node.status")["signing"])
+        observer("wait", "height", new.act("members", "name", "Ana").data["height"])
+        new("backup", "rotate", site.backups)
+    assert os.path.exists(backup)
+
+
+@pytest.mark.slow
+def test_restore_without_the_logo(context):
+    """A backup that lacks the logo, like those of earlier releases, gives a site that starts."""
+    site, new = found(context, "localhost"), Site(context, "new")
+    os.environ["BCAI_GOV_PASSPHRASE"] = "a long passphrase"
+    backup = site.home / "backup"
+    with site.running():
+        site.configure(f"  logo: {site.home}/lost.png")
+        assert "lost.png" in site("backup", "create", backup, "--with-keys").err
+        site("backup", "create", site.home / "ledger")
+    steps = new("setup", "localhost", "--restore", backup, "--ledger", site.home / "ledger",
+                "--yes").data["steps"]
+    assert [row["name"] for row in steps[:3]] == ["restore", "logo", "network"]
+
+
+def test_alerts_reach_the_administrator(context):
+    """A lasting failure is mailed once a day, also without a node, and so is its end."""
+    clock = Clock(context).for_all_processes()
+    site = found(context, "localhost")
+
+    def notify(expect=None):
+        site("doctor", "--notify", expect=expect)
+        return "".join(f"{each.address} {each['Subject']}\n{each.text}" for each in server.take())
+
+    with MailServer(site.home) as server:
+        site(*setup_words(server, site.home))
+        server.take()
+        assert notify(CHECK_FAILED) == ""
+        server.login_refusal = "454 4.7.0 later"
+        notify(REFUSED)
+        server.login_refusal = None
+        assert re.match("admin@example.org .* needs attention: Club: North\nsocket: ", notify())
+        assert notify() == ""
+        clock.set(DAY_S)
+        assert "socket: " in notify()
+        clock.set(0)
+        (site.folder / "backed-up").write_text("1000\n")
+        with site.running("alert_drill_s=1") as node:
+            wait_until("the alert fires", 120, lambda: any(
+                (row["name"], row["state"]) == ("BackupOld", "firing")
+                for row in node.rpc("node.alerts")["alerts"]))
+            assert "BackupOld: " in notify()
+            site.configure("alerts.severity: critical")
+            wait_until("the end is mailed", 120, lambda: "passes its checks again" in notify())
+            assert notify() == ""
+
+
+def test_start_is_reported_to_systemd(context):
+    """Only a node that has started sends READY=1."""
+    site = found(context, "localhost")
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+        manager.bind("\0manager")
+        manager.setblocking(False)
+        os.environ["NOTIFY_SOCKET"] = "@manager"
+        assert subprocess.run([f"{context.build}/bcai-govd", "--data-dir", site.folder, "--set",
+                               f"site.logo={site.home}/absent"], check=False, timeout=120).returncode
+        with pytest.raises(BlockingIOError):
+            manager.recv(100)
+        with site.running():
+            assert manager.recv(100) == b"READY=1"
