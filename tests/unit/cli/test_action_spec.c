@@ -194,14 +194,14 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"parameter", "expected: parameter KEY=VALUE"},
 		{"parameter standard.quorum_bp", "missing =VALUE after"},
 		{"parameter standard.quorum_bp=", "invalid value \"\""},
-		{"parameter standard.quorum_bp=15%", "\"15%\""},
+		{"parameter standard.quorum_bp=15d", "\"15d\""},
 		{"parameter standart.quorum_bp=5",
 		 "did you mean \"standard.quorum_bp\"?"},
 		{"parameter proposal.max_opem=5",
 		 "did you mean \"proposal.max_open\"?"},
 		{"parameter colour=5",
 		 "\"colour\"; the params command lists all parameters"},
-		{"parameter a=1 b=2", "wrong number of arguments"},
+		{"parameter anchor.ms=1 b=2", "invalid value \"1 b=2\""},
 		{"reputation " K64 " luck 5", "CONTRIBUTION is code_commit"},
 		{"reputation " K64 " research 1.2345", "three decimals"},
 		{"validators add " K64, "wrong number of arguments"},
@@ -257,7 +257,8 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"office Board seats=2 groups=2", "need a term"},
 		{"close-chain 1 " A40, "unknown argument"},
 		{"close-chain 1 stake-to=" Z40, "cannot be the zero address"},
-		{"parameter a b c d e f g h i j", "too many arguments"},
+		{"parameter a b c d e f g h i j k l m n o p",
+		 "too many arguments"},
 	};
 
 	(void)state;
