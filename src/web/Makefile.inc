@@ -89,6 +89,10 @@ WEB_FILES = \
 	src/web/lang/offices/en.js \
 	src/web/lang/offices/es.js \
 	src/web/lang/offices/fr.js \
+	src/web/lang/pages/de.js \
+	src/web/lang/pages/en.js \
+	src/web/lang/pages/es.js \
+	src/web/lang/pages/fr.js \
 	src/web/lang/private/de.js \
 	src/web/lang/private/en.js \
 	src/web/lang/private/es.js \

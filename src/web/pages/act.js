@@ -7,7 +7,7 @@ import { failedImport } from "../lib/on-demand.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, reload } from "../lib/route.js";
 import { ask, hasElectorates, send, session } from "../lib/session.js";
-import { t, term } from "../lib/words.js";
+import { loadPhrases, t, term } from "../lib/words.js";
 import {
 	actByline,
 	actDue,
@@ -208,6 +208,7 @@ export default async function actPage({ args }) {
 	const act = await ask("register.act", { act: Number(args[0]) });
 	const id = JSON.stringify([registerTerms(act), act.name, act.author_name]);
 	const invited = act.invitations.length > 0 ? await import("../parts/invited.js").catch(failedImport) : null;
+	if (invited) await loadPhrases("desk").catch(failedImport);
 	return [
 		actLabels(act),
 		h("h1", { "data-id": id }, actTitle(act)),

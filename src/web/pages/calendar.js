@@ -9,6 +9,7 @@ import {
 	startNotifying,
 	stopNotifying,
 } from "../lib/notify.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
@@ -49,6 +50,7 @@ function toggle() {
 }
 
 export default async function calendar() {
+	await loadPagePhrases();
 	const heading = h("h1", "", t("calendar.title"));
 	const personal = await privateSite.parts?.feedPass();
 	if (privateSite.parts && !personal) return [heading, gate()];

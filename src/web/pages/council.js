@@ -1,6 +1,7 @@
 // The emergency council and its acts; #/council/N is one of them.
 import { checkCouncilAct, councilTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
 import { ask, findMember, hasRegister, send, session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
@@ -108,6 +109,7 @@ async function lostSeat(seat) {
 
 /** @param {Route} route */
 export default async function council({ args }) {
+	await loadPagePhrases();
 	const { members, members_names, threshold, threshold_delayed } =
 		await ask("council.get");
 	if (args[0]) return oneAct(Number(args[0]), members);

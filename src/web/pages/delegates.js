@@ -1,5 +1,6 @@
 // Directory of delegates, with their voting records.
 import { h } from "../lib/dom.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { session } from "../lib/session.js";
 import { power } from "../lib/units.js";
 import { t } from "../lib/words.js";
@@ -69,6 +70,7 @@ const cards = ({ delegates, votes }) =>
 	);
 
 export default async function directory() {
+	await loadPagePhrases();
 	return [
 		h("h1", "", t("delegates.title")),
 		quiet(t("delegate.how")),

@@ -3,6 +3,7 @@
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink, go } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
@@ -93,6 +94,7 @@ function overview(lines) {
 
 /** @param {Route} route */
 export default async function minutes({ args }) {
+	await loadPagePhrases();
 	const title = h("h1", "", t("minutes.title"));
 	if (!args.length) return [title, await chooser()];
 	const numbers = readNumbers(args.join("/"));

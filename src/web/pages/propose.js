@@ -9,6 +9,7 @@ import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elect
 import { moment, percent } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
@@ -205,6 +206,7 @@ async function typesFor(rules, account) {
 
 /** @param {Route} route */
 export default async function propose({ args, query }) {
+	await loadPagePhrases();
 	const purpose = hasElections() && !args[0] ? query.get("election") : null;
 	const fresh = purpose === null ? "propose.title" : "election.new";
 	const heading = h("h1", "", t(args[0] ? "propose.edit" : fresh));

@@ -1,6 +1,7 @@
 // Treasury page: balances and payments.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -119,6 +120,7 @@ async function foreignCard(chains) {
 }
 
 export default async function treasury() {
+	await loadPagePhrases();
 	const [{ chains, ledger, deposits }, statuses] = await Promise.all([
 		ask("treasury.get"),
 		chainStatuses(),

@@ -403,8 +403,8 @@ def check_languages(app):
     expect("phrases whose values differ from the English ones", app.run(r"""
         const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
             async (code) => Object.assign({}, ...await Promise.all(
-                ["", "deposit/", "desk/", "election/", "holder/", "offices/", "private/",
-                 "sealed/", "voting/"].map(
+                ["", "deposit/", "desk/", "election/", "holder/", "offices/", "pages/",
+                 "private/", "sealed/", "voting/"].map(
                 async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
         const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
         return others.flatMap((other) => Object.keys(en).filter((key) =>
