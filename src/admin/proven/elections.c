@@ -8,6 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+static const char *const COURSE_FIELDS[] = {
+	"needs_majority", "replaces",	 "run_off_of", "continued_in",
+	"no_majority",	  "handover_ms", NULL};
+
 /* Decode a field; invalid hex gives no bytes. The caller frees the result. */
 static uint8_t *take_hex(struct bytes *out, const json_t *o, const char *name)
 {
@@ -41,6 +45,9 @@ void expect_summary(json_t *o, const struct proposal *p, const json_t *said)
 
 	election_put_summary(o, p);
 	summary = json_object_get(o, "election");
+	if (summary)
+		expect_absent(summary, json_object_get(said, "election"),
+			      COURSE_FIELDS);
 	if (json_is_null(json_object_get(summary, "winners")))
 		expect_absent(summary, json_object_get(said, "election"),
 			      (const char *const[]){"labels", "too_few_elected",
@@ -135,6 +142,7 @@ json_t *expect_election(struct proven *s, const json_t *params,
 	o = expect_heading(s, &p, said);
 	put_definition(o, offset, said);
 	election_put_progress(o, &p, records.progress);
+	expect_absent(o, said, COURSE_FIELDS);
 	json_put(o, "offset", json_u64(offset));
 	election_put_support(o, records.progress);
 	expect_absent(o, said,

@@ -17,7 +17,6 @@ json_t *expect_offices(struct proven *s, const json_t *params,
 	json_t *list = json_array();
 
 	(void)params;
-	(void)said;
 	if (record.data &&
 	    !record_is_read(s, settings_record_read(&settings, record)))
 		settings.council.count = 0;
@@ -43,5 +42,11 @@ json_t *expect_offices(struct proven *s, const json_t *params,
 		}
 		office_fini(&o);
 	}
+	for (size_t i = 0; i < json_array_size(list); i++)
+		expect_absent(
+			json_array_get(list, i),
+			json_array_get(json_object_get(said, "offices"), i),
+			(const char *const[]){"limits_marks", "plurality",
+					      NULL});
 	return json_pack("{so}", "offices", list);
 }
