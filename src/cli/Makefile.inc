@@ -140,6 +140,7 @@ libcli_a_SOURCES = \
 	src/cli/load/replay_history.c src/cli/load/replay_marks.c \
 	src/cli/members/accept.c \
 	src/cli/members/acts.c \
+	src/cli/members/departures.c src/cli/members/departures.h \
 	src/cli/members/explain.c src/cli/members/explain.h \
 	src/cli/members/additions.c src/cli/members/additions.h \
 	src/cli/members/invitations.c src/cli/members/invitations.h \

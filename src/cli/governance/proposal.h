@@ -25,7 +25,8 @@
 		 "(default: "                                                  \
 		 "none)"},                                                     \
 		OPTION_PRIVACY(                                                \
-			"secret for an election if the network "               \
+			"secret for an election or a dismissal if the "        \
+			"network "                                             \
 			"permits that; otherwise the first permitted mode"),   \
 	{                                                                      \
 		"draft", NULL, false,                                          \

@@ -15,8 +15,10 @@ struct collector {
 	const struct mail_settings *settings;
 	const struct words *words;
 	uint64_t now_ms, since_ms;
-	/* For an excluded member, the only proposals to report, or 0. */
-	uint64_t appeal, general_appeal;
+	/* For an excluded member, the numbers of the open votes in which the
+	 * member can vote; otherwise NULL. */
+	json_t *votable;
+	uint64_t appeal, general_appeal; /* against that exclusion, or 0 */
 	/* For an invited person, who gets only reminders; otherwise NULL. */
 	const char *invitation_link;
 	json_t *opened; /* the start of each open vote, by number */
@@ -74,13 +76,23 @@ static json_t *new_notice(const struct atom_entry *entry)
 	return notice;
 }
 
+static bool concerns_excluded(const struct collector *c,
+			      const struct atom_entry *entry)
+{
+	if (strcmp(entry->page, "proposal") != 0)
+		return false;
+	for (size_t i = 0; i < json_array_size(c->votable); i++)
+		if (json_integer_value(json_array_get(c->votable, i)) ==
+		    (json_int_t)entry->number)
+			return true;
+	return !entry->account && (entry->number == c->appeal ||
+				   entry->number == c->general_appeal);
+}
+
 static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 		      bool is_urgent)
 {
-	if (c->appeal && (strcmp(entry->page, "proposal") != 0 ||
-			  (entry->number != c->appeal &&
-			   entry->number != c->general_appeal) ||
-			  entry->account))
+	if (c->votable && !concerns_excluded(c, entry))
 		return false;
 	if (c->invitation_link && strcmp(entry->kind, "ending") != 0)
 		return false;
@@ -237,8 +249,35 @@ static enum err add_news(struct collector *c, const json_t *member)
 	return e;
 }
 
-/* An excluded member gets the exclusion, and the vote on an appeal against it.
- */
+static enum err find_votable(struct collector *c, const json_t *member)
+{
+	json_auto_t *params =
+		cli_params_text("account", json_get_text(member, "account"));
+	enum err e = ERR_OK;
+
+	for (bool has_more = true; has_more;) {
+		json_auto_t *page = NULL;
+		const json_t *vote;
+		size_t i;
+
+		e = mail_node_call(c->node, "voter.agenda", json_copy(params),
+				   &page);
+		json_array_foreach (json_object_get(page, "votes"), i, vote)
+			if (has(vote, "state", "voting") &&
+			    (json_get_flag(vote, "may_vote") ||
+			     json_object_get(vote, "voting_key")))
+				json_array_append(
+					c->votable,
+					json_object_get(vote, "proposal"));
+		has_more = json_get_text(page, "cursor")[0];
+		json_object_set(params, "cursor",
+				json_object_get(page, "cursor"));
+	}
+	return e;
+}
+
+/* An excluded member gets the exclusion, the vote on an appeal against it, and
+ * the votes in which the member can still vote. SPEC authority 2.2. */
 static enum err add_excluded(struct collector *c, const json_t *member)
 {
 	const uint64_t number = json_get_number(member, "removed_act");
@@ -256,10 +295,15 @@ static enum err add_excluded(struct collector *c, const json_t *member)
 	/* A general appeal is no reason to write to a member who has died. */
 	if (!json_get_flag(act, "departure"))
 		c->general_appeal = json_get_number(act, "general_appeal");
-	if (!c->appeal)
-		c->appeal = c->general_appeal;
+	c->votable = json_array();
+	if (!is_departure(act))
+		e = find_votable(c, member);
+	if (!e &&
+	    (c->appeal || c->general_appeal || json_array_size(c->votable) > 0))
+		e = add_news(c, member);
+	json_decref(c->votable);
 	json_decref(act);
-	return c->appeal ? add_news(c, member) : ERR_OK;
+	return e;
 }
 
 static uint64_t later(uint64_t a_ms, uint64_t b_ms)

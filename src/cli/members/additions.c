@@ -3,10 +3,12 @@
 #include "base/arena.h"
 #include "cli/core/input.h"
 #include "cli/core/people.h"
+#include "cli/core/render.h"
 #include "cli/members/invitations.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* Loading all names of a larger network would take too many requests. */
 #define COMPARED_MEMBERS_MAX 5000U
@@ -160,19 +162,21 @@ enum err additions_find(struct cli *cli, struct additions *out,
 	return e;
 }
 
-int additions_note_members(struct cli *cli, const struct sheet *list)
+static bool has(const json_t *row, const char *name, const char *word)
+{
+	return strcmp(json_get_text(row, name), word) == 0;
+}
+
+static void note_names(const struct sheet *list, const json_t *members)
 {
 	json_t *names = json_object();
-	json_t *members = NULL;
-	const int failed = cli_call_pages(
-		cli, "member.list", cli_params_text("state", "member"),
-		"members", COMPARED_MEMBERS_MAX, &members);
 
 	for (size_t i = 0; i < json_array_size(members); i++) {
-		char *name = people_fold(
-			json_get_text(json_array_get(members, i), "name"));
+		const json_t *member = json_array_get(members, i);
+		char *name = people_fold(json_get_text(member, "name"));
 
-		json_object_set_new(names, name, json_true());
+		if (has(member, "state", "member"))
+			json_object_set_new(names, name, json_true());
 		free(name);
 	}
 	for (size_t row = 0; row < sheet_rows(list); row++) {
@@ -184,7 +188,60 @@ int additions_note_members(struct cli *cli, const struct sheet *list)
 				   "link would give that person a second vote");
 		free(name);
 	}
-	json_decref(members);
 	json_decref(names);
-	return failed;
+}
+
+/* The invitations that are accepted, valid or awaiting approval. */
+static uint64_t count_invitations(const json_t *members, const json_t *pending)
+{
+	const json_t *row = NULL;
+	uint64_t count = 0;
+	size_t i = 0;
+
+	json_array_foreach (members, i, row)
+		count += json_get_number(row, "invited_act") > 0 &&
+			 (has(row, "state", "member") ||
+			  has(row, "state", "invited"));
+	json_array_foreach (pending, i, row)
+		if (has(row, "kind", "invite"))
+			count += json_get_number(row, "count");
+	return count;
+}
+
+/* Scripts may use a new file for each list, so only a person must confirm. */
+static int confirm_new_file(struct cli *cli, uint64_t earlier)
+{
+	cli_note(cli,
+		 "warning: the register already has at least %s, and a new "
+		 "--file invites every row of the list. Anybody who was "
+		 "invited before gets a SECOND VOTE. To invite only the new "
+		 "people, give the earlier --file",
+		 show_some(earlier, "invitation"));
+	if (cli->dry_run || !cli->progress || !cli->terminal ||
+	    !isatty(STDIN_FILENO) ||
+	    cli_confirm(cli, "Is everybody on this list new?"))
+		return CLI_EXIT_OK;
+	return cli_fail_with(cli, ERR_USAGE, "nobody was invited",
+			     "repeat the command with the earlier --file, or "
+			     "with a list of only the new people");
+}
+
+int additions_check_new_file(struct cli *cli, const struct sheet *list)
+{
+	json_auto_t *pending = NULL;
+	json_auto_t *members = NULL;
+	int failed = cli_call_pages(cli, "register.acts",
+				    json_pack("{sb}", "pending", 1), "acts", 0,
+				    &pending);
+
+	if (!failed)
+		failed = cli_call_pages(cli, "member.list", NULL, "members",
+					COMPARED_MEMBERS_MAX, &members);
+	if (failed)
+		return failed;
+	note_names(list, members);
+
+	const uint64_t earlier = count_invitations(members, pending);
+
+	return earlier > 0 ? confirm_new_file(cli, earlier) : CLI_EXIT_OK;
 }

@@ -19,7 +19,8 @@ enum err additions_find(struct cli *cli, struct additions *out,
 			const struct sheet *list, const char *path,
 			struct err_text *text) MUST_USE;
 
-/* Print a note for each row that has the name of a member. */
-int additions_note_members(struct cli *cli, const struct sheet *list);
+/* Before a list gets a new file: warn of rows with the name of a member, and of
+ * earlier invitations, which need a confirmation on a terminal. */
+int additions_check_new_file(struct cli *cli, const struct sheet *list);
 
 #endif

@@ -417,7 +417,7 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 	if (!failed && !v.is_resumed)
 		site_check_url(cli, &v.genesis);
 	if (!failed && !v.is_resumed && v.list)
-		failed = additions_note_members(cli, v.list);
+		failed = additions_check_new_file(cli, v.list);
 	if (!failed)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)

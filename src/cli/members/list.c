@@ -4,6 +4,7 @@
 
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/departures.h"
 #include "cli/members/listed.h"
 #include "cli/signing/resolve_id.h"
 
@@ -46,8 +47,9 @@ static void show_members(struct cli *cli, const json_t *list)
 		{"FROM INVITATION FILE", NULL, CELL_TEXT, listed_text},
 	};
 	const int all = sizeof(COLUMNS) / sizeof(COLUMNS[0]);
+	json_auto_t *marked = departures_mark(cli, list);
 
-	show_rows_of(cli, "member", list, COLUMNS,
+	show_rows_of(cli, "member", marked, COLUMNS,
 		     cli_option(cli, "invitations") ? all : all - 1);
 }
 

@@ -3,6 +3,7 @@
 
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/members/departures.h"
 #include "cli/signing/sign.h"
 
 #include <inttypes.h>
@@ -149,8 +150,9 @@ static void show_seats(struct cli *cli, const json_t *rows)
 		{"TERM ENDS", "ends_ms", CELL_UNIT, NULL},
 		{"ELECTION", "proposal", CELL_NUMBER, NULL},
 	};
+	json_auto_t *marked = departures_mark(cli, rows);
 
-	SHOW_ROWS_OF(cli, "office.list:offices.holders", rows, COLUMNS);
+	SHOW_ROWS_OF(cli, "office.list:offices.holders", marked, COLUMNS);
 }
 
 static int cmd_OFFICE_LIST(struct cli *cli)

@@ -43,8 +43,18 @@ static bool permits(uint64_t modes, enum privacy mode)
 	return modes >> mode & 1;
 }
 
-/* Every election is secret if that is permitted, because any label can be a
- * person. A failed lookup is an error, because it would make it public. */
+/* Every election counts, because any label can be a person. */
+static bool concerns_people(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_ELECTION ||
+		    actions->list[i].kind == ACTION_DISMISS)
+			return true;
+	return false;
+}
+
+/* A vote on people is secret if that is permitted. A failed lookup is an error,
+ * because it would make the vote public. */
 static int find_default(struct cli *cli, struct payload_submit *s,
 			const struct election_definition *election)
 {
@@ -66,7 +76,7 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 			rules_listed_param(list, "standard.privacy"));
 	json_decref(list);
 	if (permits(modes, PRIVACY_SECRET) &&
-	    (election || modes == 1U << PRIVACY_SECRET))
+	    (concerns_people(&s->actions) || modes == 1U << PRIVACY_SECRET))
 		s->privacy = PRIVACY_SECRET;
 	else if (permits(modes, PRIVACY_SEALED) &&
 		 !permits(modes, PRIVACY_PUBLIC))
@@ -120,6 +130,7 @@ int privacy_complete(struct cli *cli, struct payload_submit *s)
 {
 	struct election_definition d;
 	const bool is_election = election_of_actions(&d, &s->actions);
+	const bool is_personal = concerns_people(&s->actions);
 	const bool is_default = !cli_option(cli, "privacy") &&
 				cli_option(cli, "as") &&
 				!privacy_is_always_permitted(&s->actions);
@@ -128,11 +139,13 @@ int privacy_complete(struct cli *cli, struct payload_submit *s)
 	/* The protocol version is not proven, so it must not decide whether an
 	 * election is secret. */
 	if (is_default && !cli_signs_offline(cli) &&
-	    (is_election || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
+	    (is_personal || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
 		failed = find_default(cli, s, is_election ? &d : NULL);
-	else if (is_default && is_election)
-		cli_note(cli, "without a node, the election is public; "
-			      "--privacy secret makes it secret");
+	else if (is_default && is_personal)
+		cli_note(cli,
+			 "without a node, the %s is public; "
+			 "--privacy secret makes it secret",
+			 is_election ? "election" : "vote");
 	return failed || !is_election || s->privacy == PRIVACY_PUBLIC
 		       ? failed
 		       : check_capacity(cli, s, &d);

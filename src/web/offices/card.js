@@ -1,5 +1,6 @@
 // The card of one office: its holders, its candidates, and the steps open to the member.
 import { confirmed } from "../lib/confirmed.js";
+import { departureOf } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { fullKey, moment } from "../lib/format.js";
@@ -14,6 +15,7 @@ import { hasPowers, officeFacts, officeName, officePowers } from "../parts/offic
 import { Picker } from "../parts/picker.js";
 import { callForm, dismissForm } from "./propose.js";
 
+/** @import { Act } from "../lib/answers.js" */
 /** @import { Option } from "../protocol/election.js" */
 /** @import { Office, Seat } from "../protocol/offices.js" */
 
@@ -25,15 +27,20 @@ async function take({ office }, step, fields) {
 	reload(t("saved"));
 }
 
-/** @param {Seat} seat */
-function seatLine({ account, name, ends_ms, appointed, appointee, appointee_name }) {
+/** @param {Seat} seat @param {Act[]} acts */
+function seatLine({ account, name, ends_ms, appointed, appointee, appointee_name }, acts) {
 	if (!account) return h("li", "", row(badge("warn", t("office.vacant"))));
+	const departure = acts
+		.filter((act) => act.account === account && ["delayed", "done"].includes(act.state))
+		.map(departureOf)
+		.find(Boolean);
 	const time = new Date(Number(ends_ms)).toLocaleDateString(locale, { dateStyle: "medium" });
 	return h(
 		"li",
 		"field",
 		row(
 			person(account, name),
+			departure && badge("warn", t(`office.reported.${departure}`)),
 			appointed && badge("info", t("office.appointed")),
 			ends_ms && Number(ends_ms) <= session.client.now() && badge("bad", t("office.overdue")),
 			ends_ms && !appointed && h("small", "", t("office.until", { time })),
@@ -160,15 +167,15 @@ const memberForms = async (office, own, asFounder) => [
 	await dismissForm(office),
 ];
 
-/** @param {Office} office @param {boolean} isFounder */
-export async function officeCard(office, isFounder) {
+/** @param {Office} office @param {boolean} isFounder @param {Act[]} acts recent acts of the register */
+export async function officeCard(office, isFounder, acts) {
 	const { proposal, holders } = office;
 	const own = holders.find(({ account }) => account === session.me?.account);
 	return card(
 		`office-${encodeURIComponent(office.office)}`,
 		said(officeName(office.office)),
 		quiet(officePowers(office.office)),
-		holders.length > 0 && h("ul", "lines", holders.map(seatLine)),
+		holders.length > 0 && h("ul", "lines", holders.map((seat) => seatLine(seat, acts))),
 		(office.nominations_end_ms || office.shortlist_end_ms) && (await nominations(office, own)),
 		proposal !== null && row(linkButton(`/proposal/${proposal}`, t("office.toElection"))),
 		h(

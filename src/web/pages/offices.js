@@ -1,7 +1,7 @@
 // The offices with their holders. `?define` proposes a new office, and `?define=NAME`
 // new rules for an office.
 import { h } from "../lib/dom.js";
-import { ask, hasOffices, session } from "../lib/session.js";
+import { ask, askRows, hasOffices, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { officeCard } from "../offices/card.js";
 import { defineForm, foundForm } from "../offices/propose.js";
@@ -10,6 +10,9 @@ import { gate } from "../parts/gate.js";
 import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
 
 /** @import { Route } from "../lib/route.js" */
+
+/** The acts that are searched for a reported death or resignation of a holder. */
+const RECENT_ACTS = 500;
 
 export const live = () => ({ types: hasOffices() ? ["office"] : [], everybody: true });
 
@@ -32,12 +35,13 @@ export default async function officesPage({ query }) {
 		const form = () => (isFounder && !current ? foundForm(offices) : defineForm(offices, current));
 		return [h("h1", "", title), gate() || h("div", "card", await form())];
 	}
+	const acts = await askRows("register.acts", "acts", {}, RECENT_ACTS);
 	const shown = offices
 		.filter(({ seats, proposal }) => seats > 0 || proposal)
 		.sort((a, b) => rank(a) - rank(b));
 	return [
 		heading,
-		shown.length ? await Promise.all(shown.map((each) => officeCard(each, isFounder))) : quiet(t("noneYet")),
+		shown.length ? await Promise.all(shown.map((each) => officeCard(each, isFounder, acts))) : quiet(t("noneYet")),
 		session.me ? row(linkButton("/offices?define", define)) : gate(),
 	];
 }

@@ -88,17 +88,17 @@ export async function proxyDuties(client, account, ballots) {
 	return secret.length ? (await loadSealing()).findDuties(client, account, secret) : [];
 }
 
-/** Makes an election that names no mode secret, if the node reports that this is permitted.
+/** Makes an election or a dismissal that names no mode secret, if the node reports that this is permitted.
  * @param {Client} client @param {Payload} payload @returns {Promise<Payload>} */
 export async function withDefaultPrivacy(client, payload) {
 	const { submit } = payload;
-	const election = submit?.actions?.[0];
-	if (!submit || submit.privacy || election?.kind !== "election")
+	const action = submit?.actions?.find((/** @type {{kind: string}} */ { kind }) => ["election", "dismiss"].includes(kind));
+	if (!submit || submit.privacy || !action)
 		return payload;
 	/** @type {{params: {name: string, value: string}[]}} */
 	const { params } = await client.call("params.list");
 	const value = (/** @type {string} */ wanted) => Number(params.find(({ name }) => name === wanted)?.value);
-	const modes = value(`${election.office ? "office" : submit.type}.privacy`);
+	const modes = value(`${action.kind === "election" && action.office ? "office" : submit.type}.privacy`);
 	return value("members.equal") && modes >> PRIVACY_MODES.indexOf("secret") & 1 ?
 		{ submit: { ...submit, privacy: "secret" } } : payload;
 }

@@ -375,3 +375,26 @@ def test_mail_about_a_secret_vote(context):
         club.net.end_vote(number)
         club.net.wait_state(number, "rejected", seconds=120)
         assert readers("Rejected") == {"ana", "ben", "cho"}
+
+
+def test_mail_to_an_excluded_member_on_the_roll(context):
+    """The member gets a vote on authority but no resolution. A dead member gets neither."""
+    club = cooperative(context, params=[
+        "members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}", *WEEK_VOTES,
+        f"constitutional.voting_ms={7 * DAY_S * 1000}"])
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        mailer.write_list("members.csv", ["Name;E-Mail;Account", *(
+            f"{name};{name}@example.org;{key}" for name, key in accounts(club).items())])
+        club.members("exclude", "cho", "--as", "ana", "--reason", "Absent")
+        club.members("exclude", "dev", "--as", "ana", "--reason", "Death: letter")
+        club.wait_done(2)
+        club.open_vote("--action", "registrars threshold=1 ana")
+        club.open_vote()
+        for wait_s in (HOUR_S + 1, 6 * DAY_S + HOUR_S):
+            mailer.run("--once")
+            club.net.move_on(wait_s)
+            mailer.run("--once")
+            messages = server.take()
+            assert [{each.address[:3] for each in messages if f"/proposal/{number}" in each.text}
+                    for number in (1, 2)] == [{"ana", "ben", "cho"}, {"ana", "ben"}]

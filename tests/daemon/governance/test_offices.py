@@ -1,5 +1,6 @@
 """Offices on the command line, with a stepped clock."""
 
+import functools
 import subprocess
 import time
 import urllib.request
@@ -11,7 +12,9 @@ from lib.app import DAY_S, PARAMS, run
 from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import cooperative, in_days
+from lib.liar import Liar, altered
 from lib.offices import board, decide, open_voting
+from lib.output import rows_of
 from lib.remote import Member, wait_proven
 
 BOARD = "Board seats=5 term=730d groups=2 endorsers=1 nominations=14d vacancies=appointment"
@@ -232,7 +235,12 @@ def test_secret_run_off_handover_and_dismissal(context):
     expect("the holder until then", states(club.net), {"ben": "held"})
     club.carry(club.open_vote("--action", "dismiss Board ben"))
     club.expect_text(["proposal", "show", 5], "from the office Board", "(ben)")
-    assert club.run("proposal", "show", 5)["actions"][0]["name"] == "ben"
+    dismissal = club.run("proposal", "show", 5)
+    assert (dismissal["actions"][0]["name"], dismissal["privacy"]) == ("ben", "secret")
+    columns = list(rows_of(club.prints("proposal", "list", "-o", "csv"))[0])
+    assert set(columns[columns.index("privacy"):]) >= {
+        "election.needs_majority", "election.replaces", "election.run_off_of",
+        "election.continued_in", "election.no_majority"}, "new columns shift no others"
     expect("the successor", states(club.net), {"cho": "held"})
 
     wait_proven(club.node)
@@ -244,3 +252,19 @@ def test_secret_run_off_handover_and_dismissal(context):
         club.run("tally", number, "--save-record", record)
         club.run("tally", number, "--record", record,
                  "--genesis-hash", club.node.status()["genesis_hash"])
+
+
+def test_invented_rules_of_an_office_are_refused(context):
+    club = cooperative(context, office="Board seats=2 nominations=1h")
+    club.run("office", "elect", "Board", "--title", "Board", "--as", "ana", "--privacy", "public")
+    wait_proven(club.node)
+    with Liar(club.net.up["nodes"][0]["http"]) as liar:
+        member = Member(club.net, liar.url)
+        for command, method, path, field in [
+                ("office show Board", "office.list", ("offices", 2), {"plurality": True}),
+                ("election show 1", "election.get", (), {"continued_in": 7}),
+                ("proposal show 1", "proposal.get", ("election",), {"run_off_of": 7})]:
+            liar.lies = {}
+            member(*command.split(), expect=0)
+            liar.lies = {method: functools.partial(altered, path=path, change=field.__or__)}
+            member(*command.split(), expect=6)

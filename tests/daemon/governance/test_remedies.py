@@ -4,6 +4,7 @@ import urllib.request
 
 from lib.app import DAY_S, account, open_vote, run
 from lib.context import Context
+from lib.output import plain
 from lib.pages import cooperative
 from lib.remote import wait_proven
 
@@ -48,3 +49,16 @@ def test_false_death_and_declined_proxy(context: Context) -> None:
     assert reminders() == (True, True)
     run(net, "delegate", "clear", "--from", "dev", "--as", "ben")
     assert node.rpc("delegation.list", account=dev)["delegations"] == []
+
+
+def test_tables_name_a_reported_death(context: Context) -> None:
+    """Programs still get the ledger's states."""
+    net = cooperative(context, 1, "members.protection=1")
+    run(net, "members", "exclude", "cho", "--as", "ana", "--reason", "Absent")
+    run(net, "members", "exclude", "ben", "--as", "ana", "--reason", "Death: letter")
+    assert "held (death reported)" in plain(net, "office", "list")
+    assert {row["state"] for row in run(net, "office", "list")} == {"held"}
+    net.step_until("both acts are done", DAY_S,
+                   lambda: len(run(net, "members", "list", "--state", "excluded")) == 2)
+    table = plain(net, "members", "list")
+    assert (table.count("ended (death reported)"), table.count("excluded")) == (1, 1)

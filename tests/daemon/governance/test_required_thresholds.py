@@ -4,6 +4,7 @@ import json
 import pathlib
 import shutil
 import subprocess
+import time
 
 import pytest
 
@@ -28,6 +29,7 @@ const { tally } = (await gov.provenProposal(client, 1)).value;
 const { further: [reported] } = await client.call("tally.get", { proposal: 1 });
 assert.deepEqual([tally.quorum.met, tally.would_pass], [true, false]);
 assert.equal(`${tally.further[0].quorum.required}`, reported.quorum.required);
+assert.deepEqual([tally.fixed_end, tally.further[0].fixed_end], [true, reported.fixed_end]);
 const key = await gov.keyFromSeed(await gov.readKeyFile(readFileSync(process.argv[3]), ""));
 const actions = [{ kind: "parameter", key: "constitutional.quorum_bp", value: 900 }];
 const { proposal } = await client.send(key, { submit: { title: "Derived", actions } });
@@ -41,7 +43,7 @@ def network(context: Context) -> Network:
         validators=1, clock=Clock(context),
         voters=[("ana", 10, 0), ("ben", 4000, 0), ("cho", 6000, 0)],
         params=["proposal.min_stake=0", "proposal.deposit=0", "parameter.delay_ms=0",
-                "parameter.voting_ms=3600000", "halt.min_ms=86400000"])
+                "parameter.voting_ms=3600000", "halt.min_ms=86400000", "vote.fixed_end=1"])
     return net
 
 
@@ -53,9 +55,10 @@ def notes(net: Network, *words: str) -> str:
 
 
 def vote_by_abstention(net: Network) -> None:
-    """Proposal 1 passes the parameter thresholds, but not the treasury's."""
+    """Proposal 1 has a fixed end. It passes the parameter thresholds, but not the treasury's."""
     node = net.nodes[0]
-    node.cli("proposal", "submit", "--as", "ana", *LOWER, expect=0)
+    end = time.strftime("%F %T", time.localtime(time.time() + 7200))
+    node.cli("proposal", "submit", "--as", "ana", *LOWER, "--until", end, expect=0)
     net.wait_state(1, "voting")
     node.cli("vote", "1", "for", "--as", "ana", expect=0)
     node.cli("vote", "1", "abstain", "--as", "ben", expect=0)

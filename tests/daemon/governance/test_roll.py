@@ -1,5 +1,7 @@
 """The roll on the command line, and invitations from a list that grows."""
 
+import os
+import subprocess
 from typing import Any
 
 import pytest
@@ -52,3 +54,21 @@ def test_longer_list(context: Any) -> None:
                      "a member already has this name")
     people.write_text("name,phone\nAl,1\nNew,2\n")
     refuses(club.node.cli, [(list(map(str, words)), 3, 'no column "phone"')])
+
+
+@pytest.mark.parametrize("threshold", [1, 2])
+def test_list_with_another_file(context: Any, threshold: int) -> None:
+    """Unused and unapproved invitations cause a warning, and a person can still stop."""
+    club = cooperative(context, threshold)
+    people, second = club.folder / "people.csv", club.folder / "second.csv"
+    people.write_text("name\nAl\nBo\n")
+    words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file"]
+    club.expect_text([*words, club.folder / "first.csv"], absent=["SECOND VOTE"])
+    keyboard, terminal = os.openpty()
+    with open(keyboard, "wb", 0) as typed, open(terminal, "r+b", 0) as tty:
+        typed.write(b"n\n")
+        declined = subprocess.run(
+            [f"{club.net.build}/bcai-gov", "--socket", club.node.socket, "--keys", club.net.keys,
+             *words, second], stdin=tty, stdout=tty, stderr=tty, timeout=60, check=False)
+    assert (declined.returncode, second.exists(), club.acts()) == (3, False, [1])
+    club.expect_text([*words, second], "at least 2 invitations", "SECOND VOTE", "2 secret links")

@@ -33,3 +33,6 @@ def test_pages_remedies(context: Context) -> None:
         app.go("/act/1")
         app.says("Membership ended", "Recorded by", "letter of 3 May", "Covered by a general appeal")
         assert "Death:" not in app.text("gov-page")
+        run(net, "members", "exclude", "ben", "--as", "ana", "--reason", "Death: letter")
+        app.go("/offices")
+        app.says("Death reported")

@@ -9,6 +9,7 @@
 #include "cli/mail/journal.h"
 #include "cli/mail/lists.h"
 #include "cli/mail/smtp.h"
+#include "http/news.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -488,6 +489,43 @@ static void refusals_of_the_sender_are_recognised(void **state)
 				 CASES[i].outcome);
 }
 
+/* A node on which endless cancelled proposals sort before the open vote 7. */
+static enum err call_flooded(void *context, const char *method, json_t *params,
+			     json_t **result)
+{
+	(void)context;
+	if (strcmp(method, "proposal.list") != 0)
+		*result = json_object();
+	else if (strcmp(json_get_text(params, "state"), "voting") == 0)
+		*result = json_pack("{s[{sissss}]}", "proposals", "proposal", 7,
+				    "state", "voting", "snapshot_height", "1");
+	else
+		*result = json_pack("{s[{ss}]ss}", "proposals", "state",
+				    "cancelled", "cursor", "1");
+	json_decref(params);
+	return ERR_OK;
+}
+
+static void take_opening(void *number, const struct atom_entry *entry)
+{
+	assert_string_equal(entry->kind, "opened");
+	*(uint64_t *)number = entry->number;
+}
+
+static void cancelled_proposals_hide_no_open_vote(void **state)
+{
+	uint64_t number = 0;
+	const struct news_reader reader = {.account = HEX64("a"),
+					   .words = words_find("en"),
+					   .context = &number,
+					   .call = call_flooded,
+					   .visit = take_opening};
+
+	(void)state;
+	assert_int_equal(news_read(&reader), ERR_OK);
+	assert_int_equal(number, 7);
+}
+
 TEST_SUITE(test_mail)
 {
 	const struct CMUnitTest tests[] = {
@@ -502,6 +540,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(titles_contain_no_link),
 		cmocka_unit_test(reused_number_is_announced_again),
 		cmocka_unit_test(rotation_keeps_the_state_and_the_records),
+		cmocka_unit_test(cancelled_proposals_hide_no_open_vote),
 		cmocka_unit_test(lists_match_only_by_key),
 		cmocka_unit_test(settings_name_the_problem),
 		cmocka_unit_test(refusals_of_the_sender_are_recognised),

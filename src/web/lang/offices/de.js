@@ -51,6 +51,8 @@ const phrases = {
 	"office.electionTitle": "Wahl: {name}",
 	"office.rules": "Regeln",
 	"office.noRules": "Es gibt keine feste Amtszeit. Eine Wahl besetzt alle Sitze neu.",
+	"office.reported.death": "Tod gemeldet",
+	"office.reported.resignation": "Austritt gemeldet",
 	"office.vacant": "Unbesetzt",
 	"office.appointed": "Bis zur nächsten Wahl berufen",
 	"office.overdue": "Wahl überfällig",

@@ -49,6 +49,8 @@ const phrases = {
 	"office.electionTitle": "Election: {name}",
 	"office.rules": "Rules",
 	"office.noRules": "There is no fixed term. An election replaces all holders.",
+	"office.reported.death": "Death reported",
+	"office.reported.resignation": "Resignation from membership reported",
 	"office.vacant": "Vacant",
 	"office.appointed": "Appointed until the next election",
 	"office.overdue": "Election overdue",

@@ -51,6 +51,8 @@ const phrases = {
 	"office.electionTitle": "Elección: {name}",
 	"office.rules": "Reglas",
 	"office.noRules": "No hay un mandato fijo. Una elección sustituye a todos los titulares.",
+	"office.reported.death": "Fallecimiento comunicado",
+	"office.reported.resignation": "Baja comunicada",
 	"office.vacant": "Vacante",
 	"office.appointed": "Designación hasta la próxima elección",
 	"office.overdue": "Elección atrasada",

@@ -51,6 +51,8 @@ const phrases = {
 	"office.electionTitle": "Élection : {name}",
 	"office.rules": "Règles",
 	"office.noRules": "Le mandat n’a pas de durée fixe. Une élection remplace tous les titulaires.",
+	"office.reported.death": "Décès signalé",
+	"office.reported.resignation": "Départ signalé",
 	"office.vacant": "Vacant",
 	"office.appointed": "Cooptation jusqu’à la prochaine élection",
 	"office.overdue": "Élection en retard",
