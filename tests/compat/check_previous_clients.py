@@ -272,3 +272,21 @@ def test_setup_accepts_a_previous_site(context, votes):
     genesis = (site / "genesis.json").read_bytes()
     CommandLine(context.build).cli(*words, expect=0)
     assert (site / "genesis.json").read_bytes() == genesis
+
+
+def test_previous_client_reads_later_names(context):
+    """A new name adds a time to the account's record, and is hidden in ended votes."""
+    net = network(context, CURRENT, CURRENT, preset="members", registrars="threshold=1 ana")
+    old = PreviousClient(net, "node")
+    old("delegate set ben --as dev")
+    old("proposal submit --as ben --title Pond")
+    net.wait_state(1, "voting")
+    old("vote 1 for --as ben")
+    net.end_vote(1)
+    old("members name Benno --as ben")
+    wait_proven(old.node)
+    assert old("members show Benno")["name"] == "Benno"
+    for command in ("members list", "voter show Benno", "proposal list", "proposal show 1",
+                    "proposal proxies 1", "vote list 1", "voter ballot Benno 1",
+                    f"tally 1 --save-record {net.folder}/record.json"):
+        old(command)

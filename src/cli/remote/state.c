@@ -4,6 +4,7 @@
 
 #include "admin/methods/state_methods.h"
 #include "admin/proven/compare.h"
+#include "admin/proven/name_filter.h"
 #include "base/hex.h"
 #include "cli/core/newer.h"
 
@@ -15,6 +16,7 @@
 
 struct check {
 	struct remote *r;
+	enum rpc_method_id id;
 	const char *method;
 	const struct proven_method *rule;
 	const json_t *params;
@@ -252,6 +254,8 @@ static enum err settle_names(struct check *c, json_t *answer)
 	while (!c->error) {
 		json_object_clear(c->wanted);
 		proven_names(&c->state, answer);
+		name_filter_apply(name_filter_proven(&c->state), c->id,
+				  c->params, answer);
 		if (c->error || json_object_size(c->wanted) == 0)
 			break;
 		c->error = fetch_wanted(c);
@@ -387,6 +391,7 @@ static void check_init(struct check *c, struct remote *r,
 		       enum rpc_method_id method, const json_t *params)
 {
 	*c = (struct check){.r = r,
+			    .id = method,
 			    .method = rpc_method(method)->name,
 			    .rule = proven_method(method),
 			    .params = params,

@@ -96,9 +96,12 @@ def test_ended_vote_shows_no_later_name(context: Context) -> None:
     pass_on_a_name(club)
     club.open_vote()
     wait_proven(club.node)
+    member = Member(club.net)
     for words in (["vote", "list", 1], ["proposal", "show", 1], ["proposal", "proxies", 1],
                   ["tally", 1], ["tally", 1, "--save-record", club.folder / "record"]):
         assert '"ben"' not in json.dumps(club.run(*words)), words
+        assert '"ben"' not in json.dumps(member(*map(str, words)).data), words
+    assert [row["proposer_name"] for row in member("proposal", "list").data] == ["ben", None]
     club.expect_text(["vote", "list", 1, "-o", "csv"], ",cho,", absent=["ben"])
     assert [row["proposer_name"] for row in club.run("proposal", "list")] == ["ben", None]
     assert club.prints("proposal", "list").count(" ben ") == 1
