@@ -76,7 +76,10 @@ class PreviousClient:
             def agrees(command=command):
                 current = self.node.network.cli(*self.place, *command.split(), expect=0,
                                                 environment={"no_proxy": "*"}).data
-                changed = list(differences(self(command), current))
+                previous = self(command)
+                if command == "params":
+                    current.remove(next(row for row in current if row["name"] == "members.protection"))
+                changed = list(differences(previous, current))
                 if changed:
                     raise ValueError(changed)
                 return True

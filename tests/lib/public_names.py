@@ -87,7 +87,7 @@ def node_names(network):
     node = network.nodes[0]
     for row in network.cli("config", "show", "--data-dir", node.folder, expect=0).data:
         yield f"setting {row['key']}"
-    for row in node.rpc("params.list")["params"]:
+    for row in node.cli("params", expect=0).data:
         yield f"parameter {row['name']}"
     # The first release has no HTTP listener.
     if url := network.up["nodes"][0].get("http"):

@@ -673,6 +673,19 @@ static void put_change(json_t *o, const struct param_change *c,
 	json_put(o, "pending_from_ms", json_time(next_epoch_ms));
 }
 
+/* The command line of an earlier release would return a row without a value
+ * for a parameter that it does not know. */
+static bool is_listed(const struct rpc_call *call,
+		      const struct governance_param_info *info, size_t index)
+{
+	const struct governance *g = call_governance(call);
+
+	return json_get_flag(call->params, "unused") ||
+	       info->since < PROTOCOL_MEMBER_PROTECTION ||
+	       governance_params(g)->value[index] != info->value_default ||
+	       governance_settings(g)->change[index].changed_ms > 0;
+}
+
 enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -691,6 +704,8 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 		json_t *row;
 
 		governance_param_info_in(&info, i, protocol);
+		if (!is_listed(call, &info, i))
+			continue;
 		power_adapt_step(&info, g, i);
 		row = param_value(&info, p->value[i]);
 		put_change(row, &settings->change[i], next_epoch_ms);

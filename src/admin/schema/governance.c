@@ -5,6 +5,13 @@
 
 static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 
+static const struct rpc_param PARAMS_LIST_PARAMS[] = {
+	PARAM_PROOF,
+	{"unused", RPC_BOOL, false,
+	 "Include parameters from protocol version 11 on that were never set, "
+	 "which earlier clients cannot show (default: false)"},
+	PARAMS_END};
+
 static const struct rpc_field PARAMS_LIST_RESULT[] = {
 	{"params[].name", "string", UNIT_TEXT, "Parameter name"},
 	{"params[].value", "decimal", UNIT_VARIES, "Value currently in effect"},
@@ -33,7 +40,7 @@ static const struct rpc_field PARAMS_LIST_RESULT[] = {
 RPC_METHOD(PARAMS_LIST, "params.list", RPC_READ, RPC_PUBLIC,
 	   .doc = "List the network's parameters with their current values and "
 		  "limits.",
-	   .params = PROOF_PARAMS, .result = PARAMS_LIST_RESULT,
+	   .params = PARAMS_LIST_PARAMS, .result = PARAMS_LIST_RESULT,
 	   .errors = RPC_NO_ERRORS);
 
 static const struct rpc_field EXPOSURE_GET_RESULT[] = {

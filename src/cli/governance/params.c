@@ -224,6 +224,7 @@ static int emit_selected(struct cli *cli, const json_t *list,
 
 static int cmd_PARAMS(struct cli *cli)
 {
+	json_auto_t *request = json_pack("{sb}", "unused", true);
 	json_auto_t *result = NULL;
 	int failed;
 
@@ -232,7 +233,7 @@ static int cmd_PARAMS(struct cli *cli)
 		result = defaults();
 		return emit_selected(cli, result, show_defaults);
 	}
-	failed = cli_call(cli, "params.list", NULL, &result);
+	failed = cli_next_page(cli, "params.list", request, &result);
 	return failed ? failed
 		      : emit_selected(cli, json_object_get(result, "params"),
 				      show_params);

@@ -83,8 +83,8 @@ export async function ask(method, params) {
 			persist(READ_PATIENCE_MS, () => request(access, method, params ?? {})));
 	} catch (error) {
 		// Older nodes reject this request for more fields.
-		const { indirect, ...rest } = params ?? {};
-		if (indirect && isRefusal(error, "invalid_params")) return ask(method, rest);
+		const { indirect, unused, ...rest } = params ?? {};
+		if ((indirect || unused) && isRefusal(error, "invalid_params")) return ask(method, rest);
 		throw error;
 	}
 }
@@ -236,7 +236,7 @@ export const send = async (payload) => (await sender())(payload);
 
 /** The parameters in force, by name. */
 export async function parameters() {
-	const { params } = await ask("params.list");
+	const { params } = await ask("params.list", { unused: true });
 	return Object.fromEntries(params.map((each) => [each.name, each]));
 }
 

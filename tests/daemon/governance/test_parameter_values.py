@@ -80,7 +80,10 @@ def test_amounts_use_the_unit_of_the_token(context: Context) -> None:
         assert words in text_of(net, *local, *submit, bare, "--yes")
         assert node.rpc("proposal.get", proposal=1)["actions"][0]["words"] == words
         wait_proven(node)
+        assert "members.protection" not in [
+            row["name"] for row in node.rpc("params.list")["params"]]
         for place in local, remote:
+            assert "members.protection" in text_of(net, *place, "params", "members")
             shown = text_of(net, *place, "proposal", "show", "1")
             assert words in shown and "2,000 TEST -> 7,300 TEST" in shown
             assert words in text_of(net, *place, *submit, typed, "--dry-run")
