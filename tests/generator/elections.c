@@ -140,10 +140,14 @@ static uint32_t mark_value(struct generator *gen, enum count_method method,
 	abort();
 }
 
-struct bytes gen_marks(struct generator *gen,
-		       const struct election_summary *election)
+struct bytes gen_marks(struct generator *gen, const struct proposal *p)
 {
-	const uint32_t count = 1 + gen_roll(gen, election->options);
+	const struct election_summary *election = &p->election;
+	/* Single marks split the vote, so that run-offs follow. */
+	const uint32_t count =
+		p->conditions.needs_majority && !gen->options.guide
+			? 1
+			: 1 + gen_roll(gen, election->options);
 	struct count_mark marks[COUNT_OPTIONS_MAX] = {0};
 	struct bytes encoded;
 

@@ -168,6 +168,16 @@ static void fill_offices(struct generator *gen, struct genesis *out)
 				 "Board");
 }
 
+/* An office whose elections are frequent, and often need a run-off. */
+static void contest_single_seat(struct office_rules *rules)
+{
+	rules->seats = rules->groups = 1;
+	rules->endorsers = 0;
+	rules->plurality = false;
+	rules->term_ms /= 4;
+	rules->nomination_ms = 4 * MS_SECOND;
+}
+
 /* Under the preset `members`, a vote has to enable the protection. Some
  * associations have one member, and therefore a founding period. */
 static void protect_members(struct generator *gen, struct genesis *out)
@@ -176,10 +186,17 @@ static void protect_members(struct generator *gen, struct genesis *out)
 	    out->protocol < PROTOCOL_MEMBER_PROTECTION)
 		return;
 	out->governance.value[PARAM_MEMBERS_PROTECTION] = 1;
-	if (gen->options.live_nodes || !gen_one_in(gen, 3))
+	if (gen->options.live_nodes)
 		return;
+	if (!gen_one_in(gen, 3)) {
+		contest_single_seat(&out->offices[0]);
+		return;
+	}
 	for (uint32_t i = 1; i < GEN_FOUNDERS; i++)
 		out->accounts[i].stake = 0;
+	registrars_set(
+		&out->registrars,
+		&(struct action_registrars){{&gen_founder(gen, 0)->key, 1}, 1});
 }
 
 void generator_genesis(struct generator *gen, struct genesis *out)

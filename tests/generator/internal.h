@@ -164,8 +164,7 @@ const struct proposal *gen_proposal(struct generator *gen,
 
 gen_payload_fn gen_consent;
 gen_action_fn gen_action_election;
-struct bytes gen_marks(struct generator *gen,
-		       const struct election_summary *election);
+struct bytes gen_marks(struct generator *gen, const struct proposal *p);
 
 /* ---- hidden.c ---- */
 

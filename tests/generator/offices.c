@@ -1,6 +1,7 @@
 /* Definitions of offices, their elections, and the `office` transaction. */
 #include "tests/generator/internal.h"
 
+#include "governance/authority/roll.h"
 #include "governance/elections/definition.h"
 #include "governance/offices/office.h"
 
@@ -126,9 +127,12 @@ struct actor *gen_office(struct generator *gen, struct payload *p)
 		crowded ? crowded : governance_office(gen->g, gen_roll(gen, 4));
 	const struct proposal *election =
 		governance_proposal(gen->g, o->election);
+	const bool is_founding =
+		!gen->options.guide && roll_is_founding(gen->g);
 	struct payload_office *step = &p->office;
 
-	if (gen->protocol >= PROTOCOL_MEMBER_PROTECTION && gen_one_in(gen, 30))
+	if (gen->protocol >= PROTOCOL_MEMBER_PROTECTION &&
+	    gen_one_in(gen, is_founding ? 3 : 30))
 		return found_office(gen, step);
 	if (!o->rules.name[0])
 		return NULL;

@@ -70,6 +70,12 @@ static bool choose_actions(struct generator *gen, struct action_list *out)
 		lower_quorum(gen, list);
 		return true;
 	}
+	/* Replacements need several calls within one nomination period. */
+	if (protection_applies(gen->g) && !gen->options.guide &&
+	    !gen->options.live_nodes && gen_one_in(gen, 4)) {
+		out->count = 1;
+		return gen_office_election(gen, list);
+	}
 	out->count = gen_one_in(gen, 4) ? gen_roll(gen, ACTIONS_MAX + 1) : 1;
 	for (uint32_t i = 0; i < out->count; i++) {
 		const enum action_kind kind = i > 0 && gen_one_in(gen, 2)
@@ -182,7 +188,7 @@ static void fill_ballot(struct generator *gen, struct ballot *out,
 	if (gen_one_in(gen, 8))
 		out->reason = gen_text("See the minutes");
 	if (proposal_is_election(p) && out->choice == CHOICE_FOR)
-		out->marks = gen_marks(gen, &p->election);
+		out->marks = gen_marks(gen, p);
 }
 
 static bool wants_to_vote(struct generator *gen, uint32_t account,

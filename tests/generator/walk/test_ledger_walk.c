@@ -100,6 +100,13 @@ static void print_totals(const char *name, const struct walk_totals *t)
 		      t->halts, t->decryptions, t->secret_decryptions,
 		      t->abandoned_turns, t->trustee_failures,
 		      t->shortlisted_votes);
+	if (t->authority_votes > 0)
+		print_message(
+			"%s: executed %u run-offs, %u replacements and %u "
+			"general appeals; founders made %u definitions "
+			"and %u appointments\n",
+			name, t->run_offs, t->replacements, t->general_appeals,
+			t->founder_definitions, t->founder_appointments);
 }
 
 static void test_a_reloaded_ledger_agrees(void **state)
@@ -188,6 +195,14 @@ static void walk_newest(struct walk_totals *t, enum preset preset, uint64_t n)
 	walk_run(t, &options);
 }
 
+static bool covers_protection(const struct walk_totals *t)
+{
+	return t->founding_votes && t->reduced_bases && t->short_votes &&
+	       t->second_calls && t->run_offs && t->replacements &&
+	       t->general_appeals && t->founder_definitions &&
+	       t->founder_appointments;
+}
+
 /* The walk recounts the roll of every open vote after each block. */
 static void test_protection_is_founded_and_enabled(void **state)
 {
@@ -196,9 +211,7 @@ static void test_protection_is_founded_and_enabled(void **state)
 	(void)state;
 	for (uint64_t n = 0; t.protections == 0 || t.authority_votes == 0; n++)
 		walk_newest(&t, PRESET_MEMBERS, n);
-	for (uint64_t n = 0; t.founding_votes == 0 || t.reduced_bases == 0 ||
-			     t.short_votes == 0 || t.second_calls == 0;
-	     n++)
+	for (uint64_t n = 0; !covers_protection(&t); n++)
 		walk_newest(&t, PRESET_ASSOCIATION, n);
 	print_totals("protection", &t);
 }

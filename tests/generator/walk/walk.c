@@ -6,7 +6,7 @@
 #include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
-#include "governance/offices/office.h"
+#include "governance/offices/offices.h"
 #include "proto/codec_tx.h"
 #include "tests/generator/walk/roll.h"
 #include "tests/generator/walk/twins.h"
@@ -114,6 +114,15 @@ static uint64_t kinds_of(const struct action_list *actions)
 	return kinds;
 }
 
+/* Only the founder can appoint if the office's rules have no appointments. */
+static void count_founder_step(struct walk *w, const struct payload_office *p)
+{
+	w->totals->founder_definitions += p->step == OFFICE_DEFINE;
+	w->totals->founder_appointments +=
+		p->step == OFFICE_APPOINT &&
+		!office_find(w->g, p->name)->rules.appoints;
+}
+
 static void count_tx(struct walk *w, const struct payload *p, enum err result)
 {
 	const uint32_t newest = governance_proposal_count(w->g);
@@ -135,6 +144,8 @@ static void count_tx(struct walk *w, const struct payload *p, enum err result)
 		w->actions[newest] = kinds_of(&p->submit.actions);
 	if (p->kind == PAYLOAD_AMEND)
 		w->actions[p->amend.proposal] = kinds_of(&p->amend.actions);
+	if (p->kind == PAYLOAD_OFFICE)
+		count_founder_step(w, &p->office);
 }
 
 static void count_epoch(struct walk *w, uint32_t epoch)
@@ -167,14 +178,21 @@ static void count_opening(struct walk *w, const struct proposal *p)
 	w->totals->second_calls += p->conditions.quorum_halvings > 0;
 }
 
+static void count_execution(struct walk *w, const struct proposal *p)
+{
+	w->totals->effective.actions |= w->actions[p->number];
+	w->totals->executions++;
+	w->totals->run_offs += p->conditions.run_off_of > 0;
+	w->totals->replacements += p->conditions.replaces > 0;
+	w->totals->general_appeals += p->appeals == APPEAL_GENERAL;
+}
+
 static void count_event(struct walk *w, const struct governance_event *e)
 {
 	struct walk_totals *t = w->totals;
 
-	if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED) {
-		t->effective.actions |= w->actions[e->proposal];
-		t->executions++;
-	}
+	if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED)
+		count_execution(w, governance_proposal(w->g, e->proposal));
 	if (e->kind == EVENT_REGISTER && e->amount == REGISTER_DONE)
 		t->effective.register_acts |=
 			WALK_BIT(governance_register_act(w->g, e->from)->kind);

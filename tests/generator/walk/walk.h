@@ -43,6 +43,8 @@ struct walk_totals {
 	 * outside the base. */
 	uint32_t authority_votes, founding_votes, reduced_bases;
 	uint32_t short_votes, second_calls;
+	uint32_t run_offs, replacements, general_appeals; /* executed */
+	uint32_t founder_definitions, founder_appointments;
 };
 
 static inline enum preset walk_preset(uint64_t seed)
