@@ -3,7 +3,8 @@
 #include "governance/authority/protection.h"
 #include "governance/param_value.h"
 
-uint64_t floor_of(const struct governance *g, size_t index)
+/* The lowest value that protection permits for a governance parameter. */
+static uint64_t floor_of(const struct governance *g, size_t index)
 {
 	const struct param_change *c = &governance_settings(g)->change[index];
 	uint64_t reached = governance_params(g)->value[index];

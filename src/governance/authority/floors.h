@@ -6,9 +6,6 @@
 #include "governance/governance.h"
 #include "governance/settings.h"
 
-/* The lowest value that protection permits for a governance parameter. */
-uint64_t floor_of(const struct governance *g, size_t index);
-
 /* `staged` has the settings of `g` after `actions`. Returns
  * ERR_PARAMETER_BOUNDS if an action breaks a floor. If the actions enable
  * protection, earlier pending changes that break a floor are dropped. */

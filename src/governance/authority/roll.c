@@ -5,6 +5,9 @@
 
 #include <string.h>
 
+/* A flood of appeals can keep an appeal in their queue for years. */
+#define HOLD_MAX_MS (60 * MS_DAY)
+
 static uint64_t probation_ms(const struct governance *g)
 {
 	return governance_param_global(&g->params, PARAM_REGISTER_PROBATION_MS);
@@ -34,7 +37,11 @@ bool roll_is_founding(const struct governance *g)
 
 uint32_t roll_founder(const struct governance *g)
 {
-	return roll_is_founding(g) ? g->roll_state.founder : NO_ACCOUNT;
+	const uint32_t founder = g->roll_state.founder;
+
+	return roll_is_founding(g) && !member_has_departed(g, founder)
+		       ? founder
+		       : NO_ACCOUNT;
 }
 
 void roll_note_invite(struct governance *g)
@@ -61,10 +68,11 @@ static uint64_t halt_end_ms(const struct roll_halt *h)
 	return h->since_ms + h->length_ms;
 }
 
-/* One probation period before `time_ms`, not counting halts. */
-static uint64_t probation_before(const struct governance *g, uint64_t time_ms)
+/* The start of a period that ends at `time_ms`, not counting halts. */
+static uint64_t period_start_ms(const struct governance *g, uint64_t time_ms,
+				uint64_t period_ms)
 {
-	uint64_t start_ms = earlier(time_ms, probation_ms(g));
+	uint64_t start_ms = earlier(time_ms, period_ms);
 
 	for (uint32_t i = g->roll_state.halt_count; i > 0; i--) {
 		const struct roll_halt *h = &g->roll_state.halts[i - 1];
@@ -73,6 +81,33 @@ static uint64_t probation_before(const struct governance *g, uint64_t time_ms)
 			start_ms = earlier(start_ms, h->length_ms);
 	}
 	return start_ms;
+}
+
+static uint64_t period_end_ms(const struct governance *g, uint64_t start_ms,
+			      uint64_t period_ms)
+{
+	const struct roll_state *s = &g->roll_state;
+	uint64_t end_ms = later(start_ms, period_ms);
+
+	for (uint32_t i = 0; i < s->halt_count; i++) {
+		const struct roll_halt *h = &s->halts[i];
+		const uint64_t from_ms =
+			h->since_ms > start_ms ? h->since_ms : start_ms;
+
+		if (halt_end_ms(h) > from_ms && h->since_ms <= end_ms)
+			end_ms = later(end_ms, halt_end_ms(h) - from_ms);
+	}
+	return end_ms;
+}
+
+static uint64_t probation_before(const struct governance *g, uint64_t time_ms)
+{
+	return period_start_ms(g, time_ms, probation_ms(g));
+}
+
+static uint64_t earliest_cutoff_ms(const struct governance *g, uint64_t time_ms)
+{
+	return period_start_ms(g, time_ms, probation_ms(g) + HOLD_MAX_MS);
 }
 
 static uint64_t gap_after(const struct roll_halt *h)
@@ -87,7 +122,7 @@ static void forget_halt(struct governance *g, uint64_t now_ms)
 	struct roll_halt *h = s->halts;
 	uint32_t at = 0;
 
-	if (halt_end_ms(h) > probation_before(g, now_ms)) {
+	if (halt_end_ms(h) > earliest_cutoff_ms(g, now_ms)) {
 		for (uint32_t i = 1; i + 1 < s->halt_count; i++)
 			if (gap_after(&h[i]) < gap_after(&h[at]))
 				at = i;
@@ -161,24 +196,21 @@ static uint64_t appeal_end_ms(const struct proposal *p)
 uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms)
 {
 	const uint64_t cutoff_ms = probation_before(g, time_ms);
+	const uint64_t earliest_ms = earliest_cutoff_ms(g, time_ms);
 	const uint64_t held_ms = held_from_ms(g);
 
+	if (held_ms < earliest_ms)
+		return earliest_ms;
 	return held_ms < cutoff_ms ? held_ms : cutoff_ms;
 }
 
 uint64_t roll_entry_ms(const struct governance *g, uint64_t changed_ms)
 {
 	const struct roll_state *s = &g->roll_state;
-	uint64_t end_ms = later(changed_ms, probation_ms(g));
+	const uint64_t latest_ms =
+		period_end_ms(g, changed_ms, probation_ms(g) + HOLD_MAX_MS);
+	uint64_t end_ms = period_end_ms(g, changed_ms, probation_ms(g));
 
-	for (uint32_t i = 0; i < s->halt_count; i++) {
-		const struct roll_halt *h = &s->halts[i];
-		const uint64_t from_ms =
-			h->since_ms > changed_ms ? h->since_ms : changed_ms;
-
-		if (halt_end_ms(h) > from_ms && h->since_ms <= end_ms)
-			end_ms = later(end_ms, halt_end_ms(h) - from_ms);
-	}
 	for (uint32_t i = 0; i < s->holds.count; i++) {
 		const struct deadline *hold = &s->holds.heap[i];
 		const uint64_t decided_ms =
@@ -187,7 +219,7 @@ uint64_t roll_entry_ms(const struct governance *g, uint64_t changed_ms)
 		if (hold->time_ms <= changed_ms && decided_ms > end_ms)
 			end_ms = decided_ms;
 	}
-	return later(end_ms, 1);
+	return later(end_ms < latest_ms ? end_ms : latest_ms, 1);
 }
 
 static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
@@ -292,11 +324,6 @@ bool roll_exceeds(const struct governance *g, const struct action_list *actions,
 		count += accounts_power_at(&g->accounts, i, &at, &power) ||
 			 roll_counts_expired(g, i, &at);
 	return count > limit;
-}
-
-uint32_t roll_base(const struct proposal *p)
-{
-	return p->total.voters - p->conditions.outside_base;
 }
 
 void roll_set_outside(struct proposal *p, uint32_t count)

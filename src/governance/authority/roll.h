@@ -13,14 +13,13 @@ struct entry;
 /* Whether the genesis was protected and had one member, and less than one
  * probation period has passed since the first invitation. */
 bool roll_is_founding(const struct governance *g);
-/* The account of that member while founding, and otherwise NO_ACCOUNT. */
+/* The account of that member while founding, unless the member has departed.
+ * Otherwise NO_ACCOUNT. */
 uint32_t roll_founder(const struct governance *g);
 
 /* Whether the account is on the roll now. This includes valid founding
  * invitations and recently excluded members. False without protection. */
 bool roll_has(const struct governance *g, uint32_t account);
-/* The number of members in the base of an opened vote's quorum. */
-uint32_t roll_base(const struct proposal *p);
 
 /* The cut-off of a vote that opens at `time_ms`. Never 0. */
 uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms);

@@ -80,9 +80,12 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
 			  struct err_text *text)
 {
 	const struct subjects s = subjects_of(actions);
+	const uint64_t cutoff_ms = protection_applies(g)
+					   ? roll_cutoff_ms(g, time_ms)
+					   : before_probation(g, time_ms);
 
 	if (!rule_applies(g, PROTOCOL_ELECTORATES) || !s.has_register ||
-	    joins_since(&g->roll, before_probation(g, time_ms)) == 0)
+	    joins_since(&g->roll, cutoff_ms) == 0)
 		return ERR_OK;
 	if (rule_applies(g, PROTOCOL_FIXED_PROBATION) &&
 	    extends_probation(g, actions))

@@ -189,6 +189,7 @@ enum err office_check_call(const struct governance *g,
 
 	struct proposal planned = *p;
 
+	planned.election.seats = (uint16_t)d.seats;
 	plan_dates(g, o, &planned, now_ms);
 
 	enum err err = check_turn(g, o, &planned, &d, now_ms, text);

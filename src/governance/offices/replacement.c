@@ -1,7 +1,6 @@
 /* The replacement of an election by a call that is earlier or more private, so
- * that the first caller fixes neither the date nor the mode. A replacement
- * never delays the opening, and leaves a full nomination period. SPEC
- * authority 2.7. */
+ * that the first caller fixes neither the date nor the mode. Every seat gets
+ * a full nomination period. SPEC authority 2.7. */
 #include "governance/offices/offices.h"
 
 #include "base/span.h"
@@ -18,16 +17,27 @@ static uint64_t least_gain_ms(const struct governance *g,
 	return voting_ms < MS_DAY ? voting_ms : MS_DAY;
 }
 
+static bool adds_seats(const struct proposal *p, const struct proposal *last)
+{
+	return p->election.seats > last->election.seats;
+}
+
+/* The holders of further seats had no chance to stand in the pending election.
+ */
+static uint64_t start_of(const struct proposal *p, const struct proposal *last)
+{
+	return adds_seats(p, last) || p->voting_start_ms < last->voting_start_ms
+		       ? p->voting_start_ms
+		       : last->voting_start_ms;
+}
+
 /* A second call lasts the default period, whatever end it asks for. */
 static uint64_t end_of(const struct governance *g, const struct proposal *p,
 		       const struct proposal *last)
 {
-	const uint64_t start_ms = p->voting_start_ms < last->voting_start_ms
-					  ? p->voting_start_ms
-					  : last->voting_start_ms;
-	const uint64_t usual_ms =
-		later(start_ms, governance_param_type(&g->params, p->type,
-						      PARAM_TYPE_VOTING_MS));
+	const uint64_t usual_ms = later(
+		start_of(p, last), governance_param_type(&g->params, p->type,
+							 PARAM_TYPE_VOTING_MS));
 
 	return last->conditions.quorum_halvings > 0 &&
 			       usual_ms > p->voting_end_ms
@@ -59,12 +69,13 @@ enum err replacement_check_call(const struct governance *g,
 			       "proposal %u elects the office \"%s\", and "
 			       "cannot be replaced",
 			       last->number, o->rules.name);
-	if (p->privacy > last->privacy ||
+	if ((p->privacy > last->privacy && !adds_seats(p, last)) ||
 	    later(end_of(g, p, last), gain_ms) <= last->voting_end_ms)
 		return ERR_OK;
 	return err_set(text, ERR_ELECTION_PENDING,
 		       "proposal %u elects the office \"%s\"; a replacement "
-		       "must end at least %s earlier, or be more private",
+		       "must end at least %s earlier, or be more private "
+		       "and add no seat",
 		       last->number, o->rules.name, span_text(span, gain_ms));
 }
 
@@ -99,7 +110,7 @@ void replacement_take_over(struct governance *g, const struct office *o,
 	struct entry *last = entry_of(g, o->election);
 	struct proposal *p = &e->p;
 
-	if (last->p.voting_start_ms < p->voting_start_ms)
+	if (start_of(p, &last->p) < p->voting_start_ms)
 		p->starts_ms = last->p.voting_start_ms;
 	if (last->p.voting_end_ms < p->voting_end_ms)
 		p->ends_ms = last->p.ends_ms;

@@ -152,14 +152,18 @@ static uint32_t best_vacancy(const struct office *o)
 	return best;
 }
 
+/* Seats that became due after the call of the first round are not filled. */
 static void fill_named(struct governance *g, struct office *o,
 		       const struct proposal *p, const uint32_t *winners,
 		       uint32_t count)
 {
+	const struct proposal *first =
+		governance_proposal(g, p->conditions.run_off_of);
+	const uint64_t called_ms = (first ? first : p)->submitted_ms;
 	const struct office before = *o;
 
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
-		if (office_seat_due_ms(o, i) > p->submitted_ms)
+		if (office_seat_due_ms(o, i) > called_ms)
 			continue;
 		set_holder(o, i, NO_ACCOUNT, false);
 		o->seats[i].ends_ms = next_end_ms(o, i, g->advance.time_ms,

@@ -148,6 +148,18 @@ void postpone_voting(struct governance *g, struct entry *e, uint64_t start_ms)
 	pending_proposal(g, e);
 }
 
+/* Deriving the rules of a large election costs far more than a slice of its
+ * electorate's count, so it is not repeated for each slice. */
+static bool continue_census(struct governance *g)
+{
+	const struct snapshot at = g->census.at;
+	struct power_sum total;
+	uint32_t outside;
+
+	return at.height == g->advance.height &&
+	       !electorate_count_some(g, &at, &total, &outside);
+}
+
 /* The snapshot: rules and totals as of this block, and its height, as of which
  * accounts are read from now on. The proposal stays due, and unchanged, until
  * its electorate has been counted. */
@@ -158,7 +170,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	struct snapshot snapshot;
 	uint32_t outside;
 
-	if (outage_postpone(g, e))
+	if (outage_postpone(g, e) || continue_census(g))
 		return;
 	rules_from_params(&p.rules, &g->params, p.type);
 	protection_classify(g, e, &p);

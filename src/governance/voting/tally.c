@@ -38,8 +38,6 @@ void rules_from_params(struct rules *out,
 		params->value[PARAM_VOTE_IGNORE_UNOPPOSED] != 0;
 	out->invitations_vote = out->mechanism == MECHANISM_HEADS &&
 				params->value[PARAM_INVITATION_MAY_VOTE] != 0;
-	out->outside_base = 0;
-	out->floor_bp = 0;
 	/* k accounts gain the square root of k, and reputation costs nothing
 	 * to hold: both need some stake behind them. */
 	if (out->mechanism == MECHANISM_QUADRATIC ||

@@ -59,7 +59,6 @@ static uint32_t base_of(uint32_t number)
 	struct tally_result result;
 
 	governance_evaluate(gov(), &result, proposal_of(number));
-	assert_int_equal(result.base, roll_base(proposal_of(number)));
 	return (uint32_t)result.base;
 }
 
@@ -170,6 +169,38 @@ static void an_appeal_extends_the_probation(void **state)
 	assert_int_equal(decide(1, CHOICE_AGAINST), STATE_REJECTED);
 	assert_true(is_on_roll(1100));
 	assert_gets(1100, ballot(2, CHOICE_FOR), ERR_NOT_ELIGIBLE);
+}
+
+static void an_extended_probation_cannot_be_raised(void **state)
+{
+	(void)state;
+	establish();
+	admit(100, 1);
+	appeal_late();
+	assert_gets(0,
+		    set_parameter(TYPE_CONSTITUTIONAL, "register.probation_ms",
+				  2 * PROBATION_MS),
+		    ERR_ACTION_NOT_ALLOWED);
+}
+
+/* The long vote has the same effect as a long queue of appeals. */
+static void an_undecided_appeal_holds_the_roll_for_60_days(void **state)
+{
+	(void)state;
+	plan(true)[governance_param_find("standard.voting_ms")] = 90 * MS_DAY;
+	world_start(club);
+	admit(100, 1);
+
+	const uint64_t end_ms = club->time_ms + PROBATION_MS + 60 * MS_DAY;
+
+	appeal_late();
+	club_wait(end_ms - club->time_ms);
+	assert_false(is_on_roll(1100));
+	club_wait(1);
+	assert_true(is_on_roll(1100));
+	assert_int_equal(governance_probation_end_ms(gov(), index_of(1100)),
+			 club->time_ms);
+	assert_int_equal(proposal_of(1)->state, STATE_VOTING);
 }
 
 static void overturned_members_miss_a_vote_of_the_same_block(void **state)
@@ -340,6 +371,8 @@ TEST_SUITE(test_register_roll)
 		ROLL_TEST(an_appeal_counts_from_its_act),
 		ROLL_TEST(halts_extend_the_probation),
 		ROLL_TEST(an_appeal_extends_the_probation),
+		ROLL_TEST(an_extended_probation_cannot_be_raised),
+		ROLL_TEST(an_undecided_appeal_holds_the_roll_for_60_days),
 		ROLL_TEST(overturned_members_miss_a_vote_of_the_same_block),
 		ROLL_TEST(an_excluded_member_proposes_and_votes_until_decided),
 		ROLL_TEST(only_a_trusted_recovery_votes_immediately),

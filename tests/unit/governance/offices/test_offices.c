@@ -954,6 +954,45 @@ static void an_undated_change_of_seats_cannot_be_replaced(void **state)
 	assert_true(is_key_of(council()->members, 5));
 }
 
+/* One seat is vacant, and the seat of member 6 is due in 12 hours. */
+static void prepare_by_election(void)
+{
+	protect(BOARD);
+	seat(3, "456");
+	assert_does(4, step(OFFICE_RESIGN, "Board", NOBODY));
+	club_wait(office_seat_due_ms(board(), 1) - 12 * MS_HOUR -
+		  club->time_ms);
+}
+
+static void a_run_off_fills_only_the_seat_of_its_first_round(void **state)
+{
+	(void)state;
+	prepare_by_election();
+	see_out(cast(nominate("Board", 1, "123"), "000011122"));
+	assert_int_equal(see_out(cast(latest(), "00")), STATE_EXECUTED);
+	assert_string_equal(holders(), "165");
+}
+
+static void a_replacement_adds_no_seat_without_nominations(void **state)
+{
+	(void)state;
+	prepare_by_election();
+
+	struct payload p = call("Board", 1, "12");
+
+	p.submit.ends_ms = club->time_ms + 30 * MS_DAY;
+	assert_does(1, p);
+	assert_gets(6, stand("Board"), ERR_ACTION_NOT_ALLOWED);
+	club_wait(MS_DAY - 1);
+	p = call("Board", 2, "");
+	p.submit.privacy = PRIVACY_SECRET;
+	p.submit.ends_ms = club->time_ms + 40 * MS_DAY;
+	assert_gets(1, p, ERR_ELECTION_PENDING);
+	assert_does(1, call("Board", 2, ""));
+	club_wait(MS_DAY - 1);
+	assert_does(6, stand("Board"));
+}
+
 static struct payload found(struct office_rules rules)
 {
 	struct payload p = step(OFFICE_DEFINE, rules.name, NOBODY);
@@ -962,11 +1001,9 @@ static struct payload found(struct office_rules rules)
 	return p;
 }
 
-static void the_founder_enters_the_sitting_board(void **state)
+/* Member 0 is the founder, and has admitted member 30. */
+static void begin_founding(void)
 {
-	struct office_rules rules = CHAIR;
-
-	(void)state;
 	plan_protected(CHAIR);
 	set_at_genesis("register.probation_ms", 30 * MS_DAY);
 	for (uint32_t i = 1; i < MEMBERS; i++)
@@ -976,6 +1013,23 @@ static void the_founder_enters_the_sitting_board(void **state)
 	world_start(club);
 	assert_does(0, invite(20, 1));
 	assert_does(20, accept_as(30, ""));
+}
+
+static void a_founder_who_has_left_has_no_role(void **state)
+{
+	(void)state;
+	begin_founding();
+	assert_does(0, resign());
+	assert_gets(0, found(BOARD), ERR_UNAUTHORISED);
+	assert_gets(0, step(OFFICE_APPOINT, "Chair", 30), ERR_UNAUTHORISED);
+}
+
+static void the_founder_enters_the_sitting_board(void **state)
+{
+	struct office_rules rules = CHAIR;
+
+	(void)state;
+	begin_founding();
 	assert_gets(30, found(BOARD), ERR_UNAUTHORISED);
 	assert_gets(30, step(OFFICE_APPOINT, "Chair", 30), ERR_UNAUTHORISED);
 	assert_gets(0, step(OFFICE_APPOINT, "council", 0), ERR_UNAUTHORISED);
@@ -1052,6 +1106,11 @@ TEST_SUITE(test_offices)
 		CLUB_TEST(11, a_replacement_keeps_the_more_private_mode, NULL),
 		CLUB_TEST(11, an_undated_change_of_seats_cannot_be_replaced,
 			  NULL),
+		CLUB_TEST(11, a_run_off_fills_only_the_seat_of_its_first_round,
+			  NULL),
+		CLUB_TEST(11, a_replacement_adds_no_seat_without_nominations,
+			  NULL),
+		CLUB_TEST(11, a_founder_who_has_left_has_no_role, NULL),
 		CLUB_TEST(11, the_founder_enters_the_sitting_board, NULL),
 		WITH_BOARD(version_10_refuses_the_new_forms),
 		CLUB_TEST(11, terms_are_staggered_and_keep_their_rhythm,
