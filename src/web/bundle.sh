@@ -13,8 +13,9 @@ PAGES="index.html embed.html"
 # Modules that get a script of their own, which a first visit does not load.
 ON_DEMAND="election/index.js holder/index.js parts/invited.js private/index.js"
 ON_DEMAND="$ON_DEMAND protocol/sealing.js sealed/index.js"
-for name in agenda calendar council delegates guardians minutes offices privacy \
-	propose register registrar reminders slips treasury voters wallet; do
+for name in agenda calendar council delegate delegates guardians lost minutes \
+	offices power privacy propose recover register registrar rekey reminders \
+	slips treasury voters wallet; do
 	ON_DEMAND="$ON_DEMAND pages/$name.js"
 done
 
