@@ -4,12 +4,12 @@ import json
 import pathlib
 import shutil
 import subprocess
-import time
 
 import pytest
 
 from lib import chain_network, npm
 from lib.app import App
+from lib.calls import in_an_hour, protected_club
 from lib.clock import Clock
 from lib.context import SOURCE, Context
 from lib.decisions import call
@@ -29,11 +29,20 @@ const { tally } = (await gov.provenProposal(client, 1)).value;
 const { further: [reported] } = await client.call("tally.get", { proposal: 1 });
 assert.deepEqual([tally.quorum.met, tally.would_pass], [true, false]);
 assert.equal(`${tally.further[0].quorum.required}`, reported.quorum.required);
-assert.deepEqual([tally.fixed_end, tally.further[0].fixed_end], [true, reported.fixed_end]);
 const key = await gov.keyFromSeed(await gov.readKeyFile(readFileSync(process.argv[3]), ""));
 const actions = [{ kind: "parameter", key: "constitutional.quorum_bp", value: 900 }];
 const { proposal } = await client.send(key, { submit: { title: "Derived", actions } });
 console.log((await client.proposal(proposal)).type);
+"""
+SHORT_VOTE_SCRIPT = """
+import assert from "node:assert/strict";
+import * as gov from "./protocol/index.js";
+
+const client = await gov.connect({ base: process.argv[2] });
+const { tally } = (await gov.provenProposal(client, 1)).value;
+const { further: [reported] } = await client.call("tally.get", { proposal: 1 });
+assert.ok(tally.attendance);
+console.log(Object.keys(tally.further[0]).filter((field) => !(field in reported)));
 """
 
 
@@ -43,7 +52,7 @@ def network(context: Context) -> Network:
         validators=1, clock=Clock(context),
         voters=[("ana", 10, 0), ("ben", 4000, 0), ("cho", 6000, 0)],
         params=["proposal.min_stake=0", "proposal.deposit=0", "parameter.delay_ms=0",
-                "parameter.voting_ms=3600000", "halt.min_ms=86400000", "vote.fixed_end=1"])
+                "parameter.voting_ms=3600000", "halt.min_ms=86400000"])
     return net
 
 
@@ -55,10 +64,9 @@ def notes(net: Network, *words: str) -> str:
 
 
 def vote_by_abstention(net: Network) -> None:
-    """Proposal 1 has a fixed end. It passes the parameter thresholds, but not the treasury's."""
+    """Proposal 1 passes the parameter thresholds, but not the treasury's."""
     node = net.nodes[0]
-    end = time.strftime("%F %T", time.localtime(time.time() + 7200))
-    node.cli("proposal", "submit", "--as", "ana", *LOWER, "--until", end, expect=0)
+    node.cli("proposal", "submit", "--as", "ana", *LOWER, expect=0)
     net.wait_state(1, "voting")
     node.cli("vote", "1", "for", "--as", "ana", expect=0)
     node.cli("vote", "1", "abstain", "--as", "ben", expect=0)
@@ -109,13 +117,29 @@ def test_proposer_sees_type_and_thresholds(context: Context) -> None:
     assert "separate proposals" in mixed.out + mixed.err
 
 
-def test_library_proves_thresholds_and_derives_types(context: Context) -> None:
+def library_project(context: Context, script: str) -> pathlib.Path:
     npm.require_node(20)
     project = pathlib.Path(context.folder, "project")
     for name in ("protocol", "vendor"):
         shutil.copytree(SOURCE / "src/web" / name, project / name)
     (project / "package.json").write_text('{"type": "module"}')
-    (project / "test.js").write_text(SCRIPT)
+    (project / "test.js").write_text(script)
+    return project
+
+
+def test_library_gives_only_the_first_set_its_dates(context: Context) -> None:
+    """A further set with more fields than the node's would fail the page's proof."""
+    project = library_project(context, SHORT_VOTE_SCRIPT)
+    club = protected_club(context, "constitutional.voting_ms=1d",
+                          "constitutional.voting_min_ms=120s",
+                          "constitutional.quorum_counts_abstain=0")
+    club.open_vote("--action", "council threshold=1 ana", "--until", in_an_hour(club))
+    wait_proven(club.node)
+    assert npm.run(project, "node", "test.js", club.net.up["nodes"][0]["http"]) == "[]\n"
+
+
+def test_library_proves_thresholds_and_derives_types(context: Context) -> None:
+    project = library_project(context, SCRIPT)
     net = network(context)
     vote_by_abstention(net)
     assert npm.run(project, "node", "test.js", net.up["nodes"][0]["http"],
