@@ -21,11 +21,14 @@ struct block_header {
 	uint64_t time_ms; /* Since 1970, UTC; after the parent's. */
 	uint32_t proposer;
 	struct hash payload;	/* All zero: no transactions. */
-	struct hash evidence;	/* All zero: none. */
+	struct hash evidence;	/* All zero, or BLOCK_GAP_MARK. */
 	struct hash set_change; /* All zero: none. */
 };
 
 #define BLOCK_HEADER_BYTES (4 + 8 + 8 + 8 + 32 + 8 + 4 + 32 + 32 + 32)
+
+/* Marks the first block after lost history. SPEC authority 4.1. */
+#define BLOCK_GAP_MARK ((struct hash){{1}})
 
 void block_header_write(struct writer *w, const struct block_header *h);
 /* The reader turns bad when bytes are missing; any 168 bytes are a header. */

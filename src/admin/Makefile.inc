@@ -33,6 +33,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/epoch_methods.c \
 	src/admin/methods/find_methods.c \
 	src/admin/methods/exposure_methods.c src/admin/methods/exposure_methods.h \
+	src/admin/methods/gap_values.c src/admin/methods/gap_values.h \
 	src/admin/methods/governance_methods.c \
 	src/admin/methods/list_methods.c \
 	src/admin/methods/lookup_methods.c \

@@ -23,6 +23,7 @@
 #include "governance/payload.h"
 #include "governance/voting/closed.h"
 #include "monitor/condition.h"
+#include "governance/authority/gap.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -495,6 +496,9 @@ struct admin_backend {
 	void (*overview)(void *ctx, struct admin_overview *out);
 	/* Borrowed, current, until control returns to the loop. */
 	const struct ledger *(*ledger)(void *ctx);
+	/* Optional: the last restore, if the ledger could not record it. `out`
+	 * is zeroed. */
+	void (*local_gap)(void *ctx, struct history_gap *out);
 
 	size_t (*peers)(void *ctx, struct admin_peer *out, size_t max);
 	/* "PUBKEY@host:port" */

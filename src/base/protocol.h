@@ -254,5 +254,9 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_DEPARTURES 11u
 /* A proxy can decline a delegation. SPEC authority 2.10. */
 #define PROTOCOL_DECLINED_PROXIES 11u
+/* A block can record that history was lost. SPEC authority 4.1. */
+#define PROTOCOL_HISTORY_GAPS 11u
+/* A trustee can report that it has lost its seed. SPEC authority 4.2. */
+#define PROTOCOL_LOST_SEEDS 11u
 
 #endif

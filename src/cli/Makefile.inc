@@ -58,6 +58,7 @@ libcli_a_SOURCES = \
 	src/cli/core/table.c src/cli/core/terminal.c \
 	src/cli/data/backup_copy.c src/cli/data/backup_copy.h \
 	src/cli/data/backup_create.c src/cli/data/backup_create.h \
+	src/cli/data/affected_votes.c src/cli/data/affected_votes.h \
 	src/cli/data/backup_rotate.c \
 	src/cli/data/backup_state.c src/cli/data/backup_state.h \
 	src/cli/data/backup_stream.c src/cli/data/backup_stream.h \
@@ -114,6 +115,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/delegates.c \
 	src/cli/governance/params.c \
 	src/cli/governance/proposal.c src/cli/governance/proposal.h \
+	src/cli/governance/repeat.c src/cli/governance/repeat.h \
 	src/cli/governance/representation.c src/cli/governance/representation.h \
 	src/cli/governance/stats.c \
 	src/cli/governance/record_download.c \

@@ -35,6 +35,7 @@ struct ledger_block ledger_block_from_header(const struct block_header *header,
 		.digest = *digest,
 		.proposer = header->proposer,
 		.seals = block_seals(header),
+		.follows_gap = hash_equal(&header->evidence, &BLOCK_GAP_MARK),
 	};
 }
 

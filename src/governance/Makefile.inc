@@ -29,6 +29,7 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/resolutions.h \
 	src/governance/authority/thresholds.c \
 	src/governance/authority/thresholds.h \
+	src/governance/authority/gap.c src/governance/authority/gap.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \
 	src/governance/authority/roll.c \
@@ -109,6 +110,7 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/duty.c \
 	src/governance/hidden/form.c src/governance/hidden/form.h \
 	src/governance/hidden/hidden.h src/governance/hidden/internal.h \
+	src/governance/hidden/lost_seed.c \
 	src/governance/hidden/mixing.c src/governance/hidden/parts.c \
 	src/governance/hidden/secret.c src/governance/hidden/secret.h \
 	src/governance/hidden/steps.c \

@@ -30,6 +30,7 @@
 #include "governance/voting/closing.h"
 #include "governance/voting/ids_hash.h"
 #include "governance/offices/office.h"
+#include "governance/authority/gap.h"
 
 struct entry {
 	struct proposal p;
@@ -262,11 +263,15 @@ struct halt {
 	uint64_t loss_max_ms;	  /* the most time that a deadline loses */
 	uint32_t proposals, acts; /* examined so far */
 	bool extended;
+	bool is_gap; /* its blocks were lost */
 };
 /* Do one unit of that work. Returns false if none was left. */
 bool halt_extend_some(struct governance *g);
 /* The time by which the halt moves a running deadline. */
 uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms);
+/* The same for the end of a period of that length, which a gap restarts. */
+uint64_t halt_restart_ms(const struct halt *h, uint64_t due_ms,
+			 uint64_t period_ms);
 
 struct load; /* load.c's */
 
@@ -306,6 +311,7 @@ struct governance {
 	struct census census;
 	struct roll_state roll_state;
 	struct halt halt;
+	struct gap_state gap;
 	struct watchers watchers;
 	struct acts acts;
 	struct member_register roll;

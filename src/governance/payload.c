@@ -153,6 +153,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_IDS_HASH);
 	if (p->kind == PAYLOAD_OFFICE && p->office.step == OFFICE_DEFINE)
 		require(&since, PROTOCOL_MEMBER_PROTECTION);
+	if (p->kind == PAYLOAD_TRUSTEE && p->trustee.step == TRUSTEE_LOST)
+		require(&since, PROTOCOL_LOST_SEEDS);
 	if (uses_privacy(p))
 		require(&since, PROTOCOL_HIDDEN_VOTES);
 	return since;

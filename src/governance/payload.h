@@ -180,6 +180,7 @@ enum trustee_step {
 	TRUSTEE_SHARE = 5, /* sealed votes */
 	TRUSTEE_HEAD = 6,  /* secret votes */
 	TRUSTEE_ROWS = 7,  /* secret votes */
+	TRUSTEE_LOST = 8,  /* the seed is lost; never awaited */
 };
 
 /* SPEC hidden-votes 5.2. */

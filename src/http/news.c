@@ -12,7 +12,7 @@
 #define RESULTS_MAX   50u
 #define PROPOSALS_MAX 2048u /* twice as many as can be open */
 #define ACTS_MAX      20
-#define BODY_BYTES    256
+#define BODY_BYTES    384
 #define ENDING_MS     UINT64_C(86400000)
 
 const struct rpc_param NEWS_PARAMS[] = {
@@ -77,11 +77,38 @@ static json_t *ask_status(const struct digest *d)
 	return json_object();
 }
 
+/* Proposals and register acts from a gap leave no other trace. */
+static void add_restore(struct news *n, struct buffer *out)
+{
+	const uint64_t until_ms = json_get_number(n->status, "restored_ms");
+	const struct tm dates[] = {
+		words_date(json_get_number(n->status, "lost_from_ms")),
+		words_date(until_ms)};
+	char times[2][32], body[BODY_BYTES];
+	const struct atom_entry entry = {
+		.page = "proposals",
+		.number = until_ms,
+		.kind = "site-restored",
+		.time_ms = until_ms,
+		.headline = n->feed.words->site_restored,
+		.title = "",
+		.body = body,
+	};
+
+	if (until_ms == 0)
+		return;
+	for (size_t i = 0; i < 2; i++)
+		strftime(times[i], sizeof(times[i]), "%Y-%m-%d %H:%M",
+			 &dates[i]);
+	snprintf(body, sizeof(body), "%s%s – %s UTC", n->feed.words->redo,
+		 times[0], times[1]);
+	add_entry(n, out, &entry);
+}
+
 static bool take_status(struct digest *d, struct buffer *out, json_t *status)
 {
 	struct news *n = (struct news *)d;
 
-	(void)out;
 	n->status = json_incref(status);
 	n->now_ms = clock_wall_ms();
 	n->spans = buffer_new("", 0);
@@ -93,6 +120,7 @@ static bool take_status(struct digest *d, struct buffer *out, json_t *status)
 					: json_get_text(status, "chain_id"),
 		.account = json_get_text(d->params, "account"),
 	};
+	add_restore(n, out);
 	return false;
 }
 
@@ -221,6 +249,23 @@ static struct atom_entry vote_entry(const struct news *n, const json_t *vote,
 	};
 }
 
+/* The time of a restore during or after the vote's opening, or 0. */
+static uint64_t restored_ms(const struct news *n, const json_t *vote)
+{
+	const uint64_t time_ms = json_get_number(
+		json_get_number(vote, "reported_loss_ms") ? n->status : vote,
+		"restored_ms");
+
+	return time_ms >= json_get_number(vote, "voting_start_ms") ? time_ms
+								   : 0;
+}
+
+static bool has_lost_key(const json_t *vote)
+{
+	return says(vote, "state", "expired") &&
+	       says(vote, "reason", "its trustees have lost the key");
+}
+
 /* A passed proposal keeps the same entry while it is queued and executed. */
 static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 				      char body[BODY_BYTES])
@@ -259,12 +304,13 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		entry.kind = "passed";
 		entry.time_ms = entry.deadline_ms;
 	}
-	snprintf(body, BODY_BYTES, "%s%u%s%02u%s. %s", w->turnout,
+	snprintf(body, BODY_BYTES, "%s%s%u%s%02u%s. %s",
+		 restored_ms(n, vote) ? w->after_restore : "", w->turnout,
 		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,
 		 w->percent_sign,
 		 json_get_number(vote, "repeat_until_ms") ? w->repeat
 							  : w->see_result);
-	entry.body = body;
+	entry.body = has_lost_key(vote) ? w->key_lost : body;
 	entry.deadline_ms = 0;
 	return entry;
 }
@@ -300,7 +346,12 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 	char body[BODY_BYTES];
 	struct buffer *title = NULL;
 
-	if (says(vote, "state", "voting") && continued_ms > 0) {
+	if (says(vote, "state", "voting") && restored_ms(n, vote) > 0) {
+		entry = vote_entry(n, vote, "restored",
+				   n->feed.words->restored);
+		entry.time_ms = restored_ms(n, vote);
+		entry.body = n->feed.words->vote_again;
+	} else if (says(vote, "state", "voting") && continued_ms > 0) {
 		entry = vote_entry(n, vote, "continued",
 				   n->feed.words->continued);
 		entry.time_ms = continued_ms;
@@ -339,7 +390,7 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 		const bool was_opened =
 			json_get_number(vote, "snapshot_height") > 0;
 
-		if (was_opened)
+		if (was_opened || has_lost_key(vote))
 			add_vote(n, out, vote);
 		if (++n->proposals == PROPOSALS_MAX ||
 		    n->results == RESULTS_MAX)

@@ -10,6 +10,16 @@ static const struct words LANGUAGES[] = {
 				    "members cast their own ballots by: ",
 		.continued =
 			"Voting continues, because too few members attended: ",
+		.restored = "Please vote again: ",
+		.vote_again = "The server was restored from a backup, so your "
+			      "ballot may be lost. Please vote again before ",
+		.after_restore = "The server was restored from a backup during "
+				 "this vote. ",
+		.key_lost = "The key for the ballots was lost, so there is no "
+			    "result. You can repeat the vote on its page.",
+		.site_restored = "The server was restored from a backup",
+		.redo = "Please repeat any ballot, candidacy, proposal or "
+			"objection that you sent in this period: ",
 		.repeat = "The quorum was missed. A repetition within 30 days "
 			  "needs half of it.",
 		.ends = "Voting ends: ",
@@ -60,6 +70,19 @@ static const struct words LANGUAGES[] = {
 			"Diese kurze Abstimmung wird verlängert, wenn nicht "
 			"genug Mitglieder selbst abstimmen bis: ",
 		.continued = "Abstimmung wegen geringer Teilnahme verlängert: ",
+		.restored = "Bitte erneut abstimmen: ",
+		.vote_again = "Der Server wurde aus einer Sicherung "
+			      "wiederhergestellt, daher kann Ihre Stimme "
+			      "fehlen. Bitte stimmen Sie erneut ab bis ",
+		.after_restore = "Der Server wurde während dieser Abstimmung "
+				 "aus einer Sicherung wiederhergestellt. ",
+		.key_lost = "Der Schlüssel für die Stimmen ging verloren, "
+			    "daher gibt es kein Ergebnis. Sie können die "
+			    "Abstimmung auf ihrer Seite wiederholen.",
+		.site_restored = "Der Server wurde aus einer Sicherung "
+				 "wiederhergestellt",
+		.redo = "Bitte wiederholen Sie Ihre Stimmen, Kandidaturen, "
+			"Anträge und Einsprüche aus diesem Zeitraum: ",
 		.repeat = "Das Quorum wurde verfehlt. Für eine Wiederholung "
 			  "binnen 30 Tagen genügt die Hälfte.",
 		.ends = "Abstimmung endet: ",
@@ -115,6 +138,19 @@ static const struct words LANGUAGES[] = {
 			"Esta votación breve se prorroga si no votan "
 			"personalmente suficientes miembros antes de: ",
 		.continued = "Votación prorrogada por baja asistencia: ",
+		.restored = "Vuelva a votar: ",
+		.vote_again = "El servidor se restauró desde una copia de "
+			      "seguridad y su voto puede haberse perdido. "
+			      "Vuelva a votar antes del ",
+		.after_restore = "El servidor se restauró desde una copia de "
+				 "seguridad durante esta votación. ",
+		.key_lost =
+			"Se perdió la clave de los votos, así que no hay "
+			"resultado. Puede repetir la votación en su página.",
+		.site_restored =
+			"El servidor se restauró desde una copia de seguridad",
+		.redo = "Repita los votos, candidaturas, propuestas y "
+			"objeciones que envió en este periodo: ",
 		.repeat = "No hubo cuórum. Si se repite en 30 días, basta la "
 			  "mitad.",
 		.ends = "Fin de la votación: ",
@@ -168,6 +204,19 @@ static const struct words LANGUAGES[] = {
 		.ends_if_attended = "Ce vote court sera prolongé si trop peu "
 				    "de membres votent eux-mêmes avant : ",
 		.continued = "Vote prolongé faute de participants : ",
+		.restored = "Veuillez revoter : ",
+		.vote_again = "Le serveur a été restauré depuis une "
+			      "sauvegarde, et votre bulletin a pu être perdu. "
+			      "Veuillez revoter avant le ",
+		.after_restore = "Le serveur a été restauré depuis une "
+				 "sauvegarde pendant ce vote. ",
+		.key_lost =
+			"La clé des bulletins est perdue, il n’y a donc pas de "
+			"résultat. Vous pouvez relancer le vote sur sa page.",
+		.site_restored =
+			"Le serveur a été restauré depuis une sauvegarde",
+		.redo = "Veuillez renvoyer vos bulletins, candidatures, "
+			"propositions et oppositions de cette période : ",
 		.repeat = "Le quorum a manqué. Si le vote est relancé sous 30 "
 			  "jours, la moitié suffit.",
 		.ends = "Fin du vote : ",

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/protocol.h"
+#include "governance/authority/gap.h"
 #include "governance/authority/roll.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/accounts/budget.h"
@@ -795,6 +796,10 @@ void ledger_block_begin(struct ledger *l, const struct ledger_block *block)
 		governance_note_seal(l->governance);
 	governance_note_gap(l->governance, l->globals.last.time_ms,
 			    block->time_ms);
+	if (block->follows_gap)
+		gap_begin(l->governance,
+			  (struct history_gap){l->globals.last.time_ms,
+					       block->time_ms});
 	governance_note_digest(l->governance, &block->digest);
 	governance_advance(l->governance, block->height, block->time_ms);
 	l->cut.height = block->height;

@@ -94,7 +94,8 @@ struct ledger_block {
 	struct hash digest;
 	/* Not kept: 0 in a state that was read back. */
 	uint32_t proposer;
-	bool seals; /* its epoch ends with it */
+	bool seals;	  /* its epoch ends with it */
+	bool follows_gap; /* other successors of its parent may be lost */
 };
 
 /* Where a transaction stands in its block. */

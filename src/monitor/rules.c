@@ -376,10 +376,10 @@ static const struct rule RULES[RULE_COUNT] = {
 		"their seeds. Its ballots stay encrypted.",
 	.command = "bcai-gov health",
 	.then = "The `trustees` row names the file and the cause. Free disk "
-		"space, correct the permissions, or move the file back; no "
-		"restart is needed. Backups contain no seeds. If the seed is "
-		"lost, inform the other trustees' operators, because their "
-		"nodes cannot detect the loss. A node that has "
+		"space or correct the permissions; no restart is needed. "
+		"The node reports a missing or corrupt seed in the ledger, if "
+		"it has a sign log and protocol version 11. Otherwise, inform "
+		"the other trustees' operators. A node that has "
 		"decrypted one list of ballots refuses any other, for example "
 		"after a rollback; repeat that vote. See [Sealed "
 		"votes](operations/sealed-votes.md).",

@@ -33,6 +33,7 @@ libnode_a_SOURCES = \
 	src/node/driver/evidence.c src/node/driver/evidence.h \
 	src/node/driver/evidence_submit.c src/node/driver/evidence_submit.h \
 	src/node/driver/late_votes.c src/node/driver/late_votes.h \
+	src/node/driver/lost_history.c src/node/driver/lost_history.h \
 	src/node/driver/pacing.c src/node/driver/pacing.h \
 	src/node/driver/payload.c src/node/driver/payload.h \
 	src/node/driver/payload_record.c src/node/driver/payload_record.h \

@@ -157,7 +157,7 @@ void node_update_work(struct node *n)
 	has_work = batchpool_has_work(n->batches) ||
 		   (!n->commit.queue &&
 		    (epoch_may_name(n, clocks_now_ms(n), NULL) ||
-		     epoch_wants_blocks(n) ||
+		     epoch_wants_blocks(n) || lost_history_needs_block(n) ||
 		     (due > 0 && due <= clocks_now_ms(n))));
 	arm_deadline(n, due);
 	/* Further blocks would only lengthen a queue that cannot be applied. */

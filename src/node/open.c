@@ -824,6 +824,8 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	open_own_txs(n);
 	e = trustee_open(n, text);
 	if (e == ERR_OK)
+		e = lost_history_open(n, text);
+	if (e == ERR_OK)
 		e = seal_open(n, text);
 	if (e == ERR_OK)
 		e = open_consensus(n, text);

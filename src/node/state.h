@@ -26,6 +26,7 @@
 #include "node/driver/late_votes.h"
 #include "node/driver/pacing.h"
 #include "node/driver/payload.h"
+#include "node/driver/lost_history.h"
 #include "node/driver/sign_pause.h"
 #include "node/driver/sign_recovery.h"
 #include "node/driver/writeahead.h"
@@ -115,6 +116,7 @@ struct node {
 	struct peer_health_state peer_health;
 	struct sign_recovery_state recall;
 	struct sign_pause_state pause;
+	struct lost_history lost_history;
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;

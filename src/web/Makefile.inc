@@ -105,6 +105,7 @@ WEB_FILES = \
 	src/web/sealed/mode.js \
 	src/web/sealed/plaintexts.js \
 	src/web/sealed/proxy.js \
+	src/web/sealed/repeat.js \
 	src/web/private/appeal.js \
 	src/web/private/index.js \
 	src/web/private/locked.js \

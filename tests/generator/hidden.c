@@ -132,8 +132,31 @@ static bool make_turn(struct generator *gen, struct payload_trustee *out,
 	return is_proven;
 }
 
+static bool needs_seeds(const struct proposal *p)
+{
+	return proposal_is_hidden(p) && p->ended_ms == 0;
+}
+
+/* Only some votes lose seeds, so that the others are still decrypted. */
+static struct actor *lose_seed(struct generator *gen, struct payload *p)
+{
+	const struct proposal *target = gen_proposal(gen, needs_seeds);
+	const struct hidden_vote *v =
+		target ? governance_hidden_vote(gen->g, target->number) : NULL;
+
+	if (!v || v->count == 0 || target->number % 3 != 0)
+		return NULL;
+	p->trustee = (struct payload_trustee){.proposal = target->number,
+					      .step = TRUSTEE_LOST,
+					      .round = v->dkg.attempt};
+	p->trustee.round += is_faulty(gen, 10);
+	return gen_find(gen, &v->trustees[gen_roll(gen, v->count)].key);
+}
+
 struct actor *gen_trustee(struct generator *gen, struct payload *p)
 {
+	if (gen->protocol >= PROTOCOL_LOST_SEEDS && is_faulty(gen, 12))
+		return lose_seed(gen, p);
 	return gen_trustee_of(gen, p, gen_proposal(gen, awaits_trustees));
 }
 

@@ -313,6 +313,7 @@ static void check_trustees(const struct sealed_vote *vote, uint64_t time_ms)
 	const bool is_lost =
 		p->reason == REASON_NO_KEY || p->reason == REASON_NOT_DECRYPTED;
 	unsigned removed = 0;
+	unsigned seedless = 0;
 	unsigned shares = 0;
 
 	for (uint32_t i = 0; i < v->count; i++) {
@@ -323,6 +324,7 @@ static void check_trustees(const struct sealed_vote *vote, uint64_t time_ms)
 				trustee_on(h)->has_lied,
 			"sealed: vote %u barred %s, which is correct",
 			p->number, h->name);
+		seedless += !h || may_lack_seed(h);
 		removed += t->fault == TRUSTEE_BARRED ||
 			   t->abandoned == SECRET_ABANDONED_MAX;
 		shares += t->sent == SENT_SHARE;
@@ -335,6 +337,10 @@ static void check_trustees(const struct sealed_vote *vote, uint64_t time_ms)
 	REQUIRE(v->opened == 0 || shares >= v->dkg.threshold ||
 			v->mix.step == secret_steps(v),
 		"sealed: vote %u opened with too few shares", p->number);
+	REQUIRE(p->reason != REASON_KEY_LOST ||
+			(seedless > 0 &&
+			 hidden_sound_trustees(v) < v->dkg.threshold),
+		"sealed: vote %u expired with enough seeds", p->number);
 	REQUIRE(!is_lost || vote->had_short_wait ||
 			(removed > 0 &&
 			 hidden_sound_trustees(v) < v->dkg.threshold),

@@ -5,6 +5,7 @@
 #include "storage/signed_epochs.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
+#include "tests/nodesim/sealed.h"
 
 #include <stdlib.h>
 
@@ -209,6 +210,103 @@ DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)
 	task_sleep(MINUTE);
 	EXPECT(FOUNDER->node && FOUNDER->node->voters.count == 1);
 	EXPECT(FOUNDER->node->pause.reason == PAUSE_UNCONFIRMED);
+}
+
+/* --- Lost history --- */
+
+static const struct proposal *motion(void)
+{
+	return governance_proposal(ledger_governance(FOUNDER->node->ledger), 1);
+}
+
+static void open_motion_alone(void)
+{
+	struct payload payload = SEALED_MOTION;
+
+	payload.submit.privacy = PRIVACY_PUBLIC;
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	world_set("standard.delay_ms", 0);
+	world_set("standard.voting_ms", 2 * MINUTE / MS);
+
+	const struct secret_key *voter = sealed_add_voter();
+
+	start();
+	EACH_NODE (h)
+		if (h != FOUNDER)
+			host_kill(h);
+	clients_send(FOUNDER, voter, &payload, ADMIN_WAIT_FINALIZED, HOUR);
+	EXPECT(AWAIT(motion() && motion()->state == STATE_VOTING, MINUTE));
+}
+
+static void await_new_block(void)
+{
+	const uint64_t now_ms = sim_wall_ms();
+
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+	clients_probe(FOUNDER);
+	EXPECT(AWAIT(commit_durable_time_ms(FOUNDER->node) >= now_ms, MINUTE));
+}
+
+DIRECTED_TEST(a_restart_of_the_only_validator_records_no_gap)
+{
+	open_motion_alone();
+	host_kill(FOUNDER);
+	task_sleep(70 * SECOND);
+	host_start(FOUNDER);
+	await_new_block();
+	EXPECT(gap_last(ledger_governance(FOUNDER->node->ledger)).until_ms ==
+	       0);
+}
+
+/* The slow disk spreads the crashes over the writes of the recovery. */
+DIRECTED_TEST(a_gap_is_recorded_once_despite_a_crash)
+{
+	uint64_t recorded_ms = 0;
+
+	open_motion_alone();
+	host_stop(FOUNDER);
+	EXPECT(operator_back_up(FOUNDER));
+	FOUNDER->is_forking = true;
+	task_sleep(3 * MINUTE);
+	for (uint64_t delay = 0; delay < 900 * MS; delay += 25 * MS) {
+		EXPECT(operator_restore_machine(FOUNDER));
+		operator_replace_sign_log(FOUNDER, true);
+		host_start(FOUNDER);
+		FOUNDER->slow_disk_delay = 50 * MS;
+		EXPECT(AWAIT(FOUNDER->node &&
+				     FOUNDER->node->lost_history.gap.until_ms >
+					     0,
+			     MINUTE));
+		task_sleep(delay);
+		recorded_ms = commit_durable_time_ms(FOUNDER->node) >=
+					      motion()->conditions.restored_ms
+				      ? motion()->conditions.restored_ms
+				      : 0;
+		restart(FOUNDER);
+		await_new_block();
+
+		const struct history_gap gap =
+			gap_last(ledger_governance(FOUNDER->node->ledger));
+
+		EXPECT(motion()->state == STATE_VOTING);
+		EXPECT(motion()->conditions.lost_from_ms == gap.from_ms);
+		EXPECT(motion()->voting_end_ms ==
+		       gap.until_ms + 2 * MINUTE / MS);
+		EXPECT(recorded_ms == 0 || recorded_ms == gap.until_ms);
+		host_kill(FOUNDER);
+	}
+	EXPECT(recorded_ms > 0);
+}
+
+DIRECTED_TEST(one_validator_of_several_cannot_record_a_gap)
+{
+	const struct block_header marked = {.evidence = BLOCK_GAP_MARK};
+
+	plan();
+	start();
+	recover_sign_log(FOUNDER);
+	EXPECT(gap_last(ledger_governance(hosts->node->ledger)).until_ms == 0);
+	EXPECT(!lost_history_permits(hosts->node, &marked));
 }
 
 /* --- Epoch proofs --- */

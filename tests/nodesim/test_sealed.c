@@ -191,6 +191,22 @@ static void lose_seed(const struct host *h, const struct sealed_vote *vote)
 	MUST(unlink(host_path(h, name)));
 }
 
+DIRECTED_TEST(two_lost_seeds_end_a_vote_immediately)
+{
+	plan_sealed();
+	world_set("standard.voting_ms", HOUR / MS);
+	start();
+
+	const struct sealed_vote *vote = propose_and_cast();
+
+	lose_seed(&hosts[2], vote);
+	EXPECT(AWAIT(row_has(hosts, "can spare none; node2"), 20 * SECOND));
+	EXPECT(!reports_can_stop(hosts));
+	lose_seed(VICTIM, vote);
+	EXPECT(AWAIT(vote->proposal.reason == REASON_KEY_LOST, 20 * SECOND));
+	EXPECT(AWAIT(!sealed_has_seed(hosts, 1), 20 * SECOND));
+}
+
 DIRECTED_TEST(a_former_validator_with_a_token_sends_its_share)
 {
 	plan_sealed();

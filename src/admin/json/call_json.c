@@ -6,7 +6,8 @@
 
 const char *const CALL_FIELDS[] = {"continuation_ms", "continued_from_ms",
 				   "quorum_halvings", "repeat_until_ms",
-				   "attendance",      NULL};
+				   "attendance",      "lost_from_ms",
+				   "restored_ms",     NULL};
 
 void json_put_call(json_t *o, const struct proposal *p)
 {
@@ -21,6 +22,10 @@ void json_put_call(json_t *o, const struct proposal *p)
 	if (second_call_until_ms(p) > 0)
 		json_put(o, "repeat_until_ms",
 			 json_u64(second_call_until_ms(p)));
+	if (c->restored_ms > 0) {
+		json_put(o, "lost_from_ms", json_u64(c->lost_from_ms));
+		json_put(o, "restored_ms", json_u64(c->restored_ms));
+	}
 }
 
 void json_put_attendance(json_t *o, const struct proposal *p, uint64_t base)

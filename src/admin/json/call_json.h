@@ -1,4 +1,5 @@
-/* The JSON fields of short votes and second calls. SPEC authority 2.6, 2.9. */
+/* The JSON fields of short votes, second calls and gaps. SPEC
+ * authority 2.6, 2.9, 4.1. */
 #ifndef BCAI_ADMIN_JSON_CALL_JSON_H
 #define BCAI_ADMIN_JSON_CALL_JSON_H
 

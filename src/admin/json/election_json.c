@@ -32,6 +32,7 @@ static void put_course(json_t *o, const struct proposal *p)
 	put_number(o, "replaces", c->replaces);
 	put_number(o, "run_off_of", c->run_off_of);
 	put_number(o, "continued_in", c->continued_in);
+	put_number(o, "qualified_options", c->qualified_options);
 	json_put_flag(o, "no_majority", p->reason == REASON_NO_MAJORITY);
 	if (c->awaits_handover)
 		json_put(o, "handover_ms", json_u64(p->execute_after_ms));

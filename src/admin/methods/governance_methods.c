@@ -17,6 +17,7 @@
 #include "governance/power/thresholds.h"
 #include "governance/proposals/slots.h"
 #include "ledger/ledger.h"
+#include "admin/methods/gap_values.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -224,7 +225,7 @@ void put_extension(json_t *o, const struct proposal *p)
 		json_put(o, "extended_ms",
 			 json_u64(p->voting_end_ms - regular_ms));
 	if (proposal_has_fixed_end(p) && p->ends_ms > p->voting_start_ms &&
-	    regular_ms > planned_ms)
+	    regular_ms > planned_ms && p->conditions.restored_ms == 0)
 		json_put(o, "halted_ms", json_u64(regular_ms - planned_ms));
 }
 
@@ -446,6 +447,7 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 	call_put_election(call, o, p);
 	hidden_put_privacy(o, p);
 	json_put_call(o, p);
+	put_reported_loss(call, o, p);
 	return o;
 }
 
@@ -631,6 +633,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	put_waiting(call, call->result, p);
 	call_put_election(call, call->result, p);
 	put_extension(call->result, p);
+	put_reported_loss(call, call->result, p);
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));
 	json_put(call->result, "carriers", carriers_value(g, p));

@@ -223,7 +223,8 @@ json_t *place_value(const struct index_place *place)
 static bool lacks_result(const struct listing *l, const struct proposal *p)
 {
 	return (l->query.states & ACCEPTED_STATES) == ACCEPTED_STATES &&
-	       (!proposal_was_opened(p) || p->reason == REASON_NOT_DECRYPTED);
+	       (!proposal_was_opened(p) || p->reason == REASON_NOT_DECRYPTED ||
+		p->reason == REASON_KEY_LOST);
 }
 
 /* The cursor is where the last row stands in its order, so nothing that comes

@@ -5,6 +5,7 @@
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "governance/governance.h"
+#include "admin/methods/gap_values.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -108,6 +109,7 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	json_put(o, "mempool", json_count(st.mempool));
 	put_extra(o, &st);
 	json_put(o, "protocol", protocol_value(&st));
+	put_last_gap(call, o);
 	call->result = o;
 	return ERR_OK;
 }

@@ -8,6 +8,11 @@
 	 "members attend (authority.md 2.6)"},                                 \
 		{"continued_from_ms", "time or absent", UNIT_TIME,             \
 		 "The chosen end of a short vote that was continued"},         \
+		{"lost_from_ms", "time or absent", UNIT_TIME,                  \
+		 "If a restore affected the vote: the time from which "        \
+		 "ballots and candidacies may be lost (authority.md 4.1)"},    \
+		{"restored_ms", "time or absent", UNIT_TIME,                   \
+		 "The time of the last such restore"},                         \
 		{"quorum_halvings", "number or absent", UNIT_COUNT,            \
 		 "For a second call: how often its quorums were halved "       \
 		 "(authority.md 2.9)"},                                        \
@@ -15,6 +20,13 @@
 		"repeat_until_ms", "time or absent", UNIT_TIME,                \
 			"After a missed quorum: the deadline for a second "    \
 			"call"                                                 \
+	}
+
+#define FIELD_REPORTED_LOSS                                                    \
+	{                                                                      \
+		"reported_loss_ms", "time or absent", UNIT_TIME,               \
+			"Like `lost_from_ms`, for a restore of this node "     \
+			"before protocol version 11; it has no proof"          \
 	}
 
 #endif

@@ -37,6 +37,9 @@
 		{"continued_in", "number or absent", UNIT_ID,                  \
 		 "Replacement or run-off of this election; absent without "    \
 		 "either"},                                                    \
+		{"qualified_options", "number or absent", UNIT_COUNT,          \
+		 "In a repetition: the number of first options that need no "  \
+		 "new endorsements (authority.md 4.2)"},                       \
 		{"no_majority", "boolean or absent", UNIT_NONE,                \
 		 "True if the election was rejected because no candidate won " \
 		 "a majority; otherwise absent"},                              \

@@ -33,7 +33,8 @@ static const struct rpc_field PROPOSAL_EVENT[] = {
 	 "\"consent declined\" or \"counted\" (the count of an election "
 	 "ended). A hidden vote also has \"key generation\", \"key "
 	 "generated\", \"trustee absent\", \"trustee barred\", \"turn "
-	 "abandoned\", \"shuffle verified\", \"decryption verified\" and "
+	 "abandoned\", \"seed lost\", \"shuffle verified\", \"decryption "
+	 "verified\" and "
 	 "\"opening "
 	 "ballots\". Otherwise absent"},
 	{"voting_end_ms", "time or absent", UNIT_TIME,

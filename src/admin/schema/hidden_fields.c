@@ -31,7 +31,8 @@ const struct rpc_field TRUSTEES_FIELDS[] = {
 	 "Name of the node, from the genesis or its account; null if it has "
 	 "none"},
 	{"list[].fault", "string or null", UNIT_NONE,
-	 "absent after a missed deadline, or barred after a false message; "
+	 "absent after a missed deadline or a lost seed, or barred after a "
+	 "false message; "
 	 "otherwise null"},
 	{"list[].awaited", "string or null", UNIT_NONE,
 	 "Step that the vote awaits from the trustee: commit, deal, confirm, "

@@ -102,6 +102,11 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	{"protocol.urgency", "string or null", UNIT_NONE,
 	 "Urgency of upgrading this node: planned, near, urgent or missed; "
 	 "null if this release is ready"},
+	{"lost_from_ms", "time or absent", UNIT_TIME,
+	 "After a restore of the only validator: the time from which "
+	 "transactions may be lost (authority.md 4.1)"},
+	{"restored_ms", "time or absent", UNIT_TIME,
+	 "The time of that restore"},
 	FIELDS_END};
 
 RPC_METHOD(NODE_STATUS, "node.status", RPC_READ, RPC_PUBLIC,

@@ -3,6 +3,7 @@
 
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
+#include "admin/schema/call_fields.h"
 
 static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"state", RPC_STRING, false,
@@ -293,6 +294,7 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	{"", "tally", UNIT_NONE, ""},
 	FIELD_EXTENDED,
 	FIELD_HALTED,
+	FIELD_REPORTED_LOSS,
 	{"type", "proposal_type", UNIT_NONE,
 	 "Proposal type, as in the `proposal` object"},
 	{"title", "string", UNIT_TEXT, "Title of the proposal"},

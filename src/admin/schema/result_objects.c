@@ -73,6 +73,7 @@ static const struct rpc_field PROPOSAL[] = {
 	FIELD_ELECTION(""),
 	FIELD_PRIVACY,
 	FIELDS_CALL,
+	FIELD_REPORTED_LOSS,
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {

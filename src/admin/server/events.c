@@ -134,9 +134,9 @@ static const char *param_name(struct governance_param_info *info,
 static bool names_trustee(const char *reason)
 {
 	static const enum trustee_event EVENTS[] = {
-		TRUSTEE_EVENT_ABSENT, TRUSTEE_EVENT_BARRED,
-		TRUSTEE_EVENT_SHUFFLED, TRUSTEE_EVENT_DECRYPTED,
-		TRUSTEE_EVENT_ABANDONED};
+		TRUSTEE_EVENT_ABSENT,	 TRUSTEE_EVENT_BARRED,
+		TRUSTEE_EVENT_SHUFFLED,	 TRUSTEE_EVENT_DECRYPTED,
+		TRUSTEE_EVENT_ABANDONED, TRUSTEE_EVENT_LOST};
 
 	for (size_t i = 0; reason && i < sizeof(EVENTS) / sizeof(*EVENTS); i++)
 		if (strcmp(reason, trustee_event_name(EVENTS[i])) == 0)

@@ -56,6 +56,10 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "election.handover",
 					   "departure",
 					   "general_appeal",
+					   "lost_from",
+					   "restored",
+					   "reported_loss",
+					   "qualified_options",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

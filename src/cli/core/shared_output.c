@@ -139,6 +139,9 @@ const struct cli_field BACKUP_OUTPUT[] = {
 	OUT("hash", ID),
 	OUT("made_by", NODE),
 	OUT("made_ms", TIME),
+	OUT("lost_from_ms", TIME),
+	OUT("affected_count", COUNT),
+	OUT("affected.proposal", ID),
 	OUT_END,
 };
 

@@ -567,6 +567,8 @@ enum err history_check(struct history_summary *out,
 		e = closed_ballots_check(&out->closed, h->store, text);
 	if (!e && order->depth == HISTORY_FULL)
 		e = retired_check(&out->retired, h->store, text);
+	if (!e)
+		affected_votes_find(&out->affected, h->replay.ledger);
 	block_replay_fini(&h->replay);
 	free(h);
 	return e;

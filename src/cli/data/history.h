@@ -13,6 +13,7 @@
 #define BCAI_CLI_HISTORY_H
 
 #include "cli/core/render.h"
+#include "cli/data/affected_votes.h"
 #include "db/ballot_check.h"
 #include "db/retired_records.h"
 #include "db/snapshot_file.h"
@@ -33,6 +34,7 @@ struct history_summary {
 	struct closed_ballots_summary closed; /* only HISTORY_FULL */
 	struct retired_count retired;	      /* only HISTORY_FULL */
 	struct verify_summary signatures;     /* of `old_blocks` and `blocks` */
+	struct affected_votes affected;	      /* by a restore of this history */
 };
 
 enum history_depth {

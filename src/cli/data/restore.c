@@ -445,6 +445,7 @@ static void show_restored(struct cli *cli, const json_t *o)
 
 	checked_backup_show(cli, o);
 	printf("\nrestored %s as node %s\n", dir, node);
+	affected_votes_show(o);
 	if (!same)
 		puts("the backup does not name this node as its source; check "
 		     "that "
@@ -528,6 +529,7 @@ static int cmd_RESTORE(struct cli *cli)
 			 json_boolean(file_is_there(dir, OLD_STORE)));
 		if (rehearses)
 			json_put(o, "rehearsal", json_true());
+		affected_votes_put(o, &b->history.affected, &node);
 	}
 	checked_backup_close(&b);
 	return e ? fail(cli, e, &text)

@@ -23,6 +23,7 @@
 #include "cli/core/choices.h"
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
+#include "cli/governance/repeat.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -599,6 +600,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
 	show_extension(cli, o);
+	repeat_show_losses(o);
 	if (strcmp(state, "queued") == 0 &&
 	    json_get_number(o, "execute_after_ms"))
 		printf("timelock  until %s\n",

@@ -114,7 +114,8 @@ static void put_title(json_t *notice, const char *title)
 }
 
 /* A reminder takes the time of the vote's opening, because its own time moves
- * when the vote is extended. A continued short vote gets a second reminder. */
+ * when the vote is extended. A continued or restored vote gets a second
+ * reminder. */
 static uint64_t created_ms(const struct collector *c,
 			   const struct atom_entry *entry)
 {
@@ -122,6 +123,7 @@ static uint64_t created_ms(const struct collector *c,
 
 	snprintf(number, sizeof(number), "%" PRIu64, entry->number);
 	if (strcmp(entry->kind, "opened") == 0 ||
+	    strcmp(entry->kind, "restored") == 0 ||
 	    strcmp(entry->kind, "continued") == 0)
 		json_put(c->opened, number, json_u64(entry->time_ms));
 	return strcmp(entry->kind, "ending") == 0

@@ -54,12 +54,14 @@ static uint64_t introduce(struct cli *cli, const json_t *office,
 
 /* Returns whether the candidate can win if the list does not change. */
 static bool show_candidate(struct cli *cli, const json_t *office,
-			   const json_t *option, const char *consent)
+			   const json_t *option, const char *consent,
+			   bool is_qualified)
 {
 	const bool is_shortlisting =
 		json_get_number(office, "shortlist_places") > 0;
-	const uint64_t needed =
-		is_shortlisting ? 0 : json_get_number(office, "endorsers");
+	const uint64_t needed = is_shortlisting || is_qualified
+					? 0
+					: json_get_number(office, "endorsers");
 	const uint64_t count = introduce(cli, office, option);
 	const bool accepted = strcmp(consent, "accepted") == 0;
 
@@ -94,7 +96,8 @@ void office_show_candidates(struct cli *cli, const json_t *office)
 	for (size_t i = 0; i < json_array_size(options); i++)
 		ready += show_candidate(
 			cli, office, json_array_get(options, i),
-			json_get_text(json_array_get(consents, i), "consent"));
+			json_get_text(json_array_get(consents, i), "consent"),
+			i < json_get_number(election, "qualified_options"));
 	if (!election)
 		puts("  the list of candidates is unavailable");
 	else if (ready < needed)

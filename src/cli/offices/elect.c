@@ -57,6 +57,41 @@ static enum err define(struct election_definition *d, const json_t *office,
 	return ERR_OK;
 }
 
+static bool is_office_of(const json_t *office,
+			 const struct election_definition *d)
+{
+	const char *name = json_get_text(office, "office");
+
+	return office_kind_of(name) == d->office &&
+	       (d->office != OFFICE_NAMED ||
+		office_names_match(name, d->office_name));
+}
+
+int office_apply_rules(struct cli *cli, struct election_definition *d,
+		       uint64_t now_ms)
+{
+	json_t *all = NULL;
+	const int failed = cli_call(cli, "office.list", NULL, &all);
+	const json_t *offices = json_object_get(all, "offices");
+	struct err_text text = {""};
+	enum err err = ERR_OK;
+
+	for (size_t i = 0; i < json_array_size(offices); i++) {
+		const json_t *office = json_array_get(offices, i);
+
+		if (!is_office_of(office, d) ||
+		    !count_method_parse(
+			    &d->method,
+			    json_get_text(office, "election_method")) ||
+		    d->office != OFFICE_NAMED)
+			continue;
+		d->seats = 0;
+		err = count_due(&d->seats, office, now_ms, &text);
+	}
+	json_decref(all);
+	return err ? cli_fail_code(cli, err, text.text) : failed;
+}
+
 static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};

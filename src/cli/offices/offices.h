@@ -4,9 +4,15 @@
 
 #include "cli/core/cli.h"
 
+struct election_definition;
+
 /* Fetch the row of office.list that the first argument names. Prints any error
  * and returns the exit code. */
 int office_fetch(struct cli *cli, json_t **out);
+/* Set the method and the seats, if the office of `d` has its own rules. Prints
+ * any error and returns the exit code. */
+int office_apply_rules(struct cli *cli, struct election_definition *d,
+		       uint64_t now_ms);
 /* The number of occupied seats in a row of office.list. */
 uint64_t office_count_holders(const json_t *office);
 /* Print the candidates of the office's pending election. */

@@ -71,6 +71,28 @@ static enum err keep_network(struct server *s, const struct sources *in,
 	return ERR_OK;
 }
 
+static void list_affected(struct server *s, const struct affected_votes *votes)
+{
+	for (uint32_t i = 0; i < votes->count && i < AFFECTED_LISTED_MAX; i++) {
+		const struct affected_vote *vote = &votes->list[i];
+		const char *effect =
+			votes->is_recorded
+				? "gets a full period again"
+				: "may have lost ballots, and gets no new "
+				  "period before protocol version 11";
+
+		add_finding_warning(
+			s->steps, "vote", "#%u %s: %s", vote->number,
+			vote->is_hidden ? "must be repeated if its key is lost"
+					: effect,
+			vote->title);
+	}
+	if (votes->count > AFFECTED_LISTED_MAX)
+		add_finding_warning(s->steps, "vote",
+				    "%u more votes are affected",
+				    votes->count - AFFECTED_LISTED_MAX);
+}
+
 static enum err install(struct server *s, const struct sources *in,
 			struct err_text *text)
 {
@@ -96,7 +118,7 @@ static enum err install(struct server *s, const struct sources *in,
 	add_finding_warning(s->steps, "restore",
 			    "restored up to block %" PRIu64
 			    " from the %s backup of %s; later ballots are "
-			    "lost, so ask the members to check theirs",
+			    "lost, and the site asks members to vote again",
 			    order.ledger->file->about.height,
 			    order.ledger == in->site ? "site's" : "observer's",
 			    show_time(order.ledger->file->about.made_ms));
@@ -104,6 +126,7 @@ static enum err install(struct server *s, const struct sources *in,
 		add_finding_warning(
 			s->steps, "logo",
 			"the backup lacks the logo; set site.logo again");
+	list_affected(s, &order.ledger->history.affected);
 	return file_is_there(s->cli->data_dir, "keys/sign.log")
 		       ? ERR_OK
 		       : key_recall_begin_log(s->cli, log, true, text);

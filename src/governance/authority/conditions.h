@@ -27,7 +27,10 @@
 	X(63, uint8_t, call_subject, 33)                                       \
 	X(64, uint8_t, quorum_halvings, 13)                                    \
 	X(65, bool, has_own_slot, 1)                                           \
-	X(66, bool, is_overflow, 1)
+	X(66, bool, is_overflow, 1)                                            \
+	X(70, uint64_t, lost_from_ms, UINT64_MAX)                              \
+	X(71, uint64_t, restored_ms, UINT64_MAX)                               \
+	X(72, uint16_t, qualified_options, UINT16_MAX)
 
 struct vote_conditions {
 #define CONDITION_FIELD(tag, type, field, max) type field;

@@ -68,6 +68,13 @@ static uint64_t halt_end_ms(const struct roll_halt *h)
 	return h->since_ms + h->length_ms;
 }
 
+/* Whether a gap restarted the probation of a change from that time. */
+static bool is_restarted(const struct governance *g, uint64_t changed_ms)
+{
+	return changed_ms >= g->gap.probation_from_ms &&
+	       changed_ms < g->gap.last.until_ms;
+}
+
 /* The start of a period that ends at `time_ms`, not counting halts. */
 static uint64_t period_start_ms(const struct governance *g, uint64_t time_ms,
 				uint64_t period_ms)
@@ -80,13 +87,15 @@ static uint64_t period_start_ms(const struct governance *g, uint64_t time_ms,
 		if (h->since_ms < time_ms && halt_end_ms(h) > start_ms)
 			start_ms = earlier(start_ms, h->length_ms);
 	}
-	return start_ms;
+	return is_restarted(g, start_ms) ? g->gap.probation_from_ms : start_ms;
 }
 
-static uint64_t period_end_ms(const struct governance *g, uint64_t start_ms,
+static uint64_t period_end_ms(const struct governance *g, uint64_t changed_ms,
 			      uint64_t period_ms)
 {
 	const struct roll_state *s = &g->roll_state;
+	const uint64_t start_ms =
+		is_restarted(g, changed_ms) ? g->gap.last.until_ms : changed_ms;
 	uint64_t end_ms = later(start_ms, period_ms);
 
 	for (uint32_t i = 0; i < s->halt_count; i++) {
@@ -100,7 +109,7 @@ static uint64_t period_end_ms(const struct governance *g, uint64_t start_ms,
 	return end_ms;
 }
 
-static uint64_t probation_before(const struct governance *g, uint64_t time_ms)
+uint64_t roll_probation_before(const struct governance *g, uint64_t time_ms)
 {
 	return period_start_ms(g, time_ms, probation_ms(g));
 }
@@ -195,7 +204,7 @@ static uint64_t appeal_end_ms(const struct proposal *p)
 
 uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms)
 {
-	const uint64_t cutoff_ms = probation_before(g, time_ms);
+	const uint64_t cutoff_ms = roll_probation_before(g, time_ms);
 	const uint64_t earliest_ms = earliest_cutoff_ms(g, time_ms);
 	const uint64_t held_ms = held_from_ms(g);
 
@@ -246,7 +255,7 @@ uint64_t roll_electorate_ms(const struct governance *g,
 static uint64_t hold_of(const struct governance *g, const struct proposal *p)
 {
 	const struct register_act *act = register_act_of(g, p->appeals);
-	const uint64_t start_ms = probation_before(g, p->submitted_ms);
+	const uint64_t start_ms = roll_probation_before(g, p->submitted_ms);
 
 	return act && act->created_ms > start_ms ? act->created_ms : start_ms;
 }

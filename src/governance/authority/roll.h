@@ -23,6 +23,8 @@ bool roll_has(const struct governance *g, uint32_t account);
 
 /* The cut-off of a vote that opens at `time_ms`. Never 0. */
 uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms);
+/* One probation period before `time_ms`, allowing for halts and gaps. */
+uint64_t roll_probation_before(const struct governance *g, uint64_t time_ms);
 /* The proposal's `electorate_ms`, or its forecast until voting opens. */
 uint64_t roll_electorate_ms(const struct governance *g,
 			    const struct proposal *p);

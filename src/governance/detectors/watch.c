@@ -259,6 +259,19 @@ static bool inherits_title(const struct governance *g, const struct entry *e)
 	return replaced && replaced->watching.title == e->watching.title;
 }
 
+/* Neither does the repetition of a vote that has lost its key. */
+static bool is_repetition(const struct governance *g, const struct proposal *p,
+			  uint32_t number)
+{
+	const struct proposal *lost = governance_proposal(g, number);
+
+	return lost->reason == REASON_KEY_LOST &&
+	       hash_equal(&lost->text_hash, &p->text_hash) &&
+	       (hash_equal(&lost->actions_hash, &p->actions_hash) ||
+		(p->election.office != OFFICE_NONE &&
+		 p->election.office == lost->election.office));
+}
+
 void watch_submitted(struct governance *g, const struct entry *e)
 {
 	const struct submissions *s = &g->watchers.submissions;
@@ -275,7 +288,8 @@ void watch_submitted(struct governance *g, const struct entry *e)
 	if (detect_flooding(s, &now, &limits, &a))
 		watch_raise(g, e->p.number, &a);
 	memset(&a, 0, sizeof(a));
-	if (!inherits_title(g, e) && detect_look_alike(s, &now, &a))
+	if (!inherits_title(g, e) && detect_look_alike(s, &now, &a) &&
+	    !is_repetition(g, &e->p, (uint32_t)a.figure[0]))
 		watch_raise(g, e->p.number, &a);
 }
 

@@ -38,8 +38,8 @@ static bool fits_state(const struct proposal *p,
 	if (p->state == STATE_COUNTING)
 		return accepted && !progress->counted;
 	if (p->state == STATE_VOTING || p->state == STATE_DECRYPTING ||
-	    p->reason == REASON_NOT_DECRYPTED || cancelled ||
-	    (p->state == STATE_REJECTED && !accepted))
+	    p->reason == REASON_NOT_DECRYPTED || p->reason == REASON_KEY_LOST ||
+	    cancelled || (p->state == STATE_REJECTED && !accepted))
 		return !progress->counted && progress->work == 0;
 	return progress->counted &&
 	       (progress->winners.count == 0) == (p->state == STATE_REJECTED);

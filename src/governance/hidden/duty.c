@@ -28,9 +28,10 @@ const char *trustee_event_name(uint32_t event)
 					    "opening ballots",
 					    "shuffle verified",
 					    "decryption verified",
-					    "turn abandoned"};
+					    "turn abandoned",
+					    "seed lost"};
 
-	return event <= TRUSTEE_EVENT_ABANDONED ? NAMES[event] : NULL;
+	return event <= TRUSTEE_EVENT_LOST ? NAMES[event] : NULL;
 }
 
 const struct trustee *hidden_trustee(const struct hidden_vote *v,

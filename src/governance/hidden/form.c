@@ -86,9 +86,9 @@ const char *trustee_step_name(uint32_t step)
 {
 	static const char *const NAMES[] = {NULL,      "commit",   "deal",
 					    "confirm", "complain", "share",
-					    "head",    "rows"};
+					    "head",    "rows",	   "lost"};
 
-	return step <= TRUSTEE_ROWS ? NAMES[step] : NULL;
+	return step <= TRUSTEE_LOST ? NAMES[step] : NULL;
 }
 
 static bool has_rows(size_t size, size_t row)
@@ -114,6 +114,8 @@ static bool has_possible_size(enum trustee_step step, size_t size)
 	case TRUSTEE_HEAD:
 		return size == sizeof(struct shuffle_head) ||
 		       size == sizeof(struct decryption_row);
+	case TRUSTEE_LOST:
+		return size == 0;
 	case TRUSTEE_ROWS:
 		break;
 	}

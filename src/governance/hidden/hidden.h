@@ -31,7 +31,7 @@ enum hidden_phase {
 /* Stored. */
 enum trustee_fault {
 	TRUSTEE_SOUND = 0,
-	TRUSTEE_ABSENT = 1, /* it missed a deadline */
+	TRUSTEE_ABSENT = 1, /* it missed a deadline, or lost its seed */
 	TRUSTEE_BARRED = 2, /* it sent a false message */
 };
 
@@ -54,6 +54,7 @@ enum trustee_event {
 	TRUSTEE_EVENT_SHUFFLED = 6,
 	TRUSTEE_EVENT_DECRYPTED = 7,
 	TRUSTEE_EVENT_ABANDONED = 8, /* a turn */
+	TRUSTEE_EVENT_LOST = 9,	     /* a seed */
 };
 
 /* Stable names; NULL for other numbers, and for TRUSTEE_SOUND. */
@@ -132,6 +133,9 @@ const struct trustee *hidden_trustee(const struct hidden_vote *v,
  * turn, and TRUSTEE_ROWS that it has begun one; see turn.h. */
 enum trustee_step hidden_awaited_step(const struct hidden_vote *v,
 				      const struct trustee *t);
+/* Whether the trustee has committed to a seed that the vote may still need. */
+bool hidden_can_report_loss(const struct hidden_vote *v,
+			    const struct trustee *t);
 /* The trustees without a fault. The vote needs dkg.threshold of them. */
 uint32_t hidden_sound_trustees(const struct hidden_vote *v);
 /* Combine the published shares. Returns false if there are too few. */

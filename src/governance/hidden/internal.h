@@ -43,6 +43,13 @@ uint32_t trustees_with(const struct hidden_vote *v, enum trustee_sent sent);
 void trustee_blame(struct governance *g, struct entry *e, struct trustee *t,
 		   enum trustee_fault fault);
 
+/* ---- lost_seed.c ---- */
+
+enum err lost_seed_check(const struct hidden_vote *v, const struct trustee *t,
+			 const struct payload_trustee *p,
+			 struct err_text *text);
+void lost_seed_apply(struct governance *g, struct entry *e, struct trustee *t);
+
 /* ---- schedule.c ---- */
 
 /* Enter a phase, or stay in it with a new deadline; 0 is no deadline. */
@@ -85,6 +92,8 @@ void opening_next(struct governance *g, struct entry *e);
 struct trustee *steps_holder(struct hidden_vote *v);
 /* Voting has ended. */
 void steps_enqueue(struct governance *g, struct entry *e);
+/* Clear the progress of the current turn. */
+void steps_forget(struct mix *m);
 /* Forget the current turn. Then await another turn, begin the opening after the
  * last step, or expire. */
 void steps_release(struct governance *g, struct entry *e);

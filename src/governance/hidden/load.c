@@ -39,7 +39,7 @@ static bool fits_running(const struct hidden_vote *v, const struct proposal *p)
 
 		if (t->number > 0 && (t->sent < PHASES[v->phase].least ||
 				      t->sent > PHASES[v->phase].most ||
-				      (t->fault && v->phase < HIDDEN_SHARES)))
+				      (t->fault && v->phase < HIDDEN_KEYED)))
 			return false;
 		awaited += hidden_awaited_step(v, t) != 0;
 	}
@@ -115,9 +115,11 @@ static bool fits_secret(const struct hidden_vote *v, const struct entry *e)
 {
 	const struct proposal *p = &e->p;
 	const uint64_t voters = tally_voters(&p->tally);
-	const bool has_mix = p->state == STATE_DECRYPTING ||
-			     p->reason == REASON_NOT_DECRYPTED ||
-			     secret_is_decrypted(v);
+	const bool has_mix =
+		p->state == STATE_DECRYPTING ||
+		p->reason == REASON_NOT_DECRYPTED ||
+		(p->reason == REASON_KEY_LOST && v->mix.ballots > 0) ||
+		secret_is_decrypted(v);
 
 	for (uint32_t i = 0; i < e->ballots.count; i++)
 		if (e->ballots.list[i].choice != CHOICE_HIDDEN ||

@@ -21,15 +21,20 @@ void steps_enqueue(struct governance *g, struct entry *e)
 	hidden_enter(g, e, HIDDEN_QUEUED, 0);
 }
 
+void steps_forget(struct mix *m)
+{
+	memset(&m->steps[m->step], 0, sizeof(m->steps[0]));
+	m->cursor = (struct shuffle_cursor){0};
+	m->received = 0;
+	m->verified = 0;
+}
+
 void steps_release(struct governance *g, struct entry *e)
 {
 	struct hidden_vote *v = e->hidden;
 	struct mix *m = &v->mix;
 
-	memset(&m->steps[m->step], 0, sizeof(m->steps[0]));
-	m->cursor = (struct shuffle_cursor){0};
-	m->received = 0;
-	m->verified = 0;
+	steps_forget(m);
 	if (m->step == secret_steps(v))
 		mixing_begin_opening(g, e);
 	else if (hidden_sound_trustees(v) < v->dkg.threshold)

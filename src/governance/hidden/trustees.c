@@ -98,6 +98,8 @@ enum err trustee_check(const struct governance *g, uint32_t sender,
 			       "the account is not a trustee of proposal %u",
 			       p->proposal);
 
+	if (p->step == TRUSTEE_LOST)
+		return lost_seed_check(e->hidden, t, p, text);
 	if (p->step >= TRUSTEE_HEAD)
 		return steps_check(e->hidden, t, p, text);
 
@@ -127,7 +129,9 @@ void trustee_apply(struct governance *g, uint32_t sender,
 	struct trustee *t = &all[sender_of(g, e, sender) - all];
 
 	pending_trustees(g, e);
-	if (p->step >= TRUSTEE_HEAD)
+	if (p->step == TRUSTEE_LOST)
+		lost_seed_apply(g, e, t);
+	else if (p->step >= TRUSTEE_HEAD)
 		steps_apply(g, e, t, p);
 	else if (p->step == TRUSTEE_SHARE)
 		opening_apply_share(g, e, t, p->data);

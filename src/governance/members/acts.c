@@ -237,6 +237,18 @@ void register_consider(struct governance *g, struct register_act *a)
 				later(g->advance.time_ms, delay_ms));
 }
 
+/* The full length of the period that is running for the act. */
+static uint64_t period_of(const struct governance *g,
+			  const struct register_act *a)
+{
+	if (a->state == REGISTER_DELAYED)
+		return delay_of(g, a);
+	return governance_param_global(&g->params,
+				       a->state == REGISTER_OPEN
+					       ? PARAM_REGISTER_EXPIRY_MS
+					       : PARAM_REGISTER_APPEAL_MS);
+}
+
 bool register_extend(struct governance *g, struct register_act *a)
 {
 	const struct halt *h = &g->halt;
@@ -244,10 +256,12 @@ bool register_extend(struct governance *g, struct register_act *a)
 		a->state == REGISTER_DONE ? governance_appeal_end_ms(g, a) : 0;
 
 	if (register_act_is_pending(a))
-		a->due_ms = later(a->due_ms, halt_extension_ms(h, a->due_ms));
+		a->due_ms = later(a->due_ms, halt_restart_ms(h, a->due_ms,
+							     period_of(g, a)));
 	else if (appeal_ms > h->since_ms)
 		a->appeal_until_ms =
-			later(appeal_ms, halt_extension_ms(h, appeal_ms));
+			later(appeal_ms,
+			      halt_restart_ms(h, appeal_ms, period_of(g, a)));
 	else
 		return false;
 	register_arm(g, a);

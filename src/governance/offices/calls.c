@@ -41,7 +41,8 @@ static uint64_t reserved_until_ms(const struct governance *g,
 {
 	const struct proposal *last = governance_proposal(g, o->election);
 
-	if (!last || o->is_routine || !proposal_was_opened(last))
+	if (!last || o->is_routine || !proposal_was_opened(last) ||
+	    last->reason == REASON_KEY_LOST)
 		return o->reserved_ms;
 	return later(last->ended_ms, last->rules.voting_ms);
 }
@@ -222,7 +223,7 @@ void office_call(struct governance *g, struct entry *e)
 	if (last && office_election_is_pending(last)) {
 		plan_dates(g, o, &e->p, g->advance.time_ms);
 		replacement_take_over(g, o, e);
-	} else {
+	} else if (d.option_count > 0 || !replacement_repeat(g, o, e)) {
 		office_fini(o);
 		o->listed = d.option_count;
 	}

@@ -287,10 +287,12 @@ static struct option_set select_qualified(const struct governance *g,
 		const uint32_t account =
 			accounts_index(&g->accounts, &d->options[i].account);
 
-		option_set_put(
-			&kept, i,
-			endorsers_of(o, account) >= o->rules.endorsers &&
-				(i < o->listed || !lacks_stake(g, e, account)));
+		option_set_put(&kept, i,
+			       i < e->p.conditions.qualified_options ||
+				       (endorsers_of(o, account) >=
+						o->rules.endorsers &&
+					(i < o->listed ||
+					 !lacks_stake(g, e, account))));
 	}
 	return kept;
 }

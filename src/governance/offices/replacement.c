@@ -4,6 +4,7 @@
 #include "governance/offices/offices.h"
 
 #include "base/span.h"
+#include "governance/authority/second_call.h"
 
 #include <string.h>
 
@@ -101,6 +102,9 @@ static void take_candidates(struct governance *g, struct entry *e,
 	e->p.election.method = (uint8_t)called.method;
 	e->p.election.consented = last->p.election.consented;
 	e->p.election.declined = last->p.election.declined;
+	e->p.conditions.qualified_options =
+		last->p.conditions.qualified_options;
+	e->p.conditions.quorum_halvings = last->p.conditions.quorum_halvings;
 	contents_put_candidates(g, e, &called);
 }
 
@@ -117,10 +121,27 @@ void replacement_take_over(struct governance *g, const struct office *o,
 	if (p->privacy < last->p.privacy)
 		p->privacy = last->p.privacy;
 	p->conditions.replaces = last->p.number;
-	p->conditions.quorum_halvings = last->p.conditions.quorum_halvings;
 	take_candidates(g, e, last, o->is_routine);
 	last->p.conditions.continued_in = p->number;
 	deposit_return(g, last);
 	end_proposal(g, last, STATE_CANCELLED, REASON_REPLACED,
 		     g->advance.time_ms);
+}
+
+bool replacement_repeat(struct governance *g, struct office *o, struct entry *e)
+{
+	const struct entry *last = entry_of(g, o->election);
+
+	if (!last || last->p.reason != REASON_KEY_LOST ||
+	    g->advance.time_ms >= later(last->p.ended_ms, SECOND_CALL_MS))
+		return false;
+	take_candidates(g, e, last, false);
+	/* The endorsements were discarded when its nominations closed. */
+	if (proposal_was_opened(&last->p) || o->shortlist > 0 ||
+	    last->p.conditions.run_off_of > 0) {
+		e->p.conditions.qualified_options = last->p.election.options;
+		office_fini(o);
+		o->listed = 0;
+	}
+	return true;
 }

@@ -555,12 +555,16 @@ bool acts_extend(struct governance *g)
 
 	for (uint32_t i = 0; i < g->acts.undecided_count; i++) {
 		struct act_entry *e = act_of(g, g->acts.undecided[i]);
+		const uint64_t period_ms = governance_param_global(
+			&g->params, e->act.state == ACT_OPEN
+					    ? PARAM_COUNCIL_EXPIRY_MS
+					    : PARAM_COUNCIL_DELAY_MS);
 
 		if (!is_open(&e->act))
 			continue;
-		e->act.due_ms =
-			later(e->act.due_ms,
-			      halt_extension_ms(&g->halt, e->act.due_ms));
+		e->act.due_ms = later(
+			e->act.due_ms,
+			halt_restart_ms(&g->halt, e->act.due_ms, period_ms));
 		deadlines_set(&g->acts.deadlines, e->act.number, e->act.due_ms);
 		pending_act(g, e);
 		any = true;

@@ -100,6 +100,23 @@ uint64_t halt_extension_ms(const struct halt *h, uint64_t due_ms)
 	return h->length_ms - loss_ms;
 }
 
+uint64_t halt_restart_ms(const struct halt *h, uint64_t due_ms,
+			 uint64_t period_ms)
+{
+	const uint64_t by_ms = halt_extension_ms(h, due_ms);
+	const uint64_t full_ms = later(h->since_ms + h->length_ms, period_ms);
+
+	return h->is_gap && full_ms > later(due_ms, by_ms) ? full_ms - due_ms
+							   : by_ms;
+}
+
+static uint64_t nominations_end_ms(const struct governance *g,
+				   const struct proposal *p, uint64_t end_ms)
+{
+	return later(end_ms, halt_restart_ms(&g->halt, end_ms,
+					     gap_nominations_ms(g, p)));
+}
+
 /* A chosen end stays if it still leaves the default voting period. */
 static void postpone_opening(struct governance *g, struct entry *e,
 			     uint64_t start_ms)
@@ -126,9 +143,9 @@ static bool extend_minimum_nominations(struct governance *g, struct entry *e)
 
 	if (p->starts_ms == 0 || end_ms > p->voting_start_ms)
 		end_ms = p->voting_start_ms;
-	if (end_ms <= g->halt.since_ms)
+	if (end_ms <= g->halt.since_ms && !g->halt.is_gap)
 		return false;
-	end_ms = later(end_ms, halt_extension_ms(&g->halt, end_ms));
+	end_ms = nominations_end_ms(g, p, end_ms);
 	p->rules.delay_ms = end_ms - p->submitted_ms;
 	pending_proposal(g, e);
 	if (end_ms <= p->voting_start_ms)
@@ -148,13 +165,14 @@ static bool extend_nominations(struct governance *g, struct entry *e)
 	    (e->p.starts_ms > 0 || e->p.ends_ms > 0) &&
 	    !shortlist_is_open(g, &e->p))
 		return extend_minimum_nominations(g, e);
-	postpone_voting(g, e,
-			later(end_ms, halt_extension_ms(&g->halt, end_ms)));
+	postpone_voting(g, e, nominations_end_ms(g, &e->p, end_ms));
 	return true;
 }
 
 static bool extend_proposal(struct governance *g, struct entry *e)
 {
+	gap_mark(g, e);
+
 	const struct halt *h = &g->halt;
 	const bool takes_nominations = extend_nominations(g, e);
 	struct proposal *p = &e->p;
@@ -167,7 +185,9 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	/* An emergency vote whose outcome is settled ends 1 ms later. */
 	if (p->state == STATE_VOTING &&
 	    p->voting_end_ms > later(h->since_ms, 1)) {
-		vote_extend(g, e, halt_extension_ms(h, p->voting_end_ms));
+		vote_extend(g, e,
+			    halt_restart_ms(h, p->voting_end_ms,
+					    gap_voting_ms(g, p)));
 		return true;
 	}
 	/* It opens in this block, which also writes its record. */
@@ -181,8 +201,9 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	    p->conditions.awaits_handover)
 		return false;
 	entry_delist(g, e);
-	p->execute_after_ms = later(p->execute_after_ms,
-				    halt_extension_ms(h, p->execute_after_ms));
+	p->execute_after_ms = later(
+		p->execute_after_ms,
+		halt_restart_ms(h, p->execute_after_ms, p->rules.timelock_ms));
 	entry_enlist(g, e);
 	pending_proposal(g, e);
 	return true;

@@ -75,7 +75,7 @@ void set_state(struct governance *g, struct entry *e, enum proposal_state to)
 
 	assert(proposal_may_become(e->p.state, to));
 	if (e->p.state == STATE_VOTING) {
-		watch_ended(g, e, to != STATE_CANCELLED);
+		watch_ended(g, e, to != STATE_CANCELLED && to != STATE_EXPIRED);
 		minutes_note_proxies(g, e);
 		closing_note(g, e->p.number);
 		accounts_release(&g->accounts, e->p.snapshot_height);

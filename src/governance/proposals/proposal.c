@@ -17,6 +17,7 @@ static const char *const reason_texts[] = {
 	[REASON_REPLACED] = "replaced by an earlier or more private election",
 	[REASON_NO_MAJORITY] = "no candidate won a majority",
 	[REASON_NO_KEY] = "its trustees did not generate a key",
+	[REASON_KEY_LOST] = "its trustees have lost the key",
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
 	[REASON_TOO_MANY_CANDIDATES] =
 		"more candidates qualified than a hidden ballot can list",
@@ -192,10 +193,12 @@ bool proposal_needs_actions(const struct proposal *p)
 		       !(proposal_is_election(p) && p->ended_ms > 0);
 	case STATE_CANCELLED: /* A veto may be overridden. */
 		return p->action_count > 0 && p->reason == REASON_VETOED;
+	case STATE_EXPIRED:
+		return p->reason == REASON_KEY_LOST &&
+		       p->election.office != OFFICE_NONE;
 	case STATE_EXECUTED:
 	case STATE_EXECUTION_FAILED:
 	case STATE_REJECTED:
-	case STATE_EXPIRED:
 		break;
 	}
 	return false;
@@ -212,7 +215,7 @@ static const unsigned may_become[] = {
 		TO(STATE_VOTING) | TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
 	[STATE_VOTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
 			 TO(STATE_CANCELLED) | TO(STATE_COUNTING) |
-			 TO(STATE_DECRYPTING),
+			 TO(STATE_DECRYPTING) | TO(STATE_EXPIRED),
 	[STATE_DECRYPTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
 			     TO(STATE_COUNTING) | TO(STATE_EXPIRED),
 	[STATE_COUNTING] = TO(STATE_PASSED) | TO(STATE_REJECTED),

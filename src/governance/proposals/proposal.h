@@ -34,9 +34,10 @@ enum proposal_reason {
 	REASON_ROLL_DOUBLED = 17,
 	REASON_REPLACED = 18,	 /* by another call for the same office */
 	REASON_NO_MAJORITY = 19, /* for a single seat */
+	REASON_KEY_LOST = 20,	 /* too few trustees still have their seeds */
 };
 
-#define REASON_LAST REASON_NO_MAJORITY
+#define REASON_LAST REASON_KEY_LOST
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */
@@ -134,7 +135,7 @@ bool proposal_was_closed_at(const struct proposal *p, uint64_t time_ms);
 /* The block time at which the proposal expires, opens or ends. Returns 0 if it
  * has no deadline, and UINT64_MAX while it awaits its key. */
 uint64_t proposal_deadline_ms(const struct proposal *p);
-/* Could its actions still be executed? */
+/* Could its actions still be executed, or its candidates be taken over? */
 bool proposal_needs_actions(const struct proposal *p);
 /* May a proposal go from one state to the other? `from` 0 is its creation. */
 bool proposal_may_become(uint32_t from, enum proposal_state to);

@@ -708,6 +708,12 @@ static void flush_single(struct governance *g, struct output *out)
 		emit(out);
 		g->roll_state.is_pending = false;
 	}
+	if (g->gap.is_pending) {
+		governance_key_single(&out->key, RECORD_GAP);
+		gap_record_write(&out->w, g);
+		emit(out);
+		g->gap.is_pending = false;
+	}
 	if (g->named_trustees_pending) {
 		governance_key_single(&out->key, RECORD_NAMED);
 		named_trustees_write(

@@ -858,6 +858,7 @@ const struct admin_backend NODE_BACKEND = {
 	.status = get_status,
 	.overview = monitor_overview,
 	.ledger = get_ledger,
+	.local_gap = lost_history_local_gap,
 	.peers = get_peers,
 	.admits = admits,
 	.peer_add = peer_add,

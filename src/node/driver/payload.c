@@ -356,7 +356,7 @@ static void answer_payload(struct node *n, const struct consensus_ask *ask)
 	struct pooled_block *b = blockpool_find(n->blocks, &ask->digest);
 	struct err_text text;
 
-	if (!hash_is_zero(&ask->header.evidence) ||
+	if (!lost_history_permits(n, &ask->header) ||
 	    epoch_judge(n, &ask->header) == EPOCH_BAD) {
 		verdict(n, &ask->digest, PAYLOAD_INVALID);
 		return;
@@ -438,6 +438,7 @@ static void build(struct node *n, const struct consensus_ask *ask,
 		wall > ask->parent_time_ms ? wall : ask->parent_time_ms + 1;
 	ev->built.nothing = count == 0 && !ask->may_be_empty &&
 			    !state_needs_block(n, ask, wall);
+	lost_history_mark(n, ev, ask->parent_time_ms);
 	if (epoch_may_name(n, ev->built.time_ms, &ev->built.set_change))
 		ev->built.nothing = false;
 	else

@@ -135,6 +135,22 @@ static void expire_confirmation(struct node *n)
 		n->pause.has_confirmation_file = false;
 }
 
+/* Observers may lack the last blocks too, so they cannot rule out a gap. */
+static enum sign_pause_reason record_gap(struct node *n)
+{
+	struct err_text text = {""};
+
+	if (n->voters.count > 1 || !is_history_unknown(n))
+		return PAUSE_NONE;
+	if (ledger_last_block(n->ledger)->height < commit_final_height(n))
+		return PAUSE_LISTENING;
+	if (lost_history_save(n, &text) == ERR_OK)
+		return PAUSE_NONE;
+	if (n->pause.reason != PAUSE_UNRECORDED)
+		log_error(NODE, "failed to record the restore: %s", text.text);
+	return PAUSE_UNRECORDED;
+}
+
 void sign_pause_on_second(struct node *n)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
@@ -144,9 +160,14 @@ void sign_pause_on_second(struct node *n)
 		return;
 	}
 	n->pause.quiet_s++;
-	set_reason(n, judge(n));
-	if (n->pause.reason == PAUSE_NONE)
-		drive_event(n, &ev);
+
+	const enum sign_pause_reason reason = judge(n);
+
+	set_reason(n, reason == PAUSE_NONE ? record_gap(n) : reason);
+	if (n->pause.reason != PAUSE_NONE)
+		return;
+	drive_event(n, &ev);
+	node_update_work(n);
 }
 
 bool sign_pause_is_active(const struct node *n)
@@ -171,6 +192,9 @@ bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 			"this node has no blocks, and reaches none of its "
 			"peers; connect one of them (see bcai-gov peers), or "
 			"restore a backup",
+		[PAUSE_UNRECORDED] =
+			"this node cannot write the file history-gap in its "
+			"data directory; see its log",
 		[PAUSE_UNCONFIRMED] =
 			"this node is the only validator in its data, which "
 			"may be old; connect a node of the network with "

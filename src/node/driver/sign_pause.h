@@ -21,6 +21,7 @@ enum sign_pause_reason {
 	PAUSE_PEER_AHEAD,
 	PAUSE_NO_PEER,
 	PAUSE_UNCONFIRMED,
+	PAUSE_UNRECORDED,
 };
 
 struct sign_pause_state {

@@ -156,19 +156,31 @@ static void update_all(struct node *n)
 
 /* ---- Tasks ---- */
 
+/* A report is final, so an I/O error or an unmounted directory is no loss. A
+ * node without a sign log may be a copy of the trustee that has the seed. */
+static enum err serve(struct trustee_worker *w, struct err_text *text)
+{
+	const enum err e = trustee_task_run(&w->task, text);
+
+	w->is_seed_lost = (e == ERR_NOT_FOUND || e == ERR_KEY_DAMAGED) &&
+			  file_is_there(w->task.keys, "sign.log");
+	return e;
+}
+
 static enum err run_task(void *context, const atomic_bool *stop,
 			 struct err_text *text)
 {
 	struct trustee_worker *w = context;
 
 	(void)stop;
+	w->is_seed_lost = false;
 	w->is_seed_gone = w->stage.duty == DUTY_ERASE;
 	if (w->stage.duty == DUTY_ORPHAN)
 		return trustee_task_erase_orphan(&w->is_seed_gone, &w->task,
 						 text);
 	return w->is_seed_gone ? trustee_seed_erase(w->task.keys,
 						    w->task.proposal, text)
-			       : trustee_task_run(&w->task, text);
+			       : serve(w, text);
 }
 
 static void note_result(struct tracked_vote *vote, enum err e, const char *text)
@@ -203,6 +215,24 @@ static void take_turn(struct trustee_worker *w, enum err e)
 	w->task.turn = NULL;
 }
 
+static void report_loss(const struct trustee_worker *w,
+			struct tracked_vote *vote)
+{
+	const struct ledger *l = w->node->ledger;
+	const struct hidden_vote *v = &w->task.vote;
+
+	/* A message or turn that was made before the loss is still useful. */
+	if (vote->message.step || vote->turn ||
+	    governance_protocol(ledger_governance(l),
+				ledger_last_block(l)->height) <
+		    PROTOCOL_LOST_SEEDS ||
+	    !hidden_can_report_loss(v, hidden_trustee(v, &w->task.trustee)))
+		return;
+	log_warn(NODE, "trustee of proposal %u: reporting the lost seed",
+		 vote->proposal);
+	vote->message = (struct trustee_message){.step = TRUSTEE_LOST};
+}
+
 static void on_task_done(void *context, enum err e, const char *text)
 {
 	struct trustee_worker *w = context;
@@ -214,6 +244,8 @@ static void on_task_done(void *context, enum err e, const char *text)
 	if (!is_same_stage(&w->stage, &vote->stage))
 		return;
 	note_result(vote, e, text);
+	if (w->is_seed_lost)
+		report_loss(w, vote);
 	if (e)
 		return;
 	if (w->is_seed_gone) {
@@ -376,6 +408,8 @@ static void note_fault(struct node *n, const struct governance_event *event,
 			      &governance_account(g, event->account)->key),
 		 event->from == TRUSTEE_EVENT_BARRED
 			 ? "is barred for a false message"
+		 : event->from == TRUSTEE_EVENT_LOST
+			 ? "has lost its seed"
 			 : "is removed for missing a deadline");
 }
 
@@ -388,6 +422,7 @@ void trustee_on_applied(struct node *n, const struct ledger_update *up)
 			continue;
 		track(n->trustee, event->proposal);
 		if (event->from == TRUSTEE_EVENT_ABSENT ||
+		    event->from == TRUSTEE_EVENT_LOST ||
 		    event->from == TRUSTEE_EVENT_BARRED)
 			note_fault(n, event, up->block.time_ms);
 	}

@@ -55,6 +55,7 @@ struct trustee_worker {
 	struct vote_stage stage;
 	struct trustee_task task;
 	bool is_seed_gone; /* a result of the job */
+	bool is_seed_lost; /* likewise: missing or corrupt, although needed */
 };
 
 struct trustee_duties {

@@ -77,8 +77,9 @@ static const char *hindrance_of(const struct presence *p,
 				const struct review *r, const struct trustee *t)
 {
 	if (t->fault)
-		return t->fault == TRUSTEE_BARRED ? "is barred"
-						  : "missed a deadline";
+		return t->fault == TRUSTEE_BARRED
+			       ? "is barred"
+			       : "missed a deadline or lost its seed";
 	if (t->sent == SENT_SHARE || turns_has_decrypted(r->v, t))
 		return NULL;
 	if (public_key_equal(&t->key, secret_key_public(p->d->node->key)))

@@ -31,6 +31,8 @@ const phrases = {
 	"saveCsv": "Als Tabelle speichern (CSV)",
 	"saved": "Gespeichert.",
 	"share": "Teilen",
+	"restore.lost": "Der Server wurde aus einer Sicherung wiederhergestellt. Was zwischen {time} und der Wiederherstellung gesendet wurde, kann fehlen.",
+	"restore.again": "Falls Sie in dieser Zeit abgestimmt oder kandidiert haben, tun Sie es bitte erneut.",
 	"short.continued": "Bis {time} hatten zu wenige abgestimmt. Die Abstimmung wurde daher verlängert.",
 	"short.needs": "Selbst abgestimmt haben: {reached}. Bei weniger als {needed} wird um {time} verlängert.",
 	"short.pending": "Diese kurze Abstimmung endet nur pünktlich, wenn genug Mitglieder selbst abstimmen.",

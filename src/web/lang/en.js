@@ -30,6 +30,8 @@ const phrases = {
 	"saveCsv": "Save as spreadsheet (CSV)",
 	"saved": "Saved.",
 	"share": "Share",
+	"restore.lost": "The server was restored from a backup. Anything sent between {time} and the restore may be lost.",
+	"restore.again": "If you voted or stood as a candidate in that time, please do so again.",
 	"short.continued": "Too few members had voted by {time}, so voting was extended.",
 	"short.needs": "Members who voted themselves: {reached}. With fewer than {needed}, voting continues for {time}.",
 	"short.pending": "This short vote ends on time only if enough members vote themselves.",

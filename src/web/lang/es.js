@@ -31,6 +31,8 @@ const phrases = {
 	"saveCsv": "Guardar como tabla (CSV)",
 	"saved": "Guardado.",
 	"share": "Compartir",
+	"restore.lost": "El servidor se restauró desde una copia de seguridad. Lo enviado entre el {time} y la restauración puede haberse perdido.",
+	"restore.again": "Si votó o presentó su candidatura en ese periodo, vuelva a hacerlo.",
 	"short.continued": "El {time} habían votado muy pocos miembros, así que la votación se prorrogó.",
 	"short.needs": "Han votado personalmente: {reached}. Con menos de {needed}, la votación se prorroga {time}.",
 	"short.pending": "Esta votación breve solo termina a tiempo si votan personalmente suficientes miembros.",

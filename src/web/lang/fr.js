@@ -31,6 +31,8 @@ const phrases = {
 	"saveCsv": "Enregistrer le tableau (CSV)",
 	"saved": "Enregistré.",
 	"share": "Partager",
+	"restore.lost": "Le serveur a été restauré depuis une sauvegarde. Ce qui a été envoyé entre le {time} et la restauration a pu être perdu.",
+	"restore.again": "Si vous avez voté ou posé votre candidature pendant cette période, veuillez recommencer.",
 	"short.continued": "Trop peu de membres avaient voté le {time}. Le scrutin a donc été prolongé.",
 	"short.needs": "Ont voté eux-mêmes : {reached}. En dessous de {needed}, le scrutin est prolongé de {time}.",
 	"short.pending": "Ce scrutin court ne finit à l’heure que si assez de membres votent eux-mêmes.",

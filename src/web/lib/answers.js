@@ -9,7 +9,7 @@
 /** Present only for an election.
  * @typedef {{options: number, winners?: number[] | null, labels?: string[],
  *	too_few_elected?: boolean, partly_paid?: boolean, needs_majority?: boolean,
- *	replaces?: number, run_off_of?: number, continued_in?: number}} Summary */
+ *	replaces?: number, run_off_of?: number, continued_in?: number, qualified_options?: number}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
@@ -24,13 +24,13 @@
  *	choices: Record<string, Sum & {direct: string, delegated: string}>,
  *	floor: Hurdle, fixed_end?: boolean,
  *	attendance?: Hurdle, continuation_ms?: string, continued_from_ms?: string,
- *	quorum_halvings?: number, repeat_until_ms?: string,
+ *	quorum_halvings?: number, repeat_until_ms?: string, lost_from_ms?: string,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
- *	extended_ms?: string, halted_ms?: string,
+ *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
  *	minutes?: {cancelled_by: Maybe, cancelled_by_name: Maybe,
@@ -126,7 +126,7 @@
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},
  * "register.acts": Paged & {acts: Act[]},
- * "node.status": {voters: number},
+ * "node.status": {voters: number, lost_from_ms?: string, restored_ms?: string},
  * "registrars.get": Body & {one_member_one_vote: boolean},
  * "stats.get": {deposit_next: string, voters: number, epoch_ends_ms: string},
  * "tally.get": Tally,

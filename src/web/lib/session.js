@@ -21,6 +21,7 @@ import { tokenPower } from "./token-power.js";
 
 /** The version with the actions `reconcile` and `close-chain`. */
 const PROTOCOL_CHAIN_REPAIRS = 9;
+const RESTORE_NOTICE_MS = 14 * 86_400_000;
 /** The version with names, the register, dates and ballots that name ids. */
 export const PROTOCOL_MEMBERS = 6;
 /** Own and contested key replacements: SPEC members 4.5 and 4.6. */
@@ -50,6 +51,8 @@ export const session = {
 	replaced: null,
 	oneVoteEach: false,
 	voters: 0,
+	/** After a recent restore of the server: the start of the lost period. @type {string | undefined} */
+	lostFrom: undefined,
 };
 
 /** The network's identity, which is known even if a members-only site refuses this device. */
@@ -155,6 +158,7 @@ async function start() {
 	remember("network", client.genesisHash);
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
+	if (client.now() < Number(status.restored_ms) + RESTORE_NOTICE_MS) session.lostFrom = status.lost_from_ms;
 	const pending = `pending/${client.genesisHash}/`;
 	client.journal = {
 		load: (account) => recall(pending + account, "sessionStorage"),

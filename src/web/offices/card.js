@@ -92,8 +92,10 @@ function standForm(office) {
 
 /** @param {Office} office @param {Seat} [own] */
 async function nominations(office, own) {
+	const shown = await readProposal(`${office.proposal}`);
 	/** @type {Option[]} */
-	const options = definitionOf(await readProposal(`${office.proposal}`))?.options ?? [];
+	const options = definitionOf(shown)?.options ?? [];
+	const unqualified = options.slice(shown.election?.qualified_options ?? 0);
 	const { shortlist_places: count, shortlist_end_ms } = office;
 	if (count)
 		return [
@@ -103,13 +105,13 @@ async function nominations(office, own) {
 	const isListed = options.some(({ account }) => account === session.me?.account);
 	const missing = office.endorsers - endorsements(office, session.me?.account);
 	const keepsSeat = Number(own?.due_ms) > Number(office.called_ms);
-	const lines = office.endorsers > 0 ? options.map((each) => candidateLine(office, each)) : [];
+	const lines = office.endorsers > 0 ? unqualified.map((each) => candidateLine(office, each)) : [];
 	return [
 		h("h3", "", t("office.candidates", { count: options.length })),
 		h("p", "", t("elect.nominations", { time: moment(office.nominations_end_ms) })),
 		lines.length > 0 && h("ul", "lines", await Promise.all(lines)),
 		isListed &&
-			(missing > 0
+			(missing > 0 && unqualified.some(({ account }) => account === session.me?.account)
 				? notice("warn", t("office.needsEndorsers", { count: missing }))
 				: quiet(t("office.listed"))),
 		session.me && !isListed && !keepsSeat && standForm(office),

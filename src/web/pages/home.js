@@ -14,7 +14,7 @@ import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
-import { agendaRows } from "../parts/summary.js";
+import { agendaRows, restoreNotice } from "../parts/summary.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Row } from "../lib/answers.js" */
@@ -108,6 +108,7 @@ export default async function home() {
 	return [
 		h("h1", "", said(communityName())),
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
+		restoreNotice(session.lostFrom, true),
 		gate(),
 		...(results.length
 			? [columns(votes, [group("results", results)], [links])]

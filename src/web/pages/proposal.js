@@ -39,6 +39,7 @@ import {
 	deadline,
 	extensions,
 	labels,
+	lostBallots,
 	plannedDates,
 	secondCall,
 	specialRules,
@@ -296,6 +297,7 @@ export default async function proposalPage({ args, query }) {
 		shown.state === "execution-failed" &&
 			shown.reason &&
 			fold(t("details"), h("code", { lang: "en" }, said(shown.reason))),
+		lostBallots(shown),
 		outcome,
 		warned,
 		columns(wide, [narrow, tools, tallyCard(shown), trustees], sharing(shown)),

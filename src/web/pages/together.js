@@ -13,7 +13,7 @@ import { proposalEffects } from "../parts/effects.js";
 import { gate } from "../parts/gate.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
-import { deadline, labels, specialRules } from "../parts/summary.js";
+import { deadline, labels, lostBallots, specialRules } from "../parts/summary.js";
 import { warnings } from "../parts/warnings.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
@@ -34,6 +34,7 @@ async function item(vote) {
 			said(shown.title),
 			labels(shown),
 			deadline(shown),
+			lostBallots(shown),
 			specialRules(shown),
 			await warnings(shown),
 			prose(shown.description),

@@ -18,7 +18,7 @@ import { countsTable, countsUnit, hiddenLine, spoiledLine, turnoutLine } from ".
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
-import { extensions, specialRules } from "./summary.js";
+import { extensions, lostBallots, specialRules } from "./summary.js";
 import { conditions } from "./tally.js";
 import { voteMinutes } from "./vote-minutes.js";
 
@@ -68,7 +68,7 @@ function decision(proven) {
 function provenExtensions({ rules, conditions: own, voting_start_ms, voting_end_ms, ends_ms }) {
 	const regular = voting_start_ms + rules.voting_ms;
 	const planned = ends_ms + (own.is_continued ? Number(own.continuation_ms) : 0);
-	const isFixed = rules.fixed_end && ends_ms > voting_start_ms;
+	const isFixed = rules.fixed_end && ends_ms > voting_start_ms && !own.restored_ms;
 	return extensions({
 		halted_ms: isFixed && regular > planned ? `${regular - planned}` : undefined,
 		extended_ms: voting_end_ms > regular ? `${voting_end_ms - regular}` : undefined,
@@ -93,6 +93,7 @@ const count = (shown, { state, privacy, spoiled }) =>
 		h("h3", "", t(shown.tally.election ? "count.turnout" : "minutes.count")),
 		h("p", "", turnoutLine(shown.tally), " ", term("counting", shown.tally.mechanism)),
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
+		lostBallots(shown),
 		specialRules(shown),
 		tokenPower.parts?.readingLine(shown),
 		privacy && h("p", "", term(privacy, "minutes"), " ", hiddenLine({ ...shown.tally, state })),

@@ -119,6 +119,14 @@ export const extensions = ({ halted_ms, extended_ms }) => [
 		quiet(t("time.extended", { time: timeLeft(Number(extended_ms)) })),
 ];
 
+/** SPEC authority 4.1. @param {string | undefined} from @param {boolean} isOpen */
+export const restoreNotice = (from, isOpen) =>
+	from && notice("warn", h("p", "", t("restore.lost", { time: moment(from) }), " ", isOpen && t("restore.again")));
+
+/** @param {Proposal} shown */
+export const lostBallots = ({ state, tally, reported_loss_ms }) =>
+	restoreNotice(tally.lost_from_ms ?? reported_loss_ms, ["submitted", "voting"].includes(state));
+
 /** The rules in which a vote differs from an ordinary vote.
  * @param {Proposal} shown */
 export const specialRules = ({ state, tally }) => [

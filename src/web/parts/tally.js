@@ -203,6 +203,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		rest.attendance?.met,
 		rest.continuation_ms,
 		rest.continued_from_ms,
+		rest.lost_from_ms,
 		rest.quorum_halvings,
 		rest.would_pass,
 		...(rest.further ?? []).map(essence),

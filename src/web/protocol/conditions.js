@@ -35,6 +35,9 @@ export function readConditions(reader) {
 		quorum_halvings: Number(take(64)),
 		has_own_slot: take(65) > 0n,
 		is_overflow: take(66) > 0n,
+		lost_from_ms: take(70),
+		restored_ms: take(71),
+		qualified_options: Number(take(72)),
 	};
 	demandKnown(next === 0, "unknown condition of a vote");
 	return conditions;

@@ -95,6 +95,9 @@ function callOf({ rules, conditions, ends_ms }, { choices, eligible: { weight: b
 	return {
 		...continuation_ms ? { continuation_ms: `${continuation_ms}` } : {},
 		...is_continued ? { continued_from_ms: `${ends_ms}` } : {},
+		...conditions.restored_ms
+			? { lost_from_ms: `${conditions.lost_from_ms}`, restored_ms: `${conditions.restored_ms}` }
+			: {},
 		...quorum_halvings ? { quorum_halvings } : {},
 		...rules.fixed_end && ends_ms && !needsAttendance ? { fixed_end: true } : {},
 		...needsAttendance ? { attendance: { required, reached, met: reached >= required } } : {},

@@ -12,6 +12,7 @@ import { CheckFailed } from "../protocol/errors.js";
 import { loadSealing } from "../protocol/privacy.js";
 import { provenTrustees } from "../protocol/trustees.js";
 import { proxyNotice } from "./proxy.js";
+import { REASON_KEY_LOST, repeatForm } from "./repeat.js";
 
 export { plaintextsCard } from "./plaintexts.js";
 export { proxiedLines, separateProxied } from "./proxy.js";
@@ -23,7 +24,7 @@ export { proxiedLines, separateProxied } from "./proxy.js";
 const POLL_MS = 10_000;
 const ACTIVE_PHASES = ["commit", "deal", "confirm", "shares", "queued", "turn", "verifying", "opening"];
 /** @type {Record<number, string>} */
-const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted", 16: "tooManyMembers" };
+const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted", 16: "tooManyMembers", [REASON_KEY_LOST]: "keyLost" };
 
 /** Trustees do not change during voting, so any checkpoint since its start will do.
  * @param {Proposal} shown */
@@ -128,6 +129,7 @@ export async function trusteesCard(shown) {
 		quiet(t(`${mode}.about`)),
 		value && [
 			progress(value),
+			value.reason_code === REASON_KEY_LOST && (await repeatForm(shown)),
 			margin(value),
 			Boolean(rows?.length) && h("ul", "lines", rows),
 			quiet(t("sealed.proven", { time: moment(time_ms) }), " ", t(`${mode}.unproven`)),

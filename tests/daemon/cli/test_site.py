@@ -263,7 +263,9 @@ def test_restore_with_an_observer(context):
                   (("setup", DOMAIN, "--ledger", ledger), USAGE, "needs --restore"),
                   (words, USAGE, "confirm with --yes")])
     assert not new.folder.exists()
-    assert "from the observer's backup" in new(*words, "--yes").data["steps"][0]["text"]
+    steps = new(*words, "--yes").data["steps"]
+    assert "from the observer's backup" in steps[0]["text"]
+    assert steps[1]["text"] == "#1 gets a full period again: Roof"
     assert "nothing was restored" in new(*words).data["steps"][0]["text"]
     assert (new.folder / "backup.pass").read_text() == \
         (site.folder / "backup.pass").read_text().strip()

@@ -275,7 +275,7 @@ def test_expired_vote_names_its_cause(context):
     number = submit(net, *SEALED)
     net.wait_state(number, "voting", seconds=120)
     run(net, "vote", number, "for", "--as", "ben")
-    pathlib.Path(node.folder, "keys", f"trustee-{number}.seed").unlink()
+    pathlib.Path(node.folder, "keys", f"trustee-{number}.seed").chmod(0o644)  # unusable, but not lost
     net.end_vote(number)
     text = plain(net, "tally", str(number))
     assert "DECRYPTING" in text and f"awaited   {label(node)}" in text, text

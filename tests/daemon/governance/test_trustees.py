@@ -22,12 +22,12 @@ ROUNDS = ["commit", "deal", "confirm"]
 SECRET = slice(79, 111)
 
 
-def open_network(context):
+def open_network(context, *params):
     """Deadlines pass only when the test moves the clock."""
     return context.network(clock=Clock(context).for_all_processes(), params=[
         "standard.privacy=3", "standard.delay_ms=0", f"standard.voting_ms={VOTING_S}000",
         f"trustee.round_ms={ROUND_S}000", f"trustee.wait_ms={WAIT_S}000",
-        f"halt.min_ms={HALT_S}000"])
+        f"halt.min_ms={HALT_S}000", *params])
 
 
 def propose(net):
@@ -228,7 +228,8 @@ def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
 
 @pytest.mark.slow
 def test_two_lost_seeds_end_in_expiry(context):
-    net = open_network(context)
+    """Protocol version 10 has no report of a lost seed."""
+    net = open_network(context, "protocol=10")
     first, _, missing, corrupt = net.nodes
     number = propose(net)
     cast(net, number)

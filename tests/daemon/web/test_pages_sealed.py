@@ -134,7 +134,7 @@ def check_expiry(app: App) -> None:
     net.move_on(2 * 3600)
     net.wait_state(number, "voting")
     run(net, "vote", number, "for", "--as", "dev")
-    pathlib.Path(net.nodes[0].folder, f"keys/trustee-{number}.seed").unlink()
+    pathlib.Path(net.nodes[0].folder, f"keys/trustee-{number}.seed").chmod(0o644)  # unusable, but not lost
     net.end_vote(number)
     app.go(f"/proposal/{number}")
     app.says("Being decrypted", "publishing their shares", "Awaited")
@@ -314,12 +314,12 @@ def test_pages_secret(context: Context) -> None:
                cast_as_proxy(app, "ben", "dev", "Against", "Sea"))
         replace_proxy(app)
 
-        # Only one trustee of this vote keeps its seed, so the second shuffle is awaited.
+        # Only one trustee of this vote can use its seed, so the second shuffle is awaited.
         open_vote(net, "cho", "Solar panels", "--privacy", "secret")
         for name in ("ana", "ben"):
             run(net, "vote", 3, "for", "--as", name)
         for each in net.nodes[1:]:
-            pathlib.Path(each.folder, "keys/trustee-3.seed").unlink()
+            pathlib.Path(each.folder, "keys/trustee-3.seed").chmod(0o644)  # unusable, but not lost
         net.end_vote(3)
         net.wait_state(1, "passed")
         elections.wait_result(node, 2)
@@ -372,7 +372,7 @@ def test_pages_secret_agenda_and_expiry(context: Context) -> None:
         offices.open_voting(net, chair)
         for name in names:
             elections.vote(node, chair, name, "Ben")
-        pathlib.Path(node.folder, f"keys/trustee-{chair}.seed").unlink()
+        pathlib.Path(node.folder, f"keys/trustee-{chair}.seed").chmod(0o644)  # unusable, but not lost
         net.end_vote(chair)
         app.go(f"/proposal/{chair}")
         app.says("Being decrypted", "shuffle 1 of 1", "Awaited", "None can be spared")

@@ -65,6 +65,10 @@ static const char *missing(const struct walk_totals *t,
 		return "decrypted vote";
 	if (t->halts == 0)
 		return "halt";
+	if (t->gaps == 0)
+		return "gap";
+	if (t->lost_seeds == 0)
+		return "lost seed";
 	if (t->early_checkpoints == 0)
 		return "early checkpoint";
 	if (t->timing_changes == 0)

@@ -27,6 +27,10 @@ static inline void trace_write_block(struct writer *w,
 	write_bytes(w, b->digest.b, HASH_BYTES);
 	write_u32(w, b->proposer);
 	write_u8(w, b->seals);
+#ifdef PROTOCOL_HISTORY_GAPS
+	if (b->follows_gap)
+		write_u8(w, 1);
+#endif
 }
 
 static inline void trace_read_block(struct reader *r, struct ledger_block *b)
@@ -38,6 +42,9 @@ static inline void trace_read_block(struct reader *r, struct ledger_block *b)
 	read_copy(r, b->digest.b, HASH_BYTES);
 	b->proposer = read_u32(r);
 	b->seals = read_u8(r) != 0;
+#ifdef PROTOCOL_HISTORY_GAPS
+	b->follows_gap = reader_left(r) > 0 && read_u8(r) != 0;
+#endif
 }
 
 #endif

@@ -205,6 +205,7 @@ static void count_event(struct walk *w, const struct governance_event *e)
 	else if (e->kind == EVENT_STATE)
 		t->decryptions += e->from == STATE_DECRYPTING;
 	if (e->kind == EVENT_TRUSTEE) {
+		t->lost_seeds += e->from == TRUSTEE_EVENT_LOST;
 		t->abandoned_turns += e->from == TRUSTEE_EVENT_ABANDONED;
 		t->secret_decryptions +=
 			e->from == TRUSTEE_EVENT_OPENING &&
@@ -367,6 +368,11 @@ static void choose_header(struct walk *w)
 	b->seals = !b->seals && governance_next_validators(w->g) &&
 		   b->time_ms < governance_next_until_ms(w->g) &&
 		   dice_one_in(&w->dice, 2);
+	b->follows_gap =
+		!w->options->live_nodes &&
+		governance_protocol(w->g, b->height) >= PROTOCOL_HISTORY_GAPS &&
+		dice_one_in(&w->dice, 100);
+	w->totals->gaps += b->follows_gap;
 	hash_bytes(&b->digest, "walk/block", name, sizeof(name));
 }
 

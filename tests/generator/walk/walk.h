@@ -33,6 +33,7 @@ struct walk_totals {
 	struct walk_kinds forbidden; /* refused by a rule of the preset */
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
+	uint32_t gaps, lost_seeds;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
 	uint32_t secret_decryptions, abandoned_turns;
 	uint32_t shortlist_endorsements;

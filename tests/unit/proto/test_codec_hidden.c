@@ -152,7 +152,7 @@ static void each_step_of_a_trustee_has_its_sizes(void **state)
 		bad[1].trustee.part++;
 		bad[2].trustee.round++;
 		bad[3].trustee.step = 0;
-		bad[4].trustee.step = TRUSTEE_ROWS + 1;
+		bad[4].trustee.step = TRUSTEE_LOST + 1;
 		for (size_t k = 0; k < sizeof(bad) / sizeof(*bad); k++)
 			assert_int_equal(codec_tx_check_payload(&bad[k], NULL),
 					 ERR_MALFORMED);

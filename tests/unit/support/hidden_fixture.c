@@ -63,6 +63,15 @@ struct payload message_of(uint32_t number, uint32_t index)
 	return p;
 }
 
+struct payload seed_lost(uint32_t number)
+{
+	return (struct payload){
+		PAYLOAD_TRUSTEE,
+		.trustee = {.proposal = number,
+			    .step = TRUSTEE_LOST,
+			    .round = record_of(number)->dkg.attempt}};
+}
+
 void round_without(uint32_t number, uint32_t absent)
 {
 	const enum hidden_phase phase = record_of(number)->phase;

@@ -25,6 +25,7 @@ uint32_t latest(void);
 const struct hidden_vote *record_of(uint32_t number);
 const struct trustee *trustee_of(uint32_t number, uint32_t index);
 struct payload message_of(uint32_t number, uint32_t index);
+struct payload seed_lost(uint32_t number);
 /* One block with the messages of all awaited trustees but one. */
 void round_without(uint32_t number, uint32_t absent);
 void run_until(uint32_t number, enum hidden_phase phase);

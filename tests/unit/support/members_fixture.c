@@ -9,7 +9,7 @@
 struct world *club;
 uint32_t club_reload_interval = 1;
 static struct ledger *twin;
-static bool seals_epoch; /* the next block */
+static bool seals_epoch, follows_gap; /* the next block */
 
 /* ---- The club ---- */
 
@@ -140,9 +140,10 @@ void club_begin(uint64_t later_ms)
 		.time_ms = club->time_ms += later_ms,
 		.epoch = club->epoch,
 		.seals = seals_epoch,
+		.follows_gap = follows_gap,
 	};
 
-	seals_epoch = false;
+	seals_epoch = follows_gap = false;
 	if (!twin)
 		twin = reload(club);
 	ledger_block_begin(club->l, &block);
@@ -195,6 +196,12 @@ void club_end(void)
 	assert_memory_equal(&root, &other, sizeof(root));
 	if (up.block.height % club_reload_interval == 0)
 		ledger_free(&twin);
+}
+
+void club_restore(uint64_t ms)
+{
+	follows_gap = true;
+	club_wait(ms);
 }
 
 void club_wait(uint64_t ms)

@@ -68,6 +68,8 @@ void club_begin(uint64_t later_ms);
 enum err club_apply(uint32_t who, struct payload payload);
 void club_end(void);
 void club_wait(uint64_t ms);
+/* The same, for a block that records lost history. */
+void club_restore(uint64_t ms);
 
 /* Apply a block with one transaction. Returns its result, or the reason why it
  * was not included. */

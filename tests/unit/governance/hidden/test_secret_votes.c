@@ -1120,6 +1120,64 @@ static void a_retired_part_is_verified_by_its_hash(void **state)
 	store_close(&s);
 }
 
+/* ---- Lost seeds ---- */
+
+static void start_with_reports(void)
+{
+	plan_club(TRUSTEES, MEMBERS);
+	club->genesis.protocol = PROTOCOL_LOST_SEEDS;
+	world_start(club);
+}
+
+static void lose_key(uint32_t n)
+{
+	assert_does(VALIDATOR + 3, seed_lost(n));
+	assert_gets(VALIDATOR + 3, seed_lost(n), ERR_WRONG_STATE);
+	assert_int_equal(proposal_of(n)->ended_ms, 0);
+	assert_does(VALIDATOR + 2, seed_lost(n));
+	assert_ended(n, STATE_EXPIRED, REASON_KEY_LOST);
+	assert_gets(VALIDATOR + 1, seed_lost(n), ERR_WRONG_STATE);
+}
+
+static void a_vote_below_the_threshold_expires_immediately(void **state)
+{
+	(void)state;
+	start_with_reports();
+	open_voting(call(submit()));
+	assert_does(0, hidden(0, 1, CHOICE_FOR));
+	assert_gets(0, seed_lost(1), ERR_UNAUTHORISED);
+
+	const struct payload late = hidden(1, 1, CHOICE_FOR);
+
+	lose_key(1);
+	assert_gets(1, late, ERR_NOT_VOTING);
+	send_head(ended_motion(), 0);
+	lose_key(2);
+	send_turn(ended_motion(), 0, TRUTH);
+	assert_gets(VALIDATOR, seed_lost(3), ERR_WRONG_STATE);
+	lose_key(3);
+}
+
+static void a_spare_trustee_replaces_a_lost_seed(void **state)
+{
+	(void)state;
+	start_with_reports();
+	send_head(ended_motion(), 3);
+	assert_does(VALIDATOR + 3, seed_lost(1));
+	run_to_step(1, STEPS - 1, NOBODY);
+	assert_gets(VALIDATOR, seed_lost(1), ERR_WRONG_STATE);
+	decrypt(1, NOBODY);
+	assert_ended(1, STATE_PASSED, REASON_NONE);
+	run_until(call(submit()), HIDDEN_DEAL);
+
+	const struct payload outdated = seed_lost(2);
+
+	assert_does(VALIDATOR, outdated);
+	run_until(2, HIDDEN_KEYED);
+	assert_gets(VALIDATOR + 1, outdated, ERR_WRONG_STATE);
+	assert_string_equal(faults(2), "1000");
+}
+
 #define WITH_MEMBERS(test)                                                     \
 	cmocka_unit_test_setup_teardown(test, with_members, club_close)
 #define WITH_OWN_PLAN(test) cmocka_unit_test_teardown(test, club_close)
@@ -1151,6 +1209,8 @@ TEST_SUITE(test_secret_votes)
 		WITH_MEMBERS(a_recovered_member_can_replace_the_proxy_ballot),
 		WITH_MEMBERS(guardians_cannot_overwrite_the_ballots_of_a_proxy),
 		WITH_OWN_PLAN(a_trustee_keeps_its_key_until_the_vote_ends),
+		WITH_OWN_PLAN(a_vote_below_the_threshold_expires_immediately),
+		WITH_OWN_PLAN(a_spare_trustee_replaces_a_lost_seed),
 		WITH_OWN_PLAN(corrupt_records_are_refused),
 		WITH_MEMBERS(a_retired_part_is_verified_by_its_hash),
 	};

@@ -149,6 +149,27 @@ static void halts_extend_the_probation(void **state)
 	assert_true(is_on_roll(1100));
 }
 
+static void a_gap_restarts_only_running_probations(void **state)
+{
+	(void)state;
+	plan(true)[PARAM_REGISTER_PROBATION_MS] = MS_HOUR;
+	world_start(club);
+	admit(100, 1);
+	club_wait(MS_SECOND);
+	admit(101, 1);
+	for (uint32_t i = 0; i < 2; i++) {
+		club_wait(MS_HOUR - 1);
+		club_restore(MS_SECOND);
+		assert_true(is_on_roll(1100));
+	}
+	assert_int_equal(governance_probation_end_ms(gov(), index_of(1101)),
+			 club->time_ms + MS_HOUR + 1);
+	club_wait(MS_HOUR - 1);
+	assert_false(is_on_roll(1101));
+	club_wait(2);
+	assert_true(is_on_roll(1101));
+}
+
 /* Returns when probation would have ended, and act 1 is under appeal. */
 static void appeal_late(void)
 {
@@ -369,6 +390,7 @@ TEST_SUITE(test_register_roll)
 		ROLL_TEST(newcomers_vote_only_on_resolutions),
 		ROLL_TEST(the_roll_is_counted_at_the_opening),
 		ROLL_TEST(an_appeal_counts_from_its_act),
+		ROLL_TEST(a_gap_restarts_only_running_probations),
 		ROLL_TEST(halts_extend_the_probation),
 		ROLL_TEST(an_appeal_extends_the_probation),
 		ROLL_TEST(an_extended_probation_cannot_be_raised),

@@ -1,5 +1,5 @@
-/* Tests of short votes, second calls, chosen dates after a halt, and
- * dated names. SPEC authority 1.2, 1.3, 2.6 and 2.9. */
+/* Tests of short votes, second calls, chosen dates after a halt, dated
+ * names and lost history. SPEC authority 1.2, 1.3, 2.6, 2.9 and 4. */
 #include "governance/authority/second_call.h"
 #include "governance/authority/short_vote.h"
 #include "governance/offices/office.h"
@@ -323,6 +323,137 @@ static void a_name_is_dated(void **state)
 	assert_false(is_later_after_reload(4));
 }
 
+static void a_gap_restarts_a_short_vote_with_its_ballots(void **state)
+{
+	(void)state;
+	world_start(club);
+	attend(short_motion(PRIVACY_PUBLIC), 1);
+
+	const uint64_t from_ms = club->time_ms;
+
+	for (uint32_t i = 0; i < 2; i++) {
+		club_restore(MS_HOUR);
+		assert_int_equal(proposal_of(1)->voting_end_ms,
+				 club->time_ms + WEEK_MS);
+		assert_int_equal(proposal_of(1)->conditions.lost_from_ms,
+				 from_ms);
+		assert_int_equal(proposal_of(1)->conditions.restored_ms,
+				 club->time_ms);
+		club_wait(MS_DAY);
+	}
+	assert_int_equal(tally_voters(&proposal_of(1)->tally), 1);
+	assert_false(continues(1));
+}
+
+static void a_gap_affects_only_votes_that_could_have_opened(void **state)
+{
+	(void)state;
+	world_start(club);
+	see_out(attend(submit(), 5));
+	call(short_motion(PRIVACY_PUBLIC));
+	call(dated(submit(), MS_DAY, MEETING_MS));
+	club_restore(MS_HOUR);
+	assert_int_equal(proposal_of(1)->conditions.restored_ms, 0);
+	assert_int_equal(proposal_of(2)->conditions.restored_ms, club->time_ms);
+	assert_int_equal(proposal_of(2)->voting_end_ms,
+			 club->time_ms + WEEK_MS);
+	assert_int_equal(proposal_of(3)->conditions.restored_ms, 0);
+	assert_int_equal(proposal_of(3)->rules.voting_ms, MEETING_MS);
+	assert_false(continues(2));
+}
+
+static void a_gap_restarts_nominations_within_the_chosen_dates(void **state)
+{
+	(void)state;
+	world_start(club);
+	call(dated(board_election(), 10 * MS_DAY, MS_HOUR));
+
+	const uint64_t start_ms = proposal_of(1)->voting_start_ms;
+
+	club_restore(MS_DAY);
+	assert_int_equal(proposal_of(1)->voting_start_ms, start_ms);
+	club_wait(8 * MS_DAY);
+	club_restore(1);
+	assert_int_equal(proposal_of(1)->voting_start_ms,
+			 club->time_ms + WEEK_MS);
+	assert_int_equal(proposal_of(1)->rules.voting_ms, MS_HOUR);
+	club_restore(2 * WEEK_MS);
+	assert_int_equal(proposal_of(1)->voting_end_ms,
+			 club->time_ms + 2 * WEEK_MS);
+}
+
+static void a_gap_restarts_delays_appeal_periods_and_timelocks(void **state)
+{
+	(void)state;
+	set_all_types(PARAM_TYPE_TIMELOCK_MS, MS_DAY);
+	world_start(club);
+	end_voting(attend(set_parameter(TYPE_PARAMETER, "detect.replays", 33),
+			  MEMBERS));
+
+	const uint32_t done = carry_through(invite(100, 1));
+	const uint32_t delayed = enact(exclude(8));
+
+	club_wait(DELAY_MS - 1);
+	club_restore(2);
+	assert_int_equal(proposal_of(1)->execute_after_ms,
+			 club->time_ms + MS_DAY);
+	assert_int_equal(act_of(delayed)->due_ms, club->time_ms + DELAY_MS);
+	assert_int_equal(act_of(done)->appeal_until_ms,
+			 club->time_ms +
+				 parameters()[PARAM_REGISTER_APPEAL_MS]);
+}
+
+static void version_10_knows_no_gap_and_no_lost_seed(void **state)
+{
+	(void)state;
+	world_start(club);
+	attend(short_motion(PRIVACY_SEALED), 1);
+	club_restore(1);
+	assert_false(conditions_exist(&proposal_of(1)->conditions));
+	assert_gets(VALIDATOR, seed_lost(1), ERR_MALFORMED);
+}
+
+/* Member 1 stands, with the endorsement of member 2. */
+static void lose_election(bool is_open)
+{
+	struct payload p = board_election();
+	struct payload endorse = {PAYLOAD_OFFICE,
+				  .office = {.step = OFFICE_ENDORSE,
+					     .name = "Board",
+					     .account = account_key(1)}};
+
+	p.submit.privacy = PRIVACY_SECRET;
+	endorse.office.proposal = call(p);
+	assert_does(2, endorse);
+	club_wait(WEEK_MS - MS_SECOND);
+	run_until(latest(), HIDDEN_KEYED);
+	if (is_open)
+		open_voting(latest());
+	assert_does(VALIDATOR, seed_lost(latest()));
+	assert_ended(latest(), STATE_EXPIRED, REASON_KEY_LOST);
+}
+
+static void a_repetition_keeps_the_candidates_for_30_days(void **state)
+{
+	(void)state;
+	club->genesis.offices[0].endorsers = 1;
+	world_start(club);
+	for (uint32_t is_open = 0; is_open < 2; is_open++) {
+		lose_election(is_open);
+		assert_does(4, board_election());
+		club_wait(WEEK_MS);
+		assert_int_equal(proposal_of(latest())->state, STATE_VOTING);
+		assert_int_equal(proposal_of(latest())->election.options, 1);
+		assert_false(election_is_withdrawn(
+			&proposal_of(latest())->election, 0));
+		see_out(latest());
+	}
+	lose_election(true);
+	club_wait(SECOND_CALL_MS);
+	assert_does(4, board_election());
+	assert_int_equal(proposal_of(latest())->election.options, 0);
+}
+
 #define TEST(name) CLUB_TEST(11, name, planned)
 
 TEST_SUITE(test_calls)
@@ -340,6 +471,13 @@ TEST_SUITE(test_calls)
 		CLUB_TEST(10, halts_move_dates_only_for_the_minimum_nominations,
 			  planned),
 		TEST(a_halt_over_the_opening_costs_no_voting_time),
+		TEST(a_gap_restarts_a_short_vote_with_its_ballots),
+		TEST(a_gap_affects_only_votes_that_could_have_opened),
+		TEST(a_gap_restarts_nominations_within_the_chosen_dates),
+		TEST(a_gap_restarts_delays_appeal_periods_and_timelocks),
+		CLUB_TEST(10, version_10_knows_no_gap_and_no_lost_seed,
+			  planned),
+		TEST(a_repetition_keeps_the_candidates_for_30_days),
 		TEST(a_name_is_dated),
 		CLUB_TEST(10, a_name_is_dated, planned),
 	};

@@ -1,0 +1,13 @@
+/* The fields on lost history that need the node. SPEC authority 4.1. */
+#ifndef BCAI_ADMIN_METHODS_GAP_VALUES_H
+#define BCAI_ADMIN_METHODS_GAP_VALUES_H
+
+#include "admin/methods/values.h"
+
+/* Add the last gap, whether or not the ledger has recorded it. */
+void put_last_gap(struct rpc_call *call, json_t *status);
+/* Add "reported_loss_ms" if a gap that the ledger lacks affected the vote. */
+void put_reported_loss(struct rpc_call *call, json_t *o,
+		       const struct proposal *p);
+
+#endif

@@ -1,0 +1,45 @@
+// The form that repeats a vote whose trustees have lost the key: SPEC authority 4.2.
+import { go } from "../lib/route.js";
+import { ask, send, session } from "../lib/session.js";
+import { proveText } from "../lib/voting.js";
+import { t } from "../lib/words.js";
+import { quiet } from "../parts/basics.js";
+import { depositNote } from "../parts/deposit.js";
+import { form, submit } from "../parts/form.js";
+import { encodeActions } from "../protocol/actions.js";
+import { CheckFailed } from "../protocol/errors.js";
+
+/** @import { Action, Proposal } from "../lib/answers.js" */
+
+export const REASON_KEY_LOST = 20;
+const REPEAT_MS = 30 * 86_400_000;
+
+/** The ledger adds an office's candidates, with their consent, to a call without any.
+ * @param {Action} action */
+async function repeated(action) {
+	if (action.kind !== "election" || !action.office) return action;
+	const row = (await ask("office.list")).offices.find(({ office }) => office === action.office);
+	const isNamed = !["council", "registrars"].includes(action.office);
+	const due = row?.holders.filter(({ due_ms }) => Number(due_ms) <= session.client.now());
+	return {
+		...action,
+		method: row?.election_method ?? action.method,
+		seats: (isNamed && due?.length) || action.seats,
+		max_choices: 0,
+		options: [],
+	};
+}
+
+/** @param {Proposal} shown */
+export async function repeatForm(shown) {
+	const { type, title, description, privacy, actions, actions_layout, ended_ms } = shown;
+	if (!session.me || session.client.now() >= Number(ended_ms) + REPEAT_MS) return null;
+	return form("repeat", [quiet(t("sealed.repeatHint")), await depositNote()], submit(t("sealed.repeat")), async () => {
+		await proveText(shown);
+		if (encodeActions(actions) !== (actions_layout || encodeActions([])))
+			throw new CheckFailed("proposal", "the actions differ from the ledger");
+		const content = { type, title, description, privacy, actions: await Promise.all(actions.map(repeated)) };
+		const { proposal } = await send({ submit: content });
+		go(`/proposal/${proposal}`, t("propose.submitted"));
+	});
+}

@@ -1,0 +1,105 @@
+"""Votes after a restore of the only validator, in commands, proofs and mail."""
+
+from pathlib import Path
+
+import pytest
+
+from lib import elections
+from lib.backups import at
+from lib.calls import protected_club
+from lib.club import cooperative
+from lib.context import Context
+from lib.listener import Listener
+from lib.lost_history import await_opening, back_up, open_secret_election, restore
+from lib.mail import Mailer, MailServer
+from lib.remote import Member, wait_proven
+
+pytestmark = [pytest.mark.idle, pytest.mark.timeout(600)]
+
+
+def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) -> None:
+    club = protected_club(context)
+    net, node = club.net, club.node
+    club.open_vote()
+    net.vote(["1", "for"], ["ana"])
+    open_secret_election(club)
+    back_up(club)
+    net.vote(["1", "against"], ["ben", "cho", "dev"])
+    net.end_vote(1)
+    net.wait_state(1, "rejected")
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        mailer.write_list("list.csv", ["email,key", f"ana@example.org,{club.members('show', 'ana')['account']}"])
+        mailer.run("--once")
+        text = restore(club)
+        assert '#2 "Board" (needs its trustees' in text
+        assert "each gets a full period again" in text
+        net.wait_state(2, "expired")
+        net.move_on(3700)
+        mailer.run("--once")
+        mail = " ".join(" ".join(each.get_content() for each in server.take()).split())
+    for words in ("Please vote again before", "key for the ballots was lost", "Please repeat any ballot"):
+        assert words in mail
+    wait_proven(node)
+    tally = Member(net)("tally", "1").data
+    assert int(tally["voting_end_ms"]) == int(tally["restored_ms"]) + 86_400_000
+    assert tally["choices"]["for"]["voters"] == 1
+    club.expect_text(["tally", 1], "restored  from a backup", "do so again", absent=["halted"])
+    club.expect_text(["election", "show", 2], "have lost the key", "proposal repeat 2")
+    assert "restored" in club.prints("proposal", "list", "-o", "csv").splitlines()[0]
+    assert node.cli("proposal", "repeat", "1", "--as", "dev").code != 0
+
+    assert club.run("proposal", "repeat", 2, "--as", "dev")["proposal"] == 3
+    assert not node.rpc("alert.list", proposal=3)["alerts"]
+    assert node.rpc("election.get", proposal=3)["qualified_options"] == 2
+    wait_proven(node)
+    assert Member(net)("proposal", "show", "3").data["privacy"] == "secret"
+    await_opening(club, 3)
+    for name in ("ana", "ben", "dev"):
+        elections.vote(node, 3, name, "ben", "cho")
+    net.end_vote(3)
+    net.wait_state(3, "executed", seconds=90)
+    assert b"restored from a backup during this vote" in Listener(node).get("/api/feed.atom").body
+    wait_proven(node)
+    for number in ("1", "2"):
+        record = str(club.folder / f"record-{number}")
+        Member(net)("tally", number, "--save-record", record)
+        club.expect_text(["tally", number, "--record", record, "--genesis-hash", node.rpc("node.status")["genesis_hash"]],
+                         "restored  from a backup")
+    node.stop()
+    at(net, node.folder)("db", "check")
+    node.start()
+    assert node.rpc("node.status")["restored_ms"] == tally["restored_ms"]
+
+
+def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Context) -> None:
+    club = protected_club(context)
+    node, file = club.node, str(club.folder / "export")
+    club.open_vote("--privacy", "sealed")
+    node.stop()
+    at(club.net, node.folder)("validator", "export", file)
+    for path in Path(node.folder, "keys").iterdir():
+        path.unlink()
+    at(club.net, node.folder)("validator", "import", file)
+    node.start()
+    club.net.vote(["1", "for"], ["ana"])
+    assert "restored_ms" not in node.rpc("node.status")
+    Path(node.folder, "keys/trustee-1.seed").write_bytes(b"damaged")
+    club.net.wait_state(1, "expired", seconds=90)
+    club.run("proposal", "repeat", 1, "--as", "ben")
+    assert club.net.wait_state(2, "voting")["privacy"] == "sealed"
+
+
+def test_node_reports_a_restore_under_protocol_10(context: Context) -> None:
+    club = cooperative(context, settings=["http.access=public"], params=["protocol=10", "standard.voting_ms=1d"])
+    club.open_vote()
+    back_up(club)
+    assert "do not get a full period again" in restore(club)
+    club.node.stop()
+    club.node.start()
+    club.open_vote()
+    club.expect_text(["tally", 1], "not recorded in the ledger", "do so again")
+    club.expect_text(["tally", 2], absent=["restored"])
+    assert b"Please vote again" in Listener(club.node).get("/api/feed.atom").body
+    wait_proven(club.node)
+    assert "restored_ms" not in Member(club.net)("tally", "1").data
