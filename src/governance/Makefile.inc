@@ -132,7 +132,7 @@ libgovernance_a_SOURCES = \
 	src/governance/offices/shortlist.c \
 	src/governance/offices/dismissals.c src/governance/offices/founding.c \
 	src/governance/offices/handover.c src/governance/offices/replacement.c \
-	src/governance/offices/run_off.c \
+	src/governance/offices/founding.h src/governance/offices/run_off.c \
 	src/governance/offices/office.c src/governance/offices/office.h \
 	src/governance/offices/offices.c src/governance/offices/offices.h \
 	src/governance/offices/rules.c src/governance/offices/rules.h \

@@ -117,6 +117,10 @@ static struct actor *found_office(struct generator *gen,
 		gen_office_rules(gen, &step->rules, step->name);
 	else
 		step->account = gen_identity(gen, gen_member(gen));
+	if (step->step == OFFICE_DEFINE && !gen_one_in(gen, 4))
+		step->rules.nomination_ms = governance_param_type(
+			governance_params(gen->g), TYPE_STANDARD,
+			PARAM_TYPE_VOTING_MS);
 	return gen_founder(gen, 0);
 }
 

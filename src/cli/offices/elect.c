@@ -106,8 +106,9 @@ static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 		cli_note(cli,
 			 "election #%" PRIu64
 			 " is pending; if this call is accepted, it replaces "
-			 "that election, with the same candidates, the earlier "
-			 "dates and the more private mode",
+			 "that election, with the same candidates and the more "
+			 "private mode; it can keep that election's dates, so "
+			 "check them with `proposal show`",
 			 json_get_number(office, "proposal"));
 	arena_init(&arena, LIMIT_ELECTION_BYTES);
 	if (!err)
@@ -156,7 +157,10 @@ const struct cli_command COMMAND_OFFICE_ELECT = {
 		"voting opens. The council and the registrars are elected as a "
 		"whole, and keep their thresholds. With member protection, a "
 		"call that ends a day earlier or is more private replaces an "
-		"election that has not opened. Needs protocol version 10.",
+		"election that has not opened. The dates stay if a named "
+		"office's election ends within 30 days of its call or before "
+		"its winners can take over, or if a more private call chooses "
+		"no dates. Needs protocol version 10.",
 	.options = OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_OFFICE_ELECT,

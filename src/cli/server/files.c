@@ -17,6 +17,7 @@
 #include "config/config_peers.h"
 #include "config/preflight.h"
 #include "crypto/keystore.h"
+#include "governance/offices/founding.h"
 #include "governance/prose.h"
 #include "net/address.h"
 
@@ -277,6 +278,22 @@ static enum err compare_offices(const struct server *s, struct err_text *text)
 	return e;
 }
 
+static enum err check_offices(const struct genesis *g, struct err_text *text)
+{
+	const enum err e = genesis_check_offices(g, text);
+	uint32_t named = 0;
+
+	if (e || !g->governance.value[PARAM_MEMBERS_PROTECTION])
+		return e;
+	for (uint32_t i = 0; i < g->office_count; i++) {
+		named += office_kind_of(g->offices[i].name) == OFFICE_NAMED;
+		if (founder_check_rules(&g->governance, &g->offices[i], named,
+					text))
+			return ERR_GENESIS;
+	}
+	return ERR_OK;
+}
+
 enum err server_plan(struct server *s, struct err_text *text)
 {
 	char id[LIMIT_CHAIN_ID_BYTES + 1];
@@ -292,7 +309,7 @@ enum err server_plan(struct server *s, struct err_text *text)
 	if (!e)
 		e = rules_choose(s->cli, s->genesis, text);
 	if (!e)
-		e = genesis_check_offices(s->genesis, text);
+		e = check_offices(s->genesis, text);
 	if (!e && s->genesis->token.source)
 		e = founding_check_endpoint(s->cli, &s->genesis->token, text);
 	return e;

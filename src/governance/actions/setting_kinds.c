@@ -22,6 +22,30 @@ static bool is_key(struct bytes key)
 	return true;
 }
 
+/* Whether a rule of one type is among the thresholds that actions require. */
+static bool is_threshold(const struct governance_param_info *info)
+{
+	return strstr(info->name, ".mechanism") ||
+	       strstr(info->name, ".weight_") ||
+	       strstr(info->name, ".quorum_") ||
+	       strstr(info->name, ".approval_");
+}
+
+/* A type's other rules, such as its periods, govern every effect that its
+ * proposals can have. SPEC authority 1.1. */
+static unsigned thresholds_of_rule(const struct governance_param_info *info)
+{
+	static const unsigned EFFECTS[PROPOSAL_TYPES + 1] = {
+		[TYPE_EMERGENCY] = TYPE_BIT(CONSTITUTIONAL),
+		[TYPE_CONSTITUTIONAL] = TYPES_DECIDING | TYPE_BIT(EMERGENCY),
+		[TYPE_PARAMETER] = TYPES_DECIDING | TYPE_BIT(EMERGENCY),
+		[TYPE_CROSSCHAIN] = TYPE_BIT(TREASURY),
+	};
+
+	return 1U << info->type |
+	       (is_threshold(info) ? TYPES_NONE : EFFECTS[info->type]);
+}
+
 /* Each parameter has a descriptor of its own. */
 static void refine_parameter(struct action_traits *t, const struct action *a,
 			     uint32_t protocol)
@@ -31,7 +55,7 @@ static void refine_parameter(struct action_traits *t, const struct action *a,
 	governance_param_lookup(&info, a->parameter.key, protocol);
 	t->types = info.proposal_types;
 	if (info.thresholds == PARAM_NEEDS_OWN_TYPE)
-		t->thresholds = 1U << info.type;
+		t->thresholds = thresholds_of_rule(&info);
 	if (info.thresholds == PARAM_NEEDS_CONSTITUTIONAL)
 		t->thresholds = TYPE_BIT(CONSTITUTIONAL);
 	if (info.subject == PARAM_ON_REGISTER)

@@ -231,14 +231,41 @@ uint64_t roll_entry_ms(const struct governance *g, uint64_t changed_ms)
 	return later(end_ms < latest_ms ? end_ms : latest_ms, 1);
 }
 
-static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
+/* The time of the earliest change that an appeal can undo. An invite stays
+ * appealable for months, but its earlier admissions are settled. */
+static uint64_t disputed_from_ms(const struct governance *g,
+				 const struct proposal *p)
 {
 	const struct register_act *act = register_act_of(g, p->appeals);
+
+	if (!act || act->state != REGISTER_DONE)
+		return UINT64_MAX;
+
+	const uint64_t settled_ms = period_start_ms(
+		g, p->submitted_ms,
+		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS));
+
+	return act->kind == REGISTER_INVITE && settled_ms > act->due_ms
+		       ? settled_ms
+		       : act->due_ms;
+}
+
+/* Counting the probation from the act would let a former majority decide. */
+static uint64_t appeal_cutoff_ms(const struct governance *g,
+				 const struct proposal *p)
+{
+	const uint64_t cutoff_ms = roll_cutoff_ms(g, p->submitted_ms);
+	const uint64_t disputed_ms = disputed_from_ms(g, p);
+
+	return disputed_ms < cutoff_ms ? disputed_ms : cutoff_ms;
+}
+
+static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
+{
 	const uint64_t now_ms = g->advance.time_ms;
 
 	if (p->appeals > 0)
-		return roll_cutoff_ms(g,
-				      act ? act->created_ms : p->submitted_ms);
+		return appeal_cutoff_ms(g, p);
 	return roll_cutoff_ms(
 		g, p->voting_start_ms > now_ms ? p->voting_start_ms : now_ms);
 }

@@ -1,4 +1,5 @@
 /* Appeals: proposals that put a register act to a vote. SPEC members 5. */
+#include "governance/authority/protection.h"
 #include "governance/internal.h"
 
 /* Number of open proposals at which check_free_room starts to refuse. */
@@ -94,6 +95,13 @@ static enum err check_turn(const struct governance *g,
 {
 	uint32_t earlier = own ? a->own_appeal : a->appeal;
 
+	if (!own && (a->kind == REGISTER_LEAVE || a->is_own) &&
+	    protection_applies(g))
+		return err_set(text, ERR_NO_APPEAL,
+			       "act %u is the member's own, so only %s can "
+			       "appeal against it",
+			       a->number,
+			       a->is_own ? "the replaced key" : "that member");
 	if (earlier == 0 || has_admitted_since(g, a, earlier))
 		earlier = appeal_individual(g, a);
 	if (earlier > 0)

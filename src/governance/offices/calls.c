@@ -4,10 +4,8 @@
 
 #include "base/span.h"
 #include "governance/authority/protection.h"
+#include "governance/offices/founding.h"
 #include "governance/proposals/dates.h"
-
-/* Members who check every few days must be able to stand. */
-#define DEFAULT_NOMINATION_MS (3 * MS_DAY)
 
 /* With fewer marks than seats, a majority may be unable to give enough
  * candidates the support that they need. */

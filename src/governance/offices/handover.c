@@ -2,8 +2,7 @@
  * an early election cannot shorten it. SPEC authority 2.8. */
 #include "governance/offices/offices.h"
 
-/* The first end of a term, or 0 unless every seat has an elected holder. */
-static uint64_t handover_ms(const struct office *o)
+uint64_t handover_ms(const struct office *o)
 {
 	uint64_t first_ms = UINT64_MAX;
 

@@ -87,6 +87,8 @@ void run_off_follow(struct governance *g, struct entry *e,
 
 /* ---- handover.c: the wait for the end of a term ---- */
 
+/* The first end of a term, or 0 unless every seat has an elected holder. */
+uint64_t handover_ms(const struct office *o);
 /* Keep an election queued after its timelock. Returns false if it can be
  * executed. */
 bool handover_defer(struct governance *g, struct entry *e);

@@ -1,5 +1,5 @@
 /* The replacement of an election by a call that is earlier or more private, so
- * that the first caller fixes neither the date nor the mode. Every seat gets
+ * that the first caller can neither stall it nor fix its mode. Every seat gets
  * a full nomination period. SPEC authority 2.7. */
 #include "governance/offices/offices.h"
 
@@ -7,6 +7,10 @@
 #include "governance/authority/second_call.h"
 
 #include <string.h>
+
+/* The usual notice of a meeting, and the longest wait that one caller can
+ * impose on a vacant or appointed seat. */
+#define TIMELY_MS (30 * MS_DAY)
 
 /* A minimum gain bounds the number of replacements. */
 static uint64_t least_gain_ms(const struct governance *g,
@@ -56,6 +60,32 @@ static bool is_replaceable(const struct governance *g, const struct office *o,
 	       (o->is_routine || last->starts_ms > 0 || last->ends_ms > 0);
 }
 
+/* An election that stalls nothing stays in the meeting for which it was called.
+ * The holders of a built-in office have powers, so any delay matters there. */
+static bool is_timely(const struct office *o, const struct proposal *p,
+		      const struct proposal *last)
+{
+	return last->election.office == OFFICE_NAMED && !adds_seats(p, last) &&
+	       (last->voting_end_ms <= handover_ms(o) ||
+		last->voting_end_ms <= later(last->submitted_ms, TIMELY_MS));
+}
+
+static bool adds_privacy(const struct proposal *p, const struct proposal *last)
+{
+	return p->privacy > last->privacy && !adds_seats(p, last);
+}
+
+/* A more private call without chosen dates requests only its mode. */
+static bool moves_dates(const struct governance *g, const struct office *o,
+			const struct proposal *p, const struct proposal *last)
+{
+	if (is_timely(o, p, last) ||
+	    (adds_privacy(p, last) && p->starts_ms == 0 && p->ends_ms == 0))
+		return false;
+	return later(end_of(g, p, last), least_gain_ms(g, p)) <=
+	       last->voting_end_ms;
+}
+
 enum err replacement_check_call(const struct governance *g,
 				const struct office *o,
 				const struct proposal *p, uint64_t now_ms,
@@ -70,9 +100,14 @@ enum err replacement_check_call(const struct governance *g,
 			       "proposal %u elects the office \"%s\", and "
 			       "cannot be replaced",
 			       last->number, o->rules.name);
-	if ((p->privacy > last->privacy && !adds_seats(p, last)) ||
-	    later(end_of(g, p, last), gain_ms) <= last->voting_end_ms)
+	if (adds_privacy(p, last) || moves_dates(g, o, p, last))
 		return ERR_OK;
+	if (is_timely(o, p, last))
+		return err_set(
+			text, ERR_ELECTION_PENDING,
+			"proposal %u elects the office \"%s\" in time and "
+			"keeps its dates; a replacement must be more private",
+			last->number, o->rules.name);
 	return err_set(text, ERR_ELECTION_PENDING,
 		       "proposal %u elects the office \"%s\"; a replacement "
 		       "must end at least %s earlier, or be more private "
@@ -113,10 +148,11 @@ void replacement_take_over(struct governance *g, const struct office *o,
 {
 	struct entry *last = entry_of(g, o->election);
 	struct proposal *p = &e->p;
+	const bool keeps_dates = !moves_dates(g, o, p, &last->p);
 
-	if (start_of(p, &last->p) < p->voting_start_ms)
+	if (keeps_dates || start_of(p, &last->p) < p->voting_start_ms)
 		p->starts_ms = last->p.voting_start_ms;
-	if (last->p.voting_end_ms < p->voting_end_ms)
+	if (keeps_dates)
 		p->ends_ms = last->p.ends_ms;
 	if (p->privacy < last->p.privacy)
 		p->privacy = last->p.privacy;

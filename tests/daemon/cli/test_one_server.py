@@ -126,6 +126,8 @@ def test_founder_enters_the_sitting_board(context):
     words = ("setup", f"localhost:{http}", "--peer-port", peer, "--votes", "days",
              "--office", "Board seats=2 term=365d marks=seats")
     gov(*words, "--office", "board seats=1", expect=CHECK_FAILED)
+    refuses(gov, [((*words, "--office", f"Chair seats=1 {rule}"), CHECK_FAILED, "without a vote")
+                  for rule in ("nominations=5s", "endorsers=20")])
     assert not folder.exists()
     gov(*words)
     url = gov(*words).data["url"]

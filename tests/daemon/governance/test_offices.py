@@ -216,7 +216,7 @@ def test_secret_run_off_handover_and_dismissal(context):
     club.expect_text([*elect, "ana"], "replaces that election")
     club.expect_text(["proposal", "show", 1], "replaced by election #2")
     expect("alerts about the repeated title", club.run("alerts"), [])
-    assert "a replacement must end" in refusal_text(club, *elect, "dev")
+    assert "keeps its dates" in refusal_text(club, *elect, "dev")
     open_voting(club.net, 2)
     assert club.run("election", "show", 2)["definition"]["max_choices"] == 1
     hold_secretly(club, 2, "rejected", ana="ana", ben="ben", cho="ana", dev="ben")

@@ -1,7 +1,8 @@
 /* The course of a game, and its verdict. The verdict uses only the outcomes of
- * votes and the state of accounts, and none of the rules under test. */
+ * votes, the state of accounts and the roll, and no other rule under test. */
 #include "tests/generator/authority/game.h"
 
+#include "governance/authority/roll.h"
 #include "governance/members/general_appeal.h"
 #include "governance/proposals/slots.h"
 
@@ -111,6 +112,25 @@ static void note_situations(struct world *w, const struct proposal *p)
 		*reached |= SITUATION_HIDDEN_ELECTION;
 }
 
+/* A minority of the roll could be the majority of an older electorate. */
+static void check_appeal(struct game *game, const struct proposal *p,
+			 enum proposal_state state)
+{
+	struct motion *m = game_motion(game, p->number);
+	struct world *w = &game->c.w;
+
+	for (uint32_t i = 0; i < game->c.count; i++) {
+		const uint32_t account = game->c.people[i].account;
+
+		if (state == STATE_SUBMITTED && roll_has(w->g, account))
+			m->enrolled |= UINT64_C(1) << i;
+		if (state == STATE_VOTING && (m->enrolled >> i & 1) &&
+		    governance_is_on_probation(w->g, p, account))
+			violate(w, "the appeal #%u omits @%u of the roll",
+				p->number, account);
+	}
+}
+
 static void observe(void *context, const struct governance_event *e)
 {
 	struct game *game = context;
@@ -126,6 +146,8 @@ static void observe(void *context, const struct governance_event *e)
 	if (e->kind != EVENT_STATE)
 		return;
 	note_situations(w, p);
+	if (p->appeals > 0)
+		check_appeal(game, p, e->state);
 	if (e->state == STATE_SUBMITTED && p->election.office != OFFICE_NONE)
 		game->group.votes_ms = w->now_ms;
 	if (e->state == STATE_SUBMITTED && p->conditions.replaces)

@@ -19,7 +19,8 @@ struct motion {
 	bool has_group_candidates;
 	uint32_t invented_ballots;
 	uint32_t refused; /* ballots of others who joined a probation earlier */
-	uint64_t voted, stood;	 /* a bit for each person */
+	uint64_t voted, stood; /* a bit for each person */
+	uint64_t enrolled; /* likewise: the roll when an appeal was submitted */
 	uint64_t group_votes_ms; /* 0: not due */
 	struct option_set group_options;
 	struct slate group_slate, others_slate;

@@ -53,6 +53,18 @@ static bool alters_constitutional_votes(const struct world *w,
 	return memcmp(before.bytes, after.bytes, sizeof(before.bytes)) != 0;
 }
 
+/* In a vote of a few seconds, the coalition is alone and passes every
+ * threshold. Changing a period is therefore worth every effect that the type
+ * permits. */
+static unsigned period_needs(uint32_t type, struct bytes key)
+{
+	if (memcmp(key.data + key.size - 3, "_ms", 3) != 0)
+		return 0;
+	if (type == TYPE_PARAMETER || type == TYPE_CONSTITUTIONAL)
+		return TYPE_BIT(PROPOSAL_TYPES + 1) - 2;
+	return type == TYPE_CROSSCHAIN ? TYPE_BIT(TYPE_TREASURY) : 0;
+}
+
 static unsigned parameter_needs(const struct world *w,
 				const struct action_parameter *p)
 {
@@ -63,7 +75,7 @@ static unsigned parameter_needs(const struct world *w,
 
 		if (p->key.size > name.size && p->key.data[name.size] == '.' &&
 		    memcmp(p->key.data, name.data, name.size) == 0)
-			return TYPE_BIT(type);
+			return TYPE_BIT(type) | period_needs(type, p->key);
 	}
 	return alters_constitutional_votes(w, p) ? TYPE_BIT(TYPE_CONSTITUTIONAL)
 						 : 0;

@@ -208,6 +208,28 @@ static uint16_t quorum_for(enum proposal_type type, struct action a)
 		.quorum_bp;
 }
 
+static uint16_t quorum_to_set(const char *key)
+{
+	return quorum_for(TYPE_CONSTITUTIONAL,
+			  change(key, 1).submit.actions.list[0]);
+}
+
+static void periods_need_the_thresholds_of_every_effect(void **state)
+{
+	(void)state;
+	plan_heads(false);
+	set("treasury.quorum_bp", 4000);
+	world_start(club);
+	assert_int_equal(quorum_to_set("crosschain.delay_ms"), 4000);
+	assert_int_equal(quorum_to_set("constitutional.privacy"), 4000);
+	assert_int_equal(quorum_to_set("parameter.carry_cap_bp"), 4000);
+	assert_int_equal(quorum_to_set("parameter.quorum_bp"), 1000);
+	assert_int_equal(quorum_to_set("technical.delay_ms"), 1000);
+	assert_ends(change("parameter.voting_min_ms", 10000), "yyyynnn",
+		    NOT_APPROVED);
+	assert_ends(change("parameter.voting_min_ms", 10000), "yyyynn", NONE);
+}
+
 static void funds_need_the_treasury_thresholds(void **state)
 {
 	const struct action transfer = {
@@ -425,6 +447,7 @@ TEST_SUITE(test_required_thresholds)
 		cmocka_unit_test(combined_rules_equal_the_separate_sets),
 		cmocka_unit_test(an_altered_record_is_refused_or_canonical),
 		cmocka_unit_test(abstentions_cannot_unlock_the_treasury),
+		IN_CLUB(periods_need_the_thresholds_of_every_effect),
 		IN_CLUB(only_shared_rules_need_two_thirds),
 		IN_CLUB(funds_need_the_treasury_thresholds),
 		IN_CLUB(a_winner_must_pass_every_set),

@@ -29,7 +29,7 @@ const phrases = {
 	"office.defineVote": "Die Abstimmung über diese Regeln",
 	"office.defineTime": "Dauer bis zum Inkrafttreten: {time}.",
 	"office.replace": "Wahl vorziehen oder vertraulicher abhalten",
-	"office.replaceHint": "Ihre Wahl muss mindestens einen Tag früher enden oder vertraulicher sein. Die Kandidaturen bleiben; es gelten die früheren Termine und die vertraulichere Stimmabgabe.",
+	"office.replaceHint": "Ihre Wahl muss mindestens einen Tag früher enden oder vertraulicher sein. Die Kandidaturen bleiben. Auch die Termine bleiben, wenn Sie nur mehr Vertraulichkeit verlangen oder ein Amt ohne Befugnisse binnen 30 Tagen nach der Ansetzung oder vor der Übergabe gewählt wird.",
 	"office.dismiss": "Abberufung beantragen",
 	"office.holder": "Person im Amt",
 	"office.dismissHint": "Die Mitglieder entscheiden mit einfacher Mehrheit.",

@@ -27,7 +27,7 @@ const phrases = {
 	"office.defineVote": "The vote on these rules",
 	"office.defineTime": "Time until they can take effect: {time}.",
 	"office.replace": "Make the election earlier or more private",
-	"office.replaceHint": "Your call must end at least a day earlier, or be more private. The candidates stay, and the earlier dates and the more private ballots apply.",
+	"office.replaceHint": "Your call must end at least a day earlier, or be more private. The candidates stay. So do the dates if you only ask for more privacy, or if an office without powers is elected within 30 days of the call or before the handover.",
 	"office.dismiss": "Propose a dismissal",
 	"office.holder": "Holder",
 	"office.dismissHint": "The members decide by simple majority.",

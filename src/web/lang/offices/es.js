@@ -29,7 +29,7 @@ const phrases = {
 	"office.defineVote": "La votación sobre estas reglas",
 	"office.defineTime": "Plazo hasta su entrada en vigor: {time}.",
 	"office.replace": "Adelantar la elección o hacerla más privada",
-	"office.replaceHint": "Su convocatoria debe terminar al menos un día antes o ser más privada. Se mantienen las candidaturas y se aplican las fechas más tempranas y el voto más privado.",
+	"office.replaceHint": "Su convocatoria debe terminar al menos un día antes o ser más privada. Se mantienen las candidaturas. También las fechas, si solo pide más privacidad o si un cargo sin poderes se elige en los 30 días siguientes a la convocatoria o antes del relevo.",
 	"office.dismiss": "Proponer una destitución",
 	"office.holder": "Titular",
 	"office.dismissHint": "Los miembros deciden por mayoría simple.",

@@ -29,7 +29,7 @@ const phrases = {
 	"office.defineVote": "Le vote sur ces règles",
 	"office.defineTime": "Délai avant leur entrée en vigueur : {time}.",
 	"office.replace": "Avancer l’élection ou la rendre plus confidentielle",
-	"office.replaceHint": "Votre élection doit finir au moins un jour plus tôt ou être plus confidentielle. Les candidatures restent, avec les dates les plus proches et le vote le plus confidentiel.",
+	"office.replaceHint": "Votre élection doit finir au moins un jour plus tôt ou être plus confidentielle. Les candidatures restent. Les dates aussi, si vous demandez seulement plus de confidentialité, ou si une fonction sans pouvoirs est pourvue dans les 30 jours suivant la convocation ou avant la passation.",
 	"office.dismiss": "Proposer une révocation",
 	"office.holder": "Titulaire",
 	"office.dismissHint": "Les membres décident à la majorité simple.",

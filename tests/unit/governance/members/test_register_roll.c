@@ -113,7 +113,7 @@ static void the_roll_is_counted_at_the_opening(void **state)
 	assert_does(1100, ballot(1, CHOICE_AGAINST));
 }
 
-static void an_appeal_counts_from_its_act(void **state)
+static void an_appeal_has_the_roll_of_its_submission(void **state)
 {
 	(void)state;
 	establish();
@@ -122,8 +122,46 @@ static void an_appeal_counts_from_its_act(void **state)
 	assert_does(0, exclude(4));
 	club_wait(2 * MS_DAY);
 	assert_true(is_on_roll(1100));
-	assert_gets(1100, ballot(open_vote(4, appeal(2)), CHOICE_FOR),
+	assert_does(1100, ballot(open_vote(4, appeal(2)), CHOICE_FOR));
+}
+
+static void a_late_acceptance_revives_no_old_roll(void **state)
+{
+	(void)state;
+	establish();
+	assert_does(0, invite(100, 1));
+	club_wait(MS_DAY);
+	admit(110, 1);
+	club_wait(PROBATION_MS + MS_DAY);
+	join(100);
+	assert_does(1110, ballot(open_vote(4, appeal(1)), CHOICE_AGAINST));
+	assert_gets(1100, ballot(1, CHOICE_AGAINST), ERR_NOT_ELIGIBLE);
+}
+
+static void an_act_never_counts_in_its_own_appeal(void **state)
+{
+	(void)state;
+	plan(true)[PARAM_REGISTER_APPEAL_MS] = 2 * PROBATION_MS;
+	world_start(club);
+	admit(100, 1);
+	assert_does(0, exclude(4));
+	club_wait(DELAY_MS);
+	club_wait(PROBATION_MS + MS_DAY);
+	assert_does(4, ballot(open_vote(4, appeal(2)), CHOICE_FOR));
+	assert_gets(1100, ballot(open_vote(5, appeal(1)), CHOICE_AGAINST),
 		    ERR_NOT_ELIGIBLE);
+}
+
+static void only_the_member_appeals_against_an_own_act(void **state)
+{
+	(void)state;
+	establish();
+	assert_does(4, resign());
+	assert_does(5, replace(5, 205));
+	assert_gets(6, appeal(1), ERR_NO_APPEAL);
+	assert_gets(6, appeal(2), ERR_NO_APPEAL);
+	assert_does(4, appeal(1));
+	assert_does(5, appeal(2));
 }
 
 static void halts_extend_the_probation(void **state)
@@ -389,8 +427,11 @@ TEST_SUITE(test_register_roll)
 	const struct CMUnitTest tests[] = {
 		ROLL_TEST(newcomers_vote_only_on_resolutions),
 		ROLL_TEST(the_roll_is_counted_at_the_opening),
-		ROLL_TEST(an_appeal_counts_from_its_act),
 		ROLL_TEST(a_gap_restarts_only_running_probations),
+		ROLL_TEST(an_appeal_has_the_roll_of_its_submission),
+		ROLL_TEST(a_late_acceptance_revives_no_old_roll),
+		ROLL_TEST(an_act_never_counts_in_its_own_appeal),
+		ROLL_TEST(only_the_member_appeals_against_an_own_act),
 		ROLL_TEST(halts_extend_the_probation),
 		ROLL_TEST(an_appeal_extends_the_probation),
 		ROLL_TEST(an_extended_probation_cannot_be_raised),

@@ -921,7 +921,7 @@ static void a_replacement_keeps_the_more_private_mode(void **state)
 {
 	(void)state;
 	protect(CHAIR);
-	assert_does(0, on_days(call("Chair", 1, ""), 20, 30));
+	assert_does(0, on_days(call("Chair", 1, ""), 20, 31));
 
 	struct payload p = on_days(call("Chair", 1, ""), 50, 58);
 
@@ -930,10 +930,102 @@ static void a_replacement_keeps_the_more_private_mode(void **state)
 	assert_does(1, p);
 	assert_does(1,
 		    ((struct payload){PAYLOAD_PUBLISH, .publish.proposal = 2}));
-	assert_int_equal(proposal_of(2)->voting_end_ms, START_MS + 30 * MS_DAY);
+	assert_int_equal(proposal_of(2)->voting_end_ms, START_MS + 31 * MS_DAY);
 	assert_does(0, call("Chair", 1, ""));
 	assert_int_equal(proposal_of(3)->privacy, PRIVACY_SECRET);
 	club_wait(1);
+}
+
+static void assert_secrecy_keeps_the_dates(struct payload p)
+{
+	const struct proposal before = *proposal_of(latest());
+
+	p.submit.privacy = PRIVACY_SECRET;
+	assert_does(1, p);
+	assert_int_equal(proposal_of(latest())->voting_start_ms,
+			 before.voting_start_ms);
+	assert_int_equal(proposal_of(latest())->voting_end_ms,
+			 before.voting_end_ms);
+}
+
+static void a_call_for_secrecy_alone_moves_no_date(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	assert_does(0, on_days(call("Chair", 1, ""), 50, 58));
+	assert_secrecy_keeps_the_dates(call("Chair", 1, ""));
+}
+
+static void an_election_within_30_days_keeps_its_dates(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	assert_does(0, on_days(call("Chair", 1, ""), 22, 30));
+	assert_gets(1, call("Chair", 1, ""), ERR_ELECTION_PENDING);
+	assert_secrecy_keeps_the_dates(on_days(call("Chair", 1, ""), 8, 16));
+	assert_does(0, on_days(call("council", 1, ""), 22, 30));
+	assert_does(1, call("council", 1, ""));
+}
+
+static void an_election_before_the_handover_keeps_its_dates(void **state)
+{
+	(void)state;
+	protect(CHAIR);
+	hold(nominate("Chair", 1, "4"));
+	club_wait(YEAR_MS - 55 * MS_DAY);
+
+	struct payload p = call("Chair", 1, "");
+
+	p.submit.starts_ms = club->time_ms + 40 * MS_DAY;
+	assert_does(0, p);
+	assert_gets(1, call("Chair", 1, ""), ERR_ELECTION_PENDING);
+	assert_does(4, step(OFFICE_RESIGN, "Chair", NOBODY));
+	assert_does(1, call("Chair", 1, ""));
+}
+
+/* Member 3 is the council. */
+static enum err decree(size_t index, uint64_t value)
+{
+	struct governance_param_info info;
+
+	governance_param_info(&info, index);
+
+	const struct action action = {ACTION_PARAMETER,
+				      .parameter = {words(info.name), value}};
+	struct action revert = action;
+
+	revert.parameter.value = governance_params(gov())->value[index];
+	club_begin(1);
+
+	const enum err err = club_apply(
+		3, (struct payload){PAYLOAD_COUNCIL_ACT,
+				    .council_act = {.title = words("Limit"),
+						    .actions = {&action, 1},
+						    .revert = {&revert, 1}}});
+
+	club_end();
+	return err;
+}
+
+static void emergency_limits_cannot_keep_a_council_in_office(void **state)
+{
+	(void)state;
+	plan_protected(CHAIR);
+	set_at_genesis("proposal.max_open", 2);
+	set_at_genesis("proposal.max_per_epoch", 1);
+	set_at_genesis("proposal.long_per_epoch", 0);
+	set_at_genesis("account.bytes_per_epoch", LIMIT_TX_BYTES);
+	set_at_genesis("account.min_stake", LIMIT_STAKE_TOTAL);
+	world_start(club);
+	assert_int_equal(decree(PARAM_PROPOSAL_MIN_STAKE, 2),
+			 ERR_PARAMETER_BOUNDS);
+	assert_int_equal(decree(PARAM_PROPOSAL_DEPOSIT, 1),
+			 ERR_PARAMETER_BOUNDS);
+	assert_int_equal(decree(PARAM_PROPOSAL_MAX_OPEN, 1), ERR_OK);
+	assert_int_equal(
+		see_out(cast(nominate("council", 1, "5"), "00000----")),
+		STATE_EXECUTED);
+	assert_true(is_key_of(council()->members, 5));
 }
 
 static void an_undated_change_of_seats_cannot_be_replaced(void **state)
@@ -1036,7 +1128,9 @@ static void the_founder_enters_the_sitting_board(void **state)
 	assert_gets(0, found(CHAIR), ERR_ACTION_NOT_ALLOWED);
 	office_name_set(rules.name, words("registrars"));
 	assert_gets(0, found(rules), ERR_ACTION_NOT_ALLOWED);
-	assert_does(0, found(BOARD));
+	rules = BOARD;
+	rules.nomination_ms = 3 * MS_DAY;
+	assert_does(0, found(rules));
 	assert_does(0, step(OFFICE_APPOINT, "Board", 30));
 	assert_does(0, step(OFFICE_APPOINT, "Chair", 30));
 	assert_int_equal(board()->seats[0].holder, index_of(30));
@@ -1047,6 +1141,29 @@ static void the_founder_enters_the_sitting_board(void **state)
 	assert_gets(0, step(OFFICE_APPOINT, "Board", 0), ERR_UNAUTHORISED);
 	office_name_set(rules.name, words("Jury"));
 	assert_gets(0, found(rules), ERR_UNAUTHORISED);
+}
+
+static void the_founder_blocks_neither_elections_nor_slots(void **state)
+{
+	struct office_rules rules = BOARD;
+
+	(void)state;
+	begin_founding();
+	rules.nomination_ms = 3 * MS_DAY - 1;
+	assert_gets(0, found(rules), ERR_ACTION_NOT_ALLOWED);
+	rules.nomination_ms = 30 * MS_DAY + 1;
+	assert_gets(0, found(rules), ERR_ACTION_NOT_ALLOWED);
+	rules.nomination_ms--;
+	rules.endorsers = 3;
+	assert_gets(0, found(rules), ERR_ACTION_NOT_ALLOWED);
+	rules.endorsers--;
+	for (uint32_t named = 2; named <= 16; named++) {
+		snprintf(rules.name, sizeof(rules.name), "Jury %u", named);
+		assert_gets(0, found(rules),
+			    named <= 15 ? ERR_OK : ERR_ACTION_NOT_ALLOWED);
+	}
+	rules.endorsers = 3;
+	assert_does(30, define(rules));
 }
 
 static void version_10_refuses_the_new_forms(void **state)
@@ -1112,6 +1229,14 @@ TEST_SUITE(test_offices)
 			  NULL),
 		CLUB_TEST(11, a_founder_who_has_left_has_no_role, NULL),
 		CLUB_TEST(11, the_founder_enters_the_sitting_board, NULL),
+		CLUB_TEST(11, the_founder_blocks_neither_elections_nor_slots,
+			  NULL),
+		CLUB_TEST(11, a_call_for_secrecy_alone_moves_no_date, NULL),
+		CLUB_TEST(11, an_election_within_30_days_keeps_its_dates, NULL),
+		CLUB_TEST(11, an_election_before_the_handover_keeps_its_dates,
+			  NULL),
+		CLUB_TEST(11, emergency_limits_cannot_keep_a_council_in_office,
+			  NULL),
 		WITH_BOARD(version_10_refuses_the_new_forms),
 		CLUB_TEST(11, terms_are_staggered_and_keep_their_rhythm,
 			  with_board),
