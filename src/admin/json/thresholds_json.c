@@ -1,6 +1,7 @@
 #include "admin/json/thresholds_json.h"
 
 #include "governance/authority/thresholds.h"
+#include "governance/elections/definition.h"
 
 static json_t *set_value(struct rules set)
 {
@@ -16,6 +17,77 @@ static json_t *set_value(struct rules set)
 	return o;
 }
 
+static bool is_below_standard(const struct governance_params *before,
+			      const struct governance_params *after,
+			      enum proposal_type type, enum param_type which)
+{
+	const uint64_t value = governance_param_type(after, type, which);
+
+	return type != TYPE_EMERGENCY &&
+	       value != governance_param_type(before, type, which) &&
+	       value < governance_param_type(after, TYPE_STANDARD, which);
+}
+
+/* The types for which `actions` set a threshold below that of standard. */
+static unsigned types_below_standard(const struct governance *g,
+				     const struct action_list *actions)
+{
+	struct governance_params before;
+
+	settings_pending_params(&before, governance_params(g),
+				governance_settings(g));
+
+	struct governance_params after = before;
+	unsigned types = 0;
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+		const size_t index =
+			a->kind == ACTION_PARAMETER
+				? governance_param_find_bytes(a->parameter.key)
+				: PARAM_COUNT;
+
+		if (index < PARAM_COUNT)
+			after.value[index] = a->parameter.value;
+	}
+	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++)
+		if (is_below_standard(&before, &after, type,
+				      PARAM_TYPE_QUORUM_BP) ||
+		    is_below_standard(&before, &after, type,
+				      PARAM_TYPE_APPROVAL_BP))
+			types |= 1U << type;
+	return after.value[PARAM_MEMBERS_PROTECTION] ? types : 0;
+}
+
+/* SPEC authority 2.1. Each option of an election is a separate outcome. */
+static unsigned overridden_types(const struct governance *g,
+				 const struct action_list *actions)
+{
+	struct election_definition d;
+	unsigned types = 0;
+
+	if (!election_of_actions(&d, actions))
+		return types_below_standard(g, actions);
+	for (uint32_t i = 0; i < d.option_count; i++) {
+		struct action storage[LIMIT_ACTIONS];
+		const struct action_list own =
+			election_option_actions(&d.options[i], storage);
+
+		types |= types_below_standard(g, &own);
+	}
+	return types;
+}
+
+static json_t *types_value(unsigned types)
+{
+	json_t *list = json_array();
+
+	for (uint32_t each = 1; each <= PROPOSAL_TYPES; each++)
+		if (types >> each & 1)
+			json_push(list, json_string(proposal_type_name(each)));
+	return list;
+}
+
 void thresholds_put_preview(json_t *o, const struct governance *g,
 			    enum proposal_type type,
 			    const struct action_list *actions)
@@ -24,15 +96,14 @@ void thresholds_put_preview(json_t *o, const struct governance *g,
 	const struct rules rules =
 		thresholds_forecast(g, type, actions, &raised);
 	json_t *sets = json_array();
-	json_t *types = json_array();
+	const unsigned overridden = overridden_types(g, actions);
 
 	for (uint32_t i = 0; i <= rules.further.count; i++)
 		json_push(sets, set_value(rules_of_set(&rules, i)));
-	for (uint32_t each = 1; each <= PROPOSAL_TYPES; each++)
-		if (raised >> each & 1)
-			json_push(types, json_string(proposal_type_name(each)));
 	json_put(o, "thresholds", sets);
-	json_put(o, "raised_types", types);
+	json_put(o, "raised_types", types_value(raised));
+	if (overridden)
+		json_put(o, "overridden_types", types_value(overridden));
 }
 
 static bool meets_quorum(const json_t *set)

@@ -2,6 +2,7 @@
 
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
+#include "base/span.h"
 #include "governance/authority/exposure.h"
 #include "ledger/ledger.h"
 
@@ -50,7 +51,7 @@ static const char *next_step(const struct exposure *x)
 {
 	if (x->has_remedy)
 		return "install this release on all nodes and clients, and "
-		       "pass this proposal:";
+		       "pass this proposal";
 	return x->needs_upgrade
 		       ? "the upgrade is scheduled"
 		       : "protection starts with the next governance epoch";
@@ -76,10 +77,32 @@ static json_t *command_value(const struct exposure *x)
 		u->version, u->version, build, u->height);
 }
 
+/* An idle network makes about one block for each heartbeat. */
+static json_t *timing_value(const struct exposure *x,
+			    const struct rpc_call *call)
+{
+	const uint64_t heartbeat_ms =
+		governance_settings(call_governance(call))
+			->network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
+	char span[SPAN_BYTES];
+
+	if (!x->has_remedy || !x->needs_upgrade || heartbeat_ms == 0)
+		return json_string("");
+
+	const uint64_t blocks = x->action.upgrade.height -
+				ledger_last_block(call_ledger(call))->height;
+
+	return json_sprintf(
+		" (an idle network reaches its height in about %s; it fails if "
+		"that height comes before its execution)",
+		span_text(span, blocks * heartbeat_ms));
+}
+
 void put_exposure(json_t *health, const struct rpc_call *call)
 {
 	const struct exposure x = current(call);
 	char submitted[64] = "";
+	json_auto_t *timing = timing_value(&x, call);
 
 	if (!x.needs_upgrade && !x.needs_protection)
 		return;
@@ -87,9 +110,11 @@ void put_exposure(json_t *health, const struct rpc_call *call)
 		snprintf(submitted, sizeof(submitted),
 			 "proposal %u is in progress; if it fails, ",
 			 x.proposal);
-	json_put(health, "exposure",
-		 json_pack("{soso}", "text",
-			   json_sprintf("%s; %s%s", risk(&x), submitted,
-					next_step(&x)),
-			   "command", command_value(&x)));
+	json_put(
+		health, "exposure",
+		json_pack("{soso}", "text",
+			  json_sprintf("%s; %s%s%s%s", risk(&x), submitted,
+				       next_step(&x), json_string_value(timing),
+				       x.has_remedy ? ":" : ""),
+			  "command", command_value(&x)));
 }

@@ -5,8 +5,9 @@
 #include "base/fold.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/departure.h"
+#include "governance/members/register.h"
 #include "governance/query/voter_power.h"
-#include "governance/query/voter_power.h"
+#include "ledger/ledger.h"
 
 #include <string.h>
 
@@ -290,6 +291,17 @@ static json_t *pending_value(const struct governance *g,
 	return list;
 }
 
+static bool is_on_probation(const struct rpc_call *call, uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+
+	return governance_protocol(
+		       g, ledger_last_block(call_ledger(call))->height) >=
+		       PROTOCOL_ELECTORATES &&
+	       governance_member_state(g, account) == MEMBER_ACTIVE &&
+	       member_is_new(g, account);
+}
+
 enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -314,6 +326,10 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 			 json_u64(profile->former_guardians_until_ms));
 	json_put(o, "acts", pending_value(g, profile));
 	put_ended_roles(call, o, account);
+	if (json_get_flag(call->params, "probation") &&
+	    is_on_probation(call, account))
+		json_put(o, "probation_end_ms",
+			 json_u64(governance_probation_end_ms(g, account)));
 	if (profile->former_guardians_until_ms > 0) {
 		json_put(o, "previous_guardians",
 			 guardians_value(g, &profile->former_guardians));

@@ -54,6 +54,8 @@ static const struct rpc_param MEMBER_PARAMS[] = {
 	 "EVM address that the account has linked; give this instead of "
 	 "`account` and `name`"},
 	PARAM_PROOF,
+	{"probation", RPC_BOOL, false,
+	 "Include `probation_end_ms`, which has no proof (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field MEMBER_GET_RESULT[] = {
@@ -87,6 +89,9 @@ static const struct rpc_field MEMBER_GET_RESULT[] = {
 	 "Member name of the account; null if it has none"},
 	{"previous_threshold", "number or absent", UNIT_COUNT,
 	 "Number of previous guardians that must approve a key replacement"},
+	{"probation_end_ms", "time or absent", UNIT_TIME,
+	 "Expected end of the member's probation; absent unless it is running "
+	 "and was requested"},
 	FIELD_PROOF,
 	FIELDS_END};
 

@@ -281,6 +281,9 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"raised_types[]", "proposal_type", UNIT_NONE,
 	 "Types that would get thresholds which this vote need not meet, and "
 	 "which may therefore be unreachable"},
+	{"overridden_types[]", "proposal_type or absent", UNIT_NONE,
+	 "With member protection: types that would get a quorum or approval "
+	 "threshold below that of standard, which still applies"},
 	FIELDS_END};
 
 RPC_METHOD(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, RPC_PUBLIC,

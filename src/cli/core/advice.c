@@ -8,6 +8,25 @@ static bool is_office_step(enum cli_command_id command)
 	       command == CLI_OFFICE_RESIGN || command == CLI_OFFICE_APPOINT;
 }
 
+static const char *register_advice(enum cli_command_id command,
+				   const struct admin_error *error)
+{
+	if (command == CLI_MEMBERS_ACCEPT && error->code == ERR_KEY_IN_USE)
+		return "a new membership needs a new key: repeat with --as "
+		       "NEW_KEY, which creates it; to keep your name, first "
+		       "run `bcai-gov members name --remove --as OLD_KEY`";
+	if ((command == CLI_MEMBERS_ACCEPT || command == CLI_MEMBERS_NAME) &&
+	    error->code == ERR_NAME_TAKEN)
+		return "choose a name that differs in more than case or "
+		       "spacing; if your former account has the name, free it "
+		       "with `bcai-gov members name --remove --as OLD_KEY`";
+	if (command == CLI_MEMBERS_EXCLUDE &&
+	    strstr(error->message, "ordinary exclusion"))
+		return "an exclusion is ordinary if its --reason begins with "
+		       "neither \"Death:\" nor \"Resignation:\"";
+	return NULL;
+}
+
 const char *advice_for(const struct cli *cli, const struct admin_error *error)
 {
 	const enum err code = error->code;
@@ -26,5 +45,13 @@ const char *advice_for(const struct cli *cli, const struct admin_error *error)
 	if (code == ERR_TOO_MANY_DELEGATIONS &&
 	    strstr(error->message, "delegation.max_proxies"))
 		return "`bcai-gov delegates` lists who holds proxies";
-	return NULL;
+	if ((code == ERR_ACTION_NOT_ALLOWED || code == ERR_PARAMETER_BOUNDS) &&
+	    strstr(error->message, "requires protocol version"))
+		return "activate that version first; `bcai-gov health` prints "
+		       "the proposal";
+	if (code == ERR_PARAMETER_BOUNDS &&
+	    strstr(error->message, "successive votes"))
+		return "submit each step once the previous step is in force "
+		       "and parameter.cooldown_ms has passed";
+	return register_advice(cli->command, error);
 }

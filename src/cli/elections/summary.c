@@ -130,7 +130,8 @@ static void show_winners(const json_t *winners,
 
 		fputs(i ? ", " : "winners  ", stdout);
 		if (d && n >= 1 && n <= d->option_count)
-			printf("%.*s (%u)", (int)d->options[n - 1].label.size,
+			printf("%.*s (option %u)",
+			       (int)d->options[n - 1].label.size,
 			       (const char *)d->options[n - 1].label.data, n);
 		else
 			printf("option %u", n);

@@ -24,7 +24,8 @@ void calls_show_attendance(const json_t *tally)
 		       show_duration(more_ms));
 	if (!json_is_object(attendance))
 		return;
-	printf("short    quorum %s, needs %s own ballots to end on time %s\n",
+	printf("short    attendance %s, needs %s own ballots to end on time "
+	       "%s\n",
 	       show_count(json_get_number(attendance, "reached")),
 	       show_count(json_get_number(attendance, "required")),
 	       show_mark(json_get_flag(attendance, "met")));

@@ -185,7 +185,8 @@ static json_t *defaults(void)
 	return list;
 }
 
-/* The row with this name, or else all rows whose name starts with it. */
+/* The row with this name, or else all rows whose name starts with it, or else
+ * all rows whose name contains it. */
 static json_t *select_rows(const json_t *list, const char *prefix)
 {
 	json_t *rows = json_array(), *row;
@@ -201,6 +202,11 @@ static json_t *select_rows(const json_t *list, const char *prefix)
 		if (strncasecmp(name, prefix, strlen(prefix)) == 0)
 			json_array_append(rows, row);
 	}
+	if (json_array_size(rows) > 0)
+		return rows;
+	json_array_foreach (list, i, row)
+		if (strcasestr(json_get_text(row, "name"), prefix))
+			json_array_append(rows, row);
 	return rows;
 }
 
@@ -251,7 +257,8 @@ const struct cli_command COMMAND_PARAMS = {
 	.arguments_max = 1,
 	.arguments = "[NAME]",
 	.doc = "List the governance parameters and their limits",
-	.details = "NAME selects one parameter, or all that start with it. "
+	.details = "NAME selects one parameter, or all that start with it, or "
+		   "else all that contain it. "
 		   "VALUE is an integer in the given UNIT, and READABLE is the "
 		   "same value in everyday units. --param and --action "
 		   "'parameter KEY=VALUE' take both forms, such as 25%, 2/3, "

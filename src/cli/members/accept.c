@@ -7,6 +7,7 @@
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
@@ -66,6 +67,7 @@ static void show_joined(struct cli *cli, const json_t *o)
 		json_t *agenda =
 			agenda_as_reported(cli, json_get_text(o, "account"));
 
+		explain_probation(cli, json_get_text(o, "account"));
 		show_open_votes(agenda, true);
 		show_open_votes(agenda, false);
 		if (placeholder_count(agenda) > 0)

@@ -3,6 +3,7 @@
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/remote/remote.h"
 #include "governance/members/key_limits.h"
 #include "cli/signing/sign.h"
 
@@ -397,4 +398,25 @@ uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member)
 	return from_ms > 0 && !cli_network_now(cli, &now_ms) && now_ms < from_ms
 		       ? from_ms
 		       : 0;
+}
+
+void explain_probation(struct cli *cli, const char *account)
+{
+	json_t *params =
+		json_pack("{sssb}", "account", account, "probation", true);
+	json_auto_t *member =
+		cli->remote ? remote_peek(cli->remote, "member.get", params)
+			    : rules_lookup(cli, "member.get", params);
+	const uint64_t end_ms = json_get_number(member, "probation_end_ms");
+	uint64_t is_protected = 0;
+
+	if (end_ms == 0)
+		return;
+	printf("probation  until %s%s; no part in earlier votes on %s\n",
+	       show_time(end_ms),
+	       cli->remote ? " (reported by the node, without a proof)" : "",
+	       rules_param(cli, "members.protection", &is_protected) &&
+			       is_protected
+		       ? "offices, payments, rules or appeals"
+		       : "the register or appeals");
 }

@@ -55,4 +55,7 @@ bool explain_guardians_at_stake(struct cli *cli, const json_t *member);
  * guardians, or 0 if they are in charge. SPEC members 4.3. */
 uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member);
 
+/* Print the end of the account's probation, if it is running. */
+void explain_probation(struct cli *cli, const char *account);
+
 #endif

@@ -204,6 +204,22 @@ const struct cli_command COMMAND_MEMBERS_EXCLUDE = {
 
 _Static_assert(CLI_MANY <= LIMIT_INVITATIONS, "all words fit into one act");
 
+static int read_invitation(struct cli *cli, const char *word,
+			   struct public_key *out)
+{
+	if (strlen(word) < sizeof("4294967295") &&
+	    word[strspn(word, "#0123456789")] == '\0' &&
+	    cli_find_key(out, cli->keys, word, NULL))
+		return cli_fail_with(
+			cli, ERR_KEY_UNKNOWN,
+			"give an invitation's link or public key, not the "
+			"number of an act",
+			"`bcai-gov members list --state invited -o csv` lists "
+			"the keys with their acts; `bcai-gov members object "
+			"ACT` retracts your pending act");
+	return id_whole_account(cli, word, out);
+}
+
 static int cmd_MEMBERS_WITHDRAW(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_REGISTER_ACT};
@@ -215,7 +231,7 @@ static int cmd_MEMBERS_WITHDRAW(struct cli *cli)
 		.kind = REGISTER_WITHDRAW,
 		.ground = cli_bytes(cli_option(cli, "reason"))};
 	for (int i = 0; !failed && i < cli->word_count; i++)
-		failed = id_whole_account(cli, cli->words[i], &keys[i]);
+		failed = read_invitation(cli, cli->words[i], &keys[i]);
 	if (!failed)
 		failed = sort_once(cli, &act->keys, keys);
 	return failed ? failed : register_transact_show(cli, &payload);
@@ -407,7 +423,8 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 		"this vote (register.probation_ms). With members.protection, "
 		"the ACT \"all\" starts a general appeal against every act of "
 		"the registrars that is pending or can be appealed. It also "
-		"excludes the members who are on probation.",
+		"excludes the members who are on probation. Registrars must "
+		"then repeat genuine invitations and reports of deaths.",
 	.options = MEMBERS_APPEAL_OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_MEMBERS_APPEAL,

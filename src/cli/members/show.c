@@ -94,6 +94,8 @@ static void show_member(struct cli *cli, const json_t *m)
 	if (council[0])
 		printf("council    %s\n", council);
 	show_admission(cli, m);
+	if (json_get_number(m, "joined_ms"))
+		explain_probation(cli, json_get_text(m, "account"));
 	show_guardians(cli, m);
 	json_array_foreach (json_object_get(m, "acts"), i, row) {
 		if (newer_print(row, "pending    act ", "act"))

@@ -52,6 +52,19 @@ uint64_t office_count_holders(const json_t *office)
 	return count;
 }
 
+static void show_choice_result(const json_t *office,
+			       const struct public_key *chosen)
+{
+	if (lists(json_object_get(office, "holders"), chosen))
+		puts("the member now has the seat");
+	else
+		printf("your choice is recorded; the appointment needs the "
+		       "same choice from %s, and `office show` lists the "
+		       "choices\n",
+		       show_some(office_count_holders(office) / 2 + 1,
+				 "holder"));
+}
+
 void office_show_appointment(struct cli *cli, const struct public_key *chosen)
 {
 	json_t *all = rules_lookup(cli, "office.list", NULL);
@@ -61,10 +74,7 @@ void office_show_appointment(struct cli *cli, const struct public_key *chosen)
 	json_array_foreach (json_object_get(all, "offices"), i, office)
 		if (office_names_match(json_get_text(office, "office"),
 				       cli->words[0]))
-			puts(lists(json_object_get(office, "holders"), chosen)
-				     ? "the member now has the seat"
-				     : "your choice is recorded; `office show` "
-				       "lists the choices and the seats");
+			show_choice_result(office, chosen);
 	json_decref(all);
 }
 

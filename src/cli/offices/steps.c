@@ -23,13 +23,6 @@ static void explain(struct cli *cli, const json_t *office,
 	if (step == OFFICE_ENDORSE && is_shortlisting)
 		cli_note(cli, "each voter can endorse only one candidate for "
 			      "the shortlist");
-	if (step == OFFICE_APPOINT && json_get_flag(office, "appoints") &&
-	    office_count_holders(office) > 0)
-		cli_note(cli,
-			 "an appointment by the holders needs the same choice "
-			 "from %s",
-			 show_some(office_count_holders(office) / 2 + 1,
-				   "holder"));
 	if (step == OFFICE_RESIGN && threshold > 0 &&
 	    office_count_holders(office) <= threshold)
 		cli_note(cli,

@@ -165,6 +165,14 @@ static json_t *preview_of(struct cli *cli, const struct payload *p)
 	return NULL;
 }
 
+/* Returns 0 for an unknown type. */
+static uint32_t type_of(const json_t *name)
+{
+	return json_is_string(name)
+		       ? proposal_type_from_name(json_string_value(name))
+		       : 0;
+}
+
 void requirements_show(struct cli *cli, const struct payload *payload)
 {
 	json_t *result = preview_of(cli, payload);
@@ -173,11 +181,16 @@ void requirements_show(struct cli *cli, const struct payload *payload)
 
 	json_array_foreach (json_object_get(result, "thresholds"), i, row)
 		show_set(i == 0 ? "the vote needs" : "      and also", row);
+	json_array_foreach (json_object_get(result, "overridden_types"), i, row)
+		if (type_of(row))
+			cli_note(cli,
+				 "warning: with member protection, %s votes "
+				 "must also meet standard.quorum_bp and "
+				 "standard.approval_bp; a lower value has no "
+				 "effect until they are lowered too",
+				 proposal_type_name(type_of(row)));
 	json_array_foreach (json_object_get(result, "raised_types"), i, row) {
-		const uint32_t type = json_is_string(row)
-					      ? proposal_type_from_name(
-							json_string_value(row))
-					      : 0;
+		const uint32_t type = type_of(row);
 
 		if (type)
 			cli_note(cli,

@@ -38,13 +38,31 @@ void departure_classify(const struct governance *g, struct register_act *a)
 			  protection_applies(g) && departure_cause(a->ground);
 }
 
+static bool is_executed(const struct governance *g, uint32_t number)
+{
+	const struct proposal *p = governance_proposal(g, number);
+
+	return p && p->state == STATE_EXECUTED;
+}
+
+/* A general appeal also overturns true reports. It bars a repetition only if
+ * that would suspend a proxy whom the appeal has restored. */
+static bool overturn_bars(const struct governance *g,
+			  const struct register_act *a)
+{
+	struct governance_delegation list[LIMIT_DELEGATIONS];
+
+	return is_executed(g, a->appeal) || is_executed(g, a->own_appeal) ||
+	       governance_delegations(g, list, a->member) > 0;
+}
+
 /* A retraction counts, because registrars could otherwise suspend a proxy for
  * the opening of each vote, and retract before the member can object. */
 static bool was_stopped(const struct governance *g,
 			const struct register_act *a)
 {
 	return a->state == REGISTER_OBJECTED ||
-	       a->state == REGISTER_OVERTURNED ||
+	       (a->state == REGISTER_OVERTURNED && overturn_bars(g, a)) ||
 	       (a->state == REGISTER_RETRACTED && register_is_approved(g, a));
 }
 

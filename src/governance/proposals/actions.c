@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
+#include "governance/network_params.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -176,6 +177,19 @@ enum err actions_admit(const struct action_list *actions, struct err_text *text)
 	return ERR_OK;
 }
 
+/* The first version from `protocol` on in which a proposal can set the action's
+ * parameter. Returns 0 if there is no such version or parameter. */
+static uint32_t parameter_since(const struct action *a, uint32_t protocol)
+{
+	struct governance_param_info info;
+
+	for (; a->kind == ACTION_PARAMETER && protocol <= PROTOCOL_VERSION;
+	     protocol++)
+		if (governance_param_lookup(&info, a->parameter.key, protocol))
+			return protocol;
+	return 0;
+}
+
 enum err actions_check(const struct action_list *actions,
 		       enum proposal_type type, uint32_t protocol,
 		       struct err_text *text)
@@ -215,6 +229,13 @@ enum err actions_check(const struct action_list *actions,
 				       "its proposal");
 		if (action_is_allowed(type, a, protocol))
 			continue;
+		if (parameter_since(a, protocol) > protocol)
+			return err_set(text, ERR_ACTION_NOT_ALLOWED,
+				       "%.*s requires protocol version %u, but "
+				       "the network runs version %u",
+				       (int)a->parameter.key.size,
+				       (const char *)a->parameter.key.data,
+				       parameter_since(a, protocol), protocol);
 		action_allowed_types(types, a, protocol);
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
 			      "action %u (%s) is not allowed in a proposal of "

@@ -62,10 +62,17 @@ static enum err check_step(const struct stage *s,
 		return err_set(
 			text, ERR_PARAMETER_BOUNDS,
 			"%s would change from %s to %s; the largest allowed "
-			"step is %s",
+			"step is %s, so this takes %" PRIu64
+			" successive votes, the first for %s",
 			info->name, param_format(info->unit, from, token).text,
 			param_format(info->unit, to, token).text,
-			param_format(info->unit, info->step, token).text);
+			param_format(info->unit, info->step, token).text,
+			(step - 1) / info->step + 1,
+			param_format(info->unit,
+				     to > from ? from + info->step
+					       : from - info->step,
+				     token)
+				.text);
 	return ERR_OK;
 }
 

@@ -121,7 +121,7 @@
  *	remedy: {type: string, action: Action, proposal: number | null} | null},
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
- * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[],
+ * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
  *	error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},

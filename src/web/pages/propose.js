@@ -4,6 +4,7 @@ import { electionEditor, purposeMenu } from "../election/editor.js";
 import { completeOptions, electionPreview } from "../election/preview.js";
 import { completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
+import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elections.js";
 import { moment, percent } from "../lib/format.js";
@@ -74,8 +75,22 @@ async function requirements(type, actions) {
 				set.floor_bp ? ` ${t("tally.floor")}: ${percent(set.floor_bp)}.` : "",
 			),
 		),
+		answer?.overridden_types?.map((each) =>
+			notice("warn", t("propose.overridden", { type: term("type", each), standard: term("type", "standard") })),
+		),
 		answer?.raised_types?.map((each) => notice("warn", t("propose.raised", { type: term("type", each) }))),
 	];
+}
+
+/** An idle network makes about one block for each heartbeat.
+ * @param {import("../lib/answers.js").Action[]} actions */
+async function upgradeDate(actions) {
+	const upgrade = actions.find(({ kind }) => kind === "upgrade");
+	if (!upgrade) return null;
+	const blocks = Number(upgrade.height) - Number(await nodeHeight());
+	const waitMs = blocks * Number((await parameters())["consensus.heartbeat_ms"]?.value);
+	const timeMs = new Date(session.client.now() + waitMs).getTime();
+	return waitMs > 0 && timeMs > 0 && quiet(t("propose.upgradeDate", { time: moment(timeMs) }));
 }
 
 /** @param {Written} written */
@@ -116,6 +131,7 @@ async function preview({
 			[t("propose.starts"), starts_ms > 0 && moment(starts_ms)],
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
+		await upgradeDate(decoded),
 		await requirements(type, layout),
 		ends_ms > 0 && (await shortVoteNote(type, { starts_ms, ends_ms })),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),

@@ -14,8 +14,8 @@ import { hiddenLine } from "./counts.js";
 /** @param {Tally} tally */
 function verdict(tally) {
 	const { state, would_pass } = tally;
-	if ((misses(tally) || tally.attendance?.met === false) && ["voting", "rejected"].includes(state))
-		return t("trend.quorum");
+	if (misses(tally) && ["voting", "rejected"].includes(state)) return t("trend.quorum");
+	if (state === "voting" && tally.attendance?.met === false) return `${t("short.title")}: ${t("tally.unmet")}`;
 	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
 }
 

@@ -34,6 +34,13 @@ const asResponse = (tally) =>
 		),
 	);
 
+/** The other round of an election with a run-off. @param {Proven} proven */
+function otherRound({ state, conditions: { run_off_of, continued_in } }) {
+	const number = run_off_of || (state === "rejected" && continued_in);
+	if (!number) return null;
+	return quiet(t(run_off_of ? "elect.runOffOf" : "elect.runOff"), " ", t("proposal.number", { number }));
+}
+
 /** The names of a vote's result and of its later state, if the proposal has passed.
  * @param {Proven} proven */
 function verdict({ state, tally, election }) {
@@ -59,6 +66,7 @@ function decision(proven) {
 			[t("minutes.opened"), moment(voting_start_ms)],
 			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
 		),
+		otherRound(proven),
 		state === "cancelled" && notice("warn", t("minutes.cancelled")),
 	];
 }
@@ -86,7 +94,7 @@ async function resolution(shown) {
 }
 
 /** @param {Proposal} shown @param {Proven} proven */
-const count = (shown, { state, privacy, spoiled }) =>
+const count = (shown, { state, privacy, spoiled, conditions: own }) =>
 	h(
 		"div",
 		"stack unbroken",
@@ -95,6 +103,7 @@ const count = (shown, { state, privacy, spoiled }) =>
 		shown.tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 		lostBallots(shown),
 		specialRules(shown),
+		Boolean(own.is_continued) && quiet(t("minutes.attended", { reached: decimal(own.own_ballots) })),
 		tokenPower.parts?.readingLine(shown),
 		privacy && h("p", "", term(privacy, "minutes"), " ", hiddenLine({ ...shown.tally, state })),
 		countsTable(shown.tally),
@@ -144,7 +153,7 @@ function overviewRow({ proposal, title, tally }, proven, record) {
 		"tr",
 		"",
 		h("th", { scope: "row" }, quiet(t("proposal.number", { number: proposal })), said(title)),
-		h("td", "", h("strong", "", result), later && quiet(later), hasWinners && winners),
+		h("td", "", h("strong", "", result), later && quiet(later), hasWinners && winners, otherRound(proven)),
 		h(
 			"td",
 			"",
@@ -165,6 +174,7 @@ export async function resultRecord(number, minHeight) {
 		return { element: notice("warn", t("minutes.noResult", { number })) };
 	if (value.id !== text.id)
 		throw new CheckFailed("proposal", "the text differs from the ledger");
+	if (definitionOf(text)) await loadElections();
 	if (value.privacy) await loadSealedPhrases();
 	const shown = {
 		...text,

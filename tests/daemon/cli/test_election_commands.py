@@ -330,7 +330,7 @@ def test_election_invented_fields(context: Context) -> None:
                              environment={"no_proxy": "*"}))
 
         renamed = {**node.rpc("tally.get", proposal=1)["election"], "labels": ["Pond"]}
-        assert "winners  Roof (1)" in shown("tally 1", "tally.get", election=renamed)
+        assert "winners  Roof (option 1)" in shown("tally 1", "tally.get", election=renamed)
         assert "marked" not in shown("tally 2", "tally.get", election=renamed)
         assert "against" in shown("voter ballot ann 2", "vote.get", marks=[], counted="1")
         shown("election show 1", "election.get", 6, result_layout="00")

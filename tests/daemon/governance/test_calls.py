@@ -33,7 +33,7 @@ def test_short_vote_continues(context: Context) -> None:
                           in_an_hour(club), "--yes"], "only if more than half of the members")
         club.net.wait_state(1, "voting")
         club.net.vote(["1", "for"], ["ana"])
-        club.expect_text(["tally", 1], "quorum 1, needs 3 own ballots", "WOULD CONTINUE",
+        club.expect_text(["tally", 1], "attendance 1, needs 3 own ballots", "WOULD CONTINUE",
                          absent=["fixed"])
         wait_proven(club.node)
         assert Member(club.net)("tally", "1").data["attendance"] == {
@@ -50,6 +50,16 @@ def test_short_vote_continues(context: Context) -> None:
     club.net.vote(["1", "against"], ["ben", "cho", "dev"])
     club.net.end_vote(1)
     club.net.wait_state(1, "rejected")
+
+
+def test_advice_on_changing_thresholds(context: Context) -> None:
+    club = protected_club(context, "constitutional.quorum_bp=7500")
+    submit = ["proposal", "submit", "--as", "ana", "--title", "Rules", "--yes", "--action"]
+    lower = [*submit, "parameter constitutional.quorum_bp=70%"]
+    club.expect_text([*lower, "--dry-run"], "constitutional votes must also meet standard.quorum_bp")
+    club.expect_text([*lower, "--action", "parameter standard.quorum_bp=70%"], absent=["must also meet"])
+    refusal = club.node.cli(*submit, "parameter standard.approval_bp=2/3", expect=1).data["error"]
+    assert "2 successive votes, the first for 60%" in refusal["message"]
 
 
 def test_second_call_elects(context: Context) -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from lib.context import Context
-from lib.exposure import end_exposure, exposed_network
+from lib.exposure import end_exposure, exposed_network, warning
 
 pytestmark = pytest.mark.slow
 
@@ -23,3 +23,13 @@ def test_association_becomes_protected_permanently(context: Context) -> None:
         refused = node.cli("proposal", "submit", "--as", "ana", "--type", "constitutional",
                            "--title", "Back", "--action", f"parameter {change}", expect=1)
         assert reason in refused.out + refused.err
+
+
+def test_advice_before_the_upgrade(context: Context) -> None:
+    net = exposed_network(context)
+    assert "an idle network reaches its height in about 5 h" in warning(net)
+    for chosen in ([], ["--type", "constitutional"]):
+        error = net.nodes[0].cli("proposal", "submit", "--as", "ana", "--title", "Early", *chosen,
+                                 "--action", "parameter members.protection=yes", expect=1).data["error"]
+        assert "requires protocol version 11" in error["message"]
+        assert "bcai-gov health" in error["hint"]

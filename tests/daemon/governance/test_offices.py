@@ -132,10 +132,10 @@ def test_secretary_follows_a_board_election(context):
     open_voting(club.net, 1)
     decide(club.net, 1, ana="ana ben")
     appoint = ["office", "appoint", "Board", "dev", "--as"]
-    club.expect_text([*appoint, "ana"], "your choice is recorded")
+    club.expect_text([*appoint, "ana"], "your choice is recorded", "same choice from 2 holders")
     assert "has already chosen that member" in refusal_text(club, *appoint, "ana")
     assert "already has a seat" in refusal_text(club, *appoint[:3], "ana", "--as", "laptop")
-    club.expect_text([*appoint, "laptop"], "now has the seat")
+    club.expect_text([*appoint, "laptop"], "now has the seat", absent=["same choice"])
     assert "council act" not in refusal_text(club, *appoint, "ana")
     assert "nomination period" in refusal_text(
         club, "office", "elect", "Board", "--as", "ana", "--title", "Late", "--until", "2099-01-01")

@@ -55,6 +55,7 @@ def test_proposal_shows_old_and_new_values(context: Context) -> None:
 def test_params_selects_by_name_or_prefix(context: Context) -> None:
     cli = CommandLine(context.build).cli
     for word, names in (("detect.history", ["detect.history"]),
+                        ("History_min", ["detect.history_min"]),
                         ("Detect.hist", ["detect.history", "detect.history_min"])):
         assert [row["name"] for row in cli("params", word, "--defaults", expect=0).data] == names
     refused = cli("params", "standard.qourum_bp", "--defaults", expect=USAGE)

@@ -10,6 +10,7 @@ from lib.assertions import expect
 from lib.club import HOUR_S, LONG_EPOCH, URL, cooperative
 from lib.network import refuses
 from lib.output import rows_of
+from lib.remote import wait_proven
 
 pytestmark = pytest.mark.idle
 
@@ -20,7 +21,12 @@ def test_newcomers_and_unused_invitations(context: Any) -> None:
     """A newcomer learns why and how long to wait, and enters a motion's base by voting."""
     club = cooperative(context, params=PROTECTED)
     club.invite()
-    club.members("accept", club.invite()["link"], "--as", "eva")
+    club.expect_text(["members", "accept", club.invite()["link"], "--as", "eva"], "probation  until")
+    club.expect_text(["members", "show", "eva"], "probation  until", "offices, payments")
+    club.expect_text(["members", "show", "ana"], absent=["probation"])
+    wait_proven(club.node)
+    club.expect_text(["members", "show", "eva", "--node", club.net.up["nodes"][0]["http"], "--genesis-hash",
+                      club.node.status()["genesis_hash"]], "probation  until", "without a proof")
     council = club.open_vote("--type", "constitutional", "--action", "council threshold=1 ana")
     refuses(club.node.cli, [(["vote", str(council), "for", "--as", "eva"], 1, "probation ends in")])
     club.expect_text(["voter", "power", "eva", council], "joined too recently", "probation   ends")
@@ -28,6 +34,27 @@ def test_newcomers_and_unused_invitations(context: Any) -> None:
     club.expect_text(["tally", motion], "0 of 4 members", "2 recently invited")
     club.run("vote", motion, "for", "--as", "eva")
     club.expect_text(["tally", motion], "1 of 5 members", "1 recently invited")
+
+
+def test_return_after_a_general_appeal(context: Any) -> None:
+    """The hints lead a genuine newcomer back to the same name."""
+    club = cooperative(context, params=PROTECTED)
+    club.members("accept", club.invite()["link"], "--as", "eva", "--name", "Eva Lind")
+    club.run("delegate", "set", "ben", "--as", "dev")
+    report = ["members", "exclude", "dev", "--as", "ana", "--reason", "Death: letter"]
+    club.run(*report)
+    club.members("appeal", "all", "--as", "cho")
+    club.net.wait_state(1, "voting")
+    club.run("vote", 1, "for", "--as", "cho")
+    club.net.end_vote(1)
+    club.net.wait_state(1, "executed")
+    accept = ["members", "accept", club.invite()["link"], "--name", "Eva Lind", "--as"]
+    for words, hint in (([*accept, "eva"], "--as NEW_KEY"), ([*accept, "eva2"], "name --remove"),
+                        (report, "--reason begins"),
+                        (["members", "withdraw", "3", "--as", "ana"], "--state invited")):
+        assert hint in club.node.cli(*words).data["error"]["hint"]
+    club.members("name", "--remove", "--as", "eva")
+    club.run(*accept, "eva2")
 
 
 def test_longer_list(context: Any) -> None:

@@ -32,6 +32,9 @@ def test_pages_calls(context: Context) -> None:
             "return document.querySelector('gov-tally').confirmed()"))
         for words in ("would pass", "The end is fixed"):
             app.lacks(words)
+        app.go("/proposals")
+        app.says("Attendance: Not reached")
+        app.lacks("Quorum not reached")
         pass_the_end(club, 1)
 
         elect = "office", "elect", "Board", "--title", "Board", "--as", "ana", "--privacy", "public"
@@ -48,7 +51,7 @@ def test_pages_calls(context: Context) -> None:
         pass_on_a_name(club)
         wait_proven(club.node)
         app.go("/minutes/1")
-        app.says("so voting was extended", "dev (")
+        app.says("so voting was extended", "by the planned end: 2", "dev (")
         for words in ("ben (", "outage"):
             app.lacks(words)
 
@@ -65,3 +68,12 @@ def test_proxies_raise_the_attendance(context: Context) -> None:
         app.says("themselves: 3. With fewer than 4, voting continues")
         app.wait("the tally is proven", lambda: app.run(
             "return document.querySelector('gov-tally').confirmed()"))
+        app.sign_in("ana")
+        app.go("/propose")
+        app.choose("Subject", "parameter")
+        app.enter("Title", "Rules")
+        app.press("+ Change of a rule")
+        app.choose("Rule", "technical.quorum_bp")
+        app.enter("New value", "12.5%")
+        app.press("Preview")
+        app.says("A lower value has no effect")

@@ -146,6 +146,8 @@ def test_pages_founding_run_off_and_dismissal(context):
         net.wait_state(2, "rejected")
         app.go("/proposal/2")
         app.look("office-no-majority", "No candidate won more than half", "The run-off between")
+        app.go("/minutes/2")
+        app.says("No winner", "The run-off between the best two: No. 3")
         app.go("/proposal/3")
         app.says("This is a run-off")
         app.go("/offices")

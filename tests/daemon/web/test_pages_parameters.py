@@ -25,7 +25,7 @@ def test_home_page_offers_the_remedy(context: Context, protocol: int, button: st
         app.go("/")
         app.look("exposure", "a small minority can take over")
         app.press(button)
-        submit(app, effect)
+        submit(app, effect, *(["An idle network reaches this block around"] if protocol == 10 else []))
         app.go("/")
         app.says("Already proposed: no. 1")
 

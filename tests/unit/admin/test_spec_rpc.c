@@ -209,6 +209,8 @@ static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
 		"waits_for_slot",
+		"overridden_types[]",
+		"probation_end_ms",
 		"departure",
 		"general_appeal",
 		"voting_key",

@@ -309,6 +309,19 @@ static void a_false_report_is_stopped_and_barred(void **state)
 	assert_does(2, death(5));
 }
 
+static void
+a_general_appeal_bars_only_reports_that_suspend_a_proxy(void **state)
+{
+	(void)state;
+	assert_does(5, delegate_to(6));
+	enact(death(4));
+	enact(death(5));
+	win_general_appeal();
+	assert_gets(2, death(5), ERR_UNAUTHORISED);
+	overturn(6, enact(death(4)));
+	assert_gets(2, death(4), ERR_UNAUTHORISED);
+}
+
 static void a_report_after_a_taken_key_ends_no_role(void **state)
 {
 	(void)state;
@@ -356,6 +369,8 @@ TEST_SUITE(test_register_remedies)
 	const struct CMUnitTest tests[] = {
 		PROTECTED(one_vote_undoes_the_acts_of_registrars_only),
 		PROTECTED(a_rejection_releases_acts_and_uses_up_nothing),
+		PROTECTED(
+			a_general_appeal_bars_only_reports_that_suspend_a_proxy),
 		PROTECTED(registrars_cannot_make_it_fail),
 		PROTECTED(an_old_invite_costs_no_voter_the_vote_or_membership),
 		PROTECTED(excluded_members_return_before_newcomers_leave),
