@@ -90,3 +90,12 @@ def finding(rows, name="clock"):
     if len(found) != 1:
         raise Failure(f"{len(found)} findings are about {name}: {rows}")
     return found[0]
+
+
+def refusal(net, *words):
+    """The message and the hint that a person reads when a command fails."""
+    done = subprocess.run(
+        [f"{net.build}/bcai-gov", "--socket", net.nodes[0].socket, "--keys", net.keys, *map(str, words)],
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=60, check=False)
+    assert done.returncode > 0, done.stdout
+    return done.stderr

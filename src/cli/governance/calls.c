@@ -49,7 +49,8 @@ void calls_show_repetition(const json_t *tally)
 		printf("repeat   for a second call with half the quorum, %s "
 		       "before %s\n",
 		       json_object_get(tally, "election")
-			       ? "run `bcai-gov office elect` again"
+			       ? "run `bcai-gov office elect` again, which "
+				 "keeps the candidates,"
 			       : "submit the same actions again",
 		       show_time(until_ms));
 }

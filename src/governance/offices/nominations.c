@@ -75,6 +75,13 @@ enum err office_check_candidate(const struct governance *g,
 	return ERR_OK;
 }
 
+/* A candidate who was carried over may stand again, without any effect. */
+static bool is_carried_over(const struct proposal *p, uint32_t option)
+{
+	return option < p->conditions.qualified_options &&
+	       option_set_has(&p->election.consented, option);
+}
+
 static enum err check_stand(const struct governance *g, const struct office *o,
 			    uint32_t sender, struct bytes statement,
 			    struct err_text *text)
@@ -95,6 +102,8 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			"nominations for election %u have closed; voters are "
 			"endorsing candidates for its shortlist",
 			e->p.number);
+	if (is_carried_over(&e->p, option) && statement.size == 0)
+		return ERR_OK;
 	if (option != NO_OPTION && (option_set_has(&s->consented, option) ||
 				    option_set_has(&s->declined, option)))
 		return err_set(text, ERR_WRONG_STATE,
@@ -227,6 +236,8 @@ static void stand(struct governance *g, struct entry *e, uint32_t account,
 
 	uint32_t option = option_of(g, &d, account);
 
+	if (is_carried_over(&e->p, option))
+		return;
 	if (option == NO_OPTION)
 		option = d.option_count++;
 	d.options[option] = (struct election_option){

@@ -74,7 +74,8 @@ MUST_USE enum err replacement_check_call(const struct governance *g,
 void replacement_take_over(struct governance *g, const struct office *o,
 			   struct entry *e);
 /* Give the call the candidates of the office's last election, if that has
- * recently lost its key. Otherwise return false. SPEC authority 4.2. */
+ * recently lost its key or missed its quorum. Otherwise return false. SPEC
+ * authority 2.9, 4.2. */
 bool replacement_repeat(struct governance *g, struct office *o,
 			struct entry *e);
 

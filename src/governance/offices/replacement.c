@@ -164,11 +164,25 @@ void replacement_take_over(struct governance *g, const struct office *o,
 		     g->advance.time_ms);
 }
 
+static bool is_second_call(const struct governance *g, const struct office *o,
+			   const struct entry *e, const struct proposal *last)
+{
+	struct action storage[LIMIT_ACTIONS];
+	struct action_list actions;
+
+	contents_actions(e, &actions, storage);
+	return second_call_until_ms(last) > 0 &&
+	       last->ended_ms > o->changed_ms &&
+	       office_of_routine_call(g, &actions);
+}
+
 bool replacement_repeat(struct governance *g, struct office *o, struct entry *e)
 {
 	const struct entry *last = entry_of(g, o->election);
 
-	if (!last || last->p.reason != REASON_KEY_LOST ||
+	if (!last ||
+	    (last->p.reason != REASON_KEY_LOST &&
+	     !is_second_call(g, o, e, &last->p)) ||
 	    g->advance.time_ms >= later(last->p.ended_ms, SECOND_CALL_MS))
 		return false;
 	take_candidates(g, e, last, false);

@@ -196,9 +196,12 @@ bool proposal_needs_actions(const struct proposal *p)
 	case STATE_EXPIRED:
 		return p->reason == REASON_KEY_LOST &&
 		       p->election.office != OFFICE_NONE;
+	case STATE_REJECTED: /* A second call takes over the candidates. */
+		return p->reason == REASON_BELOW_QUORUM &&
+		       p->conditions.call_subject > 0 &&
+		       p->election.office != OFFICE_NONE;
 	case STATE_EXECUTED:
 	case STATE_EXECUTION_FAILED:
-	case STATE_REJECTED:
 		break;
 	}
 	return false;

@@ -67,7 +67,7 @@ def test_second_call_elects(context: Context) -> None:
 
     def hold(number: int, result: str) -> None:
         club.run("office", "elect", "Board", "--title", "Board", "--as", "ana", "--privacy", "public")
-        for name in ("ben", "cho"):
+        for name in ("ben", "cho") if number == 1 else ():
             club.run("office", "stand", "Board", "--as", name)
         offices.open_voting(club.net, number)
         elections.vote(club.node, number, "ana", 1, 2)

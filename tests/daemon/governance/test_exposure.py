@@ -4,6 +4,7 @@ import pytest
 
 from lib.context import Context
 from lib.exposure import end_exposure, exposed_network, warning
+from lib.output import refusal
 
 pytestmark = pytest.mark.slow
 
@@ -27,9 +28,9 @@ def test_association_becomes_protected_permanently(context: Context) -> None:
 
 def test_advice_before_the_upgrade(context: Context) -> None:
     net = exposed_network(context)
-    assert "an idle network reaches its height in about 5 h" in warning(net)
+    assert "an idle network reaches its height in about 6 h 20 min" in warning(net)
     for chosen in ([], ["--type", "constitutional"]):
-        error = net.nodes[0].cli("proposal", "submit", "--as", "ana", "--title", "Early", *chosen,
-                                 "--action", "parameter members.protection=yes", expect=1).data["error"]
-        assert "requires protocol version 11" in error["message"]
-        assert "bcai-gov health" in error["hint"]
+        text = refusal(net, "proposal", "submit", "--as", "ana", "--title", "Early", *chosen,
+                       "--action", "parameter members.protection=yes")
+        assert "requires protocol version 11" in text
+        assert "bcai-gov health" in text

@@ -9,7 +9,7 @@ import pytest
 from lib.assertions import expect
 from lib.club import HOUR_S, LONG_EPOCH, URL, cooperative
 from lib.network import refuses
-from lib.output import rows_of
+from lib.output import refusal, rows_of
 from lib.remote import wait_proven
 
 pytestmark = pytest.mark.idle
@@ -25,8 +25,10 @@ def test_newcomers_and_unused_invitations(context: Any) -> None:
     club.expect_text(["members", "show", "eva"], "probation  until", "offices, payments")
     club.expect_text(["members", "show", "ana"], absent=["probation"])
     wait_proven(club.node)
-    club.expect_text(["members", "show", "eva", "--node", club.net.up["nodes"][0]["http"], "--genesis-hash",
-                      club.node.status()["genesis_hash"]], "probation  until", "without a proof")
+    assert "(reported by the node, without a proof)" in subprocess.check_output(
+        [f"{club.net.build}/bcai-gov", "--keys", club.net.keys, "members", "show", "eva",
+         "--node", club.net.up["nodes"][0]["http"], "--genesis-hash", club.node.status()["genesis_hash"]],
+        text=True, timeout=60)
     council = club.open_vote("--type", "constitutional", "--action", "council threshold=1 ana")
     refuses(club.node.cli, [(["vote", str(council), "for", "--as", "eva"], 1, "probation ends in")])
     club.expect_text(["voter", "power", "eva", council], "joined too recently", "probation   ends")
@@ -52,7 +54,7 @@ def test_return_after_a_general_appeal(context: Any) -> None:
     for words, hint in (([*accept, "eva"], "--as NEW_KEY"), ([*accept, "eva2"], "name --remove"),
                         (report, "--reason begins"),
                         (["members", "withdraw", "3", "--as", "ana"], "--state invited")):
-        assert hint in club.node.cli(*words).data["error"]["hint"]
+        assert hint in refusal(club.net, *words)
     club.members("name", "--remove", "--as", "eva")
     club.run(*accept, "eva2")
 

@@ -57,7 +57,8 @@ def test_pages_calls(context: Context) -> None:
 
 
 def test_proxies_raise_the_attendance(context: Context) -> None:
-    club = protected_club(context, "parameter.voting_ms=1d", "parameter.voting_min_ms=120s")
+    club = protected_club(context, "parameter.voting_ms=1d", "parameter.voting_min_ms=120s",
+                          "parameter.quorum_bp=2000")
     club.run("delegate", "set", "ana", "--as", "dev")
     club.run("proposal", "submit", "--as", "ana", "--title", "Replays", "--type", "parameter",
              "--action", "parameter detect.replays=33", "--until", in_an_hour(club), "--yes")
@@ -73,7 +74,7 @@ def test_proxies_raise_the_attendance(context: Context) -> None:
         app.choose("Subject", "parameter")
         app.enter("Title", "Rules")
         app.press("+ Change of a rule")
-        app.choose("Rule", "technical.quorum_bp")
+        app.choose("Rule", "parameter.quorum_bp")
         app.enter("New value", "12.5%")
         app.press("Preview")
         app.says("A lower value has no effect")

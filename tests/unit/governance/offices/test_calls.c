@@ -447,11 +447,29 @@ static void a_repetition_keeps_the_candidates_for_30_days(void **state)
 		assert_false(election_is_withdrawn(
 			&proposal_of(latest())->election, 0));
 		see_out(latest());
+		club_wait(SECOND_CALL_MS);
 	}
 	lose_election(true);
 	club_wait(SECOND_CALL_MS);
 	assert_does(4, board_election());
 	assert_int_equal(proposal_of(latest())->election.options, 0);
+}
+
+static void a_second_call_keeps_the_candidates_for_30_days(void **state)
+{
+	(void)state;
+	set_all_types(PARAM_TYPE_QUORUM_BP, 8000);
+	world_start(club);
+	attempt(board_election(), STATE_REJECTED);
+	assert_does(4, board_election());
+	club_wait(WEEK_MS);
+	assert_int_equal(proposal_of(2)->state, STATE_VOTING);
+	assert_int_equal(proposal_of(2)->rules.quorum_bp, 4000);
+	assert_false(election_is_withdrawn(&proposal_of(2)->election, 0));
+	see_out(2);
+	club_wait(SECOND_CALL_MS);
+	assert_does(4, board_election());
+	assert_int_equal(proposal_of(3)->election.options, 0);
 }
 
 #define TEST(name) CLUB_TEST(11, name, planned)
@@ -478,6 +496,7 @@ TEST_SUITE(test_calls)
 		CLUB_TEST(10, version_10_knows_no_gap_and_no_lost_seed,
 			  planned),
 		TEST(a_repetition_keeps_the_candidates_for_30_days),
+		TEST(a_second_call_keeps_the_candidates_for_30_days),
 		TEST(a_name_is_dated),
 		CLUB_TEST(10, a_name_is_dated, planned),
 	};
