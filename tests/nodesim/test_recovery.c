@@ -258,7 +258,7 @@ DIRECTED_TEST(a_restart_of_the_only_validator_records_no_gap)
 	       0);
 }
 
-/* The slow disk spreads the crashes over the writes of the recovery. */
+/* The slow disk and token spread the crashes over the steps of the recovery. */
 DIRECTED_TEST(a_gap_is_recorded_once_despite_a_crash)
 {
 	uint64_t recorded_ms = 0;
@@ -268,9 +268,10 @@ DIRECTED_TEST(a_gap_is_recorded_once_despite_a_crash)
 	EXPECT(operator_back_up(FOUNDER));
 	FOUNDER->is_forking = true;
 	task_sleep(3 * MINUTE);
-	for (uint64_t delay = 0; delay < 900 * MS; delay += 25 * MS) {
+	for (uint64_t delay = 0; delay < 1500 * MS; delay += 50 * MS) {
 		EXPECT(operator_restore_machine(FOUNDER));
 		operator_replace_sign_log(FOUNDER, true);
+		FOUNDER->token_delay = 100 * MS;
 		host_start(FOUNDER);
 		FOUNDER->slow_disk_delay = 50 * MS;
 		EXPECT(AWAIT(FOUNDER->node &&
