@@ -87,6 +87,8 @@ void recovery_apply(struct host *h)
 void recovery_check(struct host *h, struct host *absent)
 {
 	liveness_check_signing();
+	/* An earlier recovery is complete only once its record is durable. */
+	task_sleep(SECOND);
 	sim_log("check a recovery of %s", h->name);
 	host_kill(h);
 	task_sleep(sim_below(10 * SECOND));
