@@ -179,6 +179,8 @@ libcli_a_SOURCES = \
 	src/cli/proof/block.c \
 	src/cli/proof/checkpoint.c \
 	src/cli/proof/receipt.c \
+	src/cli/proof/receipt_record.c \
+	src/cli/proof/receipt_record.h \
 	src/cli/proof/tx.c src/cli/proof/tx.h \
 	src/cli/setup/accounts.c src/cli/setup/accounts.h \
 	src/cli/setup/config.c \
@@ -206,6 +208,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
+	src/cli/signing/choice_input.c \
+	src/cli/signing/choice_input.h \
 	src/cli/signing/declaration.c src/cli/signing/declaration.h \
 	src/cli/signing/dry_check.c src/cli/signing/dry_check.h \
 	src/cli/signing/member_link.c src/cli/signing/member_link.h \

@@ -18,6 +18,7 @@ WEB_FILES = \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
 	src/web/lib/chain-prefix.js \
+	src/web/lib/cast-ballots.js \
 	src/web/lib/checks.js \
 	src/web/lib/confirmed.js \
 	src/web/lib/connection.js \
@@ -97,6 +98,10 @@ WEB_FILES = \
 	src/web/lang/private/en.js \
 	src/web/lang/private/es.js \
 	src/web/lang/private/fr.js \
+	src/web/lang/status/de.js \
+	src/web/lang/status/en.js \
+	src/web/lang/status/es.js \
+	src/web/lang/status/fr.js \
 	src/web/lang/sealed/de.js \
 	src/web/lang/sealed/en.js \
 	src/web/lang/sealed/es.js \
@@ -142,6 +147,7 @@ WEB_FILES = \
 	src/web/pages/wallet.js \
 	src/web/parts/acts.js \
 	src/web/parts/alarms.js \
+	src/web/parts/ballot-status.js \
 	src/web/parts/assets.js \
 	src/web/parts/autosave.js \
 	src/web/parts/ballot.js \

@@ -1,6 +1,7 @@
 // Entry point of the app. It loads the page that the URL fragment selects and
 // refreshes it after events.
 import { access, privateSite } from "./lib/access.js";
+import { reviewBallots } from "./lib/cast-ballots.js";
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
 import { needsBackup } from "./lib/keyring.js";
@@ -131,6 +132,7 @@ async function navigate(event) {
 	showFrame(page.route);
 	showOutage();
 	showAlarms();
+	reviewBallots();
 	fill(byId("page"), told, page);
 	byId("main").setAttribute("aria-busy", "false");
 	document.title = [heading?.textContent, communityName()]
@@ -152,6 +154,7 @@ async function refresh() {
 		if (page === wanted && (privateSite.isLocked || signer !== session.entry?.account))
 			await navigate();
 		showAlarms();
+		reviewBallots();
 		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
 		await wanted?.refresh();
 		setOffline(false);

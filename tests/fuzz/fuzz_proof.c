@@ -111,7 +111,8 @@ static void try_recount(const json_t *file)
 
 	genesis_init(&genesis);
 	if (proof_read_network(&genesis, &accounts, &hash, file, &text) &&
-	    !recount_record(&tally, &bulletin, file, 1, &epochs, &hash, &text))
+	    !recount_record(&tally, &bulletin, file, &epochs,
+			    &(struct recount_subject){&hash, 1, NULL}, &text))
 		json_decref(tally);
 	bulletin_fini(&bulletin);
 	genesis_fini(&genesis);

@@ -2,6 +2,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/accounts.c \
 	src/admin/proven/compare.c src/admin/proven/compare.h \
 	src/admin/proven/ballot_form.c src/admin/proven/ballot_form.h \
+	src/admin/proven/ballot_status.c src/admin/proven/ballot_status.h \
 	src/admin/proven/elections.c \
 	src/admin/proven/hidden.c \
 	src/admin/proven/internal.h \
@@ -19,6 +20,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/recount_parts.c src/admin/proven/recount_parts.h \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \
+	src/admin/proven/recount_outcome.c src/admin/proven/recount_outcome.h \
 	src/admin/proven/settings.c \
 	src/admin/proven/token_power.c
 EXTRA_DIST += src/admin/proven/README.md

@@ -93,6 +93,9 @@ static enum err conclude(struct verifier *v, json_t *out,
 	expect_trustees(out, &v->state, &p, NULL);
 	if (!json_is_object(json_object_get(out, "trustees")))
 		return refute(v, "does not prove the trustees");
+	if (proposal_has_key(&p) && !*json_get_text(out, "vote_key"))
+		return refute(v,
+			      "has a key that its trustees did not generate");
 	governance_key_public_key(&key, &subject->voter);
 
 	const struct bytes index = record_at(&v->state, &key);

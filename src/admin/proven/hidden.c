@@ -35,6 +35,20 @@ static json_t *name_of(struct proven *s, const struct trustee *t)
 		       : json_null();
 }
 
+static bool is_key_of(const struct hidden_vote *v, struct group_point key)
+{
+	for (uint32_t i = 0; i < v->count; i++)
+		if (v->trustees[i].number > 0 &&
+		    v->trustees[i].sent < SENT_CONFIRMATION)
+			return false;
+
+	const struct group_point derived = v->count > 0
+						   ? dkg_public_key(&v->dkg, 0)
+						   : (struct group_point){{0}};
+
+	return memcmp(derived.b, key.b, GROUP_BYTES) == 0;
+}
+
 void expect_trustees(json_t *o, struct proven *s, const struct proposal *p,
 		     const json_t *said)
 {
@@ -48,6 +62,10 @@ void expect_trustees(json_t *o, struct proven *s, const struct proposal *p,
 			     record_is_read(s, !hidden_record_read(&v, record));
 
 	hidden_put_trustees(o, p, is_read ? &v : NULL);
+	/* A key that the trustees' record contradicts proves no key. */
+	if (s->head && proposal_has_key(p) &&
+	    !(is_read && is_key_of(&v, p->vote_key)))
+		json_put(o, "vote_key", json_null());
 	for (uint32_t i = 0; is_read && i < v.count; i++)
 		json_put(json_array_get(hidden_trustee_rows(o), i), "name",
 			 name_of(s, &v.trustees[i]));

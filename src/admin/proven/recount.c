@@ -4,10 +4,12 @@
 #include "admin/json/count_json.h"
 #include "admin/json/election_json.h"
 #include "admin/methods/power_methods.h"
+#include "admin/proven/ballot_status.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount_hidden.h"
 #include "admin/proven/recount_marks.h"
+#include "admin/proven/recount_outcome.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/authority/thresholds.h"
@@ -28,6 +30,9 @@ struct recount {
 	json_t *closed; /* the set of its B and C records */
 	struct tally tally;
 	json_t *ballots;
+	uint32_t own_ballots;
+	bool lacks_rules; /* as in struct recounted_vote */
+	uint64_t time_ms; /* of the first proof */
 	struct election_progress progress;
 	/* Both are NULL unless an election was counted. */
 	struct recount_marks *marks; /* Owned. */
@@ -92,6 +97,8 @@ static enum err take_proof(struct recount *c, const json_t *proof)
 					  NULL))
 		return refute(c, "a certificate is not signed by a quorum of "
 				 "the validators");
+	if (c->state.height == 0)
+		c->time_ms = at->time_ms;
 	c->state.height = at->height;
 	return proof_take_records(c->state.records, proof, &at->state_root,
 				  c->text);
@@ -126,7 +133,7 @@ static bool was_counted(struct recount *c)
 
 /* Files from earlier clients do not prove this record. Further sets can only
  * reject a vote, so they are needed only if the first set does not explain a
- * rejection. */
+ * rejection. Those clients cannot read a protected vote. */
 static enum err take_thresholds(struct recount *c)
 {
 	struct proposal *p = &c->proposal;
@@ -141,9 +148,11 @@ static enum err take_thresholds(struct recount *c)
 		return ERR_OK;
 	}
 	records_put(c->state.records, name, (struct bytes){NULL, 0});
-	if (thresholds_may_have_record(p) && p->state == STATE_REJECTED &&
-	    !was_counted(c) &&
-	    tally_would_pass(&p->tally, &p->rules, &p->total.power))
+	c->lacks_rules = thresholds_may_have_record(p);
+	if (c->lacks_rules &&
+	    (p->conditions.is_protected ||
+	     (p->state == STATE_REJECTED && !was_counted(c) &&
+	      tally_would_pass(&p->tally, &p->rules, &p->total.power))))
 		return refute(c, "the vote record lacks the further thresholds "
 				 "(record 1); save it again with this release");
 	return ERR_OK;
@@ -221,6 +230,7 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 		return false;
 	own = (struct power){b.tokens, power_quadratic(b.tokens), b.reputation};
 	tally_add(&c->tally, b.choice, &own);
+	c->own_ballots += b.encrypted.size == 0 || b.signer == index;
 	power_add(&c->tally.carried[b.choice - 1], &carried);
 	o = voter_value(c, index);
 	json_put(o, "choice", json_word(recorded_choice_name(b.choice)));
@@ -336,8 +346,12 @@ static enum err count_election(struct recount *c, const json_t *contents)
 	if (!e)
 		c->decision = recount_marks_decide(c->marks);
 	governance_key_vote(&key, RECORD_COUNT_TERMS, p->number);
-	if (!e && !c->decision &&
-	    !records_has(c->state.records, (struct bytes){key.data, key.size}))
+
+	const bool lacks_terms = !records_has(
+		c->state.records, (struct bytes){key.data, key.size});
+
+	c->lacks_rules |= lacks_terms;
+	if (!e && !c->decision && lacks_terms)
 		return refute(c, "the vote record lacks the terms of the "
 				 "election's count (record m); save it again "
 				 "with a current client");
@@ -380,7 +394,12 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 	    recount_hidden(&c->verified, c->bulletin, &c->anonymous, &records,
 			   c->text))
 		return ERR_CHECK_FAILED;
-	return proposal_is_election(p) ? count_election(c, contents) : count(c);
+	if (proposal_is_election(p) ? count_election(c, contents) : count(c))
+		return ERR_CHECK_FAILED;
+	return outcome_check(&(struct recounted_vote){p, c->decision,
+						      c->own_ballots,
+						      c->lacks_rules},
+			     c->text);
 }
 
 /* SPEC proofs 6: the count does not depend on the reading, so a file may omit
@@ -436,6 +455,9 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 		json_put(o, "verified", json_incref(c->verified));
 	if (c->anonymous.count > 0)
 		json_put(o, "plaintexts", anonymous_value(&c->anonymous));
+	json_put(o, "outcome_recomputed",
+		 json_boolean(outcome_was_decided(&c->proposal) &&
+			      !c->lacks_rules));
 	json_put_flag(o, "marks_recounted", c->marks != NULL);
 	if (c->marks)
 		json_put(o, "result",
@@ -448,9 +470,9 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 }
 
 enum err recount_record(json_t **out, struct bulletin *bulletin,
-			const json_t *file, uint64_t number,
-			const struct epoch_proofs *epochs,
-			const struct hash *genesis, struct err_text *text)
+			const json_t *file, const struct epoch_proofs *epochs,
+			const struct recount_subject *subject,
+			struct err_text *text)
 {
 	struct recount *c = mem_alloc(sizeof(*c));
 	enum err e;
@@ -460,7 +482,7 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 				   .context = c,
 				   .want = note_lack,
 				   .whole_genesis = lack_genesis,
-				   .genesis_hash = *genesis,
+				   .genesis_hash = *subject->genesis,
 				   .head = &c->head};
 	c->epochs = epochs;
 	c->bulletin = bulletin;
@@ -470,13 +492,22 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 	c->text = text;
 	e = take_network(c, file);
 	if (!e)
-		e = take_proofs(c, json_object_get(file, "proofs"), number);
+		e = take_proofs(c, json_object_get(file, "proofs"),
+				subject->number);
 	if (!e)
 		e = take_thresholds(c);
 	if (!e)
 		e = take_closed(c, json_object_get(file, "closed"));
 	if (!e)
 		e = conclude(c, out, json_object_get(file, "texts"));
+	if (!e && subject->cast) {
+		const struct recorded_vote record = {&c->state, &c->proposal,
+						     c->closed, c->ballots,
+						     c->time_ms};
+
+		json_put(*out, "statuses",
+			 ballot_statuses(subject->cast, &record));
+	}
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

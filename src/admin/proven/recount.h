@@ -10,6 +10,15 @@
 
 #define VOTE_RECORD_FORMAT "bcai-gov/vote-record/1"
 
+struct cast_ballots;
+
+struct recount_subject {
+	const struct hash *genesis;
+	uint64_t number;
+	/* Unless NULL, the result has `statuses` (ballot_status.h). */
+	const struct cast_ballots *cast;
+};
+
 /* Verify the untrusted vote record `file`, whose validator set proofs are
  * `epochs`. The caller owns *out, which contains the proven fields of
  * tally.get, `id`, `checkpoint_height` and `ballots`, and the `result` of a
@@ -20,9 +29,8 @@
  * `plaintexts` if it is a decrypted secret vote. The caller calls
  * bulletin_fini, also after an error. */
 enum err recount_record(json_t **out, struct bulletin *bulletin,
-			const json_t *file, uint64_t number,
-			const struct epoch_proofs *epochs,
-			const struct hash *genesis,
+			const json_t *file, const struct epoch_proofs *epochs,
+			const struct recount_subject *subject,
 			struct err_text *text) MUST_USE;
 
 #endif

@@ -6,6 +6,7 @@
 #include "cli/elections/fetch.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/support_text.h"
+#include "cli/signing/choice_input.h"
 #include "cli/signing/earlier_ballots.h"
 #include "cli/signing/sealing.h"
 #include "cli/signing/sign.h"
@@ -86,6 +87,13 @@ static int cast(struct cli *cli, const struct fetched_election *e,
 	return failed;
 }
 
+/* Whether the flag is given, or is the only line of standard input. */
+static bool is_chosen(const struct cli *cli, const char *flag)
+{
+	return cli_flag(cli, flag + strlen("--")) ||
+	       (cli->word_count == 2 && strcmp(cli->words[1], flag) == 0);
+}
+
 static int vote(struct cli *cli, struct fetched_election *e)
 {
 	struct ballot ballot = {
@@ -102,9 +110,9 @@ static int vote(struct cli *cli, struct fetched_election *e)
 
 	if (failed)
 		return failed;
-	if (cli_flag(cli, "none")) {
+	if (is_chosen(cli, "--none")) {
 		ballot.choice = CHOICE_AGAINST;
-	} else if (cli_flag(cli, "abstain")) {
+	} else if (is_chosen(cli, "--abstain")) {
 		ballot.choice = CHOICE_ABSTAIN;
 	} else if (marking_read(&marks, &e->definition, cli->words + 1,
 				cli->word_count - 1, &text) ||
@@ -135,7 +143,7 @@ static int vote(struct cli *cli, struct fetched_election *e)
 	return cast(cli, e, &ballot);
 }
 
-static int cmd_ELECTION_VOTE(struct cli *cli)
+static int run_vote(struct cli *cli)
 {
 	if ((cli->word_count > 1) + cli_flag(cli, "none") +
 		    cli_flag(cli, "abstain") >
@@ -144,6 +152,11 @@ static int cmd_ELECTION_VOTE(struct cli *cli)
 				     "give options, --none or --abstain, but "
 				     "only one of them");
 	return election_run(cli, vote);
+}
+
+static int cmd_ELECTION_VOTE(struct cli *cli)
+{
+	return choice_input_run(cli, run_vote);
 }
 
 #define OPTION_ID                                                              \
@@ -166,6 +179,7 @@ static const struct cli_option VOTE_OPTIONS[] = {
 	 "Vote for none of the options, which opposes the election"},
 	{"abstain", NULL, false, "Cast a blank ballot"},
 	{"reason", "TEXT", false, "Public reason for the vote, at most 1 KiB"},
+	OPTION_ONLY,
 	OPTION_ID,
 	OPTION_DEFINITION,
 	OPTION_VALID,
@@ -184,7 +198,9 @@ const struct cli_command COMMAND_ELECTION_VOTE = {
 		"An OPTION is a label or a number. List the options that you "
 		"choose, or rank them with the best first. Under Schulze, A+B "
 		"ranks two options equally. For scores and points, write "
-		"OPTION=VALUE. Marking options also accepts the election. A "
+		"OPTION=VALUE. With \"-\", standard input has one OPTION on "
+		"each line, or --none or --abstain. Marking options also "
+		"accepts the election. A "
 		"later ballot replaces the earlier one. Ballots are public, "
 		"unless "
 		"the election is sealed or secret; see \"vote\".",

@@ -6,7 +6,10 @@
 #include "admin/proven/recount.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/json_bounds.h"
+#include "base/text.h"
 #include "cli/core/epochs.h"
+#include "cli/core/input.h"
 #include "cli/remote/remote.h"
 #include "governance/hidden/secret.h"
 #include "governance/voting/closed.h"
@@ -14,6 +17,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define RECORD_BYTES_MAX  (256U << 20)
+#define RECORD_VALUES_MAX 16000000U
 
 #define PAUSE_MS 200U
 /* The proof of an account is about twenty times as long as its ballot. */
@@ -29,7 +35,8 @@ enum { ROW_PROPOSAL, ROW_CLOSED, ROW_TRUSTEES, ROW_TEXTS_SUMMARY };
 struct download {
 	struct cli *cli;
 	uint32_t number;
-	json_t *file; /* Borrowed. */
+	const struct public_key *voter; /* May be NULL. */
+	json_t *file;			/* Borrowed. */
 	struct arena arena;
 	struct proposal proposal;
 	struct closed_vote closed; /* zeros if nobody voted */
@@ -186,7 +193,12 @@ static enum err prove_voters(struct download *d)
 {
 	const json_t *rows = json_object_get(d->file, "closed");
 	json_t *keys = json_array();
+	struct governance_key index;
 
+	if (d->voter) {
+		governance_key_public_key(&index, d->voter);
+		json_push(keys, json_hex(index.data, index.size));
+	}
 	for (uint32_t i = 0;
 	     d->closed.ballots <= NAMED_VOTERS_MAX && i < d->closed.ballots;
 	     i++) {
@@ -327,13 +339,15 @@ static enum err fetch(struct download *d)
 	return e;
 }
 
-int record_download(struct cli *cli, uint32_t number, json_t **file)
+int record_download(struct cli *cli, uint32_t number,
+		    const struct public_key *voter, json_t **file)
 {
 	struct download *d = mem_alloc(sizeof(*d));
 	json_t *epochs = NULL;
 
 	d->cli = cli;
 	d->number = number;
+	d->voter = voter;
 	d->file = *file = json_object();
 	arena_init(&d->arena, ARENA_BYTES);
 
@@ -348,4 +362,28 @@ int record_download(struct cli *cli, uint32_t number, json_t **file)
 	arena_fini(&d->arena);
 	free(d);
 	return failed;
+}
+
+enum err record_read_file(json_t **file, const char *path,
+			  struct err_text *text)
+{
+	char *plain = NULL;
+	enum err e = input_check(path, text);
+
+	if (!e)
+		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
+	if (e)
+		return e;
+	e = json_bounds_check(cli_bytes(plain), RECORD_VALUES_MAX,
+			      text_origin(path), text);
+	if (!e)
+		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
+	free(plain);
+	if (e)
+		return e;
+	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "%s is not a vote record, or is truncated",
+			       text_origin(path));
+	return ERR_OK;
 }

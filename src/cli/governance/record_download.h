@@ -1,4 +1,4 @@
-/* The download of an ended vote's record from a node. SPEC proofs 6. */
+/* An ended vote's record, from a node or a file. SPEC proofs 6. */
 #ifndef BCAI_CLI_GOVERNANCE_RECORD_DOWNLOAD_H
 #define BCAI_CLI_GOVERNANCE_RECORD_DOWNLOAD_H
 
@@ -6,7 +6,11 @@
 
 /* The record is not verified: pass it to recount_record before any other use.
  * The caller owns *file, also after an error. Returns an exit code, after
- * printing any error. */
-int record_download(struct cli *cli, uint32_t number, json_t **file);
+ * printing any error. A `voter` is identified even in a large vote. */
+int record_download(struct cli *cli, uint32_t number,
+		    const struct public_key *voter, json_t **file);
+/* The same for a saved record, without printing. */
+MUST_USE enum err record_read_file(json_t **file, const char *path,
+				   struct err_text *text);
 
 #endif

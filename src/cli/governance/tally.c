@@ -4,7 +4,6 @@
 #include "admin/json/hidden_json.h"
 #include "admin/proven/recount.h"
 #include "base/clock.h"
-#include "base/json_bounds.h"
 #include "base/protocol.h"
 #include "base/text.h"
 #include "base/u128.h"
@@ -29,9 +28,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define RECORD_BYTES_MAX  (256u << 20)
-#define RECORD_VALUES_MAX 16000000u
 
 static const json_t *member(const json_t *o, const char *a, const char *b)
 {
@@ -751,35 +747,19 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		printf("recounted the marks: all rounds match the certified "
 		       "result %s\n",
 		       show_mark(true));
+	if (json_get_flag(tally, "outcome_recomputed"))
+		printf("recomputed the outcome: it follows from the ballots "
+		       "and the certified rules %s\n",
+		       show_mark(true));
+	else
+		puts("the outcome is as the validators certified it: the vote "
+		     "ended without a decision, or the file omits some of its "
+		     "rules");
 	show_reading(tally);
 	hidden_record_show_limits(tally);
 	if (json_object_get(tally, "saved_record"))
 		printf("saved the vote record in %s\n",
 		       json_get_text(tally, "saved_record"));
-}
-
-static enum err read_record(json_t **file, const char *path,
-			    struct err_text *text)
-{
-	char *plain;
-	enum err e = input_check(path, text);
-
-	if (!e)
-		e = text_read_once(&plain, path, RECORD_BYTES_MAX, NULL, text);
-	if (e)
-		return e;
-	e = json_bounds_check(cli_bytes(plain), RECORD_VALUES_MAX,
-			      text_origin(path), text);
-	if (!e)
-		*file = json_loads(plain, JSON_REJECT_DUPLICATES, NULL);
-	free(plain);
-	if (e)
-		return e;
-	if (strcmp(json_get_text(*file, "format"), VOTE_RECORD_FORMAT) != 0)
-		return err_set(text, ERR_CHECK_FAILED,
-			       "%s is not a vote record, or is truncated",
-			       text_origin(path));
-	return ERR_OK;
 }
 
 static enum err save_record(json_t *tally, const json_t *file, const char *path,
@@ -810,8 +790,10 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 	if (epochs_read(&epochs, json_object_get(file, "epochs"), &text))
 		e = ERR_CHECK_FAILED;
 	if (!e)
-		e = recount_record(&tally, &hidden->bulletin, file, number,
-				   &epochs, genesis, &text);
+		e = recount_record(
+			&tally, &hidden->bulletin, file, &epochs,
+			&(struct recount_subject){genesis, number, NULL},
+			&text);
 	if (!e && copy)
 		e = save_record(tally, file, copy, &text);
 	if (!e && archive)
@@ -842,7 +824,7 @@ static int recount_file(struct cli *cli, const char *path)
 	if (!e)
 		e = cli_known_network(cli, &genesis, &text);
 	if (!e)
-		e = read_record(&file, path, &text);
+		e = record_read_file(&file, path, &text);
 	code = e ? cli_fail_code(cli, e, text.text)
 		 : recount(cli, file, number, &genesis);
 	json_decref(file);
@@ -865,6 +847,8 @@ static int expected_network(struct cli *cli, struct hash *genesis)
 
 static int recount_download(struct cli *cli)
 {
+	const char *voter = cli_option(cli, "voter");
+	struct public_key key;
 	struct err_text text = {""};
 	json_t *file = NULL;
 	struct hash genesis;
@@ -873,7 +857,9 @@ static int recount_download(struct cli *cli)
 
 	if (cli_word_ordinal(cli, 0, "proposals", &number, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	code = record_download(cli, number, &file);
+	code = voter ? cli_public_key(cli, voter, &key) : CLI_EXIT_OK;
+	if (!code)
+		code = record_download(cli, number, voter ? &key : NULL, &file);
 	if (!code)
 		code = expected_network(cli, &genesis);
 	if (!code)
@@ -890,6 +876,9 @@ static int cmd_TALLY(struct cli *cli)
 		return cli_fail_code(
 			cli, ERR_USAGE,
 			"give --record or --save-record, not both");
+	if (cli_option(cli, "voter") && !cli_option(cli, "save-record"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--voter needs --save-record");
 	if (path)
 		return recount_file(cli, path);
 	if (cli_option(cli, "save-record"))
@@ -911,6 +900,9 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	{"save-record", "FILE", false,
 	 "Download the record of an ended vote, verify and recount it, and "
 	 "save it for --record"},
+	{"voter", "KEY", false,
+	 "With --save-record, identify this voter for \"receipt verify\" even "
+	 "if the vote has over 10,000 ballots"},
 	{"belenios", "FILE", false,
 	 "With --record or --save-record, also save a sealed or secret vote as "
 	 "a Belenios archive (.bel) for independent verifiers"},
@@ -953,7 +945,8 @@ const struct cli_command COMMAND_TALLY = {
 		   "fixed when voting opens. Approval is the share of \"for\" "
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
-		   "match the certified totals. For a sealed or secret vote it "
+		   "match the certified totals and outcome. For a sealed or "
+		   "secret vote it "
 		   "also verifies the key generation, the ballots' proofs, any "
 		   "shuffles, the decryption and the tie order.",
 	.options = TALLY_OPTIONS,

@@ -6,13 +6,14 @@
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/ballot_id.h"
+#include "cli/signing/choice_input.h"
 #include "cli/signing/earlier_ballots.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
 
 #define FOR_ELECTIONS "; for an election, use `election vote`"
 
-static int cmd_VOTE(struct cli *cli)
+static int vote(struct cli *cli)
 {
 	struct ballot ballots[LIMIT_TX_BALLOTS] = {0};
 	struct payload payload = {.kind = PAYLOAD_VOTE};
@@ -54,9 +55,15 @@ static int cmd_VOTE(struct cli *cli)
 	return failed;
 }
 
+static int cmd_VOTE(struct cli *cli)
+{
+	return choice_input_run(cli, vote);
+}
+
 static const struct cli_option VOTE_OPTIONS[] = {
 	OPTION_AS,
 	{"reason", "TEXT", false, "Public reason for the vote, at most 1 KiB"},
+	OPTION_ONLY,
 	{"id", "ID", true,
 	 "Sign only if the proposal has this id; give it once for each ballot "
 	 "(default: the id of the text shown)"},
@@ -76,7 +83,10 @@ const struct cli_command COMMAND_VOTE = {
 	.arguments = "NUMBER for|against|abstain [NUMBER CHOICE]…",
 	.doc = "Vote on one or more proposals",
 	.details =
-		"NUMBER is the proposal number. Up to 128 ballots are "
+		"NUMBER is the proposal number. A last argument \"-\" reads "
+		"the remaining arguments from standard input, one on each "
+		"line, which keeps a choice out of the shell's history. Up to "
+		"128 ballots are "
 		"signed and sent as one transaction. From protocol version "
 		"6, the text of each proposal is printed first, and the "
 		"ballot is valid only for that text. A later ballot on the "

@@ -126,7 +126,7 @@ static void list_voters(struct replay *r)
 }
 
 /* Labels must be unique and short, which the names in a file need not be. */
-static struct bytes label_of(struct replay *r, uint32_t option)
+static struct bytes numbered_label(struct replay *r, uint32_t option)
 {
 	const char *name = r->file->options[option].name;
 	char *label = arena_alloc(&r->arena, ELECTION_LABEL_BYTES);
@@ -134,7 +134,7 @@ static struct bytes label_of(struct replay *r, uint32_t option)
 	if (!label)
 		mem_exhausted();
 	if (!name || !*name ||
-	    snprintf(label, ELECTION_LABEL_BYTES, "%s (%" PRIu32 ")", name,
+	    snprintf(label, ELECTION_LABEL_BYTES, "%s #%" PRIu32, name,
 		     option + 1) >= (int)ELECTION_LABEL_BYTES)
 		snprintf(label, ELECTION_LABEL_BYTES, "Option %" PRIu32,
 			 option + 1);
@@ -158,9 +158,12 @@ static enum err define(struct replay *r)
 	if (rules->default_option != COUNT_NO_OPTION)
 		d.default_option = rules->default_option + 1;
 	for (uint32_t i = 0; i < rules->options; i++) {
-		d.options[i].label = label_of(r, i);
+		d.options[i].label = cli_bytes(r->file->options[i].name);
 		d.options[i].cost = rules->costs[i];
 	}
+	if (election_check(&d, NULL))
+		for (uint32_t i = 0; i < rules->options; i++)
+			d.options[i].label = numbered_label(r, i);
 	return election_pack(&r->action, &r->arena, &d, &r->text);
 }
 

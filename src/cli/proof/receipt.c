@@ -10,6 +10,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
+#include "cli/proof/receipt_record.h"
 #include "cli/proof/tx.h"
 #include "cli/signing/ballot_id.h"
 #include "cli/signing/resolve_id.h"
@@ -151,19 +152,34 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.run = cmd_RECEIPT_GET,
 };
 
-/* Unknown content gets a placeholder, and is an error only with --id. */
+/* Unknown content gets a placeholder, and is an error only with --id or
+ * --record. */
 static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 			    const struct hash *genesis, struct bytes raw,
+			    const struct receipt_facts *facts,
 			    struct err_text *text)
 {
 	struct tx tx;
 
 	if (codec_tx_decode(&tx, arena, genesis, raw, text)) {
 		json_put(o, "content", placeholder_new(NULL));
-		return cli_option(cli, "id") ? ERR_CHECK_FAILED : ERR_OK;
+		return cli_option(cli, "id") || cli_option(cli, "record")
+			       ? ERR_CHECK_FAILED
+			       : ERR_OK;
 	}
 	json_put(o, "content", tx_value(&tx));
-	return ballots_check_pins(cli, &tx.payload, text);
+
+	const enum err e = ballots_check_pins(cli, &tx.payload, text);
+
+	if (e || !cli_option(cli, "record"))
+		return e;
+	if (tx.payload.kind != PAYLOAD_VOTE)
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the receipt is not for a ballot");
+	return receipt_record_compare(
+		cli, o,
+		&(struct cast_ballots){facts, &tx.payload.vote, tx.nonce},
+		genesis, text);
 }
 
 static json_t *facts_value(const struct receipt_facts *f)
@@ -217,6 +233,15 @@ static void show_facts(struct cli *cli, const json_t *o)
 		printf("outcome      not covered by a checkpoint yet\n");
 	tx_show_kind(json_object_get(o, "content"));
 	tx_show_ballots(json_object_get(o, "content"));
+	receipt_record_show(o);
+}
+
+static int emit_facts(struct cli *cli, json_t *o)
+{
+	const bool has_failed = receipt_record_has_failed(o);
+	const int code = cli_emit(cli, o, show_facts);
+
+	return !code && has_failed ? CLI_EXIT_CHECK_FAILED : code;
 }
 
 /* A receipt's file names its transaction in the clear: it must be the one that
@@ -318,7 +343,8 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 	}
 	if (!e) {
 		o = facts_value(&facts);
-		e = put_content(cli, o, &arena, &genesis, receipt->tx, &text);
+		e = put_content(cli, o, &arena, &genesis, receipt->tx, &facts,
+				&text);
 	}
 	arena_fini(&arena);
 	epochs_free(&epochs);
@@ -326,12 +352,15 @@ static int cmd_RECEIPT_VERIFY(struct cli *cli)
 	json_decref(file);
 	free(receipt);
 	if (!e)
-		return cli_emit(cli, o, show_facts);
+		return emit_facts(cli, o);
 	json_decref(o);
 	return cli_fail_code(cli, e, text.text);
 }
 
 static const struct cli_option VERIFY_OPTIONS[] = {
+	{"record", "FILE", false,
+	 "Verify this vote record, and report whether each ballot on its "
+	 "proposal was counted, replaced by a later ballot or not counted"},
 	{"epochs", "FILE", false,
 	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,
@@ -356,6 +385,11 @@ static const struct cli_field RECEIPT_VERIFY_OUTPUT[] = {
 	OUT("weight.total", WEIGHT),
 	OUT_FROM("result", "outcome"),
 	OUT_GROUP("content", TX_OUTPUT),
+	OUT("ballots.proposal", ID),
+	OUT("ballots.index", ID),
+	OUT("ballots.name", TEXT),
+	OUT("ballots.status", TEXT),
+	OUT("ballots.explanation", TEXT),
 	OUT_END,
 };
 
@@ -367,7 +401,9 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.arguments = "FILE|-",
 	.doc = "Verify a transaction receipt",
 	.details = "FILE can also be a receipt page saved by the web app. "
-		   "Exits with 6 if the receipt is invalid. Works offline.",
+		   "Exits with 6 if the receipt is invalid, or if a given "
+		   "record does not show that its ballots were counted or "
+		   "replaced. Works offline.",
 	.options = VERIFY_OPTIONS,
 	.output = RECEIPT_VERIFY_OUTPUT,
 	.run = cmd_RECEIPT_VERIFY,

@@ -25,8 +25,8 @@ void earlier_ballots_note(struct cli *cli, const struct payload_vote *vote)
 	struct public_key voter;
 	json_t *agenda;
 
-	if (cli->format != FORMAT_TABLE || !as || cli_signs_offline(cli) ||
-	    cli_find_key(&voter, cli->keys, as, NULL))
+	if (cli->format != FORMAT_TABLE || !as || cli_option(cli, "only") ||
+	    cli_signs_offline(cli) || cli_find_key(&voter, cli->keys, as, NULL))
 		return;
 	hex_encode(account, voter.b, PUBLIC_KEY_BYTES);
 	agenda = agenda_as_reported(cli, account);

@@ -235,6 +235,12 @@ void privacy_note_readers(const struct cli *cli, const struct proposal *p,
 			 "one operator of that many, can read your ballot "
 			 "%s, undetected: %s",
 			 threshold, count, when, names);
+	cli_note(cli, "you also rely on the validators: a quorum of them could "
+		      "certify a false key, and then read your ballot");
+	if (is_secret)
+		cli_note(cli,
+			 "a unanimous result, very few voters or an unusual "
+			 "pattern of marks can show how you voted");
 }
 
 static void show_group(const char *label, const json_t *o,

@@ -141,19 +141,11 @@ static const char *obstacle_of(const json_t *row)
 					     : "it cannot be replaced again";
 }
 
-/* The list has no proof, but the ledger refuses a ballot for a false member. */
-static int add_members(struct sealing *s, struct cli *cli,
-		       const struct verified_proposal *r,
-		       const struct public_key *proxy)
+static void add_members(struct sealing *s, struct cli *cli,
+			const struct verified_proposal *r, const json_t *rows)
 {
 	const struct sealed_ballot *own = s->ballots;
-	json_t *rows = NULL;
-	int failed = CLI_EXIT_OK;
 
-	if (r->is_saved)
-		rows = json_incref(json_object_get(r->shown, "proxy_members"));
-	else
-		failed = sealing_fetch_members(cli, &rows, r->number, proxy);
 	for (size_t i = 0; i < json_array_size(rows) && i < SECRET_MEMBERS_MAX;
 	     i++) {
 		const json_t *row = json_array_get(rows, i);
@@ -176,6 +168,60 @@ static int add_members(struct sealing *s, struct cli *cli,
 				 r->number, who, obstacle_of(row));
 		}
 	}
+	if (s->ballots != own)
+		cli_note(cli, "warning: identical ballots can make your choice "
+			      "recognisable in the result; --only marks each "
+			      "ballot separately");
+}
+
+/* Turn the signer's ballot into that of one member. */
+static int choose_member(struct sealing *s, struct cli *cli, const char *member,
+			 const json_t *rows)
+{
+	const uint32_t number = s->ballots->proposal.number;
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		if (!*member ||
+		    (strcasecmp(member, json_get_text(row, "name")) != 0 &&
+		     strcasecmp(member, json_get_text(row, "account")) != 0))
+			continue;
+		if (!json_get_flag(row, "can_cast"))
+			return refuse(
+				cli, ERR_PROXY_BALLOT, number,
+				"and you cannot cast this member's ballot",
+				obstacle_of(row));
+		s->ballots->voter = (uint32_t)json_get_number(row, "index");
+		name_voter(s, s->ballots->voter, member);
+		cli_note(cli, "as a proxy, you cast this ballot only for %s",
+			 member);
+		return CLI_EXIT_OK;
+	}
+	return refuse(cli, ERR_NOT_PROXY, number,
+		      "and you are not this member's proxy",
+		      "give --only the member's name or public key");
+}
+
+/* The list has no proof, but the ledger refuses a ballot for a false member. */
+static int represent(struct sealing *s, struct cli *cli,
+		     const struct verified_proposal *r,
+		     const struct public_key *proxy)
+{
+	const char *only = cli_option(cli, "only");
+	json_t *rows = NULL;
+	int failed = CLI_EXIT_OK;
+
+	if (only && strcmp(only, cli_option(cli, "as")) == 0)
+		return CLI_EXIT_OK;
+	if (r->is_saved)
+		rows = json_incref(json_object_get(r->shown, "proxy_members"));
+	else
+		failed = sealing_fetch_members(cli, &rows, r->number, proxy);
+	if (!failed && only)
+		failed = choose_member(s, cli, only, rows);
+	else if (!failed)
+		add_members(s, cli, r, rows);
 	json_decref(rows);
 	return failed;
 }
@@ -216,6 +262,47 @@ static int check_public(struct cli *cli, const struct verified_proposal *r)
 				      : sealing_require_public(cli, r->number);
 }
 
+/* After voting, the secret key may be public, so the node could read a ballot
+ * that it refuses. Takes a result of proposal.get or tally.get. */
+static int check_not_ended(struct cli *cli, const json_t *proposal,
+			   uint32_t number)
+{
+	struct admin_error error;
+	struct err_text message;
+
+	if (json_get_number(proposal, "snapshot_height") == 0 ||
+	    strcmp(json_get_text(proposal, "state"), "voting") == 0)
+		return CLI_EXIT_OK;
+	err_set(&message, ERR_NOT_VOTING,
+		"voting on proposal #%" PRIu32 " has ended; nothing was sent",
+		number);
+	cli_error_set(&error, ERR_NOT_VOTING, message.text);
+	return cli_refused(cli, &error);
+}
+
+static int require_not_ended(struct cli *cli, uint32_t number)
+{
+	struct admin_error error;
+	json_t *tally = NULL;
+
+	if (cli_ask(cli, "tally.get", cli_params_number("proposal", number),
+		    &tally, &error))
+		return cli_refused(cli, &error);
+
+	const int failed = check_not_ended(cli, tally, number);
+
+	json_decref(tally);
+	return failed;
+}
+
+static int check_open(struct cli *cli, const struct verified_proposal *r)
+{
+	if (cli->dry_run)
+		return CLI_EXIT_OK;
+	return r->is_saved ? require_not_ended(cli, r->number)
+			   : check_not_ended(cli, r->shown, r->number);
+}
+
 int sealing_add(struct sealing *s, struct cli *cli,
 		const struct verified_proposal *proposal, struct ballot *ballot)
 {
@@ -247,6 +334,8 @@ int sealing_add(struct sealing *s, struct cli *cli,
 	int failed = cli_public_key(cli, as, &voter);
 
 	if (!failed)
+		failed = check_open(cli, proposal);
+	if (!failed)
 		failed = proposal->is_saved
 				 ? read_form(&facts, cli, proposal, &voter)
 				 : query_node(&facts, cli, proposal, &voter);
@@ -259,7 +348,7 @@ int sealing_add(struct sealing *s, struct cli *cli,
 		cli_note(cli, "your ballot on proposal #%" PRIu32 ": %s",
 			 proposal->number, choice_name(ballot->choice));
 	if (!failed && b->proposal.privacy == PRIVACY_SECRET)
-		failed = add_members(s, cli, proposal, &voter);
+		failed = represent(s, cli, proposal, &voter);
 	json_decref(facts);
 	return failed;
 }
@@ -319,6 +408,15 @@ static int send_part(struct cli *cli, const struct payload *payload)
 	return failed;
 }
 
+static size_t count_secret(const struct sealing *s)
+{
+	size_t count = 0;
+
+	for (const struct sealed_ballot *b = s->ballots; b; b = b->next)
+		count += b->proposal.privacy == PRIVACY_SECRET;
+	return count;
+}
+
 int sealing_send(const struct sealing *s, struct cli *cli,
 		 const struct payload_vote *own)
 {
@@ -326,6 +424,10 @@ int sealing_send(const struct sealing *s, struct cli *cli,
 	struct payload payload = {.kind = PAYLOAD_VOTE, .vote = *own};
 	int failed = CLI_EXIT_OK;
 
+	if (cli_option(cli, "only") && count_secret(s) != own->count)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--only needs secret votes; in other "
+				     "votes a delegate has a single ballot");
 	memcpy(ballots, own->ballots, own->count * sizeof(*ballots));
 	payload.vote.ballots = ballots;
 	cli->voters = s->voters;
@@ -391,6 +493,19 @@ int sealing_require_public(struct cli *cli, uint32_t number)
 	return failed;
 }
 
+/* The repetition of a finalised transaction reveals nothing. */
+static bool is_finalised(struct cli *cli, const struct hash *tx)
+{
+	struct admin_error error;
+	json_t *found = NULL;
+	const enum err e =
+		cli_ask(cli, "tx.get", json_pack("{so}", "tx", json_hash(tx)),
+			&found, &error);
+
+	json_decref(found);
+	return !e;
+}
+
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw)
 {
@@ -404,6 +519,9 @@ int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 		!cli_flag(cli, "public") &&
 		!codec_tx_decode(&tx, &arena, genesis, raw, NULL) &&
 		tx.payload.kind == PAYLOAD_VOTE;
+	const bool is_new = is_vote &&
+			    payload_hidden_ballots(&tx.payload) > 0 &&
+			    !is_finalised(cli, &tx.id);
 
 	for (uint32_t i = 0; is_vote && !failed && i < tx.payload.vote.count;
 	     i++) {
@@ -411,6 +529,8 @@ int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 
 		if (!ballot_is_hidden(b))
 			failed = sealing_require_public(cli, b->proposal);
+		else if (is_new && (i == 0 || b[-1].proposal != b->proposal))
+			failed = require_not_ended(cli, b->proposal);
 	}
 	arena_fini(&arena);
 	return failed;

@@ -8,6 +8,14 @@
 
 #include "cli/signing/verified_proposal.h"
 
+#define OPTION_ONLY                                                            \
+	{                                                                      \
+		"only", "MEMBER", false,                                       \
+			"As a proxy in a secret vote, cast only this "         \
+			"member's ballot; repeat the value of --as for your "  \
+			"own (default: all)"                                   \
+	}
+
 struct sealed_ballot;
 
 /* Zeros initially. */
@@ -39,7 +47,8 @@ int sealing_fetch_members(struct cli *cli, json_t **rows, uint32_t number,
  * still become hidden. With --node, this needs a proof: a node would refuse a
  * plain ballot in a hidden vote, but only after reading it. */
 int sealing_require_public(struct cli *cli, uint32_t number);
-/* The same for each plain ballot of a signed transaction. */
+/* The same for each plain ballot of a signed transaction. A hidden ballot fails
+ * if its vote has ended. */
 int sealing_check_signed(struct cli *cli, const struct hash *genesis,
 			 struct bytes raw);
 

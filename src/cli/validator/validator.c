@@ -635,7 +635,8 @@ static void show_imported(struct cli *cli, const json_t *o)
 	printf("imported node %s into %s\n\nset listen and advertise in "
 	       "config.yaml to this machine's address\nstart it: bcai-govd "
 	       "--data-dir %s\nonce the node signs, delete %s, because it "
-	       "contains secret keys\n",
+	       "contains secret keys, and any trustee seeds in it can reveal "
+	       "sealed and secret ballots\n",
 	       json_get_text(o, "node_id"), json_get_text(o, "dir"),
 	       json_get_text(o, "dir"), json_get_text(o, "file"));
 }

@@ -1,5 +1,6 @@
 // The voting flow: read a proposal, cast ballots and verify the receipt.
 import { CheckFailed, Refusal } from "../protocol/errors.js";
+import { sealBallots } from "../protocol/privacy.js";
 import { provenProposal } from "../protocol/proven.js";
 import { failedImport } from "./on-demand.js";
 import { hasHiddenVotes, hasRegister, send, session } from "./session.js";
@@ -9,7 +10,8 @@ import { loadPhrases } from "./words.js";
 /** @import { Proposal } from "./answers.js" */
 
 /** @typedef {{choice: string, reason: string, marks?: Mark[]}} Choice */
-/** @typedef {Choice & {shown: Proposal}} Marked */
+/** A proxy's ballot with `only` is cast for that member alone.
+ * @typedef {Choice & {shown: Proposal, only?: {value: string, text: string}}} Marked */
 
 /** @param {Mark[]} [a] @param {Mark[]} [b] both in ascending order of option */
 export const areSameMarks = (a = [], b = []) =>
@@ -60,24 +62,22 @@ export async function cast(marked) {
 			.filter(({ shown }) => !hasRegister() || shown.actions.length || shown.privacy)
 			.map(({ shown }) => proveText(shown)),
 	);
-	const ballots = marked.map(({ shown, choice, reason, marks }) => ({
-		proposal: shown.proposal,
-		id: shown.id,
-		choice,
-		reason,
-		marks,
-	}));
+	const ballots = [];
+	for (const { shown: { proposal, id }, choice, reason, marks, only } of marked) {
+		const plain = [{ proposal, id, choice, reason, marks }];
+		ballots.push(...(only?.value ? await sealBallots(session.client, only.value, plain) : plain));
+	}
 	return send({ vote: { ballots } });
 }
 
-/** Returns true if a locally verified receipt proves that the ballots were
- * accepted, and false if no proof is available yet.
+/** Returns the facts of a locally verified receipt if it proves that the ballots were
+ * accepted, and null if no proof is available yet.
  * @param {string} tx a transaction that the node reported as successful */
-export async function isCounted(tx) {
+export async function proveAccepted(tx) {
 	const receipt = await session.client.receipt(tx).catch((error) => {
 		if (error instanceof CheckFailed) throw error;
 	});
 	if (receipt?.proven.code)
 		throw new CheckFailed("result", "the ledger refused the ballot");
-	return receipt?.proven.code === 0;
+	return receipt?.proven.code === 0 ? receipt.proven : null;
 }

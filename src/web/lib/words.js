@@ -11,6 +11,7 @@ import { recall, remember } from "./storage.js";
  *	keyof typeof import("../lang/pages/en.js").default |
  *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/sealed/en.js").default |
+ *	keyof typeof import("../lang/status/en.js").default |
  *	keyof typeof import("../lang/voting/en.js").default} Phrase */
 
 export const LANGUAGES = {

@@ -1,19 +1,20 @@
 // Receipt page. It verifies a receipt in the browser: #/receipt/TX,
 // #/receipt/PROPOSAL/ACCOUNT, or a file.
+import { loadBallotStatus } from "../lib/cast-ballots.js";
 import { download, fill, focusOn, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { ask, findMember, session } from "../lib/session.js";
+import { ask, findMember, noneIf, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { areSameMarks, loadSealed, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
+import { enclosureOf } from "../offline/enclosure.js";
 import { receiptPage } from "../offline/save.js";
 import { ballotLines } from "../parts/ballot.js";
 import {
 	button,
 	facts,
-	link,
 	notice,
 	person,
 	proposalLink,
@@ -21,11 +22,11 @@ import {
 	quote,
 	row,
 } from "../parts/basics.js";
-import { field, form, submit } from "../parts/form.js";
+import { action, field, form, submit } from "../parts/form.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
 import { provenAccount } from "../protocol/proven.js";
-import { checkReceipt, parseReceiptFile } from "../protocol/receipt.js";
+import { castBallots, checkReceipt, decodeTextFile, parseReceiptFile } from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -43,21 +44,38 @@ const isSealed = (proven) => ballotsOf(proven).some(({ hidden }) => hidden);
 
 /** @param {ReturnType<typeof ballotsOf>[0]} ballot
  * @param {Receipt["proven"]} proven */
-async function lookUp(ballot, { account, tx, code, payload }) {
-	const [shown, latest] = await Promise.all([
-		readProposal(ballot.proposal),
-		ask("vote.get", { proposal: ballot.proposal, account }).catch(
-			() => null,
-		),
-	]);
+async function readText(ballot, { code, payload }) {
+	const shown = await readProposal(ballot.proposal);
 	const checksOne = code === 0 && !payload?.vote?.ids_hash;
 	if (checksOne && !ballot.id) await proveText(shown);
 	else if (checksOne && ballot.id !== shown.id)
 		throw new CheckFailed("proposal", "the ballot is for another text");
-	// If the lookup failed, the ballot may have been replaced.
-	const stands = latest?.tx === tx;
-	const lines = await ballotLines(proposalLink(shown), shown, ballot);
-	return { reason: ballot.reason, shown, lines, stands, isUnnamed: latest?.name === null, later: !stands && latest?.tx };
+	return shown;
+}
+
+/** Returns an empty list if the node sends no proof.
+ * @param {Receipt["proven"]} proven @param {boolean} isUnlimited */
+const readStatuses = (proven, isUnlimited) =>
+	loadBallotStatus()
+		.then(({ receiptStatuses }) => receiptStatuses(castBallots(proven), isUnlimited))
+		.catch((error) => {
+			if (error instanceof CheckFailed || !(error instanceof Refusal)) throw error;
+			return [];
+		});
+
+/** @typedef {Awaited<ReturnType<typeof readStatuses>>} Statuses */
+
+/** The proposal of each ballot, or null if a restore may have given its number to another.
+ * @param {Receipt["proven"]} proven @param {Statuses} statuses */
+function readTexts(proven, statuses) {
+	/** @type {Record<number, Promise<Proposal>>} */
+	const read = {};
+	return Promise.all(
+		ballotsOf(proven).map(async (ballot, i) => {
+			if (["other-vote", "old-checkpoint"].includes(`${statuses[i]?.cause}`)) return null;
+			return (read[ballot.proposal] ??= readText(ballot, proven));
+		}),
+	);
 }
 
 /** Checks the texts against `ids_hash`, which can only verify all of them
@@ -69,10 +87,12 @@ function checkTexts({ code, payload }, shown) {
 		throw new CheckFailed("proposal", "a ballot is for another text");
 }
 
-/** @param {Receipt["proven"]} proven @param {boolean} stands */
-function verdict(proven, stands) {
+/** @param {Receipt["proven"]} proven @param {Statuses} statuses */
+function verdict(proven, statuses) {
 	const { code, signers, validators } = proven;
-	const counted = isSealed(proven) ? "sealed.receiptTitle" : "receipt.counted";
+	const stands = statuses.length > 0 && statuses.every(({ status }) => status === "counted");
+	const isPending = isSealed(proven) && !statuses.every(({ isFinal }) => isFinal);
+	const counted = isPending ? "sealed.receiptTitle" : "receipt.counted";
 	if (code === null)
 		return notice(
 			"warn",
@@ -80,10 +100,13 @@ function verdict(proven, stands) {
 			row(button(t("again"), () => reload())),
 		);
 	if (code) return notice("bad loud", t("receipt.refused"));
+	if (statuses.some(({ status }) => status === "not-counted"))
+		return notice("bad loud", h("strong", "", t("status.receiptLost")));
 	return notice(
 		stands ? "good" : "info",
 		h("strong", "", t(stands ? counted : "receipt.genuine")),
 		t("receipt.checked", { signers, validators }),
+		h("p", "", statuses[0] ? t("status.proven", { time: moment(statuses[0].time_ms) }) : t("receipt.unchecked")),
 		isSealed(proven) && h("p", "", t("sealed.receipt")),
 	);
 }
@@ -115,46 +138,51 @@ const saving = ({ file, proven }, proposals) =>
 		},
 	);
 
-/** @param {Receipt} receipt */
-async function show(receipt) {
-	const { proven } = receipt;
-	const { own, proxied } = isSealed(proven)
-		? await (await loadSealed()).separateProxied(ballotsOf(proven), proven)
-		: { own: ballotsOf(proven), proxied: [] };
-	const [voter, ...items] = await Promise.all([
-		findMember(proven.account),
-		...own.map((ballot) => lookUp(ballot, proven)),
-		...proxied,
+/** @param {Receipt["proven"]} proven @param {(Proposal | null)[]} texts @param {Statuses} statuses */
+async function ballotList(proven, texts, statuses) {
+	const ballots = ballotsOf(proven);
+	const sealed = isSealed(proven) ? await loadSealed() : null;
+	const members = await sealed?.representedLines(ballots, proven.account, proven.code === 0 ? texts : []);
+	const items = ballots.map(async (ballot, i) => {
+		const shown = texts[i];
+		const lines = shown ? await ballotLines(proposalLink(shown), shown, ballot) : `#${ballot.proposal}`;
+		return h("li", "stack", lines, members?.[i], quote(ballot.reason), statuses[i]?.note);
+	});
+	return h("ul", "card lines", await Promise.all(items));
+}
+
+/** An ended vote shows no name that was taken later.
+ * @param {string} account @param {Proposal[]} proposals */
+async function voterName(account, proposals) {
+	const [voter, ...ballots] = await Promise.all([
+		findMember(account),
+		...[...new Set(proposals)].map(({ proposal }) => ask("vote.get", { proposal, account }).catch(() => null)),
 	]);
-	if (!items.length)
+	return ballots.some((each) => each?.name === null) ? null : voter?.name;
+}
+
+/** @param {Receipt} receipt @param {boolean} [isUnlimited] also download a large vote
+ * @returns {Promise<HTMLElement>} */
+async function show(receipt, isUnlimited = false) {
+	const { proven } = receipt;
+	if (!ballotsOf(proven).length)
 		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
-	const proposals = items.map((each) => each.shown);
-	checkTexts(proven, proposals);
-	const holder = await tokenPower.parts?.provenVoter(proven);
-	// An ended vote shows no name that was taken later.
-	const name = items.some((each) => "isUnnamed" in each && each.isUnnamed) ? null : voter?.name;
-	return [
-		verdict(
-			proven,
-			items.every((each) => each.stands),
-		),
-		h(
-			"ul",
-			"card lines",
-			items.map(({ reason, lines, later }) =>
-				h(
-					"li",
-					"stack",
-					lines,
-					quote(reason),
-					later &&
-						notice(
-							"warn",
-							link(`/receipt/${later}`, t("receipt.changed")),
-						),
-				),
-			),
-		),
+	const statuses = await readStatuses(proven, isUnlimited);
+	const texts = await readTexts(proven, statuses);
+	const proposals = texts.flatMap((each) => each ?? []);
+	await (texts.includes(null) ? Promise.all([...new Set(proposals)].map(proveText)) : checkTexts(proven, proposals));
+	const [list, name, holder] = await Promise.all([
+		ballotList(proven, texts, statuses),
+		voterName(proven.account, proposals),
+		tokenPower.parts?.provenVoter(proven),
+	]);
+	const element = h("div", { class: "stack", "data-touched": isUnlimited });
+	return fill(
+		element,
+		verdict(proven, statuses),
+		list,
+		statuses.some(({ cause }) => cause === "large-vote") &&
+			action("download", t("status.download"), async () => element.replaceWith(await show(receipt, true))),
 		h(
 			"div",
 			"card",
@@ -165,8 +193,8 @@ async function show(receipt) {
 				[t("receipt.id"), h("code", "", proven.tx)],
 			),
 		),
-		saving(receipt, proposals),
-	];
+		saving(receipt, [...new Set(proposals)]),
+	);
 }
 
 /** Fetches a ballot's receipt. The transaction id comes from the node, so the
@@ -208,13 +236,24 @@ async function receiptOfBallot(proposal, account) {
 	return receipt;
 }
 
+/** @param {number} proposal @param {string} account */
+async function showBallot(proposal, account) {
+	const receipt = await receiptOfBallot(proposal, account).catch(noneIf("pruned"));
+	if (receipt) return show(receipt);
+	const shown = await readProposal(proposal);
+	const found = await (await loadBallotStatus()).prunedBallot(shown, account);
+	if (!found) throw new Mistake("error.pruned");
+	const lines = await ballotLines(proposalLink(shown), shown, found.ballot);
+	return [found.note, h("div", "card stack", lines, facts([t("key.public"), h("code", "", account)]))];
+}
+
 function fromFile() {
 	const chooser = h("input", { type: "file", name: "file" });
 	const result = h("div", { class: "stack", "data-touched": true });
 	return [
 		form(
 			"check",
-			field(t("receipt.file"), chooser, t("receipt.fileHint")),
+			field(t("receipt.file"), chooser),
 			submit(t("receipt.check")),
 			async () => {
 				const chosen = chooser.files?.[0];
@@ -241,7 +280,7 @@ function fromFile() {
 
 /** @param {Uint8Array} bytes */
 async function check(bytes) {
-	const file = parseReceiptFile(bytes);
+	const file = enclosureOf(decodeTextFile(bytes))?.file ?? parseReceiptFile(bytes);
 	return {
 		file,
 		proven: await checkReceipt(file, session.client.genesisHash),
@@ -253,10 +292,6 @@ export default async function receiptView({ args: [first, account] }) {
 	if (!first) return [h("h1", "", t("receipt.check")), fromFile()];
 	return [
 		h("h1", "", t("receipt.title")),
-		await show(
-			await (account
-				? receiptOfBallot(Number(first), account)
-				: session.client.receipt(first)),
-		),
+		await (account ? showBallot(Number(first), account) : show(await session.client.receipt(first))),
 	];
 }

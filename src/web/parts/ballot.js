@@ -1,5 +1,6 @@
 // The ballot form and the confirmation shown after voting.
 import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
+import { keepBallots } from "../lib/cast-ballots.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { news, staggered } from "../lib/live.js";
@@ -9,8 +10,9 @@ import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
-import { areSameMarks, cast, isCounted, loadSealed } from "../lib/voting.js";
+import { areSameMarks, cast, loadSealed, proveAccepted } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
+import { castBallots } from "../protocol/receipt.js";
 import { autosave, changed } from "./autosave.js";
 import {
 	button,
@@ -148,9 +150,12 @@ export function ballotPaper(shown, format, old) {
 		},
 		/** @returns {Marked[]} one, or none */
 		read: () =>
-			controls
-				.read()
-				.map((chosen) => ({ shown, ...chosen, reason: readText(reason, REASON_BYTES) })),
+			controls.read().map((chosen) => ({
+				shown,
+				...chosen,
+				reason: readText(reason, REASON_BYTES),
+				only: element.querySelector(".readers")?.querySelector("select")?.selectedOptions[0],
+			})),
 	};
 }
 
@@ -209,17 +214,31 @@ async function checkOutcome(place, verdict, sent, marked) {
 	place.prepend(h("p", { class: "notice info", role: "alert" }, t("ballot.replaced")));
 }
 
+/** @param {string} tx @param {Marked[]} marked */
+async function confirmAndKeep(tx, marked) {
+	const proven = await proveAccepted(tx);
+	if (!proven) return false;
+	const ballots = marked.flatMap(({ shown: { proposal, id, title } }) =>
+		castBallots(proven).flatMap((each) => (each.proposal === proposal ? [{ ...each, id, title }] : [])),
+	);
+	keepBallots(proven.account, ballots);
+	return true;
+}
+
 /** @param {HTMLElement} place @param {Sent} sent @param {Marked[]} marked */
 async function showOutcome(place, sent, marked) {
 	const { tx, proxied = [] } = sent;
 	const count = marked.length;
 	const isSealed = marked.some(({ shown }) => shown.privacy);
 	const lines = await Promise.all(
-		marked.map((each) => ballotLines(said(each.shown.title), each.shown, each)),
+		marked.map(async (each) => [
+			...(await ballotLines(said(each.shown.title), each.shown, each)),
+			each.only?.value && quiet(said(each.only.text)),
+		]),
 	);
 	const asProxy = proxied.length > 0 && (await loadSealed()).proxiedLines(sent);
 	const [verdict, next] = await Promise.all([
-		Promise.all([sent, ...proxied].map((each) => isCounted(each.tx))).then(
+		Promise.all([sent, ...proxied].map((each) => confirmAndKeep(each.tx, marked))).then(
 			(counted) =>
 				counted.every(Boolean)
 					? notice(

@@ -4,6 +4,7 @@ WEB_FILES += \
 	src/web/protocol/actions.js \
 	src/web/protocol/argon2-worker.js \
 	src/web/protocol/ballot-kind.js \
+	src/web/protocol/ballot-status.js \
 	src/web/protocol/bytes.js \
 	src/web/protocol/certificates.js \
 	src/web/protocol/client.js \

@@ -46,6 +46,17 @@ function validPoint(bytes) {
 	return !point.is0() && point.isTorsionFree() ? point : null;
 }
 
+/** Whether the vote's key is the sum of the trustees' parts: SPEC hidden-votes 3.1.
+ * @param {string} key @param {(string | null)[]} parts */
+export function isKeyOf(key, parts) {
+	try {
+		return key === toHex(parts.map((each) => Point.fromBytes(fromHex(each ?? "", 32), false))
+			.reduce((sum, point) => sum.add(point)).toBytes());
+	} catch {
+		return false;
+	}
+}
+
 /** The running time depends on the plaintext. @param {Bytes} plaintext */
 export function embed(plaintext) {
 	for (let y = toInteger(plaintext) << PADDING_BITS; ; y++) {

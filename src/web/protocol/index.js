@@ -1,6 +1,7 @@
 // Public interface of the npm package. The app imports the modules directly.
 export { decodeActions, encodeActions } from "./actions.js";
 export { ballotKind } from "./ballot-kind.js";
+export { ballotStatuses } from "./ballot-status.js";
 export { fromHex, toHex } from "./bytes.js";
 export { connect } from "./client.js";
 export { Depositor, tokenBalance } from "./deposit.js";
@@ -17,7 +18,7 @@ export { hiddenOptionsMax } from "./plaintext.js";
 export { sealBallots } from "./privacy.js";
 export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
-export { checkReceipt, parseReceiptFile } from "./receipt.js";
+export { castBallots, checkReceipt, parseReceiptFile } from "./receipt.js";
 export { recordKey } from "./records.js";
 export { addSignature, safeOwners, signAsOwner } from "./safe-grant.js";
 export { holderAccount, holderAddress } from "./token.js";

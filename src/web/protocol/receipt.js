@@ -10,7 +10,7 @@ import { demandGenesisHash, Network } from "./network.js";
 import { checkSignedTx, decodeBody } from "./tx.js";
 
 /** @import { Bytes } from "./bytes.js" */
-/** @import { Payload } from "./tx.js" */
+/** @import { Ballot, Payload } from "./tx.js" */
 /** @typedef {{tx?: string, receipt: string, epochs?: string[]}} ReceiptFile */
 /** @typedef {typeof STEPS[number]} Step */
 
@@ -20,6 +20,7 @@ import { checkSignedTx, decodeBody } from "./tx.js";
  * @property {string} account
  * @property {Payload | null} payload Null for a validator's transaction or an
  *   unknown payload type.
+ * @property {string | null} nonce Null without a payload.
  * @property {bigint} height
  * @property {number} time_ms
  * @property {number | null} code 0: it took effect. Null: not proven yet.
@@ -124,12 +125,13 @@ function checkResult(reader, id, height) {
 }
 
 /** @param {Bytes} body */
-function knownPayload(body) {
+function knownContent(body) {
 	try {
-		return decodeBody(body).payload;
+		const { payload, nonce } = decodeBody(body);
+		return { payload, nonce: `${nonce}` };
 	} catch (error) {
 		if (isRefusal(error, "malformed", "too_large"))
-			return null;
+			return { payload: null, nonce: null };
 		throw error;
 	}
 }
@@ -177,7 +179,7 @@ export async function checkReceipt(file, genesisHash, onStep, reach) {
 		() => checkFinalization(reader, headers, known));
 	const { height, time_ms } = headers[0];
 	const proven = {
-		tx: toHex(tx.id), account: tx.account, payload: knownPayload(tx.body),
+		tx: toHex(tx.id), account: tx.account, ...knownContent(tx.body),
 		height, time_ms, ...quorum, steps,
 		chainId: network.chainId, genesisHash: toHex(network.genesis),
 	};
@@ -192,3 +194,12 @@ export async function checkReceipt(file, genesisHash, onStep, reach) {
 	});
 	return { ...proven, code };
 }
+
+/** @typedef {Ballot & {proposal: number, account: string, nonce: string, height: string,
+ *   time_ms: number}} CastBallot */
+
+/** The ballots that a receipt proves to be accepted, in a form that JSON can store.
+ * @param {Proven} proven @returns {CastBallot[]} */
+export const castBallots = ({ payload, code, account, nonce, height, time_ms }) =>
+	(code === 0 && payload?.vote?.ballots || []).map((ballot) =>
+		({ ...ballot, account, nonce: `${nonce}`, height: `${height}`, time_ms }));

@@ -2,11 +2,12 @@
 // index come from state proofs: SPEC hidden-votes 5.1. A proxy's members come from the
 // node, and the ledger refuses a ballot for anybody else: SPEC hidden-votes 8.
 import { concat, fromHex, Reader } from "./bytes.js";
-import { encryptBallots } from "./encryption.js";
+import { encryptBallots, isKeyOf } from "./encryption.js";
 import { CheckFailed, demand, isRefusal, Refusal } from "./errors.js";
 import { plaintextOf, SECRET_MEMBERS_MAX } from "./plaintext.js";
 import { readRecent } from "./privacy.js";
 import { decodeProposal, recordKey } from "./records.js";
+import { decodeTrustees } from "./trustees.js";
 
 /** @import { Client } from "./client.js" */
 /** @import { Proxied, Sent } from "./sender.js" */
@@ -45,6 +46,9 @@ async function readVote(client, { proposal: number, id, reason }) {
 		throw new Refusal("wrong_state", `proposal ${number} is not open for voting`);
 	if (vote.id !== id?.toLowerCase().replace(/^0x/, ""))
 		throw new Refusal("other_proposal", `the id of proposal ${number} does not match the ballot`);
+	const { records: [trustees] } = await client.state.read([recordKey("k", number)]);
+	if (!trustees || !isKeyOf(vote.vote_key, decodeTrustees(trustees).key_parts))
+		throw new CheckFailed("proposal", "the vote's key does not follow from its trustees' record");
 	return { id: vote.id, key: vote.vote_key,
 		election: vote.election && await definitionOf(client, number, vote.id) };
 }

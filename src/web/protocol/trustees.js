@@ -1,7 +1,7 @@
 // The trustees of a hidden vote and their progress, from a state proof: SPEC
 // hidden-votes 6.2. The trustees' messages are not verified.
 import { TRUSTEES_MAX } from "./actions.js";
-import { Reader } from "./bytes.js";
+import { Reader, toHex } from "./bytes.js";
 import { decodeVerified } from "./errors.js";
 import { named } from "./protobuf.js";
 import { decodeProposal, readHiddenProgress, recordKey } from "./records.js";
@@ -34,13 +34,15 @@ function readTrustee(reader, phase) {
 
 /** @typedef {ReturnType<typeof readTrustee>} Trustee */
 
-/** @param {Reader} reader @param {Trustee[]} list @param {number} threshold @param {string} phase */
-function skipMessages(reader, list, threshold, phase) {
-	const scalars = phase === "ended" ? 0 : list.filter(({ number }) => number).length;
-	const sizes = [64, 32 * (threshold + scalars), 64, 32];
-	for (const { sent } of list)
-		for (const size of sizes.slice(0, sent))
-			reader.take(size);
+/** Returns the first coefficient of each trustee of the attempt, or null before its confirmation.
+ * @param {Reader} reader @param {Trustee[]} list @param {number} threshold @param {string} phase */
+function readKeyParts(reader, list, threshold, phase) {
+	const dealers = list.filter(({ number }) => number);
+	const sizes = [64, 32 * (threshold + (phase === "ended" ? 0 : dealers.length)), 64, 32];
+	return dealers.map(({ sent }) => {
+		const [, deal, confirmation] = sizes.slice(0, sent).map((size) => reader.take(size));
+		return confirmation ? toHex(deal.subarray(0, 32)) : null;
+	});
 }
 
 /** Reads the progress of a secret vote, and marks the trustees that it awaits. `step` counts
@@ -74,10 +76,10 @@ export function decodeTrustees(record) {
 	const [threshold = 0, attempt = 0] = reader.take(count && 34);
 	const list = reader.list(count, TRUSTEES_MAX, () => readTrustee(reader, phase));
 	const sound = list.filter(({ fault }) => !fault).length;
-	skipMessages(reader, list, threshold, phase);
+	const key_parts = readKeyParts(reader, list, threshold, phase);
 	const turns = reader.left ? readTurns(reader, list, threshold, phase) : null;
 	return { ...progress, phase, attempt, threshold: threshold || null,
-		spare: Math.max(sound - threshold, 0), turns,
+		spare: Math.max(sound - threshold, 0), turns, key_parts,
 		list: list.map(({ key, fault, awaited, has_share }) => ({ key, fault, awaited, has_share })) };
 }
 

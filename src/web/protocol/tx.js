@@ -102,7 +102,7 @@ const BODY = pb.message({
 	})],
 });
 
-/** The index of the account whose vote a hidden ballot casts. @param {Ballot} ballot */
+/** The index of the account whose vote a hidden ballot casts. @param {Pick<Ballot, "hidden">} ballot */
 export const voterOf = ({ hidden = "" }) => parseInt(hidden.slice(64, 72), 16);
 
 /** @param {Payload} payload One whose fields keep their bounds. */

@@ -61,7 +61,7 @@ async function readRetired(client, number, id, reasonHash) {
  * @param {number} proposal
  * @param {ReturnType<typeof decodeClosed>} vote
  */
-async function readClosed(client, proposal, vote) {
+export async function readClosed(client, proposal, vote) {
 	/** @type {{key: string, value: string}[]} */
 	const rows = [];
 	const tree = new TreeStream();

@@ -15,7 +15,7 @@ import { proxyNotice } from "./proxy.js";
 import { REASON_KEY_LOST, repeatForm } from "./repeat.js";
 
 export { plaintextsCard } from "./plaintexts.js";
-export { proxiedLines, separateProxied } from "./proxy.js";
+export { proxiedLines, representedLines } from "./proxy.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenTrustees>>["value"]>} Trustees */
@@ -71,6 +71,7 @@ export async function readersNotice(shown) {
 			h("p", "", t(`${mode}.encrypted`)),
 			h("p", "", rich(threshold === 1 ? `${mode}.oneReader` : `${mode}.readers`, words())),
 			threshold > 1 && h("p", "", t("sealed.operator", { threshold })),
+			h("p", "", t("sealed.validators")),
 			quiet(mode === "secret" && `${t("secret.limits")} `, t("sealed.device")),
 		),
 	];

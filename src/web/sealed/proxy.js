@@ -1,12 +1,12 @@
 // The notices on the ballots that a proxy casts in a secret vote: SPEC hidden-votes 8.
 import { voter } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
+import { shortKey } from "../lib/format.js";
 import { askRows, session } from "../lib/session.js";
-import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
-import { link, notice, people, proposalLink, quiet } from "../parts/basics.js";
+import { link, notice, people, quiet } from "../parts/basics.js";
+import { field, select } from "../parts/form.js";
 import { readPeople } from "../parts/vote-minutes.js";
-import { CheckFailed } from "../protocol/errors.js";
 import { provenAccount } from "../protocol/proven.js";
 import { voterOf } from "../protocol/tx.js";
 
@@ -25,12 +25,18 @@ export async function proxyNotice({ proposal }) {
 	const members = account ? await askRows("proxy.list", "members", { proposal, account }) : [];
 	const included = members.filter(({ can_cast }) => can_cast);
 	const omitted = members.filter(({ can_cast, cast_by }) => !can_cast && cast_by !== "member");
+	const options = [
+		["", t("proxy.forAll")],
+		[`${account}`, t("proxy.forMe")],
+		...included.map((each) => [each.account, t("proxy.forOne", { name: each.name ?? shortKey(each.account) })]),
+	];
 	return () => [
 		included.length > 0 &&
 			notice(
 				"info readers",
 				h("p", "", rich("proxy.casts", { count: included.length, names: namesOf(included) })),
 				quiet(t("proxy.pattern")),
+				field(t("proxy.castFor"), select(`only-${proposal}`, options)),
 			),
 		omitted.length > 0 &&
 			notice("warn readers", h("p", "", rich("proxy.omitted", { names: namesOf(omitted) }))),
@@ -43,33 +49,19 @@ export const proxiedLines = ({ proxied = [] }) =>
 		h("p", "", t("proxy.recorded", { count, number: proposal }), " ", link(`/receipt/${tx}`, t("proxy.receipt"))),
 	);
 
-/** @param {Ballot[]} ballots all for the same proposal @param {boolean} isAccepted */
-async function proxyItem(ballots, isAccepted) {
-	const [{ proposal, id }] = ballots;
-	const shown = await readProposal(proposal);
-	if (isAccepted && id !== shown.id) throw new CheckFailed("proposal", "the ballot is for another text");
-	// A refused ballot can name an account that does not exist.
-	const indices = isAccepted ? ballots.map(voterOf) : [];
-	const name = await readPeople(indices, shown);
-	const names = h("span", "", indices.map((each, i) => [i > 0 && ", ", name(each)]));
-	const lines = [
-		h("p", "", proposalLink(shown)),
-		isAccepted && h("p", "", rich("proxy.receiptFor", { count: ballots.length, names })),
-	];
-	return { shown, lines, stands: false, reason: "", later: null };
-}
-
-/** Separates the signer's own ballots in a receipt from those that it cast as a proxy, which
- * become one item for each proposal.
- * @param {Ballot[]} ballots @param {{account: string, code: number | null}} proven */
-export async function separateProxied(ballots, { account, code }) {
+/** For each ballot of a receipt, the line that names the member if a proxy cast it.
+ * @param {Ballot[]} ballots @param {string} account the signer
+ * @param {(Proposal | null)[]} proposals null for a ballot whose voter may not exist */
+export async function representedLines(ballots, account, proposals) {
 	const signer = (await provenAccount(session.client, account)).value?.index;
-	const proxied = ballots.filter((each) => each.hidden && voterOf(each) !== signer);
-	const groups = [...new Set(proxied.map(({ proposal }) => proposal))].map((number) =>
-		proxied.filter(({ proposal }) => proposal === number),
-	);
-	return {
-		own: ballots.filter((each) => !proxied.includes(each)),
-		proxied: await Promise.all(groups.map((group) => proxyItem(group, code === 0))),
-	};
+	/** @type {HTMLElement[]} */
+	const lines = [];
+	for (const shown of new Set(proposals)) {
+		const own = ballots.filter((each, i) => proposals[i] === shown && voterOf(each) !== signer);
+		if (shown?.privacy !== "secret" || signer === undefined || !own.length) continue;
+		const name = await readPeople(own.map(voterOf), shown);
+		for (const each of own)
+			lines[ballots.indexOf(each)] = h("p", "", rich("proxy.receiptFor", { name: name(voterOf(each)) }));
+	}
+	return lines;
 }

@@ -121,9 +121,9 @@ def test_association_votes_in_secret(context):
     assert "eve: the member has voted in person" in \
         vote_offline(net, context.folder, motion, "for", "ben").err
     run(net, "vote", motion, "for", "--as", "ana")
-    elections.vote(node, election, "ben", "ben", "ana")
+    node.cli("election", "vote", str(election), "-", "--as", "ben", stdin="ben\nana\n", expect=0)
     elections.vote(node, election, "cho", "ana")
-    elections.vote(node, election, "ana", "--none")
+    node.cli("election", "vote", str(election), "-", "--as", "ana", stdin="--none\n", expect=0)
     wait_proven(node)
     assert signers(member, motion) == {"ben": None, "dev": "ben", "eve": None, "ana": None}
     assert "PROXY" in plain(net, "vote", "list", str(motion))

@@ -384,9 +384,9 @@ def test_pages_lies(context):
         app.vote("Against")
         app.says(WARNING)
         app.lacks("counted")
-        app.lie("vote.get", "throw new Error('no answer')")
+        app.lie("state.proof", flip("answer.records[0].value"))
         app.press("Receipt")
-        app.says("The receipt is genuine")
+        app.says(WARNING)
         app.lacks("Counted")
         net.end_vote(1)
         for change in ("answer.tally.choices.for.weight = '9'", "answer.state = 'passed'",
@@ -404,7 +404,7 @@ def check_languages(app):
         const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
             async (code) => Object.assign({}, ...await Promise.all(
                 ["", "deposit/", "desk/", "election/", "holder/", "offices/", "pages/",
-                 "private/", "sealed/", "voting/"].map(
+                 "private/", "sealed/", "status/", "voting/"].map(
                 async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
         const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
         return others.flatMap((other) => Object.keys(en).filter((key) =>

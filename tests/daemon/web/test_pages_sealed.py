@@ -93,6 +93,9 @@ def cast(app: App, name: str, motion: str, option: str) -> dict[str, Any]:
 def traces(app: App, name: str) -> dict[str, Any]:
     """The browser's storage and address without the member's key, and the sizes of transactions."""
     storage = json.dumps(app.run(STORAGE), sort_keys=True).replace(account(app.net, name), "KEY")
+    # A kept ballot has only published values, whose lengths must not depend on the choice.
+    storage = re.sub(r"[0-9a-f]{328}", "CIPHERTEXT", storage)
+    storage = re.sub(r'(height|time_ms)[\\":]+\d+', r"\1", storage)
     sizes = [len(body) for method, body in app.run("return posted") if method == "tx.submit"]
     return {"storage": re.sub(r"0\.\d+", "RANDOM", storage), "transactions": sizes}
 
@@ -181,7 +184,7 @@ def test_pages_sealed(context: Context) -> None:
                                   node.rpc("vote.list", proposal=1)["votes"]},
                {"ana": "for", "ben": "against", "cho": "abstain", "dev": "for"})
         app.go(f"/receipt/1/{account(net, 'ben')}")
-        app.says("Recorded")
+        app.says("Counted")
         app.go("/voters/1")
         app.says("Spoiled", "Against")
         app.go("/proposal/2")

@@ -17,8 +17,8 @@ from lib.wallet import Key, fixed, keyed
 
 TITLE = "Dach </script><img src=x> $& <!--"
 REASON = "שלום <b>עולם</b> 🗳"
-COUNTED = {"de": "gezählt", "es": "fue contado", "fr": "a été compté",
-           "en": "was counted"}
+COUNTED = {"de": "angenommen", "es": "fue aceptado", "fr": "a été accepté",
+           "en": "ballot was accepted"}
 
 
 def network_in_epoch_2(context):
@@ -202,7 +202,7 @@ def check_other_files(browser, file, page, validator):
             (validator.final_by_child(bytes(32)), "This receipt is not valid"),
             (validator.refused(409), "did not count"),
             ("Dear member", "cannot be read"),
-            (page.replace('"title":"Dach', '"title":"Keller'), "was counted"))):
+            (page.replace('"title":"Dach', '"title":"Keller'), "ballot was accepted"))):
         path = browser.folder / f"brought{i}"
         path.write_text(content, "utf-8")
         browser.type("#file", path)

@@ -1,6 +1,7 @@
 /* Offline verification of hidden votes. The records come from a ledger, and the
  * test certifies them after altering them, as a dishonest quorum could. */
 #include "admin/json/json.h"
+#include "admin/proven/ballot_form.h"
 #include "admin/proven/recount.h"
 #include "governance/elections/progress.h"
 #include "governance/hidden/ballot.h"
@@ -412,9 +413,9 @@ static const char *outcome(void)
 	struct hash genesis;
 	json_t *file = certified_file(&genesis);
 	json_t *tally = NULL;
-	const enum err e =
-		recount_record(&tally, &bulletin, file, 1,
-			       &(struct epoch_proofs){0}, &genesis, &text);
+	const enum err e = recount_record(
+		&tally, &bulletin, file, &(struct epoch_proofs){0},
+		&(struct recount_subject){&genesis, 1, NULL}, &text);
 
 	if (!e)
 		text.text[json_dumpb(json_object_get(tally, "verified"),
@@ -483,6 +484,26 @@ static void a_false_key_generation_is_refused(void **state)
 	assert_outcome("trustee 1 has not confirmed the key");
 	altered.p.vote_key = point_base(scalar_of(5));
 	assert_outcome("the vote's key does not follow");
+}
+
+static void a_ballot_form_with_a_false_key_is_refused(void **state)
+{
+	struct ballot_form_subject subject = {.proposal = 1, .id = honest.p.id};
+	struct err_text text = {""};
+	json_t *facts = NULL;
+
+	(void)state;
+	altered.p.vote_key = point_base(scalar_of(5));
+
+	json_t *form = certified_file(&subject.genesis);
+
+	altered = honest;
+	assert_int_equal(ballot_form_verify(&facts, form,
+					    &(struct epoch_proofs){0}, &subject,
+					    &text),
+			 ERR_CHECK_FAILED);
+	assert_non_null(strstr(text.text, "its trustees did not generate"));
+	json_decref(form);
 }
 
 static void an_ineligible_ballot_is_refused(void **state)
@@ -556,6 +577,22 @@ static void a_false_tie_order_or_count_is_refused(void **state)
 	assert_outcome("do not give the certified result");
 }
 
+static void a_false_outcome_is_refused(void **state)
+{
+	(void)state;
+	altered.p.state = STATE_REJECTED;
+	altered.p.reason = REASON_NO_MAJORITY;
+	altered.p.election.winners = (struct option_set){{0}};
+	assert_outcome("they pass it");
+	altered.p.state = STATE_EXPIRED;
+	altered.p.reason = REASON_NOT_DECRYPTED;
+	assert_outcome("must have a result");
+	altered.p.conditions.continuation_ms = MS_DAY;
+	altered.p.conditions.own_ballots = UINT32_MAX;
+	altered.p.conditions.is_on_authority = true;
+	assert_outcome("too few members attended");
+}
+
 /* ---- Other ends ---- */
 
 static void a_motion_without_one_trustee_is_verified(void **state)
@@ -568,6 +605,13 @@ static void a_motion_without_one_trustee_is_verified(void **state)
 	assert_outcome("{\"trustees\":3,\"threshold\":3,\"ballot_proofs\":4,"
 		       "\"shares\":3,\"openings\":4,\"spoiled\":1,"
 		       "\"tie_order\":false}");
+	altered.p.state = STATE_PASSED;
+	altered.p.rules.quorum_bp = BP_ONE;
+	assert_outcome("they reject it with: quorum");
+	altered.p.rules.quorum_bp = BP_ONE;
+	altered.p.state = STATE_REJECTED;
+	altered.p.reason = REASON_NOT_APPROVED;
+	assert_outcome("they reject it with: quorum");
 }
 
 static void an_expired_election_has_no_openings(void **state)
@@ -666,6 +710,7 @@ static void the_turns_of_an_expired_vote_are_verified(void **state)
 	assert_outcome("decided with unopened ballots");
 	altered.p.state = STATE_REJECTED;
 	altered.p.rules.quorum_bp = 9000;
+	altered.p.reason = REASON_BELOW_QUORUM;
 	assert_outcome("\"openings\":0,");
 }
 
@@ -686,7 +731,9 @@ TEST_SUITE(test_sealed_record)
 		cmocka_unit_test(a_false_key_generation_is_refused),
 		cmocka_unit_test(an_ineligible_ballot_is_refused),
 		cmocka_unit_test(a_false_ballot_is_refused),
+		cmocka_unit_test(a_ballot_form_with_a_false_key_is_refused),
 		cmocka_unit_test(a_false_opening_is_refused),
+		cmocka_unit_test(a_false_outcome_is_refused),
 		cmocka_unit_test(a_false_tie_order_or_count_is_refused),
 	};
 	const struct CMUnitTest secret[] = {

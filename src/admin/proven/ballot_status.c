@@ -1,0 +1,205 @@
+#include "admin/proven/ballot_status.h"
+
+#include "admin/proven/internal.h"
+#include "admin/proven/recount_outcome.h"
+#include "governance/hidden/form.h"
+#include "governance/power/power.h"
+
+#include <string.h>
+
+struct status {
+	const char *name;
+	const char *explanation;
+};
+
+struct comparison {
+	const struct cast_ballots *cast;
+	const struct recorded_vote *record;
+	uint32_t signer; /* NO_ACCOUNT if the record does not have the key */
+	bool is_unidentified; /* The key may still be that of a voter. */
+};
+
+static const struct status UNIDENTIFIED = {
+	"unknown", "the record does not identify the voter; save it with "
+		   "`tally --save-record FILE --voter KEY`"};
+
+static struct status not_counted(const char *explanation)
+{
+	return (struct status){"not-counted", explanation};
+}
+
+static bool has_had_key(const struct account_view *a,
+			const struct public_key *key)
+{
+	struct reader r = a->former;
+	struct public_key former;
+
+	for (uint32_t i = 0; i < a->former_count; i++) {
+		read_copy(&r, former.b, PUBLIC_KEY_BYTES);
+		read_varint(&r);
+		read_varint(&r);
+		if (public_key_equal(&former, key))
+			return true;
+	}
+	return public_key_equal(&a->key, key);
+}
+
+static void find_signer(struct comparison *c)
+{
+	const struct public_key *signer = &c->cast->facts->account;
+	const json_t *voters = c->record->voters;
+	struct proven *s = c->record->state;
+	struct governance_key key;
+	struct account_view a;
+	bool lacks_keys = false;
+	struct reader r;
+
+	governance_key_public_key(&key, signer);
+
+	const struct bytes index =
+		records_get(s->records, (struct bytes){key.data, key.size});
+
+	reader_init(&r, index.data, index.size);
+	c->signer = index.data ? read_u32(&r) : NO_ACCOUNT;
+	for (size_t i = 0;
+	     c->signer == NO_ACCOUNT && i < json_array_size(voters); i++) {
+		const uint32_t voter = (uint32_t)json_get_number(
+			json_array_get(voters, i), "index");
+		const bool is_known = record_account(s, &a, voter);
+
+		if (is_known && has_had_key(&a, signer))
+			c->signer = voter;
+		/* A token holder's oldest keys leave the account. */
+		lacks_keys |=
+			!is_known || (!counts_heads(s) &&
+				      a.former_count >= HOLDER_RETIRED_KEYS);
+	}
+	c->is_unidentified = c->signer == NO_ACCOUNT && lacks_keys;
+}
+
+static bool are_equal(struct bytes a, struct bytes b)
+{
+	return a.size == b.size &&
+	       (a.size == 0 || memcmp(a.data, b.data, a.size) == 0);
+}
+
+/* A restore frees nonces and heights, so they do not identify a ballot. */
+static bool is_same(const struct comparison *c, const struct ballot *b,
+		    const struct ballot_record *held)
+{
+	struct hidden_field field;
+
+	if (hidden_field_read(&field, b->hidden))
+		return are_equal(
+			held->encrypted,
+			(struct bytes){(const uint8_t *)&field.encrypted,
+				       sizeof(field.encrypted)});
+	return held->nonce == c->cast->nonce && held->choice == b->choice &&
+	       are_equal(held->marks, b->marks) &&
+	       are_equal(held->reason, b->reason);
+}
+
+static bool is_later(const struct comparison *c, uint32_t voter,
+		     const struct ballot_record *held)
+{
+	const uint64_t height = c->cast->facts->height;
+	const bool is_own = c->signer == voter;
+	const bool is_held_own =
+		held->encrypted.size == 0 || held->signer == voter;
+
+	if (!is_own && c->record->proposal->privacy != PRIVACY_SECRET)
+		return false;
+	if (is_own == is_held_own)
+		return held->nonce >= c->cast->nonce || held->height > height;
+	return is_held_own && held->height >= height;
+}
+
+static bool find_ballot(struct ballot_record *out,
+			const struct recorded_vote *record, uint32_t voter)
+{
+	struct governance_key key;
+
+	governance_key_ballot(&key, record->proposal->number, voter);
+
+	const struct bytes value =
+		records_get(record->closed, (struct bytes){key.data, key.size});
+
+	return value.data && !ballot_record_read(out, value);
+}
+
+static struct status status_of(const struct comparison *c,
+			       const struct ballot *b, uint32_t voter)
+{
+	const struct receipt_facts *facts = c->cast->facts;
+	const struct proposal *p = c->record->proposal;
+	const bool was_open = p->voting_start_ms <= facts->time_ms;
+	struct ballot_record held;
+
+	if (facts->has_outcome && facts->code)
+		return not_counted("the network refused it");
+	if (c->record->time_ms < facts->time_ms)
+		return (struct status){"unknown", "the record is older than "
+						  "the ballot; save it again"};
+	if (b->has_id ? !hash_equal(&b->id, &p->id) : !was_open)
+		return not_counted("this number now belongs to another vote");
+	if (!outcome_was_decided(p))
+		return not_counted("the vote ended without a result");
+	if (voter == NO_ACCOUNT && c->is_unidentified)
+		return UNIDENTIFIED;
+	if (!find_ballot(&held, c->record, voter))
+		return not_counted("the record has no ballot of this voter");
+	if (is_same(c, b, &held))
+		return (struct status){
+			"counted",
+			held.spoiled ? "it is spoiled, and thus an abstention"
+				     : "it is among the recounted ballots"};
+	if (c->is_unidentified)
+		return UNIDENTIFIED;
+	if (was_open && is_later(c, voter, &held))
+		return (struct status){"replaced",
+				       "a later ballot was counted instead"};
+	return not_counted("the record has another ballot of this voter, "
+			   "which may be an earlier one");
+}
+
+static json_t *name_of(const json_t *voters, uint32_t index)
+{
+	for (size_t i = 0; i < json_array_size(voters); i++) {
+		const json_t *row = json_array_get(voters, i);
+
+		if (json_get_number(row, "index") == index)
+			return json_incref(json_object_get(row, "name"));
+	}
+	return json_null();
+}
+
+json_t *ballot_statuses(const struct cast_ballots *cast,
+			const struct recorded_vote *record)
+{
+	struct comparison c = {.cast = cast, .record = record};
+	json_t *rows = json_array();
+
+	find_signer(&c);
+	for (uint32_t i = 0; i < cast->vote->count; i++) {
+		const struct ballot *b = &cast->vote->ballots[i];
+		struct hidden_field field;
+
+		if (b->proposal != record->proposal->number)
+			continue;
+
+		const uint32_t voter = hidden_field_read(&field, b->hidden)
+					       ? field.voter
+					       : c.signer;
+		const struct status status = status_of(&c, b, voter);
+		json_t *row = json_object();
+
+		json_put(row, "proposal", json_count(b->proposal));
+		json_put(row, "index",
+			 voter == NO_ACCOUNT ? json_null() : json_count(voter));
+		json_put(row, "name", name_of(record->voters, voter));
+		json_put(row, "status", json_string(status.name));
+		json_put(row, "explanation", json_string(status.explanation));
+		json_push(rows, row);
+	}
+	return rows;
+}

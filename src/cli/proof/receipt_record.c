@@ -1,0 +1,107 @@
+#include "cli/proof/receipt_record.h"
+
+#include "admin/proven/recount.h"
+#include "cli/core/epochs.h"
+#include "cli/governance/hidden_record.h"
+#include "cli/governance/record_download.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* The first proposal of the ballots that the file claims to prove, or 0. */
+static uint32_t common_proposal(const json_t *file,
+				const struct payload_vote *vote)
+{
+	const json_t *rows = json_object_get(
+		json_array_get(json_object_get(file, "proofs"), 0), "records");
+	char key[sizeof("5000000001")];
+
+	for (uint32_t i = 0; i < vote->count; i++) {
+		snprintf(key, sizeof(key), "%02x%08" PRIx32, (unsigned)'P',
+			 vote->ballots[i].proposal);
+		for (size_t k = 0; k < json_array_size(rows); k++)
+			if (strcmp(json_get_text(json_array_get(rows, k),
+						 "key"),
+				   key) == 0)
+				return vote->ballots[i].proposal;
+	}
+	return 0;
+}
+
+enum err receipt_record_compare(struct cli *cli, json_t *o,
+				const struct cast_ballots *cast,
+				const struct hash *genesis,
+				struct err_text *text)
+{
+	struct hidden_record *hidden = hidden_record_new(cli);
+	struct epoch_proofs epochs = {NULL, 0};
+	json_t *file = NULL;
+	json_t *tally = NULL;
+	enum err e = record_read_file(&file, cli_option(cli, "record"), text);
+	const struct recount_subject subject = {
+		genesis, common_proposal(file, cast->vote), cast};
+
+	if (!e && subject.number == 0)
+		e = err_set(
+			text, ERR_CHECK_FAILED,
+			"the receipt has no ballot on the record's proposal");
+	if (!e && epochs_read(&epochs, json_object_get(file, "epochs"), text))
+		e = ERR_CHECK_FAILED;
+	if (!e)
+		e = recount_record(&tally, &hidden->bulletin, file, &epochs,
+				   &subject, text);
+	if (!e)
+		json_object_set(o, "ballots",
+				json_object_get(tally, "statuses"));
+	hidden_record_free(hidden);
+	epochs_free(&epochs);
+	json_decref(tally);
+	json_decref(file);
+	return e;
+}
+
+static bool has_status(const json_t *row, const char *status)
+{
+	return strcmp(json_get_text(row, "status"), status) == 0;
+}
+
+static bool is_good(const json_t *row)
+{
+	return has_status(row, "counted") || has_status(row, "replaced");
+}
+
+bool receipt_record_has_failed(const json_t *o)
+{
+	const json_t *rows = json_object_get(o, "ballots");
+
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (!is_good(json_array_get(rows, i)))
+			return true;
+	return false;
+}
+
+void receipt_record_show(const json_t *o)
+{
+	const json_t *rows = json_object_get(o, "ballots");
+
+	if (!rows && json_object_get(json_object_get(o, "content"), "ballots"))
+		puts("to check that a ballot is in the result, add --record "
+		     "with the file from `tally --save-record`");
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		printf("ballot on #%" PRIu64, json_get_number(row, "proposal"));
+		if (*json_get_text(row, "name"))
+			printf(" for %s", json_get_text(row, "name"));
+		else if (json_array_size(rows) > 1)
+			printf(" for account %" PRIu64,
+			       json_get_number(row, "index"));
+		printf(": %s; %s %s\n",
+		       has_status(row, "not-counted")
+			       ? "NOT COUNTED"
+			       : json_get_text(row, "status"),
+		       json_get_text(row, "explanation"),
+		       show_mark(is_good(row)));
+	}
+}

@@ -1,0 +1,18 @@
+/* The option --record of `receipt verify`, which reports whether a receipt's
+ * ballots were counted. */
+#ifndef BCAI_CLI_PROOF_RECEIPT_RECORD_H
+#define BCAI_CLI_PROOF_RECEIPT_RECORD_H
+
+#include "admin/proven/ballot_status.h"
+#include "cli/core/cli.h"
+
+/* Verify the record, and add `ballots` to the command's result `o`. */
+MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
+					 const struct cast_ballots *cast,
+					 const struct hash *genesis,
+					 struct err_text *text);
+/* Whether a ballot in `o` was neither counted nor replaced. */
+bool receipt_record_has_failed(const json_t *o);
+void receipt_record_show(const json_t *o);
+
+#endif

@@ -1,0 +1,25 @@
+// German phrases on whether a ballot was counted.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"status.replaced": "Diese Stimme wurde durch eine spätere ersetzt.",
+	"status.not-counted": "Nicht gezählt",
+	"status.unknown": "Nicht bestätigt",
+	"status.receiptLost": "Eine Stimme dieser Quittung wurde angenommen, wird aber nicht gezählt",
+	"status.missing": "Die Stimme fehlt in der Abstimmung. Der Server wurde vielleicht aus einer Sicherung wiederhergestellt. Bitte informieren Sie Ihre Organisation.",
+	"status.other-ballot": "Stattdessen zählt eine andere, womöglich frühere Stimme für dieses Mitglied. Der Server wurde vielleicht aus einer Sicherung wiederhergestellt.",
+	"status.other-vote": "Die Abstimmung selbst fehlt. Der Server wurde vielleicht aus einer Sicherung wiederhergestellt. Bitte informieren Sie Ihre Organisation.",
+	"status.no-result": "Die Abstimmung endete ohne Ergebnis. Wird sie wiederholt, stimmen Sie erneut ab.",
+	"status.old-checkpoint": "Der Stand dieses Servers ist älter als die Stimme. Er holt gerade auf oder hat die Stimme verloren. Erneut abzustimmen schadet nicht.",
+	"status.old-key": "Das Netzwerk kennt den Schlüssel dieser Stimme nicht mehr. Prüfen Sie Ihre Stimme auf der Seite der Abstimmung.",
+	"status.large-vote": "Die Prüfung braucht alle Stimmen dieser großen Abstimmung.",
+	"status.download": "Stimmen laden und prüfen",
+	"status.proven": "Der Status beruht auf der Aufzeichnung, die diese Server unterschrieben haben, Stand {time}.",
+	"status.pruned": "Dieses Gerät hat geprüft, dass diese Stimme für das Mitglied zählt. Der Server speichert die Quittung nicht mehr; eine gespeicherte Quittung lässt sich weiterhin prüfen.",
+	"status.yours": "Ihre Stimme vom {time} zu „{title}“.",
+	"status.proxied": "{count} Stimme, die Sie in Vertretung zu „{title}“ abgegeben haben.|{count} Stimmen, die Sie in Vertretung zu „{title}“ abgegeben haben.",
+	"status.voteAgain": "Erneut abstimmen",
+	"status.dismiss": "Ausblenden",
+};
+
+export default phrases;

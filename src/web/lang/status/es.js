@@ -1,0 +1,25 @@
+// Spanish phrases on whether a ballot was counted.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"status.replaced": "Este voto fue sustituido por otro posterior.",
+	"status.not-counted": "No contado",
+	"status.unknown": "Sin confirmar",
+	"status.receiptLost": "Un voto de este recibo fue aceptado, pero no se cuenta",
+	"status.missing": "El voto falta en la votación. Puede que el servidor se haya restaurado desde una copia de seguridad. Avise a su organización.",
+	"status.other-ballot": "En su lugar cuenta otro voto de esta persona, quizá anterior. Puede que el servidor se haya restaurado desde una copia de seguridad.",
+	"status.other-vote": "Falta la propia votación. Puede que el servidor se haya restaurado desde una copia de seguridad. Avise a su organización.",
+	"status.no-result": "La votación terminó sin resultado. Si se repite, vote de nuevo.",
+	"status.old-checkpoint": "El registro de este servidor es anterior al voto. Se está poniendo al día o ha perdido el voto. Puede votar de nuevo sin riesgo.",
+	"status.old-key": "La red ya no tiene la clave que firmó este voto. Compruebe su voto en la página de la propuesta.",
+	"status.large-vote": "La comprobación necesita todos los votos de esta gran votación.",
+	"status.download": "Descargar y comprobar los votos",
+	"status.proven": "El estado se basa en el registro de la votación que esos servidores firmaron el {time}.",
+	"status.pruned": "Este dispositivo ha comprobado que este voto cuenta para la persona. El servidor ya no guarda el recibo, pero un recibo guardado aún puede comprobarse.",
+	"status.yours": "Su voto del {time} sobre «{title}».",
+	"status.proxied": "{count} voto que emitió por representación sobre «{title}».|{count} votos que emitió por representación sobre «{title}».",
+	"status.voteAgain": "Votar de nuevo",
+	"status.dismiss": "Descartar",
+};
+
+export default phrases;

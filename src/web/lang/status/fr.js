@@ -1,0 +1,25 @@
+// French phrases on whether a ballot was counted.
+
+/** @type {typeof import("./en.js").default} */
+const phrases = {
+	"status.replaced": "Ce bulletin a été remplacé par un bulletin plus récent.",
+	"status.not-counted": "Non compté",
+	"status.unknown": "Non confirmé",
+	"status.receiptLost": "Un bulletin de ce reçu a été accepté, mais n’est pas compté",
+	"status.missing": "Le bulletin manque dans le vote. Le serveur a peut-être été restauré depuis une sauvegarde. Prévenez votre organisation.",
+	"status.other-ballot": "Un autre bulletin de ce membre, peut-être antérieur, compte à sa place. Le serveur a peut-être été restauré depuis une sauvegarde.",
+	"status.other-vote": "Le vote lui-même manque. Le serveur a peut-être été restauré depuis une sauvegarde. Prévenez votre organisation.",
+	"status.no-result": "Le vote s’est terminé sans résultat. S’il est répété, votez à nouveau.",
+	"status.old-checkpoint": "Le registre de ce serveur est antérieur au bulletin. Il rattrape son retard ou a perdu le bulletin. Vous pouvez revoter sans risque.",
+	"status.old-key": "Le réseau n’a plus la clé qui a signé ce bulletin. Vérifiez votre bulletin sur la page de la proposition.",
+	"status.large-vote": "La vérification nécessite tous les bulletins de ce grand vote.",
+	"status.download": "Télécharger et vérifier les bulletins",
+	"status.proven": "Le statut repose sur le registre du vote que ces serveurs ont signé le {time}.",
+	"status.pruned": "Cet appareil a vérifié que ce bulletin compte pour ce membre. Le serveur ne conserve plus le reçu, mais un reçu enregistré reste vérifiable.",
+	"status.yours": "Votre bulletin du {time} sur « {title} ».",
+	"status.proxied": "{count} bulletin déposé par procuration sur « {title} ».|{count} bulletins déposés par procuration sur « {title} ».",
+	"status.voteAgain": "Voter à nouveau",
+	"status.dismiss": "Masquer",
+};
+
+export default phrases;

@@ -1,0 +1,54 @@
+// The ballots that this device has cast. They are checked when the member returns, because
+// a server that was restored from a backup may have lost them. A hidden ballot is stored
+// only as its published ciphertext.
+import { voterOf } from "../protocol/tx.js";
+import { byId, fill } from "./dom.js";
+import { news } from "./live.js";
+import { failedImport } from "./on-demand.js";
+import { session } from "./session.js";
+import { recall, remember } from "./storage.js";
+import { language } from "./words.js";
+
+/** `root` identifies the closed vote in which the ballot was last found.
+ * @typedef {import("../protocol/receipt.js").CastBallot & {title: string, root?: string}} Kept */
+
+const KEPT_MAX = 1000;
+
+export const loadBallotStatus = () => import("../parts/ballot-status.js").catch(failedImport);
+
+/** @param {string} [account] @returns {Kept[]} */
+export const keptBallots = (account) => recall(`ballots ${account}`) ?? [];
+
+/** @param {string} account @param {Kept[]} ballots */
+export const storeBallots = (account, ballots) =>
+	remember(`ballots ${account}`, ballots.length ? ballots.slice(-KEPT_MAX) : null);
+
+/** The key and language of the last check, or "" if another check is due. */
+let reviewed = "";
+let reviews = 0;
+
+export async function reviewBallots() {
+	const account = session.client && session.entry?.account;
+	if (reviewed === account + language) return;
+	reviewed = account + language;
+	const review = ++reviews;
+	try {
+		const notices =
+			account && keptBallots(account).length > 0 && (await (await loadBallotStatus()).lossNotices(account));
+		if (review === reviews) fill(byId("lost-ballots"), notices);
+	} catch {
+		reviewed = "";
+	}
+}
+
+/** @param {string} account @param {Kept[]} ballots */
+export function keepBallots(account, ballots) {
+	const byVoter = new Map([...keptBallots(account), ...ballots].map((each) => [`${each.id} ${voterOf(each)}`, each]));
+	storeBallots(account, [...byVoter.values()]);
+	if (!byId("lost-ballots").firstChild) return;
+	reviewed = "";
+	reviewBallots();
+}
+
+news.addEventListener("lost", () => (reviewed = ""));
+document.addEventListener("visibilitychange", () => (reviewed = ""));

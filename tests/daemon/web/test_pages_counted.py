@@ -1,0 +1,101 @@
+"""Browser tests of lost ballots after a real restore, and of a proxy's separate ballots."""
+
+import pytest
+
+from lib.app import App, account, run
+from lib.context import Context
+from lib.lost_ballots import SECRET, STATUSES, Club
+from lib.sealed_records import finish
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+LOST = "#lost-ballots"
+STATUS = """const { ballotStatuses, castBallots, checkReceipt } = await import("/protocol/index.js");
+const { client } = bcai.session;
+const ballots = castBallots(await checkReceipt(JSON.parse(args[0]), client.genesisHash));
+return (await ballotStatuses(client, ballots, args[1])).map(({ status }) => status).sort();"""
+# Stands for validators who certify the base point, whose secret key is 1, as the vote's key.
+FALSE_KEY = """const { connect, fromHex, sealBallots, toHex } = await import("/protocol/index.js");
+const client = await connect(), { id, vote_key } = await client.proposal(2);
+const read = client.state.read.bind(client.state);
+client.state.read = async (...words) => ({ records: (await read(...words)).records.map((each, i) =>
+    words[0][i][0] === 0x50 ? fromHex(toHex(each).replace(vote_key, "58" + "66".repeat(31))) : each) });
+return sealBallots(client, args[0], [{ proposal: 2, id, choice: "for" }]).catch((error) => error.message);"""
+
+
+def check_statuses(app: App, club: Club) -> None:
+    for receipt, votes in STATUSES.items():
+        assert app.run(STATUS, (club.folder / receipt).read_text(), 100) == [
+            status for statuses in votes.values() for status in statuses], receipt
+
+
+def wait_notices(app: App, count: int) -> None:
+    app.wait(f"{count} ballots are reported as lost", lambda: app.run(
+        "return document.querySelector(args[0]).children.length", LOST) == count)
+
+
+def test_pages_lost_ballot(context: Context) -> None:
+    club = Club(context)
+    with App(context, club.net) as app:
+        app.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE_CHUNKED_ENCODING")
+        app.sign_in("hal")
+        app.go("/proposal/2")
+        app.vote("For")
+        app.says("Your ballot was recorded")
+        club.back_up()
+        app.go("/together")
+        for number in 1, 3, 4:
+            app.press("Against", f"#proposal-{number}")
+        app.press("Cast my votes")
+        app.says("Your 3 ballots were recorded")
+        app.press("Receipt")
+        app.press("Save the receipt")
+        saved = app.download(".html")
+        club.restore()
+
+        # The member returns to the open tab.
+        app.run("document.dispatchEvent(new Event('visibilitychange'))")
+        app.look("lost-ballots", "Not counted", "The ballot is missing", "The vote itself is missing")
+        for left, title, confirmation in ((3, "public", "Your vote was counted"),
+                                          (2, "secret", "Your ballot was recorded")):
+            wait_notices(app, left)
+            app.press("Vote again", f"{LOST} > :first-child")
+            app.wait_text(f"A {title} motion", "h1")
+            wait_notices(app, left)
+            app.vote("Against")
+            app.says(confirmation)
+        wait_notices(app, 1)
+        app.press("Dismiss", LOST)
+        assert "A lost motion" not in app.run("return JSON.stringify({ ...localStorage })")
+        check_statuses(app, club)
+
+        app.open(f"{app.url}/receipt.html")
+        club.finish()
+        app.go(f"/receipt/{SECRET}/{account(club.net, 'hal')}")
+        app.says("this ballot counts for the voter", "no longer stores its receipt")
+        app.wait("the ended votes are checked", lambda: app.run(
+            "return JSON.stringify({ ...localStorage }).match(/root\\\\/g)?.length") == 3)
+        wait_notices(app, 0)
+        check_statuses(app, club)
+        assert app.run(STATUS, (club.folder / "kept").read_text(), 1) == ["unknown"] * 3
+        for file, words in (("kept", "Counted"), ("lost-change", "possibly an earlier one"),
+                            ("proxy", "replaced by a later one"), (saved, "The vote itself is missing")):
+            app.go("/receipt")
+            app.enter("Receipt file", str(club.folder / file))
+            app.press("Check a receipt")
+            app.says(words)
+
+
+def test_pages_proxy_marks_separately(context: Context) -> None:
+    net = Club(context).net
+    with App(context, net) as app:
+        app.sign_in("ben")
+        for name, choice, words in (("dev", "Against", "Only for dev"), ("ben", "For", "Only for me")):
+            app.go(f"/proposal/{SECRET}")
+            app.says("could substitute a false key")
+            app.choose("Whose ballot", account(net, name))
+            app.vote(choice)
+            app.says("Your ballot was recorded", words)
+        assert "does not follow from its trustees" in app.run(FALSE_KEY, account(net, "ben"))
+    finish(net, SECRET)
+    assert {row["name"] for row in run(net, "vote", "list", SECRET)} == {"ben", "dev"}
+    assert sorted(row["choice"] for row in run(net, "vote", "anonymous", SECRET)) == ["against", "for"]
