@@ -400,23 +400,29 @@ uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member)
 		       : 0;
 }
 
+/* Takes ownership of `params`. */
+static json_t *lookup_unproven(struct cli *cli, const char *method,
+			       json_t *params)
+{
+	return cli->remote ? remote_peek(cli->remote, method, params)
+			   : rules_lookup(cli, method, params);
+}
+
 void explain_probation(struct cli *cli, const char *account)
 {
-	json_t *params =
-		json_pack("{sssb}", "account", account, "probation", true);
-	json_auto_t *member =
-		cli->remote ? remote_peek(cli->remote, "member.get", params)
-			    : rules_lookup(cli, "member.get", params);
+	json_auto_t *member = lookup_unproven(
+		cli, "member.get",
+		json_pack("{sssb}", "account", account, "probation", true));
 	const uint64_t end_ms = json_get_number(member, "probation_end_ms");
-	uint64_t is_protected = 0;
 
 	if (end_ms == 0)
 		return;
-	printf("probation  until %s%s; no part in earlier votes on %s\n",
-	       show_time(end_ms),
-	       cli->remote ? " (reported by the node, without a proof)" : "",
-	       rules_param(cli, "members.protection", &is_protected) &&
-			       is_protected
-		       ? "offices, payments, rules or appeals"
-		       : "the register or appeals");
+
+	json_auto_t *rules = lookup_unproven(cli, "params.list", json_object());
+
+	printf("probation  until %s for votes on %s%s\n", show_time(end_ms),
+	       rules_listed_param(rules, "members.protection")
+		       ? "offices, payments, rules and appeals"
+		       : "the register and appeals",
+	       cli->remote ? " (reported by the node, without a proof)" : "");
 }
