@@ -142,6 +142,11 @@ const records = new Map([
         ...Array(7).fill(["voting", 0]), ["voting", 2]].map(([state, mode], i) =>
         [toHex(gov.recordKey("P", i + 1)), proposal(i + 1, state, mode)]),
 ]);
+// A single trustee has confirmed its key, which for proposal 15 is not the vote's key.
+records.set(toHex(gov.recordKey("P", 15)), proposal(15, "voting", 1));
+for (const [number, part] of [[1, KEY], [3, KEY], [14, KEY], [15, Point.BASE.toHex()]])
+    records.set(toHex(gov.recordKey("k", number)),
+        concat([5], zeros(17), [1, 1, 0], zeros(32 + 36), [1, 0, 3], zeros(64), fromHex(part), zeros(32 + 64)));
 const sent = [];
 const rules = { "members.equal": "1", "standard.privacy": "7", "constitutional.privacy": "3", "office.privacy": "7" };
 // The member with index 101 votes between the proxy's request and its first ballots.
@@ -175,7 +180,7 @@ for (const [refused, name] of [
     [ballot(1, { marks: [{ option: 1, value: 1 }] }), "malformed"],
     [ballot(1, { choice: "hidden" }), "malformed"],
     [ballot(3), "wrong_state"], [ballot(4), "wrong_state"], [ballot(5), "wrong_state"],
-    [ballot(6), "needs_newer_client"], [ballot(99), "unknown_proposal"],
+    [ballot(6), "needs_newer_client"], [ballot(99), "unknown_proposal"], [ballot(15), "check_failed"],
 ])
     await assert.rejects(vote(ballot(2), refused), { name });
 records.set(toHex(gov.recordKey("P", 3)), proposal(3, "voting", 1));
