@@ -171,7 +171,7 @@ static void add_directory(struct gathering *g, const char *dir,
 }
 
 /* Root reads with the rights of the directory's owner, who chose the paths. */
-static void add_configured(struct gathering *g, const char *config)
+static void add_site_files(struct gathering *g, const char *config)
 {
 	struct config_set *set = config_new();
 	struct err_text text;
@@ -181,6 +181,7 @@ static void add_configured(struct gathering *g, const char *config)
 	const int group = switches ? setfsgid(owner.gid) : 0;
 	const int user = switches ? setfsuid(owner.uid) : 0;
 
+	add_directory(g, BACKUP_SITE_FILES, is_other);
 	for (enum site_file f = SITE_FILE_LOGO; is_valid && f < SITE_FILE_COUNT;
 	     f++) {
 		const char *path = site_file_path(f, config_get(set));
@@ -197,8 +198,7 @@ static void add_configured(struct gathering *g, const char *config)
 /* In order of importance, because the space is limited. */
 static void add_further(struct gathering *g, const char *config)
 {
-	add_directory(g, BACKUP_SITE_FILES, is_other);
-	add_configured(g, config);
+	add_site_files(g, config);
 	add_directory(g, BACKUP_REMINDERS, is_other);
 	add_directory(g, BACKUP_MAIL, is_other);
 	add_directory(g, BACKUP_MAIL, is_journal);

@@ -1,6 +1,7 @@
 #include "cli/mail/smtp.h"
 
 #include "base/arena.h"
+#include "base/owner.h"
 #include "base/text.h"
 
 #include <arpa/inet.h>
@@ -10,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/fsuid.h>
 
 #define CONNECT_S	   30L
 #define MESSAGE_S	   300L
@@ -104,14 +106,22 @@ char *smtp_ascii_domain(const char *domain)
 
 /* --- The client --- */
 
+/* Root reads with the rights of the directory's owner, who chooses both the
+ * file and the server that receives it. */
 static enum err read_password(struct smtp *s, struct err_text *text)
 {
 	const char *path = s->settings->password_file;
+	struct owner_ids owner;
+	const bool switches = owner_find(&owner, s->settings->dir);
+	const int group = switches ? setfsgid(owner.gid) : 0;
+	const int user = switches ? setfsuid(owner.uid) : 0;
 	uint8_t *data;
 	size_t size;
 	enum err e =
 		file_read_private(&data, &size, path, PASSWORD_BYTES_MAX, text);
 
+	if (switches)
+		owner_leave((struct owner_ids){(uid_t)user, (gid_t)group});
 	if (e)
 		return e;
 	e = text_decode(&s->password, (struct bytes){data, size}, path, NULL,
