@@ -1,0 +1,396 @@
+"""The Debian package under a real systemd, operated as the manual describes. Only the step
+`server` of scripts/check-systems runs this. The timers keep their real schedules."""
+
+import contextlib
+import json
+import pathlib
+import re
+import shlex
+import subprocess
+import types
+
+import pytest
+
+from lib.app import App
+from lib.basics import wait_until
+from lib.browser import DESKTOP
+from lib.context import SOURCE
+from lib.mail import PASSWORD, MailServer
+from lib.network import CommandLine
+from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts, wait_for_port
+from lib.pages import invite
+from lib.systemd import NEEDS_PACKAGE, System
+
+pytestmark = [pytest.mark.timeout(2400), NEEDS_PACKAGE]
+URL = f"https://{DOMAIN}"
+NEW_DOMAIN = "new.test"
+SITE = types.SimpleNamespace(up={"nodes": [{"http": URL}]})
+NAME = 'Riverside "Club": {$HOME} #1 %n'
+SETUP = f"setup {DOMAIN} --name {shlex.quote(NAME)} --votes meetings"
+AS_ANA = "--keys /var/lib/bcai-gov/keys --as setup-link --yes"
+DATA, BACKUPS = "/var/lib/bcai-gov", "/var/backups/bcai-gov"
+CONFIG = "/etc/bcai-gov/config.yaml"
+CADDYFILE, SITE_FILE = "/etc/caddy/Caddyfile", "/etc/caddy/bcai-gov.caddy"
+SYSTEM_CAS = "/etc/ssl/certs/ca-certificates.crt"
+LOGO = SOURCE / "src/web/icon.png"
+STORAGE_PORT, STORAGE_PASSWORD = 8090, "storage-password"
+REMOTE = f"offsite webdav url=http://localhost:{STORAGE_PORT} user=club pass={STORAGE_PASSWORD}"
+FIVE_MINUTES_S = 300
+
+
+def manual(page, start):
+    """The example on a page of doc/operations, from `start` to the end of its block."""
+    text = (SOURCE / f"doc/operations/{page}.md").read_text("utf-8")
+    return re.search(f"^({start}.*?)\n```", text, re.M | re.S)[1].replace(
+        "vote.example.org", DOMAIN)
+
+
+@contextlib.contextmanager
+def serving(port, *words, **options):
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL, **options) as process:
+        try:
+            wait_for_port(port)
+            yield
+        finally:
+            process.kill()
+
+
+class Providers:
+    """The certificate authority (Pebble), the mail provider and the storage of the copies."""
+
+    def __init__(self, context, stack):
+        self.context, folder = context, pathlib.Path(context.folder)
+        self.copies = folder / "copies"
+        self.copies.mkdir()
+        self.mail = stack.enter_context(MailServer(folder))
+        self.cert, key = make_certificate(context, "localhost")
+        config = folder / "pebble.json"
+        config.write_text(json.dumps({"pebble": {
+            "listenAddress": "127.0.0.1:14000", "managementListenAddress": "127.0.0.1:15000",
+            "certificate": self.cert, "privateKey": key, "httpPort": 80, "tlsPort": 443}}))
+        stack.enter_context(serving(15000, "pebble", "-config", config, env={
+            "PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "0"}))
+        self.root = shell("curl", "-sf", "--cacert", self.cert, "https://localhost:15000/roots/0")
+
+    def storage(self):
+        return serving(STORAGE_PORT, "rclone", "-q", "serve", "webdav", self.copies, "--addr",
+                       f"127.0.0.1:{STORAGE_PORT}", "--user", "club", "--pass", STORAGE_PASSWORD)
+
+    @contextlib.contextmanager
+    def server(self, name, package="now"):
+        """A new system with the package, whose Caddy already has another site."""
+        system = System(self.context, name)
+        system.path(SYSTEM_CAS).write_text(self.root + self.mail.cert.read_text())
+        system.append("/etc/ssl/pebble.pem", pathlib.Path(self.cert).read_text("ascii"))
+        system.path(CADDYFILE).write_text(
+            "{\n\tacme_ca https://localhost:14000/dir\n\tacme_ca_root /etc/ssl/pebble.pem\n}\n"
+            ':80 {\n\trespond "other site"\n\tlog\n}\n')
+        with system:
+            install(system, package)
+            yield system
+
+    def await_mail(self, address, *patterns, seconds=120):
+        return wait_until(f"{address} gets mail with {patterns}", seconds, lambda: [
+            message for message in self.mail.messages if message.address == address and all(
+                re.search(pattern, f"{message['Subject']}\n{message.text}", re.M)
+                for pattern in patterns)])[-1].text
+
+
+@pytest.fixture
+def providers(context):
+    use_private_hosts(context, f"127.0.0.1 {NEW_DOMAIN}")
+    with contextlib.ExitStack() as stack:
+        yield Providers(context, stack)
+
+
+def install(system, package):
+    system.run(f"apt-get install -y --no-install-recommends {SOURCE}/{package}.deb")
+
+
+def set_up_mail(system, providers):
+    command = manual("mail", "bcai-gov mail setup").replace(
+        "mail.example.org:587", f"localhost:{providers.mail.port}")
+    system.run(f"echo {shlex.quote(PASSWORD)} | {command} user=club --password-file -")
+
+
+def set_up_copies(system):
+    system.run(manual("backup", "runuser -u bcai-gov -- rclone") + f" create {REMOTE}")
+    system.append(CONFIG, manual("backup", "backup_copy") + "\n")
+
+
+def failures(system):
+    return {row["name"]: row["text"] for row in system.gov("doctor", None) if not row["ok"]}
+
+
+def await_health(system):
+    wait_until("doctor passes", 120, lambda: system.run("bcai-gov doctor"), 3)
+
+
+def propose(system, title, words=""):
+    number = system.gov(f"proposal submit --title {title} {words} {AS_ANA}")["proposal"]
+    system.gov(f"wait proposal {number} voting --timeout 120")
+
+
+def await_backup(providers, folder, ballot):
+    """A timer must put the ballot's block into a backup in `folder` within five minutes."""
+    program = CommandLine(providers.context.build)
+
+    def has_ballot():
+        return any(int(program.cli("backup", "verify", str(path), expect=0).data["height"]) >=
+                   int(ballot["height"]) for path in folder.rglob("*.backup"))
+    wait_until("a backup has the ballot", FIVE_MINUTES_S, has_ballot, 3)
+
+
+# --- Setup
+
+def failed_step(system, words=""):
+    report = system.gov(f"{SETUP} {words}", 6)
+    assert report["link"] is None
+    return next(f"{row['name']}: {row['text']}" for row in report["steps"] if not row["ok"])
+
+
+def other_sites_are_safe(system, caddyfile):
+    path = system.path(CADDYFILE)
+    for text, code, cause in ((caddyfile + f"{DOMAIN} {{\n}}\n", 1, "already has a site"),
+                              (caddyfile + "}", 6, "caddy adapt failed")):
+        path.write_text(text)
+        assert cause in system.gov(SETUP, code)["error"]["message"]
+        assert system.run(f"ls -A {DATA}") == "config.yaml\n"
+    # A site without braces cannot be followed by another.
+    path.write_text(":80\nrespond other\n")
+    assert failed_step(system).startswith("proxy: caddy validate failed")
+    assert path.read_text() == ":80\nrespond other\n"
+    assert system.run("ls -A /etc/caddy") == "Caddyfile\n"
+    path.write_text(caddyfile)
+
+
+def root_gives_nothing_away(system):
+    """Without systemd, root's Caddy gets a file of root. A directory of root stays root's."""
+    system.run("systemctl stop caddy bcai-gov-backup.timer;"
+               "systemctl start bcai-gov-backup-changes; rmdir /run/systemd/system")
+    backup, caddy = (row["command"].split() for row in system.gov(SETUP, 6)["commands"])
+    assert backup[0] == "/sbin/runuser" and caddy[-1] == SITE_FILE
+    assert system.path(SITE_FILE).stat().st_uid == 0
+    system.run(f"mkdir /run/systemd/system; rm -r {SITE_FILE} {BACKUPS};"
+               f"ln -s /etc/caddy {BACKUPS}")
+    assert "does not belong to the user" in failed_step(system)
+    assert system.path("/etc/caddy").stat().st_uid == 0
+    system.run(f"rm {BACKUPS}; mkdir {BACKUPS}")
+
+
+def root_has_the_rights_of_the_service(system, providers):
+    """The service's settings make root neither run a command nor send a file of its own."""
+    system.append(CONFIG, "backup_copy: id -un >>copier\n")
+    system.run(f"mkdir -m 700 private; touch private/file; ln -s /root/private {DATA}/site-files")
+    assert "omits site-files" in system.run(
+        f"bcai-gov backup rotate {BACKUPS} --with-keys --passphrase-file {DATA}/backup.pass 2>&1")
+    assert set(system.run(f"cat {DATA}/copier").split()) == {"bcai-gov"}
+    system.run("bcai-gov key new own; test -e .bcai-gov/keys/own.key")
+    set_up_mail(system, providers)
+    system.run(f"install -m 600 /dev/null {DATA}/mail/list.csv")
+    assert "cannot read mail/list.csv" in failures(system)["mail"]
+    assert "Permission denied" in system.gov("mail status", 6)["problems"][0]
+    system.run(f"install -m 600 {DATA}/mail/password own; ln -sf /root/own {DATA}/mail/password")
+    for words in ("mail setup", "mail test you@example.org"):
+        assert "Permission denied" in str(system.gov(words, None))
+
+
+def accept(app, link, name, greeting):
+    app.open(link)
+    app.says(greeting, NAME)
+    app.enter("Your name", name)
+    app.press("Accept")
+    app.says("You are a member now")
+
+
+def hold_the_first_vote(context, link):
+    with App(context, SITE, DESKTOP) as desk, App(context, SITE) as phone:
+        accept(desk, link, "Ana", "the first member and registrar")
+        phone.open(link)
+        phone.says("This invitation does not work")
+        invitation = invite(desk, "Ben")["Ben"]
+        desk.go("/propose")
+        desk.enter("Title", "Approve the accounts")
+        desk.press("Preview")
+        desk.press("Submit for a vote")
+        desk.vote("For")
+        desk.says("Your vote was counted", "For 1 vote")
+        phone.open("about:blank")
+        accept(phone, invitation, "Ben", "Ana invites you")
+        phone.go("/proposal/1")
+        phone.vote("Against")
+        phone.says("Your vote was counted")
+        desk.says("Against 1 vote")
+
+
+def proxy_streams_and_logs_no_pass(system):
+    secret = system.gov(f"--keys {DATA}/keys --node {URL} pass --read-as node")["pass"]
+    curl = f"curl -siN --max-time 120 -H 'Bcai-Pass: {secret}'"
+    assert "strict-transport-security" in system.run(f"{curl} {URL}")
+    system.run(f"timeout 60 grep -q ^data: <({curl} '{URL}/api/events?types=block' 2>&1)")
+    system.run("systemctl stop bcai-govd")
+    assert " 502" in system.run(f"{curl} '{URL}/api/feed.atom?pass={secret}'")
+    log = system.run("journalctl --sync; journalctl --all")
+    assert "certificate obtained successfully" in log
+    assert secret not in log and "bcai-pass" not in log.lower()
+
+
+def test_server_setup(context, providers):
+    """After failures at Caddy and at the certificate, the same command reaches a verified
+    site, on which the first member and a member who was just invited vote in browsers."""
+    with providers.server("first") as system:
+        caddyfile = system.path(CADDYFILE).read_text()
+        other_sites_are_safe(system, caddyfile)
+        root_gives_nothing_away(system)
+        system.path(SYSTEM_CAS).write_text(providers.mail.cert.read_text())
+        assert failed_step(system, "--timeout 5").startswith("url: ")
+        system.append(SYSTEM_CAS, providers.root)
+        link = system.gov(SETUP)["link"]
+        assert "trusted certificate, and refuses strangers" in str(system.gov("doctor"))
+        assert system.path(CADDYFILE).read_text() == f"{caddyfile}\nimport {SITE_FILE}\n"
+        assert system.run("curl -s http://localhost/") == "other site"
+        assert f"Location: {URL}/" in system.run(f"curl -si http://{DOMAIN}/")
+        assert system.run(f"find {DATA} ! -type l ! -user bcai-gov") == ""
+        hold_the_first_vote(context, link)
+        assert system.gov(SETUP)["link"] is None
+        root_has_the_rights_of_the_service(system, providers)
+        proxy_streams_and_logs_no_pass(system)
+        system.run(f"find {DATA}/ -mindepth 1 ! -path {DATA}/config.yaml -delete")
+        assert "--restore FILE" in system.gov(SETUP, 1)["error"]["message"]
+
+
+# --- Loss of the server
+
+def furnish(system, providers):
+    """Returns the invitation link that Ben gets by mail."""
+    system.gov(SETUP)
+    set_up_copies(system)
+    set_up_mail(system, providers)
+    system.append(CONFIG, manual("http", "site.logo") + "\n")
+    system.run(f"cp {LOGO} /etc/bcai-gov/logo.png; systemctl restart bcai-govd")
+    system.append("/root/people.csv", "name,email\nBen,ben@example.org\nCho,cho@example.org\n")
+    system.gov(f"members invite --from people.csv --file invitations-1.csv --url {URL} {AS_ANA}")
+    system.run(manual("mail", "install -o"))
+    return re.search(rf"{URL}/\S+", providers.await_mail("ben@example.org"))[0]
+
+
+def restore(system, passphrase):
+    system.run(f"rclone config create {REMOTE}")
+    system.run(manual("backup", "newest="))
+    system.run(f"umask 077; echo {passphrase} >pass")
+    system.run(manual("backup", "bcai-gov setup") + " --yes --passphrase-file pass")
+    await_health(system)
+    assert "backup_copy succeeded" in str(system.gov("doctor"))
+    system.run(f"curl -sf {URL}/site-logo | cmp - {LOGO}")
+
+
+def test_server_loss(context, providers):
+    """A site survives a reboot, and the loss of its server during a public and a secret vote."""
+    with App(context, SITE) as ben:
+        with providers.server("first") as first:
+            with providers.storage():
+                link = furnish(first, providers)
+                passphrase = first.run(f"cat {DATA}/backup.pass").strip()
+                first.reboot()
+                await_health(first)
+                accept(ben, link, "Ben", "invites you")
+                propose(first, "Roof")
+                propose(first, "Salary", "--privacy secret")
+                await_backup(providers, providers.copies, first.gov(f"vote 1 for {AS_ANA}"))
+            # The storage is offline, so no copy can have these ballots.
+            for number, reply in ((1, "Your vote was counted"), (2, "Your ballot was recorded")):
+                ben.go(f"/proposal/{number}")
+                ben.vote("Against")
+                ben.says(reply)
+            ben.open("about:blank")
+            readable = first.run("journalctl --all").encode() + b"".join(
+                path.read_bytes() for path in providers.copies.rglob("*.backup"))
+            for secret in (passphrase, PASSWORD, STORAGE_PASSWORD, link.split("#")[1]):
+                assert secret.encode() not in readable
+
+        with providers.storage(), providers.server("second") as second:
+            restore(second, passphrase)
+            ben.go("/proposal/1")
+            ben.says("For 1 vote")
+            ben.lacks("Against 1 vote")
+            ben.vote("Against")
+            ben.says("Your vote was counted", "For 1 vote", "Against 1 vote")
+            ben.open("about:blank")
+            second.reboot()
+            await_health(second)
+
+
+# --- Failures
+
+def test_server_failures(providers):
+    """Caddy restarts, a broken node fails its restart, and the administrator gets mail."""
+    with providers.server("first") as system:
+        system.gov(SETUP)
+        set_up_mail(system, providers)
+        system.run("systemctl kill --signal=KILL caddy")
+        wait_until("Caddy restarts", 120, lambda: system.show("caddy", "NRestarts") == "1", 1)
+        await_health(system)
+
+        set_up_copies(system)
+        system.run("systemctl start bcai-gov-backup", 1)
+        assert system.show("bcai-gov-backup", "ActiveState") == "failed"
+        assert list(failures(system)) == ["copy"]
+        config = system.path(CONFIG).read_text()
+        system.append(CONFIG, "site.logo: /absent.png\n")
+        system.run("systemctl restart bcai-govd", 1)
+        system.reboot()
+        # A check must fail twice. The second run is the timer's.
+        system.run("systemctl start bcai-gov-doctor")
+        providers.await_mail("you@example.org", "^copy: .*refused", "^service: bcai-govd",
+                             seconds=FIVE_MINUTES_S + 60)
+
+        system.path(CONFIG).write_text(config)
+        with providers.storage():
+            system.run("systemctl restart bcai-govd; systemctl start bcai-gov-backup-changes")
+            await_health(system)
+            system.run("systemctl start bcai-gov-doctor")
+            providers.await_mail("you@example.org", "passes its checks again")
+            system.run("systemctl stop caddy bcai-gov-mail bcai-gov-backup-changes.timer")
+            system.run("systemctl start bcai-gov-doctor; systemctl start bcai-gov-doctor")
+            providers.await_mail("you@example.org", "^url: ", "^proxy: ", "^mail: ", "^backup: ")
+
+
+# --- Upgrade
+
+def change_the_host_name(system, providers):
+    config = system.path(CONFIG)
+    config.write_text(config.read_text().replace(f'"{DOMAIN}"', f'"{DOMAIN}", "{NEW_DOMAIN}"')
+                      .replace(f"{DOMAIN}:", f"{NEW_DOMAIN}:"))
+    system.append(SITE_FILE, system.path(SITE_FILE).read_text().replace(DOMAIN, NEW_DOMAIN))
+    system.run(f"systemctl restart bcai-govd; bcai-gov setup {NEW_DOMAIN}")
+    system.run(f"curl -sf {URL}; curl -sf https://{NEW_DOMAIN}; bcai-gov doctor")
+    system.gov("mail test ana@example.org")
+    providers.await_mail("ana@example.org", f"https://{NEW_DOMAIN}$")
+
+
+def test_server_upgrade(providers):
+    """The previous release's site keeps its vote and gains the frequent backups. Its host
+    name can change, and a removal stops all its units."""
+    with providers.server("first", "previous") as system:
+        system.gov(SETUP)
+        system.gov(f"--data-dir {DATA} proposal submit --title Roof {AS_ANA}")
+        system.run(f"cp {DATA}/backup.pass saved.pass")
+        # The previous release has no `mail setup`, and needs the setting url.
+        system.run(f"mkdir {DATA}/mail")
+        system.append(f"{DATA}/mail/password", PASSWORD)
+        system.append(f"{DATA}/mail/config.yaml", f"server: smtp://localhost:{providers.mail.port}\n"
+                      f"user: club\nfrom: vote@example.org\nurl: {URL}\n")
+        system.run(f"chown -R bcai-gov: {DATA}/mail; chmod -R go= {DATA}/mail;"
+                   "systemctl enable --now bcai-gov-mail")
+        install(system, "now")
+        await_health(system)
+        for unit, program in (("bcai-govd", "bcai-govd"), ("bcai-gov-mail", "bcai-gov")):
+            system.run(f"cmp /proc/{system.show(unit, 'MainPID')}/exe /usr/bin/{program}")
+        await_backup(providers, system.path(BACKUPS), system.gov(f"vote 1 for {AS_ANA}"))
+
+        system.run(f"bcai-gov setup {DOMAIN}; bcai-gov mail setup admin=you@example.org url=")
+        system.run(f"cmp {DATA}/backup.pass saved.pass")
+        assert system.show("caddy", "Restart") == "on-failure"
+        change_the_host_name(system, providers)
+        system.run("apt-get remove -y bcai-gov")
+        assert system.run("systemctl list-units --no-legend --state=active 'bcai*'") == ""
