@@ -36,6 +36,7 @@ LOGO = SOURCE / "src/web/icon.png"
 STORAGE_PORT, STORAGE_PASSWORD = 8090, "storage-password"
 REMOTE = f"offsite webdav url=http://localhost:{STORAGE_PORT} user=club pass={STORAGE_PASSWORD}"
 FIVE_MINUTES_S = 300
+RESTORED = "The server was restored from a backup"
 
 
 def manual(page, start):
@@ -278,10 +279,28 @@ def restore(system, passphrase):
     system.run(f"rclone config create {REMOTE}")
     system.run(manual("backup", "newest="))
     system.run(f"umask 077; echo {passphrase} >pass")
-    system.run(manual("backup", "bcai-gov setup") + " --yes --passphrase-file pass")
+    report = system.run(manual("backup", "bcai-gov setup") + " --yes --passphrase-file pass")
+    assert "Roof" in report and "Salary" in report
     await_health(system)
     assert "backup_copy succeeded" in str(system.gov("doctor"))
     system.run(f"curl -sf {URL}/site-logo | cmp - {LOGO}")
+
+
+def vote_again(ben):
+    ben.open(URL)
+    for text in ("The ballot is missing from the vote", "Roof", "Salary"):
+        ben.wait_text(text, "#lost-ballots")
+    ben.press("Vote again", "#lost-ballots")
+    ben.says(RESTORED, "For 1 vote")
+    ben.lacks("Against 1 vote")
+    ben.vote("Against")
+    ben.says("Your vote was counted", "For 1 vote", "Against 1 vote")
+    ben.go("/proposal/2")
+    ben.says("its trustees lost the key")
+    ben.press("Repeat this vote")
+    ben.vote("Against")
+    ben.says("Salary", "Your ballot was recorded")
+    ben.open("about:blank")
 
 
 def test_server_loss(context, providers):
@@ -310,12 +329,9 @@ def test_server_loss(context, providers):
 
         with providers.storage(), providers.server("second") as second:
             restore(second, passphrase)
-            ben.go("/proposal/1")
-            ben.says("For 1 vote")
-            ben.lacks("Against 1 vote")
-            ben.vote("Against")
-            ben.says("Your vote was counted", "For 1 vote", "Against 1 vote")
-            ben.open("about:blank")
+            providers.await_mail("ben@example.org", RESTORED)
+            vote_again(ben)
+            assert "restored" in second.run("bcai-gov tally 1")
             second.reboot()
             await_health(second)
 
