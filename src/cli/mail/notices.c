@@ -162,7 +162,8 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	json_put_flag(notice, "reminder", strcmp(entry->kind, "ending") == 0);
 	json_put_flag(notice, "nomination",
 		      strcmp(entry->kind, "nominated") == 0);
-	json_put_flag(notice, "undelayed", is_urgent);
+	json_put_flag(notice, "undelayed",
+		      is_urgent || strstr(entry->kind, "restored"));
 	json_push(c->out, notice);
 }
 
