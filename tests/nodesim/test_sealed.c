@@ -207,6 +207,28 @@ DIRECTED_TEST(two_lost_seeds_end_a_vote_immediately)
 	EXPECT(AWAIT(!sealed_has_seed(hosts, 1), 20 * SECOND));
 }
 
+/* A copy has the sign log, but the original may still have the seeds. */
+DIRECTED_TEST(a_validators_copy_that_only_observes_reports_no_lost_seed)
+{
+	plan_sealed();
+	world_set("standard.voting_ms", HOUR / MS);
+	start();
+
+	const struct sealed_vote *vote = propose_and_cast();
+
+	host_stop(VICTIM);
+	lose_seed(VICTIM, vote);
+	VICTIM->runs_as_observer = true;
+	host_start(VICTIM);
+	task_sleep(30 * SECOND);
+	EXPECT(fault_of(vote, VICTIM) == TRUSTEE_SOUND);
+	EXPECT(row_has(VICTIM, "is missing"));
+	host_stop(VICTIM);
+	VICTIM->runs_as_observer = false;
+	host_start(VICTIM);
+	EXPECT(AWAIT(fault_of(vote, VICTIM) == TRUSTEE_ABSENT, MINUTE));
+}
+
 DIRECTED_TEST(a_former_validator_with_a_token_sends_its_share)
 {
 	plan_sealed();

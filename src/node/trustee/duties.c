@@ -215,6 +215,13 @@ static void take_turn(struct trustee_worker *w, enum err e)
 	w->task.turn = NULL;
 }
 
+/* A validator that does not validate may be a copy without the seeds. */
+static bool may_be_copy(const struct node *n)
+{
+	return !node_is_validator(n) &&
+	       electorate_find(&n->voters, secret_key_public(n->key)) >= 0;
+}
+
 static void report_loss(const struct trustee_worker *w,
 			struct tracked_vote *vote)
 {
@@ -244,7 +251,7 @@ static void on_task_done(void *context, enum err e, const char *text)
 	if (!is_same_stage(&w->stage, &vote->stage))
 		return;
 	note_result(vote, e, text);
-	if (w->is_seed_lost)
+	if (w->is_seed_lost && !may_be_copy(w->node))
 		report_loss(w, vote);
 	if (e)
 		return;
