@@ -3,7 +3,6 @@
 #include "admin/proven/internal.h"
 #include "admin/proven/recount_outcome.h"
 #include "governance/hidden/form.h"
-#include "governance/power/power.h"
 
 #include <string.h>
 
@@ -69,10 +68,8 @@ static void find_signer(struct comparison *c)
 
 		if (is_known && has_had_key(&a, signer))
 			c->signer = voter;
-		/* A token holder's oldest keys leave the account. */
-		lacks_keys |=
-			!is_known || (!counts_heads(s) &&
-				      a.former_count >= HOLDER_RETIRED_KEYS);
+		/* A token holder's account record has no voting keys. */
+		lacks_keys |= !is_known || s->head->token.source;
 	}
 	c->is_unidentified = c->signer == NO_ACCOUNT && lacks_keys;
 }

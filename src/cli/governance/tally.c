@@ -901,8 +901,8 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	 "Download the record of an ended vote, verify and recount it, and "
 	 "save it for --record"},
 	{"voter", "KEY", false,
-	 "With --save-record, identify this voter for \"receipt verify\" even "
-	 "if the vote has over 10,000 ballots"},
+	 "With --save-record, identify this voter for \"receipt verify\"; "
+	 "needed for a token holder, or above 10,000 ballots"},
 	{"belenios", "FILE", false,
 	 "With --record or --save-record, also save a sealed or secret vote as "
 	 "a Belenios archive (.bel) for independent verifiers"},

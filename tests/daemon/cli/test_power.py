@@ -339,6 +339,11 @@ def check_proofs(net, member, address, tx):
         expect("the reading's block", recounted["reading"]["block_hash"], reading["block_hash"])
     expect_in(f"{net.chains[0].token} at timepoint {reading['timepoint']},".lower(),
               plain(net, "tally", "2", "--record", record).lower())
+    for number, voter, status in (("1", [], "unknown"), ("1", ["--voter", signer], "counted"),
+                                  ("2", [], "counted")):
+        member("tally", number, "--save-record", record, *voter)
+        checked = member("receipt", "verify", receipt, "--record", record, expect=None).data
+        expect("the status of a holder's ballot", checked["ballots"][0]["status"], status)
 
 
 def check_verification(net, member):
