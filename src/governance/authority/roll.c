@@ -278,12 +278,15 @@ uint64_t roll_electorate_ms(const struct governance *g,
 		       : p->electorate_ms;
 }
 
-/* Other appeals are ignored, or a chain of them could hold the roll forever. */
+/* Other appeals are ignored, or a chain of them could hold the roll forever.
+ * The cut-off does not apply to a member's own act, so it needs no hold. */
 static uint64_t hold_of(const struct governance *g, const struct proposal *p)
 {
 	const struct register_act *act = register_act_of(g, p->appeals);
 	const uint64_t start_ms = roll_probation_before(g, p->submitted_ms);
 
+	if (act && (act->is_own || act->kind == REGISTER_LEAVE))
+		return 0;
 	return act && act->created_ms > start_ms ? act->created_ms : start_ms;
 }
 

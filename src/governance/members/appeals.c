@@ -1,5 +1,6 @@
 /* Appeals: proposals that put a register act to a vote. SPEC members 5. */
 #include "governance/authority/protection.h"
+#include "governance/authority/roll.h"
 #include "governance/internal.h"
 
 /* Number of open proposals at which check_free_room starts to refuse. */
@@ -198,6 +199,23 @@ void appeal_adapt_rules(struct proposal *p)
 		general_appeal_limit_periods(&p->rules);
 }
 
+/* A restored founding invitation would vote without probation, and its inviter
+ * knows its key. SPEC authority 2.3. */
+static bool is_final_withdrawal(const struct governance *g,
+				const struct register_act *a)
+{
+	uint32_t account;
+
+	if (a->kind != REGISTER_WITHDRAW || roll_is_founding(g))
+		return false;
+	for (uint32_t i = 0; i < a->count; i++)
+		if (accounts_find(&g->accounts, &account, &a->keys[i]) &&
+		    account < g->accounts.founding_count &&
+		    governance_profile(g, account)->removed_by == a->number)
+			return true;
+	return false;
+}
+
 /* SPEC members 5.3. */
 enum err overturn_check(const struct governance *g, uint32_t number,
 			struct err_text *text)
@@ -221,6 +239,12 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 	    governance_profile(g, a->member)->removed_by != number)
 		return err_set(text, ERR_NO_APPEAL,
 			       "a vote has overturned the member's invitation");
+	if (is_final_withdrawal(g, a))
+		return err_set(text, ERR_NO_APPEAL,
+			       "act %u withdrew founding invitations, and the "
+			       "founding period has ended; ask the registrars "
+			       "for new invitations",
+			       number);
 	if (a->kind == REGISTER_INVITE)
 		return uninvite_check(g, a, text);
 	return ERR_OK;

@@ -100,6 +100,29 @@ void general_appeal_limit_periods(struct rules *rules)
 	rules->timelock_ms = 0;
 }
 
+/* Whether the hold of this appeal, which may be NULL, includes the member. */
+static bool is_held_by(const struct governance *g,
+		       const struct proposal *appeal, uint32_t account)
+{
+	return appeal && accounts_is_newcomer(&g->accounts, account,
+					      appeal->conditions.holds_roll_ms);
+}
+
+/* An appeal against an unrelated act delays a member's entry to the roll, but
+ * must not extend the time in which the member can be removed. */
+static bool is_provisional(const struct governance *g, const struct proposal *p,
+			   uint32_t account)
+{
+	const struct register_act *invite =
+		register_act_of(g, governance_profile(g, account)->invited_by);
+	const struct proposal *individual =
+		governance_proposal(g, appeal_individual(g, invite));
+
+	return governance_is_on_probation(g, p, account) &&
+	       (is_held_by(g, p, account) ||
+		is_held_by(g, individual, account));
+}
+
 /* The roll is spared, so that registrars cannot use its members as hostages. It
  * includes the founding invitations. */
 static bool is_spared(const struct governance *g, const struct proposal *p,
@@ -107,7 +130,7 @@ static bool is_spared(const struct governance *g, const struct proposal *p,
 {
 	if (member_is_invitation(g, account))
 		return account < g->accounts.founding_count;
-	return !governance_is_on_probation(g, p, account) ||
+	return !is_provisional(g, p, account) ||
 	       removal_check_rest(g, g->accounts.list[account].eligible,
 				  NULL) != ERR_OK;
 }

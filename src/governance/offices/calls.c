@@ -42,6 +42,12 @@ static uint64_t reserved_until_ms(const struct governance *g,
 	if (!last || o->is_routine || !proposal_was_opened(last) ||
 	    last->reason == REASON_KEY_LOST)
 		return o->reserved_ms;
+
+	const uint64_t default_ms = governance_param_type(
+		&g->params, last->type, PARAM_TYPE_VOTING_MS);
+
+	if (protection_applies(g) && last->rules.voting_ms < default_ms)
+		return later(last->ended_ms, default_ms);
 	return later(last->ended_ms, last->rules.voting_ms);
 }
 

@@ -1,6 +1,7 @@
 /* Tests of the roll, the founding period and the base of the quorum.
  * SPEC authority 2.2, 2.3 and 2.5. */
 #include "governance/authority/roll.h"
+#include "governance/members/general_appeal.h"
 #include "governance/query/voter_power.h"
 #include "tests/unit/support/members_fixture.h"
 #include "tests/unit/support/suite.h"
@@ -230,6 +231,50 @@ static void an_appeal_extends_the_probation(void **state)
 	assert_gets(1100, ballot(2, CHOICE_FOR), ERR_NOT_ELIGIBLE);
 }
 
+static void an_appeal_against_an_own_act_holds_no_roll(void **state)
+{
+	(void)state;
+	establish();
+	assert_does(4, resign());
+	assert_does(5, replace(5, 205));
+	admit(100, 1);
+	club_wait(PROBATION_MS - MS_SECOND);
+	assert_does(4, appeal(1));
+	assert_does(5, appeal(2));
+	club_wait(2 * MS_SECOND);
+	assert_true(is_on_roll(1100));
+}
+
+static void win_appeal(uint32_t act)
+{
+	const uint32_t number = open_vote(0, appeal(act));
+
+	assert_does(0, ballot(number, CHOICE_FOR));
+	assert_int_equal(see_out(number), STATE_EXECUTED);
+}
+
+static void a_hold_exposes_only_the_members_of_the_appealed_act(void **state)
+{
+	(void)state;
+	plan(true)[governance_param_find("standard.voting_ms")] = 20 * MS_DAY;
+	world_start(club);
+	for (uint32_t who = 100; who <= 120; who += 10) {
+		assert_does(0, invite(who, 2));
+		join(who);
+	}
+	appeal_late();
+	/* Late acceptances keep all three invites appealable. */
+	for (uint32_t who = 101; who <= 121; who += 10)
+		join(who);
+	assert_does(6, appeal(3)); /* After the probation of 1120. */
+	assert_false(is_on_roll(1110));
+	win_appeal(APPEAL_GENERAL);
+	assert_int_equal(state_of(1100), MEMBER_EXCLUDED);
+	assert_int_equal(state_of(1110), MEMBER_ACTIVE);
+	assert_int_equal(state_of(1111), MEMBER_EXCLUDED);
+	assert_int_equal(state_of(1120), MEMBER_ACTIVE);
+}
+
 static void an_extended_probation_cannot_be_raised(void **state)
 {
 	(void)state;
@@ -348,6 +393,26 @@ static void founding_members_are_on_the_roll_immediately(void **state)
 	assert_false(is_on_roll(101));
 }
 
+static void founding_links_are_restored_only_during_founding(void **state)
+{
+	(void)state;
+	found_alone(true);
+	assert_does(0, invite(100, 2));
+	assert_does(0, withdraw(100, 1));
+	win_appeal(2);
+	assert_true(is_on_roll(100));
+	club_wait(PROBATION_MS);
+	assert_does(0, withdraw(101, 1));
+	win_appeal(APPEAL_GENERAL);
+	assert_int_equal(state_of(101), MEMBER_WITHDRAWN);
+	assert_int_equal(act_of(3)->state, REGISTER_DONE);
+	assert_gets(0, appeal(3), ERR_NO_APPEAL);
+	assert_does(0, invite(110, 1));
+	assert_does(0, withdraw(110, 1));
+	win_appeal(5);
+	assert_int_equal(state_of(110), MEMBER_INVITED);
+}
+
 static void a_vote_fails_if_the_roll_more_than_doubles(void **state)
 {
 	(void)state;
@@ -434,6 +499,8 @@ TEST_SUITE(test_register_roll)
 		ROLL_TEST(only_the_member_appeals_against_an_own_act),
 		ROLL_TEST(halts_extend_the_probation),
 		ROLL_TEST(an_appeal_extends_the_probation),
+		ROLL_TEST(an_appeal_against_an_own_act_holds_no_roll),
+		ROLL_TEST(a_hold_exposes_only_the_members_of_the_appealed_act),
 		ROLL_TEST(an_extended_probation_cannot_be_raised),
 		ROLL_TEST(an_undecided_appeal_holds_the_roll_for_60_days),
 		ROLL_TEST(overturned_members_miss_a_vote_of_the_same_block),
@@ -441,6 +508,7 @@ TEST_SUITE(test_register_roll)
 		ROLL_TEST(only_a_trusted_recovery_votes_immediately),
 		ROLL_TEST(a_proposal_can_mix_the_register_with_other_actions),
 		ROLL_TEST(founding_members_are_on_the_roll_immediately),
+		ROLL_TEST(founding_links_are_restored_only_during_founding),
 		ROLL_TEST(a_vote_fails_if_the_roll_more_than_doubles),
 		ROLL_TEST(new_invitations_enter_the_base_with_their_votes),
 		ROLL_TEST(old_invitations_stay_in_the_base_of_resolutions),

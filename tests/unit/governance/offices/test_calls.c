@@ -179,6 +179,37 @@ static void only_own_ballots_show_attendance(void **state)
 	assert_int_equal(record_of(1)->phase, HIDDEN_KEYED);
 }
 
+static struct payload non_routine_election(void)
+{
+	struct election_definition *d = definition_begin(COUNT_APPROVAL, 1);
+
+	d->office = OFFICE_REGISTRARS;
+	d->threshold = 1;
+	d->min_support_bp = 9000;
+	d->options[0].account = account_key(0);
+	return propose(TYPE_CONSTITUTIONAL, definition_action());
+}
+
+static void only_protection_extends_a_short_reservation(void **state)
+{
+	const uint64_t reserved_ms =
+		parameters()[PARAM_MEMBERS_PROTECTION] ? WEEK_MS : MEETING_MS;
+
+	(void)state;
+	parameters()[governance_param_find("constitutional.voting_min_ms")] =
+		MEETING_MS;
+	world_start(club);
+	assert_does(0, dated(non_routine_election(), WEEK_MS, MEETING_MS));
+	club_wait(WEEK_MS);
+	for (uint32_t i = 0; i < MEMBERS; i++)
+		assert_does(i, ballot(1, CHOICE_AGAINST));
+	assert_int_equal(see_out(1), STATE_REJECTED);
+	wait_until(proposal_of(1)->ended_ms + reserved_ms - 1);
+	assert_gets(0, non_routine_election(), ERR_ACTION_NOT_ALLOWED);
+	club_wait(1);
+	assert_does(0, non_routine_election());
+}
+
 static void three_days_are_not_short(void **state)
 {
 	(void)state;
@@ -481,6 +512,9 @@ TEST_SUITE(test_calls)
 		TEST(a_short_election_needs_two_thirds),
 		TEST(proxies_raise_the_attendance_of_a_vote_on_authority),
 		TEST(only_own_ballots_show_attendance),
+		TEST(only_protection_extends_a_short_reservation),
+		CLUB_TEST(10, only_protection_extends_a_short_reservation,
+			  planned),
 		TEST(three_days_are_not_short),
 		TEST(nothing_changes_without_protection),
 		TEST(each_call_of_an_election_halves_the_quorum),
