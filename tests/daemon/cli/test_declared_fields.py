@@ -22,9 +22,10 @@ def test_declared_fields(context):
     declared = {re.sub(r".*\.|\[\]", "", "".join(groups))
                 for path in [*commands, *context.source.glob("src/admin/schema/*.[ch]")]
                 for groups in DECLARATION.findall(path.read_text())}
+    # Requests and state files are no results.
     written = [(path.name, name) for path in commands
                for target, name in NUMBER_OR_KEY.findall(path.read_text())
-               if "params" not in target]
+               if "params" not in target and not target.endswith("->state")]
     expect("the scan finds fields", ("db_compact.c", "after_bytes") in written, True)
     # Errors are never printed as CSV.
     declared.add("retry_after_ms")
