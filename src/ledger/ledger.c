@@ -642,6 +642,33 @@ static enum err find_recovered(const struct ledger *l,
 		   : governance_check(l->governance, ctx, &tx->payload, text);
 }
 
+/* SPEC authority 4.1. A restore frees nonces, so only the expiry time shows
+ * that a ballot is not from the lost history. */
+static enum err check_after_gap(const struct governance *g, uint32_t signer,
+				const struct tx *tx, struct err_text *text)
+{
+	const uint64_t restored_ms = gap_last(g).until_ms;
+
+	if (restored_ms == 0 || tx->payload.kind != PAYLOAD_VOTE ||
+	    tx->valid_until_ms >= restored_ms + LIMIT_VALIDITY_MS)
+		return ERR_OK;
+	for (uint32_t i = 0; i < tx->payload.vote.count; i++) {
+		const struct ballot *b = &tx->payload.vote.ballots[i];
+		const struct proposal *p = governance_proposal(g, b->proposal);
+		const uint32_t voter = ballot_voter(b, signer);
+
+		if (p && p->state == STATE_VOTING &&
+		    voter < governance_account_count(g) &&
+		    governance_ballot_of(g, b->proposal, voter, NULL))
+			return err_set(
+				text, ERR_EXPIRED,
+				"the ballot may be from before the restore, so "
+				"it cannot replace a ballot; sign it again "
+				"with a validity of 24 hours (--valid 86400)");
+	}
+	return ERR_OK;
+}
+
 static enum err find_signer(const struct ledger *l,
 			    struct governance_context *ctx, const struct tx *tx,
 			    struct err_text *text)
@@ -655,7 +682,10 @@ static enum err find_signer(const struct ledger *l,
 		return err_set(text, ERR_UNKNOWN_ACCOUNT,
 			       "the signer has no account");
 	err = check_key(l, ctx, tx, text);
-	return err ? err : check_nonce(l, ctx->account, tx, text);
+	if (!err)
+		err = check_nonce(l, ctx->account, tx, text);
+	return err ? err
+		   : check_after_gap(l->governance, ctx->account, tx, text);
 }
 
 /* SPEC members 9: before version 6 a long description is above the bound of a

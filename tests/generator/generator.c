@@ -2,6 +2,7 @@
  * candidates, so the generator does not repeat the rules. */
 #include "tests/generator/internal.h"
 
+#include "governance/authority/gap.h"
 #include "proto/codec_tx.h"
 
 #include <stdlib.h>
@@ -108,6 +109,15 @@ static bool attempt(struct generator *gen, struct generated_tx *out,
 	if (out->account == NO_ACCOUNT)
 		return false;
 	out->nonce = tx.nonce = gen_nonce(gen, out->account);
+
+	/* Most ballots expire late enough to replace a ballot after a gap. */
+	const uint64_t restored_ms = gap_last(gen->g).until_ms;
+	uint64_t signed_until_ms = until_ms;
+
+	if (kind == PAYLOAD_VOTE && restored_ms > 0 && tx.nonce % 8 != 7 &&
+	    restored_ms + LIMIT_VALIDITY_MS > until_ms)
+		signed_until_ms = tx.valid_until_ms =
+			restored_ms + LIMIT_VALIDITY_MS;
 	if (filter && ledger_admit(gen->ledger, NULL, &tx, gen->now_ms, NULL))
 		return false;
 
@@ -116,7 +126,7 @@ static bool attempt(struct generator *gen, struct generated_tx *out,
 		.genesis = gen->genesis,
 		.payload = &tx.payload,
 		.nonce = tx.nonce,
-		.valid_until_ms = until_ms,
+		.valid_until_ms = signed_until_ms,
 	};
 
 	if (codec_tx_sign(&out->raw, &out->id, &gen->arena, &request, NULL))

@@ -466,6 +466,56 @@ static int renew_declaration(struct cli *cli, struct signer *s,
 				     secret_key_public(s->key));
 }
 
+/* Choose the expiry time that replaces a ballot after a restore, unless the
+ * ballot has it already. SPEC authority 4.1. */
+static bool outlast_lost_ballots(struct cli *cli, struct signer *s)
+{
+	struct admin_error error;
+	json_t *status = NULL;
+
+	if (cli_option(cli, "valid"))
+		return false;
+	if (cli->remote)
+		status = remote_peek(cli->remote, "node.status", json_object());
+	else if (cli_ask(cli, "node.status", NULL, &status, &error))
+		return false;
+
+	const uint64_t restored_ms = json_get_number(status, "restored_ms");
+	const uint64_t until_ms =
+		LIMIT_VALIDITY_MS +
+		(restored_ms < s->now_ms ? restored_ms : s->now_ms);
+
+	json_decref(status);
+	if (until_ms <= s->valid_until_ms)
+		return false;
+	s->valid_until_ms = until_ms;
+	return true;
+}
+
+/* A resubmitted lost ballot can have a nonce above the lowest free nonce.
+ * Returns false if no higher nonce is used. */
+static bool pass_used_nonces(struct cli *cli, struct nonce_choice *choice)
+{
+	struct admin_error error;
+	json_t *voter = NULL;
+
+	if (cli_ask(cli, "voter.get",
+		    json_pack("{so}", "account", json_key(&choice->key)),
+		    &voter, &error))
+		return false;
+
+	uint64_t nonce = json_get_number(voter, "nonce");
+
+	for (uint64_t used = json_get_number(voter, "nonces_used"); used;
+	     used >>= 1)
+		nonce++;
+	json_decref(voter);
+	if (nonce <= choice->nonce)
+		return false;
+	choice->nonce = nonce;
+	return true;
+}
+
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *request, struct arena *arena,
 		  json_t **result)
@@ -481,8 +531,16 @@ static int submit(struct cli *cli, struct signer *s,
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &sent);
+		if (e == ERR_EXPIRED && payload->kind == PAYLOAD_VOTE &&
+		    !sent.is_unknown && renewals++ == 0 &&
+		    outlast_lost_ballots(cli, s))
+			continue;
 		if (!e || s->nonce_given)
 			break;
+		if (e == ERR_OLDER_BALLOT && !sent.is_unknown &&
+		    ++replays < REPLAY_TRIES &&
+		    pass_used_nonces(cli, &s->choice))
+			continue;
 		if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
 			failed = nonce_replace(cli, &s->choice, &s->genesis,
 					       payload, &sent.error);

@@ -40,6 +40,7 @@ const UNKNOWN = ["timeout", "shutting_down", "already_known", "internal",
 	"parse_error", "slow_reader", "check_failed"];
 const BALLOT_OUTDATED = ["replay", "older_ballot", "expired"];
 const VALID_MS = 600000;
+const VALID_MAX_MS = 86400000;
 const FINALITY_MS = 20000;
 const VERSION_WITH_IDS = 6;
 const VERSION_WITH_IDS_HASH = 8;
@@ -102,6 +103,8 @@ export class Sender {
 		 * ballots never use a lower nonce.
 		 */
 		this.ballotNonce = 0n;
+		/** The earliest expiry time that replaces a ballot: SPEC authority 4.1. */
+		this.ballotUntilMs = 0;
 	}
 
 	/** Sends transactions one at a time, in call order.
@@ -150,7 +153,7 @@ export class Sender {
 		const least = payload.vote ? this.ballotNonce : 0n;
 		const [nonce] = await Promise.all(
 			[given ?? this.freeNonce(highest, least), client.refresh()]);
-		const untilMs = client.now() + VALID_MS;
+		const untilMs = Math.max(client.now() + VALID_MS, payload.vote ? this.ballotUntilMs : 0);
 		const vote = payload.vote && { ...payload.vote,
 			ballots: await sealBallots(client, this.key.account, payload.vote.ballots) };
 		const signed = await signTx(this.key, client.genesisHash, {
@@ -313,6 +316,10 @@ export class Sender {
 		try {
 			return await this.track(wish, pending);
 		} catch (error) {
+			if (payload.vote && isRefusal(Object(error).cause ?? error, "expired")) {
+				const { restored_ms } = await this.client.call("node.status").catch(() => { throw error; });
+				this.ballotUntilMs = Math.min(Number(restored_ms) || 0, this.client.now()) + VALID_MAX_MS;
+			}
 			if (nonce !== undefined)
 				throw error;
 			await this.demandHarmless(error, pending, payload);
