@@ -1,6 +1,7 @@
 #include "cli/data/backup_copy.h"
 
 #include "backup/redact.h"
+#include "base/clock.h"
 #include "base/subprocess.h"
 #include "base/text.h"
 #include "cli/core/render.h"
@@ -10,12 +11,14 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 /* A copy that hangs delays the next backup, so its time is limited. */
 #define BASE_MS		 120000u
 #define BYTES_PER_MS	 100u
 #define OUTPUT_BYTES_MAX (4u << 20)
+#define NAME_BYTES	 64
 
 static void on_end(void *failure, const struct subprocess_end *end)
 {
@@ -33,14 +36,35 @@ static void on_end(void *failure, const struct subprocess_end *end)
 	free(output);
 }
 
+/* The name of the copy repeats each month, but never after a restore, because a
+ * restore writes genesis.json again. */
+static enum err name_copy(char out[NAME_BYTES], const char *data_dir,
+			  struct err_text *text)
+{
+	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	char path[FILE_PATH_BYTES], since[24];
+	struct tm parts;
+	struct stat st;
+
+	if (file_path(path, data_dir, "genesis.json") || stat(path, &st) != 0)
+		return file_fail(text, errno, "read", "genesis.json");
+	strftime(since, sizeof(since), "%F-%H%M%S",
+		 gmtime_r(&st.st_mtim.tv_sec, &parts));
+	gmtime_r(&now, &parts);
+	snprintf(out, NAME_BYTES, "since-%s%03u-day-%02d.backup", since,
+		 (unsigned)(st.st_mtim.tv_nsec / 1000000), parts.tm_mday);
+	return ERR_OK;
+}
+
 enum err backup_copy_run(const struct cli *cli, const char *command,
 			 const char *path, struct err_text *text)
 {
+	char name[NAME_BYTES] = "";
 	struct subprocess_order order = {
 		.words = (const char *[]){"/usr/bin/env", "-C", cli->data_dir,
 					  "-u", PASSPHRASE_ENVIRONMENT,
 					  "/bin/sh", "-ec", command,
-					  "backup_copy", path, NULL},
+					  "backup_copy", path, name, NULL},
 		.input = "",
 		.output_max = OUTPUT_BYTES_MAX};
 	struct subprocess *child = NULL;
@@ -48,6 +72,8 @@ enum err backup_copy_run(const struct cli *cli, const char *command,
 	struct stat st;
 	enum err e = site_become_owner(cli->data_dir, text);
 
+	if (!e)
+		e = name_copy(name, cli->data_dir, text);
 	if (e)
 		return e;
 	if (stat(path, &st) != 0)

@@ -30,6 +30,8 @@
 #define NETWORK_DIGITS 8
 #define DAY_BYTES      (NETWORK_DIGITS + sizeof("-2000-01-01") - 1)
 #define NAME_BYTES     64
+#define MARK_SUFFIX    ".before-restore"
+#define MARK_BYTES     (NAME_BYTES + sizeof(MARK_SUFFIX))
 
 static void make_name(char out[NAME_BYTES], const struct hash *genesis)
 {
@@ -76,6 +78,46 @@ static uint64_t written_ms(const char *dir, const char *name)
 				 (uint64_t)st.st_mtim.tv_nsec / 1000000;
 }
 
+/* An empty file marks the last backup before a restore, so that it survives a
+ * second restore on the same day. */
+static void name_mark(char out[MARK_BYTES], const char *name)
+{
+	snprintf(out, MARK_BYTES, "%.*s" MARK_SUFFIX, NAME_BYTES, name);
+}
+
+static bool is_marked(const char *dir, const char *name)
+{
+	char mark[MARK_BYTES];
+
+	name_mark(mark, name);
+	return file_is_there(dir, mark);
+}
+
+static enum err add_mark(const char *dir, const char *name,
+			 struct err_text *text)
+{
+	char mark[MARK_BYTES], path[FILE_PATH_BYTES];
+
+	name_mark(mark, name);
+
+	const enum err e = file_path(path, dir, mark);
+
+	return e ? e : file_replace(path, "", 0, 0640, text);
+}
+
+static enum err delete_backup(const char *dir, const char *name,
+			      struct err_text *text)
+{
+	char mark[MARK_BYTES], path[FILE_PATH_BYTES];
+
+	name_mark(mark, name);
+	if (file_path(path, dir, name) || owner_unlink(path) != 0 ||
+	    (file_is_there(dir, mark) &&
+	     (file_path(path, dir, mark) || owner_unlink(path) != 0)))
+		return file_fail(text, errno, "delete", name);
+	return ERR_OK;
+}
+
 /* Keep `fresh`, and the last backup of each of the latest other days. Counting
  * days keeps repeated runs from displacing the older backups. A restore begins
  * a new day, because the backup before it may have blocks that the ledger now
@@ -85,7 +127,7 @@ static enum err prune(const struct rotation *r, const char *fresh,
 {
 	const uint64_t restored_ms =
 		written_ms(r->cli->data_dir, "genesis.json");
-	char path[FILE_PATH_BYTES], day[NAME_BYTES] = "";
+	char day[NAME_BYTES] = "";
 	struct dirent **list;
 	bool was_earlier = false;
 	uint64_t days = 1;
@@ -101,15 +143,18 @@ static enum err prune(const struct rotation *r, const char *fresh,
 			const bool is_earlier =
 				written_ms(r->dir, name) < restored_ms;
 			const bool is_last =
-				(is_earlier && !was_earlier) ||
+				is_marked(r->dir, name) ||
 				(strncmp(name, day, DAY_BYTES) != 0 &&
 				 strncmp(name, fresh, DAY_BYTES) != 0);
+			const bool is_kept =
+				days < r->keep &&
+				(is_last || (is_earlier && !was_earlier));
 
-			if (days < r->keep && is_last)
-				days++;
-			else if (file_path(path, r->dir, name) ||
-				 owner_unlink(path) != 0)
-				e = file_fail(text, errno, "delete", name);
+			days += is_kept;
+			if (!is_kept)
+				e = delete_backup(r->dir, name, text);
+			else if (!is_last)
+				e = add_mark(r->dir, name, text);
 			memcpy(day, name, DAY_BYTES);
 			was_earlier |= is_earlier;
 		}

@@ -68,6 +68,12 @@ static enum err keep_network(struct server *s, const struct sources *in,
 	add_finding_warning(s->steps, "restore",
 			    "nothing was restored, because the data directory "
 			    "already has this network");
+	if (in->observer)
+		add_finding_warning(
+			s->steps, "restore",
+			"if the first restore lacked --ledger, follow \"Roll "
+			"back the network\" in operations/recovery.md with "
+			"that file; this loses everything since the restore");
 	return ERR_OK;
 }
 

@@ -440,8 +440,11 @@ static void check_first_backup(const struct cli *cli, json_t *list,
 		add_finding_warning(
 			list, "backup",
 			"this is the only validator, no peer is connected, and "
-			"it has never been backed up; run backup create FILE "
-			"--with-keys");
+			"%s; run backup create FILE --with-keys",
+			json_get_number(status, "restored_ms")
+				? "it has not been backed up since its restore"
+				: "this data directory has never been backed "
+				  "up");
 }
 
 static const char *exit_advice(const struct cli *cli,

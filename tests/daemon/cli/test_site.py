@@ -209,6 +209,16 @@ def test_backup_copy(context):
     assert copy.read_bytes() == pathlib.Path(done.data["file"]).read_bytes()
     assert site.failures("copy") == ""
 
+    kept = {path: path.read_bytes() for path in (copy, pathlib.Path(done.data["file"]))}
+    for restores in (1, 2):
+        shutil.rmtree(site.folder / "db")
+        site("restore", copy, "--replace")
+        site("backup", "rotate", site.backups)
+        assert len(os.listdir(copy.parent)) == 1 + restores
+        assert all(path.read_bytes() == data for path, data in kept.items())
+    site("backup", "rotate", site.backups, "--keep", 1)
+    assert len(os.listdir(site.backups)) == 1 and len(os.listdir(copy.parent)) == 3
+
     (site.folder / "config.yaml").write_text(plain + "backup_copy: sleep 100\n")
     site.tick()
     context.codes = (*context.codes, -signal.SIGKILL)
@@ -266,7 +276,8 @@ def test_restore_with_an_observer(context):
     steps = new(*words, "--yes").data["steps"]
     assert "from the observer's backup" in steps[0]["text"]
     assert steps[1]["text"] == "#1 gets a full period again: Roof"
-    assert "nothing was restored" in new(*words).data["steps"][0]["text"]
+    steps = new(*words).data["steps"]
+    assert "nothing was restored" in steps[0]["text"] and "Roll back" in steps[1]["text"]
     assert (new.folder / "backup.pass").read_text() == \
         (site.folder / "backup.pass").read_text().strip()
     assert f"site.logo: {new.folder}/site-files/site.logo" in \
@@ -276,6 +287,7 @@ def test_restore_with_an_observer(context):
         new("monitor", "test")
         wait_until("the node signs", 120, lambda: node.rpc("node.status")["signing"])
         observer("wait", "height", new.act("members", "name", "Ana").data["height"])
+        assert "never been backed up" not in str(new("doctor", expect=None).data)
         new("backup", "rotate", site.backups)
     assert os.path.exists(backup)
 
