@@ -351,6 +351,13 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 				   n->feed.words->restored);
 		entry.time_ms = restored_ms(n, vote);
 		entry.body = n->feed.words->vote_again;
+		/* Before version 11, a vote stays open without its key. */
+		if (json_get_number(vote, "reported_loss_ms") &&
+		    (says(vote, "privacy", "sealed") ||
+		     says(vote, "privacy", "secret"))) {
+			entry.headline = n->feed.words->at_risk;
+			entry.body = n->feed.words->key_at_risk;
+		}
 	} else if (says(vote, "state", "voting") && continued_ms > 0) {
 		entry = vote_entry(n, vote, "continued",
 				   n->feed.words->continued);

@@ -12,7 +12,14 @@ static const struct words LANGUAGES[] = {
 			"Voting continues, because too few members attended: ",
 		.restored = "Please vote again: ",
 		.vote_again = "The server was restored from a backup, so your "
-			      "ballot may be lost. Please vote again before ",
+			      "ballot may be lost. Any result announced before "
+			      "the restore is void. Please vote again before ",
+		.at_risk = "Vote may have to be repeated: ",
+		.key_at_risk = "The server was restored from a backup. Any "
+			       "result announced before the restore is void. "
+			       "Backups omit the key for the ballots. If it is "
+			       "lost, this vote cannot be counted and must be "
+			       "proposed again. Voting ends on ",
 		.after_restore = "The server was restored from a backup during "
 				 "this vote. ",
 		.key_lost = "The key for the ballots was lost, so there is no "
@@ -73,7 +80,16 @@ static const struct words LANGUAGES[] = {
 		.restored = "Bitte erneut abstimmen: ",
 		.vote_again = "Der Server wurde aus einer Sicherung "
 			      "wiederhergestellt, daher kann Ihre Stimme "
-			      "fehlen. Bitte stimmen Sie erneut ab bis ",
+			      "fehlen. Ein vor der Wiederherstellung "
+			      "verkündetes Ergebnis ist ungültig. Bitte "
+			      "stimmen Sie erneut ab bis ",
+		.at_risk = "Abstimmung muss eventuell wiederholt werden: ",
+		.key_at_risk = "Der Server wurde wiederhergestellt. Ein vor "
+			       "der Wiederherstellung verkündetes Ergebnis ist "
+			       "ungültig. Sicherungen enthalten den Schlüssel "
+			       "für die Stimmen nicht. Fehlt er, kann nicht "
+			       "ausgezählt werden, und die Abstimmung muss neu "
+			       "beantragt werden. Sie endet am ",
 		.after_restore = "Der Server wurde während dieser Abstimmung "
 				 "aus einer Sicherung wiederhergestellt. ",
 		.key_lost = "Der Schlüssel für die Stimmen ging verloren, "
@@ -141,7 +157,15 @@ static const struct words LANGUAGES[] = {
 		.restored = "Vuelva a votar: ",
 		.vote_again = "El servidor se restauró desde una copia de "
 			      "seguridad y su voto puede haberse perdido. "
-			      "Vuelva a votar antes del ",
+			      "Cualquier resultado anunciado antes de la "
+			      "restauración es nulo. Vuelva a votar antes del ",
+		.at_risk = "Puede que haya que repetir la votación: ",
+		.key_at_risk =
+			"El servidor se restauró desde una copia de seguridad. "
+			"Cualquier resultado anunciado antes de la "
+			"restauración es nulo. Las copias no incluyen la clave "
+			"de los votos. Si se perdió, no habrá recuento y habrá "
+			"que proponer la votación de nuevo. Termina el ",
 		.after_restore = "El servidor se restauró desde una copia de "
 				 "seguridad durante esta votación. ",
 		.key_lost =
@@ -207,7 +231,15 @@ static const struct words LANGUAGES[] = {
 		.restored = "Veuillez revoter : ",
 		.vote_again = "Le serveur a été restauré depuis une "
 			      "sauvegarde, et votre bulletin a pu être perdu. "
-			      "Veuillez revoter avant le ",
+			      "Tout résultat annoncé avant la restauration est "
+			      "nul. Veuillez revoter avant le ",
+		.at_risk = "Vote peut-être à refaire : ",
+		.key_at_risk =
+			"Le serveur a été restauré. Tout résultat annoncé "
+			"avant la restauration est nul. Les sauvegardes "
+			"omettent la clé des bulletins. Si elle est perdue, ce "
+			"vote ne peut pas être dépouillé et doit être proposé "
+			"à nouveau. Il se termine le ",
 		.after_restore = "Le serveur a été restauré depuis une "
 				 "sauvegarde pendant ce vote. ",
 		.key_lost =

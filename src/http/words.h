@@ -12,7 +12,7 @@ struct words {
 	const char *opened, *ending;
 	const char *ends_if_attended, *continued, *repeat;
 	const char *restored, *vote_again, *after_restore, *key_lost;
-	const char *site_restored, *redo;
+	const char *site_restored, *redo, *at_risk, *key_at_risk;
 	const char *passed, *rejected, *cancelled, *expired, *see_result;
 	const char *turnout, *decimal_mark, *percent_sign;
 	const char *lent_for, *lent_against, *lent_abstain;

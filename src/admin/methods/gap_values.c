@@ -1,5 +1,8 @@
 #include "admin/methods/gap_values.h"
 
+/* Bounds the work for each row of a list. */
+#define REPETITION_SEARCH_MAX 4096u
+
 static struct history_gap local_gap(const struct rpc_call *call)
 {
 	struct history_gap gap = {0};
@@ -23,11 +26,39 @@ void put_last_gap(struct rpc_call *call, json_t *status)
 	json_put(status, "restored_ms", json_u64(gap.until_ms));
 }
 
+static bool repeats(const struct proposal *p, const struct proposal *lost)
+{
+	return p->submitted_ms > 0 && p->state != STATE_CANCELLED &&
+	       p->privacy == lost->privacy &&
+	       hash_equal(&p->text_hash, &lost->text_hash) &&
+	       (hash_equal(&p->actions_hash, &lost->actions_hash) ||
+		(p->election.office != OFFICE_NONE &&
+		 p->election.office == lost->election.office));
+}
+
+static void put_repetition(json_t *o, const struct governance *g,
+			   const struct proposal *lost)
+{
+	for (uint32_t i = 1; i <= REPETITION_SEARCH_MAX; i++) {
+		const struct proposal *p =
+			governance_proposal(g, lost->number + i);
+
+		if (!p)
+			return;
+		if (repeats(p, lost)) {
+			json_put(o, "repeated_in", json_count(p->number));
+			return;
+		}
+	}
+}
+
 void put_reported_loss(struct rpc_call *call, json_t *o,
 		       const struct proposal *p)
 {
 	const struct history_gap gap = local_gap(call);
 
+	if (p->reason == REASON_KEY_LOST)
+		put_repetition(o, call_governance(call), p);
 	if (gap_affects(gap, p))
 		json_put(o, "reported_loss_ms", json_u64(gap.from_ms));
 }

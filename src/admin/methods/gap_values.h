@@ -6,7 +6,8 @@
 
 /* Add the last gap, whether or not the ledger has recorded it. */
 void put_last_gap(struct rpc_call *call, json_t *status);
-/* Add "reported_loss_ms" if a gap that the ledger lacks affected the vote. */
+/* Add "reported_loss_ms" if a gap that the ledger lacks affected the vote, and
+ * "repeated_in" if it has lost its key and was repeated. */
 void put_reported_loss(struct rpc_call *call, json_t *o,
 		       const struct proposal *p);
 

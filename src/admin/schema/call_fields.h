@@ -23,6 +23,9 @@
 	}
 
 #define FIELD_REPORTED_LOSS                                                    \
+	{"repeated_in", "number or absent", UNIT_ID,                           \
+	 "For a vote that has lost its key: its first repetition among the "   \
+	 "next 4,096 proposals that was not cancelled; it has no proof"},      \
 	{                                                                      \
 		"reported_loss_ms", "time or absent", UNIT_TIME,               \
 			"Like `lost_from_ms`, for a restore of this node "     \

@@ -60,6 +60,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "restored",
 					   "reported_loss",
 					   "qualified_options",
+					   "repeated_in",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

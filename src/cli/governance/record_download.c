@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "governance/hidden/secret.h"
 #include "governance/voting/closed.h"
@@ -362,6 +363,13 @@ int record_download(struct cli *cli, uint32_t number,
 	arena_fini(&d->arena);
 	free(d);
 	return failed;
+}
+
+void record_show_height(const char *height)
+{
+	printf("this is true as of the record's height %s; if the server was "
+	       "restored since, save the record again\n",
+	       show_thousands(height));
 }
 
 enum err record_read_file(json_t **file, const char *path,

@@ -12,5 +12,7 @@ int record_download(struct cli *cli, uint32_t number,
 /* The same for a saved record, without printing. */
 MUST_USE enum err record_read_file(json_t **file, const char *path,
 				   struct err_text *text);
+/* Print the limit of a check against a saved record. */
+void record_show_height(const char *height);
 
 #endif

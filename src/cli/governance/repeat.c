@@ -38,11 +38,21 @@ void repeat_show_losses(const json_t *o)
 		       recorded_ms ? ""
 				   : " (reported by this node, not recorded in "
 				     "the ledger)");
+	if (from_ms > 0)
+		puts("          any result announced before the restore is "
+		     "void");
 	if (from_ms > 0 &&
 	    (has(o, "state", "voting") || has(o, "state", "submitted")))
-		puts("          if you voted or stood in that time, please do "
-		     "so again");
-	if (has_lost_key(o))
+		puts(!recorded_ms && privacy_of(o) != PRIVACY_PUBLIC
+			     ? "          backups omit the key for the "
+			       "ballots; if it is lost, this vote cannot be "
+			       "counted and must be proposed again"
+			     : "          if you voted or stood in that time, "
+			       "please do so again");
+	if (json_get_number(o, "repeated_in"))
+		printf("repeated  as proposal %" PRIu64 "\n",
+		       json_get_number(o, "repeated_in"));
+	else if (has_lost_key(o))
 		printf("repeat    it with `bcai-gov proposal repeat %" PRIu64
 		       "`\n",
 		       json_get_number(o, "proposal"));
@@ -94,6 +104,15 @@ static int repeat(struct cli *cli, struct verified_proposal *lost,
 			cli, ERR_WRONG_STATE,
 			"only a vote whose trustees have lost the key can be "
 			"repeated; use `proposal submit`");
+	if (json_get_number(o, "repeated_in")) {
+		struct err_text text;
+		const enum err e = err_set(
+			&text, ERR_WRONG_STATE,
+			"this vote was already repeated as proposal %" PRIu64,
+			json_get_number(o, "repeated_in"));
+
+		return cli_fail_code(cli, e, text.text);
+	}
 	if (election_of_actions(&d, &lost->actions) &&
 	    d.office != OFFICE_NONE) {
 		failed = call_again(cli, lost, &d, &election, now_ms);

@@ -757,6 +757,8 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		     "rules");
 	show_reading(tally);
 	hidden_record_show_limits(tally);
+	if (cli_option(cli, "record"))
+		record_show_height(json_get_text(tally, "checkpoint_height"));
 	if (json_object_get(tally, "saved_record"))
 		printf("saved the vote record in %s\n",
 		       json_get_text(tally, "saved_record"));

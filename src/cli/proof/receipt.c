@@ -171,6 +171,9 @@ static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 
 	const enum err e = ballots_check_pins(cli, &tx.payload, text);
 
+	if (!e && cli->remote && !cli_option(cli, "record") &&
+	    tx.payload.kind == PAYLOAD_VOTE)
+		receipt_node_compare(cli, o, facts, genesis);
 	if (e || !cli_option(cli, "record"))
 		return e;
 	if (tx.payload.kind != PAYLOAD_VOTE)
@@ -390,6 +393,8 @@ static const struct cli_field RECEIPT_VERIFY_OUTPUT[] = {
 	OUT("ballots.name", TEXT),
 	OUT("ballots.status", TEXT),
 	OUT("ballots.explanation", TEXT),
+	OUT("record_height", HEIGHT),
+	OUT("node_report", TEXT),
 	OUT_END,
 };
 
@@ -403,7 +408,9 @@ const struct cli_command COMMAND_RECEIPT_VERIFY = {
 	.details = "FILE can also be a receipt page saved by the web app. "
 		   "Exits with 6 if the receipt is invalid, or if a given "
 		   "record does not show that its ballots were counted or "
-		   "replaced. Works offline.",
+		   "replaced. Works offline. With --node and no record, it "
+		   "also reports a ballot that the node lacks, without "
+		   "changing the exit code.",
 	.options = VERIFY_OPTIONS,
 	.output = RECEIPT_VERIFY_OUTPUT,
 	.run = cmd_RECEIPT_VERIFY,

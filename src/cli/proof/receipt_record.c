@@ -4,10 +4,14 @@
 #include "cli/core/epochs.h"
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
+#include "cli/remote/remote.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+
+/* The receipt itself needs no node, so an outage must not delay it for long. */
+#define LOOKUP_MS 5000u
 
 /* The first proposal of the ballots that the file claims to prove, or 0. */
 static uint32_t common_proposal(const json_t *file,
@@ -51,14 +55,76 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 	if (!e)
 		e = recount_record(&tally, &hidden->bulletin, file, &epochs,
 				   &subject, text);
-	if (!e)
+	if (!e) {
+		json_object_set(o, "record_height",
+				json_object_get(tally, "checkpoint_height"));
 		json_object_set(o, "ballots",
 				json_object_get(tally, "statuses"));
+	}
 	hidden_record_free(hidden);
 	epochs_free(&epochs);
 	json_decref(tally);
 	json_decref(file);
 	return e;
+}
+
+static const char *look_up(struct remote *r, const json_t *status,
+			   const struct receipt_facts *facts)
+{
+	json_t *params = json_pack("{so}", "tx", json_hash(&facts->tx));
+	json_t *found = NULL;
+	struct admin_error error;
+	const enum err e = remote_ask_raw(r, "tx.get", params, &found, &error);
+
+	json_decref(params);
+	json_decref(found);
+	if (e != ERR_NOT_FOUND)
+		return e ? "unknown" : "found";
+	return facts->time_ms > json_get_number(status, "lost_from_ms") &&
+			       facts->time_ms <
+				       json_get_number(status, "restored_ms")
+		       ? "lost"
+		       : "not-found";
+}
+
+void receipt_node_compare(struct cli *cli, json_t *o,
+			  const struct receipt_facts *facts,
+			  const struct hash *genesis)
+{
+	struct hash network;
+
+	if (!cli->timeout_given)
+		cli->timeout_ms = LOOKUP_MS;
+
+	json_t *status = remote_peek(cli->remote, "node.status", json_object());
+	const bool is_same =
+		json_get_hash(json_object_get(status, "genesis_hash"),
+			      &network) &&
+		hash_equal(&network, genesis);
+
+	json_put(o, "node_report",
+		 json_string(is_same ? look_up(cli->remote, status, facts)
+				     : "unknown"));
+	json_decref(status);
+}
+
+static void show_node_report(const char *report)
+{
+	if (strcmp(report, "lost") == 0) {
+		printf("the node reports this ballot as MISSING since a "
+		       "restore %s\nif the vote is open and you have not voted "
+		       "since, vote again\n",
+		       show_mark(false));
+		return;
+	}
+	if (strcmp(report, "not-found") == 0)
+		puts("the node cannot find this ballot: it is missing, unless "
+		     "the node is behind or has pruned its block");
+	else if (strcmp(report, "unknown") == 0)
+		puts("could not check whether the node still has this ballot; "
+		     "a private site may need --read-as KEY");
+	puts("to check that a ballot is in the result of an ended vote, add "
+	     "--record with the file from `tally --save-record`");
 }
 
 static bool has_status(const json_t *row, const char *status)
@@ -86,8 +152,7 @@ void receipt_record_show(const json_t *o)
 	const json_t *rows = json_object_get(o, "ballots");
 
 	if (!rows && json_object_get(json_object_get(o, "content"), "ballots"))
-		puts("to check that a ballot is in the result, add --record "
-		     "with the file from `tally --save-record`");
+		show_node_report(json_get_text(o, "node_report"));
 	for (size_t i = 0; i < json_array_size(rows); i++) {
 		const json_t *row = json_array_get(rows, i);
 
@@ -104,4 +169,6 @@ void receipt_record_show(const json_t *o)
 		       json_get_text(row, "explanation"),
 		       show_mark(is_good(row)));
 	}
+	if (rows)
+		record_show_height(json_get_text(o, "record_height"));
 }

@@ -1,5 +1,5 @@
-/* The option --record of `receipt verify`, which reports whether a receipt's
- * ballots were counted. */
+/* The options --record and --node of `receipt verify`, which report whether a
+ * receipt's ballots were counted. */
 #ifndef BCAI_CLI_PROOF_RECEIPT_RECORD_H
 #define BCAI_CLI_PROOF_RECEIPT_RECORD_H
 
@@ -11,6 +11,10 @@ MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
 					 const struct cast_ballots *cast,
 					 const struct hash *genesis,
 					 struct err_text *text);
+/* Add the unproven `node_report`: found, lost, not-found or unknown. */
+void receipt_node_compare(struct cli *cli, json_t *o,
+			  const struct receipt_facts *facts,
+			  const struct hash *genesis);
 /* Whether a ballot in `o` was neither counted nor replaced. */
 bool receipt_record_has_failed(const json_t *o);
 void receipt_record_show(const json_t *o);

@@ -32,6 +32,8 @@ const phrases = {
 	"saved": "Enregistré.",
 	"share": "Partager",
 	"restore.lost": "Le serveur a été restauré depuis une sauvegarde. Ce qui a été envoyé entre le {time} et la restauration a pu être perdu.",
+	"restore.void": "Tout résultat annoncé avant la restauration est nul.",
+	"restore.key": "Les sauvegardes omettent la clé des bulletins. Si elle est perdue, ce vote ne peut pas être dépouillé et doit être proposé à nouveau.",
 	"restore.again": "Si vous avez voté ou posé votre candidature pendant cette période, veuillez recommencer.",
 	"short.continued": "Trop peu de membres avaient voté le {time}. Le scrutin a donc été prolongé.",
 	"short.needs": "Ont voté eux-mêmes : {reached}. En dessous de {needed}, le scrutin est prolongé de {time}.",

@@ -30,7 +30,7 @@
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
- *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string,
+ *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string, repeated_in?: number,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
  *	minutes?: {cancelled_by: Maybe, cancelled_by_name: Maybe,

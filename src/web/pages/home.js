@@ -108,7 +108,7 @@ export default async function home() {
 	return [
 		h("h1", "", said(communityName())),
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
-		restoreNotice(session.lostFrom, true),
+		restoreNotice(session.lostFrom, t("restore.again")),
 		gate(),
 		...(results.length
 			? [columns(votes, [group("results", results)], [links])]

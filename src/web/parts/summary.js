@@ -119,13 +119,17 @@ export const extensions = ({ halted_ms, extended_ms }) => [
 		quiet(t("time.extended", { time: timeLeft(Number(extended_ms)) })),
 ];
 
-/** SPEC authority 4.1. @param {string | undefined} from @param {boolean} isOpen */
-export const restoreNotice = (from, isOpen) =>
-	from && notice("warn", h("p", "", t("restore.lost", { time: moment(from) }), " ", isOpen && t("restore.again")));
+/** SPEC authority 4.1. @param {string | undefined} from @param {string} advice */
+export const restoreNotice = (from, advice) =>
+	from && notice("warn", h("p", "", t("restore.lost", { time: moment(from) }), " ", advice));
 
 /** @param {Proposal} shown */
-export const lostBallots = ({ state, tally, reported_loss_ms }) =>
-	restoreNotice(tally.lost_from_ms ?? reported_loss_ms, ["submitted", "voting"].includes(state));
+export function lostBallots({ state, tally, privacy = "public", reported_loss_ms }) {
+	// Before protocol version 11, a vote stays open without its key.
+	const advice = !tally.lost_from_ms && privacy !== "public" ? t("restore.key") : t("restore.again");
+	const isOpen = ["submitted", "voting"].includes(state);
+	return restoreNotice(tally.lost_from_ms ?? reported_loss_ms, `${t("restore.void")} ${isOpen ? advice : ""}`);
+}
 
 /** The rules in which a vote differs from an ordinary vote.
  * @param {Proposal} shown */

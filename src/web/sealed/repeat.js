@@ -3,7 +3,7 @@ import { go } from "../lib/route.js";
 import { ask, send, session } from "../lib/session.js";
 import { proveText } from "../lib/voting.js";
 import { t } from "../lib/words.js";
-import { quiet } from "../parts/basics.js";
+import { link, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { form, submit } from "../parts/form.js";
 import { encodeActions } from "../protocol/actions.js";
@@ -33,8 +33,15 @@ async function repeated(action) {
 /** @param {Proposal} shown */
 export async function repeatForm(shown) {
 	const { type, title, description, privacy, actions, actions_layout, ended_ms } = shown;
+	if (shown.repeated_in) return quiet(link(`/proposal/${shown.repeated_in}`, t("sealed.repeated")));
 	if (!session.me || session.client.now() >= Number(ended_ms) + REPEAT_MS) return null;
 	return form("repeat", [quiet(t("sealed.repeatHint")), await depositNote()], submit(t("sealed.repeat")), async () => {
+		// Another member may have repeated it since this page was drawn.
+		const { repeated_in } = await session.client.call("proposal.get", { proposal: shown.proposal });
+		if (repeated_in) {
+			go(`/proposal/${repeated_in}`, t("sealed.repeated"));
+			return;
+		}
 		await proveText(shown);
 		if (encodeActions(actions) !== (actions_layout || encodeActions([])))
 			throw new CheckFailed("proposal", "the actions differ from the ledger");

@@ -38,7 +38,7 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
         net.move_on(3700)
         mailer.run("--once")
         mail = " ".join(" ".join(each.get_content() for each in server.take()).split())
-    for words in ("Please vote again before", "key for the ballots was lost", "Please repeat any ballot"):
+    for words in ("is void. Please vote again before", "key for the ballots was lost", "Please repeat any ballot"):
         assert words in mail
     wait_proven(node)
     tally = Member(net)("tally", "1").data
@@ -65,7 +65,7 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
         record = str(club.folder / f"record-{number}")
         Member(net)("tally", number, "--save-record", record)
         club.expect_text(["tally", number, "--record", record, "--genesis-hash", node.rpc("node.status")["genesis_hash"]],
-                         "restored  from a backup")
+                         "restored  from a backup", "is void", "as of the record's height")
     node.stop()
     at(net, node.folder)("db", "check")
     node.start()
@@ -88,18 +88,50 @@ def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Con
     club.net.wait_state(1, "expired", seconds=90)
     club.run("proposal", "repeat", 1, "--as", "ben")
     assert club.net.wait_state(2, "voting")["privacy"] == "sealed"
+    wait_proven(node)
+    for done in (node.cli("proposal", "repeat", "1", "--as", "cho"),
+                 Member(club.net)("proposal", "repeat", "1", "--as", "cho", expect=1)):
+        assert "already repeated as proposal 2" in done.data["error"]["message"]
+    club.expect_text(["tally", 1], "repeated  as proposal 2", absent=["proposal repeat"])
+
+
+def test_lost_ballot_is_reported_and_replaces_no_newer_ballot(context: Context) -> None:
+    club = cooperative(context, settings=["http.access=members"], params=["standard.voting_ms=1d"])
+    node, receipt = club.node, str(club.folder / "receipt")
+    club.open_vote()
+    back_up(club)
+    lost = {}
+    for name in ("ana", "ben"):
+        club.run("vote", 1, "abstain", "--as", name)
+        lost[name] = club.run("vote", 1, "against", "--as", name, "--valid", 86400, "--dry-run")["raw"]
+    club.run("receipt", "get", node.rpc("tx.submit", tx=lost["ana"])["tx"], "--file", receipt)
+    verify = ("receipt", "verify", receipt, "--read-as", "ana", "--genesis-hash", node.rpc("node.status")["genesis_hash"])
+    assert Member(club.net)(*verify).data["node_report"] == "found"
+    restore(club)
+    assert Member(club.net)(*verify).data["node_report"] == "lost"
+
+    club.run("vote", 1, "for", "--as", "ana")
+    with pytest.raises(Exception, match="from before the restore"):
+        node.rpc("tx.submit", tx=lost["ana"])
+    # A lost ballot that arrives first does not block its voter.
+    node.rpc("tx.submit", tx=lost["ben"])
+    club.run("vote", 1, "for", "--as", "ben")
+    assert club.run("tally", 1)["choices"]["for"]["voters"] == 2
 
 
 def test_node_reports_a_restore_under_protocol_10(context: Context) -> None:
     club = cooperative(context, settings=["http.access=public"], params=["protocol=10", "standard.voting_ms=1d"])
     club.open_vote()
+    club.open_vote("--privacy", "sealed")
     back_up(club)
     assert "do not get a full period again" in restore(club)
     club.node.stop()
     club.node.start()
     club.open_vote()
     club.expect_text(["tally", 1], "not recorded in the ledger", "do so again")
-    club.expect_text(["tally", 2], absent=["restored"])
+    club.expect_text(["tally", 2], "must be proposed again", absent=["do so again"])
+    club.expect_text(["tally", 3], absent=["restored"])
+    assert b"may have to be repeated" in Listener(club.node).get("/api/feed.atom").body
     assert b"Please vote again" in Listener(club.node).get("/api/feed.atom").body
     wait_proven(club.node)
     assert "restored_ms" not in Member(club.net)("tally", "1").data

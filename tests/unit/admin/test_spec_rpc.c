@@ -256,6 +256,7 @@ static bool is_tested_with_processes(const char *name)
 		"lost_from_ms",
 		"restored_ms",
 		"reported_loss_ms",
+		"repeated_in",
 		"qualified_options",
 		"quorum_halvings",
 		"repeat_until_ms",

@@ -20,6 +20,7 @@ const phrases = {
 	"sealed.noKey": "Die Abstimmung ist vor ihrem Beginn verfallen, weil zu wenige Treuhandserver den Schlüssel fertiggestellt haben. Sie kann neu beantragt werden.",
 	"sealed.keyLost": "Die Abstimmung ist ohne Ergebnis verfallen, weil ihre Treuhandserver den Schlüssel für die Stimmen verloren haben.",
 	"sealed.repeat": "Abstimmung wiederholen",
+	"sealed.repeated": "Diese Abstimmung wurde bereits neu angesetzt.",
 	"sealed.repeatHint": "Die Wiederholung hat denselben Text, dieselben Kandidaturen und neue Termine. Alle müssen erneut abstimmen.",
 	"sealed.notDecrypted": "Die Abstimmung ist ohne Ergebnis verfallen, weil zu wenige Treuhandserver an der Entschlüsselung mitgewirkt haben. Sie kann neu beantragt werden.",
 	"sealed.tooManyMembers": "Die Abstimmung ist vor ihrem Beginn verfallen, weil mehr Mitglieder stimmberechtigt waren, als eine geheime Abstimmung zulässt.",

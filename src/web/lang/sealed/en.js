@@ -18,6 +18,7 @@ const phrases = {
 	"sealed.noKey": "The vote expired before it opened, because too few trustees completed its key. It can be proposed again.",
 	"sealed.keyLost": "The vote expired without a result, because its trustees lost the key for the ballots.",
 	"sealed.repeat": "Repeat this vote",
+	"sealed.repeated": "This vote has already been repeated.",
 	"sealed.repeatHint": "The repetition has the same text and candidates, and new dates. Everybody must vote again.",
 	"sealed.notDecrypted": "The vote expired without a result, because too few trustees helped to decrypt the ballots. It can be proposed again.",
 	"sealed.tooManyMembers": "The vote expired before it opened, because more members were eligible than a secret vote can have.",

@@ -20,6 +20,7 @@ const phrases = {
 	"sealed.noKey": "La votación caducó antes de abrirse porque no hubo suficientes custodios que completaran su clave. Se puede volver a proponer.",
 	"sealed.keyLost": "La votación caducó sin resultado porque sus custodios perdieron la clave de los votos.",
 	"sealed.repeat": "Repetir la votación",
+	"sealed.repeated": "Esta votación ya se ha vuelto a convocar.",
 	"sealed.repeatHint": "La repetición tiene el mismo texto, las mismas candidaturas y nuevas fechas. Todos deben volver a votar.",
 	"sealed.notDecrypted": "La votación caducó sin resultado porque no hubo suficientes custodios que participaran en el descifrado. Se puede volver a proponer.",
 	"sealed.tooManyMembers": "La votación caducó antes de abrirse porque había más miembros con derecho a voto de los que admite una votación secreta.",

@@ -20,6 +20,7 @@ const phrases = {
 	"sealed.noKey": "Le vote a expiré avant son ouverture, car trop peu de dépositaires ont achevé sa clé. Il peut être proposé de nouveau.",
 	"sealed.keyLost": "Le vote a expiré sans résultat, car ses dépositaires ont perdu la clé des bulletins.",
 	"sealed.repeat": "Relancer ce vote",
+	"sealed.repeated": "Ce vote a déjà été relancé.",
 	"sealed.repeatHint": "Le nouveau vote reprend le texte et les candidatures, avec de nouvelles dates. Tout le monde doit revoter.",
 	"sealed.notDecrypted": "Le vote a expiré sans résultat, car trop peu de dépositaires ont participé au déchiffrement. Il peut être proposé de nouveau.",
 	"sealed.tooManyMembers": "Le vote a expiré avant son ouverture, car il y avait plus de membres ayant le droit de vote qu’un vote secret n’en admet.",
