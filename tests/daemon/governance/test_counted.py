@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from lib import elections
 from lib.app import run
 from lib.context import Context
 from lib.lost_ballots import MODES, REUSED, SECRET, STATUSES, Club
@@ -68,3 +69,11 @@ def test_proxy_marks_ballots_separately(context: Context) -> None:
     wait_proven(node)
     for words in ("vote", "2", "for", "--as", "fay"), ("tx", "submit", late):
         assert "has ended; nothing was sent" in Member(net)(*words, expect=None).data["error"]["message"]
+
+    number = elections.create(node, "ben", "single", ["Lake", "Sea"], "--privacy", "secret")
+    net.wait_state(number, "voting")
+    elections.vote(node, number, "ben", "Lake")
+    elections.vote(node, number, "ben", "Sea", "--only", "dev")
+    finish(net, number)
+    marks = [str(row["marks"]) for row in run(net, "vote", "anonymous", number)]
+    assert sorted(map(marks.count, set(marks))) == [1, 2]

@@ -86,6 +86,9 @@ def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Con
     assert "restored_ms" not in node.rpc("node.status")
     Path(node.folder, "keys/trustee-1.seed").write_bytes(b"damaged")
     club.net.wait_state(1, "expired", seconds=90)
+    signed = club.run("proposal", "repeat", 1, "--as", "ben", "--valid", 600, "--nonce", 7, "--dry-run")
+    assert signed["nonce"] == "7"
+    assert int(signed["valid_until_ms"]) < int(node.status()["now_ms"]) + 700_000
     club.run("proposal", "repeat", 1, "--as", "ben")
     assert club.net.wait_state(2, "voting")["privacy"] == "sealed"
     wait_proven(node)
