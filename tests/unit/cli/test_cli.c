@@ -204,7 +204,7 @@ static void words_and_options_are_taken_apart(void **state)
 		{"a group", "node|status", 0, 0, "bcai-gov help node"},
 		{"no command", "-o|json", 0, 0, "no command"},
 		{"unknown", "validtors", 0, 0, "\"validators\""},
-		{"half a name", "proposal", 0, 0, "submit, publish, amend"},
+		{"half a name", "proposal", 0, 0, "submit, repeat, publish"},
 		{"unknown verb", "peer|kick|x", 0, 0,
 		 "add, admit, remove, ban"},
 		{"too few words", "vote|1", 0, 0, "usage"},

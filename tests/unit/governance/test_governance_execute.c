@@ -144,8 +144,7 @@ static void a_step_is_exact_to_one_unit(void **state)
 	assert_int_equal(gov_param(&n, "standard.quorum_bp"), 1000);
 	assert_int_equal(set(&n, "standard.quorum_bp", 2001),
 			 ERR_PARAMETER_BOUNDS);
-	assert_non_null(
-		strstr(n.text.text, "the largest allowed step is 10%"));
+	assert_non_null(strstr(n.text.text, "the largest allowed step is 10%"));
 	assert_int_equal(set(&n, "standard.quorum_bp", 2000), ERR_OK);
 	/* Measured from what is in force: waiting values are no staircase. */
 	assert_int_equal(set(&n, "standard.quorum_bp", 3000),

@@ -1372,7 +1372,7 @@ static void faults_and_events_have_names(void **state)
 	assert_string_equal(trustee_fault_name(TRUSTEE_BARRED), "barred");
 	assert_string_equal(trustee_event_name(TRUSTEE_EVENT_OPENING),
 			    "opening ballots");
-	assert_null(trustee_event_name(TRUSTEE_EVENT_ABANDONED + 1));
+	assert_null(trustee_event_name(TRUSTEE_EVENT_LOST + 1));
 	assert_string_equal(recorded_choice_name(CHOICE_HIDDEN), "hidden");
 }
 
