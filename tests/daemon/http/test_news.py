@@ -102,7 +102,8 @@ def test_news_bounds(context):
     expect("open and ending", len(set(entries(web, "account=" + account(net, "ana"), "id"))), 204)
     expect("deadlines", web.get("/api/calendar.ics").body.count(b"BEGIN:VEVENT"), 102)
     net.end_vote(102)
-    expect("results", set(entries(web)), {f"Rejected: Item {n}" for n in range(53, 103)})
+    results = {f"Rejected: Item {n}" for n in range(53, 103)}
+    wait_until("the feed has the last 50 results", 60, lambda: set(entries(web)) == results, 0.5)
 
 
 @pytest.mark.slow
