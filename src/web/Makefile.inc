@@ -117,7 +117,6 @@ WEB_FILES = \
 	src/web/private/lost.js \
 	src/web/private/passes.js \
 	src/web/private/sign-out.js \
-	src/web/desk/agenda-items.js \
 	src/web/desk/listed.js \
 	src/web/desk/qr.js \
 	src/web/lang/deposit/de.js \
@@ -128,7 +127,6 @@ WEB_FILES = \
 	src/web/lang/desk/en.js \
 	src/web/lang/desk/es.js \
 	src/web/lang/desk/fr.js \
-	src/web/pages/agenda.js \
 	src/web/pages/privacy.js \
 	src/web/pages/reminders.js \
 	src/web/pages/slips.js \
@@ -141,7 +139,6 @@ WEB_FILES = \
 	src/web/pages/register.js \
 	src/web/pages/registrar.js \
 	src/web/pages/rekey.js \
-	src/web/pages/together.js \
 	src/web/pages/treasury.js \
 	src/web/pages/voters.js \
 	src/web/pages/wallet.js \

@@ -13,7 +13,7 @@ PAGES="index.html embed.html"
 # Modules that get a script of their own, which a first visit does not load.
 ON_DEMAND="election/index.js holder/index.js parts/invited.js private/index.js"
 ON_DEMAND="$ON_DEMAND parts/ballot-status.js protocol/sealing.js sealed/index.js"
-for name in agenda calendar council delegate delegates guardians lost minutes \
+for name in calendar council delegate delegates guardians lost minutes \
 	offices power privacy propose recover register registrar rekey reminders \
 	slips treasury voters wallet; do
 	ON_DEMAND="$ON_DEMAND pages/$name.js"

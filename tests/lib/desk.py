@@ -1,12 +1,10 @@
-"""Steps of the browser tests for the secretary's work: printed invitations, departures,
-agendas and reminders."""
+"""Steps of the browser tests for the secretary's work: printed invitations, departures
+and reminders."""
 
 import base64
 import csv
-import datetime
 import pathlib
 import subprocess
-import zoneinfo
 
 from lib.app import HOSTILE, App, run
 from lib.assertions import expect
@@ -19,15 +17,6 @@ Luc Morel\tluc@example.org\tfr-CA
 =2+3\tsum@example.org\tKlingon
 {HOSTILE.replace('"', "")}\tx@example.org\t
 """
-# Loses the responses to all transactions from number args[0] on.
-INTERRUPT = """const next = window.fetch; let left = args[0];
-window.restoreFetch = () => { window.fetch = next; };
-bcai.session.client.patienceMs = 0;
-window.fetch = async (url, options) => {
-    const response = await next(url, options);
-    if (`${url}`.endsWith("tx.submit") && --left <= 0) throw new Error("lost");
-    return response;
-};"""
 
 
 def saved_rows(app: App) -> list[dict[str, str]]:
@@ -107,81 +96,6 @@ def record_a_death(desk: App, net: Network) -> None:
     act = net.nodes[0].rpc("register.act", act=int(desk.driver.current_url.split("/")[-1]))
     expect("act", [act[field] for field in ("kind", "ground", "state", "member_may_appeal")],
            ["exclude", "Death: notice of 3 May", "open", True])
-
-
-def set_dates(app: App, *hours: float) -> list[int]:
-    """Enter the start and the end as hours from now, and return them in milliseconds."""
-    now = app.run("return bcai.session.client.now()") // 60_000 * 60
-    times = [int(now + 3600 * each) for each in hours]
-    for label, time in zip(("Voting opens", "Voting ends"), times, strict=True):
-        local = datetime.datetime.fromtimestamp(time, zoneinfo.ZoneInfo("Europe/Berlin"))
-        app.choose(label, f"{local:%FT%R}")
-    return [1000 * time for time in times]
-
-
-def submit_agenda(app: App, net: Network) -> list[int]:
-    """Submit two motions and two elections across an interruption, and return their numbers."""
-    def draft(title: str, *words: str) -> int:
-        return int(run(net, "proposal", "submit", "--as", "ana", "--draft", "--title", title,
-                       *words)["proposal"])
-
-    def state(number: int) -> str:
-        return str(net.nodes[0].rpc("proposal.get", proposal=number)["state"])
-
-    items = [draft("Accounts", "--description", "As **audited**.", "--action", "text Approved"),
-             draft(HOSTILE, "--type", "constitutional")]
-    unrelated = draft("Next year")
-    app.go("/agenda")
-    app.press("New election")
-    app.press("Choose among options")
-    app.enter("Title", "Summer trip")
-    for field, label in zip(app.driver.find_elements("css selector", "[name=label]"),
-                            ("Lake", "Hills"), strict=True):
-        field.send_keys(label)
-    app.press("Preview")
-    app.press("Save as draft")
-    app.press("Prepare an agenda")
-    items += [unrelated + 1, unrelated + 2]
-    ids = [net.nodes[0].rpc("proposal.get", proposal=number)["id"] for number in items[:3]]
-    app.refuses("Submit the agenda", "Choose at least one item")
-    for title in ("Accounts", HOSTILE, "Summer trip", "Election: Registrars"):
-        app.press(title, "#unsubmitted")
-    set_dates(app, 1, 2)
-    app.refuses("Submit the agenda", "do not allow this date")
-    dates = set_dates(app, 1, 25)
-    app.look("agenda", "voting can open between", "must end by", both=True)
-    app.lie("proposal.get", """const { proposalId } = await import("/protocol/proposal.js");
-        answer.description = "Forged";
-        answer.id = proposalId(answer, bcai.session.client.genesisHash);""")
-    app.go("/agenda")
-    app.refuses("Submit the agenda")
-
-    app.go("/agenda")
-    app.run(INTERRUPT, 4)
-    app.press("Submit the agenda")
-    app.says("The submission stopped at “Accounts”")
-    app.press("Submit the agenda")
-    app.says(f"The submission stopped at “{HOSTILE}”")
-    expect("states", [state(number) for number in items[:3]], ["submitted", "submitted", "draft"])
-    # Without the saved input, as on another device, the drafts still have the dates.
-    app.run("""sessionStorage.clear();
-        for (const name of Object.keys(localStorage))
-            if (name.includes("unsent")) localStorage.removeItem(name);""")
-    app.driver.refresh()
-    app.press("Election: Registrars", "#unsubmitted")
-    app.run(INTERRUPT, 2)
-    app.press("Submit the agenda")
-    app.says("The submission stopped at “Election: Registrars")
-    app.run("restoreFetch()")
-    app.press("Submit the agenda")
-    app.look("agenda-submitted", "The agenda is submitted", "Your submitted items")
-    found = [net.nodes[0].rpc("proposal.get", proposal=number) for number in items]
-    expect("dates", [[int(each["starts_ms"]), int(each["ends_ms"])] for each in found], [dates] * 4)
-    expect("ids", [each["id"] for each in found[:3]], ids)
-    expect("newest", net.nodes[0].rpc("proposal.list")["proposals"][0]["proposal"], items[-1])
-    expect("unrelated", state(unrelated), "draft")
-    run(net, "office", "stand", "registrars", "--as", "ben")
-    return items
 
 
 def list_absentees(app: App, net: Network, items: list[int]) -> None:

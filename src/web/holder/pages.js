@@ -105,7 +105,7 @@ async function morePage() {
 	return [
 		h("h1", "", t("tab.more")),
 		menu("account", "ballots", "calendar"),
-		menu(hasOffices() && "offices", "minutes", council && "council", treasury && "treasury"),
+		menu(hasOffices() && "offices", council && "council", treasury && "treasury"),
 	];
 }
 

@@ -595,7 +595,6 @@ const phrases = {
 	"more.lost": "Konto wiederherstellen",
 	"more.members": "Liste aller Mitglieder",
 	"more.delegates": "Vertretungen und ihr Stimmverhalten",
-	"more.minutes": "Prüfbare Ergebnisse von Abstimmungen drucken",
 	"more.register": "Einladungen, neue Schlüssel, Ausschlüsse",
 	"more.registrar": "Einladen, zustimmen, ausschließen",
 	"offices.title": "Ämter",
@@ -728,7 +727,6 @@ const phrases = {
 	"slips.title": "Einladungen drucken",
 	"reminders.title": "Mitglieder, die noch nicht abgestimmt haben",
 	"privacy.title": "Ihre persönlichen Daten",
-	"agenda.title": "Tagesordnung vorbereiten",
 	"reference.optional": "Verweis (freiwillig)",
 	"reference.hint": "Zum Beispiel „Protokoll vom 3. Mai“. Dieser Text lässt sich nie entfernen; schreiben Sie nichts Persönliches.",
 	"reference.appeal": "Zum Beispiel „mein Brief vom 10. Mai“. Der Titel und dieser Text lassen sich nie entfernen; senden Sie Ihre Argumente den Mitgliedern direkt.",
@@ -890,9 +888,6 @@ const phrases = {
 	"time.plannedStart": "Geplanter Beginn der Abstimmung: {time}",
 	"time.plannedEnd": "Geplantes Ende der Abstimmung: {time}",
 
-	"together.title": "Über mehrere zugleich abstimmen",
-	"together.hint": "Kreuzen Sie an, was Sie entschieden haben, und geben Sie am Ende alles zusammen ab.",
-	"together.skip": "Später entscheiden",
 
 	"treasury.title": "Kasse",
 

@@ -594,7 +594,6 @@ const phrases = {
 	"more.lost": "Recover my account",
 	"more.members": "List of all members",
 	"more.delegates": "Delegates and their voting records",
-	"more.minutes": "Print a verifiable record of one or several votes",
 	"more.register": "Invitations, new keys, exclusions",
 	"more.registrar": "Invite, approve, exclude",
 	"offices.title": "Offices",
@@ -727,7 +726,6 @@ const phrases = {
 	"slips.title": "Print invitations",
 	"reminders.title": "Members who have not voted",
 	"privacy.title": "Your personal data",
-	"agenda.title": "Prepare an agenda",
 	"reference.optional": "Reference (optional)",
 	"reference.hint": "For example “minutes of 3 May”. This text can never be removed, so write nothing personal.",
 	"reference.appeal": "For example “my letter of 10 May”. The title and this text can never be removed, so send your arguments to the members directly.",
@@ -889,9 +887,6 @@ const phrases = {
 	"time.plannedStart": "Planned start of voting: {time}",
 	"time.plannedEnd": "Planned end of voting: {time}",
 
-	"together.title": "Vote on several at once",
-	"together.hint": "Make your choice on each proposal you have decided on, then cast all your votes together at the end.",
-	"together.skip": "Decide later",
 
 	"treasury.title": "Treasury",
 

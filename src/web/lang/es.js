@@ -595,7 +595,6 @@ const phrases = {
 	"more.lost": "Recuperar mi cuenta",
 	"more.members": "Lista de todos los miembros",
 	"more.delegates": "Delegados y su historial de votos",
-	"more.minutes": "Imprimir resultados verificables de las votaciones",
 	"more.register": "Invitaciones, claves nuevas, exclusiones",
 	"more.registrar": "Invitar, aprobar, excluir",
 	"offices.title": "Cargos",
@@ -728,7 +727,6 @@ const phrases = {
 	"slips.title": "Imprimir invitaciones",
 	"reminders.title": "Miembros que no han votado",
 	"privacy.title": "Sus datos personales",
-	"agenda.title": "Preparar un orden del día",
 	"reference.optional": "Referencia (opcional)",
 	"reference.hint": "Por ejemplo, «acta del 3 de mayo». Este texto no podrá eliminarse nunca: no escriba nada personal.",
 	"reference.appeal": "Por ejemplo, «mi carta del 10 de mayo». El título y este texto no podrán eliminarse nunca: envíe sus argumentos directamente a los miembros.",
@@ -890,9 +888,6 @@ const phrases = {
 	"time.plannedStart": "Inicio previsto de la votación: {time}",
 	"time.plannedEnd": "Fin previsto de la votación: {time}",
 
-	"together.title": "Votar varias a la vez",
-	"together.hint": "Marque las que haya decidido y emita los votos juntos al final.",
-	"together.skip": "Decidir más tarde",
 
 	"treasury.title": "Tesorería",
 

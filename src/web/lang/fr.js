@@ -595,7 +595,6 @@ const phrases = {
 	"more.lost": "Récupérer mon compte",
 	"more.members": "Liste de tous les membres",
 	"more.delegates": "Les délégués et leurs votes",
-	"more.minutes": "Imprimer les résultats vérifiables des scrutins",
 	"more.register": "Invitations, nouvelles clés, exclusions",
 	"more.registrar": "Inviter, approuver, exclure",
 	"offices.title": "Fonctions",
@@ -728,7 +727,6 @@ const phrases = {
 	"slips.title": "Imprimer les invitations",
 	"reminders.title": "Membres qui n’ont pas voté",
 	"privacy.title": "Vos données personnelles",
-	"agenda.title": "Préparer un ordre du jour",
 	"reference.optional": "Référence (facultative)",
 	"reference.hint": "Par exemple « procès-verbal du 3 mai ». Ce texte ne pourra jamais être supprimé : n’écrivez rien de personnel.",
 	"reference.appeal": "Par exemple « ma lettre du 10 mai ». Le titre et ce texte ne pourront jamais être supprimés : adressez vos arguments directement aux membres.",
@@ -890,9 +888,6 @@ const phrases = {
 	"time.plannedStart": "Début prévu du scrutin : {time}",
 	"time.plannedEnd": "Fin prévue du scrutin : {time}",
 
-	"together.title": "Voter sur plusieurs à la fois",
-	"together.hint": "Cochez vos choix, puis validez-les ensemble à la fin.",
-	"together.skip": "Décider plus tard",
 
 	"treasury.title": "Trésorerie",
 

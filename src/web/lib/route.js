@@ -7,8 +7,8 @@ import { recall, remember } from "./storage.js";
 
 /** Each file of pages/, under the tab that leads to it. */
 const PAGES = {
-	home: ["home", "together"],
-	proposals: ["proposals", "proposal", "voters", "minutes", "propose", "agenda", "reminders"],
+	home: ["home"],
+	proposals: ["proposals", "proposal", "voters", "minutes", "propose", "reminders"],
 	power: ["power", "wallet", "delegates", "delegate", "ballots", "receipt"],
 	more: [
 		"more",

@@ -65,7 +65,6 @@ async function myVotes() {
 		waiting.length > 0 &&
 			row(
 				linkButton(`/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
-				waiting.length > 1 && linkButton("/together", t("together.title")),
 			),
 		session.entry?.seed &&
 			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),

@@ -28,41 +28,6 @@ function readNumbers(list) {
 	return [...new Set(words.map(Number))];
 }
 
-/** @param {Row} about */
-const option = ({ proposal, title, state, election, voting_end_ms, ended_ms }) =>
-	tick(h("input", { type: "checkbox", name: "proposal", value: proposal }), [
-		said(title),
-		h(
-			"small",
-			"",
-			[
-				t("proposal.number", { number: proposal }),
-				stateName({ state, election }),
-				moment(state === "cancelled" ? ended_ms : voting_end_ms),
-			].join(" · "),
-		),
-	]);
-
-async function chooser() {
-	const list = await pagedList(
-		"proposal.list",
-		{ sort: "closing" },
-		({ proposals }) =>
-			proposals
-				.filter((each) => each.snapshot_height !== "0" && !UNDECIDED.includes(each.state))
-				.map(option),
-		t("minutes.none"),
-	);
-	if (!list.querySelector("input")) return list;
-	// The list contains the form "Show more", so it cannot be inside this form.
-	const show = form("minutes", null, submit(t("minutes.show")), () => {
-		const ticked = [...list.querySelectorAll("input")].filter((each) => each.checked);
-		const numbers = readNumbers(ticked.map((each) => each.value).join());
-		go(`/minutes/${numbers.sort((a, b) => a - b)}`);
-	});
-	return [quiet(t("minutes.choose")), list, show];
-}
-
 /** @param {number[]} numbers */
 const verification = (numbers) =>
 	card(
@@ -96,7 +61,6 @@ function overview(lines) {
 export default async function minutes({ args }) {
 	await loadPagePhrases();
 	const title = h("h1", "", t("minutes.title"));
-	if (!args.length) return [title, await chooser()];
 	const numbers = readNumbers(args.join("/"));
 	const height = BigInt((await session.client.call("node.status")).height);
 	const records = [];
@@ -108,7 +72,6 @@ export default async function minutes({ args }) {
 		h("p", "", h("strong", "", said(communityName()))),
 		row(
 			hasResult && button(t("print"), () => print(), "primary"),
-			linkButton("/minutes", t("minutes.others")),
 		),
 		hasResult && overview(lines),
 		records.map(({ element }) => element),

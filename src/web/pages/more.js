@@ -6,7 +6,7 @@ import { t } from "../lib/words.js";
 import { link } from "../parts/basics.js";
 
 /** @typedef {"account" | "ballots" | "calendar" | "lost" | "members" | "power" |
- *	"delegates" | "minutes" | "register" | "registrar" | "council" | "treasury" | "wallet" |
+ *	"delegates" | "register" | "registrar" | "council" | "treasury" | "wallet" |
  *	"offices"} Name */
 
 /** @param {(Name | false | undefined)[]} names */
@@ -44,7 +44,6 @@ export default async function more() {
 			tokens && "members",
 			hasOffices() && "offices",
 			"delegates",
-			"minutes",
 			hasRegister() && register && "register",
 			council && "council",
 			treasury && "treasury",

@@ -7,7 +7,7 @@ import { definitionOf, possibleActions, loadElections, withElection } from "../l
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
-import { askRows, hasOffices, hasRegister, parameters, readCouncil, send, session } from "../lib/session.js";
+import { askRows, hasOffices, parameters, readCouncil, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
@@ -185,7 +185,6 @@ async function authorTools(shown) {
 				[
 					submit(t("propose.submit")),
 					linkButton(`/propose/${proposal}`, t("edit")),
-					hasRegister() && linkButton("/agenda", t("agenda.title")),
 				],
 				async () => {
 					await send({ publish: { proposal } });

@@ -1,7 +1,7 @@
 // List of proposals, filtered by state, subject and title.
 import { h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
-import { hasElections, hasRegister } from "../lib/session.js";
+import { hasElections } from "../lib/session.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -66,7 +66,6 @@ export default async function proposalList(route) {
 			row(
 				linkButton("/propose", t("propose.title")),
 				hasElections() && linkButton("/propose?election", t("election.new")),
-				hasRegister() && linkButton("/agenda", t("agenda.title")),
 			),
 		),
 		await filtered(

@@ -65,7 +65,7 @@ export default async function registrar() {
 	const delay = duration(rules["register.exclude_delay_ms"].value);
 	return [
 		heading,
-		row(linkButton("/reminders", t("reminders.title")), linkButton("/agenda", t("agenda.title"))),
+		row(linkButton("/reminders", t("reminders.title"))),
 		waiting,
 		card("invite", t("registrar.invite"), await inviteForm()),
 		removal("exclude", delay),

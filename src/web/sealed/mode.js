@@ -76,22 +76,21 @@ export class ModeField {
 
 	/** A hidden mode stays selected even if it is no longer permitted, so that a vote cannot
 	 * become public unnoticed. "Public" is always offered, because a repair may be public.
-	 * @param {string[]} modes with the default first; "" leaves each item of an agenda as it is */
+	 * @param {string[]} modes with the default first */
 	permit(modes) {
 		const [usual = "public"] = modes;
 		const shown = this.control.value;
 		const mode = this.chosen ?? (usual === "public" && shown ? shown : usual);
-		const offered = ["", ...PRIVACY_MODES].filter((each) => [...modes, mode, "public"].includes(each));
+		const offered = PRIVACY_MODES.filter((each) => [...modes, mode, "public"].includes(each));
 		this.modes = modes;
-		fill(this.control, offered.map((value) => h("option", { value }, term("mode", value || "each"))));
+		fill(this.control, offered.map((value) => h("option", { value }, term("mode", value))));
 		this.control.value = mode;
-		this.element.hidden = !offered.some((each) => each && each !== "public");
+		this.element.hidden = !offered.some((each) => each !== "public");
 		fill(this.hint, this.explain(mode));
 	}
 
 	/** @param {string} mode */
 	explain(mode) {
-		if (!mode) return t("mode.eachHint");
 		if (!this.modes.includes(mode)) return t(mode === "public" ? "mode.repairOnly" : "mode.refused");
 		const hint = term("mode", `${mode}Hint`);
 		return mode === "public" ? hint : [hint, ...limits(mode, this.actions)].join(" ");
@@ -102,7 +101,6 @@ export class ModeField {
 	read(actions = this.actions) {
 		const { control } = this;
 		const mode = control.value;
-		if (!mode) return {};
 		if (mode !== "public" && !this.modes.includes(mode)) throw new Mistake("mode.refused", {}, control);
 		if (mode === "public" && this.isHiddenDraft) throw new Mistake("mode.staysHidden", {}, control);
 		checkFit(mode, actions, control);

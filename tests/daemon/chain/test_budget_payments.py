@@ -167,7 +167,7 @@ def test_budget_pays_winners_separately(context: Context) -> None:
         expect("the export", [row["state"] for row in pg.value("SELECT result FROM elections")["payouts"]],
                ["paid", "unpaid", "paid"])
     with App(context, net) as app:
-        for path in "/", "/minutes", f"/proposal/{number}", f"/minutes/{number}":
+        for path in "/", f"/proposal/{number}", f"/minutes/{number}":
             app.go(path)
             app.says("Partly paid")
         app.says("Project 1: Paid", "Project 2: Not paid")

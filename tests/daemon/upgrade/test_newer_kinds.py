@@ -294,8 +294,7 @@ def test_newer_kinds_in_the_app(context):
     with App(context, net) as app:
         app.sign_in("cho")
         for path, method, rows in (("/proposals", "proposal.list", "proposals"),
-                                   ("/", "voter.agenda", "votes"),
-                                   ("/together", "voter.agenda", "votes")):
+                                   ("/", "voter.agenda", "votes")):
             app.lie(method, f"answer.{rows}.find((row) => row.election).election.method = 'future'")
             app.go(path)
             app.says(notice, "A roof")

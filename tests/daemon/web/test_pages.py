@@ -111,24 +111,20 @@ def overrule_the_delegate(app, net):
            [("ana", "For", "It pays off"), ("ben", "Against", "'" + REVERSING)])
 
 
-def vote_together(app, net):
+def vote_on_several(app, net):
     app.go("/")
     numbers = [open_vote(net, "cho", "Open on Saturdays")]
     # A ballot updates only the count. The page reads its groups again when a vote opens.
     run(net, "vote", numbers[0], "for", "--as", "ben")
     numbers += [open_vote(net, "cho", title) for title in (HOSTILE, "A cargo bike")]
     app.look("home", "2 proposals need your vote", "Your delegate has voted", both=True)
-    app.press("Vote on several at once")
-    for number, choice in zip(numbers, ("Abstain", "Against", "For")):
-        app.press(choice, f"#proposal-{number}")
-    app.press("Decide later", f"#proposal-{numbers[2]}")
-    app.look("together")
-    app.press("Cast my votes")
-    app.says("Your 2 votes were counted", "Next: A cargo bike")
-    one, two = (net.nodes[0].rpc("vote.get", proposal=number, account=account(net, "ana"))
-                for number in numbers[:2])
-    expect("ballots", (one["choice"], two["choice"], one["tx"]),
-           ("abstain", "against", two["tx"]))
+    for number, choice in zip(numbers, ("Abstain", "Against")):
+        app.go(f"/proposal/{number}")
+        app.vote(choice)
+        app.says("Your vote was counted")
+        expect("ballot", net.nodes[0].rpc("vote.get", proposal=number,
+                                          account=account(net, "ana"))["choice"], choice.lower())
+    app.says("Next: A cargo bike")
 
 
 @pytest.mark.quick
@@ -142,7 +138,7 @@ def test_pages_tokens(context, record_property):
         app.sign_in("ana")
         delegate_by_subject(app, net)
         overrule_the_delegate(app, net)
-        vote_together(app, net)
+        vote_on_several(app, net)
         record_property("show", "votes cast in a browser were counted in the ledger")
         app.go("/delegates")
         app.look("delegates", "Represents 1 member with 12,000 tokens", HOSTILE)
@@ -242,7 +238,9 @@ def test_pages_propose(context):
         app.says("Otherwise it is reversed as follows",
                  "This device has checked these figures")
         app.lie("proposal.get", "answer.ratifies = null")
-        app.go("/together")
+        # The ballot must make its own check, also if the tally's proof never arrives.
+        app.run("customElements.get('gov-tally').prototype.prove = async () => {}")
+        app.go(app.driver.current_url)
         app.press("For", ".choices")
         app.refuses("Cast my vote")
         app.go(f"/proposal/{open_vote(net, 'ben', 'Sell the roof')}")

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from lib import elections
-from lib.app import HOSTILE, REVERSING, WARNING, App, account, open_vote, run
+from lib.app import HOSTILE, REVERSING, WARNING, App, account, run
 from lib.assertions import expect
 from lib.context import Context
 from lib.mark_vectors import as_json
@@ -68,7 +68,7 @@ def expect_on_first_screen(app: App, number: int) -> None:
     app.resize(app.size)
 
 
-def vote_together(app: App, net: Network) -> None:
+def vote_on_several(app: App, net: Network) -> None:
     single = election(net, "single", [
         {"label": HOSTILE, "description": REVERSING},
         {"label": "Open on Sundays", "actions": ["text We open from ten to four."]}])
@@ -80,38 +80,47 @@ def vote_together(app: App, net: Network) -> None:
         {"label": "Bicycles", "cost": "400"}], budget="1000", unit="EUR")
     skipped = election(net, "single", [
         "Keep", {"label": "Lower", "actions": ["parameter proposal.max_open=2"]}], type="parameter")
-    plain = open_vote(net, "ben", "Paint the door")
     for number in single, approval, score, points, budget:
         expect_on_first_screen(app, number)
     app.press("Read the description")
     app.says(LONG_TEXT.strip())
-    app.go("/together")
-    tick(app, "Open on Sundays", HOSTILE, "Roof", "Bicycles", "Keep")
-    app.press("Decide later", f"#proposal-{skipped}")
-    app.press("Against", f"#proposal-{plain}")
-    app.press("4", f"#proposal-{score} [data-option='2']")
-    tick(app, *PLACES, within=f"#proposal-{approval}")
+
+    def cast(number: int, marks: dict[int, int], *texts: str) -> None:
+        app.driver.refresh()
+        app.look(f"election-ballot-{number}", RESTORED, *texts)
+        app.press(CAST)
+        app.says(COUNTED)
+        expect_ballot(net, number, marks)
+
+    tick(app, "Roof", "Bicycles")
+    cast(budget, {1: 1, 2: 1}, "Your choices cost 1,100.5 EUR")
+    app.go(f"/proposal/{skipped}")
+    app.says("Sets “Open proposals per member” to 2")
+    app.go(f"/proposal/{single}")
+    tick(app, "Open on Sundays", HOSTILE)
+    cast(single, {1: 1}, "We open from ten to four.")
+    app.press("Receipt")
+    app.look("election-receipt", "Counted", HOSTILE)
+    app.go(f"/proposal/{score}")
+    app.press("4", "[data-option='2']")
+    cast(score, {2: 4})
+    app.says("Workshop (4 of 5)")
+    app.go(f"/proposal/{approval}")
+    tick(app, *PLACES)
     app.refuses(CAST, "Too many options are marked. Remove 1.")
-    app.find(f"#proposal-{approval} .mistake")
-    tick(app, "Workshop", within=f"#proposal-{approval}")
-    app.press("+", f"#proposal-{points} [data-option='3']")
+    tick(app, "Workshop")
+    cast(approval, {1: 1, 3: 1})
+    app.go(f"/proposal/{points}")
+    app.press("+", "[data-option='3']")
     for typed, message in ("1,5", "from 0 to 300"), ("300", "too many points. Remove 1."):
-        app.enter("Garden", typed, f"#proposal-{points}")
+        app.enter("Garden", typed)
         app.refuses(CAST, message)
         app.wait_text(message, ".mistake")
-    app.press("−", f"#proposal-{points} [data-option='1']")
-    app.driver.refresh()
-    app.look("election-ballots", RESTORED, "We open from ten to four.", "Points left: 0 of 300",
-             "Sets “Open proposals per member” to 2", "Your choices cost 1,100.5 EUR",
-             "Ballots are public")
-    app.press(CAST)
-    app.says("Your 6 votes were counted", "Garden (299 points)", "Workshop (4 of 5)")
-    for number, marks in {single: {1: 1}, approval: {1: 1, 3: 1}, score: {2: 4},
-                          points: {1: 299, 3: 1}, budget: {1: 1, 2: 1}}.items():
-        expect_ballot(net, number, marks)
-    expect_ballot(net, plain, {}, "against")
+    app.press("−", "[data-option='1']")
+    cast(points, {1: 299, 3: 1}, "Points left: 0 of 300")
+    app.says("Garden (299 points)")
     app.press("Receipt")
-    app.look("election-receipt", "Counted", "Library (1 point)", HOSTILE)
+    app.says("Counted", "Library (1 point)")
 
 
 def rank_with_ties(app: App, net: Network) -> int:
@@ -194,7 +203,7 @@ def test_pages_election_ballots(context: Context) -> None:
     net = cooperative(context, 1)
     with App(context, net) as app:
         app.sign_in("ana")
-        vote_together(app, net)
+        vote_on_several(app, net)
         run(net, "delegate", "set", "cho", "--as", "ana")
         change_ballot(app, net, rank_with_ties(app, net))
         rank_many(app, net)

@@ -152,7 +152,7 @@ def check_vetoed_vote(app: App, votes: Votes) -> None:
 
 
 def check_open_vote(app: App, votes: Votes) -> None:
-    for path, words in (("", "No vote has ended"), ("/1", "no. 1 is omitted"),
+    for path, words in (("/1", "no. 1 is omitted"),
                         ("/1,x", "between 1 and 50"), ("/1/2", "between 1 and 50")):
         app.go(f"/minutes{path}")
         app.says(words)
@@ -182,12 +182,7 @@ def test_pages_figures(context: Any, heads: bool) -> None:
             check_open_vote(app, votes)
         votes.end()
         check_pages(app, votes)
-        app.go("/minutes")
-        for number in votes.numbers:
-            app.find(f"input[value='{number}']").send_keys(" ")
-        if heads:
-            app.look("minutes-chooser")
-        app.press("Show the record")
+        app.go("/minutes/" + ",".join(map(str, votes.numbers)))
         app.look(name, "How to verify this record")
         verify_as_printed(app, votes)
         if context.soak:

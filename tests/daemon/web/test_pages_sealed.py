@@ -73,20 +73,23 @@ def propose(app: App) -> None:
     app.says("Sealed vote")
 
 
+def cast_both(app: App, choices: tuple[str, str], before: list[str], after: str) -> None:
+    """Vote on the motion and in the election."""
+    app.run("writes.length = posted.length = 0")
+    for number, choice in enumerate(choices, 1):
+        app.go(f"/proposal/{number}")
+        app.says(*before)
+        assert not app.run("return document.querySelector('[name=reason]') !== null")
+        app.press(choice, "#ballot")
+        app.press("Cast my vote")
+        app.says("Your ballot was recorded", after)
+
+
 def cast(app: App, name: str, motion: str, option: str) -> dict[str, Any]:
-    """Vote on all proposals at once, and return the traces."""
     app.wipe()
     app.sign_in(name)
-    app.go("/together")
-    app.says("only one trustee server", "Ballots are public")
-    expect("fields for a reason", app.run(
-        "return [...document.querySelectorAll('[name=reason]')].map((each) => each.closest('section').id)"),
-        ["proposal-3"])
-    app.run("writes.length = posted.length = 0")
-    app.press(motion, "#proposal-1")
-    app.press(option, "#proposal-2")
-    app.press("Cast my votes")
-    app.says("Your 2 ballots were recorded", "It does not show or prove the choice")
+    cast_both(app, (motion, option), ["only one trustee server"],
+              "It does not show or prove the choice")
     return traces(app, name)
 
 
@@ -121,17 +124,18 @@ def check_hidden(app: App) -> None:
 
 
 def check_expiry(app: App) -> None:
-    """Seal a draft on the agenda. Its only trustee then loses its seed."""
+    """Seal a draft. Its only trustee then loses its seed."""
     net = app.net
     number = run(net, "proposal", "submit", "--as", "cho", "--title", "Solar panels",
                  "--draft")["proposal"]
-    app.go("/agenda")
-    app.press("Solar panels")
+    app.go(f"/propose/{number}")
     app.choose("Ballots", "sealed")
+    app.click("details:has([name=starts]) > summary")
     for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
         app.choose(label, app.run(LOCAL_TIME, hours))
-    app.press("Submit the agenda")
-    app.wait_text("The agenda is submitted")
+    app.press("Preview")
+    app.press("Submit")
+    net.wait_state(number, "submitted")
     app.go(f"/proposal/{number}")
     app.says("The key is ready")
     net.move_on(2 * 3600)
@@ -169,9 +173,10 @@ def test_pages_sealed(context: Context) -> None:
         app.go("/proposal/1")
         app.look("sealed-ballot", "Its operator can read your ballot", "sees at once that you voted")
         app.lie("proposal.get", AS_PUBLIC)
-        app.go("/together")
-        app.press("For", "#proposal-1")
-        app.refuses("Cast my votes", "differs from the text being voted on")
+        app.go("/proposal/1")
+        app.says("differs from the text being voted on")
+        app.lacks("Cast my vote")
+        app.lie()
         app.run(SPOIL, 1)
         run(net, "vote", 1, "for", "--as", "dev")
         elections.vote(node, 2, "dev", "Sea")
@@ -224,14 +229,9 @@ def propose_secret(app: App) -> None:
 def cast_as_proxy(app: App, name: str, member: str, motion: str, option: str) -> dict[str, Any]:
     app.wipe()
     app.sign_in(name)
-    app.go("/together")
-    app.says(f"You are the proxy of {member}", "Any 2 of these 3 trustee servers",
-             "If one operator runs all of them")
-    app.run("writes.length = posted.length = 0")
-    app.press(motion, "#proposal-1")
-    app.press(option, "#proposal-2")
-    app.press("Cast my votes")
-    app.says("Your 2 ballots were recorded", "also cast 1 ballot on no. 1", "also cast 1 ballot on no. 2")
+    cast_both(app, (motion, option), [f"You are the proxy of {member}",
+              "Any 2 of these 3 trustee servers", "If one operator runs all of them"],
+              "also cast 1 ballot")
     return traces(app, name)
 
 
@@ -334,10 +334,8 @@ def test_pages_secret(context: Context) -> None:
         name_trustees(app)
 
 
-def submit_secret_agenda(app: App) -> list[int]:
-    """A drafted election and the election of an office are secret, and a motion stays public."""
-    net = app.net
-    run(net, "proposal", "submit", "--as", "ana", "--title", "Solar panels", "--draft")
+def submit_secret_election(app: App) -> int:
+    """A drafted election is secret by default."""
     app.go("/propose?election=choice")
     app.enter("Title", "Chair")
     for place, name in ((1, "Ben"), (2, "Cho")):
@@ -346,33 +344,21 @@ def submit_secret_agenda(app: App) -> list[int]:
     app.says("Secret vote")
     app.press("Save as draft")
     app.says("Draft", "Secret vote")
-    app.go("/agenda")
-    for title in ("Solar panels", "Chair", "Election: Board"):
-        app.press(title)
-    app.look("secret-agenda", "Secret vote", "An item is public unless")
-    for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
-        app.choose(label, app.run(LOCAL_TIME, hours))
-    app.press("Submit the agenda")
-    app.wait_text("The agenda is submitted")
-    rows = net.nodes[0].rpc("proposal.list", ascending=True)["proposals"]
-    expect("items", [(row["state"], row.get("privacy")) for row in rows],
-           [("submitted", None), ("submitted", "secret"), ("submitted", "secret")])
-    return [row["proposal"] for row in rows]
+    app.press("Submit")
+    app.net.wait_state(1, "voting")
+    return 1
 
 
-def test_pages_secret_agenda_and_expiry(context: Context) -> None:
-    """The only trustee of a secret item loses its seed, so the item expires without a count."""
+def test_pages_secret_expiry(context: Context) -> None:
+    """The only trustee of a secret vote loses its seed, so the vote expires without a count."""
     names = "ana", "ben", "cho"
     net = context.network(
         validators=1, voters=[(name, 1, 0) for name in names], params=PARAMS, clock=Clock(context),
-        preset="association", settings=["http.access=public"],
-        office="Board seats=1 nominations=1h")
+        preset="association", settings=["http.access=public"])
     node = net.nodes[0]
     with App(context, net) as app:
         app.sign_in("ana")
-        _, chair, _ = submit_secret_agenda(app)
-        wait_until("the key exists", 60, lambda: node.rpc("proposal.get", proposal=chair).get("vote_key"))
-        offices.open_voting(net, chair)
+        chair = submit_secret_election(app)
         for name in names:
             elections.vote(node, chair, name, "Ben")
         pathlib.Path(node.folder, f"keys/trustee-{chair}.seed").chmod(0o644)  # unusable, but not lost

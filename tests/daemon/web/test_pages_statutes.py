@@ -5,7 +5,7 @@ import datetime
 import pytest
 
 from lib.app import DAY_S, WARNING, App, open_vote, run
-from lib.desk import invite_list, list_absentees, submit_agenda
+from lib.desk import invite_list, list_absentees
 from lib.pages import NAME, cooperative, invite
 
 # A browser is much slower on a busy machine. Each wait also has its own
@@ -116,8 +116,8 @@ def test_pages_statutes(context):
 @pytest.mark.slow
 def test_pages_proxies_and_endings(context):
     """The count and the list of ballots include proxies, and the pages of ended proposals
-    do not speak of a decision that is still to come or was never made. An agenda survives
-    interruptions, and its list of reminders equals that of the command line."""
+    do not speak of a decision that is still to come or was never made. The list
+    of reminders equals that of the command line."""
     net = cooperative(context, 1, "standard.voting_min_ms=0", "constitutional.voting_min_ms=0")
     run(net, "delegate", "set", "ben", "--as", "cho")
     number = open_vote(net, "ana", "A cargo bike")
@@ -141,13 +141,8 @@ def test_pages_proxies_and_endings(context):
         app.says("The appeal was against this act")
         app.sign_in("ana")
         invite_list(app)
-        items = submit_agenda(app, net)
-        net.move_on(3600)
-        net.wait_state(items[-1], "voting")
-        times = {(row["voting_start_ms"], row["voting_end_ms"]) for row in
-                 net.nodes[0].rpc("proposal.list", state="voting")["proposals"]}
-        assert len(times) == 1, times
-        list_absentees(app, net, items)
+        list_absentees(app, net, [open_vote(net, "ana", title)
+                                  for title in ("Accounts", "A roof", "Summer trip")])
 
 
 @pytest.mark.slow

@@ -203,7 +203,7 @@ def change_on_new_device(app: App, wallet: BrowserWallet) -> None:
 
 
 def elect(app: App) -> list[int]:
-    """Vote in a sealed election and on a motion with one transaction."""
+    """Vote in a sealed election and on a motion."""
     election = {"kind": "election", "method": "approval", "seats": 1,
                 "options": [{"label": "Lake"}, {"label": "Hills"}]}
     numbers = [app.run(SUBMIT, content) for content in (
@@ -212,11 +212,11 @@ def elect(app: App) -> list[int]:
         app.net.wait_state(number, "voting")
     app.go("/")
     app.look("token-home", "Next meeting", "A motion")
-    app.go("/together")
-    app.press("Hills", f"#proposal-{numbers[0]}")
-    app.press("Against", f"#proposal-{numbers[1]}")
-    app.press("Cast my votes")
-    app.says("Your 2 ballots were recorded")
+    for number, choice in zip(numbers, ("Hills", "Against"), strict=True):
+        app.go(f"/proposal/{number}")
+        app.press(choice, "#ballot")
+        app.press("Cast my vote")
+        app.named("main a", "Receipt")
     return numbers
 
 

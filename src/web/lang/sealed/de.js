@@ -70,8 +70,6 @@ const phrases = {
 	"mode.public": "Öffentlich",
 	"mode.sealed": "Bis zum Ende versiegelt",
 	"mode.secret": "Geheim",
-	"mode.each": "Wie beim jeweiligen Punkt angegeben",
-	"mode.eachHint": "Ein Punkt ist öffentlich, wenn er nicht als versiegelt oder geheim gekennzeichnet ist.",
 	"mode.publicHint": "Jede Stimme ist sofort mit Namen zu sehen.",
 	"mode.sealedHint": "Während der Abstimmung ist nur die Beteiligung zu sehen. Danach wird jede Stimme mit Namen öffentlich.",
 	"mode.secretHint": "Während der Abstimmung ist nur die Beteiligung zu sehen. Danach werden die Stimmen ohne Namen öffentlich. Fallen zu viele Treuhandserver aus, verfällt die Abstimmung.",

@@ -68,8 +68,6 @@ const phrases = {
 	"mode.public": "Public",
 	"mode.sealed": "Sealed until voting ends",
 	"mode.secret": "Secret",
-	"mode.each": "As shown for each item",
-	"mode.eachHint": "An item is public unless it is marked as sealed or secret.",
 	"mode.publicHint": "Every ballot is shown with its voter as soon as it is cast.",
 	"mode.sealedHint": "Only the turnout is shown during voting. Afterwards every ballot becomes public with its voter.",
 	"mode.secretHint": "Only the turnout is shown during voting. Afterwards the ballots become public without their voters. If too many trustee servers fail, the vote expires.",

@@ -70,8 +70,6 @@ const phrases = {
 	"mode.public": "Pública",
 	"mode.sealed": "Sellada hasta el cierre",
 	"mode.secret": "Secreta",
-	"mode.each": "La indicada en cada punto",
-	"mode.eachHint": "Un punto es público salvo que esté marcado como sellado o secreto.",
 	"mode.publicHint": "Cada voto se muestra con su votante en cuanto se emite.",
 	"mode.sealedHint": "Durante la votación solo se muestra la participación. Después, cada voto se publica con su votante.",
 	"mode.secretHint": "Durante la votación solo se muestra la participación. Después, los votos se publican sin sus votantes. Si fallan demasiados custodios, la votación caduca.",

@@ -70,8 +70,6 @@ const phrases = {
 	"mode.public": "Public",
 	"mode.sealed": "Scellé jusqu’à la clôture",
 	"mode.secret": "Secret",
-	"mode.each": "Comme indiqué pour chaque point",
-	"mode.eachHint": "Un point est public, sauf s’il est indiqué comme scellé ou secret.",
 	"mode.publicHint": "Chaque bulletin est affiché avec le nom du votant dès son dépôt.",
 	"mode.sealedHint": "Seule la participation est affichée pendant le scrutin. Ensuite, chaque bulletin devient public avec le nom du votant.",
 	"mode.secretHint": "Seule la participation est affichée pendant le scrutin. Ensuite, les bulletins deviennent publics sans le nom des votants. Si trop de dépositaires font défaut, le vote expire.",
