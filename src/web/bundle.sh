@@ -10,14 +10,18 @@ set -eu
 export LC_ALL=C
 
 PAGES="index.html embed.html"
-# Modules that get a script of their own, which a first visit does not load.
-ON_DEMAND="election/index.js holder/index.js parts/invited.js private/index.js"
-ON_DEMAND="$ON_DEMAND parts/ballot-status.js protocol/sealing.js sealed/index.js"
-for name in calendar council delegate delegates guardians lost minutes \
-	offices power privacy propose recover register registrar rekey reminders \
-	slips treasury voters wallet; do
-	ON_DEMAND="$ON_DEMAND pages/$name.js"
-done
+# The pages in app.js. Every other page is loaded on demand.
+IN_APP="home missing proposal"
+# Further modules that get a script of their own, which a first visit does not load.
+ON_DEMAND="
+	election/index.js
+	holder/index.js
+	parts/ballot-status.js
+	parts/invited.js
+	private/index.js
+	protocol/sealing.js
+	sealed/index.js
+"
 
 srcdir=$1
 rm -rf "$2"
@@ -39,15 +43,18 @@ grep -rlF --include='*.js' import.meta.url . | while read -r file; do
 	sed -i "s|import\.meta\.url|new URL(\"$url\", &).href|g" "$file"
 done
 
-# app.js contains all other pages, so that they work in an open tab after an
-# upgrade of the node.
+# app.js contains the pages for voting, so that they work in an open tab after
+# an upgrade of the node.
 {
 	echo 'const PAGES = {};'
 	for file in pages/*.js; do
 		name=$(basename "$file" .js)
-		case " $ON_DEMAND " in
-		*" $file "*) echo "PAGES.$name = () => import('../$file');" ;;
-		*) echo "import * as $name from '../$file'; PAGES.$name = () => $name;" ;;
+		case " $IN_APP " in
+		*" $name "*) echo "import * as $name from '../$file'; PAGES.$name = () => $name;" ;;
+		*)
+			echo "PAGES.$name = () => import('../$file');"
+			ON_DEMAND="$ON_DEMAND $file"
+			;;
 		esac
 	done
 	echo 'export const loadPage = async (name) => PAGES[name]();'

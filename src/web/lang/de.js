@@ -828,7 +828,9 @@ const phrases = {
 	"state.decrypting": "Wird entschlüsselt",
 
 	"tab.label": "Hauptmenü",
-	"tab.home": "Abstimmen",
+	"tab.home": "Abstimmungen",
+	"tab.people": "Personen",
+	"tab.me": "Ich",
 	"tab.proposals": "Anträge",
 	"tab.power": "Stimmrecht",
 	"tab.more": "Mehr",

@@ -827,7 +827,9 @@ const phrases = {
 	"state.decrypting": "Being decrypted",
 
 	"tab.label": "Main menu",
-	"tab.home": "Vote",
+	"tab.home": "Votes",
+	"tab.people": "People",
+	"tab.me": "Me",
 	"tab.proposals": "Proposals",
 	"tab.power": "My power",
 	"tab.more": "More",

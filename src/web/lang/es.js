@@ -828,7 +828,9 @@ const phrases = {
 	"state.decrypting": "En descifrado",
 
 	"tab.label": "Menú principal",
-	"tab.home": "Votar",
+	"tab.home": "Votaciones",
+	"tab.people": "Personas",
+	"tab.me": "Yo",
 	"tab.proposals": "Propuestas",
 	"tab.power": "Mi poder",
 	"tab.more": "Más",

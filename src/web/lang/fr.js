@@ -828,7 +828,9 @@ const phrases = {
 	"state.decrypting": "Déchiffrement en cours",
 
 	"tab.label": "Menu principal",
-	"tab.home": "Voter",
+	"tab.home": "Votes",
+	"tab.people": "Personnes",
+	"tab.me": "Moi",
 	"tab.proposals": "Propositions",
 	"tab.power": "Mon poids",
 	"tab.more": "Plus",

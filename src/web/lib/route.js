@@ -5,33 +5,90 @@ import { recall, remember } from "./storage.js";
 /** @typedef {{name: string, args: string[], query: URLSearchParams,
  *	tab: string}} Route */
 
-/** Each file of pages/, under the tab that leads to it. */
+/** The tab of each file in pages/. @type {Record<string, string>} */
 const PAGES = {
-	home: ["home"],
-	proposals: ["proposals", "proposal", "voters", "minutes", "propose", "reminders"],
-	power: ["power", "wallet", "delegates", "delegate", "ballots", "receipt"],
-	more: [
-		"more",
-		"account",
-		"key",
-		"rekey",
-		"join",
-		"guardians",
-		"lost",
-		"recover",
-		"members",
-		"member",
-		"register",
-		"act",
-		"registrar",
-		"slips",
-		"privacy",
-		"council",
-		"offices",
-		"treasury",
-		"calendar",
-	],
+	// The community
+	home: "home",
+	proposals: "home",
+	propose: "home",
+	treasury: "home",
+	more: "home",
+
+	// Votes and meetings
+	proposal: "home",
+	details: "home",
+	voters: "home",
+	meeting: "home",
+	minutes: "home",
+
+	// Members
+	people: "people",
+	members: "people",
+	member: "people",
+	delegates: "people",
+	delegate: "people",
+	register: "people",
+	registrar: "people",
+	slips: "people",
+	act: "people",
+	recover: "people",
+	reminders: "people",
+
+	// Elected bodies
+	offices: "people",
+	council: "people",
+
+	// Access
+	me: "me",
+	account: "me",
+	key: "me",
+	rekey: "me",
+	join: "me",
+	guardians: "me",
+	lost: "me",
+	ballots: "me",
+	calendar: "me",
+	privacy: "me",
+
+	// Voting power and receipts
+	power: "me",
+	wallet: "me",
+	receipt: "me",
 };
+
+/** The targets of links from earlier releases. Arguments and the query are appended.
+ * @type {Record<string, string>} */
+const REDIRECTS = {
+	proposals: "/?all",
+	together: "/",
+	agenda: "/meeting",
+	more: "/me",
+
+	members: "/people",
+	member: "/people",
+	delegates: "/people?show=delegates",
+	register: "/people?show=history",
+	registrar: "/people",
+	slips: "/people/slips",
+
+	account: "/me",
+	key: "/me/sign-in",
+	rekey: "/me/rekey",
+	guardians: "/me/guardians",
+	ballots: "/me/ballots",
+	calendar: "/me/calendar",
+	privacy: "/me/privacy",
+};
+
+/** Replaces an outdated address, without a new entry in the history.
+ * @param {string} target @param {string[]} args @param {string} [query] */
+function redirect(target, args, query) {
+	const [path, preset] = target.split("?");
+	const parts = [...path.split("/"), ...args].filter(Boolean);
+	const search = [preset, query].filter(Boolean).join("&");
+	history.replaceState(history.state, "", `#/${parts.join("/")}${search && `?${search}`}`);
+	return currentRoute();
+}
 
 export const navigation = new EventTarget();
 let message = "";
@@ -61,10 +118,13 @@ export function currentRoute() {
 		holdInvitation(args);
 		history.replaceState(null, "", "#/join");
 	}
-	const tab = Object.entries(PAGES).find(([, names]) => names.includes(name));
+
+	const isPage = Object.hasOwn(PAGES, name);
+	if (!isPage && Object.hasOwn(REDIRECTS, name)) return redirect(REDIRECTS[name], args, query);
+	if (name === "minutes" && !args.length) return redirect("/", []);
 	return {
-		name: tab ? name : "missing",
-		tab: tab?.[0] ?? "",
+		name: isPage ? name : "missing",
+		tab: isPage ? PAGES[name] : "",
 		args: name === "join" ? invitation : args,
 		query: new URLSearchParams(query),
 	};

@@ -5,10 +5,10 @@ import { setOffline } from "../lib/connection.js";
 import { byId, fill, focusOn, h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { session } from "../lib/session.js";
-import { communityName, site, uses } from "../lib/site.js";
+import { communityName, site } from "../lib/site.js";
 import { LANGUAGES, language, loadLanguage, t } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
-import { button, fold, nameOf, quiet, said } from "./basics.js";
+import { button, nameOf, said } from "./basics.js";
 import { contactLine, privacyLine } from "./community.js";
 import { select } from "./form.js";
 
@@ -16,10 +16,7 @@ import { select } from "./form.js";
 
 const ICONS = {
 	home: "M4 14v6h16v-6M8 10l3 3 6-8",
-	proposals: "M6 3h9l4 4v14H6zM10 12h5M10 16h5",
-	power: "M5 20v-7M12 20V4M19 20V9",
-	members: "M9 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M3 20c0-8 12-8 12 0M16 5a3 3 0 0 1 0 6M17 14c3 1 4 3 4 6",
-	more: "M4 6h16M4 12h16M4 18h16",
+	people: "M9 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M3 20c0-8 12-8 12 0M16 5a3 3 0 0 1 0 6M17 14c3 1 4 3 4 6",
 	me: "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8M4 21c1-7 15-7 16 0",
 };
 
@@ -34,18 +31,9 @@ function icon(name) {
 	return fill(svg, path);
 }
 
-/** With one vote each, the members take the tab of the voting power.
- * @param {Route} route */
-function currentTab({ name, tab }) {
-	if (uses().tokens) return tab;
-	if (["members", "member"].includes(name)) return "members";
-	return tab === "power" ? "more" : tab;
-}
-
 /** @param {string} current */
 function tabs(current) {
-	const third = uses().tokens ? "power" : "members";
-	const names = /** @type {const} */ (["home", "proposals", third, "more"]);
+	const names = /** @type {const} */ (["home", "people", "me"]);
 	return h(
 		"nav",
 		{ id: "tabs", "aria-label": t("tab.label") },
@@ -99,7 +87,7 @@ export function showFrame(route) {
 				logo(),
 				said(communityName()),
 			),
-			!privateSite.isLocked && tabs(currentTab(route)),
+			!privateSite.isLocked && tabs(route.tab),
 			h(
 				"a",
 				{ id: "me", href: entry && !privateSite.isLocked ? "#/account" : "#/key" },
@@ -117,12 +105,6 @@ export function showFrame(route) {
 			"field quiet",
 			contactLine(),
 			privacyLine(),
-			client &&
-				fold(
-					t("fingerprint"),
-					h("code", "", fingerprint(client.genesisHash)),
-					quiet(t("site.fingerprint")),
-				),
 			client &&
 				h(
 					"p",
