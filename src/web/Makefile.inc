@@ -147,7 +147,11 @@ WEB_FILES = \
 	src/web/parts/ballot-status.js \
 	src/web/parts/assets.js \
 	src/web/parts/autosave.js \
+	src/web/parts/ballot-view.js \
+	src/web/parts/ballot.css \
 	src/web/parts/ballot.js \
+	src/web/parts/concise.js \
+	src/web/pages/details.js \
 	src/web/parts/basics.js \
 	src/web/parts/brief.js \
 	src/web/parts/chain-notices.js \

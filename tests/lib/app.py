@@ -179,6 +179,11 @@ class App(Browser):
         self.press(choice, ".choices")
         self.press("Cast my vote")
 
+    def details(self, *texts):
+        """Wait for `texts` on the details page of the ballot that is shown."""
+        self.press("Details", ".ballot-view")
+        self.says("Back to the ballot", *texts)
+
     def become(self, size):
         """Switch to a phone in light mode or a desktop in dark mode."""
         self.resize(size)

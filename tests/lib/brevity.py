@@ -43,3 +43,7 @@ def check_brief(app: App, limit: int, button: str, always: bool = False, own: st
     if flaws or len(words) > limit:
         raise Failure(f"{len(words)} words (limit {limit}), forbidden {flaws}: {' '.join(words)}")
     return words
+
+
+def check_ballot(app: App, button: str = "Cast my vote") -> None:
+    print(f"the ballot has {len(check_brief(app, 60, button, always=True))} words")

@@ -20,14 +20,14 @@ TEXT = """The roof of the shop **leaks**, and three firms have made an offer.
 """ + "".join(f"- Section {n} needs {37 * n} new tiles and its gutter cleared.\n"
               for n in range(1, 31))
 STOPWATCH = """window.shownMs ??= new Promise((resolve) => new MutationObserver(() => {
-    if (document.querySelector("main[aria-busy=false] gov-tally"))
+    if (document.querySelector("main[aria-busy=false] :is(gov-ballot, gov-tally)"))
         requestAnimationFrame(() => resolve(performance.now()));
 }).observe(document, { subtree: true, childList: true, attributes: true }));"""
 
 
 @dataclasses.dataclass
 class Visit:
-    # From the start of the navigation until the text, ballot and count are shown.
+    # From the start of the navigation until the text and the ballot are shown.
     shown_ms: float
     # The URL and the received bytes, headers included, of each request until then.
     transfers: list[tuple[str, int]]

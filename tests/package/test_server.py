@@ -215,12 +215,13 @@ def hold_the_first_vote(context, link):
         desk.press("Preview")
         desk.press("Submit for a vote")
         desk.vote("For")
-        desk.says("Your vote was counted", "For 1 vote")
+        desk.says("Your vote is recorded")
+        desk.details("For 1 vote")
         phone.open("about:blank")
         accept(phone, invitation, "Ben", "Ana invites you")
         phone.go("/proposal/1")
         phone.vote("Against")
-        phone.says("Your vote was counted")
+        phone.says("Your vote is recorded")
         desk.says("Against 1 vote")
 
 
@@ -291,15 +292,18 @@ def vote_again(ben):
     for text in ("The ballot is missing from the vote", "Roof", "Salary"):
         ben.wait_text(text, "#lost-ballots")
     ben.press("Vote again", "#lost-ballots")
-    ben.says(RESTORED, "For 1 vote")
+    ben.says(RESTORED)
+    ben.details("For 1 vote")
     ben.lacks("Against 1 vote")
+    ben.press("Back to the ballot")
     ben.vote("Against")
-    ben.says("Your vote was counted", "For 1 vote", "Against 1 vote")
+    ben.says("Your vote is recorded")
+    ben.details("For 1 vote", "Against 1 vote")
     ben.go("/proposal/2")
     ben.says("its trustees lost the key")
     ben.press("Repeat this vote")
     ben.vote("Against")
-    ben.says("Salary", "Your ballot was recorded")
+    ben.says("Salary", "Your vote is recorded")
     ben.open("about:blank")
 
 
@@ -317,10 +321,10 @@ def test_server_loss(context, providers):
                 propose(first, "Salary", "--privacy secret")
                 await_backup(providers, providers.copies, first.gov(f"vote 1 for {AS_ANA}"))
             # The storage is offline, so no copy can have these ballots.
-            for number, reply in ((1, "Your vote was counted"), (2, "Your ballot was recorded")):
+            for number in 1, 2:
                 ben.go(f"/proposal/{number}")
                 ben.vote("Against")
-                ben.says(reply)
+                ben.says("Your vote is recorded")
             ben.open("about:blank")
             readable = first.run("journalctl --all").encode() + b"".join(
                 path.read_bytes() for path in providers.copies.rglob("*.backup"))

@@ -1,89 +1,69 @@
 // The ballot of an election: marks, "none of these" or a blank ballot.
 import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
-import { CHOICES } from "../lib/units.js";
-import { rich, t } from "../lib/words.js";
-import { Ballot, formatOf } from "../parts/ballot.js";
-import { link, nameOf } from "../parts/basics.js";
+import { t } from "../lib/words.js";
+import { link } from "../parts/basics.js";
+import { concise } from "../parts/concise.js";
 import { tick } from "../parts/form.js";
 import { lentNotices } from "../parts/summary.js";
 import { ConsentNotes } from "./consent.js";
 import { optionDetails } from "./details.js";
 import { MarkSheet } from "./mark-sheet.js";
 import { marksList } from "./marks.js";
-import { electionRules } from "./rules.js";
 import { supportWarning } from "./support.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Format } from "../parts/ballot.js" */
 
-/** The options are hidden while their marks would not be cast.
+/** "None of these", "Blank" and the marks exclude each other. Unticking a box restores the
+ * marks, so that a stray tap does not cost a long ranking.
  * @param {string} name @param {MarkSheet} sheet */
 function controls(name, sheet) {
-	const boxes = CHOICES.map((value) =>
-		h("input", { type: "radio", name, value, checked: value === "for" }),
-	);
-	const chosen = () => boxes.find((box) => box.checked)?.value ?? "for";
-	/** @param {Event} event */
-	function oninput({ isTrusted }) {
-		const { top } = boxes[0].getBoundingClientRect();
-		sheet.hidden = chosen() !== "for";
-		// The options are above these buttons, which must stay in view.
-		if (isTrusted) scrollBy(0, boxes[0].getBoundingClientRect().top - top);
+	const choices = /** @type {const} */ (["against", "abstain"]);
+	const boxes = choices.map((value) => h("input", { type: "checkbox", name, value, oninput }));
+	let cleared = sheet.value;
+	/** @param {{target: HTMLInputElement}} event */
+	function oninput({ target }) {
+		const other = boxes.find((box) => box.checked && box !== target);
+		if (other) other.checked = false;
+		else if (target.checked) cleared = sheet.value;
+		sheet.value = target.checked ? [] : cleared;
 	}
-	const choices = CHOICES.map((choice, i) => {
-		const label = t(choice === "for" ? "mark.for" : `electionChoice.${choice}`);
-		const hint = h("small", "", t(`mark.hint.${choice}`));
-		return tick(boxes[i], [label, hint], choice === "for" ? "info" : choice);
+	sheet.addEventListener("input", () => {
+		if (sheet.value.length) for (const box of boxes) box.checked = false;
 	});
+	const labels = choices.map((choice, i) => tick(boxes[i], t(`electionChoice.${choice}`), choice));
 	return {
-		element: [sheet, h("div", { class: "change mark-choice", oninput }, choices)],
-		clear() {
-			boxes[0].checked = true;
-			sheet.hidden = false;
-			sheet.value = [];
-		},
+		element: [sheet, h("div", "row mark-choice", labels)],
 		read() {
-			if (chosen() !== "for") return [{ choice: chosen() }];
+			const box = boxes.find((each) => each.checked);
+			if (box) return { choice: box.value };
 			const marks = sheet.read();
-			return marks.length ? [{ choice: "for", marks }] : [];
+			return marks.length ? { choice: "for", marks } : undefined;
 		},
 	};
 }
 
 /** Links to the receipts that prove the delegates' marks. @param {Standing} standing */
 const delegateBallots = ({ proposal, lent }) =>
-	lent.map(
-		({ carrier, carrier_name, choice }) =>
-			carrier &&
-			choice === "for" &&
-			link(
-				`/receipt/${proposal}/${carrier}`,
-				rich("mark.delegate", { name: nameOf(carrier, carrier_name) }),
-			),
-	);
+	lent.map(({ carrier, choice }) => carrier && choice === "for" && link(`/receipt/${proposal}/${carrier}`, t("mark.delegate")));
 
 /** @param {Proposal} shown @returns {Promise<Format>} */
 export async function electionFormat(shown) {
 	const definition = definitionOf(shown);
-	const details = await optionDetails(definition, shown);
+	const details = await optionDetails(definition, shown, "ballot");
 	return {
 		missing: "mark.choose",
 		lent: (standing) => [lentNotices(standing), delegateBallots(standing)],
 		describe: (marks) => marksList(definition, marks),
-		rules: () => electionRules(definition, shown),
 		controls(name, marks = []) {
-			const consents = definition.office ? new ConsentNotes(shown) : null;
+			const consents = definition.office ? new ConsentNotes(shown, true) : null;
 			const about = (/** @type {number} */ option) =>
 				h("div", "stack", consents?.noteFor(option), details(option));
 			const sheet = new MarkSheet(shown, definition, about, marks);
 			if (consents) sheet.prepend(consents);
-			sheet.append(supportWarning(definition) || "");
+			sheet.append(concise(supportWarning(definition), "info"));
 			return controls(name, sheet);
 		},
 	};
 }
-
-/** @param {Proposal} shown @param {Standing} standing */
-export const electionBallot = async (shown, standing) =>
-	new Ballot(shown, standing, await formatOf(shown));

@@ -8,19 +8,18 @@ import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet, said } from "../parts/basics.js";
 import { provenElection } from "../protocol/election-result.js";
 import { CheckFailed } from "../protocol/errors.js";
-import { electionBallot } from "./ballot.js";
 import { countChart } from "./charts.js";
 import { consentCard } from "./consent.js";
 import { optionDetails } from "./details.js";
 import { contenders, labelList } from "./figures.js";
 import { optionList, optionsTitle } from "./option-list.js";
 import { ElectionOutcome, hasClosed, provenOutcome } from "./outcome.js";
-import { electionRules, tieOrder } from "./rules.js";
+import { electionRules, markingRules, tieOrder } from "./rules.js";
 import { payoutList } from "./support.js";
 import { winnerList } from "./winners.js";
 import { hasPowers, officeName } from "../parts/office-rules.js";
 
-/** @import { Proposal, Standing } from "../lib/answers.js" */
+/** @import { Proposal } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
 /** @import { Outcome } from "./outcome.js" */
 
@@ -108,7 +107,7 @@ export async function separateOutcome({ proposal }, minHeight) {
 
 /** @param {Proposal} shown @param {boolean} printed */
 async function renderer(shown, printed) {
-	const details = await optionDetails(definitionOf(shown), shown, true);
+	const details = await optionDetails(definitionOf(shown), shown, "winners");
 	return (/** @type {Outcome} */ outcome) => [
 		winnerList(outcome, details),
 		outcome.result && h("h3", "", t("count.details")),
@@ -125,30 +124,26 @@ const resultCard = async (shown, definition) =>
 		new ElectionOutcome(shown, definition, await renderer(shown, false)),
 	);
 
-/** The cards before the text, the ballot, and the cards after the ballot.
- * @param {Proposal} shown @param {Standing | null | undefined} standing
- * @param {URLSearchParams} query of the page */
-export async function electionCards(shown, standing, query) {
+/** The cards before and after the text. @param {Proposal} shown */
+export async function electionCards(shown) {
 	const definition = definitionOf(shown);
 	const isOpen = ["draft", "submitted", "voting"].includes(shown.state);
-	const isOnBallot = standing?.may_vote && !standing.ballot;
-	const [result, nominations, consent, paper, options] = await Promise.all([
+	const [result, nominations, consent, options] = await Promise.all([
 		hasClosed(shown) && resultCard(shown, definition),
 		definition.office && shown.state === "submitted" && nominationPrompts(shown.proposal),
-		consentCard(shown, Boolean(standing?.may_vote) && !query.has("candidacy")),
-		standing && electionBallot(shown, standing),
-		!isOnBallot && optionList(definition, shown.type, isOpen ? shown : undefined),
+		consentCard(shown, false),
+		optionList(definition, shown.type, isOpen ? shown : undefined),
 	]);
 	const title = optionsTitle(definition);
 	return {
 		first: [definition.office && courseNotices(shown), result, nominations, consent],
-		paper,
 		last: [
-			options && !result && card("options", title, options),
+			!result && card("options", title, options),
 			card(
 				"rules",
 				t("elect.rules"),
 				electionRules(definition, shown),
+				isOpen && markingRules(definition),
 				h("div", "", result && fold(title, options), tieOrder(shown, definition)),
 			),
 		],

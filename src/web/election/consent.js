@@ -29,9 +29,10 @@ export class ConsentNotes extends HTMLElement {
 	notes = new Map();
 	listener = () => this.refresh().catch((error) => fill(this, problem(error)));
 
-	/** @param {Proposal} shown */
-	constructor({ proposal, id }) {
+	/** @param {Proposal} shown @param {boolean} isShort true on a ballot */
+	constructor({ proposal, id }, isShort = false) {
 		super();
+		this.isShort = isShort;
 		this.proposal = proposal;
 		this.proposalId = id;
 	}
@@ -66,8 +67,9 @@ export class ConsentNotes extends HTMLElement {
 		for (const [option, note] of this.notes) {
 			const hasDeclined = known.declined.includes(option);
 			note.hidden = known.consented.includes(option);
-			note.className = `consent ${hasDeclined ? "bad" : "warn"}`;
-			fill(note, !note.hidden && t(hasDeclined ? "mark.declined" : "mark.pending"));
+			note.className = `consent ${hasDeclined ? "bad" : "plain"}`;
+			const pending = this.isShort ? "mark.unconfirmed" : "mark.pending";
+			fill(note, !note.hidden && t(hasDeclined ? "mark.declined" : pending));
 		}
 	}
 }
@@ -86,7 +88,7 @@ export async function consentCard(shown, isFolded) {
 	const name = said(definition.office);
 	const body = [
 		h("p", "", rich(office, { name, label: said(labelOf(definition, option)) })),
-		notice(consent === "pending" ? "warn" : "info", t(`consent.${consent}`)),
+		notice("info", t(`consent.${consent}`)),
 		form(
 			"consent",
 			null,
@@ -106,7 +108,7 @@ export async function consentCard(shown, isFolded) {
 	const isPending = consent === "pending";
 	return h(
 		"div",
-		{ id: "candidacy", class: isPending ? "drawer warn" : "drawer" },
+		{ id: "candidacy", class: isPending ? "drawer info" : "drawer" },
 		fold(t(isPending ? "consent.needed" : "consent.title"), body),
 	);
 }

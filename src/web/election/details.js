@@ -2,14 +2,16 @@
 import { fill, h } from "../lib/dom.js";
 import { findMember } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
+import { asset, money } from "../parts/assets.js";
 import { fold, person, quiet, quote, said } from "../parts/basics.js";
+import { concise } from "../parts/concise.js";
 import { effects, knownChains, plainEffects } from "../parts/effects.js";
 import { problem } from "../parts/problem.js";
 import { unformatted } from "../parts/prose.js";
 import { encodeActions } from "../protocol/actions.js";
 import { cost } from "./cost.js";
 
-/** @import { Action } from "../lib/answers.js" */
+/** @import { Action, Chain } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Election } from "../protocol/election.js" */
 
@@ -17,6 +19,7 @@ import { cost } from "./cost.js";
 const LOADED_AT_ONCE = 12;
 const UNFOLDED_LENGTH = 200;
 const UNFOLDED_LINES = 4;
+const OPENING_LENGTH = 60;
 
 /** @param {Child} placeholder @param {boolean} isLazy @param {() => Promise<Child>} load */
 function loaded(placeholder, isLazy, load) {
@@ -50,14 +53,28 @@ export function optionText({ description: text, account }) {
 	if (!text) return null;
 	const body = account ? quote(text) : unformatted(text);
 	const isLong = text.length > UNFOLDED_LENGTH || text.split("\n").length > UNFOLDED_LINES;
-	return isLong ? fold(t("mark.description"), body) : body;
+	const opening = [...text.trim().split("\n")[0]].slice(0, OPENING_LENGTH).join("");
+	return isLong ? fold(said(`“${opening}…”`), body) : body;
+}
+
+/** The effects of an option on a ballot. A single payment shows only its amount until it is
+ * unfolded, because a budget would repeat the same sentence for each project.
+ * @param {Action[]} actions @param {Chain[]} chains @param {boolean} isLazy @param {string} type */
+function shortEffects(actions, chains, isLazy, type) {
+	const [{ kind, amount, chain, token }] = actions;
+	if (actions.length === 1 && kind === "transfer")
+		return fold(["→ ", money(amount, asset(chains, chain, token))], plainEffects(actions, chains));
+	const plain = plainEffects(actions, chains, true);
+	const load = async () => concise(await effects(actions, { type, actions: encodeActions(actions) }, false, true));
+	return plain ? concise(plain) : loaded(quiet("…"), isLazy, load);
 }
 
 /** @param {Election} definition @param {{type: string}} proposal
- * @param {boolean} won true for a list of winners, which shows the cost itself and may be
- *	printed
+ * @param {"ballot" | "winners"} [place] A list of winners shows the cost itself, and may be printed.
  * @returns {Promise<(option: number) => Child>} */
-export async function optionDetails(definition, { type }, won = false) {
+export async function optionDetails(definition, { type }, place) {
+	const won = place === "winners";
+	const isShort = place === "ballot";
 	const { options } = definition;
 	const isLazy = !won && options.length > LOADED_AT_ONCE;
 	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
@@ -75,14 +92,20 @@ export async function optionDetails(definition, { type }, won = false) {
 		const option = options[number - 1];
 		const { account, actions } = option;
 		/** @param {string | null} [name] */
-		const line = (name) => account && name !== option.label && accountLine(account, name);
+		function line(name) {
+			if (!account || name === option.label) return null;
+			return isShort ? concise(accountLine(account, name)) : accountLine(account, name);
+		}
+		const amount = said(cost(definition, option.cost));
 		return [
-			!won && option.cost > 0n &&
-				h("p", "", rich("mark.cost", { amount: said(cost(definition, option.cost)) })),
+			!won && option.cost > 0n && h("p", "", isShort ? amount : rich("mark.cost", { amount })),
 			optionText(option),
 			account &&
 				(names ? line(names[number - 1]) : loaded(line(), isLazy, () => nameOf(option).then(line))),
-			actions.length > 0 && h("div", "change", !won && quiet(t("mark.actions")), describe(actions)),
+			actions.length > 0 &&
+				(isShort
+					? h("div", "change", shortEffects(actions, chains, isLazy, type))
+					: h("div", "change", !won && quiet(t("mark.actions")), describe(actions))),
 		];
 	};
 }

@@ -2,6 +2,6 @@
 // among them, because voters do not need it.
 export { electionFormat } from "./ballot.js";
 export { electionCards, electionRecord, nominationPrompts, separateOutcome } from "./cards.js";
-export { consentPrompts } from "./consent.js";
+export { consentCard, consentPrompts } from "./consent.js";
 export { optionText } from "./details.js";
 export { marksInline, marksList, marksText } from "./marks.js";

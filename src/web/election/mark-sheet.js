@@ -11,7 +11,7 @@ import { valueMarker } from "./markers.js";
 import { labelOf, marksList } from "./marks.js";
 import { voterOrder } from "./order.js";
 import { Ranking } from "./ranking.js";
-import { hasPowers, officePowers } from "../parts/office-rules.js";
+import { hasPowers } from "../parts/office-rules.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Election } from "../protocol/election.js" */
@@ -30,26 +30,20 @@ function seatsPhrase({ office }) {
 
 /** @param {Election} definition */
 function instructions(definition) {
-	const { seats, max_score, max_choices, points, default_option } = definition;
+	const { seats, max_score, max_choices, points, default_option, options, office } = definition;
 	const kind = ballotKind(definition);
 	const limit = kind !== "single" && max_choices > 0 && t("mark.limit", { count: max_choices });
+	const how = !(limit && kind === "approval") && t(`mark.how.${kind}`, { count: max_score || points });
+	const pays = options.some(({ actions }) => actions.some((action) => action.kind === "transfer"));
 	return [
-		seats > 0 && h("strong", "", t(seatsPhrase(definition), { count: seats })),
-		definition.office && quiet(officePowers(definition.office)),
-		h("p", "", t(`mark.how.${kind}`, { count: max_score || points }), " ", limit),
-		default_option !== null &&
-			quiet(rich("mark.default", { label: said(labelOf(definition, default_option)) })),
+		h("h2", "", how, " ", limit),
+		quiet(
+			seats > 0 && rich(seatsPhrase(definition), { count: seats, name: said(office ?? "") }),
+			pays && ` ${t("mark.pays")}`,
+			default_option !== null && [" ", rich("mark.default", { label: said(labelOf(definition, default_option)) })],
+		),
 	];
 }
-
-/** The explanations between the options and the button that casts the ballot.
- * @param {Election} definition */
-const footnotes = (definition) => [
-	ballotKind(definition) === "ranking" &&
-		quiet(t(definition.method === "schulze" ? "mark.ties" : "mark.transfers")),
-	definition.budget > 0n && quiet(t("mark.budget")),
-	quiet(t("mark.order")),
-];
 
 /** @param {Mark[]} marks */
 const pointsOf = (marks) => marks.reduce((sum, { value }) => sum + value, 0);
@@ -117,7 +111,7 @@ export class MarkSheet extends HTMLElement {
 		const review = this.marker.review ?? (count > SHORT_LIST ? this.summary : null);
 		if (count > SHORT_LIST)
 			this.bar.append(
-				button(t("mark.review"), () => focusOn(review)),
+				button(t("mark.review"), () => focusOn(review?.hidden ? this.status : review)),
 				this.search,
 				this.found,
 			);
@@ -128,7 +122,6 @@ export class MarkSheet extends HTMLElement {
 				{ class: "stack", "data-transient": true },
 				h("div", "field instructions", instructions(definition)),
 				h("div", "", this.bar, list),
-				h("div", "field", footnotes(definition)),
 				review,
 			),
 		);
@@ -158,11 +151,8 @@ export class MarkSheet extends HTMLElement {
 		// A screen reader repeats a status whenever it is written.
 		const fresh = h("p", "", totals(definition, marks));
 		if (fresh.textContent !== this.status.textContent) fill(this.status, [...fresh.children]);
-		fill(
-			this.summary,
-			h("h3", "", t("mark.yours")),
-			marksList(definition, marks) || quiet(t("mark.nothing")),
-		);
+		this.summary.hidden = !marks.length;
+		fill(this.summary, h("h3", "", t("mark.yours")), marksList(definition, marks));
 	}
 
 	filter() {

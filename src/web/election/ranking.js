@@ -4,7 +4,7 @@
 import { fill, focusOn, h } from "../lib/dom.js";
 import { rich, t } from "../lib/words.js";
 import { changed } from "../parts/autosave.js";
-import { quiet, said } from "../parts/basics.js";
+import { said } from "../parts/basics.js";
 import { tick } from "../parts/form.js";
 import { spoken, symbolButton } from "./markers.js";
 
@@ -49,8 +49,8 @@ class Entry {
 		this.box.checked = rank > 0;
 		this.badge.hidden = !rank;
 		if (!rank) return;
-		const text = t("mark.rank", { rank });
-		if (this.badge.textContent !== text) fill(this.badge, text);
+		if (this.badge.lastChild?.textContent !== `${rank}`)
+			fill(this.badge, h("span", "unseen", t("mark.rank"), " "), `${rank}`);
 		if (ranks <= SHORT_MENU || this.menu === document.activeElement) this.fillMenu(rank, 1, ranks);
 		else this.fillMenu(rank, rank, rank);
 	}
@@ -70,10 +70,9 @@ export class Ranking {
 	/** The options of each rank, the best rank first. @type {number[][]} */
 	groups = [];
 	list = h("ul", "lines");
-	empty = quiet(t("mark.unranked"));
 	announcement = h("p", { class: "unseen", role: "status" });
 	heading = h("h3", "", t("mark.ranking"));
-	review = h("div", "stack ranking", this.heading, this.empty, this.list, this.announcement);
+	review = h("div", "stack ranking", this.heading, this.list, this.announcement);
 
 	/** @param {Election} definition */
 	constructor({ method, options }) {
@@ -166,6 +165,7 @@ export class Ranking {
 		lines.forEach((line, i) => {
 			if (list.children[i] !== line) list.insertBefore(line, list.children[i] ?? null);
 		});
-		this.empty.hidden = lines.length > 0;
+		// The announcement must stay available to screen readers.
+		this.review.classList.toggle("unseen", !lines.length);
 	}
 }

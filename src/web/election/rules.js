@@ -6,6 +6,7 @@ import { session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { facts, quiet, said } from "../parts/basics.js";
 import { problem } from "../parts/problem.js";
+import { ballotKind } from "../protocol/ballot-kind.js";
 import { provenElection } from "../protocol/election-result.js";
 import { cost } from "./cost.js";
 import { lazyFold } from "./shapes.js";
@@ -43,10 +44,17 @@ export function electionRules(definition, shown) {
 			[t("elect.default"), default_option !== null && said(options[default_option - 1].label)],
 		),
 		supportRules(definition, shown),
-		office && quiet(officePowers(office), " ", !hasPowers(office) && t("elect.fills")),
+		office && quiet(officePowers(office) || t("elect.fills")),
 		officeRules(definition),
 	];
 }
+
+/** The explanations that the ballot omits. @param {Election} definition */
+export const markingRules = (definition) => [
+	quiet(t("mark.meaning"), " ", t("mark.order")),
+	ballotKind(definition) === "ranking" && quiet(t(definition.method === "schulze" ? "mark.ties" : "mark.transfers")),
+	definition.budget > 0n && quiet(t("mark.budget")),
+];
 
 /** @param {Proposal} shown @param {Election} definition */
 export function tieOrder({ proposal, snapshot_height, privacy }, { options }) {

@@ -56,7 +56,7 @@ export class PowerNote extends HTMLElement {
 		const { status, error, entry } = request;
 		const isPowerless =
 			lacksPower(status) || (this.isTooLittle && status?.state === "attested");
-		announce(this.region, statusText(request, isPowerless));
+		announce(this.region, statusText(request, isPowerless, this.proposal !== undefined));
 		// The ballot form follows this element.
 		if (this.nextElementSibling instanceof HTMLFormElement)
 			this.nextElementSibling.hidden = isPowerless;

@@ -9,8 +9,9 @@ import { lacksPower } from "./requests.js";
 
 /** @import { Request } from "./requests.js" */
 
-/** @param {Request} request @param {boolean} [isPowerless] */
-export function statusText({ status, error, reading, entry }, isPowerless = lacksPower(status)) {
+/** @param {Request} request @param {boolean} [isPowerless]
+ * @param {boolean} isShort true on a ballot, which omits the address */
+export function statusText({ status, error, reading, entry }, isPowerless = lacksPower(status), isShort = false) {
 	if (error) return problem(error);
 	const values = {
 		address: shortKey(entry.grant.address),
@@ -29,7 +30,7 @@ export function statusText({ status, error, reading, entry }, isPowerless = lack
 	}
 	switch (status?.state) {
 		case "attested":
-			return h("p", "", t("holder.power", values));
+			return h("p", "", t(isShort ? "ballot.own" : "holder.power", values));
 		case "unavailable":
 			return notice(
 				"warn",
@@ -42,7 +43,7 @@ export function statusText({ status, error, reading, entry }, isPowerless = lack
 				fold(t("details"), h("code", { lang: "en" }, `${status.reason}: ${status.text}`)),
 			);
 		default:
-			return quiet(t("holder.pending", values));
+			return quiet(t("holder.pending"));
 	}
 }
 

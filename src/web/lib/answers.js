@@ -136,7 +136,7 @@
  *	payments: {proposal: number, title: string, chain: string, token: Maybe,
  *	to: string, amount: string, made_ms: string, state: string}[]},
  * "plaintext.list": Paged & {ballots: Pick<Ballot, "choice" | "marks" | "spoiled">[]},
- * "proxy.list": Paged & {members: (Who & {cast_by: Maybe, can_cast: boolean})[]},
+ * "proxy.list": Paged & {members: (Who & {index: number, cast_by: Maybe, can_cast: boolean})[]},
  * "vote.get": Ballot & {tx: Maybe, name: Maybe},
  * "vote.list": Paged & {votes: (Who & Ballot)[]},
  * "voter.agenda": Paged & {votes: Standing[]},

@@ -10,8 +10,6 @@ import { loadPhrases } from "./words.js";
 /** @import { Proposal } from "./answers.js" */
 
 /** @typedef {{choice: string, reason: string, marks?: Mark[]}} Choice */
-/** A proxy's ballot with `only` is cast for that member alone.
- * @typedef {Choice & {shown: Proposal, only?: {value: string, text: string}}} Marked */
 
 /** @param {Mark[]} [a] @param {Mark[]} [b] both in ascending order of option */
 export const areSameMarks = (a = [], b = []) =>
@@ -55,18 +53,15 @@ export async function proveText(shown) {
 		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 }
 
-/** The client encrypts the ballots of hidden votes. @param {Marked[]} marked */
-export async function cast(marked) {
-	await Promise.all(
-		marked
-			.filter(({ shown }) => !hasRegister() || shown.actions.length || shown.privacy)
-			.map(({ shown }) => proveText(shown)),
-	);
-	const ballots = [];
-	for (const { shown: { proposal, id }, choice, reason, marks, only } of marked) {
-		const plain = [{ proposal, id, choice, reason, marks }];
-		ballots.push(...(only?.value ? await sealBallots(session.client, only.value, plain) : plain));
-	}
+/** Casts exactly one ballot. A secret ballot is encrypted here, because the client would
+ * otherwise cast the same choice for all members of a proxy.
+ * @param {Proposal} shown @param {Choice} chosen
+ * @param {string} [account] the member whose ballot it is */
+export async function cast(shown, chosen, account = session.entry?.account) {
+	const { proposal, id, actions, privacy } = shown;
+	if (!hasRegister() || actions.length || privacy) await proveText(shown);
+	const plain = [{ proposal, id, ...chosen }];
+	const ballots = privacy === "secret" && account ? await sealBallots(session.client, account, plain) : plain;
 	return send({ vote: { ballots } });
 }
 

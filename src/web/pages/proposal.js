@@ -1,5 +1,5 @@
-// Page of one proposal: its text, its effects, the member's ballot and the
-// tally.
+// Page of one proposal: a voter's short ballot while voting is open, and otherwise its
+// text, effects and tally.
 import { standingIn } from "../lib/agenda.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
@@ -13,6 +13,7 @@ import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealed, readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
+import { ballotView } from "../parts/ballot-view.js";
 import { Ballot, formatOf } from "../parts/ballot.js";
 import {
 	button,
@@ -28,6 +29,7 @@ import {
 import { authorsLead, brief, discussionLink, isResolution } from "../parts/brief.js";
 import { outcomeNotice } from "../parts/chain-notices.js";
 import { columns } from "../parts/columns.js";
+import { Countdown } from "../parts/countdown.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
@@ -47,6 +49,7 @@ import {
 import { Tally } from "../parts/tally.js";
 import { warnings } from "../parts/warnings.js";
 import { isRefusal } from "../protocol/errors.js";
+import { fingerprint } from "../protocol/network.js";
 
 /** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -61,9 +64,16 @@ export const live = ({ args }) => ({
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });
 
-/** @param {Proposal} shown @param {Child} paper nothing if the reader has no ballot */
-const ballotCard = ({ state }, paper) =>
-	paper ? card("ballot", t("ballot.title"), paper) : state === "voting" && gate();
+/** @param {Proposal} shown @param {Standing | undefined} standing */
+const hasBallot = ({ state }, standing) => state === "voting" && Boolean(standing?.may_vote || standing?.ballot);
+
+/** The reader's part in a vote for which there is no short ballot.
+ * @param {Proposal} shown @param {Standing | undefined} standing */
+async function ballotCard(shown, standing) {
+	if (!standing) return shown.state === "voting" && gate();
+	if (hasBallot(shown, standing)) return null;
+	return card("ballot", t("ballot.title"), new Ballot(shown, standing, await formatOf(shown)));
+}
 
 /** @param {Child[]} inShort @param {string} discussion @param {string} rest */
 const textCards = (inShort, discussion, rest) => [
@@ -72,53 +82,27 @@ const textCards = (inShort, discussion, rest) => [
 	rest && card("text", t("proposal.text"), prose(rest)),
 ];
 
-/** The text above an election's ballot, folded so that the options fit on the first screen.
- * @param {string} text @param {string} discussion */
-function foldedText(text, discussion) {
-	if (!text && !discussion) return null;
-	const body = () => [prose(text), discussionLink(discussion)];
-	return h(
-		"div",
-		{ id: "description", class: "drawer" },
-		fold(t("proposal.read"), body()),
-		h("div", "printed", body()),
-	);
-}
-
 /** @param {Proposal} shown */
 const background = (shown) => [plannedDates(shown), extensions(shown), specialRules(shown), secondCall(shown)];
 
-/** The cards in which an election and an ordinary vote differ. The ballot of an
- * election needs the wide column.
- * @param {Proposal} shown @param {Standing | undefined} fetched
- * @param {URLSearchParams} query */
-async function content(shown, fetched, query) {
+/** The cards in which an election and an ordinary vote differ.
+ * @param {Proposal} shown @param {Standing | undefined} standing */
+async function content(shown, standing) {
 	const { text, discussion } = splitDiscussion(shown.description);
 	const { lead, rest } = splitLead(text);
-	const [standing, elections, does] = await Promise.all([
-		shown.state === "draft" ? undefined : (fetched ?? standingIn(shown.proposal)),
-		definitionOf(shown) ? loadElections() : null,
+	const [ballot, cards, does] = await Promise.all([
+		ballotCard(shown, standing),
+		definitionOf(shown) ? loadElections().then(({ electionCards }) => electionCards(shown)) : null,
 		!definitionOf(shown) && proposalEffects(shown),
 	]);
-	if (elections) {
-		const { first, paper, last } = await elections.electionCards(shown, standing, query);
-		if (standing?.may_vote) {
-			const notes = h("div", "stack", background(shown));
-			return {
-				wide: [...first, foldedText(text, discussion), ballotCard(shown, paper), notes, ...last],
-				isBallotFirst: true,
-			};
-		}
-		const texts = textCards([authorsLead(lead)], discussion, rest);
-		return { wide: [...first, texts, ballotCard(shown, paper), ...last] };
-	}
+	if (cards) return { wide: [...cards.first, textCards([authorsLead(lead)], discussion, rest), ballot, ...cards.last] };
 	const inFull = card("does", t("does.title"), does);
 	const isFirst = isResolution(shown.actions);
 	const inShort = brief(lead, inFull, Boolean(rest) && !isFirst);
 	const [opening, body] = textCards(inShort, discussion, rest);
 	return {
 		wide: isFirst ? [opening, inFull, body] : [opening, body, shown.actions.length > 0 && inFull],
-		narrow: ballotCard(shown, standing && new Ballot(shown, standing, await formatOf(shown))),
+		narrow: ballot,
 	};
 }
 
@@ -256,26 +240,33 @@ const sharing = (shown) => [
 		shown.description && fold(t("text.source"), unformatted(shown.description)),
 	),
 	quiet(t("proposal.id"), " ", h("code", "", shown.id)),
+	quiet(`${t("fingerprint")}: `, h("code", "", fingerprint(session.client.genesisHash))),
 ];
 
-/** @param {Route} route */
-export default async function proposalPage({ args, query }) {
-	const proposal = Number(args[0]);
+/** @param {string} number */
+export async function readPage(number) {
+	const proposal = Number(number);
 	// Fetching everything concurrently saves a round trip. A call that fails here
 	// is repeated below if the proposal needs it.
 	const later = () => undefined;
-	const [shown, alerts, standing, council] = await Promise.all([
-		readProposal(args[0]),
+	const [shown, alerts, fetched, council] = await Promise.all([
+		readProposal(number),
 		askRows("alert.list", "alerts", { proposal }).catch(later),
 		standingIn(proposal).catch(later),
 		session.me ? readCouncil().catch(later) : undefined,
 	]);
+	const standing = shown.state === "draft" ? undefined : (fetched ?? (await standingIn(proposal)));
+	return { shown, alerts, standing, council };
+}
+
+/** @param {Awaited<ReturnType<typeof readPage>>} read */
+export async function fullPage({ shown, alerts, standing, council }) {
 	const stoppable = !shown.ratifies && !shown.appeals;
 	const isContinuation = shown.election?.replaces || shown.election?.run_off_of;
-	const [outcome, warned, { wide, narrow, isBallotFirst }, trustees, ...tools] = await Promise.all([
+	const [outcome, warned, { wide, narrow }, trustees, ...tools] = await Promise.all([
 		outcomeNotice(shown),
 		warnings(shown, alerts),
-		content(shown, standing, query),
+		content(shown, standing),
 		shown.privacy && loadSealed().then(({ trusteesCard }) => trusteesCard(shown)),
 		stoppable && !isContinuation && authorTools(shown),
 		stoppable && councilTools(shown, council),
@@ -288,10 +279,11 @@ export default async function proposalPage({ args, query }) {
 			"div",
 			"field",
 			deadline(about),
-			!isBallotFirst && background(shown),
+			background(shown),
 			tokenPower.parts?.readingLine(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
 		),
+		hasBallot(shown, standing) && row(linkButton(`/proposal/${shown.proposal}`, t("ballot.back"), "primary")),
 		shown.state === "cancelled" && cancellation(shown),
 		shown.state === "execution-failed" &&
 			shown.reason &&
@@ -300,5 +292,17 @@ export default async function proposalPage({ args, query }) {
 		outcome,
 		warned,
 		columns(wide, [narrow, tools, tallyCard(shown), trustees], sharing(shown)),
+	];
+}
+
+/** @param {Route} route */
+export default async function proposalPage({ args, query }) {
+	const read = await readPage(args[0]);
+	const { shown, alerts, standing } = read;
+	if (!hasBallot(shown, standing)) return fullPage(read);
+	return [
+		h("h1", { "data-id": shown.id, "data-layout": "ballot" }, said(shown.title)),
+		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) })),
+		await ballotView(shown, { standing, alerts, isCandidacyOpen: query.has("candidacy") }),
 	];
 }

@@ -11,9 +11,9 @@ import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
 import { areSameMarks, cast, loadSealed, proveAccepted } from "../lib/voting.js";
-import { rich, t } from "../lib/words.js";
+import { t } from "../lib/words.js";
 import { castBallots } from "../protocol/receipt.js";
-import { autosave, changed } from "./autosave.js";
+import { autosave } from "./autosave.js";
 import {
 	button,
 	choiceBadge,
@@ -38,25 +38,27 @@ import {
 	textarea,
 	tick,
 } from "./form.js";
+import { concise } from "./concise.js";
 import { problem } from "./problem.js";
 import { lentNotices, obstacle } from "./summary.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
-/** @import { Choice, Marked } from "../lib/voting.js" */
+/** @import { Choice } from "../lib/voting.js" */
 /** @import { Phrase } from "../lib/words.js" */
 /** @import { Mark } from "../protocol/marks.js" */
+/** @import { Represented, ProxyDuties } from "../sealed/proxy.js" */
 
 /**
  * The parts of a ballot that differ between ordinary votes and elections.
  * @typedef {object} Format
- * @property {(name: string, marks?: Mark[]) => {element: Child, clear(): void,
- *	read(): Omit<Choice, "reason">[]}} controls `read` returns one choice, or none.
+ * @property {(name: string, marks?: Mark[]) => {element: Child,
+ *	read(): Omit<Choice, "reason"> | undefined}} controls
  * @property {Phrase} missing The error message if nothing is chosen.
  * @property {(standing: Standing) => Child} lent Notes on the member's delegates.
  * @property {(marks?: Mark[]) => Child} [describe]
- * @property {() => Child} [rules] The method and the rules of an election.
- * @property {() => Child} [readers] The possible readers of a hidden ballot, and a proxy's members.
+ * @property {string} [readers] The sentence on who can read the choice, while voting is open.
+ * @property {ProxyDuties} [duties] Only in a secret vote.
  */
 /** @typedef {Awaited<ReturnType<typeof cast>>} Sent */
 
@@ -75,8 +77,9 @@ const isSameBallot = (a, b) =>
 function forgetCast(shown, { choice, reason, marks }) {
 	const unsent = new UnsentInput(session.entry?.account, subjectOf(shown));
 	const saved = unsent.read();
-	if (!saved?.[`choice-${shown.proposal}=${choice}`]) return;
-	if (marks && !areSameMarks(marks, /** @type {Mark[]} */ (saved.marks))) return;
+	if (!saved) return;
+	const savedMarks = /** @type {Mark[]} */ (saved.marks);
+	if (marks ? !areSameMarks(marks, savedMarks) : !saved[`choice-${shown.proposal}=${choice}`]) return;
 	if (cleanText(`${saved.reason}`, true) === reason) unsent.forget();
 }
 
@@ -92,23 +95,21 @@ const FOR_OR_AGAINST = {
 				"choices",
 				CHOICES.map((choice, i) => tick(boxes[i], t(`choice.${choice}`), choice)),
 			),
-			clear() {
-				for (const box of boxes) box.checked = false;
-			},
-			read: () => boxes.filter((box) => box.checked).map((box) => ({ choice: box.value })),
+			read: () => boxes.filter((box) => box.checked).map((box) => ({ choice: box.value }))[0],
 		};
 	},
 };
 
 /** @param {Proposal} shown @returns {Promise<Format>} */
 export async function formatOf(shown) {
-	const [format, readers] = await Promise.all([
+	const [format, privacy] = await Promise.all([
 		definitionOf(shown) ? (await loadElections()).electionFormat(shown) : FOR_OR_AGAINST,
-		shown.privacy && shown.state === "voting"
-			? loadSealed().then(({ readersNotice }) => readersNotice(shown))
-			: undefined,
+		shown.state === "voting" &&
+			(shown.privacy
+				? loadSealed().then(({ hiddenFormat }) => hiddenFormat(shown))
+				: { readers: t("ballot.public") }),
 	]);
-	return { ...format, readers };
+	return { ...format, ...privacy };
 }
 
 /** A ballot's choice beside `title`, or its marks below `title`.
@@ -123,7 +124,7 @@ export async function ballotLines(title, shown, { choice, marks }) {
 /** The controls of a ballot and its reason. A hidden ballot has no reason, and is never saved.
  * @param {Proposal} shown @param {Format} format
  * @param {Choice | null} [old] the ballot to replace */
-export function ballotPaper(shown, format, old) {
+function ballotPaper(shown, format, old) {
 	const controls = format.controls(`choice-${shown.proposal}`, old?.marks);
 	const reason = textarea("reason", 3, old?.reason);
 	const why = fold(
@@ -136,45 +137,26 @@ export function ballotPaper(shown, format, old) {
 		"",
 		h("legend", "unseen", said(shown.title)),
 		controls.element,
-		shown.privacy ? format.readers?.() : why,
+		!shown.privacy && why,
 	);
 	if (shown.privacy) element.toggleAttribute("data-transient", true);
 	else autosave(element, subjectOf(shown));
 	return {
 		element,
-		isSealed: Boolean(shown.privacy),
-		missing: format.missing,
-		clear() {
-			controls.clear();
-			changed(element);
+		/** @returns {Choice} */
+		read() {
+			const chosen = controls.read();
+			if (!chosen) throw new Mistake(format.missing);
+			return { ...chosen, reason: readText(reason, REASON_BYTES) };
 		},
-		/** @returns {Marked[]} one, or none */
-		read: () =>
-			controls.read().map((chosen) => ({
-				shown,
-				...chosen,
-				reason: readText(reason, REASON_BYTES),
-				only: element.querySelector(".readers")?.querySelector("select")?.selectedOptions[0],
-			})),
 	};
 }
 
-/** @param {Marked[]} marked */
-async function nextVote(marked) {
-	const next = (await agenda()).find(
-		(vote) =>
-			waitsForMe(vote) &&
-			!marked.some(({ shown }) => shown.proposal === vote.proposal),
-	);
-	return next
-		? row(
-				linkButton(
-					`/proposal/${next.proposal}`,
-					rich("ballot.next", { title: said(next.title) }),
-					"primary",
-				),
-			)
-		: h("p", "", t("home.done"));
+/** @param {Proposal} shown @param {string} style */
+async function nextItem({ proposal }, style) {
+	const votes = await agenda().catch(() => []);
+	const next = votes.find((vote) => waitsForMe(vote) && vote.proposal !== proposal);
+	return next ? linkButton(`/proposal/${next.proposal}`, t("ballot.next"), style) : linkButton("/", t("toStart"), style);
 }
 
 /** Runs `check` after events that may be ballots, until `element` leaves the page.
@@ -190,134 +172,28 @@ function watch(element, check) {
 	return listener;
 }
 
-/** Withdraws the confirmation if one of its ballots has been replaced.
- * @param {HTMLElement} place @param {Element} verdict @param {Sent} sent @param {Marked[]} marked */
-async function checkOutcome(place, verdict, sent, marked) {
-	const votes =
-		marked.length > 1 ? await agenda() : [await standingIn(marked[0].shown.proposal)];
-	// A node that lags still returns the ballot from before this one.
-	const known = (place instanceof Ballot ? place.standing.ballot?.changes : null) ?? -1;
-	const replaced = votes.find((vote) =>
-		marked.some(
-			(own) =>
-				own.shown.proposal === vote?.proposal &&
-				vote.ballot &&
-				vote.ballot.changes > known &&
-				(own.shown.privacy
-					? BigInt(vote.ballot.height) > BigInt(sent.height)
-					: !isSameBallot(vote.ballot, own)),
-		),
-	);
-	if (!replaced || !verdict.isConnected) return;
-	if (place instanceof Ballot) place.update(replaced);
-	else fill(place, link("/ballots", t("ballots.title")));
-	place.prepend(h("p", { class: "notice info", role: "alert" }, t("ballot.replaced")));
-}
-
-/** @param {string} tx @param {Marked[]} marked */
-async function confirmAndKeep(tx, marked) {
+/** Returns false while no receipt is available. @param {string} tx @param {Proposal} shown */
+async function confirmAndKeep(tx, { id, title }) {
 	const proven = await proveAccepted(tx);
-	if (!proven) return false;
-	const ballots = marked.flatMap(({ shown: { proposal, id, title } }) =>
-		castBallots(proven).flatMap((each) => (each.proposal === proposal ? [{ ...each, id, title }] : [])),
-	);
-	keepBallots(proven.account, ballots);
-	return true;
-}
-
-/** @param {HTMLElement} place @param {Sent} sent @param {Marked[]} marked */
-async function showOutcome(place, sent, marked) {
-	const { tx, proxied = [] } = sent;
-	const count = marked.length;
-	const isSealed = marked.some(({ shown }) => shown.privacy);
-	const lines = await Promise.all(
-		marked.map(async (each) => [
-			...(await ballotLines(said(each.shown.title), each.shown, each)),
-			each.only?.value && quiet(said(each.only.text)),
-		]),
-	);
-	const asProxy = proxied.length > 0 && (await loadSealed()).proxiedLines(sent);
-	const [verdict, next] = await Promise.all([
-		Promise.all([sent, ...proxied].map((each) => confirmAndKeep(each.tx, marked))).then(
-			(counted) =>
-				counted.every(Boolean)
-					? notice(
-							"good",
-							h("strong", "", t(isSealed ? "sealed.recorded" : "ballot.counted", { count })),
-							lines,
-							asProxy,
-							quiet(t("ballot.checked"), isSealed && ` ${t("sealed.receipt")}`),
-							isSealed && quiet(t("sealed.notKept")),
-						)
-					: notice(
-							"warn",
-							t("ballot.unchecked"),
-							action("check", t("again"), () =>
-								showOutcome(place, sent, marked),
-							),
-						),
-			problem,
-		),
-		nextVote(marked).catch(() => null),
-	]);
-	place.setAttribute("data-touched", "");
-	fill(
-		place,
-		verdict,
-		verdict.matches(".good") && next,
-		row(
-			linkButton(`/receipt/${tx}`, t("receipt.title")),
-			place instanceof Ballot &&
-				button(t("ballot.change"), () =>
-					place.reopen().catch(() => reload()),
-				),
-		),
-	);
-	focusOn(verdict);
-	if (verdict.matches(".good"))
-		watch(verdict, () => checkOutcome(place, verdict, sent, marked))();
-}
-
-/** A form that casts the completed ballots and shows the outcome in `place`.
- * @param {HTMLElement} place
- * @param {{element: HTMLElement, missing: Phrase, isSealed: boolean,
- *	read(): Marked[]}[]} papers */
-export function ballotForm(place, papers) {
-	const hasSealed = papers.some(({ isSealed }) => isSealed);
-	const isPublic = () => quiet(t("ballot.public"));
-	// Beside sealed ballots, each public ballot has its own note.
-	for (const { element, isSealed } of hasSealed ? papers : [])
-		if (!isSealed) element.append(isPublic());
-	const element = form(
-		"vote",
-		[papers.map((paper) => paper.element), !hasSealed && isPublic()],
-		submit(t("ballot.cast", { count: papers.length })),
-		async ({ progress }) => {
-			const marked = papers.flatMap((paper) => paper.read());
-			if (!marked.length) throw new Mistake(papers[0].missing);
-			const sent = await cast(marked);
-			for (const each of marked) forgetCast(each.shown, each);
-			progress(notice("info", t("ballot.checking")));
-			await showOutcome(place, sent, marked);
-		},
-	);
-	// A browser would otherwise write the choice to its session history.
-	if (hasSealed) element.autocomplete = "off";
-	return element;
+	if (proven) keepBallots(proven.account, castBallots(proven).map((each) => ({ ...each, id, title })));
+	return Boolean(proven);
 }
 
 /** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
+	hasVoted = false;
 	lent = h("div", "stack");
-	/** Not on the page while the outcome of a vote is shown. */
+	/** Not on the page while a confirmation or another member's ballot is shown. */
 	body = h("div", "stack");
 
-	/** @param {Proposal} shown @param {Standing} standing @param {Format} format */
-	constructor(shown, standing, format) {
+	/** @param {Proposal} shown @param {Standing} standing @param {Format} format
+	 * @param {boolean} hasNext whether to link to the next open vote */
+	constructor(shown, standing, format, hasNext = false) {
 		super();
 		this.className = "stack";
 		this.shown = shown;
 		this.format = format;
+		this.hasNext = hasNext;
 		this.standing = standing;
 		this.draw();
 	}
@@ -340,7 +216,7 @@ export class Ballot extends HTMLElement {
 			standing.may_vote === before.may_vote &&
 			isSameBallot(standing.ballot, before.ballot)
 		)
-			merge(this.lent, h("div", "", this.format.lent(standing)));
+			merge(this.lent, this.lentNotes(standing));
 		else this.update(standing);
 	}
 
@@ -353,12 +229,105 @@ export class Ballot extends HTMLElement {
 		if (hadFocus) this.focus({ preventScroll: true });
 	}
 
-	async reopen() {
-		const standing = await standingIn(this.shown.proposal);
-		if (!standing) throw new Mistake("error.wrong_state");
+	/** Returns to the member's own ballot. @param {boolean} isChanging */
+	async reopen(isChanging) {
+		const standing = await standingIn(this.shown.proposal).catch(() => null);
+		if (!standing) {
+			reload();
+			return;
+		}
 		this.update(standing);
-		this.querySelector("details")?.setAttribute("open", "");
+		if (!isChanging) return;
+		this.querySelector("form[name=vote]")?.closest("details")?.setAttribute("open", "");
 		this.querySelector("input")?.focus();
+	}
+
+	/** @param {Represented} [member] whose ballot a proxy marks */
+	form(member) {
+		const { shown, format } = this;
+		const paper = ballotPaper(shown, format, member ? null : this.standing.ballot);
+		const bar = [submit(t(member ? "proxy.cast" : "ballot.cast")), quiet(format.readers)];
+		const element = form("vote", paper.element, bar, () => this.cast(paper.read(), member));
+		// A browser would otherwise write the choice to its session history.
+		if (shown.privacy) element.autocomplete = "off";
+		return element;
+	}
+
+	/** @param {Represented} member @param {HTMLElement} heading */
+	markFor(member, heading) {
+		this.toggleAttribute("data-touched", true);
+		fill(this, heading, this.form(member), row(button(t("proxy.back"), () => this.reopen(false))));
+		focusOn(heading);
+	}
+
+	/** Other controls are inert meanwhile, because the outcome replaces them.
+	 * @param {Choice} chosen @param {Represented} [member] */
+	async cast(chosen, member) {
+		const others = this.querySelectorAll("button:not(form[aria-busy] *)");
+		for (const each of others) each.toggleAttribute("inert", true);
+		try {
+			const sent = await cast(this.shown, chosen, member?.account);
+			forgetCast(this.shown, chosen);
+			await this.showOutcome(sent, chosen, member);
+		} finally {
+			for (const each of others) each.removeAttribute("inert");
+		}
+	}
+
+	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] */
+	async verdict(sent, chosen, member) {
+		if (!(await confirmAndKeep(sent.tx, this.shown)))
+			return notice("info", t("ballot.unchecked"), action("check", t("again"), () => this.showOutcome(sent, chosen, member)));
+		const title = await this.format.duties?.record(member);
+		return notice(
+			"good",
+			h("strong", "", title ?? t("ballot.recorded")),
+			this.format.describe?.(chosen.marks) || row(choiceBadge(chosen.choice, definitionOf(this.shown))),
+		);
+	}
+
+	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] @returns {Promise<void>} */
+	async showOutcome(sent, chosen, member) {
+		const { duties } = this.format;
+		const verdict = await this.verdict(sent, chosen, member).catch(problem);
+		const isRecorded = verdict.matches(".good");
+		const prompt = isRecorded && duties?.prompt(this, chosen);
+		const next = isRecorded && this.hasNext && row(await nextItem(this.shown, prompt ? "" : "primary"));
+		this.toggleAttribute("data-touched", true);
+		fill(
+			this,
+			verdict,
+			prompt,
+			next,
+			row(
+				button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
+				linkButton(`/receipt/${sent.tx}`, t("receipt.title")),
+			),
+			duties?.list(this),
+		);
+		focusOn(verdict);
+		if (!isRecorded || member) return;
+		this.hasVoted = true;
+		watch(verdict, () => this.checkOutcome(verdict, sent, chosen))();
+	}
+
+	/** Withdraws the confirmation if its ballot has been replaced.
+	 * @param {Element} verdict @param {Sent} sent @param {Choice} chosen */
+	async checkOutcome(verdict, sent, chosen) {
+		const vote = await standingIn(this.shown.proposal);
+		// A node that lags still returns the ballot from before this one.
+		if (!vote?.ballot || vote.ballot.changes <= (this.standing.ballot?.changes ?? -1)) return;
+		const isReplaced = this.shown.privacy
+			? BigInt(vote.ballot.height) > BigInt(sent.height)
+			: !isSameBallot(vote.ballot, chosen);
+		if (!isReplaced || !verdict.isConnected) return;
+		this.update(vote);
+		this.prepend(h("p", { class: "notice info", role: "alert" }, t("ballot.replaced")));
+	}
+
+	/** @param {Standing} standing */
+	lentNotes(standing) {
+		return concise(this.format.lent(standing), "info");
 	}
 
 	power() {
@@ -377,59 +346,51 @@ export class Ballot extends HTMLElement {
 		return lines.length > 0 && h("p", "", lines.join(" "));
 	}
 
-	draw() {
-		const { ballot, may_vote, proposal, state } = this.standing;
-		if (ballot) forgetCast(this.shown, ballot);
-		fill(this, this.body);
-		// If voting opened after the page was read, its next refresh brings the notice.
-		const isReady = !this.shown.privacy || this.format.readers;
-		const note = tokenPower.parts?.ballotNote(this.standing);
-		const voting = may_vote && isReady && [
-			note ?? this.power(),
-			ballotForm(this, [ballotPaper(this.shown, this.format, ballot)]),
-		];
-		if (!ballot) {
-			fill(
-				this.body,
-				fill(this.lent, this.format.lent(this.standing)),
-				(!may_vote && note) || obstacle(this.standing.obstacle),
-				voting ||
-					(!this.standing.obstacle &&
-						!(this.shown.privacy === "secret" && this.standing.lent[0]?.choice) &&
-						quiet(
-							t(
-								state === "submitted" || may_vote
-									? "ballot.soon"
-									: "ballot.none",
-							),
-						)),
-			);
-			return;
-		}
-		fill(
-			this.body,
+	/** @param {NonNullable<Standing["ballot"]>} ballot */
+	castLines(ballot) {
+		const { proposal, state, obstacle: why } = this.standing;
+		const next = row();
+		if (this.hasNext) nextItem(this.shown, "").then((each) => fill(next, each));
+		return [
 			split(
-				[
-					t("ballot.yours"),
-					" ",
-					!ballot.marks && choiceBadge(shownChoice(ballot), Boolean(definitionOf(this.shown))),
-				],
-				link(
-					`/receipt/${proposal}/${session.entry?.holder ?? session.entry?.account}`,
-					t("receipt.title"),
-				),
+				[t("ballot.yours"), " ", !ballot.marks && choiceBadge(shownChoice(ballot), definitionOf(this.shown))],
+				link(`/receipt/${proposal}/${session.entry?.holder ?? session.entry?.account}`, t("receipt.title")),
 			),
-			this.format.describe?.(ballot.marks),
-			quote(ballot.reason),
+			h("div", "stack", this.format.describe?.(ballot.marks), quote(ballot.reason)),
 			state === "voting" &&
 				ballot.changes_left <= FEW_CHANGES &&
-				quiet(
-					this.standing.obstacle?.why === "new_key"
-						? t("ballot.oldKey")
-						: t("ballot.changesLeft", { count: ballot.changes_left }),
-				),
-			voting && fold(t("ballot.change"), voting),
-		);
+				quiet(why?.why === "new_key" ? t("ballot.oldKey") : t("ballot.changesLeft", { count: ballot.changes_left })),
+			next,
+		];
+	}
+
+	/** The reason why the member has neither a ballot nor a form. */
+	absence() {
+		const { may_vote, state, lent, obstacle: why } = this.standing;
+		if (why || (this.shown.privacy === "secret" && lent[0]?.choice)) return null;
+		return quiet(t(state === "submitted" || may_vote ? "ballot.soon" : "ballot.none"));
+	}
+
+	draw() {
+		const { standing, format } = this;
+		const { ballot, may_vote, state } = standing;
+		this.hasVoted = Boolean(ballot);
+		if (ballot) forgetCast(this.shown, ballot);
+		const note = tokenPower.parts?.ballotNote(standing);
+		// If voting opened after the page was read, its next refresh brings the form.
+		const voting = may_vote && format.readers && [note ?? this.power(), this.form()];
+		const duties = state === "voting" ? format.duties : undefined;
+		fill(this, this.body);
+		if (ballot)
+			fill(this.body, this.castLines(ballot), voting && fold(t("ballot.change"), voting), duties?.prompt(this));
+		else
+			fill(
+				this.body,
+				fill(this.lent, [...this.lentNotes(standing).children]),
+				(!may_vote && note) || obstacle(standing.obstacle),
+				voting || this.absence(),
+			);
+		this.body.append(duties?.list(this) || "");
 	}
 }
 customElements.define("gov-ballot", Ballot);

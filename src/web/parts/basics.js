@@ -61,7 +61,7 @@ export const choiceBadge = (choice, election) =>
 		? badge(choice, choiceName(choice, election))
 		: badge("plain", t("choice.none"));
 
-/** @param {string} title @param {Child[]} children */
+/** @param {Child} title @param {Child[]} children */
 export const fold = (title, ...children) =>
 	h("details", "", h("summary", "", title), h("div", "stack", ...children));
 

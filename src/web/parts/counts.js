@@ -12,8 +12,8 @@ import { choiceName, quiet } from "./basics.js";
 
 /** The total is first, because a phone may not show the last columns. */
 const COLUMNS = /** @type {const} */ (["weight", "direct", "delegated", "voters"]);
-/** A token's delegations are not in the ledger. */
-const TOKEN_COLUMNS = /** @type {const} */ (["weight", "voters"]);
+/** A token's delegations are not in the ledger, and a secret vote has none. */
+const DIRECT_COLUMNS = /** @type {const} */ (["weight", "voters"]);
 
 /** @param {Tally} tally */
 export function turnoutLine(tally) {
@@ -51,7 +51,7 @@ export const countsUnit = (tally) => term("counts", inShares(tally) ? "shares" :
 
 /** @param {Tally} tally */
 export function countsTable(tally) {
-	const columns = session.client.token ? TOKEN_COLUMNS : COLUMNS;
+	const columns = session.client.token || tally.privacy === "secret" ? DIRECT_COLUMNS : COLUMNS;
 	/** @param {string} label @param {Integer[]} values in the order of the columns */
 	const line = (label, values) =>
 		h(

@@ -12,6 +12,7 @@ import { actTitle } from "./acts.js";
 import { address, asset, isListed, money } from "./assets.js";
 import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
 import { chainStatuses } from "./chain-notices.js";
+import { concise } from "./concise.js";
 import { describeOwnCall } from "./own-calls.js";
 import { explain } from "./problem.js";
 import { describeDismissal, describeOffice } from "./office-rules.js";
@@ -20,7 +21,7 @@ import { describeDismissal, describeOffice } from "./office-rules.js";
 /** @import { Child } from "../lib/dom.js" */
 
 /** @typedef {{effect?: Effect, chains: Chain[], status?: ChainStatus,
- *	ahead: boolean}} Known */
+ *	ahead: boolean, isShort?: boolean}} Known */
 
 /** A chain's RPC endpoint may hang, and that must not delay the ballot form. */
 const PATIENCE_MS = 3000;
@@ -62,7 +63,7 @@ const named = async (accounts) =>
 		: t("nobody");
 
 /** @param {any} call @param {Known} known */
-function describeCall(call, { effect, chains, status }) {
+function describeCall(call, { effect, chains, status, isShort }) {
 	const read = effect?.call;
 	const contract = read?.contract
 		? strong(term("contract", read.contract))
@@ -91,8 +92,8 @@ function describeCall(call, { effect, chains, status }) {
 			sentence("does.value", {
 				amount: money(call.value, asset(chains, call.chain, null)),
 			}),
-		call.require_true && quiet(t("does.requireTrue")),
-		fold(
+		!isShort && call.require_true && quiet(t("does.requireTrue")),
+		!isShort && fold(
 			t("details"),
 			facts(
 				[t("edit.target"), address(call.target)],
@@ -110,7 +111,7 @@ function describeCall(call, { effect, chains, status }) {
 
 /** @type {Record<string, (action: any, known: Known) => Child | Promise<Child>>} */
 const DESCRIBE = {
-	text: ({ text }) => [sentence("does.text", {}), quote(text)],
+	text: ({ text }, { isShort }) => [!isShort && sentence("does.text", {}), quote(text)],
 	parameter: async ({ key, value }, known) => {
 		const unit = known.effect?.unit ?? (await parameters())[key]?.unit;
 		return [
@@ -159,7 +160,7 @@ const DESCRIBE = {
 		}),
 		figures(known, decimal),
 	],
-	transfer: ({ chain, token, to, amount }, { chains }) => [
+	transfer: ({ chain, token, to, amount }, { chains, isShort }) => [
 		sentence("does.transfer", {
 			amount: strong(money(amount, asset(chains, chain, token))),
 			to: address(to),
@@ -167,6 +168,7 @@ const DESCRIBE = {
 		}),
 		// The summary omits quiet text, but must name a token without a symbol.
 		token &&
+			!(isShort && isListed(chains, chain, token)) &&
 			h(
 				"p",
 				isListed(chains, chain, token) ? "quiet" : "",
@@ -205,7 +207,7 @@ const DESCRIBE = {
 		}),
 	appeal: async ({ act }, { ahead }) =>
 		act === GENERAL_APPEAL
-			? h("p", "", t("general.what"), " ", link("/register", t("acts")))
+			? h("p", "", t("general.what"), " ", link("/register", t("showMore")))
 			: sentence(ahead ? "does.appeal" : "does.appealEnded", {
 					act: link(`/act/${act}`, actTitle(await ask("register.act", { act }))),
 				}),
@@ -242,15 +244,15 @@ function chainChange(changed, chains, chain, label) {
 
 /** The gateway executes a call that returns false, unless the action requires
  * true. That is never presented as a success.
- * @param {Answers["action.simulate"]} run */
-function verdict(run) {
+ * @param {Answers["action.simulate"]} run @param {boolean} isShort */
+function verdict(run, isShort) {
 	if (!run.ok) return notice("bad", t("trial.fails"), code(run.reason));
 	if (run.calls.some((each) => each.ok === false))
 		return notice("bad", t("trial.false"));
 	if (run.frozen) return notice("bad", t("trial.frozen"));
 	if (run.calls.some((each) => each.returned === 0))
 		return notice("warn", t("trial.zero"));
-	return quiet(t("trial.ok"), " ", run.held && t("trial.held"));
+	return !isShort && quiet(t("trial.ok"), " ", run.held && t("trial.held"));
 }
 
 /** Notes for which a call needs its simulation.
@@ -286,20 +288,20 @@ const callNotes = (actions, run, chains) =>
 
 /** @param {Action[]} actions the payments and calls
  * @param {Record<string, unknown>} subject
- * @param {Chain[]} chains @param {string} chain */
-function trialRun(actions, subject, chains, chain) {
-	const place = h("div", "stack", quiet(t("form.working")));
+ * @param {Chain[]} chains @param {string} chain @param {boolean} isShort */
+function trialRun(actions, subject, chains, chain, isShort) {
+	const place = h("div", "stack", !isShort && quiet(t("form.working")));
 	ask("action.simulate", subject).then(
-		(run) =>
-			fill(
+		(run) => {
+			const notes = [verdict(run, isShort), ...callNotes(actions, run, chains)];
+			if (isShort) return fill(place, [...concise(notes).children]);
+			return fill(
 				place,
-				verdict(run),
-				callNotes(actions, run, chains),
-				run.treasury.map((each) =>
-					chainChange(each, chains, chain, t("treasury.title")),
-				),
+				notes,
+				run.treasury.map((each) => chainChange(each, chains, chain, t("treasury.title"))),
 				run.changes.map((each) => chainChange(each, chains, chain)),
-			),
+			);
+		},
 		() => fill(place, quiet(t("trial.none"))),
 	);
 	return place;
@@ -319,8 +321,9 @@ export const knownChains = (patienceMs = PATIENCE_MS) =>
  * @param {Action[]} actions
  * @param {Record<string, unknown>} subject identifies the actions in RPC calls
  * @param {boolean} ahead whether they are yet to be carried out
+ * @param {boolean} isShort true on a ballot, which omits technical details and successful checks
  */
-export async function effects(actions, subject, ahead) {
+export async function effects(actions, subject, ahead, isShort = false) {
 	const calls = actions.filter(({ kind }) => ["transfer", "call"].includes(kind));
 	const chain = calls.length > 0 && `${calls[0].chain}`;
 	const [preview, chains, statuses] = await Promise.all([
@@ -338,6 +341,7 @@ export async function effects(actions, subject, ahead) {
 					chains,
 					status: statuses.find((each) => each.chain === chain),
 					ahead,
+					isShort,
 				}),
 			),
 		),
@@ -347,23 +351,23 @@ export async function effects(actions, subject, ahead) {
 		ahead &&
 			preview?.error &&
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),
-		ahead && chain && trialRun(calls, subject, chains, chain),
+		ahead && chain && trialRun(calls, subject, chains, chain, isShort),
 	];
 }
 
 /** Describes resolutions and payments, which needs no request. Returns null if there
  * is any other action.
  * @param {Action[]} actions @param {Chain[]} chains */
-export function plainEffects(actions, chains) {
+export function plainEffects(actions, chains, isShort = false) {
 	if (!actions.every(({ kind }) => ["text", "transfer"].includes(kind))) return null;
 	const items = actions.map(
-		(action) => /** @type {Child} */ (DESCRIBE[action.kind](action, { chains, ahead: false })),
+		(action) => /** @type {Child} */ (DESCRIBE[action.kind](action, { chains, ahead: false, isShort })),
 	);
 	return h("ul", "lines", items.map((item) => h("li", "stack", item)));
 }
 
 /** @param {Proposal} shown */
-export async function proposalEffects({ proposal, actions, state, ratifies }) {
+export async function proposalEffects({ proposal, actions, state, ratifies }, isShort = false) {
 	const ahead = ["draft", "submitted", "voting", "queued"].includes(state);
 	const stopped = ["cancelled", "expired"].includes(state);
 	if (!actions.length)
@@ -374,9 +378,9 @@ export async function proposalEffects({ proposal, actions, state, ratifies }) {
 			sentence(ahead ? "does.ratify" : "does.ratifyEnded", {
 				act: link(
 					`/council/${ratifies}`,
-					t("act.number", { number: ratifies }),
+					t("proposal.number", { number: ratifies }),
 				),
 			}),
-		await effects(actions, { proposal }, ahead && ratifies === null),
+		await effects(actions, { proposal }, ahead && ratifies === null, isShort),
 	];
 }

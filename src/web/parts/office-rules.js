@@ -13,7 +13,7 @@ export const hasPowers = (office) => office === "council" || office === "registr
 export const officeName = (office) => (hasPowers(office) ? term("kind", office) : office);
 
 /** Needs the phrases of elections. @param {string} office */
-export const officePowers = (office) => term("powers", hasPowers(office) ? office : "none");
+export const officePowers = (office) => (hasPowers(office) ? term("powers", office) : "");
 
 export const loadOfficePhrases = () => Promise.all(["election", "offices"].map(loadPhrases));
 

@@ -1,5 +1,6 @@
 // The element that contains the current page and refreshes it.
-import { fill, h, merge } from "../lib/dom.js";
+import { fill, focusOn, h, merge } from "../lib/dom.js";
+import { markStale } from "../lib/live.js";
 import { reload } from "../lib/route.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { problemPage } from "./problem.js";
@@ -17,6 +18,9 @@ import { problemPage } from "./problem.js";
 /** Identifies the content that a signature on this page would agree to.
  * @param {Element} page */
 const subjectId = (page) => page.querySelector("h1")?.dataset.id;
+
+/** @param {Element} page */
+const layoutOf = (page) => page.querySelector("h1")?.dataset.layout;
 
 export class Page extends HTMLElement {
 	/** @param {Route} route
@@ -39,12 +43,26 @@ export class Page extends HTMLElement {
 		try {
 			const fresh = h("div", "", await this.view.default(this.route));
 			// Merging could leave one text beside the form that signs another.
-			if (subjectId(fresh) === subjectId(this)) merge(this, fresh);
-			else if (this.isConnected) reload();
+			if (subjectId(fresh) !== subjectId(this)) {
+				if (this.isConnected) reload();
+			} else if (layoutOf(fresh) === layoutOf(this)) merge(this, fresh);
+			else this.changeLayout(fresh);
 		} catch (error) {
 			if (!(error instanceof CheckFailed)) throw error;
 			this.fail(error);
 		}
+	}
+
+	/** Also replaces the elements in use, once no submission is in progress.
+	 * @param {Element} fresh */
+	changeLayout(fresh) {
+		if (this.querySelector("form[aria-busy=true]")) {
+			markStale();
+			return;
+		}
+		const hadFocus = this.contains(document.activeElement);
+		fill(this, [...fresh.children]);
+		if (hadFocus) focusOn(this.querySelector("h1"));
 	}
 
 	/** Replaces the page with an error. After a failed proof, nothing on it

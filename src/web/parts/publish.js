@@ -13,7 +13,7 @@ import { action, field, textarea } from "./form.js";
 
 /** @param {Proposal} shown */
 export function embedding({ proposal }) {
-	if (access.isPrivate) return fold(t("embed.offer"), quiet(t("private.noEmbed")));
+	if (access.isPrivate) return null;
 	const address = `embed.html#${proposal}/${session.client.genesisHash}/${language}`;
 	const { href } = new URL(address, location.href);
 	const title = t("embed.name", { number: proposal });

@@ -204,7 +204,6 @@ export const lentNotices = (vote) =>
 			name: person(part.carrier, part.carrier_name),
 			choice: h("strong", "", choiceName(part.choice, vote.election)),
 			amount: power(part.stake),
-			time: new Countdown(vote.voting_end_ms),
 		};
 		const plain = session.oneVoteEach || !BigInt(part.stake);
 		return notice(
@@ -217,7 +216,7 @@ export const lentNotices = (vote) =>
 					? rich("lent.marked", words)
 					: rich(plain ? "lent.votedOne" : "lent.voted", words),
 				" ",
-				vote.may_vote && rich("lent.override", words),
+				vote.may_vote && t("lent.override"),
 			),
 		);
 	});

@@ -1,5 +1,6 @@
-// The parts of a page that only a hidden vote has: the notice on its ballot, and the
+// The parts of a page that only a hidden vote has: the readers of its ballots, and the
 // progress of its trustees. Both come from a state proof, except the trustees' names.
+import { access } from "../lib/access.js";
 import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { moment, shortKey } from "../lib/format.js";
@@ -11,11 +12,11 @@ import { recountCommand } from "../parts/publish.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { loadSealing } from "../protocol/privacy.js";
 import { provenTrustees } from "../protocol/trustees.js";
-import { proxyNotice } from "./proxy.js";
+import { ProxyDuties } from "./proxy.js";
 import { REASON_KEY_LOST, repeatForm } from "./repeat.js";
 
 export { plaintextsCard } from "./plaintexts.js";
-export { proxiedLines, representedLines } from "./proxy.js";
+export { representedLines } from "./proxy.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenTrustees>>["value"]>} Trustees */
@@ -48,32 +49,39 @@ function trusteeName({ trustees }, { key }) {
 const trusteeNames = (shown, list) =>
 	h("span", "", list.map((each, i) => [i > 0 && ", ", trusteeName(shown, each)]));
 
-/** Returns the function that makes a ballot's notice on who can read it.
+/** @param {Trustees | null} trustees of a vote that is open */
+function readersOf(trustees) {
+	const holders = trustees?.list.filter(({ has_share }) => has_share) ?? [];
+	if (!trustees?.threshold || !holders.length)
+		throw new CheckFailed("proposal", "the hidden vote has no key in the ledger");
+	return { holders, threshold: trustees.threshold, isSecret: trustees.privacy === "secret" };
+}
+
+/** The sentence on a ballot's readers, and a proxy's members. The site's operator is always
+ * among the readers, because it supplies the app.
  * @param {Proposal} shown a vote that is open */
-export async function readersNotice(shown) {
+export async function hiddenFormat(shown) {
 	// After an upgrade, the node no longer has this tab's version of the code.
-	const [{ value }, proxy] = await Promise.all([
+	const [{ value }, duties] = await Promise.all([
 		readTrustees(shown),
-		shown.privacy === "secret" ? proxyNotice(shown) : undefined,
+		shown.privacy === "secret" ? new ProxyDuties(shown.proposal).read() : undefined,
 		loadSealing(),
 	]);
-	const holders = value?.list.filter(({ has_share }) => has_share) ?? [];
-	if (!value?.threshold || !holders.length)
-		throw new CheckFailed("proposal", "the hidden vote has no key in the ledger");
-	const { threshold } = value;
-	const mode = value.privacy === "secret" ? "secret" : "sealed";
-	const words = () => ({ threshold, count: holders.length, names: trusteeNames(shown, holders) });
-	return () => [
-		proxy?.(),
-		notice(
-			threshold === 1 ? "warn readers" : "info readers",
-			h("strong", "", t(`tally.${mode}`)),
-			h("p", "", t(`${mode}.encrypted`)),
-			h("p", "", rich(threshold === 1 ? `${mode}.oneReader` : `${mode}.readers`, words())),
-			threshold > 1 && h("p", "", t("sealed.operator", { threshold })),
-			h("p", "", t("sealed.validators")),
-			quiet(mode === "secret" && `${t("secret.limits")} `, t("sealed.device")),
-		),
+	const { threshold, isSecret } = readersOf(value);
+	const sealed = access.isPrivate ? "sealed.shortPrivate" : "sealed.short";
+	const operators = t("sealed.operators", { count: threshold });
+	return { readers: t(isSecret ? "secret.short" : sealed, { operators }), duties };
+}
+
+/** @param {Proposal} shown a vote that is open @param {Trustees | null} trustees */
+function readersInFull(shown, trustees) {
+	const { holders, threshold, isSecret } = readersOf(trustees);
+	const mode = isSecret ? "secret" : "sealed";
+	const words = { threshold, count: holders.length, names: trusteeNames(shown, holders) };
+	return [
+		h("p", "", rich(threshold === 1 ? `${mode}.oneReader` : `${mode}.readers`, words)),
+		quiet(threshold > 1 && `${t("sealed.operator", { threshold })} `, t("sealed.validators")),
+		quiet(t(`${mode}.limits`), " ", t("sealed.device")),
 	];
 }
 
@@ -128,6 +136,7 @@ export async function trusteesCard(shown) {
 		"trustees",
 		t(`tally.${mode}`),
 		quiet(t(`${mode}.about`)),
+		shown.state === "voting" && readersInFull(shown, value),
 		value && [
 			progress(value),
 			value.reason_code === REASON_KEY_LOST && (await repeatForm(shown)),

@@ -1,53 +1,85 @@
-// The notices on the ballots that a proxy casts in a secret vote: SPEC hidden-votes 8.
+// The steps in which a proxy casts each member's ballot in a secret vote: SPEC hidden-votes 8.
 import { voter } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { shortKey } from "../lib/format.js";
 import { askRows, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { link, notice, people, quiet } from "../parts/basics.js";
-import { field, select } from "../parts/form.js";
+import { button, fold, quiet, said } from "../parts/basics.js";
+import { form, submit } from "../parts/form.js";
 import { readPeople } from "../parts/vote-minutes.js";
 import { provenAccount } from "../protocol/proven.js";
 import { voterOf } from "../protocol/tx.js";
 
 /** @import { Answers, Proposal } from "../lib/answers.js" */
-/** @import { Sent } from "../protocol/sender.js" */
+/** @import { Choice } from "../lib/voting.js" */
+/** @import { Ballot as Place } from "../parts/ballot.js" */
 /** @import { Ballot } from "../protocol/tx.js" */
 
-/** @param {Answers["proxy.list"]["members"]} members */
-const namesOf = (members) =>
-	people(members.map(({ account }) => account), members.map(({ name }) => name));
+/** @typedef {Answers["proxy.list"]["members"][0]} Represented */
 
-/** Returns the function that makes a ballot's notice on the members whom the voter
- * represents. The list is not verified. @param {Proposal} shown a secret vote that is open */
-export async function proxyNotice({ proposal }) {
-	const account = voter()?.account;
-	const members = account ? await askRows("proxy.list", "members", { proposal, account }) : [];
-	const included = members.filter(({ can_cast }) => can_cast);
-	const omitted = members.filter(({ can_cast, cast_by }) => !can_cast && cast_by !== "member");
-	const options = [
-		["", t("proxy.forAll")],
-		[`${account}`, t("proxy.forMe")],
-		...included.map((each) => [each.account, t("proxy.forOne", { name: each.name ?? shortKey(each.account) })]),
-	];
-	return () => [
-		included.length > 0 &&
-			notice(
-				"info readers",
-				h("p", "", rich("proxy.casts", { count: included.length, names: namesOf(included) })),
-				quiet(t("proxy.pattern")),
-				field(t("proxy.castFor"), select(`only-${proposal}`, options)),
-			),
-		omitted.length > 0 &&
-			notice("warn readers", h("p", "", rich("proxy.omitted", { names: namesOf(omitted) }))),
-	];
+/** @param {Represented} member */
+const nameOf = ({ name, index }) => said(name ?? t("proxy.unnamed", { index }));
+
+/** @param {Represented} member */
+const heading = (member) => h("h2", "", rich("proxy.now", { name: nameOf(member) }));
+
+/** The members whom the voter represents. The list is not verified, but the ledger refuses
+ * a ballot for anybody else. */
+export class ProxyDuties {
+	/** @type {Represented[]} */
+	members = [];
+	/** The members with a verified receipt, which a lagging node may not report yet. */
+	recorded = new Set();
+
+	/** @param {number} proposal a secret vote that is open */
+	constructor(proposal) {
+		this.proposal = proposal;
+	}
+
+	async read() {
+		const account = voter()?.account;
+		if (account) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
+		return this;
+	}
+
+	/** Notes a verified ballot. Returns its confirmation, unless it is the proxy's own.
+	 * @param {Represented} [member] */
+	async record(member) {
+		if (member) this.recorded.add(member.index);
+		// Members may have voted in the meantime. An outdated list only leads to a refusal.
+		if (this.members.length) await this.read().catch(() => null);
+		return member && rich("proxy.recorded", { name: nameOf(member) });
+	}
+
+	/** @param {Represented} member */
+	hasBallot({ cast_by, index }) {
+		return Boolean(cast_by) || this.recorded.has(index);
+	}
+
+	/** The step for the next member without a ballot.
+	 * @param {Place} place @param {Choice} [chosen] the choice that is shown above the step */
+	prompt(place, chosen) {
+		const waiting = this.members.filter((each) => !this.hasBallot(each));
+		const member = waiting.find(({ can_cast }) => can_cast);
+		if (!member) return waiting.length > 0 && h("p", "", t("proxy.omitted", { count: waiting.length }));
+		const mark = () => place.markFor(member, heading(member));
+		const buttons = chosen
+			? [submit(t("proxy.same")), button(t("proxy.other"), mark)]
+			: button(t("proxy.vote"), mark, "primary");
+		const step = form("proxy", null, buttons, () => chosen && place.cast(chosen, member));
+		return h("div", "stack change", heading(member), step, chosen && quiet(t("proxy.pattern")));
+	}
+
+	/** All members, so that the proxy can skip a member or change a ballot. @param {Place} place */
+	list(place) {
+		const rows = this.members.map((member) => {
+			const name = nameOf(member);
+			if (!member.can_cast) return quiet(rich(member.cast_by === "member" ? "proxy.voted" : "proxy.limit", { name }));
+			const label = rich(this.hasBallot(member) ? "proxy.changeFor" : "proxy.voteFor", { name });
+			return button(h("span", "", label), () => place.markFor(member, heading(member)), "entry");
+		});
+		return rows.length > 0 && fold(t("proxy.members", { count: rows.length }), rows);
+	}
 }
-
-/** The lines of a confirmation. @param {Sent} sent */
-export const proxiedLines = ({ proxied = [] }) =>
-	proxied.map(({ tx, proposal, count }) =>
-		h("p", "", t("proxy.recorded", { count, number: proposal }), " ", link(`/receipt/${tx}`, t("proxy.receipt"))),
-	);
 
 /** For each ballot of a receipt, the line that names the member if a proxy cast it.
  * @param {Ballot[]} ballots @param {string} account the signer

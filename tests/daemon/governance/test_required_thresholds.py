@@ -153,7 +153,7 @@ def test_pages_show_every_threshold(context: Context) -> None:
     vote_by_abstention(net)
     with App(context, net) as app:
         app.sign_in("ana")
-        app.go("/proposal/1")
+        app.go("/details/1")
         app.says("the same ballots must also meet", "Quadratic voting",
                  "This device has checked these figures")
         app.go("/propose")

@@ -121,7 +121,8 @@ def test_pages_minutes_and_ended_roles(context):
         app.go("/proposal/3")
         app.says("passed on in this order: cho, dev")
         app.go("/proposal/4")
-        app.look("stranded", "Your delegate cho is no longer a member", "Vote yourself")
+        app.look("stranded", "Vote yourself")
+        app.details("Your delegate cho is no longer a member")
         app.go("/delegate")
         app.says("your vote passes to their delegate")
 

@@ -97,7 +97,7 @@ def test_delivery_budget(context: Context) -> None:
         # After an upgrade, the node no longer has the scripts of this tab's version.
         app.devtools("Network.setBlockedURLs", urls=["*.js"])
         app.vote("For")
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
         app.go("/members")
         app.says("cho")
         app.devtools("Network.setBlockedURLs", urls=[])
@@ -125,7 +125,8 @@ def test_delivery_behind_proxy(context: Context) -> None:
         assert app.run("return document.cookie.length") > 8192
         app.go("/proposal/1")
         app.vote("For")
-        app.look("path-prefix", "Your vote was counted")
+        app.look("path-prefix", "Your vote is recorded")
+        app.details()
         embed = re.findall(r'src="(.*?)"', app.run(
             "return document.querySelector('[name=snippet]').value"))[0]
         for name in ("feed.atom", "calendar.ics"):

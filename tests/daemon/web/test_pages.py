@@ -12,6 +12,7 @@ import pytest
 from lib.app import (DAY_S, HOSTILE, PARAMS, REVERSING, WARNING, App, account,
                      open_vote, run)
 from lib.assertions import expect
+from lib.brevity import check_ballot
 from lib.browser import DESKTOP, PLAIN_HOST
 from lib.chain_network import wait_status
 from lib.clock import Clock
@@ -95,14 +96,14 @@ def overrule_the_delegate(app, net):
     run(net, "vote", number, "against", "--as", "ben", "--reason", REVERSING)
     run(net, "proposal", "veto", number, "--as", "cho", "--reason", REVERSING)
     app.says("Your delegate ben voted Against with your 12,000 tokens. "
-             "You have 19 hours left to vote yourself instead.",
-             "1 of 3 members has cast a ballot",
+             "Your vote takes precedence.",
              "Vetoes by council members: 1")
     app.keys(" off")
     expect("typing goes on", app.value("[name=reason]"), "It pays off")
     app.look("proposal", both=True)
     app.vote("For")
-    app.says("Your vote was counted", "2 of 3 members")
+    app.says("Your vote is recorded")
+    app.details("2 of 3 members")
     app.press("All ballots")
     app.look("voters", "It pays off", HOSTILE)
     app.press("Save as spreadsheet")
@@ -121,10 +122,11 @@ def vote_on_several(app, net):
     for number, choice in zip(numbers, ("Abstain", "Against")):
         app.go(f"/proposal/{number}")
         app.vote(choice)
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
         expect("ballot", net.nodes[0].rpc("vote.get", proposal=number,
                                           account=account(net, "ana"))["choice"], choice.lower())
-    app.says("Next: A cargo bike")
+    app.press("Next item")
+    app.wait_text("A cargo bike", "h1")
 
 
 @pytest.mark.quick
@@ -235,15 +237,17 @@ def test_pages_propose(context):
         app.look("council-act", "Sets “Open proposals per member” to 2")
         app.press("Approve")
         app.press("Open", "dl")
-        app.says("Otherwise it is reversed as follows",
-                 "This device has checked these figures")
+        app.says("Otherwise it is reversed as follows")
+        check_ballot(app)
         app.lie("proposal.get", "answer.ratifies = null")
-        # The ballot must make its own check, also if the tally's proof never arrives.
-        app.run("customElements.get('gov-tally').prototype.prove = async () => {}")
+        app.go(app.driver.current_url)
+        app.says(WARNING)
+        # The ballot must make its own check, also if the page's proof never arrives.
+        app.run("customElements.get('gov-text-check').prototype.prove = () => {}")
         app.go(app.driver.current_url)
         app.press("For", ".choices")
         app.refuses("Cast my vote")
-        app.go(f"/proposal/{open_vote(net, 'ben', 'Sell the roof')}")
+        app.go(f"/details/{open_vote(net, 'ben', 'Sell the roof')}")
         app.press("Veto it")
         app.enter("Reason", "It rains", "#veto")
         app.press("Veto it", "form")
@@ -291,6 +295,10 @@ def test_pages_treasury(context):
         left = chain.balance(chain.treasury) / COIN - 1.5
         app.look("payment", "Pays 1.5 coins", "it would succeed", f"{left:,} coins")
         app.press("Submit for a vote")
+        app.look("payment-ballot", "Cast my vote", "Pays 1.5 coins from the treasury")
+        check_ballot(app)
+        app.press("this address")
+        app.wait("the recipient is shown", lambda: FRIEND.lower() in app.text("#does").lower())
         vote_for(net, [1], ["cho"])
         edit_without_change(
             app, net, "technical",
@@ -381,7 +389,7 @@ def test_pages_lies(context):
         app.go("/proposal/1")
         app.vote("Against")
         app.says(WARNING)
-        app.lacks("counted")
+        app.lacks("recorded")
         app.lie("state.proof", flip("answer.records[0].value"))
         app.press("Receipt")
         app.says(WARNING)
@@ -447,7 +455,7 @@ def doubt_an_old_name(app, net):
 def check_patience(app, net):
     """With 10,000 voters and the longest random delay, an event triggers no
     immediate request other than for proofs. The node's status is polled anyway."""
-    app.go("/proposal/1")
+    app.go("/details/1")
     app.says("This device has checked these figures")
     app.run("""window.bcai.session.voters = 10000;
         Math.random = () => 0.999""")
@@ -525,7 +533,7 @@ def test_pages_visitor(context):
         check_languages(app)
         check_amounts(app)
         app.vote("For")
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
         app.press("Receipt")
         app.says("Counted")
         check_patience(app, net)

@@ -16,7 +16,7 @@ from lib.pages import cooperative
 # A browser is much slower on a busy machine. Each wait also has its own timeout.
 pytestmark = pytest.mark.timeout(900)
 CAST = "Cast my vote"
-COUNTED = "Your vote was counted"
+COUNTED = "Your vote is recorded"
 RESTORED = "Your earlier input has been restored"
 ENTER, ARROW_UP = "\ue007", "\ue013"
 PLACES = ["Garden", "Workshop", "Library"]
@@ -57,12 +57,13 @@ def order(app: App) -> list[int]:
 
 
 def expect_on_first_screen(app: App, number: int) -> None:
-    """The first option's control is above the tab bar, with space for another line."""
+    """The first option's control is above the button's bar, with space for another line."""
     app.resize((390, 844))
     app.go(f"/proposal/{number}")
     (spare,) = app.wait("the first option is measured", lambda: app.run(
         """scrollTo(0, 0);
-        return [tabs.getBoundingClientRect().top - args[0].getBoundingClientRect().bottom]""",
+        return [document.querySelector("[name=vote] > .row").getBoundingClientRect().top -
+            args[0].getBoundingClientRect().bottom]""",
         app.find(".mark-list > li > :first-child")))
     assert spare >= 24, f"election {number} leaves {spare} pixels"
     app.resize(app.size)
@@ -93,7 +94,7 @@ def vote_on_several(app: App, net: Network) -> None:
         expect_ballot(net, number, marks)
 
     tick(app, "Roof", "Bicycles")
-    cast(budget, {1: 1, 2: 1}, "Your choices cost 1,100.5 EUR")
+    cast(budget, {1: 1, 2: 1}, "Cost: 1,100.5 EUR")
     app.go(f"/proposal/{skipped}")
     app.says("Sets “Open proposals per member” to 2")
     app.go(f"/proposal/{single}")
@@ -127,15 +128,19 @@ def rank_with_ties(app: App, net: Network) -> int:
     number = election(net, "schulze", [*PLACES, "Further discussion"], default_option=4)
     elections.vote(net.nodes[0], number, "cho", 3, 1)
     expect_on_first_screen(app, number)
-    app.press("See the ballot of cho")
+    app.press("Their ballot")
     app.says("1. Library\n2. Garden")
     app.go(f"/proposal/{number}")
     app.refuses(CAST, "Mark at least one option")
+    app.press("Blank", ".mark-choice")
     tick(app, *PLACES, "Further discussion")
     app.lacks("Mark at least one option")
     for option in 2, 3:
         app.press("Equal to", f"[data-ranked='{option}']")
     app.press("↓", "[data-ranked='1']")
+    for label, status in ("Blank", "0 of 4"), ("None of these", "0 of 4"), ("None of these", "4 of 4"):
+        app.press(label, ".mark-choice")
+        app.wait_text(status, ".mark-bar")
     app.press("Add a reason")
     app.enter("Reason", "Both are indoors")
     app.look("election-schulze", "Garden has rank 2 of 3")
@@ -257,7 +262,7 @@ def test_pages_council_election(context: Context) -> None:
         app.press("Accept your nomination?")
         app.says("only if you accept")
         accept_nomination(app, "cho")
-        app.wait_text("Has not accepted yet", ".mark-list [data-option='4']")
+        app.wait_text("Unconfirmed", ".mark-list [data-option='4']")
         rank_by_keyboard(app)
         elections.consent(node, number, "dev", "--withdraw")
         app.wait_text("Has declined", ".mark-list [data-option='4']")
@@ -267,8 +272,8 @@ def test_pages_council_election(context: Context) -> None:
 
         accept_nomination(app, "ana")
         # The options stay in place once the notes are current and the ballot has the focus.
-        app.press("Choose among the options")
-        app.wait("only Dev has a note", lambda: app.text(".mark-list").count("Has ") == 1)
+        app.tab_to(".mark-list input")
+        app.wait("only Dev has a note", lambda: "Unconfirmed" not in app.text(".mark-list"))
         for css, status in (("[data-option='1'] label", "Ana has rank 1"),
                             ("[data-option='4'] label", "Dev has rank 2"),
                             ("[data-ranked='4'] button", "Dev has rank 1")):

@@ -26,7 +26,7 @@ def test_pages_calls(context: Context) -> None:
 
         club.open_vote("--until", in_an_hour(club))
         club.net.vote(["1", "for"], ["ana", "ben"])
-        app.go("/proposal/1")
+        app.go("/details/1")
         app.says("Attendance", "themselves: 2. With fewer than 3, voting continues for 1 day")
         app.wait("the tally is proven", lambda: app.run(
             "return document.querySelector('gov-tally').confirmed()"))
@@ -45,7 +45,7 @@ def test_pages_calls(context: Context) -> None:
         app.go("/proposal/2")
         app.says("it needs only half of this quorum")
         club.run(*elect)
-        app.go("/proposal/3")
+        app.go("/details/3")
         app.says("Second call: the quorum is 1/2")
 
         pass_on_a_name(club)

@@ -156,13 +156,13 @@ def test_pages_community(context):
 
         app.go("/proposal/1")
         assert app.text("main").count("The board is discharged") == 1
-        app.go(f"/proposal/{number}")
+        app.go(f"/details/{number}")
         assert app.text("#brief .prose strong") == "12,500 EUR"
         assert app.text("#text td.right") == "40"
         app.look("markdown", "contract (example.org)", both=True)
         app.resize(DESKTOP)
-        text, ballot, tally = (app.find(css).rect for css in ("#text", "#ballot", "#tally"))
-        assert ballot["x"] == tally["x"] > text["x"] + text["width"]
+        text, tally = (app.find(css).rect for css in ("#text", "#tally"))
+        assert tally["x"] > text["x"] + text["width"]
         app.resize(app.size)
 
         open_vote(net, "dev", "A cargo bike")

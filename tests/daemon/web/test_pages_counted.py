@@ -3,6 +3,7 @@
 import pytest
 
 from lib.app import App, account, run
+from lib.brevity import check_ballot
 from lib.context import Context
 from lib.lost_ballots import SECRET, STATUSES, Club
 from lib.sealed_records import finish
@@ -40,7 +41,7 @@ def test_pages_lost_ballot(context: Context) -> None:
         app.sign_in("hal")
         app.go("/proposal/2")
         app.vote("For")
-        app.says("Your ballot was recorded")
+        app.says("Your vote is recorded")
         club.back_up()
         for number in 1, 3, 4:
             app.go(f"/proposal/{number}")
@@ -54,14 +55,13 @@ def test_pages_lost_ballot(context: Context) -> None:
         # The member returns to the open tab.
         app.run("document.dispatchEvent(new Event('visibilitychange'))")
         app.look("lost-ballots", "Not counted", "The ballot is missing", "The vote itself is missing")
-        for left, title, confirmation in ((3, "public", "Your vote was counted"),
-                                          (2, "secret", "Your ballot was recorded")):
+        for left, title in (3, "public"), (2, "secret"):
             wait_notices(app, left)
             app.press("Vote again", f"{LOST} > :first-child")
             app.wait_text(f"A {title} motion", "h1")
             wait_notices(app, left)
             app.vote("Against")
-            app.says(confirmation)
+            app.says("Your vote is recorded")
         wait_notices(app, 1)
         app.press("Dismiss", LOST)
         assert "A lost motion" not in app.run("return JSON.stringify({ ...localStorage })")
@@ -88,13 +88,33 @@ def test_pages_proxy_marks_separately(context: Context) -> None:
     net = Club(context).net
     with App(context, net) as app:
         app.sign_in("ben")
-        for name, choice, words in (("dev", "Against", "Only for dev"), ("ben", "For", "Only for me")):
-            app.go(f"/proposal/{SECRET}")
-            app.says("could substitute a false key")
-            app.choose("Whose ballot", account(net, name))
-            app.vote(choice)
-            app.says("Your ballot was recorded", words)
+        app.go(f"/proposal/{SECRET}")
+        check_ballot(app)
+        app.vote("For")
+        app.look("proxy-step", "Your vote is recorded", "Now vote for dev")
+        assert [row["name"] for row in run(net, "vote", "list", SECRET)] == ["ben"]
+        app.press("Same choice")
+        app.says("The vote of dev is recorded", "Now vote for eve")
+        app.driver.refresh()
+        app.press("Open their ballot")
+        check_ballot(app, "Cast their vote")
+        app.look("proxy-ballot", "Now vote for eve")
+        for choice in "Abstain", "Against":
+            app.press(choice, ".choices")
+            app.press("Cast their vote")
+            app.wait_text(f"The vote of eve is recorded\n{choice}", "#ballot .good")
+            app.lacks("Now vote for")
+            app.press("You represent 2 members")
+            app.press("Change the vote of eve")
+        app.press("My own ballot")
+        app.press("Change my vote")
+        app.vote("Abstain")
+        app.says("Your vote is recorded")
+        app.details("could substitute a false key")
+        app.press("All ballots")
+        app.says("Cast by the proxy ben")
+        app.lacks("Delegated")
         assert "does not follow from its trustees" in app.run(FALSE_KEY, account(net, "ben"))
     finish(net, SECRET)
-    assert {row["name"] for row in run(net, "vote", "list", SECRET)} == {"ben", "dev"}
-    assert sorted(row["choice"] for row in run(net, "vote", "anonymous", SECRET)) == ["against", "for"]
+    assert {row["name"] for row in run(net, "vote", "list", SECRET)} == {"ben", "dev", "eve"}
+    assert sorted(row["choice"] for row in run(net, "vote", "anonymous", SECRET)) == ["abstain", "against", "for"]

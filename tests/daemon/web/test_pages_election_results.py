@@ -9,6 +9,7 @@ import pytest
 from lib import chain_network
 from lib.app import HOSTILE, PARAMS, WARNING, App, account, run
 from lib.assertions import expect
+from lib.brevity import check_ballot
 from lib.context import Context
 from lib.elections import consent, create, vote
 from lib.evm import COIN
@@ -256,7 +257,7 @@ def test_pages_election_results(context: Context) -> None:
         app.lacks("Would")
         app.open(f"{app.url}/dashboard/")
         app.wait_text("Election: the options are counted after voting ends")
-        app.go(f"/proposal/{office}")
+        app.go(f"/details/{office}")
         app.press("Order for ties")
         app.look("election-open", "Has not accepted yet", "was drawn when voting opened",
                  "A winner needs more than 10%")
@@ -326,10 +327,12 @@ def test_pages_budget_pays(context: Context) -> None:
         app.press("Preview")
         app.look("election-preview-budget", "Pays 0.25 coins")
         expect("the edited draft", definition(net, submit(app)), drafted)
+        app.look("budget-ballot", "The treasury pays winners", "→ 0.25 coins")
+        check_ballot(app)
         for project in projects[:3]:
             app.press(project, "#ballot")
         app.press("Cast my vote")
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
         run(net, "election", "vote", 1, "Fountain", "--as", "ana")
         net.end_vote(1)
         chain_network.wait_outcome(net, 1)

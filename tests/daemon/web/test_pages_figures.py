@@ -70,7 +70,7 @@ def check_pages(app: App, votes: Votes) -> None:
     notes = []
     for number, tally in votes.tallies().items():
         notes.append(f"As a delegate: {amount(tally, votes.received(tally))}")
-        app.go(f"/proposal/{number}")
+        app.go(f"/details/{number}")
         check_card(app, tally)
         app.go(f"/voters/{number}")
         app.says(notes[-1])

@@ -155,5 +155,5 @@ def test_pages_list_again(context: Any) -> None:
                ["invited", "invited", "member", "withdrawn"])
         number = run(net, "proposal", "submit", "--title", "A door", "--as", "ana")["proposal"]
         net.wait_state(number, "voting")
-        app.go(f"/proposal/{number}")
+        app.go(f"/details/{number}")
         app.says("This device has checked these figures")

@@ -3,6 +3,7 @@
 import pytest
 
 from lib.app import App
+from lib.brevity import check_ballot
 from lib.calls import protected_club
 from lib.context import Context
 from lib.lost_history import back_up, open_secret_election, restore
@@ -24,8 +25,11 @@ def test_pages_lost_history(context: Context) -> None:
         for page in ("/", "/proposal/1"):
             app.go(page)
             app.says(RESTORED, "please do so again")
+        check_ballot(app)
+        app.details()
         app.wait("the tally is proven", lambda: app.run("return document.querySelector('gov-tally').confirmed()"))
         app.says("before the restore is void")
+        app.press("Back to the ballot")
         app.vote("For")
         app.press("Change my vote")
         app.vote("Against")

@@ -69,19 +69,20 @@ def vote_by_keyboard(phone, net):
     phone.says("2 proposals need your vote")
     phone.tab_to("#proposal-1 a")
     phone.keys("\n")
-    phone.look("ballot", "Ballots are public", "One member, one vote")
+    phone.look("ballot", "Ballots are public")
     phone.lacks("token")
     phone.tab_to("[type=radio]")
     phone.keys(ARROW_DOWN)
     phone.tab_to("[name=vote] button")
     phone.keys("\n")
-    phone.wait_text("Your vote was counted", ":focus")
-    phone.look("counted", "Next: Open on Saturdays", "Against 1 vote")
+    phone.wait_text("Your vote is recorded", ":focus")
+    phone.look("counted", "Next item", "Against")
     phone.press("Change my vote")
     phone.press("Add a reason")
     phone.enter("Reason", REVERSING)
     phone.vote("For")
-    phone.says("Your vote was counted", "For 1 vote", "Against 0 votes")
+    phone.says("Your vote is recorded")
+    phone.details("One member, one vote", "For 1 vote", "Against 0 votes")
 
 
 def keep_the_receipt(phone):
@@ -161,7 +162,7 @@ def lose_the_key(phone, desk, net):
     phone.says("You have access to your account again")
     phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
     phone.vote("For")
-    phone.says("Your vote was counted")
+    phone.says("Your vote is recorded")
     phone.go("/ballots")
     phone.press("Receipt", ".lines > :last-child")
     phone.says("Counted", "Solar panels")
@@ -172,7 +173,7 @@ def lose_the_key(phone, desk, net):
     phone.press("New key for")
     phone.press("Start an appeal")
     phone.press("Submit for a vote")
-    phone.says(f"this act is overturned: New key for {NAME}")
+    phone.says(f"this is overturned: New key for {NAME}")
 
 
 @pytest.mark.slow
@@ -223,7 +224,7 @@ def exclude_and_appeal(desk, net):
     desk.press("See the act, or appeal")
     desk.press("Start an appeal")
     desk.press("Submit for a vote")
-    desk.look("appeal", "this act is overturned", "You joined too recently")
+    desk.look("appeal", "this is overturned", "You joined too recently")
     expect("title", desk.text("h1"), "Overturn act 4 of the register")
     net.vote(["1", "for"], ["cho", "dev"])
     net.end_vote(1)

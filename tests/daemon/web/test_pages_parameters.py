@@ -17,7 +17,7 @@ def submit(app: App, *shown: str) -> None:
 
 
 @pytest.mark.parametrize("protocol, button, effect", [
-    (10, "Upgrade the voting rules", "Upgrades the network to version 11"),
+    (10, "Upgrade the voting rules", "Upgrades the rules to version 11"),
     (11, "Enable member protection", "Sets “Member protection” to")])
 def test_home_page_offers_the_remedy(context: Context, protocol: int, button: str, effect: str) -> None:
     with App(context, exposed_network(context, protocol=protocol)) as app:

@@ -91,7 +91,7 @@ def vote(phone, net):
     secret."""
     phone.go(f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}")
     phone.vote("For")
-    phone.says("Your vote was counted")
+    phone.says("Your vote is recorded")
     phone.press("Change my vote")
     phone.press("Against", ".choices")
     refuse_another_secret(phone, "Cast my vote")

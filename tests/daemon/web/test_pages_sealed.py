@@ -9,9 +9,10 @@ from typing import Any
 import pytest
 
 from lib import elections, offices
-from lib.app import DAY_S, PARAMS, App, account, open_vote, run
+from lib.app import DAY_S, PARAMS, WARNING, App, account, open_vote, run
 from lib.assertions import expect
 from lib.basics import wait_until
+from lib.brevity import check_ballot
 from lib.clock import Clock
 from lib.context import Context
 from lib.output import plain
@@ -70,26 +71,28 @@ def propose(app: App) -> None:
     app.choose("Ballots", "sealed")
     app.press("Preview")
     app.press("Submit")
-    app.says("Sealed vote")
+    app.details("Sealed vote")
 
 
-def cast_both(app: App, choices: tuple[str, str], before: list[str], after: str) -> None:
+def cast_both(app: App, choices: tuple[str, str], readers: str, member: str = "") -> None:
     """Vote on the motion and in the election."""
     app.run("writes.length = posted.length = 0")
     for number, choice in enumerate(choices, 1):
         app.go(f"/proposal/{number}")
-        app.says(*before)
+        app.says(readers)
         assert not app.run("return document.querySelector('[name=reason]') !== null")
         app.press(choice, "#ballot")
         app.press("Cast my vote")
-        app.says("Your ballot was recorded", after)
+        app.says("Your vote is recorded")
+        if member:
+            app.press("Same choice")
+            app.says(f"The vote of {member} is recorded")
 
 
 def cast(app: App, name: str, motion: str, option: str) -> dict[str, Any]:
     app.wipe()
     app.sign_in(name)
-    cast_both(app, (motion, option), ["only one trustee server"],
-              "It does not show or prove the choice")
+    cast_both(app, (motion, option), "its counting server could look earlier")
     return traces(app, name)
 
 
@@ -105,7 +108,7 @@ def traces(app: App, name: str) -> dict[str, Any]:
 
 def check_hidden(app: App) -> None:
     genesis = app.net.nodes[0].status()["genesis_hash"]
-    for path in ("/proposal/1", "/voters/1", "/proposals", "/proposal/2"):
+    for path in ("/details/1", "/voters/1", "/proposals", "/details/2"):
         app.go(path)
         app.says("The count is hidden")
     app.says("None can be spared", "The key is ready")
@@ -170,21 +173,27 @@ def test_pages_sealed(context: Context) -> None:
 
         app.wipe()
         app.sign_in("cho")
-        app.go("/proposal/1")
-        app.look("sealed-ballot", "Its operator can read your ballot", "sees at once that you voted")
+        app.go("/details/1")
+        app.look("sealed-details", "Its operator can read your ballot", "list of voters is visible immediately")
         app.lie("proposal.get", AS_PUBLIC)
         app.go("/proposal/1")
-        app.says("differs from the text being voted on")
+        app.says(WARNING)
         app.lacks("Cast my vote")
-        app.lie()
+        # Casting has its own check, in case the page's proof is late.
+        app.run("customElements.get('gov-text-check').prototype.prove = () => {}")
+        app.go("/proposal/1")
+        app.press("For", ".choices")
+        app.refuses("Cast my vote", "differs from the text being voted on")
         app.run(SPOIL, 1)
         run(net, "vote", 1, "for", "--as", "dev")
         elections.vote(node, 2, "dev", "Sea")
 
         app.go("/proposal/1")
+        app.press("Change my vote")
         net.end_vote(2)
         app.look("sealed-result", "Spoiled ballots, counted as abstentions: 1", "Ballots opened: 4",
                  "has not checked the decryption")
+        app.lacks("Cast my vote")
         expect("opened ballots", {row["name"]: row["choice"] for row in
                                   node.rpc("vote.list", proposal=1)["votes"]},
                {"ana": "for", "ben": "against", "cho": "abstain", "dev": "for"})
@@ -223,15 +232,13 @@ def propose_secret(app: App) -> None:
     app.press("Preview")
     app.says("Secret vote", "at most 16,384 eligible members")
     app.press("Submit")
-    app.says("Secret vote")
+    app.details("Secret vote", "Any 2 of these 3 trustee servers", "If one operator runs all of them")
 
 
 def cast_as_proxy(app: App, name: str, member: str, motion: str, option: str) -> dict[str, Any]:
     app.wipe()
     app.sign_in(name)
-    cast_both(app, (motion, option), [f"You are the proxy of {member}",
-              "Any 2 of these 3 trustee servers", "If one operator runs all of them"],
-              "also cast 1 ballot")
+    cast_both(app, (motion, option), "this site or 2 counting servers could read", member)
     return traces(app, name)
 
 
@@ -243,9 +250,10 @@ def replace_proxy(app: App) -> None:
     app.go(f"/receipt/1/{account(app.net, 'dev')}")
     app.look("secret-receipt", "cast as the proxy of dev")
     app.go("/proposal/1")
-    app.look("secret-ballot", "Your delegate ben has voted on your behalf", "but not how")
-    for language, words in (("Deutsch", "Geheime Abstimmung"), ("Español", "Votación secreta"),
-                            ("Français", "Vote secret"), ("English", "Secret vote")):
+    app.look("secret-ballot", "ben has voted on your behalf")
+    check_ballot(app)
+    for language, words in (("Deutsch", "Geheim, aber"), ("Español", "Secreto, pero"),
+                            ("Français", "Secret, mais"), ("English", "Secret, but")):
         app.run("const list = document.querySelector('[name=language]');"
                 "list.selectedIndex = [...list.options].findIndex(({ text }) => text === args[0]);"
                 "list.dispatchEvent(new Event('change'))", language)
@@ -254,8 +262,8 @@ def replace_proxy(app: App) -> None:
     app.keys(" ")
     app.tab_to("[name=vote] button")
     app.keys("\n")
-    app.says("Your ballot was recorded")
-    app.lacks("As a proxy")
+    app.says("Your vote is recorded")
+    app.lacks("Now vote for")
 
 
 def check_secret_results(app: App) -> None:

@@ -76,6 +76,7 @@ def write_a_summary(app, net):
         return args.filter((each) => splitDiscussion(`\\u{1f4ac} ${each}`).discussion);""",
         "javascript:pwn()", "http://a.example", "https://a.example@b.example", "https://ä.example",
         "https://a.example/\u202egro", "https://a.example:99999", f"{FORUM}\nMore."), [])
+    app.details()
     for words in (LEAD, HOSTILE, "In full below", "Third", "1 more effect"):
         app.wait_text(words, "#brief")
     expect("the rest", app.text("#text .prose").split(), ["Costs", "Three", "offers."])

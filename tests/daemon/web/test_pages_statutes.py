@@ -53,8 +53,9 @@ def test_pages_electorate(context):
         app.says("You are a member now")
         app.go(f"/proposal/{ordinary}")
         app.vote("Against")
-        app.says("Your vote was counted", "had a valid invitation", "1 of 4 members",
-                 "Needed in favour, against or abstaining: 1 vote. Reached: 1 vote", CHECKED)
+        app.says("Your vote is recorded")
+        app.details("had a valid invitation", "1 of 4 members",
+                    "Needed in favour, against or abstaining: 1 vote. Reached: 1 vote", CHECKED)
         app.go(f"/proposal/{appeal}")
         app.look("probation", "You joined too recently", "This vote has a waiting period",
                  "The wait ends for proposals", CHECKED)
@@ -79,7 +80,7 @@ def test_pages_electorate(context):
         app.says("1 proposal needs your vote", "It can vote only on appeals")
         app.press("Read and vote")
         app.vote("For")
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ import pytest
 from lib.anvil import KEYS
 from lib.app import DAY_S, PARAMS, WARNING, App, run
 from lib.assertions import expect
+from lib.brevity import check_ballot
 from lib.browser_wallet import BrowserWallet
 from lib.clock import Clock
 from lib.context import SOURCE, Context
@@ -24,7 +25,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(1200)]
 
 ADA, BEN, CHO, DEV = (Wallet(name) for name in ("ada", "ben", "cho", "dev"))
 CONNECT = "Connect Test Wallet"
-COUNTED = "Your vote was counted"
+COUNTED = "Your vote is recorded"
 NO_POWER = "had no voting power"
 # Steps of the clock are no outage of the endpoint.
 RULES = [*PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=70200000", "treasury.timelock_ms=0",
@@ -101,9 +102,11 @@ def propose_payment(app: App, wallet: BrowserWallet) -> None:
     app.says("Pay the translator")
     app.net.wait_state(1, "voting")
     app.go("/proposal/1")
-    app.look("token-ballot", f"{short(ADA)} votes with 6,000 ", "Voting power as of", both=True)
+    app.look("token-ballot", "You vote with 6,000 ", "Pays 2.5 coins", both=True)
+    check_ballot(app)
     app.vote("Against")
-    app.says(COUNTED, "1 address has voted")
+    app.says(COUNTED)
+    app.details("1 address has voted", "Voting power as of")
 
 
 def vote_during_outage(app: App, wallet: BrowserWallet, proxy: RpcProxy) -> None:
@@ -186,7 +189,8 @@ def vote_as_safe(app: App, wallet: BrowserWallet, safe: str) -> None:
     app.press("Add the signature")
     app.says("The owners have signed")
     app.go("/proposal/1")
-    app.says(f"{short(safe)} votes with 1,000 ")
+    app.says("You vote with 1,000 ")
+    app.wait_text(short(safe), "#me")
     app.lacks("Your wallet has selected")
     app.vote("Abstain")
     app.says(COUNTED)
@@ -194,7 +198,7 @@ def vote_as_safe(app: App, wallet: BrowserWallet, safe: str) -> None:
 
 def change_on_new_device(app: App, wallet: BrowserWallet) -> None:
     sign_in(app, wallet, ADA, "/proposal/1")
-    app.says("Your vote", "Against")
+    app.says("You voted", "Against")
     app.press("Change my vote")
     app.vote("For")
     app.says(COUNTED)
@@ -214,6 +218,8 @@ def elect(app: App) -> list[int]:
     app.look("token-home", "Next meeting", "A motion")
     for number, choice in zip(numbers, ("Hills", "Against"), strict=True):
         app.go(f"/proposal/{number}")
+        app.says("You vote with")
+        check_ballot(app)
         app.press(choice, "#ballot")
         app.press("Cast my vote")
         app.named("main a", "Receipt")

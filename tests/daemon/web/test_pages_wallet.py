@@ -220,7 +220,7 @@ def check_journey(app: App, chain: Chain) -> None:
         app.says("can also replace your new key")
         app.go(f"/proposal/{open_vote(net, 'cho', 'A new logo')}")
         app.vote("For")
-        app.says("Your vote was counted")
+        app.says("Your vote is recorded")
         with App(app.context, net) as new:
             replace_key(app, new, wallet)
             withdraw(new, wallet)

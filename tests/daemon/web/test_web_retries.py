@@ -22,7 +22,7 @@ def check_ballot(app: App, proxy: UnsteadyProxy) -> None:
                 "tx.submit": [LIMIT, Fault(504, delivered=True)], "receipt.get": [Fault(502)]})
     app.go("/proposal/1")
     app.vote("For")
-    app.look("vote-after-retries", "Your vote was counted")
+    app.look("vote-after-retries", "Your vote is recorded")
     expect("faults left", any(proxy.faults.values()), False)
     expect("ballots", len({each.body for each in proxy.requests["tx.submit"]}), 1)
 

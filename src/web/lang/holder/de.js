@@ -10,7 +10,7 @@ const phrases = {
 	"holder.unsigned": "Die Erlaubnis, für {address} abzustimmen, ist noch nicht signiert.",
 	"holder.switched": "Ihre Wallet hat {other} ausgewählt, aber dieses Gerät stimmt für {address} ab.",
 	"holder.continueAs": "Als {other} fortfahren",
-	"holder.pending": "Die Validatoren lesen das Stimmgewicht von {address}…",
+	"holder.pending": "Ihr Stimmgewicht wird gelesen …",
 	"holder.power": "{address} stimmt mit {amount} ab (Stand: {time}).",
 	"holder.none": "Laut dem Server hatte {address} am {time} kein Stimmgewicht. Spätere Änderungen zählen erst in späteren Abstimmungen.",
 	"holder.tooLittle": "Laut dem Server hatte {address} am {time} {amount}. Das reicht nicht zum Abstimmen.",

@@ -9,7 +9,7 @@ export default {
 	"holder.unsigned": "The permission to vote for {address} is not signed yet.",
 	"holder.switched": "Your wallet has selected {other}, but this device votes for {address}.",
 	"holder.continueAs": "Continue as {other}",
-	"holder.pending": "The validators are reading the voting power of {address}…",
+	"holder.pending": "Reading your voting power…",
 	"holder.power": "{address} votes with {amount}, as of {time}.",
 	"holder.none": "The server reports that {address} had no voting power on {time}. Later changes count only in later votes.",
 	"holder.tooLittle": "The server reports that {address} had {amount} on {time}, which is too little to vote.",

@@ -10,7 +10,7 @@ const phrases = {
 	"holder.unsigned": "El permiso para votar por {address} aún no está firmado.",
 	"holder.switched": "Su cartera tiene seleccionada {other}, pero este dispositivo vota por {address}.",
 	"holder.continueAs": "Continuar como {other}",
-	"holder.pending": "Los validadores están leyendo el poder de voto de {address}…",
+	"holder.pending": "Leyendo su poder de voto…",
 	"holder.power": "{address} vota con {amount}, a fecha de {time}.",
 	"holder.none": "Según el servidor, {address} no tenía poder de voto el {time}. Los cambios posteriores solo cuentan en votaciones posteriores.",
 	"holder.tooLittle": "Según el servidor, {address} tenía {amount} el {time}, lo que no basta para votar.",

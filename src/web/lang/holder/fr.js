@@ -10,7 +10,7 @@ const phrases = {
 	"holder.unsigned": "L’autorisation de voter pour {address} n’est pas encore signée.",
 	"holder.switched": "Votre portefeuille a sélectionné {other}, mais cet appareil vote pour {address}.",
 	"holder.continueAs": "Continuer avec {other}",
-	"holder.pending": "Les validateurs lisent le poids de vote de {address}…",
+	"holder.pending": "Lecture de votre poids de vote…",
 	"holder.power": "{address} vote avec {amount}, à la date du {time}.",
 	"holder.none": "Selon le serveur, {address} n’avait aucun poids de vote le {time}. Les changements ultérieurs ne comptent que pour les scrutins suivants.",
 	"holder.tooLittle": "Selon le serveur, {address} avait {amount} le {time}, ce qui ne suffit pas pour voter.",

@@ -27,7 +27,6 @@ const phrases = {
 	"private.lostReply": "Senden Sie diesen Link an Ihre Vertrauenspersonen oder die Registerführung. Rufen Sie sie dann an oder treffen Sie sie, und lesen Sie den Code vor.",
 	"private.lostWait": "Nach der Bestätigung und einer Wartefrist öffnet sich die Website auf diesem Gerät. Bis dahin kann diese Seite den Stand nicht anzeigen. Die Empfänger sehen ihn, wenn sie Ihren Link öffnen.",
 	"private.feed": "Diese Adressen sind persönlich: Wer eine davon hat, kann Titel und Termine der Abstimmungen und Ihre Hinweise lesen. Abstimmen kann man damit nicht. Sie gelten bis {time}, sofern Ihr Schlüssel nicht vorher ersetzt wird oder Ihre Mitgliedschaft endet.",
-	"private.noEmbed": "Diese Website ist nur für Mitglieder. Ihre Abstimmungen lassen sich daher nicht auf einer anderen Website zeigen.",
 	"private.invitationsGo": "Die auf diesem Gerät gespeicherten Einladungslinks werden ebenfalls gelöscht. Bereits versandte Links bleiben gültig.",
 	"account.leaveWhat": "Sie verlieren sofort den Zugang zu dieser Website, auch zu laufenden Abstimmungen. Nur eine Abstimmung der Mitglieder kann das rückgängig machen.",
 	"account.left": "Ihre Mitgliedschaft ist beendet.",

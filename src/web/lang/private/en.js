@@ -26,7 +26,6 @@ const phrases = {
 	"private.lostReply": "Send this link to your guardians or the registrars. Then call or meet them and read out the code.",
 	"private.lostWait": "The site opens on this device after their approval and a waiting period. Until then this page cannot show the progress, but they can see it by opening your link.",
 	"private.feed": "These addresses are personal: anybody who has one can read the titles and dates of votes, and your notices. They cannot be used to vote. They work until {time}, unless your key or your membership ends earlier.",
-	"private.noEmbed": "This site is for members only, so its votes cannot be shown on another website.",
 	"private.invitationsGo": "The invitation links stored on this device are deleted too. Links that you have sent keep working.",
 	"account.leaveWhat": "You immediately lose access to this site, including the votes that are open. Only a vote of the members can undo this.",
 	"account.left": "Your membership has ended.",

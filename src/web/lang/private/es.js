@@ -27,7 +27,6 @@ const phrases = {
 	"private.lostReply": "Envíe este enlace a sus personas de confianza o a los registradores. Después llámelos o reúnase con ellos y léales el código.",
 	"private.lostWait": "El sitio se abrirá en este dispositivo tras su aprobación y un plazo de espera. Hasta entonces esta página no puede mostrar el estado, pero ellos lo ven al abrir su enlace.",
 	"private.feed": "Estas direcciones son personales: quien tenga una puede leer los títulos y las fechas de las votaciones, y sus avisos. No sirven para votar. Funcionan hasta {time}, salvo que antes cambie de clave o deje de ser miembro.",
-	"private.noEmbed": "Este sitio es solo para miembros, por lo que sus votaciones no se pueden mostrar en otro sitio web.",
 	"private.invitationsGo": "También se borran los enlaces de invitación guardados en este dispositivo. Los que ya envió siguen funcionando.",
 	"account.leaveWhat": "Perderá de inmediato el acceso a este sitio, incluidas las votaciones abiertas. Solo una votación de los miembros puede deshacerlo.",
 	"account.left": "Ha dejado de ser miembro.",

@@ -27,7 +27,6 @@ const phrases = {
 	"private.lostReply": "Envoyez ce lien à vos personnes de confiance ou aux responsables du registre. Puis appelez-les ou rencontrez-les, et lisez-leur le code.",
 	"private.lostWait": "Le site s’ouvrira sur cet appareil après leur approbation et un délai d’attente. D’ici là, cette page ne peut pas afficher l’avancement, mais ils le voient en ouvrant votre lien.",
 	"private.feed": "Ces adresses sont personnelles : quiconque en possède une peut lire les titres et les dates des votes, ainsi que vos avis. Elles ne permettent pas de voter. Elles fonctionnent jusqu’au {time}, sauf si votre clé change ou si votre adhésion prend fin avant.",
-	"private.noEmbed": "Ce site est réservé aux membres. Ses votes ne peuvent donc pas être affichés sur un autre site.",
 	"private.invitationsGo": "Les liens d’invitation enregistrés sur cet appareil sont aussi supprimés. Ceux que vous avez envoyés restent valables.",
 	"account.leaveWhat": "Vous perdez immédiatement l’accès à ce site, y compris aux votes en cours. Seul un vote des membres peut l’annuler.",
 	"account.left": "Votre adhésion a pris fin.",

@@ -1,0 +1,84 @@
+"""Browser tests of the ballot's limits: its words, its button, and the sentence on its readers."""
+
+from typing import Any
+
+import pytest
+
+from lib import elections
+from lib.app import PARAMS, WARNING, App, open_vote, run
+from lib.brevity import check_ballot
+from lib.context import Context
+from lib.network import Network
+from lib.pages import flip
+from lib.visit import TEXT
+
+pytestmark = pytest.mark.timeout(900)
+NAMES = "ana", "ben", "cho", "dev", "eve"
+STATEMENT = "I have kept the accounts for six years, and would like to repair the boathouse. " * 4
+OPTIONS = [{"label": f"Offer {n}", "description": STATEMENT} for n in range(1, 14)]
+PROJECTS = [{**each, "cost": "400"} for each in OPTIONS]
+BUDGET = {"budget": "1000", "unit": "EUR"}
+METHODS: dict[str, dict[str, Any]] = {
+    "single": {}, "approval": {"seats": 3, "max_choices": 3}, "score": {"max_score": 5},
+    "points": {"points": 10}, "stv": {"seats": 2}, "meek": {"seats": 2, "max_choices": 4},
+    "schulze": {"default_option": 1}, "equal-shares": BUDGET, "greedy": BUDGET}
+OPERATOR = "whoever runs this site or its counting server could"
+SECRET = f"Secret, but {OPERATOR} read your choice."
+
+
+def club(context: Context, access: str) -> Network:
+    return context.network(validators=1, voters=[(name, 1, 0) for name in NAMES], preset="association",
+                           params=PARAMS, settings=[f"http.access={access}"])
+
+
+def check(app: App, number: int, *texts: str) -> None:
+    app.net.wait_state(number, "voting")
+    app.go(f"/proposal/{number}")
+    app.says(*texts)
+    check_ballot(app)
+
+
+def test_short_motion(context: Context) -> None:
+    net = club(context, "public")
+    open_vote(net, "ben", "Fewer proposals", "--description", TEXT, "--action", "parameter proposal.max_open=12")
+    open_vote(net, "ben", "A cargo bike", "--privacy", "sealed")
+    with App(context, net) as app:
+        app.sign_in("ana")
+        check(app, 1, "Voting as ana", "Sets “Open proposals per member” to 12", "anybody can see how you voted")
+        app.vote("For")
+        app.says("Your vote is recorded")
+        app.press("Next item")
+        app.look("short-motion", f"Public with your name afterwards; {OPERATOR} look earlier.")
+        check_ballot(app)
+        app.press("Details")
+        app.says("only one trustee server", "Fingerprint of this network", "has checked these figures")
+        app.press("Back to the ballot")
+        app.says("Cast my vote")
+        app.lie("state.proof", flip("answer.records[0].value"))
+        app.go("/proposal/1")
+        app.says(WARNING)
+        app.lacks("Change my vote")
+
+
+@pytest.mark.slow
+def test_short_elections(context: Context) -> None:
+    """The voter is a proxy on a members-only site, and the lists and texts are long."""
+    net = club(context, "members")
+    node = net.nodes[0]
+    run(net, "delegate", "set", "ana", "--as", "dev")
+    readers = {"public": "all members and the site’s operators can see", "secret": SECRET,
+               "sealed": f"Members see your choice afterwards; {OPERATOR} look earlier."}
+    with App(context, net) as app:
+        app.sign_in("ben")
+        app.sign_in("ana")
+        board = elections.create(
+            node, "ben", "approval", [{"label": name, "account": name, "description": STATEMENT} for name in NAMES],
+            title="Election of the registrars", type="constitutional", office="registrars", seats=3, max_choices=3)
+        check(app, board, "Choose up to 3", "Unconfirmed", "Switch", SECRET)
+        app.look("short-election", both=True)
+        for place, (method, settings) in enumerate(METHODS.items()):
+            mode = list(readers)[place % len(readers)]
+            number = elections.create(node, NAMES[place % len(NAMES)], method,
+                                      PROJECTS if settings is BUDGET else OPTIONS, "--privacy", mode,
+                                      title=method, description=TEXT, **settings)
+            check(app, number, readers[mode])
