@@ -70,7 +70,6 @@ WEB_FILES = \
 	src/web/pages/ballots.js \
 	src/web/pages/calendar.js \
 	src/web/pages/council.js \
-	src/web/pages/delegate.js \
 	src/web/pages/delegates.js \
 	src/web/pages/guardians.js \
 	src/web/pages/home.js \
@@ -81,7 +80,6 @@ WEB_FILES = \
 	src/web/pages/members.js \
 	src/web/pages/minutes.js \
 	src/web/pages/missing.js \
-	src/web/pages/more.js \
 	src/web/pages/offices.js \
 	src/web/offices/card.js \
 	src/web/offices/propose.js \
@@ -132,7 +130,6 @@ WEB_FILES = \
 	src/web/pages/slips.js \
 	src/web/pages/power.js \
 	src/web/pages/proposal.js \
-	src/web/pages/proposals.js \
 	src/web/pages/propose.js \
 	src/web/pages/receipt.js \
 	src/web/pages/recover.js \
@@ -160,6 +157,7 @@ WEB_FILES = \
 	src/web/parts/composer.js \
 	src/web/parts/countdown.js \
 	src/web/parts/counts.js \
+	src/web/parts/delegate-form.js \
 	src/web/parts/deposit.js \
 	src/web/parts/editor.js \
 	src/web/parts/effects.js \
@@ -196,6 +194,7 @@ WEB_FILES = \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
 	src/web/parts/vote-minutes.js \
+	src/web/parts/vote-search.js \
 	src/web/parts/wallet-basics.js \
 	src/web/parts/wallet-connection.js \
 	src/web/parts/wallet-deposit.js \

@@ -10,8 +10,8 @@ import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
 import { failedImport } from "./lib/on-demand.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
-import { hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
-import { communityName, loadSite, site } from "./lib/site.js";
+import { ask, hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
+import { communityName, loadFeatures, loadSite, site } from "./lib/site.js";
 import { recall, remember } from "./lib/storage.js";
 import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
@@ -33,6 +33,8 @@ Object.assign(window, { bcai: { session, useKey } });
  * it.
  * @type {Page | undefined} */
 let wanted;
+/** False after an event, because a vote may have appointed a council or closed a chain. */
+let areFeaturesFresh = false;
 let loading = Promise.resolve();
 
 /** The pages that stay available while the key needs a backup. Both offer one. */
@@ -89,6 +91,13 @@ async function loadView({ route }) {
 	return view;
 }
 
+/** A member's ballot does not depend on the optional features. @param {Page} page */
+async function refreshFeatures({ route }) {
+	if (areFeaturesFresh || (route.name === "proposal" && session.me)) return;
+	await loadFeatures(ask);
+	areFeaturesFresh = true;
+}
+
 /** @param {Page} page */
 async function show(page) {
 	const [requested] = await Promise.all([
@@ -101,7 +110,7 @@ async function show(page) {
 		needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
 			? await loadPage("backup").catch(failedImport)
 			: (tokenPower.parts?.replacementView(page.route) ?? requested);
-	if (page === wanted) await listen(view.live?.(page.route));
+	await Promise.all([page === wanted && listen(view.live?.(page.route)), refreshFeatures(page)]);
 	await page.show(view);
 }
 
@@ -144,6 +153,7 @@ async function navigate(event) {
 }
 
 async function refresh() {
+	areFeaturesFresh = false;
 	try {
 		const page = wanted;
 		await loading;

@@ -5,11 +5,9 @@ import { moment } from "../lib/format.js";
 import { loadPage } from "../lib/load-page.js";
 import { failedImport } from "../lib/on-demand.js";
 import { go, reload } from "../lib/route.js";
-import { ask, hasOffices, session } from "../lib/session.js";
-import { loadFeatures, uses } from "../lib/site.js";
+import { ask, session } from "../lib/session.js";
 import { forgetWallet } from "../lib/wallets.js";
 import { t } from "../lib/words.js";
-import { menu } from "../pages/more.js";
 import { card, facts, link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
 import { action } from "../parts/form.js";
 import { gate, insecure } from "../parts/gate.js";
@@ -29,7 +27,6 @@ import { proposerPower } from "./standing.js";
 
 /** The pages that do not apply, by the phrase with the reason. */
 const REFUSED = /** @type {const} */ ([
-	["holder.noDelegation", ["delegate", "delegates"]],
 	["holder.noList", ["members", "reminders", "register", "registrar", "slips", "join", "act"]],
 	["holder.noRecovery", ["guardians", "lost", "recover", "rekey"]],
 ]);
@@ -38,7 +35,7 @@ const tokenCard = () =>
 	card(
 		"token",
 		t("holder.token"),
-		h("p", "", t("holder.rules")),
+		h("p", "", t("holder.rules"), " ", t("holder.noDelegation")),
 		facts(
 			[t("holder.contract"), hex(token().address)],
 			[t("holder.chain"), `${token().chain}`],
@@ -99,16 +96,6 @@ const accountPage = (entry) => [
 const otherAccount = async (route) =>
 	session.entry ? (await loadPage("key")).default(route) : signInPage(route);
 
-async function morePage() {
-	await loadFeatures(session.client, ask);
-	const { council, treasury } = uses();
-	return [
-		h("h1", "", t("tab.more")),
-		menu("account", "ballots", "calendar"),
-		menu(hasOffices() && "offices", council && "council", treasury && "treasury"),
-	];
-}
-
 /** @param {Route} route */
 async function profilePage({ args: [account] }) {
 	const member = await ask("member.get", { account });
@@ -159,7 +146,6 @@ export function replacementView({ name, query }) {
 		account: entry ? async () => accountPage(entry) : otherAccount,
 		key: (Boolean(entry) || !session.entry) && !query.has("file") && signInPage,
 		member: profilePage,
-		more: morePage,
 		power: powerPage,
 		propose: proposalForm,
 		wallet: safePage,

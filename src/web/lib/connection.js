@@ -56,6 +56,6 @@ export function watchConnection() {
 	addEventListener("offline", () => setOffline(true));
 	addEventListener("online", checkConnection);
 	document.addEventListener("visibilitychange", checkConnection);
-	checkConnection();
+	if (!session.wasHealthy) checkConnection();
 	poll();
 }

@@ -9,10 +9,8 @@ import { recall, remember } from "./storage.js";
 const PAGES = {
 	// The community
 	home: "home",
-	proposals: "home",
 	propose: "home",
 	treasury: "home",
-	more: "home",
 
 	// Votes and meetings
 	proposal: "home",
@@ -26,7 +24,6 @@ const PAGES = {
 	members: "people",
 	member: "people",
 	delegates: "people",
-	delegate: "people",
 	register: "people",
 	registrar: "people",
 	slips: "people",
@@ -59,10 +56,11 @@ const PAGES = {
 /** The targets of links from earlier releases. Arguments and the query are appended.
  * @type {Record<string, string>} */
 const REDIRECTS = {
-	proposals: "/?all",
+	proposals: "/home?all",
 	together: "/",
 	agenda: "/meeting",
 	more: "/me",
+	delegate: "/power",
 
 	members: "/people",
 	member: "/people",

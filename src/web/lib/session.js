@@ -9,7 +9,7 @@ import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { signingKey } from "./passkey.js";
 import { isKey } from "./route.js";
-import { communityName, loadFeatures, loadSite, site, uses } from "./site.js";
+import { communityName, loadSite, setBasicFeatures, site, uses } from "./site.js";
 import { recall, remember } from "./storage.js";
 import { tokenPower } from "./token-power.js";
 
@@ -51,6 +51,8 @@ export const session = {
 	replaced: null,
 	oneVoteEach: false,
 	voters: 0,
+	/** Whether the node could record votes at start-up. */
+	wasHealthy: false,
 	/** After a recent restore of the server: the start of the lost period. @type {string | undefined} */
 	lostFrom: undefined,
 };
@@ -137,22 +139,17 @@ export async function askRows(method, field, params, count = Infinity) {
 	return /** @type {Answers[Method][Field]} */ (pages.flatMap((page) => page[field]));
 }
 
-/** The response from start-up, until the session is next refreshed.
- * @type {Answers["council.get"] | undefined} */
-let initialCouncil;
-
-export const readCouncil = async () => initialCouncil ?? ask("council.get", { proof: false });
-
 /** Connects. The first visit pins the genesis hash, and later visits must
  * match it. */
 async function start() {
-	const connecting = connectThrough(access, recall("network"));
-	const [client, status, { council }] = await Promise.all([
-		connecting,
+	const [client, status, registrars] = await Promise.all([
+		connectThrough(access, recall("network")),
 		ask("node.status"),
-		loadFeatures(connecting, ask),
+		ask("registrars.get", { proof: false }),
 		site.access || loadSite(),
 	]);
+	setBasicFeatures(client, registrars);
+	session.wasHealthy = status.ready && status.quorum !== false;
 	if (!recall("network") && adoptRootStorage(client.genesisHash))
 		chosen = recall("account");
 	remember("network", client.genesisHash);
@@ -165,7 +162,6 @@ async function start() {
 		save: (account, value) => remember(pending + account, value, "sessionStorage"),
 	};
 	session.client = client;
-	initialCouncil = council;
 }
 
 /** A tab keeps its key, whichever another tab chooses. */
@@ -182,7 +178,6 @@ export const chosenEntry = (keys) => keys.find((each) => each.account === chosen
 
 /** @returns {Promise<void>} */
 export async function refreshSession() {
-	initialCouncil = undefined;
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = chosenEntry(keys);
 	// At start-up, the pass is already that of the chosen key.

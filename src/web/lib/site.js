@@ -40,25 +40,28 @@ export async function loadSite(access) {
 	}
 }
 
-/** @param {Client | Promise<Client>} connecting
- * @param {typeof import("./session.js").ask} ask
- * @returns the response that the first page can reuse */
-export async function loadFeatures(connecting, ask) {
-	const [client, registrars, council, chains] = await Promise.all([
-		connecting,
-		ask("registrars.get", { proof: false }),
-		ask("council.get", { proof: false }),
-		ask("chain.status"),
-	]);
+/** Sets the features that every page needs.
+ * @param {Client} client @param {import("./answers.js").Answers["registrars.get"]} registrars */
+export function setBasicFeatures(client, registrars) {
 	networkName = client.chainId;
 	features.tokens = !registrars.one_member_one_vote;
-	features.chains = chains.length > 0;
 	features.stake = !client.token;
+	features.register =
+		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;
+}
+
+/** Loads the features that a vote can add or remove.
+ * @param {typeof import("./session.js").ask} ask */
+export async function loadFeatures(ask) {
+	const [council, chains, registrars] = await Promise.all([
+		ask("council.get"),
+		ask("chain.status"),
+		features.register ? null : ask("registrars.get"),
+	]);
+	features.chains = chains.length > 0;
 	features.wallet = features.tokens && features.stake && features.chains;
 	// Forfeited deposits go to the treasury, even without a chain.
 	features.treasury = features.chains || (features.tokens && features.stake);
 	features.council = council.members.length > 0 || council.acts > 0;
-	features.register =
-		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;
-	return { council };
+	features.register ||= Boolean(registrars?.members.length);
 }

@@ -1,13 +1,13 @@
-// Home page: the community's welcome, the open votes and recent results. Votes
+// The Votes tab: meetings, open votes and results, or a search of all votes. Votes
 // that need the member's ballot come first.
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { loadElections } from "../lib/elections.js";
 import { askRows, hasElections, hasHiddenVotes, session } from "../lib/session.js";
-import { communityName, site } from "../lib/site.js";
+import { communityName, site, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
-import { link, linkButton, notice, row, said } from "../parts/basics.js";
+import { link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { exposureNotice } from "../parts/exposure.js";
 import { gate } from "../parts/gate.js";
@@ -15,9 +15,11 @@ import { pagedList } from "../parts/list.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { agendaRows, restoreNotice } from "../parts/summary.js";
+import { voteSearch } from "../parts/vote-search.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Row } from "../lib/answers.js" */
+/** @import { Route } from "../lib/route.js" */
 
 /** Enough for the agenda of a general meeting. */
 const RESULTS_SHOWN = 12;
@@ -60,7 +62,7 @@ async function myVotes() {
 	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting) || (!unknown.length && notice("good", t("home.done"))),
+		group("waiting", waiting) || (!unknown.length && quiet(t("home.done"))),
 		...unknown.map(newerRow),
 		waiting.length > 0 &&
 			row(
@@ -89,7 +91,14 @@ async function myVotes() {
 	];
 }
 
-export default async function home() {
+const proposeButtons = () =>
+	session.entry &&
+	row(
+		linkButton("/propose", t("propose.title")),
+		hasElections() && linkButton("/propose?election", t("election.new")),
+	);
+
+async function currentVotes() {
 	const [votes, decided, counting, decrypting, exposure] = await Promise.all([
 		myVotes().then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
@@ -99,19 +108,35 @@ export default async function home() {
 		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
 		exposureNotice(),
 	]);
-	const results = [...decrypting, ...counting, ...decided];
-	const links = row(
-		linkButton("/calendar", t("calendar.title")),
-		linkButton("/proposals", t("home.all")),
-	);
+	const results = group("results", [...decrypting, ...counting, ...decided]);
+	const numbers = decided.map(({ proposal }) => proposal).sort((a, b) => a - b);
+	const minutes = numbers.length > 0 && link(`/minutes/${numbers}`, t("minutes.title"));
+	const open = [...votes, proposeButtons()];
+	return [
+		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
+		gate(),
+		...(results ? [columns(open, [results, minutes], [])] : open),
+		exposure,
+	];
+}
+
+/** @param {string} path @param {string} label */
+const viewLink = (path, label, isCurrent = false) =>
+	h("a", { href: `#${path}`, "aria-current": isCurrent && "page" }, label);
+
+/** @param {Route} route */
+export default async function home(route) {
+	const showsAll = route.query.has("all");
 	return [
 		h("h1", "", said(communityName())),
-		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
+		h(
+			"div",
+			{ id: "views" },
+			viewLink("/", t("home.current"), !showsAll),
+			viewLink("/?all", t("home.all"), showsAll),
+			uses().treasury && viewLink("/treasury", t("treasury.title")),
+		),
 		restoreNotice(session.lostFrom, t("restore.again")),
-		gate(),
-		...(results.length
-			? [columns(votes, [group("results", results)], [links])]
-			: [...votes, links]),
-		exposure,
+		...(showsAll ? [proposeButtons(), ...(await voteSearch(route))] : await currentVotes()),
 	];
 }

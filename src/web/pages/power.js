@@ -15,6 +15,7 @@ import {
 	row,
 	split,
 } from "../parts/basics.js";
+import { delegateForm } from "../parts/delegate-form.js";
 import { action } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
@@ -129,30 +130,25 @@ const lenders = (account) =>
 		"lines",
 	);
 
-export default async function statement() {
+/** @param {import("../lib/route.js").Route} route */
+export default async function statement({ args: [suggested] }) {
 	const heading = h("h1", "", t("power.title"));
-	const directory = linkButton("/delegates", t("delegates.title"));
+	const directory = linkButton("/people?show=delegates", t("delegates.title"));
 	if (!session.me) return [heading, gate(), row(directory)];
 	const { account } = session.me;
-	const mine = await ask("voter.power", { account });
+	const [mine, form] = await Promise.all([ask("voter.power", { account }), delegateForm(suggested)]);
 	const lent = mine.lent.filter((each) => !each.expired);
 	return [
 		heading,
 		obstacle(mine.obstacle),
+		suggested && form,
 		balance(mine),
-		row(
-			uses().wallet && linkButton("/wallet", t("power.wallet")),
-			linkButton("/ballots", t("ballots.title")),
-		),
-		card(
-			"lent",
-			t("power.lent"),
-			quiet(t("delegate.how")),
-			lent.length > 0 && h("ul", "lines", lent.map(loan)),
-			row(linkButton("/delegate", t("delegate.title")), directory),
-		),
+		uses().wallet && row(linkButton("/wallet", t("power.wallet"))),
+		lent.length > 0 && card("lent", t("power.lent"), h("ul", "lines", lent.map(loan))),
 		mine.borrowed.principals > 0 &&
 			card("borrowed", t("power.borrowed"), quiet(t("power.direct")), await lenders(account)),
+		!suggested && form,
+		row(directory),
 		!session.oneVoteEach && dates(mine),
 	];
 }

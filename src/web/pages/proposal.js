@@ -7,7 +7,7 @@ import { definitionOf, possibleActions, loadElections, withElection } from "../l
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
-import { askRows, hasOffices, parameters, readCouncil, send, session } from "../lib/session.js";
+import { ask, askRows, hasOffices, parameters, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
@@ -51,7 +51,7 @@ import { warnings } from "../parts/warnings.js";
 import { isRefusal } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
 
-/** @import { Answers, Proposal, Standing } from "../lib/answers.js" */
+/** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Route } from "../lib/route.js" */
 
@@ -193,8 +193,8 @@ async function isExemptFromVeto(shown) {
 	return value === "2" || (value === "0" && !uses().tokens);
 }
 
-/** @param {Proposal} shown @param {Answers["council.get"]} [fetched] */
-async function councilTools(shown, fetched) {
+/** @param {Proposal} shown */
+async function councilTools(shown) {
 	const { state, vetoes } = shown;
 	const account = session.me?.account;
 	return (
@@ -202,7 +202,7 @@ async function councilTools(shown, fetched) {
 		["submitted", "voting", "decrypting", "counting", "queued"].includes(state) &&
 		!vetoes.overridden &&
 		!vetoes.accounts.includes(account) &&
-		(fetched ?? (await readCouncil())).members.includes(account) &&
+		(await ask("council.get")).members.includes(account) &&
 		!(await isExemptFromVeto(shown)) &&
 		card("veto", t("council.title"), stopForm("veto", shown))
 	);
@@ -249,18 +249,17 @@ export async function readPage(number) {
 	// Fetching everything concurrently saves a round trip. A call that fails here
 	// is repeated below if the proposal needs it.
 	const later = () => undefined;
-	const [shown, alerts, fetched, council] = await Promise.all([
+	const [shown, alerts, fetched] = await Promise.all([
 		readProposal(number),
 		askRows("alert.list", "alerts", { proposal }).catch(later),
 		standingIn(proposal).catch(later),
-		session.me ? readCouncil().catch(later) : undefined,
 	]);
 	const standing = shown.state === "draft" ? undefined : (fetched ?? (await standingIn(proposal)));
-	return { shown, alerts, standing, council };
+	return { shown, alerts, standing };
 }
 
 /** @param {Awaited<ReturnType<typeof readPage>>} read */
-export async function fullPage({ shown, alerts, standing, council }) {
+export async function fullPage({ shown, alerts, standing }) {
 	const stoppable = !shown.ratifies && !shown.appeals;
 	const isContinuation = shown.election?.replaces || shown.election?.run_off_of;
 	const [outcome, warned, { wide, narrow }, trustees, ...tools] = await Promise.all([
@@ -269,7 +268,7 @@ export async function fullPage({ shown, alerts, standing, council }) {
 		content(shown, standing),
 		shown.privacy && loadSealed().then(({ trusteesCard }) => trusteesCard(shown)),
 		stoppable && !isContinuation && authorTools(shown),
-		stoppable && councilTools(shown, council),
+		stoppable && councilTools(shown),
 	]);
 	const about = withElection(shown, shown);
 	return [

@@ -24,7 +24,6 @@ import {
 	button,
 	card,
 	facts,
-	link,
 	notice,
 	proposalLink,
 	quiet,
@@ -133,6 +132,7 @@ async function preview({
 		),
 		await upgradeDate(decoded),
 		await requirements(type, layout),
+		definition && quiet(t("elect.passing")),
 		ends_ms > 0 && (await shortVoteNote(type, { starts_ms, ends_ms })),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),
 		await electorateNote(decoded),
@@ -262,7 +262,6 @@ export default async function propose({ args, query }) {
 	if (election && !draft) heading.textContent = term("purpose", election.purpose);
 	return [
 		heading,
-		hasElections() && !draft && !election && link("/propose?election", t("election.instead")),
 		!draft && (await drafts(account)),
 		steps(new Composer(context, draft, election), draft?.proposal),
 	];

@@ -48,7 +48,7 @@ export class Composer extends HTMLElement {
 		type: select("type", []),
 		title: input("title"),
 		lead: textarea("lead", 3),
-		description: textarea("description", 9),
+		description: textarea("description", 5),
 		discussion: input("discussion", { type: "url", dir: "ltr" }),
 		starts: input("starts", { type: "datetime-local" }),
 		ends: input("ends", { type: "datetime-local" }),
@@ -112,16 +112,25 @@ export class Composer extends HTMLElement {
 	draw() {
 		const { type, title, lead, description, discussion, starts, ends } =
 			this.fields;
-		const texts = [
-			field(t("proposal.text"), description, t("propose.textHint")),
-			field(t("discussion.label"), discussion, t("discussion.hint")),
-		];
+		const text = field(t("proposal.text"), description, t("propose.textHint"));
+		const isTextFolded = this.election && !this.draft;
+		const more = fold(
+			t("propose.more"),
+			field(t("brief.title"), lead, t("brief.hint")),
+			isTextFolded && text,
+			field(t("discussion.label"), discussion),
+			(!this.election || this.election.purpose === "choice") &&
+				Object.values(uses()).includes(false) &&
+				tick(this.everything, t("propose.everything"), "quiet"),
+		);
+		more.open = Boolean(lead.value || discussion.value);
 		fill(
 			this,
-			field(t("subject"), type, this.usual),
 			field(t("propose.heading"), title),
-			field(t("brief.title"), lead, t("brief.hint")),
-			this.election && !this.draft ? fold(t("elect.texts"), texts) : texts,
+			!isTextFolded && text,
+			field(t("subject"), type, this.usual),
+			this.mode?.element,
+			this.election ?? [h("h2", "", t("propose.actions")), this.actions, this.adders],
 			hasRegister() &&
 				fold(
 					t("propose.dates"),
@@ -133,16 +142,7 @@ export class Composer extends HTMLElement {
 					),
 					this.bounds,
 				),
-			this.mode?.element,
-			this.election ?? [
-				h("h2", "", t("does.title")),
-				quiet(t("propose.actionsHint")),
-				this.actions,
-				this.adders,
-			],
-			(!this.election || this.election.purpose === "choice") &&
-				Object.values(uses()).includes(false) &&
-				tick(this.everything, t("propose.everything"), "quiet"),
+			more,
 		);
 	}
 
@@ -186,8 +186,6 @@ export class Composer extends HTMLElement {
 		fill(
 			this.usual,
 			passingRules(this.fields.type.value, this.context.rules),
-			` ${t("propose.derived")}`,
-			this.election && ` ${t("elect.passing")}`,
 			" ",
 			t(
 				this.periods().delay ? "propose.usual" : "propose.atOnce",

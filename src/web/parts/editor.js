@@ -78,7 +78,7 @@ export const kindsFor = ({ chains, everything = false }) =>
 				override: everything || uses().council,
 				validators: everything || isTypeUsed("technical"),
 				upgrade: everything || isTypeUsed("technical"),
-				trustees: hasHiddenVotes(),
+				trustees: hasHiddenVotes() && (everything || isTypeUsed("technical")),
 				transfer: chains.length > 0,
 				call: chains.length > 0,
 				reconcile: chains.length > 0 && hasChainRepairs(),

@@ -3,7 +3,7 @@
 import { definitionOf, possibleActions } from "../lib/elections.js";
 import { duration } from "../lib/format.js";
 import { allMembers } from "../lib/member-search.js";
-import { ask, hasElectorates, parameters, session } from "../lib/session.js";
+import { ask, askRows, hasElectorates, parameters, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { notice, quiet } from "./basics.js";
 
@@ -46,6 +46,12 @@ async function probationNotice() {
 	return count < all ? notice("warn", rule, " ", t("propose.someVoters", { count, all })) : null;
 }
 
+/** The number of invited people who could join an open vote: SPEC members 7.4. */
+async function invitedVoters() {
+	if (!session.oneVoteEach || (await parameters())["invitation.may_vote"]?.value !== "1") return 0;
+	return (await askRows("member.list", "members", { state: "invited" })).length;
+}
+
 /** @param {Action[]} actions */
 export async function electorateNote(actions) {
 	if (session.client.token) return quiet(t("holder.electorate"));
@@ -53,6 +59,6 @@ export async function electorateNote(actions) {
 	if (roll) return roll;
 	const probation = hasElectorates() && concernsRegister(actions) && (await probationNotice());
 	if (probation) return probation;
-	const { voters } = await ask("stats.get");
-	return quiet(t("propose.voters", { count: voters }));
+	const [{ voters }, invited] = await Promise.all([ask("stats.get"), invitedVoters()]);
+	return quiet(t("propose.voters", { count: voters + invited }));
 }

@@ -84,7 +84,7 @@ export function readText(control, maxBytes, required = false) {
 	if (read < text.length)
 		throw new Mistake(
 			/\P{ASCII}/u.test(text) ? "form.tooManyBytes" : "form.tooLong",
-			{ count: [...text.slice(read)].length, bytes: maxBytes },
+			{ count: [...text.slice(read)].length },
 			control,
 		);
 	return text;

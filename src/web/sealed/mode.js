@@ -24,14 +24,15 @@ export function permittedModes(rules, type, office, election = office) {
 	return election && modes.includes("secret") ? [...new Set(["secret", ...modes])] : modes;
 }
 
-/** The limits that a mode sets for a proposal.
+/** The limits that a mode sets for a proposal, if more than half of a limit is in use.
  * @param {string} mode @param {Action[]} actions */
 function limits(mode, actions) {
 	const election = definitionOf({ actions });
 	const phrase = election?.office ? "mode.candidates" : "mode.options";
+	const options = election?.office ? session.voters : election?.options.length;
 	return [
-		election && t(phrase, { count: hiddenOptionsMax(election) }),
-		mode === "secret" && t("mode.members", { count: SECRET_MEMBERS_MAX }),
+		election && 2 * options > hiddenOptionsMax(election) && t(phrase, { count: hiddenOptionsMax(election) }),
+		mode === "secret" && 2 * session.voters > SECRET_MEMBERS_MAX && t("mode.members", { count: SECRET_MEMBERS_MAX }),
 	].flatMap((each) => each || []);
 }
 

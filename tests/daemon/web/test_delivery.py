@@ -90,16 +90,14 @@ def test_delivery_budget(context: Context) -> None:
         assert 50_000 < first.size < 150_000, first
         assert len(first.transfers) <= 26, first
         assert second.size < 25_000, second
-        # One request for each load of the page's data; a slow event stream causes another load.
-        urls = " ".join(url for url, _ in second.transfers)
-        assert 1 <= urls.count("council.get") <= urls.count("alert.list"), second
+        assert not [url for url, _ in second.transfers if re.search("council|chain", url)]
         assert not [url for url, _ in second.transfers if url.endswith((".js", ".css"))]
         # After an upgrade, the node no longer has the scripts of this tab's version.
         app.devtools("Network.setBlockedURLs", urls=["*.js"])
         app.vote("For")
         app.says("Your vote is recorded")
-        app.go("/members")
-        app.says("cho")
+        app.go("/?all")
+        app.says("Repair the roof")
         app.devtools("Network.setBlockedURLs", urls=[])
         number = elections.create(app.net.nodes[0], "ana", "stv", ["Lake", "Hills", "Sea"],
                                   title="Summer trip", description=TEXT)

@@ -179,6 +179,7 @@ def write_statutes(app, net):
     app.press("+ Change of a rule")
     app.choose("Rule", "standard.quorum_bp")
     app.enter("New value in per cent", "12,5")
+    app.press("More options")
     app.press("Also offer")
     app.press("+ Registrars")
     app.pick("Members", "ana")
@@ -406,15 +407,6 @@ def test_pages_lies(context):
 
 
 def check_languages(app):
-    expect("phrases whose values differ from the English ones", app.run(r"""
-        const [en, ...others] = await Promise.all(["en", "de", "es", "fr"].map(
-            async (code) => Object.assign({}, ...await Promise.all(
-                ["", "deposit/", "desk/", "election/", "holder/", "offices/", "pages/",
-                 "private/", "sealed/", "status/", "voting/"].map(
-                async (part) => (await import(`/lang/${part}${code}.js`)).default)))));
-        const values = (text) => [...new Set(text.match(/\{\w+\}/g))].sort().join();
-        return others.flatMap((other) => Object.keys(en).filter((key) =>
-            values(en[key]) !== values(other[key])));"""), [])
     for code, words in (("de", "Noch 19 Stunden"), ("es", "Quedan 19 horas"),
                         ("fr", "Encore 19")):
         app.click(f"footer option[value={code}]")

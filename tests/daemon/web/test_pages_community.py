@@ -149,11 +149,6 @@ def test_pages_community(context):
         assert listed(app) == ["proposal-2", "proposal-1"]
         app.look("passed", both=True)
 
-        app.go("/more")
-        app.says("My voting power", "Register")
-        for unused in ("Treasury", "council", "allet", "My power"):
-            assert unused not in app.text()
-
         app.go("/proposal/1")
         assert app.text("main").count("The board is discharged") == 1
         app.go(f"/details/{number}")

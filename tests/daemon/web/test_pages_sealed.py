@@ -217,7 +217,12 @@ def propose_secret(app: App) -> None:
     app.sign_in("cho")
     app.go("/offices")
     app.press("Call an election")
-    app.look("secret-office", "at most 232 candidates", "at most 16,384 eligible members")
+    app.look("secret-office", "without their voters")
+    app.lacks("16,384")
+    app.run("bcai.session.voters = 9000")
+    app.choose("Ballots", "secret")
+    app.says("at most 232 candidates", "at most 16,384 eligible members")
+    app.run("bcai.session.voters = 4")
     expect("mode of an office", app.value("[name^=call-] [name=privacy]"), "secret")
     app.go("/propose?election=choice")
     expect("mode of an election", app.value("[name=privacy]"), "secret")
@@ -230,7 +235,7 @@ def propose_secret(app: App) -> None:
     app.choose("Subject", "standard")
     app.look("secret-propose", "become public without their voters")
     app.press("Preview")
-    app.says("Secret vote", "at most 16,384 eligible members")
+    app.says("Secret vote")
     app.press("Submit")
     app.details("Secret vote", "Any 2 of these 3 trustee servers", "If one operator runs all of them")
 
@@ -294,7 +299,8 @@ def name_trustees(app: App) -> None:
     app.go("/propose")
     app.choose("Subject", "constitutional")
     app.enter("Title", "Independent trustees")
-    app.press("+ Trustees")
+    for words in ("More options", "Also offer", "+ Trustees"):
+        app.press(words)
     app.enter("Keys of the trustees", f"{keys[1].upper()},\n0x{keys[0]}")
     app.press("+ Change of a rule")
     for name, value in (("key", "office.privacy"), ("value", "4")):

@@ -36,7 +36,7 @@ def write_a_proposal(app: App, net: Network) -> None:
             json.dumps({"type": "constitutional", "title": "я" * 110}))
     app.go("/propose")
     app.press("Preview")
-    app.says("about 10 characters. The limit is 200 bytes", "at least two thirds", "Quorum:")
+    app.says("about 10 characters", "at least two thirds", "Quorum:")
     expect("unused subjects", options(app, "type") & {"crosschain", "technical"}, set())
     app.lacks("+ Validator")
     app.enter("Title", "Sunday opening")
@@ -69,6 +69,7 @@ def write_a_proposal(app: App, net: Network) -> None:
 
 def write_in_two_tabs(app: App) -> None:
     app.go("/propose")
+    app.press("More options")
     app.press("Also offer")
     app.choose("Subject", "technical")
     app.enter("Title", "First tab")
@@ -133,7 +134,7 @@ def vote_during_a_halt(app: App, net: Network) -> None:
     net.nodes[0].stop()
     app.wait("the quorum is lost", lambda: not net.nodes[1].status()["ready"])
     app.run("dispatchEvent(new Event('online'))")
-    app.look("halted", "network is halted", both=True)
+    app.look("halted", "voting is paused", both=True)
     app.vote("Abstain")
     app.wait_text("Nothing is confirmed yet", "#ballot")
     expect("the banner is in view",

@@ -117,7 +117,7 @@ def vote_during_outage(app: App, wallet: BrowserWallet, proxy: RpcProxy) -> None
     proxy.mode = "html"
     app.tab_to("[name=wallet-connect] button")
     app.keys("\n")
-    app.says("endpoints are failing")
+    app.says("voting power is unknown")
     app.lacks(NO_POWER)
     app.tab_to(".choices input")
     app.keys(" ")
@@ -241,7 +241,7 @@ def check_pages(app: App, safe: str) -> None:
     for path, words in (("/delegate", "delegate with the token itself"),
                         ("/guardians", "no guardians"), ("/members", "no list of members"),
                         (f"/member/{key_of(BEN)}", BEN.address), ("/account", ADA.address),
-                        ("/power", "votes with 6,000 "), ("/more", "Treasury"),
+                        ("/power", "votes with 6,000 "), ("/home", "Treasury"),
                         ("/voters/1", safe)):
         app.go(path)
         app.look("token-" + path.split("/")[1], words)
@@ -249,7 +249,7 @@ def check_pages(app: App, safe: str) -> None:
     rows = csv.DictReader(app.download(".csv").read_text("utf-8-sig").splitlines())
     expect("exported power", {row["Address"]: row["Total weight"] for row in rows},
            {ADA.address: "6000", BEN.address: "2500", safe: "1000"})
-    app.go("/more")
+    app.go("/people")
     app.lacks("Delegates")
     genesis = app.net.nodes[0].status()["genesis_hash"]
     app.open(f"{app.url}/embed.html#1/{genesis}/en")

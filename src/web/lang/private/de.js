@@ -34,7 +34,6 @@ const phrases = {
 	"ballot.public": "Die Stimmen sind nicht geheim: Alle Mitglieder und die Betreiber der Website können sehen, wie Sie gestimmt haben.",
 	"minutes.online": "Prüfen mit einem Server des Netzwerks (nur für Mitglieder: Wählen Sie Ihren Schlüssel mit --read-as)",
 	"name.hint": "Alle Mitglieder sehen Ihren Namen. Wenn Sie ihn später ändern, bleibt er in älteren Einträgen erhalten.",
-	"propose.final": "Ein eingereichter Antrag lässt sich nicht mehr ändern. Ein Entwurf lässt sich ändern, ist aber ebenfalls für alle Mitglieder lesbar.",
 	"registrar.lost": "Das Mitglied öffnet den Wiederherstellungslink und sendet Ihnen eine Anfrage zur Bestätigung.",
 };
 

@@ -33,7 +33,6 @@ const phrases = {
 	"ballot.public": "Ballots are not secret: all members and the site’s operators can see how you voted.",
 	"minutes.online": "Verify with a server of the network (members only: select your key with --read-as)",
 	"name.hint": "All members can see your name. If you change it later, it remains in older records.",
-	"propose.final": "A submitted proposal cannot be edited. A draft can be edited, but all members can read it too.",
 	"registrar.lost": "The member opens the recovery link, and sends you a request to approve.",
 };
 

@@ -34,7 +34,6 @@ const phrases = {
 	"ballot.public": "Los votos no son secretos: todos los miembros y los operadores del sitio pueden ver qué votó.",
 	"minutes.online": "Verificar con un servidor de la red (solo para miembros: elija su clave con --read-as)",
 	"name.hint": "Todos los miembros ven su nombre. Si lo cambia más adelante, permanece en los registros antiguos.",
-	"propose.final": "Una propuesta presentada no se puede editar. Un borrador sí, pero todos los miembros también pueden leerlo.",
 	"registrar.lost": "El miembro abre el enlace de recuperación y le envía una solicitud para que la apruebe.",
 };
 

@@ -34,7 +34,6 @@ const phrases = {
 	"ballot.public": "Les votes ne sont pas secrets : tous les membres et les opérateurs du site peuvent voir le vôtre.",
 	"minutes.online": "Vérifier avec un serveur du réseau (réservé aux membres : choisissez votre clé avec --read-as)",
 	"name.hint": "Tous les membres voient votre nom. Si vous le modifiez, il reste dans les anciens enregistrements.",
-	"propose.final": "Une proposition soumise n’est plus modifiable. Un brouillon reste modifiable, mais tous les membres peuvent aussi le lire.",
 	"registrar.lost": "Le membre ouvre le lien de récupération et vous envoie une demande à approuver.",
 };
 

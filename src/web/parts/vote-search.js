@@ -1,15 +1,14 @@
 // List of proposals, filtered by state, subject and title.
-import { h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
-import { hasElections } from "../lib/session.js";
+import { go } from "../lib/route.js";
 import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
-import { linkButton, row } from "../parts/basics.js";
-import { filtered } from "../parts/filter.js";
-import { field, input, select } from "../parts/form.js";
-import { pagedList } from "../parts/list.js";
-import { summary } from "../parts/summary.js";
+import { button, row } from "./basics.js";
+import { filtered } from "./filter.js";
+import { field, input, select } from "./form.js";
+import { pagedList } from "./list.js";
+import { summary } from "./summary.js";
 
 /** @import { Route } from "../lib/route.js" */
 
@@ -28,7 +27,7 @@ const STATES = [
 	"draft",
 ];
 
-export const live = () => ({ types: ["tally"] });
+const MINUTES_MAX = 50;
 
 /** @param {URLSearchParams} query */
 function list(query) {
@@ -49,8 +48,14 @@ function list(query) {
 	);
 }
 
+/** The minutes omit a proposal without a result. */
+function openMinutes() {
+	const listed = [...document.querySelectorAll(".cards > article[id]")].slice(0, MINUTES_MAX);
+	if (listed.length) go(`/minutes/${listed.map(({ id }) => id.split("-")[1]).reverse()}`);
+}
+
 /** @param {Route} route */
-export default async function proposalList(route) {
+export async function voteSearch(route) {
 	/** @param {string} name @param {string[]} words */
 	const among = (name, words) =>
 		select(
@@ -59,18 +64,10 @@ export default async function proposalList(route) {
 			route.query.get(name),
 		);
 	return [
-		h(
-			"div",
-			"row spread",
-			h("h1", "", t("tab.proposals")),
-			row(
-				linkButton("/propose", t("propose.title")),
-				hasElections() && linkButton("/propose?election", t("election.new")),
-			),
-		),
 		await filtered(
 			route,
 			[
+				input("all", { type: "hidden", value: "1" }),
 				field(t("filter.state"), among("state", STATES)),
 				field(t("subject"), among("type", TYPES.filter(isTypeUsed))),
 				field(
@@ -83,5 +80,6 @@ export default async function proposalList(route) {
 			],
 			list,
 		),
+		row(button(t("minutes.title"), openMinutes)),
 	];
 }

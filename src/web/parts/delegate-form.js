@@ -9,6 +9,7 @@ import { isTypeUsed } from "../lib/subjects.js";
 import { TYPES } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { isRefusal } from "../protocol/errors.js";
+import { card, quiet } from "./basics.js";
 import {
 	field,
 	form,
@@ -18,11 +19,8 @@ import {
 	select,
 	submit,
 	tick,
-} from "../parts/form.js";
-import { gate } from "../parts/gate.js";
-import { Picker } from "../parts/picker.js";
-
-/** @import { Route } from "../lib/route.js" */
+} from "./form.js";
+import { Picker } from "./picker.js";
 
 /** The fields for the delegation's scope, and a reader that returns their
  * part of the payload. */
@@ -73,56 +71,49 @@ function extent() {
 	};
 }
 
-/** @param {Route} route */
-export default async function delegate({ args }) {
-	const heading = h("h1", "", t("delegate.title"));
-	if (!session.me) return [heading, gate()];
+/** @param {string} [account] of the suggested delegate */
+export async function delegateForm(account) {
 	const who = new Picker(
 		t("delegate.to"),
-		args[0] ? [await ask("member.get", { account: args[0] })] : [],
+		account ? [await ask("member.get", { account })] : [],
 	);
 	const what = extent();
 	const until = input("until", { type: "date" });
 	const rules = await parameters();
 	const count = Number(rules["delegation.max_proxies"].value);
 	const isOneHop = rules["delegation.depth"].value === "1";
-	return [
-		heading,
-		h("p", "", t("delegate.how")),
-		h(
-			"p",
-			"",
-			t(isOneHop ? "delegate.oneHop" : "delegate.passedOn"),
+	return card(
+		"delegate",
+		t("delegate.title"),
+		quiet(
+			t("delegate.how"),
+			` ${t(isOneHop ? "delegate.oneHop" : "delegate.passedOn")}`,
 			count > 0 && ` ${t("delegate.cap", { count })}`,
 		),
-		h(
-			"div",
-			"card",
-			form(
-				"delegate",
-				[
-					who,
-					what.elements,
-					field(t("delegate.until"), until, t("delegate.untilHint")),
-				],
-				submit(t("delegate.title")),
-				async () => {
-					const [target] = who.read();
-					const expires_ms = readTime(until, session.client.now());
-					if (target === session.me?.account)
-						throw new Mistake("picker.notYou", {}, who.box);
-					const terms = { target, expires_ms, ...what.read() };
-					await who.checkNames();
-					await send({ delegate: terms }).catch((error) => {
-						if (isRefusal(error, "not_member") && session.me?.state === "member")
-							throw new Mistake("delegate.notMember", {}, who.box);
-						if (isRefusal(error, "too_many_delegations") && count > 0)
-							throw new Mistake("delegate.atLimit", {}, who.box);
-						throw error;
-					});
-					go("/power", t("delegate.done"));
-				},
-			),
+		form(
+			"delegate",
+			[
+				who,
+				what.elements,
+				field(t("delegate.until"), until, t("delegate.untilHint")),
+			],
+			submit(t("delegate.title")),
+			async () => {
+				const [target] = who.read();
+				const expires_ms = readTime(until, session.client.now());
+				if (target === session.me?.account)
+					throw new Mistake("picker.notYou", {}, who.box);
+				const terms = { target, expires_ms, ...what.read() };
+				await who.checkNames();
+				await send({ delegate: terms }).catch((error) => {
+					if (isRefusal(error, "not_member") && session.me?.state === "member")
+						throw new Mistake("delegate.notMember", {}, who.box);
+					if (isRefusal(error, "too_many_delegations") && count > 0)
+						throw new Mistake("delegate.atLimit", {}, who.box);
+					throw error;
+				});
+				go("/power", t("delegate.done"));
+			},
 		),
-	];
+	);
 }
