@@ -95,6 +95,7 @@ bool codec_take_office(struct office_rules *out,
 	out->appoints = pb->appoints;
 	out->limits_marks = pb->limits_marks;
 	out->plurality = pb->plurality;
+	out->convenes = pb->convenes;
 	out->term_ms = pb->term_ms;
 	out->nomination_ms = pb->nomination_ms;
 	return office_name_set(out->name, data_text(pb->name));
@@ -279,6 +280,7 @@ bool codec_give_office(Bcai__Tx__OfficeAction *pb, struct arena *arena,
 	pb->appoints = rules->appoints;
 	pb->limits_marks = rules->limits_marks;
 	pb->plurality = rules->plurality;
+	pb->convenes = rules->convenes;
 	pb->term_ms = rules->term_ms;
 	pb->nomination_ms = rules->nomination_ms;
 	return pb->name != NULL;

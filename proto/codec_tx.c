@@ -12,6 +12,7 @@
 #include "proto/codec_vote.h"
 #include "proto/data.h"
 #include "governance/offices/office.h"
+#include "governance/meetings/meeting.h"
 
 #include <string.h>
 
@@ -218,6 +219,20 @@ static enum err check_council_act(const struct payload_council_act *act,
 	return err ? err : check_some(&act->revert, "revert action", text);
 }
 
+static enum err check_meeting(const struct payload_meeting *m,
+			      struct err_text *text)
+{
+	enum err err = meeting_check_form(m, text);
+
+	for (uint32_t i = 0; !err && i < m->item_count; i++) {
+		const struct payload_submit *s = &m->items[i];
+
+		err = check_contents(s->title, s->description, &s->actions,
+				     s->privacy, text);
+	}
+	return err;
+}
+
 enum err codec_tx_check_payload(const struct payload *payload,
 				struct err_text *text)
 {
@@ -254,6 +269,8 @@ enum err codec_tx_check_payload(const struct payload *payload,
 		return check_council_act(&payload->council_act, text);
 	case PAYLOAD_OFFICE:
 		return office_check_form(&payload->office, text);
+	case PAYLOAD_MEETING:
+		return check_meeting(&payload->meeting, text);
 	case PAYLOAD_POWER_PAGE:
 		return power_page_check_form(NULL, &payload->power_page, text);
 	case PAYLOAD_POWER_CONFIRM:
@@ -416,6 +433,53 @@ static enum err take_office(struct payload_office *out,
 							       : ERR_MALFORMED;
 }
 
+static enum err take_submit(struct payload_submit *out, struct arena *arena,
+			    const Bcai__Tx__ProposalSubmit *pb)
+{
+	out->type = pb->type;
+	out->draft = pb->draft != 0;
+	out->title = data_text(pb->title);
+	out->description = data_text(pb->description);
+	out->starts_ms = pb->starts_ms;
+	out->ends_ms = pb->ends_ms;
+	out->privacy = pb->privacy;
+	return codec_take_actions(&out->actions, arena, pb->actions,
+				  pb->n_actions);
+}
+
+static enum err take_meeting(struct payload_meeting *out, struct arena *arena,
+			     const Bcai__Tx__Meeting *pb)
+{
+	struct payload_submit *items;
+	enum err err = ERR_OK;
+
+	if (pb->n_items > MEETING_AGENDA_MAX)
+		return ERR_TOO_LARGE;
+	items = arena_alloc(arena, pb->n_items * sizeof(*items));
+	if (!items)
+		return ERR_NO_MEMORY;
+	*out = (struct payload_meeting){
+		.step = pb->step,
+		.meeting = pb->meeting,
+		.proposal = pb->proposal,
+		.title = data_text(pb->title),
+		.place = data_text(pb->place),
+		.starts_ms = pb->starts_ms,
+		.ends_ms = pb->ends_ms,
+		.items = items,
+		.item_count = (uint32_t)pb->n_items,
+	};
+	if (meeting_step_names_chair(pb->step)
+		    ? !take_key(&out->chair, pb->chair)
+		    : pb->chair.len > 0)
+		return ERR_MALFORMED;
+	for (size_t i = 0; !err && i < pb->n_items; i++)
+		err = is_known(&pb->items[i]->base)
+			      ? take_submit(&items[i], arena, pb->items[i])
+			      : ERR_MALFORMED;
+	return err;
+}
+
 static enum err take_council_act(struct payload_council_act *out,
 				 struct arena *arena,
 				 const Bcai__Tx__CouncilAct *pb)
@@ -463,16 +527,11 @@ static enum err take_payload(struct payload *out, struct budget *b,
 	switch (pb->payload_case) {
 	case BCAI__TX__TX_BODY__PAYLOAD_SUBMIT:
 		part = &pb->submit->base;
-		out->submit.type = pb->submit->type;
-		out->submit.draft = pb->submit->draft != 0;
-		out->submit.title = data_text(pb->submit->title);
-		out->submit.description = data_text(pb->submit->description);
-		out->submit.starts_ms = pb->submit->starts_ms;
-		out->submit.ends_ms = pb->submit->ends_ms;
-		out->submit.privacy = pb->submit->privacy;
-		err = codec_take_actions(&out->submit.actions, b->arena,
-					 pb->submit->actions,
-					 pb->submit->n_actions);
+		err = take_submit(&out->submit, b->arena, pb->submit);
+		break;
+	case BCAI__TX__TX_BODY__PAYLOAD_MEETING:
+		part = &pb->meeting->base;
+		err = take_meeting(&out->meeting, b->arena, pb->meeting);
 		break;
 	case BCAI__TX__TX_BODY__PAYLOAD_PUBLISH:
 		part = &pb->publish->base;
@@ -744,6 +803,7 @@ struct parts {
 		Bcai__Tx__CouncilApprove council_approve;
 		Bcai__Tx__Consent consent;
 		Bcai__Tx__Office office;
+		Bcai__Tx__Meeting meeting;
 		Bcai__Tx__Trustee trustee;
 		Bcai__Tx__PowerPage power_page;
 		Bcai__Tx__PowerConfirm power_confirm;
@@ -805,21 +865,44 @@ static void give_power_confirm(struct parts *p,
 	p->body.power_confirm = &p->power_confirm;
 }
 
-static bool give_submit(struct parts *p, struct arena *arena,
+static bool give_submit(Bcai__Tx__ProposalSubmit *pb, struct arena *arena,
 			const struct payload_submit *submit)
 {
-	bcai__tx__proposal_submit__init(&p->submit);
-	p->submit.type = submit->type;
-	p->submit.draft = submit->draft;
-	p->submit.title = codec_string(arena, submit->title);
-	p->submit.description = codec_string(arena, submit->description);
-	p->submit.n_actions = submit->actions.count;
-	p->submit.actions = codec_give_actions(arena, &submit->actions);
-	p->submit.starts_ms = submit->starts_ms;
-	p->submit.ends_ms = submit->ends_ms;
-	p->submit.privacy = submit->privacy;
-	p->body.submit = &p->submit;
-	return p->submit.title && p->submit.description && p->submit.actions;
+	bcai__tx__proposal_submit__init(pb);
+	pb->type = submit->type;
+	pb->draft = submit->draft;
+	pb->title = codec_string(arena, submit->title);
+	pb->description = codec_string(arena, submit->description);
+	pb->n_actions = submit->actions.count;
+	pb->actions = codec_give_actions(arena, &submit->actions);
+	pb->starts_ms = submit->starts_ms;
+	pb->ends_ms = submit->ends_ms;
+	pb->privacy = submit->privacy;
+	return pb->title && pb->description && pb->actions;
+}
+
+static bool give_meeting(Bcai__Tx__Meeting *pb, struct arena *arena,
+			 const struct payload_meeting *m)
+{
+	bcai__tx__meeting__init(pb);
+	pb->step = m->step;
+	pb->meeting = m->meeting;
+	pb->proposal = m->proposal;
+	pb->title = codec_string(arena, m->title);
+	pb->place = codec_string(arena, m->place);
+	if (meeting_step_names_chair(m->step))
+		pb->chair = data_lend(m->chair.b, PUBLIC_KEY_BYTES);
+	pb->starts_ms = m->starts_ms;
+	pb->ends_ms = m->ends_ms;
+	pb->n_items = m->item_count;
+	pb->items = arena_alloc(arena, m->item_count * sizeof(*pb->items));
+	for (uint32_t i = 0; pb->items && i < m->item_count; i++) {
+		pb->items[i] = arena_alloc(arena, sizeof(**pb->items));
+		if (!pb->items[i] ||
+		    !give_submit(pb->items[i], arena, &m->items[i]))
+			return false;
+	}
+	return pb->title && pb->place && pb->items;
 }
 
 static bool give_amend(struct parts *p, struct arena *arena,
@@ -910,7 +993,11 @@ static bool give_payload(struct parts *p, struct arena *arena,
 		(Bcai__Tx__TxBody__PayloadCase)(int)payload->kind;
 	switch (payload->kind) {
 	case PAYLOAD_SUBMIT:
-		return give_submit(p, arena, &payload->submit);
+		p->body.submit = &p->submit;
+		return give_submit(&p->submit, arena, &payload->submit);
+	case PAYLOAD_MEETING:
+		p->body.meeting = &p->meeting;
+		return give_meeting(&p->meeting, arena, &payload->meeting);
 	case PAYLOAD_PUBLISH:
 		bcai__tx__proposal_publish__init(&p->publish);
 		p->publish.proposal = payload->publish.proposal;

@@ -258,5 +258,7 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_HISTORY_GAPS 11u
 /* A trustee can report that it has lost its seed. SPEC authority 4.2. */
 #define PROTOCOL_LOST_SEEDS 11u
+/* A chair opens and closes the items of a meeting. SPEC meetings 1. */
+#define PROTOCOL_MEETINGS 11u
 
 #endif

@@ -127,6 +127,19 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/record.c \
 	src/governance/hidden/schedule.c src/governance/hidden/schedule.h \
 	src/governance/hidden/trustees.c \
+	src/governance/meetings/conveners.c \
+	src/governance/meetings/countdown.c \
+	src/governance/meetings/demands.c \
+	src/governance/meetings/ending.c \
+	src/governance/meetings/form.c \
+	src/governance/meetings/items.c \
+	src/governance/meetings/meeting.h \
+	src/governance/meetings/meetings.c \
+	src/governance/meetings/meetings.h \
+	src/governance/meetings/notice.c \
+	src/governance/meetings/record.c \
+	src/governance/meetings/state.h \
+	src/governance/meetings/steps.c \
 	src/governance/offices/calls.c src/governance/offices/departures.c \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
 	src/governance/offices/shortlist.c \

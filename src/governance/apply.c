@@ -4,10 +4,11 @@
 #include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
 #include "governance/hidden/internal.h"
+#include "governance/meetings/meetings.h"
 
-static uint32_t apply_submit(struct governance *g,
-			     const struct governance_context *ctx,
-			     const struct payload_submit *s)
+struct entry *entry_create(struct governance *g,
+			   const struct governance_context *ctx,
+			   const struct payload_submit *s)
 {
 	struct entry *e = entry_add(g);
 
@@ -21,6 +22,15 @@ static uint32_t apply_submit(struct governance *g,
 	e->p.privacy = (enum privacy)s->privacy;
 	entry_made(g, e);
 	contents_set(g, e, s->title, s->description, &s->actions);
+	return e;
+}
+
+static uint32_t apply_submit(struct governance *g,
+			     const struct governance_context *ctx,
+			     const struct payload_submit *s)
+{
+	struct entry *e = entry_create(g, ctx, s);
+
 	if (e->p.appeals > 0)
 		appeal_lodge(g, ctx, &e->p);
 	if (!s->draft) {
@@ -98,6 +108,8 @@ static uint32_t apply_checked(struct governance *g,
 	case PAYLOAD_OFFICE:
 		office_tx_apply(g, ctx, &payload->office);
 		return payload->office.proposal;
+	case PAYLOAD_MEETING:
+		return meeting_tx_apply(g, ctx, &payload->meeting);
 	case PAYLOAD_TRUSTEE:
 		trustee_apply(g, ctx->account, &payload->trustee);
 		return payload->trustee.proposal;

@@ -10,6 +10,7 @@
 #include "governance/validators/sponsor.h"
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
+#include "governance/meetings/meetings.h"
 
 #include <inttypes.h>
 
@@ -174,7 +175,7 @@ static enum err check_own(const struct governance *g,
 				       ? "is a draft that has expired"
 				       : "is opening for voting, and its "
 					 "proposer can no longer cancel it");
-	return ERR_OK;
+	return item_check_change(&e->p, text);
 }
 
 /* An older network cannot lower a decided version, so a mistyped one would
@@ -212,6 +213,28 @@ static enum err check_contents(const struct governance *g,
 	return err ? err : electorate_check(g, ctx->time_ms, actions, text);
 }
 
+enum err check_question(const struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_submit *s, struct err_text *text)
+{
+	enum err err = check_texts(g, ctx->account, s->title, s->description,
+				   &s->actions, text);
+
+	if (err == ERR_OK)
+		err = check_contents(g, ctx, &s->actions, s->type, text);
+	if (err == ERR_OK)
+		err = privacy_check(g, s->type, s->privacy, &s->actions, text);
+	return err;
+}
+
+enum err check_author(const struct governance *g, uint32_t account,
+		      struct err_text *text)
+{
+	const enum err err = check_stake(g, account, text);
+
+	return err ? err : check_pace(g, account, text);
+}
+
 static enum err check_submit(const struct governance *g,
 			     const struct governance_context *ctx,
 			     const struct payload_submit *s,
@@ -229,12 +252,7 @@ static enum err check_submit(const struct governance *g,
 	if (!proposal_type_name(s->type))
 		return err_set(text, ERR_MALFORMED, "unknown proposal type %u",
 			       s->type);
-	err = check_texts(g, ctx->account, s->title, s->description,
-			  &s->actions, text);
-	if (err == ERR_OK)
-		err = check_contents(g, ctx, &s->actions, s->type, text);
-	if (err == ERR_OK)
-		err = privacy_check(g, s->type, s->privacy, &s->actions, text);
+	err = check_question(g, ctx, s, text);
 	if (err == ERR_OK)
 		err = appeal_check(g, ctx, s, text);
 	if (err == ERR_OK && appeal_is_own(g, ctx, p.appeals))
@@ -364,6 +382,8 @@ static enum err check_cancel(const struct governance *g,
 	const struct entry *e = entry_of(g, c->proposal);
 	enum err err = check_reason(c->reason, text);
 
+	if (err == ERR_OK && e)
+		err = item_check_change(&e->p, text);
 	if (err == ERR_OK && e)
 		err = office_check_cancel(g, e, text);
 	if (err != ERR_OK)
@@ -568,6 +588,7 @@ static bool is_opening(const struct governance *g,
 		       const struct proposal *p)
 {
 	return p->state == STATE_SUBMITTED && !proposal_awaits_key(p) &&
+	       !p->conditions.awaits_chair &&
 	       p->voting_start_ms <= ctx->time_ms &&
 	       !slots_keep_waiting(g, p) && !outage_delays_opening(g, p);
 }
@@ -693,6 +714,8 @@ static enum err check_payload(const struct governance *g,
 		return consent_check(g, ctx, &payload->consent, text);
 	case PAYLOAD_OFFICE:
 		return office_tx_check(g, ctx, &payload->office, text);
+	case PAYLOAD_MEETING:
+		return meeting_tx_check(g, ctx, &payload->meeting, text);
 	case PAYLOAD_TRUSTEE:
 		return trustee_check(g, ctx->account, &payload->trustee, text);
 	case PAYLOAD_POWER_PAGE:

@@ -7,6 +7,7 @@
 #include "governance/hidden/internal.h"
 #include "base/protocol.h"
 #include "governance/offices/offices.h"
+#include "governance/meetings/meetings.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -82,6 +83,7 @@ void governance_free(struct governance **g)
 	hidden_schedule_fini(&old->hidden);
 	for (size_t i = 0; i < SLOT_ORDINARY; i++)
 		deadlines_fini(&old->slots[i].queue);
+	meetings_fini(&old->meetings);
 	acts_fini(&old->acts);
 	register_fini(&old->roll);
 	deadlines_fini(&old->roll_state.holds);
@@ -264,9 +266,9 @@ uint32_t governance_epoch(const struct governance *g, uint64_t *ends_ms)
 
 uint64_t governance_next_deadline_ms(const struct governance *g)
 {
-	const struct deadlines *const all[] = {&g->accounts.maturities,
-					       &g->acts.deadlines,
-					       &g->roll.deadlines};
+	const struct deadlines *const all[] = {
+		&g->accounts.maturities, &g->acts.deadlines,
+		&g->meetings.pending, &g->roll.deadlines};
 	uint64_t next = chain_batches_next_ms(g);
 	struct deadline first;
 
@@ -349,6 +351,7 @@ const char *governance_event_name(uint32_t kind)
 		[EVENT_CONSENT] = "consent",
 		[EVENT_COUNTED] = "counted",
 		[EVENT_OFFICE] = "office",
+		[EVENT_MEETING] = "meeting",
 		[EVENT_TRUSTEE] = "trustee",
 	};
 

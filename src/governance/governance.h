@@ -272,6 +272,8 @@ enum governance_event_kind {
 	EVENT_COUNTED = 30, /* an election has `amount` winners */
 	/* `from`: enum office_change; `amount`: the slot of the office. */
 	EVENT_OFFICE = 35,
+	/* `from`: enum meeting_event; `amount`: the number of the meeting. */
+	EVENT_MEETING = 36,
 	/* `from`: enum trustee_event; `account`: a trustee, or the proposer;
 	   `amount`: the attempt of key generation. */
 	EVENT_TRUSTEE = 40,

@@ -12,6 +12,7 @@
 #include "governance/detectors/watch.h"
 #include "governance/governance.h"
 #include "governance/hidden/schedule.h"
+#include "governance/meetings/state.h"
 #include "governance/members/register.h"
 #include "governance/node_label.h"
 #include "governance/power/state.h"
@@ -317,6 +318,7 @@ struct governance {
 	struct member_register roll;
 	struct office *offices;	  /* Owned; OFFICES_MAX slots. */
 	uint32_t offices_pending; /* a bit for each record to be written */
+	struct meetings meetings;
 	struct chains chains;
 	struct validators validators;
 	struct candidates candidates;
@@ -366,6 +368,10 @@ static inline struct entry *entry_of(const struct governance *g,
 
 /* A new one behind the last; zeros but for its number. Moves the others. */
 struct entry *entry_add(struct governance *g);
+/* The same with the contents of a submission, but without a state. */
+struct entry *entry_create(struct governance *g,
+			   const struct governance_context *ctx,
+			   const struct payload_submit *s);
 
 /* It is its proposer's latest; an act's ratification is nobody's. */
 void entry_made(struct governance *g, struct entry *e);
@@ -472,6 +478,13 @@ uint64_t expected_ms(const struct governance_context *ctx);
 /* A title, which must be there; a reason, which may be empty. */
 enum err check_title(struct bytes title, struct err_text *text);
 enum err check_reason(struct bytes reason, struct err_text *text);
+/* The texts, actions and privacy of a submission whose type is known. */
+enum err check_question(const struct governance *g,
+			const struct governance_context *ctx,
+			const struct payload_submit *s, struct err_text *text);
+/* The standing and the rate limit that creating a proposal needs. */
+enum err check_author(const struct governance *g, uint32_t account,
+		      struct err_text *text);
 
 /* The deposit that a proposal needs now must be there; lock it, give it back,
  * or let it go to the treasury, as of the block after `height`. */

@@ -119,6 +119,9 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, actions_since(&p->submit.actions));
 	if (p->kind == PAYLOAD_AMEND)
 		require(&since, actions_since(&p->amend.actions));
+	for (uint32_t i = 0;
+	     p->kind == PAYLOAD_MEETING && i < p->meeting.item_count; i++)
+		require(&since, actions_since(&p->meeting.items[i].actions));
 	if (p->kind == PAYLOAD_COUNCIL_ACT) {
 		require(&since, actions_since(&p->council_act.actions));
 		require(&since, actions_since(&p->council_act.revert));

@@ -48,7 +48,8 @@
 	X(SPONSOR, 40, "validator sponsor", PROTOCOL_SPONSORED_NODES, false)   \
 	X(TRUSTEE, 41, "trustee", PROTOCOL_HIDDEN_VOTES, true)                 \
 	X(POWER_PAGE, 42, "power page", PROTOCOL_TOKEN_POWER, true)            \
-	X(POWER_CONFIRM, 43, "power confirm", PROTOCOL_TOKEN_POWER, true)
+	X(POWER_CONFIRM, 43, "power confirm", PROTOCOL_TOKEN_POWER, true)      \
+	X(MEETING, 44, "meeting", PROTOCOL_MEETINGS, false)
 
 enum payload_kind {
 #define PAYLOAD_ENUM(symbol, number, name, since, automatic)                   \
@@ -170,6 +171,35 @@ struct payload_office {
 	struct public_key account; /* endorse, appoint */
 	struct bytes statement;	   /* stand; may be empty */
 	struct office_rules rules; /* define */
+};
+
+enum meeting_step {
+	MEETING_CALL = 1,
+	MEETING_APPROVE = 2,
+	MEETING_CANCEL = 3,
+	MEETING_CHAIR = 4,
+	MEETING_OPEN = 5,
+	MEETING_CLOSE = 6,
+	MEETING_MOTION = 7,
+	MEETING_DEMAND = 8,
+	MEETING_END = 9,
+};
+
+static inline bool meeting_step_names_chair(uint32_t step)
+{
+	return step == MEETING_CALL || step == MEETING_CHAIR;
+}
+
+/* SPEC meetings 1. */
+struct payload_meeting {
+	uint32_t step;			    /* enum meeting_step, unchecked */
+	uint32_t meeting;		    /* every step except call */
+	uint32_t proposal;		    /* open, close */
+	struct bytes title, place;	    /* call */
+	struct public_key chair;	    /* call, chair */
+	uint64_t starts_ms, ends_ms;	    /* call */
+	const struct payload_submit *items; /* Borrowed; call, motion. */
+	uint32_t item_count;
 };
 
 enum trustee_step {
@@ -382,6 +412,7 @@ struct payload {
 		struct payload_council_approve council_approve;
 		struct payload_consent consent;
 		struct payload_office office;
+		struct payload_meeting meeting;
 		struct payload_trustee trustee;
 		struct payload_power_page power_page;
 		struct payload_power_confirm power_confirm;

@@ -11,6 +11,7 @@ libgenerator_a_SOURCES = \
 	tests/generator/hidden.c \
 	tests/generator/internal.h \
 	tests/generator/kinds.c \
+	tests/generator/meetings.c \
 	tests/generator/members.c \
 	tests/generator/offices.c \
 	tests/generator/parameters.c \

@@ -24,6 +24,7 @@ static const struct range GLOBAL_RANGES[] = {
 	{"register.appeal_ms", 10000, 30000},
 	{"register.probation_ms", 0, 20000},
 	{"election.work_per_block", 500, 20000},
+	{"meeting.notice_ms", 0, 3000},
 	{"trustee.wait_ms", 4000, 30000},
 	{"trustee.round_ms", 1000, 6000},
 	{"trustee.work_per_ms", 1, 4},

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 #include "governance/offices/office.h"
 #include "tests/generator/dice.h"
@@ -197,6 +198,12 @@ gen_payload_fn gen_office;
 gen_action_fn gen_action_dismiss, gen_action_office, gen_office_election;
 void gen_office_rules(struct generator *gen, struct office_rules *out,
 		      const char *name);
+
+/* ---- meetings.c ---- */
+
+gen_payload_fn gen_meeting;
+struct actor *gen_chair_step(struct generator *gen, struct payload_meeting *p,
+			     const struct meeting *m);
 
 /* ---- stake.c ---- */
 

@@ -82,6 +82,8 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 		return (struct payload_rule){gen_recover, {1, 2}};
 	case PAYLOAD_OFFICE:
 		return (struct payload_rule){gen_office, {30, 12}};
+	case PAYLOAD_MEETING:
+		return (struct payload_rule){gen_meeting, {24, 20}};
 	case PAYLOAD_TRUSTEE: /* Live nodes send their own. */
 		return (struct payload_rule){gen_trustee, {150, 0}};
 	case PAYLOAD_POWER_PAGE:

@@ -30,6 +30,7 @@ void gen_office_rules(struct generator *gen, struct office_rules *out,
 	out->limits_marks =
 		out->method == 1 + COUNT_APPROVAL && !gen_one_in(gen, 3);
 	out->plurality = is_named && gen_one_in(gen, 4);
+	out->convenes = gen_one_in(gen, 2);
 }
 
 bool gen_action_dismiss(struct generator *gen, struct action *a)

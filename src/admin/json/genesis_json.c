@@ -370,7 +370,7 @@ static void read_office(struct parser *p, struct office_rules *o)
 	static const char *const WORDS[] = {
 		"name",		"method",    "nomination_ms", "seats",
 		"groups",	"endorsers", "term_ms",	      "appoints",
-		"limits_marks", "plurality"};
+		"limits_marks", "plurality", "convenes"};
 	uint32_t *const counts[] = {&o->seats, &o->groups, &o->endorsers};
 	enum count_method method = COUNT_APPROVAL;
 	char word[WORD_BYTES];
@@ -379,7 +379,7 @@ static void read_office(struct parser *p, struct office_rules *o)
 
 	o->groups = 1;
 	while (next_member(p, &first, word)) {
-		const size_t field = find_member(p, &seen, WORDS, 10, word);
+		const size_t field = find_member(p, &seen, WORDS, 11, word);
 		uint64_t count;
 
 		switch (field) {
@@ -418,6 +418,9 @@ static void read_office(struct parser *p, struct office_rules *o)
 			break;
 		case 9:
 			o->plurality = read_flag(p);
+			break;
+		case 10:
+			o->convenes = read_flag(p);
 			break;
 		}
 	}
@@ -807,6 +810,8 @@ static void put_offices(struct page *page, const struct genesis *g)
 		    comma(i), name, count_method_name(o->method - 1));
 		if (o->limits_marks)
 			put(page, "\"limits_marks\": 1, ");
+		if (o->convenes)
+			put(page, "\"convenes\": 1, ");
 		if (o->plurality)
 			put(page, "\"plurality\": 1, ");
 		put(page,

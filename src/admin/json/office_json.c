@@ -28,6 +28,7 @@ void office_rules_put(json_t *object, const struct office_rules *rules)
 	json_put(object, "nomination_ms", json_u64(rules->nomination_ms));
 	json_put_flag(object, "limits_marks", rules->limits_marks);
 	json_put_flag(object, "plurality", rules->plurality);
+	json_put_flag(object, "convenes", rules->convenes);
 }
 
 void office_rules_words(char out[ACTION_WORDS_BYTES],
@@ -47,13 +48,14 @@ void office_rules_words(char out[ACTION_WORDS_BYTES],
 	(void)snprintf(
 		out, ACTION_WORDS_BYTES,
 		"define the office %s: seats %u, method %s, term %s, groups "
-		"%u, nominations %s, endorsers %u, vacancies by %s%s%s",
+		"%u, nominations %s, endorsers %u, vacancies by %s%s%s%s",
 		rules->name, rules->seats, count_method_name(rules->method - 1),
 		rules->term_ms ? span_text(term, rules->term_ms) : "none",
 		rules->groups, span_text(nomination, rules->nomination_ms),
 		rules->endorsers, rules->appoints ? "appointment" : "election",
 		rules->limits_marks ? ", one mark per seat" : "",
-		rules->plurality ? ", no majority needed" : "");
+		rules->plurality ? ", no majority needed" : "",
+		rules->convenes ? ", calls meetings" : "");
 }
 
 static void add_seat(json_t *list, json_t *holder, uint64_t ends_ms,

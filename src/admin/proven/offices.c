@@ -47,6 +47,6 @@ json_t *expect_offices(struct proven *s, const json_t *params,
 			json_array_get(list, i),
 			json_array_get(json_object_get(said, "offices"), i),
 			(const char *const[]){"limits_marks", "plurality",
-					      NULL});
+					      "convenes", NULL});
 	return json_pack("{so}", "offices", list);
 }

@@ -29,6 +29,8 @@ static const struct rpc_field OFFICE_LIST_RESULT[] = {
 	{"offices[].plurality", "boolean or absent", UNIT_NONE,
 	 "True if a single seat needs no majority despite member protection; "
 	 "otherwise absent"},
+	{"offices[].convenes", "boolean or absent", UNIT_NONE,
+	 "True if its holders call meetings; otherwise absent"},
 	{"offices[].threshold", "number", UNIT_COUNT,
 	 "Approvals that an act needs; 0 for a named office"},
 	{"offices[].threshold_delayed", "number", UNIT_COUNT,

@@ -317,6 +317,8 @@ static const struct rpc_field ACTION[] = {
 	 "seat"},
 	{"plurality", "boolean or absent", UNIT_NONE,
 	 "For kind office: true if a single seat needs no majority"},
+	{"convenes", "boolean or absent", UNIT_NONE,
+	 "For kind office: true if its holders call meetings"},
 	FIELDS_END};
 
 static const struct rpc_field OPTION[] = {

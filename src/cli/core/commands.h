@@ -345,7 +345,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "Define or change an office. The rules are term=TIME, groups=N "     \
 	  "(default: 1), method=NAME (default: approval), nominations=TIME "   \
 	  "(default: 7d), endorsers=N, vacancies=appointment, marks=seats "    \
-	  "and majority=no. With none "                                        \
+	  "and majority=no; with convenes=yes, its holders call meetings. "    \
+	  "With none "                                                         \
 	  "in place of the rules, abolish it")                                 \
 	X("dismiss OFFICE MEMBER",                                             \
 	  "Remove a holder from an office. A proposal with only such actions " \

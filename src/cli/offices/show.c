@@ -219,6 +219,8 @@ static void show_rules(const json_t *o)
 		puts("ballots    at most one mark for each seat");
 	if (json_get_flag(o, "plurality"))
 		puts("majority   not needed for a single seat");
+	if (json_get_flag(o, "convenes"))
+		puts("meetings   called by its holders");
 	printf("vacancies  filled by %s\n", json_get_flag(o, "appoints")
 						    ? "appointment or election"
 						    : "election");

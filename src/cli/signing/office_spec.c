@@ -55,6 +55,8 @@ static bool read_rule(struct office_rules *r, const char *word)
 		return read_flag(&r->limits_marks, value, "seats", "any");
 	if (has_key(word, "majority="))
 		return read_flag(&r->plurality, value, "no", "yes");
+	if (has_key(word, "convenes="))
+		return read_flag(&r->convenes, value, "yes", "no");
 	if (!has_key(word, "method=") || !count_method_parse(&method, value))
 		return false;
 	r->method = method + 1;

@@ -7,7 +7,7 @@
 #define OFFICE_SPEC_FORM                                                       \
 	"NAME seats=N [term=TIME] [groups=N] [method=NAME] "                   \
 	"[nominations=TIME] [endorsers=N] [vacancies=appointment] "            \
-	"[marks=seats] [majority=no]"
+	"[marks=seats] [majority=no] [convenes=yes]"
 
 /* Read a name, which may be in double quotes. Fails with ERR_USAGE. */
 MUST_USE enum err office_spec_name(char out[OFFICE_NAME_BYTES + 1],

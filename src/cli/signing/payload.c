@@ -14,6 +14,7 @@
 #include "governance/offices/office.h"
 #include "governance/hidden/form.h"
 #include "governance/hidden/proxy_ballots.h"
+#include "governance/meetings/meeting.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -504,6 +505,10 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient,
 		tell_recipient(out, &p->transfer.to, recipient);
 		fputc('\n', out);
 		break;
+	case PAYLOAD_MEETING:
+		fprintf(out, "meeting %s\n",
+			meeting_step_name(p->meeting.step));
+		break;
 	case PAYLOAD_OFFICE:
 		print_office(out, &p->office, recipient);
 		break;
@@ -809,6 +814,10 @@ void payload_put(json_t *o, const struct payload *p)
 	case PAYLOAD_TRANSFER:
 		json_put(o, "to", json_key(&p->transfer.to));
 		json_put(o, "amount", json_u64(p->transfer.amount));
+		break;
+	case PAYLOAD_MEETING:
+		json_put(o, "step",
+			 json_string(meeting_step_name(p->meeting.step)));
 		break;
 	case PAYLOAD_OFFICE:
 		json_put(o, "step",

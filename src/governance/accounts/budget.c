@@ -46,6 +46,10 @@ static bool is_right(const struct payload *p)
 {
 	if (p->kind == PAYLOAD_SUBMIT)
 		return appeal_of(&p->submit.actions) > 0;
+	if (p->kind == PAYLOAD_MEETING)
+		return p->meeting.step == MEETING_OPEN ||
+		       p->meeting.step == MEETING_CLOSE ||
+		       p->meeting.step == MEETING_DEMAND;
 	if (p->kind == PAYLOAD_REGISTER_ACT)
 		return p->register_act.kind == REGISTER_REPLACE;
 	return p->kind == PAYLOAD_REGISTER_OBJECT ||

@@ -30,7 +30,12 @@
 	X(66, bool, is_overflow, 1)                                            \
 	X(70, uint64_t, lost_from_ms, UINT64_MAX)                              \
 	X(71, uint64_t, restored_ms, UINT64_MAX)                               \
-	X(72, uint16_t, qualified_options, UINT16_MAX)
+	X(72, uint16_t, qualified_options, UINT16_MAX)                         \
+	X(80, uint32_t, meeting, UINT32_MAX)                                   \
+	X(81, bool, awaits_chair, 1)                                           \
+	X(82, bool, is_from_floor, 1)                                          \
+	X(83, uint64_t, countdown_ms, 60000)                                   \
+	X(84, bool, is_advisory, 1)
 
 struct vote_conditions {
 #define CONDITION_FIELD(tag, type, field, max) type field;

@@ -96,7 +96,7 @@ void gap_mark(struct governance *g, struct entry *e)
 	if (p->state == STATE_SUBMITTED && p->ends_ms > 0 &&
 	    p->voting_start_ms <= gap.until_ms)
 		plan_full_period(g, e);
-	if (p->state == STATE_VOTING && !c->is_continued) {
+	if (p->state == STATE_VOTING && !c->is_continued && c->meeting == 0) {
 		c->continuation_ms = 0;
 		c->own_ballots = 0;
 	}

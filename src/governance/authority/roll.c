@@ -2,6 +2,7 @@
 
 #include "governance/authority/protection.h"
 #include "governance/internal.h"
+#include "governance/meetings/meetings.h"
 
 #include <string.h>
 
@@ -266,6 +267,9 @@ static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
 
 	if (p->appeals > 0)
 		return appeal_cutoff_ms(g, p);
+	if (meeting_state_of(g, p) == MEETING_ANNOUNCED)
+		return roll_cutoff_ms(
+			g, meeting_of(g, p->conditions.meeting)->starts_ms);
 	return roll_cutoff_ms(
 		g, p->voting_start_ms > now_ms ? p->voting_start_ms : now_ms);
 }

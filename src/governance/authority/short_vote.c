@@ -44,7 +44,10 @@ void short_vote_open(struct proposal *p, const struct proposal *planned)
  * a secret vote is stored as the member's. */
 void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
 {
-	if (!short_vote_needs_attendance(&e->p) || signer != voter)
+	const struct vote_conditions *c = &e->p.conditions;
+
+	if ((c->continuation_ms == 0 && c->meeting == 0) || c->is_continued ||
+	    signer != voter)
 		return;
 
 	const struct governance_ballot *held = ballots_find(&e->ballots, voter);
@@ -53,17 +56,25 @@ void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
 		e->p.conditions.own_ballots++;
 }
 
-bool short_vote_continue(struct governance *g, struct entry *e)
+bool short_vote_is_attended(const struct governance *g,
+			    const struct proposal *p)
 {
-	struct proposal *p = &e->p;
 	struct tally_result result;
 
 	governance_evaluate(g, &result, p);
-	if (!short_vote_needs_attendance(p) ||
-	    p->conditions.own_ballots >=
-		    short_vote_quorum(p, (uint64_t)result.base))
+	return p->conditions.own_ballots >=
+	       short_vote_quorum(p, (uint64_t)result.base);
+}
+
+bool short_vote_continue(struct governance *g, struct entry *e)
+{
+	struct proposal *p = &e->p;
+
+	if (!short_vote_needs_attendance(p) || short_vote_is_attended(g, p))
 		return false;
+	entry_delist(g, e);
 	p->conditions.is_continued = true;
+	entry_enlist(g, e);
 	vote_extend(g, e, p->conditions.continuation_ms);
 	return true;
 }

@@ -20,6 +20,9 @@ static inline bool period_is_short(uint64_t voting_ms, uint64_t default_ms)
 bool short_vote_needs_attendance(const struct proposal *p);
 /* The own ballots that it then needs from a base of that many members. */
 uint64_t short_vote_quorum(const struct proposal *p, uint64_t base);
+/* Whether the vote has that many own ballots. */
+bool short_vote_is_attended(const struct governance *g,
+			    const struct proposal *p);
 /* Keep the wait for the opening block from making a vote short. */
 void short_vote_open(struct proposal *p, const struct proposal *planned);
 /* Note a ballot that `signer` casts for `voter`, before it is stored. */

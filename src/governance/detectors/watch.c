@@ -285,6 +285,9 @@ void watch_submitted(struct governance *g, const struct entry *e)
 	struct alert a = {0};
 
 	submissions_add(&g->watchers.submissions, &now);
+	/* An agenda has many items, and their titles recur every year. */
+	if (e->p.conditions.meeting > 0)
+		return;
 	if (detect_flooding(s, &now, &limits, &a))
 		watch_raise(g, e->p.number, &a);
 	memset(&a, 0, sizeof(a));

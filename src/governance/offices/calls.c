@@ -91,7 +91,8 @@ static enum err check_turn(const struct governance *g, const struct office *o,
 
 	if (!last)
 		return ERR_OK;
-	if (office_election_is_pending(last) && protection_applies(g) &&
+	if (office_election_is_pending(last) &&
+	    (protection_applies(g) || p->conditions.meeting > 0) &&
 	    is_routine(g, o, d) && d->option_count == 0)
 		return replacement_check_call(g, o, p, now_ms, text);
 	if (office_election_is_pending(last))

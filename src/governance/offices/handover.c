@@ -1,6 +1,7 @@
 /* The wait of an election's winners for the end of the current term, so that
  * an early election cannot shorten it. SPEC authority 2.8. */
 #include "governance/offices/offices.h"
+#include "governance/meetings/meetings.h"
 
 uint64_t handover_ms(const struct office *o)
 {
@@ -28,7 +29,11 @@ static void execute_at(struct governance *g, struct entry *e, uint64_t time_ms)
 bool handover_defer(struct governance *g, struct entry *e)
 {
 	const struct office *o = office_of_proposal(g, e->p.number);
-	const bool waits = o && e->p.conditions.is_protected &&
+	const bool is_of_meeting =
+		e->p.conditions.meeting > 0 &&
+		meeting_state_of(g, &e->p) != MEETING_CANCELLED;
+	const bool waits = o && !is_of_meeting &&
+			   e->p.conditions.is_protected &&
 			   e->p.election.office == OFFICE_NAMED &&
 			   handover_ms(o) > g->advance.time_ms;
 

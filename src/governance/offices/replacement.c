@@ -60,11 +60,14 @@ static bool is_replaceable(const struct governance *g, const struct office *o,
 	       (o->is_routine || last->starts_ms > 0 || last->ends_ms > 0);
 }
 
-/* An election that stalls nothing stays in the meeting for which it was called.
- * The holders of a built-in office have powers, so any delay matters there. */
+/* An election that stalls nothing keeps its dates, and so does an item of a
+ * meeting. The holders of a built-in office have powers, so one member cannot
+ * delay their election at all. */
 static bool is_timely(const struct office *o, const struct proposal *p,
 		      const struct proposal *last)
 {
+	if (last->conditions.awaits_chair)
+		return true;
 	return last->election.office == OFFICE_NAMED && !adds_seats(p, last) &&
 	       (last->voting_end_ms <= handover_ms(o) ||
 		last->voting_end_ms <= later(last->submitted_ms, TIMELY_MS));
@@ -86,6 +89,31 @@ static bool moves_dates(const struct governance *g, const struct office *o,
 	       last->voting_end_ms;
 }
 
+/* The limit counts from the first call, so that conveners cannot move their own
+ * election from one meeting to the next. SPEC meetings 4. */
+static enum err check_item(const struct governance *g, const struct proposal *p,
+			   const struct proposal *last, struct err_text *text)
+{
+	const struct proposal *first = last;
+	char span[SPAN_BYTES];
+
+	if (last->conditions.awaits_chair)
+		return err_set(text, ERR_ELECTION_PENDING,
+			       "meeting %u already elects this office",
+			       last->conditions.meeting);
+	while (first->conditions.replaces > 0 &&
+	       first->conditions.replaces < first->number)
+		first = governance_proposal(g, first->conditions.replaces);
+	if (p->voting_start_ms <= last->voting_start_ms ||
+	    p->voting_end_ms <=
+		    later(first->submitted_ms, OFFICE_ELECTION_MAX_MS))
+		return ERR_OK;
+	return err_set(text, ERR_ELECTION_PENDING,
+		       "proposal %u called this election, which must be able "
+		       "to end within %s of that call; choose an earlier date",
+		       first->number, span_text(span, OFFICE_ELECTION_MAX_MS));
+}
+
 enum err replacement_check_call(const struct governance *g,
 				const struct office *o,
 				const struct proposal *p, uint64_t now_ms,
@@ -100,6 +128,8 @@ enum err replacement_check_call(const struct governance *g,
 			       "proposal %u elects the office \"%s\", and "
 			       "cannot be replaced",
 			       last->number, o->rules.name);
+	if (p->conditions.meeting > 0)
+		return check_item(g, p, last, text);
 	if (adds_privacy(p, last) || moves_dates(g, o, p, last))
 		return ERR_OK;
 	if (is_timely(o, p, last))
@@ -143,17 +173,25 @@ static void take_candidates(struct governance *g, struct entry *e,
 	contents_put_candidates(g, e, &called);
 }
 
+static void merge_dates(const struct governance *g, const struct office *o,
+			struct proposal *p, const struct proposal *last)
+{
+	const bool keeps_dates = !moves_dates(g, o, p, last);
+
+	if (keeps_dates || start_of(p, last) < p->voting_start_ms)
+		p->starts_ms = last->voting_start_ms;
+	if (keeps_dates)
+		p->ends_ms = last->ends_ms;
+}
+
 void replacement_take_over(struct governance *g, const struct office *o,
 			   struct entry *e)
 {
 	struct entry *last = entry_of(g, o->election);
 	struct proposal *p = &e->p;
-	const bool keeps_dates = !moves_dates(g, o, p, &last->p);
 
-	if (keeps_dates || start_of(p, &last->p) < p->voting_start_ms)
-		p->starts_ms = last->p.voting_start_ms;
-	if (keeps_dates)
-		p->ends_ms = last->p.ends_ms;
+	if (p->conditions.meeting == 0)
+		merge_dates(g, o, p, &last->p);
 	if (p->privacy < last->p.privacy)
 		p->privacy = last->p.privacy;
 	p->conditions.replaces = last->p.number;

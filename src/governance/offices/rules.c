@@ -10,17 +10,25 @@
 #define TERM_MAX_MS	  (3660 * MS_DAY)
 #define NOMINATION_MAX_MS (60 * MS_DAY)
 
-enum { FLAG_APPOINTS = 1, FLAG_LIMITS_MARKS = 2, FLAG_PLURALITY = 4 };
+enum {
+	FLAG_APPOINTS = 1,
+	FLAG_LIMITS_MARKS = 2,
+	FLAG_PLURALITY = 4,
+	FLAG_CONVENES = 8
+};
 
 static uint8_t flags_of(const struct office_rules *r)
 {
 	return (r->appoints ? FLAG_APPOINTS : 0) |
 	       (r->limits_marks ? FLAG_LIMITS_MARKS : 0) |
-	       (r->plurality ? FLAG_PLURALITY : 0);
+	       (r->plurality ? FLAG_PLURALITY : 0) |
+	       (r->convenes ? FLAG_CONVENES : 0);
 }
 
 uint32_t office_rules_since(const struct office_rules *rules)
 {
+	if (rules->convenes)
+		return PROTOCOL_MEETINGS;
 	return rules->limits_marks || rules->plurality ? PROTOCOL_OFFICE_BALLOTS
 						       : PROTOCOL_OFFICES;
 }
@@ -173,6 +181,7 @@ void office_rules_read(struct reader *r, struct office_rules *out)
 	out->appoints = flags & FLAG_APPOINTS;
 	out->limits_marks = flags & FLAG_LIMITS_MARKS;
 	out->plurality = flags & FLAG_PLURALITY;
+	out->convenes = flags & FLAG_CONVENES;
 	out->term_ms = read_u64(r);
 	out->nomination_ms = read_u64(r);
 	r->bad |= !has_name || flags != flags_of(out);

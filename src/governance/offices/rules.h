@@ -28,6 +28,7 @@ struct office_rules {
 	uint64_t nomination_ms;
 	bool limits_marks; /* a ballot has at most one mark for each seat */
 	bool plurality;	   /* a single seat needs no majority */
+	bool convenes;	   /* the holders call meetings */
 };
 
 /* OFFICE_NAMED for any name other than "council" and "registrars". */

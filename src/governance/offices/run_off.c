@@ -28,15 +28,17 @@ static void write_definition(struct writer *w, const struct entry *first,
 	assert(!w->bad);
 }
 
-/* A meeting can hold both rounds, because a short round has a short run-off. */
+/* A short round has a short run-off, unless a chair decides its length. */
 static uint64_t chosen_end_ms(const struct governance *g,
 			      const struct proposal *first)
 {
 	const uint64_t length_ms =
 		first->voting_end_ms - first->voting_start_ms;
 
-	return length_ms < governance_param_type(&g->params, first->type,
-						 PARAM_TYPE_VOTING_MS)
+	return first->conditions.meeting == 0 &&
+			       length_ms < governance_param_type(
+						   &g->params, first->type,
+						   PARAM_TYPE_VOTING_MS)
 		       ? later(g->advance.time_ms, length_ms)
 		       : 0;
 }

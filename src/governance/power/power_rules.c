@@ -50,6 +50,7 @@ static const char *general_obstacle(const struct payload *p)
 	case PAYLOAD_SET_NAME:
 	case PAYLOAD_CONSENT:
 	case PAYLOAD_OFFICE:
+	case PAYLOAD_MEETING:
 	case PAYLOAD_SPONSOR:
 	case PAYLOAD_TRUSTEE:
 	case PAYLOAD_POWER_PAGE:

@@ -5,6 +5,7 @@
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
 #include "governance/proposals/dates.h"
+#include "governance/meetings/meetings.h"
 
 /* Proposals or acts examined in one unit of governance_work. */
 #define HALT_SLICE 32u
@@ -29,7 +30,10 @@ uint64_t governance_next_block_ms(const struct governance *g, uint64_t last_ms)
 {
 	const uint64_t due_ms = governance_next_deadline_ms(g);
 	const uint64_t quiet_ms = later(last_ms, QUIET_MAX_MS);
+	const uint64_t tick_ms = countdown_next_block_ms(g, last_ms);
 
+	if (tick_ms < due_ms)
+		return tick_ms;
 	if (due_ms > quiet_ms && next_block_has(g, PROTOCOL_TIME_ADVANCES) &&
 	    g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] == 0)
 		return quiet_ms;
@@ -77,6 +81,7 @@ void governance_note_gap(struct governance *g, uint64_t since_ms,
 			 uint64_t time_ms)
 {
 	work_finish(g);
+	g->meetings.interval_ms = time_ms - since_ms;
 	if (!next_block_has(g, PROTOCOL_HALT_EXTENSION) ||
 	    !is_halt(g, since_ms, time_ms))
 		return;
@@ -159,7 +164,7 @@ static bool extend_nominations(struct governance *g, struct entry *e)
 {
 	const uint64_t end_ms = e->p.voting_start_ms;
 
-	if (!office_takes_nominations(g, &e->p))
+	if (!office_takes_nominations(g, &e->p) || e->p.conditions.awaits_chair)
 		return false;
 	if (rule_applies(g, PROTOCOL_KEPT_DATES) &&
 	    (e->p.starts_ms > 0 || e->p.ends_ms > 0) &&
@@ -180,7 +185,8 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 	/* A late key moves the dates itself. */
 	if (proposal_awaits_key(p) || p->state == STATE_DECRYPTING)
 		return hidden_extend(g, e) || takes_nominations;
-	if (takes_nominations)
+	/* A countdown has its own rule for outages. */
+	if (takes_nominations || item_is_closing(p))
 		return true;
 	/* An emergency vote whose outcome is settled ends 1 ms later. */
 	if (p->state == STATE_VOTING &&

@@ -14,6 +14,7 @@
 #include "governance/hidden/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/offices/offices.h"
+#include "governance/meetings/meetings.h"
 
 uint64_t later(uint64_t time_ms, uint64_t by_ms)
 {
@@ -37,10 +38,13 @@ void entry_enlist(struct governance *g, const struct entry *e)
 {
 	struct governance_account *a = &g->accounts.list[e->p.proposer];
 
-	if (e->p.state == STATE_DRAFT)
+	if (e->p.conditions.meeting > 0)
+		meetings_enlist(g, &e->p);
+	else if (e->p.state == STATE_DRAFT)
 		a->drafts++;
 	if (proposal_is_open(&e->p) && e->p.ratifies == 0) {
-		a->open++;
+		if (e->p.conditions.meeting == 0)
+			a->open++;
 		g->open++;
 	}
 	slots_enlist(g, &e->p);
@@ -53,10 +57,13 @@ void entry_delist(struct governance *g, const struct entry *e)
 {
 	struct governance_account *a = &g->accounts.list[e->p.proposer];
 
-	if (e->p.state == STATE_DRAFT)
+	if (e->p.conditions.meeting > 0)
+		meetings_delist(g, &e->p);
+	else if (e->p.state == STATE_DRAFT)
 		a->drafts--;
 	if (proposal_is_open(&e->p) && e->p.ratifies == 0) {
-		a->open--;
+		if (e->p.conditions.meeting == 0)
+			a->open--;
 		g->open--;
 	}
 	slots_delist(g, &e->p);
@@ -98,6 +105,7 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 {
 	e->p.reason = reason;
 	e->p.ended_ms = time_ms;
+	e->p.conditions.awaits_chair = false;
 	set_state(g, e, to);
 	e->p.on_chain = false;
 	minutes_note_end(g, e);
@@ -129,11 +137,12 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
 	roll_prepare(g, e, &e->p);
 	if (e->p.ratifies == 0 && e->p.conditions.run_off_of == 0 &&
-	    !appeal_is_free(g, &e->p))
+	    e->p.conditions.meeting == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
 	outage_note_opening(g, e);
 	watch_submitted(g, e);
+	item_adopt(g, e);
 }
 
 void postpone_voting(struct governance *g, struct entry *e, uint64_t start_ms)
@@ -180,6 +189,8 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	appeal_adapt_rules(&p);
 	dates_schedule(&p, &g->params, time_ms);
 	short_vote_open(&p, &e->p);
+	if (meeting_state_of(g, &p) == MEETING_ANNOUNCED)
+		p.rules.late_window_ms = 0;
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
 	roll_prepare(g, e, &p);
@@ -294,6 +305,7 @@ static void close_voting(struct governance *g, struct entry *e,
 	if (roll_stops_closing(g, e) || short_vote_continue(g, e) ||
 	    watch_closing(g, e))
 		return;
+	countdown_finish(g, &e->p);
 	office_end_candidacies(g, e);
 	if (is_secret_below_quorum(&e->p))
 		reject(g, e, TALLY_BELOW_QUORUM, time_ms);
@@ -476,7 +488,8 @@ static uint32_t advance_one(struct governance *g)
 		g->advance.phase = ADVANCE_DUE;
 		break;
 	case ADVANCE_DUE:
-		if (halt_extend_some(g) || claims_begin(g) || do_next_due(g) ||
+		if (meetings_do_next_due(g) || halt_extend_some(g) ||
+		    claims_begin(g) || do_next_due(g) ||
 		    acts_do_next_due(g, g->advance.height,
 				     g->advance.time_ms) ||
 		    register_do_next_due(g) ||

@@ -16,6 +16,7 @@ static const char *const reason_texts[] = {
 	[REASON_NO_WINNER] = "no option won",
 	[REASON_REPLACED] = "replaced by an earlier or more private election",
 	[REASON_NO_MAJORITY] = "no candidate won a majority",
+	[REASON_MEETING_CANCELLED] = "its meeting was cancelled",
 	[REASON_NO_KEY] = "its trustees did not generate a key",
 	[REASON_KEY_LOST] = "its trustees have lost the key",
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
@@ -159,7 +160,9 @@ uint64_t proposal_deadline_ms(const struct proposal *p)
 	case STATE_DRAFT:
 		return p->expires_ms;
 	case STATE_SUBMITTED:
-		return proposal_awaits_key(p) ? UINT64_MAX : p->voting_start_ms;
+		return proposal_awaits_key(p) || p->conditions.awaits_chair
+			       ? UINT64_MAX
+			       : p->voting_start_ms;
 	case STATE_VOTING:
 		return p->voting_end_ms;
 	case STATE_QUEUED:

@@ -35,9 +35,10 @@ enum proposal_reason {
 	REASON_REPLACED = 18,	 /* by another call for the same office */
 	REASON_NO_MAJORITY = 19, /* for a single seat */
 	REASON_KEY_LOST = 20,	 /* too few trustees still have their seeds */
+	REASON_MEETING_CANCELLED = 21,
 };
 
-#define REASON_LAST REASON_KEY_LOST
+#define REASON_LAST REASON_MEETING_CANCELLED
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */
@@ -133,7 +134,7 @@ bool proposal_was_opened(const struct proposal *p);
 /* Whether its voting, or else the proposal, had ended by that past time. */
 bool proposal_was_closed_at(const struct proposal *p, uint64_t time_ms);
 /* The block time at which the proposal expires, opens or ends. Returns 0 if it
- * has no deadline, and UINT64_MAX while it awaits its key. */
+ * has no deadline, and UINT64_MAX while it awaits its key or its chair. */
 uint64_t proposal_deadline_ms(const struct proposal *p);
 /* Could its actions still be executed, or its candidates be taken over? */
 bool proposal_needs_actions(const struct proposal *p);

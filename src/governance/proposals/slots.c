@@ -48,6 +48,8 @@ enum slot_kind slots_choose(const struct governance *g,
 {
 	const enum slot_kind kind = slot_kind_of(p);
 
+	if (p->conditions.meeting > 0)
+		return SLOT_OWN;
 	if (!protection_applies(g) || p->type == TYPE_EMERGENCY ||
 	    p->ratifies > 0)
 		return kind;

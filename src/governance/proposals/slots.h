@@ -9,6 +9,7 @@
 #ifndef BCAI_GOVERNANCE_PROPOSALS_SLOTS_H
 #define BCAI_GOVERNANCE_PROPOSALS_SLOTS_H
 
+#include "governance/meetings/state.h"
 #include "governance/offices/rules.h"
 #include "governance/proposals/deadlines.h"
 #include "governance/proposals/proposal.h"
@@ -20,7 +21,7 @@ struct governance;
 enum slot_kind { SLOT_CONSTITUTIONAL, SLOT_APPEAL, SLOT_OWN, SLOT_ORDINARY };
 
 /* The most votes that are open at once, including those in their own slots. */
-#define SLOTS_MAX (LIMIT_VOTES_OPEN + OFFICES_MAX + 1U)
+#define SLOTS_MAX (LIMIT_VOTES_OPEN + OFFICES_MAX + MEETING_SLOTS + 1U)
 
 struct reserved_slots {
 	struct deadlines queue; /* submitted proposals, by planned start */

@@ -9,6 +9,7 @@
 #include "governance/members/records.h"
 #include "governance/records/account_record.h"
 #include "governance/hidden/internal.h"
+#include "governance/meetings/meetings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -744,6 +745,18 @@ static void flush_offices(struct governance *g, struct output *out)
 	g->offices_pending = 0;
 }
 
+static void flush_meetings(struct governance *g, struct output *out)
+{
+	struct deadline next;
+
+	while (deadlines_first(&g->meetings.changed, &next)) {
+		deadlines_clear(&g->meetings.changed, next.number);
+		governance_key_vote(&out->key, RECORD_MEETING, next.number);
+		meeting_record_write(&out->w, meeting_of(g, next.number));
+		emit(out);
+	}
+}
+
 static void flush_validators(struct governance *g, struct output *out)
 {
 	struct validators *v = &g->validators;
@@ -792,5 +805,6 @@ void governance_flush(struct governance *g,
 	flush_alerts(g, &out);
 	flush_single(g, &out);
 	flush_offices(g, &out);
+	flush_meetings(g, &out);
 	flush_validators(g, &out);
 }

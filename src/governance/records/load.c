@@ -12,6 +12,7 @@
 #include "governance/voting/marked.h"
 #include "governance/offices/offices.h"
 #include "governance/hidden/internal.h"
+#include "governance/meetings/meetings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -994,6 +995,7 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_THRESHOLDS] = load_thresholds,
 		[RECORD_ACT] = load_act,
 		[RECORD_REGISTER_ACT] = load_register_act,
+		[RECORD_MEETING] = meeting_load,
 		[RECORD_GAP] = gap_record_load,
 		[RECORD_ROLL] = roll_record_load,
 		[RECORD_REGISTRARS] = load_registrars,
@@ -1097,6 +1099,9 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 			       "the marks of a ballot do not fit its proposal");
 	if (!register_is_whole(g) || !roll_record_fits(g))
 		return damaged(text, "the membership records are inconsistent");
+	if (!meetings_fit(g))
+		return damaged(text,
+			       "the records of meetings are inconsistent");
 	if (!power_load_finish(g))
 		return damaged(text,
 			       "the records of token power are inconsistent");

@@ -23,6 +23,7 @@ enum governance_record {
 	RECORD_SUPPLEMENT = '0',    /* -: parameters that F omits; before F */
 	RECORD_THRESHOLDS = '1',    /* number(4): further sets of a vote */
 	RECORD_ROLL = '3',	    /* - */
+	RECORD_MEETING = '5',	    /* number(4) */
 	RECORD_GAP = '7',	    /* - */
 	RECORD_ACCOUNT = 'A',	    /* index(4) */
 	RECORD_BALLOT = 'B',	    /* number(4) index(4) */

@@ -5,6 +5,7 @@
 #include "governance/voting/mark_store.h"
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
+#include "governance/meetings/meetings.h"
 
 void cast_graph(struct carry_graph *out, const struct governance *g,
 		const struct proposal *p)
@@ -170,6 +171,7 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 		ballot_set(&first, voter, choice, 0);
 		held = ballots_add(&e->ballots, &first);
 		ballot_enlist(g, voter);
+		countdown_note_voter(g, e);
 		walks = add_first(g, e, held, choice, &power);
 	}
 	held->nonce = ctx->nonce;

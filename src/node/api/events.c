@@ -139,6 +139,7 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	case EVENT_AMENDED:
 		ev.reason = "amended";
 		break;
+	case EVENT_MEETING:
 	case EVENT_BALLOT: /* told with its transaction */
 		return;
 	case EVENT_DELEGATION:

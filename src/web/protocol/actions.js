@@ -85,12 +85,15 @@ const packedFlag = { ...pb.flag, write: () => [], read: () => false };
 /** One byte for all flags of an office. @type {Field} */
 const officeFlags = {
 	...pb.flag,
-	write: (appoints, { limits_marks, plurality }) => [appoints | limits_marks << 1 | plurality << 2],
+	write: (appoints, { limits_marks, plurality, convenes }) =>
+		[appoints | limits_marks << 1 | plurality << 2 | convenes << 3],
 	read: (reader) => reader.u8(),
 };
 /** @param {number} byte */
-export const unpackOfficeFlags = (byte) =>
-	({ appoints: Boolean(byte & 1), limits_marks: Boolean(byte & 2), plurality: Boolean(byte & 4) });
+export const unpackOfficeFlags = (byte) => ({
+	appoints: Boolean(byte & 1), limits_marks: Boolean(byte & 2), plurality: Boolean(byte & 4),
+	convenes: Boolean(byte & 8),
+});
 /** Two's complement in the layout. @type {Field} */
 const signed = {
 	...pb.sint64,
@@ -165,7 +168,7 @@ const FIELDS = {
 			decode: (wire) => wire ? pb.named(METHODS).decode(wire) : null,
 		}, 1),
 		groups: u8, endorsers: u8, appoints: officeFlags,
-		term_ms: u64, nomination_ms: u64, limits_marks: packedFlag, plurality: packedFlag,
+		term_ms: u64, nomination_ms: u64, limits_marks: packedFlag, plurality: packedFlag, convenes: packedFlag,
 	},
 	trustees: { members: { ...members, ...pb.keySet(TRUSTEES_MAX) } },
 	dismiss: { office: sized(pb.required(pb.line(64))), account: key },

@@ -9,7 +9,7 @@ import { decodeAccount, recordKey } from "./records.js";
 
 /** @typedef {{office: string, seats: number, election_method: string | null, groups: number,
  *   endorsers: number, appoints: boolean, term_ms: Integer, nomination_ms: Integer,
- *   limits_marks?: boolean, plurality?: boolean}} Rules */
+ *   limits_marks?: boolean, plurality?: boolean, convenes?: boolean}} Rules */
 /** @typedef {{account: string | null, name: string | null, ends_ms: string | null,
  *   due_ms: string | null, appointed: boolean, appointee: string | null,
  *   appointee_name: string | null}} Seat */

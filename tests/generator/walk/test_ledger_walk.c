@@ -36,7 +36,8 @@ static struct walk_kinds forbidden_by(enum preset preset)
 	case PRESET_NONE:
 	case PRESET_TOKENS:
 		return (struct walk_kinds){.payloads =
-						   WALK_BIT(PAYLOAD_SPONSOR)};
+						   WALK_BIT(PAYLOAD_SPONSOR) |
+						   WALK_BIT(PAYLOAD_MEETING)};
 	case PRESET_COUNT:
 		break;
 	}

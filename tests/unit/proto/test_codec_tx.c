@@ -131,6 +131,7 @@ static struct payload one_of(enum payload_kind kind)
 	case PAYLOAD_REGISTER_APPROVE:
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
+	case PAYLOAD_MEETING:
 	case PAYLOAD_TRUSTEE:
 	case PAYLOAD_POWER_PAGE:
 	case PAYLOAD_POWER_CONFIRM:
@@ -320,6 +321,7 @@ static void assert_payload(const struct payload *a, const struct payload *b)
 	case PAYLOAD_REGISTER_APPROVE:
 	case PAYLOAD_REGISTER_OBJECT:
 	case PAYLOAD_RESIGN:
+	case PAYLOAD_MEETING:
 	case PAYLOAD_TRUSTEE:
 	case PAYLOAD_POWER_PAGE:
 	case PAYLOAD_POWER_CONFIRM:

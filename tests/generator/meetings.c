@@ -1,0 +1,126 @@
+/* The `meeting` transaction. Its dates follow the parameters, so they suit both
+ * periods of seconds and the defaults. */
+#include "tests/generator/internal.h"
+
+#define ITEMS_MAX	3U
+#define RECENT_MEETINGS 8U
+
+static struct actor *any_convener(struct generator *gen)
+{
+	const struct conveners c = governance_conveners(gen->g);
+
+	if (c.count == 0 || gen_one_in(gen, 16))
+		return gen_member(gen);
+	return gen_owner(gen, c.accounts[gen_roll(gen, c.count)]);
+}
+
+static struct payload_submit choose_item(struct generator *gen,
+					 const char *title, bool has_actions)
+{
+	struct payload p;
+
+	if (!has_actions || !gen_payload(gen, &p, PAYLOAD_SUBMIT))
+		p.submit = (struct payload_submit){.type = TYPE_STANDARD,
+						   .privacy = gen_privacy(gen)};
+	p.submit.title = gen_text(title);
+	p.submit.draft = false;
+	p.submit.starts_ms = p.submit.ends_ms = 0;
+	return p.submit;
+}
+
+static struct actor *call(struct generator *gen, struct payload_meeting *p)
+{
+	static const char *const TITLES[ITEMS_MAX] = {"First", "Second",
+						      "Third"};
+	const struct governance_params *params = governance_params(gen->g);
+	const uint64_t voting_ms = governance_param_type(params, TYPE_STANDARD,
+							 PARAM_TYPE_VOTING_MS);
+	const uint64_t window_ms = voting_ms * (1 + gen_roll(gen, 4));
+	struct payload_submit *items =
+		gen_alloc(gen, ITEMS_MAX * sizeof(*items));
+
+	p->step = MEETING_CALL;
+	p->title = gen_text("General meeting");
+	p->place = gen_text(gen_one_in(gen, 2) ? "Club house" : "");
+	p->chair = gen_member(gen)->key;
+	/* Some calls have too little notice. */
+	p->starts_ms = gen->now_ms + params->value[PARAM_MEETING_NOTICE_MS] /
+					     (gen_one_in(gen, 4) ? 64 : 1);
+	if (!gen_one_in(gen, 3))
+		p->starts_ms += voting_ms * gen_roll(gen, 8) / 4;
+	p->ends_ms = p->starts_ms + (window_ms < MEETING_WINDOW_MAX_MS
+					     ? window_ms
+					     : MEETING_WINDOW_MAX_MS);
+	p->items = items;
+	p->item_count = 1 + gen_roll(gen, ITEMS_MAX);
+	for (uint32_t i = 0; i < p->item_count; i++)
+		items[i] = choose_item(gen, TITLES[i], !gen_one_in(gen, 4));
+	return any_convener(gen);
+}
+
+struct actor *gen_chair_step(struct generator *gen, struct payload_meeting *p,
+			     const struct meeting *m)
+{
+	const struct proposal *item = governance_proposal(
+		gen->g, m->items[gen_roll(gen, m->item_count)]);
+
+	p->meeting = m->number;
+	if (gen_one_in(gen, 60)) {
+		p->step = MEETING_END;
+	} else if (gen_one_in(gen, 12)) {
+		struct payload_submit *motion = gen_alloc(gen, sizeof(*motion));
+
+		*motion =
+			choose_item(gen, "From the floor", gen_one_in(gen, 2));
+		p->step = MEETING_MOTION;
+		p->items = motion;
+		p->item_count = 1;
+	} else {
+		p->step = item->state == STATE_VOTING ? MEETING_CLOSE
+						      : MEETING_OPEN;
+		p->proposal = item->number;
+	}
+	return gen_one_in(gen, 16) ? gen_member(gen) : gen_owner(gen, m->chair);
+}
+
+static const struct meeting *any_pending(struct generator *gen)
+{
+	const uint32_t count = governance_meeting_count(gen->g);
+	const struct meeting *chosen = NULL;
+	uint32_t matches = 0;
+
+	for (uint32_t i = 0; i < count && i < RECENT_MEETINGS; i++) {
+		const struct meeting *m = governance_meeting(gen->g, count - i);
+
+		if (meeting_is_pending(m) && gen_one_in(gen, ++matches))
+			chosen = m;
+	}
+	return chosen;
+}
+
+struct actor *gen_meeting(struct generator *gen, struct payload *p)
+{
+	const struct meeting *m = any_pending(gen);
+	struct payload_meeting *step = &p->meeting;
+
+	if (gen->protocol < PROTOCOL_MEETINGS)
+		return NULL;
+	if (!m || gen_one_in(gen, 24))
+		return call(gen, step);
+	step->meeting = m->number;
+	if (gen_one_in(gen, 40)) {
+		step->step = MEETING_DEMAND;
+		return gen_member(gen);
+	}
+	if (gen_one_in(gen, 40)) {
+		step->step = MEETING_CANCEL;
+	} else if (gen_one_in(gen, 40)) {
+		step->step = MEETING_CHAIR;
+		step->chair = gen_founder(gen, gen_roll(gen, 2))->key;
+	} else if (m->state == MEETING_PLANNED) {
+		step->step = MEETING_APPROVE;
+	} else {
+		return gen_chair_step(gen, step, m);
+	}
+	return any_convener(gen);
+}
