@@ -42,6 +42,7 @@ include src/web/Makefile.inc
 include src/web/dashboard/Makefile.inc
 include src/web/election/Makefile.inc
 include src/web/holder/Makefile.inc
+include src/web/me/Makefile.inc
 include src/web/offline/Makefile.inc
 include src/web/protocol/Makefile.inc
 include src/web/vendor/Makefile.inc

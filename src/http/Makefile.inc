@@ -36,6 +36,8 @@ libhttp_a_SOURCES = \
 	src/http/passes.c src/http/passes.h \
 	src/http/probes.c \
 	src/http/reminders.c src/http/reminders.h \
+	src/http/relay.c src/http/relay.h \
+	src/http/relay_routes.c \
 	src/http/reply.c \
 	src/http/request.c \
 	src/http/routes.c \

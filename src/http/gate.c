@@ -303,6 +303,9 @@ static bool needs_pass(const struct request *r)
 	/* A mail program has no key; the link's token authorises it. */
 	if (r->route->serve == reminders_serve)
 		return false;
+	/* A new device has no key yet, and only a member opens a channel. */
+	if (r->route->serve == relay_exchange_serve)
+		return false;
 	if (r->route->class == ROUTE_METRICS)
 		return !metrics_lists_client(r);
 	/* With a pass, /site.json also has the texts for members. */

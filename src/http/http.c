@@ -361,6 +361,7 @@ static void close_server(struct http_server *s)
 	calls_free(&s->calls);
 	clients_fini(&s->clients);
 	assets_free(s);
+	free(s->relay);
 	passes_fini(&s->gate.passes);
 	site_fini(&s->site);
 	json_decref(s->dashboard_origins);

@@ -18,6 +18,8 @@ static const struct route ROUTES[] = {
 	{"/api/events", ROUTE_EVENTS, GET, stream_serve},
 	{"/api/calendar.ics", ROUTE_DIGEST, GET, calendar_serve},
 	{"/api/feed.atom", ROUTE_DIGEST, GET, news_serve},
+	{"/api/relay.open", ROUTE_READ, POST, relay_open_serve},
+	{"/api/relay.exchange", ROUTE_READ, POST, relay_exchange_serve},
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
 	{REMINDERS_ROUTE, ROUTE_READ, ANY, reminders_serve},

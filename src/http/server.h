@@ -53,6 +53,7 @@ struct http_server {
 	struct http_hosts hosts;
 	struct gate gate;
 	struct power_limit power_limit;
+	struct relay *relay; /* allocated on first use */
 	struct calls *calls;
 	struct streams *streams;
 	struct shard *shards;
@@ -272,6 +273,7 @@ void metrics_measure(const struct http_server *s, struct readings *out);
 const struct route *route_find(const char *path);
 void route_serve(struct request *r);
 
+route_handler relay_open_serve, relay_exchange_serve;
 route_handler api_serve, live_serve, ready_serve, assets_serve, stream_serve,
 	calendar_serve, news_serve, openapi_serve, metrics_serve;
 route_handler reminders_serve;

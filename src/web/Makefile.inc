@@ -64,17 +64,12 @@ WEB_FILES = \
 	src/web/lib/wallets.js \
 	src/web/lib/webauthn.js \
 	src/web/lib/words.js \
-	src/web/pages/account.js \
 	src/web/pages/act.js \
-	src/web/pages/backup.js \
-	src/web/pages/ballots.js \
-	src/web/pages/calendar.js \
 	src/web/pages/council.js \
 	src/web/pages/delegates.js \
-	src/web/pages/guardians.js \
 	src/web/pages/home.js \
 	src/web/pages/join.js \
-	src/web/pages/key.js \
+	src/web/pages/me.js \
 	src/web/pages/lost.js \
 	src/web/pages/member.js \
 	src/web/pages/members.js \
@@ -109,6 +104,7 @@ WEB_FILES = \
 	src/web/sealed/plaintexts.js \
 	src/web/sealed/proxy.js \
 	src/web/sealed/repeat.js \
+	src/web/private/admission.js \
 	src/web/private/appeal.js \
 	src/web/private/index.js \
 	src/web/private/locked.js \
@@ -125,7 +121,6 @@ WEB_FILES = \
 	src/web/lang/desk/en.js \
 	src/web/lang/desk/es.js \
 	src/web/lang/desk/fr.js \
-	src/web/pages/privacy.js \
 	src/web/pages/reminders.js \
 	src/web/pages/slips.js \
 	src/web/pages/power.js \
@@ -135,7 +130,6 @@ WEB_FILES = \
 	src/web/pages/recover.js \
 	src/web/pages/register.js \
 	src/web/pages/registrar.js \
-	src/web/pages/rekey.js \
 	src/web/pages/treasury.js \
 	src/web/pages/voters.js \
 	src/web/pages/wallet.js \
@@ -172,17 +166,14 @@ WEB_FILES = \
 	src/web/parts/invite-form.js \
 	src/web/parts/invite-review.js \
 	src/web/parts/invited.js \
-	src/web/parts/keyfile.js \
 	src/web/parts/list-input.js \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \
 	src/web/parts/marks-line.js \
 	src/web/parts/newer.js \
-	src/web/parts/name.js \
 	src/web/parts/outage.js \
 	src/web/parts/own-calls.js \
 	src/web/parts/page.js \
-	src/web/parts/passkey.js \
 	src/web/parts/picker.js \
 	src/web/parts/problem.js \
 	src/web/parts/prose.js \

@@ -4,7 +4,6 @@ import { access, privateSite } from "./lib/access.js";
 import { reviewBallots } from "./lib/cast-ballots.js";
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
-import { needsBackup } from "./lib/keyring.js";
 import { listen, markStale, news, stopListening } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
@@ -36,9 +35,6 @@ let wanted;
 /** False after an event, because a vote may have appointed a council or closed a chain. */
 let areFeaturesFresh = false;
 let loading = Promise.resolve();
-
-/** The pages that stay available while the key needs a backup. Both offer one. */
-const BEFORE_BACKUP = ["key", "join"];
 
 /** Loads the code for a members-only site, and the phrases that differ there. */
 async function loadPrivate() {
@@ -106,10 +102,7 @@ async function show(page) {
 	]);
 	if (access.isPrivate) await (await loadPrivate()).unlock();
 	/** @type {import("./parts/page.js").View} */
-	const view =
-		needsBackup(session.entry) && !BEFORE_BACKUP.includes(page.route.name)
-			? await loadPage("backup").catch(failedImport)
-			: (tokenPower.parts?.replacementView(page.route) ?? requested);
+	const view = tokenPower.parts?.replacementView(page.route) ?? requested;
 	await Promise.all([page === wanted && listen(view.live?.(page.route)), refreshFeatures(page)]);
 	await page.show(view);
 }
@@ -161,8 +154,9 @@ async function refresh() {
 		await loadSession();
 		// Another tab removed the key. Reload, or an open form would sign with
 		// a different key. A locked site may also have admitted the device.
-		if (page === wanted && (privateSite.isLocked || signer !== session.entry?.account))
-			await navigate();
+		// An invitation's form stores a key itself, and must stay to show the outcome.
+		const hasOtherSigner = signer !== session.entry?.account && page?.route.name !== "join";
+		if (page === wanted && (privateSite.isLocked || hasOtherSigner)) await navigate();
 		showAlarms();
 		reviewBallots();
 		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));

@@ -19,6 +19,7 @@ ON_DEMAND="
 	parts/ballot-status.js
 	parts/invited.js
 	private/index.js
+	private/locked.js
 	protocol/sealing.js
 	sealed/index.js
 "

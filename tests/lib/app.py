@@ -54,8 +54,7 @@ window.fetch = async (url, options) => {
     const answer = await response.json();
     return Response.json(await lies[method](answer) ?? answer);
 };"""
-# Headless Chromium never grants persistent storage, so every new key would need a
-# key file, which takes seconds to encrypt.
+# Headless Chromium never grants persistent storage.
 PERSISTENT = "if (navigator.storage) navigator.storage.persisted = async () => true;"
 
 
@@ -169,7 +168,8 @@ class App(Browser):
         raise Failure(f"the keyboard does not reach {css}")
 
     def sign_in(self, name, path=None, passphrase=""):
-        self.go("/key")
+        self.go("/me/sign-in?file")
+        self.press("Other ways")
         self.enter("Key file", path or os.path.join(self.net.keys, f"{name}.key"))
         self.enter("Passphrase", passphrase, "#open")
         self.press("Open key file")

@@ -46,3 +46,46 @@ def vouch(desk, link, button="Approve"):
     desk.press("I have spoken")
     desk.press(button)
     desk.says("Saved")
+
+
+def add_authenticator(app, prf=True):
+    """Give Chromium a device for passkeys. They need the host name localhost."""
+    app.devtools("WebAuthn.enable")
+    return app.devtools("WebAuthn.addVirtualAuthenticator", options={
+        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": prf,
+        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+
+
+def keep_code(app):
+    """Confirm the recovery code that the page shows, and return it."""
+    code = app.text("#recovery-code")
+    app.press("I have kept it")
+    app.wait("the code is hidden", lambda: app.run("return !document.querySelector('#recovery-code')"))
+    return code
+
+
+def join(app, link, name=None):
+    """Accept an invitation and go to the votes. Without a passkey, return the recovery code."""
+    app.go(link)
+    if name is not None:
+        app.enter("Your name", name)
+    app.press("Join")
+    app.says("You are a member now")
+    return keep_code(app) if app.driver.current_url.endswith("/keep") else None
+
+
+def enter_code(app, code):
+    app.enter("Recovery code", code)
+    app.press("Sign in with the code")
+
+
+def save_key_file(app):
+    """Save a key file with the form that the page shows, and let the page verify it."""
+    app.enter("Passphrase", PASSPHRASE, "#save")
+    app.enter("Passphrase again", PASSPHRASE)
+    app.press("Save my key file")
+    file = app.download(".key")
+    app.enter("Key file", file, "#save")
+    app.press("Check the file")
+    app.says("The file is correct")
+    return file

@@ -200,7 +200,7 @@ def accept(app, link, name, greeting):
     app.open(link)
     app.says(greeting, NAME)
     app.enter("Your name", name)
-    app.press("Accept")
+    app.press("Join")
     app.says("You are a member now")
 
 
@@ -208,7 +208,7 @@ def hold_the_first_vote(context, link):
     with App(context, SITE, DESKTOP) as desk, App(context, SITE) as phone:
         accept(desk, link, "Ana", "the first member and registrar")
         phone.open(link)
-        phone.says("This invitation does not work")
+        phone.says("This invitation has been used")
         invitation = invite(desk, "Ben")["Ben"]
         desk.go("/propose")
         desk.enter("Title", "Approve the accounts")

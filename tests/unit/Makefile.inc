@@ -361,7 +361,8 @@ tests_unit_governance_power_suites_LDADD = $(UNIT_LIBS) \
 
 UNIT_HTTP = \
 	tests/unit/http/test_passes.c \
-	tests/unit/http/test_refused_hosts.c
+	tests/unit/http/test_refused_hosts.c \
+	tests/unit/http/test_relay.c
 UNIT_SUITES += $(UNIT_HTTP:.c=)
 $(UNIT_HTTP:.c=): tests/unit/http/suites$(EXEEXT)
 check_PROGRAMS += tests/unit/http/suites

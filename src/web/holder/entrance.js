@@ -34,6 +34,6 @@ export async function holderEntrance(route, call, reported) {
 		h("p", "", t("holder.private")),
 		holder() && h("div", "card", new PowerNote(undefined, { advises: false })),
 		card("sign-in", t("holder.title"), signInOffer()),
-		link("/key?file", t("holder.keyFile")),
+		link("/me/sign-in?file", t("holder.keyFile")),
 	];
 }

@@ -28,7 +28,7 @@ import { proposerPower } from "./standing.js";
 /** The pages that do not apply, by the phrase with the reason. */
 const REFUSED = /** @type {const} */ ([
 	["holder.noList", ["members", "reminders", "register", "registrar", "slips", "join", "act"]],
-	["holder.noRecovery", ["guardians", "lost", "recover", "rekey"]],
+	["holder.noRecovery", ["lost", "recover"]],
 ]);
 
 const tokenCard = () =>
@@ -54,7 +54,7 @@ async function powerPage() {
 					delegationView(entry.grant.address),
 				)
 			: gate() || notice("info", t("holder.noHolder")),
-		row(linkButton("/ballots", t("ballots.title"))),
+		row(linkButton("/me/ballots", t("ballots.title"))),
 		tokenCard(),
 	];
 }
@@ -65,13 +65,12 @@ async function signInPage({ query }) {
 	return [
 		h("h1", "", t("signIn")),
 		insecure() || card("sign-in", t("holder.title"), signInOffer(back)),
-		link(`/key?${new URLSearchParams({ file: "", back })}`, t("holder.keyFile")),
+		link(`/me/sign-in?${new URLSearchParams({ file: "", back })}`, t("holder.keyFile")),
 	];
 }
 
 /** @param {import("./session.js").HolderKey} entry */
-const accountPage = (entry) => [
-	h("h1", "", t("account.title")),
+const walletAccount = (entry) => [
 	h(
 		"div",
 		"card",
@@ -88,13 +87,14 @@ const accountPage = (entry) => [
 			go("/");
 		}),
 	),
-	row(linkButton("/key", t("holder.another")), linkButton("/wallet", t("safe.title"))),
+	row(linkButton("/me/sign-in", t("holder.another")), linkButton("/wallet", t("safe.title"))),
 ];
 
-/** An account with a key file, such as a council member's, has only its keys to manage.
- * @param {Route} route */
-const otherAccount = async (route) =>
-	session.entry ? (await loadPage("key")).default(route) : signInPage(route);
+/** The wallet's part of the Me tab, unless the account has a key file, as a council member's does. */
+export function holderAccount() {
+	const entry = holder();
+	return entry && walletAccount(entry);
+}
 
 /** @param {Route} route */
 async function profilePage({ args: [account] }) {
@@ -130,7 +130,7 @@ async function proposalForm(route) {
 }
 
 /** @param {Route} route @returns {View | undefined} */
-export function replacementView({ name, query }) {
+export function replacementView({ name, args: [section], query }) {
 	const entry = holder();
 	const [reason] = REFUSED.find(([, names]) => names.some((each) => each === name)) ?? [];
 	if (reason) {
@@ -141,10 +141,10 @@ export function replacementView({ name, query }) {
 		];
 		return { default: async () => content };
 	}
+	const wantsWallet = section === "sign-in" ? Boolean(entry) || !session.entry : !section && !session.entry;
 	/** @type {Record<string, View["default"] | false | undefined>} */
 	const pages = {
-		account: entry ? async () => accountPage(entry) : otherAccount,
-		key: (Boolean(entry) || !session.entry) && !query.has("file") && signInPage,
+		me: wantsWallet && !query.has("file") && signInPage,
 		member: profilePage,
 		power: powerPage,
 		propose: proposalForm,

@@ -126,7 +126,7 @@
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},
  * "register.acts": Paged & {acts: Act[]},
- * "node.status": {voters: number, ready: boolean, quorum?: boolean, lost_from_ms?: string, restored_ms?: string},
+ * "node.status": {height: string, voters: number, ready: boolean, quorum?: boolean, lost_from_ms?: string, restored_ms?: string},
  * "registrars.get": Body & {one_member_one_vote: boolean},
  * "stats.get": {deposit_next: string, voters: number, epoch_ends_ms: string},
  * "tally.get": Tally,

@@ -16,7 +16,8 @@ import { Mistake } from "./mistake.js";
  * @property {string} account
  * @property {Key} [key] unless a passkey protects it
  * @property {Passkey} [passkey]
- * @property {string} [seed] kept only until there is a key file
+ * @property {string} [seed] until the member has a backup
+ * @property {string} [savedSeed] afterwards, unless that backup is a key file
  * @property {Uint8Array} [file] the encrypted key file
  * @property {string} [invitation] the invitation that it was made for
  * @property {string} [replaces] the lost key that it was made for
@@ -66,12 +67,8 @@ export async function listKeys() {
 	return transact("readonly", (keys) => keys.getAll()).catch(() => []);
 }
 
-/** Whether the browser may evict the only copy of a key. A passkey is a copy only
- * if the key is derived from it. An entry that has neither a seed nor a passkey
- * was opened from a key file.
- * @param {Entry | undefined} entry */
-export const needsBackup = (entry) =>
-	!persistent && !entry?.file && Boolean(entry?.seed ?? entry?.passkey?.wrapped);
+/** @param {string} account */
+export const findKey = async (account) => (await listKeys()).find((each) => each.account === account);
 
 /** Stores the entry and reads it back, because some browsers silently lose
  * keys.

@@ -63,6 +63,7 @@ export async function keepLocked(network, seed, entry) {
 		account: key.account,
 		key: undefined,
 		seed: undefined,
+		savedSeed: undefined,
 		proof: old && (await possessionProof(key, old, network.genesisHash)),
 	});
 }

@@ -37,15 +37,8 @@ const PAGES = {
 
 	// Access
 	me: "me",
-	account: "me",
-	key: "me",
-	rekey: "me",
 	join: "me",
-	guardians: "me",
 	lost: "me",
-	ballots: "me",
-	calendar: "me",
-	privacy: "me",
 
 	// Voting power and receipts
 	power: "me",
@@ -74,7 +67,7 @@ const REDIRECTS = {
 	rekey: "/me/rekey",
 	guardians: "/me/guardians",
 	ballots: "/me/ballots",
-	calendar: "/me/calendar",
+	calendar: "/me/reminders",
 	privacy: "/me/privacy",
 };
 
@@ -102,8 +95,7 @@ export function holdInvitation(args) {
 	remember("invitation", args, "sessionStorage");
 }
 
-/** Parses the current URL, and removes an invitation's secret from the
- * address bar.
+/** Parses the current URL.
  * @returns {Route} */
 export function currentRoute() {
 	const [path, query] = location.hash.slice(1).split("?");
@@ -112,10 +104,7 @@ export function currentRoute() {
 		.replace(/[.,;)]+$/, "")
 		.split("/")
 		.filter(Boolean);
-	if (name === "join" && args.length) {
-		holdInvitation(args);
-		history.replaceState(null, "", "#/join");
-	}
+	if (name === "join" && args.length) holdInvitation(args);
 
 	const isPage = Object.hasOwn(PAGES, name);
 	if (!isPage && Object.hasOwn(REDIRECTS, name)) return redirect(REDIRECTS[name], args, query);

@@ -30,12 +30,23 @@ export async function hasPasskeys() {
 	}
 }
 
+/** Whether a passkey is the default, because the device itself can verify its user. */
+export const prefersPasskey = async () =>
+	(await hasPasskeys()) &&
+	PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().catch(() => false);
+
+/** @param {PublicKeyCredential} credential @returns the PRF's output, which may be empty */
+const secretOf = (credential) =>
+	new Uint8Array(
+		/** @type {ArrayBuffer} */ (credential.getClientExtensionResults().prf?.results?.first),
+	);
+
 /** Awaits a credential. Browsers report a cancelled prompt and a missing
  * passkey alike.
  * @param {Promise<Credential | null>} request @param {Phrase} refused */
 async function answered(request, refused) {
 	const credential = await request.catch((error) => {
-		if (error.name !== "NotAllowedError") throw error;
+		if (!["NotAllowedError", "AbortError"].includes(error.name)) throw new Mistake("passkey.unfit");
 	});
 	if (!credential) throw new Mistake(refused);
 	return /** @type {PublicKeyCredential} */ (credential);
@@ -62,10 +73,7 @@ export async function askPasskey(input, refused, id) {
 	const { userHandle } = /** @type {AuthenticatorAssertionResponse} */ (
 		credential.response
 	);
-	const { prf } = credential.getClientExtensionResults();
-	const secret = new Uint8Array(
-		/** @type {ArrayBuffer} */ (prf?.results?.first),
-	);
+	const secret = secretOf(credential);
 	if (secret.length !== SECRET_BYTES) throw new Mistake("passkey.unfit");
 	return {
 		id: new Uint8Array(credential.rawId),
@@ -74,11 +82,10 @@ export async function askPasskey(input, refused, id) {
 	};
 }
 
-/** Creates a passkey and immediately uses it once, so that no key depends on
- * a passkey that cannot return its secret.
+/** Creates a passkey and returns its secret. Some authenticators need a second prompt for that.
  * @param {string} input @param {Bytes} user @param {string} name */
 export async function makePasskey(input, user, name) {
-	const { rawId } = await answered(
+	const credential = await answered(
 		navigator.credentials.create({
 			publicKey: {
 				challenge: randomBytes(32),
@@ -92,10 +99,12 @@ export async function makePasskey(input, user, name) {
 					residentKey: "required",
 					userVerification: "required",
 				},
-				extensions: { prf: {} },
+				extensions: { prf: { eval: { first: utf8(input) } } },
 			},
 		}),
 		"passkey.refusedSetup",
 	);
-	return askPasskey(input, "passkey.refusedSetup", new Uint8Array(rawId));
+	const id = new Uint8Array(credential.rawId);
+	const secret = secretOf(credential);
+	return secret.length === SECRET_BYTES ? { id, secret } : askPasskey(input, "passkey.refusedSetup", id);
 }

@@ -69,7 +69,7 @@ async function myVotes() {
 				linkButton(`/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
 			),
 		session.entry?.seed &&
-			notice("warn", t("key.unsaved"), link("/key", t("key.save"))),
+			notice("info", t("key.unsaved"), link("/me/keep", t("code.title"))),
 		approvals,
 		...nominations,
 		group(

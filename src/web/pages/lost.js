@@ -1,23 +1,23 @@
 // Lost-key page. It creates a new key and a request for guardians or registrars
 // to approve.
-import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
-import { keyFor } from "../lib/keyring.js";
-import { derivedKeyFor, proofFor } from "../lib/passkey.js";
+import { proofFor } from "../lib/passkey.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
-import { fullLink, go } from "../lib/route.js";
+import { fullLink } from "../lib/route.js";
 import {
 	ask,
 	hasElectorates,
 	hasKeyRecovery,
 	hasTrustedRecovery,
-	network,
 	session,
-	useKey,
 } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { rich, t } from "../lib/words.js";
+import { backupCard } from "../me/keyfile.js";
+import { delayNotice, hasAnswered, isLostLink, lostLinkPage, makeKey } from "../me/lost-link.js";
+import { passkeyChoice } from "../me/passkey.js";
+import { loadMePhrases } from "../me/phrases.js";
 import {
 	actDue,
 	actLabels,
@@ -29,6 +29,7 @@ import {
 	isVacancy,
 	card,
 	facts,
+	fold,
 	link,
 	linkButton,
 	nameOf,
@@ -39,8 +40,6 @@ import {
 } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
-import { saveKeyCard } from "../parts/keyfile.js";
-import { passkeyChoice } from "../parts/passkey.js";
 import { Picker } from "../parts/picker.js";
 import { shareBox } from "../parts/share.js";
 
@@ -55,15 +54,6 @@ const limits = () => [
 	hasElectorates() && ` ${t("lost.probation")}`,
 ];
 
-/** @param {string} old @param {boolean} withPasskey */
-export async function makeKey(old, withPasskey) {
-	const entry = await (withPasskey
-		? derivedKeyFor(network(), "", "replaces", old)
-		: keyFor("replaces", old));
-	useKey(entry.account);
-	go("/lost");
-}
-
 const walletChoice = () =>
 	uses().wallet && hasKeyRecovery() && row(linkButton("/wallet", t("lost.wallet")));
 
@@ -71,10 +61,8 @@ async function begin() {
 	const passkey = await passkeyChoice();
 	const who = new Picker(t("lost.who"));
 	return [
+		await delayNotice(),
 		walletChoice(),
-		h("p", "", t("lost.how")),
-		link("/key", t("lost.haveFile")),
-		passkey.element && link("/key", t("passkey.have")),
 		h(
 			"div",
 			"card",
@@ -118,6 +106,7 @@ async function request(entry, old) {
 	const hasHelpers = changed || helpers.length > 0 ||
 		(registrars.members.length > 0 && !registrars.members.some(isVacancy));
 	return [
+		act?.state !== "delayed" && !act?.contested && !insist && (await delayNotice()),
 		walletChoice(),
 		card(
 			"request",
@@ -155,21 +144,18 @@ async function request(entry, old) {
 				? [actLabels(act), facts(actDue(act))]
 				: h("p", "", t("lost.noAnswer")),
 			insist && notice("info", t("act.insist")),
-			await recoveryRisks(old),
-			quiet(limits()),
+			fold(t("lost.effects"), await recoveryRisks(old), quiet(limits())),
 		),
-		row(
-			linkButton("/key", t("key.save")),
-			linkButton("/lost/anew", t("lost.anew")),
-		),
+		backupCard(entry, "/lost"),
+		row(linkButton("/lost/anew", t("me.another"))),
 	];
 }
 
 /** @param {Route} route */
 export default async function lost(route) {
 	const { entry, me, replaced } = session;
-	const { parts } = privateSite;
-	if (parts?.isLostLink(route) && !(me && parts.hasAnswered(route))) return parts.lostLinkPage(route);
+	await loadMePhrases();
+	if (isLostLink(route) && !hasAnswered(route)) return lostLinkPage(route);
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || route.args[0] === "anew")
 		return [heading, noRegister() || insecure() || (await begin())];
@@ -177,17 +163,11 @@ export default async function lost(route) {
 		return [
 			heading,
 			notice("good", t("lost.done"), " ", limits()),
-			hasKeyRecovery() &&
-				me.guardians.length === 0 &&
-				notice(
-					"warn",
-					t("guardians.gone"),
-					link("/guardians", t("guardians.title")),
-				),
-			saveKeyCard(entry),
+			hasKeyRecovery() && me.guardians.length === 0 && link("/me/guardians", t("guardians.gone")),
+			backupCard(entry, "/"),
 			row(
 				linkButton("/", t("toStart")),
-				linkButton("/lost/anew", t("lost.anew")),
+				linkButton("/lost/anew", t("me.another")),
 			),
 		];
 	return [heading, await request(entry, entry.replaces)];

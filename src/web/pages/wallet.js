@@ -94,7 +94,7 @@ async function load() {
 export default async function wallet() {
 	const heading = h("h1", "", t("wallet.title"));
 	if (!isSecureContext) return [heading, insecure()];
-	await loadPhrases("deposit").catch(failedImport);
+	await Promise.all(["deposit", "me"].map(loadPhrases)).catch(failedImport);
 	const loaded = queue.then(load);
 	queue = loaded.catch(() => null);
 	return [heading, await loaded];

@@ -94,7 +94,7 @@ export function showAlarms() {
 				h("p", "", rich(role === "delegate" ? "alarm.delegateLeft" : "alarm.guardianLeft", {
 					name: person(account, name),
 				})),
-				link(role === "delegate" ? "/power" : "/guardians", t("alarm.chooseAnother")),
+				link(role === "delegate" ? "/power" : "/me/guardians", t("alarm.chooseAnother")),
 			),
 		),
 		excludedBy !== null &&

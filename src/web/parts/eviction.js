@@ -4,18 +4,13 @@
 import { h } from "../lib/dom.js";
 import { isPersistent } from "../lib/keyring.js";
 import { t } from "../lib/words.js";
-import { fold, notice } from "./basics.js";
+import { notice } from "./basics.js";
 
 /** A warning, or false if storage is persistent.
- * @param {"save" | "new" | "newFile" | "keep" | "links"} advice */
+ * @param {"links"} advice */
 export function evictionWarning(advice) {
 	return (
 		!isPersistent() &&
 		notice("warn", h("strong", "", t("storage.title")), t(`storage.${advice}`))
 	);
 }
-
-export const homeScreenHint = () =>
-	!isPersistent() &&
-	!matchMedia("(display-mode: standalone)").matches &&
-	fold(t("storage.install"), h("p", "", t("storage.installHow")));

@@ -90,7 +90,7 @@ export function showFrame(route) {
 			!privateSite.isLocked && tabs(route.tab),
 			h(
 				"a",
-				{ id: "me", href: entry && !privateSite.isLocked ? "#/account" : "#/key" },
+				{ id: "me", href: entry && !privateSite.isLocked ? "#/me" : "#/me/sign-in" },
 				icon("me"),
 				entry
 					? nameOf(entry.holder ?? entry.account, me?.name)

@@ -40,7 +40,7 @@ export function gate() {
 		offersWallet ? t("gate.wallet") : t(session.entry ? why : "gate.noKey"),
 		row(
 			offersWallet && linkButton("/wallet", t("deposit.title"), "primary"),
-			linkButton(`/key?${back}`, t("signIn")),
+			linkButton(`/me/sign-in?${back}`, t("signIn")),
 			hasRegister() && linkButton("/lost", t("lost.title")),
 		),
 	);

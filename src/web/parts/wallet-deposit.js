@@ -11,8 +11,8 @@ import { depositTraits, minimumDeposit, RESUMABLE } from "../protocol/deposit.js
 import { hasReadEvents } from "../protocol/vault-checks.js";
 import { facts, fold, linkButton, nameOf, notice, quiet } from "./basics.js";
 import { form, submit } from "./form.js";
-import { saveKeyCard } from "./keyfile.js";
-import { passkeyChoice } from "./passkey.js";
+import { backupCard } from "../me/keyfile.js";
+import { passkeyChoice } from "../me/passkey.js";
 import { amountField, hex, prompting, stageCard } from "./wallet-basics.js";
 
 /** @import { Holdings } from "../lib/holdings.js" */
@@ -29,7 +29,7 @@ async function newKeyCard() {
 		form(
 			"wallet-key",
 			passkey.element,
-			[submit(t("wallet.makeKey")), linkButton("/key?back=/wallet", t("signIn"))],
+			[submit(t("wallet.makeKey")), linkButton("/me/sign-in?back=/wallet", t("signIn"))],
 			async () => {
 				const entry = await (passkey.read()
 					? newDerivedKey(session.client, "")
@@ -171,6 +171,6 @@ export async function depositCards(holdings) {
 		);
 	if (!depositor) return newKeyCard();
 	return entry?.seed
-		? [notice("info", t("wallet.saveFirst")), saveKeyCard(entry, "/wallet")]
+		? [notice("info", t("wallet.saveFirst")), backupCard(entry, "/wallet")]
 		: amountCard(holdings, depositor, wallet, least);
 }

@@ -10,9 +10,9 @@ import { rich, t } from "../lib/words.js";
 import { recoverKey, signLink } from "../protocol/wallet-link.js";
 import { facts, linkButton, notice, person, quiet, row } from "./basics.js";
 import { action, form, submit } from "./form.js";
-import { saveKeyCard } from "./keyfile.js";
+import { backupCard } from "../me/keyfile.js";
 import { waiting } from "./outage.js";
-import { passkeyChoice } from "./passkey.js";
+import { passkeyChoice } from "../me/passkey.js";
 import { hex, prompting, stageCard } from "./wallet-basics.js";
 import { recoveriesLeft, walletLimitNotice } from "./wallet-limit.js";
 
@@ -111,13 +111,13 @@ async function otherAccount({ wallet, rules }, other) {
 			h("p", "", rich("wallet.belongs", { name: person(account, name) })),
 			isHere
 				? action("wallet-use", t("key.use"), use, "primary")
-				: row(linkButton("/key?back=/wallet", t("signIn"))),
+				: row(linkButton("/me/sign-in?back=/wallet", t("signIn"))),
 			recovery
 				? h("p", "", t("wallet.recoverHow", delayOf(rules)))
 				: notice("warn", t("wallet.cannotRecover")),
 			canRecover && (await nextStep(wallet)),
 		),
-		canRecover && successor?.seed && saveKeyCard(successor, "/wallet"),
+		canRecover && successor?.seed && backupCard(successor, "/wallet"),
 	];
 }
 

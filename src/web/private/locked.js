@@ -1,5 +1,5 @@
 // The pages for a device that a members-only site refuses.
-import { access, privateSite } from "../lib/access.js";
+import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { listKeys } from "../lib/keyring.js";
 import { failedImport } from "../lib/on-demand.js";
@@ -7,60 +7,33 @@ import { signingKey } from "../lib/passkey.js";
 import { isKey, reload } from "../lib/route.js";
 import { checkLink, chosenEntry, network, session } from "../lib/session.js";
 import { communityName, loadSite } from "../lib/site.js";
-import { recall, remember } from "../lib/storage.js";
 import { rich, t } from "../lib/words.js";
-import { heldKey } from "../pages/key.js";
-import { button, card, fold, linkButton, notice, row, said } from "../parts/basics.js";
+import { accountChoices, signOutButton } from "../me/accounts.js";
+import { linkPage } from "../me/device.js";
+import { backupCard } from "../me/keyfile.js";
+import { delayNotice, hasAnswered, isLostLink, lostLinkPage } from "../me/lost-link.js";
+import { loadMePhrases } from "../me/phrases.js";
+import { signInCard } from "../me/sign-in.js";
+import { button, card, fold, link, notice, quiet, row, said } from "../parts/basics.js";
 import { action } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
-import { openKeyCard, saveKeyCard } from "../parts/keyfile.js";
-import { passkeySignIn } from "../parts/passkey.js";
 import { Access } from "../protocol/access.js";
 import { request } from "../protocol/http.js";
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
+import { wasAdmitted } from "./admission.js";
 import { appealOffer } from "./appeal.js";
-import { hasAnswered, isLostLink, lostLinkPage, pendingRequest } from "./lost.js";
+import { pendingRequest } from "./lost.js";
 import { passOf } from "./passes.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
 
-/** The site gives the same refusal before a recovery takes effect and after the
- * membership ends, so the device records that a key has had access.
- * @param {Entry | undefined} entry */
-const wasAdmitted = (entry) => Boolean(recall(`admitted ${entry?.account}`));
-
-let hasMembersSettings = false;
-
-/** Call whenever the site has admitted this device. */
-export async function unlock() {
-	const { entry, me } = session;
-	privateSite.isLocked = false;
-	remember("private", true);
-	if (me && entry?.replaces) remember(`admitted ${entry.account}`, true);
-	if (!hasMembersSettings) await loadSite(access);
-	hasMembersSettings = true;
-}
-
 const checkAgain = () => button(t("private.check"), () => reload());
-
-/** @param {Route} route @param {Entry[]} keys */
-async function keysPage({ query }, keys) {
-	const { entry } = session;
-	const back = query.get("back") || "/";
-	return [
-		h("h1", "", t("signIn")),
-		await passkeySignIn(back),
-		openKeyCard(back),
-		entry && card("keys", t("key.held"), h("ul", "lines", await Promise.all(keys.map(heldKey)))),
-		entry && saveKeyCard(entry),
-	];
-}
 
 /** @param {Route} route */
 function invitationRefused({ args: [seed, genesisHash] }) {
 	checkLink(genesisHash, isKey(seed));
-	return notice("warn", h("p", "", t("private.invitation")), row(checkAgain()));
+	return h("p", "", t("private.invitation"), " ", t("join.fetchCode"));
 }
 
 /** The prompt for a passkey whose passes have run out. @param {Entry} entry */
@@ -84,6 +57,7 @@ async function reason(route, error) {
 			fold(t("details"), h("code", { lang: "en" }, `${error.name}: ${error.message}`)),
 		);
 	if (route.name === "join" && route.args.length) return invitationRefused(route);
+	if (entry?.replaces && !wasAdmitted(entry)) return notice("info", link("/lost", t("gate.waiting")));
 	return (
 		entry && [
 			notice("warn", h("p", "", t("private.former")), row(checkAgain())),
@@ -92,23 +66,23 @@ async function reason(route, error) {
 	);
 }
 
-/** @param {Route} route @param {Error} error */
-async function entrance(route, error) {
-	const back = new URLSearchParams({
-		back: ["join", "lost"].includes(route.name) ? "/" : location.hash.slice(1),
-	});
-	return [
+/** @param {Route} route @param {Error} error @param {Entry[]} keys */
+async function entrance(route, error, keys) {
+	const { entry } = session;
+	const here = ["join", "me"].includes(route.name) ? "" : location.hash.slice(1);
+	const back = route.query.get("back") || here || "/";
+	const heading = [
 		h("h1", "", t("private.title")),
 		h("p", "", rich("private.what", { name: h("strong", "", said(communityName())) })),
-		insecure() || (await reason(route, error)),
-		card(
-			"member",
-			t("private.member"),
-			h("p", "", t("private.memberHow")),
-			row(linkButton(`/key?${back}`, t("signIn"), session.entry ? "" : "primary")),
-		),
-		card("invited", t("private.new"), h("p", "", t("private.newHow"))),
-		card("lost", t("lost.title"), h("p", "", t("private.lostHow"))),
+	];
+	if (!isSecureContext) return [heading, insecure()];
+	return [
+		heading,
+		await reason(route, error),
+		keys.length > 1 && card("who", t("me.who"), await accountChoices(back)),
+		await signInCard(back),
+		quiet(t("key.invited")),
+		entry && [backupCard(entry, back), signOutButton(entry)],
 	];
 }
 
@@ -126,17 +100,19 @@ async function tokenEntrance(route) {
 
 /** Replaces any page while the site refuses this device.
  * @param {Route} route @param {Error} error the refusal */
-export async function lockedPage(route, error) {
-	const [keys] = await Promise.all([isSecureContext ? listKeys() : [], loadSite()]);
+export async function entrancePage(route, error) {
+	const [keys] = await Promise.all([isSecureContext ? listKeys() : [], loadSite(), loadMePhrases()]);
 	const entry = chosenEntry(keys);
-	hasMembersSettings = false;
 	Object.assign(session, { entry, me: null, replaced: null });
+	const [section, offer] = route.args;
+	if (isSecureContext && route.name === "me" && section === "link") return linkPage(offer);
 	const forHolders = isSecureContext && !route.query.has("file") && (await tokenEntrance(route));
 	if (forHolders) return forHolders;
-	if (isSecureContext && route.name === "key") return keysPage(route, keys);
 	const isWaiting = error.name === "not_a_member" && !wasAdmitted(entry);
 	if (isLostLink(route) && !(isWaiting && hasAnswered(route))) return lostLinkPage(route);
-	if (entry?.replaces && isWaiting && route.name !== "join")
+	if (entry?.replaces && isWaiting && !["join", "me"].includes(route.name))
 		return pendingRequest(entry, entry.replaces);
-	return entrance(route, error);
+	if (route.name === "lost")
+		return [h("h1", "", t("lost.title")), await delayNotice(), h("p", "", t("private.lostHow"))];
+	return entrance(route, error, keys);
 }

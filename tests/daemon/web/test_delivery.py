@@ -137,7 +137,7 @@ def test_delivery_behind_proxy(context: Context) -> None:
         page, fragment = link.split("#")
         for escaped in (fragment, fragment.replace("/", "%2F")):
             app.open(f"{page}%23{escaped}")
-            app.wait("the link is repaired", lambda: app.driver.current_url == f"{page}#/join")
+            app.wait("the link is repaired", lambda: app.driver.current_url == link)
             app.says("invites you", "Chess club")
         assert app.run("return (await import('./lib/keyring.js')).listKeys()") == []
 

@@ -6,7 +6,7 @@ from lib import elections
 from lib.app import open_vote, run
 from lib.assertions import expect
 from lib.other_browsers import Firefox, WebKit
-from lib.pages import NAME, PASSPHRASE, cooperative, invite
+from lib.pages import NAME, PASSPHRASE, cooperative, enter_code, invite, keep_code, save_key_file
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 # Every new seed starts with a zero byte, which WebKitGTK's WebCrypto refuses.
@@ -21,17 +21,21 @@ def join(app, link):
     app.says("ana invites you")
     app.run(ZERO_FIRST)
     app.enter("Your name", NAME)
-    app.press("Accept")
+    app.press("Join")
     app.says("You are a member now")
-    app.enter("Passphrase", PASSPHRASE)
-    app.enter("Passphrase again", PASSPHRASE)
-    app.press("Save my key file")
-    return app.download(".key")
+    code = keep_code(app)
+    app.go("/me")
+    app.run("window.confirm = () => true")
+    app.press("Sign out")
+    enter_code(app, code)
+    app.wait_text(NAME, "#me")
+    app.go("/me/key")
+    return save_key_file(app)
 
 
 @pytest.mark.parametrize("browser", [Firefox, WebKit])
 def test_journey_in_other_browsers(context, browser):
-    """A member accepts an invitation, saves the key, votes on a motion and in an election
+    """A member accepts an invitation, returns with the code, votes on a motion and in an election
     after a reload, and checks the receipt. The command line can use the key file."""
     net = cooperative(context, 1)
     node = net.nodes[0]

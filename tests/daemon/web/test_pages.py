@@ -464,15 +464,18 @@ def check_patience(app, net):
 def make_and_remove_a_key(app):
     app.go("/key")
     app.look("sign-in")
+    app.press("Other ways")
     app.enter("Key file", __file__)
     app.press("Open key file")
     app.says("is not a supported key file")
     app.press("Make a key")
-    app.press("Remove from this device")
+    app.find("#recovery-code")
+    app.go("/me")
+    app.press("Sign out")
     question = app.driver.switch_to.alert
     expect("warned", "ONLY copy" in question.text, True)
     question.accept()
-    app.says("No key file?")
+    app.says("New here?")
 
 
 def outlast_the_node(app, net):

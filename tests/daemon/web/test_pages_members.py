@@ -10,7 +10,7 @@ from lib.app import DAY_S, HOSTILE, REVERSING, App, account, open_vote, run
 from lib.assertions import expect
 from lib.browser import DESKTOP
 from lib.desk import print_invitations, record_a_death
-from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
@@ -39,27 +39,24 @@ def invite_with_a_lost_answer(desk):
 
 
 def join(phone, link):
-    phone.go(link[:-9])
+    phone.go(link[:link.index("#") + 127])
     phone.says("This link is incomplete")
     phone.open(link)
     phone.look("join", "ana invites you")
-    expect("address", phone.driver.current_url, f"{phone.url}/#/join")
-    phone.press("Use another browser")
-    expect("link", phone.value("[name=link]"), link)
+    expect("address", phone.driver.current_url, link)
     phone.run("IDBObjectStore.prototype.put = () => { throw new Error('full'); }")
-    phone.press("Accept")
+    phone.press("Join")
     phone.says("cannot store a key, so nothing was sent")
     expect("sent", phone.run("return asked.includes('tx.submit')"), False)
     phone.driver.refresh()
     phone.enter("Your name", "BEN")
-    phone.press("Accept")
+    phone.press("Join")
     phone.says("Another member has that name")
     phone.enter("Your name", NAME)
     phone.keys("\n")
     phone.look("welcome", "You are a member now")
-    phone.enter("Passphrase", PASSPHRASE)
-    phone.keys("\t", PASSPHRASE, "\n")
-    return phone.download(".key")
+    phone.press("Other ways")
+    return save_key_file(phone)
 
 
 def vote_by_keyboard(phone, net):
@@ -106,8 +103,7 @@ def keep_the_receipt(phone):
 
 
 def prepare(phone):
-    phone.press("More", "nav")
-    phone.look("more", "Deadlines")
+    phone.press("Me", "nav")
     phone.press("Reminders")
     phone.look("calendar", "disappears once you have voted")
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -215,11 +211,9 @@ def exclude_and_appeal(desk, net):
     desk.says("Approved, waiting")
     desk.go("/register")
     desk.look("register", "Withdrawn", "2 invitations")
-    desk.go("/key")
+    desk.go("/me/switch")
     desk.look("key", HOSTILE)
-    desk.run("""[...document.querySelectorAll("#keys li")].find((key) =>
-        key.innerText.includes(args[0])).id = "wanted" """, HOSTILE)
-    desk.press("Use this key", "#wanted")
+    desk.press(HOSTILE, "#keys")
     desk.says("Your exclusion has been requested")
     desk.press("See the act, or appeal")
     desk.press("Start an appeal")
@@ -261,8 +255,7 @@ def test_pages_registrars(context):
         desk.enter("Your name", HOSTILE)
         desk.press("Your personal data")
         desk.look("privacy", "can never be removed")
-        desk.press("Back")
-        desk.press("Accept")
+        desk.press("Join")
         desk.says("You are a member now")
         desk.go("/members")
         desk.look("members", "Invited by ana")
@@ -271,7 +264,7 @@ def test_pages_registrars(context):
         desk.sign_in("ana")
         invite_with_a_lost_answer(desk)
         exclude_and_appeal(desk, net)
-        desk.go("/account")
+        desk.go("/me/name")
         desk.enter("Your name", "ليلى")
         desk.press("Save")
         desk.look("account", "Saved")
@@ -289,7 +282,7 @@ def test_pages_registrars(context):
         print_invitations(desk)
         run(net, "members", "leave", "--as", "cho")
         desk.sign_in("cho")
-        desk.go("/account")
+        desk.go("/me/name")
         desk.press("Remove my name")
         desk.says("Saved")
         expect("name", net.nodes[0].rpc("member.get", account=account(net, "cho"))["name"], None)

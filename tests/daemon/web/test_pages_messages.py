@@ -12,7 +12,6 @@ from lib.invariants import wait_block_after
 from lib.pages import NAME, cooperative, invite
 
 pytestmark = pytest.mark.timeout(900)
-PROTECT = "Protect my key with a passkey"
 WITHOUT = "Try again, or continue without a passkey"
 
 
@@ -34,20 +33,18 @@ def test_pages_passkey_prompts(context: Context) -> None:
         app.url = app.url.replace("127.0.0.1", "localhost")
         app.go("/key")
         cancel_next_prompt(app, "get")
-        app.refuses("Sign in with a passkey", "open your key file below")
+        app.refuses("Sign in with a passkey", "use your recovery code")
 
         app.devtools("WebAuthn.enable")
         authenticator = app.devtools("WebAuthn.addVirtualAuthenticator", options={
             "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
             "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
         app.go(link)
-        app.press(PROTECT)
         app.enter("Your name", "ben")
-        for method in ("create", "get"):
-            cancel_next_prompt(app, method)
-            app.refuses("Accept", WITHOUT)
+        cancel_next_prompt(app, "create")
+        app.refuses("Join", WITHOUT)
         app.look("passkey-cancelled")
-        app.press("Accept")
+        app.press("Join")
         app.says("Another member has that name")
         passkeys = app.devtools("WebAuthn.getCredentials", **authenticator)["credentials"]
         expect("labels", {each["userName"].split(" · ")[1] for each in passkeys}, {"Food Co-op"})
@@ -55,9 +52,8 @@ def test_pages_passkey_prompts(context: Context) -> None:
         # This attempt uses the passkey of the previous attempt.
         app.enter("Your name", NAME)
         cancel_next_prompt(app, "get")
-        app.refuses("Accept", WITHOUT)
-        app.press(PROTECT)
-        app.press("Accept")
+        app.refuses("Join", WITHOUT)
+        app.press("Continue without a passkey")
         app.says("You are a member now")
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
-from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
@@ -58,21 +58,19 @@ def refuse_another_secret(phone, button):
 
 def join(phone, link):
     phone.go(link)
-    phone.lacks("passkey")
+    phone.lacks("fingerprint")
     phone.url = phone.url.replace("127.0.0.1", "localhost")
-    phone.go(link)
-    phone.press(PROTECT)
-    phone.look("passkey-join", "fingerprint")
     phone.new_authenticator(prf=False)
-    phone.refuses("Accept", "cannot protect a key")
+    phone.go(link)
+    phone.refuses("Join", "Passkeys do not work here")
     expect("stored", phone.run(STORED), [])
     phone.new_authenticator()
     phone.enter("Your name", "BEN")
-    phone.press("Accept")
+    phone.press("Join")
     phone.says("Another member has that name")
     phone.enter("Your name", NAME)
-    refuse_another_secret(phone, "Accept")
-    phone.press("Accept")
+    refuse_another_secret(phone, "Join")
+    phone.press("Join")
     phone.says("You are a member now")
     expect("passkeys", len(phone.passkeys()), 1)
     expect("stored", phone.run(STORED), [["account", "invitation", "passkey", "proof"]])
@@ -114,18 +112,16 @@ def publish_an_edited_draft(phone):
 
 
 def save_the_file(phone):
-    phone.go("/key")
+    phone.go("/me/key")
     phone.look("passkey-key", "A passkey protects your key")
-    phone.enter("Passphrase", PASSPHRASE, "#save")
-    phone.keys("\t", PASSPHRASE, "\n")
-    key_file = phone.download(".key")
+    key_file = save_key_file(phone)
     expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
     return key_file
 
 
 def lose_the_passkey(phone, key_file):
     phone.new_authenticator()
-    phone.go("/account")
+    phone.go("/me/name")
     phone.refuses("Save", "The passkey was not confirmed")
     phone.sign_in(NAME, key_file, PASSPHRASE)
     phone.wait("the file has opened the key",
@@ -134,8 +130,8 @@ def lose_the_passkey(phone, key_file):
 
 
 def wrap(phone):
-    phone.go("/key")
-    phone.enter("Passphrase", PASSPHRASE, "#passkey")
+    phone.go("/me/key")
+    phone.enter("Passphrase", PASSPHRASE)
     phone.look("passkey-lock")
     phone.press(PROTECT)
     phone.says("A passkey protects your key", "only in the browser")
@@ -145,13 +141,13 @@ def wrap(phone):
 def save_in_an_old_tab(phone):
     """Save the key file from a form that was rendered before the key was
     protected."""
-    phone.run("""const { saveKeyCard } = await import("/parts/keyfile.js");
+    phone.run("""const { saveKeyForm } = await import("/me/keyfile.js");
         const { keyFromSeed } = await import("/protocol/keys.js");
         const { unlockSeed } = await import("/lib/passkey.js");
         const { client, entry } = (await import("/lib/session.js")).session;
         const seed = await unlockSeed(client, entry);
         document.querySelector("#save").replaceWith(
-            saveKeyCard({ account: entry.account, seed, key: await keyFromSeed(seed) }));""")
+            saveKeyForm({ account: entry.account, seed, key: await keyFromSeed(seed) }));""")
     phone.enter("Passphrase", PASSPHRASE, "#save")
     phone.keys("\t", PASSPHRASE, "\n")
     phone.download(".key")
@@ -162,7 +158,6 @@ def recover(phone, net):
     phone.new_authenticator()
     phone.go("/lost")
     phone.pick("Who are you", NAME)
-    phone.press(PROTECT)
     phone.press("Make a new key")
     link = phone.value("[name=link]")
     phone.forget()

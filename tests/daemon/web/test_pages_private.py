@@ -8,7 +8,7 @@ import pytest
 
 from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
-from lib.pages import NAME, PASSPHRASE, cooperative, invite, vouch
+from lib.pages import NAME, cooperative, invite, vouch
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 TITLE = "A cargo bike"
@@ -41,9 +41,9 @@ def use_key(app, key):
 
 
 def sign_out(app):
-    app.go("/key")
+    app.go("/me")
     app.run("window.before = true")
-    app.press("Remove from this device")
+    app.press("Sign out")
     app.driver.switch_to.alert.accept()
     app.wait("the page is reloaded", lambda: app.driver.execute_script("return !window.before"))
 
@@ -56,7 +56,7 @@ def stranger(app):
 
 def registrar_invites(app, net):
     """The sign-in returns to the link's proposal, and the sign-out leaves nothing behind."""
-    app.press("Sign in")
+    app.press("Other ways")
     app.enter("Key file", f"{net.keys}/ana.key")
     app.press("Open key file")
     app.says(TITLE)
@@ -71,7 +71,7 @@ def registrar_invites(app, net):
     app.go("/members")
     app.says("cho")
     sign_out(app)
-    app.says("Open key file")
+    app.says(LOCKED)
     app.driver.close()
     app.driver.switch_to.window(first)
     # The driver has reset the directory for the new tab.
@@ -92,10 +92,9 @@ def join_and_vote(app, net, link):
         return app.devtools("WebAuthn.getCredentials", **device)["credentials"][0]["signCount"]
 
     app.go(link)
-    app.says("ana invites you", "all members and the site’s operators")
+    app.says("ana invites you", "All members can see it")
     app.enter("Your name", NAME)
-    app.press("Protect my key with a passkey")
-    app.press("Accept")
+    app.press("Join")
     app.says("You are a member now")
     app.go(f"/proposal/{open_vote(net, 'ben', 'A shed')}")
     app.vote("For")
@@ -126,8 +125,7 @@ def join_and_vote(app, net, link):
 
     sign_out(app)
     app.go(link)
-    shows_nothing(app, "This invitation does not work")
-    app.press("Sign in")
+    shows_nothing(app, "This invitation has been used")
     app.press("Sign in with a passkey")
     app.wait_text(NAME, "#me")
     sign_out(app)
@@ -144,7 +142,7 @@ def recover(app, net):
     app.look("private-desk")
     sign_out(app)
     app.go(link)
-    app.look("private-lost", f"This link is for the account {NAME}")
+    app.look("private-lost", f"Continue only if you are {NAME}")
     app.press("Make a new key")
     app.look("private-request", "Your new key is not valid yet")
     request = app.value("[name=link]")
@@ -186,7 +184,7 @@ def records(app, net):
 
 def resign(app):
     app.sign_in("cho")
-    app.go("/account")
+    app.go("/me/name")
     app.press("End my membership")
     app.press("Remove my name")
     app.press("End my membership", "form")
@@ -235,9 +233,6 @@ def own_replacement(app):
     """Access passes to the new key while the page waits for the proof."""
     app.go("/rekey")
     app.press("Make a new key")
-    app.enter("Passphrase", PASSPHRASE)
-    app.keys("\t", PASSPHRASE, "\n")
-    app.download(".key")
     app.press("Switch to the new key")
     app.says("Your key was replaced")
 

@@ -8,7 +8,7 @@ import pytest
 
 from lib.app import DAY_S, App, account, open_vote, run
 from lib.assertions import expect
-from lib.pages import PASSPHRASE, cooperative, vouch
+from lib.pages import cooperative, enter_code, keep_code, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
@@ -56,22 +56,20 @@ def current_key(net, name):
 
 
 def prepare_new_key(app):
-    """Nothing can be sent before the key file is saved, and a reload keeps the
+    """Nothing can be sent before the recovery code is kept, and a reload keeps the
     new key."""
-    app.go("/key")
+    app.go("/me/key")
     app.press("Replace my key")
     app.press("Make a new key")
-    app.says("Save its key file first")
+    app.says("Keep the new recovery code first")
     stored = app.run(STORED)
     app.driver.refresh()
-    app.look("rekey", "Save its key file first")
+    app.look("rekey", "Keep the new recovery code first")
     app.lacks("Switch to the new key")
-    app.enter("Passphrase", PASSPHRASE)
-    app.keys("\t", PASSPHRASE, "\n")
-    file = app.download(".key")
-    app.says("Check that you have the new key file")
+    app.press("Show my code")
+    code = keep_code(app)
     expect("keys", app.run(STORED), stored)
-    return file
+    return code
 
 
 def test_pages_own_key(context):
@@ -95,12 +93,15 @@ def test_pages_own_key(context):
         app.vote("For")
         app.says("Your vote is recorded")
 
-        file = prepare_new_key(app)
+        code = prepare_new_key(app)
         app.press("Switch to the new key")
         app.says("Your key was replaced")
         third = current_key(net, "ana")
         expect("keys", sorted(app.run(STORED)), sorted([first, second, third]))
-        expect("key file", file.stem.split("-")[-1], third[:8])
+        app.wipe()
+        app.go("/me")
+        enter_code(app, code)
+        app.wait_text("ana", "#me")
         app.go("/registrar")
         app.says("Invite members")
 
@@ -189,6 +190,7 @@ def test_pages_replaced_key(context):
         app.says("Only your previous key can vote here")
         app.lacks("Cast my vote")
         app.go("/key")
+        app.press("Other ways")
         app.enter("Key file", pathlib.Path(net.keys, "ben.key"))
         app.press("Open key file")
         app.look("replaced", "1 proposal needs your vote", "It can vote only on appeals")
@@ -216,6 +218,7 @@ def test_pages_recovery_in_version_8(context):
     open_vote(net, "ben", "A cargo bike")  # Names are proven only from the first checkpoint on.
     with App(context, net) as app:
         link = request_new_key(app, "cho")
+        app.press("Effects on votes")
         app.lacks("further waiting period")
         app.sign_in("ana")
         vouch(app, link)

@@ -9,7 +9,7 @@ from lib.app import HOSTILE, PARAMS, App, account, open_vote, run
 from lib.assertions import expect
 from lib.context import Context
 from lib.network import Network
-from lib.pages import NAME, PASSPHRASE, cooperative, invite
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file
 
 # A browser is much slower on a busy machine. Each wait also has its own timeout.
 pytestmark = [pytest.mark.timeout(900), pytest.mark.slow]
@@ -100,11 +100,11 @@ def keep_input_apart(app: App, net: Network) -> None:
     app.says("Sunday opening")
     expect("scroll position", app.run("return scrollY"), 300)
     app.sign_in("ben")
-    for path in ("/proposal/2", "/account"):
+    for path in ("/proposal/2", "/me/name"):
         app.go(path)
         app.lacks(RESTORED)
     app.sign_in("ana")
-    app.go("/account")
+    app.go("/me/name")
     expect("name", app.value("input[name=name]"), "Anna")
     app.run("window.confirm = () => true")
     app.press("Discard")
@@ -173,7 +173,7 @@ def test_pages_state(context: Context) -> None:
 
 def test_pages_fragile_storage(context: Context) -> None:
     """In a browser that stores no CryptoKey and may evict its storage, a member can
-    join, must save a key file, and can vote with that file after an eviction."""
+    join, is reminded to keep a backup, and can vote with that file after an eviction."""
     net = cooperative(context, 1)
     with App(context, net) as app:
         app.before_pages(FRAGILE_STORAGE)
@@ -182,22 +182,17 @@ def test_pages_fragile_storage(context: Context) -> None:
         app.says(EVICTION)
         app.go(link)
         app.enter("Your name", NAME)
-        app.press("Accept")
-        app.says("You are a member now", EVICTION)
-        app.lacks("Later")
+        app.press("Join")
+        app.says("You are a member now")
         path = f"/proposal/{open_vote(net, 'ana', 'A cargo bike')}"
-        app.run("window.persistent = true")
-        app.go(path)
-        app.says("Cast my vote")
-        app.driver.refresh()
-        app.press("Add this site")
-        app.look("backup", "Save your key first", EVICTION, "separate storage")
+        app.go("/")
+        app.says("Only this browser")
+        app.press("Recovery code")
+        app.press("Other ways")
         app.enter("Passphrase", PASSPHRASE)
-        app.enter("Passphrase again", PASSPHRASE)
         expect("the passphrase is stored", PASSPHRASE in app.run(STORED), False)
-        app.press("Save my key file")
-        file = app.download(".key")
-        app.says("Cast my vote")
+        file = save_key_file(app)
+        app.lacks("Only this browser")
         app.wipe()
         app.sign_in(NAME, file, PASSPHRASE + " ")
         app.go(path)

@@ -46,10 +46,8 @@ def test_pages_electorate(context):
         appeal = run(net, "members", "appeal", 1, "--as", "cho")["proposal"]
         net.wait_state(appeal, "voting")
         app.go(link)
-        app.says("you can take part in 1 vote that is already open",
-                 "not be able to take part in 1 vote")
         app.enter("Your name", NAME)
-        app.press("Accept")
+        app.press("Join")
         app.says("You are a member now")
         app.go(f"/proposal/{ordinary}")
         app.vote("Against")

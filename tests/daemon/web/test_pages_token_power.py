@@ -239,7 +239,7 @@ def replace_from_library(app: App, number: int) -> None:
 
 def check_pages(app: App, safe: str) -> None:
     for path, words in (("/delegate", "delegate with the token itself"),
-                        ("/guardians", "no guardians"), ("/members", "no list of members"),
+                        ("/lost", "no guardians"), ("/members", "no list of members"),
                         (f"/member/{key_of(BEN)}", BEN.address), ("/account", ADA.address),
                         ("/power", "votes with 6,000 "), ("/home", "Treasury"),
                         ("/voters/1", safe)):

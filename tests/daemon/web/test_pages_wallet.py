@@ -9,7 +9,7 @@ from lib.app import DAY_S, HOSTILE, WARNING, App, open_vote
 from lib.assertions import expect, expect_in
 from lib.browser_wallet import BrowserWallet
 from lib.evm import COIN, Chain
-from lib.pages import PASSPHRASE, flip, network
+from lib.pages import keep_code, flip, network
 from lib.safeguards import as_guard, forge_cancellation, forge_rotation, send_as, set_delay
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
@@ -83,10 +83,8 @@ def begin(app: App, amount: str, *texts: str) -> None:
 
 
 def save_key(app: App) -> None:
-    enter(app, "Passphrase", PASSPHRASE)
-    app.enter("Passphrase again", PASSPHRASE)
-    app.press("Save my key file")
-    app.download(".key")
+    app.press("Show my code")
+    keep_code(app)
 
 
 def connect_and_make_key(app: App, wallet: BrowserWallet) -> None:
@@ -100,7 +98,7 @@ def connect_and_make_key(app: App, wallet: BrowserWallet) -> None:
         app.press("Switch the chain")
         expect("prompts of the other wallet", second.prompts("eth_requestAccounts"), [])
     app.press("Create my voting key")
-    app.says("Save your key file first")
+    app.says("Keep your recovery code first")
     app.lacks("Start the deposit")
     save_key(app)
 
@@ -153,7 +151,6 @@ def replace_key(old: App, new: App, wallet: BrowserWallet) -> None:
     new.press("Connect Test Wallet")
     new.says("This wallet is linked to the account")
     new.lacks("Deposit tokens")
-    new.press("Protect my key with a passkey")
     new.press("Make a new key")
     request_replacement(new)
     old.wait_text("Your linked wallet has requested a new key", "#alarms")
@@ -198,7 +195,7 @@ def check_journey(app: App, chain: Chain) -> None:
     """A holder with only a wallet deposits, votes, replaces a lost key and withdraws."""
     net = app.net
     owned = 1500_125 * COIN // 1000 + DUST
-    # The wallet page must insist on a key file even where other pages do not.
+    # The wallet page must insist on a backup even where other pages do not.
     app.before_pages("if (navigator.storage) navigator.storage.persisted = async () => true")
     app.go("/")
     app.says("Deposit tokens")

@@ -72,7 +72,7 @@ const phrases = {
 	"wallet.recoverHow": "Wenn Sie den Schlüssel dieses Kontos verloren haben, kann diese Wallet ihn ersetzen. Das dauert {delay} und kostet kein Gas.",
 	"wallet.recoveryOff": "Keine Wallet kann Ihren Schlüssel ersetzen, wenn Sie ihn verlieren.",
 	"wallet.recoveryOn": "Diese Adresse kann Ihren Schlüssel ersetzen.",
-	"wallet.saveFirst": "Speichern Sie zuerst Ihre Schlüsseldatei, denn dieser Schlüssel wird über Ihre Token verfügen.",
+	"wallet.saveFirst": "Sichern Sie zuerst Ihren Notfallcode, denn dieser Schlüssel verfügt über Ihre Token.",
 	"wallet.stake": "Ihr Anteil",
 	"wallet.switch": "Blockchain wechseln",
 	"wallet.toVotes": "Zu den Abstimmungen",

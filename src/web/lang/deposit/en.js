@@ -71,7 +71,7 @@ export default {
 	"wallet.recoverHow": "If you have lost that account’s key, this wallet can replace it. That takes {delay} and costs no gas.",
 	"wallet.recoveryOff": "No wallet can replace your voting key if you lose it.",
 	"wallet.recoveryOn": "This address can replace your voting key.",
-	"wallet.saveFirst": "Save your key file first, because this key will control your tokens.",
+	"wallet.saveFirst": "Keep your recovery code first, because this key will control your tokens.",
 	"wallet.stake": "Your stake",
 	"wallet.switch": "Switch the chain",
 	"wallet.toVotes": "Go to the votes",

@@ -72,7 +72,7 @@ const phrases = {
 	"wallet.recoverHow": "Si perdió la clave de esa cuenta, esta cartera puede sustituirla. Tarda {delay} y no cuesta gas.",
 	"wallet.recoveryOff": "Ninguna cartera puede sustituir su clave si la pierde.",
 	"wallet.recoveryOn": "Esta dirección puede sustituir su clave de voto.",
-	"wallet.saveFirst": "Guarde primero su archivo de clave, porque esta clave controlará sus tokens.",
+	"wallet.saveFirst": "Guarde primero su código de recuperación, porque esta clave controlará sus tokens.",
 	"wallet.stake": "Su participación",
 	"wallet.switch": "Cambiar de cadena",
 	"wallet.toVotes": "Ir a las votaciones",

@@ -72,7 +72,7 @@ const phrases = {
 	"wallet.recoverHow": "Si vous avez perdu la clé de ce compte, ce portefeuille peut la remplacer. Cela prend {delay} et ne coûte pas de gaz.",
 	"wallet.recoveryOff": "Aucun portefeuille ne peut remplacer votre clé si vous la perdez.",
 	"wallet.recoveryOn": "Cette adresse peut remplacer votre clé de vote.",
-	"wallet.saveFirst": "Enregistrez d’abord votre fichier de clé, car cette clé contrôlera vos jetons.",
+	"wallet.saveFirst": "Conservez d’abord votre code de secours, car cette clé contrôlera vos jetons.",
 	"wallet.stake": "Votre participation",
 	"wallet.switch": "Changer de chaîne",
 	"wallet.toVotes": "Aller aux votes",

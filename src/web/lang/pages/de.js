@@ -73,7 +73,6 @@ const phrases = {
 	"feed.address": "Adresse des Feeds (Atom)",
 	"feed.what": "Der Feed meldet neue Abstimmungen und ihre Ergebnisse.",
 	"feed.mine": "Er meldet auch, wenn eine Abstimmung bald endet und Ihre Stimme fehlt, wenn Ihre Vertretung abgestimmt hat und wenn Ihr Schlüssel ersetzt wird.",
-	"feed.how": "Tragen Sie die Adresse in einen Feedreader oder in ein E-Mail- oder Chatprogramm ein, das Feeds unterstützt. Das funktioniert auch bei geschlossener App. Je nach Abrufintervall können Meldungen erst nach Stunden ankommen. Es werden keine E-Mails verschickt.",
 	"feed.public": "Mit diesen Adressen kann niemand abstimmen, aber ein Dienst, dem Sie sie geben, erfährt, welches Mitglied Sie sind.",
 	"notify.what": "Sie erhalten dieselben Meldungen binnen Minuten, solange diese App in einem Tab geöffnet ist. Smartphones halten Tabs im Hintergrund an; nutzen Sie dort den Feed.",
 	"notify.start": "Mitteilungen einschalten",

@@ -71,7 +71,6 @@ const phrases = {
 	"feed.address": "Address of the feed (Atom)",
 	"feed.what": "The feed announces new votes and their results.",
 	"feed.mine": "It also alerts you when a vote is about to end and you have not voted, when your delegate has voted, and when your key is being replaced.",
-	"feed.how": "Add the address to a feed reader, or to an email or chat app that supports feeds. This works even when this app is closed. Updates can take hours, depending on how often your reader checks. No email is sent.",
 	"feed.public": "These addresses cannot be used to vote. However, any service that you give them to can see which member you are.",
 	"notify.what": "Get the same updates within a few minutes, as long as this app is open in a browser tab. Phones pause background tabs, so use the feed on a phone.",
 	"notify.start": "Turn on notifications",

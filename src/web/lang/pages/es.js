@@ -73,7 +73,6 @@ const phrases = {
 	"feed.address": "Dirección del canal (Atom)",
 	"feed.what": "El canal anuncia las nuevas votaciones y sus resultados.",
 	"feed.mine": "También le avisa si una votación va a terminar sin su voto, si su delegado ha votado o si van a sustituir su clave.",
-	"feed.how": "Añada la dirección a un lector de noticias, o a una aplicación de correo o chat que admita canales. Funciona aunque esta aplicación esté cerrada. Los avisos pueden tardar horas, según la frecuencia con que se actualice su lector. No se envían correos.",
 	"feed.public": "Nadie puede votar con estas direcciones, pero el servicio al que las dé sabrá qué miembro es usted.",
 	"notify.what": "Reciba los mismos avisos en pocos minutos mientras esta aplicación esté abierta en una pestaña. Los móviles pausan las pestañas en segundo plano, así que use el canal en el móvil.",
 	"notify.start": "Activar notificaciones",

@@ -73,7 +73,6 @@ const phrases = {
 	"feed.address": "Adresse du flux (Atom)",
 	"feed.what": "Le flux annonce les nouveaux scrutins et leurs résultats.",
 	"feed.mine": "Il vous prévient aussi si un scrutin va se clore sans votre vote, si votre délégué a voté ou si votre clé va être remplacée.",
-	"feed.how": "Ajoutez l’adresse à un lecteur de flux, ou à une messagerie compatible. Cela fonctionne même quand cette application est fermée. Selon la fréquence d’actualisation du lecteur, les nouvelles peuvent mettre des heures à arriver. Aucun courriel n’est envoyé.",
 	"feed.public": "Ces adresses ne permettent pas de voter, mais un service à qui vous les donnez saura quel membre vous êtes.",
 	"notify.what": "Recevez les mêmes nouvelles en quelques minutes, tant que cette application est ouverte dans un onglet. Les téléphones suspendent les onglets en arrière-plan : sur téléphone, utilisez le flux.",
 	"notify.start": "Activer les notifications",

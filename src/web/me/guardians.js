@@ -1,20 +1,13 @@
 // Form for choosing guardians, who can approve a replacement key.
+import { confirmed } from "../lib/confirmed.js";
 import { fill, h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import {
-	hasKeyRecovery,
-	hasRegister,
-	parameters,
-	send,
-	session,
-} from "../lib/session.js";
+import { parameters, send, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { noRegister } from "../parts/acts.js";
-import { fold, notice } from "../parts/basics.js";
+import { notice } from "../parts/basics.js";
 import { field, form, select, submit } from "../parts/form.js";
-import { gate } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
 
 /** @import { Answers } from "../lib/answers.js" */
@@ -54,27 +47,23 @@ function naming(me) {
 					throw new Mistake("picker.notYou", {}, who.box);
 				const threshold = Number(needed.value);
 				await who.checkNames();
-				await send({ guardians: { keys, threshold } });
+				await confirmed(await send({ guardians: { keys, threshold } }));
 				reload(t("saved"));
 			},
 		),
 	);
 }
 
-export default async function guardians() {
-	const heading = h("h1", "", t("guardians.title"));
-	if (!session.me || !hasRegister()) return [heading, noRegister() || gate()];
+/** @param {Answers["member.get"]} me */
+export async function guardians(me) {
 	const time = duration(
 		(await parameters())["register.replace_delay_ms"].value,
 	);
-	const fromMs = Number(session.me.guardians_from_ms);
+	const fromMs = Number(me.guardians_from_ms);
 	return [
-		heading,
 		h("p", "", t("guardians.what", { time })),
 		fromMs > session.client.now() &&
 			notice("info", t("guardians.from", { time: moment(fromMs) })),
-		naming(session.me),
-		hasKeyRecovery() &&
-			fold(t("guardians.stolen"), h("p", "", t("guardians.theft", { time }))),
+		naming(me),
 	];
 }

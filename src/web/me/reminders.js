@@ -37,7 +37,6 @@ const feed = (pass) =>
 		"feed",
 		t("feed.title"),
 		h("p", "", t("feed.what"), " ", session.me && t("feed.mine")),
-		h("p", "", t("feed.how")),
 		shareBox(t("feed.address"), feedAddress("feed.atom", pass)),
 	);
 
@@ -49,14 +48,12 @@ function toggle() {
 	});
 }
 
-export default async function calendar() {
+export async function reminders() {
 	await loadPagePhrases();
-	const heading = h("h1", "", t("calendar.title"));
 	const personal = await privateSite.parts?.feedPass();
-	if (privateSite.parts && !personal) return [heading, gate()];
+	if (privateSite.parts && !personal) return gate();
 	return [
-		heading,
-		personal && notice("warn", t("private.feed", { time: moment(personal.expiresMs) })),
+		personal && quiet(t("private.feed", { time: moment(personal.expiresMs) })),
 		deadlines(personal?.pass),
 		feed(personal?.pass),
 		session.me && !personal && quiet(t("feed.public")),

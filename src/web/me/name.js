@@ -1,7 +1,7 @@
 // The input field for a member's name.
+import { access } from "../lib/access.js";
 import { t } from "../lib/words.js";
-import { link } from "./basics.js";
-import { field, input, readText } from "./form.js";
+import { field, input, readText } from "../parts/form.js";
 
 const NAME_BYTES = 96;
 
@@ -9,7 +9,7 @@ const NAME_BYTES = 96;
 export function nameField(name) {
 	const control = input("name", { value: name ?? "", autocomplete: "name" });
 	return {
-		element: field(t("name.optional"), control, [t("name.hint"), " ", link("/privacy", t("privacy.title"))]),
+		element: field(t("name.optional"), control, t(access.isPrivate ? "name.members" : "name.public")),
 		read: () => readText(control, NAME_BYTES),
 	};
 }

@@ -1,14 +1,12 @@
 // List of the member's ballots, with links to their receipts.
 import { agenda } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { hasHiddenVotes, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { card, linkButton, proposalLink, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { ballotHistory } from "../parts/history.js";
 import { lentNotices } from "../parts/summary.js";
-
-export const live = () => ({ types: [] });
 
 /** The open votes in which a delegate has cast the member's vote. */
 async function represented() {
@@ -23,10 +21,8 @@ async function represented() {
 	);
 }
 
-export default async function ballots() {
+export async function ownBallots() {
 	return [
-		h("h1", "", t("ballots.title")),
-		quiet(t("ballot.public"), hasHiddenVotes() && session.oneVoteEach && ` ${t("ballot.unlessSecret")}`),
 		session.me
 			? [
 					await represented(),
