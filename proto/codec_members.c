@@ -20,6 +20,14 @@ static bool take_if(bool wanted, void *out, size_t size,
 	return wanted ? data_take(out, size, data) : data.len == 0;
 }
 
+static bool take_name(struct payload_set_name *out, const Bcai__Tx__SetName *pb)
+{
+	*out = (struct payload_set_name){.name = data_text(pb->name),
+					 .has_member = pb->member.len > 0};
+	return take_if(out->has_member, out->member.b, PUBLIC_KEY_BYTES,
+		       pb->member);
+}
+
 static enum err take_act(struct payload_register_act *out, struct arena *arena,
 			 const Bcai__Tx__RegisterAct *pb)
 {
@@ -59,8 +67,9 @@ enum err codec_take_members(struct payload *out, struct arena *arena,
 	if (out->kind == PAYLOAD_REGISTER_ACT)
 		return take_act(&out->register_act, arena, pb->register_act);
 	if (out->kind == PAYLOAD_SET_NAME)
-		out->set_name.name = data_text(pb->set_name->name);
-	else if (out->kind == PAYLOAD_REGISTER_APPROVE)
+		return take_name(&out->set_name, pb->set_name) ? ERR_OK
+							       : ERR_MALFORMED;
+	if (out->kind == PAYLOAD_REGISTER_APPROVE)
 		out->register_approve.act = pb->register_approve->act;
 	else if (out->kind == PAYLOAD_REGISTER_OBJECT)
 		out->register_object.act = pb->register_object->act;
@@ -73,6 +82,8 @@ static bool give_name(Bcai__Tx__SetName *pb, struct arena *arena,
 		      const struct payload_set_name *p)
 {
 	bcai__tx__set_name__init(pb);
+	if (p->has_member)
+		pb->member = data_lend(p->member.b, PUBLIC_KEY_BYTES);
 	pb->name = codec_string(arena, p->name);
 	return pb->name != NULL;
 }

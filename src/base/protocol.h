@@ -242,6 +242,8 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_KEPT_DATES 11u
 /* An ended vote never shows a name that was taken later. SPEC authority 1.3. */
 #define PROTOCOL_DATED_NAMES 11u
+/* A registrar can remove a former member's name. SPEC members 2.5. */
+#define PROTOCOL_NAME_REMOVAL 11u
 /* The parameter members.protection. SPEC authority 2. */
 #define PROTOCOL_MEMBER_PROTECTION 11u
 /* One appeal can cover many acts of the registrars. SPEC authority 2.4. */

@@ -5,6 +5,7 @@
 #include "governance/validators/sponsor.h"
 #include "governance/hidden/internal.h"
 #include "governance/meetings/meetings.h"
+#include "governance/members/name_removal.h"
 
 struct entry *entry_create(struct governance *g,
 			   const struct governance_context *ctx,
@@ -171,7 +172,10 @@ static uint32_t apply_checked(struct governance *g,
 		evidence_apply(g, ctx, &payload->evidence);
 		break;
 	case PAYLOAD_SET_NAME:
-		naming_apply(g, ctx->account, payload->set_name.name);
+		if (payload->set_name.has_member)
+			name_removal_apply(g, &payload->set_name.member);
+		else
+			naming_apply(g, ctx->account, payload->set_name.name);
 		break;
 	case PAYLOAD_ACCEPT:
 		accept_apply(g, ctx->account, &payload->accept);

@@ -11,6 +11,7 @@
 #include "governance/hidden/internal.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/meetings/meetings.h"
+#include "governance/members/name_removal.h"
 
 #include <inttypes.h>
 
@@ -759,6 +760,10 @@ static enum err check_payload(const struct governance *g,
 	case PAYLOAD_EVIDENCE:
 		return evidence_check(g, ctx, &payload->evidence, text);
 	case PAYLOAD_SET_NAME:
+		if (payload->set_name.has_member)
+			return name_removal_check(g, ctx->account,
+						  &payload->set_name.member,
+						  text);
 		return naming_check(g, ctx->account, payload->set_name.name,
 				    text);
 	case PAYLOAD_ACCEPT:

@@ -136,6 +136,8 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_WALLET_RECOVERY);
 	if (p->kind == PAYLOAD_UNDELEGATE && p->undelegate.has_principal)
 		require(&since, PROTOCOL_DECLINED_PROXIES);
+	if (p->kind == PAYLOAD_SET_NAME && p->set_name.has_member)
+		require(&since, PROTOCOL_NAME_REMOVAL);
 	if (attests_binding(p))
 		require(&since, PROTOCOL_BOUND_GATEWAYS);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&

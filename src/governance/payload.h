@@ -361,6 +361,8 @@ struct key_list {
 
 struct payload_set_name {
 	struct bytes name; /* empty: remove it */
+	bool has_member;   /* remove the name of `member`, not the sender's */
+	struct public_key member;
 };
 
 struct payload_accept {

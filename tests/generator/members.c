@@ -12,8 +12,30 @@ static struct bytes name(struct generator *gen)
 	return gen_text(NAMES[gen_roll(gen, sizeof(NAMES) / sizeof(*NAMES))]);
 }
 
+/* Usually by a registrar, and of a former member if there is any. */
+static struct actor *remove_name(struct generator *gen,
+				 struct payload_set_name *out)
+{
+	const struct registrars *all = governance_registrars(gen->g);
+
+	out->has_member = true;
+	out->member = gen_member(gen)->key;
+	for (uint32_t i = 0; i < gen->actor_count; i++) {
+		const uint32_t account = gen_account(gen, &gen->actors[i].key);
+
+		if (account != NO_ACCOUNT &&
+		    governance_is_former_member(gen->g, account) &&
+		    gen_one_in(gen, 2))
+			out->member = gen->actors[i].key;
+	}
+	return gen_one_in(gen, 4) ? gen_member(gen)
+				  : gen_among(gen, all->members, all->count);
+}
+
 struct actor *gen_set_name(struct generator *gen, struct payload *p)
 {
+	if (gen->protocol >= PROTOCOL_NAME_REMOVAL && gen_one_in(gen, 3))
+		return remove_name(gen, &p->set_name);
 	p->set_name.name = name(gen);
 	/* With a Cyrillic x and a, only the first imitates an address. */
 	if (gen->options.token && gen_one_in(gen, 4))

@@ -209,8 +209,8 @@ def field_keys(tag, keys):
     return b"".join(field_bytes(tag, key) for key in sorted(keys))
 
 
-def set_name(name):
-    return field_bytes(30, field_bytes(1, name), True)
+def set_name(name, member=b""):
+    return field_bytes(30, field_bytes(1, name) + field_bytes(2, member), True)
 
 
 def possession(genesis_hash, old, key):

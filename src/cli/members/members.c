@@ -22,18 +22,28 @@
 static int cmd_MEMBERS_NAME(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_SET_NAME};
+	const char *member = cli_option(cli, "member");
+	int failed = CLI_EXIT_OK;
 
 	if (cli->word_count > 0)
 		payload.set_name.name = cli_bytes(cli->words[0]);
 	if (cli_flag(cli, "remove") == (payload.set_name.name.size > 0))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "give either a name or --remove");
-	return cli_transact_show(cli, &payload);
+	if (member && !cli_flag(cli, "remove"))
+		return cli_fail_code(cli, ERR_USAGE, "--member needs --remove");
+	payload.set_name.has_member = member != NULL;
+	if (member)
+		failed =
+			id_whole_account(cli, member, &payload.set_name.member);
+	return failed ? failed : cli_transact_show(cli, &payload);
 }
 
 static const struct cli_option MEMBERS_NAME_OPTIONS[] = {
 	OPTION_AS,
 	{"remove", NULL, false, "Remove your name; it remains in old blocks"},
+	{"member", "MEMBER", false,
+	 "Remove this former member's name instead, as a registrar"},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

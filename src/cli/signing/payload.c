@@ -406,7 +406,11 @@ static void tell_guardians(FILE *out, const struct payload_guardians *g)
 
 static void tell_members(FILE *out, const struct payload *p, const char *member)
 {
-	if (p->kind == PAYLOAD_SET_NAME) {
+	if (p->kind == PAYLOAD_SET_NAME && p->set_name.has_member) {
+		fputs("remove the name of the former member ", out);
+		tell_key(out, &p->set_name.member);
+		fputc('\n', out);
+	} else if (p->kind == PAYLOAD_SET_NAME) {
 		tell_name(out, p->set_name.name);
 	} else if (p->kind == PAYLOAD_ACCEPT) {
 		fputs("join with the key ", out);
@@ -746,6 +750,8 @@ static void put_members(json_t *o, const struct payload *p)
 {
 	if (p->kind == PAYLOAD_SET_NAME) {
 		json_put(o, "new_name", bytes_text(p->set_name.name));
+		if (p->set_name.has_member)
+			json_put(o, "member", json_key(&p->set_name.member));
 	} else if (p->kind == PAYLOAD_ACCEPT) {
 		json_put(o, "new_key", json_key(&p->accept.key));
 		json_put(o, "new_name", bytes_text(p->accept.name));

@@ -21,6 +21,7 @@ libgovernance_a_SOURCES += \
 	src/governance/members/name.c \
 	src/governance/members/name.h \
 	src/governance/members/name_table.h \
+	src/governance/members/name_removal.c src/governance/members/name_removal.h \
 	src/governance/members/naming.c \
 	src/governance/members/parameters.h \
 	src/governance/members/readers.c \

@@ -80,6 +80,10 @@ static enum err check_act(const struct payload_register_act *a,
 
 enum err member_check_form(const struct payload *p, struct err_text *text)
 {
+	if (p->kind == PAYLOAD_SET_NAME && p->set_name.has_member &&
+	    p->set_name.name.size > 0)
+		return err_set(text, ERR_MALFORMED,
+			       "another account's name can only be removed");
 	if (p->kind == PAYLOAD_SET_NAME)
 		return check_text("name", p->set_name.name, LIMIT_NAME_BYTES,
 				  text);

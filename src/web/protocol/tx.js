@@ -78,7 +78,7 @@ const BODY = pb.message({
 		address, signature: required(signature), recovery: pb.flag,
 	})],
 	withdraw: [25, inOrder({ to: address, amount })],
-	set_name: [30, inOrder({ name })],
+	set_name: [30, inOrder({ name, member: key })],
 	accept: [31, inOrder({
 		key: required(key), proof: required(signature), name,
 	})],
