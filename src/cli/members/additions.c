@@ -10,9 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Loading all names of a larger network would take too many requests. */
-#define COMPARED_MEMBERS_MAX 5000U
-
 /* The passes, from the most to the least certain. */
 enum likeness { SAME_CELLS, SAME_PERSON, SAME_NAME, SAME_MAIL, LIKENESSES };
 
@@ -117,49 +114,61 @@ static void pair_rows(struct side *list, struct side *file, enum likeness pass)
 	json_decref(index);
 }
 
-static void compare(struct additions *out, const struct sheet *list,
-		    const struct sheet *file)
-{
-	const size_t rows = sheet_rows(list);
-	struct side ours = {list, mem_alloc(rows + 1)};
-	struct side theirs = {file, mem_alloc(sheet_rows(file) + 1)};
-
-	for (enum likeness pass = 0; pass < LIKENESSES; pass++)
-		pair_rows(&ours, &theirs, pass);
-	out->rows = mem_alloc((rows + 1) * sizeof(*out->rows));
-	for (size_t row = 0; row < rows; row++)
-		if (!ours.is_paired[row])
-			out->rows[out->count++] = row;
-	free(ours.is_paired);
-	free(theirs.is_paired);
-}
-
-enum err additions_find(struct cli *cli, struct additions *out,
-			const struct sheet *list, const char *path,
+/* Pair the list with a file, and add the file's invitations to `known`. */
+static enum err compare(struct cli *cli, struct side *list, const char *path,
+			json_t *known, const struct hash *genesis,
 			struct err_text *text)
 {
 	struct sheet_column columns[PEOPLE_MEMBER_COLUMNS + 1] = {
-		[PEOPLE_MEMBER_COLUMNS] = {INVITATIONS_LINK_HEADER, 0}};
+		[PEOPLE_MEMBER_COLUMNS] = {
+			INVITATIONS_LINK_HEADER "|invitation_key", 0}};
+	struct invitations invited;
 	struct sheet *file = NULL;
 
 	memcpy(columns, PEOPLE_COLUMNS,
 	       PEOPLE_MEMBER_COLUMNS * sizeof(*columns));
+	enum err e = invitations_read_any(cli, &invited, path, genesis, text);
 
-	enum err e = input_sheet(cli, &file, path, columns,
-				 PEOPLE_MEMBER_COLUMNS + 1, text);
-
-	*out = (struct additions){0};
 	if (!e)
-		compare(out, list, file);
+		e = input_sheet(cli, &file, path, columns,
+				PEOPLE_MEMBER_COLUMNS + 1, text);
+	if (!e) {
+		struct side theirs = {file, mem_alloc(sheet_rows(file) + 1)};
+
+		for (enum likeness pass = 0; pass < LIKENESSES; pass++)
+			pair_rows(list, &theirs, pass);
+		free(theirs.is_paired);
+	}
+	for (size_t i = 0; !e && i < invited.count; i++) {
+		json_t *key = json_key(&invited.keys[i]);
+
+		json_object_set_new(known, json_string_value(key), key);
+	}
+	invitations_fini(&invited);
+	sheet_free(&file);
+	return e;
+}
+
+static int compare_files(struct cli *cli, struct side *list, const char *path,
+			 json_t *known, const struct hash *genesis)
+{
+	struct err_text text = {""};
+	enum err e =
+		path ? compare(cli, list, path, known, genesis, &text) : ERR_OK;
+	const char *other = NULL;
+	int at = 0;
+
 	if (e == ERR_MALFORMED ||
-	    (!e && out->count == sheet_rows(list) && sheet_rows(file) > 0))
-		e = err_set(text, ERR_USAGE,
+	    (!e && json_object_size(known) > 0 &&
+	     !memchr(list->is_paired, true, sheet_rows(list->sheet))))
+		e = err_set(&text, ERR_USAGE,
 			    "%s was created from a different list, which has "
 			    "none of these people; add them to that list, or "
 			    "omit --from to resume it",
 			    path);
-	sheet_free(&file);
-	return e;
+	while (!e && (other = cli_option_next(cli, "invitations", &at)))
+		e = compare(cli, list, other, known, genesis, &text);
+	return e ? cli_fail_code(cli, e, text.text) : CLI_EXIT_OK;
 }
 
 static bool has(const json_t *row, const char *name, const char *word)
@@ -167,55 +176,79 @@ static bool has(const json_t *row, const char *name, const char *word)
 	return strcmp(json_get_text(row, name), word) == 0;
 }
 
-static void note_names(const struct sheet *list, const json_t *members)
+/* Pair the list with the names of accounts that no file has. */
+static void pair_names(struct side *list, const json_t *members, json_t *known)
 {
-	json_t *names = json_object();
+	json_auto_t *names = json_object();
 
 	for (size_t i = 0; i < json_array_size(members); i++) {
-		const json_t *member = json_array_get(members, i);
+		json_t *member = json_array_get(members, i);
 		char *name = people_fold(json_get_text(member, "name"));
 
-		if (has(member, "state", "member"))
-			json_object_set_new(names, name, json_true());
+		if (*name &&
+		    !json_object_get(known,
+				     json_get_text(member, "invitation"))) {
+			if (!json_object_get(names, name))
+				json_object_set_new(names, name, json_array());
+			json_array_append(json_object_get(names, name), member);
+		}
 		free(name);
 	}
-	for (size_t row = 0; row < sheet_rows(list); row++) {
-		char *name = folded_name(list, row);
+	for (size_t row = 0; row < sheet_rows(list->sheet); row++) {
+		char *name = folded_name(list->sheet, row);
+		json_t *namesakes = json_object_get(names, name);
+		const json_t *member = json_array_get(namesakes, 0);
 
-		if (*name && json_object_get(names, name))
-			sheet_note(list, row,
-				   "a member already has this name; a second "
-				   "link would give that person a second vote");
 		free(name);
+		if (list->is_paired[row] || !member)
+			continue;
+		list->is_paired[row] = true;
+		sheet_note(list->sheet, row,
+			   "not invited, because a %smember already has this "
+			   "name; if these are two people, list both",
+			   has(member, "state", "member") ? "" : "former ");
+		if (json_get_text(member, "invitation")[0])
+			json_put_flag(known,
+				      json_get_text(member, "invitation"),
+				      true);
+		json_array_remove(namesakes, 0);
 	}
-	json_decref(names);
 }
 
-/* The invitations that are accepted, valid or awaiting approval. */
-static uint64_t count_invitations(const json_t *members, const json_t *pending)
+/* The accepted, valid or unapproved invitations whose person is unknown. Those
+ * of the files that have no account yet are taken to await approval. */
+static uint64_t count_unknown(const json_t *members, const json_t *pending,
+			      json_t *known)
 {
 	const json_t *row = NULL;
+	uint64_t waiting = 0;
 	uint64_t count = 0;
 	size_t i = 0;
 
 	json_array_foreach (members, i, row)
-		count += json_get_number(row, "invited_act") > 0 &&
+		count += json_object_del(known,
+					 json_get_text(row, "invitation")) !=
+				 0 &&
+			 json_get_number(row, "invited_act") > 0 &&
 			 (has(row, "state", "member") ||
 			  has(row, "state", "invited"));
 	json_array_foreach (pending, i, row)
 		if (has(row, "kind", "invite"))
-			count += json_get_number(row, "count");
-	return count;
+			waiting += json_get_number(row, "count");
+	return count + (waiting > json_object_size(known)
+				? waiting - json_object_size(known)
+				: 0);
 }
 
 /* Scripts may use a new file for each list, so only a person must confirm. */
 static int confirm_new_file(struct cli *cli, uint64_t earlier)
 {
 	cli_note(cli,
-		 "warning: the register already has at least %s, and a new "
-		 "--file invites every row of the list. Anybody who was "
-		 "invited before gets a SECOND VOTE. To invite only the new "
-		 "people, give the earlier --file",
+		 "warning: the register already has at least %s that this list "
+		 "cannot be compared with. Anybody who was invited before gets "
+		 "a SECOND VOTE. To invite only the new people, give the "
+		 "earlier --file, or another registrar's review file as "
+		 "--invitations",
 		 show_some(earlier, "invitation"));
 	if (cli->dry_run || !cli->progress || !cli->terminal ||
 	    !isatty(STDIN_FILENO) ||
@@ -226,22 +259,34 @@ static int confirm_new_file(struct cli *cli, uint64_t earlier)
 			     "with a list of only the new people");
 }
 
-int additions_check_new_file(struct cli *cli, const struct sheet *list)
+int additions_find(struct cli *cli, struct additions *out,
+		   const struct sheet *list, const char *path,
+		   const struct hash *genesis)
 {
+	const size_t rows = sheet_rows(list);
+	struct side ours = {list, mem_alloc(rows + 1)};
+	json_auto_t *known = json_object();
 	json_auto_t *pending = NULL;
 	json_auto_t *members = NULL;
-	int failed = cli_call_pages(cli, "register.acts",
-				    json_pack("{sb}", "pending", 1), "acts", 0,
-				    &pending);
+	int failed = compare_files(cli, &ours, path, known, genesis);
 
 	if (!failed)
-		failed = cli_call_pages(cli, "member.list", NULL, "members",
-					COMPARED_MEMBERS_MAX, &members);
-	if (failed)
+		failed = cli_call_pages(cli, "register.acts",
+					json_pack("{sb}", "pending", 1), "acts",
+					0, &pending);
+	if (!failed)
+		failed = cli_call_pages(cli, "member.list", NULL, "members", 0,
+					&members);
+	pair_names(&ours, members, known);
+	*out = (struct additions){mem_alloc((rows + 1) * sizeof(*out->rows)),
+				  0};
+	for (size_t row = 0; row < rows; row++)
+		if (!ours.is_paired[row])
+			out->rows[out->count++] = row;
+	free(ours.is_paired);
+	if (failed || path || out->count == 0)
 		return failed;
-	note_names(list, members);
+	const uint64_t unknown = count_unknown(members, pending, known);
 
-	const uint64_t earlier = count_invitations(members, pending);
-
-	return earlier > 0 ? confirm_new_file(cli, earlier) : CLI_EXIT_OK;
+	return unknown > 0 ? confirm_new_file(cli, unknown) : CLI_EXIT_OK;
 }

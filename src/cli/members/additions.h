@@ -1,5 +1,5 @@
-/* The comparison of a list of people with an existing file of links, so that a
- * longer list invites nobody twice. */
+/* The comparison of a list of people with earlier invitations and the members'
+ * names, so that a list invites nobody twice. */
 #ifndef BCAI_CLI_MEMBERS_ADDITIONS_H
 #define BCAI_CLI_MEMBERS_ADDITIONS_H
 
@@ -12,15 +12,13 @@ struct additions {
 	size_t count;
 };
 
-/* A row with a changed name or address is not an addition, and gets a note.
- * ERR_USAGE if the list and the file at `path` have nobody in common. The
- * caller frees `out->rows`, also after an error. */
-enum err additions_find(struct cli *cli, struct additions *out,
-			const struct sheet *list, const char *path,
-			struct err_text *text) MUST_USE;
-
-/* Before a list gets a new file: warn of rows with the name of a member, and of
- * earlier invitations, which need a confirmation on a terminal. */
-int additions_check_new_file(struct cli *cli, const struct sheet *list);
+/* Compare with the file at `path` unless that is NULL, with the files of
+ * --invitations, and with the register. A row with a changed name or address is
+ * not an addition, and gets a note. Without `path`, invitations of unknown
+ * people need a confirmation on a terminal. Returns an exit code. The caller
+ * frees `out->rows`, also after an error. */
+int additions_find(struct cli *cli, struct additions *out,
+		   const struct sheet *list, const char *path,
+		   const struct hash *genesis);
 
 #endif

@@ -97,8 +97,9 @@ static json_t *new_link(const char *url, const struct hash *genesis,
 	return json_text(link, strlen(link));
 }
 
-static json_t *new_rows(const struct sheet *list, const char *url,
-			const struct hash *genesis, bool with_names)
+static json_t *new_rows(const struct sheet *list, const struct additions *added,
+			const char *url, const struct hash *genesis,
+			bool with_names)
 {
 	const unsigned width = list ? sheet_width(list) : 0;
 	json_t *rows = json_array(), *cells = json_array();
@@ -107,7 +108,8 @@ static json_t *new_rows(const struct sheet *list, const char *url,
 		json_push(cells, json_string(sheet_header(list, i)));
 	json_push(cells, json_string(INVITATIONS_LINK_HEADER));
 	json_push(rows, cells);
-	for (size_t row = 0; row < (list ? sheet_rows(list) : 1); row++) {
+	for (size_t at = 0; at < (list ? added->count : 1); at++) {
+		const size_t row = list ? added->rows[at] : 0;
 		char *name = list && with_names ? people_name(list, row) : NULL;
 
 		cells = json_array();
@@ -163,13 +165,14 @@ static enum err write_file(const struct cli *cli, const char *path,
 }
 
 enum err invitations_create(const struct cli *cli, const char *path,
-			    const struct sheet *list, const char *url,
+			    const struct sheet *list,
+			    const struct additions *added, const char *url,
 			    const struct hash *genesis, struct err_text *text)
 {
-	return write_file(
-		cli, path, false,
-		new_rows(list, url, genesis, cli_flag(cli, "suggest-names")),
-		text);
+	return write_file(cli, path, false,
+			  new_rows(list, added, url, genesis,
+				   cli_flag(cli, "suggest-names")),
+			  text);
 }
 
 /* --- Reading --- */

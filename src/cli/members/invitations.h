@@ -32,7 +32,8 @@ enum err invitations_read_list(struct cli *cli, struct sheet **out,
 /* Create the file durably, with mode 0600. If `list` is NULL, write a single
  * link. */
 enum err invitations_create(const struct cli *cli, const char *path,
-			    const struct sheet *list, const char *url,
+			    const struct sheet *list,
+			    const struct additions *added, const char *url,
 			    const struct hash *genesis,
 			    struct err_text *text) MUST_USE;
 

@@ -32,7 +32,7 @@ struct inviting {
 	struct sheet *list; /* NULL: one invitation */
 	bool is_resumed;
 	struct invitations file;
-	struct additions added; /* to a resumed file */
+	struct additions added; /* the new people of the list */
 	size_t unsent;		/* count of unsent keys, first in file.keys */
 	size_t lapsed; /* sent before, and expired or withdrawn since */
 	json_t *acts;  /* proposed by this run, or still pending */
@@ -141,10 +141,8 @@ static void invent_keys(struct inviting *v, size_t count)
 
 static enum err add_new_people(struct inviting *v, struct err_text *text)
 {
-	enum err e = additions_find(v->cli, &v->added, v->list, v->path, text);
+	enum err e;
 
-	if (e || v->added.count == 0)
-		return e;
 	if (!v->url[0])
 		return err_set(
 			text, ERR_USAGE,
@@ -166,21 +164,28 @@ static int open_file(struct inviting *v)
 	enum err e = ERR_OK;
 
 	if (!v->is_resumed && v->cli->dry_run) {
-		invent_keys(v, v->list ? sheet_rows(v->list) : 1);
+		invent_keys(v, v->list ? v->added.count : 1);
 		e = check_creatable(v->path, &text);
 		if (!e && v->review_path)
 			e = check_creatable(v->review_path, &text);
 		return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
 	}
 	if (!v->is_resumed)
-		e = invitations_create(v->cli, v->path, v->list, v->url,
-				       &v->genesis, &text);
+		e = invitations_create(v->cli, v->path, v->list, &v->added,
+				       v->url, &v->genesis, &text);
 	if (!e)
 		e = invitations_read(v->cli, &v->file, v->path, &v->genesis,
 				     &text);
 	if (!e && v->is_resumed && v->list &&
-	    !invitations_are_of(&v->file, v->list))
-		e = add_new_people(v, &text);
+	    !invitations_are_of(&v->file, v->list)) {
+		const int failed = additions_find(v->cli, &v->added, v->list,
+						  v->path, &v->genesis);
+
+		if (failed)
+			return failed;
+		if (v->added.count > 0)
+			e = add_new_people(v, &text);
+	}
 	if (!e && v->review_path && v->cli->dry_run &&
 	    access(v->review_path, F_OK) != 0)
 		e = check_creatable(v->review_path, &text);
@@ -417,12 +422,13 @@ static int cmd_MEMBERS_INVITE(struct cli *cli)
 	if (!failed && !v.is_resumed)
 		site_check_url(cli, &v.genesis);
 	if (!failed && !v.is_resumed && v.list)
-		failed = additions_check_new_file(cli, v.list);
+		failed =
+			additions_find(cli, &v.added, v.list, NULL, &v.genesis);
 	if (!failed)
 		failed = open_file(&v);
 	if (!failed && v.is_resumed)
 		failed = find_unsent(&v);
-	if (!failed && cli->dry_run)
+	if (!failed && cli->dry_run && v.is_resumed)
 		invent_keys(&v, v.added.count);
 	if (!failed && v.unsent > 0)
 		failed = cli->dry_run ? check_acts(&v) : send_acts(&v);
@@ -446,6 +452,9 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	{"review-file", "FILE.csv", false,
 	 "Also write the list without the secret links, for the registrars who "
 	 "approve it"},
+	{"invitations", "FILE.csv", true,
+	 "Leave out the people in another registrar's review file or file of "
+	 "links"},
 	{"suggest-names", NULL, false,
 	 "Put each person's name into their new link, so that the web app "
 	 "offers it when they join"},
@@ -481,7 +490,8 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "copy. A link works once the registrars have approved its "
 		   "act. To resume an interrupted run, repeat the command with "
 		   "the same --file. With a longer list and the same --file, "
-		   "only the new people are invited. The command contacts "
+		   "only the new people are invited. Rows with a member's name "
+		   "are left out. The command contacts "
 		   "--url for at most 5 "
 		   "seconds, and warns unless it leads to this network.",
 	.options = MEMBERS_INVITE_OPTIONS,
