@@ -40,6 +40,7 @@ libhttp_a_SOURCES = \
 	src/http/relay_routes.c \
 	src/http/reply.c \
 	src/http/request.c \
+	src/http/roster.c src/http/roster.h src/http/roster_route.c \
 	src/http/routes.c \
 	src/http/schema.c src/http/schema.h \
 	src/http/server.h \

@@ -325,6 +325,25 @@ enum err gate_serve(struct request *r, struct err_text *text)
 	return ERR_OK;
 }
 
+enum err gate_identify(struct request *r, struct err_text *text)
+{
+	const struct presented_pass given = presented_by(r);
+	enum err e;
+
+	if (r->ticket.kind == TICKET_READER)
+		return ERR_OK;
+	if (!calls_is_attached(r->connection->server->calls))
+		return ERR_NOT_READY;
+	if (given.size == 0)
+		return ERR_PASS_REQUIRED;
+	if (!read_pass_parse(&r->ticket.pass, given.chars, given.size))
+		return err_set(text, ERR_PASS_INVALID, "it is malformed");
+	e = read_pass_check_time(&r->ticket.pass, clock_wall_ms(), text);
+	if (!e)
+		e = check_scope(r, text);
+	return e ? e : check_signature(r, text);
+}
+
 bool gate_is_open(const struct request *r)
 {
 	return !gate_of(r)->is_private || r->ticket.kind == TICKET_READER;

@@ -42,6 +42,9 @@ enum err gate_take_settings(struct http_server *s,
 
 /* Run the route's handler, now or later, if the request may use the route. */
 enum err gate_serve(struct request *r, struct err_text *text) MUST_USE;
+/* Demand a valid pass, also on a public site. Its key is then in r->ticket. */
+enum err gate_identify(struct request *r, struct err_text *text) MUST_USE;
+
 /* Whether the request needs no pass, or has a valid pass. Only a route that is
  * open to everybody needs to call this. */
 bool gate_is_open(const struct request *r);

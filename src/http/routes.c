@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "http/head.h"
 #include "http/reminders.h"
+#include "http/roster.h"
 
 #define GET  "GET, HEAD, OPTIONS"
 #define POST "POST, OPTIONS"
@@ -23,6 +24,7 @@ static const struct route ROUTES[] = {
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},
 	{"/api/", ROUTE_READ, ANY, api_serve},
 	{REMINDERS_ROUTE, ROUTE_READ, ANY, reminders_serve},
+	{ROSTER_ROUTE, ROUTE_READ, ANY, roster_serve},
 	{"/live", ROUTE_READY, GET, live_serve},
 	{"/ready", ROUTE_READY, GET, ready_serve},
 	{"/metrics", ROUTE_METRICS, GET, metrics_serve},

@@ -52,6 +52,7 @@ struct http_server {
 	struct http_metrics metrics;
 	struct http_hosts hosts;
 	struct gate gate;
+	struct hash roster_challenge; /* zero until its first use */
 	struct power_limit power_limit;
 	struct relay *relay; /* allocated on first use */
 	struct calls *calls;
@@ -276,7 +277,7 @@ void route_serve(struct request *r);
 route_handler relay_open_serve, relay_exchange_serve;
 route_handler api_serve, live_serve, ready_serve, assets_serve, stream_serve,
 	calendar_serve, news_serve, openapi_serve, metrics_serve;
-route_handler reminders_serve;
+route_handler reminders_serve, roster_serve;
 extern const struct rpc_param CALENDAR_PARAMS[], NEWS_PARAMS[];
 void assets_free(struct http_server *s);
 

@@ -59,6 +59,18 @@ static void check_journal(char *given, size_t size)
 	fclose(in);
 }
 
+/* The input serves as a request, as the stored roster and as the deliveries. */
+static void check_roster(const char *given)
+{
+	json_auto_t *changes = json_loads(given, 0, NULL);
+	json_auto_t *roster = json_is_object(changes) ? json_deep_copy(changes)
+						      : json_object();
+	struct err_text text;
+
+	if (!roster_change(roster, changes, 1, &text))
+		json_decref(roster_view(roster, changes));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	const struct mail_settings defaults = {.url = "https://example.org",
@@ -83,6 +95,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	mail_lists_fini(&lists);
 	check_journal(given, size);
 	check_encoder(given);
+	check_roster(given);
 	assert(smtp_classify_refusal(given) != SMTP_SENT);
 	free(given);
 	return 0;

@@ -46,6 +46,7 @@ static void add_files(json_t *content, const char *data_dir)
 		{BACKUP_MAIL, BACKUP_CONFIG_NAME},
 		{BACKUP_MAIL, "password"},
 		{BACKUP_MAIL, "*.[ct]sv"},
+		{BACKUP_MAIL, "*.json"},
 		{BACKUP_SITE_FILES, "*"}};
 
 	for (size_t i = 0; i < sizeof(FILES) / sizeof(*FILES); i++)

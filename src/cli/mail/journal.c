@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define JOURNAL_FILE	"journal.ndjson"
+#define JOURNAL_FILE	ROSTER_JOURNAL_FILE
 #define FORMAT		1
 #define KEY_BYTES	(MAIL_ADDRESS_BYTES + 128)
 #define FIRST_RETRY_MS	UINT64_C(60000)
@@ -82,6 +82,14 @@ bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
 	return has_since(j->sent, sent_key(key, channel, entry), created_ms) ||
 	       has_since(j->rejected, make_key(key, channel, entry, true),
 			 created_ms);
+}
+
+bool mail_journal_is_sent(const struct mail_journal *j, const json_t *channel,
+			  const char *entry)
+{
+	char key[KEY_BYTES];
+
+	return has_since(j->sent, sent_key(key, channel, entry), 0);
 }
 
 json_t *mail_journal_unsent(const struct mail_journal *j, const json_t *channel)
@@ -346,21 +354,6 @@ static enum err lock(struct mail_journal *j, const char *path,
 		return err_set(text, ERR_DATA_LOCKED,
 			       "another `bcai-gov mail` has locked %s", path);
 	return ERR_OK;
-}
-
-bool mail_journal_has_writer(const char *dir)
-{
-	struct flock found = WHOLE_FILE;
-	char path[FILE_PATH_BYTES];
-	const int fd = file_path(path, dir, JOURNAL_FILE)
-			       ? -1
-			       : open(path, O_RDONLY | O_CLOEXEC);
-	const bool is_locked = fd >= 0 && fcntl(fd, F_OFD_GETLK, &found) == 0 &&
-			       found.l_type != F_UNLCK;
-
-	if (fd >= 0)
-		close(fd);
-	return is_locked;
 }
 
 enum err mail_journal_open(struct mail_journal *j, const char *dir,

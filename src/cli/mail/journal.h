@@ -17,6 +17,7 @@
 
 #include "admin/json/json.h"
 #include "base/files.h"
+#include "http/roster.h"
 
 #include <stdio.h>
 
@@ -49,7 +50,6 @@ enum err mail_journal_open(struct mail_journal *j, const char *dir,
  * ERR_DATA_DAMAGED or ERR_DATA_NEWER. */
 enum err mail_journal_load(struct mail_journal *j, FILE *in, uint64_t *size,
 			   struct err_text *text) MUST_USE;
-bool mail_journal_has_writer(const char *dir);
 
 /* Append and apply a record, durably. The fields of `fields` are copied. */
 enum err mail_journal_add(struct mail_journal *j, const char *event,
@@ -73,6 +73,10 @@ mail_journal_each_result(const char *dir,
  * same number, before the ledger was rolled back. */
 bool mail_journal_is_done(const struct mail_journal *j, const json_t *channel,
 			  const char *entry, uint64_t created_ms);
+/* Whether the server has accepted the entry. */
+bool mail_journal_is_sent(const struct mail_journal *j, const json_t *channel,
+			  const char *entry);
+
 /* The channel's last record, unless its message was sent. Borrowed. */
 json_t *mail_journal_unsent(const struct mail_journal *j,
 			    const json_t *channel);

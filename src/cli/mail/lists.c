@@ -6,6 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/mail/phrases.h"
 #include "governance/power/token.h"
+#include "http/roster.h"
 
 #include <dirent.h>
 #include <stdlib.h>
@@ -217,7 +218,8 @@ static int is_list(const struct dirent *entry)
 	const char *suffix = strrchr(entry->d_name, '.');
 
 	return entry->d_name[0] != '.' && suffix &&
-	       (strcasecmp(suffix, ".csv") == 0 ||
+	       (strcmp(entry->d_name, ROSTER_FILE) == 0 ||
+		strcasecmp(suffix, ".csv") == 0 ||
 		strcasecmp(suffix, ".tsv") == 0);
 }
 
@@ -260,7 +262,8 @@ bool mail_lists_refresh(struct mail_lists *lists,
 	*lists = (struct mail_lists){json_array(), json_array(), stamp};
 	if (json_object_size(stamp) == 0)
 		json_push(lists->problems,
-			  json_format("%s contains no .csv file of addresses",
+			  json_format("%s contains no .csv file of addresses, "
+				      "and nobody was added on the People page",
 				      settings->dir));
 	json_object_foreach (stamp, name, unused) {
 		struct err_text text = {"the path of a list is too long"};
@@ -268,6 +271,9 @@ bool mail_lists_refresh(struct mail_lists *lists,
 		uint8_t *data = NULL;
 		size_t size = 0;
 
+		/* The roster is watched here, and read by deliveries.c. */
+		if (strcmp(name, ROSTER_FILE) == 0)
+			continue;
 		if (file_path(path, settings->dir, name) ||
 		    file_read(&data, &size, path, FILE_BYTES_MAX, &text))
 			add_problem(lists, &text);

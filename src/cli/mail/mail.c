@@ -384,7 +384,7 @@ static int cmd_MAIL_STATUS(struct cli *cli)
 		json_t *report = new_report(&s);
 
 		json_put(report, "running",
-			 json_boolean(mail_journal_has_writer(s.settings.dir)));
+			 json_boolean(roster_has_sender(s.settings.dir)));
 		failed = put_without_address(&s, report);
 		if (!failed)
 			failed = emit_report(cli, json_incref(report));

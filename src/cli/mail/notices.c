@@ -180,6 +180,8 @@ static void add_invitation(const struct collector *c, const json_t *row,
 	json_t *notice = new_notice(&entry);
 
 	json_put(notice, "id", json_string(MAIL_INVITATION));
+	/* Each request of a registrar has its own entry. */
+	json_object_set(notice, "id", json_object_get(row, "entry"));
 	json_object_set(notice, "link", json_object_get(row, "link"));
 	json_put_flag(notice, "undelayed", true);
 	json_push(c->out, notice);

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "cli/mail/compose.h"
+#include "cli/mail/deliveries.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -58,6 +59,10 @@ enum err mail_sender_open(struct mail_sender *s, struct cli *cli,
 		e = mail_journal_open(&s->journal, s->settings.dir, is_writer,
 				      &text);
 	if (!e)
+		e = roster_read(&s->deliveries, s->settings.dir,
+				ROSTER_DELIVERIES_FILE, &text);
+	s->stored_deliveries = json_deep_copy(s->deliveries);
+	if (!e)
 		e = unsubscribe_open(&s->unsubscribe, cli->data_dir, is_writer,
 				     &text);
 	return fail(s, e, &text);
@@ -68,6 +73,8 @@ void mail_sender_close(struct mail_sender *s)
 	smtp_free(&s->smtp);
 	mail_journal_fini(&s->journal);
 	mail_lists_fini(&s->lists);
+	json_decref(s->deliveries);
+	json_decref(s->stored_deliveries);
 	json_decref(s->node.shared);
 	json_decref(s->states);
 	json_decref(s->recipients);
@@ -267,6 +274,8 @@ static enum err match_rows(struct mail_sender *s)
 	s->unregistered = 0;
 	for (size_t i = 0; !e && i < json_array_size(s->lists.rows); i++)
 		e = match_row(s, json_array_get(s->lists.rows, i));
+	if (!e)
+		e = mail_deliveries_match(s);
 	return e ? e : record_new_recipients(s);
 }
 
@@ -478,7 +487,7 @@ static enum err write_letter(struct mail_sender *s, const struct plan *p,
 	enum err e = ERR_OK;
 
 	if (!json_get_flag(p->record, "urgent") &&
-	    strcmp(first, MAIL_INVITATION) != 0)
+	    strncmp(first, MAIL_INVITATION, strlen(MAIL_INVITATION)) != 0)
 		e = unsubscribe_link(
 			&s->unsubscribe, json_get_number(p->row, "recipient"),
 			s->settings.url, json_get_text(p->row, "language"), url,
@@ -648,8 +657,13 @@ enum err mail_sender_round(struct mail_sender *s)
 					     clock_wall_ms(), current, &text),
 			 &text);
 	json_decref(current);
+	/* An address is stored before its link can be used. */
+	if (!e)
+		e = fail(s, mail_deliveries_report(s, &text), &text);
 	if (!e)
 		e = run_plans(s, plans, count);
+	if (!e)
+		e = fail(s, mail_deliveries_report(s, &text), &text);
 	if (s->smtp)
 		smtp_disconnect(s->smtp);
 	for (size_t i = 0; i < count; i++)

@@ -21,6 +21,7 @@ struct mail_sender {
 	struct mail_settings settings;
 	struct mail_journal journal;
 	struct mail_lists lists;
+	json_t *deliveries, *stored_deliveries; /* deliveries.h */
 	struct unsubscribe unsubscribe;
 	struct smtp *smtp; /* NULL: nothing is sent or stored */
 	const volatile sig_atomic_t *is_stopping;

@@ -106,7 +106,7 @@ static void check_queue(json_t *findings, struct mail_sender *s)
 static void check_sender(const struct cli *cli, json_t *findings,
 			 const char *dir)
 {
-	if (mail_journal_has_writer(dir))
+	if (roster_has_sender(dir))
 		add_finding(findings, "mail", true, "the sender is running");
 	else if (site_has_units(cli->data_dir))
 		add_finding(
@@ -151,7 +151,7 @@ static enum err start_units(const struct cli *cli, const char *dir,
 	    host_systemctl("restart", MAIL_UNIT, text))
 		return ERR_CHECK_FAILED;
 	until_ms = clock_mono_ms() + cli->timeout_ms;
-	while (!mail_journal_has_writer(dir) && clock_mono_ms() < until_ms)
+	while (!roster_has_sender(dir) && clock_mono_ms() < until_ms)
 		clock_sleep_ms(POLL_MS);
 	return ERR_OK;
 }

@@ -204,11 +204,11 @@ static void journal_survives_any_truncation(void **state)
 	assert_int_equal(begin(&j, dir), ERR_OK);
 	add(&j, "sending", 2, m);
 	add(&j, "sent", 3, m);
-	assert_true(mail_journal_has_writer(dir));
+	assert_true(roster_has_sender(dir));
 	assert_int_equal(begin(&other, dir), ERR_DATA_LOCKED);
 	mail_journal_fini(&other);
 	mail_journal_fini(&j);
-	assert_false(mail_journal_has_writer(dir));
+	assert_false(roster_has_sender(dir));
 	assert_false(file_read(&data, &size, path, 4096, &text));
 	for (size_t cut = 1; cut <= size; cut++) {
 		FILE *in = fmemopen(data, cut, "r");
@@ -309,7 +309,7 @@ static void rotation_keeps_the_state_and_the_records(void **state)
 	assert_true(mail_journal_is_done(&j, old, "proposal:1:opened", 0));
 	j.grown_bytes = UINT32_MAX;
 	assert_false(mail_journal_rotate(&j, dir, now_ms, current, &text));
-	assert_true(mail_journal_has_writer(dir));
+	assert_true(roster_has_sender(dir));
 	add(&j, "deferred", now_ms, old);
 	mail_journal_fini(&j);
 

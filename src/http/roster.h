@@ -1,0 +1,41 @@
+/* The roster: the registrars' list of invited people, which stays off the
+ * ledger (SPEC http 12).
+ *
+ * Only the listener writes the roster, and only `bcai-gov mail` writes the
+ * deliveries. Each file is one JSON object that is replaced atomically, so the
+ * two processes need no lock. */
+#ifndef BCAI_HTTP_ROSTER_H
+#define BCAI_HTTP_ROSTER_H
+
+#include "admin/json/json.h"
+
+#define ROSTER_ROUTE	       "/people"
+#define ROSTER_DIRECTORY       "mail" /* in the data directory */
+#define ROSTER_FILE	       "people.json"
+#define ROSTER_DELIVERIES_FILE "deliveries.json"
+#define ROSTER_JOURNAL_FILE    "journal.ndjson" /* locked by the sender */
+
+#define ROSTER_BYTES_MAX	 (8U << 20)
+#define ROSTER_CHANGES_MAX	 1000U
+#define ROSTER_MAILS_PER_DAY	 5000U
+#define ROSTER_MAILS_PER_ADDRESS 8U
+
+/* Read one of the two files. A missing file gives an empty object. The caller
+ * releases *out, which is NULL after an error. */
+enum err roster_read(json_t **out, const char *dir, const char *name,
+		     struct err_text *text) MUST_USE;
+enum err roster_write(const json_t *value, const char *dir, const char *name,
+		      struct err_text *text) MUST_USE;
+
+/* Apply a request's rows, by invitation key. Discard `roster` after an error.
+ */
+enum err roster_change(json_t *roster, json_t *changes, uint64_t now_ms,
+		       struct err_text *text) MUST_USE;
+
+/* The rows without their secrets, and with the state of their mail. */
+json_t *roster_view(const json_t *roster, const json_t *deliveries);
+
+/* Whether `bcai-gov mail` is running on this directory. */
+bool roster_has_sender(const char *dir);
+
+#endif
