@@ -32,7 +32,6 @@ WEB_FILES = \
 	src/web/lib/format.js \
 	src/web/lib/holdings.js \
 	src/web/lib/invitations.js \
-	src/web/lib/invited-before.js \
 	src/web/lib/keyring.js \
 	src/web/lib/lead.js \
 	src/web/lib/links.js \
@@ -66,16 +65,31 @@ WEB_FILES = \
 	src/web/lib/words.js \
 	src/web/pages/act.js \
 	src/web/pages/council.js \
-	src/web/pages/delegates.js \
 	src/web/pages/home.js \
 	src/web/pages/join.js \
 	src/web/pages/me.js \
 	src/web/pages/lost.js \
-	src/web/pages/member.js \
-	src/web/pages/members.js \
 	src/web/pages/minutes.js \
 	src/web/pages/missing.js \
 	src/web/pages/offices.js \
+	src/web/pages/people.js \
+	src/web/people/actions.js \
+	src/web/people/add.js \
+	src/web/people/contact.js \
+	src/web/people/delegates.js \
+	src/web/people/directory.js \
+	src/web/people/history.js \
+	src/web/people/links.js \
+	src/web/people/list.js \
+	src/web/people/matching.js \
+	src/web/people/people.css \
+	src/web/people/profile.js \
+	src/web/people/roster.js \
+	src/web/people/slips.js \
+	src/web/lang/people/de.js \
+	src/web/lang/people/en.js \
+	src/web/lang/people/es.js \
+	src/web/lang/people/fr.js \
 	src/web/offices/card.js \
 	src/web/offices/propose.js \
 	src/web/parts/office-rules.js \
@@ -122,14 +136,11 @@ WEB_FILES = \
 	src/web/lang/desk/es.js \
 	src/web/lang/desk/fr.js \
 	src/web/pages/reminders.js \
-	src/web/pages/slips.js \
 	src/web/pages/power.js \
 	src/web/pages/proposal.js \
 	src/web/pages/propose.js \
 	src/web/pages/receipt.js \
 	src/web/pages/recover.js \
-	src/web/pages/register.js \
-	src/web/pages/registrar.js \
 	src/web/pages/treasury.js \
 	src/web/pages/voters.js \
 	src/web/pages/wallet.js \
@@ -163,9 +174,7 @@ WEB_FILES = \
 	src/web/parts/frame.js \
 	src/web/parts/gate.js \
 	src/web/parts/history.js \
-	src/web/parts/invite-form.js \
 	src/web/parts/invite-review.js \
-	src/web/parts/invited.js \
 	src/web/parts/list-input.js \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \

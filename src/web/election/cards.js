@@ -26,7 +26,7 @@ import { hasPowers, officeName } from "../parts/office-rules.js";
 /** @param {Election} definition */
 function affectedPage({ office, asset_decimals }) {
 	if (office && !hasPowers(office)) return link("/offices", t("offices.title"));
-	if (office) return link(office === "council" ? "/council" : "/register", term("kind", office));
+	if (office) return link(office === "council" ? "/council" : "/people?show=history", term("kind", office));
 	return asset_decimals > 0 && link("/treasury", t("treasury.title"));
 }
 

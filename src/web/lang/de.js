@@ -419,7 +419,6 @@ const phrases = {
 	"code.title": "Notfallcode",
 	"key.unsaved": "Nur dieser Browser kann Sie anmelden.",
 	"storage.title": "Dieser Browser kann die Daten dieser Website löschen",
-	"storage.links": "Das betrifft auch diese Links, die sich nicht wiederherstellen lassen. Speichern Sie jetzt die Tabelle oder versenden Sie die Links.",
 	"outage.still": "Es besteht weiterhin keine Verbindung.",
 	"outage.halted": "Laut Server ist die Stimmabgabe unterbrochen.",
 	"outage.extended": "Eine lange Pause verlängert laufende Abstimmungen.",
@@ -491,11 +490,9 @@ const phrases = {
 	"mechanism.hybrid": "nach Token und Ansehen",
 
 	"member.ballots": "Stimmzettel",
-	"member.delegated": "Direkt an dieses Mitglied übertragen",
 	"member.invitedBy": "Eingeladen von",
 	"member.joined": "Beigetreten",
 	"member.registrar": "Registerführung",
-	"member.tookPart": "In {voted} von {eligible} Abstimmungen selbst abgestimmt, Vertretungen nicht mitgezählt.",
 	"member.ended": "Mitgliedschaft beendet",
 
 	"minutes.title": "Ergebnisse für das Protokoll",
@@ -510,8 +507,6 @@ const phrases = {
 
 	"members.title": "Mitglieder",
 	"members.count": "{count} Person|{count} Personen",
-	"members.ended": "Verstorben, schriftlich ausgetreten oder ausgeschlossen",
-	"members.unsorted": "Das Register ist zu groß, um es hier zu sortieren und zu zählen. Die ältesten Einträge stehen oben.",
 
 	"more.account": "Name, Schlüssel, Vertrauenspersonen",
 	"more.ballots": "Wie ich gestimmt habe, mit Quittungen",
@@ -628,29 +623,19 @@ const phrases = {
 	"register.title": "Register",
 	"register.none": "Dieses Netzwerk hat noch kein Mitgliederregister. Dafür muss eine neue Version beschlossen werden.",
 	"register.registrars": "Registerführung",
-	"register.rule": "Ein Vorgang braucht {count} Zustimmung.|Ein Vorgang braucht {count} Zustimmungen.",
 	"register.seatHeld": "{name} hat einen neuen Schlüssel und kann erst wieder für die Registerführung handeln, wenn die Einspruchsfrist für den Austausch abgelaufen und über jeden Einspruch entschieden ist.",
 	"register.seatLost": "{name} hat einen neuen Schlüssel und kann derzeit nicht für die Registerführung handeln. Eine Abstimmung kann den neuen Schlüssel einsetzen.",
 	"register.waiting": "Wartet auf Ihre Zustimmung",
-	"register.what": "Die Registerführung lädt Mitglieder ein, ersetzt verlorene Schlüssel und schließt Mitglieder aus. Jeder Vorgang kann per Einspruch zur Abstimmung gestellt werden.",
-	"register.growth": "Die Mitgliederzahl ist schnell gewachsen. Neue Mitglieder ({period} bis zum {time}): {joined}. Übrige Mitglieder: {others}. Prüfen Sie die Einladungen unten und erheben Sie im Zweifel Einspruch.",
-	"general.start": "Einspruch gegen alle jüngsten Vorgänge",
-	"general.title": "Die jüngsten Vorgänge der Registerführung aufheben",
 	"general.what": "Ein erfolgreicher Sammeleinspruch hebt alle Vorgänge der Registerführung auf, die bei seiner Einreichung offen oder anfechtbar waren. Mitglieder in der Probezeit brauchen dann eine neue Einladung.",
 	"general.covered": "Von einem Sammeleinspruch erfasst",
 
 	"registrar.title": "Register führen",
 	"registrar.expires": "Gültig bis",
-	"registrar.lost": "Wer den Schlüssel verloren hat, öffnet „Schlüssel verloren“ und sendet Ihnen den Link von dort.",
-	"registrar.only": "Diese Seite ist für die Registerführung.",
-	"slips.title": "Einladungen drucken",
 	"reminders.title": "Mitglieder, die noch nicht abgestimmt haben",
 	"reference.optional": "Verweis (freiwillig)",
 	"reference.hint": "Zum Beispiel „Protokoll vom 3. Mai“. Dieser Text lässt sich nie entfernen; schreiben Sie nichts Persönliches.",
 	"reference.appeal": "Zum Beispiel „mein Brief vom 10. Mai“. Der Titel und dieser Text lassen sich nie entfernen; senden Sie Ihre Argumente den Mitgliedern direkt.",
 	"reason.hint": "Dieser Text lässt sich nie entfernen. Schreiben Sie nichts Persönliches über andere oder sich selbst.",
-
-	"review.title": "Namen prüfen",
 
 
 	"rule.mechanism": "Zählweise",
@@ -798,7 +783,6 @@ const phrases = {
 	"time.waiting": "Wartet auf den Beginn der Abstimmung",
 	"time.plannedStart": "Geplanter Beginn der Abstimmung: {time}",
 	"time.plannedEnd": "Geplantes Ende der Abstimmung: {time}",
-
 
 	"treasury.title": "Kasse",
 

@@ -418,7 +418,6 @@ const phrases = {
 	"code.title": "Recovery code",
 	"key.unsaved": "Only this browser can sign you in.",
 	"storage.title": "This browser may delete this site’s data",
-	"storage.links": "That includes these links, which cannot be recovered. Save the spreadsheet or send the links now.",
 	"outage.still": "There is still no connection.",
 	"outage.halted": "The server reports that voting is paused.",
 	"outage.extended": "A long pause extends open votes.",
@@ -490,11 +489,9 @@ const phrases = {
 	"mechanism.hybrid": "by tokens and reputation",
 
 	"member.ballots": "Ballots",
-	"member.delegated": "Delegated directly to this member",
 	"member.invitedBy": "Invited by",
 	"member.joined": "Joined",
 	"member.registrar": "Registrar",
-	"member.tookPart": "Cast a ballot in {voted} of {eligible} votes, not counting votes through a delegate.",
 	"member.ended": "Membership ended",
 
 	"minutes.title": "Results for the minutes",
@@ -509,8 +506,6 @@ const phrases = {
 
 	"members.title": "Members",
 	"members.count": "{count} person|{count} people",
-	"members.ended": "Deceased, resigned by letter or excluded",
-	"members.unsorted": "The register is too large to sort and count here, so the oldest entries come first.",
 
 	"more.account": "Name, key and guardians",
 	"more.ballots": "How I voted, with receipts",
@@ -627,29 +622,19 @@ const phrases = {
 	"register.title": "Register",
 	"register.none": "This network has no membership register yet. The members must first vote for an upgrade.",
 	"register.registrars": "Registrars",
-	"register.rule": "An act needs {count} approval.|An act needs {count} approvals.",
 	"register.seatHeld": "{name} has a new key, and cannot act as a registrar until the appeal period for that replacement and any appeal have ended.",
 	"register.seatLost": "{name} has a new key, and cannot act as a registrar now. A vote can appoint the new key.",
 	"register.waiting": "Waiting for your approval",
-	"register.what": "Registrars invite members, replace lost keys and exclude members. Each of these acts can be appealed and put to a vote.",
-	"register.growth": "The membership has grown fast. New members in the {period} before {time}: {joined}. Other members: {others}. Check the invitations below, and appeal if you have doubts.",
-	"general.start": "Appeal against all recent acts",
-	"general.title": "Overturn the recent acts of the registrars",
 	"general.what": "A successful general appeal overturns every registrars’ decision that was pending or appealable at its submission. Members on probation need a new invitation.",
 	"general.covered": "Covered by a general appeal",
 
 	"registrar.title": "Registrar’s desk",
 	"registrar.expires": "Valid until",
-	"registrar.lost": "A member who lost their key opens “Lost key” and sends you the link from there.",
-	"registrar.only": "This page is for registrars.",
-	"slips.title": "Print invitations",
 	"reminders.title": "Members who have not voted",
 	"reference.optional": "Reference (optional)",
 	"reference.hint": "For example “minutes of 3 May”. This text can never be removed, so write nothing personal.",
 	"reference.appeal": "For example “my letter of 10 May”. The title and this text can never be removed, so send your arguments to the members directly.",
 	"reason.hint": "This text can never be removed. Write nothing personal about anybody.",
-
-	"review.title": "Check the names",
 
 
 	"rule.mechanism": "Counting method",
@@ -797,7 +782,6 @@ const phrases = {
 	"time.waiting": "Waiting for voting to open",
 	"time.plannedStart": "Planned start of voting: {time}",
 	"time.plannedEnd": "Planned end of voting: {time}",
-
 
 	"treasury.title": "Treasury",
 

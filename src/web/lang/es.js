@@ -419,7 +419,6 @@ const phrases = {
 	"code.title": "Código de recuperación",
 	"key.unsaved": "Solo puede entrar desde este navegador.",
 	"storage.title": "Este navegador puede borrar los datos de este sitio",
-	"storage.links": "Eso incluye estos enlaces, que no se pueden recuperar. Guarde la hoja de cálculo o envíelos ahora.",
 	"outage.still": "Sigue sin haber conexión.",
 	"outage.halted": "El servidor indica que la votación está en pausa.",
 	"outage.extended": "Una pausa larga prorroga las votaciones abiertas.",
@@ -491,11 +490,9 @@ const phrases = {
 	"mechanism.hybrid": "por tokens y reputación",
 
 	"member.ballots": "Votos",
-	"member.delegated": "Delegado directamente en este miembro",
 	"member.invitedBy": "Invitación de",
 	"member.joined": "Alta",
 	"member.registrar": "Registrador",
-	"member.tookPart": "Votó en {voted} de {eligible} votaciones, sin contar los votos mediante un delegado.",
 	"member.ended": "Ya no es miembro",
 
 	"minutes.title": "Resultados para el acta",
@@ -510,8 +507,6 @@ const phrases = {
 
 	"members.title": "Miembros",
 	"members.count": "{count} persona|{count} personas",
-	"members.ended": "Fallecido, baja por escrito o excluido",
-	"members.unsorted": "El registro es demasiado grande para ordenarlo y contarlo aquí; las entradas más antiguas van primero.",
 
 	"more.account": "Nombre, clave y personas de confianza",
 	"more.ballots": "Qué voté, con recibos",
@@ -628,29 +623,19 @@ const phrases = {
 	"register.title": "Registro",
 	"register.none": "Esta red aún no tiene registro de miembros. Hay que votar una actualización.",
 	"register.registrars": "Registradores",
-	"register.rule": "Un acto requiere {count} aprobación.|Un acto requiere {count} aprobaciones.",
 	"register.seatHeld": "{name} tiene una clave nueva y no puede actuar como registrador hasta que terminen el plazo de recurso de esa sustitución y cualquier recurso.",
 	"register.seatLost": "{name} tiene una clave nueva y ahora no puede actuar como registrador. Una votación puede nombrar la clave nueva.",
 	"register.waiting": "Espera su aprobación",
-	"register.what": "Los registradores invitan a miembros, sustituyen claves perdidas y excluyen a miembros. Todo acto puede recurrirse y someterse a votación.",
-	"register.growth": "El número de miembros ha crecido rápido. Miembros nuevos ({period} hasta el {time}): {joined}. Demás miembros: {others}. Revise las invitaciones de abajo y recurra si tiene dudas.",
-	"general.start": "Recurrir todos los actos recientes",
-	"general.title": "Anular los actos recientes de los registradores",
 	"general.what": "Un recurso general aprobado anula todos los actos de los registradores pendientes o recurribles al presentarse. Los miembros en periodo de prueba necesitan entonces otra invitación.",
 	"general.covered": "Incluido en un recurso general",
 
 	"registrar.title": "Gestión del registro",
 	"registrar.expires": "Válida hasta",
-	"registrar.lost": "Quien pierda su clave abre «Clave perdida» y le envía el enlace.",
-	"registrar.only": "Esta página es para registradores.",
-	"slips.title": "Imprimir invitaciones",
 	"reminders.title": "Miembros que no han votado",
 	"reference.optional": "Referencia (opcional)",
 	"reference.hint": "Por ejemplo, «acta del 3 de mayo». Este texto no podrá eliminarse nunca: no escriba nada personal.",
 	"reference.appeal": "Por ejemplo, «mi carta del 10 de mayo». El título y este texto no podrán eliminarse nunca: envíe sus argumentos directamente a los miembros.",
 	"reason.hint": "Este texto no podrá eliminarse nunca. No escriba nada personal sobre nadie.",
-
-	"review.title": "Revisar los nombres",
 
 
 	"rule.mechanism": "Método de recuento",
@@ -798,7 +783,6 @@ const phrases = {
 	"time.waiting": "A la espera de que se abra la votación",
 	"time.plannedStart": "Inicio previsto de la votación: {time}",
 	"time.plannedEnd": "Fin previsto de la votación: {time}",
-
 
 	"treasury.title": "Tesorería",
 

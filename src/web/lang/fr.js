@@ -419,7 +419,6 @@ const phrases = {
 	"code.title": "Code de secours",
 	"key.unsaved": "Seul ce navigateur peut vous connecter.",
 	"storage.title": "Ce navigateur peut effacer les données de ce site",
-	"storage.links": "Ces liens en font partie et ne peuvent pas être récupérés. Enregistrez le tableau ou envoyez-les maintenant.",
 	"outage.still": "Il n’y a toujours pas de connexion.",
 	"outage.halted": "Le serveur signale que le vote est suspendu.",
 	"outage.extended": "Une longue pause prolonge les scrutins ouverts.",
@@ -491,11 +490,9 @@ const phrases = {
 	"mechanism.hybrid": "par jetons et réputation",
 
 	"member.ballots": "Bulletins",
-	"member.delegated": "Délégué directement à ce membre",
 	"member.invitedBy": "Sur invitation de",
 	"member.joined": "Adhésion",
 	"member.registrar": "Responsable du registre",
-	"member.tookPart": "Bulletins déposés, hors votes par un délégué : {voted} sur {eligible}.",
 	"member.ended": "Adhésion terminée",
 
 	"minutes.title": "Résultats pour le procès-verbal",
@@ -510,8 +507,6 @@ const phrases = {
 
 	"members.title": "Membres",
 	"members.count": "{count} personne|{count} personnes",
-	"members.ended": "Décédé, parti par courrier ou exclu",
-	"members.unsorted": "Le registre est trop grand pour être trié et compté ici ; les entrées les plus anciennes viennent en premier.",
 
 	"more.account": "Nom, clé et personnes de confiance",
 	"more.ballots": "Mes votes et leurs reçus",
@@ -628,29 +623,19 @@ const phrases = {
 	"register.title": "Registre",
 	"register.none": "Ce réseau n’a pas encore de registre des membres. Il faut voter une mise à niveau.",
 	"register.registrars": "Responsables du registre",
-	"register.rule": "Un acte requiert {count} approbation.|Un acte requiert {count} approbations.",
 	"register.seatHeld": "{name} a une nouvelle clé et ne peut pas agir comme responsable du registre avant la fin du délai de recours contre ce remplacement et de tout recours.",
 	"register.seatLost": "{name} a une nouvelle clé et ne peut pas agir comme responsable du registre pour l’instant. Un vote peut désigner la nouvelle clé.",
 	"register.waiting": "En attente de votre approbation",
-	"register.what": "Les responsables du registre invitent des membres, remplacent les clés perdues et excluent des membres. Tout acte peut faire l’objet d’un recours soumis au vote.",
-	"register.growth": "Le nombre de membres a augmenté rapidement. Nouveaux membres ({period} jusqu’au {time}) : {joined}. Autres membres : {others}. Vérifiez les invitations ci-dessous et faites un recours en cas de doute.",
-	"general.start": "Contester tous les actes récents",
-	"general.title": "Annuler les actes récents des responsables du registre",
 	"general.what": "Un recours général adopté annule tous les actes des responsables du registre en attente ou contestables lors de son dépôt. Les membres en période probatoire doivent alors être réinvités.",
 	"general.covered": "Visé par un recours général",
 
 	"registrar.title": "Tenue du registre",
 	"registrar.expires": "Valable jusqu’au",
-	"registrar.lost": "Un membre sans clé ouvre « Clé perdue » et vous envoie le lien obtenu.",
-	"registrar.only": "Cette page est réservée aux responsables du registre.",
-	"slips.title": "Imprimer les invitations",
 	"reminders.title": "Membres qui n’ont pas voté",
 	"reference.optional": "Référence (facultative)",
 	"reference.hint": "Par exemple « procès-verbal du 3 mai ». Ce texte ne pourra jamais être supprimé : n’écrivez rien de personnel.",
 	"reference.appeal": "Par exemple « ma lettre du 10 mai ». Le titre et ce texte ne pourront jamais être supprimés : adressez vos arguments directement aux membres.",
 	"reason.hint": "Ce texte ne pourra jamais être supprimé. N’écrivez rien de personnel sur quiconque.",
-
-	"review.title": "Vérifier les noms",
 
 
 	"rule.mechanism": "Mode de décompte",
@@ -798,7 +783,6 @@ const phrases = {
 	"time.waiting": "En attente de l’ouverture du scrutin",
 	"time.plannedStart": "Début prévu du scrutin : {time}",
 	"time.plannedEnd": "Fin prévue du scrutin : {time}",
-
 
 	"treasury.title": "Trésorerie",
 

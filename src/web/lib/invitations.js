@@ -2,13 +2,14 @@
 // public key, in the order of the registrar's list.
 import { isRefusal } from "../protocol/errors.js";
 import { keyFromSeed, newSeed } from "../protocol/keys.js";
+import { confirmed } from "./confirmed.js";
 import { Mistake } from "./mistake.js";
 import { fullLink } from "./route.js";
-import { send, session } from "./session.js";
+import { session } from "./session.js";
 import { recall, remember } from "./storage.js";
 import { nameSuffix } from "./suggested-name.js";
 
-/** @import { People } from "./people.js" */
+/** @typedef {Pick<import("./people.js").People, "people" | "columns">} People */
 
 /** An invitation with its row of the list. Only a list's first invitation has
  * `columns`, and a list without a header has neither `columns` nor `cells`.
@@ -21,7 +22,14 @@ export const heldInvitations = () => recall("invitations") ?? {};
 /** @param {string[]} accounts */
 export function forgetInvitations(accounts) {
 	const held = heldInvitations();
-	for (const account of accounts) delete held[account];
+	const unwanted = new Set(accounts);
+	/** The titles of a removed row pass to the next row. @type {string[] | undefined} */
+	let columns;
+	for (const [account, row] of Object.entries(held)) {
+		row.columns ??= columns;
+		columns = unwanted.has(account) ? row.columns : undefined;
+		if (unwanted.has(account)) delete held[account];
+	}
 	remember("invitations", held);
 }
 
@@ -43,9 +51,10 @@ export const isRetry = (list) => unsettled?.rows === rowsOf(list);
 
 /** Creates invitations. The secrets are stored before the act is sent,
  * because no other copy exists.
- * @param {People} list it stays on this device
- * @param {number} expires_ms @param {boolean} suggestNames */
-export async function invite(list, expires_ms, suggestNames) {
+ * @param {import("../protocol/keys.js").Key} key the registrar's
+ * @param {People} list @param {number} expires_ms
+ * @returns the invitations' public keys, in the order of the list */
+export async function invite(key, list, expires_ms) {
 	const { people, columns } = list;
 	const triedBefore = isRetry(list);
 	if (!unsettled || !triedBefore)
@@ -59,7 +68,7 @@ export async function invite(list, expires_ms, suggestNames) {
 		const { label, name, cells } = people[i];
 		made[account] = {
 			label,
-			link: suggestNames ? link + nameSuffix(name) : link,
+			link: link + nameSuffix(name),
 			...(columns.length > 0 && (i === 0 ? { cells, columns } : { cells })),
 		};
 	});
@@ -68,8 +77,9 @@ export async function invite(list, expires_ms, suggestNames) {
 	if (!heldInvitations()[keys[0]]) throw new Mistake("key.notKept");
 	navigator.storage?.persist?.();
 	try {
-		await send({ register_act: { kind: "invite", keys, expires_ms } });
+		await confirmed(await session.client.send(key, { register_act: { kind: "invite", keys, expires_ms } }));
 		unsettled = undefined;
+		return Object.keys(made);
 	} catch (error) {
 		// After any other error this attempt or an earlier one may have become
 		// final, so keep the secrets.

@@ -21,12 +21,6 @@ const PAGES = {
 
 	// Members
 	people: "people",
-	members: "people",
-	member: "people",
-	delegates: "people",
-	register: "people",
-	registrar: "people",
-	slips: "people",
 	act: "people",
 	recover: "people",
 	reminders: "people",

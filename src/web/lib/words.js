@@ -10,6 +10,7 @@ import { recall, remember } from "./storage.js";
  *	keyof typeof import("../lang/me/en.js").default |
  *	keyof typeof import("../lang/offices/en.js").default |
  *	keyof typeof import("../lang/pages/en.js").default |
+ *	keyof typeof import("../lang/people/en.js").default |
  *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/sealed/en.js").default |
  *	keyof typeof import("../lang/status/en.js").default |

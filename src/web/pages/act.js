@@ -39,7 +39,9 @@ import {
 	submit,
 	textarea,
 } from "../parts/form.js";
+import { invitationReview } from "../parts/invite-review.js";
 import { explain } from "../parts/problem.js";
+import { forgetMembers } from "../people/directory.js";
 
 /** @import { Answers, Say } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -113,6 +115,7 @@ async function approve(act) {
 		account ? { account, name } : { account: author, name: author_name },
 	);
 	await send({ register_approve: { act: act.act } });
+	forgetMembers();
 	reload(t("saved"));
 }
 
@@ -207,8 +210,8 @@ export async function appealForm(act, proposedTitle, isFree) {
 export default async function actPage({ args }) {
 	const act = await ask("register.act", { act: Number(args[0]) });
 	const id = JSON.stringify([registerTerms(act), act.name, act.author_name]);
-	const invited = act.invitations.length > 0 ? await import("../parts/invited.js").catch(failedImport) : null;
-	if (invited) await loadPhrases("desk").catch(failedImport);
+	const hasPeople = act.invitations.length > 0;
+	if (hasPeople) await Promise.all(["desk", "people"].map(loadPhrases)).catch(failedImport);
 	return [
 		actLabels(act),
 		h("h1", { "data-id": id }, actTitle(act)),
@@ -217,9 +220,8 @@ export default async function actPage({ args }) {
 		particulars(act),
 		await replacementNotes(act),
 		departureOf(act) && notice("info", t(act.departure ? "act.reported" : "act.recorded")),
-		invited?.invitationReview(act),
+		hasPeople && (await invitationReview(act)),
 		await approval(act),
-		invited?.invitationList(act),
 		retraction(act),
 		await appeal(act),
 	];

@@ -11,6 +11,7 @@ import { badge, button, card, nameOf, notice, proposalLink, quiet, row, said, sp
 import { filtered } from "../parts/filter.js";
 import { field, select } from "../parts/form.js";
 import { newerRow } from "../parts/newer.js";
+import { readRoster } from "../people/roster.js";
 import { demandKnown } from "../protocol/errors.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
@@ -37,6 +38,8 @@ const shownName = ({ name, listed }) => name ?? listed?.label ?? "";
  * @param {Row[]} votes */
 async function readAbsentees(votes) {
 	const people = listedPeople();
+	for (const [key, { name, address }] of Object.entries((await readRoster()).people))
+		if (!people.has(key)) people.set(key, { label: name, link: "", text: address, cells: new Map([["Email", address]]) });
 	/** @type {Map<number, Absentee>} */
 	const byIndex = new Map();
 	/** @type {Map<Row, number>} */

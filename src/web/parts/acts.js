@@ -186,5 +186,5 @@ export function vouching() {
 export async function showOwnAct() {
 	const page = await ask("register.acts").catch(() => null);
 	const own = page?.acts.find((act) => act.author === session.me?.account);
-	go(own ? `/act/${own.act}` : "/register", t("saved"));
+	go(own ? `/act/${own.act}` : "/people?show=history", t("saved"));
 }

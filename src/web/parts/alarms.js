@@ -107,7 +107,7 @@ export function showAlarms() {
 			notice(
 				"bad",
 				t("alarm.replaced"),
-				link(`/member/${replaced.account}`, t("alarm.appeal")),
+				link(`/people/${replaced.account}`, t("alarm.appeal")),
 			),
 	);
 }

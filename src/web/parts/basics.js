@@ -100,14 +100,14 @@ export const isVacancy = (key) => /^0{62}(0[1-9a-f]|1.|20)$/.test(key);
 /** @param {string} account @param {string | null} [name] */
 export const person = (account, name) =>
 	isVacancy(account) ? h("span", "quiet", t("seat.vacant")) :
-	link(`/member/${account}`, nameOf(account, name));
+	link(`/people/${account}`, nameOf(account, name));
 
 /** A person in the record of a vote. A name can pass to another member, so it has the key.
  * @param {string} account @param {string | null} [name] */
 export function recordedPerson(account, name) {
 	// Forged addresses can match the start and end of a real address.
 	const address = fullKey(account) !== account && h("code", "", fullKey(account));
-	if (address && !name) return link(`/member/${account}`, address);
+	if (address && !name) return link(`/people/${account}`, address);
 	const key = address || h("code", "", shortKey(account));
 	return h("span", "", person(account, name), name && [" (", key, ")"]);
 }

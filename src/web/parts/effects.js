@@ -207,7 +207,7 @@ const DESCRIBE = {
 		}),
 	appeal: async ({ act }, { ahead }) =>
 		act === GENERAL_APPEAL
-			? h("p", "", t("general.what"), " ", link("/register", t("showMore")))
+			? h("p", "", t("general.what"), " ", link("/people?show=history", t("showMore")))
 			: sentence(ahead ? "does.appeal" : "does.appealEnded", {
 					act: link(`/act/${act}`, actTitle(await ask("register.act", { act }))),
 				}),

@@ -3,21 +3,12 @@ import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
 import { ask, askRows, hasElectorates, hasRegister, parameters, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actCard, heldSeats, noRegister } from "../parts/acts.js";
-import {
-	card,
-	fold,
-	linkButton,
-	notice,
-	people,
-	quiet,
-	row,
-} from "../parts/basics.js";
+import { card, fold, notice, people, quiet } from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
-import { appealForm } from "./act.js";
-
-export const live = () => ({ types: ["register", "alert"], everybody: true });
+import { appealForm } from "../pages/act.js";
 
 /** The latest membership-growth alert. It is shown for as long as the
  * invitations that caused it may be open to appeal. Its tone is neutral, because
@@ -50,37 +41,29 @@ const generalAppeal = async () =>
 		await appealForm(GENERAL_APPEAL, t("general.title"), true),
 	);
 
-export default async function register() {
-	const heading = h("h1", "", t("register.title"));
-	if (!hasRegister()) return [heading, noRegister()];
+/** @param {(names: string) => boolean} fits */
+export async function historyList(fits) {
+	if (!hasRegister()) return h("div", "", noRegister());
 	const { members, members_names, threshold } = await ask("registrars.get");
-	return [
-		heading,
-		h("p", "", t("register.what")),
+	return h(
+		"div",
+		"stack",
 		hasElectorates() && (await growthWarning()),
-		card(
-			"registrars",
-			t("register.registrars"),
-			members.length
-				? [
-						people(members, members_names),
-						quiet(t("register.rule", { count: threshold })),
-					]
-				: quiet(t("vacant")),
-			await heldSeats(),
-		),
-		row(
-			linkButton("/members", t("members.title")),
-			session.me?.registrar &&
-				linkButton("/registrar", t("registrar.title")),
-		),
-		await generalAppeal(),
-		h("h2", "", t("acts")),
+		uses().register &&
+			card(
+				"registrars",
+				t("register.registrars"),
+				members.length
+					? [people(members, members_names), quiet(t("register.rule", { count: threshold }))]
+					: quiet(t("vacant")),
+				await heldSeats(),
+				await generalAppeal(),
+			),
 		await pagedList(
 			"register.acts",
 			{},
-			({ acts }) => acts.map(actCard),
-			t("noneYet"),
+			({ acts }) => acts.map((act) => fits([act.name, act.author_name].join(" ")) && actCard(act)),
+			t("nothingFound"),
 		),
-	];
+	);
 }

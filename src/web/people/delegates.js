@@ -1,6 +1,5 @@
 // Directory of delegates, with their voting records.
 import { h } from "../lib/dom.js";
-import { loadPagePhrases } from "../lib/on-demand.js";
 import { session } from "../lib/session.js";
 import { power } from "../lib/units.js";
 import { t } from "../lib/words.js";
@@ -69,12 +68,14 @@ const cards = ({ delegates, votes }) =>
 		),
 	);
 
-export default async function directory() {
-	await loadPagePhrases();
-	return [
-		h("h1", "", t("delegates.title")),
-		quiet(t("delegate.how")),
-		await pagedList("delegate.list", { indirect: true }, cards, t("delegates.none")),
+/** @param {(name: string | null) => boolean} fits */
+export async function delegateList(fits) {
+	const draw = (/** @type {Answers["delegate.list"]} */ page) =>
+		cards({ ...page, delegates: page.delegates.filter(({ name }) => fits(name)) });
+	return h(
+		"div",
+		"stack",
+		await pagedList("delegate.list", { indirect: true }, draw, t("nothingFound")),
 		row(linkButton("/delegate", t("delegates.other"))),
-	];
+	);
 }

@@ -1,0 +1,44 @@
+// The name, email address and language in a row of a registrar's list.
+import { MAIL } from "../lib/people-words.js";
+import { mailsIn } from "../lib/people.js";
+import { asWord } from "../lib/sheet.js";
+import { LANGUAGES } from "../lib/words.js";
+
+const CODES = Object.keys(LANGUAGES);
+const LANGUAGE_TITLES = ["language", "lang", "sprache", "idioma", "lengua", "langue"];
+const TEXT_BYTES = 254;
+
+/** The codes of the languages, by their names in each of them. */
+const LANGUAGE_NAMES = new Map(
+	CODES.flatMap((reader) => {
+		const names = new Intl.DisplayNames(reader, { type: "language" });
+		return CODES.map((code) => [asWord(names.of(code) ?? code), code]);
+	}),
+);
+
+/** @param {Map<string, string>} cells by title @param {string[]} titles */
+const cellOf = (cells, titles) => [...cells].find(([title]) => titles.includes(asWord(title)))?.[1].trim() ?? "";
+
+/** @param {Map<string, string>} cells */
+export const languageCell = (cells) => cellOf(cells, LANGUAGE_TITLES);
+
+/** @param {string} cell such as "de", "de-AT", "Deutsch" or "German" */
+const languageOf = (cell) =>
+	CODES.find((code) => code === cell.toLowerCase().split(/[-_]/)[0]) ?? LANGUAGE_NAMES.get(asWord(cell));
+
+const encoder = new TextEncoder();
+const scratch = new Uint8Array(TEXT_BYTES);
+/** @param {string} text */
+const bounded = (text) => text.slice(0, encoder.encodeInto(text, scratch).read);
+
+/** @param {{label: string, cells: Map<string, string>}} row the label may be "Name <address>"
+ * @returns {import("./roster.js").Contact} */
+export function contactOf({ label, cells }) {
+	const [inline] = mailsIn(label);
+	const name = inline ? label.replace(inline, "").replace(/<>|\(\)/, "").replace(/^[\s,"]+|[\s,"]+$/g, "") : label;
+	return {
+		name: bounded(name || label),
+		address: bounded(mailsIn(cellOf(cells, MAIL))[0] ?? inline ?? ""),
+		language: languageOf(languageCell(cells)),
+	};
+}

@@ -1,0 +1,112 @@
+// Everybody in the register, joined with the site's list and this device's links.
+import { listedPeople } from "../desk/listed.js";
+import { h } from "../lib/dom.js";
+import { ask, askRows, session } from "../lib/session.js";
+import { t, term } from "../lib/words.js";
+import { badge, nameOf } from "../parts/basics.js";
+import { contactOf } from "./contact.js";
+
+/** @import { Listed } from "../desk/listed.js" */
+/** @import { Member } from "../lib/answers.js" */
+/** @import { Contact, Delivery, Roster } from "./roster.js" */
+/** Besides the register's states, an invitation can be "unapproved" or "withdrawing".
+ * @typedef {Partial<Member> & {account: string, state: string}} Account */
+/** @typedef {Account & {label: string, contact?: Contact & Delivery, held?: Listed}} Entry */
+
+export const WAITING = ["invited", "unapproved", "expired", "withdrawing"];
+export const FORMER = ["left", "excluded"];
+/** A larger register is loaded in the background, and reused for `KEPT_MS`. */
+export const SMALL = 1000;
+const KEPT_MS = 600_000;
+const PAGE_ROWS = 200;
+const LANES = 4;
+
+/** The cursor of `member.list` is an account's index, so ranges can be read concurrently. */
+async function fetchMembers() {
+	/** @type {Map<number | string, Member>} */
+	const found = new Map();
+	let next = 0;
+	let hasEnded = false;
+	async function readRange() {
+		let at = next;
+		for (const end = (next += PAGE_ROWS); at < end; ) {
+			const { members, cursor } = await ask("member.list", { limit: end - at, cursor: at ? `${at}` : undefined });
+			for (const member of members) found.set(member.index ?? member.account, member);
+			hasEnded ||= !cursor;
+			at = Number(cursor ?? end);
+		}
+	}
+	const hasMore = () => !hasEnded;
+	await readRange();
+	await Promise.all(Array.from({ length: LANES }, async () => {
+		while (hasMore()) await readRange();
+	}));
+	return [...found.values()].sort((a, b) => a.index - b.index);
+}
+
+/** @type {{members: Member[], untilMs: number} | undefined} */
+let kept;
+
+export const hasKeptMembers = () => Number(kept?.untilMs) > Date.now();
+
+export function forgetMembers() {
+	kept = undefined;
+}
+
+async function readMembers() {
+	if (kept && hasKeptMembers()) return kept.members;
+	const members = await fetchMembers();
+	if (members.length > SMALL) kept = { members, untilMs: Date.now() + KEPT_MS };
+	return members;
+}
+
+/** The invitations of pending acts, by key. */
+async function readPending() {
+	/** @type {Map<string, Account>} */
+	const found = new Map();
+	const acts = session.me?.registrar ? await askRows("register.acts", "acts", { pending: true }) : [];
+	for (const { act, kind, expires_ms } of acts.filter((each) => ["invite", "withdraw"].includes(each.kind))) {
+		const state = kind === "invite" ? "unapproved" : "withdrawing";
+		for (const { invitation } of (await ask("register.act", { act })).invitations)
+			found.set(invitation, { account: invitation, invitation, state, expires_ms, invited_act: act });
+	}
+	return found;
+}
+
+/** @param {Account[]} accounts @param {Roster} roster @returns {Entry[]} */
+export function withContacts(accounts, roster) {
+	const listed = session.me?.registrar ? listedPeople() : new Map();
+	return accounts.map((account) => {
+		const held = listed.get(account.invitation);
+		const contact = roster.people[account.invitation ?? ""] ?? (held && contactOf(held));
+		return { ...account, held, contact, label: account.name ?? contact?.name ?? "" };
+	});
+}
+
+/** Pending acts are read first, so that an approval in between hides nobody.
+ * @param {Roster} roster */
+export async function readDirectory(roster) {
+	const pending = await readPending();
+	const members = (await readMembers()).map((member) => {
+		const isWithdrawn = pending.get(member.account)?.state === "withdrawing";
+		pending.delete(member.invitation ?? "");
+		return isWithdrawn ? { ...member, state: "withdrawing" } : member;
+	});
+	return withContacts([...members, ...pending.values()], roster);
+}
+
+/** Whether the invitation works, or will once it is approved. @param {Account} entry */
+export const isUsable = ({ state, expires_ms }) =>
+	["invited", "unapproved"].includes(state) && Number(expires_ms) > session.client.now();
+
+/** @param {Entry} entry */
+export const shownName = ({ account, label, index, invitation }) =>
+	label || !(session.oneVoteEach || invitation)
+		? nameOf(account, label)
+		: h("i", "", t("people.nameless"), index !== undefined && ` (${index + 1})`);
+
+/** A death is an exclusion in the ledger, so all former members get the same words.
+ * @param {Entry} entry */
+export const stateBadge = ({ state }) =>
+	state !== "member" &&
+	badge("plain", FORMER.includes(state) ? t("member.ended") : term("people", state, term("standing", state)));
