@@ -17,7 +17,6 @@ ON_DEMAND="
 	election/index.js
 	holder/index.js
 	parts/ballot-status.js
-	parts/invited.js
 	private/index.js
 	private/locked.js
 	protocol/sealing.js

@@ -10,6 +10,7 @@ from lib.app import HOSTILE, App, run
 from lib.assertions import expect
 from lib.browser import find_program
 from lib.network import Network
+from lib.pages import add_people, open_menu
 
 LIST = f"""Name\tEmail\tLanguage
 Ida Brandt\tida@example.org\tDeutsch
@@ -25,11 +26,8 @@ def saved_rows(app: App) -> list[dict[str, str]]:
 
 
 def invite_list(desk: App) -> list[str]:
-    desk.go("/registrar")
-    desk.enter("Whom to invite", LIST)
-    desk.choose("Valid until", "")
-    desk.press("Put each name")
-    desk.press("Make invitations")
+    add_people(desk, LIST)
+    desk.press("Print or save")
     return [row["invitation_link"] for row in saved_rows(desk)]
 
 
@@ -54,13 +52,14 @@ def scan_pages(app: App) -> list[str]:
 
 
 def print_invitations(desk: App) -> None:
+    desk.go("/people")
+    desk.press("Print or save")
+    desk.press("Delete links here")
+    desk.driver.switch_to.alert.accept()
     links = invite_list(desk)
-    desk.run("performance.clearResourceTimings()")
     desk.press("Print invitations")
-    desk.look("slips", "4 unused invitations", "Scannen Sie", "Scannez le code", "Scan the code",
+    desk.look("slips", "on this device: 4", "Scannen Sie", "Scannez le code", "Scan the code",
               "is used: Klingon", "once enough registrars have approved", both=True)
-    loaded = desk.run("return performance.getEntriesByType('resource').map(({ name }) => name)")
-    assert any("/slips-" in url for url in loaded), loaded
     desk.choose("Language", "es")
     desk.says("Escanee el código", "Scannen Sie")
     desk.lacks("Scan the code")
@@ -70,28 +69,27 @@ def print_invitations(desk: App) -> None:
     sheets = print_pages(desk)
     expect("sheets", [sheet.count("#/join/") for sheet in sheets], [1] * len(links))
     assert "Ida Brandt" in sheets[0] and "Scannen Sie" in sheets[0], sheets
-    assert "Registrar" not in sheets[0] and "unused" not in sheets[0], sheets
-    desk.press("Act ")
+    assert "Registrar" not in sheets[0] and "Unused" not in sheets[0], sheets
+    open_menu(desk, "Ida")
+    desk.press("Needs approval")
     desk.press("Withdraw this act")
     desk.says("Withdrawn")
     desk.go(desk.driver.current_url.replace("/act/", "/slips/"))
-    desk.says("no unused invitation")
+    desk.says("on this device: 0")
 
 
 def record_a_death(desk: App, net: Network) -> None:
     """The record is an exclusion, so one registrar cannot skip an approval or the appeal."""
-    desk.go("/registrar")
-    desk.pick("Member", "dev", "#exclude")
-    desk.enter("Reference", "Resignation: demanded on 3 May", "#exclude")
-    desk.refuses("Exclude a member", "would be shown as a resignation")
-    desk.enter("Reference", "", "#exclude")
-    desk.press("Remove", "#exclude")
-    desk.pick("Member", "dev", "#departure")
-    desk.choose("Event", "Death:")
-    desk.enter("Reference", "x" * 201, "#departure")
-    desk.refuses("Record a resignation", "1 character too long")
-    desk.enter("Reference", "notice of 3 May", "#departure")
-    desk.press("Record a resignation")
+    open_menu(desk, "dev")
+    desk.press("Exclude")
+    desk.enter("Reference", "Resignation: demanded on 3 May")
+    desk.refuses("End the membership", "would be shown as a resignation")
+    desk.press("Exclude")
+    desk.press("Has died")
+    desk.enter("Reference", "x" * 201)
+    desk.refuses("End the membership", "1 character too long")
+    desk.enter("Reference", "notice of 3 May")
+    desk.press("End the membership")
     desk.look("act-death", "Death of dev, reported", "1 of 2 approvals", "counts as an exclusion")
     act = net.nodes[0].rpc("register.act", act=int(desk.driver.current_url.split("/")[-1]))
     expect("act", [act[field] for field in ("kind", "ground", "state", "member_may_appeal")],

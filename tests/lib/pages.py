@@ -1,6 +1,7 @@
 """Networks and registrar steps for tests of the web app."""
 
 import csv
+import urllib.parse
 
 from lib.app import DAY_S, PARAMS
 from lib.clock import Clock
@@ -32,13 +33,38 @@ def cooperative(context, threshold, *params, **options):
         **options)
 
 
+def add_people(desk, text):
+    desk.go("/people/add")
+    desk.choose("Whom to invite", text)
+    if "cannot be compared" in desk.text("#list-preview"):
+        desk.press("I have checked")
+    desk.press("Add people")
+    desk.says("Added: ")
+
+
 def invite(desk, *labels):
-    desk.go("/registrar")
-    desk.enter("Whom to invite", "\n".join(labels))
-    desk.press("Make invitations")
+    """Return all links of the device, by name."""
+    add_people(desk, "\n".join(labels))
+    desk.press("Print or save")
     desk.press("Save as spreadsheet")
     rows = csv.DictReader(desk.download(".csv").read_text("utf-8-sig").splitlines())
-    return {row["Name"]: row["Link"] for row in rows}
+    return {row["Name"]: row["invitation_link"] for row in rows}
+
+
+def open_menu(desk, search):
+    """Open the menu of the first person who matches."""
+    desk.go(f"/people?{urllib.parse.urlencode({'search': search})}")
+    desk.press("⋯")
+
+
+def enter_board(app, seats, *names):
+    app.go("/offices")
+    app.choose("Seats", str(seats))
+    for name in names:
+        app.pick("Current holders", name)
+    app.look("board")
+    app.press("Enter the board", "#board")
+    app.says("Saved")
 
 
 def vouch(desk, link, button="Approve"):

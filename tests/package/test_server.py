@@ -18,7 +18,7 @@ from lib.context import SOURCE
 from lib.mail import PASSWORD, MailServer
 from lib.network import CommandLine
 from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts, wait_for_port
-from lib.pages import invite
+from lib.pages import add_people
 from lib.systemd import NEEDS_PACKAGE, System
 
 pytestmark = [pytest.mark.timeout(2400), NEEDS_PACKAGE]
@@ -204,12 +204,17 @@ def accept(app, link, name, greeting):
     app.says("You are a member now")
 
 
-def hold_the_first_vote(context, link):
+def hold_the_first_vote(context, link, system, providers):
     with App(context, SITE, DESKTOP) as desk, App(context, SITE) as phone:
         accept(desk, link, "Ana", "the first member and registrar")
         phone.open(link)
         phone.says("This invitation has been used")
-        invitation = invite(desk, "Ben")["Ben"]
+        add_people(desk, "Ben <ben@example.org>")
+        set_up_mail(system, providers)
+        desk.go("/people")
+        desk.press("Email 1 invitation")
+        invitation = re.search(rf"{URL}/\S+", providers.await_mail("ben@example.org"))[0]
+        desk.says("Email sent")
         desk.go("/propose")
         desk.enter("Title", "Approve the accounts")
         desk.press("Preview")
@@ -253,7 +258,7 @@ def test_server_setup(context, providers):
         assert system.run("curl -s http://localhost/") == "other site"
         assert f"Location: {URL}/" in system.run(f"curl -si http://{DOMAIN}/")
         assert system.run(f"find {DATA} ! -type l ! -user bcai-gov") == ""
-        hold_the_first_vote(context, link)
+        hold_the_first_vote(context, link, system, providers)
         assert system.gov(SETUP)["link"] is None
         root_has_the_rights_of_the_service(system, providers)
         proxy_streams_and_logs_no_pass(system)

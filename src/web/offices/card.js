@@ -176,7 +176,8 @@ export async function officeCard(office, isFounder, acts) {
 	return card(
 		`office-${encodeURIComponent(office.office)}`,
 		said(officeName(office.office)),
-		quiet(officePowers(office.office)),
+		hasPowers(office.office) && quiet(officePowers(office.office)),
+		office.convenes && quiet(t("office.convenes")),
 		holders.length > 0 && h("ul", "lines", holders.map((seat) => seatLine(seat, acts))),
 		(office.nominations_end_ms || office.shortlist_end_ms) && (await nominations(office, own)),
 		proposal !== null && row(linkButton(`/proposal/${proposal}`, t("office.toElection"))),

@@ -4,13 +4,14 @@ import { h } from "../lib/dom.js";
 import { duration, fullKey, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { hasHiddenVotes, parameters, send, session } from "../lib/session.js";
+import { hasHiddenVotes, parameters, send, sender, session } from "../lib/session.js";
 import { loadSealedPhrases } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
-import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
+import { field, form, input, readText, readTime, select, submit, tick } from "../parts/form.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
+import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
 import { nominationMs, PROTOCOL_OFFICE_REMOVAL, routineElection } from "../protocol/offices.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
@@ -19,6 +20,8 @@ import { ModeField, permittedModes } from "../sealed/mode.js";
 /** @import { Office } from "../protocol/offices.js" */
 
 const DAY_MS = 86_400_000;
+const SEATS_MAX = 32;
+const PROTOCOL_MEETINGS = 11;
 const METHODS = ["approval", "meek", "stv", "schulze", "single", "irv"];
 const DEFAULTS = {
 	office: "",
@@ -134,7 +137,7 @@ function quantity(name, value, unit = 1) {
 	return { control, read };
 }
 
-/** The limit on marks and the majority. @param {HTMLSelectElement} method @param {Office} [current] */
+/** The limit on marks and the majority. @param {HTMLSelectElement} method @param {Partial<Office>} [current] */
 async function ballotFields(method, current) {
 	const limits = [["", t("office.anyMarks")], ["true", t("office.marksPerSeat")]];
 	const marks = select("marks", limits, current?.limits_marks ? "true" : "");
@@ -152,9 +155,9 @@ async function ballotFields(method, current) {
 	return { fields, read };
 }
 
-/** @param {Office} [current] */
+/** @param {Partial<Office>} [current] */
 async function ruleFields(current) {
-	const from = current?.election_method ? current : { ...DEFAULTS, seats: current?.seats || 5 };
+	const from = current?.election_method ? { ...DEFAULTS, ...current } : { ...DEFAULTS, seats: current?.seats || 5 };
 	const seats = quantity("seats", from.seats);
 	const length = quantity("term", Number(from.term_ms), DAY_MS);
 	const groups = quantity("groups", from.groups);
@@ -165,6 +168,7 @@ async function ruleFields(current) {
 	const ways = [["false", t("office.byElection")], ["true", t("office.byHolders")]];
 	const appoints = select("appoints", ways, `${from.appoints}`);
 	const ballots = await ballotFields(method, current);
+	const convenes = h("input", { type: "checkbox", name: "convenes", checked: current?.convenes });
 	const isNamed = !hasPowers(current?.office ?? "");
 	const fields = [
 		field(t("elect.seats"), seats.control),
@@ -175,9 +179,10 @@ async function ruleFields(current) {
 		field(t("office.nominations"), period.control, t("office.inDays")),
 		field(t("office.endorsers"), endorsers.control),
 		isNamed && field(t("office.vacancies"), appoints),
+		isNamed && session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS && tick(convenes, t("office.convenes")),
 	];
 	function read() {
-		const count = seats.read(1, method.value === "irv" ? 1 : 32);
+		const count = seats.read(1, method.value === "irv" ? 1 : SEATS_MAX);
 		const term_ms = length.read(0, 3660);
 		return {
 			seats: count,
@@ -185,6 +190,7 @@ async function ruleFields(current) {
 			groups: groups.read(1, term_ms ? count : 1),
 			endorsers: endorsers.read(0, 20),
 			appoints: appoints.value === "true",
+			convenes: convenes.checked,
 			term_ms,
 			nomination_ms: period.read(1, 60),
 			...ballots.read(),
@@ -202,14 +208,31 @@ function readNewName(control, offices) {
 	return name;
 }
 
-/** The founder's form, which needs no vote. @param {Office[]} offices */
-export async function foundForm(offices) {
-	const name = input("office");
-	const rules = await ruleFields();
-	const fields = [field(t("office.name"), name, officePowers("")), rules.fields, quiet(t("office.foundHint"))];
-	return form("found", fields, submit(t("office.create")), async () => {
+/** The founder's form, which needs no vote. After an interruption it continues with the next holder.
+ * @param {Office[]} offices @param {boolean} isBoard */
+export async function foundForm(offices, isBoard) {
+	const name = input("office", { value: isBoard && t("office.board") });
+	const { fields: [seats, length, ...others], read } = await ruleFields({ limits_marks: true, convenes: isBoard });
+	const who = new Picker(t("office.holders"), [], SEATS_MAX);
+	const fields = [
+		h("div", "pair", field(t("office.name"), name), seats),
+		length,
+		who,
+		quiet(t("office.founderHint")),
+		fold(t("office.rules"), quiet(t("office.foundHint")), others),
+	];
+	const done = new Set();
+	return form("found", fields, submit(t(isBoard ? "office.enterBoard" : "office.create")), async () => {
 		const office = readNewName(name, offices);
-		await confirmed(await send({ office: { step: "define", name: office, rules: { office, ...rules.read() } } }));
+		const [rules, holders] = [{ office, ...read() }, who.read(0)];
+		if (holders.length > rules.seats) throw new Mistake("office.fewSeats", {}, who.box);
+		const sign = await sender();
+		await who.checkNames();
+		for (const step of [{ step: "define", rules }, ...holders.map((account) => ({ step: "appoint", account }))]) {
+			const payload = { office: { name: office, ...step } };
+			if (!done.has(JSON.stringify(payload))) await confirmed(await sign(payload));
+			done.add(JSON.stringify(payload));
+		}
 		go("/offices", t("saved"));
 	});
 }
@@ -226,7 +249,7 @@ export async function defineForm(offices, current) {
 	return form(
 		`define-${current?.office ?? ""}`,
 		[
-			field(t("office.name"), name, officePowers(current?.office ?? "")),
+			field(t("office.name"), name, hasPowers(current?.office ?? "") && officePowers(current?.office ?? "")),
 			rules.fields,
 			h("h2", "", t("office.defineVote")),
 			quiet(t("office.defineHint"), " ", t("office.defineTime", { time: duration(total) })),

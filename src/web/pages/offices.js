@@ -5,7 +5,7 @@ import { ask, askRows, hasOffices, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { officeCard } from "../offices/card.js";
 import { defineForm, foundForm } from "../offices/propose.js";
-import { linkButton, notice, quiet, row } from "../parts/basics.js";
+import { card, linkButton, notice, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
 
@@ -32,7 +32,7 @@ export default async function officesPage({ query }) {
 	if (query.has("define")) {
 		const current = offices.find(({ office }) => office === query.get("define"));
 		const title = current ? t("office.change") : define;
-		const form = () => (isFounder && !current ? foundForm(offices) : defineForm(offices, current));
+		const form = () => (isFounder && !current ? foundForm(offices, false) : defineForm(offices, current));
 		return [h("h1", "", title), gate() || h("div", "card", await form())];
 	}
 	const acts = await askRows("register.acts", "acts", {}, RECENT_ACTS);
@@ -41,6 +41,8 @@ export default async function officesPage({ query }) {
 		.sort((a, b) => rank(a) - rank(b));
 	return [
 		heading,
+		isFounder && offices.every(({ office }) => hasPowers(office)) &&
+			card("board", t("office.enterBoard"), await foundForm(offices, true)),
 		shown.length ? await Promise.all(shown.map((each) => officeCard(each, isFounder, acts))) : quiet(t("noneYet")),
 		session.me ? row(linkButton("/offices?define", define)) : gate(),
 	];

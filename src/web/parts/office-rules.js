@@ -29,6 +29,7 @@ export const officeFacts = (rules) =>
 		[t("office.marks"), rules.limits_marks && t("office.marksPerSeat")],
 		[t("office.singleSeat"), rules.plurality && t("office.plurality")],
 		[t("office.vacancies"), t(rules.appoints ? "office.byHolders" : "office.byElection")],
+		[t("office.convenes"), rules.convenes && t("yes")],
 	);
 
 /** The effect of an `office` action. @param {Rules} rules */

@@ -507,10 +507,14 @@ def test_pages_visitor(context):
             app.go(path)
             app.says(words)
         app.go("/members")
+        app.lacks("guest49")
+        app.press("Show more")
         app.says("ben", "guest49")
-        # A list that seems too long to sort is shown in pages of 50.
-        app.lie("member.list", "if (answer.members.length > 50) answer.cursor = '0'")
-        app.go("/members")
+        # The node pages a list that is too long to sort.
+        app.run("bcai.session.voters = 20001")
+        app.go("/people")
+        app.says("too large to sort")
+        app.run("bcai.session.voters = 54")
         app.lacks("guest49")
         app.press("Show more")
         app.says("ben", "guest49")

@@ -41,9 +41,9 @@ def names_in(app: App, css: str) -> list[str]:
 
 
 def preview_and_invite(app: App) -> None:
-    app.go("/registrar")
+    app.go("/people/add")
     app.choose("Whom to invite", TABLE + "mara lind\tM2@example.org\t")
-    app.refuses("Make invitations", "Correct the list")
+    app.refuses("Add people", "Correct the list")
     app.says("Line 9 is a duplicate of line 4")
     former = "".join(f"Former {n}\t\tleft\n" for n in range(23))
     app.enter("Or open", save(app.context, TABLE + former))
@@ -57,12 +57,11 @@ def preview_and_invite(app: App) -> None:
     app.driver.refresh()
     app.look("invite-preview", "8 people will be invited", "Line 9 is left out", both=True)
     expect("the preview", names_in(app, ".invitees li"), [*NAMES, HOSTILE])
-    app.refuses("Make invitations", "Check these lines first")
+    app.refuses("Add people", "Check these lines first")
     app.press("I have checked")
-    app.press("Put each name")
-    app.press("Make invitations")
-    app.says("The links are stored only on this device")
-    expect("the act", names_in(app, "#invitations strong bdi"), [*NAMES, HOSTILE])
+    app.press("Add people")
+    app.says("Added: 8", *NAMES)
+    app.press("Print or save")
 
 
 def save_files(app: App) -> tuple[list[str], str]:
@@ -77,42 +76,39 @@ def save_files(app: App) -> tuple[list[str], str]:
         expect(button, {row["list_Name"] for row in rows}, {*NAMES, HOSTILE})
     links = [row["invitation_link"] for row in rows_of(files[0])]
     expect("secrets", [link for link in links if link.split("/")[-3] in files[1]], [])
-    app.go("/registrar")
+    app.go("/people/add")
     app.choose("Whom to invite", files[0])
     app.says("contains a secret invitation link")
     app.choose("Whom to invite", "soren\nCHO")
-    app.says("already has a link for soren", "a member is already named CHO")
+    app.says("0 people will be invited", "Already known: 2")
     app.choose("Whom to invite", TABLE)
-    app.says("0 people will be invited", "Already invited, and left out: 7")
+    app.says("0 people will be invited", "Already known: 7")
     return links, files[1]
 
 
 def review_and_approve(app: App, review: str) -> None:
     app.go("/act/1")
-    app.lacks("Mara Lind")
+    app.says("Mara Lind")
     altered = review.replace(rows_of(review)[1]["invitation_key"], KEY)
     app.enter("Review file", save(app.context, altered))
     app.says("names nobody for 1 invitation", "1 person in the file is not invited")
     app.enter("Review file", save(app.context, review))
     app.look("invite-review", "names a person for every invitation")
-    expect("the review", names_in(app, "#invitations strong bdi"), [*NAMES, HOSTILE])
+    expect("the review", names_in(app, "#invitations li"), [*NAMES, HOSTILE])
     app.press("Approve")
     app.says("Saved")
 
 
 def find_members(app: App) -> None:
     app.go("/members")
-    app.look("members-sorted", "7 people")
-    expect("the members", names_in(app, ".lines strong"),
-           ["ana", "Änne", "ben", "cho", "dev", "eva kovacs", "Éva Kovács"])
+    app.look("members-sorted", "12 people · 5 not signed in")
+    expect("the people", names_in(app, ".person strong"),
+           [HOSTILE, "ana", "Ann", "Änne", "ben", "Bo", "cho", "dev", "eva kovacs", "Éva Kovács",
+            "Søren", "Tom"])
     app.enter("Search", "kovacs")
-    app.says("2 people")
-    app.lie("member.list", "answer.cursor = '0'")
-    app.go("/members")
-    app.says("too large to sort", "Show more")
-    app.lie()
-    app.go("/registrar")
-    app.enter("Member", "eva", "#exclude")
+    app.wait("two are left", lambda: names_in(app, ".person strong") == ["eva kovacs", NAMES[0]])
+    app.go("/delegate")
+    app.enter("Delegate", "eva")
     app.says("Éva Kovács", "almost the same")
 
 
@@ -147,9 +143,10 @@ def test_pages_list_again(context: Any) -> None:
         app.go("/members?state=expired")
         app.driver.refresh()
         app.says("Fay")
-        app.go("/registrar")
-        app.says("Links that expired unused: 1")
-        expect("the new links", list(invite(app, "Eva", "Fay", "Gus")), ["Fay", "Gus"])
+        app.says("1 expired link")
+        again = invite(app, "Eva", "Fay", "Gus")
+        expect("the new links", [name for name in again if again[name] != links.get(name)],
+               ["Fay", "Gus"])
         expect("the states", sorted(row["state"] for row in run(net, "members", "list")
                                     if row["invitation"]),
                ["invited", "invited", "member", "withdrawn"])

@@ -10,7 +10,7 @@ from lib.app import DAY_S, HOSTILE, REVERSING, App, account, open_vote, run
 from lib.assertions import expect
 from lib.browser import DESKTOP
 from lib.desk import print_invitations, record_a_death
-from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file, vouch
+from lib.pages import NAME, PASSPHRASE, cooperative, invite, open_menu, save_key_file, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
@@ -21,21 +21,25 @@ ARROW_DOWN = "\ue015"
 def invite_with_a_lost_answer(desk):
     """The act is finalised but the response is lost. A second attempt that is
     refused must not discard the invitation links."""
-    desk.go("/registrar")
+    desk.go("/people/add")
     desk.enter("Whom to invite", "Yann")
     patience = "window.bcai.session.client.patienceMs = args[0]"
     desk.run(patience, 0)
     desk.lie("tx.submit", "throw new Error('lost')")
-    desk.press("Make invitations")
+    desk.press("Add people")
     desk.says("The server did not respond in time")
     desk.lie()
     desk.run(patience, 30000)
+    desk.press("Options")
     desk.choose("Valid until", "2999-01-01")
-    desk.press("Make invitations")
+    desk.press("Add people")
     desk.says("do not allow this date")
-    desk.go("/register")
-    desk.press("1 invitation")
-    desk.says("Yann", "The links are stored only on this device")
+    desk.choose("Valid until", "")
+    open_menu(desk, "Yann")
+    assert "#/join/" in desk.value("[name=link]")
+    desk.go("/people/add")
+    desk.press("Add people")
+    desk.says("Added: 0")
 
 
 def join(phone, link):
@@ -199,10 +203,10 @@ def test_pages_journey(context):
 
 
 def exclude_and_appeal(desk, net):
-    desk.go("/registrar")
-    desk.pick("Member", HOSTILE)
+    open_menu(desk, "Zoë")
+    desk.press("Exclude")
     desk.enter("Reference", REVERSING)
-    desk.press("Exclude a member")
+    desk.press("End the membership")
     desk.look("act", f"Exclusion of {HOSTILE}", "1 of 2 approvals")
     exclusion = desk.driver.current_url
     desk.sign_in("ben")
@@ -237,7 +241,7 @@ def test_pages_registrars(context):
         desk.sign_in("ana")
         link = invite(desk, "Zoë", HOSTILE)["Zoë"]
         expect("scheme", link.split(":")[0], "https")
-        desk.look("invitations", "once enough registrars have approved")
+        desk.look("invitations", "Needs approval")
         desk.go(link)
         desk.says("It may still be waiting for approval")
         desk.sign_in("ben")
@@ -248,7 +252,12 @@ def test_pages_registrars(context):
         desk.refuses("Approve")
         desk.go("/act/1")
         desk.press("Approve")
+        desk.says("Saved")
+        open_menu(desk, "Zoë")
         desk.press("Withdraw")
+        desk.driver.switch_to.alert.accept()
+        desk.says("Withdrawal needs approval")
+        desk.go("/act/2")
         desk.press("Withdraw this act")
         desk.says("Withdrawn")
         desk.go(link)
@@ -258,7 +267,7 @@ def test_pages_registrars(context):
         desk.press("Join")
         desk.says("You are a member now")
         desk.go("/members")
-        desk.look("members", "Invited by ana")
+        desk.look("members", "1 not signed in")
         desk.press(HOSTILE)
         desk.look("member", "Joined")
         desk.sign_in("ana")

@@ -8,7 +8,7 @@ from lib.assertions import expect
 from lib.clock import Clock
 from lib.club import URL, in_days
 from lib.offices import decide, open_voting
-from lib.pages import cooperative
+from lib.pages import cooperative, enter_board
 from lib.remote import wait_proven
 
 pytestmark = pytest.mark.timeout(900)
@@ -107,16 +107,8 @@ def test_pages_offices(context):
 
 
 def found_office(app):
-    app.go("/offices")
-    app.press("Enter an office")
-    app.enter("Name of the office", "Board")
-    app.choose("Seats", "1")
-    app.choose("Marks on a ballot", "true")
-    app.press("Create the office")
-    app.press("Fill a vacancy", BOARD)
-    app.pick("Member to appoint", "ben")
-    app.press("Appoint")
-    app.look("office-founded", "Appointed until the next election")
+    enter_board(app, 1, "ben")
+    app.look("office-founded", "Appointed until the next election", "Calls meetings")
 
 
 @pytest.mark.slow

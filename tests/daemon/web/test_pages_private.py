@@ -135,10 +135,10 @@ def join_and_vote(app, net, link):
 def recover(app, net):
     """Returns with the member's new key in use."""
     app.sign_in("ana")
-    app.go("/registrar")
-    app.pick("Who has lost", NAME)
-    app.press("Show the recovery link")
-    link = app.value("#lost-link [name=link]")
+    app.go(f"/people?search={NAME.split()[0]}")
+    app.press("⋯")
+    app.press("New phone")
+    link = app.value("[name=link]")
     app.look("private-desk")
     sign_out(app)
     app.go(link)

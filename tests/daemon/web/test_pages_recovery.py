@@ -103,7 +103,7 @@ def test_pages_own_key(context):
         enter_code(app, code)
         app.wait_text("ana", "#me")
         app.go("/registrar")
-        app.says("Invite members")
+        app.says("Add people")
 
 
 def request_new_key(app, name):

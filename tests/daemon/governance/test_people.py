@@ -1,0 +1,48 @@
+"""A second registrar's list, and the removal of a former member's name."""
+
+from lib.club import HOUR_S, URL, cooperative
+from lib.context import Context
+from lib.output import rows_of
+
+
+def test_name_removal(context: Context) -> None:
+    """Only a registrar removes a name, and only once no appeal can restore the member."""
+    club = cooperative(context, params=[f"register.appeal_ms={10 * HOUR_S * 1000}"])
+    words = ("members", "name", "--remove", "--member", "dev", "--as")
+    assert club.refusal(*words, "ana") == "wrong_state"
+    club.members("exclude", "dev", "--as", "ana", "--reason", "Dues")
+    club.wait_done(1)
+    assert club.refusal(*words, "ana") == "wrong_state"
+    club.net.move_on(11 * HOUR_S)
+    club.members("leave", "--as", "cho")
+    assert club.refusal(*words, "cho") == "unauthorised"
+    club.run(*words, "ana")
+    assert club.names() == ["ana", "ben", "cho", None]
+
+
+def test_name_removal_needs_version_11(context: Context) -> None:
+    club = cooperative(context, params=["protocol=10"])
+    club.members("leave", "--as", "dev")
+    refusal = club.node.cli("members", "name", "--remove", "--member", "dev", "--as", "ana",
+                            expect=None)
+    assert "version 11" in refusal.data["error"]["message"]
+    assert "dev" in club.names()
+
+
+def test_list_of_a_second_registrar(context: Context) -> None:
+    """Members and the people of a review file are left out, but a listed namesake is not."""
+    club = cooperative(context)
+    people, review, links = (club.folder / f"{name}.csv" for name in ("people", "review", "links"))
+    listed = "name,email\nCHO,c@example.org\nAl,a@example.org\nBo,b@example.org\n"
+    people.write_text(listed)
+    assert club.invite("--from", people, "--file", club.folder / "first.csv",
+                       "--review-file", review)["invitations"] == 2
+    words = ["members", "invite", "--as", "ben", "--url", URL, "--from", people, "--file", links,
+             "--invitations", review]
+    assert club.run(*words)["invitations"] == 0
+    people.write_text(listed + "Cho,other@example.org\nEd,e@example.org\n")
+    for _ in range(2):
+        club.expect_text(words, "2 secret links", absent=["SECOND VOTE"])
+    assert [row["email"] for row in rows_of(links.read_text())] == [
+        "other@example.org", "e@example.org"]
+    assert club.acts() == [2, 1]

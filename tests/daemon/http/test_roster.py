@@ -1,0 +1,140 @@
+"""The registrars' list on a site, and invitations that are mailed from it: SPEC http 12."""
+
+import json
+import pathlib
+import re
+import time
+from typing import Any
+
+import pytest
+
+from lib import wallet
+from lib.club import HOUR_S, Club, cooperative
+from lib.context import Context
+from lib.listener import Listener, Reply
+from lib.mail import Mailer, MailServer
+from lib.network import wait_until
+from lib.passes import FEEDS, SITE, make_pass
+
+Rows = dict[str, Any]
+
+
+class Desk:
+    """A client of /people with a key of the test network."""
+
+    def __init__(self, club: Club, name: str) -> None:
+        self.club, self.web = club, Listener(club.node)
+        self.genesis = bytes.fromhex(club.node.status()["genesis_hash"])
+        self.key = wallet.Key()
+        seed = club.folder / f"{name}.seed"
+        seed.touch(0o600)
+        seed.write_text(self.key.seed.hex())
+        club.run("key", "import", f"{name}-desk", seed)
+        club.members("replace-key", "--as", name, "--new-key", f"{name}-desk", "--yes")
+
+    def header(self, scope: int = SITE, host: str = "127.0.0.1") -> dict[str, str]:
+        expiry_ms = int((time.time() + self.club.net.ahead + HOUR_S) * 1000)
+        authority = f"{host}:{self.web.address[1]}"
+        return {"Bcai-Pass": make_pass(self.key, self.genesis, authority, expiry_ms, scope)}
+
+    def read(self) -> Any:
+        return self.web.get("/people", self.header())
+
+    def signed(self, rows: Rows) -> tuple[str, str]:
+        body, challenge = json.dumps(rows), self.read().data["challenge"]
+        digest = wallet.keyed(b"bcai-gov/roster/1",
+                              self.genesis + bytes.fromhex(challenge) + body.encode())
+        return f"/people?challenge={challenge}&signature={self.key.sign(digest).hex()}", body
+
+    def post(self, path: str, body: str) -> Reply:
+        reply: Reply = self.web.ask("POST", path, body, self.header())
+        return reply
+
+    def change(self, rows: Rows) -> Reply:
+        return self.post(*self.signed(rows))
+
+    def states(self) -> list[str]:
+        return [row.get("mail") for row in self.read().data["people"].values()]
+
+
+def request(link: str, address: str, name: str = "Eva") -> Rows:
+    seed = link.split("/")[-2]
+    return {wallet.Key(bytes.fromhex(seed)).public.hex():
+            {"name": name, "address": address, "seed": seed, "send": True}}
+
+
+def test_roster_is_for_registrars(context: Context) -> None:
+    """Only a registrar's fresh signature changes the list, and limits survive a restart."""
+    club = cooperative(context)
+    rows = request(club.invite()["link"], "eva@example.org")
+    (key, row), = rows.items()
+    ana, ben, cho = (Desk(club, name) for name in ("ana", "ben", "cho"))
+    assert ana.web.get("/people").refusal == (401, "pass_required")
+    for header in ana.header(FEEDS), ana.header(host="localhost"):
+        assert ana.web.get("/people", header).refusal == (401, "pass_invalid")
+    path, body = ana.signed(rows)
+    assert cho.read().refusal[1] == cho.post(path, body).refusal[1] == "unauthorised"
+    assert ana.post(path, body.replace("eva@", "eve@")).refusal[1] == "bad_signature"
+    assert ana.post(path, body).data["sender"] == "none"
+    assert ana.post(path, body).refusal[1] == "replay"
+    again = {"name": "Eva", "address": "eva@example.org", "send": True}
+    for wrong in ({**row, "text": "Buy"}, {**row, "seed": "00" * 32}, {**row, "name": "x" * 255},
+                  {**row, "address": "x <eva@example.org>"}, {**again, "address": "ben@example.org"}):
+        assert ben.change({key: wrong}).refusal == (400, "invalid_params")
+    assert ben.read().data["people"] == {
+        key: {"name": "Eva", "address": "eva@example.org", "mail": "queued"}}
+    assert pathlib.Path(club.node.folder, "mail/people.json").stat().st_mode & 0o777 == 0o600
+
+    assert [ben.change({key: again}).status for _ in range(7)] == [200] * 7
+    assert ben.change({key: None}).data["people"] == {}
+    club.node.stop()
+    club.node.start()
+    wait_until("the site is back", 120, lambda: ana.read().status == 200)
+    assert ana.post(path, body).refusal[1] == "replay"
+    assert ana.change({key: {**row, "address": "EVA@example.org"}}).refusal == (429, "rate_limited")
+    club.net.move_on(25 * HOUR_S)
+    assert ana.change(rows).status == 200
+    club.members("replace-key", "--as", "ana-desk", "--new-key", "newer", "--yes")
+    wait_until("the former key is refused", 60, lambda: ana.read().status == 422)
+
+
+@pytest.mark.slow
+def test_roster_mail(context: Context) -> None:
+    """The states are the mail server's, and a registrar cannot divert a member's warnings."""
+    club = cooperative(context)
+    links = [club.invite()["link"] for _ in range(4)]
+    ana = Desk(club, "ana")
+    eva = request(links[0], "eva@example.org", "Visit https://shop.example")
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        server.refusals = {"no@example.org": "550 unknown user", "full@example.org": "452 full"}
+        assert ana.change({
+            **eva, **request(links[1], "no@example.org"), **request(links[2], "full@example.org"),
+            **request(links[3], "nonsense"), **request(f"/{'11' * 32}/", "uninvited@example.org"),
+        }).data["sender"] == "stopped"
+        assert ana.states() == ["queued"] * 5
+        mailer.run("--once", expect=6)
+        assert ana.states() == ["sent", "failed", "queued", "failed", "queued"]
+        assert b"550 unknown user" in ana.read().body
+        assert b"452 full" in ana.read().body
+        message, = server.take()
+        link, = re.findall(r"http\S+", message.text)
+        assert link.startswith(f"{mailer.url}/#{links[0].split('#')[1]}/")
+        assert "Visit" not in str(message)
+
+        server.refusals = {}
+        ana.change({**dict.fromkeys(ana.read().data["people"]), **eva})
+        assert ana.states() == ["queued"]
+        assert [mailer.run("--once")["sent"] for _ in range(2)] == [1, 0]
+        server.take()
+        club.members("accept", link, "--as", "eva", "--name", "Eva")
+        ana.change(request(links[0], "ana@example.org"))
+        mailer.run("--once")
+        ana.change(dict.fromkeys(eva))
+        club.members("exclude", "Eva", "--as", "ben", "--reason", "Dues")
+        mailer.run("--once")
+        assert [each.address for each in server.take()] == ["eva@example.org"]
+        club.members("leave", "--as", "eva")
+        mailer.run("--once")
+        assert "example.org" not in "".join(
+            path.read_text() for path in mailer.folder.glob("*.json"))

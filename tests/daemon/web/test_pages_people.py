@@ -1,0 +1,125 @@
+"""Browser tests of the People tab."""
+
+import pathlib
+import re
+import time
+import urllib.parse
+
+import pytest
+
+from lib.app import App, account, run
+from lib.club import cooperative as club_of
+from lib.context import Context
+from lib.mail import Mailer, MailServer
+from lib.pages import add_people, cooperative, open_menu
+
+pytestmark = pytest.mark.timeout(900)
+
+LIST = """Name;Email;Language
+Ida Brandt;ida@example.org;de
+Luc Morel;luc@example.org;
+Luc Morel;morel@example.org;
+cho;cho@example.org;
+"""
+ROWS = "return document.querySelectorAll('.person').length"
+
+
+def test_pages_people(context: Context) -> None:
+    """Without a mail account, a link opens the mail program. A second device adds nobody twice."""
+    net = cooperative(context, 1)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        add_people(app, "Ida Brandt <ida@example.org>\nLuc")
+        app.look("people", "6 people · 2 not signed in")
+        target = urllib.parse.unquote(app.named("a", "Send link").get_dom_attribute("href"))
+        assert re.fullmatch(rf"(?s)mailto:ida@example.org\?.*#/join/.*/{b'Ida Brandt'.hex()}\s+",
+                            target)
+        app.url = app.url.replace("127.0.0.1", "localhost")
+        app.sign_in("ben")
+        add_people(app, "BRANDT, Ida\nLuc\ndev\nMia")
+        app.says("Added: 1", "7 people · 3 not signed in", "ida@example.org")
+
+
+def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
+    server.refusals = {"luc@example.org": "550 unknown user"}
+    app.press("Email 3 invitations")
+    app.says("Email queued", "mail service is not running")
+    app.lacks("Email sent")
+    with mailer.service():
+        app.says("Email sent", "Email failed", "550 unknown user")
+        open_menu(app, "luc@example.org")
+        app.look("people-invited", both=True)
+        app.enter("Email", "lucas@example.org")
+        app.press("Send to this address")
+        app.wait_text("lucas@example.org", "#people")
+        app.wait_text("Email sent", "#people")
+    assert {each.address: each["Content-Language"] for each in server.messages} == {
+        "ida@example.org": "de", "morel@example.org": "en", "lucas@example.org": "en"}
+
+
+@pytest.mark.slow
+def test_pages_people_mail(context: Context) -> None:
+    """On a members-only site: mail, namesakes' slips, a new link and a removed name."""
+    club = club_of(context, preset="association", params=["checkpoint.ms=50"],
+                   settings=["http.access=members"])
+    net = club.net
+    with App(context, net) as app, MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        app.sign_in("ana")
+        app.go("/people/add")
+        app.choose("Whom to invite", LIST)
+        app.look("people-add", "3 people will be invited", "Already known: 1")
+        app.press("I have checked")
+        app.press("Add people")
+        mail_invitations(app, mailer, server)
+        open_menu(app, "morel@example.org")
+        app.press("Print code")
+        app.wait_text("morel@example.org", ".slip")
+        open_menu(app, "morel@example.org")
+        app.press("New link")
+        app.driver.switch_to.alert.accept()
+        app.says("Saved", "3 not signed in", "Email 1 invitation")
+
+        text, = (each.text for each in server.messages if each.address == "ida@example.org")
+        run(net, "members", "accept", re.findall(r"http\S+", text)[0], "--as", "k", "--name", "Ida")
+        open_menu(app, "Ida")
+        app.press("New phone")
+        app.look("people-member", "Has left", "Has died", "Wait after approval")
+        run(net, "members", "leave", "--as", "k")
+        add_people(app, LIST)
+        app.says("Added: 0")
+        app.go(f"/member/{account(net, 'k')}")
+        app.look("person", "Resignation of Ida", "Membership ended")
+        app.press("Remove name")
+        app.press("Remove", "form")
+        app.says("Saved", "No name")
+        assert "ida@" not in app.run("return JSON.stringify(localStorage)")
+        assert "ida@" not in pathlib.Path(mailer.folder, "people.json").read_text("utf-8")
+
+
+@pytest.mark.slow
+def test_pages_people_10000(context: Context) -> None:
+    """A large list is read once, and few rows are drawn. With -s, this prints the times."""
+    net = cooperative(context, 1, "invitation.max_per_epoch=10000")
+    people = pathlib.Path(context.folder, "people.csv")
+    people.write_text("name\n" + "".join(f"Person {n}\n" for n in range(10_000)), "utf-8")
+    run(net, "members", "invite", "--as", "ana", "--url", net.up["nodes"][0]["http"],
+        "--from", people, "--file", people.with_name("links.csv"))
+    with App(context, net) as app:
+        app.go("/")
+        # Accepting 10,000 invitations would take minutes.
+        app.lie("member.list", """for (const row of answer.members)
+            Object.assign(row, { state: "member", name: `Zoë ${row.index * 7919 % 10007}` });""")
+        start = time.monotonic()
+        app.go("/people")
+        app.find(".person")
+        first = time.monotonic()
+        app.says("10,004 people", "Zoë 2\n")
+        loaded = time.monotonic()
+        assert app.run(ROWS) == 50
+        app.run("asked.length = 0")
+        app.choose("Search", "7919 zoe")
+        app.wait("one row is left", lambda: app.run(ROWS) == 1)
+        print(f"first rows {first - start:.2f} s, sorted {loaded - start:.2f} s, "
+              f"search {time.monotonic() - loaded:.2f} s")
+        assert not app.run("return asked.includes('member.list')")
