@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { loadPage } from "../lib/load-page.js";
 import { failedImport } from "../lib/on-demand.js";
-import { go, reload } from "../lib/route.js";
+import { go, isKey, reload } from "../lib/route.js";
 import { ask, session } from "../lib/session.js";
 import { forgetWallet } from "../lib/wallets.js";
 import { t } from "../lib/words.js";
@@ -27,7 +27,7 @@ import { proposerPower } from "./standing.js";
 
 /** The pages that do not apply, by the phrase with the reason. */
 const REFUSED = /** @type {const} */ ([
-	["holder.noList", ["members", "reminders", "register", "registrar", "slips", "join", "act"]],
+	["holder.noList", ["reminders", "join", "act"]],
 	["holder.noRecovery", ["lost", "recover"]],
 ]);
 
@@ -145,7 +145,7 @@ export function replacementView({ name, args: [section], query }) {
 	/** @type {Record<string, View["default"] | false | undefined>} */
 	const pages = {
 		me: wantsWallet && !query.has("file") && signInPage,
-		member: profilePage,
+		people: isKey(section) && profilePage,
 		power: powerPage,
 		propose: proposalForm,
 		wallet: safePage,

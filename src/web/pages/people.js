@@ -30,6 +30,8 @@ export default async function people(route) {
 	const [roster] = await Promise.all([readRoster(), loadPhrases("people"), me?.registrar && loadPhrases("desk")])
 		.catch(failedImport);
 	const heading = h("h1", "", t("tab.people"));
+	if (session.client.token)
+		return [heading, related(), h("p", "", t(route.query.get("show") === "delegates" ? "holder.noDelegation" : "holder.noList"))];
 	if (view === "add" || view === "slips") {
 		if (me?.registrar) return view === "add" ? addPage(roster) : slipsPage(roster, subject);
 		return [heading, noRegister() || gate() || notice("info", t("registrar.only")), me && (await heldSeats(me.account))];

@@ -61,7 +61,7 @@ const cards = ({ delegates, votes }) =>
 			delegate.account !== session.me?.account &&
 				row(
 					linkButton(
-						`/delegate/${delegate.account}`,
+						`/power/${delegate.account}`,
 						t("delegate.title"),
 					),
 				),
@@ -76,6 +76,6 @@ export async function delegateList(fits) {
 		"div",
 		"stack",
 		await pagedList("delegate.list", { indirect: true }, draw, t("nothingFound")),
-		row(linkButton("/delegate", t("delegates.other"))),
+		row(linkButton("/power", t("delegates.other"))),
 	);
 }

@@ -36,7 +36,7 @@ export async function profilePage(key, roster) {
 		),
 		rosterNotice(roster),
 		row(
-			state === "member" && account !== session.me?.account && linkButton(`/delegate/${account}`, t("delegate.title")),
+			state === "member" && account !== session.me?.account && linkButton(`/power/${account}`, t("delegate.title")),
 			sendButton(entry, roster),
 		),
 		h("div", "card person-actions", actions),
