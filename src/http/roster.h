@@ -1,5 +1,5 @@
 /* The roster: the registrars' list of invited people, which stays off the
- * ledger (SPEC http 12).
+ * ledger (SPEC http 13).
  *
  * Only the listener writes the roster, and only `bcai-gov mail` writes the
  * deliveries. Each file is one JSON object that is replaced atomically, so the

@@ -1,5 +1,5 @@
 /* Handler for /people, through which registrars read and change the roster
- * (SPEC http 12). A body is parsed only after its sender is authenticated. */
+ * (SPEC http 13). A body is parsed only after its sender is authenticated. */
 #include "base/clock.h"
 #include "base/files.h"
 #include "base/hex.h"

@@ -1,4 +1,4 @@
-// The registrars' list on the site, with the state of mailed invitations: SPEC http 12.
+// The registrars' list on the site, with the state of mailed invitations: SPEC http 13.
 // It is not on the ledger, and is not verified.
 import { access } from "../lib/access.js";
 import { Mistake } from "../lib/mistake.js";

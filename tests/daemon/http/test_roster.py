@@ -1,4 +1,4 @@
-"""The registrars' list on a site, and invitations that are mailed from it: SPEC http 12."""
+"""The registrars' list on a site, and invitations that are mailed from it: SPEC http 13."""
 
 import json
 import pathlib
