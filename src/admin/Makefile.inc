@@ -9,6 +9,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/marks_json.c src/admin/json/marks_json.h \
 	src/admin/json/thresholds_json.c src/admin/json/thresholds_json.h \
 	src/admin/json/effects_json.c src/admin/json/effects_json.h \
+	src/admin/json/meeting_json.c src/admin/json/meeting_json.h \
 	src/admin/json/office_json.c src/admin/json/office_json.h \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
@@ -26,6 +27,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/chain_methods.c \
 	src/admin/methods/check_methods.c \
 	src/admin/methods/council_methods.c \
+	src/admin/methods/meeting_methods.c \
 	src/admin/methods/office_methods.c \
 	src/admin/methods/delegate_methods.c \
 	src/admin/methods/delegation_methods.c \
@@ -76,6 +78,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/governance.c \
 	src/admin/schema/ledger.c \
 	src/admin/schema/members.c \
+	src/admin/schema/meetings.c src/admin/schema/meetings.h \
 	src/admin/schema/offices.c \
 	src/admin/schema/node.c \
 	src/admin/schema/peers.c \

@@ -421,8 +421,10 @@ enum admin_event_type {
 	ADMIN_EVENT_MEMBER,   /* account, reason: step, index: act or 0 */
 	ADMIN_EVENT_HALT,     /* amount: the extension of deadlines, in ms */
 	ADMIN_EVENT_OFFICE,   /* office, reason: step, account, proposal */
+	ADMIN_EVENT_MEETING,  /* amount: number, reason: step, account, proposal
+			       */
 };
-#define ADMIN_EVENT_TYPES	 23
+#define ADMIN_EVENT_TYPES	 24
 #define ADMIN_ALERT_EQUIVOCATION "equivocation"
 
 struct admin_event {

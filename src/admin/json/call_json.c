@@ -3,11 +3,29 @@
 #include "admin/json/json.h"
 #include "governance/authority/second_call.h"
 #include "governance/authority/short_vote.h"
+#include "governance/meetings/meeting.h"
 
-const char *const CALL_FIELDS[] = {"continuation_ms", "continued_from_ms",
-				   "quorum_halvings", "repeat_until_ms",
-				   "attendance",      "lost_from_ms",
-				   "restored_ms",     NULL};
+const char *const CALL_FIELDS[] = {
+	"continuation_ms", "continued_from_ms", "quorum_halvings",
+	"repeat_until_ms", "attendance",	"lost_from_ms",
+	"restored_ms",	   "meeting",		"awaits_chair",
+	"awaits_key",	   "from_floor",	"closing",
+	"closes_ms",	   "advisory",		NULL};
+
+static void put_item(json_t *o, const struct proposal *p)
+{
+	const struct vote_conditions *c = &p->conditions;
+
+	json_put(o, "meeting", json_count(c->meeting));
+	json_put_flag(o, "awaits_chair",
+		      c->awaits_chair && p->state == STATE_SUBMITTED);
+	json_put_flag(o, "awaits_key", proposal_awaits_key(p));
+	json_put_flag(o, "from_floor", c->is_from_floor);
+	json_put_flag(o, "closing", item_is_closing(p));
+	if (item_is_closing(p))
+		json_put(o, "closes_ms", json_u64(p->voting_end_ms));
+	json_put_flag(o, "advisory", c->is_advisory);
+}
 
 void json_put_call(json_t *o, const struct proposal *p)
 {
@@ -26,6 +44,8 @@ void json_put_call(json_t *o, const struct proposal *p)
 		json_put(o, "lost_from_ms", json_u64(c->lost_from_ms));
 		json_put(o, "restored_ms", json_u64(c->restored_ms));
 	}
+	if (c->meeting > 0)
+		put_item(o, p);
 }
 
 void json_put_attendance(json_t *o, const struct proposal *p, uint64_t base)

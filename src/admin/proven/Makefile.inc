@@ -7,6 +7,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/hidden.c \
 	src/admin/proven/internal.h \
 	src/admin/proven/lacking.c \
+	src/admin/proven/meetings.c \
 	src/admin/proven/members.c \
 	src/admin/proven/minutes.c \
 	src/admin/proven/placeholder.c src/admin/proven/placeholder.h \

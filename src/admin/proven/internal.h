@@ -148,6 +148,8 @@ uint64_t record_byte_limit(struct proven *s, const struct account_view *a,
 			   const struct governance_params *params);
 /* Add "token", from the genesis. */
 void expect_token(json_t *o, const struct proven *s, const json_t *said);
+/* meetings.c */
+expectation expect_meeting, expect_meeting_row;
 /* offices.c */
 expectation expect_offices;
 /* settings.c */

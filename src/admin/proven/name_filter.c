@@ -12,6 +12,7 @@ static const struct {
 } FILTERED[] = {
 	{RPC_PROPOSAL_LIST, "proposals"},
 	{RPC_ALERT_LIST, "alerts"},
+	{RPC_MEETING_GET, "agenda"},
 	{RPC_PROPOSAL_GET, NULL},
 	{RPC_PROPOSAL_PROXIES, NULL},
 	{RPC_TALLY_GET, NULL},
@@ -63,9 +64,26 @@ static void hide_in_rows(struct name_filter f, const json_t *rows)
 	}
 }
 
+/* An ended meeting shows the names of the time of its first item. */
+static void hide_in_meeting(struct name_filter f, json_t *meeting)
+{
+	uint64_t first = 0;
+
+	if (json_get_number(meeting, "ended_ms") > 0 &&
+	    json_get_u64(json_array_get(json_object_get(meeting, "items"), 0),
+			 &first))
+		hide(f, first, meeting);
+}
+
 void name_filter_apply(struct name_filter filter, enum rpc_method_id method,
 		       const json_t *params, json_t *result)
 {
+	const json_t *meetings = json_object_get(result, "meetings");
+
+	if (method == RPC_MEETING_GET)
+		hide_in_meeting(filter, result);
+	for (size_t i = 0; i < json_array_size(meetings); i++)
+		hide_in_meeting(filter, json_array_get(meetings, i));
 	for (size_t i = 0; i < sizeof(FILTERED) / sizeof(*FILTERED); i++) {
 		if (FILTERED[i].method != method)
 			continue;

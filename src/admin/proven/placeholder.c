@@ -41,7 +41,8 @@ json_t *placeholder_new(const json_t *row)
 	/* The account of an act is part of its content. */
 	if (!copy_number(o, row, "act"))
 		copy_key(o, row, "account");
-	copy_number(o, row, "proposal");
+	if (!copy_number(o, row, "proposal"))
+		copy_number(o, row, "meeting");
 	copy_number(o, row, "serial");
 	copy_key(o, row, "principal");
 	if (json_object_size(o) == 0)

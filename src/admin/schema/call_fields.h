@@ -22,6 +22,27 @@
 			"call"                                                 \
 	}
 
+#define FIELDS_ITEM                                                            \
+	{"meeting", "number or absent", UNIT_ID,                               \
+	 "For an item of a meeting: the meeting's number"},                    \
+		{"awaits_chair", "boolean or absent", UNIT_NONE,               \
+		 "True while only the chair or the meeting's end can open "    \
+		 "the item"},                                                  \
+		{"awaits_key", "boolean or absent", UNIT_NONE,                 \
+		 "True while a hidden item lacks the key that it needs to "    \
+		 "open"},                                                      \
+		{"from_floor", "boolean or absent", UNIT_NONE,                 \
+		 "True for a motion from the floor"},                          \
+		{"closing", "boolean or absent", UNIT_NONE,                    \
+		 "True during the item's countdown"},                          \
+		{"closes_ms", "time or absent", UNIT_TIME,                     \
+		 "End of that countdown; each new voter restarts it"},         \
+	{                                                                      \
+		"advisory", "boolean or absent", UNIT_NONE,                    \
+			"True if too few members attended for a motion from "  \
+			"the floor to be binding"                              \
+	}
+
 #define FIELD_REPORTED_LOSS                                                    \
 	{"repeated_in", "number or absent", UNIT_ID,                           \
 	 "For a vote that has lost its key: its first repetition among the "   \

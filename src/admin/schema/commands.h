@@ -77,6 +77,8 @@ enum rpc_exposure {
 	X(REGISTER_ACTS) \
 	X(REGISTER_ACT) \
 	X(OFFICE_LIST) \
+	X(MEETING_LIST) \
+	X(MEETING_GET) \
 	X(COUNCIL_GET) \
 	X(COUNCIL_ACTS) \
 	X(COUNCIL_ACT) \
@@ -130,6 +132,7 @@ enum rpc_exposure {
 	X(REGISTER, "register")                                                \
 	X(MEMBER, "member")                                                    \
 	X(OFFICE, "office")                                                    \
+	X(MEETING, "meeting")                                                  \
 	X(CHAIN, "chain")                                                      \
 	X(EPOCH, "epoch")                                                      \
 	X(PARAMETER, "parameter")                                              \

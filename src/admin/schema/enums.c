@@ -8,6 +8,7 @@
 #include "governance/detectors/detect_payload.h"
 #include "governance/governance.h"
 #include "governance/hidden/hidden.h"
+#include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 #include "governance/proposals/actions.h"
 #include "governance/query/index.h"
@@ -75,6 +76,8 @@ static const struct rpc_enum ENUMS[] = {
 	{"evidence_kind", evidence_name, NULL},
 	{"hidden_phase", hidden_phase_name, NULL},
 	{"mechanism", mechanism_name, NULL},
+	{"meeting_state", meeting_state_name, NULL},
+	{"meeting_step", meeting_event_name, NULL},
 	{"member_state", member_state_name, NULL},
 	{"member_step", member_step_name, NULL},
 	{"parameter_class", class_name, NULL},

@@ -156,6 +156,16 @@ static const struct rpc_field OFFICE_EVENT[] = {
 	 "Number of the election; absent if the change concerns none"},
 	FIELDS_END};
 
+static const struct rpc_field MEETING_EVENT[] = {
+	{"", "event", UNIT_NONE, ""},
+	{"meeting", "number", UNIT_ID, "Number of the meeting"},
+	{"step", "meeting_step", UNIT_NONE, "Change (meetings.md 6)"},
+	{"item", "number or absent", UNIT_ID,
+	 "Number of the proposal that the step concerns"},
+	{"by", "hash or absent", UNIT_ACCOUNT,
+	 "Member who took the step, or whom it concerns"},
+	FIELDS_END};
+
 static const struct rpc_field CHAIN_EVENT[] = {
 	{"", "event", UNIT_NONE, ""},
 	{"what", "string", UNIT_NONE,
@@ -287,6 +297,9 @@ static const struct {
 	[ADMIN_EVENT_OFFICE] =
 		{"the rules, candidates or holders of an office changed",
 		 OFFICE_EVENT},
+	[ADMIN_EVENT_MEETING] = {"a meeting or its agenda changed; filters by "
+				 "account or proposal never omit this event",
+				 MEETING_EVENT},
 	[ADMIN_EVENT_CHAIN] = {"an EVM chain was opened, or a chain batch, "
 			       "anchor, stake deposit or withdrawal progressed",
 			       CHAIN_EVENT},

@@ -4,6 +4,7 @@
 #include "admin/schema/call_fields.h"
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
+#include "admin/schema/meetings.h"
 #include "admin/schema/power.h"
 
 static const struct rpc_field OUTCOME[] = {
@@ -73,6 +74,7 @@ static const struct rpc_field PROPOSAL[] = {
 	FIELD_ELECTION(""),
 	FIELD_PRIVACY,
 	FIELDS_CALL,
+	FIELDS_ITEM,
 	FIELD_REPORTED_LOSS,
 	FIELDS_END};
 
@@ -164,6 +166,7 @@ static const struct rpc_field TALLY[] = {
 	 "must pass "
 	 "(authority.md 1.1); absent if there are none"},
 	FIELDS_CALL,
+	FIELDS_ITEM,
 	{"attendance", "object or absent", UNIT_NONE,
 	 "The condition for a short vote to end on time; absent once it was "
 	 "continued"},
@@ -857,6 +860,7 @@ const struct rpc_object *rpc_objects(void)
 		{"member", MEMBER},
 		{"register_act", REGISTER_ACT},
 		{"delegation", DELEGATION},
+		{"meeting", MEETING_FIELDS},
 		{"minutes", MINUTES},
 		{"ended_role", ENDED_ROLE},
 		{"obstacle", OBSTACLE},

@@ -90,6 +90,18 @@ static void put_alert(json_t *o, const struct admin_event *e)
 			 : json_key(&e->account));
 }
 
+/* Everybody follows a meeting, so no field has a name that streams filter by.
+ */
+static void put_meeting(json_t *o, const struct admin_event *e)
+{
+	json_put(o, "meeting", json_count(e->amount));
+	put_reason(o, "step", e->reason);
+	if (e->proposal > 0)
+		json_put(o, "item", json_count(e->proposal));
+	if (!public_key_equal(&e->account, &(struct public_key){{0}}))
+		json_put(o, "by", json_key(&e->account));
+}
+
 /* `amount` is an epoch of consensus. */
 static void put_setting(json_t *o, const struct admin_event *e)
 {
@@ -258,6 +270,9 @@ json_t *event_value(const struct admin_event *e)
 			json_put(o, "account", json_key(&e->account));
 		if (e->proposal > 0)
 			json_put(o, "proposal", json_count(e->proposal));
+		break;
+	case ADMIN_EVENT_MEETING:
+		put_meeting(o, e);
 		break;
 	case ADMIN_EVENT_CHAIN:
 		put_chain(o, e);

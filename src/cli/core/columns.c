@@ -62,6 +62,14 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "reported_loss",
 					   "qualified_options",
 					   "repeated_in",
+					   "meeting",
+					   "awaits_chair",
+					   "awaits_key",
+					   "from_floor",
+					   "closing",
+					   "closes",
+					   "closes_ms",
+					   "advisory",
 					   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "counting/count.h"
 #include "governance/governance.h"
+#include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 #include "ledger/genesis.h"
 
@@ -100,6 +101,11 @@ static bool is_newer_register_act(const json_t *o)
 	       has_unknown(o, "state", register_state_name);
 }
 
+static bool is_newer_meeting(const json_t *o)
+{
+	return has_unknown(o, "state", meeting_state_name);
+}
+
 static bool is_newer_member(const json_t *o)
 {
 	return has_unknown(o, "state", member_state_name);
@@ -138,6 +144,9 @@ static const struct rule {
 	{"council.acts", "acts", is_newer_council_act},
 	{"register.act", NULL, is_newer_register_act},
 	{"register.acts", "acts", is_newer_register_act},
+	{"meeting.get", NULL, is_newer_meeting},
+	{"meeting.get", "agenda", is_newer_vote},
+	{"meeting.list", "meetings", is_newer_meeting},
 	{"member.get", "acts", is_newer_register_act},
 	{"member.list", "members", is_newer_member},
 	{"params.list", "params", is_newer_param},

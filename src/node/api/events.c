@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/protocol.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 #include "node/archive/archive.h"
 #include "node/commit/commit.h"
@@ -140,6 +141,9 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 		ev.reason = "amended";
 		break;
 	case EVENT_MEETING:
+		ev.type = ADMIN_EVENT_MEETING;
+		ev.reason = meeting_event_name(e->from);
+		break;
 	case EVENT_BALLOT: /* told with its transaction */
 		return;
 	case EVENT_DELEGATION:

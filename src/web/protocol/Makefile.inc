@@ -24,6 +24,7 @@ WEB_FILES += \
 	src/web/protocol/keys.js \
 	src/web/protocol/log-search.js \
 	src/web/protocol/marks.js \
+	src/web/protocol/meetings.js \
 	src/web/protocol/merkle.js \
 	src/web/protocol/network.js \
 	src/web/protocol/conditions.js \

@@ -32,7 +32,7 @@ const EPOCHS_A_PAGE = 50;
 // Over HTTP these methods return a proof unless `proof` is false.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
 	"council.act", "stats.get", "registrars.get", "member.get", "register.act",
-	"office.list", "plaintext.list"];
+	"office.list", "meeting.get", "plaintext.list"];
 
 export class Client {
 	/** @param {Access | string} site @param {Network} network */

@@ -38,6 +38,11 @@ export function readConditions(reader) {
 		lost_from_ms: take(70),
 		restored_ms: take(71),
 		qualified_options: Number(take(72)),
+		meeting: Number(take(80)),
+		awaits_chair: take(81) > 0n,
+		is_from_floor: take(82) > 0n,
+		countdown_ms: Number(take(83)),
+		is_advisory: take(84) > 0n,
 	};
 	demandKnown(next === 0, "unknown condition of a vote");
 	return conditions;

@@ -11,6 +11,7 @@ export { CheckFailed, isRefusal, Refusal } from "./errors.js";
 export { checksumAddress } from "./evm.js";
 export { inspectKeyFile, readKeyFile, writeKeyFile } from "./keyfile.js";
 export { accountOf, keyFromSeed, newSeed } from "./keys.js";
+export { callMeeting, provenMeeting, provenMinutes } from "./meetings.js";
 export { fingerprint } from "./network.js";
 export { provenOffice, routineElection } from "./offices.js";
 export { signPass } from "./pass.js";
@@ -38,6 +39,7 @@ export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 /** @typedef {import("./events.js").Filter} Filter */
 /** @typedef {import("./keys.js").Key} Key */
 /** @typedef {import("./marks.js").Mark} Mark */
+/** @typedef {import("./meetings.js").Meeting} Meeting */
 /** @typedef {import("./pass.js").Signer} Signer */
 /** @typedef {import("./receipt.js").Proven} Proven */
 /** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */

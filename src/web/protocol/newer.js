@@ -36,6 +36,7 @@ const RULES = {
 	"council.act": [councilAct],
 	"register.act": [registerAct],
 	"proposal.list": [vote, "proposals", "proposal"],
+	"meeting.get": [vote, "agenda", "proposal"],
 	"voter.agenda": [vote, "votes", "proposal"],
 	"voter.ballots": [vote, "ballots", "proposal"],
 	"vote.list": [vote, "votes", "account", "proposal"],

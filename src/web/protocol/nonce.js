@@ -42,7 +42,7 @@ export async function caughtUp(client, isStale) {
  * @param {Payload} ours @param {Payload} other
  */
 export function mayBeSameRequest(ours, other) {
-	if (ours.transfer)
+	if (ours.transfer || ours.meeting?.meeting)
 		return checkPayload(ours) === checkPayload(other);
 	if (ours.submit)
 		return ours.submit.title === other.submit?.title;

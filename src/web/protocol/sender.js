@@ -64,6 +64,17 @@ function fitToVersion(payload, protocol) {
 	return { vote: { ballots: bare, ids_hash: idsHash(ids) } };
 }
 
+/** Completes the type and privacy of a proposal, or of a meeting's items.
+ * @param {Client} client @param {Payload} payload @returns {Promise<Payload>} */
+async function withDefaults(client, payload) {
+	if (!payload.meeting?.items)
+		return withDefaultPrivacy(client, await withType(client, payload));
+	const items = [];
+	for (const submit of payload.meeting.items)
+		items.push((await withDefaults(client, { submit })).submit);
+	return { ...payload, meeting: { ...payload.meeting, items } };
+}
+
 /** @param {Refusal} cause @param {Pending} pending */
 function unknownOutcome(cause, { signed, arrived }) {
 	const tx = arrived[arrived.length - 1] ?? signed.id;
@@ -111,7 +122,7 @@ export class Sender {
 	 * @param {Payload} payload @param {bigint} [nonce] */
 	send(payload, nonce) {
 		const sent = this.queue.then(async () =>
-			this.sendWithProxied(await withDefaultPrivacy(this.client, await withType(this.client, payload)), nonce));
+			this.sendWithProxied(await withDefaults(this.client, payload), nonce));
 		this.queue = sent.catch(() => null);
 		return sent;
 	}
@@ -260,10 +271,10 @@ export class Sender {
 	async prepare(payload, highest, nonce) {
 		// Ballots save this request, because they can always be signed again.
 		const height = payload.vote ? undefined : await caughtUp(this.client, false);
-		const { transfer, withdraw, submit, council_act } = payload;
+		const { transfer, withdraw, submit, council_act, meeting } = payload;
 		return {
 			signed: await this.sign(payload, highest, nonce), arrived: [], height,
-			addsUp: Boolean(transfer ?? withdraw ?? submit ?? council_act),
+			addsUp: Boolean(transfer ?? withdraw ?? submit ?? council_act ?? meeting?.items?.length),
 		};
 	}
 

@@ -84,6 +84,17 @@ function whoVotes({ rules, electorate_ms }) {
 	return rules.invitations_vote ? { includes_invitations: true } : {};
 }
 
+/** The fields of a meeting's item. @param {ProposalRecord} proposal */
+function itemOf({ state, voting_end_ms, conditions }) {
+	const { meeting, is_from_floor, is_advisory, is_continued, countdown_ms } = conditions;
+	return {
+		...meeting ? { meeting } : {},
+		...is_from_floor ? { from_floor: true } : {},
+		...is_advisory ? { advisory: true } : {},
+		...countdown_ms && state === "voting" && !is_continued ? { closing: true, closes_ms: `${voting_end_ms}` } : {},
+	};
+}
+
 /** The fields that only the first set has: SPEC authority 2.6 and 2.9.
  * @param {ProposalRecord} proposal @param {ReturnType<typeof firstSetOf>} figures */
 function callOf({ rules, conditions, ends_ms }, { choices, eligible: { weight: base } }) {
@@ -150,7 +161,7 @@ function firstSetOf(proposal) {
  */
 export function tallyOf(proposal, sets = []) {
 	const figures = firstSetOf(proposal);
-	const first = { ...figures, ...callOf(proposal, figures) };
+	const first = { ...figures, ...itemOf(proposal), ...callOf(proposal, figures) };
 	const { rules } = proposal;
 	const further = sets.map((set) => {
 		const { approval_bp, strict } = set.approval_bp ? set : rules;

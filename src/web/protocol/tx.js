@@ -45,6 +45,7 @@ const content = {
 	title, description: pb.text(262144), actions,
 	starts_ms: pb.time, ends_ms: pb.time, privacy: PRIVACY,
 };
+const submit = inOrder({ type, draft: pb.flag, ...content });
 const ballot = inOrder({
 	proposal: u32, choice: pb.named(RECORDED_CHOICES), reason, id: pb.hex(32),
 	marks: { encode: encodeMarks, decode: decodeMarks, isOptional: true },
@@ -55,7 +56,7 @@ const BODY = pb.message({
 	account: [1, required(key)],
 	nonce: [2, pb.u64],
 	valid_until_ms: [3, pb.time],
-	submit: [10, inOrder({ type, draft: pb.flag, ...content })],
+	submit: [10, submit],
 	publish: [11, inOrder({ proposal: u32 })],
 	amend: [12, inOrder({ proposal: u32, ...content })],
 	cancel: [13, inOrder({ proposal: u32, reason })],
@@ -99,6 +100,11 @@ const BODY = pb.message({
 		step: pb.named(["stand", "endorse", "resign", "appoint", "define"]),
 		name: required(pb.line(64)), proposal: u32, account: key, statement: reason,
 		rules: officeRules,
+	})],
+	meeting: [44, inOrder({
+		step: pb.named(["call", "approve", "cancel", "chair", "open", "close", "motion", "demand", "end"]),
+		meeting: u32, proposal: u32, title: pb.line(200), place: pb.line(200), chair: key,
+		starts_ms: pb.time, ends_ms: pb.time, items: pb.repeated(submit, 32),
 	})],
 });
 

@@ -537,7 +537,8 @@ static bool needs_real_node(enum rpc_method_id id)
 	       id == RPC_STATE_PART || id == RPC_TX_CHECK ||
 	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST ||
 	       id == RPC_POWER_GET || id == RPC_POWER_HOLDER ||
-	       id == RPC_POWER_REQUEST;
+	       id == RPC_POWER_REQUEST || id == RPC_MEETING_GET ||
+	       id == RPC_MEETING_LIST;
 }
 
 static void check_actions(struct fake *f)
@@ -664,6 +665,7 @@ static struct admin_event event_of(enum admin_event_type type)
 		[ADMIN_EVENT_ACT] = "done",
 		[ADMIN_EVENT_DEPOSIT] = "locked",
 		[ADMIN_EVENT_EVIDENCE] = "false_vouch",
+		[ADMIN_EVENT_MEETING] = "announced",
 		[ADMIN_EVENT_MEMBER] = "joined",
 		[ADMIN_EVENT_REGISTER] = "done",
 	};

@@ -1,0 +1,107 @@
+/* Handlers of meeting.list and meeting.get. */
+#include "admin/json/meeting_json.h"
+#include "admin/methods/values.h"
+#include "admin/schema/unknown_name.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static void put_person(json_t *o, const char *field, void *call,
+		       uint32_t account)
+{
+	put_account(o, field, call_governance(call), account);
+}
+
+static void put_conveners(json_t *o, const struct governance *g)
+{
+	const struct conveners c = governance_conveners(g);
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < c.count; i++) {
+		json_t *row = json_object();
+
+		put_account(row, "account", g, c.accounts[i]);
+		json_push(list, row);
+	}
+	json_put(o, "conveners", list);
+	json_put(o, "conveners_needed", json_count(c.needed));
+	json_put(o, "notice_ms",
+		 json_u64(governance_param_global(governance_params(g),
+						  PARAM_MEETING_NOTICE_MS)));
+}
+
+/* *state stays unchanged without the parameter. */
+static enum err take_state(struct rpc_call *call, uint32_t *state)
+{
+	const char *name = call_text(call, "state");
+
+	if (!name)
+		return ERR_OK;
+	for (*state = MEETING_PLANNED; meeting_state_name(*state); ++*state)
+		if (strcmp(meeting_state_name(*state), name) == 0)
+			return ERR_OK;
+	return unknown_name_error(&call->text, ERR_RPC_PARAMS, "meeting state",
+				  name, meeting_state_name);
+}
+
+enum err rpc_MEETING_LIST_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	uint32_t limit = 0;
+	uint32_t state = 0;
+	uint64_t at = 0;
+	enum err e = call_page(call, &limit, &at);
+
+	if (!e)
+		e = take_state(call, &state);
+	if (e)
+		return e;
+
+	json_t *list = json_array();
+
+	if (at == 0 || at > governance_meeting_count(g))
+		at = governance_meeting_count(g);
+	for (; at > 0 && json_array_size(list) < limit; at--) {
+		const struct meeting *m = governance_meeting(g, (uint32_t)at);
+
+		if (state == 0 || m->state == state)
+			json_push(list, meeting_value(m, put_person, call));
+	}
+	call->result = json_pack("{soso}", "meetings", list, "cursor",
+				 at > 0 ? json_u64(at) : json_null());
+	put_conveners(call->result, g);
+	return ERR_OK;
+}
+
+enum err rpc_MEETING_GET_handler(struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	const uint64_t number = call_number(call, "meeting", 0);
+	uint32_t account = NO_ACCOUNT;
+	bool has_account = false;
+
+	if (number == 0 || number > governance_meeting_count(g))
+		return err_set(&call->text, ERR_NOT_FOUND,
+			       "there is no meeting %" PRIu64, number);
+
+	const enum err e =
+		call_account(call, "account", &account, &has_account);
+
+	if (e)
+		return e;
+
+	const struct meeting *m = governance_meeting(g, (uint32_t)number);
+	json_t *agenda = json_array();
+
+	for (uint32_t i = 0; i < m->item_count; i++)
+		json_push(agenda,
+			  proposal_value(call,
+					 governance_proposal(g, m->items[i])));
+	call->result = meeting_value(m, put_person, call);
+	json_put(call->result, "agenda", agenda);
+	put_conveners(call->result, g);
+	if (has_account)
+		json_put(call->result, "may_demand",
+			 json_boolean(governance_may_demand(g, account)));
+	return ERR_OK;
+}

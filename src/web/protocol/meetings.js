@@ -1,0 +1,134 @@
+// Meetings: the call, the proven record and the minutes. SPEC meetings.
+import { fromUtf8, Reader } from "./bytes.js";
+import { checkElectionResult, provenElection } from "./election-result.js";
+import { checking, decodeVerified, demand, demandKnown } from "./errors.js";
+import { provenProposal, provenText } from "./proven.js";
+import { decodeAccount, recordKey } from "./records.js";
+
+/** @import { Bytes, Integer } from "./bytes.js" */
+/** @import { Client } from "./client.js" */
+/** @import { Key } from "./keys.js" */
+
+/** @typedef {{account: string, name: string | null}} Person */
+/** @typedef {Person & {approves: boolean, cancels: boolean, chair: string | null,
+ *   chair_name: string | null}} Position */
+/** A row of `meeting.list`.
+ * @typedef {{meeting: number, title: string, place: string, state: string, author: string,
+ *   author_name: string | null, chair: string, chair_name: string | null, approve_by_ms: string,
+ *   announced_ms: string | null, starts_ms: string, ends_ms: string, ended_ms: string | null,
+ *   full_ballot: boolean, demands_needed: number, items: number[], positions: Position[],
+ *   demands: Person[]}} Meeting */
+/** @typedef {{conveners: Person[], conveners_needed: number, notice_ms: string}} Conveners */
+
+export const PROTOCOL_MEETINGS = 11;
+const STATES = ["planned", "announced", "ended", "cancelled", "expired"];
+const ITEMS_MAX = 96;
+const POSITIONS_MAX = 32;
+const DEMANDS_MAX = 20;
+const NOBODY = 0xffffffff;
+const RESULT_PAGES_MAX = 1024;
+
+/** Calls a meeting, and adds its number, as the node reports it, to the result of `client.send`.
+ * @param {Client} client @param {Key} key
+ * @param {{title: string, place?: string, chair: string, starts_ms: Integer, ends_ms: Integer,
+ *   items: object[]}} fields Each item is like the payload `submit`, without dates. */
+export async function callMeeting(client, key, fields) {
+	const sent = await client.send(key, { meeting: { ...fields, step: "call" } });
+	const { meeting } = await client.callRecent("proposal.get", { proposal: sent.proposal });
+	return { ...sent, meeting: Number(meeting) };
+}
+
+/** People are account indexes. @param {Bytes} record */
+function decodeMeeting(record) {
+	const reader = new Reader(record);
+	const meeting = {
+		state: STATES[reader.u8() - 1],
+		full_ballot: reader.flag(),
+		author: reader.u32(),
+		chair: reader.u32(),
+		approve_by_ms: reader.time(),
+		announced_ms: reader.time() || null,
+		starts_ms: reader.time(),
+		ends_ms: reader.time(),
+		ended_ms: reader.time() || null,
+		title: fromUtf8(reader.blob()),
+		place: fromUtf8(reader.blob()),
+		items: reader.list(reader.u8(), ITEMS_MAX, () => reader.u32()),
+		positions: reader.list(reader.u8(), POSITIONS_MAX, () =>
+			({ index: reader.u32(), approves: reader.flag(), cancels: reader.flag(), chair: reader.u32() })),
+		demands_needed: reader.u8(),
+		demands: reader.list(reader.u8(), DEMANDS_MAX, () => reader.u32()),
+	};
+	demandKnown(meeting.state && !reader.left, "unknown kind of meeting");
+	return meeting;
+}
+
+/** A name that was taken after the meeting is omitted, because it may have been another member's.
+ * @param {Client} client @param {ReturnType<typeof decodeMeeting>} meeting */
+async function readPeople(client, { author, chair, positions, demands, ended_ms }) {
+	const all = [author, chair, ...demands, ...positions.flatMap((each) => [each.index, each.chair])];
+	const indexes = [...new Set(all)].filter((index) => index !== NOBODY);
+	const records = await client.state.readEach(indexes.map((index) => recordKey("A", index)));
+	/** @type {Record<number, Person>} */
+	const people = {};
+	for (const [i, record] of records.entries()) {
+		demand(record, "an account of the meeting is missing");
+		const { account, name, named_ms } = decodeAccount(record);
+		people[indexes[i]] = { account, name: ended_ms && named_ms >= ended_ms ? null : name };
+	}
+	return people;
+}
+
+/** Reads a meeting with state proofs. `value` is like a row of `meeting.list`, with times as
+ * numbers, or null if there is no such meeting.
+ * @param {Client} client @param {number} number @param {Integer} [minHeight] */
+export async function provenMeeting(client, number, minHeight) {
+	const { records: [record], ...asOf } = await client.state.read([recordKey("5", number)], minHeight);
+	if (!record) return { ...asOf, value: null };
+	const meeting = decodeVerified(() => decodeMeeting(record));
+	const people = await readPeople(client, meeting);
+	const chairOf = (/** @type {number} */ index) =>
+		({ chair: people[index]?.account ?? null, chair_name: people[index]?.name ?? null });
+	return { ...asOf, value: {
+		meeting: number, ...meeting, ...chairOf(meeting.chair),
+		author: people[meeting.author].account, author_name: people[meeting.author].name,
+		positions: meeting.positions.map(({ index, chair, ...steps }) =>
+			({ ...people[index], ...steps, ...chairOf(chair) })),
+		demands: meeting.demands.map((index) => people[index]),
+	} };
+}
+
+/** All pages of an election's count. @param {Client} client @param {number} proposal */
+async function fetchResult(client, proposal) {
+	let page = await client.call("election.get", { proposal });
+	const { result } = page;
+	for (let i = 0; page.cursor && i < RESULT_PAGES_MAX; i++) {
+		page = await client.call("election.get", { proposal, cursor: page.cursor });
+		for (const list of ["rounds", "pairwise"]) result?.[list]?.push(...page.result?.[list] ?? []);
+	}
+	return result;
+}
+
+/** @param {Client} client @param {number} proposal */
+async function provenItem(client, proposal) {
+	const { value: record } = await provenProposal(client, proposal);
+	const { value: text } = await provenText(client, proposal);
+	demand(record && text, "an item of the meeting is missing");
+	const count = record.election && (await provenElection(client, proposal)).value;
+	const item = { proposal, ...text, ...record, winners: count?.winners ?? null, result: null };
+	if (!count?.result_hash) return item;
+	const result = await fetchResult(client, proposal);
+	await checkElectionResult(result, item, count);
+	return { ...item, result };
+}
+
+/** Like `provenMeeting`, with `agenda`: the verified text, tally and count of each item.
+ * @param {Client} client @param {number} number @param {Integer} [minHeight] */
+export async function provenMinutes(client, number, minHeight) {
+	const { value, ...asOf } = await provenMeeting(client, number, minHeight);
+	if (!value) return { ...asOf, value };
+	const agenda = [];
+	for (const proposal of value.items)
+		agenda.push(await checking("proposal", () => provenItem(client, proposal)));
+	return { ...asOf, value: { ...value, agenda } };
+}
