@@ -27,6 +27,7 @@ libnode_a_SOURCES = \
 	src/node/commit/lost_votes.c src/node/commit/lost_votes.h \
 	src/node/commit/pending_reads.c src/node/commit/pending_reads.h \
 	src/node/commit/verify.c src/node/commit/verify.h \
+	src/node/driver/countdown_pause.c src/node/driver/countdown_pause.h \
 	src/node/driver/blockpool.c src/node/driver/blockpool.h \
 	src/node/driver/clocks.c src/node/driver/clocks.h \
 	src/node/driver/drive.c src/node/driver/drive.h \

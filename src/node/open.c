@@ -27,6 +27,7 @@
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
 #include "node/commit/local_anchors.h"
+#include "node/driver/countdown_pause.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
 #include "node/driver/payload.h"
@@ -814,6 +815,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	archive_open(n);
 	backup_open(n);
 	monitor_open(n);
+	countdown_pause(n);
 	alerts_open(n);
 	node_watch(n);
 	e = open_writer(n, text);

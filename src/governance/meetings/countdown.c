@@ -7,8 +7,7 @@
 #include "governance/proposals/dates.h"
 
 #define TICK_MS MS_SECOND
-/* Longer times between blocks pause, restart and revoke a countdown. */
-#define PAUSE_MS   (3 * MS_SECOND)
+/* Longer times between blocks restart and revoke a countdown. */
 #define RESTART_MS (10 * MS_SECOND)
 #define REVOKE_MS  (600 * MS_SECOND)
 
@@ -157,7 +156,7 @@ bool countdown_review_next(struct governance *g)
 	if (!deadlines_first(all, &first) || first.time_ms >= g->advance.height)
 		return false;
 	deadlines_set(all, first.number, g->advance.height);
-	if (g->halt.is_gap || interval_exceeds(g, PAUSE_MS))
+	if (g->halt.is_gap || interval_exceeds(g, MEETING_PAUSE_MS))
 		make_up_for_outage(g, entry_of(g, first.number));
 	return true;
 }

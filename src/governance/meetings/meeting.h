@@ -17,6 +17,9 @@ struct governance;
 #define MEETING_CONVENERS_MAX 32U
 #define MEETING_DEMANDS_MAX   20U
 
+/* A longer time between two blocks does not count towards a countdown. */
+#define MEETING_PAUSE_MS (3 * MS_SECOND)
+
 /* Stored. */
 enum meeting_state {
 	MEETING_PLANNED = 1,
