@@ -13,7 +13,7 @@ struct atom_feed {
 };
 
 struct atom_entry {
-	const char *page; /* web app page: "proposal" or "act" */
+	const char *page; /* of the web app, such as "proposal" */
 	uint64_t number;
 	const char *kind;
 	const char *account; /* in hex; NULL if the same for all readers */

@@ -1,5 +1,5 @@
-/* Handler for /api/calendar.ics, which lists upcoming votes and then open votes
- * (SPEC http 8). */
+/* Handler for /api/calendar.ics, which lists meetings, upcoming votes and open
+ * votes (SPEC http 8). */
 #include "admin/json/json.h"
 #include "http/digest.h"
 #include "http/ical.h"
@@ -13,6 +13,35 @@ const struct rpc_param CALENDAR_PARAMS[] = {
 	 "Read pass with scope 1, for a members-only site"},
 	{NULL, RPC_STRING, false, NULL},
 };
+
+static json_t *ask_meetings(const struct digest *d)
+{
+	(void)d;
+	return json_pack("{s:s}", "state", "announced");
+}
+
+static bool claim_vote(struct digest *d, const json_t *number)
+{
+	char key[24];
+
+	snprintf(key, sizeof(key), "%" JSON_INTEGER_FORMAT,
+		 json_integer_value(number));
+	return digest_claim(d, key);
+}
+
+/* A meeting's entry replaces those of its items. */
+static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *row, *item;
+	size_t i, k;
+
+	json_array_foreach (json_object_get(page, "meetings"), i, row) {
+		ical_add_meeting(out, d->words, row, d->origin);
+		json_array_foreach (json_object_get(row, "items"), k, item)
+			claim_vote(d, item);
+	}
+	return true;
+}
 
 static json_t *ask_coming(const struct digest *d)
 {
@@ -32,7 +61,7 @@ static bool take_votes(struct digest *d, struct buffer *out, json_t *page)
 	size_t i;
 
 	json_array_foreach (json_object_get(page, "proposals"), i, row) {
-		if (digest_claim(d, json_get_text(row, "id")))
+		if (claim_vote(d, json_object_get(row, "proposal")))
 			ical_add_vote(out, d->words, row, d->origin);
 	}
 	return true;
@@ -49,6 +78,7 @@ static void finish(struct digest *d, struct buffer *out,
 enum err calendar_serve(struct request *r, struct err_text *text)
 {
 	static const struct digest_step STEPS[] = {
+		{RPC_MEETING_LIST, ask_meetings, take_meetings},
 		{RPC_PROPOSAL_LIST, ask_coming, take_votes},
 		{RPC_PROPOSAL_LIST, ask_open, take_votes},
 		{0},

@@ -74,11 +74,11 @@ void ical_begin(struct buffer *out, const struct words *words, const char *name)
 }
 
 static void put_alarm(struct buffer *out, const char *before,
-		      const struct words *words, const char *title)
+		      const char *phrase, const char *title)
 {
 	buffer_print(out, "BEGIN:VALARM\r\nACTION:DISPLAY\r\nTRIGGER:-%s\r\n",
 		     before);
-	put_text(out, "DESCRIPTION", words->ends, title);
+	put_text(out, "DESCRIPTION", phrase, title);
 	buffer_print(out, "END:VALARM\r\n");
 }
 
@@ -105,8 +105,34 @@ void ical_add_vote(struct buffer *out, const struct words *words,
 	 * HTML. */
 	put_text(out, "DESCRIPTION", words->read, url->data);
 	put_text(out, "URL", url->data, "");
-	put_alarm(out, "P1D", words, title);
-	put_alarm(out, "PT2H", words, title);
+	put_alarm(out, "P1D", words->ends, title);
+	put_alarm(out, "PT2H", words->ends, title);
+	buffer_print(out, "END:VEVENT\r\n");
+	buffer_drop(&url);
+}
+
+void ical_add_meeting(struct buffer *out, const struct words *words,
+		      const json_t *meeting, const char *origin)
+{
+	const uint64_t announced_ms = json_get_number(meeting, "announced_ms");
+	const uint64_t number = json_get_number(meeting, "meeting");
+	const char *title = json_get_text(meeting, "title");
+	struct buffer *url = buffer_new("", 0);
+
+	buffer_print(url, "%s/#/meeting/%" PRIu64, origin, number);
+	buffer_print(out,
+		     "BEGIN:VEVENT\r\nUID:bcai-gov-meeting-%" PRIu64 "-%" PRIu64
+		     "\r\n",
+		     number, announced_ms);
+	put_time(out, "DTSTAMP", announced_ms);
+	put_time(out, "DTSTART", json_get_number(meeting, "starts_ms"));
+	put_time(out, "DTEND", json_get_number(meeting, "ends_ms"));
+	put_text(out, "SUMMARY", "", title);
+	put_text(out, "LOCATION", "", json_get_text(meeting, "place"));
+	put_text(out, "DESCRIPTION", words->see_meeting, url->data);
+	put_text(out, "URL", url->data, "");
+	put_alarm(out, "P1D", "", title);
+	put_alarm(out, "PT2H", "", title);
 	buffer_print(out, "END:VEVENT\r\n");
 	buffer_drop(&url);
 }

@@ -12,6 +12,9 @@ void ical_begin(struct buffer *out, const struct words *words,
 /* `proposal` is a row of proposal.list; `origin` is like "https://host". */
 void ical_add_vote(struct buffer *out, const struct words *words,
 		   const json_t *proposal, const char *origin);
+/* `meeting` is a row of meeting.list. */
+void ical_add_meeting(struct buffer *out, const struct words *words,
+		      const json_t *meeting, const char *origin);
 void ical_end(struct buffer *out);
 
 #endif

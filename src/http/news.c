@@ -12,6 +12,7 @@
 #define RESULTS_MAX   50u
 #define PROPOSALS_MAX 2048u /* twice as many as can be open */
 #define ACTS_MAX      20
+#define CANCELLED_MAX 10
 #define BODY_BYTES    384
 #define ENDING_MS     UINT64_C(86400000)
 
@@ -35,6 +36,7 @@ struct news {
 	struct digest digest;
 	struct atom_feed feed;
 	json_t *status; /* owns the strings of `feed` */
+	json_t *items;	/* the proposal numbers of announced meetings */
 	bool has_new_key;
 	bool is_departing; /* a report of death or resignation is approved */
 	uint64_t now_ms;
@@ -49,6 +51,20 @@ static bool says(const json_t *row, const char *name, const char *word)
 	return strcmp(json_get_text(row, name), word) == 0;
 }
 
+/* Until a meeting ends, its notice replaces the entries of its items, except
+ * that a nominee must respond. */
+static bool is_covered(const struct news *n, const struct atom_entry *entry)
+{
+	if (strcmp(entry->page, "proposal") != 0 ||
+	    strcmp(entry->kind, "nominated") == 0)
+		return false;
+	for (size_t i = 0; i < json_array_size(n->items); i++)
+		if (json_integer_value(json_array_get(n->items, i)) ==
+		    (json_int_t)entry->number)
+			return true;
+	return false;
+}
+
 static void add_entry(struct news *n, struct buffer *out,
 		      const struct atom_entry *entry)
 {
@@ -57,7 +73,7 @@ static void add_entry(struct news *n, struct buffer *out,
 	char id[64];
 
 	snprintf(id, sizeof(id), "%s %" PRIu64, entry->kind, entry->number);
-	if (!digest_claim(&n->digest, id))
+	if (is_covered(n, entry) || !digest_claim(&n->digest, id))
 		return;
 	if (n->reader) {
 		n->reader->visit(n->reader->context, entry);
@@ -110,6 +126,7 @@ static bool take_status(struct digest *d, struct buffer *out, json_t *status)
 	struct news *n = (struct news *)d;
 
 	n->status = json_incref(status);
+	n->items = json_array();
 	n->now_ms = clock_wall_ms();
 	n->spans = buffer_new("", 0);
 	n->feed = (struct atom_feed){
@@ -525,6 +542,52 @@ static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
 	return true;
 }
 
+/* --- Meetings --- */
+
+static void add_meeting(struct news *n, struct buffer *out, const json_t *m)
+{
+	const struct words *w = n->feed.words;
+	const bool is_cancelled = says(m, "state", "cancelled");
+	const struct atom_entry entry = {
+		.page = "meeting",
+		.number = json_get_number(m, "meeting"),
+		.kind = is_cancelled ? "meeting-cancelled" : "meeting",
+		.time_ms = json_get_number(m, is_cancelled ? "ended_ms"
+							   : "announced_ms"),
+		.headline = is_cancelled ? w->meeting_cancelled : w->meeting,
+		.title = json_get_text(m, "title"),
+		.body = is_cancelled ? w->was_planned : w->meeting_begins,
+		.deadline_ms = json_get_number(m, "starts_ms"),
+	};
+
+	if (!is_cancelled)
+		json_array_extend(n->items, json_object_get(m, "items"));
+	if (json_get_number(m, "announced_ms") > 0)
+		add_entry(n, out, &entry);
+}
+
+static json_t *ask_announced(const struct digest *d)
+{
+	(void)d;
+	return json_pack("{s:s}", "state", "announced");
+}
+
+static json_t *ask_cancelled(const struct digest *d)
+{
+	(void)d;
+	return json_pack("{s:s, s:i}", "state", "cancelled", "limit",
+			 CANCELLED_MAX);
+}
+
+static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *meetings = json_object_get(page, "meetings");
+
+	for (size_t i = 0; i < json_array_size(meetings); i++)
+		add_meeting((struct news *)d, out, json_array_get(meetings, i));
+	return false;
+}
+
 /* --- Offices --- */
 
 /* The time in an entry's kind distinguishes it from those of earlier terms. */
@@ -623,6 +686,7 @@ static void release(struct digest *d)
 	struct news *n = (struct news *)d;
 
 	json_decref(n->status);
+	json_decref(n->items);
 	buffer_drop(&n->spans);
 }
 
@@ -630,6 +694,8 @@ static const struct digest_step STEPS[] = {
 	{RPC_NODE_STATUS, ask_status, take_status},
 	{RPC_MEMBER_GET, ask_account, take_member},
 	{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
+	{RPC_MEETING_LIST, ask_announced, take_meetings},
+	{RPC_MEETING_LIST, ask_cancelled, take_meetings},
 	{RPC_OFFICE_LIST, ask_offices, take_offices},
 	{RPC_PROPOSAL_LIST, ask_votes, take_votes},
 	{RPC_PROPOSAL_LIST, ask_open_votes, take_open_votes},

@@ -5,6 +5,11 @@
 static const struct words LANGUAGES[] = {
 	{
 		.tag = "en",
+		.meeting = "Notice of meeting: ",
+		.meeting_begins = "The meeting begins: ",
+		.meeting_cancelled = "Meeting cancelled: ",
+		.see_meeting = "Agenda and votes: ",
+		.was_planned = "It was planned for ",
 		.votes = "Votes",
 		.ends_if_attended = "This short vote continues unless enough "
 				    "members cast their own ballots by: ",
@@ -72,6 +77,11 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "de",
+		.meeting = "Einladung zur Versammlung: ",
+		.meeting_begins = "Die Versammlung beginnt: ",
+		.meeting_cancelled = "Versammlung abgesagt: ",
+		.see_meeting = "Tagesordnung und Abstimmungen: ",
+		.was_planned = "Geplanter Beginn: ",
 		.votes = "Abstimmungen",
 		.ends_if_attended =
 			"Diese kurze Abstimmung wird verlängert, wenn nicht "
@@ -149,6 +159,11 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "es",
+		.meeting = "Convocatoria de asamblea: ",
+		.meeting_begins = "La asamblea comienza: ",
+		.meeting_cancelled = "Asamblea cancelada: ",
+		.see_meeting = "Orden del día y votaciones: ",
+		.was_planned = "Inicio previsto: ",
 		.votes = "Votaciones",
 		.ends_if_attended =
 			"Esta votación breve se prorroga si no votan "
@@ -224,6 +239,11 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "fr",
+		.meeting = "Convocation à l’assemblée : ",
+		.meeting_begins = "L’assemblée commence : ",
+		.meeting_cancelled = "Assemblée annulée : ",
+		.see_meeting = "Ordre du jour et votes : ",
+		.was_planned = "Début prévu : ",
 		.votes = "Votes",
 		.ends_if_attended = "Ce vote court sera prolongé si trop peu "
 				    "de membres votent eux-mêmes avant : ",

@@ -29,7 +29,8 @@ static void add_notice(struct buffer *out, const json_t *notice)
 	buffer_print(out, "\n%s", json_get_text(notice, "body"));
 	if (json_get_number(notice, "deadline_ms"))
 		add_local_time(out, json_get_number(notice, "deadline_ms"));
-	buffer_print(out, "\n%s\n\n", json_get_text(notice, "link"));
+	buffer_print(out, "%s\n%s\n\n", json_get_text(notice, "agenda"),
+		     json_get_text(notice, "link"));
 }
 
 static json_t *take_text(struct buffer *text)

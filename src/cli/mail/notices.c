@@ -19,7 +19,8 @@ struct collector {
 	 * member can vote; otherwise NULL. */
 	json_t *votable;
 	uint64_t appeal, general_appeal; /* against that exclusion, or 0 */
-	/* For an invited person, who gets only reminders; otherwise NULL. */
+	/* For an invited person, who gets only reminders and meetings;
+	 * otherwise NULL. */
 	const char *invitation_link;
 	json_t *opened; /* the start of each open vote, by number */
 	json_t *out;
@@ -76,9 +77,16 @@ static json_t *new_notice(const struct atom_entry *entry)
 	return notice;
 }
 
+static bool is_of_meeting(const struct atom_entry *entry)
+{
+	return strcmp(entry->page, "meeting") == 0;
+}
+
 static bool concerns_excluded(const struct collector *c,
 			      const struct atom_entry *entry)
 {
+	if (is_of_meeting(entry))
+		return c->appeal > 0 || json_array_size(c->votable) > 0;
 	if (strcmp(entry->page, "proposal") != 0)
 		return false;
 	for (size_t i = 0; i < json_array_size(c->votable); i++)
@@ -94,7 +102,8 @@ static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 {
 	if (c->votable && !concerns_excluded(c, entry))
 		return false;
-	if (c->invitation_link && strcmp(entry->kind, "ending") != 0)
+	if (c->invitation_link && !is_of_meeting(entry) &&
+	    strcmp(entry->kind, "ending") != 0)
 		return false;
 	if (is_urgent && strstr(entry->kind, "-requested"))
 		return true;
@@ -111,6 +120,31 @@ static void put_title(json_t *notice, const char *title)
 	mail_add_unlinked(safe, title);
 	json_put(notice, "title", json_text(safe->data, safe->size));
 	buffer_drop(&safe);
+}
+
+/* Add the place and the agenda. If the call fails, the notice waits for the
+ * next round. */
+static bool put_agenda(const struct collector *c, json_t *notice,
+		       uint64_t number)
+{
+	json_auto_t *meeting = NULL;
+
+	if (mail_node_call(c->node, "meeting.get",
+			   cli_params_number("meeting", number), &meeting))
+		return false;
+
+	const json_t *agenda = json_object_get(meeting, "agenda");
+	struct buffer *text = buffer_new("\n", 1);
+
+	mail_add_unlinked(text, json_get_text(meeting, "place"));
+	for (size_t i = 0; i < json_array_size(agenda); i++) {
+		buffer_print(text, "\n%zu. ", i + 1);
+		mail_add_unlinked(text, json_get_text(json_array_get(agenda, i),
+						      "title"));
+	}
+	json_put(notice, "agenda", json_text(text->data, text->size));
+	buffer_drop(&text);
+	return true;
 }
 
 /* A reminder takes the time of the vote's opening, because its own time moves
@@ -143,6 +177,11 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	if (!is_wanted(c, entry, is_urgent))
 		return;
 	notice = new_notice(entry);
+	if (strcmp(entry->kind, "meeting") == 0 &&
+	    !put_agenda(c, notice, entry->number)) {
+		json_decref(notice);
+		return;
+	}
 	put_title(notice, entry->title);
 	/* A future time would make every delivery seem outdated. */
 	json_put(notice, "created_ms",
@@ -155,15 +194,18 @@ static void add_entry(void *context, const struct atom_entry *entry)
 			     entry->number));
 	if (c->invitation_link) {
 		json_put(notice, "link", json_cstring(c->invitation_link));
-		json_put(notice, "body",
-			 json_string(mail_phrases_of(c->words)->join_to_vote));
+		if (!is_of_meeting(entry))
+			json_put(notice, "body",
+				 json_string(mail_phrases_of(c->words)
+						     ->join_to_vote));
 	}
 	json_put_flag(notice, "urgent", is_urgent);
 	json_put_flag(notice, "reminder", strcmp(entry->kind, "ending") == 0);
 	json_put_flag(notice, "nomination",
 		      strcmp(entry->kind, "nominated") == 0);
 	json_put_flag(notice, "undelayed",
-		      is_urgent || strstr(entry->kind, "restored"));
+		      is_urgent || is_of_meeting(entry) ||
+			      strstr(entry->kind, "restored"));
 	json_push(c->out, notice);
 }
 
