@@ -104,6 +104,10 @@ libcli_a_SOURCES = \
 	src/cli/evm/tx_journal.c src/cli/evm/tx_journal.h \
 	src/cli/governance/alerts.c \
 	src/cli/governance/council.c \
+	src/cli/meetings/agenda.c \
+	src/cli/meetings/meetings.h \
+	src/cli/meetings/show.c \
+	src/cli/meetings/steps.c \
 	src/cli/offices/candidates.c \
 	src/cli/offices/elect.c \
 	src/cli/offices/offices.h \

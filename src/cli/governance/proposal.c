@@ -135,7 +135,8 @@ int proposal_send(struct cli *cli, const struct payload *payload)
 	struct payload completed = *payload;
 	json_t *result;
 	int failed = cli_takes(cli, "privacy")
-			     ? privacy_complete(cli, &completed.submit)
+			     ? privacy_complete(cli, &completed.submit,
+						cli_flag(cli, "privacy"))
 			     : CLI_EXIT_OK;
 
 	if (failed)
@@ -476,6 +477,8 @@ const struct cli_command COMMAND_PROPOSAL_VETO = {
 static const char *state_text(struct cli *cli, const json_t *row)
 {
 	(void)cli;
+	if (json_get_flag(row, "awaits_chair"))
+		return "submitted, waits for the chair";
 	return json_get_flag(row, "waits_for_slot")
 		       ? "submitted, waits for a slot"
 		       : json_get_text(row, "state");
@@ -734,7 +737,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	if (json_get_number(p, "submitted_ms") > 0)
 		printf("submitted %s\n",
 		       show_time(json_get_number(p, "submitted_ms")));
-	if (tallied && !json_get_flag(p, "waits_for_slot"))
+	if (tallied && !json_get_flag(p, "waits_for_slot") &&
+	    !json_get_flag(p, "awaits_chair"))
 		printf("voting    %s to %s\n",
 		       show_time(json_get_number(p, "voting_start_ms")),
 		       show_time(json_get_number(p, "voting_end_ms")));

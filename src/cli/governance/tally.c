@@ -23,6 +23,7 @@
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
 #include "cli/governance/repeat.h"
+#include "cli/meetings/meetings.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -582,6 +583,8 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	state = json_get_text(o, "state");
 	if (json_get_flag(o, "waits_for_slot"))
 		fputs("   opens when a voting slot is free", stdout);
+	else if (json_get_flag(o, "awaits_chair"))
+		fputs("   waits for the chair", stdout);
 	else if (strcmp(state, "submitted") == 0 &&
 		 json_is_null(json_object_get(o, "vote_key")) &&
 		 json_get_number(o, "voting_start_ms") <= clock_wall_ms())
@@ -596,6 +599,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		show_when("closed", closed_ms(o), true);
 	putchar('\n');
 	show_extension(cli, o);
+	meeting_show_item(o);
 	repeat_show_losses(o);
 	if (strcmp(state, "queued") == 0 &&
 	    json_get_number(o, "execute_after_ms"))

@@ -142,6 +142,8 @@ static void show_heading(const json_t *vote)
 	putchar('\n');
 	if (json_get_flag(vote, "waits_for_slot"))
 		puts("opens       when a voting slot is free");
+	else if (json_get_flag(vote, "awaits_chair"))
+		puts("opens       when the meeting's chair opens it");
 	else if (strcmp(state, "submitted") == 0 &&
 		 *json_get_text(vote, "privacy") &&
 		 json_get_number(vote, "voting_start_ms") <= clock_wall_ms())

@@ -92,6 +92,38 @@ int office_apply_rules(struct cli *cli, struct election_definition *d,
 	return err ? cli_fail_code(cli, err, text.text) : failed;
 }
 
+static enum err pack(struct payload_submit *s, struct action *election,
+		     struct arena *arena, const struct election_definition *d,
+		     struct err_text *text)
+{
+	s->type =
+		d->office == OFFICE_NAMED ? TYPE_STANDARD : TYPE_CONSTITUTIONAL;
+	s->actions = (struct action_list){election, 1};
+	return election_pack(election, arena, d, text);
+}
+
+int office_plan_election(struct cli *cli, struct payload_submit *s,
+			 struct action *election, struct arena *arena,
+			 const char *name)
+{
+	struct election_definition d = {0};
+	struct err_text text = {""};
+	json_auto_t *office = NULL;
+	uint64_t now_ms = 0;
+	int failed = office_fetch(cli, &office, name);
+
+	if (!failed)
+		failed = cli_network_now(cli, &now_ms);
+	if (failed)
+		return failed;
+
+	enum err err = define(&d, office, now_ms, &text);
+
+	if (!err)
+		err = pack(s, election, arena, &d, &text);
+	return err ? cli_fail_code(cli, err, text.text) : CLI_EXIT_OK;
+}
+
 static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 {
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
@@ -115,10 +147,7 @@ static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 		err = proposal_read_options(cli, &payload.submit, &description,
 					    &text);
 	if (!err)
-		err = election_pack(&election, &arena, &d, &text);
-	payload.submit.type =
-		d.office == OFFICE_NAMED ? TYPE_STANDARD : TYPE_CONSTITUTIONAL;
-	payload.submit.actions = (struct action_list){&election, 1};
+		err = pack(&payload.submit, &election, &arena, &d, &text);
 
 	const int failed = err ? cli_fail_code(cli, err, text.text)
 			       : proposal_send(cli, &payload);
@@ -132,7 +161,7 @@ static int cmd_OFFICE_ELECT(struct cli *cli)
 {
 	json_t *office = NULL;
 	uint64_t now_ms = 0;
-	int failed = office_fetch(cli, &office);
+	int failed = office_fetch(cli, &office, cli->words[0]);
 
 	if (!failed)
 		failed = cli_network_now(cli, &now_ms);

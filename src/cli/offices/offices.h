@@ -4,11 +4,17 @@
 
 #include "cli/core/cli.h"
 
+struct arena;
 struct election_definition;
 
-/* Fetch the row of office.list that the first argument names. Prints any error
+/* Fetch the row of office.list with this name. Prints any error
  * and returns the exit code. */
-int office_fetch(struct cli *cli, json_t **out);
+int office_fetch(struct cli *cli, json_t **out, const char *name);
+/* Set the type and the action of the office's routine election. `s` borrows
+ * `election`, whose data is in the arena. Returns the exit code. */
+int office_plan_election(struct cli *cli, struct payload_submit *s,
+			 struct action *election, struct arena *arena,
+			 const char *name);
 /* Set the method and the seats, if the office of `d` has its own rules. Prints
  * any error and returns the exit code. */
 int office_apply_rules(struct cli *cli, struct election_definition *d,

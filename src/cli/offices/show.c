@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-int office_fetch(struct cli *cli, json_t **out)
+int office_fetch(struct cli *cli, json_t **out, const char *name)
 {
 	json_t *all = NULL;
 	const int failed = cli_call(cli, "office.list", NULL, &all);
@@ -19,13 +19,12 @@ int office_fetch(struct cli *cli, json_t **out)
 
 	*out = NULL;
 	json_array_foreach (json_object_get(all, "offices"), i, office)
-		if (!*out && office_names_match(json_get_text(office, "office"),
-						cli->words[0]))
+		if (!*out &&
+		    office_names_match(json_get_text(office, "office"), name))
 			*out = json_incref(office);
 	json_decref(all);
-	return failed || *out
-		       ? failed
-		       : cli_fail_code(cli, ERR_UNKNOWN_OFFICE, cli->words[0]);
+	return failed || *out ? failed
+			      : cli_fail_code(cli, ERR_UNKNOWN_OFFICE, name);
 }
 
 static bool lists(const json_t *rows, const struct public_key *key)
@@ -274,7 +273,7 @@ static void show_office(struct cli *cli, const json_t *o)
 static int cmd_OFFICE_SHOW(struct cli *cli)
 {
 	json_t *office = NULL;
-	const int failed = office_fetch(cli, &office);
+	const int failed = office_fetch(cli, &office, cli->words[0]);
 
 	return failed ? failed : cli_emit(cli, office, show_office);
 }

@@ -38,7 +38,7 @@ static int send_step(struct cli *cli, enum office_step step,
 		.kind = PAYLOAD_OFFICE,
 		.office = {.step = step, .statement = cli_bytes(statement)}};
 	json_t *office = NULL;
-	int failed = office_fetch(cli, &office);
+	int failed = office_fetch(cli, &office, cli->words[0]);
 
 	if (!failed && (step == OFFICE_STAND || step == OFFICE_ENDORSE)) {
 		payload.office.proposal =

@@ -178,6 +178,9 @@ static enum err check_final(struct remote *r, const char *method,
 	if (!f->facts.code && !codec_tx_decode(&tx, &f->arena, &r->trust.hash,
 					       f->receipt.tx, NULL))
 		kind = tx.payload.kind;
+	/* A call or a motion creates proposals, as a submission does. */
+	if (kind == PAYLOAD_MEETING && tx.payload.meeting.item_count > 0)
+		kind = PAYLOAD_SUBMIT;
 	if (kind == PAYLOAD_SUBMIT)
 		e = check_number(r, &tx, json_get_number(*answer, "proposal"));
 	if (e)

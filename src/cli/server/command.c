@@ -682,7 +682,8 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	{"name", "TEXT", false,
 	 "Name of the community on the site (default: DOMAIN)"},
 	{"votes", "HOW", false,
-	 "Either meetings, for votes of at least 2 minutes, or days, for votes "
+	 "Either meetings, for votes that a chair can close after 2 minutes, "
+	 "or days, for votes "
 	 "of at least 3 days (default: ask on the terminal)"},
 	{"param", "KEY=VALUE", true,
 	 "Set a genesis parameter, such as standard.quorum_bp=25%"},

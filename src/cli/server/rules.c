@@ -46,8 +46,8 @@ static const char *ask(char *answer, int size)
 	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
 		return NULL;
 	fputs("How do your members vote?\n"
-	      "  meetings  A vote can be as short as 2 minutes, if most "
-	      "members attend.\n"
+	      "  meetings  A chair opens and closes each vote, within "
+	      "minutes.\n"
 	      "  days      A vote lasts at least 3 days.\n"
 	      "Type meetings or days: ",
 	      stderr);
@@ -242,12 +242,23 @@ static void add_protected_votes(json_t *list, const struct genesis *g)
 	if (permits_short_votes(g))
 		json_push(list,
 			  json_string(
-				  "A vote that is shortened to less than 3 "
+				  "Outside meetings, a vote that is shortened "
+				  "to less than 3 "
 				  "days ends on time only if more than half of "
 				  "the members vote themselves, or two thirds "
 				  "plus one for each vote by proxy on offices, "
 				  "payments and rules. Otherwise "
 				  "it continues for its usual period."));
+}
+
+static json_t *describe_meetings(const struct genesis *g)
+{
+	return json_format(
+		"A meeting needs %s of notice from the board (an office with "
+		"convenes=yes), or else from the registrars. Its chair opens "
+		"and closes each item. A tenth of the members, or 20, can "
+		"demand that poorly attended items run for their usual period.",
+		period(g->governance.value[PARAM_MEETING_NOTICE_MS]).text);
 }
 
 static json_t *describe_newcomers(const struct genesis *g)
@@ -289,6 +300,8 @@ static json_t *member_rules(const struct genesis *g)
 	json_push(list, describe_type(g, TYPE_CONSTITUTIONAL,
 				      "A constitutional vote, for example on "
 				      "the registrars or validators,"));
+	if (g->protocol >= PROTOCOL_MEETINGS && permits_short_votes(g))
+		json_push(list, describe_meetings(g));
 	if (value[PARAM_MEMBERS_PROTECTION])
 		add_protected_votes(list, g);
 	else

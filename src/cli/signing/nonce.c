@@ -170,6 +170,10 @@ static bool may_be_same_request(const struct payload *a,
 	if (a->kind == PAYLOAD_TRANSFER)
 		return a->transfer.amount == b->transfer.amount &&
 		       public_key_equal(&a->transfer.to, &b->transfer.to);
+	if (a->kind == PAYLOAD_MEETING)
+		return a->meeting.step == b->meeting.step &&
+		       a->meeting.meeting == b->meeting.meeting &&
+		       a->meeting.proposal == b->meeting.proposal;
 	return a->kind != PAYLOAD_SUBMIT ||
 	       (a->submit.title.size == b->submit.title.size &&
 		memcmp(a->submit.title.data, b->submit.title.data,

@@ -460,6 +460,44 @@ static void print_office(FILE *out, const struct payload_office *p,
 	fputc('\n', out);
 }
 
+static void print_meeting(FILE *out, const struct payload_meeting *p,
+			  const char *recipient)
+{
+	static const char *const VERBS[] = {
+		[MEETING_APPROVE] = "approve",
+		[MEETING_CANCEL] = "cancel",
+		[MEETING_CHAIR] = "give the chair of",
+		[MEETING_OPEN] = "open",
+		[MEETING_CLOSE] = "close",
+		[MEETING_MOTION] = "add a motion to",
+		[MEETING_DEMAND] = "demand a full ballot in",
+		[MEETING_END] = "end"};
+
+	if (p->step == MEETING_CALL) {
+		fputs("call the meeting \"", out);
+		tell_bytes(out, p->title);
+		fprintf(out, "\" from %s to %s%s", show_time(p->starts_ms),
+			show_time(p->ends_ms), p->place.size > 0 ? " at " : "");
+		tell_bytes(out, p->place);
+		fputs(", and give the chair", out);
+	} else {
+		fputs(VERBS[p->step], out);
+		if (p->proposal > 0)
+			fprintf(out, " proposal #%" PRIu32 " in", p->proposal);
+		fprintf(out, " meeting #%" PRIu32, p->meeting);
+	}
+	if (meeting_step_names_chair(p->step))
+		tell_recipient(out, &p->chair, recipient);
+	fputc('\n', out);
+	for (uint32_t i = 0; i < p->item_count; i++) {
+		const struct payload item = {.kind = PAYLOAD_SUBMIT,
+					     .submit = p->items[i]};
+
+		fprintf(out, "item %" PRIu32 ": ", i + 1);
+		payload_tell(out, &item, NULL, NULL);
+	}
+}
+
 void payload_tell(FILE *out, const struct payload *p, const char *recipient,
 		  const json_t *voters)
 {
@@ -510,8 +548,7 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient,
 		fputc('\n', out);
 		break;
 	case PAYLOAD_MEETING:
-		fprintf(out, "meeting %s\n",
-			meeting_step_name(p->meeting.step));
+		print_meeting(out, &p->meeting, recipient);
 		break;
 	case PAYLOAD_OFFICE:
 		print_office(out, &p->office, recipient);
@@ -767,6 +804,33 @@ static void put_members(json_t *o, const struct payload *p)
 	}
 }
 
+static void put_meeting(json_t *o, const struct payload_meeting *p)
+{
+	json_put(o, "step", json_string(meeting_step_name(p->step)));
+	if (p->step == MEETING_CALL) {
+		json_put(o, "title", bytes_text(p->title));
+		json_put(o, "place", bytes_text(p->place));
+		put_date(o, "starts_ms", p->starts_ms);
+		put_date(o, "ends_ms", p->ends_ms);
+	} else {
+		json_put(o, "meeting", json_count(p->meeting));
+	}
+	if (p->proposal > 0)
+		json_put(o, "proposal", json_count(p->proposal));
+	if (meeting_step_names_chair(p->step))
+		json_put(o, "chair", json_key(&p->chair));
+	if (p->item_count > 0)
+		json_put(o, "items", json_array());
+	for (uint32_t i = 0; i < p->item_count; i++) {
+		const struct payload item = {.kind = PAYLOAD_SUBMIT,
+					     .submit = p->items[i]};
+		json_t *row = json_object();
+
+		payload_put(row, &item);
+		json_push(json_object_get(o, "items"), row);
+	}
+}
+
 void payload_put(json_t *o, const struct payload *p)
 {
 	const char *type;
@@ -822,8 +886,7 @@ void payload_put(json_t *o, const struct payload *p)
 		json_put(o, "amount", json_u64(p->transfer.amount));
 		break;
 	case PAYLOAD_MEETING:
-		json_put(o, "step",
-			 json_string(meeting_step_name(p->meeting.step)));
+		put_meeting(o, &p->meeting);
 		break;
 	case PAYLOAD_OFFICE:
 		json_put(o, "step",

@@ -29,8 +29,12 @@ enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
 {
 	const char *given = cli_option(cli, "privacy");
 
-	if (!given)
-		return ERR_OK;
+	return given ? privacy_parse(privacy, given, text) : ERR_OK;
+}
+
+enum err privacy_parse(uint32_t *privacy, const char *given,
+		       struct err_text *text)
+{
 	*privacy = cli_named(given, privacy_name);
 	if (*privacy != PRIVACY_PUBLIC || strcasecmp(given, "public") == 0)
 		return ERR_OK;
@@ -126,13 +130,12 @@ static int check_capacity(struct cli *cli, const struct payload_submit *s,
 		"give --privacy public if the network permits that");
 }
 
-int privacy_complete(struct cli *cli, struct payload_submit *s)
+int privacy_complete(struct cli *cli, struct payload_submit *s, bool is_chosen)
 {
 	struct election_definition d;
 	const bool is_election = election_of_actions(&d, &s->actions);
 	const bool is_personal = concerns_people(&s->actions);
-	const bool is_default = !cli_option(cli, "privacy") &&
-				cli_option(cli, "as") &&
+	const bool is_default = !is_chosen && cli_option(cli, "as") &&
 				!privacy_is_always_permitted(&s->actions);
 	int failed = CLI_EXIT_OK;
 

@@ -20,9 +20,12 @@ uint32_t privacy_of(const json_t *o);
 /* Without --privacy, *privacy is unchanged. */
 MUST_USE enum err privacy_read_option(struct cli *cli, uint32_t *privacy,
 				      struct err_text *text);
-/* Without --privacy, choose the network's default mode. Refuse an election
+/* Unless `is_chosen`, choose the network's default mode. Refuse an election
  * that does not fit it. Prints any error and returns the exit code. */
-int privacy_complete(struct cli *cli, struct payload_submit *s);
+int privacy_complete(struct cli *cli, struct payload_submit *s, bool is_chosen);
+/* Read a value of --privacy. Fails with ERR_USAGE. */
+MUST_USE enum err privacy_parse(uint32_t *privacy, const char *given,
+				struct err_text *text);
 
 /* Print the mode, key, trustees and progress of a hidden vote. */
 void privacy_show(const json_t *o);

@@ -96,9 +96,9 @@ def test_drafts_validity(context):
             # Validator commands use the node key; test_members.py covers `members`.
             # `key recover` has no --nonce; test_wallet_recovery.py covers it.
             # test_offices.py covers `office`. A read pass is not a transaction.
-            # test_lost_history.py covers `proposal repeat`.
+            # test_lost_history.py covers `proposal repeat`, test_meeting_commands.py `meeting`.
             not name.startswith(("validator ", "members ", "key recover", "office ", "pass",
-                                 "proposal repeat"))})
+                                 "proposal repeat", "meeting "))})
 
     late = sign("vote 1 for", "--valid", "1")
     wait_until("its time is over", 60, lambda: int(

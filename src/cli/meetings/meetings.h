@@ -1,0 +1,15 @@
+/* Declarations that the `meeting` commands share. */
+#ifndef BCAI_CLI_MEETINGS_MEETINGS_H
+#define BCAI_CLI_MEETINGS_MEETINGS_H
+
+#include "cli/core/cli.h"
+
+/* Print a result of meeting.get. */
+void meeting_show(struct cli *cli, const json_t *meeting);
+/* Sign and send a step, and print the meeting afterwards. Except for a call,
+ * the first argument supplies the meeting's number. Returns the exit code. */
+int meeting_send(struct cli *cli, struct payload_meeting step);
+/* Print the line that relates a proposal or tally to its meeting, if any. */
+void meeting_show_item(const json_t *proposal);
+
+#endif

@@ -1,0 +1,239 @@
+/* The commands `meeting list`, `meeting show` and `meeting minutes`. */
+#include "cli/meetings/meetings.h"
+
+#include "cli/core/options.h"
+#include "cli/core/render.h"
+#include "cli/elections/fetch.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* ---- Lists ---- */
+
+static void show_meetings(struct cli *cli, const json_t *rows)
+{
+	static const struct column COLUMNS[] = {
+		{"#", "meeting", CELL_NUMBER, NULL},
+		{"STATE", "state", CELL_TEXT, NULL},
+		{"STARTS", "starts_ms", CELL_UNIT, NULL},
+		{"TITLE", "title", CELL_TEXT, NULL},
+	};
+
+	SHOW_ROWS_OF(cli, "meeting", rows, COLUMNS);
+}
+
+static int cmd_MEETING_LIST(struct cli *cli)
+{
+	return cli_list(cli, "meeting.list", json_object(), "meetings",
+			show_meetings);
+}
+
+const struct cli_command COMMAND_MEETING_LIST = {
+	.words = "meeting list",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments = "",
+	.doc = "List meetings, newest first",
+	.options = CLI_LIST_OPTIONS,
+	.list = {RPC_MEETING_LIST, "meetings[]"},
+	.run = cmd_MEETING_LIST,
+};
+
+/* ---- One meeting ---- */
+
+void meeting_show_item(const json_t *proposal)
+{
+	if (json_get_number(proposal, "meeting") == 0)
+		return;
+	printf("meeting   #%" PRIu64 "%s%s%s\n",
+	       json_get_number(proposal, "meeting"),
+	       json_get_flag(proposal, "from_floor") ? ", from the floor" : "",
+	       json_get_flag(proposal, "closing")
+		       ? "; each new voter restarts the countdown"
+		       : "",
+	       json_get_flag(proposal, "advisory")
+		       ? "; the result is advisory, because too few members "
+			 "attended"
+		       : "");
+}
+
+static const char *state_cell(struct cli *cli, const json_t *item)
+{
+	static char text[64];
+
+	(void)cli;
+	if (json_get_flag(item, "awaits_chair"))
+		return "waits for the chair";
+	if (json_get_flag(item, "closing"))
+		return "closing";
+	(void)snprintf(text, sizeof(text), "%s%s", json_get_text(item, "state"),
+		       json_get_flag(item, "advisory") ? ", advisory" : "");
+	return text;
+}
+
+static void show_position(struct cli *cli, const json_t *position)
+{
+	const char *name =
+		show_account(cli, json_get_text(position, "account"));
+	const char *chair = json_get_text(position, "chair");
+
+	if (json_get_flag(position, "approves"))
+		printf("approved  by %s\n", name);
+	if (json_get_flag(position, "cancels"))
+		printf("cancel    requested by %s\n", name);
+	if (*chair)
+		printf("new chair %s, chosen by %s\n", show_account(cli, chair),
+		       name);
+}
+
+static void show_notice(struct cli *cli, const json_t *m)
+{
+	const json_t *positions = json_object_get(m, "positions");
+	const size_t demands = json_array_size(json_object_get(m, "demands"));
+
+	for (size_t i = 0; i < json_array_size(positions); i++)
+		show_position(cli, json_array_get(positions, i));
+	if (json_get_number(m, "announced_ms") > 0)
+		printf("notice    %s\n",
+		       show_time(json_get_number(m, "announced_ms")));
+	if (strcmp(json_get_text(m, "state"), "planned") == 0)
+		printf("notice    needs the approval of %s by %s\n",
+		       show_some(json_get_number(m, "conveners_needed"),
+				 "convener"),
+		       show_time(json_get_number(m, "approve_by_ms")));
+	if (json_get_flag(m, "full_ballot"))
+		puts("demands   full ballot: poorly attended items continue "
+		     "for their default period");
+	else if (demands > 0)
+		printf("demands   %zu of %" PRIu64 " for a full ballot\n",
+		       demands, json_get_number(m, "demands_needed"));
+}
+
+void meeting_show(struct cli *cli, const json_t *meeting)
+{
+	static const struct column COLUMNS[] = {
+		{"PROPOSAL", "proposal", CELL_NUMBER, NULL},
+		{"STATE", "state", CELL_TEXT, state_cell},
+		{"TURNOUT", "turnout_ppm", CELL_UNIT, NULL},
+		{"TITLE", "title", CELL_TEXT, NULL},
+	};
+
+	printf("meeting #%" PRIu64 " \"%s\"   %s\n",
+	       json_get_number(meeting, "meeting"),
+	       json_get_text(meeting, "title"),
+	       json_get_text(meeting, "state"));
+	printf("time      %s to %s\n",
+	       show_time(json_get_number(meeting, "starts_ms")),
+	       show_time(json_get_number(meeting, "ends_ms")));
+	if (json_get_number(meeting, "ended_ms") > 0)
+		printf("%-9s %s\n", json_get_text(meeting, "state"),
+		       show_time(json_get_number(meeting, "ended_ms")));
+	if (*json_get_text(meeting, "place"))
+		printf("place     %s\n", json_get_text(meeting, "place"));
+	printf("chair     %s\n",
+	       show_account(cli, json_get_text(meeting, "chair")));
+	show_notice(cli, meeting);
+	putchar('\n');
+	SHOW_ROWS_OF(cli, "proposal", json_object_get(meeting, "agenda"),
+		     COLUMNS);
+}
+
+static int cmd_MEETING_SHOW(struct cli *cli)
+{
+	return cli_show_numbered(cli, "meeting.get", "meeting", meeting_show);
+}
+
+const struct cli_command COMMAND_MEETING_SHOW = {
+	.words = "meeting show",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "MEETING",
+	.doc = "Show a meeting and the state of its items",
+	.output = OUTPUT_OF("meeting.get"),
+	.run = cmd_MEETING_SHOW,
+};
+
+/* ---- Minutes ---- */
+
+/* Run `election show` or `proposal show`, with all their checks. */
+static int print_item(struct cli *cli, const json_t *item)
+{
+	const char *argument = cli->words[0];
+	char number[24];
+
+	(void)snprintf(number, sizeof(number), "%" PRIu64,
+		       json_get_number(item, "proposal"));
+	cli->words[0] = number;
+	cli->command = json_object_get(item, "election") ? CLI_ELECTION_SHOW
+							 : CLI_PROPOSAL_SHOW;
+	putchar('\n');
+
+	const int failed = cli_command(cli->command)->run(cli);
+
+	cli->command = CLI_MEETING_MINUTES;
+	cli->words[0] = argument;
+	return failed;
+}
+
+static int complete_item(struct cli *cli, json_t *item)
+{
+	const uint32_t number = (uint32_t)json_get_number(item, "proposal");
+	struct fetched_election e = {.proposal.number = number};
+	json_auto_t *proposal = NULL;
+	int failed = cli_call(cli, "proposal.get",
+			      cli_params_number("proposal", number), &proposal);
+
+	json_object_clear(item);
+	json_object_update(item, proposal);
+	if (!failed && json_object_get(item, "election"))
+		failed = election_fetch_state(cli, &e);
+	if (e.state)
+		json_put(item, "count", e.state);
+	return failed;
+}
+
+static int cmd_MEETING_MINUTES(struct cli *cli)
+{
+	const bool is_text = cli->format == FORMAT_TABLE;
+	struct err_text text = {""};
+	json_auto_t *meeting = NULL;
+	uint32_t number = 0;
+
+	if (cli_word_ordinal(cli, 0, "meetings", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+
+	int failed = cli_call(cli, "meeting.get",
+			      cli_params_number("meeting", number), &meeting);
+	const json_t *agenda = json_object_get(meeting, "agenda");
+
+	if (!failed && is_text)
+		failed = cli_emit(cli, json_incref(meeting), meeting_show);
+	for (size_t i = 0; !failed && i < json_array_size(agenda); i++)
+		failed =
+			is_text ? print_item(cli, json_array_get(agenda, i))
+				: complete_item(cli, json_array_get(agenda, i));
+	return failed || is_text
+		       ? failed
+		       : cli_emit(cli, json_incref(meeting), meeting_show);
+}
+
+static const struct cli_field MINUTES_OUTPUT[] = {
+	OUT_FROM("agenda.count", "election.get"),
+	OUT_FROM("agenda", "proposal.get"),
+	OUT_FROM("", "meeting.get"),
+	OUT_END,
+};
+
+const struct cli_command COMMAND_MEETING_MINUTES = {
+	.words = "meeting minutes",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "MEETING",
+	.doc = "Print a meeting with the text and result of each item",
+	.details = "Elections have each candidate's votes. To keep the proof "
+		   "of an item's result, run \"tally --save-record\".",
+	.output = MINUTES_OUTPUT,
+	.run = cmd_MEETING_MINUTES,
+};
