@@ -69,6 +69,19 @@ WEB_FILES = \
 	src/web/pages/join.js \
 	src/web/pages/me.js \
 	src/web/pages/lost.js \
+	src/web/lang/meeting/de.js \
+	src/web/lang/meeting/en.js \
+	src/web/lang/meeting/es.js \
+	src/web/lang/meeting/fr.js \
+	src/web/meeting/agenda.js \
+	src/web/meeting/item-editor.js \
+	src/web/meeting/meeting.css \
+	src/web/meeting/plan.js \
+	src/web/meeting/progress.js \
+	src/web/meeting/steps.js \
+	src/web/meeting/wording.js \
+	src/web/parts/meeting-card.js \
+	src/web/pages/meeting.js \
 	src/web/pages/minutes.js \
 	src/web/pages/missing.js \
 	src/web/pages/offices.js \

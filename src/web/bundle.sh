@@ -16,6 +16,7 @@ IN_APP="home missing proposal"
 ON_DEMAND="
 	election/index.js
 	holder/index.js
+	meeting/plan.js
 	parts/ballot-status.js
 	private/index.js
 	private/locked.js

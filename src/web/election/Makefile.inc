@@ -23,6 +23,7 @@ WEB_FILES += \
 	src/web/election/rounds.js \
 	src/web/election/rules.js \
 	src/web/election/shapes.js \
+	src/web/election/summary.js \
 	src/web/election/support.js \
 	src/web/election/voting.css \
 	src/web/election/winners.js \

@@ -130,7 +130,7 @@ export async function electionCards(shown) {
 	const isOpen = ["draft", "submitted", "voting"].includes(shown.state);
 	const [result, nominations, consent, options] = await Promise.all([
 		hasClosed(shown) && resultCard(shown, definition),
-		definition.office && shown.state === "submitted" && nominationPrompts(shown.proposal),
+		definition.office && shown.state === "submitted" && !shown.awaits_chair && nominationPrompts(shown.proposal),
 		consentCard(shown, false),
 		optionList(definition, shown.type, isOpen ? shown : undefined),
 	]);

@@ -5,3 +5,5 @@ export { electionCards, electionRecord, nominationPrompts, separateOutcome } fro
 export { consentCard, consentPrompts } from "./consent.js";
 export { optionText } from "./details.js";
 export { marksInline, marksList, marksText } from "./marks.js";
+export { optionList } from "./option-list.js";
+export { electionSummary } from "./summary.js";

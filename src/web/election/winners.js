@@ -47,7 +47,7 @@ function excludeAllWithoutVotes([round, ...later]) {
 /** Whether the tie order may have changed the winners. Equal totals among winners alone,
  * or among losers alone, affect only the order of the list, unless a loser ends the count.
  * @param {Outcome} outcome @param {Round} round */
-function isDrawn({ definition, result }, { round, tie, option, reason }) {
+export function isDrawn({ definition, result }, { round, tie, option, reason }) {
 	if (!result || tie !== "order") return false;
 	if (excludeAllWithoutVotes(result.rounds.slice(round - 1))) return false;
 	const { totals, winners } = result;

@@ -15,14 +15,17 @@
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
  *	turnout_ppm: number | null, tally?: Tally, election?: Summary,
- *	privacy?: string}} Row */
+ *	meeting?: number, awaits_chair?: boolean, awaits_key?: boolean, from_floor?: boolean,
+ *	closing?: boolean, advisory?: boolean, privacy?: string}} Row */
+/** @import { Conveners, Meeting } from "../protocol/meetings.js" */
+/** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean}} FullMeeting */
 /** @typedef {{mechanism?: string, quorum_bp: number, counts_abstain: boolean, counts_against: boolean,
  *	floor_bp?: number, approval_bp: number, strict: boolean}} Thresholds */
 /** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
 /** @typedef {{weight: string, voters: number}} Sum */
 /** @typedef {{proposal: number, state: string, mechanism: string,
  *	choices: Record<string, Sum & {direct: string, delegated: string}>,
- *	floor: Hurdle, fixed_end?: boolean,
+ *	floor: Hurdle, fixed_end?: boolean, closes_ms?: string,
  *	attendance?: Hurdle, continuation_ms?: string, continued_from_ms?: string,
  *	quorum_halvings?: number, repeat_until_ms?: string, lost_from_ms?: string,
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
@@ -112,6 +115,8 @@
  *	ballots: {proposal: number, choice: Maybe, reason: string,
  *	election?: boolean}[]})[]},
  * "delegation.list": Paged & {delegations: Delegation[]},
+ * "meeting.get": FullMeeting,
+ * "meeting.list": Paged & Conveners & {meetings: Meeting[]},
  * "member.get": Member & {former_key: boolean, registrar: boolean,
  *	guardians: Who[], guardians_threshold: number,
  *	ended_roles?: (Who & {role: string})[],

@@ -9,6 +9,7 @@ import { recall, remember } from "./storage.js";
  *	keyof typeof import("../lang/holder/en.js").default |
  *	keyof typeof import("../lang/me/en.js").default |
  *	keyof typeof import("../lang/offices/en.js").default |
+ *	keyof typeof import("../lang/meeting/en.js").default |
  *	keyof typeof import("../lang/pages/en.js").default |
  *	keyof typeof import("../lang/people/en.js").default |
  *	keyof typeof import("../lang/private/en.js").default |

@@ -108,7 +108,7 @@ async function nominations(office, own) {
 	const lines = office.endorsers > 0 ? unqualified.map((each) => candidateLine(office, each)) : [];
 	return [
 		h("h3", "", t("office.candidates", { count: options.length })),
-		h("p", "", t("elect.nominations", { time: moment(office.nominations_end_ms) })),
+		h("p", "", shown.awaits_chair ? t("meeting.awaitsChair") : t("elect.nominations", { time: moment(office.nominations_end_ms) })),
 		lines.length > 0 && h("ul", "lines", await Promise.all(lines)),
 		isListed &&
 			(missing > 0 && unqualified.some(({ account }) => account === session.me?.account)

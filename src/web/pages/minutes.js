@@ -1,80 +1,121 @@
-// Results for the minutes: #/minutes/1,2,5 is the printable record of those
-// proposals, and #/minutes is a form to choose them.
+// The printable minutes of a meeting (#/minutes/meeting/NUMBER) or of any votes (#/minutes/1,2,5):
+// a summary to sign, and one attachment with the verification data. `?print` opens the print dialogue.
+import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
-import { fullLink, go } from "../lib/route.js";
+import { fullLink } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
-import { UNDECIDED } from "../lib/units.js";
-import { t } from "../lib/words.js";
-import { button, card, facts, linkButton, quiet, row, said, stateName } from "../parts/basics.js";
-import { form, submit, tick } from "../parts/form.js";
-import { pagedList } from "../parts/list.js";
-import { resultRecord } from "../parts/result-record.js";
+import { loadPhrases, rich, t, term } from "../lib/words.js";
+import { button, card, facts, notice, quiet, recordedPerson, row, said } from "../parts/basics.js";
+import { countSummary, provenVote, resultRecord, resultSummary } from "../parts/result-record.js";
+import { Refusal } from "../protocol/errors.js";
+import { provenMeeting } from "../protocol/meetings.js";
 
-/** @import { Row } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
+/** @import { ProvenVote } from "../parts/result-record.js" */
 
 /** Bounds the requests that one link causes. */
 const PROPOSALS_MAX = 50;
 
+/** Opens the print dialogue once the page is shown, but not after a reload. */
+class PrintOnce extends HTMLElement {
+	connectedCallback() {
+		history.replaceState(history.state, "", location.hash.split("?")[0]);
+		setTimeout(() => print());
+	}
+}
+customElements.define("gov-print-once", PrintOnce);
+
 /** @param {string} list such as "1,2,5" */
-function readNumbers(list) {
+function listedVotes(list) {
 	const words = list.split(/,|%2c/);
 	if (words.length > PROPOSALS_MAX || !words.every((each) => /^[1-9]\d{0,8}$/.test(each)))
 		throw new Mistake("minutes.invalid", { count: PROPOSALS_MAX });
-	return [...new Set(words.map(Number))];
+	return { title: t("minutes.title"), about: null, numbers: [...new Set(words.map(Number))] };
 }
 
-/** @param {number[]} numbers */
-const verification = (numbers) =>
+/** @param {string} number @param {bigint} height */
+async function meetingVotes(number, height) {
+	const meeting = /^\d{1,9}$/.test(number) && (await provenMeeting(session.client, Number(number), height)).value;
+	if (!meeting) throw new Refusal("not_found", "unknown meeting");
+	await loadPhrases("meeting");
+	const { title, place, chair, chair_name, announced_ms, starts_ms, ended_ms, full_ballot, items, state } = meeting;
+	const about = [
+		facts(
+			[t("meeting.starts"), moment(starts_ms)],
+			[term("meeting", state, term("state", state)), Boolean(ended_ms) && moment(ended_ms)],
+			[t("meeting.place"), place && said(place)],
+			[t("meeting.chair"), recordedPerson(`${chair}`, chair_name)],
+			[t("meeting.announced"), Boolean(announced_ms) && moment(announced_ms)],
+		),
+		full_ballot && h("p", "", t("meeting.fullBallot")),
+	];
+	return { title: rich("meeting.minutesOf", { title: said(title) }), about, numbers: items };
+}
+
+/** @param {string} path */
+const verification = (path) =>
 	card(
 		"verification",
 		t("minutes.verification"),
 		h("p", "", t("minutes.proven")),
 		h("p", "", t("minutes.unproven")),
-		h(
-			"ol",
-			"",
-			h("li", "", t("minutes.stepNetwork")),
-			h("li", "", t("minutes.stepRun")),
-			h("li", "", t("minutes.stepCompare")),
-		),
+		h("p", "", t("minutes.steps")),
 		facts(
 			[t("fingerprint"), h("code", "", session.client.genesisHash)],
-			[t("minutes.address"), h("code", "", fullLink(`/minutes/${numbers}`))],
+			[t("minutes.address"), h("code", "", fullLink(path))],
 		),
-		h("div", "signatures", quiet(t("minutes.place")), quiet(t("minutes.signature"))),
 	);
 
-/** @param {HTMLElement[]} lines */
-function overview(lines) {
+/** @param {ProvenVote} vote */
+function overviewRow(vote) {
+	const { proposal: number, title } = vote.shown;
+	const origin = vote.proven.conditions.is_from_floor && ` · ${t("minutes.fromFloor")}`;
+	return h(
+		"tr",
+		"",
+		h("th", { scope: "row" }, said(title), quiet(t("proposal.number", { number }), origin)),
+		h("td", "", resultSummary(vote)),
+		h("td", "", countSummary(vote)),
+	);
+}
+
+/** @param {ProvenVote[]} votes */
+function overview(votes) {
 	const headings = [t("minutes.item"), t("tally.result"), t("minutes.count")];
 	const head = h("tr", "", headings.map((each) => h("th", { scope: "col" }, each)));
-	const table = h("table", "", h("thead", "", head), h("tbody", "", lines));
+	const table = h("table", "", h("thead", "", head), h("tbody", "", votes.map(overviewRow)));
 	return card("overview", t("minutes.summary"), table);
 }
 
 /** @param {Route} route */
-export default async function minutes({ args }) {
-	await loadPagePhrases();
-	const title = h("h1", "", t("minutes.title"));
-	const numbers = readNumbers(args.join("/"));
-	const height = BigInt((await session.client.call("node.status")).height);
+export default async function minutes({ args, query }) {
+	const [height] = await Promise.all([nodeHeight(), loadPagePhrases()]);
+	const { title, about, numbers } = args[0] === "meeting" ? await meetingVotes(args[1], height) : listedVotes(args.join("/"));
+	const votes = [];
 	const records = [];
-	for (const number of numbers) records.push(await resultRecord(number, height));
-	const lines = records.flatMap(({ line }) => line ?? []);
-	const hasResult = lines.length > 0;
+	const omitted = [];
+	for (const number of numbers) {
+		const vote = await provenVote(number, height);
+		if (vote) {
+			votes.push(vote);
+			records.push(await resultRecord(vote));
+		} else omitted.push(notice("warn", t("minutes.noResult", { number })));
+	}
+	const head = [h("h1", "", title), h("p", "", h("strong", "", said(communityName())))];
+	if (!votes.length) return [head, about, omitted];
 	return [
-		title,
-		h("p", "", h("strong", "", said(communityName()))),
-		row(
-			hasResult && button(t("print"), () => print(), "primary"),
-		),
-		hasResult && overview(lines),
-		records.map(({ element }) => element),
-		hasResult && verification(numbers),
+		head,
+		row(button(t("print"), () => print(), "primary"), query.has("print") && new PrintOnce()),
+		about,
+		overview(votes),
+		omitted,
+		h("div", "signatures", quiet(t("minutes.place")), quiet(t("minutes.signature"))),
+		h("h2", { id: "attachment" }, t("minutes.attachment")),
+		records,
+		verification(`/minutes/${args.join("/")}`),
 	];
 }

@@ -19,6 +19,7 @@ import {
 	button,
 	card,
 	fold,
+	link,
 	linkButton,
 	person,
 	quiet,
@@ -151,11 +152,15 @@ function stopForm(kind, shown) {
 	);
 }
 
+/** @param {Proposal} shown @param {"meeting.back" | "meeting.mayClose"} phrase */
+const meetingLink = ({ meeting }, phrase) => (meeting ? link(`/meeting/${meeting}`, t(phrase)) : null);
+
 /** @param {Proposal} shown */
 async function authorTools(shown) {
 	const { proposal, proposer, state } = shown;
 	if (
 		proposer !== session.me?.account ||
+		(shown.meeting && !shown.from_floor) ||
 		!["draft", "submitted"].includes(state)
 	)
 		return null;
@@ -278,6 +283,7 @@ export async function fullPage({ shown, alerts, standing }) {
 			"div",
 			"field",
 			deadline(about),
+			meetingLink(shown, "meeting.back"),
 			background(shown),
 			tokenPower.parts?.readingLine(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
@@ -301,7 +307,8 @@ export default async function proposalPage({ args, query }) {
 	if (!hasBallot(shown, standing)) return fullPage(read);
 	return [
 		h("h1", { "data-id": shown.id, "data-layout": "ballot" }, said(shown.title)),
-		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) })),
+		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) }), " ",
+			meetingLink(shown, shown.closing || shown.tally.continued_from_ms ? "meeting.back" : "meeting.mayClose")),
 		await ballotView(shown, { standing, alerts, isCandidacyOpen: query.has("candidacy") }),
 	];
 }

@@ -13,7 +13,7 @@ import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
-import { choiceName, facts, notice, quiet, said, shownState, stateName } from "./basics.js";
+import { choiceName, facts, notice, quiet, said, shownState, split, stateName } from "./basics.js";
 import { countsTable, countsUnit, hiddenLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
@@ -43,12 +43,12 @@ function otherRound({ state, conditions: { run_off_of, continued_in } }) {
 
 /** The names of a vote's result and of its later state, if the proposal has passed.
  * @param {Proven} proven */
-function verdict({ state, tally, election }) {
+function verdict({ state, tally, election, conditions: own }) {
 	const counted = tally?.would_pass ? "passed" : "rejected";
 	const isFinal = ["rejected", "cancelled"].includes(state) || (tally && isConcealed(tally));
 	const outcome = isFinal ? state : counted;
 	return {
-		result: stateName({ state: outcome, election }),
+		result: stateName({ state: outcome, election }) + (own.is_advisory ? ` · ${t("meeting.advisory")}` : ""),
 		// "Carried out" would suggest that somebody has acted on a resolution.
 		later: ![outcome, "executed"].includes(state) && stateName({ state, election }),
 	};
@@ -74,6 +74,8 @@ function decision(proven) {
 /** A halt lengthens the stored voting period, so only a fixed end reveals it.
  * @param {Proven} proven */
 function provenExtensions({ rules, conditions: own, voting_start_ms, voting_end_ms, ends_ms }) {
+	// The chair sets the end of an item, so it reveals no extension.
+	if (own.meeting) return null;
 	const regular = voting_start_ms + rules.voting_ms;
 	const planned = ends_ms + (own.is_continued ? Number(own.continuation_ms) : 0);
 	const isFixed = rules.fixed_end && ends_ms > voting_start_ms && !own.restored_ms;
@@ -135,43 +137,40 @@ function evidence(shown, { height, time_ms }) {
 	);
 }
 
-/** The vote's row in the summary table. The winners are copied from the record, so that
- * the two always agree.
- * @param {Proposal} shown @param {Proven} proven @param {Element} record */
-function overviewRow({ proposal, title, tally }, proven, record) {
+/** The result and the winners. @param {ProvenVote} vote */
+export function resultSummary({ proven, election }) {
 	const { result, later } = verdict(proven);
 	const hasWinners =
 		["passed", "queued", "executed"].includes(shownState(proven)) ||
 		(proven.election && "has_effect" in proven.election && Boolean(proven.election.has_effect));
-	const winners = [...record.querySelectorAll(".winner")].map((each) =>
-		h("p", "", said(each.textContent ?? "")),
-	);
-	const votes = choicesOf(tally).map((each) =>
-		h("p", "", `${choiceName(each)} ${readable(tally.choices[each].weight, tally)}`),
-	);
-	return h(
-		"tr",
-		"",
-		h("th", { scope: "row" }, quiet(t("proposal.number", { number: proposal })), said(title)),
-		h("td", "", h("strong", "", result), later && quiet(later), hasWinners && winners, otherRound(proven)),
-		h(
-			"td",
-			"",
-			tally.election ? turnoutLine(tally) : votes,
-			spoiledLine(proven.spoiled),
-			!tally.election && !countsHeads(tally) && quiet(countsUnit(tally)),
-			misses(tally) && quiet(t("trend.quorum")),
-		),
-	);
+	const winners = election?.winners.map((name) => h("p", "", said(name)));
+	return [h("strong", "", result), later && quiet(later), hasWinners && winners, otherRound(proven)];
 }
 
-/** Returns the record and its row in the summary table, or a notice if there is no result.
+/** The votes of each choice or candidate. @param {ProvenVote} vote */
+export function countSummary({ shown: { tally }, proven, election }) {
+	const choices = choicesOf(tally)
+		.filter((each) => !election || (each !== "for" && tally.choices[each].weight !== "0"))
+		.map((each) => [choiceName(each, election), readable(tally.choices[each].weight, tally)]);
+	return [
+		election?.isFirstRound && quiet(t("minutes.firstRound")),
+		[...(election?.totals ?? []), ...choices].map(([name, votes]) => split(said(name), h("strong", "whole", votes))),
+		quiet(turnoutLine(tally)),
+		spoiledLine(proven.spoiled),
+		!election && !countsHeads(tally) && quiet(countsUnit(tally)),
+		election?.isDrawn && quiet(t("tie.order")),
+		misses(tally) && quiet(t("trend.quorum")),
+	];
+}
+
+/** @typedef {NonNullable<Awaited<ReturnType<typeof provenVote>>>} ProvenVote */
+
+/** Returns null if there is no result.
  * @param {number} number @param {bigint} minHeight the block that the proof covers */
-export async function resultRecord(number, minHeight) {
+export async function provenVote(number, minHeight) {
 	const text = await readProposal(number);
 	const { value, ...checkpoint } = await provenProposal(session.client, number, minHeight);
-	if (!value?.tally || UNDECIDED.includes(value.state))
-		return { element: notice("warn", t("minutes.noResult", { number })) };
+	if (!value?.tally || UNDECIDED.includes(value.state)) return null;
 	if (value.id !== text.id)
 		throw new CheckFailed("proposal", "the text differs from the ledger");
 	if (definitionOf(text)) await loadElections();
@@ -187,19 +186,25 @@ export async function resultRecord(number, minHeight) {
 		const outcome = await (await loadElections()).separateOutcome(shown, checkpoint.height);
 		Object.assign(proven.election, outcome);
 	}
-	const element = h(
+	const election = definitionOf(text) ? await (await loadElections()).electionSummary(shown, checkpoint.height) : null;
+	return { shown, proven, checkpoint, election };
+}
+
+/** @param {ProvenVote} vote */
+export async function resultRecord({ shown, proven, checkpoint }) {
+	const number = shown.proposal;
+	return h(
 		"section",
 		{ id: `result-${number}`, class: "card result-record" },
 		h("h2", "", t("proposal.number", { number }), " · ", said(shown.title)),
 		decision(proven),
-		provenExtensions(value),
+		provenExtensions(proven),
 		shown.description && [h("h3", "", t("proposal.text")), prose(shown.description, 4)],
 		definitionOf(shown)
 			? await (await loadElections()).electionRecord(shown, checkpoint.height)
 			: shown.actions.length > 0 && (await resolution(shown)),
-		count(shown, value),
+		count(shown, proven),
 		await voteMinutes(shown, checkpoint.height),
 		evidence(shown, checkpoint),
 	);
-	return { element, line: overviewRow(shown, proven, element) };
 }

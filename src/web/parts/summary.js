@@ -41,13 +41,16 @@ const TONES = {
 	"execution-failed": "bad",
 };
 
-/** @param {import("./basics.js").Status} about */
-const stateBadge = (about) => badge(TONES[shownState(about)] ?? "plain", stateName(about));
+/** @param {import("./basics.js").Status & {advisory?: boolean}} about */
+const stateBadge = (about) => [
+	badge(TONES[shownState(about)] ?? "plain", stateName(about)),
+	about.advisory && badge("plain", t("meeting.advisory")),
+];
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal, election, privacy }) =>
+export const labels = ({ state, type, proposal, election, privacy, advisory }) =>
 	row(
-		stateBadge({ state, election }),
+		stateBadge({ state, election, advisory }),
 		h(
 			"span",
 			"quiet",
@@ -65,6 +68,8 @@ const closedMs = ({ voting_end_ms, ended_ms }) =>
 
 /** @param {Row} about */
 export function deadline(about) {
+	if (about.awaits_chair) return quiet(t("meeting.awaitsChair"));
+	if (about.meeting && about.state === "draft") return quiet(t("meeting.planned"));
 	const end = moment(about.voting_end_ms);
 	switch (shownState(about)) {
 		case "voting":

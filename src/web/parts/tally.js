@@ -275,6 +275,8 @@ export class Tally extends HTMLElement {
 		// The id does not cover this, and it reverses what the actions mean.
 		if (proven.ratifies !== (this.proposal.ratifies ?? 0))
 			throw new CheckFailed("proposal", "the ratified act differs from the ledger");
+		if (proven.conditions.is_advisory && !UNDECIDED.includes(this.proposal.state) && !this.proposal.advisory)
+			throw new CheckFailed("tally", "the result is only advisory");
 		const states = [proven.state, this.proposal.state];
 		if (
 			proven.tally &&

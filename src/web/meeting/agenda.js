@@ -1,0 +1,105 @@
+// The items of an announced meeting, with their candidates, turnout or verified result.
+import { nodeHeight } from "../lib/checks.js";
+import { confirmed } from "../lib/confirmed.js";
+import { h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
+import { reload } from "../lib/route.js";
+import { ask, noneIf, send, session } from "../lib/session.js";
+import { UNDECIDED } from "../lib/units.js";
+import { readProposal } from "../lib/voting.js";
+import { t } from "../lib/words.js";
+import { badge, card, fold, link, linkButton, proposalLink, quiet, row, stateName } from "../parts/basics.js";
+import { field, form, readText, submit, textarea } from "../parts/form.js";
+import { newerRow } from "../parts/newer.js";
+import { countSummary, provenVote, resultSummary } from "../parts/result-record.js";
+import { deadline } from "../parts/summary.js";
+import { isPlaceholder } from "../protocol/newer.js";
+import { Progress, RefreshAt } from "./progress.js";
+import { chairButton } from "./steps.js";
+import { wording } from "./wording.js";
+
+/** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
+
+/** @typedef {"titles" | "reading" | "controls"} Detail */
+
+const STATEMENT_BYTES = 1024;
+const RETRY_MS = 2000;
+
+/** Verified votes by number, id and state, so that a refresh repeats no proof.
+ * @type {Map<string, import("../parts/result-record.js").ProvenVote>} */
+const verified = new Map();
+
+/** @param {Row} item */
+const stateLine = (item) => row(badge(item.state === "voting" ? "info" : "plain", stateName(item)));
+
+/** @param {Row} item one that is not open */
+export async function itemResult(item) {
+	const { proposal, id, state, snapshot_height } = item;
+	if (UNDECIDED.includes(state) || snapshot_height === "0") return stateLine(item);
+	const key = `${proposal} ${id} ${state}`;
+	const vote = verified.get(key) ?? (await provenVote(proposal, await nodeHeight()).catch(noneIf("not_proven")));
+	if (!vote) return quiet(t("form.working"), new RefreshAt(session.client.now() + RETRY_MS));
+	verified.set(key, vote);
+	return h("div", "pair item-result", h("div", "", resultSummary(vote)), h("div", "", countSummary(vote)));
+}
+
+/** Members stand until the chair opens the election. @param {Proposal} shown */
+async function candidacy(shown) {
+	const { proposal } = shown;
+	const { offices } = await ask("office.list");
+	const office = offices.find((each) => each.proposal === proposal);
+	if (!office) return null;
+	const isMine = (/** @type {{account?: string | null}} */ { account }) => account === session.me?.account;
+	const endorsing = (office.endorsers > 0 || office.shortlist_places > 0) && link("/offices", t("office.endorse"));
+	const keepsSeat = Number(office.holders.find(isMine)?.due_ms) > Number(office.called_ms);
+	if (!office.nominations_end_ms || keepsSeat || definitionOf(shown).options.some(isMine)) return endorsing;
+	const statement = textarea("statement", 2);
+	const fields = [
+		field(t("office.statement"), statement, t("office.statementHint")),
+		office.endorsers > 0 && quiet(t("office.needsEndorsers", { count: office.endorsers })),
+	];
+	const stand = form("stand", fields, submit(t("office.nominateMe")), async () => {
+		const text = readText(statement, STATEMENT_BYTES);
+		await confirmed(await send({ office: { step: "stand", name: office.office, proposal, statement: text } }));
+		reload(t("saved"));
+	});
+	return [endorsing, fold(t("office.stand"), stand)];
+}
+
+/** @param {FullMeeting} meeting @param {Row} item @param {boolean} hasControls */
+async function itemBody(meeting, item, hasControls) {
+	if (item.state === "voting") {
+		const shown = await readProposal(item.proposal);
+		return [
+			new Progress(shown, true),
+			!shown.closing && deadline(shown),
+			hasControls && row(linkButton(`/proposal/${item.proposal}`, t("ballot.title"))),
+			hasControls && !shown.tally.continued_from_ms && chairButton(meeting, shown),
+		];
+	}
+	if (item.state !== "submitted") return itemResult(item);
+	if (!item.election) return null;
+	const shown = await readProposal(item.proposal);
+	const takesCandidates = hasControls && session.me && !shown.election?.run_off_of;
+	return [await wording(shown, shown), takesCandidates && (await candidacy(shown))];
+}
+
+/** @param {FullMeeting} meeting @param {Row} item @param {Detail} detail */
+async function itemRow(meeting, item, detail) {
+	if (isPlaceholder(item)) return h("li", "", newerRow(item));
+	return h(
+		"li",
+		{ id: `item-${item.proposal}`, class: "stack", "data-merge": true },
+		h("h3", "", proposalLink(item), " ",
+			Boolean(item.election?.run_off_of) && badge("info", t("meeting.runOff")),
+			item.from_floor && badge("plain", t("minutes.fromFloor"))),
+		detail !== "titles" && (await itemBody(meeting, item, detail === "controls")),
+		detail === "controls" && item.awaits_chair && chairButton(meeting, item),
+	);
+}
+
+/** @param {FullMeeting} meeting @param {Detail} detail */
+export async function agendaList(meeting, detail) {
+	const rows = await Promise.all(meeting.agenda.map((item) => itemRow(meeting, item, detail)));
+	return card("items", t("meeting.agenda"), h("ol", { class: "lines items", "data-merge": true }, rows));
+}

@@ -1,0 +1,131 @@
+// The form that plans a meeting. One transaction has the whole agenda, as it was previewed.
+import { checkName } from "../lib/checks.js";
+import { confirmed } from "../lib/confirmed.js";
+import { h } from "../lib/dom.js";
+import { loadElectionPhrases, possibleActions } from "../lib/elections.js";
+import { duration, moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { checkRecipients } from "../lib/recipients.js";
+import { go } from "../lib/route.js";
+import { ask, parameters, send, session } from "../lib/session.js";
+import { TYPES } from "../lib/units.js";
+import { readProposal } from "../lib/voting.js";
+import { rich, t, term } from "../lib/words.js";
+import { forgetInput } from "../parts/autosave.js";
+import { button, card, facts, link, nameOf, notice, people, quiet, row, said } from "../parts/basics.js";
+import { knownChains } from "../parts/effects.js";
+import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
+import { gate } from "../parts/gate.js";
+import { isPending } from "../parts/meeting-card.js";
+import { officeName } from "../parts/office-rules.js";
+import { Picker } from "../parts/picker.js";
+import { Steps } from "../parts/steps.js";
+import { routineElection } from "../protocol/offices.js";
+import { ItemList } from "./item-editor.js";
+import { explain, isMe, LINE_BYTES } from "./steps.js";
+import { fullAgenda } from "./wording.js";
+
+/** @import { Who } from "../lib/answers.js" */
+/** @import { Item } from "./wording.js" */
+
+/** @typedef {{title: string, place: string, chair: string, starts_ms: number, ends_ms: number, items: Item[]}} Plan */
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const WINDOW_HOURS = [1, 2, 4, 6, 8, 12];
+const USUAL_HOURS = 6;
+
+/** @param {number} noticeMs @param {Who} me */
+function meetingFields(noticeMs, me) {
+	const [title, place, starts] = [input("title"), input("place"), input("starts", { type: "datetime-local" })];
+	const hours = select("hours", WINDOW_HOURS.map((each) => [`${each}`, duration(each * HOUR_MS)]), `${USUAL_HOURS}`);
+	const chair = new Picker(t("meeting.chair"), [me]);
+	const earliest = () => Math.ceil((session.client.now() + noticeMs) / MINUTE_MS) * MINUTE_MS;
+	const element = h(
+		"div",
+		"card",
+		field(t("propose.heading"), title),
+		field(t("meeting.starts"), starts, t("meeting.earliest", { time: moment(earliest()) })),
+		h("div", "pair", field(t("meeting.place"), place), field(t("meeting.length"), hours)),
+		chair,
+	);
+	function read() {
+		const texts = { title: readText(title, LINE_BYTES, true), place: readText(place, LINE_BYTES) };
+		const starts_ms = readTime(starts, session.client.now());
+		if (starts_ms < earliest()) throw new Mistake("meeting.earliest", { time: moment(earliest()) }, starts);
+		return { ...texts, starts_ms, ends_ms: starts_ms + Number(hours.value) * HOUR_MS, chair: chair.read()[0] };
+	}
+	return { element, chair, read };
+}
+
+/** @param {Plan} plan @param {Who} chair */
+async function preview({ title, place, starts_ms, ends_ms, items }, chair) {
+	const doubts = await checkRecipients(items.flatMap(possibleActions));
+	// After a lost response and a reload, the restored form may already have been sent.
+	const { meetings } = await ask("meeting.list");
+	const twin = meetings.find((each) => isPending(each) && Number(each.starts_ms) === starts_ms);
+	return card(
+		"preview",
+		said(title),
+		facts(
+			[t("meeting.starts"), moment(starts_ms)],
+			[t("meeting.length"), duration(ends_ms - starts_ms)],
+			[t("meeting.place"), place && said(place)],
+			[t("meeting.chair"), nameOf(chair.account, chair.name)],
+		),
+		await fullAgenda(items),
+		doubts.map((phrase) => notice("warn", t(phrase))),
+		twin && notice("warn", t("meeting.twin"), link(`/meeting/${twin.meeting}`, said(twin.title))),
+		quiet(t("meeting.final")),
+	);
+}
+
+/** @param {Plan} plan @param {HTMLFormElement} writing */
+async function call(plan, writing) {
+	const sent = await send({ meeting: { step: "call", ...plan } })
+		.catch(explain("too_many_open", "meeting.tooMany"))
+		.catch(explain("bad_dates", "meeting.badDate"));
+	await confirmed(sent);
+	forgetInput(writing);
+	go(`/meeting/${(await readProposal(`${sent.proposal}`)).meeting}`);
+}
+
+async function itemFields() {
+	const [rules, chains, { offices }] = await Promise.all([parameters(), knownChains(), ask("office.list"), loadElectionPhrases()]);
+	const routines = new Map();
+	for (const office of offices) {
+		const routine = routineElection(office, session.client.now());
+		if (routine) routines.set(office.office, routine);
+	}
+	const list = new ItemList({ rules, chains, types: TYPES.filter((type) => type !== "emergency") }, routines);
+	const adders = row(
+		button(`+ ${t("meeting.motion")}`, () => list.add({})),
+		[...routines.keys()].reverse().map((office) =>
+			button(said(`+ ${t("office.electionTitle", { name: officeName(office) })}`), () => list.add({ office }))),
+		["choice", "budget"].map((purpose) => button(`+ ${term("purpose", purpose)}`, () => list.add({ purpose }))),
+	);
+	return { list, elements: [h("h2", "", t("meeting.agenda")), list, adders] };
+}
+
+export async function planPage() {
+	const heading = h("h1", "", t("meeting.plan"));
+	if (!session.me) return [heading, gate()];
+	const { conveners, conveners_needed, notice_ms } = await ask("meeting.list", { limit: 1 });
+	if (!conveners.some(isMe)) {
+		const names = people(conveners.map(({ account }) => account), conveners.map(({ name }) => name));
+		return [heading, notice("info", h("p", "", rich("meeting.conveners", { names: conveners.length ? names : t("noneYet") })))];
+	}
+	const about = meetingFields(Number(notice_ms), session.me);
+	const { list, elements } = await itemFields();
+	const writing = form("plan", [about.element, elements], submit(t("propose.preview")), async ({ keep }) => {
+		keep();
+		const [chair] = about.chair.value;
+		const plan = { ...about.read(), items: await list.read() };
+		await checkName(chair);
+		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
+		steps.preview(form("call", await preview(plan, chair), buttons, () => call(plan, writing)));
+	});
+	/** @type {Steps} */
+	const steps = new Steps(writing);
+	return [heading, steps];
+}

@@ -1,0 +1,201 @@
+// The forms for the steps of a meeting: those of the conveners, the chair and the members.
+import { checkName, nodeHeight } from "../lib/checks.js";
+import { confirmed } from "../lib/confirmed.js";
+import { h } from "../lib/dom.js";
+import { duration, moment } from "../lib/format.js";
+import { Mistake } from "../lib/mistake.js";
+import { reload } from "../lib/route.js";
+import { askRows, parameters, send, session } from "../lib/session.js";
+import { readProposal } from "../lib/voting.js";
+import { rich, t } from "../lib/words.js";
+import { fold, nameOf, notice, quiet } from "../parts/basics.js";
+import { action, cleanText, field, form, input, readText, submit, textarea } from "../parts/form.js";
+import { gate } from "../parts/gate.js";
+import { isInSession, isPending } from "../parts/meeting-card.js";
+import { Picker } from "../parts/picker.js";
+import { CheckFailed, isRefusal } from "../protocol/errors.js";
+import { provenMeeting } from "../protocol/meetings.js";
+import { provenProposal } from "../protocol/proven.js";
+import { ModeField, permittedModes } from "../sealed/mode.js";
+import { fullAgenda } from "./wording.js";
+
+/** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
+
+export const LINE_BYTES = 200;
+export const TEXT_BYTES = 16 * 1024;
+
+/** @param {{account: string}} who */
+export const isMe = ({ account }) => account === session.me?.account;
+
+/** @param {FullMeeting} meeting */
+export const isChair = ({ chair }) => isMe({ account: chair });
+
+/** A `catch` handler that gives one refusal a more specific message.
+ * @param {string} name @param {import("../lib/words.js").Phrase} phrase */
+export const explain = (name, phrase) => (/** @type {unknown} */ error) => {
+	throw isRefusal(error, name) ? new Mistake(phrase) : error;
+};
+
+/** @param {import("../protocol/tx.js").Payload} payload */
+async function sendAndReload(payload) {
+	await confirmed(await send(payload));
+	// The ballot of an opened item may be in use by now.
+	if (payload.meeting?.step === "open" && document.querySelector(".ballot-view")) return;
+	reload(payload.meeting?.proposal ? "" : t("saved"));
+}
+
+/** @param {FullMeeting} meeting @param {string} step @param {object} [fields] */
+const take = ({ meeting }, step, fields) => sendAndReload({ meeting: { step, meeting, ...fields } });
+
+/** The support for a step among the current conveners. A convener can repeat a step only if that completes it.
+ * @param {FullMeeting} meeting @param {(position: FullMeeting["positions"][0]) => boolean} agrees */
+function agreement({ positions, conveners, conveners_needed: needed }, agrees) {
+	const agreeing = positions.filter((each) => agrees(each) && conveners.some(({ account }) => account === each.account));
+	return {
+		text: t("meeting.agreed", { count: agreeing.length, needed }),
+		mayAgree: conveners.some(isMe) && (!agreeing.some(isMe) || agreeing.length >= needed),
+	};
+}
+
+/** An approval signs only a number, so the page is first compared with state proofs.
+ * @param {FullMeeting} meeting @param {Proposal[]} items */
+async function checkPlan(meeting, items) {
+	const { value, height } = await provenMeeting(session.client, meeting.meeting, await nodeHeight());
+	const shown = { ...meeting, items: items.map(({ proposal }) => proposal) };
+	for (const name of /** @type {const} */ (["title", "place", "chair", "starts_ms", "ends_ms", "items"]))
+		if (!value || `${value[name]}` !== `${shown[name]}`) throw new CheckFailed("act", `${name} differs from the ledger`);
+	await checkName({ account: meeting.chair, name: meeting.chair_name });
+	for (const { proposal, id } of items)
+		if ((await provenProposal(session.client, proposal, height)).value?.id !== id)
+			throw new CheckFailed("proposal", "the text differs from the ledger");
+}
+
+/** The card is refreshed as a whole, so that its button approves the agenda above it.
+ * @param {FullMeeting} meeting one that is planned */
+export async function approvalCard(meeting) {
+	const items = await Promise.all(meeting.items.map(readProposal));
+	const { text, mayAgree } = agreement(meeting, ({ approves }) => approves);
+	async function approve() {
+		await checkPlan(meeting, items);
+		await take(meeting, "approve").catch(explain("too_many_open", "meeting.tooMany"));
+	}
+	return h(
+		"section",
+		{ id: "approval", class: "card" },
+		h("h2", "", t("meeting.agenda")),
+		quiet(t("meeting.window", { time: duration(Number(meeting.ends_ms) - Number(meeting.starts_ms)) })),
+		await fullAgenda(items),
+		notice("info", `${text} ${t("meeting.approveBy", { time: moment(meeting.approve_by_ms) })}`),
+		mayAgree && action("approve", t("meeting.approve"), approve, "primary"),
+	);
+}
+
+/** @param {FullMeeting} meeting @param {Row} item */
+export function chairButton(meeting, { proposal, state, awaits_chair, awaits_key, election }) {
+	if (!isChair(meeting) || !isInSession(meeting)) return null;
+	const close = () => take(meeting, "close", { proposal }).catch(explain("wrong_state", "meeting.cannotClose"));
+	const open = () => take(meeting, "open", { proposal }).catch(explain("wrong_state", "meeting.cannotOpen"));
+	if (state === "voting") return !meeting.agenda.some(({ closing }) => closing) && action("close", t("meeting.close"), close);
+	if (!awaits_chair) return null;
+	if (awaits_key) return quiet(t("meeting.preparing"));
+	return election?.options === 0 ? quiet(t("meeting.cannotOpen")) : action("open", t("meeting.open"), open, "primary");
+}
+
+/** The actions of a choice among the lines of `control`. @param {HTMLTextAreaElement} control */
+function readChoice(control) {
+	const labels = control.value.split("\n").map((line) => cleanText(line, false)).filter(Boolean);
+	if (!labels.length) return [];
+	if (labels.length < 2 || new Set(labels).size < labels.length) throw new Mistake("meeting.twoOptions", {}, control);
+	return [{ kind: "election", method: "single", seats: 1, options: labels.map((label) => ({ label })) }];
+}
+
+/** @param {FullMeeting} meeting */
+async function motionForm(meeting) {
+	const [title, text, options] = [input("title"), textarea("description", 3), textarea("options", 2)];
+	const rules = await parameters();
+	const mode = new ModeField(permittedModes(rules, "standard"));
+	options.oninput = () => mode.permit(permittedModes(rules, "standard", false, options.value.trim()));
+	const fields = [
+		field(t("propose.heading"), title),
+		field(t("proposal.text"), text),
+		field(t("meeting.options"), options),
+		mode.element,
+		quiet(t("meeting.floorHint")),
+	];
+	return form("motion", fields, submit(t("meeting.add")), () => {
+		const item = { title: readText(title, LINE_BYTES, true), description: readText(text, TEXT_BYTES) };
+		const actions = readChoice(options);
+		return take(meeting, "motion", { items: [{ type: "standard", ...item, actions, ...mode.read(actions) }] });
+	});
+}
+
+/** The delegation is conditional, so that a standing proxy resumes after the meeting.
+ * @param {FullMeeting} meeting */
+async function proxyTool({ ends_ms, agenda }) {
+	const all = await askRows("delegation.list", "delegations", { account: session.me?.account });
+	const given = all.find(({ expires_ms }) => expires_ms === ends_ms);
+	if (given?.target)
+		return h("div", { id: "proxy-given", class: "stack" },
+			h("p", "", rich("meeting.proxyIs", { name: nameOf(given.target, given.target_name) })),
+			action("undelegate", t("power.end"), () => sendAndReload({ undelegate: { serials: [given.serial] } })));
+	const who = new Picker(t("delegate.to"));
+	const hint = quiet(t("meeting.proxyHint", { time: moment(ends_ms) }));
+	const types = [...new Set(["standard", ...agenda.flatMap(({ type }) => type ?? [])])];
+	return tool("proxy", form("proxy", [who, hint], submit(t("delegate.title")), async () => {
+		const [target] = who.read();
+		if (isMe({ account: target })) throw new Mistake("picker.notYou", {}, who.box);
+		await who.checkNames();
+		await sendAndReload({ delegate: { kind: "conditional", types, target, expires_ms: Number(ends_ms) } })
+			.catch(explain("too_many_delegations", "delegate.atLimit"));
+	}));
+}
+
+/** @param {FullMeeting} meeting */
+const demandForm = (meeting) => [
+	h("p", "", t("meeting.demandHint", { count: meeting.demands.length, needed: meeting.demands_needed })),
+	meeting.may_demand && action("demand", t("meeting.demand"), () => take(meeting, "demand")),
+];
+
+/** @param {FullMeeting} meeting */
+function chairForm(meeting) {
+	const who = new Picker(t("meeting.chair"));
+	const choices = new Map(meeting.positions.map(({ chair, chair_name }) => [chair, chair_name]));
+	const lines = [...choices].map(([account, name]) =>
+		account && quiet(nameOf(account, name), " · ", agreement(meeting, ({ chair }) => chair === account).text));
+	return form("chair", [lines, who], submit(t("meeting.replace")), async () => {
+		const [chair] = who.read();
+		await who.checkNames();
+		await take(meeting, "chair", { chair });
+	});
+}
+
+/** @param {FullMeeting} meeting */
+function cancelForm(meeting) {
+	const isOwnPlan = meeting.state === "planned" && isMe({ account: meeting.author });
+	const { text, mayAgree } = agreement(meeting, ({ cancels }) => cancels);
+	return [
+		!isOwnPlan && quiet(text),
+		(isOwnPlan || mayAgree) && action("cancel", t("meeting.cancel"), () => take(meeting, "cancel"), "danger"),
+	];
+}
+
+/** @param {"floor" | "proxy" | "demand" | "replace" | "cancel" | "end"} id
+ * @param {import("../lib/dom.js").Child[]} children */
+const tool = (id, ...children) => Object.assign(fold(t(`meeting.${id}`), ...children), { id });
+
+/** The steps that the member can take, besides those on an item. @param {FullMeeting} meeting */
+export async function meetingTools(meeting) {
+	if (!isPending(meeting) && !meeting.may_demand) return null;
+	if (!session.me) return gate();
+	const presides = isChair(meeting) && isInSession(meeting);
+	const convenes = isPending(meeting) && meeting.conveners.some(isMe);
+	const tools = [
+		presides && tool("floor", await motionForm(meeting)),
+		meeting.state === "announced" && (await proxyTool(meeting)),
+		meeting.state !== "planned" && !meeting.full_ballot && tool("demand", demandForm(meeting)),
+		convenes && tool("replace", chairForm(meeting)),
+		convenes && !isInSession(meeting) && tool("cancel", cancelForm(meeting)),
+		presides && tool("end", h("p", "", t("meeting.endHint")), action("end", t("meeting.end"), () => take(meeting, "end"), "danger")),
+	];
+	return tools.some(Boolean) && h("div", { id: "tools", class: "card", "data-merge": true }, tools);
+}

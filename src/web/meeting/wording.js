@@ -1,0 +1,41 @@
+// The content of an item, without a ballot.
+import { h } from "../lib/dom.js";
+import { definitionOf, loadElections } from "../lib/elections.js";
+import { t, term } from "../lib/words.js";
+import { quiet, said } from "../parts/basics.js";
+import { effects } from "../parts/effects.js";
+import { officeName } from "../parts/office-rules.js";
+import { prose } from "../parts/prose.js";
+import { decodeActions, encodeActions } from "../protocol/actions.js";
+
+/** @import { Action, Proposal } from "../lib/answers.js" */
+
+/** @typedef {{type: string, title: string, description: string, actions: Action[], privacy?: string}} Item */
+
+/** @param {Item} item @param {Proposal} [open] the item's proposal, to mark withdrawn candidates */
+export async function wording({ type, description, actions, privacy }, open) {
+	const layout = encodeActions(actions);
+	const decoded = decodeActions(layout);
+	const election = definitionOf({ actions: decoded });
+	const elections = election && (await loadElections());
+	const terms = [
+		election?.office ? officeName(election.office) : term("type", type),
+		election && term("method", election.method),
+		election?.seats && t("meeting.seats", { count: election.seats }),
+		privacy && privacy !== "public" && term("tally", privacy),
+	];
+	return h(
+		"div",
+		"stack",
+		quiet(said(terms.filter(Boolean).join(" · "))),
+		prose(description),
+		election
+			? election.options.length > 0 && (await elections.optionList(election, type, open))
+			: actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),
+	);
+}
+
+/** @param {Item[]} items */
+export const fullAgenda = async (items) =>
+	h("ol", "lines items", await Promise.all(items.map(async (item) =>
+		h("li", "stack", h("h3", "", said(item.title)), await wording(item)))));

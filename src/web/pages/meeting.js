@@ -1,0 +1,112 @@
+// A meeting. #/meeting plans one, and #/meeting/NUMBER follows the open item, or else shows the
+// agenda. `?agenda=ITEM` shows the agenda while that item is open, and `?screen` suits a projector.
+import { qrCode } from "../desk/qr.js";
+import { h } from "../lib/dom.js";
+import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
+import { fullLink } from "../lib/route.js";
+import { ask, session } from "../lib/session.js";
+import { UNDECIDED } from "../lib/units.js";
+import { loadSealedPhrases, readProposal } from "../lib/voting.js";
+import { loadPhrases, rich, t } from "../lib/words.js";
+import { agendaList, itemResult } from "../meeting/agenda.js";
+import { Progress, RefreshAt } from "../meeting/progress.js";
+import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
+import { wording } from "../meeting/wording.js";
+import { ballotView } from "../parts/ballot-view.js";
+import { card, link, linkButton, nameOf, notice, quiet, row, said } from "../parts/basics.js";
+import { columns } from "../parts/columns.js";
+import { hasMeetings, isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
+import { loadOfficePhrases } from "../parts/office-rules.js";
+import { Refusal } from "../protocol/errors.js";
+
+/** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
+/** @import { Route } from "../lib/route.js" */
+
+/** @param {Route} route */
+export const live = ({ args }) => ({
+	types: args.length && hasMeetings() ? ["meeting", "office", "tally"] : [],
+	everybody: true,
+});
+
+/** The items whose voting has opened, latest first. @param {FullMeeting} meeting */
+const openedItems = ({ agenda }) =>
+	agenda
+		.filter(({ snapshot_height }) => Number(snapshot_height) > 0)
+		.sort((a, b) => Number(b.snapshot_height) - Number(a.snapshot_height));
+
+/** The item on which the room is voting. An item that continues for days is not such an item.
+ * @param {FullMeeting} meeting */
+async function currentItem(meeting) {
+	const open = openedItems(meeting).filter(({ state }) => state === "voting");
+	const closing = open.filter((item) => item.closing);
+	for (const { proposal } of closing.length || !isInSession(meeting) ? closing : open) {
+		const shown = await readProposal(proposal);
+		if (shown.state === "voting" && !shown.tally.continued_from_ms) return shown;
+	}
+	return null;
+}
+
+/** @param {FullMeeting} meeting @param {Proposal} shown */
+const ballotPage = async (meeting, shown) => [
+	h("div", "split", quiet(said(meeting.title)),
+		h("span", "whole", link(`/meeting/${meeting.meeting}?agenda=${shown.proposal}`, t("meeting.agenda")))),
+	h("h1", { "data-id": shown.id }, said(shown.title)),
+	new Progress(shown, isChair(meeting)),
+	chairButton(meeting, shown),
+	await ballotView(shown, { hasNext: false }),
+];
+
+/** @param {FullMeeting} meeting */
+const heading = (meeting) => [
+	h("h1", { "data-id": `${meeting.state} ${meeting.chair}` }, said(meeting.title)),
+	h("div", "field", meetingLine(meeting),
+		quiet(rich("meeting.chairedBy", { name: nameOf(meeting.chair, meeting.chair_name) }))),
+	meeting.full_ballot && notice("info", t("meeting.fullBallot")),
+	new RefreshAt(Number(meeting.starts_ms)),
+];
+
+/** It shows no ballot and no running count, because the whole room sees it.
+ * @param {FullMeeting} meeting @param {Proposal | null} shown */
+async function screenPage(meeting, shown) {
+	const path = `/meeting/${meeting.meeting}`;
+	const last = openedItems(meeting).find(({ state }) => state !== "voting");
+	const stage = shown
+		? card("stage", said(shown.title), new Progress(shown, true), await wording(shown, shown))
+		: last && card("stage", said(last.title), await itemResult(last));
+	const agenda = await agendaList(meeting, stage ? "titles" : "reading");
+	const code = link(path, qrCode(fullLink(path), t("meeting.agenda")));
+	return [heading(meeting), h("div", "projector", stage || agenda, h("div", "stack", stage && agenda, code))];
+}
+
+/** @param {Row} item */
+const hasResult = ({ state }) => !UNDECIDED.includes(state);
+
+/** @param {FullMeeting} meeting */
+async function agendaPage(meeting) {
+	const [agenda, tools] = await Promise.all([
+		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting, "controls"),
+		meetingTools(meeting),
+	]);
+	const links = row(
+		openedItems(meeting).some(hasResult) &&
+			linkButton(`/minutes/meeting/${meeting.meeting}?print`, t("meeting.minutes"), isPending(meeting) ? "" : "primary"),
+		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
+	);
+	return [heading(meeting), columns([agenda], [tools, links], [])];
+}
+
+/** @param {Route} route */
+export default async function meetingPage({ args: [number], query }) {
+	await Promise.all([loadPhrases("meeting").catch(failedImport), loadPagePhrases(), loadOfficePhrases(), loadSealedPhrases()]);
+	if (!hasMeetings())
+		return [
+			h("h1", "", t("meeting.plan")),
+			notice("info", t("meeting.unavailable"), row(linkButton("/propose", t("propose.title")))),
+		];
+	if (!number) return (await import("../meeting/plan.js").catch(failedImport)).planPage();
+	if (!/^\d{1,9}$/.test(number)) throw new Refusal("not_found", "invalid meeting number");
+	const meeting = await ask("meeting.get", { meeting: Number(number), account: session.me?.account });
+	const shown = await currentItem(meeting);
+	if (query.has("screen")) return screenPage(meeting, shown);
+	return shown && query.get("agenda") !== `${shown.proposal}` ? ballotPage(meeting, shown) : agendaPage(meeting);
+}

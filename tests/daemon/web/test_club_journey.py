@@ -1,0 +1,144 @@
+"""A club's way from `setup` to the printed minutes of its first meeting, in browsers only."""
+
+import base64
+import pathlib
+import socket
+from typing import Any
+
+import pytest
+
+from lib.app import DAY_S, App
+from lib.basics import wait_until
+from lib.brevity import check_ballot
+from lib.browser import DESKTOP
+from lib.clock import Clock
+from lib.context import Context
+from lib.daemon import Daemon
+from lib.meeting_pages import RECORDED, add_motion, print_minutes, set_start, stand
+from lib.meetings import run_countdown
+from lib.network import CommandLine
+from lib.other_browsers import Firefox, WebKit
+from lib.pages import NAME, add_authenticator, enter_board, invite, join
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(1200)]
+FOUNDER = "Ana Berg"
+ACCOUNTS, BOARD = 1, 2
+
+
+class Site(Daemon):
+    """The server that `setup` configures, with its default rules and a stepped clock."""
+
+    def __init__(self, context: Context) -> None:
+        folder = f"{context.folder}/site"
+        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as two:
+            http, peer = one.getsockname()[1], two.getsockname()[1]
+        self.link = CommandLine(context.build).cli(
+            "--data-dir", folder, "setup", f"localhost:{http}", "--peer-port", str(peer),
+            "--name", "Riverside Club", "--votes", "meetings", expect=0).data["link"]
+        self.nodes = [self]
+        self.up = {"nodes": [{"http": f"http://localhost:{http}"}]}
+        self.clock, self.ahead = Clock(context), 0.0
+        self.environment = self.clock.environment
+        super().__init__(context, folder, listen=None)
+
+    def move_on(self, seconds: float) -> None:
+        self.ahead += seconds
+        self.clock.set(self.ahead)
+
+
+def found_club(site: Site, chair: App, member: App) -> None:
+    add_authenticator(chair)
+    join(chair, site.link, FOUNDER)
+    chair.says("Add people", "Enter the board", "Plan a meeting")
+    links = invite(chair, NAME, "Cho Park")
+    join(member, links[NAME])
+    enter_board(chair, 2, FOUNDER, NAME)
+
+
+def give_notice(chair: App, member: App) -> None:
+    chair.go("/")
+    chair.press("Plan a meeting")
+    chair.enter("Title", "General meeting")
+    chair.enter("Place", "The boathouse")
+    add_motion(chair, "Accounts", "The accounts are approved as audited.")
+    chair.press("+ Election: Board")
+    set_start(chair, 13 * DAY_S)
+    chair.refuses("Preview", "Not before")
+    chair.find(".mistake")
+    set_start(chair, 15 * DAY_S)
+    chair.look("club-plan")
+    chair.press("Preview")
+    chair.press("Submit for approval")
+    chair.says("Approvals: 1 of 2")
+    member.go("/")
+    member.press("General meeting")
+    member.says("approved as audited", "Secret vote")
+    member.press("Approve the notice")
+    member.says("Notice given")
+    stand(chair, BOARD, FOUNDER)
+
+
+def decide(site: Site, item: int, choices: dict[App, list[str]]) -> None:
+    """Nobody navigates: both pages follow the open item."""
+    chair, member = choices
+    chair.press("Open voting", f"#item-{item}")
+    member.find(f"#vote-{item}")
+    site.move_on(60)
+    for app, labels in choices.items():
+        for label in labels:
+            app.press(label, "#ballot")
+    chair.press("Cast my vote")
+    chair.says(RECORDED)
+    if type(member) is App:
+        check_ballot(member)
+        member.look(f"club-ballot-{item}")
+    member.press("Cast my vote")
+    member.says(RECORDED)
+    chair.says("2 of ")
+    chair.press("Close voting")
+    member.says("Closes in")
+    run_countdown(site, item)
+    member.find(f"#item-{item} .item-result")
+
+
+def check_minutes(chair: App) -> None:
+    accounts, board = print_minutes(chair)
+    assert accounts[:2] == ["Accounts No. 1", "Passed"]
+    assert accounts[2].startswith("For 1 Against 0 Abstain 1")
+    assert board[1] == f"Decided {NAME} {FOUNDER}"
+    assert board[2].startswith(f"{NAME} 2 {FOUNDER} 1")
+    chair.look("club-minutes", "Minutes: General meeting", "The boathouse", "Attachment")
+    chair.media(printed=True)
+    chair.says("Signature")
+    pdf = base64.b64decode(chair.devtools("Page.printToPDF")["data"])
+    pathlib.Path(chair.context.build, "screenshots", "club-minutes.pdf").write_bytes(pdf)
+    chair.media()
+
+
+@pytest.mark.parametrize("browser", [App, Firefox, WebKit], ids=["Chromium", "Firefox", "WebKit"])
+def test_from_setup_to_minutes(context: Context, browser: Any) -> None:
+    """The founder uses Chromium, and the member uses `browser`. The test reads the node's socket
+    only to pace the clock."""
+    with Site(context) as site, App(context, site, DESKTOP) as chair, browser(context, site) as member:
+        wait_until("the node runs", 60, lambda: site.rpc("node.ready")["ready"])
+        if browser is App:
+            add_authenticator(member)
+        found_club(site, chair, member)
+        give_notice(chair, member)
+        site.move_on(15 * DAY_S)
+        for app in chair, member:
+            app.driver.refresh()
+            app.go("/")
+            app.press("General meeting")
+            app.find("#items")
+        decide(site, ACCOUNTS, {chair: ["Abstain"], member: ["For"]})
+        stand(member, BOARD, NAME)
+        chair.wait_text(NAME, f"#item-{BOARD}")
+        chair.look("club-agenda", "In session", "Passed")
+        decide(site, BOARD, {chair: [FOUNDER, NAME], member: [NAME]})
+        chair.press("End the meeting")
+        chair.press("End the meeting", "#end form")
+        chair.says("Saved", "Ended")
+        check_minutes(chair)
+        member.go("/offices")
+        member.wait("both have an elected term", lambda: member.text("#office-Board").count("term until") == 2)

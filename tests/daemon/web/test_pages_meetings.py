@@ -1,0 +1,222 @@
+"""The page of a meeting: its plan, the conveners' steps, the session and the minutes."""
+
+import pytest
+
+from lib import elections
+from lib.app import HOSTILE, WARNING, App, account, run
+from lib.basics import wait_until
+from lib.brevity import check_ballot
+from lib.context import Context
+from lib.meeting_pages import LAST_ITEM, RECORDED, add_motion, print_minutes, set_start, stand
+from lib.meetings import run_countdown
+from lib.pages import cooperative, flip
+
+pytestmark = pytest.mark.timeout(900)
+HOUR_S = 3600
+RULES = ("meeting.notice_ms=0", "standard.voting_min_ms=2000", "standard.delay_max_ms=86400000")
+FORGE_TEXT = """const { proposalId } = await import("/protocol/proposal.js");
+answer.description = "Forged";
+answer.id = proposalId(answer, bcai.session.client.genesisHash);"""
+
+
+def begin_plan(app: App, title: str) -> None:
+    app.sign_in("ana")
+    app.go("/agenda")
+    app.enter("Title", title)
+    set_start(app, HOUR_S)
+
+
+def switch(app: App, name: str) -> None:
+    app.wipe()
+    app.sign_in(name)
+    app.go("/meeting/1")
+
+
+def close(app: App, item: int) -> None:
+    node = app.net.nodes[0]
+    end = node.rpc("proposal.get", proposal=item)["voting_end_ms"]
+    app.press("Close voting")
+    wait_until("the item is closed", 60, lambda: node.rpc("proposal.get", proposal=item)["voting_end_ms"] != end)
+    run_countdown(app.net, item)
+
+
+def test_pages_meeting_approval(context: Context) -> None:
+    """A convener never approves a plan that differs from the ledger."""
+    net = cooperative(context, 2, *RULES)
+    with App(context, net) as app:
+        begin_plan(app, HOSTILE)
+        app.refuses("Preview", "Add 1 to 32 items")
+        add_motion(app, "Accounts", "As audited.")
+        app.press("Preview")
+        app.press("Submit for approval")
+        app.says("Approvals: 1 of 2")
+        app.lacks("Approve the notice")
+        switch(app, "ben")
+        for method, change in (("meeting.get", "answer.starts_ms = `${answer.starts_ms - 60000}`"),
+                               ("meeting.get", "answer.items = []"),
+                               ("meeting.get", "answer.chair_name = 'cho'"), ("proposal.get", FORGE_TEXT)):
+            app.lie(method, change)
+            app.go("/meeting/1")
+            app.refuses("Approve the notice")
+        app.go("/meeting/1")
+        app.look("meeting-approval", "As audited.")
+        app.press("Approve the notice")
+        app.says("Notice given")
+
+
+@pytest.mark.slow
+def test_pages_meeting_plan(context: Context) -> None:
+    """The agenda survives a reload, and is sent in its order. The conveners can then change their minds."""
+    net = cooperative(context, 1, *RULES)
+    with App(context, net) as app:
+        begin_plan(app, "Spring meeting")
+        for title, method in ("Trip", "single"), ("Colour", "approval"):
+            app.press("+ Choose among options")
+            app.enter("Title", title, LAST_ITEM)
+            for place in 1, 2:
+                app.enter("Name", f"{title} {place}", f"{LAST_ITEM} .option-editor:nth-child({place})")
+            app.run("document.querySelector(args[0]).click()", f"{LAST_ITEM} [value={method}]")
+        add_motion(app, "Trip")
+        app.refuses("Preview", "Another item has this title")
+        app.enter("Title", "Fees", LAST_ITEM)
+        app.press("More settings", LAST_ITEM)
+        app.press("+ Resolution", LAST_ITEM)
+        app.enter("Wording", "The fee is 20 euros.", LAST_ITEM)
+        app.press("↑", LAST_ITEM)
+        app.press("+ Motion")
+        app.press("Remove", LAST_ITEM)
+        app.driver.refresh()
+        app.look("meeting-plan", "restored")
+        app.press("Preview")
+        app.look("meeting-preview", "The fee is 20 euros.", "Colour 2", "Give notice")
+        app.press("Give notice")
+        app.says("Notice given")
+        items = [net.nodes[0].rpc("proposal.get", proposal=number) for number in (1, 2, 3)]
+        assert [(each["title"], each["actions"][0].get("method")) for each in items] == [
+            ("Trip", "single"), ("Fees", None), ("Colour", "approval")]
+        app.press("Fees")
+        app.says("The chair opens voting")
+        app.press("To the meeting")
+        app.press("Replace the chair")
+        app.pick("Chair", "cho")
+        app.press("Replace the chair", "#replace form")
+        app.says("Saved", "Chair: cho")
+        app.press("Cancel the meeting")
+        app.press("Cancel the meeting", "#cancel form")
+        app.says("Cancelled")
+        switch(app, "cho")
+        app.go("/meeting")
+        app.says("Meetings are called by")
+
+
+@pytest.mark.slow
+def test_pages_without_meetings(context: Context) -> None:
+    with App(context, cooperative(context, 1, "protocol=10")) as app:
+        app.sign_in("ana")
+        for path in "/together", "/minutes":
+            app.go(path)
+            app.find("[data-name=home]")
+            app.lacks("Plan a meeting")
+        app.go("/agenda")
+        app.look("meeting-unavailable", "protocol version 11")
+
+
+def elect_in_run_off(app: App) -> None:
+    """With dev's proxy, the first round ends 2 to 1 to 1, which is no majority."""
+    net = app.net
+    stand(app, 1, "ana")
+    for name in "ben", "cho":
+        run(net, "office", "stand", "Auditor", "--as", name)
+    app.press("Open voting", "#item-1")
+    app.press("ana", "#ballot")
+    for name in "ben", "cho":
+        elections.vote(net.nodes[0], 1, name, name)
+    app.says("3 of 4")
+    app.press("Cast my vote")
+    app.says(RECORDED)
+    app.go("/meeting/1?screen")
+    app.look("meeting-screen-open", "4 of 4", "cho", both=True)
+    app.lacks("my vote")
+    app.go("/meeting/1")
+    close(app, 1)
+    app.look("meeting-run-off", "Run-off", "No winner")
+    app.press("Open voting", "#item-3")
+    app.find("#vote-3")
+    elections.vote(net.nodes[0], 3, "ben", "ben")
+    close(app, 3)
+    app.find("#item-3 .item-result")
+    app.press("Projector view")
+    app.wait_text("Decided", "#stage")
+    app.look("meeting-screen-result", both=True)
+
+
+def vote_from_floor(app: App) -> None:
+    app.go("/meeting/1")
+    app.press("Add a motion")
+    app.enter("Title", HOSTILE)
+    app.enter("Options", "Lake")
+    app.refuses("Add the item", "at least two options")
+    app.enter("Options", "Lake\n\nHills")
+    app.look("meeting-floor")
+    app.press("Add the item")
+    app.says("Saved")
+    app.press("Open voting", "#item-4")
+    app.press("Hills", "#ballot")
+    check_ballot(app)
+    app.press("Cast my vote")
+    app.says(RECORDED)
+    close(app, 4)
+    app.wait_text("Advisory only", "#item-4")
+    app.go("/proposal/4")
+    app.says("Advisory only")
+
+
+def demand_full_ballot(app: App) -> None:
+    app.go("/meeting/1")
+    app.press("Open voting", "#item-2")
+    app.vote("For")
+    app.says(RECORDED)
+    app.press("Agenda")
+    app.press("Demand a full ballot")
+    app.press("Demand a full ballot", "#demand form")
+    app.says("Saved", "Full ballot:")
+    app.press("Close voting")
+    app.net.step_until("voting continues", 0.2, lambda: run(app.net, "tally", 2).get("continued_from_ms"))
+    app.go("/meeting/1")
+    app.look("meeting-continued", "Full ballot:", "hours left")
+    app.lacks("Close voting")
+
+
+@pytest.mark.slow
+def test_pages_meeting_session(context: Context) -> None:
+    """A proxy, a run-off, a motion from the floor and a full ballot reach the verified minutes."""
+    net = cooperative(context, 1, *RULES, "members.protection=1", office="Auditor seats=1 nominations=10min")
+    with App(context, net) as app:
+        begin_plan(app, "General meeting")
+        app.press("+ Election: Auditor")
+        add_motion(app, "Accounts")
+        app.press("Preview")
+        app.press("Give notice")
+        app.says("Notice given")
+        switch(app, "dev")
+        app.press("Name a proxy")
+        app.pick("Delegate", "ben")
+        app.press("Delegate my vote")
+        app.look("meeting-member", "Your proxy: ben")
+        (proxy,) = net.nodes[0].rpc("delegation.list", account=account(net, "dev"))["delegations"]
+        assert proxy["expires_ms"] == net.nodes[0].rpc("meeting.get", meeting=1)["ends_ms"]
+        net.move_on(HOUR_S)
+        switch(app, "ana")
+        elect_in_run_off(app)
+        vote_from_floor(app)
+        demand_full_ballot(app)
+        first, second, floor = print_minutes(app)
+        assert first[2].startswith("ben 2 ana 1 cho 1")
+        assert second[1].startswith("Decided ben")
+        assert floor[1] == "Decided · Advisory only Hills"
+        app.look("meeting-minutes", "no. 2 is omitted", "represented dev", "From the floor")
+        for method, change in (("state.proof", flip("answer.records[0].value")), ("proposal.get", FORGE_TEXT)):
+            app.lie(method, change)
+            app.go("/minutes/meeting/1")
+            app.says(WARNING)
+            app.lacks("Hills")
