@@ -183,6 +183,7 @@ WEB_FILES = \
 	src/web/parts/eviction.js \
 	src/web/parts/exposure.js \
 	src/web/parts/filter.js \
+	src/web/parts/first-steps.js \
 	src/web/parts/form.js \
 	src/web/parts/frame.js \
 	src/web/parts/gate.js \

@@ -10,8 +10,10 @@ import { actsToApprove } from "../parts/acts.js";
 import { link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { exposureNotice } from "../parts/exposure.js";
+import { firstSteps } from "../parts/first-steps.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
+import { hasMeetings, meetingCards } from "../parts/meeting-card.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { agendaRows, restoreNotice } from "../parts/summary.js";
@@ -24,7 +26,7 @@ import { isPlaceholder } from "../protocol/newer.js";
 /** Enough for the agenda of a general meeting. */
 const RESULTS_SHOWN = 12;
 
-export const live = () => ({ types: ["tally"] });
+export const live = () => ({ types: hasMeetings() ? ["tally", "meeting"] : ["tally"] });
 
 /** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "results"} id
  * @param {Row[]} votes */
@@ -50,9 +52,10 @@ const openVotes = () =>
 		"agenda",
 	);
 
-/** A replaced key has an agenda only if it can vote on the register. */
-async function myVotes() {
-	const [votes, approvals] = await Promise.all([agenda(), actsToApprove()]);
+/** A replaced key has an agenda only if it can vote on the register.
+ * @param {ReturnType<typeof meetingCards>} meetings list their upcoming items themselves */
+async function myVotes(meetings) {
+	const [votes, approvals, { items }] = await Promise.all([agenda(), actsToApprove(), meetings]);
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
 	const unknown = votes.filter(isPlaceholder);
@@ -86,23 +89,28 @@ async function myVotes() {
 		),
 		group(
 			"coming",
-			rest.filter((vote) => vote.state !== "voting"),
+			rest.filter((vote) => vote.state !== "voting" && !items.has(vote.proposal)),
 		),
 	];
 }
 
-const proposeButtons = () =>
+/** @param {boolean} offersMeeting */
+const proposeButtons = (offersMeeting) =>
 	session.entry &&
 	row(
 		linkButton("/propose", t("propose.title")),
 		hasElections() && linkButton("/propose?election", t("election.new")),
+		offersMeeting && hasMeetings() && linkButton("/meeting", t("meeting.plan")),
 	);
 
 async function currentVotes() {
-	const [votes, decided, counting, decrypting, exposure] = await Promise.all([
-		myVotes().then(
+	const meetings = meetingCards();
+	const [votes, { cards }, steps, decided, counting, decrypting, exposure] = await Promise.all([
+		myVotes(meetings).then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
+		meetings,
+		firstSteps(),
 		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
 		hasElections() ? proposalsWith({ state: "counting" }) : [],
 		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
@@ -111,7 +119,7 @@ async function currentVotes() {
 	const results = group("results", [...decrypting, ...counting, ...decided]);
 	const numbers = decided.map(({ proposal }) => proposal).sort((a, b) => a - b);
 	const minutes = numbers.length > 0 && link(`/minutes/${numbers}`, t("minutes.title"));
-	const open = [...votes, proposeButtons()];
+	const open = [steps, ...[cards].flat(), ...votes, proposeButtons(!steps)];
 	return [
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
 		gate(),
@@ -137,6 +145,6 @@ export default async function home(route) {
 			uses().treasury && viewLink("/treasury", t("treasury.title")),
 		),
 		restoreNotice(session.lostFrom, t("restore.again")),
-		...(showsAll ? [proposeButtons(), ...(await voteSearch(route))] : await currentVotes()),
+		...(showsAll ? [proposeButtons(true), ...(await voteSearch(route))] : await currentVotes()),
 	];
 }

@@ -1,0 +1,47 @@
+"""Checks of the web app's phrase files, without a browser."""
+
+import json
+import pathlib
+import re
+
+WEB = pathlib.Path(__file__).parents[3] / "src/web"
+ENGLISH = sorted(WEB.glob("lang/**/en.js"))
+# Groups whose keys end with a value from the node, which the app's code need not contain.
+NODE_VALUES = {"actState", "alert", "counting", "error", "mechanism", "rule", "why"}
+
+
+def phrases(path: pathlib.Path) -> dict[str, str]:
+    source = path.read_text("utf-8")
+    rows = re.findall(r'^\t"([^"]+)": (".*"),$', source, re.MULTILINE)
+    assert len(dict(rows)) == len(re.findall(r"^\t[^/]", source, re.MULTILINE)), (
+        f"{path} repeats a key, or has a line in another format")
+    return {key: json.loads(text) for key, text in rows}
+
+
+def placeholders(path: pathlib.Path) -> dict[str, set[str]]:
+    return {key: set(re.findall(r"\{\w+\}", text)) for key, text in phrases(path).items() if text}
+
+
+def test_phrases_are_translated() -> None:
+    """Every language has the English keys, with the same placeholders."""
+    assert ENGLISH
+    for english in ENGLISH:
+        for language in ("de", "es", "fr"):
+            other = english.with_stem(language)
+            assert placeholders(other) == placeholders(english), other
+
+
+def test_phrases_are_used() -> None:
+    """The code contains each key, or builds it from a prefix and a word that it contains."""
+    code = "".join(path.read_text("utf-8") for path in WEB.rglob("*.js")
+                   if path.relative_to(WEB).parts[0] not in ("lang", "vendor", "offline", "dashboard"))
+    words = set(re.findall(r'"([\w.-]+)(?=")', code) + re.findall(r"(\w+):", code))
+    prefixes = set(re.findall(r"`(\w+\.[\w.]*)\$\{", code))
+    for argument in re.findall(r"\bterm\(([^,]*),", code):
+        prefixes.update(f"{group}." for group in re.findall(r'"([\w.]+)"', argument))
+    endings = words | {word + suffix for suffix in set(re.findall(r"\}([A-Z]\w+)`", code)) for word in words}
+    built = {prefix + ending for prefix in prefixes for ending in endings}
+    built.update(word + suffix for suffix in re.findall(r"`\$\{\w+\}(\.?\w+)`", code) for word in words)
+    built.update(f"{word}.{name}" for name in re.findall(r'\bterm\([\w.]+, "(\w+)"', code) for word in words)
+    unused = {key for path in ENGLISH for key in phrases(path) if key.split(".")[0] not in NODE_VALUES} - words - built
+    assert not unused, " ".join(sorted(unused))
