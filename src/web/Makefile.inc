@@ -180,7 +180,6 @@ WEB_FILES = \
 	src/web/parts/editor.js \
 	src/web/parts/effects.js \
 	src/web/parts/electorate.js \
-	src/web/parts/eviction.js \
 	src/web/parts/exposure.js \
 	src/web/parts/filter.js \
 	src/web/parts/first-steps.js \

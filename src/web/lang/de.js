@@ -20,7 +20,6 @@ const phrases = {
 	"noneYet": "Bisher keine.",
 	"nothingFound": "Nichts gefunden",
 	"offline": "Keine Verbindung. Die Anzeige kann veraltet sein.",
-	"optional": "Optional",
 	"print": "Drucken",
 	"reason": "Begründung",
 	"recipient.ownerless": "Ein Empfänger ist eine Burn- oder Systemadresse. Niemand kann Mittel von dort zurückholen.",
@@ -143,7 +142,6 @@ const phrases = {
 	"ballot.none": "Sie haben nicht selbst abgestimmt. Diese Seite zeigt nicht, ob jemand für Sie abgestimmt hat.",
 	"ballot.own": "Ihr Stimmgewicht: {amount}.",
 	"ballot.public": "Die Stimmen sind öffentlich: Alle können sehen, wie Sie gestimmt haben.",
-	"ballot.unlessSecret": "Bei einer geheimen Abstimmung ist nur zu sehen, dass Sie abgestimmt haben.",
 	"ballot.soon": "Sobald die Abstimmung beginnt, stimmen Sie hier ab.",
 	"ballot.unchecked": "Ihre Stimme wurde gesendet, ist aber noch nicht bestätigt. Prüfen Sie es gleich noch einmal.",
 	"ballot.yours": "Ihre Stimme:",
@@ -418,7 +416,6 @@ const phrases = {
 	"key.remove": "Abmelden",
 	"code.title": "Notfallcode",
 	"key.unsaved": "Nur dieser Browser kann Sie anmelden.",
-	"storage.title": "Dieser Browser kann die Daten dieser Website löschen",
 	"outage.still": "Es besteht weiterhin keine Verbindung.",
 	"outage.halted": "Laut Server ist die Stimmabgabe unterbrochen.",
 	"outage.extended": "Eine lange Pause verlängert laufende Abstimmungen.",
@@ -490,7 +487,6 @@ const phrases = {
 	"mechanism.hybrid": "nach Token und Ansehen",
 
 	"member.ballots": "Stimmzettel",
-	"member.invitedBy": "Eingeladen von",
 	"member.joined": "Beigetreten",
 	"member.registrar": "Registerführung",
 	"member.ended": "Mitgliedschaft beendet",
@@ -517,23 +513,10 @@ const phrases = {
 	"members.title": "Mitglieder",
 	"members.count": "{count} Person|{count} Personen",
 
-	"more.account": "Name, Schlüssel, Vertrauenspersonen",
-	"more.ballots": "Wie ich gestimmt habe, mit Quittungen",
-	"more.calendar": "Fristen im Kalender, Nachrichten, Mitteilungen",
-	"more.lost": "Konto wiederherstellen",
-	"more.members": "Liste aller Mitglieder",
-	"more.delegates": "Vertretungen und ihr Stimmverhalten",
-	"more.register": "Einladungen, neue Schlüssel, Ausschlüsse",
-	"more.registrar": "Einladen, zustimmen, ausschließen",
 	"offices.title": "Ämter",
-	"more.offices": "Besetzung, Amtszeiten und Kandidaturen",
 	"seat.vacant": "unbesetzter Sitz",
 	"error.election_pending": "Für dieses Amt läuft bereits eine Wahl. Siehe „Ämter“.",
 	"error.office_changed": "Ein anderer Beschluss hat das Amt geändert, nachdem diese Wahl angesetzt wurde.",
-	"more.council": "Mitglieder und Vorgänge des Rats",
-	"more.treasury": "Bestände und Zahlungen",
-	"more.power": "Meine Stimme und meine Vertretungen",
-	"more.wallet": "Token einzahlen und abheben",
 
 	"name.unproven": "Dieses Gerät kann nicht prüfen, ob dieser Schlüssel {name} gehört: {account}. Gleichen Sie ihn zuerst mit dem Mitglied ab. Ist es der richtige Schlüssel?",
 
@@ -629,7 +612,6 @@ const phrases = {
 	"recover.what": "Eine solche Anfrage kann jeder stellen, und der neue Schlüssel gibt vollen Zugriff auf das Konto. Sprechen Sie selbst mit dem Mitglied, bevor Sie zustimmen.",
 	"recover.keepsSeat": "Bei Wiederherstellung durch die Vertrauenspersonen bleibt der Sitz in der Regel erhalten.",
 
-	"register.title": "Register",
 	"register.none": "Dieses Netzwerk hat noch kein Mitgliederregister. Dafür muss eine neue Version beschlossen werden.",
 	"register.registrars": "Registerführung",
 	"register.seatHeld": "{name} hat einen neuen Schlüssel und kann erst wieder für die Registerführung handeln, wenn die Einspruchsfrist für den Austausch abgelaufen und über jeden Einspruch entschieden ist.",
@@ -638,7 +620,6 @@ const phrases = {
 	"general.what": "Ein erfolgreicher Sammeleinspruch hebt alle Vorgänge der Registerführung auf, die bei seiner Einreichung offen oder anfechtbar waren. Mitglieder in der Probezeit brauchen dann eine neue Einladung.",
 	"general.covered": "Von einem Sammeleinspruch erfasst",
 
-	"registrar.title": "Register führen",
 	"registrar.expires": "Gültig bis",
 	"reminders.title": "Mitglieder, die noch nicht abgestimmt haben",
 	"reference.optional": "Verweis (freiwillig)",
@@ -702,7 +683,7 @@ const phrases = {
 
 	"site.contact": "Kontakt: {contact}",
 	"site.privacy": "Datenschutzhinweise",
-	"site.fingerprint": "Vergleichen Sie diesen Code mit dem, den Ihre Organisation veröffentlicht hat. Weichen sie ab, gehört diese Seite zu einem anderen Netzwerk.",
+	"site.fingerprint": "Er muss dem von Ihrer Organisation veröffentlichten Code entsprechen.",
 
 	"trend.pass": "Wäre angenommen",
 	"trend.fail": "Wäre nicht angenommen",
@@ -734,10 +715,6 @@ const phrases = {
 	"tab.home": "Abstimmungen",
 	"tab.people": "Personen",
 	"tab.me": "Ich",
-	"tab.proposals": "Anträge",
-	"tab.power": "Stimmrecht",
-	"tab.more": "Mehr",
-	"tab.members": "Mitglieder",
 
 	"tally.live": "Zwischenstand",
 	"tally.result": "Ergebnis",

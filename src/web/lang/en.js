@@ -19,7 +19,6 @@ const phrases = {
 	"noneYet": "None so far.",
 	"nothingFound": "Nothing found",
 	"offline": "No connection. What you see may be out of date.",
-	"optional": "Optional",
 	"print": "Print",
 	"reason": "Reason",
 	"recipient.ownerless": "A recipient is a burn or system address. Nobody can recover funds from it.",
@@ -142,7 +141,6 @@ const phrases = {
 	"ballot.none": "You did not vote yourself. This page does not show whether a delegate voted for you.",
 	"ballot.own": "You vote with {amount}.",
 	"ballot.public": "Ballots are public: anybody can see how you voted.",
-	"ballot.unlessSecret": "In a secret vote, they see only that you voted.",
 	"ballot.soon": "You can vote here once voting opens.",
 	"ballot.unchecked": "Your ballot was sent, but it has not been confirmed yet. Check again in a moment.",
 	"ballot.yours": "You voted",
@@ -417,7 +415,6 @@ const phrases = {
 	"key.remove": "Sign out",
 	"code.title": "Recovery code",
 	"key.unsaved": "Only this browser can sign you in.",
-	"storage.title": "This browser may delete this site’s data",
 	"outage.still": "There is still no connection.",
 	"outage.halted": "The server reports that voting is paused.",
 	"outage.extended": "A long pause extends open votes.",
@@ -489,7 +486,6 @@ const phrases = {
 	"mechanism.hybrid": "by tokens and reputation",
 
 	"member.ballots": "Ballots",
-	"member.invitedBy": "Invited by",
 	"member.joined": "Joined",
 	"member.registrar": "Registrar",
 	"member.ended": "Membership ended",
@@ -516,23 +512,10 @@ const phrases = {
 	"members.title": "Members",
 	"members.count": "{count} person|{count} people",
 
-	"more.account": "Name, key and guardians",
-	"more.ballots": "How I voted, with receipts",
-	"more.calendar": "Deadlines in my calendar, news, notifications",
-	"more.lost": "Recover my account",
-	"more.members": "List of all members",
-	"more.delegates": "Delegates and their voting records",
-	"more.register": "Invitations, new keys, exclusions",
-	"more.registrar": "Invite, approve, exclude",
 	"offices.title": "Offices",
-	"more.offices": "Holders, terms and nominations",
 	"seat.vacant": "vacant seat",
 	"error.election_pending": "An election of this office is already in progress. See “Offices”.",
 	"error.office_changed": "Another decision changed the office after this election was called.",
-	"more.council": "Council members and their acts",
-	"more.treasury": "Balances and payments",
-	"more.power": "My vote and my delegates",
-	"more.wallet": "Deposit and withdraw tokens",
 
 	"name.unproven": "This device cannot check that this key belongs to {name}: {account}. Compare it with that member first. Is it the right key?",
 
@@ -628,7 +611,6 @@ const phrases = {
 	"recover.what": "Anybody can send a request like this, and the new key gives full control of the account. Call or meet the member before you approve.",
 	"recover.keepsSeat": "A recovery by the member’s guardians normally keeps the seat.",
 
-	"register.title": "Register",
 	"register.none": "This network has no membership register yet. The members must first vote for an upgrade.",
 	"register.registrars": "Registrars",
 	"register.seatHeld": "{name} has a new key, and cannot act as a registrar until the appeal period for that replacement and any appeal have ended.",
@@ -637,7 +619,6 @@ const phrases = {
 	"general.what": "A successful general appeal overturns every registrars’ decision that was pending or appealable at its submission. Members on probation need a new invitation.",
 	"general.covered": "Covered by a general appeal",
 
-	"registrar.title": "Registrar’s desk",
 	"registrar.expires": "Valid until",
 	"reminders.title": "Members who have not voted",
 	"reference.optional": "Reference (optional)",
@@ -701,7 +682,7 @@ const phrases = {
 
 	"site.contact": "Contact: {contact}",
 	"site.privacy": "Privacy notice",
-	"site.fingerprint": "Compare this code with the one that your organisation has published. If they differ, this site belongs to another network.",
+	"site.fingerprint": "It must match the code that your organisation published.",
 
 	"trend.pass": "Would pass",
 	"trend.fail": "Would not pass",
@@ -733,10 +714,6 @@ const phrases = {
 	"tab.home": "Votes",
 	"tab.people": "People",
 	"tab.me": "Me",
-	"tab.proposals": "Proposals",
-	"tab.power": "My power",
-	"tab.more": "More",
-	"tab.members": "Members",
 
 	"tally.live": "The count so far",
 	"tally.result": "Result",

@@ -20,7 +20,6 @@ const phrases = {
 	"noneYet": "Nada por ahora.",
 	"nothingFound": "Sin resultados",
 	"offline": "Sin conexión. Lo que ve puede estar desactualizado.",
-	"optional": "Opcional",
 	"print": "Imprimir",
 	"reason": "Motivo",
 	"recipient.ownerless": "Un destinatario es una dirección de quema o del sistema. Nadie puede recuperar fondos de ella.",
@@ -143,7 +142,6 @@ const phrases = {
 	"ballot.none": "No votó personalmente. Esta página no muestra si alguien votó en su nombre.",
 	"ballot.own": "Vota con {amount}.",
 	"ballot.public": "Los votos son públicos: cualquiera puede ver qué votó.",
-	"ballot.unlessSecret": "En una votación secreta solo se ve que usted ha votado.",
 	"ballot.soon": "Podrá votar aquí cuando se abra la votación.",
 	"ballot.unchecked": "Su voto se envió, pero aún no está confirmado. Vuelva a comprobarlo en un momento.",
 	"ballot.yours": "Su voto:",
@@ -418,7 +416,6 @@ const phrases = {
 	"key.remove": "Cerrar sesión",
 	"code.title": "Código de recuperación",
 	"key.unsaved": "Solo puede entrar desde este navegador.",
-	"storage.title": "Este navegador puede borrar los datos de este sitio",
 	"outage.still": "Sigue sin haber conexión.",
 	"outage.halted": "El servidor indica que la votación está en pausa.",
 	"outage.extended": "Una pausa larga prorroga las votaciones abiertas.",
@@ -490,7 +487,6 @@ const phrases = {
 	"mechanism.hybrid": "por tokens y reputación",
 
 	"member.ballots": "Votos",
-	"member.invitedBy": "Invitación de",
 	"member.joined": "Alta",
 	"member.registrar": "Registrador",
 	"member.ended": "Ya no es miembro",
@@ -517,23 +513,10 @@ const phrases = {
 	"members.title": "Miembros",
 	"members.count": "{count} persona|{count} personas",
 
-	"more.account": "Nombre, clave y personas de confianza",
-	"more.ballots": "Qué voté, con recibos",
-	"more.calendar": "Plazos en mi calendario, noticias, notificaciones",
-	"more.lost": "Recuperar mi cuenta",
-	"more.members": "Lista de todos los miembros",
-	"more.delegates": "Delegados y su historial de votos",
-	"more.register": "Invitaciones, claves nuevas, exclusiones",
-	"more.registrar": "Invitar, aprobar, excluir",
 	"offices.title": "Cargos",
-	"more.offices": "Titulares, mandatos y candidaturas",
 	"seat.vacant": "puesto vacante",
 	"error.election_pending": "Ya hay una elección en curso para este cargo. Consulte «Cargos».",
 	"error.office_changed": "Otra decisión modificó el cargo después de convocarse esta elección.",
-	"more.council": "Miembros y actos del consejo",
-	"more.treasury": "Saldos y pagos",
-	"more.power": "Mi voto y mis delegados",
-	"more.wallet": "Depositar y retirar tokens",
 
 	"name.unproven": "Este dispositivo no puede comprobar que esta clave sea de {name}: {account}. Confírmela primero con esa persona. ¿Es la clave correcta?",
 
@@ -629,7 +612,6 @@ const phrases = {
 	"recover.what": "Cualquiera puede enviar una solicitud así, y la clave nueva da control total de la cuenta. Llame o vea al miembro antes de aprobarla.",
 	"recover.keepsSeat": "Una recuperación por las personas de confianza normalmente conserva el puesto.",
 
-	"register.title": "Registro",
 	"register.none": "Esta red aún no tiene registro de miembros. Hay que votar una actualización.",
 	"register.registrars": "Registradores",
 	"register.seatHeld": "{name} tiene una clave nueva y no puede actuar como registrador hasta que terminen el plazo de recurso de esa sustitución y cualquier recurso.",
@@ -638,7 +620,6 @@ const phrases = {
 	"general.what": "Un recurso general aprobado anula todos los actos de los registradores pendientes o recurribles al presentarse. Los miembros en periodo de prueba necesitan entonces otra invitación.",
 	"general.covered": "Incluido en un recurso general",
 
-	"registrar.title": "Gestión del registro",
 	"registrar.expires": "Válida hasta",
 	"reminders.title": "Miembros que no han votado",
 	"reference.optional": "Referencia (opcional)",
@@ -702,7 +683,7 @@ const phrases = {
 
 	"site.contact": "Contacto: {contact}",
 	"site.privacy": "Aviso de privacidad",
-	"site.fingerprint": "Compare este código con el que ha publicado su organización. Si difieren, este sitio pertenece a otra red.",
+	"site.fingerprint": "Debe coincidir con el código que publicó su organización.",
 
 	"trend.pass": "Se aprobaría",
 	"trend.fail": "No se aprobaría",
@@ -734,10 +715,6 @@ const phrases = {
 	"tab.home": "Votaciones",
 	"tab.people": "Personas",
 	"tab.me": "Yo",
-	"tab.proposals": "Propuestas",
-	"tab.power": "Mi poder",
-	"tab.more": "Más",
-	"tab.members": "Miembros",
 
 	"tally.live": "Recuento provisional",
 	"tally.result": "Resultado",

@@ -20,7 +20,6 @@ const phrases = {
 	"noneYet": "Rien pour l’instant.",
 	"nothingFound": "Aucun résultat",
 	"offline": "Pas de connexion. L’affichage n’est peut-être plus à jour.",
-	"optional": "Facultatif",
 	"print": "Imprimer",
 	"reason": "Motif",
 	"recipient.ownerless": "Un destinataire est une adresse de destruction ou du système. Personne ne peut y récupérer les fonds.",
@@ -143,7 +142,6 @@ const phrases = {
 	"ballot.none": "Vous n’avez pas voté vous-même. Cette page n’indique pas si quelqu’un a voté en votre nom.",
 	"ballot.own": "Vous votez avec {amount}.",
 	"ballot.public": "Les votes sont publics : tout le monde peut voir le vôtre.",
-	"ballot.unlessSecret": "Dans un vote secret, seule votre participation est visible.",
 	"ballot.soon": "Vous pourrez voter ici dès l’ouverture du scrutin.",
 	"ballot.unchecked": "Votre vote a été envoyé, mais n’est pas encore confirmé. Vérifiez dans un instant.",
 	"ballot.yours": "Votre vote :",
@@ -418,7 +416,6 @@ const phrases = {
 	"key.remove": "Se déconnecter",
 	"code.title": "Code de secours",
 	"key.unsaved": "Seul ce navigateur peut vous connecter.",
-	"storage.title": "Ce navigateur peut effacer les données de ce site",
 	"outage.still": "Il n’y a toujours pas de connexion.",
 	"outage.halted": "Le serveur signale que le vote est suspendu.",
 	"outage.extended": "Une longue pause prolonge les scrutins ouverts.",
@@ -490,7 +487,6 @@ const phrases = {
 	"mechanism.hybrid": "par jetons et réputation",
 
 	"member.ballots": "Bulletins",
-	"member.invitedBy": "Sur invitation de",
 	"member.joined": "Adhésion",
 	"member.registrar": "Responsable du registre",
 	"member.ended": "Adhésion terminée",
@@ -517,23 +513,10 @@ const phrases = {
 	"members.title": "Membres",
 	"members.count": "{count} personne|{count} personnes",
 
-	"more.account": "Nom, clé et personnes de confiance",
-	"more.ballots": "Mes votes et leurs reçus",
-	"more.calendar": "Échéances dans mon agenda, actualités, notifications",
-	"more.lost": "Récupérer mon compte",
-	"more.members": "Liste de tous les membres",
-	"more.delegates": "Les délégués et leurs votes",
-	"more.register": "Invitations, nouvelles clés, exclusions",
-	"more.registrar": "Inviter, approuver, exclure",
 	"offices.title": "Fonctions",
-	"more.offices": "Titulaires, mandats et candidatures",
 	"seat.vacant": "siège vacant",
 	"error.election_pending": "Une élection à cette fonction est déjà en cours. Voir « Fonctions ».",
 	"error.office_changed": "Une autre décision a modifié la fonction après la convocation de cette élection.",
-	"more.council": "Sa composition et ses actes",
-	"more.treasury": "Soldes et paiements",
-	"more.power": "Ma voix et mes délégués",
-	"more.wallet": "Déposer et retirer des jetons",
 
 	"name.unproven": "Cet appareil ne peut pas vérifier que cette clé appartient à {name} : {account}. Vérifiez-la d’abord auprès de ce membre. Est-ce la bonne clé ?",
 
@@ -629,7 +612,6 @@ const phrases = {
 	"recover.what": "N’importe qui peut envoyer une telle demande, et la nouvelle clé donne le contrôle total du compte. Appelez ou rencontrez le membre avant d’approuver.",
 	"recover.keepsSeat": "Une récupération par les personnes de confiance conserve en principe le siège.",
 
-	"register.title": "Registre",
 	"register.none": "Ce réseau n’a pas encore de registre des membres. Il faut voter une mise à niveau.",
 	"register.registrars": "Responsables du registre",
 	"register.seatHeld": "{name} a une nouvelle clé et ne peut pas agir comme responsable du registre avant la fin du délai de recours contre ce remplacement et de tout recours.",
@@ -638,7 +620,6 @@ const phrases = {
 	"general.what": "Un recours général adopté annule tous les actes des responsables du registre en attente ou contestables lors de son dépôt. Les membres en période probatoire doivent alors être réinvités.",
 	"general.covered": "Visé par un recours général",
 
-	"registrar.title": "Tenue du registre",
 	"registrar.expires": "Valable jusqu’au",
 	"reminders.title": "Membres qui n’ont pas voté",
 	"reference.optional": "Référence (facultative)",
@@ -702,7 +683,7 @@ const phrases = {
 
 	"site.contact": "Contact : {contact}",
 	"site.privacy": "Politique de confidentialité",
-	"site.fingerprint": "Comparez ce code à celui que votre organisation a publié. S’ils diffèrent, ce site appartient à un autre réseau.",
+	"site.fingerprint": "Elle doit correspondre au code publié par votre organisation.",
 
 	"trend.pass": "Serait adoptée",
 	"trend.fail": "Ne serait pas adoptée",
@@ -734,10 +715,6 @@ const phrases = {
 	"tab.home": "Votes",
 	"tab.people": "Personnes",
 	"tab.me": "Moi",
-	"tab.proposals": "Propositions",
-	"tab.power": "Mon poids",
-	"tab.more": "Plus",
-	"tab.members": "Membres",
 
 	"tally.live": "Décompte en cours",
 	"tally.result": "Résultat",

@@ -245,7 +245,7 @@ const sharing = (shown) => [
 		shown.description && fold(t("text.source"), unformatted(shown.description)),
 	),
 	quiet(t("proposal.id"), " ", h("code", "", shown.id)),
-	quiet(`${t("fingerprint")}: `, h("code", "", fingerprint(session.client.genesisHash))),
+	quiet(`${t("fingerprint")}: `, h("code", "", fingerprint(session.client.genesisHash)), h("br"), t("site.fingerprint")),
 ];
 
 /** @param {string} number */

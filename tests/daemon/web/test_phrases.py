@@ -45,3 +45,10 @@ def test_phrases_are_used() -> None:
     built.update(f"{word}.{name}" for name in re.findall(r'\bterm\([\w.]+, "(\w+)"', code) for word in words)
     unused = {key for path in ENGLISH for key in phrases(path) if key.split(".")[0] not in NODE_VALUES} - words - built
     assert not unused, " ".join(sorted(unused))
+
+
+def test_parts_are_imported() -> None:
+    """A forgotten module would make its phrases look used."""
+    imported = {(path.parent / name).resolve() for path in WEB.rglob("*.js")
+                for name in re.findall(r'"(\.[\w./-]+\.js)"', path.read_text("utf-8"))}
+    assert not {path.resolve() for path in WEB.glob("parts/*.js")} - imported

@@ -93,7 +93,6 @@ const phrases = {
 	"elect.replaces": "Die Gewählten lösen die bisherige Besetzung ab. Wird niemand gewählt, ändert sich nichts.|Die Gewählten lösen die bisherige Besetzung ab. Werden weniger als {count} gewählt, ändert sich nichts.",
 	"elect.tieOrder": "Reihenfolge bei Gleichstand",
 	"elect.lowFunds": "Die Kasse enthält nur {amount}, weniger als das Budget.",
-	"elect.texts": "Längeren Text oder Link hinzufügen",
 	"elect.tieHint": "Diese Reihenfolge wurde zu Beginn der Abstimmung ausgelost. Entscheidet nichts anderes einen Gleichstand, geht der frühere Eintrag vor.",
 	"elect.defaultHint": "Sie können oben eine Standardoption festlegen, etwa „Keine Änderung“.",
 	"count.turnout": "Beteiligung",

@@ -91,7 +91,6 @@ const phrases = {
 	"elect.replaces": "The winners replace the current office holders. If nobody is elected, nothing changes.|The winners replace the current office holders. If fewer than {count} are elected, nothing changes.",
 	"elect.tieOrder": "Order for ties",
 	"elect.lowFunds": "The treasury has only {amount}, which is less than the budget.",
-	"elect.texts": "Add a longer text or a link",
 	"elect.tieHint": "This order was drawn when voting opened. If nothing else decides a tie, the earlier entry is favoured.",
 	"elect.defaultHint": "You can mark one option above as the default, for example “No change”.",
 	"count.turnout": "Turnout",

@@ -93,7 +93,6 @@ const phrases = {
 	"elect.replaces": "Quienes ganen sustituyen a los titulares actuales. Si no se elige a nadie, nada cambia.|Quienes ganen sustituyen a los titulares actuales. Si se elige a menos de {count}, nada cambia.",
 	"elect.tieOrder": "Orden de desempate",
 	"elect.lowFunds": "La tesorería solo tiene {amount}, menos que el presupuesto.",
-	"elect.texts": "Añadir un texto más largo o un enlace",
 	"elect.tieHint": "Este orden se sorteó al abrirse la votación. Si nada más decide un empate, se favorece a la entrada anterior.",
 	"elect.defaultHint": "Arriba puede marcar una opción por defecto, por ejemplo «Sin cambios».",
 	"count.turnout": "Participación",

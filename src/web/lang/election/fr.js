@@ -93,7 +93,6 @@ const phrases = {
 	"elect.replaces": "Les élus remplacent les titulaires actuels. Si personne n’est élu, rien ne change.|Les élus remplacent les titulaires actuels. S’il y en a moins de {count}, rien ne change.",
 	"elect.tieOrder": "Ordre de départage",
 	"elect.lowFunds": "La trésorerie ne contient que {amount}, soit moins que le budget.",
-	"elect.texts": "Ajouter un texte plus long ou un lien",
 	"elect.tieHint": "Cet ordre a été tiré au sort à l’ouverture du vote. Si rien d’autre ne tranche une égalité, la première entrée est favorisée.",
 	"elect.defaultHint": "Vous pouvez désigner ci-dessus une option par défaut, par exemple « Aucun changement ».",
 	"count.turnout": "Participation",

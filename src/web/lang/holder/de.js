@@ -102,7 +102,6 @@ const phrases = {
 	"error.not_voting": "Die Abstimmung ist nicht geöffnet. Ihre Stimme wurde deshalb nicht angenommen. Wenn ein Ausfall Sie gerade am Abstimmen gehindert hat, versuchen Sie es in einigen Minuten erneut.",
 	"error.wallet_signature": "Die Signatur der Wallet ist für ihre Adresse ungültig. Eine Vertrags-Wallet muss auf der Blockchain des Tokens bestehen.",
 	"counts.turnout": "Beteiligung: {share} aller Token.",
-	"more.account": "Adresse und Abmeldung",
 	"picker.hint": "Name oder Adresse",
 	"propose.tooLittle": "Für einen Antrag brauchen Sie {needed}; bei der letzten Ablesung des Tokens hatten Sie {amount}. Bitten Sie jemanden mit genug Stimmgewicht, ihn einzureichen.",
 	"time.halted": "Die Abstimmung wurde wegen eines Ausfalls des Netzwerks oder seiner Blockchain-Endpunkte um {time} verlängert.",

@@ -101,7 +101,6 @@ export default {
 	"error.not_voting": "Voting is not open, so your ballot was not accepted. If an outage has just kept you from voting, try again in a few minutes.",
 	"error.wallet_signature": "The wallet’s signature is not valid for its address. A contract wallet must be deployed on the token’s chain.",
 	"counts.turnout": "Turnout: {share} of the token’s supply.",
-	"more.account": "Address and sign-out",
 	"picker.hint": "Name or address",
 	"propose.tooLittle": "You need {needed} to submit a proposal, and you had {amount} at the last reading of the token. Ask a holder with enough voting power to submit it.",
 	"time.halted": "Voting was extended by {time} because of an outage of the network or its blockchain endpoints.",

@@ -102,7 +102,6 @@ const phrases = {
 	"error.not_voting": "La votación no está abierta y este voto no se aceptó. Si una interrupción le acaba de impedir votar, inténtelo de nuevo en unos minutos.",
 	"error.wallet_signature": "La firma de la cartera no es válida para su dirección. Una cartera de contrato debe estar desplegada en la cadena del token.",
 	"counts.turnout": "Participación: {share} del suministro del token.",
-	"more.account": "Dirección y cierre de sesión",
 	"picker.hint": "Nombre o dirección",
 	"propose.tooLittle": "Proponer requiere {needed} y en la última lectura del token usted tenía {amount}. Pídaselo a un titular con suficiente poder de voto.",
 	"time.halted": "La votación se prorrogó {time} por una interrupción de la red o de sus puntos de acceso a la cadena.",

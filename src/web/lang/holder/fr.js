@@ -102,7 +102,6 @@ const phrases = {
 	"error.not_voting": "Le scrutin n’est pas ouvert : ce vote n’a pas été accepté. Si une panne vient de vous empêcher de voter, réessayez dans quelques minutes.",
 	"error.wallet_signature": "La signature du portefeuille n’est pas valide pour son adresse. Un portefeuille de contrat doit être déployé sur la chaîne du jeton.",
 	"counts.turnout": "Participation : {share} de l’offre du jeton.",
-	"more.account": "Adresse et déconnexion",
 	"picker.hint": "Nom ou adresse",
 	"propose.tooLittle": "Proposer demande {needed} et vous aviez {amount} au dernier relevé du jeton. Adressez-vous à un détenteur qui a assez de poids de vote.",
 	"time.halted": "Le scrutin a été prolongé de {time} en raison d’une panne du réseau ou de ses points d’accès à la chaîne.",

@@ -24,7 +24,6 @@ const phrases = {
 	"private.invitationsGo": "Die auf diesem Gerät gespeicherten Einladungslinks werden ebenfalls gelöscht. Bereits versandte Links bleiben gültig.",
 	"ballot.public": "Die Stimmen sind nicht geheim: Alle Mitglieder und die Betreiber der Website können sehen, wie Sie gestimmt haben.",
 	"minutes.online": "Prüfen mit einem Server des Netzwerks (nur für Mitglieder: Wählen Sie Ihren Schlüssel mit --read-as)",
-	"registrar.lost": "Das Mitglied öffnet den Wiederherstellungslink und sendet Ihnen eine Anfrage zur Bestätigung.",
 };
 
 export default phrases;

@@ -23,7 +23,6 @@ const phrases = {
 	"private.invitationsGo": "The invitation links stored on this device are deleted too. Links that you have sent keep working.",
 	"ballot.public": "Ballots are not secret: all members and the site’s operators can see how you voted.",
 	"minutes.online": "Verify with a server of the network (members only: select your key with --read-as)",
-	"registrar.lost": "The member opens the recovery link, and sends you a request to approve.",
 };
 
 export default phrases;

@@ -24,7 +24,6 @@ const phrases = {
 	"private.invitationsGo": "Les liens d’invitation enregistrés sur cet appareil sont aussi supprimés. Ceux que vous avez envoyés restent valables.",
 	"ballot.public": "Les votes ne sont pas secrets : tous les membres et les opérateurs du site peuvent voir le vôtre.",
 	"minutes.online": "Vérifier avec un serveur du réseau (réservé aux membres : choisissez votre clé avec --read-as)",
-	"registrar.lost": "Le membre ouvre le lien de récupération et vous envoie une demande à approuver.",
 };
 
 export default phrases;
