@@ -134,7 +134,8 @@ def test_first_steps_and_features(context: Context) -> None:
         run(net, "office", "appoint", "Board", "ana", "--as", "ana")
         wait_for_steps("Plan a meeting")
         day = time.strftime("%F", time.gmtime(time.time() + 30 * DAY_S))
-        run(net, "meeting", "plan", "--title", "General meeting", "--starts", f"{day} 19:00", "--as", "ana")
+        run(net, "meeting", "call", "--title", "General meeting", "--from", f"{day} 19:00",
+            "--motion", "Accounts", "--as", "ana")
         app.says("General meeting")
         wait_for_steps()
 
