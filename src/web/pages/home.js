@@ -119,7 +119,7 @@ async function currentVotes() {
 	const results = group("results", [...decrypting, ...counting, ...decided]);
 	const numbers = decided.map(({ proposal }) => proposal).sort((a, b) => a - b);
 	const minutes = numbers.length > 0 && link(`/minutes/${numbers}`, t("minutes.title"));
-	const open = [steps, ...[cards].flat(), ...votes, proposeButtons(!steps)];
+	const open = [steps, ...[cards].flat(), ...votes, proposeButtons(!steps?.querySelector("[href$=meeting]"))];
 	return [
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
 		gate(),

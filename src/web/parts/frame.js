@@ -15,6 +15,7 @@ import { select } from "./form.js";
 /** @import { Route } from "../lib/route.js" */
 
 const ICONS = {
+	logo: "m8 10 3 3 5.5-6.3M6 17.3h12",
 	home: "M4 14v6h16v-6M8 10l3 3 6-8",
 	people: "M9 11a3 3 0 1 0 0-6 3 3 0 0 0 0 6M3 20c0-8 12-8 12 0M16 5a3 3 0 0 1 0 6M17 14c3 1 4 3 4 6",
 	me: "M12 12a4 4 0 1 0 0-8 4 4 0 0 0 0 8M4 21c1-7 15-7 16 0",
@@ -53,7 +54,8 @@ function tabs(current) {
 
 /** Reuses the image, which would otherwise be requested for every page. */
 function logo() {
-	const src = site.logo ?? "icon.svg";
+	const src = site.logo;
+	if (!src) return icon("logo");
 	const shown = document.querySelector("#brand img");
 	return shown?.getAttribute("src") === src ? shown : h("img", { src, alt: "" });
 }

@@ -87,7 +87,7 @@ def test_delivery_budget(context: Context) -> None:
         assert app.devtools("Page.getInstallabilityErrors") == {"installabilityErrors": []}
         app.before_pages(CONCURRENT)
         first, second = visit(app, cached=False), visit(app, cached=True)
-        assert 50_000 < first.size < 150_000, first
+        assert 50_000 < first.size < 135_000, first
         assert len(first.transfers) <= 26, first
         assert second.size < 25_000, second
         assert not [url for url, _ in second.transfers if re.search("council|chain", url)]

@@ -45,9 +45,9 @@ RELEASED = [
     ("/rekey", "Me", "Make a new key"),
     ("/guardians", "Me", "Choose up to"),
     ("/ballots", "Me", "New roof"),
-    ("/receipt/1/{ana}", "Me", "genuine"),
+    ("/receipt/1/{ana}", "Me", "Save the receipt"),
     ("/calendar", "Me", "Add to my calendar"),
-    ("/privacy", "Me", "stored"),
+    ("/privacy", "Me", "never be removed"),
     ("/power", "Me", "My voting power"),
     ("/delegate/{ben}", "Me", "ben"),
     ("/wallet", "Me", "Wallet"),
@@ -91,7 +91,7 @@ def test_released_links(context: Context) -> None:
         for path in ("/power", "/members"):
             app.go(path)
         app.driver.back()
-        app.says("My voting power")
+        app.look("own-power", "My voting power")
 
         app.go("/")
         app.look("votes", "Cargo bike", both=True)
