@@ -121,7 +121,7 @@ export async function planPage() {
 		keep();
 		const [chair] = about.chair.value;
 		const plan = { ...about.read(), items: await list.read() };
-		await checkName(chair);
+		if (!isMe(chair)) await checkName(chair);
 		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
 		steps.preview(form("call", await preview(plan, chair), buttons, () => call(plan, writing)));
 	});
