@@ -57,7 +57,7 @@ def test_pages_meeting_approval(context: Context) -> None:
                                ("meeting.get", "answer.chair_name = 'cho'"), ("proposal.get", FORGE_TEXT)):
             app.lie(method, change)
             app.go("/meeting/1")
-            app.refuses("Approve the notice")
+            app.refuses("Approve the notice", "no longer possible" if "chair_name" in change else WARNING)
         app.go("/meeting/1")
         app.look("meeting-approval", "As audited.")
         app.press("Approve the notice")
