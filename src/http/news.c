@@ -326,6 +326,7 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,
 		 w->percent_sign,
 		 json_get_number(vote, "repeat_until_ms") ? w->repeat
+		 : json_get_flag(vote, "advisory")	  ? w->advisory
 							  : w->see_result);
 	entry.body = has_lost_key(vote) ? w->key_lost : body;
 	entry.deadline_ms = 0;

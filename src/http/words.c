@@ -5,6 +5,8 @@
 static const struct words LANGUAGES[] = {
 	{
 		.tag = "en",
+		.advisory = "The result is advisory, because too few members "
+			    "attended.",
 		.meeting = "Notice of meeting: ",
 		.meeting_begins = "The meeting begins: ",
 		.meeting_cancelled = "Meeting cancelled: ",
@@ -77,6 +79,8 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "de",
+		.advisory = "Das Ergebnis ist unverbindlich, weil zu wenige "
+			    "Mitglieder teilgenommen haben.",
 		.meeting = "Einladung zur Versammlung: ",
 		.meeting_begins = "Die Versammlung beginnt: ",
 		.meeting_cancelled = "Versammlung abgesagt: ",
@@ -159,6 +163,8 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "es",
+		.advisory = "El resultado es consultivo, porque asistieron muy "
+			    "pocos miembros.",
 		.meeting = "Convocatoria de asamblea: ",
 		.meeting_begins = "La asamblea comienza: ",
 		.meeting_cancelled = "Asamblea cancelada: ",
@@ -239,6 +245,8 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "fr",
+		.advisory = "Le résultat est consultatif, car trop peu de "
+			    "membres étaient présents.",
 		.meeting = "Convocation à l’assemblée : ",
 		.meeting_begins = "L’assemblée commence : ",
 		.meeting_cancelled = "Assemblée annulée : ",

@@ -225,6 +225,16 @@ static void show_rules(const json_t *o)
 						    : "election");
 }
 
+static bool awaits_chair(struct cli *cli, const json_t *office)
+{
+	json_auto_t *election = rules_lookup(
+		cli, "proposal.get",
+		cli_params_number("proposal",
+				  json_get_number(office, "proposal")));
+
+	return json_get_flag(election, "awaits_chair");
+}
+
 static void show_office(struct cli *cli, const json_t *o)
 {
 	const char *name = json_get_text(o, "office");
@@ -247,7 +257,10 @@ static void show_office(struct cli *cli, const json_t *o)
 		printf("warning    the holders cannot reach the threshold "
 		       "until the next election\n");
 	if (until_ms > 0) {
-		printf("nominations are open until %s\n", show_time(until_ms));
+		printf("nominations are open until %s\n",
+		       awaits_chair(cli, o)
+			       ? "the meeting's chair opens the election"
+			       : show_time(until_ms));
 		office_show_candidates(cli, o);
 	} else if (places > 0) {
 		printf("the ballot can list only the %s with the most "

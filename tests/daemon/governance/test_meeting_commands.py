@@ -4,6 +4,8 @@ import functools
 import time
 from xml.etree import ElementTree
 
+import pytest
+
 from lib import meetings, openapi
 from lib.basics import wait_until
 from lib.club import BOARD, HOUR_S, LONG_EPOCH, cooperative
@@ -55,6 +57,7 @@ def elect(club, number, state, **ballots):
     close_item(club, number, state)
 
 
+@pytest.mark.slow
 def test_meeting_from_notice_to_minutes(context):
     club = new_club(context, threshold=2)
     web, member = Listener(club.node), Member(club.net)
@@ -76,6 +79,7 @@ def test_meeting_from_notice_to_minutes(context):
 
     for name in BOARD[:3]:
         club.run("office", "stand", "Chair", "--as", name)
+    club.expect_text(("office", "show", "Chair"), "until the meeting's chair opens")
     elect(club, 2, "rejected", ana="ana", ben="ben", cho="cho", dev="ben")
     elect(club, 4, "executed", ben="ben", dev="ben")
     assert step(club, "add", 1, "--motion", "Thanks", "--description", "To the cook",
@@ -91,6 +95,7 @@ def test_meeting_from_notice_to_minutes(context):
         lambda event: event["step"] == "ended")
     assert [each["item"] for each in events if each["step"] == "item_opened"] == [2, 4, 1, 5]
     club.expect_text(("meeting", "minutes", 1), "As audited", "the result is advisory", "ben")
+    assert web.get("/api/feed.atom").body.count(b"The result is advisory") == 1
     wait_proven(club.node)
     minutes = member("meeting", "minutes", "1").data
     assert minutes["items"] == [1, 2, 4, 3, 5]
