@@ -15,6 +15,8 @@
 #include "admin/proven/proven.h"
 #include "base/hex.h"
 #include "governance/elections/definition.h"
+#include "admin/json/call_json.h"
+#include "admin/json/meeting_json.h"
 #include "admin/json/office_json.h"
 #include "tests/unit/support/suite.h"
 
@@ -599,7 +601,8 @@ static void check_office(struct fake *f)
 	const struct office o = {.rules = {.name = "Board",
 					   .seats = 1,
 					   .method = 1,
-					   .groups = 1},
+					   .groups = 1,
+					   .convenes = true},
 				 .election = 1,
 				 .endorsement_count = 1,
 				 .endorsements = &(struct endorsement){1, 2}};
@@ -618,6 +621,47 @@ static void check_office(struct fake *f)
 			     TOKEN_UNIT_UNKNOWN);
 	check("action", rpc_object_fields("action"), "", value);
 	json_decref(value);
+}
+
+static void put_person(json_t *o, const char *field, void *f, uint32_t account)
+{
+	put_account(o, field, ledger_governance(TALKATIVE.ledger(f)), account);
+}
+
+static void check_item(enum proposal_state state)
+{
+	const struct proposal p = {.state = state,
+				   .privacy = PRIVACY_SECRET,
+				   .conditions = {.meeting = 1,
+						  .awaits_chair = true,
+						  .is_from_floor = true,
+						  .countdown_ms = 1,
+						  .is_advisory = true}};
+	json_t *o = json_object(), *value;
+	const char *name;
+
+	json_put_call(o, &p);
+	json_object_foreach (o, name, value) {
+		check("proposal", rpc_object_fields("proposal"), name, value);
+		check("tally", rpc_object_fields("tally"), name, value);
+	}
+	json_decref(o);
+}
+
+static void check_meeting(struct fake *f)
+{
+	const struct meeting m = {.state = MEETING_PLANNED,
+				  .starts_ms = 1,
+				  .ends_ms = 2,
+				  .item_count = 1,
+				  .position_count = 1,
+				  .demand_count = 1};
+	json_t *value = meeting_value(&m, put_person, f);
+
+	check("meeting", rpc_object_fields("meeting"), "", value);
+	json_decref(value);
+	check_item(STATE_SUBMITTED);
+	check_item(STATE_VOTING);
 }
 
 static void results_have_the_documented_fields(void **state)
@@ -643,6 +687,7 @@ static void results_have_the_documented_fields(void **state)
 	check_actions(f);
 	check_election_action(f);
 	check_office(f);
+	check_meeting(f);
 	for (enum rpc_method_id id = 0; id < RPC_METHOD_COUNT; id++) {
 		if (needs_real_node(id))
 			continue;
