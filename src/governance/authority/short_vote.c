@@ -74,6 +74,9 @@ bool short_vote_continue(struct governance *g, struct entry *e)
 		return false;
 	entry_delist(g, e);
 	p->conditions.is_continued = true;
+	/* Clients show the chosen end as the start of the continuation. */
+	if (p->conditions.meeting > 0)
+		p->ends_ms = p->voting_end_ms;
 	entry_enlist(g, e);
 	vote_extend(g, e, p->conditions.continuation_ms);
 	return true;
