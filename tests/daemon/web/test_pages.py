@@ -360,7 +360,7 @@ def test_pages_contract_calls(context):
         app.says("to −12.5 tokens")
         edit_without_change(app, net, "constitutional",
                             f"close-chain {chain.id} stake-to={FRIEND}")
-        app.says("Gives up the network’s contracts", "are first paid to")
+        app.says("Gives up our contracts", "are first paid to")
         set_delay(chain)
         as_guard(chain, "freeze()")
         wait_status(net.nodes[0], "the gateway is frozen", lambda row: "frozen_since_ms" in row)

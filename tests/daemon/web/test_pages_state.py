@@ -14,7 +14,7 @@ from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file
 # A browser is much slower on a busy machine. Each wait also has its own timeout.
 pytestmark = [pytest.mark.timeout(900), pytest.mark.slow]
 RESTORED = "Your earlier input has been restored"
-EVICTION = "This browser may delete"
+EVICTION = "Only this browser can show these links"
 STORED = "return JSON.stringify([{ ...localStorage }, { ...sessionStorage }])"
 FRAGILE_STORAGE = """if (navigator.storage)
     navigator.storage.persisted = async () => Boolean(window.persistent);

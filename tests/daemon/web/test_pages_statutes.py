@@ -157,7 +157,7 @@ def test_pages_cost_of_a_recovery(context):
         app.says("The seat does not follow the new key", "guardians are removed")
         run(net, "members", "recover", app.value("[name=link]"), "--as", "ana")
         net.move_on(3 * DAY_S + 1)
-        app.says("Your account has no guardians")
+        app.says("Choose guardians")
         app.go("/council")
         app.says("this seat cannot be used")
         run(net, "members", "replace-key", "--as", "cho", "--new-key", "laptop")
