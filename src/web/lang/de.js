@@ -121,6 +121,7 @@ const phrases = {
 	"asset.units": "Basiseinheiten",
 
 	"ballot.title": "Ihre Stimme",
+	"ballot.alsoFor": "Sie vertreten auch {names}.",
 	"ballot.atRisk": "Diese Abstimmung muss vielleicht wiederholt werden.",
 	"ballot.restored": "Der Server wurde aus einer Sicherung wiederhergestellt. Frühere Ergebnisse sind ungültig. Falls Sie nach {time} abgestimmt haben, tun Sie es bitte erneut.",
 	"ballot.unnamed": "(ohne Namen)",

@@ -120,6 +120,7 @@ const phrases = {
 	"asset.units": "base units",
 
 	"ballot.title": "Your vote",
+	"ballot.alsoFor": "You also represent {names}.",
 	"ballot.atRisk": "This vote may have to be repeated.",
 	"ballot.restored": "The server was restored from a backup. Earlier results are void. If you voted after {time}, please do so again.",
 	"ballot.unnamed": "(unnamed)",

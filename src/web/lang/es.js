@@ -121,6 +121,7 @@ const phrases = {
 	"asset.units": "unidades base",
 
 	"ballot.title": "Su voto",
+	"ballot.alsoFor": "También representa a {names}.",
 	"ballot.atRisk": "Quizá haya que repetir esta votación.",
 	"ballot.restored": "El servidor se restauró desde una copia de seguridad. Los resultados anteriores son nulos. Si votó después del {time}, vuelva a hacerlo.",
 	"ballot.unnamed": "(sin nombre)",

@@ -121,6 +121,7 @@ const phrases = {
 	"asset.units": "unités de base",
 
 	"ballot.title": "Votre vote",
+	"ballot.alsoFor": "Vous représentez aussi {names}.",
 	"ballot.atRisk": "Ce vote devra peut-être être refait.",
 	"ballot.restored": "Le serveur a été restauré depuis une sauvegarde. Les résultats antérieurs sont nuls. Si vous avez voté après le {time}, veuillez recommencer.",
 	"ballot.unnamed": "(sans nom)",

@@ -19,7 +19,8 @@ export const noteVisit = (state) =>
 export function saveScroll() {
 	if (shown === undefined) return;
 	const others = positions().filter(([id]) => id !== shown);
-	const all = [...others, [shown, scrollY]];
+	// The position on an encrypted ballot would show which option was marked last.
+	const all = [...others, [shown, document.querySelector("[data-encrypted]") ? 0 : scrollY]];
 	remember("scroll", all.slice(-POSITIONS_MAX), "sessionStorage");
 }
 

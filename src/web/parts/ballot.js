@@ -6,17 +6,18 @@ import { definitionOf, loadElections } from "../lib/elections.js";
 import { news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { session } from "../lib/session.js";
+import { askRows, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
 import { areSameMarks, cast, loadSealed, proveAccepted } from "../lib/voting.js";
-import { t } from "../lib/words.js";
+import { rich, t } from "../lib/words.js";
 import { castBallots } from "../protocol/receipt.js";
 import { autosave } from "./autosave.js";
 import {
 	button,
 	choiceBadge,
+	choiceName,
 	fold,
 	link,
 	linkButton,
@@ -64,6 +65,7 @@ import { lentNotices, obstacle } from "./summary.js";
 
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
+const NAMES_MAX = 10;
 
 /** The subject under which a ballot's unsent input is saved. @param {Proposal} shown */
 const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
@@ -159,6 +161,19 @@ async function nextItem({ proposal }, style) {
 	return next ? linkButton(`/proposal/${next.proposal}`, t("ballot.next"), style) : linkButton("/", t("toStart"), style);
 }
 
+/** The members who have delegated to the voter. Returns null unless they explain the number of
+ * delegated votes, which also depends on caps, chains and the members' own ballots.
+ * @param {Proposal} shown @param {number} count */
+async function principalNames({ snapshot_height }, count) {
+	const params = { account: session.me?.account, received: true };
+	const rows = await askRows("delegation.list", "delegations", params, count + 1);
+	const isPlain = rows.every(
+		(each) => each.kind === "full" && each.principal_name && !each.expired && BigInt(each.from_height) <= BigInt(snapshot_height),
+	);
+	if (rows.length !== count || !isPlain) return null;
+	return h("span", "", rows.map(({ principal_name }, i) => [i > 0 && ", ", said(`${principal_name}`)]));
+}
+
 /** Runs `check` after events that may be ballots, until `element` leaves the page.
  * @param {Element} element @param {() => Promise<void>} check */
 function watch(element, check) {
@@ -194,6 +209,7 @@ export class Ballot extends HTMLElement {
 		this.shown = shown;
 		this.format = format;
 		this.hasNext = hasNext;
+		this.toggleAttribute("data-encrypted", Boolean(shown.privacy && format.readers));
 		this.standing = standing;
 		this.draw();
 	}
@@ -282,7 +298,7 @@ export class Ballot extends HTMLElement {
 		return notice(
 			"good",
 			h("strong", "", title ?? t("ballot.recorded")),
-			this.format.describe?.(chosen.marks) || row(choiceBadge(chosen.choice, definitionOf(this.shown))),
+			this.format.describe?.(chosen.marks) || h("p", "", choiceName(chosen.choice, definitionOf(this.shown))),
 		);
 	}
 
@@ -301,10 +317,11 @@ export class Ballot extends HTMLElement {
 			next,
 			row(
 				button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
-				linkButton(`/receipt/${sent.tx}`, t("receipt.title")),
+				link(`/receipt/${sent.tx}`, t("receipt.title")),
 			),
 			duties?.list(this),
 		);
+		scrollTo(0, 0);
 		focusOn(verdict);
 		if (!isRecorded || member) return;
 		this.hasVoted = true;
@@ -333,17 +350,19 @@ export class Ballot extends HTMLElement {
 	power() {
 		const { own, borrowed } = this.standing;
 		const { tally } = this.shown;
+		// In a secret vote, each member has a separate ballot.
+		const counted = this.format.duties ? 0n : BigInt(borrowed?.counted ?? 0);
 		const lines = [
-			own &&
-				!session.oneVoteEach &&
-				t("ballot.own", { amount: weight(own.weight, tally) }),
-			borrowed &&
-				BigInt(borrowed.counted) > 0n &&
-				t("ballot.borrowed", {
-					amount: weight(borrowed.counted, tally),
-				}),
+			own && !session.oneVoteEach && t("ballot.own", { amount: weight(own.weight, tally) }),
+			counted > 0n && t("ballot.borrowed", { amount: weight(counted, tally) }),
 		].filter(Boolean);
-		return lines.length > 0 && h("p", "", lines.join(" "));
+		const line = quiet(lines.join(" "));
+		if (session.oneVoteEach && counted > 0n && counted <= NAMES_MAX)
+			principalNames(this.shown, Number(counted)).then(
+				(names) => names && fill(line, rich("ballot.alsoFor", { names })),
+				() => null,
+			);
+		return lines.length > 0 && line;
 	}
 
 	/** @param {NonNullable<Standing["ballot"]>} ballot */

@@ -19,7 +19,7 @@ OPTIONS = [{"label": f"Offer {n}", "description": STATEMENT} for n in range(1, 1
 PROJECTS = [{**each, "cost": "400"} for each in OPTIONS]
 BUDGET = {"budget": "1000", "unit": "EUR"}
 METHODS: dict[str, dict[str, Any]] = {
-    "single": {}, "approval": {"seats": 3, "max_choices": 3}, "score": {"max_score": 5},
+    "single": {}, "irv": {}, "approval": {"seats": 3, "max_choices": 3}, "score": {"max_score": 5},
     "points": {"points": 10}, "stv": {"seats": 2}, "meek": {"seats": 2, "max_choices": 4},
     "schulze": {"default_option": 1}, "equal-shares": BUDGET, "greedy": BUDGET}
 OPERATOR = "whoever runs this site or its counting server could"
@@ -76,9 +76,13 @@ def test_short_elections(context: Context) -> None:
             title="Election of the registrars", type="constitutional", office="registrars", seats=3, max_choices=3)
         check(app, board, "Choose up to 3", "Unconfirmed", "Switch", SECRET)
         app.look("short-election", both=True)
+        app.run("scrollTo(0, 321); dispatchEvent(new Event('pagehide'))")
+        assert app.run("return [scrollY, JSON.parse(sessionStorage.scroll).at(-1)[1]]") == [321, 0]
+        app.press("Switch")
+        app.says("Who is voting?")
         for place, (method, settings) in enumerate(METHODS.items()):
             mode = list(readers)[place % len(readers)]
             number = elections.create(node, NAMES[place % len(NAMES)], method,
                                       PROJECTS if settings is BUDGET else OPTIONS, "--privacy", mode,
                                       title=method, description=TEXT, **settings)
-            check(app, number, readers[mode])
+            check(app, number, readers[mode], "You represent 1 member" if mode == "secret" else "also represent dev")
