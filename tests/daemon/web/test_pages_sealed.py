@@ -133,7 +133,7 @@ def check_expiry(app: App) -> None:
                  "--draft")["proposal"]
     app.go(f"/propose/{number}")
     app.choose("Ballots", "sealed")
-    app.click("details:has([name=starts]) > summary")
+    app.press("Choose the dates")
     for label, hours in (("Voting opens", 2), ("Voting ends", 22)):
         app.choose(label, app.run(LOCAL_TIME, hours))
     app.press("Preview")
