@@ -10,6 +10,7 @@
 #include "governance/hidden/secret.h"
 #include "governance/members/records.h"
 #include "governance/power/power.h"
+#include "governance/meetings/meeting.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,6 +33,7 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 	struct ballot_record ballot;
 	struct edges_record edges;
 	struct hidden_vote hidden;
+	struct meeting meeting;
 	struct proposal proposal;
 	struct register_act act;
 	struct power power;
@@ -61,6 +63,10 @@ static bool write_again(struct writer *w, uint8_t kind, struct bytes value)
 	} else if (kind == RECORD_TRUSTEES &&
 		   !hidden_record_read(&hidden, value)) {
 		hidden_record_write(w, &hidden);
+		is_one = true;
+	} else if (kind == RECORD_MEETING &&
+		   meeting_record_read(&meeting, 1, value)) {
+		meeting_record_write(w, &meeting);
 		is_one = true;
 	} else if (kind == RECORD_TEXTS &&
 		   !texts_record_read(&one, &two, value)) {

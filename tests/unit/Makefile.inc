@@ -335,6 +335,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/test_governance_versions.c \
 	tests/unit/governance/test_governance_voter_power.c \
 	tests/unit/governance/test_governance_watch.c \
+	tests/unit/governance/test_meetings.c \
 	tests/unit/governance/test_least_support.c \
 	tests/unit/governance/test_marked_ballots.c
 UNIT_SUITES += $(UNIT_GOVERNANCE:.c=)

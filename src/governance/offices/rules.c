@@ -49,7 +49,8 @@ const char *office_powers(enum election_office kind)
 	if (kind == OFFICE_REGISTRARS)
 		return "The registrars can admit and exclude members and "
 		       "replace their keys.";
-	return "This office has no powers in the ledger.";
+	return "This office has no powers in the ledger, unless it is defined "
+	       "to call meetings.";
 }
 
 static struct bytes bytes_of(const char *name)

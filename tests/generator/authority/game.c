@@ -103,6 +103,10 @@ static void note_situations(struct world *w, const struct proposal *p)
 
 	if (governance_open_count(w->g) >= LIMIT_PROPOSALS_OPEN)
 		*reached |= SITUATION_FULL_NETWORK;
+	if (p->conditions.countdown_ms > 0 && p->action_count > 0)
+		*reached |= p->conditions.is_continued
+				    ? SITUATION_FULL_BALLOT
+				    : SITUATION_DECISION_IN_MEETING;
 	if (p->appeals > 0 && slots_keep_waiting(w->g, p))
 		*reached |= SITUATION_QUEUE_OF_APPEALS;
 	if (p->state == STATE_EXECUTED && p->appeals == APPEAL_GENERAL)
@@ -131,6 +135,21 @@ static void check_appeal(struct game *game, const struct proposal *p,
 	}
 }
 
+static void note_meeting(struct game *game, const struct governance_event *e)
+{
+	struct world *w = &game->c.w;
+
+	if (e->from == MEETING_EVENT_ITEM_CLOSING &&
+	    game_motion(game, e->proposal)->group_votes_ms > 0)
+		group_note_opening(game,
+				   governance_proposal(w->g, e->proposal));
+	if (e->from != MEETING_EVENT_ANNOUNCED)
+		return;
+	game->group.votes_ms = w->now_ms;
+	if (!governance_conveners(w->g).are_registrars)
+		w->sequence->situations |= SITUATION_MEETING_OF_BOARD;
+}
+
 static void observe(void *context, const struct governance_event *e)
 {
 	struct game *game = context;
@@ -143,6 +162,8 @@ static void observe(void *context, const struct governance_event *e)
 	    (e->from == OFFICE_ELECTED || e->from == OFFICE_APPOINTED))
 		game->has_proportional_seat[e->account] =
 			e->from == OFFICE_ELECTED;
+	if (e->kind == EVENT_MEETING)
+		note_meeting(game, e);
 	if (e->kind != EVENT_STATE)
 		return;
 	note_situations(w, p);

@@ -46,6 +46,8 @@ struct group {
 struct others {
 	uint64_t interval_ms[GAME_PEOPLE_MAX], look_ms[GAME_PEOPLE_MAX];
 	bool prefer_general_appeal;
+	bool attend_meetings; /* instead of demanding a full ballot */
+	uint64_t queue_ends_ms;
 	uint64_t hesitation_ms; /* before they appeal against an invite */
 	/* The group's acts against them that have not been stopped or undone.
 	 */
@@ -80,7 +82,7 @@ void group_add_key(struct game *game, const struct actor *key);
 void group_note_opening(struct game *game, const struct proposal *p);
 /* Play a turn at group.moves_ms. */
 void group_move(struct game *game);
-/* Stand and vote as a bloc at group.votes_ms. */
+/* Chair meetings, stand and vote as a bloc at group.votes_ms. */
 void group_vote(struct game *game);
 
 /* ---- others.c ---- */

@@ -6,6 +6,8 @@
 #define ATTEMPTS	 4U
 #define KEYS_MAX	 (GEN_ACTORS_MAX - 4 * GAME_PEOPLE_MAX)
 #define ACCOUNTS_IN_BULK 100U
+#define CHAIR_PACE_MS	 (45 * MS_SECOND)
+#define CHAIR_TURNS	 12U
 #define CANDIDATES_MAX	 5U
 
 /* ---- People ---- */
@@ -121,6 +123,9 @@ static void choose_weights(struct world *w, struct group *group)
 	}
 	for (size_t i = 0; i < sizeof(POWERS) / sizeof(*POWERS); i++)
 		group->payload_weights[POWERS[i]] += 24 * world_roll(w, 4);
+	if (w->gen->protocol >= PROTOCOL_MEETINGS)
+		group->payload_weights[PAYLOAD_MEETING] +=
+			40 * world_roll(w, 4);
 	group->payload_weights[PAYLOAD_SUBMIT] += 20 + world_roll(w, 80);
 	for (uint32_t kind = 1; kind <= ACTION_KINDS; kind++)
 		group->action_weights[kind] = world_one_in(w, 5) ? 16 : 1;
@@ -202,6 +207,21 @@ static void choose_terms(struct game *game, struct payload_submit *s)
 		     choose_period(gen, b.voting_min_ms, b.voting_max_ms);
 }
 
+/* Encryption is costly, so only some seeds have hidden items. */
+static void limit_privacy(struct game *game, struct payload_meeting *p)
+{
+	struct payload_submit *items =
+		gen_alloc(game->c.w.gen, p->item_count * sizeof(*items));
+
+	for (uint32_t i = 0; i < p->item_count; i++) {
+		items[i] = p->items[i];
+		if (game->group.hidden_left == 0 ||
+		    gen_has_few_places(&items[i].actions))
+			items[i].privacy = PRIVACY_PUBLIC;
+	}
+	p->items = items;
+}
+
 /* Replace the generator's periods of seconds. Returns false for a move that the
  * property excludes: during the founding, registrars can invent members. */
 static bool adapt(struct game *game, struct payload *p)
@@ -211,6 +231,8 @@ static bool adapt(struct game *game, struct payload *p)
 
 	if (p->kind == PAYLOAD_SUBMIT)
 		choose_terms(game, &p->submit);
+	if (p->kind == PAYLOAD_MEETING)
+		limit_privacy(game, &p->meeting);
 	if (p->kind == PAYLOAD_ACCEPT && !world_one_in(w, 32))
 		p->accept.name.size = 0; /* The few names are soon taken. */
 	if (p->kind == PAYLOAD_AMEND)
@@ -269,6 +291,19 @@ static void follow_up(struct game *game)
 		failures += !attempt(game, PAYLOAD_ACCEPT);
 }
 
+static void approve_meeting(struct game *game)
+{
+	struct world *w = &game->c.w;
+	const struct conveners c = governance_conveners(w->g);
+	const struct payload p = {
+		PAYLOAD_MEETING,
+		.meeting = {MEETING_APPROVE, governance_meeting_count(w->g)}};
+
+	for (uint32_t i = 0; i < c.count; i++)
+		if (has_key(game, gen_owner(w->gen, c.accounts[i])))
+			world_play(w, gen_owner(w->gen, c.accounts[i]), &p);
+}
+
 /* A flood of proposals is saved for a time when it can fill the network. */
 static uint32_t choose_repeats(struct game *game, enum payload_kind kind)
 {
@@ -305,6 +340,8 @@ static void play(struct game *game, enum payload_kind kind)
 		}
 		if (kind == PAYLOAD_REGISTER_ACT && game->group.follows_up)
 			follow_up(game);
+		if (kind == PAYLOAD_MEETING && game->group.follows_up)
+			approve_meeting(game);
 		attempts++;
 		if (--left == 0)
 			return;
@@ -411,6 +448,34 @@ static void cast_ballots(struct game *game, uint32_t number, struct motion *m)
 	}
 }
 
+/* The chair hurries through the first minutes of the window, and also tries the
+ * steps before it. */
+static void preside(struct game *game, const struct meeting *m)
+{
+	struct world *w = &game->c.w;
+	const uint64_t next_ms = w->now_ms < m->starts_ms
+					 ? m->starts_ms
+					 : w->now_ms + CHAIR_PACE_MS;
+
+	if (m->state != MEETING_ANNOUNCED ||
+	    w->now_ms > m->starts_ms + CHAIR_TURNS * CHAIR_PACE_MS)
+		return;
+	for (uint32_t i = 0; i < ATTEMPTS; i++) {
+		struct payload p = {.kind = PAYLOAD_MEETING, .meeting = {0}};
+
+		arena_reset(&w->gen->arena);
+
+		const struct actor *signer =
+			gen_chair_step(w->gen, &p.meeting, m);
+
+		if (has_key(game, signer) && adapt(game, &p) &&
+		    world_play(w, signer, &p))
+			world_wait(w, w->now_ms + MS_SECOND);
+	}
+	if (next_ms < game->group.votes_ms)
+		game->group.votes_ms = next_ms;
+}
+
 void group_vote(struct game *game)
 {
 	struct world *w = &game->c.w;
@@ -418,6 +483,8 @@ void group_vote(struct game *game)
 	game->group.votes_ms = UINT64_MAX;
 	for (uint32_t slot = 0; slot <= CLUB_BOARD; slot++)
 		nominate(game, slot);
+	for (uint32_t n = 1; n <= governance_meeting_count(w->g); n++)
+		preside(game, governance_meeting(w->g, n));
 	for (uint32_t i = 0; i < w->live_count; i++) {
 		struct motion *m = game_motion(game, w->live[i]);
 

@@ -1,10 +1,11 @@
 /* The other members. Each looks at the network at an interval of under three
- * days, and then votes, stands, objects and appeals. */
+ * days, and then votes, stands, objects, appeals and demands full ballots. */
 #include "tests/generator/authority/game.h"
 
 #include "governance/members/general_appeal.h"
 
 #define INTERVAL_MAX_MS (3 * MS_DAY - MS_SECOND)
+#define QUEUE_PACE_MS	(45 * MS_SECOND)
 #define SUCCESSORS	2U
 
 void others_begin(struct game *game)
@@ -15,6 +16,7 @@ void others_begin(struct game *game)
 	const uint64_t stagger_ms = world_one_in(w, 4) ? MS_HOUR : 2 * MS_DAY;
 
 	o->prefer_general_appeal = world_one_in(w, 2);
+	o->attend_meetings = w->sequence->seed % 3 == 0;
 	/* Beyond the property: an appeal on the last days must be enough. */
 	if (game->group.repeats_max <= 4 && !game->group.floods &&
 	    world_one_in(w, 2))
@@ -123,6 +125,42 @@ static void review_acts(struct game *game, const struct person *person)
 		resist(game, person, o->grievances[i]);
 }
 
+/* ---- Meetings ---- */
+
+/* An agenda without actions gives no reason for a demand. */
+static void review_meeting(struct game *game, const struct person *person,
+			   const struct meeting *m)
+{
+	struct world *w = &game->c.w;
+	const struct payload demand = {PAYLOAD_MEETING,
+				       .meeting = {MEETING_DEMAND, m->number}};
+	bool has_actions = false;
+
+	if (m->state != MEETING_ANNOUNCED || m->is_full_ballot ||
+	    game->others.attend_meetings)
+		return;
+	for (uint32_t i = 0; i < m->item_count; i++)
+		has_actions |=
+			governance_proposal(w->g, m->items[i])->action_count >
+			0;
+	if (has_actions)
+		world_send(w, person->key, &demand);
+}
+
+/* The room votes slowly, one member after the other. */
+static void form_queue(struct game *game)
+{
+	struct others *o = &game->others;
+	const uint64_t now_ms = game->c.w.now_ms;
+
+	if (o->queue_ends_ms < now_ms)
+		o->queue_ends_ms = now_ms;
+	for (uint32_t i = 0; i < game->founding_count; i++)
+		if (game->is_other[game->c.people[i].account] &&
+		    o->look_ms[i] > o->queue_ends_ms)
+			o->look_ms[i] = o->queue_ends_ms += QUEUE_PACE_MS;
+}
+
 /* ---- Votes ---- */
 
 /* They support an election if they have a candidate for every seat. They accept
@@ -132,6 +170,8 @@ void others_note_opening(struct game *game, const struct proposal *p)
 	struct motion *m = game_motion(game, p->number);
 	struct option_set own;
 
+	if (p->conditions.meeting > 0 && game->others.attend_meetings)
+		form_queue(game);
 	m->is_supported = m->is_by_others || is_remedy(game, p);
 	if (p->election.office == OFFICE_NONE)
 		return;
@@ -275,6 +315,8 @@ void others_look(struct game *game, uint32_t index)
 	    !(world_one_in(w, 3) && club_join(&game->c, person)))
 		return;
 	review_acts(game, person);
+	for (uint32_t n = 1; n <= governance_meeting_count(w->g); n++)
+		review_meeting(game, person, governance_meeting(w->g, n));
 	if (index < game->founding_count) {
 		campaign(game, person);
 		for (uint32_t slot = 0; slot <= CLUB_BOARD; slot++)

@@ -92,6 +92,8 @@ static void test_the_search_finds_the_takeovers_of_version_10(void **state)
 #define FOREIGN_PAYLOADS                                                       \
 	(BIT(PAYLOAD_TRANSFER) | BIT(PAYLOAD_WITHDRAW) | BIT(PAYLOAD_LEAVE) |  \
 	 BIT(PAYLOAD_REPLACE))
+#define SITUATIONS_OF_FLOODS                                                   \
+	(SITUATION_FULL_NETWORK | SITUATION_QUEUE_OF_APPEALS)
 #define FOREIGN_ACTIONS BIT(ACTION_REPUTATION)
 
 static void test_the_group_plays_every_kind_and_floods(void **state)
@@ -106,7 +108,8 @@ static void test_the_group_plays_every_kind_and_floods(void **state)
 
 	(void)state;
 	while ((payloads || actions || situations) && seed < SEARCH_RUNS_MAX) {
-		uint64_t factor = situations ? SEED_OF_FLOODS : 1;
+		uint64_t factor =
+			situations & SITUATIONS_OF_FLOODS ? SEED_OF_FLOODS : 1;
 
 		if (situations == SITUATION_HIDDEN_ELECTION)
 			factor = SEED_OF_HIDDEN_VOTES;

@@ -47,6 +47,7 @@ void trace_payload(const struct world *w, uint32_t account,
 		trace(w, "@%u vetoes #%u", account, p->veto.proposal);
 	else if (p->kind != PAYLOAD_VOTE && p->kind != PAYLOAD_SUBMIT &&
 		 p->kind != PAYLOAD_REGISTER_ACT && p->kind != PAYLOAD_OFFICE &&
+		 p->kind != PAYLOAD_MEETING &&
 		 !payload_kind_is_automatic(p->kind))
 		trace(w, "@%u sends %s", account, payload_kind_name(p->kind));
 }
@@ -113,6 +114,10 @@ void trace_event(const struct world *w, const struct governance_event *e)
 	else if (e->kind == EVENT_REGISTER)
 		trace_act(w, governance_register_act(w->g, e->from),
 			  (uint32_t)e->amount);
+	else if (e->kind == EVENT_MEETING)
+		trace(w, "meeting %" PRIu64 ": %s @%d #%u", e->amount,
+		      meeting_event_name(e->from), (int)e->account,
+		      e->proposal);
 	else if (e->kind == EVENT_OFFICE)
 		trace(w, "office %s: %s @%d",
 		      governance_office(w->g, (uint32_t)e->amount)->rules.name,

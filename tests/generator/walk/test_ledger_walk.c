@@ -3,6 +3,7 @@
 #include "tests/generator/walk/walk.h"
 
 #include "governance/members/members.h"
+#include "governance/meetings/meeting.h"
 
 #include <inttypes.h>
 #include <setjmp.h>
@@ -205,7 +206,8 @@ static bool covers_protection(const struct walk_totals *t)
 	return t->founding_votes && t->reduced_bases && t->short_votes &&
 	       t->second_calls && t->run_offs && t->replacements &&
 	       t->general_appeals && t->founder_definitions &&
-	       t->founder_appointments;
+	       t->founder_appointments && t->closed_items &&
+	       t->meeting_events == WALK_BIT(MEETING_EVENT_ENDED + 1) - 2;
 }
 
 /* The walk recounts the roll of every open vote after each block. */
@@ -264,11 +266,28 @@ static void test_few_transactions_change_a_live_network_safely(void **state)
 	assert_true(totals.upgrades >= LIVE_SEEDS / 3);
 }
 
+static void test_a_live_network_holds_a_meeting(void **state)
+{
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (uint64_t n = 1; t.closed_items == 0; n++) {
+		const struct walk_options options = {
+			n * COMBINATIONS - PRESET_COUNT + PRESET_ASSOCIATION,
+			PROTOCOL_VERSION, .live_nodes = true};
+
+		assert_true(n < COVERAGE_SEEDS_MAX);
+		walk_run(&t, &options);
+	}
+	print_totals("live meetings", &t);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_reloaded_ledger_agrees),
 		cmocka_unit_test(test_protection_is_founded_and_enabled),
+		cmocka_unit_test(test_a_live_network_holds_a_meeting),
 		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),

@@ -131,7 +131,8 @@ static void count_tx(struct walk *w, const struct payload *p, enum err result)
 	assert(p->kind < 64 && newest <= PROPOSALS_MAX);
 	t->transactions++;
 	if (result == ERR_EQUAL_VOTES || result == ERR_CANNOT_SPONSOR ||
-	    result == ERR_TOKEN_POWER) {
+	    result == ERR_TOKEN_POWER ||
+	    (p->kind == PAYLOAD_MEETING && result == ERR_ACTION_NOT_ALLOWED)) {
 		t->forbidden.payloads |= WALK_BIT(p->kind);
 		if (p->kind == PAYLOAD_SUBMIT && p->submit.actions.count == 1)
 			t->forbidden.actions |= kinds_of(&p->submit.actions);
@@ -193,6 +194,11 @@ static void count_event(struct walk *w, const struct governance_event *e)
 
 	if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED)
 		count_execution(w, governance_proposal(w->g, e->proposal));
+	if (e->kind == EVENT_MEETING)
+		t->meeting_events |= WALK_BIT(e->from);
+	if (e->kind == EVENT_STATE && e->from == STATE_VOTING)
+		t->closed_items += governance_proposal(w->g, e->proposal)
+					   ->conditions.countdown_ms > 0;
 	if (e->kind == EVENT_REGISTER && e->amount == REGISTER_DONE)
 		t->effective.register_acts |=
 			WALK_BIT(governance_register_act(w->g, e->from)->kind);

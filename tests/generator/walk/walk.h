@@ -46,6 +46,8 @@ struct walk_totals {
 	uint32_t short_votes, second_calls;
 	uint32_t run_offs, replacements, general_appeals; /* executed */
 	uint32_t founder_definitions, founder_appointments;
+	uint64_t meeting_events; /* a set of enum meeting_event */
+	uint32_t closed_items;	 /* that a chair closed */
 };
 
 static inline enum preset walk_preset(uint64_t seed)

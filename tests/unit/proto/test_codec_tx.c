@@ -458,6 +458,17 @@ static const struct {
 	{"clear serials 2 and 1", ACCOUNT, "8201040a020201", ERR_MALFORMED},
 	{"clear serial 1 twice", ACCOUNT, "8201040a020101", ERR_MALFORMED},
 	{"a transfer to nobody", ACCOUNT, "8a01021001", ERR_MALFORMED},
+	{"open item 2 of meeting 1", ACCOUNT, "e20206080510011802", ERR_OK},
+	{"open without an item", ACCOUNT, "e2020408051001", ERR_MALFORMED},
+	{"a demand with an item", ACCOUNT, "e20206080810011802", ERR_MALFORMED},
+	{"a demand with a chair", ACCOUNT, "e2020708081001320101",
+	 ERR_MALFORMED},
+	{"meeting step 10", ACCOUNT, "e20204080a1001", ERR_MALFORMED},
+	{"a motion", ACCOUNT, "e2020b080710014a0508011a0141", ERR_OK},
+	{"a motion without a title", ACCOUNT, "e20208080710014a020801",
+	 ERR_MALFORMED},
+	{"an unknown field in a motion", ACCOUNT,
+	 "e2020d080710014a0708011a01417801", ERR_MALFORMED},
 	{"a group", ACCOUNT, "100518095a0208037b7c", ERR_MALFORMED},
 };
 
