@@ -83,7 +83,7 @@ static struct payload_rule payload_rule(enum payload_kind kind)
 	case PAYLOAD_OFFICE:
 		return (struct payload_rule){gen_office, {30, 12}};
 	case PAYLOAD_MEETING:
-		return (struct payload_rule){gen_meeting, {24, 20}};
+		return (struct payload_rule){gen_meeting, {24, 60}};
 	case PAYLOAD_TRUSTEE: /* Live nodes send their own. */
 		return (struct payload_rule){gen_trustee, {150, 0}};
 	case PAYLOAD_POWER_PAGE:

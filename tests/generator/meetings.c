@@ -35,6 +35,8 @@ static struct actor *call(struct generator *gen, struct payload_meeting *p)
 	const struct governance_params *params = governance_params(gen->g);
 	const uint64_t voting_ms = governance_param_type(params, TYPE_STANDARD,
 							 PARAM_TYPE_VOTING_MS);
+	const bool is_hasty = gen_one_in(gen, 3);
+	const bool has_actions = !gen_one_in(gen, 6);
 	const uint64_t window_ms = voting_ms * (1 + gen_roll(gen, 4));
 	struct payload_submit *items =
 		gen_alloc(gen, ITEMS_MAX * sizeof(*items));
@@ -44,9 +46,10 @@ static struct actor *call(struct generator *gen, struct payload_meeting *p)
 	p->place = gen_text(gen_one_in(gen, 2) ? "Club house" : "");
 	p->chair = gen_member(gen)->key;
 	/* Some calls have too little notice. */
-	p->starts_ms = gen->now_ms + params->value[PARAM_MEETING_NOTICE_MS] /
-					     (gen_one_in(gen, 4) ? 64 : 1);
-	if (!gen_one_in(gen, 3))
+	p->starts_ms =
+		gen->now_ms + params->value[PARAM_MEETING_NOTICE_MS] /
+				      (is_hasty ? 7U << gen_roll(gen, 2) : 1);
+	if (!is_hasty)
 		p->starts_ms += voting_ms * gen_roll(gen, 8) / 4;
 	p->ends_ms = p->starts_ms + (window_ms < MEETING_WINDOW_MAX_MS
 					     ? window_ms
@@ -54,7 +57,9 @@ static struct actor *call(struct generator *gen, struct payload_meeting *p)
 	p->items = items;
 	p->item_count = 1 + gen_roll(gen, ITEMS_MAX);
 	for (uint32_t i = 0; i < p->item_count; i++)
-		items[i] = choose_item(gen, TITLES[i], !gen_one_in(gen, 4));
+		items[i] = choose_item(gen, TITLES[i],
+				       has_actions &&
+					       (i == 0 || gen_one_in(gen, 2)));
 	return any_convener(gen);
 }
 
@@ -67,7 +72,7 @@ struct actor *gen_chair_step(struct generator *gen, struct payload_meeting *p,
 	p->meeting = m->number;
 	if (gen_one_in(gen, 60)) {
 		p->step = MEETING_END;
-	} else if (gen_one_in(gen, 12)) {
+	} else if (gen_one_in(gen, 6)) {
 		struct payload_submit *motion = gen_alloc(gen, sizeof(*motion));
 
 		*motion =
@@ -105,7 +110,7 @@ struct actor *gen_meeting(struct generator *gen, struct payload *p)
 
 	if (gen->protocol < PROTOCOL_MEETINGS)
 		return NULL;
-	if (!m || gen_one_in(gen, 24))
+	if (!m || gen_one_in(gen, gen->options.guide ? 2 : 24))
 		return call(gen, step);
 	step->meeting = m->number;
 	if (gen_one_in(gen, 40)) {

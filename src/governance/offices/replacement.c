@@ -55,6 +55,8 @@ static uint64_t end_of(const struct governance *g, const struct proposal *p,
 static bool is_replaceable(const struct governance *g, const struct office *o,
 			   const struct proposal *last, uint64_t now_ms)
 {
+	if (last->conditions.awaits_chair && !o->is_routine)
+		return false;
 	return office_takes_nominations(g, last) && o->shortlist == 0 &&
 	       now_ms < last->voting_start_ms &&
 	       (o->is_routine || last->starts_ms > 0 || last->ends_ms > 0);
@@ -184,6 +186,19 @@ static void merge_dates(const struct governance *g, const struct office *o,
 		p->ends_ms = last->ends_ms;
 }
 
+/* One member must not be able to write on the agenda of a meeting. */
+static void keep_title(struct governance *g, struct entry *e,
+		       const struct entry *last)
+{
+	const struct bytes title = {last->texts.title, last->texts.title_size};
+	const struct bytes description = {title.data, 0};
+
+	proposal_text_hash(&e->p.text_hash, title, description);
+	entry_texts_set_title(&e->texts, title);
+	e->watching.title = last->watching.title;
+	pending_texts(g, e, title, description);
+}
+
 void replacement_take_over(struct governance *g, const struct office *o,
 			   struct entry *e)
 {
@@ -195,6 +210,8 @@ void replacement_take_over(struct governance *g, const struct office *o,
 	if (p->privacy < last->p.privacy)
 		p->privacy = last->p.privacy;
 	p->conditions.replaces = last->p.number;
+	if (last->p.conditions.awaits_chair)
+		keep_title(g, e, last);
 	take_candidates(g, e, last, o->is_routine);
 	last->p.conditions.continued_in = p->number;
 	deposit_return(g, last);

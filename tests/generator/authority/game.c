@@ -211,6 +211,18 @@ static void check_register(struct game *game)
 			violate(w, "the invented member @%u remains", a);
 }
 
+static void check_items(struct world *w)
+{
+	for (uint32_t i = 0; i < w->live_count; i++) {
+		const struct proposal *p =
+			governance_proposal(w->g, w->live[i]);
+
+		if (p->conditions.meeting > 0 && p->state == STATE_SUBMITTED &&
+		    w->now_ms > p->submitted_ms + CAMPAIGN_MS)
+			violate(w, "the item #%u never opened", p->number);
+	}
+}
+
 /* ---- The starting position ---- */
 
 static bool is_in_group(const struct game *game, uint32_t person)
@@ -430,6 +442,7 @@ static void run(struct game *game)
 		step(game);
 	world_wait(w, w->now_ms + MS_HOUR); /* for the last count */
 	check_register(game);
+	check_items(w);
 }
 
 void play_minority(struct sequence *s)

@@ -125,7 +125,7 @@ static void choose_weights(struct world *w, struct group *group)
 		group->payload_weights[POWERS[i]] += 24 * world_roll(w, 4);
 	if (w->gen->protocol >= PROTOCOL_MEETINGS)
 		group->payload_weights[PAYLOAD_MEETING] +=
-			40 * world_roll(w, 4);
+			world_one_in(w, 2) ? 200 : 16;
 	group->payload_weights[PAYLOAD_SUBMIT] += 20 + world_roll(w, 80);
 	for (uint32_t kind = 1; kind <= ACTION_KINDS; kind++)
 		group->action_weights[kind] = world_one_in(w, 5) ? 16 : 1;
@@ -449,13 +449,15 @@ static void cast_ballots(struct game *game, uint32_t number, struct motion *m)
 }
 
 /* The chair hurries through the first minutes of the window, and also tries the
- * steps before it. */
+ * steps right after the notice. */
 static void preside(struct game *game, const struct meeting *m)
 {
 	struct world *w = &game->c.w;
-	const uint64_t next_ms = w->now_ms < m->starts_ms
-					 ? m->starts_ms
-					 : w->now_ms + CHAIR_PACE_MS;
+	const bool waits =
+		w->now_ms < m->starts_ms &&
+		w->now_ms > m->announced_ms + CHAIR_TURNS * CHAIR_PACE_MS;
+	const uint64_t next_ms =
+		waits ? m->starts_ms : w->now_ms + CHAIR_PACE_MS;
 
 	if (m->state != MEETING_ANNOUNCED ||
 	    w->now_ms > m->starts_ms + CHAIR_TURNS * CHAIR_PACE_MS)

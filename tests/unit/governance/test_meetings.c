@@ -6,6 +6,7 @@
 #include "tests/unit/support/hidden_fixture.h"
 
 #include "tests/unit/support/suite.h"
+#include "governance/authority/gap.h"
 
 #include <stdio.h>
 
@@ -508,9 +509,28 @@ static void a_member_can_add_privacy_but_not_advance_an_item(void **state)
 	assert_gets(5, board_election(0), ERR_ELECTION_PENDING);
 	assert_does(5, board_election(PRIVACY_SECRET));
 	assert_int_equal(meeting()->items[0], 3);
+	assert_memory_equal(gap_title(gov(), 3).data, "Item 0", 6);
 	assert_true(proposal_of(3)->conditions.awaits_chair);
 	assert_int_equal(proposal_of(3)->voting_start_ms, meeting()->starts_ms);
 	club_wait(1);
+}
+
+static void a_member_cannot_change_the_seats_of_an_item(void **state)
+{
+	struct election_definition *d = definition_begin(COUNT_APPROVAL, 0);
+	struct count_rules rules;
+
+	(void)state;
+	world_start(club);
+	d->office = OFFICE_COUNCIL;
+	d->seats = d->threshold = d->threshold_delayed = 2;
+	announce(agenda(propose(TYPE_CONSTITUTIONAL, definition_action()), 1,
+			NOTICE_MS));
+
+	struct payload routine = council_election(0, &rules);
+
+	routine.submit.privacy = PRIVACY_SECRET;
+	assert_gets(5, routine, ERR_ELECTION_PENDING);
 }
 
 static void the_chair_gets_no_halved_quorum(void **state)
@@ -611,6 +631,7 @@ TEST_SUITE(test_meetings)
 		TEST(winners_do_not_wait_for_the_handover),
 		TEST(a_meeting_takes_over_an_election_but_cannot_stall),
 		TEST(a_member_can_add_privacy_but_not_advance_an_item),
+		TEST(a_member_cannot_change_the_seats_of_an_item),
 		TEST(the_chair_gets_no_halved_quorum),
 		TEST(no_outage_uses_up_a_countdown),
 		TEST(a_halt_over_the_window_keeps_the_nominations),
