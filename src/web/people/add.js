@@ -135,11 +135,13 @@ function listField(entries) {
 	return { elements: [field(t("registrar.whom"), text, t("people.whomHint")), file, shown], read };
 }
 
-/** Rows that the site lacks, such as those of an interrupted attempt.
+/** Rows and addresses that the site lacks, such as those of an interrupted attempt.
  * @param {List} list @param {Roster} roster @returns {[string, Contact][]} */
 const unshared = ({ known }, { people }) =>
 	known.flatMap(([{ contact }, { invitation, state }]) =>
-		invitation && !people[invitation] && !FORMER.includes(state) ? [[invitation, contact]] : []);
+		invitation && !FORMER.includes(state) && (!people[invitation] || (contact.address && !people[invitation].address))
+			? [[invitation, contact]]
+			: []);
 
 /** @param {ReturnType<typeof listField>} control @param {number} expiresMs */
 async function add(control, expiresMs) {
@@ -175,7 +177,7 @@ export async function addPage(roster) {
 	const fields = [...control.elements, fold(t("people.options"), field(t("registrar.expires"), until))];
 	return [
 		heading,
-		h("div", "card", form("invite", fields, submit(t("people.add")), () =>
+		h("div", { class: "card", "data-touched": true }, form("invite", fields, submit(t("people.add")), () =>
 			add(control, readTime(until, session.client.now())))),
 	];
 }

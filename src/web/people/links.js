@@ -5,7 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { forgetInvitations, heldInvitations, invite } from "../lib/invitations.js";
 import { Mistake } from "../lib/mistake.js";
 import { mailsIn } from "../lib/people.js";
-import { reload } from "../lib/route.js";
+import { go, reload } from "../lib/route.js";
 import { findMember, session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { t } from "../lib/words.js";
@@ -101,13 +101,15 @@ export async function forgetRows(key, invitations) {
 }
 
 /** A row that stays, because an approval is missing or the site fails, is listed with the former members.
- * @param {Key} key @param {Entry[]} entries */
+ * @param {Key} key @param {Entry[]} entries @returns whether the withdrawal has taken effect */
 export async function withdraw(key, entries) {
 	const keys = entries.map(({ account }) => account).sort();
-	if (keys.length === 0) return;
+	if (keys.length === 0) return true;
 	await confirmed(await session.client.send(key, { register_act: { kind: "withdraw", keys } }));
 	forgetMembers();
-	if ((await findMember(keys[0]))?.state === "withdrawn") await forgetRows(key, keys).catch(() => null);
+	const isDone = (await findMember(keys[0]))?.state === "withdrawn";
+	if (isDone) await forgetRows(key, keys).catch(() => null);
+	return isDone;
 }
 
 /** @param {Entry} entry */
@@ -117,10 +119,11 @@ async function renew(entry) {
 	const cells = held?.cells.size ? held.cells : new Map([["Name", label], ["Email", address]]);
 	const person = { line: 1, label, name: label, cells: [...cells.values()] };
 	const key = await unlockDesk();
-	await withdraw(key, [entry]);
+	// While the old link works, a new link could give a second vote.
+	if (!(await withdraw(key, [entry])) && isUsable(entry)) return reload(t("people.renewLater"));
 	const [invitation] = await invite(key, { columns: [...cells.keys()], people: [person] }, 0).finally(forgetMembers);
 	if (contact) await changeRoster(key, [[invitation, { name: label, address, language }]]);
-	reload(t("saved"));
+	return go(`/people?${new URLSearchParams({ show: "waiting", search: label || invitation })}`, t("saved"));
 }
 
 /** @param {Entry} entry @param {Roster} roster */

@@ -110,23 +110,30 @@ function rows(found, draw, name) {
 	return h("div", "stack", list, more);
 }
 
+/** @param {Entry} entry */
+const hasFailed = ({ state, contact }) => state === "invited" && contact?.mail === "failed";
+
 /** @param {Entry[]} entries @param {Roster} roster */
 function summary(entries, roster) {
 	const count = (/** @type {string[]} */ states) => entries.filter(({ state }) => states.includes(state)).length;
 	const [waiting, expired] = [count(["invited", "expired"]), count(["expired"])];
+	const failed = entries.filter(hasFailed).length;
 	const figures = [
 		t("members.count", { count: count(["member"]) + waiting }),
 		waiting > 0 && t("people.notJoined", { count: waiting }),
 		expired > 0 && t("people.expiredLinks", { count: expired }),
+		failed > 0 && `${t("mail.failed")}: ${failed}`,
 	];
 	return [h("p", "", figures.filter(Boolean).join(" · ")), mailAll(entries, roster), listTools(entries)];
 }
 
-/** People without a name come last. @param {Entry[]} entries @param {Map<string | null, string[]>} roles */
+/** Failed mail comes first, and people without a name last.
+ * @param {Entry[]} entries @param {Map<string | null, string[]>} roles */
 function searchIndex(entries, roles) {
 	const { compare } = new Intl.Collator(locale, { numeric: true });
 	return entries
-		.sort((a, b) => Number(!a.label) - Number(!b.label) || compare(a.label, b.label))
+		.sort((a, b) =>
+			Number(hasFailed(b)) - Number(hasFailed(a)) || Number(!a.label) - Number(!b.label) || compare(a.label, b.label))
 		.map((entry) => ({ entry, text: foldText([entry.label, particulars(entry), roles.get(entry.account)].join(" ")) }));
 }
 

@@ -25,17 +25,24 @@ const ROWS_PER_REQUEST = 1000;
 
 const passName = () => `desk ${session.entry?.account}`;
 
-function storedPass() {
-	const stored = recall(passName(), "sessionStorage");
-	return stored?.expiresMs > session.client.now() + PASS_MARGIN_MS ? stored.pass : "";
+/** @returns {{pass: string, expiresMs: number} | null} */
+const storedPass = () => recall(passName(), "sessionStorage");
+
+/** A pass expires by the site's clock. */
+async function siteTime() {
+	const response = await access.fetch("/live", { cache: "no-store" }).catch(() => null);
+	return Date.parse(response?.headers.get("Date") ?? "") || Date.now();
 }
+
+const canRead = async () => access.isPrivate || Number(storedPass()?.expiresMs) > (await siteTime()) + PASS_MARGIN_MS;
 
 /** Returns the registrar's key after at most one prompt, and lets this tab read the list. */
 export async function unlockDesk() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
 	const key = await signingKey(client, entry);
-	const expiresMs = Math.floor(client.now()) + PASS_MS;
+	if (access.isPrivate) return key;
+	const expiresMs = (await siteTime()) + PASS_MS;
 	const pass = await signPass(key, { base: access.base, genesisHash: client.genesisHash, expiresMs });
 	remember(passName(), { pass, expiresMs }, "sessionStorage");
 	return key;
@@ -48,7 +55,7 @@ async function call(query = "", body = undefined) {
 		.fetch(`/people${query}`, {
 			method: body ? "POST" : "GET",
 			body,
-			headers: { "Bcai-Pass": storedPass() },
+			headers: { "Bcai-Pass": storedPass()?.pass ?? "" },
 			signal: AbortSignal.timeout(RESPONSE_MS),
 		})
 		.catch(() => Promise.reject(noResponse()));
@@ -63,7 +70,8 @@ export async function readRoster() {
 	if (!session.me?.registrar) return empty;
 	try {
 		if (session.entry?.key) await unlockDesk();
-		return access.isPrivate || storedPass() ? await call() : { ...empty, isLocked: true };
+		else if (!(await canRead())) return { ...empty, isLocked: true };
+		return await call();
 	} catch (failure) {
 		remember(passName(), null, "sessionStorage");
 		return { ...empty, failure };

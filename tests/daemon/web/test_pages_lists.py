@@ -105,9 +105,10 @@ def find_members(app: App) -> None:
     expect("the people", names_in(app, ".person strong"),
            [HOSTILE, "ana", "Ann", "Änne", "ben", "Bo", "cho", "dev", "eva kovacs", "Éva Kovács",
             "Søren", "Tom"])
+    app.run("document.querySelector('[name=search]').focus()")
     app.enter("Search", "kovacs")
     app.wait("two are left", lambda: names_in(app, ".person strong") == ["eva kovacs", NAMES[0]])
-    app.go("/delegate")
+    app.go("/power")
     app.enter("Delegate", "eva")
     app.says("Éva Kovács", "almost the same")
 

@@ -1,5 +1,6 @@
 """Browser tests of the People tab."""
 
+import json
 import pathlib
 import re
 import time
@@ -31,13 +32,13 @@ def test_pages_people(context: Context) -> None:
         app.sign_in("ana")
         add_people(app, "Ida Brandt <ida@example.org>\nLuc")
         app.look("people", "6 people · 2 not signed in")
-        target = urllib.parse.unquote(app.named("a", "Send link").get_dom_attribute("href"))
+        target = urllib.parse.unquote(app.run("return document.querySelector('.person > a').href"))
         assert re.fullmatch(rf"(?s)mailto:ida@example.org\?.*#/join/.*/{b'Ida Brandt'.hex()}\s+",
                             target)
         app.url = app.url.replace("127.0.0.1", "localhost")
         app.sign_in("ben")
-        add_people(app, "BRANDT, Ida\nLuc\ndev\nMia")
-        app.says("Added: 1", "7 people · 3 not signed in", "ida@example.org")
+        add_people(app, "BRANDT, Ida\nLuc <luc@example.org>\ndev\nMia")
+        app.says("Added: 1", "7 people · 3 not signed in", "ida@example.org", "luc@example.org")
 
 
 def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
@@ -48,10 +49,11 @@ def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
     with mailer.service():
         app.says("Email sent", "Email failed", "550 unknown user")
         open_menu(app, "luc@example.org")
-        app.look("people-invited", both=True)
+        app.look("people-invited", "Email failed: 1")
         app.enter("Email", "lucas@example.org")
         app.press("Send to this address")
-        app.wait_text("lucas@example.org", "#people")
+        app.says("Emails queued: 1")
+        app.go("/people?search=lucas")
         app.wait_text("Email sent", "#people")
     assert {each.address: each["Content-Language"] for each in server.messages} == {
         "ida@example.org": "de", "morel@example.org": "en", "lucas@example.org": "en"}
@@ -100,16 +102,20 @@ def test_pages_people_mail(context: Context) -> None:
 @pytest.mark.slow
 def test_pages_people_10000(context: Context) -> None:
     """A large list is read once, and few rows are drawn. With -s, this prints the times."""
-    net = cooperative(context, 1, "invitation.max_per_epoch=10000")
-    people = pathlib.Path(context.folder, "people.csv")
+    folder = pathlib.Path(context.folder)
+    people = folder / "people.csv"
     people.write_text("name\n" + "".join(f"Person {n}\n" for n in range(10_000)), "utf-8")
+    net = cooperative(context, 1, "invitation.max_per_epoch=10000")
     run(net, "members", "invite", "--as", "ana", "--url", net.up["nodes"][0]["http"],
-        "--from", people, "--file", people.with_name("links.csv"))
+        "--from", people, "--file", folder / "links.csv")
+    keys = [row["invitation"] for row in run(net, "members", "list", "--limit", 20_000)[4:]]
+    roster = pathlib.Path(net.nodes[0].folder, "mail/people.json")
+    roster.parent.mkdir()
+    roster.write_text(json.dumps({"people": {
+        key: {"name": f"Zoë {n * 7919 % 10_000}", "address": f"{'x' * (n % 9)}z@example.org"}
+        for n, key in enumerate(keys)}}), "utf-8")
     with App(context, net) as app:
-        app.go("/")
-        # Accepting 10,000 invitations would take minutes.
-        app.lie("member.list", """for (const row of answer.members)
-            Object.assign(row, { state: "member", name: `Zoë ${row.index * 7919 % 10007}` });""")
+        app.sign_in("ana")
         start = time.monotonic()
         app.go("/people")
         app.find(".person")
@@ -118,6 +124,7 @@ def test_pages_people_10000(context: Context) -> None:
         loaded = time.monotonic()
         assert app.run(ROWS) == 50
         app.run("asked.length = 0")
+        app.run("document.querySelector('[name=search]').focus()")
         app.choose("Search", "7919 zoe")
         app.wait("one row is left", lambda: app.run(ROWS) == 1)
         print(f"first rows {first - start:.2f} s, sorted {loaded - start:.2f} s, "

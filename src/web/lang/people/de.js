@@ -26,6 +26,7 @@ const phrases = {
 	"people.noRoster": "Die Adressliste des Servers ist nicht verfügbar",
 	"people.print": "Code drucken",
 	"people.renew": "Neuer Link",
+	"people.renewLater": "Fügen Sie die Person erneut hinzu, sobald dem Widerruf zugestimmt wurde.",
 	"people.elsewhere": "Der Link liegt auf einem anderen Gerät.",
 	"people.withdrawSure": "Der bisherige Link wird ungültig.",
 	"people.tools": "Drucken oder speichern",

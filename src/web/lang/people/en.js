@@ -24,6 +24,7 @@ const phrases = {
 	"people.noRoster": "The server’s address list is unavailable",
 	"people.print": "Print code",
 	"people.renew": "New link",
+	"people.renewLater": "Add this person again once the withdrawal is approved.",
 	"people.elsewhere": "The link is on another device.",
 	"people.withdrawSure": "The current link will stop working.",
 	"people.tools": "Print or save",

@@ -26,6 +26,7 @@ const phrases = {
 	"people.noRoster": "La lista de direcciones del servidor no está disponible",
 	"people.print": "Imprimir código",
 	"people.renew": "Enlace nuevo",
+	"people.renewLater": "Añada de nuevo a esta persona cuando se apruebe la retirada.",
 	"people.elsewhere": "El enlace está en otro dispositivo.",
 	"people.withdrawSure": "El enlace actual dejará de funcionar.",
 	"people.tools": "Imprimir o guardar",

@@ -26,6 +26,7 @@ const phrases = {
 	"people.noRoster": "La liste d’adresses du serveur est indisponible",
 	"people.print": "Imprimer le code",
 	"people.renew": "Nouveau lien",
+	"people.renewLater": "Ajoutez à nouveau cette personne une fois le retrait approuvé.",
 	"people.elsewhere": "Le lien est sur un autre appareil.",
 	"people.withdrawSure": "Le lien actuel ne fonctionnera plus.",
 	"people.tools": "Imprimer ou enregistrer",
