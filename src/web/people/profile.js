@@ -25,7 +25,7 @@ export async function profilePage(key, roster) {
 	]);
 	const delegated = voter.delegations_received.weight;
 	return [
-		h("h1", { "data-id": `${account} ${entry.name}` }, shownName(entry)),
+		h("h1", { "data-id": account }, shownName(entry)),
 		particulars(entry) && quiet(said(particulars(entry))),
 		row(roleBadges(roles.get(account)), stateBadge(entry), mailState(entry)),
 		facts(
