@@ -205,7 +205,8 @@ static void pair_names(struct side *list, const json_t *members, json_t *known)
 		list->is_paired[row] = true;
 		sheet_note(list->sheet, row,
 			   "not invited, because a %smember already has this "
-			   "name; if these are two people, list both",
+			   "name; if these are two people, list both, the "
+			   "member first",
 			   has(member, "state", "member") ? "" : "former ");
 		if (json_get_text(member, "invitation")[0])
 			json_put_flag(known,
