@@ -22,7 +22,7 @@ const phrases = {
 	"code.wrong": "Der Code enthält einen Tippfehler. Vergleichen Sie jede Gruppe.",
 	"data.readers": "Auf einer öffentlichen Website können alle all dies lesen, auch wie Sie gestimmt haben. Auf einer Website nur für Mitglieder lesen es Mitglieder, Eingeladene, Personen mit einem Amt, die Betreiber der Server und von ihnen zugelassene Personen. Wer es lesen kann, kann eine Kopie behalten. Bei einer geheimen Abstimmung ist zu lesen, dass Sie abgestimmt haben, aber nicht, wie.",
 	"data.removal": "Ihren Namen entfernen Sie unter „Ich“; nach dem Austritt kann das auch die Registerführung. In älteren Aufzeichnungen, Kopien und Texten bleibt er. Stimmen, Anträge und der Verlauf des Registers lassen sich nie entfernen.",
-	"data.stored": "Diese Website speichert Ihren Namen, falls angegeben, Mitgliedszeiten, einladende Person, Vertrauenspersonen, Vertretungen, Ämter, Stimmen und Texte. Ihre E-Mail-Adresse wird nicht veröffentlicht. Auch ohne Namen kann die einladende Person Ihr Konto kennen.",
+	"data.stored": "Diese Website speichert Ihren Namen, falls angegeben, Mitgliedszeiten, einladende Person, Vertrauenspersonen, Vertretungen, Ämter, Stimmen und Texte. Registerführung und Betreiber sehen Name und E-Mail-Adresse Ihrer Einladung.",
 	"device.added": "Das Gerät ist hinzugefügt.",
 	"device.cancel": "Abbrechen",
 	"device.confirm": "Bestätigen",
