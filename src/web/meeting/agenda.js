@@ -20,8 +20,6 @@ import { wording } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
 
-/** @typedef {"titles" | "reading" | "controls"} Detail */
-
 const STATEMENT_BYTES = 1024;
 const RETRY_MS = 2000;
 
@@ -66,26 +64,26 @@ async function candidacy(shown) {
 	return [endorsing, fold(t("office.stand"), stand)];
 }
 
-/** @param {FullMeeting} meeting @param {Row} item @param {boolean} hasControls */
-async function itemBody(meeting, item, hasControls) {
+/** @param {FullMeeting} meeting @param {Row} item */
+async function itemBody(meeting, item) {
 	if (item.state === "voting") {
 		const shown = await readProposal(item.proposal);
 		return [
 			new Progress(shown, true),
 			!shown.closing && deadline(shown),
-			hasControls && row(linkButton(`/proposal/${item.proposal}`, t("ballot.title"))),
-			hasControls && !shown.tally.continued_from_ms && chairButton(meeting, shown),
+			row(linkButton(`/proposal/${item.proposal}`, t("ballot.title"))),
+			!shown.tally.continued_from_ms && chairButton(meeting, shown),
 		];
 	}
 	if (item.state !== "submitted") return itemResult(item);
 	if (!item.election) return null;
 	const shown = await readProposal(item.proposal);
-	const takesCandidates = hasControls && session.me && !shown.election?.run_off_of;
+	const takesCandidates = session.me && !shown.election?.run_off_of;
 	return [await wording(shown, shown), takesCandidates && (await candidacy(shown))];
 }
 
-/** @param {FullMeeting} meeting @param {Row} item @param {Detail} detail */
-async function itemRow(meeting, item, detail) {
+/** @param {FullMeeting} meeting @param {Row} item @param {boolean} isTitleOnly */
+async function itemRow(meeting, item, isTitleOnly) {
 	if (isPlaceholder(item)) return h("li", "", newerRow(item));
 	return h(
 		"li",
@@ -93,13 +91,13 @@ async function itemRow(meeting, item, detail) {
 		h("h3", "", proposalLink(item), " ",
 			Boolean(item.election?.run_off_of) && badge("info", t("meeting.runOff")),
 			item.from_floor && badge("plain", t("minutes.fromFloor"))),
-		detail !== "titles" && (await itemBody(meeting, item, detail === "controls")),
-		detail === "controls" && item.awaits_chair && chairButton(meeting, item),
+		!isTitleOnly && (await itemBody(meeting, item)),
+		!isTitleOnly && item.awaits_chair && chairButton(meeting, item),
 	);
 }
 
-/** @param {FullMeeting} meeting @param {Detail} detail */
-export async function agendaList(meeting, detail) {
-	const rows = await Promise.all(meeting.agenda.map((item) => itemRow(meeting, item, detail)));
+/** @param {FullMeeting} meeting */
+export async function agendaList(meeting, isTitleOnly = false) {
+	const rows = await Promise.all(meeting.agenda.map((item) => itemRow(meeting, item, isTitleOnly)));
 	return card("items", t("meeting.agenda"), h("ol", { class: "lines items", "data-merge": true }, rows));
 }

@@ -3,6 +3,7 @@ import { checkName, nodeHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
+import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { askRows, parameters, send, session } from "../lib/session.js";
@@ -39,9 +40,7 @@ export const explain = (name, phrase) => (/** @type {unknown} */ error) => {
 /** @param {import("../protocol/tx.js").Payload} payload */
 async function sendAndReload(payload) {
 	await confirmed(await send(payload));
-	// The ballot of an opened item may be in use by now.
-	if (payload.meeting?.step === "open" && document.querySelector(".ballot-view")) return;
-	reload(payload.meeting?.proposal ? "" : t("saved"));
+	reload(t("saved"));
 }
 
 /** @param {FullMeeting} meeting @param {string} step @param {object} [fields] */
@@ -90,15 +89,26 @@ export async function approvalCard(meeting) {
 	);
 }
 
+/** It does not reload the page, because that would clear the marks on the chair's own ballot.
+ * @param {FullMeeting} meeting @param {"open" | "close"} step @param {number} proposal */
+function itemButton({ meeting }, step, proposal) {
+	const refused = explain("wrong_state", step === "open" ? "meeting.cannotOpen" : "meeting.cannotClose");
+	async function work() {
+		await confirmed(await send({ meeting: { step, meeting, proposal } }).catch(refused));
+		element.remove();
+		markStale();
+	}
+	const element = action(step, t(`meeting.${step}`), work, step === "open" ? "primary" : "");
+	return element;
+}
+
 /** @param {FullMeeting} meeting @param {Row} item */
 export function chairButton(meeting, { proposal, state, awaits_chair, awaits_key, election }) {
 	if (!isChair(meeting) || !isInSession(meeting)) return null;
-	const close = () => take(meeting, "close", { proposal }).catch(explain("wrong_state", "meeting.cannotClose"));
-	const open = () => take(meeting, "open", { proposal }).catch(explain("wrong_state", "meeting.cannotOpen"));
-	if (state === "voting") return !meeting.agenda.some(({ closing }) => closing) && action("close", t("meeting.close"), close);
+	if (state === "voting") return !meeting.agenda.some(({ closing }) => closing) && itemButton(meeting, "close", proposal);
 	if (!awaits_chair) return null;
 	if (awaits_key) return quiet(t("meeting.preparing"));
-	return election?.options === 0 ? quiet(t("meeting.cannotOpen")) : action("open", t("meeting.open"), open, "primary");
+	return election?.options === 0 ? quiet(t("meeting.cannotOpen")) : itemButton(meeting, "open", proposal);
 }
 
 /** The actions of a choice among the lines of `control`. @param {HTMLTextAreaElement} control */
@@ -111,7 +121,7 @@ function readChoice(control) {
 
 /** @param {FullMeeting} meeting */
 async function motionForm(meeting) {
-	const [title, text, options] = [input("title"), textarea("description", 3), textarea("options", 2)];
+	const [title, text, options] = [input("title"), textarea("description", 3), textarea("options", 3)];
 	const rules = await parameters();
 	const mode = new ModeField(permittedModes(rules, "standard"));
 	options.oninput = () => mode.permit(permittedModes(rules, "standard", false, options.value.trim()));

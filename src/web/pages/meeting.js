@@ -13,7 +13,7 @@ import { Progress, RefreshAt } from "../meeting/progress.js";
 import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
 import { wording } from "../meeting/wording.js";
 import { ballotView } from "../parts/ballot-view.js";
-import { card, link, linkButton, nameOf, notice, quiet, row, said } from "../parts/basics.js";
+import { badge, card, link, linkButton, nameOf, notice, quiet, row, said, stateName } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { hasMeetings, isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
@@ -21,6 +21,8 @@ import { Refusal } from "../protocol/errors.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
+
+const ITEMS_ON_FIRST_SCREEN = 2;
 
 /** @param {Route} route */
 export const live = ({ args }) => ({
@@ -58,24 +60,35 @@ const ballotPage = async (meeting, shown) => [
 
 /** @param {FullMeeting} meeting */
 const heading = (meeting) => [
-	h("h1", { "data-id": `${meeting.state} ${meeting.chair}` }, said(meeting.title)),
+	h("h1", { "data-layout": `${meeting.state} ${meeting.chair}` }, said(meeting.title)),
 	h("div", "field", meetingLine(meeting),
 		quiet(rich("meeting.chairedBy", { name: nameOf(meeting.chair, meeting.chair_name) }))),
 	meeting.full_ballot && notice("info", t("meeting.fullBallot")),
 	new RefreshAt(Number(meeting.starts_ms)),
 ];
 
+/** The latest result, unless it is among the first `skipped` items. @param {FullMeeting} meeting */
+async function latestResult(meeting, skipped = 0) {
+	const last = openedItems(meeting).find(({ state }) => state !== "voting");
+	return last && meeting.agenda.indexOf(last) >= skipped && card("stage", said(last.title), await itemResult(last));
+}
+
+/** The room reads the next item, and sees its candidates as they stand. @param {FullMeeting} meeting */
+async function nextItem({ agenda }) {
+	const next = agenda.find(({ awaits_chair }) => awaits_chair);
+	const shown = next && (await readProposal(next.proposal));
+	return shown && card("next", [badge("plain", stateName(shown)), " ", said(shown.title)], await wording(shown, shown));
+}
+
 /** It shows no ballot and no running count, because the whole room sees it.
  * @param {FullMeeting} meeting @param {Proposal | null} shown */
 async function screenPage(meeting, shown) {
 	const path = `/meeting/${meeting.meeting}`;
-	const last = openedItems(meeting).find(({ state }) => state !== "voting");
 	const stage = shown
 		? card("stage", said(shown.title), new Progress(shown, true), await wording(shown, shown))
-		: last && card("stage", said(last.title), await itemResult(last));
-	const agenda = await agendaList(meeting, stage ? "titles" : "reading");
-	const code = link(path, qrCode(fullLink(path), t("meeting.agenda")));
-	return [heading(meeting), h("div", "projector", stage || agenda, h("div", "stack", stage && agenda, code))];
+		: await Promise.all([latestResult(meeting), nextItem(meeting)]);
+	const side = [link(path, qrCode(fullLink(path), t("meeting.back"))), await agendaList(meeting, true)];
+	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, h("div", "stack", stage), h("div", "stack", side))];
 }
 
 /** @param {Row} item */
@@ -84,7 +97,7 @@ const hasResult = ({ state }) => !UNDECIDED.includes(state);
 /** @param {FullMeeting} meeting */
 async function agendaPage(meeting) {
 	const [agenda, tools] = await Promise.all([
-		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting, "controls"),
+		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting),
 		meetingTools(meeting),
 	]);
 	const links = row(
@@ -92,7 +105,8 @@ async function agendaPage(meeting) {
 			linkButton(`/minutes/meeting/${meeting.meeting}?print`, t("meeting.minutes"), isPending(meeting) ? "" : "primary"),
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);
-	return [heading(meeting), columns([agenda], [tools, links], [])];
+	const latest = isInSession(meeting) && (await latestResult(meeting, ITEMS_ON_FIRST_SCREEN));
+	return [heading(meeting), columns([latest, agenda], [tools, links], [])];
 }
 
 /** @param {Route} route */

@@ -10,7 +10,7 @@ import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { loadPhrases, rich, t, term } from "../lib/words.js";
 import { button, card, facts, notice, quiet, recordedPerson, row, said } from "../parts/basics.js";
-import { countSummary, provenVote, resultRecord, resultSummary } from "../parts/result-record.js";
+import { countSummary, otherRound, provenVote, resultRecord, resultSummary } from "../parts/result-record.js";
 import { Refusal } from "../protocol/errors.js";
 import { provenMeeting } from "../protocol/meetings.js";
 
@@ -78,7 +78,7 @@ function overviewRow(vote) {
 		"tr",
 		"",
 		h("th", { scope: "row" }, said(title), quiet(t("proposal.number", { number }), origin)),
-		h("td", "", resultSummary(vote)),
+		h("td", "", resultSummary(vote), otherRound(vote.proven)),
 		h("td", "", countSummary(vote)),
 	);
 }

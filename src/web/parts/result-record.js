@@ -35,7 +35,7 @@ const asResponse = (tally) =>
 	);
 
 /** The other round of an election with a run-off. @param {Proven} proven */
-function otherRound({ state, conditions: { run_off_of, continued_in } }) {
+export function otherRound({ state, conditions: { run_off_of, continued_in } }) {
 	const number = run_off_of || (state === "rejected" && continued_in);
 	if (!number) return null;
 	return quiet(t(run_off_of ? "elect.runOffOf" : "elect.runOff"), " ", t("proposal.number", { number }));
@@ -144,7 +144,7 @@ export function resultSummary({ proven, election }) {
 		["passed", "queued", "executed"].includes(shownState(proven)) ||
 		(proven.election && "has_effect" in proven.election && Boolean(proven.election.has_effect));
 	const winners = election?.winners.map((name) => h("p", "", said(name)));
-	return [h("strong", "", result), later && quiet(later), hasWinners && winners, otherRound(proven)];
+	return [h("strong", "", result), later && quiet(later), hasWinners && winners];
 }
 
 /** The votes of each choice or candidate. @param {ProvenVote} vote */

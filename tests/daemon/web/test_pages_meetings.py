@@ -147,7 +147,7 @@ def elect_in_run_off(app: App) -> None:
     app.find("#item-3 .item-result")
     app.press("Projector view")
     app.wait_text("Decided", "#stage")
-    app.look("meeting-screen-result", both=True)
+    app.look("meeting-screen-result", "Coming up", both=True)
 
 
 def vote_from_floor(app: App) -> None:
