@@ -6,4 +6,5 @@ export { consentCard, consentPrompts } from "./consent.js";
 export { optionText } from "./details.js";
 export { marksInline, marksList, marksText } from "./marks.js";
 export { optionList } from "./option-list.js";
+export { electionRules } from "./rules.js";
 export { electionSummary } from "./summary.js";

@@ -2,7 +2,7 @@
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { t, term } from "../lib/words.js";
-import { quiet, said } from "../parts/basics.js";
+import { fold, quiet, said } from "../parts/basics.js";
 import { effects } from "../parts/effects.js";
 import { officeName } from "../parts/office-rules.js";
 import { prose } from "../parts/prose.js";
@@ -29,6 +29,7 @@ export async function wording({ type, description, actions, privacy }, open) {
 		"stack",
 		quiet(said(terms.filter(Boolean).join(" · "))),
 		prose(description),
+		election && !open && fold(t("elect.rules"), elections.electionRules(election)),
 		election
 			? election.options.length > 0 && (await elections.optionList(election, type, open))
 			: actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),

@@ -69,7 +69,7 @@ async function myVotes(meetings) {
 		...unknown.map(newerRow),
 		waiting.length > 0 &&
 			row(
-				linkButton(`/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
+				linkButton(waiting[0].meeting ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
 			),
 		session.entry?.seed &&
 			notice("info", t("key.unsaved"), link("/me/keep", t("code.title"))),
