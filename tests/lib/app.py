@@ -54,8 +54,6 @@ window.fetch = async (url, options) => {
     const answer = await response.json();
     return Response.json(await lies[method](answer) ?? answer);
 };"""
-# Headless Chromium never grants persistent storage.
-PERSISTENT = "if (navigator.storage) navigator.storage.persisted = async () => true;"
 
 
 def run(net, *words, **options):
@@ -80,7 +78,7 @@ class App(Browser):
         self.size = size
         self.url = net.up["nodes"][-1]["http"]
         self.timezone("Europe/Berlin")
-        self.before_pages(LIAR + PERSISTENT)
+        self.before_pages(LIAR)
 
     def __exit__(self, kind, error, traceback):
         try:

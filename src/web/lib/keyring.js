@@ -55,15 +55,8 @@ async function transact(mode, work) {
 	}).finally(() => database.close());
 }
 
-let persistent = false;
-
-/** Whether the browser has promised not to evict this site's storage, as of the
- * last `listKeys`. */
-export const isPersistent = () => persistent;
-
 /** @returns {Promise<Entry[]>} */
 export async function listKeys() {
-	persistent = Boolean(await navigator.storage?.persisted?.().catch(() => false));
 	return transact("readonly", (keys) => keys.getAll()).catch(() => []);
 }
 

@@ -36,7 +36,8 @@ export function codeSheet(entry, seed, next) {
 	const owner = [communityName(), session.me?.name].filter(Boolean).join(" · ");
 	return h(
 		"div",
-		"stack",
+		// A live update must not hide the code while the member writes it down.
+		{ class: "stack", "data-touched": true },
 		h(
 			"div",
 			{ id: "code-sheet", class: "stack" },

@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { findKey, keyFor, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { holdInvitation, isKey, reload } from "../lib/route.js";
-import { ask, checkLink, findMember, session, useKey } from "../lib/session.js";
+import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { suggestedName } from "../lib/suggested-name.js";
 import { hasPasskeys, prefersPasskey } from "../lib/webauthn.js";
@@ -37,7 +37,7 @@ function enter({ account }, path, message = "") {
  * @param {Entry} entry */
 const firstPage = (entry) => (entry.seed ? "/me/keep" : "/");
 
-/** @param {string} invited @param {Entry} entry @param {string | number | bigint} height */
+/** @param {string} invited @param {Entry} entry @param {string | number | bigint} [height] */
 async function welcome(invited, entry, height) {
 	await verifyKeyChange(invited, entry.account, height);
 	enter(entry, firstPage(entry), t("join.welcome"));
@@ -66,7 +66,7 @@ async function accept(invitation, name, withPasskey, isFirst) {
 	// An attempt whose answer was lost may have succeeded.
 	for (const made of await listKeys())
 		if (made.invitation === invited && (await findMember(made.account)))
-			return welcome(invited, made, (await ask("node.status")).height);
+			return welcome(invited, made);
 	const entry = await (withPasskey
 		? derivedKeyFor(client, name, "invitation", invited)
 		: keyFor("invitation", invited));

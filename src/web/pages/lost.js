@@ -14,6 +14,7 @@ import {
 } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { rich, t } from "../lib/words.js";
+import { verifyKeyChange } from "../me/key-change.js";
 import { backupCard } from "../me/keyfile.js";
 import { delayNotice, hasAnswered, isLostLink, lostLinkPage, makeKey } from "../me/lost-link.js";
 import { passkeyChoice } from "../me/passkey.js";
@@ -159,6 +160,7 @@ export default async function lost(route) {
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || route.args[0] === "anew")
 		return [heading, noRegister() || insecure() || (await begin())];
+	if (me) await verifyKeyChange(entry.replaces, entry.account);
 	if (me)
 		return [
 			heading,

@@ -1,6 +1,7 @@
 // Page on which a guardian or registrar approves a request for a new key, or
 // insists on it after an objection: #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
 import { checkName, checkRegisterAct } from "../lib/checks.js";
+import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -46,10 +47,10 @@ async function confirmKey(member, key, proof, contested) {
 		if (Boolean(found.contested) !== contested)
 			throw new Mistake("error.wrong_state");
 		await checkRegisterAct(act, { old_key: member, new_key: key, contested });
-		await send({ register_approve: { act } });
+		await confirmed(await send({ register_approve: { act } }));
 		go(`/act/${act}`, t("saved"));
 	} else {
-		await send({ register_act: { kind: "replace", member, key, proof } });
+		await confirmed(await send({ register_act: { kind: "replace", member, key, proof } }));
 		await showOwnAct();
 	}
 }

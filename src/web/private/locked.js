@@ -33,7 +33,7 @@ const checkAgain = () => button(t("private.check"), () => reload());
 /** @param {Route} route */
 function invitationRefused({ args: [seed, genesisHash] }) {
 	checkLink(genesisHash, isKey(seed));
-	return h("p", "", t("private.invitation"), " ", t("join.fetchCode"));
+	return [h("p", "", t("private.invitation")), h("p", "", t("join.fetchCode"))];
 }
 
 /** The prompt for a passkey whose passes have run out. @param {Entry} entry */
