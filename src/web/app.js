@@ -35,6 +35,7 @@ let wanted;
 /** False after an event, because a vote may have appointed a council or closed a chain. */
 let areFeaturesFresh = false;
 let loading = Promise.resolve();
+let message = "";
 
 /** Loads the code for a members-only site, and the phrases that differ there. */
 async function loadPrivate() {
@@ -125,7 +126,8 @@ async function navigate(event) {
 	saveScroll();
 	const first = !wanted;
 	const page = (wanted = new Page(currentRoute()));
-	const message = takeMessage();
+	// A redraw that the member did not cause keeps the outcome of their last step.
+	if (event) message = takeMessage();
 	byId("main").setAttribute("aria-busy", "true");
 	await (loading = load(page));
 	if (page !== wanted) return;
@@ -156,6 +158,7 @@ async function refresh() {
 		// a different key. A locked site may also have admitted the device.
 		// An invitation's form stores a key itself, and must stay to show the outcome.
 		const hasOtherSigner = signer !== session.entry?.account && page?.route.name !== "join";
+		if (hasOtherSigner && page === wanted) message = "";
 		if (page === wanted && (privateSite.isLocked || hasOtherSigner)) await navigate();
 		showAlarms();
 		reviewBallots();
