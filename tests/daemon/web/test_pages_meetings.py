@@ -157,7 +157,7 @@ def vote_from_floor(app: App) -> None:
     app.enter("Options", "Lake")
     app.refuses("Add the item", "at least two options")
     app.enter("Options", "Lake\n\nHills")
-    app.choose("Ballots", "secret")
+    app.choose("Ballots", "sealed")
     app.look("meeting-floor")
     app.press("Add the item")
     app.says("Saved")
