@@ -811,6 +811,16 @@ static void strangers_cannot_delay_known_holders(void **state)
 	assert_int_equal(chain.screens, 1);
 }
 
+/* Peers that share a hash slot share an allowance, so each gets its own. */
+static struct public_key peer_in_slot(uint8_t slot)
+{
+	struct public_key key = {{slot}};
+
+	for (uint32_t i = 0; power_peer_slot(&key) != slot; i++)
+		memcpy(key.b + 1, &i, sizeof(i));
+	return key;
+}
+
 /* Queue requests of a peer at validator 0, for addresses without votes or with
  * false grants for `wallet`. Returns the number that were accepted. The
  * signatures have been checked at this point, so the test needs none. */
@@ -818,7 +828,7 @@ static unsigned flood(uint8_t peer, unsigned count,
 		      const struct evm_address *wallet)
 {
 	static uint64_t serial;
-	const struct public_key source = {{peer}};
+	const struct public_key source = peer_in_slot(peer);
 	unsigned accepted = 0;
 
 	for (unsigned i = 0; i < count; i++) {
@@ -907,16 +917,12 @@ static void a_flood_of_false_grants_keeps_no_wallet_out(void **state)
 static void a_full_queue_is_shared_between_peers(void **state)
 {
 	const struct power_sponsor *sponsor = NULL;
-	uint8_t peer = 2;
 
 	(void)state;
 	network_start();
 	sponsor = &net.nodes[0].bridge->power->sponsor;
-	while (power_peer_slot(&(struct public_key){{peer}}) ==
-	       power_peer_slot(&(struct public_key){{1}}))
-		peer++;
 	assert_int_equal(flood(1, 2000, NULL), 1536);
-	assert_int_equal(flood(peer, 2000, NULL), 1536 / 2);
+	assert_int_equal(flood(2, 2000, NULL), 1536 / 2);
 	assert_int_equal(flood(1, 10, NULL), 0);
 	network_run(5 * MS_SECOND);
 	assert_null(sponsor->by_id);
