@@ -11,10 +11,12 @@ include tests/generator/Makefile.inc
 include tests/fuzz/Makefile.inc
 include tests/bench/Makefile.inc
 
-# Every cmocka program links the filter that selects cases by name.
+# Every cmocka program links the filter that selects cases by name, and the seeded
+# random source.
 EXTRA_LIBRARIES = tests/unit/libfilter.a
-tests_unit_libfilter_a_SOURCES = tests/unit/support/filter.c
-CMOCKA_LIBS = tests/unit/support/filter.$(OBJEXT) @CMOCKA_LIBS@
+tests_unit_libfilter_a_SOURCES = tests/unit/support/filter.c tests/unit/support/entropy.c
+CMOCKA_LIBS = tests/unit/support/filter.$(OBJEXT) tests/unit/support/entropy.$(OBJEXT) \
+	@CMOCKA_LIBS@ $(SODIUM_LIBS)
 
 EXTRA_DIST += tests/unit/support/batch_seal.h tests/unit/support/genesis_bytes.h
 EXTRA_DIST += tests/gcov_filter.c tests/lazy_libraries.c
