@@ -25,6 +25,21 @@ const struct submission *clients_next(const struct submission *s)
 	return s < end ? s : NULL;
 }
 
+/* The generator can sign the same bytes twice, if a node lags. */
+static void inherit_result(struct submission *s)
+{
+	const struct submission *first = submissions;
+
+	while (!hash_equal(&first->id, &s->id))
+		first++;
+	s->is_repetition |= first != s;
+	s->height = first->height;
+	s->code = first->code;
+	s->proposal = first->proposal;
+	s->account = first->account;
+	s->order = first->order;
+}
+
 /* Call between host_enter and host_leave. */
 static struct submission *submit(struct submission draft, const char *kind)
 {
@@ -39,6 +54,7 @@ static struct submission *submit(struct submission draft, const char *kind)
 	s->sent = sim.now;
 	s->answered = 0;
 	s->error = ERR_OK;
+	inherit_result(s);
 	sim_log("tx %u: submit %s", clients_number(s), kind);
 	NODE_BACKEND.submit(sim.host->node, s->raw, s->wait, clients_number(s),
 			    NULL);

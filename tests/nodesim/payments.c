@@ -22,6 +22,9 @@ void payments_plan(void)
 	MUST(genesis_add_account(g, secret_key_public(treasurer),
 				 g->accounts[0].stake, 0, "", NULL));
 	world_set("treasury.quorum_bp", 1);
+	/* Under member protection, a payment also needs this quorum. */
+	if (g->governance.value[PARAM_MEMBERS_EQUAL])
+		world_set("standard.quorum_bp", 1);
 	/* Votes that it misses must not ruin the account. */
 	world_set("proposal.deposit", 0);
 }

@@ -1,5 +1,6 @@
 #include "tests/nodesim/recovery.h"
 
+#include "node/state.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/task.h"
@@ -84,15 +85,31 @@ void recovery_apply(struct host *h)
 		apply_any(h, !world_grows() && sim_one_in(2));
 }
 
+/* An observer recovers a lost sign log only when it becomes a validator. Until
+ * then it remains the one faulty node that the network tolerates. */
+static bool has_unrecovered_log(const struct node *n)
+{
+	bool is_unknown = false;
+
+	if (!n || node_is_validator(n))
+		return false;
+	for (size_t i = 0; i < n->signed_before.count; i++)
+		consensus_track_unknown(&is_unknown, n->signed_before.list[i]);
+	return is_unknown;
+}
+
 void recovery_check(struct host *h, struct host *absent)
 {
 	liveness_check_signing();
 	/* An earlier recovery is complete only once its record is durable. */
 	task_sleep(SECOND);
 	sim_log("check a recovery of %s", h->name);
+
+	const bool was_faulty = has_unrecovered_log(h->node);
+
 	host_kill(h);
 	task_sleep(sim_below(10 * SECOND));
-	if (!apply_any(h, !sim_one_in(4))->loses_sign_log)
+	if (!apply_any(h, !sim_one_in(4))->loses_sign_log && !was_faulty)
 		host_kill(absent);
 	host_start(h);
 	liveness_check_finality();
