@@ -14,9 +14,11 @@
 #include <inttypes.h>
 #include <string.h>
 
-/* The epoch and the hash of the signers are read in two calls, and a rotation
+/* The epoch and the hash of the signers are read in two calls, and rotations
  * can come between them. Such a pair must be read this often to count. */
 #define MIXED_READINGS 3u
+/* One block or one reorganisation can contain several rotations. */
+#define MIXED_EPOCHS 32u
 
 #define STORED_FILE "forged"
 
@@ -137,6 +139,16 @@ void theft_note_signers(struct bridge_chain *c, uint64_t epoch,
 	w->signers.readings++;
 }
 
+static bool may_be_mixed(const struct bridge_chain *c, uint64_t epoch,
+			 const struct hash *signers)
+{
+	for (uint64_t i = 1; i <= MIXED_EPOCHS; i++)
+		if ((i <= epoch && signers_are_ours(c, epoch - i, signers)) ||
+		    signers_are_ours(c, epoch + i, signers))
+			return true;
+	return false;
+}
+
 static void check_signers(struct bridge_chain *c)
 {
 	struct theft_watch *w = &c->theft;
@@ -158,8 +170,7 @@ static void check_signers(struct bridge_chain *c)
 	if (w->signers.foreign || !foreign_is_sure(c, w->signers.seen_ms))
 		return;
 	if (w->signers.readings < MIXED_READINGS &&
-	    (signers_are_ours(c, epoch - 1, hash) ||
-	     signers_are_ours(c, epoch + 1, hash)))
+	    may_be_mixed(c, epoch, hash))
 		return;
 	w->signers.foreign = true;
 	if (signers_problem(c, &text))

@@ -1,4 +1,6 @@
 /* Directed tests of the bridge. */
+#include "bridge/mainchain.h"
+#include "node/state.h"
 #include "tests/nodesim/bridge.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/endpoints.h"
@@ -39,6 +41,25 @@ DIRECTED_TEST(a_delayed_payment_survives_a_rotation)
 	leave(&hosts[3]);
 	expect_end(p, STATE_EXECUTED, 1);
 	EXPECT(evm_latest()->epoch == 2);
+}
+
+DIRECTED_TEST(two_rotations_between_two_calls_raise_no_alarm)
+{
+	struct bridge_chain *c;
+
+	start_with_gateway();
+	for (unsigned i = 3; i > 1; i--) {
+		leave(&hosts[i]);
+		bridge_settle();
+	}
+	EXPECT(evm_latest()->epoch == 3);
+	EXPECT(host_enter(hosts));
+	c = hosts->node->mainchain->clients;
+	theft_note_signers(c, 3, &evm.genesis.members);
+	c->theft.signers.seen_ms = 0; /* The ledger is newer. */
+	theft_look(c);
+	EXPECT(!c->theft.signers.foreign);
+	host_leave();
 }
 
 DIRECTED_TEST(stopped_failed_and_expired_payments_are_not_replaced)
