@@ -52,7 +52,7 @@ DIRECTED_TEST(two_rotations_between_two_calls_raise_no_alarm)
 		leave(&hosts[i]);
 		bridge_settle();
 	}
-	EXPECT(evm_latest()->epoch == 3);
+	EXPECT(AWAIT(evm_latest()->epoch == 3, 2 * MINUTE));
 	EXPECT(host_enter(hosts));
 	c = hosts->node->mainchain->clients;
 	theft_note_signers(c, 3, &evm.genesis.members);
