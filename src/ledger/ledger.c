@@ -642,15 +642,30 @@ static enum err find_recovered(const struct ledger *l,
 		   : governance_check(l->governance, ctx, &tx->payload, text);
 }
 
+/* These would undo a newer choice, or pay a second time. */
+static bool is_unsafe_to_replay(enum payload_kind kind)
+{
+	return kind == PAYLOAD_DELEGATE || kind == PAYLOAD_UNDELEGATE ||
+	       kind == PAYLOAD_GUARDIANS || kind == PAYLOAD_CONSENT ||
+	       kind == PAYLOAD_TRANSFER || kind == PAYLOAD_WITHDRAW;
+}
+
 /* SPEC authority 4.1. A restore frees nonces, so only the expiry time shows
- * that a ballot is not from the lost history. */
+ * that a transaction is not from the lost history. */
 static enum err check_after_gap(const struct governance *g, uint32_t signer,
 				const struct tx *tx, struct err_text *text)
 {
 	const uint64_t restored_ms = gap_last(g).until_ms;
 
-	if (restored_ms == 0 || tx->payload.kind != PAYLOAD_VOTE ||
+	if (restored_ms == 0 ||
 	    tx->valid_until_ms >= restored_ms + LIMIT_VALIDITY_MS)
+		return ERR_OK;
+	if (is_unsafe_to_replay(tx->payload.kind))
+		return err_set(
+			text, ERR_EXPIRED,
+			"it may be from before the restore; sign it "
+			"again with a validity of 24 hours (--valid 86400)");
+	if (tx->payload.kind != PAYLOAD_VOTE)
 		return ERR_OK;
 	for (uint32_t i = 0; i < tx->payload.vote.count; i++) {
 		const struct ballot *b = &tx->payload.vote.ballots[i];

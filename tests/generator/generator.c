@@ -110,11 +110,11 @@ static bool attempt(struct generator *gen, struct generated_tx *out,
 		return false;
 	out->nonce = tx.nonce = gen_nonce(gen, out->account);
 
-	/* Most ballots expire late enough to replace a ballot after a gap. */
+	/* Most transactions expire late enough to be valid after a gap. */
 	const uint64_t restored_ms = gap_last(gen->g).until_ms;
 	uint64_t signed_until_ms = until_ms;
 
-	if (kind == PAYLOAD_VOTE && restored_ms > 0 && tx.nonce % 8 != 7 &&
+	if (restored_ms > 0 && tx.nonce % 8 != 7 &&
 	    restored_ms + LIMIT_VALIDITY_MS > until_ms)
 		signed_until_ms = tx.valid_until_ms =
 			restored_ms + LIMIT_VALIDITY_MS;

@@ -28,11 +28,11 @@ def back_up(club: Club) -> None:
     at(club.net, club.node.folder)("backup", "create", str(club.folder / "backup"))
 
 
-def restore(club: Club) -> str:
+def restore(club: Club, keeps_seeds: bool = False) -> str:
     """Lose the sign log, the seeds and the later blocks. Returns the output of `restore`."""
     node, keys = club.node, Path(club.node.folder, "keys")
     node.kill()
-    for path in (keys / "sign.log", *keys.glob("trustee-*")):
+    for path in (keys / "sign.log", *([] if keeps_seeds else keys.glob("trustee-*"))):
         path.unlink()
     cli = at(club.net, node.folder)
     text: str = club.prints("--data-dir", node.folder, "restore", club.folder / "backup", "--replace")

@@ -466,9 +466,9 @@ static int renew_declaration(struct cli *cli, struct signer *s,
 				     secret_key_public(s->key));
 }
 
-/* Choose the expiry time that replaces a ballot after a restore, unless the
- * ballot has it already. SPEC authority 4.1. */
-static bool outlast_lost_ballots(struct cli *cli, struct signer *s)
+/* Choose the expiry time that the ledger requires after a restore, unless the
+ * transaction has it already. SPEC authority 4.1. */
+static bool outlast_lost_history(struct cli *cli, struct signer *s)
 {
 	struct admin_error error;
 	json_t *status = NULL;
@@ -531,9 +531,8 @@ static int submit(struct cli *cli, struct signer *s,
 
 		arena_reset(arena);
 		e = attempt(cli, s, payload, arena, result, &sent);
-		if (e == ERR_EXPIRED && payload->kind == PAYLOAD_VOTE &&
-		    !sent.is_unknown && renewals++ == 0 &&
-		    outlast_lost_ballots(cli, s))
+		if (e == ERR_EXPIRED && !sent.is_unknown && renewals++ == 0 &&
+		    outlast_lost_history(cli, s))
 			continue;
 		if (!e || s->nonce_given)
 			break;
@@ -609,6 +608,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 		tell_trial(cli, payload, &arena);
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
 		option_trial_warn(cli, actions_of(payload));
+	if (!failed && cli->dry_run && !cli->offline && !cli->remote)
+		outlast_lost_history(cli, &s);
 	if (!failed && cli->dry_run)
 		failed = sign_dry(cli, &s, payload, &arena);
 	else if (!failed && !is_agreed(cli))

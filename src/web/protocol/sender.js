@@ -114,8 +114,8 @@ export class Sender {
 		 * ballots never use a lower nonce.
 		 */
 		this.ballotNonce = 0n;
-		/** The earliest expiry time that replaces a ballot: SPEC authority 4.1. */
-		this.ballotUntilMs = 0;
+		/** The earliest expiry time after a restore: SPEC authority 4.1. */
+		this.leastUntilMs = 0;
 	}
 
 	/** Sends transactions one at a time, in call order.
@@ -164,7 +164,7 @@ export class Sender {
 		const least = payload.vote ? this.ballotNonce : 0n;
 		const [nonce] = await Promise.all(
 			[given ?? this.freeNonce(highest, least), client.refresh()]);
-		const untilMs = Math.max(client.now() + VALID_MS, payload.vote ? this.ballotUntilMs : 0);
+		const untilMs = Math.max(client.now() + VALID_MS, this.leastUntilMs);
 		const vote = payload.vote && { ...payload.vote,
 			ballots: await sealBallots(client, this.key.account, payload.vote.ballots) };
 		const signed = await signTx(this.key, client.genesisHash, {
@@ -327,9 +327,14 @@ export class Sender {
 		try {
 			return await this.track(wish, pending);
 		} catch (error) {
-			if (payload.vote && isRefusal(Object(error).cause ?? error, "expired")) {
+			if (isRefusal(Object(error).cause ?? error, "expired")) {
 				const { restored_ms } = await this.client.call("node.status").catch(() => { throw error; });
-				this.ballotUntilMs = Math.min(Number(restored_ms) || 0, this.client.now()) + VALID_MAX_MS;
+				this.leastUntilMs = Math.min(Number(restored_ms) || 0, this.client.now()) + VALID_MAX_MS;
+				// With the same nonce, at most one of the two is executed.
+				if (!payload.vote && this.leastUntilMs > (pending.signed.untilMs ?? Infinity)) {
+					pending.signed = await this.sign(payload, false, pending.signed.nonce);
+					return this.track(wish, pending);
+				}
 			}
 			if (nonce !== undefined)
 				throw error;

@@ -86,7 +86,7 @@ def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Con
     assert "restored_ms" not in node.rpc("node.status")
     Path(node.folder, "keys/trustee-1.seed").write_bytes(b"damaged")
     club.net.wait_state(1, "expired", seconds=90)
-    signed = club.run("proposal", "repeat", 1, "--as", "ben", "--valid", 600, "--nonce", 7, "--dry-run")
+    signed = club.run("proposal", "repeat", 1, "--as", "dev", "--valid", 600, "--nonce", 7, "--dry-run")
     assert signed["nonce"] == "7"
     assert int(signed["valid_until_ms"]) < int(node.status()["now_ms"]) + 700_000
     club.run("proposal", "repeat", 1, "--as", "ben")
@@ -96,6 +96,9 @@ def test_planned_move_records_no_gap_but_a_corrupt_seed_is_reported(context: Con
                  Member(club.net)("proposal", "repeat", "1", "--as", "cho", expect=1)):
         assert "already repeated as proposal 2" in done.data["error"]["message"]
     club.expect_text(["tally", 1], "repeated  as proposal 2", absent=["proposal repeat"])
+    # The ledger takes a second repetition like any other duplicate.
+    club.run("tx", "submit", signed["raw"])
+    assert "look-alike" in str(node.rpc("alert.list", proposal=3)["alerts"])
 
 
 def test_lost_ballot_is_reported_and_replaces_no_newer_ballot(context: Context) -> None:
@@ -120,6 +123,24 @@ def test_lost_ballot_is_reported_and_replaces_no_newer_ballot(context: Context) 
     node.rpc("tx.submit", tx=lost["ben"])
     club.run("vote", 1, "for", "--as", "ben")
     assert club.run("tally", 1)["choices"]["for"]["voters"] == 2
+
+
+def test_lost_proxy_and_its_ballot_replace_nothing(context: Context) -> None:
+    club = protected_club(context)
+    club.run("delegate", "set", "ben", "--as", "dev")
+    club.open_vote("--privacy", "secret")
+    back_up(club)
+    as_proxy = ("--as", "ben", "--only", "dev")
+    lost = [club.run(*words, "--nonce", 20, "--valid", 86400, "--dry-run")["raw"]
+            for words in (("vote", 1, "for", *as_proxy), ("delegate", "set", "ben", "--as", "cho"))]
+    restore(club, keeps_seeds=True)
+    club.run("vote", 1, "abstain", *as_proxy)
+    wait_proven(club.node)
+    Member(club.net)("delegate", "set", "ana", "--as", "cho")
+    for raw in lost:
+        with pytest.raises(Exception, match="from before the restore"):
+            club.node.rpc("tx.submit", tx=raw)
+    club.run("tx", "submit", club.run("vote", 1, "against", *as_proxy, "--dry-run")["raw"])
 
 
 def test_node_reports_a_restore_under_protocol_10(context: Context) -> None:

@@ -5,6 +5,8 @@ import pytest
 
 from lib.assertions import expect_equal
 from lib.clock import Clock
+from lib.club import cooperative
+from lib.lost_history import back_up, restore
 from lib.modules import load, modules
 
 # With PARAMS, each of these proposal types uses a different voting mechanism.
@@ -332,3 +334,16 @@ def test_web_client(context):
         check_members(browser, context)
         check_statute_rules(browser, context)
         check_version_5(browser, context)
+
+
+@pytest.mark.slow
+def test_web_client_after_a_restore(context):
+    """The client signs again, with the same nonce and the expiry time that a restore requires."""
+    club = cooperative(context, settings=["http.access=public"])
+    club.open_vote()
+    back_up(club)
+    restore(club)
+    with modules(context, club.net, ana="ana", dev="dev") as browser:
+        browser.allow("/api/tx.")
+        browser.run('await client.send(dev, { delegate: { kind: "full", target: ana.account } })')
+    assert len(club.run("delegate", "list", "dev")) == 1

@@ -141,6 +141,79 @@ static void a_slow_clock_does_not_admit_what_blocks_call_expired(void **state)
 	world_free(w);
 }
 
+/* ---- After a restore ---- */
+
+/* Returns the earliest expiry time that no lost transaction has. */
+static uint64_t restore_during_a_vote(struct world *w)
+{
+	struct ledger_block block;
+
+	w->genesis.protocol = PROTOCOL_HISTORY_GAPS;
+	ledger_free(&w->l);
+	while (w->disk.count > 0)
+		free(w->disk.records[--w->disk.count].value);
+	world_start(w);
+	open_proposal(w);
+	block = *ledger_last_block(w->l);
+	block.height++;
+	block.time_ms = w->time_ms += 10;
+	block.follows_gap = true;
+	ledger_block_begin(w->l, &block);
+	end(w);
+	return w->time_ms + LIMIT_VALIDITY_MS;
+}
+
+static void assert_expired(struct world *w, const struct tx *tx)
+{
+	enum err code = ERR_OK;
+
+	assert_int_equal(ledger_admit(w->l, NULL, tx, w->time_ms, NULL),
+			 ERR_EXPIRED);
+	begin(w, 1);
+	assert_int_equal(apply(w, &code, tx), ERR_EXPIRED);
+	end(w);
+}
+
+static void a_lost_ballot_counts_only_as_a_first_ballot(void **state)
+{
+	struct world *w = world_new();
+	const uint64_t safe_ms = restore_during_a_vote(w);
+	struct ballot b = {.proposal = 1, .choice = CHOICE_FOR};
+	struct tx tx = tx_of(2, 0, vote(&b));
+
+	(void)state;
+	assert_int_equal(block_of(w, &tx), ERR_OK);
+	b.choice = CHOICE_AGAINST;
+	tx = tx_of(2, 5, vote(&b));
+	tx.valid_until_ms = safe_ms - 1;
+	assert_expired(w, &tx);
+	tx.valid_until_ms = safe_ms;
+	assert_int_equal(block_of(w, &tx), ERR_OK);
+	world_free(w);
+}
+
+static void a_lost_choice_or_payment_is_not_replayed(void **state)
+{
+	static const enum payload_kind KINDS[] = {
+		PAYLOAD_DELEGATE, PAYLOAD_UNDELEGATE, PAYLOAD_GUARDIANS,
+		PAYLOAD_CONSENT,  PAYLOAD_TRANSFER,   PAYLOAD_WITHDRAW};
+	struct world *w = world_new();
+	const uint64_t safe_ms = restore_during_a_vote(w);
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++) {
+		struct tx tx = tx_of(2, 0, (struct payload){.kind = KINDS[i]});
+
+		tx.valid_until_ms = safe_ms - 1;
+		assert_expired(w, &tx);
+		tx.valid_until_ms = safe_ms;
+		assert_int_not_equal(
+			ledger_admit(w->l, NULL, &tx, w->time_ms, NULL),
+			ERR_EXPIRED);
+	}
+	world_free(w);
+}
+
 /* ---- Blocks ---- */
 
 static void a_vote_is_counted_and_its_result_kept(void **state)
@@ -750,6 +823,8 @@ TEST_SUITE(test_ledger)
 		cmocka_unit_test(a_transaction_twice_in_one_block_counts_once),
 		cmocka_unit_test(
 			what_a_refused_transaction_raises_is_no_others),
+		cmocka_unit_test(a_lost_ballot_counts_only_as_a_first_ballot),
+		cmocka_unit_test(a_lost_choice_or_payment_is_not_replayed),
 		cmocka_unit_test(time_alone_moves_a_proposal),
 		cmocka_unit_test(random_blocks_agree_after_any_restart),
 		cmocka_unit_test(a_block_flushed_in_slices_is_the_same_block),
