@@ -1,6 +1,7 @@
 #include "cli/mail/admin_alerts.h"
 
 #include "base/clock.h"
+#include "cli/core/render.h"
 #include "cli/mail/service.h"
 #include "cli/server/site.h"
 #include "config/alert_check.h"
@@ -18,7 +19,8 @@
 
 struct alerting {
 	struct mail_settings settings;
-	json_t *state; /* failed and mailed, two sets of names; and sent_ms */
+	/* failed and mailed, two sets of names; sent_ms; probed_ms; error */
+	json_t *state;
 	json_t *names; /* the set of current problems */
 	struct buffer *body;
 };
@@ -111,11 +113,13 @@ static void add_node_alerts(struct alerting *a, struct cli *cli)
 static bool is_due(const struct alerting *a, bool checks_pass)
 {
 	const json_t *mailed = json_object_get(a->state, "mailed");
+	const bool has_failed = json_object_get(a->state, "error") != NULL;
 
 	if (json_object_size(a->names) == 0)
-		return checks_pass && json_object_size(mailed) > 0;
+		return checks_pass &&
+		       (has_failed || json_object_size(mailed) > 0);
 	/* The difference is also large if the clock was set back. */
-	return !json_equal(a->names, mailed) ||
+	return has_failed || !json_equal(a->names, mailed) ||
 	       clock_wall_ms() - json_get_number(a->state, "sent_ms") >=
 		       REPEAT_MS;
 }
@@ -142,6 +146,7 @@ static enum err deliver(struct alerting *a, struct err_text *text)
 	json_put(letter, "subject", json_format("%s: %s", summary, s->name));
 	json_put(letter, "body", json_text(a->body->data, a->body->size));
 	if (mail_send_letter(smtp, s, letter, text)) {
+		json_object_del(a->state, "error");
 		json_object_set(a->state, "mailed", a->names);
 		json_put(a->state, "sent_ms", json_u64(clock_wall_ms()));
 	} else {
@@ -149,6 +154,35 @@ static enum err deliver(struct alerting *a, struct err_text *text)
 	}
 	smtp_free(&smtp);
 	return e;
+}
+
+/* A daily login finds a dead account before a message is due. */
+static enum err probe(struct alerting *a, struct err_text *text)
+{
+	struct smtp *smtp = NULL;
+
+	if (clock_wall_ms() - json_get_number(a->state, "probed_ms") <
+	    REPEAT_MS)
+		return ERR_OK;
+	json_put(a->state, "probed_ms", json_u64(clock_wall_ms()));
+
+	const bool works =
+		!smtp_new(&smtp, &a->settings, text) && smtp_probe(smtp, text);
+
+	smtp_free(&smtp);
+	return works ? ERR_OK : ERR_IO;
+}
+
+void admin_alerts_check(json_t *findings, const char *mail_dir)
+{
+	json_t *state = site_read_record(mail_dir, STATE_FILE);
+
+	if (json_object_get(state, "error"))
+		add_finding(findings, "mail", false,
+			    "the last mail to the administrator failed: %s; "
+			    "doctor --notify tries again",
+			    json_get_text(state, "error"));
+	json_decref(state);
 }
 
 enum err admin_alerts_send(struct cli *cli, const json_t *findings,
@@ -166,8 +200,9 @@ enum err admin_alerts_send(struct cli *cli, const json_t *findings,
 	a.body = buffer_new("", 0);
 	checks_pass = add_failed_checks(&a, findings);
 	add_node_alerts(&a, cli);
-	if (is_due(&a, checks_pass))
-		e = deliver(&a, text);
+	e = is_due(&a, checks_pass) ? deliver(&a, text) : probe(&a, text);
+	if (e)
+		json_put(a.state, "error", json_cstring(text->text));
 	unsaved = save(&a, e ? NULL : text);
 	buffer_drop(&a.body);
 	json_decref(a.names);

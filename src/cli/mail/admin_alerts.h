@@ -9,5 +9,7 @@
  * an error, the next call tries again. */
 enum err admin_alerts_send(struct cli *cli, const json_t *findings,
 			   struct err_text *text) MUST_USE;
+/* Add a failed row if no message has been accepted since the last error. */
+void admin_alerts_check(json_t *findings, const char *mail_dir);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "cli/core/render.h"
+#include "cli/mail/admin_alerts.h"
 #include "cli/mail/compose.h"
 #include "cli/mail/sender.h"
 #include "cli/server/host.h"
@@ -132,6 +133,8 @@ void mail_service_check(struct cli *cli, json_t *findings, bool logs_in)
 		check_links(cli, findings, &s.settings);
 		if (logs_in)
 			check_login(findings, &s.settings);
+		if (logs_in && s.settings.admin[0])
+			admin_alerts_check(findings, s.settings.dir);
 		check_sender(cli, findings, s.settings.dir);
 		check_queue(findings, &s);
 	}
