@@ -170,7 +170,8 @@ static void add_directory(struct gathering *g, const char *dir,
 	free(found);
 }
 
-/* Root reads with the rights of the directory's owner, who chose the paths. */
+/* Root reads with the rights of the directory's owner, who chose the paths and
+ * links. The order is by importance, because the space is limited. */
 static void add_site_files(struct gathering *g, const char *config)
 {
 	struct config_set *set = config_new();
@@ -190,18 +191,17 @@ static void add_site_files(struct gathering *g, const char *config)
 					     BACKUP_CONFIG_BYTES_MAX))
 			omit(g, path);
 	}
+	add_directory(g, BACKUP_REMINDERS, is_other);
+	add_directory(g, BACKUP_MAIL, is_other);
+	add_directory(g, BACKUP_MAIL, is_journal);
 	if (switches)
 		owner_leave((struct owner_ids){(uid_t)user, (gid_t)group});
 	config_free(&set);
 }
 
-/* In order of importance, because the space is limited. */
 static void add_further(struct gathering *g, const char *config)
 {
 	add_site_files(g, config);
-	add_directory(g, BACKUP_REMINDERS, is_other);
-	add_directory(g, BACKUP_MAIL, is_other);
-	add_directory(g, BACKUP_MAIL, is_journal);
 	if (g->omitted_count > 1) {
 		const struct err_text first = *g->omitted;
 

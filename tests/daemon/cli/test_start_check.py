@@ -296,8 +296,12 @@ def test_root_leaves_the_service_its_files(context):
     own("key", "new", "--evm", "chain")
     own("key", "rotate", "chain", "--yes")
     own("key", "passwd", "node", "--remove")
+    (folder / "mail").symlink_to(private)
+    os.lchown(folder / "mail", SERVICE, SERVICE)
     own("backup", "create", private / "backup", "--with-keys", "--passphrase-file", private / "pass")
+    (folder / "mail").unlink()
     own("restore", private / "backup", "--replace", "--passphrase-file", private / "pass")
+    assert not (folder / "mail/pass").exists(), "the backup followed a link to root's files"
     (folder / "keys/sign.log").unlink()
     own("key", "recover-sign-log", "--yes")
     own("config", "check")
