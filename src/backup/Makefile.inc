@@ -5,6 +5,7 @@ libbackup_a_SOURCES = \
 	src/backup/output.c src/backup/output.h \
 	src/backup/pages.c src/backup/pages.h \
 	src/backup/redact.c src/backup/redact.h \
+	src/backup/rotated.c src/backup/rotated.h \
 	src/backup/secrets.c src/backup/secrets.h \
 	src/backup/site_files.c src/backup/site_files.h \
 	src/backup/source.c src/backup/source.h \

@@ -173,6 +173,7 @@ DIRECTED_TEST(two_founders_return_from_backups_before_the_growth)
 		host_start(h);
 	}
 	expect_founder_validates();
+	EXPECT(FOUNDER->node->lost_history.gap.until_ms == 0);
 }
 
 static bool withholds_blocks(const struct host *from, const struct host *to,
@@ -308,6 +309,87 @@ DIRECTED_TEST(one_validator_of_several_cannot_record_a_gap)
 	recover_sign_log(FOUNDER);
 	EXPECT(gap_last(ledger_governance(hosts->node->ledger)).until_ms == 0);
 	EXPECT(!lost_history_permits(hosts->node, &marked));
+}
+
+/* The first `count` validators return to backups that are `blocks` apart. They
+ * start `delay` apart, the oldest backup last. */
+static void roll_back(uint32_t protocol, unsigned count, unsigned blocks,
+		      uint64_t delay)
+{
+	plan_with(protocol, FOUNDERS);
+	start();
+	for (struct host *h = hosts; h < hosts + count; h++) {
+		host_stop(h);
+		EXPECT(operator_back_up(h));
+		host_start(h);
+		EXPECT(liveness_check_finality());
+		finalise(h, blocks);
+	}
+	task_sleep(SECOND);
+	EACH_NODE (h) {
+		host_kill(h);
+		h->is_forking = count == FOUNDERS;
+	}
+	task_sleep(MINUTE);
+	for (unsigned i = FOUNDERS; i-- > 0;) {
+		if (i < count) {
+			EXPECT(operator_restore_machine(&hosts[i]));
+			operator_replace_sign_log(&hosts[i], true);
+		}
+		host_start(&hosts[i]);
+		task_sleep(delay);
+	}
+	task_sleep(MINUTE);
+}
+
+/* The gap must cover the outage, so no second mark has replaced it. */
+static void expect_gap(bool is_recorded)
+{
+	for (struct host *h = hosts; h <= FOUNDER; h++) {
+		const struct lost_history *lost = &h->node->lost_history;
+		const struct history_gap gap =
+			is_recorded
+				? gap_last(ledger_governance(h->node->ledger))
+				: lost->gap;
+
+		EXPECT(lost->is_local == !is_recorded);
+		EXPECT(gap.until_ms >= gap.from_ms + MINUTE / MS);
+	}
+}
+
+DIRECTED_TEST(validators_restored_together_record_a_gap)
+{
+	roll_back(PROTOCOL_VERSION, FOUNDERS, 1, 0);
+	expect_gap(true);
+}
+
+DIRECTED_TEST(validators_restored_in_turn_record_a_gap)
+{
+	roll_back(PROTOCOL_VERSION, FOUNDERS, 40, 30 * SECOND);
+	expect_gap(true);
+}
+
+DIRECTED_TEST(restored_validators_report_a_gap_before_version_11)
+{
+	roll_back(PROTOCOL_HISTORY_GAPS - 1, FOUNDERS, 40, 30 * SECOND);
+	expect_gap(false);
+}
+
+DIRECTED_TEST(an_intact_validator_follows_a_restored_quorum)
+{
+	roll_back(PROTOCOL_VERSION, FOUNDERS - 1, 1, 0);
+	EXPECT(liveness_check_finality());
+	EXPECT(hosts->node->lost_history.is_local !=
+	       (gap_last(ledger_governance(FOUNDER->node->ledger)).until_ms >
+		0));
+}
+
+DIRECTED_TEST(restored_validators_below_a_quorum_report_no_gap)
+{
+	roll_back(PROTOCOL_VERSION, FOUNDERS - 2, 1, 0);
+	EXPECT(liveness_check_finality());
+	EXPECT(gap_last(ledger_governance(hosts->node->ledger)).until_ms == 0);
+	EXPECT(hosts->node->lost_history.gap.until_ms == 0);
 }
 
 /* --- Epoch proofs --- */

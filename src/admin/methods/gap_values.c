@@ -18,7 +18,7 @@ void put_last_gap(struct rpc_call *call, json_t *status)
 
 	if (call->server->backend->ledger)
 		gap = gap_last(call_governance(call));
-	if (gap.until_ms == 0)
+	if (gap.until_ms < local_gap(call).until_ms)
 		gap = local_gap(call);
 	if (gap.until_ms == 0)
 		return;

@@ -49,8 +49,8 @@
 	 "next 4,096 proposals that was not cancelled; it has no proof"},      \
 	{                                                                      \
 		"reported_loss_ms", "time or absent", UNIT_TIME,               \
-			"Like `lost_from_ms`, for a restore of this node "     \
-			"before protocol version 11; it has no proof"          \
+			"Like `lost_from_ms`, for a restore that the "         \
+			"ledger does not record; it has no proof"              \
 	}
 
 #endif

@@ -103,7 +103,7 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	 "Urgency of upgrading this node: planned, near, urgent or missed; "
 	 "null if this release is ready"},
 	{"lost_from_ms", "time or absent", UNIT_TIME,
-	 "After a restore of the only validator: the time from which "
+	 "After a restore of the network: the time from which "
 	 "transactions may be lost (authority.md 4.1)"},
 	{"restored_ms", "time or absent", UNIT_TIME,
 	 "The time of that restore"},

@@ -51,6 +51,7 @@ bool protected_is_node_entry(const char *name)
 					    "db.rescuing",
 					    "from-genesis",
 					    "genesis.json",
+					    "history-gap",
 					    "joining",
 					    "known",
 					    "log",

@@ -11,6 +11,7 @@
 #include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
+#include "storage/signlog.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -164,18 +165,59 @@ static enum err prune(const struct rotation *r, const char *fresh,
 	return e;
 }
 
-/* A run with --if-changed must not shorten the retention of the daily job. */
+static uint64_t count_backups(const struct rotation *r)
+{
+	DIR *d = opendir(r->dir);
+	char name[NAME_BYTES];
+	uint64_t count = 0;
+
+	if (!d)
+		return 0;
+	make_name(name, &r->genesis);
+	for (struct dirent *f = readdir(d); f; f = readdir(d))
+		count += is_sibling(f->d_name, name);
+	closedir(d);
+	return count;
+}
+
+/* A run with --if-changed must not shorten the retention of the daily job. If
+ * that is unknown for this directory, the number of files stays as it is. */
+static void choose_retention(struct rotation *r)
+{
+	if (!r->if_changed || cli_option(r->cli, "keep"))
+		json_put(r->state, "keep", json_u64(r->keep));
+	r->keep = json_get_number(r->state, "keep");
+	if (r->keep > 0)
+		return;
+	r->keep = count_backups(r);
+	if (r->keep < KEEP_DEFAULT)
+		r->keep = KEEP_DEFAULT;
+}
+
+/* A backup after the last recorded attempt shows that the record is an old
+ * copy, unless the record cannot be written. */
+static bool is_old_copy(const struct rotation *r)
+{
+	const char *data_dir = r->cli->data_dir;
+	struct signlog_identity own;
+	struct err_text text;
+
+	return !data_dir_identity(r->cli, &own, &text) &&
+	       backup_rotated_height(data_dir, &own.genesis, &own.key,
+				     json_get_number(r->state, "ended_ms")) >
+		       0 &&
+	       !backup_state_save(r->state, data_dir, &text);
+}
+
 static void load_state(struct rotation *r)
 {
 	r->state = site_read_record(r->cli->data_dir, BACKUP_STATE_FILE);
+	if (is_old_copy(r))
+		backup_state_begin_series(r->cli->data_dir);
 	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0)
 		json_object_clear(r->state);
 	json_put(r->state, "dir", json_cstring(r->dir));
-	if (r->if_changed && !cli_option(r->cli, "keep"))
-		r->keep = json_get_number(r->state, "keep");
-	if (r->keep == 0)
-		r->keep = KEEP_MAX;
-	json_put(r->state, "keep", json_u64(r->keep));
+	choose_retention(r);
 }
 
 static enum err begin(struct rotation *r, struct err_text *text)
@@ -243,6 +285,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		code = CLI_EXIT_REFUSED;
 	}
 	json_put(r->state, "took_ms", json_u64(clock_mono_ms() - began_ms));
+	json_put(r->state, "ended_ms", json_u64(clock_wall_ms()));
 	save_state(r);
 	return code;
 }
@@ -349,7 +392,8 @@ static const struct cli_option ROTATE_OPTIONS[] = {
 	{"if-changed", NULL, false,
 	 "Back up only if the running node has a new transaction, result or "
 	 "register act, or if the settings have changed. The default of --keep "
-	 "is then that of the last run without this option"},
+	 "is then that of the last run without this option, if it used this "
+	 "directory; otherwise the number of backups there, and at least 14"},
 	{"with-keys", NULL, false,
 	 "Include the data directory's keys and the credentials in its "
 	 "configuration, encrypted with a passphrase"},

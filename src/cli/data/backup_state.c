@@ -5,6 +5,7 @@
 #include "cli/core/retry.h"
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
@@ -128,6 +129,14 @@ const char *backup_state_skips(const json_t *state, const json_t *content,
 					    json_get_number(state, "took_ms"))
 		return "the pause after the last backup has not ended";
 	return NULL;
+}
+
+void backup_state_begin_series(const char *data_dir)
+{
+	char path[FILE_PATH_BYTES];
+
+	if (!file_path(path, data_dir, "genesis.json"))
+		(void)utimensat(AT_FDCWD, path, NULL, 0);
 }
 
 enum err backup_state_save(const json_t *state, const char *data_dir,

@@ -6,14 +6,13 @@
  * - dir, keep: the directory and retention of the last run without
  * --if-changed.
  * - file, content: the last backup, and its backup_state_content().
- * - started_ms, took_ms, error: the last attempt.
+ * - started_ms, ended_ms, took_ms, error: the last attempt.
  * - copied, copy_error: the last file that was copied, and a later failure. */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 
+#include "backup/rotated.h"
 #include "cli/core/cli.h"
-
-#define BACKUP_STATE_FILE "backup-state.json"
 
 /* A value that changes with every transaction, result, register act and file of
  * the site, but not with empty blocks. A backup that begins afterwards has all
@@ -23,6 +22,9 @@ enum err backup_state_content(struct cli *cli, json_t **out,
 /* The reason why no backup is due, or NULL. */
 const char *backup_state_skips(const json_t *state, const json_t *content,
 			       uint64_t now_ms);
+/* Keep the existing backups and their copies apart from all later backups. The
+ * series is named after the time of genesis.json, which a restore also sets. */
+void backup_state_begin_series(const char *data_dir);
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text) MUST_USE;
 

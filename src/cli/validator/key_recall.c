@@ -4,6 +4,7 @@
 #include "cli/validator/key_recall.h"
 
 #include "base/files.h"
+#include "cli/data/backup_state.h"
 #include "cli/setup/data_dir.h"
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
@@ -76,6 +77,8 @@ static enum err prepare(const char *dir, const char *path,
 		e = sole_validator_confirm(dir, is_sole, text);
 	if (!e)
 		e = signed_epochs_remove(dir, text);
+	if (!e)
+		backup_state_begin_series(dir);
 	consensus_lost_record(record);
 	return e ? e
 		 : signlog_create_with(path, identity,

@@ -145,6 +145,7 @@ struct apply *apply_begin(struct node *n, struct commit_item *item,
 	a->applied->time_ms = block.time_ms;
 	arena_init(&a->batch_arena, CODEC_BATCH_ARENA_BYTES);
 	arena_init(&a->tx_arena, CODEC_TX_ARENA_BYTES);
+	lost_history_on_block(n, &block);
 	ledger_block_begin(n->ledger, &block);
 	a->sink = ballot_packing_begin(n->packing, &a->job->changes);
 	return a;

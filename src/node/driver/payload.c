@@ -438,7 +438,7 @@ static void build(struct node *n, const struct consensus_ask *ask,
 		wall > ask->parent_time_ms ? wall : ask->parent_time_ms + 1;
 	ev->built.nothing = count == 0 && !ask->may_be_empty &&
 			    !state_needs_block(n, ask, wall);
-	lost_history_mark(n, ev, ask->parent_time_ms);
+	lost_history_mark(n, ev, ask);
 	if (epoch_may_name(n, ev->built.time_ms, &ev->built.set_change))
 		ev->built.nothing = false;
 	else

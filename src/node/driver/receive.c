@@ -535,6 +535,7 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		break;
 	case WIRE_STATUS:
 		peer_reports_on_message(n, peer, body);
+		lost_history_watch(n, peer);
 		break;
 	case WIRE_SYNC_REQUEST:
 		serve_on_request(n, peer, body);

@@ -115,7 +115,8 @@ void sign_pause_begin(struct node *n)
 		sole_validator_is_confirmed(n->config->data_dir);
 	n->pause.has_confirmation_file = n->pause.is_confirmed;
 	if (is_unknown ||
-	    (epoch_is_own_quorum(n, &n->voters) && age_ms > OLD_DATA_MS))
+	    (epoch_is_own_quorum(n, &n->voters) &&
+	     (age_ms > OLD_DATA_MS || lost_history_is_old_copy(n))))
 		set_reason(n, PAUSE_LISTENING);
 }
 

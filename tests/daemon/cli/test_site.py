@@ -226,6 +226,60 @@ def test_backup_copy(context):
                                   expect=REFUSED).err
 
 
+def test_frequent_backups_are_bounded_without_the_daily_job(context):
+    site = found(context)
+    with site.running():
+        name = pathlib.Path(site("backup", "rotate", site.home / "daily", "--keep", 1).data["file"]).name
+        site.backups.mkdir()
+        for day in range(1, 21):
+            (site.backups / f"{name[:8]}-2020-01-{day:02}-000000000.backup").touch()
+        assert "file" in site.tick().data
+    assert len(os.listdir(site.backups)) == 20
+
+
+def test_old_copy_beside_later_backups(context):
+    """A copy with its own sign log records the gap, and replaces no later backup or its copy."""
+    site, old = found(context), Site(context, "old")
+    (site.home / "remote").mkdir()
+    site.configure('backup_copy: cp "$1" "../remote/$2"')
+    with site.running():
+        site.act("proposal", "submit", "--title", "Roof")
+        site("wait", "proposal", 1, "voting")
+        site("backup", "rotate", site.backups)
+    shutil.copytree(site.folder, old.folder)
+    with site.running() as node:
+        for choice in ("for", "abstain", "against"):
+            site.act("vote", 1, choice)
+        assert "restored_ms" not in node.rpc("node.status")
+    site("backup", "rotate", site.backups)
+    kept = {path: path.read_bytes() for path in site.home.glob("*/*.backup")}
+    old("backup", "rotate", site.backups)
+    with old.running() as node:
+        wait_until("the gap is recorded", 120, lambda: old("tally", 1).data.get("restored_ms"))
+        restored = old("tally", 1).data["restored_ms"]
+        wait_until("the loss is logged", 60, lambda: "this node's backups have them" in node.text())
+        old("backup", "rotate", site.backups)
+    with old.running():
+        old.act("vote", 1, "for")
+        assert old("tally", 1).data["restored_ms"] == restored
+    assert len(kept) >= 2 and all(path.read_bytes() == data for path, data in kept.items())
+
+
+def test_dead_mail_account_fails_the_checks(context):
+    """The timer finds a dead account by itself. A login alone does not end the failure."""
+    site = found(context, "localhost")
+    with MailServer(site.home) as server:
+        site(*setup_words(server, site.home))
+        server.login_refusal = "535 5.7.8 expired"
+        assert "expired" in site("doctor", "--notify", expect=REFUSED).err
+        server.login_refusal, server.refusals = None, {"admin@example.org": "550 5.7.1 suspended"}
+        site("doctor", "--notify", expect=REFUSED)
+        assert "suspended" in site.failures("mail")
+        server.refusals = {}
+        site("doctor", "--notify", expect=CHECK_FAILED)
+        assert site.failures("mail") == ""
+
+
 def test_setup_replaces_no_secret(context):
     site = found(context)
     (site.folder / "backup.pass").unlink()

@@ -100,6 +100,8 @@ def test_restore_all(context):
         nobody_contradicts(net)
         require(net.nodes[0].rpc("block.get", height=newest)["hash"] == block,
                "the newest backup's block is lost")
+        wait_until("the restore is reported", 60,
+                   lambda nodes=net.nodes: any("restored_ms" in node.status() for node in nodes))
 
 
 def test_restore_never_advises_deleting_keys(context):

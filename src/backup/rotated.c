@@ -1,0 +1,88 @@
+#include "backup/rotated.h"
+
+#include "backup/file.h"
+#include "base/clock.h"
+#include "base/files.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <jansson.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define STATE_BYTES_MAX 65536U
+#define NAME_PATTERN	"*-*-*-*-?????????.backup"
+
+/* Returns an error to end the reading. */
+static enum err take_about(void *out, const struct backup_piece *piece,
+			   struct err_text *text)
+{
+	struct backup_about about;
+
+	(void)text;
+	if (piece->kind == BACKUP_ABOUT &&
+	    backup_about_read(&about, piece->data))
+		*(struct backup_about *)out = about;
+	return ERR_STALE;
+}
+
+/* All zeros for an unreadable file. The field `config` is not valid. */
+static struct backup_about read_about(DIR *dir, const char *name)
+{
+	const int fd =
+		openat(dirfd(dir), name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	struct backup_about about = {0};
+	struct backup_file *file = NULL;
+	struct err_text text;
+
+	if (fd < 0)
+		return about;
+	if (!backup_file_open(&file, fd, 2, take_about, &about, &text))
+		backup_file_close(&file);
+	close(fd);
+	return about;
+}
+
+static DIR *open_backups(const char *data_dir)
+{
+	char path[FILE_PATH_BYTES];
+	uint8_t *data = NULL;
+	size_t size = 0;
+
+	if (file_path(path, data_dir, BACKUP_STATE_FILE) ||
+	    file_read(&data, &size, path, STATE_BYTES_MAX, NULL))
+		return NULL;
+
+	json_t *state = json_loadb((const char *)data, size, 0, NULL);
+	const char *name = json_string_value(json_object_get(state, "dir"));
+	DIR *dir = name ? opendir(name) : NULL;
+
+	json_decref(state);
+	free(data);
+	return dir;
+}
+
+uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
+			       const struct public_key *node, uint64_t after_ms)
+{
+	DIR *dir = open_backups(data_dir);
+	uint64_t height = 0;
+
+	if (!dir)
+		return 0;
+	for (struct dirent *f = readdir(dir); f; f = readdir(dir)) {
+		if (fnmatch(NAME_PATTERN, f->d_name, FNM_PERIOD) != 0)
+			continue;
+
+		const struct backup_about a = read_about(dir, f->d_name);
+
+		if (a.height > height && a.made_ms > after_ms &&
+		    a.made_ms <= clock_wall_ms() &&
+		    hash_equal(&a.genesis, genesis) &&
+		    public_key_equal(&a.node, node))
+			height = a.height;
+	}
+	closedir(dir);
+	return height;
+}

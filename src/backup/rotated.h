@@ -1,0 +1,18 @@
+/* The files of `backup rotate`, as evidence that a data directory is an old
+ * copy. */
+#ifndef BCAI_BACKUP_ROTATED_H
+#define BCAI_BACKUP_ROTATED_H
+
+#include "crypto/hash.h"
+#include "crypto/sign.h"
+
+/* In the data directory; see cli/data/backup_state.h. */
+#define BACKUP_STATE_FILE "backup-state.json"
+
+/* The greatest height among this node's rotated backups that were made between
+ * `after_ms` and now, or 0. Reads only the start of each file. */
+uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
+			       const struct public_key *node,
+			       uint64_t after_ms);
+
+#endif
