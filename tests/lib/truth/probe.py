@@ -17,6 +17,7 @@ from lib.basics import RpcError, wait_until
 # The accounts take turns, so that transfers do not depend on each other.
 ACCOUNTS = 48
 VALID_S = 3600
+VALID_AFTER_RESTORE_MS = 86_400_000
 # A transfer that is not finalised within this time counts as stuck. A slow machine can
 # only make a transfer look stuck, so every expected success waits for FINAL_S instead.
 STUCK_S = 3
@@ -47,8 +48,9 @@ def frozen(node):
 class Transfer:
     """A signed transfer that is submitted to one node, and submitted again at each poll."""
 
-    def __init__(self, node, signed, sender, nonce):
+    def __init__(self, node, sign, signed, sender, nonce):
         self.node = node
+        self.sign = sign
         self.signed = signed
         self.sender = sender
         self.nonce = nonce
@@ -72,6 +74,10 @@ class Transfer:
             return bool(self.node.rpc("tx.submit", tx=self.signed, timeout_ms=100))
         except RpcError as error:
             name = error.data.get("name")
+            # An observer with abandoned blocks relays this refusal without knowing the gap.
+            if name == "expired" and ("restore" in str(error) or "restored_ms" in self.node.status()):
+                self.signed = self.sign(int(self.node.status()["now_ms"]) + VALID_AFTER_RESTORE_MS)
+                return False
             require(name == "replay" or name in PENDING, f"the probe was refused: {error}")
             return name == "replay"  # No other transaction has this nonce.
         except OSError:
@@ -102,13 +108,15 @@ class Probe:
     def send(self, node):
         nonce, number = divmod(next(self.count), ACCOUNTS)
         sender, recipient = key(number), key((number + 1) % ACCOUNTS)
-        body = wallet.tx_body(sender.public, nonce, wallet.transfer(recipient.public, 1),
-                              int(time.time() + self.net.ahead + VALID_S) * 1000)
+
+        def sign(until_ms):
+            body = wallet.tx_body(sender.public, nonce, wallet.transfer(recipient.public, 1), until_ms)
+            return wallet.signed_tx(sender, self.genesis_hash, body).hex()
         # A lost transfer would leave a gap, which eventually blocks the nonce window.
         if (previous := self.previous.get(number)) and not previous.was_final:
-            Transfer(node, previous.signed, sender, previous.nonce)
-        signed = wallet.signed_tx(sender, self.genesis_hash, body).hex()
-        self.previous[number] = Transfer(node, signed, sender, nonce)
+            Transfer(node, previous.sign, previous.signed, sender, previous.nonce)
+        signed = sign(int(time.time() + self.net.ahead + VALID_S) * 1000)
+        self.previous[number] = Transfer(node, sign, signed, sender, nonce)
         return self.previous[number]
 
     def finalises_without(self, node, others, expected):
