@@ -52,6 +52,9 @@ static bool fits_running(const struct hidden_vote *v, const struct proposal *p)
 
 static bool fits_phase(const struct hidden_vote *v, const struct proposal *p)
 {
+	if (p->conditions.meeting == 0 &&
+	    v->dkg.attempt > v->count - v->dkg.count)
+		return false;
 	if (v->credit > 0 && v->credit >= hidden_row_work(v))
 		return false;
 	if (v->phase != HIDDEN_ENDED)

@@ -33,10 +33,34 @@ enum err lost_seed_check(const struct hidden_vote *v, const struct trustee *t,
 		p->proposal, p->round);
 }
 
+/* An item that waits for the chair has no ballots, and its repetition would
+ * need a new notice. The limit keeps a trustee from repeating this forever. */
+static bool needs_new_key(const struct entry *e)
+{
+	const struct hidden_vote *v = e->hidden;
+
+	return e->p.conditions.awaits_chair &&
+	       hidden_sound_trustees(v) == v->dkg.threshold &&
+	       v->dkg.attempt < DKG_TRUSTEES_MAX;
+}
+
+static void renew_key(struct governance *g, struct entry *e)
+{
+	entry_delist(g, e);
+	e->p.vote_key = (struct group_point){0};
+	entry_enlist(g, e);
+	pending_proposal(g, e);
+	keygen_begin(g, e);
+}
+
 void lost_seed_apply(struct governance *g, struct entry *e, struct trustee *t)
 {
 	struct hidden_vote *v = e->hidden;
 
+	if (needs_new_key(e)) {
+		renew_key(g, e);
+		return;
+	}
 	/* Released clients could not verify the vote with a new fault. */
 	t->fault = TRUSTEE_ABSENT;
 	hidden_report(g, e, TRUSTEE_EVENT_LOST, t->account);

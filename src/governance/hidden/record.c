@@ -119,10 +119,10 @@ static void read_trustees(struct reader *r, struct hidden_vote *v)
 	read_copy(r, dkg->id.b, HASH_BYTES);
 	for (uint32_t i = 0; i < v->count; i++)
 		read_trustee(r, dkg, &v->trustees[i]);
-	/* Each new attempt follows a removal. */
+	/* Each new attempt follows a removal, or renews an item's key. */
 	r->bad |= dkg->threshold != v->count / 2 + 1 ||
 		  dkg->count < dkg->threshold ||
-		  dkg->attempt > v->count - dkg->count;
+		  dkg->attempt > v->count - dkg->count + DKG_TRUSTEES_MAX;
 	for (uint32_t i = 0; !r->bad && i < v->count; i++)
 		if (v->trustees[i].sent >= SENT_COMMIT)
 			read_messages(r, v, &v->trustees[i]);

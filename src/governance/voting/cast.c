@@ -159,6 +159,9 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	of_voter.account = voter;
 	watch_ballot(g, e, &of_voter, held, ballot, &power);
 	short_vote_note_ballot(e, voter, ctx->account);
+	/* A member who overrules a proxy's secret ballot is a new voter too. */
+	if (!held || (ctx->account == voter && ballot_signer(e, held) != voter))
+		countdown_note_voter(g, e);
 	if (held) {
 		cast_move(e, held, choice, &power);
 		ballot_set(held, voter, choice,
@@ -171,7 +174,6 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 		ballot_set(&first, voter, choice, 0);
 		held = ballots_add(&e->ballots, &first);
 		ballot_enlist(g, voter);
-		countdown_note_voter(g, e);
 		walks = add_first(g, e, held, choice, &power);
 	}
 	held->nonce = ctx->nonce;

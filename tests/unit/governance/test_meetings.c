@@ -609,6 +609,56 @@ static void lost_history_gives_a_full_ballot(void **state)
 	assert_int_equal(proposal_of(1)->state, STATE_PASSED);
 }
 
+static void begin_secret_session(void)
+{
+	struct payload item = submit();
+
+	item.submit.privacy = PRIVACY_SECRET;
+	begin_session(item, 1);
+	run_until(1, HIDDEN_KEYED);
+}
+
+static void overruling_a_proxy_restarts_the_countdown(void **state)
+{
+	(void)state;
+	world_start(club);
+	assert_does(7, delegate_to(0));
+	begin_secret_session();
+	open_item(1, 0);
+	assert_does(0, hidden(7, 1, CHOICE_FOR));
+	begin_countdown(1);
+	tick(30);
+	assert_does(7, hidden(7, 1, CHOICE_AGAINST));
+	assert_int_equal(left_ms(1), MINUTE_MS);
+	tick(30);
+	assert_does(7, hidden(7, 1, CHOICE_FOR));
+	assert_int_equal(left_ms(1), MINUTE_MS / 2);
+}
+
+static void a_waiting_item_gets_a_limited_number_of_keys(void **state)
+{
+	(void)state;
+	world_start(club);
+	begin_secret_session();
+	for (uint32_t i = 0; i < DKG_TRUSTEES_MAX; i++) {
+		assert_does(VALIDATOR, seed_lost(1));
+		assert_gets(CHAIR, step(MEETING_OPEN, 1), ERR_WRONG_STATE);
+		run_until(1, HIDDEN_KEYED);
+	}
+	assert_does(VALIDATOR, seed_lost(1));
+	assert_ended(1, STATE_EXPIRED, REASON_KEY_LOST);
+}
+
+static void an_open_item_gets_no_new_key(void **state)
+{
+	(void)state;
+	world_start(club);
+	begin_secret_session();
+	open_item(1, 0);
+	assert_does(VALIDATOR, seed_lost(1));
+	assert_ended(1, STATE_EXPIRED, REASON_KEY_LOST);
+}
+
 #define TEST(name) CLUB_TEST(11, name, planned)
 
 TEST_SUITE(test_meetings)
@@ -636,6 +686,9 @@ TEST_SUITE(test_meetings)
 		TEST(no_outage_uses_up_a_countdown),
 		TEST(a_halt_over_the_window_keeps_the_nominations),
 		TEST(lost_history_gives_a_full_ballot),
+		TEST(overruling_a_proxy_restarts_the_countdown),
+		TEST(a_waiting_item_gets_a_limited_number_of_keys),
+		TEST(an_open_item_gets_no_new_key),
 	};
 
 	return cmocka_run_group_tests_name("meetings", tests, NULL, NULL);
