@@ -176,8 +176,51 @@ static bool has(const json_t *row, const char *name, const char *word)
 	return strcmp(json_get_text(row, name), word) == 0;
 }
 
+/* Whether the list omits most of the named members who joined by invitation.
+ * It then lists newcomers, so a member's name in it is likely a namesake's. */
+static bool lists_newcomers(const struct sheet *list, const json_t *members)
+{
+	json_auto_t *listed = json_object();
+	size_t named = 0;
+	size_t omitted = 0;
+
+	for (size_t row = 0; row < sheet_rows(list); row++) {
+		char *name = folded_name(list, row);
+
+		json_put_flag(listed, name, true);
+		free(name);
+	}
+	for (size_t i = 0; i < json_array_size(members); i++) {
+		const json_t *member = json_array_get(members, i);
+		char *name = people_fold(json_get_text(member, "name"));
+
+		if (*name && has(member, "state", "member") &&
+		    json_get_number(member, "invited_act") > 0) {
+			named++;
+			omitted += !json_object_get(listed, name);
+		}
+		free(name);
+	}
+	return omitted > named / 2;
+}
+
+static void pair_name(struct side *list, size_t row, const json_t *member,
+		      json_t *known)
+{
+	const char *invitation = json_get_text(member, "invitation");
+
+	list->is_paired[row] = true;
+	sheet_note(list->sheet, row,
+		   "not invited, because a %smember already has this name; if "
+		   "these are two people, list both, the member first",
+		   has(member, "state", "member") ? "" : "former ");
+	if (*invitation)
+		json_put_flag(known, invitation, true);
+}
+
 /* Pair the list with the names of accounts that no file has. */
-static void pair_names(struct side *list, const json_t *members, json_t *known)
+static void pair_names(struct side *list, const json_t *members, json_t *known,
+		       bool only_warns)
 {
 	json_auto_t *names = json_object();
 
@@ -202,16 +245,12 @@ static void pair_names(struct side *list, const json_t *members, json_t *known)
 		free(name);
 		if (list->is_paired[row] || !member)
 			continue;
-		list->is_paired[row] = true;
-		sheet_note(list->sheet, row,
-			   "not invited, because a %smember already has this "
-			   "name; if these are two people, list both, the "
-			   "member first",
-			   has(member, "state", "member") ? "" : "former ");
-		if (json_get_text(member, "invitation")[0])
-			json_put_flag(known,
-				      json_get_text(member, "invitation"),
-				      true);
+		if (!only_warns)
+			pair_name(list, row, member, known);
+		else if (has(member, "state", "member"))
+			sheet_note(list->sheet, row,
+				   "a member already has this name; a second "
+				   "link would give that person a second vote");
 		json_array_remove(namesakes, 0);
 	}
 }
@@ -278,7 +317,9 @@ int additions_find(struct cli *cli, struct additions *out,
 	if (!failed)
 		failed = cli_call_pages(cli, "member.list", NULL, "members", 0,
 					&members);
-	pair_names(&ours, members, known);
+	pair_names(&ours, members, known,
+		   !path && !cli_option(cli, "invitations") &&
+			   lists_newcomers(list, members));
 	*out = (struct additions){mem_alloc((rows + 1) * sizeof(*out->rows)),
 				  0};
 	for (size_t row = 0; row < rows; row++)

@@ -491,7 +491,8 @@ const struct cli_command COMMAND_MEMBERS_INVITE = {
 		   "act. To resume an interrupted run, repeat the command with "
 		   "the same --file. With a longer list and the same --file, "
 		   "only the new people are invited. Rows with a member's name "
-		   "are left out. The command contacts "
+		   "are left out, unless the --file is new and the list omits "
+		   "most invited members. The command contacts "
 		   "--url for at most 5 "
 		   "seconds, and warns unless it leads to this network.",
 	.options = MEMBERS_INVITE_OPTIONS,

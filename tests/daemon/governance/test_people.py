@@ -46,3 +46,16 @@ def test_list_of_a_second_registrar(context: Context) -> None:
     assert [row["email"] for row in rows_of(links.read_text())] == [
         "other@example.org", "e@example.org"]
     assert club.acts() == [2, 1]
+
+
+def test_namesake_in_a_list_of_newcomers(context: Context) -> None:
+    """Scripts that use a new file for each list get a link for every newcomer."""
+    club = cooperative(context)
+    people = club.folder / "people.csv"
+    for name in ("Al", "Bo", "Cy"):
+        club.members("accept", club.invite()["link"], "--as", name.lower(), "--name", name)
+    words = ["members", "invite", "--as", "ana", "--url", URL, "--from", people, "--file"]
+    people.write_text("name\nAl\nDi\n")
+    club.expect_text([*words, club.folder / "new.csv"], "2 secret links", "already has this name")
+    people.write_text("name\nAl\nBo\nEd\n")
+    club.expect_text([*words, club.folder / "all.csv"], "1 secret link", "not invited")
