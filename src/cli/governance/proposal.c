@@ -476,7 +476,14 @@ const struct cli_command COMMAND_PROPOSAL_VETO = {
 
 static const char *state_text(struct cli *cli, const json_t *row)
 {
+	static char text[48];
+
 	(void)cli;
+	if (json_get_flag(row, "advisory")) {
+		snprintf(text, sizeof(text), "%s, advisory",
+			 json_get_text(row, "state"));
+		return text;
+	}
 	if (json_get_flag(row, "awaits_chair"))
 		return "submitted, waits for the chair";
 	return json_get_flag(row, "waits_for_slot")

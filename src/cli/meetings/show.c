@@ -55,19 +55,27 @@ void meeting_show_item(const json_t *proposal)
 		       ? "; the result is advisory, because too few members "
 			 "attended"
 		       : "");
+	if (json_get_flag(proposal, "from_floor") &&
+	    json_get_flag(proposal, "closing") &&
+	    json_get_number(proposal, "continuation_ms") == 0)
+		puts("          advisory unless more than half of the members "
+		     "vote themselves");
 }
 
 static const char *state_cell(struct cli *cli, const json_t *item)
 {
 	static char text[64];
+	const char *state = json_get_text(item, "state");
 
 	(void)cli;
 	if (json_get_flag(item, "awaits_chair"))
-		return "waits for the chair";
+		state = "waits for the chair";
 	if (json_get_flag(item, "closing"))
-		return "closing";
-	(void)snprintf(text, sizeof(text), "%s%s", json_get_text(item, "state"),
-		       json_get_flag(item, "advisory") ? ", advisory" : "");
+		state = "closing";
+	(void)snprintf(text, sizeof(text), "%s%s%s", state,
+		       json_get_flag(item, "advisory") ? ", advisory" : "",
+		       json_get_flag(item, "from_floor") ? " (from the floor)"
+							 : "");
 	return text;
 }
 

@@ -5,6 +5,7 @@
 #include "cli/core/options.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
+#include "cli/signing/verified_proposal.h"
 
 /* The result of a call names only its first item. */
 static uint64_t called_number(struct cli *cli, const json_t *result)
@@ -18,10 +19,14 @@ static uint64_t called_number(struct cli *cli, const json_t *result)
 	return json_get_number(item, "meeting");
 }
 
+static bool can_present(struct cli *cli)
+{
+	return cli->format == FORMAT_TABLE && !cli_signs_offline(cli);
+}
+
 static void present(struct cli *cli, uint64_t number)
 {
-	if (number == 0 || cli->format != FORMAT_TABLE ||
-	    cli_signs_offline(cli))
+	if (number == 0 || !can_present(cli))
 		return;
 
 	json_t *meeting = rules_lookup(cli, "meeting.get",
@@ -29,6 +34,40 @@ static void present(struct cli *cli, uint64_t number)
 
 	if (meeting)
 		cli_emit(cli, meeting, meeting_show);
+}
+
+/* A harmless title must not hide an item's actions from those who approve. */
+static int present_plan(struct cli *cli, uint32_t number)
+{
+	json_auto_t *meeting = NULL;
+	struct assets assets = {0};
+	struct hash genesis;
+	uint64_t now_ms = 0;
+	int failed = cli_network(cli, &genesis, &now_ms);
+
+	if (!failed)
+		failed = cli_call(cli, "meeting.get",
+				  cli_params_number("meeting", number),
+				  &meeting);
+	if (!failed)
+		failed = cli_emit(cli, json_incref(meeting), meeting_show);
+
+	const json_t *agenda = json_object_get(meeting, "agenda");
+
+	for (size_t i = 0; !failed && i < json_array_size(agenda); i++) {
+		const json_t *row = json_array_get(agenda, i);
+		struct verified_proposal item;
+
+		verified_proposal_init(
+			&item, (uint32_t)json_get_number(row, "proposal"));
+		failed = verified_proposal_fetch(&item, cli, &genesis);
+		if (!failed)
+			failed = verified_proposal_present(&item, cli, &assets,
+							   NULL);
+		verified_proposal_fini(&item);
+	}
+	assets_fini(&assets);
+	return failed;
 }
 
 int meeting_send(struct cli *cli, struct payload_meeting step)
@@ -39,13 +78,15 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 	if (step.step != MEETING_CALL &&
 	    cli_word_ordinal(cli, 0, "meetings", &step.meeting, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	if (step.step == MEETING_APPROVE)
-		present(cli, step.meeting);
 
 	const struct payload payload = {.kind = PAYLOAD_MEETING,
 					.meeting = step};
-	const int failed = cli_transact(cli, &payload, &result);
+	int failed = CLI_EXIT_OK;
 
+	if (step.step == MEETING_APPROVE && can_present(cli))
+		failed = present_plan(cli, step.meeting);
+	if (!failed)
+		failed = cli_transact(cli, &payload, &result);
 	if (failed || !result)
 		return failed;
 

@@ -138,6 +138,7 @@
 	" would_pass = " FLAG("would_pass") "," \
 	" tally = (SELECT jsonb_object_agg(k, j -> k) FROM unnest(ARRAY[" \
 	"'choices', 'eligible', 'quorum', 'floor', 'approval']) k)" \
+	" || jsonb_strip_nulls(jsonb_build_object('advisory', j -> 'advisory'))" \
 	ROWS " WHERE proposal = " BIGINT("proposal")
 
 /* A node omits "delegated" if it is 0, but an older release always omits it. */
@@ -265,11 +266,13 @@ const struct refresh_step REFRESH_STEPS[] = {
 
 	{"proposals", NULL, ONCE,
 	 "proposal.list", "proposals", true, STORE_PROPOSALS},
-	{"proposals", " proposal deposit veto alert chain ",
+	{"proposals", " proposal deposit veto alert chain meeting ",
 	 "SELECT json_build_object('proposal', proposal) FROM"
 	 " (SELECT proposal FROM proposals WHERE " FIRST
 	 " UNION SELECT proposal FROM " NEW " e WHERE NOT " FIRST
-	 " AND type <> 'ballot' AND proposal > 0) p",
+	 " AND type <> 'ballot' AND proposal > 0"
+	 " UNION SELECT (data ->> 'item')::bigint FROM " NEW " e"
+	 " WHERE type = 'meeting' AND data ? 'item') p",
 	 "proposal.get", NULL, false, STORE_PROPOSALS},
 	/* Rows from before an upgrade of the schema. */
 	{"proposals", " block ",

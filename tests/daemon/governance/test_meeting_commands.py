@@ -1,6 +1,7 @@
 """Meetings on a real node: commands, events, proofs, notices and restarts."""
 
 import functools
+import pathlib
 import time
 from xml.etree import ElementTree
 
@@ -13,6 +14,7 @@ from lib.liar import Liar, altered
 from lib.listener import Listener
 from lib.mail import Mailer, MailServer
 from lib.network import refuses
+from lib.postgres import Postgres
 from lib.remote import Member, wait_proven
 
 USAGE, CHECK_FAILED = 3, 6
@@ -128,6 +130,48 @@ def test_demanded_item_continues(context):
         assert not list(openapi.faults(web.get(f"/api/{method}?{query}").data,
                                        reply["content"]["application/json"]["schema"],
                                        api["components"]["schemas"]))
+
+
+def test_approval_shows_the_actions(context):
+    club = new_club(context, threshold=2)
+    club.run("proposal", "submit", "--as", "ana", "--draft", "--title", "Thanks", "--type",
+             "constitutional", "--action", "registrars threshold=1 ana")
+    club.run(*call_words(club, "--copy", 1, "--elect", "Chair", "--description", "For a year"))
+    club.expect_text(("meeting", "approve", 1, "--as", "ben"), "appoint the registrars", "For a year")
+
+
+def test_secret_item_survives_a_lost_seed(context):
+    club = new_club(context)
+    club.run(*call_words(club, "--elect", "Chair"))
+    meetings.wait_for_key(club.net, 1)
+    old_key = club.node.rpc("proposal.get", proposal=1)["vote_key"]
+    club.run("office", "stand", "Chair", "--as", "ben")
+    club.node.stop()
+    pathlib.Path(club.node.folder, "keys/trustee-1.seed").unlink()
+    club.node.start()
+    wait_until("the item has a new key", 120, lambda:
+               club.node.rpc("proposal.get", proposal=1)["vote_key"] not in (None, old_key))
+    meetings.begin(club.net, 1)
+    elect(club, 1, "executed", ben="ben", dev="ben")
+    wait_proven(club.node)
+    assert club.run("tally", 1, "--save-record", club.folder / "record.json")["marks_recounted"]
+
+
+@pytest.mark.slow
+def test_advisory_results_are_marked(context):
+    club = new_club(context)
+    club.run(*call_words(club, "--motion", "Roof"))
+    meetings.begin(club.net, 1)
+    club.expect_text(("meeting", "add", 1, "--motion", "Roof", "--as", "ana"), "(from the floor)")
+    with Postgres(context.folder) as pg:
+        for number in (1, 2):
+            open_item(club, number)
+            club.run("vote", number, "for", "--as", "ana")
+            close_item(club, number, "passed")
+            club.prints("export", "postgres", "--once")
+        assert pg.rows("SELECT state, tally ? 'advisory' FROM proposals ORDER BY proposal") == [
+            ["passed", False], ["passed", True]]
+    assert club.prints("proposal", "list").count("passed, advisory") == 1
 
 
 def test_restart_never_uses_up_a_countdown(context):
