@@ -145,7 +145,8 @@ async function request(entry, old) {
 				? [actLabels(act), facts(actDue(act))]
 				: h("p", "", t("lost.noAnswer")),
 			insist && notice("info", t("act.insist")),
-			fold(t("lost.effects"), await recoveryRisks(old), quiet(limits())),
+			await recoveryRisks(old),
+			fold(t("lost.effects"), quiet(limits())),
 		),
 		backupCard(entry, "/lost"),
 		row(linkButton("/lost/anew", t("me.another"))),
