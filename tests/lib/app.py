@@ -171,6 +171,8 @@ class App(Browser):
         self.enter("Key file", path or os.path.join(self.net.keys, f"{name}.key"))
         self.enter("Passphrase", passphrase, "#open")
         self.press("Open key file")
+        # The header may have had this name before.
+        self.wait("the key file is open", lambda: self.run("return !document.querySelector('#open')"))
         self.wait_text(name, "#me")
 
     def vote(self, choice):

@@ -102,7 +102,7 @@ def test_pages_proxy_marks_separately(context: Context) -> None:
         for choice in "Abstain", "Against":
             app.press(choice, ".choices")
             app.press("Cast their vote")
-            app.wait_text(f"The vote of eve is recorded\n{choice}", "#ballot .good")
+            app.wait_text(f"The vote of eve is recorded\n\n{choice}", "#ballot .good")
             app.lacks("Now vote for")
             app.press("You represent 2 members")
             app.press("Change the vote of eve")

@@ -124,8 +124,6 @@ def lose_the_passkey(phone, key_file):
     phone.go("/me/name")
     phone.refuses("Save", "The passkey was not confirmed")
     phone.sign_in(NAME, key_file, PASSPHRASE)
-    phone.wait("the file has opened the key",
-               lambda: phone.driver.current_url.endswith("#/"))
     expect("stored", phone.run(STORED), [["account", "file", "key"]])
 
 

@@ -233,7 +233,7 @@ def propose_secret(app: App) -> None:
     app.choose("Subject", "parameter")
     app.refuses("Preview", "The rules do not allow such ballots here")
     app.choose("Subject", "standard")
-    app.look("secret-propose", "become public without their voters")
+    app.look("secret-propose", "shown without their voters")
     app.press("Preview")
     app.says("Secret vote")
     app.press("Submit")

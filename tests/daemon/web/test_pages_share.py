@@ -56,7 +56,6 @@ def write_a_summary(app, net):
     app.go("/propose/1")
     expect("the draft's summary", app.value("[name=lead]"), "Old words.")
     expect("the draft's link", app.value("[name=discussion]"), f"{FORUM}0")
-    app.press("More options")
     app.enter("In short", LEAD)
     app.enter("Link to the discussion", "http://forum.example.org")
     app.refuses("Preview", "begins with https://")

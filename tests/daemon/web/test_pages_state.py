@@ -94,7 +94,7 @@ def keep_input_apart(app: App, net: Network) -> None:
     app.enter("Reason", "Market days")
     app.go("/proposal/1")
     app.lacks(RESTORED)
-    app.run("scrollTo(0, 300); location.hash = '/account'")
+    app.run("scrollTo(0, 300); location.hash = '/me/name'")
     app.enter("Your name", "Anna")
     app.driver.back()
     app.says("Sunday opening")

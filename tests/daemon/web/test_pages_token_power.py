@@ -329,6 +329,7 @@ def test_pages_token_power(context: Context) -> None:
             app.open(app.url)
             app.says("has expired")
             app.press(CONNECT)
+            app.wait_text(short(ADA), "#me")
             app.go("/power")
             app.says("votes with 6,000 ")
             sign_in(app, wallet, CHO, "/power")
