@@ -321,6 +321,9 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		entry.kind = "passed";
 		entry.time_ms = entry.deadline_ms;
 	}
+	if (json_get_flag(vote, "advisory") && entry.headline != w->counting &&
+	    entry.headline != w->expired)
+		entry.headline = w->advisory_result;
 	snprintf(body, BODY_BYTES, "%s%s%u%s%02u%s. %s",
 		 restored_ms(n, vote) ? w->after_restore : "", w->turnout,
 		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,

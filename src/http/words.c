@@ -5,6 +5,7 @@
 static const struct words LANGUAGES[] = {
 	{
 		.tag = "en",
+		.advisory_result = "Advisory result: ",
 		.advisory = "The result is advisory, because too few members "
 			    "attended.",
 		.meeting = "Notice of meeting: ",
@@ -79,6 +80,7 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "de",
+		.advisory_result = "Unverbindliches Ergebnis: ",
 		.advisory = "Das Ergebnis ist unverbindlich, weil zu wenige "
 			    "Mitglieder teilgenommen haben.",
 		.meeting = "Einladung zur Versammlung: ",
@@ -163,6 +165,7 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "es",
+		.advisory_result = "Resultado consultivo: ",
 		.advisory = "El resultado es consultivo, porque asistieron muy "
 			    "pocos miembros.",
 		.meeting = "Convocatoria de asamblea: ",
@@ -245,6 +248,7 @@ static const struct words LANGUAGES[] = {
 	},
 	{
 		.tag = "fr",
+		.advisory_result = "Résultat consultatif : ",
 		.advisory = "Le résultat est consultatif, car trop peu de "
 			    "membres étaient présents.",
 		.meeting = "Convocation à l’assemblée : ",

@@ -21,7 +21,7 @@ struct words {
 	const char *nominations, *stand_until, *term_ends, *vacancy,
 		*call_election;
 	const char *meeting, *meeting_begins, *meeting_cancelled, *see_meeting,
-		*was_planned, *advisory;
+		*was_planned, *advisory, *advisory_result;
 	const char *lent_marks, *lent_none, *lent_hidden, *lent_secret;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;

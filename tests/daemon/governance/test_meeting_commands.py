@@ -97,7 +97,8 @@ def test_meeting_from_notice_to_minutes(context):
         lambda event: event["step"] == "ended")
     assert [each["item"] for each in events if each["step"] == "item_opened"] == [2, 4, 1, 5]
     club.expect_text(("meeting", "minutes", 1), "As audited", "the result is advisory", "ben")
-    assert web.get("/api/feed.atom").body.count(b"The result is advisory") == 1
+    feed = web.get("/api/feed.atom").body
+    assert feed.count(b"The result is advisory") == feed.count(b">Advisory result") == 1
     wait_proven(club.node)
     minutes = member("meeting", "minutes", "1").data
     assert minutes["items"] == [1, 2, 4, 3, 5]
