@@ -615,6 +615,7 @@ const phrases = {
 
 	"register.none": "Dieses Netzwerk hat noch kein Mitgliederregister. Dafür muss eine neue Version beschlossen werden.",
 	"register.registrars": "Registerführung",
+	"register.rule": "Ein Vorgang braucht {count} Zustimmung.|Ein Vorgang braucht {count} Zustimmungen.",
 	"register.seatHeld": "{name} hat einen neuen Schlüssel und kann erst wieder für die Registerführung handeln, wenn die Einspruchsfrist für den Austausch abgelaufen und über jeden Einspruch entschieden ist.",
 	"register.seatLost": "{name} hat einen neuen Schlüssel und kann derzeit nicht für die Registerführung handeln. Eine Abstimmung kann den neuen Schlüssel einsetzen.",
 	"register.waiting": "Wartet auf Ihre Zustimmung",

@@ -614,6 +614,7 @@ const phrases = {
 
 	"register.none": "This network has no membership register yet. The members must first vote for an upgrade.",
 	"register.registrars": "Registrars",
+	"register.rule": "An act needs {count} approval.|An act needs {count} approvals.",
 	"register.seatHeld": "{name} has a new key, and cannot act as a registrar until the appeal period for that replacement and any appeal have ended.",
 	"register.seatLost": "{name} has a new key, and cannot act as a registrar now. A vote can appoint the new key.",
 	"register.waiting": "Waiting for your approval",

@@ -615,6 +615,7 @@ const phrases = {
 
 	"register.none": "Esta red aún no tiene registro de miembros. Hay que votar una actualización.",
 	"register.registrars": "Registradores",
+	"register.rule": "Un acto requiere {count} aprobación.|Un acto requiere {count} aprobaciones.",
 	"register.seatHeld": "{name} tiene una clave nueva y no puede actuar como registrador hasta que terminen el plazo de recurso de esa sustitución y cualquier recurso.",
 	"register.seatLost": "{name} tiene una clave nueva y ahora no puede actuar como registrador. Una votación puede nombrar la clave nueva.",
 	"register.waiting": "Espera su aprobación",

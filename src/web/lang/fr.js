@@ -615,6 +615,7 @@ const phrases = {
 
 	"register.none": "Ce réseau n’a pas encore de registre des membres. Il faut voter une mise à niveau.",
 	"register.registrars": "Responsables du registre",
+	"register.rule": "Un acte requiert {count} approbation.|Un acte requiert {count} approbations.",
 	"register.seatHeld": "{name} a une nouvelle clé et ne peut pas agir comme responsable du registre avant la fin du délai de recours contre ce remplacement et de tout recours.",
 	"register.seatLost": "{name} a une nouvelle clé et ne peut pas agir comme responsable du registre pour l’instant. Un vote peut désigner la nouvelle clé.",
 	"register.waiting": "En attente de votre approbation",

@@ -47,6 +47,16 @@ def test_phrases_are_used() -> None:
     assert not unused, " ".join(sorted(unused))
 
 
+def test_proposals_need_no_phrases_of_other_pages() -> None:
+    """A proposal may be the first page of a visit, and a phrase that is not loaded breaks it."""
+    foreign = {key for name in ("deposit", "desk", "me", "meeting", "people")
+               for key in phrases(WEB / f"lang/{name}/en.js")}
+    for pattern in ("pages/propos*.js", "parts/ballot*.js", "parts/effects.js", "parts/summary.js",
+                    "parts/tally.js", "election/*.js", "sealed/*.js"):
+        for path in WEB.glob(pattern):
+            assert not foreign & set(re.findall(r'"([\w.-]+)"', path.read_text("utf-8"))), path
+
+
 def test_parts_are_imported() -> None:
     """A forgotten module would make its phrases look used."""
     imported = {(path.parent / name).resolve() for path in WEB.rglob("*.js")

@@ -64,7 +64,6 @@ const phrases = {
 	"member.delegated": "Direkt an dieses Mitglied übertragen",
 	"member.tookPart": "In {voted} von {eligible} Abstimmungen selbst abgestimmt, Vertretungen nicht mitgezählt.",
 	"members.unsorted": "Das Register ist zu groß, um es hier zu sortieren und zu zählen. Die ältesten Einträge stehen oben.",
-	"register.rule": "Ein Vorgang braucht {count} Zustimmung.|Ein Vorgang braucht {count} Zustimmungen.",
 	"register.growth": "Die Mitgliederzahl ist schnell gewachsen. Neue Mitglieder ({period} bis zum {time}): {joined}. Übrige Mitglieder: {others}. Prüfen Sie die Einladungen unten und erheben Sie im Zweifel Einspruch.",
 	"general.start": "Einspruch gegen alle jüngsten Vorgänge",
 	"general.title": "Die jüngsten Vorgänge der Registerführung aufheben",

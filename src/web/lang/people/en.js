@@ -62,7 +62,6 @@ const phrases = {
 	"member.delegated": "Delegated directly to this member",
 	"member.tookPart": "Cast a ballot in {voted} of {eligible} votes, not counting votes through a delegate.",
 	"members.unsorted": "The register is too large to sort and count here, so the oldest entries come first.",
-	"register.rule": "An act needs {count} approval.|An act needs {count} approvals.",
 	"register.growth": "The membership has grown fast. New members in the {period} before {time}: {joined}. Other members: {others}. Check the invitations below, and appeal if you have doubts.",
 	"general.start": "Appeal against all recent acts",
 	"general.title": "Overturn the recent acts of the registrars",

@@ -64,7 +64,6 @@ const phrases = {
 	"member.delegated": "Delegado directamente en este miembro",
 	"member.tookPart": "Votó en {voted} de {eligible} votaciones, sin contar los votos mediante un delegado.",
 	"members.unsorted": "El registro es demasiado grande para ordenarlo y contarlo aquí; las entradas más antiguas van primero.",
-	"register.rule": "Un acto requiere {count} aprobación.|Un acto requiere {count} aprobaciones.",
 	"register.growth": "El número de miembros ha crecido rápido. Miembros nuevos ({period} hasta el {time}): {joined}. Demás miembros: {others}. Revise las invitaciones de abajo y recurra si tiene dudas.",
 	"general.start": "Recurrir todos los actos recientes",
 	"general.title": "Anular los actos recientes de los registradores",

@@ -64,7 +64,6 @@ const phrases = {
 	"member.delegated": "Délégué directement à ce membre",
 	"member.tookPart": "Bulletins déposés, hors votes par un délégué : {voted} sur {eligible}.",
 	"members.unsorted": "Le registre est trop grand pour être trié et compté ici ; les entrées les plus anciennes viennent en premier.",
-	"register.rule": "Un acte requiert {count} approbation.|Un acte requiert {count} approbations.",
 	"register.growth": "Le nombre de membres a augmenté rapidement. Nouveaux membres ({period} jusqu’au {time}) : {joined}. Autres membres : {others}. Vérifiez les invitations ci-dessous et faites un recours en cas de doute.",
 	"general.start": "Contester tous les actes récents",
 	"general.title": "Annuler les actes récents des responsables du registre",
