@@ -84,6 +84,8 @@ class App(Browser):
         try:
             if isinstance(error, Failure):
                 print(self.run("return document.body.textContent.slice(0, 2000)"))
+                print(self.run("return [...document.querySelectorAll('.notice.bad')]"
+                               ".map((each) => each.textContent)"))
         finally:
             super().__exit__(kind, error, traceback)
 
