@@ -56,7 +56,7 @@ static void another_process_has_another_secret(void **state)
 	if (child == 0) {
 		const char *emulator = getenv("EMULATOR");
 
-		unsetenv("BCAI_SEED");
+		setenv("BCAI_SEED", "another", 1);
 		dup2(ends[1], STDOUT_FILENO);
 		if (emulator)
 			execlp(emulator, emulator, program_invocation_name,

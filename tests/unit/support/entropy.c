@@ -1,7 +1,6 @@
 /* Seeded replacement of libsodium's random source, linked into every unit test
  * program. Generated keys and the secret of the hash tables then depend only on
- * BCAI_SEED and the program's name, so a failure can be repeated. Without that
- * variable, the system's source stays in use. */
+ * BCAI_SEED and the program's name, so a failure can be repeated. */
 #include <errno.h>
 #include <sodium.h>
 #include <stdatomic.h>
@@ -40,9 +39,7 @@ __attribute__((constructor(101))) static void seed_entropy(void)
 	const char *seed = getenv("BCAI_SEED");
 	char text[128];
 
-	if (!seed)
-		return;
-	snprintf(text, sizeof(text), "%s %s", seed,
+	snprintf(text, sizeof(text), "%s %s", seed ? seed : "1",
 		 program_invocation_short_name);
 	crypto_hash_sha256(key, (const unsigned char *)text, strlen(text));
 	randombytes_set_implementation(&source);
