@@ -174,7 +174,7 @@ class App(Browser):
         self.enter("Passphrase", passphrase, "#open")
         self.press("Open key file")
         # The header may have had this name before.
-        self.wait("the key file is open", lambda: self.run("return !document.querySelector('#open')"))
+        self.wait("the key file is open", lambda: self.run("return !document.querySelector('form#open')"))
         self.wait_text(name, "#me")
 
     def vote(self, choice):
