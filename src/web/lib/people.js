@@ -136,11 +136,18 @@ class Comparison {
 	}
 }
 
-/** A list without a header. A second column is refused, because it could be a
- * state.
+/** Joins the two cells of a name and an email address to "Name <address>". @param {Row} row */
+function joinAddress(row) {
+	const [name, address, ...rest] = row.cells;
+	const isPair = name && address && !rest.length && mailsIn(address)[0] === address && !isWord(name, STATES);
+	return isPair ? { ...row, cells: [`${name} <${address}>`] } : row;
+}
+
+/** A list without a header. A second column is refused unless it has email addresses,
+ * because it could be a state.
  * @param {string} text @returns {Sheet} */
 function singleColumn(text) {
-	const rows = [...splitRows(text, "\t")];
+	const rows = [...splitRows(text, "\t")].map(joinAddress);
 	for (const { line, cells } of rows) {
 		const [, ...rest] = cells[0].split(/[,()]/);
 		if (mailsIn(cells[0]).length > 1) throw new ListError("list.several", line);

@@ -9,7 +9,7 @@ import { rich, t } from "../lib/words.js";
 import { fold, notice, quiet, said } from "../parts/basics.js";
 import { field, form, input, readTime, submit, textarea, tick } from "../parts/form.js";
 import { LIST_SIZE_MAX, listFile, listProblem, noteList } from "../parts/list-input.js";
-import { contactOf } from "./contact.js";
+import { contactOf, mistypedMail } from "./contact.js";
 import { forgetMembers, FORMER, readDirectory, WAITING } from "./directory.js";
 import { rosterNotice, withdraw } from "./links.js";
 import { nameKey, pairRows } from "./matching.js";
@@ -28,7 +28,8 @@ function readRows(text) {
 	const rows = list.people.map((person) => {
 		const cells = new Map(list.columns.map((title, i) => [title, person.cells[i] ?? ""]));
 		const contact = contactOf({ label: person.label, cells });
-		return { ...person, contact, name: person.name && contact.name, text: describePerson(person) };
+		const mistyped = mistypedMail(cells, contact.address);
+		return { ...person, contact, mistyped, name: person.name && contact.name, text: describePerson(person) };
 	});
 	return { ...list, rows };
 }
@@ -88,6 +89,7 @@ const preview = ({ columns, unused, people, skipped, doubts, known, expired, lat
 		),
 	noteList("info", skipped),
 	noteList("warn", doubts),
+	noteList("warn", people.flatMap(({ line, mistyped: value }) => (value ? { phrase: "list.badMail", line, value } : []))),
 	unknown > 0 && notice("warn", t("list.unknown", { count: unknown })),
 ];
 

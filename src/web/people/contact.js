@@ -22,6 +22,10 @@ const cellOf = (cells, titles) => [...cells].find(([title]) => titles.includes(a
 /** @param {Map<string, string>} cells */
 export const languageCell = (cells) => cellOf(cells, LANGUAGE_TITLES);
 
+/** The text of an email cell that is probably mistyped, such as "ana@example,org", or else "".
+ * @param {Map<string, string>} cells @param {string} address as read from the row */
+export const mistypedMail = (cells, address) => (/@[^@.]+(\.[^@.]+)+$/.test(address) ? "" : cellOf(cells, MAIL) || address);
+
 /** @param {string} cell such as "de", "de-AT", "Deutsch" or "German" */
 const languageOf = (cell) =>
 	CODES.find((code) => code === cell.toLowerCase().split(/[-_]/)[0]) ?? LANGUAGE_NAMES.get(asWord(cell));

@@ -24,6 +24,8 @@ try {
 }"""
 WITHOUT_HEADER = [
     Case("Zed\n\nLee, Ann\nBo <b@x>", ["Zed", "Lee, Ann", "Bo <b@x>"]),
+    Case("Ann\ta@x\nZed\t", ["Ann <a@x>", "Zed"]),
+    Case("Ann\ta@x\tResigned", None, "needsHeader:1"),
     Case("Zoë\nzoe", None, "duplicate:2"),
     Case("a@x; b@x; c@x", None, "several:1"),
     Case("Ann\nZed\tResigned", None, "needsHeader:2"),

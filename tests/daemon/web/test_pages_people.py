@@ -30,7 +30,7 @@ def test_pages_people(context: Context) -> None:
     net = cooperative(context, 1)
     with App(context, net) as app:
         app.sign_in("ana")
-        add_people(app, "Ida Brandt <ida@example.org>\nLuc")
+        add_people(app, "Ida Brandt\tida@example.org\nLuc\t")
         app.look("people", "6 people · 2 not signed in")
         target = urllib.parse.unquote(app.run("return document.querySelector('.person > a').href"))
         assert re.fullmatch(rf"(?s)mailto:ida@example.org\?.*#/join/.*/{b'Ida Brandt'.hex()}\s+",
@@ -39,6 +39,10 @@ def test_pages_people(context: Context) -> None:
         app.sign_in("ben")
         add_people(app, "BRANDT, Ida\nLuc <luc@example.org>\ndev\nMia")
         app.says("Added: 1", "7 people · 3 not signed in", "ida@example.org", "luc@example.org")
+        app.go("/people/add")
+        app.choose("Whom to invite", "Name;Email\nTy;ty@example,org\nUte;ute@example.org\nLuc;new@example.org")
+        app.says("email address in line 2: ty@example,org", "stays unchanged")
+        app.lacks("address in line 3")
 
 
 def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:

@@ -57,7 +57,8 @@ const phrases = {
 	"list.known": "Schon bekannt: {count}",
 	"list.renewed": "Erneuerte Links: {count}",
 	"list.later": "Fügen Sie die Liste für die übrigen {count} erneut ein.",
-	"list.similar": "Zeile {line} gilt als {value}. Sind es zwei Personen, führen Sie beide auf.",
+	"list.badMail": "Prüfen Sie die E-Mail-Adresse in Zeile {line}: {value}",
+	"list.similar": "Zeile {line} gilt als {value}; der Eintrag bleibt unverändert. Sind es zwei Personen, führen Sie beide auf.",
 	"list.unknown": "Bisherige Personen, die sich nicht abgleichen lassen: {count}. Prüfen Sie, dass niemand eine zweite Stimme erhält.",
 	"list.readmit": "Auch Ehemalige einladen ({count})",
 

@@ -55,7 +55,8 @@ const phrases = {
 	"list.known": "Already known: {count}",
 	"list.renewed": "Renewed links: {count}",
 	"list.later": "Paste the list again for the remaining {count}.",
-	"list.similar": "Line {line} is taken for {value}. If these are two people, list both.",
+	"list.badMail": "Check the email address in line {line}: {value}",
+	"list.similar": "Line {line} is taken for {value}, whose entry stays unchanged. If these are two people, list both.",
 	"list.unknown": "Earlier people who cannot be compared with this list: {count}. Check that nobody gets a second vote.",
 	"list.readmit": "Also invite former members ({count})",
 

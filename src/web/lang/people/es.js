@@ -57,7 +57,8 @@ const phrases = {
 	"list.known": "Ya registradas: {count}",
 	"list.renewed": "Enlaces renovados: {count}",
 	"list.later": "Pegue la lista otra vez para las {count} restantes.",
-	"list.similar": "La línea {line} se toma por {value}. Si son dos personas, incluya ambas.",
+	"list.badMail": "Revise el correo de la línea {line}: {value}",
+	"list.similar": "La línea {line} se toma por {value}, cuyos datos no cambian. Si son dos personas, incluya ambas.",
 	"list.unknown": "Personas anteriores que no pueden cotejarse: {count}. Compruebe que nadie reciba un segundo voto.",
 	"list.readmit": "Invitar también a antiguos miembros ({count})",
 

@@ -57,7 +57,8 @@ const phrases = {
 	"list.known": "Déjà connues : {count}",
 	"list.renewed": "Liens renouvelés : {count}",
 	"list.later": "Collez à nouveau la liste pour les {count} restantes.",
-	"list.similar": "La ligne {line} est prise pour {value}. S’il s’agit de deux personnes, indiquez les deux.",
+	"list.badMail": "Vérifiez l’adresse de la ligne {line} : {value}",
+	"list.similar": "La ligne {line} est prise pour {value}, dont la fiche reste inchangée. S’il s’agit de deux personnes, indiquez les deux.",
 	"list.unknown": "Personnes antérieures impossibles à rapprocher : {count}. Vérifiez que personne n’obtient une seconde voix.",
 	"list.readmit": "Inviter aussi les anciens membres ({count})",
 
