@@ -4,6 +4,7 @@ import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { ask, hasOffices, session } from "../lib/session.js";
+import { readProposal } from "../lib/voting.js";
 import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet, said } from "../parts/basics.js";
 import { provenElection } from "../protocol/election-result.js";
@@ -78,21 +79,23 @@ function courseNotices({ proposal }) {
 export async function nominationPrompts(only) {
 	if (!hasOffices()) return [];
 	const { offices } = await ask("office.list");
-	return offices
+	const prompts = offices
 		.filter(({ nominations_end_ms, shortlist_end_ms }) => nominations_end_ms || shortlist_end_ms)
 		.filter(({ proposal }) => !only || proposal === only)
-		.map(({ office, endorsers, nominations_end_ms, shortlist_end_ms, shortlist_places: count }) =>
-			notice(
+		.map(async ({ office, proposal, endorsers, nominations_end_ms, shortlist_end_ms, shortlist_places: count }) => {
+			const { awaits_chair, meeting } = await readProposal(`${proposal}`);
+			return notice(
 				"info",
 				!only && h("strong", "", said(officeName(office))),
 				h("p", "", count
 					? t("elect.shortlist", { count, time: moment(shortlist_end_ms) })
-					: t("elect.nominations", { time: moment(nominations_end_ms) })),
+					: t(awaits_chair ? "elect.untilOpened" : "elect.nominations", { time: moment(nominations_end_ms) })),
 				Boolean(only && endorsers && !count) &&
 					h("p", "", t("elect.endorsers", { count: endorsers })),
-				link("/offices", t("elect.toNominations")),
-			),
-		);
+				link(awaits_chair ? `/meeting/${meeting}` : "/offices", t("elect.toNominations")),
+			);
+		});
+	return Promise.all(prompts);
 }
 
 /** Whether a separate payment has succeeded, and whether any winner has taken effect.

@@ -46,7 +46,8 @@ function meetingFields(noticeMs, me) {
 		"card",
 		field(t("propose.heading"), title),
 		field(t("meeting.starts"), starts, t("meeting.earliest", { time: moment(earliest()) })),
-		h("div", "pair", field(t("meeting.place"), place), field(t("meeting.length"), hours)),
+		field(t("meeting.length"), hours),
+		field(t("meeting.place"), place),
 		chair,
 	);
 	function read() {

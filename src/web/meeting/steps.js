@@ -2,6 +2,7 @@
 import { checkName, nodeHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
 import { duration, moment } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
@@ -89,11 +90,18 @@ export async function approvalCard(meeting) {
 	);
 }
 
+/** @param {number} proposal */
+async function lacksCandidates(proposal) {
+	const election = definitionOf(await readProposal(proposal));
+	return election?.office && election.options.length < election.seats;
+}
+
 /** It does not reload the page, because that would clear the marks on the chair's own ballot.
  * @param {FullMeeting} meeting @param {"open" | "close"} step @param {number} proposal */
 function itemButton({ meeting }, step, proposal) {
 	const refused = explain("wrong_state", step === "open" ? "meeting.cannotOpen" : "meeting.cannotClose");
 	async function work() {
+		if (step === "open" && (await lacksCandidates(proposal)) && !confirm(t("meeting.fewCandidates"))) return;
 		await confirmed(await send({ meeting: { step, meeting, proposal } }).catch(refused));
 		element.remove();
 		markStale();

@@ -30,6 +30,7 @@ export async function wording({ type, description, actions, privacy }, open) {
 		quiet(said(terms.filter(Boolean).join(" · "))),
 		prose(description),
 		election && !open && fold(t("elect.rules"), elections.electionRules(election)),
+		election?.office && election.options.length > 0 && quiet(t("elect.candidates")),
 		election
 			? election.options.length > 0 && (await elections.optionList(election, type, open))
 			: actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),

@@ -215,7 +215,8 @@ export async function foundForm(offices, isBoard) {
 	const { fields: [seats, length, ...others], read } = await ruleFields({ limits_marks: true, convenes: isBoard });
 	const who = new Picker(t("office.holders"), [], SEATS_MAX);
 	const fields = [
-		h("div", "pair", field(t("office.name"), name), seats),
+		field(t("office.name"), name),
+		seats,
 		length,
 		who,
 		quiet(t("office.founderHint")),

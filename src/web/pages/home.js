@@ -13,10 +13,10 @@ import { exposureNotice } from "../parts/exposure.js";
 import { firstSteps } from "../parts/first-steps.js";
 import { gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
-import { hasMeetings, meetingCards } from "../parts/meeting-card.js";
+import { hasMeetings, isConvener, meetingCards } from "../parts/meeting-card.js";
 import { newerRow } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
-import { agendaRows, restoreNotice } from "../parts/summary.js";
+import { agendaRows, isChaired, restoreNotice } from "../parts/summary.js";
 import { voteSearch } from "../parts/vote-search.js";
 import { isPlaceholder } from "../protocol/newer.js";
 
@@ -29,14 +29,14 @@ const RESULTS_SHOWN = 12;
 export const live = () => ({ types: hasMeetings() ? ["tally", "meeting"] : ["tally"] });
 
 /** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "results"} id
- * @param {Row[]} votes */
-const group = (id, votes) =>
+ * @param {Row[]} votes @param {Set<number>} [items] those of the pending meetings */
+const group = (id, votes, items) =>
 	votes.length > 0 &&
 	h(
 		"section",
 		{ id, class: "stack", "data-merge": true },
 		h("h2", "", t(`home.${id}`, { count: votes.length })),
-		h("div", { class: "agenda", "data-merge": true }, agendaRows(votes)),
+		h("div", { class: "agenda", "data-merge": true }, agendaRows(votes, items)),
 	);
 
 /** @param {Record<string, string>} filter @param {number} [count] */
@@ -65,11 +65,11 @@ async function myVotes(meetings) {
 	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting) || (!unknown.length && quiet(t("home.done"))),
+		group("waiting", waiting, items) || (!unknown.length && quiet(t("home.done"))),
 		...unknown.map(newerRow),
 		waiting.length > 0 &&
 			row(
-				linkButton(waiting[0].meeting ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
+				linkButton(isChaired(waiting[0], items) ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
 			),
 		session.entry?.seed &&
 			notice("info", t("key.unsaved"), link("/me/keep", t("code.title"))),
@@ -78,14 +78,17 @@ async function myVotes(meetings) {
 		group(
 			"represented",
 			votes.filter((vote) => waitsForMe(vote) && vote.represented),
+			items,
 		),
 		group(
 			"voted",
 			votes.filter((vote) => vote.ballot),
+			items,
 		),
 		group(
 			"open",
 			rest.filter((vote) => vote.state === "voting"),
+			items,
 		),
 		group(
 			"coming",
@@ -100,12 +103,12 @@ const proposeButtons = (offersMeeting) =>
 	row(
 		linkButton("/propose", t("propose.title")),
 		hasElections() && linkButton("/propose?election", t("election.new")),
-		offersMeeting && hasMeetings() && linkButton("/meeting", t("meeting.plan")),
+		offersMeeting && linkButton("/meeting", t("meeting.plan")),
 	);
 
 async function currentVotes() {
 	const meetings = meetingCards();
-	const [votes, { cards }, steps, decided, counting, decrypting, exposure] = await Promise.all([
+	const [votes, { cards }, steps, decided, counting, decrypting, exposure, convenes] = await Promise.all([
 		myVotes(meetings).then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
@@ -115,11 +118,12 @@ async function currentVotes() {
 		hasElections() ? proposalsWith({ state: "counting" }) : [],
 		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
 		exposureNotice(),
+		isConvener(),
 	]);
 	const results = group("results", [...decrypting, ...counting, ...decided]);
 	const numbers = decided.map(({ proposal }) => proposal).sort((a, b) => a - b);
 	const minutes = numbers.length > 0 && link(`/minutes/${numbers}`, t("minutes.title"));
-	const open = [steps, ...[cards].flat(), ...votes, proposeButtons(!steps?.querySelector("[href$=meeting]"))];
+	const open = [steps, ...[cards].flat(), ...votes, proposeButtons(convenes && !steps?.querySelector("[href$=meeting]"))];
 	return [
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
 		gate(),
@@ -145,6 +149,6 @@ export default async function home(route) {
 			uses().treasury && viewLink("/treasury", t("treasury.title")),
 		),
 		restoreNotice(session.lostFrom, t("restore.again")),
-		...(showsAll ? [proposeButtons(true), ...(await voteSearch(route))] : await currentVotes()),
+		...(showsAll ? [proposeButtons(await isConvener()), ...(await voteSearch(route))] : await currentVotes()),
 	];
 }

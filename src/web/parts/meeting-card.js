@@ -1,7 +1,7 @@
 // The meetings on the Votes tab, and the date and state of a meeting.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
-import { askRows, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { badge, link, row, said } from "./basics.js";
 
@@ -11,6 +11,12 @@ const PROTOCOL_MEETINGS = 11;
 const MEETINGS_SEARCHED = 100;
 
 export const hasMeetings = () => session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS;
+
+export async function isConvener() {
+	if (!hasMeetings() || !session.me) return false;
+	const { conveners } = await ask("meeting.list", { limit: 1 });
+	return conveners.some(({ account }) => account === session.me?.account);
+}
 
 /** @param {Meeting} meeting */
 export const isPending = ({ state }) => ["planned", "announced"].includes(state);

@@ -138,13 +138,14 @@ function evidence(shown, { height, time_ms }) {
 }
 
 /** The result and the winners. @param {ProvenVote} vote */
-export function resultSummary({ proven, election }) {
+export function resultSummary({ shown, proven, election }) {
 	const { result, later } = verdict(proven);
 	const hasWinners =
 		["passed", "queued", "executed"].includes(shownState(proven)) ||
 		(proven.election && "has_effect" in proven.election && Boolean(proven.election.has_effect));
 	const winners = election?.winners.map((name) => h("p", "", said(name)));
-	return [h("strong", "", result), later && quiet(later), hasWinners && winners];
+	const isElected = hasWinners && definitionOf(shown)?.office && winners?.length;
+	return [h("strong", "", isElected ? t("count.elected") : result), later && quiet(later), hasWinners && winners];
 }
 
 /** The votes of each choice or candidate. @param {ProvenVote} vote */

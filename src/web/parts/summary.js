@@ -10,6 +10,7 @@ import {
 	badge,
 	choiceBadge,
 	choiceName,
+	link,
 	notice,
 	people,
 	person,
@@ -266,19 +267,26 @@ export const summary = (about, heading = "h3") =>
 const deadlineKey = (about) =>
 	about.state === "voting" ? moment(about.voting_end_ms) : deadline(about).textContent;
 
+/** Whether a chair can close the vote within minutes, although its deadline is days away.
+ * @param {Row} about @param {Set<number>} [items] those of the pending meetings */
+export const isChaired = ({ proposal, state, tally }, items) =>
+	state === "voting" && items?.has(proposal) && !tally?.continued_from_ms;
+
 /** The rows of a compact list. Neighbours with the same deadline share one line for it.
- * @param {(Row | Standing)[]} votes */
-export const agendaRows = (votes) =>
+ * @param {(Row | Standing)[]} votes @param {Set<number>} [items] those of the pending meetings */
+export const agendaRows = (votes, items) =>
 	votes.map((about, i) => {
 		if (isPlaceholder(about)) return newerRow(about);
 		const isOpen = ["submitted", "voting"].includes(about.state);
 		const above = votes[i - 1];
-		const isNewDate = !above || isPlaceholder(above) || deadlineKey(about) !== deadlineKey(above);
+		const inMeeting = isChaired(about, items);
+		const isNewDate =
+			!above || isPlaceholder(above) || inMeeting || isChaired(above, items) || deadlineKey(about) !== deadlineKey(above);
 		return h(
 			"article",
 			{ id: `proposal-${about.proposal}` },
-			isNewDate && h("div", "date", deadline(about)),
-			h("h3", "", proposalLink(about)),
+			isNewDate && h("div", "date", inMeeting && !about.closing ? h("strong", "", t("meeting.inSession")) : deadline(about)),
+			h("h3", "", inMeeting ? link(`/meeting/${about.meeting}`, said(about.title)) : proposalLink(about)),
 			!isOpen && row(stateBadge(about), winnersLine(about)),
 			isOpen && about.tally && new ListTally(about.tally),
 			"may_vote" in about && myPart(about),

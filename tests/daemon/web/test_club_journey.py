@@ -105,7 +105,7 @@ def check_minutes(chair: App) -> None:
     accounts, board = print_minutes(chair)
     assert accounts[:2] == ["Accounts No. 1", "Passed"]
     assert accounts[2].startswith("For 1 Against 0 Abstain 1")
-    assert board[1] == f"Decided {NAME} {FOUNDER}"
+    assert board[1] == f"Elected {NAME} {FOUNDER}"
     assert board[2].startswith(f"{NAME} 2 {FOUNDER} 1")
     chair.look("club-minutes", "Minutes: General meeting", "The boathouse", "Attachment")
     chair.media(printed=True)

@@ -14,6 +14,7 @@ from lib.pages import cooperative, flip
 pytestmark = pytest.mark.timeout(900)
 HOUR_S = 3600
 RULES = ("meeting.notice_ms=0", "standard.voting_min_ms=2000", "standard.delay_max_ms=86400000")
+BALLOT_TOP = "return document.querySelector('#ballot')?.offsetTop"
 FORGE_TEXT = """const { proposalId } = await import("/protocol/proposal.js");
 answer.description = "Forged";
 answer.id = proposalId(answer, bcai.session.client.genesisHash);"""
@@ -121,6 +122,43 @@ def test_pages_without_meetings(context: Context) -> None:
         app.look("meeting-unavailable", "protocol version 11")
 
 
+@pytest.mark.slow
+def test_pages_meeting_from_votes(context: Context) -> None:
+    """The Votes tab shows no deadline that the chair overrides, and the countdown moves no choice."""
+    net = cooperative(context, 1, *RULES, "standard.voting_min_ms=300000", office="Auditor seats=2 nominations=10min")
+    with App(context, net) as app:
+        begin_plan(app, "General meeting")
+        add_motion(app, "Accounts")
+        app.press("+ Election: Auditor")
+        app.press("Preview")
+        app.press("Give notice")
+        app.says("Notice given")
+        app.go("/")
+        app.says("Plan a meeting")
+        net.move_on(HOUR_S)
+        run(net, "office", "stand", "Auditor", "--as", "cho")
+        switch(app, "ana")
+        app.run("window.confirm = (text) => { window.question = text; return false; }")
+        app.press("Open voting", "#item-2")
+        app.wait("the chair is warned", lambda: app.run("return window.question?.includes('fewer candidates')"))
+        run(net, "office", "stand", "Auditor", "--as", "ben")
+        app.wait_text("ben", "#item-2")
+        switch(app, "dev")
+        app.wait_text("Candidates", "#item-2")
+        run(net, "meeting", "open", 1, 1, "--as", "ana")
+        app.go("/")
+        app.wait_text("In session", "#proposal-1")
+        app.look("meeting-votes", "until the chair opens voting")
+        app.lacks("Plan a meeting")
+        app.press("Accounts", "#proposal-1")
+        app.find("[data-name=meeting] #ballot")
+        top = app.run(BALLOT_TOP)
+        run(net, "meeting", "close", 1, 1, "--as", "ana")
+        app.says("Closes in")
+        app.wait("the ballot has not moved", lambda: app.run(BALLOT_TOP) == top)
+        app.look("meeting-countdown")
+
+
 def elect_in_run_off(app: App) -> None:
     """With dev's proxy, the first round ends 2 to 1 to 1, which is no majority."""
     net = app.net
@@ -146,7 +184,7 @@ def elect_in_run_off(app: App) -> None:
     close(app, 3)
     app.find("#item-3 .item-result")
     app.press("Projector view")
-    app.wait_text("Decided", "#stage")
+    app.wait_text("Elected", "#stage")
     app.look("meeting-screen-result", "Coming up", both=True)
 
 
@@ -213,7 +251,7 @@ def test_pages_meeting_session(context: Context) -> None:
         demand_full_ballot(app)
         first, second, floor = print_minutes(app)
         assert first[2].startswith("ben 2 ana 1 cho 1")
-        assert second[1].startswith("Decided ben")
+        assert second[1].startswith("Elected ben")
         assert floor[1] == "Decided · Advisory only Hills"
         app.look("meeting-minutes", "no. 2 is omitted", "represented dev", "From the floor")
         for method, change in (("state.proof", flip("answer.records[0].value")), ("proposal.get", FORGE_TEXT)):

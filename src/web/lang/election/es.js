@@ -62,6 +62,7 @@ const phrases = {
 	"powers.council": "El consejo puede vetar decisiones y tomar medidas de emergencia.",
 	"powers.registrars": "Los registradores pueden admitir y excluir a miembros y sustituir sus claves.",
 	"elect.fills": "Las personas elegidas ocupan los puestos vacantes o por renovar. Las primeras reciben los mandatos más largos.",
+	"elect.untilOpened": "Se admiten candidaturas hasta que la presidencia abra la votación.",
 	"elect.nominations": "Los miembros pueden presentarse hasta el {time}.",
 	"elect.noCandidates": "No hubo ninguna candidatura válida.",
 	"elect.replacesCall": "Esta elección sustituye a una convocatoria anterior:",

@@ -31,6 +31,7 @@ const phrases = {
 	"meeting.replace": "Leitung ersetzen",
 	"meeting.open": "Abstimmung eröffnen",
 	"meeting.cannotOpen": "Noch nicht bereit. Eine Wahl braucht eine Kandidatur.",
+	"meeting.fewCandidates": "Es gibt weniger Kandidierende als Sitze. Die Liste trotzdem schließen?",
 	"meeting.preparing": "Stimmzettel werden vorbereitet …",
 	"meeting.close": "Abstimmung schließen",
 	"meeting.cannotClose": "Nach den Regeln läuft diese Abstimmung über die Versammlung hinaus.",

@@ -29,6 +29,7 @@ const phrases = {
 	"meeting.replace": "Replace the chair",
 	"meeting.open": "Open voting",
 	"meeting.cannotOpen": "Not ready. An election needs a candidate.",
+	"meeting.fewCandidates": "There are fewer candidates than seats. End the nominations anyway?",
 	"meeting.preparing": "Preparing the ballots…",
 	"meeting.close": "Close voting",
 	"meeting.cannotClose": "The rules keep this vote open beyond the meeting.",

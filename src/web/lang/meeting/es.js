@@ -31,6 +31,7 @@ const phrases = {
 	"meeting.replace": "Cambiar la presidencia",
 	"meeting.open": "Abrir la votación",
 	"meeting.cannotOpen": "Aún no está listo. Una elección necesita una candidatura.",
+	"meeting.fewCandidates": "Hay menos candidaturas que puestos. ¿Cerrar la lista de todos modos?",
 	"meeting.preparing": "Preparando las papeletas…",
 	"meeting.close": "Cerrar la votación",
 	"meeting.cannotClose": "Las reglas mantienen abierta esta votación después de la asamblea.",

@@ -31,6 +31,7 @@ const phrases = {
 	"meeting.replace": "Changer la présidence",
 	"meeting.open": "Ouvrir le vote",
 	"meeting.cannotOpen": "Pas encore prêt. Une élection exige une candidature.",
+	"meeting.fewCandidates": "Il y a moins de candidatures que de sièges. Clore quand même la liste ?",
 	"meeting.preparing": "Préparation des bulletins…",
 	"meeting.close": "Clore le vote",
 	"meeting.cannotClose": "Les règles laissent ce vote ouvert après l’assemblée.",
