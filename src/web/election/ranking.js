@@ -137,7 +137,11 @@ export class Ranking {
 		const label = said(this.entries[option - 1].label);
 		this.draw();
 		if (!focused.isConnected) focusOn(this.heading);
-		else if (this.list.contains(focused)) focused.focus();
+		else if (this.list.contains(focused)) {
+			focused.focus();
+			// A control that kept the focus may have moved behind the ballot's bar.
+			focused.scrollIntoView({ block: "nearest" });
+		}
 		fill(
 			this.announcement,
 			rich(rank ? "mark.moved" : "mark.removed", { label, rank, count: this.groups.length }),
