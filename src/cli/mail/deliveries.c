@@ -141,6 +141,9 @@ static enum err match(struct mail_sender *s, const char *key, json_t *delivery,
 		e = find_need(s, member, &is_needed);
 	if (e && e != ERR_UNKNOWN_ACCOUNT)
 		return e;
+	/* A link that was mailed can be used without its row. */
+	is_needed |= has(member, "state", "invited") &&
+		     has(delivery, "mail", "sent");
 	if (e || !is_needed) {
 		json_object_del(s->deliveries, key);
 		return ERR_OK;

@@ -9,6 +9,10 @@ import { scoped } from "./base.js";
  * @param {string} genesisHash @param {string} account */
 export const depositName = (genesisHash, account) => `deposit/${genesisHash}/${account}`;
 
+/** The name under which a tab stores a registrar's pass for the list of people.
+ * @param {string | undefined} account */
+export const deskPassName = (account) => `desk ${account}`;
+
 /** @param {string} name @param {Place} place @returns {any} */
 export function recall(name, place = "localStorage") {
 	try {

@@ -4,6 +4,7 @@ import { h } from "../lib/dom.js";
 import { dropKey, listKeys } from "../lib/keyring.js";
 import { go, reload } from "../lib/route.js";
 import { findMember, session, useKey } from "../lib/session.js";
+import { deskPassName, remember } from "../lib/storage.js";
 import { forgetUnsent } from "../lib/unsent.js";
 import { t } from "../lib/words.js";
 import { badge, button, linkButton, nameOf, row } from "../parts/basics.js";
@@ -21,6 +22,7 @@ export const signOutButton = ({ account, seed }) =>
 		if (!confirm(warnings.filter(Boolean).join("\n\n"))) return;
 		await dropKey(account);
 		forgetUnsent(account);
+		remember(deskPassName(account), null, "sessionStorage");
 		await privateSite.parts?.signOut(account);
 		reload();
 	});

@@ -60,7 +60,7 @@ function ending({ account, name = null }, cause, delayMs) {
 }
 
 /** @param {Entry} entry */
-async function removeName({ account, name, invitation, contact }) {
+async function removeName({ account, name, invitation }) {
 	const key = await unlockDesk();
 	if (name) {
 		await checkName({ account, name });
@@ -70,7 +70,8 @@ async function removeName({ account, name, invitation, contact }) {
 		forgetMembers();
 		await confirmed(sent);
 	}
-	if (invitation && contact) await forgetRows(key, [invitation]);
+	// The site may have a row even if the page failed to read its list.
+	if (invitation) await forgetRows(key, [invitation]);
 	reload(t("saved"));
 }
 

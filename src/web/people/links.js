@@ -60,13 +60,16 @@ export async function followMail(roster) {
 	}
 }
 
+/** @param {{link: string}} [held] */
+const seedIn = (held) => held?.link.match(/#\/join\/(\w+)/)?.[1];
+
 /** @param {Entry[]} entries @param {string} [address] in place of the listed address */
 async function sendMail(entries, address) {
 	await changeRoster(await unlockDesk(), entries.map(({ account, label, contact, held }) => [account, {
 		name: label,
 		address: address ?? contact?.address ?? "",
 		language: contact?.language,
-		seed: held?.link.match(/#\/join\/(\w+)/)?.[1],
+		seed: seedIn(held),
 		send: true,
 	}]));
 	reload(t("mail.requested", { count: entries.length }));
@@ -90,7 +93,11 @@ function addressForm(entry) {
 	return form("address", field(t("mail.address"), address), submit(t("mail.sendThere"), ""), () => {
 		const found = mailsIn(readText(address, 254, true));
 		if (found.length !== 1) throw new Mistake("mail.oneAddress", {}, address);
-		return sendMail([entry], found[0]);
+		const { mail, address: previous } = entry.contact ?? {};
+		if (!mail || mail === "failed" || previous?.toLowerCase() === found[0].toLowerCase())
+			return sendMail([entry], found[0]);
+		// The previous address may be a stranger's, who could join with its link.
+		return confirm(t("people.withdrawSure")) ? renew(entry, found[0]) : null;
 	});
 }
 
@@ -112,17 +119,18 @@ export async function withdraw(key, entries) {
 	return isDone;
 }
 
-/** @param {Entry} entry */
-async function renew(entry) {
+/** @param {Entry} entry @param {string} [corrected] an address to which the new link is mailed */
+async function renew(entry, corrected) {
 	const { label, contact, held } = entry;
 	const { address = "", language } = contact ?? {};
-	const cells = held?.cells.size ? held.cells : new Map([["Name", label], ["Email", address]]);
+	const cells = held?.cells.size && !corrected ? held.cells : new Map([["Name", label], ["Email", corrected ?? address]]);
 	const person = { line: 1, label, name: label, cells: [...cells.values()] };
 	const key = await unlockDesk();
 	// While the old link works, a new link could give a second vote.
 	if (!(await withdraw(key, [entry])) && isUsable(entry)) return reload(t("people.renewLater"));
 	const [invitation] = await invite(key, { columns: [...cells.keys()], people: [person] }, 0).finally(forgetMembers);
-	if (contact) await changeRoster(key, [[invitation, { name: label, address, language }]]);
+	const mail = corrected && { address: corrected, seed: seedIn(heldInvitations()[invitation]), send: true };
+	if (contact) await changeRoster(key, [[invitation, { name: label, address, language, ...mail }]]);
 	return go(`/people?${new URLSearchParams({ show: "waiting", search: label || invitation })}`, t("saved"));
 }
 

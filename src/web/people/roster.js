@@ -4,7 +4,7 @@ import { access } from "../lib/access.js";
 import { Mistake } from "../lib/mistake.js";
 import { signingKey } from "../lib/passkey.js";
 import { session } from "../lib/session.js";
-import { recall, remember } from "../lib/storage.js";
+import { deskPassName, recall, remember } from "../lib/storage.js";
 import { fromHex, toHex, utf8 } from "../protocol/bytes.js";
 import { isRefusal } from "../protocol/errors.js";
 import { hash } from "../protocol/hash.js";
@@ -23,7 +23,7 @@ const PASS_MARGIN_MS = 600_000;
 const RESPONSE_MS = 30_000;
 const ROWS_PER_REQUEST = 1000;
 
-const passName = () => `desk ${session.entry?.account}`;
+const passName = () => deskPassName(session.entry?.account);
 
 /** @returns {{pass: string, expiresMs: number} | null} */
 const storedPass = () => recall(passName(), "sessionStorage");

@@ -127,6 +127,8 @@ def test_roster_mail(context: Context) -> None:
         assert ana.states() == ["queued"]
         assert [mailer.run("--once")["sent"] for _ in range(2)] == [1, 0]
         server.take()
+        assert ana.change(dict.fromkeys(eva)).status == 200
+        assert mailer.run("--once")["sent"] == 0
         club.members("accept", link, "--as", "eva", "--name", "Eva")
         ana.change(request(links[0], "ana@example.org"))
         mailer.run("--once")

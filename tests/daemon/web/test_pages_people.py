@@ -13,6 +13,7 @@ from lib.club import cooperative as club_of
 from lib.context import Context
 from lib.mail import Mailer, MailServer
 from lib.pages import add_people, cooperative, open_menu
+from lib.wallet import Key
 
 pytestmark = pytest.mark.timeout(900)
 
@@ -22,6 +23,7 @@ Luc Morel;luc@example.org;
 Luc Morel;morel@example.org;
 cho;cho@example.org;
 """
+HAS_PASS = "return Object.keys(sessionStorage).some((name) => name.startsWith('desk '))"
 ROWS = "return document.querySelectorAll('.person').length"
 
 
@@ -43,6 +45,11 @@ def test_pages_people(context: Context) -> None:
         app.choose("Whom to invite", "Name;Email\nTy;ty@example,org\nUte;ute@example.org\nLuc;new@example.org")
         app.says("email address in line 2: ty@example,org", "stays unchanged")
         app.lacks("address in line 3")
+        assert app.run(HAS_PASS)
+        app.go("/me")
+        app.run("window.confirm = () => true")
+        app.press("Sign out")
+        app.wait("the pass for the addresses is deleted", lambda: not app.run(HAS_PASS))
 
 
 def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
@@ -52,6 +59,7 @@ def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
     app.lacks("Email sent")
     with mailer.service():
         app.says("Email sent", "Email failed", "550 unknown user")
+        app.wait("both other links are mailed", lambda: len(server.messages) == 2)
         open_menu(app, "luc@example.org")
         app.look("people-invited", "Email failed: 1")
         app.enter("Email", "lucas@example.org")
@@ -61,6 +69,20 @@ def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
         app.wait_text("Email sent", "#people")
     assert {each.address: each["Content-Language"] for each in server.messages} == {
         "ida@example.org": "de", "morel@example.org": "en", "lucas@example.org": "en"}
+
+
+def correct_address(app: App, mailer: Mailer, server: MailServer) -> None:
+    """The link that reached the wrong address stops working."""
+    open_menu(app, "lucas@example.org")
+    app.enter("Email", "lukas@example.org")
+    app.press("Send to this address")
+    app.driver.switch_to.alert.accept()
+    app.says("Saved", "3 not signed in", "lukas@example.org")
+    with mailer.service():
+        app.wait("the new link is mailed", lambda: server.messages[-1].address == "lukas@example.org")
+    seeds = [re.findall(r"#/join/(\w+)", each.text)[0] for each in server.messages[-2:]]
+    assert [app.net.nodes[0].rpc("member.get", account=Key(bytes.fromhex(seed)).public.hex())["state"]
+            for seed in seeds] == ["withdrawn", "invited"]
 
 
 @pytest.mark.slow
@@ -78,6 +100,7 @@ def test_pages_people_mail(context: Context) -> None:
         app.press("I have checked")
         app.press("Add people")
         mail_invitations(app, mailer, server)
+        correct_address(app, mailer, server)
         open_menu(app, "morel@example.org")
         app.press("Print code")
         app.wait_text("morel@example.org", ".slip")
