@@ -35,12 +35,6 @@ export const prefersPasskey = async () =>
 	(await hasPasskeys()) &&
 	PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().catch(() => false);
 
-/** @param {PublicKeyCredential} credential @returns the PRF's output, which may be empty */
-const secretOf = (credential) =>
-	new Uint8Array(
-		/** @type {ArrayBuffer} */ (credential.getClientExtensionResults().prf?.results?.first),
-	);
-
 /** Awaits a credential. Browsers report a cancelled prompt and a missing
  * passkey alike.
  * @param {Promise<Credential | null>} request @param {Phrase} refused */
@@ -73,7 +67,10 @@ export async function askPasskey(input, refused, id) {
 	const { userHandle } = /** @type {AuthenticatorAssertionResponse} */ (
 		credential.response
 	);
-	const secret = secretOf(credential);
+	const { prf } = credential.getClientExtensionResults();
+	const secret = new Uint8Array(
+		/** @type {ArrayBuffer} */ (prf?.results?.first),
+	);
 	if (secret.length !== SECRET_BYTES) throw new Mistake("passkey.unfit");
 	return {
 		id: new Uint8Array(credential.rawId),
@@ -82,10 +79,11 @@ export async function askPasskey(input, refused, id) {
 	};
 }
 
-/** Creates a passkey and returns its secret. Some authenticators need a second prompt for that.
+/** Creates a passkey and immediately uses it once, so that no key depends on
+ * a passkey that cannot return its secret.
  * @param {string} input @param {Bytes} user @param {string} name */
 export async function makePasskey(input, user, name) {
-	const credential = await answered(
+	const { rawId } = await answered(
 		navigator.credentials.create({
 			publicKey: {
 				challenge: randomBytes(32),
@@ -104,7 +102,5 @@ export async function makePasskey(input, user, name) {
 		}),
 		"passkey.refusedSetup",
 	);
-	const id = new Uint8Array(credential.rawId);
-	const secret = secretOf(credential);
-	return secret.length === SECRET_BYTES ? { id, secret } : askPasskey(input, "passkey.refusedSetup", id);
+	return askPasskey(input, "passkey.refusedSetup", new Uint8Array(rawId));
 }

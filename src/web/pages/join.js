@@ -12,7 +12,7 @@ import { verifyKeyChange } from "../me/key-change.js";
 import { nameField } from "../me/name.js";
 import { loadMePhrases } from "../me/phrases.js";
 import { personalData } from "../me/privacy.js";
-import { signInCard } from "../me/sign-in.js";
+import { signInCard, signInPage } from "../me/sign-in.js";
 import { autosave, forgetInput } from "../parts/autosave.js";
 import { button, fold, notice, quiet, row, said } from "../parts/basics.js";
 import { contactLine } from "../parts/community.js";
@@ -128,6 +128,7 @@ async function offer(seed, suggested) {
 	return [
 		isFirst && h("p", "", t("join.first")),
 		inviter && h("p", "", rich("join.by", { name: said(inviter) })),
+		session.me && notice("info", t("join.second")),
 		h("div", "card", await joinForm(invitation, suggested, isFirst)),
 	];
 }
@@ -138,7 +139,7 @@ export default async function join({ args: [seed, network, name] }) {
 	const heading = h("h1", "", rich("join.title", { name: said(communityName()) }));
 	if (!isSecureContext) return [heading, insecure()];
 	// Earlier releases left this address, without the invitation, in bookmarks.
-	if (!seed) return [heading, await used(session.entry?.account ?? "")];
+	if (!seed) return session.entry ? [heading, await used(session.entry.account)] : signInPage("/");
 	checkLink(network, isKey(seed));
 	return [heading, await offer(seed, suggestedName(name))];
 }

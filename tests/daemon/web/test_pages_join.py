@@ -17,11 +17,8 @@ pytestmark = pytest.mark.timeout(900)
 BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"
 CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 FAILED = "This link no longer works"
-COUNT_PROMPTS = """window.prompts = 0;
-for (const name of ["create", "get"]) {
-    const real = navigator.credentials[name].bind(navigator.credentials);
-    navigator.credentials[name] = (options) => (prompts++, real(options));
-}"""
+# An authenticator that returns its secret only while it creates the passkey.
+CREATES_ONLY = "navigator.credentials.get = () => Promise.reject(new DOMException('', 'UnknownError'))"
 RECORD_REQUESTS = """{ const { fetch } = window;
 window.sent = "";
 window.fetch = (url, options) => (sent += url + JSON.stringify(options), fetch(url, options)); }"""
@@ -86,7 +83,7 @@ def check_code_format(app: App) -> None:
 
 
 def test_pages_join(context: Context) -> None:
-    """One button and one prompt lead to the votes, and the passkey signs in another browser."""
+    """One button leads to the votes, but only with a passkey that works. It also signs in another browser."""
     with App(context, cooperative(context, 1, settings=["site.name=Riverside"])) as app:
         link = invitation(app)
         add_authenticator(app)
@@ -94,14 +91,21 @@ def test_pages_join(context: Context) -> None:
         print(len(check_brief(app, 40, "Join with fingerprint")), "words")
         app.look("invitation", "Welcome to Riverside")
         assert app.driver.current_url == link
-        app.run(COUNT_PROMPTS)
+        app.run(CREATES_ONLY)
+        app.refuses("Join with fingerprint", "Passkeys do not work here")
+        app.run("delete navigator.credentials.get")
+        app.devtools("WebAuthn.disable")
+        add_authenticator(app)
         app.press("Join with fingerprint")
         app.says("You are a member now")
-        assert (app.driver.current_url, app.run("return prompts")) == (f"{app.url}/#/", 1)
+        assert app.driver.current_url == f"{app.url}/#/"
         app.wipe()
         app.go(link)
         app.press("Sign in with a passkey")
         app.wait_text(NAME, "#me")
+        app.go(invitation(app))
+        app.says("This joins another person")
+        check_brief(app, 40, "Join with fingerprint")
         check_code_format(app)
 
 

@@ -49,6 +49,7 @@ const phrases = {
 	"join.notYou": "Waren Sie das nicht, melden Sie es sofort dem Absender.",
 	"join.other": "Andere Wege",
 	"join.passkey": "Mit Fingerabdruck, Gesicht oder PIN beitreten",
+	"join.second": "Bereits angemeldet. Hiermit tritt eine weitere Person bei.",
 	"join.title": "Willkommen bei {name}",
 	"join.unknown": "Diese Einladung wurde nicht gefunden. Möglicherweise fehlt noch eine Zustimmung. Versuchen Sie es später erneut oder fragen Sie den Absender.",
 	"join.used": "Diese Einladung wurde schon benutzt.",

@@ -47,6 +47,7 @@ const phrases = {
 	"join.notYou": "If that was not you, contact the sender immediately.",
 	"join.other": "Other ways",
 	"join.passkey": "Join with fingerprint, face or PIN",
+	"join.second": "Already signed in. This joins another person.",
 	"join.title": "Welcome to {name}",
 	"join.unknown": "This invitation was not found. It may still be waiting for approval. Try again later, or contact the sender.",
 	"join.used": "This invitation has been used.",

@@ -49,6 +49,7 @@ const phrases = {
 	"join.notYou": "Si no fue usted, avise enseguida al remitente.",
 	"join.other": "Otras formas",
 	"join.passkey": "Unirme con huella, cara o PIN",
+	"join.second": "Ya hay una sesión iniciada. Así se une otra persona.",
 	"join.title": "Le damos la bienvenida a {name}",
 	"join.unknown": "No se ha encontrado esta invitación. Puede que esté pendiente de aprobación. Inténtelo más tarde o pregunte a quien la envió.",
 	"join.used": "Esta invitación ya se usó.",

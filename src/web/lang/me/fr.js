@@ -49,6 +49,7 @@ const phrases = {
 	"join.notYou": "Si ce n’est pas vous, prévenez vite l’expéditeur.",
 	"join.other": "Autres moyens",
 	"join.passkey": "Rejoindre avec empreinte, visage ou code PIN",
+	"join.second": "Une session est déjà ouverte. Ceci inscrit une autre personne.",
 	"join.title": "Bienvenue dans {name}",
 	"join.unknown": "Cette invitation est introuvable. Elle attend peut-être une approbation. Réessayez plus tard ou contactez l’expéditeur.",
 	"join.used": "Cette invitation a déjà servi.",
