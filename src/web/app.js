@@ -35,6 +35,7 @@ let wanted;
 /** False after an event, because a vote may have appointed a council or closed a chain. */
 let areFeaturesFresh = false;
 let loading = Promise.resolve();
+/** @type {string | HTMLElement} */
 let message = "";
 
 /** Loads the code for a members-only site, and the phrases that differ there. */
@@ -132,7 +133,7 @@ async function navigate(event) {
 	await (loading = load(page));
 	if (page !== wanted) return;
 	const heading = page.querySelector("h1");
-	const told = message ? notice("good message", message) : null;
+	const told = message && (typeof message === "string" ? notice("good message", message) : message);
 	showFrame(page.route);
 	showOutage();
 	showAlarms();
@@ -143,7 +144,7 @@ async function navigate(event) {
 		.filter(Boolean)
 		.map((part) => `\u2068${part}\u2069`)
 		.join(" · ");
-	if (!first) focusOn(told ?? heading);
+	if (!first) focusOn(told || heading);
 	scrollPage(event?.type !== "go");
 }
 

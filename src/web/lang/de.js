@@ -144,6 +144,8 @@ const phrases = {
 	"ballot.own": "Ihr Stimmgewicht: {amount}.",
 	"ballot.public": "Die Stimmen sind öffentlich: Alle können sehen, wie Sie gestimmt haben.",
 	"ballot.soon": "Sobald die Abstimmung beginnt, stimmen Sie hier ab.",
+	"ballot.interrupted": "Ihre Auswahl zu „{title}“ wurde nicht bestätigt.",
+	"ballot.otherItem": "Dies ist ein anderer Punkt.",
 	"ballot.unchecked": "Ihre Stimme wurde gesendet, ist aber noch nicht bestätigt. Prüfen Sie es gleich noch einmal.",
 	"ballot.yours": "Ihre Stimme:",
 	"ballot.byProxy": "In Vertretung abgegeben von {name}.",

@@ -143,6 +143,8 @@ const phrases = {
 	"ballot.own": "You vote with {amount}.",
 	"ballot.public": "Ballots are public: anybody can see how you voted.",
 	"ballot.soon": "You can vote here once voting opens.",
+	"ballot.interrupted": "Your choice on “{title}” has not been confirmed.",
+	"ballot.otherItem": "This is a different item.",
 	"ballot.unchecked": "Your ballot was sent, but it has not been confirmed yet. Check again in a moment.",
 	"ballot.yours": "You voted",
 	"ballot.byProxy": "Cast by the proxy {name}.",

@@ -144,6 +144,8 @@ const phrases = {
 	"ballot.own": "Vota con {amount}.",
 	"ballot.public": "Los votos son públicos: cualquiera puede ver qué votó.",
 	"ballot.soon": "Podrá votar aquí cuando se abra la votación.",
+	"ballot.interrupted": "Su elección en «{title}» no se ha confirmado.",
+	"ballot.otherItem": "Este es otro punto.",
 	"ballot.unchecked": "Su voto se envió, pero aún no está confirmado. Vuelva a comprobarlo en un momento.",
 	"ballot.yours": "Su voto:",
 	"ballot.byProxy": "Emitido por su representante {name}.",

@@ -144,6 +144,8 @@ const phrases = {
 	"ballot.own": "Vous votez avec {amount}.",
 	"ballot.public": "Les votes sont publics : tout le monde peut voir le vôtre.",
 	"ballot.soon": "Vous pourrez voter ici dès l’ouverture du scrutin.",
+	"ballot.interrupted": "Votre choix pour « {title} » n’a pas été confirmé.",
+	"ballot.otherItem": "Ceci est un autre point.",
 	"ballot.unchecked": "Votre vote a été envoyé, mais n’est pas encore confirmé. Vérifiez dans un instant.",
 	"ballot.yours": "Votre vote :",
 	"ballot.byProxy": "Déposé par procuration par {name}.",

@@ -76,6 +76,7 @@ function redirect(target, args, query) {
 }
 
 export const navigation = new EventTarget();
+/** @type {string | HTMLElement} */
 let message = "";
 /** The arguments of an invitation's link, which outlive a reload of this tab.
  * @type {string[]} */
@@ -117,6 +118,7 @@ export function go(path, told) {
 	reload(told);
 }
 
+/** @param {string | HTMLElement} [told] a confirmation, or a complete notice */
 export function reload(told = "") {
 	message = told;
 	navigation.dispatchEvent(new Event("go"));

@@ -197,6 +197,8 @@ async function confirmAndKeep(tx, { id, title }) {
 /** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
 	hasVoted = false;
+	/** Whether a choice has been marked or sent, but has no verified receipt. */
+	isUnconfirmed = false;
 	lent = h("div", "stack");
 	/** Not on the page while a confirmation or another member's ballot is shown. */
 	body = h("div", "stack");
@@ -216,6 +218,18 @@ export class Ballot extends HTMLElement {
 
 	connectedCallback() {
 		watch(this, () => this.refresh());
+	}
+
+	/** The notice for a page that replaces this ballot without the member's request.
+	 * @param {Ballot | null} next the ballot on that page */
+	removalNotice(next) {
+		const { proposal, title } = this.shown;
+		const isSwapped = next && next.shown.proposal !== proposal && (!this.hasVoted || this.isUnconfirmed);
+		const lines = [
+			this.isUnconfirmed && h("p", "", rich("ballot.interrupted", { title: link(`/proposal/${proposal}`, said(title)) })),
+			isSwapped && h("strong", "", t("ballot.otherItem")),
+		];
+		return lines.some(Boolean) ? notice(this.isUnconfirmed ? "bad message" : "info message", lines) : "";
 	}
 
 	/** Follows ballots from other devices and from delegates, and the end of the
@@ -239,6 +253,8 @@ export class Ballot extends HTMLElement {
 	/** @param {Standing} standing */
 	update(standing) {
 		const hadFocus = this.contains(document.activeElement);
+		// While voting is open, the redrawn ballot shows the member's current state.
+		if (standing.may_vote) this.isUnconfirmed = false;
 		this.standing = standing;
 		this.draw();
 		this.tabIndex = -1;
@@ -264,6 +280,9 @@ export class Ballot extends HTMLElement {
 		const paper = ballotPaper(shown, format, member ? null : this.standing.ballot);
 		const bar = [submit(t(member ? "proxy.cast" : "ballot.cast")), quiet(format.readers)];
 		const element = form("vote", paper.element, bar, () => this.cast(paper.read(), member));
+		element.addEventListener("input", () => {
+			this.isUnconfirmed = true;
+		});
 		// A browser would otherwise write the choice to its session history.
 		if (shown.privacy) element.autocomplete = "off";
 		return element;
@@ -281,7 +300,9 @@ export class Ballot extends HTMLElement {
 	async cast(chosen, member) {
 		const others = this.querySelectorAll("button:not(form[aria-busy] *)");
 		for (const each of others) each.toggleAttribute("inert", true);
+		this.isUnconfirmed = true;
 		try {
+			if (member) await this.format.duties?.verifyName(member);
 			const sent = await cast(this.shown, chosen, member?.account);
 			forgetCast(this.shown, chosen);
 			await this.showOutcome(sent, chosen, member);
@@ -307,6 +328,7 @@ export class Ballot extends HTMLElement {
 		const { duties } = this.format;
 		const verdict = await this.verdict(sent, chosen, member).catch(problem);
 		const isRecorded = verdict.matches(".good");
+		this.isUnconfirmed = !isRecorded;
 		const prompt = isRecorded && duties?.prompt(this, chosen);
 		const next = isRecorded && this.hasNext && row(await nextItem(this.shown, prompt ? "" : "primary"));
 		this.toggleAttribute("data-touched", true);

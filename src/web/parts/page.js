@@ -22,6 +22,9 @@ const subjectId = (page) => page.querySelector("h1")?.dataset.id;
 /** @param {Element} page */
 const layoutOf = (page) => page.querySelector("h1")?.dataset.layout;
 
+/** @param {Element} page @returns {import("./ballot.js").Ballot | null} */
+const ballotOf = (page) => page.querySelector("gov-ballot");
+
 export class Page extends HTMLElement {
 	/** @param {Route} route
 	 * @param {(error: unknown) => Child} failure shown after a failed proof */
@@ -43,14 +46,23 @@ export class Page extends HTMLElement {
 		try {
 			const fresh = h("div", "", await this.view.default(this.route));
 			// Merging could leave one text beside the form that signs another.
-			if (subjectId(fresh) !== subjectId(this)) {
-				if (this.isConnected) reload();
-			} else if (layoutOf(fresh) === layoutOf(this)) merge(this, fresh);
+			if (subjectId(fresh) !== subjectId(this)) this.leave(fresh);
+			else if (layoutOf(fresh) === layoutOf(this)) merge(this, fresh);
+			else if (ballotOf(this)?.isUnconfirmed) this.leave(fresh);
 			else this.changeLayout(fresh);
 		} catch (error) {
 			if (!(error instanceof CheckFailed)) throw error;
 			this.fail(error);
 		}
+	}
+
+	/** Loads the page again, once the outcome of a ballot in progress is known.
+	 * @param {Element} fresh */
+	leave(fresh) {
+		if (!this.isConnected) return;
+		const ballot = ballotOf(this);
+		if (ballot?.querySelector("[aria-busy=true]")) markStale();
+		else reload(ballot?.removalNotice(ballotOf(fresh)));
 	}
 
 	/** Also replaces the elements in use, once no submission is in progress.

@@ -1,5 +1,6 @@
 // The steps in which a proxy casts each member's ballot in a secret vote: SPEC hidden-votes 8.
 import { voter } from "../lib/agenda.js";
+import { checkName } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { askRows, session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
@@ -39,6 +40,14 @@ export class ProxyDuties {
 		const account = voter()?.account;
 		if (account) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
 		return this;
+	}
+
+	/** A node could otherwise exchange the names, and so the choices, of two members. The latest
+	 * checkpoint usually suffices, which saves a wait during a countdown.
+	 * @param {Represented} member */
+	async verifyName(member) {
+		const { value } = await provenAccount(session.client, member.account);
+		if (value?.name !== member.name) await checkName(member);
 	}
 
 	/** Notes a verified ballot. Returns its confirmation, unless it is the proxy's own.

@@ -95,6 +95,11 @@ def test_pages_proxy_marks_separately(context: Context) -> None:
         assert [row["name"] for row in run(net, "vote", "list", SECRET)] == ["ben"]
         app.press("Same choice")
         app.says("The vote of dev is recorded", "Now vote for eve")
+        app.lie("proxy.list", "answer.members.at(-1).name = 'dev'")
+        app.go(f"/proposal/{SECRET}")
+        app.press("Open their ballot")
+        app.press("For", ".choices")
+        app.refuses("Cast their vote", "no longer possible")
         app.driver.refresh()
         app.press("Open their ballot")
         check_ballot(app, "Cast their vote")

@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
-from lib import elections
+from lib import elections, meetings
 from lib.app import PARAMS, WARNING, App, open_vote, run
 from lib.brevity import check_ballot
 from lib.context import Context
 from lib.network import Network
-from lib.pages import flip
+from lib.pages import cooperative, flip
 from lib.visit import TEXT
 
 pytestmark = pytest.mark.timeout(900)
@@ -24,6 +24,9 @@ METHODS: dict[str, dict[str, Any]] = {
     "schulze": {"default_option": 1}, "equal-shares": BUDGET, "greedy": BUDGET}
 OPERATOR = "whoever runs this site or its counting server could"
 SECRET = f"Secret, but {OPERATOR} read your choice."
+# Holds a ballot back until `release()`, as a passkey's prompt or a slow connection does.
+HOLD = """const { client } = bcai.session, { send } = client;
+client.send = (...all) => new Promise((resolve) => window.release = resolve).then(() => send.apply(client, all));"""
 
 
 def club(context: Context, access: str) -> Network:
@@ -86,3 +89,39 @@ def test_short_elections(context: Context) -> None:
                                       PROJECTS if settings is BUDGET else OPTIONS, "--privacy", mode,
                                       title=method, description=TEXT, **settings)
             check(app, number, readers[mode], "You represent 1 member" if mode == "secret" else "also represent dev")
+
+
+@pytest.mark.slow
+def test_meeting_replaces_ballot(context: Context) -> None:
+    """A page that follows the meeting never drops or exchanges an uncast ballot silently."""
+    net = cooperative(context, 1, "meeting.notice_ms=0", "standard.voting_min_ms=2000",
+                      "standard.delay_max_ms=86400000")
+    run(net, "meeting", "call", "--as", "ana", "--title", "Spring", "--from", meetings.date_in(net, 3600),
+        "--motion", "Fees", "--motion", "Shed", "--motion", "Trip")
+    meetings.begin(net, 1)
+
+    def chair(step: str, item: int) -> None:
+        run(net, "meeting", step, 1, item, "--as", "ana")
+
+    with App(context, net) as app:
+        app.sign_in("ben")
+        chair("open", 1)
+        app.go("/meeting/1")
+        app.find("#vote-1")
+        chair("open", 2)
+        app.says("Shed", "This is a different item")
+        app.lacks("not been confirmed")
+        app.press("For", ".choices")
+        chair("open", 3)
+        app.look("ballot-interrupted", "Trip", "Your choice on “Shed” has not been confirmed")
+        app.refuses("Cast my vote", "Choose")
+
+        app.run(HOLD)
+        app.vote("For")
+        app.wait("the ballot is held", lambda: app.run("return 'release' in window"))
+        chair("close", 3)
+        meetings.run_countdown(net, 3)
+        app.run("await document.querySelector('gov-page').refresh()")
+        app.find("main[aria-busy=false] #vote-3")
+        app.run("release()")
+        app.says("Your choice on “Trip” has not been confirmed")
