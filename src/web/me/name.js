@@ -5,11 +5,11 @@ import { field, input, readText } from "../parts/form.js";
 
 const NAME_BYTES = 96;
 
-/** A member's name, which may stay empty. @param {string | null} [name] */
-export function nameField(name) {
+/** A member's name. @param {string | null} [name] */
+export function nameField(name, isRequired = false) {
 	const control = input("name", { value: name ?? "", autocomplete: "name" });
 	return {
-		element: field(t("name.optional"), control, t(access.isPrivate ? "name.members" : "name.public")),
-		read: () => readText(control, NAME_BYTES),
+		element: field(t(isRequired ? "name.own" : "name.optional"), control, t(access.isPrivate ? "name.members" : "name.public")),
+		read: () => readText(control, NAME_BYTES, isRequired),
 	};
 }

@@ -95,7 +95,7 @@ async function used(account) {
 
 /** @param {Key} invitation @param {string} suggested a name, or "" @param {boolean} isFirst */
 async function joinForm(invitation, suggested, isFirst) {
-	const name = nameField(suggested);
+	const name = nameField(suggested, isFirst);
 	const fields = h("div", "stack", name.element);
 	autosave(fields, `invitation ${invitation.account}`);
 	const withPasskey = (/** @type {string} */ style) => submit(t("join.passkey"), style, "passkey");

@@ -35,6 +35,7 @@ import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
+import { hasMeetings } from "../parts/meeting-card.js";
 import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
@@ -60,7 +61,8 @@ export const sameStreamForAll = true;
 
 /** @param {Route} route */
 export const live = ({ args }) => ({
-	types: ["tally", "alert", "veto"],
+	// A chair can close the vote. Before the session has loaded, the filter is a guess.
+	types: ["tally", "alert", "veto", ...(!session.client || hasMeetings() ? ["meeting"] : [])],
 	everybody: true,
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });
@@ -307,7 +309,7 @@ export default async function proposalPage({ args, query }) {
 	if (!hasBallot(shown, standing)) return fullPage(read);
 	return [
 		h("h1", { "data-id": shown.id, "data-layout": "ballot" }, said(shown.title)),
-		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) }), " ",
+		quiet(rich("time.left", { time: new Countdown(shown.voting_end_ms) }), Boolean(shown.meeting) && " · ",
 			meetingLink(shown, shown.closing || shown.tally.continued_from_ms ? "meeting.back" : "meeting.mayClose")),
 		await ballotView(shown, { standing, alerts, isCandidacyOpen: query.has("candidacy") }),
 	];

@@ -155,9 +155,10 @@ function ballotPaper(shown, format, old) {
 }
 
 /** @param {Proposal} shown @param {string} style */
-async function nextItem({ proposal }, style) {
+async function nextItem({ proposal, meeting }, style) {
 	const votes = await agenda().catch(() => []);
 	const next = votes.find((vote) => waitsForMe(vote) && vote.proposal !== proposal);
+	if (!next && meeting) return linkButton(`/meeting/${meeting}`, t("meeting.back"), style);
 	return next ? linkButton(`/proposal/${next.proposal}`, t("ballot.next"), style) : linkButton("/", t("toStart"), style);
 }
 

@@ -125,3 +125,8 @@ def test_meeting_replaces_ballot(context: Context) -> None:
         app.find("main[aria-busy=false] #vote-3")
         app.run("release()")
         app.says("Your choice on “Trip” has not been confirmed")
+
+        app.go("/proposal/1")
+        app.says("may close it earlier")
+        chair("close", 1)
+        app.says("To the meeting")

@@ -104,6 +104,7 @@ const phrases = {
 	"me.who": "Wer stimmt ab?",
 	"name.members": "Alle Mitglieder können ihn sehen.",
 	"name.optional": "Ihr Name (freiwillig)",
+	"name.own": "Ihr Name",
 	"name.public": "Er ist auf dieser Website für alle sichtbar.",
 	"passkey.noAccount": "Zu diesem Passkey gehört hier noch kein Konto.",
 	"passkey.passphrase": "Passwort Ihrer Schlüsseldatei",

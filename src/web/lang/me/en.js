@@ -102,6 +102,7 @@ const phrases = {
 	"me.who": "Who is voting?",
 	"name.members": "All members can see it.",
 	"name.optional": "Your name (optional)",
+	"name.own": "Your name",
 	"name.public": "Anybody can see it on this site.",
 	"passkey.noAccount": "No account here belongs to this passkey yet.",
 	"passkey.passphrase": "Passphrase of your key file",

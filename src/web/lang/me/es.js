@@ -104,6 +104,7 @@ const phrases = {
 	"me.who": "¿Quién vota?",
 	"name.members": "Todos los miembros pueden verlo.",
 	"name.optional": "Su nombre (opcional)",
+	"name.own": "Su nombre",
 	"name.public": "Cualquiera puede verlo en este sitio.",
 	"passkey.noAccount": "Esta llave de acceso aún no tiene cuenta aquí.",
 	"passkey.passphrase": "Contraseña de su archivo de clave",

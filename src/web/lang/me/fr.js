@@ -104,6 +104,7 @@ const phrases = {
 	"me.who": "Qui vote ?",
 	"name.members": "Tous les membres peuvent le voir.",
 	"name.optional": "Votre nom (facultatif)",
+	"name.own": "Votre nom",
 	"name.public": "Tout le monde peut le voir sur ce site.",
 	"passkey.noAccount": "Aucun compte ne correspond encore à cette clé d’accès.",
 	"passkey.passphrase": "Mot de passe de votre fichier de clé",
