@@ -303,7 +303,8 @@ def test_newer_kinds_in_the_app(context):
                                     ("/council", "council.acts", "acts[0].state"),
                                     ("/council/1", "council.act", "actions[0].kind"),
                                     ("/members", "member.list", "members[0].state")):
-            app.lie(method, f"answer.{field} = 'future'")
+            # The list of acts that await this member's approval is empty.
+            app.lie(method, f"if (answer.acts?.length !== 0) answer.{field} = 'future'")
             app.go(path)
             app.says(notice)
         app.lie("member.get", "answer.acts.forEach((act) => { act.kind = 'future'; })")
