@@ -41,6 +41,7 @@ def close(app: App, item: int) -> None:
     run_countdown(app.net, item)
 
 
+@pytest.mark.slow
 def test_pages_meeting_approval(context: Context) -> None:
     """A convener never approves a plan that differs from the ledger."""
     net = cooperative(context, 2, *RULES)
