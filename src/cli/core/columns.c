@@ -62,15 +62,13 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "reported_loss",
 					   "qualified_options",
 					   "repeated_in",
-					   "meeting",
-					   "awaits_chair",
-					   "awaits_key",
-					   "from_floor",
-					   "closing",
-					   "closes",
-					   "closes_ms",
-					   "advisory",
 					   NULL};
+
+/* These follow in a list with items of meetings. Lists of events and chains
+ * have released columns with some of these names. */
+static const char *const ITEM_COLUMNS[] = {
+	"meeting", "awaits_chair", "awaits_key", "from_floor", "closing",
+	"closes",  "closes_ms",	   "advisory",	 NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
 static const enum cli_command_id OTHER_LISTS[] = {
@@ -261,16 +259,24 @@ json_t *columns_fixed_in_csv(const struct cli *cli)
 		"lent.1.carrier,lent.1.carrier_name,lent.1.choice");
 }
 
+static void move_to_end(json_t *columns, const char *const *names)
+{
+	for (; *names; names++) {
+		if (json_object_del(columns, *names) == 0)
+			json_put(columns, *names, json_null());
+	}
+}
+
 int columns_arrange(const struct cli *cli, json_t *columns)
 {
 	const char *list = cli_option(cli, "columns"), *name;
 	int failed = CLI_EXIT_OK;
 	json_t *names, *unused;
 
-	for (const char *const *last = LAST_COLUMNS; *last; last++) {
-		if (json_object_del(columns, *last) == 0)
-			json_put(columns, *last, json_null());
-	}
+	move_to_end(columns, LAST_COLUMNS);
+	if (json_object_get(columns, "proposal") &&
+	    json_object_get(columns, "meeting"))
+		move_to_end(columns, ITEM_COLUMNS);
 	if (!list)
 		return CLI_EXIT_OK;
 	names = parse_names(list);
