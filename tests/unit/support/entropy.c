@@ -2,6 +2,7 @@
  * program. Generated keys and the secret of the hash tables then depend only on
  * BCAI_SEED and the program's name, so a failure can be repeated. */
 #include <errno.h>
+#include <pthread.h>
 #include <sodium.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -26,6 +27,19 @@ static uint32_t next_word(void)
 	return word;
 }
 
+/* Each forked process continues with a stream of its own. */
+static _Thread_local unsigned char child_key[sizeof(key)];
+
+static void draw_child_key(void)
+{
+	fill(child_key, sizeof(child_key));
+}
+
+static void use_child_key(void)
+{
+	memcpy(key, child_key, sizeof(key));
+}
+
 static const char *name(void)
 {
 	return "seeded";
@@ -42,5 +56,6 @@ __attribute__((constructor(101))) static void seed_entropy(void)
 	snprintf(text, sizeof(text), "%s %s", seed ? seed : "1",
 		 program_invocation_short_name);
 	crypto_hash_sha256(key, (const unsigned char *)text, strlen(text));
+	pthread_atfork(draw_child_key, NULL, use_child_key);
 	randombytes_set_implementation(&source);
 }
