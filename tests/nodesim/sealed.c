@@ -386,21 +386,23 @@ bool sealed_has_seed(const struct host *h, uint32_t proposal)
 	return file_is_there(h->name, name);
 }
 
-/* An upgraded network gives 14 days' notice, which outlasts a run. */
-static bool is_running(const struct sealed_vote *vote)
+static bool is_running(const struct hidden_vote *v)
 {
-	const struct hidden_vote *v = &vote->trustees;
-
-	if (v->phase == HIDDEN_KEYED && vote->proposal.conditions.meeting &&
-	    vote->proposal.voting_start_ms > sim_wall_ms() + HOUR / MS)
-		return false;
 	return v->phase >= HIDDEN_COMMIT && v->phase != HIDDEN_ENDED;
+}
+
+/* An upgraded network gives 14 days' notice, which outlasts a run. */
+static bool awaits_meeting(const struct sealed_vote *vote)
+{
+	return vote->trustees.phase == HIDDEN_KEYED &&
+	       vote->proposal.conditions.meeting &&
+	       vote->proposal.voting_start_ms > sim_wall_ms() + HOUR / MS;
 }
 
 bool sealed_is_running(void)
 {
 	for (uint32_t i = 1; i <= last_vote; i++) {
-		if (is_running(&votes[i]))
+		if (is_running(&votes[i].trustees))
 			return true;
 	}
 	return false;
@@ -431,7 +433,7 @@ void sealed_check_liveness(void)
 	for (uint32_t i = 1; i <= last_vote; i++) {
 		const struct hidden_vote *v = &votes[i].trustees;
 
-		REQUIRE(AWAIT(!is_running(&votes[i]) ||
+		REQUIRE(AWAIT(!is_running(v) || awaits_meeting(&votes[i]) ||
 				      !has_enough_trustees(&votes[i]) ||
 				      !oracle_is_quorum(
 					      liveness_enabled_hosts()),
