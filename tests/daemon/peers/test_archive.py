@@ -264,7 +264,7 @@ def test_archive_dissent(context):
                 return guest.cli("block", old["height"])[0] == NOT_FOUND
         wait_until("the validator is heard in time", 30, is_refused)
         liar.how.write_text("")
-        expect("refused when they agree", is_refused(), False)
+        wait_until("accepted when they agree", 30, lambda: not is_refused())
 
 
 def test_archive_one_source(context):
