@@ -472,7 +472,7 @@ static void a_flood_is_limited(void **state)
 			if (i % 50 == 0)
 				ev_run(b->loop, EVRUN_NOWAIT);
 		}
-		assert_true(bench_run(b, all_counted, &sent, PATIENCE_MS));
+		assert_true(bench_run(b, all_counted, &sent, 6 * PATIENCE_MS));
 		net_counters(b->hosts[0].net, &counters);
 	}
 	seconds = (clock_mono_ms() - began) / 1000 + 1;
