@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* The decimal places of voting power, if the token and its supply allow. */
 #define POWER_PLACES 6U
@@ -16,6 +17,9 @@
 #define SUPPLY_HEADROOM 4U
 /* Beyond any block number, and before any timestamp, of the present. */
 #define BLOCKS_AHEAD 1000000U
+
+#define CLOCK_ATTEMPTS 4U
+#define CLOCK_PAUSE_US 150000U
 
 struct probe {
 	struct chain_client *client;
@@ -253,12 +257,26 @@ static enum err choose_unit(const struct probe *p, struct token_facts *facts)
 	return facts->base ? ERR_OK : refuse(p, "has no supply yet");
 }
 
+/* An endpoint that is building a block may run a call with that block's number
+ * and time, so one mismatch does not disqualify the token. */
+static enum err read_head_and_clock(struct probe *p)
+{
+	for (unsigned attempt = 1;; attempt++) {
+		enum err e = read_head(p);
+
+		if (e)
+			return e;
+		e = read_clock(p);
+		if (e != ERR_CHECK_FAILED || attempt == CLOCK_ATTEMPTS)
+			return e;
+		(void)usleep(CLOCK_PAUSE_US);
+	}
+}
+
 static enum err inspect(struct probe *p, struct u256 *supply)
 {
-	enum err e = read_head(p);
+	enum err e = read_head_and_clock(p);
 
-	if (!e)
-		e = read_clock(p);
 	if (!e)
 		e = read_source(p, supply);
 	if (!e && !p->has_clock)
