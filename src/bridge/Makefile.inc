@@ -31,14 +31,14 @@ libbridge_a_SOURCES = \
 	src/bridge/lost_deposits.c src/bridge/lost_deposits.h \
 	src/bridge/mainchain.c src/bridge/mainchain.h \
 	src/bridge/observations.c src/bridge/observations.h \
-	src/bridge/power_calls.c src/bridge/power_calls.h \
-	src/bridge/power_confirm.c src/bridge/power_confirm.h \
-	src/bridge/power_readings.c src/bridge/power_readings.h \
-	src/bridge/power_routes.c src/bridge/power_routes.h \
-	src/bridge/power_screen.c src/bridge/power_screen.h \
-	src/bridge/power_sponsor.c src/bridge/power_sponsor.h \
-	src/bridge/power_wire.c src/bridge/power_wire.h \
-	src/bridge/power_work.c src/bridge/power_work.h \
+	src/bridge/power/calls.c src/bridge/power/calls.h \
+	src/bridge/power/confirm.c src/bridge/power/confirm.h \
+	src/bridge/power/readings.c src/bridge/power/readings.h \
+	src/bridge/power/routes.c src/bridge/power/routes.h \
+	src/bridge/power/screen.c src/bridge/power/screen.h \
+	src/bridge/power/sponsor.c src/bridge/power/sponsor.h \
+	src/bridge/power/wire.c src/bridge/power/wire.h \
+	src/bridge/power/work.c src/bridge/power/work.h \
 	src/bridge/proxy_check.c src/bridge/proxy_check.h \
 	src/bridge/relay.c src/bridge/relay.h \
 	src/bridge/reports.c src/bridge/reports.h \

@@ -18,7 +18,7 @@
 #include "bridge/gateway_head.h"
 #include "bridge/lookups.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_work.h"
+#include "bridge/power/work.h"
 #include "bridge/relay.h"
 #include "bridge/replacements.h"
 #include "bridge/reports.h"

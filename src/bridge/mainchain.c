@@ -16,7 +16,7 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
-#include "bridge/power_work.h"
+#include "bridge/power/work.h"
 #include "bridge/reports.h"
 #include "bridge/rotations.h"
 #include "bridge/shared_reads.h"

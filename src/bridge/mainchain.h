@@ -17,7 +17,7 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
-#include "bridge/power_routes.h"
+#include "bridge/power/routes.h"
 #include "bridge/safe_watch.h"
 #include "bridge/shared_reads.h"
 #include "bridge/spending.h"

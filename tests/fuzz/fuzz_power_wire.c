@@ -2,7 +2,7 @@
  * An accepted message must encode to the same bytes, because a request's id is
  * the hash of its bytes. */
 #include "base/assert.h"
-#include "bridge/power_wire.h"
+#include "bridge/power/wire.h"
 
 #include <string.h>
 

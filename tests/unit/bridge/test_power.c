@@ -3,8 +3,8 @@
 
 #include "base/clock.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_routes.h"
-#include "bridge/power_work.h"
+#include "bridge/power/routes.h"
+#include "bridge/power/work.h"
 #include "chain/abi.h"
 #include "crypto/power_request.h"
 

@@ -1,10 +1,10 @@
-#include "bridge/power_calls.h"
+#include "bridge/power/calls.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "bridge/endpoint_check.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_work.h"
+#include "bridge/power/work.h"
 #include "chain/token_votes.h"
 #include "crypto/keyed_uthash.h"
 

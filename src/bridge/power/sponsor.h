@@ -3,7 +3,7 @@
 #ifndef BCAI_BRIDGE_POWER_SPONSOR_H
 #define BCAI_BRIDGE_POWER_SPONSOR_H
 
-#include "bridge/power_screen.h"
+#include "bridge/power/screen.h"
 
 struct checked_request;
 struct sponsored;

@@ -1,12 +1,12 @@
-#include "bridge/power_sponsor.h"
+#include "bridge/power/sponsor.h"
 
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "bridge/bridge.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_routes.h"
-#include "bridge/power_work.h"
+#include "bridge/power/routes.h"
+#include "bridge/power/work.h"
 #include "chain/token_votes.h"
 #include "crypto/keyed_uthash.h"
 

@@ -1,4 +1,4 @@
-#include "bridge/power_work.h"
+#include "bridge/power/work.h"
 
 #include "admin/admin.h"
 #include "base/arena.h"

@@ -1,11 +1,11 @@
-#include "bridge/power_screen.h"
+#include "bridge/power/screen.h"
 
 #include "base/clock.h"
 #include "base/log.h"
 #include "bridge/endpoint_check.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_routes.h"
-#include "bridge/power_work.h"
+#include "bridge/power/routes.h"
+#include "bridge/power/work.h"
 #include "chain/token_votes.h"
 #include "chain/values.h"
 

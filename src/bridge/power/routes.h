@@ -7,7 +7,7 @@
 #ifndef BCAI_BRIDGE_POWER_ROUTES_H
 #define BCAI_BRIDGE_POWER_ROUTES_H
 
-#include "bridge/power_sponsor.h"
+#include "bridge/power/sponsor.h"
 
 struct mainchain;
 struct power_route;

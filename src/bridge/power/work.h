@@ -1,19 +1,19 @@
 /* The state of a validator's work for voting power from a token, and its
  * scheduling and monitoring. SPEC token-power.
  *
- * power_calls.c reads the token, power_readings.c proposes and checks readings,
- * power_sponsor.c turns requests into pages, power_screen.c filters a flood of
- * them, and power_confirm.c confirms the pages of other validators. None of
+ * calls.c reads the token, readings.c proposes and checks readings,
+ * sponsor.c turns requests into pages, screen.c filters a flood of
+ * them, and confirm.c confirms the pages of other validators. None of
  * this state has to survive a restart. */
 #ifndef BCAI_BRIDGE_POWER_WORK_H
 #define BCAI_BRIDGE_POWER_WORK_H
 
 #include "base/lasting.h"
-#include "bridge/power_calls.h"
-#include "bridge/power_confirm.h"
-#include "bridge/power_readings.h"
-#include "bridge/power_screen.h"
-#include "bridge/power_sponsor.h"
+#include "bridge/power/calls.h"
+#include "bridge/power/confirm.h"
+#include "bridge/power/readings.h"
+#include "bridge/power/screen.h"
+#include "bridge/power/sponsor.h"
 #include "governance/validators/validators.h"
 
 struct admin_check;

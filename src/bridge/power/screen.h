@@ -6,7 +6,7 @@
 #ifndef BCAI_BRIDGE_POWER_SCREEN_H
 #define BCAI_BRIDGE_POWER_SCREEN_H
 
-#include "bridge/power_calls.h"
+#include "bridge/power/calls.h"
 
 struct checked_request;
 

@@ -1,4 +1,4 @@
-#include "bridge/power_wire.h"
+#include "bridge/power/wire.h"
 
 bool power_request_read(struct power_request *out, struct bytes message)
 {

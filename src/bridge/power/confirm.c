@@ -1,11 +1,11 @@
-#include "bridge/power_confirm.h"
+#include "bridge/power/confirm.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_routes.h"
-#include "bridge/power_work.h"
+#include "bridge/power/routes.h"
+#include "bridge/power/work.h"
 #include "crypto/keyed_uthash.h"
 
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #define BCAI_BRIDGE_POWER_CONFIRM_H
 
 #include "base/limits.h"
-#include "bridge/power_calls.h"
+#include "bridge/power/calls.h"
 
 struct page_check;
 

@@ -1,12 +1,12 @@
-#include "bridge/power_routes.h"
+#include "bridge/power/routes.h"
 
 #include "admin/power_request.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "bridge/bridge.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_wire.h"
-#include "bridge/power_work.h"
+#include "bridge/power/wire.h"
+#include "bridge/power/work.h"
 #include "crypto/keyed_uthash.h"
 #include "crypto/power_request.h"
 

@@ -1,10 +1,10 @@
-#include "bridge/power_readings.h"
+#include "bridge/power/readings.h"
 
 #include "base/clock.h"
 #include "bridge/contract_calls.h"
 #include "bridge/endpoint_check.h"
 #include "bridge/mainchain.h"
-#include "bridge/power_work.h"
+#include "bridge/power/work.h"
 #include "chain/token_votes.h"
 
 #include <inttypes.h>
