@@ -26,6 +26,7 @@ PKG_CHECK_MODULES([JANSSON], [jansson >= 2.14])
 PKG_CHECK_MODULES([LIBCYAML], [libcyaml >= 1.3])
 PKG_CHECK_MODULES([LIBPQ], [libpq >= 12])
 PKG_CHECK_MODULES([MICROHTTPD], [libmicrohttpd >= 0.9.75 gnutls >= 3.7 zlib])
+PKG_CHECK_MODULES([NGHTTP2], [libnghttp2 >= 1.52])
 PKG_CHECK_MODULES([UTF8PROC], [libutf8proc >= 2.6])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes],
 	[have_cmocka=no])

@@ -52,8 +52,9 @@ libhttp_a_SOURCES = \
 	src/http/tls.c src/http/tls.h \
 	src/http/words.c src/http/words.h
 nodist_libhttp_a_SOURCES = web_assets.c
-libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS)
-HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS)
+libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS) \
+	$(NGHTTP2_CFLAGS)
+HTTP_LIBS = libhttp.a $(MICROHTTPD_LIBS) $(NGHTTP2_LIBS)
 EXTRA_DIST += src/http/README.md src/http/embed.sh src/web/bundle.sh
 
 CLEANFILES += web_assets.c
