@@ -17,7 +17,7 @@ WEB_FILES = \
 	src/web/lib/agenda.js \
 	src/web/lib/base.js \
 	src/web/lib/chain-actions.js \
-	src/web/lib/chain-prefix.js \
+	src/web/lib/chain-name.js \
 	src/web/lib/cast-ballots.js \
 	src/web/lib/checks.js \
 	src/web/lib/confirmed.js \

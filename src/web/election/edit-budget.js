@@ -1,4 +1,5 @@
 // The fields of a budget vote: the currency, the budget, and projects with cost and payee.
+import { chainTitle } from "../lib/chain-name.js";
 import { decimal, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { t } from "../lib/words.js";
@@ -86,7 +87,7 @@ export function budgetFields(context, draft) {
 	const source = select(
 		"source",
 		[
-			...[...assets].map(([chain, { unit }]) => [chain, `${unit} · ${t("chain", { chain })}`]),
+			...[...assets].map(([chain, { unit }]) => [chain, `${unit} · ${chain.replace(/^\d+/, chainTitle)}`]),
 			["", t("elect.unpaid")],
 		],
 		draft && drafted.map(keyOf).join(),

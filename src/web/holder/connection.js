@@ -1,4 +1,5 @@
 // The connection to the holder's wallet, and elements that follow its changes.
+import { chainName } from "../lib/chain-name.js";
 import { fill, h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { chooseWallet, currentWallet, walletNews, walletOffers } from "../lib/wallets.js";
@@ -29,7 +30,7 @@ export async function selectChain(wallet) {
 		if (!isRefusal(error, "wallet_rejected")) throw error;
 	});
 	if (!(await wallet.isOnChain()))
-		throw new Mistake("wallet.wrongChain", { chain: `${wallet.chain}` });
+		throw new Mistake("wallet.wrongChain", { chain: chainName(wallet.chain) });
 }
 
 /** A button for each wallet, which connects it on the token's chain and continues with `next`.

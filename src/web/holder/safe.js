@@ -1,6 +1,7 @@
 // The page on which the owners of a Safe grant a voting key. #/wallet lists this device's
 // unsigned grants, and #/wallet/ADDRESS/KEY/ISSUED/GENESIS_HASH lets an owner on
 // another device sign.
+import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { moment, shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
@@ -146,7 +147,7 @@ function startForm(wallet) {
 		async () => {
 			const address = readAddress(control);
 			if (!(await isContract(wallet, address)))
-				throw new Mistake("safe.noContract", { chain: `${token().chain}` }, control);
+				throw new Mistake("safe.noContract", { chain: chainName(token().chain) }, control);
 			const entry = await keyForAddress(address);
 			await advance(entry, { owners: {}, ...entry.grant });
 		},

@@ -1,4 +1,5 @@
 // Treasury page: balances and payments.
+import { chainTitle } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
@@ -47,7 +48,7 @@ function addresses(held, status) {
 const holdings = (held, status) =>
 	card(
 		`chain-${held.chain}`,
-		t("chain", { chain: held.chain }),
+		chainTitle(held.chain),
 		chainNotices(status),
 		held.module_enabled === false && notice("warn", t("treasury.moduleOff")),
 		held.problem && notice("warn", t("treasury.unreadable")),

@@ -2,6 +2,7 @@
 import { h } from "../lib/dom.js";
 import { COIN_PLACES, decimal } from "../lib/format.js";
 import { t } from "../lib/words.js";
+import { wellKnownChain } from "../protocol/chains.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { said } from "./basics.js";
 
@@ -36,7 +37,7 @@ export function asset(chains, chain, token) {
 	if (!token)
 		return {
 			places: COIN_PLACES,
-			symbol: known?.symbol ?? t("asset.coins"),
+			symbol: wellKnownChain(chain)?.coin ?? known?.symbol ?? t("asset.coins"),
 		};
 	if (typeof known?.decimals !== "number")
 		return { places: 0, symbol: t("asset.units") };

@@ -1,5 +1,6 @@
 // Notices about the state of an EVM chain's contracts, and about proposals whose
 // result on the chain is unknown. The node's reports are not verified.
+import { chainName } from "../lib/chain-name.js";
 import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { ask } from "../lib/session.js";
@@ -27,7 +28,7 @@ export const chainNotices = (status) =>
 			),
 		status.closing && notice("warn", t("gateway.closing")),
 		status.closed &&
-			notice("warn", t("gateway.closed", { chain: status.chain })),
+			notice("warn", t("gateway.closed", { chain: chainName(status.chain) })),
 		status.deposits_refused && notice("warn", t("gateway.noDeposits")),
 	];
 

@@ -1,5 +1,5 @@
 // The fields of the actions of a proposal.
-import { fitsChain, withoutPrefix } from "../lib/chain-prefix.js";
+import { chainName, chainTitle } from "../lib/chain-name.js";
 import { fill, focusOn, h, withoutOverrides } from "../lib/dom.js";
 import {
 	COIN_PLACES,
@@ -18,6 +18,7 @@ import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
 import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { TRUSTEES_MAX } from "../protocol/actions.js";
+import { fitsChain, withoutPrefix } from "../protocol/chains.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
 import { changed } from "./autosave.js";
@@ -158,7 +159,7 @@ export const address =
 			...part(name, control, read),
 			checkChain(chain) {
 				if (!fitsChain(control.value, chain))
-					throw new Mistake("form.addressChain", { chain: `${chain}` }, control);
+					throw new Mistake("form.addressChain", { chain: chainName(chain) }, control);
 			},
 		};
 	};
@@ -314,7 +315,7 @@ function payment(action, { chains }) {
 			held,
 			[
 				withoutOverrides(of(held).symbol),
-				t("chain", { chain: held.trim() }),
+				held.trim().replace(/^\d+/, chainTitle),
 			].join(" · "),
 		]),
 	);

@@ -1,6 +1,7 @@
 // Plain-language descriptions of a proposal's actions. The sentences are built
 // from the actions that the proposal id covers. Current values and simulation
 // results come from the node and are not verified.
+import { chainName } from "../lib/chain-name.js";
 import { fill, h } from "../lib/dom.js";
 import { TOKEN_PLACES, decimal } from "../lib/format.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
@@ -69,7 +70,7 @@ function describeCall(call, { effect, chains, status, isShort }) {
 		? strong(term("contract", read.contract))
 		: address(call.target);
 	return [
-		sentence("does.call", { contract, chain: `${call.chain}` }),
+		sentence("does.call", { contract, chain: chainName(call.chain) }),
 		read?.contract &&
 			describeOwnCall(read.contract, call.data, {
 				chain: `${call.chain}`,
@@ -164,7 +165,7 @@ const DESCRIBE = {
 		sentence("does.transfer", {
 			amount: strong(money(amount, asset(chains, chain, token))),
 			to: address(to),
-			chain: `${chain}`,
+			chain: chainName(chain),
 		}),
 		// The summary omits quiet text, but must name a token without a symbol.
 		token &&
@@ -184,11 +185,11 @@ const DESCRIBE = {
 		const size = decimal(micro < 0n ? -micro : micro, TOKEN_PLACES);
 		return sentence("does.reconcile", {
 			amount: strong(`${micro < 0n ? "−" : ""}${size}`),
-			chain: `${chain}`,
+			chain: chainName(chain),
 		});
 	},
 	"close-chain": ({ chain, stake_to }) => [
-		sentence("does.closeChain", { chain: `${chain}` }),
+		sentence("does.closeChain", { chain: chainName(chain) }),
 		notice(
 			"warn",
 			stake_to

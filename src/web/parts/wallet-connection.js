@@ -1,4 +1,5 @@
 // The card that connects a wallet and selects the main chain in it.
+import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
 import { tokens } from "../lib/units.js";
@@ -29,7 +30,7 @@ const connectForm = (offer, chain) =>
 
 /** @param {Wallet} wallet */
 const wrongChain = (wallet) => [
-	notice("warn", t("wallet.wrongChain", { chain: `${wallet.chain}` })),
+	notice("warn", t("wallet.wrongChain", { chain: chainName(wallet.chain) })),
 	action(
 		"wallet-switch",
 		t("wallet.switch"),

@@ -1,4 +1,5 @@
 // The cards that lead from a new voting key to a credited deposit.
+import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { newKey } from "../lib/keyring.js";
@@ -45,7 +46,7 @@ async function newKeyCard() {
 const contracts = (chain) =>
 	fold(
 		t("deposit.contracts"),
-		quiet(t("deposit.proven", { chain: `${chain.id}` })),
+		quiet(t("deposit.proven", { chain: chainName(chain.id) })),
 		facts([t("deposit.vault"), hex(chain.vault)], [t("deposit.token"), hex(chain.token)]),
 	);
 

@@ -7,6 +7,7 @@ WEB_FILES += \
 	src/web/protocol/ballot-status.js \
 	src/web/protocol/bytes.js \
 	src/web/protocol/certificates.js \
+	src/web/protocol/chains.js \
 	src/web/protocol/client.js \
 	src/web/protocol/deposit-tracking.js \
 	src/web/protocol/deposit.js \

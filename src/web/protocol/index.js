@@ -3,6 +3,7 @@ export { decodeActions, encodeActions } from "./actions.js";
 export { ballotKind } from "./ballot-kind.js";
 export { ballotStatuses } from "./ballot-status.js";
 export { fromHex, toHex } from "./bytes.js";
+export { wellKnownChain } from "./chains.js";
 export { connect } from "./client.js";
 export { Depositor, tokenBalance } from "./deposit.js";
 export { METHODS } from "./election.js";

@@ -25,7 +25,7 @@ const phrases = {
 	"deposit.otherAddress": "Wählen Sie zum Fortfahren die folgende Adresse in Ihrer Wallet.",
 	"deposit.partlyChecked": "Dieser Server hat den Verlauf der Verträge nicht gelesen. Die Prüfungen vor einer Einzahlung können daher gestohlene Validator-Schlüssel oder fehlende Mittel übersehen.",
 	"deposit.pending": "Die Einzahlung wartet auf einen Block. Sie können sie in Ihrer Wallet beschleunigen oder abbrechen.",
-	"deposit.proven": "Dieses Gerät hat geprüft, dass das Netzwerk diese Verträge auf Blockchain {chain} nutzt.",
+	"deposit.proven": "Dieses Gerät hat geprüft, dass das Netzwerk diese Verträge auf {chain} nutzt.",
 	"deposit.refund": "Das Netzwerk hat {amount} nicht gutgeschrieben. Es erstattet den Betrag normalerweise nach der Wartezeit für Abhebungen. Wenden Sie sich sonst an Ihre Organisation.",
 	"deposit.replaced": "Die Transaktion wurde in Ihrer Wallet abgebrochen oder ersetzt. Sie hat nichts eingezahlt.",
 	"deposit.reverted": "Die Transaktion ist auf der Blockchain gescheitert. Sie hat nichts eingezahlt.",

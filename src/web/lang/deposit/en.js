@@ -24,7 +24,7 @@ export default {
 	"deposit.otherAddress": "To continue, select the address below in your wallet.",
 	"deposit.partlyChecked": "This server has not read the contracts’ history. The checks before a deposit can therefore miss stolen validator keys or missing funds.",
 	"deposit.pending": "The deposit is waiting for a block. You can speed it up or cancel it in your wallet.",
-	"deposit.proven": "This device has verified that the network uses these contracts on chain {chain}.",
+	"deposit.proven": "This device has verified that the network uses these contracts on {chain}.",
 	"deposit.refund": "The network did not credit {amount}. It normally refunds this amount after the waiting period for withdrawals. If it does not arrive, contact your organisation.",
 	"deposit.replaced": "The transaction was cancelled or replaced in your wallet. It deposited nothing.",
 	"deposit.reverted": "The transaction failed on the chain. It deposited nothing.",

@@ -25,7 +25,7 @@ const phrases = {
 	"deposit.otherAddress": "Para continuar, elija en su cartera la dirección siguiente.",
 	"deposit.partlyChecked": "Este servidor no ha leído el historial de los contratos. Las comprobaciones previas pueden pasar por alto claves de validadores robadas o fondos que falten.",
 	"deposit.pending": "El depósito espera un bloque. Puede acelerarlo o cancelarlo en su cartera.",
-	"deposit.proven": "Este dispositivo verificó que la red usa estos contratos en la cadena {chain}.",
+	"deposit.proven": "Este dispositivo verificó que la red usa estos contratos en {chain}.",
 	"deposit.refund": "La red no abonó {amount}. Normalmente devuelve el importe tras el plazo de espera de las retiradas. Si no llega, contacte con su organización.",
 	"deposit.replaced": "La transacción se canceló o se sustituyó en su cartera. No depositó nada.",
 	"deposit.reverted": "La transacción falló en la cadena. No depositó nada.",

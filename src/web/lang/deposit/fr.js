@@ -25,7 +25,7 @@ const phrases = {
 	"deposit.otherAddress": "Pour continuer, sélectionnez l’adresse ci-dessous dans votre portefeuille.",
 	"deposit.partlyChecked": "Ce serveur n’a pas lu l’historique des contrats. Des clés de validateurs volées ou des fonds manquants peuvent donc échapper aux vérifications.",
 	"deposit.pending": "Le dépôt attend un bloc. Vous pouvez l’accélérer ou l’annuler dans votre portefeuille.",
-	"deposit.proven": "Cet appareil a vérifié que le réseau utilise ces contrats sur la chaîne {chain}.",
+	"deposit.proven": "Cet appareil a vérifié que le réseau utilise ces contrats sur {chain}.",
 	"deposit.refund": "Le réseau n’a pas crédité {amount}. Il rembourse normalement ce montant après le délai de retrait. Sinon, contactez votre organisation.",
 	"deposit.replaced": "La transaction a été annulée ou remplacée dans votre portefeuille. Elle n’a rien déposé.",
 	"deposit.reverted": "La transaction a échoué sur la chaîne. Elle n’a rien déposé.",

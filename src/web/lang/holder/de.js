@@ -60,7 +60,7 @@ const phrases = {
 	"safe.address": "Adresse des Safe",
 	"safe.start": "Nachricht vorbereiten",
 	"safe.badAddress": "Das ist keine gültige Adresse. Prüfen Sie sie auf Tippfehler.",
-	"safe.noContract": "Auf Blockchain {chain} gibt es unter dieser Adresse keinen Vertrag.",
+	"safe.noContract": "Auf {chain} gibt es unter dieser Adresse keinen Vertrag.",
 	"safe.pending": "Warten auf Signaturen",
 	"safe.text": "Die Nachricht",
 	"safe.count": "Signaturen der Eigentümer: {signed} von {needed}.",

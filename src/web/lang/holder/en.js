@@ -59,7 +59,7 @@ export default {
 	"safe.address": "Address of the Safe",
 	"safe.start": "Prepare the message",
 	"safe.badAddress": "This is not a valid address. Check it for typing errors.",
-	"safe.noContract": "There is no contract at this address on chain {chain}.",
+	"safe.noContract": "There is no contract at this address on {chain}.",
 	"safe.pending": "Waiting for signatures",
 	"safe.text": "The message",
 	"safe.count": "Signatures of owners: {signed} of {needed}.",

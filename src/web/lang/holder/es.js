@@ -60,7 +60,7 @@ const phrases = {
 	"safe.address": "Dirección de la Safe",
 	"safe.start": "Preparar el mensaje",
 	"safe.badAddress": "Esta dirección no es válida. Compruebe si hay erratas.",
-	"safe.noContract": "No hay ningún contrato en esta dirección en la cadena {chain}.",
+	"safe.noContract": "No hay ningún contrato en esta dirección en {chain}.",
 	"safe.pending": "Esperando firmas",
 	"safe.text": "El mensaje",
 	"safe.count": "Firmas de propietarios: {signed} de {needed}.",

@@ -60,7 +60,7 @@ const phrases = {
 	"safe.address": "Adresse du Safe",
 	"safe.start": "Préparer le message",
 	"safe.badAddress": "Cette adresse n’est pas valide. Vérifiez qu’elle ne contient pas de faute de frappe.",
-	"safe.noContract": "Il n’y a aucun contrat à cette adresse sur la chaîne {chain}.",
+	"safe.noContract": "Il n’y a aucun contrat à cette adresse sur {chain}.",
 	"safe.pending": "En attente de signatures",
 	"safe.text": "Le message",
 	"safe.count": "Signatures des propriétaires : {signed} sur {needed}.",

@@ -37,7 +37,7 @@ const phrases = {
 	"edit.weight": "Gewicht (0 entfernt den Prüfserver)",
 	"edit.current": "Aktueller Wert: {now}.",
 	"form.address": "Die Adresse ist unvollständig oder vertippt. Kopieren Sie sie erneut.",
-	"form.addressChain": "Das Präfix dieser Adresse ist unbekannt oder nennt eine andere Blockchain. Prüfen Sie, ob die Adresse auf Blockchain {chain} existiert.",
+	"form.addressChain": "Das Präfix dieser Adresse ist unbekannt oder nennt eine andere Blockchain. Prüfen Sie, ob die Adresse auf {chain} existiert.",
 	"form.hex": "Fügen Sie den vollständigen Wert ein. Erlaubt sind nur die Zeichen 0–9 und a–f.",
 	"propose.bounds": "Vorlauf: {delay} bis {latest}. Dauer: {least} bis {most}.",
 	"propose.dates": "Zeitraum wählen",

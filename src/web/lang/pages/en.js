@@ -35,7 +35,7 @@ const phrases = {
 	"edit.weight": "Weight (0 removes the validator)",
 	"edit.current": "Current value: {now}.",
 	"form.address": "This address is incomplete or mistyped. Copy it again.",
-	"form.addressChain": "The prefix of this address is unknown or names another chain. Check that the address exists on chain {chain}.",
+	"form.addressChain": "The prefix of this address is unknown or names another chain. Check that the address exists on {chain}.",
 	"form.hex": "Paste the complete value. It may contain only the characters 0–9 and a–f.",
 	"propose.bounds": "Voting can open {delay} to {latest} from now and can last {least} to {most}.",
 	"propose.dates": "Choose the dates",

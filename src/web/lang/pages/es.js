@@ -37,7 +37,7 @@ const phrases = {
 	"edit.weight": "Peso (0 retira al validador)",
 	"edit.current": "Valor actual: {now}.",
 	"form.address": "La dirección está incompleta o mal escrita. Cópiela de nuevo.",
-	"form.addressChain": "El prefijo de esta dirección es desconocido o indica otra cadena. Compruebe que la dirección existe en la cadena {chain}.",
+	"form.addressChain": "El prefijo de esta dirección es desconocido o indica otra cadena. Compruebe que la dirección existe en {chain}.",
 	"form.hex": "Pegue el valor completo. Solo puede contener los caracteres 0–9 y a–f.",
 	"propose.bounds": "Antelación: de {delay} a {latest}. Duración: de {least} a {most}.",
 	"propose.dates": "Elegir las fechas",

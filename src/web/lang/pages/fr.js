@@ -37,7 +37,7 @@ const phrases = {
 	"edit.weight": "Poids (0 retire le validateur)",
 	"edit.current": "Valeur actuelle : {now}.",
 	"form.address": "Cette adresse est incomplète ou erronée. Recopiez-la.",
-	"form.addressChain": "Le préfixe de cette adresse est inconnu ou désigne une autre chaîne. Vérifiez que l’adresse existe sur la chaîne {chain}.",
+	"form.addressChain": "Le préfixe de cette adresse est inconnu ou désigne une autre chaîne. Vérifiez que l’adresse existe sur {chain}.",
 	"form.hex": "Collez la valeur complète. Seuls les caractères 0–9 et a–f sont autorisés.",
 	"propose.bounds": "Préavis : de {delay} à {latest}. Durée : de {least} à {most}.",
 	"propose.dates": "Choisir les dates",
