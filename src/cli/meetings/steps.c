@@ -36,6 +36,13 @@ static void present(struct cli *cli, uint64_t number)
 		cli_emit(cli, meeting, meeting_show);
 }
 
+static void print_privacy(const json_t *proposal)
+{
+	const char *privacy = json_get_text(proposal, "privacy");
+
+	fprintf(stderr, "  ballots: %s\n", *privacy ? privacy : "public");
+}
+
 /* A harmless title must not hide an item's actions from those who approve. */
 static int present_plan(struct cli *cli, uint32_t number)
 {
@@ -64,6 +71,8 @@ static int present_plan(struct cli *cli, uint32_t number)
 		if (!failed)
 			failed = verified_proposal_present(&item, cli, &assets,
 							   NULL);
+		if (!failed)
+			print_privacy(item.shown);
 		verified_proposal_fini(&item);
 	}
 	assets_fini(&assets);

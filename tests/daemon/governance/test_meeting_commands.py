@@ -138,7 +138,8 @@ def test_approval_shows_the_actions(context):
     club.run("proposal", "submit", "--as", "ana", "--draft", "--title", "Thanks", "--type",
              "constitutional", "--action", "registrars threshold=1 ana")
     club.run(*call_words(club, "--copy", 1, "--elect", "Chair", "--description", "For a year"))
-    club.expect_text(("meeting", "approve", 1, "--as", "ben"), "appoint the registrars", "For a year")
+    club.expect_text(("meeting", "approve", 1, "--as", "ben"), "appoint the registrars", "For a year",
+                     "ballots: public")
 
 
 def test_secret_item_survives_a_lost_seed(context):
