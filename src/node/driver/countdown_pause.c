@@ -2,23 +2,8 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "governance/meetings/meeting.h"
+#include "governance/meetings/meetings.h"
 #include "node/state.h"
-
-/* A countdown can outlast its meeting. */
-static bool has_countdown(const struct governance *g)
-{
-	for (uint32_t number = governance_meeting_count(g); number > 0;
-	     number--) {
-		const struct meeting *m = governance_meeting(g, number);
-
-		for (uint32_t i = 0; i < m->item_count; i++)
-			if (item_is_closing(
-				    governance_proposal(g, m->items[i])))
-				return true;
-	}
-	return false;
-}
 
 /* The pause counts from now, because the sign log can have a later block than
  * the state. */
@@ -29,7 +14,8 @@ void countdown_pause(const struct node *n)
 		governance_settings(g)
 			->network.value[NETWORK_CONSENSUS_INTERVAL_MS];
 
-	if (!node_is_validator(n) || !has_countdown(g))
+	if (!node_is_validator(n) ||
+	    countdown_next_block_ms(g, 0) == UINT64_MAX)
 		return;
 	log_info(NODE, "pausing briefly, so that the restart does not shorten "
 		       "the countdown of a meeting's item");
