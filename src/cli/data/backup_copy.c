@@ -10,6 +10,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -18,7 +19,6 @@
 #define BASE_MS		 120000u
 #define BYTES_PER_MS	 100u
 #define OUTPUT_BYTES_MAX (4u << 20)
-#define NAME_BYTES	 64
 
 static void on_end(void *failure, const struct subprocess_end *end)
 {
@@ -36,35 +36,35 @@ static void on_end(void *failure, const struct subprocess_end *end)
 	free(output);
 }
 
-/* The name of the copy repeats each month, but never after a restore, because a
- * restore writes genesis.json again. */
-static enum err name_copy(char out[NAME_BYTES], const char *data_dir,
-			  struct err_text *text)
+/* A restore writes genesis.json again, but may leave the record in place. */
+static json_t *copies_of_series(json_t *state, const char *data_dir)
 {
-	const time_t now = (time_t)(clock_wall_ms() / 1000);
-	char path[FILE_PATH_BYTES], since[24];
-	struct tm parts;
+	char path[FILE_PATH_BYTES];
 	struct stat st;
+	const uint64_t series_ms =
+		file_path(path, data_dir, "genesis.json") ||
+				stat(path, &st) != 0
+			? clock_wall_ms()
+			: (uint64_t)st.st_mtim.tv_sec * 1000 +
+				  (uint64_t)st.st_mtim.tv_nsec / 1000000;
 
-	if (file_path(path, data_dir, "genesis.json") || stat(path, &st) != 0)
-		return file_fail(text, errno, "read", "genesis.json");
-	strftime(since, sizeof(since), "%F-%H%M%S",
-		 gmtime_r(&st.st_mtim.tv_sec, &parts));
-	gmtime_r(&now, &parts);
-	snprintf(out, NAME_BYTES, "since-%s%03u-day-%02d.backup", since,
-		 (unsigned)(st.st_mtim.tv_nsec / 1000000), parts.tm_mday);
-	return ERR_OK;
+	if (json_get_number(json_object_get(state, "copies"), "series_ms") !=
+	    series_ms)
+		json_put(state, "copies",
+			 json_pack("{s:o}", "series_ms", json_u64(series_ms)));
+	return json_object_get(state, "copies");
 }
 
-enum err backup_copy_run(const struct cli *cli, const char *command,
-			 const char *path, struct err_text *text)
+static enum err run(const struct cli *cli, const char *command,
+		    const char *path, const char *obsolete,
+		    struct err_text *text)
 {
-	char name[NAME_BYTES] = "";
 	struct subprocess_order order = {
 		.words = (const char *[]){"/usr/bin/env", "-C", cli->data_dir,
 					  "-u", PASSPHRASE_ENVIRONMENT,
 					  "/bin/sh", "-ec", command,
-					  "backup_copy", path, name, NULL},
+					  "backup_copy", path, basename(path),
+					  obsolete, NULL},
 		.input = "",
 		.output_max = OUTPUT_BYTES_MAX};
 	struct subprocess *child = NULL;
@@ -72,8 +72,6 @@ enum err backup_copy_run(const struct cli *cli, const char *command,
 	struct stat st;
 	enum err e = site_become_owner(cli->data_dir, text);
 
-	if (!e)
-		e = name_copy(name, cli->data_dir, text);
 	if (e)
 		return e;
 	if (stat(path, &st) != 0)
@@ -89,4 +87,25 @@ enum err backup_copy_run(const struct cli *cli, const char *command,
 		ev_run(loop, EVRUN_ONCE);
 	ev_loop_destroy(loop);
 	return !e && text->text[0] ? ERR_CHECK_FAILED : e;
+}
+
+/* Names never repeat, and only a recorded copy becomes obsolete. A snapshot of
+ * the whole machine has no record of later copies, so it cannot remove them. */
+enum err backup_copy_run(const struct cli *cli, const char *command,
+			 json_t *state, struct err_text *text)
+{
+	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	const char *path = json_get_text(state, "file");
+	json_t *copies = copies_of_series(state, cli->data_dir);
+	struct tm parts;
+	char day[4];
+
+	strftime(day, sizeof(day), "%d", gmtime_r(&now, &parts));
+
+	const enum err e =
+		run(cli, command, path, json_get_text(copies, day), text);
+
+	if (!e)
+		json_object_set_new(copies, day, json_cstring(basename(path)));
+	return e;
 }

@@ -4,9 +4,9 @@
 
 #include "cli/core/cli.h"
 
-/* Run `command` for the backup at the absolute `path`. ERR_CHECK_FAILED has the
- * end of its output. */
+/* Run `command` for the last backup in `state` (backup_state.h), and record the
+ * copy there. ERR_CHECK_FAILED has the end of its output. */
 enum err backup_copy_run(const struct cli *cli, const char *command,
-			 const char *path, struct err_text *text) MUST_USE;
+			 json_t *state, struct err_text *text) MUST_USE;
 
 #endif

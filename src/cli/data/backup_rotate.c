@@ -214,8 +214,13 @@ static void load_state(struct rotation *r)
 	r->state = site_read_record(r->cli->data_dir, BACKUP_STATE_FILE);
 	if (is_old_copy(r))
 		backup_state_begin_series(r->cli->data_dir);
-	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0)
+	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0) {
+		json_t *copies =
+			json_incref(json_object_get(r->state, "copies"));
+
 		json_object_clear(r->state);
+		json_object_set_new(r->state, "copies", copies);
+	}
 	json_put(r->state, "dir", json_cstring(r->dir));
 	choose_retention(r);
 }
@@ -331,7 +336,7 @@ static bool copy(struct rotation *r, const char *command)
 	if (!command[0] || !file[0] ||
 	    strcmp(file, json_get_text(r->state, "copied")) == 0)
 		return true;
-	e = backup_copy_run(r->cli, command, file, &text);
+	e = backup_copy_run(r->cli, command, r->state, &text);
 	if (e) {
 		cli_note(r->cli, "backup_copy failed: %s", text.text);
 		json_put(r->state, "copy_error", json_cstring(text.text));

@@ -7,7 +7,8 @@
  * --if-changed.
  * - file, content: the last backup, and its backup_state_content().
  * - started_ms, ended_ms, took_ms, error: the last attempt.
- * - copied, copy_error: the last file that was copied, and a later failure. */
+ * - copied, copy_error: the last file that was copied, and a later failure.
+ * - copies: the name of the last copy for each day of the month. */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 
@@ -23,7 +24,8 @@ enum err backup_state_content(struct cli *cli, json_t **out,
 const char *backup_state_skips(const json_t *state, const json_t *content,
 			       uint64_t now_ms);
 /* Keep the existing backups and their copies apart from all later backups. The
- * series is named after the time of genesis.json, which a restore also sets. */
+ * series is identified by the time of genesis.json, which a restore also sets.
+ */
 void backup_state_begin_series(const char *data_dir);
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text) MUST_USE;

@@ -200,7 +200,8 @@ static const struct doc_setting NODE[] = {
 	{"backup_copy",
 	 "Shell command with which \"backup rotate\" copies each backup to "
 	 "another machine. It runs in the data directory, with the backup's "
-	 "path as $1 and a file name for the copy as $2. Only the "
+	 "path as $1 and its name as $2. $3 is empty, or the name of an "
+	 "earlier copy that it should then delete. Only the "
 	 "configuration file can set it, and it needs no "
 	 "restart",
 	 "none"},

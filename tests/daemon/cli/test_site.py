@@ -10,6 +10,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import time
 
 import pytest
 
@@ -265,8 +266,37 @@ def test_old_copy_beside_later_backups(context):
     assert len(kept) >= 2 and all(path.read_bytes() == data for path, data in kept.items())
 
 
+def test_machine_snapshot_removes_no_later_copy(context):
+    """The manual's command keeps one copy a day, and each copy that a snapshot does not know."""
+    find_program("rclone")
+    site = found(context)
+    page = (context.source / "doc/operations/backup.md").read_text("utf-8")
+    site.configure(re.search(r"```yaml\n(backup_copy.*?)```", page, re.S)[1])
+    (site.folder / "site-files").mkdir()
+    (site.folder / "site-files/rclone.conf").write_text(
+        f"[offsite]\ntype = alias\nremote = {site.home}/remote\n")
+
+    def rotate():
+        return pathlib.Path(site("backup", "rotate", site.backups).data["file"]).name
+
+    with site.running():
+        first = rotate()
+    for folder in (site.folder, site.backups):
+        shutil.copytree(folder, f"{folder}.snapshot")
+    with site.running():
+        site.act("proposal", "submit", "--title", "Roof")
+        lost = rotate()
+    for folder in (site.folder, site.backups):
+        shutil.rmtree(folder)
+        os.rename(f"{folder}.snapshot", folder)
+    rotate()
+    last, copies = rotate(), set(os.listdir(site.home / "remote/club"))
+    passed_midnight = time.strftime("%F", time.gmtime()) not in first
+    assert copies >= {lost, last} and len(copies) <= 2 + passed_midnight
+
+
 def test_dead_mail_account_fails_the_checks(context):
-    """The timer finds a dead account by itself. A login alone does not end the failure."""
+    """The timer finds a dead account. A login alone does not end the failure."""
     site = found(context, "localhost")
     with MailServer(site.home) as server:
         site(*setup_words(server, site.home))
