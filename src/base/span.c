@@ -1,10 +1,11 @@
 #include "base/span.h"
 
-#include <errno.h>
+#include "base/numeral.h"
+
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define SECONDS_MAX (UINT64_C(36500) * 86400)
 
@@ -29,28 +30,47 @@ const char *span_text(char out[SPAN_BYTES], uint64_t ms)
 	return out;
 }
 
-/* A whole number and a unit, which one space may separate, as `params` prints
- * them. A number without a unit is multiplied by `bare_ms`, unless that is 0.
- */
-static bool parse(uint64_t *ms, const char *text, uint64_t bare_ms)
+/* 0 for an unknown unit, and for "M", which could mean months. */
+static uint64_t unit_size(const char *unit)
 {
 	static const struct {
-		const char *name;
 		uint64_t ms;
-	} UNITS[] = {{"ms", 1},	     {"s", 1000},    {"m", 60000},
-		     {"min", 60000}, {"h", 3600000}, {"d", 86400000}};
-	const char *unit = text + strspn(text, "0123456789");
-	uint64_t count, scale = *unit ? 0 : bare_ms;
+		const char *names[5];
+	} UNITS[] = {{1, {"ms", "millisecond", "milliseconds"}},
+		     {1000, {"s", "second", "seconds"}},
+		     {60000, {"m", "min", "mins", "minute", "minutes"}},
+		     {3600000, {"h", "hour", "hours"}},
+		     {86400000, {"d", "day", "days"}},
+		     {604800000, {"w", "week", "weeks"}}};
 
-	errno = 0;
-	count = strtoull(text, NULL, 10);
-	if (unit == text || errno)
-		return false;
 	for (size_t i = 0; i < sizeof(UNITS) / sizeof(UNITS[0]); i++) {
-		if (strcmp(unit + (*unit == ' '), UNITS[i].name) == 0)
-			scale = UNITS[i].ms;
+		for (size_t n = 0; n < 5 && UNITS[i].names[n]; n++) {
+			if (strcasecmp(unit, UNITS[i].names[n]) == 0 &&
+			    strcmp(unit, "M") != 0)
+				return UNITS[i].ms;
+		}
 	}
-	return scale > 0 && !__builtin_mul_overflow(count, scale, ms);
+	return 0;
+}
+
+/* A number and a unit. An integer without a unit is multiplied by `bare_ms`,
+ * unless that is 0. */
+static bool parse(uint64_t *ms, const char *text, uint64_t bare_ms)
+{
+	const bool is_bare = text[strspn(text, "0123456789")] == '\0';
+	const size_t size = strspn(text, "0123456789.,");
+	const uint64_t scale =
+		is_bare ? bare_ms
+			: unit_size(text + size + strspn(text + size, " "));
+	char number[64] = "";
+	struct numeral n;
+
+	if (scale == 0 || size >= sizeof(number))
+		return false;
+	memcpy(number, text, size);
+	return numeral_read(&n, number, '.') &&
+	       !__builtin_mul_overflow(n.digits, scale, &n.digits) &&
+	       numeral_scale(ms, n, 0);
 }
 
 bool span_parse_in(uint64_t *value, const char *text, uint64_t unit_ms)

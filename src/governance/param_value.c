@@ -2,6 +2,7 @@
 
 #include "base/decimal.h"
 #include "base/numeral.h"
+#include "base/span.h"
 #include "governance/voting/tally.h"
 
 #include <inttypes.h>
@@ -42,17 +43,11 @@ static const struct {
 static const struct {
 	uint64_t ms;
 	const char *symbol;
-	const char *plural;
-} PERIODS[] = {
-	{MS_DAY, "d", "days"},
-	{MS_HOUR, "h", "hours"},
-	{60 * MS_SECOND, "min", "minutes"},
-	{MS_SECOND, "s", "seconds"},
-	{1, "ms", "milliseconds"},
-	/* Only for input. */
-	{7 * MS_DAY, "w", "weeks"},
-	{60 * MS_SECOND, "m", "mins"},
-};
+} PERIODS[] = {{MS_DAY, "d"},
+	       {MS_HOUR, "h"},
+	       {60 * MS_SECOND, "min"},
+	       {MS_SECOND, "s"},
+	       {1, "ms"}};
 
 /* The first word for a value is the one that is printed. */
 static const struct {
@@ -293,23 +288,6 @@ static bool parse_counted(uint64_t *out, const char *input, const char *plural,
 	       parse_suffixed(out, input, singular(plural).text, scale);
 }
 
-static bool parse_duration(uint64_t *out, const char *input)
-{
-	const char *capital = strrchr(input, 'M');
-
-	/* "3M" could mean months. */
-	if (capital && capital[1] == '\0')
-		return false;
-	for (size_t i = 0; i < COUNT_OF(PERIODS); i++) {
-		const struct scale scale = {PERIODS[i].ms, 0};
-
-		if (parse_suffixed(out, input, PERIODS[i].symbol, scale) ||
-		    parse_counted(out, input, PERIODS[i].plural, scale))
-			return true;
-	}
-	return false;
-}
-
 /* A share is rounded down, so that 4 of 12 meet a quorum of 1/3. A majority
  * must be exact, because a rule can require more than it. */
 static bool parse_share(uint64_t *out, const char *input,
@@ -396,7 +374,7 @@ static bool parse_notation(uint64_t *out, enum param_unit unit,
 		return parse_counted(out, input, UNITS[unit].name,
 				     (struct scale){1, 0});
 	case AS_DURATION:
-		return parse_duration(out, input);
+		return span_parse_in(out, input, 1);
 	case AS_SHARE:
 	case AS_MAJORITY:
 		return parse_share(out, input, notation);

@@ -182,7 +182,7 @@ def test_keep_changes(context):
     expect("the first block", first(node), held)
     restart(node, "90d")
     expect("lag after keep: all", stats(node)["ageing_lag_ms"] < 60000, True)
-    wrong = ("90", "0d", "-1d", "1.5d", "90 days", "1y", "", "none", "6M",
+    wrong = ("90", "0d", "-1d", "1,5d", "3 months", "1y", "", "none", "6M",
              "99999999999999999999d")
     for word, advice in {**dict.fromkeys(wrong, "such as 90d"),
                          "6m": "180d for months, or 360s for minutes"}.items():
