@@ -48,6 +48,7 @@ libcli_a_SOURCES = \
 	src/cli/core/newer.c src/cli/core/newer.h \
 	src/cli/core/interrupt.c src/cli/core/interrupt.h \
 	src/cli/core/node.c \
+	src/cli/core/option_values.c src/cli/core/option_values.h \
 	src/cli/core/options.c src/cli/core/options.h \
 	src/cli/core/people.c src/cli/core/people.h \
 	src/cli/core/retry.c src/cli/core/retry.h \

@@ -278,11 +278,10 @@ static void show_proof(struct cli *cli, const json_t *o)
 
 static json_t *proof_params(struct cli *cli, struct err_text *text)
 {
-	uint64_t proposal, height = 0;
+	uint64_t proposal, height = cli_value(cli, "height", 0);
 	json_t *params;
 
-	if (cli_word_number(cli, 0, &proposal, text) ||
-	    cli_number(cli, "height", UINT64_MAX, &height, text))
+	if (cli_word_number(cli, 0, &proposal, text))
 		return NULL;
 	params = cli_params_number("proposal", proposal);
 	if (height)
@@ -334,7 +333,8 @@ static int cmd_ANCHOR_PROVE(struct cli *cli)
 static const struct cli_option PROVE_OPTIONS[] = {
 	{"height", "HEIGHT", false,
 	 "Prove against the anchor at this height (default: the latest anchor "
-	 "on the chain)"},
+	 "on the chain)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	OPTIONS_END};
 
 static const struct cli_field ANCHOR_PROVE_OUTPUT[] = {

@@ -78,9 +78,8 @@ static enum err take_options(struct deploy *d)
 		e = onboarding_take_options(&d->node, cli, &d->text);
 	if (!e)
 		e = terms_take(cli, &d->spec.terms, &d->text);
-	return e ? e
-		 : cli_number(cli, "supply", UINT64_MAX / 1000000,
-			      &d->spec.supply_tokens, &d->text);
+	d->spec.supply_tokens = cli_value(cli, "supply", d->spec.supply_tokens);
+	return e;
 }
 
 static enum err take_limits(struct deploy *d)
@@ -460,7 +459,8 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "payer, the Safe or a recent recipient)"},
 	{"supply", "TOKENS", false,
 	 "Supply of the new token, all of which goes to the payer (default: "
-	 "1000000000)"},
+	 "1000000000)",
+	 VALUE_NUMBER, 0, UINT64_MAX / 1000000},
 	{"safe", "ADDRESS", false,
 	 "Existing Safe from which the treasury pays, as its module (default: "
 	 "the treasury contract keeps the funds)"},
@@ -470,7 +470,8 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "token address (default: 0; required for stake if there is a delay)"},
 	{"delay", "TIME", false,
 	 "How long the gateway delays payments above the limit and changes of "
-	 "its signers (default: 2d with --limit or --guards, otherwise none)"},
+	 "its signers (default: 2d with --limit or --guards, otherwise none)",
+	 VALUE_DURATION},
 	{"guards", "GROUP", false,
 	 "Addresses that can cancel a delayed chain batch and freeze the "
 	 "gateway, in the format of --recovery (default: none)"},

@@ -36,13 +36,9 @@ static enum err take_options(struct gateway *g, struct handover *h)
 		e = members_read(&h->members, file, &g->text);
 	t->members = h->members.list;
 	t->member_count = h->members.count;
-	t->epoch = 1;
-	if (!e)
-		e = cli_number(g->cli, "epoch", UINT64_MAX, &t->epoch,
-			       &g->text);
-	return e ? e
-		 : cli_number(g->cli, "first-nonce", UINT64_MAX, &t->nonce,
-			      &g->text);
+	t->epoch = cli_value(g->cli, "epoch", 1);
+	t->nonce = cli_value(g->cli, "first-nonce", t->nonce);
+	return e;
 }
 
 /* Only the gateway's last HandingOver event names the pending handover. */
@@ -212,9 +208,11 @@ static const struct cli_option CHAIN_HANDOVER_OPTIONS[] = {
 	 "CSV file with address,weight of each validator of the successor "
 	 "(required)"},
 	{"epoch", "N", false,
-	 "The successor's first gateway epoch (default: 1)"},
+	 "The successor's first gateway epoch (default: 1)", VALUE_NUMBER, 0,
+	 UINT64_MAX},
 	{"first-nonce", "N", false,
-	 "Nonce of the successor's first chain batch (default: 0)"},
+	 "Nonce of the successor's first chain batch (default: 0)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	OPTION_FROM("Any funded EVM key, to complete the handover"),
 	OPTION_FEE_CAP,
 	OPTIONS_END};

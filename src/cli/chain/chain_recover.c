@@ -46,9 +46,8 @@ static enum err take_successor(struct gateway *g, struct chain_takeover *t)
 			    "specify them with --members");
 	if (!e)
 		e = binding_read_successor(&t->network, successor, &g->text);
-	return e ? e
-		 : cli_number(g->cli, "first-nonce", UINT64_MAX, &t->nonce,
-			      &g->text);
+	t->nonce = cli_value(g->cli, "first-nonce", t->nonce);
+	return e;
 }
 
 static enum err take_guards(struct gateway *g, struct recovery *r)
@@ -133,12 +132,9 @@ static enum err take_members(struct gateway *g, struct recovery *r)
 			       "during a freeze, --members requires --epoch "
 			       "with the network's gateway epoch of these "
 			       "signers");
-	t->epoch = default_epoch(g, r);
+	t->epoch = cli_value(g->cli, "epoch", default_epoch(g, r));
 	e = file ? members_read(&r->members, file, &g->text)
 		 : members_ask(g->cli, &r->members, &g->text);
-	if (!e)
-		e = cli_number(g->cli, "epoch", UINT64_MAX, &t->epoch,
-			       &g->text);
 	if (!e && t->epoch <= (any_epoch ? 0 : g->state.at.epoch))
 		e = err_set(&g->text, ERR_USAGE,
 			    "--epoch must be greater than %s%" PRIu64,
@@ -442,7 +438,8 @@ static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	 "current validator set)"},
 	{"epoch", "N", false,
 	 "Gateway epoch of the new signers (default: the network's current "
-	 "one; with --members, the gateway's next; with --successor, 1)"},
+	 "one; with --members, the gateway's next; with --successor, 1)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	{"guards", "GROUP", false,
 	 "New guards, only during a freeze: [threshold=N] ADDRESS|KEY,… "
 	 "(default: unchanged)"},
@@ -450,7 +447,8 @@ static const struct cli_option CHAIN_RECOVER_OPTIONS[] = {
 	 "Genesis of another network that takes over the gateway (default: the "
 	 "network stays the same)"},
 	{"first-nonce", "N", false,
-	 "Nonce of the successor's first chain batch (default: 0)"},
+	 "Nonce of the successor's first chain batch (default: 0)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	OPTION_FEE_CAP,
 	OPTIONS_END};
 

@@ -334,7 +334,8 @@ static const struct cli_option CHAIN_TERMS_OPTIONS[] = {
 	{"delay", "TIME", false,
 	 "How long the gateway delays payments above the limit, or \"none\" "
 	 "(default: unchanged; 2d when a limit is set and there is no delay "
-	 "yet)"},
+	 "yet)",
+	 VALUE_DURATION},
 	{"guards", "GROUP", false,
 	 "Addresses that can cancel a delayed chain batch and freeze the "
 	 "gateway, in the format of "

@@ -104,14 +104,9 @@ static void show_list(struct cli *cli, const json_t *list)
 
 static int cmd_EXECUTION_LIST(struct cli *cli)
 {
-	struct err_text text = {""};
 	json_t *params = json_object();
-	uint64_t proposal = 0;
+	const uint64_t proposal = cli_value(cli, "proposal", 0);
 
-	if (cli_number(cli, "proposal", UINT32_MAX, &proposal, &text)) {
-		json_decref(params);
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-	}
 	if (proposal)
 		json_put(params, "proposal", json_u64(proposal));
 	return cli_list(cli, "execution.list", params, "executions", show_list);
@@ -119,7 +114,8 @@ static int cmd_EXECUTION_LIST(struct cli *cli)
 
 static const struct cli_option EXECUTIONS_OPTIONS[] = {
 	{"proposal", "NUMBER", false,
-	 "List only the chain batches of this proposal"},
+	 "List only the chain batches of this proposal", VALUE_NUMBER, 0,
+	 UINT32_MAX},
 	OPTION_LIMIT,
 	OPTIONS_END};
 

@@ -185,7 +185,6 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 	struct payload payload = {.kind = PAYLOAD_RECOVER};
 	struct payload_recover *r = &payload.recover;
 	struct key_info evm = {.encrypted = false};
-	struct err_text text = {""};
 	struct hash genesis, digest;
 	struct secret_key *fresh;
 	uint64_t now_ms, nonce = 0;
@@ -204,8 +203,7 @@ static int cmd_KEY_RECOVER(struct cli *cli)
 		failed = take_account(cli, r);
 	else
 		failed = find_account(cli, r, &nonce);
-	if (!failed && cli_number(cli, "nonce", UINT64_MAX, &nonce, &text))
-		failed = cli_fail_code(cli, ERR_USAGE, text.text);
+	nonce = cli_value(cli, "nonce", nonce);
 	if (!failed)
 		failed = cli_network(cli, &genesis, &now_ms);
 	if (!failed)

@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/nearest.h"
 #include "base/span.h"
+#include "cli/core/option_values.h"
 #include "crypto/passphrase.h"
 
 #include <stdio.h>
@@ -216,6 +217,39 @@ static enum err take_option(struct parse *p, const char *word)
 	return ERR_OK;
 }
 
+/* The command that a near miss means: "peers" for "peer list", "restore" for
+ * "backup restore", and "key list" for "list keys". NULL if there is none. */
+static const char *intended_command(const char *first, const char *second)
+{
+	const int stem = (int)strlen(second) - 1;
+	struct cli probe = {0};
+	char names[3][64] = {""};
+
+	if (strcmp(second, "list") == 0)
+		snprintf(names[0], sizeof(names[0]), "%ss", first);
+	snprintf(names[1], sizeof(names[1]), "%s %s", second, first);
+	if (stem > 0 && second[stem] == 's')
+		snprintf(names[2], sizeof(names[2]), "%.*s %s", stem, second,
+			 first);
+	for (size_t i = 0; i < 3; i++) {
+		if (select_command(&probe, names[i]))
+			return probe.name;
+	}
+	if (!select_command(&probe, second))
+		return NULL;
+	/* "validator stop" must not lead to an unrelated command. */
+	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)id);
+
+		if (strcmp(first, "list") == 0 ||
+		    (cli_subcommand_of(c, first) &&
+		     c->group == cli_command(probe.command)->group))
+			return probe.name;
+	}
+	return NULL;
+}
+
 /* `first` has subcommands, and `second` is empty or not one of them. */
 static enum err unknown_subcommand(struct parse *p, const char *first,
 				   const char *second)
@@ -302,6 +336,13 @@ static enum err take_name(struct parse *p, const char *first)
 		p->cli->topic = first;
 		return ERR_OK;
 	}
+
+	const char *intended = intended_command(first, second);
+
+	if (intended)
+		return err_set(p->text, ERR_USAGE,
+			       "unknown command \"%s\"; did you mean \"%s\"?",
+			       both, intended);
 	return has_subcommands ? unknown_subcommand(p, first, second)
 			       : unknown_command(p, first, both);
 }
@@ -385,24 +426,38 @@ static enum err take_decimal(struct cli *cli, struct err_text *text)
 	return ERR_OK;
 }
 
+static enum err take_values(struct cli *cli, struct err_text *text)
+{
+	enum err e = ERR_OK;
+
+	for (int i = 0; !e && i < cli->given_count; i++) {
+		struct cli_given *g = &cli->given[i];
+
+		if (g->value)
+			e = option_value_parse(
+				&g->number,
+				find_option(cli, g->name, strlen(g->name)),
+				g->value, text);
+	}
+	return e;
+}
+
 static enum err take_wait(struct cli *cli, struct err_text *text)
 {
 	const char *wait = cli_option(cli, "wait");
-	uint64_t seconds = 30;
-	enum err e;
 
 	cli->finalized = true;
 	if (wait && !find_option(cli, "wait", strlen("wait"))->value)
 		wait = NULL; /* The command has its own option of this name. */
 	if (wait && strcmp(wait, "accepted") == 0)
 		cli->finalized = false;
-	else if (wait && strcmp(wait, "finalized") != 0)
+	else if (wait && strcmp(wait, "finalized") != 0 &&
+		 strcmp(wait, "finalised") != 0)
 		return err_set(text, ERR_USAGE,
 			       "--wait must be accepted or finalized");
 	cli->timeout_given = cli_option(cli, "timeout") != NULL;
-	e = cli_number(cli, "timeout", 86400, &seconds, text);
-	cli->timeout_ms = seconds * 1000;
-	return e;
+	cli->timeout_ms = cli_value(cli, "timeout", 30) * 1000;
+	return ERR_OK;
 }
 
 static const char *from(const struct cli *cli, const char *option,
@@ -502,6 +557,8 @@ enum err cli_parse(struct cli *cli, int argc, char **argv,
 	cli->dry_run = cli_flag(cli, "dry-run");
 	if (!e)
 		e = take_decimal(cli, text);
+	if (!e && !cli_flag(cli, "help"))
+		e = take_values(cli, text);
 	if (!e)
 		e = take_wait(cli, text);
 	if (!e)
@@ -557,6 +614,16 @@ const char *cli_option_next(const struct cli *cli, const char *name, int *at)
 	return NULL;
 }
 
+uint64_t cli_value(const struct cli *cli, const char *name, uint64_t otherwise)
+{
+	assert(find_option(cli, name, strlen(name))->type != VALUE_TEXT);
+	for (int i = 0; i < cli->given_count; i++) {
+		if (strcmp(cli->given[i].name, name) == 0)
+			otherwise = cli->given[i].number;
+	}
+	return otherwise;
+}
+
 enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 		    uint64_t *value, struct err_text *text)
 {
@@ -603,9 +670,7 @@ uint32_t cli_named(const char *word, const char *(*name_of)(uint32_t))
 
 enum err cli_tokens(const char *given, uint64_t *micro, struct err_text *text)
 {
-	struct bytes digits = {(const uint8_t *)given, strlen(given)};
-
-	if (!decimal_parse(micro, digits, 6) || *micro == 0)
+	if (!option_value_tokens(micro, given) || *micro == 0)
 		return err_set(
 			text, ERR_USAGE,
 			"\"%.64s\" is not a token amount; write a positive "

@@ -30,6 +30,7 @@ enum cli_format {
 struct cli_given {
 	const char *name;
 	const char *value; /* NULL for a flag */
+	uint64_t number;   /* the parsed value of a typed option */
 };
 
 struct cli {
@@ -93,6 +94,8 @@ bool cli_flag(const struct cli *cli, const char *name);
 /* The values of an option that may be repeated, one after the other; begin
  * with *at = 0; NULL at the end. */
 const char *cli_option_next(const struct cli *cli, const char *name, int *at);
+/* The value of a typed option, or `otherwise` if it was not given. */
+uint64_t cli_value(const struct cli *cli, const char *name, uint64_t otherwise);
 /* The option as a number within bounds, or `otherwise`. ERR_USAGE. */
 enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
 		    uint64_t *value, struct err_text *text) MUST_USE;

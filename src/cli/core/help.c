@@ -229,7 +229,7 @@ void help_command(FILE *out, const struct cli_command *command,
 	print_options(out, "Options", options);
 	if (cli_takes_actions(command))
 		print_actions(out);
-	print_options(out, "Global options", CLI_GLOBAL_OPTIONS);
+	fputs("\n\"bcai-gov help --all\" lists the global options.\n", out);
 	if (cli_has_subcommands(name)) {
 		fputc('\n', out);
 		print_subcommands(out, name);

@@ -295,16 +295,11 @@ int cli_list(struct cli *cli, const char *method, json_t *params,
 	     const char *member,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
-	struct err_text text = {""};
 	struct admin_error lacking;
-	uint64_t limit = 0;
+	const uint64_t limit = cli_value(cli, "limit", 0);
 	json_t *rows;
 	int failed;
 
-	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text)) {
-		json_decref(params);
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-	}
 	failed = cli_call_pages_held(cli, method, params, member, limit,
 				     FETCH_WAIT_MS, &rows, &lacking);
 	if (!lacking.code)

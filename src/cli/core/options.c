@@ -39,7 +39,8 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	 "Wait until a transaction is accepted or finalized (default: "
 	 "finalized)"},
 	{"timeout", "SECONDS", false,
-	 "Time to wait before giving up, such as 90 or 5m (default: 30)"},
+	 "Time to wait before giving up, such as 90 or 5m (default: 30)",
+	 VALUE_SECONDS, 0, 86400},
 	{"passphrase-file", "FILE", false,
 	 "Read the key's passphrase from this file"},
 	{"yes", NULL, false, "Do not ask for confirmation"},

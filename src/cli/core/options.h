@@ -5,12 +5,29 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
+
+enum option_type {
+	VALUE_TEXT, /* or a flag; the command checks it */
+	/* Integers from `min` to `max`, in the type's unit. */
+	VALUE_NUMBER,
+	VALUE_SECONDS,
+	VALUE_DAYS,
+	VALUE_SHARE, /* basis points */
+	/* Milliseconds. "none" is valid if `min` is 0. */
+	VALUE_DURATION,
+	VALUE_DATE,
+	VALUE_TOKENS, /* positive micro-tokens */
+};
 
 struct cli_option {
 	const char *name;  /* without dashes; NULL ends a list */
 	const char *value; /* placeholder in help; NULL for a flag */
 	bool many;	   /* may be repeated */
 	const char *doc;
+	enum option_type type;
+	uint64_t min;
+	uint64_t max;
 };
 
 #define OPTIONS_END                                                            \
@@ -71,18 +88,22 @@ struct cli_option {
 	{                                                                      \
 		"valid", "SECONDS", false,                                     \
 			"Time until the signed transaction expires, at most "  \
-			"86400 (default: 3600)"                                \
+			"86400 (default: 3600)",                               \
+			VALUE_SECONDS, 0, 86400                                \
 	}
 #define OPTION_NONCE                                                           \
 	{                                                                      \
 		"nonce", "N", false,                                           \
 			"Nonce of the transaction (default: the next unused "  \
-			"nonce)"                                               \
+			"nonce)",                                              \
+			VALUE_NUMBER, 0, UINT64_MAX                            \
 	}
 #define OPTION_LIMIT                                                           \
 	{                                                                      \
 		"limit", "N", false,                                           \
-			"Show at most N entries (default: 0, which shows all)" \
+			"Show at most N entries (default: 0, which shows "     \
+			"all)",                                                \
+			VALUE_NUMBER, 0, UINT32_MAX                            \
 	}
 #define OPTION_GENESIS                                                         \
 	{                                                                      \
@@ -132,7 +153,9 @@ struct cli_option {
 	}
 #define OPTION_CHAIN                                                           \
 	{                                                                      \
-		"chain", "ID", false, "EVM chain ID (default: the main chain)" \
+		"chain", "ID", false,                                          \
+			"EVM chain ID (default: the main chain)",              \
+			VALUE_NUMBER, 0, UINT64_MAX                            \
 	}
 #define OPTION_GATEWAY                                                         \
 	{                                                                      \
@@ -144,13 +167,15 @@ struct cli_option {
 	{                                                                      \
 		"fee-cap-gwei", "N", false,                                    \
 			"Maximum price per unit of gas, in gwei (default: "    \
-			"500)"                                                 \
+			"500)",                                                \
+			VALUE_NUMBER, 0, 1000000                               \
 	}
 #define OPTION_RETRY                                                           \
 	{                                                                      \
 		"retry", "TIME", false,                                        \
 			"How long a failed chain batch is retried (default: "  \
-			"unchanged, or 1h for a new gateway)"                  \
+			"unchanged, or 1h for a new gateway)",                 \
+			VALUE_DURATION                                         \
 	}
 #define OPTION_RECOVERY                                                        \
 	{                                                                      \
@@ -165,14 +190,16 @@ struct cli_option {
 		"silence", "TIME", false,                                      \
 			"Time without a validator certificate before "         \
 			"recovery may start (default: unchanged, or 180d for " \
-			"a new gateway)"                                       \
+			"a new gateway)",                                      \
+			VALUE_DURATION                                         \
 	}
 #define OPTION_NOTICE                                                          \
 	{                                                                      \
 		"notice", "TIME", false,                                       \
 			"Time from the start of a recovery until the new "     \
 			"validators take over (default: unchanged, or 30d "    \
-			"for a new gateway)"                                   \
+			"for a new gateway)",                                  \
+			VALUE_DURATION                                         \
 	}
 
 extern const struct cli_option CLI_GLOBAL_OPTIONS[];

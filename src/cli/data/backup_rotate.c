@@ -228,12 +228,8 @@ static void load_state(struct rotation *r)
 static enum err begin(struct rotation *r, struct err_text *text)
 {
 	const char *dir = r->cli->words[0];
-	enum err e = cli_number(r->cli, "keep", KEEP_MAX, &r->keep, text);
+	enum err e = data_dir_genesis(r->cli, &r->genesis, text);
 
-	if (!e && r->keep == 0)
-		e = err_set(text, ERR_USAGE, "--keep must be at least 1");
-	if (!e)
-		e = data_dir_genesis(r->cli, &r->genesis, text);
 	if (!e)
 		e = setup_folder(dir, text);
 	if (e)
@@ -376,7 +372,7 @@ static int cmd_BACKUP_ROTATE(struct cli *cli)
 {
 	struct rotation r = {.cli = cli,
 			     .lock = -1,
-			     .keep = KEEP_DEFAULT,
+			     .keep = cli_value(cli, "keep", KEEP_DEFAULT),
 			     .if_changed = cli_flag(cli, "if-changed")};
 	struct err_text text = {""};
 	const enum err e = begin(&r, &text);
@@ -393,7 +389,8 @@ static int cmd_BACKUP_ROTATE(struct cli *cli)
 
 static const struct cli_option ROTATE_OPTIONS[] = {
 	{"keep", "DAYS", false,
-	 "Number of days whose last backup is kept (default: 14)"},
+	 "Number of days whose last backup is kept (default: 14)", VALUE_DAYS,
+	 1, KEEP_MAX},
 	{"if-changed", NULL, false,
 	 "Back up only if the running node has a new transaction, result or "
 	 "register act, or if the settings have changed. The default of --keep "

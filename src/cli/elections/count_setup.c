@@ -21,13 +21,17 @@ const struct cli_option CLI_COUNT_OPTIONS[] = {
 	 "Options in the order in which a tie favours them (default: the "
 	 "file's order of options, or alphabetical if it declares none)"},
 	{"max-choices", "N", false,
-	 "Refuse the file if a ballot marks more than N options"},
-	{"max-score", "N", false, "Refuse the file if a score exceeds N"},
+	 "Refuse the file if a ballot marks more than N options", VALUE_NUMBER,
+	 0, UINT64_MAX},
+	{"max-score", "N", false, "Refuse the file if a score exceeds N",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	{"points", "N", false,
-	 "Refuse the file if a ballot distributes more than N points"},
+	 "Refuse the file if a ballot distributes more than N points",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	{"min-support", "N", false,
 	 "Withdraw projects with fewer than N votes or points (default: the "
-	 "file's rule)"},
+	 "file's rule)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	{"completion", "RULE", false,
 	 "Completion of Equal Shares: add1, exhaustive or none (default: "
 	 "add1)"},
@@ -102,10 +106,7 @@ static unsigned keyword(struct setup *s, const char *name, const char *words)
 
 static uint64_t number(struct setup *s, const char *name, uint64_t otherwise)
 {
-	if (!s->error && given(s, name))
-		s->error = cli_number(s->cli, name, UINT64_MAX, &otherwise,
-				      s->text);
-	return otherwise;
+	return given(s, name) ? cli_value(s->cli, name, otherwise) : otherwise;
 }
 
 static uint32_t positive(struct setup *s, const char *name, uint32_t otherwise)

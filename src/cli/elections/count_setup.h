@@ -14,13 +14,13 @@
 /* clang-format off */
 #define OPTIONS_BALLOT_FILE \
 	{"seats", "N", false, \
-	 "Number of winners (default: from the file, otherwise 1)"}, \
+	 "Number of winners (default: from the file, otherwise 1)", VALUE_NUMBER, 0, UINT64_MAX}, \
 	{"overvote", "RULE", false, \
 	 "At a rank with several marks, stop the ballot or skip the rank " \
 	 "(default: stop)"}, \
 	{"max-skipped", "N", false, \
 	 "End a ballot after more than N consecutive empty ranks (default: no " \
-	 "limit)"}, \
+	 "limit)", VALUE_NUMBER, 0, UINT64_MAX}, \
 	{"budget", "AMOUNT", false, "Money to spend (default: from the file)"}, \
 	{"costs", "LIST", true, \
 	 "Cost of each option, in order (default: from the file)"}, \
@@ -45,7 +45,7 @@
 	 "Read the ballots' weights from this column, or none (default: by the " \
 	 "header)"}, \
 	{"header-line", "N", false, \
-	 "Line number of a CSV file's header (default: detected)"}, \
+	 "Line number of a CSV file's header (default: detected)", VALUE_NUMBER, 0, UINT64_MAX}, \
 	{"rank-points", "LIST", false, \
 	 "Convert rankings to points, such as 3,2,1, or borda"}
 /* clang-format on */

@@ -57,29 +57,24 @@ static enum err read_numbers(struct creation *c)
 	struct election_definition *d = &c->definition;
 	const struct {
 		const char *name;
-		uint32_t *value, max;
+		uint32_t *value;
 	} numbers[] = {
-		{"seats", &d->seats, COUNT_OPTIONS_MAX},
-		{"max-choices", &d->max_choices, COUNT_OPTIONS_MAX},
-		{"max-score", &d->max_score, UINT32_MAX},
-		{"points", &d->points, UINT32_MAX},
-		{"threshold", &d->threshold, LIMIT_COUNCIL},
-		{"threshold-delayed", &d->threshold_delayed, LIMIT_COUNCIL},
-		{"min-support-bp", &d->min_support_bp, BP_ONE - 1},
-		{"token-decimals", &c->token_decimals, TOKEN_DECIMALS_MAX},
+		{"seats", &d->seats},
+		{"max-choices", &d->max_choices},
+		{"max-score", &d->max_score},
+		{"points", &d->points},
+		{"threshold", &d->threshold},
+		{"threshold-delayed", &d->threshold_delayed},
+		{"min-support-bp", &d->min_support_bp},
+		{"token-decimals", &c->token_decimals},
 	};
 	uint32_t majority;
 
 	d->seats = count_method_is_budget(d->method) ? 0 : 1;
 	d->max_score = d->method == COUNT_SCORE ? DEFAULT_MAX_SCORE : 0;
-	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
-		uint64_t value = *numbers[i].value;
-
-		if (cli_number(c->cli, numbers[i].name, numbers[i].max, &value,
-			       &c->text))
-			return ERR_USAGE;
-		*numbers[i].value = (uint32_t)value;
-	}
+	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)
+		*numbers[i].value = (uint32_t)cli_value(c->cli, numbers[i].name,
+							*numbers[i].value);
 	majority = d->seats / 2 + 1;
 	if (d->office && !cli_flag(c->cli, "threshold"))
 		d->threshold = majority;
@@ -461,13 +456,17 @@ static const struct cli_option OPTIONS[] = {
 	{"action", "SPEC", true,
 	 "Action to execute if the preceding option wins; see ACTIONS in man "
 	 "bcai-gov"},
-	{"seats", "N", false, "Number of winners (default: 1)"},
+	{"seats", "N", false, "Number of winners (default: 1)", VALUE_NUMBER, 0,
+	 COUNT_OPTIONS_MAX},
 	{"max-choices", "N", false,
-	 "Most options that a ballot may mark (default: no limit)"},
+	 "Most options that a ballot may mark (default: no limit)",
+	 VALUE_NUMBER, 0, COUNT_OPTIONS_MAX},
 	{"max-score", "N", false,
-	 "Highest score of the method score (default: 5)"},
+	 "Highest score of the method score (default: 5)", VALUE_NUMBER, 0,
+	 UINT32_MAX},
 	{"points", "N", false,
-	 "Points that each voter divides, with the method points or greedy"},
+	 "Points that each voter divides, with the method points or greedy",
+	 VALUE_NUMBER, 0, UINT32_MAX},
 	{"default-option", "OPTION", false,
 	 "Option that every winner must beat under Schulze, such as \"No "
 	 "change\""},
@@ -479,19 +478,23 @@ static const struct cli_option OPTIONS[] = {
 	OPTION_CHAIN,
 	{"token", "ADDRESS", false,
 	 "Token that the payees receive (default: the native coin)"},
-	{"token-decimals", "N", false, "Decimals of that token"},
+	{"token-decimals", "N", false, "Decimals of that token", VALUE_NUMBER,
+	 0, TOKEN_DECIMALS_MAX},
 	{"office", "NAME", false,
 	 "Seat the winners as the council or the registrars; for other "
 	 "offices, use office elect"},
 	{"threshold", "N", false,
 	 "Winners who must approve an act of the office (default: a majority "
-	 "of the seats)"},
+	 "of the seats)",
+	 VALUE_NUMBER, 0, LIMIT_COUNCIL},
 	{"threshold-delayed", "N", false,
 	 "Winners who must approve a delayed council act (default: a majority "
-	 "of the seats, at most --threshold)"},
+	 "of the seats, at most --threshold)",
+	 VALUE_NUMBER, 0, LIMIT_COUNCIL},
 	{"min-support-bp", "N", false,
 	 "Share of the votes that every winner must exceed, in basis points. "
-	 "It can only raise election.min_support_bp"},
+	 "It can only raise election.min_support_bp",
+	 VALUE_SHARE, 0, BP_ONE - 1},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END,

@@ -19,8 +19,7 @@
 #define LAG_LOOK_MS 250u
 #define LAG_MS_MOST 60000u
 
-#define FEE_CAP_GWEI	 500u
-#define FEE_CAP_GWEI_MAX 1000000u /* as the configuration takes it */
+#define FEE_CAP_GWEI 500u
 
 struct chain_client {
 	struct chain_blocking link;
@@ -276,10 +275,10 @@ enum err chain_client_take_options(struct chain_client *c,
 			 "warning: the RPC endpoint %s; results may be "
 			 "outdated, so consider another --endpoint",
 			 c->report.endpoint[c->report.best].why.text);
-	if (e || !cli_takes(cli, "fee-cap-gwei"))
-		return e;
-	return cli_number(cli, "fee-cap-gwei", FEE_CAP_GWEI_MAX,
-			  &c->fee_cap_gwei, text);
+	if (cli_takes(cli, "fee-cap-gwei"))
+		c->fee_cap_gwei =
+			cli_value(cli, "fee-cap-gwei", c->fee_cap_gwei);
+	return e;
 }
 
 const struct cli *chain_client_cli(const struct chain_client *c)

@@ -68,10 +68,9 @@ static int open_gateway(struct gateway *g)
 				      ? cli_option(g->cli, "gateway")
 				      : NULL;
 	json_t *chains = NULL;
-	uint64_t chain = 0;
-	enum err e = cli_number(g->cli, "chain", UINT64_MAX, &chain, &g->text);
-	int failed = e || address
-			     ? CLI_EXIT_OK
+	uint64_t chain = cli_value(g->cli, "chain", 0);
+	enum err e = ERR_OK;
+	int failed = address ? CLI_EXIT_OK
 			     : cli_call(g->cli, "chain.status", NULL, &chains);
 
 	if (failed && cli_takes(g->cli, "gateway"))

@@ -12,7 +12,6 @@
 #include <stdio.h>
 
 #define NODE_PAYER "payer" /* the name of a key in the node's key directory */
-#define DEPTH_MAX  100000u /* the configuration's limit */
 
 #define QUORUM_MIN_BP 400u
 #define NOTICE_MIN_MS (3 * MS_DAY)
@@ -27,9 +26,9 @@ enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
 		snprintf(o->config, sizeof(o->config), "%s", config);
 	else
 		e = file_path(o->config, cli->data_dir, "config.yaml");
-	return e ? e
-		 : cli_number(cli, "finality-depth", DEPTH_MAX,
-			      &o->finality_depth, text);
+	o->finality_depth = cli_value(cli, "finality-depth", o->finality_depth);
+	return e ? err_set(text, e, "the data directory's path is too long")
+		 : ERR_OK;
 }
 
 /* A node that never sees a finalised block would wait for ever. */

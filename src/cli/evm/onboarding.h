@@ -24,7 +24,8 @@ struct onboarding {
 		"finality-depth", "N", false,                                  \
 			"Treat a block as final after N more blocks, for a "   \
 			"chain without a \"finalized\" block (default: use "   \
-			"that block)"                                          \
+			"that block)",                                         \
+			VALUE_NUMBER, 0, 100000                                \
 	}
 #define OPTION_CONFIG_FILE                                                     \
 	{                                                                      \

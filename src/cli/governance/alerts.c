@@ -132,38 +132,24 @@ static void show_alerts(struct cli *cli, const json_t *list)
 }
 
 /* The option's number as a parameter, when it is given. */
-static enum err put_number(struct cli *cli, json_t *params, const char *option,
-			   uint64_t max, struct err_text *text)
+static void put_number(struct cli *cli, json_t *params, const char *option,
+		       const char *param)
 {
-	uint64_t value = 0;
-	enum err e = cli_number(cli, option, max, &value, text);
-
-	if (!e && cli_option(cli, option))
-		json_put(params,
-			 strcmp(option, "from") == 0 ? "from_height" : option,
-			 json_u64(value));
-	return e;
+	if (cli_option(cli, option))
+		json_put(params, param, json_u64(cli_value(cli, option, 0)));
 }
 
 static int cmd_ALERTS(struct cli *cli)
 {
 	const char *kind = cli_option(cli, "kind");
-	struct err_text text = {""};
 	json_t *params = json_object(), *list;
-	uint64_t limit = 0;
+	const uint64_t limit = cli_value(cli, "limit", 0);
 	int failed;
-	enum err e = cli_number(cli, "limit", UINT32_MAX, &limit, &text);
 
 	if (kind)
 		json_put(params, "kind", json_text(kind, strlen(kind)));
-	if (!e)
-		e = put_number(cli, params, "proposal", UINT32_MAX, &text);
-	if (!e)
-		e = put_number(cli, params, "from", UINT64_MAX, &text);
-	if (e) {
-		json_decref(params);
-		return cli_fail_code(cli, ERR_USAGE, text.text);
-	}
+	put_number(cli, params, "proposal", "proposal");
+	put_number(cli, params, "from", "from_height");
 	failed = cli_call_pages(cli, "alert.list", params, "alerts", limit,
 				&list);
 	return failed ? failed : cli_emit(cli, list, show_alerts);
@@ -171,8 +157,10 @@ static int cmd_ALERTS(struct cli *cli)
 
 static const struct cli_option ALERTS_OPTIONS[] = {
 	{"kind", "KIND", false, "List only alerts of this kind"},
-	{"proposal", "NUMBER", false, "List only alerts about this proposal"},
-	{"from", "HEIGHT", false, "List only alerts from this height or later"},
+	{"proposal", "NUMBER", false, "List only alerts about this proposal",
+	 VALUE_NUMBER, 0, UINT32_MAX},
+	{"from", "HEIGHT", false, "List only alerts from this height or later",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	OPTION_LIMIT,
 	OPTIONS_END};
 

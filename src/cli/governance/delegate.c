@@ -46,14 +46,10 @@ static enum err take_delegation(const struct cli *cli,
 {
 	const char *types = cli_option(cli, "types");
 	const char *amount = cli_option(cli, "amount");
-	const char *expires = cli_option(cli, "expires");
 	enum err e = take_types(types, &d->types, text);
 
-	*lasts_ms = 0;
-	if (!e && amount)
-		e = cli_tokens(amount, &d->amount, text);
-	if (!e && expires)
-		e = cli_duration(expires, lasts_ms, text);
+	d->amount = cli_value(cli, "amount", d->amount);
+	*lasts_ms = cli_value(cli, "expires", 0);
 	if (!e && types && amount)
 		e = err_set(text, ERR_USAGE,
 			    "give --types or --amount, not both");
@@ -170,10 +166,12 @@ static const struct cli_option DELEGATE_OPTIONS[] = {
 	 "Delegate only for these proposal types; takes precedence over other "
 	 "delegations (default: all types)"},
 	{"amount", "TOKENS", false,
-	 "Delegate at most this many tokens of your stake (default: all)"},
+	 "Delegate at most this many tokens of your stake (default: all)",
+	 VALUE_TOKENS},
 	{"expires", "TIME", false,
 	 "End the delegation after this time, such as 30d, 12h, 90m or 45s "
-	 "(default: never)"},
+	 "(default: never)",
+	 VALUE_DURATION, 1},
 	OPTION_VALID,
 	OPTION_NONCE,
 	OPTIONS_END};

@@ -388,11 +388,13 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	{"from", "DATE", false,
 	 "When voting opens, in local time, such as 2027-03-01 or \"1 March "
 	 "2027 18:00\"; \"none\" uses the delay of the proposal type (default: "
-	 "unchanged)"},
+	 "unchanged)",
+	 VALUE_DATE},
 	{"until", "DATE", false,
 	 "When voting closes; a date without a time means the end of that day; "
 	 "\"none\" uses the voting period of the proposal type (default: "
-	 "unchanged)"},
+	 "unchanged)",
+	 VALUE_DATE},
 	OPTION_PRIVACY("unchanged"),
 	{"no-actions", NULL, false, "Remove all actions"},
 	OPTION_ALLOW_UNSUPPORTED,

@@ -17,13 +17,15 @@
 		 "\"1 March "                                                  \
 		 "2027 18:00\"; \"none\" uses the delay of the proposal type " \
 		 "(default: "                                                  \
-		 "none)"},                                                     \
+		 "none)",                                                      \
+		 VALUE_DATE},                                                  \
 		{"until", "DATE", false,                                       \
 		 "When voting closes; a date without a time means the end of " \
 		 "that day; "                                                  \
 		 "\"none\" uses the voting period of the proposal type "       \
 		 "(default: "                                                  \
-		 "none)"},                                                     \
+		 "none)",                                                      \
+		 VALUE_DATE},                                                  \
 		OPTION_PRIVACY(                                                \
 			"secret for an election or a dismissal if the "        \
 			"network "                                             \

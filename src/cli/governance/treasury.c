@@ -161,13 +161,10 @@ static void show_treasury(struct cli *cli, const json_t *t)
 
 static int cmd_TREASURY(struct cli *cli)
 {
-	struct err_text text = {""};
 	json_t *treasury, *payments;
-	uint64_t limit = 0;
+	const uint64_t limit = cli_value(cli, "limit", 0);
 	int failed;
 
-	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	failed = cli_call(cli, "treasury.get", json_object(), &treasury);
 	if (failed)
 		return failed;

@@ -519,13 +519,11 @@ static int list_many(struct cli *cli, const char *by, uint64_t limit)
 static int cmd_VOTER_LIST(struct cli *cli)
 {
 	const char *by = cli_option(cli, "by");
-	struct err_text text = {""};
 	/* A spreadsheet would pass the first hundred off as all. */
-	uint64_t limit = cli->format == FORMAT_CSV ? 0 : 100;
+	const uint64_t limit =
+		cli_value(cli, "limit", cli->format == FORMAT_CSV ? 0 : 100);
 	json_t *params;
 
-	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (by && strcmp(by, "stake") != 0 && strcmp(by, "reputation") != 0)
 		return cli_fail_code(cli, ERR_RPC_PARAMS,
 				     "--by must be stake or reputation");
@@ -541,7 +539,8 @@ static const struct cli_option VOTERS_OPTIONS[] = {
 	{"by", "WHAT", false, "Sort by stake or reputation (default: stake)"},
 	{"limit", "N", false,
 	 "Show at most N accounts; 0 shows all (default: 100, or all with -o "
-	 "csv)"},
+	 "csv)",
+	 VALUE_NUMBER, 0, UINT32_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_VOTER_LIST = {

@@ -463,7 +463,8 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	 "--node)"},
 	{"until", "DATE", false,
 	 "When the links expire (default: the latest time that "
-	 "invitation.expiry_ms allows)"},
+	 "invitation.expiry_ms allows)",
+	 VALUE_DATE, 1},
 	{"reason", "TEXT", false,
 	 "Reference to record permanently, such as \"letter of 3 May\"; give "
 	 "no personal details"},

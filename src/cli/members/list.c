@@ -83,14 +83,11 @@ static int take_filter(struct cli *cli, json_t *params)
 
 static int cmd_MEMBERS_LIST(struct cli *cli)
 {
-	struct err_text text = {""};
 	json_t *params, *members = NULL;
 	const char *search = local_search(cli);
-	uint64_t limit = 0;
+	const uint64_t limit = cli_value(cli, "limit", 0);
 	int failed;
 
-	if (cli_number(cli, "limit", UINT32_MAX, &limit, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	params = json_object();
 	failed = take_filter(cli, params);
 	if (!failed)

@@ -95,7 +95,6 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 {
 	struct payload payload = {.kind = PAYLOAD_GUARDIANS};
 	struct public_key keys[LIMIT_GUARDIANS];
-	struct err_text text = {""};
 	const uint32_t count = (uint32_t)cli->word_count;
 	uint64_t threshold = count ? count / 2 + 1 : 0;
 	json_t *sent = NULL;
@@ -105,8 +104,8 @@ static int cmd_MEMBERS_GUARDIANS(struct cli *cli)
 		return cli_fail_code(
 			cli, ERR_USAGE,
 			"give either up to 8 guardians or --remove");
-	if (cli_number(cli, "threshold", count, &threshold, &text) ||
-	    (count > 0 && threshold == 0))
+	threshold = cli_value(cli, "threshold", threshold);
+	if (threshold > count || (count > 0 && threshold == 0))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--threshold must be between 1 and the "
 				     "number of guardians");
@@ -126,7 +125,8 @@ static const struct cli_option MEMBERS_GUARDIANS_OPTIONS[] = {
 	OPTION_AS,
 	{"threshold", "N", false,
 	 "Number of guardians that must approve a new key (default: more than "
-	 "half)"},
+	 "half)",
+	 VALUE_NUMBER, 0, LIMIT_GUARDIANS},
 	{"remove", NULL, false, "Remove all guardians"},
 	OPTION_VALID,
 	OPTION_NONCE,

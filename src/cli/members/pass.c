@@ -23,11 +23,8 @@ static enum err take_lifetime(const struct cli *cli, struct remote_pass *pass,
 			      struct err_text *text)
 {
 	const uint64_t max_ms = read_pass_lifetime_ms(pass->scope);
-	const char *given = cli_option(cli, "valid");
 
-	pass->lifetime_ms = max_ms;
-	if (given && cli_duration(given, &pass->lifetime_ms, text))
-		return ERR_USAGE;
+	pass->lifetime_ms = cli_value(cli, "valid", max_ms);
 	if (pass->lifetime_ms > max_ms)
 		return err_set(text, ERR_USAGE,
 			       "--valid must be at most 24h, or 400d with "
@@ -84,7 +81,8 @@ static const struct cli_option PASS_OPTIONS[] = {
 	 "opens nothing else"},
 	{"valid", "TIME", false,
 	 "Time until the pass expires (default and maximum: 24h, or 400d with "
-	 "--feeds)"},
+	 "--feeds)",
+	 VALUE_DURATION, 1},
 	OPTIONS_END};
 
 static const struct cli_field PASS_OUTPUT[] = {

@@ -59,13 +59,12 @@ static int cmd_DASHBOARD(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct fleet *fleet = NULL;
-	uint64_t port = 0;
-	enum err e = cli_number(cli, "port", UINT16_MAX, &port, &text);
+	const uint64_t port = cli_value(cli, "port", 0);
+	enum err e;
 	int code;
 
 	signal(SIGPIPE, SIG_IGN);
-	if (!e)
-		e = fleet_new(&fleet, cli, &text);
+	e = fleet_new(&fleet, cli, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	code = serve(cli, fleet, (uint16_t)port);
@@ -74,7 +73,8 @@ static int cmd_DASHBOARD(struct cli *cli)
 
 static const struct cli_option DASHBOARD_OPTIONS[] = {
 	{"port", "N", false,
-	 "Port to listen on at 127.0.0.1 (default: any free port)"},
+	 "Port to listen on at 127.0.0.1 (default: any free port)",
+	 VALUE_NUMBER, 0, UINT16_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_DASHBOARD = {

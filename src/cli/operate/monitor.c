@@ -173,11 +173,9 @@ static int cmd_MONITOR_RULES(struct cli *cli)
 {
 	struct alerting_options options = {ALERTING_JOB, ALERTING_RUNBOOK, 0};
 	struct err_text text = {""};
-	uint64_t drill_s = 0;
-	enum err e = cli_number(cli, "drill", DRILL_S_MAX, &drill_s, &text);
+	const uint64_t drill_s = cli_value(cli, "drill", 0);
+	enum err e = take_word(cli, &options.job, "job", &text);
 
-	if (!e)
-		e = take_word(cli, &options.job, "job", &text);
 	if (!e)
 		e = take_word(cli, &options.runbook, "runbook", &text);
 	if (e)
@@ -195,7 +193,8 @@ static const struct cli_option RULES_OPTIONS[] = {
 	 "(default: " ALERTING_RUNBOOK ")"},
 	{"drill", "SECONDS", false,
 	 "For a drill: limit the time that any rule waits before it fires "
-	 "(default: no limit)"},
+	 "(default: no limit)",
+	 VALUE_SECONDS, 0, DRILL_S_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_MONITOR_RULES = {

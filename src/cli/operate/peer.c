@@ -76,13 +76,10 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 
 static int cmd_PEER_BAN(struct cli *cli)
 {
-	struct err_text text = {""};
-	uint64_t seconds = 0;
+	const uint64_t seconds = cli_value(cli, "for", 0);
 	json_t *params;
 	int failed;
 
-	if (cli_number(cli, "for", UINT32_MAX, &seconds, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	params = params_peer(cli, &failed);
 	if (failed)
 		return failed;
@@ -92,7 +89,8 @@ static int cmd_PEER_BAN(struct cli *cli)
 }
 
 static const struct cli_option BAN_OPTIONS[] = {
-	{"for", "SECONDS", false, "Duration of the ban (default: permanent)"},
+	{"for", "SECONDS", false, "Duration of the ban (default: permanent)",
+	 VALUE_SECONDS, 0, UINT32_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_PEER_BAN = {

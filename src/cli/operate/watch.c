@@ -317,8 +317,7 @@ static int cmd_WATCH(struct cli *cli)
 	bool begun = false, was_behind = false;
 	enum err e = take_from(&s, &text);
 
-	if (!e)
-		e = cli_number(cli, "count", UINT64_MAX, &s.left, &text);
+	s.left = cli_value(cli, "count", s.left);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	if (csv_check_event_columns(cli))
@@ -358,7 +357,8 @@ static const struct cli_option WATCH_OPTIONS[] = {
 	{"from", "HEIGHT[.POSITION]", false,
 	 "Start at this block, or at this event within it (default: the next "
 	 "block)"},
-	{"count", "N", false, "Exit after N events (default: no limit)"},
+	{"count", "N", false, "Exit after N events (default: no limit)",
+	 VALUE_NUMBER, 0, UINT64_MAX},
 	{"no-names", NULL, false,
 	 "Do not look up names and titles; use this for thousands of events "
 	 "per second"},

@@ -29,11 +29,8 @@ static void show_audit(struct cli *cli, const json_t *list)
 
 static int cmd_AUDIT_TAIL(struct cli *cli)
 {
-	struct err_text text = {""};
-	uint64_t count = 20;
+	const uint64_t count = cli_value(cli, "count", 20);
 
-	if (cli_number(cli, "count", 1000, &count, &text))
-		return cli_fail_code(cli, ERR_USAGE, text.text);
 	return cli_list_whole(cli, "audit.tail",
 			      cli_params_number("count", count), "entries",
 			      show_audit);
@@ -41,7 +38,8 @@ static int cmd_AUDIT_TAIL(struct cli *cli)
 
 static const struct cli_option TAIL_OPTIONS[] = {
 	{"count", "N", false,
-	 "Number of entries to show, at most 1000 (default: 20)"},
+	 "Number of entries to show, at most 1000 (default: 20)", VALUE_NUMBER,
+	 0, 1000},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_AUDIT_TAIL = {

@@ -69,17 +69,15 @@ static void choose_directory(struct server *s)
 static enum err take_port(const struct cli *cli, const char *option,
 			  uint16_t *port, struct err_text *text)
 {
-	uint64_t value = *port;
-	const enum err e = cli_number(cli, option, UINT16_MAX, &value, text);
+	const uint64_t value = cli_value(cli, option, *port);
 
-	if (!e && cli_option(cli, option) &&
-	    (value < 1024 || (*port && *port != value)))
+	if (*port && *port != value)
 		return err_set(text, ERR_USAGE,
-			       "--%s must be at least 1024, and agree with any "
+			       "--%s must agree with the "
 			       "port in DOMAIN",
 			       option);
 	*port = (uint16_t)value;
-	return e;
+	return ERR_OK;
 }
 
 static enum err take_options(struct server *s, struct err_text *text)
@@ -701,9 +699,11 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "With --restore, take the ledger from this backup of an observer if "
 	 "it is newer"},
 	{"http-port", "PORT", false,
-	 "Loopback port of the node's HTTP listener (default: 8080)"},
+	 "Loopback port of the node's HTTP listener (default: 8080)",
+	 VALUE_NUMBER, 1024, UINT16_MAX},
 	{"peer-port", "PORT", false,
-	 "Port for the nodes of further operators (default: 7946)"},
+	 "Port for the nodes of further operators (default: 7946)",
+	 VALUE_NUMBER, 1024, UINT16_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_SETUP = {

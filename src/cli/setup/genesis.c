@@ -42,15 +42,14 @@ static int cmd_GENESIS_ENTRY(struct cli *cli)
 	const char *chain_id = cli_option(cli, "chain-id");
 	const char *name = cli_option(cli, "name");
 	const char *address = cli_option(cli, "address");
-	uint64_t weight = WEIGHT_DEFAULT;
+	uint64_t weight = cli_value(cli, "weight", WEIGHT_DEFAULT);
 	struct err_text text = {""};
 	struct secret_key *key;
 	struct founder founder;
 	int failed;
-	enum err e = cli_number(cli, "weight", LIMIT_VALIDATOR_WEIGHT, &weight,
-				&text);
+	enum err e = ERR_OK;
 
-	if (!e && (!chain_id || !name || !address))
+	if (!chain_id || !name || !address)
 		e = err_set(&text, ERR_USAGE,
 			    "--chain-id, --name and --address are required");
 	/* The node key is in the data directory, regardless of --keys. */
@@ -73,7 +72,8 @@ static const struct cli_option ENTRY_OPTIONS[] = {
 	{"address", "HOST:PORT", false,
 	 "Address at which other nodes reach this node (required)"},
 	{"weight", "N", false,
-	 "Weight of this node in the validator set (default: 100)"},
+	 "Weight of this node in the validator set (default: 100)",
+	 VALUE_NUMBER, 0, LIMIT_VALIDATOR_WEIGHT},
 	OPTIONS_END};
 
 static const struct cli_field GENESIS_ENTRY_OUTPUT[] = {

@@ -240,17 +240,16 @@ static const char *signer_name(const struct cli *cli)
 static int prepare(struct cli *cli, struct signer *s,
 		   const struct payload *payload)
 {
-	uint64_t seconds = VALID_DEFAULT_S;
+	uint64_t seconds = cli_value(cli, "valid", VALID_DEFAULT_S);
 	struct err_text text = {""};
 	const char *as = signer_name(cli);
 	int failed;
-	enum err e = cli_number(cli, "valid", 86400, &seconds, &text);
+	enum err e = ERR_OK;
 
 	/* Some commands sign more than one transaction. */
-	if (!e && cli_takes(cli, "nonce"))
-		e = cli_number(cli, "nonce", UINT64_MAX, &s->choice.nonce,
-			       &text);
-	if (!e && !as)
+	if (cli_takes(cli, "nonce"))
+		s->choice.nonce = cli_value(cli, "nonce", s->choice.nonce);
+	if (!as)
 		e = err_set(&text, ERR_USAGE,
 			    "--as is required: give the name of the signing "
 			    "key, as shown by key list");

@@ -178,11 +178,8 @@ static enum err up(struct cli *cli, struct network *net,
 	enum err e;
 
 	dir = dir ? dir : DEFAULT_DIR;
-	e = cli_number(cli, "validators", LIMIT_VALIDATORS, &validators, text);
-	if (!e)
-		e = cli_number(cli, "observers", 32, &observers, text);
-	if (e)
-		return e;
+	validators = cli_value(cli, "validators", validators);
+	observers = cli_value(cli, "observers", observers);
 	earlier_keys = network_list_keys(dir);
 	spec = (struct network_spec){
 		.dir = dir,
@@ -268,10 +265,12 @@ static int cmd_TESTNET_UP(struct cli *cli)
 
 static const struct cli_option UP_OPTIONS[] = {
 	OPTION_DIR,
-	{"validators", "N", false, "Number of validators (default: 4)"},
+	{"validators", "N", false, "Number of validators (default: 4)",
+	 VALUE_NUMBER, 0, LIMIT_VALIDATORS},
 	{"observers", "N", false,
 	 "Number of observers, which follow the network without signing "
-	 "(default: 0)"},
+	 "(default: 0)",
+	 VALUE_NUMBER, 0, 32},
 	{"voters", "FILE.csv", false,
 	 "CSV file of voters with the columns name, stake and reputation "
 	 "(default: ten demo voters)"},
@@ -743,14 +742,11 @@ static void print_tail(const char *dir, uint64_t lines)
 static int cmd_TESTNET_LOGS(struct cli *cli)
 {
 	struct err_text text = {""};
-	uint64_t lines = 20;
+	uint64_t lines = cli_value(cli, "lines", 20);
 	struct network *net;
 	struct part part = {NULL, NULL, 0};
-	enum err e = cli_number(cli, "lines", UINT32_MAX, &lines, &text);
+	enum err e = load(cli, &net, &text);
 
-	if (e)
-		return fail(cli, e, &text);
-	e = load(cli, &net, &text);
 	if (!e && cli->word_count > 0)
 		e = take_part(cli, net, &part, &text);
 	if (e) {
@@ -772,7 +768,8 @@ static int cmd_TESTNET_LOGS(struct cli *cli)
 static const struct cli_option LOGS_OPTIONS[] = {
 	OPTION_DIR,
 	{"lines", "N", false,
-	 "Number of lines to show from each log (default: 20)"},
+	 "Number of lines to show from each log (default: 20)", VALUE_NUMBER, 0,
+	 UINT32_MAX},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_TESTNET_LOGS = {

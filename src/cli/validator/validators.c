@@ -110,7 +110,8 @@ static const struct cli_option VALIDATORS_OPTIONS[] = {
 	 "Also list nodes that have declared themselves ready to validate"},
 	{"limit", "N", false,
 	 "With --history, show at most N epochs; 0 means all (default: "
-	 "0)"},
+	 "0)",
+	 VALUE_NUMBER, 0, UINT32_MAX},
 	OPTIONS_END};
 
 static const struct cli_field VALIDATORS_OUTPUT[] = {

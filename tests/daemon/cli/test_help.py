@@ -73,7 +73,7 @@ def test_help_of_every_command(program):
         page = run(program, f"help {name}")
         assert page == run(program, f"{name} --help")
         assert page.startswith(f"usage: bcai-gov {name}")
-        assert "(default: 30)" in page
+        assert "lists the global options" in page and "\n  --dry-run " not in page
         assert not too_wide(page)
 
 
@@ -82,6 +82,12 @@ def test_help_of_every_command(program):
     ("helth --help", 'did you mean "health"?'),
     ("help key nwe", 'did you mean "key new"?'),
     ("keys list", 'did you mean "key list"?'),
+    ("peer list", 'did you mean "peers"?'),
+    ("validator list", 'did you mean "validators"?'),
+    ("backup restore", 'did you mean "restore"?'),
+    ("list keys", 'did you mean "key list"?'),
+    ("submit proposal", 'did you mean "proposal submit"?'),
+    ("key tally", "the subcommands are"),
     ("frobnicate", "hint: `bcai-gov help` gives an overview"),
     ("key frobnicate --help", "the subcommands are: new, show"),
     ("key", "key needs a subcommand: new, show"),

@@ -163,7 +163,7 @@ def test_one_server_refusals(context):
         (("setup", "localhost"), USAGE, "--votes meetings or --votes days"),
         ((*days, "--name", "a\nrole: observer"), USAGE, "one line"),
         ((*days, "--proxy", "iis"), USAGE, "--proxy must be"),
-        ((*days, "--http-port", "80"), USAGE, "at least 1024"),
+        ((*days, "--http-port", "80"), USAGE, "from 1024"),
         ((*days, "--http-port", "7946"), USAGE, "must differ"),
         ((*days, "--param", "members.equal=0"), USAGE, "members.equal must be 1")])
     assert not folder.exists()

@@ -337,7 +337,6 @@ static void options_are_found_again(void **state)
 {
 	struct err_text text = {""};
 	struct cli cli;
-	uint64_t n = 7;
 	int at = 0;
 
 	(void)state;
@@ -351,13 +350,48 @@ static void options_are_found_again(void **state)
 	assert_string_equal(cli_option_next(&cli, "param", &at), "a=1");
 	assert_string_equal(cli_option_next(&cli, "param", &at), "b=2");
 	assert_null(cli_option_next(&cli, "param", &at));
-	assert_int_equal(cli_number(&cli, "observers", 9, &n, &text), ERR_OK);
-	assert_int_equal(n, 7);
-	assert_int_equal(cli_number(&cli, "validators", 9, &n, &text), ERR_OK);
-	assert_int_equal(n, 5);
-	assert_int_equal(cli_number(&cli, "validators", 4, &n, &text),
-			 ERR_USAGE);
+	assert_int_equal(cli_value(&cli, "observers", 7), 7);
+	assert_int_equal(cli_value(&cli, "validators", 7), 5);
 	cli_free(&cli);
+}
+
+static void typed_options_share_their_spellings(void **state)
+{
+	static const struct {
+		const char *line, *option;
+		uint64_t value; /* 0 for a refusal */
+	} CASES[] = {
+		{"backup|rotate|d|--keep|14", "keep", 14},
+		{"backup|rotate|d|--keep|2 Weeks", "keep", 14},
+		{"backup|rotate|d|--keep|36h", "keep", 0},
+		{"backup|rotate|d|--keep|0", "keep", 0},
+		{"vote|1|for|--valid|1.5h|--wait|finalised", "valid", 5400},
+		{"vote|1|for|--valid|1,5h", "valid", 0},
+		{"vote|1|for|--valid|3M", "valid", 0},
+		{"vote|1|for|--valid|86401", "valid", 0},
+		{"election|create|--min-support-bp|12.5%", "min-support-bp",
+		 1250},
+		{"election|create|--min-support-bp|100%", "min-support-bp", 0},
+		{"delegate|set|a|--amount|1500", "amount", 1500000000},
+		{"delegate|set|a|--amount|1,500 tokens", "amount", 1500000000},
+		{"delegate|set|a|--amount|1,500", "amount", 0},
+		{"delegate|set|a|--expires|2 minutes", "expires", 120000},
+		{"delegate|set|a|--expires|none", "expires", 0},
+		{"proposal|submit|--until|3/4/2027", "until", 0},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		struct err_text text = {""};
+		struct cli cli;
+		const enum err e = parse(&cli, CASES[i].line, &text);
+
+		if (e != (CASES[i].value ? ERR_OK : ERR_USAGE) ||
+		    (!e &&
+		     cli_value(&cli, CASES[i].option, 0) != CASES[i].value))
+			fail_msg("%s: %s", CASES[i].line, text.text);
+		cli_free(&cli);
+	}
 }
 
 static void numbers_are_taken_as_they_are_shown(void **state)
@@ -1099,6 +1133,7 @@ TEST_SUITE(test_cli)
 		cmocka_unit_test(help_has_the_actions_where_they_are_taken),
 		cmocka_unit_test(help_is_found_wherever_it_is_asked_for),
 		cmocka_unit_test(options_are_found_again),
+		cmocka_unit_test(typed_options_share_their_spellings),
 		cmocka_unit_test(help_texts_follow_the_style_rules),
 		cmocka_unit_test(group_names_and_aliases_are_unambiguous),
 		cmocka_unit_test(
