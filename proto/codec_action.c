@@ -78,6 +78,7 @@ static bool take_call(struct action_call *out, const Bcai__Tx__CallAction *pb)
 	out->data = (struct bytes){pb->data.data, pb->data.len};
 	out->gas = pb->gas;
 	out->require_true = pb->require_true;
+	out->signature = data_text(pb->signature);
 	return data_take(out->target.b, EVM_ADDRESS_BYTES, pb->target) &&
 	       take_amount(&out->value, pb->value) &&
 	       data_take(out->code_hash.b, HASH_BYTES, pb->code_hash) &&
@@ -156,6 +157,7 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 	case ACTION_COUNCIL:
 	case ACTION_TRANSFER:
 	case ACTION_CALL:
+	case ACTION_TREASURY_CALL:
 		break;
 	}
 	return false;
@@ -183,7 +185,7 @@ static enum err take_action(struct action *out, struct arena *arena,
 			pb->trustees->n_members, NAMED_TRUSTEES_MAX);
 	if (out->kind == ACTION_TRANSFER)
 		good = take_transfer(&out->transfer, pb->transfer);
-	else if (out->kind == ACTION_CALL)
+	else if (action_is_call(out))
 		good = take_call(&out->call, pb->call);
 	else
 		good = take_native(out, pb);
@@ -197,7 +199,7 @@ enum err codec_take_actions(struct action_list *out, struct arena *arena,
 
 	out->list = NULL;
 	out->count = 0;
-	if (count > LIMIT_ACTIONS)
+	if (count > ACTIONS_MAX)
 		return ERR_TOO_LARGE;
 	if (count == 0)
 		return ERR_OK;
@@ -319,7 +321,8 @@ static void give_transfer(Bcai__Tx__TransferAction *pb,
 	pb->amount = amount_of(&t->amount);
 }
 
-static void give_call(Bcai__Tx__CallAction *pb, const struct action_call *c)
+static bool give_call(Bcai__Tx__CallAction *pb, struct arena *arena,
+		      const struct action_call *c)
 {
 	bcai__tx__call_action__init(pb);
 	pb->chain = c->chain;
@@ -332,6 +335,8 @@ static void give_call(Bcai__Tx__CallAction *pb, const struct action_call *c)
 	if (!evm_address_is_zero(&c->implementation))
 		pb->implementation =
 			data_lend(c->implementation.b, EVM_ADDRESS_BYTES);
+	pb->signature = codec_string(arena, c->signature);
+	return pb->signature != NULL;
 }
 
 static bool give_part(union part *p, struct arena *arena,
@@ -372,8 +377,8 @@ static bool give_part(union part *p, struct arena *arena,
 		give_transfer(&p->transfer, &a->transfer);
 		return true;
 	case ACTION_CALL:
-		give_call(&p->call, &a->call);
-		return true;
+	case ACTION_TREASURY_CALL:
+		return give_call(&p->call, arena, &a->call);
 	case ACTION_OVERRIDE:
 		bcai__tx__override_action__init(&p->override);
 		p->override.proposal = a->override.proposal;

@@ -129,6 +129,9 @@ static bool take_transaction(struct payload_chain_report *out,
 		return data_take(out->tx.b, HASH_BYTES, pb->tx) &&
 		       take_address(&out->address, pb->address);
 	memset(&out->tx, 0, sizeof(out->tx));
+	if (pb->kind == SEEN_TREASURY)
+		return pb->tx.len == 0 &&
+		       take_address(&out->address, pb->address);
 	memset(&out->address, 0, sizeof(out->address));
 	return pb->tx.len == 0 && pb->address.len == 0;
 }
@@ -223,6 +226,8 @@ static void give_report(Bcai__Tx__ChainReport *pb,
 		pb->tx = data_lend(r->tx.b, HASH_BYTES);
 		pb->address = address_of(&r->address);
 	}
+	if (r->kind == SEEN_TREASURY)
+		pb->address = address_of(&r->address);
 	pb->amount = r->amount;
 	if (!public_key_equal(&r->account, &nobody))
 		pb->account = data_lend(r->account.b, PUBLIC_KEY_BYTES);

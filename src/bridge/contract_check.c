@@ -13,8 +13,10 @@
 #include "bridge/theft.h"
 #include "chain/abi.h"
 #include "chain/values.h"
+#include "governance/proposals/actions.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define ASK_AGAIN_MS 5000u
@@ -129,6 +131,29 @@ static void say_word(struct bridge_chain *c, uint32_t seat)
 	mainchain_say(c->main, &p);
 }
 
+static void report_treasury(struct bridge_chain *c, uint32_t seat)
+{
+	const struct chain_state *state = client_state(c);
+
+	if (!client_is_open(c) || state->treasury_calls ||
+	    !c->contract_check.treasury_calls ||
+	    !same_contracts(&state->contracts, &c->config->contracts) ||
+	    mainchain_protocol(c->main) < PROTOCOL_TREASURY_CALLS ||
+	    governance_chain_reported(client_governance(c), state->id,
+				      SEEN_TREASURY, state->epoch, seat))
+		return;
+
+	const struct payload report = {
+		.kind = PAYLOAD_CHAIN_REPORT,
+		.chain_report = {.chain = state->id,
+				 .kind = SEEN_TREASURY,
+				 .number = state->epoch,
+				 .address = c->contract_check.safe},
+	};
+
+	mainchain_say(c->main, &report);
+}
+
 /* --- What the contracts say --- */
 
 /* What is asked, in this order; the first five are code. */
@@ -227,6 +252,22 @@ static enum err first_error(const json_t *answers, struct err_text *text)
 	return ERR_OK;
 }
 
+/* A treasury is no proxy, so its code contains the selector of each function.
+ */
+static bool can_make_calls(const json_t *treasury_code)
+{
+	uint8_t push[1 + ABI_SELECTOR_BYTES] = {0x63}; /* PUSH4 */
+	struct bytes code;
+	bool found;
+
+	if (!json_read_bytes(&code, treasury_code))
+		return false;
+	abi_selector(push + 1, TREASURY_PERFORM);
+	found = memmem(code.data, code.size, push, sizeof(push)) != NULL;
+	free((void *)code.data);
+	return found;
+}
+
 /* Read the payer's code, and the treasury's Safe or its module. Returns the
  * position of the next result. */
 static size_t read_optional(struct bridge_chain *c, const json_t *answers)
@@ -249,10 +290,19 @@ static size_t read_optional(struct bridge_chain *c, const json_t *answers)
 	}
 	if (check->safe_known)
 		return at;
-	check->safe_known = true;
-	if (json_read_data(word, sizeof(word), json_array_get(answers, at)))
+
+	const bool makes_calls =
+		can_make_calls(json_array_get(answers, ASK_CODE + 1));
+
+	/* Only an older treasury lacks safe(). Otherwise it is requested again.
+	 */
+	check->safe_known = !makes_calls;
+	if (json_read_data(word, sizeof(word), json_array_get(answers, at))) {
 		memcpy(check->safe.b, word + sizeof(word) - EVM_ADDRESS_BYTES,
 		       EVM_ADDRESS_BYTES);
+		check->safe_known = true;
+		check->treasury_calls = makes_calls;
+	}
 	return at + 1;
 }
 
@@ -570,6 +620,8 @@ void contract_check_look(struct bridge_chain *c)
 		chain_rpc_doubt(c->rpc);
 		chain_rpc_each(c->rpc, questions(c), on_answers, c);
 	}
-	if (c->contract_check.good && seat != UINT32_MAX)
+	if (c->contract_check.good && seat != UINT32_MAX) {
 		say_word(c, seat);
+		report_treasury(c, seat);
+	}
 }

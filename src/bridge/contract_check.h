@@ -26,6 +26,7 @@ struct contract_check {
 	bool safe_known;
 	struct evm_address safe; /* zeros: an ordinary treasury */
 	bool gateway_is_module;	 /* of that Safe */
+	bool treasury_calls;	 /* the treasury's code has TREASURY_PERFORM */
 };
 
 void contract_check_look(struct bridge_chain *c);

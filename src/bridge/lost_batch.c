@@ -81,8 +81,10 @@ uint32_t lost_batch_calls(const struct chain_task *t,
 
 	enactment_of_batch(&enacted, g, task_batch(t),
 			   (struct bytes){l->actions, l->actions_size});
-	return chain_calls_of(&t->client->config->contracts, &enacted.actions,
-			      l->pay_gas, out, memory);
+	return chain_calls_of(
+		&t->client->config->contracts, &enacted.actions,
+		governance_proposal(g, task_batch(t)->proposal)->type,
+		l->pay_gas, out, memory);
 }
 
 /* --- Signatures --- */

@@ -6,6 +6,7 @@
 #include "bridge/effects.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
+#include "chain/call_result.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -92,7 +93,8 @@ void proxy_check_init(struct chain_task *t)
 	for (uint32_t i = 0; i < batch.call_count; i++)
 		if (!evm_address_is_zero(&calls[i].implementation))
 			p->list[p->count++] = (struct proxy){
-				calls[i].target, calls[i].implementation};
+				call_as_proposed(&calls[i]).target,
+				calls[i].implementation};
 	free(memory);
 }
 

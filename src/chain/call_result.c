@@ -33,11 +33,24 @@ struct chain_call call_unwrap(const struct chain_call *call)
 	struct chain_call inner = *call;
 	struct reader r;
 
+	if (abi_begin(&r, call->data, TREASURY_PERFORM) ||
+	    abi_begin(&r, call->data, TREASURY_PERFORM_RESERVED)) {
+		word_read_address(&r, &inner.target);
+		read_copy(&r, inner.value.b, U256_BYTES);
+		inner.data = abi_read_bytes(&r);
+		read_copy(&r, inner.code_hash.b, HASH_BYTES);
+		return r.bad ? *call : inner;
+	}
 	if (!abi_begin(&r, call->data, "callAsset(address,bytes)"))
 		return *call;
 	word_read_address(&r, &inner.target);
 	inner.data = abi_read_bytes(&r);
 	return r.bad ? *call : inner;
+}
+
+struct chain_call call_as_proposed(const struct chain_call *call)
+{
+	return call->by_treasury ? call_unwrap(call) : *call;
 }
 
 bool call_may_return_nothing(struct bytes data)

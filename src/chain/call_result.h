@@ -14,8 +14,10 @@ enum call_returns {
 	CALL_RETURNS_BOOLEAN_FIRST,
 };
 
-/* The call that the treasury's `callAsset` would make, or `call` itself. */
+/* The call that the treasury would make, or `call` itself. */
 struct chain_call call_unwrap(const struct chain_call *call);
+/* The call as its action states it. Only a treasury-call is unwrapped. */
+struct chain_call call_as_proposed(const struct chain_call *call);
 
 enum call_returns call_returns_of(struct bytes data);
 /* Whether widely used tokens, such as USDT and all ERC-721 tokens, implement

@@ -134,7 +134,7 @@ static enum err expected_hash(struct store *s, struct hash *out,
 static bool has_hash(uint8_t kind, struct bytes record,
 		     const struct hash *expected)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 	struct bytes title, text;
 	struct hash hash;

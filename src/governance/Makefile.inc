@@ -82,6 +82,8 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_rotations.c \
 	src/governance/bridge/chain_signatures.c \
 	src/governance/bridge/chain_stake.c \
+	src/governance/bridge/treasury_calls.c \
+	src/governance/bridge/treasury_calls.h \
 	src/governance/bridge/chains.h \
 	src/governance/bridge/mainchain.c src/governance/bridge/mainchain.h \
 	src/governance/delegation/carry.c src/governance/delegation/carry.h \

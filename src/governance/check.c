@@ -289,7 +289,7 @@ static enum err check_publish(const struct governance *g,
 {
 	enum err err = check_own(g, ctx, p->proposal, 1u << STATE_DRAFT, text);
 	const struct entry *e = entry_of(g, p->proposal);
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	if (err != ERR_OK)

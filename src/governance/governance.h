@@ -489,7 +489,7 @@ const struct governance_act *governance_act(const struct governance *g,
 void governance_act_actions(const struct governance *g, uint32_t number,
 			    struct action_list *actions,
 			    struct action_list *revert,
-			    struct action room[2 * LIMIT_ACTIONS]);
+			    struct action room[2 * ACTIONS_MAX]);
 /* The accounts that have vetoed the proposal, in order. Lent. */
 uint32_t governance_vetoes(const struct governance *g, uint32_t number,
 			   const uint32_t **accounts);

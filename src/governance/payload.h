@@ -247,12 +247,14 @@ enum chain_seen { /* what is reported */
 		  SEEN_LOST = 5, /* the first deposit that the chain has lost */
 		  SEEN_FROZEN =
 			  6, /* a chain batch that must outlast a freeze */
+		  SEEN_TREASURY = 7, /* it can make calls; its Safe */
 };
 
 /* Whether a report of this kind names an EVM transaction. */
 static inline bool chain_seen_has_transaction(uint32_t kind)
 {
-	return kind != SEEN_TAKEN && kind != SEEN_LOST && kind != SEEN_FROZEN;
+	return kind != SEEN_TAKEN && kind != SEEN_LOST && kind != SEEN_FROZEN &&
+	       kind != SEEN_TREASURY;
 }
 
 enum chain_outcome {
@@ -276,6 +278,10 @@ static inline bool chain_outcome_is_reported(enum chain_outcome outcome)
 }
 
 #define CHAIN_REASON_BYTES 256
+
+/* The most actions of a proposal that acts on an EVM chain. Every other list
+ * has at most LIMIT_ACTIONS. */
+#define ACTIONS_MAX LIMIT_EXECUTED_ACTIONS
 
 struct payload_link {
 	struct evm_address address;

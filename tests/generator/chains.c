@@ -3,6 +3,7 @@
 #include "tests/generator/internal.h"
 
 static const struct evm_address OUTSIDER = {{0xee}};
+static const struct evm_address SAFE = {{0x5a}};
 
 static uint64_t chain_id(struct generator *gen)
 {
@@ -218,7 +219,8 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 {
 	const struct chain_anchor *anchor = pending_anchor(gen);
 
-	r->kind = 1 + gen_roll(gen, SEEN_FROZEN);
+	r->kind = 1 + gen_roll(gen,
+			       c->treasury_calls ? SEEN_FROZEN : SEEN_TREASURY);
 	switch ((enum chain_seen)r->kind) {
 	case SEEN_BATCH:
 		return has_rollbacks(gen) && gen_one_in(gen, 3)
@@ -238,6 +240,10 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 		return has_rollbacks(gen) && gen_one_in(gen, 4);
 	case SEEN_FROZEN:
 		return report_freeze(gen, r, c);
+	case SEEN_TREASURY:
+		r->number = c->epoch;
+		r->address = gen_one_in(gen, 10) ? OUTSIDER : SAFE;
+		return true;
 	}
 	return false;
 }
@@ -295,6 +301,18 @@ bool gen_action_call(struct generator *gen, struct action *a)
 	a->call.data = gen_text("call");
 	a->call.gas = 100000;
 	a->call.require_true = gen_one_in(gen, 4);
+	if (gen_one_in(gen, 4))
+		a->call.signature = gen_text("call()");
+	return true;
+}
+
+bool gen_action_treasury_call(struct generator *gen, struct action *a)
+{
+	if (!gen_action_call(gen, a))
+		return false;
+	if (gen_one_in(gen, 6))
+		a->call.target = SAFE;
+	a->call.value.b[U256_BYTES - 1] = (uint8_t)gen_roll(gen, 3);
 	return true;
 }
 

@@ -246,8 +246,8 @@ gen_action_fn gen_action_validators, gen_action_upgrade;
 /* ---- chains.c ---- */
 
 gen_payload_fn gen_chain_word, gen_chain_sign, gen_chain_report, gen_withdraw;
-gen_action_fn gen_action_transfer, gen_action_call, gen_action_reconcile,
-	gen_action_close_chain;
+gen_action_fn gen_action_transfer, gen_action_call, gen_action_treasury_call,
+	gen_action_reconcile, gen_action_close_chain;
 
 /* To reach the shortlist rule, some elections have few places, hidden ballots
  * and a rush of nominations. The office of such an election, or NULL. */

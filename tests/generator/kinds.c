@@ -115,6 +115,8 @@ static struct action_rule action_rule(enum action_kind kind)
 		return (struct action_rule){gen_action_transfer, {4, 0}};
 	case ACTION_CALL:
 		return (struct action_rule){gen_action_call, {4, 0}};
+	case ACTION_TREASURY_CALL:
+		return (struct action_rule){gen_action_treasury_call, {4, 0}};
 	case ACTION_OVERRIDE:
 		return (struct action_rule){gen_action_override, {4, 2}};
 	case ACTION_REGISTRARS:

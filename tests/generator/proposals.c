@@ -5,7 +5,7 @@
 
 #define RECENT_PROPOSALS 48U
 #define BALLOTS_MAX	 12U
-#define ACTIONS_MAX	 3U
+#define FEW_ACTIONS	 3U
 #define NOMINATION_MS	 6000U
 
 static uint32_t oldest_recent(const struct generator *gen)
@@ -60,9 +60,23 @@ static void lower_quorum(struct generator *gen, struct action *out)
 		1;
 }
 
+/* Repeats the first payment, around the limit of other lists or up to its own.
+ */
+static void lengthen(struct generator *gen, struct action_list *actions)
+{
+	const uint32_t count = gen_one_in(gen, 2)
+				       ? ACTIONS_MAX
+				       : LIMIT_ACTIONS + gen_roll(gen, 2);
+	struct action *list = gen_alloc(gen, count * sizeof(*list));
+
+	for (uint32_t i = 0; i < count; i++)
+		list[i] = actions->list[i < actions->count ? i : 0];
+	*actions = (struct action_list){list, count};
+}
+
 static bool choose_actions(struct generator *gen, struct action_list *out)
 {
-	struct action *list = gen_alloc(gen, ACTIONS_MAX * sizeof(*list));
+	struct action *list = gen_alloc(gen, FEW_ACTIONS * sizeof(*list));
 
 	out->list = list;
 	if (protection_applies(gen->g) && gen_one_in(gen, 16)) {
@@ -76,7 +90,7 @@ static bool choose_actions(struct generator *gen, struct action_list *out)
 		out->count = 1;
 		return gen_office_election(gen, list);
 	}
-	out->count = gen_one_in(gen, 4) ? gen_roll(gen, ACTIONS_MAX + 1) : 1;
+	out->count = gen_one_in(gen, 4) ? gen_roll(gen, FEW_ACTIONS + 1) : 1;
 	for (uint32_t i = 0; i < out->count; i++) {
 		const enum action_kind kind = i > 0 && gen_one_in(gen, 2)
 						      ? list[0].kind
@@ -85,6 +99,9 @@ static bool choose_actions(struct generator *gen, struct action_list *out)
 		if (!gen_action(gen, &list[i], kind))
 			return false;
 	}
+	if (out->count > 0 && list->kind == ACTION_TRANSFER &&
+	    gen_one_in(gen, 5))
+		lengthen(gen, out);
 	return true;
 }
 

@@ -246,6 +246,7 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
 		transfer_words(out, &a->transfer);
 		return;
 	case ACTION_CALL:
+	case ACTION_TREASURY_CALL:
 		call_words(out, &a->call);
 		return;
 	case ACTION_RECONCILE:
@@ -384,6 +385,7 @@ static void put_action(json_t *o, const struct action *a,
 		put_transfer(o, &a->transfer);
 		break;
 	case ACTION_CALL:
+	case ACTION_TREASURY_CALL:
 		put_call(o, &a->call);
 		break;
 	case ACTION_RECONCILE:

@@ -8,7 +8,7 @@
 static json_t *option_value(const struct election_option *option,
 			    bool has_account, struct token_unit token)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(option, room);
 	json_t *o = json_object();
 

@@ -118,6 +118,7 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 		json_put(o, "when", json_string("chain"));
 		break;
 	case ACTION_CALL:
+	case ACTION_TREASURY_CALL:
 		put_call(o, call, &a->call);
 		break;
 	case ACTION_TEXT:

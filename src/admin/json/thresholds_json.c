@@ -69,7 +69,7 @@ static unsigned overridden_types(const struct governance *g,
 	if (!election_of_actions(&d, actions))
 		return types_below_standard(g, actions);
 	for (uint32_t i = 0; i < d.option_count; i++) {
-		struct action storage[LIMIT_ACTIONS];
+		struct action storage[ACTIONS_MAX];
 		const struct action_list own =
 			election_option_actions(&d.options[i], storage);
 

@@ -253,6 +253,7 @@ static json_t *chain_value(const struct governance *g,
 		put_spending(o, seen);
 	if (seen)
 		put_text(o, "endpoint_warning", seen->endpoint_warning);
+	json_put_flag(o, "treasury_calls", open && state->treasury_calls);
 	return o;
 }
 
@@ -740,8 +741,10 @@ static json_t *calls_value(struct rpc_call *call, const struct chain_batch *b)
 	    !enactment_of_batch(&enacted, g, b,
 				(struct bytes){record.data, record.size})) {
 		free(memory);
-		count = chain_calls_of(ours, &enacted.actions, b->pay_gas,
-				       calls, &memory);
+		count = chain_calls_of(
+			ours, &enacted.actions,
+			governance_proposal(g, b->proposal)->type, b->pay_gas,
+			calls, &memory);
 	}
 	list = call_list(call, calls, count, ours);
 	free(memory);
@@ -804,7 +807,7 @@ static uint64_t chain_of(const struct action_list *actions)
 	for (uint32_t i = 0; i < actions->count; i++) {
 		if (actions->list[i].kind == ACTION_TRANSFER)
 			return actions->list[i].transfer.chain;
-		if (actions->list[i].kind == ACTION_CALL)
+		if (action_is_call(&actions->list[i]))
 			return actions->list[i].call.chain;
 	}
 	return 0;
@@ -852,7 +855,7 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 	batch.epoch = c->epoch;
 	batch.nonce = c->next_nonce;
 	batch.call_count =
-		chain_calls_of(&c->contracts, &p->enacted.actions,
+		chain_calls_of(&c->contracts, &p->enacted.actions, p->x.type,
 			       chain_pay_gas(governance_protocol(
 				       call_governance(call), p->x.height)),
 			       calls, &memory);

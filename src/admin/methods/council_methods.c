@@ -109,7 +109,7 @@ enum err rpc_COUNCIL_ACT_handler(struct rpc_call *call)
 	const struct governance_act *a =
 		number <= UINT32_MAX ? governance_act(g, (uint32_t)number)
 				     : NULL;
-	struct action room[2 * LIMIT_ACTIONS];
+	struct action room[2 * ACTIONS_MAX];
 	struct action_list actions, revert;
 
 	if (!a)

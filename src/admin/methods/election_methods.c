@@ -9,7 +9,7 @@
 
 struct stored_election {
 	struct admin_bytes record; /* Owned, also after an error. */
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 	struct election_definition definition;
 };

@@ -257,7 +257,7 @@ static void put_actions(struct rpc_call *call, json_t *o,
 			const struct proposal *p)
 {
 	struct admin_bytes record = {NULL, 0};
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list = {NULL, 0};
 	struct enactment enacted;
 

@@ -98,7 +98,7 @@ static enum err read_rules(struct rpc_call *call, struct count_rules *out,
 			   uint32_t number)
 {
 	struct admin_bytes layout = {NULL, 0};
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct election_definition d;
 	struct action_list list;
 	enum err e = stored_actions(call, number, &layout);

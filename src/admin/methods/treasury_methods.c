@@ -167,8 +167,11 @@ static enum err scan_batch(struct rpc_call *call, json_t *list,
 			&enacted, call_governance(call), b,
 			(struct bytes){record.data, record.size});
 	if (!e)
-		count = chain_calls_of(contracts, &enacted.actions, b->pay_gas,
-				       calls, &memory);
+		count = chain_calls_of(
+			contracts, &enacted.actions,
+			governance_proposal(call_governance(call), b->proposal)
+				->type,
+			b->pay_gas, calls, &memory);
 	for (uint32_t i = 0; i < count; i++) {
 		json_t *o =
 			list ? payment_of(call->server, &calls[i], contracts)

@@ -127,7 +127,7 @@ void put_council(struct rpc_call *call, json_t *o, const struct proposal *p);
 /* --- action_methods.c --- */
 struct preview {
 	uint8_t *layout; /* Owned. */
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 	struct execution x;
 	/* The same actions, except that the winners replace a counted election.

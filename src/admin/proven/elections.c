@@ -27,7 +27,7 @@ static uint8_t *take_hex(struct bytes *out, const json_t *o, const char *name)
 
 uint8_t *take_definition(struct election_definition *out, const json_t *o)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list;
 	struct bytes layout;
 	uint8_t *memory = take_hex(&layout, o, "actions_layout");

@@ -144,7 +144,7 @@ static bool put_retired_actions(json_t *o, struct token_unit token,
 	const char *digits = json_get_text(said, "actions_layout");
 	const size_t size = strlen(digits) / 2;
 	uint8_t *layout = mem_alloc(size + 1);
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list;
 	bool is_readable = true;
 
@@ -163,7 +163,7 @@ static bool put_retired_actions(json_t *o, struct token_unit token,
 static void put_actions(json_t *o, struct proven *s, const struct proposal *p,
 			const json_t *said)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list = {NULL, 0};
 	struct bytes record = {NULL, 0};
 

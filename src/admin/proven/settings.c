@@ -164,7 +164,7 @@ static json_t *read_account(struct proven *s, struct reader *r)
 
 static json_t *read_actions(const struct proven *s, struct reader *r)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list;
 
 	if (actions_read(&list, room, read_blob(r, ACTIONS_BYTES_MAX)))

@@ -190,6 +190,9 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Description of a stale or failing RPC endpoint while another is "
 	 "current; otherwise absent. If no endpoint is current, `problem` "
 	 "reports it"},
+	{"[].treasury_calls", "boolean or absent", UNIT_NONE,
+	 "True once the validators have attested that the treasury can execute "
+	 "the action treasury-call"},
 	FIELDS_END};
 
 RPC_METHOD(CHAIN_STATUS, "chain.status", RPC_READ, RPC_PUBLIC,

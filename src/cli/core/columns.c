@@ -62,6 +62,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "reported_loss",
 					   "qualified_options",
 					   "repeated_in",
+					   "treasury_calls",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

@@ -55,7 +55,7 @@ static bool has_newer_action(const json_t *o, const char *field)
 static bool has_newer_layout(const json_t *o)
 {
 	const size_t digits = strlen(json_get_text(o, "actions_layout"));
-	struct action actions[LIMIT_ACTIONS];
+	struct action actions[ACTIONS_MAX];
 	struct action_list list;
 	struct arena arena;
 	struct bytes layout;

@@ -363,7 +363,7 @@ static enum err read_definition(struct creation *c)
 static int pack_option(struct creation *c, uint32_t index)
 {
 	struct payload alone = c->payload;
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	enum err e;
 
 	alone.submit.actions = c->actions[index];

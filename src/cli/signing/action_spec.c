@@ -765,8 +765,8 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
 			   struct action_list *out, struct arena *arena,
 			   struct err_text *text)
 {
-	struct action *list = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*list));
-	struct call_omitted omitted[LIMIT_ACTIONS];
+	struct action *list = arena_alloc(arena, ACTIONS_MAX * sizeof(*list));
+	struct call_omitted omitted[ACTIONS_MAX];
 
 	out->list = list;
 	out->count = 0;
@@ -781,10 +781,10 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
 				 .text = text};
 		enum err e;
 
-		if (out->count == LIMIT_ACTIONS)
+		if (out->count == ACTIONS_MAX)
 			return err_set(text, ERR_TOO_LARGE,
 				       "a proposal has at most %u actions",
-				       LIMIT_ACTIONS);
+				       ACTIONS_MAX);
 		e = read_spec(&s, &list[out->count], spec);
 		if (e)
 			return e;

@@ -203,7 +203,7 @@ static void print_all(struct assets *assets, struct cli *cli,
 		return;
 	}
 	for (uint32_t i = 0; i < d.option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		const struct action_list own =
 			election_option_actions(&d.options[i], room);
 

@@ -91,7 +91,7 @@ static void print_account(FILE *out, const struct cli *cli,
 static void print_actions(FILE *out, const struct cli *cli,
 			  const struct election_option *option)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	const struct action_list actions =
 		election_option_actions(option, room);
 	char words[ACTION_WORDS_BYTES];

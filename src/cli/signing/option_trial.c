@@ -84,7 +84,7 @@ void option_trial_warn(struct cli *cli, const struct action_list *actions)
 	if (!election_of_actions(&d, actions))
 		return;
 	for (uint32_t i = 0; i < d.option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		struct action_list own =
 			election_option_actions(&d.options[i], room);
 		json_t *result = simulate(cli, &own);

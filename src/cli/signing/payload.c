@@ -265,12 +265,13 @@ const char *payload_signed_name(uint32_t kind)
 static const char *seen_name(uint32_t kind)
 {
 	static const char *const names[] = {
-		[SEEN_BATCH] = "batch",	    [SEEN_ANCHOR] = "anchor",
-		[SEEN_DEPOSIT] = "deposit", [SEEN_TAKEN] = "taken",
-		[SEEN_LOST] = "lost",	    [SEEN_FROZEN] = "frozen",
+		[SEEN_BATCH] = "batch",	      [SEEN_ANCHOR] = "anchor",
+		[SEEN_DEPOSIT] = "deposit",   [SEEN_TAKEN] = "taken",
+		[SEEN_LOST] = "lost",	      [SEEN_FROZEN] = "frozen",
+		[SEEN_TREASURY] = "treasury",
 	};
 
-	return kind >= SEEN_BATCH && kind <= SEEN_FROZEN ? names[kind] : "?";
+	return kind >= SEEN_BATCH && kind <= SEEN_TREASURY ? names[kind] : "?";
 }
 
 static void tell_chain(FILE *out, const struct payload *p)
@@ -314,6 +315,12 @@ static void tell_chain(FILE *out, const struct payload *p)
 			"report that a freeze blocks batch %" PRIu64
 			" of chain %" PRIu64,
 			p->chain_report.number, p->chain_report.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_TREASURY) {
+		fprintf(out,
+			"report that the treasury on chain %" PRIu64
+			" can make calls",
+			p->chain_report.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
 			"report the %s %" PRIu64 " of chain %" PRIu64
@@ -980,7 +987,7 @@ enum err proposal_actions(const json_t *shown, struct action_list *out,
 {
 	const char *digits = json_get_text(shown, "actions_layout");
 	size_t size = strlen(digits) / 2;
-	struct action *room = arena_alloc(arena, LIMIT_ACTIONS * sizeof(*room));
+	struct action *room = arena_alloc(arena, ACTIONS_MAX * sizeof(*room));
 	uint8_t *data = arena_alloc(arena, size + 1);
 
 	if (!room || !data)

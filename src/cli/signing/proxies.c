@@ -37,7 +37,7 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 }
 
 void proxies_bind(struct cli *cli, struct action_list *actions,
-		  struct action room[LIMIT_ACTIONS], json_t *params)
+		  struct action room[ACTIONS_MAX], json_t *params)
 {
 	struct admin_error error;
 	json_t *simulation;

@@ -12,6 +12,6 @@
  * is not possible. `actions` may point into `room` afterwards. Takes ownership
  * of `params`, the parameters for action.simulate. */
 void proxies_bind(struct cli *cli, struct action_list *actions,
-		  struct action room[LIMIT_ACTIONS], json_t *params);
+		  struct action room[ACTIONS_MAX], json_t *params);
 
 #endif

@@ -397,7 +397,7 @@ static enum err check_payload(struct check *c, const struct payload *payload,
 	if (!election_of_actions(&d, actions))
 		return e ? e : check_actions(c, "", actions);
 	for (uint32_t i = 0; !e && i < d.option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		const struct action_list own =
 			election_option_actions(&d.options[i], room);
 		char prefix[32];

@@ -624,7 +624,7 @@ static int transact(struct cli *cli, const struct payload *payload,
  * the user may omit. `actions` belongs to `payload`. */
 static int complete_actions(struct cli *cli, const struct payload *payload,
 			    struct action_list *actions,
-			    struct action room[LIMIT_ACTIONS], uint64_t ends_ms)
+			    struct action room[ACTIONS_MAX], uint64_t ends_ms)
 {
 	const int failed = upgrades_check(cli, actions, room, ends_ms);
 	struct arena arena;
@@ -648,7 +648,7 @@ int cli_transact(struct cli *cli, const struct payload *payload,
 		 json_t **result)
 {
 	struct payload bound = *payload;
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct err_text text = {""};
 	int failed = CLI_EXIT_OK;
 	enum err e = codec_tx_check_payload(payload, &text);

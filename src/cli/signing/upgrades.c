@@ -144,7 +144,7 @@ static int check_upgrade(struct cli *cli, struct action_upgrade *u,
 }
 
 int upgrades_check(struct cli *cli, struct action_list *actions,
-		   struct action room[LIMIT_ACTIONS], uint64_t ends_ms)
+		   struct action room[ACTIONS_MAX], uint64_t ends_ms)
 {
 	int failed = CLI_EXIT_OK;
 

@@ -13,6 +13,6 @@
  * of voting, or 0. `actions` points into `room` afterwards. Returns an exit
  * code, after printing any error. */
 int upgrades_check(struct cli *cli, struct action_list *actions,
-		   struct action room[LIMIT_ACTIONS], uint64_t ends_ms);
+		   struct action room[ACTIONS_MAX], uint64_t ends_ms);
 
 #endif

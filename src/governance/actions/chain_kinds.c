@@ -1,9 +1,20 @@
 /* The descriptors of actions on an EVM chain. */
 #include "governance/actions/descriptor.h"
 
+#include "crypto/evm_word.h"
+
 #include <inttypes.h>
+#include <string.h>
 
 /* --- transfer --- */
+
+static void refine_transfer(struct action_traits *t, const struct action *a,
+			    uint32_t protocol)
+{
+	(void)a;
+	if (protocol >= PROTOCOL_CONSTITUTIONAL_PAYMENTS)
+		t->types |= TYPE_BIT(CONSTITUTIONAL);
+}
 
 static enum err check_transfer(const struct action *a, struct err_text *text)
 {
@@ -44,8 +55,8 @@ static void read_transfer(struct reader *r, struct action *a)
 
 ACTION_KIND(TRANSFER, "transfer", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN), TYPE_BIT(TREASURY),
-	    ACTION_ON_OTHER, ACTION_IN_ANY_OPTION, NULL, NULL, check_transfer,
-	    write_transfer, read_transfer);
+	    ACTION_ON_OTHER, ACTION_IN_ANY_OPTION, refine_transfer, NULL,
+	    check_transfer, write_transfer, read_transfer);
 
 /* --- call --- */
 
@@ -103,6 +114,32 @@ static void refine_call(struct action_traits *t, const struct action *a,
 		t->types |= TYPE_BIT(CONSTITUTIONAL);
 }
 
+static bool is_signature_byte(uint8_t c)
+{
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+	       (c >= '0' && c <= '9') || (c != 0 && strchr("_$()[], ", c));
+}
+
+static enum err check_signature(const struct action_call *c,
+				struct err_text *text)
+{
+	if (c->signature.size > CALL_SIGNATURE_BYTES)
+		return err_set(
+			text, ERR_TOO_LARGE,
+			"a function signature has %zu bytes; the limit is %u",
+			c->signature.size, CALL_SIGNATURE_BYTES);
+	if (c->signature.size > 0 && c->data.size < ABI_SELECTOR_BYTES)
+		return err_set(text, ERR_MALFORMED,
+			       "a function signature requires call data");
+	for (size_t i = 0; i < c->signature.size; i++)
+		if (!is_signature_byte(c->signature.data[i]))
+			return err_set(
+				text, ERR_MALFORMED,
+				"a function signature can contain only ASCII "
+				"letters, digits, spaces and _$()[],");
+	return ERR_OK;
+}
+
 static enum err check_call(const struct action *a, struct err_text *text)
 {
 	const struct action_call *c = &a->call;
@@ -114,7 +151,7 @@ static enum err check_call(const struct action *a, struct err_text *text)
 	if (c->chain == 0 || c->gas == 0)
 		return err_set(text, ERR_MALFORMED,
 			       "a call requires a chain ID and a gas limit");
-	return ERR_OK;
+	return check_signature(c, text);
 }
 
 static void write_call(struct writer *w, const struct action *a)
@@ -129,6 +166,8 @@ static void write_call(struct writer *w, const struct action *a)
 	write_bytes(w, c->code_hash.b, HASH_BYTES);
 	if (!evm_address_is_zero(&c->implementation))
 		write_bytes(w, c->implementation.b, EVM_ADDRESS_BYTES);
+	if (c->signature.size > 0)
+		write_blob(w, c->signature.data, c->signature.size);
 }
 
 static void read_call(struct reader *r, struct action *a)
@@ -147,6 +186,26 @@ ACTION_KIND(CALL, "call", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN), TYPE_BIT(TREASURY),
 	    ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER, refine_call, NULL,
 	    check_call, write_call, read_call);
+
+/* --- treasury-call --- */
+
+static enum err check_treasury_call(const struct action *a,
+				    struct err_text *text)
+{
+	if (evm_address_is_zero(&a->call.target))
+		return err_set(text, ERR_MALFORMED,
+			       "the treasury cannot call the address zero");
+	if (a->call.data.size == 0 && u256_is_zero(&a->call.value))
+		return err_set(text, ERR_MALFORMED,
+			       "a treasury call requires data or a value");
+	return check_call(a, text);
+}
+
+ACTION_KIND(TREASURY_CALL, "treasury-call", PROTOCOL_TREASURY_CALLS,
+	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN) |
+		    TYPE_BIT(CONSTITUTIONAL),
+	    TYPE_BIT(TREASURY), ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER, NULL,
+	    NULL, check_treasury_call, write_call, read_call);
 
 /* --- reconcile --- */
 

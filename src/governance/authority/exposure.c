@@ -32,7 +32,7 @@ static uint64_t blocks_until_execution(const struct governance *g)
 
 static bool proposes(const struct entry *e, const struct exposure *x)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	if (e->p.type != x->type || e->p.action_count != 1 ||

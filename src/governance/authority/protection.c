@@ -28,7 +28,7 @@ bool protection_concerns_authority(const struct action_list *actions)
 void protection_classify(const struct governance *g, const struct entry *e,
 			 struct proposal *p)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	if (!protection_applies(g) || p->type == TYPE_EMERGENCY ||

@@ -40,7 +40,7 @@ static uint8_t subject_of_actions(const struct governance *g,
 static uint8_t subject_of(const struct governance *g, const struct entry *e)
 {
 	const struct office *o = office_of_proposal(g, e->p.number);
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	if (o)

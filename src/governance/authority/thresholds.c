@@ -108,7 +108,7 @@ static unsigned compare_outcomes(const struct rules *rules,
 	if (!election_of_actions(&d, actions))
 		return compare_outcome(rules, adding, g->params, actions);
 	for (uint32_t i = 0; i < d.option_count; i++) {
-		struct action storage[LIMIT_ACTIONS];
+		struct action storage[ACTIONS_MAX];
 		const struct action_list own =
 			election_option_actions(&d.options[i], storage);
 
@@ -137,7 +137,7 @@ static void require_for(const struct governance *g,
 void thresholds_require(const struct governance *g, const struct entry *e,
 			struct proposal *p)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, storage);

@@ -19,7 +19,7 @@ static bool changes_overseers(const struct action *a)
 
 static bool only_changes_overseers(const struct entry *e)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 	struct action_list all;
 

@@ -3,23 +3,17 @@
 
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
+#include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-static uint64_t chain_named(const struct action *a)
-{
-	if (a->kind == ACTION_TRANSFER)
-		return a->transfer.chain;
-	return a->kind == ACTION_CALL ? a->call.chain : 0;
-}
-
 bool actions_need_chain(const struct action_list *actions)
 {
 	for (uint32_t i = 0; i < actions->count; i++)
-		if (chain_named(&actions->list[i]) != 0)
+		if (action_chain(&actions->list[i]) != 0)
 			return true;
 	return false;
 }
@@ -28,7 +22,7 @@ static enum err check_one_chain(const struct governance *g,
 				const struct action *a, enum proposal_type type,
 				uint32_t protocol, struct err_text *text)
 {
-	uint64_t id = chain_named(a);
+	uint64_t id = action_chain(a);
 	const struct chain_entry *c = chain_of(g, id);
 	/* Each chain has contracts of ours. */
 	bool any = type == TYPE_CONSTITUTIONAL &&
@@ -137,23 +131,27 @@ static enum err check_call(const struct chain_state *c, uint32_t number,
 static bool burns_funds(const struct chain_contracts *ours,
 			const struct action *a)
 {
-	const struct action_transfer *t = &a->transfer;
+	struct action_transfer payment;
+	const struct action_transfer *t =
+		a->kind == ACTION_TRANSFER ? &a->transfer : NULL;
 
 	if (a->kind == ACTION_CALL)
 		return evm_address_is_zero(&a->call.target) &&
 		       !u256_is_zero(&a->call.value);
-	return a->kind == ACTION_TRANSFER &&
-	       (evm_address_is_zero(&t->to) ||
-		(t->has_token && evm_address_equal(&t->to, &t->token)) ||
-		evm_address_equal(&t->to, &ours->vault) ||
-		evm_address_equal(&t->to, &ours->parameters));
+	if (a->kind == ACTION_TREASURY_CALL &&
+	    treasury_call_payment(&payment, &a->call))
+		t = &payment;
+	return t && (evm_address_is_zero(&t->to) ||
+		     (t->has_token && evm_address_equal(&t->to, &t->token)) ||
+		     evm_address_equal(&t->to, &ours->vault) ||
+		     evm_address_equal(&t->to, &ours->parameters));
 }
 
 /* That counts towards what all of them may have. */
 static uint64_t gas_counted(const struct action_list *actions,
 			    const struct action *a, uint32_t protocol)
 {
-	if (a->kind == ACTION_CALL)
+	if (action_is_call(a))
 		return a->call.gas;
 	return a->kind == ACTION_TRANSFER && protocol >= PROTOCOL_PAYMENT_GAS
 		       ? chain_gas_per_payment(actions, chain_pay_gas(protocol))
@@ -182,6 +180,9 @@ static enum err check_calls(const struct governance *g,
 					  text)
 				: ERR_OK;
 
+		if (a->kind == ACTION_TREASURY_CALL)
+			err = treasury_call_check(c, type, &a->call, i + 1,
+						  text);
 		if (err)
 			return err;
 		if (protocol >= PROTOCOL_USABLE_RECIPIENTS &&
@@ -212,15 +213,15 @@ enum err chain_actions_check(const struct governance *g,
 	uint64_t chain;
 	enum err err;
 
-	while (first < actions->count && !chain_named(&actions->list[first]))
+	while (first < actions->count && !action_chain(&actions->list[first]))
 		first++;
 	if (first == actions->count)
 		return ERR_OK;
-	chain = chain_named(&actions->list[first]);
+	chain = action_chain(&actions->list[first]);
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 
-		if (chain_named(a) != chain && a->kind != ACTION_TEXT)
+		if (action_chain(a) != chain && a->kind != ACTION_TEXT)
 			return err_set(text, ERR_MIXED_ACTIONS,
 				       "action %u (%s) cannot be combined with "
 				       "actions for chain %" PRIu64,
@@ -310,7 +311,7 @@ enum err governance_batch_check(const struct governance *g,
 
 static enum err check_type(const struct entry *e, uint32_t protocol)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
@@ -326,9 +327,9 @@ enum err chain_actions_recheck(const struct governance *g,
 	struct chain_entry *c;
 	enum err err;
 
-	while (chain_named(&actions->list[i]) == 0)
+	while (action_chain(&actions->list[i]) == 0)
 		i++;
-	c = chain_of(g, chain_named(&actions->list[i]));
+	c = chain_of(g, action_chain(&actions->list[i]));
 	err = chain_check_usable(g, c->s.id, NULL);
 	if (!err && protocol >= PROTOCOL_ASSET_CALLS)
 		err = check_type(e, protocol);

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
+#include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
 
@@ -13,6 +14,7 @@
  * use costs nothing. */
 #define PAY_GAS	      600000u
 #define PAY_GAS_FIRST 100000u /* before PROTOCOL_PAYMENT_GAS */
+#define PAY_GAS_MIN   150000u /* of a share in a long list */
 
 /* The selector of sendToken(address,address,uint256). */
 static const uint8_t SEND_TOKEN[ABI_SELECTOR_BYTES] = {0x2f, 0xdc, 0xfb, 0xd2};
@@ -24,9 +26,21 @@ uint64_t chain_pay_gas(uint32_t protocol)
 
 uint64_t chain_gas_per_payment(const struct action_list *actions, uint64_t most)
 {
-	return actions->count * most > CHAIN_CALLS_GAS_MAX
-		       ? CHAIN_CALLS_GAS_MAX / actions->count
-		       : most;
+	uint64_t left = CHAIN_CALLS_GAS_MAX, shares = 0;
+
+	if (actions->count <= LIMIT_ACTIONS)
+		return most;
+	for (uint32_t i = 0; i < actions->count; i++) {
+		const struct action *a = &actions->list[i];
+
+		if (action_is_call(a))
+			left -= a->call.gas < left ? a->call.gas : left;
+		else
+			shares++;
+	}
+	if (shares * most <= left)
+		return most;
+	return left / shares > PAY_GAS_MIN ? left / shares : PAY_GAS_MIN;
 }
 
 static void give_transfer(struct chain_call *out, struct writer *w,
@@ -99,13 +113,16 @@ static void give_release(struct chain_call *out, struct writer *w,
 
 /* Of a payment: selector and three words. */
 #define PAY_BYTES (4u + 3u * EVM_WORD_BYTES)
+_Static_assert(PAY_BYTES <= TREASURY_CALL_BYTES, "a payment needs less space");
 
 uint32_t chain_calls_of(const struct chain_contracts *contracts,
-			const struct action_list *actions, uint64_t pay_gas,
+			const struct action_list *actions,
+			enum proposal_type type, uint64_t pay_gas,
 			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			uint8_t **memory)
 {
-	size_t size = actions->count * PAY_BYTES + actions_size(actions);
+	size_t size =
+		actions->count * TREASURY_CALL_BYTES + actions_size(actions);
 	uint32_t count = 0;
 	struct writer w;
 
@@ -118,8 +135,16 @@ uint32_t chain_calls_of(const struct chain_contracts *contracts,
 			give_transfer(&out[count++], &w, contracts,
 				      &a->transfer,
 				      chain_gas_per_payment(actions, pay_gas));
-		else if (a->kind == ACTION_CALL)
-			give_call(&out[count++], &w, &a->call);
+		if (!action_is_call(a))
+			continue;
+		if (a->kind == ACTION_CALL)
+			give_call(&out[count], &w, &a->call);
+		else
+			out[count] = treasury_call_encode(&w, contracts, type,
+							  &a->call);
+		out[count++].signature =
+			(struct bytes){w.data + w.size, a->call.signature.size};
+		write_bytes(&w, a->call.signature.data, a->call.signature.size);
 	}
 	assert(!w.bad);
 	return count;
@@ -139,8 +164,8 @@ uint32_t chain_batch_calls(const struct governance *g,
 	if (e) {
 		enactment_of_batch(&enacted, g, &b->b,
 				   (struct bytes){e->actions, e->actions_size});
-		return chain_calls_of(contracts, &enacted.actions, b->b.pay_gas,
-				      out, memory);
+		return chain_calls_of(contracts, &enacted.actions, e->p.type,
+				      b->b.pay_gas, out, memory);
 	}
 	*memory = mem_alloc(LIMIT_ACTIONS * PAY_BYTES);
 	writer_init(&w, *memory, LIMIT_ACTIONS * PAY_BYTES);

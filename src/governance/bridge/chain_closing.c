@@ -2,6 +2,7 @@
  * main-chain 10. */
 #include "governance/bridge/chains.h"
 
+#include "governance/bridge/treasury_calls.h"
 #include "governance/internal.h"
 
 #include <string.h>
@@ -126,6 +127,7 @@ static void close_now(struct governance *g, struct chain_entry *c)
 	c->s.open = false;
 	c->s.closed = true;
 	memset(&c->said, 0, sizeof(c->said));
+	treasury_forget(c);
 	if (c == g->chains.main)
 		give_up_vault(g, &c->s);
 	event_add(g, &event);

@@ -125,7 +125,7 @@ static bool has_call(const struct governance *g, const struct entry *e)
 
 	enactment_of(&enacted, g, e);
 	for (uint32_t i = 0; i < enacted.actions.count; i++)
-		if (enacted.actions.list[i].kind == ACTION_CALL)
+		if (action_is_call(&enacted.actions.list[i]))
 			return true;
 	return false;
 }

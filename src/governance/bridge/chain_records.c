@@ -30,7 +30,9 @@ _Static_assert(LIMIT_VALIDATORS <= MARK_BINDING, "the marks are no seats");
 #define CHAIN_FLAG_SALTED  1u
 #define CHAIN_FLAG_CLOSING 2u
 #define CHAIN_FLAG_CLOSED  4u
-#define CHAIN_FLAG_VAULT   8u /* the main chain, once it has claims */
+#define CHAIN_FLAG_VAULT   8u  /* the main chain, once it has claims */
+#define CHAIN_FLAG_CALLS   16u /* the treasury can make calls */
+#define CHAIN_FLAG_REPORTS 32u /* too few validators have reported that */
 
 /* The first byte of a deposit's record; enum deposit_loss continues it. */
 #define DEPOSIT_UNSETTLED 0u
@@ -254,15 +256,22 @@ static void write_later(struct writer *w, const struct chains *all,
 			const struct chain_entry *c)
 {
 	const bool vault = c == all->main && all->claims.begun;
-	const unsigned flags = (c->s.salted ? CHAIN_FLAG_SALTED : 0) |
-			       (c->s.closing ? CHAIN_FLAG_CLOSING : 0) |
-			       (c->s.closed ? CHAIN_FLAG_CLOSED : 0) |
-			       (vault ? CHAIN_FLAG_VAULT : 0);
+	const unsigned flags =
+		(c->s.salted ? CHAIN_FLAG_SALTED : 0) |
+		(c->s.closing ? CHAIN_FLAG_CLOSING : 0) |
+		(c->s.closed ? CHAIN_FLAG_CLOSED : 0) |
+		(c->s.treasury_calls ? CHAIN_FLAG_CALLS : 0) |
+		(c->treasury_reports.count ? CHAIN_FLAG_REPORTS : 0) |
+		(vault ? CHAIN_FLAG_VAULT : 0);
 
 	if (flags == 0)
 		return;
 	write_u8(w, MARK_LATER);
 	write_u8(w, (uint8_t)flags);
+	if (c->s.treasury_calls)
+		write_bytes(w, c->s.safe.b, EVM_ADDRESS_BYTES);
+	if (c->treasury_reports.count)
+		write_reports(w, &c->treasury_reports);
 	if (!vault)
 		return;
 	write_varint(w, c->s.first_deposit);
@@ -276,6 +285,22 @@ static void write_later(struct writer *w, const struct chains *all,
 	write_varint(w, c->last_release);
 }
 
+static void read_treasury(const struct chains *all, struct reader *r,
+			  struct chain_entry *c, uint8_t flags)
+{
+	c->s.treasury_calls = (flags & CHAIN_FLAG_CALLS) != 0;
+	if (c->s.treasury_calls) {
+		read_copy(r, c->s.safe.b, EVM_ADDRESS_BYTES);
+		r->bad |= c->s.closed;
+	}
+	if ((flags & CHAIN_FLAG_REPORTS) == 0)
+		return;
+	read_reports(r, &c->treasury_reports);
+	r->bad |= c->s.closed || c->s.treasury_calls ||
+		  c->treasury_reports.count == 0 ||
+		  reports_settled(all, &c->treasury_reports);
+}
+
 static void read_later(struct chains *all, struct reader *r,
 		       struct chain_entry *c)
 {
@@ -285,9 +310,10 @@ static void read_later(struct chains *all, struct reader *r,
 	c->s.closing = (flags & CHAIN_FLAG_CLOSING) != 0;
 	c->s.closed = (flags & CHAIN_FLAG_CLOSED) != 0;
 	c->s.open = !c->s.closed;
-	if (flags == 0 || flags >= 2 * CHAIN_FLAG_VAULT || c->opened == 0 ||
+	if (flags == 0 || flags >= 2 * CHAIN_FLAG_REPORTS || c->opened == 0 ||
 	    (c->s.closing && c->s.closed))
 		r->bad = true;
+	read_treasury(all, r, c, flags);
 	if (r->bad || (flags & CHAIN_FLAG_VAULT) == 0)
 		return;
 	if (c->opened != 1 || all->claims.begun) {

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/treasury_calls.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>
@@ -151,7 +152,8 @@ static bool names_no_transaction(const struct payload_chain_report *r)
 	static const struct hash none;
 
 	return r->block == 0 && hash_equal(&r->tx, &none) &&
-	       evm_address_is_zero(&r->address) && u256_is_zero(&r->fee);
+	       (r->kind == SEEN_TREASURY || evm_address_is_zero(&r->address)) &&
+	       u256_is_zero(&r->fee);
 }
 
 bool chain_report_is_formed(const struct payload_chain_report *r)
@@ -159,7 +161,7 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 	static const struct public_key nobody;
 
 	if (r->chain == 0 || r->reason.size > CHAIN_REASON_BYTES ||
-	    r->kind < SEEN_BATCH || r->kind > SEEN_FROZEN || !fits_outcome(r))
+	    r->kind < SEEN_BATCH || r->kind > SEEN_TREASURY || !fits_outcome(r))
 		return false;
 	if (!chain_seen_has_transaction(r->kind) && !names_no_transaction(r))
 		return false;
@@ -239,6 +241,21 @@ static enum err find_nonce(const struct governance *g, struct thing *out,
 	return ERR_OK;
 }
 
+/* The number is the gateway epoch, so that a late report cannot apply to the
+ * next contracts. */
+static enum err find_treasury(const struct governance *g, struct thing *out,
+			      const struct payload_chain_report *r,
+			      struct err_text *text)
+{
+	const struct chain_entry *c = chain_of(g, r->chain);
+
+	if (!c || !c->s.open || r->number > c->s.epoch)
+		return unknown(r, text);
+	out->settled = c->s.treasury_calls || r->number < c->s.epoch;
+	out->reports = &c->treasury_reports;
+	return ERR_OK;
+}
+
 static bool is_correction(const struct governance *g,
 			  const struct payload_chain_report *r,
 			  const struct chain_batch *b)
@@ -262,6 +279,8 @@ static enum err find_thing(const struct governance *g, struct thing *out,
 		return find_nonce(g, out, r, text);
 	if (r->kind == SEEN_LOST)
 		return find_loss(g, out, r, text);
+	if (r->kind == SEEN_TREASURY)
+		return find_treasury(g, out, r, text);
 	if (r->kind == SEEN_ANCHOR) {
 		a = anchor_of(g, r->number);
 		if (!a || g->chains.main->s.id != r->chain ||
@@ -376,6 +395,8 @@ void chain_report_apply(struct governance *g,
 		chain_nonce_taken(g, chain_of(g, r->chain), seat);
 	} else if (r->kind == SEEN_LOST) {
 		deposits_report_loss(g, seat, what);
+	} else if (r->kind == SEEN_TREASURY) {
+		treasury_report_apply(g, chain_of(g, r->chain), seat, what);
 	} else if (r->kind == SEEN_ANCHOR) {
 		struct anchor_entry *a = anchor_of(g, r->number);
 

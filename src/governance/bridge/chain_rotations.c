@@ -422,6 +422,7 @@ static void turn_chain(struct governance *g, struct chain_entry *c)
 {
 	memset(&c->said, 0, sizeof(c->said));
 	memset(&c->taken, 0, sizeof(c->taken));
+	reports_fini(&c->treasury_reports);
 	if (c->s.open) {
 		c->s.epoch++;
 		chain_batches_turn(g, c);

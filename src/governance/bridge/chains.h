@@ -103,6 +103,7 @@ struct chain_entry {
 	uint32_t opened; /* from 1, in the order of opening; 0: not open */
 	struct seats said;
 	struct seats taken; /* who says that `next_nonce` is used already */
+	struct reports treasury_reports; /* until `s.treasury_calls` is set */
 	/* While closing: the withdrawal that pays out the vault; 0: none yet.
 	 */
 	uint32_t last_release;
@@ -407,8 +408,8 @@ bool rotations_fit(const struct governance *g, const struct chain_entry *c);
  * reserve. */
 #define CHAIN_CALLS_GAS_MAX 12000000u
 
-/* The winners of an election can have more payments than fit with `most` gas
- * each. They then share the limit equally. SPEC elections 1.5. */
+/* A long list can have more payments than fit with `most` gas each. They then
+ * share the gas that the calls leave. SPEC main-chain 5. */
 uint64_t chain_gas_per_payment(const struct action_list *actions,
 			       uint64_t most);
 /* As governance_batch_calls(). */

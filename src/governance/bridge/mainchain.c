@@ -113,6 +113,7 @@ static void chain_free(struct chain_entry *c)
 		rotation_free(c->rotations[i]);
 	free(c->rotations);
 	free(c->words);
+	reports_fini(&c->treasury_reports);
 	free(c);
 }
 

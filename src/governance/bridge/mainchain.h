@@ -25,7 +25,17 @@ struct chain_call { /* `Action` of the typed data */
 	 * compare it. */
 	struct evm_address implementation;
 	bool require_true;
+	/* It wraps a treasury-call. `implementation` and `signature` then refer
+	 * to the inner call. */
+	bool by_treasury;
+	struct bytes signature; /* Borrowed; in no digest. */
 };
+
+/* The treasury's functions for a treasury-call. Only a constitutional proposal
+ * uses the second. */
+#define TREASURY_PERFORM "perform(address,uint256,bytes,bytes32)"
+#define TREASURY_PERFORM_RESERVED                                              \
+	"performReserved(address,uint256,bytes,bytes32)"
 
 /* The field `gas` as it is signed and sent to the gateway. Its highest bit
  * requires a true result. */
@@ -127,6 +137,9 @@ struct chain_state {
 	uint64_t first_deposit;
 	uint64_t deposit_shift; /* see chain_deposit_number */
 	int64_t correction;	/* by reconcile; it is included in `vault` */
+	/* The validators have reported that the treasury can make calls. */
+	bool treasury_calls;
+	struct evm_address safe; /* from that report; zeros: none */
 };
 
 /* Deposit numbers in the state and in reports only grow, but a vault's sequence
@@ -323,7 +336,8 @@ uint64_t chain_pay_gas(uint32_t protocol);
 /* What actions call on a chain with these contracts; those that the network
  * executes itself call nothing. Memory as above. */
 uint32_t chain_calls_of(const struct chain_contracts *contracts,
-			const struct action_list *actions, uint64_t pay_gas,
+			const struct action_list *actions,
+			enum proposal_type type, uint64_t pay_gas,
 			struct chain_call out[LIMIT_EXECUTED_ACTIONS],
 			uint8_t **memory);
 /* Return true and the token if the call pays tokens from the treasury. */

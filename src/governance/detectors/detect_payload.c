@@ -95,6 +95,22 @@ static void names_add(struct names *n, const uint8_t *data, size_t size)
 		n->list[n->count++] = (struct bytes){data, size};
 }
 
+/* The recipient of a transfer, the spender of an approval, or else the target.
+ */
+static const uint8_t *beneficiary_of(const struct action_call *c)
+{
+	struct reader r;
+
+	reader_init(&r, c->data.data, c->data.size);
+
+	const uint32_t selector = read_u32(&r);
+	const uint8_t *word = read_lend(&r, U256_BYTES);
+
+	if (r.bad || (selector != 0xa9059cbb && selector != 0x095ea7b3))
+		return c->target.b;
+	return word + U256_BYTES - EVM_ADDRESS_BYTES;
+}
+
 /* Those that one action does something to. */
 static void names_of(struct names *n, const struct action *a)
 {
@@ -123,6 +139,9 @@ static void names_of(struct names *n, const struct action *a)
 		break;
 	case ACTION_CALL:
 		names_add(n, a->call.target.b, EVM_ADDRESS_BYTES);
+		break;
+	case ACTION_TREASURY_CALL:
+		names_add(n, beneficiary_of(&a->call), EVM_ADDRESS_BYTES);
 		break;
 	case ACTION_CLOSE_CHAIN:
 		if (!evm_address_is_zero(&a->close_chain.stake_to))
@@ -290,7 +309,7 @@ static enum payload_finding find(const struct look *l, const struct action *a)
 	bool unnamed = a->kind == ACTION_PARAMETER &&
 		       is_unnamed_parameter(l, &a->parameter);
 
-	if (a->kind == ACTION_CALL && is_foreign(&a->call, l->v->type))
+	if (action_is_call(a) && is_foreign(&a->call, l->v->type))
 		return FINDING_SELECTOR;
 	if (a->kind == ACTION_CALL && is_without_code(&a->call))
 		return FINDING_NO_CODE;
@@ -325,7 +344,7 @@ static bool find_first(const struct look *l, const struct action_list *actions,
 /* A candidate counts as an action that seats the candidate's key. */
 static struct action_list actions_of_option(const struct election_definition *d,
 					    uint32_t option,
-					    struct action room[LIMIT_ACTIONS])
+					    struct action room[ACTIONS_MAX])
 {
 	if (d->office == OFFICE_NONE)
 		return election_option_actions(&d->options[option], room);
@@ -367,7 +386,7 @@ static bool find_in_options(const struct look *proposal,
 
 	collect_rivals(&l, d, &all);
 	for (uint32_t i = 0; !found && i < d->option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		const struct action_list actions =
 			actions_of_option(d, i, room);
 

@@ -29,11 +29,12 @@ void election_count_rules(struct count_rules *out,
 }
 
 struct action_list election_option_actions(const struct election_option *option,
-					   struct action room[LIMIT_ACTIONS])
+					   struct action room[ACTIONS_MAX])
 {
 	struct action_list actions;
 
-	if (!actions_decode(&actions, room, option->actions))
+	if (!actions_decode(&actions, room, option->actions) ||
+	    actions.count > LIMIT_ACTIONS)
 		return (struct action_list){room, 0};
 	return actions;
 }
@@ -41,7 +42,7 @@ struct action_list election_option_actions(const struct election_option *option,
 bool election_option_has(const struct election_option *option,
 			 enum action_kind kind)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(option, room);
 
 	for (uint32_t i = 0; i < actions.count; i++)
@@ -58,7 +59,7 @@ bool election_shows_approval(const struct election_definition *d)
 
 bool election_option_needs_approval(const struct election_option *option)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(option, room);
 
 	for (uint32_t i = 0; i < actions.count; i++)
@@ -125,7 +126,7 @@ bool election_chosen_actions(struct action_list *out,
 		if (!option_set_has(chosen, i))
 			continue;
 
-		struct action own[LIMIT_ACTIONS];
+		struct action own[ACTIONS_MAX];
 		struct action_list actions =
 			election_option_actions(&d->options[i], own);
 
@@ -152,7 +153,7 @@ struct action *election_flatten(struct action_list *out,
 	}
 
 	struct action *all =
-		mem_take((ELECTION_ACTIONS_MAX + LIMIT_ACTIONS) * sizeof(*all));
+		mem_take((ELECTION_ACTIONS_MAX + ACTIONS_MAX) * sizeof(*all));
 	uint32_t count = 0;
 
 	for (uint32_t i = 0;

@@ -87,7 +87,7 @@ MUST_USE enum err election_check_type(const struct election_definition *d,
 void election_count_rules(struct count_rules *out,
 			  const struct election_definition *d);
 struct action_list election_option_actions(const struct election_option *option,
-					   struct action room[LIMIT_ACTIONS]);
+					   struct action room[ACTIONS_MAX]);
 bool election_option_has(const struct election_option *option,
 			 enum action_kind kind);
 /* Whether a ballot shows which options the voter accepts. A ranking or a score

@@ -11,7 +11,7 @@
 static uint64_t points_awarded(const struct election_option *o,
 			       uint32_t contribution)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(o, room);
 	uint64_t points = 0;
 
@@ -53,7 +53,7 @@ enum err election_check_effects(const struct governance *g,
 				struct err_text *text)
 {
 	for (uint32_t i = 0; i < d->option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		struct action_list actions =
 			election_option_actions(&d->options[i], room);
 		const struct key_list candidate = {&d->options[i].account, 1};

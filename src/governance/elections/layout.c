@@ -68,7 +68,7 @@ static uint32_t rules_since(const struct election_definition *d)
 /* A nested election is invalid in every version, and must not recurse. */
 static uint32_t option_since(const struct election_option *option)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	const struct action_list actions =
 		election_option_actions(option, room);
 

@@ -199,7 +199,7 @@ static enum err check_option(struct inventory *all,
 			     uint32_t index, struct err_text *text)
 {
 	const struct election_option *o = &d->options[index];
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(o, room);
 	enum err err =
 		check_text("label", o->label, ELECTION_LABEL_BYTES, true, text);
@@ -246,7 +246,7 @@ static enum err check_combinations(const struct election_definition *d,
 /* Whether the option pays nothing, or exactly cost x 10^digits. */
 static bool pays_its_cost(const struct election_option *o, uint32_t digits)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions = election_option_actions(o, room);
 	unsigned __int128 cost = o->cost;
 	unsigned __int128 paid = 0;
@@ -350,7 +350,7 @@ enum err election_check_type(const struct election_definition *d,
 			       "constitutional",
 			       election_office_name(d->office));
 	for (uint32_t i = 0; i < d->option_count; i++) {
-		struct action room[LIMIT_ACTIONS];
+		struct action room[ACTIONS_MAX];
 		struct action_list actions =
 			election_option_actions(&d->options[i], room);
 		struct err_text why = {""};

@@ -177,7 +177,7 @@ enum err notice_check(const struct governance *g,
 	r.author.account = m->author;
 	for (uint32_t i = 0; !err && i < m->item_count; i++) {
 		const struct entry *e = entry_of(g, m->items[i]);
-		struct action storage[LIMIT_ACTIONS];
+		struct action storage[ACTIONS_MAX];
 		struct payload_submit s = {
 			.type = e->p.type,
 			.title = {e->texts.title, e->texts.title_size},

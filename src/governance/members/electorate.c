@@ -133,7 +133,7 @@ uint32_t electorate_invitations(const struct governance *g,
 uint64_t electorate_time(const struct governance *g, const struct entry *e)
 {
 	const struct register_act *act = register_act_of(g, e->p.appeals);
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);

@@ -270,7 +270,7 @@ bool office_takes_nominations(const struct governance *g,
 void office_adapt_rules(const struct governance *g, struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(entry_of(g, p->number), &actions, storage);

@@ -222,7 +222,7 @@ void replacement_take_over(struct governance *g, const struct office *o,
 static bool is_second_call(const struct governance *g, const struct office *o,
 			   const struct entry *e, const struct proposal *last)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, storage);

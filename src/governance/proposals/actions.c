@@ -92,13 +92,26 @@ static bool are_in_conflict(const struct action *a, const struct action *b)
 	return a->kind == b->kind && d->conflict && d->conflict(a, b);
 }
 
+static uint32_t most_actions(const struct action_list *actions)
+{
+	uint32_t most = LIMIT_ACTIONS;
+
+	for (uint32_t i = 0; i < actions->count; i++) {
+		if (action_chain(&actions->list[i]) != 0)
+			most = ACTIONS_MAX;
+		else if (actions->list[i].kind != ACTION_TEXT)
+			return LIMIT_ACTIONS;
+	}
+	return most;
+}
+
 enum err actions_check_form(const struct action_list *actions,
 			    struct err_text *text)
 {
-	if (actions->count > LIMIT_ACTIONS)
+	if (actions->count > most_actions(actions))
 		return err_set(text, ERR_TOO_LARGE,
 			       "there are %u actions; the limit is %u",
-			       actions->count, LIMIT_ACTIONS);
+			       actions->count, most_actions(actions));
 	for (uint32_t i = 0; i < actions->count; i++) {
 		enum err err = check_one(&actions->list[i], text);
 
@@ -118,18 +131,27 @@ enum err actions_check_form(const struct action_list *actions,
 					       "same setting",
 					       k + 1, i + 1);
 	}
+	if (actions_size(actions) > ACTIONS_BYTES_MAX)
+		return err_set(text, ERR_TOO_LARGE,
+			       "the actions have %zu bytes; the limit is %u",
+			       actions_size(actions), ACTIONS_BYTES_MAX);
 	return ERR_OK;
 }
 
 static bool names_implementation(const struct action *a)
 {
-	return a->kind == ACTION_CALL &&
+	return action_is_call(a) &&
 	       !evm_address_is_zero(&a->call.implementation);
 }
 
 static bool requires_true(const struct action *a)
 {
-	return a->kind == ACTION_CALL && a->call.require_true;
+	return action_is_call(a) && a->call.require_true;
+}
+
+static bool has_signature(const struct action *a)
+{
+	return action_is_call(a) && a->call.signature.size > 0;
 }
 
 static uint32_t kind_since(enum action_kind kind)
@@ -141,7 +163,9 @@ static uint32_t kind_since(enum action_kind kind)
 
 uint32_t actions_since(const struct action_list *actions)
 {
-	uint32_t since = PROTOCOL_VERSION_FIRST;
+	uint32_t since = actions->count > LIMIT_ACTIONS
+				 ? PROTOCOL_PAYMENT_LISTS
+				 : PROTOCOL_VERSION_FIRST;
 
 	for (uint32_t i = 0; i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
@@ -151,6 +175,10 @@ uint32_t actions_since(const struct action_list *actions)
 
 		if (requires_true(a))
 			needed = PROTOCOL_TRUE_RESULTS;
+		if (has_signature(a))
+			needed = PROTOCOL_CALL_SIGNATURES;
+		if (needed < kind_since(a->kind))
+			needed = kind_since(a->kind);
 		if (a->kind == ACTION_ELECTION)
 			needed = election_since(a->election.definition);
 		if (a->kind == ACTION_OFFICE)
@@ -166,7 +194,7 @@ enum err actions_admit(const struct action_list *actions, struct err_text *text)
 	size_t size = 0;
 
 	for (uint32_t i = 0; i < actions->count; i++)
-		if (actions->list[i].kind == ACTION_CALL)
+		if (action_is_call(&actions->list[i]))
 			size += actions->list[i].call.data.size;
 	if (size > LIMIT_CALLS_BYTES)
 		return err_set(text, ERR_TOO_LARGE,
@@ -197,6 +225,13 @@ enum err actions_check(const struct action_list *actions,
 	struct election_definition election;
 	enum err err = actions_check_form(actions, text);
 
+	if (!err && actions->count > LIMIT_ACTIONS &&
+	    protocol < PROTOCOL_PAYMENT_LISTS)
+		return err_set(text, ERR_TOO_LARGE,
+			       "there are %u actions; the limit is %u before "
+			       "protocol version %u",
+			       actions->count, LIMIT_ACTIONS,
+			       PROTOCOL_PAYMENT_LISTS);
 	for (uint32_t i = 0; !err && i < actions->count; i++) {
 		const struct action *a = &actions->list[i];
 		char types[ACTION_TYPES_BYTES];
@@ -223,6 +258,13 @@ enum err actions_check(const struct action_list *actions,
 				"but the network runs version %u",
 				i + 1, action_kind_name(a->kind),
 				kind_since(a->kind), protocol);
+		if (has_signature(a) && protocol < PROTOCOL_CALL_SIGNATURES)
+			return err_set(text, ERR_MALFORMED,
+				       "action %u has a function signature, "
+				       "which needs protocol version %u, but "
+				       "the network runs version %u",
+				       i + 1, PROTOCOL_CALL_SIGNATURES,
+				       protocol);
 		if (a->kind == ACTION_APPEAL && actions->count > 1)
 			return err_set(text, ERR_ACTION_NOT_ALLOWED,
 				       "an appeal must be the only action of "
@@ -252,8 +294,11 @@ enum err actions_check(const struct action_list *actions,
 
 /* Flags that are added to the kind of a call. A call without them has the same
  * layout, and so the same hash, in every version. */
-#define LAYOUT_PROXY 0x80u /* it ends with an implementation */
-#define LAYOUT_TRUE  0x40u /* it requires a true result */
+#define LAYOUT_PROXY	 0x80u /* an implementation follows */
+#define LAYOUT_TRUE	 0x40u /* it requires a true result */
+#define LAYOUT_SIGNATURE 0x20u /* it ends with a signature */
+#define LAYOUT_FLAGS	 (LAYOUT_PROXY | LAYOUT_TRUE | LAYOUT_SIGNATURE)
+_Static_assert(ACTION_KINDS < LAYOUT_SIGNATURE, "no kind contains a flag");
 
 /* The end of an action's layout, which write_one() leaves out because it can
  * exceed ACTION_BYTES_MAX. */
@@ -270,6 +315,7 @@ static void write_one(struct writer *w, const struct action *a)
 
 	write_u8(w, (uint8_t)(a->kind |
 			      (names_implementation(a) ? LAYOUT_PROXY : 0) |
+			      (has_signature(a) ? LAYOUT_SIGNATURE : 0) |
 			      (requires_true(a) ? LAYOUT_TRUE : 0)));
 	if (d)
 		d->write(w, a);
@@ -289,7 +335,8 @@ void actions_write(struct writer *w, const struct action_list *actions)
 /* A council of 32 is the longest but for a call's data. */
 _Static_assert(4 + LIMIT_COUNCIL * PUBLIC_KEY_BYTES <= ACTION_BYTES_MAX &&
 		       8 + LIMIT_ACTION_TEXT_BYTES <= ACTION_BYTES_MAX &&
-		       128 + LIMIT_CALL_BYTES <= ACTION_BYTES_MAX,
+		       160 + LIMIT_CALL_BYTES + CALL_SIGNATURE_BYTES <=
+			       ACTION_BYTES_MAX,
 	       "every action fits");
 _Static_assert(6 + LIMIT_ELECTION_BYTES <= ACTIONS_BYTES_MAX,
 	       "an election fits");
@@ -341,23 +388,26 @@ static void read_implementation(struct reader *r, struct action_call *c)
 static void read_one(struct reader *r, struct action *a)
 {
 	const uint8_t byte = read_u8(r);
-	const bool is_call =
-		(byte & ~(LAYOUT_PROXY | LAYOUT_TRUE)) == ACTION_CALL;
 
 	memset(a, 0, sizeof(*a));
-	a->kind = is_call ? ACTION_CALL : (enum action_kind)byte;
-	if (!action_descriptor(a->kind)) {
+	a->kind = (enum action_kind)(byte & ~LAYOUT_FLAGS);
+	if (!action_descriptor(a->kind) ||
+	    ((byte & LAYOUT_FLAGS) != 0 && !action_is_call(a))) {
 		r->bad = true;
 		return;
 	}
 	action_descriptor(a->kind)->read(r, a);
-	if (is_call)
-		a->call.require_true = (byte & LAYOUT_TRUE) != 0;
-	if (is_call && (byte & LAYOUT_PROXY) != 0)
+	if ((byte & LAYOUT_TRUE) != 0)
+		a->call.require_true = true;
+	if ((byte & LAYOUT_PROXY) != 0)
 		read_implementation(r, &a->call);
+	if ((byte & LAYOUT_SIGNATURE) != 0) {
+		a->call.signature = read_blob(r, CALL_SIGNATURE_BYTES);
+		r->bad |= a->call.signature.size == 0;
+	}
 }
 
-bool actions_decode(struct action_list *out, struct action room[LIMIT_ACTIONS],
+bool actions_decode(struct action_list *out, struct action room[ACTIONS_MAX],
 		    struct bytes raw)
 {
 	struct reader r;
@@ -365,14 +415,14 @@ bool actions_decode(struct action_list *out, struct action room[LIMIT_ACTIONS],
 	reader_init(&r, raw.data, raw.size);
 	out->list = room;
 	out->count = read_u8(&r);
-	if (out->count > LIMIT_ACTIONS)
+	if (out->count > ACTIONS_MAX)
 		return false;
 	for (uint32_t i = 0; i < out->count && !r.bad; i++)
 		read_one(&r, &room[i]);
 	return reader_done(&r);
 }
 
-bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
+bool actions_read(struct action_list *out, struct action room[ACTIONS_MAX],
 		  struct bytes raw)
 {
 	return actions_decode(out, room, raw) &&

@@ -11,6 +11,15 @@
 #include "governance/params.h"
 #include "governance/payload.h"
 
+/* The treasury or its Safe can make calls. SPEC main-chain 5. */
+#define PROTOCOL_TREASURY_CALLS 11u
+/* A call keeps the signature of its function. SPEC governance 11. */
+#define PROTOCOL_CALL_SIGNATURES 11u
+/* A proposal on an EVM chain can have 64 actions. SPEC governance 11. */
+#define PROTOCOL_PAYMENT_LISTS 11u
+/* A constitutional proposal can contain payments. SPEC governance 11. */
+#define PROTOCOL_CONSTITUTIONAL_PAYMENTS 11u
+
 /* X(symbol, field number of Action.kind). Each kind has a descriptor in
  * governance/actions. */
 #define ACTION_KIND_TABLE(X)                                                   \
@@ -30,14 +39,15 @@
 	X(ELECTION, 14)                                                        \
 	X(OFFICE, 15)                                                          \
 	X(TRUSTEES, 16)                                                        \
-	X(DISMISS, 17)
+	X(DISMISS, 17)                                                         \
+	X(TREASURY_CALL, 18)
 
 enum action_kind {
 #define ACTION_ENUM(KIND, number) ACTION_##KIND = (number),
 	ACTION_KIND_TABLE(ACTION_ENUM)
 #undef ACTION_ENUM
 };
-#define ACTION_KINDS 17
+#define ACTION_KINDS 18
 
 /* What reputation is given for. */
 enum contribution {
@@ -92,6 +102,10 @@ struct action_transfer {
 	struct u256 amount;
 };
 
+#define CALL_SIGNATURE_BYTES 1024u
+
+/* The gateway makes an ACTION_CALL, and the treasury or its Safe makes an
+ * ACTION_TREASURY_CALL. */
 struct action_call {
 	uint64_t chain;
 	struct evm_address target;
@@ -102,6 +116,9 @@ struct action_call {
 	/* What the target's ERC-1967 slot must hold; zeros: anything. */
 	struct evm_address implementation;
 	bool require_true; /* it fails unless it returns exactly the word 1 */
+	/* Supplied by the proposer, and not compared with `data`. May be empty.
+	 */
+	struct bytes signature;
 };
 
 struct action_override {
@@ -165,6 +182,19 @@ struct action {
 	};
 };
 
+static inline bool action_is_call(const struct action *a)
+{
+	return a->kind == ACTION_CALL || a->kind == ACTION_TREASURY_CALL;
+}
+
+/* The chain of a payment or a call; 0 for any other action. */
+static inline uint64_t action_chain(const struct action *a)
+{
+	if (a->kind == ACTION_TRANSFER)
+		return a->transfer.chain;
+	return action_is_call(a) ? a->call.chain : 0;
+}
+
 static inline bool actions_are_election(const struct action_list *actions)
 {
 	return actions->count == 1 && actions->list[0].kind == ACTION_ELECTION;
@@ -190,7 +220,7 @@ bool action_is_allowed(enum proposal_type type, const struct action *action,
 void action_allowed_types(char out[ACTION_TYPES_BYTES],
 			  const struct action *action, uint32_t protocol);
 
-/* What needs neither type nor state: ERR_TOO_LARGE (more than 16 actions,
+/* What needs neither type nor state: ERR_TOO_LARGE (too many actions,
  * call data of more than 8 KiB, a long text), ERR_MALFORMED (unknown kinds,
  * texts that are none, the same thing set twice, amounts of nothing). */
 enum err actions_check_form(const struct action_list *actions,
@@ -208,16 +238,16 @@ enum err actions_admit(const struct action_list *actions,
 		       struct err_text *text) MUST_USE;
 
 /* The fixed layout: u8 count, then each action. */
-#define ACTION_BYTES_MAX  (LIMIT_CALL_BYTES + 256u)
-#define ACTIONS_BYTES_MAX (1u + LIMIT_ACTIONS * ACTION_BYTES_MAX)
+#define ACTION_BYTES_MAX  (LIMIT_CALL_BYTES + CALL_SIGNATURE_BYTES + 256u)
+#define ACTIONS_BYTES_MAX (1u + LIMIT_ACTIONS * (LIMIT_CALL_BYTES + 256u))
 size_t actions_size(const struct action_list *actions);
 void actions_write(struct writer *w, const struct action_list *actions);
 /* Into `room`, which `out` then lends; parts point into `raw`. False when it
  * is not the layout of actions whose form is good. */
-bool actions_read(struct action_list *out, struct action room[LIMIT_ACTIONS],
+bool actions_read(struct action_list *out, struct action room[ACTIONS_MAX],
 		  struct bytes raw);
 /* The same without the check of their form. */
-bool actions_decode(struct action_list *out, struct action room[LIMIT_ACTIONS],
+bool actions_decode(struct action_list *out, struct action room[ACTIONS_MAX],
 		    struct bytes raw);
 
 /* H("bcai-gov/actions/1", layout). */

@@ -52,7 +52,7 @@ uint8_t *contents_pack(const struct action_list *actions, size_t *size)
 	return raw;
 }
 
-void contents_unpack(struct action_list *out, struct action room[LIMIT_ACTIONS],
+void contents_unpack(struct action_list *out, struct action room[ACTIONS_MAX],
 		     const uint8_t *raw, size_t size)
 {
 	bool good = actions_decode(out, room, (struct bytes){raw, size});
@@ -166,7 +166,7 @@ void contents_set_candidates(struct governance *g, struct entry *e,
 }
 
 void contents_actions(const struct entry *e, struct action_list *out,
-		      struct action room[LIMIT_ACTIONS])
+		      struct action room[ACTIONS_MAX])
 {
 	*out = NONE;
 	if (e->actions)
@@ -175,7 +175,7 @@ void contents_actions(const struct entry *e, struct action_list *out,
 
 bool contents_election(const struct entry *e, struct election_definition *out)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
@@ -184,7 +184,7 @@ bool contents_election(const struct entry *e, struct election_definition *out)
 
 bool contents_load(struct entry *e, struct bytes actions)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list;
 	struct hash hash;
 

@@ -23,7 +23,7 @@ enum err contents_check(const struct governance *g,
 /* Actions into their layout, which the caller owns; and back, from a layout
  * that was checked when it came: parts point into it. */
 uint8_t *contents_pack(const struct action_list *actions, size_t *size);
-void contents_unpack(struct action_list *out, struct action room[LIMIT_ACTIONS],
+void contents_unpack(struct action_list *out, struct action room[ACTIONS_MAX],
 		     const uint8_t *raw, size_t size);
 
 /* Give a draft or a new proposal its texts and actions, its hashes and its id,
@@ -40,7 +40,7 @@ void contents_put_candidates(struct governance *g, struct entry *e,
 			     const struct election_definition *d);
 /* The actions that are kept; none when they are of no use any more. */
 void contents_actions(const struct entry *e, struct action_list *out,
-		      struct action room[LIMIT_ACTIONS]);
+		      struct action room[ACTIONS_MAX]);
 /* False unless the actions that are kept are an election. */
 bool contents_election(const struct entry *e, struct election_definition *out);
 void contents_drop(struct entry *e);

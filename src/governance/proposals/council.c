@@ -58,7 +58,7 @@ static bool is_among(uint32_t account, const uint32_t *accounts, uint32_t count)
 
 static bool contains_override(const struct entry *e)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
@@ -459,7 +459,7 @@ static void carry_out(struct governance *g, struct act_entry *a,
 				    .proposer = a->act.author,
 				    .height = height,
 				    .time_ms = time_ms};
-	struct action room[2 * LIMIT_ACTIONS];
+	struct action room[2 * ACTIONS_MAX];
 	struct action_list actions, revert;
 
 	governance_act_actions(g, a->act.number, &actions, &revert, room);
@@ -599,7 +599,7 @@ enum err act_revert(struct governance *g, const struct entry *e,
 				    .height = height,
 				    .time_ms = time_ms,
 				    .reverts = true};
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
@@ -624,13 +624,12 @@ const struct governance_act *governance_act(const struct governance *g,
 void governance_act_actions(const struct governance *g, uint32_t number,
 			    struct action_list *actions,
 			    struct action_list *revert,
-			    struct action room[2 * LIMIT_ACTIONS])
+			    struct action room[2 * ACTIONS_MAX])
 {
 	const struct act_entry *e = act_of(g, number);
 
 	contents_unpack(actions, room, e->actions, e->actions_size);
-	contents_unpack(revert, room + LIMIT_ACTIONS, e->revert,
-			e->revert_size);
+	contents_unpack(revert, room + ACTIONS_MAX, e->revert, e->revert_size);
 }
 
 uint32_t governance_vetoes(const struct governance *g, uint32_t number,
@@ -677,7 +676,7 @@ void act_record_write(struct writer *w, const struct act_entry *a)
 
 static bool read_layout(uint8_t **out, size_t *size, struct bytes raw)
 {
-	struct action room[LIMIT_ACTIONS];
+	struct action room[ACTIONS_MAX];
 	struct action_list list;
 
 	if (!actions_read(&list, room, raw) || list.count == 0)

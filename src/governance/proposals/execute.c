@@ -648,8 +648,9 @@ static void stage_transfer(struct change *out, const struct action_transfer *t)
 	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
 
-static void stage_call(struct change *out, const struct action_call *c)
+static void stage_call(struct change *out, const struct action *a)
 {
+	const struct action_call *c = &a->call;
 	char target[EVM_ADDRESS_TEXT_BYTES], selector[9] = "no data";
 
 	evm_address_format(target, &c->target);
@@ -658,8 +659,9 @@ static void stage_call(struct change *out, const struct action_call *c)
 	snprintf(out->what, sizeof(out->what), "contract %s on chain %" PRIu64,
 		 target, c->chain);
 	out->from[0] = '\0';
-	snprintf(out->to, sizeof(out->to), "called with %s, %zu bytes",
-		 selector, c->data.size);
+	snprintf(out->to, sizeof(out->to),
+		 "called with %s, %zu bytes, by the %s", selector, c->data.size,
+		 a->kind == ACTION_CALL ? "gateway" : "treasury");
 	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
 
@@ -760,7 +762,8 @@ static enum err stage_one(struct stage *s, struct change *out,
 		stage_transfer(out, &a->transfer);
 		return ERR_OK;
 	case ACTION_CALL:
-		stage_call(out, &a->call);
+	case ACTION_TREASURY_CALL:
+		stage_call(out, a);
 		return ERR_OK;
 	case ACTION_OVERRIDE:
 		return stage_override(s, out, &a->override, text);

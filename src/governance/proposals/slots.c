@@ -63,7 +63,7 @@ enum slot_kind slots_choose(const struct governance *g,
 
 void slots_assign(const struct governance *g, struct entry *e)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
 	contents_actions(e, &actions, storage);

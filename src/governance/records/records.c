@@ -636,7 +636,7 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	read_copy(&r, out->id.b, sizeof(out->id.b));
 	read_copy(&r, out->text_hash.b, sizeof(out->text_hash.b));
 	read_copy(&r, out->actions_hash.b, sizeof(out->actions_hash.b));
-	out->action_count = read_u8_max(&r, LIMIT_ACTIONS);
+	out->action_count = read_u8_max(&r, ACTIONS_MAX);
 	out->proposer = read_u32(&r);
 	out->nonce = read_u64(&r);
 	out->type = (enum proposal_type)read_u8_max(&r, PROPOSAL_TYPES);

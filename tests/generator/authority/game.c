@@ -45,7 +45,7 @@ static void classify_election(struct game *game, struct motion *m,
 static void note_opening(struct game *game, const struct proposal *p)
 {
 	struct motion *m = game_motion(game, p->number);
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	const struct action_list actions =
 		world_actions(&game->c.w, p->number, storage);
 	struct election_definition d;

@@ -76,7 +76,7 @@ static void trace_action(const struct world *w, uint32_t number,
 static void trace_state(const struct world *w, const struct proposal *p,
 			const struct governance_event *e)
 {
-	struct action storage[LIMIT_ACTIONS];
+	struct action storage[ACTIONS_MAX];
 	const struct action_list actions = world_actions(w, p->number, storage);
 	const struct power_sum *cast = p->tally.choice;
 

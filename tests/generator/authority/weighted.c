@@ -96,6 +96,7 @@ static unsigned action_needs(const struct world *w, const struct action *a)
 		return u256_is_zero(&a->call.value) ? 0
 						    : TYPE_BIT(TYPE_TREASURY);
 	case ACTION_TRANSFER:
+	case ACTION_TREASURY_CALL:
 		return TYPE_BIT(TYPE_TREASURY);
 	case ACTION_UPGRADE:
 		return TYPE_BIT(TYPE_TECHNICAL);
@@ -116,7 +117,7 @@ static void check_passed(struct world *w, const struct proposal *p)
 {
 	const unsigned passes = passing_types(governance_params(w->g),
 					      &p->tally, &p->total.power);
-	struct action storage[LIMIT_ACTIONS], chosen[LIMIT_EXECUTED_ACTIONS];
+	struct action storage[ACTIONS_MAX], chosen[LIMIT_EXECUTED_ACTIONS];
 	struct action_list actions = world_actions(w, p->number, storage);
 	struct election_definition d;
 

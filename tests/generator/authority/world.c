@@ -271,12 +271,19 @@ void world_open_chain(struct world *w)
 	if (!world_send(w, &w->gen->actors[0], &p) ||
 	    !world_send(w, gen_payload(w->gen, &p, PAYLOAD_CHAIN_WORD), &p))
 		abort();
+	p = (struct payload){PAYLOAD_CHAIN_REPORT,
+			     .chain_report = {.chain = 1,
+					      .kind = SEEN_TREASURY,
+					      .number = 1}};
+	if (w->gen->protocol >= PROTOCOL_TREASURY_CALLS &&
+	    !world_send(w, &w->gen->actors[0], &p))
+		abort();
 }
 
 /* ---- Queries ---- */
 
 struct action_list world_actions(const struct world *w, uint32_t number,
-				 struct action storage[LIMIT_ACTIONS])
+				 struct action storage[ACTIONS_MAX])
 {
 	struct action_list actions;
 

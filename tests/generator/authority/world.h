@@ -88,7 +88,7 @@ void world_open_chain(struct world *w);
 
 /* The actions of a proposal that has not ended. */
 struct action_list world_actions(const struct world *w, uint32_t number,
-				 struct action storage[LIMIT_ACTIONS]);
+				 struct action storage[ACTIONS_MAX]);
 bool world_election(const struct world *w, uint32_t number,
 		    struct election_definition *out);
 

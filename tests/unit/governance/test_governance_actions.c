@@ -283,7 +283,7 @@ static void one_thing_is_set_once(void **state)
 
 static void the_actions_of_version_9_have_a_fixed_layout(void **state)
 {
-	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[ACTIONS_MAX];
 	struct action_list list = {&s[ACTION_RECONCILE - 1], 1}, back;
 	uint8_t raw[ACTION_BYTES_MAX];
 	struct writer w;
@@ -347,7 +347,7 @@ static struct bytes layout_of(const struct action_list *list)
 
 static void what_is_written_is_read_again(void **state)
 {
-	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[ACTIONS_MAX];
 	const struct action_list list = {s, ACTION_SAMPLES};
 	struct action_list back;
 	struct hash a, b;
@@ -377,7 +377,7 @@ static void what_is_written_is_read_again(void **state)
 /* Whatever byte is changed: it reads as other actions, or not at all. */
 static void a_layout_is_read_whole_or_not_at_all(void **state)
 {
-	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[ACTIONS_MAX];
 	const struct action_list list = {s, ACTION_SAMPLES};
 	struct action_list back;
 	struct bytes raw;
@@ -535,7 +535,7 @@ static void without_a_main_chain_nothing_is_sent_there(void **state)
 
 static void actions_survive_a_restart(void **state)
 {
-	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[ACTIONS_MAX];
 	const uint8_t key[] = {'Y', 0, 0, 0, 1};
 	struct map map = {0}, again = {0};
 	struct action_list list;
@@ -573,7 +573,7 @@ static void actions_survive_a_restart(void **state)
 
 static void actions_of_no_use_are_not_kept(void **state)
 {
-	struct action s[ACTION_SAMPLES], room[LIMIT_ACTIONS];
+	struct action s[ACTION_SAMPLES], room[ACTIONS_MAX];
 	struct action_list list;
 	struct governance *back;
 	struct payload payload;

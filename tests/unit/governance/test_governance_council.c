@@ -302,7 +302,7 @@ static void enough_of_the_council_act_at_once(void **state)
 	const struct action undoes = set_param("proposal.max_open", 3);
 	const struct governance_act *a;
 	struct action_list actions, revert;
-	struct action room[2 * LIMIT_ACTIONS];
+	struct action room[2 * ACTIONS_MAX];
 	struct test_gov n;
 
 	(void)state;
