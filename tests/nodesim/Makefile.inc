@@ -82,6 +82,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_bridge.c \
 	tests/nodesim/test_epochs.c \
 	tests/nodesim/test_monitoring.c \
+	tests/nodesim/test_pacing.c \
 	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_readback.c \

@@ -10,9 +10,37 @@ void pacing_reset(struct pacing *p)
 	*p = (struct pacing){0};
 }
 
-void pacing_set_near(struct pacing *p, bool is_near)
+void pacing_set_peers(struct pacing *p, bool is_alone, bool is_near)
 {
+	p->is_alone = is_alone;
 	p->is_near = is_near;
+}
+
+static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
+{
+	return a_ms > b_ms ? a_ms : b_ms;
+}
+
+/* Blocks beyond the rate, for example of an older leader, leave no debt. */
+static void count_block(struct pacing *p, uint64_t now_ms)
+{
+	const uint64_t most_ms =
+		now_ms + (uint64_t)PACING_BURST * PACING_SPACING_MS;
+
+	p->rested_ms = later_of(p->rested_ms, now_ms) + PACING_SPACING_MS;
+	if (p->rested_ms > most_ms)
+		p->rested_ms = most_ms;
+}
+
+/* When the rate permits the next block, or 0 if the burst is not used up. */
+static uint64_t next_slot_ms(const struct pacing *p)
+{
+	const uint64_t burst_ms =
+		(uint64_t)(PACING_BURST - 1) * PACING_SPACING_MS;
+
+	return p->rested_ms > p->proposed_ms + burst_ms
+		       ? p->rested_ms - burst_ms
+		       : 0;
 }
 
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
@@ -23,10 +51,14 @@ void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
 	if (is_under_way(p))
 		p->is_quick = now_ms - p->proposed_ms < PACING_QUICK_MS;
 	*p = (struct pacing){.is_near = p->is_near,
+			     .is_alone = p->is_alone,
 			     .view = view,
 			     .proposed_ms = now_ms,
+			     .rested_ms = p->rested_ms,
 			     .origins = origins,
 			     .is_quick = p->is_quick};
+	if (origins > 0)
+		count_block(p, now_ms);
 }
 
 void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms)
@@ -51,8 +83,10 @@ static uint64_t bounded(uint64_t at_ms, uint64_t since_ms)
 
 uint64_t pacing_seal_at(const struct pacing *p, uint64_t since_ms)
 {
-	if (!waits(p) || !is_under_way(p))
+	if (!waits(p))
 		return 0;
+	if (!is_under_way(p))
+		return bounded(next_slot_ms(p), since_ms);
 	return bounded(p->proposed_ms + PACING_QUICK_MS, since_ms);
 }
 
@@ -76,8 +110,16 @@ uint64_t pacing_write_wait_ms(const struct pacing *p)
 uint64_t pacing_build_at(const struct pacing *p, uint64_t since_ms,
 			 uint32_t origins)
 {
-	if (waits(p) && p->final_ms > 0 && origins < p->origins)
-		return bounded(p->final_ms + PACING_GATHER_MS, since_ms);
+	uint64_t gather_ms = origins < p->origins ? p->final_ms : 0;
+
+	/* The other validators build their batches in the slot, and a batch
+	 * that misses this block waits for a whole slot. */
+	if (!p->is_alone)
+		gather_ms = later_of(gather_ms, next_slot_ms(p));
+	if (waits(p) && p->final_ms > 0 && gather_ms > 0)
+		return bounded(
+			later_of(gather_ms + PACING_GATHER_MS, next_slot_ms(p)),
+			since_ms);
 	return pacing_seal_at(p, since_ms);
 }
 

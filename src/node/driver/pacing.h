@@ -7,6 +7,11 @@
  * block after next. In that case all validators build their batches when the
  * current block is finalised, and the leader briefly waits for them.
  *
+ * Near validators could build a block for almost every transaction, and pay its
+ * signatures and disk syncs as often as the CPU allows. They therefore limit
+ * the rate of blocks with transactions. A short burst is exempt, so that a
+ * ballot on a quiet network never waits.
+ *
  * A distant validator with a pending batch builds the next batch when a
  * proposal arrives. The more validators send batches, the longer it waits for
  * that proposal, because every batch costs each node a verification.
@@ -26,6 +31,11 @@
 /* Maximum round-trip time to a validator that counts as near. */
 #define PACING_NEAR_MS 8u
 
+/* The mean interval between blocks with transactions on a busy network, and the
+ * number of such blocks that a quiet network can build without waiting. */
+#define PACING_SPACING_MS 25U
+#define PACING_BURST	  4U
+
 /* The longest wait for the next proposal, among near and distant validators. */
 #define PACING_NEAR_VIEW_MS 50u
 #define PACING_FAR_VIEW_MS  400u
@@ -36,14 +46,16 @@
 struct pacing {
 	uint64_t view; /* of the latest proposal */
 	uint64_t proposed_ms;
-	uint64_t final_ms; /* 0: not finalised yet */
-	uint32_t origins;  /* distinct origins of its batches */
+	uint64_t final_ms;  /* 0: not finalised yet */
+	uint64_t rested_ms; /* when a full burst is available again */
+	uint32_t origins;   /* distinct origins of its batches */
 	bool is_quick;
-	bool is_near; /* true of all connected validators */
+	bool is_alone; /* the network has one validator */
+	bool is_near;  /* true of all connected validators */
 };
 
 void pacing_reset(struct pacing *p);
-void pacing_set_near(struct pacing *p, bool is_near);
+void pacing_set_peers(struct pacing *p, bool is_alone, bool is_near);
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
 		     uint64_t now_ms);
 void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms);

@@ -308,8 +308,8 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 	for (uint32_t i = 0; i < b->ref_count; i++)
 		batchpool_proposed(n->batches, &b->refs[i].digest);
 	/* Views must be able to bear the wait. */
-	pacing_set_near(
-		&n->pacing,
+	pacing_set_peers(
+		&n->pacing, n->voters.count == 1,
 		ledger_params(n->ledger)->value[NETWORK_CONSENSUS_DELTA_MS] >=
 				PACING_QUICK_MS &&
 			clocks_are_within(n, PACING_NEAR_MS));

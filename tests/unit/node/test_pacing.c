@@ -97,6 +97,38 @@ static void more_origins_mean_fewer_batches_of_each(void **state)
 			 1301 + PACING_FAR_VIEW_MS);
 }
 
+/* Propose `count` blocks 2 ms apart, the last of them at 2000. */
+static struct pacing after_run(bool is_near, uint64_t count, uint32_t origins)
+{
+	struct pacing c = {.is_near = is_near, .is_alone = origins == 1};
+
+	for (uint64_t view = 1; view <= count; view++) {
+		pacing_proposed(&c, view, origins, 2000 - 2 * (count - view));
+		pacing_final(&c, view, c.proposed_ms + 1);
+	}
+	return c;
+}
+
+static void only_a_busy_near_network_spaces_its_blocks(void **state)
+{
+	const struct pacing busy = after_run(true, 100, 4);
+	const struct pacing single = after_run(true, 100, 1);
+	const struct pacing others[] = {after_run(true, PACING_BURST - 1, 4),
+					after_run(true, 100, 0),
+					after_run(false, 100, 4)};
+	const uint64_t slot_ms = 2000 + PACING_SPACING_MS;
+
+	(void)state;
+	assert_int_equal(pacing_seal_at(&busy, 2001), slot_ms);
+	assert_int_equal(pacing_build_at(&single, 2001, 1), slot_ms);
+	assert_int_equal(pacing_build_at(&busy, 2001, 4),
+			 slot_ms + PACING_GATHER_MS);
+	for (size_t i = 0; i < 3; i++) {
+		assert_int_equal(pacing_seal_at(&others[i], 2001), 0);
+		assert_int_equal(pacing_build_at(&others[i], 2001, 4), 0);
+	}
+}
+
 static void a_run_of_proposals_cannot_block_a_leader(void **state)
 {
 	struct pacing c = after_one(true, 5);
@@ -189,6 +221,7 @@ TEST_SUITE(test_pacing)
 			near_validators_wait_for_the_block_in_progress),
 		cmocka_unit_test(far_validators_and_slow_blocks_cause_no_wait),
 		cmocka_unit_test(more_origins_mean_fewer_batches_of_each),
+		cmocka_unit_test(only_a_busy_near_network_spaces_its_blocks),
 		cmocka_unit_test(a_run_of_proposals_cannot_block_a_leader),
 		cmocka_unit_test(
 			a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time),
