@@ -28,6 +28,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/packages \
 	contracts/released/80ceb8d.json \
 	contracts/released/f22af8d.json \
+	contracts/released/f7d55c8.json \
 	contracts/solc \
 	contracts/src/AssetCalls.sol \
 	contracts/src/Deployment.sol \

@@ -7,7 +7,7 @@ import {IERC721} from "@openzeppelin/contracts/token/ERC721/IERC721.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Treasury} from "./Treasury.sol";
 
-/// @title The function of a Safe that its modules call.
+/// @title The functions of a Safe, version 1.3 or later, that the treasury calls.
 interface IModuleManager {
     /// @param operation 0 for a call, 1 for a delegatecall
     function execTransactionFromModuleReturnData(
@@ -16,6 +16,9 @@ interface IModuleManager {
         bytes calldata data,
         uint8 operation
     ) external returns (bool success, bytes memory returnData);
+
+    function isModuleEnabled(address module) external view returns (bool);
+    function getStorageAt(uint256 slot, uint256 words) external view returns (bytes memory);
 }
 
 /// @title A treasury that pays from a Safe, as its module.
@@ -24,6 +27,10 @@ interface IModuleManager {
 /// reverts instead. It never asks the Safe for a delegatecall.
 contract SafeTreasury is Treasury {
     using SafeERC20 for IERC20;
+
+    bytes32 private constant GUARD_SLOT = keccak256("guard_manager.guard.address");
+    bytes32 private constant MODULE_GUARD_SLOT = keccak256("module_manager.module_guard.address");
+    bytes32 private constant HANDLER_SLOT = keccak256("fallback_manager.handler.address");
 
     address private immutable account;
 
@@ -40,6 +47,13 @@ contract SafeTreasury is Treasury {
 
     function safe() public view override returns (address) {
         return account;
+    }
+
+    /// @dev Modules, guards and fallback handlers usually accept new settings from their Safe.
+    function isReserved(address target) public view override returns (bool) {
+        return target == account || super.isReserved(target)
+            || IModuleManager(account).isModuleEnabled(target) || target == _setting(GUARD_SLOT)
+            || target == _setting(MODULE_GUARD_SLOT) || target == _setting(HANDLER_SLOT);
     }
 
     /// @notice Move this contract's balance of a token to the Safe. Anybody can call it.
@@ -63,6 +77,10 @@ contract SafeTreasury is Treasury {
     {
         forwardERC721(msg.sender, id);
         return this.onERC721Received.selector;
+    }
+
+    function _setting(bytes32 slot) private view returns (address) {
+        return abi.decode(IModuleManager(account).getStorageAt(uint256(slot), 1), (address));
     }
 
     function _holder() internal view override returns (address) {

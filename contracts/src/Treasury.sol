@@ -13,6 +13,12 @@ interface IGoverned {
     function gateway() external view returns (address);
 }
 
+/// @title The gateway's functions that return its other contracts.
+interface IGatewayContracts {
+    function vault() external view returns (address);
+    function parameters() external view returns (address);
+}
+
 /// @title The treasury, which holds coins and tokens and pays on the gateway's instruction.
 /// @notice Tokens whose `transfer` returns no value are supported. A return value of false
 /// fails the payment. The recipient bears any transfer fee.
@@ -30,6 +36,12 @@ contract Treasury is IGoverned, ERC721Holder {
     /// @notice The recipient is the address zero or the token's own contract, so the payment
     /// would be lost.
     error RecipientRefused(address to);
+
+    /// @notice Only a constitutional proposal can call this target.
+    error ReservedTarget(address target);
+
+    /// @notice The target has no code, or not the required code.
+    error CodeChanged(address target);
 
     modifier onlyGateway() {
         if (msg.sender != gateway) revert OnlyGateway();
@@ -91,6 +103,34 @@ contract Treasury is IGoverned, ERC721Holder {
         }
     }
 
+    /// @notice Make a call as the holder of the assets, with its coins, unless the target is
+    /// reserved. The gateway delays it, because no limit can measure its effect.
+    /// @dev Returns the target's return data unchanged, so that an action can require true.
+    /// @param codeHash the required code hash of the target; zero accepts any code
+    function perform(address target, uint256 value, bytes calldata data, bytes32 codeHash)
+        external
+        onlyGateway
+    {
+        if (isReserved(target)) revert ReservedTarget(target);
+        _perform(target, value, data, codeHash);
+    }
+
+    /// @notice Like `perform`, for any target. Validators sign it only for a constitutional
+    /// proposal.
+    function performReserved(address target, uint256 value, bytes calldata data, bytes32 codeHash)
+        external
+        onlyGateway
+    {
+        _perform(target, value, data, codeHash);
+    }
+
+    /// @notice Whether a call of this target could change who controls the assets.
+    function isReserved(address target) public view virtual returns (bool) {
+        return target == address(this) || target == gateway
+            || target == IGatewayContracts(gateway).vault()
+            || target == IGatewayContracts(gateway).parameters();
+    }
+
     /// @notice Give the gateway the coins for an action that has a value.
     function provide(uint256 value) external onlyGateway {
         _sendNative(gateway, value);
@@ -118,6 +158,32 @@ contract Treasury is IGoverned, ERC721Holder {
         return Address.verifyCallResult(done, result);
     }
 
+    /// @dev Ends the external call.
+    function _perform(address target, uint256 value, bytes calldata data, bytes32 codeHash)
+        private
+    {
+        _requireRecipient(address(0), target);
+        if (
+            (codeHash != 0 && codeHash != target.codehash)
+                || (data.length != 0 && target.code.length == 0)
+        ) revert CodeChanged(target);
+        if (value != 0) _announceCoins(target, value);
+        emit AssetCalled(target, data);
+        bytes memory result = _call(target, value, data);
+        if (_returnsSuccess(bytes4(data)) && result.length == 32 && bytes32(result) == 0) {
+            revert SafeERC20.SafeERC20FailedOperation(target);
+        }
+        assembly ("memory-safe") {
+            return(add(result, 0x20), mload(result))
+        }
+    }
+
+    /// @dev ERC-20 lets these functions report a failure by returning false.
+    function _returnsSuccess(bytes4 selector) private pure returns (bool) {
+        return selector == IERC20.transfer.selector || selector == IERC20.approve.selector
+            || selector == IERC20.transferFrom.selector;
+    }
+
     /// @dev An account without code accepts every call and does nothing, and so does a Safe
     /// without a fallback handler.
     function _callToken(address token, bytes memory data) private returns (bytes memory) {
@@ -128,10 +194,14 @@ contract Treasury is IGoverned, ERC721Holder {
     }
 
     function _sendNative(address to, uint256 amount) private {
+        _announceCoins(to, amount);
+        _call(to, amount, "");
+    }
+
+    function _announceCoins(address to, uint256 amount) private {
         uint256 balance = _holder().balance;
         if (balance < amount) revert Errors.InsufficientBalance(balance, amount);
         emit Sent(address(0), to, amount);
-        _call(to, amount, "");
     }
 
     function _requireRecipient(address token, address to) private pure {

@@ -40,12 +40,14 @@ nodist_libchain_a_SOURCES = src/chain/artefacts.c
 CLEANFILES += src/chain/artefacts.c
 src/chain/artefacts.c: contracts/artefacts.json \
 		contracts/released/f22af8d.json \
-		contracts/released/80ceb8d.json gen-artefacts$(EXEEXT)
+		contracts/released/80ceb8d.json \
+		contracts/released/f7d55c8.json gen-artefacts$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) src/chain && \
 		$(EMULATOR) ./gen-artefacts$(EXEEXT) \
 			$(srcdir)/contracts/artefacts.json \
 			$(srcdir)/contracts/released/f22af8d.json \
 			$(srcdir)/contracts/released/80ceb8d.json \
+			$(srcdir)/contracts/released/f7d55c8.json \
 			>$@.new && mv $@.new $@
 
 libchain_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(CURL_CFLAGS)

@@ -738,6 +738,9 @@ static void explain_error(struct text *t, const char *signature)
 		{"NotTrue(address)", "the call did not return true"},
 		{"RecipientRefused(address)",
 		 "nobody could use funds at that address"},
+		{"ReservedTarget(address)",
+		 "it can control the funds, so the call needs a constitutional "
+		 "proposal"},
 		{"WaitsFor(uint64)",
 		 "that earlier change of the gateway must be settled first"},
 		{"WouldReplay(uint64)",

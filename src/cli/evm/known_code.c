@@ -7,6 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The position in CHAIN_RELEASED from which a deployment has gateway version 3,
+ * and takes the gateway's implementation as an argument. */
+#define RELEASED_VERSION_3 2U
+
 static bool is_made_by(const char *contract, struct bytes code)
 {
 	return contract_code_is_made_by(chain_creation_code(contract), code);
@@ -67,7 +71,8 @@ enum err known_code_at(enum known_code *out, struct chain_client *c,
 		return e;
 	for (size_t i = 0; i < CHAIN_RELEASED_COUNT; i++)
 		if (contract_code_is_made_by(CHAIN_RELEASED[i], code))
-			*out = CODE_EARLIER;
+			*out = i < RELEASED_VERSION_3 ? CODE_EARLIER
+						      : CODE_WITHOUT_CALLS;
 	is_current = is_made_by("GovernanceGateway", code);
 	if (is_current)
 		e = check_helper(&is_current, c, at, text);
@@ -86,13 +91,17 @@ static bool starts_with(struct bytes input, struct bytes code)
 enum err known_code_is_deployment(bool *is, struct chain_client *c,
 				  struct bytes input, struct err_text *text)
 {
-	const struct bytes creation = chain_creation_code("Deployment");
+	struct bytes creation = chain_creation_code("Deployment");
 	struct evm_address implementation;
 	struct hash first_argument;
 
 	*is = false;
-	for (size_t i = 0; i < CHAIN_RELEASED_COUNT; i++)
-		*is |= starts_with(input, CHAIN_RELEASED[i]);
+	for (size_t i = 0; i < CHAIN_RELEASED_COUNT; i++) {
+		if (i < RELEASED_VERSION_3)
+			*is |= starts_with(input, CHAIN_RELEASED[i]);
+		else if (starts_with(input, CHAIN_RELEASED[i]))
+			creation = CHAIN_RELEASED[i];
+	}
 	if (!starts_with(input, creation))
 		return ERR_OK;
 	memcpy(first_argument.b, input.data + creation.size, HASH_BYTES);

@@ -4,7 +4,12 @@
 
 #include "cli/evm/chain_client.h"
 
-enum known_code { CODE_UNKNOWN, CODE_EARLIER, CODE_CURRENT };
+enum known_code {
+	CODE_UNKNOWN,
+	CODE_EARLIER,	    /* of gateway version 1 or 2 */
+	CODE_WITHOUT_CALLS, /* a treasury of version 3 that lacks `perform` */
+	CODE_CURRENT,
+};
 
 /* Find the release whose deployment creates the code at an address. */
 enum err known_code_at(enum known_code *out, struct chain_client *c,

@@ -299,6 +299,11 @@ static enum err check_age(struct check *c)
 			"from "
 			"protocol version %u",
 			PROTOCOL_USABLE_RECIPIENTS);
+	if (treasury == CODE_WITHOUT_CALLS)
+		add_finding_warning(
+			c->findings, "old treasury",
+			"it makes payments, but the action treasury-call needs "
+			"new contracts; see UPGRADING.md");
 	if (vault == CODE_EARLIER && json_get_flag(c->chain, "main"))
 		add_finding_warning(
 			c->findings, "old vault",
