@@ -36,6 +36,7 @@ libbridge_a_SOURCES = \
 	src/bridge/power/readings.c src/bridge/power/readings.h \
 	src/bridge/power/routes.c src/bridge/power/routes.h \
 	src/bridge/power/screen.c src/bridge/power/screen.h \
+	src/bridge/power/sites.c src/bridge/power/sites.h \
 	src/bridge/power/sponsor.c src/bridge/power/sponsor.h \
 	src/bridge/power/wire.c src/bridge/power/wire.h \
 	src/bridge/power/work.c src/bridge/power/work.h \

@@ -46,6 +46,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(sentry_for, LIST, "", 0, 0, "")                                      \
 	X(role, TEXT, "auto", 0, 0, "auto observer")                           \
 	X(strangers, TEXT, "allow", 0, 0, "allow refuse")                      \
+	X(grant_sites, TEXT, "", 0, 0, "")                                     \
 	X(keep, TEXT, "all", 0, 0, "")                                         \
 	X(log_level, TEXT, "info", 0, 0, "")                                   \
 	X(log_format, TEXT, "text", 0, 0, "text json")                         \
@@ -562,7 +563,8 @@ static bool is_listed(int key)
 {
 	return key == KEY_metrics_allow || key == KEY_http_hosts ||
 	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit ||
-	       key == KEY_dashboard_nodes || key == KEY_http_readers;
+	       key == KEY_dashboard_nodes || key == KEY_http_readers ||
+	       key == KEY_grant_sites;
 }
 
 static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,

@@ -30,6 +30,7 @@ struct config {
 	struct config_list sentry_for;		/* PUBKEY */
 	char *role;				/* auto, observer */
 	char *strangers;			/* allow, refuse */
+	char *grant_sites;
 	char *check_signatures; /* no effect; accepted for compatibility */
 	char *log_level;	/* level, or subsystem=level, comma separated */
 	char *log_format;	/* text, json */

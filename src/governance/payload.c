@@ -155,6 +155,9 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_VOTE_DATES);
 	if (has_ballot_id(p))
 		require(&since, PROTOCOL_BALLOT_IDS);
+	if (p->kind == PAYLOAD_POWER_PAGE &&
+	    power_page_names_site(&p->power_page))
+		require(&since, PROTOCOL_SITE_GRANTS);
 	if (has_marks(p))
 		require(&since, PROTOCOL_BALLOT_MARKS);
 	if (p->kind == PAYLOAD_VOTE && p->vote.has_ids_hash)

@@ -5,6 +5,8 @@
 #include "governance/offices/office.h"
 #include "governance/power/power.h"
 
+#include <stdio.h>
+
 #define ADDRESSES   10U
 #define UNDELEGATED (100000 * TOKEN)
 #define ADDRESS_TAG 0xaaU
@@ -105,6 +107,23 @@ static void fill_grant(struct generator *gen, struct power_entry *entry)
 			gen_one_in(gen, 2) ? GRANT_LIFETIME_S : 60;
 }
 
+/* Founders keep their first keys, so that somebody can propose. */
+static void name_site(struct generator *gen, struct power_entry *entry,
+		      const struct holder *holder)
+{
+	struct power_grant *grant = &entry->grant;
+
+	(void)snprintf(grant->site, sizeof(grant->site), "https://example.org");
+	if ((!holder && entry->address.b[1] < GEN_FOUNDERS) ||
+	    !gen_one_in(gen, 3))
+		return;
+	grant->kind = gen_one_in(gen, 2) ? GRANT_REVOCATION : GRANT_SURRENDER;
+	if (holder && !holder_is_revoked(holder) && gen_one_in(gen, 2)) {
+		grant->key = holder->key;
+		grant->issued_s = holder->issued_s;
+	}
+}
+
 static void write_entries(struct generator *gen, struct writer *w,
 			  uint32_t reading, bool may_lie)
 {
@@ -120,8 +139,11 @@ static void write_entries(struct generator *gen, struct writer *w,
 		entry.power = true_power(&entry.address, reading);
 		if (may_lie && gen_one_in(gen, 3))
 			entry.power = gen_one_in(gen, 2) ? entry.power + 1 : 0;
-		if (!holder || gen_one_in(gen, 6))
+		if (!holder || holder_is_revoked(holder) || gen_one_in(gen, 6))
 			fill_grant(gen, &entry);
+		if (entry.has_grant && gen->protocol >= PROTOCOL_SITE_GRANTS &&
+		    gen_one_in(gen, 2))
+			name_site(gen, &entry, holder);
 		power_entry_write(w, &entry);
 	}
 }

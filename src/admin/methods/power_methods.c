@@ -67,6 +67,7 @@ json_t *token_holder_value(const struct evm_address *address,
 				 holder_power_in(holder, reading->epoch, &power)
 			 ? json_u64(power)
 			 : json_null());
+	json_put_flag(o, "revoked", holder && holder_is_revoked(holder));
 	return o;
 }
 
@@ -157,10 +158,28 @@ static enum err take_signature(struct rpc_call *call, struct signature *out,
 		       "\"%s\" must be 128 hex digits", name);
 }
 
+static enum err take_site(struct rpc_call *call, struct power_grant *out)
+{
+	const char *site = call_text(call, "site");
+
+	if (json_get_flag(call->params, "revoke"))
+		out->kind = is_given(call, "grant") ? GRANT_REVOCATION
+						    : GRANT_SURRENDER;
+	if (!site && out->kind == GRANT_LINK)
+		return ERR_OK;
+	if (!site || grant_site_host(site).size == 0)
+		return err_set(&call->text, ERR_RPC_PARAMS,
+			       "\"site\" must be an origin in lower case, such "
+			       "as https://vote.example.org");
+	memcpy(out->site, site, strlen(site) + 1);
+	return ERR_OK;
+}
+
 static enum err take_grant(struct rpc_call *call, struct power_grant *out,
 			   uint8_t signature[GRANT_SIGNATURE_BYTES])
 {
-	const char *hex = call_text(call, "grant");
+	const char *hex =
+		out->kind == GRANT_SURRENDER ? "" : call_text(call, "grant");
 
 	if (!hex || !is_given(call, "issued_s") || !is_given(call, "proof"))
 		return err_set(&call->text, ERR_RPC_PARAMS,
@@ -195,9 +214,11 @@ static enum err take_request(struct rpc_call *call, struct power_request *out,
 		e = take_signature(call, &out->signature, "signature");
 	call_key(call, "key", &out->key);
 	out->entry.grant.key = out->key;
-	out->entry.has_grant = is_given(call, "grant") ||
-			       is_given(call, "proof") ||
-			       is_given(call, "issued_s");
+	if (!e)
+		e = take_site(call, &out->entry.grant);
+	out->entry.has_grant =
+		is_given(call, "site") || is_given(call, "grant") ||
+		is_given(call, "proof") || is_given(call, "issued_s");
 	if (!e && out->entry.has_grant)
 		e = take_grant(call, &out->entry.grant, signature);
 	return e;
@@ -228,6 +249,12 @@ enum err rpc_POWER_GET_handler(struct rpc_call *call)
 	json_put(o, "outage",
 		 json_boolean(governance_power_is_out(g, now_ms(call))));
 	json_put(o, "reading", part);
+	json_put(o, "site_grants",
+		 json_boolean(
+			 governance_protocol(
+				 g,
+				 ledger_last_block(call_ledger(call))->height +
+					 1) >= PROTOCOL_SITE_GRANTS));
 	call->result = o;
 	return ERR_OK;
 }
@@ -275,8 +302,10 @@ static json_t *progress_value(const struct rpc_call *call,
 	json_put(o, "address", json_address(&request->entry.address));
 	json_put(o, "reading", json_count(request->reading));
 	json_put(o, "power",
-		 is_low || p->state == POWER_ATTESTED ? json_u64(p->power)
-						      : json_null());
+		 is_low || (p->state == POWER_ATTESTED &&
+			    request->entry.grant.kind == GRANT_LINK)
+			 ? json_u64(p->power)
+			 : json_null());
 	json_put(o, "minimum",
 		 is_low ? json_u64(governance_holder_minimum(
 				  call_governance(call), now_ms(call)))

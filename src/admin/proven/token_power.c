@@ -204,7 +204,6 @@ json_t *expect_token_holder(struct proven *s, const json_t *params,
 	struct holder holder;
 	struct bytes record;
 
-	(void)said;
 	if (!find_holder(s, &address, &record, params))
 		return NULL;
 
@@ -214,6 +213,7 @@ json_t *expect_token_holder(struct proven *s, const json_t *params,
 	json_t *o = token_holder_value(&address, is_linked ? &holder : NULL,
 				       has_reading ? &reading : NULL);
 
+	expect_absent(o, said, (const char *const[]){"revoked", NULL});
 	if (is_linked)
 		holder_fini(&holder);
 	return o;

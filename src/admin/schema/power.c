@@ -55,6 +55,8 @@ static const struct rpc_field POWER_GET_RESULT[] = {
 	 "read the token"},
 	{"reading", "reading or null", UNIT_NONE,
 	 "Selected reading; null before the first"},
+	{"site_grants", "boolean", UNIT_NONE,
+	 "Whether grants can name a site and be revoked"},
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -88,6 +90,9 @@ static const struct rpc_field POWER_HOLDER_RESULT[] = {
 	 "Number of the selected reading; null before the first"},
 	{"power", "decimal or null", UNIT_TOKENS,
 	 "Voting power in that reading; null unless it is attested"},
+	{"revoked", "boolean or absent", UNIT_NONE,
+	 "True if the grant was revoked. `key` is then the account key, which "
+	 "cannot sign"},
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -112,6 +117,12 @@ static const struct rpc_param POWER_REQUEST_PARAMS[] = {
 	{"grant", RPC_STRING, false,
 	 "Signature of the grant by the wallet, in hex with or without 0x; at "
 	 "most 2,048 bytes"},
+	{"site", RPC_STRING, false,
+	 "Origin that the grant names (default: the plain text)"},
+	{"revoke", RPC_BOOL, false,
+	 "Whether the text is a revocation, whose result has no `power`; "
+	 "requires `site`. Without `grant`, `key` and `issued_s` must be those "
+	 "of the current grant"},
 	PARAMS_END};
 
 static const struct rpc_field POWER_REQUEST_RESULT[] = {

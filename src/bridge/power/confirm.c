@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
+#include "bridge/power/sites.h"
 #include "bridge/power/routes.h"
 #include "bridge/power/work.h"
 #include "crypto/keyed_uthash.h"
@@ -120,6 +121,10 @@ static enum err verify_grant(struct pass *p, uint32_t index,
 
 	if (!entry->has_grant || page_bits_has(&p->check->proven, index))
 		return ERR_OK;
+	if (power_check_site(p->w->main->host.config, &entry->grant, NULL)) {
+		page_bits_add(&p->check->bad, index);
+		return ERR_BAD_GRANT;
+	}
 	if (p->grants == 0) {
 		mainchain_look(p->w->main);
 		return ERR_BUSY;

@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "bridge/bridge.h"
 #include "bridge/mainchain.h"
+#include "bridge/power/sites.h"
 #include "bridge/power/wire.h"
 #include "bridge/power/work.h"
 #include "crypto/keyed_uthash.h"
@@ -72,6 +73,9 @@ static struct hash id_of(struct bytes message)
 static bool has_grant(const struct holder *holder,
 		      const struct power_entry *entry)
 {
+	if (holder && entry->grant.kind != GRANT_LINK)
+		return holder_is_revoked(holder) &&
+		       holder->issued_s >= entry->grant.issued_s;
 	return holder && (!entry->has_grant ||
 			  (public_key_equal(&holder->key, &entry->grant.key) &&
 			   holder->issued_s >= entry->grant.issued_s));
@@ -98,6 +102,14 @@ static enum err check_state(const struct power_work *w, uint64_t *power,
 	const struct holder *holder =
 		governance_find_holder(g, NULL, &r->entry.address);
 
+	if (r->entry.grant.site[0] &&
+	    mainchain_protocol(w->main) < PROTOCOL_SITE_GRANTS)
+		return err_set(text, ERR_MALFORMED,
+			       "a revocation or a grant with a site requires "
+			       "protocol version %u",
+			       PROTOCOL_SITE_GRANTS);
+	if (r->entry.grant.kind != GRANT_LINK && has_grant(holder, &r->entry))
+		return ERR_ALREADY_KNOWN;
 	if (has_grant(holder, &r->entry)) {
 		const enum err e =
 			holder_check_key(holder, &r->key, now_ms, text);
@@ -137,6 +149,8 @@ static enum err check_signatures(const struct power_work *w,
 		return err_set(text, ERR_BAD_SIGNATURE,
 			       "the voting key has not signed this request");
 	if (entry->has_grant) {
+		if (power_check_site(w->main->host.config, &entry->grant, text))
+			return ERR_BAD_GRANT;
 		power_grant_digest(&digest, w, entry);
 		if (!grant_is_proven(&entry->grant, &digest))
 			return err_set(text, ERR_BAD_GRANT,
@@ -411,7 +425,8 @@ static const char *explanation(enum err e)
 		return "the address had too few delegated votes at the reading";
 	if (e == ERR_BAD_GRANT)
 		return "the wallet's signature is not by this address, and "
-		       "no contract there accepts it (ERC-1271)";
+		       "no contract there accepts it (ERC-1271), or the "
+		       "validators' grant_sites exclude the site";
 	if (e == ERR_ABOVE_SUPPLY)
 		return "the attested power would exceed the reading's base";
 	if (e == ERR_CHAIN_UNREACHABLE)

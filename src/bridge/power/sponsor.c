@@ -160,6 +160,7 @@ static bool is_same(const struct power_entry *a, const struct power_entry *b)
 	       a->has_grant == b->has_grant &&
 	       (!a->has_grant ||
 		(a->grant.issued_s == b->grant.issued_s &&
+		 a->grant.kind == b->grant.kind &&
 		 public_key_equal(&a->grant.key, &b->grant.key)));
 }
 

@@ -240,6 +240,12 @@ static const struct doc_setting PEERS[] = {
 	 "List of at most 4 public keys of validators. This node relays their "
 	 "connections, and never passes on their addresses",
 	 "none"},
+	{"grant_sites",
+	 "With voting power from a token: the hosts that a new grant may name, "
+	 "besides http.hosts and localhost. The item plain admits grants that "
+	 "name no site. Give all validators the same list. Empty accepts every "
+	 "grant",
+	 NULL},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
 	 "sentries and bootstrap "

@@ -192,7 +192,9 @@ static void show_link(struct cli *cli, const json_t *holder)
 	const char *power = json_get_text(holder, "power");
 
 	printf("holder    %s\n", json_get_text(holder, "address"));
-	if (key[0])
+	if (json_get_flag(holder, "revoked"))
+		puts("key       revoked; `bcai-gov power link` links another");
+	else if (key[0])
 		printf("key       %s, linked until %s\n",
 		       show_account(cli, key),
 		       show_time(json_get_number(holder, "expires_ms")));

@@ -1,18 +1,24 @@
-/* The commands `power link` and `power request`. SPEC token-power 4. */
+/* The commands `power link`, `power revoke` and `power request`. SPEC
+ * token-power 4. */
 #include "base/clock.h"
 #include "cli/core/input.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/members/register.h"
 #include "cli/remote/remote.h"
+#include "cli/server/site.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/attestation.h"
 #include "crypto/chain_keystore.h"
 #include "cli/chain/wallet.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define LOCAL_SITE "https://localhost"
 
 struct link {
 	struct cli *cli;
@@ -20,6 +26,7 @@ struct link {
 	struct attestation order;
 	struct key_info wallet; /* of --evm */
 	struct power_grant grant;
+	struct power_grant plain;
 	struct evm_signature made;
 	struct bytes pasted; /* Owned. */
 	struct grant_scope scope;
@@ -28,6 +35,12 @@ struct link {
 
 static void show_attested(struct cli *cli, const json_t *holder)
 {
+	if (json_get_flag(holder, "revoked")) {
+		printf("no key votes for %s; its ballots remain until a new "
+		       "key changes them\n",
+		       json_get_text(holder, "address"));
+		return;
+	}
 	printf("%s votes for %s until %s\nvoting power: %s in reading %" PRIu64
 	       "\n",
 	       cli->words[0], json_get_text(holder, "address"),
@@ -113,30 +126,101 @@ static int choose_time(struct link *l)
 	return CLI_EXIT_OK;
 }
 
+static void origin_of(char out[GRANT_SITE_BYTES], const char *url)
+{
+	const char *host = strstr(url, "://");
+	const size_t size =
+		host ? (size_t)(strchrnul(host + strlen("://"), '/') - url) : 0;
+
+	(void)snprintf(out, GRANT_SITE_BYTES, "%.*s", (int)size, url);
+	for (char *c = out; *c; c++)
+		*c = (char)tolower((unsigned char)*c);
+}
+
+/* A key file signs on this machine, without any site. */
+static int choose_site(struct link *l)
+{
+	struct cli *cli = l->cli;
+	char url[SITE_URL_BYTES];
+
+	if (rules_protocol(cli) < PROTOCOL_SITE_GRANTS)
+		return l->grant.kind == GRANT_LINK
+			       ? CLI_EXIT_OK
+			       : cli_fail_with(
+					 cli, ERR_TOKEN_POWER,
+					 "a revocation requires protocol "
+					 "version 11",
+					 "`bcai-gov power link` with a new key "
+					 "replaces the linked key");
+	(void)site_url(url, cli->data_dir);
+	origin_of(l->grant.site, cli->remote ? remote_url(cli->remote) : url);
+	if (!cli_option(cli, "address") ||
+	    grant_site_host(l->grant.site).size == 0)
+		origin_of(l->grant.site, LOCAL_SITE);
+	return CLI_EXIT_OK;
+}
+
+static int open_key(struct link *l)
+{
+	struct cli *cli = l->cli;
+
+	if (l->grant.kind == GRANT_REVOCATION) {
+		l->key = secret_key_new();
+		remote_offer_key(cli, NULL, l->key);
+		return CLI_EXIT_OK;
+	}
+
+	/* A pasted signature is for an existing key. */
+	const int failed =
+		cli_option(cli, "signature") || l->grant.kind == GRANT_SURRENDER
+			? cli_open_key(cli, cli->words[0], &l->key)
+			: register_own_key(cli, cli->words[0], &l->key);
+
+	if (!failed)
+		remote_offer_key(cli, cli->words[0], l->key);
+	return failed;
+}
+
+/* A surrender names the address and the time of the key's grant. */
+static int find_grant(struct link *l)
+{
+	struct admin_error error;
+	json_t *holder;
+	const enum err e = cli_ask(
+		l->cli, "power.holder",
+		json_pack("{so}", "key", json_key(secret_key_public(l->key))),
+		&holder, &error);
+
+	if (e)
+		return e == ERR_UNKNOWN_ACCOUNT
+			       ? attestation_fail_unlinked(l->cli)
+			       : cli_fail(l->cli, &error);
+	(void)evm_address_parse(&l->order.address,
+				json_get_text(holder, "address"));
+	l->grant.issued_s = json_get_number(holder, "issued_s");
+	json_decref(holder);
+	return CLI_EXIT_OK;
+}
+
 static int prepare(struct link *l)
 {
 	struct cli *cli = l->cli;
 	struct err_text text = {""};
-	enum err e = take_wallet(l, &text);
-	int failed = e ? cli_fail_code(cli, e, text.text)
-		       : attestation_take_proposal(cli, &l->order.proposal);
+	const bool has_wallet = l->grant.kind != GRANT_SURRENDER;
+	const enum err e = has_wallet ? take_wallet(l, &text) : ERR_OK;
+	int failed = e ? cli_fail_code(cli, e, text.text) : open_key(l);
 
-	/* A pasted signature is for an existing key. */
 	if (!failed)
-		failed =
-			cli_option(cli, "signature")
-				? cli_open_key(cli, cli->words[0], &l->key)
-				: register_own_key(cli, cli->words[0], &l->key);
-	if (failed)
-		return failed;
-	remote_offer_key(cli, cli->words[0], l->key);
-	failed = attestation_network(cli, &l->scope.token, &l->order.genesis);
+		failed = attestation_network(cli, &l->scope.token,
+					     &l->order.genesis);
 	if (!failed && cli_option(cli, "address") &&
 	    address_spec_check(cli_option(cli, "address"),
 			       l->scope.token->chain, &text))
 		failed = cli_fail_code(cli, ERR_USAGE, text.text);
+	if (!failed)
+		failed = choose_site(l);
 	if (!failed && !cli_option(cli, "issued"))
-		failed = choose_time(l);
+		failed = has_wallet ? choose_time(l) : find_grant(l);
 	if (failed)
 		return failed;
 	l->order.key = l->key;
@@ -167,56 +251,84 @@ static int print_text(const struct link *l)
 	json_t *o = json_object();
 
 	json_put(o, "address", json_address(&l->order.address));
-	json_put(o, "key", json_key(&l->grant.key));
+	if (l->grant.kind == GRANT_LINK)
+		json_put(o, "key", json_key(&l->grant.key));
 	json_put(o, "issued", json_u64(l->grant.issued_s));
 	json_put(o, "text", json_text(text, size));
 	json_put(o, "digest", json_hash(&l->digest));
 	return cli_emit(l->cli, o, show_text);
 }
 
+static int prove(struct link *l, struct power_grant *grant)
+{
+	struct hash digest, proven;
+
+	grant_digest(&digest, &l->scope, grant);
+	grant_proof_digest(&proven, &digest);
+	return cli_sign_digest(l->cli, &grant->proof, l->key, &proven);
+}
+
 static int send_grant(struct link *l)
 {
-	struct hash proven;
 	int failed = CLI_EXIT_OK;
 
 	if (cli_option(l->cli, "evm")) {
 		failed = wallet_sign(l->cli, &l->made, &l->wallet, &l->digest);
 		l->grant.signature =
 			(struct bytes){l->made.b, EVM_SIGNATURE_BYTES};
+	} else if (l->grant.kind == GRANT_LINK && l->grant.site[0] &&
+		   !grant_is_signed(&l->grant, &l->digest, &l->order.address)) {
+		/* The wallet may have signed the plain text before an upgrade.
+		 */
+		l->plain = l->grant;
+		l->plain.site[0] = '\0';
+		l->order.alternative = &l->plain;
+		failed = prove(l, &l->plain);
 	}
-	grant_proof_digest(&proven, &l->digest);
 	if (!failed)
-		failed = cli_sign_digest(l->cli, &l->grant.proof, l->key,
-					 &proven);
+		failed = prove(l, &l->grant);
 	return failed ? failed : obtain_and_show(l->cli, &l->order);
+}
+
+static int run(struct link *l)
+{
+	int code = prepare(l);
+
+	if (!code)
+		code = cli_option(l->cli, "address") &&
+				       !cli_option(l->cli, "signature")
+			       ? print_text(l)
+			       : send_grant(l);
+	secret_key_free(&l->key);
+	free((void *)l->pasted.data);
+	return code;
 }
 
 static int cmd_POWER_LINK(struct cli *cli)
 {
 	struct link l = {.cli = cli};
-	int code = prepare(&l);
+	const int failed = attestation_take_proposal(cli, &l.order.proposal);
 
-	if (!code)
-		code = cli_option(cli, "evm") || cli_option(cli, "signature")
-			       ? send_grant(&l)
-			       : print_text(&l);
-	secret_key_free(&l.key);
-	free((void *)l.pasted.data);
-	return code;
+	return failed ? failed : run(&l);
 }
 
+#define WALLET_OPTIONS                                                         \
+	{"evm", "KEY", false, "EVM key of the wallet that has the votes"},     \
+		{"address", "ADDRESS", false,                                  \
+		 "Address of a hardware wallet or a Safe; prints the text to " \
+		 "sign "                                                       \
+		 "unless --signature is given"},                               \
+		{"issued", "NUMBER", false,                                    \
+		 "The number printed with that text"},                         \
+	{                                                                      \
+		"signature", "HEX", false,                                     \
+			"The wallet's signature of that text; 0x for a Safe "  \
+			"that has approved "                                   \
+			"it on the chain"                                      \
+	}
+
 static const struct cli_option LINK_OPTIONS[] = {
-	{"evm", "KEY", false, "EVM key of the wallet that has the votes"},
-	{"address", "ADDRESS", false,
-	 "Address of a hardware wallet or a Safe; prints the text to sign "
-	 "unless --signature is given"},
-	{"issued", "NUMBER", false, "The number printed with that text"},
-	{"signature", "HEX", false,
-	 "The wallet's signature of that text; 0x for a Safe that has approved "
-	 "it on the chain"},
-	OPTION_READING_OF,
-	OPTION_ENCRYPT,
-	OPTIONS_END};
+	WALLET_OPTIONS, OPTION_READING_OF, OPTION_ENCRYPT, OPTIONS_END};
 
 static const struct cli_field LINK_OUTPUT[] = {
 	OUT_FROM("", "power.holder"),
@@ -243,6 +355,43 @@ const struct cli_command COMMAND_POWER_LINK = {
 	.no_dry_run = true,
 	.output = LINK_OUTPUT,
 	.run = cmd_POWER_LINK,
+};
+
+/* ---- power revoke ---- */
+
+static int cmd_POWER_REVOKE(struct cli *cli)
+{
+	const bool has_wallet =
+		cli_option(cli, "evm") || cli_option(cli, "address") ||
+		cli_option(cli, "issued") || cli_option(cli, "signature");
+	struct link l = {.cli = cli,
+			 .grant.kind = has_wallet ? GRANT_REVOCATION
+						  : GRANT_SURRENDER};
+
+	if (has_wallet == (cli->word_count > 0))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give either the name of the linked key, "
+				     "or the wallet with --evm or --address");
+	return run(&l);
+}
+
+static const struct cli_option REVOKE_OPTIONS[] = {WALLET_OPTIONS, OPTIONS_END};
+
+const struct cli_command COMMAND_POWER_REVOKE = {
+	.words = "power revoke",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_max = 1,
+	.arguments = "[NAME]",
+	.doc = "End a key's permission to vote for a wallet",
+	.details = "Either the linked key NAME or the wallet signs the "
+		   "revocation, which costs no gas. The wallet does not need "
+		   "the key, so the new owners of a Safe can revoke an earlier "
+		   "grant. Ballots remain; to change them, use \"power link\" "
+		   "and vote again.",
+	.options = REVOKE_OPTIONS,
+	.no_dry_run = true,
+	.output = LINK_OUTPUT,
+	.run = cmd_POWER_REVOKE,
 };
 
 /* ---- power request ---- */

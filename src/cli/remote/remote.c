@@ -498,6 +498,11 @@ static void close_remote(struct cli *cli)
 	cli->remote = NULL;
 }
 
+const char *remote_url(const struct remote *r)
+{
+	return transport_url(r->transport);
+}
+
 enum err remote_use(struct cli *cli, const char *url,
 		    const struct hash *genesis, struct err_text *text)
 {

@@ -44,6 +44,9 @@ enum err remote_ask_raw(struct remote *r, const char *method,
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
 
+/* The URL of the node. Borrowed. */
+const char *remote_url(const struct remote *r);
+
 /* The verified head of the genesis; NULL before the first request. */
 const struct genesis *remote_genesis_head(const struct remote *r);
 

@@ -180,8 +180,13 @@ static int sign_request(struct cli *cli, json_t **out,
 		return CLI_EXIT_OK;
 	json_put(*out, "issued_s", json_u64(grant->issued_s));
 	json_put(*out, "proof", json_hex(grant->proof.b, SIGNATURE_BYTES));
-	json_put(*out, "grant",
-		 json_hex(grant->signature.data, grant->signature.size));
+	if (grant->site[0])
+		json_put(*out, "site", json_string(grant->site));
+	json_put_flag(*out, "revoke", grant->kind != GRANT_LINK);
+	if (grant->kind != GRANT_SURRENDER)
+		json_put(
+			*out, "grant",
+			json_hex(grant->signature.data, grant->signature.size));
 	return CLI_EXIT_OK;
 }
 
@@ -202,7 +207,7 @@ static int conclude(struct cli *cli, const json_t *state, uint32_t proposal)
 
 /* The node forgets a request unless it is repeated. */
 static int repeat_request(struct cli *cli, const json_t *request,
-			  uint32_t proposal)
+			  const json_t *alternative, uint32_t proposal)
 {
 	const uint64_t start_ms = clock_mono_ms();
 	bool is_noted = false;
@@ -215,9 +220,13 @@ static int repeat_request(struct cli *cli, const json_t *request,
 
 		if (code)
 			return code;
-		if (waited_ms >= cli->timeout_ms ||
-		    (!has_state(state, "pending") &&
-		     !has_state(state, "unavailable"))) {
+		if (alternative && strcmp(json_get_text(state, "reason"),
+					  error_name(ERR_BAD_GRANT)) == 0) {
+			request = alternative;
+			alternative = NULL;
+		} else if (waited_ms >= cli->timeout_ms ||
+			   (!has_state(state, "pending") &&
+			    !has_state(state, "unavailable"))) {
 			code = conclude(cli, state, proposal);
 			json_decref(state);
 			return code;
@@ -242,6 +251,15 @@ static bool has_key(const json_t *holder, const struct secret_key *key)
 static bool has_power(const json_t *holder)
 {
 	return json_is_string(json_object_get(holder, "power"));
+}
+
+static bool is_fulfilled(const struct attestation *order, const json_t *holder)
+{
+	if (order->grant && order->grant->kind != GRANT_LINK)
+		return json_get_flag(holder, "revoked") &&
+		       json_get_number(holder, "issued_s") >=
+			       order->grant->issued_s;
+	return has_key(holder, order->key) && has_power(holder);
 }
 
 /* Takes `params`, which select the reading. */
@@ -270,20 +288,27 @@ static int request(struct cli *cli, const struct attestation *order,
 {
 	const uint64_t reading = json_get_number(*holder, "reading");
 	json_t *params = NULL;
+	json_t *alternative = NULL;
+	struct attestation second = *order;
 	int failed = sign_request(cli, &params, order, *holder);
 
+	second.grant = order->alternative;
+	if (!failed && second.grant)
+		failed = sign_request(cli, &alternative, &second, *holder);
 	if (!failed)
-		failed = repeat_request(cli, params, order->proposal);
+		failed = repeat_request(cli, params, alternative,
+					order->proposal);
+	json_decref(alternative);
 	json_decref(params);
 	if (failed)
 		return failed;
 	json_decref(*holder);
 	failed = find_holder(cli, order, cli_params_number("reading", reading),
 			     holder);
-	if (failed || (has_key(*holder, order->key) && has_power(*holder)))
+	if (failed || is_fulfilled(order, *holder))
 		return failed;
 	return cli_fail_code(cli, ERR_CHECK_FAILED,
-			     "the node reports the voting power as attested, "
+			     "the node reports the request as attested, "
 			     "but the ledger does not have it for this key");
 }
 
@@ -294,10 +319,13 @@ int attestation_obtain(struct cli *cli, const struct attestation *order,
 				 attestation_params(order->proposal), holder);
 
 	if (!failed && !order->grant && !has_key(*holder, order->key))
-		failed = cli_fail_with(cli, ERR_KEY_REPLACED,
-				       "the wallet has linked another key, "
-				       "for example on another device",
-				       "to use this key again, " LINK_HINT);
+		failed = cli_fail_with(
+			cli, ERR_KEY_REPLACED,
+			json_get_flag(*holder, "revoked")
+				? "the grant was revoked"
+				: "the wallet has linked another key, "
+				  "for example on another device",
+			"to use this key again, " LINK_HINT);
 	else if (!failed && json_is_null(json_object_get(*holder, "reading")))
 		failed = cli_fail_code(cli, ERR_NO_READING, NULL);
 	else if (!failed && (order->grant || !has_power(*holder)))

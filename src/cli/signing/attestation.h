@@ -14,6 +14,9 @@ struct attestation {
 	uint32_t proposal;		 /* 0: for the newest reading */
 	struct evm_address address;	 /* only with a grant */
 	const struct power_grant *grant; /* Borrowed; may be NULL. */
+	/* Sent instead if the validators refuse `grant`. Borrowed; may be NULL.
+	 */
+	const struct power_grant *alternative;
 };
 
 /* Get the network's token and genesis hash. Fails if it has no token. */

@@ -11,6 +11,17 @@
 #define DAYS_PER_ERA	146097U /* 400 years */
 #define DAYS_TO_1970	719468U /* from 1 March of the year 0 */
 #define TIME_TEXT_BYTES 80U
+#define PORT_DIGITS	5U
+
+#define HTTPS  "https://"
+#define HTTP   "http://"
+#define DIGITS "0123456789"
+#define PERMISSION                                                             \
+	"Allow this key to vote and propose for me for 180 days. It cannot "   \
+	"move my tokens."
+
+/* The byte after an entry's power. FORM_SITE + kind is a text with a site. */
+enum { FORM_NONE, FORM_PLAIN, FORM_SITE };
 
 /* ---- Grants ---- */
 
@@ -33,8 +44,75 @@ static void format_time(char out[TIME_TEXT_BYTES], uint64_t time_s)
 		 second / 3600, second / 60 % 60, second % 60);
 }
 
-size_t grant_text(char out[GRANT_TEXT_BYTES], const struct grant_scope *scope,
-		  const struct power_grant *grant)
+static const char *after(const char *text, const char *prefix)
+{
+	return strncmp(text, prefix, strlen(prefix)) == 0
+		       ? text + strlen(prefix)
+		       : NULL;
+}
+
+static size_t host_size(const char *host)
+{
+	if (host[0] != '[')
+		return strspn(host, DIGITS "abcdefghijklmnopqrstuvwxyz.-_");
+
+	const size_t inner = strspn(host + 1, DIGITS "abcdef:");
+
+	return inner > 0 && host[1 + inner] == ']' ? inner + 2 : 0;
+}
+
+struct bytes grant_site_host(const char *site)
+{
+	const char *host = after(site, after(site, HTTPS) ? HTTPS : HTTP);
+
+	if (!host || strlen(site) >= GRANT_SITE_BYTES)
+		return (struct bytes){NULL, 0};
+
+	const size_t size = host_size(host);
+	const char *end = host + size;
+	const size_t digits = *end == ':' ? strspn(end + 1, DIGITS) : 0;
+
+	if (digits > 0 && digits <= PORT_DIGITS)
+		end += 1 + digits;
+	return (struct bytes){(const uint8_t *)host, *end ? 0 : size};
+}
+
+/* EIP-4361. Its default scheme is omitted, because older wallets recognise only
+ * a first line without a scheme. */
+static size_t site_text(char out[GRANT_TEXT_BYTES],
+			const struct grant_scope *scope,
+			const struct power_grant *grant)
+{
+	const char *domain = after(grant->site, HTTPS);
+	const bool is_link = grant->kind == GRANT_LINK;
+	char network[HASH_HEX_BYTES], key[2 * PUBLIC_KEY_BYTES + 1] = "";
+	char token[EVM_ADDRESS_TEXT_BYTES], holder[EVM_ADDRESS_TEXT_BYTES];
+	char issued[TIME_TEXT_BYTES], expires[TIME_TEXT_BYTES];
+
+	hash_hex(network, scope->genesis);
+	evm_address_format(token, &scope->token->address);
+	evm_address_format(holder, scope->address);
+	if (is_link)
+		hex_encode(key, grant->key.b, PUBLIC_KEY_BYTES);
+	format_time(issued, grant->issued_s);
+	format_time(expires, grant->issued_s + GRANT_LIFETIME_S);
+	return (size_t)snprintf(
+		out, GRANT_TEXT_BYTES,
+		"%s wants you to sign in with your Ethereum account:\n%s\n\n"
+		"%s%s\n\nURI: %s\nVersion: 1\nChain ID: %" PRIu64 "\n"
+		"Nonce: %010" PRIu64 "\nIssued At: %s\nExpiration Time: %s\n"
+		"Resources:\n- urn:bcai-gov:network:%s\n"
+		"- urn:bcai-gov:token:%s",
+		domain ? domain : grant->site, holder,
+		is_link ? PERMISSION " Key: "
+			: "Revoke every key that votes and proposes for me.",
+		key, grant->site, scope->token->chain, grant->issued_s, issued,
+		expires, network, token);
+}
+
+static size_t plain_text(char out[GRANT_TEXT_BYTES],
+			 const struct grant_scope *scope,
+			 const struct power_grant *grant)
 {
 	char network[HASH_HEX_BYTES], key[2 * PUBLIC_KEY_BYTES + 1];
 	char token[2 * EVM_ADDRESS_BYTES + 1], holder[sizeof(token)];
@@ -47,11 +125,18 @@ size_t grant_text(char out[GRANT_TEXT_BYTES], const struct grant_scope *scope,
 	format_time(issued, grant->issued_s);
 	return (size_t)snprintf(
 		out, GRANT_TEXT_BYTES,
-		"Allow this key to vote and propose for me for 180 days. It "
-		"cannot move my tokens.\n\nbcai-gov voting key\nnetwork: %s\n"
-		"chain: %" PRIu64 "\ntoken: 0x%s\nholder: 0x%s\nkey: %s\n"
-		"issued: %s",
+		PERMISSION "\n\nbcai-gov voting key\nnetwork: %s\n"
+			   "chain: %" PRIu64
+			   "\ntoken: 0x%s\nholder: 0x%s\nkey: %s\n"
+			   "issued: %s",
 		network, scope->token->chain, token, holder, key, issued);
+}
+
+size_t grant_text(char out[GRANT_TEXT_BYTES], const struct grant_scope *scope,
+		  const struct power_grant *grant)
+{
+	return grant->site[0] ? site_text(out, scope, grant)
+			      : plain_text(out, scope, grant);
 }
 
 void grant_digest(struct hash *out, const struct grant_scope *scope,
@@ -84,6 +169,8 @@ bool grant_is_signed(const struct power_grant *grant, const struct hash *digest,
 	struct evm_signature compact;
 	struct evm_address signer;
 
+	if (grant->kind == GRANT_SURRENDER)
+		return true;
 	if (given.size == EVM_SIGNATURE_BYTES + 1) {
 		const uint8_t v = given.data[EVM_SIGNATURE_BYTES];
 
@@ -136,15 +223,23 @@ void power_entry_write(struct writer *w, const struct power_entry *entry)
 
 	write_bytes(w, entry->address.b, EVM_ADDRESS_BYTES);
 	write_u64(w, entry->power);
-	write_u8(w, entry->has_grant);
-	if (!entry->has_grant)
+	if (!entry->has_grant) {
+		write_u8(w, FORM_NONE);
 		return;
+	}
+	write_u8(w, grant->site[0] ? (uint8_t)(FORM_SITE + grant->kind)
+				   : FORM_PLAIN);
+	w->bad |= !grant->site[0] && grant->kind != GRANT_LINK;
 	w->bad |= grant->signature.size > GRANT_SIGNATURE_BYTES;
 	write_bytes(w, grant->key.b, PUBLIC_KEY_BYTES);
 	write_u64(w, grant->issued_s);
 	write_bytes(w, grant->proof.b, SIGNATURE_BYTES);
 	write_u16(w, (uint16_t)grant->signature.size);
 	write_bytes(w, grant->signature.data, grant->signature.size);
+	if (!grant->site[0])
+		return;
+	write_u8(w, (uint8_t)strlen(grant->site));
+	write_bytes(w, grant->site, strlen(grant->site));
 }
 
 static void read_grant(struct reader *r, struct power_grant *out)
@@ -162,19 +257,33 @@ static void read_grant(struct reader *r, struct power_grant *out)
 	out->signature.size = r->bad ? 0 : size;
 }
 
+static void read_site(struct reader *r, struct power_grant *out, uint8_t form)
+{
+	const size_t size = read_u8(r);
+
+	out->kind = (enum grant_kind)(form - FORM_SITE);
+	read_copy(r, out->site, size);
+	r->bad |= strlen(out->site) != size ||
+		  grant_site_host(out->site).size == 0 ||
+		  (out->kind == GRANT_SURRENDER && out->signature.size > 0);
+}
+
 void power_entry_read(struct reader *r, struct power_entry *out)
 {
 	memset(out, 0, sizeof(*out));
 	read_copy(r, out->address.b, EVM_ADDRESS_BYTES);
 	out->power = read_u64(r);
 
-	const uint8_t flag = read_u8(r);
+	const uint8_t form = read_u8(r);
 
-	r->bad |= flag > 1 || out->power > LIMIT_STAKE_TOTAL ||
+	r->bad |= form > FORM_SITE + GRANT_SURRENDER ||
+		  out->power > LIMIT_STAKE_TOTAL ||
 		  evm_address_is_zero(&out->address);
-	out->has_grant = flag == 1;
+	out->has_grant = !r->bad && form != FORM_NONE;
 	if (out->has_grant)
 		read_grant(r, &out->grant);
+	if (out->has_grant && form >= FORM_SITE)
+		read_site(r, &out->grant, form);
 }
 
 bool page_bits_are_empty(const struct page_bits *bits)
@@ -210,6 +319,20 @@ static uint32_t count_bits(const struct payload_power_page *page)
 	for (; reader_left(&r) > 0; count++)
 		power_entry_read(&r, &entry);
 	return r.bad ? 0 : count;
+}
+
+bool power_page_names_site(const struct payload_power_page *page)
+{
+	struct power_entry entry;
+	struct reader r;
+
+	reader_init(&r, page->data.data, page->data.size);
+	while (page->kind == PAGE_ENTRIES && reader_left(&r) > 0) {
+		power_entry_read(&r, &entry);
+		if (entry.grant.site[0])
+			return true;
+	}
+	return false;
 }
 
 enum err power_page_check_form(uint32_t *count,

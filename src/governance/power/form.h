@@ -12,15 +12,33 @@
 #define GRANT_SKEW_S	      600U
 #define GRANT_ISSUED_MAX_S    UINT64_C(253402300799) /* the year 9999 */
 #define GRANT_SIGNATURE_BYTES 2048U		     /* at most */
-#define GRANT_TEXT_BYTES      512U
+#define GRANT_TEXT_BYTES      1280U
+#define GRANT_SITE_BYTES      256U /* with the terminator */
 
-/* A wallet's permission for a key to vote for its address. */
+/* Grants name their site, and can be revoked. */
+#define PROTOCOL_SITE_GRANTS 11U
+
+enum grant_kind {
+	GRANT_LINK,
+	GRANT_REVOCATION, /* by the wallet; any key can deliver it */
+	GRANT_SURRENDER,  /* a revocation by the voting key alone */
+};
+
+/* A wallet's permission for a key to vote for its address, or its end. */
 struct power_grant {
 	struct public_key key;
 	uint64_t issued_s;	/* Unix time */
 	struct signature proof; /* by `key`, of grant_proof_digest */
 	struct bytes signature; /* by the wallet; may be empty for ERC-1271 */
+	enum grant_kind kind;
+	/* The origin that the text names. A link without it has the plain text.
+	 */
+	char site[GRANT_SITE_BYTES];
 };
+
+/* The host of an origin such as "https://vote.example.org:8443". Its size is 0
+ * unless `site` is an HTTP or HTTPS origin in lower case that fits a grant. */
+struct bytes grant_site_host(const char *site);
 
 /* The fields that the signed text names besides the grant's own. */
 struct grant_scope {
@@ -29,7 +47,7 @@ struct grant_scope {
 	const struct evm_address *address;
 };
 
-/* The text for personal_sign. Uses only `key` and `issued_s`. Returns its
+/* The text for personal_sign. Uses neither signature. Returns its
  * length. */
 size_t grant_text(char out[GRANT_TEXT_BYTES], const struct grant_scope *scope,
 		  const struct power_grant *grant);
@@ -42,7 +60,8 @@ void grant_proof_digest(struct hash *out, const struct hash *digest);
 bool grant_is_proven(const struct power_grant *grant,
 		     const struct hash *digest);
 /* Whether the signature is an ECDSA signature of the address, with 65 bytes or
- * 64 (EIP-2098). If not, ERC-1271 decides. */
+ * 64 (EIP-2098). If not, ERC-1271 decides. True for a surrender, which needs no
+ * wallet. */
 bool grant_is_signed(const struct power_grant *grant, const struct hash *digest,
 		     const struct evm_address *address);
 
@@ -84,7 +103,7 @@ struct power_entry {
 	struct power_grant grant;
 };
 
-#define POWER_ENTRY_BYTES_MAX (135U + GRANT_SIGNATURE_BYTES)
+#define POWER_ENTRY_BYTES_MAX (135U + GRANT_SIGNATURE_BYTES + GRANT_SITE_BYTES)
 void power_entry_write(struct writer *w, const struct power_entry *entry);
 /* The grant's signature points into the reader's data. */
 void power_entry_read(struct reader *r, struct power_entry *out);
@@ -119,6 +138,8 @@ struct payload_power_confirm {
 	struct page_bits bits;
 };
 
+/* Whether an entry needs PROTOCOL_SITE_GRANTS. */
+bool power_page_names_site(const struct payload_power_page *page);
 /* Validate a page, and set *count (may be NULL) to its number of bits. Returns
  * ERR_MALFORMED or ERR_TOO_LARGE. */
 enum err power_page_check_form(uint32_t *count,

@@ -92,6 +92,10 @@ enum err holder_check_key(const struct holder *holder,
 			  const struct public_key *key, uint64_t now_ms,
 			  struct err_text *text)
 {
+	if (holder_is_revoked(holder))
+		return err_set(text, ERR_KEY_REPLACED,
+			       "the grant was revoked; sign a new grant to "
+			       "vote again");
 	if (!public_key_equal(&holder->key, key))
 		return err_set(text, ERR_KEY_REPLACED,
 			       "the wallet has granted its vote to another "
@@ -124,7 +128,8 @@ static enum err check_key_rate(const struct holder *holder, uint64_t now_ms,
 {
 	char wait[SPAN_BYTES];
 
-	if (holder->retired_count < HOLDER_RETIRED_KEYS)
+	if (holder->retired_count <
+	    HOLDER_RETIRED_KEYS + holder_is_revoked(holder))
 		return ERR_OK;
 
 	const uint64_t free_ms =
@@ -134,6 +139,25 @@ static enum err check_key_rate(const struct holder *holder, uint64_t now_ms,
 		return ERR_OK;
 	return err_set(text, ERR_KEY_RATE, "the next change is possible in %s",
 		       span_text(wait, free_ms - now_ms));
+}
+
+/* A surrender names its grant, so a replay cannot end a later grant for the
+ * same key. */
+static enum err check_revocation(const struct holder *holder,
+				 const struct power_grant *grant,
+				 struct err_text *text)
+{
+	if (grant->kind == GRANT_SURRENDER &&
+	    (!holder || grant->issued_s != holder->issued_s ||
+	     !public_key_equal(&grant->key, &holder->key)))
+		return err_set(text, ERR_KEY_REPLACED,
+			       "only the wallet or the current voting key can "
+			       "revoke a grant");
+	if (holder && grant->issued_s < holder->issued_s)
+		return err_set(text, ERR_GRANT_OUTDATED,
+			       "it was issued after this revocation; sign a "
+			       "new revocation");
+	return ERR_OK;
 }
 
 static enum err check_grant(const struct governance *g, uint32_t account,
@@ -146,6 +170,8 @@ static enum err check_grant(const struct governance *g, uint32_t account,
 
 	if (err)
 		return err;
+	if (grant->kind != GRANT_LINK)
+		return check_revocation(holder, grant, text);
 	if (holder && (grant->issued_s < holder->issued_s ||
 		       (grant->issued_s == holder->issued_s &&
 			!public_key_equal(&grant->key, &holder->key))))
@@ -264,14 +290,13 @@ static uint32_t make_account(struct governance *g,
 	return account;
 }
 
-static void make_holder(struct governance *g, uint32_t account,
-			const struct power_grant *grant)
+/* The new holder has no voting key yet. */
+static void make_holder(struct governance *g, uint32_t account)
 {
 	struct holder *holder = mem_alloc(sizeof(*holder));
 
-	holder->key = grant->key;
+	holder->key = g->accounts.list[account].key;
 	g->accounts.list[account].holder = holder;
-	add_key(&g->power, &grant->key, account);
 	g->power.status.holders++;
 	g->power.status_changed = true;
 }
@@ -283,12 +308,46 @@ static void forget_retired(struct holder *holder, uint32_t index)
 		(holder->retired_count - index) * sizeof(*holder->retired));
 }
 
+/* The list can exceed its limit by this key, so that the rate of changes never
+ * prevents a revocation. */
+static void retire_key(struct governance *g, uint32_t account)
+{
+	struct holder *holder = g->accounts.list[account].holder;
+
+	if (holder_is_revoked(holder))
+		return;
+	holder->retired =
+		mem_resize(holder->retired, (holder->retired_count + 1) *
+						    sizeof(*holder->retired));
+	holder->retired[holder->retired_count++] =
+		(struct retired_key){holder->key, g->advance.time_ms};
+	holder->key = g->accounts.list[account].key;
+}
+
+static void drop_oldest_key(struct token_power *t, struct holder *holder)
+{
+	key_index_remove(&t->keys, &holder->retired[0].key);
+	key_changed(t, &holder->retired[0].key);
+	forget_retired(holder, 0);
+}
+
+static void revoke_key(struct governance *g, uint32_t account)
+{
+	struct holder *holder = g->accounts.list[account].holder;
+
+	retire_key(g, account);
+	if (holder->retired_count > HOLDER_RETIRED_KEYS &&
+	    check_key_rate(holder, g->advance.time_ms, NULL) == ERR_OK)
+		drop_oldest_key(&g->power, holder);
+}
+
 static void replace_key(struct governance *g, uint32_t account,
 			const struct public_key *key)
 {
 	struct holder *holder = g->accounts.list[account].holder;
 	uint32_t at = 0;
 
+	retire_key(g, account);
 	while (at < holder->retired_count &&
 	       !public_key_equal(&holder->retired[at].key, key))
 		at++;
@@ -296,16 +355,8 @@ static void replace_key(struct governance *g, uint32_t account,
 		forget_retired(holder, at);
 	else
 		add_key(&g->power, key, account);
-	if (holder->retired_count == HOLDER_RETIRED_KEYS) {
-		key_index_remove(&g->power.keys, &holder->retired[0].key);
-		key_changed(&g->power, &holder->retired[0].key);
-		forget_retired(holder, 0);
-	}
-	holder->retired =
-		mem_resize(holder->retired, (holder->retired_count + 1) *
-						    sizeof(*holder->retired));
-	holder->retired[holder->retired_count++] =
-		(struct retired_key){holder->key, g->advance.time_ms};
+	if (holder->retired_count > HOLDER_RETIRED_KEYS)
+		drop_oldest_key(&g->power, holder);
 	holder->key = *key;
 }
 
@@ -318,11 +369,13 @@ static uint32_t apply_grant(struct governance *g, uint32_t account,
 	if (account == NO_ACCOUNT)
 		account = make_account(g, &entry->address);
 	if (!governance_holder(g, account))
-		make_holder(g, account, grant);
+		make_holder(g, account);
 
 	struct holder *holder = g->accounts.list[account].holder;
 
-	if (!public_key_equal(&holder->key, &grant->key))
+	if (grant->kind != GRANT_LINK)
+		revoke_key(g, account);
+	else if (!public_key_equal(&holder->key, &grant->key))
 		replace_key(g, account, &grant->key);
 	holder->issued_s = grant->issued_s;
 	return account;

@@ -53,7 +53,7 @@ const struct reading *governance_live_reading(const struct governance *g,
 
 /* ---- Holders ---- */
 
-#define HOLDER_RETIRED_KEYS 8U
+#define HOLDER_RETIRED_KEYS 8U /* and one more while revoked */
 /* A transaction may be valid for this long after the time of its block, and a
  * replaced key stays reserved for as long. */
 #define HOLDER_RETIRED_MS (LIMIT_VALIDITY_MS + MS_HOUR)
@@ -79,6 +79,13 @@ struct holder {
 	struct retired_key *retired; /* Owned; oldest first. */
 	struct holder_power *powers; /* Owned; ascending by reading. */
 };
+
+/* A revocation puts the account key, which never signs, in place of the voting
+ * key. */
+static inline bool holder_is_revoked(const struct holder *holder)
+{
+	return holder_account_address(NULL, &holder->key);
+}
 
 static inline uint64_t holder_expires_ms(const struct holder *holder)
 {

@@ -81,7 +81,7 @@ static void read_retired(struct reader *r, struct holder *holder)
 {
 	const uint32_t count = read_u8(r);
 
-	r->bad |= count > HOLDER_RETIRED_KEYS;
+	r->bad |= count > HOLDER_RETIRED_KEYS + holder_is_revoked(holder);
 	if (r->bad || count == 0)
 		return;
 	holder->retired = mem_alloc(count * sizeof(*holder->retired));

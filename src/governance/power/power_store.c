@@ -164,6 +164,9 @@ static bool load_holder(struct governance *g, uint32_t account,
 	for (uint32_t i = 0; i < holder.retired_count; i++)
 		if (!owns_key(g, account, &holder.retired[i].key))
 			return false;
+	if (holder_is_revoked(&holder))
+		return public_key_equal(&holder.key,
+					&g->accounts.list[account].key);
 	return owns_key(g, account, &holder.key);
 }
 

@@ -6,6 +6,7 @@
 #include "governance/offices/offices.h"
 #include "governance/validators/sponsor.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "tests/unit/support/suite.h"
@@ -417,6 +418,124 @@ static void test_replaced_keys_take_bounded_space(void **state)
 	entries[1].grant.key = holder_of(0)->retired[0].key;
 	settle(entries_page(0, entries, 2), 3);
 	assert_non_null(holder_of(9));
+}
+
+static struct power_entry revocation(uint32_t address, uint32_t key,
+				     enum grant_kind kind)
+{
+	struct power_entry entry = granted(address, RICH, key);
+
+	entry.grant.kind = kind;
+	(void)snprintf(entry.grant.site, GRANT_SITE_BYTES, "https://a.org");
+	return entry;
+}
+
+static void test_a_wallet_revokes_without_the_key(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_SITE_GRANTS;
+	network_start();
+
+	const struct power_entry used = granted(0, RICH, VOTER);
+	const struct power_entry withheld = granted(1, RICH, VOTER + 1);
+
+	attest(0, used);
+	pass_time(MS_SECOND);
+
+	const struct power_entry end =
+		revocation(0, VOTER + 5, GRANT_REVOCATION);
+
+	attest(0, end);
+	attest(0, revocation(1, VOTER + 5, GRANT_REVOCATION));
+	attest(0, used);
+	assert_int_equal(check_entry(withheld), ERR_GRANT_OUTDATED);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_KEY_REPLACED);
+	assert_int_equal(send_tx(VOTER + 5, motion(NULL)), ERR_UNKNOWN_ACCOUNT);
+	assert_int_equal(holder_check_key(holder_of(0), &holder_of(0)->key,
+					  now_ms(), NULL),
+			 ERR_KEY_REPLACED);
+	pass_time(MS_SECOND);
+	join(0, RICH);
+	attest(0, end);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+}
+
+static void test_a_key_surrenders_only_its_own_grant(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_SITE_GRANTS;
+	network_start();
+
+	const struct power_entry own = revocation(0, VOTER, GRANT_SURRENDER);
+	const struct power_entry foreign =
+		revocation(0, VOTER + 1, GRANT_SURRENDER);
+
+	assert_int_equal(check_entry(own), ERR_KEY_REPLACED);
+	join(0, RICH);
+	assert_int_equal(check_entry(foreign), ERR_KEY_REPLACED);
+	attest(0, own);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_KEY_REPLACED);
+	pass_time(MS_SECOND);
+	join(0, RICH);
+	attest(0, own);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+}
+
+static void test_the_rate_of_keys_prevents_no_revocation(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_SITE_GRANTS;
+	set("epoch.length_ms", 365 * MS_DAY);
+	network_start();
+	for (uint32_t i = 0; i <= HOLDER_RETIRED_KEYS; i++) {
+		attest(0, granted(0, RICH, VOTER + i));
+		attest(0, revocation(0, VOTER, GRANT_REVOCATION));
+		assert_int_equal(send_tx(VOTER + i, motion(NULL)),
+				 ERR_KEY_REPLACED);
+		pass_time(MS_SECOND);
+	}
+	assert_int_equal(check_entry(granted(0, RICH, VOTER + 20)),
+			 ERR_KEY_RATE);
+	pass_time(HOLDER_RETIRED_MS);
+	attest(0, granted(0, RICH, VOTER + 20));
+	assert_int_equal(send_tx(VOTER + 20, motion(NULL)), ERR_OK);
+	attest(0, revocation(0, VOTER, GRANT_REVOCATION));
+	assert_int_equal(holder_of(0)->retired_count, HOLDER_RETIRED_KEYS);
+}
+
+static void test_a_site_is_an_origin_and_needs_version_11(void **state)
+{
+	static const struct {
+		const char *site;
+		bool is_valid;
+	} CASES[] = {
+		{"https://vote.example.org", true},
+		{"http://[::1]:8080", true},
+		{"example.org", false},
+		{"https://", false},
+		{"https://a.org/", false},
+		{"https://A.org", false},
+		{"https://a.org:", false},
+		{"https://a.org:123456", false},
+		{"https://a.org@b.org", false},
+		{"https://a.org\nURI", false},
+		{"http://[::1", false},
+	};
+	struct power_entry entries[] = {granted(0, RICH, VOTER),
+					granted(1, RICH, VOTER + 1)};
+	struct payload page = entries_page(0, entries, 2);
+
+	(void)state;
+	assert_int_equal(payload_since(&page), PROTOCOL_TOKEN_POWER);
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		(void)snprintf(entries[1].grant.site, GRANT_SITE_BYTES, "%s",
+			       CASES[i].site);
+		page = entries_page(0, entries, 2);
+		assert_int_equal(
+			power_page_check_form(NULL, &page.power_page, NULL),
+			CASES[i].is_valid ? ERR_OK : ERR_MALFORMED);
+		assert_int_equal(payload_since(&page), PROTOCOL_SITE_GRANTS);
+	}
 }
 
 static void test_features_of_stake_and_members_are_refused(void **state)
@@ -1128,6 +1247,10 @@ TEST_SUITE(test_token_power)
 		TEST(test_new_accounts_are_bounded),
 		TEST(test_a_new_key_changes_the_same_ballot),
 		TEST(test_grants_expire),
+		TEST(test_a_wallet_revokes_without_the_key),
+		TEST(test_a_key_surrenders_only_its_own_grant),
+		TEST(test_the_rate_of_keys_prevents_no_revocation),
+		TEST(test_a_site_is_an_origin_and_needs_version_11),
 		TEST(test_replaced_keys_take_bounded_space),
 		TEST(test_features_of_stake_and_members_are_refused),
 		TEST(test_steps_of_the_minimums_follow_the_supply),
