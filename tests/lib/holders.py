@@ -15,12 +15,26 @@ from lib.network import Rpc
 FOR = 1
 
 
-class Holder:
-    """`sign` returns the wallet's signature of a text. Each `device` has its own voting key."""
+def site_text(network, site, address, key, issued_s):
+    issued, expires = (time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(issued_s + days * 86400))
+                       for days in (0, 180))
+    return (
+        f"{site.removeprefix('https://')} wants you to sign in with your Ethereum account:\n"
+        f"{address}\n\nAllow this key to vote and propose for me for 180 days. It cannot move my "
+        f"tokens. Key: {key}\n\nURI: {site}\nVersion: 1\nChain ID: {network['token']['chain']}\n"
+        f"Nonce: {issued_s:010}\nIssued At: {issued}\nExpiration Time: {expires}\nResources:\n"
+        f"- urn:bcai-gov:network:{network['genesis_hash']}\n"
+        f"- urn:bcai-gov:token:{network['token']['address']}")
 
-    def __init__(self, node, address, sign, device=""):
+
+class Holder:
+    """`sign` returns the wallet's signature of a text. Each `device` has its own voting key.
+    Without a `site`, the grant has the plain text."""
+
+    def __init__(self, node, address, sign, device="", site=None):
         self.address = str(address)
-        self.key = wallet.Key(hashlib.sha256((self.address + device).encode()).digest())
+        self.seed = hashlib.sha256((self.address + device).encode()).digest()
+        self.key = wallet.Key(self.seed)
         network = node.rpc("network.get")
         self.genesis = bytes.fromhex(network["genesis_hash"])
         issued_s = int(time.time())
@@ -32,8 +46,10 @@ class Holder:
             f"chain: {network['token']['chain']}\ntoken: {network['token']['address'].lower()}\n"
             f"holder: {self.address.lower()}\nkey: {self.key.public.hex()}\n"
             f"issued: {time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(issued_s))}")
+        if site:
+            text = site_text(network, site, self.address, self.key.public.hex(), issued_s)
         digest = bytes.fromhex(cast("hash-message", text)[2:])
-        self.grant = {"issued_s": issued_s, "grant": sign(text),
+        self.grant = {"issued_s": issued_s, "grant": sign(text), **({"site": site} if site else {}),
                       "proof": self.key.sign(wallet.keyed(b"bcai-gov/grant/1", digest)).hex()}
 
     def request(self, reading):

@@ -8,6 +8,7 @@ WEB_FILES += \
 	src/web/holder/power-note.js \
 	src/web/holder/proofs.js \
 	src/web/holder/requests.js \
+	src/web/holder/revoke.js \
 	src/web/holder/safe.js \
 	src/web/holder/session.js \
 	src/web/holder/sign-in.js \

@@ -9,7 +9,8 @@ import { form } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { prompting } from "../parts/wallet-basics.js";
 import { isRefusal, Refusal } from "../protocol/errors.js";
-import { token } from "./session.js";
+import { signGrant } from "../protocol/token-wallet.js";
+import { client, token } from "./session.js";
 
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Wallet } from "../protocol/wallet.js" */
@@ -24,18 +25,37 @@ export async function walletOnChain() {
 }
 
 /** Prompts for the token's chain, unless it is selected. @param {Wallet} wallet */
-export async function selectChain(wallet) {
+async function selectChain(wallet) {
 	if (await wallet.isOnChain()) return;
 	await wallet.switchChain().catch((error) => {
+		if (isRefusal(error, "wallet_unknown_chain"))
+			throw new Mistake("holder.addChain", { chain: chainName(wallet.chain), id: `${wallet.chain}` });
 		if (!isRefusal(error, "wallet_rejected")) throw error;
 	});
 	if (!(await wallet.isOnChain()))
 		throw new Mistake("wallet.wrongChain", { chain: chainName(wallet.chain) });
 }
 
-/** A button for each wallet, which connects it on the token's chain and continues with `next`.
+/** Changes the chain only if the wallet cannot sign otherwise.
+ * @param {Wallet} wallet @param {import("../protocol/token-power.js").Grant} grant */
+export const signInWallet = (wallet, grant) =>
+	signGrant(client(), wallet, grant).catch(async (error) => {
+		if (!isRefusal(error, "wallet_chain", "wallet_failed") || (await wallet.isOnChain())) throw error;
+		await selectChain(wallet);
+		return signGrant(client(), wallet, grant);
+	});
+
+/** Like `walletForms`, but selects the token's chain.
  * @param {(wallet: Wallet) => Promise<Child | void> | void} next */
-export function connectForms(next, style = "primary") {
+export const connectForms = (next, style = "primary") =>
+	walletForms(async (wallet) => {
+		await selectChain(wallet);
+		return next(wallet);
+	}, style);
+
+/** A button for each wallet, which connects it and continues with `next`.
+ * @param {(wallet: Wallet) => Promise<Child | void> | void} next */
+export function walletForms(next, style = "primary") {
 	const offers = walletOffers();
 	if (!offers.length) return [notice("info", t("wallet.none"))];
 	return offers.map((offer) =>
@@ -47,7 +67,6 @@ export function connectForms(next, style = "primary") {
 				await chooseWallet(offer, token().chain);
 				const wallet = await currentWallet(token().chain);
 				if (!wallet) throw new Refusal("wallet_account", "the wallet is locked");
-				await selectChain(wallet);
 				return next(wallet);
 			}),
 		),

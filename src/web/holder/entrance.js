@@ -8,7 +8,7 @@ import { card, link } from "../parts/basics.js";
 import { fromHex } from "../protocol/bytes.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { PowerNote } from "./power-note.js";
-import { safePage } from "./safe.js";
+import { walletPage } from "./revoke.js";
 import { holder, reviewSession, useGuest } from "./session.js";
 import { signInOffer } from "./sign-in.js";
 
@@ -28,12 +28,13 @@ export async function holderEntrance(route, call, reported) {
 	const network = { genesis: fromHex(genesisHash) };
 	useGuest({ call, token, genesisHash, network, now: () => access.now(), refresh() {} });
 	await Promise.all([loadTokenPhrases(token), reviewSession()]);
-	if (route.name === "wallet") return safePage(route);
+	if (route.name === "wallet") return walletPage(route);
 	return [
 		h("h1", "", t("signIn")),
 		h("p", "", t("holder.private")),
 		holder() && h("div", "card", new PowerNote(undefined, { advises: false })),
 		card("sign-in", t("holder.title"), signInOffer()),
+		link("/wallet/revoke", t("revoke.title")),
 		link("/me/sign-in?file", t("holder.keyFile")),
 	];
 }

@@ -17,7 +17,7 @@ import { holderAddress } from "../protocol/token.js";
 import { grantExpiry } from "../protocol/token-power.js";
 import { delegationView } from "./delegation.js";
 import { PowerNote } from "./power-note.js";
-import { safePage } from "./safe.js";
+import { walletPage } from "./revoke.js";
 import { forgetKey, holder, token } from "./session.js";
 import { signInOffer } from "./sign-in.js";
 import { proposerPower } from "./standing.js";
@@ -65,6 +65,7 @@ async function signInPage({ query }) {
 	return [
 		h("h1", "", t("signIn")),
 		insecure() || card("sign-in", t("holder.title"), signInOffer(back)),
+		link("/wallet/revoke", t("revoke.title")),
 		link(`/me/sign-in?${new URLSearchParams({ file: "", back })}`, t("holder.keyFile")),
 	];
 }
@@ -87,7 +88,11 @@ const walletAccount = (entry) => [
 			go("/");
 		}),
 	),
-	row(linkButton("/me/sign-in", t("holder.another")), linkButton("/wallet", t("safe.title"))),
+	row(
+		linkButton("/me/sign-in", t("holder.another")),
+		linkButton("/wallet", t("safe.title")),
+		linkButton("/wallet/revoke", t("revoke.title")),
+	),
 ];
 
 /** The wallet's part of the Me tab, unless the account has a key file, as a council member's does. */
@@ -148,7 +153,7 @@ export function replacementView({ name, args: [section], query }) {
 		people: isKey(section) && profilePage,
 		power: powerPage,
 		propose: proposalForm,
-		wallet: safePage,
+		wallet: walletPage,
 	};
 	const page = pages[name];
 	return page ? { default: page } : undefined;

@@ -1,6 +1,6 @@
 // The page on which the owners of a Safe grant a voting key. #/wallet lists this device's
-// unsigned grants, and #/wallet/ADDRESS/KEY/ISSUED/GENESIS_HASH lets an owner on
-// another device sign.
+// unsigned grants, and #/wallet/ADDRESS/KEY/ISSUED/GENESIS_HASH/site lets an owner on
+// another device sign. KEY is "revoke" for a revocation, and a plain grant lacks "site".
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { moment, shortKey } from "../lib/format.js";
@@ -8,7 +8,7 @@ import { Mistake } from "../lib/mistake.js";
 import { fullLink, go, isKey, reload } from "../lib/route.js";
 import { checkLink } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { card, facts, fold, notice, quiet } from "../parts/basics.js";
+import { card, facts, fold, link, notice, quiet } from "../parts/basics.js";
 import { action, field, form, input, submit, textarea } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { shareBox } from "../parts/share.js";
@@ -27,7 +27,7 @@ import { client, forgetKey, holderKeys, keepGrant, keyForAddress, token } from "
 /** @import { HolderKey } from "./session.js" */
 
 /** @param {(wallet: Wallet) => Promise<Child> | Child} content */
-const withWallet = (content) =>
+export const withWallet = (content) =>
 	new WalletView(async (view) => {
 		const wallet = await walletOnChain();
 		return wallet
@@ -36,11 +36,11 @@ const withWallet = (content) =>
 	});
 
 /** @param {Grant} grant */
-const terms = (grant) => [
+export const terms = (grant) => [
 	facts(
 		[t("safe.address"), hex(grant.address)],
-		[t("safe.key"), hex(grant.key)],
-		[t("holder.until"), moment(grantExpiry(grant))],
+		[t("safe.key"), !grant.revoke && hex(grant.key)],
+		[t("holder.until"), !grant.revoke && moment(grantExpiry(grant))],
 	),
 	fold(t("safe.text"), h("pre", { lang: "en" }, grantText(client(), grant))),
 ];
@@ -52,18 +52,19 @@ async function advance(entry, grant) {
 	else go("/", t("safe.done", { address: shortKey(grant.address) }));
 }
 
-/** @param {HolderKey} entry @param {Wallet} wallet */
-async function signatures(entry, wallet) {
+/** @param {Grant} pending @param {Wallet} wallet
+ * @param {(grant: Grant) => Promise<void> | void} keep receives the grant after each signature */
+export async function signatures(pending, wallet, keep) {
 	// The owners may have approved the message on the chain, or lowered the threshold.
-	const grant = await addSignature(client(), wallet, entry.grant);
-	if (grant.signature !== null) return void (await advance(entry, grant));
+	const grant = await addSignature(client(), wallet, pending);
+	if (grant.signature !== null) return void (await keep(grant));
 	const safe = await safeOwners(wallet, grant.address);
 	const signed = safe?.owners.filter((owner) => grant.owners?.[owner]) ?? [];
 	const maySign = safe?.owners.includes(wallet.address) && !signed.includes(wallet.address);
 	const add = async (/** @type {string} */ signature) =>
-		advance(entry, await addSignature(client(), wallet, grant, signature));
+		keep(await addSignature(client(), wallet, grant, signature));
 	const pasted = textarea("signature", 3);
-	const { address, key, issued_s } = grant;
+	const { address, key, issued_s, site } = grant;
 	return [
 		notice(
 			"info",
@@ -82,13 +83,13 @@ async function signatures(entry, wallet) {
 			action(
 				"safe-request",
 				t("safe.request"),
-				prompting(async () => advance(entry, await signGrant(client(), wallet, grant))),
+				prompting(async () => keep(await signGrant(client(), wallet, grant))),
 				"primary",
 			),
 		safe &&
 			shareBox(
 				t("safe.link"),
-				fullLink(`/wallet/${address}/${key}/${issued_s}/${client().genesisHash}`),
+				fullLink(`/wallet/${address}/${key || "revoke"}/${issued_s}/${client().genesisHash}${site ? "/site" : ""}`),
 			),
 		form(
 			"safe-paste",
@@ -112,7 +113,10 @@ async function pendingCard(entry) {
 		t("safe.pending"),
 		terms(entry.grant),
 		isOpen
-			? [withWallet((wallet) => signatures(entry, wallet)), quiet(t("safe.kept"))]
+			? [
+					withWallet((wallet) => signatures(entry.grant, wallet, (grant) => advance(entry, grant))),
+					quiet(t("safe.kept")),
+				]
 			: notice("warn", t("safe.outdated")),
 		action(
 			"safe-discard",
@@ -137,8 +141,14 @@ function readAddress(control) {
 	}
 }
 
+/** @param {string} address */
+async function startGrant(address) {
+	const entry = await keyForAddress(address);
+	await advance(entry, { owners: {}, ...entry.grant });
+}
+
 /** @param {Wallet} wallet */
-function startForm(wallet) {
+export function startForm(wallet, start = startGrant) {
 	const control = input("address", { spellcheck: "false" });
 	return form(
 		"safe-start",
@@ -148,22 +158,24 @@ function startForm(wallet) {
 			const address = readAddress(control);
 			if (!(await isContract(wallet, address)))
 				throw new Mistake("safe.noContract", { chain: chainName(token().chain) }, control);
-			const entry = await keyForAddress(address);
-			await advance(entry, { owners: {}, ...entry.grant });
+			await start(address);
 		},
 	);
 }
 
 /** @param {string[]} args */
-async function ownerCard([address, key, issued, genesisHash]) {
+async function ownerCard([address, key, issued, genesisHash, site]) {
+	const revoke = key === "revoke";
 	checkLink(
 		genesisHash,
-		/^0x[\da-f]{40}$/.test(address) && isKey(key) && /^\d{1,11}$/.test(issued),
+		/^0x[\da-f]{40}$/.test(address) && (revoke ? Boolean(site) : isKey(key)) && /^\d{1,11}$/.test(issued),
 	);
 	/** @type {Grant} */
 	const grant = {
 		address: checksumAddress(address),
-		key,
+		key: revoke ? "" : key,
+		site: site && location.origin,
+		revoke,
 		issued_s: Number(issued),
 		signature: null,
 	};
@@ -185,7 +197,7 @@ async function ownerCard([address, key, issued, genesisHash]) {
 	return card(
 		"owner",
 		t("safe.asked"),
-		notice("warn", t("safe.warning")),
+		notice("warn", t(revoke ? "revoke.asked" : "safe.warning")),
 		terms(grant),
 		isOpen ? withWallet(signing) : notice("warn", t("safe.outdated")),
 	);
@@ -193,7 +205,7 @@ async function ownerCard([address, key, issued, genesisHash]) {
 
 /** @param {Route} route */
 export async function safePage({ args }) {
-	const heading = h("h1", "", t("safe.title"));
+	const heading = h("h1", "", t(args[1] === "revoke" ? "revoke.title" : "safe.title"));
 	if (!isSecureContext) return [heading, insecure()];
 	if (args.length) return [heading, await ownerCard(args)];
 	const pending = (await holderKeys()).filter(({ grant }) => grant.signature === null);
@@ -202,5 +214,6 @@ export async function safePage({ args }) {
 		h("p", "", t("safe.how")),
 		await Promise.all(pending.map(pendingCard)),
 		card("safe", t(pending.length ? "safe.another" : "safe.new"), withWallet(startForm)),
+		link("/wallet/revoke", t("revoke.title")),
 	];
 }

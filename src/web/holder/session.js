@@ -16,7 +16,7 @@ import { grantState, newGrant, tokenOf } from "../protocol/token-power.js";
 /** @typedef {{account: string, key: Key, grant: Grant}} HolderKey */
 
 /** The chosen key, if it cannot vote.
- * @type {{address: string, state: "unsigned" | "expired" | "replaced"} | undefined} */
+ * @type {{address: string, state: "unsigned" | "expired" | "replaced" | "revoked"} | undefined} */
 export let lapsed;
 
 /** @type {Promise<{holders?: number}> | undefined} */

@@ -6,8 +6,8 @@ import { t } from "../lib/words.js";
 import { link, notice, quiet } from "../parts/basics.js";
 import { action } from "../parts/form.js";
 import { prompting } from "../parts/wallet-basics.js";
-import { isContract, signGrant } from "../protocol/token-wallet.js";
-import { connectedWallet, connectForms, selectChain, WalletView } from "./connection.js";
+import { isContract } from "../protocol/token-wallet.js";
+import { connectedWallet, signInWallet, walletForms, WalletView } from "./connection.js";
 import { client, forgetKey, holder, keepGrant, keyForAddress, lapsed } from "./session.js";
 
 /** @import { Wallet } from "../protocol/wallet.js" */
@@ -17,9 +17,9 @@ async function signIn(wallet, back) {
 	const entry = await keyForAddress(wallet.address);
 	let { grant } = entry;
 	if (grant.signature === null) {
-		// The owners of a contract wallet may still sign after an error.
-		const isKept = await isContract(wallet, wallet.address).catch(() => false);
-		grant = await signGrant(client(), wallet, grant).catch(async (error) => {
+		grant = await signInWallet(wallet, grant).catch(async (error) => {
+			// The owners of a contract wallet may still sign after an error.
+			const isKept = await isContract(wallet, wallet.address).catch(() => false);
 			if (!isKept) await forgetKey(entry);
 			throw error;
 		});
@@ -34,7 +34,7 @@ async function signIn(wallet, back) {
 export const signInOffer = (back) => [
 	lapsed && notice("warn", t(`holder.${lapsed.state}`, { address: shortKey(lapsed.address) })),
 	h("p", "", t("holder.how")),
-	new WalletView(() => connectForms((wallet) => signIn(wallet, back))),
+	new WalletView(() => walletForms((wallet) => signIn(wallet, back))),
 	quiet(link("/wallet", t("safe.title"))),
 ];
 
@@ -51,10 +51,7 @@ export const switchNotice = () =>
 			action(
 				"holder-switch",
 				t("holder.continueAs", addresses),
-				prompting(async () => {
-					await selectChain(wallet);
-					await signIn(wallet);
-				}),
+				prompting(() => signIn(wallet)),
 			),
 		);
 	});

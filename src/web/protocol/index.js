@@ -24,7 +24,7 @@ export { castBallots, checkReceipt, parseReceiptFile } from "./receipt.js";
 export { recordKey } from "./records.js";
 export { addSignature, safeOwners, signAsOwner } from "./safe-grant.js";
 export { holderAccount, holderAddress } from "./token.js";
-export { attestPower, grantState, grantText, newGrant, provenPower, provenReading }
+export { attestPower, grantState, grantText, newGrant, newRevocation, provenPower, provenReading, revokeGrant }
 	from "./token-power.js";
 export { delegateVotes, signGrant, tokenPosition } from "./token-wallet.js";
 export { provenTrustees } from "./trustees.js";

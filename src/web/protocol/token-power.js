@@ -6,9 +6,9 @@ import { isRefusal, Refusal } from "./errors.js";
 import { checksumAddress } from "./evm.js";
 import { hash } from "./hash.js";
 import { backoffMs, PASSING, pause } from "./http.js";
-import { sign } from "./keys.js";
+import { keyFromSeed, newSeed, sign } from "./keys.js";
 import { recordKey } from "./records.js";
-import { holderAccount } from "./token.js";
+import { holderAccount, holderAddress } from "./token.js";
 
 /** @import { Integer } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
@@ -21,6 +21,8 @@ import { holderAccount } from "./token.js";
  * @property {string} key The public voting key.
  * @property {number} issued_s The time of issue, in seconds.
  * @property {string | null} signature The wallet's signature, or null while it is missing.
+ * @property {string} [site] The origin that the text names. Without it, the text is plain.
+ * @property {boolean} [revoke] Marks a revocation, whose `key` is empty.
  * @property {Record<string, string>} [owners] The signatures of a Safe's owners so far.
  */
 /**
@@ -35,6 +37,7 @@ import { holderAccount } from "./token.js";
 /** @typedef {{number: number, time_ms: string}} Reading */
 
 const GRANT_LIFETIME_MS = 180 * 86_400_000;
+const PERMISSION = "Allow this key to vote and propose for me for 180 days. It cannot move my tokens.";
 const POLL_MS = 300;
 /** After this many attempts, the pauses grow. They stay below the 30 s after which a node
  * forgets a request. */
@@ -52,11 +55,38 @@ export function tokenOf({ token }) {
 /** @param {Grant} grant */
 export const grantExpiry = (grant) => 1000 * grant.issued_s + GRANT_LIFETIME_MS;
 
-/** The text that the wallet signs. @param {Client} client @param {Grant} grant */
-export function grantText(client, { address, key, issued_s }) {
+/** @param {number} ms */
+const timeText = (ms) => new Date(ms).toISOString().replace(/\.\d+/, "");
+
+/** The text in the format of EIP-4361. @param {Client} client @param {Grant} grant */
+function siteText(client, grant) {
 	const token = tokenOf(client);
 	return [
-		"Allow this key to vote and propose for me for 180 days. It cannot move my tokens.",
+		`${grant.site?.replace("https://", "")} wants you to sign in with your Ethereum account:`,
+		checksumAddress(grant.address),
+		"",
+		grant.revoke ? "Revoke every key that votes and proposes for me." : `${PERMISSION} Key: ${grant.key}`,
+		"",
+		`URI: ${grant.site}`,
+		"Version: 1",
+		`Chain ID: ${token.chain}`,
+		`Nonce: ${String(grant.issued_s).padStart(10, "0")}`,
+		`Issued At: ${timeText(1000 * grant.issued_s)}`,
+		`Expiration Time: ${timeText(grantExpiry(grant))}`,
+		"Resources:",
+		`- urn:bcai-gov:network:${client.genesisHash}`,
+		`- urn:bcai-gov:token:${checksumAddress(token.address)}`,
+	].join("\n");
+}
+
+/** The text that the wallet signs. @param {Client} client @param {Grant} grant */
+export function grantText(client, grant) {
+	if (grant.site)
+		return siteText(client, grant);
+	const { address, key, issued_s } = grant;
+	const token = tokenOf(client);
+	return [
+		PERMISSION,
 		"",
 		"bcai-gov voting key",
 		`network: ${client.genesisHash}`,
@@ -64,7 +94,7 @@ export function grantText(client, { address, key, issued_s }) {
 		`token: ${token.address.toLowerCase()}`,
 		`holder: ${address.toLowerCase()}`,
 		`key: ${key}`,
-		`issued: ${new Date(1000 * issued_s).toISOString().replace(/\.\d+/, "")}`,
+		`issued: ${timeText(1000 * issued_s)}`,
 	].join("\n");
 }
 
@@ -74,6 +104,13 @@ export function grantDigest(client, grant) {
 	return keccak_256(concat(utf8(`\x19Ethereum Signed Message:\n${text.length}`), text));
 }
 
+/** A wallet compares the site with the requesting page. Without a page, it is the node's site.
+ * @param {Client} client */
+function siteOf(client) {
+	const url = [globalThis.location?.href, client.base].find((each) => /^https?:/i.test(each));
+	return new URL(url ?? "https://localhost").origin;
+}
+
 /**
  * Prepares an unsigned grant that will replace the address's current voting key.
  * @param {Client} client @param {string} address @param {string} key The public voting key.
@@ -81,16 +118,30 @@ export function grantDigest(client, grant) {
  */
 export async function newGrant(client, address, key) {
 	tokenOf(client);
-	const [stored] = await Promise.all([client.call("power.holder", { address }), client.refresh()]);
+	const [stored, { site_grants }] = await Promise.all(
+		[client.call("power.holder", { address }), client.call("power.get"), client.refresh()]);
 	const issued_s = Math.max(Math.floor(client.now() / 1000), Number(stored.issued_s) + 1);
-	return { address: checksumAddress(address), key, issued_s, signature: null };
+	return { address: checksumAddress(address), key, issued_s, signature: null,
+		...site_grants && { site: siteOf(client) } };
+}
+
+/**
+ * Prepares the revocation of an address's grants. The wallet signs it like a grant.
+ * @param {Client} client @param {string} address
+ * @returns {Promise<Grant>}
+ */
+export async function newRevocation(client, address) {
+	const grant = await newGrant(client, address, "");
+	if (!grant.site)
+		throw new Refusal("no_revocation", "a revocation requires protocol version 11");
+	return { ...grant, revoke: true };
 }
 
 /** Whether a grant can be used, according to the node. @param {Client} client @param {Grant} grant */
 export async function grantState(client, grant) {
 	const stored = await client.call("power.holder", { address: grant.address });
 	if (stored.key !== grant.key && Number(stored.issued_s) >= grant.issued_s)
-		return "replaced";
+		return stored.revoked ? "revoked" : "replaced";
 	if (client.now() >= grantExpiry(grant))
 		return "expired";
 	return grant.signature === null ? "unsigned" : "valid";
@@ -98,15 +149,15 @@ export async function grantState(client, grant) {
 
 /** @param {Client} client @param {Key} key @param {Grant} grant @param {number} reading */
 async function signRequest(client, key, grant, reading) {
-	const { address, issued_s, signature } = grant;
-	if (signature === null || grant.key !== key.account)
+	const { address, issued_s, signature, site, revoke } = grant;
+	if ((signature === null && !revoke) || grant.key !== key.account)
 		throw new Refusal("bad_grant", "the grant is unsigned, or is for another key");
 	const digest = hash("bcai-gov/power-request/1", client.network.genesis,
 		fixed(reading, 4), fromHex(address, 20));
 	const proof = await sign(key, hash("bcai-gov/grant/1", grantDigest(client, grant)));
 	return {
 		address, reading, key: key.account, signature: toHex(await sign(key, digest)),
-		issued_s: String(issued_s), proof: toHex(proof), grant: signature,
+		issued_s: String(issued_s), proof: toHex(proof), grant: signature ?? undefined, site, revoke,
 	};
 }
 
@@ -157,13 +208,31 @@ export async function attestPower(client, key, grant, { proposal, reading, onSta
 	}
 }
 
+/**
+ * Sends a revocation, and waits until the node reports that it has settled.
+ * @param {Client} client
+ * @param {Grant} grant A revocation that the wallet has signed, or else the grant of `key`.
+ * @param {{key?: Key, signal?: AbortSignal, onStatus?: (status: PowerStatus) => void}} [options]
+ */
+export async function revokeGrant(client, grant, { key, signal, onStatus } = {}) {
+	if (grant.revoke ? grant.signature === null : key?.account !== grant.key)
+		throw new Refusal("bad_grant", "a revocation needs the wallet's signature or the voting key");
+	const sender = key ?? await keyFromSeed(newSeed());
+	const revocation = grant.revoke ? grant : { ...await newRevocation(client, grant.address),
+		issued_s: Number((await client.call("power.holder", { address: grant.address })).issued_s) };
+	const { state, reason, text } = await attestPower(client, sender,
+		{ ...revocation, key: sender.account }, { signal, onStatus });
+	if (state !== "attested")
+		throw new Refusal(reason ?? "no_grant", text);
+}
+
 /** Decodes a holder record (`f`). @param {Reader} reader */
 function readHolder(reader) {
 	const key = reader.hex(32);
 	const issued_s = Number(reader.u64());
 	reader.take(FORMER_KEY_BYTES * reader.u8());
 	const values = reader.list(reader.u16(), Infinity, () => ({ reading: reader.u32(), power: reader.u64() }));
-	return { key, issued_s, values };
+	return { key, issued_s, values, ...holderAddress(key) && { revoked: true } };
 }
 
 /**

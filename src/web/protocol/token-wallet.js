@@ -1,6 +1,6 @@
 // A holder's wallet on a network whose voting power comes from a token: the signature of a
 // grant, and the token's own delegation. The wallet is trusted for the state of its chain.
-import { concat, fixed, fromHex, toHex, utf8 } from "./bytes.js";
+import { concat, fixed, fromHex, toHex } from "./bytes.js";
 import { isRefusal, Refusal } from "./errors.js";
 import { checksumAddress, selector } from "./evm.js";
 import { grantDigest, grantText, tokenOf } from "./token-power.js";
@@ -14,6 +14,8 @@ import { contractCall } from "./wallet.js";
 const ECRECOVER = `0x${"1".padStart(40, "0")}`;
 const IS_VALID = "isValidSignature(bytes32,bytes)";
 const SIGNATURE_MAX = 2048;
+/** The code of an ordinary account, which may have an EIP-7702 delegation. */
+const ORDINARY_CODE = /^0x($|ef0100)/i;
 const WORD = 32;
 
 /** @param {Wallet} wallet @param {string} address */
@@ -59,14 +61,17 @@ export async function contractAccepts(client, wallet, grant, signature) {
 /**
  * Has the wallet sign a grant. A contract wallet may return before its owners have approved
  * the message. The grant then stays unsigned: keep it, and repeat the call later.
+ * Only a contract wallet must have the token's chain selected.
  * @param {Client} client @param {Wallet} wallet @param {Grant} grant
  * @returns {Promise<Grant>}
  */
 export async function signGrant(client, wallet, grant) {
 	if (wallet.address !== grant.address)
 		throw new Refusal("wallet_account", `${grant.address} is not selected`);
-	const returned = await wallet.sign("personal_sign",
-		`0x${toHex(utf8(grantText(client, grant)))}`, wallet.address);
+	if (!await wallet.isOnChain() &&
+		!ORDINARY_CODE.test(await wallet.query("eth_getCode", grant.address, "latest").catch(() => "0x")))
+		await wallet.check();
+	const returned = await wallet.signOnAnyChain(grantText(client, grant));
 	const signed = (/** @type {Bytes} */ bytes) => ({ ...grant, signature: `0x${toHex(bytes)}` });
 	const signature = fromHex(returned);
 	// ECDSA comes first, because an account that uses EIP-7702 has code.
@@ -75,6 +80,7 @@ export async function signGrant(client, wallet, grant) {
 		.catch(() => grant.address);
 	if (signer === grant.address)
 		return signed(withStandardV(signature));
+	await wallet.check();
 	if (!await isContract(wallet, grant.address))
 		throw new Refusal("wallet_signature", `the signature is not from ${grant.address}`);
 	for (const each of [signature, concat()])

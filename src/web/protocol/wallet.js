@@ -117,11 +117,15 @@ export class Wallet {
 			{ chainId: quantity(this.chain) });
 	}
 
-	/** Throws unless the wallet still has this address and chain selected. */
-	async check() {
+	async checkAddress() {
 		const [selected] = await this.query("eth_accounts");
 		if (selected?.toLowerCase() !== this.address.toLowerCase())
 			throw new Refusal("wallet_account", `${this.address} is not selected`);
+	}
+
+	/** Throws unless the wallet still has this address and chain selected. */
+	async check() {
+		await this.checkAddress();
 		if (!await this.isOnChain())
 			throw new Refusal("wallet_chain", `chain ${this.chain} is not selected`);
 	}
@@ -153,6 +157,13 @@ export class Wallet {
 	async sign(method, ...params) {
 		await this.check();
 		return prompt(this.provider, method, ...params);
+	}
+
+	/** The result of personal_sign, whichever chain is selected.
+	 * @param {string} text @returns {Promise<string>} */
+	async signOnAnyChain(text) {
+		await this.checkAddress();
+		return prompt(this.provider, "personal_sign", `0x${toHex(utf8(text))}`, this.address);
 	}
 
 	/** An EIP-191 signature, in EIP-2098 form. @param {string} text */

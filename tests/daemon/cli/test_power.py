@@ -306,7 +306,7 @@ def link_by_signature(net, wallet):
     address = net.cli("key", "show", wallet, expect=0).data["address"]
     words = ["power", "link", "bob", "--address", address]
     net.cli("key", "new", "stranger", expect=0)
-    expect_in(f"holder: {address.lower()}\n", plain(net, *words))
+    expect_in(f"with your Ethereum account:\n{address}\n", plain(net, *words))
     request = node.cli(*words, expect=0).data
     words += ["--issued", request["issued"], "--signature"]
     expect("another wallet's signature", error_of(node.cli(

@@ -56,6 +56,8 @@ console.log(JSON.stringify({
         plain.slice(0, -2) + (plain.endsWith("1b") ? "00" : "01"))).signature === plain,
     noEndpoint: await outcome(returning(first.address, plain,
         { eth_call() { throw new Error("timeout"); } })),
+    otherChain: await outcome(returning(first.address, plain, { eth_chainId: () => "0x1" })),
+    safeOnOtherChain: await outcome(returning(safe, whole.signature, { eth_chainId: () => "0x1" })),
     position: [before, after].map(({ balance, votes, delegate }) => `${balance} ${votes} ${delegate}`),
 }));
 """
@@ -83,4 +85,5 @@ def test_client_token_wallets(context: Context) -> None:
         "otherGrant": "wallet_not_owner", "stranger": "wallet_not_owner",
         "noHandler": "wallet_no_erc1271", "safeAsWallet": 130, "safeNotYet": None,
         "otherSigner": "wallet_signature", "hardwareV": True, "noEndpoint": 65,
+        "otherChain": 65, "safeOnOtherChain": "wallet_chain",
         "position": ["7 0 null", f"7 7 {stranger}"]})

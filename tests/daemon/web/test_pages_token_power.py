@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from lib.anvil import KEYS
+from lib.anvil import CHAIN_ID, KEYS
 from lib.app import DAY_S, PARAMS, WARNING, App, run
 from lib.assertions import expect
 from lib.brevity import check_ballot
@@ -17,7 +17,7 @@ from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.network import wait_until
 from lib.rpcproxy import RpcProxy
-from lib.safe import execute_as_safe
+from lib.safe import create_safe, execute_as_safe
 from lib.token_power import (FAUCET, Token, Wallet, attach_safe, start_network, token_chain,
                              wait_reading, word)
 
@@ -81,16 +81,12 @@ def propose_payment(app: App, wallet: BrowserWallet) -> None:
         app.press(CONNECT)
         wallet.release()
         wallet.release("reject")
-        app.says("Your wallet is on another chain")
-        app.press(CONNECT)
-        wallet.release()
-        wallet.release()
-        wallet.release("reject")
         app.says("rejected in your wallet")
     expect("keys after a rejection",
            app.run("return (await import('/lib/keyring.js')).listKeys()"), [])
     app.press(CONNECT)
     app.choose("Subject", "treasury")
+    wallet.select_chain(CHAIN_ID)
     app.enter("Title", "Pay the translator")
     app.press("+ Payment")
     app.enter("Amount", "2.5")
@@ -357,3 +353,58 @@ def test_pages_token_entrance(context: Context) -> None:
             wallet.select_account(ADA.secret[2:])
             app.press(f"Continue as {short(ADA)}")
             app.says("My voting power", "votes with 6,000 ")
+
+
+def revoke_as_safe(app: App, wallet: BrowserWallet, safe: str) -> None:
+    """Unlike a signature, reading a Safe needs its chain. The owner signs through the link."""
+    with wallet.prompting("hold"):
+        app.press(CONNECT, "#revoke-safe")
+        wallet.release()
+        wallet.release("reject")
+        app.says("Your wallet is on another chain")
+    wallet.select_chain(CHAIN_ID)
+    wallet.select_account(KEYS[0])
+    app.driver.refresh()
+    app.enter("Address of the Safe", safe)
+    app.press("Prepare the message")
+    app.says("0 of 1")
+    app.go(app.value("[name=link]"))
+    app.press("Sign as an owner")
+    app.look("token-revoke-owner", "no device can vote for the Safe", "Send this signature")
+    signature = app.text("#owner-signature")
+    app.go("/wallet/revoke")
+    app.enter("Signature", signature)
+    app.press("Add the signature")
+    app.press("Send the revocation")
+    app.says(f"no device can vote for {short(safe)}")
+
+
+def test_pages_token_revocation(context: Context) -> None:
+    """A wallet on another chain signs in. The device, the wallet and a Safe revoke grants."""
+    with token_chain(context) as chain:
+        token = Token(chain)
+        token.fund(ADA, 6000)
+        safe = chain.cast("to-check-sum-address", create_safe(chain, FAUCET, signs=True))
+        token.fund(safe, 1000)
+        chain.finalise()
+        net = start_network(context, token, params=RULES, settings=["grant_sites=example.org"])
+        node = net.nodes[0]
+        wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
+        with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            new_device(app, wallet, ADA, "/power")
+            wallet.select_chain(1)
+            for button in (["Revoke this device’s permission"], [CONNECT, "#revoke-wallet"]):
+                app.go("/power")
+                app.press(CONNECT)
+                app.says("votes with 6,000 ")
+                app.go("/me")
+                app.press("Revoke a permission")
+                app.look("token-revoke", "Ballots remain")
+                app.press(*button)
+                app.says(f"no device can vote for {short(ADA)}")
+                assert node.rpc("power.holder", address=ADA.address)["revoked"]
+            expect("changes of the chain", wallet.prompts("wallet_switchEthereumChain"), [])
+            revoke_as_safe(app, wallet, safe)
+            assert node.rpc("power.holder", address=safe)["revoked"]
+            app.go("/power")
+            app.says("was revoked")
