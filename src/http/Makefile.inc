@@ -47,6 +47,7 @@ libhttp_a_SOURCES = \
 	src/http/settings.h \
 	src/http/shards.c \
 	src/http/site.c src/http/site.h \
+	src/http/status.c src/http/status.h \
 	src/http/streams.c src/http/streams.h \
 	src/http/tallies.c src/http/tallies.h \
 	src/http/tls.c src/http/tls.h \

@@ -6,7 +6,7 @@
 #include <utlist.h>
 
 struct subject {
-	uint64_t types, proposal, has_account;
+	uint64_t types, proposal, has_account, has_voters;
 };
 
 struct group {
@@ -50,7 +50,8 @@ static void rise(struct group **table, struct seat *seat)
 void audience_join(struct audience *audience, struct listener *listener)
 {
 	const struct filter *f = &listener->filter;
-	const struct subject subject = {f->types, f->proposal, f->has_account};
+	const struct subject subject = {f->types, f->proposal, f->has_account,
+					f->voter_count > 0};
 
 	listener->by_subject.listener = listener->by_account.listener =
 		listener;
@@ -59,12 +60,19 @@ void audience_join(struct audience *audience, struct listener *listener)
 	if (f->has_account)
 		sit(&audience->by_account, &listener->by_account, &f->account,
 		    sizeof(f->account));
+	for (uint32_t i = 0; i < f->voter_count; i++) {
+		listener->by_voter[i].listener = listener;
+		sit(&audience->by_voter, &listener->by_voter[i], &f->voters[i],
+		    sizeof(f->voters[i]));
+	}
 }
 
 void audience_leave(struct audience *audience, struct listener *listener)
 {
 	rise(&audience->by_subject, &listener->by_subject);
 	rise(&audience->by_account, &listener->by_account);
+	for (uint32_t i = 0; i < listener->filter.voter_count; i++)
+		rise(&audience->by_voter, &listener->by_voter[i]);
 }
 
 static void tell_seats(struct audience *audience, struct seat *seat,
@@ -77,7 +85,7 @@ static void tell_seats(struct audience *audience, struct seat *seat,
 		if (!filter_passes(&l->filter, event))
 			continue;
 		audience_leave(audience, l);
-		wake(l->arg, seat == &l->by_account);
+		wake(l->arg, seat != &l->by_subject);
 	}
 }
 
@@ -89,6 +97,12 @@ void audience_tell(struct audience *audience, const struct event *event,
 	for (uint32_t i = 0; i < event->account_count; i++) {
 		HASH_FIND(hh, audience->by_account, &event->accounts[i],
 			  sizeof(event->accounts[i]), g);
+		if (g)
+			tell_seats(audience, g->seats, event, wake);
+	}
+	if (event->type == ADMIN_EVENT_BALLOT) {
+		HASH_FIND(hh, audience->by_voter, &event->accounts[0],
+			  sizeof(event->accounts[0]), g);
 		if (g)
 			tell_seats(audience, g->seats, event, wake);
 	}

@@ -8,7 +8,7 @@
 #include "http/event.h"
 
 struct audience { /* Starts zeroed; owns no memory when empty. */
-	struct group *by_subject, *by_account;
+	struct group *by_subject, *by_account, *by_voter;
 };
 
 struct seat {
@@ -20,7 +20,7 @@ struct seat {
 struct listener {
 	struct filter filter;
 	void *arg;
-	struct seat by_subject, by_account;
+	struct seat by_subject, by_account, by_voter[FILTER_VOTERS];
 };
 
 /* `is_personal`: the event names the listener's account. */

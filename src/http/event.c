@@ -1,6 +1,7 @@
 #include "http/event.h"
 
 #include "admin/json/json.h"
+#include "admin/schema/results.h"
 #include "admin/schema/unknown_name.h"
 
 #include <inttypes.h>
@@ -8,7 +9,7 @@
 
 const struct rpc_param STREAM_PARAMS[] = {
 	{"types", RPC_STRINGS, false,
-	 "Event types to send (default: all except tally)"},
+	 "Event types to send (default: all except tally, proof and status)"},
 	{"account", RPC_HASH, false,
 	 "Omit events that concern only other accounts"},
 	{"proposal", RPC_NUMBER, false,
@@ -18,7 +19,47 @@ const struct rpc_param STREAM_PARAMS[] = {
 	{"from_position", RPC_NUMBER, false,
 	 "Start at this event position within the block at from_height "
 	 "(default: 0)"},
+	{"voters", RPC_STRINGS, false,
+	 "Send only the ballot events of these accounts, regardless of "
+	 "`account`; at most 8"},
 	{NULL, RPC_STRING, false, NULL},
+};
+
+static const struct rpc_field TALLY_EVENT[] = {
+	{"type", "string", UNIT_NONE, "Event type"},
+	{"proposal", "number", UNIT_ID, ""},
+	{"tally", "tally", UNIT_NONE, ""},
+	FIELDS_END};
+
+static const struct rpc_field PROOF_EVENT[] = {
+	{"type", "string", UNIT_NONE, "Event type"},
+	{"proposal", "number", UNIT_ID, ""},
+	{"proof", "proof", UNIT_NONE, "State proof of the proposal's record"},
+	FIELDS_END};
+
+static const struct rpc_field STATUS_EVENT[] = {
+	{"type", "string", UNIT_NONE, "Event type"},
+	{"ready", "boolean", UNIT_NONE,
+	 "As in node.status; also false if the node is not responding"},
+	{"quorum", "boolean or absent", UNIT_NONE, "As in node.status"},
+	{"now_ms", "time", UNIT_TIME,
+	 "Time of this status on the node's clock"},
+	{"voters", "number", UNIT_COUNT, "Number of accounts"},
+	{"lost_from_ms", "time or absent", UNIT_TIME, "As in node.status"},
+	{"restored_ms", "time or absent", UNIT_TIME, "As in node.status"},
+	FIELDS_END};
+
+/* The types from EVENT_TALLY on. */
+static const struct {
+	const char *name, *doc;
+	const struct rpc_field *fields;
+} GENERATED[EVENT_TYPES - EVENT_TALLY] = {
+	{"tally", "a tally changed", TALLY_EVENT},
+	{"proof", "a checkpoint proved a changed tally", PROOF_EVENT},
+	{"status",
+	 "the stream opened, the node's readiness changed, or a keep-alive was "
+	 "due",
+	 STATUS_EVENT},
 };
 
 bool place_is_before(struct place a, struct place b)
@@ -80,19 +121,66 @@ enum err place_parse(struct place *out, const json_t *params,
 	return ERR_OK;
 }
 
-static const char *type_name(uint32_t type)
+const char *event_type_name(uint32_t type)
 {
-	return type == EVENT_TALLY ? "tally" : admin_event_name(type);
+	if (type < EVENT_TALLY)
+		return admin_event_name(type);
+	return type < EVENT_TYPES ? GENERATED[type - EVENT_TALLY].name : NULL;
 }
 
-/* Returns a value above EVENT_TALLY for an unknown name. */
+const char *event_doc(uint32_t type)
+{
+	return type < EVENT_TALLY ? rpc_event_doc(type)
+				  : GENERATED[type - EVENT_TALLY].doc;
+}
+
+const struct rpc_field *event_fields(uint32_t type)
+{
+	return type < EVENT_TALLY ? rpc_event_fields(type)
+				  : GENERATED[type - EVENT_TALLY].fields;
+}
+
+bool event_is_periodic(const struct event *event)
+{
+	return event->type == EVENT_TALLY || event->type == EVENT_PROOF;
+}
+
+/* Returns EVENT_TYPES for an unknown name. */
 static uint32_t type_of(const char *name)
 {
 	uint32_t type = 0;
 
-	while (type <= EVENT_TALLY && strcmp(type_name(type), name) != 0)
+	while (type < EVENT_TYPES && strcmp(event_type_name(type), name) != 0)
 		type++;
 	return type;
+}
+
+static bool has_voter(const struct filter *f, const struct public_key *key)
+{
+	for (uint32_t i = 0; i < f->voter_count; i++) {
+		if (public_key_equal(&f->voters[i], key))
+			return true;
+	}
+	return false;
+}
+
+static enum err parse_voters(struct filter *out, const json_t *voters,
+			     struct err_text *text)
+{
+	struct public_key key;
+	const json_t *item;
+	size_t i;
+
+	json_array_foreach (voters, i, item) {
+		if (i == FILTER_VOTERS || !json_get_key(item, &key))
+			return err_set(text, ERR_RPC_PARAMS,
+				       "\"voters\" must be at most %u keys of "
+				       "64 hexadecimal digits",
+				       FILTER_VOTERS);
+		if (!has_voter(out, &key))
+			out->voters[out->voter_count++] = key;
+	}
+	return ERR_OK;
 }
 
 enum err filter_parse(struct filter *out, const json_t *params,
@@ -110,16 +198,16 @@ enum err filter_parse(struct filter *out, const json_t *params,
 		const char *name = json_string_value(item);
 		const uint32_t type = type_of(name);
 
-		if (type > EVENT_TALLY)
+		if (type == EVENT_TYPES)
 			return unknown_name_error(text, ERR_RPC_PARAMS,
 						  "event type", name,
-						  type_name);
+						  event_type_name);
 		if (type == ADMIN_EVENT_PEER)
 			return err_set(text, ERR_RPC_PARAMS,
 				       "events about peers are not public");
 		out->types |= UINT64_C(1) << type;
 	}
-	return ERR_OK;
+	return parse_voters(out, json_object_get(params, "voters"), text);
 }
 
 bool filter_passes(const struct filter *filter, const struct event *event)
@@ -128,6 +216,8 @@ bool filter_passes(const struct filter *filter, const struct event *event)
 	    (filter->proposal && event->proposal &&
 	     filter->proposal != event->proposal))
 		return false;
+	if (event->type == ADMIN_EVENT_BALLOT && filter->voter_count > 0)
+		return has_voter(filter, &event->accounts[0]);
 	for (uint32_t i = 0; i < event->account_count; i++) {
 		if (public_key_equal(&filter->account, &event->accounts[i]))
 			return true;

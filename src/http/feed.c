@@ -94,7 +94,7 @@ static void forget_notice(struct feed *f, struct notice *n)
 
 static bool replaces(const struct event *a, const struct event *b)
 {
-	return a->type == EVENT_TALLY && b->type == EVENT_TALLY &&
+	return event_is_periodic(a) && a->type == b->type &&
 	       a->proposal == b->proposal;
 }
 

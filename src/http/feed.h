@@ -1,8 +1,8 @@
 /* Cache of the newest events, fetched once for all streams.
  *
  * Block events are kept in a ring buffer without gaps. All other events are
- * notices: events that belong to no block, and tallies. A new tally replaces
- * the previous tally of the same proposal. */
+ * notices: events that belong to no block, tallies and proofs. A new tally or
+ * proof replaces the previous one of the same proposal. */
 #ifndef BCAI_HTTP_FEED_H
 #define BCAI_HTTP_FEED_H
 

@@ -21,17 +21,9 @@ static const struct rpc_field REFUSAL[] = {
 	 "searched, so they may contain the transaction"},
 	FIELDS_END};
 
-static const struct rpc_field TALLY_EVENT[] = {
-	{"type", "string", UNIT_NONE, "Event type"},
-	{"proposal", "number", UNIT_ID, ""},
-	{"tally", "tally", UNIT_NONE, ""},
-	FIELDS_END};
-
 static const char *stream_event_name(uint32_t type)
 {
-	if (type == EVENT_TALLY)
-		return "tally";
-	return type == ADMIN_EVENT_PEER ? NULL : admin_event_name(type);
+	return type == ADMIN_EVENT_PEER ? NULL : event_type_name(type);
 }
 
 static const struct rpc_enum EVENT_TYPE = {"event_type", stream_event_name,
@@ -179,16 +171,13 @@ static json_t *paths_value(void)
 
 static json_t *event_schema(uint32_t type)
 {
-	const bool is_tally = type == EVENT_TALLY;
-	json_t *schema = schema_of_fields(is_tally ? TALLY_EVENT
-						   : rpc_event_fields(type));
+	json_t *schema = schema_of_fields(event_fields(type));
 
 	json_put(json_object_get(schema, "properties"), "type",
 		 json_pack("{s:s, s:s}", "type", "string", "const",
 			   stream_event_name(type)));
 	json_put(schema, "description",
-		 json_sprintf("Sent when %s", is_tally ? "a tally changed"
-						       : rpc_event_doc(type)));
+		 json_sprintf("Sent when %s", event_doc(type)));
 	return schema;
 }
 
@@ -197,7 +186,7 @@ static void add_events(json_t *schemas)
 {
 	json_t *variants = json_array(), *mapping = json_object();
 
-	for (uint32_t type = 0; type <= EVENT_TALLY; type++) {
+	for (uint32_t type = 0; type < EVENT_TYPES; type++) {
 		const char *word = stream_event_name(type);
 		json_t *variant;
 		char name[64];

@@ -9,6 +9,7 @@
 #include "base/assert.h"
 #include "http/audience.h"
 #include "http/server.h"
+#include "http/status.h"
 #include "http/tallies.h"
 
 #include <utlist.h>
@@ -44,6 +45,7 @@ struct stream {
 	enum stream_state state;
 	struct listener listener;
 	struct cursor cursor;
+	uint64_t status_seen;
 	bool owes_id;
 	bool has_ended;
 	struct buffer *error; /* sent before the stream ends */
@@ -57,10 +59,11 @@ struct streams {
 	struct calls *calls;
 	const _Atomic uint64_t *height;
 	struct feed *feed; /* NULL while nobody listens */
-	struct tallies *tallies;
+	struct tallies *tallies, *proofs;
+	struct status *status; /* NULL while no stream has that type */
 	struct audience audience;
 	struct stream *in[STREAM_STATES];
-	uint32_t count, tally_listeners;
+	uint32_t count, tally_listeners, proof_listeners, status_listeners;
 	uint32_t unswept;   /* watching streams that may lack a tally */
 	struct waiter page; /* of the one stream that is fetching */
 	uint64_t page_round;
@@ -77,9 +80,14 @@ static uint32_t random_below(uint32_t bound)
 
 /* --- States --- */
 
+static bool wants(const struct stream *s, uint32_t type)
+{
+	return s->listener.filter.types >> type & 1;
+}
+
 static bool wants_tallies(const struct stream *s)
 {
-	return s->listener.filter.types >> EVENT_TALLY & 1;
+	return wants(s, EVENT_TALLY) || wants(s, EVENT_PROOF);
 }
 
 static bool is_in_audience(const struct stream *s)
@@ -299,6 +307,14 @@ static void on_slice(struct ev_loop *loop, ev_timer *w, int events)
 		ev_timer_stop(loop, w);
 }
 
+static void add_status(struct stream *s, struct buffer *text)
+{
+	if (s->owes_id)
+		s->status_seen = 0;
+	if (wants(s, EVENT_STATUS) && !s->has_ended)
+		status_read(s->all->status, text, &s->status_seen);
+}
+
 static void gather(struct stream *s)
 {
 	struct buffer *text = buffer_new("", 0);
@@ -313,6 +329,7 @@ static void gather(struct stream *s)
 			     s->error->data);
 	else if (!s->has_ended && feed_has(s->all->feed, s->cursor.next))
 		feed_read(s->all->feed, text, &s->cursor, &s->listener.filter);
+	add_status(s, text);
 	s->owes_id = false;
 	buffer_drop(&s->error);
 	set_output(s, text);
@@ -384,12 +401,20 @@ static void on_event(void *arg, const struct event *event)
 {
 	struct streams *all = arg;
 
-	if (event->type == EVENT_TALLY) {
+	if (event_is_periodic(event)) {
 		all->unswept = all->tally_listeners;
 		plan_slice(all);
 		return;
 	}
 	tallies_note(all->tallies, event, all->tally_listeners);
+	tallies_note(all->proofs, event, all->proof_listeners);
+	audience_tell(&all->audience, event, wake);
+}
+
+static void on_status(void *arg, const struct event *event)
+{
+	struct streams *all = arg;
+
 	audience_tell(&all->audience, event, wake);
 }
 
@@ -403,7 +428,10 @@ static void open_feed(struct streams *all)
 	const struct feed_hooks hooks = {on_event, on_feed_failed, all};
 
 	all->feed = feed_new(all->calls, *all->height, &hooks);
-	all->tallies = tallies_new(all->loop, all->calls, all->feed);
+	all->tallies =
+		tallies_new(all->loop, all->calls, all->feed, EVENT_TALLY);
+	all->proofs =
+		tallies_new(all->loop, all->calls, all->feed, EVENT_PROOF);
 }
 
 void streams_end(struct streams *streams, const struct answer *why)
@@ -416,6 +444,7 @@ void streams_end(struct streams *streams, const struct answer *why)
 		}
 	}
 	tallies_free(&streams->tallies);
+	tallies_free(&streams->proofs);
 	feed_free(&streams->feed);
 }
 
@@ -445,6 +474,9 @@ static void stream_free(void *arg)
 	ev_io_stop(all->loop, &s->hang_up);
 	all->count--;
 	all->tally_listeners -= wants_tallies(s);
+	all->proof_listeners -= wants(s, EVENT_PROOF);
+	if (wants(s, EVENT_STATUS) && --all->status_listeners == 0)
+		status_free(&all->status);
 	buffer_drop(&s->error);
 	free(s);
 }
@@ -459,6 +491,7 @@ static void greet(struct stream *s)
 		     RETRY_MS + random_below(RETRY_SPREAD_MS + s->all->count));
 	place_write_id(text, s->cursor.next);
 	buffer_print(text, "\n");
+	add_status(s, text);
 	set_output(s, text);
 }
 
@@ -481,6 +514,9 @@ static struct stream *stream_new(struct connection *c,
 	DL_APPEND(all->in[STREAM_WRITING], s);
 	all->count++;
 	all->tally_listeners += wants_tallies(s);
+	all->proof_listeners += wants(s, EVENT_PROOF);
+	if (wants(s, EVENT_STATUS) && all->status_listeners++ == 0)
+		all->status = status_new(all->loop, all->calls, on_status, all);
 	ev_timer_init(&s->timer, on_timer, alive_s, alive_s);
 	ev_io_init(&s->hang_up, on_hang_up, c->fd, EV_READ);
 	s->timer.data = s->hang_up.data = s;

@@ -1,4 +1,4 @@
-/* Generator of `tally` events.
+/* Generator of `tally` or `proof` events.
  *
  * Changed tallies are fetched in rounds. The interval between rounds grows with
  * the number of listening streams. */
@@ -7,8 +7,9 @@
 
 #include "http/feed.h"
 
+/* `type` is EVENT_TALLY or EVENT_PROOF. */
 struct tallies *tallies_new(struct ev_loop *loop, struct calls *calls,
-			    struct feed *feed);
+			    struct feed *feed, uint32_t type);
 void tallies_free(struct tallies **tallies);
 /* Schedule a fetch if `event` can change a tally. */
 void tallies_note(struct tallies *tallies, const struct event *event,

@@ -4,14 +4,14 @@ import { access, privateSite } from "./lib/access.js";
 import { reviewBallots } from "./lib/cast-ballots.js";
 import { setOffline, watchConnection } from "./lib/connection.js";
 import { byId, fill, focusOn } from "./lib/dom.js";
-import { listen, markStale, news, stopListening } from "./lib/live.js";
+import { listen, markStale, news, stopListening, stream } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
 import { failedImport } from "./lib/on-demand.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
 import { ask, hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
-import { communityName, loadFeatures, loadSite, site } from "./lib/site.js";
-import { recall, remember } from "./lib/storage.js";
+import { communityName, loadFeatures } from "./lib/site.js";
+import { recall } from "./lib/storage.js";
 import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage, loadPhrases } from "./lib/words.js";
@@ -22,6 +22,7 @@ import { showFrame } from "./parts/frame.js";
 import { showOutage, unreachablePage } from "./parts/outage.js";
 import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
+import * as privateParts from "./private/index.js";
 import { isDenied } from "./protocol/access.js";
 import { isRefusal } from "./protocol/errors.js";
 
@@ -37,28 +38,16 @@ let areFeaturesFresh = false;
 let loading = Promise.resolve();
 /** @type {string | HTMLElement} */
 let message = "";
+/** The stream that was already open when the account was read. @type {typeof stream} */
+let accountStream;
 
-/** Loads the code for a members-only site, and the phrases that differ there. */
+/** Enables the code for a members-only site, and the phrases that differ there. */
 async function loadPrivate() {
-	const [parts] = await Promise.all([import("./private/index.js"), loadPhrases("private")]).catch(
-		failedImport,
-	);
-	return (privateSite.parts = parts);
+	await loadPhrases("private").catch(failedImport);
+	return (privateSite.parts = privateParts);
 }
 
-access.passes = async () => (await loadPrivate()).passes();
-
-/** Signs a pass before the first request, which a members-only site would refuse. Only
- * a device that has read such a site waits for `site.json`. */
-async function preparePass() {
-	if (!recall("private") || !access.genesisHash) return;
-	const offsetMs = await loadSite();
-	if (site.access !== "members") return remember("private", null);
-	access.isPrivate = true;
-	access.clockOffsetMs = offsetMs;
-	// The first request repeats a failed step, and reports it.
-	access.pass = (await access.passes().catch(() => []))[0] ?? "";
-}
+access.passes = async () => (access.isPrivate ? await loadPrivate() : privateParts).passes();
 
 /** @param {Page} page @param {Error} refusal */
 async function lock(page, refusal) {
@@ -70,9 +59,10 @@ async function lock(page, refusal) {
 	fill(page, await lockedPage(page.route, refusal));
 }
 
-/** Refreshes the session, with the code for voting power from a token if the network needs it. */
-async function loadSession() {
-	await refreshSession();
+/** Refreshes the session, with the code for voting power from a token if the network needs it.
+ * @param {Parameters<typeof refreshSession>[0]} [streamed] */
+async function loadSession(streamed) {
+	await refreshSession(streamed);
 	const { token } = session.client;
 	if (!token) return;
 	[tokenPower.parts] = await Promise.all([
@@ -82,11 +72,14 @@ async function loadSession() {
 	await tokenPower.parts.reviewSession();
 }
 
-/** @param {Page} page */
-async function loadView({ route }) {
-	const view = await loadPage(route.name).catch(failedImport);
-	if (view.sameStreamForAll && !session.client) listen(view.live?.(route));
-	return view;
+/** Opens the stream of a page whose filter needs only the key, and returns its first status.
+ * @param {Page} page @param {Promise<import("./parts/page.js").View>} requested */
+async function listenEarly(page, requested) {
+	if (session.client || !["proposal", "details"].includes(page.route.name)) return undefined;
+	const view = await requested.catch(() => null);
+	if (view && page === wanted && !privateSite.isLocked) await listen(view.live?.(page.route));
+	accountStream = stream;
+	return stream?.status;
 }
 
 /** A member's ballot does not depend on the optional features. @param {Page} page */
@@ -98,10 +91,8 @@ async function refreshFeatures({ route }) {
 
 /** @param {Page} page */
 async function show(page) {
-	const [requested] = await Promise.all([
-		loadView(page),
-		loadSession(),
-	]);
+	const code = loadPage(page.route.name).catch(failedImport);
+	const [requested] = await Promise.all([code, loadSession(listenEarly(page, code))]);
 	if (access.isPrivate) await (await loadPrivate()).unlock();
 	/** @type {import("./parts/page.js").View} */
 	const view = tokenPower.parts?.replacementView(page.route) ?? requested;
@@ -172,16 +163,17 @@ async function refresh() {
 	}
 }
 
-/** A stream's filter depends on the account, so the account is read before the stream
+/** Most filters depend on the account, which is then read before the stream
  * opens, and no event reports a change in between. */
 async function catchUp() {
 	await loading;
+	if (stream === accountStream) return;
 	if (await hasAccountChanged().catch(() => true)) markStale();
 }
 
 async function start() {
 	await loadLanguage();
-	await preparePass();
+	if (recall("private") && access.genesisHash) await privateParts.resume();
 	addEventListener("hashchange", navigate);
 	navigation.addEventListener("go", navigate);
 	news.addEventListener("open", catchUp);

@@ -18,7 +18,6 @@ ON_DEMAND="
 	holder/index.js
 	meeting/plan.js
 	parts/ballot-status.js
-	private/index.js
 	private/locked.js
 	protocol/sealing.js
 	sealed/index.js
@@ -61,6 +60,12 @@ done
 	echo 'export const loadPage = async (name) => PAGES[name]();'
 } >lib/load-page.js
 
+# A members-only site needs its few phrases on every visit, so they get no
+# request of their own.
+for file in lang/*.js; do
+	echo "export { default as private } from './private/${file#lang/}';" >>"$file"
+done
+
 # Browsers run Argon2 in a worker, which imports the source file.
 bundle() {
 	"$ESBUILD" "$@" --bundle --minify --format=esm --target=es2022 \
@@ -94,3 +99,5 @@ mkdir v
 mv "$work/bundles" "v/$version"
 # shellcheck disable=SC2086
 sed -Ei "s,$LINK,\1=\"v/$version/\2\"," $PAGES
+# Browsers would request the icon again after each change of the history.
+sed -i "s|href=\"icon.svg\"|href=\"data:image/svg+xml;base64,$(base64 -w 0 icon.svg)\"|" index.html

@@ -29,7 +29,7 @@ const page = new Page(
 	{ name: "embed", args, query: new URLSearchParams(), tab: "" },
 	(error) => [h("h1", "", t("error.title")), problem(error)],
 );
-const live = () => ({ types: ["tally"], proposal: Number(number) });
+const live = () => ({ types: ["tally", "proof"], proposal: Number(number) });
 let undecided = false;
 
 async function count() {

@@ -1,5 +1,5 @@
 // The app's access to its site. The code for a members-only site is in private/, and
-// is loaded when the site first requires a pass.
+// is enabled when the site first requires a pass.
 import { Access } from "../protocol/access.js";
 import { BASE } from "./base.js";
 import { recall } from "./storage.js";

@@ -2,6 +2,7 @@
 // account's current key, but in a vote on the register a replaced key may cast
 // the ballot instead: SPEC members 5.4.
 import { isPlaceholder } from "../protocol/newer.js";
+import { followDelegates } from "./live.js";
 import { ask, askRows, hasElectorates, session } from "./session.js";
 import { tokenPower } from "./token-power.js";
 
@@ -26,6 +27,7 @@ function withProxyAsDelegate(vote) {
  * @param {Standing} reported @returns {Standing | undefined} */
 function forKeyInUse(reported) {
 	if (isPlaceholder(reported)) return reported;
+	if (reported.state === "voting") followDelegates(reported.lent.flatMap(({ to, chain }) => chain ?? to));
 	const vote = withProxyAsDelegate(reported);
 	const { entry, replaced } = session;
 	const { obstacle, ballot, state } = vote;

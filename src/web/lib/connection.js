@@ -1,7 +1,7 @@
 // The state of the connection to the node, and of the network as the node reports
-// it. The state is polled, because a halted network produces no events.
+// it. The event stream delivers that state, which is polled only without a stream.
 import { privateSite } from "./access.js";
-import { markStale, news, staggered } from "./live.js";
+import { markStale, news, staggered, stream } from "./live.js";
 import { session } from "./session.js";
 
 /** @typedef {"offline" | "halted" | "unready" | null} Outage */
@@ -24,13 +24,20 @@ export function setOffline(value) {
 	news.dispatchEvent(new Event("outage"));
 }
 
+/** @param {import("./session.js").Status} status */
+function noteStatus({ quorum, ready, now_ms }) {
+	if (quorum === false) reported = "halted";
+	else reported = ready ? null : "unready";
+	session.client.confirmClock(now_ms);
+	if (offline) markStale();
+	setOffline(false);
+}
+
+const noteStream = () => session.client && stream?.status && noteStatus(stream.status);
+
 async function readStatus() {
 	try {
-		const { quorum, ready } = await session.client.call("node.status");
-		if (quorum === false) reported = "halted";
-		else reported = ready ? null : "unready";
-		if (offline) markStale();
-		setOffline(false);
+		noteStatus(await session.client.call("node.status"));
 	} catch (error) {
 		if (/** @type {Error} */ (error).name === "unreachable") setOffline(true);
 	}
@@ -47,15 +54,16 @@ export function checkConnection() {
 export function watchConnection() {
 	/** @type {() => void} */
 	const poll = staggered(() => {
-		checkConnection();
+		if (offline || !stream?.status) checkConnection();
 		poll();
 	}, POLL_MS);
 	news.addEventListener("open", () => setOffline(false));
 	news.addEventListener("lost", () => setOffline(true));
-	news.addEventListener("stale", () => reported && checkConnection());
+	news.addEventListener("stale", () => reported && !stream?.status && checkConnection());
+	news.addEventListener("status", noteStream);
 	addEventListener("offline", () => setOffline(true));
 	addEventListener("online", checkConnection);
-	document.addEventListener("visibilitychange", checkConnection);
-	if (!session.wasHealthy) checkConnection();
+	if (!session.wasHealthy && !stream?.status) checkConnection();
+	noteStream();
 	poll();
 }

@@ -1,14 +1,16 @@
-// Live updates from the tab's single event stream. A tally event contains the
-// complete tally, so it needs no further request. Any other event marks the
-// page as stale. All clients receive it at the same time, so each reloads after
+// Live updates from the tab's single event stream. Tallies, their proofs and the
+// node's status arrive complete, so they need no request. Other events mark the
+// page as stale. All clients receive them at the same time, so each reloads after
 // a random delay whose range grows with the number of voters.
 import { isDenied } from "../protocol/access.js";
+import { isRefusal } from "../protocol/errors.js";
 import { listen as openStream } from "../protocol/events.js";
 import { access } from "./access.js";
 import { hasHaltExtension, session } from "./session.js";
 import { recall } from "./storage.js";
 
 /** @import { Tally } from "./answers.js" */
+/** @import { Status } from "./session.js" */
 
 /** The events that a page needs. Events about an account are limited to the
  * member's own, unless `everybody` is set.
@@ -17,17 +19,21 @@ import { recall } from "./storage.js";
 
 const SPREAD_MS_PER_VOTER = 10;
 const SPREAD_MAX_MS = 120_000;
-/** Poll interval for changes without an event, such as a delegate's ballot. */
-const POLL_MS = 600_000;
+/** Some changes have no event, such as a treasury's balance. Data of this age is
+ * read again when the member uses the page. */
+const OLD_MS = 600_000;
+/** The limit of the stream's parameter `voters`. */
+const VOTERS_MAX = 8;
 /** Short reconnections are normal and are not reported as a lost connection. */
 const LOST_AFTER_MS = 4000;
 const OPENING_MS = 1000;
 
-/** Dispatches "tally", "stale", "open" and "lost". */
+/** Dispatches "tally", "status", "stale", "open" and "lost". The `detail` of "proof" and
+ * "ballot" is the stream's event. */
 export const news = new EventTarget();
 
-/** @param {string} type */
-const tell = (type) => news.dispatchEvent(new Event(type));
+/** @param {string} type @param {Told} [detail] */
+const tell = (type, detail) => news.dispatchEvent(new CustomEvent(type, { detail }));
 
 /** Wraps `work` with a random delay. Calls made during the delay are
  * coalesced.
@@ -51,15 +57,28 @@ export function staggered(work, leastMs = 250) {
 
 export const markStale = staggered(() => document.hidden || tell("stale"));
 
-/** @type {Interest & {account?: string}} */
+/** @type {Interest} */
+let interest = { types: [] };
+/** Whether the page shows a live tally that its interest did not foresee. */
+let showsTally = false;
+/** The member's delegates in open votes. @type {Set<string>} */
+const delegates = new Set();
+/** During a rolling upgrade, a node may refuse `status`, `proof` and `voters`. */
+let isOlderNode = false;
+/** @type {import("../protocol/events.js").Filter & {types: string[]}} */
 let filter = { types: [] };
 /** @type {(() => void) | undefined} */
 let stop;
 let opening = Promise.resolve();
-let allActs = false;
+/** @type {(() => void) | undefined} */
+let endOpening;
 let lostTimer = 0;
+let readAtMs = Date.now();
 /** Whether events may have been missed. */
 let gap = false;
+/** The open connection with its latest status. Each connection has a new object.
+ * @type {{status?: Status} | undefined} */
+export let stream;
 /** The stream's latest tally, for a page that was still loading when it
  * arrived.
  * @type {Tally | undefined} */
@@ -68,6 +87,7 @@ export let lastTally;
 /** @param {boolean} live @param {unknown} [error] */
 function onState(live, error) {
 	if (isDenied(error)) markStale();
+	stream = live ? {} : undefined;
 	if (live) {
 		clearTimeout(lostTimer);
 		lostTimer = 0;
@@ -78,22 +98,35 @@ function onState(live, error) {
 		lostTimer ||= setTimeout(() => tell("lost"), LOST_AFTER_MS);
 	}
 	gap = !live;
+	if (!live || isOlderNode) endOpening?.();
+	if (isRefusal(error, "invalid_params") && !isOlderNode) {
+		isOlderNode = true;
+		listen(interest);
+	}
 }
 
-/** @typedef {{type: string, tally?: Tally, account?: string,
- *	act?: number}} Told */
+/** @typedef {{type: string, tally?: Tally, account?: string, act?: number,
+ *	proposal?: number, tx?: string, proof?: object}} Told */
 
 /** @param {Told} event of the register */
 const isAboutMe = ({ account, act }) =>
 	[session.entry?.account, session.entry?.replaces].includes(account) ||
 	session.me?.acts.some((each) => each.act === act);
 
-/** @param {Told} event */
+/** @param {Told & Status} event */
 function onEvent(event) {
-	if (event.type === "tally") {
+	const { type } = event;
+	if (type === "status" && stream) {
+		stream.status = event;
+		endOpening?.();
+		tell(type);
+	} else if (type === "tally") {
 		lastTally = event.tally;
-		tell("tally");
-	} else if (event.type !== "register" || allActs || isAboutMe(event)) {
+		tell(type);
+		if (!filter.voters) tell("ballot", event);
+	} else if (type === "proof" || (type === "ballot" && interest.everybody)) {
+		tell(type, event);
+	} else if (type !== "register" || interest.types.includes(type) || isAboutMe(event)) {
 		markStale();
 	}
 }
@@ -101,17 +134,19 @@ function onEvent(event) {
 /** Reopens the stream. Data read after it has opened misses no change. */
 async function reopen() {
 	stop?.();
-	stop = lastTally = undefined;
+	endOpening?.();
+	stop = stream = lastTally = undefined;
 	// A hidden tab has no stream, because a browser allows only six connections
 	// to a host.
 	if (document.hidden || !filter.types.length) return;
 	// The page reloads after each gap, so the stream need not resume. After a
 	// rollback, its old position would hide new events.
 	stop = openStream(access, filter, onEvent, onState, false);
-	gap = await new Promise((resolve) => {
-		news.addEventListener("open", () => resolve(false), { once: true });
-		setTimeout(resolve, OPENING_MS, true);
+	await new Promise((resolve) => {
+		endOpening = () => resolve(null);
+		setTimeout(resolve, OPENING_MS);
 	});
+	gap = !stream;
 }
 
 /** Closes the stream until the next `listen`. */
@@ -122,34 +157,82 @@ export function stopListening() {
 	opening = reopen();
 }
 
-/** Sets the event filter. Every page receives events about proposals, about
- * acts on the member's own key, and about halts, which move all deadlines. If the
- * filter is limited to the member, it also includes their ballots.
- * @param {Interest} interest the additional events of this page */
-export async function listen({ types, proposal, everybody } = { types: [] }) {
+/** The key in use. Until the session has loaded, it is a guess.
+ * @returns {string | undefined} */
+export const expectedKey = () =>
+	session.client ? (session.entry?.holder ?? session.entry?.account) : recall("account");
+
+/** The accounts whose ballots concern the member, unless the stream cannot select them.
+ * @param {string} key */
+function followedVoters(key) {
+	const voters = new Set([key, (session.me ?? session.replaced)?.account ?? key, ...delegates]);
+	return isOlderNode || voters.size > VOTERS_MAX ? undefined : [...voters];
+}
+
+/** Every page receives the status, and events about proposals, about the member's own key and
+ * ballots, and about halts, which move all deadlines. */
+function wantedFilter() {
+	const key = expectedKey();
+	const voters = key ? followedVoters(key) : undefined;
 	// The event that ends a replacement names the new key.
-	const narrow = !everybody && !session.me?.acts.length;
-	// Before the session has loaded, the filter is a guess that a later call corrects.
-	const early = !session.client;
-	const own = (early ? recall("account") : session.entry) ? ["register"] : [];
-	if (narrow && session.me) own.push("ballot");
+	const account = interest.everybody || session.me?.acts.length ? undefined : session.me?.account;
+	const types = new Set(["proposal"]);
+	if (key) types.add("register");
 	// Older nodes refuse a filter with this type.
-	const halts = early || hasHaltExtension() ? ["halt"] : [];
-	const next = {
-		types: [...new Set(["proposal", ...own, ...halts, ...types])],
-		proposal,
-		account: narrow ? session.me?.account : undefined,
-	};
-	allActs = types.includes("register");
-	if (JSON.stringify(next) !== JSON.stringify(filter)) {
-		filter = next;
+	if (!session.client || hasHaltExtension()) types.add("halt");
+	for (const type of interest.types) types.add(type);
+	if (voters || account) types.add("ballot");
+	// Without ballot events, any tally may be due to the member's ballot.
+	else if (key) types.add("tally");
+	if (showsTally) types.add("tally").add("proof");
+	if (isOlderNode) types.delete("proof");
+	else types.add("status");
+	return { types: [...types], proposal: interest.proposal, account, voters };
+}
+
+const isFilterOutdated = () => JSON.stringify(wantedFilter()) !== JSON.stringify(filter);
+
+/** Sets the event filter. @param {Interest} wanted the additional events of this page */
+export async function listen(wanted = { types: [] }) {
+	if (JSON.stringify(wanted) !== JSON.stringify(interest)) showsTally = false;
+	interest = wanted;
+	readAtMs = Date.now();
+	if (isFilterOutdated()) {
+		filter = wantedFilter();
 		opening = reopen();
 	}
 	await opening;
 }
 
+/** A refresh applies the new filter, and then reads what the old filter has missed. */
+function widen() {
+	if (filter.types.length && isFilterOutdated()) tell("stale");
+}
+
+/** Adds the tallies and proofs of the page's proposal to the stream. */
+export function followTally() {
+	if (showsTally || !interest.proposal) return;
+	showsTally = true;
+	widen();
+}
+
+/** Adds the ballots of the member's delegates to the stream. @param {string[]} accounts */
+export function followDelegates(accounts) {
+	const { size } = delegates;
+	for (const account of accounts) delegates.add(account);
+	if (delegates.size > size) widen();
+}
+
+/** The open connection, if it delivers proofs. */
+export const provingStream = () => (filter.types.includes("proof") ? stream : undefined);
+
 document.addEventListener("visibilitychange", async () => {
 	await reopen();
 	if (!document.hidden) tell("stale");
 });
-setInterval(markStale, POLL_MS);
+for (const type of ["focus", "click", "scroll"])
+	addEventListener(type, () => {
+		if (Date.now() - readAtMs < OLD_MS) return;
+		readAtMs = Date.now();
+		markStale();
+	});

@@ -18,6 +18,8 @@ import { tokenPower } from "./token-power.js";
 /** @import { Entry } from "./keyring.js" */
 
 /** @typedef {Awaited<ReturnType<typeof connectThrough>>} Client */
+/** @typedef {{ready: boolean, quorum?: boolean, now_ms?: string, voters: number,
+ *	lost_from_ms?: string, restored_ms?: string}} Status */
 
 /** The version with the actions `reconcile` and `close-chain`. */
 const PROTOCOL_CHAIN_REPAIRS = 9;
@@ -140,13 +142,14 @@ export async function askRows(method, field, params, count = Infinity) {
 }
 
 /** Connects. The first visit pins the genesis hash, and later visits must
- * match it. */
-async function start() {
+ * match it.
+ * @param {Promise<Status | undefined>} streamed */
+async function start(streamed) {
 	const [client, status, registrars] = await Promise.all([
 		connectThrough(access, recall("network")),
-		ask("node.status"),
+		streamed.then((known) => known ?? ask("node.status")),
 		ask("registrars.get", { proof: false }),
-		site.access || loadSite(),
+		"name" in site || loadSite(),
 	]);
 	setBasicFeatures(client, registrars);
 	session.wasHealthy = status.ready && status.quorum !== false;
@@ -176,8 +179,10 @@ export function useKey(account) {
 /** @param {Entry[]} keys @returns {Entry | undefined} */
 export const chosenEntry = (keys) => keys.find((each) => each.account === chosen) ?? keys[0];
 
-/** @returns {Promise<void>} */
-export async function refreshSession() {
+/** @param {Promise<Status | undefined>} streamed the first status of a stream that is opening.
+ * The account is read after it, so that the stream reports every later change.
+ * @returns {Promise<void>} */
+export async function refreshSession(streamed = Promise.resolve(undefined)) {
 	const keys = isSecureContext ? await listKeys() : [];
 	const entry = chosenEntry(keys);
 	// At start-up, the pass is already that of the chosen key.
@@ -185,8 +190,8 @@ export async function refreshSession() {
 	// A browser that fails to list its keys once must not change the choice.
 	const asked = (chosen = entry?.account ?? chosen);
 	const [member] = await Promise.all([
-		entry && findMember(entry.holder ?? entry.account),
-		session.client || start(),
+		entry && streamed.then(() => findMember(entry.holder ?? entry.account)),
+		session.client || start(streamed),
 		// Without a key, no other request would show that a private site refuses the device.
 		!entry && access.isPrivate && session.client && ask("node.status"),
 	]);

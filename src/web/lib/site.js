@@ -27,16 +27,17 @@ export const uses = () => features;
 
 /** Loads the settings. The app works without them, so a failure is ignored.
  * @param {Access} [access] for the settings that only members may read
- * @returns the site's clock minus this device's, in milliseconds */
+ * @returns the response's headers, if it succeeded */
 export async function loadSite(access) {
 	try {
 		const response = await (access?.fetch("/site.json", { cache: "no-store" }) ??
 			fetch("site.json"));
-		if (response.ok) Object.assign(site, await response.json());
-		return Date.parse(response.headers.get("Date") ?? "") - Date.now() || 0;
+		if (!response.ok) return null;
+		Object.assign(site, await response.json());
+		return response.headers;
 	} catch {
 		// The network name and the default icon are shown.
-		return 0;
+		return null;
 	}
 }
 

@@ -26,15 +26,22 @@ export const LANGUAGES = {
 
 /** @type {Record<string, string>} */
 const phrases = {};
+/** The exports of the language's module. @type {Record<string, Record<string, string>>} */
+let bundled = {};
 export let language = "en";
 /** The language with the browser's region, for numbers and dates. */
 export let locale = "en";
 
+/** @param {string} path below lang/, without the extension */
+const importPhrases = (path) => import(new URL(`../lang/${path}.js`, import.meta.url).href);
+
 /** @param {string} path below lang/, without the extension
  * @returns {Promise<Record<string, string>>} */
 export async function readPhrases(path) {
-	const { href } = new URL(`../lang/${path}.js`, import.meta.url);
-	return (await import(href)).default;
+	const [directory, code] = path.split("/");
+	// The bundle of a language can include the phrases of a directory.
+	const included = code === language ? bundled[directory] : undefined;
+	return included ?? (await importPhrases(path)).default;
 }
 
 /** @param {string} path */
@@ -60,7 +67,8 @@ export async function loadLanguage(chosen, keep = true) {
 		[chosen, recall("language"), ...navigator.languages.map(base)].find(
 			(code) => Object.keys(LANGUAGES).includes(code),
 		) ?? "en";
-	await addPhrases(wanted);
+	bundled = await importPhrases(wanted);
+	Object.assign(phrases, bundled.default);
 	language = document.documentElement.lang = wanted;
 	locale =
 		navigator.languages.find(

@@ -5,6 +5,7 @@ import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, possibleActions, loadElections, withElection } from "../lib/elections.js";
 import { splitLead } from "../lib/lead.js";
+import { expectedKey } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
 import { ask, askRows, hasOffices, parameters, send, session } from "../lib/session.js";
@@ -57,12 +58,16 @@ import { fingerprint } from "../protocol/network.js";
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Route } from "../lib/route.js" */
 
-export const sameStreamForAll = true;
-
-/** @param {Route} route */
-export const live = ({ args }) => ({
-	// A chair can close the vote. Before the session has loaded, the filter is a guess.
-	types: ["tally", "alert", "veto", ...(!session.client || hasMeetings() ? ["meeting"] : [])],
+/** Before the session has loaded, the filter is a guess. @param {Route} route */
+export const live = ({ name, args }) => ({
+	types: [
+		"alert",
+		"veto",
+		// A chair can close the vote.
+		...(!session.client || hasMeetings() ? ["meeting"] : []),
+		// A member usually gets the ballot, which shows no tally.
+		...(name === "proposal" && expectedKey() ? [] : ["tally", "proof"]),
+	],
 	everybody: true,
 	proposal: /^\d{1,9}$/.test(args[0]) ? Number(args[0]) : undefined,
 });

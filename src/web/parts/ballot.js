@@ -3,7 +3,7 @@ import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { keepBallots } from "../lib/cast-ballots.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
-import { news, staggered } from "../lib/live.js";
+import { markStale, news, staggered } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { askRows, session } from "../lib/session.js";
@@ -175,18 +175,21 @@ async function principalNames({ snapshot_height }, count) {
 	return h("span", "", rows.map(({ principal_name }, i) => [i > 0 && ", ", said(`${principal_name}`)]));
 }
 
-/** Runs `check` after events that may be ballots, until `element` leaves the page.
- * @param {Element} element @param {() => Promise<void>} check */
-function watch(element, check) {
-	const types = ["tally", "stale"];
-	const listener = staggered(() => {
-		// A failed check is repeated after the next event or reconnection.
-		if (element.isConnected) check().catch(() => null);
-		else for (const type of types) news.removeEventListener(type, listener);
-	}, 1000);
-	for (const type of types) news.addEventListener(type, listener);
-	return listener;
+/** Calls `listener` for events that may be ballots of the member or a delegate, until
+ * `element` leaves the page.
+ * @param {Element} element @param {(tx?: string) => void} listener */
+function watch(element, listener) {
+	const types = ["ballot", "stale"];
+	const onEvent = (/** @type {Event} */ event) => {
+		if (element.isConnected) listener(/** @type {CustomEvent} */ (event).detail?.tx);
+		else for (const type of types) news.removeEventListener(type, onEvent);
+	};
+	for (const type of types) news.addEventListener(type, onEvent);
 }
+
+/** Delays `check`. A failure refreshes the page, which repeats the check.
+ * @param {Element} element @param {() => Promise<void>} check */
+const delayed = (element, check) => staggered(() => element.isConnected && check().catch(markStale), 1000);
 
 /** Returns false while no receipt is available. @param {string} tx @param {Proposal} shown */
 async function confirmAndKeep(tx, { id, title }) {
@@ -200,6 +203,9 @@ export class Ballot extends HTMLElement {
 	hasVoted = false;
 	/** Whether a choice has been marked or sent, but has no verified receipt. */
 	isUnconfirmed = false;
+	/** The transactions of the ballots reported since the last submission began. An unknown
+	 * change is `undefined`. @type {Set<string | undefined>} */
+	reported = new Set();
 	lent = h("div", "stack");
 	/** Not on the page while a confirmation or another member's ballot is shown. */
 	body = h("div", "stack");
@@ -218,7 +224,8 @@ export class Ballot extends HTMLElement {
 	}
 
 	connectedCallback() {
-		watch(this, () => this.refresh());
+		watch(this, (tx) => this.reported.add(tx));
+		watch(this, delayed(this, () => this.refresh()));
 	}
 
 	/** The notice for a page that replaces this ballot without the member's request.
@@ -302,6 +309,7 @@ export class Ballot extends HTMLElement {
 		const others = this.querySelectorAll("button:not(form[aria-busy] *)");
 		for (const each of others) each.toggleAttribute("inert", true);
 		this.isUnconfirmed = true;
+		this.reported.clear();
 		try {
 			if (member) await this.format.duties?.verifyName(member);
 			const sent = await cast(this.shown, chosen, member?.account);
@@ -348,12 +356,15 @@ export class Ballot extends HTMLElement {
 		focusOn(verdict);
 		if (!isRecorded || member) return;
 		this.hasVoted = true;
-		watch(verdict, () => this.checkOutcome(verdict, sent, chosen))();
+		const check = delayed(verdict, () => this.checkOutcome(verdict, sent, chosen));
+		watch(verdict, check);
+		check();
 	}
 
 	/** Withdraws the confirmation if its ballot has been replaced.
 	 * @param {Element} verdict @param {Sent} sent @param {Choice} chosen */
 	async checkOutcome(verdict, sent, chosen) {
+		if ([...this.reported].every((tx) => tx === sent.tx)) return;
 		const vote = await standingIn(this.shown.proposal);
 		// A node that lags still returns the ballot from before this one.
 		if (!vote?.ballot || vote.ballot.changes <= (this.standing.ballot?.changes ?? -1)) return;

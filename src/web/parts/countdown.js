@@ -1,5 +1,6 @@
 // An element that counts down to a deadline.
 import { timeLeft } from "../lib/format.js";
+import { markStale } from "../lib/live.js";
 import { session } from "../lib/session.js";
 
 /** The time left, by the node's clock. */
@@ -18,9 +19,15 @@ export class Countdown extends HTMLElement {
 			this.textContent = timeLeft(left);
 		if (left > 0)
 			this.timer = setTimeout(
-				() => this.connectedCallback(),
+				() => this.tick(),
 				left < 180_000 ? 1000 : 30_000,
 			);
+	}
+
+	tick() {
+		// A late change of the outcome extends a vote without an event.
+		if (session.client.now() >= this.untilMs) markStale();
+		this.connectedCallback();
 	}
 
 	disconnectedCallback() {

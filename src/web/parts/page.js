@@ -10,10 +10,9 @@ import { problemPage } from "./problem.js";
 /** @import { Route } from "../lib/route.js" */
 
 /** A module in pages/. If it exports `live`, the page is refreshed after
- * events. With `sameStreamForAll`, the stream does not depend on the account, and
- * opens while the session loads to save a round trip.
+ * events.
  * @typedef {{default: (route: Route) => Promise<Child>,
- *	live?: (route: Route) => Interest, sameStreamForAll?: boolean}} View */
+ *	live?: (route: Route) => Interest}} View */
 
 /** Identifies the content that a signature on this page would agree to.
  * @param {Element} page */

@@ -3,7 +3,7 @@ import { fill, h } from "../lib/dom.js";
 import { withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, inShares, isConcealed, totalOf } from "../lib/figures.js";
 import { duration, moment, percent, share } from "../lib/format.js";
-import { lastTally, markStale, news, staggered } from "../lib/live.js";
+import { followTally, lastTally, markStale, news, provingStream, staggered } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { CHOICES, UNDECIDED, tokens, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -211,12 +211,19 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 
 /** The live count, and how much of it the validators' signatures confirm. */
 export class Tally extends HTMLElement {
-	/** @type {{time_ms: number, value: Proven | null} | undefined} */
+	/** @type {{height: bigint, time_ms: number, value: Proven | null} | undefined} */
 	proven;
+	/** The stream that will deliver a proof of every change that `proven` lacks.
+	 * @type {object | undefined} */
+	prover;
 	proveLater = staggered(
-		() => this.isConnected && !document.hidden && this.prove(),
+		() => this.isConnected && !document.hidden && this.needsRequest() && this.prove(),
 		PROOF_LAG_MS,
 	);
+	onProof = (/** @type {Event} */ event) => {
+		const { proposal, proof } = /** @type {CustomEvent} */ (event).detail;
+		if (proposal === this.proposal.proposal) this.prove(proof);
+	};
 
 	/** @param {Proposal} proposal */
 	constructor(proposal) {
@@ -229,12 +236,17 @@ export class Tally extends HTMLElement {
 
 	connectedCallback() {
 		news.addEventListener("tally", this);
+		news.addEventListener("proof", this.onProof);
+		news.addEventListener("open", this.proveLater);
+		if (this.proposal.state === "voting") followTally();
 		this.handleEvent();
 		this.prove();
 	}
 
 	disconnectedCallback() {
 		news.removeEventListener("tally", this);
+		news.removeEventListener("proof", this.onProof);
+		news.removeEventListener("open", this.proveLater);
 	}
 
 	handleEvent() {
@@ -250,14 +262,21 @@ export class Tally extends HTMLElement {
 		if (!this.confirmed()) this.proveLater();
 	}
 
-	async prove() {
+	needsRequest() {
+		const isFollowed = this.proposal.state === "voting" && this.prover && this.prover === provingStream();
+		return !isFollowed && !this.confirmed();
+	}
+
+	/** @param {object} [streamed] a proof that the node sent to all streams */
+	async prove(streamed) {
+		const prover = provingStream();
 		try {
-			this.proven = await provenProposal(
-				session.client,
-				this.proposal.proposal,
-			);
-			this.compare(this.proven.value);
+			const proven = await provenProposal(session.client, this.proposal.proposal, 0, streamed);
+			if (proven.height >= (this.proven?.height ?? 0n)) this.proven = proven;
+			this.compare(proven.value);
+			if (streamed || this.confirmed()) this.prover = prover;
 		} catch (error) {
+			this.prover = undefined;
 			// Without an answer the count stays marked as unconfirmed.
 			const page = this.closest("gov-page");
 			if (isRefusal(error, "check_failed", "needs_newer_client") && page instanceof Page)

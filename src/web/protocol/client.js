@@ -28,6 +28,8 @@ const RESULT_PATIENCE_MS = 10000;
 const RESULT_DELAY_MS = 300;
 const CHECKPOINT_WAIT_MAX_MS = 5000;
 const CROWD_SPREAD_MS = 1000;
+// Twice the longest interval between status events.
+const CLOCK_SLACK_MS = 60000;
 const EPOCHS_A_PAGE = 50;
 // Over HTTP these methods return a proof unless `proof` is false.
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
@@ -50,6 +52,7 @@ export class Client {
 		/** The time limit for retrying a read. */
 		this.readPatienceMs = READ_PATIENCE_MS;
 		this.clockOffsetMs = 0;
+		this.clockConfirmedMs = 0;
 		this.state = new StateReader(this);
 		/** The verified proofs of consensus epochs 1, 2 and so on.
 		 * @type {string[]} */
@@ -60,6 +63,9 @@ export class Client {
 		this.lastSent = { tx: "", provableAt: 0 };
 		/** The proven privacy modes, by proposal number. @type {Map<number, string>} */
 		this.provenPrivacy = new Map();
+		/** The proven records of further thresholds, by vote.
+		 * @type {Map<string, (import("./bytes.js").Bytes | null)[]>} */
+		this.provenSets = new Map();
 		/** Keeps payments and proposals with an unknown outcome for a later client.
 		 * @type {import("./sender.js").Journal | null} */
 		this.journal = null;
@@ -77,6 +83,16 @@ export class Client {
 		// Never lower the version: a node could then obtain ballots without
 		// proposal ids.
 		this.protocol = Math.max(this.protocol, answer.protocol);
+	}
+
+	/** Lets ballots omit `refresh` while `now()` is close to this time.
+	 * @param {string | undefined} nowMs From a status event. */
+	confirmClock(nowMs) {
+		this.clockConfirmedMs = Number(nowMs);
+	}
+
+	get isClockConfirmed() {
+		return Math.abs(this.now() - this.clockConfirmedMs) < CLOCK_SLACK_MS;
 	}
 
 	/** Fetches the node's time and protocol version again. */

@@ -11,7 +11,7 @@ import { readMessages } from "./sse.js";
 
 /**
  * The parameters of the stream: SPEC http 4.
- * @typedef {{types?: string[], account?: string, proposal?: number,
+ * @typedef {{types?: string[], account?: string, proposal?: number, voters?: string[],
  *   from_height?: number | string, from_position?: number}} Filter
  */
 /**
@@ -26,6 +26,8 @@ const END_OF_BLOCK = 2 ** 32 - 1;
 const RETRY_MS = 1000;
 // A node sends a comment at least every 30 s.
 const SILENCE_MS = 75000;
+// A reader of status events relies on the stream to notice a lost connection.
+const STATUS_SILENCE_MS = 45000;
 
 /** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
 function queryOf(filter, lastId) {
@@ -90,7 +92,8 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 	 * broken stream.
 	 * @param {() => void} callback */
 	const notify = (callback) => queueMicrotask(() => isClosed || callback());
-	const expectData = () => schedule(SILENCE_MS, () => connection.abort());
+	const silenceMs = types.includes("status") ? STATUS_SILENCE_MS : SILENCE_MS;
+	const expectData = () => schedule(silenceMs, () => connection.abort());
 
 	async function read() {
 		expectData();
@@ -111,7 +114,7 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 			// Only the opening message has `retry`. A refusal can still follow it.
 			if (retry)
 				retryMs = Number(retry) || RETRY_MS;
-			else
+			else if (value?.type !== "status")
 				failures = 0;
 			const isBlock = value?.type === "block";
 			if (isBlock)

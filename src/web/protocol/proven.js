@@ -19,10 +19,11 @@ import { tallyOf } from "./tally.js";
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
+ * @param {object} [streamed] The `proof` of a proof event, which saves the request.
  */
-export async function provenProposal(client, number, minHeight) {
+export async function provenProposal(client, number, minHeight, streamed) {
 	const { records: [record], ...asOf } =
-		await client.state.read([recordKey("P", number)], minHeight);
+		await client.state.read([recordKey("P", number)], minHeight, streamed);
 	if (!record)
 		return { ...asOf, value: null };
 	const proposal = decodeProposal(record);
@@ -35,10 +36,13 @@ export async function provenProposal(client, number, minHeight) {
 /** The sets are fixed when voting opens, so any later checkpoint will do.
  * @param {Client} client @param {number} number
  * @param {import("./records.js").ProposalRecord} proposal @param {Integer} height */
-async function furtherSets(client, number, { type, action_count, conditions }, height) {
+async function furtherSets(client, number, { id, snapshot_height, type, action_count, conditions }, height) {
 	if (["standard", "emergency"].includes(type) || !(action_count || conditions.is_protected))
 		return [];
-	const { records: [record] } = await client.state.read([recordKey("1", number)], height);
+	const vote = `${number} ${id} ${snapshot_height}`;
+	const [record] = client.provenSets.get(vote) ??
+		(await client.state.read([recordKey("1", number)], height)).records;
+	client.provenSets.set(vote, [record]);
 	return record ? decodeThresholds(record) : [];
 }
 

@@ -162,8 +162,11 @@ export class Sender {
 	async sign(payload, highest, given) {
 		const { client } = this;
 		const least = payload.vote ? this.ballotNonce : 0n;
+		// An expired ballot is signed again, and later versions keep its format.
+		const isCurrent = payload.vote && !highest && given === undefined &&
+			client.protocol >= VERSION_WITH_IDS_HASH && client.isClockConfirmed;
 		const [nonce] = await Promise.all(
-			[given ?? this.freeNonce(highest, least), client.refresh()]);
+			[given ?? this.freeNonce(highest, least), isCurrent || client.refresh()]);
 		const untilMs = Math.max(client.now() + VALID_MS, this.leastUntilMs);
 		const vote = payload.vote && { ...payload.vote,
 			ballots: await sealBallots(client, this.key.account, payload.vote.ballots) };

@@ -45,13 +45,14 @@ export class StateReader {
 	 * `proof` contains only the verified parts of the response.
 	 * @param {Bytes[]} keys
 	 * @param {Integer} minHeight
+	 * @param {any} [streamed] See `read`.
 	 */
-	async readSome(keys, minHeight) {
+	async readSome(keys, minHeight, streamed) {
 		const seen = this.height;
-		const answer = await request(this.client.access, "state.proof", {
-			keys: keys.map((key) => toHex(key)),
-			min_height: Math.max(Number(minHeight), Number(seen)),
-		});
+		const min_height = Math.max(Number(minHeight), Number(seen));
+		const answer = Number(streamed?.height) >= min_height ? streamed :
+			await request(this.client.access, "state.proof",
+				{ keys: keys.map((key) => toHex(key)), min_height });
 		if (answer.certificate === null && !seen)
 			throw new Refusal("not_proven", "there is no checkpoint yet");
 		const checkpoint = await this.certified(answer.certificate);
@@ -72,10 +73,10 @@ export class StateReader {
 		return { checkpoint, records, proof };
 	}
 
-	/** @param {Bytes[]} keys @param {Integer} minHeight */
-	async readAll(keys, minHeight) {
+	/** @param {Bytes[]} keys @param {Integer} minHeight @param {object} [streamed] */
+	async readAll(keys, minHeight, streamed) {
 		const { checkpoint, records, proof } =
-			await this.readSome(keys, minHeight);
+			await this.readSome(keys, minHeight, streamed);
 		const proofs = [proof];
 		while (records.length < keys.length) {
 			const more = await this.readSome(keys.slice(records.length), 0);
@@ -94,10 +95,12 @@ export class StateReader {
 	 * @param {Bytes[]} keys
 	 * @param {Integer} minHeight Wait until the node reports a checkpoint that
 	 *   covers this block: SPEC proofs 2.4.
+	 * @param {object} [streamed] The `proof` of an event. Unless it is too old, it
+	 *   replaces the request, and is verified like a response.
 	 */
-	async read(keys, minHeight = 0) {
+	async read(keys, minHeight = 0, streamed = undefined) {
 		const { height, time_ms, records } = await checking("state", () =>
-			persist(this.client.patienceMs, () => this.readAll(keys, minHeight)));
+			persist(this.client.patienceMs, () => this.readAll(keys, minHeight, streamed)));
 		return { height, time_ms, records };
 	}
 

@@ -39,7 +39,7 @@ BACKEND = """backend {name}
 # Holds back the responses to each group until the whole group has been requested, so
 # the page loads only if it sends these calls concurrently.
 CONCURRENT = """for (const group of [
-    ["network.get", "node.status", "registrars.get", "member.get"],
+    ["network.get", "registrars.get", "site.json"],
     ["proposal.get", "alert.list", "voter.agenda"],
 ]) {
     const next = window.fetch, missing = new Set(group), all = Promise.withResolvers();

@@ -446,7 +446,7 @@ def doubt_an_old_name(app, net):
 
 def check_patience(app, net):
     """With 10,000 voters and the longest random delay, an event triggers no
-    immediate request other than for proofs. The node's status is polled anyway."""
+    immediate request."""
     app.go("/details/1")
     app.says("This device has checked these figures")
     app.run("""window.bcai.session.voters = 10000;
@@ -456,7 +456,7 @@ def check_patience(app, net):
     run(net, "proposal", "veto", 1, "--as", "ben", "--reason", "Too dear")
     app.says("2 of 3 members")
     time.sleep(1)
-    asked = set(app.run("return asked")) - {"state.proof", "node.status"}
+    asked = set(app.run("return asked"))
     if asked:
         raise Failure(f"an event made the page call {asked} immediately")
 

@@ -206,6 +206,7 @@ def test_pages_replaced_key(context):
         app.lacks("Cast my vote")
 
         use_key(app, account(net, "ana"))
+        app.go("/")
         with before_stream_opens(app):
             app.run(REKEY_ELSEWHERE, pathlib.Path(net.keys, "ana.key").read_bytes().hex())
         app.wait_text("Your account has a new key", "#alarms")

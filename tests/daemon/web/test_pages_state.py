@@ -133,15 +133,13 @@ def vote_during_a_halt(app: App, net: Network) -> None:
     app.press("Change my vote")
     net.nodes[0].stop()
     app.wait("the quorum is lost", lambda: not net.nodes[1].status()["ready"])
-    app.run("dispatchEvent(new Event('online'))")
     app.look("halted", "voting is paused", both=True)
     app.vote("Abstain")
     app.wait_text("Nothing is confirmed yet", "#ballot")
     expect("the banner is in view",
            app.run("return scrollY > 100 && offline.getBoundingClientRect().top >= 0"), True)
     net.nodes[0].start()
-    app.wait("the banner is gone", lambda: app.run(
-        "dispatchEvent(new Event('online')); return !offline.textContent"))
+    app.wait("the banner is gone", lambda: app.run("return !offline.textContent"))
 
 
 def load_without_a_connection(app: App) -> None:

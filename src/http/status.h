@@ -1,0 +1,22 @@
+/* Generator of `status` events (SPEC http 4).
+ *
+ * It polls the node once for all streams, because a halted network produces no
+ * event. */
+#ifndef BCAI_HTTP_STATUS_H
+#define BCAI_HTTP_STATUS_H
+
+#include "http/calls.h"
+#include "http/event.h"
+
+/* Called for the first status, and whenever `ready` or `quorum` changes. */
+typedef void status_changed(void *arg, const struct event *event);
+
+struct status *status_new(struct ev_loop *loop, struct calls *calls,
+			  status_changed *changed, void *arg);
+void status_free(struct status **status);
+/* Append the latest event, unless the reader has seen every change. `seen` is
+ * initially 0, and setting it to 0 repeats the event. */
+void status_read(const struct status *status, struct buffer *out,
+		 uint64_t *seen);
+
+#endif

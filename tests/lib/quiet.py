@@ -1,0 +1,54 @@
+"""The check that an open page sends no request. It runs the page's timers early."""
+
+import contextlib
+from collections.abc import Iterator
+
+from lib.app import App
+from lib.assertions import expect
+
+# For `before_pages`. It also suspends the one-second limit for opening the stream, which
+# makes a page on a busy machine read its data twice.
+TIMERS = """{
+const { fetch, setTimeout, setInterval, clearTimeout } = window, timers = new Map();
+let pending = 0;
+window.setTimeout = (work, ms, ...rest) => {
+    const fire = () => (window.clearTimeout(id), work(...rest));
+    const isOpening = ms === 1000 && `${work}`.includes("native code");
+    const id = setTimeout(fire, isOpening ? 60000 : ms);
+    if (!isOpening) timers.set(id, { ms, fire });
+    return id;
+};
+window.setInterval = (fire, ms) => {
+    const id = setInterval(fire, ms);
+    timers.set(id, { ms, fire });
+    return id;
+};
+window.clearTimeout = window.clearInterval = (id) => (timers.delete(id), clearTimeout(id));
+window.fetch = (...request) => (pending++, fetch(...request).finally(() => pending--));
+window.fireTimers = (isDue) => [...timers.values()].forEach(({ ms, fire }) => isDue(ms) && fire());
+// Returns whether the page stayed idle.
+window.passTime = async (isDue) => {
+    const before = asked.length;
+    for (let round = 0; round < 5; round++) {
+        fireTimers(isDue);
+        await new Promise((resolve) => setTimeout(resolve, 200));
+    }
+    return !pending && asked.length === before;
+};
+}"""
+
+
+def settle(app: App) -> None:
+    """Wait until the page has finished loading, including its delayed requests."""
+    app.wait("the page is idle", lambda: app.run("return passTime((ms) => ms < 10000)"))
+
+
+@contextlib.contextmanager
+def expect_quiet(app: App) -> Iterator[None]:
+    """Check that the page sends nothing during the block, or in the hour after it."""
+    settle(app)
+    app.run("asked.length = 0")
+    yield
+    # The excepted timers are the time limits of a response and of the stream.
+    app.run("await passTime((ms) => ms <= 3600000 && ![30000, 45000].includes(ms))")
+    expect("the requests of an open page", app.run("return asked"), [])
