@@ -37,7 +37,7 @@ START_BLANK = {"session.restore_on_startup": 4,
                "session.startup_urls": ["about:blank"]}
 # Chromium logs every error response from a node, although the pages expect and
 # handle them.
-REFUSAL = r"/api/\S+ - Failed to load resource: .* status of (?!500)"
+REFUSAL = r"/(api/\S+|site\.json) - Failed to load resource: .* status of (?!500)"
 SHOWN = """return [...document.querySelectorAll(arguments[0])].find((each) =>
     (each.closest("select") ?? each).checkVisibility({ visibilityProperty: true }));"""
 RUN = """const args = [...arguments], done = args.pop();
