@@ -14,6 +14,7 @@ import pytest
 from lib import isolation, processes, reporting, usage
 from lib.basics import Failure
 from lib.context import SOURCE, Context
+from lib.listener import Listener
 
 SOAK_TIMEOUT_S = 7200 + 60 * int(os.environ.get("SOAK_CHAOS_MINUTES", "0"))
 # Time for a test to clean up after its timeout, before it is killed.
@@ -79,6 +80,12 @@ def pytest_ignore_collect(collection_path, config):
             collection_path.resolve().parent != COMPAT:
         return f"mark.{marker}" not in collection_path.read_text("utf-8") or None
     return None
+
+
+def pytest_generate_tests(metafunc):
+    if metafunc.definition.get_closest_marker("both_protocols"):
+        metafunc.parametrize("context", ["http1", pytest.param("http2", marks=pytest.mark.slow)],
+                             indirect=True)
 
 
 def pytest_collection_finish():
@@ -163,7 +170,9 @@ def recorded_commands(request, sandbox, monkeypatch):
 def context(request, sandbox, sanitizer_reports, recorded_commands):
     """Networks that end with the test. Fails the test if a process exited
     unexpectedly or is still running."""
-    context = Context(request.config.option.build, sandbox, request.config.option.soak)
+    Listener.uses_http2 = getattr(request, "param", None) == "http2"
+    context = Context(request.config.option.build, sandbox, request.config.option.soak,
+                      tls=Listener.uses_http2)
     yield context
     try:
         context.close()

@@ -1,6 +1,7 @@
 noinst_LIBRARIES += libhttp.a
 libhttp_a_SOURCES = \
 	src/http/accept.c \
+	src/http/alpn.c \
 	src/http/api.c \
 	src/http/assets.c src/http/assets.h \
 	src/http/atom.c src/http/atom.h \
@@ -17,12 +18,18 @@ libhttp_a_SOURCES = \
 	src/http/encoding.c src/http/encoding.h \
 	src/http/event.c src/http/event.h \
 	src/http/feed.c src/http/feed.h \
+	src/http/fields.c src/http/fields.h \
 	src/http/gate.c src/http/gate.h \
 	src/http/handshake.c \
 	src/http/head.c src/http/head.h \
 	src/http/hosts.c \
 	src/http/refused_hosts.c src/http/refused_hosts.h \
 	src/http/http.c src/http/http.h \
+	src/http/http1.c \
+	src/http/http2.c src/http/http2.h \
+	src/http/http2_budget.c src/http/http2_budget.h \
+	src/http/http2_head.c src/http/http2_head.h \
+	src/http/http2_socket.c \
 	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
 	src/http/link.c src/http/link.h \
@@ -51,6 +58,7 @@ libhttp_a_SOURCES = \
 	src/http/streams.c src/http/streams.h \
 	src/http/tallies.c src/http/tallies.h \
 	src/http/tls.c src/http/tls.h \
+	src/http/transfer.c \
 	src/http/words.c src/http/words.h
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS) \
@@ -72,7 +80,16 @@ check_PROGRAMS += tests/fuzz/replay_http
 tests_fuzz_replay_http_SOURCES = tests/fuzz/fuzz_http.c tests/fuzz/replay.c
 tests_fuzz_replay_http_LDADD = $(HTTP_TEST_LIBS)
 
+HTTP2_FUZZ_LIBS = $(bcai_govd_LDADD)
+check_PROGRAMS += tests/fuzz/replay_http2
+tests_fuzz_replay_http2_SOURCES = tests/fuzz/fuzz_http2.c tests/fuzz/replay.c
+tests_fuzz_replay_http2_LDADD = $(HTTP2_FUZZ_LIBS)
+
 if LIBFUZZER
+noinst_PROGRAMS += tests/fuzz/fuzz_http2
+tests_fuzz_fuzz_http2_SOURCES = tests/fuzz/fuzz_http2.c
+tests_fuzz_fuzz_http2_LDADD = $(HTTP2_FUZZ_LIBS)
+tests_fuzz_fuzz_http2_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_http
 tests_fuzz_fuzz_http_SOURCES = tests/fuzz/fuzz_http.c
 tests_fuzz_fuzz_http_LDADD = $(HTTP_TEST_LIBS)

@@ -53,12 +53,14 @@ static void refuse(struct http_server *s, int fd, enum err code)
 static void admit(struct http_server *s, int fd,
 		  const struct sockaddr_storage *address, socklen_t size)
 {
-	const bool is_full = s->connection_count >= s->connections_max;
+	const bool is_full = s->connection_count >= s->connections_max ||
+			     connection_limit_is_reached(s);
+	struct connection *evicted = is_full ? connection_to_evict(s) : NULL;
 	struct connection *c;
 
-	if (descriptor_is_reserved(fd) || (is_full && !s->idle)) {
+	if (descriptor_is_reserved(fd) || (is_full && !evicted)) {
 		if (s->idle)
-			connection_drop(s->idle);
+			connection_drop(connection_to_evict(s));
 		refuse(s, fd, ERR_RPC_BUSY);
 		return;
 	}
@@ -67,11 +69,14 @@ static void admit(struct http_server *s, int fd,
 		refuse(s, fd, ERR_HTTP_LIMIT);
 		return;
 	}
-	if (is_full)
-		connection_drop(s->idle);
+	if (evicted)
+		connection_drop(evicted);
 	else
 		connection_shed_spare(s);
-	shards_add(c, (const struct sockaddr *)address, size);
+	if (s->tls)
+		alpn_begin(c);
+	else
+		shards_add(c, (const struct sockaddr *)address, size);
 }
 
 static void on_acceptable(struct ev_loop *loop, ev_io *w, int events)

@@ -11,9 +11,8 @@ static uint32_t charge(const struct request *r, enum rpc_method_id method,
 
 	if (method != RPC_POWER_REQUEST)
 		return 0;
-	return power_limit_charge(&s->power_limit, &s->clients,
-				  r->connection->client, params,
-				  clock_mono_ms());
+	return power_limit_charge(&s->power_limit, &s->clients, r->limits,
+				  params, clock_mono_ms());
 }
 
 /* The admin server decides which methods are public. */

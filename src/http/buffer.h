@@ -12,7 +12,7 @@ struct buffer {
 	char *data; /* followed by a NUL */
 	size_t size, capacity;
 	uint32_t references;
-	uint32_t holders; /* connections charged for its memory */
+	uint32_t holders; /* requests charged for its memory */
 	char etag[35];	  /* empty until buffer_etag() is called */
 	bool is_gzip_tried;
 	struct buffer *gzip; /* Owned; set by encoding_gzip(). */

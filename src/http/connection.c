@@ -1,39 +1,20 @@
-/* Connection deadlines and the limit on buffer memory across all connections.
- *
- * The library's own timeout restarts with every byte, so it cannot stop a
- * client that sends or reads very slowly. */
+/* Connections of both protocols: their number, and the closing of idle ones. */
 #include "http/server.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
 
+#include <sys/ioctl.h>
 #include <utlist.h>
 
-#define SLOWEST_BYTES_A_MS 8u
-#define PROXY_IDLE_MS	   120000u /* longer than balancers keep theirs */
-#define SPARE_GRACE_MS	   1000u   /* a loading page reuses it quickly */
-#define HELD_BYTES	   (32u << 20)
-#define OWN_BYTES	   4096u /* smaller buffers, like ballots, are exempt */
+#define PROXY_IDLE_MS  120000u /* longer than balancers keep theirs */
+#define SPARE_GRACE_MS 1000u   /* a loading page reuses it quickly */
+#define CANDIDATES_MAX 16U     /* examined to find one that can be closed */
 
 static void set_deadline(struct connection *c, uint64_t ms)
 {
 	c->deadline.repeat = (double)ms / 1000.;
 	ev_timer_again(c->server->loop, &c->deadline);
-}
-
-void connection_allow(struct connection *c, uint64_t bytes)
-{
-	set_deadline(c, c->server->settings->timeout_ms +
-				bytes / SLOWEST_BYTES_A_MS);
-}
-
-void connection_extend(struct connection *c, uint64_t bytes)
-{
-	const double left_s = ev_timer_remaining(c->server->loop, &c->deadline);
-
-	if (left_s > 0 && bytes >= SLOWEST_BYTES_A_MS)
-		set_deadline(c, (uint64_t)(left_s * 1000.) +
-					bytes / SLOWEST_BYTES_A_MS);
 }
 
 static void on_deadline(struct ev_loop *loop, ev_timer *w, int events)
@@ -55,8 +36,10 @@ void connection_set_idle(struct connection *c, bool is_idle)
 	if (c->is_idle)
 		DL_DELETE2(s->idle, c, prev_idle, next_idle);
 	c->is_idle = is_idle && !c->is_dropped;
-	if (!c->is_idle)
+	if (!c->is_idle) {
+		ev_timer_stop(s->loop, &c->deadline);
 		return;
+	}
 	DL_APPEND2(s->idle, c, prev_idle, next_idle);
 	set_deadline(c, c->is_proxy ? PROXY_IDLE_MS : s->settings->timeout_ms);
 }
@@ -71,92 +54,93 @@ void connection_set_spare(struct connection *c)
 	c->server->spare_count++;
 }
 
-/* A browser keeps up to six idle connections, and each uses as much memory as a
- * stream. */
+/* On an overloaded listener, a connection that appears idle may have a request
+ * waiting. Closing it would lose that request and add a handshake. */
+static bool has_unread_input(const struct connection *c)
+{
+	int bytes = 0;
+
+	return ioctl(c->fd, FIONREAD, &bytes) == 0 && bytes > 0;
+}
+
+/* With HTTP/1, a browser keeps up to six idle connections, and each uses as
+ * much memory as a stream. */
 void connection_shed_spare(struct http_server *s)
 {
-	if (s->spare_count > s->settings->idle_connections &&
-	    clock_mono_ms() - s->spare->spare_since_ms >= SPARE_GRACE_MS)
-		connection_drop(s->spare);
-}
+	struct connection *c = s->spare;
 
-void connection_suspend(struct connection *c)
-{
-	ev_timer_stop(c->server->loop, &c->deadline);
-	if (!c->is_suspended)
-		MHD_suspend_connection(c->mhd);
-	c->is_suspended = true;
-}
-
-void connection_resume(struct connection *c)
-{
-	if (!c->is_suspended)
+	if (s->spare_count <= s->settings->idle_connections)
 		return;
-	c->is_suspended = false;
-	connection_allow(c, 0);
-	MHD_resume_connection(c->mhd);
-	shard_wake(c->shard);
+	for (unsigned i = 0; c && i < CANDIDATES_MAX; i++, c = c->next_spare) {
+		if (clock_mono_ms() - c->spare_since_ms < SPARE_GRACE_MS)
+			return;
+		if (!has_unread_input(c)) {
+			connection_drop(c);
+			return;
+		}
+	}
 }
 
-static void release(struct connection *c)
+bool connection_limit_is_reached(const struct http_server *s)
 {
-	if (c->held && c->held->size >= OWN_BYTES) {
-		if (--c->held->holders == 0)
-			c->server->held_bytes -= c->held->size;
-		DL_DELETE2(c->server->holding, c, prev_holding, next_holding);
+	return s->connection_count + s->extra_streams >=
+	       s->settings->connections;
+}
+
+/* Only a connection that has had a response is passed over, because an
+ * incomplete ClientHello stays unread. */
+struct connection *connection_to_evict(const struct http_server *s)
+{
+	struct connection *c = s->idle;
+
+	for (unsigned i = 0; c && i < CANDIDATES_MAX; i++, c = c->next_idle) {
+		if (!c->spare_since_ms || !has_unread_input(c))
+			return c;
 	}
-	buffer_drop(&c->held);
+	return s->idle;
+}
+
+static enum err add_extra_stream(const struct connection *c)
+{
+	struct http_server *s = c->server;
+	const bool is_full = connection_limit_is_reached(s);
+	struct connection *evicted = is_full ? connection_to_evict(s) : NULL;
+
+	if (is_full && !evicted)
+		return ERR_RPC_BUSY;
+	if (!c->is_proxy &&
+	    !client_enter(&s->clients, c->peer, clock_mono_ms()))
+		return ERR_HTTP_LIMIT;
+	if (evicted)
+		connection_drop(evicted);
+	s->extra_streams++;
+	return ERR_OK;
+}
+
+enum err connection_add_stream(struct connection *c)
+{
+	const enum err e = c->stream_count > 0 ? add_extra_stream(c) : ERR_OK;
+
+	if (!e)
+		c->stream_count++;
+	return e;
+}
+
+void connection_remove_stream(struct connection *c)
+{
+	struct client *client = c->peer_limits;
+
+	if (--c->stream_count == 0)
+		return;
+	c->server->extra_streams--;
+	client_leave(&c->server->clients, &client, clock_mono_ms());
 }
 
 void connection_drop(struct connection *c)
 {
 	c->is_dropped = true;
-	/* Before it starts a connection, the library may close the descriptor
-	 * without notice. shards.c repeats the drop at the start. */
-	if (c->mhd)
-		shutdown(c->fd, SHUT_RDWR);
 	connection_set_idle(c, false);
-	release(c);
-	handshake_resume(c);
-	connection_resume(c);
-}
-
-static void make_room(struct http_server *s)
-{
-	while (s->holding && s->held_bytes > HELD_BYTES)
-		connection_drop(s->holding);
-}
-
-static void count_held(struct connection *c)
-{
-	if (c->held->size < OWN_BYTES)
-		return;
-	if (c->held->holders++ == 0)
-		c->server->held_bytes += c->held->size;
-	DL_APPEND2(c->server->holding, c, prev_holding, next_holding);
-	make_room(c->server);
-}
-
-void connection_hold(struct connection *c, struct buffer *b)
-{
-	release(c);
-	if (!b)
-		return;
-	c->held = buffer_share(b);
-	count_held(c);
-}
-
-void connection_hold_more(struct connection *c, const char *data, size_t size)
-{
-	if (!c->held)
-		c->held = buffer_new("", 0);
-	buffer_add(c->held, data, size);
-	if (c->held->holders > 0) {
-		c->server->held_bytes += size;
-		make_room(c->server);
-	} else {
-		count_held(c);
-	}
+	c->on_drop(c);
 }
 
 struct connection *connection_new(struct http_server *s, int fd, struct ip peer)
@@ -177,7 +161,7 @@ struct connection *connection_new(struct http_server *s, int fd, struct ip peer)
 	c->fd = fd;
 	c->peer = peer;
 	c->is_proxy = is_proxy;
-	c->client = client;
+	c->peer_limits = client;
 	ev_timer_init(&c->deadline, on_deadline, 0., 0.);
 	c->deadline.data = c;
 	DL_APPEND(s->connections, c);
@@ -191,10 +175,8 @@ void connection_free(struct connection *c)
 	struct http_server *s = c->server;
 
 	connection_set_idle(c, false);
-	release(c);
 	buffer_drop(&c->unsent);
-	ev_timer_stop(s->loop, &c->deadline);
-	client_leave(&s->clients, &c->client, clock_mono_ms());
+	client_leave(&s->clients, &c->peer_limits, clock_mono_ms());
 	DL_DELETE(s->connections, c);
 	s->connection_count--;
 	free(c);

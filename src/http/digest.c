@@ -16,7 +16,7 @@ static void reply_digest(struct request *r)
 	struct digest *d = r->state;
 	struct buffer *text = buffer_new("", 0);
 
-	d->format->finish(d, text, r->connection->held);
+	d->format->finish(d, text, r->held);
 	reply_body(r, MHD_HTTP_OK, d->format->type, text);
 	buffer_drop(&text);
 }
@@ -55,11 +55,11 @@ static void on_page(void *arg, const struct answer *answer)
 	text = buffer_new("", 0);
 	if (d->step->take(d, text, page))
 		cursor = json_get_text(page, "cursor");
-	connection_hold_more(r->connection, text->data, text->size);
+	request_hold_more(r, text->data, text->size);
 	buffer_drop(&text);
 	if (!cursor[0])
 		d->step++;
-	if (!r->connection->is_dropped)
+	if (!r->is_dropped)
 		go_on(r, cursor);
 	json_decref(page);
 }

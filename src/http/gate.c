@@ -109,8 +109,7 @@ static struct presented_pass presented_by(const struct request *r)
 				   .host_size = r->host_size};
 
 	if (!p.chars && is_feed(r))
-		p.chars = MHD_lookup_connection_value(
-			r->connection->mhd, MHD_GET_ARGUMENT_KIND, "pass");
+		p.chars = request_argument(r, "pass");
 	p.size = p.chars ? strlen(p.chars) : 0;
 	/* libmicrohttpd 0.9 keeps the spaces after a value. */
 	while (p.size > 0 && strchr(" \t", p.chars[p.size - 1]))
@@ -159,8 +158,7 @@ static void accept_pass(struct request *r)
 	const struct presented_pass given = presented_by(r);
 
 	passes_add(&s->gate.passes, &given, &r->ticket.pass);
-	client_refund_pass(&s->clients, r->connection->client,
-			   r->ticket.is_shared);
+	client_refund_pass(&s->clients, r->limits, r->ticket.is_shared);
 }
 
 static enum err admit(struct request *r, enum ticket_kind kind,
@@ -200,7 +198,7 @@ static void on_access(void *arg, const struct answer *answer)
 	struct request *r = arg;
 	enum err e;
 
-	if (r->connection->is_dropped)
+	if (r->is_dropped)
 		return;
 	if (kind == TICKET_NONE) {
 		reply_answer(r, answer);
@@ -227,7 +225,7 @@ static void ask_node(struct request *r)
 		.method = PUBLIC_ACCESS,
 		.params = json_pack("{s:o}", "key",
 				    json_key(&r->ticket.pass.key)),
-		.round = &r->connection->client->prefix->round,
+		.round = &r->limits->prefix->round,
 	};
 	struct err_text unused;
 	json_t *params = NULL;
@@ -277,9 +275,8 @@ static enum err check(struct request *r, struct err_text *text)
 		return e;
 	if (has_access)
 		return admit(r, TICKET_READER, text);
-	wait_ms = client_check_pass(&r->connection->server->clients,
-				    r->connection->client, &r->ticket.is_shared,
-				    clock_mono_ms());
+	wait_ms = client_check_pass(&r->connection->server->clients, r->limits,
+				    &r->ticket.is_shared, clock_mono_ms());
 	if (wait_ms) {
 		reply_error(r, ERR_HTTP_LIMIT, "too many refused passes",
 			    wait_ms);

@@ -46,8 +46,7 @@ enum err head_check(const struct head *head, bool may_have_body,
 			       "the request has both Content-Length and "
 			       "Transfer-Encoding");
 	if (!may_have_body && (head->length > 0 || head->is_chunked))
-		return err_set(text, ERR_HTTP_REQUEST,
-			       "only a POST request may have a body");
+		return err_set(text, ERR_HTTP_REQUEST, HEAD_UNWANTED_BODY);
 	if (!head->host)
 		return err_set(text, ERR_HTTP_HOST,
 			       "the Host header is missing");

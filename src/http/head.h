@@ -15,6 +15,8 @@
 #define HTTP_HOST_BYTES	  256u
 #define HTTP_PREFIX_BYTES 256u
 
+#define HEAD_UNWANTED_BODY "only a POST request may have a body"
+
 struct head {		   /* Starts zeroed. */
 	const char *fault; /* NULL: no error so far */
 	const char *host;  /* Borrowed. */

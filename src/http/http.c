@@ -197,6 +197,7 @@ static void assemble(struct http *h, struct ev_loop *loop,
 	clients_init(&s->clients, settings);
 	s->calls = calls_new(loop, &hooks);
 	s->streams = streams_new(loop, s->calls, &h->height);
+	http2_sockets_init(s);
 	h->new_link = -1;
 	ev_async_init(&h->mail, on_mail);
 	ev_set_priority(&h->mail, EV_MAXPRI);
@@ -356,6 +357,8 @@ static void close_server(struct http_server *s)
 {
 	accept_close(s);
 	calls_attach(s->calls, -1);
+	alpn_close(s);
+	http2_sockets_close(s);
 	shards_close(s);
 	streams_free(&s->streams);
 	calls_free(&s->calls);

@@ -77,8 +77,7 @@ enum err relay_open_serve(struct request *r, struct err_text *text)
 		return e;
 	if (!s->relay)
 		s->relay = mem_alloc(sizeof(*s->relay));
-	channel = relay_open(s->relay, &given.id,
-			     r->connection->client->prefix->key.ip,
+	channel = relay_open(s->relay, &given.id, r->limits->prefix->key.ip,
 			     clock_wall_ms());
 	if (!channel)
 		return err_set(text, ERR_HTTP_LIMIT, "too many open channels");

@@ -39,8 +39,7 @@ static const struct page_words LANGUAGES[] = {
 
 static const char *argument(const struct request *r, const char *name)
 {
-	const char *value = MHD_lookup_connection_value(
-		r->connection->mhd, MHD_GET_ARGUMENT_KIND, name);
+	const char *value = request_argument(r, name);
 
 	return value ? value : "";
 }

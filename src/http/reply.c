@@ -3,11 +3,14 @@
 #include "http/server.h"
 
 #include "base/assert.h"
+#include "base/log.h"
 #include "http/encoding.h"
 
 /* Smaller responses take only a few packets, so compression would cost CPU
  * time without saving a round trip. */
 #define GZIP_BYTES_MIN 4096u
+
+#define CROWDED_RETRY_MS 5000U
 
 static const struct {
 	enum err code;
@@ -61,59 +64,52 @@ unsigned reply_status(enum err code)
 
 void reply_header(struct request *r, const char *name, const char *value)
 {
-	const char *old = MHD_get_response_header(r->response, name);
-
-	if (old)
-		MHD_del_response_header(r->response, name, old);
-	MHD_add_response_header(r->response, name, value);
+	fields_remove(&r->reply_headers, name);
+	fields_add_text(&r->reply_headers, name, value);
 }
 
-void reply_with(struct request *r, unsigned status, const char *type,
-		struct MHD_Response *response)
+static void reply_with(struct request *r, unsigned status, const char *type)
 {
+	struct fields *headers = &r->reply_headers;
 	const bool is_private = r->connection->server->gate.is_private;
 	const bool is_open_file = r->route->class == ROUTE_FILE &&
 				  status < MHD_HTTP_BAD_REQUEST &&
 				  r->ticket.kind == TICKET_NONE;
 
-	assert(response && !r->response);
+	assert(!r->status);
 	r->status = status;
-	r->response = response;
-	MHD_add_response_header(response, "Content-Type", type);
-	MHD_add_response_header(
-		response, "Cache-Control",
-		is_private && !is_open_file ? "private, no-store" : "no-cache");
-	MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
-	MHD_add_response_header(response, "Content-Security-Policy",
-				"default-src 'none'; frame-ancestors 'none'");
+	fields_add_text(headers, "Content-Type", type);
+	fields_add_text(headers, "Cache-Control",
+			is_private && !is_open_file ? "private, no-store"
+						    : "no-cache");
+	fields_add_text(headers, "X-Content-Type-Options", "nosniff");
+	fields_add_text(headers, "Content-Security-Policy",
+			"default-src 'none'; frame-ancestors 'none'");
 	if (r->connection->server->tls)
-		MHD_add_response_header(response, "Strict-Transport-Security",
-					"max-age=31536000");
+		fields_add_text(headers, "Strict-Transport-Security",
+				"max-age=31536000");
 	/* There are no cookies and no sessions: only signatures authorise. */
 	if (r->route->class != ROUTE_FILE && r->route->class != ROUTE_METRICS) {
-		MHD_add_response_header(response, "Access-Control-Allow-Origin",
-					"*");
-		MHD_add_response_header(
-			response, "Access-Control-Expose-Headers",
+		fields_add_text(headers, "Access-Control-Allow-Origin", "*");
+		fields_add_text(
+			headers, "Access-Control-Expose-Headers",
 			is_private ? "ETag, Retry-After, WWW-Authenticate, Date"
 				   : "ETag, Retry-After");
 	}
 	gate_on_reply(r);
-	connection_resume(r->connection);
+	request_resume(r);
 }
 
 void reply_empty(struct request *r, unsigned status, const char *type)
 {
-	reply_with(r, status, type,
-		   MHD_create_response_from_buffer(0, NULL,
-						   MHD_RESPMEM_PERSISTENT));
+	reply_with(r, status, type);
+	request_hold(r, NULL);
 }
 
-static void drop_body(void *arg)
+void reply_stream(struct request *r, const char *type, body_reader *read)
 {
-	struct buffer *body = arg;
-
-	buffer_drop(&body);
+	reply_with(r, MHD_HTTP_OK, type);
+	r->read = read;
 }
 
 static void reply_bytes(struct request *r, unsigned status, const char *type,
@@ -126,15 +122,11 @@ static void reply_bytes(struct request *r, unsigned status, const char *type,
 	if (has_etag && known &&
 	    (strstr(known, buffer_etag(body)) || strcmp(known, "*") == 0))
 		status = MHD_HTTP_NOT_MODIFIED;
-	reply_with(
-		r, status, type,
-		MHD_create_response_from_buffer_with_free_callback_cls(
-			body->size, body->data, drop_body, buffer_share(body)));
-	r->has_body = body->size > 0 && status != MHD_HTTP_NOT_MODIFIED;
+	reply_with(r, status, type);
 	if (has_etag)
 		reply_header(r, "ETag", buffer_etag(body));
-	connection_allow(r->connection, body->size);
-	connection_hold(r->connection, body);
+	request_allow(r, body->size);
+	request_hold(r, body);
 }
 
 void reply_encoded(struct request *r, const char *type, struct buffer *body,
@@ -180,4 +172,23 @@ void reply_error(struct request *r, enum err code, const char *text,
 
 	reply_answer(r, &a);
 	buffer_drop(&a.body);
+}
+
+void reply_crowded(struct request *r, enum err code)
+{
+	reply_error(r, code, "too many connections", CROWDED_RETRY_MS);
+}
+
+bool reply_has_body(const struct request *r)
+{
+	return (r->read || (r->held && r->held->size > 0)) &&
+	       r->status != MHD_HTTP_NOT_MODIFIED &&
+	       strcmp(r->verb, "HEAD") != 0;
+}
+
+void reply_on_queued(struct request *r)
+{
+	metrics_on_reply(r);
+	log_debug(HTTP, "%s: %u", r->route->path, r->status);
+	fields_clear(&r->reply_headers);
 }

@@ -13,8 +13,7 @@
 static bool take_argument(const struct request *r, const char *name, void *out,
 			  size_t size)
 {
-	const char *digits = MHD_lookup_connection_value(
-		r->connection->mhd, MHD_GET_ARGUMENT_KIND, name);
+	const char *digits = request_argument(r, name);
 
 	return digits && hex_decode(out, size, digits, strlen(digits));
 }
@@ -23,7 +22,7 @@ static bool take_argument(const struct request *r, const char *name, void *out,
 static enum err authorise(const struct request *r, struct err_text *text)
 {
 	struct http_server *s = r->connection->server;
-	const struct buffer *body = r->connection->held;
+	const struct buffer *body = r->held;
 	struct signature signature;
 	struct hash challenge;
 	struct hash digest;
@@ -58,7 +57,7 @@ static const char *sender_state(const char *dir)
 static enum err change(const struct request *r, json_t *roster,
 		       struct err_text *text)
 {
-	const struct buffer *body = r->connection->held;
+	const struct buffer *body = r->held;
 	char dir[FILE_PATH_BYTES];
 	enum err e = authorise(r, text);
 
@@ -113,7 +112,7 @@ static void on_member(void *arg, const struct answer *answer)
 	struct err_text text = {""};
 	struct request *r = arg;
 
-	if (r->connection->is_dropped)
+	if (r->is_dropped)
 		return;
 	if (answer->code && answer->code != ERR_UNKNOWN_ACCOUNT) {
 		reply_answer(r, answer);

@@ -71,7 +71,7 @@ static bool takes_verb(const struct route *route, const char *verb)
 static uint32_t charge(const struct request *r)
 {
 	const struct clients *all = &r->connection->server->clients;
-	struct client *client = r->connection->client;
+	struct client *client = r->limits;
 	const uint64_t now_ms = clock_mono_ms();
 	const uint64_t cost =
 		COSTS[r->route->class] +

@@ -9,6 +9,7 @@
 #include "base/lasting.h"
 #include "http/calls.h"
 #include "http/clients.h"
+#include "http/fields.h"
 #include "http/gate.h"
 #include "http/power_limit.h"
 #include "http/refused_hosts.h"
@@ -22,6 +23,9 @@
 
 #define TYPE_JSON   "application/json"
 #define TYPE_EVENTS "text/event-stream"
+
+/* Smaller buffers, like ballots, are exempt from the limit on buffer memory. */
+#define REQUEST_OWN_BYTES 4096U
 
 struct http_metrics {
 	bool is_alone; /* this listener serves only /metrics and probes */
@@ -42,6 +46,16 @@ struct http_hosts {
 	struct lasting logged[SITE_BROKEN + 1]; /* by state */
 };
 
+struct http2_shared {
+	ev_prepare turn_end;
+	struct http2_socket *due;   /* to be written in this iteration */
+	struct http2_socket *large; /* counted in `bytes`; oldest first */
+	size_t bytes;
+	struct lasting refused;
+	time_t date_time;
+	char date[32]; /* the Date header for `date_time` */
+};
+
 struct http_server {
 	struct ev_loop *loop;
 	const struct http_settings *settings; /* Borrowed. */
@@ -57,6 +71,7 @@ struct http_server {
 	struct relay *relay; /* allocated on first use */
 	struct calls *calls;
 	struct streams *streams;
+	struct http2_shared http2;
 	struct shard *shards;
 	uint64_t large_heads_until_ms;
 	struct buffer *
@@ -70,9 +85,10 @@ struct http_server {
 	struct lasting full;
 	_Atomic uint64_t connection_count; /* the node's thread reads it */
 	uint64_t connections_max;
+	uint64_t extra_streams; /* beyond the first of each connection */
 	struct connection *connections;
-	struct connection *idle;    /* between requests; oldest first */
-	struct connection *holding; /* with a large `held`; oldest first */
+	struct connection *idle; /* between requests; oldest first */
+	struct request *holding; /* with a large `held`; oldest first */
 	size_t held_bytes;
 	struct connection *spare; /* idle after a response; oldest first */
 	uint64_t spare_count;
@@ -80,27 +96,34 @@ struct http_server {
 
 struct connection {
 	struct http_server *server;
-	struct shard *shard;
-	struct MHD_Connection *mhd; /* NULL until the library starts it */
-	struct connection *next_pending;
 	int fd;
 	struct ip peer;
-	bool is_proxy, is_idle, is_suspended, is_dropped;
-	struct client *client; /* for a proxy: the current request's client */
-	struct buffer *held;
-	/* With TLS (packets.c). Set `keeps_next` only if at least two more
-	 * records follow, because the first waits for the second. */
-	struct buffer *unsent;
-	bool keeps_next, is_corked;
-	ev_timer deadline;
-	ev_io handshake;
-	struct connection *prev_greeting,
-		*next_greeting; /* NULL: not in handshake */
+	bool is_proxy, is_idle, is_dropped;
+	struct client *peer_limits; /* NULL for a proxy */
+	uint32_t stream_count;	    /* event streams */
+	ev_timer deadline;	    /* active while it is idle */
+	/* Starts closing the connection, but does not free it. */
+	void (*on_drop)(struct connection *c);
 	struct connection *prev, *next;
 	struct connection *prev_idle, *next_idle;
 	uint64_t spare_since_ms; /* 0: not spare */
 	struct connection *prev_spare, *next_spare;
-	struct connection *prev_holding, *next_holding;
+
+	ev_io handshake;      /* used by alpn.c, then by handshake.c */
+	size_t awaited_bytes; /* of the ClientHello */
+	struct http2_socket *http2;
+
+	/* The other fields are for HTTP/1. */
+	struct shard *shard;
+	struct MHD_Connection *mhd; /* NULL until the library starts it */
+	struct connection *next_pending;
+	struct request *request;
+	/* With TLS (packets.c). Set `keeps_next` only if at least two more
+	 * records follow, because the first waits for the second. */
+	struct buffer *unsent;
+	bool keeps_next, is_corked;
+	struct connection *prev_greeting,
+		*next_greeting; /* NULL: not in handshake */
 };
 
 enum route_class {
@@ -114,22 +137,45 @@ enum route_class {
 	ROUTE_METRICS,
 };
 
+enum field_kind { FIELD_HEADER, FIELD_ARGUMENT };
+/* Returns false to end the visit. */
+typedef bool field_visitor(void *arg, const struct field *field);
+
+/* The operations on a request that differ between HTTP/1 and HTTP/2. */
+struct http_protocol {
+	void (*visit)(const struct request *r, enum field_kind kind,
+		      field_visitor *visitor, void *arg);
+	void (*resume)(struct request *r);
+	void (*drop)(struct request *r);
+};
+
+#define BODY_END (-1)
+/* Write the next piece of a body of unknown length. Returns its size, BODY_END,
+ * or 0 to wait for request_resume(). */
+typedef ssize_t body_reader(void *state, char *out, size_t room);
+
+/* The head is available only until the response is queued. */
 struct request {
 	struct connection *connection;
+	const struct http_protocol *protocol;
 	const char *verb, *path; /* Borrowed. */
 	const char *host;	 /* Borrowed, and not terminated. */
 	size_t host_size;
 	const struct route *route;
-	size_t body_size; /* the body itself is the connection's `held` */
-	bool is_served;	  /* the route's handler has run */
-	bool is_stream;
-	struct ip client; /* from a trusted proxy, or else the peer */
+	size_t body_size;
+	struct buffer *held; /* the body, and later that of the response */
+	struct request *prev_holding, *next_holding;
+	ev_timer deadline;
+	bool is_served; /* the route's handler has run */
+	bool is_stream, is_suspended, is_dropped;
+	struct ip client;      /* from a trusted proxy, or else the peer */
+	struct client *limits; /* of `client` */
 	struct ticket ticket;
 	struct waiter waiter;
 	void (*done)(void *r, const struct answer *answer); /* of its call */
-	unsigned status;
-	bool has_body;		       /* of the response */
-	struct MHD_Response *response; /* until passed to the library */
+	unsigned status; /* 0 until there is a response */
+	struct fields reply_headers;
+	body_reader *read; /* NULL: the body of the response is `held` */
 	/* State of the route's handler, released when the request ends. */
 	void *state;
 	void (*release)(void *state);
@@ -153,6 +199,30 @@ enum err accept_resolve(struct addrinfo **out, const char *address,
 			const char *key, struct err_text *text) MUST_USE;
 enum err accept_open(struct http_server *s, struct err_text *text) MUST_USE;
 void accept_close(struct http_server *s);
+
+/* --- alpn.c --- */
+/* Wait for the ClientHello, then pass the connection to its protocol. */
+void alpn_begin(struct connection *c);
+/* Whether `data` starts with a complete ClientHello that offers HTTP/2. */
+bool alpn_offers_http2(const uint8_t *data, size_t size);
+/* Free the connections that are still waiting. */
+void alpn_close(struct http_server *s);
+
+/* --- http2_socket.c --- */
+void http2_sockets_init(struct http_server *s);
+/* Start the TLS handshake. The connection is freed if that fails. */
+void http2_socket_open(struct connection *c);
+/* Send the responses that are ready, and free all HTTP/2 connections. */
+void http2_sockets_close(struct http_server *s);
+
+/* --- http1.c --- */
+enum MHD_Result http1_on_data(void *arg, struct MHD_Connection *mhd,
+			      const char *path, const char *verb,
+			      const char *version, const char *data,
+			      size_t *size, void **state);
+void http1_on_end(void *arg, struct MHD_Connection *mhd, void **state,
+		  enum MHD_RequestTerminationCode why);
+void http1_on_drop(struct connection *c);
 
 /* --- shards.c --- */
 /* Pass a connection to the library. The connection is freed if that fails. */
@@ -190,22 +260,36 @@ void connection_set_idle(struct connection *c, bool is_idle);
 void connection_set_spare(struct connection *c);
 /* Drop the oldest spare connection if there are too many. */
 void connection_shed_spare(struct http_server *s);
-/* Set the deadline to the timeout plus the time allowed for transferring
- * `bytes`. */
-void connection_allow(struct connection *c, uint64_t bytes);
-/* Extend the deadline by the time allowed for `bytes` that were received. */
-void connection_extend(struct connection *c, uint64_t bytes);
-/* Suspend the connection and its deadline while it waits for the node. Call
- * this only from the library's callbacks. */
-void connection_suspend(struct connection *c);
-void connection_resume(struct connection *c);
-/* Close the connection. It is freed in a later event-loop iteration. */
+/* Whether http.connections is reached. */
+bool connection_limit_is_reached(const struct http_server *s);
+/* Returns the idle connection that a new connection should replace, or NULL. */
+struct connection *connection_to_evict(const struct http_server *s);
+/* Count an event stream. Each but the first counts as another connection, as it
+ * would with HTTP/1. Returns ERR_HTTP_LIMIT or ERR_RPC_BUSY above a limit. */
+enum err connection_add_stream(struct connection *c) MUST_USE;
+void connection_remove_stream(struct connection *c);
+/* Close the connection. It is freed after the current event. */
 void connection_drop(struct connection *c);
-/* Keep `b`, which may be NULL, as this connection's buffer and charge its
- * memory. If the total exceeds the limit, the connections that have kept a
- * large buffer longest are dropped. */
-void connection_hold(struct connection *c, struct buffer *b);
-void connection_hold_more(struct connection *c, const char *data, size_t size);
+
+/* --- transfer.c --- */
+/* The timeout plus the time allowed for transferring `bytes`. */
+double transfer_seconds(const struct http_server *s, uint64_t bytes);
+/* Set the deadline to that time from now. */
+void request_allow(struct request *r, uint64_t bytes);
+/* Extend the deadline by the time allowed for `bytes` that were received. */
+void request_extend(struct request *r, uint64_t bytes);
+/* Stop the deadline while the request waits for the node. Only its protocol
+ * calls this. */
+void request_suspend(struct request *r);
+void request_resume(struct request *r);
+/* Abort the request, and with HTTP/1 its connection. It is freed after the
+ * current event. */
+void request_drop(struct request *r);
+/* Keep `b`, which may be NULL, as this request's buffer and charge its memory.
+ * If the total exceeds the limit, the requests that have kept a large buffer
+ * longest are dropped. */
+void request_hold(struct request *r, struct buffer *b);
+void request_hold_more(struct request *r, const char *data, size_t size);
 
 /* --- hosts.c --- */
 /* Returns true if the listener serves r->host, and records the result. */
@@ -218,14 +302,21 @@ enum site_state hosts_state(struct http_hosts *h, struct err_text *text);
 bool authority_is_own(const struct request *r, const char *authority);
 
 /* --- request.c --- */
-enum MHD_Result request_on_data(void *arg, struct MHD_Connection *mhd,
-				const char *path, const char *verb,
-				const char *version, const char *data,
-				size_t *size, void **state);
-void request_on_end(void *arg, struct MHD_Connection *mhd, void **state,
-		    enum MHD_RequestTerminationCode why);
-/* Returns NULL if the header is absent. */
+/* A protocol calls the first six in this order. `r` starts zeroed. */
+void request_init(struct request *r, struct connection *c,
+		  const struct http_protocol *protocol);
+/* Select the route, once the head is complete. */
+void request_begin(struct request *r, const char *verb, const char *path);
+/* Check the host and identify the client, or respond with an error. `host`
+ * applies unless r->host is set. */
+void request_admit(struct request *r, const char *host);
+void request_add_body(struct request *r, const char *data, size_t size);
+/* Run the route, unless it has run or the request has a response. */
+void request_serve(struct request *r);
+void request_fini(struct request *r);
+/* These two return NULL if the header or query argument is absent. */
 const char *request_header(const struct request *r, const char *name);
+const char *request_argument(const struct request *r, const char *name);
 /* Whether the request has any header that a proxy adds. */
 bool request_is_forwarded(const struct request *r);
 /* Returns true if the client accepts this content coding. */
@@ -239,10 +330,9 @@ enum err request_params(const struct request *r, json_t **out,
 void request_ask(struct request *r, enum rpc_method_id method, json_t *params,
 		 void (*done)(void *r, const struct answer *answer));
 
-/* --- reply.c: call exactly one of the first six per request --- */
-/* Takes ownership of `response`. */
-void reply_with(struct request *r, unsigned status, const char *type,
-		struct MHD_Response *response);
+/* --- reply.c: call exactly one of the first seven per request --- */
+/* Respond with 200 and the body that `read` produces from r->state. */
+void reply_stream(struct request *r, const char *type, body_reader *read);
 void reply_empty(struct request *r, unsigned status, const char *type);
 /* Respond with 200 and a `body` that already has the content coding `coding`,
  * or none if that is NULL. */
@@ -254,8 +344,13 @@ void reply_body(struct request *r, unsigned status, const char *type,
 void reply_answer(void *r, const struct answer *answer);
 void reply_error(struct request *r, enum err code, const char *text,
 		 uint32_t retry_after_ms);
+/* Respond with the error of a connection limit. */
+void reply_crowded(struct request *r, enum err code);
 /* Set a header on the response that was just created. */
 void reply_header(struct request *r, const char *name, const char *value);
+bool reply_has_body(const struct request *r);
+/* Count the response, which the protocol has passed to its library. */
+void reply_on_queued(struct request *r);
 unsigned reply_status(enum err code);
 
 /* --- metrics.c --- */

@@ -19,7 +19,6 @@
 #include <utlist.h>
 
 #define SHARD_CONNECTIONS 64u
-#define TLS_PRIORITIES	  "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:-RSA"
 
 /* Each connection has a buffer of a fixed size for the heads of a request and
  * its response. A busy listener saves memory with small buffers, unless it has
@@ -176,10 +175,9 @@ static struct MHD_Daemon *start_daemon(struct shard *shard,
 	return MHD_start_daemon(
 		MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET |
 			MHD_ALLOW_SUSPEND_RESUME | (tls ? MHD_USE_TLS : 0),
-		0, NULL, NULL, request_on_data, NULL,
-		MHD_OPTION_NOTIFY_COMPLETED, request_on_end, NULL,
-		MHD_OPTION_NOTIFY_CONNECTION, on_connection, shard,
-		MHD_OPTION_CONNECTION_MEMORY_LIMIT, shard->buffer_bytes,
+		0, NULL, NULL, http1_on_data, NULL, MHD_OPTION_NOTIFY_COMPLETED,
+		http1_on_end, NULL, MHD_OPTION_NOTIFY_CONNECTION, on_connection,
+		shard, MHD_OPTION_CONNECTION_MEMORY_LIMIT, shard->buffer_bytes,
 		MHD_OPTION_URI_LOG_CALLBACK, mhd_skip_cookies, NULL,
 		MHD_OPTION_STRICT_FOR_CLIENT, mhd_strictness(),
 		MHD_OPTION_SIGPIPE_HANDLED_BY_APP, 1, MHD_OPTION_ARRAY,
@@ -238,6 +236,7 @@ void shards_add(struct connection *c, const struct sockaddr *address,
 		return;
 	}
 	c->shard = shard;
+	c->on_drop = http1_on_drop;
 	shard->count++;
 	LL_PREPEND2(shard->pending, c, next_pending);
 	if (MHD_add_connection(shard->daemon, fd, address, size) != MHD_YES) {

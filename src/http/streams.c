@@ -21,7 +21,6 @@
 #define RETRY_MS	1000u
 #define RETRY_SPREAD_MS 4000u /* plus 1 ms for each open stream */
 #define FETCH_AGAIN_S	0.25
-#define BLOCK_BYTES	256u /* the library's buffer; only HTTP/1.0 uses it */
 /* Limits on the work of sharing one page with other streams: events filtered
  * and bytes copied. */
 #define SHARE_EVENTS 65536u
@@ -40,7 +39,7 @@ enum stream_state {
 
 struct stream {
 	struct streams *all;
-	struct connection *connection; /* whose `held` is being written */
+	struct request *request; /* whose `held` is being written */
 	size_t written;
 	enum stream_state state;
 	struct listener listener;
@@ -50,7 +49,6 @@ struct stream {
 	bool has_ended;
 	struct buffer *error; /* sent before the stream ends */
 	ev_timer timer;
-	ev_io hang_up;
 	struct stream *prev, *next; /* of the same state */
 };
 
@@ -129,7 +127,7 @@ static void set_state(struct stream *s, enum stream_state state)
 	s->state = state;
 	DL_APPEND(all->in[state], s);
 	if (state == STREAM_WRITING)
-		connection_resume(s->connection);
+		request_resume(s->request);
 	else if (is_in_audience(s))
 		audience_join(&all->audience, &s->listener);
 	else
@@ -160,7 +158,7 @@ void stream_end(struct stream *s, const struct answer *why)
 static void set_output(struct stream *s, struct buffer *text)
 {
 	s->written = 0;
-	connection_hold(s->connection, text->size > 0 ? text : NULL);
+	request_hold(s->request, text->size > 0 ? text : NULL);
 	buffer_drop(&text);
 }
 
@@ -184,7 +182,7 @@ static bool page_serves(const struct page *p, const struct stream *s)
 /* Returns the bytes that the stream has to write now. */
 static size_t read_page(struct stream *s, const struct page *p)
 {
-	struct connection *c = s->connection;
+	struct request *r = s->request;
 
 	s->written = 0;
 	for (size_t i = 0; i < p->count; i++) {
@@ -192,13 +190,13 @@ static size_t read_page(struct stream *s, const struct page *p)
 
 		if (!place_is_before(event->place, s->cursor.next) &&
 		    filter_passes(&s->listener.filter, event))
-			connection_hold_more(c, event->text->data,
-					     event->text->size);
+			request_hold_more(r, event->text->data,
+					  event->text->size);
 	}
 	s->cursor.next = p->end;
-	if (c->held || s->owes_id || feed_has(s->all->feed, p->end))
+	if (r->held || s->owes_id || feed_has(s->all->feed, p->end))
 		set_state(s, STREAM_DUE);
-	return c->held ? c->held->size : 0;
+	return r->held ? r->held->size : 0;
 }
 
 /* After a restart, thousands of streams lag at the same time, and fetching for
@@ -285,7 +283,7 @@ static void sweep(struct streams *all)
 			return;
 		set_state(s, STREAM_WATCHING); /* last, and at the feed's end */
 		gather(s);
-		if (s->connection->held)
+		if (s->request->held)
 			set_state(s, STREAM_WRITING);
 	}
 }
@@ -337,40 +335,38 @@ static void gather(struct stream *s)
 
 static ssize_t copy_output(struct stream *s, char *out, size_t room)
 {
-	const struct buffer *text = s->connection->held;
+	const struct buffer *text = s->request->held;
 	const size_t left = text->size - s->written;
 	const size_t size = left < room ? left : room;
 
 	memcpy(out, text->data + s->written, size);
 	s->written += size;
-	connection_allow(s->connection, 0);
+	request_allow(s->request, 0);
 	return (ssize_t)size;
 }
 
-/* Called when the socket has accepted all earlier output. */
-static ssize_t on_writable(void *arg, uint64_t offset, char *out, size_t room)
+/* Called when the connection can take more output. */
+static ssize_t on_writable(void *arg, char *out, size_t room)
 {
 	struct stream *s = arg;
-	struct connection *c = s->connection;
-	const bool has_had_turn = c->held && s->written == c->held->size;
+	struct request *r = s->request;
+	const bool has_had_turn = r->held && s->written == r->held->size;
 
-	(void)offset;
-	if (!c->is_dropped && (!c->held || has_had_turn))
+	if (!r->is_dropped && (!r->held || has_had_turn))
 		gather(s);
-	if (c->is_dropped)
-		return MHD_CONTENT_READER_END_WITH_ERROR;
-	if (c->held && (!has_had_turn || s->has_ended))
+	if (r->is_dropped)
+		return BODY_END;
+	if (r->held && (!has_had_turn || s->has_ended))
 		return copy_output(s, out, room);
 	if (s->has_ended)
-		return MHD_CONTENT_READER_END_OF_STREAM;
-	if (c->held)
+		return BODY_END;
+	if (r->held)
 		set_state(s, STREAM_DUE);
 	else if (feed_has(s->all->feed, s->cursor.next))
 		set_state(s, wants_tallies(s) ? STREAM_WATCHING
 					      : STREAM_LISTENING);
 	else
 		set_state(s, STREAM_BEHIND);
-	connection_suspend(c);
 	return 0;
 }
 
@@ -383,16 +379,6 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 	s->owes_id = true;
 	if (is_in_audience(s) || s->state == STREAM_RESTING)
 		set_state(s, STREAM_DUE);
-}
-
-/* The library does not watch a suspended connection. */
-static void on_hang_up(struct ev_loop *loop, ev_io *w, int events)
-{
-	struct stream *s = w->data;
-
-	(void)events;
-	ev_io_stop(loop, w);
-	connection_drop(s->connection);
 }
 
 /* --- The feed --- */
@@ -471,7 +457,7 @@ static void stream_free(void *arg)
 
 	leave_state(s);
 	ev_timer_stop(all->loop, &s->timer);
-	ev_io_stop(all->loop, &s->hang_up);
+	connection_remove_stream(s->request->connection);
 	all->count--;
 	all->tally_listeners -= wants_tallies(s);
 	all->proof_listeners -= wants(s, EVENT_PROOF);
@@ -495,18 +481,18 @@ static void greet(struct stream *s)
 	set_output(s, text);
 }
 
-static struct stream *stream_new(struct connection *c,
-				 const struct filter *filter, struct place from)
+static struct stream *stream_new(struct request *r, const struct filter *filter,
+				 struct place from)
 {
 	const double alive_s =
 		(KEEP_ALIVE_MS + random_below(KEEP_ALIVE_MS / 2)) / 1000.;
-	struct streams *all = c->server->streams;
+	struct streams *all = r->connection->server->streams;
 	struct stream *s = mem_alloc(sizeof(*s));
 
 	if (!all->feed)
 		open_feed(all);
 	s->all = all;
-	s->connection = c;
+	s->request = r;
 	s->listener = (struct listener){.filter = *filter, .arg = s};
 	s->cursor = feed_end(all->feed);
 	s->cursor.next =
@@ -518,10 +504,8 @@ static struct stream *stream_new(struct connection *c,
 	if (wants(s, EVENT_STATUS) && all->status_listeners++ == 0)
 		all->status = status_new(all->loop, all->calls, on_status, all);
 	ev_timer_init(&s->timer, on_timer, alive_s, alive_s);
-	ev_io_init(&s->hang_up, on_hang_up, c->fd, EV_READ);
-	s->timer.data = s->hang_up.data = s;
+	s->timer.data = s;
 	ev_timer_start(all->loop, &s->timer);
-	ev_io_start(all->loop, &s->hang_up);
 	greet(s);
 	return s;
 }
@@ -546,21 +530,21 @@ enum err stream_serve(struct request *r, struct err_text *text)
 		reply_empty(r, MHD_HTTP_OK, TYPE_EVENTS);
 		return ERR_OK;
 	}
-	r->state = stream_new(r->connection, &filter, from);
+	e = connection_add_stream(r->connection);
+	if (e) {
+		reply_crowded(r, e);
+		return ERR_OK;
+	}
+	r->state = stream_new(r, &filter, from);
 	r->release = stream_free;
 	/* End the stream instead of returning 503, because a browser reconnects
 	 * after an empty stream but never after a 503. */
 	if (!calls_is_attached(r->connection->server->calls))
 		streams_end(r->connection->server->streams, NULL);
-	reply_with(r, MHD_HTTP_OK, TYPE_EVENTS,
-		   MHD_create_response_from_callback(MHD_SIZE_UNKNOWN,
-						     BLOCK_BYTES, on_writable,
-						     r->state, NULL));
-	r->has_body = true; /* the greeting */
+	reply_stream(r, TYPE_EVENTS, on_writable);
 	if (!r->connection->server->gate.is_private)
 		reply_header(r, "Cache-Control", "no-store");
 	reply_header(r, "X-Accel-Buffering", "no");
-	reply_header(r, "Connection", "close");
 	return ERR_OK;
 }
 

@@ -53,18 +53,17 @@ static enum err read_leaf(struct tls *t, const char *path,
 	return ERR_OK;
 }
 
-static enum err check_pair(const struct tls *t, const char *path,
-			   struct err_text *text)
+static enum err load_pair(struct tls *t, const char *path,
+			  struct err_text *text)
 {
 	const gnutls_datum_t cert = datum(t->cert), key = datum(t->key);
-	gnutls_certificate_credentials_t pair;
 	int code;
 
-	if (gnutls_certificate_allocate_credentials(&pair))
+	if (gnutls_certificate_allocate_credentials(&t->credentials) ||
+	    gnutls_priority_init(&t->priorities, TLS_PRIORITIES, NULL))
 		return ERR_NO_MEMORY;
-	code = gnutls_certificate_set_x509_key_mem(pair, &cert, &key,
+	code = gnutls_certificate_set_x509_key_mem(t->credentials, &cert, &key,
 						   GNUTLS_X509_FMT_PEM);
-	gnutls_certificate_free_credentials(pair);
 	if (code == GNUTLS_E_CERTIFICATE_KEY_MISMATCH)
 		return err_set(text, ERR_CONFIG,
 			       "http.key: %s does not match the first "
@@ -85,25 +84,37 @@ enum err tls_load(struct tls **out, const char *cert_path, const char *key_path,
 	struct tls *t = mem_alloc(sizeof(*t));
 	enum err e = read_pem(&t->cert, "http.cert", cert_path, text);
 
+	t->references = 1;
 	random_bytes(t->ticket_key, sizeof(t->ticket_key));
 	if (!e)
 		e = read_pem(&t->key, "http.key", key_path, text);
 	if (!e)
 		e = read_leaf(t, cert_path, text);
 	if (!e)
-		e = check_pair(t, key_path, text);
+		e = load_pair(t, key_path, text);
 	if (e)
 		tls_free(&t);
 	*out = t;
 	return e;
 }
 
+struct tls *tls_share(struct tls *tls)
+{
+	tls->references++;
+	return tls;
+}
+
 void tls_free(struct tls **tls)
 {
 	struct tls *t = *tls;
 
-	if (!t)
+	*tls = NULL;
+	if (!t || --t->references > 0)
 		return;
+	if (t->credentials)
+		gnutls_certificate_free_credentials(t->credentials);
+	if (t->priorities)
+		gnutls_priority_deinit(t->priorities);
 	if (t->key)
 		secret_wipe(t->key, strlen(t->key));
 	secret_wipe(t->ticket_key, sizeof(t->ticket_key));
@@ -111,7 +122,6 @@ void tls_free(struct tls **tls)
 	free(t->key);
 	free(t->cert);
 	free(t);
-	*tls = NULL;
 }
 
 enum err tls_check_dates(const struct tls *tls, uint64_t now_ms,

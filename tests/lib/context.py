@@ -13,10 +13,11 @@ LOG_LINES = 200
 
 
 class Context:
-    def __init__(self, build, folder, soak):
+    def __init__(self, build, folder, soak, tls=False):
         self.build = build
         self.folder = folder
         self.soak = soak
+        self.tls = tls
         self.source = SOURCE
         # The pause between votes of a Load that runs while the test waits.
         self.leisure_s = 0 if soak else 0.25
@@ -26,7 +27,9 @@ class Context:
 
     def network(self, **options):
         path = os.path.join(self.folder, f"net{len(self.networks)}")
-        network = Network(self.build, path, **options)
+        network = Network(self.build, path, **{"tls": self.tls, **options})
+        if self.tls:
+            os.environ["BCAI_GOV_CA_FILE"] = os.path.join(path, "cert.pem")
         self.networks.append(network)
         return network
 

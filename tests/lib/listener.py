@@ -8,6 +8,7 @@ import socket
 import ssl
 import urllib.parse
 
+from lib import http2
 from lib.basics import Failure
 
 TIMEOUT_S = 30
@@ -29,7 +30,9 @@ class Reply:
 
 class Listener:
     """A client of one node's listener. It connects from the loopback address
-    `source`."""
+    `source`. `connect` and `raw` use HTTP/1 in any case."""
+
+    uses_http2 = False  # Set by the `context` fixture, in the test's own process.
 
     def __init__(self, node, source="127.0.0.1"):
         network = json.loads(pathlib.Path(node.folder, "../testnet.json").read_text())
@@ -40,16 +43,25 @@ class Listener:
         if "certificate" in network:
             self.tls = ssl.create_default_context(cafile=network["certificate"])
 
-    def connect(self, window=None):
+    def connect(self, window=None, protocols=("http/1.1",)):
         link = socket.socket(socket.AF_INET6 if ":" in self.source else socket.AF_INET)
         if window:
             link.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, window)
         link.settimeout(TIMEOUT_S)
         link.bind((self.source, 0))
         link.connect(self.address)
-        return self.tls.wrap_socket(link, server_hostname="localhost") if self.tls else link
+        if not self.tls:
+            return link
+        self.tls.set_alpn_protocols(protocols)
+        return self.tls.wrap_socket(link, server_hostname="localhost")
+
+    def connect_http2(self, window=None, stream_window=None):
+        return http2.Connection(self.connect(window, ("h2", "http/1.1")),
+                                f"127.0.0.1:{self.address[1]}", stream_window)
 
     def send(self, verb, path, body=None, headers=None, window=None):
+        if self.uses_http2:
+            return self.connect_http2(window).request(verb, path, body, headers)
         connection = http.client.HTTPConnection(*self.address)
         connection.sock = self.connect(window)
         connection.request(verb, path, body, headers or {})

@@ -127,6 +127,8 @@ class Marionette:
     def execute(self, command, params):
         params = {name: value for name, value in params.items()
                   if name not in ("sessionId", "capabilities")}
+        if command == "newSession":
+            params["acceptInsecureCerts"] = True
         message = json.dumps([0, 1, f"WebDriver:{self.COMMANDS[command]}", params]).encode()
         self.stream.write(b"%d:%s" % (len(message), message))
         self.stream.flush()
@@ -175,5 +177,6 @@ class WebKit(OtherApp):
         options.ignore_local_proxy_environment_variables()
         options.binary_location = str(next(
             pathlib.Path("/usr/lib").glob("*/webkit2gtk-4.*/MiniBrowser")))
+        options.accept_insecure_certs = True
         options.add_argument("--automation")
         return self.remote(f"http://127.0.0.1:{port}", options)

@@ -95,6 +95,7 @@ def expect_ballots(api: Api, number: int) -> None:
         expect("marks", row["marks"], ranking(3, 2))
 
 
+@pytest.mark.both_protocols
 def test_election_reports(context: Any) -> None:
     """Marks and weights are the same before and after closing, and all outputs name the winners."""
     club = cooperative(context)

@@ -34,6 +34,7 @@ PRIVATE = {"node.alerts", "node.metrics",
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_listener_methods(context):
     """An observer accepts ballots over HTTP, its responses match the admin
     socket and openapi.json, and operator methods are forbidden."""
@@ -97,6 +98,7 @@ def test_listener_methods(context):
     expect("without validators", web.get("/ready").refusal, (503, "not_ready"))
 
 
+@pytest.mark.both_protocols
 def test_listener_hides_endpoints(context):
     """A chain's RPC endpoint and its errors are shown on the admin socket but
     not over HTTP."""
@@ -120,6 +122,7 @@ def test_listener_hides_endpoints(context):
     expect("over HTTP", Listener(validator).post("node.status").data["note"], "")
 
 
+@pytest.mark.both_protocols
 def test_listener_files(context):
     """The web app is served with its content security policy, and
     http.web_root can replace it."""
@@ -149,6 +152,7 @@ def test_listener_files(context):
         expect(path, web.get(path).refusal, (404, "not_found"))
 
 
+@pytest.mark.both_protocols
 def test_listener_calendar(context):
     """The calendar lists the deadlines of votes that an account has not voted
     on, and escapes their titles."""
@@ -196,6 +200,7 @@ def heads_wait_only_for_a_body(web):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_listener_tls(context):
     """The TLS certificate can be reloaded without interrupting streams, and an
     invalid configuration gets a specific error."""

@@ -33,6 +33,7 @@ def take(stream, count):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_listener_events(context):
     """Event streams apply filters, report tallies, and resume after any event,
     even on another node."""
@@ -108,6 +109,7 @@ def return_together(web, events):
 
 
 @pytest.mark.slow
+@pytest.mark.both_protocols
 def test_listener_slow_readers(context):
     """A reader receives more events than the ring buffer holds while 300
     clients stall, a stalled client is dropped and can resume from its last
@@ -136,6 +138,7 @@ def test_listener_slow_readers(context):
     return_together(web, events)
 
 
+@pytest.mark.both_protocols
 def test_listener_pruned(context):
     """Events of pruned blocks are fetched from a peer, and without a peer the
     stream ends with the error `pruned`."""

@@ -2,6 +2,7 @@
 sockets."""
 
 import contextlib
+import functools
 import pathlib
 import random
 import re
@@ -14,7 +15,7 @@ import pytest
 
 from lib.assertions import expect
 from lib.dashboard import console
-from lib.listener import Listener, read_to_end
+from lib.listener import Listener, Reply, read_to_end
 from lib.network import Failure, Skip, wait_until
 
 pytestmark = pytest.mark.idle
@@ -224,21 +225,39 @@ def test_listener_connections(context):
     wait_until("its slot is free", 10, Listener(node, "127.0.1.1").stream)
 
 
-def test_listener_spare_connections(context):
+def spare_connection(web):
+    """Return an idle connection, and a function that sends another request on it."""
+    first = web.send("GET", "/live")
+    first.getresponse().read()
+    link = first.connection if web.uses_http2 else first
+    return link.sock, lambda: link.request("GET", "/live") or link
+
+
+@pytest.mark.both_protocols
+@pytest.mark.parametrize("limit", [{"idle_connections": 2}, {"connections": 3}], ids=["idle", "all"])
+def test_listener_spare_connections(context, limit):
     """When there are too many idle keep-alive connections, the oldest is
-    closed."""
-    web = Listener(node_with(context, idle_connections=1, timeout_ms=600000))
-    kept = []
-    for _ in range(2):
-        kept.append(web.send("GET", "/ready"))
-        kept[-1].getresponse().read()
+    closed, unless its next request is waiting to be read."""
+    node = node_with(context, timeout_ms=600000, **limit)
+    web = Listener(node)
+    kept = [spare_connection(web) for _ in range(3)]
     time.sleep(1.5)
-    with web.connect():
-        expect("the older", read_to_end(kept[0].sock), b"")
-        kept[1].request("GET", "/ready")
-        expect("the newer", kept[1].getresponse().status, 200)
+    node.signal(signal.SIGSTOP)
+    try:
+        wait_until("all threads have stopped", 30, lambda: all(
+            ") T " in each.read_text() for each in pathlib.Path(f"/proc/{node.pid}/task").glob("*/stat")))
+        # The event loop handles the later of these two events first.
+        waiting = kept[0][1]()
+        newcomer = socket.create_connection(web.address, 30)
+    finally:
+        node.signal(signal.SIGCONT)
+    with newcomer:
+        expect("the waiting request", waiting.getresponse().status, 200)
+        read_to_end(kept[1][0])
+        expect("the newest", kept[2][1]().getresponse().status, 200)
 
 
+@pytest.mark.both_protocols
 def test_listener_proxies(context):
     """Behind a trusted proxy, limits apply to the forwarded IPv4 or IPv6
     address."""
@@ -283,15 +302,25 @@ def count_until_limited(ask):
     raise Failure("no limit was reached")
 
 
+@pytest.mark.both_protocols
 def test_listener_rates(context):
     """Request and transaction rates are limited per client and per address
     prefix, not globally."""
     node = context.network(validators=1, settings=[
         "http.client_rate=3", "http.prefix_rate=8", "http.submit_rate=1"]).nodes[0]
+    link_of = functools.cache(lambda source: Listener(node, source).connect_http2())
+
+    def post(source, method="stats.get", body="{}"):
+        request = "POST", f"/api/{method}", body
+        if not Listener.uses_http2:
+            return Listener(node, source).ask(*request)
+        # New connections would reach the limit on handshakes first.
+        return Reply(link_of(source).request(*request).getresponse())
+
     for what, rate, ask in [
-            ("a client", 3, lambda _: Listener(node, "127.0.1.1").post("stats.get")),
-            ("its neighbour", 1, lambda _: Listener(node, "127.0.1.2").post("tx.submit", tx="00")),
-            ("a prefix", 8, lambda i: Listener(node, f"127.0.2.{i % 250 + 1}").post("stats.get"))]:
+            ("a client", 3, lambda _: post("127.0.1.1")),
+            ("its neighbour", 1, lambda _: post("127.0.1.2", "tx.submit", '{"tx":"00"}')),
+            ("a prefix", 8, lambda i: post(f"127.0.2.{i % 50 + 1}"))]:
         began = time.monotonic()
         count = count_until_limited(ask)
         expect(f"{count} of {what}", 10 <= count / rate <= 10.1 + time.monotonic() - began, True)

@@ -43,6 +43,7 @@ def check_settings(context: Context, folder: str, logo: pathlib.Path) -> None:
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_listener_site(context: Context) -> None:
     """Site settings are validated, and arrive unchanged or escaped wherever they are used."""
     logo = pathlib.Path(context.folder, "logo")
@@ -120,15 +121,17 @@ def check_cookies(web: Listener) -> None:
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_listener_delivery(context: Context) -> None:
     """Responses are compressed and cached correctly, and all valid request forms are served."""
     node = context.network(validators=1, settings=[
         "log_level=debug", "http.trusted_proxies=127.0.0.2"]).nodes[0]
     web, proxy = Listener(node), Listener(node, "127.0.0.2")
     assert web.get("/site.json").data == dict.fromkeys([*SITE, "logo"])
-    check_cookies(web)
+    if not web.uses_http2:
+        check_cookies(web)
+        check_heads(web)
     check_codings(web)
-    check_heads(web)
     assert [b'/vote/"' in each.get("/api/feed.atom", {"X-Forwarded-Prefix": "/vote/"}).body
             for each in (proxy, web)] == [True, False]
     assert proxy.get("/api/feed.atom", {"X-Forwarded-Prefix": "@other.example"}).status == 400
@@ -142,6 +145,7 @@ def test_listener_delivery(context: Context) -> None:
     assert "must be a list of strings" in web.post("state.proof", keys=1).data["error"]["message"]
 
 
+@pytest.mark.both_protocols
 def test_refused_host_is_reported(context: Context) -> None:
     """A site that refuses all its visitors fails `health` and `doctor`, and invitations
     to it get a warning. After it has served a visitor, refused names only warn."""
@@ -164,7 +168,7 @@ def test_refused_host_is_reported(context: Context) -> None:
     assert site() == [(True, True)]
     for _ in range(20):
         web.get("/", {"Host": "vote.example"})
-    web.get("/", {"Host": "\x1b[2Jodd"})
+    web.get("/", {"Host": "[2Jodd" if web.uses_http2 else "\x1b[2Jodd"})
     assert site() == [(False, True)]
     assert "http.hosts" in club.net.cli("--data-dir", node.folder, "doctor", expect=6).out
     wait_until("the log has the warning and the failure", 10,

@@ -39,6 +39,7 @@ def ask_for_key(net, member):
     return request
 
 
+@pytest.mark.both_protocols
 def test_news_feed(context):
     """The feed reports votes, a delegate's ballots and a key replacement, and
     escapes titles."""
@@ -87,6 +88,7 @@ def test_news_feed(context):
                lambda: entries(web, mine)[0] == "Your account has a new key", 0.5)
 
 
+@pytest.mark.both_protocols
 def test_news_bounds(context):
     """The feed and the calendar list all open votes, even across several pages,
     and the feed keeps the last 50 results."""

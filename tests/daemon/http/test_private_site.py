@@ -119,6 +119,7 @@ def api_paths(site, member, samples):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_private_site_discloses_nothing(context):
     site = Site(context, f"site.welcome={WELCOME}", "site.name=Rowing club", "log_level=debug")
     club, web = site.club, site.web
@@ -179,6 +180,7 @@ def test_private_site_discloses_nothing(context):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_private_site_checks_passes(context):
     site = Site(context, f"http.readers={AUDITOR.public.hex()}", "http.client_rate=40",
                 "http.hosts=vote.example.org, proxy.example.org:8443", "metrics.allow=127.0.0.9",
@@ -247,6 +249,7 @@ def test_private_site_checks_passes(context):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_access_follows_the_register(context):
     adviser = wallet.Key()
     site = Site(context, council=f"threshold=1 {adviser.public.hex()}")
@@ -304,7 +307,7 @@ def test_access_follows_the_register(context):
     expect("after the appeal period", (last_error(streams[1]), site.outcome(excluded)),
            (["not_a_member"], SHUT_OUT))
     expect("a valid invitation", site.outcome(site.sign(lapsing[1])), 200)
-    net.move_on(400 * DAY_S)
+    net.move_on(360 * DAY_S)  # The TLS certificate lasts a year.
     net.end_vote(1)  # The step can count as a halt, which extends the vote.
     net.wait_state(1, "rejected")
     expect("the old key, after its appeal", site.remote("members", "list", "--read-as", CHO,
@@ -314,6 +317,7 @@ def test_access_follows_the_register(context):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_commands_sign_passes(context):
     site = Site(context, "strangers=allow", observers=1)
     remote, web = site.remote, site.web
@@ -389,6 +393,7 @@ def test_commands_sign_passes(context):
 
 
 @pytest.mark.core
+@pytest.mark.both_protocols
 def test_private_site_fails_closed(context):
     """A node that is syncing its state refuses even a configured reader."""
     site = Site(context, f"http.readers={AUDITOR.public.hex()}", observers=1)
@@ -407,6 +412,7 @@ def test_private_site_fails_closed(context):
                           stderr=subprocess.DEVNULL) as daemon:
         try:
             metrics = Listener(observer)
+            metrics.tls, metrics.uses_http2 = None, False
             metrics.address = ("127.0.0.1", port)
             wait_until("the listeners are open", 60, lambda: is_open(metrics))
             expect("the API", [web.get(f"/api/{path}", good).refusal

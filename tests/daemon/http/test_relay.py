@@ -1,27 +1,22 @@
 """Tests of the relay between a member's devices."""
 
-import json
-import urllib.error
-import urllib.request
 from typing import Any
 
+import pytest
+
 from lib.context import Context
+from lib.listener import Listener
 from lib.network import Network
 from lib.pages import cooperative
 
 
 def post(net: Network, step: str, number: int = 0, **params: Any) -> Any:
     """Return the channel's messages, or the status of a refusal."""
-    body = json.dumps({"channel": f"{number:064x}", **params}).encode()
-    request = urllib.request.Request(f"{net.up['nodes'][0]['http']}/api/relay.{step}", body,
-                                     {"Content-Type": "application/json"})
-    try:
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
-            return json.load(response)["messages"]
-    except urllib.error.HTTPError as error:
-        return error.code
+    reply = Listener(net.nodes[0]).post(f"relay.{step}", **{"channel": f"{number:064x}", **params})
+    return reply.data["messages"] if reply.status == 200 else reply.status
 
 
+@pytest.mark.both_protocols
 def test_relay_limits(context: Context) -> None:
     """Messages cannot be replaced, and their size, number and lifetime are bounded."""
     net = cooperative(context, 1)
@@ -40,6 +35,7 @@ def test_relay_limits(context: Context) -> None:
     assert post(net, "open", 64) == []
 
 
+@pytest.mark.both_protocols
 def test_relay_of_a_private_site(context: Context) -> None:
     """Only a member can make a members-only site store anything."""
     net = cooperative(context, 1, settings=["http.access=members"])

@@ -63,6 +63,7 @@ def request(link: str, address: str, name: str = "Eva") -> Rows:
             {"name": name, "address": address, "seed": seed, "send": True}}
 
 
+@pytest.mark.both_protocols
 def test_roster_is_for_registrars(context: Context) -> None:
     """Only a registrar's fresh signature changes the list, and limits survive a restart."""
     club = cooperative(context)
