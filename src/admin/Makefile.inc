@@ -14,6 +14,9 @@ libadmin_a_SOURCES = \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
 	src/admin/json/call_json.c src/admin/json/call_json.h \
+	src/admin/json/abi_signature.c src/admin/json/abi_signature.h \
+	src/admin/json/abi_text.c src/admin/json/abi_text.h \
+	src/admin/json/abi_values.c src/admin/json/abi_values.h \
 	src/admin/json/hidden_json.c src/admin/json/hidden_json.h \
 	src/admin/json/json.c src/admin/json/json.h \
 	src/admin/json/writer.c src/admin/json/writer.h \

@@ -1,6 +1,7 @@
 noinst_LIBRARIES += libbridge.a
 libbridge_a_SOURCES = \
 	src/bridge/balances.c src/bridge/balances.h \
+	src/bridge/balance_trace.c src/bridge/balance_trace.h \
 	src/bridge/binding.c src/bridge/binding.h \
 	src/bridge/bridge.h \
 	src/bridge/cancellations.c src/bridge/cancellations.h \

@@ -31,7 +31,7 @@ static bool is_symbol(struct bytes text)
 }
 
 /* The symbol is optional in ERC-20, and its content is untrusted. */
-static json_t *symbol_value(const json_t *answer)
+json_t *balance_symbol(const json_t *answer)
 {
 	struct bytes data, text;
 	struct reader r;
@@ -47,7 +47,7 @@ static json_t *symbol_value(const json_t *answer)
 	return value;
 }
 
-static json_t *decimals_value(const json_t *answer)
+json_t *balance_decimals(const json_t *answer)
 {
 	uint64_t decimals;
 
@@ -74,11 +74,11 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	o = json_object();
 	json_put(o, "amount", json_u256(&amount));
 	json_put(o, "decimals",
-		 is_token ? decimals_value(
+		 is_token ? balance_decimals(
 				    json_array_get(answers, ANSWER_DECIMALS))
 			  : json_count(U256_COIN_PLACES));
 	json_put(o, "symbol",
-		 symbol_value(json_array_get(answers, ANSWER_SYMBOL)));
+		 balance_symbol(json_array_get(answers, ANSWER_SYMBOL)));
 	if (json_array_size(answers) == COIN_ANSWERS &&
 	    view_number(&enabled, json_array_get(answers, COIN_MODULE)))
 		json_put(o, "module_enabled", json_boolean(enabled != 0));

@@ -14,4 +14,8 @@ struct evm_address;
 enum err balance_get(struct bridge_chain *c, json_t **result,
 		     const struct evm_address *token) MUST_USE;
 
+/* The results of a token's symbol() and decimals(); JSON null if unusable. */
+json_t *balance_symbol(const json_t *answer);
+json_t *balance_decimals(const json_t *answer);
+
 #endif

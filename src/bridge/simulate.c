@@ -7,10 +7,12 @@
  * that method leaves it out. */
 #include "bridge/simulate.h"
 
+#include "admin/json/abi_text.h"
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/protocol.h"
+#include "bridge/balance_trace.h"
 #include "bridge/contract_calls.h"
 #include "bridge/dry_run.h"
 #include "bridge/effects.h"
@@ -23,6 +25,7 @@
 #include "chain/contracts.h"
 #include "chain/describe.h"
 #include "chain/values.h"
+#include "governance/bridge/chain_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -43,7 +46,7 @@
 
 /* A call, and what was read from the chain in order to describe it. */
 struct simulated_call {
-	struct chain_call call; /* its data is owned */
+	struct chain_call call; /* as proposed; data and signature are owned */
 	bool has_code_hash;
 	struct hash code_hash; /* of the target, if the call names none */
 	int decimals;	       /* of the token in its amount, or -1 */
@@ -54,7 +57,10 @@ struct simulation {
 	uint64_t ticket;
 	struct shared_read *shared; /* gets the answer instead; or NULL */
 	json_t *dry_run;	    /* owned questions, each asked once */
-	json_t *simulate;
+	json_t *simulate;	    /* its calls */
+	json_t *result;		    /* while the balances are traced */
+	bool needs_trace;
+	struct balance_trace trace;
 	struct simulated_call calls[LIMIT_EXECUTED_ACTIONS];
 	uint32_t at[LIMIT_EXECUTED_ACTIONS]; /* where its result stands */
 	uint32_t call_count;
@@ -83,8 +89,10 @@ static void finish(struct simulation *s, enum err e, const char *text,
 	}
 	json_decref(s->dry_run);
 	json_decref(s->simulate);
-	for (uint32_t i = 0; i < s->call_count; i++)
+	for (uint32_t i = 0; i < s->call_count; i++) {
 		free((void *)s->calls[i].call.data.data);
+		free((void *)s->calls[i].call.signature.data);
+	}
 	free(s);
 }
 
@@ -122,8 +130,8 @@ static void add_provision(json_t *list, const struct chain_contracts *ours,
 	arena_fini(&arena);
 }
 
-static json_t *simulate_params(struct simulation *s,
-			       const struct chain_batch_data *batch)
+static json_t *simulate_calls(struct simulation *s,
+			      const struct chain_batch_data *batch)
 {
 	const struct chain_contracts *ours = &s->client->config->contracts;
 	json_t *calls = json_array();
@@ -140,6 +148,12 @@ static json_t *simulate_params(struct simulation *s,
 
 		json_array_append_new(calls, call ? call : json_object());
 	}
+	return calls;
+}
+
+/* Takes ownership of `calls`. */
+static json_t *simulate_params(json_t *calls)
+{
 	return json_pack("[{s:[{s:{s:{s:s}},s:o}],s:b},s]", "blockStateCalls",
 			 "stateOverrides", EFFECT_PROBE_ADDRESS, "code",
 			 EFFECT_PROBE_CODE, "calls", calls, "validation", 0,
@@ -204,6 +218,7 @@ static json_t *call_result(const struct simulation *s, uint32_t i,
 	chain_call_describe_scaled(words, sizeof(words), &c->call.target,
 				   c->call.data, &s->client->config->contracts,
 				   c->decimals);
+	abi_call_reword(words, sizeof(words), &c->call);
 	json_put(o, "words", json_text(words, strlen(words)));
 	if (call_returns_of(c->call.data) == CALL_RETURNS_BOOLEAN)
 		json_put(o, "boolean", json_true());
@@ -239,6 +254,7 @@ static bool find_code(struct u256 *out, const struct simulation *s,
 static void put_changes(const struct simulation *s, json_t *changes,
 			json_t *treasury, const json_t *results)
 {
+	const char *coin = chain_known_coin(s->trace.chain);
 	struct u256 after;
 
 	for (uint32_t i = 0; i < s->effect_count; i++) {
@@ -252,9 +268,84 @@ static void put_changes(const struct simulation *s, json_t *changes,
 			    : !effect_read(&after,
 					   json_object_get(read, "returnData")))
 			continue;
-		json_push(i < s->change_count ? changes : treasury,
-			  effect_change(e, &s->before[i], &after));
+
+		json_t *row = effect_change(e, &s->before[i], &after);
+
+		if (coin && e->kind == EFFECT_COINS)
+			json_put(row, "what",
+				 json_format("%s of %s", coin,
+					     json_get_text(row, "holder")));
+		json_push(i < s->change_count ? changes : treasury, row);
 	}
+}
+
+/* An approval changes no balance, so its amount is explained in the call. */
+static void explain_approval(json_t *o, const struct chain_call *call,
+			     const json_t *token)
+{
+	char whole[U256_DECIMAL_BYTES];
+	struct evm_address address;
+	struct u256 amount;
+	struct reader r;
+
+	if (!call->by_treasury ||
+	    !json_is_integer(json_object_get(token, "decimals")) ||
+	    !abi_begin(&r, call->data, "approve(address,uint256)") ||
+	    !evm_address_parse(&address, json_get_text(token, "address")) ||
+	    !evm_address_equal(&address, &call->target))
+		return;
+	word_read_address(&r, &address);
+	read_copy(&r, amount.b, U256_BYTES);
+	u256_format_decimal(whole, &amount,
+			    (unsigned)json_get_number(token, "decimals"));
+	if (reader_done(&r))
+		json_put(o, "words",
+			 json_format("%s, which lets the spender take %s of "
+				     "these tokens at any time",
+				     json_get_text(o, "words"),
+				     amount.b[0] ? "ALL" : whole));
+}
+
+static void on_traced(void *context, enum err e, const json_t *result,
+		      const char *data, const struct err_text *text)
+{
+	struct simulation *s = context;
+	const json_t *calls = json_object_get(s->result, "calls"), *token;
+	size_t k;
+
+	(void)data;
+	if (e == ERR_SHUTTING_DOWN) {
+		json_decref(s->result);
+		finish(s, e, text->text, NULL);
+		return;
+	}
+	if (!e)
+		balance_trace_put(
+			s->result, &s->trace,
+			json_object_get(json_array_get(result, 0), "calls"),
+			s->reads);
+	json_array_foreach (json_object_get(s->result, "tokens"), k, token)
+		for (uint32_t i = 0; i < s->call_count; i++)
+			explain_approval(json_array_get(calls, i),
+					 &s->calls[i].call, token);
+	finish(s, ERR_OK, NULL, s->result);
+}
+
+static void trace_balances(struct simulation *s, const json_t *results)
+{
+	for (uint32_t i = s->change_count; i < s->effect_count; i++)
+		if (s->effects[i].kind == EFFECT_TOKENS)
+			balance_trace_add(&s->trace, &s->effects[i].at, true);
+	balance_trace_add_logs(&s->trace, results);
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		const struct chain_call inner = call_unwrap(&s->calls[i].call);
+
+		balance_trace_add(&s->trace, &inner.target, false);
+	}
+	chain_rpc_call(s->client->rpc, "eth_simulateV1",
+		       simulate_params(balance_trace_calls(
+			       &s->trace, s->simulate, s->reads)),
+		       on_traced, s);
 }
 
 static void on_simulated(void *context, enum err e, const json_t *result,
@@ -297,7 +388,14 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	json_put(o, "changes", changes);
 	json_put(o, "treasury", treasury);
 	json_put(o, "read_ms", json_u64(clock_wall_ms()));
-	finish(s, ERR_OK, NULL, o);
+	if (s->needs_trace)
+		json_put(o, "traced", json_string("unavailable"));
+	s->result = o;
+	if (s->needs_trace && ok && results &&
+	    !evm_address_is_zero(&s->trace.holder))
+		trace_balances(s, results);
+	else
+		finish(s, ERR_OK, NULL, o);
 }
 
 /* An older gateway would take the flag for gas, and report too little gas. */
@@ -336,7 +434,8 @@ static void on_verdict(void *context, enum err e, const json_t *result,
 				  &s->verdict.reason))
 			s->verdict.state = DRY_RUN_BAD;
 	chain_rpc_call(s->client->rpc, "eth_simulateV1",
-		       json_incref(s->simulate), on_simulated, s);
+		       simulate_params(json_incref(s->simulate)), on_simulated,
+		       s);
 }
 
 /* Our own proxies change by votes alone. */
@@ -351,18 +450,34 @@ static bool may_be_proxy(const struct simulation *s, uint32_t i)
 		!evm_address_equal(&p->at, &ours->treasury));
 }
 
+static bool is_payment(const struct chain_call *call,
+		       const struct chain_contracts *ours)
+{
+	struct reader r;
+
+	return evm_address_equal(&call->target, &ours->treasury) &&
+	       (abi_begin(&r, call->data, "sendNative(address,uint256)") ||
+		abi_begin(&r, call->data,
+			  "sendToken(address,address,uint256)"));
+}
+
+/* Payments never name a code hash, and need none. */
 static bool lacks_code_hash(const struct chain_call *call,
 			    const struct chain_contracts *ours)
 {
 	static const struct hash NONE;
-	struct reader r;
 
-	/* Payments never name a code hash, and need none. */
-	if (evm_address_equal(&call->target, &ours->treasury) &&
-	    (abi_begin(&r, call->data, "sendNative(address,uint256)") ||
-	     abi_begin(&r, call->data, "sendToken(address,address,uint256)")))
-		return false;
-	return hash_equal(&call->code_hash, &NONE);
+	return !is_payment(call, ours) && hash_equal(&call->code_hash, &NONE);
+}
+
+/* Results for the actions of earlier releases keep their form and cost. */
+static bool needs_trace(const struct chain_batch_data *batch)
+{
+	for (uint32_t i = 0; i < batch->call_count; i++)
+		if (batch->calls[i].by_treasury ||
+		    batch->calls[i].signature.size > 0)
+			return true;
+	return false;
 }
 
 /* Add the requests whose results read_details() takes, and return their number.
@@ -439,14 +554,21 @@ static void on_before(void *context, enum err e, const json_t *answers,
 	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
 }
 
+static struct bytes copy_bytes(struct bytes from)
+{
+	uint8_t *data = mem_alloc(from.size + 1);
+
+	if (from.size > 0)
+		memcpy(data, from.data, from.size);
+	return (struct bytes){data, from.size};
+}
+
 static void copy_call(struct simulated_call *out, const struct chain_call *call)
 {
-	uint8_t *data = mem_alloc(call->data.size + 1);
-
-	if (call->data.size > 0)
-		memcpy(data, call->data.data, call->data.size);
-	*out = (struct simulated_call){.call = *call, .decimals = -1};
-	out->call.data.data = data;
+	*out = (struct simulated_call){.call = call_as_proposed(call),
+				       .decimals = -1};
+	out->call.data = copy_bytes(out->call.data);
+	out->call.signature = copy_bytes(out->call.signature);
 }
 
 static void begin(struct bridge_chain *c, const struct chain_batch_data *batch,
@@ -464,25 +586,30 @@ static void begin(struct bridge_chain *c, const struct chain_batch_data *batch,
 	s->change_count =
 		effects_of(s->effects, batch->calls, batch->call_count, ours);
 	s->effect_count = s->change_count;
-	if (c->contract_check.safe_known)
+	s->needs_trace = needs_trace(batch);
+	s->trace = (struct balance_trace){.chain = c->config->chain_id,
+					  .ours = ours};
+	if (c->contract_check.safe_known) {
+		s->trace.holder =
+			evm_address_is_zero(safe) ? ours->treasury : *safe;
 		s->effect_count += effects_on_treasury(
 			s->effects + s->change_count, batch->calls,
-			batch->call_count, ours,
-			evm_address_is_zero(safe) ? &ours->treasury : safe);
+			batch->call_count, ours, &s->trace.holder);
+	}
 	s->dry_run = dry_run_question(batch, &ours->gateway);
-	s->simulate = simulate_params(s, batch);
+	s->simulate = simulate_calls(s, batch);
 	for (uint32_t i = 0; i < batch->call_count; i++)
 		copy_call(&s->calls[i], &batch->calls[i]);
 	for (uint32_t i = 0; i < s->effect_count; i++)
 		json_array_append_new(questions,
 				      effect_question(&s->effects[i], NULL));
 	for (uint32_t i = 0; i < s->call_count; i++) {
-		s->targets[i] = (struct proxy){batch->calls[i].target,
+		s->targets[i] = (struct proxy){s->calls[i].call.target,
 					       batch->calls[i].implementation};
 		if (may_be_proxy(s, i))
 			json_array_append_new(
 				questions, proxy_question(&s->targets[i].at));
-		request_details(questions, &batch->calls[i], ours);
+		request_details(questions, &s->calls[i].call, ours);
 	}
 	if (json_array_size(questions) == 0)
 		json_array_append_new(questions,
@@ -510,7 +637,8 @@ static void begin_shared(struct shared_read *q, const void *batch)
 	begin(q->client, batch, 0, q);
 }
 
-/* The digest leaves out the implementations, on which the verdict depends. */
+/* The digest leaves out the implementations and the signatures, on which the
+ * result depends. */
 static void name_batch(struct hash *out, const struct chain_batch_data *batch)
 {
 	struct hasher h;
@@ -518,9 +646,15 @@ static void name_batch(struct hash *out, const struct chain_batch_data *batch)
 	chain_batch_digest(out, NULL, batch);
 	hasher_init(&h, "bcai-gov/simulation/1");
 	hasher_add(&h, out->b, HASH_BYTES);
-	for (uint32_t i = 0; i < batch->call_count; i++)
-		hasher_add(&h, batch->calls[i].implementation.b,
-			   EVM_ADDRESS_BYTES);
+	for (uint32_t i = 0; i < batch->call_count; i++) {
+		const struct chain_call *call = &batch->calls[i];
+
+		hasher_add(&h, call->implementation.b, EVM_ADDRESS_BYTES);
+		if (call->signature.size > 0)
+			hasher_add(&h, call->signature.data,
+				   call->signature.size);
+		hasher_add(&h, &call->by_treasury, sizeof(call->by_treasury));
+	}
 	hasher_final(&h, out);
 }
 
@@ -531,7 +665,7 @@ enum err simulate_shared(struct bridge_chain *c, json_t **result,
 	struct shared_read_request request = {
 		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
 		/* Two effects and a proxy a call; verdict and simulation. */
-		.calls = 3 * batch->call_count + 2,
+		.calls = 3 * batch->call_count + 2 + needs_trace(batch),
 		.begin = begin_shared,
 		.subject = batch,
 	};

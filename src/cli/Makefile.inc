@@ -20,6 +20,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/stake.c \
 	src/cli/chain/wallet.c src/cli/chain/wallet.h \
 	src/cli/core/amounts.c src/cli/core/amounts.h \
+	src/cli/core/call_text.c src/cli/core/call_text.h \
 	src/cli/power/check.c \
 	src/cli/power/diagnosis.c src/cli/power/diagnosis.h \
 	src/cli/power/founding.c src/cli/power/founding.h \
@@ -213,6 +214,9 @@ libcli_a_SOURCES = \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \
 	src/cli/signing/call_defaults.c src/cli/signing/call_defaults.h \
+	src/cli/signing/call_arguments.c src/cli/signing/call_arguments.h \
+	src/cli/signing/safe_batch.c src/cli/signing/safe_batch.h \
+	src/cli/signing/safe_import.c src/cli/signing/safe_import.h \
 	src/cli/signing/choice_input.c \
 	src/cli/signing/choice_input.h \
 	src/cli/signing/declaration.c src/cli/signing/declaration.h \

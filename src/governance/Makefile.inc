@@ -66,6 +66,7 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_anchors.c \
 	src/governance/bridge/chain_batches.c \
 	src/governance/bridge/chain_calls.c \
+	src/governance/bridge/chain_names.c src/governance/bridge/chain_names.h \
 	src/governance/bridge/chain_payouts.c src/governance/bridge/chain_payouts.h \
 	src/governance/bridge/chain_postponing.c src/governance/bridge/chain_postponing.h \
 	src/governance/bridge/withdrawal_rounds.c src/governance/bridge/withdrawal_rounds.h \

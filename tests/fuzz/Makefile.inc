@@ -152,6 +152,11 @@ tests_fuzz_replay_marking_SOURCES = \
 	tests/fuzz/fuzz_marking.c tests/fuzz/replay.c
 tests_fuzz_replay_marking_LDADD = $(CLI_LIBS)
 
+check_PROGRAMS += tests/fuzz/replay_calls
+tests_fuzz_replay_calls_SOURCES = \
+	tests/fuzz/fuzz_calls.c tests/fuzz/replay.c
+tests_fuzz_replay_calls_LDADD = $(CLI_LIBS)
+
 check_PROGRAMS += tests/fuzz/replay_sealed_record
 tests_fuzz_replay_sealed_record_SOURCES = \
 	tests/fuzz/fuzz_sealed_record.c tests/fuzz/replay.c
@@ -187,6 +192,10 @@ noinst_PROGRAMS += tests/fuzz/fuzz_marking
 tests_fuzz_fuzz_marking_SOURCES = tests/fuzz/fuzz_marking.c
 tests_fuzz_fuzz_marking_LDADD = $(CLI_LIBS)
 tests_fuzz_fuzz_marking_LDFLAGS = $(LIBFUZZER_LINK)
+noinst_PROGRAMS += tests/fuzz/fuzz_calls
+tests_fuzz_fuzz_calls_SOURCES = tests/fuzz/fuzz_calls.c
+tests_fuzz_fuzz_calls_LDADD = $(CLI_LIBS)
+tests_fuzz_fuzz_calls_LDFLAGS = $(LIBFUZZER_LINK)
 noinst_PROGRAMS += tests/fuzz/fuzz_sentries
 tests_fuzz_fuzz_sentries_SOURCES = tests/fuzz/fuzz_sentries.c $(OFFLINE_NET)
 tests_fuzz_fuzz_sentries_LDADD = $(NET_LIBS)

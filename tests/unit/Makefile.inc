@@ -140,6 +140,7 @@ tests_unit_chain_suites_LDADD = $(UNIT_LIBS) $(CHAIN_LIBS)
 
 UNIT_CLI = \
 	tests/unit/cli/test_action_spec.c \
+	tests/unit/cli/test_safe_batch.c \
 	tests/unit/cli/test_chain_config.c \
 	tests/unit/cli/test_cli.c \
 	tests/unit/cli/test_domain.c \

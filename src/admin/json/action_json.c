@@ -1,7 +1,9 @@
 #include "admin/json/action_json.h"
 
+#include "admin/json/abi_text.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/network_params.h"
 #include "governance/prose.h"
 #include "admin/json/definition_json.h"
@@ -11,6 +13,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static json_t *amount_value(const struct u256 *v)
@@ -128,40 +131,66 @@ static void upgrade_words(char *out, const struct action_upgrade *u)
 static void transfer_words(char *out, const struct action_transfer *t)
 {
 	char to[EVM_ADDRESS_TEXT_BYTES], token[EVM_ADDRESS_TEXT_BYTES];
-	char amount[U256_DECIMAL_BYTES];
+	char amount[U256_TEXT_BYTES];
 
 	evm_address_format(to, &t->to);
 	evm_address_format(token, &t->token);
-	u256_format_decimal(amount, &t->amount,
-			    t->has_token ? 0 : U256_COIN_PLACES);
-	snprintf(out, ACTION_WORDS_BYTES,
-		 "transfer %s %s%s on chain %" PRIu64 " to %s", amount,
-		 t->has_token		    ? "base units of "
-		 : strcmp(amount, "1") == 0 ? "coin"
-					    : "coins",
-		 t->has_token ? token : "", t->chain, to);
+	u256_format(amount, &t->amount);
+	if (t->has_token)
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "transfer %s base units of %s on %s to %s", amount,
+			 token, chain_label(t->chain).text, to);
+	else
+		snprintf(out, ACTION_WORDS_BYTES, "transfer %s on %s to %s",
+			 coin_amount(t->chain, &t->amount).text,
+			 chain_label(t->chain).text, to);
 }
 
-static void call_words(char *out, const struct action_call *c)
+/* Returns false if the text does not fit. */
+static bool call_sentence(char *out, const struct action *a, const char *data)
 {
-	char target[EVM_ADDRESS_TEXT_BYTES], value[U256_DECIMAL_BYTES];
-	char selector[9] = "none";
+	const struct action_call *c = &a->call;
+	const bool by_gateway = a->kind == ACTION_CALL;
+	char target[EVM_ADDRESS_TEXT_BYTES];
 	char implementation[EVM_ADDRESS_TEXT_BYTES] = "";
 
 	evm_address_format(target, &c->target);
-	u256_format_decimal(value, &c->value, U256_COIN_PLACES);
-	if (c->data.size >= 4)
-		hex_encode(selector, c->data.data, 4);
 	if (!evm_address_is_zero(&c->implementation))
 		evm_address_format(implementation, &c->implementation);
-	snprintf(out, ACTION_WORDS_BYTES,
-		 "call %s on chain %" PRIu64 ": selector %s, %zu bytes, %s "
-		 "coin%s, gas %" PRIu64 "%s%s%s",
-		 target, c->chain, selector, c->data.size, value, plural(value),
-		 c->gas,
-		 implementation[0] ? ", only if its implementation is " : "",
-		 implementation,
-		 c->require_true ? "; it must return true" : "");
+	return snprintf(out, ACTION_WORDS_BYTES,
+			"call %s on %s as the %s: %s, %s, gas %" PRIu64
+			"%s%s%s%s",
+			target, chain_label(c->chain).text,
+			by_gateway ? "gateway" : "treasury", data,
+			coin_amount(c->chain, &c->value).text, c->gas,
+			implementation[0] ? ", only if its implementation is "
+					  : "",
+			implementation,
+			c->require_true ? "; it must return true" : "",
+			by_gateway && !u256_is_zero(&c->value)
+				? "; the treasury pays, but the gateway "
+				  "receives the result"
+				: "") < ACTION_WORDS_BYTES;
+}
+
+/* Clients decode longer calls themselves, which keeps responses cheap. */
+#define SHORT_CALL_BYTES (4u + 6u * 32u)
+
+static void call_words(char *out, const struct action *a)
+{
+	const struct action_call *c = &a->call;
+	char *text = c->data.size <= SHORT_CALL_BYTES
+			     ? abi_call_text(c->signature, c->data)
+			     : NULL;
+	char selector[9] = "none", summary[64];
+
+	if (c->data.size >= 4)
+		hex_encode(selector, c->data.data, 4);
+	snprintf(summary, sizeof(summary), "selector %s, %zu bytes", selector,
+		 c->data.size);
+	if (!text || !call_sentence(out, a, text))
+		call_sentence(out, a, summary);
+	free(text);
 }
 
 static void reconcile_words(char *out, const struct action_reconcile *r)
@@ -171,11 +200,11 @@ static void reconcile_words(char *out, const struct action_reconcile *r)
 
 	decimal_format_u128(tokens, sizeof(tokens),
 			    r->correction < 0 ? -bits : bits, 6, DECIMAL_PLAIN);
-	snprintf(out, ACTION_WORDS_BYTES,
-		 "set the correction of the vault balance on chain %" PRIu64
-		 " to %s%s token%s",
-		 r->chain, r->correction < 0 ? "-" : "", tokens,
-		 plural(tokens));
+	snprintf(
+		out, ACTION_WORDS_BYTES,
+		"set the correction of the vault balance on %s to %s%s token%s",
+		chain_label(r->chain).text, r->correction < 0 ? "-" : "",
+		tokens, plural(tokens));
 }
 
 static void close_chain_words(char *out, const struct action_close_chain *c)
@@ -185,8 +214,8 @@ static void close_chain_words(char *out, const struct action_close_chain *c)
 	if (!evm_address_is_zero(&c->stake_to))
 		evm_address_format(to, &c->stake_to);
 	snprintf(out, ACTION_WORDS_BYTES,
-		 "close chain %" PRIu64 " and give up its contracts, %s%s%s",
-		 c->chain,
+		 "close %s and give up its contracts, %s%s%s",
+		 chain_label(c->chain).text,
 		 to[0] ? "after paying all tokens in the vault to "
 		       : "with all funds that they still contain",
 		 to, to[0] ? "; funds in the treasury are lost" : "");
@@ -247,7 +276,7 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
 		return;
 	case ACTION_CALL:
 	case ACTION_TREASURY_CALL:
-		call_words(out, &a->call);
+		call_words(out, a);
 		return;
 	case ACTION_RECONCILE:
 		reconcile_words(out, &a->reconcile);
@@ -314,6 +343,9 @@ static void put_call(json_t *o, const struct action_call *c)
 		json_put(o, "implementation", json_address(&c->implementation));
 	if (c->require_true)
 		json_put(o, "require_true", json_true());
+	if (c->signature.size > 0)
+		json_put(o, "signature",
+			 json_text(c->signature.data, c->signature.size));
 }
 
 static void put_reconcile(json_t *o, const struct action_reconcile *r)

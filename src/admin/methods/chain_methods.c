@@ -4,6 +4,7 @@
 
 #include "admin/methods/values.h"
 #include "base/arena.h"
+#include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/validators/validators.h"
 #include "ledger/ledger.h"
@@ -852,6 +853,14 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
 			       "the actions do not target an EVM chain that "
 			       "the network has opened");
+	/* An older treasury would revert without a reason. */
+	for (uint32_t i = 0; i < p->enacted.actions.count; i++) {
+		const struct action *a = &p->enacted.actions.list[i];
+
+		if (a->kind == ACTION_TREASURY_CALL && !c->treasury_calls)
+			return treasury_call_check(c, p->x.type, &a->call,
+						   i + 1, &call->text);
+	}
 	batch.epoch = c->epoch;
 	batch.nonce = c->next_nonce;
 	batch.call_count =

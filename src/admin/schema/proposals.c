@@ -493,7 +493,15 @@ static const struct rpc_field ACTION_SIMULATE_RESULT[] = {
 	{"changes[].after", "string", UNIT_VARIES,
 	 "New value, in the same form as `before`"},
 	{"treasury[]", "object", UNIT_NONE,
-	 "Balances of the treasury itself, in the same form as `changes`"},
+	 "Balances of the treasury or its Safe, in the same form as `changes`. "
+	 "A traced token also has its `symbol` and `decimals`"},
+	{"traced", "string or absent", UNIT_NONE,
+	 "Result of the search for changed balances: complete, partial or "
+	 "unavailable. Absent unless an action is a treasury-call or has a "
+	 "signature"},
+	{"tokens[]", "object or absent", UNIT_NONE,
+	 "The `address`, `symbol` and `decimals` of each token that this "
+	 "search read; the last two can be null"},
 	{"read_ms", "time", UNIT_TIME,
 	 "Time at which the simulation ran; HTTP clients share one cached "
 	 "result (evm-endpoints.md)"},
@@ -507,7 +515,8 @@ RPC_METHOD(ACTION_SIMULATE, "action.simulate", RPC_READ, RPC_PUBLIC,
 				ERR_DATA_DAMAGED, ERR_NO_MAIN_CHAIN,
 				ERR_TIMEOUT, ERR_BUSY, ERR_RATE_LIMITED,
 				ERR_CHAIN_UNREACHABLE, ERR_CHAIN_WRONG_ID,
-				ERR_CHAIN_ANSWER, ERR_CHAIN_REFUSED));
+				ERR_CHAIN_ANSWER, ERR_CHAIN_REFUSED,
+				ERR_CHAIN_CONTRACTS));
 
 static const struct rpc_field PROPOSAL_PROXIES_RESULT[] = {
 	{"proxies[].position", "number", UNIT_ID,

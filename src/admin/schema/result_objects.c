@@ -184,7 +184,8 @@ static const struct rpc_field ACTION[] = {
 	 "upgrade, transfer, call, override, registrars, appeal, reconcile, "
 	 "close-chain, election, office or trustees. Each optional field is "
 	 "present only for the "
-	 "kinds that its description names"},
+	 "kinds that its description names. The kind treasury-call has the "
+	 "fields of call"},
 	{"words", "string", UNIT_TEXT,
 	 "Human-readable description of the action"},
 	{"text", "string or absent", UNIT_TEXT,
@@ -259,6 +260,9 @@ static const struct rpc_field ACTION[] = {
 	{"require_true", "boolean or absent", UNIT_NONE,
 	 "For kind call: true if the call fails unless it returns true; "
 	 "otherwise absent"},
+	{"signature", "string or absent", UNIT_TEXT,
+	 "For kind call: the function signature that the proposer supplied. "
+	 "Use it only if the decoded arguments encode to `data` again"},
 	{"correction", "string or absent", UNIT_TOKENS,
 	 "For kind reconcile: the new correction of the vault balance, as a "
 	 "signed decimal number of micro-tokens"},

@@ -92,7 +92,7 @@ static void show_spending(const json_t *c)
 	if (!json_get_text(c, "spent_gas")[0])
 		return;
 	printf("  spent       %s",
-	       show_amount(json_get_text(c, "spent_wei"), WEI_PLACES, "coin"));
+	       show_coins(c, json_get_text(c, "spent_wei")));
 	printf(" (%s gas, %s) ", show_thousands(json_get_text(c, "spent_gas")),
 	       show_some(json_get_number(c, "spent_transactions"),
 			 "transaction"));
@@ -114,8 +114,7 @@ static void show_money(const json_t *c)
 	else if (json_is_object(payer))
 		printf("  payer       %s, %s%s\n",
 		       json_get_text(payer, "address"),
-		       show_amount(json_get_text(payer, "balance_wei"),
-				   WEI_PLACES, "coin"),
+		       show_coins(c, json_get_text(payer, "balance_wei")),
 		       json_get_flag(c, "payer_has_code")
 			       ? ": has code, so it cannot relay ✗"
 		       : json_get_flag(payer, "low") ? ": balance too low ✗"
@@ -201,7 +200,7 @@ static void show_chains(struct cli *cli, const json_t *list)
 		puts("this network has no EVM chain; add one with \"chain "
 		     "deploy\" or \"chain adopt\", and then restart the node");
 	json_array_foreach (list, i, c) {
-		printf("chain %s%s, %s\n", json_get_text(c, "chain"),
+		printf("chain %s%s, %s\n", show_chain_id(c),
 		       json_get_flag(c, "main") ? " (the main chain)" : "",
 		       state_of(c));
 		if (json_get_flag(c, "closed"))

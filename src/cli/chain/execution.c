@@ -135,8 +135,10 @@ const struct cli_command COMMAND_EXECUTION_LIST = {
 
 /* ---- One ---- */
 
-static void show_settled(const json_t *s)
+static void show_settled(const json_t *batch)
 {
+	const json_t *s = json_object_get(batch, "settled");
+
 	if (!json_is_object(s))
 		return;
 	printf("%-9s in block %s, transaction %s\n",
@@ -146,7 +148,7 @@ static void show_settled(const json_t *s)
 	if (json_get_text(s, "reason")[0])
 		printf("reason    %s\n", json_get_text(s, "reason"));
 	printf("relayed   by %s for %s\n", json_get_text(s, "relayer"),
-	       show_amount(json_get_text(s, "fee_wei"), WEI_PLACES, "coin"));
+	       show_coins(batch, json_get_text(s, "fee_wei")));
 }
 
 /* From the transaction to what follows from it nothing else happens. */
@@ -228,7 +230,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 	const bool frozen = is_frozen(cli, o);
 	size_t i;
 
-	printf("chain %s, nonce %s: %s%s\n", json_get_text(o, "chain"),
+	printf("chain %s, nonce %s: %s%s\n", show_chain_id(o),
 	       json_get_text(o, "nonce"), json_get_text(o, "state"),
 	       json_get_flag(o, "emergency") ? ", emergency" : "");
 	if (json_get_number(o, "proposal"))
@@ -261,7 +263,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 	if (unsettled_text(o))
 		printf("outcome   %s\n", unsettled_text(o));
 	else
-		show_settled(json_object_get(o, "settled"));
+		show_settled(o);
 }
 
 /* PROPOSAL, or CHAIN NONCE. */

@@ -63,6 +63,8 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "qualified_options",
 					   "repeated_in",
 					   "treasury_calls",
+					   "simulation.traced",
+					   "simulation.tokens",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

@@ -333,9 +333,18 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X("transfer CHAIN TOKEN|coin TO AMOUNT",                               \
 	  "Pay from the treasury on an EVM chain. AMOUNT is in base units: "   \
 	  "1.5e18 is 1.5 native coins")                                        \
+	X("treasury-call CHAIN TARGET SIGNATURE [ARGUMENT…] [value=N]",        \
+	  "Call a contract as the treasury or its Safe, after the gateway's "  \
+	  "delay. An example is approve(address,uint256) ADDRESS 1.5e18. "     \
+	  "Write an array or tuple as [1,2]. DATA and the other arguments of " \
+	  "call work too")                                                     \
+	X("import FILE", "Add the payments and calls in a JSON file of the "   \
+			 "Safe Transaction Builder")                           \
 	X("call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "              \
 	  "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",       \
-	  "Call a contract with exactly this much gas, provided that its "     \
+	  "Call a contract as the gateway, not as the treasury. Voters "       \
+	  "see the arguments if SIGNATURE is given. The call gets "            \
+	  "exactly this much gas, provided that the target's "                 \
 	  "code has the given hash (default for both: from a simulation, "     \
 	  "with a margin for the gas). The treasury pays the value. A proxy "  \
 	  "must still point to the given implementation (default: its "        \

@@ -2,6 +2,7 @@
 #include "cli/core/render.h"
 
 #include "cli/core/amounts.h"
+#include "cli/core/call_text.h"
 #include "ledger/genesis.h"
 
 #include <stdio.h>
@@ -97,6 +98,7 @@ void show_simulation(FILE *out, const json_t *s)
 		fprintf(out, "would change  %s: %s -> %s\n",
 			json_get_text(row, "what"), json_get_text(row, "from"),
 			json_get_text(row, "to"));
+	call_text_print_balances(out, s);
 	if (json_get_flag(s, "frozen"))
 		fputs("the gateway is frozen: it executes nothing, so new "
 		      "decisions wait until the freeze is lifted\n",
@@ -119,7 +121,9 @@ void show_actions(const char *label, const json_t *list)
 	const json_t *row;
 	size_t i;
 
-	json_array_foreach (list, i, row)
+	json_array_foreach (list, i, row) {
 		printf("%s %-2zu %s\n", label, i + 1,
 		       json_get_text(row, "words"));
+		call_text_print_json(stdout, row);
+	}
 }

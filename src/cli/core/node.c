@@ -153,7 +153,8 @@ static bool is_for_chain(const json_t *action)
 {
 	const char *kind = json_get_text(action, "kind");
 
-	return strcmp(kind, "transfer") == 0 || strcmp(kind, "call") == 0;
+	return strcmp(kind, "transfer") == 0 || strcmp(kind, "call") == 0 ||
+	       strcmp(kind, "treasury-call") == 0;
 }
 
 json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)

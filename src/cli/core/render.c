@@ -5,6 +5,7 @@
 #include "base/span.h"
 #include "cli/core/amounts.h"
 #include "cli/core/names.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/node_label.h"
 #include "governance/prose.h"
 #include "governance/offices/office.h"
@@ -82,6 +83,31 @@ const char *show_amount(const char *digits, unsigned places, const char *unit)
 	out = next_text();
 	snprintf(out, TEXT_BYTES, "%s %s%s", number, unit,
 		 strcmp(number, "1") == 0 ? "" : "s");
+	return out;
+}
+
+const char *show_coins(const json_t *object, const char *wei)
+{
+	const char *coin = chain_known_coin(json_get_number(object, "chain"));
+	char number[TEXT_BYTES / 2], *out;
+
+	if (!coin)
+		return show_amount(wei, WEI_PLACES, "coin");
+	snprintf(number, sizeof(number), "%s", show_decimal(wei, WEI_PLACES));
+	out = next_text();
+	snprintf(out, TEXT_BYTES, "%s %s", number, coin);
+	return out;
+}
+
+const char *show_chain_id(const json_t *object)
+{
+	const char *name = chain_known_name(json_get_number(object, "chain"));
+	char *out = next_text();
+
+	if (!name)
+		return json_get_text(object, "chain");
+	snprintf(out, TEXT_BYTES, "%s (%s)", json_get_text(object, "chain"),
+		 name);
 	return out;
 }
 

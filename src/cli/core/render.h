@@ -20,6 +20,10 @@ const char *show_some(uint64_t n, const char *thing); /* "2 proposals" */
 const char *show_decimal(const char *digits, unsigned places);
 /* The same with its unit, in the singular or plural: "1 coin", "2.5 coins". */
 const char *show_amount(const char *digits, unsigned places, const char *unit);
+/* For an object with the field `chain`: an amount of wei as "1.5 ETH" or "1.5
+ * coins", and the chain as "1 (Ethereum)" or "31337". */
+const char *show_coins(const json_t *object, const char *wei);
+const char *show_chain_id(const json_t *object);
 const char *show_tokens(const char *micro); /* "1 token", "2.5 tokens" */
 #define WEI_PLACES 18u			    /* of a chain's coins */
 const char *show_duration(uint64_t ms);	    /* "5 h 12 min" */

@@ -16,6 +16,7 @@
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/call_defaults.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
@@ -181,6 +182,8 @@ enum err proposal_check_actions(struct cli *cli, const struct payload_submit *s,
 
 	if (!e)
 		e = actions_admit(&s->actions, text);
+	if (!e)
+		e = call_targets_check(cli, s->type, &s->actions, text);
 	return e ? e : policy_race_check_actions(cli, &s->actions, text);
 }
 
@@ -215,7 +218,8 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 		"action", "SPEC", true,                                        \
 			"Action to execute if the proposal passes: text, "     \
 			"parameter, reputation, validators, council, "         \
-			"upgrade, transfer, call, reconcile, close-chain, "    \
+			"upgrade, transfer, treasury-call, import, call, "     \
+			"reconcile, close-chain, "                             \
 			"office, trustees, "                                   \
 			"override, registrars, appeal or election, followed "  \
 			"by its "                                              \
@@ -661,8 +665,7 @@ static void show_execution(struct cli *cli, const json_t *p)
 		    &o, &error))
 		return;
 	settled = json_object_get(o, "settled");
-	printf("chain     %s: %s", json_get_text(o, "chain"),
-	       json_get_text(o, "state"));
+	printf("chain     %s: %s", show_chain_id(o), json_get_text(o, "state"));
 	if (json_get_number(settled, "block"))
 		printf(" in block %s, transaction %s",
 		       show_thousands(json_get_text(settled, "block")),

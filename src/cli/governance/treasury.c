@@ -9,7 +9,7 @@
 
 /* Format the amount of a balance or a payment. Any token contract can claim any
  * symbol, so the address is always shown with it. */
-static const char *amount_text(struct cli *cli, const json_t *row)
+static const char *amount_on(const json_t *chain, const json_t *row)
 {
 	static char text[256];
 	const char *amount = json_get_text(row, "amount");
@@ -17,12 +17,10 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 	const char *symbol = json_get_text(row, "symbol");
 	uint64_t decimals = json_get_number(row, "decimals");
 
-	(void)cli;
 	if (!amount[0])
 		return "unknown; see the transaction";
 	if (!token[0])
-		snprintf(text, sizeof(text), "%s",
-			 show_amount(amount, WEI_PLACES, "coin"));
+		snprintf(text, sizeof(text), "%s", show_coins(chain, amount));
 	else if (symbol[0] && decimals > 0 && decimals <= WEI_PLACES)
 		snprintf(text, sizeof(text), "%s %s (%s)",
 			 show_decimal(amount, (unsigned)decimals), symbol,
@@ -31,6 +29,12 @@ static const char *amount_text(struct cli *cli, const json_t *row)
 		snprintf(text, sizeof(text), "%s base units of %s",
 			 show_thousands(amount), token);
 	return text;
+}
+
+static const char *amount_text(struct cli *cli, const json_t *payment)
+{
+	(void)cli;
+	return amount_on(payment, payment);
 }
 
 static const char *problem_text(const char *problem)
@@ -43,13 +47,13 @@ static const char *problem_text(const char *problem)
 	return "the RPC endpoint did not return every balance";
 }
 
-static void show_chain(struct cli *cli, const json_t *chain)
+static void show_chain(const json_t *chain)
 {
 	const char *problem = json_get_text(chain, "problem");
 	const json_t *row;
 	size_t i;
 
-	printf("chain       %s, at %s\n", json_get_text(chain, "chain"),
+	printf("chain       %s, at %s\n", show_chain_id(chain),
 	       json_get_text(chain, "address"));
 	if (json_get_text(chain, "safe")[0])
 		printf("  Safe      %s owns these funds\n",
@@ -58,7 +62,7 @@ static void show_chain(struct cli *cli, const json_t *chain)
 		puts("  warning   payments fail until the Safe's owners enable "
 		     "the treasury as a module");
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
-		printf("  balance   %s, as of %s\n", amount_text(cli, row),
+		printf("  balance   %s, as of %s\n", amount_on(chain, row),
 		       show_time(json_get_number(row, "read_ms")));
 	if (problem[0])
 		printf("  warning   %s\n", problem_text(problem));
@@ -150,7 +154,7 @@ static void show_treasury(struct cli *cli, const json_t *t)
 	printf("ledger      %s from forfeited deposits\n",
 	       show_tokens(json_get_text(t, "ledger")));
 	json_array_foreach (json_object_get(t, "chains"), i, chain)
-		show_chain(cli, chain);
+		show_chain(chain);
 	if (json_array_size(payments) > 0) {
 		putchar('\n');
 		SHOW_ROWS(cli, payments, COLUMNS);

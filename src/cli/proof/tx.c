@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "cli/core/amounts.h"
+#include "cli/core/call_text.h"
 #include "cli/core/input.h"
 #include "cli/core/names.h"
 #include "cli/core/newer.h"
@@ -159,6 +160,7 @@ static void list_actions(const char *label, const json_t *list)
 
 	json_array_foreach (list, i, row) {
 		printf("%-12s %s\n", label, json_get_text(row, "words"));
+		call_text_print_json(stdout, row);
 		show_words("", json_object_get(row, "members"));
 	}
 }

@@ -13,11 +13,14 @@
 #include "cli/signing/address_spec.h"
 #include "cli/signing/amount_spec.h"
 #include "cli/signing/assets.h"
+#include "cli/signing/call_arguments.h"
 #include "cli/signing/call_defaults.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/safe_import.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/hidden/named_trustees.h"
 #include "governance/members/general_appeal.h"
 
@@ -26,15 +29,16 @@
 #include <string.h>
 #include <strings.h>
 
-#define WORDS_MAX 12
-#define LINE_MAX  (2 * LIMIT_CALL_BYTES + 2048)
+#define WORDS_MAX      12
+#define CALL_WORDS_MAX 40
+#define LINE_MAX       (2 * LIMIT_CALL_BYTES + 2048)
 
 /* One SPEC, taken apart at its blanks. */
 struct spec {
 	struct arena *arena;
 	const char *keys;
-	struct cli *cli;	/* NULL: no node is asked for names */
-	char *words[WORDS_MAX]; /* in the arena; the first is the kind */
+	struct cli *cli;	     /* NULL: no node is asked for names */
+	char *words[CALL_WORDS_MAX]; /* in the arena; the first is the kind */
 	int count;
 	const char *form; /* what the kind takes, for errors */
 	struct call_omitted omitted;
@@ -64,18 +68,42 @@ static char *next_word(char **rest, const char *separators)
 	return word;
 }
 
+/* In a call, signatures and lists can contain blanks too. */
+static char *next_call_word(char **rest)
+{
+	char *word = *rest, *at = word;
+	bool is_quoted = false;
+	int depth = 0;
+
+	if (!word)
+		return NULL;
+	for (; *at && (is_quoted || depth > 0 || !strchr(" \t", *at)); at++) {
+		is_quoted ^= *at == '"';
+		if (!is_quoted)
+			depth += !!strchr("([", *at) - !!strchr(")]", *at);
+		else if (*at == '\\' && at[1])
+			at++;
+	}
+	*rest = *at ? at + 1 : NULL;
+	*at = '\0';
+	return word;
+}
+
 static enum err split(struct spec *s, const char *line)
 {
 	size_t size = strlen(line);
 	char *copy = arena_alloc(s->arena, size + 1), *rest = copy, *word;
+	const bool is_call = !strncmp(line, "call", 4) ||
+			     !strncmp(line, "treasury-call", 13);
 
 	if (!copy)
 		return ERR_NO_MEMORY;
 	memcpy(copy, line, size + 1);
-	while ((word = next_word(&rest, " \t")) != NULL) {
+	while ((word = is_call ? next_call_word(&rest)
+			       : next_word(&rest, " \t")) != NULL) {
 		if (word[0] == '\0')
 			continue;
-		if (s->count == WORDS_MAX)
+		if (s->count == (is_call ? CALL_WORDS_MAX : WORDS_MAX))
 			return err_set(s->text, ERR_USAGE,
 				       "--action '%.40s…': too many arguments",
 				       line);
@@ -166,7 +194,11 @@ static void warn_of_base_units(const struct spec *s, const char *word,
 static enum err take_coins(const struct spec *s, const char *word,
 			   struct u256 *out)
 {
-	if (!amount_spec_parse(out, word, "coin", U256_COIN_PLACES))
+	const char *coin = chain_known_coin(s->chain);
+
+	if (!coin || !amount_spec_has_unit(word, coin))
+		coin = "coin";
+	if (!amount_spec_parse(out, word, coin, U256_COIN_PLACES))
 		return bad(s, "invalid amount", word);
 	warn_of_base_units(s, word, "coin", U256_COIN_PLACES);
 	return ERR_OK;
@@ -546,38 +578,103 @@ static enum err read_returns(struct spec *s, struct action_call *c,
 		       : bad(s, "returns= takes true or any, not", word);
 }
 
-/* Read "name(types)" or "name(types)(return types)", which must match the
- * selector of the call's data. */
-static enum err read_signature(struct spec *s, const struct action_call *c,
-			       char *word)
+/* Remove the return types from "name(types)(return types)". */
+static void take_return_types(struct spec *s, char *word)
 {
 	char *returns = strstr(word, ")(");
+
+	if (!returns)
+		return;
+	s->omitted.is_boolean = strcmp(returns, ")(bool)") == 0;
+	if (!s->omitted.is_boolean)
+		s->omitted.returns = false;
+	returns[1] = '\0';
+}
+
+/* The signature must match the selector. It is kept only if it also decodes the
+ * arguments. */
+static enum err read_signature(struct spec *s, struct action_call *c,
+			       char *word)
+{
+	struct abi_signature signature;
 	struct reader r;
 
-	if (returns) {
-		s->omitted.is_boolean = strcmp(returns, ")(bool)") == 0;
-		if (!s->omitted.is_boolean)
-			s->omitted.returns = false;
-		returns[1] = '\0';
-	}
-	return abi_begin(&r, c->data, word)
-		       ? ERR_OK
-		       : bad(s, "DATA does not start with the selector of",
-			     word);
+	take_return_types(s, word);
+
+	const bool is_valid = abi_signature_parse(&signature, cli_bytes(word));
+
+	if (!abi_begin(&r, c->data, is_valid ? signature.canonical : word))
+		return bad(s, "DATA does not start with the selector of", word);
+
+	json_t *arguments = is_valid ? abi_decode(&signature, c->data) : NULL;
+
+	if (arguments)
+		c->signature = cli_bytes(word);
+	else if (s->cli)
+		cli_note(s->cli,
+			 "warning: DATA is not the standard encoding for "
+			 "%.80s, so voters will see only hex digits",
+			 word);
+	json_decref(arguments);
+	return ERR_OK;
+}
+
+/* Read a signature and its arguments in place of DATA, and advance *next. */
+static enum err read_function(struct spec *s, struct action_call *c, int *next)
+{
+	char *const *arguments = s->words + *next;
+	char *word = arguments[-1];
+	struct abi_signature signature;
+	struct err_text cause = {""};
+
+	take_return_types(s, word);
+	c->signature = cli_bytes(word);
+	if (!abi_signature_parse(&signature, c->signature))
+		return err_set(
+			s->text, ERR_USAGE,
+			"--action '%s': invalid signature \"%.80s\"; write "
+			"full types, as in approve(address,uint256)",
+			s->words[0], word);
+	*next += (int)signature.arguments->size;
+	if (*next > s->count)
+		return bad(s, "too few arguments for", word);
+	if (call_arguments_encode_words(&c->data, s->arena, &signature,
+					arguments, &cause))
+		return err_set(s->text, ERR_USAGE, "--action '%s': %.60s: %s",
+			       s->words[0], word, cause.text);
+	return ERR_OK;
+}
+
+/* An older network would refuse a call with a signature. */
+static void drop_unsupported_signature(const struct spec *s, struct action *a)
+{
+	if (a->kind != ACTION_CALL || a->call.signature.size == 0 ||
+	    (s->cli && !cli_signs_offline(s->cli) &&
+	     rules_protocol(s->cli) >= PROTOCOL_CALL_SIGNATURES))
+		return;
+	a->call.signature = (struct bytes){NULL, 0};
+	if (s->cli)
+		cli_note(s->cli,
+			 "the proposal omits the function signature, because "
+			 "no node reports protocol version %u",
+			 PROTOCOL_CALL_SIGNATURES);
 }
 
 static enum err read_call(struct spec *s, struct action *a)
 {
 	struct action_call *c = &a->call;
 	enum err e = take_chain(s, &c->chain);
+	int next = 4;
 
+	s->omitted = (struct call_omitted){
+		.gas = true, .code = true, .returns = true};
 	if (!e)
 		e = take_address(s, s->words[2], &c->target);
 	if (!e)
-		e = read_data(s, &c->data, s->words[3]);
-	s->omitted = (struct call_omitted){
-		.gas = true, .code = true, .returns = true};
-	for (int i = 4; !e && i < s->count; i++) {
+		e = strchr(s->words[3], '(')
+			    ? read_function(s, c, &next)
+			    : read_data(s, &c->data, s->words[3]);
+	for (int i = next; !e && i < s->count; i++) {
 		char *word = s->words[i];
 
 		if (strncmp(word, "gas=", 4) == 0) {
@@ -605,6 +702,8 @@ static enum err read_call(struct spec *s, struct action *a)
 	if (!e && !s->cli && (s->omitted.gas || s->omitted.code))
 		e = bad(s, "gas=N and code=HASH are required to call",
 			s->words[2]);
+	if (!e)
+		drop_unsupported_signature(s, a);
 	return e;
 }
 
@@ -692,7 +791,11 @@ static const struct {
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
 	 "as 1.5e18",
 	 read_transfer},
-	{ACTION_CALL, 4, 10,
+	{ACTION_TREASURY_CALL, 4, CALL_WORDS_MAX,
+	 "treasury-call CHAIN TARGET SIGNATURE [ARGUMENT…] [value=N], or the "
+	 "arguments of call",
+	 read_call},
+	{ACTION_CALL, 4, CALL_WORDS_MAX,
 	 "call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "
 	 "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",
 	 read_call},
@@ -742,7 +845,8 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 			       "text, parameter, reputation, validators, "
 			       "council, registrars, trustees, office, appeal, "
 			       "upgrade, "
-			       "transfer, call, reconcile, close-chain or "
+			       "transfer, treasury-call, import, call, "
+			       "reconcile, close-chain or "
 			       "override",
 			       spec);
 	if (out->kind == ACTION_ELECTION)
@@ -761,9 +865,9 @@ enum err action_spec_read(struct action *out, struct arena *arena,
 	return read_spec(&s, out, spec);
 }
 
-enum err action_specs_read(struct cli *cli, const json_t *specs,
-			   struct action_list *out, struct arena *arena,
-			   struct err_text *text)
+static enum err read_specs(struct cli *cli, const json_t *specs,
+			   bool may_import, struct action_list *out,
+			   struct arena *arena, struct err_text *text)
 {
 	struct action *list = arena_alloc(arena, ACTIONS_MAX * sizeof(*list));
 	struct call_omitted omitted[ACTIONS_MAX];
@@ -772,9 +876,9 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
 	out->count = 0;
 	if (!list)
 		return ERR_NO_MEMORY;
-	while (out->count < json_array_size(specs)) {
-		const char *spec =
-			json_string_value(json_array_get(specs, out->count));
+	for (size_t i = 0; i < json_array_size(specs); i++) {
+		const char *spec = json_string_value(json_array_get(specs, i));
+		const char *path = safe_import_path(spec);
 		struct spec s = {.arena = arena,
 				 .keys = cli->keys,
 				 .cli = cli,
@@ -785,12 +889,26 @@ enum err action_specs_read(struct cli *cli, const json_t *specs,
 			return err_set(text, ERR_TOO_LARGE,
 				       "a proposal has at most %u actions",
 				       ACTIONS_MAX);
-		e = read_spec(&s, &list[out->count], spec);
+		if (path && !may_import)
+			return err_set(text, ERR_USAGE,
+				       "import works only in --action");
+		e = path ? safe_import(cli, path, list, omitted, &out->count,
+				       arena, text)
+			 : read_spec(&s, &list[out->count], spec);
 		if (e)
 			return e;
-		omitted[out->count++] = s.omitted;
+		if (!path)
+			omitted[out->count++] = s.omitted;
 	}
 	return call_defaults_fill(cli, list, omitted, out->count, arena, text);
+}
+
+/* These strings can come from a file, which must not open other files. */
+enum err action_specs_read(struct cli *cli, const json_t *specs,
+			   struct action_list *out, struct arena *arena,
+			   struct err_text *text)
+{
+	return read_specs(cli, specs, false, out, arena, text);
 }
 
 enum err action_specs_take(struct cli *cli, const char *option,
@@ -804,7 +922,7 @@ enum err action_specs_take(struct cli *cli, const char *option,
 	/* Invalid UTF-8 is kept, so that the action's check refuses it. */
 	for (int at = 0; (spec = cli_option_next(cli, option, &at));)
 		json_push(specs, json_string_nocheck(spec));
-	e = action_specs_read(cli, specs, out, arena, text);
+	e = read_specs(cli, specs, true, out, arena, text);
 	json_decref(specs);
 	return e;
 }

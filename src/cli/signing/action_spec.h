@@ -10,7 +10,9 @@
  *	appeal ACT|all
  *	upgrade VERSION BUILD HEIGHT | cancel CURRENT_VERSION
  *	transfer CHAIN TOKEN|coin TO AMOUNT
- *	call CHAIN TARGET DATA [NAME=VALUE…]
+ *	call|treasury-call CHAIN TARGET DATA [NAME=VALUE…]
+ *	call|treasury-call CHAIN TARGET SIGNATURE [ARGUMENT…] [NAME=VALUE…]
+ *	import FILE
  *	reconcile CHAIN TOKENS
  *	trustees NODE,NODE,… | trustees validators
  *	close-chain CHAIN [stake-to=ADDRESS]
@@ -34,9 +36,9 @@ enum err action_spec_read(struct action *out, struct arena *arena,
 			  struct err_text *text) MUST_USE;
 
 /* The values of an option ("action", "revert"), in order; the caller finishes
- * `arena`. ERR_TOO_LARGE for more than 16. Calls get the defaults of
+ * `arena`. ERR_TOO_LARGE above ACTIONS_MAX. Calls get the defaults of
  * call_defaults.h. */
-#define ACTION_SPECS_ARENA_BYTES (8u << 20) /* of what 16 words may hold */
+#define ACTION_SPECS_ARENA_BYTES (8u << 20)
 enum err action_specs_take(struct cli *cli, const char *option,
 			   struct action_list *out, struct arena *arena,
 			   struct err_text *text) MUST_USE;

@@ -11,7 +11,7 @@
 #define CAIP_NAMESPACE "eip155:"
 #define SEPARATORS     ",;= \t\r\n"
 
-/* The same list is in src/web/lib/chain-prefix.js. */
+/* The same list is in src/web/protocol/chains.js. */
 static const struct {
 	const char *name;
 	uint64_t chain;

@@ -211,8 +211,29 @@ static void print_all(struct assets *assets, struct cli *cli,
 	}
 }
 
+static void print_simulation(struct cli *cli, uint32_t proposal,
+			     const struct action_list *actions)
+{
+	bool has_call = false;
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		has_call |= actions->list[i].kind == ACTION_TREASURY_CALL;
+	if (!has_call || cli_signs_offline(cli))
+		return;
+
+	json_t *result = rules_lookup(cli, "action.simulate",
+				      cli_params_number("proposal", proposal));
+
+	fputs(result ? "simulation, according to the node:\n"
+		     : "the node cannot simulate the calls\n",
+	      stderr);
+	if (result)
+		show_simulation(stderr, result);
+	json_decref(result);
+}
+
 void assets_print_payments(struct assets *assets, struct cli *cli,
-			   const struct action_list *actions)
+			   uint32_t proposal, const struct action_list *actions)
 {
 	const uint64_t timeout_ms = cli->timeout_ms;
 	const bool timeout_given = cli->timeout_given;
@@ -221,6 +242,7 @@ void assets_print_payments(struct assets *assets, struct cli *cli,
 		cli->timeout_ms = PRINT_WAIT_MS;
 	cli->timeout_given = true;
 	print_all(assets, cli, actions);
+	print_simulation(cli, proposal, actions);
 	cli->timeout_ms = timeout_ms;
 	cli->timeout_given = timeout_given;
 }

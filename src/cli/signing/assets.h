@@ -33,9 +33,11 @@ int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment);
 
 /* Print the amount of each token payment in whole tokens to stderr, or that
- * the token's decimals are unknown. Without --timeout, each request waits only
- * a few seconds, so that a hanging RPC endpoint does not delay a vote. */
+ * the token's decimals are unknown, and simulate treasury calls. Without
+ * --timeout, each request waits only a few seconds, so that a hanging RPC
+ * endpoint does not delay a vote. */
 void assets_print_payments(struct assets *assets, struct cli *cli,
+			   uint32_t proposal,
 			   const struct action_list *actions);
 
 #endif

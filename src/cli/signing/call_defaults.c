@@ -20,12 +20,15 @@
 #define REPRICING_FACTOR 5u
 #define RESERVE_GAS	 150000u
 #define GAS_STEP	 10000u
+/* The gas that is left for each other action of a long list. */
+#define LISTED_PAYMENT_GAS (BATCH_GAS / ACTIONS_MAX)
 
 /* One call and the node's simulation of it. */
 struct trial {
 	struct cli *cli;
 	uint32_t number; /* of the action, from 1 */
 	struct action_call *call;
+	bool by_treasury;
 	const json_t *simulation; /* NULL if there is none */
 	const json_t *result;	  /* the call's entry in it, or NULL */
 	const char *problem;	  /* why there is no simulation */
@@ -43,8 +46,10 @@ static uint64_t gas_share(const struct action *actions,
 
 		if (omitted[i].gas)
 			open++;
-		else if (actions[i].kind == ACTION_CALL)
+		else if (action_is_call(&actions[i]))
 			gas = actions[i].call.gas;
+		else if (count > LIMIT_ACTIONS)
+			gas = LISTED_PAYMENT_GAS;
 		else if (actions[i].kind == ACTION_TRANSFER)
 			gas = chain_pay_gas(PROTOCOL_VERSION);
 		left -= gas < left ? gas : left;
@@ -52,10 +57,10 @@ static uint64_t gas_share(const struct action *actions,
 	return open ? left / open : left;
 }
 
-/* Returns NULL, with the reason in `error`, if the node cannot simulate. The
- * type does not affect the results of the calls. */
-static json_t *simulate(struct cli *cli, const struct action_list *actions,
-			struct arena *arena, struct admin_error *error)
+/* Returns NULL, with the reason in `error`, if the node cannot simulate. */
+static json_t *simulate(struct cli *cli, uint32_t type,
+			const struct action_list *actions, struct arena *arena,
+			struct admin_error *error)
 {
 	const size_t size = actions_size(actions);
 	uint8_t *layout = arena_alloc(arena, size);
@@ -69,8 +74,7 @@ static json_t *simulate(struct cli *cli, const struct action_list *actions,
 	}
 	writer_init(&w, layout, size);
 	actions_write(&w, actions);
-	params = cli_params_text("type",
-				 proposal_type_name(TYPE_CONSTITUTIONAL));
+	params = cli_params_text("type", proposal_type_name(type));
 	json_put(params, "actions", json_hex(layout, size));
 	return cli_ask(cli, "action.simulate", params, &simulation, error)
 		       ? NULL
@@ -90,6 +94,11 @@ static enum err fill_code(const struct trial *t, bool lacks_gas)
 {
 	char hex[HASH_HEX_BYTES];
 
+	/* An earlier action can create the target. The treasury itself refuses
+	 * to send data to an address without code. */
+	if (t->by_treasury && t->result &&
+	    !json_object_get(t->result, "code_hash"))
+		return ERR_OK;
 	if (!json_get_hash(json_object_get(t->result, "code_hash"),
 			   &t->call->code_hash))
 		return cannot_fill(
@@ -108,6 +117,23 @@ static enum err fill_gas(const struct trial *t)
 	const uint64_t share = t->call->gas;
 	uint64_t used = json_get_number(t->result, "gas_used"), gas;
 
+	if (t->by_treasury &&
+	    (json_get_flag(t->result, "reverted") ||
+	     (t->result && !used && !json_get_flag(t->simulation, "ok"))))
+		return err_set(t->text, ERR_USAGE,
+			       "cannot determine the gas of action %u, because "
+			       "the simulation fails: %s",
+			       t->number,
+			       json_get_text(used ? t->result : t->simulation,
+					     "reason"));
+	if (t->by_treasury && t->result && !used) {
+		cli_note(t->cli,
+			 "action %u: gas=%" PRIu64
+			 ", the most available, because the node's RPC "
+			 "endpoint does not report the gas of calls",
+			 t->number, share);
+		return ERR_OK;
+	}
 	if (json_get_flag(t->result, "reverted"))
 		return err_set(t->text, ERR_USAGE,
 			       "action %u needs gas=N, because the call fails "
@@ -148,6 +174,17 @@ static void fill_returns(const struct trial *t,
 		(known == CALL_RETURNS_BOOLEAN &&
 		 (is_bit || !call_may_return_nothing(t->call->data)));
 
+	/* An imported call has no returns=any, so nothing is guessed. */
+	if (t->by_treasury) {
+		t->call->require_true = is_certain && is_boolean;
+		if (!is_certain && is_bit)
+			cli_note(t->cli,
+				 "action %u would count as executed even if it "
+				 "returns false; a treasury-call with "
+				 "returns=true prevents that",
+				 t->number);
+		return;
+	}
 	if (known == CALL_RETURNS_BOOLEAN_FIRST) {
 		cli_note(
 			t->cli,
@@ -205,8 +242,14 @@ static void warn_of_sender(const struct trial *t)
 			 "action %u is a call by the gateway, so it does not "
 			 "affect "
 			 "the treasury's tokens; pay those with the action "
-			 "transfer, or call the treasury's "
-			 "callAsset(address,bytes)",
+			 "transfer, or use treasury-call",
+			 t->number);
+	else if (!u256_is_zero(&t->call->value))
+		cli_note(t->cli,
+			 "warning: action %u is a call by the gateway with the "
+			 "treasury's coins, so the gateway would own the "
+			 "result; use treasury-call to call as the treasury or "
+			 "its Safe",
 			 t->number);
 }
 
@@ -220,6 +263,39 @@ static enum err fill_call(const struct trial *t,
 	if (!e && omitted->returns)
 		fill_returns(t, omitted);
 	return e;
+}
+
+/* An equal share can be too small for one expensive call. Give the spare gas of
+ * the successful calls to the first treasury-call that reverted. Returns false
+ * if there is nothing to give. */
+static bool move_spare_gas(struct action *actions,
+			   const struct call_omitted *omitted, uint32_t count,
+			   const json_t *simulation)
+{
+	const json_t *results = json_object_get(simulation, "calls");
+	struct action_call *needy = NULL;
+	uint64_t spare[ACTIONS_MAX] = {0}, total = 0;
+
+	for (uint32_t i = 0, at = 0; i < count; i++) {
+		const json_t *result = json_array_get(results, at);
+		const uint64_t used = json_get_number(result, "gas_used");
+
+		at += action_chain(&actions[i]) != 0;
+		if (!omitted[i].gas || actions[i].kind != ACTION_TREASURY_CALL)
+			continue;
+		if (json_get_flag(result, "reverted"))
+			needy = needy ? needy : &actions[i].call;
+		else if (used < BATCH_GAS &&
+			 2 * used + RESERVE_GAS < actions[i].call.gas)
+			spare[i] = actions[i].call.gas - 2 * used - RESERVE_GAS;
+	}
+	for (uint32_t i = 0; needy && i < count; i++) {
+		if (spare[i] > 0)
+			actions[i].call.gas -= spare[i];
+		needy->gas += spare[i];
+		total += spare[i];
+	}
+	return total > 0;
 }
 
 enum err call_defaults_fill(struct cli *cli, struct action *actions,
@@ -250,12 +326,20 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 	e = actions_check_form(&list, text);
 	if (e)
 		return e;
-	simulation = simulate(cli, &list, arena, &error);
+	simulation = simulate(cli, TYPE_CONSTITUTIONAL, &list, arena, &error);
+	if (!simulation && error.code == ERR_CHAIN_CONTRACTS)
+		return err_set(text, error.code, "%s", error.message);
+	if (move_spare_gas(actions, omitted, count, simulation)) {
+		json_decref(simulation);
+		simulation = simulate(cli, TYPE_CONSTITUTIONAL, &list, arena,
+				      &error);
+	}
 	for (uint32_t i = 0; !e && i < count; i++) {
 		const struct trial t = {
 			.cli = cli,
 			.number = i + 1,
 			.call = &actions[i].call,
+			.by_treasury = actions[i].kind == ACTION_TREASURY_CALL,
 			.simulation = simulation,
 			.result = json_array_get(
 				json_object_get(simulation, "calls"), at),
@@ -263,8 +347,7 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			.text = text,
 		};
 
-		at += actions[i].kind == ACTION_CALL ||
-		      actions[i].kind == ACTION_TRANSFER;
+		at += action_chain(&actions[i]) != 0;
 		if (actions[i].kind == ACTION_CALL)
 			warn_of_sender(&t);
 		e = fill_call(&t, &omitted[i]);
@@ -274,5 +357,35 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			      "verified; add gas=N and code=HASH to choose "
 			      "them yourself");
 	json_decref(simulation);
+	return e;
+}
+
+enum err call_targets_check(struct cli *cli, uint32_t type,
+			    const struct action_list *actions,
+			    struct err_text *text)
+{
+	static const char RESERVED[] = "ReservedTarget(";
+	struct admin_error error;
+	bool has_call = false;
+	struct arena arena;
+	enum err e = ERR_OK;
+
+	for (uint32_t i = 0; i < actions->count; i++)
+		has_call |= actions->list[i].kind == ACTION_TREASURY_CALL;
+	if (!has_call || type == TYPE_CONSTITUTIONAL)
+		return ERR_OK;
+	arena_init(&arena, 2 * ACTIONS_BYTES_MAX);
+
+	json_t *simulation = simulate(cli, type, actions, &arena, &error);
+	const char *reason = json_get_text(simulation, "reason");
+
+	if (strncmp(reason, RESERVED, strlen(RESERVED)) == 0)
+		e = err_set(
+			text, ERR_ACTION_NOT_ALLOWED,
+			"%.42s controls the treasury, so only a constitutional "
+			"proposal can call it as the treasury",
+			reason + strlen(RESERVED));
+	json_decref(simulation);
+	arena_fini(&arena);
 	return e;
 }

@@ -25,4 +25,10 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			    struct arena *arena,
 			    struct err_text *text) MUST_USE;
 
+/* Return ERR_ACTION_NOT_ALLOWED if a simulation shows that a treasury-call
+ * needs a constitutional proposal. Only the chain knows the Safe's modules. */
+enum err call_targets_check(struct cli *cli, uint32_t type,
+			    const struct action_list *actions,
+			    struct err_text *text) MUST_USE;
+
 #endif

@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/u128.h"
 #include "cli/core/amounts.h"
+#include "cli/core/call_text.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
@@ -102,6 +103,7 @@ static void print_actions(FILE *out, const struct cli *cli,
 
 		action_words(words, a, amounts_unit());
 		fprintf(out, INDENT "if it wins: %s\n", words);
+		call_text_print(out, a, words);
 		if (a->kind == ACTION_REGISTRARS)
 			seated = a->registrars.members;
 		else if (a->kind == ACTION_COUNCIL)

@@ -6,6 +6,7 @@
 #include "base/arena.h"
 #include "base/hex.h"
 #include "cli/core/amounts.h"
+#include "cli/core/call_text.h"
 #include "governance/prose.h"
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
@@ -86,6 +87,7 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 	for (uint32_t i = 0; i < actions->count; i++) {
 		action_words(words, &actions->list[i], amounts_unit());
 		fprintf(out, "  %u. %s\n", i + 1, words);
+		call_text_print(out, &actions->list[i], words);
 		if (actions->list[i].kind == ACTION_REGISTRARS)
 			tell_keys(out, actions->list[i].registrars.members);
 		if (actions->list[i].kind == ACTION_TRUSTEES)

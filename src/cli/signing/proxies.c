@@ -4,7 +4,7 @@
 
 static bool is_unbound(const struct action *a)
 {
-	return a->kind == ACTION_CALL &&
+	return action_is_call(a) &&
 	       evm_address_is_zero(&a->call.implementation);
 }
 
@@ -18,7 +18,7 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 	for (uint32_t i = 0; i < count; i++) {
 		const json_t *call = json_array_get(calls, at);
 
-		at += list[i].kind == ACTION_CALL ||
+		at += action_is_call(&list[i]) ||
 		      list[i].kind == ACTION_TRANSFER;
 		if (!is_unbound(&list[i]) ||
 		    !evm_address_parse(&behind,

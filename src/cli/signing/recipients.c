@@ -138,7 +138,7 @@ static bool payment_of_call(struct payment *p, const struct action_call *action)
 /* Returns false if the action names no recipient. */
 static bool payment_of(struct payment *p, const struct action *a)
 {
-	if (a->kind == ACTION_CALL)
+	if (action_is_call(a))
 		return payment_of_call(p, &a->call);
 	if (a->kind == ACTION_TRANSFER) {
 		*p = (struct payment){.kind = PAYS_TRANSFER,

@@ -2,6 +2,7 @@
 
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/call_defaults.h"
 #include "cli/signing/sign.h"
 #include "governance/actions/descriptor.h"
 #include "governance/proposals/contents.h"
@@ -55,13 +56,15 @@ static bool node_refuses(struct cli *cli, uint32_t type,
 
 	for (uint32_t i = 0; !refuses && i < count; i++) {
 		if (!has_kind(&lists[i], ACTION_CALL) &&
+		    !has_kind(&lists[i], ACTION_TREASURY_CALL) &&
 		    (is_chain_known || !has_kind(&lists[i], ACTION_TRANSFER)))
 			continue;
 
 		json_t *result = preview(cli, type_params(type), &lists[i]);
 
 		refuses = json_get_number(json_object_get(result, "error"),
-					  "code") == ERR_ACTION_NOT_ALLOWED;
+					  "code") == ERR_ACTION_NOT_ALLOWED ||
+			  call_targets_check(cli, type, &lists[i], NULL);
 		is_chain_known = true;
 		json_decref(result);
 	}

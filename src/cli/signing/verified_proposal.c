@@ -160,7 +160,7 @@ int verified_proposal_present(const struct verified_proposal *r,
 {
 	if (cli->format == FORMAT_TABLE) {
 		print_proposal(r, cli);
-		assets_print_payments(assets, cli, &r->actions);
+		assets_print_payments(assets, cli, r->number, &r->actions);
 	}
 	if (expected && !hash_equal(expected, &r->id))
 		return cli_fail_code(cli, ERR_OTHER_PROPOSAL,

@@ -1,6 +1,7 @@
 #include "governance/bridge/treasury_calls.h"
 
 #include "crypto/evm_word.h"
+#include "governance/bridge/chains.h"
 #include "governance/internal.h"
 
 #include <inttypes.h>

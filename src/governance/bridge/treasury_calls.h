@@ -3,7 +3,10 @@
 #ifndef BCAI_GOVERNANCE_BRIDGE_TREASURY_CALLS_H
 #define BCAI_GOVERNANCE_BRIDGE_TREASURY_CALLS_H
 
-#include "governance/bridge/chains.h"
+#include "governance/bridge/mainchain.h"
+#include "governance/proposals/actions.h"
+
+struct chain_entry;
 
 /* Count a validator's report of kind SEEN_TREASURY. */
 void treasury_report_apply(struct governance *g, struct chain_entry *c,

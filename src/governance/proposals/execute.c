@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "base/span.h"
 #include "governance/authority/floors.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/internal.h"
 #include "governance/elections/enact.h"
 #include "governance/offices/offices.h"
@@ -635,15 +636,15 @@ static void stage_transfer(struct change *out, const struct action_transfer *t)
 
 	evm_address_format(to, &t->to);
 	evm_address_format(token, &t->token);
-	u256_format_decimal(amount, &t->amount,
-			    t->has_token ? 0 : U256_COIN_PLACES);
-	snprintf(out->what, sizeof(out->what), "treasury on chain %" PRIu64,
-		 t->chain);
-	snprintf(out->from, sizeof(out->from), "%s %s%s", amount,
-		 t->has_token		    ? "base units of "
-		 : strcmp(amount, "1") == 0 ? "coin"
-					    : "coins",
-		 t->has_token ? token : "");
+	u256_format(amount, &t->amount);
+	snprintf(out->what, sizeof(out->what), "treasury on %s",
+		 chain_label(t->chain).text);
+	if (t->has_token)
+		snprintf(out->from, sizeof(out->from), "%s base units of %s",
+			 amount, token);
+	else
+		snprintf(out->from, sizeof(out->from), "%s",
+			 coin_amount(t->chain, &t->amount).text);
 	snprintf(out->to, sizeof(out->to), "%s", to);
 	snprintf(out->when, sizeof(out->when), "when executed on the chain");
 }
@@ -656,8 +657,8 @@ static void stage_call(struct change *out, const struct action *a)
 	evm_address_format(target, &c->target);
 	if (c->data.size >= 4)
 		hex_encode(selector, c->data.data, 4);
-	snprintf(out->what, sizeof(out->what), "contract %s on chain %" PRIu64,
-		 target, c->chain);
+	snprintf(out->what, sizeof(out->what), "contract %s on %s", target,
+		 chain_label(c->chain).text);
 	out->from[0] = '\0';
 	snprintf(out->to, sizeof(out->to),
 		 "called with %s, %zu bytes, by the %s", selector, c->data.size,

@@ -1,6 +1,8 @@
 #include "node/api/chains.h"
 
+#include "admin/json/abi_text.h"
 #include "bridge/bridge.h"
+#include "chain/call_result.h"
 #include "chain/describe.h"
 #include "node/state.h"
 
@@ -74,8 +76,11 @@ void backend_describe_call(void *ctx, char *out, size_t size,
 			   const struct chain_call *call,
 			   const struct chain_contracts *ours)
 {
+	const struct chain_call proposed = call_as_proposed(call);
+
 	(void)ctx;
 	chain_call_describe(out, size, &call->target, call->data, ours);
+	abi_call_reword(out, size, &proposed);
 }
 
 void backend_describe_refusal(void *ctx, char *out, size_t size,

@@ -91,43 +91,56 @@ static void what_people_write_is_what_they_read_again(void **state)
 		{"upgrade 2 " K64 " 120000", "upgrade to protocol version 2 "
 					     "from height 120000, build " K64},
 		{"transfer 1 coin 0x" A40 " 1500000000000000000",
-		 "transfer 1.5 coins on chain 1 to " E40},
+		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5coins",
-		 "transfer 1.5 coins on chain 1 to " E40},
+		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 1 COIN eth:0x" A40 " 1.5Coin",
-		 "transfer 1.5 coins on chain 1 to " E40},
+		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 7 coin eip155:7:0x" A40 " 1.5coins",
 		 "transfer 1.5 coins on chain 7 to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5e18",
-		 "transfer 1.5 coins on chain 1 to " E40},
+		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 5 " A40 " " A40 " 7",
 		 "transfer 7 base units of " E40 " on chain 5 to " E40},
 		{"call 1 0x" A40 " 0x12345678 gas=5 code=" K64 " value=9",
-		 "call " E40 " on chain 1: selector 12345678, 4 bytes, "
-		 "0.000000000000000009 coins, gas 5"},
+		 "call " E40 " on Ethereum (chain 1) as the gateway: selector "
+		 "12345678, 4 bytes, "
+		 "0.000000000000000009 ETH, gas 5; the treasury pays, but the "
+		 "gateway receives the result"},
 		{"call 1 " A40 " 0x gas=5 code=" K64
 		 " value=0 implementation=" A40,
-		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
+		 "call " E40 " on Ethereum (chain 1) as the gateway: selector "
+		 "none, 0 bytes, 0 ETH, "
 		 "gas 5, only if its implementation is " E40},
 		{"call 1 " A40 " 0x gas=5 code=" K64 " returns=true",
-		 "call " E40 " on chain 1: selector none, 0 bytes, 0 coins, "
+		 "call " E40 " on Ethereum (chain 1) as the gateway: selector "
+		 "none, 0 bytes, 0 ETH, "
 		 "gas 5; it must return true"},
 		{"call 1 " A40 " 0x18160ddd gas=5 code=" K64
 		 " returns=any sig=totalSupply()(uint256)",
-		 "call " E40
-		 " on chain 1: selector 18160ddd, 4 bytes, 0 coins, "
+		 "call " E40 " on Ethereum (chain 1) as the gateway: selector "
+		 "18160ddd, 4 bytes, 0 ETH, "
 		 "gas 5"},
+		{"treasury-call 100 " A40
+		 " f(uint64 n, (int8,bool), string)(bool) 1.5e6 [-1, true] \"a "
+		 "\\\"(\\u202e\" value=2xdai gas=5 code=" K64,
+		 "call " E40 " on Gnosis (chain 100) as the treasury: f(n: "
+		 "1500000, (-1, true), \"a \\\"(\\u202E\") [named "
+		 "by the proposer], 2 xDAI, gas 5"},
 		{"reconcile 1 -12.500000",
-		 "set the correction of the vault balance on chain 1 to -12.5 "
+		 "set the correction of the vault balance on Ethereum (chain "
+		 "1) to -12.5 "
 		 "tokens"},
 		{"reconcile 1 +3", "set the correction of the vault balance on "
-				   "chain 1 to 3 tokens"},
+				   "Ethereum (chain 1) to 3 tokens"},
 		{"office \"Audit committee\" none",
 		 "abolish the office Audit committee"},
-		{"close-chain 1", "close chain 1 and give up its contracts, "
-				  "with all funds that they still contain"},
+		{"close-chain 1",
+		 "close Ethereum (chain 1) and give up its contracts, "
+		 "with all funds that they still contain"},
 		{"close-chain 1 stake-to=" A40,
-		 "close chain 1 and give up its contracts, after paying all "
+		 "close Ethereum (chain 1) and give up its contracts, after "
+		 "paying all "
 		 "tokens in the vault to " E40
 		 "; funds in the treasury are lost"},
 		{"override 12", "override the veto of proposal #12"},

@@ -1,0 +1,97 @@
+#include "cli/core/call_text.h"
+
+#include "admin/json/abi_text.h"
+#include "admin/json/json.h"
+#include "base/arena.h"
+#include "base/hex.h"
+#include "chain/describe.h"
+#include "cli/core/cli.h"
+
+#include <stdlib.h>
+
+#define INDENT "          "
+
+/* The simulation explains the gateway's calls of our contracts' functions. */
+static bool is_own_function(const struct action *a)
+{
+	if (a->kind != ACTION_CALL || a->call.signature.size > 0)
+		return false;
+
+	json_t *decoded =
+		chain_call_decode(&a->call.target, a->call.data, NULL);
+	const bool is_known = json_get_text(decoded, "function")[0] != '\0';
+
+	json_decref(decoded);
+	return is_known;
+}
+
+void call_text_print(FILE *out, const struct action *action, const char *words)
+{
+	const struct action_call *c = &action->call;
+
+	if (!action_is_call(action) || c->data.size == 0)
+		return;
+
+	char *text = abi_call_text(c->signature, c->data);
+
+	if (text && !strstr(words, text))
+		fprintf(out, INDENT "%s\n", text);
+	if (!text && !is_own_function(action)) {
+		text = mem_alloc(2 * c->data.size + 1);
+		hex_encode(text, c->data.data, c->data.size);
+		fprintf(out, INDENT "%s: 0x%s\n",
+			c->signature.size > 0
+				? "WARNING: the proposer's function signature "
+				  "does not match the data"
+				: "not decoded, because the proposal has no "
+				  "function signature",
+			text);
+	}
+	free(text);
+}
+
+void call_text_print_json(FILE *out, const json_t *action)
+{
+	const char *digits = json_get_text(action, "data");
+	const size_t size = strlen(digits) / 2;
+	uint8_t *data = mem_alloc(size + 1);
+	const struct action a = {
+		.kind = (enum action_kind)action_kind_from_name(
+			json_get_text(action, "kind")),
+		.call = {.data = {data, size},
+			 .signature =
+				 cli_bytes(json_get_text(action, "signature"))},
+	};
+
+	if (hex_decode(data, size, digits, strlen(digits)))
+		call_text_print(out, &a, json_get_text(action, "words"));
+	free(data);
+}
+
+void call_text_print_balances(FILE *out, const json_t *simulation)
+{
+	const char *traced = json_get_text(simulation, "traced");
+	const json_t *rows = json_object_get(simulation, "treasury");
+
+	if (!traced[0] || !json_get_flag(simulation, "ok"))
+		return;
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+
+		fprintf(out, "would change  %s: %s -> %s\n",
+			json_get_text(row, "what"), json_get_text(row, "from"),
+			json_get_text(row, "to"));
+	}
+	if (strcmp(traced, "partial") == 0)
+		fputs("WARNING: other balances of the treasury can change too; "
+		      "the simulation could not read all of them\n",
+		      out);
+	else if (strcmp(traced, "complete") != 0)
+		fputs("the node's RPC endpoint cannot simulate the changes of "
+		      "the treasury's balances\n",
+		      out);
+	else if (json_array_size(rows) == 0)
+		fputs("the simulation found no change of the treasury's "
+		      "balances\n",
+		      out);
+}

@@ -1,0 +1,86 @@
+#include "cli/signing/safe_import.h"
+
+#include "base/text.h"
+#include "cli/signing/safe_batch.h"
+
+#include <stdlib.h>
+
+#define BLANKS	" \t"
+#define KEYWORD "import"
+
+const char *safe_import_path(const char *spec)
+{
+	spec += strspn(spec, BLANKS);
+	if (strcspn(spec, BLANKS) != strlen(KEYWORD) ||
+	    strncmp(spec, KEYWORD, strlen(KEYWORD)) != 0)
+		return NULL;
+	spec += strlen(KEYWORD);
+	return spec + strspn(spec, BLANKS);
+}
+
+static enum err check_treasury(struct cli *cli, const struct safe_batch *batch,
+			       struct err_text *text)
+{
+	struct admin_error error;
+	json_t *chains = NULL;
+	enum err e = cli_ask(cli, "chain.status", NULL, &chains, &error);
+
+	if (e)
+		return err_set(
+			text, e,
+			"a node must confirm the file's chain and Safe: %s",
+			error.message);
+	e = safe_batch_check(batch, chains, text);
+	json_decref(chains);
+	if (!e && evm_address_is_zero(&batch->safe))
+		cli_note(cli, "warning: the file names no Safe; check that it "
+			      "was made for this network's treasury");
+	return e;
+}
+
+static enum err load(struct cli *cli, struct safe_batch *out, const char *path,
+		     struct arena *arena, struct err_text *text)
+{
+	struct err_text cause = {""};
+	char *plain = NULL;
+	enum err e = text_read_once(&plain, path, SAFE_BATCH_BYTES, NULL, text);
+
+	if (e)
+		return e;
+	e = safe_batch_parse(out, arena, plain, &cause);
+	free(plain);
+	if (!e)
+		e = check_treasury(cli, out, &cause);
+	return e ? err_set(text, e, "%s: %s", text_origin(path), cause.text)
+		 : ERR_OK;
+}
+
+enum err safe_import(struct cli *cli, const char *path,
+		     struct action actions[ACTIONS_MAX],
+		     struct call_omitted omitted[ACTIONS_MAX], uint32_t *count,
+		     struct arena *arena, struct err_text *text)
+{
+	struct safe_batch batch = {0};
+	const enum err e =
+		path[0] ? load(cli, &batch, path, arena, text)
+			: err_set(text, ERR_USAGE,
+				  "--action 'import': expected: import FILE");
+
+	if (e)
+		return e;
+	if (*count + batch.count > ACTIONS_MAX)
+		return err_set(text, ERR_TOO_LARGE,
+			       "with %s there are %u actions, but a proposal "
+			       "has at most %u",
+			       text_origin(path), *count + batch.count,
+			       ACTIONS_MAX);
+	for (uint32_t i = 0; i < batch.count; i++, (*count)++) {
+		actions[*count] = safe_batch_action(&batch.calls[i]);
+
+		const bool is_call = action_is_call(&actions[*count]);
+
+		omitted[*count] = (struct call_omitted){
+			.gas = is_call, .code = is_call, .returns = is_call};
+	}
+	return ERR_OK;
+}

@@ -1,0 +1,168 @@
+"""Transaction Builder files, readable calls and simulated balances, with a real Safe. Skipped
+without anvil."""
+
+import json
+import pathlib
+import subprocess
+
+import pytest
+
+from lib.assertions import expect, expect_in
+from lib.chain_network import verified_network, wait_outcome, wait_status
+from lib.decisions import FRIEND, OTHER, vote_for
+from lib.endpoint import Refusal
+from lib.evm import COIN
+from lib.gateway_calls import send_as
+from lib.output import plain
+from lib.providers import behind
+from lib.safe import create_safe
+
+pytestmark = pytest.mark.idle
+
+# Credits the value to the caller without a log, and returns the credit of its first argument.
+WRAPPER_CODE = "0x343354013355600435545f5260205ff3"
+# Stores 60 new words, which costs 1.3 million gas.
+EXPENSIVE_CODE = "0x" + "".join(f"600160{slot:02x}55" for slot in range(60))
+WRAPPER, SELLER, EXPENSIVE, MODULE = ("0x" + digits * 20 for digits in ("71", "72", "73", "74"))
+
+
+def method(to, name, value=0, /, **inputs):
+    """A transaction as the Builder writes it. Each input is a type and a value."""
+    return {"to": to, "value": str(value), "data": None,
+            "contractMethod": {"name": name, "inputs": [
+                {"name": key, "type": kind} for key, (kind, _) in inputs.items()]},
+            "contractInputsValues": {key: str(text) for key, (_, text) in inputs.items()}}
+
+
+class Dao:
+    """A network whose Safe has 10 coins and 1,000 tokens."""
+
+    def __init__(self, context):
+        self.net, self.node, self.chain = _, _, chain = verified_network(context, stagger_ms=None)
+        self.path = pathlib.Path(context.folder, "Transactions Batch.json")
+        self.artefacts = json.loads((context.source / "contracts/artefacts.json").read_text())
+        self.safe = create_safe(chain, FRIEND)
+        self.token = self.create("GovernanceToken", self.safe, hex(1000 * COIN))
+        for address, code in ((chain.treasury, self.module_code()),
+                              (WRAPPER, WRAPPER_CODE), (EXPENSIVE, EXPENSIVE_CODE), (MODULE, "0x00")):
+            chain.rpc("anvil_setCode", address, code)
+        for each in (chain.treasury, MODULE):
+            send_as(chain, self.safe, self.safe, chain.cast("calldata", "enableModule(address)", each))
+        chain.rpc("anvil_setBalance", self.safe, hex(10 * COIN))
+        self.endpoint, = behind(self.net, "plain", stagger_ms=500)
+        wait_status(self.node, "the Safe is known", lambda row: "safe" in row and "treasury_calls" in row)
+
+    def module_code(self):
+        """The treasury of a second deployment, rebound to the network's gateway."""
+        chain, signers = self.chain, self.path.with_name("signers.csv")
+        signers.write_text(f"{FRIEND},100\n")
+        made = self.node.cli(
+            "chain", "deploy", "--endpoint", chain.url, "--payer", "faucet", "--config",
+            str(self.path.with_name("second.yaml")), "--members", str(signers), "--token", chain.token,
+            "--safe", self.safe, "--limit", "stake=5tokens", expect=0).data["contracts"]
+        return chain.rpc("eth_getCode", made["treasury"], "latest").replace(
+            made["gateway"][2:].lower(), chain.gateway[2:].lower())
+
+    def create(self, name, *words):
+        code = self.artefacts[name]["creation"] + "".join(word[2:].zfill(64) for word in words)
+        return self.chain.send("--create", code)["contractAddress"]
+
+    def file(self, rows, encoding="utf-8", **fields):
+        self.path.write_text(json.dumps({
+            "version": "1.0", "chainId": str(self.chain.id), "transactions": rows,
+            "meta": {"name": "März", "createdFromSafeAddress": self.safe}, **fields},
+            indent=2, ensure_ascii=False), encoding, newline="\r\n")
+        return f"import {self.path}"
+
+    def submit(self, action, *options, code=0):
+        return self.node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Batch",
+                             "--action", action, *options, expect=code).data
+
+    def text(self, *words):
+        """Both output streams of a command over HTTP."""
+        done = subprocess.run(
+            [pathlib.Path(self.net.build, "bcai-gov"), "--keys", self.net.keys, *words, "--node",
+             self.net.up["nodes"][0]["http"], "--genesis-hash", self.node.status()["genesis_hash"]],
+            stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120, check=False)
+        expect(done.stderr, done.returncode, 0)
+        return done.stderr + done.stdout
+
+
+def test_imported_file_is_read_and_executed(context):
+    """Voters see the calls and the Safe's balances for a file with 50 payments, and the Safe then
+    does exactly that. Unsuitable files are refused with the cause."""
+    dao = Dao(context)
+    chain = dao.chain
+    payees = [f"0x55{number:038}" for number in range(50)]
+    rows = [method(WRAPPER, "deposit", 3 * COIN),
+            method(dao.token, "approve", guy=("address", OTHER), wad=("uint256", 25 * COIN // 10)),
+            *(method(dao.token, "transfer", to=("address", payee), value=("uint256", 2 * COIN))
+              for payee in payees)]
+    for given, fields, code, cause in (
+            (rows, {"chainId": "1"}, 3, "is for Ethereum (chain 1)"),
+            (rows, {"meta": {"createdFromSafeAddress": OTHER}}, 3, "but the network's Safe is"),
+            (rows * 2, {}, 1, "104 transactions, but a proposal has at most 64"),
+            ([rows[0], {"to": WRAPPER, "data": "0x" + "00" * 8193}], {}, 1, "transaction 2: data has 8193"),
+            ([method(dao.token, "missing")], {}, 3, "action 1, because the simulation fails")):
+        expect_in(cause, dao.submit(dao.file(given, **fields), code=code)["error"]["message"])
+
+    number = dao.submit(dao.file(rows, "utf-16"))["proposal"]
+    proposal = dao.node.rpc("proposal.get", proposal=number)
+    expect("type and kinds", (proposal["type"], [action["kind"] for action in proposal["actions"]]),
+           ("treasury", ["treasury-call"] * 2 + ["transfer"] * 50))
+    shown = plain(dao.net, "proposal", "show", str(number))
+    for wanted in ("as the treasury: deposit() [named by the proposer], 3 coins",
+                   "lets the spender take 2.5 of these tokens", "the treasury's coins: 10 -> 7",
+                   f"({WRAPPER}): 0 -> {3 * COIN}", "): 1000 -> 900"):
+        expect_in(wanted, shown)
+    dao.net.wait_state(number, "voting")
+    expect_in("the treasury's coins: 10 -> 7",
+              dao.text("vote", str(number), "for", "--as", "henry_dao", "--dry-run", "--timeout", "60"))
+    vote_for(dao.net, [number])
+    wait_outcome(dao.net, number)
+    balance = "balanceOf(address)(uint256)"
+    expect("wrapped", chain.call(WRAPPER, balance, dao.safe), 3 * COIN)
+    expect("approved", chain.call(dao.token, "allowance(address,address)(uint256)", dao.safe, OTHER),
+           25 * COIN // 10)
+    expect("paid", {chain.call(dao.token, balance, payee) for payee in payees}, {2 * COIN})
+    expect_in("deposit()", plain(dao.net, "execution", "show", str(number)))
+
+
+@pytest.mark.slow
+def test_simulation_reports_only_what_it_has_read(context):
+    """Tokens are found through logs, and missing balances and undecodable calls are reported."""
+    dao = Dao(context)
+    chain = dao.chain
+
+    def trial(action):
+        return dao.text("proposal", "submit", "--as", "henry_dao", "--title", "Trial", "--dry-run",
+                        "--action", action)
+
+    # The seller passes the data after the selector on to a token that no action names.
+    bought = dao.create("GovernanceToken", SELLER, hex(9 * COIN))
+    chain.rpc("anvil_setCode", SELLER, f"0x365f5f375f5f3660045f73{bought[2:]}5af100")
+    data = "0x12345678" + chain.cast("calldata", "transfer(address,uint256)", dao.safe, 4 * COIN)[2:]
+    shown = trial(dao.file([{"to": SELLER, "value": "0", "data": data}], "utf-8-sig"))
+    expect_in(f"({bought}): 0 -> 4", shown.lower())
+    expect_in(f"no function signature: {data}", shown)
+
+    numbers = list(range(10 ** 9, 10 ** 9 + 60))
+    shown = trial(f"call {chain.id} {WRAPPER} setRates(uint64[] rates) {numbers} value=1coin")
+    expect_in(f"          setRates(rates: {numbers}) [named by the proposer]", shown)
+    expect_in("the treasury pays, but the gateway receives the result", shown)
+
+    reserved = f"treasury-call {chain.id} {MODULE} f()"
+    expect("type", dao.submit(reserved, "--dry-run")["type"], "constitutional")
+    expect_in("only a constitutional", dao.submit(reserved, "--type", "treasury", code=1)["error"]["message"])
+
+    # One call needs more than an equal share of the gas, and there are too many contracts.
+    targets = [f"0x66{number:038}" for number in range(16)]
+    for target in targets:
+        chain.rpc("anvil_setCode", target, "0x00")
+    run = dao.submit(dao.file([method(to, "f") for to in (*targets, EXPENSIVE)]), "--dry-run")["simulation"]
+    expect("17 contracts", (run["ok"], run["traced"]), (True, "partial"))
+
+    def refuse(*_):
+        raise Refusal("own", -32601, "no such method")
+    dao.endpoint.own_eth_simulateV1 = refuse
+    expect_in("cannot simulate the changes", trial(dao.file([method(WRAPPER, "deposit", COIN)])))
