@@ -20,6 +20,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/fixtures.js \
 	contracts/fixtures.json \
 	contracts/fixtures/OracleGovernor.sol \
+	contracts/fixtures/OtherTokens.sol \
 	contracts/fixtures/VotingTokens.sol \
 	contracts/foundry.toml \
 	contracts/gas.js \

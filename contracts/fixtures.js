@@ -6,10 +6,12 @@ const path = require("path");
 
 const SOURCES = {
 	BlockToken: "VotingTokens",
+	Collection: "OtherTokens",
 	CompoundToken: "VotingTokens",
 	NoVotesToken: "VotingTokens",
 	OddClockToken: "VotingTokens",
 	OracleGovernor: "OracleGovernor",
+	SecondsEscrow: "OtherTokens",
 	TimestampToken: "VotingTokens",
 };
 

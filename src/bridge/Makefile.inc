@@ -34,11 +34,13 @@ libbridge_a_SOURCES = \
 	src/bridge/observations.c src/bridge/observations.h \
 	src/bridge/power/calls.c src/bridge/power/calls.h \
 	src/bridge/power/confirm.c src/bridge/power/confirm.h \
+	src/bridge/power/history.c src/bridge/power/history.h \
 	src/bridge/power/readings.c src/bridge/power/readings.h \
 	src/bridge/power/routes.c src/bridge/power/routes.h \
 	src/bridge/power/screen.c src/bridge/power/screen.h \
 	src/bridge/power/sites.c src/bridge/power/sites.h \
 	src/bridge/power/sponsor.c src/bridge/power/sponsor.h \
+	src/bridge/power/supply.c src/bridge/power/supply.h \
 	src/bridge/power/wire.c src/bridge/power/wire.h \
 	src/bridge/power/work.c src/bridge/power/work.h \
 	src/bridge/proxy_check.c src/bridge/proxy_check.h \

@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "chain/abi.h"
+#include "chain/answer.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
 
@@ -17,21 +18,44 @@
 #define SCREEN_HAS_POWER      (UINT64_C(1) << 56)
 #define SCREEN_WALLET_REFUSES (UINT64_C(2) << 56)
 
-static const char *votes_function(bool is_compound)
+static const char *votes_function(const struct power_token *token)
 {
-	return is_compound ? "getPriorVotes(address,uint256)"
-			   : "getPastVotes(address,uint256)";
+	if (token->source == TOKEN_SOURCE_BALANCES)
+		return "balanceOf(address)";
+	return token->source == TOKEN_SOURCE_COMPOUND
+		       ? "getPriorVotes(address,uint256)"
+		       : "getPastVotes(address,uint256)";
 }
 
-json_t *token_request_votes(const struct evm_address *token, bool is_compound,
+json_t *token_request_votes(const struct power_token *token,
 			    const struct evm_address *holder,
 			    uint64_t timepoint)
 {
 	const struct hash arguments[] = {abi_address_word(holder),
 					 abi_number_word(timepoint)};
 
-	return view_request_with(token, votes_function(is_compound), arguments,
-				 2, NULL);
+	if (token->source == TOKEN_SOURCE_BALANCES)
+		return view_request_about(&token->address,
+					  votes_function(token), holder,
+					  &timepoint);
+	return view_request_with(&token->address, votes_function(token),
+				 arguments, 2, NULL);
+}
+
+json_t *token_request_total(const struct evm_address *token,
+			    const uint64_t *block)
+{
+	return view_request(token, "totalSupply()", block);
+}
+
+json_t *token_request_base(const struct power_token *token, uint64_t block,
+			   uint64_t timepoint)
+{
+	if (token->source == TOKEN_SOURCE_ERC5805)
+		return token_request_supply(&token->address, timepoint);
+	return token_request_total(
+		&token->address,
+		token->clock == TOKEN_CLOCK_BLOCK ? &timepoint : &block);
 }
 
 json_t *token_request_supply(const struct evm_address *token,
@@ -100,8 +124,9 @@ void token_screen_item_write(struct writer *w,
 		write_signature_call(w, item->digest, item->signature);
 }
 
-json_t *token_request_screen(const struct evm_address *token, bool is_compound,
-			     unsigned unit_exponent, struct bytes items)
+/* balanceOf ignores the timepoint that follows its argument. */
+json_t *token_request_screen(const struct power_token *token,
+			     struct bytes items, const uint64_t *block)
 {
 	const struct bytes code = chain_creation_code("PowerScreen");
 	const size_t head = (size_t)SCREEN_ARGUMENTS * EVM_WORD_BYTES;
@@ -109,18 +134,19 @@ json_t *token_request_screen(const struct evm_address *token, bool is_compound,
 	struct hash selector = {{0}};
 	struct writer w;
 
-	abi_selector(selector.b, votes_function(is_compound));
+	abi_selector(selector.b, votes_function(token));
 	writer_init(&w, mem_alloc(size), size);
 	write_bytes(&w, code.data, code.size);
-	word_write_address(&w, token);
+	word_write_address(&w, &token->address);
 	word_write_hash(&w, &selector);
-	word_write_u64(&w, unit_exponent);
+	word_write_u64(&w, token->unit_exponent);
 	word_write_u64(&w, head);
 	abi_write_bytes(&w, items.data, items.size);
 
-	json_t *request = json_pack("[s[{soso}s]]", "eth_call", "data",
-				    json_data(w.data, w.size), "gas",
-				    json_quantity(SCREEN_GAS), "latest");
+	json_t *request = json_pack(
+		"[s[{soso}o]]", "eth_call", "data", json_data(w.data, w.size),
+		"gas", json_quantity(SCREEN_GAS),
+		block ? json_quantity(*block) : json_string("latest"));
 
 	free(w.data);
 	return request;
@@ -135,6 +161,11 @@ json_t *token_request_header(uint64_t number)
 json_t *token_request_tagged(const char *tag)
 {
 	return json_pack("[s[sb]]", "eth_getBlockByNumber", tag, false);
+}
+
+const json_t *token_last_result(const json_t *results, size_t position)
+{
+	return json_array_get(results, json_array_size(results) - position);
 }
 
 bool token_amount(struct u256 *out, const json_t *result)
@@ -195,4 +226,30 @@ bool token_header(struct token_header *out, const json_t *result)
 			      json_object_get(result, "hash")) &&
 	       json_read_data(out->parent.b, HASH_BYTES,
 			      json_object_get(result, "parentHash"));
+}
+
+bool token_header_is_missing(const json_t *result)
+{
+	json_t *request = token_request_header(0);
+	const enum chain_gap gap = chain_result_gap(request, result);
+
+	json_decref(request);
+	return gap == CHAIN_GAP_NULL || gap == CHAIN_GAP_HISTORY;
+}
+
+uint64_t token_clock_at(const struct power_token *token,
+			const struct token_header *header)
+{
+	if (token->clock == TOKEN_CLOCK_TIMESTAMP)
+		return header->time_s;
+	return token->clock == TOKEN_CLOCK_L1_BLOCK ? header->l1_number
+						    : header->number;
+}
+
+uint64_t token_timepoint(const struct power_token *token,
+			 const struct token_header *header)
+{
+	return token->source == TOKEN_SOURCE_BALANCES
+		       ? header->number
+		       : token_clock_at(token, header) - 1;
 }

@@ -26,6 +26,7 @@ libcli_a_SOURCES = \
 	src/cli/power/founding.c src/cli/power/founding.h \
 	src/cli/power/holder.c \
 	src/cli/power/link.c \
+	src/cli/power/old_state.c src/cli/power/old_state.h \
 	src/cli/power/token_probe.c src/cli/power/token_probe.h \
 	src/cli/power/verify.c \
 	src/cli/signing/attestation.c src/cli/signing/attestation.h \

@@ -132,6 +132,12 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_FOREIGN_BATCHES);
 	if (p->kind == PAYLOAD_CHAIN_SIGN && p->chain_sign.lost)
 		require(&since, PROTOCOL_LOST_BATCHES);
+	if (p->kind == PAYLOAD_POWER_PAGE && p->power_page.kind == PAGE_LOSS)
+		require(&since, PROTOCOL_LOST_READINGS);
+	if (p->kind == PAYLOAD_POWER_PAGE &&
+	    p->power_page.kind == PAGE_READING &&
+	    p->power_page.data.size > READING_POINT_BYTES)
+		require(&since, PROTOCOL_READ_SUPPLY);
 	if (p->kind == PAYLOAD_LINK && p->link.recovery)
 		require(&since, PROTOCOL_WALLET_RECOVERY);
 	if (p->kind == PAYLOAD_UNDELEGATE && p->undelegate.has_principal)

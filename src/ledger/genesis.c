@@ -437,14 +437,20 @@ static enum err check_equal(const struct genesis *g, struct err_text *text)
 /* SPEC token-power 2. */
 static enum err check_token(const struct genesis *g, struct err_text *text)
 {
+	const uint64_t supply = g->governance.value[PARAM_POWER_SUPPLY];
 	bool has_registrars = g->registrars.count > 0;
 
 	if (has_token(g) != (g->token.source != TOKEN_SOURCE_NONE))
 		return err_set(text, ERR_GENESIS,
 			       "power.token must be 1 if and only if the "
 			       "genesis names a token");
-	if (power_supply_check(&g->token,
-			       g->governance.value[PARAM_POWER_SUPPLY], text))
+	if (g->token.source == TOKEN_SOURCE_BALANCES &&
+	    g->protocol < PROTOCOL_TOKEN_BALANCES)
+		return err_set(text, ERR_GENESIS,
+			       "token: balances require protocol version %u",
+			       PROTOCOL_TOKEN_BALANCES);
+	if ((supply > 0 || g->protocol < PROTOCOL_READ_SUPPLY) &&
+	    power_supply_check(&g->token, supply, text))
 		return ERR_GENESIS;
 	if (!has_token(g))
 		return ERR_OK;

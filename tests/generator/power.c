@@ -38,6 +38,17 @@ static uint64_t true_base(void)
 	return base;
 }
 
+/* Sometimes the token reports a supply below its votes. */
+static uint64_t supply_at(uint64_t block)
+{
+	return block % 5 == 0 ? true_base() / 2 : true_base() + block % 1000;
+}
+
+static bool gets_lost(const struct reading *reading)
+{
+	return reading->point.block % 7 == 0;
+}
+
 void gen_found_token(struct generator *gen, struct genesis *out)
 {
 	static const struct power_token MODEL = {TOKEN_SOURCE_ERC5805,
@@ -49,6 +60,8 @@ void gen_found_token(struct generator *gen, struct genesis *out)
 						 "GOV"};
 
 	genesis_set_token(out, &MODEL);
+	if (out->protocol >= PROTOCOL_TOKEN_BALANCES && gen_one_in(gen, 2))
+		out->token.source = TOKEN_SOURCE_BALANCES;
 	out->governance.value[PARAM_POWER_OUTAGE_MS] =
 		3000 + gen_roll(gen, 20000);
 	out->governance.value[PARAM_POWER_HOLD_MAX_MS] =
@@ -162,6 +175,15 @@ static bool sends_probe(struct generator *gen)
 	       gen->now_ms / MS_SECOND % 60 < 45 && gen_one_in(gen, 2);
 }
 
+/* Earlier protocol versions must refuse the claim. */
+static bool claims_loss(struct generator *gen, const struct reading *reading,
+			bool may_lie)
+{
+	return !reading->is_lost && (gets_lost(reading) || may_lie) &&
+	       governance_reading_is_probed(gen->g, reading->epoch) &&
+	       gen_one_in(gen, 4);
+}
+
 struct actor *gen_power_page(struct generator *gen, struct payload *p)
 {
 	const size_t room = (size_t)ADDRESSES * POWER_ENTRY_BYTES_MAX;
@@ -185,10 +207,15 @@ struct actor *gen_power_page(struct generator *gen, struct payload *p)
 	if (governance_reading_is_due(gen->g, gen->now_ms) &&
 	    (!reading || gen_one_in(gen, 2))) {
 		const struct reading_point point = {
-			.block = gen->now_ms, .base = true_base() + may_lie};
+			.block = gen->now_ms,
+			.base = supply_at(gen->now_ms) + may_lie,
+			.scale = gen_one_in(gen, 8)};
 
 		page->kind = PAGE_READING;
-		reading_point_write(&w, &point);
+		reading_candidate_write(&w, &point);
+	} else if (reading && claims_loss(gen, reading, may_lie)) {
+		page->kind = PAGE_LOSS;
+		page->reading = reading->epoch;
 	} else if (reading && sends_probe(gen)) {
 		page->reading = reading->epoch;
 	} else if (reading) {
@@ -205,16 +232,19 @@ struct actor *gen_power_page(struct generator *gen, struct payload *p)
 }
 
 /* Whether the next part of the page's data agrees with the token. */
-static bool is_true(const struct power_page *page, struct reader *r)
+static bool is_true(const struct governance *g, const struct power_page *page,
+		    struct reader *r)
 {
 	struct reading_point point;
 	struct power_entry entry;
 
 	if (page->kind == PAGE_PROBE)
 		return true;
+	if (page->kind == PAGE_LOSS)
+		return gets_lost(governance_reading(g, page->reading));
 	if (page->kind == PAGE_READING) {
 		reading_point_read(r, &point);
-		return point.base == true_base();
+		return point.base == supply_at(point.block);
 	}
 	power_entry_read(r, &entry);
 	return entry.power == true_power(&entry.address, page->reading);
@@ -241,13 +271,26 @@ struct actor *gen_power_confirm(struct generator *gen, struct payload *p)
 	reader_init(&r, page->data, page->size);
 	/* Some calls fail, and a later confirmation adds their bits. */
 	for (uint32_t i = 0; i < page->count; i++)
-		if (is_true(page, &r) && page_bits_has(&wanted, i) &&
+		if (is_true(gen->g, page, &r) && page_bits_has(&wanted, i) &&
 		    !gen_one_in(gen, 40))
 			page_bits_add(&p->power_confirm.bits, i);
 	return gen_find(gen, &set->list[seat].key);
 }
 
 /* ---- The invariant ---- */
+
+static bool base_is_true(const struct governance *g, const struct proposal *p)
+{
+	const struct reading *r = governance_reading(g, p->snapshot_epoch);
+	const uint64_t supply = supply_at(r->point.block);
+	const uint64_t base = r->attested > supply ? r->attested : supply;
+	const uint64_t total = p->total.power.tokens;
+
+	if (r->is_lost && !gets_lost(r))
+		return false;
+	return p->state == STATE_VOTING ? total == base
+					: total >= supply && total <= base;
+}
 
 static bool tally_is_true(const struct governance *g, const struct proposal *p)
 {
@@ -271,7 +314,7 @@ static bool tally_is_true(const struct governance *g, const struct proposal *p)
 		if (sums[i] != p->tally.choice[i].power.tokens ||
 		    !power_is_zero(&p->tally.carried[i]))
 			return false;
-	return p->total.power.tokens == true_base();
+	return base_is_true(g, p);
 }
 
 /* Every endorser has its true power in one live reading. */

@@ -96,11 +96,12 @@ def token_chain(context, chain=CHAIN_ID):
 
 
 class Token:
-    """`kind` is BlockToken, TimestampToken, CompoundToken, OddClockToken or NoVotesToken. Amounts
-    are in whole tokens, and holders are wallets or addresses."""
+    """`kind` is BlockToken, TimestampToken, CompoundToken, OddClockToken, NoVotesToken or
+    Collection. Amounts are in whole tokens, and holders are wallets or addresses."""
 
     def __init__(self, chain, kind="BlockToken", decimals=18):
         self.chain = chain
+        self.has_votes = kind not in ("NoVotesToken", "Collection")
         self.one = 10 ** decimals
         self.address = chain.create(kind, decimals)
 
@@ -122,7 +123,8 @@ class Token:
     def fund(self, holder, tokens):
         """Mint tokens and delegate them to their holder, which is returned."""
         self.mint(holder, tokens)
-        self.delegate(holder)
+        if self.has_votes:
+            self.delegate(holder)
         return holder
 
     def balance(self, holder):

@@ -485,8 +485,8 @@ static void read_token_text(struct parser *p, struct power_token *token,
 	if (field == 0) {
 		token->source = token_source_parse(word);
 		if (!token->source)
-			fail(p,
-			     "token: the source must be erc5805 or compound");
+			fail(p, "token: the source must be balances, erc5805 "
+				"or compound");
 	} else if (field == 1) {
 		token->clock = token_clock_parse(word);
 		if (!token->clock)

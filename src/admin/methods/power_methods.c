@@ -41,6 +41,9 @@ json_t *reading_value(const struct reading *reading)
 	json_put(o, "base", json_u64(point->base));
 	json_put(o, "attested", json_u64(reading->attested));
 	json_put(o, "holders", json_count(reading->holders));
+	if (point->scale > 0)
+		json_put(o, "scale", json_count(point->scale));
+	json_put_flag(o, "lost", reading->is_lost);
 	return o;
 }
 
@@ -240,8 +243,9 @@ enum err rpc_POWER_GET_handler(struct rpc_call *call)
 
 	if (reading)
 		json_put(part, "live",
-			 json_boolean(governance_reading_is_live(
-				 g, reading->epoch)));
+			 json_boolean(!reading->is_lost &&
+				      governance_reading_is_live(
+					      g, reading->epoch)));
 	json_put(o, "token", voting_token_value(governance_token(g)));
 	json_put(o, "holders", json_count(governance_power_status(g)->holders));
 	json_put(o, "minimum",

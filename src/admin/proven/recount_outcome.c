@@ -19,6 +19,9 @@ static bool can_end_undecided(const struct recounted_vote *vote)
 		return false;
 	if (p->reason == REASON_ROLL_DOUBLED && !p->conditions.is_on_authority)
 		return false;
+	/* Only a vote with a token has no number of eligible voters. */
+	if (p->reason == REASON_READING_LOST && p->total.voters > 0)
+		return false;
 	if (!proposal_is_hidden(p))
 		return p->reason != REASON_NOT_DECRYPTED &&
 		       p->reason != REASON_NO_KEY;

@@ -167,6 +167,10 @@ json_t *expect_reading(struct proven *s, const json_t *params,
 	json_put(o, "reading",
 		 select_reading(s, &reading, params) ? reading_value(&reading)
 						     : json_null());
+	if (json_is_object(json_object_get(o, "reading")))
+		expect_absent(json_object_get(o, "reading"),
+			      json_object_get(said, "reading"),
+			      (const char *const[]){"scale", "lost", NULL});
 	return o;
 }
 

@@ -5,7 +5,7 @@
 
 const struct rpc_field TOKEN_FIELDS[] = {
 	{"source", "string", UNIT_NONE,
-	 "Interface of the token: erc5805 or compound"},
+	 "Interface of the token: balances, erc5805 or compound"},
 	{"clock", "string", UNIT_NONE,
 	 "Clock of the token: block, timestamp or l1-block"},
 	{"chain", "decimal", UNIT_ID, "EVM chain ID"},
@@ -31,6 +31,12 @@ const struct rpc_field READING_FIELDS[] = {
 	{"holders", "number", UNIT_COUNT,
 	 "Number of holders whose power has been attested"},
 	{"live", "boolean", UNIT_NONE, "Whether further power can be attested"},
+	{"scale", "number or absent", UNIT_COUNT,
+	 "Present if the supply has outgrown the unit of voting power: amounts "
+	 "of this reading and its votes are divided by 10 to this power"},
+	{"lost", "boolean or absent", UNIT_NONE,
+	 "True if the validators can no longer read it, which cancels its open "
+	 "votes"},
 	FIELDS_END};
 
 #define READING_PARAMS                                                         \

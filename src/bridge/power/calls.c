@@ -8,11 +8,10 @@
 #include "chain/token_votes.h"
 #include "crypto/keyed_uthash.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <utlist.h>
 
-#define GATHER_MS     250U /* between batches that are not full */
+#define GATHER_MS     250U /* between batches, for each call of their check */
 #define FAILED_MS     3000U
 #define PAUSE_MIN_MS  1000U
 #define PAUSE_MAX_MS  16000U
@@ -40,7 +39,7 @@ struct power_call {
 	uint64_t power;
 	uint32_t reading;
 	bool is_probe;
-	json_t *request;	  /* owned, until it is sent */
+	json_t *request;	  /* owned, until it has a result */
 	struct power_payer payer; /* zeros once it is refunded */
 	struct bucket entries;
 	struct power_call *prev, *next; /* in its queue */
@@ -166,6 +165,8 @@ static enum err begin(struct power_work *w, struct power_call **out,
 
 static void finish(struct power_call *call, enum err result, uint64_t for_ms)
 {
+	json_decref(call->request);
+	call->request = NULL;
 	call->result = result;
 	call->until_ms = for_ms ? clock_mono_ms() + for_ms : UINT64_MAX;
 }
@@ -214,8 +215,7 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 		*out = call->power;
 		return call->result;
 	}
-	if (clock_mono_ms() < all->missing_ms &&
-	    hash_equal(&all->missing, &reading->point.block_hash))
+	if (power_history_is_paused(w, reading->epoch))
 		return ERR_CHAIN_UNREACHABLE;
 
 	const enum err e = begin(w, &call, &id, payer, false);
@@ -227,9 +227,8 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 		return e;
 	call->reading = reading->epoch;
 	call->is_probe = window > 0;
-	call->request = token_request_votes(
-		&w->token->address, w->token->source == TOKEN_SOURCE_COMPOUND,
-		address, reading->point.timepoint);
+	call->request = token_request_votes(w->token, address,
+					    reading->point.timepoint);
 	DL_APPEND(all->votes_queue, call);
 	return ERR_BUSY;
 }
@@ -254,23 +253,31 @@ static uint64_t probe_window(const struct power_work *w, uint64_t time_ms)
 	return 1 + (end_ms > start_ms ? end_ms : start_ms);
 }
 
+enum err power_call_reading(struct power_work *w, const struct reading *reading,
+			    uint64_t time_ms)
+{
+	uint64_t unused = 0;
+
+	return reading->is_lost
+		       ? ERR_OK
+		       : look_up(w, &unused, reading, &w->token->address,
+				 probe_window(w, time_ms), NULL);
+}
+
 enum err power_call_probe(struct power_work *w, uint64_t time_ms)
 {
 	const struct governance *g = power_governance(w);
 	const bool has_votes = governance_probe_due_ms(g) > 0;
-	const uint64_t window = probe_window(w, time_ms);
 	enum err result = ERR_OK;
 
 	for (uint32_t i = 0; governance_live_reading(g, i); i++) {
 		const struct reading *r = governance_live_reading(g, i);
-		uint64_t unused = 0;
 
 		if (has_votes ? !governance_reading_is_probed(g, r->epoch)
 			      : i > 0)
 			continue;
 
-		const enum err e = look_up(w, &unused, r, &w->token->address,
-					   window, NULL);
+		const enum err e = power_call_reading(w, r, time_ms);
 
 		result = result ? result : e;
 	}
@@ -309,37 +316,17 @@ static void pause_calls(struct power_calls *all, const struct err_text *why)
 	all->paused_ms = clock_mono_ms() + all->pause_ms;
 }
 
-/* Without this check, an endpoint on another fork would return the votes of
- * another history, in which the same tokens can belong to other holders. */
-static bool has_block(struct power_work *w, const json_t *result)
-{
-	struct power_calls *all = &w->calls;
-	const struct reading *reading =
-		governance_reading(power_governance(w), all->batch[0]->reading);
-	struct token_header header;
-	const bool is_there = token_header(&header, result);
-
-	if (is_there && hash_equal(&header.hash, &reading->point.block_hash))
-		return true;
-	all->missing = reading->point.block_hash;
-	all->missing_ms = clock_mono_ms() + FAILED_MS;
-	err_set(&all->problem, ERR_CHAIN_ANSWER,
-		"block %" PRIu64 " of reading %" PRIu32 " %s",
-		reading->point.block, reading->epoch,
-		is_there ? "has another hash at the RPC endpoint, which is on "
-			   "a fork, or the chain was reorganised"
-			 : "is not available at the RPC endpoint");
-	return false;
-}
-
 static void take_votes(struct power_work *w, struct power_call *call,
 		       const json_t *result)
 {
 	struct err_text why = {"the result is not an amount of votes"};
+	const struct power_token token = power_token_scaled(
+		w->token, w->calls.check.reading.point.scale);
 	struct u256 votes;
 	const bool is_amount = token_amount(&votes, result);
 
-	if (is_amount && power_from_votes(&call->power, w->token, &votes)) {
+	if (is_amount && power_from_votes(&call->power, &token, &votes)) {
+		power_history_note_success(w, call->reading);
 		finish(call, ERR_OK, 0);
 		return;
 	}
@@ -350,8 +337,20 @@ static void take_votes(struct power_work *w, struct power_call *call,
 	/* A token can refuse one address, which must not extend votes. */
 	if (call->is_probe || (!is_amount && !has_reverted))
 		withhold_probes(w, call->reading);
+	if (call->is_probe)
+		power_history_note_failure(w, call->reading, &why);
 	w->calls.problem = why;
 	finish(call, ERR_CHAIN_UNREACHABLE, FAILED_MS);
+}
+
+static void repeat_batch(struct power_calls *all)
+{
+	while (all->batch_count > 0) {
+		struct power_call *call = all->batch[--all->batch_count];
+
+		DL_PREPEND(all->votes_queue, call);
+	}
+	all->next_batch_ms = 0;
 }
 
 static void on_batch(void *context, enum err e, const json_t *results,
@@ -367,9 +366,14 @@ static void on_batch(void *context, enum err e, const json_t *results,
 	else
 		all->pause_ms = 0;
 
-	const bool is_valid =
-		!e && has_block(w, json_array_get(results, all->batch_count));
+	const enum err verdict =
+		e ? e
+		  : power_history_verify(w, &all->check, results,
+					 &all->problem);
+	const bool is_valid = verdict == ERR_OK;
 
+	if (!e && verdict == ERR_BUSY)
+		repeat_batch(all);
 	for (size_t i = 0; i < all->batch_count; i++) {
 		if (is_valid)
 			take_votes(w, all->batch[i],
@@ -391,13 +395,10 @@ static void add_to_batch(struct power_calls *all, json_t *requests,
 			 struct power_call *call)
 {
 	DL_DELETE(all->votes_queue, call);
-	json_array_append_new(requests, call->request);
-	call->request = NULL;
+	json_array_append(requests, call->request);
 	all->batch[all->batch_count++] = call;
 }
 
-/* The header comes last, so that it also reveals a reorganisation during the
- * batch. */
 static void send_batch(struct power_work *w)
 {
 	struct power_calls *all = &w->calls;
@@ -413,10 +414,13 @@ static void send_batch(struct power_work *w)
 		if (call->reading == reading->epoch)
 			add_to_batch(all, requests, call);
 	}
-	json_array_append_new(requests,
-			      token_request_header(reading->point.block));
+	power_history_request(w, &all->check, reading->epoch, requests);
+
+	const size_t overhead = json_array_size(requests) - all->batch_count;
+
 	all->sent += json_array_size(requests);
-	all->next_batch_ms = all->votes_queue ? 0 : clock_mono_ms() + GATHER_MS;
+	all->next_batch_ms =
+		all->votes_queue ? 0 : clock_mono_ms() + overhead * GATHER_MS;
 	chain_rpc_each(w->chain->rpc, requests, on_batch, w);
 }
 

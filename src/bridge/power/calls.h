@@ -8,7 +8,7 @@
 #define BCAI_BRIDGE_POWER_CALLS_H
 
 #include "base/bucket.h"
-#include "governance/power/power.h"
+#include "chain/token_history.h"
 
 struct power_call;
 struct power_work;
@@ -34,11 +34,10 @@ struct power_calls {
 	struct power_call *votes_queue, *wallet_queue;
 	struct power_call *batch[POWER_BATCH_CALLS]; /* in progress */
 	size_t batch_count;
-	struct power_call *wallet; /* in progress */
+	struct history_check check; /* of that batch */
+	struct power_call *wallet;  /* in progress */
 	uint64_t next_batch_ms;
 	uint64_t paused_ms, pause_ms; /* after a failure of the endpoints */
-	struct hash missing;	      /* the block of a reading */
-	uint64_t missing_ms;	      /* no call for it before then */
 	struct err_text problem;      /* of the last batch; empty: none */
 	uint64_t withheld_ms;	      /* no probe succeeds before then */
 	uint64_t sent;
@@ -60,6 +59,10 @@ void power_call_refund(struct power_work *w, const struct reading *reading,
  * if it has sponsored too many. */
 bool power_call_count_entry(struct power_work *w, const struct reading *reading,
 			    const struct evm_address *address);
+/* Whether the reading could be read at about the wall-clock time `time_ms`. A
+ * lost reading needs no call, and returns ERR_OK. */
+enum err power_call_reading(struct power_work *w, const struct reading *reading,
+			    uint64_t time_ms);
 /* Whether the readings of the open votes could be read at about the wall-clock
  * time `time_ms`, and no call has failed recently. Needs a first reading. */
 enum err power_call_probe(struct power_work *w, uint64_t time_ms) MUST_USE;

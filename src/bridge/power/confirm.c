@@ -15,7 +15,7 @@
 /* How long confirmed entries wait for the slower ones of their page. */
 #define GATHER_MS	1500U
 #define GRANTS_A_POLL	16U /* about 2 ms of signature checks */
-#define CANDIDATE_CALLS 8U
+#define CANDIDATE_CALLS 10U
 #define RETRY_MIN_MS	500U
 #define RETRY_MAX_MS	30000U
 
@@ -85,7 +85,7 @@ void power_confirm_candidate(struct power_work *w, uint64_t page,
 		.w = w,
 		.page = governance_page(power_governance(w), page),
 		.check = find(&w->confirm, page)};
-	uint8_t data[READING_POINT_BYTES];
+	uint8_t data[CANDIDATE_BYTES_MAX];
 	struct writer out;
 
 	if (!p.page || !p.check)
@@ -96,8 +96,9 @@ void power_confirm_candidate(struct power_work *w, uint64_t page,
 	if (!point)
 		return;
 	writer_init(&out, data, sizeof(data));
-	reading_point_write(&out, point);
-	if (memcmp(data, p.page->data, sizeof(data)) == 0)
+	reading_candidate_write(&out, point);
+	if (out.size == p.page->size &&
+	    memcmp(data, p.page->data, out.size) == 0)
 		page_bits_add(&p.check->good, 0);
 	else
 		reject(&p, 0, "a reading");
@@ -249,6 +250,13 @@ static void check_probe(const struct pass *p)
 		page_bits_add(&p->check->good, 0);
 }
 
+static void check_loss(const struct pass *p)
+{
+	p->check->good = (struct page_bits){{0}};
+	if (power_history_is_lost(p->w, p->page->reading))
+		page_bits_add(&p->check->good, 0);
+}
+
 static void confirm(const struct pass *p, const struct page_bits *open)
 {
 	const struct bridge_host *host = &p->w->main->host;
@@ -280,6 +288,8 @@ static void check_page(struct pass *p, const struct page_bits *open)
 				     .divisor = p->page->seats};
 	if (p->page->kind == PAGE_ENTRIES)
 		is_busy = check_entries(p, open);
+	else if (p->page->kind == PAGE_LOSS)
+		check_loss(p);
 	else if (p->page->kind == PAGE_READING && !is_decided(p->check, 0))
 		check_candidate(p);
 	else if (!is_decided(p->check, 0))

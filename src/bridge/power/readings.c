@@ -4,6 +4,7 @@
 #include "bridge/contract_calls.h"
 #include "bridge/endpoint_check.h"
 #include "bridge/mainchain.h"
+#include "bridge/power/supply.h"
 #include "bridge/power/work.h"
 #include "chain/token_votes.h"
 
@@ -19,16 +20,8 @@
 #define RETRY_MAX_MS  60000U
 
 enum { AT_HEADER, AT_NEXT };
-enum { AT_SUPPLY, AT_CLOCK, AT_LATEST, AT_SAME_HEADER };
-
-static uint64_t clock_of(const struct power_token *token,
-			 const struct token_header *header)
-{
-	if (token->clock == TOKEN_CLOCK_TIMESTAMP)
-		return header->time_s;
-	return token->clock == TOKEN_CLOCK_L1_BLOCK ? header->l1_number
-						    : header->number;
-}
+/* Positions from the end of the batch that reads the token. */
+enum { AT_SAME_HEADER = 1, AT_LATEST, AT_CLOCK };
 
 static void propose(struct power_work *w)
 {
@@ -36,7 +29,7 @@ static void propose(struct power_work *w)
 	struct writer out;
 
 	writer_init(&out, r->own_data, sizeof(r->own_data));
-	reading_point_write(&out, &r->point);
+	reading_candidate_write(&out, &r->point);
 	r->own = (struct payload_power_page){.kind = PAGE_READING,
 					     .data = {r->own_data, out.size}};
 }
@@ -75,20 +68,20 @@ static enum err unusable(struct err_text *text, const char *subject,
 static enum err check_clock(const struct power_work *w, const json_t *results,
 			    struct err_text *text)
 {
-	const json_t *result = json_array_get(results, AT_CLOCK);
+	const json_t *result = token_last_result(results, AT_CLOCK);
 	struct token_header latest;
 	uint64_t clock = 0;
 
-	if (!token_header(&latest, json_array_get(results, AT_LATEST)))
+	if (!token_header(&latest, token_last_result(results, AT_LATEST)))
 		return unusable(text, "the latest block",
-				json_array_get(results, AT_LATEST));
+				token_last_result(results, AT_LATEST));
 	if (chain_result_error(result, NULL) == ERR_CHAIN_REVERTED)
 		return ERR_OK;
 	if (!view_number(&clock, result))
 		return unusable(text, "clock()", result);
 	/* Some endpoints run a call in the context of the next block. */
 	if (clock <= w->readings.point.timepoint ||
-	    clock > clock_of(w->token, &latest) + CLOCK_LEAD)
+	    clock > token_clock_at(w->token, &latest) + CLOCK_LEAD)
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "clock() returns %" PRIu64
 			       ", which does not match the clock \"%s\" of the "
@@ -97,43 +90,24 @@ static enum err check_clock(const struct power_work *w, const json_t *results,
 	return ERR_OK;
 }
 
-/* With power.supply, the result is that of getPriorVotes, and only shows that
- * the token responds for this timepoint. */
-static enum err take_base(struct power_work *w, const json_t *result,
-			  struct err_text *text)
-{
-	uint64_t *base = &w->readings.point.base;
-	struct u256 supply;
-
-	if (!token_amount(&supply, result))
-		return unusable(text, "the token's supply", result);
-	*base = governance_param_global(governance_params(power_governance(w)),
-					PARAM_POWER_SUPPLY);
-	if (*base == 0 && !power_from_votes(base, w->token, &supply))
-		return err_set(text, ERR_CHAIN_ANSWER,
-			       "its supply exceeds 2^56 units of power");
-	if (*base == 0)
-		return err_set(text, ERR_CHAIN_ANSWER,
-			       "it has no supply before the finalised block "
-			       "%" PRIu64,
-			       w->readings.point.block);
-	return ERR_OK;
-}
-
 static enum err take_token(struct power_work *w, const json_t *results,
 			   struct err_text *text)
 {
 	struct token_header header;
 
-	if (!token_header(&header, json_array_get(results, AT_SAME_HEADER)) ||
+	if (!token_header(&header,
+			  token_last_result(results, AT_SAME_HEADER)) ||
 	    !hash_equal(&header.hash, &w->readings.point.block_hash))
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "the finalised block %" PRIu64 " has changed",
 			       w->readings.point.block);
 
-	const enum err e = check_clock(w, results, text);
-
-	return e ? e : take_base(w, json_array_get(results, AT_SUPPLY), text);
+	if (w->token->source != TOKEN_SOURCE_BALANCES &&
+	    check_clock(w, results, text))
+		return ERR_CHAIN_ANSWER;
+	return power_supply_take(w, &w->readings.point,
+				 w->readings.page ? &w->readings.claimed : NULL,
+				 results, text);
 }
 
 static void on_token(void *context, enum err e, const json_t *results,
@@ -160,18 +134,16 @@ static void request(struct power_work *w, json_t *requests,
 static void request_token(struct power_work *w)
 {
 	const struct reading_point *point = &w->readings.point;
-	const struct evm_address *token = &w->token->address;
-	json_t *supply =
-		w->token->source == TOKEN_SOURCE_COMPOUND
-			? token_request_votes(token, true, token,
-					      point->timepoint)
-			: token_request_supply(token, point->timepoint);
+	json_t *requests = power_supply_requests(w, point);
 
-	request(w,
-		json_pack("[oooo]", supply, token_request_clock(token, NULL),
-			  token_request_tagged("latest"),
-			  token_request_header(point->block)),
-		on_token);
+	if (w->token->source != TOKEN_SOURCE_BALANCES) {
+		json_array_append_new(
+			requests,
+			token_request_clock(&w->token->address, NULL));
+		json_array_append_new(requests, token_request_tagged("latest"));
+	}
+	json_array_append_new(requests, token_request_header(point->block));
+	request(w, requests, on_token);
 }
 
 static bool is_before(const struct token_header *header, uint64_t time_ms)
@@ -201,7 +173,7 @@ static enum err take_headers(struct power_work *w, const json_t *results,
 			       header.number);
 	if (!r->is_fixed && header.time_s + SLACK_S < r->final_s)
 		return err_set(text, ERR_CHAIN_ANSWER, "the block is too old");
-	if (clock_of(w->token, &header) == 0)
+	if (token_clock_at(w->token, &header) == 0)
 		return err_set(
 			text, ERR_CHAIN_ANSWER,
 			"block %" PRIu64 " has no value for the clock \"%s\"",
@@ -210,7 +182,7 @@ static enum err take_headers(struct power_work *w, const json_t *results,
 		.block = header.number,
 		.block_hash = header.hash,
 		.block_time_s = header.time_s,
-		.timepoint = clock_of(w->token, &header) - 1,
+		.timepoint = token_timepoint(w->token, &header),
 	};
 	return ERR_OK;
 }
@@ -267,11 +239,13 @@ static void on_searched(void *context, enum err e, const json_t *results,
 	struct power_work *w = context;
 	struct power_readings *r = &w->readings;
 	const json_t *result = json_array_get(results, 0);
-	struct token_header header;
+	struct token_header header = {0};
 	struct err_text why = {""};
 
 	(void)data;
-	if (e || !token_header(&header, result)) {
+	/* A pruned header counts as early. take_headers() checks the result. */
+	if (e || (!token_header_is_missing(result) &&
+		  !token_header(&header, result))) {
 		(void)unusable(&why, "a finalised block", result);
 		finish(w, e ? text : &why);
 		return;
@@ -389,12 +363,9 @@ static void begin(struct power_work *w, uint64_t page, uint32_t epoch)
 
 void power_readings_check(struct power_work *w, const struct power_page *page)
 {
-	struct reading_point point;
-	struct reader in;
-
-	reader_init(&in, page->data, page->size);
-	reading_point_read(&in, &point);
-	w->readings.block = point.block;
+	(void)reading_candidate_read(&w->readings.claimed,
+				     (struct bytes){page->data, page->size});
+	w->readings.block = w->readings.claimed.block;
 	begin(w, page->number, page->reading);
 }
 

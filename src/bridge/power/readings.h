@@ -1,5 +1,5 @@
 /* Candidates for a reading: this validator's own, and its check of those of
- * others. Only headers and the latest state are read. SPEC token-power 3. */
+ * others. SPEC token-power 3. */
 #ifndef BCAI_BRIDGE_POWER_READINGS_H
 #define BCAI_BRIDGE_POWER_READINGS_H
 
@@ -11,6 +11,7 @@ struct power_readings {
 	bool is_busy;	/* one candidate is read at a time */
 	uint64_t page;	/* the page that is being checked; 0: our own */
 	uint64_t block; /* of that candidate */
+	struct reading_point claimed; /* by that page */
 	struct reading_point point;
 	uint64_t start_ms; /* of the candidate's epoch */
 	bool is_fixed;	   /* the block is the last one before start_ms */
@@ -23,7 +24,7 @@ struct power_readings {
 	uint64_t due_ms;   /* since when a reading is due; 0: it is not */
 	uint64_t again_ms; /* no own candidate before then */
 	struct payload_power_page own;
-	uint8_t own_data[READING_POINT_BYTES];
+	uint8_t own_data[CANDIDATE_BYTES_MAX];
 	struct err_text problem; /* of the own candidate; empty: none */
 };
 

@@ -422,7 +422,7 @@ static void set_failure(struct power_progress *out, enum err e)
 static const char *explanation(enum err e)
 {
 	if (e == ERR_BELOW_MINIMUM_STAKE)
-		return "the address had too few delegated votes at the reading";
+		return "the address had too little voting power at the reading";
 	if (e == ERR_BAD_GRANT)
 		return "the wallet's signature is not by this address, and "
 		       "no contract there accepts it (ERC-1271), or the "

@@ -39,6 +39,16 @@ bool power_screen_begin(struct power_work *w, unsigned kind)
 	return true;
 }
 
+/* A call has one state and one unit. */
+static bool can_share_call(const struct power_work *w, uint32_t a, uint32_t b)
+{
+	const struct governance *g = power_governance(w);
+
+	return a == b || (w->token->source != TOKEN_SOURCE_BALANCES &&
+			  governance_reading(g, a)->point.scale ==
+				  governance_reading(g, b)->point.scale);
+}
+
 void power_screen_add(struct power_work *w, const struct checked_request *r)
 {
 	struct power_screen *s = &w->screen;
@@ -51,42 +61,62 @@ void power_screen_add(struct power_work *w, const struct checked_request *r)
 		.signature = r->entry.grant.signature};
 
 	if (s->count == POWER_SCREEN_REQUESTS ||
+	    (s->count > 0 && !can_share_call(w, s->reading, r->reading)) ||
 	    s->items.size + token_screen_item_bytes(&item) > sizeof(s->data))
 		return;
 	if (r->needs_wallet)
 		power_grant_digest(&digest, w, &r->entry);
 	token_screen_item_write(&s->items, &item);
+	if (s->count == 0 || r->reading > s->reading)
+		s->reading = r->reading;
 	s->ids[s->count++] = r->id;
 }
 
-static bool has_block(const struct power_work *w, const json_t *result)
+/* Balances come from old state, but a wallet's present owners sign its grant.
+ */
+static bool needs_wallet_call(const struct power_work *w)
 {
-	const struct reading *reading =
-		governance_reading(power_governance(w), w->screen.reading);
-	struct token_header header;
-
-	return token_header(&header, result) &&
-	       hash_equal(&header.hash, &reading->point.block_hash);
+	return w->screen.kind == SCREEN_WALLETS &&
+	       w->token->source == TOKEN_SOURCE_BALANCES;
 }
 
-static bool take_results(struct power_work *w, const json_t *results)
+static bool report(struct power_work *w, struct bytes votes,
+		   struct bytes wallets)
 {
 	const struct power_screen *s = &w->screen;
-	struct bytes data;
+	const size_t count =
+		token_screen_count(votes.size < wallets.size ? votes : wallets);
 
-	if (!has_block(w, json_array_get(results, 1)) ||
-	    !json_read_bytes(&data, json_array_get(results, 0)))
+	if (count == 0 || count > s->count)
 		return false;
+	for (size_t i = 0; i < count; i++) {
+		struct token_screened result = token_screened(votes, i);
 
-	const size_t count = token_screen_count(data);
-	const bool is_valid = count > 0 && count <= s->count;
-
-	for (size_t i = 0; is_valid && i < count; i++) {
-		const struct token_screened result = token_screened(data, i);
-
+		result.wallet_refuses =
+			token_screened(wallets, i).wallet_refuses;
 		power_sponsor_screened(w, &s->ids[i], &result);
 	}
-	free((void *)data.data);
+	return true;
+}
+
+static bool take_results(struct power_work *w, const json_t *results,
+			 struct err_text *text)
+{
+	const enum err e =
+		power_history_verify(w, &w->screen.check, results, text);
+	struct bytes votes;
+	struct bytes wallets;
+	bool is_valid = false;
+
+	if (e || !json_read_bytes(&votes, json_array_get(results, 0)))
+		return e == ERR_BUSY;
+	if (json_read_bytes(
+		    &wallets,
+		    json_array_get(results, needs_wallet_call(w) ? 1 : 0))) {
+		is_valid = report(w, votes, wallets);
+		free((void *)wallets.data);
+	}
+	free((void *)votes.data);
 	return is_valid;
 }
 
@@ -95,8 +125,8 @@ static void on_results(void *context, enum err e, const json_t *results,
 {
 	struct power_work *w = context;
 	struct power_screen *s = &w->screen;
-	struct err_text why = {"the result is invalid, or from another fork"};
-	const bool has_failed = e || !take_results(w, results);
+	struct err_text why = {"the result is invalid"};
+	const bool has_failed = e || !take_results(w, results, &why);
 
 	(void)data;
 	if (has_failed && !s->has_failed) {
@@ -123,17 +153,20 @@ static void on_results(void *context, enum err e, const json_t *results,
 void power_screen_send(struct power_work *w)
 {
 	struct power_screen *s = &w->screen;
-	const struct reading *newest =
-		governance_newest_reading(power_governance(w));
-	json_t *call = token_request_screen(
-		&w->token->address, w->token->source == TOKEN_SOURCE_COMPOUND,
-		w->token->unit_exponent,
-		(struct bytes){s->data, s->items.size});
+	const struct reading_point *point =
+		&governance_reading(power_governance(w), s->reading)->point;
+	const struct power_token token =
+		power_token_scaled(w->token, point->scale);
+	const struct bytes items = {s->data, s->items.size};
+	const uint64_t *block =
+		token.source == TOKEN_SOURCE_BALANCES ? &point->block : NULL;
+	json_t *requests =
+		json_pack("[o]", token_request_screen(&token, items, block));
 
-	s->reading = newest->epoch;
-	w->calls.sent += 2;
-	chain_rpc_each(w->chain->rpc,
-		       json_pack("[oo]", call,
-				 token_request_header(newest->point.block)),
-		       on_results, w);
+	if (needs_wallet_call(w))
+		json_array_append_new(
+			requests, token_request_screen(&token, items, NULL));
+	power_history_request(w, &s->check, s->reading, requests);
+	w->calls.sent += json_array_size(requests);
+	chain_rpc_each(w->chain->rpc, requests, on_results, w);
 }

@@ -26,7 +26,8 @@ struct power_screen {
 
 	/* The call that is being filled, or is in progress. */
 	unsigned kind;
-	uint32_t reading; /* whose block the endpoint must have */
+	uint32_t reading; /* the newest of its requests */
+	struct history_check check;
 	size_t count;
 	struct hash ids[POWER_SCREEN_REQUESTS];
 	struct writer items;
@@ -38,7 +39,8 @@ bool power_screen_is_available(const struct power_work *w);
 /* Begin a call of that kind. Returns false, and schedules a poll, if it is too
  * early. */
 bool power_screen_begin(struct power_work *w, unsigned kind);
-/* Add the request to that call, unless the call is full. */
+/* Add the request to that call, unless the call is full or for another state.
+ */
 void power_screen_add(struct power_work *w, const struct checked_request *r);
 /* Each result goes to power_sponsor_screened(). A request can remain without a
  * result. */

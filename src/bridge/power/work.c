@@ -46,6 +46,7 @@ void power_work_free(struct power_work **work)
 	power_sponsor_fini(&w->sponsor);
 	power_confirm_fini(&w->confirm);
 	power_calls_fini(&w->calls);
+	power_history_fini(&w->history);
 	free(w);
 	*work = NULL;
 }
@@ -159,6 +160,7 @@ void power_work_poll(struct power_work *w)
 	}
 	if (!has_polled_endpoints(w->chain))
 		return;
+	power_history_poll(w);
 	power_confirm_poll(w);
 	power_readings_poll(w);
 	power_sponsor_poll(w);
@@ -175,6 +177,8 @@ static bool find_failure(const struct power_work *w, struct err_text *text)
 
 	if (power_seat(w) == POWER_NO_SEAT)
 		return false;
+	if (!problem->text[0] && power_history_problem(w))
+		problem = power_history_problem(w);
 	if (!w->chain)
 		err_set(text, ERR_NO_MAIN_CHAIN,
 			"this validator cannot attest voting power: add EVM "
@@ -203,6 +207,10 @@ static bool find_warning(const struct power_work *w, struct err_text *text)
 		err_set(text, ERR_NO_READING,
 			"the validators have not agreed on a first reading of "
 			"the token yet, so proposals are refused");
+	else if (governance_newest_reading(g)->is_lost)
+		err_set(text, ERR_NO_READING,
+			"the newest reading is lost, so no vote opens before "
+			"the next governance epoch");
 	return text->text[0] != '\0';
 }
 

@@ -1,16 +1,17 @@
 /* The state of a validator's work for voting power from a token, and its
  * scheduling and monitoring. SPEC token-power.
  *
- * calls.c reads the token, readings.c proposes and checks readings,
- * sponsor.c turns requests into pages, screen.c filters a flood of
- * them, and confirm.c confirms the pages of other validators. None of
- * this state has to survive a restart. */
+ * calls.c reads the token, history.c tracks which readings it can read,
+ * readings.c proposes and checks readings, sponsor.c turns requests into pages,
+ * screen.c filters a flood of them, and confirm.c confirms the pages of other
+ * validators. None of this state has to survive a restart. */
 #ifndef BCAI_BRIDGE_POWER_WORK_H
 #define BCAI_BRIDGE_POWER_WORK_H
 
 #include "base/lasting.h"
 #include "bridge/power/calls.h"
 #include "bridge/power/confirm.h"
+#include "bridge/power/history.h"
 #include "bridge/power/readings.h"
 #include "bridge/power/screen.h"
 #include "bridge/power/sponsor.h"
@@ -28,6 +29,7 @@ struct power_work {
 	const struct power_token *token;
 	struct bridge_chain *chain; /* NULL: the token's chain is not loaded */
 	struct power_calls calls;
+	struct power_history history;
 	struct power_readings readings;
 	struct power_sponsor sponsor;
 	struct power_screen screen;

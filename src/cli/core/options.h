@@ -58,6 +58,13 @@ struct cli_option {
 			"deposits, and choose parameters for its supply; "     \
 			"requires --endpoint"                                  \
 	}
+#define OPTION_BALANCES                                                        \
+	{                                                                      \
+		"balances", NULL, false,                                       \
+			"Count balances although the token has votes, so "     \
+			"that holders need not delegate; requires an archive " \
+			"endpoint"                                             \
+	}
 #define OPTION_TOKEN_ENDPOINT                                                  \
 	{                                                                      \
 		"endpoint", "URL", false, "RPC endpoint of the token's chain"  \

@@ -521,8 +521,31 @@ static const char *overdue_outlook(struct cli *cli)
 			 "resumes";
 }
 
+/* A scaled base is always within a factor of ten of the limit. */
+static void show_token_scale(struct cli *cli, const json_t *o, int indent)
+{
+	const json_t *tally = json_object_get(o, "tally");
+	const json_t *eligible = json_object_get(tally ? tally : o, "eligible");
+
+	if (json_get_number(eligible, "weight") < LIMIT_STAKE_TOTAL / 10 ||
+	    !cli_power_token(cli))
+		return;
+
+	json_t *power = rules_lookup(
+		cli, "power.get",
+		cli_params_number("proposal", json_get_number(o, "proposal")));
+	const uint64_t scale =
+		json_get_number(json_object_get(power, "reading"), "scale");
+
+	if (scale > 0)
+		printf("%-*sall voting power is divided by 10^%u\n", indent,
+		       "scale", (unsigned)scale);
+	json_decref(power);
+}
+
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 {
+	show_token_scale(cli, o, indent);
 	if (strcmp(json_get_text(o, "state"), "voting") != 0)
 		return;
 	show_token_outage(cli, indent);

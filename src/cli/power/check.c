@@ -2,6 +2,7 @@
  */
 #include "base/arena.h"
 #include "cli/core/amounts.h"
+#include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/onboarding.h"
 #include "cli/power/founding.h"
@@ -34,13 +35,14 @@ static void show_check(struct cli *cli, const json_t *o)
 	fputs("token   ", stdout);
 	founding_show_token(token);
 	printf("supply  %s\n", show_tokens(json_get_text(o, "base")));
+	if (json_object_get(o, "history"))
+		printf("history %s\n", json_get_text(o, "history"));
 	printf("unit    %s; smaller amounts do not count\n\n",
 	       show_tokens("1"));
 	SHOW_ROWS(cli, json_object_get(o, "parameters"), COLUMNS);
-	if (strcmp(json_get_text(token, "source"), "compound") == 0)
-		puts("\nThis token keeps no history of its supply. After "
-		     "tokens "
-		     "are minted, a proposal must raise power.supply.");
+	if (!json_object_get(o, "history"))
+		puts("\nOnly delegated tokens vote. With --balances, all "
+		     "tokens vote and nobody needs to delegate.");
 	puts("\nThe token is suitable. Found a network with --token and "
 	     "--endpoint, and change any value with --param.");
 }
@@ -48,10 +50,10 @@ static void show_check(struct cli *cli, const json_t *o)
 static json_t *proposed_parameters(const struct genesis *genesis)
 {
 	static const char *const NAMES[] = {
-		"proposal.min_stake",	"vote.min_stake",
-		"power.supply",		"standard.quorum_bp",
-		"standard.delay_ms",	"standard.voting_ms",
-		"standard.timelock_ms", "epoch.length_ms"};
+		"proposal.min_stake", "vote.min_stake",
+		"standard.quorum_bp", "standard.delay_ms",
+		"standard.voting_ms", "standard.timelock_ms",
+		"epoch.length_ms"};
 	json_t *rows = json_array();
 
 	for (size_t i = 0; i < sizeof(NAMES) / sizeof(*NAMES); i++) {
@@ -69,18 +71,38 @@ static json_t *proposed_parameters(const struct genesis *genesis)
 	return rows;
 }
 
+static int refuse(struct cli *cli, enum err e, const struct err_text *text)
+{
+	if (e != ERR_CHECK_FAILED)
+		return cli_fail_code(cli, e, text->text);
+	return cli_fail_with(
+		cli, e, text->text,
+		"doc/reference/token-power.md describes suitable tokens and "
+		"endpoints; --balances ignores a token's votes");
+}
+
+static enum err add_history(json_t *o, const struct cli *cli,
+			    const struct genesis *genesis,
+			    struct err_text *text)
+{
+	struct old_state state;
+	const enum err e = founding_check_history(&state, cli, genesis, text);
+
+	if (e)
+		return e;
+	json_put(o, "history", json_cstring(state.summary.text));
+	json_put(o, "history_verified", json_boolean(state.is_complete));
+	return ERR_OK;
+}
+
 static int cmd_POWER_CHECK(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct token_facts facts;
-	const enum err e = founding_probe(&facts, cli, cli->words[0], &text);
+	enum err e = founding_probe(&facts, cli, cli->words[0], &text);
 
-	if (e == ERR_CHECK_FAILED)
-		return cli_fail_with(cli, e, text.text,
-				     "doc/guide/token-and-safe.md describes "
-				     "suitable tokens, and deposits");
 	if (e)
-		return cli_fail_code(cli, e, text.text);
+		return refuse(cli, e, &text);
 
 	struct genesis *genesis = mem_alloc(sizeof(*genesis));
 	json_t *o = json_object();
@@ -92,8 +114,14 @@ static int cmd_POWER_CHECK(struct cli *cli)
 	json_put(o, "supply", json_u256(&facts.supply));
 	json_put(o, "base", json_u64(facts.base));
 	json_put(o, "parameters", proposed_parameters(genesis));
+	if (facts.token.source == TOKEN_SOURCE_BALANCES)
+		e = add_history(o, cli, genesis, &text);
 	genesis_fini(genesis);
 	free(genesis);
+	if (e) {
+		json_decref(o);
+		return refuse(cli, e, &text);
+	}
 	amounts_use_token(json_object_get(o, "token"));
 	return cli_emit(cli, o, show_check);
 }
@@ -101,6 +129,7 @@ static int cmd_POWER_CHECK(struct cli *cli)
 static const struct cli_option CHECK_OPTIONS[] = {
 	{"endpoint", "URL", false,
 	 "RPC endpoint of the token's chain (required)"},
+	OPTION_BALANCES,
 	OPTIONS_END};
 
 static const struct cli_field CHECK_OUTPUT[] = {
@@ -122,7 +151,8 @@ const struct cli_command COMMAND_POWER_CHECK = {
 	.details = "Reads the token's interface, clock, decimals and supply, "
 		   "and prints the main parameters that --token would choose "
 		   "for a new network. Needs no node. Exits with 6 if the "
-		   "token is unsuitable.",
+		   "token is unsuitable, or if the endpoint lacks the old "
+		   "state that balances need.",
 	.options = CHECK_OPTIONS,
 	.output = CHECK_OUTPUT,
 	.run = cmd_POWER_CHECK,

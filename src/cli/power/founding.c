@@ -59,7 +59,8 @@ void founding_apply(struct genesis *genesis, const struct token_facts *facts)
 	value[PARAM_PROPOSAL_MIN_STAKE] =
 		round_down(facts->base / PROPOSER_DIVISOR);
 	value[PARAM_VOTE_MIN_STAKE] = least < one ? least : one;
-	if (facts->token.source == TOKEN_SOURCE_COMPOUND)
+	if (facts->token.source == TOKEN_SOURCE_COMPOUND &&
+	    genesis->protocol < PROTOCOL_READ_SUPPLY)
 		value[PARAM_POWER_SUPPLY] = facts->base;
 }
 
@@ -79,8 +80,43 @@ static enum err open_endpoint(struct chain_client **out, const struct cli *cli,
 	return e ? e : chain_client_take_options(*out, cli, text);
 }
 
+static enum err check_usual_history(struct chain_client *client,
+				    const struct power_token *token,
+				    struct err_text *text)
+{
+	struct old_state unused;
+
+	return token->source == TOKEN_SOURCE_BALANCES
+		       ? old_state_check(&unused, client, &token->address,
+					 OLD_STATE_USUAL_MS, text)
+		       : ERR_OK;
+}
+
+enum err founding_check_history(struct old_state *out, const struct cli *cli,
+				const struct genesis *genesis,
+				struct err_text *text)
+{
+	struct chain_client *client;
+	enum err e = open_endpoint(&client, cli, genesis->token.chain, text);
+
+	if (!e)
+		e = old_state_check(out, client, &genesis->token.address,
+				    old_state_needed_ms(&genesis->governance),
+				    text);
+	chain_client_close(&client);
+	return e;
+}
+
 enum err founding_probe(struct token_facts *out, const struct cli *cli,
 			const char *word, struct err_text *text)
+{
+	return founding_probe_as(out, cli, word, cli_flag(cli, "balances"),
+				 text);
+}
+
+enum err founding_probe_as(struct token_facts *out, const struct cli *cli,
+			   const char *word, bool wants_balances,
+			   struct err_text *text)
 {
 	struct chain_client *client;
 	struct evm_address address;
@@ -91,7 +127,9 @@ enum err founding_probe(struct token_facts *out, const struct cli *cli,
 	enum err e = open_endpoint(&client, cli, 0, text);
 
 	if (!e)
-		e = token_probe(out, client, &address, text);
+		e = token_probe(out, client, &address, wants_balances, text);
+	if (!e)
+		e = check_usual_history(client, &out->token, text);
 	chain_client_close(&client);
 	return e;
 }
@@ -102,6 +140,8 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 	const char *word = cli_option(cli, "token");
 	struct token_facts facts = {.base = 0};
 
+	if (!word && cli_flag(cli, "balances"))
+		return err_set(text, ERR_USAGE, "--balances requires --token");
 	if (!word)
 		return cli_option(cli, "endpoint")
 			       ? err_set(text, ERR_USAGE,
@@ -120,7 +160,7 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 	enum err e = ERR_OK;
 
 	if (demo_token_is_chosen(cli))
-		demo_token_facts(&facts);
+		demo_token_facts(&facts, cli_flag(cli, "balances"));
 	else
 		e = founding_probe(&facts, cli, word, text);
 	if (!e)
@@ -168,6 +208,8 @@ enum err founding_check_endpoint(struct cli *cli,
 		e = open_endpoint(&client, cli, token->chain, text);
 	if (!e)
 		e = token_probe_compare(&facts, client, token, text);
+	if (!e)
+		e = check_usual_history(client, token, text);
 	if (!e && depth == 0)
 		e = check_finality(client, text);
 	chain_client_close(&client);

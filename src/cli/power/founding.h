@@ -4,6 +4,7 @@
 #define BCAI_CLI_POWER_FOUNDING_H
 
 #include "admin/methods/power_methods.h"
+#include "cli/power/old_state.h"
 #include "cli/power/token_probe.h"
 #include "ledger/genesis.h"
 
@@ -12,7 +13,15 @@ void founding_apply(struct genesis *genesis, const struct token_facts *facts);
 /* Read the token at the address `word` through --endpoint. */
 enum err founding_probe(struct token_facts *out, const struct cli *cli,
 			const char *word, struct err_text *text) MUST_USE;
-/* Both steps for --token. Does nothing without that option. */
+/* The same with a choice in the place of --balances. */
+enum err founding_probe_as(struct token_facts *out, const struct cli *cli,
+			   const char *word, bool wants_balances,
+			   struct err_text *text) MUST_USE;
+/* Test the old state at --endpoint for the longest vote of the genesis. */
+enum err founding_check_history(struct old_state *out, const struct cli *cli,
+				const struct genesis *genesis,
+				struct err_text *text) MUST_USE;
+/* Read and apply the token of --token. Does nothing without that option. */
 enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 			     struct err_text *text) MUST_USE;
 

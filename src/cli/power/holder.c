@@ -37,7 +37,7 @@ static bool find_address(struct evm_address *out, const struct cli *cli,
 
 struct wallet {
 	struct chain_client *client;
-	const struct power_token *token;
+	const struct power_token *token; /* with the unit of the reading */
 	struct evm_address address;
 	json_t *value;
 	struct err_text text;
@@ -99,8 +99,7 @@ static enum err read_wallet(struct wallet *w, const json_t *reading)
 	if (!e && json_is_object(reading))
 		e = put_amount(w, "votes_in_reading",
 			       token_request_votes(
-				       &w->token->address, is_compound,
-				       &w->address,
+				       w->token, &w->address,
 				       json_get_number(reading, "timepoint")));
 	if (!e)
 		e = chain_client_view(w->client, &word, 1, &w->token->address,
@@ -119,18 +118,60 @@ static enum err read_wallet(struct wallet *w, const json_t *reading)
 	return ERR_OK;
 }
 
+/* Some endpoints return zero for state that they have pruned. */
+static enum err read_old_balance(struct wallet *w, uint64_t block)
+{
+	struct u256 supply;
+	const enum err e = token_read(
+		&supply, w->client,
+		token_request_total(&w->token->address, &block), &w->text);
+
+	if (e == ERR_CHAIN_REFUSED || e == ERR_CHAIN_CONTRACTS ||
+	    (!e && u256_is_zero(&supply)))
+		return err_set(&w->text, ERR_CHAIN_ANSWER,
+			       "the endpoint did not return the state of block "
+			       "%" PRIu64 "; use an archive endpoint",
+			       block);
+	return e ? e
+		 : put_amount(
+			   w, "votes_in_reading",
+			   token_request_votes(w->token, &w->address, block));
+}
+
+static enum err read_balances(struct wallet *w, const json_t *reading)
+{
+	enum err e = put_amount(w, "balance",
+				request_about(w, "balanceOf(address)"));
+
+	json_object_set(w->value, "votes",
+			json_object_get(w->value, "balance"));
+	if (!e && json_is_object(reading))
+		e = read_old_balance(w, json_get_number(reading, "block"));
+
+	const char *advice = advice_for(w, &w->address);
+
+	json_put(w->value, "advice",
+		 advice ? json_string(advice) : json_null());
+	return e;
+}
+
 /* Only an endpoint that the user has named must work. */
 static int add_wallet(struct cli *cli, json_t *o,
 		      const struct power_token *token)
 {
-	struct wallet w = {.token = token, .value = json_object()};
+	const json_t *reading = json_object_get(o, "reading");
+	const struct power_token scaled = power_token_scaled(
+		token, (uint8_t)json_get_number(reading, "scale"));
+	struct wallet w = {.token = &scaled, .value = json_object()};
 	enum err e = token_open_chain(&w.client, cli, token, &w.text);
 
 	(void)evm_address_parse(
 		&w.address,
 		json_get_text(json_object_get(o, "holder"), "address"));
 	if (!e)
-		e = read_wallet(&w, json_object_get(o, "reading"));
+		e = token->source == TOKEN_SOURCE_BALANCES
+			    ? read_balances(&w, reading)
+			    : read_wallet(&w, reading);
 	chain_client_close(&w.client);
 	json_put(o, "wallet", e ? json_null() : json_incref(w.value));
 	json_decref(w.value);
@@ -174,9 +215,10 @@ static void show_wallet(const json_t *wallet)
 {
 	const char *delegate = json_get_text(wallet, "delegate");
 
-	printf("balance   %s, delegated to %s\n",
-	       show_tokens(json_get_text(wallet, "balance")),
-	       delegate[0] ? delegate : "nobody");
+	if (json_object_get(wallet, "delegate"))
+		printf("balance   %s, delegated to %s\n",
+		       show_tokens(json_get_text(wallet, "balance")),
+		       delegate[0] ? delegate : "nobody");
 	printf("votes     %s now", show_tokens(json_get_text(wallet, "votes")));
 	if (json_object_get(wallet, "votes_in_reading"))
 		printf(", %s in the reading",
@@ -219,6 +261,12 @@ static void show_power(struct cli *cli, const json_t *o)
 		       show_tokens(json_get_text(reading, "base")));
 	else
 		puts("reading   none yet; see `bcai-gov health`");
+	if (json_get_flag(reading, "lost"))
+		puts("lost      the validators can no longer read this "
+		     "reading");
+	if (json_object_get(reading, "scale"))
+		printf("scale     all amounts are divided by 10^%" PRIu64 "\n",
+		       json_get_number(reading, "scale"));
 	if (json_object_get(o, "holder"))
 		show_link(cli, json_object_get(o, "holder"));
 	if (json_is_object(json_object_get(o, "wallet")))
@@ -387,6 +435,12 @@ static int cmd_POWER_DELEGATE(struct cli *cli)
 
 	if (code)
 		return code;
+	if (d.token->source == TOKEN_SOURCE_BALANCES)
+		return cli_fail_with(cli, ERR_TOKEN_POWER,
+				     "this network counts balances, so a "
+				     "delegation has no effect",
+				     "`bcai-gov power link` lets a key vote "
+				     "with your tokens");
 	if (take_addresses(&d, cli))
 		return cli_fail_code(cli, ERR_USAGE, d.text.text);
 

@@ -1,5 +1,6 @@
 #include "cli/power/token_probe.h"
 
+#include "base/clock.h"
 #include "chain/abi.h"
 #include "chain/token_votes.h"
 #include "chain/values.h"
@@ -9,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* The decimal places of voting power, if the token and its supply allow. */
 #define POWER_PLACES 6U
@@ -19,7 +19,7 @@
 #define BLOCKS_AHEAD 1000000U
 
 #define CLOCK_ATTEMPTS 4U
-#define CLOCK_PAUSE_US 150000U
+#define CLOCK_PAUSE_MS 150U
 
 struct probe {
 	struct chain_client *client;
@@ -30,6 +30,16 @@ struct probe {
 	struct err_text *text;
 };
 
+/* Contracts from before the REVERT instruction fail with an invalid instruction
+ * or jump. */
+static bool has_thrown(enum err e, const struct err_text *text)
+{
+	return e == ERR_CHAIN_REVERTED ||
+	       (e == ERR_CHAIN_REFUSED && strcasestr(text->text, "invalid") &&
+		(strcasestr(text->text, "opcode") ||
+		 strcasestr(text->text, "jump")));
+}
+
 enum err token_read(struct u256 *out, struct chain_client *client,
 		    json_t *request, struct err_text *text)
 {
@@ -37,7 +47,7 @@ enum err token_read(struct u256 *out, struct chain_client *client,
 	enum err e = chain_client_read(client, &result, request, text);
 
 	*out = (struct u256){{0}};
-	if (e == ERR_CHAIN_REVERTED || (!e && !token_amount(out, result)))
+	if (has_thrown(e, text) || (!e && !token_amount(out, result)))
 		e = err_set(text, ERR_CHAIN_CONTRACTS,
 			    "a call to the token returned no amount");
 	json_decref(result);
@@ -129,15 +139,35 @@ static enum err read_clock(struct probe *p)
 	return ERR_OK;
 }
 
-static enum err has_votes(const struct probe *p, bool *has, bool is_compound,
-			  uint64_t timepoint)
+static enum err has_votes(const struct probe *p, bool *has,
+			  enum token_source source, uint64_t timepoint)
 {
-	const struct evm_address *token = &p->token->address;
+	const struct power_token token = {.source = source,
+					  .address = p->token->address};
 	struct u256 unused;
 
 	return read_optional(
 		p, &unused, has,
-		token_request_votes(token, is_compound, token, timepoint));
+		token_request_votes(&token, &token.address, timepoint));
+}
+
+/* The votes of a vote escrow are not its balances, so it is never read as a
+ * plain token without being chosen. */
+static enum err check_without_votes(const struct probe *p, bool has_past)
+{
+	struct u256 unused;
+	bool counts_seconds = false;
+	const enum err e = read_optional(
+		p, &unused, &counts_seconds,
+		token_request_supply(&p->token->address, p->head.time_s - 1));
+
+	if (!e && counts_seconds && !p->has_clock)
+		return refuse(p, "counts its votes in seconds, but has no "
+				 "clock(), so it does not follow ERC-5805");
+	if (!e && has_past)
+		return refuse(
+			p, "lacks getPastTotalSupply, which the quorum needs");
+	return e;
 }
 
 static enum err read_source(struct probe *p, struct u256 *past_supply)
@@ -146,23 +176,20 @@ static enum err read_source(struct probe *p, struct u256 *past_supply)
 	bool has_past = false;
 	bool has_supply = false;
 	bool has_prior = false;
-	enum err e = has_votes(p, &has_past, false, past);
+	enum err e = has_votes(p, &has_past, TOKEN_SOURCE_ERC5805, past);
 
 	if (!e && has_past)
 		e = read_optional(
 			p, past_supply, &has_supply,
 			token_request_supply(&p->token->address, past));
 	if (!e && !has_supply)
-		e = has_votes(p, &has_prior, true, past);
+		e = has_votes(p, &has_prior, TOKEN_SOURCE_COMPOUND, past);
 	p->token->source =
 		has_supply ? TOKEN_SOURCE_ERC5805 : TOKEN_SOURCE_COMPOUND;
 	if (e || has_supply || has_prior)
 		return e;
-	return refuse(p, has_past ? "lacks getPastTotalSupply, which the "
-				    "quorum needs"
-				  : "keeps no history of votes (getPastVotes "
-				    "or getPriorVotes); its holders can vote "
-				    "only by depositing it");
+	p->token->source = TOKEN_SOURCE_BALANCES;
+	return check_without_votes(p, has_past);
 }
 
 /* A token that counts in seconds, but has no clock(), would report no votes for
@@ -170,14 +197,34 @@ static enum err read_source(struct probe *p, struct u256 *past_supply)
 static enum err check_assumed_clock(const struct probe *p)
 {
 	bool is_accepted = false;
-	const enum err e = has_votes(p, &is_accepted,
-				     p->token->source == TOKEN_SOURCE_COMPOUND,
+	const enum err e = has_votes(p, &is_accepted, p->token->source,
 				     p->clock + BLOCKS_AHEAD);
 
 	if (e || !is_accepted)
 		return e;
 	return refuse(p, "has no clock() and reports votes for future blocks, "
 			 "so its clock is unknown");
+}
+
+static enum err check_balances(const struct probe *p)
+{
+	const struct evm_address *token = &p->token->address;
+	struct u256 unused;
+	bool exists = false;
+	enum err e = read_optional(
+		p, &unused, &exists,
+		view_request_about(token, "balanceOf(address)", token, NULL));
+
+	p->token->clock = TOKEN_CLOCK_BLOCK;
+	if (!e && !exists)
+		return refuse(p, "has no balanceOf(address), so it is neither "
+				 "an ERC-20 nor an ERC-721 token");
+	if (!e)
+		e = read_optional(p, &unused, &exists,
+				  token_request_total(token, NULL));
+	if (!e && !exists)
+		return refuse(p, "lacks totalSupply(), which the quorum needs");
+	return e;
 }
 
 static bool is_symbol(struct bytes text)
@@ -214,7 +261,7 @@ static enum err read_symbol(const struct probe *p)
 		free((void *)data.data);
 	}
 	json_decref(result);
-	return e == ERR_CHAIN_REVERTED ? ERR_OK : e;
+	return has_thrown(e, p->text) ? ERR_OK : e;
 }
 
 /* An ERC-721 token with votes has neither decimals() nor totalSupply(). */
@@ -229,7 +276,7 @@ static enum err read_amounts(const struct probe *p, struct u256 *supply)
 
 	if (!e)
 		e = read_optional(p, &now, &exists,
-				  view_request(token, "totalSupply()", NULL));
+				  token_request_total(token, NULL));
 	if (e)
 		return e;
 	if (number_of(&decimals) > TOKEN_DECIMALS_MAX)
@@ -269,28 +316,34 @@ static enum err read_head_and_clock(struct probe *p)
 		e = read_clock(p);
 		if (e != ERR_CHECK_FAILED || attempt == CLOCK_ATTEMPTS)
 			return e;
-		(void)usleep(CLOCK_PAUSE_US);
+		clock_sleep_ms(CLOCK_PAUSE_MS);
 	}
 }
 
 static enum err inspect(struct probe *p, struct u256 *supply)
 {
-	enum err e = read_head_and_clock(p);
+	const bool wants_balances = p->token->source == TOKEN_SOURCE_BALANCES;
+	enum err e = wants_balances ? read_head(p) : read_head_and_clock(p);
 
-	if (!e)
+	if (!e && !wants_balances)
 		e = read_source(p, supply);
-	if (!e && !p->has_clock)
+	if (!e && p->token->source == TOKEN_SOURCE_BALANCES)
+		e = check_balances(p);
+	else if (!e && !p->has_clock)
 		e = check_assumed_clock(p);
 	return e ? e : read_amounts(p, supply);
 }
 
 enum err token_probe(struct token_facts *out, struct chain_client *client,
-		     const struct evm_address *address, struct err_text *text)
+		     const struct evm_address *address, bool wants_balances,
+		     struct err_text *text)
 {
 	struct probe p = {.client = client, .token = &out->token, .text = text};
 
 	*out = (struct token_facts){.token = {.chain = chain_client_id(client),
 					      .address = *address}};
+	if (wants_balances)
+		out->token.source = TOKEN_SOURCE_BALANCES;
 
 	enum err e = inspect(&p, &out->supply);
 
@@ -322,8 +375,6 @@ enum err token_probe_compare(struct token_facts *out,
 			       token_clock_name(found.clock), found.decimals,
 			       token_source_name(token->source),
 			       token_clock_name(token->clock), token->decimals);
-	if (!power_from_votes(&out->base, token, &out->supply))
-		return refuse(&p, "has a supply that exceeds 2^56 units of "
-				  "voting power");
+	out->scale = power_from_supply(&out->base, token, &out->supply);
 	return ERR_OK;
 }

@@ -10,12 +10,14 @@ struct token_facts {
 	struct power_token token;
 	struct u256 supply; /* in base units */
 	uint64_t base;	    /* the supply as voting power, above 0 */
+	uint8_t scale;	    /* of `base`; 0 for a new network */
 };
 
-/* Read the token at the latest block. Returns ERR_CHECK_FAILED with the reason
+/* Read the token at the latest block. Its source is its votes, unless it has
+ * none or `wants_balances` is set. Returns ERR_CHECK_FAILED with the reason
  * if it is unsuitable. Any other error is the endpoint's. */
 enum err token_probe(struct token_facts *out, struct chain_client *client,
-		     const struct evm_address *address,
+		     const struct evm_address *address, bool wants_balances,
 		     struct err_text *text) MUST_USE;
 /* Like token_probe(), for a network's token, whose unit `out` keeps. Also
  * returns ERR_CHECK_FAILED if the interface, clock or decimals differ. */

@@ -29,8 +29,10 @@ struct verification {
 	json_t *status; /* of power.get */
 	json_t *ballots;
 	uint64_t timepoint;
-	json_t *checks;	  /* all but those of single ballots */
-	json_t *problems; /* the ballots that do not match */
+	struct power_token scaled; /* with the unit of the reading */
+	bool lacks_state;	   /* of the reading's block */
+	json_t *checks;		   /* all but those of single ballots */
+	json_t *problems;	   /* the ballots that do not match */
 	uint64_t ballot_counts[VERDICTS];
 	uint64_t counts[VERDICTS];
 };
@@ -98,6 +100,8 @@ static int read_ledger(struct verification *v)
 		failed = cli_call(v->cli, "power.get",
 				  attestation_params(v->proposal), &v->status);
 	v->timepoint = json_get_number(reading_of(v), "timepoint");
+	v->scaled = power_token_scaled(
+		v->token, (uint8_t)json_get_number(reading_of(v), "scale"));
 	return failed;
 }
 
@@ -122,15 +126,6 @@ static void check_tally(struct verification *v)
 
 /* ---- The reading ---- */
 
-static uint64_t clock_of(const struct power_token *token,
-			 const struct token_header *header)
-{
-	if (token->clock == TOKEN_CLOCK_TIMESTAMP)
-		return header->time_s;
-	return token->clock == TOKEN_CLOCK_L1_BLOCK ? header->l1_number
-						    : header->number;
-}
-
 static void compare_header(struct verification *v,
 			   const struct token_header *header)
 {
@@ -145,7 +140,7 @@ static void compare_header(struct verification *v,
 	else if (header->time_s !=
 		 json_get_number(reading, "time_ms") / MS_SECOND)
 		problem = "has another time than in the reading";
-	else if (clock_of(v->token, header) - 1 != v->timepoint)
+	else if (token_timepoint(v->token, header) != v->timepoint)
 		problem = "gives another timepoint than the reading's";
 	add_check(
 		v, "block", problem ? DIFFERS : MATCHES,
@@ -168,7 +163,7 @@ static void check_block(struct verification *v)
 	if (!e)
 		e = chain_result_error(json_array_get(results, 0), &text);
 	if (!e && token_header(&header, json_array_get(results, 0)) &&
-	    header.number == number && clock_of(v->token, &header) > 0)
+	    header.number == number && token_clock_at(v->token, &header) > 0)
 		compare_header(v, &header);
 	else
 		add_check(v, "block", UNCHECKED,
@@ -187,10 +182,10 @@ static enum verdict compare_amount(const struct verification *v,
 	char attested[POWER_TEXT_BYTES];
 	uint64_t found;
 	const bool is_equal =
-		power_from_votes(&found, v->token, amount) && found == power;
+		power_from_votes(&found, &v->scaled, amount) && found == power;
 
 	u256_format_decimal(whole, amount, v->token->decimals);
-	power_text(attested, v->token, power);
+	power_text(attested, &v->scaled, power);
 	*text = is_equal ? json_cstring(attested)
 			 : json_format("the ledger has %s, but the token "
 				       "reports %s",
@@ -204,25 +199,34 @@ static void check_base(struct verification *v)
 		json_object_get(v->tally, "eligible"), "weight");
 	struct err_text why = {""};
 	struct u256 supply;
-	json_t *text;
+	json_t *text = NULL;
+	enum verdict verdict = UNCHECKED;
 
-	/* It is then a rule of the network, like the quorum. */
-	if (v->token->source == TOKEN_SOURCE_COMPOUND) {
-		cli_note(v->cli, "the base is not compared: this token keeps "
-				 "no history of its supply, so the parameter "
-				 "power.supply sets it");
+	if (token_read(
+		    &supply, v->client,
+		    token_request_base(v->token,
+				       json_get_number(reading_of(v), "block"),
+				       v->timepoint),
+		    &why))
+		text = json_cstring(why.text);
+	else if (u256_is_zero(&supply) &&
+		 v->token->source != TOKEN_SOURCE_ERC5805)
+		text = json_string("the endpoint returned no supply, so it may "
+				   "lack the old state");
+	else
+		verdict = compare_amount(v, &supply, base, &text);
+	v->lacks_state = verdict == UNCHECKED &&
+			 v->token->source == TOKEN_SOURCE_BALANCES;
+	if (verdict == MATCHES || v->token->source != TOKEN_SOURCE_COMPOUND) {
+		add_check(v, "base", verdict, text);
 		return;
 	}
-	if (token_read(&supply, v->client,
-		       token_request_supply(&v->token->address, v->timepoint),
-		       &why)) {
-		add_check(v, "base", UNCHECKED, json_cstring(why.text));
-		return;
-	}
-
-	const enum verdict verdict = compare_amount(v, &supply, base, &text);
-
-	add_check(v, "base", verdict, text);
+	cli_note(v->cli,
+		 "the base is not compared: this token keeps no history of its "
+		 "supply, so the base can be a later supply or power.supply "
+		 "(%s)",
+		 json_string_value(text));
+	json_decref(text);
 }
 
 /* ---- Ballots ---- */
@@ -254,6 +258,9 @@ static void check_ballot(struct verification *v, const json_t *ballot,
 	} else if (failure || chain_result_error(result, &why) ||
 		   !token_amount(&votes, result)) {
 		text = json_cstring(failure ? failure->text : why.text);
+	} else if (v->lacks_state) {
+		text = json_string(
+			"the endpoint lacks the state of the reading's block");
 	} else {
 		verdict = compare_amount(
 			v, &votes, json_get_number(ballot, "stake"), &text);
@@ -277,11 +284,8 @@ static json_t *requests_from(const struct verification *v, size_t first)
 		struct evm_address address;
 
 		(void)address_of(&address, json_array_get(v->ballots, i));
-		json_push(requests,
-			  token_request_votes(&v->token->address,
-					      v->token->source ==
-						      TOKEN_SOURCE_COMPOUND,
-					      &address, v->timepoint));
+		json_push(requests, token_request_votes(v->token, &address,
+							v->timepoint));
 	}
 	return requests;
 }
@@ -440,12 +444,13 @@ const struct cli_command COMMAND_POWER_VERIFY = {
 	.arguments_max = 1,
 	.arguments = "NUMBER",
 	.doc = "Compare a proposal's voting power with the token",
-	.details = "Compares the power of every ballot, the base of the quorum "
-		   "and the reading's block with the token. The endpoint needs "
-		   "no old state and no logs. It does not check that a wallet "
-		   "linked the key that voted. Exits with 6 if anything "
-		   "differs, and with 1 if an error of the endpoint left "
-		   "something unchecked.",
+	.details =
+		"Compares the power of every ballot, the base of the quorum "
+		"and the reading's block with the token. The endpoint needs "
+		"old state only for balances. It does not check that a wallet "
+		"linked the key that voted. Exits with 6 if anything "
+		"differs, and with 1 if an error of the endpoint left "
+		"something unchecked.",
 	.options = VERIFY_OPTIONS,
 	.output = VERIFY_OUTPUT,
 	.run = cmd_POWER_VERIFY,

@@ -687,6 +687,7 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "Set a genesis parameter, such as standard.quorum_bp=25%"},
 	OPTION_OFFICE,
 	OPTION_TOKEN,
+	OPTION_BALANCES,
 	OPTION_TOKEN_ENDPOINT,
 	{"proxy", "SERVER", false,
 	 "Web server in front of the node: caddy, nginx, apache, haproxy or "

@@ -127,6 +127,11 @@ enum err rules_compare(struct cli *cli, const struct genesis *existing,
 		e = err_set(text, ERR_FILE_EXISTS,
 			    "the network was not founded with this token; omit "
 			    "--token");
+	if (!e && cli_flag(cli, "balances") &&
+	    existing->token.source != TOKEN_SOURCE_BALANCES)
+		e = err_set(text, ERR_FILE_EXISTS,
+			    "the network was not founded with balances; omit "
+			    "--balances");
 	for (size_t i = 0; !e && i < GENESIS_PARAM_COUNT; i++) {
 		genesis_param_info(&info, i);
 		if (genesis_param_get(wanted, i) !=

@@ -189,6 +189,9 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	if (given && cli_option(cli, "token"))
 		return err_set(text, ERR_USAGE,
 			       "--token requires --chain-id ID");
+	if (given && cli_flag(cli, "balances"))
+		return err_set(text, ERR_USAGE,
+			       "--balances requires --chain-id ID");
 	if (given && cli_option(cli, "accounts"))
 		cli_note(cli, "ignoring --accounts: the genesis already "
 			      "defines the accounts");
@@ -291,6 +294,7 @@ static const struct cli_option INIT_OPTIONS[] = {
 	OPTION_PARAM,
 	OPTION_PRESET,
 	OPTION_TOKEN,
+	OPTION_BALANCES,
 	{"endpoint", "URL", false,
 	 "RPC endpoint of the token's chain, which every validator needs; also "
 	 "written to the configuration"},

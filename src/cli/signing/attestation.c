@@ -83,6 +83,7 @@ static int fail_without_power(struct cli *cli, const json_t *state,
 			      uint32_t proposal)
 {
 	const char *address = json_get_text(state, "address");
+	const struct power_token *token = cli_power_token(cli);
 	char subject[32] = "";
 	char option[32] = "";
 	struct err_text message;
@@ -106,8 +107,11 @@ static int fail_without_power(struct cli *cli, const json_t *state,
 			address, show_tokens(json_get_text(state, "power")),
 			subject, show_tokens(json_get_text(state, "minimum")));
 	err_set(&hint, ERR_BELOW_MINIMUM_STAKE,
-		"tokens count only if they were delegated before that reading; "
+		"tokens count only if they were %s before that reading; "
 		"`bcai-gov power show %.42s%s --endpoint URL` finds the cause",
+		token && token->source == TOKEN_SOURCE_BALANCES
+			? "in the wallet"
+			: "delegated",
 		address, option);
 	return cli_fail_with(cli, ERR_BELOW_MINIMUM_STAKE, message.text,
 			     hint.text);

@@ -43,10 +43,11 @@ bool demo_token_is_chosen(const struct cli *cli)
 	return token && strcmp(token, "demo") == 0;
 }
 
-void demo_token_facts(struct token_facts *out)
+void demo_token_facts(struct token_facts *out, bool counts_balances)
 {
 	*out = (struct token_facts){
-		.token = {.source = TOKEN_SOURCE_ERC5805,
+		.token = {.source = counts_balances ? TOKEN_SOURCE_BALANCES
+						    : TOKEN_SOURCE_ERC5805,
 			  .clock = TOKEN_CLOCK_BLOCK,
 			  .chain = TESTCHAIN_FIRST_ID,
 			  .decimals = DECIMALS,

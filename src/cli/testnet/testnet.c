@@ -284,6 +284,7 @@ static const struct cli_option UP_OPTIONS[] = {
 	 "Take voting power from this token at --endpoint; demo starts a local "
 	 "EVM chain (anvil) with a token and the holders' keys alice-wallet, "
 	 "bob-wallet, carol-wallet and dave-wallet"},
+	OPTION_BALANCES,
 	OPTION_TOKEN_ENDPOINT,
 	OPTION_REGISTRARS,
 	OPTION_TRUSTEES,

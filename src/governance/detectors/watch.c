@@ -259,13 +259,14 @@ static bool inherits_title(const struct governance *g, const struct entry *e)
 	return replaced && replaced->watching.title == e->watching.title;
 }
 
-/* Neither does the repetition of a vote that has lost its key. */
+/* Neither does the repetition of a vote that has lost its key or reading. */
 static bool is_repetition(const struct governance *g, const struct proposal *p,
 			  uint32_t number)
 {
 	const struct proposal *lost = governance_proposal(g, number);
 
-	return lost->reason == REASON_KEY_LOST &&
+	return (lost->reason == REASON_KEY_LOST ||
+		lost->reason == REASON_READING_LOST) &&
 	       hash_equal(&lost->text_hash, &p->text_hash) &&
 	       (hash_equal(&lost->actions_hash, &p->actions_hash) ||
 		(p->election.office != OFFICE_NONE &&

@@ -40,7 +40,8 @@ static uint64_t reserved_until_ms(const struct governance *g,
 	const struct proposal *last = governance_proposal(g, o->election);
 
 	if (!last || o->is_routine || !proposal_was_opened(last) ||
-	    last->reason == REASON_KEY_LOST)
+	    last->reason == REASON_KEY_LOST ||
+	    last->reason == REASON_READING_LOST)
 		return o->reserved_ms;
 
 	const uint64_t default_ms = governance_param_type(

@@ -193,9 +193,10 @@ const char *page_kind_name(uint32_t kind)
 		[PAGE_READING] = "reading",
 		[PAGE_ENTRIES] = "entries",
 		[PAGE_PROBE] = "probe",
+		[PAGE_LOSS] = "loss",
 	};
 
-	return kind <= PAGE_PROBE ? NAMES[kind] : NULL;
+	return kind <= PAGE_LOSS ? NAMES[kind] : NULL;
 }
 
 void reading_point_write(struct writer *w, const struct reading_point *point)
@@ -214,7 +215,29 @@ void reading_point_read(struct reader *r, struct reading_point *out)
 	out->block_time_s = read_u64(r);
 	out->timepoint = read_u64(r);
 	out->base = read_u64(r);
+	out->scale = 0;
 	r->bad |= out->base == 0 || out->base > LIMIT_STAKE_TOTAL;
+}
+
+void reading_candidate_write(struct writer *w,
+			     const struct reading_point *point)
+{
+	reading_point_write(w, point);
+	if (point->scale > 0)
+		write_u8(w, point->scale);
+}
+
+bool reading_candidate_read(struct reading_point *out, struct bytes data)
+{
+	struct reader r;
+
+	reader_init(&r, data.data, data.size);
+	reading_point_read(&r, out);
+	if (reader_left(&r) > 0) {
+		out->scale = read_u8(&r);
+		r.bad |= out->scale == 0 || out->scale > POWER_SCALE_MAX;
+	}
+	return reader_done(&r);
 }
 
 void power_entry_write(struct writer *w, const struct power_entry *entry)
@@ -310,11 +333,10 @@ static uint32_t count_bits(const struct payload_power_page *page)
 	uint32_t count = 0;
 
 	reader_init(&r, page->data.data, page->data.size);
-	if (page->kind == PAGE_READING) {
-		reading_point_read(&r, &point);
-		return reader_done(&r) && page->reading == 0;
-	}
-	if (page->kind == PAGE_PROBE)
+	if (page->kind == PAGE_READING)
+		return reading_candidate_read(&point, page->data) &&
+		       page->reading == 0;
+	if (page->kind == PAGE_PROBE || page->kind == PAGE_LOSS)
 		return page->data.size == 0;
 	for (; reader_left(&r) > 0; count++)
 		power_entry_read(&r, &entry);

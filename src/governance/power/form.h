@@ -77,9 +77,10 @@ enum page_kind {
 	PAGE_READING = 1, /* a candidate for the reading that is due */
 	PAGE_ENTRIES = 2,
 	PAGE_PROBE = 3, /* shows that the endpoints work */
+	PAGE_LOSS = 4,	/* the reading can no longer be read */
 };
 
-/* "reading", "entries", "probe"; NULL for any other number. */
+/* "reading", "entries", "probe", "loss"; NULL for any other number. */
 const char *page_kind_name(uint32_t kind);
 
 /* The data of PAGE_READING. */
@@ -87,13 +88,21 @@ struct reading_point {
 	uint64_t block;
 	struct hash block_hash;
 	uint64_t block_time_s;
-	uint64_t timepoint; /* the argument of getPastVotes */
+	uint64_t timepoint; /* the argument of getPastVotes, or the block */
 	uint64_t base;	    /* voting power of the whole supply */
+	uint8_t scale;	    /* see power_token_scaled() */
 };
 
+/* The fields before `scale`. */
 #define READING_POINT_BYTES 64U
 void reading_point_write(struct writer *w, const struct reading_point *point);
 void reading_point_read(struct reader *r, struct reading_point *out);
+/* A candidate also has its scale, unless that is 0. */
+#define CANDIDATE_BYTES_MAX (READING_POINT_BYTES + 1U)
+void reading_candidate_write(struct writer *w,
+			     const struct reading_point *point);
+/* Returns false if the data is malformed. */
+bool reading_candidate_read(struct reading_point *out, struct bytes data);
 
 /* The data of PAGE_ENTRIES is a sequence of these. */
 struct power_entry {
@@ -108,7 +117,7 @@ void power_entry_write(struct writer *w, const struct power_entry *entry);
 /* The grant's signature points into the reader's data. */
 void power_entry_read(struct reader *r, struct power_entry *out);
 
-/* One bit for each entry. A reading and a probe have only bit 0. */
+/* One bit for each entry. Other kinds of pages have only bit 0. */
 struct page_bits {
 	uint8_t b[PAGE_BITS_BYTES];
 };

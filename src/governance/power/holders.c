@@ -219,6 +219,14 @@ static enum err check_new_account(const struct governance *g,
 		       power_text(needs, &g->power.token, minimum));
 }
 
+static uint64_t attested_limit(const struct governance *g,
+			       const struct reading *reading)
+{
+	return governance_protocol(g, g->advance.height) >= PROTOCOL_READ_SUPPLY
+		       ? LIMIT_STAKE_TOTAL
+		       : reading->point.base;
+}
+
 /* Every check except those of the grant. */
 static enum err check_power(const struct governance *g, uint32_t epoch,
 			    const struct power_entry *entry, uint64_t now_ms,
@@ -237,7 +245,11 @@ static enum err check_power(const struct governance *g, uint32_t epoch,
 			       "the first request of an address needs a grant");
 	if (holder && holder_power_in(holder, epoch, &known))
 		return ERR_OK;
-	if (entry->power > reading->point.base - reading->attested)
+	if (reading->is_lost)
+		return err_set(text, ERR_NO_READING,
+			       "reading %u is lost; use the next reading",
+			       epoch);
+	if (entry->power > attested_limit(g, reading) - reading->attested)
 		return err_set(text, ERR_ABOVE_SUPPLY, "in reading %u", epoch);
 	return account == NO_ACCOUNT ? check_new_account(g, entry, now_ms, text)
 				     : ERR_OK;

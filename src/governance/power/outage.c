@@ -257,6 +257,34 @@ void outage_advance(struct governance *g)
 			    share_ms > outage_ms(g) ? share_ms : outage_ms(g)));
 }
 
+/* A council act must not remain in force without its ratification. */
+static void cancel(struct governance *g, struct entry *e)
+{
+	const uint64_t now_ms = g->advance.time_ms;
+
+	deposit_return(g, e);
+	if (e->p.ratifies > 0)
+		e->p.failure = act_revert(g, e, g->advance.height, now_ms);
+	end_proposal(g, e, STATE_CANCELLED, REASON_READING_LOST, now_ms);
+}
+
+bool outage_cancel_lost(struct governance *g)
+{
+	struct period_cursor at = {0};
+
+	if (!g->power.has_lost_reading)
+		return false;
+	for (struct entry *e; (e = next_period(g, &at));) {
+		if (governance_reading(g, e->p.snapshot_epoch)->is_lost) {
+			cancel(g, e);
+			return true;
+		}
+	}
+	/* Nominations can still open on the newest reading. */
+	g->power.has_lost_reading = governance_newest_reading(g)->is_lost;
+	return false;
+}
+
 /* Tokens that were sold since an old reading would vote. The wait is limited,
  * because the token's chain can be gone permanently. */
 static bool awaits_reading(const struct governance *g)
@@ -264,6 +292,8 @@ static bool awaits_reading(const struct governance *g)
 	const struct reading *newest = governance_newest_reading(g);
 	const uint64_t now_ms = g->advance.time_ms;
 
+	if (newest && newest->is_lost)
+		return true;
 	if (!newest || g->accounts.epoch - newest->epoch < 2)
 		return false;
 

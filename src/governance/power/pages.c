@@ -119,10 +119,9 @@ static void settle_reading(struct governance *g, const struct power_page *page)
 {
 	struct token_power *t = &g->power;
 	struct reading reading = {.epoch = page->reading};
-	struct reader r;
 
-	reader_init(&r, page->data, page->size);
-	reading_point_read(&r, &reading.point);
+	(void)reading_candidate_read(&reading.point,
+				     (struct bytes){page->data, page->size});
 	reading_changed(g, reading_add(g, &reading));
 	for (uint32_t i = t->status.pages; i > 0; i--)
 		if (t->pages[i - 1].page.kind == PAGE_READING &&
@@ -154,7 +153,11 @@ static uint32_t settle_bits(struct governance *g, struct power_page *page)
 			entry_settle(g, page->reading, &entry);
 		else if (page->kind == PAGE_PROBE)
 			outage_note_probe(g, page->created_ms);
+		else if (page->kind == PAGE_LOSS)
+			reading_mark_lost(g, page->reading);
 	}
+	if (page->kind == PAGE_ENTRIES)
+		reading_cover_attested(g, page->reading);
 	return left;
 }
 

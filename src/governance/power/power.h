@@ -26,6 +26,7 @@ struct reading {
 	struct reading_point point;
 	uint64_t attested; /* sum of the power attested so far */
 	uint32_t holders;  /* with attested power, including zero */
+	bool is_lost;
 };
 
 /* Whether validators should propose a reading at this time. */

@@ -35,6 +35,10 @@ void reading_record_write(struct writer *w, const struct reading *reading)
 	reading_point_write(w, &reading->point);
 	write_u64(w, reading->attested);
 	write_u32(w, reading->holders);
+	if (reading->point.scale == 0 && !reading->is_lost)
+		return;
+	write_u8(w, reading->point.scale);
+	write_u8(w, reading->is_lost);
 }
 
 enum err reading_record_read(struct reading *out, uint32_t epoch,
@@ -47,6 +51,16 @@ enum err reading_record_read(struct reading *out, uint32_t epoch,
 	reading_point_read(&r, &out->point);
 	out->attested = read_u64(&r);
 	out->holders = read_u32(&r);
+	out->is_lost = false;
+	if (reader_left(&r) > 0) {
+		out->point.scale = read_u8(&r);
+
+		const uint8_t lost = read_u8(&r);
+
+		out->is_lost = lost == 1;
+		r.bad |= lost > 1 || out->point.scale > POWER_SCALE_MAX ||
+			 out->point.scale + lost == 0;
+	}
 	return reader_done(&r) && out->attested <= out->point.base
 		       ? ERR_OK
 		       : ERR_DATA_DAMAGED;

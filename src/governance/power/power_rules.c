@@ -11,8 +11,14 @@ static const char NO_REGISTER[] = "this network has no membership register; "
 static const char WALLET_KEYS[] = "a new grant from the wallet replaces the "
 				  "voting key";
 
+static bool counts_balances(const struct governance *g)
+{
+	return g->power.token.source == TOKEN_SOURCE_BALANCES;
+}
+
 /* The reason why no account can send this transaction, or NULL. */
-static const char *general_obstacle(const struct payload *p)
+static const char *general_obstacle(const struct governance *g,
+				    const struct payload *p)
 {
 	switch (p->kind) {
 	case PAYLOAD_TRANSFER:
@@ -20,7 +26,10 @@ static const char *general_obstacle(const struct payload *p)
 		return NO_STAKE;
 	case PAYLOAD_DELEGATE:
 	case PAYLOAD_UNDELEGATE:
-		return "delegate with the token's own function delegate()";
+		return counts_balances(g) ? "this network counts balances, "
+					    "which cannot be delegated"
+					  : "delegate with the token's own "
+					    "function delegate()";
 	case PAYLOAD_ACCEPT:
 	case PAYLOAD_REGISTER_ACT:
 	case PAYLOAD_REGISTER_APPROVE:
@@ -76,7 +85,7 @@ enum err power_check_sender(const struct governance *g, uint32_t account,
 	if (!governance_token(g))
 		return ERR_OK;
 
-	const char *obstacle = general_obstacle(p);
+	const char *obstacle = general_obstacle(g, p);
 	const bool is_holder = governance_holder(g, account) != NULL;
 
 	if (obstacle)
@@ -200,9 +209,12 @@ enum err power_refuse_voter(const struct governance *g, uint32_t account,
 	return err_set(
 		text, ERR_NOT_ELIGIBLE,
 		"the address had votes of %s at the timepoint of proposal %u, "
-		"and needs %s; tokens count only if they are delegated",
+		"and needs %s%s",
 		power_text(has, &g->power.token, power), p->number,
-		power_text(needs, &g->power.token, p->rules.vote_min_stake));
+		power_text(needs, &g->power.token, p->rules.vote_min_stake),
+		counts_balances(g)
+			? ""
+			: "; tokens count only if they are delegated");
 }
 
 uint64_t power_byte_limit(const struct governance *g, uint32_t account,

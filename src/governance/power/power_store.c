@@ -262,11 +262,12 @@ static bool load_votes(struct governance *g)
 		if (!proposal_was_opened(&e->p))
 			continue;
 		if (!reading ||
-		    reading->reading.point.base != e->p.total.power.tokens)
+		    reading->reading.point.base < e->p.total.power.tokens)
 			return false;
 		if (e->p.state != STATE_VOTING)
 			continue;
-		if (!ballots_match(g, e))
+		if (reading->reading.point.base != e->p.total.power.tokens ||
+		    !ballots_match(g, e))
 			return false;
 		reading->votes++;
 		g->power.open_votes++;

@@ -195,6 +195,7 @@ struct reading_entry *reading_add(struct governance *g,
 	t->readings[t->status.readings] =
 		(struct reading_entry){.reading = *reading};
 	t->total.power.tokens = reading->point.base;
+	t->has_lost_reading |= reading->is_lost;
 	t->status_changed = true;
 	return &t->readings[t->status.readings++];
 }
@@ -205,6 +206,45 @@ void reading_changed(struct governance *g, struct reading_entry *entry)
 		number_queue_push(&g->power.changed_readings,
 				  1 + (uint32_t)(entry - g->power.readings));
 	entry->changed = true;
+}
+
+static void raise_total(struct governance *g, struct entry *e, uint64_t base)
+{
+	index_remove(g->index, &e->p);
+	e->p.total.power.tokens = base;
+	index_add(g->index, &e->p, governance_turnout(g, &e->p));
+	pending_proposal(g, e);
+	vote_changed(g, e, g->advance.time_ms);
+}
+
+void reading_cover_attested(struct governance *g, uint32_t epoch)
+{
+	struct reading_entry *entry = reading_find(g, epoch);
+	struct reading *reading = &entry->reading;
+	uint32_t left = entry->votes;
+
+	if (reading->attested <= reading->point.base)
+		return;
+	reading->point.base = reading->attested;
+	g->power.total.power.tokens = governance_newest_reading(g)->point.base;
+	for (uint32_t number = g->entry_count; left > 0; number--) {
+		struct entry *e = entry_of(g, number);
+
+		if (e->p.state == STATE_VOTING &&
+		    e->p.snapshot_epoch == epoch) {
+			raise_total(g, e, reading->point.base);
+			left--;
+		}
+	}
+}
+
+void reading_mark_lost(struct governance *g, uint32_t epoch)
+{
+	struct reading_entry *entry = reading_find(g, epoch);
+
+	entry->reading.is_lost = true;
+	g->power.has_lost_reading = true;
+	reading_changed(g, entry);
 }
 
 uint32_t power_snapshot_epoch(const struct governance *g)

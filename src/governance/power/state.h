@@ -27,6 +27,7 @@ struct token_power {
 	struct power_status status; /* has the lengths of the lists below */
 	struct power_sum total;	    /* the base of the newest reading */
 	uint32_t open_votes;
+	bool has_lost_reading; /* that an open period may use */
 
 	struct reading_entry *readings; /* Owned; ascending by epoch. */
 	struct page_entry *pages;	/* Owned; ascending by number. */
@@ -58,6 +59,9 @@ struct reading_entry *reading_find(const struct governance *g, uint32_t epoch);
 struct reading_entry *reading_add(struct governance *g,
 				  const struct reading *reading);
 void reading_changed(struct governance *g, struct reading_entry *entry);
+/* Raise the base of the reading and of its open votes to its attested sum. */
+void reading_cover_attested(struct governance *g, uint32_t epoch);
+void reading_mark_lost(struct governance *g, uint32_t epoch);
 /* The snapshot_epoch of a vote that opens now. */
 uint32_t power_snapshot_epoch(const struct governance *g);
 /* The number of offices with open nominations whose reading is in the range. */
@@ -112,12 +116,14 @@ void outage_note_opening(struct governance *g, struct entry *e);
  * for a period that still needs a probe from after its end. */
 uint64_t outage_deadline_ms(const struct governance *g, const struct entry *e,
 			    uint64_t due_ms);
-/* Postpone the opening of a vote if the newest reading is too old. Returns
- * whether it did. */
+/* Postpone the opening of a vote if the newest reading is too old or lost.
+ * Returns whether it did. */
 bool outage_postpone(struct governance *g, struct entry *e);
 /* Whether a proposal that is due waits for a probe or for a newer reading. */
 bool outage_delays_opening(const struct governance *g,
 			   const struct proposal *p);
+/* Cancel one open period whose reading is lost. Returns whether it did. */
+bool outage_cancel_lost(struct governance *g);
 /* Record that a probe of that time has settled. */
 void outage_note_probe(struct governance *g, uint64_t created_ms);
 

@@ -9,6 +9,8 @@ const char *token_source_name(uint32_t source)
 {
 	if (source == TOKEN_SOURCE_ERC5805)
 		return "erc5805";
+	if (source == TOKEN_SOURCE_BALANCES)
+		return "balances";
 	return source == TOKEN_SOURCE_COMPOUND ? "compound" : NULL;
 }
 
@@ -56,6 +58,10 @@ enum err power_token_check(const struct power_token *token,
 	    !token_clock_name(token->clock))
 		return err_set(text, ERR_GENESIS,
 			       "token: unknown source or clock");
+	if (token->source == TOKEN_SOURCE_BALANCES &&
+	    token->clock != TOKEN_CLOCK_BLOCK)
+		return err_set(text, ERR_GENESIS,
+			       "token: balances need the clock \"block\"");
 	if (token->chain == 0 || evm_address_is_zero(&token->address))
 		return err_set(text, ERR_GENESIS,
 			       "token: the chain ID and the address must not "
@@ -121,6 +127,25 @@ bool power_from_votes(uint64_t *out, const struct power_token *token,
 	}
 	*out = power;
 	return true;
+}
+
+struct power_token power_token_scaled(const struct power_token *token,
+				      uint8_t scale)
+{
+	struct power_token scaled = *token;
+
+	scaled.unit_exponent = (uint8_t)(token->unit_exponent + scale);
+	return scaled;
+}
+
+uint8_t power_from_supply(uint64_t *out, const struct power_token *token,
+			  const struct u256 *supply)
+{
+	struct power_token scaled = *token;
+
+	while (!power_from_votes(out, &scaled, supply))
+		scaled.unit_exponent++;
+	return (uint8_t)(scaled.unit_exponent - token->unit_exponent);
 }
 
 const char *power_text(char out[POWER_TEXT_BYTES],

@@ -8,10 +8,19 @@
 #include "crypto/sign.h"
 #include "governance/params.h"
 
+/* Plain balances can give voting power. SPEC token-power 2. */
+#define PROTOCOL_TOKEN_BALANCES 11U
+/* Each reading has the token's supply, which limits no holder. SPEC token-power
+ * 3.1. */
+#define PROTOCOL_READ_SUPPLY 11U
+/* Validators can give up a reading. SPEC token-power 8.1. */
+#define PROTOCOL_LOST_READINGS 11U
+
 enum token_source {
 	TOKEN_SOURCE_NONE = 0,	   /* the network uses stake or members */
 	TOKEN_SOURCE_ERC5805 = 1,  /* getPastVotes */
 	TOKEN_SOURCE_COMPOUND = 2, /* getPriorVotes */
+	TOKEN_SOURCE_BALANCES = 3, /* balanceOf in old state */
 };
 
 enum token_clock {
@@ -22,6 +31,7 @@ enum token_clock {
 
 #define TOKEN_SYMBOL_BYTES    16U /* at most, without the NUL */
 #define TOKEN_DECIMALS_MAX    36U
+#define POWER_SCALE_MAX	      61U /* any 256-bit supply fits */
 #define POWER_TOKEN_BYTES_MAX (33U + TOKEN_SYMBOL_BYTES)
 
 struct power_token {
@@ -34,8 +44,8 @@ struct power_token {
 	char symbol[TOKEN_SYMBOL_BYTES + 1];
 };
 
-/* "erc5805", "compound"; "block", "timestamp", "l1-block". NULL for any other
- * number. */
+/* "erc5805", "compound", "balances"; "block", "timestamp", "l1-block". NULL for
+ * any other number. */
 const char *token_source_name(uint32_t source);
 const char *token_clock_name(uint32_t clock);
 /* Return 0 for an unknown name. */
@@ -53,6 +63,14 @@ void power_token_read(struct reader *r, struct power_token *out);
  * exceeds LIMIT_STAKE_TOTAL. */
 bool power_from_votes(uint64_t *out, const struct power_token *token,
 		      const struct u256 *votes);
+
+/* The token with a unit of power that is 10^scale times as large. */
+struct power_token power_token_scaled(const struct power_token *token,
+				      uint8_t scale);
+/* Convert a supply with the least scale at which it fits, and return that
+ * scale. */
+uint8_t power_from_supply(uint64_t *out, const struct power_token *token,
+			  const struct u256 *supply);
 
 /* Format voting power in whole tokens, as in "1.5 GOV". Returns `out`. */
 #define POWER_TEXT_BYTES (U256_DECIMAL_BYTES + 1 + TOKEN_SYMBOL_BYTES)

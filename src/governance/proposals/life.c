@@ -489,7 +489,8 @@ static uint32_t advance_one(struct governance *g)
 		break;
 	case ADVANCE_DUE:
 		if (meetings_do_next_due(g) || halt_extend_some(g) ||
-		    claims_begin(g) || do_next_due(g) ||
+		    claims_begin(g) || outage_cancel_lost(g) ||
+		    do_next_due(g) ||
 		    acts_do_next_due(g, g->advance.height,
 				     g->advance.time_ms) ||
 		    register_do_next_due(g) ||

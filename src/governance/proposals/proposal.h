@@ -36,9 +36,10 @@ enum proposal_reason {
 	REASON_NO_MAJORITY = 19, /* for a single seat */
 	REASON_KEY_LOST = 20,	 /* too few trustees still have their seeds */
 	REASON_MEETING_CANCELLED = 21,
+	REASON_READING_LOST = 22,
 };
 
-#define REASON_LAST REASON_MEETING_CANCELLED
+#define REASON_LAST REASON_READING_LOST
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

@@ -1,6 +1,6 @@
 // The texts for the states of a request for voting power.
 import { h } from "../lib/dom.js";
-import { moment, shortKey } from "../lib/format.js";
+import { decimal, moment, shortKey } from "../lib/format.js";
 import { tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { fold, notice, quiet } from "../parts/basics.js";
@@ -9,10 +9,14 @@ import { lacksPower } from "./requests.js";
 
 /** @import { Request } from "./requests.js" */
 
+/** @param {number} scale of a reading */
+export const scaleText = (scale) => t("holder.scaled", { factor: decimal(10n ** BigInt(scale)) });
+
 /** @param {Request} request @param {boolean} [isPowerless]
  * @param {boolean} isShort true on a ballot, which omits the address */
 export function statusText({ status, error, reading, entry }, isPowerless = lacksPower(status), isShort = false) {
 	if (error) return problem(error);
+	if (reading.lost && status?.state !== "attested") return notice("warn", t("holder.lost"));
 	const values = {
 		address: shortKey(entry.grant.address),
 		time: moment(reading.time_ms),
@@ -30,7 +34,8 @@ export function statusText({ status, error, reading, entry }, isPowerless = lack
 	}
 	switch (status?.state) {
 		case "attested":
-			return h("p", "", t(isShort ? "ballot.own" : "holder.power", values));
+			return h("p", "", t(isShort ? "ballot.own" : "holder.power", values),
+				reading.scale ? ` ${scaleText(reading.scale)}` : null);
 		case "unavailable":
 			return notice(
 				"warn",

@@ -2,7 +2,7 @@
 // token loads.
 import { useToken } from "./format.js";
 import { failedImport } from "./on-demand.js";
-import { loadPhrases, rephrase } from "./words.js";
+import { loadPhrases, rephrase, usePhrase } from "./words.js";
 
 /** @import { Token } from "../protocol/token.js" */
 
@@ -10,11 +10,24 @@ import { loadPhrases, rephrase } from "./words.js";
  * @type {{parts?: typeof import("../holder/index.js")}} */
 export const tokenPower = {};
 
+/** The phrases that differ if nobody delegates. */
+const WITH_BALANCES = /** @type {const} */ ([
+	"holder.private",
+	"holder.connectToSee",
+	"holder.noTokens",
+	"holder.reading",
+	"holder.electorate",
+	"holder.rules",
+	"holder.noDelegation",
+	"error.wallet_no_erc1271",
+]);
+
 /** Selects the token's units, and the phrases that differ on its network. Call it for every
  * page, because the language can change.
  * @param {Token} token */
-export async function loadTokenPhrases({ decimals, unit_exponent, symbol }) {
+export async function loadTokenPhrases({ source, decimals, unit_exponent, symbol }) {
 	await loadPhrases("holder").catch(failedImport);
+	if (source === "balances") for (const key of WITH_BALANCES) usePhrase(key, `balances.${key}`);
 	useToken(decimals - unit_exponent);
 	rephrase("unit.tokens", `{amount} ${symbol.replace(/[{|]/g, "_")}`);
 }

@@ -60,6 +60,9 @@ export function rephrase(key, text) {
 	phrases[key] = text;
 }
 
+/** The same with the text of another phrase. @param {Phrase} key @param {Phrase} other */
+export const usePhrase = (key, other) => rephrase(key, phrases[other]);
+
 /** @param {string} [chosen] else the last choice, or the browser's */
 export async function loadLanguage(chosen, keep = true) {
 	const base = (/** @type {string} */ tag) => tag.split("-")[0];

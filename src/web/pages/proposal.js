@@ -126,6 +126,8 @@ function cancellation(shown) {
 		return h("p", "", t("sealed.tooManyCandidates"));
 	if (reason === "the voting membership more than doubled during the vote" && shown.tally.eligible.members_before_ms)
 		return h("p", "", t("proposal.doubled"));
+	if (session.client.token && reason === "its reading of the token was lost" && shown.snapshot_height !== "0")
+		return h("p", "", t("holder.lostVote"));
 	if (shown.election?.continued_in) return null;
 	return quote(reason);
 }

@@ -34,7 +34,7 @@ import { holderAccount, holderAddress } from "./token.js";
  * @property {string | null} reason An error name, with `unavailable` and `refused`.
  * @property {string} text
  */
-/** @typedef {{number: number, time_ms: string}} Reading */
+/** @typedef {{number: number, time_ms: string, scale?: number, lost?: boolean}} Reading */
 
 const GRANT_LIFETIME_MS = 180 * 86_400_000;
 const PERMISSION = "Allow this key to vote and propose for me for 180 days. It cannot move my tokens.";
@@ -257,5 +257,6 @@ export async function provenReading(client, number, minHeight) {
 	return { ...asOf, value: reader && {
 		block: reader.u64(), block_hash: `0x${reader.hex(32)}`, block_time_ms: 1000 * Number(reader.u64()),
 		timepoint: reader.u64(), base: reader.u64(), attested: reader.u64(), holders: reader.u32(),
+		scale: reader.left ? reader.u8() : 0, lost: reader.left > 0 && reader.u8() === 1,
 	} };
 }

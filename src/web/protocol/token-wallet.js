@@ -91,13 +91,17 @@ export async function signGrant(client, wallet, grant) {
 
 /**
  * Reads an address's balance and current votes in base units, and its delegate, which is null
- * if it has never delegated.
+ * if it has never delegated. If balances count, every address is its own delegate.
  * @param {Client} client @param {Wallet} wallet
  */
 export async function tokenPosition(client, wallet, address = wallet.address) {
 	const token = tokenOf(client);
 	if (!await wallet.isOnChain())
 		throw new Refusal("wallet_chain", `chain ${wallet.chain} is not selected`);
+	if (token.source === "balances") {
+		const owned = await wallet.integer(contractCall(token.address, "balanceOf(address)", address));
+		return { balance: owned, votes: owned, delegate: address };
+	}
 	const [balance, votes, delegate] = await Promise.all(
 		["balanceOf", token.source === "compound" ? "getCurrentVotes" : "getVotes", "delegates"].map((name) =>
 			wallet.integer(contractCall(token.address, `${name}(address)`, address))));

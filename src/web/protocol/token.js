@@ -8,7 +8,7 @@ import { checksumAddress } from "./evm.js";
 
 /**
  * @typedef {object} Token
- * @property {string} source `erc5805` or `compound`.
+ * @property {string} source `erc5805`, `compound` or `balances`.
  * @property {string} clock `block`, `timestamp` or `l1-block`.
  * @property {bigint} chain The EVM chain ID.
  * @property {string} address
@@ -21,7 +21,7 @@ const PROTOCOL_TOKEN_POWER = 10;
 const FORMAT_WITH_OFFICES = 3;
 const FORMAT_WITH_TRUSTEES = 4;
 const OFFICE_RULES_BYTES = 21;
-const SOURCES = ["erc5805", "compound"];
+const SOURCES = ["erc5805", "compound", "balances"];
 const CLOCKS = ["block", "timestamp", "l1-block"];
 const HOLDER_PREFIX = "00".repeat(12);
 

@@ -58,6 +58,8 @@ def test_token_founding(context):
                 ("BlockToken", 18, 25 * MICRO, "erc5805", "block", 12, (10 ** 10, MICRO)),
                 ("BlockToken", 18, 10 ** 11, "erc5805", "block", 13, (10 ** 13, 10 ** 7)),
                 ("CompoundToken", 0, 5000, "compound", "block", 0, (1, 1)),
+                ("NoVotesToken", 6, 500, "balances", "block", 0, (10 ** 5, 100)),
+                ("Collection", 0, 10, "balances", "block", 0, (1, 1)),
                 ("TimestampToken", 8, 500, "erc5805", "timestamp", 2, (10 ** 5, 100))):
             token = made(kind, decimals, supply)
             found = cli(*check(token), expect=0).data
@@ -65,11 +67,12 @@ def test_token_founding(context):
             expect(kind, [found["token"][name] for name in ("source", "clock", "unit_exponent")],
                    [source, clock, exponent])
             expect("minimums", (values["proposal.min_stake"], values["vote.min_stake"]), minimums)
-            expect("the base", values.get("power.supply"), supply if source == "compound" else None)
+            expect("the base", int(found["base"]), supply * 10 ** (decimals - exponent))
             expect_in(f"supply  {supply:,} TEST", table(context, *check(token)))
         refuses(cli, [
             (check(FAUCET), CHECK_FAILED, "is not a contract"),
-            (check(made("NoVotesToken")), CHECK_FAILED, "keeps no history of votes"),
+            (check(chain.create("SecondsEscrow")), CHECK_FAILED, "counts its votes in seconds"),
+            ([*check(chain.create("SecondsEscrow")), "--balances"], CHECK_FAILED, "no balanceOf"),
             (check(made("OddClockToken")), CHECK_FAILED, "neither the block number"),
             (check(made("BlockToken", supply=0)), CHECK_FAILED, "no supply"),
             (check(made("BlockToken", 0, 10 ** 17)), CHECK_FAILED, "more than 10^16"),
@@ -97,6 +100,8 @@ def found_with_genesis(context, chain, token):
         ([*make, *source, "--preset", "members"], USAGE, "excludes one vote"),
         ([*make, *source, "--param", "protocol=9"], USAGE, "protocol version 10"),
         ([*make, *source[2:]], USAGE, "requires --token"),
+        ([*make, "--balances"], USAGE, "requires --token"),
+        ([*make, *source, "--balances", "--param", "protocol=10"], CHECK_FAILED, "version 11"),
         ([*make, *source, "--accounts", str(folder / "accounts.csv")], CHECK_FAILED,
          "must be 0"),
         ([*home, "init", "--genesis", str(genesis), *source], USAGE, "requires --chain-id"),
@@ -121,7 +126,9 @@ def found_with_genesis(context, chain, token):
     expect_in("restart the node", table(context, *connect))
     expect_in("already lists", table(context, *connect))
     expect_in("finality_depth: 3", config("founder"))
-    cli("--data-dir", str(folder / "alone"), "init", "--chain-id", "dao", *source, expect=0)
+    cli("--data-dir", str(folder / "alone"), "init", "--chain-id", "dao", *source, "--balances",
+        expect=0)
+    expect_in('"balances"', (folder / "alone/genesis.json").read_text())
     expect_in(chain.url, config("alone"))
 
 
@@ -132,7 +139,8 @@ def found_with_setup(context, chain, token):
     source = ["--token", token, "--endpoint", chain.url]
     refuses(cli, [([*setup, *source, "--votes", "days"], USAGE, "does not apply")])
     expect_in("The site is public", cli(*setup, *source, expect=0).data["rules"][0])
-    refuses(cli, [([*setup, "--token", FAUCET], REFUSED, "not founded with this token")])
+    refuses(cli, [([*setup, "--token", FAUCET], REFUSED, "not founded with this token"),
+                  ([*setup, *source, "--balances"], REFUSED, "not founded with balances")])
     with Daemon(context, folder, listen=None) as daemon:
         wait_until("the node is ready", 60, lambda: daemon.rpc("node.ready")["ready"])
         report = cli(*setup, *source, expect=0, environment={"no_proxy": "*"}).data
@@ -383,7 +391,7 @@ def check_verification(net, member):
 
 def test_token_with_few_decimals_gets_a_safe(context):
     """A Compound-style token with two decimals is shown in its own units, and the contracts can be
-    added to the running network. `chain doctor` notices when the supply has grown."""
+    added to the running network. A mint needs no change of parameters."""
     clock = SharedClock(context)
     with token_chain(context) as chain:
         token = Token(chain, "CompoundToken", 2)
@@ -396,8 +404,7 @@ def test_token_with_few_decimals_gets_a_safe(context):
         net.wait_state(net.propose("ada"), "voting")
         node.cli("vote", "1", "for", "--as", "ada", expect=0)
         expect_in(",1500,", plain(net, "vote", "list", "1", "-o", "csv"))
-        expect_in("the base is not compared", node.cli("power", "verify", "1", "--endpoint",
-                                                      chain.url, expect=0).err)
+        expect_in("1500 TEST", plain(net, "power", "verify", "1", "--endpoint", chain.url))
         net.cli("key", "import", "other", "--evm", stdin=KEYS[1], expect=0)
         deploy = ["chain", "deploy", "--data-dir", node.folder, "--endpoint", chain.url,
                   "--payer", "other"]
@@ -410,4 +417,4 @@ def test_token_with_few_decimals_gets_a_safe(context):
         expect_in(token.address.lower(), json.dumps(node.cli("treasury", expect=0).data).lower())
         plain(net, "chain", "doctor")
         token.mint(ada, 1)
-        expect_in("propose power.supply=150100", plain(net, "chain", "doctor", code=CHECK_FAILED))
+        plain(net, "chain", "doctor")

@@ -337,6 +337,23 @@ def test_pages_token_power(context: Context) -> None:
         proxy.close()
 
 
+def test_pages_token_balances(context: Context) -> None:
+    """With balances, no page mentions delegation, and a late buyer learns when tokens count."""
+    with token_chain(context) as chain:
+        token = Token(chain, "NoVotesToken", decimals=6)
+        token.mint(ADA, 6000)
+        chain.finalise()
+        net = start_network(context, token, params=["checkpoint.ms=50", "epoch.length_ms=86400000"])
+        wait_until("the token is read", 60, lambda: net.nodes[0].rpc("power.get")["reading"])
+        token.transfer(ADA, BEN, 500)
+        with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            sign_in(app, wallet, BEN, "/power")
+            app.look("token-balances", NO_POWER, "voting power of 500 ", "tokens in each wallet")
+            app.lacks("elegate")
+            sign_in(app, wallet, ADA, "/power")
+            app.says("votes with 6,000 ")
+
+
 def test_pages_token_entrance(context: Context) -> None:
     """A members-only site admits a holder after one signature, and no address without power."""
     with token_chain(context) as chain:

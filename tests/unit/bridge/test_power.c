@@ -707,7 +707,7 @@ static void probes_cover_the_reading_of_the_vote(void **state)
 
 	const uint64_t end_ms = open_vote();
 
-	chain.lost_block = governance_reading(gov(), 0)->point.block;
+	chain.replaced_below = governance_reading(gov(), 0)->point.block + 1;
 	network_run(end_ms + 10 * MS_SECOND - net.now_ms);
 	assert_true(governance_newest_reading(gov())->epoch > 0);
 	assert_true(governance_proposal(gov(), 1)->voting_end_ms > net.now_ms);
@@ -943,6 +943,180 @@ static void a_holder_cannot_fill_blocks_with_grants(void **state)
 	assert_int_equal(net.entries, 12 * VALIDATORS);
 }
 
+/* --- Balances, supply and history --- */
+
+static void plan_source(enum token_source source)
+{
+	net.world->genesis.protocol = PROTOCOL_VERSION;
+	net.token.source = source;
+	chain.is_compound = source == TOKEN_SOURCE_COMPOUND;
+}
+
+static void a_balance_costs_one_call(void **state)
+{
+	plan_source(TOKEN_SOURCE_BALANCES);
+	a_crowd_costs_one_call_for_each_voter(state);
+	expect_reading(governance_newest_reading(gov())->point.block);
+}
+
+static void one_validator_cannot_invent_a_balance(void **state)
+{
+	plan_source(TOKEN_SOURCE_BALANCES);
+	one_validator_cannot_invent_power(state);
+}
+
+static void a_wallet_is_screened_in_the_latest_state(void **state)
+{
+	plan_source(TOKEN_SOURCE_BALANCES);
+	a_flood_of_false_grants_keeps_no_wallet_out(state);
+}
+
+static void missing_state_is_not_zero(void **state)
+{
+	struct client v;
+
+	(void)state;
+	plan_source(TOKEN_SOURCE_BALANCES);
+	network_start();
+	for (enum endpoint_mode m = ENDPOINT_NO_STATE; m <= ENDPOINT_ZEROS;
+	     m++) {
+		set_endpoints(0, m);
+		sign_up(&v, m, 5, 0);
+		expect_failure(pursue(OBSERVER, &v, 8), POWER_UNAVAILABLE,
+			       ERR_CHAIN_UNREACHABLE);
+		expect_text(row(0, "power"), "archive");
+		set_endpoints(1, ENDPOINT_WORKS);
+		expect_power(0, &v, 5, 30);
+	}
+}
+
+static uint64_t next_base(void)
+{
+	const uint32_t before = governance_newest_reading(gov())->epoch;
+
+	net.now_ms += MS_DAY;
+	network_run(20 * MS_SECOND);
+	assert_int_equal(governance_newest_reading(gov())->epoch, before + 1);
+	return governance_newest_reading(gov())->point.base / TOKEN;
+}
+
+static void a_compound_supply_needs_no_old_state(void **state)
+{
+	(void)state;
+	plan_source(TOKEN_SOURCE_COMPOUND);
+	net.world->genesis.governance.value[PARAM_POWER_SUPPLY] = 100 * TOKEN;
+	chain.minted = MOCK_SUPPLY;
+	network_start();
+	assert_int_equal(next_base(), MOCK_SUPPLY);
+	set_endpoints(2, ENDPOINT_NO_STATE);
+	assert_int_equal(next_base(), 2 * MOCK_SUPPLY);
+	set_endpoints(0, ENDPOINT_ZEROS);
+	assert_int_equal(next_base(), 2 * MOCK_SUPPLY);
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		expect_healthy(i);
+}
+
+static void a_huge_supply_gets_a_larger_unit(void **state)
+{
+	const uint64_t trillion = UINT64_C(1000000000000);
+	struct client v;
+
+	(void)state;
+	plan_source(TOKEN_SOURCE_BALANCES);
+	network_start();
+	chain.supply = trillion;
+	assert_int_equal(next_base(), trillion / 100);
+	assert_int_equal(governance_newest_reading(gov())->point.scale, 2);
+	sign_up(&v, 0, trillion / 2, 0);
+	expect_power(OBSERVER, &v, trillion / 200, 3);
+}
+
+static void pruned_headers_stop_nobody(void **state)
+{
+	struct client v;
+
+	(void)state;
+	network_start();
+
+	const uint64_t end_ms = open_vote();
+
+	chain.headers_from = governance_reading(gov(), 0)->point.block + 1;
+	sign_up(&v, 1, 5, 0);
+	expect_power(OBSERVER, &v, 5, 3);
+	network_run(end_ms + 2 * MS_SECOND - net.now_ms);
+	assert_int_equal(governance_proposal(gov(), 1)->state, STATE_REJECTED);
+	expect_healthy(0);
+}
+
+static void pruning_does_not_hide_a_reorganisation(void **state)
+{
+	struct client v;
+
+	a_reorganised_reading_gives_no_power(state);
+	chain.headers_from = governance_reading(gov(), 0)->point.block + 1;
+	sign_up(&v, 2, 5, 0);
+	expect_failure(pursue(OBSERVER, &v, 10), POWER_UNAVAILABLE,
+		       ERR_CHAIN_UNREACHABLE);
+}
+
+/* Open two votes on different readings. Returns the block after the first. */
+static uint64_t open_two_votes(void)
+{
+	uint64_t *value = net.world->genesis.governance.value;
+	struct client v;
+
+	plan_source(TOKEN_SOURCE_BALANCES);
+	value[PARAM_EPOCH_MS] = 30 * MS_SECOND;
+	value[PARAM_POWER_HOLD_MAX_MS] = 1200 * MS_SECOND;
+	network_start();
+	(void)open_vote();
+	network_run(20 * MS_SECOND);
+	sign_up(&v, 0, 50000, 0);
+	assert_int_equal(network_apply(&v.request.key, 1, submit()), ERR_OK);
+	network_run(6 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 2)->snapshot_epoch, 1);
+	return governance_reading(gov(), 0)->point.block + 1;
+}
+
+static void expect_first_vote_lost(void)
+{
+	network_run(150 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 1)->reason,
+			 REASON_READING_LOST);
+	assert_int_equal(governance_proposal(gov(), 2)->state, STATE_REJECTED);
+	expect_healthy(0);
+}
+
+static void a_reorganisation_ends_only_its_own_votes(void **state)
+{
+	(void)state;
+	chain.replaced_below = open_two_votes();
+	expect_first_vote_lost();
+}
+
+static void missing_state_ends_only_its_own_votes(void **state)
+{
+	(void)state;
+	chain.state_from = open_two_votes();
+	network_run(30 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 1)->state, STATE_VOTING);
+	expect_first_vote_lost();
+}
+
+static void neither_a_minority_nor_an_outage_loses_a_reading(void **state)
+{
+	(void)state;
+	(void)open_two_votes();
+	forge_page(PAGE_LOSS, &(struct writer){0});
+	set_endpoints(2, ENDPOINT_FORK);
+	network_run(30 * MS_SECOND);
+	set_endpoints(0, ENDPOINT_NO_STATE);
+	network_run(90 * MS_SECOND);
+	set_endpoints(0, ENDPOINT_WORKS);
+	network_run(90 * MS_SECOND);
+	assert_int_equal(governance_proposal(gov(), 1)->state, STATE_REJECTED);
+}
+
 int main(void)
 {
 #define TEST(name)                                                             \
@@ -981,6 +1155,17 @@ int main(void)
 		TEST(a_flood_of_false_grants_keeps_no_wallet_out),
 		TEST(a_full_queue_is_shared_between_peers),
 		TEST(a_holder_cannot_fill_blocks_with_grants),
+		TEST(a_balance_costs_one_call),
+		TEST(one_validator_cannot_invent_a_balance),
+		TEST(a_wallet_is_screened_in_the_latest_state),
+		TEST(missing_state_is_not_zero),
+		TEST(a_compound_supply_needs_no_old_state),
+		TEST(a_huge_supply_gets_a_larger_unit),
+		TEST(pruned_headers_stop_nobody),
+		TEST(pruning_does_not_hide_a_reorganisation),
+		TEST(a_reorganisation_ends_only_its_own_votes),
+		TEST(missing_state_ends_only_its_own_votes),
+		TEST(neither_a_minority_nor_an_outage_loses_a_reading),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -57,15 +57,17 @@ static json_t *word(uint64_t number)
 
 static json_t *header(unsigned endpoint, const json_t *which)
 {
-	const uint64_t fork =
-		chain.mode[endpoint] == ENDPOINT_FORK ? 1U << 30 : 0;
+	uint64_t fork = chain.mode[endpoint] == ENDPOINT_FORK ? 1U << 30 : 0;
 	uint64_t number = head(endpoint);
 
 	if (strcmp(json_string_value(which), "finalized") == 0)
 		number -= MOCK_FINALITY;
 	else if (strcmp(json_string_value(which), "latest") != 0)
 		assert_true(json_read_quantity(&number, which));
+	if (number < chain.replaced_below)
+		fork = 1U << 30;
 	if (number > head(endpoint) ||
+	    (number > 0 && number < chain.headers_from) ||
 	    (number > 0 && number == chain.lost_block))
 		return json_null();
 	return json_pack("{sososososo*}", "number", json_quantity(number),
@@ -108,7 +110,7 @@ static json_t *votes(unsigned endpoint, struct reader *in)
 
 /* contracts/src/PowerScreen.sol, with gas for MOCK_SCREEN_WALLETS wallets. It
  * doubles the power, because a screened value must never be attested. */
-static json_t *screen(unsigned endpoint, struct bytes data)
+static json_t *screen(unsigned endpoint, struct bytes data, bool is_old)
 {
 	static uint8_t output[8 * 1024];
 	const size_t items_at = chain_creation_code("PowerScreen").size +
@@ -132,8 +134,9 @@ static json_t *screen(unsigned endpoint, struct bytes data)
 
 		(void)read_lend(&in, size);
 		wallets += size > 0;
-		if (size > 0 && (!evm_address_equal(&address, &chain.wallet) ||
-				 !chain.accepts[endpoint]))
+		if (size > 0 &&
+		    (is_old || !evm_address_equal(&address, &chain.wallet) ||
+		     !chain.accepts[endpoint]))
 			flags |= 2;
 		write_u64(&out, flags << 56 | 2 * tokens_of(&address) * TOKEN);
 	}
@@ -168,7 +171,9 @@ static json_t *call_result(unsigned endpoint, const json_t *call)
 		return NULL;
 	assert_true(json_read_bytes(&data, json_object_get(call, "data")));
 	if (!json_object_get(call, "to"))
-		result = screen(endpoint, data);
+		result = screen(endpoint, data, false);
+	else if (abi_begin(&in, data, "totalSupply()"))
+		result = word((chain.supply + chain.minted) * TOKEN);
 	else if (abi_begin(&in, data, "isValidSignature(bytes32,bytes)"))
 		result = verdict(endpoint, call);
 	else if (abi_begin(&in, data,
@@ -181,6 +186,30 @@ static json_t *call_result(unsigned endpoint, const json_t *call)
 		result = amount(endpoint, chain.supply, &in);
 	else if (abi_begin(&in, data, "clock()"))
 		result = word(clock_at(head(endpoint)));
+	free((void *)data.data);
+	return result;
+}
+
+/* No contract wallet exists in old state. */
+static json_t *old_result(unsigned endpoint, const json_t *call)
+{
+	const uint64_t unit =
+		chain.mode[endpoint] == ENDPOINT_ZEROS ? 0 : TOKEN;
+	struct evm_address address;
+	json_t *result = NULL;
+	struct bytes data;
+	struct reader in;
+
+	assert_true(json_read_bytes(&data, json_object_get(call, "data")));
+	if (!json_object_get(call, "to")) {
+		result = screen(endpoint, data, true);
+	} else if (abi_begin(&in, data, "totalSupply()")) {
+		result = word(chain.supply * unit);
+	} else {
+		assert_true(abi_begin(&in, data, "balanceOf(address)"));
+		word_read_address(&in, &address);
+		result = word(tokens_of(&address) * unit);
+	}
 	free((void *)data.data);
 	return result;
 }
@@ -201,6 +230,7 @@ static json_t *response_to(unsigned endpoint, const json_t *request)
 		strcmp(method, "eth_call") == 0 &&
 		!json_object_get(json_array_get(params, 0), "to");
 	json_t *result = NULL;
+	uint64_t block = 0;
 
 	chain.screens += is_screen;
 	chain.calls[endpoint]++;
@@ -218,6 +248,12 @@ static json_t *response_to(unsigned endpoint, const json_t *request)
 		return error_to(request, -32602, "missing field to");
 	} else if (chain.mode[endpoint] == ENDPOINT_ERROR) {
 		return error_to(request, CODE_OTHER, "missing trie node");
+	} else if (json_read_quantity(&block, json_array_get(params, 1))) {
+		if (block < chain.state_from ||
+		    chain.mode[endpoint] == ENDPOINT_NO_STATE)
+			return error_to(request, CODE_OTHER,
+					"missing trie node");
+		result = old_result(endpoint, json_array_get(params, 0));
 	} else {
 		assert_string_equal(
 			json_string_value(json_array_get(params, 1)), "latest");

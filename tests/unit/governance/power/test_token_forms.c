@@ -59,6 +59,13 @@ static void test_invalid_tokens_are_refused(void **state)
 		g->token = bad[i];
 		assert_int_equal(check_genesis(), ERR_GENESIS);
 	}
+	g->protocol = PROTOCOL_VERSION;
+	assert_int_equal(check_genesis(), ERR_OK);
+	g->token.source = token_source_parse("balances");
+	assert_int_equal(check_genesis(), ERR_OK);
+	g->protocol = PROTOCOL_TOKEN_POWER;
+	assert_int_equal(check_genesis(), ERR_GENESIS);
+	g->token = bad[6];
 	parameters()[PARAM_POWER_SUPPLY] = BASE;
 	g->token.clock = token_clock_parse("l1-block");
 	assert_int_equal(check_genesis(), ERR_OK);
@@ -238,7 +245,7 @@ static void test_malformed_pages_are_refused(void **state)
 	assert_int_equal(check_form(p), ERR_MALFORMED);
 	p.power_page.kind = PAGE_PROBE;
 	assert_int_equal(check_form(p), ERR_MALFORMED);
-	p.power_page.kind = PAGE_PROBE + 1;
+	p.power_page.kind = PAGE_LOSS + 1;
 	assert_int_equal(check_form(p), ERR_MALFORMED);
 	assert_int_equal(check_form(reading_page(0)), ERR_MALFORMED);
 	assert_int_equal(check_form(confirmation(1, 0)), ERR_MALFORMED);

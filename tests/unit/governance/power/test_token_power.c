@@ -776,6 +776,104 @@ static void test_an_outage_in_the_last_second_extends_nominations(void **state)
 	assert_int_equal(send_tx(VOTER, office_step(OFFICE_STAND, 0)), ERR_OK);
 }
 
+static struct payload loss_page(uint32_t reading)
+{
+	return (struct payload){PAYLOAD_POWER_PAGE,
+				.power_page = {PAGE_LOSS, reading}};
+}
+
+static void test_a_lost_reading_cancels_its_nominations(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_LOST_READINGS;
+	call_election();
+	settle(loss_page(0), 1);
+	pass_time(1);
+	assert_int_equal(proposal(1)->state, STATE_SUBMITTED);
+	settle(loss_page(1), 1);
+	pass_time(1);
+	assert_int_equal(proposal(1)->reason, REASON_READING_LOST);
+}
+
+static void test_no_vote_passes_or_opens_on_a_lost_reading(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_LOST_READINGS;
+	network_start();
+	join(0, RICH);
+	open_vote(motion(NULL));
+	assert_int_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+	assert_int_equal(send_tx(0, loss_page(0)), ERR_OK);
+	assert_int_equal(send_tx(1, confirmation(last_page(), 1)), ERR_OK);
+	pass_time(proposal(1)->voting_end_ms - 2 - now_ms());
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+	assert_int_equal(send_tx(2, confirmation(last_page(), 1)), ERR_OK);
+	pass_time(MS_SECOND);
+	assert_int_equal(proposal(1)->state, STATE_CANCELLED);
+	assert_int_equal(check_entry(granted(1, RICH, VOTER + 1)),
+			 ERR_NO_READING);
+	assert_int_equal(send_tx(VOTER, motion(NULL)), ERR_OK);
+	pass_time(5 * MINUTE_MS);
+	assert_int_equal(proposal(2)->state, STATE_SUBMITTED);
+	read_again();
+	pass_time(MINUTE_MS);
+	assert_int_equal(proposal(2)->state, STATE_VOTING);
+	assert_int_equal(proposal(2)->snapshot_epoch, 1);
+}
+
+static void test_a_lost_ratification_reverts_its_act(void **state)
+{
+	const struct action does = parameter("proposal.max_open", 1);
+	const struct action undoes = parameter("proposal.max_open", 3);
+	const struct payload act = {PAYLOAD_COUNCIL_ACT,
+				    .council_act = {{(const uint8_t *)"Act", 3},
+						    {&does, 1},
+						    {&undoes, 1}}};
+
+	(void)state;
+	net->genesis.protocol = PROTOCOL_LOST_READINGS;
+	net->genesis.council = (struct council){
+		.count = 1, .threshold = 1, .threshold_delayed = 1};
+	net->genesis.council.members[0] = account_key_of(0);
+	network_start();
+	join(0, RICH);
+	open_vote(act);
+	assert_int_equal(
+		governance_params(gov())->value[PARAM_PROPOSAL_MAX_OPEN], 1);
+	settle(loss_page(0), 1);
+	pass_time(1);
+	assert_int_equal(proposal(1)->reason, REASON_READING_LOST);
+	assert_int_equal(
+		governance_params(gov())->value[PARAM_PROPOSAL_MAX_OPEN], 3);
+}
+
+static void test_version_10_knows_no_loss(void **state)
+{
+	(void)state;
+	network_start();
+	assert_int_not_equal(admit_tx(0, loss_page(0), now_ms()), ERR_OK);
+}
+
+/* The first ballot meets the quorum only of the reported supply. */
+static void test_attested_power_raises_the_base(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_READ_SUPPLY;
+	network_start();
+	join(0, RICH);
+	open_vote(motion(NULL));
+	pass_time(VOTING_MS);
+	open_vote(motion(NULL));
+	assert_int_equal(send_tx(VOTER, ballot(2, CHOICE_FOR)), ERR_OK);
+	join(1, 3 * BASE);
+	assert_int_equal(proposal(1)->total.power.tokens, BASE);
+	assert_int_equal(proposal(2)->total.power.tokens, 3 * BASE + RICH);
+	assert_int_equal(send_tx(VOTER + 1, ballot(2, CHOICE_AGAINST)), ERR_OK);
+	assert_int_equal(votes(2, CHOICE_AGAINST), 3 * BASE);
+	assert_int_equal(check_entry(granted(2, LIMIT_STAKE_TOTAL, VOTER + 2)),
+			 ERR_ABOVE_SUPPLY);
+}
+
 static void test_nominations_use_one_reading(void **state)
 {
 	(void)state;
@@ -1262,6 +1360,11 @@ TEST_SUITE(test_token_power)
 		TEST(test_nominations_use_one_reading),
 		TEST(test_a_name_cannot_imitate_an_address),
 		TEST(test_a_council_names_addresses),
+		TEST(test_a_lost_reading_cancels_its_nominations),
+		TEST(test_no_vote_passes_or_opens_on_a_lost_reading),
+		TEST(test_a_lost_ratification_reverts_its_act),
+		TEST(test_version_10_knows_no_loss),
+		TEST(test_attested_power_raises_the_base),
 		TEST(test_a_holder_without_power_cannot_propose),
 		TEST(test_an_excluded_address_cannot_vote),
 		TEST(test_a_validator_cannot_occupy_a_voting_key),
