@@ -69,5 +69,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/test/Targets.sol \
 	contracts/test/Terms.t.sol \
 	contracts/test/Tokens.sol \
+	contracts/test/TreasuryCalls.t.sol \
+	contracts/test/WithSafe.sol \
 	contracts/test/Upgrade.t.sol \
 	contracts/test/Vm.sol

@@ -5,15 +5,15 @@ import {Takeover} from "../src/GatewaySafeguards.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
 import {Certificate} from "../src/QuorumVerifier.sol";
 import {Terms} from "../src/Terms.sol";
-import {Protected} from "./Protected.sol";
 import {assertEq, assertTrue, vm} from "./Vm.sol";
+import {ISafe, WithSafe} from "./WithSafe.sol";
 
 /// @title A stateful test: forge calls the steps below in a seeded random order, and checks the
 /// invariant after each step.
 /// @dev All parties act arbitrarily, and a step that the contracts refuse changes nothing. Each
 /// payment has its own payee, whose balance shows whether and how often it was paid. A step that
 /// can make a payment changes neither the time nor the policy.
-contract InvariantsTest is Protected {
+contract InvariantsTest is WithSafe {
     struct FuzzSelector {
         address addr;
         bytes4[] selectors;
@@ -22,12 +22,14 @@ contract InvariantsTest is Protected {
     /// @param relay the call data that submits the batch, kept for replays
     /// @param due the end of the delay, if the gateway has delayed the batch; otherwise 0
     /// @param dead true once the batch has been cancelled in any way
+    /// @param byCall true if a treasury call makes the payment
     struct Payment {
         Asset asset;
         uint64 nonce;
         uint64 due;
         bool paid;
         bool dead;
+        bool byCall;
         uint256 amount;
         bytes32 digest;
         bytes relay;
@@ -63,10 +65,18 @@ contract InvariantsTest is Protected {
     /// @dev The epoch at the deployment or at the last handover.
     uint64 private firstEpoch = 1;
 
-    function setUp() public override {
+    address private holder;
+
+    /// @dev Returns the account that has the treasury's funds.
+    function _startFunded() internal virtual returns (address) {
         super.setUp();
-        vm.deal(address(treasury), FUNDS);
-        token.transfer(address(treasury), FUNDS - 100 ether);
+        return address(treasury);
+    }
+
+    function setUp() public override {
+        holder = _startFunded();
+        vm.deal(holder, FUNDS);
+        token.transfer(holder, FUNDS - token.balanceOf(holder));
         bytes4 send = treasury.sendNative.selector;
         _enact(abi.encodeCall(gateway.allowEmergency, (address(treasury), send, true)));
         clock = block.timestamp;
@@ -79,8 +89,10 @@ contract InvariantsTest is Protected {
 
     /// @dev A step that is listed several times is chosen more often.
     function targetSelectors() public view returns (FuzzSelector[] memory targets) {
-        bytes4[16] memory steps = [
+        bytes4[18] memory steps = [
             this.deposit.selector,
+            this.callReserved.selector,
+            this.pay.selector,
             this.pay.selector,
             this.pay.selector,
             this.pay.selector,
@@ -132,9 +144,10 @@ contract InvariantsTest is Protected {
         Payment storage p = payments.push();
         p.asset = Asset(_pick(seed, "asset", 3));
         p.amount = (1 + _pick(seed, "amount", 14)) * 1 ether;
+        p.byCall = p.asset != Asset.Stake && _pick(seed, "call", 3) == 0;
         Batch memory b = _batchOf(p, _payee(payments.length - 1));
         b.deadline = type(uint64).max;
-        b.emergency = p.asset == Asset.Coin && _pick(seed, "emergency", 2) == 0;
+        b.emergency = !p.byCall && p.asset == Asset.Coin && _pick(seed, "emergency", 2) == 0;
         if (b.emergency) b.nonce += uint64(_pick(seed, "ahead", 3));
         p.nonce = b.nonce;
         p.digest = _digest(_hashBatch(b));
@@ -144,6 +157,21 @@ contract InvariantsTest is Protected {
         if (b.emergency) _try(ANYBODY, p.relay);
         else if (_pick(seed, "queue", 4) == 0) gateway.queue(b, c);
         else _as(ANYBODY, p.relay);
+    }
+
+    /// @dev An ordinary treasury call never reaches a contract that controls the funds. Each of
+    /// these calls would otherwise succeed.
+    function callReserved(uint256 seed) external step {
+        address target = [
+            holder, address(treasury), address(gateway), address(vault), address(parameters)
+        ][_pick(seed, "target", 5)];
+        bytes memory data = abi.encodeCall(treasury.gateway, ());
+        if (target == address(gateway)) data = abi.encodeCall(gateway.epoch, ());
+        if (target == safe) data = abi.encodeCall(ISafe.enableModule, (PAYEE));
+        _failsForNow(
+            _decision(address(treasury), abi.encodeCall(treasury.perform, (target, 0, data, 0))),
+            abi.encodeWithSignature("ReservedTarget(address)", target)
+        );
     }
 
     /// @dev Anybody sends earlier payments again, in both ways.
@@ -262,8 +290,8 @@ contract InvariantsTest is Protected {
             paid[uint256(payments[i].asset)] += received;
         }
         uint256 stake = token.balanceOf(address(vault));
-        assertEq(address(treasury).balance + paid[0], FUNDS, "coins");
-        assertEq(token.balanceOf(address(treasury)) + paid[1], FUNDS, "tokens");
+        assertEq(holder.balance + paid[0], FUNDS, "coins");
+        assertEq(token.balanceOf(holder) + paid[1], FUNDS, "tokens");
         assertEq(stake + paid[2], deposited, "stake");
         assertEq(uint256(vault.total()) * 1e12, stake, "the vault's total");
     }
@@ -342,6 +370,7 @@ contract InvariantsTest is Protected {
     function _notePayment(Payment storage p) private {
         p.paid = true;
         if (p.due != 0) return assertTrue(clock >= p.due, "paid during the delay");
+        assertTrue(!p.byCall, "a treasury call without the delay");
         Spending[] storage list = immediate[p.asset];
         list.push(Spending(uint128(clock), uint128(p.amount)));
         uint256 sum = 0;
@@ -369,6 +398,12 @@ contract InvariantsTest is Protected {
         bytes memory call = p.asset == Asset.Coin
             ? abi.encodeCall(treasury.sendNative, (to, p.amount))
             : abi.encodeCall(treasury.sendToken, (address(token), to, p.amount));
+        if (p.byCall && p.asset == Asset.Coin) {
+            call = abi.encodeCall(treasury.perform, (to, p.amount, "", 0));
+        } else if (p.byCall) {
+            call = abi.encodeCall(token.transfer, (to, p.amount));
+            call = abi.encodeCall(treasury.perform, (address(token), 0, call, 0));
+        }
         return _decision(address(treasury), call);
     }
 
@@ -444,5 +479,15 @@ contract InvariantsTest is Protected {
         for (uint160 i = 0; i < 3; ++i) {
             _try(first + i, call);
         }
+    }
+}
+
+/// @title The same test with the funds in a Safe.
+contract SafeInvariantsTest is InvariantsTest {
+    function _startFunded() internal override returns (address) {
+        vm.warp(1000);
+        _startWithSafe();
+        _fund();
+        return safe;
     }
 }

@@ -44,11 +44,11 @@ contract SizesTest is Network {
     function test_largestBatchFitsATransaction() public {
         _start(128);
         Batch memory b = _batch(address(0), "");
-        b.actions = new Action[](9);
-        for (uint256 i = 0; i < 8; ++i) {
-            b.actions[i] = Action(address(new Deaf()), 0, new bytes(8192), 1000, 0);
+        b.actions = new Action[](64);
+        for (uint256 i = 0; i < 63; ++i) {
+            b.actions[i] = Action(address(new Deaf()), 0, new bytes(1280), 1000, 0);
         }
-        b.actions[8] = Action(
+        b.actions[63] = Action(
             address(new Target()), 0, abi.encodeCall(Target.needGas, (11_990_000)), 11_992_000, 0
         );
         bytes memory call = abi.encodeCall(gateway.execute, (b, _certified(b)));

@@ -12,12 +12,14 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 struct effect_check {
 	struct bridge_chain *client;
 	uint64_t nonce;
 	struct effect effects[LIMIT_EXECUTED_ACTIONS];
 	uint32_t count;
+	bool has_treasury_call;
 };
 
 static bool tell(const struct effect_check *b, const struct effect *e,
@@ -69,6 +71,26 @@ static bool tell_by_events(const struct effect_check *b, const struct effect *e,
 	return good;
 }
 
+/* A treasury call can move a payee's funds on, or add to them. The payment is
+ * then verified by its events instead of the balance. */
+static bool is_paid_beside_calls(const struct effect_check *b,
+				 const struct effect *e, const json_t *logs)
+{
+	char what[EFFECT_WORDS_BYTES], words[EFFECT_WORDS_BYTES];
+	struct u256 paid;
+
+	if (!b->has_treasury_call ||
+	    (e->kind != EFFECT_COINS && e->kind != EFFECT_TOKENS) ||
+	    !effect_in_logs(&paid, e, logs, &b->client->config->contracts) ||
+	    memcmp(paid.b, e->expected.b, U256_BYTES) < 0)
+		return false;
+	effect_words(what, e);
+	effect_value_words(words, e, &paid);
+	log_info(CHAIN, "%s, batch %" PRIu64 ": %s: +%s, according to events",
+		 b->client->name, b->nonce, what, words);
+	return true;
+}
+
 /* Two answers for each effect, then the receipt. */
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
@@ -87,6 +109,8 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	for (uint32_t i = 0; e == ERR_OK && i < b->count; i++) {
 		struct u256 before, after;
 
+		if (is_paid_beside_calls(b, &b->effects[i], logs))
+			continue;
 		if (effect_read(&before, json_array_get(answers, 2 * i)) &&
 		    effect_read(&after, json_array_get(answers, 2 * i + 1)))
 			good = tell(b, &b->effects[i], &before, &after) && good;
@@ -141,6 +165,8 @@ void effect_check_begin(struct bridge_chain *c,
 	b->nonce = nonce;
 	count = governance_batch_calls(g, batch, calls, &memory);
 	b->count = effects_of(b->effects, calls, count, &c->config->contracts);
+	for (uint32_t i = 0; i < count; i++)
+		b->has_treasury_call |= calls[i].by_treasury;
 	free(memory);
 	drop_circular(b);
 	if (b->count == 0) {

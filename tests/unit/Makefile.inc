@@ -277,6 +277,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/bridge/test_mainchain_rotation_limits.c \
 	tests/unit/governance/bridge/test_mainchain_safety.c \
 	tests/unit/governance/bridge/test_mainchain_stake.c \
+	tests/unit/governance/bridge/test_treasury_calls.c \
 	tests/unit/governance/bridge/test_mainchain_walk.c \
 	tests/unit/governance/elections/test_election_count.c \
 	tests/unit/governance/elections/test_election_definition.c \

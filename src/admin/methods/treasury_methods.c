@@ -2,6 +2,8 @@
 #include "admin/methods/values.h"
 
 #include "base/arena.h"
+#include "crypto/evm_word.h"
+#include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 
 #include <stdlib.h>
@@ -18,16 +20,28 @@
 
 struct tokens {
 	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
+	bool is_guess[BALANCES_MAX];	       /* it may be no token at all */
 	uint32_t count;
 };
 
+static void add_asset(struct tokens *t, const struct evm_address *token,
+		      bool is_guess)
+{
+	for (uint32_t i = 0; i < t->count; i++) {
+		if (evm_address_equal(&t->list[i], token)) {
+			t->is_guess[i] &= is_guess;
+			return;
+		}
+	}
+	if (t->count < BALANCES_MAX) {
+		t->is_guess[t->count] = is_guess;
+		t->list[t->count++] = *token;
+	}
+}
+
 static void add_token(struct tokens *t, const struct evm_address *token)
 {
-	for (uint32_t i = 0; i < t->count; i++)
-		if (evm_address_equal(&t->list[i], token))
-			return;
-	if (t->count < BALANCES_MAX)
-		t->list[t->count++] = *token;
+	add_asset(t, token, false);
 }
 
 static void add_configured(struct tokens *t, uint64_t chain,
@@ -128,6 +142,30 @@ static json_t *payment_of(const struct admin_server *s,
 	return o;
 }
 
+/* The same for a treasury-call. */
+static json_t *payment_by_call(const struct action_call *c)
+{
+	struct action_transfer t;
+
+	if (!u256_is_zero(&c->value))
+		return payment(json_null(), json_address(&c->target),
+			       json_u256(&c->value));
+	if (!treasury_call_payment(&t, c))
+		return NULL;
+	return payment(json_address(&t.token), json_address(&t.to),
+		       json_u256(&t.amount));
+}
+
+/* Whether the function suggests that the treasury owns tokens of the target. */
+static bool calls_a_token(const struct action_call *c)
+{
+	struct reader r;
+
+	return abi_begin(&r, c->data, "transfer(address,uint256)") ||
+	       abi_begin(&r, c->data, "approve(address,uint256)") ||
+	       abi_begin(&r, c->data, "deposit()");
+}
+
 static void put_batch(struct rpc_call *call, json_t *o,
 		      const struct chain_batch *b)
 {
@@ -172,12 +210,20 @@ static enum err scan_batch(struct rpc_call *call, json_t *list,
 			governance_proposal(call_governance(call), b->proposal)
 				->type,
 			b->pay_gas, calls, &memory);
-	for (uint32_t i = 0; i < count; i++) {
-		json_t *o =
-			list ? payment_of(call->server, &calls[i], contracts)
-			     : NULL;
+	for (uint32_t i = 0, next = 0; i < count; i++) {
+		const struct action *a = &enacted.actions.list[next++];
 		struct evm_address token;
+		json_t *o = NULL;
 
+		while (action_chain(a) == 0)
+			a = &enacted.actions.list[next++];
+		if (list)
+			o = calls[i].by_treasury
+				    ? payment_by_call(&a->call)
+				    : payment_of(call->server, &calls[i],
+						 contracts);
+		if (calls[i].by_treasury && calls_a_token(&a->call))
+			add_asset(tokens, &a->call.target, true);
 		if (chain_call_token(&token, &calls[i], contracts))
 			add_token(tokens, &token);
 		if (!o)
@@ -287,7 +333,7 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 		enum err e =
 			push_balance(call, o, list, c->id, &tokens->list[i]);
 
-		if (!problem)
+		if (!problem && !(tokens->is_guess[i] && e == ERR_CHAIN_ANSWER))
 			problem = e;
 	}
 	json_put(o, "chain", json_u64(c->id));

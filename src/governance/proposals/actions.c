@@ -94,12 +94,13 @@ static bool are_in_conflict(const struct action *a, const struct action *b)
 
 static uint32_t most_actions(const struct action_list *actions)
 {
-	uint32_t most = LIMIT_ACTIONS;
+	uint32_t most = LIMIT_ACTIONS, texts = 0;
 
 	for (uint32_t i = 0; i < actions->count; i++) {
 		if (action_chain(&actions->list[i]) != 0)
 			most = ACTIONS_MAX;
-		else if (actions->list[i].kind != ACTION_TEXT)
+		else if (actions->list[i].kind != ACTION_TEXT ||
+			 ++texts > LIMIT_ACTIONS)
 			return LIMIT_ACTIONS;
 	}
 	return most;

@@ -247,6 +247,7 @@ static bool is_tested_with_processes(const char *name)
 		"[].unbacked",
 		"[].closing",
 		"[].closed",
+		"[].treasury_calls",
 		"[].first_epoch",
 		"[].first_nonce",
 		"calls[].require_true",

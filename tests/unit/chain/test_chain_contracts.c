@@ -6,6 +6,7 @@
 #include "chain/contracts.h"
 #include "chain/describe.h"
 #include "crypto/sign.h"
+#include "governance/bridge/treasury_calls.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -554,7 +555,8 @@ static void words_that_do_not_fit_end_in_an_ellipsis(void **state)
 
 static void the_size_bound_is_that_of_a_full_certificate(void **state)
 {
-	static const uint8_t data[LIMIT_CALLS_BYTES / LIMIT_ACTIONS + 1];
+	static const uint8_t
+		data[LIMIT_CALLS_BYTES / ACTIONS_MAX + TREASURY_CALL_BYTES];
 	static const struct chain_member all[LIMIT_VALIDATORS];
 	struct evm_signature signed_by[LIMIT_VALIDATORS];
 	const struct chain_certificate c = {.members = all,
@@ -562,18 +564,18 @@ static void the_size_bound_is_that_of_a_full_certificate(void **state)
 					    .count = LIMIT_VALIDATORS};
 	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
 	const struct chain_batch_data batch = {.calls = calls,
-					       .call_count = LIMIT_ACTIONS};
+					       .call_count = ACTIONS_MAX};
 	struct arena a;
 	size_t size;
 
 	(void)state;
 	memset(signed_by, 1, sizeof(signed_by));
-	for (size_t i = 0; i < LIMIT_ACTIONS; i++)
+	for (size_t i = 0; i < ACTIONS_MAX; i++)
 		calls[i] = (struct chain_call){.data = {data, sizeof(data)}};
 	arena_init(&a, (size_t)1 << 20);
 	size = chain_encode_execute(&a, &batch, &c).size;
 	assert_int_equal(chain_execute_size_max(&batch, c.count), size);
-	assert_in_range(size, LIMIT_CALLS_BYTES, 84 * 1024);
+	assert_in_range(size, LIMIT_CALLS_BYTES, 108 * 1024);
 	arena_fini(&a);
 }
 

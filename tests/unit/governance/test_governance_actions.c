@@ -315,15 +315,15 @@ static void the_actions_of_version_9_have_a_fixed_layout(void **state)
 	}
 }
 
-static void sixteen_actions_and_no_more(void **state)
+static void the_number_of_calls_is_bounded(void **state)
 {
-	struct action many[LIMIT_ACTIONS + 1];
+	struct action many[ACTIONS_MAX + 1];
 	struct action s[ACTION_SAMPLES];
-	struct action_list list = {many, LIMIT_ACTIONS};
+	struct action_list list = {many, ACTIONS_MAX};
 
 	(void)state;
 	action_samples(s);
-	for (uint32_t i = 0; i <= LIMIT_ACTIONS; i++)
+	for (uint32_t i = 0; i <= ACTIONS_MAX; i++)
 		many[i] = s[ACTION_CALL - 1];
 	assert_int_equal(actions_check_form(&list, NULL), ERR_OK);
 	list.count++;
@@ -642,7 +642,7 @@ TEST_SUITE(test_governance_actions)
 		cmocka_unit_test(what_needs_a_number_has_one),
 		cmocka_unit_test(one_thing_is_set_once),
 		cmocka_unit_test(the_actions_of_version_9_have_a_fixed_layout),
-		cmocka_unit_test(sixteen_actions_and_no_more),
+		cmocka_unit_test(the_number_of_calls_is_bounded),
 		cmocka_unit_test(what_is_written_is_read_again),
 		cmocka_unit_test(a_layout_is_read_whole_or_not_at_all),
 		cmocka_unit_test(the_id_of_a_proposal_binds_its_actions),
