@@ -137,9 +137,13 @@ libcli_a_SOURCES = \
 	src/cli/governance/voter_power.c src/cli/governance/voter_power.h \
 	src/cli/load/bulk.c src/cli/load/bulk.h \
 	src/cli/load/election.c src/cli/load/election.h \
+	src/cli/load/http_app_files.c src/cli/load/http_app_files.h \
+	src/cli/load/http_client.c src/cli/load/http_client.h \
 	src/cli/load/http_connection.c src/cli/load/http_connection.h \
 	src/cli/load/http_groups.c src/cli/load/http_groups.h \
 	src/cli/load/http_users.c src/cli/load/http_users.h \
+	src/cli/load/http_v1.c src/cli/load/http_v2.c \
+	src/cli/load/http_visits.c src/cli/load/http_visits.h \
 	src/cli/load/lab.c src/cli/load/lab.h \
 	src/cli/load/latency.c src/cli/load/latency.h \
 	src/cli/load/limit.c src/cli/load/limit.h \

@@ -36,7 +36,7 @@ check_PROGRAMS += tests/bench/abuse
 tests_bench_abuse_SOURCES = tests/bench/abuse.c
 tests_bench_abuse_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)
 
-EXTRA_DIST += tests/bench/members.py tests/bench/wan.py tests/bench/etcd.py
+EXTRA_DIST += tests/bench/members.py tests/bench/pairs.py tests/bench/wan.py tests/bench/etcd.py
 check_PROGRAMS += tests/bench/delay-proxy
 tests_bench_delay_proxy_SOURCES = tests/bench/delay_proxy.c
 tests_bench_delay_proxy_LDADD = libbase.a

@@ -8,19 +8,23 @@ import re
 import resource
 import shutil
 import socket
-import statistics
 import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from history import wait
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
+from lib.nginx import accepts, make_certificate
+
 Show = Callable[..., None]
 
 SECONDS = os.environ.get("BENCH_SECONDS", "60")
 SIZES = [int(size) for size in os.environ.get("BENCH_MEMBERS", "").split()]
-PAIRS = int(os.environ.get("BENCH_PAIRS", "3"))
 FILES = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+# Caddy has two connections for each open page, and a pool for requests.
+CADDY_MEMBERS = SIZES[0] if SIZES else min(10000, (FILES - 2000) // 200 * 100)
 PROXY_SOURCE = pathlib.Path(__file__).resolve().parents[2] / "src/cli/server/proxy.c"
 
 
@@ -28,26 +32,6 @@ def load(bench: Any, members: int, *words: str) -> dict[str, Any]:
     """Run the simulated members on a network with one validator."""
     return bench.gov("load", "--http", "--validators", "1", "--clients", str(members),
                      "--seconds", SECONDS, *words)
-
-
-def compare(bench: Any, bench_of: Callable[[str], Any], show: Show) -> None:
-    """Alternate two builds. Each simulates the requests of its own web app."""
-    if "BENCH_BASELINE" not in os.environ:
-        raise SystemExit("bench: set BENCH_BASELINE to the directory of another build")
-    baseline = bench_of(os.environ["BENCH_BASELINE"])
-    os.rmdir(baseline.work)
-    members = SIZES[0] if SIZES else 10000
-    pairs = [[load(each, members, "--tls") for each in (baseline, bench)] for _ in range(PAIRS)]
-    for name, runs in zip(("baseline", "build"), zip(*pairs, strict=True), strict=True):
-        for figure, value, unit in (
-                ("s", lambda run: run["cpu_s_of"]["observer"], "s"),
-                ("requests", lambda run: run["requests"], "requests"),
-                ("finality_p99_ms", lambda run: run["latency_ms"]["p99"], "ms"),
-                ("page_p99_ms", lambda run: run["page_ms"]["p99"], "ms")):
-            show(f"http_cpu_{name}_{figure}", statistics.median(map(value, runs)), unit, 1)
-    ratios = [new["cpu_s_of"]["observer"] / old["cpu_s_of"]["observer"] for old, new in pairs]
-    for name, pick in (("", statistics.median), ("_min", min), ("_max", max)):
-        show(f"http_cpu_ratio{name}", pick(ratios), "ratio", 3)
 
 
 def scale(bench: Any, show: Show) -> None:
@@ -74,12 +58,6 @@ def site_template() -> str:
     return "#" + "".join(map(json.loads, re.findall(r'"(?:[^"\\]|\\.)*"', macro)))
 
 
-def accepts(port: int) -> bool:
-    """Return whether something listens on this loopback port."""
-    with socket.socket() as link:
-        return link.connect_ex(("127.0.0.1", port)) == 0
-
-
 @contextlib.contextmanager
 def caddy(work: str) -> Iterator[tuple[int, str, str]]:
     """Run Caddy on loopback, with a certificate from a file and without ACME or an admin
@@ -87,10 +65,7 @@ def caddy(work: str) -> Iterator[tuple[int, str, str]]:
     with socket.create_server(("127.0.0.1", 0)) as a, socket.create_server(("127.0.0.1", 0)) as b:
         port, upstream = a.getsockname()[1], f"127.0.0.1:{b.getsockname()[1]}"
     url = f"https://127.0.0.1:{port}"
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-                    "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=bench", "-addext",
-                    "subjectAltName=IP:127.0.0.1", "-keyout", "key.pem", "-out", "cert.pem"],
-                   cwd=work, check=True, capture_output=True)
+    make_certificate(work)
     site = (site_template() % (url, upstream)).replace(
         "\treverse_proxy", "\tbind 127.0.0.1\n\ttls cert.pem key.pem\n\treverse_proxy")
     pathlib.Path(work, "Caddyfile").write_text(
@@ -106,12 +81,18 @@ def caddy(work: str) -> Iterator[tuple[int, str, str]]:
             process.kill()
 
 
+def peak_mb(pid: int) -> float:
+    """Return the peak resident memory of a process."""
+    status = pathlib.Path(f"/proc/{pid}/status").read_text(encoding="utf-8")
+    return int(status.split("VmHWM:")[1].split()[0]) / 1024
+
+
 def behind_caddy(bench: Any, show: Show, show_crowd: Show, cpu_s: Callable[[int], float]) -> None:
     """Measure one validator that serves a private site through Caddy."""
     if not shutil.which("caddy"):
         print("# caddy is skipped: Caddy is not installed", flush=True)
         return
-    # Caddy has two connections for each stream, and up to one more for a member's requests.
+    # Under stress, Caddy needs up to one more connection for a member's requests.
     members = SIZES[0] if SIZES else min(10000, FILES // 3 // 1000 * 1000)
     with caddy(bench.work) as (pid, url, upstream):
         before = cpu_s(pid)
@@ -119,5 +100,4 @@ def behind_caddy(bench: Any, show: Show, show_crowd: Show, cpu_s: Callable[[int]
         show("caddy_members", members, "members")
         show_crowd("caddy", run)
         show("caddy_cpu_proxy_s", cpu_s(pid) - before, "s", 1)
-        status = pathlib.Path(f"/proc/{pid}/status").read_text(encoding="utf-8")
-        show("caddy_proxy_peak_mb", int(status.split("VmHWM:")[1].split()[0]) / 1024, "MiB")
+        show("caddy_proxy_peak_mb", peak_mb(pid), "MiB")

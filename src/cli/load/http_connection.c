@@ -1,24 +1,16 @@
+/* The sockets and TLS sessions of the HTTP client. */
 #include "cli/load/http_connection.h"
 
 #include "base/arena.h"
-#include "base/assert.h"
-#include "base/user_agent.h"
 
 #include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#define READ_BYTES   32768u /* larger than a TLS record */
-#define ANSWER_BYTES (4u << 20)
-#define HEAD_BYTES   640u /* request head, excluding the path */
-/* Without Accept-Encoding, Caddy requests gzip and decompresses the response,
- * which then has no Content-Length. */
-#define COMMON_HEADERS                                                         \
-	"User-Agent: " USER_AGENT "\r\nAccept-Encoding: identity\r\n"
+#define READ_BYTES 32768U /* larger than a TLS record */
 /* The TLS version, group and cipher that browsers prefer. */
 #define TLS_PRIORITY                                                           \
 	"NORMAL:-VERS-ALL:+VERS-TLS1.3:-GROUP-ALL:+GROUP-X25519:"              \
@@ -36,6 +28,8 @@ enum err http_site_init(struct http_site *site, const char *url,
 	if (!host)
 		return err_set(text, ERR_USAGE, "%s is not a loopback URL",
 			       url);
+	site->url = url;
+	site->authority = host + strlen("://");
 	site->port = (uint16_t)strtoul(host + strlen(HOST), NULL, 10);
 	if (strncmp(url, "https", strlen("https")) != 0)
 		return ERR_OK;
@@ -56,49 +50,19 @@ void http_site_fini(struct http_site *site)
 		ev_loop_destroy(site->loop);
 }
 
-void http_device_fini(struct http_device *device)
-{
-	gnutls_free(device->ticket.data);
-}
-
 /* --- Bytes --- */
 
 static void wait_for(struct http_connection *link, int events)
 {
 	struct ev_loop *loop = link->device->site->loop;
 
-	if (ev_is_active(&link->io) && (link->io.events & events))
+	if (ev_is_active(&link->io) &&
+	    (link->io.events & (EV_READ | EV_WRITE)) == events)
 		return;
 	ev_io_stop(loop, &link->io);
 	ev_io_set(&link->io, link->io.fd, events);
-	ev_io_start(loop, &link->io);
-}
-
-static char *take_buffer(struct http_connection *link)
-{
-	char *buffer = link->buffer;
-
-	link->buffer = NULL;
-	link->size = link->sent = 0;
-	return buffer;
-}
-
-void http_connection_stall(struct http_connection *link)
-{
-	ev_io_stop(link->device->site->loop, &link->io);
-}
-
-void http_connection_close(struct http_connection *link)
-{
-	if (link->state == WEB_CLOSED)
-		return;
-	http_connection_stall(link);
-	if (link->tls)
-		gnutls_deinit(link->tls);
-	link->tls = NULL;
-	close(link->io.fd);
-	free(take_buffer(link));
-	link->state = WEB_CLOSED;
+	if (events != 0)
+		ev_io_start(loop, &link->io);
 }
 
 /* Returns true if `result` means that the operation should be retried later. */
@@ -109,41 +73,34 @@ static bool is_for_later(const struct http_connection *link, ssize_t result)
 	return result < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-static bool send_some(struct http_connection *link)
+/* Each HTTP/2 frame gets its own TLS record, which is the server's worst case.
+ */
+static bool send_all(struct http_connection *link)
 {
-	const char *data = link->buffer + link->sent;
-	size_t size = link->size - link->sent;
-	ssize_t n = link->tls ? gnutls_record_send(link->tls, data, size)
-			      : send(link->io.fd, data, size, MSG_NOSIGNAL);
+	for (;;) {
+		ssize_t n = (ssize_t)link->unsent_size;
 
-	if (n > 0)
-		link->sent += (size_t)n;
-	else if (!is_for_later(link, n))
-		return false;
-	if (link->sent < link->size) {
-		wait_for(link, EV_WRITE);
-		return true;
+		if (n == 0)
+			n = link->protocol->output(link, &link->unsent);
+		if (n <= 0) {
+			wait_for(link, link->is_stalled ? 0 : EV_READ);
+			return n == 0;
+		}
+		link->unsent_size = (size_t)n;
+		n = link->tls ? gnutls_record_send(link->tls, link->unsent,
+						   link->unsent_size)
+			      : send(link->io.fd, link->unsent,
+				     link->unsent_size, MSG_NOSIGNAL);
+		if (n <= 0) {
+			const bool is_open = is_for_later(link, n);
+
+			wait_for(link, EV_WRITE);
+			return is_open;
+		}
+		link->unsent += n;
+		link->unsent_size -= (size_t)n;
 	}
-	free(take_buffer(link));
-	link->state = WEB_WAITING;
-	wait_for(link, EV_READ);
-	return true;
 }
-
-static bool greet(struct http_connection *link)
-{
-	int result = gnutls_handshake(link->tls);
-
-	if (result == GNUTLS_E_SUCCESS) {
-		link->state = WEB_SENDING;
-		return send_some(link);
-	}
-	wait_for(link,
-		 gnutls_record_get_direction(link->tls) ? EV_WRITE : EV_READ);
-	return is_for_later(link, result);
-}
-
-/* --- Responses --- */
 
 static void keep_ticket(const struct http_connection *link)
 {
@@ -153,83 +110,68 @@ static void keep_ticket(const struct http_connection *link)
 		gnutls_session_get_data2(link->tls, &link->device->ticket);
 }
 
-/* Returns the text after `words` in the response head, or NULL if not found. */
-static const char *find_header(const char *head, const char *end,
-			       const char *words)
-{
-	const char *at =
-		memmem(head, (size_t)(end - head), words, strlen(words));
-
-	return at ? at + strlen(words) : NULL;
-}
-
-static void deliver_if_whole(struct http_connection *link)
-{
-	const char *body = strstr(link->buffer, "\r\n\r\n"), *length;
-	char *head = link->buffer;
-
-	if (!body)
-		return;
-	body += strlen("\r\n\r\n");
-	length = find_header(head, body, "\nContent-Length:");
-	if (length &&
-	    strtoul(length, NULL, 10) > (size_t)(head + link->size - body))
-		return;
-	take_buffer(link);
-	keep_ticket(link);
-	link->state = length ? WEB_IDLE : WEB_STREAMING;
-	if (length && find_header(head, body, "\nConnection: close"))
-		http_connection_close(link);
-	link->on_answer(link,
-			(unsigned)strtoul(head + strcspn(head, " "), NULL, 10),
-			body);
-	free(head);
-}
-
 static bool receive_some(struct http_connection *link)
 {
-	static char data[READ_BYTES + 1];
+	static uint8_t data[READ_BYTES];
 	ssize_t n = link->tls ? gnutls_record_recv(link->tls, data, READ_BYTES)
 			      : recv(link->io.fd, data, READ_BYTES, 0);
 
 	if (n <= 0)
 		return is_for_later(link, n);
-	data[n] = '\0';
-	if (link->state == WEB_STREAMING) {
-		link->on_answer(link, 200, data);
-		return true;
-	}
-	if (link->state == WEB_IDLE || link->size > ANSWER_BYTES)
-		return false;
-	link->buffer = mem_resize(link->buffer, link->size + (size_t)n + 1);
-	memcpy(link->buffer + link->size, data, (size_t)n + 1);
-	link->size += (size_t)n;
-	deliver_if_whole(link);
-	return true;
+	keep_ticket(link);
+	return link->protocol->input(link, data, (size_t)n);
 }
 
-static bool go_on(struct http_connection *link)
+static bool has_selected_http2(gnutls_session_t tls)
 {
-	if (link->state == WEB_GREETING)
-		return greet(link);
-	return link->state == WEB_SENDING ? send_some(link)
-					  : receive_some(link);
+	gnutls_datum_t name;
+
+	return gnutls_alpn_get_selected_protocol(tls, &name) == 0 &&
+	       name.size == 2 && memcmp(name.data, "h2", 2) == 0;
+}
+
+static bool establish(struct http_connection *link)
+{
+	struct http_site *site = link->device->site;
+	const int result = link->tls ? gnutls_handshake(link->tls) : 0;
+
+	if (result != 0) {
+		wait_for(link, gnutls_record_get_direction(link->tls)
+				       ? EV_WRITE
+				       : EV_READ);
+		return is_for_later(link, result);
+	}
+	site->handshakes += link->tls != NULL;
+	site->has_http2 = link->tls && has_selected_http2(link->tls);
+	link->protocol = site->has_http2 ? &HTTP_CLIENT_V2 : &HTTP_CLIENT_V1;
+	link->protocol->open(link);
+	http_pool_dispatch(link->device);
+	link->is_fresh = false;
+	return send_all(link);
+}
+
+static bool advance(struct http_connection *link, int events)
+{
+	if (events & EV_ERROR)
+		return false;
+	if (!link->protocol)
+		return establish(link);
+	return (!(events & EV_READ) || receive_some(link)) && send_all(link);
 }
 
 static void on_ready(struct ev_loop *loop, ev_io *io, int events)
 {
-	struct http_connection *link = io->data;
-	bool was_idle = link->state == WEB_IDLE;
-
 	(void)loop;
-	if (!(events & EV_ERROR) && go_on(link))
-		return;
-	http_connection_close(link);
-	if (!was_idle)
-		link->on_answer(link, 0, "");
+	if (!advance(io->data, events))
+		http_pool_on_closed(io->data);
 }
 
-/* --- Requests --- */
+void http_connection_wake(struct http_connection *link)
+{
+	ev_feed_event(link->device->site->loop, &link->io, EV_CUSTOM);
+}
+
+/* --- Opening and closing --- */
 
 /* The listener limits each address and each /24 prefix, so every device gets
  * its own address 127.x.y.z, with sixteen devices per prefix. */
@@ -268,71 +210,49 @@ static int dial(const struct http_device *device)
 
 static bool begin_tls(struct http_connection *link)
 {
+	static unsigned char http2[] = "h2", http1[] = "http/1.1";
+	const gnutls_datum_t offers[] = {{http2, sizeof(http2) - 1},
+					 {http1, sizeof(http1) - 1}};
 	const struct http_site *site = link->device->site;
 	const gnutls_datum_t *ticket = &link->device->ticket;
 
 	if (gnutls_init(&link->tls,
 			GNUTLS_CLIENT | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL) ||
 	    gnutls_priority_set(link->tls, site->priority) ||
+	    gnutls_alpn_set_protocols(link->tls, offers, 2, 0) ||
 	    gnutls_credentials_set(link->tls, GNUTLS_CRD_CERTIFICATE,
 				   site->credentials))
 		return false;
 	if (ticket->data)
 		gnutls_session_set_data(link->tls, ticket->data, ticket->size);
 	gnutls_transport_set_int(link->tls, link->io.fd);
-	link->state = WEB_GREETING;
 	return true;
 }
 
-static bool open_link(struct http_connection *link)
+struct http_connection *http_connection_open(struct http_device *device)
 {
-	int fd = dial(link->device);
+	struct http_connection *link = mem_alloc(sizeof(*link));
+	const int fd = dial(device);
 
-	if (fd < 0)
-		return false;
+	link->device = device;
+	link->is_fresh = true;
 	ev_io_init(&link->io, on_ready, fd, EV_READ);
 	link->io.data = link;
-	link->state = WEB_SENDING;
-	if (!link->device->site->credentials || begin_tls(link))
-		return true;
-	http_connection_close(link);
-	return false;
-}
-
-static void write_request(struct http_connection *link, const char *path,
-			  const char *body)
-{
-	size_t room = HEAD_BYTES + strlen(path) + (body ? strlen(body) : 0);
-	unsigned port = link->device->site->port;
-	int size;
-
-	link->buffer = mem_alloc(room);
-	if (body)
-		size = snprintf(link->buffer, room,
-				"POST %s HTTP/1.1\r\nHost: "
-				"127.0.0.1:%u\r\n" COMMON_HEADERS
-				"Content-Type: application/json\r\n"
-				"Content-Length: %zu\r\n%s\r\n%s",
-				path, port, strlen(body), link->device->pass,
-				body);
+	if (fd >= 0 && (!device->site->credentials || begin_tls(link)))
+		http_connection_wake(link);
 	else
-		size = snprintf(link->buffer, room,
-				"GET %s HTTP/1.1\r\nHost: "
-				"127.0.0.1:%u\r\n" COMMON_HEADERS "%s\r\n",
-				path, port, link->device->pass);
-	link->size = (size_t)size;
+		ev_feed_event(device->site->loop, &link->io, EV_ERROR);
+	return link;
 }
 
-bool http_connection_ask(struct http_connection *link, const char *path,
-			 const char *body)
+void http_connection_free(struct http_connection *link)
 {
-	assert(link->state == WEB_CLOSED || link->state == WEB_IDLE);
-	if (link->state == WEB_IDLE)
-		link->state = WEB_SENDING;
-	else if (!open_link(link))
-		return false;
-	write_request(link, path, body);
-	if (!go_on(link))
-		ev_feed_event(link->device->site->loop, &link->io, EV_ERROR);
-	return true;
+	ev_io_stop(link->device->site->loop, &link->io);
+	if (link->protocol)
+		link->protocol->close(link);
+	if (link->tls)
+		gnutls_deinit(link->tls);
+	if (link->io.fd >= 0)
+		close(link->io.fd);
+	free(link);
 }

@@ -1,80 +1,72 @@
-/* Minimal HTTP/1.1 client connection to a node that `load` started on loopback.
- *
- * libcurl would use more of the machine than the nodes under test. This client
- * parses only what our own HTTP listener writes and trusts any certificate, so
- * do not use it for anything else. */
+/* The parts of the HTTP client (http_client.h): a connection, its two
+ * protocols, and their calls back into the pool. */
 #ifndef BCAI_CLI_LOAD_HTTP_CONNECTION_H
 #define BCAI_CLI_LOAD_HTTP_CONNECTION_H
 
-#include "base/error.h"
-#include "crypto/read_pass.h"
+#include "cli/load/http_client.h"
+#include "http/buffer.h"
 
-#include <ev.h>
-#include <gnutls/gnutls.h>
-#include <stdbool.h>
-#include <stdint.h>
+#include <sys/types.h>
 
-struct http_site {
-	struct ev_loop *loop;
-	uint16_t port;
-	gnutls_certificate_credentials_t credentials; /* NULL: no TLS */
-	gnutls_priority_t priority;
-};
+#define HTTP_CLIENT_RESPONSE_BYTES (4U << 20)
+#define HTTP_CLIENT_HEADERS	   16U
 
-/* Returns ERR_USAGE unless the URL's host is 127.0.0.1. Call http_site_fini()
- * even after an error. */
-enum err http_site_init(struct http_site *site, const char *url,
-			struct err_text *text) MUST_USE;
-void http_site_fini(struct http_site *site);
-
-/* State shared by the connections of one simulated browser. */
-struct http_device {
-	const struct http_site *site;
-	uint32_t number; /* determines its loopback address */
-	bool is_slow;	 /* uses the smallest receive buffer */
-	/* A header line with a read pass, or "". */
-	char pass[sizeof(READ_PASS_HEADER ": \r\n") + READ_PASS_CHARS];
-	gnutls_datum_t ticket; /* Owned; resumes TLS. */
-};
-
-void http_device_fini(struct http_device *device);
-
-struct http_connection;
-
-/* Callback for a complete response, or for each piece of an event stream
- * including its chunk framing. `body` is borrowed and NUL-terminated. Status 0
- * means that the connection ended first. The callback may send another request
- * or close the connection. */
-typedef void http_response_handler(struct http_connection *link,
-				   unsigned status, const char *body);
-
-/* The caller sets the first three fields and zeroes the rest. */
 struct http_connection {
 	struct http_device *device;
-	http_response_handler *on_answer;
-	void *owner;
-
-	enum web_link_state {
-		WEB_CLOSED,
-		WEB_GREETING, /* TLS handshake */
-		WEB_SENDING,
-		WEB_WAITING,
-		WEB_STREAMING,
-		WEB_IDLE,
-	} state;
+	struct http_connection *next;
 	ev_io io;
 	gnutls_session_t tls;
-	char *buffer; /* Owned; the request, then the partial response. */
-	size_t size, sent;
+	const struct http_protocol *protocol; /* NULL until it is established */
+	void *session;			      /* of the protocol */
+	struct http_exchange *exchanges;      /* in progress */
+	const uint8_t *unsent;		      /* borrowed from the protocol */
+	size_t unsent_size;
+	bool is_fresh; /* being established */
+	bool is_stalled;
 };
 
-/* Send a GET, or a POST if `body` is set, connecting first if necessary. The
- * callback never runs before this function returns. Returns false if a socket
- * cannot be opened. */
-bool http_connection_ask(struct http_connection *link, const char *path,
-			 const char *body);
-/* Stay connected and read no more. */
-void http_connection_stall(struct http_connection *link);
-void http_connection_close(struct http_connection *link);
+struct http_protocol {
+	void (*open)(struct http_connection *link);
+	void (*close)(struct http_connection *link);
+	bool (*takes_request)(const struct http_connection *link);
+	void (*submit)(struct http_connection *link, struct http_exchange *x);
+	/* The next bytes to send, which stay valid until the next call. Returns
+	 * their number, or a negative value to close the connection. */
+	ssize_t (*output)(struct http_connection *link, const uint8_t **data);
+	/* Returns false to close the connection. */
+	bool (*input)(struct http_connection *link, const uint8_t *data,
+		      size_t size);
+};
+
+extern const struct http_protocol HTTP_CLIENT_V1, HTTP_CLIENT_V2;
+
+/* --- http_connection.c --- */
+
+/* A failure is reported later, through http_pool_on_closed(). */
+struct http_connection *http_connection_open(struct http_device *device);
+/* Send the protocol's output later in this event-loop iteration. */
+void http_connection_wake(struct http_connection *link);
+void http_connection_free(struct http_connection *link);
+
+/* --- http_client.c --- */
+
+struct http_client_header {
+	const char *name, *value;
+};
+
+/* Write the headers other than the host and the length; return their number. */
+size_t http_exchange_headers(struct http_client_header out[HTTP_CLIENT_HEADERS],
+			     const struct http_device *device,
+			     const struct http_exchange *x);
+/* Returns false if the response has become too large. */
+bool http_exchange_on_body(struct http_connection *link,
+			   struct http_exchange *x, const void *data,
+			   size_t size);
+void http_exchange_on_end(struct http_connection *link, struct http_exchange *x,
+			  bool is_complete);
+/* Assign waiting exchanges to connections, and open further connections. */
+void http_pool_dispatch(struct http_device *device);
+/* Fail the connection's exchanges, and free it. */
+void http_pool_on_closed(struct http_connection *link);
 
 #endif

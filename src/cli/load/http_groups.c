@@ -38,7 +38,7 @@ static struct http_users_plan share_of(const struct http_users_plan *plan,
 				       const char *url, uint64_t index,
 				       uint64_t count)
 {
-	const uint64_t users = plan->ballots->count;
+	const uint64_t users = plan->clients;
 	struct http_users_plan share = *plan;
 
 	share.url = url;
@@ -90,6 +90,7 @@ static void add_counts(struct http_users_report *sum,
 	sum->streams_lost += r->streams_lost;
 	sum->unknown += r->unknown;
 	sum->tallies += r->tallies;
+	sum->handshakes += r->handshakes;
 	sum->heard += r->heard;
 	json_object_foreach (refusals, name, value)
 		json_put(sum->refusals, name,

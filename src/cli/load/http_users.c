@@ -1,10 +1,12 @@
 #include "cli/load/http_users.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/core/render.h"
-#include "cli/load/http_connection.h"
+#include "cli/load/http_app_files.h"
+#include "http/buffer.h"
 #include "ledger/receipt.h"
 
 #include <inttypes.h>
@@ -16,72 +18,55 @@
 #define SECOND_US    UINT64_C(1000000)
 #define PATIENCE_US  (60 * SECOND_US)
 #define ARRIVING_MAX 32u /* streams that are being opened */
-#define PATH_BYTES   256u
-#define BODY_BYTES   1024u
-#define TICK_S	     0.2
+/* At real pace, a user votes one to two times this long after the page is
+ * shown. The load is steady once the first users have voted. */
+#define THINKING_US (2 * SECOND_US)
+#define WARM_UP_US  (5 * SECOND_US)
+#define TICK_S	    0.2
 
-/* These values match the web app: lib/live.js, parts/tally.js,
- * protocol/client.js, protocol/http.js. */
+/* These values match the web app; those for polls match release 0.3.0. */
 #define SPREAD_US_PER_VOTER    10000u
 #define SPREAD_MAX_US	       (120 * SECOND_US)
 #define PROOF_LAG_US	       (3 * SECOND_US)
+#define STATUS_POLL_US	       (15 * SECOND_US)
+#define RELOAD_POLL_US	       (600 * SECOND_US)
+#define REVIEW_DELAY_US	       1300000u
 #define BACKOFF_US	       250000u
 #define RESULT_DELAY_US	       300000u
 #define CHECKPOINT_WAIT_MAX_MS 5000u
-#define PAGE_EVENTS	       "events?types=proposal,register,tally,alert,veto&proposal=P"
 #define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
 
-enum act {
-	ACT_READ,    /* opens the proposal */
-	ACT_CLICK,   /* casts the ballot */
-	ACT_NEXT,    /* fetches the next open vote */
-	ACT_RECEIPT, /* polls until the receipt has the result */
-	ACT_PROVE,   /* periodically fetches a proof of the tally */
-	ACTS,
-};
-
-/* In these patterns, A is the account, P the proposal, K the key of the
- * proposal's state record, and T the transaction. */
-#define SUBMIT "tx.submit"
-static const char *const PAGE[] = {"member.get?account=A&proof=false",
-				   "proposal.get?proposal=P&proof=false",
-				   "alert.list?proposal=P",
-				   "council.get?proof=false",
-				   "voter.agenda?account=A&proposal=P",
-				   "state.proof?keys=K",
-				   NULL};
-static const char *const CLICK[] = {"voter.get?account=A&proof=false",
-				    "network.get", SUBMIT, NULL};
-static const char *const NEXT[] = {"voter.agenda?account=A&limit=200", NULL};
-static const char *const RECEIPT[] = {"receipt.get?tx=T&when=true", NULL};
-static const char *const PROVE[] = {"state.proof?keys=K", NULL};
-static const char *const *const REQUESTS[ACTS] = {
-	[ACT_READ] = PAGE,	 [ACT_CLICK] = CLICK, [ACT_NEXT] = NEXT,
-	[ACT_RECEIPT] = RECEIPT, [ACT_PROVE] = PROVE,
+struct call {
+	struct http_exchange exchange;
+	struct person *person;
+	const struct visit_step *step;
 };
 
 struct person {
 	struct crowd *crowd;
-	struct http_device device;
-	struct http_connection stream, link;
+	struct http_device device, anonymous;
+	struct call stream, calls[VISIT_ROUND_MAX];
 	ev_timer timer;
-	uint64_t due_us[ACTS];
-	enum act act;			       /* current or next action */
-	const char *const *request;	       /* of that act */
-	uint64_t act_us, request_us, click_us; /* when they were due */
+	uint64_t due_us[VISIT_ACTS];
+	enum visit_act act;	       /* current or next action */
+	const struct visit_step *step; /* begins the next round of that act */
+	uint32_t pending;	       /* responses of the current round */
+	uint64_t act_us, round_us, click_us; /* when they were due */
 	uint32_t receipts_asked;
-	bool is_reusing;  /* reusing a connection that may just have closed */
+	bool has_failed;  /* the current act is abandoned */
 	bool may_be_held; /* a submission ended with an unknown outcome */
-	bool has_arrived, has_heard;
+	bool has_arrived, has_heard, has_lost_stream;
 };
 
 struct crowd {
 	const struct http_users_plan *plan;
 	struct http_users_report *report;
 	struct http_site site;
-	struct person *people; /* Owned; the voters, then slow readers. */
-	uint32_t voters, count;
-	uint32_t arrived;
+	struct app_files files;
+	struct visit_step open_page;
+	struct person *people; /* Owned; the users, then slow readers. */
+	uint32_t users, count;
+	uint32_t arrived;     /* people who are ready for the clock to start */
 	unsigned lost_status; /* of the last lost stream; 0: no response */
 	uint32_t busy;	      /* people who have something left to do */
 	uint64_t end_us;
@@ -108,17 +93,38 @@ static uint64_t arrival_us(struct crowd *c, uint32_t number, uint64_t minute_us)
 	       random_below(c, WAVES[number % 3].minutes * minute_us);
 }
 
-/* Automatic page activity runs in real time, not compressed time, and ends with
- * the run. */
-static uint64_t staggered_us(struct crowd *c, uint64_t earliest_us)
+static uint64_t poll_interval_us(struct crowd *c, enum visit_act act)
 {
-	uint64_t spread_us =
-		(uint64_t)c->plan->ballots->count * SPREAD_US_PER_VOTER;
-	uint64_t at_us = earliest_us + random_below(c, spread_us < SPREAD_MAX_US
-							       ? spread_us
-							       : SPREAD_MAX_US);
+	const uint64_t spread_us =
+		(uint64_t)c->plan->clients * SPREAD_US_PER_VOTER;
 
-	return at_us < c->end_us ? at_us : NEVER;
+	if (act == VISIT_RELOAD)
+		return RELOAD_POLL_US;
+	return (act == VISIT_PROVE ? PROOF_LAG_US : STATUS_POLL_US) +
+	       random_below(c, spread_us < SPREAD_MAX_US ? spread_us
+							 : SPREAD_MAX_US);
+}
+
+/* Schedule the next poll of a page that began polling `age_us` ago. Polls run
+ * in real time, not compressed time, and end with the run. */
+static void plan_poll(struct person *p, enum visit_act act, uint64_t now_us,
+		      uint64_t age_us)
+{
+	struct crowd *c = p->crowd;
+	uint64_t us = 0;
+
+	if (!c->plan->visit->acts[act])
+		return;
+	while (us <= age_us)
+		us += poll_interval_us(c, act);
+	us += now_us - age_us;
+	p->due_us[act] = us < c->end_us ? us : NEVER;
+}
+
+static void plan_polls(struct person *p, uint64_t now_us, uint64_t age_us)
+{
+	for (enum visit_act act = VISIT_PROVE; act < VISIT_ACTS; act++)
+		plan_poll(p, act, now_us, age_us);
 }
 
 static uint64_t backoff_us(struct crowd *c, uint32_t attempt)
@@ -145,8 +151,9 @@ static void await_next_act(struct person *p)
 {
 	uint64_t now_us = clock_mono_us(), due_us = NEVER;
 
-	for (enum act act = 0; act < ACTS; act++) {
-		if (p->due_us[act] < due_us) {
+	for (enum visit_act act = 0; act < VISIT_ACTS; act++) {
+		if (p->due_us[act] < due_us &&
+		    p->crowd->plan->visit->acts[act]) {
 			due_us = p->due_us[act];
 			p->act = act;
 		}
@@ -169,47 +176,141 @@ static void plan_hour(struct person *p, uint64_t start_us)
 	struct crowd *c = p->crowd;
 	uint64_t minute_us = (c->end_us - start_us) / 60;
 
-	for (enum act act = 0; act < ACTS; act++)
-		p->due_us[act] = NEVER;
-	p->due_us[ACT_READ] =
+	p->due_us[VISIT_READ] =
 		start_us + arrival_us(c, p->device.number, minute_us);
-	p->click_us = p->due_us[ACT_READ] + minute_us +
+	p->click_us = p->due_us[VISIT_READ] + minute_us +
 		      random_below(c, 2 * minute_us);
-	p->due_us[ACT_CLICK] = p->click_us;
-	p->due_us[ACT_PROVE] = staggered_us(c, start_us + PROOF_LAG_US);
+	p->due_us[VISIT_CLICK] = p->click_us;
+	plan_polls(p, start_us, 0);
+}
+
+static bool is_visitor(const struct person *p)
+{
+	return p->device.number < p->crowd->plan->arrivals;
+}
+
+/* Open pages have random ages, so that their polls have a steady rate. */
+static void plan_user(struct person *p, uint64_t start_us)
+{
+	struct crowd *c = p->crowd;
+
+	for (enum visit_act act = 0; act < VISIT_ACTS; act++)
+		p->due_us[act] = NEVER;
+	if (c->plan->arrivals == 0)
+		plan_hour(p, start_us);
+	else if (is_visitor(p))
+		p->due_us[VISIT_READ] =
+			start_us + random_below(c, c->end_us - start_us);
+	else
+		plan_polls(p, start_us,
+			   RELOAD_POLL_US + random_below(c, RELOAD_POLL_US));
 	c->busy++;
 	await_next_act(p);
 }
 
 /* --- Requests --- */
 
-static void write_path(char out[PATH_BYTES], const struct person *p,
-		       const char *pattern)
+static void add_variable(struct buffer *out, const struct person *p, char name)
 {
 	const struct http_users_plan *plan = p->crowd->plan;
+	const struct app_files *files = &p->crowd->files;
+	const uint32_t user = p->device.number;
+	char account[2 * PUBLIC_KEY_BYTES + 1];
+	struct bytes ballot;
 
-	for (out = stpcpy(out, "/api/"); *pattern; pattern++) {
-		out[0] = *pattern;
-		out[1] = '\0';
-		if (*pattern == 'A')
-			hex_encode(out, plan->keys[p->device.number].b,
-				   PUBLIC_KEY_BYTES);
-		else if (*pattern == 'T')
-			memcpy(out, plan->ballots->items[p->device.number].tx,
-			       HASH_HEX_BYTES);
-		else if (*pattern == 'P')
-			snprintf(out, HASH_HEX_BYTES, "%" PRIu32,
-				 plan->proposal);
-		else if (*pattern == 'K')
-			snprintf(out, HASH_HEX_BYTES, "%02x%08" PRIx32,
-				 (unsigned)RECORD_PROPOSAL, plan->proposal);
-		out += strlen(out);
+	switch (name) {
+	case 'A':
+		hex_encode(account, plan->keys[user].b, PUBLIC_KEY_BYTES);
+		buffer_add_text(out, account);
+		break;
+	case 'B':
+		ballot = bulk_item_hex(&plan->ballots->items[user]);
+		buffer_add(out, ballot.data, ballot.size);
+		break;
+	case 'T':
+		buffer_add_text(out, plan->ballots->items[user].tx);
+		break;
+	case 'P':
+		buffer_print(out, "%" PRIu32, plan->proposal);
+		break;
+	case 'K':
+		buffer_print(out, "%02x%08" PRIx32, (unsigned)RECORD_PROPOSAL,
+			     plan->proposal);
+		break;
+	case 'V':
+		buffer_add_text(out, files->version);
+		break;
+	default:
+		buffer_add_text(out,
+				name == 'M' ? files->members : files->chunk);
 	}
 }
 
-static bool is_submitting(const struct person *p)
+static struct buffer *expand(const struct person *p, const char *prefix,
+			     const char *pattern)
 {
-	return strcmp(*p->request, SUBMIT) == 0;
+	struct buffer *out = buffer_new(prefix, strlen(prefix));
+
+	while (*pattern) {
+		const size_t plain = strcspn(pattern, "$'");
+
+		buffer_add(out, pattern, plain);
+		pattern += plain;
+		if (*pattern == '$') {
+			add_variable(out, p, pattern[1]);
+			pattern += 2;
+		} else if (*pattern) {
+			buffer_add_text(out, "\"");
+			pattern++;
+		}
+	}
+	return out;
+}
+
+static http_response_handler on_response, on_events;
+
+static void send_step(struct person *p, struct call *call,
+		      const struct visit_step *step)
+{
+	const bool is_stream = step->flags & STEP_STREAM;
+	struct buffer *path =
+		expand(p, step->path[0] == '/' ? "" : "/api/", step->path);
+	struct buffer *body = step->body ? expand(p, "", step->body) : NULL;
+
+	call->person = p;
+	call->step = step;
+	call->exchange = (struct http_exchange){
+		.on_response = is_stream ? on_events : on_response,
+		.owner = call,
+		.is_stream = is_stream,
+		.needs_text = p->act == VISIT_RECEIPT};
+	p->crowd->report->requests += !is_stream || is_visitor(p);
+	http_device_send(step->flags & STEP_ANONYMOUS ? &p->anonymous
+						      : &p->device,
+			 &call->exchange, path->data, body ? body->data : NULL);
+	buffer_drop(&path);
+	buffer_drop(&body);
+}
+
+/* Returns false if the act has no further request. */
+static bool send_round(struct person *p)
+{
+	uint32_t used = 0;
+
+	for (; p->step->path &&
+	       (p->pending == 0 || (p->step->flags & STEP_ALONG));
+	     p->step++) {
+		if ((p->step->flags & STEP_PRIVATE) &&
+		    !p->crowd->plan->open_key)
+			continue;
+		assert(used < VISIT_ROUND_MAX);
+		p->pending++;
+		send_step(p,
+			  p->step->flags & STEP_STREAM ? &p->stream
+						       : &p->calls[used++],
+			  p->step);
+	}
+	return p->pending > 0;
 }
 
 static bool is_certain_refusal(const char *body)
@@ -224,10 +325,11 @@ static bool is_certain_refusal(const char *body)
 }
 
 /* Count a failed request and abandon the current action. */
-static void count_failure(struct person *p, unsigned status)
+static void count_failure(struct person *p, const struct visit_step *step,
+			  unsigned status)
 {
 	struct http_users_report *r = p->crowd->report;
-	const bool is_unknown = is_submitting(p) && p->may_be_held;
+	const bool is_unknown = (step->flags & STEP_SUBMIT) && p->may_be_held;
 	char name[64];
 
 	r->unknown += is_unknown;
@@ -235,32 +337,12 @@ static void count_failure(struct person *p, unsigned status)
 		r->lost++;
 	} else if (!is_unknown) {
 		snprintf(name, sizeof(name), "%.*s %u",
-			 (int)strcspn(*p->request, "?"), *p->request, status);
+			 (int)strcspn(step->path, "?"), step->path, status);
 		json_put(r->refusals, name,
 			 json_count(json_get_number(r->refusals, name) + 1));
 		r->refused++;
 	}
-	await_next_act(p);
-}
-
-static void ask(struct person *p)
-{
-	char path[PATH_BYTES], body[BODY_BYTES];
-
-	write_path(path, p, *p->request);
-	if (is_submitting(p)) {
-		struct bytes hex = bulk_item_hex(
-			&p->crowd->plan->ballots->items[p->device.number]);
-
-		snprintf(body, sizeof(body),
-			 "{\"tx\":\"%.*s\",\"timeout_ms\":20000}",
-			 (int)hex.size, (const char *)hex.data);
-	}
-	p->crowd->report->requests++;
-	p->is_reusing = p->link.state == WEB_IDLE;
-	if (!http_connection_ask(&p->link, path,
-				 is_submitting(p) ? body : NULL))
-		count_failure(p, 0);
+	p->has_failed = true;
 }
 
 static void on_due(struct ev_loop *loop, ev_timer *timer, int events)
@@ -269,10 +351,11 @@ static void on_due(struct ev_loop *loop, ev_timer *timer, int events)
 
 	(void)loop;
 	(void)events;
-	p->act_us = p->request_us = p->due_us[p->act];
+	p->act_us = p->round_us = p->due_us[p->act];
 	p->due_us[p->act] = NEVER;
-	p->request = REQUESTS[p->act];
-	ask(p);
+	p->step = p->crowd->plan->visit->acts[p->act];
+	p->has_failed = false;
+	send_round(p);
 }
 
 /* --- Responses --- */
@@ -301,83 +384,105 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 {
 	struct crowd *c = p->crowd;
 
-	if (p->act == ACT_READ) {
+	if (p->act == VISIT_READ) {
 		latencies_add(&c->report->page, p->act_us, now_us);
-	} else if (p->act == ACT_CLICK) {
+		if (is_visitor(p)) {
+			p->click_us = now_us + THINKING_US +
+				      random_below(c, THINKING_US);
+			p->due_us[VISIT_CLICK] = p->click_us;
+			plan_polls(p, now_us, 0);
+		}
+	} else if (p->act == VISIT_CLICK) {
 		latencies_add(&c->report->finality, p->click_us, now_us);
-		p->due_us[ACT_NEXT] = now_us;
-		p->due_us[ACT_RECEIPT] = now_us + RESULT_DELAY_US;
-	} else if (p->act == ACT_RECEIPT && says_counted(c, answer)) {
+		p->due_us[VISIT_NEXT] = now_us + c->plan->visit->next_delay_us;
+		p->due_us[VISIT_REVIEW] = now_us + REVIEW_DELAY_US;
+		p->due_us[VISIT_RECEIPT] = now_us + RESULT_DELAY_US;
+	} else if (p->act == VISIT_RECEIPT && says_counted(c, answer)) {
 		latencies_add(&c->report->receipt, p->click_us, now_us);
-	} else if (p->act == ACT_RECEIPT) {
-		p->due_us[ACT_RECEIPT] = now_us +
-					 checkpoint_wait_us(c, answer) +
-					 backoff_us(c, p->receipts_asked++) / 2;
-	} else if (p->act == ACT_PROVE) {
-		p->due_us[ACT_PROVE] = staggered_us(c, now_us + PROOF_LAG_US);
+	} else if (p->act == VISIT_RECEIPT) {
+		p->due_us[VISIT_RECEIPT] =
+			now_us + checkpoint_wait_us(c, answer) +
+			backoff_us(c, p->receipts_asked++) / 2;
+	} else if (p->act >= VISIT_PROVE) {
+		plan_poll(p, p->act, now_us, 0);
 	}
 	await_next_act(p);
 }
 
-static void on_answer(struct http_connection *link, unsigned status,
-		      const char *body)
+static void end_step(struct person *p, const char *body)
 {
-	struct person *p = link->owner;
-	uint64_t now_us = clock_mono_us();
-
-	if (is_submitting(p) && status != 200 &&
-	    (status == 0 || !is_certain_refusal(body)))
-		p->may_be_held = true;
-	if (status == 0 && p->is_reusing) {
-		ask(p); /* once more, as browsers do */
+	if (--p->pending > 0)
 		return;
-	}
-	/* The certificate may be stored a moment after its block. */
-	if (p->act == ACT_RECEIPT && status == 503 &&
-	    strstr(body, "not_ready")) {
-		end_act(p, body, now_us);
-		return;
-	}
-	if (status != 200 || link->state == WEB_STREAMING) {
-		http_connection_close(link);
-		count_failure(p, status);
-		return;
-	}
-	if (!is_submitting(p))
-		latencies_add(&p->crowd->report->reading, p->request_us,
-			      now_us);
-	p->request_us = now_us;
-	if (*++p->request)
-		ask(p);
-	else
-		end_act(p, body, now_us);
+	p->round_us = clock_mono_us();
+	if (p->has_failed)
+		await_next_act(p);
+	else if (!send_round(p))
+		end_act(p, body, p->round_us);
 }
 
-static void on_events(struct http_connection *link, unsigned status,
+static void on_response(struct http_exchange *exchange, unsigned status,
+			const char *body)
+{
+	struct call *call = exchange->owner;
+	struct person *p = call->person;
+	const bool is_submission = call->step->flags & STEP_SUBMIT;
+	/* The certificate may be stored a moment after its block. */
+	const bool is_early = p->act == VISIT_RECEIPT && status == 503 &&
+			      strstr(body, "not_ready");
+
+	if (is_submission && status != 200 && !is_certain_refusal(body))
+		p->may_be_held = true;
+	if (status == 0 && exchange->may_repeat) {
+		send_step(p, call, call->step); /* as browsers do */
+		return;
+	}
+	if (status != 200 && !is_early)
+		count_failure(p, call->step, status);
+	if (status == 200 && !is_submission)
+		latencies_add(&p->crowd->report->reading, p->round_us,
+			      clock_mono_us());
+	end_step(p, body);
+}
+
+/* A ballot page shows no tally, and receives the user's own ballot instead. */
+static void count_events(struct person *p, const char *text)
+{
+	struct http_users_report *r = p->crowd->report;
+	const bool has_tally = strstr(text, "\"type\":\"tally\"");
+
+	r->tallies += has_tally;
+	if (p->has_heard || p->due_us[VISIT_CLICK] != NEVER ||
+	    (is_visitor(p) && p->click_us == 0))
+		return;
+	p->has_heard = has_tally || strstr(text, "\"type\":\"ballot\"");
+	r->heard += p->has_heard;
+}
+
+static void on_events(struct http_exchange *exchange, unsigned status,
 		      const char *text)
 {
-	struct person *p = link->owner;
-	struct http_users_report *r = p->crowd->report;
+	struct call *call = exchange->owner;
+	struct person *p = call->person;
+	const bool is_first = !p->has_arrived;
 
-	if (status != 200 || strstr(text, "event: refused")) {
-		http_connection_close(link);
-		r->streams_lost++;
-		p->crowd->lost_status = status;
+	if (p->has_lost_stream)
+		return;
+	if (status == 0 && exchange->may_repeat) {
+		send_step(p, call, call->step);
 		return;
 	}
-	p->crowd->arrived += !p->has_arrived;
 	p->has_arrived = true;
-	if (p->device.is_slow) {
-		http_connection_stall(link);
-		return;
+	p->has_lost_stream = status != 200 || strstr(text, "event: refused");
+	if (p->has_lost_stream) {
+		p->crowd->report->streams_lost++;
+		p->crowd->lost_status = status;
+	} else if (!p->device.is_slow) {
+		count_events(p, text);
 	}
-	if (!strstr(text, "\"type\":\"tally\""))
-		return;
-	r->tallies++;
-	if (!p->has_heard && p->due_us[ACT_CLICK] == NEVER) {
-		p->has_heard = true;
-		r->heard++;
-	}
+	if (is_first && is_visitor(p))
+		end_step(p, "");
+	else if (is_first && !p->has_lost_stream)
+		p->crowd->arrived++;
 }
 
 /* --- The run --- */
@@ -388,41 +493,39 @@ static void sign_pass(const struct crowd *c, struct http_device *device)
 	struct secret_key *key =
 		c->plan->open_key(device->is_slow ? 0 : device->number);
 	struct read_pass_site site = {.genesis = *c->plan->genesis};
-	const char *host = strrchr(c->plan->url, '/') + 1;
-	char pass[READ_PASS_CHARS + 1];
+	const char *host = c->site.authority;
 
-	if (read_pass_set_authority(&site, host, strlen(host)) &&
-	    !read_pass_make(pass, key, &site, READ_PASS_SITE,
-			    clock_wall_ms() +
-				    read_pass_lifetime_ms(READ_PASS_SITE),
-			    NULL))
-		snprintf(device->pass, sizeof(device->pass),
-			 READ_PASS_HEADER ": %s\r\n", pass);
+	if (!read_pass_set_authority(&site, host, strlen(host)) ||
+	    read_pass_make(device->pass, key, &site, READ_PASS_SITE,
+			   clock_wall_ms() +
+				   read_pass_lifetime_ms(READ_PASS_SITE),
+			   NULL))
+		device->pass[0] = '\0';
 	secret_key_free(&key);
 }
 
 static void let_in(struct crowd *c, uint32_t number)
 {
+	static const struct visit_step SLOW = {STEP_STREAM, ALL_EVENTS, NULL};
 	struct person *p = &c->people[number];
-	char path[PATH_BYTES];
 
 	p->crowd = c;
 	p->device = (struct http_device){.site = &c->site,
 					 .number = c->plan->first + number,
-					 .is_slow = number >= c->voters};
+					 .is_browser = c->plan->arrivals > 0,
+					 .is_slow = number >= c->users};
 	if (p->device.is_slow)
-		p->device.number = c->plan->ballots->count + number - c->voters;
+		p->device.number = c->plan->clients + number - c->users;
+	p->anonymous = p->device;
 	if (c->plan->open_key)
 		sign_pass(c, &p->device);
-	p->link = (struct http_connection){
-		.device = &p->device, .on_answer = on_answer, .owner = p};
-	p->stream = p->link;
-	p->stream.on_answer = on_events;
 	ev_timer_init(&p->timer, on_due, 0, 0);
 	p->timer.data = p;
-	write_path(path, p, p->device.is_slow ? ALL_EVENTS : PAGE_EVENTS);
-	if (!http_connection_ask(&p->stream, path, NULL))
-		c->report->streams_lost++;
+	if (is_visitor(p))
+		c->arrived++;
+	else
+		send_step(p, &p->stream,
+			  p->device.is_slow ? &SLOW : &c->open_page);
 }
 
 static enum err explain_missing_streams(const struct crowd *c,
@@ -438,7 +541,8 @@ static enum err explain_missing_streams(const struct crowd *c,
 	return err_set(text, ERR_UNREACHABLE,
 		       "%s accepted only %" PRIu32 " of %" PRIu32
 		       " event streams; %s",
-		       c->plan->url, c->arrived, c->count, cause);
+		       c->plan->url, c->arrived - c->plan->arrivals,
+		       c->count - c->plan->arrivals, cause);
 }
 
 static enum err gather(struct crowd *c, struct err_text *text)
@@ -465,27 +569,56 @@ static enum err gather(struct crowd *c, struct err_text *text)
 static bool is_over(const struct crowd *c)
 {
 	const struct http_users_report *r = c->report;
+	const uint32_t watchers =
+		c->plan->arrivals ? c->users - c->plan->arrivals : 0;
 
 	return (c->busy == 0 &&
-		r->heard + r->streams_lost >= r->finality.count) ||
+		r->heard + r->streams_lost >= r->finality.count + watchers) ||
 	       clock_mono_us() > c->end_us + PATIENCE_US;
 }
 
-static void pass_hour(struct crowd *c)
+static void run_until(struct crowd *c, struct progress *progress,
+		      uint64_t until_us)
+{
+	while (clock_mono_us() < until_us) {
+		ev_run(c->site.loop, EVRUN_ONCE);
+		progress_step(progress, c->report->finality.count);
+	}
+}
+
+static void measure_cores(struct crowd *c, struct progress *progress)
+{
+	const uint64_t from_us = clock_mono_us();
+	const double before = (double)c->plan->cpu_us(c->plan->context);
+
+	run_until(c, progress, c->end_us);
+	c->report->cores =
+		((double)c->plan->cpu_us(c->plan->context) - before) /
+		(double)(clock_mono_us() - from_us + 1);
+}
+
+static void run_clock(struct crowd *c)
 {
 	uint64_t start_us = clock_mono_us();
 	struct progress progress;
 
 	c->end_us = start_us + c->plan->seconds * SECOND_US;
-	for (uint32_t i = 0; i < c->voters; i++)
-		plan_hour(&c->people[i], start_us);
-	progress_begin(&progress, c->plan->cli, "ballots", "tx", c->voters);
+	c->site.handshakes = 0;
+	for (uint32_t i = 0; i < c->users; i++)
+		plan_user(&c->people[i], start_us);
+	progress_begin(&progress, c->plan->cli, "ballots", "tx",
+		       c->plan->arrivals ? c->plan->arrivals : c->users);
+	if (c->plan->arrivals > 0 && start_us + WARM_UP_US < c->end_us)
+		run_until(c, &progress, start_us + WARM_UP_US);
+	measure_cores(c, &progress);
 	while (!is_over(c)) {
 		ev_run(c->site.loop, EVRUN_ONCE);
 		progress_step(&progress, c->report->finality.count);
 	}
 	progress_end(&progress, c->report->finality.count);
 	c->report->lost += c->busy;
+	c->report->handshakes = c->site.handshakes;
+	c->report->has_http2 = c->site.has_http2;
 }
 
 /* Makes ev_run() return periodically, so that its callers can check
@@ -500,8 +633,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *timer, int events)
 static void disperse(struct crowd *c)
 {
 	for (uint32_t i = 0; i < c->count; i++) {
-		http_connection_close(&c->people[i].stream);
-		http_connection_close(&c->people[i].link);
+		http_device_fini(&c->people[i].anonymous);
 		http_device_fini(&c->people[i].device);
 	}
 	http_site_fini(&c->site);
@@ -515,7 +647,8 @@ enum err http_users_run(struct http_users_report *out,
 {
 	struct crowd c = {.plan = plan,
 			  .report = out,
-			  .voters = plan->users,
+			  .open_page = {STEP_STREAM, plan->visit->events, NULL},
+			  .users = plan->users,
 			  .count = plan->users + plan->slow_readers,
 			  .chance = {0, (unsigned short)plan->first,
 				     (unsigned short)(plan->first >> 16)}};
@@ -526,12 +659,15 @@ enum err http_users_run(struct http_users_report *out,
 	c.people = mem_alloc(c.count * sizeof(*c.people));
 	arena_init(&c.arena, 2 * RECEIPT_BYTES_MAX);
 	ev_timer_init(&tick, on_tick, TICK_S, TICK_S);
-	if (!e) {
-		ev_timer_start(c.site.loop, &tick);
-		e = gather(&c, text);
-	}
 	if (!e)
-		pass_hour(&c);
+		ev_timer_start(c.site.loop, &tick);
+	if (!e && plan->arrivals > 0)
+		e = app_files_find(&c.files, &c.site,
+				   plan->visit == &VISIT_0_3_0, text);
+	if (!e)
+		e = gather(&c, text);
+	if (!e)
+		run_clock(&c);
 	disperse(&c);
 	return e;
 }

@@ -40,7 +40,7 @@ struct load {
 	bool http;
 	uint32_t privacy;
 	uint32_t voter; /* the account of the latest next_nonce() */
-	uint64_t slow_readers;
+	uint64_t slow_readers, arrivals;
 	uint64_t bystanders, delegating; /* of these, who delegate first */
 	struct public_key *keys;	 /* owned; of a started network */
 	uint64_t total;			 /* transactions */
@@ -53,13 +53,29 @@ struct load {
 	struct err_text text;
 };
 
+static enum err take_arrivals(struct load *l)
+{
+	const enum err e = cli_number(l->cli, "arrivals", l->clients,
+				      &l->arrivals, &l->text);
+
+	if (e || !cli_flag(l->cli, "arrivals"))
+		return e;
+	if (l->arrivals == 0)
+		return err_set(&l->text, ERR_USAGE,
+			       "--arrivals must be at least 1");
+	if (cli_flag(l->cli, "observers"))
+		return err_set(&l->text, ERR_USAGE,
+			       "--observers cannot be used with --arrivals, "
+			       "which measures one site");
+	return ERR_OK;
+}
+
 static enum err take_http_options(struct load *l)
 {
-	static const char *const OTHERS[] = {"network",	  "rate",
-					     "txs",	  "ballots-per-tx",
+	static const char *const OTHERS[] = {"rate", "txs", "ballots-per-tx",
 					     "in-flight", "limit"};
-	static const char *const SITE[] = {"private", "observers", "proxy",
-					   "upstream", NULL};
+	static const char *const SITE[] = {"private",  "observers", "proxy",
+					   "upstream", "arrivals",  NULL};
 	struct cli *cli = l->cli;
 	enum err e;
 
@@ -76,11 +92,13 @@ static enum err take_http_options(struct load *l)
 		if (cli_flag(cli, OTHERS[i]))
 			return err_set(&l->text, ERR_USAGE,
 				       "--%s cannot be used with --http, where "
-				       "each simulated user votes once on a "
-				       "newly started network",
+				       "each simulated user votes at most once",
 				       OTHERS[i]);
-	l->total = l->clients;
-	e = cli_number(cli, "slow-readers", 40000, &l->slow_readers, &l->text);
+	e = take_arrivals(l);
+	l->total = l->arrivals ? l->arrivals : l->clients;
+	if (!e)
+		e = cli_number(cli, "slow-readers", 40000, &l->slow_readers,
+			       &l->text);
 	return e ? e
 		 : load_http_prepare(cli, l->clients, l->slow_readers,
 				     &l->text);
@@ -141,7 +159,8 @@ static enum err take_options(struct load *l)
 			text, ERR_USAGE,
 			"--bystanders cannot be used with --network: accounts "
 			"are only created for a newly started network");
-	if (!e && l->privacy == PRIVACY_SECRET && !cli_option(cli, "network"))
+	if (!e && l->privacy == PRIVACY_SECRET &&
+	    (l->http || !cli_option(cli, "network")))
 		e = err_set(text, ERR_USAGE,
 			    "--privacy secret requires --network with one vote "
 			    "per member, and therefore excludes --http");
@@ -272,6 +291,28 @@ static enum err keep_voters(struct load *l)
 	return ERR_OK;
 }
 
+/* Prepare --http on a running network. */
+static enum err derive_users(struct load *l)
+{
+	const struct network *net = l->lab.net;
+
+	if (strcmp(net->chain_id, CHAIN_ID) != 0)
+		return err_set(&l->text, ERR_USAGE,
+			       "with --http, --network must have been created "
+			       "by load --dir");
+	if (cli_flag(l->cli, "tls") && !net->certificate[0])
+		return err_set(&l->text, ERR_USAGE,
+			       "the network was created without --tls");
+	l->keys = mem_alloc(l->clients * sizeof(*l->keys));
+	for (uint64_t i = 0; i < l->clients; i++) {
+		struct secret_key *key = derived_key(i);
+
+		l->keys[i] = *secret_key_public(key);
+		secret_key_free(&key);
+	}
+	return ERR_OK;
+}
+
 static enum err open_lab(struct load *l)
 {
 	const char *network = cli_option(l->cli, "network");
@@ -286,6 +327,8 @@ static enum err open_lab(struct load *l)
 			     cli_option(l->cli, "dir"), genesis, &l->text);
 	genesis_fini(genesis);
 	free(genesis);
+	if (!e && network && l->http)
+		e = derive_users(l);
 	/* One that an earlier run has left has keys that follow from names. */
 	if (!e && network && strcmp(l->lab.net->chain_id, CHAIN_ID) != 0) {
 		e = keystore_list(l->lab.net->keys, add_name, l, &l->text);
@@ -507,7 +550,7 @@ static enum err sign_all(struct load *l)
 	enum err e = ERR_OK;
 
 	progress_begin(&progress, l->cli, "signing", "tx", l->total);
-	for (uint64_t c = 0; !e && c < l->clients; c++) {
+	for (uint64_t c = 0; !e && c < l->clients && c < l->total; c++) {
 		struct secret_key *key;
 		uint64_t nonce = 0;
 
@@ -714,6 +757,8 @@ static enum err measure_limit(struct load *l)
 static enum err run_crowd(struct load *l, json_t **out)
 {
 	struct http_users_plan plan = {.cli = l->cli,
+				       .clients = (uint32_t)l->clients,
+				       .arrivals = (uint32_t)l->arrivals,
 				       .proposal = l->proposals[0],
 				       .ballots = &l->bulk,
 				       .keys = l->keys,
@@ -723,7 +768,7 @@ static enum err run_crowd(struct load *l, json_t **out)
 
 	plan.genesis = &l->lab.genesis;
 	plan.open_key = cli_flag(l->cli, "private") ? derived_key : NULL;
-	return load_http_run(out, &l->lab, &plan, &l->text);
+	return load_http_run(out, &l->lab, plan, &l->text);
 }
 
 /* The figures are told also when something is missing. */
@@ -829,7 +874,11 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	{"http", NULL, false,
 	 "Simulate web app users on an observer; each follows the event "
 	 "stream, reads a proposal and votes once"},
-	{"tls", NULL, false, "With --http, connect over TLS"},
+	{"arrivals", "N", false,
+	 "With --http, run at real pace: N of the clients load the app and "
+	 "vote within --seconds, while the others keep a page open"},
+	{"tls", NULL, false,
+	 "With --http, connect over TLS, with HTTP/2 if the site offers it"},
 	{"private", NULL, false,
 	 "With --http, use a members-only site, to which each user sends a "
 	 "read pass"},
@@ -871,6 +920,10 @@ static const struct cli_field LOAD_OUTPUT[] = {
 	OUT("streams_lost", COUNT),
 	OUT("counted", COUNT),
 	OUT("slow_readers", COUNT),
+	OUT("arrivals", COUNT),
+	OUT("handshakes", COUNT),
+	OUT("blocks", COUNT),
+	OUT("observer_cores", VARIES),
 	OUT("latency_ms{}", DURATION),
 	OUT("read_ms{}", DURATION),
 	OUT("page_ms{}", DURATION),
@@ -902,11 +955,13 @@ const struct cli_command COMMAND_LOAD = {
 		"reports throughput, latency, CPU time and memory. Latency is "
 		"measured from the time at which a transaction was due to be "
 		"sent. With --http, one hour of user activity is compressed "
-		"into --seconds, and the command exits with 6 if a request was "
+		"into --seconds unless --arrivals is given, "
+		"and the command exits with 6 if a request was "
 		"lost or refused or a ballot is missing from the tally. Its "
 		"report times one read request, all requests of a proposal's "
 		"page, and the delay from the click to finality and to a "
-		"receipt.",
+		"receipt. With --http, --network needs a network from load "
+		"--http --dir, and the same options for the site.",
 	.options = LOAD_OPTIONS,
 	.no_dry_run = true,
 	.output = LOAD_OUTPUT,

@@ -170,6 +170,16 @@ static uint64_t us_of(struct timeval t)
 	return (uint64_t)t.tv_sec * 1000000 + (uint64_t)t.tv_usec;
 }
 
+static uint64_t sites_cpu_us(const void *context)
+{
+	const struct sites *sites = context;
+	uint64_t us = 0;
+
+	for (uint32_t i = 0; i < sites->count; i++)
+		us += cpu_us_of(sites->nodes[i].pid);
+	return us;
+}
+
 static struct usage usage_now(const struct network *net, struct sites sites)
 {
 	struct usage u = {.nodes_us = network_cpu_us(net),
@@ -178,10 +188,9 @@ static struct usage usage_now(const struct network *net, struct sites sites)
 
 	if (getrusage(RUSAGE_CHILDREN, &groups) == 0)
 		u.own_us += us_of(groups.ru_utime) + us_of(groups.ru_stime);
-	for (uint32_t i = 0; i < sites.count; i++) {
-		u.observer_us += cpu_us_of(sites.nodes[i].pid);
+	u.observer_us = sites_cpu_us(&sites);
+	for (uint32_t i = 0; i < sites.count; i++)
 		u.peak_mb += peak_mb_of(sites.nodes[i].pid);
-	}
 	return u;
 }
 
@@ -221,11 +230,12 @@ static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 	const json_t *choices = json_object_get(tally, "choices");
 	const json_t *hidden = json_object_get(choices, "hidden");
 	uint64_t cast[CHOICES] = {0}, counted = 0;
-	bool complete = json_get_number(o, "receipts") == people &&
-			json_get_number(o, "heard") == people &&
-			json_get_number(o, "refused") == 0 &&
-			json_get_number(o, "lost") == 0 &&
-			json_get_number(o, "streams_lost") == 0;
+	bool complete =
+		json_get_number(o, "receipts") == people &&
+		json_get_number(o, "heard") == json_get_number(o, "clients") &&
+		json_get_number(o, "refused") == 0 &&
+		json_get_number(o, "lost") == 0 &&
+		json_get_number(o, "streams_lost") == 0;
 
 	for (uint32_t i = 0; i < people; i++)
 		cast[load_http_choice(i) - 1]++;
@@ -245,10 +255,11 @@ static void put_verdict(json_t *o, const json_t *tally, uint32_t people)
 	json_put(o, "complete", json_boolean(complete));
 }
 
-enum err load_http_run(json_t **figures, const struct lab *lab,
-		       struct http_users_plan *plan, struct err_text *text)
+static enum err run_users(json_t **figures, const struct lab *lab,
+			  struct sites sites,
+			  const struct http_users_plan *plan,
+			  struct err_text *text)
 {
-	const struct sites sites = sites_of(lab->net);
 	const struct usage before = usage_now(lab->net, sites);
 	const char *proxy = cli_option(lab->cli, "proxy");
 	const char *urls[HTTP_GROUPS_MAX] = {NULL};
@@ -261,7 +272,7 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 		urls[i] = proxy ? proxy : sites.nodes[i].http;
 	e = http_groups_run(&report, plan, urls, sites.count, text);
 	json_put(o, "url", json_cstring(urls[0]));
-	json_put(o, "clients", json_count(plan->ballots->count));
+	json_put(o, "clients", json_count(plan->clients));
 	json_put(o, "slow_readers", json_count(plan->slow_readers));
 	put_report(o, &report);
 	if (!e)
@@ -280,8 +291,50 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 	json_put(o, "cpu_s_of", cpu_value(before, after));
 	json_put(o, "unknown", json_count(report.unknown));
 	json_put(o, "start_rss_mb", json_real(before.peak_mb));
+	json_put(o, "arrivals", json_count(plan->arrivals));
+	json_put(o, "http2", json_boolean(report.has_http2));
+	json_put(o, "handshakes", json_count(report.handshakes));
+	json_put(o, "observer_cores", json_real(report.cores));
 	*figures = o;
 	return ERR_OK;
+}
+
+static const struct visit *visit_for(const struct http_users_plan *plan,
+				     const json_t *status)
+{
+	if (plan->arrivals == 0)
+		return &VISIT_STRESS;
+	return strcmp(json_get_text(status, "version"), "0.3.0") == 0
+		       ? &VISIT_0_3_0
+		       : &VISIT_CURRENT;
+}
+
+enum err load_http_run(json_t **figures, const struct lab *lab,
+		       struct http_users_plan plan, struct err_text *text)
+{
+	struct sites sites = sites_of(lab->net);
+	json_t *before, *after = NULL;
+	enum err e = lab_call(lab, 0, "node.status", NULL, &before, text);
+
+	if (plan.arrivals > 0 || sites.count > HTTP_GROUPS_MAX)
+		sites.count = plan.arrivals > 0 ? 1 : HTTP_GROUPS_MAX;
+	plan.visit = visit_for(&plan, before);
+	plan.cpu_us = sites_cpu_us;
+	plan.context = &sites;
+	*figures = NULL;
+	if (!e)
+		e = run_users(figures, lab, sites, &plan, text);
+	if (!e)
+		e = lab_call(lab, 0, "node.status", NULL, &after, text);
+	if (e)
+		json_decref(*figures);
+	else
+		json_put(*figures, "blocks",
+			 json_count(json_get_number(after, "height") -
+				    json_get_number(before, "height")));
+	json_decref(before);
+	json_decref(after);
+	return e;
 }
 
 static const char *count_of(const json_t *o, const char *name)
@@ -301,6 +354,9 @@ static void show_usage(const json_t *o, bool has_proxy)
 	       has_proxy ? "other " : "",
 	       json_number_value(json_object_get(cpu, "validators")),
 	       json_number_value(json_object_get(cpu, "crowd")));
+	printf("load       %.2f cores in the %s, %s\n",
+	       json_number_value(json_object_get(o, "observer_cores")), site,
+	       show_some(json_get_number(o, "blocks"), "block"));
 	printf("memory     %.0f MiB at the peak, in the %s\n",
 	       json_number_value(json_object_get(o, "peak_rss_mb")), site);
 }
@@ -316,13 +372,17 @@ void load_http_show(struct cli *cli, const json_t *figures)
 	if (slow_readers > 0)
 		printf(", plus %s", show_some(slow_readers, "slow reader"));
 	putchar('\n');
+	printf("protocol   %s, %s\n",
+	       json_get_flag(o, "http2") ? "HTTP/2" : "HTTP/1.1",
+	       show_some(json_get_number(o, "handshakes"),
+			 "timed TLS handshake"));
 	printf("ballots    %s finalised, %s with a receipt, %s in the tally\n",
 	       count_of(o, "finalised"), count_of(o, "receipts"),
 	       count_of(o, "counted"));
 	if (json_get_number(o, "unknown") > 0)
 		printf("unknown    %s may still be finalised\n",
 		       show_some(json_get_number(o, "unknown"), "ballot"));
-	printf("streams    %s saw the tally change, %s tally events received, "
+	printf("streams    %s saw the voting, %s tally events received, "
 	       "%s lost\n",
 	       count_of(o, "heard"), count_of(o, "tallies"),
 	       count_of(o, "streams_lost"));

@@ -1,5 +1,5 @@
 /* Driver and report of `load --http`, which runs simulated users against the
- * observers of a newly started network. */
+ * observers of a local network. */
 #ifndef BCAI_CLI_LOAD_LOAD_HTTP_H
 #define BCAI_CLI_LOAD_LOAD_HTTP_H
 
@@ -25,7 +25,7 @@ uint32_t load_http_choice(uint64_t number);
  * field `complete` is true if nothing was lost or refused and the tally
  * contains every ballot. */
 enum err load_http_run(json_t **figures, const struct lab *lab,
-		       struct http_users_plan *plan,
+		       struct http_users_plan plan,
 		       struct err_text *text) MUST_USE;
 void load_http_show(struct cli *cli, const json_t *figures);
 

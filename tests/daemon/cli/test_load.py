@@ -80,7 +80,11 @@ def test_load_leaves_nothing(context):
         (["--http", "--tls", "--proxy", "x", "--upstream", "x"], 3, "cannot be used with --proxy"),
         (["--http", "--clients", "1", "--proxy", "127.0.0.1:1", "--upstream", "127.0.0.1:1"], 3,
          "--proxy must have the form"),
-        (["--http", "--network", place], 3, "--network cannot be used with --http"),
+        (["--http", "--rate", "1"], 3, "--rate cannot be used with --http"),
+        (["--arrivals", "1"], 3, "--arrivals requires --http"),
+        (["--http", "--arrivals", "0"], 3, "--arrivals must be"),
+        (["--http", "--clients", "2", "--arrivals", "3"], 3, "--arrivals must"),
+        (["--http", "--arrivals", "1", "--observers", "2"], 3, "measures one site"),
         (["--clients", "2", "--validators", "0"], 3, "1 to 128 validators"),
     ])
     told = here.cli("load", "--validators", "1", "--clients", "5", "--txs",
@@ -108,6 +112,19 @@ def test_load_http(context):
         expect("that all was measured", min(
             told["latency_ms"]["p50"], told["read_ms"]["p50"], told["tallies"],
             told["peak_rss_mb"]) > 0, True)
+
+
+def test_load_at_real_pace(context):
+    """On a running network, only the arrivals vote and shake hands, and every page is notified."""
+    cli, place = CommandLine(context.build).cli, os.path.join(context.folder, "net")
+    words = ["load", "--http", "--tls", "--private", "--clients", "10", "--seconds", "1"]
+    try:
+        cli(*words, "--validators", "1", "--dir", place, expect=0, timeout=180)
+        run = cli(*words, "--network", place, "--arrivals", "3", expect=0, timeout=180).data
+    finally:
+        cli("testnet", "down", "--dir", place)
+    assert [run[name] for name in ("counted", "receipts", "handshakes", "heard")] == [3, 3, 3, 10]
+    assert run["http2"] and run["blocks"] > 0
 
 
 def test_load_http_names_a_fault_of_the_proxy(context):

@@ -1,0 +1,120 @@
+#include "cli/load/http_visits.h"
+
+#include <stddef.h>
+
+#define STEPS(...) ((const struct visit_step[]){__VA_ARGS__, {0, NULL, NULL}})
+
+#define MEMBER	   "member.get", "{'account':'$A','proof':false}"
+#define VOTER	   "voter.get", "{'account':'$A','proof':false}"
+#define NETWORK	   "network.get", "{}"
+#define STATUS	   "node.status", "{}"
+#define REGISTRARS "registrars.get", "{'proof':false}"
+#define COUNCIL	   "council.get", "{'proof':false}"
+#define PROPOSAL   "proposal.get", "{'proposal':$P,'proof':false}"
+#define ALERTS	   "alert.list", "{'proposal':$P,'limit':200}"
+#define PROOF	   "state.proof", "{'keys':['$K'],'min_height':0}"
+#define SUBMIT	   "tx.submit", "{'tx':'$B','timeout_ms':20000}"
+#define RECEIPT	   "receipt.get", "{'tx':'$T','when':true}"
+#define STANDING                                                               \
+	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true}"
+#define AGENDA                                                                 \
+	"voter.agenda",                                                        \
+		"{'account':'$A','tallies':true,'indirect':true,'limit':200}"
+
+#define EVENTS(more)                                                           \
+	"events?types=proposal,register,halt,alert,veto," more "&proposal=$P"
+
+/* clang-format off */
+const struct visit VISIT_STRESS = {
+	.events = "events?types=proposal,register,tally,alert,veto&proposal=$P",
+	.acts[VISIT_READ] = STEPS(
+		{STEP_FIRST, "member.get?account=$A&proof=false"},
+		{STEP_FIRST, "proposal.get?proposal=$P&proof=false"},
+		{STEP_FIRST, "alert.list?proposal=$P"},
+		{STEP_FIRST, "council.get?proof=false"},
+		{STEP_FIRST, "voter.agenda?account=$A&proposal=$P"},
+		{STEP_FIRST, "state.proof?keys=$K"}),
+	.acts[VISIT_CLICK] = STEPS(
+		{STEP_FIRST, "voter.get?account=$A&proof=false"},
+		{STEP_FIRST, "network.get"},
+		{STEP_FIRST | STEP_SUBMIT, SUBMIT}),
+	.acts[VISIT_NEXT] = STEPS(
+		{STEP_FIRST, "voter.agenda?account=$A&limit=200"}),
+	.acts[VISIT_RECEIPT] = STEPS(
+		{STEP_FIRST, "receipt.get?tx=$T&when=true"}),
+	.acts[VISIT_PROVE] = STEPS({STEP_FIRST, "state.proof?keys=$K"}),
+};
+
+/* Open pages show the details with the live count, which cost the node most. */
+const struct visit VISIT_CURRENT = {
+	.events = EVENTS("meeting,ballot,status,tally,proof&voters=$A"),
+	.acts[VISIT_READ] = STEPS(
+		{STEP_FIRST, "/"},
+		{STEP_FIRST, "/v/$V/lang/en.js"},
+		{STEP_ALONG, "/v/$V/app.css"},
+		{STEP_ALONG, "/v/$V/app.js"},
+		{STEP_ALONG, "/app.webmanifest"},
+		{STEP_FIRST, "/site.json"},
+		{STEP_FIRST | STEP_STREAM,
+		 EVENTS("meeting,ballot,status&voters=$A")},
+		{STEP_ALONG, NETWORK},
+		{STEP_ALONG, REGISTRARS},
+		{STEP_FIRST, MEMBER},
+		{STEP_FIRST, PROPOSAL},
+		{STEP_ALONG, ALERTS},
+		{STEP_ALONG, STANDING},
+		{STEP_FIRST, PROOF}),
+	.acts[VISIT_CLICK] = STEPS(
+		{STEP_FIRST, VOTER},
+		{STEP_FIRST | STEP_SUBMIT, SUBMIT}),
+	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}),
+	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA}),
+	.next_delay_us = 310000,
+};
+
+const struct visit VISIT_0_3_0 = {
+	.events = EVENTS("tally"),
+	.acts[VISIT_READ] = STEPS(
+		{STEP_FIRST, "/"},
+		{STEP_FIRST, "/v/$V/lang/en.js"},
+		{STEP_ALONG, "/v/$V/app.css"},
+		{STEP_ALONG, "/site.json"},
+		{STEP_ALONG, "/v/$V/app.js"},
+		{STEP_ALONG | STEP_ANONYMOUS, "/app.webmanifest"},
+		{STEP_FIRST, "/icon.svg"},
+		{STEP_ALONG, "/icon.png"},
+		{STEP_ALONG | STEP_PRIVATE, "/v/$V/private-$M.js"},
+		{STEP_ALONG | STEP_PRIVATE, "/v/$V/lang/private/en.js"},
+		{STEP_FIRST | STEP_PRIVATE, "/v/$V/chunk-$C.js"},
+		{STEP_FIRST | STEP_STREAM, EVENTS("tally")},
+		{STEP_ALONG, MEMBER},
+		{STEP_ALONG, NETWORK},
+		{STEP_ALONG, STATUS},
+		{STEP_ALONG, REGISTRARS},
+		{STEP_ALONG, COUNCIL},
+		{STEP_ALONG, "chain.status", "{}"},
+		{STEP_FIRST | STEP_PRIVATE, "/site.json"},
+		{STEP_FIRST, PROPOSAL},
+		{STEP_ALONG, ALERTS},
+		{STEP_ALONG, STANDING},
+		{STEP_FIRST, PROOF},
+		{STEP_ALONG, MEMBER},
+		{STEP_ALONG, STATUS},
+		{STEP_ALONG, "/icon.svg"}),
+	.acts[VISIT_CLICK] = STEPS(
+		{STEP_FIRST, VOTER},
+		{STEP_ALONG, NETWORK},
+		{STEP_FIRST | STEP_SUBMIT, SUBMIT}),
+	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA}),
+	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}),
+	.acts[VISIT_REVIEW] = STEPS({STEP_FIRST, STANDING}),
+	.acts[VISIT_PROVE] = STEPS({STEP_FIRST, PROOF}),
+	.acts[VISIT_STATUS] = STEPS({STEP_FIRST, STATUS}),
+	.acts[VISIT_RELOAD] = STEPS(
+		{STEP_FIRST, MEMBER},
+		{STEP_FIRST, PROPOSAL},
+		{STEP_ALONG, ALERTS},
+		{STEP_ALONG, STANDING},
+		{STEP_ALONG, COUNCIL}),
+};
+/* clang-format on */
