@@ -87,13 +87,12 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 {
 	const char *tmp = getenv("TMPDIR");
 	char made[FILE_PATH_BYTES], settings[LOAD_HTTP_SETTINGS_BYTES];
-	uint64_t validators = 4;
-	enum err e = cli_number(lab->cli, "validators", LIMIT_VALIDATORS,
-				&validators, text);
+	const uint64_t validators = cli_value(lab->cli, "validators", 4);
+	enum err e = ERR_OK;
 	struct network_spec spec = {.validators = (uint32_t)validators,
 				    .genesis = genesis};
 
-	if (!e && cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http"))
+	if (cli_takes(lab->cli, "http") && cli_flag(lab->cli, "http"))
 		e = load_http_describe(&spec, settings, lab->cli, text);
 	if (e)
 		return e;

@@ -5,6 +5,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/privacy.h"
 #include "cli/load/bulk.h"
+#include "cli/load/http_groups.h"
 #include "cli/load/lab.h"
 #include "cli/load/limit.h"
 #include "cli/load/load_http.h"
@@ -53,23 +54,6 @@ struct load {
 	struct err_text text;
 };
 
-static enum err take_arrivals(struct load *l)
-{
-	const enum err e = cli_number(l->cli, "arrivals", l->clients,
-				      &l->arrivals, &l->text);
-
-	if (e || !cli_flag(l->cli, "arrivals"))
-		return e;
-	if (l->arrivals == 0)
-		return err_set(&l->text, ERR_USAGE,
-			       "--arrivals must be at least 1");
-	if (cli_flag(l->cli, "observers"))
-		return err_set(&l->text, ERR_USAGE,
-			       "--observers cannot be used with --arrivals, "
-			       "which measures one site");
-	return ERR_OK;
-}
-
 static enum err take_http_options(struct load *l)
 {
 	static const char *const OTHERS[] = {"rate", "txs", "ballots-per-tx",
@@ -77,7 +61,6 @@ static enum err take_http_options(struct load *l)
 	static const char *const SITE[] = {"private",  "observers", "proxy",
 					   "upstream", "arrivals",  NULL};
 	struct cli *cli = l->cli;
-	enum err e;
 
 	if (!l->http && (cli_flag(cli, "tls") || cli_flag(cli, "slow-readers")))
 		return err_set(&l->text, ERR_USAGE,
@@ -94,14 +77,15 @@ static enum err take_http_options(struct load *l)
 				       "--%s cannot be used with --http, where "
 				       "each simulated user votes at most once",
 				       OTHERS[i]);
-	e = take_arrivals(l);
+	l->arrivals = cli_value(cli, "arrivals", 0);
+	if (l->arrivals > l->clients)
+		return err_set(&l->text, ERR_USAGE,
+			       "--arrivals must not exceed --clients, which is "
+			       "%" PRIu64,
+			       l->clients);
 	l->total = l->arrivals ? l->arrivals : l->clients;
-	if (!e)
-		e = cli_number(cli, "slow-readers", 40000, &l->slow_readers,
-			       &l->text);
-	return e ? e
-		 : load_http_prepare(cli, l->clients, l->slow_readers,
-				     &l->text);
+	l->slow_readers = cli_value(cli, "slow-readers", 0);
+	return load_http_prepare(cli, l->clients, l->slow_readers, &l->text);
 }
 
 /* At a fixed rate, clients are scattered over the validators. In round-robin
@@ -126,29 +110,14 @@ static enum err take_options(struct load *l)
 	enum err e;
 
 	l->http = cli_flag(cli, "http");
-	l->clients = l->http ? 10000 : 500;
-	l->rate = 0;
-	l->seconds = l->http ? 60 : 10;
-	l->ballots = 1;
-	l->in_flight = 4096;
+	l->clients = cli_value(cli, "clients", l->http ? 10000 : 500);
+	l->rate = cli_value(cli, "rate", 0);
+	l->seconds = cli_value(cli, "seconds", l->http ? 60 : 10);
+	l->ballots = cli_value(cli, "ballots-per-tx", 1);
+	l->in_flight = cli_value(cli, "in-flight", 4096);
+	l->bystanders = cli_value(cli, "bystanders", 0);
+	l->delegating = cli_value(cli, "delegating", 0);
 	e = privacy_read_option(cli, &l->privacy, text);
-	if (!e)
-		e = cli_number(cli, "clients", 1000000, &l->clients, text);
-	if (!e)
-		e = cli_number(cli, "rate", 1000000, &l->rate, text);
-	if (!e)
-		e = cli_number(cli, "seconds", 86400, &l->seconds, text);
-	if (!e)
-		e = cli_number(cli, "ballots-per-tx", LIMIT_TX_BALLOTS,
-			       &l->ballots, text);
-	if (!e)
-		e = cli_number(cli, "in-flight", 60000, &l->in_flight, text);
-	if (!e)
-		e = cli_number(cli, "bystanders", LIMIT_ACCOUNTS,
-			       &l->bystanders, text);
-	if (!e)
-		e = cli_number(cli, "delegating", LIMIT_ACCOUNTS,
-			       &l->delegating, text);
 	if (!e && l->delegating > l->bystanders)
 		e = err_set(text, ERR_USAGE,
 			    "--delegating must not exceed --bystanders, which "
@@ -164,13 +133,7 @@ static enum err take_options(struct load *l)
 		e = err_set(text, ERR_USAGE,
 			    "--privacy secret requires --network with one vote "
 			    "per member, and therefore excludes --http");
-	if (!e && (!l->clients || !l->seconds || !l->ballots || !l->in_flight))
-		e = err_set(text, ERR_USAGE,
-			    "--clients, --seconds, --ballots-per-tx and "
-			    "--in-flight must be at least 1");
-	l->total = rate_to_sign_for(l) * l->seconds;
-	if (!e)
-		e = cli_number(cli, "txs", 100000000, &l->total, text);
+	l->total = cli_value(cli, "txs", rate_to_sign_for(l) * l->seconds);
 	return e ? e : take_http_options(l);
 }
 
@@ -847,36 +810,45 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "Use the running network in DIR, created by testnet up or load "
 	 "(default: start a new network)"},
 	{"validators", "N", false,
-	 "Number of validators in the new network (default: 4)"},
+	 "Number of validators in the new network (default: 4)", VALUE_NUMBER,
+	 0, LIMIT_VALIDATORS},
 	{"dir", "DIR", false,
 	 "Start the network in DIR and leave it running (default: a temporary "
 	 "directory, removed at the end; an interrupt only stops the nodes)"},
 	{"clients", "C", false,
 	 "Number of accounts that send transactions (default: 500, or 10000 "
-	 "with --http)"},
+	 "with --http)",
+	 VALUE_NUMBER, 1, 1000000},
 	{"bystanders", "N", false,
 	 "Number of additional accounts in the new network that do not vote "
-	 "(default: 0)"},
+	 "(default: 0)",
+	 VALUE_NUMBER, 0, LIMIT_ACCOUNTS},
 	{"delegating", "N", false,
 	 "Number of bystanders that delegate; one in fifty clients is a "
-	 "delegate (default: 0)"},
+	 "delegate (default: 0)",
+	 VALUE_NUMBER, 0, LIMIT_ACCOUNTS},
 	{"rate", "R", false,
 	 "Transactions to send per second, or 0 for as fast as possible "
-	 "(default: 0)"},
+	 "(default: 0)",
+	 VALUE_NUMBER, 0, 1000000},
 	{"seconds", "SECONDS", false,
-	 "Duration of the run in seconds (default: 10, or 60 with --http)"},
+	 "Duration of the run in seconds (default: 10, or 60 with --http)",
+	 VALUE_SECONDS, 1, 86400},
 	{"txs", "N", false,
 	 "Maximum number of transactions (default: rate times seconds; without "
-	 "a rate, up to 24000 per second)"},
+	 "a rate, up to 24000 per second)",
+	 VALUE_NUMBER, 0, 100000000},
 	{"ballots-per-tx", "K", false,
-	 "Ballots per transaction, from 1 to 128 (default: 1)"},
+	 "Ballots per transaction, from 1 to 128 (default: 1)", VALUE_NUMBER, 1,
+	 LIMIT_TX_BALLOTS},
 	OPTION_PRIVACY("public"),
 	{"http", NULL, false,
 	 "Simulate web app users on an observer; each follows the event "
 	 "stream, reads a proposal and votes once"},
 	{"arrivals", "N", false,
 	 "With --http, run at real pace: N of the clients load the app and "
-	 "vote within --seconds, while the others keep a page open"},
+	 "vote within --seconds, while the others keep a page open",
+	 VALUE_NUMBER, 1, 1000000},
 	{"tls", NULL, false,
 	 "With --http, connect over TLS, with HTTP/2 if the site offers it"},
 	{"private", NULL, false,
@@ -884,7 +856,8 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "read pass"},
 	{"observers", "N", false,
 	 "With --http, divide the users among 1 to 16 observers, and report "
-	 "their total CPU time and memory (default: 1)"},
+	 "their total CPU time and memory (default: 1)",
+	 VALUE_NUMBER, 1, HTTP_GROUPS_MAX},
 	{"proxy", "URL", false,
 	 "With --http, connect through your reverse proxy at "
 	 "https://127.0.0.1:PORT, which must offer TLS 1.3, or at "
@@ -894,9 +867,11 @@ static const struct cli_option LOAD_OPTIONS[] = {
 	 "With --proxy, listen for the proxy's requests at 127.0.0.1:PORT"},
 	{"slow-readers", "N", false,
 	 "With --http, number of additional streams that subscribe to all "
-	 "events but never read them (default: 0)"},
+	 "events but never read them (default: 0)",
+	 VALUE_NUMBER, 0, 40000},
 	{"in-flight", "N", false,
-	 "Maximum number of transactions awaiting a response (default: 4096)"},
+	 "Maximum number of transactions awaiting a response (default: 4096)",
+	 VALUE_NUMBER, 1, 60000},
 	{"limit", NULL, false,
 	 "Also measure how fast this machine verifies the same signatures when "
 	 "otherwise idle"},

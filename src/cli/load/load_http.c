@@ -13,25 +13,22 @@
 
 #define SPARE_FILES 256u
 
-static enum err take_sites(const struct cli *cli, uint64_t *count,
-			   struct err_text *text)
+static enum err check_sites(const struct cli *cli, struct err_text *text)
 {
-	const enum err e =
-		cli_number(cli, "observers", HTTP_GROUPS_MAX, count, text);
-
-	if (!e && *count == 0)
+	if (cli_flag(cli, "observers") && cli_flag(cli, "arrivals"))
 		return err_set(text, ERR_USAGE,
-			       "--observers must be at least 1");
-	if (!e && cli_flag(cli, "proxy") != cli_flag(cli, "upstream"))
+			       "--observers cannot be used with --arrivals, "
+			       "which measures one site");
+	if (cli_flag(cli, "proxy") != cli_flag(cli, "upstream"))
 		return err_set(text, ERR_USAGE,
 			       "--proxy and --upstream require each other");
-	if (!e && cli_flag(cli, "proxy") &&
+	if (cli_flag(cli, "proxy") &&
 	    (cli_flag(cli, "observers") || cli_flag(cli, "tls")))
 		return err_set(text, ERR_USAGE,
 			       "--observers and --tls cannot be used with "
 			       "--proxy, which forwards plain HTTP to the "
 			       "first validator");
-	return e;
+	return ERR_OK;
 }
 
 /* The text is copied into config.yaml, so nothing else may be in it. */
@@ -61,14 +58,13 @@ enum err load_http_describe(struct network_spec *spec,
 	const char *proxy = cli_option(cli, "proxy");
 	const char *access =
 		cli_flag(cli, "private") ? "http.access: members\n" : "";
-	uint64_t observers = 1;
-	const enum err e = take_sites(cli, &observers, text);
+	uint64_t observers = cli_value(cli, "observers", 1);
 
 	spec->observers = proxy ? 0 : (uint32_t)observers;
 	spec->tls = cli_flag(cli, "tls");
 	spec->settings = access;
-	if (e || !proxy)
-		return e;
+	if (!proxy)
+		return ERR_OK;
 	spec->http_listen = cli_option(cli, "upstream");
 	if (!is_loopback_address(proxy_address(proxy)))
 		return err_set(text, ERR_USAGE,
@@ -91,8 +87,8 @@ enum err load_http_prepare(const struct cli *cli, uint64_t people,
 			   uint64_t slow_readers, struct err_text *text)
 {
 	struct rlimit files = {0, 0};
-	uint64_t sites = 1, needed;
-	const enum err e = take_sites(cli, &sites, text);
+	uint64_t sites = cli_value(cli, "observers", 1), needed;
+	const enum err e = check_sites(cli, text);
 
 	if (e)
 		return e;

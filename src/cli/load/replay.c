@@ -684,7 +684,8 @@ static const struct cli_option REPLAY_OPTIONS[] = {
 	 "Start the network in DIR and leave it running (default: a temporary "
 	 "directory, removed at the end)"},
 	{"validators", "N", false,
-	 "Number of validators in the new network (default: 4)"},
+	 "Number of validators in the new network (default: 4)", VALUE_NUMBER,
+	 0, LIMIT_VALIDATORS},
 	{"network", "DIR", false,
 	 "Use the running network in DIR, created by testnet up (default: "
 	 "start a new network)"},

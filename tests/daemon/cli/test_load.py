@@ -63,9 +63,9 @@ def test_load_leaves_nothing(context):
     environment = {"TMPDIR": place}
     refuses(lambda *words, **options: here.cli(
         "load", *words, environment=environment, **options), [
-        (["--clients", "0"], 3, "--in-flight must be at least 1"),
+        (["--clients", "0"], 3, "--clients must be"),
         (["--rate", "fast"], 3, "--rate must be a whole number up to"),
-        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx must be a whole number up to"),
+        (["--ballots-per-tx", "129"], 3, "--ballots-per-tx must be a whole number"),
         (["--bystanders", "3", "--delegating", "5"], 3,
          "must not exceed --bystanders, which is 3"),
         (["--network", place, "--bystanders", "3"], 3,
@@ -75,7 +75,7 @@ def test_load_leaves_nothing(context):
         (["--tls"], 3, "require --http"),
         (["--privacy", "secret"], 3, "requires --network"),
         (["--observers", "2"], 3, "--observers requires --http"),
-        (["--http", "--observers", "0"], 3, "--observers must be at least 1"),
+        (["--http", "--observers", "0"], 3, "--observers must be"),
         (["--http", "--upstream", "127.0.0.1:1"], 3, "require each other"),
         (["--http", "--tls", "--proxy", "x", "--upstream", "x"], 3, "cannot be used with --proxy"),
         (["--http", "--clients", "1", "--proxy", "127.0.0.1:1", "--upstream", "127.0.0.1:1"], 3,
