@@ -55,6 +55,7 @@ const struct visit VISIT_CURRENT = {
 		{STEP_ALONG, "/v/$V/app.js"},
 		{STEP_ALONG, "/app.webmanifest"},
 		{STEP_FIRST, "/site.json"},
+		{STEP_ALONG, "/icon.png"},
 		{STEP_FIRST | STEP_STREAM,
 		 EVENTS("meeting,ballot,status&voters=$A")},
 		{STEP_ALONG, NETWORK},

@@ -17,6 +17,7 @@ from lib.app import App
 from lib.context import Context
 from lib.founders import free_ports
 from lib.network import CommandLine, wait_until
+from lib.quiet import TIMERS, expect_quiet
 from lib.visit import network_with_vote
 
 PROXY = """access_log %s requests;
@@ -28,6 +29,8 @@ location / {
 VARYING = {"account", "voters", "tx", "min_height", "timeout_ms"}
 # These requests are repeated until a checkpoint exists.
 REPEATED = ("POST /api/receipt.get", "POST /api/state.proof")
+# Chromium decides whether it fetches this file. The simulated visit always does.
+OPTIONAL = "/icon.png"
 
 
 def describe(method: str, target: str, codings: str, body: str) -> str:
@@ -44,6 +47,8 @@ def connections(log: pathlib.Path) -> list[list[str]]:
     for line in log.read_text().split("\n")[:-1]:
         number, *fields = line.split("\t")
         request, requests = describe(*fields), found.setdefault(int(number), [])
+        if fields[1] == OPTIONAL:
+            continue
         if request not in requests or not request.startswith(REPEATED):
             requests.append(request)
     return [sorted(found[number]) for number in sorted(found)]
@@ -94,21 +99,24 @@ def test_the_simulated_visit_is_chromiums(context: Context, monkeypatch: pytest.
     net = network_with_vote(context, f"http.access={access}", f"http.hosts=127.0.0.1:{port}",
                             "http.trusted_proxies=127.0.0.1")
     with App(context, net, full=True) as app:
+        app.before_pages(TIMERS)
         upstream, app.url = app.url, f"https://127.0.0.1:{port}"
         with nginx.serve(context.folder, port, PROXY % (before, upstream)):
             app.sign_in("cho")
-            app.go("/proposal/1")
-            app.details()
+            app.go("/details/1")
+            app.says("This device has checked these figures")
             app.driver.get("about:blank")
             wait_until(f"the details have used {open_page}", 60,
                        lambda: set(open_page) <= set(streams(before)))
         app.devtools("Network.clearBrowserCache")
         with nginx.serve(context.folder, port, PROXY % (log, upstream)):
             app.open(f"{app.url}/#/proposal/1")
+            app.wait("the text is proven", lambda: app.run(
+                "return window.bcai?.session.client?.provenPrivacy.size"))
             app.vote("For")
-            app.says("counted")
-            wait_until("the app has looked for the next vote", 60,
-                       lambda: "voter.agenda" in log.read_text().partition("tx.submit")[2])
+            app.says("Your vote is recorded")
+            with expect_quiet(app):
+                pass
             app.driver.get("about:blank")
             wait_until("the stream has ended", 60, lambda: streams(log))
     assert connections(log) == visit
