@@ -148,6 +148,13 @@ def h2load_cost(url: str, pid: int, cpu_s: CpuTime) -> Figures:
     return {"cpu_ms": 1000 * (cpu_s(pid) - before) / clients}
 
 
+def fixed_site(body: str) -> str:
+    """Return nginx's directives for a fixed response. One argument is limited to 4 KiB."""
+    starts = range(0, len(body), 4000)
+    parts = "".join(f"set $part{at} '{body[at:at + 4000]}';" for at in starts)
+    return f"access_log off; {parts} return 200 {''.join(f'$part{at}' for at in starts)};"
+
+
 def h2load(bench: Any, show: Show, cpu_s: CpuTime) -> None:
     """Compare the node's `network.get` with nginx, which returns a copy of that response."""
     if not nginx.find() or not shutil.which("h2load"):
@@ -164,7 +171,7 @@ def h2load(bench: Any, show: Show, cpu_s: CpuTime) -> None:
             urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(
                 context=ssl.create_default_context(cafile=up["certificate"])))
         with opener.open(url) as response:
-            site = f"access_log off; return 200 '{response.read().decode()}';"
+            site = fixed_site(response.read().decode())
         with nginx.serve(bench.work, port, site) as pid:
             alternate("h2load", {
                 "nginx": lambda: h2load_cost(f"https://127.0.0.1:{port}/", pid, cpu_s),
