@@ -27,6 +27,8 @@ MEMBERS = members.SIZES[0] if members.SIZES else 10000
 # The peak of an hour in which a third of 10,000 members vote within ten minutes.
 ARRIVALS_PER_S = 5.5
 WARM_UP_S = 5
+# 10,000 open pages get a proof of the tally at this interval.
+PACE_S = int(os.environ.get("BENCH_SECONDS", "40"))
 INCOMPLETE = 6
 H2LOAD_REQUESTS = 32
 UNITS = {"ms": "ms", "s": "s", "kb": "KiB/member", "mb": "MiB"}
@@ -99,7 +101,7 @@ def load(bench: Any, server: Any, clients: int, site: list[str], words: list[str
 
 def load_at_pace(bench: Any, server: Any, pages: int, site: list[str]) -> Figures:
     """Measure a private site with that many open pages, and further members who arrive."""
-    seconds = int(members.SECONDS) + WARM_UP_S
+    seconds = PACE_S + WARM_UP_S
     arrivals = math.ceil(ARRIVALS_PER_S * seconds)
     return load(bench, server, pages + arrivals, ["--private", *site],
                 ["--arrivals", str(arrivals), "--seconds", str(seconds)])
