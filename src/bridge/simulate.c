@@ -62,7 +62,8 @@ struct simulation {
 	bool needs_trace;
 	struct balance_trace trace;
 	struct simulated_call calls[LIMIT_EXECUTED_ACTIONS];
-	uint32_t at[LIMIT_EXECUTED_ACTIONS]; /* where its result stands */
+	uint32_t at[LIMIT_EXECUTED_ACTIONS];	/* where its result stands */
+	uint32_t first[LIMIT_EXECUTED_ACTIONS]; /* see group_payments() */
 	uint32_t call_count;
 	uint32_t reads; /* where the first result of an effect stands */
 	struct effect effects[EFFECTS_MAX];
@@ -470,6 +471,33 @@ static bool lacks_code_hash(const struct chain_call *call,
 	return !is_payment(call, ours) && hash_equal(&call->code_hash, &NONE);
 }
 
+/* Set first[i] to the first payment of the same asset, or to i for any other
+ * call. A repeated payment costs only the request for its recipient's balance.
+ */
+static void group_payments(uint32_t first[LIMIT_EXECUTED_ACTIONS],
+			   const struct chain_batch_data *batch,
+			   const struct chain_contracts *ours)
+{
+	struct evm_address assets[LIMIT_EXECUTED_ACTIONS] = {{{0}}};
+	bool pays[LIMIT_EXECUTED_ACTIONS];
+	struct reader r;
+
+	for (uint32_t i = 0; i < batch->call_count; i++) {
+		const struct chain_call *call = &batch->calls[i];
+
+		first[i] = i;
+		pays[i] = is_payment(call, ours) &&
+			  evm_address_is_zero(&call->implementation);
+		if (abi_begin(&r, call->data,
+			      "sendToken(address,address,uint256)"))
+			word_read_address(&r, &assets[i]);
+		for (uint32_t k = 0; pays[i] && k < first[i]; k++)
+			if (pays[k] &&
+			    evm_address_equal(&assets[k], &assets[i]))
+				first[i] = k;
+	}
+}
+
 /* Results for the actions of earlier releases keep their form and cost. */
 static bool needs_trace(const struct chain_batch_data *batch)
 {
@@ -548,8 +576,11 @@ static void on_before(void *context, enum err e, const json_t *answers,
 			       NULL);
 			return;
 		}
-		at = read_details(&s->calls[i], answers, at,
-				  &s->client->config->contracts);
+		if (s->first[i] < i)
+			s->calls[i].decimals = s->calls[s->first[i]].decimals;
+		else
+			at = read_details(&s->calls[i], answers, at,
+					  &s->client->config->contracts);
 	}
 	client_ask(s->client, json_incref(s->dry_run), on_verdict, s);
 }
@@ -587,6 +618,7 @@ static void begin(struct bridge_chain *c, const struct chain_batch_data *batch,
 		effects_of(s->effects, batch->calls, batch->call_count, ours);
 	s->effect_count = s->change_count;
 	s->needs_trace = needs_trace(batch);
+	group_payments(s->first, batch, ours);
 	s->trace = (struct balance_trace){.chain = c->config->chain_id,
 					  .ours = ours};
 	if (c->contract_check.safe_known) {
@@ -609,7 +641,8 @@ static void begin(struct bridge_chain *c, const struct chain_batch_data *batch,
 		if (may_be_proxy(s, i))
 			json_array_append_new(
 				questions, proxy_question(&s->targets[i].at));
-		request_details(questions, &s->calls[i].call, ours);
+		if (s->first[i] == i)
+			request_details(questions, &s->calls[i].call, ours);
 	}
 	if (json_array_size(questions) == 0)
 		json_array_append_new(questions,
@@ -664,15 +697,23 @@ enum err simulate_shared(struct bridge_chain *c, json_t **result,
 {
 	struct shared_read_request request = {
 		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
-		/* Two effects and a proxy a call; verdict and simulation. */
-		.calls = 3 * batch->call_count + 2 + needs_trace(batch),
+		/* The verdict, and one or two simulations. */
+		.calls = 2u + needs_trace(batch),
 		.begin = begin_shared,
 		.subject = batch,
 	};
+	const struct chain_contracts *ours = &c->config->contracts;
+	uint32_t first[LIMIT_EXECUTED_ACTIONS];
 
-	for (uint32_t i = 0; i < batch->call_count; i++)
-		request.calls += request_details(NULL, &batch->calls[i],
-						 &c->config->contracts);
+	group_payments(first, batch, ours);
+	for (uint32_t i = 0; i < batch->call_count; i++) {
+		const struct chain_call *call = &batch->calls[i];
+
+		/* A call has up to two effects and a proxy. */
+		request.calls +=
+			first[i] < i ? 1
+				     : 3 + request_details(NULL, call, ours);
+	}
 	name_batch(&request.key, batch);
 	return shared_read_get(c, result, &request, text);
 }
