@@ -25,6 +25,31 @@ static bool is_own_function(const struct action *a)
 	return is_known;
 }
 
+/* Contracts ignore surplus bytes, so one such byte must not hide an approval.
+ */
+static void print_undecoded(FILE *out, const struct action_call *c)
+{
+	const struct bytes known = abi_known_signature(c->data);
+	char *digits = mem_alloc(2 * c->data.size + 1);
+
+	if (known.size > 0)
+		fprintf(out,
+			INDENT
+			"WARNING: irregular data with the selector of %.*s",
+			(int)known.size, (const char *)known.data);
+	else if (c->signature.size > 0)
+		fputs(INDENT "WARNING: the proposer's function signature does "
+			     "not match the data",
+		      out);
+	else
+		fputs(INDENT "not decoded, because the proposal has no "
+			     "function signature",
+		      out);
+	hex_encode(digits, c->data.data, c->data.size);
+	fprintf(out, ": 0x%s\n", digits);
+	free(digits);
+}
+
 void call_text_print(FILE *out, const struct action *action, const char *words)
 {
 	const struct action_call *c = &action->call;
@@ -36,17 +61,8 @@ void call_text_print(FILE *out, const struct action *action, const char *words)
 
 	if (text && !strstr(words, text))
 		fprintf(out, INDENT "%s\n", text);
-	if (!text && !is_own_function(action)) {
-		text = mem_alloc(2 * c->data.size + 1);
-		hex_encode(text, c->data.data, c->data.size);
-		fprintf(out, INDENT "%s: 0x%s\n",
-			c->signature.size > 0
-				? "WARNING: the proposer's function signature "
-				  "does not match the data"
-				: "not decoded, because the proposal has no "
-				  "function signature",
-			text);
-	}
+	if (!text && !is_own_function(action))
+		print_undecoded(out, c);
 	free(text);
 }
 

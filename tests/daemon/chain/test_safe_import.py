@@ -115,6 +115,7 @@ def test_imported_file_is_read_and_executed(context):
                    "lets the spender take 2.5 of these tokens", "the treasury's coins: 10 -> 7",
                    f"({WRAPPER}): 0 -> {3 * COIN}", "): 1000 -> 900"):
         expect_in(wanted, shown)
+    expect("payments in whole tokens", shown.count("which pays 2 tokens"), 50)
     dao.net.wait_state(number, "voting")
     expect_in("the treasury's coins: 10 -> 7",
               dao.text("vote", str(number), "for", "--as", "henry_dao", "--dry-run", "--timeout", "60"))
@@ -145,6 +146,13 @@ def test_simulation_reports_only_what_it_has_read(context):
     shown = trial(dao.file([{"to": SELLER, "value": "0", "data": data}], "utf-8-sig"))
     expect_in(f"({bought}): 0 -> 4", shown.lower())
     expect_in(f"no function signature: {data}", shown)
+
+    payments = [{"to": f"0x55{number:038}", "value": str(COIN // 10)} for number in range(63)]
+    expect_in("the treasury's coins: 10 -> 2.7", trial(dao.file([method(WRAPPER, "deposit", COIN), *payments])))
+
+    padded = chain.cast("calldata", "approve(address,uint256)", OTHER, 1) + "00"
+    expect_in("WARNING: irregular data with the selector of approve(",
+              trial(f"treasury-call {chain.id} {dao.token} {padded}"))
 
     numbers = list(range(10 ** 9, 10 ** 9 + 60))
     shown = trial(f"call {chain.id} {WRAPPER} setRates(uint64[] rates) {numbers} value=1coin")

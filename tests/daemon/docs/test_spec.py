@@ -128,7 +128,7 @@ def test_spec_audit(context):
 
 def expect_fields(context, method, above, value):
     """`value` has every documented field that cannot be absent, and no undocumented field."""
-    optional = documented(context, method, above, r"` \| [^|]* or absent ")
+    optional = documented(context, method, above, r"(?:\[\])?` \| [^|]* or absent ")
     expect_equal(f"{method} {above}", set(value) - optional,
                  documented(context, method, above) - optional)
 

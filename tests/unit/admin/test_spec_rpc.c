@@ -553,6 +553,8 @@ static void check_actions(struct fake *f)
 	action_samples(samples);
 	samples[ACTION_CALL - 1].call.implementation.b[0] = 1;
 	samples[ACTION_CALL - 1].call.require_true = true;
+	samples[ACTION_CALL - 1].call.signature =
+		(struct bytes){(const uint8_t *)"f()", 3};
 	value = named_actions_value(ledger_governance(TALKATIVE.ledger(f)),
 				    &list);
 	check("actions", rpc_method(RPC_PROPOSAL_GET)->result, "actions",
