@@ -16,7 +16,6 @@ WEB_FILES = \
 	src/web/lib/access.js \
 	src/web/lib/agenda.js \
 	src/web/lib/base.js \
-	src/web/lib/chain-actions.js \
 	src/web/lib/chain-name.js \
 	src/web/lib/cast-ballots.js \
 	src/web/lib/checks.js \
@@ -122,6 +121,20 @@ WEB_FILES = \
 	src/web/lang/status/en.js \
 	src/web/lang/status/es.js \
 	src/web/lang/status/fr.js \
+	src/web/calls/amounts.js \
+	src/web/calls/call.js \
+	src/web/calls/calls.css \
+	src/web/calls/digest.js \
+	src/web/calls/fields.js \
+	src/web/calls/index.js \
+	src/web/calls/own-calls.js \
+	src/web/calls/payments.js \
+	src/web/calls/proposing.js \
+	src/web/calls/simulation.js \
+	src/web/lang/calls/de.js \
+	src/web/lang/calls/en.js \
+	src/web/lang/calls/es.js \
+	src/web/lang/calls/fr.js \
 	src/web/lang/sealed/de.js \
 	src/web/lang/sealed/en.js \
 	src/web/lang/sealed/es.js \
@@ -194,7 +207,6 @@ WEB_FILES = \
 	src/web/parts/marks-line.js \
 	src/web/parts/newer.js \
 	src/web/parts/outage.js \
-	src/web/parts/own-calls.js \
 	src/web/parts/page.js \
 	src/web/parts/picker.js \
 	src/web/parts/problem.js \

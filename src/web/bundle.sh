@@ -14,6 +14,7 @@ PAGES="index.html embed.html"
 IN_APP="home missing proposal"
 # Further modules that get a script of their own, which a first visit does not load.
 ON_DEMAND="
+	calls/index.js
 	election/index.js
 	holder/index.js
 	meeting/plan.js

@@ -3,6 +3,7 @@
 import { h } from "../lib/dom.js";
 import { COIN_PLACES, decimal, moment, percent, roughly } from "../lib/format.js";
 import { facts, quiet, row, said } from "../parts/basics.js";
+import { wellKnownChain } from "../protocol/chains.js";
 import { actionButton } from "./actions.js";
 import { presenceOf } from "./overview.js";
 import { SECURITY } from "./security.js";
@@ -14,6 +15,11 @@ import { keyOf, state, table } from "./shapes.js";
  * @typedef {{title: string, method: string, params?: object,
  *	needs?: "reader" | "operator", hasAmounts?: boolean,
  *	draw: (answer: any, overview: Overview) => Child}} Panel */
+
+/** @param {string} chain */
+const coinOf = (chain) => wellKnownChain(chain)?.coin ?? "coins";
+/** @param {string} chain */
+const chainLabel = (chain) => [chain, wellKnownChain(chain)?.name].filter(Boolean).join(" · ");
 
 /** The values of `waits_for` in the result of validator.list. */
 const WAITS = new Map([
@@ -99,7 +105,7 @@ function chainState(c) {
 /** @type {Panel["draw"]} */
 const chains = (rows) =>
 	table(rows, "The network uses no EVM chain.", {
-		Chain: (c) => [c.chain, c.main && note("main chain")],
+		Chain: (c) => [chainLabel(c.chain), c.main && note("main chain")],
 		State: (c) => [
 			chainState(c),
 			note(c.problem),
@@ -113,7 +119,7 @@ const chains = (rows) =>
 			c.payer &&
 			state(
 				c.payer.low ? "warning" : "good",
-				`${decimal(BigInt(c.payer.balance_wei) / 10n ** 14n, COIN_PLACES - 14)} coins`,
+				`${decimal(BigInt(c.payer.balance_wei) / 10n ** 14n, COIN_PLACES - 14)} ${coinOf(c.chain)}`,
 				c.payer.low && ", balance low",
 			),
 		Vault: (c) =>
@@ -141,8 +147,8 @@ const executions = ({ executions: rows }, o) =>
 
 /** Formats an amount. A token contract can claim any symbol, so its address
  * is shown too.
- * @param {string} amount @param {string | null} token @param {any} [known] */
-const money = (amount, token, known) =>
+ * @param {{amount: string, token: string | null, chain: string}} sum @param {any} [known] */
+const money = ({ amount, token, chain }, known) =>
 	token
 		? [
 				`${decimal(amount, known?.decimals ?? 0)} `,
@@ -150,7 +156,7 @@ const money = (amount, token, known) =>
 				" ",
 				keyOf(token),
 			]
-		: `${decimal(amount, COIN_PLACES)} coins`;
+		: `${decimal(amount, COIN_PLACES)} ${coinOf(chain)}`;
 
 /** @type {Panel["draw"]} */
 function treasury(t, o) {
@@ -165,8 +171,8 @@ function treasury(t, o) {
 		),
 		h("h3", "", "On chains"),
 		table(held, "No on-chain balances are available.", {
-			Chain: (b) => b.chain,
-			Balance: (b) => [money(b.amount, b.token, b), b.safe && h("small", "", "in the Safe ", keyOf(b.safe))],
+			Chain: (b) => chainLabel(b.chain),
+			Balance: (b) => [money(b, b), b.safe && h("small", "", "in the Safe ", keyOf(b.safe))],
 			Read: (b) => `${roughly(Number(o.now_ms) - Number(b.read_ms))} ago`,
 		}),
 		t.chains.map(
@@ -177,9 +183,9 @@ function treasury(t, o) {
 		table(t.payments, t.cursor ? "No payments were found on the first page." : "No payments have been approved.", {
 			Proposal: (p) => [`#${p.proposal} `, said(p.title)],
 			Amount: (p) =>
-				money(p.amount, p.token, held.find((b) => b.chain === p.chain && b.token === p.token)),
+				money(p, held.find((b) => b.chain === p.chain && b.token === p.token)),
 			To: (p) => keyOf(p.to),
-			Chain: (p) => p.chain,
+			Chain: (p) => chainLabel(p.chain),
 			State: (p) => outcome(p.state),
 		}),
 		t.cursor && quiet("To list all payments, run bcai-gov treasury."),

@@ -1,5 +1,5 @@
 // The preview of a new election, with the problems that can be found before signing.
-import { completeCalls } from "../lib/chain-actions.js";
+import { completeCalls } from "../calls/proposing.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { ask, session } from "../lib/session.js";

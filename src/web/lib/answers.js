@@ -80,7 +80,7 @@
  *	call: {contract: Maybe, function: Maybe,
  *	arguments: {type: string, value: string}[]} | null}} Effect */
 /** @typedef {{kind: string, contract: Maybe, holder: Maybe, key: Maybe,
- *	decimals: number | null, before: string, after: string}} Change */
+ *	symbol?: Maybe, decimals: number | null, before: string, after: string}} Change */
 /** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
  *	amount: string, read_ms: string}} Balance */
 /** @typedef {{chain: string, address: string, problem: Maybe,
@@ -90,14 +90,13 @@
  *	gateway: string, treasury: string} | null,
  *	handover_from_ms?: string, deposits_refused?: string,
  *	keys_stolen?: boolean, closing?: boolean, closed?: boolean}} ChainStatus */
-/** @typedef {{ok: boolean | null, implementation: Maybe, gas_used: Maybe,
- *	reverted?: boolean, returned?: number, boolean?: boolean,
- *	code_hash?: string, decimals?: number}} SimulatedCall */
+/** @import { SimulatedCall } from "../protocol/call-defaults.js" */
 
 /**
  * @typedef {{
  * "action.simulate": {ok: boolean, reason: string, held: boolean,
- *	changes: Change[], treasury: Change[], binds: boolean,
+ *	changes: Change[], treasury: Change[], binds: boolean, traced?: string,
+ *	tokens?: {address: string, symbol: Maybe, decimals: number | null}[],
  *	checks_results?: boolean, frozen?: boolean, calls: SimulatedCall[]},
  * "alert.list": Paged & {alerts: {kind: string, says: string,
  *	time_ms: Maybe, figures: Record<string, string>}[]},

@@ -9,4 +9,5 @@ export function failedImport(error) {
 	throw error instanceof TypeError ? new Refusal("unreachable", error.message) : error;
 }
 
+export const loadCallPhrases = () => loadPhrases("calls").catch(failedImport);
 export const loadPagePhrases = () => loadPhrases("pages").catch(failedImport);

@@ -1,6 +1,7 @@
 // The check of everything that names a recipient on an EVM chain. It has the rules of
 // src/cli/signing/recipients.c, and also protects networks whose ledger lacks them.
 import { argumentsOf } from "../protocol/abi.js";
+import { isCall } from "../protocol/actions.js";
 import { toHex } from "../protocol/bytes.js";
 import { Mistake } from "./mistake.js";
 import { ask } from "./session.js";
@@ -67,7 +68,7 @@ function paymentsOfCall(call) {
 /** @param {Action} action @returns {Payment[]} */
 function paymentsOf(action) {
 	const { kind, token } = action;
-	if (kind === "call") return paymentsOfCall(action);
+	if (isCall(action)) return paymentsOfCall(action);
 	const chain = `${action.chain}`;
 	if (kind === "transfer")
 		return [{ kind, chain, to: BigInt(action.to), token: token ? BigInt(token) : null }];
@@ -121,8 +122,11 @@ async function check(payments) {
 		const listed = held?.balances.map((each) => each.token) ?? [];
 		const burns = to <= PRECOMPILE_LAST || to === token;
 		const isLost = burns || isLostAt(payment, status?.contracts, listed);
-		if (isLost && (kind !== "call" || (burns && !payment.onlyWarns)))
-			throw new Mistake("error.unusable_recipient");
+		if (isLost && (kind !== "call" || (burns && !payment.onlyWarns))) {
+			const mistake = new Mistake("error.unusable_recipient");
+			if (payments.length > 1) mistake.message += ` (${addressOf(to)})`;
+			throw mistake;
+		}
 		if (!status?.contracts || (token !== null && (!held || held.problem)))
 			warnings.add("recipient.unchecked");
 		if (isLost) warnings.add("error.unusable_recipient");

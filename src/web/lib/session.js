@@ -1,4 +1,5 @@
 // Session state: the connected network, the key in use and its account.
+import { PROTOCOL_TREASURY_CALLS } from "../protocol/actions.js";
 import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
@@ -72,6 +73,7 @@ export const hasTrustedRecovery = since(PROTOCOL_TRUSTED_RECOVERY);
 export const hasPacedRecovery = since(PROTOCOL_PACED_RECOVERY);
 export const hasElectorates = since(PROTOCOL_ELECTORATES);
 export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
+export const hasTreasuryCalls = since(PROTOCOL_TREASURY_CALLS);
 export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasOffices = since(PROTOCOL_OFFICES);

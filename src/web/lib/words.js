@@ -4,6 +4,7 @@ import { recall, remember } from "./storage.js";
 
 /** @typedef {typeof import("../lang/en.js").default} Phrases */
 /** @typedef {keyof Phrases | keyof typeof import("../lang/election/en.js").default |
+ *	keyof typeof import("../lang/calls/en.js").default |
  *	keyof typeof import("../lang/deposit/en.js").default |
  *	keyof typeof import("../lang/desk/en.js").default |
  *	keyof typeof import("../lang/holder/en.js").default |

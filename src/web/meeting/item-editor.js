@@ -1,7 +1,7 @@
 // The editors of the items of a new meeting.
+import { completeCalls } from "../calls/proposing.js";
 import { electionEditor } from "../election/editor.js";
 import { completeOptions } from "../election/preview.js";
-import { completeCalls } from "../lib/chain-actions.js";
 import { fill, focusOn, h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { session } from "../lib/session.js";

@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { loadElectionPhrases, possibleActions } from "../lib/elections.js";
 import { duration, moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
+import { loadCallPhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, parameters, send, session } from "../lib/session.js";
@@ -92,7 +93,9 @@ async function call(plan, writing) {
 }
 
 async function itemFields() {
-	const [rules, chains, { offices }] = await Promise.all([parameters(), knownChains(), ask("office.list"), loadElectionPhrases()]);
+	const [rules, chains, { offices }] = await Promise.all([
+		parameters(), knownChains(), ask("office.list"), loadElectionPhrases(), loadCallPhrases(),
+	]);
 	const routines = new Map();
 	for (const office of offices) {
 		const routine = routineElection(office, session.client.now());

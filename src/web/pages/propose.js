@@ -1,8 +1,8 @@
 // Page for writing a proposal or editing a draft. The member previews it as
 // voters will see it, and signs the previewed content.
+import { completeCalls } from "../calls/proposing.js";
 import { electionEditor, purposeMenu } from "../election/editor.js";
 import { completeOptions, electionPreview } from "../election/preview.js";
-import { completeCalls } from "../lib/chain-actions.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
@@ -10,7 +10,7 @@ import { definitionOf, loadElectionPhrases, possibleActions } from "../lib/elect
 import { moment, percent } from "../lib/format.js";
 import { splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
-import { loadPagePhrases } from "../lib/on-demand.js";
+import { loadCallPhrases, loadPagePhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
 import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
@@ -234,6 +234,7 @@ export default async function propose({ args, query }) {
 		ask("voter.get", { account }),
 		args[0] ? readProposal(args[0]) : undefined,
 		loadSealedPhrases(),
+		loadCallPhrases(),
 	]);
 	const least = rules["proposal.min_stake"].value;
 	if (state !== "member")

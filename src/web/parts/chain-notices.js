@@ -5,6 +5,7 @@ import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { ask } from "../lib/session.js";
 import { t } from "../lib/words.js";
+import { isOnChain } from "../protocol/actions.js";
 import { notice } from "./basics.js";
 
 /** @import { ChainStatus, Proposal } from "../lib/answers.js" */
@@ -35,9 +36,7 @@ export const chainNotices = (status) =>
 /** "Expired" alone would suggest that nothing was paid.
  * @param {Proposal} shown */
 export async function outcomeNotice({ proposal, state, actions }) {
-	const isForChain = possibleActions({ actions }).some(({ kind }) =>
-		["transfer", "call"].includes(kind),
-	);
+	const isForChain = possibleActions({ actions }).some(isOnChain);
 	if (state !== "expired" || !isForChain) return null;
 	const batch = await ask("execution.show", { proposal }).catch(() => null);
 	if (batch?.state === "abandoned")

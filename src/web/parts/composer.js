@@ -1,4 +1,5 @@
 // The form for writing a proposal.
+import { importField } from "../calls/proposing.js";
 import {
 	discussionAddress,
 	joinDiscussion,
@@ -131,6 +132,7 @@ export class Composer extends HTMLElement {
 			field(t("subject"), type, this.usual),
 			this.mode?.element,
 			this.election ?? [h("h2", "", t("propose.actions")), this.actions, this.adders],
+			!this.election && this.context.chains.length > 0 && importField(this.actions),
 			hasRegister() &&
 				fold(
 					t("propose.dates"),

@@ -1,4 +1,6 @@
 // The fields of the actions of a proposal.
+import { FunctionFields } from "../calls/fields.js";
+import { importedFile } from "../calls/proposing.js";
 import { chainName, chainTitle } from "../lib/chain-name.js";
 import { fill, focusOn, h, withoutOverrides } from "../lib/dom.js";
 import {
@@ -12,7 +14,7 @@ import {
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { parseWithUnit } from "../lib/parameter-input.js";
-import { hasChainRepairs, hasHiddenVotes, hasRegister, session } from "../lib/session.js";
+import { hasChainRepairs, hasHiddenVotes, hasRegister, hasTreasuryCalls, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
 import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
@@ -22,7 +24,7 @@ import { fitsChain, withoutPrefix } from "../protocol/chains.js";
 import { checksumAddress } from "../protocol/evm.js";
 import { asset } from "./assets.js";
 import { changed } from "./autosave.js";
-import { button, row } from "./basics.js";
+import { button, fold, quiet, row } from "./basics.js";
 import {
 	field,
 	input,
@@ -34,6 +36,7 @@ import {
 import { Picker } from "./picker.js";
 
 /** @import { Action, Chain, Parameter } from "../lib/answers.js" */
+/** @import { Phrase } from "../lib/words.js" */
 
 /** @typedef {{rules: Record<string, Parameter>,
  *	chains: Chain[], types: string[], everything?: boolean,
@@ -45,8 +48,8 @@ import { Picker } from "./picker.js";
  * @typedef {{element: HTMLElement, read: () => Record<string, any>,
  *	checkChain?: (chain: bigint | string) => void}} Part */
 /** @typedef {(action: Record<string, any>, context: Context) => Part} Maker */
-/** The start of an editor: the index of an action of the draft, or a new action.
- * @typedef {number | {kind: string, everything?: boolean}} Origin */
+/** The start of an editor: the index of an action of the draft, a new action, or an imported file.
+ * @typedef {number | {kind: string, everything?: boolean, name?: string, actions?: Action[]}} Origin */
 
 const WORK = [
 	"community_support",
@@ -81,6 +84,8 @@ export const kindsFor = ({ chains, everything = false }) =>
 				upgrade: everything || isTypeUsed("technical"),
 				trustees: hasHiddenVotes() && (everything || isTypeUsed("technical")),
 				transfer: chains.length > 0,
+				"treasury-call": chains.length > 0 && hasTreasuryCalls(),
+				imported: false,
 				call: chains.length > 0,
 				reconcile: chains.length > 0 && hasChainRepairs(),
 				"close-chain": chains.length > 0 && hasChainRepairs(),
@@ -120,9 +125,9 @@ const choice = (name, options) => (action) => {
 	return part(name, control, () => control.value);
 };
 
-/** @param {string} name @param {RegExp} form @returns {Maker} */
+/** @param {string} name @returns {Maker} */
 const hex =
-	(name, form = /^[0-9a-f]{64}$/) =>
+	(name) =>
 	(action) => {
 		const control = input(name, {
 			value: action[name],
@@ -133,7 +138,7 @@ const hex =
 				.trim()
 				.toLowerCase()
 				.replace(/^0x/, "");
-			if (!form.test(digits)) throw new Mistake("form.hex", {}, control);
+			if (!/^[0-9a-f]{64}$/.test(digits)) throw new Mistake("form.hex", {}, control);
 			return digits;
 		});
 	};
@@ -391,6 +396,36 @@ function correction(action) {
 	};
 }
 
+/** @type {Maker} */
+function chainChoice(action, context) {
+	const ids = new Set([action.chain ?? [], context.chains.map(({ chain }) => chain)].flat().map(String));
+	const control = select("chain", [...ids].map((id) => [id, chainTitle(id)]));
+	return part("chain", control, () => control.value, "chainName");
+}
+
+/** @param {Maker[]} inner @returns {Maker} */
+const folded = (inner) => (action, context) => {
+	const parts = inner.map((make) => make(action, context));
+	const element = fold(t("edit.technical"), parts.map((each) => each.element));
+	// A draft's gas and code hash may not suit an edited call.
+	element.open = Boolean(action.gas);
+	return {
+		element,
+		read: () => Object.assign({}, ...parts.map((each) => each.read())),
+		checkChain: (chain) => parts.forEach((each) => each.checkChain?.(chain)),
+	};
+};
+
+/** @param {Phrase} caller explains who makes the call @returns {Maker[]} */
+const callParts = (caller) => [
+	() => ({ element: quiet(t(caller)), read: () => ({}) }),
+	chainChoice,
+	address("target"),
+	(action) => new FunctionFields(action),
+	(action, context) => number("value", COIN_PLACES, "coins")({ value: 0, ...action }, context),
+	folded([automatic(number("gas")), automatic(hex("code_hash")), address("implementation", true), requiredResult]),
+];
+
 /** @returns {Record<string, Maker[]>} */
 const makers = () => ({
 	text: [resolution],
@@ -413,19 +448,12 @@ const makers = () => ({
 	registrars: [members("members", 32), number("threshold")],
 	upgrade: [number("version"), hex("build"), number("height")],
 	transfer: [payment, address("to")],
-	call: [
-		number("chain"),
-		address("target"),
-		hex("data", /^([0-9a-f]{2})*$/),
-		number("value", COIN_PLACES, "coins"),
-		automatic(number("gas")),
-		automatic(hex("code_hash")),
-		address("implementation", true),
-		requiredResult,
-	],
+	"treasury-call": callParts("edit.byTreasury"),
+	call: callParts("does.asGateway"),
 	reconcile: [number("chain"), correction],
 	"close-chain": [number("chain"), address("stake_to", true)],
 	override: [number("proposal")],
+	imported: [importedFile],
 });
 
 class ActionEditor extends HTMLElement {
@@ -454,14 +482,14 @@ class ActionEditor extends HTMLElement {
 		);
 	}
 
-	/** @returns {Action} */
+	/** @returns {Action[]} */
 	read() {
 		const action = Object.assign(
 			{ kind: this.kind },
 			...this.parts.map((each) => each.read()),
 		);
 		for (const each of this.parts) each.checkChain?.(action.chain);
-		return action;
+		return action.actions ?? [action];
 	}
 }
 customElements.define("gov-action-editor", ActionEditor);
@@ -503,15 +531,15 @@ export class ActionList extends HTMLElement {
 		});
 	}
 
-	/** @param {string} kind */
-	add(kind) {
+	/** @param {string} kind @param {{name: string, actions: Action[]}} [file] */
+	add(kind, file) {
 		const { everything } = this.context;
-		focusOn(this.appendChild(this.editorFor({ kind, everything })));
+		focusOn(this.appendChild(this.editorFor({ kind, everything, ...file })));
 		changed(this);
 	}
 
 	read() {
-		return this.editors().map((editor) => editor.read());
+		return this.editors().flatMap((editor) => editor.read());
 	}
 }
 customElements.define("gov-action-list", ActionList);

@@ -2,32 +2,27 @@
 // from the actions that the proposal id covers. Current values and simulation
 // results come from the node and are not verified.
 import { chainName } from "../lib/chain-name.js";
-import { fill, h } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { TOKEN_PLACES, decimal } from "../lib/format.js";
+import { failedImport, loadCallPhrases } from "../lib/on-demand.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
 import { ask, findMember, parameters } from "../lib/session.js";
 import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
-import { argumentsOf } from "../protocol/abi.js";
+import { isOnChain } from "../protocol/actions.js";
 import { actTitle } from "./acts.js";
 import { address, asset, isListed, money } from "./assets.js";
-import { facts, fold, link, notice, people, quiet, quote } from "./basics.js";
-import { chainStatuses } from "./chain-notices.js";
-import { concise } from "./concise.js";
-import { describeOwnCall } from "./own-calls.js";
+import { link, notice, people, quiet, quote } from "./basics.js";
 import { explain } from "./problem.js";
 import { describeDismissal, describeOffice } from "./office-rules.js";
 
-/** @import { Action, Answers, Chain, ChainStatus, Change, Effect, Proposal } from "../lib/answers.js" */
+/** @import { Action, Chain, Effect, Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 
-/** @typedef {{effect?: Effect, chains: Chain[], status?: ChainStatus,
- *	ahead: boolean, isShort?: boolean}} Known */
+/** @typedef {{effect?: Effect, chains: Chain[], ahead: boolean, isShort?: boolean}} Known */
 
 /** A chain's RPC endpoint may hang, and that must not delay the ballot form. */
 const PATIENCE_MS = 3000;
-/** These act on the tokens of their caller, which is the gateway. */
-const TOKEN_FUNCTIONS = ["transfer", "approve"];
 
 /** @param {Child} text */
 const strong = (text) => h("strong", "", text);
@@ -37,7 +32,7 @@ const code = (text) => h("code", "", text);
 const sentence = (...phrase) => h("p", "", rich(...phrase));
 
 /** @param {Child} before @param {Child} after */
-const change = (before, after) =>
+export const change = (before, after) =>
 	h(
 		"div",
 		"change sides",
@@ -62,53 +57,6 @@ const named = async (accounts) =>
 				),
 			)
 		: t("nobody");
-
-/** @param {any} call @param {Known} known */
-function describeCall(call, { effect, chains, status, isShort }) {
-	const read = effect?.call;
-	const contract = read?.contract
-		? strong(term("contract", read.contract))
-		: address(call.target);
-	return [
-		sentence("does.call", { contract, chain: chainName(call.chain) }),
-		read?.contract &&
-			describeOwnCall(read.contract, call.data, {
-				chain: `${call.chain}`,
-				chains,
-				status,
-			}),
-		read?.function
-			? h(
-					"p",
-					"change",
-					code([
-						strong(read.function),
-						`(${read.arguments.map((each) => each.value).join(", ")})`,
-					]),
-				)
-			: notice("warn", t("does.unreadable")),
-		TOKEN_FUNCTIONS.includes(read?.function ?? "") &&
-			notice("warn", t("does.asGateway")),
-		BigInt(call.value ?? 0) > 0n &&
-			sentence("does.value", {
-				amount: money(call.value, asset(chains, call.chain, null)),
-			}),
-		!isShort && call.require_true && quiet(t("does.requireTrue")),
-		!isShort && fold(
-			t("details"),
-			facts(
-				[t("edit.target"), address(call.target)],
-				[t("edit.data"), code(call.data)],
-				[t("edit.gas"), decimal(call.gas)],
-				[t("edit.code_hash"), code(call.code_hash)],
-				[
-					t("edit.implementation"),
-					call.implementation && address(call.implementation),
-				],
-			),
-		),
-	];
-}
 
 /** @type {Record<string, (action: any, known: Known) => Child | Promise<Child>>} */
 const DESCRIBE = {
@@ -179,7 +127,6 @@ const DESCRIBE = {
 				}),
 			),
 	],
-	call: describeCall,
 	reconcile({ chain, correction }) {
 		const micro = BigInt(correction);
 		const size = decimal(micro < 0n ? -micro : micro, TOKEN_PLACES);
@@ -214,100 +161,6 @@ const DESCRIBE = {
 				}),
 };
 
-/** @param {Change} changed
- * @param {Chain[]} chains @param {string} chain @param {string} [label] */
-function chainChange(changed, chains, chain, label) {
-	const { kind, contract, holder, key } = changed;
-	/** @param {string} value */
-	const show = (value) => {
-		if (kind === "coins" || kind === "tokens")
-			return money(
-				value,
-				asset(chains, chain, kind === "tokens" ? contract : null),
-			);
-		return kind === "paused"
-			? t(Number(value) ? "yes" : "no")
-			: code(value);
-	};
-	return h(
-		"div",
-		"field",
-		quiet(
-			label ?? [
-				term("trial", kind),
-				" ",
-				code(holder ?? key ?? contract),
-			],
-		),
-		change(show(changed.before), show(changed.after)),
-	);
-}
-
-/** The gateway executes a call that returns false, unless the action requires
- * true. That is never presented as a success.
- * @param {Answers["action.simulate"]} run @param {boolean} isShort */
-function verdict(run, isShort) {
-	if (!run.ok) return notice("bad", t("trial.fails"), code(run.reason));
-	if (run.calls.some((each) => each.ok === false))
-		return notice("bad", t("trial.false"));
-	if (run.frozen) return notice("bad", t("trial.frozen"));
-	if (run.calls.some((each) => each.returned === 0))
-		return notice("warn", t("trial.zero"));
-	return !isShort && quiet(t("trial.ok"), " ", run.held && t("trial.held"));
-}
-
-/** Notes for which a call needs its simulation.
- * @param {Action[]} actions the payments and calls
- * @param {Answers["action.simulate"]} run @param {Chain[]} chains */
-const callNotes = (actions, run, chains) =>
-	run.calls.map(({ boolean, returned, decimals }, i) => {
-		const { data = "", require_true, chain, token, amount } = actions[i] ?? {};
-		const limit = argumentsOf(data, "setLimit(address,uint112)");
-		return [
-			boolean &&
-				returned === 1 &&
-				!require_true &&
-				notice(
-					"warn",
-					t(run.checks_results ? "trial.unchecked" : "trial.cannotCheck"),
-				),
-			limit &&
-				decimals !== undefined &&
-				sentence("trial.limit", {
-					amount: decimal(limit.integer(1), decimals),
-					token: address(limit.address(0)),
-				}),
-			token &&
-				decimals !== undefined &&
-				!isListed(chains, chain, token) &&
-				sentence("trial.amount", {
-					amount: decimal(amount, decimals),
-					token: address(token),
-				}),
-		];
-	});
-
-/** @param {Action[]} actions the payments and calls
- * @param {Record<string, unknown>} subject
- * @param {Chain[]} chains @param {string} chain @param {boolean} isShort */
-function trialRun(actions, subject, chains, chain, isShort) {
-	const place = h("div", "stack", !isShort && quiet(t("form.working")));
-	ask("action.simulate", subject).then(
-		(run) => {
-			const notes = [verdict(run, isShort), ...callNotes(actions, run, chains)];
-			if (isShort) return fill(place, [...concise(notes).children]);
-			return fill(
-				place,
-				notes,
-				run.treasury.map((each) => chainChange(each, chains, chain, t("treasury.title"))),
-				run.changes.map((each) => chainChange(each, chains, chain)),
-			);
-		},
-		() => fill(place, quiet(t("trial.none"))),
-	);
-	return place;
-}
-
 /** @returns {Promise<Chain[]>} */
 export const knownChains = (patienceMs = PATIENCE_MS) =>
 	new Promise((resolve) => {
@@ -325,42 +178,38 @@ export const knownChains = (patienceMs = PATIENCE_MS) =>
  * @param {boolean} isShort true on a ballot, which omits technical details and successful checks
  */
 export async function effects(actions, subject, ahead, isShort = false) {
-	const calls = actions.filter(({ kind }) => ["transfer", "call"].includes(kind));
-	const chain = calls.length > 0 && `${calls[0].chain}`;
-	const [preview, chains, statuses] = await Promise.all([
+	const onChain = actions.some(isOnChain);
+	const [preview, chains, calls] = await Promise.all([
 		ask("proposal.preview", subject).catch(() => null),
-		chain ? knownChains() : [],
-		calls.some(({ kind }) => kind === "call") ? chainStatuses() : [],
+		onChain ? knownChains() : [],
+		onChain ? import("../calls/index.js").catch(failedImport) : null,
+		onChain && loadCallPhrases(),
 	]);
+	const known = { chains, ahead, isShort };
+	const batch = await calls?.chainEffects(actions, subject, { ...known, effects: preview?.effects });
 	const items = await Promise.all(
-		actions.map(async (action, i) =>
-			h(
-				"li",
-				"stack",
-				await DESCRIBE[action.kind](action, {
-					effect: preview?.effects[i],
-					chains,
-					status: statuses.find((each) => each.chain === chain),
-					ahead,
-					isShort,
-				}),
-			),
-		),
+		actions.map(async (action, i) => {
+			const description =
+				batch?.described.get(action) ??
+				(await DESCRIBE[action.kind](action, { ...known, effect: preview?.effects[i] }));
+			return description && h("li", "stack", description);
+		}),
 	);
 	return [
 		h("ul", "lines", items),
 		ahead &&
 			preview?.error &&
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),
-		ahead && chain && trialRun(calls, subject, chains, chain, isShort),
+		batch?.simulated,
 	];
 }
 
 /** Describes resolutions and payments, which needs no request. Returns null if there
- * is any other action.
+ * is any other action, or if a ballot would have several payments.
  * @param {Action[]} actions @param {Chain[]} chains */
 export function plainEffects(actions, chains, isShort = false) {
 	if (!actions.every(({ kind }) => ["text", "transfer"].includes(kind))) return null;
+	if (isShort && actions.filter(isOnChain).length > 1) return null;
 	const items = actions.map(
 		(action) => /** @type {Child} */ (DESCRIBE[action.kind](action, { chains, ahead: false, isShort })),
 	);

@@ -6,6 +6,8 @@ WEB_FILES += \
 	src/web/protocol/ballot-kind.js \
 	src/web/protocol/ballot-status.js \
 	src/web/protocol/bytes.js \
+	src/web/protocol/call-data.js \
+	src/web/protocol/call-defaults.js \
 	src/web/protocol/certificates.js \
 	src/web/protocol/chains.js \
 	src/web/protocol/client.js \
@@ -41,9 +43,11 @@ WEB_FILES += \
 	src/web/protocol/proven.js \
 	src/web/protocol/receipt.js \
 	src/web/protocol/records.js \
+	src/web/protocol/safe-batch.js \
 	src/web/protocol/safe-grant.js \
 	src/web/protocol/sealing.js \
 	src/web/protocol/sender.js \
+	src/web/protocol/signature.js \
 	src/web/protocol/sse.js \
 	src/web/protocol/state.js \
 	src/web/protocol/tally.js \

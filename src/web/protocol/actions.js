@@ -18,12 +18,19 @@ import * as pb from "./protobuf.js";
  *   read(reader: Reader): unknown}} Field
  */
 
-const ACTIONS_MAX = 16;
+export const ACTIONS_MAX = 16;
+/** For a proposal that consists of payments, calls and resolutions. */
+export const CHAIN_ACTIONS_MAX = 64;
+export const CALL_BYTES = 8192;
+export const SIGNATURE_BYTES = 1024;
+/** The version with treasury calls, signatures and CHAIN_ACTIONS_MAX. */
+export const PROTOCOL_TREASURY_CALLS = 11;
 const SEATS_MAX = 32;
 export const TRUSTEES_MAX = 7;
 // Flags that the layout adds to the type number of a call.
 const HAS_IMPLEMENTATION = 0x80;
 const REQUIRES_TRUE = 0x40;
+const HAS_SIGNATURE = 0x20;
 const NO_ADDRESS = `0x${"00".repeat(20)}`;
 export const CONTRIBUTIONS = ["code_commit", "bug_report", "security_audit",
 	"documentation", "community_support", "research", "governance_proposal"];
@@ -80,6 +87,13 @@ const implementation = {
 	write: (value) => fromHex(value ?? ""),
 	read: () => null,
 };
+const signatureText = sized(pb.text(SIGNATURE_BYTES, /[^\w$()[\], ]/u));
+/** Present only if the action's type number has HAS_SIGNATURE. @type {Field} */
+const signature = {
+	...signatureText,
+	isOptional: true,
+	write: (value) => value ? signatureText.write(value) : [],
+};
 /** The layout has it as a bit of another byte. @type {Field} */
 const packedFlag = { ...pb.flag, write: () => [], read: () => false };
 /** One byte for all flags of an office. @type {Field} */
@@ -122,6 +136,20 @@ const members = {
 	read: (reader) => reader.list(reader.u8(), SEATS_MAX, () => reader.hex(32)),
 };
 
+const CALL = {
+	chain: positive, target: address, value: amount,
+	data: sized(pb.data(CALL_BYTES)), gas: positive, code_hash: key,
+	implementation, require_true: packedFlag, signature,
+};
+
+/** @param {{kind: string}} action */
+export const isCall = ({ kind }) => kind === "call" || kind === "treasury-call";
+/** @param {{kind: string}} action */
+export const isOnChain = (action) => action.kind === "transfer" || isCall(action);
+/** The most actions that a list with these kinds can have. @param {Action[]} actions */
+export const actionsMax = (actions) => actions.some(isOnChain) &&
+	actions.every((each) => isOnChain(each) || each.kind === "text") ? CHAIN_ACTIONS_MAX : ACTIONS_MAX;
+
 /**
  * Kinds, and the fields of each, are numbered from 1 in this order.
  * @type {Record<string, Record<string, Field>>}
@@ -144,11 +172,7 @@ const FIELDS = {
 		chain: positive, token, to: address,
 		amount: { ...amount, isRequired: true },
 	},
-	call: {
-		chain: positive, target: address, value: amount,
-		data: sized(pb.data(8192)), gas: positive, code_hash: key,
-		implementation, require_true: packedFlag,
-	},
+	call: CALL,
 	override: { proposal: u32 },
 	registrars: { members, threshold: u8 },
 	appeal: { act: u32 },
@@ -172,6 +196,7 @@ const FIELDS = {
 	},
 	trustees: { members: { ...members, ...pb.keySet(TRUSTEES_MAX) } },
 	dismiss: { office: sized(pb.required(pb.line(64))), account: key },
+	"treasury-call": CALL,
 };
 export const ACTION_KINDS = Object.keys(FIELDS);
 export const officeRules = pb.inOrder(FIELDS.office);
@@ -180,7 +205,7 @@ const NESTED = "an option cannot contain an election";
 /** @param {Action[]} actions */
 function encodeOptionActions(actions) {
 	demand(actions.every(({ kind }) => kind !== "election"), NESTED);
-	return encodeActions(actions);
+	return encodeActions(pb.atMost(actions, ACTIONS_MAX, "actions"));
 }
 
 // An election's fields are one byte string in both encodings, but are not nested in
@@ -199,7 +224,8 @@ export const actionList = pb.repeated({
 	isMessage: true,
 	encode: (action) => oneof.encode({ [action.kind]: fieldsOf(action) }),
 	decode: (wire) => actionOf(...pb.chosen(oneof.decode(wire))),
-}, ACTIONS_MAX);
+	arrange: (actions) => pb.atMost(actions, actionsMax(actions), "entries"),
+}, CHAIN_ACTIONS_MAX);
 
 /** @param {Action} given */
 function writeAction(given) {
@@ -208,7 +234,7 @@ function writeAction(given) {
 	const action = actionList.decode(actionList.encode(given));
 	const number = ACTION_KINDS.indexOf(action.kind) + 1 +
 		(action.implementation ? HAS_IMPLEMENTATION : 0) +
-		(action.require_true ? REQUIRES_TRUE : 0);
+		(action.require_true ? REQUIRES_TRUE : 0) + (action.signature ? HAS_SIGNATURE : 0);
 	return concat([number], ...Object.entries(FIELDS[action.kind])
 		.map(([name, field]) => field.write(fieldsOf(action)[name], action)));
 }
@@ -216,24 +242,27 @@ function writeAction(given) {
 /** @param {Reader} reader @param {boolean} inOption */
 function readAction(reader, inOption) {
 	const number = reader.u8();
-	const flags = number & (HAS_IMPLEMENTATION | REQUIRES_TRUE);
+	const flags = number & (HAS_IMPLEMENTATION | REQUIRES_TRUE | HAS_SIGNATURE);
 	const kind = ACTION_KINDS[number - flags - 1];
-	demand(kind && (!flags || kind === "call"), `unknown action type ${number}`);
+	demand(kind && (!flags || isCall({ kind })), `unknown action type ${number}`);
 	demand(!inOption || kind !== "election", NESTED);
 	const action = actionOf(kind, Object.fromEntries(
-		Object.entries(FIELDS[kind]).map(([name, field]) => [name, field.read(reader)])));
+		Object.entries(FIELDS[kind]).filter(([, field]) => field !== signature)
+			.map(([name, field]) => [name, field.read(reader)])));
 	if (kind === "office")
 		Object.assign(action, unpackOfficeFlags(action.appoints));
 	if (flags & REQUIRES_TRUE)
 		action.require_true = true;
 	if (flags & HAS_IMPLEMENTATION)
 		action.implementation = address.read(reader);
+	if (flags & HAS_SIGNATURE)
+		action.signature = signature.read(reader);
 	return action;
 }
 
 /** The layout, in hex. @param {Action[]} actions */
 export function encodeActions(actions) {
-	pb.atMost(actions, ACTIONS_MAX, "actions");
+	pb.atMost(actions, actionsMax(actions), "actions");
 	return toHex(concat([actions.length], ...actions.map(writeAction)));
 }
 
@@ -241,7 +270,7 @@ export function encodeActions(actions) {
  * @param {string} layout @param {boolean} inOption */
 function readActions(layout, inOption) {
 	const reader = new Reader(fromHex(layout || "00"));
-	return reader.list(reader.u8(), ACTIONS_MAX, () => readAction(reader, inOption));
+	return reader.list(reader.u8(), CHAIN_ACTIONS_MAX, () => readAction(reader, inOption));
 }
 
 /** @param {string} layout In hex; empty for none. */

@@ -3,6 +3,8 @@ export { decodeActions, encodeActions } from "./actions.js";
 export { ballotKind } from "./ballot-kind.js";
 export { ballotStatuses } from "./ballot-status.js";
 export { fromHex, toHex } from "./bytes.js";
+export { decodeCall, encodeCall, readCall } from "./call-data.js";
+export { completeCalls } from "./call-defaults.js";
 export { wellKnownChain } from "./chains.js";
 export { connect } from "./client.js";
 export { Depositor, tokenBalance } from "./deposit.js";
@@ -22,6 +24,7 @@ export { CHOICES, proposalId, TYPES } from "./proposal.js";
 export * from "./proven.js";
 export { castBallots, checkReceipt, parseReceiptFile } from "./receipt.js";
 export { recordKey } from "./records.js";
+export { BatchRefused, importSafeBatch } from "./safe-batch.js";
 export { addSignature, safeOwners, signAsOwner } from "./safe-grant.js";
 export { holderAccount, holderAddress } from "./token.js";
 export { attestPower, grantState, grantText, newGrant, newRevocation, provenPower, provenReading, revokeGrant }

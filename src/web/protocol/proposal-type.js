@@ -1,6 +1,6 @@
 // The type that a proposal's actions need. The node is queried, because the type also depends on
 // the main chain and on the network's own contracts.
-import { encodeActions } from "./actions.js";
+import { encodeActions, isCall } from "./actions.js";
 import { Refusal } from "./errors.js";
 
 /** @import { Client } from "./client.js" */
@@ -17,8 +17,8 @@ function samples(actions) {
 	const all = actions.flatMap((action) => action.kind === "election" ?
 		action.options.flatMap((/** @type {{actions?: Action[]}} */ option) => option.actions ?? []) : action);
 	const distinct = new Map(all.filter(({ kind }) => !IN_EVERY_TYPE.includes(kind)).map((each, i) =>
-		[each.kind === "transfer" ? `chain ${each.chain}` : i, each]));
-	return [...distinct.values()].map((each) => each.kind === "call" ?
+		[["transfer", "treasury-call"].includes(each.kind) ? `${each.chain} ${each.target}` : i, each]));
+	return [...distinct.values()].map((each) => isCall(each) ?
 		{ ...each, gas: each.gas || 100_000, code_hash: each.code_hash || "0".repeat(64) } : each);
 }
 

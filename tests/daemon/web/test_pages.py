@@ -304,7 +304,7 @@ def test_pages_treasury(context):
         edit_without_change(
             app, net, "technical",
             call(chain, chain.parameters, "set(bytes32,uint256)", f"0x{HASH}", 77))
-        app.says("Calls our settings contract", ", 77)", "Afterwards\n77")
+        app.says("The gateway calls our settings contract", ", 77)", "Afterwards\n77")
         if context.soak:
             # An account has three drafts at most.
             run(net, "proposal", "cancel", 2, "--as", "cho")
@@ -341,13 +341,12 @@ def test_pages_contract_calls(context):
         app.press("Preview")
         app.says("Nobody could use funds at this address")
         app.press("Remove")
-        app.press("+ Contract call")
-        app.enter("Chain ID", str(chain.id))
+        app.press("+ Call by the gateway")
         app.enter("Address of the contract", chain.token)
         app.enter("Call data", chain.cast("calldata", "approve(address,uint256)", FRIEND, 1))
         app.enter("Coins to send", "0")
         app.press("Preview")
-        app.says("fails unless the contract returns", "it would succeed")
+        app.says("The gateway makes this call", "fails unless the contract returns", "it would succeed")
         edit_without_change(app, net, "constitutional", *(
             call(chain, chain.gateway, *words) for words in (
                 (f"amendTerms(uint8,{TERMS})", 2, "(0,172800,0,0,[],0,[],0)"),

@@ -49,7 +49,7 @@ def test_phrases_are_used() -> None:
 
 def test_proposals_need_no_phrases_of_other_pages() -> None:
     """A proposal may be the first page of a visit, and a phrase that is not loaded breaks it."""
-    foreign = {key for name in ("deposit", "desk", "me", "meeting", "people")
+    foreign = {key for name in ("calls", "deposit", "desk", "me", "meeting", "people")
                for key in phrases(WEB / f"lang/{name}/en.js")}
     for pattern in ("pages/propos*.js", "parts/ballot*.js", "parts/effects.js", "parts/summary.js",
                     "parts/tally.js", "election/*.js", "sealed/*.js"):

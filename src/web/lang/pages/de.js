@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"brief.hint": "Das wird zuerst gelesen.",
-	"call.noDefaults": "Prüfen Sie den Aufruf oder geben Sie Gas und Code-Hash selbst ein.",
 	"discussion.label": "Link zur Diskussion",
 	"discussion.wrong": "Fügen Sie eine vollständige Adresse ein, die mit https:// beginnt und weder Benutzernamen noch Leerzeichen enthält.",
 	"edit.account": "Empfänger",
@@ -13,7 +12,6 @@ const phrases = {
 	"edit.bounds": "Aktueller Wert: {now}. Erlaubt: {min} bis {max}.",
 	"edit.build": "Hash des Programms",
 	"edit.chain": "Chain-ID",
-	"edit.coins": "Mitgesendete Coins",
 	"edit.contribution": "Art des Beitrags",
 	"edit.correction": "Korrektur in Token",
 	"edit.height": "Ab Block",
@@ -24,7 +22,6 @@ const phrases = {
 	"edit.node_id": "Schlüssel des Prüfservers",
 	"edit.points": "Punkte",
 	"edit.proposal": "Nummer des Antrags",
-	"edit.require_true": "Der Aufruf muss „true“ zurückgeben",
 	"edit.sign": "Vorzeichen",
 	"edit.stake_to": "Adresse, die die Token des Tresors erhält (optional)",
 	"edit.text": "Wortlaut",

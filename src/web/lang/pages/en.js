@@ -1,7 +1,6 @@
 // English phrases of the pages that are loaded on demand and have no phrase file of their own.
 const phrases = {
 	"brief.hint": "Voters read this first.",
-	"call.noDefaults": "Check the call, or enter its gas and code hash yourself.",
 	"discussion.label": "Link to the discussion",
 	"discussion.wrong": "Paste a complete address that begins with https:// and contains no user name or spaces.",
 	"edit.account": "Recipient",
@@ -11,7 +10,6 @@ const phrases = {
 	"edit.bounds": "Current value: {now}. Allowed: {min} to {max}.",
 	"edit.build": "Hash of the program",
 	"edit.chain": "Chain ID",
-	"edit.coins": "Coins to send with the call",
 	"edit.contribution": "Type of contribution",
 	"edit.correction": "Correction in tokens",
 	"edit.height": "From block",
@@ -22,7 +20,6 @@ const phrases = {
 	"edit.node_id": "The validator’s key",
 	"edit.points": "Points",
 	"edit.proposal": "Number of the proposal",
-	"edit.require_true": "The call must return “true”",
 	"edit.sign": "Plus or minus",
 	"edit.stake_to": "Address that receives the vault’s tokens (optional)",
 	"edit.text": "Wording",

@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"brief.hint": "Es lo primero que se lee.",
-	"call.noDefaults": "Revise la llamada o introduzca el gas y el hash del código.",
 	"discussion.label": "Enlace al debate",
 	"discussion.wrong": "Pegue una dirección completa que empiece por https://, sin nombre de usuario ni espacios.",
 	"edit.account": "Destinatario",
@@ -13,7 +12,6 @@ const phrases = {
 	"edit.bounds": "Valor actual: {now}. Permitido: de {min} a {max}.",
 	"edit.build": "Hash del programa",
 	"edit.chain": "ID de la cadena",
-	"edit.coins": "Monedas que se envían",
 	"edit.contribution": "Tipo de contribución",
 	"edit.correction": "Corrección en tokens",
 	"edit.height": "Desde el bloque",
@@ -24,7 +22,6 @@ const phrases = {
 	"edit.node_id": "Clave del validador",
 	"edit.points": "Puntos",
 	"edit.proposal": "Número de la propuesta",
-	"edit.require_true": "La llamada debe devolver «true»",
 	"edit.sign": "Signo",
 	"edit.stake_to": "Dirección que recibe los tokens de la bóveda (opcional)",
 	"edit.text": "Redacción",

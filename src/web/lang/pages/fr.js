@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"brief.hint": "Les votants lisent ceci en premier.",
-	"call.noDefaults": "Vérifiez l’appel, ou saisissez le gaz et le hachage du code.",
 	"discussion.label": "Lien vers la discussion",
 	"discussion.wrong": "Collez une adresse complète commençant par https://, sans nom d’utilisateur ni espaces.",
 	"edit.account": "Bénéficiaire",
@@ -13,7 +12,6 @@ const phrases = {
 	"edit.bounds": "Valeur actuelle : {now}. Autorisé : de {min} à {max}.",
 	"edit.build": "Empreinte du programme",
 	"edit.chain": "ID de la chaîne",
-	"edit.coins": "Pièces envoyées avec l’appel",
 	"edit.contribution": "Type de contribution",
 	"edit.correction": "Correction en jetons",
 	"edit.height": "Dès le bloc",
@@ -24,7 +22,6 @@ const phrases = {
 	"edit.node_id": "Clé du validateur",
 	"edit.points": "Points",
 	"edit.proposal": "Numéro de la proposition",
-	"edit.require_true": "L’appel doit renvoyer « true »",
 	"edit.sign": "Signe",
 	"edit.stake_to": "Adresse qui reçoit les jetons du coffre (facultatif)",
 	"edit.text": "Libellé",

@@ -6,8 +6,8 @@ import { rich, t } from "../lib/words.js";
 import { argumentsOf } from "../protocol/abi.js";
 import { toHex, toInteger } from "../protocol/bytes.js";
 import { isRefusal } from "../protocol/errors.js";
-import { address, asset, money } from "./assets.js";
-import { facts, notice, quiet } from "./basics.js";
+import { address, asset, money } from "../parts/assets.js";
+import { facts, notice, quiet } from "../parts/basics.js";
 
 /** @import { Chain, ChainStatus } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -132,6 +132,9 @@ const FUNCTIONS = {
 			),
 	},
 };
+
+/** @param {string} contract its role */
+export const ownSignatures = (contract) => Object.keys(FUNCTIONS[contract] ?? {});
 
 /** Returns null for another function, and for data that cannot be decoded.
  * @param {string} contract its role, such as "gateway"

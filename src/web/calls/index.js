@@ -1,0 +1,62 @@
+// The descriptions of a proposal's payments and contract calls. parts/effects.js loads them on demand.
+import { chainName } from "../lib/chain-name.js";
+import { h } from "../lib/dom.js";
+import { ask } from "../lib/session.js";
+import { t } from "../lib/words.js";
+import { chainStatuses } from "../parts/chain-notices.js";
+import { isCall, isOnChain } from "../protocol/actions.js";
+import { CallView } from "./call.js";
+import { digest } from "./digest.js";
+import { paymentList, paymentsHeadline } from "./payments.js";
+import { simulation } from "./simulation.js";
+
+/** @import { Action, Chain, Effect } from "../lib/answers.js" */
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Batch } from "./amounts.js" */
+
+/** More payments are shown as a list. */
+const SENTENCES_MAX = 2;
+
+/** Gives the first of some actions the description of all.
+ * @param {Action[]} actions @param {Child} description @returns {[Action, Child][]} */
+const together = (actions, description) => actions.map((each, i) => [each, i === 0 && description]);
+
+/** A call that can change who controls the funds is never folded.
+ * @param {CallView[]} calls @param {Batch} batch */
+function shortGroups(calls, batch) {
+	const folded = batch.actions.filter((each) => !calls.some(({ action, isOwn }) => isOwn && action === each));
+	if (folded.length === 1 && !isCall(folded[0])) return [];
+	return together(folded, digest(calls.filter(({ isOwn }) => !isOwn), batch));
+}
+
+/** Only consecutive payments form a list, so that the order of execution is visible.
+ * @param {Batch} batch */
+function fullGroups(batch) {
+	/** @type {Action[][]} */
+	const runs = [[]];
+	for (const action of batch.actions)
+		if (isCall(action)) runs.push([]);
+		else runs.at(-1)?.push(action);
+	return runs.filter(({ length }) => length > SENTENCES_MAX).flatMap((payments) =>
+		together(payments, [
+			h("p", "", t("batch.byTreasury", { chain: chainName(batch.chain) })),
+			h("p", "", h("strong", "", paymentsHeadline(payments, batch))),
+			...paymentList(payments, batch),
+		]),
+	);
+}
+
+/** `described` omits the payments that get a sentence of their own.
+ * @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
+ * @param {{effects?: Effect[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
+export async function chainEffects(all, subject, { effects, chains, ahead, isShort }) {
+	const actions = all.filter(isOnChain);
+	const chain = `${actions[0].chain}`;
+	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
+	const statuses = actions.some(isCall) ? await chainStatuses() : [];
+	const batch = { actions, chain, chains, run, status: statuses.find((each) => each.chain === chain) };
+	const calls = all.flatMap((action, i) => (isCall(action) ? new CallView(action, batch, effects?.[i]) : []));
+	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));
+	for (const call of calls) if (!described.has(call.action)) described.set(call.action, call.describe(isShort));
+	return { described, simulated: ahead && simulation(batch, actions.filter((each) => !described.has(each)), isShort) };
+}

@@ -1,0 +1,70 @@
+// The import of a Safe Transaction Builder file and the completion of calls, with translated refusals.
+import { chainName } from "../lib/chain-name.js";
+import { fill, h, withoutOverrides } from "../lib/dom.js";
+import { Mistake } from "../lib/mistake.js";
+import { session } from "../lib/session.js";
+import { t, term } from "../lib/words.js";
+import { said } from "../parts/basics.js";
+import { field } from "../parts/form.js";
+import { problem } from "../parts/problem.js";
+import { isCall } from "../protocol/actions.js";
+import { completeCalls as complete } from "../protocol/call-defaults.js";
+import { BatchRefused, FILE_BYTES, importSafeBatch } from "../protocol/safe-batch.js";
+import { CallView } from "./call.js";
+import { digest } from "./digest.js";
+
+/** @import { Action } from "../lib/answers.js" */
+/** @import { Phrase } from "../lib/words.js" */
+/** @import { ActionList, Maker } from "../parts/editor.js" */
+
+const QUOTED_LENGTH = 200;
+
+/** @param {unknown} error @returns {never} */
+function translate(error) {
+	if (!(error instanceof BatchRefused)) throw error;
+	const { row = 0, found = "", expected = "" } = error.facts;
+	throw new Mistake(/** @type {Phrase} */ (`refused.${error.reason}`), {
+		row,
+		expected,
+		found: error.reason === "chain" ? chainName(found) : withoutOverrides(`${found}`).slice(0, QUOTED_LENGTH),
+		type: term("type", "constitutional"),
+	});
+}
+
+/** @param {Action[]} actions @param {string} type */
+export const completeCalls = (actions, type) => complete(session.client, actions, type).catch(translate);
+
+/** The content of an imported file, which can be removed but not edited. @type {Maker} */
+export function importedFile({ name, actions }, { chains }) {
+	/** @type {import("./amounts.js").Batch} */
+	const batch = { actions, chain: actions[0].chain, chains };
+	const calls = batch.actions.filter(isCall).map((each) => new CallView(each, batch));
+	return {
+		element: h("div", "stack", h("strong", "", said(name)), digest(calls, batch)),
+		read: () => ({ actions }),
+	};
+}
+
+/** @param {File} file @param {ActionList} list */
+async function addFile(file, list) {
+	const bytes = new Uint8Array(await file.slice(0, FILE_BYTES + 1).arrayBuffer());
+	const actions = await importSafeBatch(session.client, bytes).catch(translate);
+	// Choosing a file again would otherwise pay everybody twice.
+	const isTwin = list.value.some((each) => typeof each !== "number" && each.actions &&
+		(each.name === file.name || JSON.stringify(each.actions) === JSON.stringify(actions)));
+	if (isTwin) throw new Mistake("refused.twice");
+	list.add("imported", { name: file.name, actions });
+}
+
+/** @param {ActionList} list */
+export function importField(list) {
+	const status = h("div", { role: "status" });
+	const control = h("input", { type: "file", name: "batch" });
+	control.onchange = async () => {
+		const file = control.files?.[0];
+		fill(status);
+		if (file) await addFile(file, list).catch((error) => fill(status, problem(error)));
+		control.value = "";
+	};
+	return h("div", "field", field(t("batch.import"), control), status);
+}

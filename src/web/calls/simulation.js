@@ -1,0 +1,122 @@
+// The result of the node's simulation of a proposal, which is not verified.
+import { fill, h } from "../lib/dom.js";
+import { decimal } from "../lib/format.js";
+import { rich, t, term } from "../lib/words.js";
+import { address, asset, isListed, money } from "../parts/assets.js";
+import { fold, notice, quiet, said } from "../parts/basics.js";
+import { concise } from "../parts/concise.js";
+import { change } from "../parts/effects.js";
+import { argumentsOf } from "../protocol/abi.js";
+import { isCall } from "../protocol/actions.js";
+import { claimedAsset, isSameAddress, series } from "./amounts.js";
+
+/** @import { Action, Change } from "../lib/answers.js" */
+/** @import { Child } from "../lib/dom.js" */
+/** @import { Batch, Run } from "./amounts.js" */
+
+/** @param {Change} changed */
+const tokenOf = ({ kind, contract }) => (kind === "tokens" ? contract : null);
+
+/** Any contract can claim the symbol of a valuable token. @param {Change} changed @param {Batch} batch */
+const isUnknown = (changed, { chains, chain }) =>
+	changed.kind === "tokens" && !isListed(chains, chain, `${changed.contract}`);
+
+/** @param {Change} changed @param {Batch} batch */
+const assetOf = (changed, batch) =>
+	isUnknown(changed, batch) ? claimedAsset(changed) : asset(batch.chains, batch.chain, tokenOf(changed));
+
+/** @param {Change} changed @param {Batch} batch @param {Child} label */
+function beforeAndAfter(changed, batch, label) {
+	const { kind, before, after } = changed;
+	const token = tokenOf(changed);
+	/** @param {string} value */
+	function show(value) {
+		if (kind === "coins" || kind === "tokens") return money(value, assetOf(changed, batch));
+		return kind === "paused" ? t(Number(value) ? "yes" : "no") : h("code", "", value);
+	}
+	return h("div", "field", quiet(label, token && [" · ", t("trial.token"), " ", address(token)]), change(show(before), show(after)));
+}
+
+/** The differences of the treasury's balances, in one line.
+ * @param {Change[]} changes @param {Batch} batch */
+function differences(changes, batch) {
+	/** @param {Change} changed */
+	function signed(changed) {
+		const gain = BigInt(changed.after) - BigInt(changed.before);
+		return h("span", "", gain < 0n ? "−" : "+", money(gain < 0n ? -gain : gain, assetOf(changed, batch)));
+	}
+	const unknown = changes.filter((each) => isUnknown(each, batch));
+	const parts = changes.filter((each) => !unknown.includes(each)).map(signed);
+	if (unknown.length) parts.push(h("span", "", t("trial.unlisted"), " ", series(unknown.map(signed))));
+	return [t("trial.balances"), " ", series(parts)];
+}
+
+/** On a ballot, the balances of plain payments would only repeat their total.
+ * @param {Run} run @param {Batch} batch @param {boolean} isShort */
+function balances({ ok, traced, treasury }, batch, isShort) {
+	const rows = treasury.map((each) => beforeAndAfter(each, batch, t("treasury.title")));
+	if (!ok || !batch.actions.some(isCall)) return isShort ? [] : rows;
+	const isComplete = traced === "complete";
+	if (!rows.length) return [quiet(t(isComplete ? "trial.unchanged" : "trial.untraced"))];
+	return [
+		...(isShort ? [fold(differences(treasury, batch), rows)] : rows),
+		!isComplete && quiet(t("trial.partial")),
+	];
+}
+
+/** The gateway executes a call that returns false, unless the action requires
+ * true. That is never presented as a success.
+ * @param {Run} run @param {boolean} isShort */
+function verdict(run, isShort) {
+	if (!run.ok) return notice("bad", t("trial.fails"), h("code", "", said(run.reason)));
+	if (run.calls.some((each) => each.ok === false))
+		return notice("bad", t("trial.false"));
+	if (run.frozen) return notice("bad", t("trial.frozen"));
+	if (run.calls.some((each) => each.returned === 0))
+		return notice("warn", t("trial.zero"));
+	return !isShort && quiet(t("trial.ok"), " ", run.held && t("trial.held"));
+}
+
+/** Notes for which an action needs its simulation.
+ * @param {Run} run @param {Batch} batch @param {Action[]} unscaled */
+function callNotes(run, { actions, chain, chains }, unscaled) {
+	const isUnchecked = actions.some(({ kind, require_true }, i) =>
+		kind === "call" && !require_true && run.calls[i]?.boolean && run.calls[i].returned === 1);
+	const amounts = actions.map((action, i) => {
+		const { data = "", token, amount } = action;
+		const { decimals } = run.calls[i] ?? {};
+		if (decimals === undefined) return null;
+		const limit = argumentsOf(data, "setLimit(address,uint112)");
+		if (limit)
+			return rich("trial.limit", { amount: decimal(limit.integer(1), decimals), token: address(limit.address(0)) });
+		return token && unscaled.includes(action) && !isListed(chains, chain, token) &&
+			rich("trial.amount", { amount: decimal(amount, decimals), token: address(token) });
+	});
+	return [
+		isUnchecked && notice("warn", t(run.checks_results ? "trial.unchecked" : "trial.cannotCheck")),
+		...amounts.map((each) => each && h("p", "", each)),
+	];
+}
+
+/** The recipients' balances are folded if there are many. @param {Run} run @param {Batch} batch */
+function otherChanges({ changes, treasury }, batch) {
+	const rows = changes
+		.filter((each) => !treasury.some((own) => isSameAddress(own.holder, each.holder) && tokenOf(own) === tokenOf(each)))
+		.map((each) => beforeAndAfter(each, batch, [
+			term("trial", each.kind), " ", h("code", "", each.holder ?? each.key ?? each.contract),
+		]));
+	return rows.length > 2 ? fold(t("trial.others"), rows) : rows;
+}
+
+/** @param {Batch} batch @param {Action[]} unscaled the payments that are shown in base units if their
+ *	token is not listed
+ * @param {boolean} isShort */
+export function simulation(batch, unscaled, isShort) {
+	const place = h("div", "stack", !isShort && quiet(t("form.working")));
+	batch.run?.then((run) => {
+		if (!run) return fill(place, quiet(t("trial.none")));
+		const notes = [verdict(run, isShort), ...callNotes(run, batch, unscaled), ...balances(run, batch, isShort)];
+		return isShort ? fill(place, [...concise(notes).children]) : fill(place, notes, otherChanges(run, batch));
+	});
+	return place;
+}

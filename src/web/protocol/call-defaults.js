@@ -1,0 +1,104 @@
+// Defaults for the calls of a proposal. The proposer sees them in the preview.
+import { ACTIONS_MAX, actionsMax, encodeActions, isCall, isOnChain, PROTOCOL_TREASURY_CALLS } from "./actions.js";
+import { BatchRefused, checkContracts, checkLimits } from "./safe-batch.js";
+
+/** @import { Action } from "./actions.js" */
+/** @import { Client } from "./client.js" */
+/** @typedef {{ok: boolean | null, implementation: string | null, gas_used: string | null,
+ *   reverted?: boolean, returned?: number, boolean?: boolean,
+ *   code_hash?: string, decimals?: number}} SimulatedCall */
+
+// The same figures as in src/cli/signing/call_defaults.c, which explains them.
+const BATCH_GAS = 12_000_000n;
+const PAYMENT_GAS = 600_000n;
+const LISTED_PAYMENT_GAS = 200_000n;
+const TRANSACTION_GAS = 21_000n;
+const REPRICING_FACTOR = 5n;
+const RESERVE_GAS = 150_000n;
+const GAS_STEP = 10_000n;
+
+const NO_HASH = "0".repeat(64);
+
+/** @param {bigint} a @param {bigint} b */
+const least = (a, b) => a < b ? a : b;
+
+/** An equal share of the gas that the other actions leave.
+ * @param {Action[]} actions */
+function gasShare(actions) {
+	const open = actions.filter((each) => isCall(each) && !each.gas);
+	/** @param {Action} action */
+	function reserved(action) {
+		if (isCall(action))
+			return BigInt(action.gas ?? 0);
+		if (actions.length > ACTIONS_MAX)
+			return least(LISTED_PAYMENT_GAS, BATCH_GAS / BigInt(actions.length));
+		return action.kind === "transfer" ? PAYMENT_GAS : 0n;
+	}
+	const left = actions.reduce((rest, action) => rest - reserved(action), BATCH_GAS);
+	if (open.length && left < open.length)
+		throw new BatchRefused("gas", `the actions need more than ${BATCH_GAS} gas`, { expected: Number(BATCH_GAS) });
+	return left / BigInt(open.length || 1);
+}
+
+/** A call that depends on an earlier call may have no measurement, and then keeps its share.
+ * @param {SimulatedCall | undefined} result @param {bigint} share
+ * @param {boolean} succeeds Whether all calls succeed together. */
+function gasFor(result, share, succeeds) {
+	if (!result?.gas_used || result.reverted)
+		return succeeds ? share : null;
+	const used = BigInt(result.gas_used) - TRANSACTION_GAS;
+	const gas = REPRICING_FACTOR * used + RESERVE_GAS;
+	const rounded = gas + GAS_STEP - (gas % GAS_STEP);
+	return least(rounded, share);
+}
+
+/** Tokens such as USDT have the selectors of ERC-20 but return nothing.
+ * An unknown function that returns 0 or 1 may return a number, so the result
+ * alone does not change a call whose other values the proposer has chosen.
+ * @param {SimulatedCall | undefined} result @param {Action} action */
+const returnsBoolean = (result, { gas, code_hash }) =>
+	(result?.returned !== undefined && (result.boolean || !gas || !code_hash)) ||
+	Boolean(result?.boolean && (result.reverted || !result.gas_used));
+
+/** @param {Action} action */
+const isOpen = (action) => isCall(action) && (!action.gas || !action.code_hash || action.require_true === undefined);
+
+/** @param {Client} client @param {Action[]} actions */
+async function check(client, actions) {
+	checkLimits(actions, client.protocol >= PROTOCOL_TREASURY_CALLS ? actionsMax(actions) : ACTIONS_MAX);
+	if (new Set(actions.filter(isOnChain).map(({ chain }) => `${chain}`)).size > 1)
+		throw new BatchRefused("chains", "a proposal can act on only one chain");
+	if (actions.some(({ kind }) => kind === "treasury-call"))
+		checkContracts(actions, await client.call("chain.status"));
+}
+
+/** Fills in `gas`, `code_hash` and `require_true` from the node's simulation, where a call omits them.
+ * @param {Client} client @param {Action[]} actions @returns {Promise<Action[]>} */
+export async function completeCalls(client, actions, type = "treasury") {
+	const onChain = actions.filter(isOnChain);
+	if (onChain.length)
+		await check(client, actions);
+	if (!actions.some(isOpen))
+		return actions;
+	const share = gasShare(actions);
+	// Resolutions stay, because the number of actions determines the gas of a payment.
+	const probes = actions.filter((each) => isOnChain(each) || each.kind === "text").map((each) =>
+		isOpen(each) ? { ...each, gas: each.gas || share, code_hash: each.code_hash || NO_HASH } : each);
+	const run = await client.call("action.simulate", { type, actions: encodeActions(probes) })
+		.catch((error) => ({ calls: [], reason: error.message }));
+	if (!run.ok && /ReservedTarget/.test(run.reason))
+		throw new BatchRefused("reserved", "a call to the Safe or its modules needs a constitutional proposal");
+	return actions.map((action) => {
+		if (!isOpen(action))
+			return action;
+		const result = run.calls[onChain.indexOf(action)];
+		const code_hash = action.code_hash || result?.code_hash;
+		const gas = action.gas || gasFor(result, share, run.ok);
+		if (!code_hash || !gas) {
+			const found = run.reason || "the contract's code is unknown";
+			throw new BatchRefused("simulation", `the simulation failed: ${found}`, { found });
+		}
+		const require_true = action.require_true ?? (Boolean(run.checks_results) && returnsBoolean(result, action));
+		return { ...action, code_hash, gas, require_true };
+	});
+}

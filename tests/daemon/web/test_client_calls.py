@@ -1,0 +1,94 @@
+"""The client library's call decoder and its import of Safe Transaction Builder files, in Node.js."""
+
+from lib.context import SOURCE
+from lib.npm import require_node, run
+
+PRELUDE = """import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import * as gov from "./src/web/protocol/index.js";
+import { argumentText } from "./src/web/protocol/call-data.js";
+import { readSafeBatch } from "./src/web/protocol/safe-batch.js";
+import { parseSignature } from "./src/web/protocol/signature.js";
+const vectors = JSON.parse(readFileSync("tests/lib/call_vectors.json", "utf8"));
+const { chain, safe } = vectors;
+const read = (file) => readSafeBatch(file, { [chain]: safe }).calls;
+const texts = (value) => Array.isArray(value) ? value.map(texts) : `${value}`;
+"""
+
+
+def check(script: str) -> None:
+    require_node(20, 19)
+    run(SOURCE, "node", "--input-type=module", "--eval", PRELUDE + script)
+
+
+def test_calls_are_decoded() -> None:
+    """The results equal the command line's, and every byte of the data affects the arguments."""
+    check(r"""
+    for (const { chain, name, coin } of vectors.chains)
+        assert.deepEqual([gov.wellKnownChain(chain).name, gov.wellKnownChain(chain).coin], [name, coin]);
+    for (const { name, signature, data, values } of vectors.decode) {
+        const found = gov.decodeCall(signature, data);
+        assert.deepEqual(found && texts(found.values), values, name);
+        if (!found) continue;
+        const typed = found.parameters.map((each, i) =>
+            each.type === "string" ? found.values[i] : argumentText(each, found.values[i]));
+        assert.equal(`0x${gov.encodeCall(signature, typed)}`, data, name);
+        for (const [i, byte] of gov.fromHex(data).entries()) {
+            const altered = gov.toHex(gov.fromHex(data).with(i, byte ^ 1 << i % 8));
+            assert.notDeepEqual(gov.decodeCall(signature, altered)?.values, found.values, name);
+        }
+    }
+    assert.equal(argumentText({ type: "string" }, '", \u202e\n'), '"\\", \\u202e\\n"');""")
+
+
+def test_collisions_do_not_disguise_calls() -> None:
+    check("""
+    const signature = "many_msg_babbage(bytes1)", data = gov.encodeCall(signature, ["0x00"]);
+    assert.ok(data.startsWith("a9059cbb") && gov.decodeCall(signature, data));
+    assert.equal(gov.readCall({ signature, data }), null);
+    assert.equal(gov.readCall({ signature, data: data + "00".repeat(32) }).name, "transfer");""")
+
+
+def test_files_are_imported() -> None:
+    """The results equal the command line's in any encoding, and no damaged field crashes the reader."""
+    check(r"""
+    for (const { name, file, calls, error } of vectors.import) {
+        const text = JSON.stringify(file), marked = `\ufeff${text}`;
+        if (error) {
+            assert.throws(() => read(text), { reason: error }, name);
+            continue;
+        }
+        assert.deepEqual(read(text).map(({ data, signature, ...rest }, i) => ({
+            ...rest, data: `0x${data}`, signature: signature ? parseSignature(signature).canonical : "",
+            ...calls[i].named && { named: signature } })), calls, name);
+        for (const each of [text, marked])
+            for (const bytes of [each, Buffer.from(each), Buffer.from(each, "utf16le"), Buffer.from(each, "utf16le").swap16()])
+                assert.deepEqual(read(bytes), read(text), name);
+        for (const junk of [null, 1.5, "", '["', [], [null], { toString: 1 }])
+            for (let field = 0, seen = 1; field < seen; field++) {
+                seen = 0;
+                try {
+                    read(JSON.stringify(file, (_, value) => seen++ === field ? junk : value));
+                } catch (error) {
+                    assert.ok(error instanceof gov.BatchRefused, error);
+                }
+            }
+    }""")
+
+
+def test_import_limits() -> None:
+    """Payments need neither new contracts nor a new protocol version."""
+    check("""
+    const load = (count, row, protocol = 11, treasury_calls = true) => gov.importSafeBatch(
+        { protocol, call: async () => [{ chain: `${chain}`, safe, treasury_calls }] },
+        JSON.stringify({ chainId: chain, transactions: Array(count).fill({ to: safe, ...row }) }));
+    const payment = { data: gov.encodeCall("transfer(address,uint256)", [safe, 7]) };
+    const bytes = (size) => ({ data: "11".repeat(size) });
+    assert.equal(gov.decodeActions(gov.encodeActions(await load(64, payment)))[63].amount, 7n);
+    assert.equal((await load(16, payment, 10, false))[0].kind, "transfer");
+    for (const row of [{ ...payment, value: 1 }, { data: `${payment.data}00` }, bytes(8192)])
+        assert.equal((await load(8, row))[0].kind, "treasury-call");
+    for (const [reason, ...words] of [["count", 65, payment], ["count", 17, payment, 10], ["idle", 1, {}],
+        ["callBytes", 1, bytes(8193)], ["bytes", 9, bytes(8192)], ["size", 64, bytes(8192)],
+        ["contracts", 1, bytes(4), 11, false]])
+        await assert.rejects(load(...words), { reason });""")
