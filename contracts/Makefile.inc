@@ -22,6 +22,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/fixtures/OracleGovernor.sol \
 	contracts/fixtures/OtherTokens.sol \
 	contracts/fixtures/VotingTokens.sol \
+	contracts/fixtures/WrappedCoin.sol \
 	contracts/foundry.toml \
 	contracts/gas.js \
 	contracts/package-lock.json \

@@ -13,6 +13,7 @@ const SOURCES = {
 	OracleGovernor: "OracleGovernor",
 	SecondsEscrow: "OtherTokens",
 	TimestampToken: "VotingTokens",
+	WrappedCoin: "WrappedCoin",
 };
 
 function creation([name, source]) {

@@ -312,17 +312,19 @@ def action_transfer(chain, token, to, amount):
 
 
 def action_call(chain, target, value, data, gas, code_hash,
-                implementation=b"", require_true=False):
-    call = Action(8, fixed(chain) + target + fixed(value, 32) + blob(data) +
+                implementation=b"", require_true=False, signature=b"", kind=8):
+    call = Action(kind, fixed(chain) + target + fixed(value, 32) + blob(data) +
                   fixed(gas) + code_hash, field_number(1, chain),
                   field_bytes(2, target), field_bytes(3, amount_bytes(value)),
                   field_bytes(4, data), field_number(5, gas),
                   field_bytes(6, code_hash), field_bytes(7, implementation),
-                  field_number(8, int(require_true)))
+                  field_number(8, int(require_true)), field_bytes(9, signature))
     if implementation:
-        call.layout = bytes([136]) + call.layout[1:] + implementation
+        call.layout = bytes([kind | 128]) + call.layout[1:] + implementation
     if require_true:
         call.layout = bytes([call.layout[0] | 64]) + call.layout[1:]
+    if signature:
+        call.layout = bytes([call.layout[0] | 32]) + call.layout[1:] + blob(signature)
     return call
 
 

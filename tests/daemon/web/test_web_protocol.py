@@ -43,6 +43,8 @@ ACTIONS, SIGNED_ACTIONS = zip(
     (dict(kind="appeal", act=4), wallet.action_appeal(4)))
 # A second list, because a proposal has at most 16 actions.
 CHAIN_ACTIONS, SIGNED_CHAIN_ACTIONS = zip(
+    (dict(CALL, kind="treasury-call", data="26121ff0", signature="f()", implementation=B[:20].hex()),
+     wallet.action_call(1, ADDRESS, 0, bytes.fromhex("26121ff0"), 9, A, B[:20], signature=b"f()", kind=18)),
     (dict(CALL, require_true=True),
      wallet.action_call(1, ADDRESS, 0, b"", 9, A, require_true=True)),
     (dict(CALL, require_true=True, implementation=B[:20].hex()),
