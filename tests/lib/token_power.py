@@ -184,7 +184,7 @@ def wait_reading(net, chain, step_s=0):
     return wait_until("the validators have read the token again", 120, current, 0.3)
 
 
-def attach_safe(net, chain):
+def attach_safe(net, chain, *words):
     """Deploy the contracts with a new Safe, which FAUCET owns, and restart the validators. Returns
     the Safe's address once the chain is open. `chain` gets the contracts and the deployment's
     `warnings` as attributes."""
@@ -194,7 +194,7 @@ def attach_safe(net, chain):
     wait_until("the validators have linked their chain keys", 60, lambda: first.cli(
         "chain", "signers").code == 0)
     made = first.cli("chain", "deploy", "--data-dir", first.folder, "--endpoint", chain.url,
-                     "--payer", "deployer", "--safe", safe, expect=0).data
+                     "--payer", "deployer", "--safe", safe, *words, expect=0).data
     vars(chain).update(made["contracts"], warnings=made["warnings"])
     for node in others:
         node.cli("chain", "adopt", "--data-dir", node.folder, "--endpoint", chain.url,

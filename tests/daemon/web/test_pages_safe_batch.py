@@ -84,7 +84,7 @@ def found_dao(context: Context) -> Iterator[Dao]:
         token.mint(ADA, 6000)
         token.mint(BEN, 2500)
         net = start_network(context, token, clock=clock, params=RULES)
-        safe = chain.cast("to-check-sum-address", attach_safe(net, chain))
+        safe = chain.cast("to-check-sum-address", attach_safe(net, chain, "--no-safeguards"))
         chain.rpc("anvil_setBalance", safe, hex(7 * COIN))
         token.mint(safe, 1000)
         wait_until("the treasury can make calls", 90,
