@@ -7,7 +7,6 @@ import { fold, notice, quiet, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
 import { change } from "../parts/effects.js";
 import { argumentsOf } from "../protocol/abi.js";
-import { isCall } from "../protocol/actions.js";
 import { claimedAsset, isSameAddress, series } from "./amounts.js";
 
 /** @import { Action, Change } from "../lib/answers.js" */
@@ -55,7 +54,7 @@ function differences(changes, batch) {
  * @param {Run} run @param {Batch} batch @param {boolean} isShort */
 function balances({ ok, traced, treasury }, batch, isShort) {
 	const rows = treasury.map((each) => beforeAndAfter(each, batch, t("treasury.title")));
-	if (!ok || !batch.actions.some(isCall)) return isShort ? [] : rows;
+	if (!ok || !traced) return isShort ? [] : rows;
 	const isComplete = traced === "complete";
 	if (!rows.length) return [quiet(t(isComplete ? "trial.unchanged" : "trial.untraced"))];
 	return [

@@ -11,16 +11,13 @@ import { BatchRefused, checkContracts, checkLimits } from "./safe-batch.js";
 // The same figures as in src/cli/signing/call_defaults.c, which explains them.
 const BATCH_GAS = 12_000_000n;
 const PAYMENT_GAS = 600_000n;
-const LISTED_PAYMENT_GAS = 200_000n;
+const LISTED_PAYMENT_GAS = 187_500n;
 const TRANSACTION_GAS = 21_000n;
 const REPRICING_FACTOR = 5n;
 const RESERVE_GAS = 150_000n;
 const GAS_STEP = 10_000n;
 
 const NO_HASH = "0".repeat(64);
-
-/** @param {bigint} a @param {bigint} b */
-const least = (a, b) => a < b ? a : b;
 
 /** An equal share of the gas that the other actions leave.
  * @param {Action[]} actions */
@@ -31,7 +28,7 @@ function gasShare(actions) {
 		if (isCall(action))
 			return BigInt(action.gas ?? 0);
 		if (actions.length > ACTIONS_MAX)
-			return least(LISTED_PAYMENT_GAS, BATCH_GAS / BigInt(actions.length));
+			return LISTED_PAYMENT_GAS;
 		return action.kind === "transfer" ? PAYMENT_GAS : 0n;
 	}
 	const left = actions.reduce((rest, action) => rest - reserved(action), BATCH_GAS);
@@ -49,15 +46,15 @@ function gasFor(result, share, succeeds) {
 	const used = BigInt(result.gas_used) - TRANSACTION_GAS;
 	const gas = REPRICING_FACTOR * used + RESERVE_GAS;
 	const rounded = gas + GAS_STEP - (gas % GAS_STEP);
-	return least(rounded, share);
+	return rounded < share ? rounded : share;
 }
 
 /** Tokens such as USDT have the selectors of ERC-20 but return nothing.
  * An unknown function that returns 0 or 1 may return a number, so the result
- * alone does not change a call whose other values the proposer has chosen.
+ * alone changes neither a treasury call nor a call whose other values the proposer has chosen.
  * @param {SimulatedCall | undefined} result @param {Action} action */
-const returnsBoolean = (result, { gas, code_hash }) =>
-	(result?.returned !== undefined && (result.boolean || !gas || !code_hash)) ||
+const returnsBoolean = (result, { kind, gas, code_hash }) =>
+	(result?.returned !== undefined && (result.boolean || kind === "call" && (!gas || !code_hash))) ||
 	Boolean(result?.boolean && (result.reverted || !result.gas_used));
 
 /** @param {Action} action */
@@ -72,6 +69,35 @@ async function check(client, actions) {
 		checkContracts(actions, await client.call("chain.status"));
 }
 
+/** An equal share can be too small for one expensive call. Gives the spare gas of the successful calls
+ * to the first treasury call that reverted, and returns whether there was any.
+ * @param {Map<Action, bigint>} shares @param {(action: Action) => SimulatedCall | undefined} resultOf */
+function moveSpareGas(shares, resultOf) {
+	const needy = [...shares].find(([action]) => action.kind === "treasury-call" && resultOf(action)?.reverted);
+	if (!needy)
+		return false;
+	let spare = 0n;
+	for (const [action, share] of shares) {
+		const { gas_used, reverted } = resultOf(action) ?? {};
+		const enough = 2n * BigInt(gas_used ?? 0) + RESERVE_GAS;
+		if (reverted || enough >= share)
+			continue;
+		spare += share - enough;
+		shares.set(action, enough);
+	}
+	shares.set(needy[0], needy[1] + spare);
+	return spare > 0n;
+}
+
+/** Resolutions are included, because the number of actions determines the gas of a payment.
+ * @param {Client} client @param {string} type @param {Action[]} actions @param {Map<Action, bigint>} shares */
+function simulate(client, type, actions, shares) {
+	const probes = actions.filter((each) => isOnChain(each) || each.kind === "text").map((each) =>
+		isOpen(each) ? { ...each, gas: each.gas || shares.get(each), code_hash: each.code_hash || NO_HASH } : each);
+	return client.call("action.simulate", { type, actions: encodeActions(probes) })
+		.catch((error) => ({ calls: [], reason: error.message }));
+}
+
 /** Fills in `gas`, `code_hash` and `require_true` from the node's simulation, where a call omits them.
  * @param {Client} client @param {Action[]} actions @returns {Promise<Action[]>} */
 export async function completeCalls(client, actions, type = "treasury") {
@@ -81,19 +107,20 @@ export async function completeCalls(client, actions, type = "treasury") {
 	if (!actions.some(isOpen))
 		return actions;
 	const share = gasShare(actions);
-	// Resolutions stay, because the number of actions determines the gas of a payment.
-	const probes = actions.filter((each) => isOnChain(each) || each.kind === "text").map((each) =>
-		isOpen(each) ? { ...each, gas: each.gas || share, code_hash: each.code_hash || NO_HASH } : each);
-	const run = await client.call("action.simulate", { type, actions: encodeActions(probes) })
-		.catch((error) => ({ calls: [], reason: error.message }));
+	const shares = new Map(actions.filter((each) => isCall(each) && !each.gas).map((each) => [each, share]));
+	let run = await simulate(client, type, actions, shares);
+	const resultOf = (/** @type {Action} */ action) => run.calls[onChain.indexOf(action)];
+	if (moveSpareGas(shares, resultOf))
+		run = await simulate(client, type, actions, shares);
 	if (!run.ok && /ReservedTarget/.test(run.reason))
 		throw new BatchRefused("reserved", "a call to the Safe or its modules needs a constitutional proposal");
 	return actions.map((action) => {
 		if (!isOpen(action))
 			return action;
-		const result = run.calls[onChain.indexOf(action)];
-		const code_hash = action.code_hash || result?.code_hash;
-		const gas = action.gas || gasFor(result, share, run.ok);
+		const result = resultOf(action);
+		// An earlier action can create the target. The treasury refuses to send data to an address without code.
+		const code_hash = action.code_hash || result?.code_hash || run.ok && action.kind === "treasury-call" && NO_HASH;
+		const gas = action.gas || gasFor(result, shares.get(action) ?? share, run.ok);
 		if (!code_hash || !gas) {
 			const found = run.reason || "the contract's code is unknown";
 			throw new BatchRefused("simulation", `the simulation failed: ${found}`, { found });

@@ -92,3 +92,20 @@ def test_import_limits() -> None:
         ["callBytes", 1, bytes(8193)], ["bytes", 9, bytes(8192)], ["size", 64, bytes(8192)],
         ["contracts", 1, bytes(4), 11, false]])
         await assert.rejects(load(...words), { reason });""")
+
+
+def test_one_expensive_call_gets_enough_gas() -> None:
+    """The node is a stand-in on which a call needs as much gas as it has value."""
+    check("""
+    const client = { protocol: 11, async call(method, params) {
+        if (method === "chain.status") return [{ chain: `${chain}`, treasury_calls: true }];
+        const calls = gov.decodeActions(params.actions).map(({ value, gas }) =>
+            ({ gas_used: `${value}`, reverted: gas < value, returned: 0 }));
+        return { calls, ok: !calls.some((each) => each.reverted), reason: "out of gas", checks_results: true };
+    } };
+    const complete = (...values) => gov.completeCalls(client,
+        values.map((value) => ({ kind: "treasury-call", chain, target: safe, value })));
+    const actions = await complete(90_000, 8_000_000, 90_000);
+    assert.ok(actions.every(({ gas, value, require_true }) => gas > value && !require_true));
+    assert.ok(actions.reduce((sum, { gas }) => sum + gas, 0n) <= 12_000_000n);
+    await assert.rejects(complete(7_000_000, 7_000_000), /out of gas/);""")
