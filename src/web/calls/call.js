@@ -74,11 +74,12 @@ export class CallView {
 	invocation() {
 		const { read, action } = this;
 		if (!read) return action.data && h("p", "change", h("code", "", `0x${action.data}`));
-		const values = read.parameters.map((each, i) => [
-			i > 0 && ", ",
-			said(label(each) + argumentText(each, read.values[i], label)),
-		]);
-		return h("p", "change invocation", h("code", "", h("strong", "", read.name), "(", values, ")"));
+		const values = read.parameters.map((each, i, { length }) => {
+			const text = label(each) + argumentText(each, read.values[i], label) + (i + 1 < length ? ", " : ")");
+			// A left-to-right mark keeps right-to-left text from reordering the numbers after it.
+			return h("bdi", { dir: "ltr" }, /\P{ASCII}/u.test(text) ? text.replace(/"(?=[,\])])/g, '"\u200e') : text);
+		});
+		return h("p", "change invocation", h("code", "", h("strong", "", read.name), values.length ? "(" : "()", values));
 	}
 
 	technical() {

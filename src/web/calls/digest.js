@@ -3,7 +3,7 @@ import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { fold, notice, said } from "../parts/basics.js";
-import { series } from "./amounts.js";
+import { amountOf, series } from "./amounts.js";
 import { paymentList, paymentsHeadline } from "./payments.js";
 
 /** @import { Batch } from "./amounts.js" */
@@ -12,15 +12,17 @@ import { paymentList, paymentsHeadline } from "./payments.js";
 const CALL_LINES = 5;
 
 /** @param {CallView[]} calls @param {Batch} batch */
-function callLines(calls, { actions }) {
+function callLines(calls, batch) {
 	const lines = calls.map((call) => ({
-		position: actions.indexOf(call.action),
+		position: batch.actions.indexOf(call.action),
 		line: fold(call.headline(), call.describe(true)),
 	}));
 	if (lines.length <= CALL_LINES) return lines;
 	const names = [...new Set(calls.map(({ read }) => read?.name ?? "?"))];
+	const coins = calls.reduce((sum, call) => sum + call.coins, 0n);
+	const parts = [...names.map(said), ...(coins ? [amountOf(batch, coins)] : [])];
 	const line = fold(
-		[t("batch.calls", { count: calls.length }), " ", series(names.map(said))],
+		[t("batch.calls", { count: calls.length }), " ", series(parts)],
 		h("ol", "numbered", lines.map((each) => h("li", { value: each.position + 1 }, each.line))),
 	);
 	return [{ ...lines[0], line }];

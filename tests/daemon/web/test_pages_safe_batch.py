@@ -27,7 +27,7 @@ RULES = [*PARAMS, "treasury.delay_ms=0", "treasury.voting_ms=70200000", "treasur
          "power.hold_max_ms=1000", "proposal.min_stake=100000000", "vote.min_stake=1000000"]
 
 
-def method(to: object, name: str, value: int = 0, **arguments: object) -> Row:
+def method(to: object, name: str, value: int = 0, /, **arguments: object) -> Row:
     """A transaction as the Transaction Builder exports it."""
     types = {key: "uint256" if isinstance(each, int) else "address" for key, each in arguments.items()}
     inputs = [{"internalType": kind, "name": key, "type": kind} for key, kind in types.items()]
@@ -58,7 +58,7 @@ class Dao:
             "version": "1.0", "chainId": str(self.chain.id), "createdAt": 1798000000000,
             "meta": {"name": "Transactions Batch", "txBuilderVersion": "1.18.2", "createdFromSafeAddress": self.safe},
             "transactions": rows, **changes}), "utf-8")
-        self.app.find(self.app.labelled("Import a Safe")).send_keys(str(path))
+        self.app.enter("Import a Safe", str(path))
 
     def payments(self, people: list[str], amount: int) -> list[Row]:
         return [method(self.token, "transfer", to=each, amount=amount) for each in people]
@@ -165,7 +165,8 @@ def write_call(dao: Dao) -> None:
     dao.open_ballot(3, "Edited", "The proposer supplied")
     action, = app.net.nodes[0].rpc("proposal.get", proposal=3)["actions"]
     assert action["signature"] == signature
-    assert action["data"].removeprefix("0x") == dao.chain.cast("calldata", signature, REVERSING, f"[({BEN},-5)]")[2:]
+    assert action["data"].removeprefix("0x") == dao.chain.cast(
+        "calldata", "note(string,(address,int8)[])", REVERSING, f"[({BEN},-5)]")[2:]
 
 
 def read_doubtful_calls(dao: Dao) -> None:
