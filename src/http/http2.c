@@ -122,8 +122,14 @@ static void exchange_free(struct http2 *h, struct exchange *x)
 	free(x);
 }
 
-/* This also counts the resets that a client provokes with invalid frames. A
- * proxy is exempt, because it resets a stream for each visitor who leaves. */
+/* This includes the resets that a client provokes with invalid frames, and the
+ * refusals that no rate limit covers. A few compressed bytes cause either. */
+static bool was_wasted(const struct exchange *x)
+{
+	return x->state != EXCHANGE_SENT || !x->request.is_served ||
+	       x->request.status == MHD_HTTP_TOO_MANY_REQUESTS;
+}
+
 static int on_close(nghttp2_session *library, int32_t id, uint32_t code,
 		    void *arg)
 {
@@ -133,9 +139,10 @@ static int on_close(nghttp2_session *library, int32_t id, uint32_t code,
 	(void)code;
 	if (!x)
 		return 0;
-	if (x->state != EXCHANGE_SENT && !h->connection->is_proxy &&
+	/* A proxy resets a stream for each visitor who leaves. */
+	if (was_wasted(x) && !h->connection->is_proxy &&
 	    !http2_budget_reset(&h->budget, clock_mono_ms()))
-		http2_refuse(h, "stream resets");
+		http2_refuse(h, "reset or refused requests");
 	exchange_free(h, x);
 	return 0;
 }

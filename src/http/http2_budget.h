@@ -27,8 +27,7 @@ void http2_budget_init(struct http2_budget *b);
 /* Charge the connection's next bytes. Returns NULL, or the exceeded limit. */
 const char *http2_budget_receive(struct http2_budget *b, const uint8_t *data,
 				 size_t size, uint64_t now_ms);
-/* Charge a stream that ended before its response. Returns false above the
- * limit. */
+/* Charge a reset or refused stream. Returns false above the limit. */
 bool http2_budget_reset(struct http2_budget *b, uint64_t now_ms);
 /* Return credit for a response, or for body bytes in either direction. */
 void http2_budget_reward_response(struct http2_budget *b);

@@ -203,9 +203,10 @@ void request_add_body(struct request *r, const char *data, size_t size)
 
 void request_serve(struct request *r)
 {
-	if (!r->is_served && !r->status)
-		route_serve(r);
+	if (r->is_served || r->status)
+		return;
 	r->is_served = true;
+	route_serve(r);
 }
 
 void request_fini(struct request *r)

@@ -203,6 +203,23 @@ def test_http2_floods(context):
     wait_counts(node, 1, 0)
 
 
+def test_http2_wasted_requests(context):
+    """A client that keeps causing refusals or resets is closed, unless it is a proxy."""
+    node, web = site(context, client_rate=1, trusted_proxies="127.0.0.2")
+
+    def survives(link, headers, rounds):
+        for _ in range(rounds):
+            for each in [link.request("GET", STATS, None, headers) for _ in range(50)]:
+                each.wait()
+            if link.goaway is not None or not link.is_served():
+                return False
+        return True
+
+    for headers in ({}, {"Host": "other.example"}, {"Content-Length": "1"}):
+        assert not survives(web.connect_http2(), headers, 18), headers
+    assert survives(Listener(node, "127.0.0.2").connect_http2(), {}, 8)
+
+
 def test_http2_deadlines(context):
     """A stalled request is reset without harm to an event stream. A connection is closed
     if it has no request, a header block is incomplete, or its socket stays full."""

@@ -176,6 +176,8 @@ def test_refused_host_is_reported(context: Context) -> None:
     assert "odd" not in node.log()
     assert web.get("/", {"X-Forwarded-For": "192.0.2.1"}).status == 200
     assert site() == [(True, True)]
+    if web.tls:
+        return  # The certificate covers neither of the following sites.
     # libcurl maps names below localhost to the loopback interface, without DNS.
     assert "add the name to http.hosts" in invite(web.url.replace("127.0.0.1", "vote.localhost"))
     other = Listener(context.network(validators=1).nodes[0])

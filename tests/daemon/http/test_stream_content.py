@@ -11,6 +11,7 @@ from lib.listener import Listener
 from lib.network import wait_until
 
 
+@pytest.mark.both_protocols
 def test_stream_proofs_and_voters(context: Context) -> None:
     """The last proof covers the last ballot, and `voters` limits only ballots."""
     net, number = voting(context, validators=1)
@@ -40,6 +41,7 @@ def test_stream_proofs_and_voters(context: Context) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.both_protocols
 def test_stream_status(context: Context) -> None:
     """The status accompanies each keep-alive, and reports a halt and its end."""
     net = context.network(validators=2)
