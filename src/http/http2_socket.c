@@ -7,6 +7,7 @@
 #include "http/server.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 #include "http/http2.h"
 
 #include <errno.h>
@@ -182,6 +183,7 @@ static void socket_close(struct http2_shared *all, struct http2_socket *k)
 	buffer_drop(&k->unsent);
 	close(c->fd);
 	connection_free(c);
+	assert(all->due != k && all->large != k);
 	free(k);
 }
 

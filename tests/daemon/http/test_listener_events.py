@@ -90,6 +90,14 @@ class Busy(Large):
         self.cli("load", "--clients", "80", "--txs", "80", *words, expect=0, timeout=200)
 
 
+def borrow_certificate(context, web):
+    """Return the settings for TLS, which a network of `load` lacks."""
+    other = context.network(validators=1)
+    other.nodes[0].stop()
+    web.tls = Listener(other.nodes[0]).tls
+    return {f"BCAI_GOVD_HTTP_{name.upper()}": f"{other.folder}/{name}.pem" for name in ("cert", "key")}
+
+
 def return_together(web, events):
     """Resume 500 streams concurrently. Unless they share pages read from the
     store, this takes over a minute."""
@@ -116,8 +124,9 @@ def test_listener_slow_readers(context):
     id, and many clients can catch up concurrently."""
     net = Busy(context, 0)
     node, web = net.nodes[0], Listener(net.nodes[0])
+    tls = borrow_certificate(context, web) if context.tls else {}
     node.stop()
-    node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "600000"})
+    node.start(environment={**tls, "BCAI_GOVD_HTTP_TIMEOUT_MS": "600000"})
     query = f"{TYPES}&from_height=1"
     paused = [web.stream(query, window=4096) for _ in range(300)]
     reader = web.stream(query)
@@ -129,7 +138,7 @@ def test_listener_slow_readers(context):
     expect("the others still wait", paused[-1].port in web.open_ports(), True)
 
     node.stop()
-    node.start(environment={"BCAI_GOVD_HTTP_TIMEOUT_MS": "2000"})
+    node.start(environment={**tls, "BCAI_GOVD_HTTP_TIMEOUT_MS": "2000"})
     slow = web.stream(query, window=4096)
     wait_until("it is dropped", 30, lambda: slow.port not in web.open_ports(), 0.5)
     before = list(slow)
