@@ -347,6 +347,7 @@ def test_pages_token_balances(context: Context) -> None:
         wait_until("the token is read", 60, lambda: net.nodes[0].rpc("power.get")["reading"])
         token.transfer(ADA, BEN, 500)
         with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            app.open(app.url)
             sign_in(app, wallet, BEN, "/power")
             app.look("token-balances", NO_POWER, "voting power of 500 ", "tokens in each wallet")
             app.lacks("elegate")
