@@ -216,9 +216,8 @@ void power_history_poll(struct power_work *w)
 	const struct governance *g = power_governance(w);
 	struct availability **link = &w->history.readings;
 
-	while (*link) {
-		const struct reading *r =
-			governance_reading(g, (*link)->reading);
+	for (struct availability *a; (a = *link);) {
+		const struct reading *r = governance_reading(g, a->reading);
 
 		if (r->is_lost) {
 			w->calls.problem.text[0] = '\0';
@@ -228,9 +227,9 @@ void power_history_poll(struct power_work *w)
 			drop(link);
 			continue;
 		}
-		if ((*link)->failed_ms > 0)
+		if (a->failed_ms > 0)
 			examine(w, r);
-		link = &(*link)->next;
+		link = &a->next;
 	}
 	(void)power_submit_page(w, &w->history.loss);
 }

@@ -95,3 +95,25 @@ def test_holders_vote_during_a_flood_with_an_l1_clock(context):
                str(320 * MICRO))
         expect_in("matches", node.cli("power", "verify", "1", "--endpoint", proxy.url,
                                       expect=0).data["result"])
+
+
+@pytest.mark.slow
+def test_a_screening_reads_old_balances(context):
+    """Tokens that moved after the reading count for their former holder."""
+    with token_chain(context) as chain, contextlib.closing(RpcProxy(chain.url)) as proxy:
+        proxy.lie = rollup = Rollup()
+        token = Token(chain, "NoVotesToken", 6)
+        ada, ben = token.fund(Wallet("ada"), 300), Wallet("ben")
+        chain.finalise()
+        net = start_network(context, token, url=proxy.url, params=["epoch.length_ms=86400000"])
+        node = net.nodes[0]
+        wait_until("a reading", 60, lambda: node.rpc("power.get")["reading"])
+        token.transfer(ada, ben, 300)
+        limit_calls(node)
+        with Flood(context.build, node, count=1500, rate=500):
+            wait_until("the allowance is spent", 120, lambda: rollup.screens)
+            for holder, tokens in (ada, 300), (ben, 0):
+                expect("the power", Holder(node, holder, holder.sign).attest(node.rpc, 0)["power"],
+                       str(tokens * MICRO))
+                expect("it was screened", rollup.has_screened(holder), True)
+        assert metrics(node)["power_calls_total"] - 3 * len(rollup.screens) < ALLOWANCE + 200

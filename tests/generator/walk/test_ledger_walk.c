@@ -236,10 +236,11 @@ static void test_no_token_counts_twice(void **state)
 	struct walk_totals t = {0};
 
 	(void)state;
-	for (; options.seed < TOKEN_SEEDS ||
-	       (t.effective.payloads & needed) != needed ||
-	       t.decryptions == 0 || t.validator_changes == 0 ||
-	       !(t.effective.actions & WALK_BIT(ACTION_ELECTION));
+	for (;
+	     options.seed < TOKEN_SEEDS ||
+	     (t.effective.payloads & needed) != needed || t.decryptions == 0 ||
+	     t.validator_changes == 0 || t.lost_with_reading == 0 ||
+	     !(t.effective.actions & WALK_BIT(ACTION_ELECTION));
 	     options.seed++) {
 		assert_true(options.seed < COVERAGE_SEEDS_MAX);
 		walk_run(&t, &options);

@@ -170,6 +170,14 @@ static void count_shortlist(struct walk *w, const struct governance_event *e)
 		w->totals->shortlisted_votes += w->was_shortlisted[e->proposal];
 }
 
+static void count_loss(struct walk *w, const struct governance_event *e)
+{
+	if (e->kind == EVENT_STATE && e->state == STATE_CANCELLED)
+		w->totals->lost_with_reading +=
+			governance_proposal(w->g, e->proposal)->reason ==
+			REASON_READING_LOST;
+}
+
 static void count_opening(struct walk *w, const struct proposal *p)
 {
 	w->totals->authority_votes += p->conditions.is_on_authority;
@@ -221,6 +229,7 @@ static void count_event(struct walk *w, const struct governance_event *e)
 	if (e->kind == EVENT_STATE && e->state == STATE_VOTING)
 		count_opening(w, governance_proposal(w->g, e->proposal));
 	count_shortlist(w, e);
+	count_loss(w, e);
 	t->halts += e->kind == EVENT_HALT;
 	t->timing_changes += e->kind == EVENT_PARAMETER &&
 			     e->from >= EVENT_NETWORK_PARAMETER;
