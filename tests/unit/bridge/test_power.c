@@ -1108,10 +1108,11 @@ static void neither_a_minority_nor_an_outage_loses_a_reading(void **state)
 	(void)state;
 	(void)open_two_votes();
 	forge_page(PAGE_LOSS, &(struct writer){0});
-	set_endpoints(2, ENDPOINT_FORK);
-	network_run(30 * MS_SECOND);
 	set_endpoints(0, ENDPOINT_NO_STATE);
 	network_run(90 * MS_SECOND);
+	set_endpoints(0, ENDPOINT_WORKS);
+	set_endpoints(2, ENDPOINT_FORK);
+	network_run(30 * MS_SECOND);
 	set_endpoints(0, ENDPOINT_WORKS);
 	network_run(90 * MS_SECOND);
 	assert_int_equal(governance_proposal(gov(), 1)->state, STATE_REJECTED);
