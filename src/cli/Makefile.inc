@@ -17,6 +17,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_terms.c \
 	src/cli/chain/chain_upgrade.c \
 	src/cli/chain/execution.c \
+	src/cli/chain/own_node.c src/cli/chain/own_node.h \
 	src/cli/chain/stake.c \
 	src/cli/chain/wallet.c src/cli/chain/wallet.h \
 	src/cli/core/amounts.c src/cli/core/amounts.h \
@@ -25,6 +26,7 @@ libcli_a_SOURCES = \
 	src/cli/power/diagnosis.c src/cli/power/diagnosis.h \
 	src/cli/power/founding.c src/cli/power/founding.h \
 	src/cli/power/holder.c \
+	src/cli/power/interview.c src/cli/power/interview.h \
 	src/cli/power/link.c \
 	src/cli/power/old_state.c src/cli/power/old_state.h \
 	src/cli/power/token_probe.c src/cli/power/token_probe.h \

@@ -563,8 +563,7 @@ static bool is_listed(int key)
 {
 	return key == KEY_metrics_allow || key == KEY_http_hosts ||
 	       key == KEY_http_trusted_proxies || key == KEY_alerts_omit ||
-	       key == KEY_dashboard_nodes || key == KEY_http_readers ||
-	       key == KEY_grant_sites;
+	       key == KEY_dashboard_nodes || key == KEY_http_readers;
 }
 
 static void fill_section(const struct section *s, cyaml_schema_field_t *mapping,

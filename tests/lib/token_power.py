@@ -55,10 +55,10 @@ class Wallet:
 
 class TokenChain(evm.Chain):
     """An anvil that mines every transaction immediately, and an empty block every second. A block
-    is finalised two blocks later. `act` sends as any address."""
+    is finalised two epochs of `epoch` blocks later. `act` sends as any address."""
 
-    def __init__(self, folder, chain=CHAIN_ID):  # pylint: disable=super-init-not-called
-        self.anvil = Anvil(folder, block_s=1, chain=chain)
+    def __init__(self, folder, chain=CHAIN_ID, epoch=1):  # pylint: disable=super-init-not-called
+        self.anvil = Anvil(folder, block_s=1, chain=chain, epoch=epoch)
         self.id, self.url = chain, self.anvil.url
         self.secrets = {"faucet": "0x" + KEYS[0]}
         self.rpc("anvil_autoImpersonateAccount", True)
@@ -86,9 +86,9 @@ class TokenChain(evm.Chain):
 
 
 @contextlib.contextmanager
-def token_chain(context, chain=CHAIN_ID):
+def token_chain(context, chain=CHAIN_ID, epoch=1):
     """With a test clock, call `Clock(context).for_all_processes()` first."""
-    made = TokenChain(context.folder, chain)
+    made = TokenChain(context.folder, chain, epoch)
     try:
         yield made
     finally:

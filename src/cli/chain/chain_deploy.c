@@ -1,5 +1,6 @@
 /* The `chain deploy` command: creates a network's contracts on an EVM chain,
  * with their safeguards in place from the first block. */
+#include "cli/chain/own_node.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/binding.h"
@@ -22,6 +23,8 @@
 #include <strings.h>
 
 #define DEPLOY_WAIT_MS 300000u
+/* The selector of enableModule(address), and the padding of its argument. */
+#define ENABLE_MODULE "0x610b5925000000000000000000000000"
 
 struct deploy {
 	struct cli *cli;
@@ -34,6 +37,9 @@ struct deploy {
 	struct deploy_spec spec;
 	struct deploy_plan plan;
 	struct deployment made;
+	bool is_own; /* the only validator deploys with its own keys */
+	bool is_restarted;
+	bool lacks_coins;
 	bool is_module; /* the Safe has enabled the treasury */
 	struct err_text text;
 };
@@ -66,7 +72,13 @@ static enum err take_options(struct deploy *d)
 	d->spec.terms = TERMS_DEFAULT;
 	if (cli_option(cli, "limit") || cli_option(cli, "guards"))
 		d->spec.terms.delay_s = TERMS_DELAY_S;
-	if (!cli_option(cli, "endpoint") || !cli_option(cli, "payer"))
+	d->is_own = cli_option(cli, "safe") && !cli_option(cli, "payer") &&
+		    !cli_option(cli, "members") && !cli_option(cli, "config");
+	if (d->is_own && !cli_option(cli, "endpoint"))
+		return err_set(&d->text, ERR_USAGE,
+			       "--endpoint URL is required");
+	if (!cli_option(cli, "endpoint") ||
+	    (!d->is_own && !cli_option(cli, "payer")))
 		return err_set(&d->text, ERR_USAGE,
 			       "--endpoint URL and --payer KEY are required");
 	e = take_address(d, "token", &d->token);
@@ -278,6 +290,11 @@ static enum err plan(struct deploy *d)
 		if (!e)
 			e = deploy_plan(&d->plan, &d->made, d->node.client,
 					&d->spec, &d->text);
+		/* A key that this run has created cannot have coins yet. */
+		d->lacks_coins = e == ERR_CHAIN_PAYER_LOW && d->is_own &&
+				 d->cli->dry_run;
+		if (d->lacks_coins)
+			e = ERR_OK;
 	}
 	return e ? e
 		 : onboarding_check_safeguards(
@@ -372,6 +389,11 @@ static json_t *deployed_value(const struct deploy *d)
 	if (!evm_address_is_zero(&d->spec.safe))
 		json_put(o, "module_enabled", json_boolean(d->is_module));
 	onboarding_put_safeguards(o, &d->node);
+	if (!d->is_own)
+		return o;
+	json_put(o, "payer", json_address(evm_key_address(d->payer)));
+	json_put(o, "payer_low", json_boolean(d->lacks_coins));
+	json_put(o, "restarted", json_boolean(d->is_restarted));
 	return o;
 }
 
@@ -379,15 +401,29 @@ static void show_next_steps(const json_t *o)
 {
 	const json_t *contracts = json_object_get(o, "contracts");
 
-	printf("\nEvery other operator checks the contracts and configures "
-	       "their node with:\nbcai-gov chain adopt --gateway %s --endpoint "
-	       "URL\nThen all validators restart.\n",
-	       json_get_text(contracts, "gateway"));
+	if (json_get_flag(o, "restarted"))
+		puts("\nThe node was backed up with its new keys, and "
+		     "restarted.");
+	else if (json_object_get(o, "payer"))
+		puts("\nRestart the node, and make a backup with its new "
+		     "keys.");
+	else
+		printf("\nEvery other operator checks the contracts and "
+		       "configures "
+		       "their node with:\nbcai-gov chain adopt --gateway %s "
+		       "--endpoint "
+		       "URL\nThen all validators restart.\n",
+		       json_get_text(contracts, "gateway"));
 	if (json_is_false(json_object_get(o, "module_enabled")))
 		printf("\nWhen \"chain doctor\" reports no other problem, the "
 		       "Safe's owners call\nenableModule(%s) on the Safe. That "
 		       "is the\ntreasury. Never enable the gateway.\n",
 		       json_get_text(contracts, "treasury"));
+	if (json_is_false(json_object_get(o, "module_enabled")))
+		printf("to          %s\nvalue       0\ndata       "
+		       " " ENABLE_MODULE "%s\n",
+		       json_get_text(o, "safe"),
+		       json_get_text(contracts, "treasury") + strlen("0x"));
 }
 
 static void show(struct cli *cli, const json_t *o)
@@ -410,8 +446,15 @@ static void show(struct cli *cli, const json_t *o)
 	       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES, "coin"),
 	       show_thousands(json_get_text(o, "gas")),
 	       show_some(json_get_number(o, "transactions"), "transaction"));
+	if (json_object_get(o, "payer"))
+		printf("payer       %s %s\n", json_get_text(o, "payer"),
+		       json_get_flag(o, "payer_low")
+			       ? "needs coins; send it about twice that amount"
+			       : "also pays for the node's later transactions");
 	if (cli->dry_run) {
-		puts("nothing was sent or written");
+		puts(json_object_get(o, "payer")
+			     ? "nothing was sent"
+			     : "nothing was sent or written");
 		return;
 	}
 	onboarding_show_config(o);
@@ -427,13 +470,20 @@ static int cmd_CHAIN_DEPLOY(struct cli *cli)
 	d->cli = cli;
 	d->plan.warnings = json_array();
 	e = take_options(d);
-	code = e ? cli_fail_code(cli, e, d->text.text)
-		 : members_take(cli, &d->members);
-	if (!code)
+	if (e)
+		code = cli_fail_code(cli, e, d->text.text);
+	else if (d->is_own)
+		code = own_node_prepare(cli, &d->members, &d->payer);
+	else
+		code = members_take(cli, &d->members);
+	if (!code && !d->is_own)
 		code = cli_open_evm_key(cli, cli_option(cli, "payer"),
 					&d->payer);
 	if (!code) {
 		e = deploy(d);
+		if (!e && d->is_own && !cli->dry_run)
+			d->is_restarted =
+				own_node_restart(cli, d->plan.warnings);
 		code = e ? cli_fail_code(cli, e, d->text.text)
 			 : cli_emit(cli, deployed_value(d), show);
 	}
@@ -449,7 +499,8 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	 "RPC endpoint of the chain; also written to the configuration "
 	 "(required)"},
 	{"payer", "KEY", false,
-	 "Funded EVM key that pays for the deployment (required)"},
+	 "Funded EVM key that pays for the deployment (required, unless the "
+	 "only validator attaches a Safe)"},
 	OPTION_SIGNERS,
 	{"token", "ADDRESS", false,
 	 "Existing ERC-20 token with 18 decimals to use for stake (default: "
@@ -509,7 +560,10 @@ const struct cli_command COMMAND_CHAIN_DEPLOY = {
 		"including a simulated deposit of the token, and estimates the "
 		"cost. Except on a local test chain, it exits with 6 if a "
 		"treasury or gateway of another deployment is a module of the "
-		"Safe.",
+		"Safe. With --safe and without --payer, it creates the only "
+		"validator's EVM keys, also in a dry run, and pays with them. "
+		"As root on a server with the package, it then makes a backup "
+		"and restarts the node.",
 	.options = DEPLOY_OPTIONS,
 	.is_local = true,
 	.output = DEPLOYMENT_OUTPUT,

@@ -206,6 +206,7 @@ const struct cli_field DEPLOYMENT_OUTPUT[] = {
 	OUT("safe", ADDRESS),
 	OUT("token", ADDRESS),
 	OUT("trial_deposit_from", ADDRESS),
+	OUT("payer", ADDRESS),
 	OUT("modules", ADDRESS),
 	OUT("members", COUNT),
 	OUT("transactions", COUNT),

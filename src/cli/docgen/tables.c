@@ -241,7 +241,8 @@ static const struct doc_setting PEERS[] = {
 	 "connections, and never passes on their addresses",
 	 "none"},
 	{"grant_sites",
-	 "With voting power from a token: the hosts that a new grant may name, "
+	 "With voting power from a token: comma-separated hosts that a new "
+	 "grant may name, "
 	 "besides http.hosts and localhost. The item plain admits grants that "
 	 "name no site. Give all validators the same list. Empty accepts every "
 	 "grant",

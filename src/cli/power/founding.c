@@ -5,6 +5,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/endpoint_probe.h"
+#include "cli/power/interview.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/address_spec.h"
 #include "cli/testnet/demo_token.h"
@@ -20,7 +21,6 @@
 #define PROPOSER_DIVISOR 1000U
 #define VOTER_DIVISOR	 1000000U
 #define DUST_DIVISOR	 1000000000U
-#define DEPTH_MAX	 100000U /* the configuration's limit */
 
 /* The largest power of ten up to `value`, and at least 1. */
 static uint64_t round_down(uint64_t value)
@@ -164,20 +164,20 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 	else
 		e = founding_probe(&facts, cli, word, text);
 	if (!e)
-		founding_apply(genesis, &facts);
-	return e;
+		e = interview_source(&facts, cli, genesis, text);
+	if (e)
+		return e;
+	founding_apply(genesis, &facts);
+	return interview_rules(genesis, cli, &facts, text);
 }
 
 /* ---- The node's endpoint ---- */
 
-static enum err take_depth(const struct cli *cli, uint64_t *depth,
-			   struct err_text *text)
+static uint64_t depth_of(const struct cli *cli)
 {
-	*depth = 0;
 	return cli_takes(cli, "finality-depth")
-		       ? cli_number(cli, "finality-depth", DEPTH_MAX, depth,
-				    text)
-		       : ERR_OK;
+		       ? cli_value(cli, "finality-depth", 0)
+		       : 0;
 }
 
 /* A validator that never sees a finalised block would never take a reading. */
@@ -201,16 +201,13 @@ enum err founding_check_endpoint(struct cli *cli,
 {
 	struct chain_client *client = NULL;
 	struct token_facts facts;
-	uint64_t depth;
-	enum err e = take_depth(cli, &depth, text);
+	enum err e = open_endpoint(&client, cli, token->chain, text);
 
-	if (!e)
-		e = open_endpoint(&client, cli, token->chain, text);
 	if (!e)
 		e = token_probe_compare(&facts, client, token, text);
 	if (!e)
 		e = check_usual_history(client, token, text);
-	if (!e && depth == 0)
+	if (!e && depth_of(cli) == 0)
 		e = check_finality(client, text);
 	chain_client_close(&client);
 	return e;
@@ -223,14 +220,13 @@ enum err founding_add_endpoint(const struct cli *cli,
 	struct chain_section section = {
 		.chain = token->chain,
 		.end_point = cli_option(cli, "endpoint"),
+		.finality_depth = depth_of(cli),
 	};
 	struct config_set *set = config_new();
 	char path[FILE_PATH_BYTES];
 	enum err e = file_path(path, cli->data_dir, "config.yaml");
 	bool is_added = false;
 
-	if (!e)
-		e = take_depth(cli, &section.finality_depth, text);
 	if (!e && !chain_config_read(set, path, token->chain))
 		e = chain_config_add(path, &section, &is_added, text);
 	if (added)

@@ -75,8 +75,8 @@ static enum err take_signature(struct link *l, struct err_text *text)
 			       "--signature has more than %u bytes",
 			       GRANT_SIGNATURE_BYTES);
 	l->grant.signature = l->pasted;
-	return cli_number(l->cli, "issued", GRANT_ISSUED_MAX_S,
-			  &l->grant.issued_s, text);
+	l->grant.issued_s = cli_value(l->cli, "issued", 0);
+	return ERR_OK;
 }
 
 static enum err take_wallet(struct link *l, struct err_text *text)
@@ -318,8 +318,13 @@ static int cmd_POWER_LINK(struct cli *cli)
 		 "Address of a hardware wallet or a Safe; prints the text to " \
 		 "sign "                                                       \
 		 "unless --signature is given"},                               \
-		{"issued", "NUMBER", false,                                    \
-		 "The number printed with that text"},                         \
+		{"issued",                                                     \
+		 "NUMBER",                                                     \
+		 false,                                                        \
+		 "The number printed with that text",                          \
+		 VALUE_NUMBER,                                                 \
+		 0,                                                            \
+		 GRANT_ISSUED_MAX_S},                                          \
 	{                                                                      \
 		"signature", "HEX", false,                                     \
 			"The wallet's signature of that text; 0x for a Safe "  \

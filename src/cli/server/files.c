@@ -331,6 +331,8 @@ static void put_settings(FILE *f, const struct server *s)
 			s->domain.name, s->peer_port);
 	if (is_private)
 		fputs("strangers: refuse\n", f);
+	else if (s->genesis->protocol >= PROTOCOL_SITE_GRANTS)
+		fprintf(f, "grant_sites: \"%s, plain\"\n", s->domain.name);
 	fprintf(f, "http:\n  listen: \"%s\"\n  hosts: [\"%s\"]\n", s->upstream,
 		s->domain.name);
 	if (is_private)

@@ -180,6 +180,16 @@ static uint64_t shortest_ms(const struct genesis *g, uint32_t type)
 	return least > 0 && least < usual ? least : usual;
 }
 
+static const char *quorum_ballots(const struct rules *rules)
+{
+	if (rules->quorum_counts_against)
+		return rules->quorum_counts_abstain
+			       ? "a turnout"
+			       : "a turnout, without abstentions,";
+	return rules->quorum_counts_abstain ? "the support or abstention"
+					    : "the support";
+}
+
 static json_t *describe_type(const struct genesis *g, uint32_t type,
 			     const char *subject)
 {
@@ -195,11 +205,13 @@ static json_t *describe_type(const struct genesis *g, uint32_t type,
 	}
 	return json_format(
 		"%s opens %s. It lasts %s, unless the proposer chooses another "
-		"end (at least %s). It needs a turnout of %s and %s %s of the "
+		"end (at least %s). It needs %s of %s%s and %s %s of the "
 		"votes for and against, and takes effect %s.",
 		subject, wait_of(value_of(g, type, "delay_ms")).text,
 		period(value_of(g, type, "voting_ms")).text,
-		period(shortest_ms(g, type)).text, show_bp(rules.quorum_bp),
+		period(shortest_ms(g, type)).text, quorum_ballots(&rules),
+		show_bp(rules.quorum_bp),
+		g->token.source ? " of the supply" : "",
 		rules.approval_strict ? "more than" : "at least",
 		rules.approval_bp == BP_TWO_THIRDS ? "two thirds"
 						   : show_bp(rules.approval_bp),
@@ -214,10 +226,13 @@ static json_t *token_rules(const struct genesis *g)
 
 	return json_pack(
 		"[ooo]",
-		json_format("A wallet needs %s of delegated votes to vote, and "
+		json_format("A wallet needs %s%s to vote, and "
 			    "%s to submit a proposal. The site is public.",
 			    power_text(to_vote, &g->token,
 				       value[PARAM_VOTE_MIN_STAKE]),
+			    g->token.source == TOKEN_SOURCE_BALANCES
+				    ? ""
+				    : " of delegated votes",
 			    power_text(to_propose, &g->token,
 				       value[PARAM_PROPOSAL_MIN_STAKE])),
 		describe_type(g, TYPE_STANDARD, "An ordinary vote"),

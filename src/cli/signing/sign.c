@@ -240,7 +240,9 @@ static const char *signer_name(const struct cli *cli)
 static int prepare(struct cli *cli, struct signer *s,
 		   const struct payload *payload)
 {
-	uint64_t seconds = cli_value(cli, "valid", VALID_DEFAULT_S);
+	uint64_t seconds = cli_takes(cli, "valid")
+				   ? cli_value(cli, "valid", VALID_DEFAULT_S)
+				   : VALID_DEFAULT_S;
 	struct err_text text = {""};
 	const char *as = signer_name(cli);
 	int failed;
@@ -472,7 +474,7 @@ static bool outlast_lost_history(struct cli *cli, struct signer *s)
 	struct admin_error error;
 	json_t *status = NULL;
 
-	if (cli_option(cli, "valid"))
+	if (cli_takes(cli, "valid") && cli_option(cli, "valid"))
 		return false;
 	if (cli->remote)
 		status = remote_peek(cli->remote, "node.status", json_object());

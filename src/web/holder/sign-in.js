@@ -8,7 +8,7 @@ import { action } from "../parts/form.js";
 import { prompting } from "../parts/wallet-basics.js";
 import { isContract } from "../protocol/token-wallet.js";
 import { connectedWallet, signInWallet, walletForms, WalletView } from "./connection.js";
-import { client, forgetKey, holder, keepGrant, keyForAddress, lapsed } from "./session.js";
+import { forgetKey, holder, keepGrant, keyForAddress, lapsed } from "./session.js";
 
 /** @import { Wallet } from "../protocol/wallet.js" */
 

@@ -25,6 +25,7 @@ pytestmark = pytest.mark.idle
 
 CHECK_FAILED = 6
 MICRO = 10 ** 6
+DEPLOYER = ["--payer", "deployer"]
 
 
 def failures(output):
@@ -309,25 +310,25 @@ def test_drill_token_and_safe(context):
     net.values.update(TOKEN=token, SAFE=safe, USDC=usdc)
     guide = Page("token-and-safe.md", net.values)
 
-    deposits = guide.section("A token without votes")
+    staking = Page("../operations/stake-token.md", net.values)
+    deposits = staking.section("Choose the token")
     deposits.quotes("--preset tokens")
-    options = deposits.action("--token $TOKEN").split()
+    options = deposits.action("--token $TOKEN").split() + DEPLOYER
     net.found()
     net.create_keys()
     net.choose_safeguards()
     with guide.section("4. Deploy the contracts") as step:
-        chain.send(token, "transfer(address,uint256)", net.fund(step.run(deployer, "key new")),
-                   10 * COIN)
+        chain.send(token, "transfer(address,uint256)",
+                   net.fund(deployer.run("bcai-gov key new deployer --evm")), 10 * COIN)
         trial = step.run(deployer, "chain deploy", *options)
         deposits.expect_printed("deposit simulated successfully", " ".join(trial.split()))
         expect(trial, step.quotes("WARNING") in trial, False)
-        net.take_contracts(step.run(deployer, "chain deploy", *options, without="--dry-run"))
-        # The steps of the main guide run these.
-        step.skip("chain adopt", "chain doctor")
+        deployed = step.run(deployer, "chain deploy", *options, without="--dry-run")
+        net.take_contracts(deployed)
     net.adopt()
     net.back_stake(code=CHECK_FAILED)
 
-    with guide.section("Let the members deposit") as step:
+    with staking.section("Let the members deposit") as step:
         step.run(net.members, "key new")
         step.skip("key import")  # The key `faucet` has the tokens.
         step.skip("stake withdraw")  # The drill withdraws after the payment.
@@ -340,10 +341,10 @@ def test_drill_token_and_safe(context):
     with guide.section("5. Enable the module") as step:
         expect("findings", failures(step.run(net.members, "chain doctor", code=CHECK_FAILED)),
                [step.quotes("safe")])
-        execute_as_safe(chain, safe, owner, safe, step.run(net.members, "cast calldata").strip())
+        execute_as_safe(chain, safe, owner, row(deployed, "to"), row(deployed, "data"))
     with guide.section("6. Make a first payment") as step:
-        expect("findings", failures(step.run(net.members, "chain doctor")), [])
-        net.wait_output(step, net.members, "treasury", lambda output: "7 coins" in output)
+        expect("findings", failures(net.members.run("bcai-gov chain doctor")), [])
+        net.wait_output(step, net.members, "treasury", lambda output: "7 ETH" in output)
         net.wait_executed(net.approve(proposal_number(
             step.run(net.members, "proposal submit", RECIPIENT=FRIEND))))
     expect("coins", (chain.balance(safe), chain.balance(FRIEND)),
@@ -373,7 +374,8 @@ def test_drill_token_with_votes(context):
 
     with guide.section("1. Check the token") as step:
         expect_in("The token is suitable", step.run(deployer, "power check"))
-    with guide.section("2. Found the network") as step:
+    with guide.section("Several validators") as step:
+        net.fund(step.run(deployer, "key new"))
         net.write_entries()
         made = step.run(deployer, "genesis make", *(
             word for param in (*PARAMS, "power.outage_ms=86400000", "power.hold_max_ms=1000")
@@ -396,11 +398,12 @@ def test_drill_token_with_votes(context):
             holder, "power link office --address $ADDRESS --issued", ADDRESS=safe,
             NUMBER=request["issued"],
             SIGNATURE=sign_as_safe(chain, safe, chain.secret(), request["text"])))
-    with guide.section("3. Vote and verify") as step:
+    with guide.section("3. Hold the first poll") as step:
         step.run(holder, "power link")
         step.run(holder, "proposal submit")
         net.later(3 * DAY_S)
         net.wait_state(1, "voting")
+        step.run(holder, "wait")
         step.run(holder, "vote 1")
         expect_in("matches the token", step.run(holder, "power verify"))
     net.voter = "member"
@@ -408,19 +411,19 @@ def test_drill_token_with_votes(context):
     net.create_keys()
     net.choose_safeguards()
     with guide.section("4. Deploy the contracts") as step:
-        net.fund(step.run(deployer, "key new"))
-        trial = step.run(deployer, "chain deploy")
+        expect_in("--payer KEY is required", step.run(deployer, "chain deploy", code=3))
+        trial = step.run(deployer, "chain deploy", *DEPLOYER)
         expect(trial, step.quotes("WARNING") in trial, False)
-        net.take_contracts(step.run(deployer, "chain deploy", without="--dry-run"))
-        step.skip("chain adopt", "chain doctor")  # The steps of the main guide run these.
+        deployed = step.run(deployer, "chain deploy", *DEPLOYER, without="--dry-run")
+        net.take_contracts(deployed)
     net.adopt()
     with guide.section("5. Enable the module") as step:
         expect("findings", failures(step.run(holder, "chain doctor", code=CHECK_FAILED)),
                [step.quotes("safe")])
-        execute_as_safe(chain, safe, owner, safe, step.run(holder, "cast calldata").strip())
+        execute_as_safe(chain, safe, owner, row(deployed, "to"), row(deployed, "data"))
     with guide.section("6. Make a first payment") as step:
-        expect("findings", failures(step.run(holder, "chain doctor")), [])
-        net.wait_output(step, holder, "treasury", lambda output: "7 coins" in output)
+        expect("findings", failures(holder.run("bcai-gov chain doctor")), [])
+        net.wait_output(step, holder, "treasury", lambda output: "7 ETH" in output)
         net.wait_executed(net.approve(proposal_number(
             step.run(holder, "proposal submit", RECIPIENT=FRIEND))))
     expect("coins", chain.balance(FRIEND), COIN // 1000)

@@ -409,6 +409,7 @@ def test_pages_token_revocation(context: Context) -> None:
         node = net.nodes[0]
         wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
         with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            app.go("/")
             new_device(app, wallet, ADA, "/power")
             wallet.select_chain(1)
             for button in (["Revoke this device’s permission"], [CONNECT, "#revoke-wallet"]):

@@ -504,6 +504,28 @@ static void one_validator_cannot_invent_power(void **state)
 	expect_power(0, &v[0], 5, 9);
 }
 
+static void one_validator_cannot_admit_a_foreign_site(void **state)
+{
+	static uint8_t data[POWER_ENTRY_BYTES_MAX];
+	struct err_text text;
+	struct client v;
+	struct writer w;
+
+	(void)state;
+	network_start();
+	for (unsigned i = 0; i < VALIDATORS; i++)
+		assert_int_equal(config_load_text(net.nodes[i].config, "test",
+						  "grant_sites: a.org", &text),
+				 ERR_OK);
+	writer_init(&w, data, sizeof(data));
+	sign_up(&v, 0, 5, 0);
+	v.request.entry.power = 5 * TOKEN;
+	power_entry_write(&w, &v.request.entry);
+	forge_page(PAGE_ENTRIES, &w);
+	network_run(5 * MS_SECOND);
+	assert_int_equal(holders(), 0);
+}
+
 static void a_failure_is_neither_zero_nor_power(void **state)
 {
 	struct client v;
@@ -1139,6 +1161,7 @@ int main(void)
 		TEST(zero_is_cached_and_needs_two_validators),
 		TEST(one_validator_cannot_keep_a_holder_out),
 		TEST(one_validator_cannot_invent_power),
+		TEST(one_validator_cannot_admit_a_foreign_site),
 		TEST(a_failure_is_neither_zero_nor_power),
 		TEST(a_reorganised_reading_gives_no_power),
 		TEST(a_restarted_validator_confirms_open_pages),

@@ -1,0 +1,154 @@
+#include "cli/chain/own_node.h"
+
+#include "cli/server/host.h"
+#include "cli/server/site.h"
+#include "cli/signing/sign.h"
+#include "crypto/chain_keystore.h"
+#include "governance/members/wallets.h"
+
+#include <unistd.h>
+
+#define NODE_KEY  "node"
+#define PAYER_KEY "payer"
+
+struct own_node {
+	struct cli *cli;
+	struct key_info node, chain;
+	bool is_linked;
+	struct err_text text;
+};
+
+static enum err find_or_create(struct own_node *n, const char *name,
+			       struct key_info *out)
+{
+	const char *keys = n->cli->keys;
+	enum err e = keystore_info_evm(out, keys, name, &n->text);
+
+	if (e != ERR_KEY_UNKNOWN)
+		return e;
+	if (n->node.encrypted || n->node.token[0])
+		return err_set(&n->text, ERR_USAGE,
+			       "the node key is protected, so create the EVM "
+			       "key \"%s\" in %.100s with the same protection",
+			       name, keys);
+
+	struct evm_key *key = evm_key_new();
+
+	e = keystore_create_evm(keys, name, key, NULL, KEY_COST_MODERATE,
+				&n->text);
+	evm_key_free(&key);
+	if (e)
+		return e;
+	cli_note(n->cli, "created the EVM key \"%s\" in %s", name, keys);
+	return keystore_info_evm(out, keys, name, &n->text);
+}
+
+/* Contracts for a signer whose key is lost could never pay. */
+static enum err find_linked_key(struct own_node *n, const char *signer)
+{
+	struct evm_address address;
+
+	if (!keystore_info_evm(&n->chain, n->cli->keys, CHAIN_KEY_NAME,
+			       &n->text) &&
+	    evm_address_parse(&address, signer) &&
+	    evm_address_equal(&address, &n->chain.address))
+		return ERR_OK;
+	return err_set(&n->text, ERR_CHECK_FAILED,
+		       "the validator signs as %.42s, but that is not the key "
+		       "\"chain\" in %.100s; put that key back",
+		       signer, n->cli->keys);
+}
+
+static enum err take_keys(struct own_node *n, struct members *signers,
+			  const json_t *validators)
+{
+	const json_t *row = json_array_get(validators, 0);
+	struct public_key validator;
+	struct key_info payer;
+	enum err e = file_path(n->cli->keys, n->cli->data_dir, "keys");
+
+	if (e || json_array_size(validators) != 1 ||
+	    keystore_info(&n->node, n->cli->keys, NODE_KEY, &n->text) ||
+	    !json_get_key(json_object_get(row, "node_id"), &validator) ||
+	    !public_key_equal(&validator, &n->node.public_key))
+		return err_set(&n->text, ERR_USAGE,
+			       "--payer KEY is required, except in the data "
+			       "directory of a network's only validator");
+	n->is_linked = json_get_flag(row, "linked");
+	e = n->is_linked ? find_linked_key(n, json_get_text(row, "address"))
+			 : find_or_create(n, CHAIN_KEY_NAME, &n->chain);
+	if (!e)
+		e = find_or_create(n, PAYER_KEY, &payer);
+	return e ? e
+		 : members_add(signers, &n->chain.address,
+			       json_get_number(row, "weight"), &n->text);
+}
+
+static int link_chain_key(struct own_node *n)
+{
+	struct payload payload = {.kind = PAYLOAD_LINK};
+	struct evm_key *key = NULL;
+	struct hash genesis;
+	struct hash digest;
+	json_t *result = NULL;
+	uint64_t now_ms = 0;
+	int failed = cli_network(n->cli, &genesis, &now_ms);
+
+	if (!failed)
+		failed = cli_open_evm_key(n->cli, CHAIN_KEY_NAME, &key);
+	if (failed)
+		return failed;
+	wallet_link_digest(&digest, &genesis, &n->node.public_key, false);
+	payload.link.address = n->chain.address;
+	evm_sign(&payload.link.signature, key, &digest);
+	evm_key_free(&key);
+	n->cli->signer = NODE_KEY;
+	n->cli->finalized = true;
+	failed = cli_transact(n->cli, &payload, &result);
+	json_decref(result);
+	return failed;
+}
+
+int own_node_prepare(struct cli *cli, struct members *signers,
+		     struct evm_key **payer)
+{
+	struct own_node n = {.cli = cli};
+	json_t *result = NULL;
+	int failed = cli_call(cli, "chain.members", NULL, &result);
+
+	if (failed)
+		return failed;
+
+	const enum err e =
+		take_keys(&n, signers, json_object_get(result, "members"));
+
+	json_decref(result);
+	if (e)
+		return cli_fail_code(cli, e, n.text.text);
+	if (!cli->dry_run && !n.is_linked)
+		failed = link_chain_key(&n);
+	if (!failed && !cli->dry_run)
+		failed = members_take(cli, signers);
+	return failed ? failed : cli_open_evm_key(cli, PAYER_KEY, payer);
+}
+
+static bool run_unit(const char *verb, const char *unit, json_t *warnings)
+{
+	struct err_text text = {""};
+
+	if (!host_systemctl(verb, unit, &text))
+		return true;
+	json_push(warnings,
+		  json_format("%s; see journalctl -u %s", text.text, unit));
+	return false;
+}
+
+bool own_node_restart(const struct cli *cli, json_t *warnings)
+{
+	if (geteuid() != 0 || !site_has_units(cli->data_dir))
+		return false;
+
+	const bool is_saved = run_unit("start", BACKUP_UNIT, warnings);
+
+	return run_unit("restart", NODE_UNIT, warnings) && is_saved;
+}

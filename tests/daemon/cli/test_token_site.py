@@ -1,0 +1,192 @@
+"""Interactive founding with a token, and the guide for DAOs on one server. Skipped without anvil."""
+
+import json
+import os
+import pathlib
+import pty
+import shlex
+import subprocess
+import time
+from typing import Any
+
+import pytest
+
+from lib.anvil import KEYS
+from lib.basics import wait_until
+from lib.clock import Clock
+from lib.community import CHAIN_ID, PARAMS
+from lib.context import Context
+from lib.daemon import Daemon
+from lib.decisions import FRIEND
+from lib.evm import COIN
+from lib.founders import free_ports
+from lib.output import drain_terminal
+from lib.procedure import Page, Party, row
+from lib.safe import create_safe, execute_as_safe
+from lib.token_power import FAUCET, Token, token_chain
+
+MICRO, DAY_MS = 10 ** 6, 86400000
+USAGE, CHECK_FAILED = 3, 6
+END_OF_INPUT = "\x04"
+# Ethereum finalises a block after two epochs of 32 slots.
+SLOTS, SLOT_S = 32, 12
+
+
+def on_terminal(context: Context, words: list[str], answers: list[str], code: int = 0) -> str:
+    ours, theirs = pty.openpty()
+    os.write(ours, ("".join(f"{answer}\n" for answer in answers) + END_OF_INPUT).encode())
+    with subprocess.Popen([f"{context.build}/bcai-gov", *words], stdin=theirs, stdout=theirs,
+                          stderr=theirs) as process:
+        os.close(theirs)
+        output = drain_terminal(ours)
+    assert process.returncode == code, output
+    return " ".join(output.split())
+
+
+def test_founding_questions(context: Context) -> None:
+    """Answers set the rules, invalid answers are repeated, and --yes keeps the defaults."""
+    with token_chain(context) as chain:
+        token = Token(chain)
+        token.mint(FAUCET, 25 * MICRO)
+        chain.finalise()
+
+        def found(name: str, answers: list[str], *more: str, code: int = 0) -> tuple[str, Any]:
+            path = pathlib.Path(context.folder, name, "genesis.json")
+            output = on_terminal(context, [
+                "--data-dir", str(path.parent), "init", "--chain-id", "dao", "--token",
+                token.address, "--endpoint", chain.url, *more], answers, code)
+            return output, path.exists() and json.loads(path.read_text())
+
+        def check(genesis: Any, source: str, wanted: dict[str, int]) -> None:
+            assert genesis["token"]["source"] == source
+            assert {name: int(genesis["parameters"][name]) for name in wanted} == wanted
+
+        output, genesis = found("chosen", [
+            "both", "Balances", "30,000,000", "5", "many", "301,000 test", "0,5", "0.5", "100", "1h",
+            "3", "3 days", "31d", "1d", "4d", "0", "no", *[""] * 9])
+        for words in ("the supply is only 25,000,000 TEST", "0.01% of the supply, or 2,500 TEST",
+                      "300,000 TEST can pass a payment", "add a unit", "a payment takes 5 d"):
+            assert words in output
+        check(genesis, "balances", {
+            "standard.quorum_bp": 120, "constitutional.quorum_bp": 120, "emergency.quorum_bp": 1000,
+            "vote.min_stake": MICRO // 2, "proposal.min_stake": 100 * MICRO,
+            "standard.delay_ms": DAY_MS // 24, "standard.voting_ms": 3 * DAY_MS,
+            "parameter.delay_ms": DAY_MS, "treasury.voting_ms": 4 * DAY_MS,
+            "constitutional.voting_ms": 8 * DAY_MS, "crosschain.timelock_ms": 0})
+
+        output, genesis = found("high", ["", "20%", *[""] * 7], "--param", "vote.min_stake=7")
+        assert "Smallest voter" not in output
+        check(genesis, "erc5805", {"emergency.quorum_bp": 2000, "vote.min_stake": 7})
+        check(found("unattended", [], "--yes")[1], "erc5805", {
+            "standard.quorum_bp": 400, "vote.min_stake": MICRO, "standard.delay_ms": 3 * DAY_MS})
+        assert not found("abandoned", ["", ""], code=USAGE)[1]
+
+
+class Site:
+    """The operator of one server, who follows the guide."""
+
+    def __init__(self, context: Context, chain: Any, clock: Clock) -> None:
+        self.context, self.chain, self.clock = context, chain, clock
+        token = Token(chain, "NoVotesToken", 6)
+        token.mint(FAUCET, MICRO)
+        self.values = {
+            "DOMAIN": "localhost", "URL": chain.url, "CHAIN": chain.id, "TOKEN": token,
+            "USDC": Token(chain, "NoVotesToken", 6), "SAFE": create_safe(chain, FAUCET),
+            "WALLET": "wallet", **{f"GUARD{i}": "0x" + f"{i}" * 40 for i in (1, 2, 3)}}
+        for name in ("SAFE", "GUARD1", "GUARD2", "GUARD3"):
+            chain.rpc("anvil_setBalance", self.values[name], hex(COIN))
+        self.guide = Page("token-and-safe.md", self.values)
+        self.root = Party(context.build, f"{context.folder}/root/keys", f"{context.folder}/site")
+        self.root.run(f"echo {KEYS[0]} | bcai-gov key import wallet --evm")
+
+    def daemon(self) -> Daemon:
+        return Daemon(self.context, self.root.node, listen=None)
+
+    def settle(self, what: str, test: Any) -> None:
+        wait_until(what, 180, lambda: self.chain.rpc("anvil_mine", SLOTS) or test(), 1)
+
+    def set_up(self) -> None:
+        with self.guide.section("1. Check the token") as step:
+            step.run(self.root, "power check")
+        step = self.guide.section("2. Set up the server")
+        http, peer = map(str, free_ports(2))
+        # Steps of the clock are neither a halt nor an outage.
+        params = [f"--param={each}" for each in (*PARAMS, "power.hold_max_ms=1000")]
+        output = on_terminal(self.context, [
+            *shlex.split(step.fill(step.find("setup", step.commands), {}))[1:], "--data-dir",
+            self.root.node, "--http-port", http, "--peer-port", peer, *params], [""] * 9)
+        assert "the support or abstention of 1.0% of the supply" in output
+        assert "turnout" not in output
+
+    def poll(self, node: Daemon) -> None:
+        wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
+        with self.guide.section("3. Hold the first poll") as step:
+            for command in ("power link", "proposal submit", "wait", "vote", "power verify"):
+                step.run(self.root, command)
+
+    def deploy(self) -> str:
+        with self.guide.section("4. Deploy the contracts") as step:
+            payer = row(step.run(self.root, "chain deploy"), step.quotes("payer"))
+            assert "needs coins" in payer
+            self.chain.rpc("anvil_setBalance", payer.split()[0], hex(COIN))
+            deployed: str = step.run(self.root, "chain deploy", without="--dry-run")
+            assert "in 0 transactions" in step.run(self.root, "chain deploy", without="--dry-run")
+            key = pathlib.Path(self.root.node, "keys/chain.key")
+            moved = key.rename(key.with_suffix(".away"))
+            assert "put that key back" in step.run(self.root, "chain deploy", code=CHECK_FAILED)
+            moved.rename(key)
+        return deployed
+
+    def enable(self, node: Daemon, deployed: str) -> None:
+        self.settle("the chain is open", lambda: any(
+            chain["open"] for chain in node.rpc("chain.status")))
+        with self.guide.section("5. Enable the module") as step:
+            assert "✗ safe" in step.run(self.root, "chain doctor", code=CHECK_FAILED)
+        execute_as_safe(self.chain, self.values["SAFE"], FAUCET, row(deployed, "to"),
+                        row(deployed, "data"))
+
+    def restore(self) -> None:
+        secret = ["--passphrase-file", "pass"]
+        self.root.run("umask 077; echo a long passphrase > pass; "
+                      f"bcai-gov backup create last --with-keys {shlex.join(secret)}")
+        self.root = self.root.using(f"{self.context.folder}/restored")
+        self.guide.section("Recover").run(self.root, "setup", "--yes", *secret, FILE="last")
+
+    def pay(self, node: Daemon) -> None:
+        def reach(state: str, field: str) -> None:
+            self.clock.set(int(node.rpc("proposal.get", proposal=2)[field]) / 1000 - time.time() + 1)
+            self.settle(state, lambda: node.rpc("proposal.get", proposal=2)["state"] == state)
+
+        self.settle("the doctor passes", lambda: self.root.run("bcai-gov chain doctor"))
+        with self.guide.section("6. Make a first payment") as step:
+            step.run(self.root, "treasury")
+            step.run(self.root, "proposal submit", RECIPIENT=FRIEND)
+        reach("voting", "voting_start_ms")
+        self.root.run("bcai-gov vote 2 for --as member")
+        reach("queued", "voting_end_ms")
+        reach("executed", "execute_after_ms")
+
+
+@pytest.mark.slow
+def test_guide_for_daos(context: Context) -> None:
+    """The first poll opens although no further block is finalised. The Safe is attached, and
+    pays after a restore of the server."""
+    clock = Clock(context).for_all_processes()
+    clock.set(-3 * SLOTS * SLOT_S)
+    with token_chain(context, CHAIN_ID, SLOTS) as chain:
+        site = Site(context, chain, clock)
+        chain.rpc("evm_setIntervalMining", 0)
+        for slot in range(-3 * SLOTS, 1):
+            clock.set(slot * SLOT_S)
+            chain.rpc("evm_mine")
+        site.set_up()
+        with site.daemon() as node:
+            site.poll(node)
+            chain.rpc("evm_setIntervalMining", 1)
+            deployed = site.deploy()
+        with site.daemon() as node:
+            site.enable(node, deployed)
+        site.restore()
+        with site.daemon() as node:
+            site.pay(node)
+        assert chain.balance(FRIEND) == COIN // 1000
