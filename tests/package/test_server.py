@@ -321,7 +321,7 @@ def test_server_loss(context, providers):
                 passphrase = first.run(f"cat {DATA}/backup.pass").strip()
                 first.reboot()
                 await_health(first)
-                accept(ben, link, "Ben", "invites you")
+                accept(ben, link, "Ben", "Welcome to")
                 propose(first, "Roof")
                 propose(first, "Salary", "--privacy secret")
                 await_backup(providers, providers.copies, first.gov(f"vote 1 for {AS_ANA}"))
