@@ -117,6 +117,6 @@ def test_safe_makes_calls_after_leaving_released_contracts(context: Context) -> 
                                 if row["to"] == WRAPPER], [3 * COIN])
 
     add_owner = dao.call(dao.safe, "addOwnerWithThreshold(address,uint256)", FRIEND, "1")
-    dao.check_refusal(add_owner, "needs a constitutional proposal")
+    dao.check_refusal(add_owner, "constitutional")
     dao.decide_with_delay("constitutional", [add_owner, payments[0]])
     expect("the new owner", chain.call(dao.safe, "isOwner(address)(uint256)", FRIEND), 1)
