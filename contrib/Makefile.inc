@@ -6,6 +6,7 @@ EXTRA_DIST += contrib/bcai-gov-backup-changes.timer
 EXTRA_DIST += contrib/bcai-gov-doctor.service
 EXTRA_DIST += contrib/bcai-gov-doctor.timer
 EXTRA_DIST += contrib/npm/README.md contrib/npm/package.json
+dist_pkgdata_SCRIPTS = contrib/certbot-hook
 
 # Written by `make reference`. The rules link to the runbook in this place.
 prometheusdir = $(pkgdatadir)/prometheus

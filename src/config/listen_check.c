@@ -183,6 +183,9 @@ static enum err check_port(struct listener *l, const struct record *running,
 	failure = try_bind(a);
 	freeaddrinfo(a);
 	/* The service may have a capability that this process lacks. */
+	if (failure == EACCES && running->is_known &&
+	    is_own_port(running, l->port))
+		return ERR_OK;
 	if (failure == EACCES)
 		fprintf(warnings,
 			"warning: %s: this user cannot listen on port %u; the "

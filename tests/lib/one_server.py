@@ -1,13 +1,17 @@
-"""A private hosts file and certificates for `bcai-gov setup`."""
+"""A private hosts file, certificates and the manual's examples for `bcai-gov setup`."""
 
+import contextlib
 import pathlib
+import re
 import socket
 import subprocess
+from collections.abc import Iterator
+from typing import Any
 
 from lib import isolation
 from lib.basics import Skip, wait_until
 from lib.browser import PLAIN_HOST
-from lib.context import Context
+from lib.context import SOURCE, Context
 
 DOMAIN = PLAIN_HOST
 CLONE_NEWNS = 0x20000  # unshare(2)
@@ -51,3 +55,20 @@ def wait_for_port(port: int) -> None:
         with socket.socket() as probe:
             return probe.connect_ex(("127.0.0.1", port)) == 0
     wait_until(f"port {port} is open", 120, is_open)
+
+
+def manual(page: str, start: str) -> str:
+    """The example on a page of doc/operations, from `start` to the end of its block."""
+    text = (SOURCE / f"doc/operations/{page}.md").read_text("utf-8")
+    return re.findall(f"^({start}.*?)\n```", text, re.M | re.S)[0].replace(
+        "vote.example.org", DOMAIN)
+
+
+@contextlib.contextmanager
+def serving(port: int, *words: Any, **options: Any) -> Iterator[None]:
+    with subprocess.Popen(words, stdout=subprocess.DEVNULL, **options) as process:
+        try:
+            wait_for_port(port)
+            yield
+        finally:
+            process.kill()

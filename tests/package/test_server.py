@@ -2,22 +2,21 @@
 `server` of scripts/check-systems runs this. The timers keep their real schedules."""
 
 import contextlib
-import json
 import pathlib
 import re
 import shlex
-import subprocess
 import types
 
 import pytest
 
+from lib.acme import CERTBOT_INI, RENEW_NOW, move_listener, pebble
 from lib.app import App
 from lib.basics import wait_until
 from lib.browser import DESKTOP
 from lib.context import SOURCE
 from lib.mail import PASSWORD, MailServer
 from lib.network import CommandLine
-from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts, wait_for_port
+from lib.one_server import DOMAIN, manual, serving, use_private_hosts
 from lib.pages import add_people
 from lib.systemd import NEEDS_PACKAGE, System
 
@@ -39,23 +38,6 @@ FIVE_MINUTES_S = 300
 RESTORED = "The server was restored from a backup"
 
 
-def manual(page, start):
-    """The example on a page of doc/operations, from `start` to the end of its block."""
-    text = (SOURCE / f"doc/operations/{page}.md").read_text("utf-8")
-    return re.search(f"^({start}.*?)\n```", text, re.M | re.S)[1].replace(
-        "vote.example.org", DOMAIN)
-
-
-@contextlib.contextmanager
-def serving(port, *words, **options):
-    with subprocess.Popen(words, stdout=subprocess.DEVNULL, **options) as process:
-        try:
-            wait_for_port(port)
-            yield
-        finally:
-            process.kill()
-
-
 class Providers:
     """The certificate authority (Pebble), the mail provider and the storage of the copies."""
 
@@ -64,14 +46,7 @@ class Providers:
         self.copies = folder / "copies"
         self.copies.mkdir()
         self.mail = stack.enter_context(MailServer(folder))
-        self.cert, key = make_certificate(context, "localhost")
-        config = folder / "pebble.json"
-        config.write_text(json.dumps({"pebble": {
-            "listenAddress": "127.0.0.1:14000", "managementListenAddress": "127.0.0.1:15000",
-            "certificate": self.cert, "privateKey": key, "httpPort": 80, "tlsPort": 443}}))
-        stack.enter_context(serving(15000, "pebble", "-config", config, env={
-            "PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "0"}))
-        self.root = shell("curl", "-sf", "--cacert", self.cert, "https://localhost:15000/roots/0")
+        self.cert, self.root = stack.enter_context(pebble(context))
 
     def storage(self):
         return serving(STORAGE_PORT, "rclone", "-q", "serve", "webdav", self.copies, "--addr",
@@ -378,6 +353,38 @@ def test_server_failures(providers):
             system.run("systemctl stop caddy bcai-gov-mail bcai-gov-backup-changes.timer")
             system.run("systemctl start bcai-gov-doctor; systemctl start bcai-gov-doctor")
             providers.await_mail("you@example.org", "^url: ", "^proxy: ", "^mail: ", "^backup: ")
+
+
+# --- The direct listener
+
+def test_server_direct(context, providers):
+    """The site moves from Caddy to port 443 and back. Mail, a reboot and a renewal work there."""
+    trust = "REQUESTS_CA_BUNDLE=/etc/ssl/pebble.pem "
+    served = f"openssl s_client -connect {DOMAIN}:443 </dev/null | openssl x509"
+    with providers.server("first") as system:
+        link = system.gov(SETUP)["link"]
+        system.append("/etc/letsencrypt/cli.ini", CERTBOT_INI)
+        system.run(manual("direct", "systemctl disable"))
+        system.run(trust + manual("direct", "certbot certonly"))
+        move_listener(system.path(CONFIG), True)
+        system.run(manual("direct", "systemctl stop"))
+        system.reboot()
+        await_health(system)
+        assert "CAP_NET_BIND_SERVICE" not in system.run("bcai-gov doctor")
+
+        old, pid = system.run(served), system.show("bcai-govd", "MainPID")
+        system.run(trust + RENEW_NOW)
+        wait_until("the new certificate is served", 120, lambda: system.run(served) != old)
+        assert system.show("bcai-govd", "MainPID") == pid
+        assert system.run(f"stat -c '%U %a' {DATA}/site-files/tls.pem") == "bcai-gov 600\n"
+        hold_the_first_vote(context, link, system, providers)
+        system.run("systemctl stop certbot.timer; systemctl enable caddy")
+        assert {"proxy", "renewal"} <= set(failures(system))
+
+        move_listener(system.path(CONFIG), False)
+        system.run(manual("direct", "rm -f"))
+        await_health(system)
+        assert system.show("bcai-govd", "AmbientCapabilities") == ""
 
 
 # --- Upgrade

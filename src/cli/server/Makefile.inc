@@ -1,6 +1,7 @@
 libcli_a_SOURCES += \
 	src/cli/server/checks.c src/cli/server/checks.h \
 	src/cli/server/command.c \
+	src/cli/server/direct.c src/cli/server/direct.h \
 	src/cli/server/domain.c src/cli/server/domain.h \
 	src/cli/server/files.c \
 	src/cli/server/host.c src/cli/server/host.h \

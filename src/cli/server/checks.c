@@ -4,6 +4,7 @@
 #include "cli/core/render.h"
 #include "cli/data/backup_state.h"
 #include "cli/mail/service.h"
+#include "cli/server/direct.h"
 #include "cli/server/host.h"
 #include "cli/server/server.h"
 #include "crypto/passphrase.h"
@@ -58,11 +59,37 @@ static bool check_unit(json_t *findings, const char *row, const char *unit,
 	return false;
 }
 
-static void check_units(json_t *findings, const char *dir)
+void site_check_direct(json_t *findings, const char *host)
+{
+	struct err_text text;
+
+	if (access(PROXY_SITE_FILE, F_OK) == 0 &&
+	    !host_systemctl("is-enabled", "caddy.service", &text))
+		add_finding(findings, "proxy", false,
+			    "Caddy would take port 443 from the node at boot; "
+			    "run: systemctl disable --now caddy");
+	if (!direct_has_renewal(host))
+		add_finding_warning(
+			findings, "renewal",
+			"certbot is not set up to renew and install the "
+			"certificate of %s; see " DIRECT_GUIDE,
+			host);
+	else if (check_unit(findings, "renewal", RENEWAL_TIMER, RENEWAL_TIMER))
+		add_finding(findings, "renewal", true,
+			    RENEWAL_TIMER
+			    " is active, and certbot has settings for %s",
+			    host);
+}
+
+static void check_units(json_t *findings, const char *dir, const char *host,
+			const struct config *config)
 {
 	check_unit(findings, "service", NODE_UNIT, NODE_UNIT);
-	if (access(PROXY_SITE_FILE, F_OK) == 0 &&
-	    check_unit(findings, "proxy", "caddy.service", "caddy.service"))
+	if (direct_is_configured(config))
+		site_check_direct(findings, host);
+	else if (access(PROXY_SITE_FILE, F_OK) == 0 &&
+		 check_unit(findings, "proxy", "caddy.service",
+			    "caddy.service"))
 		add_finding(findings, "proxy", true,
 			    "Caddy is running, and starts at boot");
 	if (check_unit(findings, "backup", BACKUP_TIMER, BACKUP_TIMER))
@@ -193,7 +220,7 @@ void site_check(struct cli *cli, json_t *findings, bool notifies)
 	if (host)
 		check_name(findings, host, config_get(set));
 	if (host && site_has_units(dir))
-		check_units(findings, dir);
+		check_units(findings, dir, host, config_get(set));
 	if (host)
 		check_passphrase(findings, dir);
 	check_backups(findings, dir, host != NULL);

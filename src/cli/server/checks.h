@@ -10,5 +10,7 @@
 void site_check(struct cli *cli, json_t *findings, bool notifies);
 /* Only the finding for the copy of the last backup. */
 void site_check_copy(const struct cli *cli, json_t *findings);
+/* Only the findings for the units of a site without a proxy. */
+void site_check_direct(json_t *findings, const char *host);
 
 #endif

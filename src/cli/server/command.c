@@ -10,6 +10,7 @@
 #include "cli/core/render.h"
 #include "cli/mail/service.h"
 #include "cli/server/checks.h"
+#include "cli/server/direct.h"
 #include "cli/server/host.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
@@ -131,9 +132,10 @@ static enum err check_port(uint16_t port, const char *option,
 	if (!port || !host_port_is_used(port, program))
 		return ERR_OK;
 	return err_set(text, ERR_CHECK_FAILED,
-		       "port %u is in use by %s; stop it, or choose another "
-		       "port with --%s",
-		       port, program[0] ? program : "another program", option);
+		       "port %u is in use by %s; stop it%s%s", port,
+		       program[0] ? program : "another program",
+		       option ? ", or choose another port with --" : "",
+		       option ? option : "");
 }
 
 /* Caddy needs both ports. */
@@ -177,10 +179,11 @@ static enum err check_ports(struct server *s, struct err_text *text)
 		return err_set(text, ERR_USAGE,
 			       "--http-port and --peer-port must differ");
 	if (!s->is_running)
-		e = check_port(s->http_port, "http-port", text);
+		e = check_port(s->http_port, s->is_direct ? NULL : "http-port",
+			       text);
 	if (!e && !s->is_running)
 		e = check_port(s->peer_port, "peer-port", text);
-	if (e || s->domain.is_trial)
+	if (e || s->domain.is_trial || s->is_direct)
 		return e;
 	if (!s->proxy)
 		s->proxy = detect_proxy(s);
@@ -283,7 +286,8 @@ static bool write_files(struct server *s)
 		err_set(&text, e, "%s", error_info(e)->sentence);
 	if (e ||
 	    daemon_ask(s->cli, "--check-config", output, sizeof(output), &text))
-		return fail(s, "network", &text, "");
+		return fail(s, "network", &text,
+			    s->is_direct ? "; see " DIRECT_GUIDE : "");
 	genesis_hash(&hash, s->genesis);
 	setup_short_hash(hash_text, &hash);
 	add_finding(s->steps, "network", true, "%s in %.200s; genesis hash %s",
@@ -321,6 +325,8 @@ static bool start_node(struct server *s)
 	struct err_text text = {""};
 	const char *problem;
 
+	if (s->has_systemd && s->is_direct && direct_allow_port(&text))
+		return fail(s, "node", &text, "");
 	if (s->has_systemd && (host_systemctl("enable", NODE_UNIT, &text) ||
 			       host_systemctl("start", NODE_UNIT, &text)))
 		return fail(s, "node", &text, "; see journalctl -u bcai-govd");
@@ -449,6 +455,8 @@ static bool set_up_proxy(struct server *s)
 {
 	struct err_text text = {""};
 
+	if (s->is_direct)
+		return true;
 	if (s->proxy != PROXY_CADDY) {
 		s->snippet =
 			proxy_snippet(s->proxy, s->domain.name, s->upstream);
@@ -572,6 +580,8 @@ static void run_steps(struct server *s)
 	mail_service_start(s->cli, s->steps);
 	if (s->has_systemd)
 		site_check_copy(s->cli, s->steps);
+	if (s->has_systemd && s->is_direct)
+		site_check_direct(s->steps, s->domain.name);
 	if (!is_verified)
 		return;
 	if (!s->genesis->token.source)

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/core/render.h"
 #include "cli/power/founding.h"
+#include "cli/server/direct.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
 #include "cli/setup/data_dir.h"
@@ -70,6 +71,9 @@ static enum err adopt_config(struct server *s, const struct config *c,
 		return differs(text, "listen", "--peer-port");
 	if (name && strcmp(name, c->http.site.name) != 0)
 		return differs(text, "site.name", "--name");
+	s->is_direct = direct_is_configured(c);
+	if (s->is_direct && s->proxy == PROXY_CADDY)
+		return differs(text, "http.listen", "--proxy");
 	s->http_port = port_of(c->http.listen);
 	s->peer_port = port_of(c->listen);
 	snprintf(s->upstream, sizeof(s->upstream), "%s", c->http.listen);

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -186,4 +187,25 @@ enum err host_systemctl(const char *verb, const char *unit,
 {
 	return host_run(NULL, (const char *[]){"systemctl", verb, unit, NULL},
 			NULL, text);
+}
+
+/* The name sorts before an operator's override.conf, which therefore prevails.
+ */
+enum err host_add_drop_in(const char *unit, const char *lines,
+			  struct err_text *text)
+{
+	char dir[FILE_PATH_BYTES], path[FILE_PATH_BYTES], data[256];
+	enum err e;
+
+	snprintf(dir, sizeof(dir), "/etc/systemd/system/%s.d", unit);
+	snprintf(data, sizeof(data),
+		 "# Written by bcai-gov setup.\n[Service]\n%s", lines);
+	if (mkdir(dir, 0755) != 0 && errno != EEXIST)
+		return file_fail(text, errno, "create", dir);
+	e = file_path(path, dir, "bcai-gov.conf");
+	if (!e)
+		e = file_create(path, data, strlen(data), 0644, text);
+	return e && e != ERR_FILE_EXISTS
+		       ? e
+		       : host_systemctl("daemon-reload", NULL, text);
 }

@@ -27,5 +27,8 @@ enum err host_run(const char *user, const char *const argv[], char **output,
 /* host_run() for `systemctl VERB UNIT`. */
 enum err host_systemctl(const char *verb, const char *unit,
 			struct err_text *text) MUST_USE;
+/* Add lines to the section [Service] of a unit, unless `setup` has done so. */
+enum err host_add_drop_in(const char *unit, const char *lines,
+			  struct err_text *text) MUST_USE;
 
 #endif

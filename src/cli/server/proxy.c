@@ -14,7 +14,6 @@
 #define SITE_HEADER    "# Written by bcai-gov setup."
 #define IMPORT_LINE    "\nimport " PROXY_SITE_FILE "\n"
 #define TRIAL_FILE     "/etc/caddy/.bcai-gov-trial"
-#define DROP_IN_DIR    "/etc/systemd/system/caddy.service.d"
 #define FILE_BYTES_MAX (4U << 20)
 #define CADDY_USER     "caddy"
 
@@ -92,9 +91,12 @@ enum proxy proxy_of_program(const char *program)
 	"}\n"
 
 #define APACHE_SITE \
-	"# a2enmod ssl proxy_http headers\n" \
+	"# a2enmod ssl proxy_http headers http2\n" \
 	"<VirtualHost *:443>\n" \
 	"    ServerName %s\n" \
+	"    # Without HTTP/2, a browser's sixth window stays blank. It needs mpm_event.\n" \
+	"    # Each open app occupies a thread; see MaxRequestWorkers and H2MaxWorkers.\n" \
+	"    Protocols h2 http/1.1\n" \
 	"    SSLEngine on\n" \
 	"    SSLCertificateFile /etc/letsencrypt/live/%s/fullchain.pem\n" \
 	"    SSLCertificateKeyFile /etc/letsencrypt/live/%s/privkey.pem\n" \
@@ -109,7 +111,9 @@ enum proxy proxy_of_program(const char *program)
 	"</VirtualHost>\n"
 
 #define HAPROXY_SITE \
-	"# In the frontend for port 443, which needs a certificate for the name:\n" \
+	"# In the frontend for port 443, which needs a certificate for the name,\n" \
+	"# and HTTP/2, without which a browser's sixth window stays blank:\n" \
+	"#   bind :443 ssl crt FILE alpn h2,http/1.1\n" \
 	"#   use_backend bcai-gov if { hdr(host) -i %s }\n" \
 	"backend bcai-gov\n" \
 	"    mode http\n" \
@@ -124,7 +128,7 @@ enum proxy proxy_of_program(const char *program)
 	"    server node %s\n"
 
 #define OTHER_SITE \
-	"Serve https://%s with a trusted certificate, and forward it to\n" \
+	"Serve https://%s with HTTP/2 and a trusted certificate, and forward it to\n" \
 	"http://%s. Keep the Host header, set X-Forwarded-For and\n" \
 	"X-Forwarded-Proto, do not buffer responses, and log neither URLs nor\n" \
 	"headers. --proxy caddy, nginx, apache or haproxy prints a configuration.\n"
@@ -292,23 +296,6 @@ static enum err append_import(struct err_text *text)
 	return e;
 }
 
-/* Debian's unit does not restart Caddy. The name sorts before an operator's
- * override.conf, which therefore prevails. */
-static enum err restart_on_failure(struct err_text *text)
-{
-	static const char UNIT[] =
-		SITE_HEADER "\n[Service]\nRestart=on-failure\nRestartSec=5\n";
-	enum err e;
-
-	if (mkdir(DROP_IN_DIR, 0755) != 0 && errno != EEXIST)
-		return file_fail(text, errno, "create", DROP_IN_DIR);
-	e = file_create(DROP_IN_DIR "/bcai-gov.conf", UNIT, strlen(UNIT), 0644,
-			text);
-	return e && e != ERR_FILE_EXISTS
-		       ? e
-		       : host_systemctl("daemon-reload", NULL, text);
-}
-
 enum err proxy_install_caddy(const char *domain, const char *upstream,
 			     struct err_text *text)
 {
@@ -327,8 +314,11 @@ enum err proxy_install_caddy(const char *domain, const char *upstream,
 		unlink(PROXY_SITE_FILE);
 	if (!e && !is_imported)
 		e = append_import(text);
+	/* Debian's unit does not restart Caddy. */
 	if (!e)
-		e = restart_on_failure(text);
+		e = host_add_drop_in("caddy.service",
+				     "Restart=on-failure\nRestartSec=5\n",
+				     text);
 	if (!e)
 		e = host_systemctl("enable", "caddy.service", text);
 	return e ? e

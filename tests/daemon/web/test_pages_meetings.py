@@ -10,6 +10,7 @@ from lib.context import Context
 from lib.meeting_pages import LAST_ITEM, RECORDED, add_motion, print_minutes, set_start, stand
 from lib.meetings import run_countdown
 from lib.pages import cooperative, flip
+from lib.quiet import TIMERS, expect_quiet
 
 pytestmark = pytest.mark.timeout(900)
 HOUR_S = 3600
@@ -128,6 +129,7 @@ def test_pages_meeting_from_votes(context: Context) -> None:
     """The Votes tab shows no deadline that the chair overrides, and the countdown moves no choice."""
     net = cooperative(context, 1, *RULES, "standard.voting_min_ms=300000", office="Auditor seats=2 nominations=10min")
     with App(context, net) as app:
+        app.before_pages(TIMERS)
         begin_plan(app, "General meeting")
         add_motion(app, "Accounts")
         app.press("+ Election: Auditor")
@@ -153,6 +155,8 @@ def test_pages_meeting_from_votes(context: Context) -> None:
         app.lacks("Plan a meeting")
         app.press("Accounts", "#proposal-1")
         app.find("[data-name=meeting] #ballot")
+        with expect_quiet(app):
+            run(net, "vote", 1, "for", "--as", "ben")
         top = app.run(BALLOT_TOP)
         run(net, "meeting", "close", 1, 1, "--as", "ana")
         app.says("Closes in")

@@ -16,6 +16,7 @@ from lib.context import SOURCE, Context
 from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.network import wait_until
+from lib.quiet import TIMERS, expect_quiet
 from lib.rpcproxy import RpcProxy
 from lib.safe import create_safe, execute_as_safe
 from lib.token_power import (FAUCET, Token, Wallet, attach_safe, start_network, token_chain,
@@ -362,15 +363,21 @@ def test_pages_token_entrance(context: Context) -> None:
         token.fund(ADA, 6000)
         chain.finalise()
         net = start_network(context, token, settings=["http.access=members"],
-                            params=["checkpoint.ms=50"])
+                            params=RULES)
         wait_until("the token is read", 60, lambda: net.nodes[0].rpc("power.get")["reading"])
         with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            app.before_pages(TIMERS)
             app.go("/power")
             app.press(CONNECT)
             app.look("token-entrance", "Only holders with voting power", NO_POWER)
             wallet.select_account(ADA.secret[2:])
             app.press(f"Continue as {short(ADA)}")
             app.says("My voting power", "votes with 6,000 ")
+            net.wait_state(app.run(SUBMIT, {"title": "A grant"}), "voting")
+            for path in "/power", "/wallet", "/", "/proposal/1":
+                app.go(path)
+                with expect_quiet(app):
+                    chain.finalise()
 
 
 def revoke_as_safe(app: App, wallet: BrowserWallet, safe: str) -> None:
