@@ -149,7 +149,7 @@ export async function askRows(method, field, params, count = Infinity) {
 async function start(streamed) {
 	const [client, status, registrars] = await Promise.all([
 		connectThrough(access, recall("network")),
-		streamed.then((known) => known ?? ask("node.status")),
+		streamed.then(async (known) => known ?? (await ask("node.status"))),
 		ask("registrars.get", { proof: false }),
 		"name" in site || loadSite(),
 	]);
