@@ -284,7 +284,7 @@ def test_one_server_other_proxy(context):
     foreign = ["monday.backup", "zzzzzzzz-2020-01-01-000000000.backup"]
     for name in old + foreign:
         (backups / name).touch()
-    refuses(gov, [(("backup", "rotate", str(backups), "--keep", "0"), USAGE, "at least 1")])
+    refuses(gov, [(("backup", "rotate", str(backups), "--keep", "0"), USAGE, "from 1")])
     gov("backup", "rotate", backups, "--keep", 1, "--config", folder / "missing", expect=None)
     assert len(os.listdir(backups)) == 7
     fresh = pathlib.Path(gov("backup", "rotate", backups, "--keep", 3, "--with-keys",
