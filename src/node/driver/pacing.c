@@ -22,7 +22,7 @@ static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
 }
 
 /* Blocks beyond the rate, for example of an older leader, leave no debt. */
-static void count_block(struct pacing *p, uint64_t now_ms)
+static void count_block(struct pacing *p, uint32_t txs, uint64_t now_ms)
 {
 	const uint64_t most_ms =
 		now_ms + (uint64_t)PACING_BURST * PACING_SPACING_MS;
@@ -30,21 +30,27 @@ static void count_block(struct pacing *p, uint64_t now_ms)
 	p->rested_ms = later_of(p->rested_ms, now_ms) + PACING_SPACING_MS;
 	if (p->rested_ms > most_ms)
 		p->rested_ms = most_ms;
+	if (txs >= PACING_LARGE_TXS)
+		p->rested_ms = 0;
+	if (txs > 1)
+		p->lone_left = PACING_LONE_BLOCKS;
+	else if (p->lone_left > 0)
+		p->lone_left--;
 }
 
-/* When the rate permits the next block, or 0 if the burst is not used up. */
+/* When the rate permits the next block, or 0 if no limit applies. */
 static uint64_t next_slot_ms(const struct pacing *p)
 {
 	const uint64_t burst_ms =
 		(uint64_t)(PACING_BURST - 1) * PACING_SPACING_MS;
 
-	return p->rested_ms > p->proposed_ms + burst_ms
+	return p->lone_left > 0 && p->rested_ms > p->proposed_ms + burst_ms
 		       ? p->rested_ms - burst_ms
 		       : 0;
 }
 
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
-		     uint64_t now_ms)
+		     uint32_t txs, uint64_t now_ms)
 {
 	if (view <= p->view)
 		return;
@@ -56,9 +62,10 @@ void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
 			     .proposed_ms = now_ms,
 			     .rested_ms = p->rested_ms,
 			     .origins = origins,
+			     .lone_left = p->lone_left,
 			     .is_quick = p->is_quick};
-	if (origins > 0)
-		count_block(p, now_ms);
+	if (txs > 0)
+		count_block(p, txs, now_ms);
 }
 
 void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms)

@@ -10,7 +10,9 @@
  * Near validators could build a block for almost every transaction, and pay its
  * signatures and disk syncs as often as the CPU allows. They therefore limit
  * the rate of blocks with transactions. A short burst is exempt, so that a
- * ballot on a quiet network never waits.
+ * ballot on a quiet network never waits. The limit also ends where waiting
+ * gains nothing: when transactions arrive one at a time, or blocks are already
+ * large.
  *
  * A distant validator with a pending batch builds the next batch when a
  * proposal arrives. The more validators send batches, the longer it waits for
@@ -35,6 +37,10 @@
  * number of such blocks that a quiet network can build without waiting. */
 #define PACING_SPACING_MS 25U
 #define PACING_BURST	  4U
+/* The limit ends after this many consecutive blocks with one transaction. */
+#define PACING_LONE_BLOCKS 4U
+/* A block with this many transactions restores the burst. */
+#define PACING_LARGE_TXS 32U
 
 /* The longest wait for the next proposal, among near and distant validators. */
 #define PACING_NEAR_VIEW_MS 50u
@@ -49,6 +55,7 @@ struct pacing {
 	uint64_t final_ms;  /* 0: not finalised yet */
 	uint64_t rested_ms; /* when a full burst is available again */
 	uint32_t origins;   /* distinct origins of its batches */
+	uint32_t lone_left; /* lone transactions until the limit ends */
 	bool is_quick;
 	bool is_alone; /* the network has one validator */
 	bool is_near;  /* true of all connected validators */
@@ -57,7 +64,7 @@ struct pacing {
 void pacing_reset(struct pacing *p);
 void pacing_set_peers(struct pacing *p, bool is_alone, bool is_near);
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
-		     uint64_t now_ms);
+		     uint32_t txs, uint64_t now_ms);
 void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms);
 
 /* When to build a batch of transactions that have been ready since `since_ms`.

@@ -303,6 +303,20 @@ static uint32_t count_origins(const struct pooled_block *b)
 	return count;
 }
 
+/* A lower bound, because a batch can arrive after its block. */
+static uint32_t count_txs(const struct node *n, const struct pooled_block *b)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < b->ref_count; i++) {
+		const struct pooled_batch *batch =
+			batchpool_find(n->batches, &b->refs[i].digest);
+
+		count += batch && batch->count > 0 ? batch->count : 1;
+	}
+	return count;
+}
+
 void payload_block_known(struct node *n, struct pooled_block *b)
 {
 	for (uint32_t i = 0; i < b->ref_count; i++)
@@ -316,7 +330,7 @@ void payload_block_known(struct node *n, struct pooled_block *b)
 	/* A proposal for a distant view would hide all proposals before it. */
 	if (n->consensus && b->header.view <= consensus_view(n->consensus) + 1)
 		pacing_proposed(&n->pacing, b->header.view, count_origins(b),
-				clock_mono_ms());
+				count_txs(n, b), clock_mono_ms());
 	if (b->wanted)
 		judge(n, b);
 }

@@ -18,7 +18,7 @@ static struct pacing after_one(bool is_near, uint64_t took_ms)
 {
 	struct pacing c = {.is_near = is_near};
 
-	pacing_proposed(&c, 1, 4, 1000);
+	pacing_proposed(&c, 1, 4, 4, 1000);
 	pacing_final(&c, 1, 1000 + took_ms);
 	return c;
 }
@@ -40,7 +40,7 @@ static void one_busy_origin_waits_for_no_other(void **state)
 	struct pacing c = after_one(true, 5);
 
 	(void)state;
-	pacing_proposed(&c, 2, 1, 1010);
+	pacing_proposed(&c, 2, 1, 1, 1010);
 	pacing_final(&c, 2, 1015);
 	assert_int_equal(pacing_seal_at(&c, 1015), 0);
 	assert_int_equal(pacing_build_at(&c, 1015, 1), 0);
@@ -51,7 +51,7 @@ static void near_validators_wait_for_the_block_in_progress(void **state)
 	struct pacing c = after_one(true, 5);
 
 	(void)state;
-	pacing_proposed(&c, 2, 4, 1010);
+	pacing_proposed(&c, 2, 4, 4, 1010);
 	pacing_final(&c, 1, 1011);
 	assert_int_equal(pacing_seal_at(&c, 1012), 1010 + PACING_QUICK_MS);
 	assert_int_equal(pacing_build_at(&c, 1012, 4), 1010 + PACING_QUICK_MS);
@@ -69,13 +69,13 @@ static void far_validators_and_slow_blocks_cause_no_wait(void **state)
 	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		assert_int_equal(pacing_build_at(&cases[i], 1040, 0), 0);
-		pacing_proposed(&cases[i], 2, 4, 1100);
+		pacing_proposed(&cases[i], 2, 4, 4, 1100);
 		assert_int_equal(pacing_seal_at(&cases[i], 1100), 0);
 		assert_int_equal(pacing_build_at(&cases[i], 1100, 0), 0);
 	}
 	/* Fast again, although no block is finalised before the next is
 	 * proposed. */
-	pacing_proposed(&cases[1], 3, 4, 1105);
+	pacing_proposed(&cases[1], 3, 4, 4, 1105);
 	assert_true(pacing_seal_at(&cases[1], 1105) > 1105);
 }
 
@@ -88,11 +88,11 @@ static void more_origins_mean_fewer_batches_of_each(void **state)
 			 1200 + PACING_NEAR_VIEW_MS);
 	assert_int_equal(pacing_seal_next_at(&far, 1200),
 			 1200 + PACING_NEAR_VIEW_MS);
-	pacing_proposed(&far, 2, 16, 1230);
+	pacing_proposed(&far, 2, 16, 16, 1230);
 	assert_true(pacing_seal_next_at(&far, 1200) <= 1230);
 	assert_int_equal(pacing_seal_next_at(&far, 1231),
 			 1231 + 16 * PACING_ORIGIN_MS);
-	pacing_proposed(&far, 3, 128, 1300);
+	pacing_proposed(&far, 3, 128, 128, 1300);
 	assert_int_equal(pacing_seal_next_at(&far, 1301),
 			 1301 + PACING_FAR_VIEW_MS);
 }
@@ -103,7 +103,8 @@ static struct pacing after_run(bool is_near, uint64_t count, uint32_t origins)
 	struct pacing c = {.is_near = is_near, .is_alone = origins == 1};
 
 	for (uint64_t view = 1; view <= count; view++) {
-		pacing_proposed(&c, view, origins, 2000 - 2 * (count - view));
+		pacing_proposed(&c, view, origins, 2 * origins,
+				2000 - 2 * (count - view));
 		pacing_final(&c, view, c.proposed_ms + 1);
 	}
 	return c;
@@ -129,13 +130,32 @@ static void only_a_busy_near_network_spaces_its_blocks(void **state)
 	}
 }
 
+static void lone_transactions_and_large_blocks_end_the_spacing(void **state)
+{
+	struct pacing lone = after_run(true, 100, 4);
+	struct pacing large = lone;
+
+	(void)state;
+	for (unsigned i = 0; i < PACING_LONE_BLOCKS; i++) {
+		const uint64_t slot_ms = pacing_seal_at(&lone, lone.final_ms);
+
+		assert_true(slot_ms > lone.final_ms);
+		pacing_proposed(&lone, lone.view + 1, 1, 1, slot_ms);
+		pacing_final(&lone, lone.view, slot_ms + 1);
+	}
+	assert_int_equal(pacing_build_at(&lone, lone.final_ms, 1), 0);
+	pacing_proposed(&large, 101, 4, PACING_LARGE_TXS, 2002);
+	pacing_final(&large, 101, 2003);
+	assert_int_equal(pacing_build_at(&large, 2003, 4), 0);
+}
+
 static void a_run_of_proposals_cannot_block_a_leader(void **state)
 {
 	struct pacing c = after_one(true, 5);
 
 	(void)state;
 	for (uint64_t view = 2; view < 100; view++) {
-		pacing_proposed(&c, view, 512, 1000 + 10 * view);
+		pacing_proposed(&c, view, 512, 512, 1000 + 10 * view);
 		assert_true(pacing_build_at(&c, 1020, 0) <=
 			    1020 + PACING_QUICK_MS);
 		assert_true(pacing_seal_at(&c, 1020) <= 1020 + PACING_QUICK_MS);
@@ -222,6 +242,8 @@ TEST_SUITE(test_pacing)
 		cmocka_unit_test(far_validators_and_slow_blocks_cause_no_wait),
 		cmocka_unit_test(more_origins_mean_fewer_batches_of_each),
 		cmocka_unit_test(only_a_busy_near_network_spaces_its_blocks),
+		cmocka_unit_test(
+			lone_transactions_and_large_blocks_end_the_spacing),
 		cmocka_unit_test(a_run_of_proposals_cannot_block_a_leader),
 		cmocka_unit_test(
 			a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time),
