@@ -313,20 +313,37 @@ static void add_status(struct stream *s, struct buffer *text)
 		status_read(s->all->status, text, &s->status_seen);
 }
 
+static void add_keep_alive(const struct stream *s, struct buffer *text)
+{
+	buffer_add_text(text, ": keep-alive\n");
+	place_write_id(text, s->cursor.next);
+	buffer_add_text(text, "\n");
+}
+
+/* A write costs much more than its bytes, so a keep-alive in the second half of
+ * its interval accompanies other output. */
+static void advance_keep_alive(struct stream *s, struct buffer *text)
+{
+	if (s->owes_id || s->has_ended || text->size == 0 ||
+	    ev_timer_remaining(s->all->loop, &s->timer) > s->timer.repeat / 2)
+		return;
+	add_keep_alive(s, text);
+	s->status_seen = 0;
+	ev_timer_again(s->all->loop, &s->timer);
+}
+
 static void gather(struct stream *s)
 {
 	struct buffer *text = buffer_new("", 0);
 
-	if (s->owes_id || s->error) {
-		buffer_print(text, ": keep-alive\n");
-		place_write_id(text, s->cursor.next);
-		buffer_print(text, "\n");
-	}
+	if (s->owes_id || s->error)
+		add_keep_alive(s, text);
 	if (s->error)
 		buffer_print(text, "event: refused\ndata: %s\n\n",
 			     s->error->data);
 	else if (!s->has_ended && feed_has(s->all->feed, s->cursor.next))
 		feed_read(s->all->feed, text, &s->cursor, &s->listener.filter);
+	advance_keep_alive(s, text);
 	add_status(s, text);
 	s->owes_id = false;
 	buffer_drop(&s->error);

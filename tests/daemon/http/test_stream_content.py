@@ -1,6 +1,7 @@
 """Tests of the events that spare an open page its requests: status, proofs and chosen ballots."""
 
 import contextlib
+import re
 
 import pytest
 
@@ -55,3 +56,12 @@ def test_stream_status(context: Context) -> None:
         while stream.block().get("") != "keep-alive":
             pass
         assert '"status"' in stream.block()["data"]
+
+
+@pytest.mark.slow
+def test_keep_alive_accompanies_events(context: Context) -> None:
+    """An active stream gets its keep-alive and status without a write of their own."""
+    net = context.network(validators=1)
+    shared = re.compile(rb'"type":"block".*\n\n: keep-alive\nid: \S+\n\ndata: \{"type":"status"')
+    with contextlib.closing(Listener(net.nodes[0]).stream("types=block,status")) as stream:
+        wait_until("a chunk with both", 120, lambda: shared.search(stream.response.read1()))
