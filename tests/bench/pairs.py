@@ -26,7 +26,7 @@ PAIRS = int(os.environ.get("BENCH_PAIRS", "3"))
 MEMBERS = members.SIZES[0] if members.SIZES else 10000
 # The peak of an hour in which a third of 10,000 members vote within ten minutes.
 ARRIVALS_PER_S = 5.5
-WARM_UP_S = 5
+WARM_UP_S = 10
 # 10,000 open pages get a proof of the tally at this interval.
 PACE_S = int(os.environ.get("BENCH_SECONDS", "40"))
 INCOMPLETE = 6

@@ -19,9 +19,10 @@
 #define PATIENCE_US  (60 * SECOND_US)
 #define ARRIVING_MAX 32u /* streams that are being opened */
 /* At real pace, a user votes one to two times this long after the page is
- * shown. The load is steady once the first users have voted. */
+ * shown. The load is steady once the first users have voted and their
+ * tally has reached every page. */
 #define THINKING_US (2 * SECOND_US)
-#define WARM_UP_US  (5 * SECOND_US)
+#define WARM_UP_US  (10 * SECOND_US)
 #define TICK_S	    0.2
 
 /* These values match the web app; those for polls match release 0.3.0. */
@@ -444,7 +445,8 @@ static void on_response(struct http_exchange *exchange, unsigned status,
 	end_step(p, body);
 }
 
-/* A ballot page shows no tally, and receives the user's own ballot instead. */
+/* A ballot page shows no tally, and receives the user's own ballot instead. A
+ * page that subscribes to proofs must receive a proof. */
 static void count_events(struct person *p, const char *text)
 {
 	struct http_users_report *r = p->crowd->report;
@@ -454,7 +456,10 @@ static void count_events(struct person *p, const char *text)
 	if (p->has_heard || p->due_us[VISIT_CLICK] != NEVER ||
 	    (is_visitor(p) && p->click_us == 0))
 		return;
-	p->has_heard = has_tally || strstr(text, "\"type\":\"ballot\"");
+	if (strstr(p->stream.step->path, "proof"))
+		p->has_heard = strstr(text, "\"type\":\"proof\"");
+	else
+		p->has_heard = has_tally || strstr(text, "\"type\":\"ballot\"");
 	r->heard += p->has_heard;
 }
 
