@@ -245,21 +245,90 @@ static int fail_unknown(const struct cli *cli, json_t *columns,
 			     "they differ between CSV and TSV");
 }
 
-/* An agenda has optional objects in the middle of its rows. */
+/* Lists whose rows have optional fields or objects in the middle, or that have
+ * no schema for the header of an empty list. Only append to these headers. */
+static const struct {
+	enum cli_command_id command;
+	const char *names;
+} FIXED_COLUMNS[] = {
+	{CLI_ALERTS, "alert,kind,says,proposal,height,time,delayed,"
+		     "accounts,figures.share_percent,figures.weight_cast,"
+		     "figures.tokens_cast,figures.tokens_median,accounts_names,"
+		     "figures.submissions,figures.window_ms,figures.by_all,"
+		     "finding,evidence,evidence_kind"},
+	{CLI_ANCHOR_LIST,
+	 "height,checkpoint,state_root,outcome_root,state,"
+	 "signed.weight,signed.needed,signed.validators,block,tx,"
+	 "relayer,fee_wei,signed"},
+	{CLI_CHAIN_DOCTOR, "name,ok,text,chain,warning"},
+	{CLI_CHAIN_SIGNERS, "node_id,weight,address,linked"},
+	{CLI_CHAIN_STATUS,
+	 "chain,main,open,contracts.gateway,contracts.treasury,"
+	 "contracts.vault,contracts.parameters,contracts.token,"
+	 "epoch,gateway_epoch,rotations,next_nonce,settled,"
+	 "configured,endpoint,reachable,head,final,problem,"
+	 "signer,signer_name,payer.address,payer.balance_wei,"
+	 "payer.low,held,calls.last_day,calls.per_day,"
+	 "calls.budget,calls.over_budget"},
+	{CLI_EXECUTION_LIST,
+	 "proposal,chain,nonce,state,deadline,emergency,"
+	 "cancelling,cancel_weight,foreign,signed.weight,"
+	 "signed.needed,signed.validators,reported,settled.outcome,"
+	 "settled.block,settled.tx,settled.relayer,settled.fee_wei,"
+	 "settled.reason,relay,simulation,settled,reported.weight,"
+	 "reported.total,relay.state,relay.tx,relay.attempts,"
+	 "relay.held_until,relay.problem,simulation.ok,"
+	 "simulation.reason,cause"},
+	{CLI_KEY_LIST, "name,public_key,encrypted"},
+	{CLI_MEMBERS_ACTS,
+	 "act,kind,state,pending,account,name,count,expires,"
+	 "old_key,new_key,ground,author,author_name,nonce,"
+	 "created,due,approvals,approvals_names,"
+	 "registrars.approved,registrars.needed,guardians.approved,"
+	 "guardians.needed,failure,appeal,appeal_state,may_appeal,"
+	 "member_may_appeal,own,contested,wallet,holds_seat,"
+	 "appeal_until,departure,general_appeal"},
+	{CLI_MONITOR_ALERTS,
+	 "name,state,severity,label,since,value,text,command,"
+	 "public,skipped"},
+	{CLI_OFFICE_LIST, "office,seat,account,name,ends,due,appointed,"
+			  "appointee,appointee_name,state,proposal"},
+	{CLI_PEERS, "node_id,address,connected,direction,hidden,sentry,"
+		    "role,version,commit,protocol_min,protocol_max,"
+		    "schema_min,schema_max,height,first_height,connected_ms,"
+		    "latency_us,banned_until,bytes_in,bytes_out,last_error,"
+		    "operator_admitted"},
+	{CLI_TESTNET_STATUS,
+	 "name,state,pid,role,height,view,synced,peers,"
+	 "mempool,state_root,state_height,chain_id,endpoint"},
+	{CLI_VALIDATORS,
+	 "node_id,weight,pending_weight,online,last_signed_height,"
+	 "eth_address,state,protocol,since_epoch,since_height,"
+	 "declared,owner,owner_name,successor,height,reason"},
+	{CLI_VOTER_AGENDA,
+	 "proposal,id,type,mechanism,state,reason,title,"
+	 "proposer,proposer_name,submitted,voting_start,"
+	 "voting_end,execute_after,expires,ended,deposit,"
+	 "snapshot_height,turnout_percent,action_count,may_vote,"
+	 "obstacle,own.stake,own.weight,ballot,lent,"
+	 "borrowed.stake,borrowed.weight,borrowed.counted,"
+	 "ballot.stake,ballot.weight,ballot.choice,ballot.reason,"
+	 "ballot.changes,ballot.changes_left,ballot.height,"
+	 "ballot.nonce,lent.1.stake,lent.1.weight,lent.1.to,"
+	 "lent.1.to_name,lent.1.carrier,lent.1.carrier_name,"
+	 "lent.1.choice"},
+};
+
 json_t *columns_fixed_in_csv(const struct cli *cli)
 {
-	if (cli->command != CLI_VOTER_AGENDA)
+	if (cli->command == CLI_VALIDATORS && cli_flag(cli, "history"))
 		return json_object();
-	return parse_names(
-		"proposal,id,type,mechanism,state,reason,title,proposer,"
-		"proposer_name,submitted,voting_start,voting_end,execute_after,"
-		"expires,ended,deposit,snapshot_height,turnout_percent,"
-		"action_count,may_vote,obstacle,own.stake,own.weight,ballot,"
-		"lent,borrowed.stake,borrowed.weight,borrowed.counted,"
-		"ballot.stake,ballot.weight,ballot.choice,ballot.reason,"
-		"ballot.changes,ballot.changes_left,ballot.height,ballot.nonce,"
-		"lent.1.stake,lent.1.weight,lent.1.to,lent.1.to_name,"
-		"lent.1.carrier,lent.1.carrier_name,lent.1.choice");
+	for (size_t i = 0; i < sizeof(FIXED_COLUMNS) / sizeof(FIXED_COLUMNS[0]);
+	     i++) {
+		if (FIXED_COLUMNS[i].command == cli->command)
+			return parse_names(FIXED_COLUMNS[i].names);
+	}
+	return json_object();
 }
 
 static void move_to_end(json_t *columns, const char *const *names)

@@ -208,9 +208,8 @@ static void csv_converts_by_unit(void **state)
 		{CLI_TREASURY, "{'payments':[{'amount':'2500000'}]}",
 		 "payments.1.amount,2500000\r"},
 		{CLI_VOTER_POWER, "{'claim':'2500000'}", "claim,2.5\r"},
-		{CLI_CHAIN_STATUS, "[{'vault':{'state':'2500000'}}]",
-		 "vault.state\r\n2.5\r"},
-		{CLI_CHAIN_STATUS, "[{'signer':null}]", "signer,signer_name\r"},
+		{CLI_CHAIN_STATUS, "[{'vault':{'state':'2500000'}}]", ",2.5\r"},
+		{CLI_CHAIN_STATUS, "[{'signer':null}]", "signer,signer_name,"},
 		{CLI_DB_STATS, "{'growth_measured_ms':'0'}",
 		 "growth_measured_ms,0\r"},
 		{CLI_CHAIN_TERMS, "{'terms':{'retry_ms':'0'}}",
@@ -247,6 +246,37 @@ static void csv_converts_by_unit(void **state)
 	}
 }
 
+static void optional_fields_do_not_change_the_header(void **state)
+{
+	static const struct {
+		enum cli_command_id command;
+		const char *json;
+	} LISTS[] = {
+		{CLI_EXECUTION_LIST,
+		 "[{'settled':null,'relay':{'held_until_ms':null}}]"},
+		{CLI_EXECUTION_LIST,
+		 "[{'settled':{'block':'1'},'relay':null,'cause':'x'}]"},
+		{CLI_ANCHOR_LIST,
+		 "[{'signed':null},{'signed':{'weight':'1'}}]"},
+		{CLI_MEMBERS_ACTS,
+		 "[{'own':true,'appeal_until_ms':'1','act':1}]"},
+		{CLI_MONITOR_ALERTS, "[{'skipped':true}]"},
+		{CLI_PEERS, "[{'operator_admitted':true}]"},
+		{CLI_TESTNET_STATUS, "[{'name':'node0','state':'stopped'}]"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
+		char header[1024];
+
+		snprintf(header, sizeof(header), "%s",
+			 csv_of(LISTS[i].command, "[]"));
+		assert_non_null(strchr(header, '\n'));
+		assert_memory_equal(csv_of(LISTS[i].command, LISTS[i].json),
+				    header, strlen(header));
+	}
+}
+
 TEST_SUITE(test_output)
 {
 	const struct CMUnitTest tests[] = {
@@ -255,6 +285,7 @@ TEST_SUITE(test_output)
 		cmocka_unit_test(figures_of_alerts_have_units),
 		cmocka_unit_test(every_command_declares_its_output),
 		cmocka_unit_test(csv_converts_by_unit),
+		cmocka_unit_test(optional_fields_do_not_change_the_header),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
