@@ -65,7 +65,7 @@ static enum err take_date(struct cli *cli, const char *option,
 {
 	const char *given = cli_option(cli, option);
 
-	if (given && strcmp(given, "none") != 0)
+	if (given && strcasecmp(given, "none") != 0)
 		return date_parse(ms, given, edge, text);
 	if (given)
 		*ms = 0;

@@ -10,6 +10,7 @@
 #include "chain/abi.h"
 #include "cli/core/amounts.h"
 #include "cli/core/network_rules.h"
+#include "cli/core/option_values.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/amount_spec.h"
 #include "cli/signing/assets.h"
@@ -707,15 +708,13 @@ static enum err read_call(struct spec *s, struct action *a)
 	return e;
 }
 
-#define TOKEN_PLACES 6u
-
 static enum err read_reconcile(struct spec *s, struct action *a)
 {
 	const char *word = s->words[2];
 	const char *digits = word + (word[0] == '-' || word[0] == '+');
 	uint64_t micro;
 
-	if (!decimal_parse(&micro, cli_bytes(digits), TOKEN_PLACES) ||
+	if (!option_value_tokens(&micro, digits) ||
 	    micro > (uint64_t)RECONCILE_MAX)
 		return bad(s, "invalid or out-of-range number of tokens", word);
 	a->reconcile.correction =

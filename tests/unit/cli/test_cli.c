@@ -361,6 +361,10 @@ static void typed_options_share_their_spellings(void **state)
 		const char *line, *option;
 		uint64_t value; /* 0 for a refusal */
 	} CASES[] = {
+		{"execution|list|--proposal|#12", "proposal", 12},
+		{"anchor|prove|1|--height|1,200", "height", 1200},
+		{"chain|deploy|--supply|1,200", "supply", 0},
+		{"vote|1|for|--valid|0090s", "valid", 90},
 		{"backup|rotate|d|--keep|14", "keep", 14},
 		{"backup|rotate|d|--keep|2 Weeks", "keep", 14},
 		{"backup|rotate|d|--keep|36h", "keep", 0},
