@@ -10,6 +10,10 @@ from lib.page import settled
 SOURCE = pathlib.Path(__file__).resolve().parents[3]
 DIRECTORIES = ["consensus", "contracts", "contrib", "doc", "net", "proto", "scripts", "src",
                "tests"]
+SOURCE_NAME = re.compile(rf"({'|'.join(DIRECTORIES)})/[a-z0-9_./-]+|test_\w+"
+                         r"|\w[\w/.-]*\.(c|h|py|js|sol|proto)")
+# Placeholders, prefixes and built libraries.
+NOT_IN_TREE = re.compile(r"NAME|_X\b|_$|\.a$")
 
 
 def pages():
@@ -54,6 +58,25 @@ def test_cited_paths_exist():
              for path in re.findall(r"(?<![\w/.])doc/[\w/-]+\.md", file.read_text("utf-8"))}
     assert cited
     assert [path for path in cited if not (SOURCE / path).exists()] == []
+
+
+def test_cited_sources_and_tests_exist():
+    """Every source file, source directory and test that a page names exists"""
+    files = [file for directory in DIRECTORIES for file in (SOURCE / directory).rglob("*")
+             if "node_modules" not in file.parts and "__pycache__" not in file.parts]
+    known = {"/".join(file.parts[start:]) for file in files
+             for start in range(len(SOURCE.parts), len(file.parts))}
+    # A module or test program is named without its extension.
+    known |= {name.rpartition(".")[0] for name in known}
+    for file in files:
+        if file.suffix in (".py", ".sol", ".c", ".inc") and "test" in str(file.relative_to(SOURCE)):
+            known.update(re.findall(r"test_\w+(?=\(|_SOURCES)", file.read_text("utf-8")))
+    cited = {(str(page.relative_to(SOURCE)), name.rstrip("/")) for page in pages()
+             for span in re.findall(r"`([^`\n]+)`", prose(page))
+             for name in re.split(r"::| ", span) if SOURCE_NAME.fullmatch(name)}
+    assert len(cited) > 200
+    assert sorted(f"{page}: {name}" for page, name in cited
+                  if name not in known and not NOT_IN_TREE.search(name)) == []
 
 
 def test_index_lists_every_page():
