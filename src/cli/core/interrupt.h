@@ -10,5 +10,7 @@ void interrupt_catch(void (*action)(void));
  * process and recording its ID. The calls do not nest. */
 void interrupt_defer(void);
 void interrupt_allow(void);
+/* Wait for a deferred signal, and consume it. */
+void interrupt_await(void);
 
 #endif

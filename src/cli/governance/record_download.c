@@ -44,13 +44,16 @@ struct download {
 	struct hidden_vote trustees;
 	struct proof_head head; /* of the newest proof */
 	struct admin_error error;
+	uint64_t until_ms; /* deadline shared by several requests, or 0 */
 };
 
 /* Wait for data that the node is still fetching. Borrows `params`. */
 static enum err ask(struct download *d, const char *method, json_t *params,
 		    json_t **result)
 {
-	const uint64_t until_ms = clock_mono_ms() + d->cli->timeout_ms;
+	const uint64_t until_ms =
+		d->until_ms ? d->until_ms
+			    : clock_mono_ms() + d->cli->timeout_ms;
 
 	for (;;) {
 		const enum err e =
@@ -156,12 +159,13 @@ static enum err prove_vote(struct download *d)
 /* The latest checkpoint may be older than the end of the vote. */
 static enum err await_end(struct download *d)
 {
-	const uint64_t until_ms = clock_mono_ms() + d->cli->timeout_ms;
 	enum err e;
 
+	d->until_ms = clock_mono_ms() + d->cli->timeout_ms;
 	while ((e = prove_vote(d)) == ERR_NOT_READY &&
-	       clock_mono_ms() < until_ms)
+	       clock_mono_ms() < d->until_ms)
 		clock_sleep_ms(PAUSE_MS);
+	d->until_ms = 0;
 	return e;
 }
 

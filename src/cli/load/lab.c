@@ -59,8 +59,6 @@ static enum err learn(struct lab *lab, struct err_text *text)
 
 /* The temporary network of this process, for the signal handler. */
 static const struct network *_Atomic temporary;
-/* Forked groups of users inherit the handler. */
-static _Atomic pid_t temporary_owner;
 
 static bool write_error(const char *words)
 {
@@ -70,8 +68,7 @@ static bool write_error(const char *words)
 /* The nodes have their own sessions, so they do not get a terminal's signal. */
 static void stop_temporary(void)
 {
-	const struct network *net =
-		getpid() == temporary_owner ? temporary : NULL;
+	const struct network *net = temporary;
 
 	for (uint32_t i = 0; net && i < net->count; i++)
 		if (net->nodes[i].pid > 0)
@@ -105,7 +102,6 @@ static enum err start(struct lab *lab, const char *dir, struct genesis *genesis,
 				    made);
 		lab->temporary = true;
 		temporary = lab->net;
-		temporary_owner = getpid();
 		interrupt_catch(stop_temporary);
 	}
 	spec.dir = dir ? dir : made;

@@ -2,6 +2,7 @@
  * loopback until it receives a signal. */
 #include "cli/core/cli.h"
 
+#include "cli/core/interrupt.h"
 #include "cli/core/options.h"
 #include "cli/fleet/fleet.h"
 #include "http/console.h"
@@ -32,25 +33,20 @@ static int serve(struct cli *cli, struct fleet *fleet, uint16_t port)
 	const struct console_hooks hooks = {look, call, fleet};
 	struct err_text text = {""};
 	struct console *console;
-	sigset_t ends;
-	int failed, number;
+	int failed;
 	enum err e;
 
-	sigemptyset(&ends);
-	sigaddset(&ends, SIGINT);
-	sigaddset(&ends, SIGTERM);
-	sigaddset(&ends, SIGHUP);
-	pthread_sigmask(SIG_BLOCK, &ends, NULL);
+	interrupt_defer();
 	e = console_new(&console, port, &hooks, &text);
 	if (e)
 		return cli_fail_code(cli, e, text.text);
 	failed = cli_emit(cli, cli_params_text("url", console_link(console)),
 			  show_link);
 	if (!failed)
-		sigwait(&ends, &number);
+		interrupt_await();
 	/* A second signal ends the process without waiting for calls in
 	 * progress. */
-	pthread_sigmask(SIG_UNBLOCK, &ends, NULL);
+	interrupt_allow();
 	console_free(&console);
 	return failed;
 }
