@@ -32,7 +32,7 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 		return e;
 	if (sync_is_level(n))
 		return err_set(text, ERR_NOT_READY,
-			       "the node is not in sync: too few validators "
+			       "the node is not in sync: too few peers "
 			       "have reported their height");
 	return err_set(text, ERR_NOT_READY,
 		       "the node is not in sync: at height %llu of %llu",
