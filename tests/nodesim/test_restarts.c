@@ -144,8 +144,7 @@ static bool withholds_requests(const struct host *from, const struct host *to,
 
 /* All three validators are needed. The votes of one are lost, and it prunes the
  * checkpoints before a request reaches it. */
-static void prune_before_peers_have_the_vote(bool forms_certificate,
-					     bool restarts_peers)
+static void prune_before_peers_have_the_vote(bool forms_certificate)
 {
 	uint64_t height;
 
@@ -158,7 +157,7 @@ static void prune_before_peers_have_the_vote(bool forms_certificate,
 	height = oracle.height;
 	EXPECT(AWAIT(oracle.checkpoint_height >= height, MINUTE));
 	task_sleep(SECOND);
-	if (restarts_peers) {
+	if (!forms_certificate) {
 		finalise(hosts, 1);
 		restart(&hosts[0]);
 		restart(&hosts[1]);
@@ -177,12 +176,12 @@ static void prune_before_peers_have_the_vote(bool forms_certificate,
 
 DIRECTED_TEST(a_validator_repeats_its_vote_from_a_pruned_certificate)
 {
-	prune_before_peers_have_the_vote(true, false);
+	prune_before_peers_have_the_vote(true);
 }
 
 DIRECTED_TEST(a_validator_repeats_its_vote_for_a_pruned_open_checkpoint)
 {
-	prune_before_peers_have_the_vote(false, true);
+	prune_before_peers_have_the_vote(false);
 }
 
 DIRECTED_TEST(an_interrupted_state_sync_is_not_reported_as_damage)

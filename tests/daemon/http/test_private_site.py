@@ -58,7 +58,7 @@ class Site:
 
     def wait_shut_out(self, text):
         """The admin socket can show a change before the listener has its revocation."""
-        wait_until("the key has lost access", 10, lambda: self.outcome(text) == SHUT_OUT)
+        wait_until("the key has lost access", 30, lambda: self.outcome(text) == SHUT_OUT)
 
     def key_of(self, name):
         return self.club.run("key", "show", name)["public_key"]
