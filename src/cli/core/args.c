@@ -426,7 +426,7 @@ static enum err take_decimal(struct cli *cli, struct err_text *text)
 	return ERR_OK;
 }
 
-static enum err take_values(struct cli *cli, struct err_text *text)
+enum err cli_parse_values(struct cli *cli, struct err_text *text)
 {
 	enum err e = ERR_OK;
 
@@ -558,7 +558,7 @@ enum err cli_parse(struct cli *cli, int argc, char **argv,
 	if (!e)
 		e = take_decimal(cli, text);
 	if (!e && !cli_flag(cli, "help"))
-		e = take_values(cli, text);
+		e = cli_parse_values(cli, text);
 	if (!e)
 		e = take_wait(cli, text);
 	if (!e)
@@ -622,31 +622,6 @@ uint64_t cli_value(const struct cli *cli, const char *name, uint64_t otherwise)
 			otherwise = cli->given[i].number;
 	}
 	return otherwise;
-}
-
-enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
-		    uint64_t *value, struct err_text *text)
-{
-	const char *given = cli_option(cli, name);
-	const char *unit = find_option(cli, name, strlen(name))->value;
-
-	if (!given)
-		return ERR_OK;
-	if (unit && strcmp(unit, "SECONDS") == 0) {
-		if (span_parse_in(value, given, 1000) && *value <= max)
-			return ERR_OK;
-		return err_set(text, ERR_USAGE,
-			       "--%s must be a whole number up to %llu "
-			       "(seconds), or a duration such as 90s, 15m or "
-			       "1h, not \"%.32s\"",
-			       name, (unsigned long long)max, given);
-	}
-	if (!parse_u64(given, value) || *value > max)
-		return err_set(
-			text, ERR_USAGE,
-			"--%s must be a whole number up to %llu, not \"%.32s\"",
-			name, (unsigned long long)max, given);
-	return ERR_OK;
 }
 
 enum err cli_duration(const char *given, uint64_t *ms, struct err_text *text)

@@ -96,9 +96,8 @@ bool cli_flag(const struct cli *cli, const char *name);
 const char *cli_option_next(const struct cli *cli, const char *name, int *at);
 /* The value of a typed option, or `otherwise` if it was not given. */
 uint64_t cli_value(const struct cli *cli, const char *name, uint64_t otherwise);
-/* The option as a number within bounds, or `otherwise`. ERR_USAGE. */
-enum err cli_number(const struct cli *cli, const char *name, uint64_t max,
-		    uint64_t *value, struct err_text *text) MUST_USE;
+/* Parse the typed options again, after adding to `given`. ERR_USAGE. */
+enum err cli_parse_values(struct cli *cli, struct err_text *text);
 /* "30000.5" as micro-tokens, above 0. ERR_USAGE. */
 enum err cli_tokens(const char *given, uint64_t *micro,
 		    struct err_text *text) MUST_USE;

@@ -81,6 +81,9 @@ def test_election_sources(context: Context) -> None:
     read = sign("--file", "-", stdin=json.dumps(form), expect=0).data
     assert (read["title"], read["actions"]) == ("T", [election])
 
+    typed = {"method": "stv", "seats": 2, "options": ["A", "B", "C"]}
+    assert sign("--file", "-", stdin=json.dumps(typed), expect=0).data["actions"][0]["seats"] == 2
+    sign("--file", "-", stdin=json.dumps({**typed, "min_support_bp": "half"}), expect=3)
     numbered = sign("--method", "stv", "--file", "-", stdin="Option,Name\n1,Ann\n", expect=0)
     assert numbered.data["actions"][0]["options"][0]["label"] == "Ann"
 
