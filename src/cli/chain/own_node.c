@@ -148,7 +148,8 @@ bool own_node_restart(const struct cli *cli, json_t *warnings)
 	if (geteuid() != 0 || !site_has_units(cli->data_dir))
 		return false;
 
-	const bool is_saved = run_unit("start", BACKUP_UNIT, warnings);
+	/* "start" would join a running backup, which lacks the new keys. */
+	const bool is_saved = run_unit("restart", BACKUP_UNIT, warnings);
 
 	return run_unit("restart", NODE_UNIT, warnings) && is_saved;
 }
