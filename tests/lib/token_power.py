@@ -18,6 +18,7 @@ from lib.anvil import ACCOUNTS, CHAIN_ID, KEYS, Anvil
 from lib.basics import Failure, wait_until
 from lib.cast import cast
 from lib.context import SOURCE
+from lib.procedure import Page
 from lib.safe import create_safe, execute_as_safe
 
 FAUCET = ACCOUNTS[0]
@@ -210,6 +211,19 @@ def attach_safe(net, chain, *words):
     wait_until("the chain is open", 90, lambda: chain.finalise() or all(
         any(row["open"] for row in node.rpc("chain.status")) for node in net.alive), 0.3)
     return safe
+
+
+def guide_for_daos(chain, domain):
+    """The guide, with a new token, Safe and guards for its placeholders. FAUCET has all tokens."""
+    token = Token(chain, "NoVotesToken", 6)
+    token.mint(FAUCET, 10 ** 6)
+    values = {
+        "DOMAIN": domain, "URL": chain.url, "CHAIN": chain.id, "TOKEN": token,
+        "USDC": Token(chain, "NoVotesToken", 6), "SAFE": create_safe(chain, FAUCET),
+        "WALLET": "wallet", **{f"GUARD{i}": "0x" + f"{i}" * 40 for i in (1, 2, 3)}}
+    for name in ("SAFE", "GUARD1", "GUARD2", "GUARD3"):
+        chain.rpc("anvil_setBalance", values[name], hex(evm.COIN))
+    return Page("token-and-safe.md", values)
 
 
 EPOCH_S = 7200

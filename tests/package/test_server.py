@@ -5,20 +5,28 @@ import contextlib
 import pathlib
 import re
 import shlex
+import shutil
 import types
 
 import pytest
 
 from lib.acme import CERTBOT_INI, RENEW_NOW, move_listener, pebble
+from lib.anvil import KEYS
 from lib.app import App
-from lib.basics import wait_until
+from lib.basics import Failure, wait_until
 from lib.browser import DESKTOP
+from lib.community import CHAIN_ID
 from lib.context import SOURCE
+from lib.decisions import FRIEND
+from lib.evm import COIN
 from lib.mail import PASSWORD, MailServer
 from lib.network import CommandLine
 from lib.one_server import DOMAIN, manual, serving, use_private_hosts
 from lib.pages import add_people
+from lib.procedure import row as printed_row
+from lib.safe import execute_as_safe
 from lib.systemd import NEEDS_PACKAGE, System
+from lib.token_power import FAUCET, guide_for_daos, token_chain
 
 pytestmark = [pytest.mark.timeout(2400), NEEDS_PACKAGE]
 URL = f"https://{DOMAIN}"
@@ -100,6 +108,14 @@ def failures(system):
 
 def await_health(system):
     wait_until("doctor passes", 120, lambda: system.run("bcai-gov doctor"), 3)
+
+
+def begin_slow_backup(system):
+    """Leave the daily backup busy with its copy, and stop the timers."""
+    system.run("systemctl stop 'bcai-gov-backup*'")
+    system.append(CONFIG, "backup_copy: if rm slow; then sleep 30; fi\n")
+    system.run(f"touch {DATA}/slow; systemctl start --no-block bcai-gov-backup")
+    wait_until("the copy runs", 120, lambda: not system.path(f"{DATA}/slow").exists())
 
 
 def propose(system, title, words=""):
@@ -287,6 +303,15 @@ def vote_again(ben):
     ben.open("about:blank")
 
 
+def only_own_copies_are_deleted(system, providers, earlier):
+    system.run("systemctl stop bcai-gov-backup.timer; systemctl start bcai-gov-backup-changes")
+    for _ in range(3):
+        system.run("systemctl start bcai-gov-backup")
+    copies = set(providers.copies.rglob("*.backup"))
+    # A second copy remains if the test spans midnight.
+    assert earlier < copies and len(copies - earlier) <= 2
+
+
 def test_server_loss(context, providers):
     """A site survives a reboot, and the loss of its server during a public and a secret vote."""
     with App(context, SITE) as ben:
@@ -312,10 +337,12 @@ def test_server_loss(context, providers):
                 assert secret.encode() not in readable
 
         with providers.storage(), providers.server("second") as second:
+            earlier = set(providers.copies.rglob("*.backup"))
             restore(second, passphrase)
             providers.await_mail("ben@example.org", RESTORED)
             vote_again(ben)
             assert "restored" in second.run("bcai-gov tally 1")
+            only_own_copies_are_deleted(second, providers, earlier)
             second.reboot()
             await_health(second)
 
@@ -385,6 +412,65 @@ def test_server_direct(context, providers):
         system.run(manual("direct", "rm -f"))
         await_health(system)
         assert system.show("bcai-govd", "AmbientCapabilities") == ""
+
+
+# --- A token and a Safe
+
+def open_the_first_poll(system, guide):
+    guide.section("2. Set up the server").run(system, "setup", *(f"--param={each}" for each in (
+        "standard.delay_ms=0", "treasury.delay_ms=0", "treasury.voting_ms=60000",
+        "treasury.timelock_ms=0", "treasury.late_window_bp=0")))
+    system.run(f"echo {KEYS[0]} | bcai-gov key import wallet --evm")
+    with guide.section("3. Hold the first poll") as step:
+        for command in ("power link", "proposal submit", "wait", "vote", "power verify"):
+            step.run(system, command)
+
+
+def attach_the_safe(system, guide, chain):
+    """Three commands and one transaction of the Safe."""
+    with guide.section("4. Deploy the contracts") as step:
+        payer = printed_row(step.run(system, "chain deploy"), "payer").split()[0]
+        chain.rpc("anvil_setBalance", payer, hex(COIN))
+        deployed = step.run(system, "chain deploy", without="--dry-run")
+    assert "backed up with its new keys, and restarted" in deployed
+    assert system.run(f"find {DATA} /etc/bcai-gov ! -type l ! -user bcai-gov") == ""
+
+    def only_the_module_is_missing():
+        report = step.run(system, "chain doctor", code=6)
+        if re.findall(r"^✗ (\w+)", report, re.M) != ["safe"]:
+            raise Failure(report)
+        return True
+    with guide.section("5. Enable the module") as step:
+        wait_until("the deployment is finalised", 120, only_the_module_is_missing, 3)
+    execute_as_safe(chain, guide.values["SAFE"], FAUCET, printed_row(deployed, "to"),
+                    printed_row(deployed, "data"))
+
+
+def test_server_safe(context, providers):
+    """A DAO attaches its Safe. A new server pays from it with the backup of `chain deploy`."""
+    with token_chain(context, CHAIN_ID) as chain:
+        guide = guide_for_daos(chain, DOMAIN)
+        chain.finalise()
+        with providers.server("first") as first:
+            open_the_first_poll(first, guide)
+            await_health(first)
+            begin_slow_backup(first)
+            attach_the_safe(first, guide, chain)
+            first.run(f"cp $(ls -t {BACKUPS}/*.backup | head -n 1) last; cp {DATA}/backup.pass pass")
+
+        with providers.server("second") as second:
+            shutil.copytree(first.path("/root"), second.path("/root"), dirs_exist_ok=True)
+            with guide.section("Recover") as step:
+                step.run(second, "setup", "--yes", "--passphrase-file", "pass", FILE="last")
+                assert second.path(f"{DATA}/keys/chain.key").exists()
+                wait_until("the chain works", 120, lambda: step.run(second, "chain doctor"), 3)
+            with guide.section("6. Make a first payment") as step:
+                step.run(second, "treasury")
+                step.run(second, "proposal submit", RECIPIENT=FRIEND)
+            second.run("bcai-gov wait proposal 2 voting; bcai-gov vote 2 for --as member")
+            wait_until("the Safe pays", FIVE_MINUTES_S,
+                       lambda: chain.balance(FRIEND) == COIN // 1000, 3)
+            await_health(second)
 
 
 # --- Upgrade

@@ -21,9 +21,9 @@ from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.founders import free_ports
 from lib.output import drain_terminal
-from lib.procedure import Page, Party, row
-from lib.safe import create_safe, execute_as_safe
-from lib.token_power import FAUCET, Token, token_chain
+from lib.procedure import Party, row
+from lib.safe import execute_as_safe
+from lib.token_power import FAUCET, Token, guide_for_daos, token_chain
 
 MICRO, DAY_MS = 10 ** 6, 86400000
 USAGE, CHECK_FAILED = 3, 6
@@ -87,15 +87,7 @@ class Site:
 
     def __init__(self, context: Context, chain: Any, clock: Clock) -> None:
         self.context, self.chain, self.clock = context, chain, clock
-        token = Token(chain, "NoVotesToken", 6)
-        token.mint(FAUCET, MICRO)
-        self.values = {
-            "DOMAIN": "localhost", "URL": chain.url, "CHAIN": chain.id, "TOKEN": token,
-            "USDC": Token(chain, "NoVotesToken", 6), "SAFE": create_safe(chain, FAUCET),
-            "WALLET": "wallet", **{f"GUARD{i}": "0x" + f"{i}" * 40 for i in (1, 2, 3)}}
-        for name in ("SAFE", "GUARD1", "GUARD2", "GUARD3"):
-            chain.rpc("anvil_setBalance", self.values[name], hex(COIN))
-        self.guide = Page("token-and-safe.md", self.values)
+        self.guide = guide_for_daos(chain, "localhost")
         self.root = Party(context.build, f"{context.folder}/root/keys", f"{context.folder}/site")
         self.root.run(f"echo {KEYS[0]} | bcai-gov key import wallet --evm")
 
@@ -142,7 +134,7 @@ class Site:
             chain["open"] for chain in node.rpc("chain.status")))
         with self.guide.section("5. Enable the module") as step:
             assert "✗ safe" in step.run(self.root, "chain doctor", code=CHECK_FAILED)
-        execute_as_safe(self.chain, self.values["SAFE"], FAUCET, row(deployed, "to"),
+        execute_as_safe(self.chain, self.guide.values["SAFE"], FAUCET, row(deployed, "to"),
                         row(deployed, "data"))
 
     def restore(self) -> None:
