@@ -268,14 +268,28 @@ static void cancel(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_CANCELLED, REASON_READING_LOST, now_ms);
 }
 
+/* Without a further extension, the holders who were attested before the outage
+ * would decide alone. A limit within the time that detects an outage turns this
+ * protection off. */
+static bool is_hold_spent(const struct governance *g)
+{
+	return governance_token(g) && g->advance.time_ms >= hold_limit_ms(g) &&
+	       g->params.value[PARAM_POWER_HOLD_MAX_MS] > outage_ms(g) &&
+	       governance_protocol(g, g->advance.height) >=
+		       PROTOCOL_LOST_READINGS &&
+	       open_periods(g) > 0;
+}
+
 bool outage_cancel_lost(struct governance *g)
 {
+	const bool is_spent = is_hold_spent(g);
 	struct period_cursor at = {0};
 
-	if (!g->power.has_lost_reading)
+	if (!g->power.has_lost_reading && !is_spent)
 		return false;
 	for (struct entry *e; (e = next_period(g, &at));) {
-		if (governance_reading(g, e->p.snapshot_epoch)->is_lost) {
+		if (governance_reading(g, e->p.snapshot_epoch)->is_lost ||
+		    (is_spent && needs_probe(g, &e->p))) {
 			cancel(g, e);
 			return true;
 		}

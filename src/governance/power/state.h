@@ -122,7 +122,8 @@ bool outage_postpone(struct governance *g, struct entry *e);
 /* Whether a proposal that is due waits for a probe or for a newer reading. */
 bool outage_delays_opening(const struct governance *g,
 			   const struct proposal *p);
-/* Cancel one open period whose reading is lost. Returns whether it did. */
+/* Cancel one open period whose reading is lost, or whose outage has reached
+ * power.hold_max_ms. Returns whether it did. */
 bool outage_cancel_lost(struct governance *g);
 /* Record that a probe of that time has settled. */
 void outage_note_probe(struct governance *g, uint64_t created_ms);

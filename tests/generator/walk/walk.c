@@ -172,10 +172,15 @@ static void count_shortlist(struct walk *w, const struct governance_event *e)
 
 static void count_loss(struct walk *w, const struct governance_event *e)
 {
-	if (e->kind == EVENT_STATE && e->state == STATE_CANCELLED)
-		w->totals->lost_with_reading +=
-			governance_proposal(w->g, e->proposal)->reason ==
-			REASON_READING_LOST;
+	if (e->kind != EVENT_STATE || e->state != STATE_CANCELLED)
+		return;
+
+	const struct proposal *p = governance_proposal(w->g, e->proposal);
+
+	/* A long outage has the same reason. */
+	w->totals->lost_with_reading +=
+		p->reason == REASON_READING_LOST &&
+		governance_reading(w->g, p->snapshot_epoch)->is_lost;
 }
 
 static void count_opening(struct walk *w, const struct proposal *p)

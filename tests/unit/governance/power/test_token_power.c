@@ -1077,6 +1077,44 @@ static void test_an_outage_uses_no_voting_time(void **state)
 	assert_int_equal(proposal(1)->state, STATE_REJECTED);
 }
 
+/* The only attested holder votes, and no probe settles for almost 3 hours. */
+static void approach_hold_limit(void)
+{
+	net->genesis.protocol = PROTOCOL_LOST_READINGS;
+	set("standard.voting_ms", 10 * MINUTE_MS);
+	set("power.hold_max_ms", 3 * MS_HOUR);
+	network_start();
+	join(0, RICH);
+	open_vote(motion(NULL));
+	assert_int_equal(send_tx(VOTER, ballot(1, CHOICE_FOR)), ERR_OK);
+	pass_time(3 * MS_HOUR - MS_SECOND);
+	assert_int_equal(proposal(1)->state, STATE_VOTING);
+}
+
+static void test_an_endless_outage_decides_nothing(void **state)
+{
+	(void)state;
+	approach_hold_limit();
+	pass_time(MS_HOUR);
+	assert_int_equal(proposal(1)->state, STATE_CANCELLED);
+	assert_int_equal(proposal(1)->reason, REASON_READING_LOST);
+	read_again();
+	join(0, RICH);
+	open_vote(motion(NULL));
+}
+
+static void test_a_probe_before_the_limit_saves_the_vote(void **state)
+{
+	(void)state;
+	approach_hold_limit();
+	settle(probe_page(), 1);
+	for (unsigned i = 0; i < 12; i++) {
+		pass_time(MINUTE_MS);
+		settle(probe_page(), 1);
+	}
+	assert_int_equal(proposal(1)->state, STATE_PASSED);
+}
+
 /* Open a vote of five minutes, and return its end. */
 static uint64_t open_short_vote(void)
 {
@@ -1364,6 +1402,8 @@ TEST_SUITE(test_token_power)
 		TEST(test_no_vote_passes_or_opens_on_a_lost_reading),
 		TEST(test_a_lost_ratification_reverts_its_act),
 		TEST(test_version_10_knows_no_loss),
+		TEST(test_an_endless_outage_decides_nothing),
+		TEST(test_a_probe_before_the_limit_saves_the_vote),
 		TEST(test_attested_power_raises_the_base),
 		TEST(test_a_holder_without_power_cannot_propose),
 		TEST(test_an_excluded_address_cannot_vote),
