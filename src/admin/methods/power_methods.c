@@ -229,6 +229,16 @@ static enum err take_request(struct rpc_call *call, struct power_request *out,
 
 /* --- Handlers --- */
 
+static void put_fallback(json_t *o, const struct governance *g)
+{
+	const struct reading *r = governance_live_reading(g, 0);
+
+	for (uint32_t i = 1; r && r->is_lost; i++)
+		r = governance_live_reading(g, i);
+	if (r)
+		json_put(o, "fallback", json_count(r->epoch));
+}
+
 enum err rpc_POWER_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -259,6 +269,8 @@ enum err rpc_POWER_GET_handler(struct rpc_call *call)
 				 g,
 				 ledger_last_block(call_ledger(call))->height +
 					 1) >= PROTOCOL_SITE_GRANTS));
+	if (reading && reading->is_lost)
+		put_fallback(o, g);
 	call->result = o;
 	return ERR_OK;
 }
@@ -288,6 +300,18 @@ static json_t *retry_value(enum power_state state)
 					  : json_null();
 }
 
+/* A revocation, and a grant in a lost reading, settle without power. */
+static bool has_power(const struct governance *g,
+		      const struct power_request *request)
+{
+	const struct holder *holder =
+		governance_find_holder(g, NULL, &request->entry.address);
+	uint64_t unused = 0;
+
+	return request->entry.grant.kind == GRANT_LINK && holder &&
+	       holder_power_in(holder, request->reading, &unused);
+}
+
 static json_t *progress_value(const struct rpc_call *call,
 			      const struct power_request *request,
 			      const struct power_progress *p)
@@ -307,7 +331,7 @@ static json_t *progress_value(const struct rpc_call *call,
 	json_put(o, "reading", json_count(request->reading));
 	json_put(o, "power",
 		 is_low || (p->state == POWER_ATTESTED &&
-			    request->entry.grant.kind == GRANT_LINK)
+			    has_power(call_governance(call), request))
 			 ? json_u64(p->power)
 			 : json_null());
 	json_put(o, "minimum",

@@ -63,6 +63,9 @@ static const struct rpc_field POWER_GET_RESULT[] = {
 	 "Selected reading; null before the first"},
 	{"site_grants", "boolean", UNIT_NONE,
 	 "Whether grants can name a site and be revoked"},
+	{"fallback", "number or absent", UNIT_ID,
+	 "If the selected reading is lost: the newest reading in which power "
+	 "can still be attested"},
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -140,7 +143,8 @@ static const struct rpc_field POWER_REQUEST_RESULT[] = {
 	{"address", "address", UNIT_ADDRESS, "Address of the holder"},
 	{"reading", "number", UNIT_ID, "Number of the reading"},
 	{"power", "decimal or null", UNIT_TOKENS,
-	 "Voting power; null unless the state is attested or no_power"},
+	 "Voting power; null unless the state is attested or no_power, and for "
+	 "a grant that has settled without power in a lost reading"},
 	{"minimum", "decimal or null", UNIT_TOKENS,
 	 "Voting power that a new holder needs; null unless the state is "
 	 "no_power"},

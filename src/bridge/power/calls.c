@@ -225,6 +225,12 @@ static enum err look_up(struct power_work *w, uint64_t *out,
 		withhold_probes(w, reading->epoch);
 	if (e)
 		return e;
+	/* The cache entry limits the rate of the address's grants. */
+	if (reading->is_lost) {
+		finish(call, ERR_OK, 0);
+		*out = call->power;
+		return ERR_OK;
+	}
 	call->reading = reading->epoch;
 	call->is_probe = window > 0;
 	call->request = token_request_votes(w->token, address,

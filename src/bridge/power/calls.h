@@ -47,7 +47,8 @@ void power_calls_fini(struct power_calls *calls);
 /* Start the queued calls that are due. */
 void power_calls_send(struct power_work *w);
 
-/* The power of an address in a reading. */
+/* The power of an address in a reading. A lost reading needs no call, because
+ * the ledger ignores that power. */
 enum err power_call_votes(struct power_work *w, uint64_t *out,
 			  const struct reading *reading,
 			  const struct evm_address *address,

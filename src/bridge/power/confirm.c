@@ -194,7 +194,7 @@ static enum err check_entry(struct pass *p, uint32_t index,
 				     &p->payer);
 	if (e == ERR_BUSY)
 		note_call(p, index, &entry->address);
-	if (!e && power != entry->power) {
+	if (!e && !reading->is_lost && power != entry->power) {
 		reject(p, index, "a holder's voting power");
 		return ERR_CHAIN_ANSWER;
 	}

@@ -81,6 +81,16 @@ static bool has_grant(const struct holder *holder,
 			   holder->issued_s >= entry->grant.issued_s));
 }
 
+/* In a lost reading, only the grant can take effect. */
+static bool is_grant_only(const struct power_work *w, uint32_t epoch,
+			  const struct power_entry *entry)
+{
+	const struct reading *reading =
+		governance_reading(power_governance(w), epoch);
+
+	return entry->has_grant && reading && reading->is_lost;
+}
+
 bool power_entry_has_settled(const struct power_work *w, uint32_t reading,
 			     const struct power_entry *entry)
 {
@@ -89,7 +99,8 @@ bool power_entry_has_settled(const struct power_work *w, uint32_t reading,
 	uint64_t power = 0;
 
 	return has_grant(holder, entry) &&
-	       holder_power_in(holder, reading, &power);
+	       (holder_power_in(holder, reading, &power) ||
+		is_grant_only(w, reading, entry));
 }
 
 /* Check the request against the state, and remove a grant that has settled.
@@ -116,7 +127,8 @@ static enum err check_state(const struct power_work *w, uint64_t *power,
 
 		if (e)
 			return e;
-		if (holder_power_in(holder, r->reading, power))
+		if (holder_power_in(holder, r->reading, power) ||
+		    is_grant_only(w, r->reading, &r->entry))
 			return ERR_ALREADY_KNOWN;
 		r->entry = (struct power_entry){.address = r->entry.address};
 	}

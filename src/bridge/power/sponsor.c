@@ -227,6 +227,10 @@ static enum err advance(struct power_work *w, struct sponsored *s,
 {
 	if (s->refusal || s->stage == STAGE_READY)
 		return s->refusal;
+	/* A screening on a lost reading would fail, and pause all others. */
+	if (governance_reading(power_governance(w), s->request.reading)
+		    ->is_lost)
+		can_screen = false;
 	if (s->stage != STAGE_WAITING) {
 		const enum err e = check(w, s);
 

@@ -45,7 +45,9 @@ static void show_attested(struct cli *cli, const json_t *holder)
 	       "\n",
 	       cli->words[0], json_get_text(holder, "address"),
 	       show_time(json_get_number(holder, "expires_ms")),
-	       show_tokens(json_get_text(holder, "power")),
+	       *json_get_text(holder, "power")
+		       ? show_tokens(json_get_text(holder, "power"))
+		       : "unknown",
 	       json_get_number(holder, "reading"));
 }
 

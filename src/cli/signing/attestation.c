@@ -1,6 +1,7 @@
 #include "cli/signing/attestation.h"
 
 #include "base/clock.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
@@ -257,13 +258,38 @@ static bool has_power(const json_t *holder)
 	return json_is_string(json_object_get(holder, "power"));
 }
 
-static bool is_fulfilled(const struct attestation *order, const json_t *holder)
+/* The result of power.get if the holder's reading is lost, or else NULL. */
+static json_t *find_loss(struct cli *cli, const json_t *holder)
+{
+	json_t *state = rules_lookup(
+		cli, "power.get",
+		cli_params_number("reading",
+				  json_get_number(holder, "reading")));
+
+	if (json_get_flag(json_object_get(state, "reading"), "lost"))
+		return state;
+	json_decref(state);
+	return NULL;
+}
+
+static bool is_lost(struct cli *cli, const json_t *holder)
+{
+	json_t *loss = find_loss(cli, holder);
+	const bool is_found = loss != NULL;
+
+	json_decref(loss);
+	return is_found;
+}
+
+static bool is_fulfilled(struct cli *cli, const struct attestation *order,
+			 const json_t *holder)
 {
 	if (order->grant && order->grant->kind != GRANT_LINK)
 		return json_get_flag(holder, "revoked") &&
 		       json_get_number(holder, "issued_s") >=
 			       order->grant->issued_s;
-	return has_key(holder, order->key) && has_power(holder);
+	return has_key(holder, order->key) &&
+	       (has_power(holder) || (order->grant && is_lost(cli, holder)));
 }
 
 /* Takes `params`, which select the reading. */
@@ -309,11 +335,35 @@ static int request(struct cli *cli, const struct attestation *order,
 	json_decref(*holder);
 	failed = find_holder(cli, order, cli_params_number("reading", reading),
 			     holder);
-	if (failed || is_fulfilled(order, *holder))
+	if (failed || is_fulfilled(cli, order, *holder))
 		return failed;
 	return cli_fail_code(cli, ERR_CHECK_FAILED,
 			     "the node reports the request as attested, "
 			     "but the ledger does not have it for this key");
+}
+
+/* Select an earlier reading if the newest is lost. The grant of a known holder
+ * needs no power, and so no other reading. */
+static int avoid_loss(struct cli *cli, const struct attestation *order,
+		      json_t **holder)
+{
+	if (order->proposal || has_power(*holder) ||
+	    (order->grant && *json_get_text(*holder, "key")))
+		return CLI_EXIT_OK;
+
+	json_t *loss = find_loss(cli, *holder);
+	int failed = CLI_EXIT_OK;
+
+	if (json_object_get(loss, "fallback")) {
+		json_decref(*holder);
+		failed = find_holder(
+			cli, order,
+			cli_params_number("reading",
+					  json_get_number(loss, "fallback")),
+			holder);
+	}
+	json_decref(loss);
+	return failed;
 }
 
 int attestation_obtain(struct cli *cli, const struct attestation *order,
@@ -322,6 +372,8 @@ int attestation_obtain(struct cli *cli, const struct attestation *order,
 	int failed = find_holder(cli, order,
 				 attestation_params(order->proposal), holder);
 
+	if (!failed)
+		failed = avoid_loss(cli, order, holder);
 	if (!failed && !order->grant && !has_key(*holder, order->key))
 		failed = cli_fail_with(
 			cli, ERR_KEY_REPLACED,

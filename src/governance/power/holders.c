@@ -245,6 +245,8 @@ static enum err check_power(const struct governance *g, uint32_t epoch,
 			       "the first request of an address needs a grant");
 	if (holder && holder_power_in(holder, epoch, &known))
 		return ERR_OK;
+	if (reading->is_lost && holder && entry->has_grant)
+		return ERR_OK;
 	if (reading->is_lost)
 		return err_set(text, ERR_NO_READING,
 			       "reading %u is lost; use the next reading",
@@ -436,9 +438,12 @@ void entry_settle(struct governance *g, uint32_t reading,
 
 	struct holder *holder = g->accounts.list[account].holder;
 
+	number_queue_push(&g->power.changed_holders, account + 1);
+	/* Dead values stay too, because the record needs at least one. */
+	if (governance_reading(g, reading)->is_lost)
+		return;
 	drop_dead_powers(g, holder);
 	if (!holder_power_in(holder, reading, &known))
 		add_power(g, holder,
 			  (struct holder_power){reading, entry->power});
-	number_queue_push(&g->power.changed_holders, account + 1);
 }

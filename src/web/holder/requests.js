@@ -1,7 +1,7 @@
 // The requests for the voting power of the key in use, one for each reading of the token.
 import { news } from "../lib/live.js";
 import { session } from "../lib/session.js";
-import { attestPower, isFinal } from "../protocol/token-power.js";
+import { attestPower, isFinal, usableReading } from "../protocol/token-power.js";
 import { client } from "./session.js";
 
 /** @import { PowerStatus, Reading } from "../protocol/token-power.js" */
@@ -76,7 +76,7 @@ const readings = new Map();
  * @returns {Promise<Reading | null>} */
 async function readingOf(proposal, isVoting) {
 	const known = isVoting && proposal && readings.get(proposal);
-	const reading = known || (await client().call("power.get", { proposal })).reading;
+	const reading = known || (await usableReading(client(), proposal));
 	if (isVoting && proposal && reading) readings.set(proposal, reading);
 	return reading;
 }
@@ -95,6 +95,6 @@ export async function powerRequest(entry, proposal, isVoting = true) {
 
 /** Whether the verdict leaves the holder without a vote. @param {PowerStatus} [status] */
 export const lacksPower = (status) =>
-	status?.state === "no_power" || (status?.state === "attested" && !status.power);
+	status?.state === "no_power" || (status?.state === "attested" && status.power === 0n);
 
 /** @typedef {PowerRequest} Request */

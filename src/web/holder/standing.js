@@ -62,5 +62,5 @@ export async function holderStandings(proposal) {
 export async function proposerPower() {
 	const entry = holder();
 	const status = entry && (await powerRequest(entry))?.status;
-	return status?.state === "attested" ? `${status.power}` : undefined;
+	return status?.state === "attested" ? status.power?.toString() : undefined;
 }

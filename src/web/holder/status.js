@@ -16,7 +16,7 @@ export const scaleText = (scale) => t("holder.scaled", { factor: decimal(10n ** 
  * @param {boolean} isShort true on a ballot, which omits the address */
 export function statusText({ status, error, reading, entry }, isPowerless = lacksPower(status), isShort = false) {
 	if (error) return problem(error);
-	if (reading.lost && status?.state !== "attested") return notice("warn", t("holder.lost"));
+	if (reading.lost && !status?.power) return notice("warn", t("holder.lost"));
 	const values = {
 		address: shortKey(entry.grant.address),
 		time: moment(reading.time_ms),

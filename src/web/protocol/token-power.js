@@ -179,6 +179,14 @@ async function submit(client, request) {
 /** @param {PowerStatus} status */
 export const isFinal = ({ state }) => state !== "pending" && state !== "unavailable";
 
+/** The reading of a proposal, or else the newest that is not lost, if there is one.
+ * @param {Client} client @param {number} [proposal] @returns {Promise<Reading | null>} */
+export async function usableReading(client, proposal) {
+	const { reading, fallback } = await client.call("power.get", { proposal });
+	return proposal || fallback === undefined ? reading :
+		(await client.call("power.get", { reading: fallback })).reading;
+}
+
 /**
  * Requests the attestation of a holder's voting power, and repeats the request until the state
  * is `attested`, `no_power` or `refused`. After `attested`, `client.send` can use the key.
@@ -192,7 +200,7 @@ export const isFinal = ({ state }) => state !== "pending" && state !== "unavaila
  * @returns {Promise<PowerStatus>}
  */
 export async function attestPower(client, key, grant, { proposal, reading, onStatus, signal } = {}) {
-	const number = reading ?? (await client.call("power.get", { proposal })).reading?.number;
+	const number = reading ?? (await usableReading(client, proposal))?.number;
 	if (number === undefined)
 		throw new Refusal("no_reading", "the validators have not read the token yet");
 	const request = await signRequest(client, key, grant, number);
@@ -218,10 +226,13 @@ export async function revokeGrant(client, grant, { key, signal, onStatus } = {})
 	if (grant.revoke ? grant.signature === null : key?.account !== grant.key)
 		throw new Refusal("bad_grant", "a revocation needs the wallet's signature or the voting key");
 	const sender = key ?? await keyFromSeed(newSeed());
+	const stored = await client.call("power.holder", { address: grant.address });
 	const revocation = grant.revoke ? grant : { ...await newRevocation(client, grant.address),
-		issued_s: Number((await client.call("power.holder", { address: grant.address })).issued_s) };
+		issued_s: Number(stored.issued_s) };
+	// A known holder can revoke even in a lost reading.
+	const reading = stored.key ? stored.reading : undefined;
 	const { state, reason, text } = await attestPower(client, sender,
-		{ ...revocation, key: sender.account }, { signal, onStatus });
+		{ ...revocation, key: sender.account }, { reading, signal, onStatus });
 	if (state !== "attested")
 		throw new Refusal(reason ?? "no_grant", text);
 }

@@ -176,6 +176,31 @@ def test_a_mint_locks_nobody_out(context: Context, kind: str, minted: int, scale
 
 
 @pytest.mark.slow
+def test_a_lost_reading_stops_no_grant(context: Context) -> None:
+    """The chain replaces the newest reading's block. Holders still link and revoke keys."""
+    clock = SharedClock(context)
+    with token_chain(context) as chain, contextlib.closing(RpcProxy(chain.url)) as proxy:
+        token = Token(chain)
+        ada, ben = (token.fund(Wallet(name), 50) for name in ("ada", "ben"))
+        chain.finalise()
+        net = start_network(context, token, clock=clock, params=[*STEPPED, "power.outage_ms=3000"])
+        node = net.nodes[0]
+        use_endpoints(node, chain.url, proxy.url)
+        first = link(net, ada).data["reading"]
+        block = hex(int(next_reading(net, chain)["block"]))
+        chain.finalise()
+        proxy.lie = lambda method, params, result: (
+            {**result, "hash": "0x" + word(1)}
+            if method == "eth_getBlockByNumber" and params[0] == block else result)
+        wait_until("the reading is lost", 120, lambda: node.cli(
+            "power", "request", "ada", "--timeout", "2").code == 0)
+        expect("the fallback", node.rpc("power.get")["fallback"], first)
+        assert node.cli("power", "revoke", "ada", expect=0).data["revoked"]
+        expect_in("power: unknown", plain(net, "power", "link", "phone", "--evm", "ada-wallet"))
+        expect("a new holder's reading", link(net, ben).data["reading"], first)
+
+
+@pytest.mark.slow
 def test_an_upgrade_lifts_the_configured_supply(context: Context) -> None:
     """Protocol version 11 admits a refused holder to a vote that is already open."""
     clock = SharedClock(context)

@@ -847,6 +847,27 @@ static void test_a_lost_ratification_reverts_its_act(void **state)
 		governance_params(gov())->value[PARAM_PROPOSAL_MAX_OPEN], 3);
 }
 
+/* The holder's only value is in a reading that is no longer live. */
+static void test_grants_settle_in_a_lost_reading(void **state)
+{
+	(void)state;
+	net->genesis.protocol = PROTOCOL_LOST_READINGS;
+	network_start();
+	join(0, RICH);
+	read_again();
+	read_again();
+	settle(loss_page(2), 1);
+	attest(2, revocation(0, VOTER + 5, GRANT_REVOCATION));
+	assert_true(holder_is_revoked(holder_of(0)));
+	pass_time(MS_SECOND);
+	attest(2, granted(0, RICH, VOTER + 1));
+	assert_false(holder_is_revoked(holder_of(0)));
+	assert_int_equal(power_of(0, 2), NONE);
+	assert_int_equal(check_entry(plain(0, RICH)), ERR_NO_READING);
+	join(1, RICH);
+	assert_null(holder_of(1));
+}
+
 static void test_version_10_knows_no_loss(void **state)
 {
 	(void)state;
@@ -1402,6 +1423,7 @@ TEST_SUITE(test_token_power)
 		TEST(test_no_vote_passes_or_opens_on_a_lost_reading),
 		TEST(test_a_lost_ratification_reverts_its_act),
 		TEST(test_version_10_knows_no_loss),
+		TEST(test_grants_settle_in_a_lost_reading),
 		TEST(test_an_endless_outage_decides_nothing),
 		TEST(test_a_probe_before_the_limit_saves_the_vote),
 		TEST(test_attested_power_raises_the_base),
