@@ -286,7 +286,8 @@ static bool base_is_true(const struct governance *g, const struct proposal *p)
 	const uint64_t base = r->attested > supply ? r->attested : supply;
 	const uint64_t total = p->total.power.tokens;
 
-	if (r->is_lost && !gets_lost(r))
+	if ((r->is_lost && !gets_lost(r)) ||
+	    p->conditions.power_scale != r->point.scale)
 		return false;
 	return p->state == STATE_VOTING ? total == base
 					: total >= supply && total <= base;

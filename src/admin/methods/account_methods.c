@@ -1,5 +1,6 @@
 /* Accounts, and totals over all of them and their proposals. */
 #include "admin/methods/values.h"
+#include "admin/methods/power_methods.h"
 #include "admin/server/rows.h"
 #include "governance/accounts/budget.h"
 
@@ -165,6 +166,7 @@ enum err rpc_VOTER_GET_handler(struct rpc_call *call)
 	json_put(o, "proposals_open", json_count(a->open));
 	json_put(o, "drafts", json_count(a->drafts));
 	json_put_flag(o, "power_unknown", holding.is_unknown);
+	json_put_scale(o, holding.scale);
 	call->result = o;
 	return ERR_OK;
 }
@@ -185,6 +187,7 @@ static json_t *holder_value(const struct governance *g, uint32_t account)
 	if (a->maturing > 0)
 		json_put(o, "stake_maturing", json_u64(a->maturing));
 	json_put_flag(o, "power_unknown", holding.is_unknown);
+	json_put_scale(o, holding.scale);
 	return o;
 }
 

@@ -1,5 +1,6 @@
 /* Proposals, tallies and parameters: read from the ledger directly. */
 #include "admin/json/action_json.h"
+#include "admin/methods/power_methods.h"
 #include "admin/json/call_json.h"
 #include "admin/server/server.h"
 
@@ -108,6 +109,7 @@ static json_t *sums_value(const struct proposal *p,
 	hidden_put_privacy(o, p);
 	json_put_call(o, p);
 	json_put_attendance(o, p, (uint64_t)r.base);
+	json_put_scale(o, p->conditions.power_scale);
 	return o;
 }
 

@@ -1,5 +1,6 @@
 /* Lists of proposals and of ballots, by pages, from indexes. */
 #include "admin/methods/ballot_lookup.h"
+#include "admin/methods/power_methods.h"
 #include "admin/methods/election_methods.h"
 #include "admin/methods/values.h"
 #include "admin/schema/enums.h"
@@ -322,6 +323,7 @@ static enum err push_ballot(struct rpc_call *call, json_t *list,
 		json_t *o = row(call, p, account, &b);
 
 		e = call_put_counted(call, o, p, account, &b);
+		json_put_scale(o, p->conditions.power_scale);
 		json_push(list, o);
 	}
 	free(raw.data);

@@ -28,6 +28,12 @@ json_t *voting_token_value(const struct power_token *token)
 	return o;
 }
 
+void json_put_scale(json_t *o, uint8_t scale)
+{
+	if (scale > 0)
+		json_put(o, "scale", json_count(scale));
+}
+
 json_t *reading_value(const struct reading *reading)
 {
 	const struct reading_point *point = &reading->point;
@@ -41,8 +47,7 @@ json_t *reading_value(const struct reading *reading)
 	json_put(o, "base", json_u64(point->base));
 	json_put(o, "attested", json_u64(reading->attested));
 	json_put(o, "holders", json_count(reading->holders));
-	if (point->scale > 0)
-		json_put(o, "scale", json_count(point->scale));
+	json_put_scale(o, point->scale);
 	json_put_flag(o, "lost", reading->is_lost);
 	return o;
 }
@@ -70,6 +75,7 @@ json_t *token_holder_value(const struct evm_address *address,
 				 holder_power_in(holder, reading->epoch, &power)
 			 ? json_u64(power)
 			 : json_null());
+	json_put_scale(o, reading ? reading->point.scale : 0);
 	json_put_flag(o, "revoked", holder && holder_is_revoked(holder));
 	return o;
 }
@@ -323,6 +329,8 @@ static json_t *progress_value(const struct rpc_call *call,
 		[POWER_UNAVAILABLE] = "unavailable",
 		[POWER_REFUSED] = "refused",
 	};
+	const struct reading *reading =
+		governance_reading(call_governance(call), request->reading);
 	const bool is_low = p->state == POWER_TOO_LITTLE;
 	json_t *o = json_object();
 
@@ -346,6 +354,7 @@ static json_t *progress_value(const struct rpc_call *call,
 				      ? error_info(p->reason)->sentence
 				      : p->text.text));
 	json_put(o, "retry_after_ms", retry_value(p->state));
+	json_put_scale(o, reading ? reading->point.scale : 0);
 	return o;
 }
 

@@ -14,4 +14,7 @@ json_t *token_holder_value(const struct evm_address *address,
 			   const struct holder *holder,
 			   const struct reading *reading);
 
+/* Add "scale" to an object with voting power, unless the scale is 0. */
+void json_put_scale(json_t *o, uint8_t scale);
+
 #endif

@@ -2,6 +2,7 @@
  * and vote.get. */
 #include "admin/methods/ballot_lookup.h"
 
+#include "admin/methods/power_methods.h"
 #include "admin/methods/election_methods.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/delegation/ranking.h"
@@ -47,6 +48,7 @@ static json_t *obstacle_value(struct obstacle x)
 
 /* An account's position on a proposal in any state. */
 struct part {
+	const struct governance *g;
 	const struct proposal *p;
 	uint32_t account;
 	const struct public_key *former_key; /* casts the ballot; or NULL */
@@ -64,8 +66,10 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 	const struct ballot_record *b = &out->ballot;
 	enum err e;
 
-	*out = (struct part){
-		.p = p, .account = account, .standing.total = p->total.power};
+	*out = (struct part){.g = call_governance(call),
+			     .p = p,
+			     .account = account,
+			     .standing.total = p->total.power};
 	e = call_ballot(call, &out->ballot, &out->raw, p->number, account);
 	out->has_voted = e == ERR_OK;
 	if (proposal_is_open(p))
@@ -91,6 +95,9 @@ static json_t *power_value(const struct part *x, const struct power *power)
 
 	json_put(o, "stake", json_u64(power->tokens));
 	json_put(o, "weight", weight_value(x, power));
+	json_put_scale(o, proposal_was_opened(x->p)
+				  ? x->p->conditions.power_scale
+				  : governance_holding(x->g, x->account).scale);
 	return o;
 }
 
@@ -363,6 +370,7 @@ enum err rpc_VOTER_POWER_handler(struct rpc_call *call)
 		 json_u64(put_castable(call, o, account)));
 	put_ended_roles(call, o, account);
 	json_put_flag(o, "power_unknown", holding.is_unknown);
+	json_put_scale(o, holding.scale);
 	return ERR_OK;
 }
 

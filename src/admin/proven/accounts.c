@@ -1,6 +1,7 @@
 /* Expected responses for accounts and their delegations. */
 #include "admin/proven/internal.h"
 
+#include "admin/methods/power_methods.h"
 #include "base/protocol.h"
 #include "governance/accounts/accounts.h"
 #include "ledger/ledger.h"
@@ -151,7 +152,9 @@ static json_t *holder_value(struct proven *s, const struct account_view *a,
 	uint64_t stake;
 
 	json_put_flag(o, "power_unknown", !record_stake(s, &stake, a));
-	expect_absent(o, said, (const char *const[]){"power_unknown", NULL});
+	json_put_scale(o, record_stake_scale(s, a));
+	expect_absent(o, said,
+		      (const char *const[]){"power_unknown", "scale", NULL});
 	json_put(o, "account", json_key(&a->key));
 	json_put(o, "stake", json_u64(stake));
 	json_put(o, "reputation", json_u64(reputation_of(s, a)));

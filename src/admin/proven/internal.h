@@ -144,6 +144,8 @@ struct power_sum record_eligible(struct proven *s);
  * false, with 0, for a holder whose power is unknown. */
 bool record_stake(struct proven *s, uint64_t *out,
 		  const struct account_view *a);
+/* The scale of that amount. SPEC token-power 3.1. */
+uint8_t record_stake_scale(struct proven *s, const struct account_view *a);
 uint64_t record_byte_limit(struct proven *s, const struct account_view *a,
 			   const struct governance_params *params);
 /* Add "token", from the genesis. */

@@ -1,6 +1,7 @@
 /* Expected responses for proposals, tallies and ballots. */
 #include "admin/proven/internal.h"
 
+#include "admin/methods/power_methods.h"
 #include "admin/json/call_json.h"
 #include "admin/json/election_json.h"
 #include "admin/proven/compare.h"
@@ -315,7 +316,8 @@ static json_t *tally_of(struct proven *s, const struct proposal *p,
 	expect_summary(o, p, said);
 	expect_absent(o, said, CALL_FIELDS);
 	expect_privacy(o, p, said);
-	expect_absent(o, said, (const char *const[]){"fixed_end", NULL});
+	expect_absent(o, said,
+		      (const char *const[]){"fixed_end", "scale", NULL});
 	expect_set(o, said);
 	expect_absent(o, said, (const char *const[]){"further", NULL});
 	for (uint32_t i = 0; i < p->rules.further.count; i++)
@@ -516,6 +518,8 @@ static void expect_counted(json_t *o, struct proven *s, struct cast *c,
 	struct governance_key key;
 	struct power delegated = {0};
 
+	json_put_scale(o, c->proposal.conditions.power_scale);
+	expect_absent(o, said, (const char *const[]){"scale", NULL});
 	governance_key_carried(&key, c->proposal.number, c->voter.index);
 	if (!power_is_zero(&c->proposal.tally.carried[c->ballot.choice - 1]))
 		record = vote_record(s, c, &key);

@@ -240,6 +240,7 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 	if (b.marks.size > 0)
 		json_put(o, "marks", json_marks(b.marks));
 	json_put_flag(o, "spoiled", b.spoiled);
+	json_put_scale(o, c->proposal.conditions.power_scale);
 	json_push(c->ballots, o);
 	power_add(&own, &carried);
 	return !c->marks || b.marks.size == 0 ||

@@ -53,17 +53,16 @@ static bool record_newest(struct proven *s, struct reading *out)
 }
 
 static bool record_current_power(struct proven *s, uint64_t *out,
+				 struct reading *reading,
 				 const struct holder *holder)
 {
-	struct reading reading;
-
-	if (!record_newest(s, &reading))
+	if (!record_newest(s, reading))
 		return false;
-	if (holder_power_in(holder, reading.epoch, out))
+	if (holder_power_in(holder, reading->epoch, out))
 		return true;
-	return reading.epoch > 0 && record_status(s).readings > 1 &&
-	       record_latest(s, &reading, reading.epoch - 1) &&
-	       holder_power_in(holder, reading.epoch, out);
+	return reading->epoch > 0 && record_status(s).readings > 1 &&
+	       record_latest(s, reading, reading->epoch - 1) &&
+	       holder_power_in(holder, reading->epoch, out);
 }
 
 /* NULL data unless the account is a holder's. */
@@ -77,7 +76,8 @@ static struct bytes holder_record(struct proven *s,
 		       : (struct bytes){NULL, 0};
 }
 
-bool record_stake(struct proven *s, uint64_t *out, const struct account_view *a)
+static bool find_stake(struct proven *s, uint64_t *out, struct reading *reading,
+		       const struct account_view *a)
 {
 	const struct bytes record = holder_record(s, a);
 	struct holder holder;
@@ -87,10 +87,25 @@ bool record_stake(struct proven *s, uint64_t *out, const struct account_view *a)
 	    !record_is_read(s, !holder_record_read(&holder, record)))
 		return true;
 
-	const bool is_known = record_current_power(s, out, &holder);
+	const bool is_known = record_current_power(s, out, reading, &holder);
 
 	holder_fini(&holder);
 	return is_known;
+}
+
+bool record_stake(struct proven *s, uint64_t *out, const struct account_view *a)
+{
+	struct reading unused;
+
+	return find_stake(s, out, &unused, a);
+}
+
+uint8_t record_stake_scale(struct proven *s, const struct account_view *a)
+{
+	struct reading reading = {0};
+	uint64_t unused;
+
+	return find_stake(s, &unused, &reading, a) ? reading.point.scale : 0;
 }
 
 static bool is_on_council(struct proven *s, const struct public_key *key)
@@ -217,7 +232,7 @@ json_t *expect_token_holder(struct proven *s, const json_t *params,
 	json_t *o = token_holder_value(&address, is_linked ? &holder : NULL,
 				       has_reading ? &reading : NULL);
 
-	expect_absent(o, said, (const char *const[]){"revoked", NULL});
+	expect_absent(o, said, (const char *const[]){"revoked", "scale", NULL});
 	if (is_linked)
 		holder_fini(&holder);
 	return o;

@@ -1,6 +1,7 @@
 /* Descriptors of the methods for accounts and delegations. */
 #include "admin/schema/descriptor.h"
 
+#include "admin/schema/power.h"
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
 
@@ -98,6 +99,7 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	{"drafts", "number", UNIT_COUNT,
 	 "Number of the account's draft proposals"},
 	FIELD_POWER_UNKNOWN(""),
+	FIELD_SCALE(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -125,6 +127,7 @@ static const struct rpc_field VOTER_BALLOTS_RESULT[] = {
 	{"ballots[].weight", "decimal", UNIT_WEIGHT,
 	 "The account's own voting power under the proposal's mechanism, "
 	 "without delegations"},
+	FIELD_SCALE("ballots[]."),
 	{"ballots[].height", "decimal", UNIT_HEIGHT,
 	 "Height of the block that contains the counted ballot"},
 	{"ballots[].changes", "number", UNIT_COUNT,
@@ -221,6 +224,7 @@ static const struct rpc_field VOTER_POWER_RESULT[] = {
 	 "A delegate or guardian who is no longer a member; absent if there "
 	 "is none"},
 	FIELD_POWER_UNKNOWN(""),
+	FIELD_SCALE(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -369,6 +373,7 @@ static const struct rpc_field VOTER_LIST_RESULT[] = {
 	 "Stake that does not count in votes yet, in micro-tokens; absent if "
 	 "there is none"},
 	FIELD_POWER_UNKNOWN("voters[]."),
+	FIELD_SCALE("voters[]."),
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

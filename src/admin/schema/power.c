@@ -33,7 +33,8 @@ const struct rpc_field READING_FIELDS[] = {
 	{"live", "boolean", UNIT_NONE, "Whether further power can be attested"},
 	{"scale", "number or absent", UNIT_COUNT,
 	 "Present if the supply has outgrown the unit of voting power: amounts "
-	 "of this reading and its votes are divided by 10 to this power"},
+	 "of this reading and its votes are divided by 10 to this power",
+	 CSV_OMITTED},
 	{"lost", "boolean or absent", UNIT_NONE,
 	 "True if the validators can no longer read it, which cancels its open "
 	 "votes"},
@@ -102,6 +103,7 @@ static const struct rpc_field POWER_HOLDER_RESULT[] = {
 	{"revoked", "boolean or absent", UNIT_NONE,
 	 "True if the grant was revoked. `key` is then the account key, which "
 	 "cannot sign"},
+	FIELD_SCALE(""),
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -154,6 +156,7 @@ static const struct rpc_field POWER_REQUEST_RESULT[] = {
 	 "Explanation; empty if the state is attested or pending"},
 	{"retry_after_ms", "number or null", UNIT_DURATION,
 	 "Time after which to repeat the request; null if the state is final"},
+	FIELD_SCALE(""),
 	FIELDS_END};
 
 RPC_METHOD(POWER_REQUEST, "power.request", RPC_READ, RPC_PUBLIC,

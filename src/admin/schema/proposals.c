@@ -1,6 +1,7 @@
 /* Descriptors of the methods for proposals and their ballots. */
 #include "admin/schema/descriptor.h"
 
+#include "admin/schema/power.h"
 #include "admin/schema/election_fields.h"
 #include "admin/schema/hidden_fields.h"
 #include "admin/schema/call_fields.h"
@@ -364,6 +365,7 @@ static const struct rpc_field VOTE_LIST_RESULT[] = {
 	{"votes[].weight", "decimal", UNIT_WEIGHT,
 	 "The voter's own voting power under the proposal's mechanism, without "
 	 "delegations"},
+	FIELD_SCALE("votes[]."),
 	{"votes[].stake", "decimal", UNIT_TOKENS,
 	 "The voter's stake at the voting-power snapshot, in micro-tokens"},
 	{"votes[].reputation", "decimal", UNIT_POINTS,

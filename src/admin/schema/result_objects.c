@@ -166,6 +166,7 @@ static const struct rpc_field TALLY[] = {
 	 "must pass "
 	 "(authority.md 1.1); absent if there are none"},
 	FIELDS_CALL,
+	FIELD_SCALE(""),
 	FIELDS_ITEM,
 	{"attendance", "object or absent", UNIT_NONE,
 	 "The condition for a short vote to end on time; absent once it was "
@@ -697,6 +698,7 @@ static const struct rpc_field BALLOT[] = {
 	{"stake", "decimal", UNIT_TOKENS,
 	 "The account's own stake at the voting-power snapshot, in "
 	 "micro-tokens"},
+	FIELD_SCALE(""),
 	{"weight", "decimal", UNIT_WEIGHT,
 	 "The account's own voting power under the proposal's mechanism, "
 	 "without delegations"},
@@ -730,6 +732,7 @@ static const struct rpc_field STANDING[] = {
 	 "neither submitted nor in voting and the account has no ballot"},
 	{"own.stake", "decimal", UNIT_TOKENS,
 	 "The account's own stake, in micro-tokens"},
+	FIELD_SCALE("own."),
 	{"own.weight", "decimal", UNIT_WEIGHT,
 	 "The account's own voting power under the proposal's mechanism"},
 	{"ballot", "ballot or null", UNIT_NONE,
@@ -761,6 +764,7 @@ static const struct rpc_field STANDING[] = {
 	 "thousands of delegations, which are counted only when it votes"},
 	{"borrowed.stake", "decimal", UNIT_TOKENS,
 	 "Stake delegated to the account, in micro-tokens"},
+	FIELD_SCALE("borrowed."),
 	{"borrowed.weight", "decimal", UNIT_WEIGHT,
 	 "Voting power delegated to the account, before the delegation cap"},
 	{"borrowed.counted", "decimal", UNIT_WEIGHT,

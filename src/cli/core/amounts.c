@@ -1,6 +1,7 @@
 #include "cli/core/amounts.h"
 
 #include "cli/core/input.h"
+#include "cli/core/render.h"
 #include "ledger/genesis.h"
 
 #include <stdio.h>
@@ -97,4 +98,29 @@ unsigned amounts_places(enum field_unit unit)
 
 	return token ? (unsigned)(token->decimals - token->unit_exponent)
 		     : field_unit_places(unit);
+}
+
+const char *amounts_unscale(const char *digits, const json_t *o)
+{
+	static char product[U256_TEXT_BYTES + POWER_SCALE_MAX];
+	const uint64_t scale = json_get_number(o, "scale");
+
+	if (scale == 0 || digits[0] < '1' || digits[0] > '9')
+		return digits;
+	if (scale > POWER_SCALE_MAX)
+		return "";
+	(void)snprintf(product, sizeof(product), "%s%0*d", digits, (int)scale,
+		       0);
+	return product;
+}
+
+const char *amounts_show_power(const char *digits, const json_t *o)
+{
+	return show_tokens(amounts_unscale(digits, o));
+}
+
+bool amounts_is_power(enum field_unit unit)
+{
+	return unit == UNIT_TOKENS || unit == UNIT_VOTING_STAKE ||
+	       unit == UNIT_WEIGHT;
 }

@@ -28,4 +28,12 @@ const char *amounts_symbol(void);
 /* The decimal places of a field with this unit. */
 unsigned amounts_places(enum field_unit unit);
 
+/* Multiply voting power by the "scale" of its object `o`, which may be NULL.
+ * The result is valid until the next call. */
+const char *amounts_unscale(const char *digits, const json_t *o);
+/* The same, in whole tokens. */
+const char *amounts_show_power(const char *digits, const json_t *o);
+/* Whether a scale applies to a field with this unit. */
+bool amounts_is_power(enum field_unit unit);
+
 #endif

@@ -65,6 +65,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "treasury_calls",
 					   "simulation.traced",
 					   "simulation.tokens",
+					   "scale",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

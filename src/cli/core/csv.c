@@ -40,6 +40,7 @@ struct part {
 	const json_t *value;
 	const json_t *parent;
 	const json_t *election; /* enclosing object of an election, or NULL */
+	const json_t *scaled;	/* enclosing object that sets the scale */
 };
 
 static bool is(const char *path, const char *member)
@@ -228,6 +229,12 @@ static void put_cell(const struct row *row, const struct part *p,
 	} else if (unit == UNIT_ACCOUNT && is_holder(row->cli, p->value)) {
 		json_put(row->cells, name,
 			 text_cell(show_holder(json_string_value(p->value))));
+	} else if (amounts_is_power(unit) && json_is_string(p->value)) {
+		json_t *amount = json_string(amounts_unscale(
+			json_string_value(p->value), p->scaled));
+
+		json_put(row->cells, name, cell_of(row->cli, amount, unit));
+		json_decref(amount);
 	} else if (unit == UNIT_MARKS) {
 		json_put(row->cells, name, text_cell(choice_marks(p->value)));
 	} else {
@@ -326,6 +333,10 @@ static void flatten_parts(const struct row *row, const struct part *p)
 	below.parent = p->value;
 	if (choice_in_election(p->value))
 		below.election = p->value;
+	/* A vote has its own reading, which may have no scale. */
+	if (json_object_get(p->value, "scale") ||
+	    json_object_get(p->value, "proposal"))
+		below.scaled = p->value;
 	json_object_foreach ((json_t *)(uintptr_t)p->value, member,
 			     below.value) {
 		join(below.header, p->header, member);

@@ -1,6 +1,7 @@
 /* Tables with aligned columns. */
 #include "cli/core/render.h"
 
+#include "cli/core/amounts.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "cli/core/newer.h"
@@ -123,6 +124,10 @@ static const char *unit_text(struct cli *cli, const json_t *row,
 
 	if (unit == UNIT_NODE)
 		return show_node(row, member);
+	if (amounts_is_power(unit) && json_is_string(value))
+		return show_in_unit(
+			cli, amounts_unscale(json_string_value(value), row),
+			unit);
 	return show_in_unit(cli,
 			    json_is_integer(value) ? digits_of(value)
 						   : json_get_text(row, member),

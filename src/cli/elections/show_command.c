@@ -1,5 +1,6 @@
 /* The command `election show`: the definition, the turnout and the count. */
 #include "cli/elections/fetch.h"
+#include "cli/core/amounts.h"
 #include "cli/elections/marking.h"
 #include "cli/elections/result.h"
 #include "cli/elections/summary.h"
@@ -20,6 +21,21 @@ static const char *weight_unit(const struct fetched_election *e)
 	if (strcmp(mechanism, mechanism_name(MECHANISM_QUADRATIC)) == 0)
 		return "quadratic voting power";
 	return json_get_text(e->state, "weight_unit");
+}
+
+/* The node assumes millionths, but a token has its own unit and scale. */
+static void put_token_unit(json_t *result, const struct fetched_election *e)
+{
+	const json_t *tally = json_object_get(e->proposal.shown, "tally");
+	const uint64_t scale = json_get_number(tally, "scale");
+	const uint64_t places = amounts_places(UNIT_TOKENS);
+
+	json_put(result, "weight_decimals",
+		 json_count(scale < places ? (uint32_t)(places - scale) : 0));
+	if (scale > places)
+		json_put(result, "weight_unit",
+			 json_format("units of %s",
+				     amounts_show_power("1", tally)));
 }
 
 /* The result in the form that result.h takes; only the options before the
@@ -49,6 +65,8 @@ static json_t *named_result(const struct fetched_election *e)
 	json_put(result, "weight_unit", json_cstring(weight_unit(e)));
 	json_object_set(result, "weight_decimals",
 			json_object_get(e->state, "weight_decimals"));
+	if (amounts_symbol())
+		put_token_unit(result, e);
 	return result;
 }
 

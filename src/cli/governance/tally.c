@@ -278,10 +278,13 @@ static void show_rules(struct cli *cli, const json_t *tally)
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
 		printf("\ntoken floor  %s %s, needs %s ",
-		       show_tokens(json_get_text(floor, "reached")),
+		       amounts_show_power(json_get_text(floor, "reached"),
+					  tally),
 		       floor_ballots(tally),
-		       show_decimal(json_get_text(floor, "required"),
-				    amounts_places(UNIT_TOKENS)));
+		       show_decimal(
+			       amounts_unscale(json_get_text(floor, "required"),
+					       tally),
+			       amounts_places(UNIT_TOKENS)));
 		show_verdict(cli, is(tally, "floor", "met"));
 	}
 	putchar('\n');
@@ -386,7 +389,8 @@ static void show_base(const json_t *tally)
 	if (is_supply)
 		printf("power    a holder's votes in the token; 100%% is the "
 		       "supply of %s\n",
-		       show_tokens(json_get_text(eligible, "weight")));
+		       amounts_show_power(json_get_text(eligible, "weight"),
+					  tally));
 	for (size_t i = 0;
 	     !is_supply && i < sizeof(WEIGHTS) / sizeof(WEIGHTS[0]); i++) {
 		if (strncmp(mechanism, WEIGHTS[i].mechanism,
@@ -521,31 +525,8 @@ static const char *overdue_outlook(struct cli *cli)
 			 "resumes";
 }
 
-/* A scaled base is always within a factor of ten of the limit. */
-static void show_token_scale(struct cli *cli, const json_t *o, int indent)
-{
-	const json_t *tally = json_object_get(o, "tally");
-	const json_t *eligible = json_object_get(tally ? tally : o, "eligible");
-
-	if (json_get_number(eligible, "weight") < LIMIT_STAKE_TOTAL / 10 ||
-	    !cli_power_token(cli))
-		return;
-
-	json_t *power = rules_lookup(
-		cli, "power.get",
-		cli_params_number("proposal", json_get_number(o, "proposal")));
-	const uint64_t scale =
-		json_get_number(json_object_get(power, "reading"), "scale");
-
-	if (scale > 0)
-		printf("%-*sall voting power is divided by 10^%u\n", indent,
-		       "scale", (unsigned)scale);
-	json_decref(power);
-}
-
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 {
-	show_token_scale(cli, o, indent);
 	if (strcmp(json_get_text(o, "state"), "voting") != 0)
 		return;
 	show_token_outage(cli, indent);

@@ -442,7 +442,7 @@ static const char *power_cell(struct cli *cli, const json_t *row)
 	(void)cli;
 	return json_get_flag(row, "power_unknown")
 		       ? "unknown"
-		       : show_tokens(json_get_text(row, "stake"));
+		       : amounts_show_power(json_get_text(row, "stake"), row);
 }
 
 static void show_voters(struct cli *cli, const json_t *list)

@@ -1,5 +1,6 @@
 #include "cli/governance/voter_power.h"
 
+#include "cli/core/amounts.h"
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
@@ -17,7 +18,7 @@
 
 static const char *tokens_of(const json_t *o, const char *member)
 {
-	return show_tokens(json_get_text(o, member));
+	return amounts_show_power(json_get_text(o, member), o);
 }
 
 /* In a one-member-one-vote network, the ledger stores each vote as one unit of

@@ -249,11 +249,11 @@ static void check_supply(const struct diagnosis *d)
 	uint64_t base = 0;
 
 	if (d->scale > 0 && is_read)
-		add_finding_warning(
-			d->findings, "supply",
-			"it has outgrown the unit of voting power, so new "
-			"votes show amounts divided by 10^%u",
-			d->scale);
+		add_finding_warning(d->findings, "supply",
+				    "it has outgrown the unit of voting power, "
+				    "so the unit and the minimum stakes of new "
+				    "votes are multiplied by 10^%u",
+				    d->scale);
 	else if (d->scale > 0)
 		add_finding(d->findings, "supply", false,
 			    "it exceeds 2^56 units of voting power; upgrade to "

@@ -1,6 +1,8 @@
 /* The commands `power show` and `power delegate`, which explain and change a
  * wallet's votes in the token. */
 #include "base/arena.h"
+#include "admin/methods/power_methods.h"
+#include "cli/core/amounts.h"
 #include "chain/abi.h"
 #include "chain/token_votes.h"
 #include "chain/values.h"
@@ -173,6 +175,7 @@ static int add_wallet(struct cli *cli, json_t *o,
 			    ? read_balances(&w, reading)
 			    : read_wallet(&w, reading);
 	chain_client_close(&w.client);
+	json_put_scale(w.value, (uint8_t)json_get_number(reading, "scale"));
 	json_put(o, "wallet", e ? json_null() : json_incref(w.value));
 	json_decref(w.value);
 	if (e && cli_option(cli, "endpoint"))
@@ -217,12 +220,16 @@ static void show_wallet(const json_t *wallet)
 
 	if (json_object_get(wallet, "delegate"))
 		printf("balance   %s, delegated to %s\n",
-		       show_tokens(json_get_text(wallet, "balance")),
+		       amounts_show_power(json_get_text(wallet, "balance"),
+					  wallet),
 		       delegate[0] ? delegate : "nobody");
-	printf("votes     %s now", show_tokens(json_get_text(wallet, "votes")));
+	printf("votes     %s now",
+	       amounts_show_power(json_get_text(wallet, "votes"), wallet));
 	if (json_object_get(wallet, "votes_in_reading"))
 		printf(", %s in the reading",
-		       show_tokens(json_get_text(wallet, "votes_in_reading")));
+		       amounts_show_power(
+			       json_get_text(wallet, "votes_in_reading"),
+			       wallet));
 	putchar('\n');
 	if (json_get_text(wallet, "advice")[0])
 		printf("\n%s\n", json_get_text(wallet, "advice"));
@@ -242,8 +249,8 @@ static void show_link(struct cli *cli, const json_t *holder)
 		       show_time(json_get_number(holder, "expires_ms")));
 	else
 		puts("key       none; `bcai-gov power link` links one");
-	printf("attested  %s\n",
-	       power[0] ? show_tokens(power) : "not requested in this reading");
+	printf("attested  %s\n", power[0] ? amounts_show_power(power, holder)
+					  : "not requested in this reading");
 }
 
 static void show_power(struct cli *cli, const json_t *o)
@@ -258,15 +265,13 @@ static void show_power(struct cli *cli, const json_t *o)
 		       json_get_number(reading, "number"),
 		       show_thousands(json_get_text(reading, "block")),
 		       show_time(json_get_number(reading, "time_ms")),
-		       show_tokens(json_get_text(reading, "base")));
+		       amounts_show_power(json_get_text(reading, "base"),
+					  reading));
 	else
 		puts("reading   none yet; see `bcai-gov health`");
 	if (json_get_flag(reading, "lost"))
 		puts("lost      the validators can no longer read this "
 		     "reading");
-	if (json_object_get(reading, "scale"))
-		printf("scale     all amounts are divided by 10^%" PRIu64 "\n",
-		       json_get_number(reading, "scale"));
 	if (json_object_get(o, "holder"))
 		show_link(cli, json_object_get(o, "holder"));
 	if (json_is_object(json_object_get(o, "wallet")))
@@ -313,6 +318,7 @@ static const struct cli_field SHOW_OUTPUT[] = {
 	OUT("wallet.votes", TOKENS),
 	OUT("wallet.votes_in_reading", TOKENS),
 	OUT("wallet.delegate", ADDRESS),
+	OUT_CSV("wallet.scale", COUNT, CSV_OMITTED),
 	OUT_END,
 };
 

@@ -1,6 +1,7 @@
 /* The commands `power link`, `power revoke` and `power request`. SPEC
  * token-power 4. */
 #include "base/clock.h"
+#include "cli/core/amounts.h"
 #include "cli/core/input.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
@@ -46,7 +47,8 @@ static void show_attested(struct cli *cli, const json_t *holder)
 	       cli->words[0], json_get_text(holder, "address"),
 	       show_time(json_get_number(holder, "expires_ms")),
 	       *json_get_text(holder, "power")
-		       ? show_tokens(json_get_text(holder, "power"))
+		       ? amounts_show_power(json_get_text(holder, "power"),
+					    holder)
 		       : "unknown",
 	       json_get_number(holder, "reading"));
 }

@@ -1,5 +1,6 @@
 #include "cli/signing/attestation.h"
 
+#include "cli/core/amounts.h"
 #include "base/clock.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
@@ -105,8 +106,12 @@ static int fail_without_power(struct cli *cli, const json_t *state,
 		err_set(&message, ERR_BELOW_MINIMUM_STAKE,
 			"%.42s had %s of votes when the validators read the "
 			"token%s, but needs %s",
-			address, show_tokens(json_get_text(state, "power")),
-			subject, show_tokens(json_get_text(state, "minimum")));
+			address,
+			amounts_show_power(json_get_text(state, "power"),
+					   state),
+			subject,
+			amounts_show_power(json_get_text(state, "minimum"),
+					   state));
 	err_set(&hint, ERR_BELOW_MINIMUM_STAKE,
 		"tokens count only if they were %s before that reading; "
 		"`bcai-gov power show %.42s%s --endpoint URL` finds the cause",

@@ -35,7 +35,8 @@
 	X(81, bool, awaits_chair, 1)                                           \
 	X(82, bool, is_from_floor, 1)                                          \
 	X(83, uint64_t, countdown_ms, 60000)                                   \
-	X(84, bool, is_advisory, 1)
+	X(84, bool, is_advisory, 1)                                            \
+	X(85, uint8_t, power_scale, 61)
 
 struct vote_conditions {
 #define CONDITION_FIELD(tag, type, field, max) type field;

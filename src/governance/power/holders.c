@@ -52,18 +52,28 @@ const struct holder *governance_find_holder(const struct governance *g,
 	return holder;
 }
 
-bool governance_current_power(const struct governance *g, uint32_t account,
-			      uint64_t *out)
+const struct reading *governance_current_reading(const struct governance *g,
+						 uint32_t account)
 {
 	const struct holder *holder = governance_holder(g, account);
+	uint64_t unused;
 
 	for (uint32_t i = 0; holder && i < 2; i++) {
 		const struct reading *reading = governance_live_reading(g, i);
 
-		if (reading && holder_power_in(holder, reading->epoch, out))
-			return true;
+		if (reading && holder_power_in(holder, reading->epoch, &unused))
+			return reading;
 	}
-	return false;
+	return NULL;
+}
+
+bool governance_current_power(const struct governance *g, uint32_t account,
+			      uint64_t *out)
+{
+	const struct reading *reading = governance_current_reading(g, account);
+
+	return reading && holder_power_in(governance_holder(g, account),
+					  reading->epoch, out);
 }
 
 uint64_t governance_holder_minimum(const struct governance *g, uint64_t now_ms)
@@ -201,11 +211,12 @@ static bool is_on_council(const struct governance *g,
 	return false;
 }
 
-static enum err check_new_account(const struct governance *g,
+static enum err check_new_account(const struct governance *g, uint32_t epoch,
 				  const struct power_entry *entry,
 				  uint64_t now_ms, struct err_text *text)
 {
 	const uint64_t minimum = governance_holder_minimum(g, now_ms);
+	const struct power_token token = reading_token(g, epoch);
 	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
 
 	if (g->accounts.count >= LIMIT_ACCOUNTS)
@@ -215,8 +226,8 @@ static enum err check_new_account(const struct governance *g,
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
 		       "the address had votes of %s; a new voter needs %s",
-		       power_text(has, &g->power.token, entry->power),
-		       power_text(needs, &g->power.token, minimum));
+		       power_text(has, &token, entry->power),
+		       power_text(needs, &token, minimum));
 }
 
 static uint64_t attested_limit(const struct governance *g,
@@ -253,8 +264,9 @@ static enum err check_power(const struct governance *g, uint32_t epoch,
 			       epoch);
 	if (entry->power > attested_limit(g, reading) - reading->attested)
 		return err_set(text, ERR_ABOVE_SUPPLY, "in reading %u", epoch);
-	return account == NO_ACCOUNT ? check_new_account(g, entry, now_ms, text)
-				     : ERR_OK;
+	return account == NO_ACCOUNT
+		       ? check_new_account(g, epoch, entry, now_ms, text)
+		       : ERR_OK;
 }
 
 enum err governance_check_entry(const struct governance *g, uint32_t reading,

@@ -111,6 +111,9 @@ const struct holder *governance_find_holder(const struct governance *g,
  * attested. */
 bool governance_current_power(const struct governance *g, uint32_t account,
 			      uint64_t *out);
+/* The reading of that power, or NULL. */
+const struct reading *governance_current_reading(const struct governance *g,
+						 uint32_t account);
 /* The least power with which an entry creates an account at this time. */
 uint64_t governance_holder_minimum(const struct governance *g, uint64_t now_ms);
 

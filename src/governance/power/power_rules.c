@@ -144,9 +144,11 @@ static enum err refuse_non_holder(struct err_text *text)
 		       "the account belongs to no holder of the token");
 }
 
-static enum err check_least(const struct governance *g, uint64_t power,
-			    uint64_t least, struct err_text *text)
+static enum err check_least(const struct governance *g, uint32_t epoch,
+			    uint64_t power, uint64_t least,
+			    struct err_text *text)
 {
+	const struct power_token token = reading_token(g, epoch);
 	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
 
 	/* Accounts are permanent, so those without power must stay passive. */
@@ -156,8 +158,8 @@ static enum err check_least(const struct governance *g, uint64_t power,
 		return ERR_OK;
 	return err_set(text, ERR_BELOW_MINIMUM_STAKE,
 		       "the address had votes of %s; this requires %s",
-		       power_text(has, &g->power.token, power),
-		       power_text(needs, &g->power.token, least));
+		       power_text(has, &token, power),
+		       power_text(needs, &token, least));
 }
 
 enum err power_check_current(const struct governance *g, uint32_t account,
@@ -170,7 +172,8 @@ enum err power_check_current(const struct governance *g, uint32_t account,
 	if (!governance_current_power(g, account, &power))
 		return err_set(text, ERR_POWER_UNKNOWN, "in reading %u",
 			       power_snapshot_epoch(g));
-	return check_least(g, power, least, text);
+	return check_least(g, governance_current_reading(g, account)->epoch,
+			   power, least, text);
 }
 
 enum err power_check_nominating(const struct governance *g, uint32_t account,
@@ -187,13 +190,14 @@ enum err power_check_nominating(const struct governance *g, uint32_t account,
 			       "in reading %u, which the nominations for "
 			       "election %u use",
 			       p->snapshot_epoch, p->number);
-	return check_least(g, power, least, text);
+	return check_least(g, p->snapshot_epoch, power, least, text);
 }
 
 enum err power_refuse_voter(const struct governance *g, uint32_t account,
 			    const struct proposal *p, struct err_text *text)
 {
 	const struct holder *holder = governance_holder(g, account);
+	const struct power_token token = reading_token(g, p->snapshot_epoch);
 	char has[POWER_TEXT_BYTES], needs[POWER_TEXT_BYTES];
 	uint64_t power;
 
@@ -210,8 +214,8 @@ enum err power_refuse_voter(const struct governance *g, uint32_t account,
 		text, ERR_NOT_ELIGIBLE,
 		"the address had votes of %s at the timepoint of proposal %u, "
 		"and needs %s%s",
-		power_text(has, &g->power.token, power), p->number,
-		power_text(needs, &g->power.token, p->rules.vote_min_stake),
+		power_text(has, &token, power), p->number,
+		power_text(needs, &token, p->rules.vote_min_stake),
 		counts_balances(g)
 			? ""
 			: "; tokens count only if they are delegated");

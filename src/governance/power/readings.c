@@ -115,6 +115,14 @@ const struct reading *governance_reading(const struct governance *g,
 	return entry ? &entry->reading : NULL;
 }
 
+struct power_token reading_token(const struct governance *g, uint32_t epoch)
+{
+	const struct reading *reading = governance_reading(g, epoch);
+
+	return power_token_scaled(&g->power.token,
+				  reading ? reading->point.scale : 0);
+}
+
 bool proposal_has_reading(const struct proposal *p)
 {
 	return proposal_was_opened(p) || (p->state == STATE_SUBMITTED &&
@@ -264,7 +272,11 @@ void power_vote_opened(struct governance *g, struct entry *e)
 {
 	if (!governance_token(g))
 		return;
-	reading_find(g, e->p.snapshot_epoch)->votes++;
+
+	struct reading_entry *entry = reading_find(g, e->p.snapshot_epoch);
+
+	e->p.conditions.power_scale = entry->reading.point.scale;
+	entry->votes++;
 	g->power.open_votes++;
 	outage_note_opening(g, e);
 }

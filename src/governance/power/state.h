@@ -55,6 +55,8 @@ void *power_list_grow(void *list, uint32_t count, size_t element_size);
 
 void power_fini(struct governance *g);
 struct reading_entry *reading_find(const struct governance *g, uint32_t epoch);
+/* The token with the unit of that reading. */
+struct power_token reading_token(const struct governance *g, uint32_t epoch);
 /* Append a reading that is newer than all others. */
 struct reading_entry *reading_add(struct governance *g,
 				  const struct reading *reading);

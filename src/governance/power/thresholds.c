@@ -31,6 +31,8 @@ enum err power_check_slot(const struct governance *g, uint32_t account,
 			  uint32_t open, struct err_text *text)
 {
 	uint64_t least = g->params.value[PARAM_PROPOSAL_MIN_STAKE];
+	const struct power_token token =
+		reading_token(g, power_snapshot_epoch(g));
 	char needs[POWER_TEXT_BYTES];
 	uint64_t power = 0;
 
@@ -47,5 +49,5 @@ enum err power_check_slot(const struct governance *g, uint32_t account,
 	return err_set(text, ERR_TOO_MANY_OPEN,
 		       "the network has %u open proposals, so another requires "
 		       "votes of %s",
-		       open, power_text(needs, &g->power.token, least));
+		       open, power_text(needs, &token, least));
 }

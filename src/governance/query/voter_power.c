@@ -36,6 +36,8 @@ struct holding governance_holding(const struct governance *g, uint32_t account)
 	if (!governance_holder(g, account))
 		return out;
 	out.is_unknown = !governance_current_power(g, account, &out.stake);
+	if (!out.is_unknown)
+		out.scale = governance_current_reading(g, account)->point.scale;
 	out.is_eligible =
 		!out.is_unknown && !a->excluded && out.stake >= min_stake(g);
 	return out;

@@ -41,6 +41,7 @@ struct holding {
 	uint64_t stake;
 	bool is_eligible;
 	bool is_unknown; /* the holder has no current power; `stake` is 0 */
+	uint8_t scale;	 /* of the reading of that power */
 };
 
 struct holding governance_holding(const struct governance *g, uint32_t account);

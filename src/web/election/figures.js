@@ -20,6 +20,7 @@ export function scaled(figure) {
 export function votes({ tally, result }, figure) {
 	if (tally.mechanism === "one-member-one-vote") return decimal(scaled(figure), PLACES);
 	const places = weightPlaces(tally);
+	if (places !== undefined && places <= 0) return decimal(scaled(figure), PLACES + places);
 	if (places) return decimal(figure.split(".")[0], places);
 	const hundredths = (scaled(figure) * 10_000n) / (scaled(result.weight) || 1n);
 	return hundredths || !scaled(figure) ? decimal(hundredths, 2) : `< ${decimal(1, 2)}`;

@@ -8,7 +8,6 @@ import { readRecent } from "../protocol/privacy.js";
 import { provenAccount } from "../protocol/proven.js";
 import { decodeProposal, recordKey } from "../protocol/records.js";
 import { provenReading } from "../protocol/token-power.js";
-import { scaleText } from "./status.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 
@@ -43,7 +42,6 @@ export function readingLine({ proposal, snapshot_height }) {
 					time: moment(reading.block_time_ms),
 					block: decimal(reading.block),
 				}),
-			reading?.scale ? ` ${scaleText(reading.scale)}` : null,
 		);
 	};
 	if (!readings.has(proposal)) prove(proposal).then(draw, () => null);

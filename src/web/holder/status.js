@@ -1,6 +1,6 @@
 // The texts for the states of a request for voting power.
 import { h } from "../lib/dom.js";
-import { decimal, moment, shortKey } from "../lib/format.js";
+import { moment, shortKey } from "../lib/format.js";
 import { tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { fold, notice, quiet } from "../parts/basics.js";
@@ -8,9 +8,6 @@ import { problem } from "../parts/problem.js";
 import { lacksPower } from "./requests.js";
 
 /** @import { Request } from "./requests.js" */
-
-/** @param {number} scale of a reading */
-export const scaleText = (scale) => t("holder.scaled", { factor: decimal(10n ** BigInt(scale)) });
 
 /** @param {Request} request @param {boolean} [isPowerless]
  * @param {boolean} isShort true on a ballot, which omits the address */
@@ -20,12 +17,12 @@ export function statusText({ status, error, reading, entry }, isPowerless = lack
 	const values = {
 		address: shortKey(entry.grant.address),
 		time: moment(reading.time_ms),
-		amount: tokens(status?.power ?? 0),
+		amount: tokens(status?.power ?? 0, reading.scale),
 	};
 	if (isPowerless) {
 		const minimum =
 			status?.power && status.minimum
-				? ` ${t("wallet.tooLittle", { amount: tokens(status.minimum) })}`
+				? ` ${t("wallet.tooLittle", { amount: tokens(status.minimum, reading.scale) })}`
 				: "";
 		return notice(
 			"warn",
@@ -34,8 +31,7 @@ export function statusText({ status, error, reading, entry }, isPowerless = lack
 	}
 	switch (status?.state) {
 		case "attested":
-			return h("p", "", t(isShort ? "ballot.own" : "holder.power", values),
-				reading.scale ? ` ${scaleText(reading.scale)}` : null);
+			return h("p", "", t(isShort ? "ballot.own" : "holder.power", values));
 		case "unavailable":
 			return notice(
 				"warn",

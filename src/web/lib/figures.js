@@ -6,9 +6,9 @@ import { CHOICES } from "./units.js";
 /** @import { Integer } from "./format.js" */
 
 /** The decimals of voting power in tokens or reputation points.
- * @param {{mechanism: string}} tally @returns {number | undefined} */
-export const weightPlaces = ({ mechanism }) =>
-	({ "token-weighted": TOKEN_PLACES, "reputation-weighted": POINT_PLACES })[mechanism];
+ * @param {{mechanism: string, scale?: number}} tally @returns {number | undefined} */
+export const weightPlaces = ({ mechanism, scale = 0 }) =>
+	({ "token-weighted": TOKEN_PLACES - scale, "reputation-weighted": POINT_PLACES })[mechanism];
 
 /** Whether voting power has no unit that a reader knows.
  * @param {Tally} tally */

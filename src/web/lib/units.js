@@ -43,24 +43,24 @@ const counted = (unit, value, places) =>
 		count: Number(value) / 10 ** places,
 	});
 
-/** @param {Integer} value */
-export const tokens = (value) => counted("unit.tokens", value, TOKEN_PLACES);
+/** @param {Integer} value @param {number} [scale] of its reading of the token */
+export const tokens = (value, scale = 0) => counted("unit.tokens", value, TOKEN_PLACES - scale);
 
 /** @param {Integer} value */
 export const points = (value) => counted("unit.points", value, POINT_PLACES);
 
 /** Formats stake as tokens, or as votes on a one-member-one-vote network.
- * @param {Integer} stake */
-export const power = (stake) =>
-	session.oneVoteEach ? counted("unit.votes", stake, 0) : tokens(stake);
+ * @param {Integer} stake @param {number} [scale] */
+export const power = (stake, scale) =>
+	session.oneVoteEach ? counted("unit.votes", stake, 0) : tokens(stake, scale);
 
 /** Formats voting power in a vote. Raw quadratic and hybrid values mean
  * nothing to a reader, so they are shown as a share of the total.
  * @param {Integer} value @param {Tally} tally */
-export function weight(value, { eligible, mechanism }) {
+export function weight(value, { eligible, mechanism, scale }) {
 	if (mechanism === "one-member-one-vote")
 		return counted("unit.votes", value, 0);
-	if (mechanism === "token-weighted") return tokens(value);
+	if (mechanism === "token-weighted") return tokens(value, scale);
 	return mechanism === "reputation-weighted"
 		? points(value)
 		: t("unit.share", { share: percent(value, eligible.weight) });

@@ -246,8 +246,8 @@ export default async function propose({ args, query }) {
 			notice(
 				"warn",
 				t("propose.tooLittle", {
-					needed: tokens(least),
-					amount: tokens(own),
+					needed: tokens(least, voter.scale),
+					amount: tokens(own, voter.scale),
 				}),
 			),
 		];

@@ -152,8 +152,8 @@ function conditionsOfSet(tally) {
 				t("tally.floor"),
 				floor.met,
 				participation(tally, true, {
-					needed: tokens(floor.required),
-					reached: floor.reached === null ? hidden : tokens(floor.reached),
+					needed: tokens(floor.required, tally.scale),
+					reached: floor.reached === null ? hidden : tokens(floor.reached, tally.scale),
 				}),
 			),
 	);
@@ -164,7 +164,7 @@ export const conditions = (tally) => [
 	conditionsOfSet(tally),
 	...(tally.further ?? []).flatMap((set) => [
 		h("p", "", t("tally.further"), " ", term("counting", set.mechanism)),
-		conditionsOfSet({ ...set, election: tally.election }),
+		conditionsOfSet({ ...set, election: tally.election, scale: tally.scale }),
 	]),
 ];
 
@@ -205,6 +205,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		rest.continued_from_ms,
 		rest.lost_from_ms,
 		rest.quorum_halvings,
+		rest.scale,
 		rest.would_pass,
 		...(rest.further ?? []).map(essence),
 	].join();

@@ -31,7 +31,7 @@ export async function profilePage(key, roster) {
 		facts(
 			[t("member.joined"), entry.joined_ms && moment(entry.joined_ms)],
 			[t("registrar.expires"), state === "invited" && moment(entry.expires_ms ?? null)],
-			[t("power.own"), !session.oneVoteEach && power(voter.stake_mature)],
+			[t("power.own"), !session.oneVoteEach && power(voter.stake_mature, voter.scale)],
 			[t("member.delegated"), Number(delegated) > 0 && power(delegated)],
 		),
 		rosterNotice(roster),

@@ -43,6 +43,7 @@ export function readConditions(reader) {
 		is_from_floor: take(82) > 0n,
 		countdown_ms: Number(take(83)),
 		is_advisory: take(84) > 0n,
+		power_scale: Number(take(85)),
 	};
 	demandKnown(next === 0, "unknown condition of a vote");
 	return conditions;

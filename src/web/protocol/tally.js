@@ -110,6 +110,7 @@ function callOf({ rules, conditions, ends_ms }, { choices, eligible: { weight: b
 			? { lost_from_ms: `${conditions.lost_from_ms}`, restored_ms: `${conditions.restored_ms}` }
 			: {},
 		...quorum_halvings ? { quorum_halvings } : {},
+		...conditions.power_scale ? { scale: conditions.power_scale } : {},
 		...rules.fixed_end && ends_ms && !needsAttendance ? { fixed_end: true } : {},
 		...needsAttendance ? { attendance: { required, reached, met: reached >= required } } : {},
 	};

@@ -169,10 +169,32 @@ def test_a_mint_locks_nobody_out(context: Context, kind: str, minted: int, scale
         net.wait_state(net.propose("ada"), "voting")
         net.nodes[0].cli("vote", "1", "for", "--as", "ada", expect=0)
         expect("the ballot", weights(net, 1)["for"], minted // 10 ** scale)
-        for words in (["tally", "1"], ["power", "show"], ["chain", "doctor"]):
-            expect(words, f"10^{scale}" in plain(net, *words), scale > 0)
+        expect("the warning", f"10^{scale}" in plain(net, "chain", "doctor"), scale > 0)
         wait_proven(net.nodes[0])
+        lists = [["voter", "list"], ["voter", "power", ada.address, "1"],
+                 ["voter", "show", ada.address], ["power", "show", ada.address]]
+        for words in lists:
+            expect_in(f" {minted:,} TEST", plain(net, *words))
+        for words in (*lists, ["tally", "1"], ["vote", "list", "1"],
+                      ["voter", "ballots", ada.address]):
+            sheet = plain(net, *words, "-o", "csv")
+            expect(sheet, (str(minted) in sheet, "scale" in sheet), (True, False))
+            expect(words, '"scale"' in Member(net)(*words).out, scale > 0)
         Member(net)("power", "verify", "1", "--endpoint", chain.url)
+        unit = f"units of {10 ** scale} TEST" if scale else "tokens"
+        expect_in(f"total ballot weight {minted // 10 ** scale} ({unit})",
+                  elect(net).replace(",", ""))
+
+
+def elect(net: Any) -> str:
+    """Hold an election in which only ada votes, and return its report."""
+    net.nodes[0].cli("election", "create", "--as", "ada", "--title", "Colour", "--method",
+                     "approval", "--option", "Red", "--option", "Blue", expect=0)
+    net.wait_state(2, "voting")
+    net.nodes[0].cli("election", "vote", "2", "Red", "--as", "ada", expect=0)
+    net.end_vote(2)
+    net.wait_state(2, "passed")
+    return str(plain(net, "election", "show", "2"))
 
 
 @pytest.mark.slow

@@ -356,6 +356,32 @@ def test_pages_token_balances(context: Context) -> None:
             app.says("votes with 6,000 ")
 
 
+def test_pages_token_scale(context: Context) -> None:
+    """After the supply has outgrown the unit of voting power, pages still show true amounts."""
+    clock, amount = Clock(context).for_all_processes(), f"{10 ** 12:,} "
+    with token_chain(context) as chain:
+        token = Token(chain, "NoVotesToken", decimals=6)
+        token.mint(BEN, 6000)
+        chain.finalise()
+        net = start_network(context, token, clock=clock, params=RULES)
+        token.mint(ADA, 10 ** 12)
+        chain.finalise()
+        wait_reading(net, chain, DAY_S)
+        node = net.nodes[0]
+        linked = node.cli("power", "link", "ada", "--evm", ADA.save(net), expect=0).data
+        expect("the scale", linked["scale"], 2)
+        net.wait_state(net.propose("ada"), "voting")
+        node.cli("vote", "1", "for", "--as", "ada", expect=0)
+        with App(context, net) as app, BrowserWallet(app, chain) as wallet:
+            app.open(app.url)
+            sign_in(app, wallet, BEN, "/power")
+            app.says("votes with 6,000 ")
+            app.go("/proposal/1")
+            app.says("You vote with 6,000 ")
+            app.open(f"{app.url}/embed.html#1/{node.status()['genesis_hash']}/en")
+            app.says(amount, "has checked these figures")
+
+
 def test_pages_token_entrance(context: Context) -> None:
     """A members-only site admits a holder after one signature, and no address without power."""
     with token_chain(context) as chain:

@@ -65,7 +65,6 @@ const phrases = {
 	"revoke.late": "Der Widerruf ist noch nicht bestätigt, die Erlaubnis gilt also möglicherweise noch. Versuchen Sie es erneut.",
 	"error.no_grant": "Laut Server hat kein Gerät die Erlaubnis, für diese Adresse abzustimmen.",
 	"error.no_revocation": "Ein Widerruf ist erst nach einer Aktualisierung des Netzwerks möglich. Eine neue Anmeldung ersetzt die Erlaubnis.",
-	"holder.scaled": "Die Token-Menge ist so stark gewachsen, dass diese Beträge durch {factor} geteilt angezeigt werden.",
 	"holder.lost": "Die letzte Ablesung des Tokens ist nicht mehr verfügbar. Versuchen Sie es nach der nächsten Ablesung erneut.",
 	"holder.lostVote": "Diese Abstimmung wurde abgebrochen, weil sich der Stand des Tokens zu ihrem Beginn nicht mehr ablesen ließ. Sie kann erneut beantragt werden.",
 	"balances.holder.private": "Diese Website kann nur lesen, wer Stimmgewicht hat.",

@@ -64,7 +64,6 @@ export default {
 	"revoke.late": "The revocation is not confirmed yet, so the permission may still be valid. Try again.",
 	"error.no_grant": "The server reports that no device has permission to vote for this address.",
 	"error.no_revocation": "This network must be upgraded before a permission can be revoked. Signing in again replaces it.",
-	"holder.scaled": "The supply has grown so much that these amounts are shown divided by {factor}.",
 	"holder.lost": "The last reading of the token is no longer available. Try again after the next reading.",
 	"holder.lostVote": "This vote was cancelled, because the token could no longer be read as of its start. It can be proposed again.",
 	"balances.holder.private": "Only holders with voting power can read this site.",

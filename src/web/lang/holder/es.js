@@ -65,7 +65,6 @@ const phrases = {
 	"revoke.late": "La revocación aún no está confirmada, así que el permiso puede seguir vigente. Inténtelo de nuevo.",
 	"error.no_grant": "Según el servidor, ningún dispositivo tiene permiso para votar por esta dirección.",
 	"error.no_revocation": "Hay que actualizar esta red para poder revocar un permiso. Si vuelve a entrar, el permiso se sustituye.",
-	"holder.scaled": "El suministro ha crecido tanto que estas cantidades se muestran divididas por {factor}.",
 	"holder.lost": "La última lectura del token ya no está disponible. Inténtelo tras la próxima lectura.",
 	"holder.lostVote": "Esta votación se canceló porque ya no se podía leer el estado del token a su inicio. Se puede proponer de nuevo.",
 	"balances.holder.private": "Solo los titulares con poder de voto pueden leer este sitio.",

@@ -65,7 +65,6 @@ const phrases = {
 	"revoke.late": "La révocation n’est pas encore confirmée, et l’autorisation est peut-être toujours valable. Réessayez.",
 	"error.no_grant": "Selon le serveur, aucun appareil n’est autorisé à voter pour cette adresse.",
 	"error.no_revocation": "Ce réseau doit être mis à niveau pour permettre une révocation. Une nouvelle connexion remplace l’autorisation.",
-	"holder.scaled": "L’offre a tant augmenté que ces montants sont affichés divisés par {factor}.",
 	"holder.lost": "Le dernier relevé du jeton n’est plus disponible. Réessayez après le prochain relevé.",
 	"holder.lostVote": "Ce scrutin a été annulé, car l’état du jeton à son ouverture ne pouvait plus être lu. Il peut être proposé à nouveau.",
 	"balances.holder.private": "Seuls les détenteurs ayant un poids de vote peuvent lire ce site.",
