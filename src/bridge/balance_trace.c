@@ -203,7 +203,6 @@ void balance_trace_put(json_t *out, struct balance_trace *t,
 {
 	const size_t end = t->count + 1 + count;
 	const struct effect coins = asset_at(t, 0);
-	const char *coin = chain_known_coin(t->chain);
 	struct u256 before;
 	struct u256 after;
 
@@ -221,7 +220,7 @@ void balance_trace_put(json_t *out, struct balance_trace *t,
 
 		json_put(row, "what",
 			 json_format("the treasury's %s",
-				     coin ? coin : "coins"));
+				     chain_coins(t->chain)));
 		json_push(json_object_get(out, "treasury"), row);
 	}
 	for (size_t i = 0; i < t->count; i++)

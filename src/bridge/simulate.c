@@ -218,7 +218,7 @@ static json_t *call_result(const struct simulation *s, uint32_t i,
 	put_outcome(o, &c->call, result);
 	chain_call_describe_scaled(words, sizeof(words), &c->call.target,
 				   c->call.data, &s->client->config->contracts,
-				   c->decimals);
+				   s->trace.chain, c->decimals);
 	abi_call_reword(words, sizeof(words), &c->call);
 	json_put(o, "words", json_text(words, strlen(words)));
 	if (call_returns_of(c->call.data) == CALL_RETURNS_BOOLEAN)

@@ -7,6 +7,7 @@
 #include "chain/artefacts.h"
 #include "chain/call_result.h"
 #include "chain/terms.h"
+#include "governance/bridge/chain_names.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -485,7 +486,6 @@ bool chain_call_needs_decimals(struct evm_address *token,
 static const char *singular(const char *unit)
 {
 	static const char *const UNITS[][2] = {
-		{" coins", " coin"},
 		{" tokens", " token"},
 		{" tokens of stake", " token of stake"},
 	};
@@ -497,7 +497,8 @@ static const char *singular(const char *unit)
 }
 
 static void explain_limit(struct text *t, struct bytes data,
-			  const struct chain_contracts *ours, int decimals)
+			  const struct chain_contracts *ours, uint64_t chain,
+			  int decimals)
 {
 	char amount[U256_DECIMAL_BYTES];
 	struct evm_address asset;
@@ -514,8 +515,12 @@ static void explain_limit(struct text *t, struct bytes data,
 	u256_format_decimal(amount, &most,
 			    decimals < 0 ? 0 : (unsigned)decimals);
 	put(t, ", which lets ");
-	put(t, amount);
-	put(t, strcmp(amount, "1") == 0 ? singular(unit) : unit);
+	if (evm_address_is_zero(&asset)) {
+		put(t, coin_amount(chain, &most).text);
+	} else {
+		put(t, amount);
+		put(t, strcmp(amount, "1") == 0 ? singular(unit) : unit);
+	}
 	put(t, " per day leave without the delay");
 }
 
@@ -575,7 +580,7 @@ static void explain_handover(struct text *t, struct reader *r)
 
 static void explain_gateway_call(struct text *t, struct bytes data,
 				 const struct chain_contracts *ours,
-				 int decimals)
+				 uint64_t chain, int decimals)
 {
 	struct reader r;
 
@@ -590,7 +595,7 @@ static void explain_gateway_call(struct text *t, struct bytes data,
 		put(t, ", which the current guards can postpone, but not "
 		       "prevent without the recovery set");
 	else
-		explain_limit(t, data, ours, decimals);
+		explain_limit(t, data, ours, chain, decimals);
 }
 
 static void explain_treasury_call(struct text *t, struct bytes data,
@@ -615,7 +620,7 @@ void chain_call_describe_scaled(char *out, size_t size,
 				const struct evm_address *target,
 				struct bytes data,
 				const struct chain_contracts *ours,
-				int decimals)
+				uint64_t chain, int decimals)
 {
 	struct text t;
 
@@ -624,7 +629,7 @@ void chain_call_describe_scaled(char *out, size_t size,
 	if (!put_new_terms(&t, data) && !put_function(&t, data))
 		put_bytes(&t, data, false);
 	else if (ours && evm_address_equal(target, &ours->gateway))
-		explain_gateway_call(&t, data, ours, decimals);
+		explain_gateway_call(&t, data, ours, chain, decimals);
 	else if (ours && evm_address_equal(target, &ours->treasury))
 		explain_treasury_call(&t, data, ours, decimals);
 }
@@ -633,7 +638,7 @@ void chain_call_describe(char *out, size_t size,
 			 const struct evm_address *target, struct bytes data,
 			 const struct chain_contracts *ours)
 {
-	chain_call_describe_scaled(out, size, target, data, ours, -1);
+	chain_call_describe_scaled(out, size, target, data, ours, 0, -1);
 }
 
 json_t *chain_call_decode(const struct evm_address *target, struct bytes data,

@@ -24,12 +24,13 @@ bool chain_call_needs_decimals(struct evm_address *token,
 			       const struct evm_address *target,
 			       struct bytes data,
 			       const struct chain_contracts *ours);
-/* As chain_call_describe, with the decimals of that token; -1 if unknown. */
+/* As chain_call_describe, with the name of the chain's coin, and the decimals
+ * of that token; -1 if unknown. */
 void chain_call_describe_scaled(char *out, size_t size,
 				const struct evm_address *target,
 				struct bytes data,
 				const struct chain_contracts *ours,
-				int decimals);
+				uint64_t chain, int decimals);
 /* chain_call_describe in parts: {contract, function, arguments: [{type,
  * value}]}, with null for what is not known. A new reference. */
 json_t *chain_call_decode(const struct evm_address *target, struct bytes data,

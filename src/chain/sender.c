@@ -8,6 +8,7 @@
 #include "chain/gas_search.h"
 #include "chain/journal.h"
 #include "chain/values.h"
+#include "governance/bridge/chain_names.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -625,7 +626,7 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	uint64_t cap_gwei = s->config.fee_cap_gwei;
 	struct err_text text;
 	struct u256 cost;
-	char have[U256_DECIMAL_BYTES], need[U256_DECIMAL_BYTES];
+	char need[U256_DECIMAL_BYTES];
 	struct fees more;
 
 	if (fee_market_offer(&s->market, fees, cap_gwei, &text) != ERR_OK) {
@@ -648,11 +649,9 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	fee_market_need(&s->market, &cost, gas, fees, g->data.size, &g->value);
 	if (memcmp(cost.b, s->balance.b, U256_BYTES) <= 0)
 		return true;
-	u256_format_decimal(have, &s->balance, U256_COIN_PLACES);
 	u256_format_decimal(need, &cost, U256_COIN_PLACES);
-	err_set(&text, ERR_CHAIN_PAYER_LOW,
-		"the payer has %s coin%s and needs %s", have,
-		strcmp(have, "1") == 0 ? "" : "s", need);
+	err_set(&text, ERR_CHAIN_PAYER_LOW, "the payer has %s and needs %s",
+		coin_amount(s->config.chain, &s->balance).text, need);
 	set_stuck(g, ERR_CHAIN_PAYER_LOW, &text);
 	return false;
 }

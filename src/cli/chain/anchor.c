@@ -3,6 +3,7 @@
 
 #include "chain/values.h"
 #include "cli/core/epochs.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
@@ -17,7 +18,6 @@
 
 static void show_anchor(struct cli *cli, const json_t *o)
 {
-	(void)cli;
 	if (!json_get_number(o, "height")) {
 		puts("nothing is anchored yet");
 		return;
@@ -33,8 +33,13 @@ static void show_anchor(struct cli *cli, const json_t *o)
 	printf("on the chain  in block %s, transaction %s\n",
 	       show_thousands(json_get_text(o, "block")),
 	       json_get_text(o, "tx"));
+
+	json_t *chains = rules_lookup(cli, "chain.status", NULL);
+
 	printf("relayed       by %s for %s\n", json_get_text(o, "relayer"),
-	       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES, "coin"));
+	       show_coins(chain_client_main(chains),
+			  json_get_text(o, "fee_wei")));
+	json_decref(chains);
 }
 
 static int cmd_ANCHOR_STATUS(struct cli *cli)

@@ -284,7 +284,7 @@ static json_t *adopted_value(const struct adoption *a)
 static void show(struct cli *cli, const json_t *o)
 {
 	printf("chain       %s, with contracts of a known release\n",
-	       json_get_text(o, "chain"));
+	       show_chain_id(o));
 	onboarding_show(o);
 	if (cli->dry_run) {
 		puts("nothing was written");

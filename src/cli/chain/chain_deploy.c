@@ -15,6 +15,7 @@
 #include "cli/setup/presets.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/token_text.h"
 
 #include <stdio.h>
@@ -428,7 +429,7 @@ static void show_next_steps(const json_t *o)
 
 static void show(struct cli *cli, const json_t *o)
 {
-	printf("chain       %s, %sgoverned by %s\n", json_get_text(o, "chain"),
+	printf("chain       %s, %sgoverned by %s\n", show_chain_id(o),
 	       cli->dry_run ? "would be " : "",
 	       show_some(json_get_number(o, "members"), "validator"));
 	if (!json_is_object(json_object_get(o, "contracts")))
@@ -443,14 +444,18 @@ static void show(struct cli *cli, const json_t *o)
 		       json_get_text(o, "trial_deposit_from"));
 	printf("%s%s, for %s gas in %s\n",
 	       cli->dry_run ? "would pay   about " : "paid        ",
-	       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES, "coin"),
+	       show_coins(o, json_get_text(o, "fee_wei")),
 	       show_thousands(json_get_text(o, "gas")),
 	       show_some(json_get_number(o, "transactions"), "transaction"));
-	if (json_object_get(o, "payer"))
-		printf("payer       %s %s\n", json_get_text(o, "payer"),
-		       json_get_flag(o, "payer_low")
-			       ? "needs coins; send it about twice that amount"
-			       : "also pays for the node's later transactions");
+	if (json_object_get(o, "payer") && json_get_flag(o, "payer_low"))
+		printf("payer       %s needs %s; send it about twice that "
+		       "amount\n",
+		       json_get_text(o, "payer"),
+		       chain_coins(json_get_number(o, "chain")));
+	else if (json_object_get(o, "payer"))
+		printf("payer       %s also pays for the node's later "
+		       "transactions\n",
+		       json_get_text(o, "payer"));
 	if (cli->dry_run) {
 		puts(json_object_get(o, "payer")
 			     ? "nothing was sent"

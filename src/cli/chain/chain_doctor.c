@@ -435,12 +435,12 @@ static void check_payer(struct doctor *d)
 			json_get_text(payer, "address"));
 	else if (fee_market_is_low(chain_client_market(d->client), &balance))
 		add_finding(d->findings, "payer", false,
-			    "balance of %s is too low; send coins to %s",
-			    show_amount(digits, WEI_PLACES, "coin"),
+			    "balance of %s is too low; send more to %s",
+			    show_coins(d->chain, digits),
 			    json_get_text(payer, "address"));
 	else
 		add_finding(d->findings, "payer", true, "%s",
-			    show_amount(digits, WEI_PLACES, "coin"));
+			    show_coins(d->chain, digits));
 }
 
 /* Only the node can compare its key files with the gateways' signers. */
@@ -618,7 +618,8 @@ static void show_list(struct cli *cli, const json_t *list)
 			json_array_append(group, row);
 		}
 		if (first > 0 || i < count)
-			printf("chain %s\n", chain);
+			printf("chain %s\n",
+			       show_chain_id(json_array_get(group, 0)));
 		show_findings(cli, group, 12);
 		json_decref(group);
 		first = i;

@@ -233,8 +233,7 @@ static void show(struct cli *cli, const json_t *o)
 		printf("%s   %s%s, for %s gas\n",
 		       cli->dry_run ? "would pay" : "paid     ",
 		       cli->dry_run ? "about " : "",
-		       show_amount(json_get_text(o, "fee_wei"), WEI_PLACES,
-				   "coin"),
+		       show_coins(o, json_get_text(o, "fee_wei")),
 		       show_thousands(json_get_text(o, "gas")));
 	if (json_array_size(actions) == 0) {
 		puts("nothing was sent");

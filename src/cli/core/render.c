@@ -86,9 +86,9 @@ const char *show_amount(const char *digits, unsigned places, const char *unit)
 	return out;
 }
 
-const char *show_coins(const json_t *object, const char *wei)
+const char *show_coins_on(uint64_t chain, const char *wei)
 {
-	const char *coin = chain_known_coin(json_get_number(object, "chain"));
+	const char *coin = chain_known_coin(chain);
 	char number[TEXT_BYTES / 2], *out;
 
 	if (!coin)
@@ -97,6 +97,11 @@ const char *show_coins(const json_t *object, const char *wei)
 	out = next_text();
 	snprintf(out, TEXT_BYTES, "%s %s", number, coin);
 	return out;
+}
+
+const char *show_coins(const json_t *object, const char *wei)
+{
+	return show_coins_on(json_get_number(object, "chain"), wei);
 }
 
 const char *show_chain_id(const json_t *object)

@@ -24,6 +24,7 @@ const char *show_amount(const char *digits, unsigned places, const char *unit);
  * coins", and the chain as "1 (Ethereum)" or "31337". */
 const char *show_coins(const json_t *object, const char *wei);
 const char *show_chain_id(const json_t *object);
+const char *show_coins_on(uint64_t chain, const char *wei);
 const char *show_tokens(const char *micro); /* "1 token", "2.5 tokens" */
 #define WEI_PLACES 18u			    /* of a chain's coins */
 const char *show_duration(uint64_t ms);	    /* "5 h 12 min" */

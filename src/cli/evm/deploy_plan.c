@@ -403,7 +403,7 @@ static enum err check_payer(struct planning *p)
 	u256_format(amount, &fee);
 	return err_set(p->text, ERR_CHAIN_PAYER_LOW,
 		       "%s needs about %s for the deployment", address,
-		       show_amount(amount, WEI_PLACES, "coin"));
+		       show_coins_on(chain_client_id(p->client), amount));
 }
 
 enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "chain/values.h"
+#include "cli/core/render.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/signing/address_spec.h"
@@ -139,7 +140,7 @@ int gateway_command(struct cli *cli, const char *key,
 void gateway_show(const json_t *result)
 {
 	printf("gateway     %s on chain %s\n", json_get_text(result, "gateway"),
-	       json_get_text(result, "chain"));
+	       show_chain_id(result));
 }
 
 void gateway_show_warnings(const json_t *result)

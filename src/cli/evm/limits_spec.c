@@ -3,6 +3,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/log_search.h"
 #include "cli/signing/address_spec.h"
+#include "governance/bridge/chain_names.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -140,7 +141,10 @@ enum err limits_take(struct limits *l, struct cli *cli, struct chain_client *c,
 		if (!equals)
 			continue;
 		limit->given = true;
-		unit = limit == &l->list[ASSET_COIN] ? "coin" : "token";
+		unit = limit == &l->list[ASSET_COIN]
+			       ? amount_spec_coin(equals + 1,
+						  chain_client_id(c))
+			       : "token";
 		e = limits_parse_amount(&limit->most, equals + 1, unit,
 					limit->decimals, text);
 		if (e)
@@ -230,7 +234,7 @@ void limits_put(json_t *result, const struct limits *l)
 		json_put(result, "limits_partial", json_true());
 }
 
-static void show_limit(const json_t *l)
+static void show_limit(const json_t *l, const char *coin)
 {
 	const char *name = json_get_text(l, "name");
 	const char *most = json_get_text(l, "per_day");
@@ -244,6 +248,9 @@ static void show_limit(const json_t *l)
 		puts("unlimited; payments are not delayed");
 	else if (strcmp(most, "0") == 0)
 		puts("every payment is delayed");
+	else if (coin && strcmp(name, "coin") == 0)
+		printf("%s%s %s a day\n", show_thousands(integer),
+		       whole + point, coin);
 	else if (whole[0])
 		printf("%s%s %s%s a day\n", show_thousands(integer),
 		       whole + point,
@@ -261,7 +268,8 @@ void limits_show(const json_t *result)
 	if (!json_get_number(json_object_get(result, "terms"), "delay_ms"))
 		return;
 	json_array_foreach (json_object_get(result, "limits"), i, limit)
-		show_limit(limit);
+		show_limit(limit,
+			   chain_known_coin(json_get_number(result, "chain")));
 	if (json_get_flag(result, "limits_partial"))
 		puts("limit       other tokens could not be listed; \"chain "
 		     "policy --limit ADDRESS\" shows the limit of a token");

@@ -21,7 +21,6 @@
 #include "cli/signing/safe_import.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
-#include "governance/bridge/chain_names.h"
 #include "governance/hidden/named_trustees.h"
 #include "governance/members/general_appeal.h"
 
@@ -195,10 +194,8 @@ static void warn_of_base_units(const struct spec *s, const char *word,
 static enum err take_coins(const struct spec *s, const char *word,
 			   struct u256 *out)
 {
-	const char *coin = chain_known_coin(s->chain);
+	const char *coin = amount_spec_coin(word, s->chain);
 
-	if (!coin || !amount_spec_has_unit(word, coin))
-		coin = "coin";
 	if (!amount_spec_parse(out, word, coin, U256_COIN_PLACES))
 		return bad(s, "invalid amount", word);
 	warn_of_base_units(s, word, "coin", U256_COIN_PLACES);

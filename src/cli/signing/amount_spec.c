@@ -1,5 +1,7 @@
 #include "cli/signing/amount_spec.h"
 
+#include "governance/bridge/chain_names.h"
+
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -22,6 +24,13 @@ bool amount_spec_has_unit(const char *amount, const char *unit)
 
 	return strncasecmp(word, unit, size) == 0 &&
 	       (!word[size] || strcasecmp(word + size, "s") == 0);
+}
+
+const char *amount_spec_coin(const char *amount, uint64_t chain)
+{
+	const char *coin = chain_known_coin(chain);
+
+	return coin && amount_spec_has_unit(amount, coin) ? coin : "coin";
 }
 
 bool amount_spec_parse(struct u256 *out, const char *amount, const char *unit,

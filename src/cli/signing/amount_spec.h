@@ -20,5 +20,8 @@ bool amount_spec_parse(struct u256 *out, const char *amount, const char *unit,
  * for a token with 18 decimals. If so, writes the amount in whole units. */
 bool amount_spec_is_suspect(char whole[U256_DECIMAL_BYTES], const char *amount,
 			    int decimals);
+/* The unit for parsing an amount of the chain's coin: "ETH" if `amount` uses
+ * that name, and otherwise "coin". */
+const char *amount_spec_coin(const char *amount, uint64_t chain);
 
 #endif

@@ -44,6 +44,13 @@ const char *chain_known_coin(uint64_t chain)
 	return find(chain)->coin;
 }
 
+const char *chain_coins(uint64_t chain)
+{
+	const char *coin = chain_known_coin(chain);
+
+	return coin ? coin : "coins";
+}
+
 struct chain_label chain_label(uint64_t chain)
 {
 	const char *name = chain_known_name(chain);

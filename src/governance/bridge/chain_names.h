@@ -20,5 +20,7 @@ struct coin_amount coin_amount(uint64_t chain, const struct u256 *wei);
 /* "Ethereum" and "ETH". Both return NULL for an unknown chain. */
 const char *chain_known_name(uint64_t chain);
 const char *chain_known_coin(uint64_t chain);
+/* "ETH", or "coins". */
+const char *chain_coins(uint64_t chain);
 
 #endif

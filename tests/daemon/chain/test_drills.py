@@ -483,7 +483,7 @@ def test_drill_move_to_new_contracts(context):
     net.values["ADDRESS"] = holder
     empty, close, wait, disable, deploy, restore = net.safeguards.steps("Move to new contracts")
     with empty:
-        net.wait_output(empty, net.members, "treasury", lambda output: "1,000 coins" in output)
+        net.wait_output(empty, net.members, "treasury", lambda output: "1,000 ETH" in output)
         number = net.decide("treasury", empty.action("transfer", ASSET="coin", AMOUNT=coins),
                             empty.action("transfer", ASSET=chain.token, AMOUNT=tokens))
         net.outwait_delay()

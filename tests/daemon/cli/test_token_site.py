@@ -119,7 +119,7 @@ class Site:
     def deploy(self) -> str:
         with self.guide.section("4. Deploy the contracts") as step:
             payer = row(step.run(self.root, "chain deploy"), step.quotes("payer"))
-            assert "needs coins" in payer
+            assert "needs ETH" in payer
             self.chain.rpc("anvil_setBalance", payer.split()[0], hex(COIN))
             deployed: str = step.run(self.root, "chain deploy", without="--dry-run")
             assert "in 0 transactions" in step.run(self.root, "chain deploy", without="--dry-run")

@@ -56,7 +56,7 @@ static void assert_describes(const struct evm_address *target, int decimals,
 	char words[1024];
 
 	chain_call_describe_scaled(words, sizeof(words), target, written(),
-				   &OURS, decimals);
+				   &OURS, 1, decimals);
 	if (!strstr(words, part))
 		fail_msg("\"%s\" lacks \"%s\"", words, part);
 }
@@ -172,7 +172,7 @@ static void limits_are_shown_in_the_decimals_of_their_asset(void **state)
 		int decimals;
 		const char *words;
 	} ROWS[] = {
-		{{{0}}, -1, "lets 1.5 coins per day"},
+		{{{0}}, -1, "lets 1.5 ETH per day"},
 		{OURS.vault, -1, "lets 1.5 tokens of stake per day"},
 		{OURS.token, -1, "lets 1.5 tokens per day"},
 		{ones(), 6, "lets 1500000000000 tokens per day"},
@@ -217,7 +217,8 @@ static void token_payments_are_shown_in_whole_tokens(void **state)
 							   written(), &OURS),
 				 ROWS[i].needs_decimals);
 		chain_call_describe_scaled(words, sizeof(words), &OURS.treasury,
-					   written(), &OURS, ROWS[i].decimals);
+					   written(), &OURS, 1,
+					   ROWS[i].decimals);
 		assert_string_equal(strstr(words, "1500000)"), ROWS[i].words);
 	}
 }
