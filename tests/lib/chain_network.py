@@ -89,10 +89,10 @@ def wait_final(net, what, test, seconds=90):
     return wait_until(what, seconds, poll, 0.2)
 
 
-def wait_status(node, what, test, seconds=90):
+def wait_status(node, what, test, seconds=90, **params):
     """Wait until the main chain's row of chain.status passes `test`, and return the row."""
     def matching():
-        row = node.rpc("chain.status")[0]
+        row = node.rpc("chain.status", **params)[0]
         return row if test(row) else None
     return wait_final(node.network, f"{node.name}: {what}", matching, seconds)
 

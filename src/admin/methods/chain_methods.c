@@ -254,8 +254,16 @@ static json_t *chain_value(const struct governance *g,
 		put_spending(o, seen);
 	if (seen)
 		put_text(o, "endpoint_warning", seen->endpoint_warning);
-	json_put_flag(o, "treasury_calls", open && state->treasury_calls);
 	return o;
+}
+
+/* These fields are opt-in, because they would shift the last CSV columns of
+ * older clients. The attested Safe is also known without an RPC endpoint. */
+static void put_treasury(json_t *o, const struct chain_state *state)
+{
+	json_put_flag(o, "treasury_calls", state->treasury_calls);
+	if (!evm_address_is_zero(&state->safe))
+		json_put(o, "safe", json_address(&state->safe));
 }
 
 static const struct admin_chain *find_seen(const struct admin_chain *list,
@@ -283,6 +291,8 @@ enum err rpc_CHAIN_STATUS_handler(struct rpc_call *call)
 		json_push(call->result,
 			  chain_value(g, state,
 				      find_seen(seen, count, state->id), from));
+		if (json_get_flag(call->params, "treasury"))
+			put_treasury(json_array_get(call->result, i), state);
 	}
 	for (size_t i = 0; i < count && i < CHAINS_MAX; i++) {
 		if (!governance_chain(g, seen[i].chain))
@@ -805,12 +815,9 @@ enum err rpc_EXECUTION_CANCEL_handler(struct rpc_call *call)
 /* The one chain that they name; 0 for none. */
 static uint64_t chain_of(const struct action_list *actions)
 {
-	for (uint32_t i = 0; i < actions->count; i++) {
-		if (actions->list[i].kind == ACTION_TRANSFER)
-			return actions->list[i].transfer.chain;
-		if (action_is_call(&actions->list[i]))
-			return actions->list[i].call.chain;
-	}
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (action_chain(&actions->list[i]) != 0)
+			return action_chain(&actions->list[i]);
 	return 0;
 }
 

@@ -5,6 +5,9 @@ static const struct rpc_param CHAINS_PARAMS[] = {
 	{"rotation", RPC_NUMBER, false,
 	 "List up to 16 signer rotations, starting at this gateway epoch "
 	 "(default: the rotations that have not reached the gateway)"},
+	{"treasury", RPC_BOOL, false,
+	 "Include `treasury_calls`, and the attested `safe` even if this node "
+	 "does not read the chain (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field CHAIN_STATUS_RESULT[] = {
@@ -192,7 +195,7 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "reports it"},
 	{"[].treasury_calls", "boolean or absent", UNIT_NONE,
 	 "True once the validators have attested that the treasury can execute "
-	 "the action treasury-call"},
+	 "the action treasury-call; only with `treasury`"},
 	FIELDS_END};
 
 RPC_METHOD(CHAIN_STATUS, "chain.status", RPC_READ, RPC_PUBLIC,

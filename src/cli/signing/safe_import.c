@@ -1,6 +1,7 @@
 #include "cli/signing/safe_import.h"
 
 #include "base/text.h"
+#include "cli/core/network_rules.h"
 #include "cli/signing/safe_batch.h"
 
 #include <stdlib.h>
@@ -23,7 +24,10 @@ static enum err check_treasury(struct cli *cli, const struct safe_batch *batch,
 {
 	struct admin_error error;
 	json_t *chains = NULL;
-	enum err e = cli_ask(cli, "chain.status", NULL, &chains, &error);
+	json_t *params = rules_protocol(cli) >= PROTOCOL_TREASURY_CALLS
+				 ? json_pack("{sb}", "treasury", 1)
+				 : NULL;
+	enum err e = cli_ask(cli, "chain.status", params, &chains, &error);
 
 	if (e)
 		return err_set(

@@ -1,7 +1,7 @@
 // The descriptions of a proposal's payments and contract calls. parts/effects.js loads them on demand.
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
-import { ask } from "../lib/session.js";
+import { ask, hasTreasuryCalls } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { chainStatuses } from "../parts/chain-notices.js";
 import { isCall, isOnChain } from "../protocol/actions.js";
@@ -53,7 +53,7 @@ export async function chainEffects(all, subject, { effects, chains, ahead, isSho
 	const actions = all.filter(isOnChain);
 	const chain = `${actions[0].chain}`;
 	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
-	const statuses = actions.some(isCall) ? await chainStatuses() : [];
+	const statuses = actions.some(isCall) ? await chainStatuses(hasTreasuryCalls() ? { treasury: true } : {}) : [];
 	const batch = { actions, chain, chains, run, status: statuses.find((each) => each.chain === chain) };
 	const calls = all.flatMap((action, i) => (isCall(action) ? new CallView(action, batch, effects?.[i]) : []));
 	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));

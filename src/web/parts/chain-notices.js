@@ -11,7 +11,7 @@ import { notice } from "./basics.js";
 /** @import { ChainStatus, Proposal } from "../lib/answers.js" */
 
 /** @returns {Promise<ChainStatus[]>} */
-export const chainStatuses = () => ask("chain.status").catch(() => []);
+export const chainStatuses = (params = {}) => ask("chain.status", params).catch(() => []);
 
 /** @param {ChainStatus | undefined} status */
 export const chainNotices = (status) =>

@@ -1,6 +1,6 @@
 // Defaults for the calls of a proposal. The proposer sees them in the preview.
 import { ACTIONS_MAX, actionsMax, encodeActions, isCall, isOnChain, PROTOCOL_TREASURY_CALLS } from "./actions.js";
-import { BatchRefused, checkContracts, checkLimits } from "./safe-batch.js";
+import { BatchRefused, checkContracts, checkLimits, treasuries } from "./safe-batch.js";
 
 /** @import { Action } from "./actions.js" */
 /** @import { Client } from "./client.js" */
@@ -66,7 +66,7 @@ async function check(client, actions) {
 	if (new Set(actions.filter(isOnChain).map(({ chain }) => `${chain}`)).size > 1)
 		throw new BatchRefused("chains", "a proposal can act on only one chain");
 	if (actions.some(({ kind }) => kind === "treasury-call"))
-		checkContracts(actions, await client.call("chain.status"));
+		checkContracts(actions, await treasuries(client));
 }
 
 /** An equal share can be too small for one expensive call. Gives the spare gas of the successful calls

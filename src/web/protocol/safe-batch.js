@@ -163,8 +163,13 @@ function actionOf(chain, call) {
 		{ kind: "treasury-call", chain, ...call };
 }
 
+/** The rows of chain.status. Older nodes refuse its parameter `treasury`.
+ * @param {Client} client @returns {Promise<any[]>} */
+export const treasuries = (client) =>
+	client.call("chain.status", client.protocol >= PROTOCOL_TREASURY_CALLS ? { treasury: true } : {});
+
 /** Throws if the deployed contracts cannot make the calls.
- * @param {Action[]} actions @param {{chain: string, treasury_calls?: boolean}[]} statuses From chain.status. */
+ * @param {Action[]} actions @param {{chain: string, treasury_calls?: boolean}[]} statuses From `treasuries`. */
 export function checkContracts(actions, statuses) {
 	const row = 1 + actions.findIndex(({ kind, chain }) => kind === "treasury-call" &&
 		!statuses.some((each) => each.chain === `${chain}` && each.treasury_calls));
@@ -175,8 +180,7 @@ export function checkContracts(actions, statuses) {
 /** The calls among the returned actions still need `completeCalls`.
  * @param {Client} client @param {string | Uint8Array} file */
 export async function importSafeBatch(client, file) {
-	/** @type {any[]} */
-	const statuses = await client.call("chain.status");
+	const statuses = await treasuries(client);
 	const { chain, calls } = readSafeBatch(file, Object.fromEntries(statuses
 		.filter(({ closed }) => !closed).map((each) => [each.chain, each.safe ?? each.contracts?.treasury])));
 	checkLimits(calls, client.protocol >= PROTOCOL_TREASURY_CALLS ? CHAIN_ACTIONS_MAX : ACTIONS_MAX);

@@ -50,7 +50,8 @@ class Dao:
             send_as(chain, self.safe, self.safe, chain.cast("calldata", "enableModule(address)", each))
         chain.rpc("anvil_setBalance", self.safe, hex(10 * COIN))
         self.endpoint, = behind(self.net, "plain", stagger_ms=500)
-        wait_status(self.node, "the Safe is known", lambda row: "safe" in row and "treasury_calls" in row)
+        wait_status(self.node, "the Safe is known", lambda row: "safe" in row)
+        wait_status(self.node, "calls are attested", lambda row: "treasury_calls" in row, treasury=True)
 
     def module_code(self):
         """The treasury of a second deployment, rebound to the network's gateway."""

@@ -88,7 +88,7 @@ def found_dao(context: Context) -> Iterator[Dao]:
         chain.rpc("anvil_setBalance", safe, hex(7 * COIN))
         token.mint(safe, 1000)
         wait_until("the treasury can make calls", 90,
-                   lambda: chain.finalise() or net.nodes[0].rpc("chain.status")[0].get("treasury_calls"))
+                   lambda: chain.finalise() or net.nodes[0].rpc("chain.status", treasury=True)[0].get("treasury_calls"))
         wait_reading(net, chain, DAY_S)
         with App(context, net) as app, BrowserWallet(app, chain) as wallet:
             app.go("/")
