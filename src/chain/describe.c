@@ -419,7 +419,7 @@ static struct contract_names names_of(const struct evm_address *a,
 	return (struct contract_names){"", NULL};
 }
 
-static bool put_function(struct text *t, struct bytes data)
+const char *chain_own_signature(struct bytes data)
 {
 	const char *signature = NULL;
 
@@ -427,6 +427,13 @@ static bool put_function(struct text *t, struct bytes data)
 			   data.size >= ABI_SELECTOR_BYTES;
 	     i++)
 		signature = find(&CHAIN_ARTEFACTS[i].functions, data);
+	return signature;
+}
+
+static bool put_function(struct text *t, struct bytes data)
+{
+	const char *signature = chain_own_signature(data);
+
 	return signature && put_named(t, signature, data, false);
 }
 

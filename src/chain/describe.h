@@ -12,6 +12,8 @@
 
 #include <jansson.h>
 
+/* The function of our contracts that has the selector of `data`, or NULL. */
+const char *chain_own_signature(struct bytes data);
 /* What a call does: "Treasury.sendToken(0x…, 0x…, 1000)". The contract stands
  * there when `target` is one of `ours` (may be NULL). Calls that change who
  * controls the funds are followed by an explanation. */

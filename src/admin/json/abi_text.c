@@ -25,6 +25,32 @@ struct bytes abi_known_signature(struct bytes data)
 		{0xd0e30db0, "deposit()"},
 		{0x2e1a7d4d, "withdraw(uint256)"},
 		{0x5c19a95c, "delegate(address to)"},
+		{0x39509351,
+		 "increaseAllowance(address spender,uint256 amount)"},
+		{0x87517c45, "approve(address token,address spender,uint160 "
+			     "amount,uint48 expiration)"},
+		{0xb88d4fde, "safeTransferFrom(address from,address to,uint256 "
+			     "id,bytes data)"},
+		{0xf242432a, "safeTransferFrom(address from,address to,uint256 "
+			     "id,uint256 amount,bytes data)"},
+		{0x40c10f19, "mint(address to,uint256 amount)"},
+		{0x42966c68, "burn(uint256)"},
+		{0xf2fde38b, "transferOwnership(address owner)"},
+		{0x715018a6, "renounceOwnership()"},
+		{0x2f2ff15d, "grantRole(bytes32 role,address account)"},
+		{0x3659cfe6, "upgradeTo(address code)"},
+		{0x4f1ef286, "upgradeToAndCall(address code,bytes data)"},
+		{0x610b5925, "enableModule(address module)"},
+		{0xe009cfde, "disableModule(address previous,address module)"},
+		{0xe19a9dd9, "setGuard(address guard)"},
+		{0xf08a0323, "setFallbackHandler(address handler)"},
+		{0x0d582f13,
+		 "addOwnerWithThreshold(address owner,uint256 threshold)"},
+		{0xf8dc5dd9, "removeOwner(address previous,address "
+			     "owner,uint256 threshold)"},
+		{0xe318b52b, "swapOwner(address previous,address "
+			     "oldOwner,address newOwner)"},
+		{0x694e80c3, "changeThreshold(uint256 threshold)"},
 	};
 	const char *found = "";
 	struct reader r;
@@ -81,9 +107,9 @@ static void print_list(FILE *out, const struct abi_type *list,
 	fputc(is_tuple ? ')' : ']', out);
 }
 
-char *abi_call_text(struct bytes signature, struct bytes data)
+char *abi_call_text_as(struct bytes known, struct bytes signature,
+		       struct bytes data)
 {
-	const struct bytes known = abi_known_signature(data);
 	struct abi_signature parsed;
 	char *text = NULL;
 	size_t size = 0;
@@ -113,6 +139,11 @@ char *abi_call_text(struct bytes signature, struct bytes data)
 		mem_exhausted();
 	json_decref(arguments);
 	return text;
+}
+
+char *abi_call_text(struct bytes signature, struct bytes data)
+{
+	return abi_call_text_as(abi_known_signature(data), signature, data);
 }
 
 void abi_call_reword(char *words, size_t size, const struct chain_call *call)

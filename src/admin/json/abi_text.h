@@ -15,6 +15,9 @@ struct bytes abi_known_signature(struct bytes data);
  * A well-known function takes precedence, because a proposer can find a
  * harmless name that has the selector of `approve`. */
 char *abi_call_text(struct bytes signature, struct bytes data);
+/* The same, with `known` in place of the result of abi_known_signature(). */
+char *abi_call_text_as(struct bytes known, struct bytes signature,
+		       struct bytes data);
 
 struct chain_call;
 

@@ -11,25 +11,20 @@
 
 #define INDENT "          "
 
-/* The simulation explains the gateway's calls of our contracts' functions. */
-static bool is_own_function(const struct action *a)
+/* The functions of our contracts also prevail over the proposer's signature. */
+static struct bytes known_signature(struct bytes data)
 {
-	if (a->kind != ACTION_CALL || a->call.signature.size > 0)
-		return false;
+	const struct bytes known = abi_known_signature(data);
+	const char *own = chain_own_signature(data);
 
-	json_t *decoded =
-		chain_call_decode(&a->call.target, a->call.data, NULL);
-	const bool is_known = json_get_text(decoded, "function")[0] != '\0';
-
-	json_decref(decoded);
-	return is_known;
+	return known.size == 0 && own ? cli_bytes(own) : known;
 }
 
 /* Contracts ignore surplus bytes, so one such byte must not hide an approval.
  */
 static void print_undecoded(FILE *out, const struct action_call *c)
 {
-	const struct bytes known = abi_known_signature(c->data);
+	const struct bytes known = known_signature(c->data);
 	char *digits = mem_alloc(2 * c->data.size + 1);
 
 	if (known.size > 0)
@@ -57,11 +52,12 @@ void call_text_print(FILE *out, const struct action *action, const char *words)
 	if (!action_is_call(action) || c->data.size == 0)
 		return;
 
-	char *text = abi_call_text(c->signature, c->data);
+	char *text = abi_call_text_as(known_signature(c->data), c->signature,
+				      c->data);
 
 	if (text && !strstr(words, text))
 		fprintf(out, INDENT "%s\n", text);
-	if (!text && !is_own_function(action))
+	if (!text)
 		print_undecoded(out, c);
 	free(text);
 }

@@ -5,7 +5,7 @@ import { decimal } from "../lib/format.js";
 import { rich, t, term } from "../lib/words.js";
 import { address, money } from "../parts/assets.js";
 import { facts, fold, notice, quiet, said } from "../parts/basics.js";
-import { argumentText, decodeCall, readCall } from "../protocol/call-data.js";
+import { argumentText, decodeCall, knownSignature, readCall } from "../protocol/call-data.js";
 import { amountOf, isSameAddress, withAsset } from "./amounts.js";
 import { describeOwnCall, ownSignatures } from "./own-calls.js";
 
@@ -15,8 +15,9 @@ import { describeOwnCall, ownSignatures } from "./own-calls.js";
 const APPROVE = "approve(address,uint256)";
 /** The last argument of these functions is an amount, if the contract has decimals. */
 const WITH_AMOUNT = [APPROVE, "transfer(address,uint256)", "transferFrom(address,address,uint256)"];
-/** The largest value of an integer with 96 bits or more. */
-const UNLIMITED = /^f{24,}$/;
+const APPROVALS = [APPROVE, "increaseAllowance(address,uint256)", "approve(address,address,uint160,uint48)"];
+/** In hex: the largest value of an integer with 96 bits or more, or any value from 2^128. */
+const UNLIMITED = /^(f{24,}|.{33,})$/;
 
 /** @param {{name?: string}} parameter */
 const label = ({ name }) => (name ? `${name}: ` : "");
@@ -39,15 +40,17 @@ export class CallView {
 	}
 
 	isUnlimited() {
-		const { canonical, values = [] } = this.read ?? {};
+		const { canonical = "", values = [] } = this.read ?? {};
 		if (canonical === "setApprovalForAll(address,bool)") return Boolean(values[1]);
-		return canonical === APPROVE && UNLIMITED.test(values[1].toString(16));
+		return APPROVALS.includes(canonical) && UNLIMITED.test(values.find((each) => typeof each === "bigint").toString(16));
 	}
 
 	warnings() {
 		const { kind, data } = this.action;
+		// Contracts ignore surplus bytes, so one such byte must not hide an approval.
+		const name = knownSignature(data, ownSignatures(this.role))?.split("(")[0];
 		return [
-			data && !this.read && t("does.unreadable"),
+			data && !this.read && (name ? t("call.irregular", { name }) : t("does.unreadable")),
 			kind === "call" && !this.isOwn && t("does.asGateway"),
 			this.role === "safe" && t("call.changesSafe"),
 			this.isUnlimited() && t("call.unlimited"),

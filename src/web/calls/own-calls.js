@@ -105,6 +105,9 @@ function handOver(args) {
 	];
 }
 
+/** @type {Describer} */
+const asHolder = (args) => notice("warn", sentence("own.callAsset", { contract: address(args.address(0)) }));
+
 /** @type {Record<string, Record<string, Describer>>} */
 const FUNCTIONS = {
 	gateway: {
@@ -125,11 +128,9 @@ const FUNCTIONS = {
 		],
 	},
 	treasury: {
-		"callAsset(address,bytes)": (args) =>
-			notice(
-				"warn",
-				sentence("own.callAsset", { contract: address(args.address(0)) }),
-			),
+		"callAsset(address,bytes)": asHolder,
+		"perform(address,uint256,bytes,bytes32)": asHolder,
+		"performReserved(address,uint256,bytes,bytes32)": asHolder,
 	},
 };
 

@@ -192,7 +192,38 @@ export function argumentText({ type, components, element }, value, label = () =>
 
 const WELL_KNOWN = ["transfer(address,uint256)", "approve(address,uint256)",
 	"transferFrom(address,address,uint256)", "safeTransferFrom(address,address,uint256)",
-	"setApprovalForAll(address,bool)", "deposit()", "withdraw(uint256)", "delegate(address)"];
+	"setApprovalForAll(address,bool)", "deposit()", "withdraw(uint256)", "delegate(address)",
+	"increaseAllowance(address spender,uint256 amount)",
+	"approve(address token,address spender,uint160 amount,uint48 expiration)",
+	"safeTransferFrom(address from,address to,uint256 id,bytes data)",
+	"safeTransferFrom(address from,address to,uint256 id,uint256 amount,bytes data)",
+	"mint(address to,uint256 amount)",
+	"burn(uint256)",
+	"transferOwnership(address owner)",
+	"renounceOwnership()",
+	"grantRole(bytes32 role,address account)",
+	"upgradeTo(address code)",
+	"upgradeToAndCall(address code,bytes data)",
+	"enableModule(address module)",
+	"disableModule(address previous,address module)",
+	"setGuard(address guard)",
+	"setFallbackHandler(address handler)",
+	"addOwnerWithThreshold(address owner,uint256 threshold)",
+	"removeOwner(address previous,address owner,uint256 threshold)",
+	"swapOwner(address previous,address oldOwner,address newOwner)",
+	"changeThreshold(uint256 threshold)",
+];
+
+/** @type {Map<string, string> | undefined} */
+let bySelector;
+
+/** The well-known or preferred signature that has the selector of `data`.
+ * @param {string} data @param {string[]} preferred In canonical form. */
+export function knownSignature(data, preferred = []) {
+	const start = toHex(fromHex(data).subarray(0, SELECTOR));
+	bySelector ??= new Map(WELL_KNOWN.map((each) => [selector(parseSignature(each).canonical), each]));
+	return bySelector.get(start) ?? preferred.find((each) => selector(each) === start);
+}
 
 /**
  * Decodes a call of a proposal, or returns null. A well-known function prevails over the
@@ -201,7 +232,6 @@ const WELL_KNOWN = ["transfer(address,uint256)", "approve(address,uint256)",
  * @param {string[]} preferred Further signatures that prevail.
  */
 export function readCall({ data, signature }, preferred = []) {
-	const start = toHex(fromHex(data).subarray(0, SELECTOR));
-	const chosen = [...WELL_KNOWN, ...preferred].find((each) => selector(each) === start) ?? signature;
+	const chosen = knownSignature(data, preferred) ?? signature;
 	return chosen ? decodeCall(chosen, data) : null;
 }

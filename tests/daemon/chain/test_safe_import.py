@@ -155,6 +155,10 @@ def test_simulation_reports_only_what_it_has_read(context):
     expect_in("WARNING: irregular data with the selector of approve(",
               trial(f"treasury-call {chain.id} {dao.token} {padded}"))
 
+    limit = chain.cast("calldata", "setLimit(address,uint112)", OTHER, 5)
+    expect_in(", 5) [usual name of this selector]", trial(f"call {chain.id} {chain.gateway} {limit}"))
+    expect_in("irregular data with the selector of setLimit(", trial(f"call {chain.id} {chain.gateway} {limit}00"))
+
     numbers = list(range(10 ** 9, 10 ** 9 + 60))
     shown = trial(f"call {chain.id} {WRAPPER} setRates(uint64[] rates) {numbers} value=1coin")
     expect_in(f"          setRates(rates: {numbers}) [named by the proposer]", shown)

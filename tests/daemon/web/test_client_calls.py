@@ -6,7 +6,8 @@ from lib.npm import require_node, run
 PRELUDE = """import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as gov from "./src/web/protocol/index.js";
-import { argumentText } from "./src/web/protocol/call-data.js";
+import { argumentText, knownSignature } from "./src/web/protocol/call-data.js";
+import { selector } from "./src/web/protocol/evm.js";
 import { readSafeBatch } from "./src/web/protocol/safe-batch.js";
 import { parseSignature } from "./src/web/protocol/signature.js";
 const vectors = JSON.parse(readFileSync("tests/lib/call_vectors.json", "utf8"));
@@ -43,6 +44,8 @@ def test_calls_are_decoded() -> None:
 
 def test_collisions_do_not_disguise_calls() -> None:
     check("""
+    for (const each of vectors.known)
+        assert.equal(parseSignature(knownSignature(selector(each))).canonical, each);
     const signature = "many_msg_babbage(bytes1)", data = gov.encodeCall(signature, ["0x00"]);
     assert.ok(data.startsWith("a9059cbb") && gov.decodeCall(signature, data));
     assert.equal(gov.readCall({ signature, data }), null);

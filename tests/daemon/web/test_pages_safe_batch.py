@@ -175,14 +175,16 @@ def read_doubtful_calls(dao: Dao) -> None:
     number = app.run("""const gov = await import("/protocol/index.js"), { client, entry } = bcai.session;
         const imported = await gov.importSafeBatch(client, JSON.stringify(args[0]));
         imported[0].signature = "harmless()";
+        imported[1].data += "00";
         const actions = await gov.completeCalls(client, imported);
         return (await client.send(entry.key, { submit: { title: "Doubtful", actions } })).proposal;""", {
         "chainId": dao.chain.id, "transactions": [
             method(dao.weth, "totalSupply"),
-            *(method(dao.weth, "approve", guy=each, wad=2 ** 256 - 1) for each in PEOPLE[:6])]})
+            *(method(dao.weth, "approve", guy=each, wad=2 ** 256 - 2) for each in PEOPLE[:6])]})
     app.lie("action.simulate", "answer.traced = 'unavailable'")
     app.go(f"/proposal/{number}")
     app.look("batch-doubtful", "7 calls", "cannot be decoded", "unlimited spending", "could not be simulated")
+    app.says("looks like “approve”")
     app.details("0x18160ddd")
     app.lacks("harmless")
     app.lie("proposal.get", f"answer.actions_layout = answer.actions_layout.replace('{b'rows'.hex()}', '{b'fees'.hex()}')")

@@ -12,6 +12,7 @@ const phrases = {
 	"call.byGateway": "Das Gateway ruft {contract} auf {chain} auf.",
 	"call.byTreasury": "Die Kasse ruft {contract} auf {chain} auf.",
 	"call.changesSafe": "Das kann ändern, wer über alle Mittel verfügt.",
+	"call.irregular": "Ein Aufruf sieht aus wie „{name}“, aber irreguläre Daten verbergen seine Argumente.",
 	"call.proposersName": "Die Namen stammen von der antragstellenden Person. Sie beweisen nicht, was der Vertrag tut.",
 	"call.unlimited": "Erlaubt, einen Token unbegrenzt auszugeben.",
 	"call.usualName": "Die Daten passen zu dieser bekannten Funktion. Das beweist nicht, was der Vertrag tut.",

@@ -10,6 +10,7 @@ const phrases = {
 	"call.byGateway": "The gateway calls {contract} on {chain}.",
 	"call.byTreasury": "The treasury calls {contract} on {chain}.",
 	"call.changesSafe": "This can change who controls all funds.",
+	"call.irregular": "A call looks like “{name}”, but irregular data hides its arguments.",
 	"call.proposersName": "The proposer supplied the names. They do not prove what the contract does.",
 	"call.unlimited": "Permits unlimited spending of a token.",
 	"call.usualName": "The data matches this well-known function. That does not prove what the contract does.",

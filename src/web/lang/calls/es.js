@@ -12,6 +12,7 @@ const phrases = {
 	"call.byGateway": "La pasarela llama a {contract} en {chain}.",
 	"call.byTreasury": "La tesorería llama a {contract} en {chain}.",
 	"call.changesSafe": "Esto puede cambiar quién controla todos los fondos.",
+	"call.irregular": "Una llamada parece «{name}», pero unos datos irregulares ocultan sus argumentos.",
 	"call.proposersName": "Quien propone indicó los nombres. No prueban lo que hace el contrato.",
 	"call.unlimited": "Permite gastar un token sin límite.",
 	"call.usualName": "Los datos coinciden con esta función conocida. Eso no prueba lo que hace el contrato.",

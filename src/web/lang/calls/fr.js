@@ -12,6 +12,7 @@ const phrases = {
 	"call.byGateway": "La passerelle appelle {contract} sur {chain}.",
 	"call.byTreasury": "La trésorerie appelle {contract} sur {chain}.",
 	"call.changesSafe": "Cela peut changer qui contrôle tous les fonds.",
+	"call.irregular": "Un appel ressemble à « {name} », mais des données irrégulières masquent ses arguments.",
 	"call.proposersName": "L’auteur a fourni les noms. Ils ne prouvent pas ce que fait le contrat.",
 	"call.unlimited": "Permet de dépenser un jeton sans limite.",
 	"call.usualName": "Les données correspondent à cette fonction connue. Cela ne prouve pas ce que fait le contrat.",
