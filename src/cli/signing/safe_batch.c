@@ -223,6 +223,7 @@ static enum err read_transaction(struct action_call *call, struct arena *arena,
 	const struct field operation = field_of(row, "operation");
 	const struct field value = field_of(row, "value");
 	const json_t *method = json_object_get(row, "contractMethod");
+	const json_t *values = json_object_get(row, "contractInputsValues");
 
 	if (operation.text[0] && strcmp(operation.text, "0") != 0)
 		return err_set(
@@ -242,9 +243,12 @@ static enum err read_transaction(struct action_call *call, struct arena *arena,
 	if (e)
 		return e;
 	if (is_function(method))
-		return read_method(call, arena, method,
-				   json_object_get(row, "contractInputsValues"),
-				   text);
+		return read_method(call, arena, method, values, text);
+	if (json_array_size(json_object_get(method, "inputs")) > 0 ||
+	    (call->data.size == 0 && json_object_size(values) > 0))
+		return err_set(text, ERR_MALFORMED,
+			       "it has arguments, but contractMethod names no "
+			       "function");
 	if (is_decodable(abi_known_signature(call->data), call->data))
 		call->signature = abi_known_signature(call->data);
 	return ERR_OK;

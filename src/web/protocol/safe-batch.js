@@ -24,19 +24,29 @@ export class BatchRefused extends Refusal {
 	}
 }
 
+/** The number of fields in valid JSON. @param {string} json */
+const fieldCount = (json) => json.replace(/\\./g, "").replace(/"[^"]*"|[^:"]+/g, "").length;
+
+/** JSON.parse keeps the last of two equal keys, but a reader may check the first. @param {string} text */
+function parseJson(text) {
+	const value = JSON.parse(text);
+	demand(fieldCount(text) === fieldCount(JSON.stringify(value)), "a key is repeated");
+	return value;
+}
+
 /** @param {string | Uint8Array} file */
 function parse(file) {
 	if (file.length > FILE_BYTES)
 		throw new BatchRefused("size", "the file is larger than 1 MiB");
 	try {
 		if (typeof file === "string")
-			return JSON.parse(file.trim());
+			return parseJson(file.trim());
 		// JSON starts with an ASCII character, which reveals UTF-16 without a byte order mark.
 		const zero = file.subarray(0, 4).indexOf(0);
 		const encoding = ["utf-16be", "utf-16le"][zero % 2];
-		return JSON.parse(new TextDecoder(encoding, { fatal: true }).decode(file));
+		return parseJson(new TextDecoder(encoding, { fatal: true }).decode(file));
 	} catch {
-		throw new BatchRefused("format", "the file is not JSON in UTF-8 or UTF-16");
+		throw new BatchRefused("format", "the file is not JSON in UTF-8 or UTF-16, or repeats a key");
 	}
 }
 
@@ -90,8 +100,11 @@ function reading(reason, read, row, names) {
  * @param {any} transaction @param {number} row */
 function dataOf({ data, contractMethod: method, contractInputsValues: values }, row) {
 	const given = (data ?? "") === "" ? null : reading("data", () => toHex(fromHex(data)), row);
-	if (!method || ["receive", "fallback"].includes(method.name))
+	if (!method || ["receive", "fallback"].includes(method.name)) {
+		if (method?.inputs?.length || !given && Object.keys(values ?? {}).length)
+			throw new BatchRefused("method", "it has arguments, but contractMethod names no function", { row });
 		return { data: given ?? "", signature: readCall({ data: given ?? "" })?.canonical };
+	}
 	const signature = reading("method", () => signatureOf(method), row);
 	/** @type {{name?: string, type: string}[]} */
 	const inputs = method.inputs ?? [];

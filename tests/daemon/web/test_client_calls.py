@@ -55,6 +55,8 @@ def test_collisions_do_not_disguise_calls() -> None:
 def test_files_are_imported() -> None:
     """The results equal the command line's in any encoding, and no damaged field crashes the reader."""
     check(r"""
+    assert.throws(() => read(`{"chainId": ${chain}, "transactions": [{"to": "${safe}", "value": 1, "value": 9}]}`),
+        { reason: "format" });
     for (const { name, file, calls, error } of vectors.import) {
         const text = JSON.stringify(file), marked = `\ufeff${text}`;
         if (error) {

@@ -84,6 +84,7 @@ static const char *cause_of(const char *message)
 		{"data", "transaction 1: data must"},
 		{"mismatch", "different calls"},
 		{"method", "unsupported type"},
+		{"method", "names no function"},
 		{"argument", "transaction 1: argument a"},
 	};
 
