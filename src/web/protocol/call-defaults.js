@@ -18,6 +18,8 @@ const RESERVE_GAS = 150_000n;
 const GAS_STEP = 10_000n;
 
 const NO_HASH = "0".repeat(64);
+/** transfer, approve and transferFrom, for which the treasury itself refuses the result false. */
+const ERC20 = /^(0x)?(a9059cbb|095ea7b3|23b872dd)/i;
 
 /** An equal share of the gas that the other actions leave.
  * @param {Action[]} actions */
@@ -53,9 +55,9 @@ function gasFor(result, share, succeeds) {
  * An unknown function that returns 0 or 1 may return a number, so the result
  * alone changes neither a treasury call nor a call whose other values the proposer has chosen.
  * @param {SimulatedCall | undefined} result @param {Action} action */
-const returnsBoolean = (result, { kind, gas, code_hash }) =>
+const returnsBoolean = (result, { kind, gas, code_hash, data = "" }) =>
 	(result?.returned !== undefined && (result.boolean || kind === "call" && (!gas || !code_hash))) ||
-	Boolean(result?.boolean && (result.reverted || !result.gas_used));
+	Boolean(result?.boolean && (result.reverted || !result.gas_used) && (kind === "call" || !ERC20.test(data)));
 
 /** @param {Action} action */
 const isOpen = (action) => isCall(action) && (!action.gas || !action.code_hash || action.require_true === undefined);
@@ -99,6 +101,7 @@ function simulate(client, type, actions, shares) {
 }
 
 /** Fills in `gas`, `code_hash` and `require_true` from the node's simulation, where a call omits them.
+ * A call of a proxy gets its `implementation` together with the code hash.
  * @param {Client} client @param {Action[]} actions @returns {Promise<Action[]>} */
 export async function completeCalls(client, actions, type = "treasury") {
 	const onChain = actions.filter(isOnChain);
@@ -126,6 +129,8 @@ export async function completeCalls(client, actions, type = "treasury") {
 			throw new BatchRefused("simulation", `the simulation failed: ${found}`, { found });
 		}
 		const require_true = action.require_true ?? (Boolean(run.checks_results) && returnsBoolean(result, action));
-		return { ...action, code_hash, gas, require_true };
+		// The code hash of a proxy stays the same when its implementation is replaced.
+		const implementation = action.implementation || run.binds && !action.code_hash && result?.implementation;
+		return { ...action, code_hash, gas, require_true, ...implementation && { implementation } };
 	});
 }

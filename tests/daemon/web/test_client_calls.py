@@ -114,3 +114,17 @@ def test_one_expensive_call_gets_enough_gas() -> None:
     assert.ok(actions.every(({ gas, value, require_true }) => gas > value && !require_true));
     assert.ok(actions.reduce((sum, { gas }) => sum + gas, 0n) <= 12_000_000n);
     await assert.rejects(complete(7_000_000, 7_000_000), /out of gas/);""")
+
+
+def test_approval_of_a_proxy_is_completed() -> None:
+    """The call is bound to the implementation. Without eth_simulateV1 it does not require true,
+    because a token such as USDT returns nothing."""
+    check("""
+    const implementation = `0x${"12".repeat(20)}`;
+    const calls = [{ gas_used: null, boolean: true, code_hash: "34".repeat(32), implementation }];
+    const client = { protocol: 11, call: async (method, params) => method === "chain.status" ?
+        [{ chain: `${chain}`, treasury_calls: params.treasury }] : { calls, ok: true, binds: true, checks_results: true } };
+    const [action] = gov.decodeActions(gov.encodeActions(await gov.completeCalls(client, [{ kind: "treasury-call",
+        chain, target: safe, value: 0, data: gov.encodeCall("approve(address,uint256)", [safe, 7]) }])));
+    assert.equal(action.implementation, implementation);
+    assert.ok(!action.require_true);""")
