@@ -12,6 +12,8 @@ import { DEPTH_MAX, IDENTIFIER, parseSignature } from "./signature.js";
 
 export const FILE_BYTES = 1 << 20;
 const BATCH_BYTES = 65536;
+/** The size of an action in a transaction, at most, without its data and signature. */
+const ROW_BYTES = 144;
 
 /** The reason why calls cannot become a proposal. `row` counts from 1. */
 export class BatchRefused extends Refusal {
@@ -197,6 +199,9 @@ export async function importSafeBatch(client, file) {
 	const { chain, calls } = readSafeBatch(file, Object.fromEntries(statuses
 		.filter(({ closed }) => !closed).map((each) => [each.chain, each.safe ?? each.contracts?.treasury])));
 	checkLimits(calls, client.protocol >= PROTOCOL_TREASURY_CALLS ? CHAIN_ACTIONS_MAX : ACTIONS_MAX);
+	// The transaction that submits the proposal has the same limit as the call data.
+	if (calls.reduce((sum, { data, signature = "" }) => sum + ROW_BYTES + data.length / 2 + signature.length, 0) > BATCH_BYTES)
+		throw new BatchRefused("bytes", `the transactions exceed ${BATCH_BYTES} bytes`, { expected: BATCH_BYTES });
 	const actions = calls.map((call) => actionOf(chain, call));
 	checkContracts(actions, statuses);
 	return actions;

@@ -92,10 +92,10 @@ def test_import_limits() -> None:
     assert.equal(gov.decodeActions(gov.encodeActions(await load(64, payment)))[63].amount, 7n);
     assert.equal((await load(16, payment, 10, false))[0].kind, "transfer");
     for (const row of [{ ...payment, value: 1 }, { data: `${payment.data}00` }, bytes(8192)])
-        assert.equal((await load(8, row))[0].kind, "treasury-call");
+        assert.equal((await load(7, row))[0].kind, "treasury-call");
     for (const [reason, ...words] of [["count", 65, payment], ["count", 17, payment, 10], ["idle", 1, {}],
         ["callBytes", 1, bytes(8193)], ["bytes", 9, bytes(8192)], ["size", 64, bytes(8192)],
-        ["contracts", 1, bytes(4), 11, false]])
+        ["bytes", 64, bytes(1000)], ["contracts", 1, bytes(4), 11, false]])
         await assert.rejects(load(...words), { reason });""")
 
 
