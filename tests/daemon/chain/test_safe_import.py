@@ -179,3 +179,18 @@ def test_simulation_reports_only_what_it_has_read(context):
         raise Refusal("own", -32601, "no such method")
     dao.endpoint.own_eth_simulateV1 = refuse
     expect_in("cannot simulate the changes", trial(dao.file([method(WRAPPER, "deposit", COIN)])))
+
+
+@pytest.mark.slow
+def test_largest_file_passes_every_layer(context):
+    """64 calls that nearly fill a transaction are submitted over HTTP and executed."""
+    dao = Dao(context)
+
+    def file(size):
+        return dao.file([method(WRAPPER, "note", 1, text=("string", "x" * size))] * 64)
+
+    expect_in("bytes; the limit is", dao.submit(file(928), code=1)["error"]["message"])
+    dao.text("proposal", "submit", "--as", "henry_dao", "--title", "Notes", "--action", file(800))
+    vote_for(dao.net, [1])
+    wait_outcome(dao.net, 1)
+    expect("calls", dao.chain.balance(WRAPPER), 64)

@@ -10,9 +10,9 @@ from lib.assertions import expect, expect_in
 from lib.chain_network import open_chains, verified_network, wait_outcome, wait_status
 from lib.context import Context
 from lib.decisions import FRIEND, OTHER, decide, passed
-from lib.evm import COIN
+from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, send_as
-from lib.network import refuses
+from lib.network import refuses, wait_until
 from lib.relaying import wait_delayed
 from lib.safe import create_safe
 
@@ -74,6 +74,10 @@ class Dao:
         open_chains(self.net)
         return treasury
 
+    def deploy_with_calls(self) -> None:
+        self.deploy(released=False)
+        wait_status(self.node, "calls are attested", lambda row: row.get("treasury_calls"), treasury=True)
+
     def call(self, target: str, *call: str, value: int = 0) -> str:
         return (f"treasury-call {self.chain.id} {target} {self.chain.cast('calldata', *call)} "
                 f"value={value} gas=300000 code={self.chain.code_hash(target)[2:]}")
@@ -101,12 +105,14 @@ def test_safe_makes_calls_after_leaving_released_contracts(context: Context) -> 
     old = dao.deploy(released=True)
     decide(dao.net, [("treasury", "Payroll", payments)])
     dao.check_refusal(wrap, "must be replaced")
+    # Without gas, the refusal comes from action.simulate. With returns=, it comes from the ledger.
+    dao.check_refusal(f"treasury-call {chain.id} {WRAPPER} deposit()", "must be replaced")
+    dao.check_refusal(f"{wrap} returns=any", "must be replaced")
     expect_in("needs new contracts", json.dumps(node.cli("chain", "doctor").data))
 
     dao.close()
     dao.as_safe("disableModule(address,address)", f"0x{1:040x}", old)
-    dao.deploy(released=False)
-    wait_status(node, "treasury calls are attested", lambda row: row.get("treasury_calls"), treasury=True)
+    dao.deploy_with_calls()
     assert "treasury_calls" not in node.rpc("chain.status")[0], "it shifts older clients' columns"
     approve = dao.call(chain.token, "approve(address,uint256)", FRIEND, "5")
     dao.decide_with_delay("treasury", ["text Invest", wrap, approve, *payments])
@@ -121,3 +127,24 @@ def test_safe_makes_calls_after_leaving_released_contracts(context: Context) -> 
     dao.check_refusal(add_owner, "constitutional")
     dao.decide_with_delay("constitutional", [add_owner, payments[0]])
     expect("the new owner", chain.call(dao.safe, "isOwner(address)(uint256)", FRIEND), 1)
+
+
+def test_calls_are_checked_during_and_after_the_delay(context: Context) -> None:
+    """A call is cancelled if its proxy changes during the delay. A payment is verified by its events
+    if a call changes the payee's balance too."""
+    dao = Dao(context)
+    chain, node = dao.chain, dao.node
+    dao.close()
+    dao.deploy_with_calls()
+    wrap = dao.call(WRAPPER, "deposit()", value=COIN)
+    chain.rpc("anvil_setStorageAt", WRAPPER, IMPLEMENTATION, "0x" + FRIEND[2:].zfill(64))
+    number, = passed(dao.net, ("treasury", "Proxy", [wrap]))
+    wait_delayed(dao.net, number)
+    chain.rpc("anvil_setStorageAt", WRAPPER, IMPLEMENTATION, "0x" + OTHER[2:].zfill(64))
+    wait_outcome(dao.net, number, "expired")
+    expect_in(f"proxy {WRAPPER} has implementation", node.log())
+
+    dao.decide_with_delay("treasury", [f"transfer {chain.id} coin {WRAPPER} {2 * COIN}", wrap])
+    wait_until("the effects are checked", 60, lambda: f"coins of {WRAPPER}: " in node.log())
+    expect_in(f"coins of {WRAPPER}: +3, according to events", node.log())
+    expect("coins", chain.balance(WRAPPER), 3 * COIN)

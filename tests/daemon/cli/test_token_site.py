@@ -122,6 +122,7 @@ class Site:
             assert "needs ETH" in payer
             self.chain.rpc("anvil_setBalance", payer.split()[0], hex(COIN))
             deployed: str = step.run(self.root, "chain deploy", without="--dry-run")
+            assert " ETH, for " in row(deployed, "paid") and "(Sepolia)" in deployed
             assert "in 0 transactions" in step.run(self.root, "chain deploy", without="--dry-run")
             key = pathlib.Path(self.root.node, "keys/chain.key")
             moved = key.rename(key.with_suffix(".away"))
@@ -150,6 +151,7 @@ class Site:
             self.settle(state, lambda: node.rpc("proposal.get", proposal=2)["state"] == state)
 
         self.settle("the doctor passes", lambda: self.root.run("bcai-gov chain doctor"))
+        assert "coin: 2.5 ETH a day" in str(self.root.run("bcai-gov chain policy --limit coin=2.5eth"))
         with self.guide.section("6. Make a first payment") as step:
             step.run(self.root, "treasury")
             step.run(self.root, "proposal submit", RECIPIENT=FRIEND)

@@ -4,6 +4,7 @@
 
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
+#include "governance/detectors/detect_payload.h"
 #include "governance/elections/definition.h"
 #include "governance/proposals/contents.h"
 
@@ -233,6 +234,36 @@ static void a_signature_is_plain_text_with_one_layout(void **state)
 	assert_int_equal(actions_since(&actions), PROTOCOL_TREASURY_CALLS);
 }
 
+static uint64_t finding(const struct action *a, const char *description)
+{
+	const struct action_list actions = {a, 1};
+	const struct payload_view view = {.type = TYPE_TREASURY,
+					  .protocol = PROTOCOL_TREASURY_CALLS,
+					  .description = text_of(description),
+					  .actions = &actions};
+	struct alert alert;
+
+	return detect_payload(&view, &alert) ? (uint64_t)alert.figure[1]
+					     : FINDING_NONE;
+}
+
+static void the_detector_compares_the_spender_with_the_text(void **state)
+{
+	static const char TEXT[] = "0x0000000000000000000000000000000000000009";
+	uint8_t data[68] = {0x09, 0x5e, 0xa7, 0xb3, [35] = 9};
+	struct action a = treasury_call();
+
+	(void)state;
+	a.call.data = (struct bytes){data, sizeof(data)};
+	assert_int_equal(finding(&a, TEXT), FINDING_NONE);
+	data[25] = 1;
+	assert_int_equal(finding(&a, TEXT), FINDING_RESEMBLES);
+	data[35] = 8;
+	assert_int_equal(finding(&a, TEXT), FINDING_DISAGREES);
+	abi_selector(data, "transferOwnership(address)");
+	assert_int_equal(finding(&a, ""), FINDING_SELECTOR);
+}
+
 TEST_SUITE(test_treasury_calls)
 {
 	const struct CMUnitTest tests[] = {
@@ -241,6 +272,8 @@ TEST_SUITE(test_treasury_calls)
 		cmocka_unit_test(a_call_cannot_pay_an_unusable_recipient),
 		cmocka_unit_test(
 			a_long_list_is_one_batch_with_the_rights_of_its_type),
+		cmocka_unit_test(
+			the_detector_compares_the_spender_with_the_text),
 		cmocka_unit_test(other_lists_keep_their_limit),
 		cmocka_unit_test(a_signature_is_plain_text_with_one_layout),
 	};
