@@ -42,7 +42,7 @@ export class CallView {
 	isUnlimited() {
 		const { canonical = "", values = [] } = this.read ?? {};
 		if (canonical === "setApprovalForAll(address,bool)") return Boolean(values[1]);
-		return APPROVALS.includes(canonical) && UNLIMITED.test(values.find((each) => typeof each === "bigint").toString(16));
+		return APPROVALS.includes(canonical) && UNLIMITED.test(values.find((each) => typeof each === "bigint")?.toString(16) ?? "");
 	}
 
 	warnings() {
