@@ -126,6 +126,12 @@ static int explain_void(struct cli *cli, const json_t *member)
 {
 	struct public_key own, present;
 
+	if (!json_get_flag(member, "former_key") &&
+	    strcmp(json_get_text(member, "state"), "member") == 0)
+		return cli_fail_code(cli, ERR_INVITATION_VOID,
+				     "it is a link from setup; open it in a "
+				     "browser, or run members replace-key --as "
+				     "setup-link --new-key NAME on the server");
 	if (!json_get_flag(member, "former_key"))
 		return cli_fail_code(
 			cli, ERR_INVITATION_VOID,

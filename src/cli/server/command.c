@@ -203,8 +203,8 @@ static enum err check(struct server *s, struct err_text *text)
 	if (!e)
 		e = server_read(s, text);
 	if (s->domain.is_trial)
-		snprintf(s->url, sizeof(s->url), "http://localhost:%u",
-			 s->http_port);
+		snprintf(s->url, sizeof(s->url), "%s://localhost:%u",
+			 s->has_tls ? "https" : "http", s->http_port);
 	else
 		snprintf(s->url, sizeof(s->url), "https://%s", s->domain.name);
 	if (!e && !s->domain.is_trial)

@@ -71,6 +71,7 @@ static enum err adopt_config(struct server *s, const struct config *c,
 		return differs(text, "listen", "--peer-port");
 	if (name && strcmp(name, c->http.site.name) != 0)
 		return differs(text, "site.name", "--name");
+	s->has_tls = c->http.cert[0];
 	s->is_direct = direct_is_configured(c);
 	if (s->is_direct && s->proxy == PROXY_CADDY)
 		return differs(text, "http.listen", "--proxy");

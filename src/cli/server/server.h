@@ -26,6 +26,7 @@ struct server {
 	bool has_systemd;   /* and can start the package's units */
 	bool is_configured; /* config.yaml has the site's settings */
 	bool is_direct;	    /* and they leave no place for a proxy */
+	bool has_tls;	    /* http.cert is set */
 	bool is_founded;    /* genesis.json exists */
 	bool is_running;
 	bool is_restored;	 /* by this run */

@@ -28,11 +28,13 @@ json_t *site_read_record(const char *dir, const char *name)
 
 const char *site_url(char out[SITE_URL_BYTES], const char *data_dir)
 {
-	static const char SCHEME[] = "https://";
+	static const char SCHEME[] = "https://", TRIAL[] = "https://localhost:";
 	json_t *record = site_read_record(data_dir, SITE_URL_FILE);
 
 	snprintf(out, SITE_URL_BYTES, "%s", json_get_text(record, "url"));
 	json_decref(record);
+	if (strncmp(out, TRIAL, strlen(TRIAL)) == 0)
+		return NULL;
 	return strncmp(out, SCHEME, strlen(SCHEME)) == 0 ? out + strlen(SCHEME)
 							 : NULL;
 }

@@ -102,6 +102,7 @@ def test_one_server_trial(context):
         (folder / "keys/node.key").rename(folder / "away")
         assert "was not compared" in step(gov("doctor", expect=None).data, "url")["text"]
         (folder / "away").rename(folder / "keys/node.key")
+        refuses(gov, [(("members", "accept", report["link"], "--as", "ana"), REFUSED, "--as setup-link")])
         gov("members", "replace-key", "--as", "setup-link", "--new-key", "ana", "--yes")
         link = gov("members", "invite", "--as", "ana", "--url", report["url"]).data["link"]
         gov("proposal", "submit", "--as", "ana", "--title", "First", "--yes")
@@ -306,3 +307,16 @@ def test_init_explains_a_new_network(context):
                           stdin=subprocess.DEVNULL, capture_output=True, text=True)
     assert "opens 1 day after its submission and lasts at least 3 days" in done.stderr
     assert "nobody can ever become a member" in done.stderr
+
+
+def test_trial_with_certificate(context):
+    """The link and the checks of a trial follow its listener to HTTPS."""
+    folder = pathlib.Path(context.folder, "site")
+    gov, (http, peer) = at(context, folder), free_ports()
+    gov("setup", f"localhost:{http}", "--peer-port", peer, "--votes", "days")
+    cert, key = make_certificate(context, "localhost")
+    config = folder / "config.yaml"
+    config.write_text(config.read_text().replace("\nhttp:", f"\nhttp:\n  cert: {cert}\n  key: {key}"))
+    assert gov("setup", "localhost").data["link"].startswith(f"https://localhost:{http}/")
+    with running(context, folder):
+        assert step(gov("--ca-file", cert, "doctor").data, "url")["ok"]
