@@ -20,9 +20,12 @@ ON_DEMAND="
 	meeting/plan.js
 	parts/ballot-status.js
 	private/locked.js
-	protocol/sealing.js
-	sealed/index.js
 "
+# Modules that the sources load on demand, but that app.js contains, because
+# elections are secret by default.
+INLINED="protocol/sealing.js sealed/index.js"
+# Small modules that several scripts share. Each would cost a ballot a request.
+SHARED="parts/history.js protocol/abi.js protocol/election-result.js"
 
 srcdir=$1
 rm -rf "$2"
@@ -61,10 +64,13 @@ done
 	echo 'export const loadPage = async (name) => PAGES[name]();'
 } >lib/load-page.js
 
-# A members-only site needs its few phrases on every visit, so they get no
-# request of their own.
+# Phrases that are needed together share a file; see lib/words.js.
 for file in lang/*.js; do
-	echo "export { default as private } from './private/${file#lang/}';" >>"$file"
+	name=${file#lang/}
+	for group in private sealed; do
+		echo "export { default as $group } from './$group/$name';" >>"$file"
+	done
+	echo "export { default as voting } from '../voting/$name';" >>"lang/election/$name"
 done
 
 # Browsers run Argon2 in a worker, which imports the source file.
@@ -78,6 +84,20 @@ LINK='(src|href)="([a-z/-]+\.(js|css))"'
 # The embedded page imports the few election modules that it needs directly.
 bundle app.css embed.js lang/*.js lang/*/*.js '--external:*/election/index.js' \
 	'--external:*/sealed/index.js' '--external:*/sealing.js'
+
+# app.js imports these modules last, which keeps the order of evaluation.
+echo 'export const inlined = {};' >lib/inlined.js
+echo 'import { inlined } from "./lib/inlined.js";' >>app.js
+for file in $INLINED; do
+	name=$(basename "${file%/index.js}" .js)
+	call="import\\(\"[./]*/$name(/index)?\\.js\"\\)"
+	grep -lE "$call" ./*/*.js | xargs sed -Ei -e "s,$call,Promise.resolve(inlined.$name)," \
+		-e '1i import { inlined } from "../lib/inlined.js";'
+	echo "import * as $name from './$file'; inlined.$name = $name;" >>app.js
+done
+for file in $SHARED; do
+	echo "import './$file';" >>app.js
+done
 
 # The app must start from one file with a fixed name, because during a rolling
 # upgrade each request may reach another version. If every on-demand module

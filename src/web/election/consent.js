@@ -11,7 +11,7 @@ import { rich, t } from "../lib/words.js";
 import { card, fold, linkButton, notice, row, said } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
-import { provenProposal } from "../protocol/proven.js";
+import { provenRecord } from "../protocol/proven.js";
 import { labelOf } from "./marks.js";
 import { hasPowers } from "../parts/office-rules.js";
 
@@ -55,7 +55,7 @@ export class ConsentNotes extends HTMLElement {
 	}
 
 	async refresh() {
-		const { value } = await provenProposal(session.client, this.proposal, await nodeHeight());
+		const { value } = await provenRecord(session.client, this.proposal, await nodeHeight());
 		if (value?.election) answers.set(value.id, value.election);
 		fill(this);
 		this.draw();
@@ -76,11 +76,12 @@ export class ConsentNotes extends HTMLElement {
 customElements.define("gov-consent-notes", ConsentNotes);
 
 /** The form of a candidate who can still accept or decline.
- * @param {Proposal} shown @param {boolean} isFolded true above a ballot */
-export async function consentCard(shown, isFolded) {
+ * @param {Proposal} shown @param {boolean} isFolded true above a ballot
+ * @param {Standing} [fetched] saves a request */
+export async function consentCard(shown, isFolded, fetched) {
 	const { proposal, id } = shown;
 	const definition = definitionOf(shown);
-	const standing = definition.office && session.me ? await standingIn(proposal) : null;
+	const standing = definition.office && session.me ? (fetched ?? (await standingIn(proposal))) : null;
 	if (!standing?.candidacy) return null;
 	const { option, consent } = standing.candidacy;
 	const builtIn = definition.office === "council" ? "consent.council" : "consent.registrars";

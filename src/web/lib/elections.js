@@ -30,8 +30,9 @@ export function withElection(unverified, proposal) {
 	return { ...unverified, election };
 }
 
+/** The bundle of the first file includes the second. */
 export const loadElectionPhrases = () =>
-	Promise.all([loadPhrases("election"), loadPhrases("voting")]).catch(failedImport);
+	loadPhrases("election").then(() => loadPhrases("voting")).catch(failedImport);
 
 export async function loadElections() {
 	const [code] = await Promise.all([

@@ -160,7 +160,7 @@ export function stopListening() {
 /** The key in use. Until the session has loaded, it is a guess.
  * @returns {string | undefined} */
 export const expectedKey = () =>
-	session.client ? (session.entry?.holder ?? session.entry?.account) : recall("account");
+	session.client ? (session.entry?.holder ?? session.entry?.account) : (recall("holder") ?? recall("account"));
 
 /** The accounts whose ballots concern the member, unless the stream cannot select them.
  * @param {string} key */

@@ -208,6 +208,8 @@ export async function refreshSession(streamed = Promise.resolve(undefined)) {
 		await keepKey({ ...successor, succeeds: undefined }).catch(() => null);
 		return refreshSession();
 	}
+	// The next visit opens its stream before it has read the keyring.
+	remember("holder", entry?.holder ?? null);
 	session.entry = entry;
 	session.replaced = member?.former_key ? member : null;
 	session.me = member && !member.former_key ? member : null;

@@ -1,7 +1,7 @@
 // The voting flow: read a proposal, cast ballots and verify the receipt.
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { sealBallots } from "../protocol/privacy.js";
-import { provenProposal } from "../protocol/proven.js";
+import { provenRecord } from "../protocol/proven.js";
 import { failedImport } from "./on-demand.js";
 import { hasHiddenVotes, hasRegister, send, session } from "./session.js";
 import { loadPhrases } from "./words.js";
@@ -36,21 +36,29 @@ export async function readProposal(number) {
 	return session.client.proposal(Number(number));
 }
 
+/** The responses that have matched a state proof. @type {WeakSet<Proposal>} */
+const matched = new WeakSet();
+
 /** Verifies a proposal against a state proof. This is needed in two cases. An
  * older network accepts ballots without an id, so only a proof ties the
  * number to the text. And the id does not show whether a proposal is a
  * ratification, whose actions run when it is rejected.
  * @param {Proposal} shown */
 export async function proveText(shown) {
-	const { value } = await provenProposal(
-		session.client,
-		shown.proposal,
-		BigInt(shown.snapshot_height),
-	);
+	// A proof stays sufficient only if the ballot signs the id.
+	if (matched.has(shown) && hasRegister()) return;
+	const { value } = await provenRecord(session.client, shown.proposal, BigInt(shown.snapshot_height));
+	compareText(shown, value);
+}
+
+/** @param {Proposal} shown
+ * @param {import("../protocol/records.js").ProposalRecord | null} value from a state proof */
+export function compareText(shown, value) {
 	if (value?.id !== shown.id || value.state === "draft")
 		throw new CheckFailed("proposal", "the text differs from the ledger");
 	if ((value.ratifies || null) !== shown.ratifies)
 		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
+	matched.add(shown);
 }
 
 /** Casts exactly one ballot. A secret ballot is encrypted here, because the client would

@@ -27,22 +27,20 @@ export const LANGUAGES = {
 
 /** @type {Record<string, string>} */
 const phrases = {};
-/** The exports of the language's module. @type {Record<string, Record<string, string>>} */
-let bundled = {};
+/** Phrases that arrived in the bundle of other phrases, by path. @type {Map<string, Record<string, string>>} */
+const bundled = new Map();
 export let language = "en";
 /** The language with the browser's region, for numbers and dates. */
 export let locale = "en";
 
-/** @param {string} path below lang/, without the extension */
-const importPhrases = (path) => import(new URL(`../lang/${path}.js`, import.meta.url).href);
-
 /** @param {string} path below lang/, without the extension
  * @returns {Promise<Record<string, string>>} */
 export async function readPhrases(path) {
-	const [directory, code] = path.split("/");
-	// The bundle of a language can include the phrases of a directory.
-	const included = code === language ? bundled[directory] : undefined;
-	return included ?? (await importPhrases(path)).default;
+	const included = bundled.get(path);
+	if (included) return included;
+	const { default: own, ...others } = await import(new URL(`../lang/${path}.js`, import.meta.url).href);
+	for (const [directory, table] of Object.entries(others)) bundled.set(`${directory}/${path.split("/").pop()}`, table);
+	return own;
 }
 
 /** @param {string} path */
@@ -71,8 +69,7 @@ export async function loadLanguage(chosen, keep = true) {
 		[chosen, recall("language"), ...navigator.languages.map(base)].find(
 			(code) => Object.keys(LANGUAGES).includes(code),
 		) ?? "en";
-	bundled = await importPhrases(wanted);
-	Object.assign(phrases, bundled.default);
+	await addPhrases(wanted);
 	language = document.documentElement.lang = wanted;
 	locale =
 		navigator.languages.find(

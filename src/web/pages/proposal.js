@@ -36,7 +36,7 @@ import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
-import { hasMeetings } from "../parts/meeting-card.js";
+import { PROTOCOL_MEETINGS } from "../parts/meeting-card.js";
 import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { pass } from "../parts/share.js";
@@ -63,8 +63,8 @@ export const live = ({ name, args }) => ({
 	types: [
 		"alert",
 		"veto",
-		// A chair can close the vote.
-		...(!session.client || hasMeetings() ? ["meeting"] : []),
+		// A chair can close the vote. Without meetings the type stays too, or the stream would reopen.
+		...(!session.client || session.client.protocol >= PROTOCOL_MEETINGS ? ["meeting"] : []),
 		// A member usually gets the ballot, which shows no tally.
 		...(name === "proposal" && expectedKey() ? [] : ["tally", "proof"]),
 	],

@@ -100,7 +100,7 @@ export async function ballotView(shown, { hasNext = true, isCandidacyOpen, ...fe
 		formatOf(shown),
 		findings(shown, fetched.alerts),
 		votingAs(),
-		isElection && loadElections().then(({ consentCard }) => consentCard(shown, !isCandidacyOpen)),
+		isElection && loadElections().then(({ consentCard }) => consentCard(shown, !isCandidacyOpen, fetched.standing)),
 		!isElection && shown.actions.length > 0 && proposalEffects(shown, true),
 	]);
 	const attributes = { id: "ballot", class: "card", "aria-label": t("ballot.title"), "data-merge": true };

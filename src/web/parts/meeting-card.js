@@ -7,7 +7,7 @@ import { badge, link, row, said } from "./basics.js";
 
 /** @import { Meeting } from "../protocol/meetings.js" */
 
-const PROTOCOL_MEETINGS = 11;
+export const PROTOCOL_MEETINGS = 11;
 const MEETINGS_SEARCHED = 100;
 
 export const hasMeetings = () => session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS;

@@ -66,6 +66,9 @@ export class Client {
 		/** The proven records of further thresholds, by vote.
 		 * @type {Map<string, (import("./bytes.js").Bytes | null)[]>} */
 		this.provenSets = new Map();
+		/** The last election that matched its id, for encrypting a ballot.
+		 * @type {{id: string, definition: any} | null} */
+		this.lastElection = null;
 		/** Keeps payments and proposals with an unknown outcome for a later client.
 		 * @type {import("./sender.js").Journal | null} */
 		this.journal = null;
@@ -150,7 +153,10 @@ export class Client {
 			// The network may have been upgraded since the client connected.
 			if (answer.privacy)
 				this.protocol = Math.max(this.protocol, PROTOCOL_HIDDEN_VOTES);
-			return await checkProposal(answer, number, this.genesisHash);
+			const shown = await checkProposal(answer, number, this.genesisHash);
+			if (shown.actions[0]?.kind === "election")
+				this.lastElection = { id: shown.id, definition: structuredClone(shown.actions[0]) };
+			return shown;
 		} catch (error) {
 			if (!isRefusal(error, "needs_newer_client"))
 				throw error;

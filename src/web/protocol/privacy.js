@@ -11,7 +11,7 @@ import { decodeProposal, recordKey } from "./records.js";
 /** @import { ProposalRecord } from "./records.js" */
 /** @import { Ballot, Payload } from "./tx.js" */
 
-/** The encryption code, which the web app loads only for hidden votes. */
+/** The encryption code, which only hidden votes need. */
 export const loadSealing = () => import("./sealing.js").catch((error) => {
 	throw new Refusal("unreachable", error.message);
 });
@@ -20,7 +20,7 @@ export const loadSealing = () => import("./sealing.js").catch((error) => {
  * Reads records at the latest checkpoint. Unless all are `isRecent`, it waits for a
  * checkpoint that covers the node's latest block.
  * @param {Client} client @param {Bytes[]} keys
- * @param {(record: Bytes | null) => unknown} isRecent
+ * @param {(record: Bytes | null, index: number) => unknown} isRecent
  */
 export async function readRecent(client, keys, isRecent) {
 	const latest = await client.state.read(keys).catch((error) => {

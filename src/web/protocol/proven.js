@@ -13,6 +13,18 @@ import { tallyOf } from "./tally.js";
 /** @import { Integer } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 
+/** Reads a proposal without its tally, which can need further requests.
+ * @param {Client} client @param {number} number
+ * @param {Integer} [minHeight] @param {object} [streamed] */
+export async function provenRecord(client, number, minHeight, streamed) {
+	const { records: [record], ...asOf } =
+		await client.state.read([recordKey("P", number)], minHeight, streamed);
+	const value = record && decodeProposal(record);
+	if (value)
+		notePrivacy(client, number, value);
+	return { ...asOf, value };
+}
+
 /**
  * Reads a proposal. Its `tally` is null until voting opens. Once the ballots of a hidden
  * vote are opened, `spoiled` is the number of invalid ballots among the abstentions.
@@ -22,13 +34,10 @@ import { tallyOf } from "./tally.js";
  * @param {object} [streamed] The `proof` of a proof event, which saves the request.
  */
 export async function provenProposal(client, number, minHeight, streamed) {
-	const { records: [record], ...asOf } =
-		await client.state.read([recordKey("P", number)], minHeight, streamed);
-	if (!record)
+	const { value: proposal, ...asOf } = await provenRecord(client, number, minHeight, streamed);
+	if (!proposal)
 		return { ...asOf, value: null };
-	const proposal = decodeProposal(record);
 	const tally = proposal.snapshot_height ? tallyOf(proposal, await furtherSets(client, number, proposal, asOf.height)) : null;
-	notePrivacy(client, number, proposal);
 	const isOpened = proposal.privacy && tally && !tally.choices.hidden;
 	return { ...asOf, value: { ...proposal, tally, ...isOpened ? await readSpoiled(client, number) : {} } };
 }

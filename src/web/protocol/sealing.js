@@ -17,39 +17,36 @@ import { decodeTrustees } from "./trustees.js";
 const BALLOTS_MAX = 128;
 const REFUSALS_MAX = 3;
 
-/** @param {Client} client @param {string} account */
-async function voterIndex(client, account) {
-	const [record] = await readRecent(client, [concat(recordKey("K"), fromHex(account, 32))], Boolean);
-	if (!record)
-		throw new Refusal("unknown_account", `the ledger has no account ${account}`);
-	return new Reader(record).u32();
-}
-
 /** @param {Client} client @param {number} number @param {string} id A proven id. */
 async function definitionOf(client, number, id) {
+	if (client.lastElection?.id === id)
+		return client.lastElection.definition;
 	const shown = await client.proposal(number);
 	if (shown.id !== id)
 		throw new CheckFailed("proposal", "the options differ from the ledger");
 	return shown.actions[0];
 }
 
-/** @param {Client} client @param {Ballot} ballot */
-async function readVote(client, { proposal: number, id, reason }) {
+/** Reads the vote and the account's index with one proof.
+ * @param {Client} client @param {string} account @param {Ballot} ballot */
+async function readVote(client, account, { proposal: number, id, reason }) {
 	if (reason)
 		throw new Refusal("ballot_privacy",
 			`proposal ${number} is a hidden vote, and a reason would be public`, { field: "reason" });
-	const [record] = await readRecent(client, [recordKey("P", number)],
-		(each) => each && decodeProposal(each).state !== "submitted");
+	const [record, index, trustees] = await readRecent(client,
+		[recordKey("P", number), concat(recordKey("K"), fromHex(account, 32)), recordKey("k", number)],
+		(each, i) => each && (i > 0 || decodeProposal(each).state !== "submitted"));
+	if (!index)
+		throw new Refusal("unknown_account", `the ledger has no account ${account}`);
 	const vote = record && decodeProposal(record);
 	// After voting, the secret key may be public.
 	if (vote?.state !== "voting" || !vote.vote_key)
 		throw new Refusal("wrong_state", `proposal ${number} is not open for voting`);
 	if (vote.id !== id?.toLowerCase().replace(/^0x/, ""))
 		throw new Refusal("other_proposal", `the id of proposal ${number} does not match the ballot`);
-	const { records: [trustees] } = await client.state.read([recordKey("k", number)]);
 	if (!trustees || !isKeyOf(vote.vote_key, decodeTrustees(trustees).key_parts))
 		throw new CheckFailed("proposal", "the vote's key does not follow from its trustees' record");
-	return { id: vote.id, key: vote.vote_key,
+	return { id: vote.id, key: vote.vote_key, voter: new Reader(index).u32(),
 		election: vote.election && await definitionOf(client, number, vote.id) };
 }
 
@@ -60,11 +57,10 @@ async function readVote(client, { proposal: number, id, reason }) {
  * @returns {Promise<Ballot[]>}
  */
 export async function seal(client, account, ballots) {
-	const voter = await voterIndex(client, account);
 	const inputs = [];
 	for (const ballot of ballots) {
-		const { election, ...vote } = await readVote(client, ballot);
-		inputs.push({ ...vote, voter, plaintext: plaintextOf(ballot, election) });
+		const { election, ...vote } = await readVote(client, account, ballot);
+		inputs.push({ ...vote, plaintext: plaintextOf(ballot, election) });
 	}
 	const fields = await encryptBallots(inputs);
 	return inputs.map(({ id }, i) =>
@@ -93,7 +89,7 @@ async function representedBy(client, account, { proposal }) {
 /** @param {Client} client @param {string} account @param {Ballot} ballot
  * @param {number[]} members @param {Send} send */
 async function castFor(client, account, ballot, members, send) {
-	const { election, ...vote } = await readVote(client, ballot);
+	const { election, ...vote } = await readVote(client, account, ballot);
 	const plaintext = plaintextOf(ballot, election);
 	const proposal = Number(ballot.proposal);
 	/** @type {Proxied[]} */

@@ -3,6 +3,7 @@
 import { TRUSTEES_MAX } from "./actions.js";
 import { Reader, toHex } from "./bytes.js";
 import { decodeVerified } from "./errors.js";
+import { notePrivacy } from "./privacy.js";
 import { named } from "./protobuf.js";
 import { decodeProposal, readHiddenProgress, recordKey } from "./records.js";
 
@@ -92,11 +93,20 @@ export function decodeTrustees(record) {
  * @param {Integer} [minHeight]
  */
 export async function provenTrustees(client, number, minHeight) {
+	const { height, time_ms, value } = await provenHiddenVote(client, number, minHeight);
+	return { height, time_ms, value };
+}
+
+/** Like `provenTrustees`, with the proposal's record from the same proof as `vote`.
+ * @param {Client} client @param {number} number @param {Integer} [minHeight] */
+export async function provenHiddenVote(client, number, minHeight) {
 	const { records: [record, trustees], ...asOf } =
 		await client.state.read([recordKey("P", number), recordKey("k", number)], minHeight);
 	if (!record || !trustees)
-		return { ...asOf, value: null };
-	const { id, state, reason_code, privacy } = decodeProposal(record);
-	return { ...asOf,
+		return { ...asOf, vote: null, value: null };
+	const vote = decodeProposal(record);
+	const { id, state, reason_code, privacy } = vote;
+	notePrivacy(client, number, vote);
+	return { ...asOf, vote,
 		value: { id, state, reason_code, privacy, ...decodeVerified(() => decodeTrustees(trustees)) } };
 }

@@ -6,12 +6,12 @@ import { h } from "../lib/dom.js";
 import { moment, shortKey } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
 import { session } from "../lib/session.js";
+import { compareText } from "../lib/voting.js";
 import { rich, t, term } from "../lib/words.js";
 import { badge, card, notice, quiet, said, split } from "../parts/basics.js";
 import { recountCommand } from "../parts/publish.js";
 import { CheckFailed } from "../protocol/errors.js";
-import { loadSealing } from "../protocol/privacy.js";
-import { provenTrustees } from "../protocol/trustees.js";
+import { provenHiddenVote } from "../protocol/trustees.js";
 import { ProxyDuties } from "./proxy.js";
 import { REASON_KEY_LOST, repeatForm } from "./repeat.js";
 
@@ -19,7 +19,7 @@ export { plaintextsCard } from "./plaintexts.js";
 export { representedLines } from "./proxy.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
-/** @typedef {NonNullable<Awaited<ReturnType<typeof provenTrustees>>["value"]>} Trustees */
+/** @typedef {NonNullable<Awaited<ReturnType<typeof provenHiddenVote>>["value"]>} Trustees */
 
 /** A trustee's message causes no event, so the page polls while it awaits one. */
 const POLL_MS = 10_000;
@@ -29,12 +29,14 @@ const EXPIRY_CAUSES = { 13: "noKey", 14: "notDecrypted", 16: "tooManyMembers", [
 
 /** Trustees do not change during voting, so any checkpoint since its start will do.
  * @param {Proposal} shown */
-async function readTrustees({ proposal, id, state, snapshot_height }) {
+async function readTrustees(shown) {
+	const { proposal, id, state, snapshot_height } = shown;
 	const height = state === "voting" ? snapshot_height : await nodeHeight();
-	const { value, time_ms } = await provenTrustees(session.client, proposal, height);
+	const { value, vote, time_ms } = await provenHiddenVote(session.client, proposal, height);
 	// Until voting opens, nominations change the id.
 	if (state === "voting" && value?.id !== id)
 		throw new CheckFailed("proposal", "the hidden vote differs from the ledger");
+	if (state === "voting") compareText(shown, vote);
 	return { value, time_ms };
 }
 
@@ -61,11 +63,9 @@ function readersOf(trustees) {
  * among the readers, because it supplies the app.
  * @param {Proposal} shown a vote that is open */
 export async function hiddenFormat(shown) {
-	// After an upgrade, the node no longer has this tab's version of the code.
 	const [{ value }, duties] = await Promise.all([
 		readTrustees(shown),
 		shown.privacy === "secret" ? new ProxyDuties(shown.proposal).read() : undefined,
-		loadSealing(),
 	]);
 	const { threshold, isSecret } = readersOf(value);
 	const sealed = access.isPrivate ? "sealed.shortPrivate" : "sealed.short";

@@ -2,7 +2,6 @@
 
 import base64
 import pathlib
-import socket
 from typing import Any
 
 import pytest
@@ -11,39 +10,16 @@ from lib.app import DAY_S, App
 from lib.basics import wait_until
 from lib.brevity import check_ballot
 from lib.browser import DESKTOP
-from lib.clock import Clock
 from lib.context import Context
-from lib.daemon import Daemon
 from lib.meeting_pages import RECORDED, add_motion, print_minutes, set_start, stand
 from lib.meetings import run_countdown
-from lib.network import CommandLine
 from lib.other_browsers import Firefox, WebKit
 from lib.pages import NAME, add_authenticator, enter_board, invite, join
+from lib.setup_site import Site
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1200)]
 FOUNDER = "Ana Berg"
 ACCOUNTS, BOARD = 1, 2
-
-
-class Site(Daemon):
-    """The server that `setup` configures, with its default rules and a stepped clock."""
-
-    def __init__(self, context: Context) -> None:
-        folder = f"{context.folder}/site"
-        with socket.create_server(("127.0.0.1", 0)) as one, socket.create_server(("127.0.0.1", 0)) as two:
-            http, peer = one.getsockname()[1], two.getsockname()[1]
-        self.link = CommandLine(context.build).cli(
-            "--data-dir", folder, "setup", f"localhost:{http}", "--peer-port", str(peer),
-            "--name", "Riverside Club", "--votes", "meetings", expect=0).data["link"]
-        self.nodes = [self]
-        self.up = {"nodes": [{"http": f"http://localhost:{http}"}]}
-        self.clock, self.ahead = Clock(context), 0.0
-        self.environment = self.clock.environment
-        super().__init__(context, folder, listen=None)
-
-    def move_on(self, seconds: float) -> None:
-        self.ahead += seconds
-        self.clock.set(self.ahead)
 
 
 def found_club(site: Site, chair: App, member: App) -> None:

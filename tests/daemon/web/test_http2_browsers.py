@@ -2,10 +2,11 @@
 
 import pytest
 
-from lib.app import App, account, open_vote
+from lib.app import App, account, open_vote, run
 from lib.metrics import wait_for
 from lib.other_browsers import Firefox, WebKit
 from lib.pages import cooperative
+from lib.quiet import TIMERS, expect_quiet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 OPEN_STREAMS = """window.streams = Array.from({ length: 8 },
@@ -32,3 +33,24 @@ def test_vote_over_http2(context, browser):
         assert app.run("return await ballot")["account"] == account(net, "ana")
         wait_for(net.nodes[0], "the streams share a connection",
                  lambda seen: seen["http_streams"] >= 8 and seen["http_connections"] <= 2)
+
+
+def test_page_outlasts_restart(context):
+    """An open page on a members-only site resumes after a restart, and shows the end of the vote."""
+    net = cooperative(context, 1, tls=True, settings=["http.access=members"])
+    motion = open_vote(net, "ana", "Solar panels")
+    with App(context, net) as app:
+        app.allow("net::ERR_")
+        app.before_pages(TIMERS)
+        app.sign_in("ana")
+        app.go(f"/details/{motion}")
+        net.nodes[0].stop()
+        app.says("No connection")
+        net.nodes[0].start()
+        run(net, "vote", motion, "for", "--as", "ana")
+        app.says("For 1 vote", "This device has checked these figures")
+        net.end_vote(motion)
+        app.find(f"a[href='#/minutes/{motion}']")
+        app.says("This device has checked")
+        with expect_quiet(app):
+            app.lacks("No connection")

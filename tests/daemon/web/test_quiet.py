@@ -4,13 +4,10 @@ import pytest
 
 from lib.app import WARNING, App, account, open_vote, run
 from lib.context import Context
-from lib.quiet import TIMERS, expect_quiet, settle
+from lib.quiet import TIMERS, VISIT, VOTE, expect_quiet, settle
 from lib.visit import network_with_vote
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
-VISIT = ["", "app.css", "app.js", "en.js", "app.webmanifest", "site.json", "events", "network.get",
-         "registrars.get", "member.get", "proposal.get", "alert.list", "voter.agenda", "state.proof"]
-VOTE = ["voter.get", "tx.submit", "receipt.get", "voter.agenda"]
 CHECKED = "This device has checked these figures"
 # `alter` changes the text of the stream, and `isOlder` refuses the types that are new.
 STREAM = """{
