@@ -401,9 +401,12 @@ static void measure_client(struct readings *out, size_t i,
 		if (seen.keys_stolen || c->handed != 0)
 			readings_set_at(out, METRIC_CHAIN_KEYS_STOLEN, i,
 					seen.keys_stolen);
-		if (c->head.seen_ms > 0)
+		if (c->head.seen_ms > 0) {
 			readings_set_at(out, METRIC_CHAIN_FROZEN, i,
 					seen.frozen_since_s != 0);
+			readings_set_at(out, METRIC_CHAIN_DELAYED, i,
+					(double)c->head.at.held);
+		}
 	}
 	if (client_is_open(c) && client_is_main(c) &&
 	    (seen.deposits_refused[0] || seen.vault_known))

@@ -582,6 +582,19 @@ static const struct rule RULES[RULE_COUNT] = {
 		"freeze ends when they lift it or a recovery is completed.",
 	.wake = "Do not page, because ChainAlarm pages when the freeze begins.",
 },
+[RULE_EXECUTION_DELAYED] = {
+	"ExecutionDelayed", SEVERITY_WARNING,
+	.when = {METRIC_CHAIN_DELAYED, TEST_ABOVE, 0},
+	.summary = "The gateway on chain {label} is delaying a payment or "
+		"call, so that its guards can check it.",
+	.voters = "It is executed after the delay, unless the guards stop it.",
+	.command = "bcai-gov execution list",
+	.then = "Read each delayed proposal, and [cancel]"
+		"(guide/safeguards.md#cancel-a-delayed-payment) it if it is "
+		"harmful. Check the list daily while the alert fires, because "
+		"further chain batches do not raise it again.",
+	.wake = "Do not page. Notify the guards before the delay ends.",
+},
 [RULE_DEPOSITS_UNSAFE] = {
 	"DepositsUnsafe", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_DEPOSITS_UNSAFE, TEST_ABOVE, 0},

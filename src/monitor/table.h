@@ -385,6 +385,8 @@
 	  "absent on a node that does not read the gateway's events.") \
 	X(CHAIN_FROZEN, "bcai_chain_frozen", GAUGE, FLAG, CHAIN, \
 	  "1 while the guards have frozen the gateway.") \
+	X(CHAIN_DELAYED, "bcai_chain_delayed_batches", GAUGE, NONE, CHAIN, \
+	  "Number of chain batches that the gateway is delaying.") \
 	X(CHAIN_DEPOSITS_UNSAFE, "bcai_chain_deposits_unsafe", GAUGE, FLAG, \
 	  CHAIN, \
 	  "1 while a deposit into the main chain's vault would be unsafe. " \
