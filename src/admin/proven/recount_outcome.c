@@ -8,7 +8,8 @@ bool outcome_was_decided(const struct proposal *p)
 		return p->reason == REASON_VETOED;
 	return p->state != STATE_EXPIRED ||
 	       p->reason == REASON_NOT_CARRIED_OUT ||
-	       p->reason == REASON_ABANDONED;
+	       p->reason == REASON_ABANDONED ||
+	       p->reason == REASON_MAY_HAVE_RUN;
 }
 
 static bool can_end_undecided(const struct recounted_vote *vote)

@@ -389,10 +389,11 @@ static void end_executed(struct governance *g, struct entry *e)
 	end_proposal(g, e, STATE_EXECUTED, REASON_NONE, x.time_ms);
 }
 
-static void end_abandoned(struct governance *g, struct entry *e)
+static void end_unknown(struct governance *g, struct entry *e,
+			enum proposal_reason reason)
 {
 	deposit_return(g, e);
-	end_proposal(g, e, STATE_EXPIRED, REASON_ABANDONED, g->advance.time_ms);
+	end_proposal(g, e, STATE_EXPIRED, reason, g->advance.time_ms);
 }
 
 void chain_batch_for_proposal(struct governance *g, struct chain_entry *c,
@@ -433,13 +434,17 @@ enum err chain_carry(struct governance *g, struct entry *e, uint64_t time_ms)
 		return ERR_OK;
 	}
 	if (b && b->b.settled.outcome == CHAIN_ABANDONED) {
-		end_abandoned(g, e);
+		end_unknown(g, e, REASON_ABANDONED);
 		return ERR_OK;
 	}
 	enactment_of(&enacted, g, e);
 	err = chain_actions_recheck(g, &c, e, &enacted.actions);
 	if (err)
 		return err;
+	if (attempt_may_be_lost(g, c, &e->p)) {
+		end_unknown(g, e, REASON_MAY_HAVE_RUN);
+		return ERR_OK;
+	}
 
 	const struct count_list winners = payouts_winners(g, e);
 
@@ -612,7 +617,11 @@ static void tell_proposal(struct governance *g,
 		return;
 	}
 	if (outcome == CHAIN_ABANDONED) {
-		end_abandoned(g, e);
+		end_unknown(g, e, REASON_ABANDONED);
+		return;
+	}
+	if (attempt_may_be_lost(g, chain_of(g, b->b.chain), &e->p)) {
+		end_unknown(g, e, REASON_MAY_HAVE_RUN);
 		return;
 	}
 	deposit_return(g, e);

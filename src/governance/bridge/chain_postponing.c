@@ -107,6 +107,31 @@ enum chain_outcome attempt_effect(const struct chain_batch_entry *b)
 		       : b->b.settled.outcome;
 }
 
+/* Whether the gateway has a chain batch under this nonce that the state lacks.
+ */
+static bool has_taken_nonce(const struct chain_batch *b)
+{
+	const struct bytes reason = {b->settled.reason, b->settled.reason_size};
+	struct reader r;
+
+	return b->foreign || abi_begin(&r, reason, "NonceTaken(bytes32)");
+}
+
+bool attempt_may_be_lost(const struct governance *g,
+			 const struct chain_entry *c, const struct proposal *p)
+{
+	const struct history_gap gap = gap_last(g);
+
+	if (gap.until_ms == 0 || p->submitted_ms > gap.from_ms)
+		return false;
+	/* The submission is the bound, because there may be earlier gaps. */
+	for (uint64_t n = c->s.next_nonce;
+	     n > 0 && c->batches[n - 1]->b.made_ms >= p->submitted_ms; n--)
+		if (has_taken_nonce(&c->batches[n - 1]->b))
+			return true;
+	return false;
+}
+
 bool governance_batch_is_replacement(const struct governance *g,
 				     const struct chain_batch *b)
 {
@@ -161,7 +186,8 @@ bool postponed_batch_replace(struct governance *g, struct chain_batch_entry *b)
 	b->b.postponed =
 		(b->b.postponed || expired_in_line(g, b)) &&
 		(outcome == CHAIN_CANCELLED || outcome == CHAIN_FAILED) &&
-		!c->s.closing && (!e || e->p.on_chain) &&
+		!c->s.closing &&
+		(!e || (e->p.on_chain && !attempt_may_be_lost(g, c, &e->p))) &&
 		!follows_execution(b) &&
 		!governance_batch_is_overtaken(g, &b->b);
 	if (b->b.postponed && e)

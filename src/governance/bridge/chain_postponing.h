@@ -23,4 +23,9 @@ struct chain_batch_entry *attempt_latest(const struct governance *g,
  * an earlier attempt at its work was executed. */
 enum chain_outcome attempt_effect(const struct chain_batch_entry *b);
 
+/* Whether the proposal may have had a chain batch in blocks that a restore has
+ * lost. It must then get no further chain batch. SPEC authority 4.1. */
+bool attempt_may_be_lost(const struct governance *g,
+			 const struct chain_entry *c, const struct proposal *p);
+
 #endif

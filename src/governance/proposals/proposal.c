@@ -18,6 +18,7 @@ static const char *const reason_texts[] = {
 	[REASON_NO_MAJORITY] = "no candidate won a majority",
 	[REASON_MEETING_CANCELLED] = "its meeting was cancelled",
 	[REASON_READING_LOST] = "its reading of the token was lost",
+	[REASON_MAY_HAVE_RUN] = "it may have been executed before a restore",
 	[REASON_NO_KEY] = "its trustees did not generate a key",
 	[REASON_KEY_LOST] = "its trustees have lost the key",
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",

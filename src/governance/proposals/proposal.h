@@ -37,9 +37,10 @@ enum proposal_reason {
 	REASON_KEY_LOST = 20,	 /* too few trustees still have their seeds */
 	REASON_MEETING_CANCELLED = 21,
 	REASON_READING_LOST = 22,
+	REASON_MAY_HAVE_RUN = 23, /* on its chain, during a gap */
 };
 
-#define REASON_LAST REASON_READING_LOST
+#define REASON_LAST REASON_MAY_HAVE_RUN
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

@@ -22,7 +22,7 @@ import { readClosed } from "./vote-record.js";
 
 const VETOED = 9;
 /** The reasons for which a passed proposal expires. */
-const NOT_CARRIED_OUT = [10, 11];
+const NOT_CARRIED_OUT = [10, 11, 23];
 
 /** @param {ProposalRecord} vote */
 export const hasNoResult = ({ state, reason_code }) =>

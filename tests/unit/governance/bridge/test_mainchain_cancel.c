@@ -367,6 +367,85 @@ static void a_nonce_used_by_others_gets_a_foreign_chain_batch(void **state)
 	chain_fini(&c);
 }
 
+static void restore(struct test_chain *c)
+{
+	gap_begin(c->n.g,
+		  (struct history_gap){c->n.time_ms, c->n.time_ms + 10});
+	gov_sleep(&c->n, 10);
+}
+
+/* Return a payment that has passed and waits for its timelock. */
+static uint32_t queue_payment(struct test_chain *c)
+{
+	const struct action pay = pay_on(CHAIN_MAIN, 1);
+	uint32_t number = 0;
+
+	assert_int_equal(chain_propose(c, TYPE_TREASURY, &pay, 1, &number),
+			 ERR_OK);
+	gov_finish(&c->n, number);
+	for (uint32_t i = ALICE; i <= DAVE; i++)
+		assert_int_equal(gov_vote(&c->n, i, number, CHOICE_FOR),
+				 ERR_OK);
+	gov_finish(&c->n, number);
+	return number;
+}
+
+static void a_restore_never_repeats_a_payment(void **state)
+{
+	static const struct {
+		uint64_t taken_on;
+		uint32_t restores;
+		bool expires;
+	} CASES[] = {{CHAIN_MAIN, 1, true},
+		     {CHAIN_MAIN, 2, true},
+		     {CHAIN_MAIN, 0, false},
+		     {CHAIN_OTHER, 1, false}};
+	struct test_chain c;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		start(&c, PROTOCOL_HISTORY_GAPS);
+
+		const uint32_t number = queue_payment(&c);
+
+		if (CASES[i].restores > 0)
+			restore(&c);
+		take(&c, CASES[i].taken_on, 0);
+		if (CASES[i].restores > 1)
+			restore(&c);
+		gov_finish(&c.n, number);
+		assert_int_equal(gov_see(&c.n, number)->reason,
+				 CASES[i].expires ? REASON_MAY_HAVE_RUN
+						  : REASON_NONE);
+		assert_int_equal(!governance_batch_of(c.n.g, number),
+				 CASES[i].expires);
+
+		const uint32_t repeated = decide(&c, TYPE_TECHNICAL);
+
+		assert_non_null(governance_batch_of(c.n.g, repeated));
+		chain_fini(&c);
+	}
+}
+
+static void a_restore_never_repeats_a_replacement(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS);
+
+	const uint32_t number = decide(&c, TYPE_TECHNICAL);
+
+	chain_batch_postpone(c.n.g, chain_batch_of(c.n.g, CHAIN_MAIN, 0));
+	sign(&c, 3, CHAIN_CANCEL, 0);
+	restore(&c);
+	take(&c, CHAIN_MAIN, 1);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_CANCELLED);
+	assert_null(batch(&c, 2));
+	assert_int_equal(gov_see(&c.n, number)->reason, REASON_MAY_HAVE_RUN);
+	chain_fini(&c);
+}
+
 static void a_foreign_batch_has_any_outcome_and_is_never_signed(void **state)
 {
 	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
@@ -772,6 +851,8 @@ TEST_SUITE(test_mainchain_cancel)
 			a_foreign_batch_has_any_outcome_and_is_never_signed),
 		cmocka_unit_test(
 			taken_reports_are_reset_by_a_new_nonce_or_epoch),
+		cmocka_unit_test(a_restore_never_repeats_a_payment),
+		cmocka_unit_test(a_restore_never_repeats_a_replacement),
 		cmocka_unit_test(a_foreign_batch_postpones_no_deadline),
 		cmocka_unit_test(the_constitution_sweeps_the_main_vault),
 		cmocka_unit_test(
