@@ -39,6 +39,11 @@ export class CallView {
 		this.coins = BigInt(action.value ?? 0);
 	}
 
+	/** Whether the call lets somebody take tokens later, which no simulated balance shows. */
+	isApproval() {
+		return APPROVALS.includes(this.read?.canonical ?? "") && this.read?.values.find((each) => typeof each === "bigint") > 0n;
+	}
+
 	isUnlimited() {
 		const { canonical = "", values = [] } = this.read ?? {};
 		if (canonical === "setApprovalForAll(address,bool)") return Boolean(values[1]);

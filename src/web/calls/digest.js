@@ -42,6 +42,7 @@ export function digest(calls, batch) {
 	return lines.length > 0 && [
 		h("p", "", t(byGateway ? "batch.on" : "batch.byTreasury", { chain: chainName(batch.chain) })),
 		h("div", "digest", lines.sort((a, b) => a.position - b.position).map(({ line }) => line)),
+		calls.some((call) => call.isApproval()) && h("p", "", h("strong", "", t("batch.approval"))),
 		count > 0 && h("small", "", t("batch.names", { count })),
 		...[...new Set(calls.flatMap((call) => call.warnings()))].map((text) => notice("warn", text)),
 	];

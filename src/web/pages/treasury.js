@@ -55,7 +55,7 @@ const holdings = (held, status) =>
 		h(
 			"ul",
 			"lines",
-			held.balances.map(({ token, amount, read_ms }) =>
+			held.balances.map(({ token, amount }) =>
 				h(
 					"li",
 					"",
@@ -65,10 +65,12 @@ const holdings = (held, status) =>
 						money(amount, asset([held], held.chain, token)),
 					),
 					// Any token contract can claim any symbol.
-					quiet(token && [address(token), h("br")], t("treasury.read"), " ", moment(read_ms)),
+					token && quiet(address(token)),
 				),
 			),
 		),
+		held.balances.length > 0 &&
+			quiet(t("treasury.read"), " ", moment(Math.min(...held.balances.map(({ read_ms }) => Number(read_ms))))),
 		quiet(t("treasury.partial")),
 		addresses(held, status),
 	);

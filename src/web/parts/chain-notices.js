@@ -3,8 +3,8 @@
 import { chainName } from "../lib/chain-name.js";
 import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
-import { ask } from "../lib/session.js";
-import { t } from "../lib/words.js";
+import { ask, askRows } from "../lib/session.js";
+import { t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { notice } from "./basics.js";
 
@@ -33,13 +33,16 @@ export const chainNotices = (status) =>
 		status.deposits_refused && notice("warn", t("gateway.noDeposits")),
 	];
 
-/** "Expired" alone would suggest that nothing was paid.
+const MAY_HAVE_RUN = "it may have been executed before a restore";
+
+/** The state alone shows neither the gateway's delay nor whether an expired proposal was paid.
  * @param {Proposal} shown */
-export async function outcomeNotice({ proposal, state, actions }) {
+export async function outcomeNotice({ proposal, state, actions, reason }) {
 	const isForChain = possibleActions({ actions }).some(isOnChain);
-	if (state !== "expired" || !isForChain) return null;
-	const batch = await ask("execution.show", { proposal }).catch(() => null);
-	if (batch?.state === "abandoned")
-		return notice("warn", t("outcome.abandoned"));
-	return batch?.state === "lost" && notice("warn", t("outcome.lost"));
+	if (!["expired", "queued"].includes(state) || !isForChain) return null;
+	if (reason === MAY_HAVE_RUN) return notice("warn", t("outcome.restored"));
+	const [batch] = await askRows("execution.list", "executions", { proposal }).catch(() => []);
+	const until = batch?.relay?.held_until_ms;
+	if (state === "queued") return until && notice("warn", t("outcome.delayed", { time: moment(until) }));
+	return ["abandoned", "cancelled", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));
 }

@@ -122,6 +122,7 @@ def propose_file(dao: Dao) -> None:
     app.look("batch-preview", "The treasury calls", f"lets {SPENDER} spend 2 WETH", "it would succeed", "3.5 ETH")
     dao.open_ballot(1, "on Base", "deposit: 3 ETH", "approve: 2 WETH", "3 payments, totalling 200.5 TEST · 0.5 ETH",
                     "The proposer supplied", "−3.5 ETH", "−200.5 TEST", "unverified tokens: +3 WETH")
+    app.says("Approved tokens can be taken at any time")
     app.press("approve")
     app.says(f"approve({SPENDER}, {2 * COIN})")
     dao.vote()

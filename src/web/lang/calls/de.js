@@ -2,6 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
+	"batch.approval": "Freigegebene Token können jederzeit entnommen werden.",
 	"batch.byTreasury": "Die Kasse, auf {chain}:",
 	"batch.calls": "{count} Aufrufe:",
 	"batch.import": "Datei aus dem Safe Transaction Builder importieren",

@@ -1,5 +1,6 @@
 // English phrases about payments and contract calls.
 const phrases = {
+	"batch.approval": "Approved tokens can be taken at any time.",
 	"batch.byTreasury": "The treasury, on {chain}:",
 	"batch.calls": "{count} calls:",
 	"batch.import": "Import a Safe Transaction Builder file",

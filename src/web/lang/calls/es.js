@@ -2,6 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
+	"batch.approval": "Los tokens autorizados pueden retirarse en cualquier momento.",
 	"batch.byTreasury": "La tesorería, en {chain}:",
 	"batch.calls": "{count} llamadas:",
 	"batch.import": "Importar un archivo de Safe Transaction Builder",

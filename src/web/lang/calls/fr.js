@@ -2,6 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
+	"batch.approval": "Les jetons autorisés peuvent être prélevés à tout moment.",
 	"batch.byTreasury": "La trésorerie, sur {chain} :",
 	"batch.calls": "{count} appels :",
 	"batch.import": "Importer un fichier de Safe Transaction Builder",
