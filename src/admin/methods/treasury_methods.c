@@ -5,6 +5,7 @@
 #include "crypto/evm_word.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
+#include "governance/power/power.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -62,6 +63,7 @@ static struct tokens *known_tokens(const struct admin_server *s,
 				   const struct governance *g)
 {
 	const uint32_t count = governance_chain_count(g);
+	const struct power_token *voting = governance_token(g);
 	struct tokens *all = mem_alloc(count * sizeof(*all));
 	struct admin_chain *list =
 		mem_alloc(CONFIGURED_CHAINS_MAX * sizeof(*list));
@@ -72,7 +74,11 @@ static struct tokens *known_tokens(const struct admin_server *s,
 		const struct chain_state *c = governance_chain_at(g, i);
 
 		all[i].count = 1;
-		add_token(&all[i], &c->contracts.token);
+		/* With a voting token, the contracts may have a placeholder. */
+		if (!voting)
+			add_token(&all[i], &c->contracts.token);
+		else if (voting->chain == c->id)
+			add_token(&all[i], &voting->address);
 		add_configured(&all[i], c->id, list, configured);
 	}
 	free(list);

@@ -325,7 +325,7 @@ static enum err take_power_token(struct deploy *d)
 	cli_note(d->cli,
 		 "the contracts need a token with 18 decimals on this chain, "
 		 "so their \"token\" is a placeholder without supply; name %s "
-		 "by its address in limits and payments",
+		 "by its address in limits",
 		 token->symbol);
 	for (int at = 0; (limit = cli_option_next(d->cli, "limit", &at));)
 		if (strncasecmp(limit, "token=", strlen("token=")) == 0)

@@ -15,6 +15,8 @@
 
 #define QUORUM_MIN_BP 400u
 #define NOTICE_MIN_MS (3 * MS_DAY)
+/* The quorum that founding proposes suffices if guards can stop a payment. */
+#define GUARDED_QUORUM_MIN_BP 100U
 
 enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
 				 struct err_text *text)
@@ -141,7 +143,8 @@ static uint64_t lowest_value(const json_t *list, uint32_t type,
 
 /* While a network only signals, few holders oppose a lower quorum or a shorter
  * vote. */
-static void check_thresholds(json_t *warnings, struct cli *cli)
+static void check_thresholds(json_t *warnings, struct cli *cli,
+			     uint64_t quorum_min_bp)
 {
 	/* A parameter proposal can lower the rules of the first two. */
 	static const uint32_t TYPES[] = {TYPE_TREASURY, TYPE_CROSSCHAIN,
@@ -155,7 +158,7 @@ static void check_thresholds(json_t *warnings, struct cli *cli)
 			lowest_value(list, type, "delay_ms") +
 			lowest_value(list, type, "voting_ms");
 
-		if (quorum < QUORUM_MIN_BP || notice_ms < NOTICE_MIN_MS)
+		if (quorum < quorum_min_bp || notice_ms < NOTICE_MIN_MS)
 			json_push(
 				warnings,
 				json_sprintf("%s of the supply can pass a %s "
@@ -180,7 +183,10 @@ enum err onboarding_check_safeguards(struct onboarding *o, json_t *warnings,
 
 	o->ready = group_check(warnings, cli, o->client, &spec->terms, signers);
 	if (o->token.source)
-		check_thresholds(warnings, cli);
+		check_thresholds(warnings, cli,
+				 spec->terms.delay_s && spec->terms.guards.count
+					 ? GUARDED_QUORUM_MIN_BP
+					 : QUORUM_MIN_BP);
 	if (evm_address_is_zero(&spec->safe))
 		return ERR_OK;
 	e = safe_modules_read(&o->modules, o->client, &spec->safe, contracts,

@@ -266,7 +266,16 @@ static enum err take_token(const struct spec *s, const char *word,
 			   "no node reports the network's token on this chain, "
 			   "so give its address instead of",
 			   word);
-	*out = contracts.token;
+
+	/* With a voting token, the contracts may have a placeholder. */
+	const struct power_token *voting = cli_power_token(s->cli);
+
+	if (voting && voting->chain != s->chain)
+		return bad(s,
+			   "the network's token is on another chain, so give "
+			   "an address instead of",
+			   word);
+	*out = voting ? voting->address : contracts.token;
 	return ERR_OK;
 }
 

@@ -117,6 +117,13 @@ static enum err fill_gas(const struct trial *t)
 	const uint64_t share = t->call->gas;
 	uint64_t used = json_get_number(t->result, "gas_used"), gas;
 
+	if (t->by_treasury && json_get_flag(t->result, "reverted") &&
+	    !json_object_get(t->result, "code_hash") &&
+	    strstr(json_get_text(t->result, "reason"), "CodeChanged("))
+		return err_set(t->text, ERR_USAGE,
+			       "action %u calls an address that has no "
+			       "contract on this chain",
+			       t->number);
 	if (t->by_treasury &&
 	    (json_get_flag(t->result, "reverted") ||
 	     (t->result && !used && !json_get_flag(t->simulation, "ok"))))

@@ -184,3 +184,90 @@ def test_guide_for_daos(context: Context) -> None:
         with site.daemon() as node:
             site.pay(node)
         assert chain.balance(FRIEND) == COIN // 1000
+
+
+def propose_from_treasury_guide(site: Site, weth: str) -> None:
+    """Proposal 1 pays 15 tokens, and proposal 2 wraps 3 ETH."""
+    chain, root, token = site.chain, site.root, site.values["TOKEN"]
+    pool = chain.transact(FAUCET, data="0x60015ff3")["contractAddress"]
+    guide = Page("treasury.md", {**site.values, "WETH": weth, "POOL": pool, "ETH": "ETH"})
+    pathlib.Path(root.folder, "batch.json").write_text(json.dumps({
+        "chainId": str(chain.id), "transactions": [{"to": token.address, "value": "0", "data": chain.cast(
+            "calldata", "transfer(address,uint256)", FRIEND, 15 * MICRO)}]}), "utf-8")
+    root.run("bcai-gov power link member --evm wallet")
+    with guide.section("Import a Transaction Builder file") as step:
+        assert "pays 15 tokens" in step.run(root, "proposal submit")
+        step.run(root, "proposal submit", without="--dry-run")
+    with guide.section("Write calls by hand") as step:
+        step.run(root, "proposal submit")
+    with guide.section("Check calls as a voter") as step:
+        shown = step.run(root, "proposal show", "2")
+        for words in ("stake(amount: 3000000000000000000, vaults: [1, 2]) [named by the proposer], 0 ETH",
+                      "would change  the treasury's ETH: 10 -> 7"):
+            assert words in shown and words in step.text
+
+    trial = "bcai-gov proposal submit --as member --title Trial --dry-run --action"
+    assert f"15000000 base units of {token}" in root.run(
+        f"{trial} 'transfer {chain.id} token {FRIEND} 15tokens'").lower()
+    assert "has no contract" in root.run(f"{trial} 'treasury-call {chain.id} {FRIEND} f()'", USAGE)
+    assert "BCAI" not in root.run("bcai-gov treasury")
+
+
+def reach_state(site: Site, node: Daemon, field: str, state: str) -> None:
+    """Step to a time of proposal 2, and wait until it has the state."""
+    site.clock.set(int(node.rpc("proposal.get", proposal=2)[field]) / 1000 - time.time() + 1)
+    site.settle(state, lambda: node.rpc("proposal.get", proposal=2)["state"] == state)
+
+
+def execute_after_delay(site: Site, node: Daemon) -> None:
+    def is_alerted() -> bool:
+        return "ExecutionDelayed" in site.root.run("bcai-gov monitor alerts", None)
+
+    reach_state(site, node, "voting_end_ms", "queued")
+    reach_state(site, node, "execute_after_ms", "queued")
+    site.settle("the guards are alerted", is_alerted)
+    until_ms = wait_until("the delay is known", 60, lambda: node.rpc(
+        "execution.show", proposal=2)["relay"]["held_until_ms"])
+    site.clock.set(int(until_ms) / 1000 - time.time() + 1)
+    site.settle("executed", lambda: node.rpc("proposal.get", proposal=2)["state"] == "executed")
+    site.settle("the alert ends", lambda: not is_alerted())
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_treasury_guide(context: Context) -> None:
+    """The guide's proposals are executed once, even after a restore from an earlier backup."""
+    clock = Clock(context).for_all_processes()
+    with token_chain(context, CHAIN_ID) as chain:
+        site = Site(context, chain, clock)
+        safe, token, weth = site.values["SAFE"], site.values["TOKEN"], chain.create("WrappedCoin")
+        token.mint(safe, 100)
+        chain.rpc("anvil_setBalance", safe, hex(10 * COIN))
+        chain.finalise()
+        site.set_up()
+        with site.daemon() as node:
+            wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
+            assert "1.0% of the supply can pass" in site.root.run(
+                f"bcai-gov chain deploy --endpoint {chain.url} --safe {safe} --no-safeguards --dry-run")
+            deployed = site.deploy()
+            assert "WARNING" not in deployed
+        with site.daemon() as node:
+            site.enable(node, deployed)
+            site.settle("the treasury can make calls", lambda: node.rpc(
+                "chain.status", treasury=True)[0].get("treasury_calls"))
+            propose_from_treasury_guide(site, weth)
+            reach_state(site, node, "voting_start_ms", "voting")
+            site.root.run("bcai-gov vote 1 for --as member && bcai-gov vote 2 for --as member && "
+                          "umask 077 && echo a long passphrase > pass && "
+                          "bcai-gov backup create old --with-keys --passphrase-file pass")
+            execute_after_delay(site, node)
+        site.root = site.root.using(f"{context.folder}/restored")
+        site.guide.section("Recover").run(site.root, "setup", "--yes", "--passphrase-file", "pass", FILE="old")
+        with site.daemon() as node:
+            site.settle("the lost nonces are known", lambda: node.rpc("execution.list")["executions"])
+            reach_state(site, node, "voting_end_ms", "queued")
+            reach_state(site, node, "execute_after_ms", "expired")
+            assert "before a restore" in site.root.run("bcai-gov proposal show 1")
+            site.root.run("bcai-gov tally 1 --save-record record.json")
+        assert token.balance(FRIEND) == 15
+        assert chain.call(weth, "balanceOf(address)(uint256)", safe) == 3 * COIN
