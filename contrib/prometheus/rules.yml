@@ -471,6 +471,18 @@ groups:
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#gatewayfrozen"
 
+      - alert: ExecutionDelayed
+        expr: |-
+          bcai_chain_delayed_batches > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "The gateway on chain {{ $labels.chain }} is delaying a payment or call, so that its guards can check it."
+          description: "It is executed after the delay, unless the guards stop it."
+          first_command: "bcai-gov execution list"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executiondelayed"
+
       - alert: DepositsUnsafe
         expr: |-
           bcai_chain_deposits_unsafe > 0

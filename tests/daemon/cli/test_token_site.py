@@ -194,7 +194,6 @@ def propose_from_treasury_guide(site: Site, weth: str) -> None:
     pathlib.Path(root.folder, "batch.json").write_text(json.dumps({
         "chainId": str(chain.id), "transactions": [{"to": token.address, "value": "0", "data": chain.cast(
             "calldata", "transfer(address,uint256)", FRIEND, 15 * MICRO)}]}), "utf-8")
-    root.run("bcai-gov power link member --evm wallet")
     with guide.section("Import a Transaction Builder file") as step:
         assert "pays 15 tokens" in step.run(root, "proposal submit")
         step.run(root, "proposal submit", without="--dry-run")
@@ -253,8 +252,10 @@ def test_treasury_guide(context: Context) -> None:
             assert "WARNING" not in deployed
         with site.daemon() as node:
             site.enable(node, deployed)
-            site.settle("the treasury can make calls", lambda: node.rpc(
-                "chain.status", treasury=True)[0].get("treasury_calls"))
+            site.root.run("bcai-gov power link member --evm wallet")
+            site.settle("the treasury can make calls", lambda: site.root.run(
+                "bcai-gov proposal submit --as member --title Trial --dry-run "
+                f"--action 'treasury-call {chain.id} {weth} deposit()'"))
             propose_from_treasury_guide(site, weth)
             reach_state(site, node, "voting_start_ms", "voting")
             site.root.run("bcai-gov vote 1 for --as member && bcai-gov vote 2 for --as member && "

@@ -203,6 +203,18 @@ def call_the_safe(dao: Dao) -> None:
     dao.app.says("calls our Safe", "who controls all funds", "Subject\nStatutes")
 
 
+def read_other_outcomes(app: App) -> None:
+    """The page reports a delay, a cancellation and an execution that a restore may have lost."""
+    for proposal, batch, words in (
+            ({"state": "queued"}, {"relay": {"held_until_ms": "1900000000000"}}, "A safety delay applies until"),
+            ({"state": "expired"}, {"state": "cancelled"}, "The execution was stopped"),
+            ({"state": "expired", "reason": "it may have been executed before a restore"}, {}, "was restored")):
+        app.lie("execution.list", f"Object.assign(answer.executions[0], {json.dumps(batch)})")
+        assert words in app.run("""const { outcomeNotice } = await import("/parts/chain-notices.js");
+            return (await outcomeNotice({ ...await bcai.session.client.proposal(1), ...args[0] })).textContent;""", proposal)
+    app.lie()
+
+
 def test_pages_safe_batch(dao: Dao) -> None:
     """Holders pass a file that wraps ether, approves a spender and pays three people, and a list of
     50 payments. The Safe executes both, and owns the result."""
@@ -222,3 +234,4 @@ def test_pages_safe_batch(dao: Dao) -> None:
     assert [dao.balance(dao.token, each) for each in PEOPLE[:53]] == [100_250_000] * 2 + [0] + [2 * MILLION] * 50
     dao.app.go("/proposal/1")
     dao.app.look("batch-executed", "deposit()", "3 payments")
+    read_other_outcomes(dao.app)
