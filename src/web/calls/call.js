@@ -41,7 +41,7 @@ export class CallView {
 
 	/** Whether the call lets somebody take tokens later, which no simulated balance shows. */
 	isApproval() {
-		return APPROVALS.includes(this.read?.canonical ?? "") && this.read?.values.find((each) => typeof each === "bigint") > 0n;
+		return APPROVALS.includes(this.read?.canonical ?? "") && Boolean(this.read?.values.find((each) => typeof each === "bigint"));
 	}
 
 	isUnlimited() {
