@@ -21,7 +21,7 @@ from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.founders import free_ports
 from lib.output import drain_terminal
-from lib.procedure import Party, row
+from lib.procedure import Page, Party, row
 from lib.safe import execute_as_safe
 from lib.token_power import FAUCET, Token, guide_for_daos, token_chain
 
@@ -188,9 +188,9 @@ def test_guide_for_daos(context: Context) -> None:
 
 def propose_from_treasury_guide(site: Site, weth: str) -> None:
     """Proposal 1 pays 15 tokens, and proposal 2 wraps 3 ETH."""
-    chain, root, token = site.chain, site.root, site.values["TOKEN"]
+    chain, root, token = site.chain, site.root, site.guide.values["TOKEN"]
     pool = chain.transact(FAUCET, data="0x60015ff3")["contractAddress"]
-    guide = Page("treasury.md", {**site.values, "WETH": weth, "POOL": pool, "ETH": "ETH"})
+    guide = Page("treasury.md", {**site.guide.values, "WETH": weth, "POOL": pool, "ETH": "ETH"})
     pathlib.Path(root.folder, "batch.json").write_text(json.dumps({
         "chainId": str(chain.id), "transactions": [{"to": token.address, "value": "0", "data": chain.cast(
             "calldata", "transfer(address,uint256)", FRIEND, 15 * MICRO)}]}), "utf-8")
@@ -239,7 +239,7 @@ def test_treasury_guide(context: Context) -> None:
     clock = Clock(context).for_all_processes()
     with token_chain(context, CHAIN_ID) as chain:
         site = Site(context, chain, clock)
-        safe, token, weth = site.values["SAFE"], site.values["TOKEN"], chain.create("WrappedCoin")
+        safe, token, weth = site.guide.values["SAFE"], site.guide.values["TOKEN"], chain.create("WrappedCoin")
         token.mint(safe, 100)
         chain.rpc("anvil_setBalance", safe, hex(10 * COIN))
         chain.finalise()

@@ -210,8 +210,9 @@ def read_other_outcomes(app: App) -> None:
             ({"state": "expired"}, {"state": "cancelled"}, "The execution was stopped"),
             ({"state": "expired", "reason": "it may have been executed before a restore"}, {}, "was restored")):
         app.lie("execution.list", f"Object.assign(answer.executions[0], {json.dumps(batch)})")
-        assert words in app.run("""const { outcomeNotice } = await import("/parts/chain-notices.js");
-            return (await outcomeNotice({ ...await bcai.session.client.proposal(1), ...args[0] })).textContent;""", proposal)
+        app.run("lies['proposal.get'] = (answer) => ({ ...answer, ...args[0] })", proposal)
+        app.go("/proposal/1")
+        app.says(words)
     app.lie()
 
 
