@@ -459,7 +459,7 @@
 	  "no action is needed; the page has settled or expired")              \
 	X(ABOVE_SUPPLY, 497, "above_supply",                                   \
 	  "the attested voting power would exceed the token's supply",         \
-	  "if power.supply is set, raise it with a proposal")                  \
+	  "upgrade to protocol version 11, or raise power.supply")             \
 	X(BAD_GRANT, 498, "bad_grant", "a signature of the grant is invalid",  \
 	  "sign the grant with the wallet of the holder's address")            \
 	/* Keys. */                                                            \

@@ -262,5 +262,22 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_LOST_SEEDS 11u
 /* A chair opens and closes the items of a meeting. SPEC meetings 1. */
 #define PROTOCOL_MEETINGS 11u
+/* Plain balances can give voting power. SPEC token-power 2. */
+#define PROTOCOL_TOKEN_BALANCES 11u
+/* Each reading has the token's supply, which limits no holder. SPEC token-power
+ * 3.1. */
+#define PROTOCOL_READ_SUPPLY 11u
+/* Validators can give up a reading. SPEC token-power 8.1. */
+#define PROTOCOL_LOST_READINGS 11u
+/* Grants name their site, and can be revoked. */
+#define PROTOCOL_SITE_GRANTS 11u
+/* The treasury or its Safe can make calls. SPEC main-chain 5. */
+#define PROTOCOL_TREASURY_CALLS 11u
+/* A call keeps the signature of its function. SPEC governance 11. */
+#define PROTOCOL_CALL_SIGNATURES 11u
+/* A proposal on an EVM chain can have 64 actions. SPEC governance 11. */
+#define PROTOCOL_PAYMENT_LISTS 11u
+/* A constitutional proposal can contain payments. SPEC governance 11. */
+#define PROTOCOL_CONSTITUTIONAL_PAYMENTS 11u
 
 #endif

@@ -15,9 +15,6 @@
 #define GRANT_TEXT_BYTES      1280U
 #define GRANT_SITE_BYTES      256U /* with the terminator */
 
-/* Grants name their site, and can be revoked. */
-#define PROTOCOL_SITE_GRANTS 11U
-
 enum grant_kind {
 	GRANT_LINK,
 	GRANT_REVOCATION, /* by the wallet; any key can deliver it */

@@ -8,14 +8,6 @@
 #include "crypto/sign.h"
 #include "governance/params.h"
 
-/* Plain balances can give voting power. SPEC token-power 2. */
-#define PROTOCOL_TOKEN_BALANCES 11U
-/* Each reading has the token's supply, which limits no holder. SPEC token-power
- * 3.1. */
-#define PROTOCOL_READ_SUPPLY 11U
-/* Validators can give up a reading. SPEC token-power 8.1. */
-#define PROTOCOL_LOST_READINGS 11U
-
 enum token_source {
 	TOKEN_SOURCE_NONE = 0,	   /* the network uses stake or members */
 	TOKEN_SOURCE_ERC5805 = 1,  /* getPastVotes */

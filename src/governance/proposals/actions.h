@@ -11,15 +11,6 @@
 #include "governance/params.h"
 #include "governance/payload.h"
 
-/* The treasury or its Safe can make calls. SPEC main-chain 5. */
-#define PROTOCOL_TREASURY_CALLS 11u
-/* A call keeps the signature of its function. SPEC governance 11. */
-#define PROTOCOL_CALL_SIGNATURES 11u
-/* A proposal on an EVM chain can have 64 actions. SPEC governance 11. */
-#define PROTOCOL_PAYMENT_LISTS 11u
-/* A constitutional proposal can contain payments. SPEC governance 11. */
-#define PROTOCOL_CONSTITUTIONAL_PAYMENTS 11u
-
 /* X(symbol, field number of Action.kind). Each kind has a descriptor in
  * governance/actions. */
 #define ACTION_KIND_TABLE(X)                                                   \
