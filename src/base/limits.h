@@ -66,7 +66,7 @@
 #define LIMIT_RPC_LINE_BYTES (1024u * 1024u)
 #define LIMIT_DECODE_BYTES   (256u * 1024u) /* or 4 x the message */
 /* The data of all calls of a proposal that a node admits. With the certificate
- * of 128 validators, its EVM transaction stays below 84 KiB. */
+ * of 128 validators, its EVM transaction stays below 108 KiB. */
 #define LIMIT_CALLS_BYTES (64u * 1024u)
 
 /* How far governance counts (doc/spec/governance.md). Each line below is one
