@@ -44,7 +44,7 @@ VOLATILE = [
     (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
     (r"\b\d+\.\d [KMGTP]iB", "SIZE"),
     (r"\b\d+ bytes queued\b", "SOME bytes queued"),
-    (r"\b0\.\d+ coins", "FEE coins"),
+    (r"\b0\.\d+ ETH", "FEE ETH"),
     (r"[\d,]+ gas\b", "GAS gas"),
     (r"(verifyOutcome\(.*' )\d+", r"\1NUMBER"),
     (r"\b(signed +|by )weight \d+( of| \()", r"\1weight SUM\2"),

@@ -287,7 +287,7 @@ static const struct {
 	 "registrars.approved,registrars.needed,guardians.approved,"
 	 "guardians.needed,failure,appeal,appeal_state,may_appeal,"
 	 "member_may_appeal,own,contested,wallet,holds_seat,"
-	 "appeal_until,departure,general_appeal"},
+	 "appeal_until,needs_newer_client,departure,general_appeal"},
 	{CLI_MONITOR_ALERTS,
 	 "name,state,severity,label,since,value,text,command,"
 	 "public,skipped"},

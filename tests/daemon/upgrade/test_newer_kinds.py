@@ -82,7 +82,8 @@ def check_socket_list(net, command, method, path, identity):
          ({"name": "future"} if command == "params" else {}), *others]
     assert output("table").count(TEXT) == 1, command
     row = rows_of(output("csv"))[0]
-    assert list(row.items())[-1] == (FLAG, "yes")
+    released = [cell for cell in row.items() if cell[0] not in ("departure", "general_appeal")]
+    assert released[-1] == (FLAG, "yes")
     assert list(row)[:5] == list(rows_of(printed(net.nodes[0], "csv", *command.split()))[0])[:5]
 
 

@@ -152,6 +152,7 @@ static void an_unknown_outcome_over_http_is_no_refusal(void **state)
 	char url[32];
 	const struct http_users_plan plan = {.cli = &cli,
 					     .url = url,
+					     .visit = &VISIT_STRESS,
 					     .users = 1,
 					     .ballots = &bulk,
 					     .keys = &key};
