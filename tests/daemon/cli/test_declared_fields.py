@@ -25,7 +25,7 @@ def test_declared_fields(context):
     # Requests and state files are no results.
     written = [(path.name, name) for path in commands
                for target, name in NUMBER_OR_KEY.findall(path.read_text())
-               if "params" not in target and not target.endswith("->state")]
+               if "params" not in target and target.split("->")[-1] != "state"]
     expect("the scan finds fields", ("db_compact.c", "after_bytes") in written, True)
     # Errors are never printed as CSV.
     declared.add("retry_after_ms")

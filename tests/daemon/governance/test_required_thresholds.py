@@ -114,7 +114,7 @@ def test_proposer_sees_type_and_thresholds(context: Context) -> None:
     raised = notes(net, *submit, "--title", "T", "--action", "parameter treasury.quorum_bp=2000")
     assert "need not meet the new treasury thresholds" in raised
     mixed = node.cli(*submit, *LOWER, "--action", f"transfer 1 coin {ADDRESS} 1000", expect=1)
-    assert "separate proposals" in mixed.out + mixed.err
+    assert "a separate one" in mixed.out + mixed.err
 
 
 def library_project(context: Context, script: str) -> pathlib.Path:

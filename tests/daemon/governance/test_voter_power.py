@@ -282,11 +282,12 @@ def test_simulation_budget(context):
         pay = (b"\7" + chain.id.to_bytes(8, "big") + b"\0" + b"\x11" * 20 +
                amount.to_bytes(32, "big"))
         return get(net, "action.simulate", type="treasury",
-                   actions=(b"\x08" + 8 * pay).hex())
+                   actions=(b"\x10" + 16 * pay).hex())
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         times = {row["read_ms"] for row in pool.map(simulate, [1] * 50)}
     expect("readings for fifty readers", len(times), 1)
-    errors = [simulate(amount).get("error") for amount in range(2, 40)]
+    # Fewer than the 64 results that the node keeps.
+    errors = [simulate(amount).get("error") for amount in range(2, 60)]
     expect("first and last", (errors[0], errors[-1]["code"]), (None, LIMITED))
     expect("what was read before", simulate(1)["read_ms"] in times, True)
     expect("a proposal", get(net, "action.simulate", proposal=1)["ok"], True)

@@ -129,7 +129,8 @@ def test_listener_files(context):
     node = context.network(validators=1).nodes[0]
     web = Listener(node)
     page = web.get("/?from=mail")
-    expect("the page", re.sub(rb'"v/\w+/', b'"', page.body),
+    with_icon_file = re.sub(rb'"data:image/svg[^"]+', b'"icon.svg', page.body)
+    expect("the page", re.sub(rb'"v/\w+/', b'"', with_icon_file),
            (context.source / "src/web/index.html").read_bytes())
     policy = page.headers["Content-Security-Policy"]
     expect(policy, ("script-src 'self';" in policy, "unsafe" in policy), (True, False))
