@@ -19,6 +19,7 @@
 #include "bridge/proxy_check.h"
 #include "bridge/relay.h"
 #include "bridge/replacements.h"
+#include "bridge/restored.h"
 #include "bridge/rotations.h"
 #include "bridge/size_check.h"
 #include "bridge/vault_check.h"
@@ -314,7 +315,8 @@ static bool is_looked_at(struct chain_task *t)
 		t->objects = true;
 		return false;
 	}
-	if (t->size.too_large || follows_emergency(t))
+	if (t->size.too_large || follows_emergency(t) ||
+	    !restored_allows_signing(t))
 		return false;
 	if (t->requires_true && head_version(t->client) < GATEWAY_WITH_FREEZE) {
 		err_set(&t->problem, ERR_CHAIN_CONTRACTS,

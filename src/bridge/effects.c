@@ -6,6 +6,7 @@
 #include "chain/call_result.h"
 #include "chain/values.h"
 #include "chain/views.h"
+#include "governance/bridge/lost_nonces.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -344,23 +345,45 @@ bool effect_in_logs(struct u256 *value, const struct effect *e,
 	return found;
 }
 
-uint64_t effects_released(const json_t *logs, const struct evm_address *vault)
+/* Return the amount that the log releases from the vault, or 0. */
+static uint64_t released_by(const json_t *log, const struct evm_address *vault)
 {
 	uint8_t word[EVM_WORD_BYTES];
-	uint64_t released = 0;
 	struct reader r;
 
+	if (!is_event(log, vault, "Released(address,uint64)") ||
+	    !json_read_data(word, sizeof(word), json_object_get(log, "data")))
+		return 0;
+	reader_init(&r, word, sizeof(word));
+	return word_read_u64(&r);
+}
+
+uint64_t effects_released(const json_t *logs, const struct evm_address *vault)
+{
+	uint64_t released = 0;
+
+	for (size_t i = 0; i < json_array_size(logs); i++)
+		released += released_by(json_array_get(logs, i), vault);
+	return released;
+}
+
+void effects_release_digest(struct hash *out, const json_t *logs,
+			    const struct evm_address *vault)
+{
+	*out = (struct hash){{0}};
 	for (size_t i = 0; i < json_array_size(logs); i++) {
 		const json_t *log = json_array_get(logs, i);
+		const json_t *topics = json_object_get(log, "topics");
+		const uint64_t amount = released_by(log, vault);
+		uint8_t word[EVM_WORD_BYTES];
+		struct evm_address to;
 
-		if (!is_event(log, vault, "Released(address,uint64)") ||
-		    !json_read_data(word, sizeof(word),
-				    json_object_get(log, "data")))
+		if (amount == 0 || !json_read_data(word, sizeof(word),
+						   json_array_get(topics, 1)))
 			continue;
-		reader_init(&r, word, sizeof(word));
-		released += word_read_u64(&r);
+		memcpy(to.b, word + sizeof(word) - sizeof(to.b), sizeof(to.b));
+		release_digest_add(out, &to, amount);
 	}
-	return released;
 }
 
 bool effects_settled(struct hash *digest, const json_t *logs,

@@ -10,6 +10,7 @@
 #include "bridge/reports.h"
 #include "bridge/theft.h"
 #include "chain/abi.h"
+#include "governance/bridge/lost_nonces.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -33,6 +34,17 @@ bool foreign_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (c->foreign.epoch == 0 || !keys_still_count(c, c->foreign.epoch))
 		return false;
+	if (nonce_may_be_lost(client_governance(c), c->config->chain_id,
+			      c->foreign.nonce)) {
+		err_set(text, ERR_CHAIN_CONTRACTS,
+			"the gateway accepted batch %" PRIu64
+			", which was lost in the restore or signed with stolen "
+			"keys; every validator must run \"key rotate chain\", "
+			"and guards must stop the gateway unless they "
+			"recognise every payment",
+			c->foreign.nonce);
+		return true;
+	}
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted batch %" PRIu64
 		", which this network did not approve: %s",

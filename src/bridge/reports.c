@@ -24,10 +24,12 @@
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
 #include "bridge/replacements.h"
+#include "bridge/restored.h"
 #include "bridge/theft.h"
 #include "chain/abi.h"
 #include "chain/contracts.h"
 #include "chain/values.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/records/retired.h"
 
 #include <inttypes.h>
@@ -62,6 +64,7 @@ struct sighting {
 	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
 	uint64_t index;		  /* of that event, in its block */
 	uint64_t released;	  /* stake, by that chain batch */
+	struct hash releases;	  /* the digest of that stake's releases */
 	uint64_t seen_ms;	  /* time of the day */
 	struct failures failures; /* to get its receipt */
 	struct chain_anchor_data anchor; /* its three hashes */
@@ -511,6 +514,8 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		s->released =
 			effects_released(json_object_get(receipt, "logs"),
 					 &s->client->config->contracts.vault);
+	effects_release_digest(&s->releases, json_object_get(receipt, "logs"),
+			       &s->client->config->contracts.vault);
 	s->again_ms = clock_mono_ms() +
 		      client_interval_ms(s->client, s->since_ms, ASK_AGAIN_MS,
 					 ASK_SELDOM_MS);
@@ -715,18 +720,64 @@ static bool mark_foreign(struct payload_chain_report *r,
 		r->reason = foreign_reason(reason, &s->digest);
 	}
 	r->amount = s->released;
+	if (r->amount > 0 &&
+	    nonce_may_be_lost(client_governance(c), r->chain, r->number)) {
+		memcpy(r->account.b, s->releases.b, HASH_BYTES);
+		return !restored_defers_release(c, r->number);
+	}
 	return r->amount == 0 ||
 	       mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES;
 }
 
 static void say_forged(struct err_text *out, const struct sighting *s)
 {
+	if (restored_may_explain_anchor(s->client, s->report.block)) {
+		err_set(out, ERR_CHAIN_CONTRACTS,
+			"the gateway accepted anchor %" PRIu64
+			", which was lost in the restore or signed with stolen "
+			"keys; the alarm ends when \"key rotate chain\" has "
+			"taken effect and the ledger has reached that height, "
+			"or after dropAnchor",
+			s->report.number);
+		return;
+	}
 	err_set(out, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted anchor %" PRIu64
 		", which this network did not create: the \"chain\" keys that "
 		"signed it are stolen; remove it with a constitutional "
 		"proposal that calls dropAnchor",
 		s->report.number);
+}
+
+/* Whether the sighting is an unknown anchor that a restore explains, whose keys
+ * are replaced, and whose height blocks no new anchor. */
+static bool is_superseded_anchor(const struct sighting *s)
+{
+	const struct bridge_chain *c = s->client;
+
+	return s->report.kind == SEEN_ANCHOR && !is_our_anchor(s) &&
+	       s->epoch_max < gateway_signing_epoch(c) &&
+	       !keys_still_count(c, s->epoch_max) &&
+	       s->report.number <=
+		       ledger_last_block(c->main->host.ledger)->height &&
+	       restored_may_explain_anchor(c, s->report.block);
+}
+
+static void forget_superseded_anchors(struct bridge_chain *c)
+{
+	struct sighting *s, *next;
+
+	DL_FOREACH_SAFE(c->sightings, s, next)
+	{
+		if (!is_superseded_anchor(s))
+			continue;
+		log_warn(CHAIN,
+			 "%s: anchor %" PRIu64
+			 " is not in the restored ledger; if a contract relies "
+			 "on verifyOutcome, remove the anchor with dropAnchor",
+			 c->name, s->report.number);
+		forget(c, s);
+	}
 }
 
 /* Not while events are still being read: it may have been dropped long ago. */
@@ -820,6 +871,7 @@ void reports_look(struct bridge_chain *c)
 		log_range_begin(c);
 		follow(c, c->mark);
 	}
+	forget_superseded_anchors(c);
 	DL_FOREACH_SAFE(c->sightings, s, next)
 	{
 		if (count == AT_ONCE || !log_range_is_certain(c))

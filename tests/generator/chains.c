@@ -2,6 +2,10 @@
  * reports of different validators agree. */
 #include "tests/generator/internal.h"
 
+#include "governance/bridge/lost_nonces.h"
+
+#include <string.h>
+
 static const struct evm_address OUTSIDER = {{0xee}};
 static const struct evm_address SAFE = {{0x5a}};
 
@@ -153,6 +157,24 @@ struct actor *gen_chain_sign(struct generator *gen, struct payload *p)
 
 /* ---- Reports ---- */
 
+/* The lost blocks have paid the oldest waiting withdrawal under this nonce. */
+static void report_lost_release(struct generator *gen,
+				struct payload_chain_report *r)
+{
+	for (uint32_t n = 1; n <= governance_withdrawal_count(gen->g); n++) {
+		const struct chain_withdrawal *x =
+			governance_withdrawal(gen->g, n);
+		struct hash digest = {{0}};
+
+		if (x->state != WITHDRAWAL_WAITING)
+			continue;
+		release_digest_add(&digest, &x->to, x->amount);
+		memcpy(r->account.b, digest.b, HASH_BYTES);
+		r->amount = x->amount;
+		return;
+	}
+}
+
 static bool report_batch(struct generator *gen, struct payload_chain_report *r,
 			 const struct chain_state *c)
 {
@@ -173,6 +195,8 @@ static bool report_batch(struct generator *gen, struct payload_chain_report *r,
 	} else {
 		r->outcome = CHAIN_EXECUTED;
 		r->amount = b->foreign ? dice_roll(&fate, 100) * TOKEN : 0;
+		if (b->foreign && nonce_may_be_lost(gen->g, c->id, b->nonce))
+			report_lost_release(gen, r);
 	}
 	return true;
 }

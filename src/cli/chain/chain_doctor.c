@@ -331,7 +331,8 @@ static void check_theft(struct doctor *d, const struct control *c)
 			problem);
 	else if (problem)
 		add_finding(d->findings, "theft", false,
-			    "%s; the guards must run \"%s\" immediately",
+			    "%s; the guards must run \"%s\" immediately, "
+			    "unless a restore explains it",
 			    problem, gateway_stop_command(c->state.version));
 	else if (json_get_flag(d->chain, "open") &&
 		 !json_get_text(d->chain, "signer")[0])

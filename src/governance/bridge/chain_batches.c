@@ -6,6 +6,7 @@
 #include "base/protocol.h"
 #include "governance/bridge/chain_payouts.h"
 #include "governance/bridge/chain_postponing.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/elections/enact.h"
@@ -706,6 +707,22 @@ static void correct(struct governance *g, const struct governance_context *ctx,
 	}
 }
 
+/* A release that matches no withdrawals is not written off, because its account
+ * may still have the stake. The vault then differs, which stops releases. */
+static void conclude_lost_release(struct governance *g,
+				  const struct governance_context *ctx,
+				  struct chain_batch_entry *b,
+				  const struct said *said)
+{
+	struct payload_chain_report r;
+	struct hash digest = {{0}};
+
+	if (report_read(&r, (struct bytes){said->bytes, said->size}))
+		memcpy(digest.b, r.account.b, HASH_BYTES);
+	conclude(g, ctx, b);
+	lost_release_match(g, b->b.nonce, &digest);
+}
+
 void chain_batch_settle(struct governance *g,
 			const struct governance_context *ctx,
 			struct chain_batch_entry *b)
@@ -730,6 +747,10 @@ void chain_batch_settle(struct governance *g,
 	if (g->validators.begun)
 		keep_calls(g, b);
 	settled_from(&b->b.settled, said);
+	if (release_may_be_lost(g, &b->b)) {
+		conclude_lost_release(g, ctx, b, said);
+		return;
+	}
 	if (chain_of(g, b->b.chain) == g->chains.main)
 		vault_write_off(g, said);
 	conclude(g, ctx, b);

@@ -164,6 +164,9 @@ static bool take_withdrawals(struct governance *g)
 		}
 		if (withdrawal_is_open(x) && !c->main->s.open)
 			return false;
+		if (x->state == WITHDRAWAL_RELEASED &&
+		    x->nonce >= c->main->s.next_nonce)
+			return false;
 		if (x->state == WITHDRAWAL_WAITING || x->unsent)
 			continue;
 		b = chain_batch_of(g, c->main->s.id, x->nonce);

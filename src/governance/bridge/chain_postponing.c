@@ -3,6 +3,7 @@
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
 #include "governance/bridge/chain_payouts.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
 
@@ -107,16 +108,6 @@ enum chain_outcome attempt_effect(const struct chain_batch_entry *b)
 		       : b->b.settled.outcome;
 }
 
-/* Whether the gateway has a chain batch under this nonce that the state lacks.
- */
-static bool has_taken_nonce(const struct chain_batch *b)
-{
-	const struct bytes reason = {b->settled.reason, b->settled.reason_size};
-	struct reader r;
-
-	return b->foreign || abi_begin(&r, reason, "NonceTaken(bytes32)");
-}
-
 bool attempt_may_be_lost(const struct governance *g,
 			 const struct chain_entry *c, const struct proposal *p)
 {
@@ -127,7 +118,7 @@ bool attempt_may_be_lost(const struct governance *g,
 	/* The submission is the bound, because there may be earlier gaps. */
 	for (uint64_t n = c->s.next_nonce;
 	     n > 0 && c->batches[n - 1]->b.made_ms >= p->submitted_ms; n--)
-		if (has_taken_nonce(&c->batches[n - 1]->b))
+		if (batch_has_taken_nonce(&c->batches[n - 1]->b))
 			return true;
 	return false;
 }

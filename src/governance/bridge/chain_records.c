@@ -658,7 +658,8 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 			r->bad = true;
 	}
 	if (!withdrawal_state_name(x->state) ||
-	    (x->unsent && (x->state != WITHDRAWAL_RETURNED || x->nonce > 0)) ||
+	    (x->unsent && x->state != WITHDRAWAL_RELEASED &&
+	     (x->state != WITHDRAWAL_RETURNED || x->nonce > 0)) ||
 	    ((x->unsent || x->claimed > 0) && !g->chains.claims.begun))
 		r->bad = true;
 	if (r->bad)

@@ -167,8 +167,9 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 		return false;
 	if (r->kind == SEEN_DEPOSIT)
 		return r->amount > 0 && u256_is_zero(&r->fee);
-	return (r->amount == 0 || r->kind == SEEN_BATCH) &&
-	       public_key_equal(&r->account, &nobody);
+	if (r->amount > 0)
+		return r->kind == SEEN_BATCH;
+	return public_key_equal(&r->account, &nobody);
 }
 
 /* What a report can be of. */

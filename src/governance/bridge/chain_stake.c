@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "governance/accounts/stake.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 #include "governance/token_text.h"
@@ -501,6 +502,19 @@ void withdrawal_return(struct governance *g, struct withdrawal_entry *x)
 	become(g, x, WITHDRAWAL_RETURNED);
 }
 
+void withdrawal_was_paid(struct governance *g, uint32_t number, uint64_t nonce)
+{
+	struct withdrawal_entry *x = &g->chains.withdrawals[number - 1];
+
+	leave(g, x->w.account, 0, x->w.amount);
+	vault_lose(g, x->w.amount);
+	chain_changed(g, g->chains.main);
+	/* It is not among the calls of the state's chain batch. */
+	x->w.unsent = true;
+	x->w.nonce = nonce;
+	become(g, x, WITHDRAWAL_RELEASED);
+}
+
 uint32_t withdrawal_of_vault(struct governance *g, const struct evm_address *to)
 {
 	const struct chain_state *main = &g->chains.main->s;
@@ -626,6 +640,10 @@ void withdrawals_settle(struct governance *g,
 {
 	bool released = b->b.settled.outcome == CHAIN_EXECUTED;
 
+	if (release_may_be_lost(g, &b->b)) {
+		withdrawals_wait_again(g, b);
+		return;
+	}
 	if (b->b.settled.outcome == CHAIN_FAILED && b->withdrawal_count > 1) {
 		release_alone(g, b);
 		return;

@@ -5,6 +5,7 @@
 
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -446,6 +447,52 @@ static void a_restore_never_repeats_a_replacement(void **state)
 	chain_fini(&c);
 }
 
+/* The report that a nonce released two tokens to that test address. */
+static struct payload lost_release(uint64_t nonce, uint8_t recipient)
+{
+	const struct evm_address to = test_address(recipient);
+	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, nonce);
+	struct hash digest = {{0}};
+
+	release_digest_add(&digest, &to, 2 * TOKEN);
+	memcpy(p.chain_report.account.b, digest.b, HASH_BYTES);
+	p.chain_report.amount = 2 * TOKEN;
+	return p;
+}
+
+static void a_lost_release_settles_only_its_own_withdrawal(void **state)
+{
+	const struct payload unknown = lost_release(0, 0x56);
+	const struct payload known = lost_release(1, 0x55);
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS - 1);
+	assert_int_equal(chain_report(&c, 0, &known), ERR_MALFORMED);
+	governance_set_protocol(c.n.g, PROTOCOL_HISTORY_GAPS);
+	chain_deposit_of(&c, BOB, 9 * TOKEN);
+	assert_int_equal(chain_withdraw(&c, BOB, TOKEN), ERR_OK);
+	assert_int_equal(chain_withdraw(&c, BOB, 2 * TOKEN), ERR_OK);
+	restore(&c);
+	take(&c, CHAIN_MAIN, 0);
+	take(&c, CHAIN_MAIN, 1);
+	chain_agree(&c, &unknown);
+	gov_sleep(&c.n, 2 * MS_DAY);
+	assert_null(batch(&c, 2));
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 9 * TOKEN);
+	chain_agree(&c, &known);
+	gov_sleep(&c.n, 10);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 7 * TOKEN);
+	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
+			 WITHDRAWAL_LEAVING);
+	assert_int_equal(governance_withdrawal(c.n.g, 2)->state,
+			 WITHDRAWAL_RELEASED);
+	assert_true(nonce_may_be_lost(c.n.g, CHAIN_MAIN, 3));
+	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
+	assert_false(nonce_may_be_lost(c.n.g, CHAIN_MAIN, 3));
+	chain_fini(&c);
+}
+
 static void a_foreign_batch_has_any_outcome_and_is_never_signed(void **state)
 {
 	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
@@ -851,6 +898,8 @@ TEST_SUITE(test_mainchain_cancel)
 			a_foreign_batch_has_any_outcome_and_is_never_signed),
 		cmocka_unit_test(
 			taken_reports_are_reset_by_a_new_nonce_or_epoch),
+		cmocka_unit_test(
+			a_lost_release_settles_only_its_own_withdrawal),
 		cmocka_unit_test(a_restore_never_repeats_a_payment),
 		cmocka_unit_test(a_restore_never_repeats_a_replacement),
 		cmocka_unit_test(a_foreign_batch_postpones_no_deadline),

@@ -1,0 +1,21 @@
+/* A validator's precautions after a restore, when the gateway may have messages
+ * that the state has lost. SPEC authority 4.1. */
+#ifndef BCAI_BRIDGE_RESTORED_H
+#define BCAI_BRIDGE_RESTORED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct bridge_chain;
+struct chain_task;
+
+/* Whether the chain batch cannot repeat a lost one. Otherwise sets the task's
+ * problem, and its objection if the chain batch must be cancelled. */
+bool restored_allows_signing(struct chain_task *t);
+/* Whether the report of a foreign release must wait, because an earlier
+ * unsettled round may contain the same withdrawals. */
+bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce);
+/* Whether an unknown anchor in this EVM block may be from the lost blocks. */
+bool restored_may_explain_anchor(const struct bridge_chain *c, uint64_t block);
+
+#endif

@@ -1,0 +1,112 @@
+#include "governance/bridge/lost_nonces.h"
+
+#include "crypto/evm_word.h"
+#include "governance/bridge/chain_postponing.h"
+#include "governance/internal.h"
+
+bool batch_follows_gap(const struct governance *g, const struct chain_batch *b)
+{
+	const uint64_t restored_ms = gap_last(g).until_ms;
+
+	return restored_ms > 0 && b->made_ms >= restored_ms;
+}
+
+bool batch_has_taken_nonce(const struct chain_batch *b)
+{
+	const struct bytes reason = {b->settled.reason, b->settled.reason_size};
+	struct reader r;
+
+	return b->foreign || abi_begin(&r, reason, "NonceTaken(bytes32)");
+}
+
+bool nonce_may_be_lost(const struct governance *g, uint64_t chain,
+		       uint64_t nonce)
+{
+	const struct chain_entry *c = chain_of(g, chain);
+
+	for (uint64_t n = nonce < c->s.next_nonce ? nonce : c->s.next_nonce;
+	     n > 0 && batch_follows_gap(g, &c->batches[n - 1]->b); n--) {
+		const struct chain_batch *b = &c->batches[n - 1]->b;
+
+		if (!b->foreign && !b->emergency &&
+		    b->settled.outcome == CHAIN_EXECUTED)
+			return false;
+	}
+	return gap_last(g).until_ms > 0;
+}
+
+bool batch_proposal_precedes_gap(const struct governance *g,
+				 const struct chain_batch *b)
+{
+	const struct entry *e = entry_of(g, b->proposal);
+
+	return e && e->p.submitted_ms <= gap_last(g).from_ms;
+}
+
+bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b)
+{
+	const struct entry *e = entry_of(g, b->proposal);
+
+	return e && attempt_may_be_lost(g, chain_of(g, b->chain), &e->p);
+}
+
+void release_digest_add(struct hash *digest, const struct evm_address *to,
+			uint64_t amount)
+{
+	uint8_t data[HASH_BYTES + EVM_ADDRESS_BYTES + sizeof(amount)];
+	struct writer w;
+
+	writer_init(&w, data, sizeof(data));
+	write_bytes(&w, digest->b, HASH_BYTES);
+	write_bytes(&w, to->b, EVM_ADDRESS_BYTES);
+	write_u64(&w, amount);
+	hash_bytes(digest, "bcai-gov/releases/1", data, sizeof(data));
+}
+
+bool release_may_be_lost(const struct governance *g,
+			 const struct chain_batch *b)
+{
+	const struct chain_state *main = governance_main_chain(g);
+
+	return b->chain == main->id && !main->closing &&
+	       batch_has_taken_nonce(b) &&
+	       nonce_may_be_lost(g, b->chain, b->nonce);
+}
+
+/* Return the length of the run of waiting withdrawals that starts at `first`
+ * and has this digest, or 0. */
+static uint32_t find_run(const struct governance *g, uint32_t first,
+			 const struct hash *digest,
+			 uint32_t numbers[LIMIT_ACTIONS])
+{
+	struct hash so_far = {{0}};
+	uint32_t count = 0;
+
+	for (uint32_t n = first;
+	     n <= g->chains.withdrawal_count && count < LIMIT_ACTIONS; n++) {
+		const struct chain_withdrawal *x = governance_withdrawal(g, n);
+
+		if (x->state != WITHDRAWAL_WAITING)
+			continue;
+		numbers[count++] = n;
+		release_digest_add(&so_far, &x->to, x->amount);
+		if (hash_equal(&so_far, digest))
+			return count;
+	}
+	return 0;
+}
+
+void lost_release_match(struct governance *g, uint64_t nonce,
+			const struct hash *digest)
+{
+	uint32_t numbers[LIMIT_ACTIONS];
+	uint32_t count = 0;
+
+	if (hash_is_zero(digest))
+		return;
+	for (uint32_t n = 1; n <= g->chains.withdrawal_count && count == 0; n++)
+		if (governance_withdrawal(g, n)->state == WITHDRAWAL_WAITING)
+			count = find_run(g, n, digest, numbers);
+	for (uint32_t i = 0; i < count; i++)
+		withdrawal_was_paid(g, numbers[i], nonce);
+}

@@ -1,0 +1,37 @@
+/* Gateway nonces that the network may have used in blocks that a restore has
+ * lost, and the withdrawals that were paid under them. SPEC authority 4.1. */
+#ifndef BCAI_GOVERNANCE_BRIDGE_LOST_NONCES_H
+#define BCAI_GOVERNANCE_BRIDGE_LOST_NONCES_H
+
+#include "governance/bridge/mainchain.h"
+
+/* Whether there is a gap, and the chain batch was created after it. */
+bool batch_follows_gap(const struct governance *g, const struct chain_batch *b);
+/* Whether the gateway has another chain batch under this nonce. */
+bool batch_has_taken_nonce(const struct chain_batch *b);
+/* Whether there is a gap, and no execution shows that the gateway's lost nonces
+ * end before this nonce. */
+bool nonce_may_be_lost(const struct governance *g, uint64_t chain,
+		       uint64_t nonce);
+/* Whether the chain batch has a proposal that was submitted before the gap. */
+bool batch_proposal_precedes_gap(const struct governance *g,
+				 const struct chain_batch *b);
+/* Whether the chain batch belongs to a proposal that is in doubt. */
+bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b);
+/* Append a release to the digest of a list, which starts as zeros. */
+void release_digest_add(struct hash *digest, const struct evm_address *to,
+			uint64_t amount);
+
+/* ---- Internal to governance ---- */
+
+/* Whether the network itself may have released stake under the nonce of this
+ * settled chain batch, in lost blocks. */
+bool release_may_be_lost(const struct governance *g,
+			 const struct chain_batch *b);
+/* Record the waiting withdrawals with this digest as paid under the nonce. */
+void lost_release_match(struct governance *g, uint64_t nonce,
+			const struct hash *digest);
+/* Record one waiting withdrawal as paid. Defined in chain_stake.c. */
+void withdrawal_was_paid(struct governance *g, uint32_t number, uint64_t nonce);
+
+#endif

@@ -1,0 +1,138 @@
+"""The only validator is restored from a backup that is older than its last messages to the gateway.
+Skipped without anvil."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from lib.assertions import expect
+from lib.backups import at
+from lib.basics import wait_until
+from lib.chain_network import (
+    verified_network, wait_anchored, wait_final, wait_outcome, wait_status)
+from lib.context import Context
+from lib.decisions import FRIEND, OTHER, cast_ballots, decide, passed, propose
+from lib.evm import COIN
+from lib.network import Network
+from lib.providers import configure, use
+from lib.relaying import pay, status, wait_batch, wait_delayed
+from lib.safeguards import TERMS, send_as
+
+MATURITY_S = 3600
+MATURITY = f"stake.maturity_ms={MATURITY_S * 1000}"
+MAY_HAVE_RUN = "it may have been executed before a restore"
+HOLDER = "grace_investor"
+
+
+@contextmanager
+def lost_blocks(net: Network) -> Iterator[None]:
+    """Make a backup, run the body, and restore the backup."""
+    node, = net.nodes
+    folder, cli = Path(node.folder), at(net, node.folder)
+    backup = str(folder.parent / "backup")
+    cli("backup", "create", backup)
+    yield
+    node.kill()
+    for path in (folder / "keys/sign.log", *folder.glob("chain-*.*")):
+        path.unlink()
+    cli("restore", backup, "--replace")
+    cli("key", "recover-sign-log", "--yes")
+    node.start(ready=False)
+    wait_until("the restore is recorded", 90, lambda: node.rpc("node.status").get("restored_ms"))
+
+
+def withdraw(net: Network, to: str) -> None:
+    net.nodes[0].cli("stake", "withdraw", to, "20", "--as", HOLDER, expect=0)
+
+
+def wait_released(net: Network, to: str) -> None:
+    net.move_on(MATURITY_S + 1)
+    wait_final(net, "the stake is released", lambda: net.chains[0].tokens(to) > 0)
+
+
+def stake(net: Network) -> str:
+    return str(net.nodes[0].cli("voter", "show", HOLDER, expect=0).data["stake"])
+
+
+def test_withdrawal_and_deposit_count_once(context: Context) -> None:
+    """The first round after the restore gets the nonce of a lost payment."""
+    net, node, main = verified_network(context, MATURITY)
+    withdraw(net, FRIEND)
+    with lost_blocks(net):
+        before = stake(net)
+        node.cli("stake", "deposit", HOLDER, "7", "--from", "faucet", expect=0)
+        decide(net, [pay(main, OTHER, 1)])
+        wait_released(net, FRIEND)
+        wait_final(net, "the deposit is credited", lambda: stake(net) != before)
+        expected = stake(net)
+    wait_status(node, "the vault matches", lambda row: (
+        row["settled"] == "2" and row["vault"] and row["vault"]["equal"]))
+    expect("the stake", stake(net), expected)
+    withdraw(net, OTHER)
+    wait_released(net, OTHER)
+    expect("the first withdrawal", main.tokens(FRIEND), 20 * COIN)
+
+
+def test_unknown_withdrawal_stops_releases(context: Context) -> None:
+    net, node, main = verified_network(context, MATURITY)
+    with lost_blocks(net):
+        withdraw(net, FRIEND)
+        wait_released(net, FRIEND)
+    wait_status(node, "the vault differs", lambda row: row.get("reconcile"))
+    withdraw(net, FRIEND)
+    net.move_on(MATURITY_S + 1)
+    wait_status(node, "the round is settled", lambda row: row["settled"] == "2")
+    expect("the tokens", main.tokens(FRIEND), 20 * COIN)
+
+
+def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) -> None:
+    """The paid proposal gets a free nonce before the node can read the gateway."""
+    net, node, main = verified_network(context)
+    unpaid, paid = propose(net, [pay(main, OTHER, 1), pay(main, FRIEND, 5)])
+    cast_ballots(net, [paid])
+    with lost_blocks(net):
+        net.end_vote(paid)
+        wait_outcome(net, paid)
+        configure(node, f"{main.url}/missing")
+    cast_ballots(net, [unpaid])
+    net.end_vote(paid)
+    wait_batch(net, paid, "has a free nonce", lambda row: int(row["nonce"]) == 1)
+    use(node, main.url)
+    expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
+    expect("the payment", main.balance(FRIEND), 5)
+
+
+@pytest.mark.slow
+def test_key_rotation_ends_the_alarm(context: Context) -> None:
+    """The backup has a certified payment, and a payment in its timelock."""
+    net, node, main = verified_network(context, f"treasury.timelock_ms={MATURITY_S * 1000}")
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    certified, = passed(net, pay(main, OTHER, 3))
+    net.move_on(MATURITY_S + 1)
+    wait_batch(net, certified, "is certified", lambda row: row["state"] == "certified")
+    queued, = passed(net, pay(main, FRIEND, 5))
+    with lost_blocks(net):
+        main.rpc("anvil_setBalance", payer, hex(COIN))
+        net.move_on(MATURITY_S + 1)
+        wait_outcome(net, queued)
+        wait_anchored(node, queued)
+    wait_outcome(net, certified)
+    wait_status(node, "the alarm names the restore", lambda row: "restore" in row["problem"])
+    guard = node.cli("key", "show", "faucet", expect=0).data["address"]
+    send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",
+            f"(0,{MATURITY_S},0,0,[{guard}],1,[],0)")
+    at(net, node.folder)("--keys", f"{node.folder}/keys", "key", "rotate", "chain")
+    wait_status(node, "the rotation is delayed", lambda row: row.get("rotation_from_ms"))
+    node.cli("chain", "approve", "--from", "faucet", expect=0)
+    wait_status(node, "the alarm ends", lambda row: not row.get("keys_stolen"), 180)
+    later, = passed(net, pay(main, FRIEND, 100))
+    net.move_on(3 * MATURITY_S)
+    wait_delayed(net, later)
+    net.move_on(MATURITY_S + 1)
+    wait_outcome(net, later)
+    expect("the reason", wait_outcome(net, queued, "expired")["reason"], MAY_HAVE_RUN)
+    expect("the payments", (main.balance(OTHER), main.balance(FRIEND)), (3, 105))
+    wait_anchored(node, later)
