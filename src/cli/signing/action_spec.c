@@ -21,6 +21,7 @@
 #include "cli/signing/safe_import.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
+#include "governance/bridge/chain_names.h"
 #include "governance/hidden/named_trustees.h"
 #include "governance/members/general_appeal.h"
 
@@ -536,8 +537,10 @@ static enum err read_transfer(struct spec *s, struct action *a)
 {
 	struct action_transfer *t = &a->transfer;
 	enum err e = take_chain(s, &t->chain);
+	const char *coin = e ? NULL : chain_known_coin(t->chain);
 
-	t->has_token = strcasecmp(s->words[2], "coin") != 0;
+	t->has_token = strcasecmp(s->words[2], "coin") != 0 &&
+		       (!coin || strcasecmp(s->words[2], coin) != 0);
 	if (!e && t->has_token)
 		e = take_token(s, s->words[2], &t->token);
 	if (!e)
@@ -626,6 +629,30 @@ static enum err read_signature(struct spec *s, struct action_call *c,
 	return ERR_OK;
 }
 
+/* Replace Solidity's aliases uint and int, because selectors use full types. */
+static struct bytes expand_aliases(struct arena *arena, const char *word)
+{
+	const size_t capacity = 2 * strlen(word);
+	uint8_t *out = arena_alloc(arena, capacity);
+	struct writer w;
+
+	if (!out)
+		return cli_bytes(word);
+	writer_init(&w, out, capacity);
+	while (*word) {
+		const size_t size = strcspn(word, "(),[ ");
+
+		write_bytes(&w, word, size);
+		if ((size == 3 && strncmp(word, "int", size) == 0) ||
+		    (size == 4 && strncmp(word, "uint", size) == 0))
+			write_bytes(&w, "256", 3);
+		word += size;
+		if (*word)
+			write_bytes(&w, word++, 1);
+	}
+	return (struct bytes){out, w.size};
+}
+
 /* Read a signature and its arguments in place of DATA, and advance *next. */
 static enum err read_function(struct spec *s, struct action_call *c, int *next)
 {
@@ -635,7 +662,7 @@ static enum err read_function(struct spec *s, struct action_call *c, int *next)
 	struct err_text cause = {""};
 
 	take_return_types(s, word);
-	c->signature = cli_bytes(word);
+	c->signature = expand_aliases(s->arena, word);
 	if (!abi_signature_parse(&signature, c->signature))
 		return err_set(
 			s->text, ERR_USAGE,

@@ -94,6 +94,8 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 1 coin 0x" A40 " 1.5coins",
 		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
+		{"transfer 1 ETH 0x" A40 " 1.5ETH",
+		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 1 COIN eth:0x" A40 " 1.5Coin",
 		 "transfer 1.5 ETH on Ethereum (chain 1) to " E40},
 		{"transfer 7 coin eip155:7:0x" A40 " 1.5coins",
@@ -127,6 +129,11 @@ static void what_people_write_is_what_they_read_again(void **state)
 		 "call " E40 " on Gnosis (chain 100) as the treasury: f(n: "
 		 "1500000, (-1, true), \"a \\\"(\\u202E\") [named "
 		 "by the proposer], 2 xDAI, gas 5"},
+		{"treasury-call 100 " A40
+		 " hint(uint point,int) 7 -1 gas=5 code=" K64,
+		 "call " E40
+		 " on Gnosis (chain 100) as the treasury: hint(point: "
+		 "7, -1) [named by the proposer], 0 xDAI, gas 5"},
 		{"reconcile 1 -12.500000",
 		 "set the correction of the vault balance on Ethereum (chain "
 		 "1) to -12.5 "
