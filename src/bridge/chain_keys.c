@@ -1,9 +1,11 @@
 #include "bridge/chain_keys.h"
 
+#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/background_job.h"
 #include "base/clock.h"
+#include "base/files.h"
 #include "base/log.h"
 #include "bridge/mainchain.h"
 #include "bridge/token_signer.h"
@@ -18,6 +20,10 @@
 
 #define POLL_MS	 500u
 #define RETRY_MS 60000u /* after a failure, if no key file has changed */
+
+/* A failing backup must not keep a stolen key in force. */
+#define BACKUP_WAIT_MS	   600000U
+#define BACKUP_STATE_BYTES 65536U
 
 struct old_key {
 	struct evm_key *key; /* Owned. */
@@ -52,7 +58,8 @@ struct chain_keys {
 	uint64_t poll_ms, retry_ms; /* monotonic */
 	struct background_job *job;
 	struct scan scan;
-	struct err_text problem; /* of the last scan */
+	struct err_text problem;  /* of the last scan */
+	uint64_t backup_until_ms; /* monotonic; 0: the link has not waited */
 	bool logged_missing;
 	bool was_encrypted; /* the loaded key's file; only scans use this */
 	struct token_signer *tokens;
@@ -143,6 +150,47 @@ bool chain_keys_is_replaced(const struct mainchain *m)
 				return true;
 	}
 	return is_current_signer(m, own);
+}
+
+/* Whether `backup rotate` saves this node's chain key, but its last backup or
+ * the copy lacks the current key. See cli/data/backup_state.h. */
+static bool backup_lacks_key(const struct mainchain *m)
+{
+	char path[FILE_PATH_BYTES];
+	struct evm_address saved;
+	uint8_t *data = NULL;
+	size_t size = 0;
+
+	if (file_path(path, m->host.config->data_dir, "backup-state.json") ||
+	    file_read(&data, &size, path, BACKUP_STATE_BYTES, NULL))
+		return false;
+
+	json_t *state = json_loadb((const char *)data, size, 0, NULL);
+	const char *copied = json_get_text(state, "copied");
+	const bool lacks =
+		evm_address_parse(&saved, json_get_text(state, "chain_key")) &&
+		(!evm_address_equal(&saved, evm_key_address(m->key)) ||
+		 (copied[0] &&
+		  strcmp(copied, json_get_text(state, "file")) != 0));
+
+	json_decref(state);
+	free(data);
+	return lacks;
+}
+
+bool chain_keys_awaits_backup(const struct mainchain *m)
+{
+	struct chain_keys *k = m->keys;
+
+	if (governance_seat_count(governance_of(m)) != 1 ||
+	    !backup_lacks_key(m))
+		return false;
+	if (k->backup_until_ms == 0) {
+		k->backup_until_ms = clock_mono_ms() + BACKUP_WAIT_MS;
+		log_info(CHAIN, "the new chain key is linked after the next "
+				"backup, or in 10 minutes");
+	}
+	return clock_mono_ms() < k->backup_until_ms;
 }
 
 uint32_t chain_keys_place(const struct bridge_chain *c, uint64_t epoch)
@@ -373,6 +421,7 @@ static void switch_current(struct mainchain *m, struct evm_key **key)
 	log_info(CHAIN, "loaded the new chain key %s; %s is retired", after,
 		 before);
 	add_retired(m, key);
+	m->keys->backup_until_ms = 0;
 	m->host.forget(m->host.context, &LINK);
 	mainchain_look(m);
 }

@@ -36,6 +36,10 @@ const struct evm_address *chain_keys_linked(const struct mainchain *m);
  * another address since, as after a restore from an old backup. Requires a
  * current key. */
 bool chain_keys_is_replaced(const struct mainchain *m);
+/* Whether the only validator must not link its current key yet, because the
+ * gateway would depend on a key that is in no backup. Several validators do not
+ * wait, so that their links share one rotation. Requires a current key. */
+bool chain_keys_awaits_backup(const struct mainchain *m);
 /* This validator's index among the signers of that gateway epoch; UINT32_MAX if
  * it is not among them or lacks the key. */
 uint32_t chain_keys_place(const struct bridge_chain *c, uint64_t epoch);

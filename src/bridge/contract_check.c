@@ -56,7 +56,8 @@ static bool may_link(const struct mainchain *m)
 	const struct public_key *own = &m->host.node_key;
 	bool turns = mainchain_protocol(m) >= PROTOCOL_VALIDATOR_CHANGES;
 
-	if (!m->key || is_linked(m) || chain_keys_is_replaced(m))
+	if (!m->key || is_linked(m) || chain_keys_is_replaced(m) ||
+	    chain_keys_awaits_backup(m))
 		return false;
 	for (uint32_t i = 0; turns && i < plan->count; i++)
 		if (public_key_equal(&plan->list[i].key, own))

@@ -6,26 +6,50 @@
 #include "governance/authority/gap.h"
 #include "governance/bridge/lost_nonces.h"
 
-/* Whether the state shows if the gateway has lost nonces below that of `b`.
- * Nonces are used in order, so the first nonce after the gap decides. */
-static bool are_lost_nonces_known(struct bridge_chain *c,
-				  const struct chain_batch *b)
+/* Whether a nonce that the gateway has used cannot hide a lost chain batch of
+ * which the state knows nothing. */
+static bool is_explained(const struct bridge_chain *c,
+			 const struct chain_batch *b)
 {
-	const struct governance *g = client_governance(c);
-	uint64_t n = b->nonce;
+	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
 
-	while (n > 0 &&
-	       batch_follows_gap(g, governance_batch(g, b->chain, n - 1)))
-		n--;
+	return !batch_follows_gap(client_governance(c), b) ||
+	       b->settled.outcome != CHAIN_PENDING ||
+	       (b->postponed && b->cancel_certified) ||
+	       (t && t->hold.until_s != 0 && t->hold.epoch != 0);
+}
 
-	const struct chain_batch *first = governance_batch(g, b->chain, n);
-	const struct chain_task *t = task_find(c, CHAIN_BATCH, n);
-	const bool is_delayed_as_ours =
-		t && t->hold.until_s != 0 && t->hold.epoch != 0;
+/* Whether the gateway has accepted the chain batch out of order. */
+static bool is_ahead(const struct bridge_chain *c, const struct chain_batch *b)
+{
+	const struct chain_task *t = task_find(
+		c, b->cancelling ? CHAIN_CANCEL : CHAIN_BATCH, b->nonce);
 
-	return first == b || first->settled.outcome != CHAIN_PENDING ||
-	       is_delayed_as_ours ||
-	       (head_is_seen(c, 1) && c->head.at.next_nonce <= n);
+	return (b->emergency || batch_has_taken_nonce(b)) &&
+	       (b->settled.outcome != CHAIN_PENDING || (t && t->hold.ahead));
+}
+
+/* Whether the state explains every nonce that the gateway has used. The first
+ * nonce after the gap does not suffice: it may be a lost cancellation, and an
+ * emergency can skip it. */
+static bool are_lost_nonces_known(struct bridge_chain *c)
+{
+	const struct chain_state *state = client_state(c);
+	const struct gateway_standing *at = &c->head.at;
+	uint64_t explained = at->next_nonce;
+
+	if (!head_is_seen(c, 1) || at->next_nonce > state->next_nonce)
+		return false;
+	for (uint64_t n = state->settled; n < state->next_nonce; n++) {
+		const struct chain_batch *b =
+			governance_batch(client_governance(c), state->id, n);
+
+		if (n < at->next_nonce && !is_explained(c, b))
+			return false;
+		if (n > at->next_nonce && is_ahead(c, b) && is_explained(c, b))
+			explained++;
+	}
+	return at->settled + at->held <= explained;
 }
 
 bool restored_allows_signing(struct chain_task *t)
@@ -37,7 +61,7 @@ bool restored_allows_signing(struct chain_task *t)
 		return true;
 	if (batch_is_in_doubt(g, b))
 		t->objects = true;
-	else if (are_lost_nonces_known(t->client, b))
+	else if (are_lost_nonces_known(t->client))
 		return true;
 	err_set(&t->problem, ERR_NOT_READY,
 		"not signed: the proposal may have been executed before the "

@@ -708,19 +708,24 @@ static void correct(struct governance *g, const struct governance_context *ctx,
 }
 
 /* A release that matches no withdrawals is not written off, because its account
- * may still have the stake. The vault then differs, which stops releases. */
+ * may still have the stake. The vault then differs, which stops releases.
+ * A closing chain is the exception, because its last release must proceed. */
 static void conclude_lost_release(struct governance *g,
 				  const struct governance_context *ctx,
 				  struct chain_batch_entry *b,
 				  const struct said *said)
 {
-	struct payload_chain_report r;
+	struct payload_chain_report r = {0};
 	struct hash digest = {{0}};
 
 	if (report_read(&r, (struct bytes){said->bytes, said->size}))
 		memcpy(digest.b, r.account.b, HASH_BYTES);
 	conclude(g, ctx, b);
-	lost_release_match(g, b->b.nonce, &digest);
+	if (!lost_release_match(g, b->b.nonce, &digest) &&
+	    g->chains.main->s.closing) {
+		vault_lose(g, r.amount);
+		chain_changed(g, g->chains.main);
+	}
 }
 
 void chain_batch_settle(struct governance *g,

@@ -565,7 +565,8 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 	uint32_t returned = 0;
 	struct deadline due;
 
-	if (is_round && withdrawals_next_ms(g) > time_ms)
+	if (is_round ? withdrawals_next_ms(g) > time_ms
+		     : lost_nonce_is_unsettled(g))
 		return false;
 	/* Nothing waits on a closing chain: stake returns, and refunds leave.
 	 */
@@ -575,6 +576,8 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 			&g->chains.withdrawals[due.number - 1];
 
 		if (closing && x->w.account != NO_ACCOUNT) {
+			if (withdrawal_may_be_paid(g, &x->w))
+				x->w.claimed = 0;
 			withdrawal_return(g, x);
 			if (++returned == LIMIT_ACTIONS)
 				break;
@@ -663,7 +666,8 @@ void withdrawals_settle(struct governance *g,
 		}
 		/* The recipient may have the tokens, so no claim returns. */
 		if (b->b.settled.outcome == CHAIN_ABANDONED &&
-		    (b->b.certified || b->b.closed))
+		    (b->b.certified || b->b.closed ||
+		     withdrawal_may_be_paid(g, &x->w)))
 			x->w.claimed = 0;
 		leave(g, x->w.account, 0, x->w.amount);
 		if (released)

@@ -63,12 +63,45 @@ void release_digest_add(struct hash *digest, const struct evm_address *to,
 	hash_bytes(digest, "bcai-gov/releases/1", data, sizeof(data));
 }
 
+bool lost_nonce_is_unsettled(const struct governance *g)
+{
+	const struct chain_state *main = governance_main_chain(g);
+
+	return main && main->settled < main->next_nonce &&
+	       nonce_may_be_lost(g, main->id, main->settled);
+}
+
+bool withdrawal_may_be_paid(const struct governance *g,
+			    const struct chain_withdrawal *x)
+{
+	const struct chain_state *main = governance_main_chain(g);
+
+	return x->due_ms <= gap_last(g).until_ms &&
+	       nonce_may_be_lost(g, main->id, main->next_nonce);
+}
+
+/* Whether the chain batch has only refunds, or the last release. A closing
+ * chain must not retry these, or a thief could keep it from closing. */
+static bool releases_for_no_account(const struct governance *g,
+				    const struct chain_batch *b)
+{
+	const struct chain_batch_entry *e =
+		chain_batch_of(g, b->chain, b->nonce);
+
+	for (uint32_t i = 0; i < e->withdrawal_count; i++)
+		if (governance_withdrawal(g, e->withdrawals[i])->account !=
+		    NO_ACCOUNT)
+			return false;
+	return e->withdrawal_count > 0;
+}
+
 bool release_may_be_lost(const struct governance *g,
 			 const struct chain_batch *b)
 {
 	const struct chain_state *main = governance_main_chain(g);
 
-	return b->chain == main->id && !main->closing &&
+	return b->chain == main->id &&
+	       !(main->closing && releases_for_no_account(g, b)) &&
 	       batch_has_taken_nonce(b) &&
 	       nonce_may_be_lost(g, b->chain, b->nonce);
 }
@@ -96,17 +129,18 @@ static uint32_t find_run(const struct governance *g, uint32_t first,
 	return 0;
 }
 
-void lost_release_match(struct governance *g, uint64_t nonce,
+bool lost_release_match(struct governance *g, uint64_t nonce,
 			const struct hash *digest)
 {
 	uint32_t numbers[LIMIT_ACTIONS];
 	uint32_t count = 0;
 
 	if (hash_is_zero(digest))
-		return;
+		return false;
 	for (uint32_t n = 1; n <= g->chains.withdrawal_count && count == 0; n++)
 		if (governance_withdrawal(g, n)->state == WITHDRAWAL_WAITING)
 			count = find_run(g, n, digest, numbers);
 	for (uint32_t i = 0; i < count; i++)
 		withdrawal_was_paid(g, numbers[i], nonce);
+	return count > 0;
 }

@@ -24,12 +24,20 @@ void release_digest_add(struct hash *digest, const struct evm_address *to,
 
 /* ---- Internal to governance ---- */
 
+/* Whether an outcome on the main chain may still show that waiting withdrawals
+ * were paid. */
+bool lost_nonce_is_unsettled(const struct governance *g);
+/* Whether an open withdrawal may have been paid under a nonce that the state
+ * does not know. */
+bool withdrawal_may_be_paid(const struct governance *g,
+			    const struct chain_withdrawal *x);
 /* Whether the network itself may have released stake under the nonce of this
  * settled chain batch, in lost blocks. */
 bool release_may_be_lost(const struct governance *g,
 			 const struct chain_batch *b);
-/* Record the waiting withdrawals with this digest as paid under the nonce. */
-void lost_release_match(struct governance *g, uint64_t nonce,
+/* Record the waiting withdrawals with this digest as paid under the nonce.
+ * Returns false if none match. */
+bool lost_release_match(struct governance *g, uint64_t nonce,
 			const struct hash *digest);
 /* Record one waiting withdrawal as paid. Defined in chain_stake.c. */
 void withdrawal_was_paid(struct governance *g, uint32_t number, uint64_t nonce);

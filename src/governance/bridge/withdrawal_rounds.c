@@ -84,24 +84,17 @@ static bool has_unsigned_release(const struct chain_entry *main)
 	return false;
 }
 
-/* The outcome of such a nonce may show that waiting withdrawals were paid. */
-static bool awaits_lost_nonce(const struct governance *g,
-			      const struct chain_state *main)
-{
-	return main->settled < main->next_nonce &&
-	       nonce_may_be_lost(g, main->id, main->settled);
-}
-
 uint64_t withdrawals_next_ms(const struct governance *g)
 {
 	const struct chain_entry *main = g->chains.main;
 	struct deadline first;
 
-	if (!deadlines_first(&g->chains.due, &first))
+	if (!deadlines_first(&g->chains.due, &first) ||
+	    lost_nonce_is_unsettled(g))
 		return UINT64_MAX;
 	if (!rounds_apply(g))
 		return first.time_ms;
-	if (has_unsigned_release(main) || awaits_lost_nonce(g, &main->s))
+	if (has_unsigned_release(main))
 		return UINT64_MAX;
 	for (uint64_t n = main->s.next_nonce; n > 0; n--) {
 		const struct chain_batch *b = &main->batches[n - 1]->b;

@@ -13,7 +13,7 @@ from lib.basics import wait_until
 from lib.chain_network import (
     verified_network, wait_anchored, wait_final, wait_outcome, wait_status)
 from lib.context import Context
-from lib.decisions import FRIEND, OTHER, cast_ballots, decide, passed, propose
+from lib.decisions import FRIEND, OTHER, call, cast_ballots, decide, passed, propose
 from lib.evm import COIN
 from lib.network import Network
 from lib.providers import configure, use
@@ -75,8 +75,9 @@ def test_withdrawal_and_deposit_count_once(context: Context) -> None:
     expect("the first withdrawal", main.tokens(FRIEND), 20 * COIN)
 
 
-def test_unknown_withdrawal_stops_releases(context: Context) -> None:
+def test_unknown_withdrawal_stops_releases_until_repaired(context: Context) -> None:
     net, node, main = verified_network(context, MATURITY)
+    backing = main.tokens(main.vault)
     with lost_blocks(net):
         withdraw(net, FRIEND)
         wait_released(net, FRIEND)
@@ -85,6 +86,14 @@ def test_unknown_withdrawal_stops_releases(context: Context) -> None:
     net.move_on(MATURITY_S + 1)
     wait_status(node, "the round is settled", lambda row: row["settled"] == "2")
     expect("the tokens", main.tokens(FRIEND), 20 * COIN)
+    action = status(node)["reconcile"]
+    send_as(main, FRIEND, main.token, "approve(address,uint256)", main.vault, str(20 * COIN))
+    send_as(main, FRIEND, main.vault, "fund(uint256)", str(20 * COIN))
+    decide(net, [("constitutional", "Reconcile", [action])])
+    wait_status(node, "the vault matches", lambda row: row["vault"] and row["vault"]["equal"])
+    expect("the vault's tokens", main.tokens(main.vault), backing)
+    withdraw(net, OTHER)
+    wait_released(net, OTHER)
 
 
 def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) -> None:
@@ -102,6 +111,49 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) ->
     use(node, main.url)
     expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
     expect("the payment", main.balance(FRIEND), 5)
+
+
+def test_emergency_that_skipped_a_nonce_is_not_repeated(context: Context) -> None:
+    """After the restore, the emergency gets the unused nonce of the payment that it overtook."""
+    net, node, main = verified_network(context, f"emergency.timelock_ms={MATURITY_S * 1000}")
+    send_as(main, main.gateway, main.gateway, f"setTerms({TERMS})",
+            f"({24 * MATURITY_S},0,0,0,[],0,[],0)")
+    send_as(main, main.gateway, main.gateway, "allowEmergency(address,bytes4,bool)",
+            main.parameters, main.selector("pause()"), "true")
+    pause, = passed(net, ("emergency", "Pause", [call(main, main.parameters, "pause()")]))
+    with lost_blocks(net):
+        failing, = passed(net, pay(main, OTHER, 10 ** 30))
+        wait_batch(net, failing, "is certified", lambda row: row["state"] == "certified")
+        net.move_on(MATURITY_S + 1)
+        wait_outcome(net, pause)
+        expect("the gateway's nonce", main.call(main.gateway, "nextNonce()(uint64)"), 0)
+        configure(node, f"{main.url}/missing")
+    send_as(main, main.gateway, main.parameters, "unpause()")
+    net.move_on(MATURITY_S + 1)
+    wait_batch(net, pause, "has the unused nonce", lambda row: int(row["nonce"]) == 0)
+    use(node, main.url)
+    expect("the reason", wait_outcome(net, pause, "expired")["reason"], MAY_HAVE_RUN)
+    expect("the pause", main.call(main.parameters, "paused()(bool)"), "false")
+
+
+def test_new_chain_key_waits_for_the_backup(context: Context, tmp_path: Path) -> None:
+    net, node, main = verified_network(context)
+    cli, passphrase = at(net, node.folder), tmp_path / "pass"
+    passphrase.touch(0o600)
+    passphrase.write_text("a long passphrase for backups")
+    backup = ("backup", "rotate", str(tmp_path / "backups"), "--with-keys",
+              "--passphrase-file", str(passphrase))
+    cli(*backup)
+    cli("--keys", f"{node.folder}/keys", "key", "rotate", "chain")
+    wait_until("the link waits", 60, lambda: "linked after the next backup" in node.log())
+    decide(net, [pay(main, FRIEND, 5)])
+    expect("the gateway epoch", main.call(main.gateway, "epoch()(uint64)"), 1)
+    with lost_blocks(net):
+        cli(*backup)
+        wait_final(net, "the gateway has the new key",
+                   lambda: main.call(main.gateway, "epoch()(uint64)") == 2)
+    decide(net, [pay(main, OTHER, 7)])
+    expect("the payment after the restore", main.balance(OTHER), 7)
 
 
 @pytest.mark.slow

@@ -493,6 +493,58 @@ static void a_lost_release_settles_only_its_own_withdrawal(void **state)
 	chain_fini(&c);
 }
 
+static void settle_as_taken(struct test_chain *c, uint64_t nonce)
+{
+	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, nonce);
+	uint8_t reason[4 + HASH_BYTES] = {0};
+	struct writer w;
+
+	writer_init(&w, reason, sizeof(reason));
+	abi_write_selector(&w, "NonceTaken(bytes32)");
+	p.chain_report.outcome = CHAIN_FAILED;
+	p.chain_report.reason = (struct bytes){reason, sizeof(reason)};
+	chain_agree(c, &p);
+}
+
+static void a_closing_chain_returns_no_paid_withdrawal(void **state)
+{
+	const struct action close = {ACTION_CLOSE_CHAIN,
+				     .close_chain.chain = CHAIN_MAIN};
+	const struct payload paid = lost_release(1, 0x55);
+	struct test_chain c;
+
+	(void)state;
+	for (int is_reported = 0; is_reported < 2; is_reported++) {
+		start(&c, PROTOCOL_HISTORY_GAPS);
+		chain_deposit_of(&c, BOB, 9 * TOKEN);
+		assert_int_equal(chain_withdraw(&c, BOB, 2 * TOKEN), ERR_OK);
+		gap_begin(c.n.g,
+			  (struct history_gap){c.n.time_ms,
+					       c.n.time_ms + 2 * MS_DAY});
+		gov_sleep(&c.n, 2 * MS_DAY);
+		take(&c, CHAIN_MAIN, 1);
+		assert_int_equal(chain_execute(&c, close), ERR_OK);
+		settle_as_taken(&c, 0);
+		gov_sleep(&c.n, 10);
+		assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
+				 WITHDRAWAL_WAITING);
+		if (is_reported)
+			chain_agree(&c, &paid);
+		gov_sleep(&c.n, 30 * MS_DAY);
+		gov_sleep(&c.n, 10);
+		assert_true(governance_main_chain(c.n.g)->closed);
+
+		const struct chain_withdrawal *x =
+			governance_withdrawal(c.n.g, 1);
+
+		assert_int_equal(x->state, is_reported ? WITHDRAWAL_RELEASED
+						       : WITHDRAWAL_RETURNED);
+		assert_int_equal(governance_claim(c.n.g, x->account),
+				 7 * TOKEN);
+		chain_fini(&c);
+	}
+}
+
 static void a_foreign_batch_has_any_outcome_and_is_never_signed(void **state)
 {
 	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
@@ -900,6 +952,7 @@ TEST_SUITE(test_mainchain_cancel)
 			taken_reports_are_reset_by_a_new_nonce_or_epoch),
 		cmocka_unit_test(
 			a_lost_release_settles_only_its_own_withdrawal),
+		cmocka_unit_test(a_closing_chain_returns_no_paid_withdrawal),
 		cmocka_unit_test(a_restore_never_repeats_a_payment),
 		cmocka_unit_test(a_restore_never_repeats_a_replacement),
 		cmocka_unit_test(a_foreign_batch_postpones_no_deadline),
