@@ -192,6 +192,7 @@ static bool is_for_dashboard(const char *path)
 						 "/icon.png",
 						 "/election/",
 						 "/vendor/",
+						 "/calls/calls.css",
 						 "/me/me.css",
 						 "/meeting/meeting.css",
 						 "/people/people.css"};
