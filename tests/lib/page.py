@@ -44,7 +44,7 @@ VOLATILE = [
     (r"(?m)^snapshot \d+ / \d+", "snapshot ALL"),
     (r"\b\d+\.\d [KMGTP]iB", "SIZE"),
     (r"\b\d+ bytes queued\b", "SOME bytes queued"),
-    (r"\b0\.\d+ ETH", "FEE ETH"),
+    (r"\b0\.\d+ (coins|ETH)", r"FEE \1"),
     (r"[\d,]+ gas\b", "GAS gas"),
     (r"(verifyOutcome\(.*' )\d+", r"\1NUMBER"),
     (r"\b(signed +|by )weight \d+( of| \()", r"\1weight SUM\2"),
@@ -72,8 +72,8 @@ def settled(text):
 def matches(shown, output, code=0):
     """Whether the page's text describes the result of a command."""
     lines = settled(shown)
-    if lines == [OMITTED]:
-        return code == 0
+    if code and OMITTED in lines and not any(line.startswith(("bcai-gov: ", "✗")) for line in lines):
+        return False
     pattern = "".join(r"(?:.*\n)*" if line.strip() == OMITTED else re.escape(line) + "\n"
                       for line in lines)
     return bool(re.fullmatch(pattern, "".join(f"{line}\n" for line in settled(output))))

@@ -99,6 +99,8 @@ def test_guide_direct(context: Context) -> None:
     """A renewal interrupts no stream, a restore keeps the certificate, and Caddy can return."""
     find_program("certbot")
     use_private_hosts(context)
+    # This setting belongs to the test's own network namespace.
+    pathlib.Path("/proc/sys/net/ipv4/ip_unprivileged_port_start").write_text("80", "ascii")
     os.umask(0o022)
     os.environ["no_proxy"] = "*"
     with pebble(context) as authority:

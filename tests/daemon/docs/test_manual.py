@@ -65,6 +65,7 @@ def test_omitted_lines():
     for shown in ("", "a", "…\nb", "b\n…", "…\nc\n…\na\n…", "a…"):
         assert not matches(shown, output)
     assert not matches("…", output, 1)
+    assert not matches("done\n…", "done\nbut failed", 1)
 
 
 def test_hidden_blocks():
