@@ -137,6 +137,12 @@ static void *serve_http(void *responses)
 	return NULL;
 }
 
+static uint64_t no_cpu_time(const void *context)
+{
+	(void)context;
+	return 0;
+}
+
 static void an_unknown_outcome_over_http_is_no_refusal(void **state)
 {
 	struct script scripts[] = {
@@ -153,6 +159,7 @@ static void an_unknown_outcome_over_http_is_no_refusal(void **state)
 	const struct http_users_plan plan = {.cli = &cli,
 					     .url = url,
 					     .visit = &VISIT_STRESS,
+					     .cpu_us = no_cpu_time,
 					     .users = 1,
 					     .ballots = &bulk,
 					     .keys = &key};
