@@ -21,6 +21,7 @@
 
 #define ASK_AGAIN_MS 5000u
 #define IDLE_TURNS   40u /* times stagger_ms, while nothing changes */
+#define OUTAGE_TURNS 4u	 /* the same, while no endpoint responds */
 
 static bool same_contracts(const struct chain_contracts *a,
 			   const struct chain_contracts *b)
@@ -468,9 +469,12 @@ static void open_sender(struct bridge_chain *c)
 		err_set(&c->unsent, e, "relaying is disabled: %s", text.text);
 }
 
-static void look_later(struct bridge_chain *c, bool soon)
+static void look_later(struct bridge_chain *c, enum err problem)
 {
-	uint64_t most_ms = IDLE_TURNS * c->config->stagger_ms;
+	const bool soon = problem != ERR_OK;
+	uint64_t most_ms =
+		(problem == ERR_CHAIN_UNREACHABLE ? OUTAGE_TURNS : IDLE_TURNS) *
+		c->config->stagger_ms;
 
 	c->contract_check.again_ms =
 		clock_mono_ms() +
@@ -501,7 +505,7 @@ static void note(struct bridge_chain *c, enum err e,
 	if (!same)
 		contract_check->changed_ms = clock_mono_ms();
 	contract_check->is_mismatch = e == ERR_CHAIN_CONTRACTS;
-	look_later(c, e != ERR_OK);
+	look_later(c, e);
 	/* Unknown signers are read again soon, to confirm them. */
 	if (e == ERR_OK && client_is_open(c) && !c->theft.signers.foreign &&
 	    !signers_are_ours(c, c->theft.signers.epoch,
@@ -532,7 +536,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		text = *said;
 	/* A moment's trouble takes nothing back of what was seen. */
 	if (e != ERR_OK && e != ERR_CHAIN_WRONG_ID && c->contract_check.good) {
-		look_later(c, false);
+		look_later(c, ERR_OK);
 		return;
 	}
 	if (e == ERR_OK)
