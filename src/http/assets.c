@@ -183,19 +183,12 @@ static void set_dashboard_policy(struct request *r, const json_t *origins)
 
 static bool is_for_dashboard(const char *path)
 {
-	static const char *const BEGINNINGS[] = {"/dashboard/",
-						 "/lib/",
-						 "/parts/",
-						 "/protocol/",
-						 "/app.css",
-						 "/icon.svg",
-						 "/icon.png",
-						 "/election/",
-						 "/vendor/",
-						 "/calls/calls.css",
-						 "/me/me.css",
-						 "/meeting/meeting.css",
-						 "/people/people.css"};
+	static const char *const BEGINNINGS[] = {
+		"/dashboard/",	     "/lib/",	   "/parts/",
+		"/protocol/",	     "/app.css",   "/icon.svg",
+		"/icon.png",	     "/election/", "/vendor/",
+		"/calls/calls.css",  "/me/me.css", "/meeting/meeting.css",
+		"/people/people.css"};
 
 	for (size_t i = 0; i < sizeof(BEGINNINGS) / sizeof(BEGINNINGS[0]);
 	     i++) {
