@@ -99,7 +99,9 @@ def test_unknown_withdrawal_stops_releases_until_repaired(context: Context) -> N
 def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) -> None:
     """The paid proposal gets a free nonce before the node can read the gateway."""
     net, node, main = verified_network(context)
-    unpaid, paid = propose(net, [pay(main, OTHER, 1), pay(main, FRIEND, 5)])
+    # One at a time, because the order of submission decides the nonces.
+    unpaid, = propose(net, [pay(main, OTHER, 1)])
+    paid, = propose(net, [pay(main, FRIEND, 5)])
     cast_ballots(net, [paid])
     with lost_blocks(net):
         net.end_vote(paid)
