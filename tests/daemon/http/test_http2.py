@@ -83,7 +83,9 @@ def test_http2_negotiation(context):
     for start in (b"", b"\x16", b"\x16\x03\x01\x02\x00\x01", b"\x16\x03\x01\xff\xff", b"GET /\r\n"):
         with socket.create_connection(web.address, 30) as link:
             link.sendall(start)
-            link.shutdown(socket.SHUT_WR)
+            # The listener may already have reset the connection.
+            with contextlib.suppress(OSError):
+                link.shutdown(socket.SHUT_WR)
             read_to_end(link)
     wait_counts(node, 0, 0)
 
