@@ -57,23 +57,23 @@ static struct outcome run_load(unsigned validators, uint64_t delay)
 	return o;
 }
 
-static void check_near(unsigned validators)
+static void check_near(unsigned validators, uint64_t slot)
 {
 	const struct outcome o = run_load(validators, NEAR);
 
-	EXPECT(o.blocks <= SENDERS / 4);
-	EXPECT(o.busy_latency <= 40 * MS);
+	EXPECT(o.blocks <= SECOND / slot + 10);
+	EXPECT(o.busy_latency <= slot + 15 * MS);
 	EXPECT(o.lone_latency <= 5 * MS);
 }
 
 DIRECTED_TEST(a_busy_validator_spaces_its_blocks)
 {
-	check_near(1);
+	check_near(1, 10 * MS);
 }
 
 DIRECTED_TEST(four_busy_validators_space_their_blocks)
 {
-	check_near(FOUNDERS);
+	check_near(FOUNDERS, 25 * MS);
 }
 
 /* A client sends `window` transactions whenever its last ones are finalised. */

@@ -21,17 +21,32 @@ static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
 	return a_ms > b_ms ? a_ms : b_ms;
 }
 
+/* Several validators share one interval, because they must build their batches
+ * for the same slot. A lone validator adapts it to the speed of its machine. */
+static uint64_t spacing_ms(const struct pacing *p)
+{
+	uint64_t total_ms = 0;
+
+	for (unsigned i = 0; i < PACING_TIMED_BLOCKS; i++)
+		total_ms += p->took_ms[i];
+	return p->is_alone && total_ms < PACING_SPACING_MS
+		       ? later_of(total_ms, PACING_MIN_SPACING_MS)
+		       : PACING_SPACING_MS;
+}
+
 /* Blocks beyond the rate, for example of an older leader, leave no debt. */
 static void count_block(struct pacing *p, uint32_t txs, uint64_t now_ms)
 {
-	const uint64_t most_ms =
-		now_ms + (uint64_t)PACING_BURST * PACING_SPACING_MS;
+	const uint64_t interval_ms = spacing_ms(p);
+	const uint64_t burst_ms = (PACING_BURST - 1) * interval_ms;
 
-	p->rested_ms = later_of(p->rested_ms, now_ms) + PACING_SPACING_MS;
-	if (p->rested_ms > most_ms)
-		p->rested_ms = most_ms;
+	if (p->slot_ms > now_ms)
+		p->slot_ms = now_ms;
+	if (p->slot_ms + burst_ms < now_ms)
+		p->slot_ms = now_ms - burst_ms;
+	p->slot_ms += interval_ms;
 	if (txs >= PACING_LARGE_TXS)
-		p->rested_ms = 0;
+		p->slot_ms = 0;
 	if (txs > 1)
 		p->lone_left = PACING_LONE_BLOCKS;
 	else if (p->lone_left > 0)
@@ -41,12 +56,7 @@ static void count_block(struct pacing *p, uint32_t txs, uint64_t now_ms)
 /* When the rate permits the next block, or 0 if no limit applies. */
 static uint64_t next_slot_ms(const struct pacing *p)
 {
-	const uint64_t burst_ms =
-		(uint64_t)(PACING_BURST - 1) * PACING_SPACING_MS;
-
-	return p->lone_left > 0 && p->rested_ms > p->proposed_ms + burst_ms
-		       ? p->rested_ms - burst_ms
-		       : 0;
+	return p->lone_left > 0 && p->slot_ms > p->proposed_ms ? p->slot_ms : 0;
 }
 
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
@@ -56,14 +66,10 @@ void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
 		return;
 	if (is_under_way(p))
 		p->is_quick = now_ms - p->proposed_ms < PACING_QUICK_MS;
-	*p = (struct pacing){.is_near = p->is_near,
-			     .is_alone = p->is_alone,
-			     .view = view,
-			     .proposed_ms = now_ms,
-			     .rested_ms = p->rested_ms,
-			     .origins = origins,
-			     .lone_left = p->lone_left,
-			     .is_quick = p->is_quick};
+	p->view = view;
+	p->proposed_ms = now_ms;
+	p->final_ms = 0;
+	p->origins = origins;
 	if (txs > 0)
 		count_block(p, txs, now_ms);
 }
@@ -73,6 +79,7 @@ void pacing_final(struct pacing *p, uint64_t view, uint64_t now_ms)
 	if (view < p->view || !is_under_way(p))
 		return;
 	p->final_ms = now_ms;
+	p->took_ms[p->view % PACING_TIMED_BLOCKS] = now_ms - p->proposed_ms;
 	p->is_quick = now_ms - p->proposed_ms < PACING_QUICK_MS;
 }
 

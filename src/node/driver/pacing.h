@@ -37,6 +37,10 @@
  * number of such blocks that a quiet network can build without waiting. */
 #define PACING_SPACING_MS 25U
 #define PACING_BURST	  4U
+/* A lone validator shortens that interval to the time that this many recent
+ * blocks took from proposal to finality, down to a minimum. */
+#define PACING_TIMED_BLOCKS   6U
+#define PACING_MIN_SPACING_MS 10U
 /* The limit ends after this many consecutive blocks with one transaction. */
 #define PACING_LONE_BLOCKS 4U
 /* A block with this many transactions restores the burst. */
@@ -52,8 +56,9 @@
 struct pacing {
 	uint64_t view; /* of the latest proposal */
 	uint64_t proposed_ms;
-	uint64_t final_ms;  /* 0: not finalised yet */
-	uint64_t rested_ms; /* when a full burst is available again */
+	uint64_t final_ms; /* 0: not finalised yet */
+	uint64_t slot_ms;  /* the earliest time for the next block */
+	uint64_t took_ms[PACING_TIMED_BLOCKS];
 	uint32_t origins;   /* distinct origins of its batches */
 	uint32_t lone_left; /* lone transactions until the limit ends */
 	bool is_quick;

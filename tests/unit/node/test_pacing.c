@@ -121,12 +121,33 @@ static void only_a_busy_near_network_spaces_its_blocks(void **state)
 
 	(void)state;
 	assert_int_equal(pacing_seal_at(&busy, 2001), slot_ms);
-	assert_int_equal(pacing_build_at(&single, 2001, 1), slot_ms);
+	assert_int_equal(pacing_build_at(&single, 2001, 1),
+			 2000 + PACING_MIN_SPACING_MS);
 	assert_int_equal(pacing_build_at(&busy, 2001, 4),
 			 slot_ms + PACING_GATHER_MS);
 	for (size_t i = 0; i < 3; i++) {
 		assert_int_equal(pacing_seal_at(&others[i], 2001), 0);
 		assert_int_equal(pacing_build_at(&others[i], 2001, 4), 0);
+	}
+}
+
+static void a_lone_validator_adapts_its_slots_to_its_speed(void **state)
+{
+	static const uint64_t took_and_slot_ms[][2] = {
+		{3, 18}, {9, PACING_SPACING_MS}, {1, PACING_MIN_SPACING_MS}};
+	struct pacing c = after_run(true, 100, 1);
+
+	(void)state;
+	for (size_t i = 0; i < 3; i++) {
+		for (unsigned block = 0; block <= PACING_TIMED_BLOCKS;
+		     block++) {
+			pacing_proposed(&c, c.view + 1, 1, 2,
+					pacing_build_at(&c, c.final_ms, 1));
+			pacing_final(&c, c.view,
+				     c.proposed_ms + took_and_slot_ms[i][0]);
+		}
+		assert_int_equal(pacing_build_at(&c, c.final_ms, 1),
+				 c.proposed_ms + took_and_slot_ms[i][1]);
 	}
 }
 
@@ -244,6 +265,8 @@ TEST_SUITE(test_pacing)
 		cmocka_unit_test(only_a_busy_near_network_spaces_its_blocks),
 		cmocka_unit_test(
 			lone_transactions_and_large_blocks_end_the_spacing),
+		cmocka_unit_test(
+			a_lone_validator_adapts_its_slots_to_its_speed),
 		cmocka_unit_test(a_run_of_proposals_cannot_block_a_leader),
 		cmocka_unit_test(
 			a_pause_is_as_long_as_the_lag_and_leaves_the_view_its_time),
