@@ -531,13 +531,6 @@ uint32_t withdrawal_of_vault(struct governance *g, const struct evm_address *to)
 	return x->w.number;
 }
 
-static int by_number(const void *a, const void *b)
-{
-	const uint32_t *x = a, *y = b;
-
-	return (*x > *y) - (*x < *y);
-}
-
 /* Fill the second half of a round by amount. Otherwise many accounts with
  * withdrawals of one token could delay all others for months. */
 static uint32_t add_largest(struct governance *g, uint32_t *numbers)
@@ -591,7 +584,7 @@ bool withdrawals_do_next_due(struct governance *g, uint64_t time_ms)
 		return returned > 0;
 	if (is_round)
 		count += add_largest(g, numbers + count);
-	qsort(numbers, count, sizeof(numbers[0]), by_number);
+	round_sort(numbers, count);
 	chain_batch_release(g, numbers, count);
 	return true;
 }

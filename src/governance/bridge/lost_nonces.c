@@ -2,6 +2,7 @@
 
 #include "crypto/evm_word.h"
 #include "governance/bridge/chain_postponing.h"
+#include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 
 bool batch_follows_gap(const struct governance *g, const struct chain_batch *b)
@@ -133,10 +134,11 @@ bool lost_release_match(struct governance *g, uint64_t nonce,
 			const struct hash *digest)
 {
 	uint32_t numbers[LIMIT_ACTIONS];
-	uint32_t count = 0;
+	uint32_t count;
 
 	if (hash_is_zero(digest))
 		return false;
+	count = round_find(g, digest, numbers);
 	for (uint32_t n = 1; n <= g->chains.withdrawal_count && count == 0; n++)
 		if (governance_withdrawal(g, n)->state == WITHDRAWAL_WAITING)
 			count = find_run(g, n, digest, numbers);

@@ -5,6 +5,7 @@
 #include "governance/bridge/lost_nonces.h"
 #include "governance/internal.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- The limit of an account ---- */
@@ -116,24 +117,96 @@ static bool is_larger(const struct governance *g, uint32_t a, uint32_t b)
 	return first > second || (first == second && a < b);
 }
 
+/* Insert a withdrawal into a list of the largest. Returns the new length. */
+static uint32_t keep_largest(const struct governance *g, uint32_t *numbers,
+			     uint32_t length, uint32_t capacity,
+			     uint32_t number)
+{
+	uint32_t at = length;
+
+	for (; at > 0 && is_larger(g, number, numbers[at - 1]); at--)
+		if (at < capacity)
+			numbers[at] = numbers[at - 1];
+	if (at < capacity)
+		numbers[at] = number;
+	return length + (length < capacity);
+}
+
 uint32_t round_select_largest(const struct governance *g, uint32_t *numbers,
 			      uint32_t count)
 {
 	const struct deadlines *due = &g->chains.due;
 	uint32_t found = 0;
 
-	for (uint32_t i = 0; i < due->count; i++) {
-		const uint32_t number = due->heap[i].number;
-		uint32_t at = found;
-
-		if (due->heap[i].time_ms > g->advance.time_ms)
-			continue;
-		for (; at > 0 && is_larger(g, number, numbers[at - 1]); at--)
-			if (at < count)
-				numbers[at] = numbers[at - 1];
-		if (at < count)
-			numbers[at] = number;
-		found += found < count;
-	}
+	for (uint32_t i = 0; i < due->count; i++)
+		if (due->heap[i].time_ms <= g->advance.time_ms)
+			found = keep_largest(g, numbers, found, count,
+					     due->heap[i].number);
 	return found;
+}
+
+static int by_number(const void *a, const void *b)
+{
+	const uint32_t *x = a, *y = b;
+
+	return (*x > *y) - (*x < *y);
+}
+
+void round_sort(uint32_t *numbers, uint32_t count)
+{
+	qsort(numbers, count, sizeof(*numbers), by_number);
+}
+
+/* ---- Rounds in lost blocks: SPEC authority 4.1 ---- */
+
+static int by_due_time(const void *a, const void *b)
+{
+	const struct deadline *x = a, *y = b;
+
+	if (x->time_ms != y->time_ms)
+		return x->time_ms < y->time_ms ? -1 : 1;
+	return (x->number > y->number) - (x->number < y->number);
+}
+
+static bool has_digest(const struct governance *g, const uint32_t *numbers,
+		       uint32_t count, const struct hash *digest)
+{
+	struct hash actual = {{0}};
+
+	for (uint32_t i = 0; i < count; i++) {
+		const struct chain_withdrawal *x =
+			governance_withdrawal(g, numbers[i]);
+
+		release_digest_add(&actual, &x->to, x->amount);
+	}
+	return hash_equal(&actual, digest);
+}
+
+/* The time of the round is unknown, so each due time is tried. */
+uint32_t round_find(const struct governance *g, const struct hash *digest,
+		    uint32_t numbers[LIMIT_ACTIONS])
+{
+	const struct deadlines *due = &g->chains.due;
+	const uint32_t half = LIMIT_ACTIONS / 2;
+	uint32_t chosen[LIMIT_ACTIONS], count = 0;
+	struct deadline *queue;
+	bool is_found = false;
+
+	if (due->count == 0)
+		return 0;
+	queue = mem_copy(due->heap, due->count * sizeof(*queue));
+	qsort(queue, due->count, sizeof(*queue), by_due_time);
+	for (uint32_t i = 0; i < due->count && !is_found; i++) {
+		if (count < half)
+			chosen[count++] = queue[i].number;
+		else
+			count = half + keep_largest(g, chosen + half,
+						    count - half, half,
+						    queue[i].number);
+		memcpy(numbers, chosen, count * sizeof(*numbers));
+		round_sort(numbers, count);
+		is_found = has_digest(g, numbers, count, digest);
+	}
+	free(queue);
+	return is_found ? count : 0;
 }

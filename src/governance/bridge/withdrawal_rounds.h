@@ -21,5 +21,11 @@ uint64_t withdrawals_next_ms(const struct governance *g);
 /* Select the largest due withdrawals, at most `count`. Returns their number. */
 uint32_t round_select_largest(const struct governance *g, uint32_t *numbers,
 			      uint32_t count);
+/* Put the withdrawals of a round into the order of its calls. */
+void round_sort(uint32_t *numbers, uint32_t count);
+/* Find the earliest round that the waiting withdrawals can form and that has
+ * this release digest. Returns its size, or 0. `numbers` is then ascending. */
+uint32_t round_find(const struct governance *g, const struct hash *digest,
+		    uint32_t numbers[LIMIT_ACTIONS]);
 
 #endif
