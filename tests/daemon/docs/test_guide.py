@@ -115,6 +115,13 @@ def test_guide_tour(context):
     follow(context, "doc/guide/tour.md")
 
 
+@pytest.mark.slow
+@pytest.mark.core
+def test_governance_transcript(context):
+    """Delegations, changed ballots, council acts and vetoes print their complete output."""
+    follow(context, "tests/daemon/docs/transcripts/governance.md")
+
+
 @pytest.mark.operations_guide
 def test_guide_join(context):
     """The guide to joining a network matches the real output."""
