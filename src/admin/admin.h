@@ -443,7 +443,7 @@ struct admin_event {
 	uint32_t state;	 /* enum proposal_state */
 	uint32_t choice; /* enum choice */
 	bool has_tx;	 /* a transaction did it, not time */
-	bool is_election;
+	bool is_election, is_advisory;
 	uint16_t option;    /* of a consent, from 1; otherwise 0 */
 	struct bytes marks; /* Borrowed while the sink runs. */
 	const char *reason; /* borrowed; NULL for none */

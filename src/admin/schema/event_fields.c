@@ -47,6 +47,9 @@ static const struct rpc_field PROPOSAL_EVENT[] = {
 	 "absent or barred; otherwise absent"},
 	{"option", "number or absent", UNIT_ID,
 	 "Number of the candidate's option; present only for a consent"},
+	{"advisory", "boolean or absent", UNIT_NONE,
+	 "True from the end of voting if too few members attended for a motion "
+	 "from the floor to be binding"},
 	FIELDS_END};
 
 static const struct rpc_field BALLOT_EVENT[] = {

@@ -190,6 +190,7 @@ json_t *event_value(const struct admin_event *e)
 		}
 		if (names_trustee(e->reason))
 			json_put(o, "account", json_key(&e->account));
+		json_put_flag(o, "advisory", e->is_advisory);
 		break;
 	case ADMIN_EVENT_BALLOT:
 		json_put(o, "proposal", json_count(e->proposal));

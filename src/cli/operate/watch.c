@@ -107,8 +107,9 @@ static void show_event(struct cli *cli, const json_t *e)
 			printf("  marks %s", choice_marks(value));
 		else if (strcmp(name, PLACEHOLDER_FLAG) == 0)
 			fputs("  " NEWER_TEXT, stdout);
-		else if (strcmp(name, "election") == 0)
-			fputs("  election", stdout);
+		else if (strcmp(name, "election") == 0 ||
+			 strcmp(name, "advisory") == 0)
+			printf("  %s", name);
 		else if (json_is_string(value))
 			show_text(cli, e, name, json_string_value(value));
 		else if (json_is_integer(value))

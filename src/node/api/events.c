@@ -119,6 +119,16 @@ static bool is_election(const struct telling *t, uint32_t number)
 	return p && proposal_is_election(p);
 }
 
+/* The end of voting must not change the motion's earlier events. */
+static bool is_advisory(const struct telling *t,
+			const struct governance_event *e)
+{
+	const struct proposal *p = governance_proposal(
+		ledger_governance(t->n->ledger), e->proposal);
+
+	return p && p->conditions.is_advisory && e->state > STATE_VOTING;
+}
+
 static void tell_change(struct telling *t, const struct stored_event *stored)
 {
 	const struct governance_event *e = &stored->event;
@@ -130,6 +140,7 @@ static void tell_change(struct telling *t, const struct stored_event *stored)
 	ev.state = e->state;
 	/* An amendment must not change the earlier events of a draft. */
 	ev.is_election = e->state != STATE_DRAFT && is_election(t, e->proposal);
+	ev.is_advisory = is_advisory(t, e);
 	ev.amount = e->amount;
 	ev.has_tx = stored->result < b->result_count;
 	if (ev.has_tx)

@@ -174,6 +174,12 @@ def test_advisory_results_are_marked(context):
         assert pg.rows("SELECT state, tally ? 'advisory' FROM proposals ORDER BY proposal") == [
             ["passed", False], ["passed", True]]
     assert club.prints("proposal", "list").count("passed, advisory") == 1
+    events = Listener(club.node).stream("types=proposal&from_height=1").until(
+        lambda event: (event["proposal"], event["state"]) == (2, "passed"))
+    assert [event for event in events if event.get("advisory")] == events[-1:]
+    for form in ("table", "csv"):
+        club.expect_text(("watch", "proposal", "--from", 1, "--count", len(events),
+                          "-o", form), "advisory")
 
 
 def test_restart_never_uses_up_a_countdown(context):
