@@ -22,6 +22,8 @@
 #define TIME(name)   "from_ms(j ->> '" name "')"
 #define LIST(name)   "ARRAY(SELECT jsonb_array_elements_text(j -> '" name "'))"
 #define DEEP(path)   "(j #>> '{" path "}')"
+/* Holders' readings can differ in scale, so apply it. */
+#define POWER(name)  "concat(" TEXT(name) ", 'e' || (j ->> 'scale'))::numeric"
 
 /* DISTINCT ON, because two requests in a batch may return the same row. */
 #define UPSERT(into, key, values) \
@@ -59,15 +61,15 @@
 	" 'reputation', 'deposit', 'chain', 'setting'))"
 
 #define STORE_POWERS \
-	"UPDATE accounts SET stake = " NUMBER("stake") "," \
+	"UPDATE accounts SET stake = " POWER("stake") "," \
 	" reputation = " NUMBER("reputation") "," \
 	" eligible = " FLAG("eligible") ROWS \
 	" WHERE account = (" TEXT("account") ")::hash" \
-	" AND (stake, reputation, eligible) <> (" NUMBER("stake") "," \
+	" AND (stake, reputation, eligible) <> (" POWER("stake") "," \
 	NUMBER("reputation") "," FLAG("eligible") ")"
 
 #define STORE_VOTERS \
-	"UPDATE accounts SET stake = " NUMBER("stake_mature") "," \
+	"UPDATE accounts SET stake = " POWER("stake_mature") "," \
 	" stake_maturing = " NUMBER("stake") " - " NUMBER("stake_mature") "," \
 	" reputation = " NUMBER("reputation") "," \
 	" eligible = " FLAG("eligible") ROWS " WHERE index = " BIGINT("index")
@@ -138,7 +140,8 @@
 	" would_pass = " FLAG("would_pass") "," \
 	" tally = (SELECT jsonb_object_agg(k, j -> k) FROM unnest(ARRAY[" \
 	"'choices', 'eligible', 'quorum', 'floor', 'approval']) k)" \
-	" || jsonb_strip_nulls(jsonb_build_object('advisory', j -> 'advisory'))" \
+	" || jsonb_strip_nulls(jsonb_build_object('advisory', j -> 'advisory'," \
+	" 'scale', j -> 'scale'))" \
 	ROWS " WHERE proposal = " BIGINT("proposal")
 
 /* A node omits "delegated" if it is 0, but an older release always omits it. */
