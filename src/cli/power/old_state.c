@@ -128,6 +128,39 @@ static enum err bisect(const struct search *s, uint64_t *block,
 	return e;
 }
 
+/* Takes `block`. */
+static json_t *request_timestamp(json_t *block)
+{
+	return json_pack("[s[{ss}o]]", "eth_call", "data", TIMESTAMP_CODE,
+			 block);
+}
+
+/* Takes `block`. */
+static enum err has_timestamp(const struct search *s, json_t *block, bool *has)
+{
+	json_t *result = NULL;
+	uint64_t time_s = 0;
+	const enum err e = fetch(s, &result, request_timestamp(block));
+
+	*has = !e && view_number(&time_s, result) && time_s > 0;
+	json_decref(result);
+	return e;
+}
+
+/* A block without a supply is older than the token, or its state is missing. A
+ * call that never returns zero distinguishes the two, if the endpoint runs it.
+ */
+static enum err check_empty_block(const struct search *s, uint64_t block)
+{
+	bool has = false;
+	enum err e = has_timestamp(s, json_quantity(block), &has);
+
+	if (e || has)
+		return e;
+	e = has_timestamp(s, json_string("latest"), &has);
+	return has ? refuse(s, block, "the endpoint returns empty results") : e;
+}
+
 /* With the latest state for every block, moved tokens would vote again. Some
  * endpoints run a call in the context of the next block. */
 static enum err check_context(const struct search *s,
@@ -141,9 +174,7 @@ static enum err check_context(const struct search *s,
 
 	if (e || next.time_s == 0 || next.time_s >= s->head.time_s)
 		return e;
-	e = fetch(s, &result,
-		  json_pack("[s[{ss}o]]", "eth_call", "data", TIMESTAMP_CODE,
-			    json_quantity(old->number)));
+	e = fetch(s, &result, request_timestamp(json_quantity(old->number)));
 	if (!e && view_number(&time_s, result) && time_s >= s->head.time_s)
 		e = refuse(s, old->number,
 			   "the endpoint uses the latest state instead");
@@ -156,9 +187,13 @@ static enum err find_oldest(const struct search *s, struct token_header *out)
 	uint64_t block = 1;
 	enum err e = bisect(s, &block, is_in_period);
 
-	block--;
+	const uint64_t needed = --block;
+
 	if (!e)
 		e = bisect(s, &block, has_supply);
+	/* The timestamp of block 0 can be zero. */
+	if (!e && block > needed && block > 1)
+		e = check_empty_block(s, block - 1);
 	if (!e)
 		e = read_header(s, out, token_request_header(block));
 	if (!e && out->time_s == 0)

@@ -14,6 +14,7 @@ from lib.chain_network import SharedClock
 from lib.context import Context
 from lib.network import CommandLine, refuses
 from lib.output import plain
+from lib.postgres import Postgres
 from lib.remote import Member, wait_proven
 from lib.rpcproxy import Refusal, RpcProxy
 from lib.token_power import (FAUCET, STEPPED, SUPPORT, Token, Wallet, next_reading, start_network,
@@ -145,8 +146,15 @@ def test_power_check_tests_the_history(context: Context) -> None:
         proxy.lie = pruning(recent)
         refuses(cli, [(check, CHECK_FAILED, "archive endpoint")])
         cli(*votes, expect=0)
-        proxy.lie = pruning(recent, "0x" + word(0))
-        expect("zeros", cli(*check, expect=0).data["history_verified"], False)
+        found = ["--data-dir", f"{context.folder}/node", "init", "--chain-id", "dao", "--token",
+                 *check[2:]]
+        for instead in ("0x", "0x" + word(0)):
+            proxy.lie = pruning(chain.block(), instead)
+            refuses(cli, [(words, CHECK_FAILED, "empty results") for words in (check, found)])
+        proxy.lie = lambda method, params, result: (
+            pruning(recent, "0x")(method, params, result)
+            if method == "eth_call" and "to" in params[0] else result)
+        expect("calls on an empty state", cli(*check, expect=0).data["history_verified"], False)
         proxy.lie = lambda method, params, result: (
             chain.rpc(method, params[0], "latest") if method == "eth_call" else result)
         refuses(cli, [(check, CHECK_FAILED, "latest state instead")])
@@ -181,9 +189,20 @@ def test_a_mint_locks_nobody_out(context: Context, kind: str, minted: int, scale
             expect(sheet, (str(minted) in sheet, "scale" in sheet), (True, False))
             expect(words, '"scale"' in Member(net)(*words).out, scale > 0)
         Member(net)("power", "verify", "1", "--endpoint", chain.url)
+        if scale:
+            check_export(context, net, minted)
         unit = f"units of {10 ** scale} TEST" if scale else "tokens"
         expect_in(f"total ballot weight {minted // 10 ** scale} ({unit})",
                   elect(net).replace(",", ""))
+
+
+def check_export(context: Context, net: Any, power: int) -> None:
+    with Postgres(context.folder) as pg:
+        net.nodes[0].cli("export", "postgres", "--once", expect=0)
+        expect("the holder", pg.value("SELECT max(stake)::text FROM accounts"), str(power))
+        expect("the exported ballot", pg.value(
+            "SELECT trim_scale(weight * 10 ^ (tally -> 'scale')::numeric)::text"
+            " FROM ballots JOIN proposals USING (proposal)"), str(power))
 
 
 def elect(net: Any) -> str:
