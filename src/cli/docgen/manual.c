@@ -124,7 +124,7 @@ static void put_actions(FILE *out)
 static void put_title(FILE *out, const char *page)
 {
 	fprintf(out,
-		".TH %s 2026-12-30 \"bcai\\-gov %s\" \"BCAI governance\"\n",
+		".TH %s 2027-01-01 \"bcai\\-gov %s\" \"BCAI governance\"\n",
 		page, version_release());
 }
 
