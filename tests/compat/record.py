@@ -12,11 +12,12 @@ TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TESTS))
 
 import hidden_networks  # noqa: E402
+import open_networks  # noqa: E402
 from lib import columns, elections, invariants, processes, public_names  # noqa: E402
 from lib.basics import wait_until  # noqa: E402
 from lib.context import Context  # noqa: E402
 from lib.network import Network  # noqa: E402
-from lib.recorded import RecordedNetwork  # noqa: E402
+from lib.recorded import STOP_TIME, RecordedNetwork  # noqa: E402
 
 RESULTS = {"data": "net.tar.xz", "names": "names.txt", "columns": columns.FILE}
 VOTING_MS = 8000
@@ -39,6 +40,7 @@ QUERIES = {
     "budget-election": "election show 8",
     "sealed-tally": "tally 9",
     "sealed-votes": "vote list 9",
+    "treasury-call": "proposal show 10",
 }
 
 
@@ -62,6 +64,18 @@ def hold_elections(network: Network) -> dict[str, str]:
     for number in council, budget:
         network.wait_state(number, "executed", seconds=120)
     return sent
+
+
+def call_from_treasury(network: Network) -> None:
+    chain, target = network.chains[0], "0x" + "77" * 20
+    chain.rpc("anvil_setCode", target, "0x34335500")  # stores the value under the caller
+    number = network.nodes[0].cli(
+        "proposal", "submit", "--as", "alice_whale", "--type", "treasury", "--title", "Wrap",
+        "--action", f"treasury-call {chain.id} {target} deposit() value=7",
+        expect=0).data["proposal"]
+    network.wait_state(number, "voting")
+    network.vote([str(number), "for"], ["alice_whale", "bob_dev", "henry_dao"])
+    network.wait_state(number, "executed", seconds=120)
 
 
 def make_history(network: Network) -> dict[str, str]:
@@ -112,6 +126,7 @@ def make_history(network: Network) -> dict[str, str]:
     sent |= hold_elections(network)
     wait_for(hidden_networks.open_vote(network, "sealed", ("alice_whale", "henry_dao", "bob_dev")),
              "passed")
+    call_from_treasury(network)
     return sent
 
 
@@ -134,6 +149,8 @@ def save(network: Network, queries: dict[str, str], files: dict[str, str],
     for process in (*network.nodes, *network.chains):
         process.process.expected = 0
     network.cli("testnet", "down", "--dir", network.folder, expect=0)
+    if network.clock:
+        files[STOP_TIME] = f"{int((time.time() + network.ahead) * 1000)}\n"
     for name, text in files.items():
         (out / name).parent.mkdir(parents=True, exist_ok=True)
         (out / name).write_text(text, "utf-8")
@@ -142,6 +159,10 @@ def save(network: Network, queries: dict[str, str], files: dict[str, str],
 
 
 def record_data(build: str, work: pathlib.Path, out: pathlib.Path) -> None:
+    for name, plan in open_networks.PLANS.items():
+        with plan.start(build, str(work / name)) as network:
+            plan.make_history(network)
+            save(network, plan.queries, {}, out / name)
     for name, plan in hidden_networks.PLANS.items():
         with plan.start(build, str(work / name)) as network:
             plan.make_history(network)

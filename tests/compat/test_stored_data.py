@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from lib import columns, invariants
+from lib import columns, invariants, meetings
 from lib.liar import Liar
 from lib.network import CommandLine
 from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
@@ -39,6 +39,15 @@ def start_and_compare(context, record):
     return network
 
 
+def small_networks(*names):
+    return [f"{record}/{name}" for name in names for record in records_with(name)]
+
+
+def voters(network, proposal):
+    choices = network.nodes[0].rpc("tally.get", proposal=proposal)["choices"]
+    return [choices[name]["voters"] for name in ("for", "against", "abstain")]
+
+
 @pytest.mark.idle
 @pytest.mark.parametrize("record", records_with("net.tar.xz"))
 def test_stored_network_gives_the_same_answers_and_continues(context, record):
@@ -55,15 +64,41 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
 
 
 @pytest.mark.idle
-@pytest.mark.parametrize("record", sorted(
-    str(path.parent.relative_to(RECORDS)) for path in RECORDS.glob("*/*/net.tar.xz")))
+@pytest.mark.parametrize("record", small_networks("association", "token"))
 def test_stored_hidden_vote_is_counted(context, record):
     network = start_and_compare(context, record)
     network.wait_state(2, "passed", seconds=120)
-    choices = network.nodes[0].rpc("tally.get", proposal=2)["choices"]
-    assert [choices[name]["voters"] for name in ("for", "against", "abstain")] == [2, 1, 0]
+    assert voters(network, 2) == [2, 1, 0]
     if record in columns.NETWORKS:
         columns.check(network, record, context.build)
+
+
+@pytest.mark.parametrize("record", small_networks("meeting"))
+def test_stored_meeting_continues(context, record):
+    network = start_and_compare(context, record)
+    node = network.nodes[0]
+    if record in columns.NETWORKS:
+        columns.check(network, record, context.build)
+    meetings.finish_item(network, 2, ["vote 2 for --as cho"], "passed")
+    assert voters(network, 2) == [2, 1, 0]
+    key = node.rpc("proposal.get", proposal=3)["vote_key"]
+    meetings.hold_item(network, 3, [f"election vote 3 ben --as {name}"
+                                    for name in ("ana", "cho", "dev")], "executed")
+    assert node.rpc("proposal.get", proposal=3)["vote_key"] == key
+    node.cli("meeting", "end", "1", "--as", "ana", expect=0)
+    agenda = node.cli("meeting", "minutes", "1", expect=0).data["agenda"]
+    assert {row["proposal"]: "advisory" in row for row in agenda} == {2: False, 3: False, 4: True}
+
+
+@pytest.mark.parametrize("record", small_networks("balances"))
+def test_stored_vote_by_balances_continues(context, record):
+    network = start_and_compare(context, record)
+    node = network.nodes[0]
+    node.cli("vote", "1", "against", "--as", "bob", expect=0)
+    assert "revoked" in node.cli("vote", "1", "against", "--as", "carol", expect=1).out
+    network.end_vote(1)
+    network.wait_state(1, "passed")
+    assert voters(network, 1) == [1, 1, 0]
 
 
 def test_columns_with_proxies(context):

@@ -40,3 +40,18 @@ def run_countdown(net: Any, proposal: int) -> None:
             stepped_at = time.time() + net.ahead
         return False
     wait_until(f"the countdown of item {proposal} has ended", 600, has_ended)
+
+
+def finish_item(net: Any, proposal: int, ballots: list[str], state: str) -> None:
+    """Run the commands in `ballots`, and close the item of meeting 1, which ana chairs."""
+    for command in (*ballots, f"meeting close 1 {proposal} --as ana"):
+        net.nodes[0].cli(*command.split(), expect=0)
+    run_countdown(net, proposal)
+    net.wait_state(proposal, state, seconds=120)
+
+
+def hold_item(net: Any, proposal: int, ballots: list[str], state: str) -> None:
+    """Open the item, and finish it."""
+    net.nodes[0].cli("meeting", "open", "1", str(proposal), "--as", "ana", expect=0)
+    net.wait_state(proposal, "voting")
+    finish_item(net, proposal, ballots, state)

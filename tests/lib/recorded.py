@@ -6,13 +6,16 @@ import os
 import pathlib
 import re
 import tarfile
+import time
 
 from lib import evm
 from lib.basics import Skip
+from lib.clock import Clock
 from lib.context import SOURCE
 from lib.network import Node, Nodes
 
 RECORDS = SOURCE / "tests" / "compat"
+STOP_TIME = "stopped_ms"
 # Fields that must exist but may change: a description for people, and flags that
 # become false when the appeal period ends.
 VARIABLE_FIELDS = {"words", "may_appeal", "member_may_appeal"}
@@ -50,7 +53,8 @@ def remove_chains(book):
 
 
 class RecordedNetwork(Nodes):
-    """A recorded network, unpacked and started with the current programs."""
+    """A recorded network, unpacked and started with the current programs. If the record has a
+    STOP_TIME, the network's clock continues from that time."""
 
     def __init__(self, context, version, needs_chain=True, stagger_ms=None):
         has_evm = True
@@ -83,6 +87,10 @@ class RecordedNetwork(Nodes):
                                          config.read_text()))
         super().__init__(context.build, folder, os.path.join(folder, "keys"))
         context.networks.append(self)
+        stop_time = RECORDS / version / STOP_TIME
+        if stop_time.exists():
+            self.clock = Clock(context)
+            self.move_on(int(stop_time.read_text("utf-8")) / 1000 - time.time())
         self.cli("testnet", "start", "--dir", folder, expect=0, timeout=120)
         with open(book) as file:
             up = json.load(file)

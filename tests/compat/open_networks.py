@@ -1,0 +1,82 @@
+"""Two small networks for record.py that stop during a meeting and during a vote by balances.
+
+test_stored_data.py continues both from the time of the stop."""
+
+import pathlib
+
+from hidden_networks import Plan
+from lib import meetings
+from lib.basics import wait_until
+from lib.clock import Clock
+from lib.club import BOARD, HOUR_S, LONG_EPOCH, cooperative
+from lib.context import Context
+from lib.network import Network
+from lib.token_power import STEPPED
+
+
+def run(network: Network, *commands: str) -> None:
+    for command in commands:
+        network.nodes[0].cli(*command.split(), expect=0)
+
+
+def new_context(build: str, folder: str) -> Context:
+    pathlib.Path(folder).mkdir()
+    return Context(build, folder, False)
+
+
+def start_meeting(build: str, folder: str) -> Network:
+    return cooperative(
+        new_context(build, folder), preset="association", office="Chair seats=1 nominations=1h",
+        params=["standard.voting_min_ms=1000", "meeting.notice_ms=1h", "members.protection=1",
+                LONG_EPOCH]).net
+
+
+def vote_across_a_gap(network: Network) -> None:
+    node = network.nodes[0]
+    network.wait_state(network.propose("ana"), "voting")
+    node.stop()
+    pathlib.Path(node.folder, "keys/sign.log").unlink()
+    network.cli("--data-dir", node.folder, "key", "recover-sign-log", "--yes", expect=0)
+    node.start()
+    wait_until("the gap is recorded", 120,
+               lambda: "restored_ms" in node.rpc("proposal.get", proposal=1))
+    network.vote(["1", "for"], BOARD)
+    network.end_vote(1)
+    network.wait_state(1, "passed")
+
+
+def use_meeting(network: Network) -> None:
+    """Leave motion 2 open, the secret election 3 waiting, and motion 4 with an advisory result."""
+    vote_across_a_gap(network)
+    network.nodes[0].cli(
+        "meeting", "call", "--as", "ana", "--title", "General meeting", "--place", "Hall", "--from",
+        meetings.date_in(network, 2 * HOUR_S), "--motion", "Accounts", "--elect", "Chair", expect=0)
+    meetings.wait_for_key(network, 3)
+    meetings.begin(network, 1)
+    run(network, "office stand Chair --as ben", "meeting add 1 --motion Thanks --as ana")
+    meetings.hold_item(network, 4, ["vote 4 for --as ana"], "passed")
+    run(network, "meeting open 1 2 --as ana", "wait proposal 2 voting", "vote 2 for --as ana",
+        "vote 2 against --as ben")
+
+
+def start_balances(build: str, folder: str) -> Network:
+    context = new_context(build, folder)
+    return context.network(validators=1, chains=1, words=["--token", "demo", "--balances"],
+                           clock=Clock(context), params=STEPPED)
+
+
+def use_balances(network: Network) -> None:
+    """Leave vote 1 open: alice has voted, bob has not, and carol has revoked her grant. All three
+    are attested, because anvil saves no old state."""
+    run(network, *(f"power link {name} --evm {name}-wallet" for name in ("alice", "bob", "carol")))
+    network.wait_state(network.propose("alice"), "voting", seconds=120)
+    run(network, "power request bob --proposal 1", "power request carol --proposal 1",
+        "vote 1 for --as alice", "power revoke carol")
+
+
+PLANS = {
+    "meeting": Plan(start_meeting, use_meeting, {
+        "gap": "tally 1", "meeting": "meeting show 1", "votes": "vote list 2",
+        "advisory": "tally 4"}),
+    "balances": Plan(start_balances, use_balances, {"tally": "tally 1", "votes": "vote list 1"}),
+}
