@@ -157,22 +157,63 @@ struct actor *gen_chain_sign(struct generator *gen, struct payload *p)
 
 /* ---- Reports ---- */
 
-/* The lost blocks have paid the oldest waiting withdrawal under this nonce. */
-static void report_lost_release(struct generator *gen,
-				struct payload_chain_report *r)
+/* The number of waiting withdrawals that are due before `x`. */
+static uint32_t count_older(const struct governance *g,
+			    const struct chain_withdrawal *x)
 {
+	uint32_t count = 0;
+
+	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++) {
+		const struct chain_withdrawal *y = governance_withdrawal(g, n);
+
+		count += y->state == WITHDRAWAL_WAITING &&
+			 (y->due_ms < x->due_ms ||
+			  (y->due_ms == x->due_ms && n < x->number));
+	}
+	return count;
+}
+
+/* Whether a round takes `x` once all waiting withdrawals are due. */
+static bool is_in_round(const struct governance *g,
+			const struct chain_withdrawal *x)
+{
+	const uint32_t half = LIMIT_ACTIONS / 2;
+	uint32_t larger = 0;
+
+	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++) {
+		const struct chain_withdrawal *y = governance_withdrawal(g, n);
+
+		larger += y->state == WITHDRAWAL_WAITING &&
+			  (y->amount > x->amount ||
+			   (y->amount == x->amount && n < x->number)) &&
+			  count_older(g, y) >= half;
+	}
+	return count_older(g, x) < half || larger < half;
+}
+
+/* The lost blocks have paid a round under this nonce. A third of these rounds
+ * include a withdrawal that the state lacks. */
+static void report_lost_release(struct generator *gen,
+				struct payload_chain_report *r,
+				struct dice *fate)
+{
+	struct hash digest = {{0}};
+
+	r->amount = 0;
 	for (uint32_t n = 1; n <= governance_withdrawal_count(gen->g); n++) {
 		const struct chain_withdrawal *x =
 			governance_withdrawal(gen->g, n);
-		struct hash digest = {{0}};
 
-		if (x->state != WITHDRAWAL_WAITING)
+		if (x->state != WITHDRAWAL_WAITING || !is_in_round(gen->g, x))
 			continue;
 		release_digest_add(&digest, &x->to, x->amount);
-		memcpy(r->account.b, digest.b, HASH_BYTES);
-		r->amount = x->amount;
-		return;
+		r->amount += x->amount;
 	}
+	if (dice_one_in(fate, 3)) {
+		release_digest_add(&digest, &SAFE, TOKEN);
+		r->amount += TOKEN;
+	}
+	memcpy(r->account.b, digest.b, HASH_BYTES);
 }
 
 static bool report_batch(struct generator *gen, struct payload_chain_report *r,
@@ -196,7 +237,7 @@ static bool report_batch(struct generator *gen, struct payload_chain_report *r,
 		r->outcome = CHAIN_EXECUTED;
 		r->amount = b->foreign ? dice_roll(&fate, 100) * TOKEN : 0;
 		if (b->foreign && nonce_may_be_lost(gen->g, c->id, b->nonce))
-			report_lost_release(gen, r);
+			report_lost_release(gen, r, &fate);
 	}
 	return true;
 }
@@ -236,6 +277,29 @@ static void report_deposit(struct generator *gen,
 	r->amount = 1 + dice_roll(&fate, 8) * 1000 * TOKEN;
 	if (recipient < GEN_FOUNDERS)
 		r->account = gen_founder(gen, recipient)->key;
+	/* A deposit for an unusable key is refunded. */
+	if (gen->options.lost_releases && !dice_one_in(&fate, 5))
+		r->account = (struct public_key){.b[PUBLIC_KEY_BYTES - 1] = 1};
+}
+
+/* Report enough refunds to overfill a round, and then a lost nonce. */
+static bool report_lost_history(struct generator *gen,
+				struct payload_chain_report *r,
+				const struct chain_state *c)
+{
+	if (c->settled < c->next_nonce) {
+		r->kind = SEEN_BATCH;
+		return report_batch(gen, r, c);
+	}
+	if (governance_withdrawal_count(gen->g) >
+	    (c->next_nonce + 1) * (LIMIT_ACTIONS + 1)) {
+		r->kind = SEEN_TAKEN;
+		r->number = c->next_nonce;
+	} else {
+		r->kind = SEEN_DEPOSIT;
+		report_deposit(gen, r, c->next_deposit);
+	}
+	return true;
 }
 
 static bool report_any(struct generator *gen, struct payload_chain_report *r,
@@ -243,6 +307,9 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 {
 	const struct chain_anchor *anchor = pending_anchor(gen);
 
+	if (gen->options.lost_releases &&
+	    nonce_may_be_lost(gen->g, c->id, c->settled) && !gen_one_in(gen, 8))
+		return report_lost_history(gen, r, c);
 	r->kind = 1 + gen_roll(gen,
 			       c->treasury_calls ? SEEN_FROZEN : SEEN_TREASURY);
 	switch ((enum chain_seen)r->kind) {

@@ -30,6 +30,9 @@ struct generator_options {
 	/* Voting power comes from a model of a token. Needs PRESET_TOKENS and
 	 * PROTOCOL_TOKEN_POWER, and excludes live_nodes. */
 	bool token;
+	/* After a gap, most chain reports are of refunds and of releases in the
+	 * lost blocks. Excludes live_nodes. */
+	bool lost_releases;
 	/* For a caller that takes unsigned payloads; see internal.h. */
 	const struct gen_guide *guide;
 };

@@ -161,6 +161,8 @@ enum payload_kind gen_payload_kind(struct generator *gen)
 	enum payload_kind chosen = KINDS[0];
 	uint32_t total = 0;
 
+	if (gen->options.lost_releases && gen_one_in(gen, 2))
+		return PAYLOAD_CHAIN_REPORT;
 	for (size_t i = 0; i < sizeof(KINDS) / sizeof(*KINDS); i++)
 		if (takes_over(gen, &total, payload_rule(KINDS[i]).weights,
 			       gen_dice_for(gen, TOPIC_PAYLOAD, KINDS[i])))

@@ -19,6 +19,7 @@
 #define COMBINATIONS	   (PRESET_COUNT * (PROTOCOL_VERSION - WALK_PROTOCOL_MIN + 1))
 #define LIVE_SEEDS	   (2 * PRESET_COUNT)
 #define COVERAGE_SEEDS_MAX (40 * PRESET_COUNT)
+#define RESTORE_SEEDS	   4U
 #define TOKEN_SEEDS	   6U
 #define POWER_PAYLOADS                                                         \
 	(WALK_BIT(PAYLOAD_POWER_PAGE) | WALK_BIT(PAYLOAD_POWER_CONFIRM))
@@ -283,12 +284,33 @@ static void test_a_live_network_holds_a_meeting(void **state)
 	print_totals("live meetings", &t);
 }
 
+static void test_lost_releases_are_matched_and_unmatched(void **state)
+{
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (uint64_t n = 1;
+	     n <= RESTORE_SEEDS || !t.skipping_rounds || !t.unmatched_releases;
+	     n++) {
+		const struct walk_options options = {
+			n * COMBINATIONS - PRESET_COUNT + PRESET_TOKENS,
+			PROTOCOL_VERSION, .lost_releases = true};
+
+		assert_true(n < COVERAGE_SEEDS_MAX);
+		walk_run(&t, &options);
+	}
+	print_message("lost releases: %u matched (%u skipping), %u unmatched\n",
+		      t.matched_releases, t.skipping_rounds,
+		      t.unmatched_releases);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_a_reloaded_ledger_agrees),
 		cmocka_unit_test(test_protection_is_founded_and_enabled),
 		cmocka_unit_test(test_a_live_network_holds_a_meeting),
+		cmocka_unit_test(test_lost_releases_are_matched_and_unmatched),
 		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),

@@ -76,6 +76,7 @@ static void start(struct walk *w)
 			o->live_nodes ? 4 : 1 + dice_roll(&w->dice, 4),
 		.live_nodes = o->live_nodes,
 		.token = o->token,
+		.lost_releases = o->lost_releases,
 	};
 
 	for (uint8_t i = 0; i < NODES; i++)
@@ -123,6 +124,35 @@ static void count_founder_step(struct walk *w, const struct payload_office *p)
 		!office_find(w->g, p->name)->rules.appoints;
 }
 
+static void count_lost_release(struct walk *w,
+			       const struct payload_chain_report *r)
+{
+	static const struct public_key NONE;
+	bool has_waiting = false, skips = false;
+	uint64_t paid = 0;
+
+	if (r->kind != SEEN_BATCH || public_key_equal(&r->account, &NONE) ||
+	    r->chain != governance_main_chain(w->g)->id ||
+	    governance_batch(w->g, r->chain, r->number)->settled.outcome ==
+		    CHAIN_PENDING)
+		return;
+	for (uint32_t n = 1; n <= governance_withdrawal_count(w->g); n++) {
+		const struct chain_withdrawal *x =
+			governance_withdrawal(w->g, n);
+
+		has_waiting |= paid > 0 && x->state == WITHDRAWAL_WAITING;
+		if (x->state == WITHDRAWAL_RELEASED && x->nonce == r->number) {
+			paid += x->amount;
+			skips |= has_waiting;
+		}
+	}
+	twins_require(&w->twins, paid == 0 || paid == r->amount,
+		      "a lost release settled another amount");
+	w->totals->matched_releases += paid > 0;
+	w->totals->unmatched_releases += paid == 0;
+	w->totals->skipping_rounds += skips;
+}
+
 static void count_tx(struct walk *w, const struct payload *p, enum err result)
 {
 	const uint32_t newest = governance_proposal_count(w->g);
@@ -141,6 +171,8 @@ static void count_tx(struct walk *w, const struct payload *p, enum err result)
 		return;
 	t->successes++;
 	t->effective.payloads |= WALK_BIT(p->kind);
+	if (p->kind == PAYLOAD_CHAIN_REPORT)
+		count_lost_release(w, &p->chain_report);
 	if (p->kind == PAYLOAD_SUBMIT)
 		w->actions[newest] = kinds_of(&p->submit.actions);
 	if (p->kind == PAYLOAD_AMEND)
@@ -391,7 +423,7 @@ static void choose_header(struct walk *w)
 	b->follows_gap =
 		!w->options->live_nodes &&
 		governance_protocol(w->g, b->height) >= PROTOCOL_HISTORY_GAPS &&
-		dice_one_in(&w->dice, 100);
+		dice_one_in(&w->dice, w->options->lost_releases ? 20 : 100);
 	w->totals->gaps += b->follows_gap;
 	hash_bytes(&b->digest, "walk/block", name, sizeof(name));
 }

@@ -19,6 +19,7 @@ struct walk_options {
 	bool token;  /* as in struct generator_options; overrides the seed's
 			choices */
 	FILE *trace; /* may be NULL */
+	bool lost_releases; /* as in struct generator_options, with more gaps */
 };
 
 /* Sets of kinds, in which kind k is WALK_BIT(k). */
@@ -34,6 +35,9 @@ struct walk_totals {
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t gaps, lost_seeds;
+	/* Releases in lost blocks. Skipping rounds are matched, and leave an
+	 * earlier withdrawal waiting. */
+	uint32_t matched_releases, unmatched_releases, skipping_rounds;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
 	uint32_t secret_decryptions, abandoned_turns;
 	uint32_t shortlist_endorsements;
