@@ -1,12 +1,11 @@
 #include "bridge/chain_keys.h"
 
-#include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/background_job.h"
 #include "base/clock.h"
-#include "base/files.h"
 #include "base/log.h"
+#include "bridge/backup_wait.h"
 #include "bridge/mainchain.h"
 #include "bridge/token_signer.h"
 #include "crypto/chain_keystore.h"
@@ -22,8 +21,7 @@
 #define RETRY_MS 60000u /* after a failure, if no key file has changed */
 
 /* A failing backup must not keep a stolen key in force. */
-#define BACKUP_WAIT_MS	   600000U
-#define BACKUP_STATE_BYTES 65536U
+#define BACKUP_WAIT_MS 600000U
 
 struct old_key {
 	struct evm_key *key; /* Owned. */
@@ -150,32 +148,6 @@ bool chain_keys_is_replaced(const struct mainchain *m)
 				return true;
 	}
 	return is_current_signer(m, own);
-}
-
-/* Whether `backup rotate` saves this node's chain key, but its last backup or
- * the copy lacks the current key. See cli/data/backup_state.h. */
-static bool backup_lacks_key(const struct mainchain *m)
-{
-	char path[FILE_PATH_BYTES];
-	struct evm_address saved;
-	uint8_t *data = NULL;
-	size_t size = 0;
-
-	if (file_path(path, m->host.config->data_dir, "backup-state.json") ||
-	    file_read(&data, &size, path, BACKUP_STATE_BYTES, NULL))
-		return false;
-
-	json_t *state = json_loadb((const char *)data, size, 0, NULL);
-	const char *copied = json_get_text(state, "copied");
-	const bool lacks =
-		evm_address_parse(&saved, json_get_text(state, "chain_key")) &&
-		(!evm_address_equal(&saved, evm_key_address(m->key)) ||
-		 (copied[0] &&
-		  strcmp(copied, json_get_text(state, "file")) != 0));
-
-	json_decref(state);
-	free(data);
-	return lacks;
 }
 
 bool chain_keys_awaits_backup(const struct mainchain *m)

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "bridge/backup_wait.h"
 #include "bridge/cancellations.h"
 #include "bridge/chain_keys.h"
 #include "bridge/delayed_batches.h"
@@ -330,7 +331,8 @@ static bool is_looked_at(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return false;
 	tell_dry_run(t);
-	if (!freeze_allows_signing(t) || replacement_must_wait(t))
+	if (!freeze_allows_signing(t) || replacement_must_wait(t) ||
+	    release_awaits_backup(t))
 		return false;
 	if (task_batch(t)->proposal != 0 ||
 	    (vault->known && !vault_differs(t->client))) {

@@ -77,8 +77,7 @@ bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
 	for (uint64_t n = state->settled; n < nonce; n++) {
 		const struct chain_batch *b = governance_batch(g, state->id, n);
 
-		if (b->proposal == 0 && !b->foreign &&
-		    b->settled.outcome == CHAIN_PENDING &&
+		if (b->settled.outcome == CHAIN_PENDING &&
 		    batch_follows_gap(g, b))
 			return true;
 	}

@@ -13,7 +13,7 @@ struct chain_task;
  * problem, and its objection if the chain batch must be cancelled. */
 bool restored_allows_signing(struct chain_task *t);
 /* Whether the report of a foreign release must wait, because an earlier
- * unsettled round may contain the same withdrawals. */
+ * unsettled nonce may change which withdrawals are waiting. */
 bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce);
 /* Whether an unknown anchor in this EVM block may be from the lost blocks. */
 bool restored_may_explain_anchor(const struct bridge_chain *c, uint64_t block);

@@ -303,7 +303,7 @@ static void tell_node(struct cli *cli)
 }
 
 int backup_create(struct cli *cli, const char *path, json_t **result,
-		  struct admin_error *error)
+		  struct history_end *end, struct admin_error *error)
 {
 	const uint64_t began_us = clock_mono_us();
 	struct creating c = {.cli = cli};
@@ -320,6 +320,8 @@ int backup_create(struct cli *cli, const char *path, json_t **result,
 			   "is restored elsewhere cannot help to open "
 			   "the ballots");
 	}
+	if (!e && end)
+		*end = c.checked->history.end;
 	*result = e ? NULL : checked_backup_answer(c.checked, path, began_us);
 	checked_backup_close(&c.checked);
 	*error = c.refusal;
@@ -343,7 +345,7 @@ static int cmd_BACKUP_CREATE(struct cli *cli)
 			cli, ERR_USAGE,
 			"specify a file name: a backup cannot go to standard "
 			"output, because it is read back for verification");
-	code = backup_create(cli, path, &result, &error);
+	code = backup_create(cli, path, &result, NULL, &error);
 	return code ? code : cli_emit(cli, result, checked_backup_show);
 }
 

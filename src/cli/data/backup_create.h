@@ -3,12 +3,13 @@
 #define BCAI_CLI_DATA_BACKUP_CREATE_H
 
 #include "cli/core/cli.h"
+#include "cli/data/history.h"
 
 /* Write and verify a backup. The caller owns *result, which is for
  * checked_backup_show(). Returns the exit code; a failure is printed, and
  * stored in `error`. If cli->client is connected, the data directory is never
- * locked. */
+ * locked. `end` may be NULL. */
 int backup_create(struct cli *cli, const char *path, json_t **result,
-		  struct admin_error *error);
+		  struct history_end *end, struct admin_error *error);
 
 #endif

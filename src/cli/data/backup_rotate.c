@@ -216,11 +216,15 @@ static void load_state(struct rotation *r)
 	if (is_old_copy(r))
 		backup_state_begin_series(r->cli->data_dir);
 	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0) {
-		json_t *copies =
-			json_incref(json_object_get(r->state, "copies"));
+		static const char *const KEPT[] = {"copies", "written",
+						   "saved"};
+		json_t *old = r->state;
 
-		json_object_clear(r->state);
-		json_object_set_new(r->state, "copies", copies);
+		r->state = json_object();
+		for (size_t i = 0; i < sizeof(KEPT) / sizeof(*KEPT); i++)
+			json_object_set(r->state, KEPT[i],
+					json_object_get(old, KEPT[i]));
+		json_decref(old);
 	}
 	json_put(r->state, "dir", json_cstring(r->dir));
 	choose_retention(r);
@@ -279,6 +283,7 @@ static int write_backup(struct rotation *r, json_t *content)
 	struct err_text text = {""};
 	char chain_key[EVM_ADDRESS_TEXT_BYTES];
 	struct admin_error error;
+	struct history_end end;
 	json_t *result;
 	int code;
 
@@ -287,11 +292,15 @@ static int write_backup(struct rotation *r, json_t *content)
 		return cli_fail_code(r->cli, ERR_IO, "path too long");
 	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
 	read_chain_key(chain_key, r->cli);
-	code = backup_create(r->cli, path, &result, &error);
+	code = backup_create(r->cli, path, &result, &end, &error);
 	if (code) {
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
 		json_object_del(r->state, "error");
+		json_put(r->state, "written",
+			 json_pack("{s:o,s:o}", "time_ms",
+				   json_u64(end.time_ms), "withdrawals",
+				   json_u64(end.withdrawals)));
 		json_put(r->state, "chain_key", json_cstring(chain_key));
 		json_put(r->state, "file", json_format("%s/%s", r->dir, name));
 		json_object_set(r->state, "content",
@@ -365,6 +374,18 @@ static bool copy(struct rotation *r, const char *command)
 	return !e;
 }
 
+/* Let the node release the withdrawals that the last backup contains. */
+static void mark_saved(struct rotation *r)
+{
+	json_t *written = json_object_get(r->state, "written");
+
+	if (!written || !json_get_text(r->state, "file")[0] ||
+	    json_equal(written, json_object_get(r->state, "saved")))
+		return;
+	json_object_set(r->state, "saved", written);
+	save_state(r);
+}
+
 static bool copy_if_configured(struct rotation *r)
 {
 	const char *path = cli_option(r->cli, "config");
@@ -380,8 +401,10 @@ static bool copy_if_configured(struct rotation *r)
 		cli_note(r->cli,
 			 "warning: cannot read the setting backup_copy: %s",
 			 text.text);
+	else if (copy(r, config_get(set)->backup_copy))
+		mark_saved(r);
 	else
-		is_good = copy(r, config_get(set)->backup_copy);
+		is_good = false;
 	config_free(&set);
 	return is_good;
 }

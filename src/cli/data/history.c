@@ -6,6 +6,7 @@
 #include "db/blockstore.h"
 #include "db/replay.h"
 #include "db/stored_state.h"
+#include "governance/bridge/mainchain.h"
 #include "ledger/epochs.h"
 
 #include <fcntl.h>
@@ -531,6 +532,15 @@ static enum err open_history(struct history *h,
 	return block_replay_from_genesis(&h->replay, order->genesis, h->text);
 }
 
+static void describe_end(struct history_summary *out,
+			 const struct ledger *ledger)
+{
+	affected_votes_find(&out->affected, ledger);
+	out->end.time_ms = ledger_last_block(ledger)->time_ms;
+	out->end.withdrawals =
+		governance_withdrawal_count(ledger_governance(ledger));
+}
+
 enum err history_check(struct history_summary *out,
 		       const struct history_order *order,
 		       struct progress *progress, struct err_text *text)
@@ -568,7 +578,7 @@ enum err history_check(struct history_summary *out,
 	if (!e && order->depth == HISTORY_FULL)
 		e = retired_check(&out->retired, h->store, text);
 	if (!e)
-		affected_votes_find(&out->affected, h->replay.ledger);
+		describe_end(out, h->replay.ledger);
 	block_replay_fini(&h->replay);
 	free(h);
 	return e;

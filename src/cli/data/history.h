@@ -21,6 +21,12 @@
 #include "ledger/genesis.h"
 #include "storage/store.h"
 
+/* The point that a ledger has reached. */
+struct history_end {
+	uint64_t time_ms; /* of the last block */
+	uint32_t withdrawals;
+};
+
 struct history_summary {
 	uint64_t base;
 	uint64_t snapshot;     /* its height; 0: from the genesis */
@@ -31,6 +37,7 @@ struct history_summary {
 	uint64_t epochs;       /* that have ended */
 	uint64_t final_height; /* the highest with a quorum's certificate */
 	struct hash state_root;
+	struct history_end end;
 	struct closed_ballots_summary closed; /* only HISTORY_FULL */
 	struct retired_count retired;	      /* only HISTORY_FULL */
 	struct verify_summary signatures;     /* of `old_blocks` and `blocks` */

@@ -445,7 +445,8 @@ struct chain_withdrawal {
 	enum withdrawal_state state;
 	uint64_t nonce;
 	uint64_t claimed; /* the part of `amount` that came from a claim */
-	/* It was returned while it was waiting, so `nonce` has no meaning. */
+	/* It is in no chain batch of the state: it was returned while waiting,
+	 * or released under `nonce` in blocks that a restore has lost. */
 	bool unsent;
 };
 uint32_t governance_withdrawal_count(const struct governance *g);

@@ -1,6 +1,7 @@
 """The only validator is restored from a backup that is older than its last messages to the gateway.
 Skipped without anvil."""
 
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -20,27 +21,36 @@ from lib.providers import configure, use
 from lib.relaying import pay, status, wait_batch, wait_delayed
 from lib.safeguards import TERMS, send_as
 
+BACKUP_WAIT_S = 3600
 MATURITY_S = 3600
 MATURITY = f"stake.maturity_ms={MATURITY_S * 1000}"
 MAY_HAVE_RUN = "it may have been executed before a restore"
 HOLDER = "grace_investor"
 
 
-@contextmanager
-def lost_blocks(net: Network) -> Iterator[None]:
-    """Make a backup, run the body, and restore the backup."""
+def restore(net: Network, backup: str) -> None:
     node, = net.nodes
     folder, cli = Path(node.folder), at(net, node.folder)
-    backup = str(folder.parent / "backup")
-    cli("backup", "create", backup)
-    yield
+    earlier = int(node.rpc("node.status").get("restored_ms") or 0)
     node.kill()
     for path in (folder / "keys/sign.log", *folder.glob("chain-*.*")):
         path.unlink()
+    shutil.rmtree(folder / "db/before-restore", ignore_errors=True)
     cli("restore", backup, "--replace")
     cli("key", "recover-sign-log", "--yes")
     node.start(ready=False)
-    wait_until("the restore is recorded", 90, lambda: node.rpc("node.status").get("restored_ms"))
+    wait_until("the restore is recorded", 90,
+               lambda: int(node.rpc("node.status").get("restored_ms") or 0) > earlier)
+
+
+@contextmanager
+def lost_blocks(net: Network) -> Iterator[None]:
+    """Make a backup, run the body, and restore the backup."""
+    folder = Path(net.nodes[0].folder)
+    backup = str(folder.parent / "backup")
+    at(net, folder)("backup", "create", backup)
+    yield
+    restore(net, backup)
 
 
 def withdraw(net: Network, to: str) -> None:
@@ -73,6 +83,52 @@ def test_withdrawal_and_deposit_count_once(context: Context) -> None:
     withdraw(net, OTHER)
     wait_released(net, OTHER)
     expect("the first withdrawal", main.tokens(FRIEND), 20 * COIN)
+
+
+def rotate(net: Network, folder: Path, copy: str = "exit 0", code: int = 0) -> str:
+    """Run `backup rotate` with this copy command, and return the new backup."""
+    data, config = Path(net.nodes[0].folder), folder / "config.yaml"
+    config.write_text(f"{(data / 'config.yaml').read_text()}\nbackup_copy: {copy}\n")
+    at(net, data)("backup", "rotate", str(folder / "backups"), "--config", str(config), expect=code)
+    return str(max(folder.glob("backups/*.backup")))
+
+
+def wait_unsaved_round(net: Network) -> None:
+    net.move_on(MATURITY_S + 1)
+    wait_until("the round waits for a backup", 60, lambda: "backup rotate" in str(
+        net.nodes[0].rpc("execution.list")))
+
+
+def test_withdrawal_is_paid_only_after_its_backup(context: Context, tmp_path: Path) -> None:
+    net, node, main = verified_network(context, MATURITY)
+    rotate(net, tmp_path)
+    withdraw(net, FRIEND)
+    rotate(net, tmp_path, "exit 1", code=1)
+    wait_unsaved_round(net)
+    expected = stake(net)
+    backup = rotate(net, tmp_path)
+    wait_final(net, "the stake is released", lambda: main.tokens(FRIEND) > 0)
+    for _ in range(2):
+        restore(net, backup)
+        wait_status(node, "the vault matches", lambda row: (
+            row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+        expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
+
+
+def test_withdrawal_without_a_backup_returns(context: Context, tmp_path: Path) -> None:
+    """The last backup has a lost withdrawal with the same number, which must not count."""
+    net, node, main = verified_network(context, MATURITY)
+    before = stake(net)
+    with lost_blocks(net):
+        withdraw(net, OTHER)
+        rotate(net, tmp_path)
+    withdraw(net, FRIEND)
+    wait_unsaved_round(net)
+    net.move_on(BACKUP_WAIT_S)
+    wait_status(node, "the round is cancelled", lambda row: row["settled"] == "1")
+    net.move_on(MATURITY_S + 1)
+    wait_until("the stake has returned", 60, lambda: stake(net) == before)
+    expect("the tokens", main.tokens(FRIEND), 0)
 
 
 def test_unknown_withdrawal_stops_releases_until_repaired(context: Context) -> None:
