@@ -1,6 +1,6 @@
 """The order of the CSV and TSV columns of each list, on the data of recorded networks.
 
-Optional and nested columns depend on the data, so several lists appear more than once."""
+In released clients, optional and nested columns depend on the data, so several lists appear more than once."""
 
 import subprocess
 import time
@@ -31,6 +31,15 @@ PROXIES = "proxies"
 PROXY_LISTS = ["delegates", "voter agenda ben", "voter agenda dev", "delegate list ben",
                "members list", "members list --not-voted 1", "proposal list --not-voted ana",
                "vote list 1", "voter ballots dev"]
+# In released CSV, the position of these columns and of all later columns depended on the rows.
+UNSTABLE = {
+    "voter agenda": ("ballot.stake", "lent.1.stake"),
+    "vote list": ("counted",),
+    "voter ballots": ("election.method",),
+    "members acts": ("approvals",),
+    "election show": ("state",),
+    "delegates": ("ballots.1.election", "castable"),
+}
 # In TSV, these commands print no header.
 CSV_ONLY = ("health", "watch")
 
@@ -105,10 +114,10 @@ def check(network, record, build, release="*"):
     await_order(network, build, headers)
 
 
-def keeps_positions(released, current):
-    """In released agendas, a ballot or a delegation shifted the columns after `own.weight`."""
+def keeps_positions(form, command, released, current):
     old, new = released.split(","), current.split(",")
-    shifted = [old.index(name) for name in ("ballot.stake", "lent.1.stake") if name in old]
+    shifted = [old.index(name) for words, names in UNSTABLE.items() for name in names
+               if form == "csv" and command.startswith(words) and name in old]
     fixed = min(shifted, default=len(old))
     return new[:fixed] == old[:fixed] and set(old) <= set(new)
 
@@ -121,7 +130,7 @@ def await_order(network, build, headers):
         for case in pending.copy():
             form, command, released = case
             current = header(network, build, form, command)
-            if keeps_positions(released, current):
+            if keeps_positions(form, command, released, current):
                 pending.remove(case)
             else:
                 moved.append(f"\n{command} -o {form}\n  was {released}\n  is  {current}")

@@ -10,9 +10,8 @@
 #define NAME_BYTES	    256
 #define SUGGESTION_DISTANCE 4U
 
-/* Scripts count columns, so these follow all others, even optional and nested
- * ones. Append a new column here if tests/compat finds that it shifts another.
- */
+/* Scripts count columns, so these follow all others, unless FIXED_COLUMNS
+ * places them. Append a column if tests/compat finds that it shifts another. */
 static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "castable",
 					   "castable_min",
@@ -49,12 +48,6 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "limits_marks",
 					   "plurality",
 					   "convenes",
-					   "election.needs_majority",
-					   "election.replaces",
-					   "election.run_off_of",
-					   "election.continued_in",
-					   "election.no_majority",
-					   "election.handover",
 					   "departure",
 					   "general_appeal",
 					   "lost_from",
@@ -245,17 +238,49 @@ static int fail_unknown(const struct cli *cli, json_t *columns,
 			     "they differ between CSV and TSV");
 }
 
-/* Lists whose rows have optional fields or objects in the middle, or that have
- * no schema for the header of an empty list. Only append to these headers. */
+/* Parts of several headers. A further name here would shift later columns. */
+#define PROPOSAL_NAMES                                                         \
+	"proposal,id,type,mechanism,state,reason,title,proposer,"              \
+	"proposer_name,submitted,voting_start,voting_end,"                     \
+	"execute_after,expires,ended,deposit,snapshot_height,"                 \
+	"turnout_percent,action_count"
+#define ELECTION_NAMES                                                         \
+	"election.method,election.options,election.seats,"                     \
+	"election.winners,election.labels"
+#define ELECTION_DETAIL_NAMES                                                  \
+	"election.too_few_elected,election.partly_paid,"                       \
+	"election.needs_majority,election.replaces,"                           \
+	"election.run_off_of,election.continued_in,"                           \
+	"election.qualified_options,election.no_majority,"                     \
+	"election.handover"
+#define CONDITION_NAMES                                                        \
+	"privacy,waits_for_slot,reason_unavailable,"                           \
+	"continuation_ms,continued_from,lost_from,restored,"                   \
+	"quorum_halvings,repeat_until,meeting,awaits_chair,"                   \
+	"awaits_key,from_floor,closing,closes,advisory,"                       \
+	"repeated_in,reported_loss"
+
+/* The CSV headers of lists whose rows have optional fields, or that have no
+ * schema for the header of an empty list. Only append to these headers. */
 static const struct {
 	enum cli_command_id command;
 	const char *names;
 } FIXED_COLUMNS[] = {
-	{CLI_ALERTS, "alert,kind,says,proposal,height,time,delayed,"
-		     "accounts,figures.share_percent,figures.weight_cast,"
-		     "figures.tokens_cast,figures.tokens_median,accounts_names,"
-		     "figures.submissions,figures.window_ms,figures.by_all,"
-		     "finding,evidence,evidence_kind"},
+	{CLI_ALERTS,
+	 "alert,kind,says,proposal,height,time,delayed,accounts,"
+	 "figures.share_percent,figures.weight_cast,"
+	 "figures.tokens_cast,figures.tokens_median,"
+	 "accounts_names,figures.submissions,figures.window_ms,"
+	 "figures.by_all,finding,evidence,evidence_kind,"
+	 "figures.accounts,figures.choice,figures.passed_before,"
+	 "figures.late_weight,figures.by_funder,figures.origin,"
+	 "figures.other,figures.action,figures.finding,"
+	 "figures.delegations,figures.tokens,figures.epoch,"
+	 "figures.quorum_before,figures.quorum_required,"
+	 "figures.quorum_now,figures.transactions,figures.kind,"
+	 "figures.number,figures.signed,figures.decided,"
+	 "figures.chain,figures.view,figures.out_from,"
+	 "figures.new_members,figures.other_members,figures.option"},
 	{CLI_ANCHOR_LIST,
 	 "height,checkpoint,state_root,outcome_root,state,"
 	 "signed.weight,signed.needed,signed.validators,block,tx,"
@@ -266,57 +291,103 @@ static const struct {
 	 "chain,main,open,contracts.gateway,contracts.treasury,"
 	 "contracts.vault,contracts.parameters,contracts.token,"
 	 "epoch,gateway_epoch,rotations,next_nonce,settled,"
-	 "configured,endpoint,reachable,head,final,problem,"
-	 "signer,signer_name,payer.address,payer.balance_wei,"
-	 "payer.low,held,calls.last_day,calls.per_day,"
-	 "calls.budget,calls.over_budget"},
+	 "configured,endpoint,reachable,head,final,problem,signer,"
+	 "signer_name,payer.address,payer.balance_wei,payer.low,"
+	 "held,calls.last_day,calls.per_day,calls.budget,"
+	 "calls.over_budget,gateway_version,network,salted,"
+	 "vault_tokens,vault.state,vault.contract,vault.equal,"
+	 "said,gateway_age_ms,spent_transactions,spent_gas,"
+	 "spent_wei,spent_period_ms,frozen_since,rotation_from,"
+	 "handover_from,safe,module_disabled,retired_module,"
+	 "retired_safe,keys_stolen,payer_has_code,reconcile,"
+	 "unbacked,deposits_refused,closing,closed,first_epoch,"
+	 "first_nonce,excess_backing,endpoint_warning,"
+	 "treasury_calls,contracts,payer,calls,vault"},
+	{CLI_COUNT, "option,name,outcome,round,total"},
+	{CLI_DELEGATES,
+	 "account,name,principals,stake,participation.voted,"
+	 "participation.eligible,ballots.1.proposal,"
+	 "ballots.1.choice,ballots.1.reason,ballots.2.proposal,"
+	 "ballots.2.choice,ballots.2.reason,ballots.3.proposal,"
+	 "ballots.3.choice,ballots.3.reason,ballots.4.proposal,"
+	 "ballots.4.choice,ballots.4.reason,ballots.5.proposal,"
+	 "ballots.5.choice,ballots.5.reason,castable,castable_min,"
+	 "ballots.1.election,ballots.1.marks,ballots.2.election,"
+	 "ballots.2.marks,ballots.3.election,ballots.3.marks,"
+	 "ballots.4.election,ballots.4.marks,ballots.5.election,"
+	 "ballots.5.marks,ballots"},
+	{CLI_DOCTOR, "name,ok,text,warning"},
+	{CLI_ELECTION_SHOW,
+	 "option,name,outcome,round,total,state,unsupported,payout"},
 	{CLI_EXECUTION_LIST,
 	 "proposal,chain,nonce,state,deadline,emergency,"
 	 "cancelling,cancel_weight,foreign,signed.weight,"
-	 "signed.needed,signed.validators,reported,settled.outcome,"
-	 "settled.block,settled.tx,settled.relayer,settled.fee_wei,"
-	 "settled.reason,relay,simulation,settled,reported.weight,"
-	 "reported.total,relay.state,relay.tx,relay.attempts,"
-	 "relay.held_until,relay.problem,simulation.ok,"
-	 "simulation.reason,cause"},
-	{CLI_KEY_LIST, "name,public_key,encrypted"},
+	 "signed.needed,signed.validators,reported,"
+	 "settled.outcome,settled.block,settled.tx,"
+	 "settled.relayer,settled.fee_wei,settled.reason,relay,"
+	 "simulation,settled,reported.weight,reported.total,"
+	 "relay.state,relay.tx,relay.attempts,relay.held_until,"
+	 "relay.problem,simulation.ok,simulation.reason,cause"},
+	{CLI_HEALTH, "name,ok,text,warning"},
+	{CLI_KEY_LIST, "name,public_key,encrypted,address,pkcs11_uri,peer_key,"
+		       "retired,error"},
+	{CLI_MEETING_LIST,
+	 "meeting,title,place,state,author,author_name,chair,"
+	 "chair_name,approve_by,announced,starts,ends,ended,"
+	 "full_ballot,demands_needed,items,positions,demands"},
 	{CLI_MEMBERS_ACTS,
 	 "act,kind,state,pending,account,name,count,expires,"
-	 "old_key,new_key,ground,author,author_name,nonce,"
-	 "created,due,approvals,approvals_names,"
-	 "registrars.approved,registrars.needed,guardians.approved,"
-	 "guardians.needed,failure,appeal,appeal_state,may_appeal,"
+	 "old_key,new_key,ground,author,author_name,nonce,created,"
+	 "due,appeal_until,approvals,approvals_names,"
+	 "registrars.approved,"
+	 "registrars.needed,guardians.approved,guardians.needed,"
+	 "failure,appeal,appeal_state,may_appeal,"
 	 "member_may_appeal,own,contested,wallet,holds_seat,"
-	 "appeal_until,needs_newer_client,departure,general_appeal"},
+	 "needs_newer_client,departure,general_appeal"},
 	{CLI_MONITOR_ALERTS,
 	 "name,state,severity,label,since,value,text,command,"
 	 "public,skipped"},
-	{CLI_OFFICE_LIST, "office,seat,account,name,ends,due,appointed,"
-			  "appointee,appointee_name,state,proposal"},
-	{CLI_PEERS, "node_id,address,connected,direction,hidden,sentry,"
-		    "role,version,commit,protocol_min,protocol_max,"
-		    "schema_min,schema_max,height,first_height,connected_ms,"
-		    "latency_us,banned_until,bytes_in,bytes_out,last_error,"
+	{CLI_OFFICE_LIST,
+	 "office,seat,account,name,ends,due,appointed,appointee,"
+	 "appointee_name,state,proposal"},
+	{CLI_PEERS, "node_id,address,connected,direction,hidden,sentry,role,"
+		    "version,commit,protocol_min,protocol_max,schema_min,"
+		    "schema_max,height,first_height,connected_ms,latency_us,"
+		    "banned_until,bytes_in,bytes_out,last_error,"
 		    "operator_admitted"},
+	{CLI_PROPOSAL_LIST, PROPOSAL_NAMES
+	 "," ELECTION_NAMES "," CONDITION_NAMES "," ELECTION_DETAIL_NAMES},
 	{CLI_TESTNET_STATUS,
-	 "name,state,pid,role,height,view,synced,peers,"
-	 "mempool,state_root,state_height,chain_id,endpoint"},
+	 "name,state,pid,role,height,view,synced,peers,mempool,"
+	 "state_root,state_height,chain_id,endpoint"},
 	{CLI_VALIDATORS,
 	 "node_id,weight,pending_weight,online,last_signed_height,"
 	 "eth_address,state,protocol,since_epoch,since_height,"
 	 "declared,owner,owner_name,successor,height,reason"},
-	{CLI_VOTER_AGENDA,
-	 "proposal,id,type,mechanism,state,reason,title,"
-	 "proposer,proposer_name,submitted,voting_start,"
-	 "voting_end,execute_after,expires,ended,deposit,"
-	 "snapshot_height,turnout_percent,action_count,may_vote,"
-	 "obstacle,own.stake,own.weight,ballot,lent,"
+	{CLI_VOTER_AGENDA, PROPOSAL_NAMES
+	 ",may_vote,obstacle,own.stake,own.weight,ballot,lent,"
 	 "borrowed.stake,borrowed.weight,borrowed.counted,"
 	 "ballot.stake,ballot.weight,ballot.choice,ballot.reason,"
 	 "ballot.changes,ballot.changes_left,ballot.height,"
 	 "ballot.nonce,lent.1.stake,lent.1.weight,lent.1.to,"
 	 "lent.1.to_name,lent.1.carrier,lent.1.carrier_name,"
-	 "lent.1.choice"},
+	 "lent.1.choice,delegated," ELECTION_NAMES "," CONDITION_NAMES
+	 "," ELECTION_DETAIL_NAMES
+	 ",voting_key,obstacle.why,obstacle.remedy,obstacle.until,"
+	 "obstacle.stake,own,borrowed,ballot.marks,ballot.spoiled,"
+	 "ballot.proxy,ballot.proxy_name,candidacy.option,"
+	 "candidacy.consent"},
+	{CLI_VOTER_BALLOTS,
+	 "proposal,type,state,choice,weight,height,changes,nonce,"
+	 "reason,title,delegated," ELECTION_NAMES
+	 ",counted,marks,proxy,proxy_name,spoiled," ELECTION_DETAIL_NAMES},
+	{CLI_VOTER_LIST, "account,name,stake,reputation,eligible,"
+			 "participation.voted,participation.eligible,"
+			 "stake_maturing,power_unknown"},
+	{CLI_VOTE_ANONYMOUS, "proposal,position,choice,marks,spoiled"},
+	{CLI_VOTE_LIST, "account,name,choice,weight,stake,reputation,height,"
+			"position,nonce,changes,reason,proposal,delegated,"
+			"counted,marks,proxy,proxy_name,spoiled"},
 };
 
 json_t *columns_fixed_in_csv(const struct cli *cli)
@@ -339,6 +410,22 @@ static void move_to_end(json_t *columns, const char *const *names)
 	}
 }
 
+/* A fixed column that the caller has removed stays absent. */
+static void move_fixed_first(const struct cli *cli, json_t *columns)
+{
+	json_t *fixed = columns_fixed_in_csv(cli), *before = json_copy(columns);
+	const char *name;
+	json_t *unused;
+
+	json_object_clear(columns);
+	json_object_foreach (fixed, name, unused) {
+		if (json_object_get(before, name))
+			json_put(columns, name, json_null());
+	}
+	json_object_update_missing_new(columns, before);
+	json_decref(fixed);
+}
+
 int columns_arrange(const struct cli *cli, json_t *columns)
 {
 	const char *list = cli_option(cli, "columns"), *name;
@@ -349,6 +436,8 @@ int columns_arrange(const struct cli *cli, json_t *columns)
 	if (json_object_get(columns, "proposal") &&
 	    json_object_get(columns, "meeting"))
 		move_to_end(columns, ITEM_COLUMNS);
+	if (cli->format == FORMAT_CSV)
+		move_fixed_first(cli, columns);
 	if (!list)
 		return CLI_EXIT_OK;
 	names = parse_names(list);

@@ -381,7 +381,7 @@ static json_t *row_of(struct cli *cli, const json_t *value)
 	return row_with(cli, NULL, value);
 }
 
-/* --- The header of an empty list --- */
+/* --- The header of a list without optional fields --- */
 
 /* Build a row of nulls from the fields below `prefix` that every row has. */
 static json_t *blank_row(const struct rpc_field *f, const char *prefix)
@@ -414,7 +414,7 @@ static json_t *blank_row(const struct rpc_field *f, const char *prefix)
 }
 
 /* Derive the columns from the result schema of the command's RPC method. */
-static json_t *columns_without_rows(struct cli *cli)
+static json_t *columns_of_schema(struct cli *cli)
 {
 	const struct cli_command *c = cli_command(cli->command);
 	json_t *blank, *columns;
@@ -422,11 +422,6 @@ static json_t *columns_without_rows(struct cli *cli)
 	if (!c->list.rows)
 		return json_object();
 	blank = blank_row(rpc_method(c->list.method)->result, c->list.rows);
-	/* The schema has these as optional, but the command requests them. */
-	if (cli->command == CLI_DELEGATES) {
-		json_put(blank, "castable", json_null());
-		json_put(blank, "castable_min", json_null());
-	}
 	columns = row_of(cli, blank);
 	json_decref(blank);
 	return columns;
@@ -497,13 +492,13 @@ static json_t *columns_of(struct cli *cli, const json_t *list)
 	json_t *columns = columns_fixed_in_csv(cli), *item;
 	size_t i;
 
+	if (json_object_size(columns) == 0)
+		json_object_update_new(columns, columns_of_schema(cli));
 	json_array_foreach (list, i, item) {
 		if (!is_placeholder(item))
 			json_object_update_missing_new(columns,
 						       row_of(cli, item));
 	}
-	if (json_object_size(columns) == 0)
-		json_object_update_new(columns, columns_without_rows(cli));
 	json_array_foreach (list, i, item) {
 		if (is_placeholder(item))
 			json_object_update_missing_new(columns,

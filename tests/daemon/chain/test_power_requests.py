@@ -272,7 +272,7 @@ def test_reports_of_power_that_is_not_attested(context):
         voter = proven()
         expect("two readings later", (voter["stake"], voter["eligible"], voter["power_unknown"]),
                ("0", False, True))
-        expect_in("power_unknown", plain(net, "voter", "list", "-o", "csv"))
+        expect_in("yes", plain(net, "voter", "list", "-o", "csv", "--columns", "power_unknown"))
         expect_in(" unknown\n", plain(net, "voter", "list"))
 
         wait_until("Ada is attested", 60, lambda: attest(first))

@@ -45,8 +45,7 @@ def test_short_vote_continues(context: Context) -> None:
         club.expect_text(["tally", 1], "too few members had voted", "WOULD PASS", absent=["halted"])
         assert "Voting continues" in mail_after(3600)
         assert "you have not voted" in mail_after(14 * 3600)
-    header = club.prints("proposal", "list", "-o", "csv").splitlines()[0]
-    assert header.endswith("continuation_ms,continued_from")
+    assert club.prints("proposal", "list", "-o", "csv", "--columns", "continued_from").split()[1:]
     club.net.vote(["1", "against"], ["ben", "cho", "dev"])
     club.net.end_vote(1)
     club.net.wait_state(1, "rejected")

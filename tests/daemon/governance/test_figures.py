@@ -47,7 +47,7 @@ def check_commands(votes: Votes, *place: str) -> None:
         expect(f"history as {form}",
                {int(row["proposal"]): int(row["delegated"].lstrip("'")) for row in rows},
                {number: votes.received(tally) for number, tally in tallies.items()})
-        expect("the new column", list(rows[0])[-2:], ["title", "delegated"])
+        expect("the new column", list(rows[0])[9:11], ["title", "delegated"])
     history = show("table", "voter", "ballots", votes.delegate)
     for number, tally in tallies.items():
         received = votes.received(tally)

@@ -46,7 +46,7 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
     assert tally["choices"]["for"]["voters"] == 1
     club.expect_text(["tally", 1], "restored  from a backup", "do so again", absent=["halted"])
     club.expect_text(["election", "show", 2], "have lost the key", "proposal repeat 2")
-    assert "restored" in club.prints("proposal", "list", "-o", "csv").splitlines()[0]
+    assert club.prints("proposal", "list", "-o", "csv", "--columns", "restored").split()[1:]
     assert node.cli("proposal", "repeat", "1", "--as", "dev").code != 0
 
     assert club.run("proposal", "repeat", 2, "--as", "dev")["proposal"] == 3

@@ -166,7 +166,7 @@ static void every_command_declares_its_output(void **state)
 /* Standard output and standard error of printing `json`, whose quotes are '. */
 static const char *csv_of(enum cli_command_id command, const char *json)
 {
-	static char text[1024];
+	static char text[4096];
 	struct cli cli = {.command = command, .format = FORMAT_CSV};
 	const int out = dup(STDOUT_FILENO), err = dup(STDERR_FILENO);
 	FILE *file = tmpfile();
@@ -208,7 +208,7 @@ static void csv_converts_by_unit(void **state)
 		{CLI_TREASURY, "{'payments':[{'amount':'2500000'}]}",
 		 "payments.1.amount,2500000\r"},
 		{CLI_VOTER_POWER, "{'claim':'2500000'}", "claim,2.5\r"},
-		{CLI_CHAIN_STATUS, "[{'vault':{'state':'2500000'}}]", ",2.5\r"},
+		{CLI_CHAIN_STATUS, "[{'vault':{'state':'2500000'}}]", ",2.5,"},
 		{CLI_CHAIN_STATUS, "[{'signer':null}]", "signer,signer_name,"},
 		{CLI_DB_STATS, "{'growth_measured_ms':'0'}",
 		 "growth_measured_ms,0\r"},
@@ -246,35 +246,78 @@ static void csv_converts_by_unit(void **state)
 	}
 }
 
+static void check_column(enum cli_command_id command, const char *path)
+{
+	char header[4096], row[512];
+
+	snprintf(header, sizeof(header), "%s", csv_of(command, "[]"));
+	snprintf(row, sizeof(row), "[{'%s':null}]", path);
+	assert_non_null(strchr(header, '\n'));
+	if (strncmp(csv_of(command, row), header, strlen(header)) != 0)
+		fail_msg("%s changes the header of %s; see FIXED_COLUMNS", path,
+			 cli_command(command)->words);
+}
+
+/* Check the fields below `prefix`, which are at `above` in a row. Nested lists
+ * have no fixed width, and no list requests `tally`. */
+static void check_columns(enum cli_command_id command,
+			  const struct rpc_field *f, const char *prefix,
+			  const char *above)
+{
+	for (; f->name; f++) {
+		const struct rpc_field *inner = rpc_object_fields(f->type);
+		char path[256];
+
+		if (strncmp(f->name, prefix, strlen(prefix)) != 0)
+			continue;
+
+		const char *rest = f->name + strlen(prefix);
+
+		rest += *rest == '.';
+		if (strchr(rest, '{') || strstr(rest, "[].") ||
+		    strcmp(rest, "tally") == 0)
+			continue;
+		snprintf(path, sizeof(path), "%s%s%.*s", above,
+			 *above && *rest ? "." : "", (int)strcspn(rest, "["),
+			 rest);
+		if (f->unit == UNIT_MARKS || strstr(f->type, "null") ||
+		    (!inner && !strstr(f->type, "object")))
+			check_column(command, path);
+		if (inner && f->unit != UNIT_MARKS)
+			check_columns(command, inner, "", path);
+	}
+}
+
 static void optional_fields_do_not_change_the_header(void **state)
 {
-	static const struct {
-		enum cli_command_id command;
-		const char *json;
-	} LISTS[] = {
-		{CLI_EXECUTION_LIST,
-		 "[{'settled':null,'relay':{'held_until_ms':null}}]"},
-		{CLI_EXECUTION_LIST,
-		 "[{'settled':{'block':'1'},'relay':null,'cause':'x'}]"},
-		{CLI_ANCHOR_LIST,
-		 "[{'signed':null},{'signed':{'weight':'1'}}]"},
-		{CLI_MEMBERS_ACTS,
-		 "[{'own':true,'appeal_until_ms':'1','act':1}]"},
-		{CLI_MONITOR_ALERTS, "[{'skipped':true}]"},
-		{CLI_PEERS, "[{'operator_admitted':true}]"},
-		{CLI_TESTNET_STATUS, "[{'name':'node0','state':'stopped'}]"},
-	};
+	static const char *const FIGURE_NAMES[] = {DETECTORS(FIGURES) "option",
+						   NULL};
+	char path[64];
 
 	(void)state;
-	for (size_t i = 0; i < sizeof(LISTS) / sizeof(LISTS[0]); i++) {
-		char header[1024];
+	for (enum cli_command_id id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const struct cli_command *c = cli_command(id);
 
-		snprintf(header, sizeof(header), "%s",
-			 csv_of(LISTS[i].command, "[]"));
-		assert_non_null(strchr(header, '\n'));
-		assert_memory_equal(csv_of(LISTS[i].command, LISTS[i].json),
-				    header, strlen(header));
+		if (c->list.rows)
+			check_columns(id, rpc_method(c->list.method)->result,
+				      c->list.rows, "");
 	}
+	check_columns(CLI_CHAIN_STATUS, cli_source_table("chain.status"), "[]",
+		      "");
+	check_columns(CLI_VALIDATORS, cli_source_table("validator.list"),
+		      "validators[]", "");
+	for (const char *const *name = FIGURE_NAMES; *name; name++) {
+		snprintf(path, sizeof(path), "figures.%s", *name);
+		if (**name)
+			check_column(CLI_ALERTS, path);
+	}
+	check_column(CLI_COUNT, "total");
+	check_column(CLI_DELEGATES, "ballots.5.marks");
+	check_column(CLI_DOCTOR, "warning");
+	check_column(CLI_ELECTION_SHOW, "total");
+	check_column(CLI_KEY_LIST, "address");
+	check_column(CLI_MONITOR_ALERTS, "skipped");
+	check_column(CLI_TESTNET_STATUS, "state");
 }
 
 TEST_SUITE(test_output)
