@@ -224,3 +224,23 @@ enum err process_free_port(uint16_t *port, int *fd, struct err_text *text)
 	return err_set(text, ERR_IO, "cannot find a free loopback port: %s",
 		       strerror(errno));
 }
+
+bool process_port_is_taken(const char *address)
+{
+	const char *port = strrchr(address, ':');
+	struct sockaddr_in a = {
+		.sin_family = AF_INET,
+		.sin_port =
+			htons(port ? (uint16_t)strtoul(port + 1, NULL, 10) : 0),
+		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
+	bool is_taken;
+
+	if (fd < 0)
+		return false;
+	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+	is_taken = bind(fd, (struct sockaddr *)&a, sizeof(a)) != 0 &&
+		   errno == EADDRINUSE;
+	close(fd);
+	return is_taken;
+}

@@ -38,5 +38,7 @@ void process_find(char *out, size_t size, const char *name);
  * system gives ports to outgoing connections; *fd holds it until closed. */
 enum err process_free_port(uint16_t *port, int *fd,
 			   struct err_text *text) MUST_USE;
+/* Whether the loopback port at the end of `address`, ":PORT", is in use. */
+bool process_port_is_taken(const char *address);
 
 #endif

@@ -74,6 +74,11 @@ enum err load_http_describe(struct network_spec *spec,
 	if (!is_loopback_address(spec->http_listen))
 		return err_set(text, ERR_USAGE,
 			       "--upstream must have the form 127.0.0.1:PORT");
+	if (process_port_is_taken(spec->http_listen))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "--upstream %s is already in use; choose a free "
+			       "port, because load starts its own node there",
+			       spec->http_listen);
 	snprintf(settings, LOAD_HTTP_SETTINGS_BYTES,
 		 "%shttp.hosts: \"%s\"\nhttp.trusted_proxies: 127.0.0.1\n",
 		 access, proxy_address(proxy));

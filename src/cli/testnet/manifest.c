@@ -134,6 +134,8 @@ enum err network_save(const struct network *net, struct err_text *text)
 	if (!e)
 		e = dump ? file_replace(path, dump, strlen(dump), 0600, text)
 			 : ERR_NO_MEMORY;
+	for (i = 0; !e && i < net->chain_count; i++)
+		testchain_mark_listed(&net->chains[i]);
 	free(dump);
 	return e;
 }

@@ -4,20 +4,20 @@
 #include "base/clock.h"
 #include "base/json_bounds.h"
 #include "chain/values.h"
+#include "cli/core/interrupt.h"
 #include "cli/core/process.h"
 #include "cli/evm/chain_client.h"
 #include "cli/evm/deploy.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/setup/setup.h"
+#include "cli/testnet/network.h"
 
 #include <errno.h>
 #include <inttypes.h>
-#include <netinet/in.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #define START_TIMEOUT_MS 20000u
@@ -81,6 +81,28 @@ enum err testchain_check(struct err_text *text)
 
 /* ---- The process ---- */
 
+/* Processes that the manifest does not list yet. An interrupt stops them,
+ * because `testnet down` could not find them. */
+static _Atomic pid_t unlisted[NETWORK_CHAINS_MAX];
+
+static void stop_unlisted(void)
+{
+	for (size_t i = 0; i < NETWORK_CHAINS_MAX; i++) {
+		if (unlisted[i] > 0)
+			kill(unlisted[i], SIGTERM);
+	}
+}
+
+static void set_unlisted(const struct testchain *c, pid_t pid)
+{
+	unlisted[(c->id - TESTCHAIN_FIRST_ID) % NETWORK_CHAINS_MAX] = pid;
+}
+
+void testchain_mark_listed(const struct testchain *c)
+{
+	set_unlisted(c, 0);
+}
+
 bool testchain_is_running(const struct testchain *c)
 {
 	return process_is_running(c->pid, c->started);
@@ -134,31 +156,13 @@ static enum err run(struct testchain *c, const char *block_time,
 		return e;
 	find_anvil(program);
 	snprintf(id, sizeof(id), "%" PRIu64, c->id);
+	interrupt_catch(stop_unlisted);
+	interrupt_defer();
 	e = process_spawn(&c->pid, &c->started, (char *const *)(uintptr_t)argv,
 			  log, text);
+	set_unlisted(c, e ? 0 : c->pid);
+	interrupt_allow();
 	return e ? e : wait_answer(c, text);
-}
-
-/* The chain of the network that this one was copied from would respond in
- * place of a process that has failed to start. */
-static bool is_port_taken(const struct testchain *c)
-{
-	const char *port = strrchr(c->end_point, ':');
-	struct sockaddr_in a = {
-		.sin_family = AF_INET,
-		.sin_port =
-			htons(port ? (uint16_t)strtoul(port + 1, NULL, 10) : 0),
-		.sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
-	bool is_taken;
-
-	if (fd < 0)
-		return false;
-	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
-	is_taken = bind(fd, (struct sockaddr *)&a, sizeof(a)) != 0 &&
-		   errno == EADDRINUSE;
-	close(fd);
-	return is_taken;
 }
 
 enum err testchain_start(struct testchain *c, struct err_text *text)
@@ -166,7 +170,9 @@ enum err testchain_start(struct testchain *c, struct err_text *text)
 	if (testchain_is_running(c))
 		return err_set(text, ERR_PROCESS_STATE, "%s is already running",
 			       c->name);
-	if (is_port_taken(c))
+	/* The chain of the network that this one was copied from would respond
+	 * in place of a process that has failed to start. */
+	if (process_port_is_taken(c->end_point))
 		return err_set(text, ERR_CHECK_FAILED,
 			       "%s cannot listen on %s: %s", c->name,
 			       c->end_point, strerror(EADDRINUSE));
@@ -199,6 +205,7 @@ static enum err end(struct testchain *c, int number, struct err_text *text)
 	uint64_t deadline = clock_mono_ms() + END_TIMEOUT_MS;
 
 	kill(c->pid, number);
+	set_unlisted(c, 0);
 	while (testchain_is_running(c)) {
 		if (clock_mono_ms() > deadline)
 			return err_set(text, ERR_TIMEOUT,

@@ -61,6 +61,9 @@ enum err testchain_give_coins(struct chain_client *client,
 			      const struct evm_address *to, uint64_t coins,
 			      struct err_text *text) MUST_USE;
 
+/* Call this once the manifest has the process. Until then, an interrupt of the
+ * command stops it. */
+void testchain_mark_listed(const struct testchain *c);
 bool testchain_is_running(const struct testchain *c);
 /* On its state, and wait until it answers. */
 enum err testchain_start(struct testchain *c, struct err_text *text) MUST_USE;

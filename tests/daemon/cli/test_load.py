@@ -137,6 +137,9 @@ def test_load_http_names_a_fault_of_the_proxy(context):
                 "load", "--http", "--validators", "1", "--clients", "1", "--proxy", f"http://{address}",
                 "--upstream", upstream, expect=2, environment={"TMPDIR": context.folder}).data["error"]
             assert cause in error["message"] and "forwards to --upstream" in error["hint"]
+        refuses(CommandLine(context.build).cli, [
+            (["load", "--http", "--clients", "1", "--proxy", f"http://{closed}",
+              "--upstream", f"127.0.0.1:{proxy.server_port}"], 6, "choose a free port")])
         proxy.shutdown()
 
 

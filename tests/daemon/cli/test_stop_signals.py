@@ -1,6 +1,7 @@
 """Signals that reach the daemon while its event loop is not running."""
 
 import os
+import pathlib
 import pty
 import select
 import signal
@@ -9,8 +10,9 @@ import termios
 
 import pytest
 
+from lib import processes
 from lib.daemon import run_until_signal
-from lib.network import CommandLine
+from lib.network import CommandLine, wait_until
 from lib.preload import preload
 
 
@@ -74,3 +76,19 @@ def test_interrupted_first_start_is_not_corruption(context):
         messages.append(checked.data["error"]["message"])
     assert checked.code == 0
     assert "first start was interrupted" in messages[-1]
+
+
+def test_interrupted_testnet_stops_a_chain_that_is_not_listed(context):
+    """This anvil never responds, so the manifest is not written."""
+    anvil = pathlib.Path(context.folder, "anvil")
+    anvil.write_text('#!/bin/sh\n: >"$0.started"\nexec sleep 300\n')
+    anvil.chmod(0o700)
+    with subprocess.Popen([f"{context.build}/bcai-gov", "testnet", "up", "--main-chain",
+                           "--validators", "1", "--dir", f"{context.folder}/net"],
+                          env={**os.environ, "BCAI_GOV_EVM_BIN": context.folder}) as up:
+        try:
+            wait_until("anvil has started", 60, anvil.with_suffix(".started").exists)
+        finally:
+            up.terminate()
+    [chain] = processes.left_behind()
+    wait_until("anvil has exited", 30, lambda: not chain.runs())
