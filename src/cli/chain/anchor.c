@@ -339,7 +339,7 @@ static const struct cli_option PROVE_OPTIONS[] = {
 	{"height", "HEIGHT", false,
 	 "Prove against the anchor at this height (default: the latest anchor "
 	 "on the chain)",
-	 VALUE_NUMBER, 0, UINT64_MAX},
+	 VALUE_SERIAL, 0, UINT64_MAX},
 	OPTIONS_END};
 
 static const struct cli_field ANCHOR_PROVE_OUTPUT[] = {

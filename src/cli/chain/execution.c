@@ -114,7 +114,7 @@ static int cmd_EXECUTION_LIST(struct cli *cli)
 
 static const struct cli_option EXECUTIONS_OPTIONS[] = {
 	{"proposal", "NUMBER", false,
-	 "List only the chain batches of this proposal", VALUE_NUMBER, 0,
+	 "List only the chain batches of this proposal", VALUE_SERIAL, 0,
 	 UINT32_MAX},
 	OPTION_LIMIT,
 	OPTIONS_END};

@@ -426,11 +426,11 @@ static enum err take_decimal(struct cli *cli, struct err_text *text)
 	return ERR_OK;
 }
 
-enum err cli_parse_values(struct cli *cli, struct err_text *text)
+enum err cli_parse_values(struct cli *cli, int first, struct err_text *text)
 {
 	enum err e = ERR_OK;
 
-	for (int i = 0; !e && i < cli->given_count; i++) {
+	for (int i = first; !e && i < cli->given_count; i++) {
 		struct cli_given *g = &cli->given[i];
 
 		if (g->value)
@@ -558,7 +558,7 @@ enum err cli_parse(struct cli *cli, int argc, char **argv,
 	if (!e)
 		e = take_decimal(cli, text);
 	if (!e && !cli_flag(cli, "help"))
-		e = cli_parse_values(cli, text);
+		e = cli_parse_values(cli, 0, text);
 	if (!e)
 		e = take_wait(cli, text);
 	if (!e)

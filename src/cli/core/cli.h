@@ -96,8 +96,8 @@ bool cli_flag(const struct cli *cli, const char *name);
 const char *cli_option_next(const struct cli *cli, const char *name, int *at);
 /* The value of a typed option, or `otherwise` if it was not given. */
 uint64_t cli_value(const struct cli *cli, const char *name, uint64_t otherwise);
-/* Parse the typed options again, after adding to `given`. ERR_USAGE. */
-enum err cli_parse_values(struct cli *cli, struct err_text *text);
+/* Parse the typed options from `given[first]` on. ERR_USAGE. */
+enum err cli_parse_values(struct cli *cli, int first, struct err_text *text);
 /* "30000.5" as micro-tokens, above 0. ERR_USAGE. */
 enum err cli_tokens(const char *given, uint64_t *micro,
 		    struct err_text *text) MUST_USE;

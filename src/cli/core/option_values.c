@@ -18,15 +18,6 @@ static bool parse_share(uint64_t *value, const char *given)
 	return !param_parse(value, &info, given, TOKEN_UNIT_UNKNOWN, NULL);
 }
 
-/* Tables print proposal numbers as "#12" and heights as "1,200". */
-static bool parse_number(uint64_t *value, const struct cli_option *o,
-			 const char *given)
-{
-	return parse_u64(given, value) || ((strcmp(o->value, "NUMBER") == 0 ||
-					    strcmp(o->value, "HEIGHT") == 0) &&
-					   cli_shown_number(given, value));
-}
-
 static enum err check_range(const struct cli_option *o, bool is_parsed,
 			    const uint64_t *value, const char *spellings,
 			    const char *given, struct err_text *text)
@@ -53,7 +44,10 @@ enum err option_value_parse(uint64_t *value, const struct cli_option *o,
 	case VALUE_TEXT:
 		break;
 	case VALUE_NUMBER:
-		return check_range(o, parse_number(value, o, given), value, "",
+		return check_range(o, parse_u64(given, value), value, "", given,
+				   text);
+	case VALUE_SERIAL:
+		return check_range(o, cli_shown_number(given, value), value, "",
 				   given, text);
 	case VALUE_SECONDS:
 		return check_range(
@@ -71,7 +65,10 @@ enum err option_value_parse(uint64_t *value, const struct cli_option *o,
 				   given, text);
 	case VALUE_DURATION:
 		return is_none ? ERR_OK : cli_duration(given, value, text);
-	case VALUE_DATE:
+	case VALUE_START_DATE:
+		return is_none ? ERR_OK
+			       : date_parse(value, given, DATE_DAY_START, text);
+	case VALUE_END_DATE:
 		return is_none ? ERR_OK
 			       : date_parse(value, given, DATE_DAY_END, text);
 	case VALUE_TOKENS:

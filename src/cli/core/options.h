@@ -11,13 +11,15 @@ enum option_type {
 	VALUE_TEXT, /* or a flag; the command checks it */
 	/* Integers from `min` to `max`, in the type's unit. */
 	VALUE_NUMBER,
+	VALUE_SERIAL, /* also as tables print it: "#12" or "1,200" */
 	VALUE_SECONDS,
 	VALUE_DAYS,
 	VALUE_SHARE, /* basis points */
 	/* Milliseconds. "none" is valid if `min` is 0. */
 	VALUE_DURATION,
-	VALUE_DATE,
-	VALUE_TOKENS, /* positive micro-tokens */
+	VALUE_START_DATE, /* without a time, the start of the day */
+	VALUE_END_DATE,	  /* without a time, the end of the day */
+	VALUE_TOKENS,	  /* positive micro-tokens */
 };
 
 struct cli_option {

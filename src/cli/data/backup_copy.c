@@ -37,17 +37,8 @@ static void on_end(void *failure, const struct subprocess_end *end)
 }
 
 /* A restore writes genesis.json again, but may leave the record in place. */
-static json_t *copies_of_series(json_t *state, const char *data_dir)
+static json_t *copies_of_series(json_t *state, uint64_t series_ms)
 {
-	char path[FILE_PATH_BYTES];
-	struct stat st;
-	const uint64_t series_ms =
-		file_path(path, data_dir, "genesis.json") ||
-				stat(path, &st) != 0
-			? clock_wall_ms()
-			: (uint64_t)st.st_mtim.tv_sec * 1000 +
-				  (uint64_t)st.st_mtim.tv_nsec / 1000000;
-
 	if (json_get_number(json_object_get(state, "copies"), "series_ms") !=
 	    series_ms)
 		json_put(state, "copies",
@@ -92,11 +83,13 @@ static enum err run(const struct cli *cli, const char *command,
 /* Names never repeat, and only a recorded copy becomes obsolete. A snapshot of
  * the whole machine has no record of later copies, so it cannot remove them. */
 enum err backup_copy_run(const struct cli *cli, const char *command,
-			 json_t *state, struct err_text *text)
+			 json_t *state, uint64_t series_ms,
+			 struct err_text *text)
 {
 	const time_t now = (time_t)(clock_wall_ms() / 1000);
 	const char *path = json_get_text(state, "file");
-	json_t *copies = copies_of_series(state, cli->data_dir);
+	json_t *copies = copies_of_series(state, series_ms ? series_ms
+							   : clock_wall_ms());
 	struct tm parts;
 	char day[4];
 

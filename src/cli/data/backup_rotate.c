@@ -359,7 +359,9 @@ static bool copy(struct rotation *r, const char *command)
 	if (!command[0] || !file[0] ||
 	    strcmp(file, json_get_text(r->state, "copied")) == 0)
 		return true;
-	e = backup_copy_run(r->cli, command, r->state, &text);
+	e = backup_copy_run(r->cli, command, r->state,
+			    written_ms(r->cli->data_dir, "genesis.json"),
+			    &text);
 	if (e) {
 		cli_note(r->cli, "backup_copy failed: %s", text.text);
 		json_put(r->state, "copy_error", json_cstring(text.text));

@@ -224,15 +224,10 @@ static enum err take_words(struct exporter *x, struct err_text *text)
 	const struct cli *cli = x->cli;
 	const char *target = cli->word_count > 0 ? cli->words[0] : "";
 	const char *schema = cli_option(cli, "schema");
-	const char *from = cli_option(cli, "from");
 	bool has_password = false;
 	enum err e = schema_name(x->schema, schema ? schema : "bcai", text);
 
-	if (!e && from &&
-	    (!cli_shown_number(from, &x->from) || x->from == 0 ||
-	     x->from > INT64_MAX))
-		e = err_set(text, ERR_USAGE,
-			    "--from must be a height of at least 1");
+	x->from = cli_value(cli, "from", x->from);
 	if (!e)
 		e = database_check_target(target, &has_password, text);
 	if (e)
@@ -297,7 +292,8 @@ static const struct cli_option EXPORT_POSTGRES_OPTIONS[] = {
 	 "Schema that contains the tables (default: bcai)"},
 	{"once", NULL, false, "Exit after catching up with the node"},
 	{"from", "HEIGHT", false,
-	 "First height to export into a new schema (default: 1)"},
+	 "First height to export into a new schema (default: 1)", VALUE_SERIAL,
+	 1, INT64_MAX},
 	{"no-contents", NULL, false,
 	 "Do not fetch the contents of transactions; this is faster, "
 	 "especially with --node"},

@@ -68,7 +68,8 @@ void form_default(struct form *form, const char *name, const char *value)
 	cli->given[cli->given_count++] =
 		(struct cli_given){name, json_get_text(form->values, name)};
 	/* Only a file can have an invalid value, which form_read() reports. */
-	(void)cli_parse_values(cli, &(struct err_text){""});
+	(void)cli_parse_values(cli, cli->given_count - 1,
+			       &(struct err_text){""});
 }
 
 static json_t *add_option(struct form *form)
@@ -477,7 +478,7 @@ enum err form_read(struct form *form, struct cli *cli, struct err_text *text)
 			      json_array(), 0};
 	e = path ? read_file(form, path, text) : ERR_OK;
 	if (!e)
-		e = cli_parse_values(cli, text);
+		e = cli_parse_values(cli, form->given_count, text);
 	if (!e && cli_flag(cli, "column") && form->sheet_rows == 0)
 		e = err_set(text, ERR_USAGE,
 			    "--column needs a CSV file with options");

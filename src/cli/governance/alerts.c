@@ -158,9 +158,9 @@ static int cmd_ALERTS(struct cli *cli)
 static const struct cli_option ALERTS_OPTIONS[] = {
 	{"kind", "KIND", false, "List only alerts of this kind"},
 	{"proposal", "NUMBER", false, "List only alerts about this proposal",
-	 VALUE_NUMBER, 0, UINT32_MAX},
+	 VALUE_SERIAL, 0, UINT32_MAX},
 	{"from", "HEIGHT", false, "List only alerts from this height or later",
-	 VALUE_NUMBER, 0, UINT64_MAX},
+	 VALUE_SERIAL, 0, UINT64_MAX},
 	OPTION_LIMIT,
 	OPTIONS_END};
 

@@ -6,7 +6,6 @@
 #include "base/protocol.h"
 #include "cli/core/names.h"
 #include "cli/core/network_rules.h"
-#include "cli/core/date.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -58,31 +57,16 @@ static enum err take_description(struct cli *cli, char **out,
 
 /* --- Dates --- */
 
-/* Without the option *ms stays as it is. */
-static enum err take_date(struct cli *cli, const char *option,
-			  enum date_edge edge, uint64_t *ms,
-			  struct err_text *text)
-{
-	const char *given = cli_option(cli, option);
-
-	if (given && strcasecmp(given, "none") != 0)
-		return date_parse(ms, given, edge, text);
-	if (given)
-		*ms = 0;
-	return ERR_OK;
-}
-
+/* A date stays as it is without its option. */
 static enum err take_dates(struct cli *cli, uint64_t *starts_ms,
 			   uint64_t *ends_ms, struct err_text *text)
 {
-	enum err e = take_date(cli, "from", DATE_DAY_START, starts_ms, text);
-
-	if (!e)
-		e = take_date(cli, "until", DATE_DAY_END, ends_ms, text);
-	if (!e && *ends_ms && *ends_ms <= *starts_ms)
-		e = err_set(text, ERR_USAGE,
-			    "--until must be later than --from");
-	return e;
+	*starts_ms = cli_value(cli, "from", *starts_ms);
+	*ends_ms = cli_value(cli, "until", *ends_ms);
+	if (*ends_ms && *ends_ms <= *starts_ms)
+		return err_set(text, ERR_USAGE,
+			       "--until must be later than --from");
+	return ERR_OK;
 }
 
 /* --- Submission --- */
@@ -393,12 +377,12 @@ static const struct cli_option AMEND_OPTIONS[] = {
 	 "When voting opens, in local time, such as 2027-03-01 or \"1 March "
 	 "2027 18:00\"; \"none\" uses the delay of the proposal type (default: "
 	 "unchanged)",
-	 VALUE_DATE},
+	 VALUE_START_DATE},
 	{"until", "DATE", false,
 	 "When voting closes; a date without a time means the end of that day; "
 	 "\"none\" uses the voting period of the proposal type (default: "
 	 "unchanged)",
-	 VALUE_DATE},
+	 VALUE_END_DATE},
 	OPTION_PRIVACY("unchanged"),
 	{"no-actions", NULL, false, "Remove all actions"},
 	OPTION_ALLOW_UNSUPPORTED,

@@ -18,14 +18,14 @@
 		 "2027 18:00\"; \"none\" uses the delay of the proposal type " \
 		 "(default: "                                                  \
 		 "none)",                                                      \
-		 VALUE_DATE},                                                  \
+		 VALUE_START_DATE},                                            \
 		{"until", "DATE", false,                                       \
 		 "When voting closes; a date without a time means the end of " \
 		 "that day; "                                                  \
 		 "\"none\" uses the voting period of the proposal type "       \
 		 "(default: "                                                  \
 		 "none)",                                                      \
-		 VALUE_DATE},                                                  \
+		 VALUE_END_DATE},                                              \
 		OPTION_PRIVACY(                                                \
 			"secret for an election or a dismissal if the "        \
 			"network "                                             \

@@ -33,18 +33,13 @@ static bool is_option(const struct cli_given *given, const char *name)
 }
 
 static int copy_draft(struct cli *cli, struct payload_submit *item,
-		      struct item_source *source, const char *word)
+		      struct item_source *source, uint32_t number)
 {
 	struct verified_proposal *draft = &source->draft;
 	struct hash genesis;
-	uint64_t number = 0;
 	uint64_t now_ms = 0;
 
-	if (!cli_shown_number(word, &number) || number == 0 ||
-	    number > UINT32_MAX)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--copy needs the number of a proposal");
-	draft->number = (uint32_t)number;
+	draft->number = number;
 
 	int failed = cli_network(cli, &genesis, &now_ms);
 
@@ -77,7 +72,7 @@ static int add_item(struct cli *cli, struct agenda *a,
 
 	verified_proposal_init(&source->draft, 0);
 	if (is_option(given, "copy"))
-		return copy_draft(cli, item, source, given->value);
+		return copy_draft(cli, item, source, (uint32_t)given->number);
 	item->type = TYPE_STANDARD;
 	item->title = cli_bytes(given->value);
 	return is_option(given, "elect")
@@ -154,19 +149,17 @@ static enum err read_window(struct cli *cli, struct payload_meeting *step,
 			    struct err_text *text)
 {
 	const char *from = cli_option(cli, "from");
-	const char *until = cli_option(cli, "until");
 	uint64_t day_end_ms = 0;
 
-	if (date_parse(&step->starts_ms, from, DATE_DAY_START, text) ||
-	    date_parse(&day_end_ms, from, DATE_DAY_END, text))
+	step->starts_ms = cli_value(cli, "from", 0);
+	if (date_parse(&day_end_ms, from, DATE_DAY_END, text))
 		return ERR_USAGE;
 	if (day_end_ms != step->starts_ms)
 		return err_set(text, ERR_USAGE,
 			       "--from needs a time of day, such as "
 			       "\"2027-03-12 19:00\"");
-	step->ends_ms = step->starts_ms + DEFAULT_WINDOW_MS;
-	if (until && date_parse(&step->ends_ms, until, DATE_DAY_END, text))
-		return ERR_USAGE;
+	step->ends_ms =
+		cli_value(cli, "until", step->starts_ms + DEFAULT_WINDOW_MS);
 	if (step->ends_ms <= step->starts_ms ||
 	    step->ends_ms - step->starts_ms > MEETING_WINDOW_MAX_MS)
 		return err_set(text, ERR_USAGE,
@@ -199,8 +192,10 @@ static int cmd_MEETING_CALL(struct cli *cli)
 
 #define OPTIONS_ITEM(many)                                                     \
 	{"motion", "TITLE", many, "Add a motion without actions"},             \
-		{"copy", "NUMBER", many,                                       \
-		 "Add a copy of a draft or another proposal"},                 \
+		{"copy",       "NUMBER",                                       \
+		 many,	       "Add a copy of a draft or another proposal",    \
+		 VALUE_SERIAL, 1,                                              \
+		 UINT32_MAX},                                                  \
 		{"description", "TEXT", many,                                  \
 		 "Description of the preceding item"},                         \
 	{                                                                      \
@@ -215,10 +210,10 @@ static const struct cli_option CALL_OPTIONS[] = {
 	{"place", "TEXT", false, "Place of the meeting"},
 	{"from", "DATE", false,
 	 "Start in local time, such as \"12 March 2027 19:00\" (required)",
-	 VALUE_DATE, 1},
+	 VALUE_START_DATE, 1},
 	{"until", "DATE", false,
 	 "Latest end, at most 12 hours later (default: 4 hours later)",
-	 VALUE_DATE, 1},
+	 VALUE_END_DATE, 1},
 	{"chair", "MEMBER", false,
 	 "Member who opens and closes the items (default: the signer)"},
 	{"elect", "OFFICE", true,

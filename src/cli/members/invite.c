@@ -6,7 +6,6 @@
 #include "cli/members/register.h"
 
 #include "base/protocol.h"
-#include "cli/core/date.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -64,7 +63,6 @@ static enum err choose_path(struct inviting *v, struct err_text *text)
 static int take_options(struct inviting *v)
 {
 	const char *from = cli_option(v->cli, "from");
-	const char *until = cli_option(v->cli, "until");
 	struct err_text text = {""};
 	enum err e = choose_path(v, &text);
 
@@ -79,8 +77,7 @@ static int take_options(struct inviting *v)
 	if (!e && v->review_path && strcmp(v->review_path, "-") == 0)
 		e = err_set(&text, ERR_USAGE,
 			    "--review-file must name a file, and cannot be -");
-	if (!e && until)
-		e = date_parse(&v->expires_ms, until, DATE_DAY_END, &text);
+	v->expires_ms = cli_value(v->cli, "until", v->expires_ms);
 	if (!e && from)
 		e = invitations_read_list(v->cli, &v->list, from, &text);
 	return e ? cli_fail_code(v->cli, e, text.text) : CLI_EXIT_OK;
@@ -464,7 +461,7 @@ static const struct cli_option MEMBERS_INVITE_OPTIONS[] = {
 	{"until", "DATE", false,
 	 "When the links expire (default: the latest time that "
 	 "invitation.expiry_ms allows)",
-	 VALUE_DATE, 1},
+	 VALUE_END_DATE, 1},
 	{"reason", "TEXT", false,
 	 "Reference to record permanently, such as \"letter of 3 May\"; give "
 	 "no personal details"},

@@ -65,15 +65,10 @@ static int take_filter(struct cli *cli, json_t *params)
 {
 	const char *state = cli_option(cli, "state");
 	const char *search = cli_option(cli, "search");
-	const char *vote = cli_option(cli, "not-voted");
-	uint64_t number = 0;
 
-	if (vote && !cli_shown_number(vote, &number))
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"--not-voted takes the number of a proposal");
-	if (vote)
-		json_put(params, "not_voted", json_u64(number));
+	if (cli_flag(cli, "not-voted"))
+		json_put(params, "not_voted",
+			 json_u64(cli_value(cli, "not-voted", 0)));
 	if (state)
 		json_put(params, "state", json_text(state, strlen(state)));
 	if (search && !local_search(cli))
@@ -111,7 +106,8 @@ static const struct cli_option MEMBERS_LIST_OPTIONS[] = {
 	{"not-voted", "NUMBER", false,
 	 "List only members who can still vote on this proposal and have not "
 	 "voted, in person or by proxy, and "
-	 "invitations that can vote once accepted"},
+	 "invitations that can vote once accepted",
+	 VALUE_SERIAL, 0, UINT32_MAX},
 	{"state", "STATE", false,
 	 "List only entries in this state: member, invited, excluded, left, "
 	 "withdrawn, expired or outside"},

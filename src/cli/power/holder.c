@@ -282,12 +282,10 @@ static int cmd_POWER_SHOW(struct cli *cli)
 {
 	const struct power_token *token;
 	struct hash genesis;
-	uint32_t proposal;
+	const uint32_t proposal = (uint32_t)cli_value(cli, "proposal", 0);
 	json_t *status;
-	int failed = attestation_take_proposal(cli, &proposal);
+	int failed = attestation_network(cli, &token, &genesis);
 
-	if (!failed)
-		failed = attestation_network(cli, &token, &genesis);
 	if (!failed)
 		failed = cli_call(cli, "power.get",
 				  attestation_params(proposal), &status);

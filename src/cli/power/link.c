@@ -310,10 +310,11 @@ static int run(struct link *l)
 
 static int cmd_POWER_LINK(struct cli *cli)
 {
-	struct link l = {.cli = cli};
-	const int failed = attestation_take_proposal(cli, &l.order.proposal);
+	struct link l = {.cli = cli,
+			 .order.proposal =
+				 (uint32_t)cli_value(cli, "proposal", 0)};
 
-	return failed ? failed : run(&l);
+	return run(&l);
 }
 
 #define WALLET_OPTIONS                                                         \
@@ -326,7 +327,7 @@ static int cmd_POWER_LINK(struct cli *cli)
 		 "NUMBER",                                                     \
 		 false,                                                        \
 		 "The number printed with that text",                          \
-		 VALUE_NUMBER,                                                 \
+		 VALUE_SERIAL,                                                 \
 		 0,                                                            \
 		 GRANT_ISSUED_MAX_S},                                          \
 	{                                                                      \
@@ -407,13 +408,12 @@ const struct cli_command COMMAND_POWER_REVOKE = {
 
 static int cmd_POWER_REQUEST(struct cli *cli)
 {
-	struct attestation order = {.key = NULL};
+	struct attestation order = {
+		.proposal = (uint32_t)cli_value(cli, "proposal", 0)};
 	const struct power_token *token;
 	struct secret_key *key = NULL;
-	int code = attestation_take_proposal(cli, &order.proposal);
+	int code = cli_open_key(cli, cli->words[0], &key);
 
-	if (!code)
-		code = cli_open_key(cli, cli->words[0], &key);
 	if (!code)
 		code = attestation_network(cli, &token, &order.genesis);
 	order.key = key;

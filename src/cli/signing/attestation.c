@@ -56,20 +56,6 @@ json_t *attestation_params(uint32_t proposal)
 			: json_object();
 }
 
-int attestation_take_proposal(struct cli *cli, uint32_t *proposal)
-{
-	const char *given = cli_option(cli, "proposal");
-	uint64_t number = 0;
-
-	*proposal = 0;
-	if (given && (!cli_shown_number(given, &number) || number == 0 ||
-		      number >= UINT32_MAX))
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--proposal takes a proposal's number");
-	*proposal = (uint32_t)number;
-	return CLI_EXIT_OK;
-}
-
 /* ---- Errors ---- */
 
 int attestation_fail_unlinked(struct cli *cli)

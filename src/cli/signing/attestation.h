@@ -26,10 +26,9 @@ int attestation_network(struct cli *cli, const struct power_token **token,
 	{                                                                      \
 		"proposal", "NUMBER", false,                                   \
 			"Use the reading of this proposal (default: the "      \
-			"newest reading)"                                      \
+			"newest reading)",                                     \
+			VALUE_SERIAL, 1, UINT32_MAX - 1                        \
 	}
-/* Read that option; *proposal is 0 without it. */
-int attestation_take_proposal(struct cli *cli, uint32_t *proposal);
 /* Parameters of power.holder that select the reading. */
 json_t *attestation_params(uint32_t proposal);
 /* Wait until the ledger has the grant and the power. *holder is then the result

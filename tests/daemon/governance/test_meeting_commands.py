@@ -218,7 +218,7 @@ def test_mistakes_and_altered_meetings_are_refused(context):
         ((*roof[:6], "--from", "2099-03-01"), USAGE, "time of day"),
         ((*roof, "--until", "2099-03-01"), USAGE, "12 hours"),
         ((*roof, "--privacy", "dark"), USAGE, "public, sealed or secret"),
-        ((*roof, "--copy", "x"), USAGE, "number of a proposal"),
+        ((*roof, "--copy", "x"), USAGE, "--copy must be a whole number"),
         (("meeting", "add", "1", "--as", "ana"), USAGE, "one item")])
     club.run(*roof, "--motion", "Trip")
     wait_proven(club.node)

@@ -382,7 +382,7 @@ def refuses_databases(pg, node):
         ([*EXPORT, "absent"], 2, '"absent" does not exist'),
         ([*EXPORT, "--schema", "theirs"], 1, "was not created by bcai-gov export"),
         ([*EXPORT, "--schema", "a;b"], 3, "letters, digits or underscores"),
-        ([*EXPORT, "--from", "0"], 3, "a height of at least 1"),
+        ([*EXPORT, "--from", "0"], 3, "a whole number from 1"),
         ([*EXPORT, "--from", "2"], 3, "begins at height 1"),
         ([*EXPORT, "user=guarded", "password=secret"], 3, ""),
         ([*EXPORT, uri.format("no-cret")], 2, "authentication failed"),
