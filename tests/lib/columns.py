@@ -31,7 +31,8 @@ PROXIES = "proxies"
 PROXY_LISTS = ["delegates", "voter agenda ben", "voter agenda dev", "delegate list ben",
                "members list", "members list --not-voted 1", "proposal list --not-voted ana",
                "vote list 1", "voter ballots dev"]
-# In released CSV, the position of these columns and of all later columns depended on the rows.
+# In the CSV of these releases, the rows determined the position of these and all later columns.
+UNSTABLE_RELEASES = ("f7d55c8", "6d9c567")
 UNSTABLE = {
     "voter agenda": ("ballot.stake", "lent.1.stake"),
     "vote list": ("counted",),
@@ -116,8 +117,10 @@ def check(network, record, build, release="*"):
 
 def keeps_positions(form, command, released, current):
     old, new = released.split(","), current.split(",")
+    is_unstable = any(f"\tcsv\t{command}\t{released}\n" in (RECORDS / name / FILE).read_text("utf-8")
+                      for name in UNSTABLE_RELEASES)
     shifted = [old.index(name) for words, names in UNSTABLE.items() for name in names
-               if form == "csv" and command.startswith(words) and name in old]
+               if form == "csv" and is_unstable and command.startswith(words) and name in old]
     fixed = min(shifted, default=len(old))
     return new[:fixed] == old[:fixed] and set(old) <= set(new)
 
