@@ -40,7 +40,7 @@ export class Progress extends HTMLElement {
 		fill(
 			this,
 			closing && notice("info", h("strong", { role: "timer" }, rich("meeting.closesIn", { time: new Countdown(endMs) }))),
-			this.showsTurnout && h("p", "turnout", t("tally.voters", turnout)),
+			this.showsTurnout && h("p", "turnout", t("tally.voters", turnout), " ", h("small", "", t("tally.unverified"))),
 		);
 	}
 }

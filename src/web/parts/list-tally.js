@@ -1,5 +1,5 @@
 // The compact tally of a proposal in a list. It follows tally events. Only the
-// proposal's own page verifies the figures.
+// proposal's own page verifies the figures, so they are marked as unverified.
 import { fill, h } from "../lib/dom.js";
 import { isConcealed, misses, totalOf } from "../lib/figures.js";
 import { decimal, percent, share } from "../lib/format.js";
@@ -30,16 +30,19 @@ const electionFigures = (tally, count, cast) =>
 		.filter(Boolean)
 		.join(" · ");
 
+/** @param {import("../lib/dom.js").Child[]} parts */
+const caption = (...parts) => h("small", "", ...parts, " ", t("tally.unverified"));
+
 /** @param {Tally} tally */
 function figures(tally) {
 	if (isConcealed(tally)) {
 		const share = percent(totalOf(tally, "weight"), tally.eligible.weight);
-		return h("small", "", t("tally.turnout", { share }), " · ", hiddenLine(tally));
+		return caption(t("tally.turnout", { share }), " · ", hiddenLine(tally));
 	}
 	const given = CHOICES.map((choice) => BigInt(tally.choices[choice].weight));
 	const cast = given.reduce((sum, each) => sum + each);
-	if (tally.election) return h("small", "", electionFigures(tally, tally.election.options, cast));
-	if (!cast) return h("small", "", t("trend.empty"));
+	if (tally.election) return caption(electionFigures(tally, tally.election.options, cast));
+	if (!cast) return caption(t("trend.empty"));
 	const segments = CHOICES.map((choice, i) => {
 		const segment = h("div", { class: choice, hidden: !given[i] });
 		segment.style.flexGrow = `${100 * share(given[i], cast)}`;
@@ -63,7 +66,7 @@ function figures(tally) {
 	return [
 		h("div", "meter stacked", segments),
 		h("p", "row legend", legend),
-		h("small", "", [verdict(tally), turnout].filter(Boolean).join(" · ")),
+		caption([verdict(tally), turnout].filter(Boolean).join(" · ")),
 	];
 }
 

@@ -34,7 +34,7 @@ const phrases = {
 	"deposit.stranded": "Das Netzwerk gibt diesen Tresor auf und schreibt die Einzahlung womöglich nie gut. Schicken Sie die folgende Transaktion an Ihre Organisation.",
 	"deposit.token": "Token",
 	"deposit.tooFew": "Eine Einzahlung erfordert mindestens {amount}. Die in Ihrer Wallet gewählte Adresse hat {balance}.",
-	"deposit.unapproved": "Die Freigabe deckt den Betrag noch nicht. Geben Sie den vollen Betrag frei.",
+	"deposit.unapproved": "Die Freigabe deckt den Betrag noch nicht.",
 	"deposit.unchecked": "Diese Einzahlung ist nicht gutgeschrieben. Verbinden Sie Ihre Wallet, um den Stand zu sehen.",
 	"deposit.unknown": "Die Transaktion wurde auf der Blockchain nicht gefunden. Öffnen Sie Ihre Wallet: Die Anfrage wartet vielleicht noch dort. Wenn Sie sie abgelehnt haben, verwerfen Sie die Einzahlung.",
 	"deposit.vault": "Tresor",
@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "Die Zahlung wurde nicht abgeschlossen. Der Anteil ist zurück auf Ihrem Konto; Sie können ihn abheben, sobald er wieder zählt.",
 	"withdraw.send": "Abheben",
 	"withdraw.sure": "{amount} an {address} auszahlen? Das lässt sich nicht rückgängig machen.",
-	"withdraw.waiting": "Wartet bis {time}. Danach beginnt die Zahlung automatisch.",
+	"withdraw.waiting": "Wartet bis {time}.",
 	"wallet.allow": "Wiederherstellung einschalten",
 	"wallet.balance": "In der Wallet",
 	"wallet.belongs": "Diese Wallet ist mit dem Konto {name} verknüpft.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Blockchain wechseln",
 	"wallet.toVotes": "Zu den Abstimmungen",
 	"wallet.unused": "Dieses Netzwerk nimmt keine Einzahlungen aus einer Wallet an.",
-	"wallet.voting": "Für eine Abstimmung gilt der Anteil, der bei ihrem Beginn zählt. Zum Abstimmen brauchen Sie weder Wallet noch Gas.",
+	"wallet.voting": "Für eine Abstimmung gilt der Anteil, der bei ihrem Beginn zählt.",
 	"wallet.yours": "Ihre Wallet",
 };
 

@@ -34,7 +34,7 @@ const phrases = {
 	"deposit.stranded": "La red abandona esta bóveda y quizá nunca abone el depósito. Envíe la transacción siguiente a su organización.",
 	"deposit.token": "Token",
 	"deposit.tooFew": "Un depósito requiere al menos {amount}. La dirección elegida en su cartera tiene {balance}.",
-	"deposit.unapproved": "La autorización aún no cubre el importe. Autorice el importe completo.",
+	"deposit.unapproved": "La autorización aún no cubre el importe.",
 	"deposit.unchecked": "Este depósito no se ha abonado. Conecte su cartera para ver su estado.",
 	"deposit.unknown": "No se ha encontrado la transacción en la cadena. Abra su cartera: la solicitud puede seguir pendiente. Si la rechazó, descarte este depósito.",
 	"deposit.vault": "Bóveda",
@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "El pago no se completó. La participación volvió a su cuenta y podrá retirarla cuando vuelva a contar.",
 	"withdraw.send": "Retirar",
 	"withdraw.sure": "¿Retirar {amount} a {address}? No se puede deshacer.",
-	"withdraw.waiting": "En espera hasta el {time}. Después, el pago empieza automáticamente.",
+	"withdraw.waiting": "En espera hasta el {time}.",
 	"wallet.allow": "Activar la recuperación",
 	"wallet.balance": "En la cartera",
 	"wallet.belongs": "Esta cartera está vinculada a la cuenta {name}.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Cambiar de cadena",
 	"wallet.toVotes": "Ir a las votaciones",
 	"wallet.unused": "Esta red no acepta depósitos desde una cartera.",
-	"wallet.voting": "Cada votación usa la participación que cuenta al abrirse. Para votar no necesita cartera ni gas.",
+	"wallet.voting": "Cada votación usa la participación que cuenta al abrirse.",
 	"wallet.yours": "Su cartera",
 };
 

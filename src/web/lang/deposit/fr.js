@@ -34,7 +34,7 @@ const phrases = {
 	"deposit.stranded": "Le réseau abandonne ce coffre et pourrait ne jamais créditer le dépôt. Transmettez la transaction ci-dessous à votre organisation.",
 	"deposit.token": "Jeton",
 	"deposit.tooFew": "Un dépôt demande au moins {amount}. L’adresse sélectionnée dans votre portefeuille détient {balance}.",
-	"deposit.unapproved": "L’autorisation ne couvre pas encore le montant. Autorisez le montant entier.",
+	"deposit.unapproved": "L’autorisation ne couvre pas encore le montant.",
 	"deposit.unchecked": "Ce dépôt n’a pas été crédité. Connectez votre portefeuille pour voir son état.",
 	"deposit.unknown": "La transaction est introuvable sur la chaîne. Ouvrez votre portefeuille : la demande y attend peut-être. Si vous l’avez refusée, abandonnez ce dépôt.",
 	"deposit.vault": "Coffre",
@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "Le paiement n’a pas abouti. La participation est revenue sur votre compte ; vous pourrez la retirer quand elle comptera de nouveau.",
 	"withdraw.send": "Retirer",
 	"withdraw.sure": "Retirer {amount} vers {address} ? Cette action est irréversible.",
-	"withdraw.waiting": "En attente jusqu’au {time}. Le paiement démarre ensuite automatiquement.",
+	"withdraw.waiting": "En attente jusqu’au {time}.",
 	"wallet.allow": "Activer la récupération",
 	"wallet.balance": "Dans le portefeuille",
 	"wallet.belongs": "Ce portefeuille est lié au compte {name}.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Changer de chaîne",
 	"wallet.toVotes": "Aller aux votes",
 	"wallet.unused": "Ce réseau n’accepte pas de dépôts depuis un portefeuille.",
-	"wallet.voting": "Un vote retient la participation qui compte à son ouverture. Voter ne demande ni portefeuille ni gaz.",
+	"wallet.voting": "Un vote retient la participation qui compte à son ouverture.",
 	"wallet.yours": "Votre portefeuille",
 };
 

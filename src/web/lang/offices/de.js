@@ -4,7 +4,7 @@
 const phrases = {
 	"office.upgrade": "Für Ämter muss dieses Netzwerk aktualisiert werden.",
 	"office.name": "Name des Amtes",
-	"office.reserved": "Dieser Name gehört zu einem Amt mit Sonderrechten. Wählen Sie einen anderen.",
+	"office.reserved": "Dieser Name gehört zu einem Amt mit Sonderrechten.",
 	"office.exists": "Dieses Amt gibt es schon. Um es zu ändern, öffnen Sie seine Regeln in der Liste der Ämter.",
 	"office.term": "Amtszeit",
 	"office.noTerm": "Bis zur nächsten Wahl",

@@ -2,7 +2,7 @@
 const phrases = {
 	"office.upgrade": "Offices need an upgrade of this network.",
 	"office.name": "Name of the office",
-	"office.reserved": "This name belongs to an office with special powers. Choose another name.",
+	"office.reserved": "This name belongs to an office with special powers.",
 	"office.exists": "This office already exists. To change it, open its rules in the list of offices.",
 	"office.term": "Term of office",
 	"office.noTerm": "Until the next election",

@@ -4,7 +4,7 @@
 const phrases = {
 	"office.upgrade": "Los cargos requieren actualizar esta red.",
 	"office.name": "Nombre del cargo",
-	"office.reserved": "Este nombre pertenece a un cargo con facultades especiales. Elija otro.",
+	"office.reserved": "Este nombre pertenece a un cargo con facultades especiales.",
 	"office.exists": "Este cargo ya existe. Para cambiarlo, abra sus reglas en la lista de cargos.",
 	"office.term": "Duración del mandato",
 	"office.noTerm": "Hasta la próxima elección",

@@ -4,7 +4,7 @@
 const phrases = {
 	"office.upgrade": "Les fonctions nécessitent une mise à niveau de ce réseau.",
 	"office.name": "Nom de la fonction",
-	"office.reserved": "Ce nom désigne une fonction dotée de pouvoirs particuliers. Choisissez-en un autre.",
+	"office.reserved": "Ce nom désigne une fonction dotée de pouvoirs particuliers.",
 	"office.exists": "Cette fonction existe déjà. Pour la modifier, ouvrez ses règles dans la liste des fonctions.",
 	"office.term": "Durée du mandat",
 	"office.noTerm": "Jusqu’à la prochaine élection",
