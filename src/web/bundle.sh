@@ -26,6 +26,9 @@ ON_DEMAND="
 INLINED="protocol/sealing.js sealed/index.js"
 # Small modules that several scripts share. Each would cost a ballot a request.
 SHARED="parts/history.js protocol/abi.js protocol/election-result.js"
+# DIRECTORY:MODULE pairs. MODULE shares code with DIRECTORY/index.js. It gets all
+# of that script, so that a ballot needs no separate chunk of the shared code.
+UNSPLIT="election:election/editor.js holder:pages/wallet.js"
 
 srcdir=$1
 rm -rf "$2"
@@ -98,6 +101,31 @@ done
 for file in $SHARED; do
 	echo "import './$file';" >>app.js
 done
+for pair in $UNSPLIT; do
+	name=${pair%:*}
+	call="import\\(\"[./]*/$name/index\\.js\"\\)"
+	grep -lE "$call" app.js ./*/*.js | while read -r file; do
+		sed -Ei "s,$call,&.then(() => inlined.$name)," "$file"
+		grep -qF lib/inlined.js "$file" || echo 'import { inlined } from "../lib/inlined.js";' >>"$file"
+	done
+	echo "import { inlined } from '../lib/inlined.js'; import * as all from './index.js'; inlined.$name = all;" >>"$name/index.js"
+	echo "import '../$name/index.js';" >>"${pair#*:}"
+done
+
+# app.js contains the style sheet. Only older browsers request it separately.
+cp "$work/bundles/app.css" style.txt
+cat >>app.js <<'END'
+import style from "./style.txt";
+if (document.adoptedStyleSheets) {
+	const sheet = new CSSStyleSheet();
+	sheet.replaceSync(style);
+	document.adoptedStyleSheets = [sheet];
+} else {
+	const href = new URL("app.css", import.meta.url);
+	document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href }));
+}
+END
+sed -i '/rel="stylesheet"/d' "$out/index.html"
 
 # The app must start from one file with a fixed name, because during a rolling
 # upgrade each request may reach another version. If every on-demand module
@@ -109,9 +137,16 @@ for file in $ON_DEMAND; do
 done
 bundle app.js --splitting
 cd "$work/bundles"
-shared=$(grep -Eo 'chunk-[A-Z0-9]+\.js' app.js)
-mv "$shared" app.js
-sed -i "s/$shared/app.js/g" ./*.js
+# Fails if the entry point imports more than one chunk.
+replace_by_chunk() {
+	shared=$(grep -Eo 'chunk-[A-Z0-9]+\.js' "$1")
+	mv "$shared" "$1"
+	sed -i "s/$shared/$1/g" ./*.js
+}
+replace_by_chunk app.js
+for pair in $UNSPLIT; do
+	replace_by_chunk "${pair%:*}"-*.js
+done
 
 version=$(find . -type f | sort | xargs sha256sum | sha256sum | cut -c 1-16)
 find . -type f -exec "$BROTLI" --best {} +

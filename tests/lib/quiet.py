@@ -7,8 +7,8 @@ from lib.app import App
 from lib.assertions import expect
 
 # The requests with which a member opens a plain motion and votes.
-VISIT = ["", "app.css", "app.js", "en.js", "app.webmanifest", "site.json", "events", "network.get",
-         "registrars.get", "member.get", "proposal.get", "alert.list", "voter.agenda", "state.proof"]
+VISIT = ["", "app.js", "en.js", "site.json", "events", "network.get",
+         "member.get", "proposal.get", "alert.list", "voter.agenda", "state.proof"]
 VOTE = ["voter.get", "tx.submit", "receipt.get", "voter.agenda"]
 # For `before_pages`. It also suspends the one-second limit for opening the stream, which
 # makes a page on a busy machine read its data twice.

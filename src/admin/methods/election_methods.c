@@ -85,6 +85,15 @@ void call_put_election(struct rpc_call *call, json_t *o,
 	free(stored.record.data);
 }
 
+static json_t *consents_value(const struct proposal *p)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < p->election.options; i++)
+		json_push(list, election_consent_value(p, i));
+	return list;
+}
+
 enum err call_put_candidacy(struct rpc_call *call, json_t *o,
 			    const struct proposal *p, uint32_t account)
 {
@@ -94,6 +103,8 @@ enum err call_put_candidacy(struct rpc_call *call, json_t *o,
 	if (p->election.office == OFFICE_NONE ||
 	    (!proposal_is_open(p) && p->state != STATE_DRAFT))
 		return ERR_OK;
+	if (json_object_get(call->params, "proposal"))
+		json_put(o, "consents", consents_value(p));
 	e = read_definition(call, &stored, p);
 	for (uint32_t i = 0; !e && i < p->election.options; i++) {
 		const struct governance *g = call_governance(call);

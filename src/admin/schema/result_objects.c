@@ -790,6 +790,10 @@ static const struct rpc_field STANDING[] = {
 	 "True if delegates have cast all of the account's voting power in "
 	 "an open vote; otherwise absent",
 	 CSV_OMITTED},
+	{"consents[]", "candidacy or absent", UNIT_NONE,
+	 "Consent of each candidate for an office, while it can change; absent "
+	 "unless the request names the proposal",
+	 CSV_OMITTED},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {

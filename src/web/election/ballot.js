@@ -48,8 +48,8 @@ function controls(name, sheet) {
 const delegateBallots = ({ proposal, lent }) =>
 	lent.map(({ carrier, choice }) => carrier && choice === "for" && link(`/receipt/${proposal}/${carrier}`, t("mark.delegate")));
 
-/** @param {Proposal} shown @returns {Promise<Format>} */
-export async function electionFormat(shown) {
+/** @param {Proposal} shown @param {Standing} [fetched] @returns {Promise<Format>} */
+export async function electionFormat(shown, fetched) {
 	const definition = definitionOf(shown);
 	const details = await optionDetails(definition, shown, "ballot");
 	return {
@@ -57,7 +57,7 @@ export async function electionFormat(shown) {
 		lent: (standing) => [lentNotices(standing), delegateBallots(standing)],
 		describe: (marks) => marksList(definition, marks),
 		controls(name, marks = []) {
-			const consents = definition.office ? new ConsentNotes(shown, true) : null;
+			const consents = definition.office ? new ConsentNotes(shown, true, fetched?.consents) : null;
 			const about = (/** @type {number} */ option) =>
 				h("div", "stack", consents?.noteFor(option), details(option));
 			const sheet = new MarkSheet(shown, definition, about, marks);

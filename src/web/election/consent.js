@@ -7,6 +7,7 @@ import { definitionOf } from "../lib/elections.js";
 import { news } from "../lib/live.js";
 import { reload } from "../lib/route.js";
 import { send, session } from "../lib/session.js";
+import { matched, proveText } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { card, fold, linkButton, notice, row, said } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
@@ -29,12 +30,13 @@ export class ConsentNotes extends HTMLElement {
 	notes = new Map();
 	listener = () => this.refresh().catch((error) => fill(this, problem(error)));
 
-	/** @param {Proposal} shown @param {boolean} isShort true on a ballot */
-	constructor({ proposal, id }, isShort = false) {
+	/** @param {Proposal} shown @param {boolean} isShort true on a ballot
+	 * @param {Standing["consents"]} [reported] the node's current answers, which are not verified */
+	constructor(shown, isShort = false, reported = undefined) {
 		super();
 		this.isShort = isShort;
-		this.proposal = proposal;
-		this.proposalId = id;
+		this.shown = shown;
+		this.reported = reported;
 	}
 
 	/** @param {number} option */
@@ -47,22 +49,35 @@ export class ConsentNotes extends HTMLElement {
 	connectedCallback() {
 		news.addEventListener("stale", this.listener);
 		this.draw();
-		this.listener();
+		this.start().catch(this.listener);
 	}
 
 	disconnectedCallback() {
 		news.removeEventListener("stale", this.listener);
 	}
 
+	/** The proof of the text suffices, unless the node has reported other answers. */
+	async start() {
+		const { shown, reported } = this;
+		if (reported) await proveText(shown);
+		const proven = matched.get(shown)?.election;
+		const isCurrent = proven && reported?.every(({ option, consent }) =>
+			proven.consented.includes(option) === (consent === "accepted") &&
+			proven.declined.includes(option) === (consent === "declined"));
+		if (!isCurrent || answers.has(shown.id)) return this.listener();
+		answers.set(shown.id, proven);
+		return this.draw();
+	}
+
 	async refresh() {
-		const { value } = await provenRecord(session.client, this.proposal, await nodeHeight());
+		const { value } = await provenRecord(session.client, this.shown.proposal, await nodeHeight());
 		if (value?.election) answers.set(value.id, value.election);
 		fill(this);
 		this.draw();
 	}
 
 	draw() {
-		const known = answers.get(this.proposalId);
+		const known = answers.get(this.shown.id);
 		if (!known) return;
 		for (const [option, note] of this.notes) {
 			const hasDeclined = known.declined.includes(option);

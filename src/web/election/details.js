@@ -69,10 +69,10 @@ function shortEffects(actions, chains, isLazy, type) {
 	return plain ? concise(plain) : loaded(quiet("…"), isLazy, load);
 }
 
-/** @param {Election} definition @param {{type: string}} proposal
+/** @param {Election} definition @param {{type: string, candidate_names?: Record<string, string | null>}} proposal
  * @param {"ballot" | "winners"} [place] A list of winners shows the cost itself, and may be printed.
  * @returns {Promise<(option: number) => Child>} */
-export async function optionDetails(definition, { type }, place) {
+export async function optionDetails(definition, { type, candidate_names = {} }, place) {
 	const won = place === "winners";
 	const isShort = place === "ballot";
 	const { options } = definition;
@@ -80,8 +80,9 @@ export async function optionDetails(definition, { type }, place) {
 	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
 	const chains = pays ? await knownChains() : [];
 	// A line that disappeared later would move the options under the member's finger.
-	const names =
-		options.length <= LOADED_AT_ONCE && (await Promise.all(options.map(nameOf)).catch(() => null));
+	const names = options.every(({ account }) => !account || candidate_names[account] !== undefined)
+		? options.map(({ account }) => account && candidate_names[account])
+		: options.length <= LOADED_AT_ONCE && (await Promise.all(options.map(nameOf)).catch(() => null));
 	/** @param {Action[]} actions */
 	const describe = (actions) =>
 		plainEffects(actions, chains) ??

@@ -8,9 +8,11 @@ import { delegationView } from "./delegation.js";
 import { lacksPower, powerRequest } from "./requests.js";
 import { forgetKey, holder } from "./session.js";
 import { switchNotice } from "./sign-in.js";
+import { isAttested } from "./standing.js";
 import { announce, statusText } from "./status.js";
 
 /** @import { Standing } from "../lib/answers.js" */
+/** @import { Child } from "../lib/dom.js" */
 /** @import { Request } from "./requests.js" */
 
 export class PowerNote extends HTMLElement {
@@ -66,7 +68,7 @@ export class PowerNote extends HTMLElement {
 		};
 		fill(
 			this.advice,
-			isPowerless && this.advises && delegationView(entry.grant.address),
+			isPowerless && !request.isLost && this.advises && delegationView(entry.grant.address),
 			(Boolean(error) || status?.state === "refused") &&
 				row(
 					button(t("again"), () => reload()),
@@ -78,8 +80,11 @@ export class PowerNote extends HTMLElement {
 }
 customElements.define("gov-power-note", PowerNote);
 
-/** The note above a holder's ballot form, or in its place. @param {Standing} standing */
-export const ballotNote = ({ proposal, may_vote, obstacle }) =>
-	holder() && (may_vote || obstacle?.why === "no_power")
+/** The note above a holder's ballot form, or in its place. @param {Standing} standing
+ * @param {Child} power the line with the voting power of `standing` */
+export function ballotNote({ proposal, may_vote, obstacle, own }, power) {
+	if (may_vote && Number(own?.weight) > 0 && isAttested(proposal)) return h("div", "stack", switchNotice(), power);
+	return holder() && (may_vote || obstacle?.why === "no_power")
 		? new PowerNote(proposal, { isTooLittle: !may_vote })
 		: undefined;
+}

@@ -28,6 +28,11 @@ class PowerRequest extends EventTarget {
 		return Boolean(this.error) || Boolean(this.status && isFinal(this.status));
 	}
 
+	/** Whether the power is unknown because the reading is lost. The node then reports 0. */
+	get isLost() {
+		return Boolean(this.reading.lost) && !this.status?.power;
+	}
+
 	/** Returns a function that ends the interest. @param {() => void} listener */
 	follow(listener) {
 		this.addEventListener("change", listener);
@@ -45,16 +50,22 @@ class PowerRequest extends EventTarget {
 		const { key, grant } = this.entry;
 		let reports = 0;
 		try {
-			await attestPower(client(), key, grant, {
+			const verdict = await attestPower(client(), key, grant, {
 				reading: this.reading.number,
 				signal: running.signal,
 				onStatus: (status) => {
 					reports++;
+					if (isFinal(status)) return;
 					this.status = status;
-					if (!isFinal(status) && !this.listeners) running.abort();
+					if (!this.listeners) running.abort();
 					this.dispatchEvent(new Event("change"));
 				},
 			});
+			// The reading may have been lost since it was fetched.
+			if (!verdict.power && verdict.state !== "refused")
+				this.reading = (await client().call("power.get", { reading: this.reading.number })).reading;
+			this.status = verdict;
+			this.dispatchEvent(new Event("change"));
 			// The verdict may have created the account, or decided the holder's part in votes.
 			const isNews = reports > 1 || !session.me || lacksPower(this.status);
 			if (isNews && this.status?.state !== "refused") news.dispatchEvent(new Event("stale"));

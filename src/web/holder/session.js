@@ -19,8 +19,8 @@ import { grantState, newGrant, tokenOf } from "../protocol/token-power.js";
  * @type {{address: string, state: "unsigned" | "expired" | "replaced" | "revoked"} | undefined} */
 export let lapsed;
 
-/** @type {Promise<{holders?: number}> | undefined} */
-let holders;
+/** The holder's voting key in the ledger, according to the node. @type {string | undefined} */
+export let settledKey;
 /** @type {Client} */
 let guest;
 
@@ -62,15 +62,12 @@ async function adoptKeyFile() {
 
 /** Completes `refreshSession`. A key that cannot vote counts as signed out. */
 export async function reviewSession() {
-	// Clients spread their reloads by the number of voters.
-	holders ??= client()
-		.call("power.get")
-		.catch(() => ({}));
-	holders.then((reported) => (session.voters = reported.holders ?? 0));
 	await adoptKeyFile();
 	const entry = holder();
-	const state = entry && (await grantState(client(), entry.grant));
+	const stored = entry && (await client().call("power.holder", { address: entry.grant.address }));
+	const state = entry && (await grantState(client(), entry.grant, stored));
 	if (entry !== holder()) return;
+	settledKey = stored?.key;
 	lapsed = undefined;
 	if (!entry || !state || state === "valid") return;
 	lapsed = { address: entry.grant.address, state };

@@ -4,12 +4,19 @@ import { agendaOf } from "../lib/agenda.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { isPlaceholder } from "../protocol/newer.js";
 import { lacksPower, powerRequest } from "./requests.js";
-import { holder } from "./session.js";
+import { holder, settledKey } from "./session.js";
 
 /** @import { Row, Standing } from "../lib/answers.js" */
 /** @import { HolderKey } from "./session.js" */
 
 export const isHolder = () => Boolean(holder());
+
+/** The voting key whose holder has attested power, by proposal. @type {Map<number, string>} */
+const attested = new Map();
+
+/** Whether the key in use can vote without a request for voting power. @param {number} proposal */
+export const isAttested = (proposal) =>
+	isHolder() && holder()?.account === settledKey && attested.get(proposal) === settledKey;
 
 /** @param {Row} about @returns {Standing} */
 const withoutAccount = (about) => ({
@@ -42,6 +49,8 @@ async function reported(proposal) {
 /** @param {HolderKey} entry @param {Standing} vote @returns {Promise<Standing>} */
 async function withRequest(entry, vote) {
 	if (isPlaceholder(vote)) return vote;
+	if (vote.may_vote && Number(vote.own?.weight) > 0) attested.set(vote.proposal, entry.account);
+	else attested.delete(vote.proposal);
 	const why = vote.obstacle?.why ?? "";
 	if (!["power_unknown", "too_little_stake"].includes(why)) return vote;
 	if (vote.state !== "voting") return { ...vote, obstacle: null };
@@ -61,6 +70,7 @@ export async function holderStandings(proposal) {
 /** The attested voting power at the newest reading, or undefined if it is not known. */
 export async function proposerPower() {
 	const entry = holder();
-	const status = entry && (await powerRequest(entry))?.status;
+	const request = entry && (await powerRequest(entry));
+	const status = request?.isLost ? undefined : request?.status;
 	return status?.state === "attested" ? status.power?.toString() : undefined;
 }

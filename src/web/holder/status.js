@@ -11,9 +11,9 @@ import { lacksPower } from "./requests.js";
 
 /** @param {Request} request @param {boolean} [isPowerless]
  * @param {boolean} isShort true on a ballot, which omits the address */
-export function statusText({ status, error, reading, entry }, isPowerless = lacksPower(status), isShort = false) {
+export function statusText({ status, error, reading, entry, isLost }, isPowerless = lacksPower(status), isShort = false) {
 	if (error) return problem(error);
-	if (reading.lost && !status?.power) return notice("warn", t("holder.lost"));
+	if (isLost) return notice("warn", t("holder.lost"));
 	const values = {
 		address: shortKey(entry.grant.address),
 		time: moment(reading.time_ms),

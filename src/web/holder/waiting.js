@@ -9,6 +9,7 @@ import { button, quiet, row } from "../parts/basics.js";
 import { Refusal } from "../protocol/errors.js";
 import { lacksPower, powerRequest } from "./requests.js";
 import { holder } from "./session.js";
+import { isAttested } from "./standing.js";
 import { announce, statusText } from "./status.js";
 
 /** @import { Payload } from "../protocol/tx.js" */
@@ -68,7 +69,8 @@ async function verdict(request, wait) {
 /** Council members and authors act without voting power, also while the endpoints fail.
  * @param {HolderKey} entry @param {Payload} payload */
 async function needsRequest({ account, grant }, { vote, submit, publish, office }) {
-	if (vote || submit || publish || office) return true;
+	if (vote) return !vote.ballots.every(({ proposal }) => isAttested(Number(proposal)));
+	if (submit || publish || office) return true;
 	return (await session.client.call("power.holder", { address: grant.address })).key !== account;
 }
 
@@ -90,7 +92,7 @@ export async function awaitPower(payload) {
 			if (!request) throw new Mistake("holder.noReading");
 			await verdict(request, wait);
 			if (vote ? lacksPower(request.status) : !session.me && request.status?.state === "no_power")
-				throw new Mistake("holder.needsPower", { time: moment(request.reading.time_ms) });
+				throw new Mistake(request.isLost ? "holder.lost" : "holder.needsPower", { time: moment(request.reading.time_ms) });
 		}
 	} finally {
 		wait.abort();

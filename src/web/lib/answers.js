@@ -33,6 +33,7 @@
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
 /** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
+ *	candidate_names?: Record<string, Maybe>,
  *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string, repeated_in?: number,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
@@ -47,9 +48,9 @@
  *	marks?: import("../protocol/marks.js").Mark[]}} Ballot */
 /** @typedef {Row & {may_vote: boolean, obstacle: Obstacle | null, voting_key?: string,
  *	candidacy?: {option: number, consent: "pending" | "accepted" | "declined"},
- *	own: {weight: string} | null, borrowed: {counted: string} | null,
+ *	own: {weight: string} | null, borrowed: {weight: string, counted: string} | null,
  *	ballot: Ballot & {changes: number, changes_left: number, height: string} | null,
- *	represented?: boolean,
+ *	represented?: boolean, consents?: {option: number, consent: string}[],
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,
  *	carrier_name: Maybe, choice: Maybe}[]}} Standing */

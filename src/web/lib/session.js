@@ -147,13 +147,12 @@ export async function askRows(method, field, params, count = Infinity) {
  * match it.
  * @param {Promise<Status | undefined>} streamed */
 async function start(streamed) {
-	const [client, status, registrars] = await Promise.all([
+	const [client, status] = await Promise.all([
 		connectThrough(access, recall("network")),
 		streamed.then(async (known) => known ?? (await ask("node.status"))),
-		ask("registrars.get", { proof: false }),
 		"name" in site || loadSite(),
 	]);
-	setBasicFeatures(client, registrars);
+	setBasicFeatures(client);
 	session.wasHealthy = status.ready && status.quorum !== false;
 	if (!recall("network") && adoptRootStorage(client.genesisHash))
 		chosen = recall("account");

@@ -42,13 +42,12 @@ export async function loadSite(access) {
 }
 
 /** Sets the features that every page needs.
- * @param {Client} client @param {import("./answers.js").Answers["registrars.get"]} registrars */
-export function setBasicFeatures(client, registrars) {
+ * @param {Client} client */
+export function setBasicFeatures(client) {
 	networkName = client.chainId;
-	features.tokens = !registrars.one_member_one_vote;
+	features.tokens = !client.network.oneVoteEach;
 	features.stake = !client.token;
-	features.register =
-		!features.tokens || registrars.members.length > 0 || registrars.acts > 0;
+	features.register = !features.tokens;
 }
 
 /** Loads the features that a vote can add or remove.
@@ -64,5 +63,5 @@ export async function loadFeatures(ask) {
 	// Forfeited deposits go to the treasury, even without a chain.
 	features.treasury = features.chains || (features.tokens && features.stake);
 	features.council = council.members.length > 0 || council.acts > 0;
-	features.register ||= Boolean(registrars?.members.length);
+	features.register ||= Boolean(registrars?.members.length || registrars?.acts);
 }

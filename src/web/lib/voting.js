@@ -7,6 +7,7 @@ import { hasHiddenVotes, hasRegister, send, session } from "./session.js";
 import { loadPhrases } from "./words.js";
 
 /** @import { Mark } from "../protocol/marks.js" */
+/** @import { ProposalRecord } from "../protocol/records.js" */
 /** @import { Proposal } from "./answers.js" */
 
 /** @typedef {{choice: string, reason: string, marks?: Mark[]}} Choice */
@@ -36,8 +37,8 @@ export async function readProposal(number) {
 	return session.client.proposal(Number(number));
 }
 
-/** The responses that have matched a state proof. @type {WeakSet<Proposal>} */
-const matched = new WeakSet();
+/** The responses that have matched a state proof, with its record. @type {WeakMap<Proposal, ProposalRecord>} */
+export const matched = new WeakMap();
 
 /** Verifies a proposal against a state proof. This is needed in two cases. An
  * older network accepts ballots without an id, so only a proof ties the
@@ -52,13 +53,13 @@ export async function proveText(shown) {
 }
 
 /** @param {Proposal} shown
- * @param {import("../protocol/records.js").ProposalRecord | null} value from a state proof */
+ * @param {ProposalRecord | null} value from a state proof */
 export function compareText(shown, value) {
 	if (value?.id !== shown.id || value.state === "draft")
 		throw new CheckFailed("proposal", "the text differs from the ledger");
 	if ((value.ratifies || null) !== shown.ratifies)
 		throw new CheckFailed("proposal", "the ratified act differs from the ledger");
-	matched.add(shown);
+	matched.set(shown, value);
 }
 
 /** Casts exactly one ballot. A secret ballot is encrypted here, because the client would

@@ -97,7 +97,7 @@ export async function ballotView(shown, { hasNext = true, isCandidacyOpen, ...fe
 	const isElection = Boolean(definitionOf(shown));
 	const [standing, format, warned, who, consent, does] = await Promise.all([
 		fetched.standing ?? standingIn(proposal),
-		formatOf(shown),
+		formatOf(shown, fetched.standing),
 		findings(shown, fetched.alerts),
 		votingAs(),
 		isElection && loadElections().then(({ consentCard }) => consentCard(shown, !isCandidacyOpen, fetched.standing)),

@@ -102,13 +102,14 @@ const FOR_OR_AGAINST = {
 	},
 };
 
-/** @param {Proposal} shown @returns {Promise<Format>} */
-export async function formatOf(shown) {
+/** @param {Proposal} shown @param {Standing} [standing] saves requests
+ * @returns {Promise<Format>} */
+export async function formatOf(shown, standing) {
 	const [format, privacy] = await Promise.all([
-		definitionOf(shown) ? (await loadElections()).electionFormat(shown) : FOR_OR_AGAINST,
+		definitionOf(shown) ? (await loadElections()).electionFormat(shown, standing) : FOR_OR_AGAINST,
 		shown.state === "voting" &&
 			(shown.privacy
-				? loadSealed().then(({ hiddenFormat }) => hiddenFormat(shown))
+				? loadSealed().then(({ hiddenFormat }) => hiddenFormat(shown, standing))
 				: { readers: t("ballot.public") }),
 	]);
 	return { ...format, ...privacy };
@@ -429,7 +430,7 @@ export class Ballot extends HTMLElement {
 		const { ballot, may_vote, state } = standing;
 		this.hasVoted = Boolean(ballot);
 		if (ballot) forgetCast(this.shown, ballot);
-		const note = tokenPower.parts?.ballotNote(standing);
+		const note = tokenPower.parts?.ballotNote(standing, this.power());
 		// If voting opened after the page was read, its next refresh brings the form.
 		const voting = may_vote && format.readers && [note ?? this.power(), this.form()];
 		const duties = state === "voting" ? format.duties : undefined;

@@ -74,8 +74,16 @@ function languageChoice() {
 	return choice;
 }
 
+/** A browser fetches the manifest and its icon immediately, and a vote needs neither.
+ * @param {Route} route */
+function linkManifest({ name }) {
+	if (name === "proposal" || document.querySelector("link[rel=manifest]")) return;
+	document.head.append(h("link", { rel: "manifest", href: "app.webmanifest", crossorigin: "use-credentials" }));
+}
+
 /** @param {Route} route */
 export function showFrame(route) {
+	linkManifest(route);
 	const { client, entry, me } = session;
 	fill(
 		byId("header"),

@@ -10,6 +10,8 @@ import { hash } from "./hash.js";
 /** @import { Header, Validator } from "./certificates.js" */
 
 const VALIDATORS_MAX = 128;
+/** The index of `members.equal` among the parameters of governance. */
+const PARAM_MEMBERS_EQUAL = 131;
 
 /** Rejects a mistyped argument, which must not be reported as a failed proof.
  * @param {string} genesisHash */
@@ -68,7 +70,9 @@ export class Network {
 		demand(/^[\w.-]{1,64}$/.test(this.chainId), "invalid network name");
 		reader.time();
 		reader.take(8 * reader.u16()); // Parameters of the network.
-		reader.take(8 * reader.u16()); // Parameters of governance.
+		const governance = reader.list(reader.u16(), Infinity, () => reader.u64());
+		/** Whether each member has one vote. No proposal can change this. */
+		this.oneVoteEach = Boolean(governance[PARAM_MEMBERS_EQUAL]);
 		/** The validator sets verified so far, indexed by epoch. */
 		this.sets = [readValidators(reader, true)];
 		this.councilOffset = reader.offset;

@@ -73,13 +73,17 @@ export function idsHash(ids) {
  * @param {any} answer From proposal.get.
  * @param {number} number The proposal that was asked for.
  * @param {string} genesisHash
- * @returns {Promise<any>} The answer, with the actions that the id covers.
+ * @returns {Promise<any>} The answer, with the actions that the id covers. An
+ *   election also has `candidate_names`, by account, which are not verified.
  */
 export function checkProposal(answer, number, genesisHash) {
 	return checking("proposal", () => {
 		demand(answer.proposal === number, "the node returned another proposal");
 		demand(answer.id === proposalId(answer, genesisHash),
 			"the text and actions do not match the proposal id");
-		return { ...answer, actions: decodeVerified(() => decodeActions(answer.actions_layout)) };
+		const options = answer.actions?.[0]?.options;
+		const names = Array.isArray(options) && { candidate_names: Object.fromEntries(
+			options.filter((each) => each?.account).map(({ account, name }) => [account, name])) };
+		return { ...answer, ...names, actions: decodeVerified(() => decodeActions(answer.actions_layout)) };
 	});
 }

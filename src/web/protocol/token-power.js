@@ -137,9 +137,10 @@ export async function newRevocation(client, address) {
 	return { ...grant, revoke: true };
 }
 
-/** Whether a grant can be used, according to the node. @param {Client} client @param {Grant} grant */
-export async function grantState(client, grant) {
-	const stored = await client.call("power.holder", { address: grant.address });
+/** Whether a grant can be used, according to the node. @param {Client} client @param {Grant} grant
+ * @param {any} [fetched] The result of power.holder, which saves the request. */
+export async function grantState(client, grant, fetched) {
+	const stored = fetched ?? await client.call("power.holder", { address: grant.address });
 	if (stored.key !== grant.key && Number(stored.issued_s) >= grant.issued_s)
 		return stored.revoked ? "revoked" : "replaced";
 	if (client.now() >= grantExpiry(grant))

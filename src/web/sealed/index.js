@@ -18,7 +18,7 @@ import { REASON_KEY_LOST, repeatForm } from "./repeat.js";
 export { plaintextsCard } from "./plaintexts.js";
 export { representedLines } from "./proxy.js";
 
-/** @import { Proposal } from "../lib/answers.js" */
+/** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @typedef {NonNullable<Awaited<ReturnType<typeof provenHiddenVote>>["value"]>} Trustees */
 
 /** A trustee's message causes no event, so the page polls while it awaits one. */
@@ -61,12 +61,11 @@ function readersOf(trustees) {
 
 /** The sentence on a ballot's readers, and a proxy's members. The site's operator is always
  * among the readers, because it supplies the app.
- * @param {Proposal} shown a vote that is open */
-export async function hiddenFormat(shown) {
-	const [{ value }, duties] = await Promise.all([
-		readTrustees(shown),
-		shown.privacy === "secret" ? new ProxyDuties(shown.proposal).read() : undefined,
-	]);
+ * @param {Proposal} shown a vote that is open @param {Standing} [standing] */
+export async function hiddenFormat(shown, standing) {
+	const duties = shown.privacy === "secret" ? new ProxyDuties(shown.proposal) : undefined;
+	const representsNobody = standing?.state === "voting" && standing.may_vote && standing.borrowed?.weight === "0";
+	const [{ value }] = await Promise.all([readTrustees(shown), representsNobody || duties?.read()]);
 	const { threshold, isSecret } = readersOf(value);
 	const sealed = access.isPrivate ? "sealed.shortPrivate" : "sealed.short";
 	const operators = t("sealed.operators", { count: threshold });

@@ -39,7 +39,6 @@ export class ProxyDuties {
 	async read() {
 		const account = voter()?.account;
 		if (account) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
-		return this;
 	}
 
 	/** A node could otherwise exchange the names, and so the choices, of two members. The latest

@@ -131,7 +131,7 @@ def test_listener_files(context):
     page = web.get("/?from=mail")
     with_icon_file = re.sub(rb'"data:image/svg[^"]+', b'"icon.svg', page.body)
     expect("the page", re.sub(rb'"v/\w+/', b'"', with_icon_file),
-           (context.source / "src/web/index.html").read_bytes())
+           re.sub(rb'<link rel="stylesheet".*\n', b"", (context.source / "src/web/index.html").read_bytes()))
     policy = page.headers["Content-Security-Policy"]
     expect(policy, ("script-src 'self';" in policy, "unsafe" in policy), (True, False))
     replies = web.raw((

@@ -39,7 +39,7 @@ BACKEND = """backend {name}
 # Holds back the responses to each group until the whole group has been requested, so
 # the page loads only if it sends these calls concurrently.
 CONCURRENT = """for (const group of [
-    ["network.get", "registrars.get", "site.json"],
+    ["network.get", "site.json"],
     ["proposal.get", "alert.list", "voter.agenda"],
 ]) {
     const next = window.fetch, missing = new Set(group), all = Promise.withResolvers();
@@ -106,6 +106,10 @@ def test_delivery_budget(context: Context) -> None:
         # On a busy machine the page reads its data again, so only the files have a limit.
         files = [(url, size) for url, size in election.transfers if "/api/" not in url]
         assert sum(size for _, size in files) < 145_000, files
+        # Safari before 16.4 cannot adopt the style sheet of the script.
+        app.before_pages("delete Document.prototype.adoptedStyleSheets")
+        app.driver.refresh()
+        app.wait("the style sheet is loaded", lambda: app.run("return document.styleSheets[0]?.cssRules.length"))
         # A page without a manifest shows that Chromium does report such errors.
         app.open(f"{app.url}/receipt.html")
         assert app.devtools("Page.getInstallabilityErrors")["installabilityErrors"]

@@ -29,8 +29,6 @@ location / {
 VARYING = {"account", "voters", "tx", "min_height", "timeout_ms"}
 # These requests are repeated until a checkpoint exists.
 REPEATED = ("POST /api/receipt.get", "POST /api/state.proof")
-# Chromium decides whether it fetches this file. The simulated visit always does.
-OPTIONAL = "/icon.png"
 
 
 def describe(method: str, target: str, codings: str, body: str) -> str:
@@ -47,8 +45,6 @@ def connections(log: pathlib.Path) -> list[list[str]]:
     for line in log.read_text().split("\n")[:-1]:
         number, *fields = line.split("\t")
         request, requests = describe(*fields), found.setdefault(int(number), [])
-        if fields[1] == OPTIONAL:
-            continue
         if request not in requests or not request.startswith(REPEATED):
             requests.append(request)
     return [sorted(found[number]) for number in sorted(found)]

@@ -52,12 +52,11 @@ def test_visit_requests(context: Context, access: str) -> None:
         while names.count("receipt.get") > 1:
             names.remove("receipt.get")
         assert len(names) <= 19
-        # Chromium decides whether it fetches the manifest's icon.
-        assert sorted(name for name in names if name != "icon.png") == sorted(VISIT + VOTE)
+        assert sorted(names) == sorted(VISIT + VOTE)
 
 
 def others_vote(app: App) -> None:
-    for path, choice, texts in (("/", "against", ["Against 1"]), ("/proposal/1", "abstain", []),
+    for path, choice, texts in (("/", "against", ["Against 1", "(unverified)"]), ("/proposal/1", "abstain", []),
                                 ("/details/1", "for", ["For 1 vote", CHECKED])):
         app.go(path)
         app.says(*texts[1:])

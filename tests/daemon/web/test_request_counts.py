@@ -18,8 +18,9 @@ from lib.setup_site import Site
 from lib.token_power import Token, Wallet, start_network, token_chain, wait_reading
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
-SECRET = ["proxy.list", "state.proof"]
-ELECTION = ["election.js", "chunk.js", "en.js"]
+REQUESTS_MAX = 19
+SECRET = ["state.proof"]
+ELECTION = ["election.js", "en.js"]
 OPTIONS = "election create --method approval --option Lake --option Hills"
 RULES = ["parameter.delay_ms=0", "halt.min_ms=31536000000"]
 # The command that opens the vote, the label to press, and the additional requests.
@@ -29,14 +30,18 @@ KINDS = [
     ("proposal submit --action parameter+proposal.max_open=9", "For", ["proposal.preview"]),
     (f"{OPTIONS} --privacy public", "Lake", ELECTION),
     (OPTIONS, "Lake", ELECTION + SECRET),
-    ("election create --method approval --office registrars --candidate ana", "Blank",
-     [*ELECTION, *SECRET, "node.status", "state.proof", "member.get"]),
+    ("election create --method approval --office registrars --candidate ana", "Blank", ELECTION + SECRET),
 ]
-HOLDER = ["holder.js", "chunk.js", "en.js", "power.get", "power.get", "power.holder", "power.request"]
+HOLDER = ["holder.js", "en.js", "power.holder"]
 PROVE_LATEST = """const { client } = bcai.session;
 await client.state.read([Uint8Array.of(80)], (await client.call("node.status")).height);"""
 # A device that has voted before also checks its earlier ballots.
 FORGET_BALLOTS = "for (const key in localStorage) if (key.startsWith('ballots ')) localStorage.removeItem(key)"
+LOSE_READING = """let isLost = false;
+window.lies = {
+    "power.request": (answer) => { isLost = true; answer.power = "0"; },
+    "power.get": (answer) => { answer.reading.lost = isLost; },
+};"""
 SUBMIT = """const { client, entry } = bcai.session;
 await (await import("/protocol/index.js")).attestPower(client, entry.key, entry.grant);
 await client.send(entry.key, { submit: { type: "standard", title: "A roof" } });"""
@@ -62,6 +67,7 @@ def further_requests(app: App, number: int, label: str) -> list[str]:
                                 for url in app.requests() if url.startswith("http"))
     # On a busy machine, the first receipt can precede its checkpoint.
     names["receipt.get"] = 1
+    assert names.total() <= REQUESTS_MAX, names
     return sorted((names - collections.Counter(VISIT + VOTE)).elements())
 
 
@@ -113,3 +119,7 @@ def test_holder_request_counts(context: Context) -> None:
             app.go("/proposal/1")
             app.says("You vote with 6,000")
             assert further_requests(app, 1, "For") == sorted(HOLDER)
+            # The reading is lost between the page's two requests, and the node reports no power.
+            app.run(LOSE_READING)
+            app.go("/power")
+            app.says("no longer available")
