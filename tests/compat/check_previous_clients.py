@@ -1,8 +1,9 @@
 """The clients of the previous release, against the current daemon.
 
 The file's name keeps it out of pytest's collection. The step `clients` of scripts/soak builds that
-release and runs this file with PREVIOUS_BUILD (its build directory), PREVIOUS_NPM (its npm tarball)
-and PREVIOUS_PROTOCOL (its highest protocol version)."""
+release and runs this file with PREVIOUS_BUILD (its client beside the current daemon),
+PREVIOUS_RELEASE (its build directory, with the daemon and clockstep.so), PREVIOUS_NPM (its npm
+tarball) and PREVIOUS_PROTOCOL (its highest protocol version)."""
 
 import os
 import pathlib
@@ -26,6 +27,8 @@ from lib.upgrade import BUILD
 PREVIOUS = int(os.environ["PREVIOUS_PROTOCOL"])
 CURRENT = int(re.search(r"define PROTOCOL_VERSION (\d+)",
                         (SOURCE / "src/base/protocol.h").read_text("utf-8"))[1])
+# The previous client receives these only after a network has set them.
+NEW_PARAMETERS = "members.protection", "meeting.notice_ms"
 VOTERS = [(name, 900000, 100) for name in ("ana", "ben", "cho", "dev")]
 READS = ["proposal list", "voter list", "voter show ben", "voter power dev", "voter agenda cho",
          "voter ballots ben", "delegate list dev", "delegates", "params", "stats", "alerts",
@@ -78,7 +81,7 @@ class PreviousClient:
                                                 environment={"no_proxy": "*"}).data
                 previous = self(command)
                 if command == "params":
-                    current.remove(next(row for row in current if row["name"] == "members.protection"))
+                    current = [row for row in current if row["name"] not in NEW_PARAMETERS]
                 changed = list(differences(previous, current))
                 if changed:
                     raise ValueError(changed)
@@ -254,7 +257,7 @@ def test_previous_columns_with_proxies(context):
 def test_previous_association_ends_its_exposure(context, monkeypatch):
     """The previous release founds the network, and the current programs replace it."""
     with monkeypatch.context() as patch:
-        patch.setattr(context, "build", os.environ["PREVIOUS_BUILD"])
+        patch.setattr(context, "build", os.environ["PREVIOUS_RELEASE"])
         net = exposure.exposed_network(context)
     node = net.nodes[0]
     assert node.status()["protocol"]["version"] == PREVIOUS
