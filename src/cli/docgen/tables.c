@@ -246,7 +246,7 @@ static const struct doc_setting PEERS[] = {
 	 "besides http.hosts and localhost. The item plain admits grants that "
 	 "name no site. Give all validators the same list. Empty accepts every "
 	 "grant",
-	 NULL},
+	 "empty"},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
 	 "sentries and bootstrap "
