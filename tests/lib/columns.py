@@ -35,10 +35,8 @@ PROXY_LISTS = ["delegates", "voter agenda ben", "voter agenda dev", "delegate li
 UNSTABLE_RELEASES = ("f7d55c8", "6d9c567")
 UNSTABLE = {
     "voter agenda": ("ballot.stake", "lent.1.stake"),
-    "vote list": ("counted",),
     "voter ballots": ("election.method",),
     "members acts": ("approvals",),
-    "election show": ("state",),
     "delegates": ("ballots.1.election", "castable"),
 }
 # In TSV, these commands print no header.

@@ -426,6 +426,36 @@ static void move_fixed_first(const struct cli *cli, json_t *columns)
 	json_decref(fixed);
 }
 
+static bool any_row_has(const json_t *rows, const char *name)
+{
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		if (json_object_get(json_array_get(rows, i), name))
+			return true;
+	}
+	return false;
+}
+
+void columns_keep_released(const struct cli *cli, json_t *columns,
+			   const json_t *rows)
+{
+	static const char *const NAMES[] = {"delegated", "counted", "marks",
+					    "total"};
+	const bool has_own_layout =
+		cli->command == CLI_VOTE_LIST
+			? any_row_has(rows, "counted") ||
+				  any_row_has(rows, "proxy")
+			: cli->command == CLI_ELECTION_SHOW &&
+				  any_row_has(rows, "state");
+
+	if (!has_own_layout || cli_option(cli, "columns"))
+		return;
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++) {
+		if (!any_row_has(rows, NAMES[i]))
+			move_to_end(columns,
+				    (const char *const[]){NAMES[i], NULL});
+	}
+}
+
 int columns_arrange(const struct cli *cli, json_t *columns)
 {
 	const char *list = cli_option(cli, "columns"), *name;

@@ -519,6 +519,7 @@ static int print_list(struct cli *cli, const json_t *list)
 		json_decref(columns);
 		return CLI_EXIT_USAGE;
 	}
+	columns_keep_released(cli, columns, list);
 	print_row(cli, columns, NULL);
 	json_array_foreach (list, i, item) {
 		json_t *row = row_of(cli, item);
