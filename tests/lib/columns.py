@@ -25,6 +25,7 @@ NETWORKS = {
     "75f5610": ["members list", "members acts", "voter list", "vote list 1"],
     "6d9c567/association": ["office list", "vote list 1", "vote anonymous 1", "proposal proxies 1"],
     "6d9c567/token": ["members list", "vote list 1"],
+    "03cca70/meeting": ["meeting list", "proposal list"],
 }
 # The lists of proxy_network(), which is created afresh because it needs open votes.
 PROXIES = "proxies"
