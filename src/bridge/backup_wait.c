@@ -61,16 +61,30 @@ static uint64_t saved_withdrawals(const struct governance *g,
 		       : 0;
 }
 
-static bool backup_lacks_withdrawal(const struct chain_task *t)
+/* The number of the last withdrawal that may be paid. */
+static uint64_t last_payable(const struct bridge_chain *c)
 {
-	const struct governance *g = client_governance(t->client);
-	json_t *record = read_record(t->client->main);
+	const struct governance *g = client_governance(c);
+
+	if (mainchain_protocol(c->main) < PROTOCOL_HISTORY_GAPS ||
+	    governance_seat_count(g) != 1)
+		return UINT64_MAX;
+
+	json_t *record = read_record(c->main);
 	const uint64_t saved =
 		json_object_get(record, "written")
 			? saved_withdrawals(g, json_object_get(record, "saved"))
 			: UINT64_MAX;
 
 	json_decref(record);
+	return saved;
+}
+
+static bool backup_lacks_withdrawal(const struct chain_task *t)
+{
+	const struct governance *g = client_governance(t->client);
+	const uint64_t saved = last_payable(t->client);
+
 	for (uint32_t n = governance_withdrawal_count(g); n > saved; n--) {
 		const struct chain_withdrawal *x = governance_withdrawal(g, n);
 
@@ -90,10 +104,7 @@ bool release_awaits_backup(struct chain_task *t)
 	const uint64_t now_ms =
 		ledger_last_block(c->main->host.ledger)->time_ms;
 
-	if (b->proposal != 0 || b->closed ||
-	    mainchain_protocol(c->main) < PROTOCOL_HISTORY_GAPS ||
-	    governance_seat_count(client_governance(c)) != 1 ||
-	    !backup_lacks_withdrawal(t))
+	if (b->proposal != 0 || b->closed || !backup_lacks_withdrawal(t))
 		return false;
 	err_set(&t->problem, ERR_NOT_READY,
 		"not signed: waiting for \"backup rotate\" to save and copy "
@@ -107,4 +118,29 @@ bool release_awaits_backup(struct chain_task *t)
 		t->objects = true;
 	}
 	return true;
+}
+
+bool backup_wait_problem(const struct bridge_chain *c, struct err_text *text)
+{
+	if (!client_is_open(c) || !client_is_main(c) ||
+	    client_state(c)->closing || mainchain_seat(c->main) == UINT32_MAX)
+		return false;
+
+	const struct governance *g = client_governance(c);
+	const uint64_t saved = last_payable(c);
+
+	for (uint32_t n = governance_withdrawal_count(g); n > saved; n--) {
+		const struct chain_withdrawal *x = governance_withdrawal(g, n);
+
+		if (x->state != WITHDRAWAL_LEAVING &&
+		    x->state != WITHDRAWAL_RETURNED)
+			continue;
+		err_set(text, ERR_NOT_READY,
+			"withdrawals are not paid until they are in a backup "
+			"and its copy; run \"backup rotate\" as the node's "
+			"user, or delete backup-state.json if you no longer "
+			"use that command");
+		return true;
+	}
+	return false;
 }

@@ -5,7 +5,9 @@
 
 #include <stdbool.h>
 
+struct bridge_chain;
 struct chain_task;
+struct err_text;
 struct mainchain;
 
 /* Whether `backup rotate` saves this node's chain key, but its last backup or
@@ -15,5 +17,8 @@ bool backup_lacks_key(const struct mainchain *m);
  * the stake that it releases. Sets the task's problem, and after an hour its
  * objection. SPEC authority 4.1. */
 bool release_awaits_backup(struct chain_task *t);
+/* Whether the backups lack a withdrawal that has reached its round. The problem
+ * outlasts the round's cancellation, because the next round would fail too. */
+bool backup_wait_problem(const struct bridge_chain *c, struct err_text *text);
 
 #endif

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "bridge/backup_wait.h"
 #include "bridge/balances.h"
 #include "bridge/bridge.h"
 #include "bridge/chain_keys.h"
@@ -242,6 +243,9 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 		say_problem(out->problem, c);
 	else
 		show_endpoints(out, c);
+	if (!out->problem[0] && out->vault_equal &&
+	    backup_wait_problem(c, &text))
+		memcpy(out->problem, text.text, ERR_TEXT_BYTES);
 	if (endpoint_check_warning(c, &text))
 		memcpy(out->endpoint_warning, text.text, ERR_TEXT_BYTES);
 	show_safeguards(out, c);

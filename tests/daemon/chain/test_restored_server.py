@@ -93,10 +93,15 @@ def rotate(net: Network, folder: Path, copy: str = "exit 0", code: int = 0) -> s
     return str(max(folder.glob("backups/*.backup")))
 
 
+def names_backup(row: dict[str, object]) -> bool:
+    return "backup-state.json" in str(row["problem"])
+
+
 def wait_unsaved_round(net: Network) -> None:
     net.move_on(MATURITY_S + 1)
     wait_until("the round waits for a backup", 60, lambda: "backup rotate" in str(
         net.nodes[0].rpc("execution.list")))
+    wait_status(net.nodes[0], "the wait is a problem", names_backup)
 
 
 def test_withdrawal_is_paid_only_after_its_backup(context: Context, tmp_path: Path) -> None:
@@ -129,6 +134,11 @@ def test_withdrawal_without_a_backup_returns(context: Context, tmp_path: Path) -
     net.move_on(MATURITY_S + 1)
     wait_until("the stake has returned", 60, lambda: stake(net) == before)
     expect("the tokens", main.tokens(FRIEND), 0)
+    wait_status(node, "the problem outlasts the round", names_backup)
+    Path(node.folder, "backup-state.json").unlink()
+    wait_status(node, "the problem ends", lambda row: not names_backup(row))
+    withdraw(net, FRIEND)
+    wait_released(net, FRIEND)
 
 
 def test_unknown_withdrawal_stops_releases_until_repaired(context: Context) -> None:
