@@ -94,6 +94,8 @@ def test_guide_operator(context):
             shows = page[max(page.find(f"$ {command}\n"), 0):]
             for there, real in here.items():
                 command = command.replace(there, real)
+            # The nodes share one machine, so each listens only at its own address.
+            command = re.sub(r"'\[::\]:7946'(?= --advertise (\S+))", r"\1", command)
             # An absolute path identifies the test of a leftover process.
             command = command.replace("--data-dir ",
                                       f"--data-dir {context.folder}/")
