@@ -328,7 +328,7 @@ const phrases = {
 	"error.vault_unsafe": "Sie bekämen diese Einzahlung womöglich nicht zurück, daher wurde nichts gesendet. Schicken Sie die technischen Details an Ihre Organisation.",
 	"error.wallet_account": "Ihre Wallet ist gesperrt oder hat die Adresse gewechselt.",
 	"error.wallet_balance": "Ihre Wallet hat zu wenige Token für diese Einzahlung.",
-	"error.wallet_busy": "Ihre Wallet ist mit einer anderen Anfrage beschäftigt.",
+	"error.wallet_busy": "Ihre Wallet ist mit einer anderen Anfrage beschäftigt. Öffnen Sie sie und schließen Sie die Anfrage ab.",
 	"error.wallet_chain": "Ihre Wallet nutzt eine andere Blockchain.",
 	"error.wallet_failed": "Ihre Wallet meldet einen Fehler oder antwortet nicht. Prüfen Sie dort die Verbindung und die letzten Aktivitäten.",
 	"error.wallet_no_gas": "Ihre Wallet hat zu wenige Coins für die Gasgebühr.",
@@ -417,7 +417,7 @@ const phrases = {
 	"outage.offlineWait": "Warten auf die Verbindung. Noch ist nichts bestätigt.",
 
 	"outcome.abandoned": "Die Blockchain wurde geschlossen, bevor das Ergebnis bekannt war. Ob dieser Antrag ausgeführt wurde, ist unbekannt.",
-	"outcome.lost": "Die Blockchain wurde zurückgesetzt und hat diesen Beschluss verloren.",
+	"outcome.lost": "Die Blockchain wurde zurückgesetzt und hat diesen Beschluss verloren. Er ist ohne Wirkung geblieben.",
 
 
 	"passkey.refused": "Der Passkey wurde nicht bestätigt; nichts wurde gesendet. Ist er verloren, melden Sie sich unter „Ich“, „Konto wechseln“ neu an.",
@@ -535,7 +535,7 @@ const phrases = {
 	"proposal.text": "Text",
 	"proposal.yours": "Ihr Antrag",
 
-	"propose.ownRecipient": "Eine Zahlung geht an das Gateway, den Kassenvertrag oder das Safe des Netzwerks selbst.",
+	"propose.ownRecipient": "Eine Zahlung geht an das Gateway, den Kassenvertrag oder das Safe des Netzwerks selbst. Prüfen Sie den Empfänger.",
 	"propose.title": "Neuer Antrag",
 	"propose.deposit": "Beim Einreichen werden {amount} als Pfand gebunden. Das Pfand verfällt, wenn weniger als das halbe Quorum erreicht wird oder ein Veto den Antrag stoppt.",
 	"propose.ends": "Ende der Abstimmung",
@@ -799,8 +799,8 @@ const phrases = {
 	"why.probation": "Sie sind noch nicht lange genug Mitglied, um an einer solchen Abstimmung teilzunehmen.",
 	"why.probationEnd": "Die Wartezeit endet für Anträge und angefochtene Vorgänge ab dem {time}.",
 	"why.recovered_key": "Ihr Schlüssel wurde erst kürzlich wiederhergestellt. An dieser Abstimmung kann nur Ihr früherer Schlüssel teilnehmen.",
-	"why.came_later": "Diese Abstimmung begann, bevor Sie Stimmrecht hatten.",
-	"why.new_key": "Diese Abstimmung begann, bevor Sie Ihren neuen Schlüssel erhielten.",
+	"why.came_later": "Diese Abstimmung begann, bevor Sie Stimmrecht hatten. Bei der nächsten sind Sie dabei.",
+	"why.new_key": "Diese Abstimmung begann, bevor Sie Ihren neuen Schlüssel erhielten. An der nächsten können Sie teilnehmen.",
 
 	"work.community_support": "Hilfe für Mitglieder",
 	"work.documentation": "Dokumentation",

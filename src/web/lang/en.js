@@ -327,7 +327,7 @@ const phrases = {
 	"error.vault_unsafe": "You might not get this deposit back, so nothing was sent. Send the technical details to your organisation.",
 	"error.wallet_account": "Your wallet is locked or has changed its address.",
 	"error.wallet_balance": "Your wallet has too few tokens for this deposit.",
-	"error.wallet_busy": "Your wallet is busy with another request.",
+	"error.wallet_busy": "Your wallet is busy with another request. Open the wallet and finish that request.",
 	"error.wallet_chain": "Your wallet is on another chain.",
 	"error.wallet_failed": "Your wallet reported an error or did not respond. Open it and check its connection and its recent activity.",
 	"error.wallet_no_gas": "Your wallet has too few coins to pay for gas.",
@@ -416,7 +416,7 @@ const phrases = {
 	"outage.offlineWait": "Waiting for the connection to return. Nothing is confirmed yet.",
 
 	"outcome.abandoned": "The chain was closed before the result was known. This proposal may or may not have been carried out.",
-	"outcome.lost": "The blockchain was rolled back and lost this decision.",
+	"outcome.lost": "The blockchain was rolled back and lost this decision. It has had no effect.",
 
 
 	"passkey.refused": "The passkey was not confirmed, so nothing was sent. If it is lost, sign in again under “Me”, “Switch account”.",
@@ -534,7 +534,7 @@ const phrases = {
 	"proposal.text": "Text",
 	"proposal.yours": "Your proposal",
 
-	"propose.ownRecipient": "A payment goes to the network’s own gateway, treasury contract or Safe.",
+	"propose.ownRecipient": "A payment goes to the network’s own gateway, treasury contract or Safe. Check the recipient.",
 	"propose.title": "New proposal",
 	"propose.deposit": "Submitting locks {amount} as a deposit. You lose the deposit if the vote reaches less than half of its quorum or the proposal is vetoed.",
 	"propose.ends": "Voting ends",
@@ -798,8 +798,8 @@ const phrases = {
 	"why.probation": "You joined too recently to take part in this kind of vote.",
 	"why.probationEnd": "The wait ends for proposals, and appealed acts, from {time} onwards.",
 	"why.recovered_key": "Your key was recovered too recently to take part in this kind of vote. Only your previous key can vote here.",
-	"why.came_later": "This vote opened before you had voting power.",
-	"why.new_key": "This vote opened before you got your new key.",
+	"why.came_later": "This vote opened before you had voting power. You can take part in the next one.",
+	"why.new_key": "This vote opened before you got your new key. You can take part in the next one.",
 
 	"work.community_support": "help for members",
 	"work.documentation": "documentation",

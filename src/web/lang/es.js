@@ -328,7 +328,7 @@ const phrases = {
 	"error.vault_unsafe": "Podría no recuperar este depósito, así que no se envió nada. Envíe los detalles técnicos a su organización.",
 	"error.wallet_account": "Su cartera está bloqueada o ha cambiado de dirección.",
 	"error.wallet_balance": "Su cartera no tiene suficientes tokens para este depósito.",
-	"error.wallet_busy": "Su cartera tiene otra solicitud pendiente.",
+	"error.wallet_busy": "Su cartera tiene otra solicitud pendiente. Ábrala y termine esa solicitud.",
 	"error.wallet_chain": "Su cartera está en otra cadena.",
 	"error.wallet_failed": "Su cartera dio un error o no respondió. Revise su conexión y su actividad reciente.",
 	"error.wallet_no_gas": "Su cartera no tiene monedas suficientes para el gas.",
@@ -417,7 +417,7 @@ const phrases = {
 	"outage.offlineWait": "Esperando a que vuelva la conexión. Aún no hay nada confirmado.",
 
 	"outcome.abandoned": "La cadena se cerró antes de conocerse el resultado. No se sabe si esta propuesta se ejecutó.",
-	"outcome.lost": "La cadena retrocedió y perdió esta decisión.",
+	"outcome.lost": "La cadena retrocedió y perdió esta decisión. No ha tenido efecto.",
 
 
 	"passkey.refused": "No se confirmó la llave de acceso y no se envió nada. Si la perdió, entre de nuevo en «Yo», «Cambiar de cuenta».",
@@ -535,7 +535,7 @@ const phrases = {
 	"proposal.text": "Texto",
 	"proposal.yours": "Su propuesta",
 
-	"propose.ownRecipient": "Un pago va a la pasarela, al contrato de la tesorería o al Safe de la propia red.",
+	"propose.ownRecipient": "Un pago va a la pasarela, al contrato de la tesorería o al Safe de la propia red. Revise el destinatario.",
 	"propose.title": "Nueva propuesta",
 	"propose.deposit": "Al presentar la propuesta se retienen {amount} como depósito. Lo pierde si no se alcanza la mitad del cuórum o si la propuesta es vetada.",
 	"propose.ends": "Fin de la votación",
@@ -799,8 +799,8 @@ const phrases = {
 	"why.probation": "Su alta es demasiado reciente para participar en una votación de este tipo.",
 	"why.probationEnd": "La espera termina para las propuestas y los actos recurridos a partir del {time}.",
 	"why.recovered_key": "Su clave se recuperó hace demasiado poco para participar en una votación de este tipo. Aquí solo puede votar su clave anterior.",
-	"why.came_later": "Esta votación se abrió antes de que pudiera votar.",
-	"why.new_key": "Esta votación se abrió antes de que recibiera su clave nueva.",
+	"why.came_later": "Esta votación se abrió antes de que pudiera votar. Podrá participar en la próxima.",
+	"why.new_key": "Esta votación se abrió antes de que recibiera su clave nueva. Podrá participar en la próxima.",
 
 	"work.community_support": "ayuda a miembros",
 	"work.documentation": "documentación",

@@ -328,7 +328,7 @@ const phrases = {
 	"error.vault_unsafe": "Vous pourriez ne pas récupérer ce dépôt : rien n’a été envoyé. Transmettez les détails techniques à votre organisation.",
 	"error.wallet_account": "Votre portefeuille est verrouillé ou a changé d’adresse.",
 	"error.wallet_balance": "Votre portefeuille n’a pas assez de jetons pour ce dépôt.",
-	"error.wallet_busy": "Votre portefeuille traite une autre demande.",
+	"error.wallet_busy": "Votre portefeuille traite une autre demande. Ouvrez-le et terminez cette demande.",
 	"error.wallet_chain": "Votre portefeuille est sur une autre chaîne.",
 	"error.wallet_failed": "Votre portefeuille a signalé une erreur ou ne répond pas. Vérifiez sa connexion et son activité récente.",
 	"error.wallet_no_gas": "Votre portefeuille n’a pas de quoi payer le gaz.",
@@ -417,7 +417,7 @@ const phrases = {
 	"outage.offlineWait": "En attente du retour de la connexion. Rien n’est encore confirmé.",
 
 	"outcome.abandoned": "La chaîne a été fermée avant que le résultat soit connu. On ignore si cette proposition a été exécutée.",
-	"outcome.lost": "La chaîne est revenue en arrière et a perdu cette décision.",
+	"outcome.lost": "La chaîne est revenue en arrière et a perdu cette décision. Celle-ci est restée sans effet.",
 
 
 	"passkey.refused": "La clé d’accès n’a pas été confirmée ; rien n’a été envoyé. Si elle est perdue, reconnectez-vous sous « Moi », « Changer de compte ».",
@@ -535,7 +535,7 @@ const phrases = {
 	"proposal.text": "Texte",
 	"proposal.yours": "Votre proposition",
 
-	"propose.ownRecipient": "Un paiement est destiné à la passerelle, au contrat de la trésorerie ou au Safe du réseau lui-même.",
+	"propose.ownRecipient": "Un paiement est destiné à la passerelle, au contrat de la trésorerie ou au Safe du réseau lui-même. Vérifiez le destinataire.",
 	"propose.title": "Nouvelle proposition",
 	"propose.deposit": "La soumission bloque {amount} en dépôt de garantie. Vous le perdez si la moitié du quorum n’est pas atteinte ou en cas de veto.",
 	"propose.ends": "Fin du scrutin",
@@ -799,8 +799,8 @@ const phrases = {
 	"why.probation": "Votre adhésion est trop récente pour participer à ce type de scrutin.",
 	"why.probationEnd": "L’attente prend fin pour les propositions et les actes contestés à partir du {time}.",
 	"why.recovered_key": "Votre clé a été récupérée trop récemment pour participer à ce type de scrutin. Seule votre clé précédente peut y voter.",
-	"why.came_later": "Ce scrutin s’est ouvert avant que vous puissiez voter.",
-	"why.new_key": "Ce scrutin s’est ouvert avant que vous receviez votre nouvelle clé.",
+	"why.came_later": "Ce scrutin s’est ouvert avant que vous puissiez voter. Vous participerez au prochain.",
+	"why.new_key": "Ce scrutin s’est ouvert avant que vous receviez votre nouvelle clé. Vous pourrez participer au prochain.",
 
 	"work.community_support": "aide aux membres",
 	"work.documentation": "documentation",

@@ -248,6 +248,8 @@ function winnersLine({ election, state }) {
 		"",
 		rich("election.winners", { count, names }),
 		others > 0 && ` ${t("election.others", { count: others })}`,
+		" ",
+		h("small", "", t("tally.unverified")),
 	);
 }
 

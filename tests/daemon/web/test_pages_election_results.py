@@ -166,7 +166,7 @@ def read_charts(app: App) -> None:
 
 def read_elsewhere(app: App, net: Network) -> None:
     app.go("/proposals")
-    app.look("election-list", "Winners: Alder, Birch", "No winner")
+    app.look("election-list", "Winners: Alder, Birch\n(unverified)", "No winner")
     app.lacks("Against")
     app.lacks("Winner: ben")
     app.go("/ballots")

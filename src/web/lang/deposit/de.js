@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "Die Zahlung wurde nicht abgeschlossen. Der Anteil ist zurück auf Ihrem Konto; Sie können ihn abheben, sobald er wieder zählt.",
 	"withdraw.send": "Abheben",
 	"withdraw.sure": "{amount} an {address} auszahlen? Das lässt sich nicht rückgängig machen.",
-	"withdraw.waiting": "Wartet bis {time}.",
+	"withdraw.waiting": "Wartet bis {time}. Danach beginnt die Zahlung automatisch.",
 	"wallet.allow": "Wiederherstellung einschalten",
 	"wallet.balance": "In der Wallet",
 	"wallet.belongs": "Diese Wallet ist mit dem Konto {name} verknüpft.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Blockchain wechseln",
 	"wallet.toVotes": "Zu den Abstimmungen",
 	"wallet.unused": "Dieses Netzwerk nimmt keine Einzahlungen aus einer Wallet an.",
-	"wallet.voting": "Für eine Abstimmung gilt der Anteil, der bei ihrem Beginn zählt.",
+	"wallet.voting": "Für eine Abstimmung gilt der Anteil, der bei ihrem Beginn zählt. Zum Abstimmen brauchen Sie weder Wallet noch Gas.",
 	"wallet.yours": "Ihre Wallet",
 };
 

@@ -52,7 +52,7 @@ export default {
 	"withdraw.returned": "The payment did not complete. The stake is back in your account, and you can withdraw it when it counts again.",
 	"withdraw.send": "Withdraw",
 	"withdraw.sure": "Withdraw {amount} to {address}? This cannot be undone.",
-	"withdraw.waiting": "Waiting until {time}.",
+	"withdraw.waiting": "Waiting until {time}. The payment then starts automatically.",
 	"wallet.allow": "Turn on key recovery",
 	"wallet.balance": "In the wallet",
 	"wallet.belongs": "This wallet is linked to the account {name}.",
@@ -76,6 +76,6 @@ export default {
 	"wallet.switch": "Switch the chain",
 	"wallet.toVotes": "Go to the votes",
 	"wallet.unused": "This network does not accept deposits from a wallet.",
-	"wallet.voting": "A vote uses the stake that counts when it opens.",
+	"wallet.voting": "A vote uses the stake that counts when it opens. You need neither your wallet nor gas to vote.",
 	"wallet.yours": "Your wallet",
 };

@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "El pago no se completó. La participación volvió a su cuenta y podrá retirarla cuando vuelva a contar.",
 	"withdraw.send": "Retirar",
 	"withdraw.sure": "¿Retirar {amount} a {address}? No se puede deshacer.",
-	"withdraw.waiting": "En espera hasta el {time}.",
+	"withdraw.waiting": "En espera hasta el {time}. Después, el pago empieza automáticamente.",
 	"wallet.allow": "Activar la recuperación",
 	"wallet.balance": "En la cartera",
 	"wallet.belongs": "Esta cartera está vinculada a la cuenta {name}.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Cambiar de cadena",
 	"wallet.toVotes": "Ir a las votaciones",
 	"wallet.unused": "Esta red no acepta depósitos desde una cartera.",
-	"wallet.voting": "Cada votación usa la participación que cuenta al abrirse.",
+	"wallet.voting": "Cada votación usa la participación que cuenta al abrirse. Para votar no necesita cartera ni gas.",
 	"wallet.yours": "Su cartera",
 };
 

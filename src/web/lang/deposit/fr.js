@@ -53,7 +53,7 @@ const phrases = {
 	"withdraw.returned": "Le paiement n’a pas abouti. La participation est revenue sur votre compte ; vous pourrez la retirer quand elle comptera de nouveau.",
 	"withdraw.send": "Retirer",
 	"withdraw.sure": "Retirer {amount} vers {address} ? Cette action est irréversible.",
-	"withdraw.waiting": "En attente jusqu’au {time}.",
+	"withdraw.waiting": "En attente jusqu’au {time}. Le paiement démarre ensuite automatiquement.",
 	"wallet.allow": "Activer la récupération",
 	"wallet.balance": "Dans le portefeuille",
 	"wallet.belongs": "Ce portefeuille est lié au compte {name}.",
@@ -77,7 +77,7 @@ const phrases = {
 	"wallet.switch": "Changer de chaîne",
 	"wallet.toVotes": "Aller aux votes",
 	"wallet.unused": "Ce réseau n’accepte pas de dépôts depuis un portefeuille.",
-	"wallet.voting": "Un vote retient la participation qui compte à son ouverture.",
+	"wallet.voting": "Un vote retient la participation qui compte à son ouverture. Voter ne demande ni portefeuille ni gaz.",
 	"wallet.yours": "Votre portefeuille",
 };
 
