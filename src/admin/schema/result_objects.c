@@ -792,7 +792,7 @@ static const struct rpc_field STANDING[] = {
 	 CSV_OMITTED},
 	{"consents[]", "candidacy or absent", UNIT_NONE,
 	 "Consent of each candidate for an office, while it can change; absent "
-	 "unless the request names the proposal",
+	 "unless a request for voter.agenda names the proposal",
 	 CSV_OMITTED},
 	FIELDS_END};
 

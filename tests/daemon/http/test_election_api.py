@@ -163,6 +163,7 @@ def test_election_candidacies(context: Any) -> None:
                        for name in BOARD], [None, *consents])
     expect("the consents on a ballot", api("voter.agenda", account="ana", proposal=number)["votes"][0]["consents"],
            consents)
+    assert "consents" not in api("voter.power", account="ana", proposal=number)["vote"]
     expect("reminders", [name for name in BOARD if "1:nominated" in api.feed(name)], ["dev"])
     api.vote(number, ana="1 3", ben="1", cho="1")
     api.vote(refused, ana="1", ben="1", cho="2", dev="3")
