@@ -69,6 +69,8 @@ function voteAgain(proposal) {
 async function lossNotice(read, lost) {
 	await loadPhrases("status");
 	const [{ proposal, id, title, time_ms }] = lost;
+	// A page that stayed open during a restore still shows the confirmation.
+	for (const each of lost) document.querySelector(`[data-confirms="${id} ${each.time_ms}"]`)?.remove();
 	const isOwn = read.signer === null || lost.some((each) => read.voterOf(each) === read.signer);
 	const element = statusNotice(read.statusOf(lost[0])) || notice("bad");
 	const words = { title: said(title), time: moment(time_ms), count: lost.length };

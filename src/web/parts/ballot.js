@@ -192,11 +192,13 @@ function watch(element, listener) {
  * @param {Element} element @param {() => Promise<void>} check */
 const delayed = (element, check) => staggered(() => element.isConnected && check().catch(markStale), 1000);
 
-/** Returns false while no receipt is available. @param {string} tx @param {Proposal} shown */
+/** Returns the ballot, or null while no receipt is available. @param {string} tx @param {Proposal} shown */
 async function confirmAndKeep(tx, { id, title }) {
 	const proven = await proveAccepted(tx);
-	if (proven) keepBallots(proven.account, castBallots(proven).map((each) => ({ ...each, id, title })));
-	return Boolean(proven);
+	if (!proven) return null;
+	const ballots = castBallots(proven).map((each) => ({ ...each, id, title }));
+	keepBallots(proven.account, ballots);
+	return ballots[0];
 }
 
 /** Shows the member's eligibility and ballot for one proposal. */
@@ -323,14 +325,17 @@ export class Ballot extends HTMLElement {
 
 	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] */
 	async verdict(sent, chosen, member) {
-		if (!(await confirmAndKeep(sent.tx, this.shown)))
+		const kept = await confirmAndKeep(sent.tx, this.shown);
+		if (!kept)
 			return notice("info", t("ballot.unchecked"), action("check", t("again"), () => this.showOutcome(sent, chosen, member)));
 		const title = await this.format.duties?.record(member);
-		return notice(
+		const element = notice(
 			"good",
 			h("strong", "", title ?? t("ballot.recorded")),
 			this.format.describe?.(chosen.marks) || h("p", "", choiceName(chosen.choice, definitionOf(this.shown))),
 		);
+		element.dataset.confirms = `${kept.id} ${kept.time_ms}`;
+		return element;
 	}
 
 	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] @returns {Promise<void>} */

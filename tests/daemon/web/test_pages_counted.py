@@ -34,6 +34,21 @@ def wait_notices(app: App, count: int) -> None:
         "return document.querySelector(args[0]).children.length", LOST) == count)
 
 
+def test_pages_lost_confirmation(context: Context) -> None:
+    club = Club(context)
+    with App(context, club.net) as app:
+        app.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE_CHUNKED_ENCODING")
+        app.sign_in("hal")
+        club.back_up()
+        app.go("/proposal/1")
+        app.vote("Against")
+        app.says("Your vote is recorded")
+        club.restore()
+        app.run("document.dispatchEvent(new Event('visibilitychange'))")
+        wait_notices(app, 1)
+        app.lacks("Your vote is recorded")
+
+
 def test_pages_lost_ballot(context: Context) -> None:
     club = Club(context)
     with App(context, club.net) as app:
