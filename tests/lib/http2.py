@@ -24,6 +24,17 @@ def import_h2():
     return h2
 
 
+@contextlib.contextmanager
+def ignoring_closure():
+    try:
+        yield
+    except CLOSED:
+        # Python 3.13 leaves a socket error in OpenSSL's queue, and then raises it for
+        # another connection. Any failure of set_ciphers clears that queue.
+        with contextlib.suppress(ssl.SSLError):
+            ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).set_ciphers("none")
+
+
 def frame(kind, payload=b"", stream=0, flags=0):
     return len(payload).to_bytes(3, "big") + bytes([kind, flags]) + stream.to_bytes(4, "big") + payload
 
@@ -48,7 +59,7 @@ class Connection:
         self.send()
 
     def send(self, raw=b""):
-        with contextlib.suppress(*CLOSED):
+        with ignoring_closure():
             self.sock.sendall(self.state.data_to_send() + raw)
 
     def head(self, verb, path, headers=()):
@@ -71,7 +82,7 @@ class Connection:
 
     def receive(self):
         data, events = b"", self.h2.events
-        with contextlib.suppress(*CLOSED):
+        with ignoring_closure():
             data = self.sock.recv(65536)
         self.is_closed = not data
         for event in self.state.receive_data(data):
@@ -92,7 +103,7 @@ class Connection:
         """Read to the end without responding, and return the error code of the last frame
         if that is GOAWAY. Raw frames may have left `state` out of step."""
         data = b""
-        with contextlib.suppress(*CLOSED):
+        with ignoring_closure():
             while piece := self.sock.recv(65536):
                 data += piece
         return data[-1] if data[-17:-8] == frame(GOAWAY, bytes(8))[:9] else None

@@ -4,6 +4,7 @@ import pytest
 
 from lib import chain_network
 from lib.app import App, open_vote
+from lib.basics import wait_until
 from lib.club import LONG_EPOCH, URL, cooperative
 from lib.decisions import FRIEND, call, passed
 from lib.network import refuses
@@ -57,6 +58,8 @@ def test_treasury_has_the_token_of_a_later_page(context):
         number, = passed(net, ("constitutional", "Pay", [call(chain, chain.treasury, *payment)]))
         chain_network.wait_outcome(net, number)
     shorten_pages(context, net)
+    wait_until("the restarted node reads balances", 60,
+               lambda: node.rpc("treasury.get")["chains"][0]["balances"])
     page = node.rpc("treasury.get")
     assert [row["token"] for row in page["payments"]] == [None]
     assert [row["token"] for row in page["chains"][0]["balances"]] == [None, chain.token, token]
