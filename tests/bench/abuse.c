@@ -17,6 +17,7 @@
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
 
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -445,9 +446,8 @@ static void fund_all(struct day *d, uint32_t account)
 	uint64_t left = SPARE_TOKENS * TOKEN / d->accounts / p.transfer.amount;
 
 	do {
-		do
-			p.transfer.to = key_of(KEY_NEW, d->new_keys++);
-		while (!public_key_is_usable(&p.transfer.to));
+		crypto_core_ed25519_from_uniform(
+			p.transfer.to.b, key_of(KEY_NEW, d->new_keys++).b);
 	} while (send_tx(d, account, p) && --left > 0);
 }
 
