@@ -9,10 +9,18 @@
 #include <fnmatch.h>
 #include <jansson.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #define STATE_BYTES_MAX 65536U
 #define NAME_PATTERN	"*-*-*-*-?????????.backup"
+
+bool backup_has_rotated_name(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+
+	return fnmatch(NAME_PATTERN, slash ? slash + 1 : path, FNM_PERIOD) == 0;
+}
 
 /* Returns an error to end the reading. */
 static enum err take_about(void *out, const struct backup_piece *piece,
@@ -72,7 +80,7 @@ uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
 	if (!dir)
 		return 0;
 	for (struct dirent *f = readdir(dir); f; f = readdir(dir)) {
-		if (fnmatch(NAME_PATTERN, f->d_name, FNM_PERIOD) != 0)
+		if (!backup_has_rotated_name(f->d_name))
 			continue;
 
 		const struct backup_about a = read_about(dir, f->d_name);

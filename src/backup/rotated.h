@@ -9,6 +9,7 @@
 /* In the data directory; see cli/data/backup_state.h. */
 #define BACKUP_STATE_FILE "backup-state.json"
 
+bool backup_has_rotated_name(const char *path);
 /* The greatest height among this node's rotated backups that were made between
  * `after_ms` and now, or 0. Reads only the start of each file. */
 uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,

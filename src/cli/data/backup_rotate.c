@@ -297,10 +297,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
 		json_object_del(r->state, "error");
-		json_put(r->state, "written",
-			 json_pack("{s:o,s:o}", "time_ms",
-				   json_u64(end.time_ms), "withdrawals",
-				   json_u64(end.withdrawals)));
+		json_put(r->state, "written", backup_state_end(&end));
 		json_put(r->state, "chain_key", json_cstring(chain_key));
 		json_put(r->state, "file", json_format("%s/%s", r->dir, name));
 		json_object_set(r->state, "content",

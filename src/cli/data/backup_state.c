@@ -139,6 +139,12 @@ void backup_state_begin_series(const char *data_dir)
 		(void)utimensat(AT_FDCWD, path, NULL, 0);
 }
 
+json_t *backup_state_end(const struct history_end *end)
+{
+	return json_pack("{s:o,s:o}", "time_ms", json_u64(end->time_ms),
+			 "withdrawals", json_u64(end->withdrawals));
+}
+
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text)
 {

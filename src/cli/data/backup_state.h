@@ -17,6 +17,7 @@
 
 #include "backup/rotated.h"
 #include "cli/core/cli.h"
+#include "cli/data/history.h"
 
 /* A value that changes with every transaction, result, register act and file of
  * the site, but not with empty blocks. A backup that begins afterwards has all
@@ -30,6 +31,8 @@ const char *backup_state_skips(const json_t *state, const json_t *content,
  * series is identified by the time of genesis.json, which a restore also sets.
  */
 void backup_state_begin_series(const char *data_dir);
+/* The value of `written` or `saved`. The caller owns it. */
+json_t *backup_state_end(const struct history_end *end);
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text) MUST_USE;
 

@@ -9,6 +9,8 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "cli/core/options.h"
+#include "cli/data/backup_state.h"
+#include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "cli/validator/key_token.h"
@@ -405,6 +407,30 @@ enum err restore_run(struct cli *cli, const struct restore_order *order,
 	return e;
 }
 
+/* Withdrawals wait for `backup rotate` only if its record exists. A new machine
+ * needs that record before the first run, because it can be lost too. */
+static void resume_rotation(const struct cli *cli,
+			    const struct history_end *end)
+{
+	struct config_set *set = site_config(cli->data_dir);
+	const bool was_rotated = backup_has_rotated_name(cli->words[0]) ||
+				 config_get(set)->backup_copy[0];
+	struct err_text text = {""};
+
+	config_free(&set);
+	if (!was_rotated || file_is_there(cli->data_dir, BACKUP_STATE_FILE))
+		return;
+
+	json_t *state = json_pack("{s:o,s:o}", "written", backup_state_end(end),
+				  "saved", backup_state_end(end));
+
+	if (backup_state_save(state, cli->data_dir, &text))
+		cli_note(cli, "warning: the backup was not recorded: %s",
+			 text.text);
+	cli_note(cli, "note: schedule `backup rotate` on this machine too");
+	json_decref(state);
+}
+
 /* --- Output --- */
 
 static bool has_cut_urls(const char *dir, const struct backup_about *about)
@@ -514,6 +540,8 @@ static int cmd_RESTORE(struct cli *cli)
 				&text);
 	if (!e)
 		e = read_key(dir, &node, &text);
+	if (!e && public_key_equal(&node, &b->file->about.node))
+		resume_rotation(cli, &b->history.end);
 	if (!e) {
 		key_token_note(
 			cli,
