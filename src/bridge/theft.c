@@ -95,12 +95,15 @@ static bool forgery_problem(const struct bridge_chain *c, struct err_text *text)
 	static const char *const SUBJECTS[] = {
 		[FORGED_ROTATION] = "a rotation to epoch",
 		[FORGED_CANCELLATION] = "the cancellation of batch",
-		[FORGED_BATCH] = "batch",
 	};
 	const struct forgery *f = &c->theft.forgery;
 
 	if (f->epoch == 0 || !keys_still_count(c, f->epoch))
 		return false;
+	if (f->kind == FORGED_BATCH) {
+		foreign_describe(c, f->number, text);
+		return true;
+	}
 	err_set(text, ERR_CHAIN_CONTRACTS,
 		"the gateway accepted %s %" PRIu64
 		", which this network did not approve: %s",

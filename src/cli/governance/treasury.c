@@ -119,7 +119,8 @@ static void show_foreign(struct cli *cli, const json_t *t)
 	json_t *payments = payments_with_units(t, "foreign");
 
 	if (json_array_size(payments) > 0) {
-		puts("\npaid with stolen keys, without a proposal:");
+		puts("\npaid with stolen keys, or by a decision that was lost "
+		     "in a restore:");
 		SHOW_ROWS(cli, payments, COLUMNS);
 	}
 	json_decref(payments);

@@ -380,6 +380,7 @@ const phrases = {
 	"gateway.handover": "Ab {time} kann ein anderes Netzwerk diese Mittel übernehmen.",
 	"gateway.noDeposits": "Zahlen Sie jetzt keine Token ein: Laut diesem Server wäre eine Einzahlung unsicher.",
 	"gateway.stolen": "Das Gateway hat etwas angenommen, das dieses Netzwerk nicht bewilligt hat. Die Schlüssel der Validatoren könnten gestohlen sein.",
+	"gateway.stolenOrLost": "Das Gateway hat etwas angenommen, das in den Daten dieses Netzwerks fehlt. Entweder ging es bei einer Wiederherstellung verloren, oder die Schlüssel der Validatoren sind gestohlen.",
 
 	"guardians.title": "Vertrauenspersonen",
 	"guardians.changed": "Die Vertrauenspersonen dieses Kontos wurden geändert. Für Anfragen, die vor dem {time} ihre erste Zustimmung erhalten, sind die bisherigen zuständig.",

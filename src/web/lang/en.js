@@ -379,6 +379,7 @@ const phrases = {
 	"gateway.handover": "Another network can take over these funds from {time}.",
 	"gateway.noDeposits": "Do not deposit tokens now: this server reports that a deposit would be unsafe.",
 	"gateway.stolen": "The gateway accepted something that this network did not approve. The validators’ keys may be stolen.",
+	"gateway.stolenOrLost": "The gateway accepted something that is missing from this network’s records. Either a restore lost it, or the validators’ keys are stolen.",
 
 	"guardians.title": "Guardians",
 	"guardians.changed": "The guardians of this account were changed. The previous guardians are in charge of any request that gets its first approval before {time}.",

@@ -380,6 +380,7 @@ const phrases = {
 	"gateway.handover": "Otra red puede tomar el control de estos fondos a partir del {time}.",
 	"gateway.noDeposits": "No deposite tokens ahora: según este servidor, un depósito no sería seguro.",
 	"gateway.stolen": "La pasarela aceptó algo que esta red no aprobó. Puede que hayan robado las claves de los validadores.",
+	"gateway.stolenOrLost": "La pasarela aceptó algo que falta en los registros de esta red. O se perdió en una restauración, o han robado las claves de los validadores.",
 
 	"guardians.title": "Personas de confianza",
 	"guardians.changed": "Las personas de confianza de esta cuenta han cambiado. Las anteriores deciden sobre toda solicitud que reciba su primera aprobación antes del {time}.",

@@ -380,6 +380,7 @@ const phrases = {
 	"gateway.handover": "Un autre réseau peut reprendre ces fonds à partir du {time}.",
 	"gateway.noDeposits": "Ne déposez pas de jetons maintenant : selon ce serveur, un dépôt ne serait pas sûr.",
 	"gateway.stolen": "La passerelle a accepté une opération que ce réseau n’a pas approuvée. Les clés des validateurs ont peut-être été volées.",
+	"gateway.stolenOrLost": "La passerelle a accepté une opération absente des données de ce réseau. Soit une restauration l’a perdue, soit les clés des validateurs ont été volées.",
 
 	"guardians.title": "Personnes de confiance",
 	"guardians.changed": "Les personnes de confiance de ce compte ont changé. Les précédentes décident de toute demande qui reçoit sa première approbation avant le {time}.",

@@ -32,7 +32,8 @@
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
  *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
-/** @typedef {Row & {description: string, actions: Action[], actions_layout: string, tally: Tally,
+/** @typedef {Row & {description: string, submitted_ms: string,
+ *	actions: Action[], actions_layout: string, tally: Tally,
  *	candidate_names?: Record<string, Maybe>,
  *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string, repeated_in?: number,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,

@@ -58,6 +58,8 @@ export const session = {
 	wasHealthy: false,
 	/** After a recent restore of the server: the start of the lost period. @type {string | undefined} */
 	lostFrom: undefined,
+	/** Whether the server was ever restored. */
+	wasRestored: false,
 };
 
 /** The network's identity, which is known even if a members-only site refuses this device. */
@@ -159,6 +161,7 @@ async function start(streamed) {
 	remember("network", client.genesisHash);
 	session.oneVoteEach = !uses().tokens;
 	session.voters = status.voters;
+	session.wasRestored = Boolean(status.restored_ms);
 	if (client.now() < Number(status.restored_ms) + RESTORE_NOTICE_MS) session.lostFrom = status.lost_from_ms;
 	const pending = `pending/${client.genesisHash}/`;
 	client.journal = {

@@ -109,7 +109,7 @@ async function foreignCard(chains) {
 		payments.length > 0 &&
 		card(
 			"foreign",
-			t("treasury.foreign"),
+			session.wasRestored ? t("treasury.foreignOrLost") : t("treasury.foreign"),
 			payments.map(({ chain, token, to, amount, tx }) =>
 				h(
 					"div",

@@ -3,7 +3,7 @@
 import { chainName } from "../lib/chain-name.js";
 import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
-import { ask, askRows } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { notice } from "./basics.js";
@@ -16,7 +16,7 @@ export const chainStatuses = (params = {}) => ask("chain.status", params).catch(
 /** @param {ChainStatus | undefined} status */
 export const chainNotices = (status) =>
 	status && [
-		status.keys_stolen && notice("bad", t("gateway.stolen")),
+		status.keys_stolen && notice("bad", session.wasRestored ? t("gateway.stolenOrLost") : t("gateway.stolen")),
 		status.frozen_since_ms &&
 			notice(
 				"bad",
@@ -37,11 +37,14 @@ const MAY_HAVE_RUN = "it may have been executed before a restore";
 
 /** The state alone shows neither the gateway's delay nor whether an expired proposal was paid.
  * @param {Proposal} shown */
-export async function outcomeNotice({ proposal, state, actions, reason }) {
+export async function outcomeNotice({ proposal, state, actions, reason, submitted_ms }) {
 	const isForChain = possibleActions({ actions }).some(isOnChain);
 	if (!["expired", "queued"].includes(state) || !isForChain) return null;
 	if (reason === MAY_HAVE_RUN) return notice("warn", t("outcome.restored"));
 	const [batch] = await askRows("execution.list", "executions", { proposal }).catch(() => []);
+	const isFromBackup = state === "queued" && !batch && Number(submitted_ms) <= Number(session.lostFrom);
+	if (isFromBackup && (await chainStatuses()).some((status) => status.keys_stolen))
+		return notice("warn", t("outcome.restored"));
 	const until = batch?.relay?.held_until_ms;
 	if (state === "queued") return until && notice("warn", t("outcome.delayed", { time: moment(until) }));
 	return ["abandoned", "cancelled", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));

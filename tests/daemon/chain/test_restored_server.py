@@ -83,6 +83,7 @@ def test_withdrawal_and_deposit_count_once(context: Context) -> None:
     withdraw(net, OTHER)
     wait_released(net, OTHER)
     expect("the first withdrawal", main.tokens(FRIEND), 20 * COIN)
+    wait_status(node, "the alarm names the restore", lambda row: "restore" in row["problem"])
 
 
 def rotate(net: Network, folder: Path, copy: str = "exit 0", code: int = 0) -> str:
@@ -118,6 +119,19 @@ def test_withdrawal_is_paid_only_after_its_backup(context: Context, tmp_path: Pa
         wait_status(node, "the vault matches", lambda row: (
             row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
         expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
+
+
+def test_new_machine_waits_for_its_first_backup(context: Context, tmp_path: Path) -> None:
+    net, node, main = verified_network(context, MATURITY)
+    withdraw(net, FRIEND)
+    backup = rotate(net, tmp_path)
+    Path(node.folder, "backup-state.json").unlink()
+    restore(net, backup)
+    wait_released(net, FRIEND)
+    withdraw(net, OTHER)
+    wait_unsaved_round(net)
+    rotate(net, tmp_path)
+    wait_final(net, "the stake is released", lambda: main.tokens(OTHER) > 0)
 
 
 def test_withdrawal_without_a_backup_returns(context: Context, tmp_path: Path) -> None:

@@ -112,6 +112,7 @@ const phrases = {
 	"treasury.address": "Adresse:",
 	"treasury.deposits": "Pfand für Anträge",
 	"treasury.foreign": "Mit gestohlenen Schlüsseln ohne Antrag gezahlt",
+	"treasury.foreignOrLost": "Durch einen bei einer Wiederherstellung verlorenen Beschluss oder mit gestohlenen Schlüsseln gezahlt",
 	"treasury.foreignUnknown": "Dieser Server kann gerade nicht melden, ob mit gestohlenen Schlüsseln gezahlt wurde. Versuchen Sie es später.",
 	"treasury.kept": "An die Kasse verfallen",
 	"treasury.locked": "Derzeit gebunden",

@@ -110,6 +110,7 @@ const phrases = {
 	"treasury.address": "Address:",
 	"treasury.deposits": "Deposits for proposals",
 	"treasury.foreign": "Paid with stolen keys, without a proposal",
+	"treasury.foreignOrLost": "Paid by a decision that was lost in a restore, or with stolen keys",
 	"treasury.foreignUnknown": "This server cannot report whether payments were made with stolen keys. Try again later.",
 	"treasury.kept": "Forfeited to the treasury",
 	"treasury.locked": "Currently locked",

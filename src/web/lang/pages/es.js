@@ -112,6 +112,7 @@ const phrases = {
 	"treasury.address": "Dirección:",
 	"treasury.deposits": "Depósitos de propuestas",
 	"treasury.foreign": "Pagado con claves robadas, sin propuesta",
+	"treasury.foreignOrLost": "Pagado por una decisión perdida en una restauración, o con claves robadas",
 	"treasury.foreignUnknown": "Este servidor no puede indicar si hubo pagos con claves robadas. Pruebe más tarde.",
 	"treasury.kept": "Perdidos a favor de la tesorería",
 	"treasury.locked": "Retenidos ahora",

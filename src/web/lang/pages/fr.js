@@ -112,6 +112,7 @@ const phrases = {
 	"treasury.address": "Adresse :",
 	"treasury.deposits": "Dépôts des propositions",
 	"treasury.foreign": "Payé avec des clés volées, sans proposition",
+	"treasury.foreignOrLost": "Payé par une décision perdue lors d’une restauration, ou avec des clés volées",
 	"treasury.foreignUnknown": "Ce serveur ne peut pas indiquer si des paiements ont été faits avec des clés volées. Réessayez plus tard.",
 	"treasury.kept": "Acquis à la trésorerie",
 	"treasury.locked": "Bloqués actuellement",
