@@ -203,6 +203,8 @@ static void apply_tx(struct apply *a, struct tx_place place)
 
 		o->id = tx.id;
 		o->refused = e;
+		o->is_within_validity =
+			tx.valid_until_ms >= a->applied->time_ms;
 	}
 }
 

@@ -969,10 +969,18 @@ void txpool_stale(struct txpool *pool, uint64_t before_ms, uint64_t now_ms,
 }
 
 /* Whether no later block can apply a transaction that a finalised state refuses
- * for this reason. A replaced key can be restored, except an invitation's. */
-static bool is_permanent(const struct pooled *p, enum err e)
+ * for this reason. A replaced key can be restored, except an invitation's.
+ * After a restore, a ballot counts as expired only while it would replace
+ * another. */
+static bool is_permanent(const struct pooled *p,
+			 const struct txpool_outcome *outcome)
 {
-	return e == ERR_REPLAY || e == ERR_EXPIRED ||
+	const enum err e = outcome->refused;
+
+	if (e == ERR_EXPIRED)
+		return !outcome->is_within_validity ||
+		       p->tx.payload.kind != PAYLOAD_VOTE;
+	return e == ERR_REPLAY ||
 	       (e == ERR_KEY_REPLACED && p->tx.payload.kind == PAYLOAD_ACCEPT);
 }
 
@@ -1021,9 +1029,9 @@ void txpool_decided(struct txpool *pool, const struct txpool_outcome *outcome)
 	HASH_FIND(hh, pool->by_id, &outcome->id, sizeof(outcome->id), p);
 	if (!p)
 		return;
-	/* A block that skips the transaction consumes only one copy. */
-	if (outcome->refused != ERR_OK && !is_permanent(p, outcome->refused) &&
-	    p->way.copies > 1)
+	/* Even a single copy can return, because a leader may list its batch
+	 * again. */
+	if (outcome->refused != ERR_OK && !is_permanent(p, outcome))
 		txpool_give_up(pool, outcome);
 	else
 		decide(pool, p, outcome);
@@ -1056,7 +1064,7 @@ bool txpool_drop_if_used(struct txpool *pool, const struct hash *id)
 	}
 	if (!is_used(outcome.refused))
 		return false;
-	if (p->way.copies > 0 && !is_permanent(p, outcome.refused))
+	if (p->way.copies > 0 && !is_permanent(p, &outcome))
 		outcome.refused = set_unknown(&text, outcome.refused);
 	waiters = p->waiters;
 	p->waiters = NULL;

@@ -792,6 +792,38 @@ static void an_outdated_declaration_is_refused_despite_copies(void **state)
 	assert_answer(f, 1, ERR_NOT_LEVEL);
 }
 
+static void
+a_skipped_ballot_is_unknown_if_a_later_block_can_apply_it(void **state)
+{
+	static const struct {
+		enum err skipped, reported;
+		bool is_within_validity;
+	} CASES[] = {{ERR_KEY_REPLACED, ERR_TIMEOUT, true},
+		     {ERR_EXPIRED, ERR_TIMEOUT, true},
+		     {ERR_EXPIRED, ERR_EXPIRED, false},
+		     {ERR_REPLAY, ERR_REPLAY, true}};
+	static const struct ballot BALLOT = {.proposal = 1,
+					     .choice = CHOICE_FOR};
+	const struct payload vote = {PAYLOAD_VOTE,
+				     .vote = {.ballots = &BALLOT, .count = 1}};
+	struct fixture *f = *state;
+
+	start(f, 0, 0);
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
+		struct txpool_outcome skip = {
+			.refused = CASES[i].skipped,
+			.is_within_validity = CASES[i].is_within_validity};
+
+		submit(f, i + 1, (struct want){.nonce = i, .payload = &vote},
+		       NULL);
+		settle(f);
+		skip.id = txpool_peek(f->pool)->id;
+		txpool_pop(f->pool, 1, 0);
+		txpool_decided(f->pool, &skip);
+		assert_answer(f, i + 1, CASES[i].reported);
+	}
+}
+
 /* An amendment of a little more than 16,000 bytes. */
 static struct want large(uint64_t nonce)
 {
@@ -929,6 +961,8 @@ TEST_SUITE(test_txpool)
 		POOL_TEST(a_used_nonce_is_answered_without_sealing),
 		POOL_TEST(a_forwarded_transaction_ends_when_its_nonce_is_used),
 		POOL_TEST(an_outdated_declaration_is_refused_despite_copies),
+		POOL_TEST(
+			a_skipped_ballot_is_unknown_if_a_later_block_can_apply_it),
 		POOL_TEST(deferred_tickets_are_answered_in_slices),
 		POOL_TEST(pending_bytes_count_towards_the_budget),
 		POOL_TEST(pending_withdrawals_count_with_their_surcharge),
