@@ -978,8 +978,7 @@ static bool is_permanent(const struct pooled *p,
 	const enum err e = outcome->refused;
 
 	if (e == ERR_EXPIRED)
-		return !outcome->is_within_validity ||
-		       p->tx.payload.kind != PAYLOAD_VOTE;
+		return !outcome->is_within_validity;
 	return e == ERR_REPLAY ||
 	       (e == ERR_KEY_REPLACED && p->tx.payload.kind == PAYLOAD_ACCEPT);
 }
