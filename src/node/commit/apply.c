@@ -203,8 +203,8 @@ static void apply_tx(struct apply *a, struct tx_place place)
 
 		o->id = tx.id;
 		o->refused = e;
-		o->is_within_validity =
-			tx.valid_until_ms >= a->applied->time_ms;
+		o->is_unexpired_vote = tx.payload.kind == PAYLOAD_VOTE &&
+				       tx.valid_until_ms >= a->applied->time_ms;
 	}
 }
 

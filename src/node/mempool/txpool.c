@@ -978,7 +978,7 @@ static bool is_permanent(const struct pooled *p,
 	const enum err e = outcome->refused;
 
 	if (e == ERR_EXPIRED)
-		return !outcome->is_within_validity;
+		return !outcome->is_unexpired_vote;
 	return e == ERR_REPLAY ||
 	       (e == ERR_KEY_REPLACED && p->tx.payload.kind == PAYLOAD_ACCEPT);
 }

@@ -35,8 +35,8 @@ struct txpool_outcome {
 	uint32_t proposal;
 	/* Its encoding or a signature is invalid, whatever the state. */
 	bool is_invalid;
-	/* A block skipped it before its expiry time. */
-	bool is_within_validity;
+	/* It is a vote that a block skipped before its expiry time. */
+	bool is_unexpired_vote;
 };
 
 /* An observer's forwarding of one transaction. */

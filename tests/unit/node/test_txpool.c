@@ -797,7 +797,7 @@ a_skipped_ballot_is_unknown_if_a_later_block_can_apply_it(void **state)
 {
 	static const struct {
 		enum err skipped, reported;
-		bool is_within_validity;
+		bool is_unexpired_vote;
 	} CASES[] = {{ERR_KEY_REPLACED, ERR_TIMEOUT, true},
 		     {ERR_EXPIRED, ERR_TIMEOUT, true},
 		     {ERR_EXPIRED, ERR_EXPIRED, false},
@@ -812,7 +812,7 @@ a_skipped_ballot_is_unknown_if_a_later_block_can_apply_it(void **state)
 	for (size_t i = 0; i < sizeof(CASES) / sizeof(*CASES); i++) {
 		struct txpool_outcome skip = {
 			.refused = CASES[i].skipped,
-			.is_within_validity = CASES[i].is_within_validity};
+			.is_unexpired_vote = CASES[i].is_unexpired_vote};
 
 		submit(f, i + 1, (struct want){.nonce = i, .payload = &vote},
 		       NULL);
