@@ -103,17 +103,23 @@ def test_a_screening_reads_old_balances(context):
     with token_chain(context) as chain, contextlib.closing(RpcProxy(chain.url)) as proxy:
         proxy.lie = rollup = Rollup()
         token = Token(chain, "NoVotesToken", 6)
-        ada, ben = token.fund(Wallet("ada"), 300), Wallet("ben")
+        sellers = [token.fund(Wallet(f"ada{n}"), 300) for n in range(4)]
+        buyers = [Wallet(f"ben{n}") for n in range(4)]
         chain.finalise()
         net = start_network(context, token, url=proxy.url, params=["epoch.length_ms=86400000"])
         node = net.nodes[0]
         wait_until("a reading", 60, lambda: node.rpc("power.get")["reading"])
-        token.transfer(ada, ben, 300)
+        for seller, buyer in zip(sellers, buyers, strict=True):
+            token.transfer(seller, buyer, 300)
         limit_calls(node)
         with Flood(context.build, node, count=1500, rate=500):
             wait_until("the allowance is spent", 120, lambda: rollup.screens)
-            for holder, tokens in (ada, 300), (ben, 0):
-                expect("the power", Holder(node, holder, holder.sign).attest(node.rpc, 0)["power"],
-                       str(tokens * MICRO))
+            for holders, tokens in (sellers, 300), (buyers, 0):
+                # The allowance refills, so a holder may also be read directly.
+                for holder in holders:
+                    power = Holder(node, holder, holder.sign).attest(node.rpc, 0)["power"]
+                    expect("the power", power, str(tokens * MICRO))
+                    if rollup.has_screened(holder):
+                        break
                 expect("it was screened", rollup.has_screened(holder), True)
         assert metrics(node)["power_calls_total"] - 3 * len(rollup.screens) < ALLOWANCE + 200
