@@ -11,7 +11,6 @@
 #include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
-#include "crypto/chain_keystore.h"
 #include "storage/signlog.h"
 
 #include <dirent.h>
@@ -262,20 +261,6 @@ static void save_state(const struct rotation *r)
 			 text.text);
 }
 
-/* The address of the chain key that the next backup contains, or "". */
-static void read_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
-			   const struct cli *cli)
-{
-	char keys[FILE_PATH_BYTES];
-	struct key_info info;
-
-	out[0] = '\0';
-	if (cli_flag(cli, "with-keys") &&
-	    !file_path(keys, cli->data_dir, "keys") &&
-	    !keystore_info_evm(&info, keys, CHAIN_KEY_NAME, NULL))
-		evm_address_format(out, &info.address);
-}
-
 static int write_backup(struct rotation *r, json_t *content)
 {
 	const uint64_t began_ms = clock_mono_ms();
@@ -291,7 +276,8 @@ static int write_backup(struct rotation *r, json_t *content)
 	if (file_path(path, r->cli->words[0], name))
 		return cli_fail_code(r->cli, ERR_IO, "path too long");
 	json_put(r->state, "started_ms", json_u64(clock_wall_ms()));
-	read_chain_key(chain_key, r->cli);
+	backup_state_chain_key(chain_key, r->cli->data_dir,
+			       cli_flag(r->cli, "with-keys"));
 	code = backup_create(r->cli, path, &result, &end, &error);
 	if (code) {
 		json_put(r->state, "error", json_cstring(error.message));

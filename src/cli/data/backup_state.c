@@ -3,6 +3,8 @@
 #include "backup/secrets.h"
 #include "base/clock.h"
 #include "cli/core/retry.h"
+#include "cli/setup/data_dir.h"
+#include "cli/setup/setup.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -156,4 +158,36 @@ enum err backup_state_save(const json_t *state, const char *data_dir,
 		e = file_replace(path, data, strlen(data), 0640, text);
 	free(data);
 	return e;
+}
+
+void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
+			    const char *data_dir, bool with_keys)
+{
+	char keys[FILE_PATH_BYTES];
+	struct key_info info;
+
+	out[0] = '\0';
+	if (with_keys && !file_path(keys, data_dir, "keys") &&
+	    !keystore_info_evm(&info, keys, CHAIN_KEY_NAME, NULL))
+		evm_address_format(out, &info.address);
+}
+
+void backup_state_resume(const struct cli *cli, const struct history_end *end,
+			 bool with_keys)
+{
+	char chain_key[EVM_ADDRESS_TEXT_BYTES];
+	struct err_text text = {""};
+
+	if (file_is_there(cli->data_dir, BACKUP_STATE_FILE))
+		return;
+	backup_state_chain_key(chain_key, cli->data_dir, with_keys);
+
+	json_t *state = json_pack(
+		"{s:o,s:o,s:s}", "written", backup_state_end(end), "saved",
+		backup_state_end(end), "chain_key", chain_key);
+
+	if (backup_state_save(state, cli->data_dir, &text))
+		cli_note(cli, "warning: the backup was not recorded: %s",
+			 text.text);
+	json_decref(state);
 }

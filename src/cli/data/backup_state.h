@@ -18,6 +18,7 @@
 #include "backup/rotated.h"
 #include "cli/core/cli.h"
 #include "cli/data/history.h"
+#include "crypto/chain_keystore.h"
 
 /* A value that changes with every transaction, result, register act and file of
  * the site, but not with empty blocks. A backup that begins afterwards has all
@@ -35,5 +36,13 @@ void backup_state_begin_series(const char *data_dir);
 json_t *backup_state_end(const struct history_end *end);
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text) MUST_USE;
+/* The address of the chain key in a backup of the directory, or "". */
+void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],
+			    const char *data_dir, bool with_keys);
+/* Create a missing record from a restored backup. Withdrawals and new chain
+ * keys wait for backups only if it exists, and a new machine can be lost too.
+ */
+void backup_state_resume(const struct cli *cli, const struct history_end *end,
+			 bool with_keys);
 
 #endif

@@ -407,28 +407,25 @@ enum err restore_run(struct cli *cli, const struct restore_order *order,
 	return e;
 }
 
-/* Withdrawals wait for `backup rotate` only if its record exists. A new machine
- * needs that record before the first run, because it can be lost too. */
 static void resume_rotation(const struct cli *cli,
-			    const struct history_end *end)
+			    const struct checked_backup *b)
 {
-	struct config_set *set = site_config(cli->data_dir);
-	const bool was_rotated = backup_has_rotated_name(cli->words[0]) ||
-				 config_get(set)->backup_copy[0];
-	struct err_text text = {""};
-
-	config_free(&set);
-	if (!was_rotated || file_is_there(cli->data_dir, BACKUP_STATE_FILE))
+	if (file_is_there(cli->data_dir, BACKUP_STATE_FILE))
 		return;
 
-	json_t *state = json_pack("{s:o,s:o}", "written", backup_state_end(end),
-				  "saved", backup_state_end(end));
+	struct config_set *set = site_config(cli->data_dir);
 
-	if (backup_state_save(state, cli->data_dir, &text))
-		cli_note(cli, "warning: the backup was not recorded: %s",
-			 text.text);
-	cli_note(cli, "note: schedule `backup rotate` on this machine too");
-	json_decref(state);
+	if (backup_has_rotated_name(cli->words[0]) ||
+	    config_get(set)->backup_copy[0]) {
+		backup_state_resume(cli, &b->history.end, b->secrets.size > 0);
+		cli_note(cli,
+			 "note: schedule `backup rotate` on this machine too");
+	} else if (config_get(set)->main_chain_count > 0) {
+		cli_note(cli, "note: on the only validator, run `backup "
+			      "rotate` before the start, so that withdrawals "
+			      "wait for their backup");
+	}
+	config_free(&set);
 }
 
 /* --- Output --- */
@@ -541,7 +538,7 @@ static int cmd_RESTORE(struct cli *cli)
 	if (!e)
 		e = read_key(dir, &node, &text);
 	if (!e && public_key_equal(&node, &b->file->about.node))
-		resume_rotation(cli, &b->history.end);
+		resume_rotation(cli, b);
 	if (!e) {
 		key_token_note(
 			cli,

@@ -4,6 +4,7 @@
 #include "backup/secrets.h"
 #include "backup/unpack.h"
 #include "cli/core/input.h"
+#include "cli/data/backup_state.h"
 #include "cli/data/restore.h"
 #include "cli/setup/data_dir.h"
 #include "cli/validator/key_recall.h"
@@ -121,6 +122,7 @@ static enum err install(struct server *s, const struct sources *in,
 	if (e)
 		return e;
 	s->is_restored = true;
+	backup_state_resume(s->cli, &order.ledger->history.end, true);
 	add_finding_warning(s->steps, "restore",
 			    "restored up to block %" PRIu64
 			    " from the %s backup of %s; later ballots are "

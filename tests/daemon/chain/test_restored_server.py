@@ -1,6 +1,7 @@
 """The only validator is restored from a backup that is older than its last messages to the gateway.
 Skipped without anvil."""
 
+import json
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -226,6 +227,11 @@ def test_new_chain_key_waits_for_the_backup(context: Context, tmp_path: Path) ->
     backup = ("backup", "rotate", str(tmp_path / "backups"), "--with-keys",
               "--passphrase-file", str(passphrase))
     cli(*backup)
+    record = Path(node.folder, "backup-state.json")
+    at(net, tmp_path / "new")("restore", str(max(tmp_path.glob("backups/*.backup"))), *backup[-2:])
+    expect("the key that a new machine records",
+           json.loads((tmp_path / "new" / record.name).read_text())["chain_key"],
+           json.loads(record.read_text())["chain_key"])
     cli("--keys", f"{node.folder}/keys", "key", "rotate", "chain")
     wait_until("the link waits", 60, lambda: "linked after the next backup" in node.log())
     decide(net, [pay(main, FRIEND, 5)])

@@ -389,6 +389,7 @@ def test_restore_without_the_logo(context):
     steps = new("setup", "localhost", "--restore", backup, "--ledger", site.home / "ledger",
                 "--yes").data["steps"]
     assert [row["name"] for row in steps[:3]] == ["restore", "logo", "network"]
+    assert "saved" in json.loads((new.folder / "backup-state.json").read_text())
 
 
 def test_alerts_reach_the_administrator(context):
