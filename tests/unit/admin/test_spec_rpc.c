@@ -205,12 +205,14 @@ static void check(const char *of, const struct rpc_field *fields,
  * tested in test_cooperative_output.py, test_retired.py,
  * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
  * test_vault_checks.py, test_bindings.py, test_election_api.py,
- * test_calls.py, test_roles.py, test_remedies.py, test_freeze.py and
- * test_client_differences.py. */
+ * test_calls.py, test_roles.py, test_remedies.py, test_freeze.py,
+ * test_meeting_commands.py and test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
 		"waits_for_slot",
+		"advisory",
+		"consents[]",
 		"overridden_types[]",
 		"probation_end_ms",
 		"departure",

@@ -264,7 +264,7 @@ static void check_column(enum cli_command_id command, const char *path)
 }
 
 /* Check the fields below `prefix`, which are at `above` in a row. Nested lists
- * have no fixed width, and no list requests `tally`. */
+ * have no fixed width, and no list requests `tally` or `consents`. */
 static void check_columns(enum cli_command_id command,
 			  const struct rpc_field *f, const char *prefix,
 			  const char *above)
@@ -280,7 +280,8 @@ static void check_columns(enum cli_command_id command,
 
 		rest += *rest == '.';
 		if (strchr(rest, '{') || strstr(rest, "[].") ||
-		    strcmp(rest, "tally") == 0)
+		    strcmp(rest, "tally") == 0 ||
+		    strcmp(rest, "consents[]") == 0)
 			continue;
 		snprintf(path, sizeof(path), "%s%s%.*s", above,
 			 *above && *rest ? "." : "", (int)strcspn(rest, "["),
