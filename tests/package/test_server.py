@@ -460,10 +460,9 @@ def test_server_safe(context, providers):
 
         with providers.server("second") as second:
             shutil.copytree(first.path("/root"), second.path("/root"), dirs_exist_ok=True)
-            with guide.section("Recover") as step:
-                step.run(second, "setup", "--yes", "--passphrase-file", "pass", FILE="last")
-                assert second.path(f"{DATA}/keys/chain.key").exists()
-                wait_until("the chain works", 120, lambda: step.run(second, "chain doctor"), 3)
+            second.run(f"bcai-gov setup {DOMAIN} --restore last --yes --passphrase-file pass")
+            assert second.path(f"{DATA}/keys/chain.key").exists()
+            wait_until("the chain works", 120, lambda: second.run("bcai-gov chain doctor"), 3)
             with guide.section("6. Make a first payment") as step:
                 step.run(second, "treasury")
                 step.run(second, "proposal submit", RECIPIENT=FRIEND)
