@@ -146,6 +146,7 @@ static bool take_report(struct payload_chain_report *out,
 	out->block = pb->block;
 	out->amount = pb->amount;
 	out->reason = (struct bytes){pb->reason.data, pb->reason.len};
+	out->releases = (struct bytes){pb->releases.data, pb->releases.len};
 	return take_transaction(out, pb) &&
 	       take_account(&out->account, pb->account) &&
 	       u256_from_minimal(&out->fee,
@@ -233,6 +234,7 @@ static void give_report(Bcai__Tx__ChainReport *pb,
 		pb->account = data_lend(r->account.b, PUBLIC_KEY_BYTES);
 	pb->fee = data_lend(fee.data, fee.size);
 	pb->reason = data_lend(r->reason.data, r->reason.size);
+	pb->releases = data_lend(r->releases.data, r->releases.size);
 }
 
 void codec_give_chain(Bcai__Tx__TxBody *body, union codec_chain_part *part,

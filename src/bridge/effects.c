@@ -6,7 +6,7 @@
 #include "chain/call_result.h"
 #include "chain/values.h"
 #include "chain/views.h"
-#include "governance/bridge/lost_nonces.h"
+#include "governance/bridge/lost_releases.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -81,15 +81,15 @@ static bool of_treasury(struct effect *out, const struct chain_call *call)
 static bool of_vault(struct effect *out, const struct chain_call *call,
 		     const struct evm_address *token)
 {
-	struct reader r;
+	struct stake_release release;
 
-	if (!abi_begin(&r, call->data, "release(address,uint64)"))
+	if (!release_call_read(&release, call->data))
 		return false;
 	out->kind = EFFECT_TOKENS;
 	out->at = *token;
-	word_read_address(&r, &out->who);
-	from_micro(&out->expected, word_read_u64(&r));
-	return reader_done(&r);
+	out->who = release.to;
+	from_micro(&out->expected, release.amount);
+	return true;
 }
 
 static bool of_parameters(struct effect *out, const struct chain_call *call)
@@ -365,25 +365,6 @@ uint64_t effects_released(const json_t *logs, const struct evm_address *vault)
 	for (size_t i = 0; i < json_array_size(logs); i++)
 		released += released_by(json_array_get(logs, i), vault);
 	return released;
-}
-
-void effects_release_digest(struct hash *out, const json_t *logs,
-			    const struct evm_address *vault)
-{
-	*out = (struct hash){{0}};
-	for (size_t i = 0; i < json_array_size(logs); i++) {
-		const json_t *log = json_array_get(logs, i);
-		const json_t *topics = json_object_get(log, "topics");
-		const uint64_t amount = released_by(log, vault);
-		uint8_t word[EVM_WORD_BYTES];
-		struct evm_address to;
-
-		if (amount == 0 || !json_read_data(word, sizeof(word),
-						   json_array_get(topics, 1)))
-			continue;
-		memcpy(to.b, word + sizeof(word) - sizeof(to.b), sizeof(to.b));
-		release_digest_add(out, &to, amount);
-	}
 }
 
 bool effects_settled(struct hash *digest, const json_t *logs,

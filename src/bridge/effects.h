@@ -58,9 +58,6 @@ bool effect_in_logs(struct u256 *value, const struct effect *e,
 
 /* The stake that left this vault by them, in micro-tokens. */
 uint64_t effects_released(const json_t *logs, const struct evm_address *vault);
-/* The digest of those releases, as release_digest_add computes it. */
-void effects_release_digest(struct hash *out, const json_t *logs,
-			    const struct evm_address *vault);
 /* The digest of what this gateway settled under that nonce; false: none of them
  * names it. */
 bool effects_settled(struct hash *digest, const json_t *logs,

@@ -23,6 +23,7 @@
 #include "bridge/lost_deposits.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
+#include "bridge/release_lookup.h"
 #include "bridge/replacements.h"
 #include "bridge/restored.h"
 #include "bridge/theft.h"
@@ -55,18 +56,18 @@ struct sighting {
 	bool is_ours;  /* the chain batch has been identified as the state's */
 	bool nameless; /* its event has no digest, and none is known yet */
 	struct canceller canceller;
-	bool by_certificate;	  /* an event shows that it was so cancelled */
-	bool arrived_in_freeze;	  /* the end of that freeze cancelled it */
-	uint64_t first_block;	  /* of the events that show this */
-	bool cancellation_noted;  /* see is_suspect_cancellation() */
-	bool repetition_noted;	  /* the decision was executed twice */
-	bool replacement_noted;	  /* see is_unnoted_replacement() */
-	uint64_t epoch_max;	  /* the gateway's epoch was at most this */
-	uint64_t index;		  /* of that event, in its block */
-	uint64_t released;	  /* stake, by that chain batch */
-	struct hash releases;	  /* the digest of that stake's releases */
-	uint64_t seen_ms;	  /* time of the day */
-	struct failures failures; /* to get its receipt */
+	bool by_certificate;	 /* an event shows that it was so cancelled */
+	bool arrived_in_freeze;	 /* the end of that freeze cancelled it */
+	uint64_t first_block;	 /* of the events that show this */
+	bool cancellation_noted; /* see is_suspect_cancellation() */
+	bool repetition_noted;	 /* the decision was executed twice */
+	bool replacement_noted;	 /* see is_unnoted_replacement() */
+	uint64_t epoch_max;	 /* the gateway's epoch was at most this */
+	uint64_t index;		 /* of that event, in its block */
+	uint64_t released;	 /* stake, by that chain batch */
+	struct release_lookup releases;	 /* of that stake */
+	uint64_t seen_ms;		 /* time of the day */
+	struct failures failures;	 /* to get its receipt */
 	struct chain_anchor_data anchor; /* its three hashes */
 	bool forged; /* that anchor; it stays here until the gateway drops it */
 	bool complete;
@@ -111,6 +112,7 @@ static void forget(struct bridge_chain *c, struct sighting *s)
 {
 	chain_rpc_forget(c->rpc, s);
 	chain_rpc_forget(c->rpc, &s->canceller);
+	chain_rpc_forget(c->rpc, &s->releases);
 	DL_DELETE(c->sightings, s);
 	free(s);
 }
@@ -514,8 +516,6 @@ static void on_receipt(void *context, enum err e, const json_t *receipt,
 		s->released =
 			effects_released(json_object_get(receipt, "logs"),
 					 &s->client->config->contracts.vault);
-	effects_release_digest(&s->releases, json_object_get(receipt, "logs"),
-			       &s->client->config->contracts.vault);
 	s->again_ms = clock_mono_ms() +
 		      client_interval_ms(s->client, s->since_ms, ASK_AGAIN_MS,
 					 ASK_SELDOM_MS);
@@ -705,8 +705,7 @@ static bool is_event_expected(const struct bridge_chain *c)
 /* Ours has failed then, and what the other released is written off. False: that
  * cannot be said yet. `r` is a copy: the sighting stays what the chain said. */
 static bool mark_foreign(struct payload_chain_report *r,
-			 uint8_t reason[CHAIN_REASON_BYTES],
-			 const struct sighting *s)
+			 uint8_t reason[CHAIN_REASON_BYTES], struct sighting *s)
 {
 	struct bridge_chain *c = s->client;
 	const struct chain_batch *b =
@@ -721,10 +720,9 @@ static bool mark_foreign(struct payload_chain_report *r,
 	}
 	r->amount = s->released;
 	if (r->amount > 0 &&
-	    nonce_may_be_lost(client_governance(c), r->chain, r->number)) {
-		memcpy(r->account.b, s->releases.b, HASH_BYTES);
-		return !restored_defers_release(c, r->number);
-	}
+	    nonce_may_be_lost(client_governance(c), r->chain, r->number))
+		return release_lookup_fill(&s->releases, c, r) &&
+		       !restored_defers_release(c, r->number);
 	return r->amount == 0 ||
 	       mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES;
 }
@@ -956,6 +954,8 @@ bool reports_problem(const struct bridge_chain *c, struct err_text *text)
 		    failures_last(&s->failures,
 				  "a finalised transaction has no receipt",
 				  text))
+			return true;
+		if (release_lookup_problem(&s->releases, text))
 			return true;
 	}
 	if (c->handed >= c->aim ||

@@ -4,6 +4,7 @@ libchain_a_SOURCES =
 libchain_a_SOURCES += src/chain/abi.c src/chain/abi.h
 libchain_a_SOURCES += src/chain/answer.c src/chain/answer.h
 libchain_a_SOURCES += src/chain/artefacts.h
+libchain_a_SOURCES += src/chain/batch_input.c src/chain/batch_input.h
 libchain_a_SOURCES += src/chain/budget.c src/chain/budget.h
 libchain_a_SOURCES += src/chain/contracts.c src/chain/contracts.h
 libchain_a_SOURCES += src/chain/call_result.c src/chain/call_result.h

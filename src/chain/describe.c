@@ -8,6 +8,7 @@
 #include "chain/call_result.h"
 #include "chain/terms.h"
 #include "governance/bridge/chain_names.h"
+#include "governance/bridge/lost_releases.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -433,7 +434,11 @@ const char *chain_own_signature(struct bytes data)
 static bool put_function(struct text *t, struct bytes data)
 {
 	const char *signature = chain_own_signature(data);
+	struct stake_release release;
 
+	/* The owner of the stake is no argument. */
+	if (release_call_read(&release, data))
+		data.size = ABI_SELECTOR_BYTES + 2 * EVM_WORD_BYTES;
 	return signature && put_named(t, signature, data, false);
 }
 

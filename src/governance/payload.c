@@ -98,14 +98,6 @@ static bool reports_foreign_batch(const struct payload *p)
 		 p->chain_report.amount > 0));
 }
 
-static bool reports_lost_release(const struct payload *p)
-{
-	static const struct public_key NONE;
-
-	return reports_foreign_batch(p) &&
-	       !public_key_equal(&p->chain_report.account, &NONE);
-}
-
 static bool attests_binding(const struct payload *p)
 {
 	return p->kind == PAYLOAD_CHAIN_WORD &&
@@ -136,7 +128,8 @@ uint32_t payload_since(const struct payload *p)
 	}
 	if (p->kind == PAYLOAD_CHAIN_SIGN && p->chain_sign.kind == CHAIN_ROTATE)
 		require(&since, PROTOCOL_GATEWAY_ROTATION);
-	if (reports_lost_release(p))
+	if (p->kind == PAYLOAD_CHAIN_REPORT &&
+	    p->chain_report.releases.size > 0)
 		require(&since, PROTOCOL_HISTORY_GAPS);
 	if (reports_foreign_batch(p))
 		require(&since, PROTOCOL_FOREIGN_BATCHES);

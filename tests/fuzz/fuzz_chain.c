@@ -4,6 +4,7 @@
  * hash, so that what stands behind is reached. */
 #include "base/arena.h"
 #include "base/assert.h"
+#include "chain/batch_input.h"
 #include "chain/contracts.h"
 #include "chain/describe.h"
 #include "crypto/key_file.h"
@@ -41,8 +42,12 @@ static void try_words(const uint8_t *data, size_t size)
 {
 	static const struct evm_address TARGET = {{1}};
 	static const struct chain_contracts OURS = {.treasury = {{1}}};
+	uint8_t list[RELEASES_BYTES_MAX];
 	char text[200];
 
+	assert(batch_input_releases(list, (struct bytes){data, size}, &TARGET) %
+		       RELEASE_BYTES ==
+	       0);
 	chain_revert_describe(text, sizeof(text), (struct bytes){data, size});
 	assert(strlen(text) < sizeof(text));
 	chain_call_describe(text, sizeof(text), &TARGET,

@@ -3,6 +3,7 @@
 #include "tests/generator/internal.h"
 
 #include "governance/bridge/lost_nonces.h"
+#include "governance/bridge/lost_releases.h"
 
 #include <string.h>
 
@@ -157,63 +158,37 @@ struct actor *gen_chain_sign(struct generator *gen, struct payload *p)
 
 /* ---- Reports ---- */
 
-/* The number of waiting withdrawals that are due before `x`. */
-static uint32_t count_older(const struct governance *g,
-			    const struct chain_withdrawal *x)
-{
-	uint32_t count = 0;
-
-	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++) {
-		const struct chain_withdrawal *y = governance_withdrawal(g, n);
-
-		count += y->state == WITHDRAWAL_WAITING &&
-			 (y->due_ms < x->due_ms ||
-			  (y->due_ms == x->due_ms && n < x->number));
-	}
-	return count;
-}
-
-/* Whether a round takes `x` once all waiting withdrawals are due. */
-static bool is_in_round(const struct governance *g,
-			const struct chain_withdrawal *x)
-{
-	const uint32_t half = LIMIT_ACTIONS / 2;
-	uint32_t larger = 0;
-
-	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++) {
-		const struct chain_withdrawal *y = governance_withdrawal(g, n);
-
-		larger += y->state == WITHDRAWAL_WAITING &&
-			  (y->amount > x->amount ||
-			   (y->amount == x->amount && n < x->number)) &&
-			  count_older(g, y) >= half;
-	}
-	return count_older(g, x) < half || larger < half;
-}
-
-/* The lost blocks have paid a round under this nonce. A third of these rounds
- * include a withdrawal that the state lacks. */
+/* The lost blocks have paid a round under this nonce. In half of these rounds,
+ * the first withdrawal is lost too, and may exceed its owner's stake. */
 static void report_lost_release(struct generator *gen,
 				struct payload_chain_report *r,
 				struct dice *fate)
 {
-	struct hash digest = {{0}};
+	uint8_t *list = arena_alloc(&gen->arena, RELEASES_BYTES_MAX);
+	struct stake_release release = {.to = {{GEN_LOST_RECIPIENT}}};
+	struct writer w;
 
-	r->amount = 0;
-	for (uint32_t n = 1; n <= governance_withdrawal_count(gen->g); n++) {
+	writer_init(&w, list, RELEASES_BYTES_MAX);
+	if (dice_one_in(fate, 2)) {
+		release.amount = TOKEN << dice_roll(fate, 24);
+		release.owner =
+			gen_founder(gen, dice_roll(fate, GEN_FOUNDERS))->key;
+		releases_add(&w, &release);
+	}
+	r->amount = release.amount;
+	for (uint32_t n = 1; n <= governance_withdrawal_count(gen->g) &&
+			     w.size < RELEASES_BYTES_MAX;
+	     n++) {
 		const struct chain_withdrawal *x =
 			governance_withdrawal(gen->g, n);
 
-		if (x->state != WITHDRAWAL_WAITING || !is_in_round(gen->g, x))
+		if (x->state != WITHDRAWAL_WAITING || n % 3 == 0)
 			continue;
-		release_digest_add(&digest, &x->to, x->amount);
+		release = release_of(gen->g, x);
+		releases_add(&w, &release);
 		r->amount += x->amount;
 	}
-	if (dice_one_in(fate, 3)) {
-		release_digest_add(&digest, &SAFE, TOKEN);
-		r->amount += TOKEN;
-	}
-	memcpy(r->account.b, digest.b, HASH_BYTES);
+	r->releases = (struct bytes){list, w.size};
 }
 
 static bool report_batch(struct generator *gen, struct payload_chain_report *r,

@@ -13,6 +13,9 @@
 /* The first nodes, which remain validators with `live_nodes`. */
 #define GENERATOR_KEPT_NODES 3U
 
+/* The first byte of the recipient of a withdrawal that only lost blocks had. */
+#define GEN_LOST_RECIPIENT 0x10
+
 struct generator_options {
 	uint64_t seed;
 	enum preset preset;

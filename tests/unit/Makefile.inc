@@ -266,6 +266,7 @@ tests_unit_db_suites_LDADD = $(UNIT_LIBS) $(bcai_govd_LDADD)
 # ---- governance
 
 UNIT_GOVERNANCE = \
+	tests/unit/governance/bridge/test_lost_releases.c \
 	tests/unit/governance/bridge/test_mainchain.c \
 	tests/unit/governance/bridge/test_mainchain_anchors.c \
 	tests/unit/governance/bridge/test_mainchain_cancel.c \

@@ -713,6 +713,9 @@ static void put_report(json_t *o, const struct payload_chain_report *r)
 	json_put(o, "stake_account", json_key(&r->account));
 	json_put(o, "fee", json_string(fee));
 	json_put(o, "reason", json_hex(r->reason.data, r->reason.size));
+	if (r->releases.size > 0)
+		json_put(o, "releases",
+			 json_hex(r->releases.data, r->releases.size));
 }
 
 static void put_sign(json_t *o, const struct payload_chain_sign *s)

@@ -2,6 +2,7 @@
 #include "governance/internal.h"
 
 #include "governance/accounts/stake.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/token_text.h"
 
 /* When what is sent now will count. */
@@ -47,6 +48,11 @@ enum err transfer_check(const struct governance *g,
 			       "it has %s, of which %s can be transferred",
 			       token_text(total, stake_held(x)),
 			       token_text(limit, stake_free(x, least)));
+
+	const enum err e = lost_releases_check_transfer(g, ctx->time_ms, text);
+
+	if (e)
+		return e;
 	if (exists && member_is_invitation(g, to))
 		return member_check_joined(g, to, text);
 	if (exists)

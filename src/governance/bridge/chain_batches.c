@@ -7,6 +7,7 @@
 #include "governance/bridge/chain_payouts.h"
 #include "governance/bridge/chain_postponing.h"
 #include "governance/bridge/lost_nonces.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/internal.h"
 #include "governance/proposals/execute.h"
 #include "governance/elections/enact.h"
@@ -707,30 +708,28 @@ static void correct(struct governance *g, const struct governance_context *ctx,
 	}
 }
 
-/* A release that matches no withdrawals is not written off, because its account
- * may still have the stake. The vault then differs, which stops releases.
+/* An amount that no stake covers is not written off, because another account
+ * may have that stake. The vault then differs, which stops releases.
  * A closing chain is the exception, because its last release must proceed. */
 static void conclude_lost_release(struct governance *g,
 				  const struct governance_context *ctx,
 				  struct chain_batch_entry *b,
-				  const struct said *said)
+				  const struct payload_chain_report *r)
 {
-	struct payload_chain_report r = {0};
-	struct hash digest = {{0}};
-
-	if (report_read(&r, (struct bytes){said->bytes, said->size}))
-		memcpy(digest.b, r.account.b, HASH_BYTES);
 	conclude(g, ctx, b);
-	if (!lost_release_match(g, b->b.nonce, &digest) &&
-	    g->chains.main->s.closing) {
-		vault_lose(g, r.amount);
+
+	const uint64_t covered = lost_releases_settle(g, &b->b, r->releases);
+
+	if (g->chains.main->s.closing) {
+		vault_lose(g, r->amount - covered);
 		chain_changed(g, g->chains.main);
 	}
 }
 
 void chain_batch_settle(struct governance *g,
 			const struct governance_context *ctx,
-			struct chain_batch_entry *b)
+			struct chain_batch_entry *b,
+			const struct payload_chain_report *latest)
 {
 	const struct said *said = reports_settled(&g->chains, &b->reports);
 
@@ -753,7 +752,7 @@ void chain_batch_settle(struct governance *g,
 		keep_calls(g, b);
 	settled_from(&b->b.settled, said);
 	if (release_may_be_lost(g, &b->b)) {
-		conclude_lost_release(g, ctx, b, said);
+		conclude_lost_release(g, ctx, b, latest);
 		return;
 	}
 	if (chain_of(g, b->b.chain) == g->chains.main)

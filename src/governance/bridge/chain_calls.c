@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
@@ -96,14 +97,12 @@ static void give_call(struct chain_call *out, struct writer *w,
 
 static void give_release(struct chain_call *out, struct writer *w,
 			 const struct chain_contracts *contracts,
-			 const struct chain_withdrawal *x, uint64_t gas)
+			 struct stake_release release, uint64_t gas)
 {
 	const uint8_t *data = w->data + w->size;
 	size_t size = w->size;
 
-	abi_write_selector(w, "release(address,uint64)");
-	word_write_address(w, &x->to);
-	word_write_u64(w, x->amount);
+	release_call_write(w, &release);
 	*out = (struct chain_call){
 		.target = contracts->vault,
 		.data = {data, w->size - size},
@@ -171,7 +170,8 @@ uint32_t chain_batch_calls(const struct governance *g,
 	writer_init(&w, *memory, LIMIT_ACTIONS * PAY_BYTES);
 	for (uint32_t i = 0; i < b->withdrawal_count; i++)
 		give_release(&out[i], &w, contracts,
-			     governance_withdrawal(g, b->withdrawals[i]),
+			     release_of(g, governance_withdrawal(
+						   g, b->withdrawals[i])),
 			     b->b.pay_gas);
 	assert(!w.bad);
 	return b->withdrawal_count;

@@ -40,6 +40,7 @@ _Static_assert(LIMIT_VALIDATORS <= MARK_BINDING, "the marks are no seats");
 #define DEPOSIT_SHIFTED	  2u /* the vault's sequence differs from its number */
 
 #define WITHDRAWAL_FLAG_UNSENT 128u /* added to the state */
+#define WITHDRAWAL_FLAG_OWNER  64u
 
 /* ---- Parts ---- */
 
@@ -623,6 +624,7 @@ static void write_withdrawal(struct writer *w, const struct chain_withdrawal *x)
 	write_varint(w, x->amount);
 	write_varint(w, x->due_ms);
 	write_u8(w, (uint8_t)(x->state |
+			      (x->names_owner ? WITHDRAWAL_FLAG_OWNER : 0) |
 			      (x->unsent ? WITHDRAWAL_FLAG_UNSENT : 0)));
 	write_varint(w, x->nonce);
 	if (x->claimed > 0)
@@ -649,7 +651,9 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 							 g->chains.leaving);
 	x->due_ms = read_varint(r);
 	state = read_u8(r);
-	x->state = (enum withdrawal_state)(state & ~WITHDRAWAL_FLAG_UNSENT);
+	x->state = (enum withdrawal_state)(
+		state & ~(WITHDRAWAL_FLAG_UNSENT | WITHDRAWAL_FLAG_OWNER));
+	x->names_owner = (state & WITHDRAWAL_FLAG_OWNER) != 0;
 	x->unsent = (state & WITHDRAWAL_FLAG_UNSENT) != 0;
 	x->nonce = read_varint(r);
 	if (reader_left(r) > 0) {
@@ -658,6 +662,7 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 			r->bad = true;
 	}
 	if (!withdrawal_state_name(x->state) ||
+	    (x->names_owner && x->account == NO_ACCOUNT) ||
 	    (x->unsent && x->state != WITHDRAWAL_RELEASED &&
 	     (x->state != WITHDRAWAL_RETURNED || x->nonce > 0)) ||
 	    ((x->unsent || x->claimed > 0) && !g->chains.claims.begun))

@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/internal.h"
 
@@ -94,7 +95,15 @@ static struct bytes report_write(uint8_t out[REPORT_BYTES_MAX],
 	write_bytes(&w, r->address.b, EVM_ADDRESS_BYTES);
 	/* All reports of losses share one subject, and differ in the number. */
 	write_varint(&w, r->kind == SEEN_LOST ? r->number : r->amount);
-	write_bytes(&w, r->account.b, PUBLIC_KEY_BYTES);
+	if (r->releases.size > 0) {
+		struct hash digest;
+
+		hash_bytes(&digest, "bcai-gov/releases/1", r->releases.data,
+			   r->releases.size);
+		write_bytes(&w, digest.b, HASH_BYTES);
+	} else {
+		write_bytes(&w, r->account.b, PUBLIC_KEY_BYTES);
+	}
 	write_bytes(&w, r->fee.b, U256_BYTES);
 	write_blob(&w, r->reason.data, r->reason.size);
 	assert(!w.bad);
@@ -165,11 +174,14 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 		return false;
 	if (!chain_seen_has_transaction(r->kind) && !names_no_transaction(r))
 		return false;
+	if (r->releases.size > 0 &&
+	    (r->kind != SEEN_BATCH ||
+	     !releases_are_valid(r->releases, r->amount)))
+		return false;
 	if (r->kind == SEEN_DEPOSIT)
 		return r->amount > 0 && u256_is_zero(&r->fee);
-	if (r->amount > 0)
-		return r->kind == SEEN_BATCH;
-	return public_key_equal(&r->account, &nobody);
+	return (r->amount == 0 || r->kind == SEEN_BATCH) &&
+	       public_key_equal(&r->account, &nobody);
 }
 
 /* What a report can be of. */
@@ -408,6 +420,6 @@ void chain_report_apply(struct governance *g,
 			chain_batch_of(g, r->chain, r->number);
 
 		reports_put(&b->reports, seat, what);
-		chain_batch_settle(g, ctx, b);
+		chain_batch_settle(g, ctx, b, r);
 	}
 }

@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/accounts/stake.h"
 #include "governance/bridge/lost_nonces.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 #include "governance/token_text.h"
@@ -470,6 +471,20 @@ enum err withdraw_check(const struct governance *g,
 		       : ERR_OK;
 }
 
+uint32_t withdrawal_begin(struct governance *g,
+			  const struct governance_context *ctx,
+			  const struct payload_withdraw *w)
+{
+	struct chain_withdrawal *x =
+		&go_out(g, ctx, ctx->account, &w->to, w->amount)->w;
+
+	g->stake -= w->amount;
+	x->claimed = claim_take(g, ctx->account, w->amount);
+	x->names_owner =
+		governance_protocol(g, ctx->height) >= PROTOCOL_HISTORY_GAPS;
+	return x->number;
+}
+
 void withdraw_apply(struct governance *g, const struct governance_context *ctx,
 		    const struct payload_withdraw *w)
 {
@@ -477,9 +492,7 @@ void withdraw_apply(struct governance *g, const struct governance_context *ctx,
 
 	accounts_set(&g->accounts, ctx->account, ctx->height + 1,
 		     a->power.tokens - w->amount, a->power.reputation);
-	g->stake -= w->amount;
-	go_out(g, ctx, ctx->account, &w->to, w->amount)->w.claimed =
-		claim_take(g, ctx->account, w->amount);
+	withdrawal_begin(g, ctx, w);
 }
 
 /* The withdrawal's stake and claim return to its account. */

@@ -476,9 +476,11 @@ bool chain_batches_do_next_due(struct governance *g, uint64_t time_ms);
 uint64_t chain_batches_next_ms(const struct governance *g);
 void chain_batch_signed(struct governance *g, struct chain_batch_entry *b,
 			enum chain_kind kind);
+/* Only `latest`, which has just been stored, can have completed a quorum. */
 void chain_batch_settle(struct governance *g,
 			const struct governance_context *ctx,
-			struct chain_batch_entry *b);
+			struct chain_batch_entry *b,
+			const struct payload_chain_report *latest);
 /* End an unsettled chain batch of a closing chain, with an unknown result. */
 void chain_batch_abandon(struct governance *g, struct chain_batch_entry *b);
 /* The chain has other members: they sign, and say what they saw, anew. */

@@ -2,7 +2,6 @@
 
 #include "crypto/evm_word.h"
 #include "governance/bridge/chain_postponing.h"
-#include "governance/bridge/withdrawal_rounds.h"
 #include "governance/internal.h"
 
 bool batch_follows_gap(const struct governance *g, const struct chain_batch *b)
@@ -51,19 +50,6 @@ bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b)
 	return e && attempt_may_be_lost(g, chain_of(g, b->chain), &e->p);
 }
 
-void release_digest_add(struct hash *digest, const struct evm_address *to,
-			uint64_t amount)
-{
-	uint8_t data[HASH_BYTES + EVM_ADDRESS_BYTES + sizeof(amount)];
-	struct writer w;
-
-	writer_init(&w, data, sizeof(data));
-	write_bytes(&w, digest->b, HASH_BYTES);
-	write_bytes(&w, to->b, EVM_ADDRESS_BYTES);
-	write_u64(&w, amount);
-	hash_bytes(digest, "bcai-gov/releases/1", data, sizeof(data));
-}
-
 bool lost_nonce_is_unsettled(const struct governance *g)
 {
 	const struct chain_state *main = governance_main_chain(g);
@@ -105,44 +91,4 @@ bool release_may_be_lost(const struct governance *g,
 	       !(main->closing && releases_for_no_account(g, b)) &&
 	       batch_has_taken_nonce(b) &&
 	       nonce_may_be_lost(g, b->chain, b->nonce);
-}
-
-/* Return the length of the run of waiting withdrawals that starts at `first`
- * and has this digest, or 0. */
-static uint32_t find_run(const struct governance *g, uint32_t first,
-			 const struct hash *digest,
-			 uint32_t numbers[LIMIT_ACTIONS])
-{
-	struct hash so_far = {{0}};
-	uint32_t count = 0;
-
-	for (uint32_t n = first;
-	     n <= g->chains.withdrawal_count && count < LIMIT_ACTIONS; n++) {
-		const struct chain_withdrawal *x = governance_withdrawal(g, n);
-
-		if (x->state != WITHDRAWAL_WAITING)
-			continue;
-		numbers[count++] = n;
-		release_digest_add(&so_far, &x->to, x->amount);
-		if (hash_equal(&so_far, digest))
-			return count;
-	}
-	return 0;
-}
-
-bool lost_release_match(struct governance *g, uint64_t nonce,
-			const struct hash *digest)
-{
-	uint32_t numbers[LIMIT_ACTIONS];
-	uint32_t count;
-
-	if (hash_is_zero(digest))
-		return false;
-	count = round_find(g, digest, numbers);
-	for (uint32_t n = 1; n <= g->chains.withdrawal_count && count == 0; n++)
-		if (governance_withdrawal(g, n)->state == WITHDRAWAL_WAITING)
-			count = find_run(g, n, digest, numbers);
-	for (uint32_t i = 0; i < count; i++)
-		withdrawal_was_paid(g, numbers[i], nonce);
-	return count > 0;
 }

@@ -1,5 +1,5 @@
 /* Gateway nonces that the network may have used in blocks that a restore has
- * lost, and the withdrawals that were paid under them. SPEC authority 4.1. */
+ * lost. SPEC authority 4.1. */
 #ifndef BCAI_GOVERNANCE_BRIDGE_LOST_NONCES_H
 #define BCAI_GOVERNANCE_BRIDGE_LOST_NONCES_H
 
@@ -18,9 +18,6 @@ bool batch_proposal_precedes_gap(const struct governance *g,
 				 const struct chain_batch *b);
 /* Whether the chain batch belongs to a proposal that is in doubt. */
 bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b);
-/* Append a release to the digest of a list, which starts as zeros. */
-void release_digest_add(struct hash *digest, const struct evm_address *to,
-			uint64_t amount);
 
 /* ---- Internal to governance ---- */
 
@@ -35,11 +32,5 @@ bool withdrawal_may_be_paid(const struct governance *g,
  * settled chain batch, in lost blocks. */
 bool release_may_be_lost(const struct governance *g,
 			 const struct chain_batch *b);
-/* Record the waiting withdrawals with this digest as paid under the nonce.
- * Returns false if none match. */
-bool lost_release_match(struct governance *g, uint64_t nonce,
-			const struct hash *digest);
-/* Record one waiting withdrawal as paid. Defined in chain_stake.c. */
-void withdrawal_was_paid(struct governance *g, uint32_t number, uint64_t nonce);
 
 #endif

@@ -448,6 +448,7 @@ struct chain_withdrawal {
 	/* It is in no chain batch of the state: it was returned while waiting,
 	 * or released under `nonce` in blocks that a restore has lost. */
 	bool unsent;
+	bool names_owner; /* in its release; since PROTOCOL_HISTORY_GAPS */
 };
 uint32_t governance_withdrawal_count(const struct governance *g);
 const struct chain_withdrawal *governance_withdrawal(const struct governance *g,

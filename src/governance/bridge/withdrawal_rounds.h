@@ -23,9 +23,5 @@ uint32_t round_select_largest(const struct governance *g, uint32_t *numbers,
 			      uint32_t count);
 /* Put the withdrawals of a round into the order of its calls. */
 void round_sort(uint32_t *numbers, uint32_t count);
-/* Find the earliest round that the waiting withdrawals can form and that has
- * this release digest. Returns its size, or 0. `numbers` is then ascending. */
-uint32_t round_find(const struct governance *g, const struct hash *digest,
-		    uint32_t numbers[LIMIT_ACTIONS]);
 
 #endif

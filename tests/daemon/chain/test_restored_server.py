@@ -63,8 +63,8 @@ def wait_released(net: Network, to: str) -> None:
     wait_final(net, "the stake is released", lambda: net.chains[0].tokens(to) > 0)
 
 
-def stake(net: Network) -> str:
-    return str(net.nodes[0].cli("voter", "show", HOLDER, expect=0).data["stake"])
+def stake(net: Network, holder: str = HOLDER) -> str:
+    return str(net.nodes[0].cli("voter", "show", holder, expect=0).data["stake"])
 
 
 def test_withdrawal_and_deposit_count_once(context: Context) -> None:
@@ -156,11 +156,33 @@ def test_withdrawal_without_a_backup_returns(context: Context, tmp_path: Path) -
     wait_released(net, FRIEND)
 
 
-def test_unknown_withdrawal_stops_releases_until_repaired(context: Context) -> None:
+def test_lost_withdrawal_is_debited_from_its_owner(context: Context) -> None:
+    net, node, main = verified_network(context, MATURITY)
+    with lost_blocks(net):
+        withdraw(net, FRIEND)
+        wait_released(net, FRIEND)
+        expected = stake(net)
+        configure(node, f"{main.url}/missing")
+    refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
+    assert "lost paid withdrawals" in refusal.out + refusal.err
+    use(node, main.url)
+    wait_status(node, "the vault matches", lambda row: (
+        row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+    expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
+    withdraw(net, OTHER)
+    wait_released(net, OTHER)
+
+
+def test_release_without_an_owner_stops_releases_until_repaired(context: Context) -> None:
+    """The account that withdrew was created by a lost transfer."""
     net, node, main = verified_network(context, MATURITY)
     backing = main.tokens(main.vault)
     with lost_blocks(net):
-        withdraw(net, FRIEND)
+        node.cli("key", "new", "heir", expect=0)
+        node.cli("stake", "transfer", "heir", "30", "--as", HOLDER, expect=0)
+        net.move_on(2 * MATURITY_S)
+        wait_until("the stake is mature", 60, lambda: stake(net, "heir") == "30000000")
+        node.cli("stake", "withdraw", FRIEND, "20", "--as", "heir", expect=0)
         wait_released(net, FRIEND)
     wait_status(node, "the vault differs", lambda row: row.get("reconcile"))
     withdraw(net, FRIEND)

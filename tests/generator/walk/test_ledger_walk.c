@@ -289,8 +289,8 @@ static void test_lost_releases_are_matched_and_unmatched(void **state)
 	struct walk_totals t = {0};
 
 	(void)state;
-	for (uint64_t n = 1;
-	     n <= RESTORE_SEEDS || !t.skipping_rounds || !t.unmatched_releases;
+	for (uint64_t n = 1; n <= RESTORE_SEEDS || !t.matched_releases ||
+			     !t.debited_releases || !t.unmatched_releases;
 	     n++) {
 		const struct walk_options options = {
 			n * COMBINATIONS - PRESET_COUNT + PRESET_TOKENS,
@@ -299,8 +299,8 @@ static void test_lost_releases_are_matched_and_unmatched(void **state)
 		assert_true(n < COVERAGE_SEEDS_MAX);
 		walk_run(&t, &options);
 	}
-	print_message("lost releases: %u matched (%u skipping), %u unmatched\n",
-		      t.matched_releases, t.skipping_rounds,
+	print_message("lost releases: %u matched, %u debited, %u unmatched\n",
+		      t.matched_releases, t.debited_releases,
 		      t.unmatched_releases);
 }
 

@@ -127,11 +127,9 @@ static void count_founder_step(struct walk *w, const struct payload_office *p)
 static void count_lost_release(struct walk *w,
 			       const struct payload_chain_report *r)
 {
-	static const struct public_key NONE;
-	bool has_waiting = false, skips = false;
 	uint64_t paid = 0;
 
-	if (r->kind != SEEN_BATCH || public_key_equal(&r->account, &NONE) ||
+	if (r->releases.size == 0 ||
 	    r->chain != governance_main_chain(w->g)->id ||
 	    governance_batch(w->g, r->chain, r->number)->settled.outcome ==
 		    CHAIN_PENDING)
@@ -140,17 +138,16 @@ static void count_lost_release(struct walk *w,
 		const struct chain_withdrawal *x =
 			governance_withdrawal(w->g, n);
 
-		has_waiting |= paid > 0 && x->state == WITHDRAWAL_WAITING;
 		if (x->state == WITHDRAWAL_RELEASED && x->nonce == r->number) {
 			paid += x->amount;
-			skips |= has_waiting;
+			w->totals->debited_releases +=
+				x->to.b[0] == GEN_LOST_RECIPIENT;
 		}
 	}
-	twins_require(&w->twins, paid == 0 || paid == r->amount,
-		      "a lost release settled another amount");
-	w->totals->matched_releases += paid > 0;
-	w->totals->unmatched_releases += paid == 0;
-	w->totals->skipping_rounds += skips;
+	twins_require(&w->twins, paid <= r->amount,
+		      "a lost release settled too much");
+	w->totals->matched_releases += paid == r->amount;
+	w->totals->unmatched_releases += paid < r->amount;
 }
 
 static void count_tx(struct walk *w, const struct payload *p, enum err result)

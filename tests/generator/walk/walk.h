@@ -37,7 +37,7 @@ struct walk_totals {
 	uint32_t gaps, lost_seeds;
 	/* Releases in lost blocks. Skipping rounds are matched, and leave an
 	 * earlier withdrawal waiting. */
-	uint32_t matched_releases, unmatched_releases, skipping_rounds;
+	uint32_t matched_releases, unmatched_releases, debited_releases;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
 	uint32_t secret_decryptions, abandoned_turns;
 	uint32_t shortlist_endorsements;

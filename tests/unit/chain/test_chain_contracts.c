@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "chain/abi.h"
 #include "chain/artefacts.h"
+#include "chain/batch_input.h"
 #include "chain/contracts.h"
 #include "chain/describe.h"
 #include "crypto/sign.h"
@@ -248,6 +249,46 @@ static void a_call_with_words_is_its_selector_and_them(void **state)
 	call = chain_encode_call(&a, "release(address,uint64)", words, 2);
 	assert_int_equal(call.size, want.size);
 	assert_memory_equal(call.data, want.data, want.size);
+	arena_fini(&a);
+}
+
+static void releases_are_read_from_a_transaction(void **state)
+{
+	const struct stake_release releases[] = {
+		{address_of(0x22), 1000, {{7, [31] = 9}}},
+		{.to = address_of(0x33), .amount = 5}};
+	const struct evm_address vault = address_of(0x11);
+	uint8_t data[2][100], wanted[2 * RELEASE_BYTES],
+		list[RELEASES_BYTES_MAX];
+	struct chain_call calls[2];
+	struct writer w, expected;
+	char words[200];
+	struct arena a;
+
+	(void)state;
+	arena_init(&a, 4096);
+	writer_init(&expected, wanted, sizeof(wanted));
+	for (size_t i = 0; i < 2; i++) {
+		writer_init(&w, data[i], sizeof(data[i]));
+		release_call_write(&w, &releases[i]);
+		releases_add(&expected, &releases[i]);
+		calls[i] = (struct chain_call){.target = vault,
+					       .data = {data[i], w.size}};
+	}
+	chain_call_describe(words, sizeof(words), &vault, calls[0].data, NULL);
+	assert_string_equal(words, "release(0x" TWOS ", 1000)");
+
+	struct bytes input = chain_encode_execute_queued(
+		&a,
+		&(struct chain_batch_data){.calls = calls, .call_count = 2});
+
+	assert_int_equal(batch_input_releases(list, input, &vault),
+			 sizeof(wanted));
+	assert_memory_equal(list, wanted, sizeof(wanted));
+	assert_int_equal(batch_input_releases(list, input, &releases[0].to), 0);
+	input.size -= EVM_WORD_BYTES - ABI_SELECTOR_BYTES; /* the padding */
+	while (input.size-- > 0)
+		assert_int_equal(batch_input_releases(list, input, &vault), 0);
 	arena_fini(&a);
 }
 
@@ -591,6 +632,7 @@ TEST_SUITE(test_chain_contracts)
 		cmocka_unit_test(selectors_are_the_hashes_of_their_signatures),
 		cmocka_unit_test(events_say_what_happened),
 		cmocka_unit_test(what_has_not_the_form_of_an_event_is_none),
+		cmocka_unit_test(releases_are_read_from_a_transaction),
 		cmocka_unit_test(calls_are_told_in_words),
 		cmocka_unit_test(refusals_are_told_in_words),
 		cmocka_unit_test(words_that_do_not_fit_end_in_an_ellipsis),

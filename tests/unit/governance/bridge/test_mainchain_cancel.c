@@ -5,7 +5,6 @@
 
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
-#include "governance/bridge/lost_nonces.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -447,184 +446,6 @@ static void a_restore_never_repeats_a_replacement(void **state)
 	chain_fini(&c);
 }
 
-/* The report that a nonce released two tokens to that test address. */
-static struct payload lost_release(uint64_t nonce, uint8_t recipient)
-{
-	const struct evm_address to = test_address(recipient);
-	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, nonce);
-	struct hash digest = {{0}};
-
-	release_digest_add(&digest, &to, 2 * TOKEN);
-	memcpy(p.chain_report.account.b, digest.b, HASH_BYTES);
-	p.chain_report.amount = 2 * TOKEN;
-	return p;
-}
-
-static void a_lost_release_settles_only_its_own_withdrawal(void **state)
-{
-	const struct payload unknown = lost_release(0, 0x56);
-	const struct payload known = lost_release(1, 0x55);
-	struct test_chain c;
-
-	(void)state;
-	start(&c, PROTOCOL_HISTORY_GAPS - 1);
-	assert_int_equal(chain_report(&c, 0, &known), ERR_MALFORMED);
-	governance_set_protocol(c.n.g, PROTOCOL_HISTORY_GAPS);
-	chain_deposit_of(&c, BOB, 9 * TOKEN);
-	assert_int_equal(chain_withdraw(&c, BOB, TOKEN), ERR_OK);
-	assert_int_equal(chain_withdraw(&c, BOB, 2 * TOKEN), ERR_OK);
-	restore(&c);
-	take(&c, CHAIN_MAIN, 0);
-	take(&c, CHAIN_MAIN, 1);
-	chain_agree(&c, &unknown);
-	gov_sleep(&c.n, 2 * MS_DAY);
-	assert_null(batch(&c, 2));
-	assert_int_equal(governance_main_chain(c.n.g)->vault, 9 * TOKEN);
-	chain_agree(&c, &known);
-	gov_sleep(&c.n, 10);
-	assert_int_equal(governance_main_chain(c.n.g)->vault, 7 * TOKEN);
-	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
-			 WITHDRAWAL_LEAVING);
-	assert_int_equal(governance_withdrawal(c.n.g, 2)->state,
-			 WITHDRAWAL_RELEASED);
-	assert_true(nonce_may_be_lost(c.n.g, CHAIN_MAIN, 3));
-	chain_settle(&c, CHAIN_MAIN, 2, CHAIN_EXECUTED);
-	assert_false(nonce_may_be_lost(c.n.g, CHAIN_MAIN, 3));
-	chain_fini(&c);
-}
-
-static void a_lost_release_needs_a_quorum_for_one_digest(void **state)
-{
-	const struct payload wrong = lost_release(0, 0x56);
-	const struct payload right = lost_release(0, 0x55);
-	struct test_chain c;
-
-	(void)state;
-	start(&c, PROTOCOL_HISTORY_GAPS);
-	chain_deposit_of(&c, BOB, 9 * TOKEN);
-	assert_int_equal(chain_withdraw(&c, BOB, 2 * TOKEN), ERR_OK);
-	restore(&c);
-	take(&c, CHAIN_MAIN, 0);
-	assert_int_equal(chain_report(&c, 0, &right), ERR_OK);
-	assert_int_equal(chain_report(&c, 1, &right), ERR_OK);
-	assert_int_equal(chain_report(&c, 2, &wrong), ERR_OK);
-	/* Neither a second restore nor the due time starts a round. */
-	restore(&c);
-	gov_sleep(&c.n, 2 * MS_DAY);
-	assert_int_equal(batch(&c, 0)->settled.outcome, CHAIN_PENDING);
-	assert_null(batch(&c, 1));
-	assert_int_equal(chain_report(&c, 3, &right), ERR_OK);
-	assert_int_equal(chain_report(&c, 2, &right), ERR_CHAIN_SETTLED);
-	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
-			 WITHDRAWAL_RELEASED);
-	assert_int_equal(governance_main_chain(c.n.g)->vault, 7 * TOKEN);
-	chain_fini(&c);
-}
-
-/* Queue refunds of 1 to 20 tokens. The last is due an hour after the others. */
-static void queue_refunds(struct test_chain *c)
-{
-	start(c, PROTOCOL_HISTORY_GAPS);
-	for (uint32_t i = 0; i < 20; i++) {
-		struct payload p = chain_seen(CHAIN_MAIN, SEEN_DEPOSIT, i);
-
-		p.chain_report.account = (struct public_key){.b[31] = 1};
-		p.chain_report.amount = (i + 1) * TOKEN;
-		if (i == 19)
-			gov_sleep(&c->n, MS_HOUR);
-		chain_agree(c, &p);
-	}
-}
-
-static void a_lost_round_matches_although_it_skips_withdrawals(void **state)
-{
-	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, 0);
-	struct hash digest = {{0}};
-	bool is_paid[21] = {false};
-	struct test_chain c;
-
-	(void)state;
-	queue_refunds(&c);
-	gov_sleep(&c.n, MS_DAY - MS_HOUR / 2);
-	for (uint32_t n = 1; n <= 20; n++) {
-		const struct chain_withdrawal *x =
-			governance_withdrawal(c.n.g, n);
-
-		is_paid[n] = x->state == WITHDRAWAL_LEAVING;
-		if (!is_paid[n])
-			continue;
-		release_digest_add(&digest, &x->to, x->amount);
-		p.chain_report.amount += x->amount;
-	}
-	assert_true(is_paid[8] && !is_paid[9] && is_paid[19] && !is_paid[20]);
-	memcpy(p.chain_report.account.b, digest.b, HASH_BYTES);
-	chain_fini(&c);
-
-	queue_refunds(&c);
-	restore(&c);
-	take(&c, CHAIN_MAIN, 0);
-	chain_agree(&c, &p);
-	for (uint32_t n = 1; n <= 20; n++)
-		assert_int_equal(governance_withdrawal(c.n.g, n)->state,
-				 is_paid[n] ? WITHDRAWAL_RELEASED
-					    : WITHDRAWAL_WAITING);
-	assert_int_equal(governance_main_chain(c.n.g)->vault,
-			 (9 + 10 + 11 + 20) * TOKEN);
-	chain_fini(&c);
-}
-
-static void settle_as_taken(struct test_chain *c, uint64_t nonce)
-{
-	struct payload p = chain_seen(CHAIN_MAIN, SEEN_BATCH, nonce);
-	uint8_t reason[4 + HASH_BYTES] = {0};
-	struct writer w;
-
-	writer_init(&w, reason, sizeof(reason));
-	abi_write_selector(&w, "NonceTaken(bytes32)");
-	p.chain_report.outcome = CHAIN_FAILED;
-	p.chain_report.reason = (struct bytes){reason, sizeof(reason)};
-	chain_agree(c, &p);
-}
-
-static void a_closing_chain_returns_no_paid_withdrawal(void **state)
-{
-	const struct action close = {ACTION_CLOSE_CHAIN,
-				     .close_chain.chain = CHAIN_MAIN};
-	const struct payload paid = lost_release(1, 0x55);
-	struct test_chain c;
-
-	(void)state;
-	for (int is_reported = 0; is_reported < 2; is_reported++) {
-		start(&c, PROTOCOL_HISTORY_GAPS);
-		chain_deposit_of(&c, BOB, 9 * TOKEN);
-		assert_int_equal(chain_withdraw(&c, BOB, 2 * TOKEN), ERR_OK);
-		gap_begin(c.n.g,
-			  (struct history_gap){c.n.time_ms,
-					       c.n.time_ms + 2 * MS_DAY});
-		gov_sleep(&c.n, 2 * MS_DAY);
-		take(&c, CHAIN_MAIN, 1);
-		assert_int_equal(chain_execute(&c, close), ERR_OK);
-		settle_as_taken(&c, 0);
-		gov_sleep(&c.n, 10);
-		assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
-				 WITHDRAWAL_WAITING);
-		if (is_reported)
-			chain_agree(&c, &paid);
-		gov_sleep(&c.n, 30 * MS_DAY);
-		gov_sleep(&c.n, 10);
-		assert_true(governance_main_chain(c.n.g)->closed);
-
-		const struct chain_withdrawal *x =
-			governance_withdrawal(c.n.g, 1);
-
-		assert_int_equal(x->state, is_reported ? WITHDRAWAL_RELEASED
-						       : WITHDRAWAL_RETURNED);
-		assert_int_equal(governance_claim(c.n.g, x->account),
-				 7 * TOKEN);
-		chain_fini(&c);
-	}
-}
-
 static void a_foreign_batch_has_any_outcome_and_is_never_signed(void **state)
 {
 	static const enum chain_outcome ENDS[] = {CHAIN_EXECUTED, CHAIN_FAILED,
@@ -1030,12 +851,6 @@ TEST_SUITE(test_mainchain_cancel)
 			a_foreign_batch_has_any_outcome_and_is_never_signed),
 		cmocka_unit_test(
 			taken_reports_are_reset_by_a_new_nonce_or_epoch),
-		cmocka_unit_test(
-			a_lost_release_settles_only_its_own_withdrawal),
-		cmocka_unit_test(a_lost_release_needs_a_quorum_for_one_digest),
-		cmocka_unit_test(
-			a_lost_round_matches_although_it_skips_withdrawals),
-		cmocka_unit_test(a_closing_chain_returns_no_paid_withdrawal),
 		cmocka_unit_test(a_restore_never_repeats_a_payment),
 		cmocka_unit_test(a_restore_never_repeats_a_replacement),
 		cmocka_unit_test(a_foreign_batch_postpones_no_deadline),

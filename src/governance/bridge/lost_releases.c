@@ -1,0 +1,219 @@
+#include "governance/bridge/lost_releases.h"
+
+#include "base/span.h"
+#include "crypto/evm_word.h"
+#include "governance/accounts/stake.h"
+#include "governance/bridge/lost_nonces.h"
+#include "governance/internal.h"
+
+static const struct public_key NO_OWNER;
+
+/* ---- Encodings ---- */
+
+/* An account's first key never changes, unlike its current key, and a restore
+ * cannot give it to another account, unlike its index. */
+struct stake_release release_of(const struct governance *g,
+				const struct chain_withdrawal *x)
+{
+	return (struct stake_release){
+		x->to, x->amount,
+		x->names_owner ? *governance_key_at(g, x->account, 0)
+			       : NO_OWNER};
+}
+
+static bool has_owner(const struct stake_release *release)
+{
+	return !public_key_equal(&release->owner, &NO_OWNER);
+}
+
+void release_call_write(struct writer *w, const struct stake_release *release)
+{
+	abi_write_selector(w, RELEASE_SIGNATURE);
+	word_write_address(w, &release->to);
+	word_write_u64(w, release->amount);
+	if (has_owner(release))
+		write_bytes(w, release->owner.b, PUBLIC_KEY_BYTES);
+}
+
+bool release_call_read(struct stake_release *out, struct bytes data)
+{
+	struct reader r;
+
+	if (!abi_begin(&r, data, RELEASE_SIGNATURE))
+		return false;
+	word_read_address(&r, &out->to);
+	out->amount = word_read_u64(&r);
+	out->owner = NO_OWNER;
+	if (reader_left(&r) > 0)
+		read_copy(&r, out->owner.b, PUBLIC_KEY_BYTES);
+	return reader_done(&r);
+}
+
+void releases_add(struct writer *list, const struct stake_release *release)
+{
+	write_bytes(list, release->to.b, EVM_ADDRESS_BYTES);
+	write_u64(list, release->amount);
+	write_bytes(list, release->owner.b, PUBLIC_KEY_BYTES);
+}
+
+static struct stake_release release_at(struct bytes list, size_t index)
+{
+	struct stake_release release;
+	struct reader r;
+
+	reader_init(&r, list.data + index * RELEASE_BYTES, RELEASE_BYTES);
+	read_copy(&r, release.to.b, EVM_ADDRESS_BYTES);
+	release.amount = read_u64(&r);
+	read_copy(&r, release.owner.b, PUBLIC_KEY_BYTES);
+	return release;
+}
+
+bool releases_are_valid(struct bytes list, uint64_t total)
+{
+	if (list.size > RELEASES_BYTES_MAX || list.size % RELEASE_BYTES != 0)
+		return false;
+	for (size_t i = 0; i < list.size / RELEASE_BYTES; i++) {
+		const uint64_t amount = release_at(list, i).amount;
+
+		if (amount == 0 || amount > total)
+			return false;
+		total -= amount;
+	}
+	return total == 0;
+}
+
+/* ---- Debits ---- */
+
+static uint64_t maturity_ms(const struct governance *g)
+{
+	return governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS);
+}
+
+/* Whether a nonce that the state learns of at this time may have paid a lost
+ * withdrawal. The bounds are narrow because a thief can name any account. */
+static bool allows_debit(const struct governance *g, uint64_t time_ms)
+{
+	const struct history_gap gap = gap_last(g);
+	const uint64_t window_ms =
+		governance_param_global(&g->params, PARAM_EXECUTION_WINDOW);
+
+	return gap.until_ms - gap.from_ms >= maturity_ms(g) &&
+	       time_ms < later(gap.until_ms, window_ms) &&
+	       !governance_counts_heads(g) && !governance_token(g);
+}
+
+static uint64_t free_stake(const struct governance *g, uint32_t account)
+{
+	return stake_free(
+		&g->accounts.list[account],
+		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE));
+}
+
+/* Neither a new withdrawal nor a proposal deposit may shelter paid stake. */
+static void reclaim(struct governance *g, uint32_t account, uint64_t amount)
+{
+	for (uint32_t n = g->chains.withdrawal_count;
+	     n > 0 && free_stake(g, account) < amount; n--) {
+		struct withdrawal_entry *x = &g->chains.withdrawals[n - 1];
+
+		if (x->w.account == account && x->w.state == WITHDRAWAL_WAITING)
+			withdrawal_return(g, x);
+	}
+	for (uint32_t n = g->entry_count;
+	     n > 0 && free_stake(g, account) < amount; n--) {
+		struct entry *e = entry_of(g, n);
+
+		if (e->p.proposer == account && e->p.deposit > 0) {
+			deposit_return(g, e);
+			pending_proposal(g, e);
+		}
+	}
+}
+
+/* Recreate the withdrawal, as far as its owner has the stake. Returns its
+ * number, or 0. */
+static uint32_t debit(struct governance *g, const struct stake_release *release)
+{
+	struct governance_context ctx = block_context(g);
+	struct payload_withdraw w = {release->to, release->amount};
+
+	if (!has_owner(release) ||
+	    !accounts_find(&g->accounts, &ctx.account, &release->owner) ||
+	    member_is_invitation(g, ctx.account))
+		return 0;
+	reclaim(g, ctx.account, w.amount);
+	if (w.amount > free_stake(g, ctx.account))
+		w.amount = free_stake(g, ctx.account);
+	if (w.amount == 0)
+		return 0;
+	stake_take(&g->accounts, ctx.account, ctx.height + 1, w.amount);
+	return withdrawal_begin(g, &ctx, &w);
+}
+
+enum err lost_releases_check_transfer(const struct governance *g,
+				      uint64_t time_ms, struct err_text *text)
+{
+	const struct chain_state *main = governance_main_chain(g);
+	const uint64_t until_ms = later(gap_last(g).until_ms, maturity_ms(g));
+	char span[SPAN_BYTES];
+
+	if (!main || !main->open || main->vault == 0 ||
+	    !allows_debit(g, time_ms) ||
+	    !nonce_may_be_lost(g, main->id, main->next_nonce))
+		return ERR_OK;
+	if (time_ms < until_ms)
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"stake cannot be transferred for another %s, "
+			"because a restore may have lost paid withdrawals",
+			span_text(span, until_ms - time_ms));
+	if (lost_nonce_is_unsettled(g))
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"stake cannot be transferred until the open chain "
+			"batches are settled, "
+			"because a restore may have lost paid withdrawals");
+	return ERR_OK;
+}
+
+/* ---- Settlement ---- */
+
+/* The number of the first waiting withdrawal with this release, or 0. */
+static uint32_t find_waiting(const struct governance *g,
+			     const struct stake_release *release)
+{
+	for (uint32_t n = 1; n <= g->chains.withdrawal_count; n++) {
+		const struct chain_withdrawal *x = governance_withdrawal(g, n);
+
+		if (x->state != WITHDRAWAL_WAITING ||
+		    x->amount != release->amount ||
+		    !evm_address_equal(&x->to, &release->to))
+			continue;
+
+		const struct stake_release own = release_of(g, x);
+
+		if (public_key_equal(&own.owner, &release->owner))
+			return n;
+	}
+	return 0;
+}
+
+uint64_t lost_releases_settle(struct governance *g, const struct chain_batch *b,
+			      struct bytes list)
+{
+	uint64_t covered = 0;
+
+	for (size_t i = 0; i < list.size / RELEASE_BYTES; i++) {
+		const struct stake_release release = release_at(list, i);
+		uint32_t number = find_waiting(g, &release);
+
+		if (number == 0 && allows_debit(g, b->made_ms))
+			number = debit(g, &release);
+		if (number == 0)
+			continue;
+		withdrawal_was_paid(g, number, b->nonce);
+		covered += governance_withdrawal(g, number)->amount;
+	}
+	claims_share_loss(g);
+	return covered;
+}
