@@ -67,7 +67,8 @@ static uint64_t last_payable(const struct bridge_chain *c)
 	const struct governance *g = client_governance(c);
 
 	if (mainchain_protocol(c->main) < PROTOCOL_HISTORY_GAPS ||
-	    governance_seat_count(g) != 1)
+	    governance_seat_count(g) != 1 ||
+	    governance_withdrawal_count(g) == 0)
 		return UINT64_MAX;
 
 	json_t *record = read_record(c->main);

@@ -2,6 +2,7 @@
 
 #include "base/clock.h"
 #include "bridge/mainchain.h"
+#include "chain/abi.h"
 #include "chain/batch_input.h"
 #include "chain/values.h"
 
@@ -12,13 +13,15 @@ static void on_transaction(void *context, enum err e, const json_t *tx,
 {
 	struct release_lookup *l = context;
 	struct bridge_chain *c = l->client;
-	struct bytes input;
+	struct bytes input = {0};
 
 	(void)data;
 	l->is_asking = false;
 	if (e == ERR_SHUTTING_DOWN)
 		return;
-	if (e || !json_read_bytes(&input, json_object_get(tx, "input"))) {
+	if (e || !json_read_bytes(&input, json_object_get(tx, "input")) ||
+	    input.size <= ABI_SELECTOR_BYTES) {
+		free((void *)input.data);
 		failures_note(&l->failures, e, NULL, text);
 		l->again_ms = clock_mono_ms() +
 			      client_interval_ms(c, l->since_ms, MS_SECOND,

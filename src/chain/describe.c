@@ -434,11 +434,7 @@ const char *chain_own_signature(struct bytes data)
 static bool put_function(struct text *t, struct bytes data)
 {
 	const char *signature = chain_own_signature(data);
-	struct stake_release release;
 
-	/* The owner of the stake is no argument. */
-	if (release_call_read(&release, data))
-		data.size = ABI_SELECTOR_BYTES + 2 * EVM_WORD_BYTES;
 	return signature && put_named(t, signature, data, false);
 }
 
@@ -628,12 +624,37 @@ static void explain_treasury_call(struct text *t, struct bytes data,
 	       "limits");
 }
 
+/* Split off the owner that follows the arguments of a release; NULL if none. */
+static const uint8_t *take_owner(struct bytes *data,
+				 const struct evm_address *target,
+				 const struct chain_contracts *ours)
+{
+	const size_t size = ABI_SELECTOR_BYTES + 2 * EVM_WORD_BYTES;
+	struct stake_release release;
+
+	if (!ours || !evm_address_equal(target, &ours->vault) ||
+	    data->size == size || !release_call_read(&release, *data))
+		return NULL;
+	data->size = size;
+	return data->data + size;
+}
+
+static void explain_owner(struct text *t, const uint8_t *owner)
+{
+	char hex[2 * PUBLIC_KEY_BYTES + 1];
+
+	hex_encode(hex, owner, PUBLIC_KEY_BYTES);
+	put(t, ", which names the account ");
+	put(t, hex);
+}
+
 void chain_call_describe_scaled(char *out, size_t size,
 				const struct evm_address *target,
 				struct bytes data,
 				const struct chain_contracts *ours,
 				uint64_t chain, int decimals)
 {
+	const uint8_t *owner = take_owner(&data, target, ours);
 	struct text t;
 
 	text_init(&t, out, size);
@@ -644,6 +665,8 @@ void chain_call_describe_scaled(char *out, size_t size,
 		explain_gateway_call(&t, data, ours, chain, decimals);
 	else if (ours && evm_address_equal(target, &ours->treasury))
 		explain_treasury_call(&t, data, ours, decimals);
+	else if (owner)
+		explain_owner(&t, owner);
 }
 
 void chain_call_describe(char *out, size_t size,
@@ -661,6 +684,7 @@ json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
 
 	text_init(&t, words, sizeof(words));
 	t.arguments = json_array();
+	take_owner(&data, target, ours);
 	if (put_new_terms(&t, data))
 		note_argument(&t, strcspn(words, "("), "terms",
 			      strlen("terms"));

@@ -1,6 +1,7 @@
 #include "governance/authority/gap.h"
 
 #include "governance/authority/roll.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/offices/offices.h"
 #include "governance/proposals/dates.h"
 
@@ -14,6 +15,8 @@ void gap_begin(struct governance *g, struct history_gap gap)
 				.length_ms = gap.until_ms - gap.from_ms,
 				.is_gap = true};
 	g->gap.probation_from_ms = roll_probation_before(g, gap.from_ms);
+	if (gap_may_hide_withdrawals(g, g->halt.length_ms))
+		g->gap.long_until_ms = gap.until_ms;
 	g->gap.last = gap;
 	g->gap.is_pending = true;
 }
@@ -108,6 +111,8 @@ void gap_record_write(struct writer *w, const struct governance *g)
 	write_u64(w, g->gap.last.from_ms);
 	write_u64(w, g->gap.last.until_ms);
 	write_u64(w, g->gap.probation_from_ms);
+	if (g->gap.long_until_ms > 0)
+		write_u64(w, g->gap.long_until_ms);
 }
 
 enum err gap_record_load(struct governance *g, struct reader *key,
@@ -120,6 +125,11 @@ enum err gap_record_load(struct governance *g, struct reader *key,
 	s->last.from_ms = read_u64(&r);
 	s->last.until_ms = read_u64(&r);
 	s->probation_from_ms = read_u64(&r);
+	if (reader_left(&r) > 0) {
+		s->long_until_ms = read_u64(&r);
+		r.bad |= s->long_until_ms == 0 ||
+			 s->long_until_ms > s->last.until_ms;
+	}
 	if (!reader_done(key) || !reader_done(&r) ||
 	    s->last.until_ms <= s->last.from_ms || s->probation_from_ms == 0)
 		return err_set(text, ERR_DATA_DAMAGED,

@@ -20,6 +20,8 @@ struct history_gap {
 struct gap_state {
 	struct history_gap last;
 	uint64_t probation_from_ms; /* later changes were then on probation */
+	/* The end of the last gap that may hide withdrawals, or 0. */
+	uint64_t long_until_ms;
 	bool is_pending;
 };
 

@@ -89,17 +89,21 @@ static uint64_t maturity_ms(const struct governance *g)
 	return governance_param_global(&g->params, PARAM_STAKE_MATURITY_MS);
 }
 
+bool gap_may_hide_withdrawals(const struct governance *g, uint64_t length_ms)
+{
+	return length_ms >= maturity_ms(g) && governance_main_chain(g) &&
+	       !governance_counts_heads(g) && !governance_token(g);
+}
+
 /* Whether a nonce that the state learns of at this time may have paid a lost
  * withdrawal. The bounds are narrow because a thief can name any account. */
 static bool allows_debit(const struct governance *g, uint64_t time_ms)
 {
-	const struct history_gap gap = gap_last(g);
 	const uint64_t window_ms =
 		governance_param_global(&g->params, PARAM_EXECUTION_WINDOW);
 
-	return gap.until_ms - gap.from_ms >= maturity_ms(g) &&
-	       time_ms < later(gap.until_ms, window_ms) &&
-	       !governance_counts_heads(g) && !governance_token(g);
+	return g->gap.long_until_ms > 0 &&
+	       time_ms < later(g->gap.long_until_ms, window_ms);
 }
 
 static uint64_t free_stake(const struct governance *g, uint32_t account)
@@ -109,16 +113,28 @@ static uint64_t free_stake(const struct governance *g, uint32_t account)
 		governance_param_global(&g->params, PARAM_ACCOUNT_MIN_STAKE));
 }
 
-/* Neither a new withdrawal nor a proposal deposit may shelter paid stake. */
-static void reclaim(struct governance *g, uint32_t account, uint64_t amount)
+/* Return the withdrawals that occupy the account's stake or its backing. */
+static void reclaim_withdrawals(struct governance *g, uint32_t account,
+				uint64_t amount)
 {
-	for (uint32_t n = g->chains.withdrawal_count;
-	     n > 0 && free_stake(g, account) < amount; n--) {
+	for (uint32_t n = g->chains.withdrawal_count; n > 0; n--) {
 		struct withdrawal_entry *x = &g->chains.withdrawals[n - 1];
+		const bool lacks_backing = claim_limit(g, account) < amount;
 
-		if (x->w.account == account && x->w.state == WITHDRAWAL_WAITING)
+		if (!lacks_backing && free_stake(g, account) >= amount)
+			return;
+		if (x->w.state != WITHDRAWAL_WAITING ||
+		    x->w.account == NO_ACCOUNT)
+			continue;
+		if (x->w.account == account ||
+		    (lacks_backing && x->w.claimed < x->w.amount))
 			withdrawal_return(g, x);
 	}
+}
+
+static void reclaim_deposits(struct governance *g, uint32_t account,
+			     uint64_t amount)
+{
 	for (uint32_t n = g->entry_count;
 	     n > 0 && free_stake(g, account) < amount; n--) {
 		struct entry *e = entry_of(g, n);
@@ -130,7 +146,7 @@ static void reclaim(struct governance *g, uint32_t account, uint64_t amount)
 	}
 }
 
-/* Recreate the withdrawal, as far as its owner has the stake. Returns its
+/* Recreate the withdrawal, as far as its owner has backed stake. Returns its
  * number, or 0. */
 static uint32_t debit(struct governance *g, const struct stake_release *release)
 {
@@ -141,13 +157,26 @@ static uint32_t debit(struct governance *g, const struct stake_release *release)
 	    !accounts_find(&g->accounts, &ctx.account, &release->owner) ||
 	    member_is_invitation(g, ctx.account))
 		return 0;
-	reclaim(g, ctx.account, w.amount);
+	reclaim_withdrawals(g, ctx.account, w.amount);
+	if (w.amount > claim_limit(g, ctx.account))
+		w.amount = claim_limit(g, ctx.account);
+	reclaim_deposits(g, ctx.account, w.amount);
 	if (w.amount > free_stake(g, ctx.account))
 		w.amount = free_stake(g, ctx.account);
 	if (w.amount == 0)
 		return 0;
 	stake_take(&g->accounts, ctx.account, ctx.height + 1, w.amount);
 	return withdrawal_begin(g, &ctx, &w);
+}
+
+/* Whether the outcome of an unsettled chain batch may cause a debit. */
+static bool has_pending_debit(const struct governance *g,
+			      const struct chain_state *main)
+{
+	return lost_nonce_is_unsettled(g) &&
+	       allows_debit(
+		       g,
+		       governance_batch(g, main->id, main->settled)->made_ms);
 }
 
 enum err lost_releases_check_transfer(const struct governance *g,
@@ -157,22 +186,20 @@ enum err lost_releases_check_transfer(const struct governance *g,
 	const uint64_t until_ms = later(gap_last(g).until_ms, maturity_ms(g));
 	char span[SPAN_BYTES];
 
-	if (!main || !main->open || main->vault == 0 ||
-	    !allows_debit(g, time_ms) ||
-	    !nonce_may_be_lost(g, main->id, main->next_nonce))
+	if (!main || !main->open || main->vault == 0)
 		return ERR_OK;
-	if (time_ms < until_ms)
+	if (time_ms < until_ms && allows_debit(g, time_ms) &&
+	    nonce_may_be_lost(g, main->id, main->next_nonce))
 		return err_set(
 			text, ERR_WRONG_STATE,
-			"stake cannot be transferred for another %s, "
-			"because a restore may have lost paid withdrawals",
+			"stake cannot be transferred for up to %s, because a "
+			"restore may have lost paid withdrawals",
 			span_text(span, until_ms - time_ms));
-	if (lost_nonce_is_unsettled(g))
-		return err_set(
-			text, ERR_WRONG_STATE,
-			"stake cannot be transferred until the open chain "
-			"batches are settled, "
-			"because a restore may have lost paid withdrawals");
+	if (has_pending_debit(g, main))
+		return err_set(text, ERR_WRONG_STATE,
+			       "stake cannot be transferred until the open "
+			       "chain batches are settled, because a restore "
+			       "may have lost paid withdrawals");
 	return ERR_OK;
 }
 
@@ -214,6 +241,5 @@ uint64_t lost_releases_settle(struct governance *g, const struct chain_batch *b,
 		withdrawal_was_paid(g, number, b->nonce);
 		covered += governance_withdrawal(g, number)->amount;
 	}
-	claims_share_loss(g);
 	return covered;
 }

@@ -28,6 +28,8 @@ bool releases_are_valid(struct bytes list, uint64_t total);
 
 /* ---- Internal to governance ---- */
 
+/* Whether a gap of this length can contain a withdrawal and its payment. */
+bool gap_may_hide_withdrawals(const struct governance *g, uint64_t length_ms);
 /* Record the releases under a lost nonce as paid withdrawals. Returns the
  * amount that withdrawals and the owners' stake have covered. */
 uint64_t lost_releases_settle(struct governance *g, const struct chain_batch *b,

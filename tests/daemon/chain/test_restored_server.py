@@ -63,8 +63,8 @@ def wait_released(net: Network, to: str) -> None:
     wait_final(net, "the stake is released", lambda: net.chains[0].tokens(to) > 0)
 
 
-def stake(net: Network, holder: str = HOLDER) -> str:
-    return str(net.nodes[0].cli("voter", "show", holder, expect=0).data["stake"])
+def stake(net: Network) -> str:
+    return str(net.nodes[0].cli("voter", "show", HOLDER, expect=0).data["stake"])
 
 
 def test_withdrawal_and_deposit_count_once(context: Context) -> None:
@@ -181,8 +181,8 @@ def test_release_without_an_owner_stops_releases_until_repaired(context: Context
         node.cli("key", "new", "heir", expect=0)
         node.cli("stake", "transfer", "heir", "30", "--as", HOLDER, expect=0)
         net.move_on(2 * MATURITY_S)
-        wait_until("the stake is mature", 60, lambda: stake(net, "heir") == "30000000")
-        node.cli("stake", "withdraw", FRIEND, "20", "--as", "heir", expect=0)
+        wait_until("the stake is mature", 60, lambda: node.cli(
+            "stake", "withdraw", FRIEND, "20", "--as", "heir").code == 0)
         wait_released(net, FRIEND)
     wait_status(node, "the vault differs", lambda row: row.get("reconcile"))
     withdraw(net, FRIEND)

@@ -140,13 +140,14 @@ static void count_lost_release(struct walk *w,
 
 		if (x->state == WITHDRAWAL_RELEASED && x->nonce == r->number) {
 			paid += x->amount;
-			w->totals->debited_releases +=
-				x->to.b[0] == GEN_LOST_RECIPIENT;
+			if (x->to.b[0] == GEN_LOST_RECIPIENT)
+				w->totals->debited_releases++;
+			else
+				w->totals->matched_releases++;
 		}
 	}
 	twins_require(&w->twins, paid <= r->amount,
 		      "a lost release settled too much");
-	w->totals->matched_releases += paid == r->amount;
 	w->totals->unmatched_releases += paid < r->amount;
 }
 
@@ -421,6 +422,9 @@ static void choose_header(struct walk *w)
 		!w->options->live_nodes &&
 		governance_protocol(w->g, b->height) >= PROTOCOL_HISTORY_GAPS &&
 		dice_one_in(&w->dice, w->options->lost_releases ? 20 : 100);
+	if (b->follows_gap && w->options->lost_releases && !b->seals)
+		b->time_ms += governance_param_global(governance_params(w->g),
+						      PARAM_STAKE_MATURITY_MS);
 	w->totals->gaps += b->follows_gap;
 	hash_bytes(&b->digest, "walk/block", name, sizeof(name));
 }

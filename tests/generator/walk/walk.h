@@ -35,8 +35,7 @@ struct walk_totals {
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t gaps, lost_seeds;
-	/* Releases in lost blocks. Skipping rounds are matched, and leave an
-	 * earlier withdrawal waiting. */
+	/* Releases in lost blocks, and reports with an uncovered rest. */
 	uint32_t matched_releases, unmatched_releases, debited_releases;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */
 	uint32_t secret_decryptions, abandoned_turns;

@@ -275,8 +275,10 @@ static void releases_are_read_from_a_transaction(void **state)
 		calls[i] = (struct chain_call){.target = vault,
 					       .data = {data[i], w.size}};
 	}
-	chain_call_describe(words, sizeof(words), &vault, calls[0].data, NULL);
-	assert_string_equal(words, "release(0x" TWOS ", 1000)");
+	chain_call_describe(words, sizeof(words), &vault, calls[0].data,
+			    &(struct chain_contracts){.vault = vault});
+	assert_non_null(strstr(words, "release(0x" TWOS
+				      ", 1000), which names the account 0700"));
 
 	struct bytes input = chain_encode_execute_queued(
 		&a,

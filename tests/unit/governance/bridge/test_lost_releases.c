@@ -18,7 +18,11 @@
 
 static void start(struct test_chain *c, uint32_t protocol)
 {
-	chain_init_open(c, NULL);
+	struct governance_params params;
+
+	gov_params(&params);
+	params.value[PARAM_PROPOSAL_DEPOSIT] = 10 * TOKEN;
+	chain_init_open(c, &params);
 	governance_set_protocol(c->n.g, protocol);
 	governance_note_block(c->n.g, 0, 0);
 	gov_sleep(&c->n, 10);
@@ -305,18 +309,78 @@ static void transfers_wait_for_the_lost_releases(void **state)
 
 	(void)state;
 	start(&c, PROTOCOL_HISTORY_GAPS);
-	restore(&c, MS_DAY);
-	assert_int_equal(check_transfer(&c), ERR_OK); /* The vault is empty. */
 	chain_deposit_of(&c, BOB, 9 * TOKEN);
 	restore(&c, MS_HOUR);
 	assert_int_equal(check_transfer(&c), ERR_OK);
 	restore(&c, MS_DAY);
 	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
 	take(&c, 0);
-	gov_sleep(&c.n, MS_DAY);
+	gov_sleep(&c.n, 20 * MS_DAY);
 	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
 	chain_agree(&c, released(&c, 0, 0x55, TOKEN));
 	assert_int_equal(check_transfer(&c), ERR_OK);
+	chain_fini(&c);
+}
+
+static void fund(struct test_chain *c, uint64_t amount)
+{
+	struct payload p =
+		chain_seen(CHAIN_MAIN, SEEN_DEPOSIT,
+			   governance_main_chain(c->n.g)->next_deposit);
+
+	p.chain_report.account = (struct public_key){{0}};
+	p.chain_report.amount = amount;
+	chain_agree(c, &p);
+}
+
+/* Bob also has unbacked stake, and has withdrawn more than his deposit. */
+static void a_debit_never_takes_the_backing_of_others(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS);
+	chain_deposit_of(&c, ALICE, 9 * TOKEN);
+	chain_deposit_of(&c, BOB, 9 * TOKEN);
+	restore(&c, MS_DAY);
+	assert_int_equal(chain_withdraw(&c, BOB, 9 * TOKEN), ERR_OK);
+	take(&c, 0);
+	chain_agree(&c, released(&c, 0, 0x56, 12 * TOKEN));
+	assert_int_equal(governance_main_chain(c.n.g)->leaving, 0);
+	assert_int_equal(governance_withdrawable(c.n.g, BOB), 0);
+	assert_int_equal(governance_withdrawable(c.n.g, ALICE), 9 * TOKEN);
+	chain_fini(&c);
+}
+
+static void a_new_withdrawal_cannot_take_the_paid_backing(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS);
+	fund(&c, 9 * TOKEN);
+	restore(&c, MS_DAY);
+	assert_int_equal(chain_withdraw(&c, ALICE, 9 * TOKEN), ERR_OK);
+	take(&c, 0);
+	chain_agree(&c, released(&c, 0, 0x56, 9 * TOKEN));
+	assert_int_equal(governance_main_chain(c.n.g)->leaving, 0);
+	assert_int_equal(governance_main_chain(c.n.g)->vault, 0);
+	chain_fini(&c);
+}
+
+static void a_second_restore_prevents_no_debit(void **state)
+{
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS);
+	chain_deposit_of(&c, BOB, 9 * TOKEN);
+	restore(&c, MS_DAY);
+	restore(&c, 10);
+	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
+	take(&c, 0);
+	chain_agree(&c, released(&c, 0, 0x56, 2 * TOKEN));
+	assert_int_equal(governance_claim(c.n.g, BOB), 7 * TOKEN);
 	chain_fini(&c);
 }
 
@@ -330,7 +394,7 @@ static void a_debit_takes_withdrawals_and_deposits_but_no_more(void **state)
 
 	(void)state;
 	start(&c, PROTOCOL_HISTORY_GAPS);
-	chain_deposit_of(&c, ALICE, 2 * stake_of(&c, BOB));
+	fund(&c, 2 * stake_of(&c, BOB));
 	chain_deposit_of(&c, BOB, 9 * TOKEN);
 
 	const uint64_t all = stake_of(&c, BOB);
@@ -396,9 +460,12 @@ static void a_list_must_add_up_to_the_reported_amount(void **state)
 	chain_fini(&c);
 }
 
-int main(void)
+TEST_SUITE(test_lost_releases)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_debit_never_takes_the_backing_of_others),
+		cmocka_unit_test(a_new_withdrawal_cannot_take_the_paid_backing),
+		cmocka_unit_test(a_second_restore_prevents_no_debit),
 		cmocka_unit_test(
 			a_lost_release_settles_only_its_own_withdrawal),
 		cmocka_unit_test(a_lost_release_needs_a_quorum_for_one_list),
