@@ -1,12 +1,34 @@
 #include "bridge/release_lookup.h"
 
 #include "base/clock.h"
+#include "base/hex.h"
+#include "base/log.h"
 #include "bridge/mainchain.h"
 #include "chain/abi.h"
 #include "chain/batch_input.h"
 #include "chain/values.h"
+#include "governance/token_text.h"
 
 #include <stdlib.h>
+
+static void log_releases(const struct release_lookup *l)
+{
+	char amount[TOKEN_TEXT_BYTES], to[EVM_ADDRESS_TEXT_BYTES];
+	char owner[2 * PUBLIC_KEY_BYTES + 1];
+
+	for (size_t i = 0; i < l->size / RELEASE_BYTES; i++) {
+		const struct stake_release release =
+			release_at((struct bytes){l->list, l->size}, i);
+
+		evm_address_format(to, &release.to);
+		hex_encode(owner, release.owner.b, PUBLIC_KEY_BYTES);
+		log_warn(CHAIN,
+			 "%s: unrecorded release of %s to %s names the account "
+			 "%s",
+			 l->client->name, token_text(amount, release.amount),
+			 to, owner);
+	}
+}
 
 static void on_transaction(void *context, enum err e, const json_t *tx,
 			   const char *data, const struct err_text *text)
@@ -31,6 +53,7 @@ static void on_transaction(void *context, enum err e, const json_t *tx,
 	l->size = batch_input_releases(l->list, input,
 				       &c->config->contracts.vault);
 	l->is_known = true;
+	log_releases(l);
 	free((void *)input.data);
 	mainchain_look(c->main);
 }

@@ -4,6 +4,7 @@
 
 #include "admin/methods/values.h"
 #include "base/arena.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/validators/validators.h"
@@ -540,6 +541,11 @@ static const char *cause_text(const struct governance *g,
 {
 	const struct proposal *p = governance_proposal(g, b->proposal);
 
+	if (batch_has_taken_nonce(b) && batch_follows_gap(g, b) &&
+	    nonce_may_be_lost(g, b->chain, b->nonce))
+		return "the gateway has a chain batch under this nonce that "
+		       "was lost in the restore or forged; check its "
+		       "transaction before you repeat a payment";
 	if (governance_batch_is_duplicate(g, b))
 		return b->settled.outcome == CHAIN_EXECUTED
 			       ? "an earlier chain batch of this decision was "

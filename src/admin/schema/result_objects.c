@@ -582,8 +582,9 @@ static const struct rpc_field EXECUTION[] = {
 	{"simulation.reason", "string", UNIT_TEXT,
 	 "Reason why the dry run failed; empty if it succeeded"},
 	{"cause", "string or absent", UNIT_TEXT,
-	 "Reason why the chain batch was postponed or cancelled; absent if it "
-	 "was neither, or if the state does not show the reason"},
+	 "Reason why the chain batch was postponed or cancelled, or why its "
+	 "nonce was taken; absent otherwise, or if the state does not show the "
+	 "reason"},
 	FIELDS_END};
 
 static const struct rpc_field ANCHOR[] = {

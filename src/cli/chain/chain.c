@@ -171,8 +171,9 @@ static void show_safeguards(const json_t *c)
 		puts("  ALARM       chain keys were stolen; the freeze must "
 		     "remain until the gateway has new keys");
 	else if (json_get_flag(c, "keys_stolen"))
-		printf("  ALARM       chain keys were stolen; the guards must "
-		       "run \"%s\"\n",
+		printf("  ALARM       chain keys were stolen, unless a restore "
+		       "explains this; after a theft, the guards must run "
+		       "\"%s\"\n",
 		       gateway_stop_command(
 			       json_get_number(c, "gateway_version")));
 	for (size_t i = 0; i < sizeof(TIMES) / sizeof(TIMES[0]); i++)

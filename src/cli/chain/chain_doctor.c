@@ -483,7 +483,7 @@ static void check_vault(struct doctor *d)
 	add_finding(
 		d->findings, "stake", false,
 		"the vault counts %s and owns %s, but the ledger records "
-		"%s; no stake is released until they match%s%s%s",
+		"%s; no stake is released until they match%s%s%s%s",
 		show_tokens(json_get_text(vault, "contract")),
 		json_get_text(d->chain, "vault_tokens")[0]
 			? show_decimal(json_get_text(d->chain, "vault_tokens"),
@@ -491,7 +491,12 @@ static void check_vault(struct doctor *d)
 			: "an unknown amount",
 		show_decimal(json_get_text(vault, "state"), 6),
 		reconcile[0] ? "; the constitutional action \"" : "", reconcile,
-		reconcile[0] ? "\" corrects the ledger" : "");
+		reconcile[0] ? "\" corrects the ledger" : "",
+		reconcile[0] && json_get_number(vault, "contract") <
+					json_get_number(vault, "state")
+			? "; depositors share the loss unless somebody pays "
+			  "it, once, with `stake deposit none`"
+			: "");
 }
 
 static void check_deposits(struct doctor *d)

@@ -237,7 +237,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 		show_proposal(cli, json_get_number(o, "proposal"));
 	else if (json_get_flag(o, "foreign"))
 		puts("WARNING   unauthorised: this nonce was used with the "
-		     "validators' keys, but not by this network");
+		     "validators' keys, but the ledger has no decision for it");
 	else
 		puts("purpose   stake withdrawals that were due");
 	show_calls(json_object_get(o, "calls"));

@@ -179,7 +179,8 @@ static enum err check_deposit(struct cli *cli, struct deposit *d,
 	if (json_get_flag(chain, "keys_stolen") &&
 	    (d->is_backing || !reason[0]))
 		return err_set(text, ERR_WRONG_STATE,
-			       "stolen keys can control the gateway");
+			       "stolen keys may control the gateway; see "
+			       "`chain doctor`");
 	if (d->is_backing)
 		return check_contracts(cli, d, chain, text);
 	if (reason[0])
@@ -194,6 +195,18 @@ static enum err check_deposit(struct cli *cli, struct deposit *d,
 	return check_contracts(cli, d, chain, text);
 }
 
+/* The unbacked stake, including releases that the ledger has not recorded. */
+static uint64_t missing_backing(const json_t *chain)
+{
+	const json_t *vault = json_object_get(chain, "vault");
+	const uint64_t recorded = json_get_number(vault, "state");
+	const uint64_t covered = json_get_number(vault, "contract") +
+				 json_get_number(chain, "excess_backing");
+
+	return json_get_number(chain, "unbacked") +
+	       (recorded > covered ? recorded - covered : 0);
+}
+
 /* Backing in excess of the unbacked stake belongs to nobody. A deposit counts
  * only once it is finalised, so the vault may already contain an earlier one.
  */
@@ -201,7 +214,7 @@ static enum err warn_of_surplus(struct deposit *d, const json_t *chain,
 				struct err_text *text)
 {
 	const json_t *vault = json_object_get(chain, "vault");
-	const uint64_t unbacked = json_get_number(chain, "unbacked");
+	const uint64_t unbacked = missing_backing(chain);
 	const uint64_t recorded = json_get_number(vault, "state");
 	char amount[TOKEN_TEXT_BYTES];
 	struct hash total;

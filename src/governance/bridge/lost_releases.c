@@ -56,7 +56,7 @@ void releases_add(struct writer *list, const struct stake_release *release)
 	write_bytes(list, release->owner.b, PUBLIC_KEY_BYTES);
 }
 
-static struct stake_release release_at(struct bytes list, size_t index)
+struct stake_release release_at(struct bytes list, size_t index)
 {
 	struct stake_release release;
 	struct reader r;
@@ -179,28 +179,50 @@ static bool has_pending_debit(const struct governance *g,
 		       governance_batch(g, main->id, main->settled)->made_ms);
 }
 
+/* Whether a report shows that the validators have read the chain since the long
+ * gap. */
+static bool has_read_chain(const struct governance *g,
+			   const struct chain_state *main)
+{
+	const uint64_t since_ms = g->gap.long_until_ms;
+
+	if (main->settled > 0 &&
+	    governance_batch(g, main->id, main->settled - 1)->made_ms >=
+		    since_ms)
+		return true;
+	for (uint32_t i = governance_anchor_count(g); i-- > 0;) {
+		const struct chain_anchor *a = governance_anchor_at(g, i);
+
+		if (a->settled.outcome == CHAIN_EXECUTED)
+			return a->made_ms >= since_ms;
+	}
+	return false;
+}
+
+/* Whether the validators may still find a lost nonce that causes a debit. */
+static bool may_find_debit(const struct governance *g,
+			   const struct chain_state *main, uint64_t time_ms)
+{
+	return allows_debit(g, time_ms) &&
+	       nonce_may_be_lost(g, main->id, main->next_nonce) &&
+	       (time_ms < later(gap_last(g).until_ms, maturity_ms(g)) ||
+		!has_read_chain(g, main));
+}
+
 enum err lost_releases_check_transfer(const struct governance *g,
 				      uint64_t time_ms, struct err_text *text)
 {
 	const struct chain_state *main = governance_main_chain(g);
-	const uint64_t until_ms = later(gap_last(g).until_ms, maturity_ms(g));
 	char span[SPAN_BYTES];
 
-	if (!main || !main->open || main->vault == 0)
+	if (!main || !main->open || main->vault == 0 ||
+	    (!may_find_debit(g, main, time_ms) && !has_pending_debit(g, main)))
 		return ERR_OK;
-	if (time_ms < until_ms && allows_debit(g, time_ms) &&
-	    nonce_may_be_lost(g, main->id, main->next_nonce))
-		return err_set(
-			text, ERR_WRONG_STATE,
-			"stake cannot be transferred for up to %s, because a "
-			"restore may have lost paid withdrawals",
-			span_text(span, until_ms - time_ms));
-	if (has_pending_debit(g, main))
-		return err_set(text, ERR_WRONG_STATE,
-			       "stake cannot be transferred until the open "
-			       "chain batches are settled, because a restore "
-			       "may have lost paid withdrawals");
-	return ERR_OK;
+	return err_set(text, ERR_WRONG_STATE,
+		       "a restore may have lost paid withdrawals, so transfers "
+		       "pause for %s after it, and until a new anchor or the "
+		       "open chain batches are settled",
+		       span_text(span, maturity_ms(g)));
 }
 
 /* ---- Settlement ---- */

@@ -23,6 +23,7 @@ void release_call_write(struct writer *w, const struct stake_release *release);
 bool release_call_read(struct stake_release *out, struct bytes data);
 /* Append a release to the list of a chain report. */
 void releases_add(struct writer *list, const struct stake_release *release);
+struct stake_release release_at(struct bytes list, size_t index);
 /* Whether the list is well-formed, and its amounts add up to `total`. */
 bool releases_are_valid(struct bytes list, uint64_t total);
 

@@ -169,6 +169,8 @@ def test_lost_withdrawal_is_debited_from_its_owner(context: Context) -> None:
     wait_status(node, "the vault matches", lambda row: (
         row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
     expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
+    assert "unrecorded release of 20 tokens" in node.log()
+    assert "lost in the restore" in str(node.rpc("execution.list"))
     withdraw(net, OTHER)
     wait_released(net, OTHER)
 

@@ -322,6 +322,36 @@ static void transfers_wait_for_the_lost_releases(void **state)
 	chain_fini(&c);
 }
 
+static void transfers_wait_until_the_chain_has_been_read(void **state)
+{
+	const struct hash root = {{1}};
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_HISTORY_GAPS);
+	chain_deposit_of(&c, BOB, 9 * TOKEN);
+	restore(&c, MS_DAY);
+	gov_sleep(&c.n, 2 * MS_DAY);
+	while (governance_anchor_count(c.n.g) == 0) {
+		governance_note_checkpoint(c.n.g, c.n.height, &root, &root);
+		gov_sleep(&c.n, MS_HOUR);
+	}
+	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
+
+	const struct payload anchored =
+		chain_seen(CHAIN_MAIN, SEEN_ANCHOR,
+			   governance_anchor_at(c.n.g, 0)->data.height);
+
+	chain_agree(&c, &anchored);
+	assert_int_equal(check_transfer(&c), ERR_OK);
+	restore(&c, MS_DAY);
+	gov_sleep(&c.n, 13 * MS_DAY);
+	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
+	gov_sleep(&c.n, MS_DAY);
+	assert_int_equal(check_transfer(&c), ERR_OK);
+	chain_fini(&c);
+}
+
 static void fund(struct test_chain *c, uint64_t amount)
 {
 	struct payload p =
@@ -463,6 +493,7 @@ static void a_list_must_add_up_to_the_reported_amount(void **state)
 TEST_SUITE(test_lost_releases)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(transfers_wait_until_the_chain_has_been_read),
 		cmocka_unit_test(a_debit_never_takes_the_backing_of_others),
 		cmocka_unit_test(a_new_withdrawal_cannot_take_the_paid_backing),
 		cmocka_unit_test(a_second_restore_prevents_no_debit),
