@@ -454,7 +454,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Stolen keys can control the gateway on chain {{ $labels.chain }}. Its guards must freeze it immediately."
+          summary: "Stolen keys can control the gateway on chain {{ $labels.chain }}. Its guards must freeze it immediately, unless a restore explains the alarm."
           description: "The treasury and the voters' stake are at risk. Deposits are refused."
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#chainkeysstolen"

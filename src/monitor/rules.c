@@ -559,7 +559,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	"ChainKeysStolen", SEVERITY_CRITICAL,
 	.when = {METRIC_CHAIN_KEYS_STOLEN, TEST_ABOVE, 0},
 	.summary = "Stolen keys can control the gateway on chain {label}. "
-		"Its guards must freeze it immediately.",
+		"Its guards must freeze it immediately, unless a restore "
+		"explains the alarm.",
 	.voters = "The treasury and the voters' stake are at risk. Deposits "
 		"are refused.",
 	.command = "bcai-gov chain status",

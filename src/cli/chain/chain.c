@@ -137,7 +137,8 @@ static void show_money(const json_t *c)
 		       show_tokens(json_get_text(c, "unbacked")));
 	/* The smallest deposit is one token, so backing the few micro-tokens of
 	 * a membership network always leaves a fraction. */
-	if (json_get_number(c, "excess_backing") >= TOKEN)
+	if (json_get_number(c, "excess_backing") >= TOKEN &&
+	    !json_get_text(c, "reconcile")[0])
 		printf("  excess      %s in the vault beyond all stake, which "
 		       "no account can withdraw\n",
 		       show_tokens(json_get_text(c, "excess_backing")));

@@ -204,7 +204,9 @@ static uint64_t missing_backing(const json_t *chain)
 				 json_get_number(chain, "excess_backing");
 
 	return json_get_number(chain, "unbacked") +
-	       (recorded > covered ? recorded - covered : 0);
+	       (!json_get_flag(vault, "equal") && recorded > covered
+			? recorded - covered
+			: 0);
 }
 
 /* Backing in excess of the unbacked stake belongs to nobody. A deposit counts

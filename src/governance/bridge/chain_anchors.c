@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/lost_releases.h"
 #include "governance/internal.h"
 
 #include <stdlib.h>
@@ -250,7 +251,8 @@ static bool is_awaited(const struct governance *g,
 	if (g->chains.checkpoints == 0 ||
 	    governance_protocol(g, g->advance.height) < PROTOCOL_IDLE_ANCHORS)
 		return false;
-	if (g->chains.main->s.epoch > (last ? proven_epoch(g, &last->a) : 1))
+	if (g->chains.main->s.epoch > (last ? proven_epoch(g, &last->a) : 1) ||
+	    lost_releases_need_anchor(g, last ? last->a.made_ms : 0))
 		return true;
 	return last && g->advance.time_ms - last->a.made_ms >= SIGN_OF_LIFE_MS;
 }

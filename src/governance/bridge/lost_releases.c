@@ -199,6 +199,15 @@ static bool has_read_chain(const struct governance *g,
 	return false;
 }
 
+bool lost_releases_need_anchor(const struct governance *g,
+			       uint64_t last_anchor_ms)
+{
+	return last_anchor_ms < g->gap.long_until_ms &&
+	       g->chains.main->s.vault > 0 &&
+	       g->advance.time_ms >=
+		       later(g->gap.long_until_ms, maturity_ms(g));
+}
+
 /* Whether the validators may still find a lost nonce that causes a debit. */
 static bool may_find_debit(const struct governance *g,
 			   const struct chain_state *main, uint64_t time_ms)

@@ -38,6 +38,9 @@ uint64_t lost_releases_settle(struct governance *g, const struct chain_batch *b,
 /* Refuse a transfer while the stake may still be debited for a lost release. */
 enum err lost_releases_check_transfer(const struct governance *g,
 				      uint64_t time_ms, struct err_text *text);
+/* Whether an anchor is due, so that an idle network resumes its transfers. */
+bool lost_releases_need_anchor(const struct governance *g,
+			       uint64_t last_anchor_ms);
 
 /* Defined in chain_stake.c. The first creates a waiting withdrawal of stake
  * that has left the account, and returns its number. */

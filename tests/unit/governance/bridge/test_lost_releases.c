@@ -331,10 +331,10 @@ static void transfers_wait_until_the_chain_has_been_read(void **state)
 	start(&c, PROTOCOL_HISTORY_GAPS);
 	chain_deposit_of(&c, BOB, 9 * TOKEN);
 	restore(&c, MS_DAY);
-	gov_sleep(&c.n, 2 * MS_DAY);
-	while (governance_anchor_count(c.n.g) == 0) {
+	for (int day = 0; day < 2; day++) {
 		governance_note_checkpoint(c.n.g, c.n.height, &root, &root);
-		gov_sleep(&c.n, MS_HOUR);
+		gov_sleep(&c.n, MS_DAY);
+		assert_int_equal(governance_anchor_count(c.n.g), 1);
 	}
 	assert_int_equal(check_transfer(&c), ERR_WRONG_STATE);
 
