@@ -40,7 +40,6 @@ _Static_assert(LIMIT_VALIDATORS <= MARK_BINDING, "the marks are no seats");
 #define DEPOSIT_SHIFTED	  2u /* the vault's sequence differs from its number */
 
 #define WITHDRAWAL_FLAG_UNSENT 128u /* added to the state */
-#define WITHDRAWAL_FLAG_OWNER  64u
 
 /* ---- Parts ---- */
 
@@ -624,11 +623,13 @@ static void write_withdrawal(struct writer *w, const struct chain_withdrawal *x)
 	write_varint(w, x->amount);
 	write_varint(w, x->due_ms);
 	write_u8(w, (uint8_t)(x->state |
-			      (x->names_owner ? WITHDRAWAL_FLAG_OWNER : 0) |
 			      (x->unsent ? WITHDRAWAL_FLAG_UNSENT : 0)));
 	write_varint(w, x->nonce);
-	if (x->claimed > 0)
+	if (x->claimed > 0 || x->names_owner)
 		write_varint(w, x->claimed);
+	/* Last, because released clients reject a new flag in the state. */
+	if (x->names_owner)
+		write_u8(w, 1);
 }
 
 static void read_withdrawal(struct governance *g, struct reader *r,
@@ -651,18 +652,17 @@ static void read_withdrawal(struct governance *g, struct reader *r,
 							 g->chains.leaving);
 	x->due_ms = read_varint(r);
 	state = read_u8(r);
-	x->state = (enum withdrawal_state)(
-		state & ~(WITHDRAWAL_FLAG_UNSENT | WITHDRAWAL_FLAG_OWNER));
-	x->names_owner = (state & WITHDRAWAL_FLAG_OWNER) != 0;
+	x->state = (enum withdrawal_state)(state & ~WITHDRAWAL_FLAG_UNSENT);
 	x->unsent = (state & WITHDRAWAL_FLAG_UNSENT) != 0;
 	x->nonce = read_varint(r);
 	if (reader_left(r) > 0) {
 		x->claimed = read_varint_max(r, x->amount);
-		if (x->claimed == 0 || x->account == NO_ACCOUNT)
+		x->names_owner = reader_left(r) > 0;
+		if ((x->names_owner ? read_u8(r) != 1 : x->claimed == 0) ||
+		    x->account == NO_ACCOUNT)
 			r->bad = true;
 	}
 	if (!withdrawal_state_name(x->state) ||
-	    (x->names_owner && x->account == NO_ACCOUNT) ||
 	    (x->unsent && x->state != WITHDRAWAL_RELEASED &&
 	     (x->state != WITHDRAWAL_RETURNED || x->nonce > 0)) ||
 	    ((x->unsent || x->claimed > 0) && !g->chains.claims.begun))
