@@ -11,6 +11,7 @@ import shutil
 from lib import elections, invariants
 from lib.app import PARAMS, open_vote
 from lib.assertions import expect
+from lib.basics import wait_until
 from lib.network import CommandLine
 
 VOTERS = [(name, 900000, 100) for name in ("ana", "ben", "cho")]
@@ -43,9 +44,15 @@ def test_emulated_validator(context):
     election = elections.create(emulated, "ben", "meek", ["Garden", "Workshop", "Library"])
     net.wait_state(election, "voting", seconds=120)
     for node, (name, _, _), first in zip(net.alive, VOTERS, (1, 2, 3)):
-        invariants.vote(node, name, motion, "for", 180)
         elections.vote(node, election, name, first, first % 3 + 1)
-    invariants.checkpoints_certified(emulated, invariants.same_history(net.alive, 180), seconds=180)
+        last = int(invariants.vote(node, name, motion, "for", 180)["height"])
+
+    def checkpoint_height():
+        return int(emulated.rpc("checkpoint.get")["height"])
+
+    wait_until("a checkpoint has the last ballot", 180, lambda: checkpoint_height() >= last)
+    invariants.checkpoints_certified(emulated, checkpoint_height(), seconds=180)
+    invariants.same_history(net.alive, 180)
     invariants.same_state_root(net.alive)
 
     emulated.stop()

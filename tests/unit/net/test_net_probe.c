@@ -375,6 +375,10 @@ static void a_silent_probe_is_closed(void **state)
 static void a_large_probe_is_closed_while_the_loop_is_stalled(void **state)
 {
 	(void)state;
+	if (getenv("EMULATOR")) {
+		puts("reason: the emulator truncates TCP_INFO");
+		skip();
+	}
 	connect_raw();
 	for (int i = 3; i >= 0; i--)
 		zmq_send(t.raw, PROOF, PROOF_BYTES, i ? ZMQ_SNDMORE : 0);
