@@ -56,7 +56,11 @@ def acknowledged_kept(nodes, acknowledged):
     just so."""
     if not acknowledged:
         raise Failure("the load got no acknowledgement at all")
+    top = max(height for _, height, *_ in acknowledged)
     for node in nodes:
+        # A node acknowledges a block before the others have stored it.
+        wait_until(f"{node.name} reaches the acknowledged height {top}", 40,
+                   lambda: node.height() >= top)
         with Rpc(node.socket, timeout=60) as connection:
             try:
                 found = connection.call_many(
@@ -107,12 +111,20 @@ def vote(node, voter, proposal, choice, seconds=60):
 
 
 def same_state_root(nodes):
-    """At rest, the nodes' state roots at one height are equal."""
-    def equal():
-        rows = {(s["state_height"], s["state_root"])
-                for s in (node.status() for node in nodes)}
-        return len(rows) == 1
-    wait_until("all nodes show one state root", 30, equal, pause=0.2)
+    """The nodes' state roots at one height are equal. They need not be at that
+    height simultaneously, because an observer can trail a busy network."""
+    roots = collections.defaultdict(dict)
+
+    def at_common_height():
+        for node in nodes:
+            status = node.status()
+            roots[status["state_height"]][node] = status["state_root"]
+        return any(len(seen) == len(nodes) for seen in roots.values())
+    wait_until("all nodes show a state root for the same height", 30, at_common_height)
+    for height, seen in roots.items():
+        if len(set(seen.values())) > 1:
+            raise Failure(f"the state roots at height {height} differ: "
+                          f"{[(node.name, root) for node, root in seen.items()]}")
 
 
 def checkpoints_certified(node, top, above=0, seconds=60):
