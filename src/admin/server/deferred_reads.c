@@ -21,6 +21,7 @@
 struct put_off {
 	uint64_t ticket;
 	enum rpc_method_id method;
+	bool reads_hidden;
 	json_t *params; /* Owned. NULL for a submission rejected as a replay. */
 	struct hash tx; /* the replayed transaction */
 	struct err_text text; /* the text of the rejection */
@@ -95,6 +96,7 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 	submit_waiting(s, ticket)->unstored = call->unstored;
 	p = add(s, ticket);
 	p->method = method;
+	p->reads_hidden = call->reads_hidden;
 	p->params = call->params ? json_deep_copy(call->params) : json_object();
 	return ERR_OK;
 }
@@ -158,6 +160,7 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 	struct rpc_call call = {.server = s,
 				.method = rpc_method(p->method),
 				.params = p->params,
+				.reads_hidden = p->reads_hidden,
 				.work = work_timer_start()};
 	enum err e;
 
@@ -168,6 +171,7 @@ static bool try_again(struct admin_server *s, const struct put_off *p)
 	if (!waiting)
 		return true;
 	call.conn = waiting->conn;
+	call.id = waiting->id;
 	e = rpc_handle(&call, p->method);
 	if (e)
 		json_decref(call.result);

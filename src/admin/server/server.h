@@ -241,7 +241,8 @@ void submit_forget(struct admin_conn *c);
  * ERR_TIMEOUT comes. ERR_BUSY. */
 enum err call_later(struct rpc_call *call, uint32_t timeout_ms,
 		    uint64_t *ticket) MUST_USE;
-/* Like admin_answer, for a deferred call whose handler has run again. */
+/* Like admin_answer, for a deferred call whose handler has run again. If the
+ * handler used call_later, only its new ticket gets a response. */
 void call_answer(struct rpc_call *call, uint64_t ticket, enum err code);
 /* NULL: it has left, or was answered. */
 struct pending *submit_waiting(const struct admin_server *server,

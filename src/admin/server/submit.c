@@ -263,12 +263,10 @@ void call_answer(struct rpc_call *call, uint64_t ticket, enum err code)
 {
 	struct pending done;
 
-	if (!code) {
+	if (!code && !call->later)
 		admin_answer(call->server, ticket, ERR_OK, NULL, call->result);
-	} else if (take_waiting(call->server, ticket, &done)) {
-		call->id = done.id;
+	else if (take_waiting(call->server, ticket, &done) && code)
 		rpc_fail_call(call, code);
-	}
 }
 
 /* --- Requests --- */

@@ -7,8 +7,11 @@ import threading
 
 import pytest
 
+from lib import invariants
 from lib.assertions import expect
-from lib.network import Rpc, RpcError
+from lib.chain_network import open_chains
+from lib.decisions import FRIEND
+from lib.network import Failure, Rpc, RpcError
 from lib.preload import preload
 
 pytestmark = pytest.mark.idle
@@ -109,6 +112,38 @@ def test_unstored_texts(context):
                                  "--type", "parameter",
                                  "--action", "parameter account.min_stake=10000000"],
                     ("proposal.get", {"proposal": 4}, members("actions")))
+
+
+def test_unstored_hidden_vote(context):
+    """A query that waits for the database keeps the request's `hidden` flag."""
+    net = context.network(validators=1, params=PARAMS, voters=VOTERS)
+    node, = net.nodes
+    before_or_after(node, slow_disk(context, node),
+                    ["proposal", "submit", "--title", "Hall", "--privacy", "sealed", "--as", "ana"],
+                    ("proposal.get", {"proposal": 1}, members("title", "privacy")))
+
+
+def test_unstored_simulation(context):
+    """A simulation waits first for the database, and then for the EVM chain."""
+    net = context.network(validators=1, chains=1, params=PARAMS, voters=VOTERS)
+    node, = net.nodes
+    slow = slow_disk(context, node)
+    open_chains(net)
+    before_or_after(node, slow,
+                    ["proposal", "submit", "--draft", "--title", "Pay", "--as", "ana",
+                     "--action", f"transfer {net.chains[0].id} coin {FRIEND} 5"],
+                    ("action.simulate", {"proposal": 1}, members("ok", "changes")))
+
+
+def test_invariant_distinguishes_unstored_from_lost_transactions(context):
+    net = context.network(validators=1, observers=1, params=PARAMS, voters=VOTERS)
+    source, node = net.nodes
+    slow_disk(context, node).touch()
+    sent = source.cli("proposal", "submit", "--title", "Hall", "--as", "ana", expect=0).data
+    location = int(sent["height"]), sent["index"], sent["result"]["code"]
+    invariants.acknowledged_kept([node], [(sent["tx"], *location)])
+    with pytest.raises(Failure, match="lost an acknowledged transaction"):
+        invariants.acknowledged_kept([node], [("00" * 32, *location)])
 
 
 def test_unstored_stream(context):
