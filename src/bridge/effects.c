@@ -6,7 +6,7 @@
 #include "chain/call_result.h"
 #include "chain/values.h"
 #include "chain/views.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 
 #include <stdio.h>
 #include <stdlib.h>

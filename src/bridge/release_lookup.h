@@ -4,7 +4,7 @@
 #define BCAI_BRIDGE_RELEASE_LOOKUP_H
 
 #include "bridge/contract_calls.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 
 /* Starts as zeros. Call chain_rpc_forget() for it before freeing it. */
 struct release_lookup {

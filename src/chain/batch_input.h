@@ -2,7 +2,7 @@
 #ifndef BCAI_CHAIN_BATCH_INPUT_H
 #define BCAI_CHAIN_BATCH_INPUT_H
 
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 
 /* Write the releases in the input of `execute` or `executeQueued`, as the list
  * of a chain report. Returns its size, or 0 unless the chain batch consists of

@@ -8,7 +8,7 @@
 #include "chain/call_result.h"
 #include "chain/terms.h"
 #include "governance/bridge/chain_names.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 
 #include <stdio.h>
 #include <string.h>

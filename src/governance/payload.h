@@ -326,7 +326,7 @@ struct payload_chain_report {
 	struct public_key account;  /* of a deposit; zeros: nobody's */
 	struct u256 fee;	    /* wei; not of a deposit */
 	struct bytes reason;	    /* of a batch that failed: revert data */
-	struct bytes releases;	    /* see bridge/lost_releases.h */
+	struct bytes releases;	    /* see bridge/stake_release.h */
 };
 
 struct payload_withdraw {

@@ -3,7 +3,7 @@
 #include "tests/generator/internal.h"
 
 #include "governance/bridge/lost_nonces.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #include "base/arena.h"
 #include "base/protocol.h"
 #include "crypto/evm_word.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"

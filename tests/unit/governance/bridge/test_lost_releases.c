@@ -5,7 +5,7 @@
 #include "crypto/evm_word.h"
 #include "governance/accounts/stake.h"
 #include "governance/bridge/lost_nonces.h"
-#include "governance/bridge/lost_releases.h"
+#include "governance/bridge/stake_release.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
