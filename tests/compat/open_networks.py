@@ -1,16 +1,18 @@
-"""Two small networks for record.py that stop during a meeting and during a vote by balances.
+"""Small networks for record.py that stop during a meeting, a vote by balances and a withdrawal.
 
-test_stored_data.py continues both from the time of the stop."""
+test_stored_data.py continues them from the time of the stop."""
 
 import pathlib
 
 from hidden_networks import Plan
-from lib import meetings
+from lib import chain_network, meetings
 from lib.basics import wait_until
 from lib.clock import Clock
 from lib.club import BOARD, HOUR_S, LONG_EPOCH, cooperative
 from lib.context import Context
+from lib.decisions import FRIEND, OTHER
 from lib.network import Network
+from lib.restored_chain import MATURITY, lost_blocks, wait_released, withdraw
 from lib.token_power import STEPPED
 
 
@@ -74,9 +76,28 @@ def use_balances(network: Network) -> None:
         "vote 1 for --as alice", "power revoke carol")
 
 
+def start_restored(build: str, folder: str) -> Network:
+    context = new_context(build, folder)
+    return context.network(validators=1, chains=1, clock=Clock(context),
+                           params=[*chain_network.PARAMS, MATURITY])
+
+
+def use_restored(network: Network) -> None:
+    """Debit a withdrawal that was paid in a long gap, and leave a second withdrawal waiting."""
+    node = network.nodes[0]
+    chain_network.wait_status(node, "the vault is funded", lambda row: "unbacked" not in row)
+    with lost_blocks(network):
+        withdraw(network, FRIEND)
+        wait_released(network, FRIEND)
+    chain_network.wait_status(node, "the vault matches", lambda row: (
+        row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+    withdraw(network, OTHER)
+
+
 PLANS = {
     "meeting": Plan(start_meeting, use_meeting, {
         "gap": "tally 1", "meeting": "meeting show 1", "votes": "vote list 2",
         "advisory": "tally 4"}),
     "balances": Plan(start_balances, use_balances, {"tally": "tally 1", "votes": "vote list 1"}),
+    "restored": Plan(start_restored, use_restored, {"block": "block 3"}),
 }

@@ -5,10 +5,14 @@ import json
 import pytest
 
 from lib import columns, invariants, meetings
+from lib.chain_network import wait_status
+from lib.decisions import FRIEND, OTHER
+from lib.evm import COIN
 from lib.liar import Liar
 from lib.network import CommandLine
 from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
 from lib.remote import Member, wait_proven
+from lib.restored_chain import HOLDER, stake, wait_released
 
 
 @pytest.mark.parametrize("current, count", [
@@ -99,6 +103,21 @@ def test_stored_vote_by_balances_continues(context, record):
     network.end_vote(1)
     network.wait_state(1, "passed")
     assert voters(network, 1) == [1, 1, 0]
+
+
+@pytest.mark.idle
+@pytest.mark.parametrize("record", small_networks("restored"))
+def test_stored_withdrawal_is_paid_once(context, record):
+    network = start_and_compare(context, record)
+    node = network.nodes[0]
+    assert int(stake(network)) == (1_000_000 - 2 * 20) * 10 ** 6
+    refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
+    assert "lost paid withdrawals" in refusal.out
+    for main in network.chains:
+        wait_released(network, OTHER)
+        wait_status(node, "the vault matches", lambda row: (
+            row["settled"] == "2" and row["vault"] and row["vault"]["equal"]))
+        assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
 
 
 def test_columns_with_proxies(context):
