@@ -9,7 +9,9 @@ from lib.network import Failure, Rpc, RpcError, wait_until
 def height_everywhere(nodes, seconds=40):
     """Wait until every node has the height that the first one to answer
     shows as the highest now; answers it."""
-    target = max(node.height() for node in nodes)
+    # Queries already show the effects of a block that is not stored yet.
+    target = max(int(status[name]) for status in (node.status() for node in nodes)
+                 for name in ("height", "state_height"))
     for node in nodes:
         wait_until(f"{node.name} reaches height {target}", seconds,
                    lambda: node.height() >= target)
