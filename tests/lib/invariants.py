@@ -7,8 +7,8 @@ from lib.network import Failure, Rpc, RpcError, wait_until
 
 
 def height_everywhere(nodes, seconds=40):
-    """Wait until every node has the height that the first one to answer
-    shows as the highest now; answers it."""
+    """Wait until every node has stored the highest block that any node reports
+    as stored or applied, and return its height."""
     # Queries already show the effects of a block that is not stored yet.
     target = max(int(status[name]) for status in (node.status() for node in nodes)
                  for name in ("height", "state_height"))
@@ -60,7 +60,7 @@ def acknowledged_kept(nodes, acknowledged):
         raise Failure("the load got no acknowledgement at all")
     top = max(height for _, height, *_ in acknowledged)
     for node in nodes:
-        # A node acknowledges a block before the others have stored it.
+        # A node can acknowledge a transaction before the others have stored it.
         wait_until(f"{node.name} reaches the acknowledged height {top}", 40,
                    lambda: node.height() >= top)
         with Rpc(node.socket, timeout=60) as connection:
@@ -113,7 +113,7 @@ def vote(node, voter, proposal, choice, seconds=60):
 
 
 def same_state_root(nodes):
-    """The nodes' state roots at one height are equal. They need not be at that
+    """The state roots at one height are equal. The nodes need not be at that
     height simultaneously, because an observer can trail a busy network."""
     roots = collections.defaultdict(dict)
 

@@ -17,12 +17,34 @@
 
 /* ---- Preview ---- */
 
+/* False while the store still has an earlier version of a draft. */
+static bool has_current_actions(const struct proposal *p,
+				const struct admin_bytes *record)
+{
+	struct action room[ACTIONS_MAX];
+	struct action_list list;
+	struct hash hash;
+
+	if (!actions_decode(&list, room,
+			    (struct bytes){record->data, record->size}))
+		return false;
+	actions_hash(&hash, &list);
+	return hash_equal(&hash, &p->actions_hash);
+}
+
 enum err stored_actions(struct rpc_call *call, uint32_t proposal,
 			struct admin_bytes *out)
 {
+	const struct proposal *p =
+		governance_proposal(call_governance(call), proposal);
 	const enum err e = call_stored_record(
 		call, out, (struct retired_id){RECORD_ACTIONS, proposal});
 
+	if (!e && p && !has_current_actions(p, out) && call_await_store(call)) {
+		free(out->data);
+		*out = (struct admin_bytes){NULL, 0};
+		return older_unstored(&call->text);
+	}
 	if (e != ERR_NOT_FOUND)
 		return e;
 	call_await_store(call);

@@ -14,7 +14,6 @@ struct stored_election {
 	struct election_definition definition;
 };
 
-/* The hash differs while the store still has an earlier version of a draft. */
 static bool decode(struct stored_election *s, const struct proposal *p)
 {
 	struct hash hash;

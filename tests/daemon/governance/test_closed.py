@@ -430,8 +430,9 @@ def refusal_of_records(node):
 def test_closed_while_storing(context):
     """While a slow disk delays a deferred vote, the node lists its ballots from memory, and
     refuses to return its records, which would be incomplete."""
-    net = network(context, "consensus.heartbeat_ms=0", validators=1, observers=1,
-                  settings=["closing_ballots=0"])
+    # The stalled node applies only one more block, which must not be a checkpoint's.
+    net = network(context, "consensus.heartbeat_ms=0", "checkpoint.ms=3600000", validators=1,
+                  observers=1, settings=["closing_ballots=0"])
     node, slow = net.nodes
     stall = pathlib.Path(context.folder, "stall")
     slow.stop()

@@ -112,6 +112,9 @@ def test_unstored_texts(context):
                                  "--type", "parameter",
                                  "--action", "parameter account.min_stake=10000000"],
                     ("proposal.get", {"proposal": 4}, members("actions")))
+    before_or_after(node, slow, ["proposal", "amend", "4", "--as", "ana",
+                                 "--action", "parameter account.min_stake=20000000"],
+                    ("proposal.get", {"proposal": 4}, members("id", "actions")))
 
 
 def test_unstored_hidden_vote(context):
