@@ -53,6 +53,8 @@ VOLATILE = [
     (r"127\.0\.0\.1:\d+", "ADDRESS"),
     # doctor prints these rows only some time after the start.
     (r"(?m)^✓ (owner|stake) .*\n?", ""),
+    # `execution show` has these lines until the relay drops the executed chain batch.
+    (r"(?m)^(simulated .*\n)?(this node .*\n)?(?=executed  in )", ""),
     (r" +", " "),
 ]
 
