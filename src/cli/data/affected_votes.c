@@ -76,16 +76,16 @@ void affected_votes_show(const json_t *o)
 		       json_get_number(vote, "proposal"),
 		       json_get_text(vote, "title"),
 		       json_get_flag(vote, "hidden")
-			       ? " (needs its trustees' seeds, which no backup "
-				 "contains)"
+			       ? " (expires without its trustees' seeds, which "
+				 "no backup contains)"
 			       : "");
 	}
 	if (count > json_array_size(list))
 		printf("  and %" PRIu64 " more\n",
 		       count - json_array_size(list));
 	puts(json_get_flag(o, "restarts_votes")
-		     ? "each gets a full period again, and the site asks "
-		       "members to vote again"
+		     ? "each vote that continues gets a full period again, and "
+		       "the site asks members to vote again"
 		     : "the site asks members to vote again, but before "
 		       "protocol version 11 these votes do not get a full "
 		       "period again; repeat any vote that ends too soon");

@@ -422,8 +422,8 @@ static void resume_rotation(const struct cli *cli,
 			 "note: schedule `backup rotate` on this machine too");
 	} else if (config_get(set)->main_chain_count > 0) {
 		cli_note(cli, "note: on the only validator, run `backup "
-			      "rotate` before the start, so that withdrawals "
-			      "wait for their backup");
+			      "rotate DIRECTORY` before the start, so that "
+			      "withdrawals wait for their backup");
 	}
 	config_free(&set);
 }

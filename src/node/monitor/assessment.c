@@ -13,7 +13,7 @@ static const struct {
 	[ABSENCE_NO_SIGN_LOG] = {"no-sign-log", "has no sign log"},
 	[ABSENCE_RECALLING] = {"recalling",
 			       "is recovering its signing history"},
-	[ABSENCE_SIGN_LOG_OLD] = {"sign-log-old", "has an outdated sign log"},
+	[ABSENCE_SIGN_LOG_OLD] = {"sign-log-old", "is rebuilding its sign log"},
 	[ABSENCE_SIGN_LOG_AHEAD] = {"sign-log-ahead",
 				    "has a sign log ahead of its data"},
 	[ABSENCE_DATA_MISSING] = {"data-missing", "lacks a finalised block"},

@@ -32,8 +32,8 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
         mailer.write_list("list.csv", ["email,key", f"ana@example.org,{club.members('show', 'ana')['account']}"])
         mailer.run("--once")
         text = restore(club)
-        assert '#2 "Board" (needs its trustees' in text
-        assert "each gets a full period again" in text
+        assert '#2 "Board" (expires without its trustees' in text
+        assert "gets a full period again" in text
         net.wait_state(2, "expired")
         net.move_on(3700)
         mailer.run("--once")
