@@ -8,7 +8,7 @@ import re
 
 import pytest
 
-from lib import elections, raw_peer, wallet
+from lib import elections, invariants, raw_peer, wallet
 from lib.app import PARAMS
 from lib.basics import wait_until
 from lib.clock import Clock
@@ -280,7 +280,7 @@ def test_expired_vote_names_its_cause(context):
     text = plain(net, "tally", str(number))
     assert "DECRYPTING" in text and f"awaited   {label(node)}" in text, text
     assert "Ballots are being counted" in Listener(node).get("/api/feed.atom").body.decode()
-    height = node.height()
+    height = invariants.height_everywhere([node])
     net.move_on(8 * 86400)
     net.wait_state(number, "expired")
     text = plain(net, "proposal", "show", str(number))
