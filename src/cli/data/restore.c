@@ -485,8 +485,10 @@ static void show_restored(struct cli *cli, const json_t *o)
 		       "other machine has its key, then run:\n  bcai-gov "
 		       "--data-dir %s key recover-sign-log\n",
 		       dir);
-	else if (same)
-		puts("the existing sign log was kept");
+	else
+		puts("the existing sign log was kept; if it refers to blocks "
+		     "that no node has, signing stops until you follow \"Roll "
+		     "back the network\" in doc/operations/recovery.md");
 	if (says(o, "lacks_credentials"))
 		puts("the backup omits the passwords, paths and queries of the "
 		     "URLs in config.yaml; add them again");

@@ -139,7 +139,7 @@ def test_restore_never_advises_deleting_keys(context):
         row["path"] for row in at(net, folder)("db", "stats").data["set_aside"]]
     restore(folder, 1, "db/before-restore contains the database", "--replace")
     shutil.rmtree(folder / "db")
-    restore(folder, 0, "the existing sign log was kept")
+    restore(folder, 0, "the existing sign log was kept; if it refers to blocks")
     assert (folder / "keys/sign.log").read_bytes() == sign_log
 
     restore(other, 0, "does not name this node", "--without-keys")
