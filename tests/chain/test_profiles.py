@@ -223,9 +223,10 @@ def test_polls_only_while_an_event_is_expected(ctx):
     assert not tool.ask("status")["over_budget"]
     assert tool.ask("batch", 300 * [["eth_gasPrice", []]])["error"] == "ok"
     assert tool.ask("status")["over_budget"]
-    before = point.requests
+    # One poll may be in progress. On a new connection, it also requests the chain ID.
+    polls = point.seen["eth_getBlockByNumber"]
     time.sleep(0.5)
-    assert point.requests <= before + 1
+    assert point.seen["eth_getBlockByNumber"] <= polls + 1
     assert tool.call("eth_getCode", CONTRACT, "latest")["error"] == "ok"
 
 
