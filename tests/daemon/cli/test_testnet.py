@@ -95,10 +95,10 @@ def test_testnet_own_files(context):
         testnet("down", copy, "--remove")
         expect("files left in the copy", files_in(copy), own)
         expect("the original", testnet("status", net)[0]["state"], "running")
+        testnet("down", net)  # A running node fails if its data directory is moved.
         net = net.rename(moved)
-        expect("the moved network", testnet("status", net)[0]["state"], "running")
-        testnet("down", net)
         testnet("start", net)  # Needs the certificate at its new path.
+        expect("the moved network", testnet("status", net)[0]["state"], "running")
         (net / "testnet.files").unlink()  # Earlier releases wrote no such list.
     finally:
         testnet("down", net, "--remove")
