@@ -130,7 +130,8 @@ def test_many_at_once(ctx):
         assert len([link for link in links if "socket" in link]) < 25, links
         return {tool.answers.get(timeout=30)["text"] for _ in range(100)}
     proxy.mode = "hang"
-    assert "" not in answers(ctx.tool(proxy.url, timeout=500))
+    # The timeout includes connecting, so it must outlast a stall before a request is sent.
+    assert "" not in answers(ctx.tool(proxy.url, timeout=3000))
     proxy.mode = "pass"
     told = answers(ctx.tool(proxy.url, timeout=30000))
     assert told == {""}, told

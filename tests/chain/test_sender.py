@@ -768,8 +768,11 @@ def test_sending_is_refused(ctx):
         assert old == new and after - before > 0.29, offers
     tool.ask("drop", GOAL)
     tool.wait(SECOND, "stuck", error="chain_refused")
-    del point.own_eth_sendRawTransaction
-    assert fees(chain, pooled(chain, tool, SECOND)["tx"])[0] == GWEI
+    # The first accepted attempt counts, because it has missed blocks and is soon replaced.
+    accepted = []
+    point.own_eth_sendRawTransaction = lambda params, _head: accepted.append(params[0])
+    pooled(chain, tool, SECOND)
+    assert endpoint.tip_of(bytes.fromhex(accepted[0][2:])) == GWEI
 
 
 def test_cheap_is_raised(ctx):

@@ -457,6 +457,8 @@ def test_chainfaults_misconduct(context):
     signature does not count, and the right batch is carried out"""
     net = network(context)
     pay = Payments(net)
+    # The certificate then needs all running validators, so no honest signature can follow it.
+    net.nodes[3].stop()
     number, _ = without_blocks(pay)
     liar = net.nodes[2]
     key = wallet.Key(bytes.fromhex(node_secret(liar, "node")))
@@ -474,11 +476,12 @@ def test_chainfaults_misconduct(context):
         liar.cli("tx", "submit", raw.hex())
         return net.nodes[0].rpc("alert.list",
                                 kind="main-chain-misconduct")["alerts"]
-    # Who is slow does not sign what is certified already.
+    invariants.height_everywhere(net.alive)
     signed = execution(net, number)["signed"]
     alert, = wait_until("it is told", 30, submit)
     expect("whom the alert names", alert["accounts"], [liar.node_id])
     expect("signatures", execution(net, number)["signed"], signed)
+    net.nodes[3].start()
     blocks_again(pay)
     pay.done(number)
     invariants.same_state_root(net.nodes)

@@ -199,7 +199,9 @@ def test_relay_not_open(context):
 def test_relay_no_chain(context):
     """Without a chain, actions for one are refused, and every eighth checkpoint
     goes into each node's own journal, whose lines hang on each other"""
-    net = context.network(params=["checkpoint.ms=200", "checkpoint.blocks=1"])
+    # Maturing stake and new governance epochs would add checkpoints, and so a third anchor.
+    net = context.network(params=["checkpoint.ms=200", "checkpoint.blocks=1",
+                                  "stake.maturity_ms=3600000", "epoch.length_ms=3600000"])
     node = net.nodes[0]
     expect("chains", node.rpc("chain.status"), [])
     refused = node.cli("proposal", "submit", "--as", "henry_dao", "--type",
