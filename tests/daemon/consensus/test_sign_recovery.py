@@ -76,7 +76,8 @@ def test_sign_recovery_second_process(context):
             raise Failure(f"exit {done.returncode}: {done.stderr}")
         expect_in(f"the other process advertises {original.p2p.rpartition('@')[2]}",
                   done.stderr)
-        expect_in("another process uses this node's key: it advertises", original.log())
+        wait_until("the first process logs the duplicate", 30,
+                   lambda: "another process uses this node's key: it advertises" in original.log())
         work.wait_acknowledged(5)
     if not signs(original):
         raise Failure("the first process has stopped signing")

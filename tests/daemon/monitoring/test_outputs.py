@@ -32,14 +32,14 @@ def fill(fifo):
     os.close(descriptor)
 
 
-def read_until(descriptor, words):
+def read_until(descriptor, words, seconds=60):
     seen = bytearray()
 
     def has_arrived():
         with contextlib.suppress(BlockingIOError):
             seen.extend(os.read(descriptor, 1 << 20))
         return words.encode() in seen
-    wait_until(f"the log contains {words!r}", 60, has_arrived)
+    return wait_until(f"the log contains {words!r}", seconds, has_arrived)
 
 
 @pytest.mark.core
@@ -87,8 +87,9 @@ def test_outputs_fifos(context):
     expect("dropped", metrics(node)["log_lines_dropped_total"], 0)
 
     reader = os.open(fifo, os.O_RDONLY | os.O_NONBLOCK)
-    daemon.send_signal(signal.SIGHUP)
-    read_until(reader, "configuration reloaded")
+    # A reload is still logged to standard error if the opening takes over 200 ms.
+    wait_until("a reload is logged to the FIFO", 60, lambda: daemon.send_signal(signal.SIGHUP)
+               or read_until(reader, "configuration reloaded", 2))
     os.close(reader)
     daemon.send_signal(signal.SIGHUP)
     wait_until("lines are counted", 60, lambda: metrics(node)["log_lines_dropped_total"] >= 2)

@@ -238,12 +238,13 @@ def test_archive_liar(context):
                 expect(f"the receipt after {lie}", proves_outcome(guest, old["tx"]), True)
                 expect(f"the checkpoint after {lie}", *(
                     agreed(each.cli("checkpoint", oldest, expect=0).data) for each in (guest, second)))
-                named = [line for line in guest.text().splitlines()
-                         if "sent invalid data for height" in line]
-                expect(f"a liar of {lie}", bool(named), bool(blame))
-                for line in named:
-                    expect_in(label(first), line)
-                    expect_in(blame, line)
+            # The log is complete only after the node has stopped.
+            named = [line for line in guest.text().splitlines()
+                     if "sent invalid data for height" in line]
+            expect(f"a liar of {lie}", bool(named), bool(blame))
+            for line in named:
+                expect_in(label(first), line)
+                expect_in(blame, line)
         # A request that is repeated just as its refusal is sent is served twice.
         stalled = {line for line in liar.text().splitlines() if "stalling" in line}
         expect(f"different requests to the slow peer, {stalled}", len(stalled), 1)

@@ -67,7 +67,8 @@ def test_idle_connections_to_every_listener(context):
     config.write_text(re.sub(r"(?m)^http\.listen:.*\n", "", config.read_text()))
     restart_with_limit(node, f"socket_ro: {reader}\nhttp:\n  listen: 127.0.0.1:{web}\n"
                              f"metrics:\n  listen: 127.0.0.1:{metrics}\n")
-    assert re.findall(r"at most (\d+) connections", node.log())[-2:] == ["124", "4"]
+    wait_until("the log has the limits of both listeners", 30,
+               lambda: re.findall(r"at most (\d+) connections", node.log())[-2:] == ["124", "4"])
     other.stop()
     with contextlib.ExitStack() as stack:
         for address in (reader, ("127.0.0.1", web), ("127.0.0.1", metrics), peer_port(node)):

@@ -166,9 +166,10 @@ def test_copy_without_sign_log(context):
     with Daemon(context, folder, f"advertise={place}", listen=place) as drill:
         for node, other in ((original, place), (drill, before["address"])):
             expect_in(f"it advertises {other},", wait_row(node, "identity", False))
-        expect_in(f"this node's key: it advertises {place}", original.log())
-        expect_in(f"this node's key: it advertises {before['address']}", drill.text())
-        expect_in("two processes use the key of", peer.log())
+        for log, line in ((original.log, f"this node's key: it advertises {place}"),
+                          (drill.text, f"this node's key: it advertises {before['address']}"),
+                          (peer.log, "two processes use the key of")):
+            wait_until(f"the log contains {line!r}", 30, lambda log=log, line=line: line in log())
         expect_in("do not create one", finding(
             net.cli("doctor", "--data-dir", folder, expect=6).data, "sign log")["text"])
         pay(net, peer)

@@ -31,8 +31,8 @@ def test_peers_labelled_alike(context):
     for command in "validators", "peers":
         expect_in(f"\n{label(validator)}  ", for_people(node, command))
     expect_in(f"\n{short_key(observer)}  ", for_people(node, "peers"))
-    expect_in(f"validator {label(validator)} connected (", node.log())
-    expect_in(f"peer {short_key(observer)} connected (", node.log())
+    for line in f"validator {label(validator)} connected (", f"peer {short_key(observer)} connected (":
+        wait_until(f"the log contains {line!r}", 30, lambda line=line: line in node.log())
     expect("names in JSON", [row_of(node, other)["node_id_name"] for other in net.nodes[1:]],
            [validator.name, None])
     validator.kill()

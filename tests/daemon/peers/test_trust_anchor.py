@@ -186,7 +186,8 @@ def test_trusted_checkpoint_from_main_chain(context):
     first.stop()
     net.cli("--data-dir", first.folder, "db", "wipe", "--yes", expect=0)
     first.start()
-    expect_in("verified against the anchor on the main chain", first.log())
+    wait_until("the log reports the verification", 30,
+               lambda: "verified against the anchor on the main chain" in first.log())
     chain.rpc("evm_setIntervalMining", 1)
     wiped = first.height()
     wait_until("the validator anchors again", 90,
