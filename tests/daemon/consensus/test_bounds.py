@@ -48,22 +48,42 @@ def submit_together(node, raws):
     return [answer.get("error") for answer in answers]
 
 
+def exceed_rate(connection, raws):
+    """Check a limit of three transactions per second. Return the refused transactions and
+    the last retry delay in ms. The limit refills if the node stalls between two requests."""
+    began = time.monotonic()
+    send_together(connection, raws)
+    refused = {}
+    for _ in raws:
+        answer = connection.read_line()
+        if "error" in answer:
+            refused[answer["id"]] = answer["error"]["data"]
+            elapsed_s = time.monotonic() - began
+    if not refused or min(refused) < 3:
+        raise Failure(f"refusals at three a second: {refused}")
+    # Only a request after the last refusal can have been admitted later than that refusal.
+    if len(raws) - 1 not in refused:
+        elapsed_s = time.monotonic() - began
+    # The node's clock counts in milliseconds.
+    if len(raws) - len(refused) > 3 + 3 * (elapsed_s + 0.001):
+        raise Failure(f"too few refusals in {elapsed_s:.3f} s: {refused}")
+    for error in refused.values():
+        if error["name"] != "rate_limited" or not 0 < error["retry_after_ms"] <= 400:
+            raise Failure(f"the refusal: {error}")
+    return [raws[i] for i in refused], refused[max(refused)]["retry_after_ms"]
+
+
 def test_bounds_account_rate(context):
     """An account that sends faster than it may is told when to go on, others
     do not feel it, and one nonce is waited for once"""
     net, number = voting(context, settings=["account_rate=3"])
     node = net.nodes[0]
-    bob = [signed(net, number, "bob_dev", i) for i in range(5)]
-    errors = submit_together(node, bob)
-    names = [error and error["data"]["name"] for error in errors]
-    if names != [None, None, None, "rate_limited", "rate_limited"]:
-        raise Failure(f"five at three a second: {errors}")
-    wait_ms = errors[3]["data"]["retry_after_ms"]
-    if not 0 < wait_ms <= 400:
-        raise Failure(f"to be tried again after {wait_ms} ms")
+    bob = [signed(net, number, "bob_dev", i) for i in range(8)]
+    with Rpc(node.socket) as connection:
+        refused, wait_ms = exceed_rate(connection, bob)
     node.cli("vote", str(number), "for", "--as", "alice_whale", expect=0)
     time.sleep(2 * wait_ms / 1000)
-    if submit_together(node, [bob[3]]) != [None]:
+    if submit_together(node, [refused[0]]) != [None]:
         raise Failure("refused also after the time told")
     twice = [signed(net, number, "eve_researcher", 0, choice)
              for choice in ("for", "against")]
@@ -76,28 +96,19 @@ def test_bounds_connection_rate(context):
     """A connection that sends for many accounts faster than it may is told
     when to go on; another connection does not feel it, and what was refused
     is taken then"""
-    net, number = voting(context, settings=["connection_rate=3"])
+    voters = [f"voter{i}" for i in range(8)]
+    net, number = voting(context, settings=["connection_rate=3"],
+                         voters=[(name, 1000000, 100) for name in ("henry_dao", *voters)])
     node = net.nodes[0]
-    voters = ["alice_whale", "bob_dev", "charlie_user", "diana_validator",
-              "eve_researcher"]
     raws = [signed(net, number, voter, 0) for voter in voters]
     with Rpc(node.socket) as connection:
-        send_together(connection, raws)
-        answers = sorted((connection.read_line() for _ in raws),
-                         key=lambda answer: answer["id"])
-        errors = [answer.get("error") for answer in answers]
-        names = [error and error["data"]["name"] for error in errors]
-        if names != [None, None, None, "rate_limited", "rate_limited"]:
-            raise Failure(f"five at three a second: {errors}")
-        wait_ms = errors[4]["data"]["retry_after_ms"]
-        if not 0 < wait_ms <= 400:
-            raise Failure(f"to be tried again after {wait_ms} ms")
-        if submit_together(node, [raws[3]]) != [None]:
+        (*others, last), wait_ms = exceed_rate(connection, raws)
+        if any(submit_together(node, [raw]) != [None] for raw in others):
             raise Failure("another connection was refused")
         time.sleep(2 * wait_ms / 1000)
-        connection.call("tx.submit", tx=raws[4], wait="accepted")
-    wait_until("all five count", 20, lambda: len(all_rows(
-        node.rpc, "vote.list", "votes", proposal=number)) == 5)
+        connection.call("tx.submit", tx=last, wait="accepted")
+    wait_until("all ballots count", 20, lambda: len(all_rows(
+        node.rpc, "vote.list", "votes", proposal=number)) == len(voters))
 
 
 def test_bounds_slow_disk(context):
