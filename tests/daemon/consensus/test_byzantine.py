@@ -180,13 +180,13 @@ def test_byzantine_forgery(context):
     a restart; who watches alerts is told"""
     net, number = start(context, observers=1)
     wanted = [("invalid_batch", net.nodes[3].node_id)]
+    cast_ballots(net, number, voters=1)
     watch = subprocess.Popen(
         [os.path.join(net.build, "bcai-gov"), "--socket",
          net.nodes[0].socket, "-o", "ndjson", "--timeout", "60", "watch",
-         "alert", "--count", "1"], stdout=subprocess.PIPE, text=True)
-    # Such an alert is told once, to those who listen by then.
-    wait_until("the watcher has come", 30, lambda: int(
-        net.nodes[0].rpc("db.stats")["admin_connections"]) > 1)
+         "alert", "ballot", "--from", "1", "--count", "2"], stdout=subprocess.PIPE, text=True)
+    # Only current subscribers get this alert. The ballot shows that `watch` has subscribed.
+    assert json.loads(watch.stdout.readline())["type"] == "ballot"
     net.nodes[2].kill()
     with Villain(context, net, net.nodes[3], "forgery", net.nodes[:2]):
         for node in net.alive:

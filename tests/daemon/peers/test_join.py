@@ -80,6 +80,8 @@ def test_join_borrowed_key(context):
                         n in ("LOCK", "db", "sign.log", "audit.log")])
     with Daemon(context, folder, "bootstrap=" + peer_address(net.nodes[0]),
                 codes=(0, 20)) as twin:
+        wait_until("the twin responds or has exited", 60,
+                   lambda: twin.process.poll() is not None or twin.rpc("node.status"))
         for _ in range(5):
             result = net.nodes[0].cli("vote", str(number), "for", "--as",
                                       "witness")
