@@ -16,6 +16,7 @@ import time
 
 from lib import evm, processes
 from lib.basics import Failure, RpcError, Skip, wait_until
+from lib.daemon_log import read_log
 
 __all__ = ["CommandLine", "Failure", "Network", "Node", "Nodes", "Result",
            "Rpc", "RpcError", "Skip", "all_rows", "refuses", "wait_until"]
@@ -175,8 +176,7 @@ class Node:
     def log(self):
         if not os.path.exists(self.log_file):
             return ""
-        with open(self.log_file, errors="replace") as file:
-            return file.read()
+        return read_log(self.log_file, self.pid)
 
 
 def all_rows(call, method, field, **params):
@@ -187,6 +187,13 @@ def all_rows(call, method, field, **params):
         rows += page[field]
         params["cursor"] = page["cursor"]
     return rows
+
+
+def withholds_refusal(code, output):
+    """A node that has fallen a few blocks behind reports its lag instead of a refusal,
+    because its state may be outdated."""
+    return code == 6 and any(words in output for words in (
+        "the node is not in sync", "not found on this node, which is still syncing"))
 
 
 class CommandLine:
@@ -203,10 +210,14 @@ class CommandLine:
         if self.keys and "--keys" not in words:
             command += ["--keys", self.keys]
         command += words
-        done = subprocess.run(
-            command, input=stdin, capture_output=True, text=True,
-            timeout=timeout, env={**os.environ, **(environment or {})},
-            **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
+        for _ in range(50):
+            done = subprocess.run(
+                command, input=stdin, capture_output=True, text=True,
+                timeout=timeout, env={**os.environ, **(environment or {})},
+                **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
+            if expect != 1 or not withholds_refusal(done.returncode, done.stdout):
+                break
+            time.sleep(0.2)
         if done.returncode not in CLI_EXITS:
             raise Failure(f"{' '.join(command[3:])} ended "
                           f"{processes.how(done.returncode)}: {done.stderr}")

@@ -60,7 +60,7 @@ def of_node(net, node, *words, expect=None, **options):
     declaration may refer to an outdated one."""
     words = ["--data-dir", node.folder, "validator", *words]
     for _ in range(3):
-        done = net.cli(*words, **options)
+        done = net.cli(*words, **options, expect=1 if expect == 1 else None)
         if '"not_level"' not in done.out:
             break
     if expect is not None and done.code != expect:
