@@ -98,6 +98,8 @@ class Shell:
     MARK = "--- done with "
     # A progress bar, and the parts of it that would be written to a file.
     DRAWN = re.compile(r"(?:.*\r)?(.*?)  [█░]+  (\d+ / \d+).*\x1b\[K")
+    # Progress lines that appear only if their step takes more than 100 ms.
+    OPTIONAL = re.compile(r"\r(writing|reading|reading logs|checking|restoring)  .*\x1b\[K\n")
 
     # Records each command line for lib/usage.py.
     NOTING = """() { command bcai-gov "$@"
@@ -147,7 +149,7 @@ class Shell:
             if self.MARK in line:
                 before, code = line.split(self.MARK)
                 return output + before, int(code)
-            output += self.DRAWN.sub(r"\1 \2", line)
+            output += self.DRAWN.sub(r"\1 \2", self.OPTIONAL.sub("", line))
 
     def close(self):
         self.process.kill()  # An interactive shell ignores SIGTERM.
