@@ -3,6 +3,7 @@
 import http.server
 import json
 import pathlib
+import signal
 import threading
 
 
@@ -41,9 +42,11 @@ class Command:
     """A script that runs the lines given to `does`, then records its standard
     input."""
 
-    def __init__(self, folder, name="tell me"):
-        self.path = pathlib.Path(folder, name)
-        self.kept = pathlib.Path(folder, name + ".told")
+    def __init__(self, context, name="tell me"):
+        # A node kills the script and its children after a timeout and at shutdown.
+        context.codes.add(-signal.SIGKILL)
+        self.path = pathlib.Path(context.folder, name)
+        self.kept = pathlib.Path(context.folder, name + ".told")
         self.kept.touch()
         self.does("")
 

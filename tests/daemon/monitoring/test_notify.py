@@ -8,7 +8,6 @@ import json
 import pathlib
 import re
 import shutil
-import signal
 import socket
 import struct
 import subprocess
@@ -102,7 +101,7 @@ def reported(receiver):
 def test_notify_validator_failure(context):
     """With the default rules, the command is notified when a validator is
     killed and again when the alert resolves."""
-    command = Command(context.folder)
+    command = Command(context)
     net = context.network(fast=False)
     restart(net.nodes[0], command=command.path)
     net.nodes[3].kill()
@@ -157,7 +156,7 @@ def test_notify_detectors(context):
     """Each new detector alert is sent once, with its evidence and with markup
     in titles neutralised; old alerts are skipped, and a short outage loses
     none."""
-    hook, command = Webhook(), Command(context.folder)
+    hook, command = Webhook(), Command(context)
     net = context.network(validators=1, observers=1, params=PARAMS,
                           clock=Clock(context))
     other, node = net.nodes
@@ -203,8 +202,7 @@ def test_notify_failing_receivers(context):
     """A hanging command and an unresponsive webhook are logged once, counted
     and shown by `health`, stop only the ping, and get their alerts when they
     recover."""
-    context.codes.add(-signal.SIGKILL)  # the command's child processes
-    hook, ping, command = Webhook(), Webhook(), Command(context.folder)
+    hook, ping, command = Webhook(), Webhook(), Command(context)
     node = context.network(validators=1, params=PARAMS).nodes[0]
     restart(node, webhook=f"{hook.url}/{TOKEN}", ping=f"{ping.url}/{TOKEN}",
             command=command.path, ping_every="1s", timeout_ms=3000)
@@ -317,7 +315,7 @@ def test_notify_command(context):
     """The alert command can be set through the environment, receives its
     variables, and inherits none of the node's file descriptors, secrets or
     signal settings."""
-    command = Command(context.folder)
+    command = Command(context)
     node = context.network(validators=1).nodes[0]
     refuses(node.cli, [(["monitor", "test"], 6, "without alerts.command")])
     command.does('''(exec > "$0.saw"; env; grep ^Sig /proc/self/status
@@ -378,7 +376,7 @@ def test_notify_service(context):
         seccomp.seccomp_rule_add(
             rules, fail | errno.ENOSYS if call == "clone3" else allow,
             seccomp.seccomp_syscall_resolve_name(call.encode()), 0)
-    command = Command(context.folder)
+    command = Command(context)
     command.does('grep -E "^(Seccomp|NoNewPrivs):" /proc/self/status > "$0.saw"')
     node = context.network(validators=1).nodes[0]
     node.stop()
