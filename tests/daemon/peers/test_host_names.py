@@ -53,7 +53,7 @@ def test_host_names_every_address(context):
         wait_until("the failed check names both addresses", 60, lambda: all(
             address in json.dumps(validator.rpc("node.health"))
             for address in ("dead.example:7100 (", "[::1]", "127.0.0.2")), 0.5)
-        failed = join("dead.example", "--timeout", "1s")
+        failed = join("dead.example", "--timeout", "4s")
         assert "[::1]" in failed.stderr and "127.0.0.2" in failed.stderr, failed
         joined = join("gov.example")
         assert joined.returncode == 0, joined

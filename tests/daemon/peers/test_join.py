@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 
-from lib import invariants
+from lib import backups, invariants
 from lib.daemon import Daemon, peer_address
 from lib.network import Failure, wait_until
 
@@ -74,7 +74,8 @@ def test_join_borrowed_key(context):
     net.wait_state(number, "voting")
     victim = net.nodes[3]
     folder = os.path.join(context.folder, "twin")
-    shutil.copytree(victim.folder, folder, symlinks=True,
+    backups.copy(victim, folder + ".frozen")
+    shutil.copytree(folder + ".frozen", folder, symlinks=True,
                     ignore=lambda _, names: [
                         n for n in names if n.endswith(".sock") or
                         n in ("LOCK", "db", "sign.log", "audit.log")])
