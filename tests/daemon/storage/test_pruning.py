@@ -37,7 +37,7 @@ def db(node, *words, expect=0):
 
 def killed_in_a_step(context, node, chance):
     """Run the node and kill it just after it passes a pruning step to its writer.
-    Returns the height that the step prunes up to."""
+    Returns the height that each logged step prunes up to; a late kill allows several."""
     with subprocess.Popen(
             [os.path.join(context.build, "bcai-govd"), "--data-dir", node.folder],
             env={**os.environ, **keep("1s"), "BCAI_GOVD_LOG_FILE": "",
@@ -48,7 +48,7 @@ def killed_in_a_step(context, node, chance):
             time.sleep(chance.uniform(0, 0.002))
         finally:
             daemon.kill()
-    return int(line.split()[-1])
+        return [int(each.split()[-1]) for each in (line, *daemon.stderr) if "pruning up to" in each]
 
 
 def is_whole(node):
@@ -75,15 +75,15 @@ def test_keep_killed(context):
         top - 1 <= int(node.rpc("checkpoint.get")["height"]) < node.height() - 1))
     before = int(db(node, "compact").data["after_bytes"])
     node.stop()
-    chance, reached = random.Random(1), 0
+    chance, steps = random.Random(1), [0]
     copy = shutil.copytree(node.folder, os.path.join(context.folder, "copy"))
     for _ in range(50):
-        if reached > top * 2 / 3:  # Too few pruning steps remain to interrupt.
+        if steps[-1] > top * 2 / 3:  # Too few pruning steps remain to interrupt.
             shutil.rmtree(node.folder)
             shutil.copytree(copy, node.folder)
-            reached = 0
-        last, reached = reached, killed_in_a_step(context, node, chance)
-        expect(f"that it goes on from {last}", reached >= last, True)
+            steps = [0]
+        last, steps = steps[0], killed_in_a_step(context, node, chance)
+        expect(f"that it goes on from {last}", steps[0] >= last, True)
     db(node, "check")
     node.start()
     is_whole(node)
