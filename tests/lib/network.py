@@ -189,7 +189,7 @@ def all_rows(call, method, field, **params):
     return rows
 
 
-def withholds_refusal(code, output):
+def reports_lag(code, output):
     """A node that has fallen a few blocks behind reports its lag instead of a refusal,
     because its state may be outdated."""
     return code == 6 and any(words in output for words in (
@@ -215,7 +215,7 @@ class CommandLine:
                 command, input=stdin, capture_output=True, text=True,
                 timeout=timeout, env={**os.environ, **(environment or {})},
                 **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
-            if expect != 1 or not withholds_refusal(done.returncode, done.stdout):
+            if expect != 1 or not reports_lag(done.returncode, done.stdout):
                 break
             time.sleep(0.2)
         if done.returncode not in CLI_EXITS:

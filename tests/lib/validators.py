@@ -1,7 +1,9 @@
 """Changes of the validator set by vote, and the epochs that follow."""
 
+import time
+
 from lib.clock import Clock
-from lib.network import Failure, wait_until
+from lib.network import Failure, reports_lag, wait_until
 from lib.upgrade import VOTERS
 
 
@@ -57,12 +59,13 @@ def wait_for_epoch(node, epoch):
 def of_node(net, node, *words, expect=None, **options):
     """Run a `validator` command as the node's operator, with the accounts' keys
     available. It retries, because checkpoints are so frequent here that a
-    declaration may refer to an outdated one."""
+    declaration may refer to an outdated one, and the node may briefly lag."""
     words = ["--data-dir", node.folder, "validator", *words]
-    for _ in range(3):
-        done = net.cli(*words, **options, expect=1 if expect == 1 else None)
-        if '"not_level"' not in done.out:
+    for _ in range(10):
+        done = net.cli(*words, **options)
+        if '"not_level"' not in done.out and not reports_lag(done.code, done.out):
             break
+        time.sleep(0.2)
     if expect is not None and done.code != expect:
         raise Failure(f"{words}: exit {done.code}: {done.out} {done.err}")
     return done
