@@ -198,6 +198,61 @@ DIRECTED_TEST(only_validator_waits_for_the_blocks_of_a_peer_that_restarts)
 	EXPECT(liveness_check_finality());
 }
 
+static bool leaves_only_handshakes(const struct host *from,
+				   const struct host *to, uint8_t kind)
+{
+	return to == FOUNDER;
+}
+
+/* The peer has blocks, but only its handshake reports them. */
+static void connect_stalled_peer(bool is_added_first)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	start();
+	finalise(FOUNDER, 3);
+	task_sleep(SECOND);
+	network.drops = leaves_only_handshakes;
+	network_isolate(FOUNDER);
+	init_founder_again(true);
+	if (is_added_first) {
+		operator_add_peer(FOUNDER, hosts);
+		expect_founder_waits();
+	}
+	network_heal();
+	EXPECT(AWAIT(net_peer_is_up(FOUNDER->node->net, host_key(hosts)),
+		     MINUTE));
+	if (!is_added_first)
+		operator_add_peer(FOUNDER, hosts);
+}
+
+static void expect_founder_fetches_blocks(void)
+{
+	expect_founder_waits();
+	EXPECT(FOUNDER->node->pause.reason == PAUSE_PEER_AHEAD);
+	network.drops = NULL;
+	network_heal();
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(stalled_peer_keeps_the_only_validator_paused)
+{
+	connect_stalled_peer(true);
+	expect_founder_fetches_blocks();
+}
+
+DIRECTED_TEST(stalled_peer_counts_if_it_is_added_while_connected)
+{
+	connect_stalled_peer(false);
+	expect_founder_fetches_blocks();
+}
+
+DIRECTED_TEST(stalled_peer_counts_after_it_has_disconnected)
+{
+	connect_stalled_peer(true);
+	host_kill(hosts);
+	expect_founder_fetches_blocks();
+}
+
 DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)
 {
 	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 2, 2);

@@ -433,7 +433,7 @@ static void on_tip(struct node *n, const struct public_key *peer,
 		return;
 	}
 	proof_exchange_on_tip(n, peer, &m);
-	sign_pause_on_tip(n, peer, m.height);
+	sign_pause_on_height(n, peer, m.height);
 	history_on_tip(n, peer, &m);
 	sync_on_tip(n, peer, m.height);
 }
@@ -608,6 +608,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 {
 	struct node *n = context;
 
+	sign_pause_on_height(n, peer, net_peer_height(n->net, peer));
 	sign_recovery_on_peer(n, peer);
 	peer_reports_on_peer_up(n, peer);
 	sync_on_peer_up(n);

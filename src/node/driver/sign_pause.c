@@ -18,27 +18,33 @@
 /* An intact sign log beside blocks of this age may be part of an old copy. */
 #define OLD_DATA_MS 60000u
 
-/* Known peers are those that the operator has configured or added. */
-static bool is_known_peer_down(const struct node *n)
-{
-	const size_t count = net_peers(n->net, NULL, 0);
-	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
-	bool is_down = false;
-
-	net_peers(n->net, all, count);
-	for (size_t i = 0; i < count; i++)
-		is_down |= all[i].is_added && all[i].state != NET_PEER_UP;
-	free(all);
-	return is_down;
-}
-
-/* The blocks still exist when the peer disconnects, so its height is kept. */
-void sign_pause_on_tip(struct node *n, const struct public_key *peer,
-		       uint64_t height)
+/* Known peers are those that the operator has configured or added. The blocks
+ * still exist when the peer disconnects, so its height is kept. */
+void sign_pause_on_height(struct node *n, const struct public_key *peer,
+			  uint64_t height)
 {
 	if (height > n->pause.peer_height &&
 	    net_peer_origin(n->net, peer) == NET_CONFIGURED)
 		n->pause.peer_height = height;
+}
+
+/* Record the heights of the connected peers, because the operator may have
+ * added a peer after its handshake. Returns false if a known peer is down. */
+static bool poll_known_peers(struct node *n)
+{
+	const size_t count = net_peers(n->net, NULL, 0);
+	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
+	bool are_up = true;
+
+	net_peers(n->net, all, count);
+	for (size_t i = 0; i < count; i++) {
+		if (all[i].state == NET_PEER_UP)
+			sign_pause_on_height(n, &all[i].key, all[i].height);
+		else if (all[i].is_added)
+			are_up = false;
+	}
+	free(all);
+	return are_up;
 }
 
 static bool is_history_unknown(const struct node *n)
@@ -54,7 +60,8 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 {
 	struct sign_pause_state *s = &n->pause;
 	const uint64_t height = commit_final_height(n);
-	bool misses_peers;
+	const bool are_peers_up = poll_known_peers(n);
+	const bool misses_peers = !are_peers_up && s->peer_height == 0;
 
 	if (height > s->height && s->quiet_s >= LISTEN_S)
 		s->quiet_s = LISTEN_S - 2;
@@ -69,7 +76,6 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 		return PAUSE_NONE;
 	if (!s->is_confirmed)
 		return PAUSE_UNCONFIRMED;
-	misses_peers = s->peer_height == 0 && is_known_peer_down(n);
 	/* After `join` or a wipe, the blocks can only be on the peers. */
 	if (misses_peers && height == commit_base(n))
 		return PAUSE_NO_PEER;

@@ -37,8 +37,9 @@ struct sign_pause_state {
 void sign_pause_begin(struct node *n);
 /* Call before the first event of a later epoch's consensus instance. */
 void sign_pause_on_transition(struct node *n, bool log_is_old);
-void sign_pause_on_tip(struct node *n, const struct public_key *peer,
-		       uint64_t height);
+/* Call with the height in a peer's handshake or TIP. */
+void sign_pause_on_height(struct node *n, const struct public_key *peer,
+			  uint64_t height);
 void sign_pause_on_second(struct node *n);
 /* Whether consensus must not sign, which includes a proven later epoch. */
 bool sign_pause_is_active(const struct node *n);
