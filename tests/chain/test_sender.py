@@ -768,7 +768,7 @@ def test_sending_is_refused(ctx):
         assert old == new and after - before > 0.29, offers
     tool.ask("drop", GOAL)
     tool.wait(SECOND, "stuck", error="chain_refused")
-    # The first accepted attempt counts, because it has missed blocks and is soon replaced.
+    # Check the first accepted attempt, because the sender soon replaces it with a higher tip.
     accepted = []
     point.own_eth_sendRawTransaction = lambda params, _head: accepted.append(params[0])
     pooled(chain, tool, SECOND)

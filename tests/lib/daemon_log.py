@@ -9,10 +9,10 @@ WRITER_WAIT_S = 5
 
 
 def read_log(path, pid):
-    """Return the log, including the lines that were still queued for the writer thread.
+    """Return the log after a bounded wait for its writer thread to become idle.
 
     On a busy machine, a daemon can respond to a request before that thread has run.
-    The writer is the first thread after the main one, and sleeps when its queue is empty."""
+    The writer is the first thread after the main one, unless the log's destination has changed."""
     end = time.monotonic() + WRITER_WAIT_S
     # The process may have exited, or may have no writer yet.
     with contextlib.suppress(OSError, IndexError):

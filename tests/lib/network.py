@@ -193,7 +193,7 @@ def reports_lag(code, output):
     """A node that has fallen a few blocks behind reports its lag instead of a refusal,
     because its state may be outdated."""
     return code == 6 and any(words in output for words in (
-        "the node is not in sync", "not found on this node, which is still syncing"))
+        "the node is not in sync", "not found on this node, which"))
 
 
 class CommandLine:
@@ -205,7 +205,7 @@ class CommandLine:
 
     def cli(self, *words, expect=None, timeout=150, stdin=None, environment=None):
         """Run bcai-gov with JSON output. `expect` is the exit code that must
-        come, or None when any may."""
+        come, or None when any may. An expected refusal is retried while the node lags."""
         command = [os.path.join(self.build, "bcai-gov"), "-o", "json"]
         if self.keys and "--keys" not in words:
             command += ["--keys", self.keys]
@@ -217,6 +217,7 @@ class CommandLine:
                 **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
             if expect != 1 or not reports_lag(done.returncode, done.stdout):
                 break
+            print(f"retrying {words}: {done.stdout}")
             time.sleep(0.2)
         if done.returncode not in CLI_EXITS:
             raise Failure(f"{' '.join(command[3:])} ended "

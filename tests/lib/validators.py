@@ -1,7 +1,5 @@
 """Changes of the validator set by vote, and the epochs that follow."""
 
-import time
-
 from lib.clock import Clock
 from lib.network import Failure, reports_lag, wait_until
 from lib.upgrade import VOTERS
@@ -61,11 +59,12 @@ def of_node(net, node, *words, expect=None, **options):
     available. It retries, because checkpoints are so frequent here that a
     declaration may refer to an outdated one, and the node may briefly lag."""
     words = ["--data-dir", node.folder, "validator", *words]
-    for _ in range(10):
+    for _ in range(3):
         done = net.cli(*words, **options)
-        if '"not_level"' not in done.out and not reports_lag(done.code, done.out):
+        if reports_lag(done.code, done.out):
+            wait_until(f"{node.name} is in sync", 30, lambda: node.status()["synced"])
+        elif '"not_level"' not in done.out:
             break
-        time.sleep(0.2)
     if expect is not None and done.code != expect:
         raise Failure(f"{words}: exit {done.code}: {done.out} {done.err}")
     return done

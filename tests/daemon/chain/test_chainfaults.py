@@ -457,23 +457,22 @@ def test_chainfaults_misconduct(context):
     signature does not count, and the right batch is carried out"""
     net = network(context)
     pay = Payments(net)
-    # The certificate then needs all running validators, so no honest signature can follow it.
-    net.nodes[3].stop()
+    node, liar = net.nodes[0], net.nodes[3]
+    # Without the liar, the certificate needs all others, so no honest signature can follow it.
+    liar.stop()
     number, _ = without_blocks(pay)
-    liar = net.nodes[2]
     key = wallet.Key(bytes.fromhex(node_secret(liar, "node")))
     digest = bytes(range(32))
     payload = wallet.chain_sign(
         pay.main.id, 1, 0, digest,
         pay.main.sign(node_secret(liar, "chain"), digest))
-    genesis = bytes.fromhex(liar.status()["genesis_hash"])
+    genesis = bytes.fromhex(node.status()["genesis_hash"])
 
     def submit():
-        """The liar's node uses nonces of this account, too."""
-        nonce = int(liar.rpc("voter.get", account=liar.node_id)["nonce"])
+        nonce = int(node.rpc("voter.get", account=liar.node_id)["nonce"])
         raw = wallet.signed_tx(key, genesis,
                                wallet.tx_body(key.public, nonce, payload))
-        liar.cli("tx", "submit", raw.hex())
+        node.cli("tx", "submit", raw.hex())
         return net.nodes[0].rpc("alert.list",
                                 kind="main-chain-misconduct")["alerts"]
     invariants.height_everywhere(net.alive)
@@ -481,7 +480,7 @@ def test_chainfaults_misconduct(context):
     alert, = wait_until("it is told", 30, submit)
     expect("whom the alert names", alert["accounts"], [liar.node_id])
     expect("signatures", execution(net, number)["signed"], signed)
-    net.nodes[3].start()
+    liar.start()
     blocks_again(pay)
     pay.done(number)
     invariants.same_state_root(net.nodes)

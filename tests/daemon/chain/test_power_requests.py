@@ -54,7 +54,7 @@ class Site:
         self.results = []
 
     def post(self, method, **params):
-        """Wait while the node is catching up, because it then reports nothing as unknown."""
+        """Retry while the node lags, because it then returns not_ready instead of unknown_*."""
         def ask():
             reply = self.web.ask("POST", f"/api/{method}", json.dumps(params), self.headers)
             return None if reply.status == 503 and reply.refusal[1] == "not_ready" else reply

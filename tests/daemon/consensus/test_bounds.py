@@ -50,7 +50,7 @@ def submit_together(node, raws):
 
 def exceed_rate(connection, raws):
     """Check a limit of three transactions per second. Return the refused transactions and
-    the last retry delay in ms. The limit refills if the node stalls between two requests."""
+    the retry delay in ms. A stall between requests can admit more than three."""
     began = time.monotonic()
     send_together(connection, raws)
     refused = {}
@@ -61,16 +61,17 @@ def exceed_rate(connection, raws):
             elapsed_s = time.monotonic() - began
     if not refused or min(refused) < 3:
         raise Failure(f"refusals at three a second: {refused}")
-    # Only a request after the last refusal can have been admitted later than that refusal.
+    wait_ms = refused[max(refused)]["retry_after_ms"]
+    # If the last request was accepted, it has used the capacity that the refusal announced.
     if len(raws) - 1 not in refused:
-        elapsed_s = time.monotonic() - began
+        elapsed_s, wait_ms = time.monotonic() - began, 334
     # The node's clock counts in milliseconds.
     if len(raws) - len(refused) > 3 + 3 * (elapsed_s + 0.001):
         raise Failure(f"too few refusals in {elapsed_s:.3f} s: {refused}")
     for error in refused.values():
         if error["name"] != "rate_limited" or not 0 < error["retry_after_ms"] <= 400:
             raise Failure(f"the refusal: {error}")
-    return [raws[i] for i in refused], refused[max(refused)]["retry_after_ms"]
+    return [raws[i] for i in refused], wait_ms
 
 
 def test_bounds_account_rate(context):

@@ -76,7 +76,7 @@ def test_news_feed(context):
            web.get("/api/feed.atom", {"If-None-Match": first.headers["ETag"]}).status, 304)
     net.end_vote(2)
     decided = {"Passed: Roof", f"Rejected: {title}"}
-    wait_until("the feed has both results", 60, lambda: set(entries(web, mine)) == decided, 0.5)
+    wait_until("the feed has both results", 10, lambda: set(entries(web, mine)) == decided, 0.5)
 
     request = ask_for_key(net, "dev")
     expect("requested", entries(web, mine)[0], REPLACING)

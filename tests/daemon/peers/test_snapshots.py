@@ -50,9 +50,9 @@ def test_snapshots_from_bad_peers(context):
     with Source(context, joiner.folder("good")) as good, \
             Source(context, joiner.folder("old")) as old, \
             Source(context, joiner.folder("bad"), codes=(0, 1)) as bad:
-        # Otherwise one peer can serve all chunks while the other waits for a CPU.
-        good.behave("slower")
-        bad.behave("slower")
+        # Without a delay, one peer could serve all chunks while the other waits for a CPU.
+        good.behave("slow")
+        bad.behave("slow")
         result = joiner.join("all", [old, good, bad])
         is_named(result, old, "offered an older snapshot")
         gave = [row_of(result, node)["chunks"] for node in (good, bad)]

@@ -8,7 +8,7 @@
  *                               or report that there is no snapshot
  *   outdated                    keep repeating the next offer
  *   empty                       offer no snapshot
- *   slow, slower                delay each chunk by 30 or 150 ms */
+ *   slow                        delay each chunk by 150 ms */
 #include "base/clock.h"
 #include "base/files.h"
 #include "net/net.h"
@@ -58,8 +58,6 @@ static size_t spoil(const char *how, uint8_t *answer, size_t size)
 	if (topic != SNAPSHOT_CHUNK)
 		return size;
 	if (strcmp(how, "slow") == 0)
-		clock_sleep_ms(30);
-	if (strcmp(how, "slower") == 0)
 		clock_sleep_ms(150);
 	if (++chunks <= GOOD_CHUNKS)
 		return size;

@@ -30,7 +30,8 @@ def stands_still(net, seconds):
 
 
 def lacks_owner(net, node):
-    rows = net.cli("--data-dir", node.folder, "doctor", expect=0).data
+    rows = wait_until("doctor passes, which needs a node in sync", 30,
+                      lambda: net.cli("--data-dir", node.folder, "doctor", expect=0)).data
     return any(row["name"] == "owner" for row in rows)
 
 
