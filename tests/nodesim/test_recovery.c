@@ -198,20 +198,20 @@ DIRECTED_TEST(only_validator_waits_for_the_blocks_of_a_peer_that_restarts)
 	EXPECT(liveness_check_finality());
 }
 
-static bool leaves_only_handshakes(const struct host *from,
-				   const struct host *to, uint8_t kind)
+static bool leaves_only_hello(const struct host *from, const struct host *to,
+			      uint8_t kind)
 {
 	return to == FOUNDER;
 }
 
-/* The peer has blocks, but only its handshake reports them. */
+/* The peer has blocks, but only its HELLO reports them. */
 static void connect_stalled_peer(bool is_added_first)
 {
 	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
 	start();
 	finalise(FOUNDER, 3);
 	task_sleep(SECOND);
-	network.drops = leaves_only_handshakes;
+	network.drops = leaves_only_hello;
 	network_isolate(FOUNDER);
 	init_founder_again(true);
 	if (is_added_first) {
@@ -221,8 +221,6 @@ static void connect_stalled_peer(bool is_added_first)
 	network_heal();
 	EXPECT(AWAIT(net_peer_is_up(FOUNDER->node->net, host_key(hosts)),
 		     MINUTE));
-	if (!is_added_first)
-		operator_add_peer(FOUNDER, hosts);
 }
 
 static void expect_founder_fetches_blocks(void)
@@ -243,6 +241,7 @@ DIRECTED_TEST(stalled_peer_keeps_the_only_validator_paused)
 DIRECTED_TEST(stalled_peer_counts_if_it_is_added_while_connected)
 {
 	connect_stalled_peer(false);
+	operator_add_peer(FOUNDER, hosts);
 	expect_founder_fetches_blocks();
 }
 
@@ -251,6 +250,47 @@ DIRECTED_TEST(stalled_peer_counts_after_it_has_disconnected)
 	connect_stalled_peer(true);
 	host_kill(hosts);
 	expect_founder_fetches_blocks();
+}
+
+static bool leaves_only_tips(const struct host *from, const struct host *to,
+			     uint8_t kind)
+{
+	return to == FOUNDER && kind != WIRE_TIP;
+}
+
+DIRECTED_TEST(stalled_peer_counts_until_the_first_signature)
+{
+	connect_stalled_peer(false);
+	EXPECT(AWAIT(FOUNDER->node->pause.reason == PAUSE_NONE, MINUTE));
+	operator_add_peer(FOUNDER, hosts);
+	network.drops = leaves_only_tips;
+	EXPECT(host_enter(hosts));
+	sync_tell_peer(hosts->node, host_key(FOUNDER));
+	host_leave();
+	expect_founder_fetches_blocks();
+}
+
+DIRECTED_TEST(stalled_peer_keeps_an_old_copy_paused)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	start();
+	finalise(FOUNDER, 3);
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(liveness_check_finality());
+	finalise(FOUNDER, 10);
+	task_sleep(MINUTE);
+	host_kill(FOUNDER);
+	network.drops = withholds_blocks;
+	operator_start_from_copy(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+	operator_add_peer(FOUNDER, hosts);
+	task_sleep(MINUTE);
+	EXPECT(FOUNDER->node->pause.reason == PAUSE_PEER_AHEAD);
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
 }
 
 DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)

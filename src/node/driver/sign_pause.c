@@ -11,16 +11,15 @@
 #include <stdlib.h>
 
 /* Periods are counted in ticks of the event loop, so that a frozen process does
- * not use them up. The longer applies while no known peer has reported blocks.
- */
+ * not use them up. The longer applies while a configured peer is awaited. */
 #define LISTEN_S       (NET_REDIAL_MAX_MS / 1000 + 2)
 #define LISTEN_KNOWN_S (LISTEN_S + 9)
 /* An intact sign log beside blocks of this age may be part of an old copy. */
 #define OLD_DATA_MS 60000u
 
-/* Known peers are those that the operator has configured or added. The blocks
- * still exist when the peer disconnects, so its height is kept. */
-void sign_pause_on_height(struct node *n, const struct public_key *peer,
+/* A configured peer's height is kept after a disconnect, because its blocks
+ * still exist. */
+static void record_height(struct node *n, const struct public_key *peer,
 			  uint64_t height)
 {
 	if (height > n->pause.peer_height &&
@@ -28,9 +27,9 @@ void sign_pause_on_height(struct node *n, const struct public_key *peer,
 		n->pause.peer_height = height;
 }
 
-/* Record the heights of the connected peers, because the operator may have
- * added a peer after its handshake. Returns false if a known peer is down. */
-static bool poll_known_peers(struct node *n)
+/* Record the heights again, because the operator may have added a peer after
+ * its HELLO. Returns false if a configured peer is down. */
+static bool poll_configured_peers(struct node *n)
 {
 	const size_t count = net_peers(n->net, NULL, 0);
 	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
@@ -38,10 +37,8 @@ static bool poll_known_peers(struct node *n)
 
 	net_peers(n->net, all, count);
 	for (size_t i = 0; i < count; i++) {
-		if (all[i].state == NET_PEER_UP)
-			sign_pause_on_height(n, &all[i].key, all[i].height);
-		else if (all[i].is_added)
-			are_up = false;
+		record_height(n, &all[i].key, all[i].height);
+		are_up &= !all[i].is_added || all[i].state == NET_PEER_UP;
 	}
 	free(all);
 	return are_up;
@@ -60,7 +57,7 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 {
 	struct sign_pause_state *s = &n->pause;
 	const uint64_t height = commit_final_height(n);
-	const bool are_peers_up = poll_known_peers(n);
+	const bool are_peers_up = poll_configured_peers(n);
 	const bool misses_peers = !are_peers_up && s->peer_height == 0;
 
 	if (height > s->height && s->quiet_s >= LISTEN_S)
@@ -68,9 +65,12 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 	s->height = height;
 	if (s->quiet_s < LISTEN_S)
 		return PAUSE_LISTENING;
+	/* An old copy has an intact sign log, too. */
+	if (s->peer_height > height)
+		return PAUSE_PEER_AHEAD;
 	if (!is_history_unknown(n))
 		return PAUSE_NONE;
-	if (s->peer_height > height || sync_proven(n) > height)
+	if (sync_proven(n) > height)
 		return PAUSE_PEER_AHEAD;
 	if (n->voters.count > 1)
 		return PAUSE_NONE;
@@ -133,6 +133,18 @@ void sign_pause_on_transition(struct node *n, bool log_is_old)
 		set_reason(n, PAUSE_LISTENING);
 }
 
+/* Consensus signs a little after the end of the pause, so the pause can still
+ * begin again. */
+void sign_pause_on_height(struct node *n, const struct public_key *peer,
+			  uint64_t height)
+{
+	record_height(n, peer, height);
+	if (n->pause.reason == PAUSE_NONE &&
+	    n->pause.peer_height > commit_final_height(n) &&
+	    epoch_is_own_quorum(n, &n->voters) && is_history_unknown(n))
+		set_reason(n, PAUSE_PEER_AHEAD);
+}
+
 /* A confirmation is valid for one recovery, because the network may grow. */
 static void expire_confirmation(struct node *n)
 {
@@ -193,8 +205,9 @@ bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 		[PAUSE_PEER_AHEAD] =
 			"a peer has reported later blocks, which this node "
 			"must fetch "
-			"before it signs; see bcai-gov peers; if that peer is "
-			"lost permanently, restart this node",
+			"before it signs; see bcai-gov peers; if that peer "
+			"can never supply them, remove it and restart this "
+			"node",
 		[PAUSE_NO_PEER] =
 			"this node has no blocks, and reaches none of its "
 			"peers; connect one of them (see bcai-gov peers), or "

@@ -30,14 +30,14 @@ struct sign_pause_state {
 	uint64_t height;   /* at the start of that period */
 	bool is_confirmed; /* as the only validator, by the operator */
 	bool has_confirmation_file;
-	uint64_t peer_height; /* the highest that a known peer has reported */
+	uint64_t peer_height; /* the highest of any configured peer */
 };
 
 /* Call before the first consensus event. */
 void sign_pause_begin(struct node *n);
 /* Call before the first event of a later epoch's consensus instance. */
 void sign_pause_on_transition(struct node *n, bool log_is_old);
-/* Call with the height in a peer's handshake or TIP. */
+/* Call with the height in a peer's HELLO or TIP. */
 void sign_pause_on_height(struct node *n, const struct public_key *peer,
 			  uint64_t height);
 void sign_pause_on_second(struct node *n);

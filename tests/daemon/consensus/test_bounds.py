@@ -64,7 +64,7 @@ def exceed_rate(connection, raws):
     wait_ms = refused[max(refused)]["retry_after_ms"]
     # If the last request was accepted, it has used the capacity that the refusal announced.
     if len(raws) - 1 not in refused:
-        elapsed_s, wait_ms = time.monotonic() - began, 334
+        elapsed_s, wait_ms = time.monotonic() - began, 1000 / 3
     # The node's clock counts in milliseconds.
     if len(raws) - len(refused) > 3 + 3 * (elapsed_s + 0.001):
         raise Failure(f"too few refusals in {elapsed_s:.3f} s: {refused}")
