@@ -252,6 +252,14 @@ DIRECTED_TEST(stalled_peer_counts_after_it_has_disconnected)
 	expect_founder_fetches_blocks();
 }
 
+DIRECTED_TEST(stalled_peer_that_is_not_configured_extends_the_pause)
+{
+	connect_stalled_peer(false);
+	EXPECT(AWAIT(FOUNDER->node->pause.quiet_s == 12, MINUTE));
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
+}
+
 static bool leaves_only_tips(const struct host *from, const struct host *to,
 			     uint8_t kind)
 {

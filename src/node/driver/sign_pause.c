@@ -11,7 +11,7 @@
 #include <stdlib.h>
 
 /* Periods are counted in ticks of the event loop, so that a frozen process does
- * not use them up. The longer applies while a configured peer is awaited. */
+ * not use them up. The longer applies while a peer is awaited. */
 #define LISTEN_S       (NET_REDIAL_MAX_MS / 1000 + 2)
 #define LISTEN_KNOWN_S (LISTEN_S + 9)
 /* An intact sign log beside blocks of this age may be part of an old copy. */
@@ -27,21 +27,29 @@ static void record_height(struct node *n, const struct public_key *peer,
 		n->pause.peer_height = height;
 }
 
-/* Record the heights again, because the operator may have added a peer after
- * its HELLO. Returns false if a configured peer is down. */
-static bool poll_configured_peers(struct node *n)
+struct peer_summary {
+	bool is_configured_down;
+	uint64_t height; /* the highest claim of any peer */
+};
+
+/* Also records the heights again, because the operator may have added a peer
+ * after its HELLO. */
+static struct peer_summary poll_peers(struct node *n)
 {
 	const size_t count = net_peers(n->net, NULL, 0);
 	struct net_peer_info *all = mem_alloc((count + 1) * sizeof(*all));
-	bool are_up = true;
+	struct peer_summary summary = {false, 0};
 
 	net_peers(n->net, all, count);
 	for (size_t i = 0; i < count; i++) {
 		record_height(n, &all[i].key, all[i].height);
-		are_up &= !all[i].is_added || all[i].state == NET_PEER_UP;
+		if (all[i].is_added && all[i].state != NET_PEER_UP)
+			summary.is_configured_down = true;
+		if (all[i].height > summary.height)
+			summary.height = all[i].height;
 	}
 	free(all);
-	return are_up;
+	return summary;
 }
 
 static bool is_history_unknown(const struct node *n)
@@ -57,8 +65,9 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 {
 	struct sign_pause_state *s = &n->pause;
 	const uint64_t height = commit_final_height(n);
-	const bool are_peers_up = poll_configured_peers(n);
-	const bool misses_peers = !are_peers_up && s->peer_height == 0;
+	const struct peer_summary peers = poll_peers(n);
+	const bool misses_peers =
+		peers.is_configured_down && s->peer_height == 0;
 
 	if (height > s->height && s->quiet_s >= LISTEN_S)
 		s->quiet_s = LISTEN_S - 2;
@@ -68,6 +77,9 @@ static enum sign_pause_reason judge_own_quorum(struct node *n)
 	/* An old copy has an intact sign log, too. */
 	if (s->peer_height > height)
 		return PAUSE_PEER_AHEAD;
+	/* Anybody can claim a height, so this wait is bounded. */
+	if (peers.height > height && s->quiet_s < LISTEN_KNOWN_S)
+		return PAUSE_LISTENING;
 	if (!is_history_unknown(n))
 		return PAUSE_NONE;
 	if (sync_proven(n) > height)
@@ -206,8 +218,8 @@ bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 			"a peer has reported later blocks, which this node "
 			"must fetch "
 			"before it signs; see bcai-gov peers; if that peer "
-			"can never supply them, remove it and restart this "
-			"node",
+			"can never supply them, stop or ban it, and restart "
+			"this node",
 		[PAUSE_NO_PEER] =
 			"this node has no blocks, and reaches none of its "
 			"peers; connect one of them (see bcai-gov peers), or "
