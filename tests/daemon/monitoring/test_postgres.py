@@ -17,7 +17,7 @@ import time
 
 import pytest
 
-from lib import evm
+from lib import evm, invariants
 from lib.assertions import expect, expect_in
 from lib.clock import Clock
 from lib.club import BOARD, PARAMS, Club, cooperative, in_days
@@ -65,7 +65,7 @@ class Exporter:
         self.wait(f"it logs {words!r}", lambda: words in self.log.read_text())
 
     def level(self, pg, node, schema="bcai"):
-        height = node.height()
+        height = invariants.height_everywhere([node])
         self.wait(f"height {height} is exported", lambda: pg.value(
             "SELECT coalesce(state_height, -1) FROM export", schema) >= height)
 
