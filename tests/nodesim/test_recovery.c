@@ -8,6 +8,7 @@
 #include "tests/nodesim/sealed.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define FOUNDER (&hosts[3])
 
@@ -297,8 +298,10 @@ DIRECTED_TEST(stalled_peer_keeps_an_old_copy_paused)
 	operator_add_peer(FOUNDER, hosts);
 	task_sleep(MINUTE);
 	EXPECT(FOUNDER->node->pause.reason == PAUSE_PEER_AHEAD);
+	EXPECT(strstr(reports_health_row(FOUNDER, "signing").text, "abandons"));
 	network.drops = NULL;
 	EXPECT(liveness_check_finality());
+	EXPECT(!strstr(reports_health_row(FOUNDER, "synced").text, "peers at"));
 }
 
 DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)

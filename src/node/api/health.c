@@ -459,6 +459,8 @@ static void check_synced(struct admin_check *out, const struct diagnosis *d)
 	check_row(out, "synced", true,
 		  counters.peers_up == 0
 			  ? "this node is at height %llu and has no peers"
+		  : n->voters.count == 1 && node_is_validator(n)
+			  ? "this node is at height %llu"
 			  : "this node is at height %llu, its peers at %llu",
 		  commit_durable_height(n), n->sync.target);
 	if (d->result.is_synced)

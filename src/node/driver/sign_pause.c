@@ -217,9 +217,9 @@ bool sign_pause_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 		[PAUSE_PEER_AHEAD] =
 			"a peer has reported later blocks, which this node "
 			"must fetch "
-			"before it signs; see bcai-gov peers; if that peer "
-			"can never supply them, stop or ban it, and restart "
-			"this node",
+			"before it signs; see bcai-gov peers; a restart "
+			"while that peer is down or banned abandons those "
+			"blocks",
 		[PAUSE_NO_PEER] =
 			"this node has no blocks, and reaches none of its "
 			"peers; connect one of them (see bcai-gov peers), or "
