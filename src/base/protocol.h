@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 /* The highest version that this program supports. */
-#define PROTOCOL_VERSION 11u
+#define PROTOCOL_VERSION 12u
 /* The version of a network whose genesis names none. */
 #define PROTOCOL_VERSION_FIRST 1u
 
@@ -279,5 +279,14 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_PAYMENT_LISTS 11u
 /* A constitutional proposal can contain payments. SPEC governance 11. */
 #define PROTOCOL_CONSTITUTIONAL_PAYMENTS 11u
+
+/* --- Version 12 --- */
+
+/* Checkpoints follow a transaction even while block time is ahead of the
+ * validators' clocks. SPEC ledger 6. */
+#define PROTOCOL_UNTIMED_CHECKPOINTS 12u
+/* A genesis can continue the register, offices and rules of an earlier network.
+ */
+#define PROTOCOL_SUCCESSORS 12u
 
 #endif
