@@ -58,6 +58,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(passphrase_file, TEXT, "", 0, 0, "")                                 \
 	X(token_pin_file, TEXT, "", 0, 0, "")                                  \
 	X(backup_copy, TEXT, "", 0, 0, "")                                     \
+	X(backup_list, TEXT, "", 0, 0, "")                                     \
 	X(alert_drill_s, NUMBER, "0", 0, 3600, "")                             \
 	X(workers, NUMBER, "0", 0, 256, "")                                    \
 	X(check_signatures, TEXT, "auto", 0, 0, "auto all share")              \
@@ -429,6 +430,13 @@ bool config_is_overridden(const struct config_set *set, const char *key)
 	const int i = find_key(key);
 
 	return i >= 0 && set->source[i] > CONFIG_FILE;
+}
+
+bool config_is_default(const struct config_set *set, const char *key)
+{
+	const int i = find_key(key);
+
+	return i >= 0 && set->source[i] == CONFIG_DEFAULT;
 }
 
 bool config_limits_of(struct config_limits *out, const char *key)
@@ -1193,6 +1201,7 @@ bool config_needs_restart(const struct config_set *now,
 	keys->text[0] = '\0';
 	for (int i = 0; i < KEY_COUNT; i++) {
 		if (is_live((enum config_key)i) || i == KEY_backup_copy ||
+		    i == KEY_backup_list ||
 		    same_value(now, wanted, (enum config_key)i))
 			continue;
 		if (used < sizeof(keys->text))

@@ -42,6 +42,7 @@ struct config {
 	char *passphrase_file;	/* empty = environment or terminal */
 	char *token_pin_file;	/* for keys in a PKCS#11 token */
 	char *backup_copy;	/* a shell command, for `backup rotate` */
+	char *backup_list;	/* a shell command that lists the copies */
 	char *keep;		/* all, or a time like 90d */
 	uint64_t keep_ms;	/* the same; 0 = all */
 	uint64_t workers;	/* 0 = one per core */
@@ -111,6 +112,8 @@ bool config_needs_restart(const struct config_set *now,
 			  struct err_text *keys);
 /* True if the value comes from the environment or the command line. */
 bool config_is_overridden(const struct config_set *set, const char *key);
+/* True if nothing has set the value. */
+bool config_is_default(const struct config_set *set, const char *key);
 /* Look up a setting, or a key of a main_chain entry. Returns false if the key
  * is unknown. */
 bool config_limits_of(struct config_limits *out, const char *key);

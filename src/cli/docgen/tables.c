@@ -197,6 +197,11 @@ static const struct doc_setting NODE[] = {
 	 "File that contains the PIN for the node key and chain keys in a "
 	 "PKCS#11 token",
 	 "none"},
+	{"backup_list",
+	 "Shell command that prints the copies of backup_copy, one NAME or "
+	 "NAME;BYTES per line, so that doctor can check them. Only the "
+	 "configuration file can set it, and it needs no restart",
+	 NULL},
 	{"backup_copy",
 	 "Shell command with which \"backup rotate\" copies each backup to "
 	 "another machine. It runs in the data directory, with the backup's "
