@@ -59,6 +59,14 @@ nodesim_SOURCES = \
 	tests/nodesim/planted.h \
 	tests/nodesim/readback.c \
 	tests/nodesim/readback.h \
+	tests/nodesim/recount/ballots.c \
+	tests/nodesim/recount/equal_shares.c \
+	tests/nodesim/recount/poll.h \
+	tests/nodesim/recount/recount.c \
+	tests/nodesim/recount/recount.h \
+	tests/nodesim/recount/tally.c \
+	tests/nodesim/recount/transferable.c \
+	tests/nodesim/recount/winners.c \
 	tests/nodesim/recovery.c \
 	tests/nodesim/recovery.h \
 	tests/nodesim/reports.c \
@@ -74,6 +82,8 @@ nodesim_SOURCES = \
 	tests/nodesim/secret.c \
 	tests/nodesim/secret.h \
 	tests/nodesim/secret_time.c \
+	tests/nodesim/sign_log.c \
+	tests/nodesim/sign_log.h \
 	tests/nodesim/sim.c \
 	tests/nodesim/sim.h \
 	tests/nodesim/task.c \
@@ -86,6 +96,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_pauses.c \
 	tests/nodesim/test_forwarding.c \
 	tests/nodesim/test_readback.c \
+	tests/nodesim/test_recount.c \
 	tests/nodesim/test_recovery.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_sealed.c \

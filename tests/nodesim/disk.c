@@ -151,6 +151,19 @@ void disk_lose_unsynced(const struct host *h)
 	}
 }
 
+size_t disk_synced_size(const char *path)
+{
+	struct stat st;
+
+	MUST(stat(path, &st));
+	for (size_t i = 0; i < unsynced_count; i++) {
+		if (unsynced[i].inode == st.st_ino &&
+		    unsynced[i].synced_size < st.st_size)
+			return (size_t)unsynced[i].synced_size;
+	}
+	return (size_t)st.st_size;
+}
+
 void disk_await_sync(const struct host *h, uint64_t limit)
 {
 	task_wait(&h->sync_delay, sim.now + limit);

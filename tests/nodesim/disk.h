@@ -11,6 +11,8 @@
 /* Close the descriptors of a process that has ended, and release its locks. */
 void disk_close_all(const struct host *h);
 void disk_lose_unsynced(const struct host *h);
+/* The bytes of a file that would survive any power loss. */
+size_t disk_synced_size(const char *path);
 /* In the scenario: wait until the host is inside a sync, or for `limit`. */
 void disk_await_sync(const struct host *h, uint64_t limit);
 

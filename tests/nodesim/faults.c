@@ -3,6 +3,7 @@
 #include "tests/nodesim/disk.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/recovery.h"
+#include "tests/nodesim/sign_log.h"
 #include "tests/nodesim/task.h"
 
 static struct host *unreliable_host;
@@ -37,6 +38,8 @@ static void await_some_sync(const struct host *h)
 static void crash_in_write(struct host *h)
 {
 	do {
+		if (sim_one_in(3))
+			sign_log_compact(h);
 		await_some_sync(h);
 		crash(h);
 		host_start(h);
@@ -211,6 +214,7 @@ void faults_inject(struct host *unreliable, uint64_t duration)
 
 		if (!(kinds >> kind & 1) || sim_below(8) >= f->weight)
 			continue;
+		sign_log_compact(any_host());
 		if (!f->needs_unreliable)
 			f->inject(any_host());
 		else if (unreliable)

@@ -6,6 +6,7 @@
 #include "tests/nodesim/loop.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/operator.h"
+#include "tests/nodesim/sign_log.h"
 #include "tests/nodesim/task.h"
 
 #include <stdio.h>
@@ -96,6 +97,7 @@ static enum err run_node(struct host *h, bool *starts_over,
 		h->node = n;
 		if (!node_stopped_by(n))
 			ev_run(loop, 0);
+		sign_log_check(h);
 		h->node = NULL;
 		e = err_set(text, node_stopped_by(n), "see its log");
 		*starts_over = node_starts_over(n);
@@ -107,6 +109,8 @@ static enum err run_node(struct host *h, bool *starts_over,
 
 static void release_process(struct host *h, bool loses_power)
 {
+	if (h->node)
+		sign_log_check(h);
 	task_kill_all(h);
 	network_unplug(h, loses_power);
 	database_abandon(h);
@@ -162,6 +166,7 @@ void host_start(struct host *h)
 	if (h->is_running)
 		return;
 	sim_log("start %s", h->name);
+	sign_log_on_start(h);
 	h->is_running = true;
 	task_spawn(h, supervise, h);
 }

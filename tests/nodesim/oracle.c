@@ -3,7 +3,9 @@
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/payments.h"
+#include "tests/nodesim/recount/recount.h"
 #include "tests/nodesim/sealed.h"
+#include "tests/nodesim/sign_log.h"
 #include "tests/nodesim/world.h"
 
 #define HEIGHTS_MAX 50000u
@@ -100,6 +102,7 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	sealed_on_block(g, &up->block);
 	for (size_t i = 0; i < up->result_count; i++)
 		clients_on_result(height, &up->results[i]);
+	recount_on_block(g);
 	payments_on_block(g);
 }
 
@@ -173,7 +176,8 @@ void wrap_evidence_keep(struct node *n, const struct evidence *e)
 	real_evidence_keep(n, e);
 }
 
-static void record_statement(const struct statement *s, uint32_t voter)
+static void record_statement(const struct statement *s, uint32_t voter,
+			     const struct signature *signature)
 {
 	const uint64_t key[2] = {s->epoch, s->view};
 	struct signed_view **table = &signed_views[sim.host->identity], *v;
@@ -181,6 +185,7 @@ static void record_statement(const struct statement *s, uint32_t voter)
 
 	if (voter_host(sim.host->node, s->epoch, voter) != sim.host)
 		return;
+	sign_log_on_sent(s, signature);
 	HASH_FIND(hh, *table, key, sizeof(key), v);
 	if (!v) {
 		v = mem_alloc(sizeof(*v));
@@ -212,7 +217,7 @@ static void record_proposal(struct bytes body)
 	s.epoch = header.epoch;
 	s.view = header.view;
 	block_digest(&s.digest, &world.genesis_hash, &header);
-	record_statement(&s, header.proposer);
+	record_statement(&s, header.proposer, &proposal.signature);
 }
 
 void oracle_on_message(uint8_t kind, struct bytes body)
@@ -229,7 +234,7 @@ void oracle_on_message(uint8_t kind, struct bytes body)
 		record_proposal(body);
 	} else if (kind == WIRE_VOTE) {
 		vote_read(&r, &vote);
-		record_statement(&vote.what, vote.voter);
+		record_statement(&vote.what, vote.voter, &vote.signature);
 	} else if (kind == WIRE_CHECKPOINT_VOTE) {
 		checkpoint_vote_read(&r, &checkpoint);
 		compare_checkpoint(checkpoint.height, &checkpoint.digest);

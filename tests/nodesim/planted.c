@@ -1,9 +1,10 @@
-/* The two missing syncs are in disk.c and database.c. */
+/* Further faults are in disk.c, database.c and sign_log.c. */
 #include "tests/nodesim/planted.h"
 
 #include "db/checkpoint_note.h"
 #include "ledger/statetree_branch.h"
 #include "governance/bridge/chain_postponing.h"
+#include "governance/delegation/carry.h"
 #include "node/api/backend.h"
 #include "node/api/health.h"
 #include "node/epoch/later_epoch.h"
@@ -82,6 +83,18 @@ bool wrap_statetree_branch_visit_some(const struct statetree *t,
 	return real_statetree_branch_visit_some(
 		t, b, budget, planted == PLANTED_ADD_LEAF ? drop_leaf : visit,
 		context);
+}
+
+/* A delegate keeps the power of a delegator who votes later. */
+WRAP(carry_walk_some);
+bool wrap_carry_walk_some(struct carry_walk *w, const struct carry *c,
+			  const struct carry_graph *g, uint32_t *budget)
+{
+	const bool is_done = real_carry_walk_some(w, c, g, budget);
+
+	if (is_done && planted == PLANTED_DELEGATE_KEEPS_POWER)
+		w->move_count = 0;
+	return is_done;
 }
 
 WRAP(governance_note_gap);

@@ -13,6 +13,8 @@
 	X(NO_CHECKPOINT_NOTES, "no-checkpoint-notes")                          \
 	X(PENDING_IS_REFUSED, "pending-is-refused")                            \
 	X(SET_UNKNOWN, "set_unknown")                                          \
+	X(DELEGATE_KEEPS_POWER, "delegate-keeps-power")                        \
+	X(COMPACTION_DROPS_ALL, "compaction-drops-all")                        \
 	X(ADD_LEAF, "add_leaf")                                                \
 	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
 	X(EXECUTED_PAYMENT_REPLACED, "executed-payment-replaced")              \

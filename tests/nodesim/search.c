@@ -10,6 +10,7 @@
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/readback.h"
+#include "tests/nodesim/recount/recount.h"
 #include "tests/nodesim/recovery.h"
 #include "tests/nodesim/reports.h"
 #include "tests/nodesim/scenario.h"
@@ -245,13 +246,14 @@ void scenario_search(void)
 	liveness_check_checkpoints();
 	readback_check();
 	sim_pass("preset %s, %s, founded by %d, protocol %u to %u, %" PRIu64
-		 " blocks, %u transactions, %u sealed and %u secret votes, %u "
+		 " blocks, %u transactions, %u recounted, %u sealed and %u "
+		 "secret votes, %u "
 		 "epochs%s%s%s%s, "
 		 "trace %016" PRIx64,
 		 preset_name(preset), world.is_private ? "private" : "public",
 		 __builtin_popcount(world.founders), world.genesis.protocol,
 		 oracle.protocol, oracle.height, clients_finalised_count(),
-		 sealed_opened_count(PRIVACY_SEALED),
+		 recount_count(), sealed_opened_count(PRIVACY_SEALED),
 		 sealed_opened_count(PRIVACY_SECRET),
 		 oracle.validators.epoch + 1, bridge_summary(),
 		 oracle.evidence ? ", evidence" : "",
