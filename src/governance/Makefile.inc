@@ -176,6 +176,9 @@ libgovernance_a_SOURCES = \
 	src/governance/records/retired.c src/governance/records/retired.h \
 	src/governance/records/retiring.c src/governance/records/retiring.h \
 	src/governance/records/flush.c \
+	src/governance/records/inheritance.h \
+	src/governance/records/inheritance_export.c \
+	src/governance/records/inheritance_import.c \
 	src/governance/records/load.c \
 	src/governance/records/records.c src/governance/records/records.h \
 	src/governance/records/runs.c src/governance/records/runs.h \

@@ -379,18 +379,31 @@ bool gate_withholds(struct request *r, const struct answer *answer)
 	return true;
 }
 
+/* A refused device needs the lineage to derive its key from a passkey. */
+static void add_challenge(struct request *r)
+{
+	const struct lineage *lineage = &gate_of(r)->lineage;
+	char challenge[(2 + LINEAGE_MAX) * HASH_HEX_BYTES];
+	char hex[HASH_HEX_BYTES];
+	char *end = stpcpy(challenge, READ_PASS_HEADER " genesis=\"");
+
+	hash_hex(hex, &gate_of(r)->genesis);
+	end = stpcpy(end, hex);
+	for (uint32_t i = 0; i < lineage->count; i++) {
+		hash_hex(hex, &lineage->networks[i]);
+		end = stpcpy(end, i == 0 ? "\", predecessors=\"" : " ");
+		end = stpcpy(end, hex);
+	}
+	stpcpy(end, "\"");
+	reply_header(r, "WWW-Authenticate", challenge);
+}
+
 void gate_on_reply(struct request *r)
 {
-	char hex[HASH_HEX_BYTES];
-	char challenge[2 * HASH_HEX_BYTES];
-
 	if (!gate_of(r)->is_private)
 		return;
 	reply_header(r, "X-Robots-Tag", "noindex");
-	if (r->status != MHD_HTTP_UNAUTHORIZED)
-		return;
-	hash_hex(hex, &gate_of(r)->genesis);
-	snprintf(challenge, sizeof(challenge),
-		 READ_PASS_HEADER " genesis=\"%s\"", hex);
-	reply_header(r, "WWW-Authenticate", challenge);
+	if (r->status == MHD_HTTP_UNAUTHORIZED ||
+	    (r->status == MHD_HTTP_FORBIDDEN && gate_of(r)->lineage.count > 0))
+		add_challenge(r);
 }

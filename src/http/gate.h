@@ -6,13 +6,15 @@
 
 #include "http/calls.h"
 #include "http/passes.h"
+#include "ledger/lineage.h"
 
 struct http_server;
 struct request;
 
 struct gate {
 	bool is_private;
-	struct hash genesis; /* valid while a node is attached */
+	struct hash genesis;	/* valid while a node is attached */
+	struct lineage lineage; /* likewise */
 	struct passes passes;
 	uint64_t resets; /* how often all keys were forgotten */
 	struct ticket *streams;

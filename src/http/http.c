@@ -19,6 +19,11 @@
 #include <stdio.h>
 #include <unistd.h>
 
+struct identity {
+	struct hash genesis;
+	struct lineage lineage;
+};
+
 struct http {
 	struct http_server server;
 	pthread_t thread;
@@ -28,8 +33,8 @@ struct http {
 	/* The node's thread writes these, then sends `mail`. */
 	ev_async mail;
 	_Atomic uint64_t height;
-	_Atomic int new_link;		  /* -1: none */
-	struct hash *_Atomic new_genesis; /* set before `new_link` */
+	_Atomic int new_link;		      /* -1: none */
+	struct identity *_Atomic new_genesis; /* set before `new_link` */
 	struct tls *_Atomic new_tls;
 	_Atomic bool must_stop;
 };
@@ -121,12 +126,14 @@ static void on_mail(struct ev_loop *loop, ev_async *w, int events)
 	struct http_server *s = &h->server;
 	struct tls *tls = atomic_exchange(&h->new_tls, NULL);
 	const int fd = atomic_exchange(&h->new_link, -1);
-	struct hash *genesis = atomic_exchange(&h->new_genesis, NULL);
+	struct identity *identity = atomic_exchange(&h->new_genesis, NULL);
 
 	(void)events;
-	if (genesis)
-		s->gate.genesis = *genesis;
-	free(genesis);
+	if (identity) {
+		s->gate.genesis = identity->genesis;
+		s->gate.lineage = identity->lineage;
+	}
+	free(identity);
 	if (tls) {
 		shards_retire(s);
 		tls_free(&s->tls);
@@ -315,9 +322,10 @@ static void offer_tls(struct http *h, struct tls *tls)
 }
 
 enum err http_attach(struct http *h, struct admin_server *server,
-		     const struct hash *genesis, struct err_text *text)
+		     const struct hash *genesis, const struct lineage *lineage,
+		     struct err_text *text)
 {
-	struct hash *copy;
+	struct identity *copy;
 	int pair[2];
 
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0,
@@ -325,7 +333,7 @@ enum err http_attach(struct http *h, struct admin_server *server,
 		return file_fail(text, errno, "connect", "the HTTP listener");
 	admin_public_open(server, pair[0], on_changed, h);
 	copy = mem_alloc(sizeof(*copy));
-	*copy = *genesis;
+	*copy = (struct identity){*genesis, *lineage};
 	free(atomic_exchange(&h->new_genesis, copy));
 	offer_link(h, pair[1]);
 	ev_async_send(h->server.loop, &h->mail);

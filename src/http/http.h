@@ -13,6 +13,7 @@
 struct admin_server;
 struct hash;
 struct http;
+struct lineage;
 
 /* Check that the addresses parse and the files are usable. Returns ERR_CONFIG
  * with the configuration key in the text. */
@@ -37,7 +38,7 @@ enum err http_start(struct http *h, struct err_text *text) MUST_USE;
 /* Forward API calls to `server` until it is freed. Without a server, the API
  * returns 503. */
 enum err http_attach(struct http *h, struct admin_server *server,
-		     const struct hash *genesis,
+		     const struct hash *genesis, const struct lineage *lineage,
 		     struct err_text *text) MUST_USE;
 /* Add the listener's own metrics to `out`. */
 void http_measure(const struct http *h, struct readings *out);

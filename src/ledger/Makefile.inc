@@ -11,6 +11,7 @@ libledger_a_SOURCES = \
 	src/ledger/judge.c src/ledger/judge.h \
 	src/ledger/leaves.c src/ledger/leaves.h \
 	src/ledger/ledger.c src/ledger/ledger.h \
+	src/ledger/lineage.c src/ledger/lineage.h \
 	src/ledger/merkle.c src/ledger/merkle.h \
 	src/ledger/pool.c src/ledger/pool.h \
 	src/ledger/preset.c src/ledger/preset.h \
@@ -22,6 +23,7 @@ libledger_a_SOURCES = \
 	src/ledger/statetree_parts.h src/ledger/statetree_pins.c \
 	src/ledger/statetree_undo.c src/ledger/statetree_undo.h \
 	src/ledger/stored.c src/ledger/stored.h \
+	src/ledger/successor.c src/ledger/successor.h \
 	src/ledger/treestream.c src/ledger/treestream.h \
 	src/ledger/tx.c src/ledger/tx.h \
 	src/ledger/vote_cut.c src/ledger/vote_cut.h \

@@ -13,6 +13,7 @@
 #define VERSION_PROTOCOL 2u /* names the version of the protocol */
 #define VERSION_OFFICES	 3u /* also defines offices */
 #define VERSION_TRUSTEES 4u /* also names trustees */
+#define VERSION_LINEAGE	 5u /* also names earlier networks */
 #define DOMAIN		 "bcai-gov/genesis/1"
 #define DOMAIN_HEAD	 "bcai-gov/genesis-head/1"
 #define DOMAIN_ACCOUNTS	 "bcai-gov/genesis-accounts/1"
@@ -29,7 +30,8 @@ _Static_assert(1 + 4 + 1 + LIMIT_CHAIN_ID_BYTES + 8 + NETWORK_PARAMS_BYTES_MAX +
 				NAMED_TRUSTEES_MAX) *
 				       PUBLIC_KEY_BYTES +
 			       1 + OFFICES_MAX * OFFICE_RULES_BYTES_MAX +
-			       POWER_TOKEN_BYTES_MAX + 6 + 4 <=
+			       LINEAGE_BYTES_MAX + POWER_TOKEN_BYTES_MAX + 6 +
+			       4 <=
 		       GENESIS_HEAD_BYTES_MAX,
 	       "every head fits");
 
@@ -48,6 +50,9 @@ void genesis_fini(struct genesis *g)
 {
 	free(g->accounts);
 	free(g->names);
+	free(g->records);
+	g->records = NULL;
+	g->records_size = 0;
 	g->accounts = NULL;
 	g->names = NULL;
 	g->account_count = 0;
@@ -152,6 +157,17 @@ void genesis_exclude_account(struct genesis *g, uint32_t account)
 {
 	assert(account < g->account_count);
 	g->accounts[account].excluded = true;
+}
+
+void genesis_add_record(struct genesis *g, struct bytes record)
+{
+	const size_t used = g->records_size;
+	struct writer w;
+
+	g->records_size += sizeof(uint32_t) + record.size;
+	g->records = mem_grow(g->records, used, g->records_size);
+	writer_init(&w, g->records + used, g->records_size - used);
+	write_blob(&w, record.data, record.size);
 }
 
 const char *genesis_account_name(const struct genesis *g, uint32_t account)
@@ -330,6 +346,28 @@ static enum err check_trustees(const struct genesis *g, struct err_text *text)
 	return named_trustees_check(named_trustees_keys(&g->trustees), text)
 		       ? ERR_GENESIS
 		       : ERR_OK;
+}
+
+/* SPEC successors 1. ledger_new checks the records. */
+static enum err check_lineage(const struct genesis *g, struct err_text *text)
+{
+	if (g->lineage.count == 0)
+		return ERR_OK;
+	if (g->protocol < PROTOCOL_SUCCESSORS)
+		return err_set(text, ERR_GENESIS,
+			       "a predecessor requires protocol version %u, "
+			       "but the genesis specifies version %u",
+			       PROTOCOL_SUCCESSORS, g->protocol);
+	if (g->lineage.time_ms >= g->time_ms)
+		return err_set(text, ERR_GENESIS,
+			       "the predecessor's last block is not older than "
+			       "the genesis; check this machine's clock, or "
+			       "use an earlier backup");
+	if (g->office_count > 0)
+		return err_set(text, ERR_GENESIS,
+			       "a successor inherits its offices, and cannot "
+			       "define others");
+	return ERR_OK;
 }
 
 enum err genesis_check_offices(const struct genesis *g, struct err_text *text)
@@ -519,6 +557,8 @@ enum err genesis_check(const struct genesis *g, struct err_text *text)
 	if (!err)
 		err = check_trustees(g, text);
 	if (!err)
+		err = check_lineage(g, text);
+	if (!err)
 		err = check_names(g, text);
 	if (!err && g->governance.value[PARAM_MEMBERS_EQUAL])
 		err = check_equal(g, text);
@@ -544,15 +584,21 @@ static bool names_protocol(const struct genesis *g)
 	return g->protocol != PROTOCOL_VERSION_FIRST;
 }
 
+static uint8_t format_of(const struct genesis *g)
+{
+	if (g->lineage.count > 0)
+		return VERSION_LINEAGE;
+	if (g->trustees.count > 0)
+		return VERSION_TRUSTEES;
+	if (g->office_count > 0)
+		return VERSION_OFFICES;
+	return names_protocol(g) ? VERSION_PROTOCOL : VERSION;
+}
+
 /* SPEC ledger 9. */
 void genesis_write_head(struct writer *w, const struct genesis *g)
 {
-	if (g->trustees.count > 0)
-		write_u8(w, VERSION_TRUSTEES);
-	else if (g->office_count > 0)
-		write_u8(w, VERSION_OFFICES);
-	else
-		write_u8(w, names_protocol(g) ? VERSION_PROTOCOL : VERSION);
+	write_u8(w, format_of(g));
 	if (names_protocol(g))
 		write_u32(w, g->protocol);
 	write_name(w, g->chain_id);
@@ -568,12 +614,14 @@ void genesis_write_head(struct writer *w, const struct genesis *g)
 	council_write(w, &g->council);
 	if (g->protocol >= PROTOCOL_MEMBERS)
 		registrars_write(w, &g->registrars);
-	if (g->office_count > 0 || g->trustees.count > 0)
+	if (format_of(g) >= VERSION_OFFICES)
 		write_u8(w, (uint8_t)g->office_count);
 	for (uint32_t i = 0; i < g->office_count; i++)
 		office_rules_write(w, &g->offices[i]);
-	if (g->trustees.count > 0)
+	if (format_of(g) >= VERSION_TRUSTEES)
 		named_trustees_write(w, named_trustees_keys(&g->trustees));
+	if (format_of(g) == VERSION_LINEAGE)
+		lineage_write(w, &g->lineage);
 	write_u32(w, g->account_count);
 	if (has_token(g))
 		power_token_write(w, &g->token);
@@ -609,7 +657,9 @@ size_t genesis_head_size(const struct genesis *g)
 	for (uint32_t i = 0; i < g->office_count; i++)
 		size += OFFICE_RULES_BYTES_MAX - OFFICE_NAME_BYTES +
 			strlen(g->offices[i].name);
-	if (g->trustees.count > 0)
+	if (format_of(g) == VERSION_LINEAGE)
+		size += lineage_size(&g->lineage);
+	if (format_of(g) >= VERSION_TRUSTEES)
 		return size + 2 + g->trustees.count * PUBLIC_KEY_BYTES;
 	return size + (g->office_count > 0);
 }
@@ -628,6 +678,8 @@ void genesis_accounts_hash(struct hash *out, const struct genesis *g)
 		assert(!w.bad);
 		hasher_add(&h, bytes, w.size);
 	}
+	if (g->records_size > 0)
+		hasher_add(&h, g->records, g->records_size);
 	hasher_final(&h, out);
 }
 
@@ -703,7 +755,7 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 {
 	uint8_t version = read_u8(r);
 
-	if (version >= VERSION_PROTOCOL && version <= VERSION_TRUSTEES)
+	if (version >= VERSION_PROTOCOL && version <= VERSION_LINEAGE)
 		g->protocol = read_u32(r);
 	if (version != VERSION && !names_protocol(g))
 		return err_set(
@@ -729,12 +781,15 @@ enum err genesis_parse_head(struct genesis *g, uint32_t *accounts,
 			"order, and the threshold valid for their number");
 	if (version >= VERSION_OFFICES)
 		read_offices(g, r, version == VERSION_OFFICES);
-	if (version == VERSION_TRUSTEES &&
-	    (!named_trustees_read(&g->trustees, r) || g->trustees.count == 0))
+	if (version >= VERSION_TRUSTEES &&
+	    (!named_trustees_read(&g->trustees, r) ||
+	     (version == VERSION_TRUSTEES && g->trustees.count == 0)))
 		return err_set(text, ERR_GENESIS,
 			       "invalid trustees: there must be 1 to %u keys, "
 			       "in ascending order",
 			       NAMED_TRUSTEES_MAX);
+	if (version == VERSION_LINEAGE)
+		lineage_read(r, &g->lineage);
 	*accounts = read_u32(r);
 	if (has_token(g))
 		power_token_read(r, &g->token);

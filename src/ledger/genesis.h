@@ -17,6 +17,7 @@
 #include "governance/power/token.h"
 #include "governance/settings.h"
 #include "governance/network_params.h"
+#include "ledger/lineage.h"
 
 #define GENESIS_NAME_BYTES 64u /* at most, without the NUL */
 
@@ -54,6 +55,9 @@ struct genesis {
 	char *names;			  /* Owned; NUL-terminated each. */
 	uint32_t names_size;
 	uint32_t names_room;
+	struct lineage lineage; /* from version 12 on */
+	uint8_t *records;	/* Owned; inherited records, each as a blob. */
+	size_t records_size;
 };
 
 /* Empty, with default parameters. Large: keep it on the heap. */
@@ -71,6 +75,8 @@ enum err genesis_add_account(struct genesis *g, const struct public_key *key,
 			     const char *name, struct err_text *text) MUST_USE;
 /* An account that was added: a treasury, a bridge, what is burnt. */
 void genesis_exclude_account(struct genesis *g, uint32_t account);
+/* Append a copy of a record of governance/records/inheritance.h. */
+void genesis_add_record(struct genesis *g, struct bytes record);
 const char *genesis_account_name(const struct genesis *g, uint32_t account);
 /* Returns "" if the key is not a genesis validator or has no name. */
 const char *genesis_validator_name(const struct genesis *g,
@@ -116,7 +122,7 @@ void genesis_accounts_hash(struct hash *out, const struct genesis *g);
 void genesis_hash_of(struct hash *out, struct bytes head,
 		     const struct hash *accounts_hash);
 
-/* The canonical bytes: head, then accounts. The size is exact. */
+/* The canonical bytes: head, accounts, `records`. The size is exact. */
 #define GENESIS_HEAD_BYTES_MAX (24u * 1024u)
 size_t genesis_head_size(const struct genesis *g);
 void genesis_write_head(struct writer *w, const struct genesis *g);

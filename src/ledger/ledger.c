@@ -5,6 +5,7 @@
 #include "base/protocol.h"
 #include "governance/authority/gap.h"
 #include "governance/authority/roll.h"
+#include "governance/records/inheritance.h"
 #include "governance/hidden/proxy_ballots.h"
 #include "governance/accounts/budget.h"
 #include "governance/bridge/mainchain.h"
@@ -354,9 +355,30 @@ static enum err add_settings(struct governance *g,
 	return governance_set_council(g, &genesis->council, text);
 }
 
+static enum err inherit(struct governance *g, const struct genesis *genesis,
+			struct err_text *text)
+{
+	const struct inheritance inheritance = {
+		.records = {genesis->records, genesis->records_size},
+		.registrars = &genesis->registrars,
+		.from_ms = genesis->lineage.time_ms,
+		.until_ms = genesis->time_ms,
+	};
+	enum err err = inheritance_import(g, &inheritance, text);
+
+	for (uint32_t i = 0; !err && i < genesis->validator_count; i++)
+		err = inheritance_check_node(g, &genesis->validators[i].key,
+					     text);
+	for (uint32_t i = 0; !err && i < genesis->trustees.count; i++)
+		err = inheritance_check_node(g, &genesis->trustees.keys[i],
+					     text);
+	return err;
+}
+
 enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 		    const struct ledger_sink *sink, struct err_text *text)
 {
+	const bool is_successor = genesis->lineage.count > 0;
 	struct ledger *l;
 	struct hash hash;
 	enum err err;
@@ -364,9 +386,11 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 	genesis_hash(&hash, genesis);
 	l = make(&hash, genesis);
 	err = add_accounts(l->governance, genesis, text);
+	if (!err && is_successor)
+		err = inherit(l->governance, genesis, text);
 	if (!err)
 		err = add_settings(l->governance, genesis, text);
-	if (!err)
+	if (!err && !is_successor)
 		err = governance_found_registrars(l->governance,
 						  &genesis->registrars, text);
 	if (!err)
@@ -379,7 +403,8 @@ enum err ledger_new(struct ledger **out, const struct genesis *genesis,
 	}
 	for (uint32_t i = 0; i < genesis->office_count; i++)
 		governance_found_office(l->governance, &genesis->offices[i]);
-	roll_found(l->governance);
+	if (!is_successor)
+		roll_found(l->governance);
 	make_windows(l);
 	emit_all(l, sink);
 	*out = l;

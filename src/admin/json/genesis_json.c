@@ -527,6 +527,67 @@ static void read_token(struct parser *p, struct power_token *token)
 	require(p, seen, WORDS, 7);
 }
 
+static void read_networks(struct parser *p, struct lineage *l)
+{
+	char word[WORD_BYTES];
+	bool first = true;
+
+	while (next_element(p, &first)) {
+		read_string(p, word);
+		if (l->count == LINEAGE_MAX)
+			fail(p, "more than %u earlier networks", LINEAGE_MAX);
+		else if (!hex_decode(l->networks[l->count++].b, HASH_BYTES,
+				     word, strlen(word)))
+			fail(p, "expected a hash of 64 hexadecimal digits");
+	}
+	if (l->count == 0)
+		fail(p, "expected at least one earlier network");
+}
+
+static void read_record(struct parser *p, struct genesis *g)
+{
+	expect(p, '"');
+
+	const char *end = memchr(p->at, '"', (size_t)(p->end - p->at));
+	const size_t digits = end ? (size_t)(end - p->at) : 0;
+	uint8_t *record = mem_take(digits / 2 + 1);
+
+	if (digits > 0 && hex_decode(record, digits / 2, p->at, digits)) {
+		genesis_add_record(g, (struct bytes){record, digits / 2});
+		p->at = end + 1;
+	} else {
+		fail(p, "expected a record in hexadecimal digits");
+	}
+	free(record);
+}
+
+static void read_predecessor(struct parser *p, struct genesis *g)
+{
+	static const char *const WORDS[] = {"networks", "height", "time_ms",
+					    "private", "records"};
+	char word[WORD_BYTES];
+	unsigned int seen = 0;
+	bool first = true;
+
+	while (next_member(p, &first, word)) {
+		const size_t field = find_member(p, &seen, WORDS, 5, word);
+		bool first_record = true;
+
+		if (field == 0)
+			read_networks(p, &g->lineage);
+		else if (field == 1)
+			g->lineage.height = read_number(p);
+		else if (field == 2)
+			g->lineage.time_ms = read_number(p);
+		else if (field == 3)
+			g->lineage.is_private = read_flag(p);
+		else
+			while (next_element(p, &first_record))
+				read_record(p, g);
+	}
+	require(p, seen, WORDS, 5);
+}
+
 static void read_parameters(struct parser *p, struct genesis *g)
 {
 	bool seen[GENESIS_PARAM_COUNT] = {false};
@@ -581,13 +642,13 @@ static void read_genesis(struct parser *p, struct genesis *g)
 	static const char *const WORDS[] = {
 		"chain_id",   "time_ms",  "validators", "accounts",
 		"parameters", "council",  "protocol",	"registrars",
-		"offices",    "trustees", "token"};
+		"offices",    "trustees", "token",	"predecessor"};
 	char word[WORD_BYTES];
 	unsigned int seen = 0;
 	bool first = true;
 
 	while (next_member(p, &first, word)) {
-		switch (find_member(p, &seen, WORDS, 11, word)) {
+		switch (find_member(p, &seen, WORDS, 12, word)) {
 		case 0:
 			read_chain_id(p, g);
 			break;
@@ -622,6 +683,9 @@ static void read_genesis(struct parser *p, struct genesis *g)
 			break;
 		case 10:
 			read_token(p, &g->token);
+			break;
+		case 11:
+			read_predecessor(p, g);
 			break;
 		}
 	}
@@ -840,6 +904,35 @@ static void put_token(struct page *page, const struct power_token *token)
 	    token->symbol);
 }
 
+static void put_hex_element(struct page *page, uint32_t index, struct bytes raw)
+{
+	put(page, "%s\n \"", comma(index));
+	for (size_t i = 0; i < raw.size; i++)
+		put(page, "%02x", raw.data[i]);
+	put(page, "\"");
+}
+
+static void put_predecessor(struct page *page, const struct genesis *g)
+{
+	const struct lineage *l = &g->lineage;
+	struct reader r;
+
+	if (l->count == 0)
+		return;
+	put(page, "\"predecessor\": {\"networks\": [");
+	for (uint32_t i = 0; i < l->count; i++)
+		put_hex_element(page, i,
+				(struct bytes){l->networks[i].b, HASH_BYTES});
+	put(page,
+	    "],\n \"height\": \"%" PRIu64 "\", \"time_ms\": \"%" PRIu64
+	    "\", \"private\": %d, \"records\": [",
+	    l->height, l->time_ms, l->is_private);
+	reader_init(&r, g->records, g->records_size);
+	for (uint32_t i = 0; reader_left(&r) > 0; i++)
+		put_hex_element(page, i, read_blob(&r, g->records_size));
+	put(page, "]},\n");
+}
+
 static void put_accounts(struct page *page, const struct genesis *g)
 {
 	put(page, "\"accounts\": [");
@@ -877,6 +970,7 @@ enum err genesis_json_write(const struct genesis *g, const char *path,
 	put_offices(&page, g);
 	put_trustees(&page, &g->trustees);
 	put_token(&page, &g->token);
+	put_predecessor(&page, g);
 	put_accounts(&page, g);
 	put(&page, "}\n");
 	err = file_replace(path, page.data, page.size, 0644, text);

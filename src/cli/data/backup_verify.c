@@ -170,7 +170,7 @@ static enum err prove(struct checked_backup *b, const struct cli *cli,
 		      enum history_depth depth, struct err_text *text)
 {
 	struct history_order order = {backup_pages(b->file), &b->genesis, from,
-				      depth};
+				      depth, b->visitor};
 	enum err e = check_store(b, cli, &order, text);
 
 	store_close(&order.store);

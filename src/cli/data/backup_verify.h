@@ -13,7 +13,8 @@ struct checked_backup {
 	struct backup_file *file;
 	struct genesis genesis;
 	struct history_summary history;
-	struct bytes secrets; /* empty until decrypted */
+	struct bytes secrets;		/* empty until decrypted */
+	struct history_visitor visitor; /* for checked_backup_prove() */
 };
 
 /* Check the file's hash and its genesis, which must match --genesis-hash if

@@ -579,6 +579,9 @@ enum err history_check(struct history_summary *out,
 		e = retired_check(&out->retired, h->store, text);
 	if (!e)
 		describe_end(out, h->replay.ledger);
+	if (!e && order->visitor.visit)
+		e = order->visitor.visit(order->visitor.context,
+					 h->replay.ledger, text);
 	block_replay_fini(&h->replay);
 	free(h);
 	return e;

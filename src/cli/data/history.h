@@ -50,12 +50,22 @@ enum history_depth {
 	HISTORY_FULL,	    /* also closed votes and retired records */
 };
 
+struct ledger;
+
+/* A reader of the verified final state, which is borrowed for the call. */
+struct history_visitor {
+	enum err (*visit)(void *context, const struct ledger *ledger,
+			  struct err_text *text); /* may be NULL */
+	void *context;
+};
+
 /* All borrowed. */
 struct history_order {
 	struct store *store;
 	const struct genesis *genesis;
 	const struct snapshot_file *snapshot; /* NULL: from the genesis */
 	enum history_depth depth;
+	struct history_visitor visitor;
 };
 
 /* ERR_DATA_DAMAGED     what does not follow, and where

@@ -23,7 +23,10 @@ void gap_begin(struct governance *g, struct history_gap gap)
 
 struct history_gap gap_last(const struct governance *g)
 {
-	return g->gap.last;
+	const struct history_gap last = g->gap.last;
+
+	/* A successor's genesis is stored as a gap without a length. */
+	return last.until_ms > last.from_ms ? last : (struct history_gap){0};
 }
 
 bool gap_affects(struct history_gap gap, const struct proposal *p)
@@ -131,7 +134,7 @@ enum err gap_record_load(struct governance *g, struct reader *key,
 			 s->long_until_ms > s->last.until_ms;
 	}
 	if (!reader_done(key) || !reader_done(&r) ||
-	    s->last.until_ms <= s->last.from_ms || s->probation_from_ms == 0)
+	    s->last.until_ms < s->last.from_ms || s->probation_from_ms == 0)
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "governance state: the gap record is invalid");
 	return ERR_OK;

@@ -48,7 +48,8 @@ enum err listeners_attach(struct listeners *l, struct node *n,
 	struct readings r;
 
 	if (!e && l->web)
-		e = http_attach(l->web, n->admin, &n->genesis_hash, text);
+		e = http_attach(l->web, n->admin, &n->genesis_hash,
+				&n->genesis->lineage, text);
 	if (!e) {
 		n->listeners = l;
 		monitor_read(n, &r);
