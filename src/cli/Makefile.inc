@@ -211,6 +211,7 @@ libcli_a_SOURCES = \
 	src/cli/setup/join_trust.c src/cli/setup/join_trust.h \
 	src/cli/setup/network_export.c src/cli/setup/network_export.h \
 	src/cli/setup/network_file.c src/cli/setup/network_file.h \
+	src/cli/setup/predecessor.c src/cli/setup/predecessor.h \
 	src/cli/setup/presets.c src/cli/setup/presets.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \

@@ -18,6 +18,7 @@ libcrypto_a_SOURCES = \
 	src/crypto/key_file.c src/crypto/key_file.h \
 	src/crypto/keyed_uthash.h \
 	src/crypto/keystore.c src/crypto/keystore.h \
+	src/crypto/lineage.c src/crypto/lineage.h \
 	src/crypto/passphrase.c src/crypto/passphrase.h \
 	src/crypto/power_request.c src/crypto/power_request.h \
 	src/crypto/read_pass.c src/crypto/read_pass.h \

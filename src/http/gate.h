@@ -6,7 +6,7 @@
 
 #include "http/calls.h"
 #include "http/passes.h"
-#include "ledger/lineage.h"
+#include "crypto/lineage.h"
 
 struct http_server;
 struct request;

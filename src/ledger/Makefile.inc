@@ -11,7 +11,6 @@ libledger_a_SOURCES = \
 	src/ledger/judge.c src/ledger/judge.h \
 	src/ledger/leaves.c src/ledger/leaves.h \
 	src/ledger/ledger.c src/ledger/ledger.h \
-	src/ledger/lineage.c src/ledger/lineage.h \
 	src/ledger/merkle.c src/ledger/merkle.h \
 	src/ledger/pool.c src/ledger/pool.h \
 	src/ledger/preset.c src/ledger/preset.h \

@@ -360,9 +360,8 @@ static enum err check_lineage(const struct genesis *g, struct err_text *text)
 			       PROTOCOL_SUCCESSORS, g->protocol);
 	if (g->lineage.time_ms >= g->time_ms)
 		return err_set(text, ERR_GENESIS,
-			       "the predecessor's last block is not older than "
-			       "the genesis; check this machine's clock, or "
-			       "use an earlier backup");
+			       "the predecessor's last block must be older "
+			       "than the genesis");
 	if (g->office_count > 0)
 		return err_set(text, ERR_GENESIS,
 			       "a successor inherits its offices, and cannot "

@@ -17,7 +17,7 @@
 #include "governance/power/token.h"
 #include "governance/settings.h"
 #include "governance/network_params.h"
-#include "ledger/lineage.h"
+#include "crypto/lineage.h"
 
 #define GENESIS_NAME_BYTES 64u /* at most, without the NUL */
 

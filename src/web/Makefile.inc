@@ -53,6 +53,7 @@ WEB_FILES = \
 	src/web/lib/sheet.js \
 	src/web/lib/site.js \
 	src/web/lib/storage.js \
+	src/web/lib/successor.js \
 	src/web/lib/subjects.js \
 	src/web/lib/suggested-name.js \
 	src/web/lib/units.js \

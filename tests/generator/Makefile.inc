@@ -29,6 +29,7 @@ test_ledger_walk_SOURCES = tests/generator/walk/test_ledger_walk.c \
 	tests/generator/walk/records.c tests/generator/walk/records.h \
 	tests/generator/walk/roll.c \
 	tests/generator/walk/roll.h \
+	tests/generator/walk/succession.c tests/generator/walk/succession.h \
 	tests/generator/walk/twins.c tests/generator/walk/twins.h \
 	tests/generator/walk/walk.c tests/generator/walk/walk.h
 test_ledger_walk_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)

@@ -46,6 +46,10 @@ def name_bytes(text):
     return fixed(len(text.encode()), 1) + text.encode()
 
 
+def hex_list(items):
+    return fixed(len(items), 1) + bytes.fromhex("".join(items))
+
+
 class Genesis:
     def __init__(self, file, spec):
         given = file.get("parameters", {})
@@ -76,8 +80,9 @@ class Genesis:
         self.threshold = int(registrars["threshold"])
         self.registrars_record = fixed(len(self.registrars), 1) + \
             b"".join(self.registrars) + fixed(self.threshold, 1)
+        predecessor = file.get("predecessor", {})
         head = b"\1" if self.protocol == 1 else \
-            b"\2" + fixed(self.protocol, 4)
+            fixed(5 if predecessor else 2, 1) + fixed(self.protocol, 4)
         head += name_bytes(file["chain_id"]) + fixed(self.time_ms)
         for table in (self.network.values(), self.encoded):
             head += fixed(len(table), 2) + b"".join(map(fixed, table))
@@ -87,11 +92,17 @@ class Genesis:
         head += self.council
         if self.protocol >= 6:
             head += self.registrars_record
+        if predecessor:  # successors.md 1; a successor's head has no offices
+            head += b"\0" + hex_list(sorted(file.get("trustees", []))) + \
+                hex_list(predecessor["networks"]) + fixed(int(predecessor["height"])) + \
+                fixed(int(predecessor["time_ms"])) + fixed(int(predecessor["private"]), 1)
         head += fixed(len(self.accounts), 4)
         accounts = b"".join(
             bytes.fromhex(row["key"]) + fixed(int(row["stake"])) +
             fixed(int(row["reputation"])) +
             fixed(int(row.get("excluded", 0)), 1) +
             name_bytes(row.get("name", "")) for row in self.accounts)
+        for record in map(bytes.fromhex, predecessor.get("records", [])):
+            accounts += fixed(len(record), 4) + record
         self.hash = genesis_hash(
             head, keyed(b"bcai-gov/genesis-accounts/1", accounts))

@@ -136,7 +136,7 @@ def genesis_hash(head, accounts_hash):
 
 def validators_of(head):
     reader = Reader(head)
-    if reader.number(1) == 2:
+    if reader.number(1) >= 2:
         reader.take(4)
     reader.name()
     reader.number(8)

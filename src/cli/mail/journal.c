@@ -253,6 +253,7 @@ static const struct event {
 	bool is_result;
 } EVENTS[] = {
 	{"start", on_start, false},
+	{"successor", on_start, false},
 	{"listed", on_listed, false},
 	{"sending", on_sending, false},
 	{"sent", on_sent, true},

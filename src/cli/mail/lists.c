@@ -58,6 +58,8 @@ static const char *take_link(const struct reading *r, json_t *out,
 
 	if (invitation_read(&invitation, url, cell, &unused))
 		return "the invitation link is invalid or incomplete";
+	if (lineage_has(&r->lists->lineage, &invitation.genesis))
+		invitation.genesis = *r->genesis;
 	if (!hash_equal(&invitation.genesis, r->genesis))
 		return "the invitation is for another network";
 	key = invitation_key(&invitation);
@@ -259,7 +261,8 @@ bool mail_lists_refresh(struct mail_lists *lists,
 		return false;
 	}
 	mail_lists_fini(lists);
-	*lists = (struct mail_lists){json_array(), json_array(), stamp};
+	*lists = (struct mail_lists){json_array(), json_array(), stamp,
+				     lists->lineage};
 	if (json_object_size(stamp) == 0)
 		json_push(lists->problems,
 			  json_format("%s contains no .csv file of addresses, "

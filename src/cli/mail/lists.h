@@ -7,14 +7,16 @@
 
 #include "base/bytes.h"
 #include "cli/mail/settings.h"
+#include "crypto/lineage.h"
 
 struct mail_lists {
 	/* Objects with origin ("FILE:LINE"), key (hex), address, name, language
 	 * and no_reminders. A row of an invitation has is_invitation, and may
 	 * have link (secret) and second_key, which must be the same account. */
 	json_t *rows;
-	json_t *problems; /* one sentence for each unusable row or file */
-	json_t *stamp;	  /* names, sizes and times of the files */
+	json_t *problems;	/* one sentence for each unusable row or file */
+	json_t *stamp;		/* names, sizes and times of the files */
+	struct lineage lineage; /* networks whose invitations remain valid */
 };
 
 /* Read the files again if any has changed, and return whether one has. `lists`

@@ -1,9 +1,12 @@
 #include "cli/mail/sender.h"
 
+#include "admin/proven/proof.h"
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "cli/mail/compose.h"
 #include "cli/mail/deliveries.h"
+#include "ledger/genesis.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -84,21 +87,45 @@ void mail_sender_close(struct mail_sender *s)
 
 /* --- The node --- */
 
+static enum err read_lineage(struct mail_sender *s)
+{
+	json_t *network;
+	const enum err e = mail_node_call(&s->node, "network.get",
+					  json_object(), &network);
+	struct genesis head;
+	struct hash hash;
+	uint32_t accounts;
+
+	if (e)
+		return e;
+	genesis_init(&head);
+	if (proof_read_network(&head, &accounts, &hash, network, NULL))
+		s->lists.lineage = head.lineage;
+	genesis_fini(&head);
+	json_decref(network);
+	return ERR_OK;
+}
+
+/* A successor continues the journal, because accounts keep their indexes. */
 static enum err check_network(struct mail_sender *s, const char *network)
 {
+	const char *known = s->journal.network;
+	const bool is_same = strcmp(known, network) == 0;
+	enum err e = is_same && s->lists.stamp ? ERR_OK : read_lineage(s);
 	struct err_text text;
+	struct hash old;
 	json_t *fields;
-	enum err e;
 
-	if (strcmp(s->journal.network, network) == 0)
-		return ERR_OK;
-	if (s->journal.network[0])
+	if (e || is_same)
+		return e;
+	if (known[0] && !(hex_decode(old.b, HASH_BYTES, known, strlen(known)) &&
+			  lineage_has(&s->lists.lineage, &old)))
 		return fail(s,
 			    err_set(&text, ERR_DATA_OTHER_NETWORK,
 				    "the journal in %s", s->settings.dir),
 			    &text);
 	fields = cli_params_text("network", network);
-	e = record(s, "start", fields);
+	e = record(s, known[0] ? "successor" : "start", fields);
 	json_decref(fields);
 	return e;
 }

@@ -15,6 +15,7 @@
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
 #include "cli/setup/daemon.h"
+#include "cli/setup/predecessor.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
@@ -709,6 +710,7 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	{"ledger", "FILE", false,
 	 "With --restore, take the ledger from this backup of an observer if "
 	 "it is newer"},
+	OPTION_SUCCESSOR_OF,
 	{"http-port", "PORT", false,
 	 "Loopback port of the node's HTTP listener (default: 8080)",
 	 VALUE_NUMBER, 1024, UINT16_MAX},

@@ -10,6 +10,7 @@
 #include "cli/server/direct.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
+#include "cli/server/successor_site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/office_spec.h"
@@ -187,7 +188,8 @@ static enum err check_secrets(const struct server *s, struct err_text *text)
 {
 	const char *dir = s->cli->data_dir;
 
-	if (!s->is_founded && s->is_packaged && has_backups())
+	if (!s->is_founded && s->is_packaged && has_backups() &&
+	    !cli_option(s->cli, "successor-of"))
 		return err_set(
 			text, ERR_FILE_EXISTS,
 			BACKUP_DIR
@@ -304,6 +306,8 @@ enum err server_plan(struct server *s, struct err_text *text)
 	char id[LIMIT_CHAIN_ID_BYTES + 1];
 	enum err e;
 
+	if (cli_option(s->cli, "successor-of"))
+		return successor_site_plan(s, text);
 	if (s->is_founded)
 		return compare_offices(s, text);
 	snprintf(id, sizeof(id), "%.*s", (int)LIMIT_CHAIN_ID_BYTES,
@@ -325,7 +329,8 @@ enum err server_plan(struct server *s, struct err_text *text)
 static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
-	const bool is_private = !s->genesis->token.source;
+	const bool is_private =
+		!s->genesis->token.source || s->genesis->lineage.is_private;
 
 	fputs(CONFIG_HEADER "\n", f);
 	if (s->domain.is_trial)
@@ -336,7 +341,8 @@ static void put_settings(FILE *f, const struct server *s)
 			s->domain.name, s->peer_port);
 	if (is_private)
 		fputs("strangers: refuse\n", f);
-	else if (s->genesis->protocol >= PROTOCOL_SITE_GRANTS)
+	if (s->genesis->token.source &&
+	    s->genesis->protocol >= PROTOCOL_SITE_GRANTS)
 		fprintf(f, "grant_sites: \"%s, plain\"\n", s->domain.name);
 	fprintf(f, "http:\n  listen: \"%s\"\n  hosts: [\"%s\"]\n", s->upstream,
 		s->domain.name);
@@ -434,7 +440,7 @@ static enum err found(struct server *s, struct err_text *text)
 
 	if (!e)
 		e = genesis_add_validator(g, &node, NODE_WEIGHT, "", text);
-	if (!e)
+	if (!e && (g->token.source || g->lineage.count == 0))
 		e = g->token.source ? founding_add_endpoint(s->cli, &g->token,
 							    NULL, text)
 				    : add_first_member(s, text);
@@ -471,7 +477,8 @@ static enum err write_passphrase(const struct server *s, struct err_text *text)
 
 enum err server_write(struct server *s, struct err_text *text)
 {
-	enum err e = s->is_founded ? ERR_OK : data_dir_begin(s->cli, text);
+	enum err e = s->is_founded ? successor_site_make_way(s, text)
+				   : data_dir_begin(s->cli, text);
 
 	if (!e && !s->is_configured)
 		e = write_config(s, text);

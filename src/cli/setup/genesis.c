@@ -12,6 +12,7 @@
 #include "cli/power/founding.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"
+#include "cli/setup/predecessor.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/sign.h"
 #include "config/preflight.h"
@@ -325,6 +326,7 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 			action_value(&(struct action){ACTION_OFFICE,
 						      .office = g->offices[i]},
 				     token_unit_of(&g->token)));
+	predecessor_put(o, g);
 	return o;
 }
 
@@ -524,6 +526,7 @@ static void show_genesis(struct cli *cli, const json_t *o)
 	}
 	if (json_object_get(o, "offices"))
 		show_actions("Office ", json_object_get(o, "offices"));
+	predecessor_show(o);
 	printf("\nshort hash  %s\nAll founders must see the same hash. Compare "
 	       "it over a different channel from the one that delivered the "
 	       "file.\n",
@@ -557,7 +560,9 @@ static enum err make(struct cli *cli, struct genesis *genesis,
 					  text);
 	}
 	if (!e)
-		e = setup_params(cli, genesis, text);
+		e = cli_option(cli, "successor-of")
+			    ? predecessor_take(cli, genesis, text)
+			    : setup_params(cli, genesis, text);
 	if (!e)
 		e = accounts_for_genesis(cli, genesis, text);
 	if (!e)
@@ -615,6 +620,7 @@ static int cmd_GENESIS_MAKE(struct cli *cli)
 static const struct cli_option MAKE_OPTIONS[] = {
 	{"file", "FILE", false,
 	 "File to write the genesis to; must not exist (required)"},
+	OPTION_SUCCESSOR_OF,
 	OPTION_ACCOUNTS,
 	OPTION_PARAM,
 	OPTION_PRESET,
@@ -660,6 +666,9 @@ static const struct cli_field GENESIS_OUTPUT[] = {
 	OUT("trustees.key", KEY),
 	OUT_FROM("offices", "action"),
 	OUT_FROM("token", "voting_token"),
+	OUT("predecessor.genesis_hash", ID),
+	OUT("predecessor.height", HEIGHT),
+	OUT("predecessor.accounts_hash", ID),
 	OUT_END,
 };
 

@@ -9,6 +9,7 @@
 #include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
+#include "cli/setup/predecessor.h"
 #include "cli/setup/presets.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
@@ -47,7 +48,9 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 				   text);
 
 	if (!e)
-		e = setup_params(cli, genesis, text);
+		e = cli_option(cli, "successor-of")
+			    ? predecessor_take(cli, genesis, text)
+			    : setup_params(cli, genesis, text);
 	while (!e && (validator = cli_option_next(cli, "validator", &at)))
 		e = add_validator(genesis, validator, text);
 	if (!e && genesis->validator_count == 0)
@@ -121,22 +124,14 @@ static enum err add_to_config(const struct cli *cli,
 	return data_dir_config_add(cli, settings, text);
 }
 
-/* A genesis does not name its preset, but only the preset `association` has
- * both one vote per member and a limit on proxies. */
-static bool is_association(const struct cli *cli, const struct genesis *genesis)
-{
-	if (!cli_option(cli, "genesis"))
-		return presets_is_private(cli);
-	return setup_counts_heads(genesis) &&
-	       genesis->protocol >= PROTOCOL_PROXY_CAP &&
-	       genesis->governance.value[PARAM_DELEGATION_MAX_PROXIES] > 0;
-}
-
 static enum err configure(struct cli *cli, const struct genesis *genesis,
 			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
 {
-	const bool is_private = is_association(cli, genesis);
+	const bool is_given =
+		cli_option(cli, "genesis") || genesis->lineage.count > 0;
+	const bool is_private = is_given ? presets_is_private_genesis(genesis)
+					 : presets_is_private(cli);
 	const struct founder *own = founders_find(founders, node);
 	const char *peers[CONFIG_BOOTSTRAP_MAX];
 	struct data_dir_settings settings = {
@@ -158,10 +153,13 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 			peers[count++] = founders->list[i].peer;
 	}
 	settings.peer_count = count;
-	if (is_private && cli_option(cli, "genesis"))
-		cli_note(cli, "this network is an association, so the node "
-			      "serves only members and admitted peers "
-			      "(http.access and strangers in config.yaml)");
+	if (is_private && is_given)
+		cli_note(cli,
+			 "this network is %s, so the node "
+			 "serves only members and admitted peers "
+			 "(http.access and strangers in config.yaml)",
+			 genesis->lineage.count > 0 ? "private"
+						    : "an association");
 	if (own && !settings.listen)
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
@@ -183,6 +181,9 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 		return err_set(
 			text, ERR_USAGE,
 			"--preset and --registrars require --chain-id ID");
+	if (given && cli_option(cli, "successor-of"))
+		return err_set(text, ERR_USAGE,
+			       "--successor-of requires --chain-id ID");
 	if (given && cli_option(cli, "office"))
 		return err_set(text, ERR_USAGE,
 			       "--office requires --chain-id ID");
@@ -287,6 +288,7 @@ static const struct cli_option INIT_OPTIONS[] = {
 	 "genesis show"},
 	OPTION_ENTRIES,
 	{"chain-id", "ID", false, "Create a new network with this name"},
+	OPTION_SUCCESSOR_OF,
 	OPTION_ACCOUNTS,
 	{"validator", "PUBKEY=WEIGHT", true,
 	 "Validator of the new network (default: only this node, with weight "

@@ -65,3 +65,15 @@ void presets_warn_if_splittable(struct cli *cli)
 			 types);
 	json_decref(result);
 }
+
+/* A genesis does not name its preset, but only the preset `association` has
+ * both one vote per member and a limit on proxies. */
+bool presets_is_private_genesis(const struct genesis *genesis)
+{
+	const uint64_t *value = genesis->governance.value;
+
+	if (genesis->lineage.count > 0)
+		return genesis->lineage.is_private;
+	return value[PARAM_MEMBERS_EQUAL] &&
+	       value[PARAM_DELEGATION_MAX_PROXIES] > 0;
+}

@@ -423,7 +423,7 @@ const phrases = {
 
 	"passkey.refused": "Der Passkey wurde nicht bestätigt; nichts wurde gesendet. Ist er verloren, melden Sie sich unter „Ich“, „Konto wechseln“ neu an.",
 	"passkey.refusedSetup": "Der Passkey wurde nicht bestätigt. Versuchen Sie es erneut oder fahren Sie ohne Passkey fort.",
-	"passkey.refusedSignIn": "Der Passkey wurde nicht bestätigt. Versuchen Sie es erneut oder verwenden Sie Ihren Notfallcode.",
+	"passkey.refusedSignIn": "Der Passkey wurde nicht bestätigt. Hat diese Seite eine neue Adresse, gilt er nur unter der alten: Verwenden Sie Ihren Notfallcode oder lassen Sie Ihren Schlüssel von Ihrer Organisation ersetzen.",
 	"passkey.unfit": "Passkeys funktionieren hier nicht.",
 	"passkey.wrong": "Der Passkey konnte Ihren Schlüssel nicht entsperren; nichts wurde gesendet. Verwenden Sie das ursprüngliche Gerät oder Ihren Notfallcode.",
 
@@ -522,6 +522,8 @@ const phrases = {
 	"proof.failed": "Achtung: Prüfung fehlgeschlagen",
 	"proof.advice": "Verlassen Sie sich nicht auf die Daten dieses Servers. Melden Sie das Ihrer Organisation.",
 	"proof.otherNetwork": "Dieser Server gehört zu einem anderen Netzwerk als erwartet. Fragen Sie zuerst Ihre Organisation.",
+	"proof.successor": "Das Netzwerk dieser Seite gibt an, ein früheres fortzusetzen, das dies nicht bestätigt hat. Fahren Sie nur fort, wenn Ihre Organisation diesen Fingerabdruck genannt hat: {code}",
+	"proof.successorTitle": "Ein neues Netzwerk",
 	"proof.trust": "Dem neuen Netzwerk vertrauen",
 	"proof.trustSure": "Hat Ihre Organisation bestätigt, dass sie ein neues Netzwerk gestartet hat?",
 

@@ -422,7 +422,7 @@ const phrases = {
 
 	"passkey.refused": "The passkey was not confirmed, so nothing was sent. If it is lost, sign in again under “Me”, “Switch account”.",
 	"passkey.refusedSetup": "The passkey was not confirmed. Try again, or continue without a passkey.",
-	"passkey.refusedSignIn": "The passkey was not confirmed. Try again, or use your recovery code.",
+	"passkey.refusedSignIn": "The passkey was not confirmed. If this site’s address has changed, passkeys work only at the old one: use your recovery code, or ask your organisation to replace your key.",
 	"passkey.unfit": "Passkeys do not work here.",
 	"passkey.wrong": "The passkey could not unlock your key, so nothing was sent. Use the device where you created it, or your recovery code.",
 
@@ -521,6 +521,8 @@ const phrases = {
 	"proof.failed": "Warning: verification failed",
 	"proof.advice": "Do not rely on this server’s data. Report this to your organisation.",
 	"proof.otherNetwork": "This server belongs to a different network than expected. Contact your organisation before you continue.",
+	"proof.successor": "This site’s network claims to continue an earlier one, which has not confirmed that. Continue only if your organisation announced this fingerprint: {code}",
+	"proof.successorTitle": "A new network",
 	"proof.trust": "Trust the new network",
 	"proof.trustSure": "Has your organisation confirmed that it started a new network?",
 

@@ -423,7 +423,7 @@ const phrases = {
 
 	"passkey.refused": "No se confirmó la llave de acceso y no se envió nada. Si la perdió, entre de nuevo en «Yo», «Cambiar de cuenta».",
 	"passkey.refusedSetup": "No se confirmó la llave de acceso. Inténtelo de nuevo o continúe sin llave de acceso.",
-	"passkey.refusedSignIn": "No se confirmó la llave de acceso. Reinténtelo o use su código de recuperación.",
+	"passkey.refusedSignIn": "No se confirmó la llave de acceso. Si este sitio cambió de dirección, solo funciona en la anterior: use su código de recuperación o pida a su organización que sustituya su clave.",
 	"passkey.unfit": "Las llaves de acceso no funcionan aquí.",
 	"passkey.wrong": "La llave de acceso no desbloqueó su clave y no se envió nada. Use el dispositivo donde la creó o su código de recuperación.",
 
@@ -522,6 +522,8 @@ const phrases = {
 	"proof.failed": "Atención: la verificación ha fallado",
 	"proof.advice": "No confíe en los datos de este servidor. Avise a su organización.",
 	"proof.otherNetwork": "Este servidor pertenece a una red distinta de la esperada. Consulte antes a su organización.",
+	"proof.successor": "La red de este sitio afirma continuar una anterior, que no lo ha confirmado. Siga solo si su organización anunció esta huella: {code}",
+	"proof.successorTitle": "Una red nueva",
 	"proof.trust": "Confiar en la red nueva",
 	"proof.trustSure": "¿Ha confirmado su organización que creó una red nueva?",
 

@@ -423,7 +423,7 @@ const phrases = {
 
 	"passkey.refused": "La clé d’accès n’a pas été confirmée ; rien n’a été envoyé. Si elle est perdue, reconnectez-vous sous « Moi », « Changer de compte ».",
 	"passkey.refusedSetup": "La clé d’accès n’a pas été confirmée. Réessayez ou continuez sans clé d’accès.",
-	"passkey.refusedSignIn": "La clé d’accès n’a pas été confirmée. Réessayez ou utilisez votre code de secours.",
+	"passkey.refusedSignIn": "La clé d’accès n’a pas été confirmée. Si ce site a changé d’adresse, elle ne fonctionne qu’à l’ancienne : utilisez votre code de secours ou faites remplacer votre clé par votre organisation.",
 	"passkey.unfit": "Les clés d’accès ne fonctionnent pas ici.",
 	"passkey.wrong": "La clé d’accès n’a pas déverrouillé votre clé ; rien n’a été envoyé. Utilisez l’appareil d’origine ou votre code de secours.",
 
@@ -522,6 +522,8 @@ const phrases = {
 	"proof.failed": "Attention : la vérification a échoué",
 	"proof.advice": "Ne vous fiez pas aux données de ce serveur. Prévenez votre organisation.",
 	"proof.otherNetwork": "Ce serveur appartient à un autre réseau que prévu. Consultez d’abord votre organisation.",
+	"proof.successor": "Le réseau de ce site affirme succéder à un autre, qui ne l’a pas confirmé. Continuez seulement si votre organisation a annoncé cette empreinte : {code}",
+	"proof.successorTitle": "Un nouveau réseau",
 	"proof.trust": "Faire confiance au nouveau réseau",
 	"proof.trustSure": "Votre organisation a-t-elle confirmé avoir créé un nouveau réseau ?",
 

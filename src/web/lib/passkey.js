@@ -9,7 +9,7 @@ import { hash } from "../protocol/hash.js";
 import { accountOf, keyFromSeed } from "../protocol/keys.js";
 import { possessionProof } from "../protocol/tx.js";
 import { xsalsa20poly1305 } from "../vendor/ciphers/salsa.js";
-import { privateSite } from "./access.js";
+import { access, privateSite } from "./access.js";
 import { keepKey, listKeys } from "./keyring.js";
 import { Mistake } from "./mistake.js";
 import { site } from "./site.js";
@@ -26,8 +26,9 @@ const DERIVES = 1;
 const WRAPS = 2;
 const NONCE_BYTES = 24;
 
-/** @param {Network} network */
-const prfInput = (network) => `bcai-gov/passkey/1/${network.genesisHash}`;
+/** Successors use the input of their first network, so that members keep their keys.
+ * @param {Network} network */
+const prfInput = (network) => `bcai-gov/passkey/1/${access.predecessors[0] ?? network.genesisHash}`;
 
 /** @param {Bytes} secret */
 const derive = (secret) => toHex(hash("bcai-gov/passkey-seed/1", secret));

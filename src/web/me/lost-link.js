@@ -8,6 +8,7 @@ import { derivedKeyFor } from "../lib/passkey.js";
 import { go, isKey } from "../lib/route.js";
 import { checkLink, network, parameters, session, useKey } from "../lib/session.js";
 import { recall, remember } from "../lib/storage.js";
+import { networkOfLink } from "../lib/successor.js";
 import { suggestedName } from "../lib/suggested-name.js";
 import { rich, t } from "../lib/words.js";
 import { link, nameOf, notice } from "../parts/basics.js";
@@ -49,7 +50,7 @@ export const hasAnswered = ({ args }) => session.entry?.replaces === args[0];
 
 /** @param {Route} route */
 export async function lostLinkPage({ args: [account, genesisHash, suffix], query }) {
-	checkLink(genesisHash, isKey(account));
+	checkLink(networkOfLink(genesisHash), isKey(account));
 	remember("recovery-delay", /^\d{1,12}\b/.exec(query.get("wait") ?? "")?.[0] ?? null);
 	const passkey = await passkeyChoice();
 	const name = suggestedName(suffix);

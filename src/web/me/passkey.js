@@ -7,6 +7,7 @@ import { Mistake } from "../lib/mistake.js";
 import { choosePasskey, keepLocked, wrapKey } from "../lib/passkey.js";
 import { go, reload } from "../lib/route.js";
 import { findMember, network, session, useKey } from "../lib/session.js";
+import { confirmSuccessor } from "../lib/successor.js";
 import { hasPasskeys, prefersPasskey } from "../lib/webauthn.js";
 import { t } from "../lib/words.js";
 import { equal } from "../protocol/bytes.js";
@@ -43,6 +44,7 @@ export async function passkeyProtection(entry) {
 
 /** The entry of the passkey that the member chooses. */
 async function chosenEntry() {
+	confirmSuccessor();
 	const { id, seed } = await choosePasskey(network());
 	const keys = await listKeys();
 	const known = keys.find(({ passkey }) => passkey && equal(passkey.id, id));

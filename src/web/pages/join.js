@@ -5,6 +5,7 @@ import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
+import { networkOfLink } from "../lib/successor.js";
 import { suggestedName } from "../lib/suggested-name.js";
 import { hasPasskeys, prefersPasskey } from "../lib/webauthn.js";
 import { rich, t } from "../lib/words.js";
@@ -140,6 +141,6 @@ export default async function join({ args: [seed, network, name] }) {
 	if (!isSecureContext) return [heading, insecure()];
 	// Earlier releases left this address, without the invitation, in bookmarks.
 	if (!seed) return session.entry ? [heading, await used(session.entry.account)] : signInPage("/");
-	checkLink(network, isKey(seed));
+	checkLink(networkOfLink(network), isKey(seed));
 	return [heading, await offer(seed, suggestedName(name))];
 }

@@ -1,8 +1,10 @@
 // Translated error messages, each with the cause and the next step.
+import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { session } from "../lib/session.js";
 import { remember } from "../lib/storage.js";
+import { moveToSuccessor, successorClaim } from "../lib/successor.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
 import { button, fold, linkButton, notice, row } from "./basics.js";
@@ -69,21 +71,26 @@ export function problem(error) {
 	return notice("bad", h("p", "", explain(isPruned ? "pruned" : name)), details);
 }
 
-function trustAnew() {
+async function trustAnew() {
 	if (!confirm(t("proof.trustSure"))) return;
-	remember("network", null);
+	if (access.presented?.predecessors.length) await moveToSuccessor(access.presented.genesisHash);
+	else remember("network", null);
 	location.reload();
 }
 
 /** @param {unknown} error */
-export const problemPage = (error) => [
-	h("h1", "", t("error.title")),
-	problem(error),
-	row(
-		button(t("again"), () => location.reload()),
-		linkButton("/", t("toStart")),
-		!session.client &&
-			isRefusal(error, "check_failed") &&
-			button(t("proof.trust"), trustAnew, "danger"),
-	),
-];
+export function problemPage(error) {
+	const { presented, genesisHash } = access;
+	const trust = button(t("proof.trust"), trustAnew, "danger");
+	if (presented?.predecessors.includes(genesisHash))
+		return [h("h1", "", t("proof.successorTitle")), notice("warn", successorClaim(presented.genesisHash)), row(trust)];
+	return [
+		h("h1", "", t("error.title")),
+		problem(error),
+		row(
+			button(t("again"), () => location.reload()),
+			linkButton("/", t("toStart")),
+			!session.client && isRefusal(error, "check_failed") && trust,
+		),
+	];
+}

@@ -7,6 +7,7 @@ import { signingKey } from "../lib/passkey.js";
 import { isKey, reload } from "../lib/route.js";
 import { checkLink, chosenEntry, network, session } from "../lib/session.js";
 import { communityName, loadSite } from "../lib/site.js";
+import { networkOfLink } from "../lib/successor.js";
 import { rich, t } from "../lib/words.js";
 import { accountChoices, signOutButton } from "../me/accounts.js";
 import { linkPage } from "../me/device.js";
@@ -32,7 +33,7 @@ const checkAgain = () => button(t("private.check"), () => reload());
 
 /** @param {Route} route */
 function invitationRefused({ args: [seed, genesisHash] }) {
-	checkLink(genesisHash, isKey(seed));
+	checkLink(networkOfLink(genesisHash), isKey(seed));
 	return [h("p", "", t("private.invitation")), h("p", "", t("join.fetchCode"))];
 }
 

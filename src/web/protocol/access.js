@@ -9,6 +9,7 @@ const HOUR_MS = 3600000;
 const PASS_HOURS = 6;
 const UNAUTHORISED = 401;
 const FORBIDDEN = 403;
+const CHALLENGE = /bcai-pass genesis="([0-9a-f]{64})"(?:, predecessors="([0-9a-f ]+)")?/;
 
 /** Whether a members-only site has refused a request. @param {unknown} error */
 export const isDenied = (error) =>
@@ -45,6 +46,11 @@ export class Access {
 		this.base = base;
 		this.#authorization = authorization;
 		this.genesisHash = genesisHash?.toLowerCase().replace(/^0x/, "") ?? "";
+		/** The networks that this network claims to continue, oldest first. @type {string[]} */
+		this.predecessors = [];
+		/** The network that the site last presented, even if it was not the expected network.
+		 * @type {{genesisHash: string, predecessors: string[]} | undefined} */
+		this.presented = undefined;
 		/** Whether the site has required a pass. */
 		this.isPrivate = false;
 		this.clockOffsetMs = 0;
@@ -80,17 +86,19 @@ export class Access {
 	 * @param {Response} response */
 	async #needsPass(response) {
 		const { status, headers } = response;
+		const [, genesisHash, lineage] = CHALLENGE.exec(headers.get("WWW-Authenticate")?.toLowerCase() ?? "") ?? [];
+		if (genesisHash) {
+			this.presented = { genesisHash, predecessors: lineage?.split(" ") ?? [] };
+			if (genesisHash !== (this.genesisHash ||= genesisHash))
+				throw new CheckFailed("network", "the node belongs to another network");
+			this.predecessors = this.presented.predecessors;
+		}
 		if (status === FORBIDDEN) {
 			const answer = await response.clone().json().catch(() => null);
 			return this.isPrivate && answer?.error?.data?.name === "not_a_member";
 		}
-		const genesisHash = status === UNAUTHORISED &&
-			/Bcai-Pass genesis="([0-9a-f]{64})"/i.exec(headers.get("WWW-Authenticate") ?? "")
-				?.[1].toLowerCase();
-		if (!genesisHash)
+		if (status !== UNAUTHORISED || !genesisHash)
 			return false;
-		if (genesisHash !== (this.genesisHash ||= genesisHash))
-			throw new CheckFailed("network", "the node belongs to another network");
 		this.isPrivate = true;
 		this.clockOffsetMs = Date.parse(headers.get("Date") ?? "") - Date.now() || 0;
 		return true;

@@ -271,10 +271,13 @@ export async function connectThrough(access, genesisHash, readPatienceMs = READ_
 	return checking("network", () => {
 		const client = new Client(access, new Network(fromHex(answer.head),
 			fromHex(answer.accounts_hash, 32)));
+		const { predecessors } = client.network;
+		access.presented = { genesisHash: client.genesisHash, predecessors };
 		demand(client.genesisHash ===
 			toHex(fromHex(genesisHash ?? answer.genesis_hash)),
 		"the node belongs to another network");
 		access.genesisHash = client.genesisHash;
+		access.predecessors = predecessors;
 		client.note(answer);
 		client.readPatienceMs = readPatienceMs;
 		return client;

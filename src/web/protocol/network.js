@@ -10,6 +10,12 @@ import { hash } from "./hash.js";
 /** @import { Header, Validator } from "./certificates.js" */
 
 const VALIDATORS_MAX = 128;
+const LINEAGE_MAX = 8;
+const PROTOCOL_MEMBERS = 6;
+const FORMAT_WITH_OFFICES = 3;
+const FORMAT_WITH_TRUSTEES = 4;
+const FORMAT_WITH_LINEAGE = 5;
+const OFFICE_RULES_BYTES = 21;
 /** The index of `members.equal` among the parameters of governance. */
 const PARAM_MEMBERS_EQUAL = 131;
 
@@ -33,6 +39,26 @@ function readValidators(reader, hasNames) {
 			reader.short();
 		return validator;
 	});
+}
+
+/** @param {Reader} reader @param {number} layout @param {number} protocol */
+function skipOffices(reader, layout, protocol) {
+	reader.take(32 * reader.u8() + 2); // Council.
+	if (protocol >= PROTOCOL_MEMBERS)
+		reader.take(32 * reader.u8() + 1); // Registrars.
+	for (let left = layout >= FORMAT_WITH_OFFICES ? reader.u8() : 0; left > 0; left--) {
+		reader.blob(); // Name.
+		reader.take(OFFICE_RULES_BYTES);
+	}
+	if (layout >= FORMAT_WITH_TRUSTEES)
+		reader.take(32 * reader.u8());
+}
+
+/** SPEC successors 1. @param {Reader} reader */
+function readLineage(reader) {
+	const networks = reader.list(reader.u8(), LINEAGE_MAX, () => reader.hex(32));
+	reader.take(17); // Height, time and privacy.
+	return networks;
 }
 
 /** SPEC ledger 7.8. @param {Header[]} headers @param {number} epoch */
@@ -63,7 +89,7 @@ export class Network {
 			hash("bcai-gov/genesis-head/1", head), accountsHash);
 		const reader = new Reader(head);
 		const layout = reader.u8();
-		demand(layout >= 1 && layout <= 4, "unknown genesis format");
+		demand(layout >= 1 && layout <= FORMAT_WITH_LINEAGE, "unknown genesis format");
 		/** The protocol version at genesis. */
 		this.protocol = layout > 1 ? reader.u32() : 1;
 		this.chainId = fromUtf8(reader.short());
@@ -75,7 +101,11 @@ export class Network {
 		this.oneVoteEach = Boolean(governance[PARAM_MEMBERS_EQUAL]);
 		/** The validator sets verified so far, indexed by epoch. */
 		this.sets = [readValidators(reader, true)];
-		this.councilOffset = reader.offset;
+		skipOffices(reader, layout, this.protocol);
+		/** The genesis hashes of the networks that this network claims to continue, oldest first. */
+		this.predecessors = layout < FORMAT_WITH_LINEAGE ? [] : readLineage(reader);
+		reader.u32(); // Number of accounts.
+		this.tokenOffset = reader.offset;
 	}
 
 	/** @param {number} epoch */

@@ -17,10 +17,6 @@ import { checksumAddress } from "./evm.js";
  * @property {string} symbol
  */
 
-const PROTOCOL_TOKEN_POWER = 10;
-const FORMAT_WITH_OFFICES = 3;
-const FORMAT_WITH_TRUSTEES = 4;
-const OFFICE_RULES_BYTES = 21;
 const SOURCES = ["erc5805", "compound", "balances"];
 const CLOCKS = ["block", "timestamp", "l1-block"];
 const HOLDER_PREFIX = "00".repeat(12);
@@ -41,19 +37,8 @@ function readToken(reader) {
 }
 
 /** The token in the genesis, or null. @param {Network} network */
-export function genesisToken({ head, protocol, councilOffset }) {
-	if (protocol < PROTOCOL_TOKEN_POWER)
-		return null;
-	const reader = new Reader(head.subarray(councilOffset));
-	reader.take(32 * reader.u8() + 2); // Council.
-	reader.take(32 * reader.u8() + 1); // Registrars.
-	for (let left = head[0] >= FORMAT_WITH_OFFICES ? reader.u8() : 0; left > 0; left--) {
-		reader.blob(); // Name.
-		reader.take(OFFICE_RULES_BYTES);
-	}
-	if (head[0] >= FORMAT_WITH_TRUSTEES)
-		reader.take(32 * reader.u8());
-	reader.u32(); // Number of accounts.
+export function genesisToken({ head, tokenOffset }) {
+	const reader = new Reader(head.subarray(tokenOffset));
 	return reader.left ? decodeVerified(() => readToken(reader)) : null;
 }
 

@@ -304,6 +304,20 @@ static void test_lost_releases_are_matched_and_unmatched(void **state)
 		      t.unmatched_releases);
 }
 
+static void test_successors_keep_their_people(void **state)
+{
+	struct walk_totals t = {0};
+
+	(void)state;
+	for (uint64_t seed = 0; seed < COMBINATIONS + 2; seed++)
+		walk_run(&t,
+			 &(struct walk_options){seed, PROTOCOL_VERSION,
+						.token = seed >= COMBINATIONS,
+						.successors = 2});
+	print_totals("successors", &t);
+	assert_true(t.inherited_acts > COMBINATIONS);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -311,6 +325,7 @@ int main(void)
 		cmocka_unit_test(test_protection_is_founded_and_enabled),
 		cmocka_unit_test(test_a_live_network_holds_a_meeting),
 		cmocka_unit_test(test_lost_releases_are_matched_and_unmatched),
+		cmocka_unit_test(test_successors_keep_their_people),
 		cmocka_unit_test(test_no_token_counts_twice),
 		cmocka_unit_test(
 			test_every_kind_takes_effect_under_every_preset),

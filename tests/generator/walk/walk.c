@@ -7,11 +7,14 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "governance/offices/offices.h"
+#include "ledger/successor.h"
 #include "proto/codec_tx.h"
 #include "tests/generator/walk/roll.h"
+#include "tests/generator/walk/succession.h"
 #include "tests/generator/walk/twins.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define START_MS      UINT64_C(1800000000000)
 #define BLOCKS	      100U
@@ -440,14 +443,44 @@ static void fill_block(struct walk *w)
 		declare(w, w->nodes[w->block.height / 2 % NODES]);
 }
 
-void walk_run(struct walk_totals *totals, const struct walk_options *options)
+/* Continue with a successor that has the first network's validators. */
+static void succeed(struct walk *w)
 {
-	struct walk *w = mem_alloc(sizeof(*w));
+	struct genesis *old = mem_copy(&w->genesis, sizeof(*old));
+	struct genesis *next = &w->genesis;
+	struct twins before = w->twins;
+	struct err_text why = {""};
 
-	w->options = options;
-	w->totals = totals;
-	w->dice.state = ~options->seed;
-	start(w);
+	genesis_init(next);
+	memcpy(next->chain_id, old->chain_id, sizeof(old->chain_id));
+	memcpy(next->validators, old->validators, sizeof(old->validators));
+	next->validator_count = old->validator_count;
+	next->protocol = PROTOCOL_SUCCESSORS;
+	next->time_ms = w->block.time_ms + 1 + dice_roll(&w->dice, 60000);
+	twins_require(&before,
+		      !successor_derive(next, old, w->ledger, &why) &&
+			      !genesis_check(next, &why),
+		      why.text);
+	twins_init(&w->twins, next, w->options->seed, NULL);
+	walk_check_succession(&w->twins, w->g);
+	w->ledger = w->twins.running.ledger;
+	w->g = ledger_governance(w->ledger);
+	w->block = (struct ledger_block){.time_ms = next->time_ms};
+	w->totals->inherited_acts += governance_register_count(w->g);
+	for (size_t i = 0; i < DELAYED_MAX; i++) {
+		free(w->delayed[i].data);
+		w->delayed[i].data = NULL;
+	}
+	twins_fini(&before);
+	genesis_fini(old);
+	free(old);
+}
+
+static void run_blocks(struct walk *w)
+{
+	const struct walk_options *options = w->options;
+	struct walk_totals *totals = w->totals;
+
 	while (w->block.height < BLOCKS) {
 		const struct ledger_update *update;
 
@@ -468,6 +501,21 @@ void walk_run(struct walk_totals *totals, const struct walk_options *options)
 		if (options->token)
 			twins_require(&w->twins, generator_power_is_true(w->g),
 				      "a tally differs from the token");
+	}
+}
+
+void walk_run(struct walk_totals *totals, const struct walk_options *options)
+{
+	struct walk *w = mem_alloc(sizeof(*w));
+
+	w->options = options;
+	w->totals = totals;
+	w->dice.state = ~options->seed;
+	start(w);
+	run_blocks(w);
+	for (uint32_t i = 0; i < options->successors; i++) {
+		succeed(w);
+		run_blocks(w);
 	}
 	totals->protections +=
 		protection_applies(w->g) &&

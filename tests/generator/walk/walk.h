@@ -20,6 +20,8 @@ struct walk_options {
 			choices */
 	FILE *trace; /* may be NULL */
 	bool lost_releases; /* as in struct generator_options, with more gaps */
+	uint32_t successors; /* networks that follow the first; not with a trace
+			      */
 };
 
 /* Sets of kinds, in which kind k is WALK_BIT(k). */
@@ -35,6 +37,7 @@ struct walk_totals {
 	uint32_t transactions, successes, executions;
 	uint32_t halts, timing_changes, validator_changes, upgrades;
 	uint32_t gaps, lost_seeds;
+	uint32_t inherited_acts;
 	/* Releases in lost blocks, and reports with an uncovered rest. */
 	uint32_t matched_releases, unmatched_releases, debited_releases;
 	uint32_t decryptions, trustee_failures; /* of hidden votes */

@@ -9,7 +9,7 @@
 
 static inline size_t genesis_size(const struct genesis *g)
 {
-	size_t size = genesis_head_size(g);
+	size_t size = genesis_head_size(g) + g->records_size;
 
 	for (uint32_t i = 0; i < g->account_count; i++)
 		size += PUBLIC_KEY_BYTES + 8 + 8 + 1 + 1 +
@@ -22,6 +22,8 @@ static inline void genesis_write(struct writer *w, const struct genesis *g)
 	genesis_write_head(w, g);
 	for (uint32_t i = 0; i < g->account_count; i++)
 		genesis_write_account(w, g, i);
+	if (g->records_size > 0)
+		write_bytes(w, g->records, g->records_size);
 }
 
 static inline enum err genesis_read_account(struct genesis *g, struct reader *r,
@@ -60,6 +62,8 @@ static inline enum err genesis_read(struct genesis *g, struct bytes raw,
 	e = genesis_parse_head(g, &count, &r, text);
 	for (uint32_t i = 0; !e && i < count; i++)
 		e = genesis_read_account(g, &r, text);
+	while (!e && g->lineage.count > 0 && !r.bad && reader_left(&r) > 0)
+		genesis_add_record(g, read_blob(&r, raw.size));
 	if (!e && !reader_done(&r))
 		e = err_set(text, ERR_GENESIS, "bytes follow the genesis");
 	return e ? e : genesis_check(g, text);

@@ -1,8 +1,8 @@
 /* The earlier networks that a successor's genesis names. This is a claim of the
  * successor's founders, which no earlier network has signed.
  * SPEC successors 1. */
-#ifndef BCAI_LEDGER_LINEAGE_H
-#define BCAI_LEDGER_LINEAGE_H
+#ifndef BCAI_CRYPTO_LINEAGE_H
+#define BCAI_CRYPTO_LINEAGE_H
 
 #include "base/bytes.h"
 #include "crypto/hash.h"

@@ -1,4 +1,4 @@
-#include "ledger/lineage.h"
+#include "crypto/lineage.h"
 
 #include <string.h>
 
