@@ -38,6 +38,7 @@ async function sendAppeal(entry, act) {
 		},
 	});
 	const { result, height } = await request(access, "tx.submit", { tx: raw });
+	access.ownWrites.note(height, access.now());
 	if (result.code)
 		throw new Refusal(result.name, `the transaction was refused in block ${height}`, { tx: id });
 	go(`/act/${act}`);

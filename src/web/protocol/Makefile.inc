@@ -34,6 +34,7 @@ WEB_FILES += \
 	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
 	src/web/protocol/offices.js \
+	src/web/protocol/own-writes.js \
 	src/web/protocol/pass.js \
 	src/web/protocol/plaintext.js \
 	src/web/protocol/privacy.js \

@@ -1,6 +1,7 @@
 // The credentials of requests to one site: the read pass of a members-only site, and
 // the password of a proxy.
 import { CheckFailed, demand, isRefusal, Refusal } from "./errors.js";
+import { OwnWrites } from "./own-writes.js";
 import { signPass } from "./pass.js";
 
 /** @import { Signer } from "./pass.js" */
@@ -59,6 +60,8 @@ export class Access {
 		/** Returns the passes to try after a refusal, in order.
 		 * @type {() => Promise<string[]>} */
 		this.passes = async () => [];
+		/** Kept here, because an appeal is sent before a client can connect. */
+		this.ownWrites = new OwnWrites();
 	}
 
 	/** The current time by the site's clock, as of its last refusal. */

@@ -53,7 +53,9 @@ export class Client {
 		this.readPatienceMs = READ_PATIENCE_MS;
 		this.clockOffsetMs = 0;
 		this.clockConfirmedMs = 0;
-		this.state = new StateReader(this);
+		this.state = new StateReader(this, this.access.ownWrites);
+		/** Whether the validators have attested voting power at this client's request. */
+		this.hasAttested = false;
 		/** The verified proofs of consensus epochs 1, 2 and so on.
 		 * @type {string[]} */
 		this.epochProofs = [];
@@ -205,6 +207,9 @@ export class Client {
 					file.epochs = this.epochProofs.slice(0, epoch);
 				return this.network;
 			});
+		// The receipt may be the first news of a transaction whose outcome was unknown.
+		if (proven.code !== null)
+			this.access.ownWrites.note(proven.height, this.now());
 		return { file, proven, dueMs: Number(checkpoint_in_ms) || 0 };
 	}
 

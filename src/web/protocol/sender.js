@@ -179,6 +179,12 @@ export class Sender {
 		return { ...signed, nonce, untilMs };
 	}
 
+	/** @param {any} answer The result of tx.submit or tx.get. @param {string} tx */
+	finalised(answer, tx) {
+		this.client.access.ownWrites.note(answer.height, this.client.now());
+		return { ...answer, tx };
+	}
+
 	/** Returns the finalised transaction among `ids`, or null. Throws "timeout"
 	 * if the node cannot search all blocks that may contain it.
 	 * @param {string[]} ids @param {Pending} pending */
@@ -190,7 +196,7 @@ export class Sender {
 					throw new Refusal("timeout", error.message, error);
 			});
 			if (found)
-				return { ...found, tx };
+				return this.finalised(found, tx);
 		}
 		return null;
 	}
@@ -203,7 +209,7 @@ export class Sender {
 				{ tx: raw, timeout_ms: FINALITY_MS });
 			if (!answer.result)
 				throw new Refusal("unreachable", "the response has no result");
-			return { ...answer, tx: id };
+			return this.finalised(answer, id);
 		} catch (refusal) {
 			if (isRefusal(refusal, ...UNKNOWN) && !pending.arrived.includes(id))
 				pending.arrived.push(id);

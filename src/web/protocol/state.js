@@ -2,18 +2,23 @@
 // proofs 2.
 import { fromHex, Reader, toHex } from "./bytes.js";
 import { checkCheckpoint, readCheckpoint } from "./certificates.js";
-import { checking, demand, Refusal } from "./errors.js";
+import { checking, demand, isRefusal, Refusal } from "./errors.js";
 import { persist, request } from "./http.js";
 import { checkRecord } from "./merkle.js";
+import { OwnWrites } from "./own-writes.js";
 
 /** @import { Bytes, Integer } from "./bytes.js" */
 /** @import { Checkpoint } from "./certificates.js" */
 /** @import { Client } from "./client.js" */
 
+// A node that is in sync has a finalised block by then, even behind a load balancer.
+const LAG_MAX_MS = 3000;
+
 export class StateReader {
 	/** @param {Client} client */
-	constructor(client) {
+	constructor(client, ownWrites = new OwnWrites()) {
 		this.client = client;
+		this.ownWrites = ownWrites;
 		/** @type {{certificate: string, checkpoint: Checkpoint} | null} */
 		this.highest = null;
 	}
@@ -49,7 +54,8 @@ export class StateReader {
 	 */
 	async readSome(keys, minHeight, streamed) {
 		const seen = this.height;
-		const min_height = Math.max(Number(minHeight), Number(seen));
+		const written = this.ownWrites.height;
+		const min_height = Math.max(Number(minHeight), Number(seen), written);
 		const answer = Number(streamed?.height) >= min_height ? streamed :
 			await request(this.client.access, "state.proof",
 				{ keys: keys.map((key) => toHex(key)), min_height });
@@ -57,6 +63,12 @@ export class StateReader {
 			throw new Refusal("not_proven", "there is no checkpoint yet");
 		const checkpoint = await this.certified(answer.certificate);
 		demand(checkpoint.height >= seen, "the checkpoint is older than one already seen");
+		if (checkpoint.height < written) {
+			// After a restore, blocks without a checkpoint can reach that height again.
+			this.ownWrites.forgetLost(await this.client.call("node.status"));
+			demand(checkpoint.height >= this.ownWrites.height,
+				"the checkpoint is older than this client's last transaction");
+		}
 		demand(answer.records?.length, "the response contains no records");
 		const records = keys.slice(0, answer.records.length).map((key, i) => {
 			const { value, proof } = answer.records[i] ?? {};
@@ -89,9 +101,35 @@ export class StateReader {
 		return { height, time_ms, records, proofs };
 	}
 
+	/** Whether the node is in sync, and yet lacks a block that a proof must cover. */
+	async hasLostBlocks() {
+		const [seen, written] = [Number(this.height), this.ownWrites.height];
+		const status = await request(this.client.access, "node.status", {});
+		const latest = Number(status.sync_target);
+		if (latest < written)
+			this.ownWrites.forgetLost(status);
+		return status.synced && latest < Math.max(seen, Math.min(written, this.ownWrites.height));
+	}
+
+	/** Repeats a read while waiting can help.
+	 * @template T @param {() => Promise<T>} work @returns {Promise<T>} */
+	async patiently(work) {
+		const lagEnds = performance.now() + LAG_MAX_MS;
+		const result = await checking("state", () => persist(this.client.patienceMs,
+			() => work().catch(async (error) => {
+				if (isRefusal(error, "not_ready") && performance.now() > lagEnds && await this.hasLostBlocks())
+					return null;
+				throw error;
+			})));
+		if (result === null)
+			throw new Refusal("not_ready", "the node lacks a block that this client has seen",
+				{ hint: "if the server was restored from a backup, reload the page or connect again" });
+		return result;
+	}
+
 	/**
-	 * Reads all records at one checkpoint. A record that is proven absent is
-	 * null.
+	 * Reads all records at one checkpoint, which covers the client's own
+	 * transactions. A record that is proven absent is null.
 	 * @param {Bytes[]} keys
 	 * @param {Integer} minHeight Wait until the node reports a checkpoint that
 	 *   covers this block: SPEC proofs 2.4.
@@ -99,8 +137,7 @@ export class StateReader {
 	 *   replaces the request, and is verified like a response.
 	 */
 	async read(keys, minHeight = 0, streamed = undefined) {
-		const { height, time_ms, records } = await checking("state", () =>
-			persist(this.client.patienceMs, () => this.readAll(keys, minHeight, streamed)));
+		const { height, time_ms, records } = await this.patiently(() => this.readAll(keys, minHeight, streamed));
 		return { height, time_ms, records };
 	}
 
@@ -113,8 +150,7 @@ export class StateReader {
 		/** @type {(Bytes | null)[]} */
 		const records = [];
 		while (records.length < keys.length) {
-			const some = await checking("state", () => persist(this.client.patienceMs,
-				() => this.readSome(keys.slice(records.length), 0)));
+			const some = await this.patiently(() => this.readSome(keys.slice(records.length), 0));
 			records.push(...some.records);
 		}
 		return records;

@@ -208,6 +208,7 @@ export async function attestPower(client, key, grant, { proposal, reading, onSta
 	for (let attempt = 0; ; attempt++) {
 		signal?.throwIfAborted();
 		const { retry_after_ms, ...status } = await submit(client, request);
+		client.hasAttested ||= status.state === "attested";
 		onStatus?.(status);
 		if (isFinal(status))
 			return status;
@@ -253,6 +254,9 @@ function readHolder(reader) {
  * @param {Client} client @param {string} address @param {Integer} [minHeight]
  */
 export async function provenPower(client, address, minHeight) {
+	// An attestation is the validators' transaction, so the client does not know its block.
+	if (minHeight === undefined && client.hasAttested)
+		minHeight = (await client.call("node.status")).sync_target;
 	const { records: [index], ...then } = await client.state.read(
 		[concat(recordKey("K"), fromHex(holderAccount(address)))], minHeight);
 	if (!index)
