@@ -28,6 +28,16 @@ static json_t *peek(struct cli *cli, const char *method, json_t *params)
 	return cli_ask(cli, method, params, &result, &error) ? NULL : result;
 }
 
+static uint64_t peek_number(struct cli *cli, const char *method, json_t *params,
+			    const char *field)
+{
+	json_t *result = peek(cli, method, params);
+	const uint64_t number = json_get_number(result, field);
+
+	json_decref(result);
+	return number;
+}
+
 /* A node of a halted network may not be in sync either, but has nothing to
  * fetch, and must accept transactions. */
 static bool is_catching_up(const json_t *status, uint64_t waited_ms)
@@ -127,11 +137,24 @@ static bool may_be_rival(const json_t *row, const struct nonce_choice *choice)
 		json_get_number(row, "account_index") == choice->account);
 }
 
+/* A node refuses a nonce as soon as it has applied the rival's block, but
+ * returns that block only when it is stored. */
+static void await_stored(struct cli *cli, uint64_t until_ms)
+{
+	const uint64_t applied =
+		peek_number(cli, "node.status", json_object(), "state_height");
+
+	while (peek_number(cli, "node.status", json_object(), "height") <
+		       applied &&
+	       clock_mono_ms() < until_ms)
+		clock_sleep_ms(POLL_MS);
+}
+
 /* Search from `height`, upwards if `step` is 1 and downwards if it is -1. */
 static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
 		       int step)
 {
-	bool found = false;
+	bool found = false, has_waited = false;
 
 	while (!found && height > 0 && clock_mono_ms() < s->until_ms) {
 		json_t *block = peek(cli, "block.get",
@@ -139,6 +162,11 @@ static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
 		const json_t *row;
 		size_t i;
 
+		if (!block && step > 0 && !has_waited) {
+			await_stored(cli, s->until_ms);
+			has_waited = true;
+			continue;
+		}
 		if (!block)
 			break;
 		json_array_foreach (json_object_get(block, "txs"), i, row) {
@@ -153,11 +181,17 @@ static bool find_rival(struct cli *cli, struct search *s, uint64_t height,
 	return found;
 }
 
+bool nonce_is_shared_with_node(const struct payload *p)
+{
+	return p->kind == PAYLOAD_DECLARE || p->kind == PAYLOAD_SPONSOR ||
+	       p->kind == PAYLOAD_LEAVE || p->kind == PAYLOAD_REPLACE ||
+	       p->kind == PAYLOAD_LINK;
+}
+
 /* A second transaction of these kinds replaces the first, or is refused. */
 static bool is_idempotent(const struct payload *p)
 {
-	return p->kind == PAYLOAD_VOTE || p->kind == PAYLOAD_DECLARE ||
-	       p->kind == PAYLOAD_LEAVE;
+	return p->kind == PAYLOAD_VOTE || nonce_is_shared_with_node(p);
 }
 
 /* Whether two runs of one command could have produced these payloads. Their
@@ -238,16 +272,6 @@ static int check_rival(struct cli *cli, struct search *s,
 		failed = fail_with_rival(cli, s, payload);
 	arena_fini(&s->arena);
 	return failed;
-}
-
-static uint64_t peek_number(struct cli *cli, const char *method, json_t *params,
-			    const char *field)
-{
-	json_t *result = peek(cli, method, params);
-	const uint64_t number = json_get_number(result, field);
-
-	json_decref(result);
-	return number;
 }
 
 static int explain_used(struct cli *cli, const struct hash *genesis,

@@ -28,4 +28,8 @@ int nonce_replace(struct cli *cli, struct nonce_choice *choice,
 int nonce_fail_used(struct cli *cli, const struct hash *genesis,
 		    struct bytes raw, const struct admin_error *refusal);
 
+/* Whether operators sign this kind with a node key, whose nonces the running
+ * node uses too. None of these kinds can take effect twice. */
+bool nonce_is_shared_with_node(const struct payload *p);
+
 #endif

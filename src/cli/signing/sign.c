@@ -440,21 +440,6 @@ static enum err attempt(struct cli *cli, const struct signer *s,
 	return submission_send(cli, sent, result, &s->genesis, raw);
 }
 
-/* The node signs for these accounts, too, so one of its own transactions may
- * wait with the nonce. None of these kinds can take effect twice. Returns true
- * after a pause. */
-static bool waits_for_node(const struct payload *payload,
-			   const struct admin_error *error, uint64_t until_ms)
-{
-	const bool is_of_node = payload->kind == PAYLOAD_DECLARE ||
-				payload->kind == PAYLOAD_SPONSOR ||
-				payload->kind == PAYLOAD_LEAVE ||
-				payload->kind == PAYLOAD_REPLACE;
-
-	return is_of_node &&
-	       retry_pause_as_requested(RETRY_QUOTA, error, until_ms);
-}
-
 /* A declaration is valid for two checkpoints. On a busy network, entering a
  * passphrase or waiting for an unresponsive validator takes longer. */
 static int renew_declaration(struct cli *cli, struct signer *s,
@@ -517,6 +502,25 @@ static bool pass_used_nonces(struct cli *cli, struct nonce_choice *choice)
 	return true;
 }
 
+static bool is_nonce_taken(const struct admin_error *error)
+{
+	return error->code == ERR_REPLAY ||
+	       strstr(error->message, ERROR_NONCE_PENDING);
+}
+
+/* A busy node always has a transaction pending with its lowest free nonce, so
+ * waiting for that nonce may never succeed. The node fills any gap. */
+static int choose_higher_nonce(struct cli *cli, struct signer *s)
+{
+	const uint64_t taken = s->choice.nonce;
+	const int failed =
+		nonce_choose(cli, &s->choice, secret_key_public(s->key));
+
+	if (s->choice.nonce <= taken)
+		s->choice.nonce = taken + 1;
+	return failed;
+}
+
 static int submit(struct cli *cli, struct signer *s,
 		  const struct payload *request, struct arena *arena,
 		  json_t **result)
@@ -524,6 +528,8 @@ static int submit(struct cli *cli, struct signer *s,
 	struct payload current = *request;
 	const struct payload *payload = &current;
 	const uint64_t until_ms = clock_mono_ms() + cli->timeout_ms;
+	const bool is_shared =
+		!cli->remote && nonce_is_shared_with_node(payload);
 	struct submission sent;
 	enum err e = ERR_OK;
 
@@ -541,15 +547,19 @@ static int submit(struct cli *cli, struct signer *s,
 		    ++replays < REPLAY_TRIES &&
 		    pass_used_nonces(cli, &s->choice))
 			continue;
-		if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
+		if (is_shared && clock_mono_ms() < until_ms &&
+		    is_nonce_taken(&sent.error))
+			failed = choose_higher_nonce(cli, s);
+		else if (e == ERR_REPLAY && ++replays < REPLAY_TRIES)
 			failed = nonce_replace(cli, &s->choice, &s->genesis,
 					       payload, &sent.error);
 		else if (e == ERR_NOT_LEVEL &&
 			 payload->kind == PAYLOAD_DECLARE && !sent.is_unknown &&
 			 ++renewals < DECLARATION_TRIES)
 			failed = renew_declaration(cli, s, &current.declare);
-		else if (!cli->remote &&
-			 waits_for_node(payload, &sent.error, until_ms))
+		else if (is_shared &&
+			 retry_pause_as_requested(RETRY_QUOTA, &sent.error,
+						  until_ms))
 			failed = nonce_choose(cli, &s->choice,
 					      secret_key_public(s->key));
 		else
