@@ -24,6 +24,8 @@
 #include <string.h>
 
 #define JOIN_TIMEOUT_MS 15000u
+/* A peer that accepts a key completes the handshake in this time. */
+#define HANDSHAKE_MS 1500u
 
 struct joining {
 	struct cli *cli;
@@ -71,30 +73,67 @@ static enum err open_node_key(struct joining *j, struct err_text *text)
 	return e;
 }
 
-/* Run a step that contacts the peers. It uses a throwaway key first, because a
- * process on another machine may be running with the node key. Only if no peer
- * responds, as with `strangers: refuse`, is it repeated with the node key. */
-static enum err contact_peers(struct joining *j,
-			      enum err (*step)(struct joining *j))
+/* Whether a peer's port is open, but no peer accepts a throwaway key. A peer
+ * with `strangers: refuse` gives no other sign. */
+static bool peers_refuse_strangers(const struct joining *j)
+{
+	/* No peer has this genesis, so nothing is downloaded. */
+	static const struct hash NO_GENESIS;
+	bool is_port_open = false;
+
+	for (size_t i = 0; i < j->order.peer_count; i++) {
+		struct net_fetch_notes notes;
+		struct err_text ignored = {""};
+		uint8_t *data = NULL;
+		size_t size;
+		const enum err e = net_fetch_genesis_noting(
+			&data, &size, &notes, j->order.peers[i], &NO_GENESIS,
+			NULL, HANDSHAKE_MS, &ignored);
+
+		free(data);
+		if (e != ERR_TIMEOUT || notes.is_connected)
+			return false;
+		is_port_open = is_port_open || notes.is_port_open;
+	}
+	return is_port_open;
+}
+
+static bool switch_to_node_key(struct joining *j)
 {
 	struct err_text why = {""};
 	char hex[2 * sizeof(j->node.b) + 1];
-	const enum err e = step(j);
-	enum err unopened;
+	const enum err e = open_node_key(j, &why);
 
-	if (!j->is_unanswered || j->node_key || j->made_key)
-		return e;
-	unopened = open_node_key(j, &why);
-	if (unopened && unopened != ERR_KEY_UNKNOWN)
+	if (e) {
 		cli_note(j->cli, "cannot try again with the node key: %s: %s",
-			 error_info(unopened)->sentence, why.text);
-	if (unopened)
-		return e;
+			 error_info(e)->sentence, why.text);
+		return false;
+	}
 	hex_encode(hex, secret_key_public(j->node_key)->b, sizeof(j->node.b));
 	cli_note(j->cli,
 		 "no peer responded to a throwaway key; trying the node key %s",
 		 hex);
-	return step(j);
+	return true;
+}
+
+/* Run a step that contacts the peers. It prefers a throwaway key, because a
+ * process on another machine may be running with the node key. It uses the node
+ * key only if the peers refuse unknown keys, or if none responds. */
+static enum err contact_peers(struct joining *j,
+			      enum err (*step)(struct joining *j))
+{
+	enum err e;
+
+	if (j->node_key || j->made_key ||
+	    !file_is_there(j->cli->data_dir, "keys/node.key"))
+		return step(j);
+	if (!j->notes.is_connected && j->order.patience_ms > HANDSHAKE_MS &&
+	    peers_refuse_strangers(j)) {
+		switch_to_node_key(j);
+		return step(j);
+	}
+	e = step(j);
+	return j->is_unanswered && switch_to_node_key(j) ? step(j) : e;
 }
 
 /* The genesis from the first peer that has the right one. */
