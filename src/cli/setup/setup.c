@@ -310,8 +310,13 @@ enum err setup_passphrase(struct cli *cli, struct passphrase **out,
 	const char *given = getenv(PASSPHRASE_ENVIRONMENT);
 
 	*out = NULL;
-	if (!cli_flag(cli, "encrypt") && !cli_option(cli, "passphrase-file") &&
-	    !(given && given[0]))
-		return ERR_OK;
+	if (!cli_flag(cli, "encrypt") && !cli_option(cli, "passphrase-file")) {
+		if (!given || !given[0])
+			return ERR_OK;
+		cli_note(cli,
+			 "encrypting the key with the passphrase in %s, "
+			 "because that variable is set",
+			 PASSPHRASE_ENVIRONMENT);
+	}
 	return input_passphrase(cli, out, prompt, true, text);
 }

@@ -108,6 +108,10 @@ def test_operator_encrypted_key(context):
                   **({} if words else {"BCAI_GOV_PASSPHRASE": "a long word"}))
         if not json.loads(key.stdout).get("encrypted"):
             raise Failure(f"{words}: {key.stdout}")
+        assert "BCAI_GOV_PASSPHRASE" not in key.stderr
+    key = run("bcai-gov", "--keys", folder, "key", "new", "implicit", "-o", "json", BCAI_GOV_PASSPHRASE="a long word")
+    assert json.loads(key.stdout)["encrypted"]
+    assert "with the passphrase in BCAI_GOV_PASSPHRASE" in key.stderr
     for words, code in (([], 4), (["--new-passphrase-file", other], 0)):
         done = run("bcai-gov", "--keys", folder, "key", "passwd", "key0",
                    *words, BCAI_GOV_PASSPHRASE="a long word")
