@@ -23,7 +23,9 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	{"state_root", "hash", UNIT_ID,
 	 "State root after the block at `state_height`"},
 	{"state_height", "decimal", UNIT_HEIGHT,
-	 "Height to which `state_root` refers; may be lower than `height`"},
+	 "Height to which `state_root` refers. It is above `height` while a "
+	 "block is applied but not stored yet, and below it while a large "
+	 "change is being hashed"},
 	{"synced", "boolean", UNIT_NONE,
 	 "Whether the node is in sync with the network"},
 	{"sync_target", "decimal", UNIT_HEIGHT,
