@@ -98,6 +98,7 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
     context = Context(build, work, soak=False)
     with context.network(fast=False, clock=Clock(context), params=PARAMS,
                          voters=[("ann", 50000, 1), ("bob", 50000, 1)]) as net:
+        net.heights.enabled = False
         ballots = prepare(net, int(os.environ.get("BENCH_BALLOTS", "1000000")))
         measure(net, ballots, lambda: time.sleep(10))  # the first checkpoint hashes the state
         usual = measure(net, ballots, lambda: time.sleep(15))

@@ -78,6 +78,7 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
     context = Context(build, work, soak=False)
     site, clock = Site(build, f"{work}/meeting"), Clock(context)
     site.clock = clock
+    site.heights.enabled = False
     names = [f"member{i}" for i in range(int(os.environ.get("BENCH_VOTERS", "200")))]
 
     class SteppedDaemon(Daemon):

@@ -104,4 +104,5 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
         voters = list(csv.reader((folder / "members.csv").read_text().splitlines()[1:]))
         with context.network(fast=False, clock=Clock(context), voters=voters,
                              params=[*params, f"standard.voting_ms={VOTING_S * 1000}"]) as net:
+            net.heights.enabled = False
             measure(net, replay, f"secret_{ballots}", show)

@@ -106,6 +106,7 @@ def main():
     processes.adopt()
     with tempfile.TemporaryDirectory() as folder, \
             Network(build, f"{folder}/net", params=PARAMS) as net:
+        net.heights.enabled = False
         measure(net)
 
 

@@ -28,7 +28,7 @@ PREVIOUS = int(os.environ["PREVIOUS_PROTOCOL"])
 CURRENT = int(re.search(r"define PROTOCOL_VERSION (\d+)",
                         (SOURCE / "src/base/protocol.h").read_text("utf-8"))[1])
 # The previous client receives these only after a network has set them.
-NEW_PARAMETERS = "members.protection", "meeting.notice_ms"
+NEW_PARAMETERS = ()
 VOTERS = [(name, 900000, 100) for name in ("ana", "ben", "cho", "dev")]
 READS = ["proposal list", "voter list", "voter show ben", "voter power dev", "voter agenda cho",
          "voter ballots ben", "delegate list dev", "delegates", "params", "stats", "alerts",

@@ -3,7 +3,6 @@
 import os
 import subprocess
 
-from lib.daemon_log import read_log
 from lib.network import STOP_S, Failure, Rpc
 from lib.preload import preload
 from lib.processes import how
@@ -56,7 +55,8 @@ class Daemon:
     def text(self):
         """Opens the log again, because a seek on the daemon's own descriptor
         would also move the position at which the daemon writes."""
-        return read_log(self.log_file, self.process.pid)
+        with open(self.log_file, errors="replace") as file:
+            return file.read()
 
 
 def run_until_signal(context, folder, *, at_listen=0, at_unlink=0):

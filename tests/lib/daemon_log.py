@@ -1,23 +1,19 @@
-"""Reader of a running daemon's log."""
+"""Assertions about a running daemon's log.
 
-import contextlib
-import os
-import pathlib
-import time
+A separate thread writes the log, so a line can appear after the response to the request that caused it."""
 
-WRITER_WAIT_S = 5
+from collections.abc import Callable
+
+from lib.basics import Failure, wait_until
+
+WAIT_S = 30
 
 
-def read_log(path, pid):
-    """Return the log after a bounded wait for its writer thread to become idle.
-
-    On a busy machine, a daemon can respond to a request before that thread has run.
-    The writer is the first thread after the main one, unless the log's destination has changed."""
-    end = time.monotonic() + WRITER_WAIT_S
-    # The process may have exited, or may have no writer yet.
-    with contextlib.suppress(OSError, IndexError):
-        tasks = f"/proc/{pid}/task"
-        stat = pathlib.Path(tasks, os.listdir(tasks)[1], "stat")
-        while stat.read_text().rpartition(") ")[2][0] in "RD" and time.monotonic() < end:
-            time.sleep(0.005)
-    return pathlib.Path(path).read_text(errors="replace")
+def expect_logged(read: Callable[[], str], words: str, times: int | None = None) -> str:
+    """Poll a log, such as `node.log`, until it contains `words`, and return it.
+    `times` is the exact number of occurrences."""
+    wait_until(f"the log contains {words!r}", WAIT_S, lambda: read().count(words) >= (times or 1))
+    log = read()
+    if times is not None and log.count(words) != times:
+        raise Failure(f"the log contains {words!r} {log.count(words)} times, not {times}")
+    return log

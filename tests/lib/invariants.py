@@ -3,15 +3,14 @@
 import collections
 import time
 
+from lib.heights import applied_height
 from lib.network import Failure, Rpc, RpcError, wait_until
 
 
 def height_everywhere(nodes, seconds=40):
     """Wait until every node has stored the highest block that any node reports
     as stored or applied, and return its height."""
-    # Queries already show the effects of a block that is not stored yet.
-    target = max(int(status[name]) for status in (node.status() for node in nodes)
-                 for name in ("height", "state_height"))
+    target = max(applied_height(node.status()) for node in nodes)
     for node in nodes:
         wait_until(f"{node.name} reaches height {target}", seconds,
                    lambda: node.height() >= target)

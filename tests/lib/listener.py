@@ -38,6 +38,7 @@ class Listener:
         network = json.loads(pathlib.Path(node.folder, "../testnet.json").read_text())
         self.url = network["nodes"][node.index]["http"]
         self.address = ("127.0.0.1", urllib.parse.urlsplit(self.url).port)
+        self.node = node
         self.source = source
         self.tls = None
         if "certificate" in network:
@@ -68,11 +69,12 @@ class Listener:
         return connection
 
     def ask(self, verb, path, body=None, headers=None):
-        connection = self.send(verb, path, body, headers)
-        try:
-            return Reply(connection.getresponse())
-        finally:
-            connection.close()
+        with self.node.request(path.startswith("/api/") and not path.startswith("/api/node.")):
+            connection = self.send(verb, path, body, headers)
+            try:
+                return Reply(connection.getresponse())
+            finally:
+                connection.close()
 
     def get(self, path, headers=None):
         return self.ask("GET", path, headers=headers)

@@ -6,6 +6,7 @@ Every process started here is ended by its own id, whatever happens.
 
 import collections
 import concurrent.futures
+import contextlib
 import itertools
 import json
 import os
@@ -16,7 +17,7 @@ import time
 
 from lib import evm, processes
 from lib.basics import Failure, RpcError, Skip, wait_until
-from lib.daemon_log import read_log
+from lib.heights import Heights
 
 __all__ = ["CommandLine", "Failure", "Network", "Node", "Nodes", "Result",
            "Rpc", "RpcError", "Skip", "all_rows", "refuses", "wait_until"]
@@ -25,6 +26,10 @@ __all__ = ["CommandLine", "Failure", "Network", "Node", "Nodes", "Result",
 STOP_S = 30
 # Those that doc/man/bcai-gov.1 promises; another is a crash.
 CLI_EXITS = range(8)
+PROBE_S = 5
+# These concern the node instead of the ledger, so they do not wait for a height.
+NODE_METHODS = ("node.", "peer.", "log.", "monitor.")
+NODE_COMMANDS = {"status", "health", "ready", "wait", "peer", "peers", "monitor", "stop"}
 
 Result = collections.namedtuple("Result", "code out err data")
 
@@ -113,6 +118,7 @@ class Node:
         self.process = processes.Process(self.name, row["pid"])
         self.p2p = row["p2p"]
         self.node_id = row["node_id"]
+        self.http_url = row.get("http")
         self.log_file = row.get("log", os.path.join(self.folder, "log"))
 
     @property
@@ -124,13 +130,32 @@ class Node:
         return self.process.pid
 
     def rpc(self, method, **params):
-        with Rpc(self.socket) as connection:
-            return connection.call(method, **params)
+        with self.request(not method.startswith(NODE_METHODS)), Rpc(self.socket) as connection:
+            result = connection.call(method, **params)
+        if method == "node.status":
+            self.network.heights.note(self, result)
+        return result
+
+    def request(self, waits=True):
+        """The context of a request that must see every block that the test has seen."""
+        return self.network.heights.request(self) if waits else contextlib.nullcontext()
+
+    def probe(self):
+        """The node's status, or None if it is stopped, frozen or unresponsive."""
+        if not self.alive or self.process.is_frozen:
+            return None
+        try:
+            with Rpc(self.socket, PROBE_S) as connection:
+                return connection.call("node.status")
+        except (OSError, RpcError):
+            return None
 
     def status(self):
         return self.rpc("node.status")
 
     def height(self):
+        if self.network.heights.enabled:
+            self.network.heights.wait(self)
         return int(self.status()["height"])
 
     def cli(self, *words, **options):
@@ -161,6 +186,7 @@ class Node:
         self.process.judge()
         self.process = processes.Process(self.name, pid)
         self.alive = True
+        self.network.heights.restarted(self)
 
     def start(self, ready=True, environment=None):
         """Start it again on its data, as a new process."""
@@ -172,11 +198,13 @@ class Node:
     def wait_ready(self, seconds=30):
         wait_until(f"{self.name} is ready", seconds,
                    lambda: self.rpc("node.ready")["ready"])
+        self.network.heights.lagging.discard(self)
 
     def log(self):
         if not os.path.exists(self.log_file):
             return ""
-        return read_log(self.log_file, self.pid)
+        with open(self.log_file, errors="replace") as file:
+            return file.read()
 
 
 def all_rows(call, method, field, **params):
@@ -189,13 +217,6 @@ def all_rows(call, method, field, **params):
     return rows
 
 
-def reports_lag(code, output):
-    """A node that has fallen a few blocks behind reports its lag instead of a refusal,
-    because its state may be outdated."""
-    return code == 6 and any(words in output for words in (
-        "the node is not in sync", "not found on this node, which"))
-
-
 class CommandLine:
     """bcai-gov, with a folder of keys or without."""
 
@@ -205,20 +226,15 @@ class CommandLine:
 
     def cli(self, *words, expect=None, timeout=150, stdin=None, environment=None):
         """Run bcai-gov with JSON output. `expect` is the exit code that must
-        come, or None when any may. An expected refusal is retried while the node lags."""
+        come, or None when any may."""
         command = [os.path.join(self.build, "bcai-gov"), "-o", "json"]
         if self.keys and "--keys" not in words:
             command += ["--keys", self.keys]
         command += words
-        for _ in range(50):
-            done = subprocess.run(
-                command, input=stdin, capture_output=True, text=True,
-                timeout=timeout, env={**os.environ, **(environment or {})},
-                **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
-            if expect != 1 or not reports_lag(done.returncode, done.stdout):
-                break
-            print(f"retrying {words}: {done.stdout}")
-            time.sleep(0.2)
+        done = subprocess.run(
+            command, input=stdin, capture_output=True, text=True,
+            timeout=timeout, env={**os.environ, **(environment or {})},
+            **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
         if done.returncode not in CLI_EXITS:
             raise Failure(f"{' '.join(command[3:])} ended "
                           f"{processes.how(done.returncode)}: {done.stderr}")
@@ -253,6 +269,7 @@ class Nodes(CommandLine):
         self.folder = folder
         self.nodes = []
         self.chains = []
+        self.heights = Heights()
 
     def __enter__(self):
         return self
@@ -284,8 +301,20 @@ class Nodes(CommandLine):
 
     def cli(self, *words, environment=None, **options):
         own = self.clock.environment if self.clock else {}
-        return super().cli(*words, **options,
-                           environment={**own, **(environment or {})})
+        with self.request_of(words):
+            return super().cli(*words, **options,
+                               environment={**own, **(environment or {})})
+
+    def request_of(self, words):
+        """The `request` context of the node that a command addresses."""
+        for i, word in enumerate(words[:-1]):
+            if word not in ("--socket", "--data-dir", "--node") or not self.heights.enabled:
+                continue
+            command = (*words[:i], *words[i + 2:])[:1]
+            for node in self.nodes:
+                if str(words[i + 1]) in (node.socket, node.folder, node.http_url):
+                    return node.request(NODE_COMMANDS.isdisjoint(command))
+        return contextlib.nullcontext()
 
     def move_on(self, seconds):
         self.ahead += seconds

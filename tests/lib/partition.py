@@ -20,6 +20,7 @@ class Cables:
     def __init__(self, net, proxy):
         self.net = net
         self.proxy = proxy
+        net.heights.enabled = False  # A node notices a cut link only after a timeout.
         for node in net.nodes:
             node.stop()
         ports = free_ports(len(net.nodes))

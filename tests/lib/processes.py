@@ -37,6 +37,7 @@ class Process:
         self.expected = None
         self.code = None
         self.judged = False
+        self.is_frozen = False
         self.lock = threading.Lock()
 
     def runs(self):
@@ -55,6 +56,8 @@ class Process:
             self.expected = 0
         elif number == signal.SIGKILL:
             self.expected = -number
+        elif number in (signal.SIGSTOP, signal.SIGCONT):
+            self.is_frozen = number == signal.SIGSTOP
         os.kill(self.pid, number)
 
     def judge(self):

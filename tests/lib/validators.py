@@ -1,7 +1,7 @@
 """Changes of the validator set by vote, and the epochs that follow."""
 
 from lib.clock import Clock
-from lib.network import Failure, reports_lag, wait_until
+from lib.network import Failure, wait_until
 from lib.upgrade import VOTERS
 
 
@@ -54,20 +54,9 @@ def wait_for_epoch(node, epoch):
                lambda: epoch_of(node) == epoch)
 
 
-def of_node(net, node, *words, expect=None, **options):
-    """Run a `validator` command as the node's operator, with the accounts' keys
-    available. It retries, because checkpoints are so frequent here that a
-    declaration may refer to an outdated one, and the node may briefly lag."""
-    words = ["--data-dir", node.folder, "validator", *words]
-    for _ in range(3):
-        done = net.cli(*words, **options)
-        if reports_lag(done.code, done.out):
-            wait_until(f"{node.name} is in sync", 30, lambda: node.status()["synced"])
-        elif '"not_level"' not in done.out:
-            break
-    if expect is not None and done.code != expect:
-        raise Failure(f"{words}: exit {done.code}: {done.out} {done.err}")
-    return done
+def of_node(net, node, *words, **options):
+    """Run a `validator` command as the node's operator, with the accounts' keys available."""
+    return net.cli("--data-dir", node.folder, "validator", *words, **options)
 
 
 def wait_checkpoint(*nodes):

@@ -13,6 +13,7 @@ import pytest
 from lib import invariants, wallet
 from lib.assertions import expect
 from lib.chain_network import wait_final, wait_outcome, wait_status
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, execution
 from lib.endpoint import EndPoint
 from lib.evm import COIN
@@ -166,7 +167,7 @@ def fault_journal_damaged(pay):
     pay.done(pay.queued())
     expect("what the status says",
            node.rpc("chain.status")[0]["problem"], said)
-    wait_until("the log has it", 30, lambda: said in node.log())
+    expect_logged(node.log, said)
     time.sleep(70)
     expect("times that the log has it, but for reminders",
            node.log().count(f"{pay.main.id}: {said}"), 1)
@@ -388,7 +389,7 @@ def test_chainfaults_told(context):
     chain.kill()
     wait_until("it is told", 60, lambda: gone in node.log())
     time.sleep(5)
-    expect("times that it is told", node.log().count(gone), 1)
+    expect_logged(node.log, gone, times=1)
     chain.start()
     wait_until("it is told that it is back", 90, lambda:
                f"chain {chain.id}: the problem is resolved" in node.log())

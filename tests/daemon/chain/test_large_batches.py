@@ -6,6 +6,7 @@ import pytest
 from lib import invariants
 from lib.assertions import expect, expect_in
 from lib.chain_network import network, open_chains, wait_outcome
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, execution, propose, vote_for
 from lib.network import CommandLine
 from lib.relaying import pay, wait_batch
@@ -77,7 +78,7 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     expect("the chain batch", execution(net, large)["state"], "cancelled")
     expect("the payment", net.chains[0].balance(FRIEND), 7)
     for node in net.nodes:
-        expect_in(f"batch 0: {CAUSE}", node.log())
+        expect_logged(node.log, f"batch 0: {CAUSE}")
     invariants.same_state_root(net.nodes)
     for client in first.cli, Member(net):
         for command in ["proposal", "show"], ["tally"]:

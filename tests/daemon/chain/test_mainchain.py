@@ -434,7 +434,6 @@ def test_mainchain_joined(context):
     expect("the hint names the command", "chain signers" in early.data["error"]["hint"], True)
     for each in net.nodes:
         expect("exit of key link", link(chain, each).code, 0)
-    invariants.height_everywhere(net.nodes)
     made = [node.cli(*words, "--token", chain.token, "--config", os.path.join(
         each.folder, "config.yaml"), expect=0).data for each in net.nodes]
     expect("contracts", [row["contracts"] for row in made],

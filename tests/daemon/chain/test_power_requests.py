@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from lib import invariants, wallet
+from lib import wallet
 from lib.anvil import KEYS
 from lib.assertions import expect, expect_in
 from lib.backups import at
@@ -54,11 +54,7 @@ class Site:
         self.results = []
 
     def post(self, method, **params):
-        """Retry while the node lags, because it then returns not_ready instead of unknown_*."""
-        def ask():
-            reply = self.web.ask("POST", f"/api/{method}", json.dumps(params), self.headers)
-            return None if reply.status == 503 and reply.refusal[1] == "not_ready" else reply
-        return ask() or wait_until("the node is in sync", 60, ask)
+        return self.web.ask("POST", f"/api/{method}", json.dumps(params), self.headers)
 
     def __call__(self, method, **params):
         reply = self.post(method, **params)
@@ -119,7 +115,6 @@ def check_parameters(site, request):
 
 def check_voters(net, large, small):
     """`large` has 50,000 tokens, and `small` has 20."""
-    invariants.height_everywhere(net.nodes)
     node = net.nodes[0]
     rows = node.rpc("voter.list", limit=1)
     rows = rows["voters"] + node.rpc("voter.list", limit=1, cursor=rows["cursor"])["voters"]
@@ -161,9 +156,8 @@ def check_outage(net, proxy, holder):
 
 
 def check_sponsor(net):
-    """A new node proves its key, and a validator creates its account. No vote may be open,
-    because the validator's probes would compete with the command for its nonce."""
-    invariants.height_everywhere(net.nodes)
+    """A new node proves its key, and a validator creates its account. During a vote, the
+    validator's own transactions compete with the command for its nonce."""
     validator, new = net.nodes[0], net.nodes[-1]
     hint = of_node(net, new, "declare", expect=1).data["error"]["hint"]
     words = hint.split("bcai-gov validator ")[1].split()
@@ -171,8 +165,7 @@ def check_sponsor(net):
     refusal = of_node(net, validator, *words[:3], "11" * 64, expect=1)
     expect("a false proof", refusal.data["error"]["name"], "bad_signature")
     of_node(net, validator, *words, expect=0)
-    wait_until("the node has an account", 60,
-               lambda: validator.cli("voter", "show", new.node_id).code == 0)
+    new.cli("voter", "show", new.node_id, expect=0)
 
 
 def check_state_sync(context, node, holder):
@@ -202,7 +195,6 @@ def test_power_requests(context):
         proxy.lie = refuse_history
         node, observer = net.nodes[0], net.nodes[-1]
         wait_until("a reading", 60, lambda: observer.rpc("power.get")["reading"])
-        check_sponsor(net)
         check_health(node)
 
         first = Holder(node, ada, ada.sign)
@@ -236,6 +228,7 @@ def test_power_requests(context):
         check_parameters(site, first.request(0))
         check_limit(site, first.request(0))
 
+        check_sponsor(net)
         check_outage(net, proxy, Holder(node, ben, ben.sign))
         check_state_sync(context, node, Holder(node, ada, ada.sign, device="phone"))
         wait_until("the replaced key loses access", 30,

@@ -9,6 +9,7 @@ import pytest
 from lib import chain_network, invariants
 from lib.assertions import expect
 from lib.chain_network import open_chains, wait_final, wait_stake, wait_status
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, OTHER, decide
 from lib.endpoint import CREDITS, DAY_S, PROFILES
 from lib.evm import COIN
@@ -81,9 +82,9 @@ def test_providers_full_node(context):
 def test_providers_op_chain(context):
     """All chain operations work on a rollup that has no state for its finalised block.
     The effects of a payment are read from its events."""
-    log = whole_path(context, "op", "state").nodes[0].log()
+    node = whole_path(context, "op", "state").nodes[0]
     for told in ("+0.000000000000000007, according to events", "+20, according to events"):
-        expect(told, told in log, True)
+        expect_logged(node.log, told)
 
 
 @pytest.mark.slow

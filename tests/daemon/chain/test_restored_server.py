@@ -12,6 +12,7 @@ from lib.basics import wait_until
 from lib.chain_network import (
     verified_network, wait_anchored, wait_final, wait_outcome, wait_status)
 from lib.context import Context
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, OTHER, call, cast_ballots, decide, passed, propose
 from lib.evm import COIN
 from lib.network import Network
@@ -127,7 +128,7 @@ def test_lost_withdrawal_is_debited_from_its_owner(context: Context) -> None:
     wait_status(node, "the vault matches", lambda row: (
         row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
     expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
-    assert "unrecorded release of 20 tokens" in node.log()
+    expect_logged(node.log, "unrecorded release of 20 tokens")
     assert "lost in the restore" in str(node.rpc("execution.list"))
     withdraw(net, OTHER)
     wait_released(net, OTHER)

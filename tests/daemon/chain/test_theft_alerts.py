@@ -5,10 +5,10 @@ import pytest
 
 from lib.assertions import expect, expect_in
 from lib.chain_network import DAY_S, verified_network, wait_final, wait_outcome, wait_status
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, execution, passed
 from lib.evm import COIN
 from lib.metrics import wait_for
-from lib.network import wait_until
 from lib.payments import without_events
 from lib.providers import behind, use
 from lib.relaying import pay, status, wait_batch, wait_delayed
@@ -90,5 +90,5 @@ def test_guards_and_thieves_cancel_delayed_batches(context):
     wait_outcome(net, stopped, "expired")
     forge_cancellation(net, nonce[forged])
     wait_theft(node, f"accepted the cancellation of batch {nonce[forged]}")
-    wait_until("the alarm is logged", 30, lambda: "ALARM" in node.log())
-    expect("alarms", node.log().count("ALARM"), 1)
+    expect_logged(node.log, "ALARM")
+    expect_logged(node.log, "ALARM", times=1)

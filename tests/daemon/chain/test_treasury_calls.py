@@ -9,6 +9,7 @@ import pytest
 from lib.assertions import expect, expect_in
 from lib.chain_network import open_chains, verified_network, wait_outcome, wait_status
 from lib.context import Context
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, OTHER, decide, passed
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, send_as
@@ -142,9 +143,9 @@ def test_calls_are_checked_during_and_after_the_delay(context: Context) -> None:
     wait_delayed(dao.net, number)
     chain.rpc("anvil_setStorageAt", WRAPPER, IMPLEMENTATION, "0x" + OTHER[2:].zfill(64))
     wait_outcome(dao.net, number, "expired")
-    expect_in(f"proxy {WRAPPER} has implementation", node.log())
+    expect_logged(node.log, f"proxy {WRAPPER} has implementation")
 
     dao.decide_with_delay("treasury", [f"transfer {chain.id} coin {WRAPPER} {2 * COIN}", wrap])
     wait_until("the effects are checked", 60, lambda: f"coins of {WRAPPER}: " in node.log())
-    expect_in(f"coins of {WRAPPER}: +3, according to events", node.log())
+    expect_logged(node.log, f"coins of {WRAPPER}: +3, according to events")
     expect("coins", chain.balance(WRAPPER), 3 * COIN)

@@ -7,6 +7,7 @@ import pytest
 from lib.anvil import Anvil
 from lib.assertions import expect, expect_in
 from lib.chain_network import verified_network, wait_final, wait_stake, wait_status
+from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, OTHER, decide
 from lib.evm import COIN
 from lib.network import wait_until
@@ -74,7 +75,7 @@ def test_deposit_after_a_rollback_is_credited(context):
     row = wait_status(node, "the sums agree", lambda row: row["vault"] == {
         "state": total, "contract": total, "equal": True})
     expect("the unbacked stake", int(row["unbacked"]), 100 * MICRO)
-    expect_in("the chain lost finalised deposits", node.log())
+    expect_logged(node.log, "the chain lost finalised deposits")
     deposit(net, "third", 30)
     wait_stake(node, "third", 30)
     account = node.cli("voter", "show", "third", expect=0).data["account"]

@@ -13,6 +13,7 @@ import threading
 
 import pytest
 
+from lib.daemon_log import expect_logged
 from lib.network import Failure, Skip
 
 KIB, MIB, GIB = 1 << 10, 1 << 20, 1 << 30
@@ -288,7 +289,7 @@ def test_input_limits_of_dispensable_files(context):
         node.start()
         for name in ("peers.json", "alerts.json"):
             assert any(name in line and message in line
-                       for line in node.log().splitlines()), (name, message)
+                       for line in expect_logged(node.log, name).splitlines()), (name, message)
         assert (folder / "peers.json.damaged").stat().st_size == len(content)
 
 

@@ -11,6 +11,7 @@ import pytest
 
 from lib.backups import at
 from lib.daemon import Daemon, main_chain
+from lib.daemon_log import expect_logged
 from lib.founders import free_ports
 from lib.network import CommandLine, wait_until
 from lib.output import finding
@@ -112,7 +113,7 @@ def test_check_passes_where_a_start_succeeds(context):
 
     with Daemon(context, str(folder)) as node:
         wait_until("the node runs", 60, lambda: node.rpc("node.status"))
-        assert "cannot store state snapshots" in node.text()
+        expect_logged(node.text, "cannot store state snapshots")
     assert exits() == []
     with subprocess.Popen([f"{context.build}/bcai-govd", "--data-dir", folder],
                           stderr=subprocess.DEVNULL) as process:
@@ -252,7 +253,7 @@ def test_doctor_checks_the_served_certificate(context):
     assert "intermediate" in own("config", "check").err
     with Daemon(context, str(folder), listen=None) as node:
         wait_until("the node runs", 60, lambda: node.rpc("node.ready")["ready"])
-        assert "intermediate" in node.text()
+        expect_logged(node.text, "intermediate")
         issue("leaf", 90, "middle")
         with open(folder / "leaf.pem", "a") as chain:
             chain.write((folder / "middle.pem").read_text())

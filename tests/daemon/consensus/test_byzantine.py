@@ -13,6 +13,7 @@ import pytest
 
 from lib import invariants
 from lib.byzantine import Villain, cast_ballots, evidence, start
+from lib.daemon_log import expect_logged
 from lib.network import Failure, Rpc, wait_until
 from lib.processes import dismiss
 
@@ -98,8 +99,7 @@ def test_byzantine_poison(context):
         time.sleep(1)
         still_well(net, number)
     for words in "lacks a valid signature of its origin", "ignoring messages from validator":
-        if not any(words in node.log() for node in net.alive):
-            raise Failure(f"no node's log contains {words!r}")
+        expect_logged(lambda: "".join(node.log() for node in net.alive), words)
 
 
 def test_byzantine_blocks(context):
@@ -210,9 +210,7 @@ def test_byzantine_forgery(context):
         node.start()
         if evidence(node) != wanted:
             raise Failure(f"{node.name} kept {evidence(node)}")
-    log = net.nodes[0].log()
-    if log.count("EVIDENCE") != 1:
-        raise Failure(f"told {log.count('EVIDENCE')} times")
+    expect_logged(net.nodes[0].log, "EVIDENCE", times=1)
 
 
 def test_byzantine_confessions(context):

@@ -8,7 +8,7 @@ import os
 
 import pytest
 
-from lib import invariants, wallet
+from lib import wallet
 from lib.clock import Clock
 from lib.decisions import open_chains
 from lib.electorates import contradiction, false_vouch, replace_digest
@@ -79,12 +79,8 @@ def begin(context, params=(), **options):
 
 
 def give_owner(net, node, owner):
-    """A declaration must refer to one of the last two checkpoints, so neither this
-    node nor the node that serves the next declaration may be behind."""
-    invariants.height_everywhere(net.nodes)
     net.cli("--data-dir", node.folder, "validator", "declare", "--owner",
             owner.public.hex(), expect=0)
-    invariants.height_everywhere(net.nodes)
     return bytes.fromhex(node.node_id)
 
 

@@ -47,7 +47,6 @@ def test_actions_shown(context):
     expect("actions of the transaction", tx["actions"], shown["actions"])
     node.cli("proposal", "amend", str(number), "--as", "henry_dao", "--title",
              "Another title", expect=0)
-    invariants.height_everywhere(net.nodes)
     for other in net.nodes:
         other.rpc("proposal.get", proposal=number)
     again = node.cli("proposal", "show", str(number), expect=0).data

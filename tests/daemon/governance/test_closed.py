@@ -18,6 +18,7 @@ from lib import closed, invariants, stores
 from lib.assertions import expect
 from lib.basics import choose_seed
 from lib.daemon import Daemon, peer_address
+from lib.daemon_log import expect_logged
 from lib.ended_votes import NAMES, VOTERS, answers, end_votes, network, open_votes
 from lib.faultproxy import FaultProxy
 from lib.network import Failure, Rpc, RpcError, all_rows, wait_until
@@ -307,7 +308,6 @@ def test_closed_packed(context):
     node.cli("vote", "1", "against", "--as", VOTERS[0], expect=0)
     node.cli("vote", "1", "abstain", "--reason", "why " * 20 + "not", "--as",
              VOTERS[1], expect=0)
-    invariants.height_everywhere(net.nodes)
     before = answers(node, numbers)
     expect("choices", sorted(row["choice"] for row in before["lists"][0]),
            ["abstain", "against"] + ["for"] * (len(VOTERS) - 2))
@@ -348,7 +348,6 @@ def test_closed_packed_killed(context):
     numbers = [net.propose(NAMES[0])]
     net.wait_state(1, "voting")
     vote_in_a_crowd(net, ["1", "for"])
-    invariants.height_everywhere(net.nodes)
     before = answers(late, numbers)
     late.stop()
     end_votes(net, numbers)
@@ -383,7 +382,6 @@ def test_closed_deferred(context):
     net.wait_state(1, "voting")
     vote_in_a_crowd(net, ["1", "for"])
     node.cli("vote", "1", "abstain", "--reason", "why " * 20 + "not", "--as", VOTERS[1], expect=0)
-    invariants.height_everywhere(net.nodes)
     listed = node.cli("vote", "list", "1", expect=0).data
     node.kill()
     runs = {key: value for key, value in stores.read(node.folder).items() if key[:1] == b"o"}
@@ -394,7 +392,7 @@ def test_closed_deferred(context):
     node.cli("tally", "1", "--save-record", record, expect=0)
     genesis = node.status()["genesis_hash"]
     net.cli("tally", "1", "--record", record, "--genesis-hash", genesis, expect=0)
-    expect("deferred", "stored the ballots of proposal 1" in node.log(), True)
+    expect_logged(node.log, "stored the ballots of proposal 1")
     folder = os.path.join(context.folder, "guest")
     net.cli("--data-dir", folder, "join", peer_address(other), "--genesis-hash", genesis, expect=0)
     with Daemon(context, folder) as guest:
@@ -442,8 +440,8 @@ def test_closed_while_storing(context):
     node.cli("delegate", "set", VOTERS[0], "--as", NAMES[-1], expect=0)
     net.wait_state(net.propose(NAMES[0]), "voting")
     net.vote(["1", "for"], VOTERS[:3])
-    invariants.height_everywhere(net.nodes)
     listed = node.cli("vote", "list", "1", expect=0).data
+    net.heights.enabled = False
     stall.touch()
     try:
         net.end_vote(1)

@@ -95,14 +95,12 @@ def test_council_acts(context):
     node.cli("council", "approve", "1", "--as", "alice_whale", expect=0)
     expect("two approvals", show_act(node, 1)["state"], "delayed")
     expect("not done yet", int(param(node, stake)), was[stake])
-    invariants.height_everywhere(net.alive)
     net.nodes[1].cli("council", "approve", "1", "--as", "grace_investor",
                      expect=0)
     shown = show_act(net.nodes[1], 1)
     expect("three approvals", shown["state"], "done")
     expect("done at once", int(param(net.nodes[1], stake)),
            was[stake] + 1000000)
-    invariants.height_everywhere(net.alive)
 
     made = act(node, "grace_investor", "Dearer deposits", *second).data
     expect("its number", made["act"], 2)
@@ -156,10 +154,8 @@ def test_council_veto(context):
         return net.nodes[2].cli("proposal", "veto", str(of), "--as", member,
                                 "--reason", reason, expect=code)
 
-    invariants.height_everywhere(net.nodes)
     refused(veto("henry_dao", 1), "unauthorised")
     given_up = submit(node, "technical", "text nothing")
-    invariants.height_everywhere(net.nodes)
     veto("bob_dev", of=given_up)
     node.cli("proposal", "cancel", str(given_up), "--as", "henry_dao",
              expect=0)

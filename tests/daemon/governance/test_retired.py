@@ -11,6 +11,7 @@ import pytest
 from lib import closed, stores
 from lib.assertions import expect
 from lib.daemon import Daemon, peer_address
+from lib.daemon_log import expect_logged
 from lib.ended_votes import NAMES, PEOPLE, VOTERS, network
 from lib.liar import Liar
 from lib.modules import modules
@@ -69,7 +70,7 @@ def join(net, folder):
 
 
 def await_start(guest):
-    wait_until("the guest has started", 30, lambda: "started as observer" in guest.text())
+    expect_logged(guest.text, "started as observer")
 
 
 def checked(net, folder):

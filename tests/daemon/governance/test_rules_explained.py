@@ -5,8 +5,9 @@ import re
 
 import pytest
 
-from lib.assertions import expect, expect_in, require
+from lib.assertions import expect, require
 from lib.club import BOARD, HOUR_S, LONG_EPOCH, URL, cooperative, in_days
+from lib.daemon_log import expect_logged
 from lib.network import refuses, wait_until
 from lib.output import finding
 from lib.upgrade import BUILD
@@ -81,7 +82,7 @@ def test_halt_event(context):
     club.node.start()
     club.run("vote", number, "for", "--as", "ana")
     club.expect_text(["watch", "halt", "--from", 1, "--count", 1], "deadlines extended by 2 d")
-    expect_in("after a halt; running deadlines are extended by", club.node.log())
+    expect_logged(club.node.log, "after a halt; running deadlines are extended by")
     refuses(club.node.cli, [
         (["watch", "evidence", "--timeout", "5"], 7, "stopped watching"),
         (["proposal", "cancel", str(number), "--as", "ana"], 1, "only until voting opens")])
@@ -114,8 +115,7 @@ def test_timing_change(context):
     expect("the effect", [effect[field] for field in ("when", "before", "after", "unit")],
            ["next_validators", "200", "400", "ms"])
     club.carry(club.run(*submit)["proposal"])
-    wait_until("the new value is in force", 30,
-               lambda: ": consensus.delta_ms is 400" in club.node.log())
+    expect_logged(club.node.log, ": consensus.delta_ms is 400")
     table = club.prints("params")
     require(re.search(r"consensus\.delta_ms +400 +ms .* factor 4 +normal", table), table)
     require(re.search(r"halt\.min_ms .* any +constitutional ", table), table)
@@ -150,8 +150,7 @@ def test_upgrade_cancelled(context):
     club.expect_text(["proposal", "show", number], "cancel the scheduled upgrade", "(immediately)")
     club.carry(number)
     expect("afterwards", health(), f"none scheduled; protocol version {version}")
-    wait_until("the log withdraws its warning", 30,
-               lambda: "upgrade no longer needed: protocol version 90" in club.node.log())
+    expect_logged(club.node.log, "upgrade no longer needed: protocol version 90")
     club.expect_text(["watch", "setting", "--from", 1, "--count", 2],
                      "version 90 from height 1000000", "cancel the scheduled upgrade")
 

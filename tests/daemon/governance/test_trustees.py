@@ -10,6 +10,7 @@ import pytest
 from lib import validators
 from lib.backups import at
 from lib.clock import Clock
+from lib.daemon_log import expect_logged
 from lib.joining import certified, make_private
 from lib.metrics import metrics, wait_for
 from lib.network import wait_until
@@ -198,7 +199,7 @@ def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
     wiped.stop()
     at(net, wiped.folder)("db", "wipe", "--yes")
     wiped.start()
-    assert "installed the state snapshot" in wiped.log()
+    expect_logged(wiped.log, "installed the state snapshot")
 
     end_ms = int(first.rpc("proposal.get", proposal=number)["voting_end_ms"])
     for node in net.nodes:
@@ -215,7 +216,7 @@ def test_a_vote_outlasts_a_state_sync_a_halt_and_a_validator_change(context):
     assert f"trustee of proposal {number}; the duty continues" in left.err
     validators.turn(net, 1)
     validators.expect_role(leaver, "observer")
-    assert "keep it running" in leaver.log()
+    expect_logged(leaver.log, "keep it running")
     changed = first.height()
     wait_until("the new validators certify a checkpoint", 90,
                lambda: int(first.rpc("checkpoint.get")["height"]) >= changed)
@@ -252,4 +253,4 @@ def test_two_lost_seeds_end_in_expiry(context):
     votes = first.rpc("vote.list", proposal=number)["votes"]
     assert [vote["choice"] for vote in votes] == ["hidden"] * len(VOTERS)
     expect_erased(net, number)
-    assert first.log().count("is removed for missing a deadline") == 2
+    expect_logged(first.log, "is removed for missing a deadline", times=2)

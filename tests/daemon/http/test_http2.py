@@ -11,6 +11,7 @@ import pytest
 
 from lib import http2
 from lib.browser import find_program
+from lib.daemon_log import expect_logged
 from lib.http2 import frame
 from lib.listener import Listener, Reply, Stream, read_to_end
 from lib.metrics import wait_for
@@ -191,7 +192,7 @@ def test_http2_floods(context):
         link.send(data)
         assert link.read_goaway() == http2.ENHANCE_YOUR_CALM, name
         assert ask(bystander, "GET", STATS).status == 200
-    wait_until("the log names the limit", 30, lambda: "the limit on frames" in node.log())
+    expect_logged(node.log, "the limit on frames")
 
     link = web.connect_http2()
     uploads = [link.begin(link.head("POST", STATS), end=False) for _ in range(101)]

@@ -18,6 +18,7 @@ import pytest
 from lib.assertions import expect
 from lib.ballots import signed, voting
 from lib.clock import Clock
+from lib.daemon_log import expect_logged
 from lib.founders import free_ports
 from lib.guide import follow
 from lib.inputs import key_of
@@ -221,7 +222,7 @@ def test_listener_tls(context):
 
     is_refused("does not match the first certificate")
     node.signal(signal.SIGHUP)
-    wait_until("the failed reload is logged", 30, lambda: "keeping the old certificate" in node.log())
+    expect_logged(node.log, "keeping the old certificate")
     expect("the old one", web.get("/ready", {"Host": "vote.coop.example"}).status, 421)
     os.replace(key + ".new", key)
     node.signal(signal.SIGHUP)

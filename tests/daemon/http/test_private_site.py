@@ -14,6 +14,7 @@ import pytest
 from lib import wallet
 from lib.assertions import expect
 from lib.club import HOUR_S, PARAMS, Club
+from lib.daemon_log import expect_logged
 from lib.founders import free_ports
 from lib.listener import Listener
 from lib.network import CommandLine, wait_until
@@ -174,8 +175,7 @@ def test_private_site_discloses_nothing(context):
     expect("its welcome", web.get("/site.json", header(member)).data["welcome"], WELCOME)
     expect("metrics behind a proxy", site.outcome(member, "/metrics", Via="1.1 Caddy"),
            (403, "forbidden"))
-    log = site.node.log()
-    assert "/api/feed.atom: 403" in log
+    log = expect_logged(site.node.log, "/api/feed.atom: 403")
     assert not any(text[50:] in log for text in (member, former, former_feeds["pass"]))
 
 

@@ -19,6 +19,7 @@ from lib.assertions import expect, require
 from lib.backups import at
 from lib.chats import SERVICES, Chat
 from lib.clock import Clock
+from lib.daemon_log import expect_logged
 from lib.guide import PRESET, follow
 from lib.network import CommandLine, Skip, refuses, wait_until
 from lib.output import finding
@@ -247,7 +248,7 @@ def test_notify_failing_receivers(context):
         require(not stat.exists() or ") Z " in stat.read_text(), "sleep runs")
     for line in ("command: delivery failed", "webhook: delivery failed",
                  "webhook: delivery works again"):
-        require(node.log().count(f"alerts.{line}") == 1, node.log())
+        expect_logged(node.log, f"alerts.{line}", times=1)
     own = at(node.network, node.folder)
     backup = pathlib.Path(context.folder, "backup")
     own("backup", "create", str(backup))

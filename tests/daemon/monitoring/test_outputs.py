@@ -9,6 +9,7 @@ import subprocess
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.daemon_log import expect_logged
 from lib.metrics import metrics
 from lib.network import wait_until
 
@@ -78,7 +79,7 @@ def test_outputs_fifos(context):
         daemon = start_with(node, "--set", f"log_file={fifo}", stderr=stderr)
     daemon.send_signal(signal.SIGHUP)
     wait_until("it has reloaded", 60, lambda: "configuration reloaded" in node.log())
-    expect("warnings", node.log().count(f"opening {fifo} blocks"), 2)
+    expect_logged(node.log, f"opening {fifo} blocks", times=2)
     node.cli("anchor", "list")
     wait_until("the anchor log is reported", 60,
                lambda: "anchors.log is not a regular file" in node.log())

@@ -14,6 +14,7 @@ import pytest
 from lib.assertions import expect, expect_in, require
 from lib.backups import at, copy
 from lib.daemon import Daemon
+from lib.daemon_log import expect_logged
 from lib.founders import free_ports
 from lib.joining import Joiner, address, certified
 from lib.network import wait_until
@@ -112,7 +113,8 @@ def test_first_observer_of_a_closed_validator(context):
     own, place = at(net, joiner.folder("first")), f"127.0.0.1:{free_ports(1)[0]}"
 
     def join(name, *options, expect=0):
-        return joiner.join(name, [validator], "--timeout", "1" if expect else "5", *options,
+        # A join that waited for its timeout with the throwaway key would outlast the test.
+        return joiner.join(name, [validator], "--timeout", "1" if expect else "600", *options,
                            expect=expect)
 
     hint = join("first", expect=7).data["error"]["hint"]
@@ -176,7 +178,7 @@ def test_copy_without_sign_log(context):
         require(not drill.rpc("node.ready")["ready"], "the copy is ready")
         expect("the peer's address of the validator", peer_row(peer, original)["address"],
                before["address"])
-    expect("disconnections", peer.log().count(" disconnected"), 1)
+    expect_logged(peer.log, " disconnected", times=1)
 
 
 def test_wrong_advertise(context):
@@ -190,7 +192,7 @@ def test_wrong_advertise(context):
     node.start()
     started = time.monotonic()
     expect_in(f"{wrong} (no connection); set advertise", wait_row(node, "address", False))
-    wait_until("the log has the same text", 30, lambda: "set advertise" in node.log())
+    expect_logged(node.log, "set advertise")
     delay = time.monotonic() - started
     node.stop()
     configure(node, advertise=f"127.0.0.1:{port}")

@@ -10,6 +10,7 @@ import pytest
 
 from lib import invariants
 from lib.basics import choose_seed
+from lib.daemon_log import expect_logged
 from lib.network import Failure, wait_until
 
 VOTERS = [("proposer", 1000000, 10), ("witness", 5000, 5)]
@@ -146,6 +147,6 @@ def test_stranger_half_open(context):
             connection.close()
     print(f"{wanted} connections tried, {refused} refused at once, "
           f"{standing} of the last {len(open_now)} stand")
-    if not all("closing the oldest" in node.log() for node in net.nodes):
-        raise Failure("the nodes had few connections to hold")
+    for node in net.nodes:
+        expect_logged(node.log, "closing the oldest")
     still_well(net, number, peers)

@@ -7,6 +7,7 @@ import subprocess
 
 import pytest
 
+from lib.daemon_log import expect_logged
 from lib.faults import load, settle, start, wait_signing
 from lib.network import Failure
 
@@ -62,8 +63,7 @@ def test_powercut_torn_write(context):
         victim.kill()
     tear(newest_log(victim))
     victim.start()
-    if "discarded an incomplete record" not in victim.log():
-        raise Failure("the discarded record is not logged")
+    expect_logged(victim.log, "discarded an incomplete record")
     votes_alone(net, victim, numbers, work.acknowledged)
 
 

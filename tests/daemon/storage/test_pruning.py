@@ -13,6 +13,7 @@ import pytest
 from lib import invariants
 from lib.assertions import expect
 from lib.clock import Clock
+from lib.daemon_log import expect_logged
 from lib.guide import follow
 from lib.network import Rpc, RpcError, refuses, wait_until
 from lib.output import finding
@@ -106,7 +107,6 @@ def test_keep_offline_too_long(context):
     votes(net, 1)
     away.stop()
     number, cast = votes(net, 4)
-    invariants.height_everywhere(net.alive)
     for node in net.nodes[:3]:
         wait_pruned(node, int(cast[-1]["height"]))
     # The archive keeps running: if it stopped, the validators could prune blocks
@@ -115,8 +115,8 @@ def test_keep_offline_too_long(context):
     away.start(ready=False)
     wait_until("it is stranded", 60, lambda: away.status()["stranded"])
     row = finding(away.rpc("node.health")["checks"], "synced")
-    expect("the advice", (row["ok"], "db wipe" in row["text"],
-                          "db wipe" in away.log()), (False, True, True))
+    expect("the advice", (row["ok"], "db wipe" in row["text"]), (False, True))
+    expect_logged(away.log, "db wipe")
     # Peers keep pruning, and report their first height only with each ping.
     wait_until("the peers' first heights are shown", 30, lambda: {
         peer["first_height"] for peer in away.cli("peers", expect=0).data

@@ -25,6 +25,7 @@ def slow_disk(context, node):
     """Restart the node so that each sync takes 0.4 s while the returned file exists."""
     slow = pathlib.Path(context.folder, "slow")
     node.stop()
+    node.network.heights.enabled = False
     node.start(environment={"BCAI_SLOW_FILE": str(slow),
                             "LD_PRELOAD": preload(context, "slowsync.so")})
     return slow

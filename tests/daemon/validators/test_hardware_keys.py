@@ -7,7 +7,6 @@ import subprocess
 
 import pytest
 
-from lib import invariants
 from lib.assertions import expect, expect_in
 from lib.chain_network import network, wait_final, wait_outcome
 from lib.decisions import FRIEND, decide, propose, vote_for
@@ -120,7 +119,6 @@ def test_token_signs_for_council_and_owner(context):
     old.cli("key", "link", "ann", "--evm", "chain", expect=0)
     wait_checkpoint(old, new)
     of_node(net, old, "declare", "--owner", "owner", expect=0)
-    invariants.height_everywhere(net.nodes)
     of_node(net, new, "replace-key", old.node_id, "--as", "henry_dao", "--owner", "owner", expect=0)
 
 

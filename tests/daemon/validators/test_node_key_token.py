@@ -8,6 +8,7 @@ import pytest
 from lib import invariants
 from lib.assertions import expect, expect_in
 from lib.daemon import Daemon
+from lib.daemon_log import expect_logged
 from lib.founders import Founders
 from lib.joining import certified
 from lib.network import CommandLine, refuses, wait_until
@@ -141,7 +142,7 @@ def test_all_founders_use_tokens(context):
 
     with Copy(context, f"{first.folder}.copy", codes=(KEY_ELSEWHERE,)) as copy:
         copy.process.wait(120)
-        expect_in("another process uses this node's key", copy.text())
+        expect_logged(copy.text, "another process uses this node's key")
 
 
 def test_tokens_behind_a_sentry(context):

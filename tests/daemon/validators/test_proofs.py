@@ -6,7 +6,6 @@ import os
 
 import pytest
 
-from lib import invariants
 from lib.network import Failure, wait_until
 from lib.output import for_people
 from lib.receipts import check_receipt
@@ -131,7 +130,6 @@ def test_proofs_after_validator_changes(context):
     decide(net, "remove KEY", first.node_id)
     turn(net, 2)
     net.propose("alice_whale", node=new)
-    invariants.height_everywhere(net.nodes)
     for node in (first, new):
         last = check_receipts(net, node, context.folder)
         if sorted(last) != [0, 1, 2]:

@@ -53,7 +53,6 @@ def test_keys_stolen(context):
     if not lacks_owner(net, thief):
         raise Failure("doctor does not ask a founder for its owner")
     of_node(net, thief, "declare", "--owner", "owner", expect=0)
-    invariants.height_everywhere(net.nodes)
     if lacks_owner(net, thief):
         raise Failure("doctor asks for an owner although one is set")
     place = ["replace-key", thief.node_id, "--as", "henry_dao"]
@@ -79,8 +78,6 @@ def test_keys_stolen(context):
     thief.signal(signal.SIGCONT)
     turn(net, 1)
     expect_role(thief, "observer")
-    invariants.height_everywhere(net.nodes)
-    wait_until("the thief's node is in sync", 30, lambda: thief.status()["synced"])
     refuses(lambda *words, **options: of_node(net, thief, *words, **options), [
         (["declare"], 1, "permanently replaced"),
         (["leave", "--yes"], 1, "no weight")])
@@ -105,7 +102,6 @@ def equal_network(context, **options):
     net.propose("ana")
     wait_checkpoint(*net.nodes)
     declared = of_node(net, net.nodes[0], "declare", "--owner", "owner", expect=0)
-    invariants.height_everywhere(net.nodes)
     return net, declared
 
 
@@ -156,7 +152,6 @@ def test_keys_declare(context):
         for address in ("here", "here:7946abc", "here:0", "here:99999")])
     of_node(net, new, "declare", "--as", "henry_dao", "--address",
             "[2001:db8::7]:7946", "--valid", "600", expect=0)
-    invariants.height_everywhere([one, new])
     for option, nodes in (("--candidates", [new]), ("--pending", [])):
         rows = one.cli("validators", option, expect=0).data
         found = {row["node_id"] for row in rows if row["declared_ms"]}

@@ -46,6 +46,7 @@ class Conditions:
         self.net = context.network(
             voters=VOTERS + probe.accounts(), params=[*PARAMS, *params],
             settings=[*SETTINGS, f"alerts.webhook={self.pager.url}", *settings], **options)
+        self.net.heights.enabled = False  # The reports of lagging nodes are the subject.
         self.nodes = self.net.nodes
         self.weights = {node.node_id: 100 for node in self.nodes if node.role == "validator"}
         self.probe = Probe(self.net)
