@@ -17,6 +17,7 @@ libnet_a_SOURCES = \
 	net/peer_check.h net/peers.c \
 	net/probe.c net/probe.h \
 	net/queue.c net/queue.h \
+	net/link_check.c net/link_check.h \
 	net/reach.c \
 	net/resolve.c net/resolve.h \
 	net/seen.c \

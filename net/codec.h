@@ -49,6 +49,7 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(ALIVE, 26, "alive", CONSENSUS, RAW)                                  \
 	X(STATUS, 27, "status", CONTROL, RAW)                                  \
 	X(EPOCH_PROOF, 28, "epoch_proof", CONTROL, RAW)                        \
+	X(LINKS, 30, "links", CONTROL, RAW)                                    \
 	X(BATCH, 32, "batch", BATCH, RAW)                                      \
 	X(BATCH_REQUEST, 33, "batch_request", CONTROL, PROTO)                  \
 	X(VOUCH, 34, "vouch", CONSENSUS, RAW)                                  \

@@ -296,6 +296,16 @@ static void want_sentries(struct net *n)
 	}
 }
 
+static void want_port_checks(struct net *n, uint64_t now_ms)
+{
+	for (const struct peer *p = n->peers; p; p = p->hh.next) {
+		struct book_entry *e = book_find(&n->book, &p->key);
+
+		if (now_ms < p->port_check.until_ms && may_dial(n, e))
+			want(n, e);
+	}
+}
+
 static uint64_t backoff_ms(const struct book_entry *e)
 {
 	uint32_t doublings = e->failures < 6 ? e->failures : 6;
@@ -409,6 +419,7 @@ void dial_tick(struct net *n, uint64_t now_ms)
 	}
 	want_validators(n);
 	want_sentries(n);
+	want_port_checks(n, now_ms);
 	want_others(n, now_ms);
 	DL_FOREACH (n->dealers, d) {
 		if (!d->closing && !d->peer->wanted)

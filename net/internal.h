@@ -171,8 +171,12 @@ struct peer {
 	bool is_admitted;
 	struct peer_sentry sentry;
 	struct peer_probes probes;
-	struct dealer *dealer; /* or NULL */
-	struct route *route;   /* or NULL */
+	struct {
+		uint64_t until_ms; /* the peer is dialled until then */
+		uint64_t since_ms; /* without success */
+	} port_check;		   /* net_check_port(); monotonic */
+	struct dealer *dealer;	   /* or NULL */
+	struct route *route;	   /* or NULL */
 	struct outbox outbox;
 	bool waiting; /* in net->waiting: the outbox is not empty */
 	struct peer *prev, *next;

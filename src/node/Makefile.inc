@@ -43,6 +43,8 @@ libnode_a_SOURCES = \
 	src/node/driver/timing.c src/node/driver/timing.h \
 	src/node/driver/writeahead.c src/node/driver/writeahead.h \
 	src/node/epoch/candidate.c src/node/epoch/candidate.h \
+	src/node/epoch/link_graph.c src/node/epoch/link_graph.h \
+	src/node/epoch/seating.c src/node/epoch/seating.h \
 	src/node/epoch/epoch.c src/node/epoch/epoch.h \
 	src/node/epoch/next_epoch_buffer.c src/node/epoch/next_epoch_buffer.h \
 	src/node/epoch/transition.c src/node/epoch/transition.h \
@@ -61,6 +63,8 @@ libnode_a_SOURCES = \
 	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
 	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \
 	src/node/peers/history.c src/node/peers/history.h \
+	src/node/peers/link_health.c src/node/peers/link_health.h \
+	src/node/peers/link_reports.c src/node/peers/link_reports.h \
 	src/node/peers/peer_health.c src/node/peers/peer_health.h \
 	src/node/pruning/auto_compact.c \
 	src/node/pruning/auto_pack.c \

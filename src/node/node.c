@@ -22,6 +22,7 @@
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
+#include "node/peers/link_reports.h"
 #include "node/sync/snapshots.h"
 #include "node/sync/state_sync.h"
 #include "node/trustee/trustee.h"
@@ -260,7 +261,12 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	alerts_on_second(n);
 	notify_on_second(n);
 	evidence_judge(n);
+	link_reports_on_second(n);
+	link_health_on_second(n);
 	candidate_look(n);
+	/* The reports may show by now that the next set can start. */
+	if (governance_next_validators(ledger_governance(n->ledger)))
+		node_update_work(n);
 	evidence_submit_tick(n);
 	trustee_wake(n);
 	state_sync_on_second(n);

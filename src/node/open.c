@@ -45,6 +45,7 @@
 #include "node/monitor/monitor.h"
 #include "node/notify/notify.h"
 #include "node/pruning/pruning.h"
+#include "node/peers/link_reports.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/serve.h"
 #include "node/sync/snapshots.h"
@@ -152,6 +153,7 @@ static enum err open_signlog(struct node *n, struct err_text *text)
 	enum err e;
 
 	epoch_init(n);
+	link_reports_open(n);
 	if (strcmp(n->config->role, "observer") == 0)
 		return ERR_OK;
 	e = signlog_bind(node_path(n, "keys/sign.log"), &identity, text);
@@ -957,6 +959,7 @@ void node_free(struct node **pn)
 	auditlog_close(&n->audit);
 	local_anchors_close(n);
 	evidence_fini(n);
+	link_reports_close(n);
 	epoch_close(n);
 	later_epoch_close(n);
 	transition_fini(n);

@@ -31,6 +31,7 @@
 #include "node/driver/sign_recovery.h"
 #include "node/driver/writeahead.h"
 #include "node/epoch/epoch.h"
+#include "node/epoch/seating.h"
 #include "node/epoch/transition.h"
 #include "node/epoch/urgency.h"
 #include "node/mempool/batchpool.h"
@@ -43,6 +44,7 @@
 #include "node/node.h"
 #include "node/open.h"
 #include "node/peers/history.h"
+#include "node/peers/link_health.h"
 #include "node/peers/peer_health.h"
 #include "node/signer.h"
 #include "node/sync/claims.h"
@@ -76,6 +78,9 @@ struct node {
 	struct epoch_state epoch;
 	struct later_epoch *later;
 	struct transition_state transition;
+	struct seating seating;
+	struct link_reports *links;
+	struct link_health link_health;
 	uint32_t me;	  /* index, or CONSENSUS_OBSERVER */
 	const char *note; /* why it does not sign; NULL */
 

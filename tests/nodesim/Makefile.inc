@@ -100,6 +100,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_recovery.c \
 	tests/nodesim/test_restarts.c \
 	tests/nodesim/test_sealed.c \
+	tests/nodesim/test_seats.c \
 	tests/nodesim/test_secret.c \
 	tests/nodesim/test_slowness.c \
 	tests/nodesim/test_submissions.c \

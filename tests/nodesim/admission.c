@@ -143,8 +143,10 @@ static void update_pins(struct net *net)
 		const bool is_pinned = p->is_validator || p->is_neighbour;
 
 		if (h->identity != net->host->identity &&
-		    is_pinned != (e && e->pinned))
+		    is_pinned != (e && e->pinned)) {
 			book_pin(&net->book, host_key(h), is_pinned);
+			net->wants_addresses |= is_pinned;
+		}
 	}
 }
 

@@ -3,6 +3,7 @@
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/liveness.h"
+#include "tests/nodesim/network.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/task.h"
@@ -11,6 +12,8 @@
 /* A slow network can miss the end of a vote, and a node's own transaction can
  * take the nonce of `leave`. */
 #define ATTEMPTS 8U
+
+static bool has_closed_ports;
 
 void growth_plan(void)
 {
@@ -75,33 +78,57 @@ static bool pass(const struct payload *motion)
 	return clients_is_confirmed(s) && !s->code;
 }
 
+void growth_pass(enum proposal_type type, const struct action *actions,
+		 uint32_t count)
+{
+	const struct payload motion = {
+		.kind = PAYLOAD_SUBMIT,
+		.submit = {.type = type,
+			   .title = {(const uint8_t *)"Growth", 6},
+			   .actions = {actions, count}},
+	};
+
+	for (unsigned i = 0; !pass(&motion); i++)
+		REQUIRE(i < ATTEMPTS, "set-up: the election does not pass");
+}
+
 void growth_elect(unsigned removed)
 {
 	struct action actions[NODES];
-	struct payload motion = {
-		.kind = PAYLOAD_SUBMIT,
-		.submit = {.type = TYPE_CONSTITUTIONAL,
-			   .title = {(const uint8_t *)"Growth", 6},
-			   .actions = {actions, 0}},
-	};
+	uint32_t count = 0;
 
 	EACH_NODE (h) {
 		const bool is_added =
 			h < hosts + FOUNDERS && !oracle_is_validator(h);
 
 		if (is_added || (removed & host_bit(h)))
-			actions[motion.submit.actions.count++] =
-				(struct action){
-					.kind = ACTION_VALIDATORS,
-					.validators = {.key = *host_key(h),
-						       .weight = is_added}};
+			actions[count++] = (struct action){
+				.kind = ACTION_VALIDATORS,
+				.validators = {.key = *host_key(h),
+					       .weight = is_added}};
 	}
-	for (unsigned i = 0; !pass(&motion); i++)
-		REQUIRE(i < ATTEMPTS, "set-up: the election does not pass");
+	growth_pass(TYPE_CONSTITUTIONAL, actions, count);
+}
+
+void growth_close_ports_sometimes(void)
+{
+	has_closed_ports = sim_one_in(3);
+	for (unsigned i = 0; has_closed_ports && i < FOUNDERS; i++) {
+		if (!oracle_is_validator(&hosts[i]) && !sim_one_in(4))
+			network_close_port(&hosts[i]);
+	}
 }
 
 void growth_await_validators(void)
 {
+	if (has_closed_ports) {
+		task_sleep(30 * SECOND);
+		REQUIRE(liveness_check_finality(),
+			"finality: no quorum remains behind closed ports");
+		EACH_NODE (h)
+			network_open_port(h);
+		has_closed_ports = false;
+	}
 	for (const struct host *h = hosts; h < hosts + FOUNDERS; h++)
 		REQUIRE(AWAIT(oracle_is_validator(h), LIVENESS_LIMIT),
 			"finality: %s is elected, but does not become a "

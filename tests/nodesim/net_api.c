@@ -1,4 +1,5 @@
 /* The interface of net/net.h on the simulated network. */
+#include "net/link_check.h"
 #include "net/peer_check.h"
 #include "tests/nodesim/admission.h"
 #include "tests/nodesim/oracle.h"
@@ -141,6 +142,20 @@ bool net_peer_sends_status(const struct net *net, const struct public_key *peer)
 	return net_peer_is_up(net, peer);
 }
 
+bool net_peer_sends_links(const struct net *net, const struct public_key *peer)
+{
+	return net_peer_is_up(net, peer);
+}
+
+enum net_port net_check_port(struct net *net, const struct public_key *peer)
+{
+	if (!net_peer_is_up(net, peer))
+		return NET_PORT_UNKNOWN;
+	return network_can_dial(net->host, host_with_key(peer))
+		       ? NET_PORT_OPEN
+		       : NET_PORT_CLOSED;
+}
+
 uint64_t net_peer_height(const struct net *net, const struct public_key *peer)
 {
 	return find(net, peer)->height;
@@ -248,7 +263,7 @@ void net_peer_penalise(struct net *net, const struct public_key *peer,
 		"blame: %s penalised %s: %s", net->host->name, h->name, why);
 }
 
-/* --- Not simulated: reachability, sentries, bans and queue limits --- */
+/* --- Not simulated: self-dialling, sentries, bans and queue limits --- */
 
 const char *net_listen_address(const struct net *net)
 {

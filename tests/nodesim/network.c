@@ -44,6 +44,7 @@ static struct link {
 } links[HOSTS][HOSTS];
 
 static struct net *nets[HOSTS];
+static unsigned closed_ports; /* a bit for each host */
 struct network network;
 
 static struct link *link_of(const struct host *from, const struct host *to)
@@ -59,6 +60,11 @@ struct net *network_of(const struct host *h)
 bool network_is_connected(const struct host *a, const struct host *b)
 {
 	return link_of(a, b)->is_open;
+}
+
+bool network_can_dial(const struct host *from, const struct host *to)
+{
+	return !link_of(from, to)->is_blocked && !(closed_ports & host_bit(to));
 }
 
 void network_stall(const struct host *from, const struct host *to,
@@ -130,7 +136,7 @@ void network_send(const struct net *net, unsigned identity,
 void network_send_proof(const struct host *from, const struct host *to,
 			struct bytes body)
 {
-	if (!link_of(from, to)->is_blocked)
+	if (network_can_dial(from, to))
 		post(from, to, NET_CONTROL, STRANGER_PROOF, body);
 }
 
@@ -272,8 +278,26 @@ void network_isolate(const struct host *h)
 		network_block(h, other);
 }
 
+void network_close_port(const struct host *h)
+{
+	sim_log("close the port of %s", h->name);
+	closed_ports |= host_bit(h);
+	EACH_HOST (other) {
+		if (network_is_connected(h, other) &&
+		    !(network_can_dial(h, other) &&
+		      admission_dials(network_of(h), other)))
+			disconnect(h, other, !sim.is_steady && sim_one_in(2));
+	}
+}
+
+void network_open_port(const struct host *h)
+{
+	closed_ports &= ~host_bit(h);
+}
+
 void network_heal(void)
 {
+	closed_ports = 0;
 	EACH_HOST (a) {
 		EACH_HOST (b)
 			link_of(a, b)->is_blocked = false;
@@ -326,7 +350,7 @@ static void dial(struct net *net, const struct host *to)
 	if (sim.now < d->due || !admission_dials(net, to) ||
 	    (d->backoff == 0 && !sim_one_in(3)))
 		return;
-	if (link_of(from, to)->is_blocked || !responds(to) || peer->is_guest) {
+	if (!network_can_dial(from, to) || !responds(to) || peer->is_guest) {
 		back_off(d);
 	} else if (!admission_accepts(peer, from)) {
 		post(to, from, NET_CONTROL, REFUSAL, (struct bytes){0});
@@ -362,9 +386,14 @@ static void maintain(struct net *net, const struct host *from)
 
 static void tick(struct net *net)
 {
-	EACH_HOST (from)
+	EACH_HOST (from) {
 		maintain(net, from);
-	net->wants_clocks = false;
+		/* The request for sentry lists also returns addresses. */
+		if (net->wants_addresses &&
+		    network_is_connected(from, net->host))
+			admission_greet(net, network_of(from));
+	}
+	net->wants_clocks = net->wants_addresses = false;
 	if (net->book.changed &&
 	    (net->book.is_urgent || sim.now >= net->save_due)) {
 		net->save_due = sim.now + SAVE_INTERVAL;

@@ -28,6 +28,12 @@ void network_isolate(const struct host *h);
 /* Delay the messages in one direction until the time `until`. */
 void network_stall(const struct host *from, const struct host *to,
 		   uint64_t until);
+/* Nobody can dial a host with a closed port, as behind a firewall or NAT. The
+ * host still dials out. Connections that it could not have made end. */
+void network_close_port(const struct host *h);
+void network_open_port(const struct host *h);
+bool network_can_dial(const struct host *from, const struct host *to);
+/* End all blocks, and open all ports. */
 void network_heal(void);
 /* End the host's connections. Peers notice a silent end only by a timeout. */
 void network_unplug(const struct host *h, bool is_silent);
@@ -51,6 +57,7 @@ struct net {
 	struct packet *inbox; /* in order of arrival */
 	uint64_t height, first;
 	bool wants_clocks;
+	bool wants_addresses; /* it has admitted a further validator */
 	struct peer peers[NODES];
 
 	struct book book;

@@ -142,6 +142,7 @@ static void elect_validators(void)
 	const unsigned extra = world.founders >> FOUNDERS << FOUNDERS;
 	const unsigned removed = extra & (unsigned)sim_below(1U << NODES);
 
+	growth_close_ports_sometimes();
 	growth_elect(removed);
 	if (sim_one_in(4)) {
 		task_sleep(2 * SECOND + sim_below(6 * SECOND));

@@ -21,6 +21,8 @@ DIRECTED_TEST(a_refusal_by_a_ledger_rule_costs_no_penalty)
 
 	plan();
 	start();
+	EXPECT(AWAIT(net_peer_is_up(network_of(observer), host_key(hosts)),
+		     MINUTE));
 	own_guardian.guardians = (struct payload_guardians){
 		{secret_key_public(world.probe_key), 1}, 1};
 	s = clients_send(observer, world.probe_key, &own_guardian,

@@ -470,6 +470,7 @@ UNIT_NODE = \
 	tests/unit/node/test_forecast.c \
 	tests/unit/node/test_forward.c \
 	tests/unit/node/test_health.c \
+	tests/unit/node/test_link_graph.c \
 	tests/unit/node/test_late_votes.c \
 	tests/unit/node/test_missed_blocks.c \
 	tests/unit/node/test_monitor.c \

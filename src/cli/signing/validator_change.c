@@ -66,8 +66,9 @@ static const char *wait_of(const json_t *o)
 
 	if (strcmp(wait, "joining") == 0)
 		return "a new validator joins when its node declares itself "
-		       "ready, which it does automatically once it is voted in "
-		       "and in sync";
+		       "ready, which it does automatically once it is voted "
+		       "in, "
+		       "in sync and connected to the other validators";
 	return wait[0] ? "the change would wait until more of the remaining "
 			 "validators are online"
 		       : NULL;
@@ -122,12 +123,12 @@ void validator_change_show(FILE *out, const json_t *o)
 const char *validator_change_wait_text(const char *wait)
 {
 	if (strcmp(wait, "joining") == 0)
-		return "a new validator to start, sync and declare itself "
-		       "ready; see validators --pending";
+		return "a new validator to start, sync and reach the other "
+		       "validators; see validators --pending and doctor";
 	if (strcmp(wait, "chain") == 0)
 		return "signatures for the main chain (at most 10 minutes)";
 	return "enough validators to be online for the new validator set to "
-	       "make progress";
+	       "make progress; doctor names missing links";
 }
 
 /* Print why the change has not taken effect, if it has not. */

@@ -2,7 +2,11 @@
 
 #include "base/protocol.h"
 #include "governance/internal.h"
+#include "governance/proposals/contents.h"
 #include "governance/proposals/execute.h"
+#include "governance/query/index.h"
+
+#define NOMINATING_PROPOSALS_MAX 64u
 
 void change_preview_plan(struct validator_plan *out, const struct governance *g,
 			 const struct action_list *actions)
@@ -166,4 +170,42 @@ bool governance_change_result(const struct governance *g,
 			      !governance_next_validators(g)))
 		out->wait = governance_validators_wait(g);
 	return named > 0;
+}
+
+static size_t add_nominees(struct public_key out[LIMIT_VALIDATORS],
+			   size_t count, const struct entry *e)
+{
+	struct action room[ACTIONS_MAX];
+	struct action_list actions;
+
+	if (!e->actions)
+		return count;
+	contents_unpack(&actions, room, e->actions, e->actions_size);
+	for (uint32_t i = 0; i < actions.count && count < LIMIT_VALIDATORS;
+	     i++) {
+		const struct action *a = &actions.list[i];
+
+		if (a->kind == ACTION_VALIDATORS && a->validators.weight > 0)
+			out[count++] = a->validators.key;
+	}
+	return count;
+}
+
+size_t governance_validator_nominees(const struct governance *g,
+				     struct public_key out[LIMIT_VALIDATORS])
+{
+	const struct index_query open = {
+		.states = 1u << STATE_SUBMITTED | 1u << STATE_VOTING |
+			  1u << STATE_DECRYPTING | 1u << STATE_QUEUED,
+		.types = 1u << TYPE_CONSTITUTIONAL,
+	};
+	struct index_place place = {0, 0};
+	struct index_walk walk;
+	size_t count = 0;
+
+	index_begin(&walk, governance_index(g), &open, &place);
+	for (unsigned i = 0;
+	     i < NOMINATING_PROPOSALS_MAX && index_next(&walk, &place); i++)
+		count = add_nominees(out, count, entry_of(g, place.number));
+	return count;
 }

@@ -58,4 +58,9 @@ bool governance_change_result(const struct governance *g,
 /* So many of those who are to be may fail. */
 uint32_t validator_plan_spare(const struct validator_plan *plan);
 
+/* List the keys to which the latest 64 open constitutional proposals would give
+ * weight, and return their number. A key can appear more than once. */
+size_t governance_validator_nominees(const struct governance *g,
+				     struct public_key out[LIMIT_VALIDATORS]);
+
 #endif

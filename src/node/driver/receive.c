@@ -21,6 +21,7 @@
 #include "node/mempool/seal.h"
 #include "node/monitor/hooks.h"
 #include "node/monitor/peer_reports.h"
+#include "node/peers/link_reports.h"
 #include "node/sync/closed_ballots.h"
 #include "node/sync/serve.h"
 #include "node/sync/snapshots.h"
@@ -530,6 +531,9 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 	if (n->stopping)
 		return;
 	switch (kind) {
+	case WIRE_LINKS:
+		link_reports_on_message(n, peer, body);
+		break;
 	case WIRE_TIP:
 		on_tip(n, peer, body);
 		break;
@@ -613,6 +617,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 	peer_reports_on_peer_up(n, peer);
 	sync_on_peer_up(n);
 	epoch_on_peer_up(n);
+	link_reports_on_peer_up(n, peer);
 	proof_exchange_on_peer_up(n, peer);
 	sync_tell_peer(n, peer);
 	evidence_tell(n, peer);
@@ -632,6 +637,7 @@ void receive_peer_down(void *context, const struct public_key *peer)
 {
 	backend_publish_peer(context, peer, false);
 	peer_reports_on_peer_down(context, peer);
+	link_reports_on_peer_down(context, peer);
 	sync_on_peer_down(context, peer);
 	tx_relay_on_peer_down(context, peer);
 	node_update_work(context);

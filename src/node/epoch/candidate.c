@@ -1,6 +1,7 @@
 /* Automatic declarations (SPEC governance 16.6). An elected node declares that
- * it is ready until it joins the validator set. A validator declares which
- * protocol version its release supports. */
+ * it is ready until it joins the validator set, if its links permit that
+ * (seating.h). A validator declares which protocol version its release
+ * supports. */
 #include "node/state.h"
 
 #include "node/epoch/candidate.h"
@@ -180,10 +181,11 @@ void candidate_look(struct node *n)
 	struct payload p = {.kind = PAYLOAD_DECLARE};
 	char host[ADDRESS_HOST_BYTES];
 	bool wanted = is_wanted(n);
+	const bool is_linked = seating_may_declare(n);
 
 	tell_addresses(n);
 	note_hindrance(n, wanted);
-	if (!n->signlog || !has_reason_to_declare(n, wanted) ||
+	if (!n->signlog || !is_linked || !has_reason_to_declare(n, wanted) ||
 	    !sync_is_current(n) ||
 	    !governance_last_checkpoint(ledger_governance(n->ledger),
 					&p.declare.height,

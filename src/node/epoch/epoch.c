@@ -273,6 +273,16 @@ static bool is_reachable(const struct node *n, const struct public_key *key)
 		monitor_presence(n, (uint32_t)voter) == PRESENCE_ONLINE);
 }
 
+/* Only a next set with a new validator waits for links. Observers receive no
+ * link reports. */
+static bool lacks_links(const struct node *n, const struct validator_set *s)
+{
+	return s == governance_validators(ledger_governance(n->ledger),
+					  n->voters.epoch + 1) &&
+	       node_is_validator(n) && seating_newcomers(n, s) > 0 &&
+	       !seating_is_linked(n, s);
+}
+
 bool epoch_can_begin(const struct node *n, const struct validator_set *s)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -286,7 +296,8 @@ bool epoch_can_begin(const struct node *n, const struct validator_set *s)
 		    (public_key_equal(key, own) || is_reachable(n, key)))
 			up += s->list[i].weight;
 	}
-	return s->count > 0 && up >= validator_set_quorum(s);
+	return s->count > 0 && up >= validator_set_quorum(s) &&
+	       !lacks_links(n, s);
 }
 
 bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change)
@@ -311,6 +322,8 @@ const char *epoch_waits_for(const struct node *n)
 	const struct validator_set *next =
 		governance_validators(g, n->voters.epoch + 1);
 
+	if (next && lacks_links(n, next))
+		return "more validators to come online and reach each other";
 	if (next && !epoch_can_begin(n, next))
 		return UP;
 	switch (governance_validators_wait(g)) {

@@ -103,12 +103,14 @@ enum epoch_verdict epoch_judge(const struct node *n,
 			       const struct block_header *h);
 
 /* True if validators with more than two thirds of the set's weight,
- * counting this node, are connected and support the set's protocol version. */
+ * counting this node, are connected and support the set's protocol version.
+ * In the ledger's next set, they must also reach each other if it adds a
+ * validator. */
 bool epoch_can_begin(const struct node *n, const struct validator_set *set);
 /* True if a block with this time may name the next set and that set is able to
  * start. The second condition is the leader's precaution: if the new validators
- * are offline, the current set continues. Stores the set's hash in `set_change`
- * unless that is NULL. */
+ * are offline or do not reach each other, the current set continues. Stores the
+ * set's hash in `set_change` unless that is NULL. */
 bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change);
 /* Describe what a pending validator set change is waiting for, or return
  * NULL. */

@@ -12,7 +12,7 @@ static const struct {
 	[ABSENCE_SYNCING] = {"syncing", "is syncing"},
 	[ABSENCE_NO_SIGN_LOG] = {"no-sign-log", "has no sign log"},
 	[ABSENCE_RECALLING] = {"recalling",
-			       "is recovering its signing history"},
+			       "awaits responses from other validators"},
 	[ABSENCE_SIGN_LOG_OLD] = {"sign-log-old", "is rebuilding its sign log"},
 	[ABSENCE_SIGN_LOG_AHEAD] = {"sign-log-ahead",
 				    "has a sign log ahead of its data"},

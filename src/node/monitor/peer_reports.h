@@ -1,6 +1,6 @@
 /* Status reports (SPEC wire 5.9): each node's own state and its view of the
- * validators, exchanged with all peers. They feed the health model only, and
- * never affect consensus or block sync. */
+ * validators, exchanged with all peers. They feed the health model, and show
+ * link_reports.h which peers respond. They never affect votes or block sync. */
 #ifndef BCAI_NODE_MONITOR_PEER_REPORTS_H
 #define BCAI_NODE_MONITOR_PEER_REPORTS_H
 

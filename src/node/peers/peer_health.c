@@ -80,13 +80,15 @@ static bool check_identity(const struct node *n, struct admin_check *out)
 	return true;
 }
 
-/* An observer works without incoming connections. */
+/* An observer works without incoming connections, so it only gets a warning. */
 static bool check_address(const struct node *n, struct admin_check *out)
 {
 	struct err_text why;
 
-	return net_is_undiallable(n->net, &why) &&
-	       row(out, !net_needs_address(n->net), "%s", why.text);
+	if (!net_is_undiallable(n->net, &why))
+		return false;
+	out->is_warning = !net_needs_address(n->net);
+	return row(out, out->is_warning, "%s", why.text);
 }
 
 static bool check_history(const struct node *n, struct admin_check *out)
@@ -245,6 +247,7 @@ static const struct {
 	{"history", check_history, true},    {"banned", check_banned, true},
 	{"bans", check_bans, true},	     {"relay", check_relay, false},
 	{"sentries", check_sentries, false}, {"privacy", check_privacy, true},
+	{"links", link_health_check, true},
 };
 
 size_t peer_health(const struct node *n,

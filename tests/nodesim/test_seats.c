@@ -1,0 +1,279 @@
+/* Directed tests of the links that a new validator needs. SPEC governance
+ * 16.12. */
+#include "tests/nodesim/bridge.h"
+#include "tests/nodesim/directed.h"
+#include "tests/nodesim/growth.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define LINK_ENTRY_BYTES 16U
+/* Less than the time after which a blocked set lapses. */
+#define PROMPTLY (30 * SECOND)
+
+static void give_account(const struct host *h)
+{
+	struct genesis *g = &world.genesis;
+
+	for (uint32_t i = 0; i < g->account_count; i++) {
+		if (public_key_equal(&g->accounts[i].key, host_key(h)))
+			return;
+	}
+	MUST(genesis_add_account(g, host_key(h), g->accounts[0].stake, 0, "",
+				 NULL));
+}
+
+static void plan_growth(uint32_t protocol, unsigned founders)
+{
+	plan_with(protocol, founders);
+	growth_plan();
+	world_set("constitutional.delay_ms", 0);
+	world_set("constitutional.voting_ms", 10000);
+	world_set("constitutional.timelock_ms", 0);
+	world_make_private();
+	/* A declaration before the election needs an account. */
+	EACH_NODE (h)
+		give_account(h);
+}
+
+/* The hosts from `first_closed` on have closed ports. */
+static void start_growth(unsigned first_closed)
+{
+	for (unsigned i = first_closed; i < NODES; i++)
+		network_close_port(&hosts[i]);
+	world_found();
+	growth_join(hosts);
+	EXPECT(liveness_check_finality());
+}
+
+static struct action weight_of(unsigned host, uint64_t weight)
+{
+	return (struct action){.kind = ACTION_VALIDATORS,
+			       .validators = {*host_key(&hosts[host]), weight}};
+}
+
+static void expect_set(uint32_t count)
+{
+	task_sleep(PROMPTLY);
+	EXPECT(oracle.validators.count == count);
+	EXPECT(liveness_check_finality());
+}
+
+static bool links_row_has(struct host *h, const char *text)
+{
+	const struct admin_check row = reports_health_row(h, "links");
+
+	sim_log("links of %s: %s", h->name, row.text);
+	return row.is_warning && strstr(row.text, text);
+}
+
+/* As `validator declare` does, or a node that ignores its links. */
+static void declare(const struct host *h)
+{
+	struct payload p = {.kind = PAYLOAD_DECLARE,
+			    .declare = {.protocol = PROTOCOL_VERSION,
+					.host = {(const uint8_t *)"", 0}}};
+
+	EXPECT(AWAIT(oracle.checkpoint_height, 2 * MINUTE));
+	EXPECT(governance_last_checkpoint(
+		ledger_governance(host_enter(hosts)->ledger), &p.declare.height,
+		&p.declare.checkpoint));
+
+	const struct submission *s =
+		clients_send_entered(h->key, &p, ADMIN_WAIT_FINALIZED, HOUR);
+
+	host_leave();
+	EXPECT(AWAIT(s->answered, MINUTE) && !s->error && !s->code);
+}
+
+static void check_closed_ports(uint32_t protocol)
+{
+	plan_growth(protocol, 1);
+	start_growth(1);
+	growth_elect(0);
+	task_sleep(7 * SECOND);
+	for (unsigned i = 0; i < FOUNDERS; i++)
+		EXPECT(links_row_has(&hosts[i], "validators cannot connect"));
+	task_sleep(11 * MINUTE);
+	expect_set(1);
+	EXPECT(!oracle.has_next_validators);
+	for (unsigned i = 0; i < FOUNDERS; i++)
+		EXPECT(links_row_has(&hosts[i], "no link between"));
+	network_heal();
+	expect_set(4);
+}
+
+DIRECTED_TEST(seats_wait_until_ports_open)
+{
+	check_closed_ports(PROTOCOL_VERSION);
+}
+
+DIRECTED_TEST(seats_wait_under_an_old_protocol)
+{
+	check_closed_ports(8);
+}
+
+/* The last set works, but the founder and the two closed hosts would halt. */
+DIRECTED_TEST(seats_avoid_an_unlinked_intermediate_set)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	hosts[1].runs_as_observer = true;
+	start_growth(2);
+	growth_elect(0);
+	task_sleep(PROMPTLY);
+	expect_set(2);
+	EXPECT(!oracle.has_next_validators);
+	hosts[1].runs_as_observer = false;
+	restart(&hosts[1]);
+	expect_set(4);
+}
+
+DIRECTED_TEST(seats_do_not_wait_for_offline_nodes)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	start_growth(NODES);
+	host_kill(&hosts[2]);
+	host_kill(&hosts[3]);
+	growth_elect(0);
+	expect_set(2);
+}
+
+DIRECTED_TEST(seats_stay_empty_across_a_restart_of_the_founder)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	start_growth(1);
+	growth_elect(0);
+	expect_set(1);
+	network_isolate(&hosts[2]);
+	network_isolate(&hosts[3]);
+	restart(hosts);
+	task_sleep(NET_REDIAL_MAX_MS * MS);
+	network_heal();
+	for (unsigned i = 1; i < NODES; i++)
+		network_close_port(&hosts[i]);
+	expect_set(1);
+}
+
+DIRECTED_TEST(seats_delay_no_removal_or_upgrade)
+{
+	plan_growth(PROTOCOL_VERSION - 1, FOUNDERS);
+	world_set("technical.quorum_bp", 1);
+	start_growth(FOUNDERS);
+	for (unsigned i = 1; i < FOUNDERS; i++)
+		network_block(&hosts[i], &hosts[4]);
+
+	const struct action actions[] = {weight_of(4, 1), weight_of(3, 0)};
+	const struct action upgrade = {
+		.kind = ACTION_UPGRADE,
+		.upgrade = {PROTOCOL_VERSION, {{1}}, oracle.height + 60}};
+
+	growth_pass(TYPE_CONSTITUTIONAL, actions, 2);
+	EXPECT(AWAIT(oracle.validators.count == 3, 11 * SECOND));
+	growth_pass(TYPE_TECHNICAL, &upgrade, 1);
+	finalise(hosts, 60);
+	EXPECT(oracle.protocol == PROTOCOL_VERSION);
+	EXPECT(!oracle_is_validator(&hosts[4]));
+}
+
+/* The links close between the declarations and the execution. */
+static void create_unlinked_set(void)
+{
+	EXPECT(AWAIT(oracle.checkpoint_height, 2 * MINUTE));
+	growth_elect(0);
+	for (unsigned i = 1; i < FOUNDERS; i++) {
+		declare(&hosts[i]);
+		network_close_port(&hosts[i]);
+	}
+	expect_set(1);
+	EXPECT(oracle.has_next_validators);
+}
+
+DIRECTED_TEST(seats_wait_for_links_that_closed_after_the_declarations)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	world_set("consensus.heartbeat_ms", 0);
+	start_growth(NODES);
+	create_unlinked_set();
+	network_heal();
+	expect_set(4);
+}
+
+DIRECTED_TEST(seats_without_links_cause_no_rotation)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	bridge_plan();
+	start_growth(1);
+	EXPECT(bridge_open(2 * MINUTE));
+	growth_elect(0);
+	expect_set(1);
+	declare(&hosts[1]);
+	expect_set(2);
+	declare(&hosts[2]);
+	expect_set(2);
+	EXPECT(oracle.has_next_validators);
+	/* A set with rotations would never lapse. */
+	EXPECT(AWAIT(!oracle.has_next_validators, 11 * MINUTE));
+	EXPECT(oracle.validators.count == 2 && evm_latest()->epoch == 2);
+	network_heal();
+	growth_await_validators();
+	bridge_settle();
+	EXPECT(evm_latest()->epoch > 2);
+}
+
+static bool drops_reports(const struct host *from, const struct host *to,
+			  uint8_t kind)
+{
+	return from == &hosts[1] && kind == WIRE_LINKS;
+}
+
+static int compare_entries(const void *a, const void *b)
+{
+	return memcmp(a, b, LINK_ENTRY_BYTES);
+}
+
+/* From now on, host 1 claims links to the first `count` hosts. */
+static void lie(size_t count)
+{
+	uint8_t entries[NODES][LINK_ENTRY_BYTES] = {0};
+
+	for (size_t i = 0; i < count; i++)
+		memcpy(entries[i], host_key(&hosts[i])->b,
+		       LINK_ENTRY_BYTES - 1);
+	qsort(entries, count, LINK_ENTRY_BYTES, compare_entries);
+	for (unsigned i = 0; i < NODES; i++)
+		network_send(network_of(&hosts[1]), i, NET_CONTROL, WIRE_LINKS,
+			     (struct bytes){(const uint8_t *)entries,
+					    count * LINK_ENTRY_BYTES});
+	network.drops = drops_reports;
+}
+
+DIRECTED_TEST(seats_ignore_links_that_a_candidate_invents)
+{
+	plan_growth(PROTOCOL_VERSION, 1);
+	start_growth(1);
+	lie(NODES);
+	create_unlinked_set();
+}
+
+DIRECTED_TEST(seats_are_taken_although_a_validator_denies_its_links)
+{
+	plan_growth(PROTOCOL_VERSION, FOUNDERS);
+	start_growth(FOUNDERS);
+	lie(0);
+
+	const struct action action = weight_of(4, 1);
+
+	growth_pass(TYPE_CONSTITUTIONAL, &action, 1);
+	expect_set(5);
+}
+
+DIRECTED_TEST(seats_that_lose_their_link_are_named)
+{
+	plan_with(PROTOCOL_VERSION, 3);
+	start();
+	network_block(&hosts[1], &hosts[2]);
+	restart(&hosts[2]);
+	task_sleep(PROMPTLY);
+	EXPECT(links_row_has(hosts, "no quorum is fully connected"));
+	EXPECT(!strstr(reports_health_row(hosts, "quorum").text, "recovering"));
+}
