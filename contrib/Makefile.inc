@@ -35,6 +35,7 @@ EXTRA_DIST += contrib/config.yaml \
 	contrib/debian/install \
 	contrib/debian/postinst \
 	contrib/debian/postrm \
+	contrib/debian/preinst \
 	contrib/debian/prerm \
 	contrib/debian/rules \
 	contrib/debian/source/format \

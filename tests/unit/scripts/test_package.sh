@@ -30,6 +30,11 @@ for program in adduser chown; do
 	chmod +x "$work/bin/$program"
 done
 
+# Only the node and its backups are enabled.
+printf '#!/bin/sh\necho "$*" | grep -qE "govd|backup"\n' >"$work/bin/systemctl"
+printf '#!/bin/sh\necho "$*" >>"%s"\n' "$work/started" >"$work/bin/deb-systemd-invoke"
+chmod +x "$work/bin/"*
+
 holds() {
 	number=$((number + 1))
 	rm -rf "$DPKG_ROOT"
@@ -101,7 +106,22 @@ purge_no() {
 		has_keys
 		grep "stay in /var/lib/bcai-gov" "$work/said"
 	done
-	[ ! -e "$etc" ]
+	run 0 postinst configure
+	grep -x "keep: 90d" "$etc/config.yaml"
+	[ -L "$data/config.yaml" ]
+}
+
+reinstall() {
+	mkdir -p "$DPKG_ROOT/run/systemd/system"
+	run 0 preinst install
+	a_node
+	run 0 preinst upgrade 1 2
+	run 0 postinst configure 1
+	[ ! -e "$work/started" ]
+	run 0 preinst install 2 2
+	run 0 postinst configure 2
+	run 0 postinst configure 2
+	[ "$(xargs <"$work/started")" = "start bcai-govd.service start bcai-gov-backup.timer" ]
 }
 
 purge_yes() {
@@ -152,7 +172,8 @@ lists() {
 holds "an installation links the data directory to /etc" fresh
 holds "a node that was set up manually keeps its configuration" by_hand
 holds "an upgrade and a removal keep the keys and the configuration" upgrade_and_remove
-holds "an unconfirmed purge keeps the keys and prints their location" purge_no
+holds "an unconfirmed purge keeps the keys and the configuration" purge_no
+holds "only a reinstallation starts the enabled units" reinstall
 holds "a confirmed purge deletes the data directory but no foreign files" purge_yes
 holds "a purge deletes nothing before it prompts" purge_broken_off
 holds "a purge does not prompt if no node was set up" purge_unused
