@@ -26,9 +26,10 @@
 # should have all blocks since the genesis and keep them; see "join --full".
 #keep: all
 
-# Command that copies each backup, $1, to another machine; see
+# Commands that copy each backup, $1, elsewhere, and list the copies; see
 # operations/backup.md in the documentation.
 #backup_copy: rclone --config site-files/rclone.conf copy "$1" offsite:club
+#backup_list: rclone --config site-files/rclone.conf lsf offsite:club
 
 # Members of this group may operate the node. If it is not set, they have
 # read-only access.

@@ -9,6 +9,7 @@
 #include "backup/secrets.h"
 #include "base/log.h"
 #include "config/config_file.h"
+#include "config/privacy.h"
 #include "db/join_stage.h"
 #include "db/snapshot_file.h"
 
@@ -396,6 +397,21 @@ static enum err add(const char *stage, const char *dir, const char *name,
 		       : ERR_OK;
 }
 
+/* The directory may keep a configuration that lacks the backup's settings. */
+static enum err keep_private(const char *stage, const char *dir,
+			     struct err_text *text)
+{
+	struct config_set *set = config_new();
+	char path[FILE_PATH_BYTES];
+	struct err_text unused;
+	enum err e = file_path(path, stage, BACKUP_CONFIG_NAME);
+
+	if (!e && !config_load_file(set, path, &unused))
+		e = privacy_record(config_get(set), dir, text);
+	config_free(&set);
+	return e;
+}
+
 static enum err add_config(const char *stage, const char *dir,
 			   struct err_text *text)
 {
@@ -470,6 +486,8 @@ static enum err finish(const char *dir, struct err_text *text)
 		e = join_end(dir, text);
 	if (!e)
 		e = add_keys(stage, dir, text);
+	if (!e)
+		e = keep_private(stage, dir, text);
 	if (!e)
 		e = add_config(stage, dir, text);
 	if (!e)

@@ -10,6 +10,7 @@ libconfig_a_SOURCES = \
 	src/config/listen_check.c src/config/listen_check.h \
 	src/config/path_check.c src/config/path_check.h \
 	src/config/preflight.c src/config/preflight.h \
+	src/config/privacy.c src/config/privacy.h \
 	src/config/version.c src/config/version.h
 libconfig_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 

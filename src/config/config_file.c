@@ -73,16 +73,23 @@ static bool has_only_comments(const char *yaml)
 	return *at == '\0';
 }
 
+bool config_file_is_blank(const char *path)
+{
+	char *yaml = NULL;
+	const bool is_blank = !text_read(&yaml, path, BLANK_BYTES_MAX, NULL) &&
+			      has_only_comments(yaml);
+
+	free(yaml);
+	return is_blank;
+}
+
 enum err config_file_fill(const char *path, struct bytes yaml,
 			  struct err_text *text)
 {
-	char target[FILE_PATH_BYTES], *old = NULL;
-	bool is_blank;
+	char target[FILE_PATH_BYTES];
 
 	config_file_target(target, path);
-	is_blank = strcmp(target, path) != 0 &&
-		   !text_read(&old, target, BLANK_BYTES_MAX, NULL) &&
-		   has_only_comments(old);
-	free(old);
-	return is_blank ? config_file_replace(path, yaml, text) : ERR_OK;
+	return strcmp(target, path) != 0 && config_file_is_blank(target)
+		       ? config_file_replace(path, yaml, text)
+		       : ERR_OK;
 }

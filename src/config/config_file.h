@@ -27,6 +27,8 @@ bool config_file_is_link(const char *path);
 enum err config_file_replace(const char *path, struct bytes yaml,
 			     struct err_text *text) MUST_USE;
 
+/* Whether the file exists and contains only comments. */
+bool config_file_is_blank(const char *path);
 /* Replace a linked file that contains only comments, as the package installs
  * it. Any other file is left unchanged, without an error. Fails like
  * file_replace(). */

@@ -12,6 +12,7 @@
 #include "config/path_check.h"
 #include "config/config_peers.h"
 #include "config/preflight.h"
+#include "config/privacy.h"
 #include "config/version.h"
 #include "crypto/sign.h"
 #include "http/http.h"
@@ -203,6 +204,8 @@ static enum err load_config(struct config_set *set, struct arguments *a,
 		e = apply_flags(set, a, text);
 	if (e == ERR_OK)
 		e = config_check(set, text);
+	if (e == ERR_OK)
+		e = privacy_apply(set, config_get(set)->data_dir, text);
 	if (e == ERR_OK)
 		e = path_check_distinct(config_get(set), text);
 	if (e == ERR_OK)

@@ -22,7 +22,7 @@ def make_certificate(folder, name):
     cert, key = (folder / f"{name}.{suffix}" for suffix in ("pem", "key"))
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
-         "-nodes", "-days", "90", "-subj", "/CN=localhost", "-addext",
+         "-nodes", "-days", "900", "-subj", "/CN=localhost", "-addext",
          "subjectAltName=DNS:localhost", "-out", cert, "-keyout", key],
         check=True, capture_output=True)
     return cert, key

@@ -279,7 +279,7 @@ def restore(system, passphrase):
     report = system.run(manual("backup", "bcai-gov setup") + " --yes --passphrase-file pass")
     assert "Roof" in report and "Salary" in report
     await_health(system)
-    assert "backup_copy succeeded" in str(system.gov("doctor"))
+    wait_until("the copy is verified", 120, lambda: "the destination lists" in str(system.gov("doctor")))
     system.run(f"curl -sf {URL}/site-logo | cmp - {LOGO}")
 
 
@@ -487,7 +487,7 @@ def change_the_host_name(system, providers):
 
 def test_server_upgrade(providers):
     """The previous release's site keeps its vote and gains the frequent backups. Its host
-    name can change, and a removal stops all its units."""
+    name can change, and it returns after a removal or a purge."""
     with providers.server("first", "previous") as system:
         system.gov(SETUP)
         system.gov(f"--data-dir {DATA} proposal submit --title Roof {AS_ANA}")
@@ -511,3 +511,9 @@ def test_server_upgrade(providers):
         change_the_host_name(system, providers)
         system.run("apt-get remove -y bcai-gov")
         assert system.run("systemctl list-units --no-legend --state=active 'bcai*'") == ""
+        install(system, "now")
+        await_health(system)
+        system.run("DEBIAN_FRONTEND=noninteractive apt-get purge -y bcai-gov")
+        install(system, "now")
+        assert "refuses strangers" in str(system.gov(f"setup {NEW_DOMAIN}"))
+        await_health(system)

@@ -76,6 +76,15 @@ static json_t *protocol_value(const struct admin_status *st)
 	return o;
 }
 
+static json_t *instance_value(void)
+{
+	static struct hash instance;
+
+	if (hash_is_zero(&instance))
+		random_bytes(instance.b, sizeof(instance.b));
+	return json_hash(&instance);
+}
+
 enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 {
 	struct admin_status st = {.version = ""};
@@ -110,6 +119,8 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	put_extra(o, &st);
 	json_put(o, "protocol", protocol_value(&st));
 	put_last_gap(call, o);
+	if (json_get_flag(call->params, "instance"))
+		json_put(o, "instance", instance_value());
 	call->result = o;
 	return ERR_OK;
 }

@@ -109,12 +109,19 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	 "transactions may be lost (authority.md 4.1)"},
 	{"restored_ms", "time or absent", UNIT_TIME,
 	 "The time of that restore"},
+	{"instance", "hash or absent", UNIT_ID,
+	 "Random value that distinguishes this process from a copy of the "
+	 "node; absent unless requested"},
 	FIELDS_END};
+
+static const struct rpc_param NODE_STATUS_PARAMS[] = {
+	{"instance", RPC_BOOL, false, "Include `instance` (default: false)"},
+	PARAMS_END};
 
 RPC_METHOD(NODE_STATUS, "node.status", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return the node's identity, role, sync status and protocol "
 		  "version.",
-	   .params = RPC_NO_PARAMS, .result = NODE_STATUS_RESULT,
+	   .params = NODE_STATUS_PARAMS, .result = NODE_STATUS_RESULT,
 	   .errors = RPC_NO_ERRORS, .redacted = true);
 
 static const struct rpc_field NODE_OVERVIEW_RESULT[] = {

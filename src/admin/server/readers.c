@@ -6,6 +6,7 @@
  * ahead of all later responses and events. */
 #include "admin/server/server.h"
 
+#include "admin/methods/gap_values.h"
 #include "admin/methods/values.h"
 #include "base/clock.h"
 #include "base/hex.h"
@@ -15,6 +16,8 @@
 #include "governance/proposals/actions.h"
 #include "ledger/ledger.h"
 #include "proto/codec_tx.h"
+
+#include <time.h>
 
 #include <stdlib.h>
 #include <string.h>
@@ -228,6 +231,29 @@ static json_t *appeal_value(const struct admin_server *s,
 		json_u64(governance_appeal_end_ms(governance_of(s), a)));
 }
 
+/* A restore may have lost the key's admission. Every key gets the same text, so
+ * that it discloses no membership. The web app reads the time from it. */
+static enum err refuse_unknown(struct rpc_call *call)
+{
+	const uint64_t notice_ms = UINT64_C(30) * 86400000;
+	json_auto_t *gap = json_object();
+	struct tm parts;
+	char from[32];
+	time_t seconds;
+
+	put_last_gap(call, gap);
+	seconds = (time_t)(json_get_number(gap, "lost_from_ms") / 1000);
+	if (json_object_size(gap) == 0 ||
+	    json_get_number(gap, "restored_ms") + notice_ms < clock_wall_ms() ||
+	    !gmtime_r(&seconds, &parts))
+		return ERR_NO_ACCESS;
+	strftime(from, sizeof(from), "%FT%TZ", &parts);
+	return err_set(&call->text, ERR_NO_ACCESS,
+		       "the server was restored to %s; if you joined or "
+		       "replaced your key after that, do so again",
+		       from);
+}
+
 /* Respond to a key without a grant. */
 static enum err refuse(struct rpc_call *call, const struct granted_key *k)
 {
@@ -244,7 +270,7 @@ static enum err refuse(struct rpc_call *call, const struct granted_key *k)
 	    ERR_NOT_READY)
 		return ERR_NOT_READY;
 	if (!a)
-		return ERR_NO_ACCESS;
+		return refuse_unknown(call);
 	return err_set(&call->text, ERR_NO_ACCESS,
 		       "act %u of the register ended its access; to dispute "
 		       "that, run `bcai-gov members appeal %u`",

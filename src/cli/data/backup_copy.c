@@ -1,10 +1,13 @@
 #include "cli/data/backup_copy.h"
 
 #include "backup/redact.h"
+#include "backup/rotated.h"
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/subprocess.h"
 #include "base/text.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_state.h"
 #include "cli/server/site.h"
 #include "crypto/passphrase.h"
 
@@ -20,18 +23,46 @@
 #define BYTES_PER_MS	 100u
 #define OUTPUT_BYTES_MAX (4u << 20)
 
-static void on_end(void *failure, const struct subprocess_end *end)
+struct outcome {
+	struct err_text *failure;
+	json_t *list; /* NULL: the output is not needed */
+};
+
+/* Other lines, such as warnings, are ignored. */
+static void parse_list(json_t *list, const struct subprocess_end *end)
 {
+	char *all = mem_copy(end->output, end->size + 1), *rest = all;
+
+	while (rest) {
+		char *size = text_trim(strsep(&rest, "\n"));
+		const char *name = basename(strsep(&size, ";"));
+		uint64_t bytes;
+
+		if (backup_has_rotated_name(name))
+			json_object_set_new(list, name,
+					    size && parse_u64(size, &bytes)
+						    ? json_u64(bytes)
+						    : json_null());
+	}
+	free(all);
+}
+
+static void on_end(void *context, const struct subprocess_end *end)
+{
+	const struct outcome *outcome = context;
 	char *output, *line;
 
-	if (end->exited && end->code == 0)
+	if (end->exited && end->code == 0) {
+		if (outcome->list)
+			parse_list(outcome->list, end);
 		return;
+	}
 	output = backup_redact_text(end->output);
 	make_harmless(output);
 	line = text_trim(output);
 	if (strchr(line, '\n'))
 		line = strrchr(line, '\n') + 1;
-	err_set(failure, ERR_CHECK_FAILED, "%s%s%s", end->how,
+	err_set(outcome->failure, ERR_CHECK_FAILED, "%s%s%s", end->how,
 		line[0] ? ": " : "", line);
 	free(output);
 }
@@ -47,7 +78,7 @@ static json_t *copies_of_series(json_t *state, uint64_t series_ms)
 }
 
 static enum err run(const struct cli *cli, const char *command,
-		    const char *path, const char *obsolete,
+		    const char *path, const char *obsolete, json_t *list,
 		    struct err_text *text)
 {
 	struct subprocess_order order = {
@@ -60,12 +91,13 @@ static enum err run(const struct cli *cli, const char *command,
 		.output_max = OUTPUT_BYTES_MAX};
 	struct subprocess *child = NULL;
 	struct ev_loop *loop;
-	struct stat st;
+	struct outcome outcome = {text, list};
+	struct stat st = {0};
 	enum err e = site_become_owner(cli->data_dir, text);
 
 	if (e)
 		return e;
-	if (stat(path, &st) != 0)
+	if (path[0] && stat(path, &st) != 0)
 		return file_fail(text, errno, "read", path);
 	order.environment = environ;
 	order.timeout_ms = cli->timeout_given ? cli->timeout_ms
@@ -73,16 +105,78 @@ static enum err run(const struct cli *cli, const char *command,
 								  BYTES_PER_MS;
 	text->text[0] = '\0';
 	loop = ev_default_loop(EVFLAG_AUTO);
-	e = subprocess_start(&child, loop, &order, on_end, text, text);
+	e = subprocess_start(&child, loop, &order, on_end, &outcome, text);
 	while (child)
 		ev_run(loop, EVRUN_ONCE);
 	ev_loop_destroy(loop);
 	return !e && text->text[0] ? ERR_CHECK_FAILED : e;
 }
 
+enum err backup_copy_list(const struct cli *cli, const struct config *config,
+			  json_t **out, struct err_text *text)
+{
+	*out = json_object();
+	return run(cli, config->backup_list, "", "", *out, text);
+}
+
+static bool is_own(const json_t *state, const char *name)
+{
+	const char *key;
+	json_t *copy;
+
+	json_object_foreach (json_object_get(state, "copies"), key, copy) {
+		if (json_is_string(copy) &&
+		    strcmp(json_string_value(copy), name) == 0)
+			return true;
+	}
+	return strcmp(name, basename(json_get_text(state, "file"))) == 0;
+}
+
+/* A name begins with the network, and sorts by time. */
+const char *backup_copy_find_later(const json_t *state, json_t *list)
+{
+	const json_t *copies = json_object_get(state, "copies");
+	const char *known = json_get_text(copies, "known"),
+		   *later = json_get_text(copies, "later"), *found = NULL,
+		   *name;
+	json_t *size;
+
+	if (json_object_get(list, later))
+		return later;
+	json_object_foreach (list, name, size) {
+		if (known[0] &&
+		    strncmp(name, known, strcspn(known, "-")) == 0 &&
+		    strcmp(name, found ? found : known) > 0 &&
+		    !is_own(state, name))
+			found = name;
+	}
+	return found;
+}
+
+/* The next upload would hide the evidence, so it is recorded first. A failed
+ * upload may leave a copy, so its name becomes known beforehand. */
+static void record_later(const struct cli *cli, const struct config *config,
+			 json_t *state)
+{
+	json_t *copies = json_object_get(state, "copies");
+	json_auto_t *list = NULL;
+	struct err_text text;
+	const char *later;
+
+	if (!config->backup_list[0] ||
+	    backup_copy_list(cli, config, &list, &text))
+		return;
+	later = backup_copy_find_later(state, list);
+	json_put(copies, "later", json_cstring(later ? later : ""));
+	json_put(copies, "known",
+		 json_cstring(basename(json_get_text(state, "file"))));
+	if (backup_state_save(state, cli->data_dir, &text))
+		cli_note(cli, "warning: %s", text.text);
+}
+
 /* Names never repeat, and only a recorded copy becomes obsolete. A snapshot of
  * the whole machine has no record of later copies, so it cannot remove them. */
-enum err backup_copy_run(const struct cli *cli, const char *command,
+enum err backup_copy_run(const struct cli *cli, const struct config *config,
 			 json_t *state, uint64_t series_ms,
 			 struct err_text *text)
 {
@@ -94,11 +188,14 @@ enum err backup_copy_run(const struct cli *cli, const char *command,
 	char day[4];
 
 	strftime(day, sizeof(day), "%d", gmtime_r(&now, &parts));
+	record_later(cli, config, state);
 
-	const enum err e =
-		run(cli, command, path, json_get_text(copies, day), text);
+	const enum err e = run(cli, config->backup_copy, path,
+			       json_get_text(copies, day), NULL, text);
 
-	if (!e)
-		json_object_set_new(copies, day, json_cstring(basename(path)));
-	return e;
+	if (e)
+		return e;
+	json_object_set_new(copies, day, json_cstring(basename(path)));
+	json_put(copies, "known", json_cstring(basename(path)));
+	return ERR_OK;
 }

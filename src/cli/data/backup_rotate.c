@@ -8,7 +8,9 @@
 #include "cli/data/backup_create.h"
 #include "cli/data/backup_state.h"
 #include "cli/data/backup_verify.h"
+#include "cli/server/public_url.h"
 #include "cli/server/site.h"
+#include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "storage/signlog.h"
@@ -332,17 +334,17 @@ static int write_if_due(struct rotation *r)
 
 /* Only a successful copy lengthens the pause, so that a broken destination does
  * not delay the local backups. */
-static bool copy(struct rotation *r, const char *command)
+static bool copy(struct rotation *r, const struct config *config)
 {
 	const uint64_t began_ms = clock_mono_ms();
 	const char *file = json_get_text(r->state, "file");
 	struct err_text text = {""};
 	enum err e;
 
-	if (!command[0] || !file[0] ||
+	if (!config->backup_copy[0] || !file[0] ||
 	    strcmp(file, json_get_text(r->state, "copied")) == 0)
 		return true;
-	e = backup_copy_run(r->cli, command, r->state,
+	e = backup_copy_run(r->cli, config, r->state,
 			    written_ms(r->cli->data_dir, "genesis.json"),
 			    &text);
 	if (e) {
@@ -371,6 +373,18 @@ static void mark_saved(struct rotation *r)
 	save_state(r);
 }
 
+/* The frequent timer thus ends the standby soon after DNS has moved. */
+static bool stays_in_standby(struct cli *cli)
+{
+	json_auto_t *findings = json_array();
+
+	if (standby_is_on(cli->data_dir)) {
+		admin_client_close(&cli->client);
+		public_url_check(cli, findings, 0);
+	}
+	return standby_is_on(cli->data_dir);
+}
+
 static bool copy_if_configured(struct rotation *r)
 {
 	const char *path = cli_option(r->cli, "config");
@@ -386,7 +400,9 @@ static bool copy_if_configured(struct rotation *r)
 		cli_note(r->cli,
 			 "warning: cannot read the setting backup_copy: %s",
 			 text.text);
-	else if (copy(r, config_get(set)->backup_copy))
+	else if (stays_in_standby(r->cli) && config_get(set)->backup_copy[0])
+		cli_note(r->cli, STANDBY_NOTE "; see bcai-gov doctor");
+	else if (copy(r, config_get(set)))
 		mark_saved(r);
 	else
 		is_good = false;

@@ -3,6 +3,7 @@
 #include "backup/secrets.h"
 #include "base/clock.h"
 #include "cli/core/retry.h"
+#include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 
@@ -150,14 +151,7 @@ json_t *backup_state_end(const struct history_end *end)
 enum err backup_state_save(const json_t *state, const char *data_dir,
 			   struct err_text *text)
 {
-	char path[FILE_PATH_BYTES], *data = json_dumps(state, 0);
-	enum err e = data ? file_path(path, data_dir, BACKUP_STATE_FILE)
-			  : ERR_NO_MEMORY;
-
-	if (!e)
-		e = file_replace(path, data, strlen(data), 0640, text);
-	free(data);
-	return e;
+	return site_write_record(data_dir, BACKUP_STATE_FILE, state, text);
 }
 
 void backup_state_chain_key(char out[EVM_ADDRESS_TEXT_BYTES],

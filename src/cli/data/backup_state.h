@@ -11,7 +11,9 @@
  * - saved: the same for the last backup that was copied, or needed no copy.
  * - started_ms, ended_ms, took_ms, error: the last attempt.
  * - copied, copy_error: the last file that was copied, and a later failure.
- * - copies: the name of the last copy for each day of the month. */
+ * - copies: the name of the last copy for each day of the month. Also
+ *   known, the name up to which copies are expected, and later, the last result
+ *   of backup_copy_find_later(). */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 

@@ -161,6 +161,10 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "Result of the last \"backup rotate\" and its copy"},
 	{"site-files/", "Further files for backups with keys, such as the "
 			"credentials of backup_copy"},
+	{"private", "Marker that makes http.access default to members, and "
+		    "strangers to refuse"},
+	{"standby.json", "Marker of a restored site that sends no mail and "
+			 "copies no backup yet"},
 	{"public-url.json", "URL that setup recorded, which doctor checks"},
 	{"peers.json", "Address book of peers"},
 	{"audit.log", "Hash-chained log of the changes requested through the "
@@ -331,7 +335,9 @@ static const struct doc_setting HTTP[] = {
 	{"http.access",
 	 "Audience of the site. With members, everything except the app's "
 	 "files "
-	 "and the probes needs a pass that is signed by a member's key",
+	 "and the probes needs a pass that is signed by a member's key. On a "
+	 "private site of setup, the default is members, and that of strangers "
+	 "is refuse",
 	 NULL},
 	{"http.readers",
 	 "List of further public keys that may read a members-only site, such "

@@ -4,6 +4,7 @@
 #include "cli/core/render.h"
 #include "cli/mail/service.h"
 #include "cli/server/site.h"
+#include "cli/server/standby.h"
 #include "config/alert_check.h"
 #include "monitor/rules.h"
 
@@ -193,7 +194,7 @@ enum err admin_alerts_send(struct cli *cli, const json_t *findings,
 		 unsaved;
 	bool checks_pass;
 
-	if (e || !a.settings.admin[0])
+	if (e || !a.settings.admin[0] || standby_is_on(cli->data_dir))
 		return e;
 	a.state = site_read_record(a.settings.dir, STATE_FILE);
 	a.names = json_object();

@@ -199,9 +199,8 @@ static void take_result(const struct mail_journal *j, const json_t *row)
 		settle(delivery, "failed", json_get_text(unsent, "reply"));
 	else
 		settle(delivery, "queued",
-		       json_get_text(has(unsent, "event", "deferred")
-					     ? unsent
-					     : j->failure,
+		       json_get_text(mail_journal_retry_ms(unsent) ? unsent
+								   : j->failure,
 				     "reply"));
 }
 

@@ -19,8 +19,9 @@ struct collector {
 	 * member can vote; otherwise NULL. */
 	json_t *votable;
 	uint64_t appeal, general_appeal; /* against that exclusion, or 0 */
-	/* For an invited person, who gets only reminders and meetings;
-	 * otherwise NULL. */
+	/* An invited person gets notices of a restore. With a usable link, the
+	 * person also gets reminders and meetings. */
+	bool is_invited;
 	const char *invitation_link;
 	json_t *opened; /* the start of each open vote, by number */
 	json_t *out;
@@ -82,6 +83,20 @@ static bool is_of_meeting(const struct atom_entry *entry)
 	return strcmp(entry->page, "meeting") == 0;
 }
 
+static bool is_restore(const struct atom_entry *entry)
+{
+	return strcmp(entry->kind, "site-restored") == 0;
+}
+
+static bool concerns_invited(const struct collector *c,
+			     const struct atom_entry *entry)
+{
+	return is_restore(entry) ||
+	       (c->invitation_link &&
+		(is_of_meeting(entry) || strcmp(entry->kind, "ending") == 0 ||
+		 strcmp(entry->kind, "restored") == 0));
+}
+
 static bool concerns_excluded(const struct collector *c,
 			      const struct atom_entry *entry)
 {
@@ -102,8 +117,7 @@ static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 {
 	if (c->votable && !concerns_excluded(c, entry))
 		return false;
-	if (c->invitation_link && !is_of_meeting(entry) &&
-	    strcmp(entry->kind, "ending") != 0)
+	if (c->is_invited && !concerns_invited(c, entry))
 		return false;
 	if (is_urgent && strstr(entry->kind, "-requested"))
 		return true;
@@ -192,9 +206,13 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	json_put(notice, "link",
 		 json_format("%s/#/%s/%" PRIu64, c->settings->url, entry->page,
 			     entry->number));
+	if (c->is_invited && is_restore(entry))
+		json_put(notice, "body",
+			 json_format("%s\n%s", entry->body,
+				     mail_phrases_of(c->words)->join_again));
 	if (c->invitation_link) {
 		json_put(notice, "link", json_cstring(c->invitation_link));
-		if (!is_of_meeting(entry))
+		if (!is_of_meeting(entry) && !is_restore(entry))
 			json_put(notice, "body",
 				 json_string(mail_phrases_of(c->words)
 						     ->join_to_vote));
@@ -226,6 +244,30 @@ static void add_invitation(const struct collector *c, const json_t *row,
 	json_object_set(notice, "id", json_object_get(row, "entry"));
 	json_object_set(notice, "link", json_object_get(row, "link"));
 	json_put_flag(notice, "undelayed", true);
+	json_push(c->out, notice);
+}
+
+/* A message takes all waiting notices with it, so this notice leaves no later
+ * than the first link to the new name. */
+static void add_move(const struct collector *c)
+{
+	const struct mail_phrases *p = mail_phrases_of(c->words);
+	const struct mail_settings *s = c->settings;
+	const struct atom_entry entry = {.headline = p->moved,
+					 .title = s->name,
+					 .body = "",
+					 .time_ms = s->moved_ms};
+	json_t *notice;
+
+	if (s->moved_ms < c->since_ms || strcmp(s->former_url, s->url) == 0)
+		return;
+	notice = new_notice(&entry);
+	json_put(notice, "id",
+		 json_format("site:%" PRIu64 ":moved", s->moved_ms));
+	json_put(notice, "body",
+		 json_format("%s\n%s/#/me/code\n%s", p->fetch_code,
+			     s->former_url, p->enter_code));
+	json_put(notice, "link", json_format("%s/#/me", s->url));
 	json_push(c->out, notice);
 }
 
@@ -375,17 +417,24 @@ enum err mail_notices(struct mail_node *node,
 	c.since_ms =
 		later(later(since_ms, json_get_number(member, "joined_ms")),
 		      clock_span_ms(NOTICE_AGE_MAX_MS, c.now_ms));
+	/* The invitation may have expired since a joining that a restore lost.
+	 */
+	c.is_invited = has(member, "state", "invited") ||
+		       (has(member, "state", "expired") &&
+			json_get_number(member, "expires_ms") > c.since_ms);
 	if (has(member, "state", "invited") && json_object_get(row, "link") &&
 	    json_get_number(member, "expires_ms") > c.now_ms) {
 		add_invitation(&c, row, member);
 		c.invitation_link = json_get_text(row, "link");
-		return add_news(&c, member);
 	}
+	if (c.is_invited)
+		return add_news(&c, member);
 	if (has(member, "state", "excluded"))
 		return add_excluded(&c, member);
 	if (!has(member, "state", "member"))
 		return ERR_OK;
 	json_array_foreach (json_object_get(member, "acts"), i, act)
 		add_exclusion(&c, act);
+	add_move(&c);
 	return add_news(&c, member);
 }

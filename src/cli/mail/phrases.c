@@ -25,6 +25,14 @@ static const struct mail_phrases LANGUAGES[] = {
 				 "takes effect on ",
 		.excluded = "You have been excluded",
 		.appeal_until = "You can appeal in the app until ",
+		.join_again =
+			"If you joined in that period, join again with your "
+			"invitation link, which you should not forward. If it "
+			"has expired, ask a registrar for a new link.",
+		.moved = "The site has a new address: ",
+		.fetch_code = "Your key or passkey works only at the old "
+			      "address. Copy your recovery code there:",
+		.enter_code = "Then sign in with that code at the new address:",
 		.unsubscribe = "Turn reminders off or on: ",
 		.test = "Test message: ",
 		.test_body = "This message tests the mail settings.",
@@ -51,6 +59,16 @@ static const struct mail_phrases LANGUAGES[] = {
 				 "Andernfalls gilt dies ab ",
 		.excluded = "Sie wurden ausgeschlossen",
 		.appeal_until = "Einspruch ist in der App möglich bis ",
+		.join_again = "Falls Sie in diesem Zeitraum beigetreten sind, "
+			      "treten Sie mit Ihrem Einladungslink erneut bei "
+			      "(bitte nicht weiterleiten). Ist er abgelaufen, "
+			      "bitten Sie die Registerführung um einen neuen.",
+		.moved = "Die Website hat eine neue Adresse: ",
+		.fetch_code = "Ihr Schlüssel oder Passkey gilt nur unter der "
+			      "alten Adresse. Kopieren Sie dort Ihren "
+			      "Notfallcode:",
+		.enter_code = "Melden Sie sich dann mit diesem Code unter der "
+			      "neuen Adresse an:",
 		.unsubscribe = "Erinnerungen aus- oder einschalten: ",
 		.test = "Testnachricht: ",
 		.test_body = "Diese Nachricht prüft die E-Mail-Einstellungen.",
@@ -74,6 +92,15 @@ static const struct mail_phrases LANGUAGES[] = {
 				 "contrario, surtirá efecto el ",
 		.excluded = "Se le ha excluido",
 		.appeal_until = "Puede recurrir en la aplicación hasta el ",
+		.join_again = "Si se unió en ese periodo, únase de nuevo con "
+			      "su enlace de invitación, que no debe reenviar. "
+			      "Si ha caducado, pida otro a un registrador.",
+		.moved = "El sitio tiene una nueva dirección: ",
+		.fetch_code = "Su clave o llave de acceso solo funciona en la "
+			      "dirección anterior. Copie allí su código de "
+			      "recuperación:",
+		.enter_code = "Después, inicie sesión con ese código en la "
+			      "nueva dirección:",
 		.unsubscribe = "Desactivar o activar los recordatorios: ",
 		.test = "Mensaje de prueba: ",
 		.test_body = "Este mensaje comprueba la configuración del "
@@ -100,6 +127,16 @@ static const struct mail_phrases LANGUAGES[] = {
 		.excluded = "Votre exclusion a pris effet",
 		.appeal_until =
 			"Vous pouvez faire un recours dans l’appli jusqu’au ",
+		.join_again = "Si vous avez adhéré pendant cette période, "
+			      "adhérez à nouveau avec votre lien d’invitation, "
+			      "à ne pas transférer. S’il a expiré, demandez-en "
+			      "un autre à un responsable du registre.",
+		.moved = "Le site a une nouvelle adresse : ",
+		.fetch_code = "Votre clé ou clé d’accès ne fonctionne qu’à "
+			      "l’ancienne adresse. Copiez-y votre code de "
+			      "secours :",
+		.enter_code = "Connectez-vous ensuite avec ce code à la "
+			      "nouvelle adresse :",
 		.unsubscribe = "Désactiver ou activer les rappels : ",
 		.test = "Message de test : ",
 		.test_body = "Ce message vérifie les réglages du courriel.",

@@ -13,6 +13,7 @@ struct mail_phrases {
 	const char *excluding, *see_act, *excluded_from, *excluded,
 		*appeal_until;
 	const char *departing, *departed;
+	const char *join_again, *moved, *fetch_code, *enter_code;
 	const char *unsubscribe;
 	const char *test, *test_body;
 };

@@ -7,6 +7,7 @@
 #include "cli/mail/compose.h"
 #include "cli/mail/deliveries.h"
 #include "ledger/genesis.h"
+#include "cli/server/standby.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,6 +19,8 @@
 #define HOLD_DIVISOR 10
 /* This part of the rate limit is reserved for urgent messages. */
 #define RESERVE_DIVISOR 20
+/* This many refused messages suggest that the server refuses all mail. */
+#define REFUSALS_MAX 3
 
 /* The next message of one channel (journal.h). */
 struct plan {
@@ -184,6 +187,8 @@ enum err mail_sender_poll(struct mail_sender *s, bool *has_changed)
 	if (!e)
 		e = add_states(s, states, "proposal.list", json_object(),
 			       "proposals", "proposal");
+	s->is_standby = standby_is_on(s->cli->data_dir);
+	json_push(states, json_boolean(s->is_standby));
 	*has_changed = false;
 	if (!e) {
 		*has_changed =
@@ -391,6 +396,28 @@ static void choose(const struct mail_sender *s, struct plan *p,
 	}
 }
 
+/* The server may refuse the text of one notice, so other notices take turns
+ * with a refused message. Returns whether there are any. */
+static bool choose_others(const struct mail_sender *s, struct plan *p,
+			  const json_t *notices, const json_t *refused)
+{
+	json_auto_t *others = json_array();
+	json_t *notice;
+	size_t i;
+
+	json_array_foreach (notices, i, notice) {
+		if (is_owed(s, p, notice) &&
+		    !contains(refused, json_object_get(notice, "id")))
+			json_array_append(others, notice);
+	}
+	if (json_array_size(others) == 0)
+		return false;
+	json_array_clear(p->notices);
+	p->deadline_ms = UINT64_MAX;
+	choose(s, p, others, NULL);
+	return true;
+}
+
 /* A message that may have arrived is repeated with its Message-ID, and without
  * new notices, because a mail program may discard the repetition. */
 static struct plan make_plan(const struct mail_sender *s, json_t *row,
@@ -415,11 +442,13 @@ static struct plan make_plan(const struct mail_sender *s, json_t *row,
 		choose(s, &p, notices, NULL);
 		return p;
 	}
+	if (!json_get_flag(unsent, "sender_refused") ||
+	    !choose_others(s, &p, notices, json_object_get(unsent, "entries")))
+		json_object_set(p.record, "message_id",
+				json_object_get(unsent, "message_id"));
 	p.due_ms = mail_journal_retry_ms(unsent);
 	if (p.due_ms > clock_wall_ms() + MAIL_HOUR_MS)
 		p.due_ms = 0; /* The clock was set back. */
-	json_object_set(p.record, "message_id",
-			json_object_get(unsent, "message_id"));
 	json_object_set(p.record, "deferrals",
 			json_object_get(unsent, "deferrals"));
 	return p;
@@ -447,11 +476,15 @@ static int most_urgent_first(const void *left, const void *right)
 	const struct plan *a = left, *b = right;
 	const uint64_t a_index = json_get_number(a->record, "recipient");
 	const uint64_t b_index = json_get_number(b->record, "recipient");
+	const uint64_t a_tries = json_get_number(a->record, "deferrals");
+	const uint64_t b_tries = json_get_number(b->record, "deferrals");
 	const int urgency = json_get_flag(b->record, "urgent") -
 			    json_get_flag(a->record, "urgent");
 
 	if (urgency)
 		return urgency;
+	if (a_tries != b_tries)
+		return a_tries < b_tries ? -1 : 1;
 	if (a->deadline_ms != b->deadline_ms)
 		return a->deadline_ms < b->deadline_ms ? -1 : 1;
 	return (a_index > b_index) - (a_index < b_index);
@@ -576,8 +609,10 @@ static enum err transmit(struct mail_sender *s, struct plan *p,
 	json_put(p->record, "reply", json_cstring(reply.text));
 	e = record(s, EVENTS[outcome], p->record);
 	s->sent += outcome == SMTP_SENT;
-	s->is_server_down = outcome == SMTP_SERVER_FAILED || is_refused;
-	if (outcome == SMTP_DEFERRED || s->is_server_down)
+	s->refusals_in_a_row = is_refused ? s->refusals_in_a_row + 1 : 0;
+	s->is_server_down = outcome == SMTP_SERVER_FAILED ||
+			    s->refusals_in_a_row >= REFUSALS_MAX;
+	if (outcome != SMTP_SENT && outcome != SMTP_REJECTED)
 		leave_waiting(s, mail_journal_retry_ms(mail_journal_unsent(
 					 &s->journal, p->record)));
 	return e;
@@ -614,7 +649,8 @@ static enum err deliver(struct mail_sender *s, const struct plan *old)
 		struct plan p = make_plan(s, old->row, notices,
 					  json_get_flag(old->record, "urgent"));
 		const bool is_repeated =
-			json_object_get(p.record, "message_id");
+			json_object_get(p.record, "message_id") ||
+			json_object_get(p.record, "deferrals");
 
 		if (p.due_ms <= clock_wall_ms())
 			e = send_plan(s, &p);
@@ -635,8 +671,8 @@ static bool may_send(const struct mail_sender *s, const struct plan *p)
 
 	if (!json_get_flag(p->record, "urgent") && limit > 1)
 		limit -= (limit + RESERVE_DIVISOR - 1) / RESERVE_DIVISOR;
-	return s->smtp && !s->is_server_down && !*s->is_stopping &&
-	       p->due_ms <= now_ms &&
+	return s->smtp && !s->is_standby && !s->is_server_down &&
+	       !*s->is_stopping && p->due_ms <= now_ms &&
 	       mail_journal_attempts(&s->journal, now_ms) < limit;
 }
 
@@ -673,7 +709,7 @@ enum err mail_sender_round(struct mail_sender *s)
 	struct err_text text = {""};
 	size_t count = 0;
 
-	s->waiting = 0;
+	s->waiting = s->refused = s->refusals_in_a_row = 0;
 	s->is_server_down = s->needs_round = false;
 	s->next_ms = clock_wall_ms() + ROUND_MS;
 	if (!e)
@@ -693,13 +729,24 @@ enum err mail_sender_round(struct mail_sender *s)
 		e = fail(s, mail_deliveries_report(s, &text), &text);
 	if (s->smtp)
 		smtp_disconnect(s->smtp);
-	for (size_t i = 0; i < count; i++)
+	for (size_t i = 0; i < count; i++) {
+		s->refused += json_get_flag(
+			mail_journal_unsent(&s->journal, plans[i].record),
+			"sender_refused");
 		plan_fini(&plans[i]);
+	}
 	free(plans);
 	return e;
 }
 
 /* --- Problems --- */
+
+bool mail_sender_is_blocked(const struct mail_sender *s)
+{
+	return s->journal.failure && s->waiting > 0 &&
+	       (!json_get_flag(s->journal.failure, "sender_refused") ||
+		s->refused >= REFUSALS_MAX);
+}
 
 static void add_delivery_problem(const struct mail_sender *s, json_t *out,
 				 json_t *row, bool is_urgent)
@@ -715,7 +762,7 @@ static void add_delivery_problem(const struct mail_sender *s, json_t *out,
 	event = is_refused ? "deferred" : json_get_text(unsent, "event");
 	if (strcmp(event, "rejected") == 0 ||
 	    (mail_journal_retry_ms(unsent) && s->waiting > 0 &&
-	     !(is_refused && s->journal.failure)))
+	     !(is_refused && mail_sender_is_blocked(s))))
 		json_push(out, json_format("%s: %s to %s was %s: %s",
 					   json_get_text(row, "origin"),
 					   is_urgent ? "a warning" : "mail",
@@ -729,11 +776,13 @@ json_t *mail_sender_problems(const struct mail_sender *s)
 	json_t *out = json_array(), *row;
 	const char *key;
 
-	if (s->journal.failure && s->waiting > 0)
+	if (mail_sender_is_blocked(s))
 		json_push(out, json_format("cannot send through %s: %s",
 					   s->settings.server,
 					   json_get_text(s->journal.failure,
 							 "reply")));
+	if (s->is_standby)
+		json_push(out, json_string(STANDBY_NOTE));
 	json_array_extend(out, s->problems);
 	json_object_foreach (s->recipients, key, row) {
 		add_delivery_problem(s, out, row, true);

@@ -26,6 +26,7 @@ struct mail_sender {
 	struct smtp *smtp; /* NULL: nothing is sent or stored */
 	const volatile sig_atomic_t *is_stopping;
 	bool is_fatal; /* a file could not be written, or the network differs */
+	bool is_standby; /* cli/server/standby.h */
 	uint64_t height;
 	json_t *states; /* of recent acts and proposals, to detect changes */
 
@@ -35,6 +36,8 @@ struct mail_sender {
 	uint64_t unregistered; /* invitations that the register lacks */
 	uint64_t waiting;      /* messages that were not sent */
 	uint64_t next_ms;      /* when the next round is due */
+	uint64_t refused;      /* waiting messages with SMTP_SENDER_REFUSED */
+	unsigned refusals_in_a_row;
 	bool is_server_down;
 	bool needs_round; /* more messages may be due immediately */
 
@@ -52,6 +55,8 @@ enum err mail_sender_poll(struct mail_sender *s, bool *has_changed) MUST_USE;
 /* Call this after a successful poll. It ends early, with needs_round, if a
  * later poll finds a change, because a more urgent message may then be due. */
 enum err mail_sender_round(struct mail_sender *s) MUST_USE;
+/* Whether mail waits because of the server, and not of single addresses. */
+bool mail_sender_is_blocked(const struct mail_sender *s);
 /* The problems of the lists, the server and the deliveries, as sentences. */
 json_t *mail_sender_problems(const struct mail_sender *s);
 

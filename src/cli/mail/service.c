@@ -93,10 +93,10 @@ static void check_queue(json_t *findings, struct mail_sender *s)
 	}
 	problems = mail_sender_problems(s);
 	first = json_string_value(json_array_get(problems, 0));
-	if (s->journal.failure && s->waiting > 0)
+	if (mail_sender_is_blocked(s))
 		add_finding(findings, "mail", false, "%s waiting; %s",
 			    show_some(s->waiting, "message"), first);
-	else if (first)
+	else if (first && !s->is_standby)
 		add_finding_warning(
 			findings, "mail", "%s; mail status lists %s", first,
 			show_some(json_array_size(problems), "problem"));

@@ -166,12 +166,13 @@ enum err mail_settings_init(struct mail_settings *out, const char *data_dir,
 			    struct err_text *text)
 {
 	struct config_set *set = site_config(data_dir);
-	char url[SITE_URL_BYTES];
+	json_auto_t *site = site_read_record(data_dir, SITE_URL_FILE);
 
 	memset(out, 0, sizeof(*out));
-	site_url(url, data_dir);
-	snprintf(out->url, sizeof(out->url), "%.*s", (int)sizeof(out->url) - 1,
-		 url);
+	snprintf(out->url, sizeof(out->url), "%s", json_get_text(site, "url"));
+	snprintf(out->former_url, sizeof(out->former_url), "%s",
+		 json_get_text(site, "former_url"));
+	out->moved_ms = json_get_number(site, "moved_ms");
 	snprintf(out->name, sizeof(out->name), "%s",
 		 config_get(set)->http.site.name);
 	config_free(&set);

@@ -21,7 +21,9 @@ struct mail_settings {
 	char from[MAIL_ADDRESS_BYTES], reply_to[MAIL_ADDRESS_BYTES];
 	char admin[MAIL_ADDRESS_BYTES]; /* receives the alerts */
 	char name[MAIL_TEXT_BYTES];
-	char url[MEMBER_URL_BYTES]; /* without a final slash */
+	char url[MEMBER_URL_BYTES];	   /* without a final slash */
+	char former_url[MEMBER_URL_BYTES]; /* before a change of host name */
+	uint64_t moved_ms;
 	char time_zone[MAIL_TEXT_BYTES];
 	const struct words *words; /* the default language */
 	uint64_t per_hour;

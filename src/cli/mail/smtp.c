@@ -13,15 +13,20 @@
 #include <strings.h>
 #include <sys/fsuid.h>
 
-#define CONNECT_S	   30L
-#define MESSAGE_S	   300L
+#define CONNECT_S 30L
+#define COMMAND_S 120L
+/* The wait for the reply to a complete message (RFC 5321 4.5.3.2.6). The server
+ * may already be delivering it, so an early timeout causes a duplicate. */
+#define ACCEPTANCE_S	   600L
+#define MESSAGE_S	   (300L + ACCEPTANCE_S)
 #define PASSWORD_BYTES_MAX 4096u
-#define NEEDS_LOGIN	   530 /* a reply to any command (RFC 4954) */
 /* A reply that shares this many bytes with the credentials repeats them. */
 #define ECHO_BYTES 6u
-/* libcurl would prefer Kerberos, which ignores the password. */
-#define MECHANISMS                                                             \
-	"AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM"
+/* libcurl has its own order of preference. It would choose Kerberos, which
+ * ignores the password, or a challenge that many servers offer but cannot
+ * check. So the challenges are only a fallback. */
+#define MECHANISMS "AUTH=PLAIN;AUTH=LOGIN"
+#define CHALLENGES "AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM"
 
 /* The progress of one message, as the commands show it. */
 enum stage { STAGE_CONNECT, STAGE_LOGIN, STAGE_SENDER, STAGE_MESSAGE };
@@ -34,6 +39,7 @@ struct smtp {
 	size_t offset;
 	enum stage stage;
 	bool is_over; /* later replies are not about the message */
+	bool offers_challenge, uses_challenge;
 	struct err_text reply;
 	char failure[CURL_ERROR_SIZE];
 	char login[2 * PASSWORD_BYTES_MAX]; /* the last encoded credentials */
@@ -247,6 +253,9 @@ static void follow_reply(struct smtp *s, const char *data, size_t size)
 	char *text = s->reply.text;
 	size_t used = strlen(text);
 
+	if (s->stage == STAGE_CONNECT && memmem(data, size, "AUTH", 4))
+		s->offers_challenge = memmem(data, size, "-MD5", 4) ||
+				      memmem(data, size, "NTLM", 4);
 	if (s->stage == STAGE_LOGIN && s->password &&
 	    (repeats(data, size, s->password) || repeats(data, size, s->login)))
 		size = codes_size(data, size);
@@ -266,7 +275,10 @@ static int on_trace(CURL *easy, curl_infotype type, char *data, size_t size,
 {
 	struct smtp *s = context;
 
-	(void)easy;
+	if (type == CURLINFO_HEADER_OUT || type == CURLINFO_DATA_OUT)
+		curl_easy_setopt(easy, CURLOPT_SERVER_RESPONSE_TIMEOUT,
+				 type == CURLINFO_DATA_OUT ? ACCEPTANCE_S
+							   : COMMAND_S);
 	if (type == CURLINFO_HEADER_OUT)
 		follow_command(s, data, size);
 	else if (type == CURLINFO_HEADER_IN && !s->is_over)
@@ -316,7 +328,6 @@ static void prepare(struct smtp *s)
 	if (s->password) {
 		curl_easy_setopt(easy, CURLOPT_USERNAME, c->user);
 		curl_easy_setopt(easy, CURLOPT_PASSWORD, s->password);
-		curl_easy_setopt(easy, CURLOPT_LOGIN_OPTIONS, MECHANISMS);
 	}
 	curl_easy_setopt(easy, CURLOPT_MAIL_FROM, c->from);
 	curl_easy_setopt(easy, CURLOPT_UPLOAD, 1L);
@@ -330,42 +341,45 @@ static void prepare(struct smtp *s)
 	curl_easy_setopt(easy, CURLOPT_TIMEOUT, MESSAGE_S);
 }
 
-/* Servers often delay a refusal of the sender until RCPT or DATA, and many use
- * the general code 5.7.1 for it, so the words count too. */
+/* Whether a reply has this enhanced status code (RFC 3463), in any class. */
+static bool has_code(const char *reply, const char *code)
+{
+	const char *at = reply + strnlen(reply, strlen("550 5"));
+
+	return strcspn(at, " ") == strlen(code) && begins(at, strlen(at), code);
+}
+
+/* Servers often delay a refusal of the sender until RCPT or DATA, and use 550
+ * for any cause. So only an enhanced code identifies the recipient. */
 enum smtp_outcome smtp_classify_refusal(const char *reply)
 {
-	static const char *const CODES[] = {".1.7 ", ".1.8 ", ".4.5 "};
-	static const char *const WORDS[] = {"sending limit",
-					    "send limit",
-					    "sending quota",
-					    "message quota",
-					    "daily limit",
-					    "relay limit",
-					    "emails per ",
-					    "messages per ",
-					    "SubmissionQuotaExceeded",
-					    "SendAsDenied",
-					    "sender address",
-					    "helo command",
-					    "client host",
-					    "relay access denied"};
-	const char *detail = reply + strnlen(reply, strlen("550 5"));
-	bool is_sender = begins(reply, strlen(reply), "421");
+	static const char *const RECIPIENT[] = {
+		".1.1",	 /* no such mailbox */
+		".1.2",	 /* no such domain */
+		".1.3",	 /* invalid address */
+		".1.6",	 /* the mailbox has moved */
+		".1.10", /* the domain accepts no mail */
+		".2.1",	 /* the mailbox is disabled */
+	};
+	const long code = strtol(reply, NULL, 10);
 
-	for (size_t i = 0; i < sizeof(CODES) / sizeof(*CODES); i++)
-		is_sender |= begins(detail, strlen(detail), CODES[i]);
-	for (size_t i = 0; i < sizeof(WORDS) / sizeof(*WORDS); i++)
-		is_sender |= strcasestr(reply, WORDS[i]) != NULL;
-	if (is_sender)
-		return SMTP_SENDER_REFUSED;
-	return reply[0] == '5' ? SMTP_REJECTED : SMTP_DEFERRED;
+	for (size_t i = 0; i < sizeof(RECIPIENT) / sizeof(*RECIPIENT); i++) {
+		if (has_code(reply, RECIPIENT[i]))
+			return code / 100 == 5 ? SMTP_REJECTED : SMTP_DEFERRED;
+	}
+	/* A lost connection, or a mailbox that is busy or full. */
+	if (code < 400 || (code < 500 && has_code(reply, ".2.2")) ||
+	    ((code == 450 || code == 452) &&
+	     reply[strnlen(reply, strlen("450 4"))] != '.'))
+		return SMTP_DEFERRED;
+	return SMTP_SENDER_REFUSED;
 }
 
 static enum smtp_outcome classify(const struct smtp *s, CURLcode result)
 {
 	const long code = strtol(s->reply.text, NULL, 10);
 
-	if (s->stage != STAGE_MESSAGE || code == NEEDS_LOGIN)
+	if (s->stage != STAGE_MESSAGE)
 		return SMTP_SERVER_FAILED;
 	if (result == CURLE_OK && code / 100 == 2)
 		return SMTP_SENT;
@@ -398,13 +412,38 @@ static void describe(struct smtp *s, CURLcode result, struct err_text *out)
 	mail_mask_secrets(out->text);
 }
 
-static CURLcode perform(struct smtp *s)
+static CURLcode perform_once(struct smtp *s)
 {
+	if (s->password)
+		curl_easy_setopt(s->easy, CURLOPT_LOGIN_OPTIONS,
+				 s->uses_challenge ? CHALLENGES : MECHANISMS);
 	s->offset = 0;
 	s->stage = STAGE_CONNECT;
 	s->is_over = false;
 	s->reply.text[0] = s->failure[0] = '\0';
 	return curl_easy_perform(s->easy);
+}
+
+/* If both kinds of login fail, the first refusal is the result. */
+static CURLcode perform(struct smtp *s)
+{
+	CURLcode result = perform_once(s);
+	const struct err_text refusal = s->reply;
+	const bool has_tried = s->stage == STAGE_LOGIN;
+
+	if (result != CURLE_LOGIN_DENIED ||
+	    !(s->offers_challenge || s->uses_challenge))
+		return result;
+	s->uses_challenge = !s->uses_challenge;
+	result = perform_once(s);
+	if (result == CURLE_OK || s->stage > STAGE_LOGIN)
+		return result;
+	s->uses_challenge = false;
+	if (has_tried) {
+		s->reply = refusal;
+		s->stage = STAGE_LOGIN;
+	}
+	return result;
 }
 
 bool smtp_probe(struct smtp *s, struct err_text *reply)

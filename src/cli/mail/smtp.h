@@ -11,9 +11,9 @@ enum smtp_outcome {
 	/* A temporary error for this message. The server may have accepted it,
 	 * if the connection was lost. */
 	SMTP_DEFERRED,
-	SMTP_REJECTED, /* a permanent error for this message */
-	/* A refusal of this message that seems to concern the sender, such as a
-	   daily limit. */
+	SMTP_REJECTED, /* a permanent error of the recipient's address */
+	/* Any other refusal of this message. Its cause may be the sender, such
+	   as a daily limit. */
 	SMTP_SENDER_REFUSED,
 	/* The connection, TLS, the login or the sender failed, so no message
 	 * can be sent. */

@@ -11,5 +11,6 @@ libcli_a_SOURCES += \
 	src/cli/server/restore_site.c \
 	src/cli/server/site.c src/cli/server/site.h \
 	src/cli/server/successor_site.c src/cli/server/successor_site.h \
+	src/cli/server/standby.c src/cli/server/standby.h \
 	src/cli/server/server.h
 EXTRA_DIST += src/cli/server/README.md

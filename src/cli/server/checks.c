@@ -2,16 +2,19 @@
 
 #include "base/clock.h"
 #include "cli/core/render.h"
+#include "cli/data/backup_copy.h"
 #include "cli/data/backup_state.h"
 #include "cli/mail/service.h"
 #include "cli/server/direct.h"
 #include "cli/server/host.h"
 #include "cli/server/server.h"
+#include "cli/server/standby.h"
 #include "crypto/passphrase.h"
 #include "storage/backupmark.h"
 
 #include <errno.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* A day, with a margin for the timer's random delay and for summer time. */
@@ -160,6 +163,52 @@ static void check_backups(json_t *findings, const char *dir, bool is_site)
 			    show_time(made_ms));
 }
 
+static bool is_listed(const json_t *list, const char *path)
+{
+	const json_t *size = json_object_get(list, basename(path));
+	struct stat st;
+
+	return size &&
+	       (json_is_null(size) || stat(path, &st) != 0 ||
+		json_get_number(list, basename(path)) == (uint64_t)st.st_size);
+}
+
+/* A timer may replace the copy while the list is made. */
+static void check_destination(const struct cli *cli, json_t *findings,
+			      const struct config *config, const char *copied)
+{
+	struct err_text text = {""};
+	json_auto_t *list = NULL;
+	const enum err e = backup_copy_list(cli, config, &list, &text);
+	json_auto_t *state = site_read_record(cli->data_dir, BACKUP_STATE_FILE);
+	const char *later = backup_copy_find_later(state, list);
+
+	if (e)
+		add_finding(findings, "copy", false, "backup_list failed: %s",
+			    text.text);
+	else if (later)
+		add_finding(findings, "copy", false,
+			    "the destination has a later backup that this "
+			    "server has no record of, %s; ballots may be lost, "
+			    "or a second server runs; see \"After a provider's "
+			    "snapshot\" in operations/backup.md",
+			    later);
+	else if (strcmp(json_get_text(state, "file"), copied) != 0)
+		add_finding_warning(
+			findings, "copy",
+			"not verified, because a new backup is being copied");
+	else if (!is_listed(list, copied))
+		add_finding(findings, "copy", false,
+			    "%s is missing at the destination, or has another "
+			    "size; check the storage, and make a new backup",
+			    basename(copied));
+	else
+		add_finding(
+			findings, "copy", true,
+			"backup_copy succeeded, and the destination lists %s",
+			basename(copied));
+}
+
 void site_check_copy(const struct cli *cli, json_t *findings)
 {
 	struct config_set *set = site_config(cli->data_dir);
@@ -174,14 +223,19 @@ void site_check_copy(const struct cli *cli, json_t *findings)
 	else if (error[0])
 		add_finding(findings, "copy", false, "backup_copy failed: %s",
 			    error);
-	else if (json_equal(json_object_get(state, "file"),
-			    json_object_get(state, "copied")))
-		add_finding(findings, "copy", true,
-			    "backup_copy succeeded for %s",
-			    json_get_text(state, "copied"));
-	else
+	else if (!json_equal(json_object_get(state, "file"),
+			     json_object_get(state, "copied")))
 		add_finding_warning(findings, "copy",
 				    "the last backup has not been copied yet");
+	else if (!config_get(set)->backup_list[0])
+		add_finding_warning(
+			findings, "copy",
+			"backup_copy succeeded for %s, but the copy is not "
+			"verified; set backup_list, as in operations/backup.md",
+			json_get_text(state, "copied"));
+	else
+		check_destination(cli, findings, config_get(set),
+				  json_get_text(state, "copied"));
 	json_decref(state);
 	config_free(&set);
 }
@@ -217,6 +271,7 @@ void site_check(struct cli *cli, json_t *findings, bool notifies)
 		add_finding_warning(findings, "site", "checked as root: %s",
 				    text.text);
 	set = site_config(dir);
+	standby_report(dir, findings);
 	if (host)
 		check_name(findings, host, config_get(set));
 	if (host && site_has_units(dir))

@@ -8,7 +8,8 @@
  * continues as the node's user (site.h). A run that `notifies` does not test
  * the mail login, because providers lock an account after repeated failures. */
 void site_check(struct cli *cli, json_t *findings, bool notifies);
-/* Only the finding for the copy of the last backup. */
+/* Only the finding for the copy of the last backup. Root may continue as the
+ * node's user. */
 void site_check_copy(const struct cli *cli, json_t *findings);
 /* Only the findings for the units of a site without a proxy. */
 void site_check_direct(json_t *findings, const char *host);

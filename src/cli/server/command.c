@@ -14,6 +14,7 @@
 #include "cli/server/host.h"
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
+#include "cli/server/standby.h"
 #include "cli/setup/daemon.h"
 #include "cli/setup/predecessor.h"
 #include "cli/setup/setup.h"
@@ -315,7 +316,8 @@ static const char *node_problem(struct server *s)
 	else if (json_get_number(status, "validators") == 1 &&
 		 strcmp(json_get_text(status, "role"), "validator") == 0 &&
 		 !json_get_flag(status, "signing"))
-		problem = "the only validator does not sign";
+		problem = "the only validator does not sign (if it waits for a "
+			  "lost observer, run bcai-gov validator resume)";
 	json_decref(status);
 	return problem;
 }
@@ -324,12 +326,15 @@ static bool start_node(struct server *s)
 {
 	const uint64_t until_us = clock_mono_us() + 1000 * wait_ms(s->cli);
 	struct err_text text = {""};
+	const bool has_new_config = s->is_restored || !s->is_configured;
 	const char *problem;
 
 	if (s->has_systemd && s->is_direct && direct_allow_port(&text))
 		return fail(s, "node", &text, "");
-	if (s->has_systemd && (host_systemctl("enable", NODE_UNIT, &text) ||
-			       host_systemctl("start", NODE_UNIT, &text)))
+	if (s->has_systemd &&
+	    (host_systemctl("enable", NODE_UNIT, &text) ||
+	     host_systemctl(has_new_config ? "restart" : "start", NODE_UNIT,
+			    &text)))
 		return fail(s, "node", &text, "; see journalctl -u bcai-govd");
 	if (!s->has_systemd && !s->is_running) {
 		add_finding_warning(s->steps, "node", "not started%s",
@@ -570,6 +575,24 @@ static void find_link(struct server *s)
 	secret_key_free(&key);
 }
 
+/* The first backup ran before the standby ended, so it was not copied. The row
+ * "copy" reports a failure. */
+static bool verify_and_activate(struct server *s)
+{
+	const char *dir = s->cli->data_dir;
+	const bool was_standby = standby_is_on(dir);
+	const bool is_verified = verify_site(s);
+	struct err_text text;
+
+	if (cli_flag(s->cli, "activate"))
+		standby_end(dir, s->steps);
+	standby_report(dir, s->steps);
+	if (s->has_systemd && was_standby && !standby_is_on(dir) &&
+	    host_systemctl("start", BACKUP_UNIT, &text))
+		add_finding_warning(s->steps, "backup", "%s", text.text);
+	return is_verified;
+}
+
 static void run_steps(struct server *s)
 {
 	bool is_verified;
@@ -577,12 +600,13 @@ static void run_steps(struct server *s)
 	if (!write_files(s) || !start_node(s) ||
 	    !(s->domain.is_trial || (schedule_backups(s) && set_up_proxy(s))))
 		return;
-	is_verified = verify_site(s);
-	mail_service_start(s->cli, s->steps);
-	if (s->has_systemd)
-		site_check_copy(s->cli, s->steps);
+	is_verified = verify_and_activate(s);
+	if (!standby_is_drill(s->cli->data_dir))
+		mail_service_start(s->cli, s->steps);
 	if (s->has_systemd && s->is_direct)
 		site_check_direct(s->steps, s->domain.name);
+	if (s->has_systemd)
+		site_check_copy(s->cli, s->steps);
 	if (!is_verified)
 		return;
 	if (!s->genesis->token.source)
@@ -706,7 +730,12 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "printed (default: the server on port 443 or 80, otherwise caddy)"},
 	{"restore", "FILE", false,
 	 "Restore the site of a lost server from this backup and its "
-	 "passphrase, instead of founding a network"},
+	 "passphrase, instead of founding a network. With the DOMAIN "
+	 "localhost, make an isolated copy for a drill"},
+	{"activate", NULL, false,
+	 "Confirm that this restored server has replaced the old server, so "
+	 "that it sends mail and copies backups (default: wait until the "
+	 "site's URL leads here)"},
 	{"ledger", "FILE", false,
 	 "With --restore, take the ledger from this backup of an observer if "
 	 "it is newer"},

@@ -11,6 +11,7 @@
 #include "cli/server/public_url.h"
 #include "cli/server/rules.h"
 #include "cli/server/successor_site.h"
+#include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/office_spec.h"
@@ -18,6 +19,7 @@
 #include "config/config_file.h"
 #include "config/config_peers.h"
 #include "config/preflight.h"
+#include "config/privacy.h"
 #include "crypto/keystore.h"
 #include "governance/offices/founding.h"
 #include "governance/prose.h"
@@ -86,13 +88,14 @@ static enum err check_unused(const struct server *s, struct err_text *text)
 {
 	const char *dir = s->cli->data_dir;
 
-	if (s->is_founded)
-		return err_set(text, ERR_FILE_EXISTS,
-			       "%.100s has a network for another address; to "
-			       "serve it at this one, set http.listen and "
-			       "http.hosts in its config.yaml, check advertise "
-			       "there, and restart the node",
-			       dir);
+	if (s->is_founded && !server_lacks_config(s))
+		return err_set(
+			text, ERR_FILE_EXISTS,
+			"%.60s has a network for another address; to serve it "
+			"here, set http.listen, http.hosts and http.access "
+			"(members or public) in config.yaml, check advertise "
+			"and strangers, and restart the node",
+			dir);
 	if (data_dir_config_sets(s->cli, "listen") ||
 	    data_dir_config_sets(s->cli, "http") ||
 	    data_dir_config_sets(s->cli, "http.listen"))
@@ -124,7 +127,7 @@ static enum err read_config(struct server *s, struct err_text *text)
 	char path[FILE_PATH_BYTES];
 	enum err e = file_path(path, s->cli->data_dir, "config.yaml");
 
-	if (!e && !s->is_founded)
+	if (!e && (!s->is_founded || server_lacks_config(s)))
 		e = check_link(path, text);
 	if (!e && access(path, F_OK) == 0)
 		e = config_load_file(set, path, text);
@@ -329,8 +332,9 @@ enum err server_plan(struct server *s, struct err_text *text)
 static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
-	const bool is_private =
-		!s->genesis->token.source || s->genesis->lineage.is_private;
+	/* Lost settings may have made a token's site private too. */
+	const bool is_private = !s->genesis->token.source || s->is_founded ||
+				s->genesis->lineage.is_private;
 
 	fputs(CONFIG_HEADER "\n", f);
 	if (s->domain.is_trial)
@@ -475,16 +479,36 @@ static enum err write_passphrase(const struct server *s, struct err_text *text)
 	return e;
 }
 
+static enum err record_site(const struct server *s, struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+	struct config_set *set = site_config(dir);
+	const enum err e = privacy_record(config_get(set), dir, text);
+
+	config_free(&set);
+	if (s->is_founded && !s->is_configured && !standby_is_drill(dir))
+		add_finding_warning(
+			s->steps, "config",
+			"the site's settings were lost, so config.yaml has new "
+			"settings for members only; add your own again, such "
+			"as site.name and backup_copy");
+	return e ? e : public_url_record(s->cli, s->url, s->steps, text);
+}
+
 enum err server_write(struct server *s, struct err_text *text)
 {
+	const bool is_new = !s->is_founded;
 	enum err e = s->is_founded ? successor_site_make_way(s, text)
 				   : data_dir_begin(s->cli, text);
 
+	/* A failed restore may have left its marker. */
+	if (!e && is_new)
+		e = file_remove_tree(s->cli->data_dir, STANDBY_FILE, text);
 	if (!e && !s->is_configured)
 		e = write_config(s, text);
 	if (!e && !s->is_founded)
 		e = found(s, text);
 	if (!e && !s->domain.is_trial)
 		e = write_passphrase(s, text);
-	return e ? e : public_url_record(s->cli, s->url, text);
+	return e ? e : record_site(s, text);
 }

@@ -4,6 +4,7 @@
 #include "cli/core/render.h"
 #include "cli/remote/transport.h"
 #include "cli/server/site.h"
+#include "cli/server/standby.h"
 #include "crypto/keystore.h"
 #include "governance/prose.h"
 
@@ -14,12 +15,27 @@
 #define REQUEST_MS 10000U
 #define RETRY_MS   500U
 
+static void note_move(json_t *record, const char *data_dir, json_t *findings)
+{
+	char former[SITE_URL_BYTES];
+
+	if (!site_url(former, data_dir))
+		return;
+	json_put(record, "former_url", json_cstring(former));
+	json_put(record, "moved_ms", json_u64(clock_wall_ms()));
+	add_finding_warning(
+		findings, "move",
+		"keys and passkeys work only at the old name, so keep serving "
+		"it until each member has copied their recovery code from "
+		"%s/#/me/code; if mail is set up, it sends them these steps",
+		former);
+}
+
 enum err public_url_record(const struct cli *cli, const char *url,
-			   struct err_text *text)
+			   json_t *findings, struct err_text *text)
 {
 	const char *given = cli_option(cli, "ca-file");
 	char *ca_file = given ? realpath(given, NULL) : NULL;
-	char path[FILE_PATH_BYTES], *data;
 	json_t *record;
 	enum err e;
 
@@ -29,15 +45,11 @@ enum err public_url_record(const struct cli *cli, const char *url,
 	if (strcmp(json_get_text(record, "url"), url) != 0) {
 		json_decref(record);
 		record = cli_params_text("url", url);
+		note_move(record, cli->data_dir, findings);
 	}
 	if (ca_file)
 		json_object_set_new(record, "ca_file", json_cstring(ca_file));
-	data = json_dumps(record, 0);
-	e = data ? file_path(path, cli->data_dir, SITE_URL_FILE)
-		 : ERR_NO_MEMORY;
-	if (!e)
-		e = file_replace(path, data, strlen(data), 0640, text);
-	free(data);
+	e = site_write_record(cli->data_dir, SITE_URL_FILE, record, text);
 	free(ca_file);
 	json_decref(record);
 	return e;
@@ -49,7 +61,7 @@ static bool agree(const json_t *a, const json_t *b, const char *field)
 }
 
 /* A copy of this node, such as the old server after a move, has the same key.
- * Its latest block differs, though. */
+ * Its latest block usually differs, and its instance always does. */
 static const char *mismatch(const json_t *served, const json_t *before,
 			    const json_t *after)
 {
@@ -59,24 +71,35 @@ static const char *mismatch(const json_t *served, const json_t *before,
 		return "it serves another network";
 	if (!agree(served, before, "node_id"))
 		return "it leads to another node of this network";
-	if (agree(served, before, "block_hash") ||
-	    agree(served, after, "block_hash") ||
-	    (height > json_get_number(before, "height") &&
-	     height < json_get_number(after, "height")))
+	if (agree(served, before, "instance") &&
+	    (agree(served, before, "block_hash") ||
+	     agree(served, after, "block_hash") ||
+	     (height > json_get_number(before, "height") &&
+	      height < json_get_number(after, "height"))))
 		return NULL;
 	return "it leads to a copy of this node, or to a cache";
+}
+
+/* Earlier releases refuse the parameter, so only a standby requires it. */
+static json_t *status_params(const struct cli *cli)
+{
+	return standby_is_on(cli->data_dir)
+		       ? json_pack("{s:b}", "instance", true)
+		       : json_object();
 }
 
 static enum err compare(struct cli *cli, struct transport *t,
 			struct admin_error *error)
 {
 	json_t *before = NULL, *served = NULL, *after = NULL;
-	enum err e = cli_ask(cli, "node.status", NULL, &before, error);
+	json_auto_t *params = status_params(cli);
+	enum err e =
+		cli_ask(cli, "node.status", json_copy(params), &before, error);
 	const char *cause;
 
 	if (!e)
-		e = transport_call(t, "node.status", NULL, REQUEST_MS, &served,
-				   error);
+		e = transport_call(t, "node.status", params, REQUEST_MS,
+				   &served, error);
 	if (!e)
 		e = cli_ask(cli, "node.status", NULL, &after, error);
 	cause = e ? NULL : mismatch(served, before, after);
@@ -180,6 +203,8 @@ void public_url_check(struct cli *cli, json_t *findings, uint64_t wait_ms)
 		       clock_mono_us() < until_us)
 			clock_sleep_ms(RETRY_MS);
 		report(findings, &a, e);
+		if (!e && !cli->dry_run && standby_awaits(cli->data_dir, a.url))
+			standby_end(cli->data_dir, findings);
 	}
 	json_decref(record);
 }

@@ -5,13 +5,15 @@
 
 #include "cli/core/cli.h"
 
-/* Record `url`, and --ca-file if it is given. */
+/* Record `url`, and --ca-file if it is given. A change of the host name is
+ * recorded for mail, and adds a finding. */
 enum err public_url_record(const struct cli *cli, const char *url,
-			   struct err_text *text) MUST_USE;
+			   json_t *findings, struct err_text *text) MUST_USE;
 
 /* Add the finding "url", unless no URL is recorded. The node must be running.
  * A failed request is repeated for `wait_ms`. If config.yaml makes the site
- * private, it must also refuse a request without a read pass. */
+ * private, it must also refuse a request without a read pass. A URL that leads
+ * to this node can end the standby (standby.h). */
 void public_url_check(struct cli *cli, json_t *findings, uint64_t wait_ms);
 
 #endif

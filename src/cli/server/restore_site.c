@@ -3,13 +3,20 @@
 
 #include "backup/secrets.h"
 #include "backup/unpack.h"
+#include "base/arena.h"
 #include "cli/core/input.h"
 #include "cli/data/backup_state.h"
 #include "cli/data/restore.h"
+#include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
+#include "cli/setup/setup.h"
 #include "cli/validator/key_recall.h"
+#include "config/config_file.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
 
 struct sources {
 	struct checked_backup *site, *observer; /* `observer` may be NULL */
@@ -47,11 +54,122 @@ static enum err open_sources(struct cli *cli, struct sources *in,
 		       : e;
 }
 
+/* --- Settings --- */
+
+/* The complete configuration in an unlocked backup. */
+static struct bytes config_of(const struct checked_backup *b)
+{
+	struct bytes path, content;
+	struct reader r;
+
+	reader_init(&r, b->secrets.data, b->secrets.size);
+	while (backup_record_read(&r, &path, &content)) {
+		if (path.size == strlen(BACKUP_CONFIG_NAME) &&
+		    memcmp(path.data, BACKUP_CONFIG_NAME, path.size) == 0)
+			return content;
+	}
+	return cli_bytes("");
+}
+
+/* A real site may accept localhost too, but that is not its name. */
+static bool has_same_name(const struct server *s,
+			  const struct checked_backup *b)
+{
+	const struct bytes file = config_of(b);
+	char *yaml = memcpy(mem_alloc(file.size + 1), file.data, file.size);
+	struct config_set *set = config_new();
+	const struct config *c = config_get(set);
+	struct err_text unused;
+	const bool has =
+		!config_load_text(set, BACKUP_CONFIG_NAME, yaml, &unused) &&
+		site_serves(c, s->domain.name) &&
+		(!s->domain.is_trial ||
+		 strlen(c->http.hosts) == strlen(s->domain.name));
+
+	config_free(&set);
+	free(yaml);
+	return has;
+}
+
+static bool has_no_settings(const char *dir)
+{
+	char path[FILE_PATH_BYTES];
+
+	return !file_path(path, dir, BACKUP_CONFIG_NAME) &&
+	       (!file_is_there(dir, BACKUP_CONFIG_NAME) ||
+		config_file_is_blank(path));
+}
+
+static enum err write_settings(const char *dir, struct bytes yaml,
+			       struct err_text *text)
+{
+	char path[FILE_PATH_BYTES];
+	const enum err e = file_path(path, dir, BACKUP_CONFIG_NAME);
+
+	return e ? e : config_file_replace(path, yaml, text);
+}
+
+bool server_lacks_config(const struct server *s)
+{
+	const char *dir = s->cli->data_dir;
+	char url[SITE_URL_BYTES];
+
+	site_url(url, dir);
+	return has_no_settings(dir) &&
+	       (site_url_has_host(url, s->domain.name) ||
+		(s->domain.is_trial && standby_is_drill(dir)));
+}
+
+static enum err recover_settings(struct server *s,
+				 const struct checked_backup *b,
+				 struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+	enum err e;
+
+	if (!has_no_settings(dir) || !has_same_name(s, b))
+		return ERR_OK;
+	e = write_settings(dir, config_of(b), text);
+	s->is_restored = !e;
+	if (!e)
+		add_finding_warning(s->steps, "config",
+				    "config.yaml had no settings, and now has "
+				    "those of the backup of %s",
+				    show_time(b->file->about.made_ms));
+	return e;
+}
+
+/* Without a usable backup, server_write() writes new settings. */
+static enum err recover_from_last_backup(struct server *s,
+					 struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+	json_auto_t *state = site_read_record(dir, BACKUP_STATE_FILE);
+	struct sources in = {NULL};
+	char path[FILE_PATH_BYTES];
+	struct err_text unused;
+	enum err e = ERR_OK;
+
+	if (!file_path(path, dir, SERVER_PASSPHRASE_FILE) &&
+	    !passphrase_from_file(&in.passphrase, path, &unused) &&
+	    !checked_backup_open(&in.site, s->cli, json_get_text(state, "file"),
+				 -1, &unused) &&
+	    in.site->file->parts[BACKUP_SECRETS].size > 0 &&
+	    !backup_secrets_open(&in.site->secrets, in.site->file,
+				 in.passphrase, &unused))
+		e = recover_settings(s, in.site, text);
+	checked_backup_close(&in.site);
+	passphrase_free(&in.passphrase);
+	return e;
+}
+
+/* --- The ledger --- */
+
 static enum err keep_network(struct server *s, const struct sources *in,
 			     struct err_text *text)
 {
 	struct hash genesis;
-	const enum err e = data_dir_genesis(s->cli, &genesis, text);
+	enum err e = data_dir_genesis(s->cli, &genesis, text);
 
 	if (e)
 		return e;
@@ -66,16 +184,18 @@ static enum err keep_network(struct server *s, const struct sources *in,
 			"%.100s has this network, but no database; see \"Roll "
 			"back the network\" in operations/recovery.md",
 			s->cli->data_dir);
+	e = recover_settings(s, in->site, text);
 	add_finding_warning(s->steps, "restore",
-			    "nothing was restored, because the data directory "
-			    "already has this network");
+			    "nothing%s was restored, because the data "
+			    "directory already has this network",
+			    s->is_restored ? " else" : "");
 	if (in->observer)
 		add_finding_warning(
 			s->steps, "restore",
 			"if the first restore lacked --ledger, follow \"Roll "
 			"back the network\" in operations/recovery.md with "
 			"that file; this loses everything since the restore");
-	return ERR_OK;
+	return e;
 }
 
 static void list_affected(struct server *s, const struct affected_votes *votes)
@@ -100,9 +220,59 @@ static void list_affected(struct server *s, const struct affected_votes *votes)
 				    votes->count - AFFECTED_LISTED_MAX);
 }
 
+/* The marker comes first, so that no crash leaves a copy without it. A drill's
+ * blank configuration keeps out the backup's peers, chains and alerts. */
+static enum err begin_standby(const struct server *s,
+			      const struct checked_backup *b, bool is_drill,
+			      struct err_text *text)
+{
+	const char *dir = s->cli->data_dir;
+	enum err e = setup_folder(dir, text);
+
+	if (!e)
+		e = standby_begin(dir,
+				  has_same_name(s, b) ? s->domain.name : "",
+				  is_drill, text);
+	return e || !is_drill
+		       ? e
+		       : write_settings(dir, cli_bytes("# A restore drill.\n"),
+					text);
+}
+
+/* A drill has the node's key, so it must never reach another node. */
+static enum err isolate_drill(const char *dir,
+			      const struct restore_order *order,
+			      struct err_text *text)
+{
+	enum err e =
+		file_remove_tree(dir, backup_file_name(BACKUP_PEERS), text);
+
+	if (e || public_key_equal(&order->ledger->history.affected.validator,
+				  &order->node->file->about.node))
+		return e;
+	e = file_remove_tree(dir, "keys/node.key", text);
+	return e ? e
+		 : err_set(text, ERR_USAGE,
+			   "a drill needs the backup of a network's only "
+			   "validator; delete %.100s, and use restore "
+			   "--rehearse",
+			   dir);
+}
+
+static bool wants_drill(const struct server *s, const struct checked_backup *b)
+{
+	const char *dir = s->cli->data_dir;
+
+	return s->domain.is_trial && !has_same_name(s, b) &&
+	       (standby_is_drill(dir) ||
+		!(file_is_there(dir, BACKUP_CONFIG_NAME) ||
+		  file_is_there(dir, "keys")));
+}
+
 static enum err install(struct server *s, const struct sources *in,
 			struct err_text *text)
 {
+	const bool is_drill = wants_drill(s, in->site);
 	bool lacks_logo = false;
 	struct restore_order order = {in->site, in->site, &lacks_logo};
 	char log[FILE_PATH_BYTES];
@@ -111,17 +281,22 @@ static enum err install(struct server *s, const struct sources *in,
 	if (in->observer &&
 	    in->observer->file->about.height > in->site->file->about.height)
 		order.ledger = in->observer;
-	if (!cli_confirm(s->cli, "Is the old server permanently stopped, and "
+	if (!is_drill &&
+	    !cli_confirm(s->cli, "Is the old server permanently stopped, and "
 				 "was it the only validator of its network? A "
 				 "wrong \"y\" can start a second history."))
 		return err_set(text, ERR_USAGE,
 			       "if the old server is permanently stopped and "
 			       "was the only validator, confirm with --yes; "
 			       "with further validators, use join");
-	e = restore_run(s->cli, &order, text);
+	e = begin_standby(s, in->site, is_drill, text);
+	if (!e)
+		e = restore_run(s->cli, &order, text);
+	s->is_restored = !e;
+	if (!e && is_drill)
+		e = isolate_drill(s->cli->data_dir, &order, text);
 	if (e)
 		return e;
-	s->is_restored = true;
 	backup_state_resume(s->cli, &order.ledger->history.end, true);
 	add_finding_warning(s->steps, "restore",
 			    "restored up to block %" PRIu64
@@ -160,10 +335,11 @@ enum err server_restore(struct server *s, struct err_text *text)
 	struct sources in = {NULL};
 	enum err e;
 
+	if (!cli_option(s->cli, "restore") && cli_option(s->cli, "ledger"))
+		return err_set(text, ERR_USAGE, "--ledger needs --restore");
 	if (!cli_option(s->cli, "restore"))
-		return cli_option(s->cli, "ledger")
-			       ? err_set(text, ERR_USAGE,
-					 "--ledger needs --restore")
+		return server_lacks_config(s)
+			       ? recover_from_last_backup(s, text)
 			       : ERR_OK;
 	e = open_sources(s->cli, &in, text);
 	if (!e)

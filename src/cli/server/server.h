@@ -37,8 +37,10 @@ struct server {
 };
 
 /* Install the backup that --restore names, its passphrase and a sign log. An
- * existing network is kept. */
+ * existing network is kept, and gets lost settings back from a backup. */
 enum err server_restore(struct server *s, struct err_text *text) MUST_USE;
+/* Whether the directory has the site of this domain, but not its settings. */
+bool server_lacks_config(const struct server *s);
 /* Read the data directory, and compare it with the options. Writes nothing.
  * ERR_FILE_EXISTS if it has a node that does not serve the domain. */
 enum err server_read(struct server *s, struct err_text *text) MUST_USE;

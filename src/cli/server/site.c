@@ -2,6 +2,7 @@
 
 #include "base/files.h"
 #include "base/owner.h"
+#include "config/privacy.h"
 #include "storage/datadir.h"
 
 #include <errno.h>
@@ -26,6 +27,18 @@ json_t *site_read_record(const char *dir, const char *name)
 	return json_object();
 }
 
+enum err site_write_record(const char *dir, const char *name,
+			   const json_t *record, struct err_text *text)
+{
+	char path[FILE_PATH_BYTES], *data = json_dumps(record, 0);
+	enum err e = data ? file_path(path, dir, name) : ERR_NO_MEMORY;
+
+	if (!e)
+		e = file_replace(path, data, strlen(data), 0640, text);
+	free(data);
+	return e;
+}
+
 const char *site_url(char out[SITE_URL_BYTES], const char *data_dir)
 {
 	static const char SCHEME[] = "https://", TRIAL[] = "https://localhost:";
@@ -39,6 +52,14 @@ const char *site_url(char out[SITE_URL_BYTES], const char *data_dir)
 							 : NULL;
 }
 
+bool site_url_has_host(const char *url, const char *host)
+{
+	const char *at = strstr(url, "//");
+
+	return at && strcspn(at + 2, ":") == strlen(host) &&
+	       strncmp(at + 2, host, strlen(host)) == 0;
+}
+
 struct config_set *site_config(const char *data_dir)
 {
 	struct config_set *set = config_new();
@@ -46,7 +67,8 @@ struct config_set *site_config(const char *data_dir)
 	struct err_text text;
 
 	if (!file_path(path, data_dir, "config.yaml") &&
-	    !config_load_file(set, path, &text))
+	    !config_load_file(set, path, &text) &&
+	    !privacy_apply(set, data_dir, &text))
 		return set;
 	config_free(&set);
 	return config_new();

@@ -22,9 +22,13 @@
 
 /* The JSON object in dir/name, or an empty object if there is none. */
 json_t *site_read_record(const char *dir, const char *name);
+enum err site_write_record(const char *dir, const char *name,
+			   const json_t *record,
+			   struct err_text *text) MUST_USE;
 /* The URL that `setup` recorded, or "". Returns its host name, or NULL for a
  * trial and for a node without a site. */
 const char *site_url(char out[SITE_URL_BYTES], const char *data_dir);
+bool site_url_has_host(const char *url, const char *host);
 /* The settings in config.yaml, or the defaults if that file is invalid. The
  * caller frees them. */
 struct config_set *site_config(const char *data_dir);

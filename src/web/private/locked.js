@@ -1,6 +1,7 @@
 // The pages for a device that a members-only site refuses.
 import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
+import { moment } from "../lib/format.js";
 import { listKeys } from "../lib/keyring.js";
 import { failedImport } from "../lib/on-demand.js";
 import { signingKey } from "../lib/passkey.js";
@@ -46,6 +47,13 @@ function passkeyPrompt(entry) {
 	return action("unlock", t("private.unlock"), prompt, "primary");
 }
 
+/** The advice after a recent restore, whose time is in the refusal: SPEC http 11.
+ * @param {Error} error */
+function restoreNotice(error) {
+	const time = Date.parse(/restored to (\S+Z)/.exec(error.message)?.[1] ?? "");
+	return time > 0 && notice("bad", h("p", "", t("private.restored", { time: moment(time) })));
+}
+
 /** The reason for the refusal, unless the device has no key.
  * @param {Route} route @param {Error} error */
 async function reason(route, error) {
@@ -61,6 +69,7 @@ async function reason(route, error) {
 	if (entry?.replaces && !wasAdmitted(entry)) return notice("info", link("/lost", t("gate.waiting")));
 	return (
 		entry && [
+			restoreNotice(error),
 			notice("warn", h("p", "", t("private.former")), row(checkAgain())),
 			await appealOffer(entry),
 		]

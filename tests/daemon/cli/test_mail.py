@@ -137,7 +137,7 @@ def check_invitations(club, mailer, server):
     assert "Subject: Ihre Einladung: Gärtner-Club" in preview and "/#/join/****" in preview
     assert server.messages == []
 
-    server.refusals = {"gone@example.org": "550 no such user", "full@example.org": "452 full"}
+    server.refusals = {"gone@example.org": "550 5.1.1 no such user", "full@example.org": "452 full"}
     server.filtered = {"spam@example.org"}
     mailer.configure(per_hour=3)
     for _ in range(2):
@@ -145,14 +145,14 @@ def check_invitations(club, mailer, server):
         assert len(mailer.run("journal")) == 2, "the third message of the hour is for warnings"
     mailer.configure()
     assert [re.sub(r" http.*", "", each) for each in mailer.run("--once", expect=6)["problems"]] == [
-        "links.csv:4: mail to gone@example.org was rejected: 550 no such user",
+        "links.csv:4: mail to gone@example.org was rejected: 550 5.1.1 no such user",
         "links.csv:5: mail to full@example.org was deferred: 452 full",
-        "links.csv:6: mail to spam@example.org was rejected: 554 blocked URL"]
+        "links.csv:6: mail to spam@example.org was deferred: 554 blocked URL"]
     server.refusals, server.filtered = {}, set()
     assert "no such user" in mailer.prints("status")
     club.net.move_on(61)
-    assert mailer.run("--once", expect=6)["sent"] == 1
-    assert mailer.run("--once", "--retry")["sent"] == 2
+    assert mailer.run("--once", expect=6)["sent"] == 2
+    assert mailer.run("--once", "--retry")["sent"] == 1
     messages = server.take()
     assert {each.address: re.search(r"http\S+", each.text)[0] for each in messages} == links
     eva, = (each for each in messages if each.address == "eva@example.org")

@@ -1,7 +1,6 @@
 """A site after `setup`: its mail account, backups, restore, checks and alerts."""
 
 import base64
-import contextlib
 import json
 import os
 import pathlib
@@ -17,61 +16,13 @@ import pytest
 from lib.basics import wait_until
 from lib.browser import find_program
 from lib.clock import Clock
-from lib.daemon import Daemon
 from lib.mail import PASSWORD, MailServer, setup_words
-from lib.network import CommandLine, refuses
-from lib.one_server import DOMAIN, use_private_hosts
+from lib.network import refuses
+from lib.one_server import DOMAIN
+from lib.site_directory import Site, found
 
 REFUSED, USAGE, NOT_FOUND, CHECK_FAILED = 1, 3, 5, 6
 DAY_S = 86400
-
-
-class Site:
-    """A data directory in the test's private network."""
-
-    def __init__(self, context, name="site"):
-        self.context, self.home = context, pathlib.Path(context.folder)
-        self.folder, self.backups = self.home / name, self.home / "backups"
-
-    def __call__(self, *words, expect=0):
-        return CommandLine(self.context.build).cli("--data-dir", str(self.folder),
-                                                   *map(str, words), expect=expect)
-
-    def configure(self, lines):
-        with (self.folder / "config.yaml").open("a") as file:
-            file.write(lines + "\n")
-
-    @contextlib.contextmanager
-    def running(self, *settings):
-        with Daemon(self.context, str(self.folder), *settings, listen=None) as node:
-            wait_until("the node runs", 120, lambda: node.rpc("node.ready")["ready"])
-            self("wait", "height", 1)
-            yield node
-
-    def act(self, *words):
-        return self(*words, "--as", "setup-link", "--yes")
-
-    def failures(self, name):
-        return " ".join(row["text"] for row in self("doctor", expect=None).data
-                        if row["name"] == name and not row["ok"])
-
-    def record(self, **changes):
-        path = self.folder / "backup-state.json"
-        path.write_text(json.dumps({**json.loads(path.read_text()), **changes}))
-
-    def tick(self, *words, took_ms=0, expect=0):
-        """A run of the frequent job, as if the last backup had taken this long."""
-        self.record(took_ms=took_ms)
-        return self("backup", "rotate", self.backups, "--if-changed", *words, expect=expect)
-
-
-def found(context, domain=DOMAIN, params=()):
-    use_private_hosts(context, "127.0.0.1 new.test")
-    os.environ["no_proxy"] = "*"
-    site = Site(context)
-    site("setup", domain, "--votes", "meetings", "--name", "Club: North",
-         *(word for param in params for word in ("--param", param)))
-    return site
 
 
 def test_mail_setup(context):
@@ -113,16 +64,28 @@ def test_mail_setup(context):
 
 
 def test_mail_follows_a_new_host_name(context):
+    clock = Clock(context).for_all_processes()
     site = found(context)
     config, proxy = site.folder / "config.yaml", site.folder / "Caddyfile"
     with MailServer(site.home) as server:
         site(*setup_words(server, site.home))
+        with site.running():
+            (site.folder / "mail/list.csv").write_text(
+                f"email,account\nana@example.org,{site('members', 'list').data[0]['account']}\n")
+            assert site("mail", "--once").data["sent"] == 0
         config.write_text(config.read_text().replace(DOMAIN, "new.test"))
         assert "http.hosts lacks that name" in site.failures("name")
         proxy.write_text(proxy.read_text() + proxy.read_text().replace(DOMAIN, "new.test"))
-        site("setup", "new.test")
+        assert "recovery code" in str(site("setup", "new.test").data["steps"])
         site("mail", "test", "ana@example.org")
         assert "https://new.test\n" in server.take()[-1].text and site.failures("name") == ""
+        with site.running():
+            clock.set(3601)
+            for _ in range(2):
+                site("mail", "--once")
+        notice, = server.take()
+        assert re.findall(r"https\S+", notice.text)[:2] == [f"https://{DOMAIN}/#/me/code",
+                                                           "https://new.test/#/me"]
 
 
 def test_daily_limit_pauses_mail(context):
@@ -138,14 +101,14 @@ def test_daily_limit_pauses_mail(context):
         assert "unused" not in site.act("members", "invite", "--from", people, "--file",
                                         site.folder / "mail/links.csv",
                                         "--url", "http://localhost:8080").err
-        server.refusals = dict.fromkeys(addresses, "550 5.4.5 Daily user sending limit exceeded")
+        server.refusals = dict.fromkeys(addresses, "550 5.4.6 Unusual sending activity")
         assert site("mail", "--once", expect=CHECK_FAILED).data["waiting"] == 3
-        attempt, = site("mail", "journal").data
-        assert "Daily user sending limit" in site.failures("mail")
-        server.refusals = {attempt["address"]: attempt["reply"]}
+        assert "Unusual sending activity" in site.failures("mail")
+        server.refusals = {addresses[0]: "550 refused"}
+        clock.set(61)
         assert site("mail", "--once", expect=CHECK_FAILED).data["sent"] == 2
         server.refusals = {}
-        clock.set(61)
+        clock.set(200)
         site("mail", "--once")
         assert sorted(message.address for message in server.messages) == addresses
 
@@ -209,6 +172,11 @@ def test_backup_copy(context):
     copy, = (site.home / "remote/club").iterdir()
     assert copy.read_bytes() == pathlib.Path(done.data["file"]).read_bytes()
     assert site.failures("copy") == ""
+    copy.rename(site.home / "away")
+    assert "missing at the destination" in site.failures("copy")
+    copy.write_text("cut")
+    assert "another size" in site.failures("copy")
+    (site.home / "away").rename(copy)
 
     kept = {path: path.read_bytes() for path in (copy, pathlib.Path(done.data["file"]))}
     for restores in (1, 2):
@@ -289,10 +257,14 @@ def test_machine_snapshot_removes_no_later_copy(context):
     for folder in (site.folder, site.backups):
         shutil.rmtree(folder)
         os.rename(f"{folder}.snapshot", folder)
+    assert lost in site.failures("copy")
     rotate()
     last, copies = rotate(), set(os.listdir(site.home / "remote/club"))
     passed_midnight = time.strftime("%F", time.gmtime()) not in first
     assert copies >= {lost, last} and len(copies) <= 2 + passed_midnight
+    assert lost in site.failures("copy")
+    (site.home / "remote/club" / lost).unlink()
+    assert site.failures("copy") == ""
 
 
 def test_dead_mail_account_fails_the_checks(context):

@@ -108,7 +108,7 @@ def test_roster_mail(context: Context) -> None:
     eva = request(links[0], "eva@example.org", "Visit https://shop.example")
     with MailServer(club.folder) as server:
         mailer = Mailer(club, server)
-        server.refusals = {"no@example.org": "550 unknown user", "full@example.org": "452 full"}
+        server.refusals = {"no@example.org": "550 5.1.1 unknown user", "full@example.org": "452 full"}
         assert ana.change({
             **eva, **request(links[1], "no@example.org"), **request(links[2], "full@example.org"),
             **request(links[3], "nonsense"), **request(f"/{'11' * 32}/", "uninvited@example.org"),
@@ -116,7 +116,7 @@ def test_roster_mail(context: Context) -> None:
         assert ana.states() == ["queued"] * 5
         mailer.run("--once", expect=6)
         assert ana.states() == ["sent", "failed", "queued", "failed", "queued"]
-        assert b"550 unknown user" in ana.read().body
+        assert b"550 5.1.1 unknown user" in ana.read().body
         assert b"452 full" in ana.read().body
         message, = server.take()
         link, = re.findall(r"http\S+", message.text)

@@ -53,12 +53,12 @@ def test_pages_people(context: Context) -> None:
 
 
 def mail_invitations(app: App, mailer: Mailer, server: MailServer) -> None:
-    server.refusals = {"luc@example.org": "550 unknown user"}
+    server.refusals = {"luc@example.org": "550 5.1.1 unknown user"}
     app.press("Email 3 invitations")
     app.says("Email queued", "mail service is not running")
     app.lacks("Email sent")
     with mailer.service():
-        app.says("Email sent", "Email failed", "550 unknown user")
+        app.says("Email sent", "Email failed", "550 5.1.1 unknown user")
         app.wait("both other links are mailed", lambda: len(server.messages) == 2)
         open_menu(app, "luc@example.org")
         app.look("people-invited", "Email failed: 1")

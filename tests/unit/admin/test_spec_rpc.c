@@ -377,6 +377,7 @@ static void ask_early(struct fake *f, struct admin_client *c)
 {
 	static const struct question QUESTIONS[] = {
 		{RPC_NODE_STATUS, ""},
+		{RPC_NODE_STATUS, "\"instance\":true"},
 		{RPC_NODE_OVERVIEW, ""},
 		{RPC_NODE_HEALTH, ""},
 		{RPC_NODE_METRICS, ""},

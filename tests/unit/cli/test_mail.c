@@ -466,7 +466,7 @@ static void settings_name_the_problem(void **state)
 	assert_string_equal(s.password_file, "mail/password");
 }
 
-static void refusals_of_the_sender_are_recognised(void **state)
+static void only_a_bad_recipient_is_given_up(void **state)
 {
 	static const struct {
 		const char *reply;
@@ -478,7 +478,15 @@ static void refusals_of_the_sender_are_recognised(void **state)
 		{"553 5.7.1 Sender address rejected", SMTP_SENDER_REFUSED},
 		{"421 Closing", SMTP_SENDER_REFUSED},
 		{"550 5.1.1 <sender@example.org>: unknown", SMTP_REJECTED},
-		{"552 5.2.2 Quota exceeded at 10.5.4.5 ", SMTP_REJECTED},
+		{"556-5.1.10 Null MX", SMTP_REJECTED},
+		{"550 5.2.1", SMTP_REJECTED},
+		{"450 4.1.1 Unverified", SMTP_DEFERRED},
+		{"452 Full", SMTP_DEFERRED},
+		{"550 5.4.6 Unusual sending activity", SMTP_SENDER_REFUSED},
+		{"550 5.1.11 Other", SMTP_SENDER_REFUSED},
+		{"550 Refused", SMTP_SENDER_REFUSED},
+		{"550", SMTP_SENDER_REFUSED},
+		{"552 5.2.2 Quota exceeded at 10.5.1.1 ", SMTP_SENDER_REFUSED},
 		{"452 4.2.2 Over quota", SMTP_DEFERRED},
 		{"", SMTP_DEFERRED},
 	};
@@ -543,7 +551,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(cancelled_proposals_hide_no_open_vote),
 		cmocka_unit_test(lists_match_only_by_key),
 		cmocka_unit_test(settings_name_the_problem),
-		cmocka_unit_test(refusals_of_the_sender_are_recognised),
+		cmocka_unit_test(only_a_bad_recipient_is_given_up),
 	};
 
 	if (crypto_init())

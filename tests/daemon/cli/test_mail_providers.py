@@ -1,0 +1,72 @@
+"""Mail through providers that refuse some messages or some kinds of login."""
+
+import datetime
+import hmac
+
+from aiosmtpd.smtp import AuthResult, auth_mechanism
+
+from lib.clock import Clock
+from lib.mail import PASSWORD, MailServer, setup_words
+from lib.site_directory import found
+
+
+class Provider(MailServer):
+    can_check_challenges = False
+
+    @auth_mechanism("CRAM-MD5")
+    async def auth_challenge(self, server, _words):
+        response = await server.challenge_auth("<1@localhost>")
+        digest = hmac.new(PASSWORD.encode(), b"<1@localhost>", "md5").hexdigest()
+        return AuthResult(success=self.can_check_challenges and response.decode() == f"club {digest}",
+                          handled=False)
+
+
+def test_challenges_are_only_a_fallback(context):
+    site = found(context, "localhost")
+    with Provider(site.home) as server:
+        words = setup_words(server, site.home)
+        site(*words)
+        server.login_refusal = "535 5.7.139 basic login is off"
+        assert "basic login is off" in site.failures("mail")
+        server.can_check_challenges = True
+        site(*words)
+        server.mechanisms = "CRAM-MD5"
+        site(*words)
+        assert len(server.messages) == 3
+        assert site.failures("mail") == ""
+
+
+def test_refused_messages_block_no_others(context):
+    """Refused addresses let other people pass, and a refused notice lets newer notices pass."""
+    clock = Clock(context).for_all_processes()
+    site = found(context, "localhost")
+    people = site.home / "people.csv"
+    people.write_text("name,email\n" + "".join(f"p{n},p{n}@example.org\n" for n in range(4)))
+    with MailServer(site.home) as server, site.running():
+        site(*setup_words(server, site.home))
+        server.take()
+        site.act("members", "invite", "--from", people, "--file", site.folder / "mail/links.csv",
+                 "--url", "http://localhost:8080")
+        server.refusals = {f"p{n}@example.org": "550 refused" for n in range(4)}
+        site("mail", "--once", expect=6)
+        server.refusals = {row["address"]: "530 refused" for row in site("mail", "journal").data}
+        assert len(server.refusals) == 3
+        clock.set(61)
+        assert site("mail", "--once", expect=6).data["sent"] == 1
+
+        stuck = min(server.refusals)
+        server.refusals = {stuck: "554 spam"}
+        clock.set(200)
+        assert site("mail", "--once", expect=6).data["sent"] == 2
+        clock.set(500)
+        site("mail", "--once", expect=6)
+        assert site.failures("mail") == ""
+
+        day = datetime.date.today() + datetime.timedelta(days=20)
+        site.act("meeting", "call", "--title", "Spring", "--from", f"{day} 19:00", "--motion", "Roof")
+        server.refusals = {}
+        clock.set(3200)
+        site("mail", "--once")
+        first, second = (each["Subject"] for each in server.messages if each.address == stuck)
+        assert first.endswith("Spring")
+        assert second.startswith("Your invitation")
