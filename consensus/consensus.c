@@ -204,6 +204,7 @@ enum err consensus_step(struct consensus *c, const struct consensus_event *ev,
 	c->now_ms = ev->now_ms > c->now_ms ? ev->now_ms : c->now_ms;
 	c->wall_ms = ev->wall_ms;
 	if (c->started || ev->kind == CONSENSUS_START) {
+		c->recall.is_confirmed = ev->is_confirmed;
 		recall_set_paused(c, ev->is_paused);
 		err = dispatch(c, ev);
 		rules_settle(c);

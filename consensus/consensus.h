@@ -180,6 +180,9 @@ struct consensus_event {
 	/* The validator set may have been replaced. The core signs nothing, and
 	 * does not complete signing-history recovery. */
 	bool is_paused;
+	/* The operator accepts responders that form a quorum with this node,
+	 * although the sign log is stale. */
+	bool is_confirmed;
 	union {
 		/* An unfinalised batch is held, or block time must reach a
 		 * deadline. */
@@ -342,6 +345,9 @@ bool consensus_vote_is_surplus(const struct consensus *c, const struct vote *v);
 
 /* Is an answer to a RECALL of use? */
 bool consensus_wants_records(const struct consensus *c);
+/* Whether its sender has a certificate for a view after the root. */
+bool consensus_records_are_ahead(const struct consensus *c,
+				 struct bytes records);
 
 /* The one gate before every signature of this node. */
 bool consensus_sign_allowed(const struct consensus *c,

@@ -178,13 +178,17 @@ static uint64_t others_due(const struct consensus *c)
  * The key can only have signed in a view that it entered with a certificate of
  * the previous view. An honest signer of that certificate is among the
  * responders and has reported that view or a later view. So the key signed
- * nothing beyond the view after the reported view. */
+ * nothing beyond the view after the reported view.
+ *
+ * After a confirmation, the silent validators are taken to have no record. If
+ * that is wrong, this node is one of the f faulty validators. */
 static void judge(struct consensus *c)
 {
 	uint64_t told = electorate_weight(&c->voters, &c->recall.told);
 	uint64_t quorum = electorate_quorum(&c->voters);
 	struct voter_set heard = c->recall.told;
-	bool all = have_all_told(c);
+	bool all = have_all_told(c) ||
+		   (c->recall.is_confirmed && told + own_weight(c) >= quorum);
 	bool is_old = c->from_view == UINT64_MAX;
 
 	/* Peers that do not support RECALL count as heard. Such a peer may have
@@ -435,6 +439,16 @@ static bool take(struct consensus *c, const struct record *r,
 bool consensus_wants_records(const struct consensus *c)
 {
 	return is_asking(c) && !c->lent;
+}
+
+bool consensus_records_are_ahead(const struct consensus *c,
+				 struct bytes records)
+{
+	struct record first;
+	struct reader r;
+
+	reader_init(&r, records.data, records.size);
+	return record_read(&first, &r) && first.view > c->root.view + 1;
 }
 
 enum err recall_take(struct consensus *c, const struct consensus_event *ev)

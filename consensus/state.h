@@ -52,6 +52,7 @@ struct output {
 struct recall {
 	bool open; /* Too few have told: nothing is signed. */
 	struct voter_set told;
+	bool is_confirmed;     /* As in the last event. */
 	struct voter_set mute; /* Of a version that cannot tell. */
 	struct voter_set up;   /* Linked since the start. */
 	uint64_t up_ms;	       /* The last of them. */

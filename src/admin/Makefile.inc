@@ -60,6 +60,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/retired_lookup.c src/admin/methods/retired_lookup.h \
 	src/admin/methods/titles.c \
 	src/admin/methods/treasury_methods.c \
+	src/admin/methods/recovery_methods.c \
 	src/admin/methods/validator_methods.c \
 	src/admin/methods/values.h \
 	src/admin/methods/voter_methods.c \
@@ -84,6 +85,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/meetings.c src/admin/schema/meetings.h \
 	src/admin/schema/offices.c \
 	src/admin/schema/node.c \
+	src/admin/schema/recovery.c src/admin/recovery_report.h \
 	src/admin/schema/peers.c \
 	src/admin/schema/proposals.c \
 	src/admin/schema/storage.c \

@@ -231,6 +231,8 @@ struct admin_check {
 	char text[ERR_TEXT_BYTES]; /* what was seen, and what to do */
 };
 
+struct recovery_report;
+
 /* Of an alert rule, for one value of its label. */
 struct admin_verdict {
 	const char *name, *state, *severity, *command;
@@ -513,6 +515,10 @@ struct admin_backend {
 			     uint64_t ban_ms, struct err_text *text);
 	enum err (*peer_unban)(void *ctx, const struct public_key *id,
 			       struct err_text *text);
+
+	/* Optional, both or neither: see node/recovery/recovery.h. */
+	void (*recovery)(void *ctx, struct recovery_report *out);
+	enum err (*resume)(void *ctx, struct err_text *text);
 
 	/* Optional: whether this is the node's own key, or that of a peer that
 	 * its operator has added. */

@@ -10,6 +10,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define STATE_BYTES_MAX 65536U
@@ -20,6 +21,14 @@ bool backup_has_rotated_name(const char *path)
 	const char *slash = strrchr(path, '/');
 
 	return fnmatch(NAME_PATTERN, slash ? slash + 1 : path, FNM_PERIOD) == 0;
+}
+
+void backup_begin_series(const char *data_dir)
+{
+	char path[FILE_PATH_BYTES];
+
+	if (!file_path(path, data_dir, "genesis.json"))
+		(void)utimensat(AT_FDCWD, path, NULL, 0);
 }
 
 /* Returns an error to end the reading. */

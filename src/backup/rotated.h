@@ -16,4 +16,9 @@ uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,
 			       const struct public_key *node,
 			       uint64_t after_ms);
 
+/* Keep the existing backups and their copies apart from all later backups. The
+ * series is identified by the time of genesis.json, which a restore also sets.
+ */
+void backup_begin_series(const char *data_dir);
+
 #endif

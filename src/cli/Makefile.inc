@@ -263,6 +263,7 @@ libcli_a_SOURCES = \
 	src/cli/validator/key_recall.c src/cli/validator/key_recall.h \
 	src/cli/validator/key_rotate.c src/cli/validator/key_rotate.h \
 	src/cli/validator/can_stop.c \
+	src/cli/validator/resume.c \
 	src/cli/validator/node_account.c src/cli/validator/node_account.h \
 	src/cli/validator/seeds.c src/cli/validator/seeds.h \
 	src/cli/validator/status.c src/cli/validator/status.h \

@@ -34,7 +34,6 @@ libnode_a_SOURCES = \
 	src/node/driver/evidence.c src/node/driver/evidence.h \
 	src/node/driver/evidence_submit.c src/node/driver/evidence_submit.h \
 	src/node/driver/late_votes.c src/node/driver/late_votes.h \
-	src/node/driver/lost_history.c src/node/driver/lost_history.h \
 	src/node/driver/pacing.c src/node/driver/pacing.h \
 	src/node/driver/payload.c src/node/driver/payload.h \
 	src/node/driver/payload_record.c src/node/driver/payload_record.h \
@@ -59,7 +58,9 @@ libnode_a_SOURCES = \
 	src/node/mempool/tx_relay.c src/node/mempool/tx_relay.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
-	src/node/driver/sign_pause.c src/node/driver/sign_pause.h \
+	src/node/recovery/doubt.c src/node/recovery/recovery.h \
+	src/node/recovery/lost_history.c src/node/recovery/lost_history.h \
+	src/node/recovery/resume.c \
 	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
 	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \
 	src/node/peers/history.c src/node/peers/history.h \

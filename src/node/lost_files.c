@@ -57,7 +57,8 @@ static void rescue_store(struct node *n, const struct err_text *loss)
 			  text.text);
 		report(n, loss,
 		       "move the same files back; if they are lost, run "
-		       "\"bcai-gov db wipe\" to sync from peers, or without "
+		       "\"bcai-gov db wipe\" if peers have its blocks, or "
+		       "without "
 		       "peers restore a backup");
 		return;
 	}

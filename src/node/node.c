@@ -247,8 +247,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	tx_relay_on_second(n);
 	forward_stale(n);
 	later_epoch_on_second(n);
-	lost_history_watch(n, NULL);
-	sign_pause_on_second(n);
+	recovery_on_second(n);
 	peer_health_on_second(n);
 	checkpoints_on_second(n);
 	epoch_update_neighbours(n);

@@ -112,8 +112,8 @@ static enum err advise(enum err e, struct err_text *text, const char *what)
 /* --- The sign log --- */
 
 #define RENEW_SIGNLOG                                                          \
-	"do not restore an old sign log; move the file away and run "          \
-	"\"bcai-gov key recover-sign-log\""
+	"do not restore an old sign log; run "                                 \
+	"\"bcai-gov key recover-sign-log --replace\""
 
 static enum err keep_record(void *context, struct bytes payload)
 {
@@ -783,6 +783,8 @@ static enum err load_data(struct node *n, struct err_text *text)
 	if (e == ERR_OK)
 		e = preflight_open_key(&n->key, n->config, text);
 	if (e == ERR_OK)
+		e = recovery_open(n, text);
+	if (e == ERR_OK)
 		e = open_signlog(n, text);
 	if (e == ERR_OK)
 		e = state_sync_at_start(n, text);
@@ -828,8 +830,6 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	open_own_txs(n);
 	e = trustee_open(n, text);
 	if (e == ERR_OK)
-		e = lost_history_open(n, text);
-	if (e == ERR_OK)
 		e = seal_open(n, text);
 	if (e == ERR_OK)
 		e = open_consensus(n, text);
@@ -848,7 +848,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 	sync_init(n);
 	serve_init(n);
 	sign_recovery_init(n);
-	sign_pause_begin(n);
+	recovery_begin(n);
 	notify_open(n);
 	return ERR_OK;
 }

@@ -26,8 +26,6 @@
 #include "node/driver/late_votes.h"
 #include "node/driver/pacing.h"
 #include "node/driver/payload.h"
-#include "node/driver/lost_history.h"
-#include "node/driver/sign_pause.h"
 #include "node/driver/sign_recovery.h"
 #include "node/driver/writeahead.h"
 #include "node/epoch/epoch.h"
@@ -46,6 +44,8 @@
 #include "node/peers/history.h"
 #include "node/peers/link_health.h"
 #include "node/peers/peer_health.h"
+#include "node/recovery/lost_history.h"
+#include "node/recovery/recovery.h"
 #include "node/signer.h"
 #include "node/sync/claims.h"
 #include "node/sync/serve.h"
@@ -120,8 +120,7 @@ struct node {
 	struct history_state history;
 	struct peer_health_state peer_health;
 	struct sign_recovery_state recall;
-	struct sign_pause_state pause;
-	struct lost_history lost_history;
+	struct recovery_state recovery;
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;
@@ -167,8 +166,9 @@ struct node {
 
 /* What to do about a store that is of no use any more. */
 #define NODE_RENEW_STORE                                                       \
-	"run \"bcai-gov db wipe\" (or move db away) and restart to sync from " \
-	"peers; keys and sign log are kept; without peers, restore a backup"
+	"if peers have its blocks, run \"bcai-gov db wipe\" (or move db "      \
+	"away) "                                                               \
+	"and restart; keys and sign log are kept; else restore a backup"
 
 /* Why a process stops when there is a second one. */
 #define NODE_KEY_ELSEWHERE                                                     \

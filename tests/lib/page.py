@@ -8,6 +8,7 @@ machine, and is not run.
 
 In the output of a ```console block, a line "…" stands for any number of
 omitted lines. A command whose whole output is omitted must exit with 0.
+The answer at the end of a line with "[y/N]" is typed.
 
 A ```console block between the lines "<!-- test" and "-->" is hidden from the
 reader, and is only for set-up and waiting. Its commands take none of the
@@ -224,7 +225,10 @@ class Reader:
     def console(self, block, hidden=False):
         written = ""
         for command, shown in commands(block):
-            output, code = self.run(command, hidden)
+            answers = re.findall(r"(?m)\[y/N\] ([yn])$", shown)
+            output, code = self.run("\n".join([command, *answers]), hidden)
+            for answer in answers:  # The terminal does not echo them.
+                output = re.sub(r"\[y/N\] (?![yn]\n)", f"[y/N] {answer}\n", output, count=1)
             self.identifiers.note(output, shown)
             self.compare_unabridged(command, output, code)
             wanted = OMITTED if hidden and not shown else shown

@@ -72,7 +72,7 @@ static bool is_any_recovering(void)
 	EACH_NODE (h) {
 		if (h->node &&
 		    (h->node->voters.epoch != oracle.validators.epoch ||
-		     sign_recovery_waits(h->node, text)))
+		     recovery_explain(h->node, text)))
 			return true;
 	}
 	return false;

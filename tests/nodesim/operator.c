@@ -8,13 +8,15 @@
 #include "cli/data/db_check.h"
 #include "cli/data/history.h"
 #include "consensus/consensus.h"
+#include "node/state.h"
 #include "statesync/join.h"
 #include "storage/signlog.h"
+#include "storage/recovery_file.h"
 #include "storage/signed_epochs.h"
-#include "storage/sole_validator.h"
 #include "storage/store_wipe.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/oracle.h"
+#include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
 #include <fcntl.h>
@@ -327,12 +329,46 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 		confirms ? ", with --yes" : "");
 	h->data_losses++;
 	oracle_forget_statements(h);
-	MUST(sole_validator_confirm(h->name, confirms, NULL));
+
+	struct recovery_file f;
+
+	MUST(recovery_file_load(&f, h->name, NULL));
+	f = (struct recovery_file){f.gap_from_ms, f.gap_until_ms,
+				   f.is_gap_local, .is_sole = confirms};
+	MUST(recovery_file_save(&f, h->name, NULL));
 	MUST(signed_epochs_remove(h->name, NULL));
 	consensus_lost_record(record);
 	unlink(path);
 	MUST(signlog_create_with(path, &identity,
 				 (struct bytes){record, sizeof(record)}, NULL));
+}
+
+static enum err resume_results[HOSTS];
+
+static void on_resume(struct ev_loop *loop, ev_timer *w, int events)
+{
+	const struct host *h = w->data;
+
+	resume_results[h - hosts] = recovery_resume(h->node, NULL);
+}
+
+/* The call writes a file, so it must run in the node's own task. */
+enum err operator_resume(struct host *h)
+{
+	static ev_timer timers[HOSTS];
+	ev_timer *timer = &timers[h - hosts];
+	enum err *result = &resume_results[h - hosts];
+
+	*result = ERR_TIMEOUT;
+	if (!host_enter(h))
+		return *result;
+	ev_timer_init(timer, on_resume, 0, 0);
+	timer->data = h;
+	ev_timer_start(h->node->loop, timer);
+	host_leave();
+	while (h->node && *result == ERR_TIMEOUT)
+		task_sleep(MS);
+	return *result;
 }
 
 void operator_join(struct host *h, unsigned peers, bool is_full)

@@ -37,5 +37,7 @@ bool operator_run_join(struct host *h);
 /* `peer add` without and with an address. No effect on a stopped node. */
 void operator_admit(const struct host *h, const struct host *peer);
 void operator_add_peer(const struct host *h, const struct host *peer);
+/* `validator resume`, confirmed. ERR_TIMEOUT if the node does not respond. */
+enum err operator_resume(struct host *h);
 
 #endif

@@ -122,11 +122,11 @@ bool wrap_postponed_batch_replace(struct governance *g,
 	return is_replaced;
 }
 
-WRAP(sign_pause_begin);
-void wrap_sign_pause_begin(struct node *n)
+WRAP(recovery_begin);
+void wrap_recovery_begin(struct node *n)
 {
 	if (planted != PLANTED_SIGNS_ON_OLD_DATA)
-		real_sign_pause_begin(n);
+		real_recovery_begin(n);
 }
 
 /* The remembered validators, which admission.c drops, are the second remedy. */

@@ -174,7 +174,7 @@ DIRECTED_TEST(two_founders_return_from_backups_before_the_growth)
 		host_start(h);
 	}
 	expect_founder_validates();
-	EXPECT(FOUNDER->node->lost_history.gap.until_ms == 0);
+	EXPECT(FOUNDER->node->recovery.saved.gap_until_ms == 0);
 }
 
 static bool withholds_blocks(const struct host *from, const struct host *to,
@@ -227,9 +227,11 @@ static void connect_stalled_peer(bool is_added_first)
 static void expect_founder_fetches_blocks(void)
 {
 	expect_founder_waits();
-	EXPECT(FOUNDER->node->pause.reason == PAUSE_PEER_AHEAD);
+	EXPECT(recovery_evidence(FOUNDER->node) == DOUBT_PEER_AHEAD);
 	network.drops = NULL;
 	network_heal();
+	if (!hosts->node)
+		host_start(hosts);
 	EXPECT(liveness_check_finality());
 }
 
@@ -253,12 +255,11 @@ DIRECTED_TEST(stalled_peer_counts_after_it_has_disconnected)
 	expect_founder_fetches_blocks();
 }
 
-DIRECTED_TEST(stalled_peer_that_is_not_configured_extends_the_pause)
+DIRECTED_TEST(stalled_peer_that_is_not_configured_causes_no_wait)
 {
 	connect_stalled_peer(false);
-	EXPECT(AWAIT(FOUNDER->node->pause.quiet_s == 12, MINUTE));
-	network.drops = NULL;
-	EXPECT(liveness_check_finality());
+	FOUNDER->is_forking = true;
+	EXPECT(AWAIT(commit_final_height(FOUNDER->node) > 0, 10 * SECOND));
 }
 
 static bool leaves_only_tips(const struct host *from, const struct host *to,
@@ -270,7 +271,7 @@ static bool leaves_only_tips(const struct host *from, const struct host *to,
 DIRECTED_TEST(stalled_peer_counts_until_the_first_signature)
 {
 	connect_stalled_peer(false);
-	EXPECT(AWAIT(FOUNDER->node->pause.reason == PAUSE_NONE, MINUTE));
+	EXPECT(AWAIT(!recovery_holds(FOUNDER->node), MINUTE));
 	operator_add_peer(FOUNDER, hosts);
 	network.drops = leaves_only_tips;
 	EXPECT(host_enter(hosts));
@@ -297,8 +298,13 @@ DIRECTED_TEST(stalled_peer_keeps_an_old_copy_paused)
 	EXPECT(AWAIT(FOUNDER->node, MINUTE));
 	operator_add_peer(FOUNDER, hosts);
 	task_sleep(MINUTE);
-	EXPECT(FOUNDER->node->pause.reason == PAUSE_PEER_AHEAD);
-	EXPECT(strstr(reports_health_row(FOUNDER, "signing").text, "abandons"));
+	EXPECT(recovery_evidence(FOUNDER->node) == DOUBT_PEER_AHEAD);
+	host_kill(hosts);
+	restart(FOUNDER);
+	task_sleep(MINUTE);
+	EXPECT(strstr(reports_health_row(FOUNDER, "signing").text,
+		      "later blocks"));
+	host_start(hosts);
 	network.drops = NULL;
 	EXPECT(liveness_check_finality());
 	EXPECT(!strstr(reports_health_row(FOUNDER, "synced").text, "peers at"));
@@ -316,7 +322,7 @@ DIRECTED_TEST(only_validator_of_a_later_epoch_needs_a_confirmation)
 	network_heal();
 	task_sleep(MINUTE);
 	EXPECT(FOUNDER->node && FOUNDER->node->voters.count == 1);
-	EXPECT(FOUNDER->node->pause.reason == PAUSE_UNCONFIRMED);
+	EXPECT(recovery_holds(FOUNDER->node));
 }
 
 /* --- Lost history --- */
@@ -381,10 +387,10 @@ DIRECTED_TEST(a_gap_is_recorded_once_despite_a_crash)
 		FOUNDER->token_delay = 100 * MS;
 		host_start(FOUNDER);
 		FOUNDER->slow_disk_delay = 50 * MS;
-		EXPECT(AWAIT(FOUNDER->node &&
-				     FOUNDER->node->lost_history.gap.until_ms >
-					     0,
-			     MINUTE));
+		EXPECT(AWAIT(
+			FOUNDER->node &&
+				FOUNDER->node->recovery.saved.gap_until_ms > 0,
+			MINUTE));
 		task_sleep(delay);
 		recorded_ms = commit_durable_time_ms(FOUNDER->node) >=
 					      motion()->conditions.restored_ms
@@ -452,13 +458,14 @@ static void roll_back(uint32_t protocol, unsigned count, unsigned blocks,
 static void expect_gap(bool is_recorded)
 {
 	for (struct host *h = hosts; h <= FOUNDER; h++) {
-		const struct lost_history *lost = &h->node->lost_history;
+		const struct recovery_file *f = &h->node->recovery.saved;
 		const struct history_gap gap =
 			is_recorded
 				? gap_last(ledger_governance(h->node->ledger))
-				: lost->gap;
+				: (struct history_gap){f->gap_from_ms,
+						       f->gap_until_ms};
 
-		EXPECT(lost->is_local == !is_recorded);
+		EXPECT(f->is_gap_local == !is_recorded);
 		EXPECT(gap.until_ms >= gap.from_ms + MINUTE / MS);
 	}
 }
@@ -485,7 +492,7 @@ DIRECTED_TEST(an_intact_validator_follows_a_restored_quorum)
 {
 	roll_back(PROTOCOL_VERSION, FOUNDERS - 1, 1, 0);
 	EXPECT(liveness_check_finality());
-	EXPECT(hosts->node->lost_history.is_local !=
+	EXPECT(hosts->node->recovery.saved.is_gap_local !=
 	       (gap_last(ledger_governance(FOUNDER->node->ledger)).until_ms >
 		0));
 }
@@ -495,7 +502,324 @@ DIRECTED_TEST(restored_validators_below_a_quorum_report_no_gap)
 	roll_back(PROTOCOL_VERSION, FOUNDERS - 2, 1, 0);
 	EXPECT(liveness_check_finality());
 	EXPECT(gap_last(ledger_governance(hosts->node->ledger)).until_ms == 0);
-	EXPECT(hosts->node->lost_history.gap.until_ms == 0);
+	EXPECT(hosts->node->recovery.saved.gap_until_ms == 0);
+}
+
+/* --- The operator's confirmation --- */
+
+static struct recovery_report report_of(struct host *h)
+{
+	struct recovery_report report;
+
+	EXPECT(host_enter(h));
+	recovery_report(h->node, &report);
+	host_leave();
+	sim_log("%s reports: %s; %s", h->name, report.text,
+		report.obstacle ? report.obstacle : "");
+	return report;
+}
+
+static void resume(struct host *h, enum doubt evidence, enum recovery_risk risk)
+{
+	EXPECT(report_of(h).evidence == evidence);
+	EXPECT(report_of(h).risk == risk);
+	MUST(operator_resume(h));
+	if (h->node->recovery.saved.replaces_log) {
+		EXPECT(AWAIT(h->node && !h->node->recovery.restarts, MINUTE));
+		oracle_forget_statements(h);
+	}
+}
+
+static uint64_t gap_end(const struct host *h)
+{
+	return gap_last(ledger_governance(h->node->ledger)).until_ms;
+}
+
+static void lose_disk(struct host *h)
+{
+	host_kill(h);
+	operator_remove_database(h);
+	operator_replace_sign_log(h, true);
+	host_start(h);
+}
+
+DIRECTED_TEST(confirmation_resumes_three_keys_of_four)
+{
+	plan();
+	start();
+	host_kill(FOUNDER);
+	host_kill(&hosts[1]);
+	lose_disk(&hosts[2]);
+	task_sleep(MINUTE);
+	EXPECT(operator_resume(&hosts[2]) == ERR_NOT_READY);
+	host_start(&hosts[1]);
+	task_sleep(MINUTE);
+	EXPECT(report_of(&hosts[2]).silent_count == 1);
+	EXPECT(operator_resume(hosts) == ERR_NOT_READY);
+	resume(&hosts[2], DOUBT_SIGN_LOG, RISK_DOUBLE_SIGN);
+	host_cut_power(&hosts[2]);
+	host_start(&hosts[2]);
+	EXPECT(liveness_check_finality());
+	EXPECT(gap_end(hosts) == 0);
+	EXPECT(AWAIT(!hosts[2].node->recovery.saved.is_confirmed, MINUTE));
+}
+
+DIRECTED_TEST(confirmation_beyond_the_tolerance_records_a_gap)
+{
+	plan();
+	start();
+	host_kill(FOUNDER);
+	/* Each validator gets to propose the first block. */
+	for (unsigned round = 0; round < FOUNDERS; round++) {
+		const uint64_t lost_ms = sim_wall_ms();
+
+		task_sleep(SECOND);
+		lose_disk(&hosts[1]);
+		lose_disk(&hosts[2]);
+		for (unsigned i = 1; i <= 2; i++) {
+			task_sleep(30 * SECOND);
+			resume(&hosts[i], DOUBT_SIGN_LOG, RISK_ROLLBACK);
+		}
+		EXPECT(liveness_check_finality());
+		EXPECT(gap_end(hosts) > lost_ms);
+		finalise(hosts, round);
+	}
+}
+
+static bool splits_in_pairs(const struct host *from, const struct host *to,
+			    uint8_t kind)
+{
+	return (from - hosts) / 2 != (to - hosts) / 2;
+}
+
+static uint32_t next_leader(const struct node *n)
+{
+	return electorate_leader(&n->voters, consensus_view(n->consensus));
+}
+
+/* Only the absent validator has the leader's block and votes. The oracle
+ * compares every block, and `is_byzantine` excuses only the second vote. */
+DIRECTED_TEST(confirmation_survives_the_return_of_a_forgotten_vote)
+{
+	struct host *const leader = &hosts[2];
+
+	plan();
+	start();
+	EXPECT(AWAIT(next_leader(leader->node) == leader->node->me &&
+			     leader->node->recovery.still_s > 0,
+		     MINUTE));
+	network.drops = splits_in_pairs;
+	task_sleep(20 * SECOND);
+
+	const uint64_t view = consensus_view(FOUNDER->node->consensus);
+
+	network_isolate(FOUNDER);
+	lose_disk(leader);
+	leader->is_byzantine = true;
+	task_sleep(SECOND);
+	network.drops = NULL;
+	task_sleep(30 * SECOND);
+	EXPECT(consensus_view(leader->node->consensus) == view);
+	resume(leader, DOUBT_SIGN_LOG, RISK_DOUBLE_SIGN);
+	EXPECT(AWAIT(consensus_view(hosts->node->consensus) > view, MINUTE));
+	network_heal();
+	EXPECT(liveness_check_finality());
+	liveness_check_signing();
+	EXPECT(leader->node && gap_end(hosts) == 0);
+	finalise(FOUNDER, 5);
+}
+
+static bool leaves_votes_to_founder(const struct host *from,
+				    const struct host *to, uint8_t kind)
+{
+	return (kind == WIRE_VOTE || kind == WIRE_CERTIFICATE) &&
+	       (to != FOUNDER || from == hosts);
+}
+
+DIRECTED_TEST(confirmation_survives_a_certificate_with_a_forgotten_vote)
+{
+	plan();
+	start();
+	task_sleep(2 * SECOND);
+
+	const uint64_t view = consensus_view(hosts->node->consensus);
+
+	network.drops = leaves_votes_to_founder;
+	EXPECT(AWAIT(consensus_view(FOUNDER->node->consensus) > view, MINUTE));
+
+	const struct certificate *known = consensus_certificate(
+		FOUNDER->node->consensus, VOTE_NOTARIZE, view);
+
+	EXPECT(known && voter_set_has(&known->voters, hosts[2].node->me));
+	host_kill(FOUNDER);
+	lose_disk(&hosts[2]);
+	network.drops = NULL;
+	task_sleep(30 * SECOND);
+	EXPECT(consensus_view(hosts[2].node->consensus) == view);
+	resume(&hosts[2], DOUBT_SIGN_LOG, RISK_DOUBLE_SIGN);
+	host_start(FOUNDER);
+	EXPECT(liveness_check_finality());
+	liveness_check_signing();
+	finalise(FOUNDER, 5);
+}
+
+/* All validators return to backups, and the first `kept` keep their logs. */
+static void roll_back_with_logs(unsigned kept, unsigned lost_blocks)
+{
+	plan();
+	start();
+	task_sleep(SECOND);
+	for (struct host *h = hosts; h <= FOUNDER; h++) {
+		host_stop(h);
+		EXPECT(operator_back_up(h));
+		host_start(h);
+	}
+	EXPECT(liveness_check_finality());
+	finalise(hosts, lost_blocks);
+	EACH_NODE (h) {
+		host_kill(h);
+		h->is_forking = true;
+	}
+	for (struct host *h = hosts; h <= FOUNDER; h++) {
+		EXPECT(operator_restore(h));
+		if (h >= hosts + kept)
+			operator_replace_sign_log(h, false);
+		host_start(h);
+	}
+	for (struct host *h = hosts; h <= FOUNDER; h++) {
+		task_sleep(30 * SECOND);
+		if (h == hosts || report_of(h).evidence == DOUBT_LOST_BLOCKS)
+			resume(h, DOUBT_LOST_BLOCKS, RISK_ROLLBACK);
+	}
+	task_sleep(30 * SECOND);
+	for (struct host *h = hosts; h <= FOUNDER; h++) {
+		EXPECT(report_of(h).evidence == DOUBT_NONE);
+		EXPECT(gap_end(h) > 0 && gap_end(h) == gap_end(hosts));
+	}
+}
+
+DIRECTED_TEST(confirmation_ends_a_rollback_with_one_forgotten_log)
+{
+	roll_back_with_logs(1, 10);
+}
+
+DIRECTED_TEST(confirmation_ends_a_rollback_with_all_logs_kept)
+{
+	roll_back_with_logs(FOUNDERS, 3);
+}
+
+DIRECTED_TEST(confirmation_ends_a_rollback_with_a_log_beyond_the_window)
+{
+	roll_back_with_logs(1, CONSENSUS_DEFAULT_WINDOW + 20);
+}
+
+/* The only validator has a backup and a copy. Its configured observer has later
+ * blocks. Both are stopped. */
+static void outdate_only_validator(void)
+{
+	open_motion_alone();
+	host_start(hosts);
+	operator_add_peer(FOUNDER, hosts);
+	task_sleep(SECOND);
+	host_stop(FOUNDER);
+	EXPECT(operator_back_up(FOUNDER));
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(liveness_check_finality());
+	finalise(FOUNDER, 30);
+	task_sleep(SECOND);
+	host_kill(hosts);
+	host_kill(FOUNDER);
+}
+
+static void expect_no_wait_beside_the_observer(void)
+{
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) > 0);
+	host_kill(FOUNDER);
+	host_start(hosts);
+	task_sleep(2 * MINUTE);
+	host_start(FOUNDER);
+	task_sleep(20 * SECOND);
+	await_new_block();
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
+	EXPECT(!reports_health_row(hosts, "history").ok);
+}
+
+DIRECTED_TEST(confirmation_is_not_needed_after_a_crash_without_the_observer)
+{
+	outdate_only_validator();
+	task_sleep(HOUR);
+	host_start(FOUNDER);
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) == 0);
+}
+
+static void restore_without_observer(void)
+{
+	outdate_only_validator();
+	EXPECT(operator_restore(FOUNDER));
+	operator_replace_sign_log(FOUNDER, true);
+	host_start(FOUNDER);
+	task_sleep(5 * MINUTE);
+	EXPECT(recovery_holds(FOUNDER->node));
+	EXPECT(report_of(FOUNDER).silent_count == 1);
+}
+
+DIRECTED_TEST(confirmation_is_not_needed_if_the_observer_returns)
+{
+	restore_without_observer();
+	host_start(hosts);
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(confirmation_gives_up_a_lost_observer)
+{
+	restore_without_observer();
+	FOUNDER->is_forking = true;
+	resume(FOUNDER, DOUBT_SIGN_LOG, RISK_ROLLBACK);
+	expect_no_wait_beside_the_observer();
+}
+
+DIRECTED_TEST(confirmation_replaces_the_kept_log_of_the_only_validator)
+{
+	outdate_only_validator();
+	EXPECT(operator_restore(FOUNDER));
+	FOUNDER->is_forking = true;
+	host_start(FOUNDER);
+	task_sleep(30 * SECOND);
+	resume(FOUNDER, DOUBT_LOST_BLOCKS, RISK_ROLLBACK);
+	task_sleep(10 * SECOND);
+	expect_no_wait_beside_the_observer();
+}
+
+static void meet_conflict_after(uint64_t time)
+{
+	outdate_only_validator();
+	operator_start_from_copy(FOUNDER);
+	FOUNDER->is_forking = true;
+	host_start(FOUNDER);
+	await_new_block();
+	task_sleep(time);
+	host_start(hosts);
+	EXPECT(AWAIT(recovery_holds(FOUNDER->node), 10 * SECOND));
+	host_kill(hosts);
+	restart(FOUNDER);
+	task_sleep(30 * SECOND);
+	EXPECT(recovery_holds(FOUNDER->node));
+	EXPECT(!reports_health_row(FOUNDER, "history").ok);
+	resume(FOUNDER, DOUBT_CONFLICT, RISK_ROLLBACK);
+	expect_no_wait_beside_the_observer();
+}
+
+DIRECTED_TEST(confirmation_abandons_a_longer_history_of_an_observer)
+{
+	meet_conflict_after(0);
+}
+
+DIRECTED_TEST(confirmation_abandons_a_shorter_history_of_an_observer)
+{
+	meet_conflict_after(5 * MINUTE);
 }
 
 /* --- Epoch proofs --- */
@@ -566,6 +890,27 @@ DIRECTED_TEST(an_epoch_proof_survives_a_power_loss)
 	host_start(FOUNDER);
 	expect_founder_waits();
 	expect_founder_validates();
+}
+
+DIRECTED_TEST(confirmation_abandons_a_later_set_permanently)
+{
+	grow(1, true);
+	cut_off(FOUNDER);
+	init_founder_again(true);
+
+	const struct writer proof = first_proof(hosts);
+
+	deliver(FOUNDER, proof.data, proof.size);
+	task_sleep(MINUTE);
+	EXPECT(commit_final_height(FOUNDER->node) == 0);
+	FOUNDER->is_forking = true;
+	resume(FOUNDER, DOUBT_LATER_SET, RISK_ROLLBACK);
+	task_sleep(10 * SECOND);
+	restart(FOUNDER);
+	await_new_block();
+	deliver(FOUNDER, proof.data, proof.size);
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) > 0);
 }
 
 static bool leaves_only_blocks(const struct host *from, const struct host *to,

@@ -52,6 +52,7 @@ bool protected_is_node_entry(const char *name)
 					    "from-genesis",
 					    "genesis.json",
 					    "history-gap",
+					    "recovery",
 					    "joining",
 					    "known",
 					    "log",

@@ -215,7 +215,7 @@ static void load_state(struct rotation *r)
 {
 	r->state = site_read_record(r->cli->data_dir, BACKUP_STATE_FILE);
 	if (is_old_copy(r))
-		backup_state_begin_series(r->cli->data_dir);
+		backup_begin_series(r->cli->data_dir);
 	if (strcmp(json_get_text(r->state, "dir"), r->dir) != 0) {
 		static const char *const KEPT[] = {"copies", "written",
 						   "saved"};

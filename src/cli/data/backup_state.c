@@ -134,14 +134,6 @@ const char *backup_state_skips(const json_t *state, const json_t *content,
 	return NULL;
 }
 
-void backup_state_begin_series(const char *data_dir)
-{
-	char path[FILE_PATH_BYTES];
-
-	if (!file_path(path, data_dir, "genesis.json"))
-		(void)utimensat(AT_FDCWD, path, NULL, 0);
-}
-
 json_t *backup_state_end(const struct history_end *end)
 {
 	return json_pack("{s:o,s:o}", "time_ms", json_u64(end->time_ms),

@@ -30,10 +30,6 @@ enum err backup_state_content(struct cli *cli, json_t **out,
 /* The reason why no backup is due, or NULL. */
 const char *backup_state_skips(const json_t *state, const json_t *content,
 			       uint64_t now_ms);
-/* Keep the existing backups and their copies apart from all later backups. The
- * series is identified by the time of genesis.json, which a restore also sets.
- */
-void backup_state_begin_series(const char *data_dir);
 /* The value of `written` or `saved`. The caller owns it. */
 json_t *backup_state_end(const struct history_end *end);
 enum err backup_state_save(const json_t *state, const char *data_dir,

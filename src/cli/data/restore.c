@@ -485,10 +485,12 @@ static void show_restored(struct cli *cli, const json_t *o)
 		       "other machine has its key, then run:\n  bcai-gov "
 		       "--data-dir %s key recover-sign-log\n",
 		       dir);
-	else
+	else if (says(o, "kept_sign_log"))
 		puts("the existing sign log was kept; if it refers to blocks "
-		     "that no node has, signing stops until you follow \"Roll "
-		     "back the network\" in doc/operations/recovery.md");
+		     "that no node has, signing stops until you run `validator "
+		     "resume`");
+	else
+		puts("the node has a new key, so it is an observer");
 	if (says(o, "lacks_credentials"))
 		puts("the backup omits the passwords, paths and queries of the "
 		     "URLs in config.yaml; add them again");
@@ -528,6 +530,7 @@ static int cmd_RESTORE(struct cli *cli)
 	struct public_key node;
 	json_t *o = NULL;
 	const bool rehearses = wants(cli, "rehearse");
+	const bool had_log = file_is_there(dir, SIGN_LOG);
 	enum err e;
 
 	signal(SIGXFSZ, SIG_IGN);
@@ -557,6 +560,8 @@ static int cmd_RESTORE(struct cli *cli)
 		if (rehearses)
 			json_put(o, "rehearsal", json_true());
 		affected_votes_put(o, &b->history.affected, &node);
+		if (cli->format == FORMAT_TABLE)
+			json_put(o, "kept_sign_log", json_boolean(had_log));
 	}
 	checked_backup_close(&b);
 	return e ? fail(cli, e, &text)

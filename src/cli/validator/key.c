@@ -10,7 +10,7 @@
 #include "cli/validator/key_rotate.h"
 #include "crypto/chain_keystore.h"
 #include "crypto/token.h"
-#include "storage/sole_validator.h"
+#include "storage/recovery_file.h"
 
 #include <libgen.h>
 #include <stdio.h>
@@ -299,13 +299,16 @@ const struct cli_command COMMAND_KEY_PASSWD = {
 
 static void show_log(struct cli *cli, const json_t *o)
 {
+	struct recovery_file f;
+
 	printf("created a new sign log at %s\n\nstart the node; it will sign "
 	       "once it has recovered its signing history from the other "
 	       "validators\n",
 	       json_get_text(o, "sign_log"));
-	if (sole_validator_is_confirmed(cli->data_dir))
+	if (!recovery_file_load(&f, cli->data_dir, NULL) && f.is_sole)
 		puts("if neither its data nor a peer shows another validator, "
-		     "it will sign alone");
+		     "it will sign alone once its configured peers have "
+		     "connected");
 }
 
 static int cmd_KEY_RECALL(struct cli *cli)
@@ -335,6 +338,12 @@ static int cmd_KEY_RECALL(struct cli *cli)
 	return cli_emit(cli, o, show_log);
 }
 
+static const struct cli_option RECALL_OPTIONS[] = {
+	{"replace", NULL, false,
+	 "Also replace a valid sign log, in a rollback or for an old copy; it "
+	 "is kept as keys/sign.log.abandoned"},
+	OPTIONS_END};
+
 const struct cli_command COMMAND_KEY_RECALL = {
 	.words = "key recover-sign-log",
 	.alias = "key recall",
@@ -351,6 +360,7 @@ const struct cli_command COMMAND_KEY_RECALL = {
 		"is the only validator in its data also needs your "
 		"confirmation that no other validator exists; --yes gives "
 		"both.",
+	.options = RECALL_OPTIONS,
 	.is_local = true,
 	.output = PLAIN_OUTPUT,
 	.run = cmd_KEY_RECALL,

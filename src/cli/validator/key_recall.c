@@ -3,21 +3,19 @@
  * must first confirm that no other machine signs with the key. */
 #include "cli/validator/key_recall.h"
 
+#include "backup/rotated.h"
 #include "base/files.h"
-#include "cli/data/backup_state.h"
 #include "cli/setup/data_dir.h"
 #include "consensus/consensus.h"
 #include "storage/datadir.h"
-#include "storage/signlog.h"
-#include "storage/signed_epochs.h"
-#include "storage/sole_validator.h"
+#include "storage/recovery_file.h"
 
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Never replace a valid log, because it is more reliable than the records of
- * other validators. Rename a damaged log, so that it can be investigated. */
+/* A valid log is more reliable than the records of other validators, so it
+ * needs --replace. Rename a damaged log, so that it can be investigated. */
 static enum err make_way(const char *path,
 			 const struct signlog_identity *identity,
 			 struct err_text *text)
@@ -26,11 +24,10 @@ static enum err make_way(const char *path,
 	enum err e = signlog_check(path, identity, text);
 
 	if (e == ERR_OK)
-		return err_set(
-			text, ERR_FILE_EXISTS,
-			"%s exists and is valid; start the node, which detects "
-			"automatically whether the log is an outdated copy",
-			path);
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%s exists and is valid; start the node, or use "
+			       "--replace in a rollback or for an old copy",
+			       path);
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
 	if (e != ERR_DATA_DAMAGED)
@@ -60,30 +57,42 @@ static bool awaits_recovery(const char *path,
 	return !e && is_unknown;
 }
 
-static enum err prepare(const char *dir, const char *path,
+static enum err prepare(const struct cli *cli, const char *path,
 			const struct signlog_identity *identity, bool is_sole,
 			struct err_text *text)
 {
+	const char *dir = cli->data_dir;
 	uint8_t record[CONSENSUS_LOST_BYTES];
-	enum err e = make_way(path, identity, text);
+	struct recovery_file old;
+	enum err e = recovery_file_load(&old, dir, text);
 
+	if (e)
+		return e;
+
+	const struct recovery_file next = {.gap_from_ms = old.gap_from_ms,
+					   .gap_until_ms = old.gap_until_ms,
+					   .is_gap_local = old.is_gap_local,
+					   .abandons_epochs =
+						   old.abandons_epochs,
+					   .is_sole = is_sole};
+
+	e = make_way(path, identity, text);
+	if (e == ERR_FILE_EXISTS && cli->command == CLI_KEY_RECALL &&
+	    cli_flag(cli, "replace"))
+		e = ERR_OK;
 	/* The operator can change the statement until the node has recovered.
 	 */
-	if (e == ERR_FILE_EXISTS &&
-	    is_sole != sole_validator_is_confirmed(dir) &&
+	if (e == ERR_FILE_EXISTS && is_sole != old.is_sole &&
 	    awaits_recovery(path, identity))
-		return sole_validator_confirm(dir, is_sole, text);
+		return recovery_file_save(&next, dir, text);
 	if (!e)
-		e = sole_validator_confirm(dir, is_sole, text);
-	if (!e)
-		e = signed_epochs_remove(dir, text);
-	if (!e)
-		backup_state_begin_series(dir);
+		e = recovery_file_save(&next, dir, text);
+	if (e)
+		return e;
+	backup_begin_series(dir);
 	consensus_lost_record(record);
-	return e ? e
-		 : signlog_create_with(path, identity,
-				       (struct bytes){record, sizeof(record)},
-				       text);
+	return recovery_file_replace_log(
+		dir, identity, (struct bytes){record, sizeof(record)}, text);
 }
 
 enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
@@ -101,7 +110,7 @@ enum err key_recall_begin_log(const struct cli *cli, char path[FILE_PATH_BYTES],
 	if (!e)
 		e = data_lock_take(&lock, cli->data_dir, text);
 	if (!e)
-		e = prepare(cli->data_dir, path, &identity, is_sole, text);
+		e = prepare(cli, path, &identity, is_sole, text);
 	data_lock_release(&lock);
 	return e;
 }

@@ -88,8 +88,7 @@ static void explain_missing(char *out, const struct diagnosis *d)
 		commit_durable_height(d->node) + 1,
 		count > 0 ? "connect the nodes that may have it"
 			  : "connect or restore a node with newer data, or see "
-			    "\"When no other validator has the signing "
-			    "history\" in doc/operations/backup.md");
+			    "\"bcai-gov validator resume\"");
 	diagnosis_name(out, d->node, list, count);
 }
 
@@ -104,8 +103,7 @@ static void explain_behind(char *out, const struct diagnosis *d)
 		diagnosis_append(
 			out,
 			", and has proof of height %" PRIu64
-			"; after a rollback, see \"Abandon a later validator "
-			"set\" in doc/operations/recovery.md",
+			"; after a rollback, see \"bcai-gov validator resume\"",
 			n->sync.target);
 	else if (n->sync.target > height)
 		diagnosis_append(out, ", its peers at %" PRIu64,
@@ -172,11 +170,11 @@ void diagnosis_explain(char out[ERR_TEXT_BYTES], const struct diagnosis *d,
 		break;
 	case CONDITION_NO_QUORUM:
 		if (!epoch_is_own_quorum(d->node, d->facts.voters) ||
-		    !sign_pause_explain(d->node, out))
+		    !recovery_explain(d->node, out))
 			explain_no_quorum(out, d);
 		break;
 	case CONDITION_HEIGHT_UNKNOWN:
-		if (sign_pause_explain(d->node, out))
+		if (recovery_holds(d->node) && recovery_explain(d->node, out))
 			break;
 		diagnosis_append(out,
 				 "unknown: at height %" PRIu64

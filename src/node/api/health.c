@@ -159,7 +159,7 @@ static const char *signing_text(char waits[ERR_TEXT_BYTES],
 	if (d->result.own == ABSENCE_SIGN_LOG_AHEAD)
 		return "not yet: this validator's key has already signed for "
 		       "later blocks than this node has; see the row synced";
-	if (sign_pause_explain(n, waits) || sign_recovery_waits(n, waits))
+	if (recovery_explain(n, waits))
 		return waits;
 	if (d->result.own == ABSENCE_SYNCING)
 		return "paused until this validator is in sync";
@@ -187,6 +187,8 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 	else
 		out->ok = d->facts.seat < 0 || own == ABSENCE_SYNCING ||
 			  (own == ABSENCE_NONE && !keeps_missing_blocks(n));
+	if (recovery_evidence(n) == DOUBT_LOST_BLOCKS)
+		out->ok = false;
 	out->is_token =
 		own == ABSENCE_TOKEN || (out->ok && token == TOKEN_FAILS);
 	if (out->is_token) {

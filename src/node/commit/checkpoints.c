@@ -333,6 +333,8 @@ static void look(struct node *n, struct slot *s)
 		certify(n, s);
 		break;
 	case CHECKPOINT_DIVERGED:
+		if (!node_is_validator(n) && history_conflict(n) > 0)
+			break;
 		node_fail(n, ERR_ROOT_DIVERGED,
 			  "this node's state at height %llu differs from the "
 			  "state that a quorum signed; copy db for analysis, "
@@ -971,6 +973,11 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 		return;
 	}
 	e = compare(n, &c.checkpoint, s ? &s->votes.own_digest : &w->digest);
+	/* An observer with other blocks may have their only copy. It keeps
+	 * serving them, and its row `history` reports the conflict. */
+	if (!node_is_validator(n) &&
+	    history_differs(n, c.checkpoint.height, &c.checkpoint.block))
+		return;
 	if (e == ERR_ROOT_DIVERGED)
 		node_fail(n, e,
 			  "this node's state at height %llu differs from the "

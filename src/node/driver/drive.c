@@ -574,14 +574,14 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	ev->wall_ms = clocks_now_ms(n);
 	ev->explain = log_enabled(LOG_CONSENSUS, LOG_DEBUG);
 	ev->log_durable = n->drive.durable_position;
-	ev->is_paused = sign_pause_is_active(n);
+	ev->is_paused = recovery_holds(n);
+	ev->is_confirmed = n->recovery.saved.is_confirmed;
 	e = consensus_step(n->consensus, ev, &up);
 	(void)e; /* Among the judgements, if it is worth a word. */
 	if (n->signed_before.list && node_is_validator(n) &&
 	    consensus_is_recovered(n->consensus))
 		node_forget_records(n);
 	log_judgements(n, &up);
-	sign_recovery_watch(n);
 	monitor_on_step(n, ev, &up);
 	carry_out(n, &up);
 }

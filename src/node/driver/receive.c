@@ -66,7 +66,8 @@ static bool is_for_later(struct node *n, uint32_t epoch,
 	if (kind != WIRE_CERTIFICATE)
 		transition_tell(n, peer, epoch);
 	return epoch_keeps(n, epoch, peer, kind, body) ||
-	       voter_of(n, peer) == CONSENSUS_OBSERVER;
+	       voter_of(n, peer) == CONSENSUS_OBSERVER ||
+	       recovery_ignores(n, peer);
 }
 
 static enum err check_statement(struct node *n, const struct statement *s,
@@ -434,7 +435,7 @@ static void on_tip(struct node *n, const struct public_key *peer,
 		return;
 	}
 	proof_exchange_on_tip(n, peer, &m);
-	sign_pause_on_height(n, peer, m.height);
+	recovery_on_height(n, peer, m.height);
 	history_on_tip(n, peer, &m);
 	sync_on_tip(n, peer, m.height);
 }
@@ -546,7 +547,8 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		break;
 	case WIRE_SYNC_BLOCKS:
 		history_on_blocks(n, peer, body);
-		sync_on_blocks(n, peer, body);
+		if (!history_take_proof(n, peer, body))
+			sync_on_blocks(n, peer, body);
 		break;
 	case WIRE_BALLOTS_REQUEST:
 		closed_ballots_on_request(n, peer, body);
@@ -612,9 +614,10 @@ void receive_peer_again(void *context, const struct public_key *peer)
 {
 	struct node *n = context;
 
-	sign_pause_on_height(n, peer, net_peer_height(n->net, peer));
+	recovery_on_height(n, peer, net_peer_height(n->net, peer));
 	sign_recovery_on_peer(n, peer);
 	peer_reports_on_peer_up(n, peer);
+	history_on_peer_up(n, peer);
 	sync_on_peer_up(n);
 	epoch_on_peer_up(n);
 	link_reports_on_peer_up(n, peer);

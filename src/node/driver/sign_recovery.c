@@ -16,7 +16,6 @@
 #include "node/driver/drive.h"
 #include "node/epoch/transition.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -304,61 +303,14 @@ void sign_recovery_on_records(struct node *n, const struct public_key *peer,
 	consensus_status(n->consensus, &c);
 	if (!voter_set_has(&c.untold, ev.from))
 		return; /* Already responded on its other connection. */
+	if (recovery_ignores(n, peer) &&
+	    (consensus_records_are_ahead(n->consensus, body) ||
+	     net_peer_height(n->net, peer) > commit_final_height(n)))
+		return;
 	if (consensus_records_verify(body, n->me, &n->voters, &n->genesis_hash,
 				     drive_verify, n) == ERR_OK)
 		drive_event(n, &ev);
 	else
 		net_peer_penalise(n->net, peer, 100,
 				  "sent invalid signing-history records");
-}
-
-/* --- Status texts --- */
-
-bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES])
-{
-	struct consensus_status c;
-	char who[104];
-
-	consensus_status(n->consensus, &c);
-	label_voters(who, sizeof(who), n, &c.untold);
-	if (!who[0])
-		snprintf(who, sizeof(who), "late responses");
-	if (c.log_is_old)
-		snprintf(out, ERR_TEXT_BYTES,
-			 "keys/sign.log lacks votes signed with this key; "
-			 "signing resumes automatically "
-			 "once they are recovered from peers; waiting for %s",
-			 who);
-	else if (c.recalling)
-		snprintf(out, ERR_TEXT_BYTES,
-			 "recovering the signing history; signing starts once "
-			 "a quorum has responded; waiting for %s",
-			 who);
-	return c.log_is_old || c.recalling;
-}
-
-void sign_recovery_watch(struct node *n)
-{
-	char waits[ERR_TEXT_BYTES];
-	struct consensus_status c;
-
-	if (!n->recall.log_is_old && !consensus_wants_records(n->consensus))
-		return;
-	consensus_status(n->consensus, &c);
-	if (c.log_is_old == n->recall.log_is_old)
-		return;
-	n->recall.log_is_old = c.log_is_old;
-	if (c.log_is_old && n->voters.count == 1)
-		return; /* The pause logs its own reasons. */
-	if (sign_recovery_waits(n, waits) && c.log_is_old)
-		log_warn(NODE, "NOT SIGNING: %s", waits);
-	else if (n->voters.count == 1)
-		log_warn(NODE,
-			 "signing resumes at height %llu as the only "
-			 "validator; if this key had signed later blocks, they "
-			 "are lost",
-			 (unsigned long long)c.finalised_height + 1);
-	else
-		log_info(NODE, "recovered the signing history from peers; "
-			       "signing resumes");
 }

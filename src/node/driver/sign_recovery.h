@@ -27,7 +27,6 @@ struct sign_recovery_state {
 	uint8_t instance[INSTANCE_BYTES];
 	uint64_t began_ms;			    /* monotonic */
 	struct key_call calls[LIMIT_VALIDATORS][2]; /* RECALL, ALIVE */
-	bool log_is_old;			    /* as last logged */
 	struct lasting second_process;
 	/* The latest call whose ALIVE response needed a signature. */
 	struct {
@@ -53,14 +52,8 @@ void sign_recovery_on_alive(struct node *n, const struct public_key *peer,
 /* Send the pending ALIVE response, if its signature is ready. */
 void sign_recovery_on_signature(struct node *n);
 void sign_recovery_on_peer(struct node *n, const struct public_key *peer);
-/* Call after each consensus step. Logs when the sign log turns out to be an old
- * copy, and when signing resumes. */
-void sign_recovery_watch(struct node *n);
 /* At an epoch transition, move the kept calls from the indexes of `old` to the
  * new indexes of the same keys. */
 void sign_recovery_turn(struct node *n, const struct electorate *old);
-/* Describe what recovery is waiting for. Returns false if recovery does not
- * block signing. */
-bool sign_recovery_waits(const struct node *n, char out[ERR_TEXT_BYTES]);
 
 #endif

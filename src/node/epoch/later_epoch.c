@@ -9,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #define PROOFS_FILE    "later-epochs"
@@ -209,6 +210,12 @@ static void save(struct node *n)
 				     l->stored.size, 0640, NULL) != ERR_OK;
 }
 
+void later_epoch_save(struct node *n)
+{
+	n->later->is_unsaved = true;
+	save(n);
+}
+
 static void forget(struct node *n)
 {
 	n->later->height = 0;
@@ -358,6 +365,28 @@ static enum err load_signed(struct node *n, struct err_text *text)
 	return e;
 }
 
+/* Append the proofs that go beyond the node's data to ABANDONED_FILE. */
+static enum err abandon(struct node *n, struct err_text *text)
+{
+	const struct writer *stored = &n->later->stored;
+	uint8_t *data = NULL;
+	size_t size = 0;
+	enum err e = file_read(&data, &size, node_path(n, ABANDONED_FILE),
+			       ABANDONED_BYTES_MAX - stored->size, text);
+
+	if (e && e != ERR_NOT_FOUND)
+		return e;
+	data = mem_resize(data, size + stored->size + 1);
+	memcpy(data + size, stored->data, stored->size);
+	e = file_replace(n->path, data, size + stored->size, 0640, text);
+	free(data);
+	if (e)
+		return e;
+	forget(n);
+	e = signed_epochs_remove(n->config->data_dir, text);
+	return e ? e : load_abandoned(n, text);
+}
+
 enum err later_epoch_open(struct node *n, struct err_text *text)
 {
 	enum err e;
@@ -369,7 +398,11 @@ enum err later_epoch_open(struct node *n, struct err_text *text)
 	e = load_abandoned(n, text);
 	if (!e)
 		e = load_signed(n, text);
-	return e ? e : load_proofs(n, text);
+	if (!e)
+		e = load_proofs(n, text);
+	if (n->recovery.saved.abandons_epochs && (!e || e == ERR_OTHER_HISTORY))
+		e = abandon(n, text);
+	return e;
 }
 
 void later_epoch_close(struct node *n)

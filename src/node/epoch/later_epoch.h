@@ -26,6 +26,8 @@ bool later_epoch_excludes(struct node *n, const struct block_header *h);
 /* Call when the node has switched to its next validator set. */
 void later_epoch_on_transition(struct node *n);
 void later_epoch_on_second(struct node *n);
+/* Store all proofs, including those that would end with the sign log. */
+void later_epoch_save(struct node *n);
 
 /* Whether the epoch of the node's own validator set is proven to have ended. */
 bool later_epoch_is_proven(const struct node *n);

@@ -165,7 +165,7 @@ static void begin(struct node *n, const struct consensus_config *c)
 
 	if (e != ERR_OK)
 		node_fail(n, e, "keys/sign.log contains an invalid record");
-	sign_pause_on_transition(n, c->log_is_old);
+	recovery_on_transition(n, c->log_is_old);
 	drive_start(n);
 	sync_turn(n);
 	for (uint32_t i = 0; i < n->voters.count; i++) {

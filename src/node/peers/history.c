@@ -5,6 +5,7 @@
 
 #include "node/peers/history.h"
 #include "base/clock.h"
+#include "base/log.h"
 #include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
 
@@ -55,19 +56,14 @@ static void compare(struct node *n, int validator, uint64_t height,
 		    const struct hash *other)
 {
 	uint64_t *conflict = &n->history.validators[validator].conflict;
-	struct hash own = n->commit.durable_digest;
 	struct block_header header;
 
-	if (height < commit_durable_height(n)) {
-		if (blockstore_header(n->store, &header, height) != ERR_OK) {
-			*conflict = votes_far_below(n, validator, height)
-					    ? commit_durable_height(n)
-					    : 0;
-			return;
-		}
-		block_digest(&own, &n->genesis_hash, &header);
-	}
-	if (!hash_equal(&own, other))
+	if (height < commit_durable_height(n) &&
+	    blockstore_header(n->store, &header, height))
+		*conflict = votes_far_below(n, validator, height)
+				    ? commit_durable_height(n)
+				    : 0;
+	else if (history_differs(n, height, other))
 		*conflict = height;
 	else if (height >= *conflict)
 		*conflict = 0;
@@ -108,6 +104,100 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 	block_header_read(&r, &first);
 	if (reader_done(&r) && is_comparable(n, first.height - 1))
 		compare(n, v, first.height - 1, &first.parent);
+}
+
+void history_on_peer_up(struct node *n, const struct public_key *peer)
+{
+	const uint64_t own = commit_durable_height(n);
+	const uint64_t other = net_peer_height(n->net, peer);
+	const struct wire_sync_request m = {
+		.from_height = other < own ? other : own, .max_blocks = 1};
+
+	if (!node_is_validator(n) || m.from_height == 0 ||
+	    electorate_find(&n->voters, peer) >= 0)
+		return;
+
+	const struct bytes body =
+		wire_encode_sync_request(node_arena(n, 0), &m);
+
+	if (net_send(n->net, peer, wire_kind_class(WIRE_SYNC_REQUEST),
+		     WIRE_SYNC_REQUEST, body.data, body.size))
+		log_debug(NET, "failed to request a block for comparison");
+}
+
+bool history_differs(const struct node *n, uint64_t height,
+		     const struct hash *other)
+{
+	struct hash own = n->commit.final_digest;
+	struct block_header header;
+
+	if (height != commit_final_height(n)) {
+		if (!is_comparable(n, height) ||
+		    blockstore_header(n->store, &header, height))
+			return false;
+		block_digest(&own, &n->genesis_hash, &header);
+	}
+	return !hash_equal(&own, other);
+}
+
+/* Whether the headers form a chain to `certified`, and the first header
+ * contradicts this node's blocks. */
+static bool read_fork(const struct node *n, const struct wire_sync_blocks *m,
+		      const struct hash *certified, struct block_header *last)
+{
+	struct hash digest = {{0}};
+	struct reader r;
+
+	for (size_t i = 0; i < m->count + m->header_count; i++) {
+		const struct bytes raw = i < m->count
+						 ? m->blocks[i].header
+						 : m->headers[i - m->count];
+
+		reader_init(&r, raw.data, raw.size);
+		block_header_read(&r, last);
+		if (!reader_done(&r) ||
+		    (i > 0 && !hash_equal(&last->parent, &digest)))
+			return false;
+		block_digest(&digest, &n->genesis_hash, last);
+		if (i == 0 && !history_differs(n, last->height, &digest) &&
+		    !history_differs(n, last->height - 1, &last->parent))
+			return false;
+	}
+	return m->count > 0 && hash_equal(&digest, certified);
+}
+
+bool history_take_proof(struct node *n, const struct public_key *peer,
+			struct bytes body)
+{
+	struct block_header last = {0};
+	struct wire_sync_blocks m;
+	struct electorate room;
+	struct certificate c;
+	struct reader r;
+
+	if (!node_is_validator(n) || validator_of(n, peer) >= 0 ||
+	    !serve_may_read(n, peer) ||
+	    wire_decode_sync_blocks(&m, node_arena_in(n, 2 * body.size), body,
+				    NULL))
+		return false;
+	reader_init(&r, m.certificate.data, m.certificate.size);
+	certificate_read(&r, &c);
+	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
+	    !read_fork(n, &m, &c.what.digest, &last))
+		return false;
+
+	const struct electorate *set = epoch_voters(n, c.what.epoch, &room);
+	const uint32_t me = epoch_me(n, c.what.epoch);
+
+	serve_charge(n, peer, LIMIT_MESSAGE_BYTES);
+	if (!set ||
+	    certificate_verify(&c, set, &n->genesis_hash, drive_verify, n))
+		return false;
+	/* The others' signatures settle the history before their epoch. */
+	if (me != CONSENSUS_OBSERVER && voter_set_has(&c.voters, me) &&
+	    (set == &n->voters || epoch_is_own_quorum(n, &n->voters)))
+		recovery_on_conflict(n, peer, &last);
+	return true;
 }
 
 /* Counts only validators whose last block is in `epoch` or a later one. */

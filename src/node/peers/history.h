@@ -21,6 +21,15 @@ void history_on_tip(struct node *n, const struct public_key *peer,
 		    const struct wire_tip *tip);
 void history_on_blocks(struct node *n, const struct public_key *peer,
 		       struct bytes body);
+/* On a validator, request an observer's block at the last common height. */
+void history_on_peer_up(struct node *n, const struct public_key *peer);
+/* On a validator, check whether a sync response proves another finalised
+ * history. Its sender is then not at fault, and must not be banned. */
+bool history_take_proof(struct node *n, const struct public_key *peer,
+			struct bytes body);
+/* Whether this node has finalised a different block at that height. */
+bool history_differs(const struct node *n, uint64_t height,
+		     const struct hash *other);
 /* The height of a block that is not in the validators' history, or 0. They
  * must have more than f of the weight, so that one of them is honest. */
 uint64_t history_conflict(const struct node *n);

@@ -94,8 +94,14 @@ static bool check_address(const struct node *n, struct admin_check *out)
 static bool check_history(const struct node *n, struct admin_check *out)
 {
 	const uint64_t height = history_conflict(n);
-	char key[KEY_TEXT_BYTES];
 
+	if (recovery_evidence(n) == DOUBT_CONFLICT)
+		return row(
+			out, false,
+			"history was lost: a peer has proven that this key "
+			"finalised another block %llu; keep that peer's data, "
+			"and see \"bcai-gov validator resume\"",
+			(unsigned long long)n->recovery.saved.conflict_height);
 	if (height > 0 && !history_is_refuted(n))
 		return row(out, false,
 			   "validators have another block %llu, but this node "
@@ -106,11 +112,10 @@ static bool check_history(const struct node *n, struct admin_check *out)
 	return height > 0 &&
 	       row(out, false,
 		   "block %llu is not in the validators' history, as after a "
-		   "rollback; stop this node, run \"bcai-gov db wipe\" (it "
-		   "keeps the old data), and have them run \"bcai-gov peer "
-		   "unban %s\"; if this recurs, see doc/operations/recovery.md",
-		   (unsigned long long)height,
-		   key_prefix(key, secret_key_public(n->key)));
+		   "rollback; this node may have the only copy, so save it "
+		   "with \"bcai-gov backup create\"; then see \"Roll back the "
+		   "network\" in doc/operations/recovery.md",
+		   (unsigned long long)height);
 }
 
 /* A ban does not state its reason, so this row only points to it. */

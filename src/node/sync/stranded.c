@@ -134,7 +134,7 @@ uint64_t stranded_proven(const struct node *n)
 {
 	uint64_t weight = claims_weight(n->stranded.claims);
 
-	if (node_is_validator(n) && !sign_pause_is_active(n))
+	if (node_is_validator(n) && !recovery_holds(n))
 		weight += n->voters.voters[n->me].weight;
 	return weight < electorate_quorum(&n->voters) ? n->stranded.proven : 0;
 }
@@ -170,7 +170,8 @@ void sync_why_stranded(const struct node *n, struct err_text *text)
 			     "doc/operations/join.md; keep db, which may be "
 			     "the only copy of the older blocks"
 			   : "stop this node and run \"bcai-gov db wipe\" to "
-			     "start from a state snapshot");
+			     "start from a state snapshot; it keeps the old "
+			     "blocks");
 }
 
 static uint64_t patience_ms(const struct node *n, enum claims_source source,

@@ -401,7 +401,7 @@ bool sync_is_level(const struct node *n)
 
 bool sync_is_current(const struct node *n)
 {
-	return sync_is_level(n) && has_heard(n) && !sign_pause_is_active(n);
+	return sync_is_level(n) && has_heard(n) && !recovery_holds(n);
 }
 
 bool sync_is_whole(const struct node *n)

@@ -224,6 +224,7 @@ def test_old_copy_beside_later_backups(context):
     kept = {path: path.read_bytes() for path in site.home.glob("*/*.backup")}
     old("backup", "rotate", site.backups)
     with old.running() as node:
+        assert old("validator", "resume", "--yes").data["evidence"] == "later-backup"
         wait_until("the gap is recorded", 120, lambda: old("tally", 1).data.get("restored_ms"))
         restored = old("tally", 1).data["restored_ms"]
         wait_until("the loss is logged", 60, lambda: "this node's backups have them" in node.text())

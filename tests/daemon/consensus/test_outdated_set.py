@@ -127,7 +127,7 @@ def test_joined_founder_waits_for_its_peers(context):
     join_again(net, others[0], "--full")
     stop(others)
     founder.start(ready=False)
-    wait_refusal(founder, "reaches none of its peers")
+    wait_refusal(founder, others[0].node_id[:6])
     assert founder.height() == 0
     start(others)
     expect_rejoined(net)
@@ -142,14 +142,14 @@ def test_only_validator_needs_a_confirmation(context):
     recover_sign_log(net, is_sole=False)
     founder.start(ready=False)
     height = founder.height()
-    wait_refusal(founder, "if no other validator exists")
+    wait_refusal(founder, "validator resume")
     assert founder.height() == height
     founder.stop()
     recover_sign_log(net, is_sole=True)
     founder.start()
     net.propose(MEMBER)
     wait_until("the confirmation has expired", 60,
-               lambda: not os.path.exists(os.path.join(founder.folder, "sole-validator")))
+               lambda: not any(pathlib.Path(founder.folder, "recovery").read_bytes()[-5:]))
     founder.stop()
     assert "exists and is valid" in net.at(0, "key", "recover-sign-log", "--yes").out
 
@@ -202,8 +202,7 @@ def test_abandoned_set_is_ignored(context):
     """After a deliberate rollback, the proof of the abandoned set cannot halt the network."""
     net = Grown(context)
     founder, _ = fork(net)
-    subprocess.run(["sh", "-c", "cat later-epochs >> abandoned-epochs"], cwd=founder.folder,
-                   check=True)
+    net.at(0, "validator", "resume", "--yes", expect=0)
     founder.start()
     height = founder.height()
     wait_until("the others have repeated their proof", 60, lambda: founder.height() > height + 6)

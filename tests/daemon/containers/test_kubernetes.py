@@ -90,7 +90,7 @@ def test_stateful_set_founds_halts_and_recovers(context):
         setup.run(documented("bcai-gov key import node"), stdin=key)
         setup.run(documented("bcai-gov join --network /dev/stdin"),
                   stdin=first.node.run(documented("bcai-gov network export")))
-        setup.run(documented("bcai-gov key recover-sign-log --yes"))
+        setup.run(documented("bcai-gov key recover-sign-log") + " --yes")
         cluster.update({"bcai-govd-maintenance": None})
         cluster.wait_until_ready()
         first.node.run(can_stop)

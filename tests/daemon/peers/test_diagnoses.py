@@ -201,9 +201,9 @@ def test_wrong_advertise(context):
     expect("the row address", row(node, "address"), None)
 
 
-def test_ban_after_rollback(context):
-    """An observer with abandoned blocks and the validator that bans it both give the
-    remedy, which works. The validator stays healthy."""
+def test_observer_proves_lost_blocks(context):
+    """A server that has returned to a snapshot stops signing when its observer proves the loss.
+    Nobody is banned, and no advice endangers the only copy."""
     net = context.network(validators=1, observers=1)
     validator, observer = net.nodes
     old = os.path.join(context.folder, "old")
@@ -219,20 +219,17 @@ def test_ban_after_rollback(context):
     validator.start()
     pay(net, validator)
     observer.start(ready=False)
-    unban = f'"bcai-gov peer unban {observer.node_id[:12]}"'
-    for text, remedy in ((wait_row(validator, "bans", True), '"A second history"'),
-                         (wait_row(observer, "history", False), '"bcai-gov db wipe"')):
-        expect_in(remedy, text)
-        expect_in(unban, text)
-    expect_in(unban, wait_row(observer, "banned", False))
-    validator.cli("health", expect=0)
+    expect_in("validator resume", wait_row(validator, "history", False))
+    expect_in("history was lost", wait_row(validator, "signing", False))
+    advice = wait_row(observer, "history", False)
+    assert "backup create" in advice and "wipe" not in advice
+    assert validator.cli("validator", "resume", "--yes", expect=0).data["evidence"] == "conflict"
+    wait_until("the gap is recorded", 60, lambda: "restored_ms" in validator.status())
     validator.stop()
     validator.start()
-    expect("the reason after a restart", peer_row(validator, observer)["last_error"],
-           "banned: sent invalid blocks")
+    pay(net, validator)
     observer.stop()
     net.cli("--data-dir", observer.folder, "db", "wipe", "--yes", expect=0)
-    validator.cli("peer", "unban", observer.node_id[:12], expect=0)
     observer.start()
     pay(net, observer)
     expect("rows that remain",

@@ -142,6 +142,7 @@ def test_restore_never_advises_deleting_keys(context):
     restore(folder, 0, "the existing sign log was kept; if it refers to blocks")
     assert (folder / "keys/sign.log").read_bytes() == sign_log
 
+    restore(other + ".new", 0, "has a new key", "--without-keys")
     restore(other, 0, "does not name this node", "--without-keys")
     restore(other, 1, "differs from the key in the backup; keep it", "--replace")
     os.remove(f"{other}/keys/node.key")

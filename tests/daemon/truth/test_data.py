@@ -30,8 +30,7 @@ def machine(truth, folder):
 
 
 def recover_sign_log(remedy, node):
-    os.rename(os.path.join(node.folder, "keys", "sign.log"), node.folder + ".sign.log")
-    remedy.run(node, "key recover-sign-log --yes")
+    remedy.run(node, "key recover-sign-log --replace --yes")
 
 
 def copy_data(source, target):
@@ -63,21 +62,15 @@ def expect_never_ready(node):
     wait_until(f"{node.name} names the cause", 60, names_the_cause)
 
 
-def has_banned(node):
-    return any(row["name"] == "bans" for row in node.rpc("node.health")["checks"])
-
-
 def rejoin(truth, remedy, condition, observer):
     """Check an observer that has abandoned blocks, and follow the advice that it gives."""
     diagnosis = truth.check(condition, observer, finalises=False, can_stop=True, missing=None,
-                            cause="peer unban")
+                            cause="only copy")
     advice = Remedy(diagnosis)
     for name in advice.named & {"validator status", "health", "peers"}:
         advice.run(observer, name, codes=(0, 6))
     assert advice.unused <= remedy.named
     observer.stop()
-    for node in filter(has_banned, truth.net.alive):
-        remedy.run(node, re.search(r"peer unban \w+", diagnosis)[0])
     remedy.run(observer, f"backup create {observer.folder}.backup")
     remedy.run(observer, "db wipe --yes")
     observer.start(ready=False)
@@ -87,9 +80,9 @@ def rejoin(truth, remedy, condition, observer):
 @pytest.mark.critical
 def test_truth_rollback(context):
     """Validators that are restored beside newer sign logs report the halt and its cause. The
-    guide's rollback cures it, and also observers that kept the abandoned blocks, banned or not."""
+    guide's rollback cures it, and also observers that kept the abandoned blocks, ahead or not."""
     truth = Conditions(context, observers=2)
-    *validators, banned, late = truth.nodes
+    *validators, ahead, late = truth.nodes
     first = validators[0]
     backup = os.path.join(context.folder, "newest.backup")
     with Remedy(guide("recovery", "Roll back the network")) as remedy:
@@ -97,7 +90,7 @@ def test_truth_rollback(context):
         remedy.run(first, f"backup create {backup}")
         # The validators must not reach this height again before the first observer returns.
         lost = first.height() + 100
-        while min(banned.height(), late.height()) < lost:
+        while min(ahead.height(), late.height()) < lost:
             truth.finalise(first)
         lost = first.height()
         for node in truth.nodes:
@@ -111,20 +104,13 @@ def test_truth_rollback(context):
         truth.check("restored beside newer sign logs", first, finalises=False, can_stop=False,
                     missing=None, cause=AHEAD, alert="NetworkHalted")
 
+        remedy.skip("key recover-sign-log")
         for node in validators:
-            node.stop()
-        for node in validators:
-            os.rename(os.path.join(node.folder, "db", "before-restore"), node.folder + ".db")
-            remedy.run(node, f"restore {backup} --replace")
-            recover_sign_log(remedy, node)
-        for node in validators:
-            node.start(ready=False)
+            assert "no connected node serves" in remedy.run(node, "validator resume --yes")
         truth.check_cured("the halt", *validators)
 
-        # An observer is banned only if it is ahead, because it then offers its blocks.
-        banned.start(ready=False)
-        wait_until("the observer is banned", 60, lambda: any(map(has_banned, validators)))
-        rejoin(truth, remedy, "a banned observer", banned)
+        ahead.start(ready=False)
+        rejoin(truth, remedy, "an observer that is ahead", ahead)
         while first.height() < lost + 5:
             truth.finalise(first)
         late.start(ready=False)
@@ -253,6 +239,9 @@ def test_truth_peers_cannot_serve_their_blocks(context):
         output(node, "restore", backup, "--replace")
         node.start(ready=False)
     expect_never_ready(first)
+    for node in truth.nodes:
+        output(node, "validator", "resume", "--yes")
+    truth.check_cured("the halt", *truth.nodes)
 
 
 def test_truth_moved_only_node(context):

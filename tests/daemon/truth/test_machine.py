@@ -61,6 +61,7 @@ def test_truth_lost_sign_log(context):
         truth.check("a recovery that waits", lost, finalises=False, can_stop=False,
                     missing=[away, lost], cause=short_key(away), alert="SigningRefused")
         remedy.inspect(lost, "health", short_key(away))
+        remedy.inspect(lost, "validator resume --dry-run", short_key(away))
         away.start()
     truth.check_cured("the lost sign log", lost)
     truth.check("the sign log is recovered", first, finalises=True, can_stop=True)

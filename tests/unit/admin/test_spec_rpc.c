@@ -384,6 +384,8 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_NODE_ALERTS, ""},
 		{RPC_NODE_READY, ""},
 		{RPC_VALIDATOR_CAN_STOP, ""},
+		{RPC_VALIDATOR_RESUME,
+		 "\"evidence\":\"sign-log\",\"risk\":\"rollback\""},
 		{RPC_NODE_STOP, ""},
 		{RPC_BACKUP_STREAM, ""},
 		{RPC_BACKUP_VERIFIED, ""},

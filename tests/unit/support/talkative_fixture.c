@@ -1,5 +1,6 @@
 #include "tests/unit/support/talkative_fixture.h"
 
+#include "admin/recovery_report.h"
 #include "base/protocol.h"
 #include "tests/unit/support/ledger_fixture.h"
 
@@ -92,6 +93,22 @@ static size_t get_peers(void *ctx, struct admin_peer *out, size_t max)
 	(void)max;
 	out[0] = (struct admin_peer){.address = "h:1", .role = "observer"};
 	return 1;
+}
+
+static void get_recovery(void *ctx, struct recovery_report *out)
+{
+	(void)ctx;
+	*out = (struct recovery_report){.evidence = DOUBT_SIGN_LOG,
+					.risk = RISK_ROLLBACK,
+					.obstacle = "no quorum",
+					.silent_count = 1};
+}
+
+static enum err resume(void *ctx, struct err_text *text)
+{
+	(void)ctx;
+	(void)text;
+	return ERR_OK;
 }
 
 static void get_can_stop(void *ctx, uint64_t max_age_ms, struct admin_stop *out)
@@ -463,6 +480,8 @@ const struct admin_backend TALKATIVE = {
 	.peer_unban = forget_peer,
 	.validators = get_validators,
 	.can_stop = get_can_stop,
+	.recovery = get_recovery,
+	.resume = resume,
 	.reaches = reaches,
 	.are_up = are_up,
 	.evidence = get_evidence,

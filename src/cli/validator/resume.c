@@ -1,0 +1,169 @@
+/* The `validator resume` command: the operator's confirmation for a validator
+ * that doubts its own history. */
+#include "cli/core/cli.h"
+
+#include "base/clock.h"
+#include "storage/datadir.h"
+#include "storage/lastword.h"
+#include "storage/recovery_file.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define POLL_MS 200U
+#define GUIDE	"see \"Resume signing\" in doc/operations/recovery.md"
+
+static const char DOUBLE_SIGN[] = "A silent validator may have a vote that "
+				  "this key has forgotten. If it\n"
+				  "          returns, this validator can be "
+				  "removed for double signing. The ledger\n"
+				  "          is safe only while confirming and "
+				  "faulty validators together have\n"
+				  "          less than a third of the weight.";
+static const char ROLLBACK[] =
+	"A rollback: blocks that this node lacks are abandoned with their\n"
+	"          ballots, and a gap is reported. To keep them, connect the "
+	"node or\n"
+	"          restore the backup that has them. If validators still run "
+	"elsewhere,\n"
+	"          this starts a second history.";
+
+static bool has(const json_t *o, const char *name, const char *value)
+{
+	return strcmp(json_get_text(o, name), value) == 0;
+}
+
+static void print_report(FILE *out, const json_t *o)
+{
+	const json_t *silent = json_object_get(o, "silent");
+
+	fprintf(out, "evidence  %s\n", json_get_text(o, "text"));
+	for (size_t i = 0; i < json_array_size(silent); i++)
+		fprintf(out, "silent    %s\n",
+			json_get_text(json_array_get(silent, i), "label"));
+	if (!has(o, "risk", "none"))
+		fprintf(out, "risk      %s\n",
+			has(o, "risk", "rollback") ? ROLLBACK : DOUBLE_SIGN);
+}
+
+static void show(struct cli *cli, const json_t *o)
+{
+	(void)cli;
+	if (json_get_flag(o, "confirmed"))
+		puts("confirmed; the row signing of \"bcai-gov health\" shows "
+		     "the result");
+	else
+		print_report(stdout, o);
+	if (json_object_get(o, "obstacle"))
+		printf("obstacle  %s\n", json_get_text(o, "obstacle"));
+}
+
+static int await_report(struct cli *cli, json_t **report)
+{
+	const uint64_t end_ms = clock_mono_ms() + cli->timeout_ms;
+
+	for (;;) {
+		const int failed =
+			cli_call(cli, "validator.recovery", NULL, report);
+
+		if (failed || !json_get_flag(*report, "pending") ||
+		    clock_mono_ms() >= end_ms)
+			return failed;
+		json_decref(*report);
+		clock_sleep_ms(POLL_MS);
+	}
+}
+
+/* A node that has stopped with other_history cannot start to receive the call.
+ */
+static int abandon_at_start(struct cli *cli)
+{
+	struct err_text text = {""};
+	struct data_lock *lock = NULL;
+	struct recovery_file f;
+	enum err e = data_lock_take(&lock, cli->data_dir, &text);
+
+	if (!e)
+		e = recovery_file_load(&f, cli->data_dir, &text);
+	f.abandons_epochs = true;
+	f.peer_height = f.conflict_height = 0;
+	if (!e)
+		e = recovery_file_save(&f, cli->data_dir, &text);
+	data_lock_release(&lock);
+	if (e)
+		return cli_fail_code(cli, e, text.text);
+	cli_note(cli, "start the node; it then ignores that validator set");
+	return 0;
+}
+
+static int confirm(struct cli *cli, const json_t *report, bool is_stopped)
+{
+	json_t *result = NULL;
+
+	print_report(stderr, report);
+	if (json_object_get(report, "obstacle"))
+		return cli_fail_with(cli, ERR_NOT_READY,
+				     json_get_text(report, "obstacle"), GUIDE);
+	if (!cli_confirm(cli, "Accept this risk, and resume signing?"))
+		return cli_fail_with(cli, ERR_USAGE,
+				     "not confirmed; the question needs a "
+				     "\"y\" at a terminal",
+				     GUIDE);
+	if (is_stopped)
+		return abandon_at_start(cli);
+
+	const int failed =
+		cli_call(cli, "validator.resume",
+			 json_pack("{s:s,s:s}", "evidence",
+				   json_get_text(report, "evidence"), "risk",
+				   json_get_text(report, "risk")),
+			 &result);
+
+	json_decref(result);
+	return failed;
+}
+
+static int cmd_VALIDATOR_RESUME(struct cli *cli)
+{
+	struct last_word last;
+	json_t *report = NULL;
+	const bool is_stopped = access(cli->socket, F_OK) != 0 &&
+				last_word_read(&last, cli->data_dir) &&
+				last.code == ERR_OTHER_HISTORY;
+	int failed = is_stopped ? 0 : await_report(cli, &report);
+
+	if (failed)
+		return failed;
+	if (is_stopped)
+		report = json_pack("{s:s,s:o,s:[],s:s,s:b}", "evidence",
+				   "later-set", "text",
+				   json_cstring(last.text.text), "silent",
+				   "risk", "rollback", "pending", 0);
+
+	const bool asks = !cli->dry_run && !has(report, "evidence", "none");
+
+	failed = asks ? confirm(cli, report, is_stopped) : 0;
+	if (failed) {
+		json_decref(report);
+		return failed;
+	}
+	json_put(report, "confirmed", json_boolean(asks));
+	return cli_emit(cli, report, show);
+}
+
+const struct cli_command COMMAND_VALIDATOR_RESUME = {
+	.words = "validator resume",
+	.group = CLI_GROUP_CONSENSUS,
+	.arguments = "",
+	.doc = "Resume a validator that doubts its own history",
+	.details =
+		"Shows the evidence, the peers that have not responded and the "
+		"risk, and asks for confirmation; --dry-run only shows them. "
+		"The responding validators must form a quorum with this node. "
+		"The node must be running, unless it has stopped with the "
+		"error other_history. Changes nothing on a node without doubt.",
+	.is_local = true,
+	.output = OUTPUT_OF("validator.recovery"),
+	.run = cmd_VALIDATOR_RESUME,
+};

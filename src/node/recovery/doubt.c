@@ -1,0 +1,356 @@
+/* The evidence against a validator's history, and the rule for signing. */
+#include "node/state.h"
+
+#include "backup/rotated.h"
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/api/diagnosis.h"
+#include "node/epoch/later_epoch.h"
+#include "node/monitor/internal.h"
+
+#include <stdlib.h>
+
+/* A quick restart need not listen: no copy is put back within this time. */
+#define OLD_DATA_MS 60000U
+
+void recovery_save(struct node *n)
+{
+	struct err_text text = {""};
+	const enum err e = recovery_file_save(&n->recovery.saved,
+					      n->config->data_dir, &text);
+
+	if (e)
+		node_fail(n, e, "failed to save the recovery: %s", text.text);
+}
+
+/* --- Evidence --- */
+
+static bool is_alone(const struct node *n)
+{
+	return epoch_is_own_quorum(n, &n->voters);
+}
+
+static bool is_unknown(const struct node *n)
+{
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	return c.log_is_old;
+}
+
+static bool lacks_block_of(const struct node *n, uint64_t view)
+{
+	const struct consensus *c = n->consensus;
+	const struct certificate *proof =
+		consensus_certificate(c, VOTE_FINALIZE, view);
+
+	if (!proof)
+		proof = consensus_certificate(c, VOTE_NOTARIZE, view);
+	if (!proof || consensus_certificate(c, VOTE_NULLIFY, view))
+		return false;
+
+	const struct block_header *h = consensus_block(c, &proof->what.digest);
+
+	return !h ||
+	       (h->parent_view > consensus_root(c)->view &&
+		!consensus_block(c, &h->parent)) ||
+	       (!hash_is_zero(&h->payload) &&
+		!blockpool_find(n->blocks, &proof->what.digest));
+}
+
+/* Whether a certified block is missing that the validators do not offer. */
+static bool lacks_blocks(const struct node *n)
+{
+	struct diagnosis d;
+
+	if (!node_is_validator(n) || n->commit.apply || n->commit.root_due)
+		return false;
+	diagnosis_make(&d, n);
+	if (d.facts.missing_ms > 0)
+		return true;
+	if (d.result.own == ABSENCE_DISK_STALLED ||
+	    claims_believed(n->stranded.claims) > n->recovery.height)
+		return false;
+	for (uint64_t v = consensus_view(n->consensus);
+	     v > consensus_root(n->consensus)->view; v--) {
+		if (lacks_block_of(n, v))
+			return true;
+	}
+	return d.facts.is_log_ahead || !consensus_is_recovered(n->consensus);
+}
+
+enum doubt recovery_evidence(const struct node *n)
+{
+	const struct recovery_state *r = &n->recovery;
+	const uint64_t height = commit_final_height(n);
+
+	if (later_epoch_is_proven(n))
+		return DOUBT_LATER_SET;
+	if (!node_is_validator(n))
+		return monitor_has_seat(n) ? DOUBT_NO_SIGN_LOG : DOUBT_NONE;
+	if (r->lacking_s >= RECOVERY_LISTEN_S)
+		return DOUBT_LOST_BLOCKS;
+	if (r->saved.conflict_height > 0)
+		return DOUBT_CONFLICT;
+	if (is_alone(n) && (r->saved.peer_height > height ||
+			    (is_unknown(n) && sync_proven(n) > height)))
+		return DOUBT_PEER_AHEAD;
+	if (is_alone(n) && lost_history_is_old_copy(n))
+		return DOUBT_LATER_BACKUP;
+	return is_unknown(n) ? DOUBT_SIGN_LOG : DOUBT_NONE;
+}
+
+static bool is_trusted(const struct node *n, const struct public_key *peer)
+{
+	for (uint32_t i = 0; i < RECOVERY_FORKED_MAX; i++) {
+		if (public_key_equal(&n->recovery.forked[i], peer))
+			return false;
+	}
+	return net_peer_origin(n->net, peer) == NET_CONFIGURED;
+}
+
+/* Anybody can claim a height, so only configured peers count. The claim is
+ * saved, because the blocks still exist after the peer has disconnected. */
+void recovery_on_height(struct node *n, const struct public_key *peer,
+			uint64_t height)
+{
+	struct recovery_state *r = &n->recovery;
+
+	if (height <= commit_final_height(n) ||
+	    height <= r->saved.peer_height || r->saved.is_confirmed ||
+	    !is_alone(n) || later_epoch_is_proven(n) ||
+	    !(r->is_held || is_unknown(n)) || !is_trusted(n, peer))
+		return;
+	r->saved.peer_height = height;
+	r->is_held = true;
+	recovery_save(n);
+}
+
+/* A gap abandons all blocks up to its end, and blocks from the future do not
+ * count. One confirmation therefore covers everything that a peer can replay.
+ */
+void recovery_on_conflict(struct node *n, const struct public_key *peer,
+			  const struct block_header *block)
+{
+	struct recovery_state *r = &n->recovery;
+
+	if (is_trusted(n, peer)) {
+		r->forked[r->forked_count++ % RECOVERY_FORKED_MAX] = *peer;
+		r->saved.peer_height = 0;
+	}
+	if (r->saved.conflict_height > 0 ||
+	    block->time_ms <= r->saved.gap_until_ms ||
+	    block->time_ms <= gap_last(ledger_governance(n->ledger)).until_ms ||
+	    block->time_ms > lost_history_now_ms(n))
+		return;
+
+	char label[NODE_LABEL_BYTES];
+
+	log_warn(NODE,
+		 "peer %s has blocks that this validator has lost; keep that "
+		 "peer's data",
+		 label_of_key(label, n, peer));
+	r->saved.conflict_height = block->height;
+	r->saved.is_confirmed = false;
+	r->is_held |= is_alone(n);
+	recovery_save(n);
+}
+
+/* --- Responses --- */
+
+/* The caller frees the result. */
+static struct net_peer_info *list_peers(const struct node *n, size_t *count)
+{
+	*count = net_peers(n->net, NULL, 0);
+
+	struct net_peer_info *all = mem_alloc((*count + 1) * sizeof(*all));
+
+	net_peers(n->net, all, *count);
+	return all;
+}
+
+static void add_silent(const struct node *n, struct recovery_report *out,
+		       const struct public_key *key)
+{
+	if (out->silent_count == LIMIT_VALIDATORS ||
+	    public_key_equal(key, secret_key_public(n->key)))
+		return;
+	out->silent[out->silent_count].key = *key;
+	label_of_key(out->silent[out->silent_count++].label, n, key);
+}
+
+size_t recovery_list_silent(const struct node *n, struct recovery_report *out)
+{
+	struct consensus_status c;
+	size_t configured = 0;
+	size_t count = 0;
+	struct net_peer_info *all = is_alone(n) ? list_peers(n, &count) : NULL;
+
+	consensus_status(n->consensus, &c);
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		/* A node that lacks blocks may be unable to take responses. */
+		if (out->evidence == DOUBT_SIGN_LOG
+			    ? voter_set_has(&c.untold, i)
+			    : !net_peer_is_up(n->net, key))
+			add_silent(n, out, key);
+	}
+	for (size_t i = 0; i < count; i++) {
+		configured += all[i].is_added;
+		if (all[i].is_added && all[i].state != NET_PEER_UP &&
+		    electorate_find(&n->voters, &all[i].key) < 0)
+			add_silent(n, out, &all[i].key);
+	}
+	free(all);
+	return configured;
+}
+
+bool recovery_ignores(const struct node *n, const struct public_key *peer)
+{
+	if (!n->recovery.saved.is_rolling_back)
+		return false;
+
+	const int voter = electorate_find(&n->voters, peer);
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	return voter >= 0 && voter_set_has(&c.untold, (uint32_t)voter);
+}
+
+/* --- The rule --- */
+
+static bool may_release(const struct node *n)
+{
+	const struct recovery_state *r = &n->recovery;
+	struct recovery_report report = {.evidence = recovery_evidence(n)};
+
+	if (!node_is_validator(n) || report.evidence == DOUBT_LATER_SET)
+		return false;
+	if (!is_alone(n))
+		return r->up_s >= RECOVERY_LISTEN_S;
+	if (r->height < commit_final_height(n))
+		return false;
+	if (r->saved.is_confirmed)
+		return true;
+	if (r->still_s < RECOVERY_LISTEN_S)
+		return false;
+	if (report.evidence != DOUBT_SIGN_LOG &&
+	    report.evidence != DOUBT_LATER_BACKUP)
+		return report.evidence == DOUBT_NONE;
+
+	const size_t configured = recovery_list_silent(n, &report);
+
+	/* Observers may predate the election of other validators, too. */
+	return report.silent_count == 0 &&
+	       (r->was_sole || n->voters.count > 1 ||
+		(configured > 0 && !is_unknown(n)));
+}
+
+static void try_release(struct node *n)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+	size_t count = 0;
+	struct net_peer_info *all = list_peers(n, &count);
+
+	/* The operator may have added a peer after its HELLO. */
+	for (size_t i = 0; i < count; i++)
+		recovery_on_height(n, &all[i].key, all[i].height);
+	free(all);
+	if (!may_release(n))
+		return;
+	/* Observers may lack the last blocks, so they cannot rule out a gap. */
+	if (n->voters.count == 1 && is_unknown(n))
+		lost_history_save(n);
+	n->recovery.is_held = false;
+	drive_event(n, &ev);
+	node_update_work(n);
+}
+
+/* The statements serve one recovery, which ends with its last write. */
+static void finish(struct node *n)
+{
+	struct recovery_file *f = &n->recovery.saved;
+
+	if (!node_is_validator(n) || n->drive.writes ||
+	    !(f->is_sole || f->is_confirmed || f->is_rolling_back ||
+	      f->peer_height > 0))
+		return;
+	f->is_sole = f->is_confirmed = f->is_rolling_back = false;
+	f->peer_height = 0;
+	recovery_save(n);
+}
+
+static void log_change(struct node *n, enum doubt evidence)
+{
+	char text[ERR_TEXT_BYTES];
+
+	if (evidence == n->recovery.logged)
+		return;
+	if (evidence == DOUBT_NONE)
+		log_info(NODE,
+			 "recovered the signing history; signing resumes");
+	else if (recovery_explain(n, text))
+		log_warn(NODE, "NOT SIGNING: %s", text);
+	else
+		return;
+	n->recovery.logged = evidence;
+}
+
+void recovery_on_second(struct node *n)
+{
+	struct recovery_state *r = &n->recovery;
+	const uint64_t height = ledger_last_block(n->ledger)->height;
+
+	if (r->restarts && !n->stopping)
+		node_start_over(n);
+	if (n->stopping)
+		return;
+	r->up_s++;
+	r->still_s = height == r->height ? r->still_s + 1 : 0;
+	r->height = height;
+	r->lacking_s = r->still_s > 0 && lacks_blocks(n) ? r->lacking_s + 1 : 0;
+	lost_history_watch(n, NULL);
+	if (r->is_held)
+		try_release(n);
+	else if (recovery_evidence(n) == DOUBT_NONE)
+		finish(n);
+	log_change(n, recovery_evidence(n));
+}
+
+void recovery_begin(struct node *n)
+{
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	struct recovery_state *r = &n->recovery;
+
+	r->opened_ms = clock_mono_ms();
+	r->height = last->height;
+	r->was_sole = r->saved.is_sole;
+	r->backup_height =
+		backup_rotated_height(n->config->data_dir, &n->genesis_hash,
+				      secret_key_public(n->key), last->time_ms);
+	/* An observer's log counts too, because its key may join a later set.
+	 */
+	for (size_t i = 0; i < n->signed_before.count; i++)
+		consensus_track_unknown(&r->is_held, n->signed_before.list[i]);
+	r->is_held |=
+		is_alone(n) &&
+		(recovery_evidence(n) != DOUBT_NONE ||
+		 clock_span_ms(last->time_ms, clock_wall_ms()) > OLD_DATA_MS);
+	if (r->saved.abandons_epochs) {
+		r->saved.abandons_epochs = false;
+		recovery_save(n);
+	}
+}
+
+void recovery_on_transition(struct node *n, bool log_is_old)
+{
+	n->recovery.is_held |= is_alone(n) && (log_is_old || is_unknown(n));
+}
+
+bool recovery_holds(const struct node *n)
+{
+	return node_is_validator(n) &&
+	       (n->recovery.is_held || n->recovery.restarts ||
+		later_epoch_is_proven(n));
+}

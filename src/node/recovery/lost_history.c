@@ -1,0 +1,229 @@
+#include "node/state.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "node/monitor/peer_reports.h"
+
+static bool can_record(const struct node *n)
+{
+	return governance_protocol(ledger_governance(n->ledger),
+				   ledger_last_block(n->ledger)->height + 1) >=
+	       PROTOCOL_HISTORY_GAPS;
+}
+
+static struct history_gap saved_gap(const struct node *n)
+{
+	return (struct history_gap){.from_ms = n->recovery.saved.gap_from_ms,
+				    .until_ms = n->recovery.saved.gap_until_ms};
+}
+
+/* The gap begins at the last applied block. */
+static void save(struct node *n, uint64_t until_ms, bool is_local)
+{
+	struct recovery_file *f = &n->recovery.saved;
+
+	f->gap_from_ms = ledger_last_block(n->ledger)->time_ms;
+	f->gap_until_ms = until_ms;
+	f->is_gap_local = is_local;
+	recovery_save(n);
+}
+
+uint64_t lost_history_now_ms(struct node *n)
+{
+	const uint64_t last_ms = ledger_last_block(n->ledger)->time_ms;
+	const uint64_t now_ms = clocks_now_ms(n);
+
+	return now_ms > last_ms ? now_ms : last_ms + 1;
+}
+
+void lost_history_save(struct node *n)
+{
+	save(n, lost_history_now_ms(n), false);
+}
+
+/* The start of this process, by the clock that gives blocks their time. */
+static uint64_t started_ms(struct node *n)
+{
+	return clock_span_ms(
+		clock_span_ms(n->recovery.opened_ms, clock_mono_ms()),
+		clocks_now_ms(n));
+}
+
+/* --- Evidence --- */
+
+static bool is_quorum_doubting(const struct node *n)
+{
+	return electorate_weight(&n->voters, &n->recovery.doubting) >=
+	       electorate_quorum(&n->voters);
+}
+
+bool lost_history_exceeds_tolerance(const struct node *n)
+{
+	return electorate_weight(&n->voters, &n->recovery.doubting) >
+	       electorate_faulty(&n->voters);
+}
+
+/* Whether all signers of a block may have forgotten it, or be absent. */
+static bool may_lack_signers(const struct node *n)
+{
+	bool is_any_absent = false;
+
+	for (uint32_t i = 0; i < n->voters.count; i++)
+		is_any_absent |=
+			i != n->me &&
+			!net_peer_is_up(n->net, &n->voters.voters[i].key);
+	return is_quorum_doubting(n) ||
+	       (is_any_absent && lost_history_exceeds_tolerance(n));
+}
+
+static bool is_doubting(const struct node *n, const struct public_key *peer)
+{
+	struct consensus_status c;
+
+	if (peer)
+		return peer_reports_of(n, peer).report.absence ==
+		       ABSENCE_SIGN_LOG_OLD;
+	consensus_status(n->consensus, &c);
+	return c.log_is_old;
+}
+
+/* The only validator saves its gap when it resumes instead. */
+static void note_doubt(struct node *n, const struct public_key *peer)
+{
+	struct recovery_state *r = &n->recovery;
+	const int voter = electorate_find(
+		&n->voters, peer ? peer : secret_key_public(n->key));
+
+	if (n->voters.count == 1 || !node_is_validator(n) || voter < 0 ||
+	    voter_set_has(&r->doubting, (uint32_t)voter) ||
+	    !is_doubting(n, peer))
+		return;
+	voter_set_add(&r->doubting, (uint32_t)voter);
+	r->doubting_ms = lost_history_now_ms(n);
+	if (is_quorum_doubting(n) && voter_set_has(&r->doubting, n->me) &&
+	    ledger_last_block(n->ledger)->time_ms < started_ms(n)) {
+		log_warn(NODE,
+			 "a quorum of validators has lost its signing history, "
+			 "so blocks after the newest data may be lost");
+		save(n, started_ms(n), false);
+	}
+	node_update_work(n);
+}
+
+void lost_history_watch(struct node *n, const struct public_key *peer)
+{
+	note_doubt(n, NULL);
+	if (peer)
+		note_doubt(n, peer);
+}
+
+bool lost_history_is_old_copy(const struct node *n)
+{
+	return commit_final_height(n) < n->recovery.backup_height;
+}
+
+/* Whether a new block on this parent is the first after a gap. */
+static bool precedes_gap(struct node *n, const struct hash *parent)
+{
+	const struct block_header *h = consensus_block(n->consensus, parent);
+	const uint64_t height =
+		h ? h->height : consensus_root(n->consensus)->height;
+	const uint64_t time_ms =
+		h ? h->time_ms : consensus_root(n->consensus)->time_ms;
+
+	return time_ms < n->recovery.saved.gap_until_ms ||
+	       (time_ms < n->recovery.doubting_ms && may_lack_signers(n)) ||
+	       (height < n->recovery.backup_height && time_ms < started_ms(n));
+}
+
+/* --- Blocks --- */
+
+bool lost_history_needs_block(const struct node *n)
+{
+	return node_is_validator(n) &&
+	       (ledger_last_block(n->ledger)->time_ms <
+			n->recovery.saved.gap_until_ms ||
+		lost_history_exceeds_tolerance(n) ||
+		(n->voters.count == 1 && lost_history_is_old_copy(n)));
+}
+
+void lost_history_mark(struct node *n, struct consensus_event *ev,
+		       const struct consensus_ask *ask)
+{
+	const uint64_t until_ms = n->recovery.saved.gap_until_ms;
+
+	if (!precedes_gap(n, &ask->digest))
+		return;
+	ev->built.nothing = false;
+	if (n->voters.count == 1 && ev->built.time_ms < until_ms)
+		ev->built.time_ms = until_ms;
+	if (can_record(n))
+		ev->built.evidence = BLOCK_GAP_MARK;
+}
+
+/* One validator among several must not be able to restart every vote. */
+bool lost_history_permits(struct node *n, const struct block_header *header)
+{
+	return hash_is_zero(&header->evidence) ||
+	       (hash_equal(&header->evidence, &BLOCK_GAP_MARK) &&
+		(n->voters.count == 1 ||
+		 (can_record(n) && precedes_gap(n, &header->parent))));
+}
+
+/* The restored validators were the quorum of a set that has been replaced. */
+static void discard_gap(struct node *n)
+{
+	n->recovery.saved.gap_from_ms = n->recovery.saved.gap_until_ms = 0;
+	recovery_save(n);
+}
+
+static void compare_with_backups(struct node *n,
+				 const struct ledger_block *block)
+{
+	struct recovery_state *r = &n->recovery;
+
+	if (block->height > r->backup_height || block->time_ms < started_ms(n))
+		return;
+	log_warn(NODE,
+		 "blocks %llu to %llu are lost: this node's backups have them, "
+		 "but the ledger continues from older data; see \"Roll back "
+		 "the network\" in doc/operations/recovery.md",
+		 (unsigned long long)block->height,
+		 (unsigned long long)r->backup_height);
+	r->backup_height = 0;
+	save(n, block->time_ms, !block->follows_gap);
+}
+
+/* Peers may supply later blocks, so only the first new block shows the bounds
+ * of a gap that the ledger does not record. */
+void lost_history_on_block(struct node *n, const struct ledger_block *block)
+{
+	const struct history_gap gap = saved_gap(n);
+	const uint64_t parent_ms = ledger_last_block(n->ledger)->time_ms;
+
+	compare_with_backups(n, block);
+	if (block->seals || block->time_ms >= n->recovery.doubting_ms)
+		n->recovery.doubting = (struct voter_set){0};
+	if (block->time_ms >= gap.until_ms &&
+	    n->recovery.saved.is_rolling_back) {
+		n->recovery.saved.is_rolling_back = false;
+		recovery_save(n);
+	}
+	if (parent_ms < gap.from_ms || parent_ms >= gap.until_ms ||
+	    block->follows_gap)
+		return;
+	if (block->time_ms >= gap.until_ms)
+		save(n, block->time_ms,
+		     gap_last(ledger_governance(n->ledger)).until_ms <=
+			     gap.from_ms);
+	else if (block->seals)
+		discard_gap(n);
+}
+
+void lost_history_local_gap(void *node, struct history_gap *out)
+{
+	const struct node *n = node;
+
+	if (n->recovery.saved.is_gap_local)
+		*out = saved_gap(n);
+}

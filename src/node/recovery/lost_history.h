@@ -1,0 +1,41 @@
+/* The record of a gap, in which finalised blocks may be lost. SPEC authority
+ * 4.1.
+ *
+ * Every proposed block whose parent is older than the saved end of the gap gets
+ * a mark, so a crash can neither skip nor repeat the mark. A validator votes
+ * for a mark only on its own evidence. If the first new block has no mark, the
+ * node reports the gap itself. */
+#ifndef BCAI_NODE_RECOVERY_LOST_HISTORY_H
+#define BCAI_NODE_RECOVERY_LOST_HISTORY_H
+
+#include "crypto/sign.h"
+#include "governance/authority/gap.h"
+
+struct block_header;
+struct consensus_ask;
+struct consensus_event;
+struct ledger_block;
+struct node;
+
+/* The earliest time of a block that is proposed now. */
+uint64_t lost_history_now_ms(struct node *n);
+/* Save the recovery with a gap that ends now. */
+void lost_history_save(struct node *n);
+/* Whether more than f of the weight has lost its history at the same time. */
+bool lost_history_exceeds_tolerance(const struct node *n);
+/* Call each second, and with each status report of a peer. */
+void lost_history_watch(struct node *n, const struct public_key *peer);
+/* Call before the ledger applies the block. */
+void lost_history_on_block(struct node *n, const struct ledger_block *block);
+/* Whether this node's backups have blocks that its data lacks. */
+bool lost_history_is_old_copy(const struct node *n);
+bool lost_history_needs_block(const struct node *n);
+/* Complete a CONSENSUS_BUILT event for that request. */
+void lost_history_mark(struct node *n, struct consensus_event *ev,
+		       const struct consensus_ask *ask);
+/* Whether the header has no mark, or a mark that this node can vote for. */
+bool lost_history_permits(struct node *n, const struct block_header *header);
+/* For admin_backend.local_gap. */
+void lost_history_local_gap(void *node, struct history_gap *out);
+
+#endif

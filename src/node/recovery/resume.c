@@ -1,0 +1,199 @@
+/* The operator's side of a recovery: the report and the confirmation. */
+#include "node/state.h"
+
+#include "backup/rotated.h"
+#include "base/log.h"
+#include "node/api/diagnosis.h"
+#include "node/epoch/later_epoch.h"
+
+#include <inttypes.h>
+
+static void describe(const struct node *n, enum doubt evidence, char *out)
+{
+	const struct recovery_state *r = &n->recovery;
+	const struct {
+		const char *text;
+		uint64_t number;
+	} texts[] = {
+		[DOUBT_NONE] = {"this node has no doubt about its history", 0},
+		[DOUBT_NO_SIGN_LOG] = {"keys/sign.log is missing or damaged",
+				       0},
+		[DOUBT_SIGN_LOG] =
+			{"keys/sign.log lacks votes signed with this key", 0},
+		[DOUBT_LATER_BACKUP] =
+			{"this node's data is older than its backup of height",
+			 r->backup_height},
+		[DOUBT_PEER_AHEAD] =
+			{"a peer has reported later blocks, up to height",
+			 r->saved.peer_height ? r->saved.peer_height
+					      : sync_proven(n)},
+		[DOUBT_CONFLICT] = {"history was lost: a peer has proven that "
+				    "this key finalised another block",
+				    r->saved.conflict_height},
+		[DOUBT_LOST_BLOCKS] = {"votes refer to later blocks, but no "
+				       "connected node serves block",
+				       r->height + 1},
+		[DOUBT_LATER_SET] =
+			{"this node's validator set was replaced, and it has "
+			 "not caught up with consensus epoch",
+			 later_epoch_validators(n)->epoch},
+	};
+
+	diagnosis_append(out, "%s", texts[evidence].text);
+	if (texts[evidence].number > 0)
+		diagnosis_append(out, " %" PRIu64, texts[evidence].number);
+}
+
+static const char *find_obstacle(const struct node *n,
+				 const struct recovery_report *report)
+{
+	uint64_t weight = n->voters.total;
+
+	if (report->evidence == DOUBT_NO_SIGN_LOG)
+		return "stop the node, and run \"bcai-gov key "
+		       "recover-sign-log\"";
+	if (report->is_pending)
+		return "the node is still listening to its peers, or catching "
+		       "up";
+	for (uint32_t i = 0; i < report->silent_count; i++) {
+		const struct public_key *key = &report->silent[i].key;
+		const int voter = electorate_find(&n->voters, key);
+
+		if (net_peer_is_up(n->net, key) && recovery_ignores(n, key))
+			return "a connected validator has not abandoned the "
+			       "lost blocks; run \"bcai-gov validator resume\" "
+			       "there, or stop it";
+		weight -= voter < 0 ? 0 : n->voters.voters[voter].weight;
+	}
+	return weight >= electorate_quorum(&n->voters) || !node_is_validator(n)
+		       ? NULL
+		       : "the responding validators and this node are no "
+			 "quorum; start more validators, or see \"If the "
+			 "network halts\" in doc/operations/availability.md";
+}
+
+static void make_report(const struct node *n, struct recovery_report *out)
+{
+	const struct recovery_state *r = &n->recovery;
+	const enum doubt evidence = recovery_evidence(n);
+	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
+	/* Other validators may be making blocks all the time. */
+	const uint32_t waited_s =
+		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
+
+	*out = (struct recovery_report){.evidence = evidence};
+	describe(n, evidence, out->text);
+	out->is_pending =
+		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
+		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);
+	if (evidence == DOUBT_NONE)
+		return;
+	recovery_list_silent(n, out);
+	out->is_pending |= waited_s < RECOVERY_LISTEN_S;
+	out->obstacle = find_obstacle(n, out);
+	out->risk = evidence <= DOUBT_SIGN_LOG && !is_alone &&
+				    !lost_history_exceeds_tolerance(n)
+			    ? RISK_DOUBLE_SIGN
+			    : RISK_ROLLBACK;
+	/* Consensus is about to resume. */
+	if (!out->obstacle && evidence < DOUBT_LOST_BLOCKS &&
+	    (r->saved.is_confirmed ||
+	     (evidence == DOUBT_SIGN_LOG && !r->is_held &&
+	      out->silent_count == 0))) {
+		out->is_pending = true;
+		out->obstacle = "the node is already resuming";
+	}
+}
+
+void recovery_report(void *node, struct recovery_report *out)
+{
+	make_report(node, out);
+}
+
+bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
+{
+	struct recovery_report report = {.evidence = recovery_evidence(n)};
+	struct consensus_status c;
+
+	consensus_status(n->consensus, &c);
+	if (!recovery_holds(n) && !c.log_is_old && !c.recalling &&
+	    report.evidence != DOUBT_LOST_BLOCKS)
+		return false;
+	out[0] = '\0';
+	if (report.evidence != DOUBT_NONE) {
+		describe(n, report.evidence, out);
+		diagnosis_append(out, "; see \"bcai-gov validator resume\"");
+	} else if (recovery_holds(n)) {
+		diagnosis_append(
+			out, "this node's data may be old, so it waits a few "
+			     "seconds for peers that have later blocks");
+		return true;
+	} else {
+		diagnosis_append(out, "recovering the signing history; signing "
+				      "starts once a quorum has responded");
+		report.evidence = DOUBT_SIGN_LOG;
+	}
+	recovery_list_silent(n, &report);
+	for (uint32_t i = 0; i < report.silent_count && i < 2; i++)
+		diagnosis_append(out, "%s %s", i ? "," : "; waiting for",
+				 report.silent[i].label);
+	if (report.silent_count > 2)
+		diagnosis_append(out, " and %u more", report.silent_count - 2);
+	return true;
+}
+
+enum err recovery_resume(void *node, struct err_text *text)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+	struct node *n = node;
+	struct recovery_file *f = &n->recovery.saved;
+	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
+	struct recovery_report report;
+
+	make_report(n, &report);
+	if (report.obstacle || report.evidence == DOUBT_NONE)
+		return err_set(text, ERR_NOT_READY, "%s",
+			       report.obstacle ? report.obstacle : report.text);
+	log_warn(NODE, "the operator resumes signing, although %s",
+		 report.text);
+	f->is_confirmed = is_alone || report.evidence == DOUBT_SIGN_LOG;
+	/* The log has the finalization of an epoch proof, too. */
+	f->replaces_log =
+		report.evidence >= DOUBT_LOST_BLOCKS && node_is_validator(n);
+	f->abandons_epochs = report.evidence == DOUBT_LATER_SET;
+	f->is_rolling_back |= f->replaces_log;
+	if (f->abandons_epochs)
+		later_epoch_save(n);
+	f->peer_height = f->conflict_height = 0;
+	/* Only a restart makes every module forget the abandoned blocks. */
+	n->recovery.restarts = f->replaces_log || f->abandons_epochs ||
+			       report.evidence == DOUBT_PEER_AHEAD;
+	if (report.risk == RISK_ROLLBACK && node_is_validator(n)) {
+		backup_begin_series(n->config->data_dir);
+		lost_history_save(n);
+	} else {
+		recovery_save(n);
+	}
+	drive_event(n, &ev);
+	node_update_work(n);
+	return node_stopped_by(n);
+}
+
+enum err recovery_open(struct node *n, struct err_text *text)
+{
+	const struct signlog_identity id = {n->genesis_hash,
+					    *secret_key_public(n->key)};
+	struct recovery_file *f = &n->recovery.saved;
+	const char *dir = n->config->data_dir;
+	uint8_t record[CONSENSUS_LOST_BYTES];
+	enum err e = recovery_file_load(f, dir, text);
+
+	if (e || !f->replaces_log ||
+	    signlog_has_moved(node_path(n, "keys/sign.log")))
+		return e;
+	consensus_lost_record(record);
+	e = recovery_file_replace_log(
+		dir, &id, (struct bytes){record, sizeof(record)}, text);
+	f->replaces_log = false;
+	return e ? e : recovery_file_save(f, dir, text);
+}

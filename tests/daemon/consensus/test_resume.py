@@ -1,0 +1,96 @@
+"""`validator resume` on validators that doubt their history."""
+
+import pathlib
+import shutil
+import struct
+
+import pytest
+
+from lib.backups import at
+from lib.faults import nobody_contradicts, signs
+from lib.network import wait_until
+from lib.truth.reports import command
+
+pytestmark = pytest.mark.idle
+
+
+def pay(node):
+    node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0)
+
+
+def resume(node, *options, expect=0):
+    return node.cli("validator", "resume", *options, expect=expect).data
+
+
+def await_gap(node):
+    wait_until("the gap is recorded", 60, lambda: "restored_ms" in node.status())
+    node.wait_ready()
+
+
+def test_three_keys_of_four(context):
+    """The command needs a quorum and an answer, names the silent validator, and records no gap."""
+    net = context.network(validators=4)
+    first, second, lost, gone = net.nodes
+    gone.stop()
+    pay(first)
+    for node in lost, second:
+        node.stop()
+    shutil.rmtree(f"{lost.folder}/db")
+    at(net, lost.folder)("key", "recover-sign-log", "--replace", "--yes")
+    lost.start(ready=False)
+    assert "no quorum" in resume(lost, "--yes", expect=None)["error"]["message"]
+    second.start(ready=False)
+    wait_until("only one validator is silent", 60, lambda: len(resume(lost, "--dry-run")["silent"]) == 1)
+    code, text = command(lost, "validator", "resume")
+    assert code == 3 and gone.node_id[:6] in text and "double signing" in text
+    with pytest.raises(Exception, match="nothing was confirmed"):
+        lost.rpc("validator.resume", evidence="sign-log", risk="none")
+    assert not signs(lost) and not resume(first, "--yes")["confirmed"]
+    assert resume(lost, "--yes")["confirmed"]
+    pay(first)
+    gone.start()
+    pay(gone)
+    assert "restored_ms" not in first.status()
+    nobody_contradicts(net)
+
+
+@pytest.mark.parametrize("evidence", ["sign-log", "lost-blocks"])
+def test_restored_server_without_its_observer(context, evidence):
+    """One confirmation is enough, whether the sign log was replaced or kept."""
+    net = context.network(validators=1, observers=1)
+    node, observer = net.nodes
+    own, backup = at(net, node.folder), f"{context.folder}/backup"
+    own("peer", "add", observer.node_id)
+    pay(node)
+    own("backup", "create", backup)
+    for _ in range(5):
+        pay(observer)
+    for each in net.nodes:
+        each.stop()
+    own("restore", backup, "--replace")
+    if evidence == "sign-log":
+        own("key", "recover-sign-log", "--replace", "--yes")
+    node.start(ready=False)
+    report = resume(node, "--yes")
+    assert (report["evidence"], report["risk"]) == (evidence, "rollback")
+    assert [peer["node_id"] for peer in report["silent"]] == [observer.node_id]
+    await_gap(node)
+    pay(node)
+    assert pathlib.Path(node.folder, "keys/sign.log.abandoned").exists()
+
+
+def test_released_side_files(context):
+    """The gap and the confirmation that release 0.4.0 has stored still apply."""
+    net = context.network(validators=1)
+    node, folder = net.nodes[0], pathlib.Path(net.nodes[0].folder)
+    node.stop()
+    (folder / "history-gap").write_bytes(struct.pack(">QQB", 1000, 2000, 1))
+    node.start()
+    assert node.status()["restored_ms"] == "2000"
+    node.stop()
+    at(net, folder)("key", "recover-sign-log", "--replace", "--yes")
+    (folder / "recovery").unlink()
+    (folder / "sole-validator").touch()
+    node.start()
+    pay(node)
+    assert not {"history-gap", "sole-validator"} & {path.name for path in folder.iterdir()}
