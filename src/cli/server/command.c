@@ -541,7 +541,8 @@ static void offer_link(struct server *s, const struct secret_key *key)
 	char path[FILE_PATH_BYTES];
 	json_t *member = NULL;
 
-	if (!s->is_running && file_is_there(s->cli->data_dir, "db")) {
+	if (!s->is_running && (file_is_there(s->cli->data_dir, "db") ||
+			       s->genesis->lineage.count > 0)) {
 		add_finding_warning(s->steps, "link",
 				    "unknown whether it was used, because the "
 				    "node is stopped");
@@ -660,7 +661,8 @@ static int emit_report(struct server *s)
 	json_put(report, "dir", json_cstring(s->cli->data_dir));
 	json_object_set(report, "steps", s->steps);
 	json_put(report, "rules",
-		 is_written && (!s->is_founded || s->link)
+		 is_written && (!s->is_founded || s->link) &&
+				 s->genesis->lineage.count == 0
 			 ? rules_in_words(s->genesis)
 			 : json_array());
 	json_put(report, "trust",

@@ -15,8 +15,9 @@
 /* Patterns of the files that belong to one network. */
 #define KEY_FILES "@(node.key|sign.*|trustee-*)"
 #define LEDGER_FILES                                                           \
-	"@(db|snapshots|joining|from-genesis|peers.*|audit.log*|anchors.log*|" \
-	"alerts.json|chain-[0-9]*|history-gap|*-epochs|backed-up)"
+	"@(db|snapshots|joining|from-genesis|peers.json|audit.log*|"           \
+	"anchors.log*|alerts.json|chain-[0-9]*|recovery|sole-validator|"       \
+	"history-gap|*-epochs|backed-up|stopped)"
 
 static const char ARCHIVE_CONFIG[] =
 	"role: observer\nstrangers: refuse\nhttp.access: members\n";

@@ -72,7 +72,7 @@ def test_successor_site_keeps_its_people(context):
     report = site.succeed(backup)
     assert "4 members, 1 invitation and 1 former member" in report.err
     assert "not carried over: proposal 1 (voting): The roof" in report.err
-    assert report.data["link"] is None
+    assert (report.data["link"], report.data["rules"]) == (None, [])
     at(context, f"site/predecessor-{old[:8]}")("db", "check")
     file = json.loads((site.folder / "genesis.json").read_text())
     new = Genesis(file, context.source / "doc/spec").hash.hex()
@@ -129,6 +129,20 @@ def test_successor_of_a_lost_server_continues_its_mail(context):
             (message,) = server.take()
             assert "cho@" in message["To"]
             assert node.rpc("node.status")["genesis_hash"] in message.get_content()
+
+
+def test_successor_reverts_an_unratified_council_act(context):
+    """The council stays, but cannot make its change permanent by outlasting the network."""
+    net = context.network(validators=1, council="threshold=1 bob_dev",
+                          params=["emergency.voting_ms=3600000", "proposal.max_open=3"])
+    old, backup = net.nodes[0], f"{context.folder}/old.backup"
+    old.cli("council", "act", "--as", "bob_dev", "--title", "Stop", "--action", "parameter proposal.max_open=2",
+            "--revert", "parameter proposal.max_open=3", expect=0)
+    old.cli("--data-dir", old.folder, "backup", "create", backup, expect=0)
+    assert "proposal 1" in at(context, "new")("init", "--chain-id", "second", "--successor-of", backup).err
+    before, after = (json.loads(pathlib.Path(folder, "genesis.json").read_text())
+                     for folder in (old.folder, f"{context.folder}/new"))
+    assert (after["council"], after["parameters"]) == (before["council"], before["parameters"])
 
 
 def test_successor_of_a_released_backup(context):

@@ -670,6 +670,19 @@ static const struct {
 	 "at least one validator is required"},
 };
 
+static void a_full_lineage_keeps_its_first_network(void **state)
+{
+	struct lineage lineage = {0};
+
+	(void)state;
+	for (uint8_t i = 1; i <= LINEAGE_MAX + 2; i++)
+		lineage_append(&lineage, &(struct hash){{i}});
+	assert_int_equal(lineage.count, LINEAGE_MAX);
+	assert_int_equal(lineage.networks[0].b[0], 1);
+	for (uint32_t i = 1; i < LINEAGE_MAX; i++)
+		assert_int_equal(lineage.networks[i].b[0], i + 3);
+}
+
 static void json_is_read_strictly(void **state)
 {
 	(void)state;
@@ -848,6 +861,7 @@ TEST_SUITE(test_genesis)
 			remove_path),
 		cmocka_unit_test(a_missing_file_is_named),
 		cmocka_unit_test(an_excluded_account_is_in_every_form),
+		cmocka_unit_test(a_full_lineage_keeps_its_first_network),
 		cmocka_unit_test(json_is_read_strictly),
 		cmocka_unit_test(decimals_are_exact_or_refused),
 		cmocka_unit_test_setup_teardown(many_accounts_load_quickly,
