@@ -39,6 +39,7 @@ def challenge(site):
     return refusal.value.headers["WWW-Authenticate"]
 
 
+@pytest.mark.slow
 def test_successor_site_keeps_its_people(context):
     """Members, seats and rules stay. Excluded members, replaced keys, newcomers, the founder
     and strangers gain nothing, although the site is down for longer than the probation."""
@@ -91,7 +92,7 @@ def test_successor_site_keeps_its_people(context):
             assert site.gov("vote", number, "for", "--as", name, "--yes",
                             expect=REFUSED).data["error"]["name"] == error
         refuses(site.gov, [(("office", "define", "Chair seats=1", "--as", "ana"), REFUSED, "founding period")])
-        site.sign("fay", "members", "accept", link.replace(old, new))
+        site.sign("fay", "members", "accept", link.replace(old, new), "--genesis-hash", new)
     site.gov("db", "check")
 
     site.folder = site.folder.with_name("replacement")
