@@ -12,7 +12,7 @@ import { request } from "./http.js";
  */
 
 // A node can report that it is in sync while it lacks the last few blocks.
-const LAG_MAX_MS = 10000;
+export const LAG_MAX_MS = 10000;
 
 /**
  * @param {{height: string, hash: string, time_ms: string}} event

@@ -6,13 +6,14 @@ import { checking, demand, isRefusal, Refusal } from "./errors.js";
 import { persist, request } from "./http.js";
 import { checkRecord } from "./merkle.js";
 import { OwnWrites } from "./own-writes.js";
+import { LAG_MAX_MS } from "./rollback.js";
 
 /** @import { Bytes, Integer } from "./bytes.js" */
 /** @import { Checkpoint } from "./certificates.js" */
 /** @import { Client } from "./client.js" */
 
-// A node that is in sync has a finalised block by then, even behind a load balancer.
-const LAG_MAX_MS = 3000;
+// A longer wait for a checkpoint is unusual, and may be due to a restore.
+const USUAL_WAIT_MS = 3000;
 
 export class StateReader {
 	/** @param {Client} client */
@@ -101,23 +102,27 @@ export class StateReader {
 		return { height, time_ms, records, proofs };
 	}
 
-	/** Whether the node is in sync, and yet lacks a block that a proof must cover. */
-	async hasLostBlocks() {
+	/** Whether the node is in sync, and yet lacks a block that a proof must cover.
+	 * @param {number} waitedMs */
+	async hasLostBlocks(waitedMs) {
+		if (waitedMs < USUAL_WAIT_MS)
+			return false;
 		const [seen, written] = [Number(this.height), this.ownWrites.height];
 		const status = await request(this.client.access, "node.status", {});
 		const latest = Number(status.sync_target);
 		if (latest < written)
 			this.ownWrites.forgetLost(status);
-		return status.synced && latest < Math.max(seen, Math.min(written, this.ownWrites.height));
+		return status.synced && status.quorum && (status.restored_ms || waitedMs > LAG_MAX_MS) &&
+			latest < Math.max(seen, Math.min(written, this.ownWrites.height));
 	}
 
 	/** Repeats a read while waiting can help.
 	 * @template T @param {() => Promise<T>} work @returns {Promise<T>} */
 	async patiently(work) {
-		const lagEnds = performance.now() + LAG_MAX_MS;
+		const start = performance.now();
 		const result = await checking("state", () => persist(this.client.patienceMs,
 			() => work().catch(async (error) => {
-				if (isRefusal(error, "not_ready") && performance.now() > lagEnds && await this.hasLostBlocks())
+				if (isRefusal(error, "not_ready") && await this.hasLostBlocks(performance.now() - start))
 					return null;
 				throw error;
 			})));
