@@ -492,20 +492,14 @@ def test_server_upgrade(providers):
         system.gov(SETUP)
         system.gov(f"--data-dir {DATA} proposal submit --title Roof {AS_ANA}")
         system.run(f"cp {DATA}/backup.pass saved.pass")
-        # The previous release has no `mail setup`, and needs the setting url.
-        system.run(f"mkdir {DATA}/mail")
-        system.append(f"{DATA}/mail/password", PASSWORD)
-        system.append(f"{DATA}/mail/config.yaml", f"server: smtp://localhost:{providers.mail.port}\n"
-                      f"user: club\nfrom: vote@example.org\nurl: {URL}\n")
-        system.run(f"chown -R bcai-gov: {DATA}/mail; chmod -R go= {DATA}/mail;"
-                   "systemctl enable --now bcai-gov-mail")
+        set_up_mail(system, providers)
         install(system, "now")
         await_health(system)
         for unit, program in (("bcai-govd", "bcai-govd"), ("bcai-gov-mail", "bcai-gov")):
             system.run(f"cmp /proc/{system.show(unit, 'MainPID')}/exe /usr/bin/{program}")
         await_backup(providers, system.path(BACKUPS), system.gov(f"vote 1 for {AS_ANA}"))
 
-        system.run(f"bcai-gov setup {DOMAIN}; bcai-gov mail setup admin=you@example.org url=")
+        system.run(f"bcai-gov setup {DOMAIN}; bcai-gov mail setup admin=you@example.org")
         system.run(f"cmp {DATA}/backup.pass saved.pass")
         assert system.show("caddy", "Restart") == "on-failure"
         change_the_host_name(system, providers)
