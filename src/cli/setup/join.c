@@ -24,8 +24,8 @@
 #include <string.h>
 
 #define JOIN_TIMEOUT_MS 15000u
-/* A peer that accepts a key completes the handshake in this time. */
-#define HANDSHAKE_MS 1500u
+/* Enough for a handshake with a busy peer, even after two lost packets. */
+#define HANDSHAKE_MS 4000u
 
 struct joining {
 	struct cli *cli;
@@ -118,7 +118,7 @@ static bool switch_to_node_key(struct joining *j)
 
 /* Run a step that contacts the peers. It prefers a throwaway key, because a
  * process on another machine may be running with the node key. It uses the node
- * key only if the peers refuse unknown keys, or if none responds. */
+ * key only if no peer completes a handshake, or if none responds. */
 static enum err contact_peers(struct joining *j,
 			      enum err (*step)(struct joining *j))
 {
