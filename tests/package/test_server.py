@@ -486,7 +486,7 @@ def change_the_host_name(system, providers):
 
 
 def test_server_upgrade(providers):
-    """The previous release's site keeps its vote and gains the frequent backups. Its host
+    """The previous release's site keeps its vote and its backups. Its host
     name can change, and it returns after a removal or a purge."""
     with providers.server("first", "previous") as system:
         system.gov(SETUP)

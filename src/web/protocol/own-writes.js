@@ -21,8 +21,11 @@ export class OwnWrites {
 	}
 
 	/** Forgets the writes that a restore may have undone.
-	 * @param {{restored_ms?: string}} status The result of node.status. */
-	forgetLost({ restored_ms }) {
+	 * @param {{restored_ms?: string, now_ms: string}} status The result of node.status. */
+	forgetLost({ restored_ms, now_ms }) {
+		// While block time is ahead, even later writes would seem to precede the restore.
+		if (Number(restored_ms) > Number(now_ms))
+			return;
 		this.writes = this.writes.filter(({ timeMs }) => !(timeMs < Number(restored_ms)));
 	}
 }

@@ -67,8 +67,9 @@ export class StateReader {
 		if (checkpoint.height < written) {
 			// After a restore, blocks without a checkpoint can reach that height again.
 			this.ownWrites.forgetLost(await this.client.call("node.status"));
-			demand(checkpoint.height >= this.ownWrites.height,
+			demand(this.ownWrites.height !== written,
 				"the checkpoint is older than this client's last transaction");
+			throw new Refusal("busy", "the client's last transaction changed during the read");
 		}
 		demand(answer.records?.length, "the response contains no records");
 		const records = keys.slice(0, answer.records.length).map((key, i) => {
