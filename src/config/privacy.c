@@ -10,7 +10,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define PRIVATE_MARK "private"
+/* Backups with keys include this directory. */
+#define MARK_DIRECTORY "site-files"
+#define PRIVATE_MARK   MARK_DIRECTORY "/private"
 /* A larger file has more than one account, and is not worth parsing. */
 #define SITE_GENESIS_BYTES_MAX 65536
 
@@ -78,7 +80,8 @@ enum err privacy_apply(struct config_set *set, const char *data_dir,
 	if (lacks_access)
 		e = config_set_value(set, "http.access", "members",
 				     CONFIG_DEFAULT, text);
-	if (!e && lacks_strangers && config_is_private(config_get(set)))
+	if (!e && lacks_strangers && config_is_private(config_get(set)) &&
+	    (lacks_access || was_founded_private(data_dir)))
 		e = config_set_value(set, "strangers", "refuse", CONFIG_DEFAULT,
 				     text);
 	return e;
@@ -91,11 +94,12 @@ enum err privacy_record(const struct config *config, const char *data_dir,
 		"http.access defaults to members, and strangers to refuse\n";
 	char path[FILE_PATH_BYTES];
 
-	if (!config_is_private(config) || config_serves_strangers(config) ||
-	    has_private_site(data_dir))
+	if (!config_is_private(config) || has_private_site(data_dir))
 		return ERR_OK;
 
-	const enum err e = file_path(path, data_dir, PRIVATE_MARK);
+	enum err e = file_make_folder(path, data_dir, MARK_DIRECTORY, text);
 
+	if (!e)
+		e = file_path(path, data_dir, PRIVATE_MARK);
 	return e ? e : file_replace(path, NOTE, strlen(NOTE), 0640, text);
 }

@@ -60,7 +60,6 @@ bool protected_is_node_entry(const char *name)
 					    "peers.json",
 					    "peers.json.damaged",
 					    "ports",
-					    "private",
 					    "public-url.json",
 					    "rehearsal",
 					    "reserve",

@@ -132,22 +132,36 @@ static bool is_own(const json_t *state, const char *name)
 	return strcmp(name, basename(json_get_text(state, "file"))) == 0;
 }
 
-/* A name begins with the network, and sorts by time. */
+/* A name begins with the network, and sorts by time. A name in the future comes
+ * from a wrong clock. */
+static bool is_unexpected(const json_t *copies, const char *name)
+{
+	const char *known = json_get_text(copies, "known");
+	const char *unlisted = json_get_text(copies, "unlisted");
+	const time_t now = (time_t)(clock_wall_ms() / 1000);
+	const size_t network = strcspn(known, "-");
+	char stamp[32] = "";
+	struct tm parts;
+
+	strftime(stamp, sizeof(stamp), "-%F-%H%M%S", gmtime_r(&now, &parts));
+	return known[0] && strncmp(name, known, network) == 0 &&
+	       strcmp(name, known) > 0 &&
+	       (!unlisted[0] || strcmp(name, unlisted) < 0) &&
+	       strncmp(name + network, stamp, strlen(stamp)) <= 0;
+}
+
 const char *backup_copy_find_later(const json_t *state, json_t *list)
 {
 	const json_t *copies = json_object_get(state, "copies");
-	const char *known = json_get_text(copies, "known"),
-		   *later = json_get_text(copies, "later"), *found = NULL,
+	const char *later = json_get_text(copies, "later"), *found = NULL,
 		   *name;
 	json_t *size;
 
 	if (json_object_get(list, later))
 		return later;
 	json_object_foreach (list, name, size) {
-		if (known[0] &&
-		    strncmp(name, known, strcspn(known, "-")) == 0 &&
-		    strcmp(name, found ? found : known) > 0 &&
-		    !is_own(state, name))
+		if (is_unexpected(copies, name) && !is_own(state, name) &&
+		    (!found || strcmp(name, found) > 0))
 			found = name;
 	}
 	return found;
@@ -161,16 +175,20 @@ static void record_later(const struct cli *cli, const struct config *config,
 	json_t *copies = json_object_get(state, "copies");
 	json_auto_t *list = NULL;
 	struct err_text text;
-	const char *later;
+	const char *name = basename(json_get_text(state, "file")), *later;
 
-	if (!config->backup_list[0] ||
-	    backup_copy_list(cli, config, &list, &text))
-		return;
-	later = backup_copy_find_later(state, list);
-	json_put(copies, "later", json_cstring(later ? later : ""));
-	json_put(copies, "known",
-		 json_cstring(basename(json_get_text(state, "file"))));
-	if (backup_state_save(state, cli->data_dir, &text))
+	if (!config->backup_list[0] || !json_get_text(copies, "known")[0]) {
+		json_put(copies, "known", json_cstring(name));
+	} else if (!backup_copy_list(cli, config, &list, &text)) {
+		later = backup_copy_find_later(state, list);
+		json_put(copies, "later", json_cstring(later ? later : ""));
+		json_put(copies, "known", json_cstring(name));
+		json_object_del(copies, "unlisted");
+	} else if (!json_object_get(copies, "unlisted")) {
+		json_put(copies, "unlisted", json_cstring(name));
+	}
+	if (config->backup_list[0] &&
+	    backup_state_save(state, cli->data_dir, &text))
 		cli_note(cli, "warning: %s", text.text);
 }
 
@@ -196,6 +214,5 @@ enum err backup_copy_run(const struct cli *cli, const struct config *config,
 	if (e)
 		return e;
 	json_object_set_new(copies, day, json_cstring(basename(path)));
-	json_put(copies, "known", json_cstring(basename(path)));
 	return ERR_OK;
 }

@@ -13,7 +13,8 @@
  * - copied, copy_error: the last file that was copied, and a later failure.
  * - copies: the name of the last copy for each day of the month. Also
  *   known, the name up to which copies are expected, and later, the last result
- *   of backup_copy_find_later(). */
+ *   of backup_copy_find_later(). unlisted is the first copy since backup_list
+ *   began to fail. */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 

@@ -161,8 +161,9 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	 "Result of the last \"backup rotate\" and its copy"},
 	{"site-files/", "Further files for backups with keys, such as the "
 			"credentials of backup_copy"},
-	{"private", "Marker that makes http.access default to members, and "
-		    "strangers to refuse"},
+	{"site-files/private",
+	 "Marker that makes http.access default to members, and "
+	 "strangers to refuse"},
 	{"standby.json", "Marker of a restored site that sends no mail and "
 			 "copies no backup yet"},
 	{"public-url.json", "URL that setup recorded, which doctor checks"},

@@ -761,8 +761,7 @@ static void add_delivery_problem(const struct mail_sender *s, json_t *out,
 	is_refused = json_get_flag(unsent, "sender_refused");
 	event = is_refused ? "deferred" : json_get_text(unsent, "event");
 	if (strcmp(event, "rejected") == 0 ||
-	    (mail_journal_retry_ms(unsent) && s->waiting > 0 &&
-	     !(is_refused && mail_sender_is_blocked(s))))
+	    (mail_journal_retry_ms(unsent) && s->waiting > 0))
 		json_push(out, json_format("%s: %s to %s was %s: %s",
 					   json_get_text(row, "origin"),
 					   is_urgent ? "a warning" : "mail",

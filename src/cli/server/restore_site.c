@@ -259,14 +259,18 @@ static enum err isolate_drill(const char *dir,
 			   dir);
 }
 
+static bool has_other_node(const char *dir)
+{
+	return !standby_is_drill(dir) &&
+	       (file_is_there(dir, BACKUP_CONFIG_NAME) ||
+		file_is_there(dir, "keys/node.key"));
+}
+
+/* An operator's own settings for localhost make an ordinary restore. */
 static bool wants_drill(const struct server *s, const struct checked_backup *b)
 {
-	const char *dir = s->cli->data_dir;
-
 	return s->domain.is_trial && !has_same_name(s, b) &&
-	       (standby_is_drill(dir) ||
-		!(file_is_there(dir, BACKUP_CONFIG_NAME) ||
-		  file_is_there(dir, "keys")));
+	       has_no_settings(s->cli->data_dir);
 }
 
 static enum err install(struct server *s, const struct sources *in,
@@ -278,6 +282,10 @@ static enum err install(struct server *s, const struct sources *in,
 	char log[FILE_PATH_BYTES];
 	enum err e;
 
+	if (is_drill && has_other_node(s->cli->data_dir))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "a drill needs a new directory; specify it with "
+			       "--data-dir");
 	if (in->observer &&
 	    in->observer->file->about.height > in->site->file->about.height)
 		order.ledger = in->observer;
@@ -329,12 +337,24 @@ static enum err store_passphrase(const char *dir,
 		       : file_create(path, bytes, size, 0600, text);
 }
 
+/* A drill gets its sign log only after it has been isolated. */
+static bool is_incomplete_drill(const char *dir)
+{
+	return standby_is_drill(dir) && file_is_there(dir, "genesis.json") &&
+	       !file_is_there(dir, "keys/sign.log");
+}
+
 enum err server_restore(struct server *s, struct err_text *text)
 {
 	const char *dir = s->cli->data_dir;
 	struct sources in = {NULL};
 	enum err e;
 
+	if (is_incomplete_drill(dir))
+		return err_set(text, ERR_FILE_EXISTS,
+			       "%.150s has an incomplete drill; delete it, and "
+			       "begin again",
+			       dir);
 	if (!cli_option(s->cli, "restore") && cli_option(s->cli, "ledger"))
 		return err_set(text, ERR_USAGE, "--ledger needs --restore");
 	if (!cli_option(s->cli, "restore"))

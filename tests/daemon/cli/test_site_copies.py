@@ -93,6 +93,9 @@ def test_lost_settings_keep_the_site_private(context):
         assert audience(new) == {"public", "allow"}, "another node keeps the usual defaults"
         new("restore", backup, *words)
         assert audience(new) == {"members", "refuse"}
+    again = Site(context, "again")
+    again("restore", back_up(new))
+    assert audience(again) == {"members", "refuse"}
 
 
 @pytest.mark.slow
@@ -159,6 +162,12 @@ def test_restore_drill(context):
             assert "cannot become" in drill("setup", "localhost", "--activate", expect=6).out
             assert_harmless(drill, server)
             assert peer not in drill("peers").out
+    (drill.folder / "keys/sign.log").unlink()
+    assert "incomplete drill" in drill("setup", "localhost", expect=1).out
+    packaged = Site(context, "packaged")
+    packaged.folder.mkdir()
+    packaged.configure("# No settings.")
+    assert "new directory" in packaged("setup", "localhost", "--restore", "FILE.backup", "--yes", expect=1).out
 
 
 @pytest.mark.slow
@@ -226,7 +235,7 @@ def test_steps_after_a_snapshot(context):
     """The manual's steps bring back the ballot that a snapshot of the machine lacks."""
     site, snapshot = found(context), f"{context.folder}/snapshot"
     (site.home / "remote").mkdir()
-    site.configure('backup_copy: cp "$1" ../remote\nbackup_list: ls ../remote')
+    site.configure('backup_copy: cp "$1" ../remote\nbackup_list: test ! -e ../offline; ls ../remote')
     with site.running():
         site.act("proposal", "submit", "--title", "Roof")
         site("wait", "proposal", 1, "voting")
@@ -239,6 +248,11 @@ def test_steps_after_a_snapshot(context):
     os.rename(snapshot, site.folder)
     with site.running():
         assert site("vote", "list", 1).data == []
+        (site.home / "offline").touch()
+        for _ in range(2):
+            name = os.path.basename(back_up(site))
+        (site.home / "offline").unlink()
+        (site.home / f"remote/{name[:8]}-2999-01-01-000000000.backup").touch()
         back_up(site)
         later = site.home / "remote" / re.search(r"\S+\.backup", site.failures("copy"))[0]
     for line in manual("backup", "systemctl stop").splitlines()[1:-1]:
