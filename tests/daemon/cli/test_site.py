@@ -339,7 +339,7 @@ def test_restore_with_an_observer(context):
         (site.folder / "backup.pass").read_text().strip()
     assert f"site.logo: {new.folder}/site-files/site.logo" in \
         (new.folder / "config.yaml").read_text()
-    with new.running() as node, observer.running():
+    with observer.started(), new.running() as node:
         assert len(new("vote", "list", 1).data) == 1
         new("monitor", "test")
         wait_until("the node signs", 120, lambda: node.rpc("node.status")["signing"])
