@@ -90,13 +90,19 @@ static enum err take_accounts(struct genesis *out, const struct governance *g,
 	return err;
 }
 
-/* A withdrawal that is already in a chain batch may have been paid. */
+bool successor_returns(const struct genesis *genesis,
+		       const struct chain_withdrawal *w)
+{
+	return w->state == WITHDRAWAL_WAITING && w->account != NO_ACCOUNT &&
+	       w->due_ms > genesis->time_ms;
+}
+
 static void return_withdrawals(struct genesis *out, const struct governance *g)
 {
 	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++) {
 		const struct chain_withdrawal *w = governance_withdrawal(g, n);
 
-		if (w->state == WITHDRAWAL_WAITING && w->account != NO_ACCOUNT)
+		if (successor_returns(out, w))
 			out->accounts[w->account].stake += w->amount;
 	}
 }

@@ -14,4 +14,11 @@ MUST_USE enum err successor_derive(struct genesis *out,
 				   const struct ledger *ledger,
 				   struct err_text *text);
 
+struct chain_withdrawal;
+
+/* Whether the withdrawal's stake returns to its account. A withdrawal that was
+ * due before the genesis may have been paid after the backup. */
+bool successor_returns(const struct genesis *genesis,
+		       const struct chain_withdrawal *w);
+
 #endif

@@ -69,6 +69,8 @@ class Community(Founders):
         self.groups = {}
 
     def make_genesis(self, path, params=()):
+        if self.predecessor_backup:
+            return super().make_genesis(path)
         words = [word for param in (*PARAMS, *params) for word in ("--param", param)]
         return self.cli("genesis", "make", self.entries, "--accounts", self.accounts,
                         "--preset", "tokens", "--file", path, *words, expect=0).data

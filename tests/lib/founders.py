@@ -25,6 +25,8 @@ class Founders(Nodes):
     """The directories and accounts of a network that does not exist yet.
     `found` creates and starts it; a test can also call the single steps."""
 
+    predecessor_backup = None  # replaces the accounts and parameters
+
     def __init__(self, context, count, voters=(("anna", 100000, 50),)):
         super().__init__(context.build, context.folder,
                          os.path.join(context.folder, "people"))
@@ -61,8 +63,9 @@ class Founders(Nodes):
 
     def make_genesis(self, path, params=()):
         words = [word for param in params for word in ("--param", param)]
-        return self.cli("genesis", "make", self.entries, "--accounts",
-                        self.accounts, "--file", path, *words, expect=0).data
+        words = ["--successor-of", self.predecessor_backup] if self.predecessor_backup \
+            else ["--accounts", self.accounts, *words]
+        return self.cli("genesis", "make", self.entries, "--file", path, *words, expect=0).data
 
     def init(self, i, genesis, short_hash, expect=0):
         """Run `init` with the genesis and entries that a founder received, and

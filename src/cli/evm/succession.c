@@ -29,7 +29,9 @@ static bool read_genesis(struct genesis_summary *out,
 	genesis_init(g);
 	if (!genesis_json_read(g, s->genesis, &unused))
 		genesis_hash(&hash, g);
-	*out = (struct genesis_summary){.time_ms = g->time_ms};
+	*out = (struct genesis_summary){.time_ms = g->lineage.count > 0
+							   ? g->lineage.time_ms
+							   : g->time_ms};
 	for (uint32_t i = 0; i < g->account_count; i++)
 		out->stake += g->accounts[i].stake;
 	genesis_fini(g);
@@ -128,7 +130,8 @@ static void check_movement(json_t *warnings, struct chain_client *client,
 		json_push(warnings,
 			  json_sprintf("stake was deposited or withdrawn at "
 				       "%s, after the time of the successor's "
-				       "genesis; unless the genesis reflects "
+				       "genesis or of its backup; unless the "
+				       "genesis reflects "
 				       "that, the stake is lost or paid twice",
 				       show_time(time_s * 1000)));
 }

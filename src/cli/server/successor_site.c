@@ -3,8 +3,10 @@
 #include "cli/data/backup_verify.h"
 #include "cli/data/db_check.h"
 #include "cli/power/founding.h"
+#include "cli/server/standby.h"
 #include "cli/setup/predecessor.h"
 #include "cli/setup/setup.h"
+#include "config/preflight.h"
 #include "db/blockstore.h"
 
 #include <dirent.h>
@@ -75,6 +77,23 @@ static enum err check_existing(const struct server *s, bool *is_done,
 	return e;
 }
 
+/* The old network must not make way for an invalid genesis. The node key does
+ * not exist yet, so the check uses a random key. */
+static enum err check_genesis(struct genesis *g, struct err_text *text)
+{
+	struct secret_key *key = secret_key_new();
+	enum err e =
+		genesis_add_validator(g, secret_key_public(key), 1, "", text);
+
+	if (!e)
+		e = genesis_check(g, text);
+	if (!e)
+		e = preflight_genesis(g, text);
+	g->validator_count = 0;
+	secret_key_free(&key);
+	return e;
+}
+
 enum err successor_site_plan(struct server *s, struct err_text *text)
 {
 	struct genesis *g = s->genesis;
@@ -91,6 +110,8 @@ enum err successor_site_plan(struct server *s, struct err_text *text)
 	e = setup_genesis(g, id, false, text);
 	if (!e)
 		e = predecessor_take(s->cli, g, text);
+	if (!e)
+		e = check_genesis(g, text);
 	if (!e && g->token.source && !s->is_founded)
 		e = founding_check_endpoint(s->cli, &g->token, text);
 	if (!e && s->is_founded &&
@@ -164,6 +185,10 @@ enum err successor_site_make_way(struct server *s, struct err_text *text)
 
 	enum err e = data_lock_take(&lock, s->cli->data_dir, text);
 
+	/* The directory may be a restored copy of the site. */
+	if (!e && !standby_is_on(s->cli->data_dir))
+		e = standby_begin(s->cli->data_dir, s->domain.name, false,
+				  text);
 	if (!e)
 		e = file_make_folder(archive, s->cli->data_dir, name, text);
 	if (!e)

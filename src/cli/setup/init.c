@@ -6,6 +6,7 @@
 #include "base/hex.h"
 #include "cli/core/options.h"
 #include "cli/power/founding.h"
+#include "cli/server/site.h"
 #include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
@@ -15,6 +16,7 @@
 #include "config/config.h"
 #include "config/config_file.h"
 #include "config/preflight.h"
+#include "config/privacy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -230,6 +232,16 @@ static void drop_unused_key(const struct cli *cli)
 		data_dir_drop_key(cli);
 }
 
+/* A lost config.yaml must not publish the inherited register. */
+static enum err record_privacy(const struct cli *cli, struct err_text *text)
+{
+	struct config_set *set = site_config(cli->data_dir);
+	const enum err e = privacy_record(config_get(set), cli->data_dir, text);
+
+	config_free(&set);
+	return e;
+}
+
 static enum err init(struct cli *cli, struct genesis *genesis,
 		     struct founders *founders, struct public_key *node,
 		     struct err_text *text)
@@ -253,6 +265,8 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 		e = check_endpoint(cli, genesis, node, text);
 	if (!e)
 		e = configure(cli, genesis, founders, node, text);
+	if (!e && genesis->lineage.is_private)
+		e = record_privacy(cli, text);
 	if (!e && cli_option(cli, "endpoint"))
 		e = founding_add_endpoint(cli, &genesis->token, NULL, text);
 	if (!e)

@@ -10,6 +10,7 @@
 #include "governance/bridge/mainchain.h"
 #include "governance/members/members.h"
 #include "governance/offices/office.h"
+#include "governance/token_text.h"
 #include "ledger/successor.h"
 
 #include <stdlib.h>
@@ -86,6 +87,21 @@ static void report_carried(const struct succession *s,
 		 show_some(governance_register_count(g), "register act"));
 }
 
+static void report_withdrawal(const struct succession *s,
+			      const struct chain_withdrawal *w)
+{
+	char amount[TOKEN_TEXT_BYTES];
+	char recipient[EVM_ADDRESS_TEXT_BYTES];
+
+	if (w->state > WITHDRAWAL_LEAVING || successor_returns(s->genesis, w))
+		return;
+	evm_address_format(recipient, &w->to);
+	cli_note(s->cli,
+		 "not carried over: withdrawal %u of %s to %s; check on the "
+		 "EVM chain whether it was paid",
+		 w->number, token_text(amount, w->amount), recipient);
+}
+
 static void report_lost(const struct succession *s, const struct governance *g)
 {
 	cli_note(s->cli, "not carried over: proposals, ballots, meetings, "
@@ -102,12 +118,7 @@ static void report_lost(const struct succession *s, const struct governance *g)
 				 (const char *)title.data);
 	}
 	for (uint32_t n = 1; n <= governance_withdrawal_count(g); n++)
-		if (governance_withdrawal(g, n)->state == WITHDRAWAL_LEAVING)
-			cli_note(
-				s->cli,
-				"not carried over: the stake of withdrawal %u; "
-				"check on its EVM chain whether it was paid",
-				n);
+		report_withdrawal(s, governance_withdrawal(g, n));
 	for (uint32_t i = 0; i < governance_account_count(g); i++)
 		if (*governance_name(g, i) &&
 		    !*genesis_account_name(s->genesis, i))
@@ -126,11 +137,12 @@ static enum err derive(void *context, const struct ledger *ledger,
 	enum err e = history_require_valid(&s->backup->history, text);
 
 	if (!e && ledger_last_block(ledger)->time_ms >= s->genesis->time_ms)
-		e = err_set(text, ERR_CHECK_FAILED,
-			    "the backup's last block is dated %s, which is in "
-			    "the future; correct this machine's clock, or use "
-			    "an earlier backup",
-			    show_time(ledger_last_block(ledger)->time_ms));
+		e = err_set(
+			text, ERR_CHECK_FAILED,
+			"the backup's last block is dated %s, which is in "
+			"the future; correct this machine's clock, or use "
+			"an earlier backup, which a site must restore first",
+			show_time(ledger_last_block(ledger)->time_ms));
 	if (!e)
 		e = successor_derive(s->genesis, &s->backup->genesis, ledger,
 				     text);

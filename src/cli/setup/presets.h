@@ -13,11 +13,11 @@ enum err presets_apply(struct genesis *genesis, const char *name,
 
 /* Whether --preset names a preset whose network is for members only. */
 bool presets_is_private(const struct cli *cli);
+/* The same for an existing genesis. */
+bool presets_is_private_genesis(const struct genesis *genesis);
 
 /* Warn if the running network counts any proposal type quadratically, which is
  * unsafe once anybody can deposit stake. Prints nothing if no node responds. */
 void presets_warn_if_splittable(struct cli *cli);
-/* The same for an existing genesis. */
-bool presets_is_private_genesis(const struct genesis *genesis);
 
 #endif

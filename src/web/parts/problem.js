@@ -73,7 +73,7 @@ export function problem(error) {
 
 async function trustAnew() {
 	if (!confirm(t("proof.trustSure"))) return;
-	if (access.presented?.predecessors.length) await moveToSuccessor(access.presented.genesisHash);
+	if (access.presented?.predecessors.includes(access.genesisHash)) await moveToSuccessor(access.presented.genesisHash);
 	else remember("network", null);
 	location.reload();
 }

@@ -439,10 +439,10 @@ def test_drill_handover(context):
     stop, start, decide, complete, connect = old.safeguards.steps(
         "Hand the gateway to another network")
     with stop:
-        stop.run(old.members, "voter list")
+        stop.run(old.members, "backup create")
         vault = row(stop.run(old.members, "chain status"), stop.quotes("vault"))
     new = Community(context, 1, predecessor=old)
-    new.accounts = os.path.join(old.members.folder, "accounts.csv")
+    new.predecessor_backup = os.path.join(old.members.folder, "old.backup")
     with start:
         new.found()
         new.create_keys()
@@ -450,7 +450,7 @@ def test_drill_handover(context):
     old.values["GENESIS"] = os.path.join(new.folder, "genesis.json")
     with decide:
         prepared = decide.run(old.members, "chain handover")
-        expect("warnings", prepared.count(decide.quotes("WARNING")), 1)
+        expect(f"warnings in {prepared}", prepared.count(decide.quotes("WARNING")), 1)
         number = old.approve_printed(prepared)
         old.outwait_delay()
         old.wait_executed(number)

@@ -102,6 +102,7 @@ def test_successor_site_keeps_its_people(context):
         assert people(site, node) == before
     at(context, "peer")("init", "--genesis", site.folder / "genesis.json")
     assert 'strangers: "refuse"' in pathlib.Path(context.folder, "peer/config.yaml").read_text()
+    assert pathlib.Path(context.folder, "peer/private").exists()
 
 
 def test_successor_of_a_lost_server_continues_its_mail(context):
@@ -125,6 +126,7 @@ def test_successor_of_a_lost_server_continues_its_mail(context):
         site.gov("restore", folder / "old.backup", *secret)
         site.succeed(folder / "old.backup")
         with site.running() as node:
+            assert (site.folder / "standby.json").exists()
             site.gov(*site.setup)
             assert [site.gov("mail", "--once").data["sent"] for _ in range(2)] == [1, 0]
             (message,) = server.take()
