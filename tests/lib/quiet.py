@@ -10,8 +10,8 @@ from lib.assertions import expect
 VISIT = ["", "app.js", "en.js", "site.json", "events", "network.get",
          "member.get", "proposal.get", "alert.list", "voter.agenda", "state.proof"]
 VOTE = ["voter.get", "tx.submit", "receipt.get", "voter.agenda"]
-# For `before_pages`. It also suspends the one-second limit for opening the stream, which
-# makes a page on a busy machine read its data twice.
+# For `before_pages`. It also suspends two timers that add requests on a busy machine: the one-second
+# limit for opening the stream, and the check of the connection after two seconds of a submission.
 TIMERS = """{
 const { fetch, setTimeout, setInterval, clearTimeout } = window, timers = new Map();
 let pending = 0;
@@ -23,7 +23,7 @@ window.setTimeout = (work, ms, ...rest) => {
     return id;
 };
 window.setInterval = (fire, ms) => {
-    const id = setInterval(fire, ms);
+    const id = setInterval(fire, ms === 2000 ? 60000 : ms);
     timers.set(id, { ms, fire });
     return id;
 };

@@ -8,6 +8,7 @@ import pytest
 from lib import stores
 from lib.assertions import require
 from lib.clock import Clock
+from lib.daemon_log import expect_logged
 from lib.metrics import Faulty
 from lib.network import wait_until
 from lib.upgrade import VOTERS
@@ -72,4 +73,7 @@ def test_checkpoints_after_a_kill_of_all(context, votes):
                                  certificate(node, height))["epoch"])
                   for height in heights}
         require(epochs == {0, 1}, epochs)
-    require(("recomputed" in honest.log()) == (votes == "lost"), honest.log())
+    if votes == "lost":
+        expect_logged(honest.log, "recomputed")
+    else:
+        require("recomputed" not in honest.log(), honest.log())
