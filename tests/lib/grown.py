@@ -19,15 +19,17 @@ PARAMS = ("constitutional.delay_ms=0", "constitutional.voting_ms=600000",
 class Grown(Founders):
     """A private network whose founder, `nodes[0]`, is running. Call `grow` to add three
     validators. `genesis`, `genesis_hash` and `entries` are the founding files and their hash.
-    `settings` are lines that replace those of the same name in every config.yaml."""
+    `settings` are lines that replace those of the same name in every config.yaml. `others` are
+    the members besides MEMBER."""
 
     def __init__(self, context: Context, params: Sequence[str] = (),
-                 settings: Sequence[str] = ()) -> None:
-        super().__init__(context, 1)
+                 settings: Sequence[str] = (), others: Sequence[str] = ()) -> None:
+        members = (MEMBER, *others)
+        super().__init__(context, 1, [(name, 1, 0) for name in members])
         self.clock = Clock(context)
         self.settings = settings
         self.genesis = os.path.join(self.folder, "genesis.json")
-        pathlib.Path(self.accounts).write_text(f"name\n{MEMBER}\n", "utf-8")
+        pathlib.Path(self.accounts).write_text("\n".join(["name", *members, ""]), "utf-8")
         self.write_entries()
         self.genesis_hash = self.cli(
             "genesis", "make", self.entries, "--accounts", self.accounts, "--preset",

@@ -44,6 +44,8 @@ nodesim_SOURCES = \
 	tests/nodesim/liveness.h \
 	tests/nodesim/loop.c \
 	tests/nodesim/loop.h \
+	tests/nodesim/losses.c \
+	tests/nodesim/losses.h \
 	tests/nodesim/main.c \
 	tests/nodesim/memo.c \
 	tests/nodesim/net_api.c \
@@ -57,6 +59,7 @@ nodesim_SOURCES = \
 	tests/nodesim/payments.h \
 	tests/nodesim/planted.c \
 	tests/nodesim/planted.h \
+	tests/nodesim/planted_recall.c \
 	tests/nodesim/readback.c \
 	tests/nodesim/readback.h \
 	tests/nodesim/recount/ballots.c \
@@ -71,6 +74,8 @@ nodesim_SOURCES = \
 	tests/nodesim/recovery.h \
 	tests/nodesim/reports.c \
 	tests/nodesim/reports.h \
+	tests/nodesim/resume.c \
+	tests/nodesim/resume.h \
 	tests/nodesim/rpc_client.c \
 	tests/nodesim/rpc_client.h \
 	tests/nodesim/run.c \
@@ -91,6 +96,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_attacks.c \
 	tests/nodesim/test_bridge.c \
 	tests/nodesim/test_epochs.c \
+	tests/nodesim/test_losses.c \
 	tests/nodesim/test_monitoring.c \
 	tests/nodesim/test_pacing.c \
 	tests/nodesim/test_pauses.c \

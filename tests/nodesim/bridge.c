@@ -166,6 +166,11 @@ void bridge_plan_sometimes(void)
 	task_spawn(NULL, deploy_eventually, NULL);
 }
 
+bool bridge_is_planned(void)
+{
+	return is_planned;
+}
+
 /* --- Load and faults --- */
 
 static void *generate_payments(void *unused)

@@ -13,6 +13,7 @@ void bridge_plan(void);
 
 /* In a share of the seeds, call bridge_plan and deploy at a random time. */
 void bridge_plan_sometimes(void);
+bool bridge_is_planned(void);
 /* Start and stop random payments and faults of the chain. */
 void bridge_generate(void);
 void bridge_stop_generating(void);

@@ -9,6 +9,11 @@
 #define SUBMISSIONS_MAX 20000u
 
 const struct payload PROBE_PAYLOAD = {.kind = PAYLOAD_SET_NAME};
+const struct payload MOTION_PAYLOAD = {
+	.kind = PAYLOAD_SUBMIT,
+	.submit = {.type = TYPE_STANDARD,
+		   .title = {(const uint8_t *)"Motion", 6}},
+};
 
 static struct submission submissions[SUBMISSIONS_MAX], *end = submissions;
 static uint64_t generation_interval, probe_nonce;
@@ -81,7 +86,9 @@ const struct submission *clients_send_entered(const struct secret_key *key,
 	const struct codec_tx_request request = {
 		key, &world.genesis_hash, payload,
 		next_nonce(sim.host->node, key), sim_wall_ms() + validity / MS};
-	struct submission draft = {.wait = wait}, *s;
+	struct submission draft = {.wait = wait,
+				   .is_probe = key == world.probe_key},
+			  *s;
 	struct arena arena;
 
 	arena_init(&arena, LIMIT_DECODE_BYTES);
@@ -264,6 +271,28 @@ void clients_on_result(uint64_t height, const struct ledger_result *result)
 		s->account = result->account;
 		s->order = order;
 		check_refusal(s);
+	}
+}
+
+void clients_on_rollback(uint64_t height)
+{
+	for (struct submission *s = submissions; s < end; s++) {
+		if (s->height >= height) {
+			s->height = 0;
+			s->was_skipped = true;
+		}
+	}
+}
+
+void clients_repeat_lost_probes(struct host *h)
+{
+	for (const struct submission *s = submissions; s < end; s++) {
+		struct submission lost = *s;
+
+		lost.host = h;
+		if (s->is_probe && s->was_skipped && !s->height &&
+		    !s->is_repetition)
+			clients_repeat(&lost);
 	}
 }
 

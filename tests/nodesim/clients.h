@@ -14,13 +14,14 @@ struct submission {
 	struct hash id;
 	uint64_t sent;
 	bool is_repetition;
+	bool is_probe; /* signed by world.probe_key */
 
 	uint64_t answered; /* the time, or 0 */
 	enum err error;
 
 	/* The truth. */
 	bool reached_byzantine;
-	bool was_skipped; /* by a block, without a result */
+	bool was_skipped; /* or abandoned, so it has no result */
 	uint64_t height;  /* 0: it has no result */
 	enum err code;
 	uint32_t proposal, account;
@@ -41,6 +42,8 @@ const struct submission *clients_send_entered(const struct secret_key *key,
 /* Like clients_send, for a transaction that is valid in every state. */
 const struct submission *clients_probe(struct host *h);
 extern const struct payload PROBE_PAYLOAD;
+/* A public proposal without actions. */
+extern const struct payload MOTION_PAYLOAD;
 /* Submit a finalised transaction to its node again. */
 const struct submission *clients_repeat(const struct submission *s);
 /* Whether the node has reported that the transaction is finalised. */
@@ -53,6 +56,10 @@ void clients_generate(uint64_t interval);
 /* Call when a peer has forwarded a transaction to the current host. */
 void clients_on_forward(struct bytes raw);
 void clients_on_result(uint64_t height, const struct ledger_result *result);
+/* Forget the results in the blocks from `height` on. */
+void clients_on_rollback(uint64_t height);
+/* Submit the abandoned probes again, so that their nonces leave no hole. */
+void clients_repeat_lost_probes(struct host *h);
 /* An accepted transaction that is still valid, and yet in no block; or NULL. */
 const struct submission *clients_find_lost(void);
 /* The submission after `s`, or the first if `s` is NULL; NULL at the end. */

@@ -121,6 +121,13 @@ static void disturb_links(struct host *h)
 	network_block(h, any_host());
 }
 
+static void close_ports(struct host *h)
+{
+	network_close_port(h);
+	while (!sim_one_in(3))
+		network_close_port(any_host());
+}
+
 static void fill_disk(struct host *h)
 {
 	sim_log("fill the disk of %s", h->name);
@@ -179,7 +186,7 @@ static const struct fault {
 	{pause_for_hours, 1}, {partition, 3},	   {isolate, 3},
 	{disturb_links, 3},   {fill_disk, 2},	   {slow_disk, 3},
 	{remove_token, 2},    {set_clock, 1},	   {set_clock, 2, true},
-	{lose_data, 5, true}, {back_up, 2, true},
+	{lose_data, 5, true}, {back_up, 2, true},  {close_ports, 2},
 };
 
 void faults_end(const struct host *absent)

@@ -94,6 +94,7 @@ static enum err run_node(struct host *h, bool *starts_over,
 	enum err e = node_new(&n, loop, config_get(h->config), NULL, text);
 
 	if (!e) {
+		sign_log_on_start(h);
 		h->node = n;
 		if (!node_stopped_by(n))
 			ev_run(loop, 0);
@@ -166,7 +167,6 @@ void host_start(struct host *h)
 	if (h->is_running)
 		return;
 	sim_log("start %s", h->name);
-	sign_log_on_start(h);
 	h->is_running = true;
 	task_spawn(h, supervise, h);
 }

@@ -36,6 +36,8 @@ struct host {
 	bool runs_as_observer, checks_db; /* both apply at the next start */
 	bool is_joining; /* `join` must succeed before the next start */
 	unsigned data_losses;
+	bool has_lost_sign_log;	   /* at any time */
+	unsigned confirmations;	   /* by `validator resume` */
 	uint64_t keys_lost_height; /* of the last loss of trustee seeds */
 
 	bool is_enabled; /* the supervisor restarts its process */

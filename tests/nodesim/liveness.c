@@ -120,13 +120,9 @@ void liveness_check_accepted(void)
 
 bool liveness_check_vote(struct host *h, uint64_t tolerance)
 {
-	static const struct payload MOTION = {
-		.kind = PAYLOAD_SUBMIT,
-		.submit = {.type = TYPE_STANDARD,
-			   .title = {(const uint8_t *)"Motion", 6}},
-	};
-	const struct submission *s = clients_send(h, world.probe_key, &MOTION,
-						  ADMIN_WAIT_FINALIZED, HOUR);
+	const struct submission *s =
+		clients_send(h, world.probe_key, &MOTION_PAYLOAD,
+			     ADMIN_WAIT_FINALIZED, HOUR);
 	const uint64_t drift_ms =
 		world.genesis.network.value[NETWORK_CONSENSUS_DRIFT_MS];
 	const struct vote_times *vote;

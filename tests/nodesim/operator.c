@@ -36,6 +36,7 @@ static struct saved_list {
 		char path[32];
 		unsigned bootstrap; /* stands for config.yaml */
 		bool has_keys;
+		uint64_t height;
 	} items[SAVED_MAX];
 	unsigned count;
 } backups[HOSTS], copies[HOSTS];
@@ -168,6 +169,7 @@ static void write_backup(const struct host *h, struct backup_source *source,
 	char words[BACKUP_WORDS_BYTES];
 	struct backup_output output;
 
+	backup->height = about->height;
 	backup->has_keys = sim_one_in(2);
 	backup_words(words, about, backup->has_keys);
 	MUST(backup_output_init(&output, backup->path, NULL, NULL));
@@ -250,6 +252,27 @@ bool operator_restore(struct host *h)
 	return backup != NULL;
 }
 
+static struct saved latest_backup(const struct host *h)
+{
+	const struct saved_list *list = &backups[h - hosts];
+
+	MUST(list->count == 0);
+	return list->items[list->count - 1];
+}
+
+void operator_restore_from(struct host *h, const struct host *source)
+{
+	struct saved backup = latest_backup(source);
+
+	backup.has_keys = false;
+	restore(h, &backup);
+}
+
+uint64_t operator_backup_height(const struct host *source)
+{
+	return latest_backup(source).height;
+}
+
 bool operator_restore_machine(struct host *h)
 {
 	const struct saved *backup = any_saved(backups, h);
@@ -328,6 +351,7 @@ void operator_replace_sign_log(struct host *h, bool confirms)
 	sim_log("replace the sign log of %s%s", h->name,
 		confirms ? ", with --yes" : "");
 	h->data_losses++;
+	h->has_lost_sign_log = true;
 	oracle_forget_statements(h);
 
 	struct recovery_file f;

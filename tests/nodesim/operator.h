@@ -23,6 +23,9 @@ bool operator_back_up(struct host *h);
  * False if there is no backup. */
 bool operator_restore(struct host *h);
 bool operator_restore_machine(struct host *h);
+/* `restore --replace` of the latest backup of `source`, without its keys. */
+void operator_restore_from(struct host *h, const struct host *source);
+uint64_t operator_backup_height(const struct host *source);
 void operator_copy_directory(struct host *h);
 /* Return to a random earlier copy, but keep the latest sign log. False if there
  * is no copy. */

@@ -16,7 +16,7 @@ struct oracle oracle;
  * because computing a root would change the node that is being observed. */
 static struct {
 	struct hash digest, results_root, checkpoint;
-	uint64_t checksum;
+	uint64_t checksum, time_ms;
 	bool is_checkpoint;
 } blocks[HEIGHTS_MAX];
 
@@ -43,6 +43,15 @@ bool oracle_is_validator(const struct host *h)
 {
 	return validator_set_find(&oracle.validators, host_key(h)) <
 	       oracle.validators.count;
+}
+
+unsigned oracle_validator_hosts(void)
+{
+	unsigned members = 0;
+
+	EACH_NODE (h)
+		members |= oracle_is_validator(h) ? host_bit(h) : 0;
+	return members;
 }
 
 bool oracle_is_quorum(unsigned members)
@@ -86,6 +95,7 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 		up->block.epoch, up->block.view,
 		up->checkpoint_due ? ", checkpoint" : "");
 	blocks[height].digest = up->block.digest;
+	blocks[height].time_ms = up->block.time_ms;
 	blocks[height].results_root = up->results_root;
 	blocks[height].checksum = statetree_checksum(ledger_tree(l));
 	blocks[height].is_checkpoint = up->checkpoint_due;
@@ -106,6 +116,30 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	payments_on_block(g);
 }
 
+/* Sign logs and peers may supply blocks after a restore, so only the first
+ * different block shows the extent of the loss. */
+static bool begins_rollback(const struct ledger_block *block)
+{
+	return oracle.may_lose_from > 0 && oracle.lost.height == 0 &&
+	       block->height >= oracle.may_lose_from &&
+	       block->height <= oracle.height &&
+	       !hash_equal(&blocks[block->height].digest, &block->digest);
+}
+
+static void abandon_blocks(uint64_t first)
+{
+	sim_log("blocks %" PRIu64 " to %" PRIu64 " are lost", first,
+		oracle.height);
+	oracle.lost.height = first;
+	oracle.lost.from_ms = blocks[first].time_ms;
+	oracle.lost.until_ms = blocks[oracle.height].time_ms;
+	for (; oracle.height >= first; oracle.height--)
+		memset(&blocks[oracle.height], 0, sizeof(*blocks));
+	memset(votes, 0, sizeof(votes));
+	clients_on_rollback(first);
+	sealed_on_rollback(first);
+}
+
 WRAP(ledger_block_end);
 void wrap_ledger_block_end(struct ledger *l, struct ledger_update *up,
 			   const struct ledger_sink *sink)
@@ -116,6 +150,8 @@ void wrap_ledger_block_end(struct ledger *l, struct ledger_update *up,
 	if (sim.host->is_forking)
 		return;
 	height = up->block.height;
+	if (begins_rollback(&up->block))
+		abandon_blocks(height);
 	if (height > oracle.height)
 		record_block(l, up);
 	REQUIRE(hash_equal(&blocks[height].digest, &up->block.digest),
@@ -168,7 +204,7 @@ void wrap_evidence_keep(struct node *n, const struct evidence *e)
 {
 	const struct host *signer = voter_host(n, e->epoch, e->signer);
 
-	REQUIRE(signer->is_byzantine,
+	REQUIRE(signer->is_byzantine || signer->confirmations > 0,
 		"blame: %s has evidence %s against %s in view %" PRIu64,
 		sim.host->name, evidence_kind_name(e->kind), signer->name,
 		e->view);

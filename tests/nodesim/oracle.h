@@ -15,7 +15,17 @@ struct oracle {
 	struct validator_set validators;
 	bool has_next_validators;
 	uint64_t checkpoint_height;
-	unsigned evidence; /* against the twins */
+	/* The scenario has destroyed the only certificates up to here. */
+	uint64_t uncertified_height;
+	unsigned evidence; /* against twins, or after a confirmation */
+
+	/* The scenario permits one rollback of the blocks from this height on.
+	 * 0 permits none. */
+	uint64_t may_lose_from;
+	struct {
+		uint64_t height;	    /* of the first lost block, or 0 */
+		uint64_t from_ms, until_ms; /* of the first and the last */
+	} lost;
 };
 extern struct oracle oracle;
 
@@ -28,6 +38,7 @@ bool oracle_is_checkpoint(uint64_t height);
 /* Whether these hosts, one bit each, have a quorum of the validator set. */
 bool oracle_is_quorum(unsigned members);
 bool oracle_is_validator(const struct host *h);
+unsigned oracle_validator_hosts(void);
 
 void oracle_on_message(uint8_t kind, struct bytes body);
 /* Without its sign log, a validator may contradict a statement that no other

@@ -1,4 +1,4 @@
-/* Further faults are in disk.c, database.c and sign_log.c. */
+/* Further faults are in disk.c, database.c, planted_recall.c and sign_log.c. */
 #include "tests/nodesim/planted.h"
 
 #include "db/checkpoint_note.h"
@@ -136,6 +136,15 @@ bool wrap_later_epoch_take(struct node *n, struct bytes proofs)
 	return (planted != PLANTED_ADMITS_BY_OLD_DATA ||
 		epoch_is_own_quorum(n, &n->voters)) &&
 	       real_later_epoch_take(n, proofs);
+}
+
+WRAP(lost_history_mark);
+void wrap_lost_history_mark(struct node *n, struct consensus_event *ev,
+			    const struct consensus_ask *ask)
+{
+	real_lost_history_mark(n, ev, ask);
+	if (planted == PLANTED_GAP_NOT_MARKED)
+		ev->built.evidence = (struct hash){0};
 }
 
 WRAP(health_is_ready);

@@ -15,6 +15,8 @@
 	X(SET_UNKNOWN, "set_unknown")                                          \
 	X(DELEGATE_KEEPS_POWER, "delegate-keeps-power")                        \
 	X(COMPACTION_DROPS_ALL, "compaction-drops-all")                        \
+	X(STALE_LOG_NEEDS_NO_QUORUM, "stale-log-needs-no-quorum")              \
+	X(GAP_NOT_MARKED, "gap-not-marked")                                    \
 	X(ADD_LEAF, "add_leaf")                                                \
 	X(EVERY_GAP_IS_A_HALT, "every-gap-is-a-halt")                          \
 	X(EXECUTED_PAYMENT_REPLACED, "executed-payment-replaced")              \

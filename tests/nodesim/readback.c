@@ -260,7 +260,7 @@ static void check_receipt(struct host *h, const struct submission *s)
 	const struct receipt_facts facts =
 		light_client_verify_receipt(h, response);
 
-	REQUIRE(facts.has_outcome,
+	REQUIRE(facts.has_outcome || s->height <= oracle.uncertified_height,
 		"proof: the receipt of tx %u from %s lacks the result",
 		clients_number(s), h->name);
 	REQUIRE(hash_equal(&facts.tx, &s->id) && facts.height == s->height &&

@@ -1,8 +1,9 @@
 #include "tests/nodesim/recovery.h"
 
-#include "node/state.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/operator.h"
+#include "tests/nodesim/oracle.h"
+#include "tests/nodesim/resume.h"
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
@@ -85,33 +86,33 @@ void recovery_apply(struct host *h)
 		apply_any(h, !world_grows() && sim_one_in(2));
 }
 
-/* An observer recovers a lost sign log only when it becomes a validator. Until
- * then it remains the one faulty node that the network tolerates. */
-static bool has_unrecovered_log(const struct node *n)
+/* The address of a running node is part of every procedure. */
+static void lose_with_absent(struct host *h, struct host *absent)
 {
-	bool is_unknown = false;
+	const bool loses_sign_log = apply_any(h, false)->loses_sign_log;
 
-	if (!n || node_is_validator(n))
-		return false;
-	for (size_t i = 0; i < n->signed_before.count; i++)
-		consensus_track_unknown(&is_unknown, n->signed_before.list[i]);
-	return is_unknown;
+	host_kill(absent);
+	if (loses_sign_log)
+		host_set_bootstrap(
+			h, h->bootstrap | host_bit(&hosts[absent == hosts]));
+	host_start(h);
+	if (loses_sign_log)
+		resume_after_lost_log(h, RISK_DOUBLE_SIGN);
 }
 
 void recovery_check(struct host *h, struct host *absent)
 {
 	liveness_check_signing();
-	/* An earlier recovery is complete only once its record is durable. */
-	task_sleep(SECOND);
 	sim_log("check a recovery of %s", h->name);
-
-	const bool was_faulty = has_unrecovered_log(h->node);
-
 	host_kill(h);
 	task_sleep(sim_below(10 * SECOND));
-	if (!apply_any(h, !sim_one_in(4))->loses_sign_log && !was_faulty)
+	if (oracle_is_quorum(~host_bit(h)) && sim_one_in(3))
+		lose_with_absent(h, absent);
+	else if (!apply_any(h, !sim_one_in(4))->loses_sign_log)
 		host_kill(absent);
 	host_start(h);
+	/* An earlier recovery may be unfinished. */
+	resume_network(RISK_DOUBLE_SIGN);
 	liveness_check_finality();
 	host_start(absent);
 	REQUIRE(liveness_check_finality(), "finality: the nodes are no quorum");

@@ -11,9 +11,9 @@ void recovery_prepare(struct host *h);
  * unreachable. */
 void recovery_apply(struct host *h);
 /* The same for a running node in a network without faults, which must then
- * finalise. If the sign log survives, `absent` is down meanwhile, so that the
- * others need the recovered node. Otherwise the operator usually confirms that
- * no other validator exists, although that is false. */
+ * finalise. Usually `absent` is down meanwhile, so that the others need the
+ * recovered node. Otherwise the sign log is lost, and the operator may confirm
+ * falsely that no other validator exists. */
 void recovery_check(struct host *h, struct host *absent);
 
 #endif

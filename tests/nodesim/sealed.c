@@ -376,6 +376,18 @@ void sealed_on_block(const struct governance *g,
 	}
 }
 
+void sealed_on_rollback(uint64_t height)
+{
+	for (uint32_t i = 1; i <= last_vote; i++) {
+		uint64_t *heights = votes[i].phase_heights;
+
+		for (size_t k = 0; k < COUNT(votes[i].phase_heights); k++)
+			heights[k] = heights[k] < height ? heights[k] : 0;
+		if (heights[HIDDEN_ENDED] == 0)
+			votes[i].trustees = (struct hidden_vote){0};
+	}
+}
+
 /* --- Liveness --- */
 
 bool sealed_has_seed(const struct host *h, uint32_t proposal)

@@ -52,6 +52,8 @@ void sealed_generate(bool is_on);
 
 void sealed_on_block(const struct governance *g,
 		     const struct ledger_block *block);
+/* Forget the blocks from `height` on. */
+void sealed_on_rollback(uint64_t height);
 bool sealed_has_seed(const struct host *h, uint32_t proposal);
 bool sealed_is_running(void);
 /* Every vote with enough correct, running trustees gets its key and is opened,

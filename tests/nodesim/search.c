@@ -6,6 +6,7 @@
 #include "tests/nodesim/growth.h"
 #include "tests/nodesim/late_copy.h"
 #include "tests/nodesim/liveness.h"
+#include "tests/nodesim/losses.h"
 #include "tests/nodesim/network.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
@@ -173,6 +174,13 @@ static void check_recovery(struct host *unreliable)
 				  : sponsor);
 }
 
+/* The model of the gateway cannot follow a rollback of the ledger. */
+static void lose_permanently(void)
+{
+	liveness_check_checkpoints();
+	losses_inject(!bridge_is_planned());
+}
+
 static void found_and_grow(struct host *unreliable)
 {
 	world_found();
@@ -184,6 +192,9 @@ static void found_and_grow(struct host *unreliable)
 		return;
 	}
 	recover();
+	if (oracle.validators.count == 1 && !bridge_is_planned() &&
+	    sim_one_in(3))
+		lose_permanently();
 	if (sim_one_in(2))
 		back_up(unreliable);
 	elect_validators();
@@ -243,13 +254,15 @@ void scenario_search(void)
 	checked_reports = reports_check_outage();
 	recover();
 	bridge_check_liveness();
+	if (!unreliable->is_byzantine && !sim_one_in(3))
+		lose_permanently();
 	task_wait(NULL, end);
 	liveness_check_checkpoints();
 	readback_check();
 	sim_pass("preset %s, %s, founded by %d, protocol %u to %u, %" PRIu64
 		 " blocks, %u transactions, %u recounted, %u sealed and %u "
 		 "secret votes, %u "
-		 "epochs%s%s%s%s, "
+		 "epochs%s%s%s%s%s, "
 		 "trace %016" PRIx64,
 		 preset_name(preset), world.is_private ? "private" : "public",
 		 __builtin_popcount(world.founders), world.genesis.protocol,
@@ -257,7 +270,7 @@ void scenario_search(void)
 		 recount_count(), sealed_opened_count(PRIVACY_SEALED),
 		 sealed_opened_count(PRIVACY_SECRET),
 		 oracle.validators.epoch + 1, bridge_summary(),
-		 oracle.evidence ? ", evidence" : "",
+		 losses_summary(), oracle.evidence ? ", evidence" : "",
 		 timed_vote ? "" : ", no timed vote",
 		 checked_reports ? "" : ", reports inconclusive", sim.trace);
 }

@@ -13,7 +13,7 @@ void sign_log_on_sent(const struct statement *s,
 /* The synced part of the log must have every sent statement that is later than
  * the host's last durable block. */
 void sign_log_check(const struct host *h);
-/* Call before each start, because the scenario may have replaced the log. */
+/* Call at each start, because the operator may have replaced the log. */
 void sign_log_on_start(const struct host *h);
 /* Begin a compaction, which few runs are long enough to reach otherwise. */
 void sign_log_compact(struct host *h);

@@ -1,0 +1,285 @@
+#include "tests/nodesim/losses.h"
+
+#include "governance/authority/gap.h"
+#include "node/state.h"
+#include "tests/nodesim/clients.h"
+#include "tests/nodesim/crowd.h"
+#include "tests/nodesim/growth.h"
+#include "tests/nodesim/liveness.h"
+#include "tests/nodesim/operator.h"
+#include "tests/nodesim/oracle.h"
+#include "tests/nodesim/resume.h"
+#include "tests/nodesim/task.h"
+#include "tests/nodesim/world.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define EVERYBODY ((1U << NODES) - 1)
+
+static char summary[128];
+
+const char *losses_summary(void)
+{
+	return summary;
+}
+
+static void note(const char *event)
+{
+	const size_t used = strlen(summary);
+
+	sim_log("loss: %s", event);
+	snprintf(summary + used, sizeof(summary) - used, ", %s", event);
+}
+
+/* --- Before the loss --- */
+
+static void open_vote(struct host *h)
+{
+	const struct submission *s =
+		clients_send(h, world.probe_key, &MOTION_PAYLOAD,
+			     ADMIN_WAIT_FINALIZED, HOUR);
+
+	AWAIT(s->error || s->code || oracle_vote(s->proposal)->planned_end_ms,
+	      10 * SECOND);
+}
+
+/* Returns the height of the backup. */
+static uint64_t back_up(struct host *h)
+{
+	const uint64_t deadline = sim.now + LIVENESS_LIMIT;
+
+	for (bool is_done = false; !is_done;) {
+		REQUIRE(sim.now < deadline, "storage: %s makes no backup",
+			h->name);
+		host_stop(h);
+		is_done = operator_back_up(h);
+		host_start(h);
+		liveness_check_finality();
+	}
+	return operator_backup_height(h);
+}
+
+/* The loss may interrupt a block. */
+static void cast_ballots(struct host *h)
+{
+	crowd_vote(h);
+	task_sleep(sim_below(sim_one_in(2) ? 100 * MS : 8 * SECOND));
+}
+
+static void cut_power(unsigned members)
+{
+	EACH_NODE (h) {
+		if (members & host_bit(h))
+			host_cut_power(h);
+	}
+}
+
+/* --- After the loss --- */
+
+static void check_gap(const struct host *h)
+{
+	const struct governance *g = ledger_governance(h->node->ledger);
+	struct history_gap gap = gap_last(g);
+
+	if (governance_protocol(g, oracle.lost.height) < PROTOCOL_HISTORY_GAPS)
+		lost_history_local_gap(h->node, &gap);
+	REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
+			gap.until_ms >= oracle.lost.until_ms,
+		"recovery: the blocks from %" PRIu64
+		" on are lost, but %s has no gap that covers them",
+		oracle.lost.height, h->name);
+}
+
+/* These nodes may have abandoned blocks, or votes for them. */
+static void wipe_and_start(unsigned members)
+{
+	EACH_NODE (h) {
+		if (!(members & host_bit(h)))
+			continue;
+		operator_wipe(h, h < hosts + ARCHIVES || sim_one_in(2));
+		if (oracle_is_validator(h))
+			operator_replace_sign_log(h, false);
+		host_start(h);
+	}
+}
+
+/* A vote from before the loss can make a stopped node necessary. */
+static void check_outcome(struct host *witness)
+{
+	if (!resume_network(RISK_ROLLBACK) || !liveness_check_finality()) {
+		note("no quorum of keys");
+		wipe_and_start(~liveness_enabled_hosts());
+		resume_network(RISK_ROLLBACK);
+		liveness_check_finality();
+	}
+	if (oracle.lost.height > 0) {
+		check_gap(witness);
+		note("gap");
+		clients_repeat_lost_probes(witness);
+	}
+	oracle.lost.height = oracle.may_lose_from = 0;
+}
+
+static void restart_observers(unsigned gone)
+{
+	wipe_and_start(~liveness_enabled_hosts() & ~gone);
+	liveness_check_finality();
+}
+
+/* --- The losses --- */
+
+void losses_replace_disks(struct loss loss)
+{
+	struct host *first = &hosts[__builtin_ctz(loss.disks)];
+
+	open_vote(hosts);
+	cast_ballots(hosts);
+	note(loss.disks == host_bit(first) ? "lost disk" : "lost disks");
+	cut_power(loss.gone | loss.disks);
+	task_sleep(2 * SECOND + sim_below(10 * SECOND));
+
+	const bool is_tolerated = oracle_is_quorum(~loss.disks);
+
+	if (!is_tolerated)
+		oracle.may_lose_from = commit_durable_height(hosts->node) + 1;
+	EACH_NODE (h) {
+		if (!(loss.disks & host_bit(h)))
+			continue;
+		operator_replace_machine(h);
+		world_install(h);
+		operator_join(h, host_bit(hosts),
+			      h < hosts + ARCHIVES || sim_one_in(2));
+		operator_replace_sign_log(h, false);
+		host_start(h);
+	}
+	if (is_tolerated)
+		resume_after_lost_log(first, RISK_DOUBLE_SIGN);
+	check_outcome(first);
+}
+
+void losses_roll_back(struct loss loss)
+{
+	unsigned validators = oracle_validator_hosts();
+	struct host *source = &hosts[__builtin_ctz(validators)];
+
+	open_vote(source);
+
+	const uint64_t height = back_up(source);
+
+	validators |= oracle_validator_hosts();
+	if (loss.leaver) {
+		growth_leave(loss.leaver);
+		AWAIT(!oracle_is_validator(loss.leaver), MINUTE);
+	}
+	cast_ballots(source);
+	validators |= oracle_validator_hosts();
+	note(loss.forgotten ? "rollback with a forgotten sign log"
+			    : "rollback");
+	cut_power(EVERYBODY);
+	oracle.may_lose_from = height + 1;
+	task_sleep(10 * SECOND + sim_below(2 * MINUTE));
+	EACH_NODE (h) {
+		if (!(validators & ~loss.gone & host_bit(h)))
+			continue;
+		operator_restore_from(h, source);
+		if (!(loss.forgotten & host_bit(h)))
+			operator_replace_sign_log(h, validators == host_bit(h));
+		host_start(h);
+		task_sleep(sim_below(8 * SECOND));
+	}
+	check_outcome(source);
+	restart_observers(loss.gone);
+}
+
+void losses_restore_sole(struct host *h, bool observer_survives)
+{
+	struct host *observer = &hosts[h == hosts];
+
+	open_vote(h);
+
+	uint64_t height = back_up(h);
+
+	cast_ballots(h);
+	note(observer_survives ? "restore with an observer"
+			       : "restore without its observer");
+	if (observer_survives)
+		height = commit_durable_height(observer->node);
+	cut_power(EVERYBODY);
+	oracle.may_lose_from = height + 1;
+	task_sleep(10 * SECOND + sim_below(2 * MINUTE));
+	operator_replace_machine(h);
+	world_install(h);
+	operator_restore_from(h, h);
+	host_set_bootstrap(h, host_bit(observer));
+	operator_replace_sign_log(h, true);
+	host_start(h);
+	task_sleep(RESUME_PATIENCE);
+
+	const struct recovery_report report = resume_report(h);
+
+	REQUIRE(report.silent_count > 0,
+		"recovery: %s does not wait for its observer", h->name);
+	if (observer_survives) {
+		for (uint32_t i = 0; i < report.silent_count; i++)
+			host_start(host_with_key(&report.silent[i].key));
+		resume_network(RISK_NONE);
+	}
+	check_outcome(h);
+	EACH_NODE (peer) {
+		if (world.is_private && peer != h)
+			operator_admit(h, peer);
+	}
+	restart_observers(0);
+}
+
+/* --- For the search --- */
+
+/* Returns 0 for an empty set. */
+static unsigned any_of(unsigned members)
+{
+	unsigned chosen = 0;
+
+	while (members && !chosen)
+		chosen = members & 1U << sim_below(NODES);
+	return chosen;
+}
+
+static void roll_back_at_random(struct loss loss)
+{
+	const unsigned present = oracle_validator_hosts() & ~loss.gone;
+
+	for (uint64_t i = sim_below(3); i > 0; i--)
+		loss.forgotten |= any_of(present);
+	if (!loss.gone && present != host_bit(&hosts[TWINNED]) &&
+	    oracle_is_validator(&hosts[TWINNED]) && sim_one_in(3))
+		loss.leaver = &hosts[TWINNED];
+	losses_roll_back(loss);
+}
+
+void losses_inject(bool may_lose_blocks)
+{
+	liveness_check_signing();
+
+	const unsigned validators = oracle_validator_hosts();
+	struct loss loss = {any_of(validators >> ARCHIVES << ARCHIVES)};
+
+	if (sim_one_in(4) || !oracle_is_quorum(~loss.gone))
+		loss.gone = 0;
+	if (loss.gone)
+		note("lost validator");
+
+	const unsigned others = validators & ~loss.gone & ~host_bit(hosts);
+
+	if (may_lose_blocks && sim_one_in(2)) {
+		roll_back_at_random(loss);
+	} else if (oracle.validators.count == 1) {
+		losses_restore_sole(&hosts[__builtin_ctz(validators)],
+				    !may_lose_blocks || sim_one_in(2));
+	} else {
+		loss.disks = any_of(others);
+		if (may_lose_blocks)
+			loss.disks |= any_of(others);
+		losses_replace_disks(loss);
+	}
+}

@@ -1,0 +1,32 @@
+/* Permanent losses, each followed by the steps of doc/operations/recovery.md.
+ *
+ * A quorum of keys and one copy of the ledger always survive. The network must
+ * then run again with every block of that copy, and record a gap if any later
+ * block is lost. Sets of hosts have one bit for each. */
+#ifndef BCAI_NODESIM_LOSSES_H
+#define BCAI_NODESIM_LOSSES_H
+
+#include "tests/nodesim/host.h"
+
+struct loss {
+	unsigned gone;	     /* validators that never return */
+	unsigned disks;	     /* validators that keep only their keys */
+	unsigned forgotten;  /* validators that keep their sign logs in a
+				rollback */
+	struct host *leaver; /* leaves the set in the lost blocks, or NULL */
+};
+
+/* The owners of the disks join again through the first host. */
+void losses_replace_disks(struct loss loss);
+/* All validators return to an earlier backup of the first validator. */
+void losses_roll_back(struct loss loss);
+/* The only validator is restored on a new machine while its configured observer
+ * is down. The observer returns later, or has lost its data too. */
+void losses_restore_sole(struct host *h, bool observer_survives);
+
+/* A random loss in a running network. The first host keeps the ledger. */
+void losses_inject(bool may_lose_blocks);
+/* A part of the verdict, which starts with a comma; or empty. */
+const char *losses_summary(void);
+
+#endif

@@ -1,0 +1,109 @@
+#include "tests/nodesim/resume.h"
+
+#include "node/state.h"
+#include "tests/nodesim/liveness.h"
+#include "tests/nodesim/operator.h"
+#include "tests/nodesim/oracle.h"
+#include "tests/nodesim/task.h"
+
+struct recovery_report resume_report(struct host *h)
+{
+	struct recovery_report report = {.text = "it does not respond",
+					 .is_pending = true};
+	struct node *n = host_enter(h);
+
+	if (n) {
+		recovery_report(n, &report);
+		host_leave();
+	}
+	return report;
+}
+
+static void confirm(struct host *h, const struct recovery_report *report)
+{
+	REQUIRE(h->has_lost_sign_log || oracle.may_lose_from > 0,
+		"recovery: %s needs its operator without a loss: %s", h->name,
+		report->text);
+	REQUIRE(!operator_resume(h),
+		"recovery: %s refuses the confirmation that it offered",
+		h->name);
+	h->confirmations++;
+}
+
+/* A node that abandons lost blocks replaces its own sign log. */
+WRAP(recovery_file_replace_log);
+enum err wrap_recovery_file_replace_log(const char *dir,
+					const struct signlog_identity *id,
+					struct bytes record,
+					struct err_text *text)
+{
+	oracle_forget_statements(host_with_key(&id->key));
+	return real_recovery_file_replace_log(dir, id, record, text);
+}
+
+struct attendance {
+	enum recovery_risk accepted;
+	uint64_t deadline;
+	uint64_t due[NODES]; /* of a confirmation, or 0 */
+};
+
+/* Returns whether the node needs no more attention. */
+static bool attend(struct attendance *a, struct host *h)
+{
+	const struct recovery_report report = resume_report(h);
+	const bool is_done =
+		report.evidence == DOUBT_NONE && !report.is_pending;
+	uint64_t *due = &a->due[h->identity];
+
+	REQUIRE(is_done || sim.now < a->deadline,
+		"recovery: %s does not resume: %s; %s", h->name, report.text,
+		report.obstacle ? report.obstacle : "no obstacle");
+	if (report.risk == RISK_NONE || report.risk > a->accepted ||
+	    report.obstacle) {
+		*due = 0;
+	} else if (*due == 0) {
+		*due = sim.now + RESUME_PATIENCE + sim_below(5 * SECOND);
+	} else if (sim.now >= *due) {
+		confirm(h, &report);
+		*due = 0;
+	}
+	return is_done;
+}
+
+bool resume_network(enum recovery_risk accepted)
+{
+	struct attendance a = {accepted, sim.now + LIVENESS_LIMIT};
+
+	/* A node can meet new evidence when the others have resumed. */
+	for (unsigned calm_s = 0; calm_s < 3; calm_s++) {
+		if (!oracle_is_quorum(liveness_enabled_hosts()))
+			return false;
+		EACH_NODE (h) {
+			if (h->is_enabled && !attend(&a, h))
+				calm_s = 0;
+		}
+		task_sleep(SECOND);
+	}
+	return true;
+}
+
+/* SPEC consensus 16. */
+bool resume_after_lost_log(struct host *h, enum recovery_risk accepted)
+{
+	const unsigned running = liveness_enabled_hosts();
+	const bool needs_operator = oracle_is_validator(h) &&
+				    (oracle_validator_hosts() & ~running) &&
+				    !oracle_is_quorum(running & ~host_bit(h));
+	const uint32_t epoch = oracle.validators.epoch;
+	const unsigned before = h->confirmations;
+
+	if (!resume_network(accepted))
+		return false;
+	REQUIRE(epoch != oracle.validators.epoch ||
+			needs_operator == (h->confirmations > before),
+		"recovery: %s %s", h->name,
+		needs_operator
+			? "resumed without enough responses or a confirmation"
+			: "needed a confirmation despite enough responses");
+	return true;
+}

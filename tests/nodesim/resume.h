@@ -1,0 +1,20 @@
+/* Operators who run `validator resume` while their nodes keep waiting. */
+#ifndef BCAI_NODESIM_RESUME_H
+#define BCAI_NODESIM_RESUME_H
+
+#include "admin/recovery_report.h"
+#include "tests/nodesim/host.h"
+
+/* Longer than every wait that ends without an operator. */
+#define RESUME_PATIENCE (20 * SECOND)
+
+/* `validator resume --dry-run`. It is pending if the node does not respond. */
+struct recovery_report resume_report(struct host *h);
+/* Confirm up to the risk `accepted`, until no running node is in doubt. Returns
+ * false if the running nodes are no quorum. */
+bool resume_network(enum recovery_risk accepted);
+/* The same after `h` has lost its sign log, with a check that it waited for a
+ * confirmation if, and only if, the other validators could not respond. */
+bool resume_after_lost_log(struct host *h, enum recovery_risk accepted);
+
+#endif

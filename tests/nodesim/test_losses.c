@@ -1,0 +1,207 @@
+/* Permanent losses, and their accepted outcomes. */
+#include "governance/authority/gap.h"
+#include "tests/nodesim/crowd.h"
+#include "tests/nodesim/directed.h"
+#include "tests/nodesim/disk.h"
+#include "tests/nodesim/growth.h"
+#include "tests/nodesim/losses.h"
+#include "tests/nodesim/readback.h"
+#include "tests/nodesim/resume.h"
+
+#include <unistd.h>
+
+#define VOTERS 10U
+
+static void start_with_voters(unsigned validators)
+{
+	plan_with(PROTOCOL_VERSION, validators);
+	crowd_add_voters(VOTERS);
+	start();
+}
+
+static bool has_gap(void)
+{
+	return gap_last(ledger_governance(hosts->node->ledger)).until_ms > 0;
+}
+
+/* The vote that was open during the loss takes ballots, and ends. */
+static void finish_vote(void)
+{
+	EXPECT(crowd_vote(hosts));
+	EXPECT(AWAIT(oracle_vote(1)->closed_ms, LIVENESS_LIMIT));
+	EXPECT(readback_check() == VOTERS);
+}
+
+DIRECTED_TEST(loss_of_a_validator_and_a_disk_needs_one_confirmation)
+{
+	start_with_voters(FOUNDERS);
+	losses_replace_disks((struct loss){.gone = 1U << 3, .disks = 1U << 2});
+	EXPECT(hosts[2].confirmations == 1 && !has_gap());
+	finish_vote();
+}
+
+DIRECTED_TEST(loss_of_a_validator_and_two_disks_records_a_gap)
+{
+	start_with_voters(FOUNDERS);
+	losses_replace_disks((struct loss){.gone = 1U << 3, .disks = 3U << 1});
+	EXPECT(has_gap());
+	finish_vote();
+}
+
+DIRECTED_TEST(loss_of_blocks_with_a_forgotten_sign_log_records_a_gap)
+{
+	start_with_voters(FOUNDERS);
+	losses_roll_back((struct loss){.gone = 1U << 3, .forgotten = 1U << 1});
+	EXPECT(has_gap());
+	finish_vote();
+}
+
+DIRECTED_TEST(loss_of_a_validator_change_records_a_gap)
+{
+	start_with_voters(FOUNDERS + 1);
+	losses_roll_back((struct loss){.leaver = &hosts[FOUNDERS]});
+	EXPECT(has_gap() && oracle.validators.count == FOUNDERS + 1);
+	finish_vote();
+}
+
+DIRECTED_TEST(loss_of_the_only_validator_keeps_the_observers_blocks)
+{
+	start_with_voters(1);
+	losses_restore_sole(hosts, true);
+	EXPECT(hosts->confirmations == 0);
+	finish_vote();
+}
+
+DIRECTED_TEST(loss_of_the_only_validator_and_its_observer_records_a_gap)
+{
+	start_with_voters(1);
+	losses_restore_sole(hosts, false);
+	EXPECT(hosts->confirmations == 1 && has_gap());
+	finish_vote();
+}
+
+/* --- A recovery that is unfinished when another validator stops --- */
+
+static void lose_sign_log(struct host *h)
+{
+	host_kill(h);
+	operator_replace_sign_log(h, false);
+	host_start(h);
+	EXPECT(AWAIT(h->node, MINUTE));
+}
+
+/* The network halts until the operator confirms, and loses nothing. */
+static void expect_confirmation_resumes(struct host *h, struct host *absent)
+{
+	task_sleep(MINUTE);
+
+	const struct submission *s = clients_probe(&hosts[2]);
+	const struct recovery_report report = resume_report(h);
+
+	EXPECT(!AWAIT(s->height, MINUTE));
+	EXPECT(report.evidence == DOUBT_SIGN_LOG && report.silent_count == 1 &&
+	       host_with_key(&report.silent[0].key) == absent);
+	EXPECT(resume_after_lost_log(h, RISK_DOUBLE_SIGN));
+	EXPECT(AWAIT(s->height, MINUTE) && h->confirmations == 1);
+	host_start(absent);
+	EXPECT(liveness_check_finality());
+	EXPECT(!has_gap() && oracle.evidence == 0);
+}
+
+static bool has_old_log(const struct host *h)
+{
+	struct consensus_status status;
+
+	consensus_status(h->node->consensus, &status);
+	return status.log_is_old;
+}
+
+/* The crash comes after the responses, and before their record is written. */
+DIRECTED_TEST(loss_of_a_recoverys_record_needs_a_confirmation)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	start();
+	lose_sign_log(hosts);
+	task_sleep(3 * SECOND);
+	EXPECT(has_old_log(hosts));
+
+	const char *path = host_path(hosts, "keys/sign.log");
+	const size_t size = disk_synced_size(path);
+
+	hosts->disk_stalled_until = NEVER;
+	EXPECT(AWAIT(!has_old_log(hosts), MINUTE));
+	host_cut_power(hosts);
+	MUST(truncate(host_path(hosts, "keys/sign.log"), (off_t)size));
+	hosts->disk_stalled_until = 0;
+	host_kill(&hosts[1]);
+	host_start(hosts);
+	expect_confirmation_resumes(hosts, &hosts[1]);
+}
+
+/* After the restart, the node cannot tell that it never signed in the epoch. */
+DIRECTED_TEST(loss_of_an_elected_observers_log_needs_a_confirmation)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, 1, FOUNDERS);
+	growth_plan();
+	start();
+	lose_sign_log(hosts);
+	EXPECT(liveness_check_finality());
+	growth_elect(0);
+	hosts->slow_disk_delay = 200 * MS;
+	EXPECT(AWAIT(oracle_is_validator(hosts), LIVENESS_LIMIT));
+	host_kill(hosts);
+	hosts->slow_disk_delay = 0;
+	host_kill(&hosts[1]);
+	host_start(hosts);
+	expect_confirmation_resumes(hosts, &hosts[1]);
+}
+
+/* --- A founder that is lost soon after the others have joined --- */
+
+static bool has_certificate(const struct host *h, uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+
+	return blockstore_has(h->node->store, &key);
+}
+
+static bool drops_requests(const struct host *from, const struct host *to,
+			   uint8_t kind)
+{
+	return kind == WIRE_CHECKPOINT_REQUEST;
+}
+
+/* Nobody can certify the old checkpoint again. Its blocks survive, and a later
+ * checkpoint proves their ballots. New receipts for them prove the inclusion, but not the result. */
+DIRECTED_TEST(loss_of_a_founders_certificate_loses_no_ballot)
+{
+	struct host *founder = &hosts[FOUNDERS - 1];
+
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	growth_plan();
+	crowd_add_voters(VOTERS);
+	world_found();
+	EXPECT(liveness_check_finality());
+	clients_send(founder, world.probe_key, &MOTION_PAYLOAD,
+		     ADMIN_WAIT_FINALIZED, HOUR);
+	EXPECT(AWAIT(crowd_vote(founder), MINUTE));
+	finalise(founder, 3);
+
+	const uint64_t height = oracle.checkpoint_height;
+
+	finalise(founder, 10);
+	network.drops = drops_requests;
+	growth_join(founder);
+	EXPECT(liveness_check_finality());
+	growth_elect(0);
+	growth_await_validators();
+	finalise(hosts, 1);
+	EXPECT(has_certificate(founder, height));
+	host_cut_power(founder);
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
+	EXPECT(!AWAIT(has_certificate(hosts, height), MINUTE) && !has_gap());
+	oracle.uncertified_height = height;
+	EXPECT(readback_check() == VOTERS + 1);
+}
