@@ -9,6 +9,9 @@
  * limit bounds the signatures and disk space that traffic can cause. */
 #define EARLY_DIVISOR 8u
 #define EARLY_MIN_MS  250u
+/* The same bound in blocks, for periods in which block time does not advance.
+ */
+#define UNTIMED_BLOCKS 16u
 
 void globals_init(struct globals *g, const struct hash *genesis,
 		  uint64_t time_ms)
@@ -108,10 +111,13 @@ static bool is_regular(const struct globals *g,
 }
 
 static bool is_due(const struct globals *g, const struct network_params *params,
-		   uint32_t protocol)
+		   uint32_t protocol, uint64_t gap_ms)
 {
 	if (g->fresh_blocks == 0)
 		return false;
+	if (protocol >= PROTOCOL_UNTIMED_CHECKPOINTS && gap_ms == 1 &&
+	    g->last.height - g->checkpoint_height >= UNTIMED_BLOCKS)
+		return true;
 	return g->fresh_blocks >= params->value[NETWORK_CHECKPOINT_BLOCKS] ||
 	       g->last.time_ms - g->checkpoint_time_ms >=
 		       interval_ms(params, protocol);
@@ -120,6 +126,8 @@ static bool is_due(const struct globals *g, const struct network_params *params,
 void globals_advance(struct globals *g, const struct network_params *params,
 		     uint32_t protocol, const struct ledger_update *up)
 {
+	const uint64_t gap_ms = up->block.time_ms - g->last.time_ms;
+
 	g->last = up->block;
 	g->result_count += up->result_count;
 	if (up->result_count > 0) {
@@ -130,7 +138,7 @@ void globals_advance(struct globals *g, const struct network_params *params,
 	}
 	if (up->result_count > 0 || up->event_count > 0)
 		g->fresh_blocks++;
-	if (!is_due(g, params, protocol))
+	if (!is_due(g, params, protocol, gap_ms))
 		return;
 	if (is_regular(g, params))
 		g->regular_time_ms = g->last.time_ms;

@@ -395,6 +395,10 @@ static uint64_t choose_gap(struct walk *w)
 
 	if (w->options->live_nodes)
 		return dice_roll(dice, 1600);
+	/* Block time is ahead of the clocks for a while. */
+	if (w->options->seed % 4 == 0 && w->block.height % 200 >= 60 &&
+	    w->block.height % 200 < 80)
+		return 1;
 	if (dice_one_in(dice, 50)) {
 		const uint32_t scale =
 			dice_roll(dice, sizeof(HALTS_MS) / sizeof(*HALTS_MS));

@@ -197,6 +197,30 @@ static void the_interval_depends_on_the_protocol_version(void **state)
 	}
 }
 
+static void checkpoints_count_blocks_while_time_is_ahead(void **state)
+{
+	static const struct {
+		uint32_t protocol;
+		uint64_t gap_ms, height;
+	} CASES[] = {
+		{PROTOCOL_UNTIMED_CHECKPOINTS - 1, 1, 0},
+		{PROTOCOL_UNTIMED_CHECKPOINTS, 1, 16},
+		{PROTOCOL_UNTIMED_CHECKPOINTS, 2, 0},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		struct world *w = world_with(CASES[i].protocol, 2000);
+
+		fresh_block(w, 1);
+		for (unsigned k = 0; k < 40; k++)
+			idle(w, CASES[i].gap_ms);
+		assert_int_equal(ledger_checkpoint_height(w->l),
+				 CASES[i].height);
+		world_free(w);
+	}
+}
+
 static void only_regular_checkpoints_outdate_declarations(void **state)
 {
 	struct world *w = world_with(PROTOCOL_EARLY_CHECKPOINTS, 2000);
@@ -534,6 +558,7 @@ TEST_SUITE(test_checkpoint)
 		cmocka_unit_test(
 			a_checkpoint_survives_the_next_block_and_a_restart),
 		cmocka_unit_test(the_interval_depends_on_the_protocol_version),
+		cmocka_unit_test(checkpoints_count_blocks_while_time_is_ahead),
 		cmocka_unit_test(only_regular_checkpoints_outdate_declarations),
 		cmocka_unit_test(a_quorum_of_equal_votes_is_a_certificate),
 		cmocka_unit_test(less_than_a_quorum_is_no_certificate),
