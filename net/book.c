@@ -151,10 +151,14 @@ enum book_learnt book_learn(struct book *b, const struct address_record *r,
 			    const struct public_key *source, uint64_t now_ms)
 {
 	struct book_entry *e = book_find(b, &r->key);
+	/* A record from a time when both clocks were ahead must not outrank the
+	 * peer's later addresses. */
+	const bool is_misdated =
+		e && e->record.time_ms > now_ms + ADDRESS_AHEAD_MAX_MS;
 	bool newer = !e ||
-		     transport_cert_record_is_later(&r->cert, r->time_ms,
-						    &e->record.cert,
-						    e->record.time_ms) ||
+		     transport_cert_record_is_later(
+			     &r->cert, r->time_ms, &e->record.cert,
+			     is_misdated ? 0 : e->record.time_ms) ||
 		     e->record.host[0] == '\0';
 
 	if (public_key_equal(&r->key, &b->self) || r->host[0] == '\0')

@@ -247,6 +247,19 @@ void peer_penalise(struct net *n, struct peer *p, uint32_t points,
 	book_explain_ban(&n->book, &p->key, why);
 }
 
+/* A peer that was last seen in the future shows that the clock was set back.
+ * Its ban must not last longer for that. */
+static void redate(struct net *n, struct book_entry *e, uint64_t now_ms)
+{
+	const uint64_t ban_s =
+		clock_span_ms(e->seen_ms, e->banned_until_ms) / 1000;
+
+	e->seen_ms = now_ms;
+	if (ban_s > 0 && e->banned_until_ms != UINT64_MAX &&
+	    net_peer_ban(n, &e->record.key, ban_s) != ERR_OK)
+		log_debug(NET, "failed to shorten a ban");
+}
+
 /* Forget peers that nothing holds; lift bans that are over. */
 void peers_tick(struct net *n)
 {
@@ -265,9 +278,14 @@ void peers_tick(struct net *n)
 			peer_free(n, p);
 	}
 	HASH_ITER (hh, n->book.entries, e, next_entry) {
+		if (e->seen_ms > now + ADDRESS_AHEAD_MAX_MS)
+			redate(n, e, now);
 		if (e->banned_until_ms > 0 && e->banned_until_ms <= now)
 			book_ban(&n->book, &e->record.key, 0);
 	}
+	/* Peers refuse a record that was signed while the clock was ahead. */
+	if (n->own.host[0] && n->own.time_ms > now + ADDRESS_AHEAD_MAX_MS)
+		gossip_renew(n, 0);
 }
 
 static void describe_peer(const struct peer *p, struct net_peer_info *out)

@@ -330,6 +330,20 @@ static void the_newest_record_stands(void **state)
 	assert_int_equal(book_count(&book), 1);
 }
 
+static void a_record_from_a_wrong_clock_is_replaced(void **state)
+{
+	const uint64_t wrong_ms = NOW + 2 * ADDRESS_AHEAD_MAX_MS;
+	struct address_record misdated = record_of(1, "192.0.2.1", wrong_ms);
+	struct address_record moved = record_of(1, "192.0.2.2", NOW);
+
+	(void)state;
+	assert_int_equal(book_learn(&book, &misdated, &self, wrong_ms),
+			 BOOK_NEWER);
+	assert_int_equal(book_learn(&book, &moved, &self, NOW), BOOK_NEWER);
+	assert_int_equal(book_learn(&book, &misdated, &self, NOW),
+			 BOOK_REFUSED);
+}
+
 static void forged_future_and_own_records_are_refused(void **state)
 {
 	struct address_record forged = record_of(1, "192.0.2.1", 5);
@@ -643,6 +657,7 @@ TEST_SUITE(test_net_book)
 		BOOK_TEST(a_peer_s_address_needs_a_key_that_is_a_point),
 		BOOK_TEST(a_record_changed_in_any_field_does_not_verify),
 		BOOK_TEST(the_newest_record_stands),
+		BOOK_TEST(a_record_from_a_wrong_clock_is_replaced),
 		BOOK_TEST(a_revocation_without_an_address_survives_a_restart),
 		BOOK_TEST(the_latest_authorisation_applies),
 		BOOK_TEST(forged_future_and_own_records_are_refused),
