@@ -359,7 +359,9 @@ static uint64_t due_ms(const struct mail_sender *s, const struct plan *p,
 	const uint64_t time_ms = json_get_number(notice, "time_ms");
 	uint64_t hold_ms = clock_span_ms(time_ms, deadline_ms) / HOLD_DIVISOR;
 
-	if (json_get_flag(notice, "undelayed"))
+	/* Block time may be far ahead after a wrong clock. */
+	if (json_get_flag(notice, "undelayed") ||
+	    time_ms > clock_wall_ms() + MAIL_HOUR_MS)
 		return 0;
 	if (!deadline_ms || hold_ms > MAIL_HOUR_MS)
 		hold_ms = MAIL_HOUR_MS;
