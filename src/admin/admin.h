@@ -640,6 +640,9 @@ struct admin_backend {
 	enum err (*backup)(void *ctx, int fd, struct err_text *text);
 	/* The one that was sent last is in a file, and verified. */
 	enum err (*backup_verified)(void *ctx, struct err_text *text);
+	/* ERR_CHECK_FAILED if the node has another time. */
+	enum err (*clock_confirm)(void *ctx, uint64_t time_ms,
+				  struct err_text *text);
 	void (*metrics)(void *ctx, struct readings *out);
 	size_t (*verdicts)(void *ctx, struct admin_verdict *out, size_t max);
 	/* Send a test alert; answer with admin_answer(ticket):

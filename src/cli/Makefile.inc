@@ -170,6 +170,7 @@ libcli_a_SOURCES = \
 	src/cli/members/show.c \
 	src/cli/members/site_check.c src/cli/members/site_check.h \
 	src/cli/operate/dashboard.c \
+	src/cli/operate/clock.c \
 	src/cli/operate/debug.c \
 	src/cli/operate/event_names.c src/cli/operate/event_names.h \
 	src/cli/operate/grafana.c src/cli/operate/grafana.h \

@@ -29,6 +29,7 @@ libnode_a_SOURCES = \
 	src/node/commit/verify.c src/node/commit/verify.h \
 	src/node/driver/countdown_pause.c src/node/driver/countdown_pause.h \
 	src/node/driver/blockpool.c src/node/driver/blockpool.h \
+	src/node/driver/clock_hold.c src/node/driver/clock_hold.h \
 	src/node/driver/clocks.c src/node/driver/clocks.h \
 	src/node/driver/drive.c src/node/driver/drive.h \
 	src/node/driver/evidence.c src/node/driver/evidence.h \

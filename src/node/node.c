@@ -159,6 +159,7 @@ void node_update_work(struct node *n)
 		   (!n->commit.queue &&
 		    (epoch_may_name(n, clocks_now_ms(n), NULL) ||
 		     epoch_wants_blocks(n) || lost_history_needs_block(n) ||
+		     clocks_need_block(n) ||
 		     (due > 0 && due <= clocks_now_ms(n))));
 	arm_deadline(n, due);
 	/* Further blocks would only lengthen a queue that cannot be applied. */
@@ -256,6 +257,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	drive_compact(n);
 	store_writer_verify_files(n->writer);
 	clocks_on_second(n);
+	clock_hold_on_second(n);
 	monitor_on_second(n);
 	alerts_on_second(n);
 	notify_on_second(n);

@@ -810,6 +810,7 @@ static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 {
 	enum err e;
 
+	clock_hold_open(n);
 	drive_init(n);
 	commit_init(n);
 	checkpoints_init(n);

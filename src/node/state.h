@@ -20,6 +20,7 @@
 #include "node/commit/local_anchors.h"
 #include "node/commit/pending_reads.h"
 #include "node/driver/blockpool.h"
+#include "node/driver/clock_hold.h"
 #include "node/driver/clocks.h"
 #include "node/driver/drive.h"
 #include "node/driver/evidence.h"
@@ -124,6 +125,7 @@ struct node {
 	struct evidence_state evidence;
 	struct anchors_state anchors;
 	struct clocks_state clocks;
+	struct clock_hold clock_hold;
 	struct checkpoints_state *checkpoints;
 	struct certified_state *certified;
 	struct pruning *keep;

@@ -255,6 +255,15 @@ static size_t back_verdicts(void *ctx, struct admin_verdict *out, size_t max)
 	return 1;
 }
 
+static enum err confirm_clock(void *ctx, uint64_t time_ms,
+			      struct err_text *text)
+{
+	(void)ctx;
+	(void)time_ms;
+	(void)text;
+	return ERR_OK;
+}
+
 static enum err back_ready(void *ctx, struct err_text *text)
 {
 	(void)ctx;
@@ -370,6 +379,7 @@ static const struct admin_backend BACKEND = {
 	.log_level = back_log_level,
 	.backup = back_backup,
 	.backup_verified = back_ready,
+	.clock_confirm = confirm_clock,
 	.metrics = back_metrics,
 	.test_alerts = back_test_alerts,
 	.stop = back_stop,

@@ -5,6 +5,8 @@ import struct
 
 from lib.preload import preload
 
+SYNCHRONISED, UNSYNCHRONISED, REFUSED = range(3)
+
 
 class Clock:
     """The wall clock of every process that is started with `environment`."""
@@ -27,3 +29,8 @@ class Clock:
         file = os.open(self.path, flags, 0o600)
         os.pwrite(file, struct.pack("=q", int(seconds * 1000)), 0)
         os.close(file)
+
+    def report(self, state):
+        """Set the kernel's apparent state of synchronisation (default: SYNCHRONISED)."""
+        with open(self.path, "r+b") as file:
+            os.pwrite(file.fileno(), struct.pack("=q", state), 8)

@@ -9,6 +9,8 @@ nodesim_SOURCES = \
 	tests/nodesim/clients.c \
 	tests/nodesim/clients.h \
 	tests/nodesim/clock.c \
+	tests/nodesim/clock_jumps.c \
+	tests/nodesim/clock_jumps.h \
 	tests/nodesim/crowd.c \
 	tests/nodesim/crowd.h \
 	tests/nodesim/database.c \
@@ -95,6 +97,7 @@ nodesim_SOURCES = \
 	tests/nodesim/task.h \
 	tests/nodesim/test_attacks.c \
 	tests/nodesim/test_bridge.c \
+	tests/nodesim/test_clocks.c \
 	tests/nodesim/test_epochs.c \
 	tests/nodesim/test_losses.c \
 	tests/nodesim/test_monitoring.c \

@@ -1,6 +1,7 @@
 /* The scenario that a seed generates. */
 #include "tests/nodesim/bridge.h"
 #include "tests/nodesim/clients.h"
+#include "tests/nodesim/clock_jumps.h"
 #include "tests/nodesim/crowd.h"
 #include "tests/nodesim/faults.h"
 #include "tests/nodesim/growth.h"
@@ -128,6 +129,7 @@ static void back_up(struct host *h)
 static void run_founders(struct host *unreliable)
 {
 	liveness_check_finality();
+	clock_jumps_step();
 	if (world.founders == host_bit(sponsor) && sim_one_in(6)) {
 		host_stop(sponsor);
 		operator_replace_sign_log(sponsor, true);
@@ -223,6 +225,7 @@ void scenario_search(void)
 		plan_sealed_votes();
 	bridge_plan_sometimes();
 	crowd_plan();
+	clock_jumps_plan();
 	late_copy_plan();
 	found_and_grow(unreliable);
 	crowd_generate(true);
@@ -253,6 +256,7 @@ void scenario_search(void)
 		check_recovery(unreliable);
 	checked_reports = reports_check_outage();
 	recover();
+	clock_jumps_step();
 	bridge_check_liveness();
 	if (!unreliable->is_byzantine && !sim_one_in(3))
 		lose_permanently();

@@ -290,6 +290,14 @@ enum err rpc_PEER_UNBAN_handler(struct rpc_call *call)
 						 &call->text);
 }
 
+enum err rpc_CLOCK_CONFIRM_handler(struct rpc_call *call)
+{
+	call->hint = "correct the clocks, or confirm the current time";
+	return call->server->backend->clock_confirm(
+		call->server->ctx, call_number(call, "time_ms", 0),
+		&call->text);
+}
+
 enum err rpc_EVIDENCE_LIST_handler(struct rpc_call *call)
 {
 	struct admin_evidence *rows;

@@ -72,6 +72,10 @@ static uint64_t checkpoint_in_ms(const struct admin_server *s)
 	if (!s->backend->certified(s->ctx, &c, NULL) &&
 	    c.height < ledger_checkpoint_height(l))
 		return 0;
+	/* The checkpoint does not wait for a clock that is behind block time.
+	 */
+	if (ledger_last_block(l)->time_ms > clock_wall_ms() + MS_SECOND)
+		return 0;
 	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
 }
 

@@ -34,6 +34,7 @@ enum rpc_exposure {
 	X(NODE_ALERTS) \
 	X(NODE_READY) \
 	X(NODE_STOP) \
+	X(CLOCK_CONFIRM) \
 	X(NODE_CHECK) \
 	X(BACKUP_STREAM) \
 	X(BACKUP_VERIFIED) \

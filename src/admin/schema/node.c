@@ -293,6 +293,18 @@ RPC_METHOD(NODE_STOP, "node.stop", RPC_OPERATE, RPC_PRIVATE,
 	   .params = RPC_NO_PARAMS, .result = NODE_STOP_RESULT,
 	   .errors = RPC_NO_ERRORS, .audited = true, .in_dashboard = true);
 
+static const struct rpc_param CLOCK_CONFIRM_PARAMS[] = {
+	{"time_ms", RPC_NUMBER, true,
+	 "Current time in milliseconds since 1970, within 10 minutes of the "
+	 "node's clock"},
+	PARAMS_END};
+
+RPC_METHOD(CLOCK_CONFIRM, "clock.confirm", RPC_OPERATE, RPC_PRIVATE,
+	   .doc = "Confirm the time, so that a validator that waits for its "
+		  "clock resumes.",
+	   .params = CLOCK_CONFIRM_PARAMS, .result = RPC_NO_FIELDS,
+	   .errors = RPC_ERRORS(ERR_CHECK_FAILED), .audited = true);
+
 static const struct rpc_param NODE_CHECK_PARAMS[] = {
 	{"method", RPC_STRING, false,
 	 "Method to check, such as peer.add (default: node.stop)"},

@@ -63,6 +63,7 @@ enum cli_group {
 	X(READY) \
 	X(WAIT) \
 	X(STOP) \
+	X(CLOCK_CONFIRM) \
 	X(VERSION) \
 	X(LOG_LEVEL) \
 	X(MONITOR_TEST) \

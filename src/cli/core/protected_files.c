@@ -35,6 +35,7 @@ bool protected_is_node_entry(const char *name)
 					    "anchors.log",
 					    "audit.log",
 					    "backed-up",
+					    "clock-synchronised",
 					    "backup-state.json",
 					    "backup.pass",
 					    "before-wipe",

@@ -3,6 +3,7 @@
 #include "cli/core/cli.h"
 
 #include "base/clock.h"
+#include "base/clock_sync.h"
 #include "base/owner.h"
 #include "cli/data/backup_copy.h"
 #include "cli/data/backup_create.h"
@@ -121,6 +122,45 @@ static enum err delete_backup(const char *dir, const char *name,
 	return ERR_OK;
 }
 
+/* A backup with a future date would pass for the newest until that date. */
+static enum err set_aside(const char *dir, const char *name,
+			  struct err_text *text)
+{
+	char from[FILE_PATH_BYTES], to[FILE_PATH_BYTES], aside[MARK_BYTES];
+
+	snprintf(aside, sizeof(aside), "%.*s.misdated", NAME_BYTES, name);
+	if (file_path(from, dir, name) || file_path(to, dir, aside))
+		return file_fail(text, ENAMETOOLONG, "rename", name);
+
+	const struct owner_ids ids = owner_enter(from);
+	const int failed = rename(from, to);
+
+	owner_leave(ids);
+	return failed ? file_fail(text, errno, "rename", name) : ERR_OK;
+}
+
+/* While block time is ahead of the clock, either of them may be wrong. Only the
+ * backups that are made in that period rotate, because a rollback needs an
+ * earlier backup, and a later date may be the true date. */
+static void note_block_time(struct rotation *r, const char *fresh,
+			    uint64_t block_ms)
+{
+	if (block_ms <= clock_wall_ms() + CLOCK_JUMP_MS)
+		json_object_del(r->state, "ahead_since");
+	else if (!json_object_get(r->state, "ahead_since"))
+		json_put(r->state, "ahead_since", json_cstring(fresh));
+}
+
+static bool rotates(const struct rotation *r, const char *name,
+		    const char *fresh)
+{
+	const char *first = json_get_text(r->state, "ahead_since");
+
+	return is_sibling(name, fresh) && strcmp(name, fresh) != 0 &&
+	       (!first[0] ||
+		(strcmp(name, first) >= 0 && strcmp(name, fresh) < 0));
+}
+
 /* Keep `fresh`, and the last backup of each of the latest other days. Counting
  * days keeps repeated runs from displacing the older backups. A restore begins
  * a new day, because the backup before it may have blocks that the ledger now
@@ -141,9 +181,13 @@ static enum err prune(const struct rotation *r, const char *fresh,
 		return file_fail(text, errno, "list", r->dir);
 	while (count-- > 0) {
 		const char *name = list[count]->d_name;
+		const bool is_rotated = !e && rotates(r, name, fresh);
 
-		if (!e && is_sibling(name, fresh) && strcmp(name, fresh) != 0) {
+		if (is_rotated && strncmp(name, fresh, DAY_BYTES) > 0) {
+			e = set_aside(r->dir, name, text);
+		} else if (is_rotated) {
 			const bool is_earlier =
+				restored_ms <= written_ms(r->dir, fresh) &&
 				written_ms(r->dir, name) < restored_ms;
 			const bool is_last =
 				is_marked(r->dir, name) ||
@@ -285,6 +329,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		json_put(r->state, "error", json_cstring(error.message));
 	} else {
 		json_object_del(r->state, "error");
+		note_block_time(r, name, end.time_ms);
 		json_put(r->state, "written", backup_state_end(&end));
 		json_put(r->state, "chain_key", json_cstring(chain_key));
 		json_put(r->state, "file", json_format("%s/%s", r->dir, name));
@@ -457,7 +502,10 @@ const struct cli_command COMMAND_BACKUP_ROTATE = {
 		   "network and the time in UTC. Once the new backup is "
 		   "verified, it deletes this network's other backups of the "
 		   "same day, and those beyond --keep. Days without a backup "
-		   "do not count. Files with other names are never deleted. It "
+		   "do not count. Files with other names are never deleted. "
+		   "Backups with a future day get the suffix .misdated. While "
+		   "block time is ahead of the clock, all earlier backups are "
+		   "kept. It "
 		   "then runs the command in the setting backup_copy, and "
 		   "exits with 1 if that fails. With --if-changed, it repeats "
 		   "a failed copy, and pauses so that backups take at most a "

@@ -9,6 +9,7 @@
  * - chain_key: the address of the chain key in that backup, for the node.
  * - written: the struct history_end of that backup.
  * - saved: the same for the last backup that was copied, or needed no copy.
+ * - ahead_since: the first backup since block time has been ahead of the clock.
  * - started_ms, ended_ms, took_ms, error: the last attempt.
  * - copied, copy_error: the last file that was copied, and a later failure.
  * - copies: the name of the last copy for each day of the month. Also

@@ -156,6 +156,8 @@ const struct doc_entry DOC_DAEMON_FILES[] = {
 	{"stopped",
 	 "Reason why the node stopped itself, kept until the next start"},
 	{"backed-up", "Time of the last backup that was written and verified"},
+	{"clock-synchronised", "Mark that this machine has had a synchronised "
+			       "clock, for clock_jumps: auto"},
 	{"backup.pass", "Passphrase of the backups that setup schedules"},
 	{"backup-state.json",
 	 "Result of the last \"backup rotate\" and its copy"},
@@ -257,6 +259,13 @@ static const struct doc_setting PEERS[] = {
 	 "name no site. Give all validators the same list. Empty accepts every "
 	 "grant",
 	 "empty"},
+	{"clock_jumps",
+	 "Response of a validator to a clock that would move block time "
+	 "forward by more than 10 minutes, and is not synchronised. warn "
+	 "accepts the time. wait stops voting until the clock is corrected, "
+	 "synchronised or confirmed. auto waits only on a machine that reports "
+	 "synchronisation; setup chooses it",
+	 "warn"},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
 	 "sentries and bootstrap "

@@ -384,6 +384,18 @@ enum err remote_make_pass(struct remote *r, struct remote_pass *pass,
 
 /* --- What was proven --- */
 
+uint64_t remote_now_ms(const struct remote *r, uint64_t claimed_ms)
+{
+	const uint64_t now_ms = clock_wall_ms();
+
+	if (!r->has_state || r->state_ms <= now_ms + STALE_MS)
+		return now_ms;
+
+	const uint64_t idle_ms = clock_span_ms(r->state_ms, claimed_ms);
+
+	return r->state_ms + (idle_ms < MS_DAY ? idle_ms : MS_DAY);
+}
+
 /* SPEC proofs 4.5. */
 static void tell_checkpoint(const struct remote *r)
 {

@@ -44,6 +44,11 @@ enum err remote_ask_raw(struct remote *r, const char *method,
 enum err remote_network(struct remote *r, struct hash *genesis,
 			struct err_text *text) MUST_USE;
 
+/* The time from which a transaction's validity counts. The node's `claimed_ms`
+ * could prolong a signature, so it counts only if a checkpoint proves that
+ * block time is ahead of this machine's clock. SPEC proofs 4.5. */
+uint64_t remote_now_ms(const struct remote *r, uint64_t claimed_ms);
+
 /* The URL of the node. Borrowed. */
 const char *remote_url(const struct remote *r);
 

@@ -343,6 +343,8 @@ static void put_settings(FILE *f, const struct server *s)
 		fprintf(f, "listen: \"%s:%u\"\nadvertise: \"%s:%u\"\n",
 			address_has_ipv6() ? "[::]" : "0.0.0.0", s->peer_port,
 			s->domain.name, s->peer_port);
+	if (s->is_packaged || !s->domain.is_trial)
+		fputs("clock_jumps: auto\n", f);
 	if (is_private)
 		fputs("strangers: refuse\n", f);
 	if (s->genesis->token.source &&

@@ -336,7 +336,7 @@ void doctor_check_clock(json_t *list, const json_t *status, uint64_t here)
 		add_finding(list, "clock", false,
 			    "this machine's clock is %s behind the time of the "
 			    "last block; set up NTP, unless the validators' "
-			    "clocks were ahead",
+			    "clocks were ahead; see doc/operations/clock.md",
 			    show_duration(behind));
 	else
 		add_finding(list, "clock", true,

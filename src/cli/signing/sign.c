@@ -215,9 +215,9 @@ int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
 		failed = cli_fail_code(
 			cli, ERR_RPC_PARSE,
 			"the node's response has no genesis hash");
-	/* A node that is not believed does not say how long a signature holds.
-	 */
-	*now_ms = cli->remote ? clock_wall_ms() : cli_network_ms(status);
+	*now_ms = cli_network_ms(status);
+	if (cli->remote)
+		*now_ms = remote_now_ms(cli->remote, *now_ms);
 	json_decref(status);
 	return failed;
 }

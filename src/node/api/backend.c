@@ -904,6 +904,7 @@ const struct admin_backend NODE_BACKEND = {
 	.log_level = set_log_level,
 	.backup = backup_begin,
 	.backup_verified = backup_verified,
+	.clock_confirm = clock_hold_confirm,
 	.metrics = get_metrics,
 	.verdicts = alerts_verdicts,
 	.test_alerts = notify_test,

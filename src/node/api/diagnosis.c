@@ -189,6 +189,8 @@ void diagnosis_explain(char out[ERR_TEXT_BYTES], const struct diagnosis *d,
 				 "to relay them; see bcai-gov peers");
 		break;
 	case CONDITION_HALTED:
+		if (clock_hold_explain(d->node, out))
+			break;
 		diagnosis_append(
 			out,
 			"the next finalised block is overdue by %" PRIu64

@@ -161,6 +161,8 @@ static const char *signing_text(char waits[ERR_TEXT_BYTES],
 		       "later blocks than this node has; see the row synced";
 	if (recovery_explain(n, waits))
 		return waits;
+	if (n->clock_hold.is_active)
+		return "no: waiting for the clock; see the row clock";
 	if (d->result.own == ABSENCE_SYNCING)
 		return "paused until this validator is in sync";
 	return keeps_missing_blocks(n)
@@ -186,7 +188,8 @@ static void check_signing(struct admin_check *out, const struct diagnosis *d)
 		out->ok = !n->note;
 	else
 		out->ok = d->facts.seat < 0 || own == ABSENCE_SYNCING ||
-			  (own == ABSENCE_NONE && !keeps_missing_blocks(n));
+			  (own == ABSENCE_NONE && !n->clock_hold.is_active &&
+			   !keeps_missing_blocks(n));
 	if (recovery_evidence(n) == DOUBT_LOST_BLOCKS)
 		out->ok = false;
 	out->is_token =
@@ -534,6 +537,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	count += notify_health(n, &rows[count]);
 	rows[count].name = "clock";
 	rows[count].ok = clocks_look(n, rows[count].text, ERR_TEXT_BYTES);
+	clock_hold_health(n, &rows[count]);
 	count++;
 	assert(count <= sizeof(rows) / sizeof(rows[0]));
 	if (count > max)
@@ -584,7 +588,7 @@ void health_fill_status(struct admin_status *out, const struct node *n)
 	fill_quorum(&out->quorum, &d.result);
 	out->weight_online = d.result.online_weight;
 	out->synced = d.result.is_synced;
-	out->signing = d.result.own == ABSENCE_NONE;
+	out->signing = d.result.own == ABSENCE_NONE && !n->clock_hold.is_active;
 }
 
 void health_fill_validators(struct admin_validator *rows, size_t count,

@@ -5,6 +5,7 @@
 #include "node/driver/clocks.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "base/span.h"
 #include "consensus/clocks.h"
 #include "net/address.h"
@@ -14,6 +15,10 @@
 #include <string.h>
 
 #define NAMED_MAX 3u
+/* If block time is ahead by less, a checkpoint waits for the clocks. */
+#define AHEAD_MIN_MS 2000u
+/* The most blocks that one checkpoint may cost in older protocol versions. */
+#define FILLER_BLOCKS_MAX 2000u
 
 static uint64_t drift_ms(const struct node *n)
 {
@@ -62,8 +67,23 @@ uint64_t clocks_now_ms(struct node *n)
 	uint64_t own = clock_wall_ms();
 
 	heed_setting(n);
-	return n->clocks.known ? clocks_hold(own, (uint64_t)median, drift_ms(n))
-			       : own;
+	if (n->clocks.known)
+		own = clocks_hold(own, (uint64_t)median, drift_ms(n));
+	return clock_hold_check(n, own);
+}
+
+/* SPEC consensus 15 */
+bool clocks_need_block(struct node *n)
+{
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	const uint64_t due_ms = ledger_checkpoint_deadline_ms(n->ledger);
+
+	if (due_ms == 0 || last->time_ms <= clocks_now_ms(n) + AHEAD_MIN_MS)
+		return false;
+	return due_ms <= last->time_ms + FILLER_BLOCKS_MAX ||
+	       governance_protocol(ledger_governance(n->ledger),
+				   last->height + 1) >=
+		       PROTOCOL_UNTIMED_CHECKPOINTS;
 }
 
 bool clocks_ahead_ms(const struct node *n, int64_t *ahead_ms)
@@ -139,7 +159,7 @@ static void compare(struct node *n, const struct clock_reading *readings,
 	tell(n, &n->clocks.own, "the clock of this machine");
 }
 
-#define EARLY_BYTES (SPAN_BYTES + 110)
+#define EARLY_BYTES (SPAN_BYTES + 180)
 
 /* True if the last block's time is further ahead of the median than the drift
  * bound can explain. The validators' clocks were then ahead when the block was
@@ -155,8 +175,9 @@ static bool is_block_early(const struct node *n, char out[EARLY_BYTES])
 	if (!n->clocks.known || block <= median + 2 * drift_ms(n))
 		return false;
 	snprintf(out, EARLY_BYTES,
-		 "block time is %s ahead of the validators' clocks; voting "
-		 "periods and timelocks may last that much longer",
+		 "block time is %s ahead of the validators' clocks, so "
+		 "votes end late; if the date is right, wait or roll back to a "
+		 "backup from before the jump; see doc/operations/clock.md",
 		 span_text(span, block - median));
 	return true;
 }

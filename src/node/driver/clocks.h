@@ -25,6 +25,9 @@ struct clocks_state {
 
 /* The time for blocks and deadlines. Everything else uses clock_wall_ms(). */
 uint64_t clocks_now_ms(struct node *n);
+/* Whether a pending checkpoint needs further blocks, because block time is
+ * ahead and so advances by only 1 ms with each block. */
+bool clocks_need_block(struct node *n);
 /* Get how far the local clock is ahead of the validators' median. Returns false
  * if too few validators have reported their time. */
 bool clocks_ahead_ms(const struct node *n, int64_t *ahead_ms);

@@ -108,6 +108,10 @@ static bool is_signature_ready(void *context, const void *bytes, size_t size)
 	struct signature signature;
 	struct statement what;
 
+	if (n->clock_hold.is_active)
+		return false;
+	if (!secret_key_token(n->key))
+		return true;
 	return signer_sign(n->signer, &signature, SIGNER_CONSENSUS, message) &&
 	       !statement_parse(&what, &n->genesis_hash, message) &&
 	       (what.kind != VOTE_PROPOSAL || payload_has_built(n, what.view));
@@ -622,7 +626,8 @@ static bool take_ask(struct node *n, struct consensus_ask *out)
 		memmove(&d->asks[0], &d->asks[1], d->ask_count * sizeof(*out));
 		return true;
 	}
-	if (d->build_asked_ms == 0 || !is_time_to_build(n))
+	if (d->build_asked_ms == 0 || n->clock_hold.is_active ||
+	    !is_time_to_build(n))
 		return false;
 	*out = d->build;
 	d->build_asked_ms = 0;
@@ -649,7 +654,7 @@ void drive_configure(struct node *n, struct consensus_config *out)
 					 .me = n->me,
 					 .sign = sign,
 					 .context = n};
-	if (secret_key_token(n->key))
+	if (secret_key_token(n->key) || clock_hold_is_enabled(n))
 		out->is_signature_ready = is_signature_ready;
 	consensus_config_defaults(out);
 	timing_from_params(out, ledger_params(n->ledger));

@@ -434,7 +434,7 @@ static bool state_needs_block(struct node *n, const struct consensus_ask *ask,
 	if (n->commit.queue)
 		return false;
 	return (due > 0 && due <= wall_ms && !parent_meets_deadline) ||
-	       epoch_wants_blocks(n);
+	       epoch_wants_blocks(n) || clocks_need_block(n);
 }
 
 static void build(struct node *n, const struct consensus_ask *ask,
@@ -457,6 +457,8 @@ static void build(struct node *n, const struct consensus_ask *ask,
 		ev->built.nothing = false;
 	else
 		memset(&ev->built.set_change, 0, HASH_BYTES);
+	if (!ev->built.nothing)
+		clock_hold_on_build(n, ev->built.time_ms - ask->parent_time_ms);
 	if (count > 0) {
 		payload_root(&ev->built.payload, refs, count);
 		n->payload.built_count = count;

@@ -237,7 +237,8 @@ static enum condition condition_of(const struct assessment *a,
 		return CONDITION_HEIGHT_UNKNOWN;
 	if (!f->has_path)
 		return CONDITION_NO_PATH;
-	return f->overdue_ms > f->halt_ms ? CONDITION_HALTED : CONDITION_READY;
+	return f->awaits_clock || f->overdue_ms > f->halt_ms ? CONDITION_HALTED
+							     : CONDITION_READY;
 }
 
 /* Reports lag behind reconnections, so a dependence on this node counts only

@@ -88,6 +88,7 @@ struct health_facts {
 	uint64_t write_wait_ms; /* age of the oldest pending write */
 	uint64_t overdue_ms;	/* of the next finalised block */
 	uint64_t halt_ms;	/* the network has halted above this */
+	bool awaits_clock;	/* and every quorum needs this validator */
 	uint64_t needed_ms;	/* how long `is_needed` has been true */
 
 	struct peer_facts validators[VOTERS_MAX];

@@ -266,6 +266,9 @@ void facts_assess(struct assessment *out, struct health_facts *facts,
 		n->drive.writes ? age_ms(n->drive.writes->came_ms) : 0;
 	f->overdue_ms = monitor_overdue_ms(n);
 	f->halt_ms = halt_ms(n);
+	f->awaits_clock = n->clock_hold.is_active && f->seat >= 0 &&
+			  n->voters.total - n->voters.voters[f->seat].weight <
+				  electorate_quorum(&n->voters);
 	f->needed_ms = age_ms(m->needed_ms);
 	gather_peers(f, n);
 	assessment_make(out, f);

@@ -3,6 +3,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/clock_sync.h"
 #include "bridge/bridge.h"
 #include "node/api/diagnosis.h"
 #include "node/api/listener.h"
@@ -178,6 +179,16 @@ static void read_token(const struct node *n, struct readings *out)
 						  0) > 0);
 }
 
+/* A time in the future, left by a wrong clock, must not silence BackupOld. */
+static uint64_t backup_age_ms(const struct monitor *m, uint64_t backup_ms)
+{
+	const uint64_t since_ms = backup_ms ? backup_ms : m->made_wall_ms;
+
+	return since_ms > clock_wall_ms() + CLOCK_JUMP_MS
+		       ? clock_span_ms(m->began_ms, clock_mono_ms())
+		       : clock_span_ms(since_ms, clock_wall_ms());
+}
+
 static void read_disk(struct node *n, struct readings *out)
 {
 	const struct monitor *m = n->monitor;
@@ -193,9 +204,7 @@ static void read_disk(struct node *n, struct readings *out)
 	pruning_measure(n, out);
 	readings_set(out, METRIC_BACKUP_LAST, seconds_of(backup_ms));
 	readings_set(out, METRIC_BACKUP_AGE,
-		     seconds_of(clock_span_ms(backup_ms ? backup_ms
-							: m->made_wall_ms,
-					      clock_wall_ms())));
+		     seconds_of(backup_age_ms(m, backup_ms)));
 }
 
 void monitor_read(struct node *n, struct readings *out)

@@ -359,6 +359,9 @@ def test_notify_service(context):
     for minus, groups in re.findall(r"(?m)^SystemCallFilter=(~?)(.*)", unit):
         calls = set().union(*map(system_calls, groups.split()))
         allowed = allowed - calls if minus else allowed | calls
+    # The node must be able to read the clock's synchronisation, but not to set the clock.
+    assert allowed & system_calls("@clock") == {"adjtimex", "clock_adjtime", "clock_adjtime64"}
+    assert "\nProtectClock" not in unit and "\nCapabilityBoundingSet=\n" in unit
     # The actions of seccomp.h. RestrictNamespaces hides clone3.
     allow, fail = 0x7fff0000, 0x50000
     seccomp = ctypes.CDLL(library)

@@ -1,11 +1,14 @@
 /* For LD_PRELOAD: the clock of the day, moved by as many milliseconds as the
- * first eight bytes of the file named by BCAI_CLOCK_FILE say, at any time. */
+ * first eight bytes of the file named by BCAI_CLOCK_FILE say, at any time.
+ * The next eight bytes select the result of adjtimex(); see lib/clock.py. */
+#include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/timex.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -19,7 +22,7 @@ __attribute__((constructor)) static void look_up(void)
 
 	if (fd < 0)
 		return;
-	map = mmap(NULL, sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
+	map = mmap(NULL, 2 * sizeof(*moved_ms), PROT_READ, MAP_SHARED, fd, 0);
 	if (map != MAP_FAILED)
 		moved_ms = map;
 	close(fd);
@@ -44,6 +47,21 @@ int clock_gettime(clockid_t clock, struct timespec *out)
 		out->tv_sec++;
 	}
 	return 0;
+}
+
+/* Like chrony without `rtcsync`, it never clears STA_UNSYNC. */
+int adjtimex(struct timex *state)
+{
+	enum { SYNCHRONISED, UNSYNCHRONISED, REFUSED };
+	const int64_t mode = moved_ms ? moved_ms[1] : SYNCHRONISED;
+
+	if (mode == REFUSED || state->modes != 0) {
+		errno = EPERM;
+		return -1;
+	}
+	state->status = STA_UNSYNC;
+	state->maxerror = mode == UNSYNCHRONISED ? 16000000 : 500;
+	return TIME_ERROR;
 }
 
 int gettimeofday(struct timeval *restrict out, void *restrict zone)

@@ -242,6 +242,15 @@ static size_t get_verdicts(void *ctx, struct admin_verdict *out, size_t max)
 	return 2;
 }
 
+static enum err confirm_clock(void *ctx, uint64_t time_ms,
+			      struct err_text *text)
+{
+	(void)ctx;
+	(void)time_ms;
+	(void)text;
+	return ERR_OK;
+}
+
 static enum err get_ready(void *ctx, struct err_text *text)
 {
 	(void)ctx;
@@ -507,6 +516,7 @@ const struct admin_backend TALKATIVE = {
 	.log_level = set_level,
 	.backup = backup,
 	.backup_verified = get_ready,
+	.clock_confirm = confirm_clock,
 	.metrics = get_metrics,
 	.test_alerts = test_alerts,
 	.stop = stop,

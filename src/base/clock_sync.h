@@ -1,0 +1,23 @@
+/* Read-only queries about the synchronisation of the machine's wall clock. */
+#ifndef BCAI_BASE_CLOCK_SYNC_H
+#define BCAI_BASE_CLOCK_SYNC_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* A larger difference between two times counts as a jump of the clock. It
+ * exceeds an ordinary reboot, and is less than any error of time zone. */
+#define CLOCK_JUMP_MS (UINT64_C(10) * 60 * 1000)
+
+enum clock_sync {
+	CLOCK_SYNC_YES,
+	CLOCK_SYNC_NO,
+	CLOCK_SYNC_UNKNOWN, /* a sandbox refuses the query */
+};
+
+/* The kernel's state, which `timedatectl` also displays. */
+enum clock_sync clock_sync_query(void);
+/* Whether systemd-timesyncd or chrony has started on this machine. */
+bool clock_sync_has_service(void);
+
+#endif

@@ -1,0 +1,232 @@
+"""A single server whose clock jumps: the wait, the confirmation and the rollback."""
+
+import contextlib
+import os
+import pathlib
+import shutil
+import time
+
+import pytest
+
+from lib import npm
+from lib.basics import RpcError, wait_until
+from lib.clock import REFUSED, SYNCHRONISED, UNSYNCHRONISED, Clock
+from lib.club import Club
+from lib.context import SOURCE
+from lib.daemon import Daemon
+from lib.mail import MailServer, Mailer
+from lib.network import CommandLine
+from lib.one_server import DOMAIN, use_private_hosts
+from lib.output import finding
+
+DAY_S = 86400
+YEAR_S = 365 * DAY_S
+WAIT_S = 120
+URL = "http://127.0.0.1:8080"
+
+
+class Server:
+    """A site from `setup`. All of its processes share one clock."""
+
+    def __init__(self, context, *words):
+        use_private_hosts(context)
+        os.environ["no_proxy"] = "*"
+        self.context, self.folder = context, pathlib.Path(context.folder, "site")
+        self.backups = self.folder.parent / "backups"
+        self.clock = Clock(context).for_all_processes()
+        self("setup", DOMAIN, "--votes", "meetings", *words)
+
+    def __call__(self, *words, expect=0):
+        return CommandLine(self.context.build).cli(
+            "--data-dir", str(self.folder), *map(str, words), expect=expect).data
+
+    @contextlib.contextmanager
+    def running(self, *settings):
+        with Daemon(self.context, str(self.folder), *settings, listen=None) as self.node:
+            wait_until("the node responds", WAIT_S, lambda: self.node.rpc("node.status"))
+            yield
+
+    def remove_setting(self):
+        path = self.folder / "config.yaml"
+        path.write_text(path.read_text().replace("clock_jumps: auto\n", ""))
+
+    def open_vote(self):
+        self.wait_ready()
+        self("proposal", "submit", "--title", "Roof", "--as", "setup-link", "--yes")
+        self("wait", "proposal", 1, "voting")
+
+    def jump(self, seconds, state=UNSYNCHRONISED):
+        self.clock.report(state)
+        self.clock.set(seconds)
+
+    def row(self, name="clock"):
+        return finding(self.node.rpc("node.health")["checks"], name)
+
+    def wait_ready(self):
+        wait_until("the node is ready", WAIT_S, lambda: self.node.rpc("node.ready")["ready"])
+
+    def wait_for_row(self, text):
+        wait_until(text, WAIT_S, lambda: text in self.row()["text"])
+
+    def wait_for_block(self, ahead_s):
+        """Wait for a new block, which must have the time of a clock with this error."""
+        def block_s():
+            return int(self.node.rpc("node.status")["block_time_ms"]) / 1000 - ahead_s
+        now = time.time()
+        wait_until("a new block", WAIT_S, lambda: block_s() >= now)
+        assert block_s() < time.time() + 1
+
+    def days_left(self):
+        return (int(self("proposal", "show", 1)["voting_end_ms"]) / 1000 - time.time()) / DAY_S
+
+    def back_up(self):
+        before = set(self.backups.glob("*.backup"))
+        self("backup", "rotate", self.backups)
+        new, = set(self.backups.glob("*.backup")) - before
+        return new
+
+
+def test_a_wrong_clock_leaves_no_trace(context):
+    """A start with a clock that is a year ahead changes neither a vote nor the newest backup."""
+    server = Server(context)
+    with server.running():
+        server.open_vote()
+        days = server.days_left()
+    server.jump(YEAR_S)
+    with server.running():
+        server.wait_for_row("clock confirm")
+        wait_until("ready names the cause", WAIT_S,
+                   lambda: "waiting for the clock" in str(server("ready", expect=6)))
+        assert not server.row("signing")["ok"]
+        assert not finding(server("doctor", expect=6))["ok"]
+        misdated = server.back_up()
+        server.clock.set(0)
+        server.wait_for_block(0)
+        assert server.days_left() == pytest.approx(days, abs=0.1)
+        assert server.back_up() == max(server.backups.glob("*.backup"))
+        assert misdated.with_suffix(".backup.misdated").exists()
+
+
+def test_synchronisation_or_confirmation_ends_the_wait(context):
+    """After a month offline the server resumes unattended. A confirmation covers one jump."""
+    server = Server(context)
+    with server.running():
+        server.open_vote()
+    server.jump(30 * DAY_S)
+    with server.running():
+        server.wait_for_row("waiting for the clock")
+        server.clock.report(SYNCHRONISED)
+        server.wait_for_block(30 * DAY_S)
+
+        server.jump(60 * DAY_S)
+        server.wait_for_row("waiting for the clock")
+        server("clock", "confirm", expect=3)
+        for wrong_ms in (0, int(time.time() + YEAR_S) * 1000):
+            with pytest.raises(RpcError, match="more than 10 minutes"):
+                server.node.rpc("clock.confirm", time_ms=wrong_ms)
+        assert not server.row()["ok"]
+        server("clock", "confirm", "--yes")
+        server.wait_for_block(60 * DAY_S)
+        server.jump(90 * DAY_S)
+        server.wait_for_row("waiting for the clock")
+
+
+def test_a_host_without_a_report_warns_and_can_opt_in(context):
+    """If the kernel's state cannot be read, only `clock_jumps: wait` stops the validator."""
+    server = Server(context)
+    with server.running():
+        server.open_vote()
+        server.jump(30 * DAY_S, REFUSED)
+        server.wait_for_block(30 * DAY_S)
+        assert server.row()["ok"] and "clock_jumps: wait" in server.row()["text"]
+    server.jump(YEAR_S, REFUSED)
+    with server.running("clock_jumps=wait"):
+        server.wait_for_row("waiting for the clock")
+
+
+@pytest.mark.slow
+def test_rollback_cures_a_jump(context):
+    """Without the setting the ledger jumps. The earlier backup survives, and restores the date."""
+    server = Server(context)
+    server.remove_setting()
+    with server.running():
+        server.open_vote()
+        days, good = server.days_left(), server.back_up()
+        server.jump(YEAR_S)
+        server.wait_for_block(YEAR_S)
+        server.back_up()
+        server.jump(0, SYNCHRONISED)
+        server.wait_for_row("roll back")
+        assert finding(server("doctor", expect=6))["text"].endswith("doc/operations/clock.md")
+        first, _ = server.back_up(), server.back_up()
+        assert good.exists() and not first.exists()
+    assert "block time jumped by 365 d" in server.node.text()
+    server("restore", good, "--replace", "--yes")
+    server("key", "recover-sign-log", "--replace", "--yes")
+    with server.running():
+        server.wait_for_block(0)
+        assert server.row()["ok"]
+        assert server.days_left() == pytest.approx(days, abs=0.1)
+        server("vote", 1, "for", "--as", "setup-link", "--yes")
+        assert server.back_up() == max(server.backups.glob("*.backup"))
+
+
+RECEIPT_SCRIPT = """
+import { connect } from "./protocol/client.js";
+const [url, genesis, tx] = process.argv.slice(2);
+const client = await connect({ base: url, genesisHash: genesis });
+console.log((await client.receipt(tx)).proven.code);
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", [11, 12])
+def test_ballots_are_confirmed_while_block_time_is_ahead(context, protocol):
+    """`vote --node` and the app's library verify a ballot although block time hardly advances."""
+    npm.require_node(20)
+    project = pathlib.Path(context.folder, "project")
+    for name in ("protocol", "vendor"):
+        shutil.copytree(SOURCE / "src/web" / name, project / name)
+    (project / "package.json").write_text('{"type": "module"}')
+    (project / "test.js").write_text(RECEIPT_SCRIPT)
+    server = Server(context, "--param", f"protocol={protocol}")
+    remote = CommandLine(context.build, str(server.folder / "keys"))
+    with server.running("http.access=public"):
+        server.open_vote()
+        server.jump(YEAR_S, SYNCHRONISED)
+        server.wait_for_block(YEAR_S)
+        server.clock.set(0)
+        genesis = server("status")["genesis_hash"]
+        sent = server("vote", 1, "against", "--as", "setup-link", "--yes")
+        assert npm.run(project, "node", "test.js", URL, genesis, sent["tx"]) == "0\n"
+        remote.cli("--node", URL, "--genesis-hash", genesis, "vote", "1", "for",
+                   "--as", "setup-link", "--yes", expect=0)
+
+
+def test_a_ban_does_not_outlast_a_wrong_clock(context):
+    """A ban of an hour that begins while the clock is a year ahead still lasts an hour."""
+    clock = Clock(context)
+    clock.set(YEAR_S)
+    node, peer = context.network(validators=1, observers=1, clock=clock).nodes
+    node.rpc("peer.ban", node_id=peer.node_id, for_ms=3600_000)
+    clock.set(0)
+    wait_until("the ban is shortened", WAIT_S, lambda: any(
+        3000 < int(row.get("banned_until_ms") or 0) / 1000 - time.time() < 4200
+        for row in node.rpc("peer.list")["peers"]))
+
+
+def test_mail_is_sent_while_block_time_is_ahead(context):
+    """The notice of a vote does not wait for the clock to reach the vote's start."""
+    club = Club(context, voters=[("ana", 1, 0), ("ben", 1, 0)], preset="members",
+                registrars="threshold=1 ana",
+                params=["standard.delay_ms=0", f"standard.voting_ms={7 * DAY_S * 1000}"])
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        mailer.write_list("members.csv", ["Name;E-Mail;Account", *(
+            f"{row['name']};{row['name']}@example.org;{row['account']}"
+            for row in club.members("list"))])
+        club.net.move_on(2 * DAY_S)
+        club.open_vote()
+        club.net.move_on(-2 * DAY_S)
+        assert mailer.run("--once")["waiting"] == 0
+        assert ["Voting is open" in each.text for each in server.take()] == [True, True]

@@ -1,0 +1,123 @@
+/* Directed tests of wrong clocks, and of block time that is ahead. */
+#include "tests/nodesim/clock_jumps.h"
+#include "tests/nodesim/directed.h"
+
+#define MONTH_MS (30 * (int64_t)MS_DAY)
+
+static void start_in_mode(const char *mode, unsigned validators)
+{
+	plan_with(PROTOCOL_VERSION, validators);
+	clock_jumps_configure(mode);
+	world_found();
+	EXPECT(liveness_check_finality());
+}
+
+static bool has_reached(uint64_t time_ms)
+{
+	return hosts->node && commit_durable_time_ms(hosts->node) >= time_ms;
+}
+
+static bool follows_clock(void)
+{
+	const uint64_t time_ms = host_wall_ms(hosts);
+
+	return AWAIT(has_reached(time_ms), 30 * SECOND);
+}
+
+static void check_jumps(unsigned validators)
+{
+	start_in_mode("auto", validators);
+	clock_jumps_check(12 * MONTH_MS, true, MINUTE);
+	clock_jumps_check(MS_HOUR, false, 20 * MINUTE);
+	EXPECT(finalise(hosts, 3) < SECOND);
+	time_servers_are_down = true;
+	clock_jumps_check(-MONTH_MS, false, MINUTE);
+	EXPECT(liveness_check_vote(hosts, 10 * SECOND));
+}
+
+DIRECTED_TEST(a_sole_validator_makes_no_jump_permanent)
+{
+	check_jumps(1);
+}
+
+DIRECTED_TEST(four_validators_make_no_jump_permanent)
+{
+	check_jumps(FOUNDERS);
+}
+
+DIRECTED_TEST(a_month_offline_ends_with_synchronisation)
+{
+	start_in_mode("auto", 1);
+	host_cut_power(hosts);
+	task_sleep(MONTH_MS * MS);
+	time_servers_are_down = true;
+	host_start(hosts);
+	EXPECT(!follows_clock());
+	time_servers_are_down = false;
+	EXPECT(follows_clock());
+}
+
+DIRECTED_TEST(a_machine_without_a_time_service_only_warns)
+{
+	time_servers_are_down = true;
+	start_in_mode("auto", 1);
+	clock_jumps_set(MONTH_MS, true);
+	EXPECT(follows_clock());
+	EXPECT(hosts->node->clock_hold.accepted_ms > 0);
+}
+
+DIRECTED_TEST(blocks_of_other_validators_end_the_wait_for_the_clock)
+{
+	time_servers_are_down = true;
+	start_in_mode("wait", FOUNDERS);
+	host_stop(hosts);
+	task_sleep(15 * MINUTE);
+	host_start(hosts);
+	EXPECT(follows_clock());
+	host_stop(&hosts[1]);
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(a_synchronised_validator_does_not_follow_a_wrong_median)
+{
+	plan_with(PROTOCOL_VERSION, 3);
+	host_configure(hosts, "clock_jumps", "auto");
+	world_found();
+	EXPECT(liveness_check_finality());
+	hosts[1].clock_error_ms = hosts[2].clock_error_ms = MONTH_MS;
+	task_sleep(2 * MINUTE);
+	EXPECT(hosts->node->clock_hold.is_active);
+	clock_jumps_check(0, false, 0);
+}
+
+static void check_checkpoints(uint32_t protocol, uint64_t blocks_max)
+{
+	plan_with(protocol, FOUNDERS);
+	start();
+	clock_jumps_set(MS_HOUR, false);
+	EXPECT(follows_clock());
+	clock_jumps_set(0, false);
+	task_sleep(10 * SECOND);
+	for (unsigned i = 0; i < 3; i++) {
+		const struct submission *s =
+			clients_send(hosts, world.probe_key, &PROBE_PAYLOAD,
+				     ADMIN_WAIT_FINALIZED, 2 * HOUR);
+
+		EXPECT(AWAIT(clients_is_confirmed(s), SECOND));
+		EXPECT(AWAIT(checkpoints_certified_height(hosts->node) >=
+				     s->height,
+			     blocks_max * 30 * MS));
+		task_sleep(3 * SECOND);
+		EXPECT(oracle.height <= s->height + blocks_max);
+	}
+}
+
+DIRECTED_TEST(checkpoints_continue_while_block_time_is_ahead)
+{
+	check_checkpoints(PROTOCOL_UNTIMED_CHECKPOINTS, 20);
+}
+
+DIRECTED_TEST(empty_blocks_reach_the_checkpoint_of_an_older_protocol)
+{
+	check_checkpoints(PROTOCOL_UNTIMED_CHECKPOINTS - 1, 255);
+}
