@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import urllib.error
 import urllib.request
 
@@ -13,6 +14,7 @@ from lib.daemon import Daemon
 from lib.genesis import Genesis
 from lib.mail import MailServer, setup_words
 from lib.network import CommandLine, refuses
+from lib.one_server import shell
 from lib.succession import Site
 
 pytestmark = pytest.mark.timeout(600)
@@ -102,7 +104,9 @@ def test_successor_site_keeps_its_people(context):
         assert people(site, node) == before
     at(context, "peer")("init", "--genesis", site.folder / "genesis.json")
     assert 'strangers: "refuse"' in pathlib.Path(context.folder, "peer/config.yaml").read_text()
-    assert pathlib.Path(context.folder, "peer/private").exists()
+    pathlib.Path(context.folder, "peer/config.yaml").unlink()
+    defaults = shell(f"{context.build}/bcai-govd", "--data-dir", f"{context.folder}/peer", "--print-config")
+    assert re.search(r'^strangers: "?refuse', defaults, re.M)
 
 
 def test_successor_of_a_lost_server_continues_its_mail(context):
