@@ -10,7 +10,8 @@
 #define NAME	   "recovery"
 #define OLD_GAP	   "history-gap" /* has only the first three fields */
 #define OLD_SOLE   "sole-validator"
-#define FILE_BYTES 38U
+#define ASIDE	   "keys/sign.log.abandoned"
+#define FILE_BYTES 46U
 
 enum err recovery_file_load(struct recovery_file *out, const char *dir,
 			    struct err_text *text)
@@ -35,6 +36,7 @@ enum err recovery_file_load(struct recovery_file *out, const char *dir,
 	if (!is_old) {
 		out->peer_height = read_u64(&r);
 		out->conflict_height = read_u64(&r);
+		out->abandoned_height = read_u64(&r);
 		out->is_sole |= read_u8(&r) == 1;
 		out->is_confirmed = read_u8(&r) == 1;
 		out->is_rolling_back = read_u8(&r) == 1;
@@ -64,6 +66,7 @@ enum err recovery_file_save(const struct recovery_file *f, const char *dir,
 	write_u8(&w, f->is_gap_local);
 	write_u64(&w, f->peer_height);
 	write_u64(&w, f->conflict_height);
+	write_u64(&w, f->abandoned_height);
 	write_u8(&w, f->is_sole);
 	write_u8(&w, f->is_confirmed);
 	write_u8(&w, f->is_rolling_back);
@@ -82,9 +85,12 @@ enum err recovery_file_replace_log(const char *dir,
 {
 	char path[FILE_PATH_BYTES];
 	char aside[FILE_PATH_BYTES];
+	char name[sizeof(ASIDE ".4294967295")] = ASIDE;
 
+	for (unsigned i = 2; file_is_there(dir, name); i++)
+		(void)snprintf(name, sizeof(name), ASIDE ".%u", i);
 	if (file_path(path, dir, "keys/sign.log") ||
-	    file_path(aside, dir, "keys/sign.log.abandoned"))
+	    file_path(aside, dir, name))
 		return err_set(text, ERR_IO, "path too long");
 	if (rename(path, aside) != 0 && errno != ENOENT)
 		return file_fail(text, errno, "rename", path);

@@ -11,6 +11,7 @@ struct recovery_file {
 	bool is_gap_local; /* the ledger does not record it */
 	/* Evidence from peers; 0: none. */
 	uint64_t peer_height, conflict_height;
+	uint64_t abandoned_height; /* claims up to here are no evidence */
 	/* The operator's statements, which serve one recovery. */
 	bool is_sole;	      /* no other validator exists */
 	bool is_confirmed;    /* the silent peers are lost */
@@ -26,7 +27,8 @@ MUST_USE enum err recovery_file_load(struct recovery_file *out, const char *dir,
 MUST_USE enum err recovery_file_save(const struct recovery_file *f,
 				     const char *dir, struct err_text *text);
 /* Begin a new sign log with `record`. An existing log is kept as
- * keys/sign.log.abandoned. Can be repeated after a crash. */
+ * keys/sign.log.abandoned, with a number if that name is taken. Can be repeated
+ * after a crash. */
 MUST_USE enum err recovery_file_replace_log(const char *dir,
 					    const struct signlog_identity *id,
 					    struct bytes record,

@@ -6,6 +6,7 @@
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
 #include "tests/nodesim/sealed.h"
+#include "tests/nodesim/sign_log.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -527,6 +528,7 @@ static void resume(struct host *h, enum doubt evidence, enum recovery_risk risk)
 	if (h->node->recovery.saved.replaces_log) {
 		EXPECT(AWAIT(h->node && !h->node->recovery.restarts, MINUTE));
 		oracle_forget_statements(h);
+		sign_log_on_start(h);
 	}
 }
 
@@ -577,6 +579,9 @@ DIRECTED_TEST(confirmation_beyond_the_tolerance_records_a_gap)
 		lose_disk(&hosts[1]);
 		lose_disk(&hosts[2]);
 		for (unsigned i = 1; i <= 2; i++) {
+			/* A restart forgets the earlier reports. */
+			restart(hosts);
+			restart(&hosts[i]);
 			task_sleep(30 * SECOND);
 			resume(&hosts[i], DOUBT_SIGN_LOG, RISK_ROLLBACK);
 		}
@@ -820,6 +825,41 @@ DIRECTED_TEST(confirmation_abandons_a_longer_history_of_an_observer)
 DIRECTED_TEST(confirmation_abandons_a_shorter_history_of_an_observer)
 {
 	meet_conflict_after(5 * MINUTE);
+}
+
+DIRECTED_TEST(confirmation_does_not_cover_a_later_fork)
+{
+	meet_conflict_after(0);
+	host_kill(hosts);
+	operator_remove_database(hosts);
+	hosts->is_forking = true;
+	host_start(hosts);
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+
+	const uint64_t copied = commit_final_height(FOUNDER->node);
+
+	task_sleep(3 * MINUTE);
+	host_kill(hosts);
+	host_kill(FOUNDER);
+	operator_start_from_copy(FOUNDER);
+	host_start(FOUNDER);
+	task_sleep(5 * MINUTE);
+	host_start(hosts);
+	EXPECT(AWAIT(recovery_holds(FOUNDER->node), MINUTE));
+	EXPECT(FOUNDER->node->recovery.saved.conflict_height == copied + 1);
+}
+
+DIRECTED_TEST(confirmation_cannot_abandon_a_running_set)
+{
+	grow(1, true);
+	network.drops = withholds_blocks;
+	init_founder_again(true);
+	task_sleep(MINUTE);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_LATER_SET);
+	EXPECT(operator_resume(FOUNDER) == ERR_NOT_READY);
 }
 
 /* --- Epoch proofs --- */

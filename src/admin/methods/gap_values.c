@@ -20,6 +20,9 @@ void put_last_gap(struct rpc_call *call, json_t *status)
 		gap = gap_last(call_governance(call));
 	if (gap.until_ms < local_gap(call).until_ms)
 		gap = local_gap(call);
+	else if (local_gap(call).until_ms > gap.from_ms &&
+		 local_gap(call).from_ms < gap.from_ms)
+		gap.from_ms = local_gap(call).from_ms;
 	if (gap.until_ms == 0)
 		return;
 	json_put(status, "lost_from_ms", json_u64(gap.from_ms));

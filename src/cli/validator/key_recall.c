@@ -72,8 +72,6 @@ static enum err prepare(const struct cli *cli, const char *path,
 	const struct recovery_file next = {.gap_from_ms = old.gap_from_ms,
 					   .gap_until_ms = old.gap_until_ms,
 					   .is_gap_local = old.is_gap_local,
-					   .abandons_epochs =
-						   old.abandons_epochs,
 					   .is_sole = is_sole};
 
 	e = make_way(path, identity, text);

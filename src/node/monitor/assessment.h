@@ -51,6 +51,7 @@ struct status_report {
 	uint8_t hops;
 	bool has_quorum;
 	struct voter_set online; /* validators of `epoch` */
+	uint64_t gap_until_ms;	 /* of the sender's last gap, or 0 */
 };
 
 struct peer_facts {

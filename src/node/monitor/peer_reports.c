@@ -51,7 +51,7 @@ void peer_reports_on_peer_up(struct node *n, const struct public_key *peer)
 	entry->sends_reports = net_peer_sends_status(n->net, peer);
 	if (reports->sent_ms > 0 &&
 	    net_send(n->net, peer, wire_kind_class(WIRE_STATUS), WIRE_STATUS,
-		     reports->sent, REPORT_BYTES) != ERR_OK)
+		     reports->sent, sizeof(reports->sent)) != ERR_OK)
 		log_debug(NET, "failed to send a status report");
 }
 
@@ -87,6 +87,7 @@ void peer_reports_on_message(struct node *n, const struct public_key *peer,
 	report->hops = read_u8(&r);
 	report->has_quorum = read_u8(&r) != 0;
 	read_copy(&r, report->online.bits, VOTER_SET_BYTES);
+	report->gap_until_ms = reader_left(&r) >= 8 ? read_u64(&r) : 0;
 	entry->has_report = true;
 	entry->time_ms = clock_mono_ms();
 }
@@ -104,7 +105,7 @@ void peer_reports_send(struct node *n, const struct status_report *report)
 {
 	struct peer_reports *reports = &n->monitor->reports;
 	const uint64_t now_ms = clock_mono_ms();
-	uint8_t body[REPORT_BYTES];
+	uint8_t body[sizeof(reports->sent)];
 	struct writer w;
 
 	writer_init(&w, body, sizeof(body));
@@ -113,6 +114,7 @@ void peer_reports_send(struct node *n, const struct status_report *report)
 	write_u8(&w, report->hops);
 	write_u8(&w, report->has_quorum);
 	write_bytes(&w, report->online.bits, VOTER_SET_BYTES);
+	write_u64(&w, n->recovery.saved.gap_until_ms);
 	if (reports->sent_ms > 0 &&
 	    now_ms < reports->sent_ms +
 			     (memcmp(body, reports->sent, sizeof(body))

@@ -14,7 +14,7 @@ struct report_entry;
 
 struct peer_reports {
 	struct report_entry *by_key; /* owned; one for each connected peer */
-	uint8_t sent[REPORT_BYTES];
+	uint8_t sent[REPORT_BYTES + sizeof(uint64_t)];
 	uint64_t sent_ms; /* monotonic; 0: nothing was sent */
 };
 

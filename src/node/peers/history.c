@@ -15,6 +15,8 @@
 #define COMPARE_MS 1000u
 /* A validator that takes part in consensus may lag by this many blocks. */
 #define LAG_BLOCKS 4u
+/* The charge to a peer's share for each byte of a certificate. */
+#define VERIFY_COST 64u
 
 /* The index of that key in the latest proven validator set, or -1. */
 static int validator_of(struct node *n, const struct public_key *peer)
@@ -106,23 +108,73 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 		compare(n, v, first.height - 1, &first.parent);
 }
 
-void history_on_peer_up(struct node *n, const struct public_key *peer)
+/* Other validators are compared by weight, unless this node outweighs them. */
+static bool takes_proofs(struct node *n, const struct public_key *peer)
 {
-	const uint64_t own = commit_durable_height(n);
-	const uint64_t other = net_peer_height(n->net, peer);
-	const struct wire_sync_request m = {
-		.from_height = other < own ? other : own, .max_blocks = 1};
+	return node_is_validator(n) && (validator_of(n, peer) < 0 ||
+					epoch_is_own_quorum(n, &n->voters));
+}
 
-	if (!node_is_validator(n) || m.from_height == 0 ||
-	    electorate_find(&n->voters, peer) >= 0)
-		return;
-
+static void request_block(struct node *n, const struct public_key *peer,
+			  uint64_t height)
+{
+	const struct wire_sync_request m = {.from_height = height,
+					    .max_blocks = 1};
 	const struct bytes body =
 		wire_encode_sync_request(node_arena(n, 0), &m);
 
 	if (net_send(n->net, peer, wire_kind_class(WIRE_SYNC_REQUEST),
 		     WIRE_SYNC_REQUEST, body.data, body.size))
 		log_debug(NET, "failed to request a block for comparison");
+}
+
+static struct fork_search *search_of(struct node *n,
+				     const struct public_key *peer)
+{
+	for (uint32_t i = 0; i < HISTORY_SEARCHES; i++) {
+		if (public_key_equal(&n->history.searches[i].peer, peer))
+			return &n->history.searches[i];
+	}
+	return NULL;
+}
+
+static void search_on(struct node *n, const struct fork_search *s)
+{
+	if (s->common < s->other)
+		request_block(n, &s->peer,
+			      s->other - (s->other - s->common) / 2);
+}
+
+/* The peer has another block at `height`. */
+static void search_below(struct node *n, const struct public_key *peer,
+			 uint64_t height)
+{
+	const uint64_t first = net_peer_first(n->net, peer);
+	struct fork_search *s = search_of(n, peer);
+
+	if (!s) {
+		s = &n->history.searches[n->history.search_count++ %
+					 HISTORY_SEARCHES];
+		*s = (struct fork_search){
+			*peer,
+			first > commit_base(n) ? first - 1 : commit_base(n),
+			height};
+	}
+	if (height < s->other)
+		s->other = height;
+	search_on(n, s);
+}
+
+void history_on_peer_up(struct node *n, const struct public_key *peer)
+{
+	const uint64_t own = commit_durable_height(n);
+	const uint64_t other = net_peer_height(n->net, peer);
+	struct fork_search *s = search_of(n, peer);
+
+	if (s)
+		memset(s, 0, sizeof(*s));
+	if (own > 0 && other > 0 && takes_proofs(n, peer))
+		request_block(n, peer, other < own ? other : own);
 }
 
 bool history_differs(const struct node *n, uint64_t height,
@@ -140,63 +192,75 @@ bool history_differs(const struct node *n, uint64_t height,
 	return !hash_equal(&own, other);
 }
 
-/* Whether the headers form a chain to `certified`, and the first header
- * contradicts this node's blocks. */
-static bool read_fork(const struct node *n, const struct wire_sync_blocks *m,
-		      const struct hash *certified, struct block_header *last)
+/* Whether the headers form a chain to the block that `c` finalises. */
+static bool read_chain(const struct node *n, const struct wire_sync_blocks *m,
+		       struct block_header *first, struct certificate *c)
 {
-	struct hash digest = {{0}};
+	struct block_header h;
+	struct hash digest;
 	struct reader r;
 
-	for (size_t i = 0; i < m->count + m->header_count; i++) {
+	reader_init(&r, m->certificate.data, m->certificate.size);
+	certificate_read(&r, c);
+	if (!reader_done(&r) || c->what.kind != VOTE_FINALIZE)
+		return false;
+	first->parent = c->what.digest;
+	for (size_t i = m->count + m->header_count; i-- > 0; *first = h) {
 		const struct bytes raw = i < m->count
 						 ? m->blocks[i].header
 						 : m->headers[i - m->count];
 
 		reader_init(&r, raw.data, raw.size);
-		block_header_read(&r, last);
-		if (!reader_done(&r) ||
-		    (i > 0 && !hash_equal(&last->parent, &digest)))
-			return false;
-		block_digest(&digest, &n->genesis_hash, last);
-		if (i == 0 && !history_differs(n, last->height, &digest) &&
-		    !history_differs(n, last->height - 1, &last->parent))
+		block_header_read(&r, &h);
+		block_digest(&digest, &n->genesis_hash, &h);
+		if (!reader_done(&r) || !hash_equal(&digest, &first->parent))
 			return false;
 	}
-	return m->count > 0 && hash_equal(&digest, certified);
+	return m->count > 0;
 }
 
 bool history_take_proof(struct node *n, const struct public_key *peer,
 			struct bytes body)
 {
-	struct block_header last = {0};
+	struct block_header first = {0};
 	struct wire_sync_blocks m;
 	struct electorate room;
 	struct certificate c;
-	struct reader r;
+	struct hash digest;
 
-	if (!node_is_validator(n) || validator_of(n, peer) >= 0 ||
-	    !serve_may_read(n, peer) ||
+	if (!takes_proofs(n, peer) || !serve_may_read(n, peer) ||
 	    wire_decode_sync_blocks(&m, node_arena_in(n, 2 * body.size), body,
-				    NULL))
+				    NULL) ||
+	    !read_chain(n, &m, &first, &c))
 		return false;
-	reader_init(&r, m.certificate.data, m.certificate.size);
-	certificate_read(&r, &c);
-	if (!reader_done(&r) || c.what.kind != VOTE_FINALIZE ||
-	    !read_fork(n, &m, &c.what.digest, &last))
-		return false;
+	block_digest(&digest, &n->genesis_hash, &first);
 
+	const bool forks_below =
+		history_differs(n, first.height - 1, &first.parent);
 	const struct electorate *set = epoch_voters(n, c.what.epoch, &room);
 	const uint32_t me = epoch_me(n, c.what.epoch);
+	struct fork_search *s = search_of(n, peer);
 
-	serve_charge(n, peer, LIMIT_MESSAGE_BYTES);
-	if (!set ||
+	if (!forks_below && !history_differs(n, first.height, &digest)) {
+		if (s && first.height > s->common && first.height < s->other) {
+			s->common = first.height;
+			search_on(n, s);
+		}
+		return false;
+	}
+	serve_charge(n, peer, VERIFY_COST * m.certificate.size);
+	/* The blocks after the end of an epoch are certified, but discarded
+	 * (SPEC consensus 17). Epoch proofs reveal a real fork there. */
+	if (!set || block_seals(&first) ||
 	    certificate_verify(&c, set, &n->genesis_hash, drive_verify, n))
 		return false;
 	/* The others' signatures settle the history before their epoch. */
-	if (me != CONSENSUS_OBSERVER && voter_set_has(&c.voters, me) &&
-	    (set == &n->voters || epoch_is_own_quorum(n, &n->voters)))
-		recovery_on_conflict(n, peer, &last);
+	if (me == CONSENSUS_OBSERVER || !voter_set_has(&c.voters, me) ||
+	    (set != &n->voters && !epoch_is_own_quorum(n, &n->voters)))
+		return true;
+	recovery_on_conflict(n, peer, first.height - forks_below, !forks_below);
+	if (forks_below)
+		search_below(n, peer, first.height - 1);
 	return true;
 }
 

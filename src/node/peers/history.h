@@ -6,6 +6,8 @@
 #include "consensus/electorate.h"
 #include "net/codec.h"
 
+#define HISTORY_SEARCHES 8U
+
 struct node;
 
 struct history_state {
@@ -15,6 +17,12 @@ struct history_state {
 		uint64_t epoch;	   /* of its last block */
 		uint64_t tip_ms, blocks_ms; /* of the last comparisons */
 	} validators[VOTERS_MAX];
+	/* Binary searches for the first block of a peer's other history. */
+	struct fork_search {
+		struct public_key peer;
+		uint64_t common, other; /* heights */
+	} searches[HISTORY_SEARCHES];
+	uint32_t search_count;
 };
 
 void history_on_tip(struct node *n, const struct public_key *peer,

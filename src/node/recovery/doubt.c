@@ -10,7 +10,8 @@
 
 #include <stdlib.h>
 
-/* A quick restart need not listen: no copy is put back within this time. */
+/* Listening would delay every restart, so a node with newer blocks skips it.
+ * A copy that is put back sooner is detected only by a conflict. */
 #define OLD_DATA_MS 60000U
 
 void recovery_save(struct node *n)
@@ -90,7 +91,7 @@ enum doubt recovery_evidence(const struct node *n)
 		return monitor_has_seat(n) ? DOUBT_NO_SIGN_LOG : DOUBT_NONE;
 	if (r->lacking_s >= RECOVERY_LISTEN_S)
 		return DOUBT_LOST_BLOCKS;
-	if (r->saved.conflict_height > 0)
+	if (r->saved.conflict_height > 0 && (is_alone(n) || !is_unknown(n)))
 		return DOUBT_CONFLICT;
 	if (is_alone(n) && (r->saved.peer_height > height ||
 			    (is_unknown(n) && sync_proven(n) > height)))
@@ -117,6 +118,7 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
 	struct recovery_state *r = &n->recovery;
 
 	if (height <= commit_final_height(n) ||
+	    height <= r->saved.abandoned_height ||
 	    height <= r->saved.peer_height || r->saved.is_confirmed ||
 	    !is_alone(n) || later_epoch_is_proven(n) ||
 	    !(r->is_held || is_unknown(n)) || !is_trusted(n, peer))
@@ -126,31 +128,33 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
 	recovery_save(n);
 }
 
-/* A gap abandons all blocks up to its end, and blocks from the future do not
- * count. One confirmation therefore covers everything that a peer can replay.
- */
+/* A gap abandons every history that branches off before its end. One
+ * confirmation therefore covers everything that a peer can replay, whatever
+ * the times in those blocks. */
 void recovery_on_conflict(struct node *n, const struct public_key *peer,
-			  const struct block_header *block)
+			  uint64_t height, bool is_first)
 {
 	struct recovery_state *r = &n->recovery;
+	const uint64_t common_ms =
+		is_first ? lost_history_time_of(n, height - 1) : 0;
+	char label[NODE_LABEL_BYTES];
 
 	if (is_trusted(n, peer)) {
 		r->forked[r->forked_count++ % RECOVERY_FORKED_MAX] = *peer;
-		r->saved.peer_height = 0;
+		if (net_peer_height(n->net, peer) >= r->saved.peer_height)
+			r->saved.peer_height = 0;
 	}
-	if (r->saved.conflict_height > 0 ||
-	    block->time_ms <= r->saved.gap_until_ms ||
-	    block->time_ms <= gap_last(ledger_governance(n->ledger)).until_ms ||
-	    block->time_ms > lost_history_now_ms(n))
+	if ((r->saved.conflict_height > 0 &&
+	     height >= r->saved.conflict_height) ||
+	    common_ms < r->saved.gap_until_ms ||
+	    common_ms < gap_last(ledger_governance(n->ledger)).until_ms)
 		return;
-
-	char label[NODE_LABEL_BYTES];
-
-	log_warn(NODE,
-		 "peer %s has blocks that this validator has lost; keep that "
-		 "peer's data",
-		 label_of_key(label, n, peer));
-	r->saved.conflict_height = block->height;
+	if (r->saved.conflict_height == 0)
+		log_warn(NODE,
+			 "peer %s has blocks that this validator has lost; "
+			 "keep that peer's data",
+			 label_of_key(label, n, peer));
+	r->saved.conflict_height = height;
 	r->saved.is_confirmed = false;
 	r->is_held |= is_alone(n);
 	recovery_save(n);
@@ -313,7 +317,8 @@ void recovery_on_second(struct node *n)
 	lost_history_watch(n, NULL);
 	if (r->is_held)
 		try_release(n);
-	else if (recovery_evidence(n) == DOUBT_NONE)
+	else if (recovery_evidence(n) == DOUBT_NONE ||
+		 recovery_evidence(n) == DOUBT_CONFLICT)
 		finish(n);
 	log_change(n, recovery_evidence(n));
 }
@@ -339,12 +344,22 @@ void recovery_begin(struct node *n)
 		 clock_span_ms(last->time_ms, clock_wall_ms()) > OLD_DATA_MS);
 	if (r->saved.abandons_epochs) {
 		r->saved.abandons_epochs = false;
+		/* The command could not record a gap on a stopped node. */
+		if (node_is_validator(n) && !r->saved.is_rolling_back) {
+			backup_begin_series(n->config->data_dir);
+			lost_history_save(n);
+		}
 		recovery_save(n);
 	}
 }
 
 void recovery_on_transition(struct node *n, bool log_is_old)
 {
+	/* The operator has seen only the silent peers of the earlier set. */
+	if (n->recovery.saved.is_confirmed) {
+		n->recovery.saved.is_confirmed = false;
+		recovery_save(n);
+	}
 	n->recovery.is_held |= is_alone(n) && (log_is_old || is_unknown(n));
 }
 

@@ -28,7 +28,8 @@ static void save(struct node *n, uint64_t until_ms, bool is_local)
 	recovery_save(n);
 }
 
-uint64_t lost_history_now_ms(struct node *n)
+/* The earliest time of a block that is proposed now. */
+static uint64_t next_block_ms(struct node *n)
 {
 	const uint64_t last_ms = ledger_last_block(n->ledger)->time_ms;
 	const uint64_t now_ms = clocks_now_ms(n);
@@ -38,7 +39,25 @@ uint64_t lost_history_now_ms(struct node *n)
 
 void lost_history_save(struct node *n)
 {
-	save(n, lost_history_now_ms(n), false);
+	struct recovery_file *f = &n->recovery.saved;
+	const uint64_t conflict = f->conflict_height;
+
+	/* The ledger's gap cannot reach back to a fork, so this node reports
+	 * that longer period itself. */
+	f->gap_from_ms = conflict > 0 ? lost_history_time_of(n, conflict - 1)
+				      : ledger_last_block(n->ledger)->time_ms;
+	f->gap_until_ms = next_block_ms(n);
+	f->is_gap_local = conflict > 0;
+	f->conflict_height = 0;
+	recovery_save(n);
+}
+
+uint64_t lost_history_time_of(const struct node *n, uint64_t height)
+{
+	struct block_header h;
+
+	return blockstore_header(n->store, &h, height) ? n->genesis->time_ms
+						       : h.time_ms;
 }
 
 /* The start of this process, by the clock that gives blocks their time. */
@@ -68,23 +87,37 @@ static bool may_lack_signers(const struct node *n)
 {
 	bool is_any_absent = false;
 
-	for (uint32_t i = 0; i < n->voters.count; i++)
-		is_any_absent |=
-			i != n->me &&
-			!net_peer_is_up(n->net, &n->voters.voters[i].key);
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct peer_facts p =
+			peer_reports_of(n, &n->voters.voters[i].key);
+
+		is_any_absent |= i != n->me &&
+				 (!p.is_linked ||
+				  (p.has_report &&
+				   p.report_age_ms >= ASSESSMENT_TIMEOUT_MS));
+	}
 	return is_quorum_doubting(n) ||
 	       (is_any_absent && lost_history_exceeds_tolerance(n));
 }
 
+/* A validator that has confirmed a rollback counts until the first new block.
+ */
 static bool is_doubting(const struct node *n, const struct public_key *peer)
 {
+	const uint64_t final_ms = consensus_root(n->consensus)->time_ms;
 	struct consensus_status c;
 
-	if (peer)
-		return peer_reports_of(n, peer).report.absence ==
-		       ABSENCE_SIGN_LOG_OLD;
+	if (peer) {
+		const struct status_report r = peer_reports_of(n, peer).report;
+
+		return r.absence == ABSENCE_SIGN_LOG_OLD ||
+		       r.absence == ABSENCE_NO_SIGN_LOG ||
+		       (r.gap_until_ms > final_ms &&
+			net_peer_height(n->net, peer) ==
+				commit_final_height(n));
+	}
 	consensus_status(n->consensus, &c);
-	return c.log_is_old;
+	return c.log_is_old || n->recovery.saved.gap_until_ms > final_ms;
 }
 
 /* The only validator saves its gap when it resumes instead. */
@@ -99,9 +132,10 @@ static void note_doubt(struct node *n, const struct public_key *peer)
 	    !is_doubting(n, peer))
 		return;
 	voter_set_add(&r->doubting, (uint32_t)voter);
-	r->doubting_ms = lost_history_now_ms(n);
+	r->doubting_ms = next_block_ms(n);
 	if (is_quorum_doubting(n) && voter_set_has(&r->doubting, n->me) &&
-	    ledger_last_block(n->ledger)->time_ms < started_ms(n)) {
+	    ledger_last_block(n->ledger)->time_ms < started_ms(n) &&
+	    r->saved.gap_until_ms < started_ms(n)) {
 		log_warn(NODE,
 			 "a quorum of validators has lost its signing history, "
 			 "so blocks after the newest data may be lost");
@@ -210,7 +244,7 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 		recovery_save(n);
 	}
 	if (parent_ms < gap.from_ms || parent_ms >= gap.until_ms ||
-	    block->follows_gap)
+	    block->follows_gap || n->recovery.saved.is_gap_local)
 		return;
 	if (block->time_ms >= gap.until_ms)
 		save(n, block->time_ms,

@@ -17,9 +17,9 @@ struct consensus_event;
 struct ledger_block;
 struct node;
 
-/* The earliest time of a block that is proposed now. */
-uint64_t lost_history_now_ms(struct node *n);
-/* Save the recovery with a gap that ends now. */
+/* The time of a stored block; the time of the genesis if it is not stored. */
+uint64_t lost_history_time_of(const struct node *n, uint64_t height);
+/* Save the recovery with a gap that ends now, and covers any conflict. */
 void lost_history_save(struct node *n);
 /* Whether more than f of the weight has lost its history at the same time. */
 bool lost_history_exceeds_tolerance(const struct node *n);

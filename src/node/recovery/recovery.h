@@ -19,7 +19,6 @@
 #define BCAI_NODE_RECOVERY_RECOVERY_H
 
 #include "admin/recovery_report.h"
-#include "consensus/block.h"
 #include "consensus/electorate.h"
 #include "net/net.h"
 #include "storage/recovery_file.h"
@@ -59,9 +58,10 @@ void recovery_on_second(struct node *n);
 /* Call with the height in a peer's HELLO or TIP. */
 void recovery_on_height(struct node *n, const struct public_key *peer,
 			uint64_t height);
-/* Call with a finalised block that this key signed in another history. */
+/* Call with a finalised block that this key signed in another history.
+ * `is_first`: its parent is in this node's history. */
 void recovery_on_conflict(struct node *n, const struct public_key *peer,
-			  const struct block_header *block);
+			  uint64_t height, bool is_first);
 
 /* The gravest evidence that applies now. */
 enum doubt recovery_evidence(const struct node *n);

@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "node/api/diagnosis.h"
 #include "node/epoch/later_epoch.h"
+#include "node/monitor/peer_reports.h"
 
 #include <inttypes.h>
 
@@ -44,6 +45,19 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 		diagnosis_append(out, " %" PRIu64, texts[evidence].number);
 }
 
+static bool is_later_set_running(const struct node *n)
+{
+	const struct electorate *set = later_epoch_validators(n);
+	uint64_t weight = 0;
+
+	for (uint32_t i = 0; i < set->count; i++) {
+		if (peer_reports_of(n, &set->voters[i].key).report.epoch >=
+		    set->epoch)
+			weight += set->voters[i].weight;
+	}
+	return weight > electorate_faulty(set);
+}
+
 static const char *find_obstacle(const struct node *n,
 				 const struct recovery_report *report)
 {
@@ -52,6 +66,9 @@ static const char *find_obstacle(const struct node *n,
 	if (report->evidence == DOUBT_NO_SIGN_LOG)
 		return "stop the node, and run \"bcai-gov key "
 		       "recover-sign-log\"";
+	if (report->evidence == DOUBT_LATER_SET && is_later_set_running(n))
+		return "the later validator set is running, so this node must "
+		       "catch up; see the row synced of \"bcai-gov health\"";
 	if (report->is_pending)
 		return "the node is still listening to its peers, or catching "
 		       "up";
@@ -164,7 +181,9 @@ enum err recovery_resume(void *node, struct err_text *text)
 	f->is_rolling_back |= f->replaces_log;
 	if (f->abandons_epochs)
 		later_epoch_save(n);
-	f->peer_height = f->conflict_height = 0;
+	if (f->peer_height > f->abandoned_height)
+		f->abandoned_height = f->peer_height;
+	f->peer_height = 0;
 	/* Only a restart makes every module forget the abandoned blocks. */
 	n->recovery.restarts = f->replaces_log || f->abandons_epochs ||
 			       report.evidence == DOUBT_PEER_AHEAD;

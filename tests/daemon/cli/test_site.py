@@ -223,7 +223,8 @@ def test_old_copy_beside_later_backups(context):
     site("backup", "rotate", site.backups)
     kept = {path: path.read_bytes() for path in site.home.glob("*/*.backup")}
     old("backup", "rotate", site.backups)
-    with old.running() as node:
+    with old.started() as node:
+        wait_until("the node responds", 120, lambda: node.rpc("node.status"))
         assert old("validator", "resume", "--yes").data["evidence"] == "later-backup"
         wait_until("the gap is recorded", 120, lambda: old("tally", 1).data.get("restored_ms"))
         restored = old("tally", 1).data["restored_ms"]

@@ -216,6 +216,7 @@ def test_observer_proves_lost_blocks(context):
         node.stop()
     shutil.rmtree(validator.folder)
     os.rename(old, validator.folder)
+    forked_ms = time.time() * 1000
     validator.start()
     pay(net, validator)
     observer.start(ready=False)
@@ -225,6 +226,7 @@ def test_observer_proves_lost_blocks(context):
     assert "backup create" in advice and "wipe" not in advice
     assert validator.cli("validator", "resume", "--yes", expect=0).data["evidence"] == "conflict"
     wait_until("the gap is recorded", 60, lambda: "restored_ms" in validator.status())
+    assert int(validator.status()["lost_from_ms"]) < forked_ms
     validator.stop()
     validator.start()
     pay(net, validator)

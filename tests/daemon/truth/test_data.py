@@ -2,7 +2,6 @@
 tests/lib/truth/README.md."""
 
 import os
-import re
 import shutil
 import types
 

@@ -259,9 +259,9 @@ static void no_rollback_is_advised_while_a_validator_is_away(void **state)
 	report(s, 2, ABSENCE_SIGN_LOG_AHEAD, REPORT_BYTES);
 	expect(s, "synced", false, "sign log is ahead of the data");
 	expect(s, "synced", false, "is not connected");
-	assert_null(strstr(look(s, "synced").text, "backup.md"));
+	assert_null(strstr(look(s, "synced").text, "validator resume"));
 	report(s, 3, ABSENCE_SIGN_LOG_AHEAD, REPORT_BYTES);
-	expect(s, "synced", false, "backup.md");
+	expect(s, "synced", false, "validator resume");
 	scene_free(s);
 }
 
