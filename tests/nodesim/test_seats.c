@@ -120,8 +120,12 @@ DIRECTED_TEST(seats_avoid_an_unlinked_intermediate_set)
 	hosts[1].runs_as_observer = true;
 	start_growth(2);
 	growth_elect(0);
-	task_sleep(PROMPTLY);
+	/* Neither host learns of the other's declaration in time. */
+	network.delay = SECOND;
+	task_sleep(MINUTE);
+	network.delay = MS;
 	expect_set(2);
+	EXPECT(oracle_is_validator(&hosts[2]));
 	EXPECT(!oracle.has_next_validators);
 	hosts[1].runs_as_observer = false;
 	restart(&hosts[1]);
@@ -175,6 +179,23 @@ DIRECTED_TEST(seats_delay_no_removal_or_upgrade)
 	EXPECT(!oracle_is_validator(&hosts[4]));
 }
 
+/* Without host 1, the set needs the link between the two closed hosts. */
+DIRECTED_TEST(seats_skip_the_unlinked_step_of_a_replacement)
+{
+	plan_growth(PROTOCOL_VERSION, FOUNDERS);
+	start_growth(NODES);
+	network_close_port(&hosts[2]);
+	network_close_port(&hosts[3]);
+
+	const struct action actions[] = {weight_of(4, 1), weight_of(1, 0)};
+
+	growth_pass(TYPE_CONSTITUTIONAL, actions, 2);
+	expect_set(4);
+	EXPECT(links_row_has(hosts, "no link between"));
+	EXPECT(AWAIT(oracle_is_validator(&hosts[4]), 11 * MINUTE));
+	expect_set(4);
+}
+
 /* The links close between the declarations and the execution. */
 static void create_unlinked_set(void)
 {
@@ -196,6 +217,25 @@ DIRECTED_TEST(seats_wait_for_links_that_closed_after_the_declarations)
 	create_unlinked_set();
 	network_heal();
 	expect_set(4);
+}
+
+DIRECTED_TEST(seats_that_were_forced_delay_a_removal_until_the_lapse)
+{
+	plan_growth(PROTOCOL_VERSION, 2);
+	network_block(&hosts[1], &hosts[2]);
+	start_growth(NODES);
+
+	const struct action addition =
+		weight_of(2, world.genesis.validators[0].weight);
+	const struct action removal = weight_of(1, 0);
+
+	growth_pass(TYPE_CONSTITUTIONAL, &addition, 1);
+	expect_set(2);
+	declare(&hosts[2]);
+	growth_pass(TYPE_CONSTITUTIONAL, &removal, 1);
+	EXPECT(oracle.has_next_validators);
+	EXPECT(AWAIT(!oracle_is_validator(&hosts[1]), 11 * MINUTE));
+	expect_set(2);
 }
 
 DIRECTED_TEST(seats_without_links_cause_no_rotation)

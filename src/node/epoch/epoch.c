@@ -273,14 +273,13 @@ static bool is_reachable(const struct node *n, const struct public_key *key)
 		monitor_presence(n, (uint32_t)voter) == PRESENCE_ONLINE);
 }
 
-/* Only a next set with a new validator waits for links. Observers receive no
- * link reports. */
+/* Previews and drafts of a set are not checked, because their nodes may not
+ * admit each other yet. */
 static bool lacks_links(const struct node *n, const struct validator_set *s)
 {
 	return s == governance_validators(ledger_governance(n->ledger),
 					  n->voters.epoch + 1) &&
-	       node_is_validator(n) && seating_newcomers(n, s) > 0 &&
-	       !seating_is_linked(n, s);
+	       seating_must_wait(n, s);
 }
 
 bool epoch_can_begin(const struct node *n, const struct validator_set *s)

@@ -104,8 +104,7 @@ enum epoch_verdict epoch_judge(const struct node *n,
 
 /* True if validators with more than two thirds of the set's weight,
  * counting this node, are connected and support the set's protocol version.
- * In the ledger's next set, they must also reach each other if it adds a
- * validator. */
+ * If `set` points to the ledger's next set, seating_must_wait() applies too. */
 bool epoch_can_begin(const struct node *n, const struct validator_set *set);
 /* True if a block with this time may name the next set and that set is able to
  * start. The second condition is the leader's precaution: if the new validators

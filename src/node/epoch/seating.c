@@ -57,6 +57,22 @@ bool seating_is_linked(const struct node *n, const struct validator_set *set)
 	return link_graph_finds(&graph, &usable, validator_set_quorum(set));
 }
 
+/* A replacement removes the old validator first. That intermediate set waits
+ * only if it would lose the linked quorum that the current set has. */
+bool seating_must_wait(const struct node *n, const struct validator_set *next)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	struct validator_set plan;
+
+	if (!node_is_validator(n) || seating_is_linked(n, next))
+		return false;
+	seating_plan(&plan, n);
+	return seating_newcomers(n, next) > 0 ||
+	       (seating_newcomers(n, &plan) > 0 &&
+		seating_is_linked(n,
+				  governance_validators(g, n->voters.epoch)));
+}
+
 static bool contains(const struct validator_set *set,
 		     const struct public_key *key)
 {

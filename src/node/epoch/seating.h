@@ -30,6 +30,9 @@ uint32_t seating_newcomers(const struct node *n,
 /* Whether the nodes that this node reaches contain a linked quorum of the set.
  */
 bool seating_is_linked(const struct node *n, const struct validator_set *set);
+/* Whether missing links forbid this node to announce the next set. False on an
+ * observer, which may have no link reports. */
+bool seating_must_wait(const struct node *n, const struct validator_set *next);
 /* Whether the links permit a declaration. Call it every second. */
 bool seating_may_declare(struct node *n);
 
