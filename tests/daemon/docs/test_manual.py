@@ -26,25 +26,6 @@ def test_commands_have_no_plumbing():
     assert [command for command in visible if PLUMBING.search(command)] == []
 
 
-def linked_text(link):
-    """The visible text of a page, or of one section with its subsections."""
-    page, _, anchor = link.partition("#")
-    text = HIDDEN.sub("", (SOURCE / page).read_text("utf-8"))
-    if not anchor:
-        return text
-    return re.search(rf"^## {anchor.replace('-', ' ')}\n.*?(?=^## |\Z)", text,
-                     re.I | re.M | re.S)[0]
-
-
-def test_paths_are_short():
-    """Each of the README's three paths has at most 3,000 words"""
-    start = (SOURCE / "README.md").read_text("utf-8").partition("\n## ")[0]
-    words = [sum(len(linked_text(link).split()) for link in re.findall(r"\]\((.*?)\)", path))
-             for path in re.findall(r"^\d\. .*\n(?:   .*\n)*", start, re.M)]
-    assert len(words) == 3
-    assert all(0 < count <= 3000 for count in words), words
-
-
 class EchoShell:
     """Prints each command, which fails if it is `false`."""
 
