@@ -14,6 +14,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define EVERYBODY ((1U << NODES) - 1)
 
@@ -65,6 +66,21 @@ static void cast_ballots(struct host *h)
 {
 	crowd_vote(h);
 	task_sleep(sim_below(sim_one_in(2) ? 100 * MS : 8 * SECOND));
+}
+
+/* A node serves a block only with a finalization of it or of a later block. A
+ * power loss can come between the two writes. */
+static uint64_t provable_height(const struct host *h)
+{
+	uint64_t height = commit_durable_height(h->node);
+
+	for (; height > commit_base(h->node); height--) {
+		const struct store_key key = key_finalization(height);
+
+		if (blockstore_has(h->node->store, &key))
+			break;
+	}
+	return height;
 }
 
 static void cut_power(unsigned members)
@@ -192,6 +208,27 @@ void losses_roll_back(struct loss loss)
 	restart_observers(loss.gone);
 }
 
+/* An observer whose last block is not provable counts as lost, once the
+ * validator has had time to fetch its other blocks. */
+static void return_observers(const struct recovery_report *report)
+{
+	bool are_all_provable = true;
+
+	for (uint32_t i = 0; i < report->silent_count; i++)
+		host_start(host_with_key(&report->silent[i].key));
+	task_sleep(RESUME_PATIENCE);
+	EACH_NODE (h) {
+		if (h->node && !oracle_is_validator(h) &&
+		    oracle.lost.height == 0 &&
+		    provable_height(h) < commit_durable_height(h->node)) {
+			host_stop(h);
+			are_all_provable = false;
+		}
+	}
+	if (are_all_provable)
+		resume_network(RISK_NONE);
+}
+
 void losses_restore_sole(struct host *h, bool observer_survives)
 {
 	struct host *observer = &hosts[h == hosts];
@@ -204,7 +241,7 @@ void losses_restore_sole(struct host *h, bool observer_survives)
 	note(observer_survives ? "restore with an observer"
 			       : "restore without its observer");
 	if (observer_survives)
-		height = commit_durable_height(observer->node);
+		height = MAX(height, provable_height(observer));
 	cut_power(EVERYBODY);
 	oracle.may_lose_from = height + 1;
 	task_sleep(10 * SECOND + sim_below(2 * MINUTE));
@@ -220,11 +257,8 @@ void losses_restore_sole(struct host *h, bool observer_survives)
 
 	REQUIRE(report.silent_count > 0,
 		"recovery: %s does not wait for its observer", h->name);
-	if (observer_survives) {
-		for (uint32_t i = 0; i < report.silent_count; i++)
-			host_start(host_with_key(&report.silent[i].key));
-		resume_network(RISK_NONE);
-	}
+	if (observer_survives)
+		return_observers(&report);
 	check_outcome(h);
 	EACH_NODE (peer) {
 		if (world.is_private && peer != h)

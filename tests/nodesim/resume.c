@@ -70,9 +70,29 @@ static bool attend(struct attendance *a, struct host *h)
 	return is_done;
 }
 
+/* A validator may have applied blocks from a forgotten sign log, which it cannot
+ * prove to the others. */
+static void wipe_validators_ahead(void)
+{
+	uint64_t lowest = UINT64_MAX;
+
+	EACH_NODE (h) {
+		if (h->node && commit_durable_height(h->node) < lowest)
+			lowest = commit_durable_height(h->node);
+	}
+	EACH_NODE (h) {
+		if (h->node && commit_durable_height(h->node) > lowest) {
+			host_stop(h);
+			operator_wipe(h, true);
+			host_start(h);
+		}
+	}
+}
+
 bool resume_network(enum recovery_risk accepted)
 {
 	struct attendance a = {accepted, sim.now + LIVENESS_LIMIT};
+	uint64_t wipe_due = oracle.may_lose_from ? sim.now + 2 * MINUTE : NEVER;
 
 	/* A node can meet new evidence when the others have resumed. */
 	for (unsigned calm_s = 0; calm_s < 3; calm_s++) {
@@ -81,6 +101,10 @@ bool resume_network(enum recovery_risk accepted)
 		EACH_NODE (h) {
 			if (h->is_enabled && !attend(&a, h))
 				calm_s = 0;
+		}
+		if (calm_s == 0 && sim.now >= wipe_due && oracle.lost.height == 0) {
+			wipe_validators_ahead();
+			wipe_due = NEVER;
 		}
 		task_sleep(SECOND);
 	}
