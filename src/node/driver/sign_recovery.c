@@ -15,6 +15,7 @@
 #include "net/codec.h"
 #include "node/driver/drive.h"
 #include "node/epoch/transition.h"
+#include "node/monitor/peer_reports.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -304,7 +305,8 @@ void sign_recovery_on_records(struct node *n, const struct public_key *peer,
 	if (!voter_set_has(&c.untold, ev.from))
 		return; /* Already responded on its other connection. */
 	if (recovery_ignores(n, peer) &&
-	    (consensus_records_are_ahead(n->consensus, body) ||
+	    ((consensus_records_are_ahead(n->consensus, body) &&
+	      !peer_reports_of(n, peer).report.has_all_blocks) ||
 	     net_peer_height(n->net, peer) > commit_final_height(n)))
 		return;
 	if (consensus_records_verify(body, n->me, &n->voters, &n->genesis_hash,

@@ -52,6 +52,7 @@ struct status_report {
 	bool has_quorum;
 	struct voter_set online; /* validators of `epoch` */
 	uint64_t gap_until_ms;	 /* of the sender's last gap, or 0 */
+	bool has_all_blocks;	 /* of the sender's certificates */
 };
 
 struct peer_facts {

@@ -88,6 +88,7 @@ void peer_reports_on_message(struct node *n, const struct public_key *peer,
 	report->has_quorum = read_u8(&r) != 0;
 	read_copy(&r, report->online.bits, VOTER_SET_BYTES);
 	report->gap_until_ms = reader_left(&r) >= 8 ? read_u64(&r) : 0;
+	report->has_all_blocks = reader_left(&r) > 0 && read_u8(&r) == 1;
 	entry->has_report = true;
 	entry->time_ms = clock_mono_ms();
 }
@@ -115,6 +116,8 @@ void peer_reports_send(struct node *n, const struct status_report *report)
 	write_u8(&w, report->has_quorum);
 	write_bytes(&w, report->online.bits, VOTER_SET_BYTES);
 	write_u64(&w, n->recovery.saved.gap_until_ms);
+	write_u8(&w, n->recovery.still_s >= RECOVERY_LISTEN_S &&
+			     n->recovery.lacking_s == 0);
 	if (reports->sent_ms > 0 &&
 	    now_ms < reports->sent_ms +
 			     (memcmp(body, reports->sent, sizeof(body))

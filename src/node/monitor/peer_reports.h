@@ -13,9 +13,9 @@ struct report_entry;
 #define REPORT_BYTES (7u + VOTER_SET_BYTES)
 
 struct peer_reports {
-	struct report_entry *by_key; /* owned; one for each connected peer */
-	uint8_t sent[REPORT_BYTES + sizeof(uint64_t)];
-	uint64_t sent_ms; /* monotonic; 0: nothing was sent */
+	struct report_entry *by_key;	/* owned; one for each connected peer */
+	uint8_t sent[REPORT_BYTES + 9]; /* with the optional fields */
+	uint64_t sent_ms;		/* monotonic; 0: nothing was sent */
 };
 
 void peer_reports_fini(struct peer_reports *reports);

@@ -52,14 +52,20 @@ static bool lacks_block_of(const struct node *n, uint64_t view)
 
 	const struct block_header *h = consensus_block(c, &proof->what.digest);
 
-	return !h ||
-	       (h->parent_view > consensus_root(c)->view &&
-		!consensus_block(c, &h->parent)) ||
-	       (!hash_is_zero(&h->payload) &&
-		!blockpool_find(n->blocks, &proof->what.digest));
+	return !h || (h->parent_view > consensus_root(c)->view &&
+		      !consensus_block(c, &h->parent));
 }
 
-/* Whether a certified block is missing that the validators do not offer. */
+static bool has_running_peer(const struct health_facts *f)
+{
+	for (uint32_t i = 0; i < f->voters->count; i++) {
+		if (f->validators[i].report.has_quorum)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a certified block is missing that no running network offers. */
 static bool lacks_blocks(const struct node *n)
 {
 	struct diagnosis d;
@@ -70,7 +76,8 @@ static bool lacks_blocks(const struct node *n)
 	if (d.facts.missing_ms > 0)
 		return true;
 	if (d.result.own == ABSENCE_DISK_STALLED ||
-	    claims_believed(n->stranded.claims) > n->recovery.height)
+	    (claims_believed(n->stranded.claims) > n->recovery.height &&
+	     has_running_peer(&d.facts)))
 		return false;
 	for (uint64_t v = consensus_view(n->consensus);
 	     v > consensus_root(n->consensus)->view; v--) {

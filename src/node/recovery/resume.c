@@ -76,6 +76,12 @@ static const char *find_obstacle(const struct node *n,
 		const struct public_key *key = &report->silent[i].key;
 		const int voter = electorate_find(&n->voters, key);
 
+		if (recovery_ignores(n, key) && net_peer_is_up(n->net, key) &&
+		    net_peer_height(n->net, key) > n->recovery.height)
+			return "a connected validator has later blocks that it "
+			       "does not serve; see the last step of \"Roll "
+			       "back the network\" in "
+			       "doc/operations/recovery.md";
 		if (net_peer_is_up(n->net, key) && recovery_ignores(n, key))
 			return "a connected validator has not abandoned the "
 			       "lost blocks; run \"bcai-gov validator resume\" "
