@@ -296,7 +296,8 @@ static void log_change(struct node *n, enum doubt evidence)
 {
 	char text[ERR_TEXT_BYTES];
 
-	if (evidence == n->recovery.logged)
+	if (evidence == n->recovery.logged ||
+	    n->recovery.up_s <= RECOVERY_LISTEN_S)
 		return;
 	if (evidence == DOUBT_NONE)
 		log_info(NODE,

@@ -143,7 +143,9 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	    report.evidence != DOUBT_LOST_BLOCKS)
 		return false;
 	out[0] = '\0';
-	if (report.evidence != DOUBT_NONE) {
+	if (report.evidence != DOUBT_NONE &&
+	    !(report.evidence == DOUBT_SIGN_LOG && n->recovery.is_held &&
+	      n->recovery.up_s < RECOVERY_LISTEN_S)) {
 		describe(n, report.evidence, out);
 		diagnosis_append(out, "; see \"bcai-gov validator resume\"");
 	} else if (recovery_holds(n)) {
