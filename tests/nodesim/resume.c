@@ -84,6 +84,7 @@ static void wipe_validators_ahead(void)
 		if (h->node && commit_durable_height(h->node) > lowest) {
 			host_stop(h);
 			operator_wipe(h, true);
+			operator_replace_sign_log(h, false);
 			host_start(h);
 		}
 	}

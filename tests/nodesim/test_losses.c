@@ -80,6 +80,23 @@ DIRECTED_TEST(loss_of_the_only_validator_and_its_observer_records_a_gap)
 	finish_vote();
 }
 
+/* With --first, this searches losses at a tenth of the cost of a seed. */
+DIRECTED_TEST(loss_at_random)
+{
+	sim.is_steady = false;
+	plan_with(PROTOCOL_VERSION, 1 + (unsigned)sim_below(NODES));
+	crowd_add_voters(VOTERS);
+	network.delay = UINT64_C(200) << sim_below(10);
+	if (sim_one_in(3))
+		world_set("consensus.heartbeat_ms", 0);
+	EACH_NODE (h)
+		h->sync_delay = UINT64_C(200) << sim_below(8);
+	start();
+	losses_inject(true);
+	liveness_check_checkpoints();
+	readback_check();
+}
+
 /* --- A recovery that is unfinished when another validator stops --- */
 
 static void lose_sign_log(struct host *h)
