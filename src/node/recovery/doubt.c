@@ -39,7 +39,7 @@ static bool is_unknown(const struct node *n)
 	return c.log_is_old;
 }
 
-static bool lacks_block_of(const struct node *n, uint64_t view)
+static bool lacks_block_of(struct node *n, uint64_t view)
 {
 	const struct consensus *c = n->consensus;
 	const struct certificate *proof =
@@ -52,6 +52,14 @@ static bool lacks_block_of(const struct node *n, uint64_t view)
 
 	const struct block_header *h = consensus_block(c, &proof->what.digest);
 
+	/* A recovered vote has only the header, and consensus requests no
+	 * payload for it. Without a request, its absence would prove nothing.
+	 */
+	if (h && !hash_is_zero(&h->payload) &&
+	    !blockpool_find(n->blocks, &proof->what.digest)) {
+		payload_request_block(n, &proof->what.digest, h->proposer);
+		return true;
+	}
 	return !h || (h->parent_view > consensus_root(c)->view &&
 		      !consensus_block(c, &h->parent));
 }
@@ -66,7 +74,7 @@ static bool has_running_peer(const struct health_facts *f)
 }
 
 /* Whether a certified block is missing that no running network offers. */
-static bool lacks_blocks(const struct node *n)
+static bool lacks_blocks(struct node *n)
 {
 	struct diagnosis d;
 
