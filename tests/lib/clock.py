@@ -11,8 +11,8 @@ SYNCHRONISED, UNSYNCHRONISED, REFUSED = range(3)
 class Clock:
     """The wall clock of every process that is started with `environment`."""
 
-    def __init__(self, context):
-        self.path = os.path.join(context.folder, "clock")
+    def __init__(self, context, name="clock"):
+        self.path = os.path.join(context.folder, name)
         self.set(0)
         library = preload(context, "clockstep.so")
         self.environment = {"BCAI_CLOCK_FILE": self.path, "LD_PRELOAD": library}

@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/log_search.h"
+#include "governance/records/inheritance.h"
 #include "governance/token_text.h"
 
 #include <stdlib.h>
@@ -16,7 +17,7 @@
 
 struct genesis_summary {
 	uint64_t time_ms;
-	uint64_t stake; /* micro-tokens */
+	uint64_t stake; /* of the accounts and the treasury, in micro-tokens */
 };
 
 static bool read_genesis(struct genesis_summary *out,
@@ -32,6 +33,8 @@ static bool read_genesis(struct genesis_summary *out,
 	*out = (struct genesis_summary){.time_ms = g->lineage.count > 0
 							   ? g->lineage.time_ms
 							   : g->time_ms};
+	out->stake = inheritance_treasury(
+		(struct bytes){g->records, g->records_size});
 	for (uint32_t i = 0; i < g->account_count; i++)
 		out->stake += g->accounts[i].stake;
 	genesis_fini(g);

@@ -26,6 +26,8 @@ void inheritance_export(const struct governance *g, inheritance_sink *sink,
 MUST_USE enum err inheritance_import(struct governance *g,
 				     const struct inheritance *in,
 				     struct err_text *text);
+/* The treasury's stake in these records, in micro-tokens. */
+uint64_t inheritance_treasury(struct bytes records);
 /* ERR_GENESIS if the inherited register forbids this key for a node. */
 MUST_USE enum err inheritance_check_node(const struct governance *g,
 					 const struct public_key *key,

@@ -193,6 +193,25 @@ enum err inheritance_import(struct governance *g, const struct inheritance *in,
 	return ERR_OK;
 }
 
+uint64_t inheritance_treasury(struct bytes records)
+{
+	struct reader all;
+
+	reader_init(&all, records.data, records.size);
+	while (reader_left(&all) > 0) {
+		const struct bytes record =
+			read_blob(&all, GOVERNANCE_RECORD_BYTES_MAX);
+		struct reader r;
+
+		if (record.size == 0)
+			break;
+		reader_init(&r, record.data, record.size);
+		if (read_u8(&r) == RECORD_GLOBALS && read_u32(&r) == 0)
+			return read_u64(&r);
+	}
+	return 0;
+}
+
 enum err inheritance_check_node(const struct governance *g,
 				const struct public_key *key,
 				struct err_text *text)
