@@ -1,5 +1,6 @@
 // The state of the connection to the node, and of the network as the node reports
 // it. The event stream delivers that state, which is polled only without a stream.
+import { CheckFailed } from "../protocol/errors.js";
 import { privateSite } from "./access.js";
 import { markStale, news, staggered, stream } from "./live.js";
 import { session } from "./session.js";
@@ -35,10 +36,15 @@ function noteStatus({ quorum, ready, now_ms }) {
 
 const noteStream = () => session.client && stream?.status && noteStatus(stream.status);
 
+/** Reloads the app if the site has changed its network, because only the start-up
+ * compares the new genesis with the pinned hash and lets the member confirm it. */
 async function readStatus() {
 	try {
-		noteStatus(await session.client.call("node.status"));
+		const status = await session.client.call("node.status");
+		if (status.genesis_hash === session.client.genesisHash) noteStatus(status);
+		else location.reload();
 	} catch (error) {
+		if (error instanceof CheckFailed && error.step === "network") location.reload();
 		if (/** @type {Error} */ (error).name === "unreachable") setOffline(true);
 	}
 }
@@ -57,7 +63,11 @@ export function watchConnection() {
 		if (offline || !stream?.status) checkConnection();
 		poll();
 	}, POLL_MS);
-	news.addEventListener("open", () => setOffline(false));
+	const checkSoon = staggered(checkConnection);
+	news.addEventListener("open", () => {
+		if (offline) checkSoon();
+		setOffline(false);
+	});
 	news.addEventListener("lost", () => setOffline(true));
 	news.addEventListener("stale", () => reported && !stream?.status && checkConnection());
 	news.addEventListener("status", noteStream);

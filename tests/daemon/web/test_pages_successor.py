@@ -3,6 +3,7 @@
 import pytest
 
 from lib.app import App
+from lib.basics import wait_until
 from lib.pages import add_authenticator, join
 from lib.succession import Site
 
@@ -87,3 +88,19 @@ def test_pages_successor(context, access):
         with site.running(setting) as node:
             confirm_on_return(app, node)
             vote(app, site, "Yan")
+
+
+@pytest.mark.parametrize("access", ["members", "public"])
+def test_open_tab_offers_the_successor(context, access):
+    """A tab that stays open during the change shows the new fingerprint without a manual reload."""
+    site, setting = Site(context), f"http.access={access}"
+    with App(context, site) as app:
+        with site.running(setting):
+            site.take_over()
+            join(app, site.invite(), "Zoë")
+            app.go("/")
+            app.allow("net::ERR_")
+        app.says("No connection")
+        site.succeed(site.back_up("first"))
+        with site.running(setting):
+            wait_until("the tab shows the successor", 180, lambda: CLAIM in app.driver.page_source)
