@@ -2,6 +2,7 @@
  * the member's own key. */
 #include "cli/members/register.h"
 
+#include "admin/proven/proof.h"
 #include "admin/proven/placeholder.h"
 #include "cli/signing/agenda.h"
 #include "cli/core/input.h"
@@ -12,6 +13,7 @@
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
 #include "governance/members/name.h"
+#include "ledger/genesis.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -156,8 +158,42 @@ static void read_as_invitation(struct cli *cli,
 	secret_key_free(&key);
 }
 
-static int accept_invitation(struct cli *cli,
-			     const struct invitation *invitation)
+/* Replace a predecessor's genesis hash with the successor's. The connection has
+ * already required the user's choice of that successor. */
+static void follow_succession(struct cli *cli, struct hash *network)
+{
+	struct admin_error unused;
+	struct genesis head;
+	struct hash hash;
+	uint32_t accounts;
+	json_t *response;
+
+	if (cli->remote)
+		response =
+			remote_peek(cli->remote, "network.get", json_object());
+	else if (cli_ask(cli, "network.get", json_object(), &response, &unused))
+		return;
+	genesis_init(&head);
+	if (response &&
+	    proof_read_network(&head, &accounts, &hash, response, NULL) &&
+	    lineage_has(&head.lineage, network))
+		*network = hash;
+	genesis_fini(&head);
+	json_decref(response);
+}
+
+static int check_network(struct cli *cli, struct hash *of_link)
+{
+	struct hash genesis;
+	const int failed = register_network(cli, &genesis);
+
+	if (failed || hash_equal(&genesis, of_link))
+		return failed;
+	follow_succession(cli, of_link);
+	return register_check_network(cli, of_link);
+}
+
+static int accept_invitation(struct cli *cli, struct invitation *invitation)
 {
 	const struct public_key key = invitation_key(invitation);
 	struct admin_error error;
@@ -170,7 +206,7 @@ static int accept_invitation(struct cli *cli,
 				     "the site does not accept it; it may be "
 				     "used, expired, withdrawn or not approved "
 				     "yet, so contact a registrar");
-	failed = register_check_network(cli, &invitation->genesis);
+	failed = check_network(cli, &invitation->genesis);
 	if (failed)
 		return failed;
 	e = cli_ask(cli, "member.get", id_params_account(&key), &member,

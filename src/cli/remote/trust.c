@@ -142,7 +142,10 @@ enum err trust_begin(struct remote *r)
 	e = read_head(r, t->head, &t->hash);
 	if (!e && !named)
 		e = expect_network(r, &wanted, t->source);
-	if (!e && !hash_is_zero(&r->cli->link_genesis))
+	/* A successor honours its predecessors' invitations. The check above
+	 * fails unless another source than the link names the successor. */
+	if (!e && !hash_is_zero(&r->cli->link_genesis) &&
+	    !lineage_has(&t->head->lineage, &r->cli->link_genesis))
 		e = expect_network(r, &r->cli->link_genesis, "the link");
 	if (e) {
 		free_genesis(&t->head);

@@ -63,7 +63,7 @@ def test_successor_site_keeps_its_people(context):
     with site.running() as node:
         site.open_vote("The roof")
         site.admit("eve")
-        link, before = site.invite(), people(site, node)
+        link, local_link, before = site.invite(), site.invite(), people(site, node)
         old = node.rpc("node.status")["genesis_hash"]
         refuses(site.gov, [((*site.setup, "--successor-of", early), REFUSED, "node is running")])
     backup = site.back_up("last")
@@ -73,7 +73,7 @@ def test_successor_site_keeps_its_people(context):
                        ((*words, backup), USAGE, "confirm"),
                        ((*words, backup, "--votes", "days"), USAGE, "omit --votes")])
     report = site.succeed(backup)
-    assert "4 members, 1 invitation and 1 former member" in report.err
+    assert "4 members, 2 invitations and 1 former member" in report.err
     assert "not carried over: proposal 1 (voting): The roof" in report.err
     assert (report.data["link"], report.data["rules"]) == (None, [])
     at(context, f"site/predecessor-{old[:8]}")("db", "check")
@@ -94,7 +94,14 @@ def test_successor_site_keeps_its_people(context):
             assert site.gov("vote", number, "for", "--as", name, "--yes",
                             expect=REFUSED).data["error"]["name"] == error
         refuses(site.gov, [(("office", "define", "Chair seats=1", "--as", "ana"), REFUSED, "founding period")])
-        site.sign("fay", "members", "accept", link.replace(old, new), "--genesis-hash", new)
+        accept = ("members", "accept", link, "--as", "fay", "--yes")
+        foreign = [word.replace(old, "ab" * 32) for word in accept]
+        refuses(at(context, "laptop"), [
+            (accept, CHECK_FAILED, "the link specifies"),
+            ((*foreign, "--genesis-hash", new), CHECK_FAILED, "the link specifies")])
+        at(context, "laptop")(*accept, "--genesis-hash", new)
+        site.sign("gil", "members", "accept", local_link, "--socket", site.folder / "admin.sock",
+                  "--genesis-hash", new)
     site.gov("db", "check")
 
     site.folder = site.folder.with_name("replacement")
