@@ -7,6 +7,7 @@
 #include "tests/nodesim/losses.h"
 #include "tests/nodesim/readback.h"
 #include "tests/nodesim/resume.h"
+#include "tests/nodesim/sign_log.h"
 
 #include <unistd.h>
 
@@ -78,6 +79,68 @@ DIRECTED_TEST(loss_of_the_only_validator_and_its_observer_records_a_gap)
 	losses_restore_sole(hosts, false);
 	EXPECT(hosts->confirmations == 1 && has_gap());
 	finish_vote();
+}
+
+static uint64_t lost_view;
+
+/* Every node stops sending once it has the notarization. */
+static bool drops_finalization(const struct host *from, const struct host *to,
+			       uint8_t kind)
+{
+	return consensus_view(from->node->consensus) > lost_view;
+}
+
+/* One notarized block follows the backup. Its proposer recovers only the header
+ * from the forgotten sign log, in which a compaction may have dropped the
+ * payload. */
+static void roll_back_one_block(bool keeps_payload)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	world_set("checkpoint.ms", 200);
+	start();
+	task_sleep(5 * SECOND);
+	host_stop(hosts);
+	EXPECT(operator_back_up(hosts));
+	host_start(hosts);
+	task_sleep(5 * SECOND);
+	oracle.may_lose_from = oracle.height + 1;
+	lost_view = consensus_view(hosts->node->consensus);
+
+	struct host *forgetful = &hosts[(lost_view + 2) % FOUNDERS];
+	const struct host *gone = &hosts[(lost_view + 3) % FOUNDERS];
+
+	network.drops = drops_finalization;
+
+	const struct submission *s = clients_probe(hosts);
+
+	task_sleep(100 * MS);
+	if (!keeps_payload)
+		sign_log_compact(forgetful);
+	task_sleep(100 * MS);
+	EXPECT(consensus_view(forgetful->node->consensus) == lost_view + 1);
+	network.drops = NULL;
+	EACH_NODE (h) {
+		host_kill(h);
+		if (h == gone || !oracle_is_validator(h))
+			continue;
+		operator_restore_from(h, hosts);
+		if (h != forgetful)
+			operator_replace_sign_log(h, false);
+		host_start(h);
+	}
+	EXPECT(resume_network(RISK_ROLLBACK) && liveness_check_finality());
+	EXPECT(keeps_payload ? s->height > 0 : has_gap());
+}
+
+DIRECTED_TEST(loss_of_a_block_is_repaired_from_a_forgotten_sign_log)
+{
+	roll_back_one_block(true);
+}
+
+DIRECTED_TEST(loss_of_a_payload_is_noticed_by_its_proposer)
+{
+	roll_back_one_block(false);
 }
 
 /* With --first, this searches losses at a tenth of the cost of a seed. */
@@ -190,7 +253,8 @@ static bool drops_requests(const struct host *from, const struct host *to,
 }
 
 /* Nobody can certify the old checkpoint again. Its blocks survive, and a later
- * checkpoint proves their ballots. New receipts for them prove the inclusion, but not the result. */
+ * checkpoint proves their ballots. New receipts for them prove the inclusion,
+ * but not the result. */
 DIRECTED_TEST(loss_of_a_founders_certificate_loses_no_ballot)
 {
 	struct host *founder = &hosts[FOUNDERS - 1];
