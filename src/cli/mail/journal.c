@@ -142,6 +142,16 @@ size_t mail_journal_attempts(const struct mail_journal *j, uint64_t now_ms)
 	return count;
 }
 
+uint64_t mail_journal_last_attempt_ms(const struct mail_journal *j)
+{
+	const size_t count = json_array_size(j->attempts);
+	uint64_t ms = 0;
+
+	if (count > 0)
+		json_get_u64(json_array_get(j->attempts, count - 1), &ms);
+	return ms;
+}
+
 /* --- The effect of each event --- */
 
 static void put(json_t *set, const char *key, json_t *value)

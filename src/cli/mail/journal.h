@@ -86,5 +86,7 @@ uint64_t mail_journal_retry_ms(const json_t *record);
 uint64_t mail_journal_time(const json_t *times, const json_t *channel);
 /* The number of messages within an hour of `now_ms`. */
 size_t mail_journal_attempts(const struct mail_journal *j, uint64_t now_ms);
+/* The time of the last message, or 0. */
+uint64_t mail_journal_last_attempt_ms(const struct mail_journal *j);
 
 #endif

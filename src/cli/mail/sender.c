@@ -133,9 +133,19 @@ static enum err check_network(struct mail_sender *s, const char *network)
 	return e;
 }
 
-/* A node that is behind would miss ballots, and so cause wrong reminders.
- * The height of a message counts for an hour, because a ledger that was rolled
- * back may need weeks to reach it again. Later calls get fresh responses. */
+/* A ledger that was rolled back may need weeks to reach the height of the last
+ * message again. That height therefore counts only for an hour, or until the
+ * ledger records a restore. */
+static bool is_behind_journal(const struct mail_sender *s, const json_t *status)
+{
+	return s->height < s->journal.height &&
+	       mail_journal_attempts(&s->journal, clock_wall_ms()) &&
+	       json_get_number(status, "restored_ms") <=
+		       mail_journal_last_attempt_ms(&s->journal);
+}
+
+/* A node that is behind would miss ballots, and so cause wrong reminders. Later
+ * calls get fresh responses. */
 static enum err check_node(struct mail_sender *s, struct hash *genesis)
 {
 	json_t *status;
@@ -150,8 +160,7 @@ static enum err check_node(struct mail_sender *s, struct hash *genesis)
 		e = check_network(s, json_get_text(status, "genesis_hash"));
 	if (!e && (!json_get_flag(status, "synced") ||
 		   json_is_false(json_object_get(status, "quorum")) ||
-		   (s->height < s->journal.height &&
-		    mail_journal_attempts(&s->journal, clock_wall_ms()))))
+		   is_behind_journal(s, status)))
 		e = admin_error_set(&s->error, ERR_NOT_READY,
 				    "it is not in sync, has no quorum, or is "
 				    "below the height in the mail journal");
