@@ -88,6 +88,9 @@ class System:
             self.container = stack.enter_context(subprocess.Popen(
                 ["sh", "-ec", joins + 'exec "$@"', "-", "systemd-nspawn", "--quiet", "--boot",
                  f"--directory={self.root}", "--register=no", "--keep-unit", "--resolv-conf=off",
+                 # As on a real server, services can read the clock's state. They cannot
+                 # set the clock, because they lack CAP_SYS_TIME.
+                 "--system-call-filter=adjtimex clock_adjtime",
                  "--link-journal=no", "--console=read-only", "systemd.show_status=error"],
                 stdin=subprocess.DEVNULL))
             stack.callback(self.cut_power)

@@ -347,7 +347,52 @@ def test_server_loss(context, providers):
             await_health(second)
 
 
+def run_confirmed(system, page, start):
+    system.run(re.sub(r"(?m)^bcai-gov .*", r"\g<0> --yes", manual(page, start)))
+
+
+def test_server_snapshot(providers):
+    """Root's commands from the manual recover a ballot after a snapshot, and start a successor."""
+    stop, start = "systemctl stop bcai-govd", "systemctl start bcai-govd"
+    with providers.storage(), providers.server("first") as system:
+        furnish(system, providers)
+        propose(system, "Roof")
+        system.run("systemctl stop bcai-gov-backup.timer; systemctl start bcai-gov-backup")
+        system.run(f"{stop} bcai-gov-mail 'bcai-gov-doctor*' 'bcai-gov-backup*'")
+        system.run(f"tar -cPf snapshot.tar {DATA} {BACKUPS}; {start}")
+        system.gov(f"vote 1 for {AS_ANA}")
+        system.run("systemctl start bcai-gov-backup")
+        system.run(f"{stop}; rm -r {DATA} {BACKUPS}; tar -xPf snapshot.tar")
+        system.reboot()
+        assert system.gov("vote list 1") == []
+        later = re.search(r"\S+\.backup", failures(system)["copy"])[0]
+        shutil.copy(providers.copies / "club" / later, system.path("/root/FILE.backup"))
+        run_confirmed(system, "backup", stop)
+        await_health(system)
+        assert len(system.gov("vote list 1")) == 1
+        providers.await_mail("ben@example.org", RESTORED)
+
+        run_confirmed(system, "availability", stop)
+        await_health(system)
+        assert "refuses strangers" in str(system.gov("doctor"))
+        assert (len(system.gov("members list")), system.gov("proposal list")) == (3, [])
+        assert system.run(f"find {DATA} ! -type l ! -user bcai-gov") == ""
+
+
 # --- Failures
+
+def test_server_clock(providers):
+    """The node's sandbox permits reading whether the clock is synchronised."""
+    read = "import ctypes as c; assert c.CDLL(None).adjtimex(c.create_string_buffer(512)) >= 0"
+    drop_ins = "/etc/systemd/system/bcai-govd.service.d"
+    with providers.server("first") as system:
+        system.gov(SETUP)
+        system.path(drop_ins).mkdir()
+        system.append(f"{drop_ins}/clock.conf", f"[Service]\nExecStartPre=python3 -c '{read}'\n")
+        system.run("systemctl daemon-reload; systemctl restart bcai-govd")
+        system.append(f"{drop_ins}/clock.conf", "ProtectClock=yes\n")
+        system.run("systemctl daemon-reload; systemctl restart bcai-govd", 1)
+
 
 def test_server_failures(providers):
     """Caddy restarts, a broken node fails its restart, and the administrator gets mail."""
@@ -511,3 +556,8 @@ def test_server_upgrade(providers):
         install(system, "now")
         assert "refuses strangers" in str(system.gov(f"setup {NEW_DOMAIN}"))
         await_health(system)
+        config = system.path(CONFIG).read_text()
+        system.run("apt-get purge -y bcai-gov; rm -r /etc/bcai-gov")
+        install(system, "now")
+        assert "refuses strangers" in str(system.gov(f"setup {NEW_DOMAIN}"))
+        assert system.path(CONFIG).read_text() == config

@@ -231,6 +231,30 @@ def test_restore_notice_outlasts_the_invitation(context):
 
 
 @pytest.mark.slow
+def test_rollback_is_mailed_immediately(context):
+    """The last message was sent at a height that the restored ledger has not reached."""
+    site = found(context)
+    with MailServer(site.home) as server:
+        with site.running():
+            invite(site, server)
+            site.act("proposal", "submit", "--title", "Roof")
+            backup = back_up(site)
+            site("mail", "--once")
+        server.take()
+        journal = site.folder / "mail/journal.ndjson"
+        text, count = re.subn(r'"height": ?"\d+"', '"height":"1000000"', journal.read_text())
+        assert count > 0
+        journal.write_text(text)
+        site("restore", backup, "--replace", "--without-keys")
+        site("key", "recover-sign-log", "--replace", "--yes")
+        with site.running() as node:
+            wait_for_gap(node)
+            site("mail", "--once")
+        message, = server.take()
+        assert "restored from a backup" in message.text
+
+
+@pytest.mark.slow
 def test_steps_after_a_snapshot(context):
     """The manual's steps bring back the ballot that a snapshot of the machine lacks."""
     site, snapshot = found(context), f"{context.folder}/snapshot"
@@ -255,7 +279,7 @@ def test_steps_after_a_snapshot(context):
         (site.home / f"remote/{name[:8]}-2999-01-01-000000000.backup").touch()
         back_up(site)
         later = site.home / "remote" / re.search(r"\S+\.backup", site.failures("copy"))[0]
-    for line in manual("backup", "systemctl stop").splitlines()[1:-1]:
+    for line in manual("backup", "systemctl stop").splitlines()[1:-2]:
         site(*line.replace("FILE.backup", str(later)).split()[1:], "--yes")
     with site.running() as node:
         wait_for_gap(node)
