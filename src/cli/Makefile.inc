@@ -45,6 +45,7 @@ libcli_a_SOURCES = \
 	src/cli/core/emit.c \
 	src/cli/core/protected_files.c src/cli/core/protected_files.h \
 	src/cli/core/epochs.c src/cli/core/epochs.h \
+	src/cli/core/health_row.c src/cli/core/health_row.h \
 	src/cli/core/help.c src/cli/core/help.h \
 	src/cli/core/input.c src/cli/core/input.h \
 	src/cli/core/names.c src/cli/core/names.h \

@@ -275,11 +275,12 @@ static int prepare(struct cli *cli, struct signer *s,
 
 static void show_dry(struct cli *cli, const json_t *value)
 {
-	(void)cli;
-	show_changes(json_object_get(value, "preview"));
-	validator_change_show(stdout,
-			      json_object_get(json_object_get(value, "preview"),
-					      "validators"));
+	const json_t *preview = json_object_get(value, "preview");
+	const json_t *outlook = json_object_get(preview, "validators");
+
+	show_changes(preview);
+	validator_change_show(stdout, outlook);
+	validator_change_warn_of_links(cli, outlook);
 	if (json_object_get(value, "simulation"))
 		show_simulation(stdout, json_object_get(value, "simulation"));
 	printf("signed, not sent\ntx %s\n%s\n", json_get_text(value, "tx"),
@@ -366,6 +367,8 @@ static void tell_outlook(struct cli *cli, json_t *params)
 	if (cli_ask(cli, "proposal.preview", params, &result, &error))
 		return;
 	validator_change_show(stderr, json_object_get(result, "validators"));
+	validator_change_warn_of_links(cli,
+				       json_object_get(result, "validators"));
 	json_decref(result);
 }
 

@@ -1,5 +1,6 @@
 #include "cli/signing/validator_change.h"
 
+#include "cli/core/health_row.h"
 #include "cli/core/render.h"
 
 #include <inttypes.h>
@@ -118,6 +119,20 @@ void validator_change_show(FILE *out, const json_t *o)
 	}
 	if (wait_of(o))
 		fprintf(out, "%-*s%s\n", INDENT, "", wait_of(o));
+}
+
+void validator_change_warn_of_links(struct cli *cli, const json_t *o)
+{
+	char text[ERR_TEXT_BYTES];
+	bool reduces = false;
+	const json_t *named;
+	size_t i;
+
+	json_array_foreach (json_object_get(o, "named"), i, named)
+		reduces |= json_get_number(named, "pending_weight") <
+			   json_get_number(named, "weight");
+	if (reduces && health_row_text(text, cli, "links"))
+		cli_note(cli, "warning: %s", text);
 }
 
 const char *validator_change_wait_text(const char *wait)

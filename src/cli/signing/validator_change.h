@@ -10,6 +10,9 @@
 #include <stdio.h>
 
 void validator_change_show(FILE *out, const json_t *outlook);
+/* Print the local node's missing links if the change takes weight from a
+ * validator, because such a change does not wait for links. */
+void validator_change_warn_of_links(struct cli *cli, const json_t *outlook);
 /* Whether the change reduces the number of validator failures that the network
  * tolerates, even if only until all new validators have joined. */
 bool validator_change_is_worse(const json_t *outlook);

@@ -430,6 +430,11 @@ static int require_remaining_online(struct cli *cli,
 
 		if (failed || 3 * r.online > 2 * r.total)
 			return failed;
+		if (clock_mono_ms() >= end_ms && r.total == 0)
+			return cli_fail_code(
+				cli, ERR_BAD_ELECTORATE,
+				"no validator would remain; leave "
+				"when an elected node has its seat");
 		if (clock_mono_ms() >= end_ms)
 			break;
 		clock_sleep_ms(ONLINE_POLL_MS);
@@ -464,6 +469,8 @@ static int weigh(struct cli *cli, const struct public_key *key)
 		failed = require_remaining_online(cli, key);
 	if (!failed && cli->format == FORMAT_TABLE)
 		validator_change_show(stderr, outlook);
+	if (!failed)
+		validator_change_warn_of_links(cli, outlook);
 	if (!failed && !cli->dry_run && validator_change_is_worse(outlook) &&
 	    !cli_confirm(cli, "Without this validator, the network tolerates "
 			      "fewer failures. Leave anyway?"))

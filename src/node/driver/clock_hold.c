@@ -169,13 +169,15 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	span_text(span, n->clock_hold.jump_ms);
 	if (clocks_ahead_ms(n, &ahead_ms) && ahead_ms < -(int64_t)CLOCK_JUMP_MS)
 		snprintf(out, ERR_TEXT_BYTES,
-			 "waiting for the clock: the other validators would "
+			 CLOCK_WAIT_TEXT
+			 ": the other validators would "
 			 "move block time forward by %s, but this machine's "
 			 "clock disagrees; synchronise all clocks with NTP",
 			 span);
 	else
 		snprintf(out, ERR_TEXT_BYTES,
-			 "waiting for the clock: it would move block time "
+			 CLOCK_WAIT_TEXT
+			 ": it would move block time "
 			 "forward by %s, and is not known to be synchronised; "
 			 "correct it or start NTP, or if the date is right, "
 			 "run bcai-gov clock confirm",

@@ -109,6 +109,50 @@ static bool explain_current(char out[ERR_TEXT_BYTES], const struct node *n)
 	       explain_set(out, n, set, "no quorum is fully connected");
 }
 
+/* Whether the set without one validator would have a quorum online, but no
+ * linked quorum. */
+static bool halts_without(const struct link_graph *g,
+			  const struct voter_set *online, uint32_t removed)
+{
+	struct voter_set rest = {0}, usable = {0};
+
+	for (uint32_t i = 0; i < g->set.count; i++) {
+		if (i == removed)
+			continue;
+		voter_set_add(&rest, i);
+		if (voter_set_has(online, i))
+			voter_set_add(&usable, i);
+	}
+
+	const uint64_t quorum = link_graph_quorum(g, &rest);
+
+	return link_graph_weight(g, &usable) >= quorum &&
+	       !link_graph_finds(g, &usable, quorum);
+}
+
+/* A removal does not wait for links, so the operators need this warning. */
+static bool explain_removal(char out[ERR_TEXT_BYTES], const struct node *n)
+{
+	const struct validator_set *set = governance_validators(
+		ledger_governance(n->ledger), n->voters.epoch);
+	struct voter_set online = {0};
+	struct link_graph graph;
+
+	if (!set || !node_is_validator(n) ||
+	    !explain_set(out, n, set, "a removal can halt the network"))
+		return false;
+	link_reports_graph(&graph, n, set);
+	for (uint32_t i = 0; i < set->count; i++) {
+		if (link_reports_reaches(n, &set->list[i].key))
+			voter_set_add(&online, i);
+	}
+	for (uint32_t i = 0; i < set->count; i++) {
+		if (halts_without(&graph, &online, i))
+			return true;
+	}
+	return false;
+}
+
 /* Other observers receive no reports, and do not dial elected nodes. */
 static bool explain_seats(char out[ERR_TEXT_BYTES], const struct node *n,
 			  const struct validator_set *set)
@@ -167,7 +211,8 @@ void link_health_on_second(struct node *n)
 
 	seating_plan(&plan, n);
 	if (explain_current(h->text, n) || explain_seats(h->text, n, next) ||
-	    explain_seats(h->text, n, &plan) || explain_nominees(h->text, n))
+	    explain_seats(h->text, n, &plan) || explain_removal(h->text, n) ||
+	    explain_nominees(h->text, n))
 		h->seconds++;
 	else
 		h->seconds = 0;

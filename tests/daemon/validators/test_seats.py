@@ -58,6 +58,7 @@ def test_seats_wait_behind_closed_ports(context):
             net.end_vote(number)
             doctor_row(founder, "links", "no link between", *keys)
             doctor_row(new[0], "links", f"this node and {keys[1]}", f"this node and {keys[2]}")
+            assert "no validator would remain" in command(founder, "validator", "leave", "--yes")[1]
             net.move_on(21 * 86400)
             net.propose(MEMBER, new[0])
             assert int(founder.status()["epoch"]) == 0
@@ -66,6 +67,35 @@ def test_seats_wait_behind_closed_ports(context):
             wait_online(net.nodes)
             founder.stop()
             net.propose(MEMBER, new[0])
+
+
+@pytest.mark.slow
+def test_a_removal_warns_of_missing_links(context):
+    """Two validators with closed ports are seated, but would halt a set of three."""
+    firewall = FaultProxy()
+    with Grown(context) as net:
+        founder = net.nodes[0]
+        other, *closed = new = [net.join(founder) for _ in range(3)]
+        ports = [firewall.add(node.name, ("127.0.0.1", int(address(node).rsplit(":", 1)[1])))
+                 for node in closed]
+        leave = ("validator", "leave", "--dry-run")
+        warning = "a removal can halt the network: no link between"
+        with firewall:
+            firewall.cut([node.name for node in closed])
+            for node, port in zip(closed, ports):
+                reconfigure(net, node, f"advertise: 127.0.0.1:{port}")
+            net.decide(*(f"validators add {node.node_id} 100" for node in new))
+            for node in (founder, other):
+                doctor_row(node, "links", warning, *(each.node_id[:6] for each in closed))
+            assert warning in command(other, *leave)[1]
+            assert warning in command(
+                founder, "--keys", net.keys, "proposal", "submit", "--as", MEMBER, "--yes",
+                "--type", "constitutional", "--title", "Three",
+                f"--action=validators remove {other.node_id}")[1]
+
+            firewall.heal()
+            wait_online(net.nodes)
+            wait_until("the warning ends", 60, lambda: warning not in command(other, *leave)[1])
 
 
 @pytest.mark.slow
