@@ -5,6 +5,7 @@
 #include "base/clock.h"
 #include "base/clock_sync.h"
 #include "base/owner.h"
+#include "cli/core/health_row.h"
 #include "cli/data/backup_copy.h"
 #include "cli/data/backup_create.h"
 #include "cli/data/backup_state.h"
@@ -447,6 +448,11 @@ static bool copy_if_configured(struct rotation *r)
 			 text.text);
 	else if (stays_in_standby(r->cli) && config_get(set)->backup_copy[0])
 		cli_note(r->cli, STANDBY_NOTE "; see bcai-gov doctor");
+	else if (config_get(set)->backup_copy[0] &&
+		 health_row_waits_for_clock(r->cli))
+		cli_note(r->cli, "the node is " CLOCK_WAIT_TEXT
+				 ", so the backup is not copied: with a wrong "
+				 "date, it would replace a valid copy");
 	else if (copy(r, config_get(set)))
 		mark_saved(r);
 	else

@@ -2,6 +2,7 @@
 
 #include "backup/secrets.h"
 #include "base/clock.h"
+#include "base/clock_sync.h"
 #include "cli/core/retry.h"
 #include "cli/server/site.h"
 #include "cli/setup/data_dir.h"
@@ -124,6 +125,9 @@ const char *backup_state_skips(const json_t *state, const json_t *content,
 {
 	const uint64_t started_ms = json_get_number(state, "started_ms");
 
+	/* A restore skips a backup with a future date. */
+	if (started_ms > now_ms + CLOCK_JUMP_MS)
+		return NULL;
 	if (json_equal(content, json_object_get(state, "content")) &&
 	    !json_get_text(state, "error")[0] &&
 	    access(json_get_text(state, "file"), F_OK) == 0)

@@ -3,7 +3,9 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "base/clock_sync.h"
 #include "base/owner.h"
+#include "cli/core/health_row.h"
 #include "cli/core/help.h"
 #include "cli/core/process.h"
 #include "cli/core/network_rules.h"
@@ -310,6 +312,10 @@ static const char *node_problem(struct server *s)
 		problem = "the node does not respond";
 	else if (!hash_equal(&ours, &served))
 		problem = "the running node belongs to another network";
+	else if (health_row_waits_for_clock(s->cli))
+		problem = "the node is " CLOCK_WAIT_TEXT
+			  " (start NTP, or if the date is right, run bcai-gov "
+			  "clock confirm)";
 	else if (!json_get_flag(status, "ready") ||
 		 json_get_number(status, "height") == 0)
 		problem = "the node is not ready";

@@ -16,7 +16,7 @@ from lib.context import SOURCE
 from lib.daemon import Daemon
 from lib.mail import MailServer, Mailer
 from lib.network import CommandLine
-from lib.one_server import DOMAIN, use_private_hosts
+from lib.one_server import DOMAIN, mount, use_private_hosts
 from lib.output import finding
 
 DAY_S = 86400
@@ -105,6 +105,56 @@ def test_a_wrong_clock_leaves_no_trace(context):
         assert server.days_left() == pytest.approx(days, abs=0.1)
         assert server.back_up() == max(server.backups.glob("*.backup"))
         assert misdated.with_suffix(".backup.misdated").exists()
+
+
+def test_a_wrong_clock_replaces_no_copy(context):
+    """A misdated backup is not uploaded, and the frequent timer replaces it after the correction."""
+    server = Server(context)
+    uploads = server.folder.parent / "uploads"
+    with (server.folder / "config.yaml").open("a") as config:
+        config.write(f'backup_copy: echo "$2" >>{uploads}\n')
+    with server.running():
+        server.open_vote()
+        server.jump(YEAR_S)
+        server.wait_for_row("waiting for the clock")
+        server.back_up()
+        assert not uploads.exists()
+        server.clock.set(0)
+        server.wait_for_block(0)
+        fresh = server("backup", "rotate", server.backups, "--if-changed")["file"]
+        assert uploads.read_text().split() == [os.path.basename(fresh)]
+
+
+def test_a_restored_site_is_protected(context):
+    """`setup --restore` adds the setting that an older backup lacks, and names a wait."""
+    server = Server(context)
+    server.remove_setting()
+    secret = ("--passphrase-file", server.folder / "backup.pass")
+    server("setup", DOMAIN)
+    assert "clock_jumps" not in (server.folder / "config.yaml").read_text()
+    with server.running():
+        server.open_vote()
+        backup = server("backup", "rotate", server.backups, "--with-keys", *secret)["file"]
+    server.folder = server.folder.with_name("new")
+    server("setup", DOMAIN, "--restore", backup, "--yes", *secret)
+    with server.running():
+        server.wait_for_block(0)
+        server.jump(YEAR_S)
+        server.wait_for_row("waiting for the clock")
+        steps = server("setup", DOMAIN, "--timeout", 5, expect=6)["steps"]
+        assert "clock confirm" in finding(steps, "node")["text"]
+
+
+def test_founding_warns_of_an_unsynchronised_clock(context):
+    """No later check can detect a wrong date in the genesis."""
+    server = Server(context)
+    mount("none", "/run", "tmpfs")
+    os.mkdir("/run/chrony")
+    for state in (SYNCHRONISED, UNSYNCHRONISED):
+        server.folder = server.folder.with_name(f"site{state}")
+        server.jump(YEAR_S, state)
+        steps = server("setup", DOMAIN, "--votes", "days")["steps"]
+        assert ("not synchronised" in str(steps)) == (state == UNSYNCHRONISED)
 
 
 def test_synchronisation_or_confirmation_ends_the_wait(context):
