@@ -501,12 +501,35 @@ static enum err finish(const char *dir, struct err_text *text)
 	return e ? e : unpack_drop(dir, text);
 }
 
+/* The data that an earlier restore replaced may be the only copy of its blocks,
+ * so it gets the first free number. */
+static enum err keep_earlier(const char *dir, const char *part,
+			     struct err_text *text)
+{
+	char place[FILE_PATH_BYTES], from[FILE_PATH_BYTES], to[FILE_PATH_BYTES];
+	char name[sizeof(UNPACK_OLD_FOLDER "-4294967295")] = UNPACK_OLD_FOLDER;
+	const enum err e = file_path(place, dir, part);
+
+	if (e || !file_is_there(place, name))
+		return e;
+	for (unsigned i = 1; file_is_there(place, name); i++)
+		snprintf(name, sizeof(name), UNPACK_OLD_FOLDER "-%u", i);
+	if (file_path(from, place, UNPACK_OLD_FOLDER) ||
+	    file_path(to, place, name))
+		return err_set(text, ERR_IO, "path too long");
+	return file_move(from, to, text);
+}
+
 enum err unpack_commit(const char *dir, const struct hash *backup,
 		       struct err_text *text)
 {
-	enum err e = put_private(dir, WHOLE,
-				 (struct bytes){backup->b, HASH_BYTES}, text);
+	enum err e = keep_earlier(dir, "db", text);
 
+	if (!e)
+		e = keep_earlier(dir, SNAPSHOT_FOLDER, text);
+	if (!e)
+		e = put_private(dir, WHOLE,
+				(struct bytes){backup->b, HASH_BYTES}, text);
 	return e ? e : finish(dir, text);
 }
 

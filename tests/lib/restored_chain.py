@@ -1,6 +1,5 @@
 """The restore of the only validator of a network with a main chain, and withdrawals around it."""
 
-import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -22,7 +21,6 @@ def restore(net: Network, backup: str) -> None:
     node.kill()
     for path in (folder / "keys/sign.log", *folder.glob("chain-*.*")):
         path.unlink()
-    shutil.rmtree(folder / "db/before-restore", ignore_errors=True)
     cli("restore", backup, "--replace")
     cli("key", "recover-sign-log", "--yes")
     node.start(ready=False)

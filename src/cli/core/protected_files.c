@@ -42,6 +42,8 @@ bool protected_is_node_entry(const char *name)
 					    "before-wipe-[0-9]",
 					    "before-wipe-[0-9][0-9]",
 					    "before-restore",
+					    "before-restore-[0-9]",
+					    "before-restore-[0-9][0-9]",
 					    "chain-[0-9]*.foreign",
 					    "chain-[0-9]*.forged",
 					    "chain-[0-9]*.journal",

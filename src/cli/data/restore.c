@@ -77,13 +77,6 @@ static enum err check_room(const struct cli *cli, struct err_text *text)
 			       "to move it to db/before-restore; keep the "
 			       "directory and its keys",
 			       dir);
-	if (file_is_there(dir, OLD_STORE))
-		return err_set(
-			text, ERR_FILE_EXISTS,
-			"%.120s/" OLD_STORE
-			" contains the database that an earlier restore "
-			"replaced; move only that subdirectory away first",
-			dir);
 	return ERR_OK;
 }
 

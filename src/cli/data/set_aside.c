@@ -14,7 +14,7 @@
 bool set_aside_has_name(const char *name)
 {
 	return strncmp(name, SET_ASIDE_NAME, strlen(SET_ASIDE_NAME)) == 0 ||
-	       strcmp(name, UNPACK_OLD_FOLDER) == 0;
+	       strncmp(name, UNPACK_OLD_FOLDER, strlen(UNPACK_OLD_FOLDER)) == 0;
 }
 
 static int is_set_aside(const struct dirent *f)

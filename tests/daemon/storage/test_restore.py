@@ -58,7 +58,6 @@ def test_restore_validator(context):
         log = (folder / "keys/sign.log").read_bytes()
         refuses(own, [(["restore", file], 1, "--replace")])
         own("restore", file, "--replace")
-        refuses(own, [(["restore", file, "--replace"], 1, "before-restore")])
         require((folder / "keys/sign.log").read_bytes() == log, "another log")
         left = [path.suffix for path in folder.glob("chain-*")]
         require(left == [".journal"], left)
@@ -118,7 +117,6 @@ def test_restore_never_advises_deleting_keys(context):
     allowed = ["use --replace to move it to db/before-restore; keep the directory and its keys",
                "you can delete that subdirectory (never keys/ or the sign log)",
                "snapshots/before-restore; you can delete that subdirectory too",
-               "move only that subdirectory away first",
                "do not delete it"]
 
     def restore(target, code, wanted, *options):
@@ -135,9 +133,12 @@ def test_restore_never_advises_deleting_keys(context):
 
     restore(folder, 1, "keep the directory and its keys")
     restore(folder, 0, "never keys/ or the sign log", "--replace")
-    assert f"{folder}/db/before-restore" in [
-        row["path"] for row in at(net, folder)("db", "stats").data["set_aside"]]
-    restore(folder, 1, "db/before-restore contains the database", "--replace")
+    original = {path.name: path.read_bytes() for path in folder.glob("db/before-restore/*")}
+    for _ in range(2):
+        restore(folder, 0, "never keys/ or the sign log", "--replace")
+    assert {f"{folder}/db/before-restore{number}" for number in ("", "-1", "-2")} <= {
+        row["path"] for row in at(net, folder)("db", "stats").data["set_aside"]}
+    assert original == {path.name: path.read_bytes() for path in folder.glob("db/before-restore-1/*")}
     shutil.rmtree(folder / "db")
     restore(folder, 0, "the existing sign log was kept; if it refers to blocks")
     assert (folder / "keys/sign.log").read_bytes() == sign_log
