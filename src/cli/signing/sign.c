@@ -470,9 +470,11 @@ static bool outlast_lost_history(struct cli *cli, struct signer *s)
 		return false;
 
 	const uint64_t restored_ms = json_get_number(status, "restored_ms");
-	const uint64_t until_ms =
-		LIMIT_VALIDITY_MS +
-		(restored_ms < s->now_ms ? restored_ms : s->now_ms);
+	/* The gap may have ended while the transaction was pending. */
+	const uint64_t wall_ms = clock_wall_ms();
+	const uint64_t now_ms = wall_ms > s->now_ms ? wall_ms : s->now_ms;
+	const uint64_t until_ms = LIMIT_VALIDITY_MS +
+				  (restored_ms < now_ms ? restored_ms : now_ms);
 
 	json_decref(status);
 	if (until_ms <= s->valid_until_ms)
