@@ -11,7 +11,7 @@
 #define OLD_GAP	   "history-gap" /* has only the first three fields */
 #define OLD_SOLE   "sole-validator"
 #define ASIDE	   "keys/sign.log.abandoned"
-#define FILE_BYTES 46U
+#define FILE_BYTES 39U
 
 enum err recovery_file_load(struct recovery_file *out, const char *dir,
 			    struct err_text *text)
@@ -27,7 +27,7 @@ enum err recovery_file_load(struct recovery_file *out, const char *dir,
 	*out = (struct recovery_file){.is_sole = file_is_there(dir, OLD_SOLE)};
 	if (!e)
 		e = file_read(&data, &size, path, FILE_BYTES, text);
-	if (e)
+	if (e && e != ERR_TOO_LARGE)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
 	reader_init(&r, data, size);
 	out->gap_from_ms = read_u64(&r);
@@ -36,7 +36,7 @@ enum err recovery_file_load(struct recovery_file *out, const char *dir,
 	if (!is_old) {
 		out->peer_height = read_u64(&r);
 		out->conflict_height = read_u64(&r);
-		out->abandoned_height = read_u64(&r);
+		out->is_outdated = read_u8(&r) == 1;
 		out->is_sole |= read_u8(&r) == 1;
 		out->is_confirmed = read_u8(&r) == 1;
 		out->is_rolling_back = read_u8(&r) == 1;
@@ -45,8 +45,8 @@ enum err recovery_file_load(struct recovery_file *out, const char *dir,
 	}
 	if (!reader_done(&r) || out->gap_from_ms > out->gap_until_ms)
 		e = err_set(text, ERR_CHECK_FAILED,
-			    "%.120s is corrupt; delete it, and inform the "
-			    "members of the last restore yourself",
+			    "%.120s is corrupt; run \"bcai-gov key "
+			    "recover-sign-log --replace\"",
 			    path);
 	free(data);
 	return e;
@@ -66,7 +66,7 @@ enum err recovery_file_save(const struct recovery_file *f, const char *dir,
 	write_u8(&w, f->is_gap_local);
 	write_u64(&w, f->peer_height);
 	write_u64(&w, f->conflict_height);
-	write_u64(&w, f->abandoned_height);
+	write_u8(&w, f->is_outdated);
 	write_u8(&w, f->is_sole);
 	write_u8(&w, f->is_confirmed);
 	write_u8(&w, f->is_rolling_back);

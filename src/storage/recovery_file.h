@@ -11,7 +11,7 @@ struct recovery_file {
 	bool is_gap_local; /* the ledger does not record it */
 	/* Evidence from peers; 0: none. */
 	uint64_t peer_height, conflict_height;
-	uint64_t abandoned_height; /* claims up to here are no evidence */
+	bool is_outdated; /* a peer has served blocks beyond the sign log */
 	/* The operator's statements, which serve one recovery. */
 	bool is_sole;	      /* no other validator exists */
 	bool is_confirmed;    /* the silent peers are lost */

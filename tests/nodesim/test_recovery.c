@@ -3,6 +3,7 @@
 #include "node/api/receipts.h"
 #include "node/epoch/later_epoch.h"
 #include "storage/signed_epochs.h"
+#include "tests/nodesim/clock_jumps.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
 #include "tests/nodesim/sealed.h"
@@ -852,6 +853,138 @@ DIRECTED_TEST(confirmation_does_not_cover_a_later_fork)
 	EXPECT(FOUNDER->node->recovery.saved.conflict_height == copied + 1);
 }
 
+DIRECTED_TEST(confirmation_abandons_blocks_from_a_clock_jump)
+{
+	outdate_only_validator();
+	FOUNDER->is_forking = hosts->is_forking = true;
+	clock_jumps_set(24 * HOUR / MS, false);
+	host_start(FOUNDER);
+	host_start(hosts);
+	task_sleep(MINUTE);
+	EXPECT(commit_durable_time_ms(hosts->node) > sim_wall_ms() + HOUR / MS);
+	host_kill(FOUNDER);
+	host_kill(hosts);
+	clock_jumps_set(0, false);
+	EXPECT(operator_restore(FOUNDER));
+	operator_replace_sign_log(FOUNDER, true);
+	host_start(FOUNDER);
+	task_sleep(30 * SECOND);
+	resume(FOUNDER, DOUBT_SIGN_LOG, RISK_ROLLBACK);
+	task_sleep(5 * MINUTE);
+	clock_jumps_set(48 * HOUR / MS, false);
+	host_start(hosts);
+	task_sleep(MINUTE);
+	EXPECT(!reports_health_row(hosts, "history").ok);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
+}
+
+/* The observer reports the height of abandoned blocks, and serves no proof. */
+DIRECTED_TEST(unproven_height_only_delays_a_restart)
+{
+	restore_without_observer();
+	FOUNDER->is_forking = true;
+	resume(FOUNDER, DOUBT_SIGN_LOG, RISK_ROLLBACK);
+	await_new_block();
+	task_sleep(2 * SECOND);
+
+	const uint64_t gap_ms = gap_end(FOUNDER);
+
+	host_kill(FOUNDER);
+	network.drops = withholds_blocks;
+	host_start(hosts);
+	task_sleep(2 * MINUTE);
+	host_start(FOUNDER);
+	task_sleep(100 * SECOND);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_PEER_AHEAD);
+	await_new_block();
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
+	EXPECT(gap_end(FOUNDER) == gap_ms);
+}
+
+DIRECTED_TEST(unproven_height_keeps_a_restored_validator_paused)
+{
+	connect_stalled_peer(true);
+	task_sleep(5 * MINUTE);
+	expect_founder_fetches_blocks();
+}
+
+static bool stalls_after_some_blocks(const struct host *from,
+				     const struct host *to, uint8_t kind)
+{
+	return kind == WIRE_SYNC_BLOCKS && FOUNDER->node &&
+	       commit_final_height(FOUNDER->node) > 20;
+}
+
+DIRECTED_TEST(partly_proven_height_keeps_an_old_copy_paused)
+{
+	outdate_only_validator();
+	host_start(FOUNDER);
+	host_start(hosts);
+	EXPECT(liveness_check_finality());
+	finalise(FOUNDER, 600);
+	host_kill(FOUNDER);
+	task_sleep(MINUTE);
+	operator_start_from_copy(FOUNDER);
+	network.drops = stalls_after_some_blocks;
+	host_start(FOUNDER);
+	task_sleep(3 * MINUTE);
+	restart(FOUNDER);
+	task_sleep(3 * MINUTE);
+	EXPECT(commit_final_height(FOUNDER->node) > 20);
+	EXPECT(recovery_holds(FOUNDER->node));
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
+}
+
+static void meet_minor_validator_after(unsigned blocks)
+{
+	struct host *const minor = FOUNDER - 1;
+
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 2, 2);
+	for (unsigned i = 0; i < 2; i++) {
+		struct genesis_validator *v = &world.genesis.validators[i];
+
+		v->weight = public_key_equal(&v->key, host_key(minor)) ? 1 : 10;
+	}
+	start();
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(liveness_check_finality());
+	finalise(FOUNDER, 10);
+	EACH_NODE (h)
+		host_kill(h);
+	operator_start_from_copy(FOUNDER);
+	FOUNDER->is_forking = minor->is_forking = true;
+	host_start(FOUNDER);
+	for (unsigned i = 0; i < blocks; i++) {
+		task_sleep(SECOND);
+		await_new_block();
+	}
+	/* A conflicting certificate of a current view stops the process. */
+	FOUNDER->is_byzantine = true;
+	host_start(minor);
+	task_sleep(10 * SECOND);
+	host_kill(minor);
+	restart(FOUNDER);
+	task_sleep(30 * SECOND);
+	EXPECT(FOUNDER->node);
+	EXPECT(recovery_holds(FOUNDER->node));
+	resume(FOUNDER, DOUBT_CONFLICT, RISK_ROLLBACK);
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) > 0);
+}
+
+DIRECTED_TEST(minor_validator_proves_a_shorter_history)
+{
+	meet_minor_validator_after(30);
+}
+
+DIRECTED_TEST(minor_validator_proves_a_longer_history)
+{
+	meet_minor_validator_after(2);
+}
+
 DIRECTED_TEST(confirmation_cannot_abandon_a_running_set)
 {
 	grow(1, true);
@@ -951,6 +1084,71 @@ DIRECTED_TEST(confirmation_abandons_a_later_set_permanently)
 	deliver(FOUNDER, proof.data, proof.size);
 	await_new_block();
 	EXPECT(gap_end(FOUNDER) > 0);
+}
+
+/* The proof arrives between the confirmation and the first signature. */
+DIRECTED_TEST(confirmation_does_not_cover_a_later_set)
+{
+	grow(1, true);
+	host_kill(&hosts[1]);
+	cut_off(FOUNDER);
+	init_founder_again(false);
+	task_sleep(30 * SECOND + 500 * MS);
+
+	const struct writer proof = first_proof(hosts);
+
+	resume(FOUNDER, DOUBT_SIGN_LOG, RISK_ROLLBACK);
+	deliver(FOUNDER, proof.data, proof.size);
+	network_heal();
+	task_sleep(MINUTE);
+	EXPECT(FOUNDER->node->voters.count == FOUNDERS);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_SIGN_LOG);
+	EXPECT(report_of(FOUNDER).silent_count == 1);
+}
+
+/* Submit a sibling of the founder's last block, finalised with its key. */
+static void submit_sibling(bool ends_epoch)
+{
+	struct node *n = FOUNDER->node;
+	uint8_t header[BLOCK_HEADER_BYTES], proof[CERTIFICATE_BYTES_MAX];
+	uint8_t statement[STATEMENT_BYTES];
+	struct wire_sync_block block = {.header = {header, sizeof(header)}};
+	struct wire_sync_blocks m = {.blocks = &block, .count = 1};
+	struct signature signature;
+	struct certificate c = {.count = 1, .signatures = &signature};
+	struct block_header h;
+	struct writer w;
+
+	EXPECT(host_enter(FOUNDER));
+	MUST(blockstore_header(n->store, &h, commit_durable_height(n)));
+	h.time_ms++;
+	h.set_change.b[0] = ends_epoch;
+	writer_init(&w, header, sizeof(header));
+	block_header_write(&w, &h);
+	c.what = (struct statement){
+		.kind = VOTE_FINALIZE, .epoch = h.epoch, .view = h.view};
+	block_digest(&c.what.digest, &n->genesis_hash, &h);
+	statement_bytes(statement, &n->genesis_hash, &c.what);
+	sign_message(&signature, FOUNDER->key, statement, sizeof(statement));
+	voter_set_add(&c.voters, n->me);
+	writer_init(&w, proof, sizeof(proof));
+	certificate_write(&w, &c);
+	m.certificate = (struct bytes){proof, w.size};
+	history_take_proof(n, host_key(hosts),
+			   wire_encode_sync_blocks(node_arena(n, 4096), &m));
+	host_leave();
+}
+
+/* Epoch proofs publish such blocks, although the network has discarded them. */
+DIRECTED_TEST(discarded_block_after_an_epoch_is_no_conflict)
+{
+	world_plan_founders(PRESET_NONE, PROTOCOL_VERSION, FOUNDERS - 1, 1);
+	start();
+	task_sleep(SECOND);
+	submit_sibling(true);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
+	submit_sibling(false);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_CONFLICT);
 }
 
 static bool leaves_only_blocks(const struct host *from, const struct host *to,

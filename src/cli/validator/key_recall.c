@@ -66,7 +66,10 @@ static enum err prepare(const struct cli *cli, const char *path,
 	struct recovery_file old;
 	enum err e = recovery_file_load(&old, dir, text);
 
-	if (e)
+	/* With a new log, the node collects the lost evidence again. */
+	if (e == ERR_CHECK_FAILED)
+		old = (struct recovery_file){0};
+	else if (e)
 		return e;
 
 	const struct recovery_file next = {.gap_from_ms = old.gap_from_ms,

@@ -13,6 +13,9 @@
 /* Listening would delay every restart, so a node with newer blocks skips it.
  * A copy that is put back sooner is detected only by a conflict. */
 #define OLD_DATA_MS 60000U
+/* The time that a peer has to prove its height, if nothing else causes doubt.
+ */
+#define CLAIM_S 120U
 
 void recovery_save(struct node *n)
 {
@@ -133,7 +136,6 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
 	struct recovery_state *r = &n->recovery;
 
 	if (height <= commit_final_height(n) ||
-	    height <= r->saved.abandoned_height ||
 	    height <= r->saved.peer_height || r->saved.is_confirmed ||
 	    !is_alone(n) || later_epoch_is_proven(n) ||
 	    !(r->is_held || is_unknown(n)) || !is_trusted(n, peer))
@@ -254,6 +256,9 @@ static bool may_release(const struct node *n)
 		return true;
 	if (r->still_s < RECOVERY_LISTEN_S)
 		return false;
+	if (report.evidence == DOUBT_PEER_AHEAD)
+		return r->still_s >= CLAIM_S && !is_unknown(n) &&
+		       !r->saved.is_outdated && !lost_history_is_old_copy(n);
 	if (report.evidence != DOUBT_SIGN_LOG &&
 	    report.evidence != DOUBT_LATER_BACKUP)
 		return report.evidence == DOUBT_NONE;
@@ -269,6 +274,7 @@ static bool may_release(const struct node *n)
 static void try_release(struct node *n)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+	struct recovery_file *f = &n->recovery.saved;
 	size_t count = 0;
 	struct net_peer_info *all = list_peers(n, &count);
 
@@ -276,11 +282,21 @@ static void try_release(struct node *n)
 	for (size_t i = 0; i < count; i++)
 		recovery_on_height(n, &all[i].key, all[i].height);
 	free(all);
+	if (f->peer_height > 0 && !f->is_outdated &&
+	    consensus_root(n->consensus)->view > n->recovery.opened_view) {
+		f->is_outdated = true;
+		recovery_save(n);
+	}
 	if (!may_release(n))
 		return;
 	/* Observers may lack the last blocks, so they cannot rule out a gap. */
 	if (n->voters.count == 1 && is_unknown(n))
 		lost_history_save(n);
+	if (f->peer_height > 0 || f->is_outdated) {
+		f->peer_height = 0;
+		f->is_outdated = false;
+		recovery_save(n);
+	}
 	n->recovery.is_held = false;
 	drive_event(n, &ev);
 	node_update_work(n);
@@ -292,11 +308,9 @@ static void finish(struct node *n)
 	struct recovery_file *f = &n->recovery.saved;
 
 	if (!node_is_validator(n) || n->drive.writes ||
-	    !(f->is_sole || f->is_confirmed || f->is_rolling_back ||
-	      f->peer_height > 0))
+	    !(f->is_sole || f->is_confirmed || f->is_rolling_back))
 		return;
 	f->is_sole = f->is_confirmed = f->is_rolling_back = false;
-	f->peer_height = 0;
 	recovery_save(n);
 }
 
@@ -307,7 +321,9 @@ static void log_change(struct node *n, enum doubt evidence)
 	if (evidence == n->recovery.logged ||
 	    n->recovery.up_s <= RECOVERY_LISTEN_S)
 		return;
-	if (evidence == DOUBT_NONE)
+	if (evidence == DOUBT_NONE && n->recovery.logged == DOUBT_PEER_AHEAD)
+		log_info(NODE, "no peer serves a later block; signing resumes");
+	else if (evidence == DOUBT_NONE)
 		log_info(NODE,
 			 "recovered the signing history; signing resumes");
 	else if (recovery_explain(n, text))
@@ -345,6 +361,7 @@ void recovery_begin(struct node *n)
 	struct recovery_state *r = &n->recovery;
 
 	r->opened_ms = clock_mono_ms();
+	r->opened_view = consensus_view(n->consensus);
 	r->height = last->height;
 	r->was_sole = r->saved.is_sole;
 	r->backup_height =

@@ -41,6 +41,7 @@ struct recovery_state {
 	uint64_t height;
 	uint64_t backup_height; /* of backups made after the last block */
 	uint64_t opened_ms;	/* monotonic */
+	uint64_t opened_view;	/* from the sign log */
 	/* Validators with an unknown history since the last new block. */
 	struct voter_set doubting;
 	uint64_t doubting_ms;

@@ -95,8 +95,9 @@ static const char *find_obstacle(const struct node *n,
 			 "network halts\" in doc/operations/availability.md";
 }
 
-static void make_report(const struct node *n, struct recovery_report *out)
+void recovery_report(void *node, struct recovery_report *out)
 {
+	const struct node *n = node;
 	const struct recovery_state *r = &n->recovery;
 	const enum doubt evidence = recovery_evidence(n);
 	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
@@ -128,11 +129,6 @@ static void make_report(const struct node *n, struct recovery_report *out)
 	}
 }
 
-void recovery_report(void *node, struct recovery_report *out)
-{
-	make_report(node, out);
-}
-
 bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 {
 	struct recovery_report report = {.evidence = recovery_evidence(n)};
@@ -145,7 +141,7 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	out[0] = '\0';
 	if (report.evidence != DOUBT_NONE &&
 	    !(report.evidence == DOUBT_SIGN_LOG && n->recovery.is_held &&
-	      n->recovery.up_s < RECOVERY_LISTEN_S)) {
+	      n->recovery.still_s < RECOVERY_LISTEN_S)) {
 		describe(n, report.evidence, out);
 		diagnosis_append(out, "; see \"bcai-gov validator resume\"");
 	} else if (recovery_holds(n)) {
@@ -175,7 +171,7 @@ enum err recovery_resume(void *node, struct err_text *text)
 	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
 	struct recovery_report report;
 
-	make_report(n, &report);
+	recovery_report(n, &report);
 	if (report.obstacle || report.evidence == DOUBT_NONE)
 		return err_set(text, ERR_NOT_READY, "%s",
 			       report.obstacle ? report.obstacle : report.text);
@@ -189,8 +185,6 @@ enum err recovery_resume(void *node, struct err_text *text)
 	f->is_rolling_back |= f->replaces_log;
 	if (f->abandons_epochs)
 		later_epoch_save(n);
-	if (f->peer_height > f->abandoned_height)
-		f->abandoned_height = f->peer_height;
 	f->peer_height = 0;
 	/* Only a restart makes every module forget the abandoned blocks. */
 	n->recovery.restarts = f->replaces_log || f->abandons_epochs ||

@@ -3,6 +3,7 @@
 import pathlib
 import shutil
 import struct
+import subprocess
 
 import pytest
 
@@ -77,6 +78,32 @@ def test_restored_server_without_its_observer(context, evidence):
     await_gap(node)
     pay(node)
     assert pathlib.Path(node.folder, "keys/sign.log.abandoned").exists()
+
+
+def test_transfer_before_the_first_new_block(context):
+    """The gap expires a transfer that waits for the validator, so the command signs it again."""
+    net = context.network(validators=1)
+    node = net.nodes[0]
+    node.stop()
+    at(net, node.folder)("key", "recover-sign-log", "--replace", "--yes")
+    node.start(ready=False)
+    pay(node)
+    assert "restored_ms" in node.status()
+
+
+@pytest.mark.parametrize("size", [4, 4096])
+def test_corrupt_recovery_file(context, size):
+    """The error names a command, which records a gap in place of the lost evidence."""
+    net = context.network(validators=1)
+    node = net.nodes[0]
+    node.stop()
+    pathlib.Path(node.folder, "recovery").write_bytes(b"x" * size)
+    done = subprocess.run([f"{context.build}/bcai-govd", "--data-dir", node.folder, "--set", "log_file="],
+                          capture_output=True, text=True, timeout=60, check=False)
+    assert done.returncode == 1 and "key recover-sign-log --replace" in done.stderr
+    at(net, node.folder)("key", "recover-sign-log", "--replace", "--yes")
+    node.start(ready=False)
+    await_gap(node)
 
 
 def test_released_side_files(context):
