@@ -142,6 +142,7 @@ static void run_process(struct host *h)
 	/* State sync gives up if its sources disappear during a download. */
 	REQUIRE(!e || e == ERR_NO_SOURCE || h->is_byzantine ||
 			(e == ERR_OTHER_HISTORY && h->is_forking) ||
+			(e == ERR_EQUIVOCATION && h->may_meet_fork) ||
 			(e == ERR_DISK_FULL && h->met_full_disk),
 		"running: %s exited with %s: %s", h->name, error_name(e),
 		text.text);

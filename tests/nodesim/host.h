@@ -25,6 +25,7 @@ struct host {
 	/* In directed tests: it makes a second history, which is not checked.
 	 */
 	bool is_forking;
+	bool may_meet_fork; /* a conflicting certificate may stop it */
 
 	uint64_t sync_delay;
 	uint64_t token_delay; /* 0: the key is in a file */

@@ -936,7 +936,7 @@ DIRECTED_TEST(partly_proven_height_keeps_an_old_copy_paused)
 	EXPECT(liveness_check_finality());
 }
 
-static void meet_minor_validator_after(unsigned blocks)
+static void meet_minor_validator_after(uint64_t idle, unsigned blocks)
 {
 	struct host *const minor = FOUNDER - 1;
 
@@ -957,12 +957,13 @@ static void meet_minor_validator_after(unsigned blocks)
 	operator_start_from_copy(FOUNDER);
 	FOUNDER->is_forking = minor->is_forking = true;
 	host_start(FOUNDER);
+	task_sleep(idle);
 	for (unsigned i = 0; i < blocks; i++) {
 		task_sleep(SECOND);
 		await_new_block();
 	}
-	/* A conflicting certificate of a current view stops the process. */
-	FOUNDER->is_byzantine = true;
+	/* A conflicting certificate can stop either node. */
+	FOUNDER->may_meet_fork = minor->may_meet_fork = true;
 	host_start(minor);
 	task_sleep(10 * SECOND);
 	host_kill(minor);
@@ -970,19 +971,26 @@ static void meet_minor_validator_after(unsigned blocks)
 	task_sleep(30 * SECOND);
 	EXPECT(FOUNDER->node);
 	EXPECT(recovery_holds(FOUNDER->node));
-	resume(FOUNDER, DOUBT_CONFLICT, RISK_ROLLBACK);
+	EXPECT(report_of(FOUNDER).evidence >= DOUBT_CONFLICT);
+	resume(FOUNDER, report_of(FOUNDER).evidence, RISK_ROLLBACK);
+	task_sleep(10 * SECOND);
 	await_new_block();
 	EXPECT(gap_end(FOUNDER) > 0);
 }
 
 DIRECTED_TEST(minor_validator_proves_a_shorter_history)
 {
-	meet_minor_validator_after(30);
+	meet_minor_validator_after(0, 30);
 }
 
 DIRECTED_TEST(minor_validator_proves_a_longer_history)
 {
-	meet_minor_validator_after(2);
+	meet_minor_validator_after(0, 2);
+}
+
+DIRECTED_TEST(minor_validator_proves_a_conflict_after_idle_blocks)
+{
+	meet_minor_validator_after(5 * MINUTE, 0);
 }
 
 DIRECTED_TEST(confirmation_cannot_abandon_a_running_set)
@@ -1134,9 +1142,11 @@ static void submit_sibling(bool ends_epoch)
 	writer_init(&w, proof, sizeof(proof));
 	certificate_write(&w, &c);
 	m.certificate = (struct bytes){proof, w.size};
-	history_take_proof(n, host_key(hosts),
-			   wire_encode_sync_blocks(node_arena(n, 4096), &m));
+	network_send(network_of(hosts), FOUNDERS - 1,
+		     wire_kind_class(WIRE_SYNC_BLOCKS), WIRE_SYNC_BLOCKS,
+		     wire_encode_sync_blocks(node_arena(n, 4096), &m));
 	host_leave();
+	task_sleep(SECOND);
 }
 
 /* Epoch proofs publish such blocks, although the network has discarded them. */
