@@ -694,7 +694,8 @@ static void a_block_from_ahead_of_this_clock_is_not_old(void **state)
 		 "offset unknown: too few validators have reported their time"},
 		{"behind", 997900, false,
 		 "this machine's clock is 2.1 s behind the time of the last "
-		 "block; set up NTP, unless the validators' clocks were ahead"},
+		 "block; set up NTP, unless the validators' clocks were ahead; "
+		 "see doc/operations/clock.md"},
 		{"an old block", 1061000, true,
 		 "offset unknown: too few validators have reported their time"},
 	};
