@@ -828,6 +828,23 @@ DIRECTED_TEST(confirmation_abandons_a_shorter_history_of_an_observer)
 	meet_conflict_after(5 * MINUTE);
 }
 
+DIRECTED_TEST(conflict_is_found_after_a_lost_response)
+{
+	outdate_only_validator();
+	operator_start_from_copy(FOUNDER);
+	FOUNDER->is_forking = true;
+	host_start(FOUNDER);
+	await_new_block();
+	task_sleep(5 * MINUTE);
+	network.drops = withholds_blocks;
+	host_start(hosts);
+	task_sleep(20 * SECOND);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_NONE);
+	network.drops = NULL;
+	task_sleep(40 * SECOND);
+	EXPECT(report_of(FOUNDER).evidence == DOUBT_CONFLICT);
+}
+
 DIRECTED_TEST(confirmation_does_not_cover_a_later_fork)
 {
 	meet_conflict_after(0);
@@ -934,6 +951,59 @@ DIRECTED_TEST(partly_proven_height_keeps_an_old_copy_paused)
 	EXPECT(recovery_holds(FOUNDER->node));
 	network.drops = NULL;
 	EXPECT(liveness_check_finality());
+}
+
+/* Both are configured. The backup and the copy are far behind the sign log. */
+static void run_with_two_observers(void)
+{
+	outdate_only_validator();
+	host_start(FOUNDER);
+	host_start(hosts);
+	host_start(hosts + 1);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+	operator_add_peer(FOUNDER, hosts + 1);
+	EXPECT(liveness_check_finality());
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	EXPECT(liveness_check_finality());
+	finalise(FOUNDER, 300);
+	task_sleep(SECOND);
+}
+
+DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
+{
+	run_with_two_observers();
+	host_stop(hosts);
+	finalise(FOUNDER, 10);
+	task_sleep(SECOND);
+	host_kill(FOUNDER);
+	host_stop(hosts + 1);
+	host_start(hosts);
+	task_sleep(2 * MINUTE);
+	operator_start_from_copy(FOUNDER);
+	host_start(FOUNDER);
+	task_sleep(3 * MINUTE);
+	EXPECT(recovery_holds(FOUNDER->node));
+	EXPECT(report_of(FOUNDER).silent_count == 1);
+	EXPECT(!report_of(FOUNDER).obstacle);
+	host_start(hosts + 1);
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(intact_log_needs_only_one_of_the_configured_observers)
+{
+	run_with_two_observers();
+	host_stop(FOUNDER);
+	host_stop(hosts + 1);
+	task_sleep(2 * MINUTE);
+	EXPECT(operator_restore(FOUNDER));
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+	operator_add_peer(FOUNDER, hosts + 1);
+	task_sleep(MINUTE);
+	await_new_block();
+	EXPECT(gap_end(FOUNDER) == 0);
 }
 
 static void meet_minor_validator_after(uint64_t idle, unsigned blocks)

@@ -15,7 +15,8 @@
 #define OLD_DATA_MS 60000U
 /* The time that a peer has to prove its height, if nothing else causes doubt.
  */
-#define CLAIM_S 120U
+#define CLAIM_S		120U
+#define COMPARE_AGAIN_S 30U
 
 void recovery_save(struct node *n)
 {
@@ -116,7 +117,9 @@ enum doubt recovery_evidence(const struct node *n)
 		return DOUBT_PEER_AHEAD;
 	if (is_alone(n) && lost_history_is_old_copy(n))
 		return DOUBT_LATER_BACKUP;
-	return is_unknown(n) ? DOUBT_SIGN_LOG : DOUBT_NONE;
+	return is_unknown(n) || (is_alone(n) && r->saved.is_outdated)
+		       ? DOUBT_SIGN_LOG
+		       : DOUBT_NONE;
 }
 
 static bool is_trusted(const struct node *n, const struct public_key *peer)
@@ -188,6 +191,22 @@ static struct net_peer_info *list_peers(const struct node *n, size_t *count)
 
 	net_peers(n->net, all, *count);
 	return all;
+}
+
+/* A comparison can get lost. A peer with another history cannot follow this
+ * node, so its height differs. Unknown peers share one request per round. */
+static void compare_again(struct node *n, uint32_t round)
+{
+	size_t count = 0;
+	struct net_peer_info *all = list_peers(n, &count);
+
+	for (size_t i = 0; i < count; i++) {
+		if (all[i].state == NET_PEER_UP &&
+		    all[i].height != n->recovery.height &&
+		    (all[i].is_added || i == round % count))
+			history_on_peer_up(n, &all[i].key);
+	}
+	free(all);
 }
 
 static void add_silent(const struct node *n, struct recovery_report *out,
@@ -347,6 +366,8 @@ void recovery_on_second(struct node *n)
 	r->height = height;
 	r->lacking_s = r->still_s > 0 && lacks_blocks(n) ? r->lacking_s + 1 : 0;
 	lost_history_watch(n, NULL);
+	if (r->up_s % COMPARE_AGAIN_S == 0)
+		compare_again(n, r->up_s / COMPARE_AGAIN_S);
 	if (r->is_held)
 		try_release(n);
 	else if (recovery_evidence(n) == DOUBT_NONE ||
@@ -361,7 +382,11 @@ void recovery_begin(struct node *n)
 	struct recovery_state *r = &n->recovery;
 
 	r->opened_ms = clock_mono_ms();
-	r->opened_view = consensus_view(n->consensus);
+	/* The end of a log beyond the window or the epoch is not known. */
+	r->opened_view =
+		node_is_validator(n) && consensus_is_recovered(n->consensus)
+			? consensus_view(n->consensus)
+			: UINT64_MAX;
 	r->height = last->height;
 	r->was_sole = r->saved.is_sole;
 	r->backup_height =
@@ -388,6 +413,8 @@ void recovery_begin(struct node *n)
 
 void recovery_on_transition(struct node *n, bool log_is_old)
 {
+	if (n->recovery.opened_view != UINT64_MAX)
+		n->recovery.opened_view = 0;
 	/* The operator has seen only the silent peers of the earlier set. */
 	if (n->recovery.saved.is_confirmed) {
 		n->recovery.saved.is_confirmed = false;
