@@ -374,6 +374,7 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 		entry.body = n->feed.words->vote_again;
 		/* Before version 11, a vote stays open without its key. */
 		if (json_get_number(vote, "reported_loss_ms") &&
+		    !json_get_number(vote, "restored_ms") &&
 		    (says(vote, "privacy", "sealed") ||
 		     says(vote, "privacy", "secret"))) {
 			entry.headline = n->feed.words->at_risk;

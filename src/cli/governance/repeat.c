@@ -27,22 +27,29 @@ static bool has_lost_key(const json_t *o)
 void repeat_show_losses(const json_t *o)
 {
 	const uint64_t recorded_ms = json_get_number(o, "lost_from_ms");
-	const uint64_t from_ms =
-		recorded_ms ? recorded_ms
-			    : json_get_number(o, "reported_loss_ms");
+	const uint64_t reported_ms = json_get_number(o, "reported_loss_ms");
+	/* After a fork, the reported loss begins before the ledger's gap. */
+	const bool is_reported = reported_ms > 0 && (recorded_ms == 0 ||
+						     reported_ms < recorded_ms);
+	const uint64_t from_ms = is_reported ? reported_ms : recorded_ms;
+	const bool is_open =
+		has(o, "state", "voting") || has(o, "state", "submitted");
 
 	if (from_ms > 0)
 		printf("restored  from a backup; ballots and candidacies "
 		       "between %s and the restore may be lost%s\n",
 		       show_time(from_ms),
-		       recorded_ms ? ""
-				   : " (reported by this node, not recorded in "
-				     "the ledger)");
-	if (from_ms > 0)
+		       !is_reported
+			       ? ""
+			       : " (reported by this node, not recorded in "
+				 "the ledger)");
+	if (reported_ms > 0 && !is_open)
+		puts("          this outcome remains valid; any other "
+		     "announced result is void");
+	else if (from_ms > 0)
 		puts("          any result announced before the restore is "
 		     "void");
-	if (from_ms > 0 &&
-	    (has(o, "state", "voting") || has(o, "state", "submitted")))
+	if (from_ms > 0 && is_open)
 		puts(!recorded_ms && privacy_of(o) != PRIVACY_PUBLIC
 			     ? "          backups omit the key for the "
 			       "ballots; if it is lost, this vote cannot be "

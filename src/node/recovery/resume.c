@@ -9,6 +9,8 @@
 
 #include <inttypes.h>
 
+#define LISTED_VOTES_MAX 5U
+
 static void describe(const struct node *n, enum doubt evidence, char *out)
 {
 	const struct recovery_state *r = &n->recovery;
@@ -43,6 +45,29 @@ static void describe(const struct node *n, enum doubt evidence, char *out)
 	diagnosis_append(out, "%s", texts[evidence].text);
 	if (texts[evidence].number > 0)
 		diagnosis_append(out, " %" PRIu64, texts[evidence].number);
+}
+
+/* A gap restarts only the votes that are still open. */
+static void describe_closed_votes(const struct node *n, char *out)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct history_gap gap = {
+		lost_history_time_of(n, n->recovery.saved.conflict_height - 1),
+		ledger_last_block(n->ledger)->time_ms};
+	const char *lead = "; these closed votes may lack ballots, but keep "
+			   "their results if you confirm:";
+	uint32_t count = 0;
+
+	for (uint32_t i = 1; i <= governance_proposal_count(g); i++) {
+		const struct proposal *p = governance_proposal(g, i);
+
+		if (proposal_was_opened(p) && p->state != STATE_VOTING &&
+		    gap_affects(gap, p) && ++count <= LISTED_VOTES_MAX)
+			diagnosis_append(out, "%s #%u", count > 1 ? "," : lead,
+					 i);
+	}
+	if (count > LISTED_VOTES_MAX)
+		diagnosis_append(out, " and %u more", count - LISTED_VOTES_MAX);
 }
 
 static bool is_later_set_running(const struct node *n)
@@ -106,7 +131,17 @@ void recovery_report(void *node, struct recovery_report *out)
 		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
 
 	*out = (struct recovery_report){.evidence = evidence};
-	describe(n, evidence, out->text);
+	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
+		diagnosis_append(out->text,
+				 "the validators have another block %" PRIu64
+				 ", which no confirmation on this node "
+				 "resolves; keep its data, and see the row "
+				 "history of \"bcai-gov health\"",
+				 history_conflict(n));
+	else
+		describe(n, evidence, out->text);
+	if (evidence >= DOUBT_CONFLICT && r->saved.conflict_height > 0)
+		describe_closed_votes(n, out->text);
 	out->is_pending =
 		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
 		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);

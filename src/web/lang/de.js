@@ -36,6 +36,7 @@ const phrases = {
 	"share": "Teilen",
 	"restore.lost": "Der Server wurde aus einer Sicherung wiederhergestellt. Was zwischen {time} und der Wiederherstellung gesendet wurde, kann fehlen.",
 	"restore.void": "Ein vor der Wiederherstellung verkündetes Ergebnis ist ungültig.",
+	"restore.valid": "Dieser Ausgang bleibt gültig. Jedes andere verkündete Ergebnis ist ungültig.",
 	"restore.key": "Sicherungen enthalten den Schlüssel für die Stimmen nicht. Fehlt er, kann nicht ausgezählt werden, und die Abstimmung muss neu beantragt werden.",
 	"restore.again": "Falls Sie in dieser Zeit abgestimmt oder kandidiert haben, tun Sie es bitte erneut.",
 	"short.continued": "Bis {time} hatten zu wenige abgestimmt. Die Abstimmung wurde daher verlängert.",

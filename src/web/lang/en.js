@@ -35,6 +35,7 @@ const phrases = {
 	"share": "Share",
 	"restore.lost": "The server was restored from a backup. Anything sent between {time} and the restore may be lost.",
 	"restore.void": "Any result announced before the restore is void.",
+	"restore.valid": "This outcome remains valid. Any other announced result is void.",
 	"restore.key": "Backups omit the key for the ballots. If it is lost, this vote cannot be counted and must be proposed again.",
 	"restore.again": "If you voted or stood as a candidate in that time, please do so again.",
 	"short.continued": "Too few members had voted by {time}, so voting was extended.",

@@ -36,6 +36,7 @@ const phrases = {
 	"share": "Compartir",
 	"restore.lost": "El servidor se restauró desde una copia de seguridad. Lo enviado entre el {time} y la restauración puede haberse perdido.",
 	"restore.void": "Cualquier resultado anunciado antes de la restauración es nulo.",
+	"restore.valid": "Este resultado sigue siendo válido. Cualquier otro anunciado es nulo.",
 	"restore.key": "Las copias no incluyen la clave de los votos. Si se perdió, no habrá recuento y habrá que proponer la votación de nuevo.",
 	"restore.again": "Si votó o presentó su candidatura en ese periodo, vuelva a hacerlo.",
 	"short.continued": "El {time} habían votado muy pocos miembros, así que la votación se prorrogó.",

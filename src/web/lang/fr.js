@@ -36,6 +36,7 @@ const phrases = {
 	"share": "Partager",
 	"restore.lost": "Le serveur a été restauré depuis une sauvegarde. Ce qui a été envoyé entre le {time} et la restauration a pu être perdu.",
 	"restore.void": "Tout résultat annoncé avant la restauration est nul.",
+	"restore.valid": "Ce résultat reste valable. Tout autre résultat annoncé est nul.",
 	"restore.key": "Les sauvegardes omettent la clé des bulletins. Si elle est perdue, ce vote ne peut pas être dépouillé et doit être proposé à nouveau.",
 	"restore.again": "Si vous avez voté ou posé votre candidature pendant cette période, veuillez recommencer.",
 	"short.continued": "Trop peu de membres avaient voté le {time}. Le scrutin a donc été prolongé.",

@@ -135,3 +135,6 @@ export const fullKey = (key) => (hasHolders && holderAddress(key)) || key;
 
 /** @param {string} key or an address */
 export const shortKey = (key) => fullKey(key).replace(/(.{6}).+(.{4})/, "$1…$2");
+
+/** The earlier of two optional times. @param {string} [a] @param {string} [b] */
+export const earlier = (a, b) => !a || Number(b) < Number(a) ? b : a;

@@ -4,7 +4,7 @@ import { standingIn, voter } from "../lib/agenda.js";
 import { splitDiscussion } from "../lib/discussion.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
-import { moment } from "../lib/format.js";
+import { earlier, moment } from "../lib/format.js";
 import { listKeys } from "../lib/keyring.js";
 import { staggered } from "../lib/live.js";
 import { askRows, session } from "../lib/session.js";
@@ -66,7 +66,7 @@ async function votingAs() {
 
 /** SPEC authority 4.1. @param {Proposal} shown */
 function restored({ tally, privacy, reported_loss_ms }) {
-	const from = tally.lost_from_ms ?? reported_loss_ms;
+	const from = earlier(tally.lost_from_ms, reported_loss_ms);
 	if (!from) return null;
 	// Before protocol version 11, a vote stays open without its key.
 	const isAtRisk = privacy && !tally.lost_from_ms;

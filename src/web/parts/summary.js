@@ -1,6 +1,6 @@
 // Summary cards of proposals, including the member's status in each vote.
 import { h } from "../lib/dom.js";
-import { moment, timeLeft } from "../lib/format.js";
+import { earlier, moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { power, tokens } from "../lib/units.js";
@@ -134,7 +134,8 @@ export function lostBallots({ state, tally, privacy = "public", reported_loss_ms
 	// Before protocol version 11, a vote stays open without its key.
 	const advice = !tally.lost_from_ms && privacy !== "public" ? t("restore.key") : t("restore.again");
 	const isOpen = ["submitted", "voting"].includes(state);
-	return restoreNotice(tally.lost_from_ms ?? reported_loss_ms, `${t("restore.void")} ${isOpen ? advice : ""}`);
+	const validity = reported_loss_ms && !isOpen ? t("restore.valid") : t("restore.void");
+	return restoreNotice(earlier(tally.lost_from_ms, reported_loss_ms), `${validity} ${isOpen ? advice : ""}`);
 }
 
 /** The rules in which a vote differs from an ordinary vote.

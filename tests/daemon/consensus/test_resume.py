@@ -1,6 +1,7 @@
 """`validator resume` on validators that doubt their history."""
 
 import pathlib
+import re
 import shutil
 import struct
 import subprocess
@@ -8,6 +9,7 @@ import subprocess
 import pytest
 
 from lib.backups import at
+from lib.club import Club
 from lib.faults import nobody_contradicts, signs
 from lib.network import wait_until
 from lib.truth.reports import command
@@ -78,6 +80,36 @@ def test_restored_server_without_its_observer(context, evidence):
     await_gap(node)
     pay(node)
     assert pathlib.Path(node.folder, "keys/sign.log.abandoned").exists()
+
+
+def test_votes_on_a_second_history(context):
+    """A closed vote keeps its result, an open vote restarts, and both report the loss from the fork on."""
+    club = Club(context, observers=1, params=["standard.voting_ms=1h"])
+    node, observer = club.net.nodes
+    for title in "Closed", "Open":
+        club.net.move_on(1800)
+        number = club.run("proposal", "submit", "--title", title, "--as", "alice_whale")["proposal"]
+        club.net.wait_state(number, "voting")
+    node.stop()
+    shutil.copytree(node.folder, club.folder / "snapshot")
+    node.start()
+    observer.cli("vote", "1", "against", "--as", "alice_whale", expect=0)
+    for each in node, observer:
+        each.stop()
+    shutil.rmtree(node.folder)
+    shutil.move(club.folder / "snapshot", node.folder)
+    node.start()
+    club.net.end_vote(1)
+    observer.start(ready=False)
+    wait_until("the report lists the closed vote", 60,
+               lambda: resume(node, "--dry-run")["text"].endswith("keep their results if you confirm: #1"))
+    resume(node, "--yes")
+    wait_until("the open vote restarts", 60, lambda: "restored_ms" in club.run("tally", 2))
+    club.expect_text(["tally", 1], "this outcome remains valid", absent=["before the restore is void"])
+    since = re.search("between .* and the restore", club.prints("tally", 1))[0]
+    club.expect_text(["tally", 2], since, "do so again", absent=["remains valid"])
+    wait_until("the observer reports its abandoned blocks", 60,
+               lambda: "the validators have another block" in resume(observer)["text"])
 
 
 def test_transfer_before_the_first_new_block(context):
