@@ -414,8 +414,6 @@ enum err mail_notices(struct mail_node *node,
 	const json_t *act;
 	size_t i;
 
-	if (since_ms > c.now_ms) /* The clock was set back. */
-		since_ms = 0;
 	c.since_ms =
 		later(later(since_ms, json_get_number(member, "joined_ms")),
 		      clock_span_ms(NOTICE_AGE_MAX_MS, c.now_ms));

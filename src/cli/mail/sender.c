@@ -285,7 +285,8 @@ static enum err match_row(struct mail_sender *s, json_t *row)
 	return ERR_OK;
 }
 
-/* The time of the first match keeps older notices from being sent. */
+/* The time of the first match keeps older notices from being sent. A time in
+ * the future comes from a wrong clock, and is replaced. */
 static enum err record_new_recipients(struct mail_sender *s)
 {
 	json_t *fresh = json_array(), *row;
@@ -294,7 +295,10 @@ static enum err record_new_recipients(struct mail_sender *s)
 	const char *key;
 
 	json_object_foreach (s->recipients, key, row) {
-		if (!mail_journal_time(s->journal.listed, row))
+		const uint64_t listed_ms =
+			mail_journal_time(s->journal.listed, row);
+
+		if (!listed_ms || listed_ms > clock_wall_ms())
 			json_array_append(fresh,
 					  json_object_get(row, "recipient"));
 	}

@@ -370,6 +370,16 @@ static void add_privacy(json_t *list, const json_t *warning)
 		    json_get_text(warning, "text"));
 }
 
+/* A warning must not hide the failure that doctor_check_clock() would find. */
+static bool has_clock_problem(const json_t *row, const json_t *status)
+{
+	const uint64_t behind_ms = clock_span_ms(
+		clock_wall_ms(), json_get_number(status, "block_time_ms"));
+
+	return !json_get_flag(row, "ok") ||
+	       (json_get_flag(row, "warning") && behind_ms <= CLOCK_MOST_MS);
+}
+
 /* The node sees more than this command; but a clock that it could not compare
  * with others is measured by the last block. */
 static void add_health(struct cli *cli, json_t *list, const json_t *status)
@@ -389,7 +399,7 @@ static void add_health(struct cli *cli, json_t *list, const json_t *status)
 	json_array_foreach (json_object_get(health, "checks"), i, row) {
 		tells_peers = tells_peers || is_about(row, "peers");
 		compared = compared || (is_about(row, "clock") &&
-					!json_get_flag(row, "ok"));
+					has_clock_problem(row, status));
 		if (is_about(row, "privacy"))
 			add_privacy(list, row);
 		else if (compared || !is_about(row, "clock"))

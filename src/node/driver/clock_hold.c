@@ -185,6 +185,12 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	return true;
 }
 
+static bool is_unprotected(const struct node *n)
+{
+	return node_is_validator(n) && has_mode(n, "auto") &&
+	       !must_wait(n, clock_sync_query());
+}
+
 void clock_hold_health(const struct node *n, struct admin_check *row)
 {
 	char span[SPAN_BYTES];
@@ -195,5 +201,13 @@ void clock_hold_health(const struct node *n, struct admin_check *row)
 		row->is_warning = true;
 		snprintf(row->text, sizeof(row->text), ACCEPTED_TEXT,
 			 span_text(span, n->clock_hold.accepted_ms));
+	} else if (row->ok && is_unprotected(n)) {
+		const size_t used = strlen(row->text);
+
+		row->is_warning = true;
+		snprintf(row->text + used, sizeof(row->text) - used,
+			 "; this machine reports no synchronisation, so "
+			 "\"clock_jumps: auto\" would accept a wrong date; see "
+			 "doc/operations/clock.md");
 	}
 }

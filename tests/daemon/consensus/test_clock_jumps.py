@@ -4,6 +4,7 @@ import contextlib
 import os
 import pathlib
 import shutil
+import subprocess
 import time
 
 import pytest
@@ -186,6 +187,10 @@ def test_a_host_without_a_report_warns_and_can_opt_in(context):
     server = Server(context)
     with server.running():
         server.open_vote()
+        for state in (SYNCHRONISED, REFUSED):
+            server.clock.report(state)
+            row = finding(server("doctor", expect=None), "clock")
+            assert row["ok"] and ("reports no synchronisation" in row["text"]) == (state == REFUSED)
         server.jump(30 * DAY_S, REFUSED)
         server.wait_for_block(30 * DAY_S)
         assert server.row()["ok"] and "clock_jumps: wait" in server.row()["text"]
@@ -263,6 +268,31 @@ def test_a_ban_does_not_outlast_a_wrong_clock(context):
     wait_until("the ban is shortened", WAIT_S, lambda: any(
         3000 < int(row.get("banned_until_ms") or 0) / 1000 - time.time() < 4200
         for row in node.rpc("peer.list")["peers"]))
+
+
+def test_an_address_from_a_wrong_date_gets_only_new_results(context):
+    """The sender first sees the address while its clock is a year ahead."""
+    club = Club(context, voters=[("ana", 1, 0)], preset="members", registrars="threshold=1 ana",
+                params=["standard.delay_ms=0", "standard.voting_ms=3600000"])
+
+    def end_vote():
+        number = club.open_vote()
+        club.net.move_on(7200)
+        wait_until("the vote ends", WAIT_S,
+                   lambda: club.run("proposal", "show", number)["state"] != "voting")
+        club.net.move_on(7200)
+
+    with MailServer(club.folder) as server:
+        mailer, wrong = Mailer(club, server), Clock(context, "wrong")
+        end_vote()
+        mailer.write_list("members.csv", [
+            "Name;E-Mail;Account", f"ana;ana@example.org;{club.members('list')[0]['account']}"])
+        wrong.set(YEAR_S)
+        subprocess.run(mailer.command("--once"), env={**os.environ, **wrong.environment},
+                       timeout=WAIT_S, check=True)
+        assert mailer.run("--once")["sent"] == 0
+        end_vote()
+        assert mailer.run("--once")["sent"] == 1
 
 
 def test_mail_is_sent_while_block_time_is_ahead(context):
