@@ -6,6 +6,7 @@
 #include "config/config_peers.h"
 #include "crypto/keystore.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -87,14 +88,13 @@ enum err privacy_apply(struct config_set *set, const char *data_dir,
 	return e;
 }
 
-enum err privacy_record(const struct config *config, const char *data_dir,
-			struct err_text *text)
+enum err privacy_mark(const char *data_dir, struct err_text *text)
 {
 	static const char NOTE[] =
 		"http.access defaults to members, and strangers to refuse\n";
 	char path[FILE_PATH_BYTES];
 
-	if (!config_is_private(config) || has_private_site(data_dir))
+	if (has_private_site(data_dir))
 		return ERR_OK;
 
 	enum err e = file_make_folder(path, data_dir, MARK_DIRECTORY, text);
@@ -102,4 +102,55 @@ enum err privacy_record(const struct config *config, const char *data_dir,
 	if (!e)
 		e = file_path(path, data_dir, PRIVATE_MARK);
 	return e ? e : file_replace(path, NOTE, strlen(NOTE), 0640, text);
+}
+
+enum err privacy_record(const struct config *config, const char *data_dir,
+			struct err_text *text)
+{
+	return config_is_private(config) ? privacy_mark(data_dir, text)
+					 : ERR_OK;
+}
+
+enum err privacy_record_at_start(const struct config *config,
+				 const struct genesis *genesis,
+				 struct err_text *text)
+{
+	return is_site_genesis(genesis) || genesis->lineage.is_private
+		       ? privacy_record(config, config->data_dir, text)
+		       : ERR_OK;
+}
+
+static bool is_valid_yaml(const char *yaml)
+{
+	struct config_set *set = config_new();
+	struct err_text unused;
+	const bool is_valid = !config_load_text(set, "", yaml, &unused);
+
+	config_free(&set);
+	return is_valid;
+}
+
+char *privacy_make_explicit(struct bytes yaml, const char *data_dir)
+{
+	static const char ACCESS[] = "\nhttp.access: members\n";
+	static const char STRANGERS[] = "strangers: refuse\n";
+	const size_t added = sizeof(ACCESS) + sizeof(STRANGERS);
+	char *out = mem_alloc(yaml.size + added);
+	struct config_set *set = config_new();
+	struct err_text unused;
+
+	if (yaml.size > 0)
+		memcpy(out, yaml.data, yaml.size);
+
+	const bool is_implicit = !config_load_text(set, "", out, &unused) &&
+				 config_is_default(set, "http.access") &&
+				 has_private_site(data_dir);
+
+	snprintf(out + yaml.size, added, "%s%s", ACCESS,
+		 config_is_default(set, "strangers") ? STRANGERS : "");
+	config_free(&set);
+	if (is_implicit && is_valid_yaml(out))
+		return out;
+	free(out);
+	return NULL;
 }

@@ -4,6 +4,7 @@
 #include "node/state.h"
 
 #include "bridge/bridge.h"
+#include "config/privacy.h"
 #include "node/open.h"
 #include "admin/json/genesis_json.h"
 #include "backup/unpack.h"
@@ -808,8 +809,12 @@ static enum err load_data(struct node *n, struct err_text *text)
 static enum err open_modules(struct node *n, void (*on_loaded)(struct node *),
 			     struct err_text *text)
 {
+	struct err_text why = {""};
 	enum err e;
 
+	if (privacy_record_at_start(n->config, n->genesis, &why))
+		log_warn(NODE, "cannot record that the site is private: %s",
+			 why.text);
 	clock_hold_open(n);
 	drive_init(n);
 	commit_init(n);

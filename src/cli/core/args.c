@@ -488,12 +488,9 @@ static bool is_service_home(const char *home)
 static bool means_site(const struct cli *cli)
 {
 	const enum cli_command_id c = cli->command;
-	const bool restores_new_node =
-		c == CLI_RESTORE &&
-		(!cli_flag(cli, "replace") || cli_flag(cli, "rehearse"));
 
 	return geteuid() == 0 && c != CLI_SETUP && c != CLI_INIT &&
-	       c != CLI_JOIN && !restores_new_node && c != CLI_GENESIS_ENTRY &&
+	       c != CLI_JOIN && c != CLI_RESTORE && c != CLI_GENESIS_ENTRY &&
 	       c != CLI_VALIDATOR_IMPORT &&
 	       !from(cli, "node", "BCAI_GOV_NODE") &&
 	       file_is_there(SERVICE_HOME, "public-url.json") &&

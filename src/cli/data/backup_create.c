@@ -16,6 +16,7 @@
 #include "cli/data/db_check.h"
 #include "cli/validator/key_token.h"
 #include "cli/validator/seeds.h"
+#include "config/privacy.h"
 #include "crypto/keystore.h"
 #include "storage/backupmark.h"
 
@@ -159,10 +160,20 @@ static enum err put_front(struct creating *c, struct err_text *text)
 		about.config = c->given.config;
 		about.urls_cut = c->given.urls_cut;
 	}
+
+	/* A backup without keys omits the marker of a private site. */
+	char *config =
+		cli_names_socket_alone(c->cli)
+			? NULL
+			: privacy_make_explicit(about.config, c->cli->data_dir);
+
+	if (config)
+		about.config = cli_bytes(config);
 	backup_words(words, &about, c->passphrase != NULL);
 	e = put(c, (struct bytes){(uint8_t *)words, strlen(words) + 1}, text);
 	if (!e)
 		e = backup_put_about(put, c, &about, text);
+	free(config);
 	if (!e && c->passphrase)
 		e = backup_put_frame(put, c, BACKUP_SECRETS, c->secrets, text);
 	return e;

@@ -24,6 +24,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define NODE_KEY      "keys/node.key"
 #define SIGN_LOG      "keys/sign.log"
@@ -514,6 +515,15 @@ static int fail(const struct cli *cli, enum err e, const struct err_text *text)
 		"doc/operations/backup.md describes how to restore a node");
 }
 
+/* Root's other commands default to the site, so this is a likely mistake. */
+static bool misses_site(const struct cli *cli)
+{
+	return geteuid() == 0 && wants(cli, "replace") &&
+	       !wants(cli, "rehearse") && !cli_option(cli, "data-dir") &&
+	       !getenv("BCAI_GOV_DATA_DIR") && !has_node(cli->data_dir) &&
+	       file_is_there(SERVICE_DIR, SITE_URL_FILE);
+}
+
 static int cmd_RESTORE(struct cli *cli)
 {
 	const uint64_t began_us = clock_mono_us();
@@ -524,6 +534,7 @@ static int cmd_RESTORE(struct cli *cli)
 	json_t *o = NULL;
 	const bool rehearses = wants(cli, "rehearse");
 	const bool had_log = file_is_there(dir, SIGN_LOG);
+	const bool is_beside_site = misses_site(cli);
 	enum err e;
 
 	signal(SIGXFSZ, SIG_IGN);
@@ -537,6 +548,13 @@ static int cmd_RESTORE(struct cli *cli)
 		e = read_key(dir, &node, &text);
 	if (!e && public_key_equal(&node, &b->file->about.node))
 		resume_rotation(cli, b);
+	if (!e && is_beside_site)
+		cli_note(cli,
+			 "warning: the site is unchanged, and root's commands "
+			 "now address a second node in %s; to replace the "
+			 "site's ledger, move that directory away, and repeat "
+			 "this command with --data-dir " SERVICE_DIR,
+			 dir);
 	if (!e) {
 		key_token_note(
 			cli,

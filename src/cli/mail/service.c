@@ -7,6 +7,7 @@
 #include "cli/mail/sender.h"
 #include "cli/server/host.h"
 #include "cli/server/site.h"
+#include "cli/server/standby.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -135,7 +136,8 @@ void mail_service_check(struct cli *cli, json_t *findings, bool logs_in)
 			check_login(findings, &s.settings);
 		if (logs_in && s.settings.admin[0])
 			admin_alerts_check(findings, s.settings.dir);
-		check_sender(cli, findings, s.settings.dir);
+		if (!standby_is_drill(cli->data_dir))
+			check_sender(cli, findings, s.settings.dir);
 		check_queue(findings, &s);
 	}
 	mail_sender_close(&s);

@@ -2,6 +2,7 @@
 
 #include "cli/setup/data_dir.h"
 #include "config/config_peers.h"
+#include "config/privacy.h"
 #include "crypto/keystore.h"
 #include "db/join_stage.h"
 
@@ -157,6 +158,8 @@ enum err join_make_private(const struct cli *cli, struct err_text *text)
 			       "the network is private, but config.yaml would "
 			       "publish its ledger; set \"http.access: "
 			       "members\" and \"strangers: refuse\" there");
+	if (!e)
+		e = privacy_mark(cli->data_dir, text);
 	if (!e)
 		cli_note(cli, "the network is private, so config.yaml has "
 			      "\"http.access: members\" and \"strangers: "

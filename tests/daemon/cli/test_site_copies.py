@@ -98,6 +98,33 @@ def test_lost_settings_keep_the_site_private(context):
     assert audience(again) == {"members", "refuse"}
 
 
+def test_further_nodes_stay_private(context):
+    """An observer that lost its configuration is private, and so is its backup without keys."""
+    site, observer = found(context, "localhost"), Site(context, "observer")
+    config, private = observer.folder / "config.yaml", {"members", "refuse"}
+    with site.running():
+        key = observer("key", "new", "node").data["public_key"]
+        line = re.search(r'join http[^"]+', site("peer", "admit", key).out)[0]
+        observer(*line.split())
+        original = config.read_text()
+        config.unlink()
+        assert audience(observer) == private
+        shutil.rmtree(observer.folder / "site-files")  # An earlier release wrote no marker.
+        config.write_text(original)
+        with observer.running("listen=127.0.0.1:7947"):
+            config.unlink()
+    assert audience(observer) == private
+    for i, (text, expected) in enumerate(((None, private), ("http:\n  listen: 127.0.0.1:8081", private),
+                                          ("http.access: public", {"public", "allow"}))):
+        if text:
+            config.write_text(text)
+        copy, backup = Site(context, f"copy{i}"), site.home / f"{i}.backup"
+        observer("backup", "create", backup)
+        copy("restore", backup)
+        (copy.folder / "config.yaml").unlink()
+        assert audience(copy) == expected
+
+
 @pytest.mark.slow
 def test_copy_waits_for_the_url(context):
     """The standby ends with one successful check, and a later failure stops nothing."""
@@ -159,6 +186,7 @@ def test_restore_drill(context):
             wait_for_gap(node)
             assert "Roof" in shell("sh", "-c", manual("backup", "bcai-gov --data-dir drill proposal"))
             assert "leads to this node, and refuses strangers" in doctor(drill, "url")
+            assert "sender is not running" not in doctor(drill, "mail")
             assert "cannot become" in drill("setup", "localhost", "--activate", expect=6).out
             assert_harmless(drill, server)
             assert peer not in drill("peers").out
@@ -280,6 +308,7 @@ def test_steps_after_a_snapshot(context):
         back_up(site)
         later = site.home / "remote" / re.search(r"\S+\.backup", site.failures("copy"))[0]
     for line in manual("backup", "systemctl stop").splitlines()[1:-2]:
+        line = line.replace("--data-dir /var/lib/bcai-gov", "")
         site(*line.replace("FILE.backup", str(later)).split()[1:], "--yes")
     with site.running() as node:
         wait_for_gap(node)
