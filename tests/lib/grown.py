@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from lib.clock import Clock
 from lib.context import Context
+from lib.faultproxy import FaultProxy
 from lib.founders import Founders, free_ports
 from lib.joining import address
 from lib.network import NEVER_A_HALT_MS, Node, wait_until
@@ -72,6 +73,16 @@ class Grown(Founders):
             "socket": os.path.join(folder, "admin.sock"), "p2p": self.addresses[index],
             "pid": self.spawn(index)}))
         return self.nodes[-1]
+
+    def join_behind(self, firewall: FaultProxy) -> Node:
+        """Start an observer whose port is closed until the firewall heals. It never advertises
+        its real port, because peers would keep using that."""
+        name = f"server{len(self.folders)}"
+        port = firewall.add(name, ("127.0.0.1", 0))
+        firewall.cut([name])
+        node = self.join(self.nodes[0], f"advertise: 127.0.0.1:{port}")
+        firewall.links[name].target = ("127.0.0.1", int(node.p2p.rsplit(":", 1)[1]))
+        return node
 
     def decide(self, *actions: str) -> None:
         """Pass a constitutional proposal."""

@@ -32,13 +32,6 @@ def answer(net, node, words, answers):
     return output
 
 
-def join_behind(net, firewall, name, port):
-    node = net.join(net.nodes[0], f"advertise: 127.0.0.1:{port}")
-    host, inner_port = net.addresses[node.index].split(":")
-    firewall.links[name].target = (host, int(inner_port))
-    return node
-
-
 def replace_disk(net, node, peer):
     """Follow "Lost machine or disk" with a copy of the node key."""
     key = pathlib.Path(node.folder, "keys/node.key")
@@ -56,8 +49,6 @@ def replace_disk(net, node, peer):
 def test_vote_outlasts_growth_and_losses(context):
     """Each stage adds a ballot, and the result needs all of them."""
     firewall = FaultProxy()
-    ports = {name: firewall.add(name, ("127.0.0.1", 0)) for name in ("second", "third", "fourth")}
-    firewall.cut(ports)
     with firewall, Grown(context, ["standard.delay_ms=0"], others=["ben", "cy", "dora"]) as net:
         first = net.nodes[0]
         number = net.propose(MEMBER)
@@ -67,7 +58,7 @@ def test_vote_outlasts_growth_and_losses(context):
             node.cli("vote", str(number), choice, "--as", member, expect=0)
 
         vote(first, MEMBER, "for")
-        second, third, fourth = (join_behind(net, firewall, *item) for item in ports.items())
+        second, third, fourth = (net.join_behind(firewall) for _ in range(3))
         net.decide(*(f"validators add {node.node_id} 100" for node in (second, third, fourth)))
         wait_until("doctor names a missing link", 120,
                    lambda: "no link between" in command(first, "doctor")[1], 0.5)

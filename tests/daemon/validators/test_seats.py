@@ -40,13 +40,8 @@ def test_seats_wait_behind_closed_ports(context):
     firewall = FaultProxy()
     with Grown(context) as net:
         founder = net.nodes[0]
-        new = [net.join(founder) for _ in range(3)]
-        ports = [firewall.add(node.name, ("127.0.0.1", int(address(node).rsplit(":", 1)[1])))
-                 for node in new]
+        new = [net.join_behind(firewall) for _ in range(3)]
         with firewall:
-            firewall.cut([node.name for node in new])
-            for node, port in zip(new, ports):
-                reconfigure(net, node, f"advertise: 127.0.0.1:{port}")
             number = propose(net, new)
             keys = [node.node_id[:6] for node in new]
             assert doctor_row(founder, "links", "cannot connect", *keys).startswith("!")
@@ -75,15 +70,10 @@ def test_a_removal_warns_of_missing_links(context):
     firewall = FaultProxy()
     with Grown(context) as net:
         founder = net.nodes[0]
-        other, *closed = new = [net.join(founder) for _ in range(3)]
-        ports = [firewall.add(node.name, ("127.0.0.1", int(address(node).rsplit(":", 1)[1])))
-                 for node in closed]
+        other, *closed = new = [net.join(founder), net.join_behind(firewall), net.join_behind(firewall)]
         leave = ("validator", "leave", "--dry-run")
         warning = "a removal can halt the network: no link between"
         with firewall:
-            firewall.cut([node.name for node in closed])
-            for node, port in zip(closed, ports):
-                reconfigure(net, node, f"advertise: 127.0.0.1:{port}")
             net.decide(*(f"validators add {node.node_id} 100" for node in new))
             for node in (founder, other):
                 doctor_row(node, "links", warning, *(each.node_id[:6] for each in closed))
