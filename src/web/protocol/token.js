@@ -17,6 +17,7 @@ import { checksumAddress } from "./evm.js";
  * @property {string} symbol
  */
 
+const PROTOCOL_TOKEN_POWER = 10;
 const SOURCES = ["erc5805", "compound", "balances"];
 const CLOCKS = ["block", "timestamp", "l1-block"];
 const HOLDER_PREFIX = "00".repeat(12);
@@ -37,7 +38,9 @@ function readToken(reader) {
 }
 
 /** The token in the genesis, or null. @param {Network} network */
-export function genesisToken({ head, tokenOffset }) {
+export function genesisToken({ head, protocol, tokenOffset }) {
+	if (protocol < PROTOCOL_TOKEN_POWER)
+		return null;
 	const reader = new Reader(head.subarray(tokenOffset));
 	return reader.left ? decodeVerified(() => readToken(reader)) : null;
 }
