@@ -70,8 +70,8 @@ static bool attend(struct attendance *a, struct host *h)
 	return is_done;
 }
 
-/* A validator may have applied blocks from a forgotten sign log, which it cannot
- * prove to the others. */
+/* A validator may have applied blocks from a forgotten sign log, which it
+ * cannot prove to the others. */
 static void wipe_validators_ahead(void)
 {
 	uint64_t lowest = UINT64_MAX;
@@ -103,7 +103,8 @@ bool resume_network(enum recovery_risk accepted)
 			if (h->is_enabled && !attend(&a, h))
 				calm_s = 0;
 		}
-		if (calm_s == 0 && sim.now >= wipe_due && oracle.lost.height == 0) {
+		if (calm_s == 0 && sim.now >= wipe_due &&
+		    oracle.lost.height == 0) {
 			wipe_validators_ahead();
 			wipe_due = NEVER;
 		}

@@ -15,14 +15,14 @@
 #define REQUEST_MS 10000U
 #define RETRY_MS   500U
 
-static void note_move(json_t *record, const char *data_dir, json_t *findings)
+static void note_move(json_t *state, const char *data_dir, json_t *findings)
 {
 	char former[SITE_URL_BYTES];
 
 	if (!site_url(former, data_dir))
 		return;
-	json_put(record, "former_url", json_cstring(former));
-	json_put(record, "moved_ms", json_u64(clock_wall_ms()));
+	json_put(state, "former_url", json_cstring(former));
+	json_put(state, "moved_ms", json_u64(clock_wall_ms()));
 	add_finding_warning(
 		findings, "move",
 		"keys and passkeys work only at the old name, so keep serving "

@@ -183,7 +183,7 @@ def test_operator_exit_codes(context):
             text=True, timeout=20)
         if done.returncode != code or "cannot start" not in done.stderr:
             raise Failure(f"{what}: exit {done.returncode}: {done.stderr}")
-        if code == 21 and '"bcai-gov key recover-sign-log"' not in done.stderr:
+        if code == 21 and '"bcai-gov key recover-sign-log --replace"' not in done.stderr:
             raise Failure(f"{what}: no way on is named: {done.stderr}")
         with open(path, "rb") as file:
             if file.read() != data:
