@@ -265,7 +265,7 @@ static const struct doc_setting PEERS[] = {
 	 "accepts the time. wait stops voting until the clock is corrected, "
 	 "synchronised or confirmed. auto waits only on a machine that reports "
 	 "synchronisation; setup chooses it",
-	 "warn"},
+	 NULL},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "
 	 "sentries and bootstrap "
