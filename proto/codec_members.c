@@ -37,6 +37,8 @@ static enum err take_act(struct payload_register_act *out, struct arena *arena,
 		.kind = pb->kind,
 		.expires_ms = pb->expires_ms,
 		.ground = data_text(pb->ground),
+		.accounts = pb->accounts,
+		.account_count = (uint32_t)pb->n_accounts,
 	};
 	if (!take_if(!register_kind_has_keys(pb->kind), out->member.b,
 		     PUBLIC_KEY_BYTES, pb->member) ||
@@ -116,6 +118,8 @@ static bool give_act(Bcai__Tx__RegisterAct *pb, struct arena *arena,
 	pb->n_keys = p->keys.count;
 	pb->keys = codec_give_keys(arena, p->keys);
 	pb->expires_ms = p->expires_ms;
+	pb->n_accounts = p->account_count;
+	pb->accounts = (uint32_t *)(uintptr_t)p->accounts;
 	if (!register_kind_has_keys(p->kind))
 		pb->member = data_lend(p->member.b, PUBLIC_KEY_BYTES);
 	if (p->kind == REGISTER_REPLACE) {

@@ -288,5 +288,19 @@ uint32_t protocol_version_supported(void);
 /* A genesis can continue the register, offices and rules of an earlier network.
  */
 #define PROTOCOL_SUCCESSORS 12u
+/* Every listed member votes on resolutions and named offices. SPEC authority
+ * 2.2. */
+#define PROTOCOL_LIST_VOTES 12u
+/* The membership begins with the invitation, and outlasts its link. SPEC
+ * members 4.9. */
+#define PROTOCOL_LISTED_INVITATIONS 12u
+/* The register act `link`. SPEC members 4.9. */
+#define PROTOCOL_NEW_LINKS 12u
+/* The key of an approved replacement can read, and cast a first ballot. SPEC
+ * members 6.9. */
+#define PROTOCOL_PENDING_KEYS 12u
+/* A recovered key can stand for named offices, endorse, convene and chair. SPEC
+ * members 6.5. */
+#define PROTOCOL_RECOVERED_ROLES 12u
 
 #endif

@@ -22,6 +22,9 @@ libgovernance_a_SOURCES = \
 	src/governance/association_parameters.h \
 	src/governance/authority/conditions.c \
 	src/governance/authority/conditions.h \
+	src/governance/authority/eligibility.c \
+	src/governance/authority/eligibility.h \
+	src/governance/authority/forecast.c \
 	src/governance/authority/exposure.c src/governance/authority/exposure.h \
 	src/governance/authority/floors.c src/governance/authority/floors.h \
 	src/governance/authority/parameters.h \

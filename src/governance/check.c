@@ -1,8 +1,7 @@
-#include "base/span.h"
+#include "governance/authority/eligibility.h"
 #include "governance/authority/resolutions.h"
 #include "governance/authority/roll.h"
 #include "governance/delegation/delegate.h"
-#include "governance/query/voter_power.h"
 #include "governance/token_text.h"
 #include "governance/voting/marked.h"
 #include "governance/elections/consent.h"
@@ -466,96 +465,6 @@ static enum err check_paper(const struct payload_vote *v, struct err_text *text)
 	return ERR_OK;
 }
 
-/* SPEC members 5.4, 6.3. */
-static enum err refuse_new_key(const struct governance *g,
-			       const struct governance_context *ctx,
-			       const struct proposal *p, struct err_text *text)
-{
-	const uint64_t end_ms = governance_key_wait_end_ms(g, p, ctx->account);
-	const uint64_t now_ms = expected_ms(ctx);
-	char left[SPAN_BYTES];
-
-	if (end_ms == 0)
-		return err_set(text, ERR_KEY_TOO_NEW,
-			       "the key was replaced after voting on proposal "
-			       "%u opened",
-			       p->number);
-	return err_set(
-		text, ERR_KEY_TOO_NEW,
-		"proposal %u is a vote on %s, in which a "
-		"recent key recovery does not count; cast this ballot "
-		"with the former key, separately from your other "
-		"ballots%s%s",
-		p->number,
-		p->conditions.trusts_guardians ? "offices, funds or rules"
-					       : "the register",
-		end_ms > now_ms ? "; for later votes, the wait ends in " : "",
-		end_ms > now_ms ? span_text(left, end_ms - now_ms) : "");
-}
-
-static enum err refuse_probation(const struct governance *g,
-				 const struct governance_context *ctx,
-				 const struct proposal *p,
-				 struct err_text *text)
-{
-	const uint64_t end_ms = governance_probation_end_ms(g, ctx->account);
-	const uint64_t now_ms = expected_ms(ctx);
-	char left[SPAN_BYTES];
-
-	if (p->conditions.is_on_authority && p->appeals == 0)
-		return err_set(
-			text, ERR_NOT_ELIGIBLE,
-			"proposal %u decides on offices, funds or rules, and "
-			"opened before the end of the account's probation "
-			"(register.probation_ms); for later votes, the "
-			"probation %s%s",
-			p->number, end_ms > now_ms ? "ends in " : "has ended",
-			end_ms > now_ms ? span_text(left, end_ms - now_ms)
-					: "");
-	if (end_ms <= now_ms)
-		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "proposal %u concerns the membership register, "
-			       "and it, or the act that it appeals, dates from "
-			       "before the end of the account's probation "
-			       "(register.probation_ms)",
-			       p->number);
-	return err_set(
-		text, ERR_NOT_ELIGIBLE,
-		"proposal %u concerns the membership register, and the "
-		"account joined too recently ever to vote on it; for later "
-		"proposals, its probation (register.probation_ms) ends in %s",
-		p->number, span_text(left, end_ms - now_ms));
-}
-
-static enum err check_voter(const struct governance *g,
-			    const struct governance_context *ctx,
-			    const struct proposal *p, struct err_text *text)
-{
-	const uint32_t account = ctx->account;
-	char least[TOKEN_TEXT_BYTES];
-	struct power power;
-
-	/* The ledger has checked that a former key casts this ballot. */
-	if (accounts_power_in(&g->accounts, account, p, &power)) {
-		if (ctx->former_key || governance_key_may_vote(g, p, account))
-			return ERR_OK;
-		return refuse_new_key(g, ctx, p, text);
-	}
-	if (governance_token(g))
-		return power_refuse_voter(g, account, p, text);
-	if (governance_is_on_probation(g, p, account))
-		return refuse_probation(g, ctx, p, text);
-	if (governance_counts_heads(g) || g->accounts.list[account].standing)
-		return err_set(
-			text, ERR_NOT_ELIGIBLE,
-			"it was not a member when voting on proposal %u opened",
-			p->number);
-	return err_set(text, ERR_NOT_ELIGIBLE,
-		       "when voting on proposal %u opened, it had no "
-		       "reputation and less than %s of mature stake",
-		       p->number, token_text(least, p->rules.vote_min_stake));
-}
-
 static enum err refuse_not_voting(const struct governance *g,
 				  const struct proposal *p,
 				  struct err_text *text)
@@ -594,18 +503,6 @@ static bool is_opening(const struct governance *g,
 	       !slots_keep_waiting(g, p) && !outage_delays_opening(g, p);
 }
 
-/* There is no snapshot yet, so the present state must do. Other accounts are
- * told that voting has not opened, because the next block may still make them
- * eligible. */
-static bool is_expected_voter(const struct governance *g,
-			      const struct governance_context *ctx,
-			      const struct proposal *p)
-{
-	return governance_would_be_eligible(g, p, ctx->account) &&
-	       (p->electorate_ms == 0 || ctx->former_key ||
-		governance_key_may_vote(g, p, ctx->account));
-}
-
 static enum err check_ballot(const struct governance *g,
 			     const struct governance_context *ctx,
 			     const struct ballot *b, struct err_text *text)
@@ -627,12 +524,14 @@ static enum err check_ballot(const struct governance *g,
 	err = privacy_check_ballot(&e->p, ctx->account, b, text);
 	if (err)
 		return err;
+	/* There is no snapshot yet, so the present state must do. Others are
+	 * refused as too early, because the next block may admit them. */
 	if (ctx->admits && voter == ctx->account && is_opening(g, ctx, &e->p) &&
-	    is_expected_voter(g, ctx, &e->p))
+	    eligibility_check(g, ctx, &e->p, NULL) == ERR_OK)
 		return ERR_OK;
 	if (e->p.state != STATE_VOTING || ctx->time_ms >= e->p.voting_end_ms)
 		return refuse_not_voting(g, &e->p, text);
-	err = check_voter(g, ctx, &e->p, text);
+	err = eligibility_check(g, ctx, &e->p, text);
 	if (!err && voter != ctx->account)
 		err = proxy_check_ballot(g, &e->p, ctx->account, voter, text);
 	if (err)
@@ -641,10 +540,12 @@ static enum err check_ballot(const struct governance *g,
 	/* A member's own ballot always replaces that of its proxy. */
 	if (!standing || ballot_signer(e, standing) != ctx->account)
 		return ERR_OK;
-	if (voter != ctx->account &&
-	    !electorate_key_may_replace(g, &e->p, ctx->account, standing))
-		return refuse_new_key(g, ctx, &e->p, text);
-	if (ctx->nonce <= standing->nonce)
+	if (voter != ctx->account)
+		err = eligibility_check_proxy(g, ctx, &e->p, standing, text);
+	if (err)
+		return err;
+	if (ctx->nonce <= standing->nonce &&
+	    !ballot_is_by_pending_key(standing))
 		return err_set(text, ERR_OLDER_BALLOT,
 			       "its ballot on proposal %u has nonce %" PRIu64,
 			       number, standing->nonce);
@@ -821,6 +722,8 @@ enum err governance_check(const struct governance *g,
 	assert(ctx->account < g->accounts.count);
 	assert(ctx->time_ms > 0);
 	err = governance_check_version(g, ctx->height, payload, text);
+	if (!err && ctx->pending_key)
+		err = pending_key_check(g, ctx, payload, text);
 	if (!err)
 		err = power_check_sender(g, ctx->account, payload, text);
 	if (!err)

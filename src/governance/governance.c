@@ -1,3 +1,4 @@
+#include "governance/authority/eligibility.h"
 #include "governance/accounts/stake.h"
 #include "governance/elections/counter.h"
 #include "governance/bridge/withdrawal_rounds.h"
@@ -527,11 +528,9 @@ bool governance_carried_by(const struct governance *g, uint32_t number,
 bool governance_may_vote(const struct governance *g, const struct proposal *p,
 			 uint32_t account)
 {
-	struct power power;
-
-	return p->state == STATE_VOTING && !member_is_invitation(g, account) &&
-	       governance_key_may_vote(g, p, account) &&
-	       accounts_power_in(&g->accounts, account, p, &power);
+	return p->state == STATE_VOTING &&
+	       eligibility_of(g, p, account, KEY_CURRENT).verdict ==
+		       VOTER_ADMITTED;
 }
 
 unsigned __int128 governance_ballot_weight(const struct governance *g,

@@ -168,6 +168,7 @@ struct governance_context {
 	bool admits;
 	uint64_t clock_ms; /* at admission, the node's; else 0 */
 	bool former_key;   /* signed by a key that the account has no more */
+	bool pending_key;  /* signed by the key of an approved replacement */
 	/* The signer of a PAYLOAD_RECOVER, which has no account; else NULL. */
 	const struct public_key *new_key;
 };
@@ -356,6 +357,15 @@ struct governance_ballot {
 	uint32_t changes : 5; /* how often it was replaced */
 	uint32_t pending; /* this folder's: 1 + index of its record to write */
 };
+
+/* A pending key signs with a nonce that no window reaches, so it cannot use up
+ * the owner's nonces. SPEC members 6.9. */
+#define PENDING_NONCE_MIN (UINT64_C(1) << 63)
+
+static inline bool ballot_is_by_pending_key(const struct governance_ballot *b)
+{
+	return b->nonce >= PENDING_NONCE_MIN;
+}
 
 /* Proposals in many orders, up to date until the next change. */
 const struct proposal_index *governance_index(const struct governance *g);

@@ -58,17 +58,23 @@ static const char *const member_state_names[] = {
 };
 
 static const char *const member_step_names[] = {
-	[MEMBER_STEP_JOINED] = "joined",       [MEMBER_STEP_NAMED] = "named",
-	[MEMBER_STEP_GUARDIANS] = "guardians", [MEMBER_STEP_KEY] = "key",
-	[MEMBER_STEP_EXCLUDED] = "excluded",   [MEMBER_STEP_LEFT] = "left",
-	[MEMBER_STEP_RESTORED] = "restored",   [MEMBER_STEP_WALLET] = "wallet",
+	[MEMBER_STEP_JOINED] = "joined",
+	[MEMBER_STEP_NAMED] = "named",
+	[MEMBER_STEP_GUARDIANS] = "guardians",
+	[MEMBER_STEP_KEY] = "key",
+	[MEMBER_STEP_EXCLUDED] = "excluded",
+	[MEMBER_STEP_LEFT] = "left",
+	[MEMBER_STEP_RESTORED] = "restored",
+	[MEMBER_STEP_WALLET] = "wallet",
 	[MEMBER_STEP_WITHDRAWN] = "withdrawn",
+	[MEMBER_STEP_LINK] = "link",
+	[MEMBER_STEP_ACCESS_ENDED] = "access-ended",
 };
 
 static const char *const register_kind_names[] = {
 	[REGISTER_INVITE] = "invite",	[REGISTER_WITHDRAW] = "withdraw",
 	[REGISTER_REPLACE] = "replace", [REGISTER_EXCLUDE] = "exclude",
-	[REGISTER_LEAVE] = "leave",
+	[REGISTER_LEAVE] = "leave",	[REGISTER_LINK] = "link",
 };
 
 static const char *const register_state_names[] = {

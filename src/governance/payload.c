@@ -147,6 +147,9 @@ uint32_t payload_since(const struct payload *p)
 		require(&since, PROTOCOL_DECLINED_PROXIES);
 	if (p->kind == PAYLOAD_SET_NAME && p->set_name.has_member)
 		require(&since, PROTOCOL_NAME_REMOVAL);
+	if (p->kind == PAYLOAD_REGISTER_ACT &&
+	    p->register_act.kind == REGISTER_LINK)
+		require(&since, PROTOCOL_NEW_LINKS);
 	if (attests_binding(p))
 		require(&since, PROTOCOL_BOUND_GATEWAYS);
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&

@@ -389,16 +389,19 @@ enum register_kind {
 	REGISTER_REPLACE = 3,
 	REGISTER_EXCLUDE = 4,
 	REGISTER_LEAVE = 5, /* made by PAYLOAD_RESIGN alone */
+	REGISTER_LINK = 6,
 };
 
 struct payload_register_act {
 	uint32_t kind;		  /* enum register_kind, unchecked */
-	struct key_list keys;	  /* invite, withdraw */
-	uint64_t expires_ms;	  /* invite; 0: the latest allowed time */
+	struct key_list keys;	  /* invite, withdraw, link */
+	uint64_t expires_ms;	  /* invite, link; 0: the latest allowed time */
 	struct public_key member; /* replace, exclude */
 	struct public_key key;	  /* replace: the new one */
 	struct signature proof;	  /* by that key, of member_key_digest */
 	struct bytes ground;	  /* an exclusion needs one */
+	const uint32_t *accounts; /* link: the account for each key */
+	uint32_t account_count;
 };
 
 struct payload_register_answer {

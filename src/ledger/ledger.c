@@ -557,7 +557,7 @@ static enum err check_budget(const struct ledger *l,
 			     const struct governance_context *ctx,
 			     const struct tx *tx, struct err_text *text)
 {
-	if (!ledger_is_charged(l, ctx->account, tx))
+	if (ctx->pending_key || !ledger_is_charged(l, ctx->account, tx))
 		return ERR_OK;
 	return budget_check(l->governance, ctx->account,
 			    ledger_bytes_used(l, ctx->account, ctx->clock_ms),
@@ -667,6 +667,20 @@ static enum err find_recovered(const struct ledger *l,
 		   : governance_check(l->governance, ctx, &tx->payload, text);
 }
 
+/* SPEC members 6.9. A pending key has no nonces. Only a first ballot can take
+ * effect, and every refused transaction is skipped, so none can be replayed. */
+static enum err find_pending(const struct ledger *l,
+			     struct governance_context *ctx,
+			     const struct tx *tx, struct err_text *text)
+{
+	if (!governance_find_pending_key(l->governance, &ctx->account,
+					 &tx->account))
+		return err_set(text, ERR_UNKNOWN_ACCOUNT,
+			       "the signer has no account");
+	ctx->pending_key = true;
+	return governance_check(l->governance, ctx, &tx->payload, text);
+}
+
 /* These would undo a newer choice, or pay a second time. */
 static bool is_unsafe_to_replay(enum payload_kind kind)
 {
@@ -719,8 +733,7 @@ static enum err find_signer(const struct ledger *l,
 		return find_recovered(l, ctx, tx, text);
 	if (!governance_find_account(l->governance, &ctx->account,
 				     &tx->account))
-		return err_set(text, ERR_UNKNOWN_ACCOUNT,
-			       "the signer has no account");
+		return find_pending(l, ctx, tx, text);
 	err = check_key(l, ctx, tx, text);
 	if (!err)
 		err = check_nonce(l, ctx->account, tx, text);
@@ -961,7 +974,8 @@ static enum err apply_within_budget(struct ledger *l, uint32_t *proposal,
 				    const struct governance_context *ctx,
 				    const struct tx *tx, struct err_text *text)
 {
-	const bool charged = ledger_is_charged(l, ctx->account, tx);
+	const bool charged =
+		!ctx->pending_key && ledger_is_charged(l, ctx->account, tx);
 	enum err err = charged ? check_budget(l, ctx, tx, text) : ERR_OK;
 
 	if (!err)
@@ -999,11 +1013,14 @@ enum err ledger_apply_tx(struct ledger *l, enum err *code, const struct tx *tx,
 			       (unsigned long long)tx->valid_until_ms,
 			       (unsigned long long)l->block.time_ms);
 	err = find_signer(l, &ctx, tx, text);
-	if (err == ERR_REPLAY && !ctx.new_key)
+	if (err == ERR_REPLAY && !ctx.new_key && !ctx.pending_key)
 		governance_note_replay(l->governance, ctx.account);
 	if (err)
 		return err;
-	use_nonce(l, ctx.account, tx->nonce);
+	if (ctx.pending_key)
+		mark_window(l, ctx.account); /* It counts the ballots, too. */
+	else
+		use_nonce(l, ctx.account, tx->nonce);
 	governance_events(l->governance, &result.event_begin);
 	result.account = ctx.account;
 	result.code = apply_within_budget(l, &result.proposal, &ctx, tx, text);

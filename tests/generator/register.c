@@ -86,6 +86,7 @@ struct actor *gen_register_act(struct generator *gen, struct payload *p)
 		return replace_key(gen, act);
 	case REGISTER_EXCLUDE:
 		return exclude(gen, act);
+	case REGISTER_LINK:
 	case REGISTER_LEAVE: /* created by gen_resign */
 		break;
 	}

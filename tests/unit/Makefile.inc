@@ -289,6 +289,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/elections/test_election_support.c \
 	tests/unit/governance/hidden/test_sealed_votes.c \
 	tests/unit/governance/hidden/test_secret_votes.c \
+	tests/unit/governance/members/test_list_votes.c \
 	tests/unit/governance/members/test_member_names.c \
 	tests/unit/governance/members/test_register.c \
 	tests/unit/governance/members/test_register_electorate.c \

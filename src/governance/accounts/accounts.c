@@ -318,6 +318,7 @@ static void keep_version(struct accounts *a, struct governance_account *x,
 		.epoch = x->base_epoch,
 		.standing = may_count ? x->standing : 0,
 		.standing_ms = standing_ms,
+		.is_delisted = x->standing && x->profile->is_delisted,
 	};
 	struct account_history *h;
 	uint32_t count;
@@ -345,12 +346,33 @@ version_at(const struct governance_account *x, uint64_t height)
 	return NULL;
 }
 
+/* The time of the admission that puts the account on the roll; 0 if it has no
+ * probation. A new link has one even before it is accepted. */
+static uint64_t roll_time_ms(const struct accounts *a, uint32_t account)
+{
+	const struct member_profile *p = a->list[account].profile;
+
+	if (!p || (account < a->founding_count && p->link_act == 0))
+		return 0;
+	return p->link_act > 0 && p->joined_ms == 0 ? UINT64_MAX - 1
+						    : p->joined_ms;
+}
+
 bool accounts_is_newcomer(const struct accounts *a, uint32_t account,
 			  uint64_t cutoff_ms)
 {
-	return cutoff_ms > 0 && account >= a->founding_count &&
-	       a->list[account].profile &&
-	       a->list[account].profile->joined_ms >= cutoff_ms;
+	return cutoff_ms > 0 && roll_time_ms(a, account) >= cutoff_ms &&
+	       a->list[account].profile->joined_ms > 0;
+}
+
+void accounts_freeze_roll_time(struct accounts *a, uint32_t account)
+{
+	struct account_history *h = a->list[account].history;
+
+	for (uint32_t i = 0; h && i < h->count; i++)
+		if (h->list[i].frozen_roll_ms == 0)
+			h->list[i].frozen_roll_ms =
+				1 + roll_time_ms(a, account);
 }
 
 bool accounts_is_outside_base(const struct accounts *a, uint32_t account,
@@ -362,7 +384,7 @@ bool accounts_is_outside_base(const struct accounts *a, uint32_t account,
 }
 
 /* Whether the membership status allows the account to vote. SPEC members 5.4,
- * 7.4. */
+ * 7.4, SPEC authority 2.2. */
 static bool is_in_electorate(const struct accounts *a, uint32_t account,
 			     const struct account_version *v,
 			     const struct snapshot *s)
@@ -371,15 +393,23 @@ static bool is_in_electorate(const struct accounts *a, uint32_t account,
 	uint8_t standing = v ? v->standing : x->standing;
 	uint64_t standing_ms;
 
-	if (accounts_is_newcomer(a, account, s->electorate_ms))
+	if (s->electorate_ms > 0 &&
+	    (v && v->frozen_roll_ms
+		     ? v->frozen_roll_ms - 1
+		     : roll_time_ms(a, account)) >= s->electorate_ms)
 		return false;
 	if (standing == MEMBER_ACTIVE)
 		return true;
 	standing_ms = v ? v->standing_ms : x->profile->standing_ms;
+	if (standing == MEMBER_INVITED && s->is_list && s->invitations_vote)
+		return standing_ms > a->listed_after_ms;
 	if (standing == MEMBER_INVITED)
 		return (s->invitations_vote ||
 			(s->is_protected && account < a->founding_count)) &&
 		       standing_ms > s->time_ms;
+	if (s->is_list)
+		return standing_ms > 0 &&
+		       !(v ? v->is_delisted : x->profile->is_delisted);
 	return s->electorate_ms > 0 && standing_ms >= s->electorate_ms;
 }
 

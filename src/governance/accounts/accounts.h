@@ -24,6 +24,10 @@ struct account_version {
 	 * member_profile.standing_ms. */
 	uint8_t standing;
 	uint64_t standing_ms;
+	bool is_delisted;
+	/* 1 + the time from which it was on the roll, if the account has lost
+	 * its access since; otherwise 0. */
+	uint64_t frozen_roll_ms;
 };
 
 struct account_history {
@@ -58,6 +62,9 @@ struct accounts {
 	struct directory names;
 	/* Invitations with a lower index date from the founding period. */
 	uint32_t founding_count;
+	/* An invitation that expired by then, when protection began, is not
+	 * listed. */
+	uint64_t listed_after_ms;
 
 	bool has_token;		 /* voting power is that of the holders */
 	uint64_t vote_min_stake; /* in force */
@@ -143,9 +150,12 @@ bool accounts_power_in(const struct accounts *a, uint32_t account,
 		       const struct proposal *p, struct power *out);
 
 /* Whether the account accepted its invitation at or after a vote's cut-off, and
- * is not a founding member. False for a cut-off of 0. */
+ * did not use a founding invitation's first link. False for a cut-off of 0. */
 bool accounts_is_newcomer(const struct accounts *a, uint32_t account,
 			  uint64_t cutoff_ms);
+/* Keep the account's place in open roll votes. Call after the standing has
+ * changed, and before the time of joining does. */
+void accounts_freeze_roll_time(struct accounts *a, uint32_t account);
 /* Whether an eligible account enters the quorum's base only when its vote is
  * cast. SPEC authority 2.5. */
 bool accounts_is_outside_base(const struct accounts *a, uint32_t account,

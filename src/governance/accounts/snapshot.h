@@ -19,7 +19,8 @@ struct snapshot {
 	bool counts_heads;	 /* one member, one vote */
 	bool invitations_vote;	 /* valid invitations count as members */
 	bool is_protected;	 /* founding invitations count as members */
-	uint64_t base_before_ms; /* the cut-off of a resolution; otherwise 0 */
+	bool is_list;		 /* every listed member counts */
+	uint64_t base_before_ms; /* the cut-off of the base; 0: it has none */
 };
 
 #endif

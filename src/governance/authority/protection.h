@@ -14,5 +14,8 @@ bool protection_concerns_authority(const struct action_list *actions);
  * and again at its opening. */
 void protection_classify(const struct governance *g, const struct entry *e,
 			 struct proposal *p);
+void protection_classify_actions(const struct governance *g,
+				 const struct action_list *actions,
+				 struct proposal *p);
 
 #endif

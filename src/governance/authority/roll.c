@@ -1,5 +1,6 @@
 #include "governance/authority/roll.h"
 
+#include "governance/authority/eligibility.h"
 #include "governance/authority/protection.h"
 #include "governance/internal.h"
 #include "governance/meetings/meetings.h"
@@ -22,7 +23,7 @@ void roll_found(struct governance *g)
 
 	if (!protection_applies(g))
 		return;
-	s->protected_ms = 1;
+	s->protected_ms = g->accounts.listed_after_ms = 1;
 	s->is_pending = true;
 	if (g->accounts.total.voters != 1)
 		return;
@@ -115,6 +116,13 @@ uint64_t roll_probation_before(const struct governance *g, uint64_t time_ms)
 	return period_start_ms(g, time_ms, probation_ms(g));
 }
 
+uint64_t roll_appeal_period_before(const struct governance *g, uint64_t time_ms)
+{
+	return period_start_ms(
+		g, time_ms,
+		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS));
+}
+
 static uint64_t earliest_cutoff_ms(const struct governance *g, uint64_t time_ms)
 {
 	return period_start_ms(g, time_ms, probation_ms(g) + HOLD_MAX_MS);
@@ -188,9 +196,10 @@ void roll_begin_block(struct governance *g)
 	struct roll_state *s = &g->roll_state;
 
 	s->block_hold_ms = first_hold_ms(g);
+	roles_begin_block(g);
 	if (s->protected_ms > 0 || !protection_applies(g))
 		return;
-	s->protected_ms = g->advance.time_ms;
+	s->protected_ms = g->accounts.listed_after_ms = g->advance.time_ms;
 	s->is_pending = true;
 }
 
@@ -242,13 +251,11 @@ static uint64_t disputed_from_ms(const struct governance *g,
 	if (!act || act->state != REGISTER_DONE)
 		return UINT64_MAX;
 
-	const uint64_t settled_ms = period_start_ms(
-		g, p->submitted_ms,
-		governance_param_global(&g->params, PARAM_REGISTER_APPEAL_MS));
+	const uint64_t settled_ms =
+		roll_appeal_period_before(g, p->submitted_ms);
 
-	return act->kind == REGISTER_INVITE && settled_ms > act->due_ms
-		       ? settled_ms
-		       : act->due_ms;
+	return act_gives_access(act) && settled_ms > act->due_ms ? settled_ms
+								 : act->due_ms;
 }
 
 /* Counting the probation from the act would let a former majority decide. */
@@ -277,9 +284,18 @@ static uint64_t cutoff_of(const struct governance *g, const struct proposal *p)
 uint64_t roll_electorate_ms(const struct governance *g,
 			    const struct proposal *p)
 {
-	return p->state == STATE_SUBMITTED && p->conditions.is_on_authority
+	return p->state == STATE_SUBMITTED && p->conditions.is_on_authority &&
+			       !proposal_is_list_vote(p)
 		       ? cutoff_of(g, p)
 		       : p->electorate_ms;
+}
+
+uint64_t roll_base_before_ms(const struct governance *g,
+			     const struct proposal *p)
+{
+	return p->state == STATE_SUBMITTED && p->conditions.base_before_ms > 0
+		       ? cutoff_of(g, p)
+		       : p->conditions.base_before_ms;
 }
 
 /* Other appeals are ignored, or a chain of them could hold the roll forever.
@@ -294,21 +310,32 @@ static uint64_t hold_of(const struct governance *g, const struct proposal *p)
 	return act && act->created_ms > start_ms ? act->created_ms : start_ms;
 }
 
-void roll_prepare(const struct governance *g, const struct entry *e,
-		  struct proposal *p)
+void roll_set_cutoff(const struct governance *g, struct proposal *p,
+		     bool is_on_register)
 {
 	struct vote_conditions *c = &p->conditions;
 
 	if (!c->is_protected)
 		return;
-	if (!c->is_on_authority) {
+
+	const bool has_roll = c->is_on_authority && !proposal_is_list_vote(p);
+
+	if (!has_roll || c->base_before_ms > 0)
 		c->base_before_ms = cutoff_of(g, p);
+	if (!has_roll)
 		return;
-	}
 	p->electorate_ms = cutoff_of(g, p);
-	c->trusts_guardians = electorate_time(g, e) == 0;
+	c->trusts_guardians = !is_on_register;
 	if (p->appeals > 0)
 		c->holds_roll_ms = hold_of(g, p);
+}
+
+void roll_prepare(const struct governance *g, const struct entry *e,
+		  struct proposal *p)
+{
+	roll_set_cutoff(g, p,
+			p->conditions.is_on_authority &&
+				electorate_time(g, e) > 0);
 }
 
 /* ---- Counting ---- */
@@ -351,21 +378,18 @@ bool roll_counts_expired(const struct governance *g, uint32_t account,
 bool roll_exceeds(const struct governance *g, const struct action_list *actions,
 		  uint32_t limit)
 {
-	struct snapshot at = roll_at(g, g->advance.height + 1);
+	struct proposal planned;
 	struct power power;
 	uint32_t count = 0;
 
 	if (g->accounts.count <= limit)
 		return false;
-	if (!protection_concerns_authority(actions)) {
-		at.base_before_ms = at.electorate_ms;
-		at.electorate_ms = 0;
-		at.invitations_vote = governance_param_global(
-			&g->params, PARAM_INVITATION_MAY_VOTE);
-	}
+	eligibility_plan(g, &planned, actions, g->advance.time_ms);
+
+	const struct snapshot at = eligibility_snapshot(g, &planned);
+
 	for (uint32_t i = 0; i < g->accounts.count && count <= limit; i++)
-		count += accounts_power_at(&g->accounts, i, &at, &power) ||
-			 roll_counts_expired(g, i, &at);
+		count += eligibility_place(g, &at, i, &power) != NOT_IN_TOTAL;
 	return count > limit;
 }
 
@@ -382,7 +406,7 @@ bool roll_stops_closing(struct governance *g, struct entry *e)
 	uint32_t outside = 0;
 
 	if (!e->p.conditions.is_on_authority || e->p.appeals > 0 ||
-	    g->accounts.count <= limit)
+	    proposal_is_list_vote(&e->p) || g->accounts.count <= limit)
 		return false;
 	if (!electorate_count_some(g, &at, &now, &outside))
 		return true;

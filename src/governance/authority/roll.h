@@ -1,5 +1,5 @@
-/* The roll: the members who decide votes on authority, and the base of every
- * protected vote's quorum. SPEC authority 2.2, 2.3 and 2.5.
+/* The roll: the members who decide roll votes, and the cut-off of every
+ * protected vote. SPEC authority 2.2, 2.3 and 2.5.
  *
  * A vote stores one time, its cut-off. Changes of the register at or after the
  * cut-off do not count in it, so no list of voters has to be stored. */
@@ -25,6 +25,12 @@ bool roll_has(const struct governance *g, uint32_t account);
 uint64_t roll_cutoff_ms(const struct governance *g, uint64_t time_ms);
 /* One probation period before `time_ms`, allowing for halts and gaps. */
 uint64_t roll_probation_before(const struct governance *g, uint64_t time_ms);
+/* The same for one appeal period. */
+uint64_t roll_appeal_period_before(const struct governance *g,
+				   uint64_t time_ms);
+/* The proposal's `base_before_ms`, or its forecast until voting opens. */
+uint64_t roll_base_before_ms(const struct governance *g,
+			     const struct proposal *p);
 /* The proposal's `electorate_ms`, or its forecast until voting opens. */
 uint64_t roll_electorate_ms(const struct governance *g,
 			    const struct proposal *p);
@@ -51,7 +57,10 @@ void roll_note_proposal(struct governance *g, const struct proposal *p);
  * submission and again at its opening. */
 void roll_prepare(const struct governance *g, const struct entry *e,
 		  struct proposal *p);
-/* Whether the account is an expired invitation in the base of a resolution. */
+void roll_set_cutoff(const struct governance *g, struct proposal *p,
+		     bool is_on_register);
+/* Whether the account is an expired invitation in the base of a resolution from
+ * before PROTOCOL_LIST_VOTES. */
 bool roll_counts_expired(const struct governance *g, uint32_t account,
 			 const struct snapshot *s);
 /* Set the number of eligible accounts that are not in the base. */

@@ -24,7 +24,7 @@ enum err roll_record_load(struct governance *g, struct reader *key,
 	struct reader r;
 
 	reader_init(&r, value.data, value.size);
-	s->protected_ms = read_u64(&r);
+	s->protected_ms = g->accounts.listed_after_ms = read_u64(&r);
 	s->founding_end_ms = read_u64(&r);
 	s->founder = read_u32(&r);
 	g->accounts.founding_count = read_u32(&r);

@@ -23,8 +23,7 @@ void watch_joined(struct governance *g, uint32_t account)
 	const uint32_t joined = joins_since(&g->roll, since_ms);
 	const uint32_t voters = g->accounts.total.voters;
 	const uint64_t others = voters > joined ? voters - joined : 0;
-	const struct register_act *act =
-		register_act_of(g, governance_profile(g, account)->invited_by);
+	const struct register_act *act = access_act(g, account);
 	struct alert a = {
 		.kind = DETECT_GROWTH,
 		.account_count = 1,

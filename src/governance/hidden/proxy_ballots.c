@@ -1,6 +1,7 @@
 #include "governance/hidden/proxy_ballots.h"
 
 #include "base/arena.h"
+#include "governance/authority/eligibility.h"
 #include "governance/hidden/internal.h"
 
 #include <stdlib.h>
@@ -76,8 +77,7 @@ static struct proxy_member *collect(const struct governance *g,
 			member, signer,
 			held && signer == proxy &&
 				held->changes < LIMIT_BALLOT_CHANGES &&
-				electorate_key_may_replace(g, &e->p, proxy,
-							   held)};
+				eligibility_may_replace(g, &e->p, proxy, held)};
 	}
 	return list;
 }

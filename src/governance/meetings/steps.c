@@ -107,7 +107,7 @@ enum err meeting_tx_check(const struct governance *g,
 	if (p->step == MEETING_DEMAND)
 		return demand_check(g, m, ctx->account, text);
 	/* Registrars must not gain a role by replacing its holder's key. */
-	if (member_key_was_disputed(g, ctx->account, UINT64_MAX))
+	if (roles_are_suspended(g, ctx->account, true))
 		return err_set(text, ERR_UNAUTHORISED,
 			       "the account cannot convene or chair while the "
 			       "recovery of its key can be appealed");

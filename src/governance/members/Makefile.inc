@@ -15,6 +15,8 @@ libgovernance_a_SOURCES += \
 	src/governance/members/invitations.c \
 	src/governance/members/joins.c \
 	src/governance/members/keys.c \
+	src/governance/members/links.c \
+	src/governance/members/links.h \
 	src/governance/members/member_record.c \
 	src/governance/members/members.h \
 	src/governance/members/membership.c \
@@ -24,6 +26,7 @@ libgovernance_a_SOURCES += \
 	src/governance/members/name_removal.c src/governance/members/name_removal.h \
 	src/governance/members/naming.c \
 	src/governance/members/parameters.h \
+	src/governance/members/pending_keys.c \
 	src/governance/members/readers.c \
 	src/governance/members/readers.h \
 	src/governance/members/records.h \

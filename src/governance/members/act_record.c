@@ -31,6 +31,7 @@ void register_act_fini(struct register_act *a)
 {
 	free(a->ground);
 	free(a->keys);
+	free(a->accounts);
 }
 
 static void write_subject(struct writer *w, const struct register_act *a)
@@ -38,10 +39,14 @@ static void write_subject(struct writer *w, const struct register_act *a)
 	if (a->kind == REGISTER_INVITE) {
 		write_varint(w, a->expires_ms);
 		write_varint(w, (uint32_t)(a->first_account + 1));
+	} else if (a->kind == REGISTER_LINK) {
+		write_varint(w, a->expires_ms);
 	}
 	write_varint(w, register_kind_has_keys(a->kind) ? a->count : a->member);
 	if (a->keys)
 		write_bytes(w, a->keys, a->count * sizeof(*a->keys));
+	for (uint32_t i = 0; a->accounts && i < a->count; i++)
+		write_varint(w, a->accounts[i]);
 	if (a->kind == REGISTER_REPLACE) {
 		write_bytes(w, a->old_key.b, PUBLIC_KEY_BYTES);
 		write_bytes(w, a->new_key.b, PUBLIC_KEY_BYTES);
@@ -115,6 +120,8 @@ static const struct public_key *read_invitations(struct reader *r,
 		a->expires_ms = read_varint(r);
 		a->first_account =
 			(uint32_t)read_varint_max(r, LIMIT_ACCOUNTS) - 1;
+	} else if (a->kind == REGISTER_LINK) {
+		a->expires_ms = read_varint(r);
 	}
 	a->count = (uint32_t)read_varint_max(r, LIMIT_INVITATIONS);
 	if (a->kind == REGISTER_INVITE && !register_act_is_pending(a))
@@ -169,6 +176,7 @@ static bool is_possible(const struct register_act *a)
 enum err register_act_record_read(struct register_act *out, struct bytes value)
 {
 	const struct public_key *keys = NULL;
+	uint32_t accounts[LIMIT_INVITATIONS];
 	struct bytes ground;
 	struct reader r;
 
@@ -190,6 +198,8 @@ enum err register_act_record_read(struct register_act *out, struct bytes value)
 		keys = read_invitations(&r, out);
 	else
 		out->member = read_account(&r);
+	for (uint32_t i = 0; out->kind == REGISTER_LINK && i < out->count; i++)
+		accounts[i] = read_account(&r);
 	if (out->kind == REGISTER_REPLACE) {
 		read_copy(&r, out->old_key.b, PUBLIC_KEY_BYTES);
 		read_copy(&r, out->new_key.b, PUBLIC_KEY_BYTES);
@@ -199,5 +209,8 @@ enum err register_act_record_read(struct register_act *out, struct bytes value)
 	if (!reader_done(&r) || !is_possible(out) || !prose_is_text(ground))
 		return ERR_DATA_DAMAGED;
 	register_act_keep(out, ground, keys);
+	if (out->kind == REGISTER_LINK)
+		out->accounts =
+			mem_copy(accounts, out->count * sizeof(*accounts));
 	return ERR_OK;
 }

@@ -56,6 +56,7 @@ const struct register_effect *register_effect_of(const struct register_act *a)
 		[REGISTER_REPLACE] = &REPLACE_EFFECT,
 		[REGISTER_EXCLUDE] = &REMOVE_EFFECT,
 		[REGISTER_LEAVE] = &REMOVE_EFFECT,
+		[REGISTER_LINK] = &LINK_EFFECT,
 	};
 
 	return EFFECTS[a->kind];
@@ -82,7 +83,7 @@ static void enlist(struct governance *g, struct register_act *a)
 		if (a->is_departure)
 			p->last_departure = a->number;
 	}
-	if (a->kind == REGISTER_INVITE) {
+	if (act_gives_access(a)) {
 		struct member_profile *author = member_profile(g, a->author);
 
 		a->previous_invite = author->last_invite;

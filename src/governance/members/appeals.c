@@ -82,8 +82,7 @@ uint64_t governance_appeal_end_ms(const struct governance *g,
 static bool has_admitted_since(const struct governance *g,
 			       const struct register_act *a, uint32_t appeal)
 {
-	return rule_applies(g, PROTOCOL_ELECTORATES) &&
-	       a->kind == REGISTER_INVITE &&
+	return rule_applies(g, PROTOCOL_ELECTORATES) && act_gives_access(a) &&
 	       invite_last_joined_ms(g, a) >=
 		       entry_of(g, appeal)->p.submitted_ms;
 }
@@ -230,6 +229,13 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 	if (a->state != REGISTER_DONE)
 		return err_set(text, ERR_NO_APPEAL, "act %u is %s", number,
 			       register_state_name(a->state));
+	if (a->member != NO_ACCOUNT &&
+	    (member_is_invitation(g, a->member) ||
+	     a->due_ms < governance_profile(g, a->member)->joined_ms))
+		return err_set(text, ERR_NO_APPEAL,
+			       "a vote has removed the account's access since "
+			       "act %u",
+			       number);
 	if (a->kind == REGISTER_REPLACE && member_key_was_revoked(g, a))
 		return err_set(text, ERR_NO_APPEAL,
 			       "a vote has already restored a key that the "
@@ -245,7 +251,7 @@ enum err overturn_check(const struct governance *g, uint32_t number,
 			       "founding period has ended; ask the registrars "
 			       "for new invitations",
 			       number);
-	if (a->kind == REGISTER_INVITE)
+	if (act_gives_access(a))
 		return uninvite_check(g, a, text);
 	return ERR_OK;
 }

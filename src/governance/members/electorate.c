@@ -2,12 +2,12 @@
  * count. A registrar must not be able to change the outcome of a vote on their
  * own acts, so recent admissions, exclusions and key replacements have no
  * effect on such a vote. SPEC members 5.4, 7.4. */
+#include "governance/authority/eligibility.h"
 #include "governance/authority/protection.h"
 #include "governance/authority/roll.h"
 #include "governance/internal.h"
 #include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
-#include "governance/hidden/internal.h"
 
 #include <stdlib.h>
 
@@ -130,6 +130,15 @@ uint32_t electorate_invitations(const struct governance *g,
 	return count;
 }
 
+uint64_t electorate_time_of(const struct governance *g,
+			    const struct action_list *actions, uint64_t time_ms)
+{
+	if (!rule_applies(g, PROTOCOL_ELECTORATES) || governance_token(g) ||
+	    !subjects_of(actions).has_register)
+		return 0;
+	return before_probation(g, time_ms);
+}
+
 uint64_t electorate_time(const struct governance *g, const struct entry *e)
 {
 	const struct register_act *act = register_act_of(g, e->p.appeals);
@@ -137,10 +146,8 @@ uint64_t electorate_time(const struct governance *g, const struct entry *e)
 	struct action_list actions;
 
 	contents_actions(e, &actions, room);
-	if (!rule_applies(g, PROTOCOL_ELECTORATES) || governance_token(g) ||
-	    !subjects_of(&actions).has_register)
-		return 0;
-	return before_probation(g, act ? act->created_ms : e->p.submitted_ms);
+	return electorate_time_of(g, &actions,
+				  act ? act->created_ms : e->p.submitted_ms);
 }
 
 bool electorate_count_some(struct governance *g, const struct snapshot *s,
@@ -163,134 +170,23 @@ bool electorate_count_some(struct governance *g, const struct snapshot *s,
 	if (c->at.height != s->height ||
 	    c->at.electorate_ms != s->electorate_ms ||
 	    c->at.is_protected != s->is_protected ||
+	    c->at.is_list != s->is_list ||
 	    c->at.base_before_ms != s->base_before_ms)
 		*c = (struct census){.at = *s};
 	for (uint32_t i = 0; i < CENSUS_SLICE && c->next < g->accounts.count;
 	     i++) {
-		const uint32_t account = c->next++;
+		const enum base_place place =
+			eligibility_place(g, s, c->next++, &power);
 
-		if (accounts_power_at(&g->accounts, account, s, &power))
-			c->outside += accounts_is_outside_base(&g->accounts,
-							       account, s);
-		else if (roll_counts_expired(g, account, s))
-			power = (struct power){1, power_quadratic(1), 0};
-		else
+		if (place == NOT_IN_TOTAL)
 			continue;
+		c->outside += place == OUTSIDE_BASE;
 		power_add(&c->total.power, &power);
 		c->total.voters++;
 	}
 	*total = c->total;
 	*outside = c->outside;
 	return c->next == g->accounts.count;
-}
-
-bool governance_is_on_probation(const struct governance *g,
-				const struct proposal *p, uint32_t account)
-{
-	return accounts_is_newcomer(&g->accounts, account,
-				    roll_electorate_ms(g, p));
-}
-
-const struct public_key *
-governance_voting_former_key(const struct governance *g,
-			     const struct proposal *p, uint32_t account)
-{
-	const uint64_t cutoff_ms = roll_electorate_ms(g, p);
-	const struct public_key *former = NULL;
-	const struct register_act *a;
-
-	if (cutoff_ms == 0)
-		return NULL;
-	for (a = replacement_to(g, account, &g->accounts.list[account].key);
-	     a && a->due_ms >= cutoff_ms;
-	     a = replacement_to(g, account, &a->old_key))
-		if (!a->is_own &&
-		    !(p->conditions.trusts_guardians &&
-		      key_had_trusted_recovery(g, account, &a->old_key)))
-			former = &a->old_key;
-	return former;
-}
-
-/* Guardians must not be able to overwrite what the member signed. */
-static bool guardians_would_overwrite(const struct governance *g,
-				      const struct proposal *p,
-				      uint32_t account,
-				      const struct governance_ballot *cast)
-{
-	const struct accounts *all = &g->accounts;
-
-	if (!cast || !p->conditions.trusts_guardians)
-		return false;
-	for (const struct former_key *f =
-		     accounts_former(all, all->list[account].former);
-	     f && f->height > cast->height;
-	     f = accounts_former(all, f->previous))
-		if (key_had_trusted_recovery(g, account, &f->key))
-			return true;
-	return false;
-}
-
-/* Whether the same person held the account before and after the change. */
-static bool keeps_holder(const struct governance *g, const struct proposal *p,
-			 const struct former_key *f,
-			 const struct governance_ballot *cast)
-{
-	if (f->previous == 0 &&
-	    governance_profile(g, f->account)->invited_by > 0)
-		return p->rules.invitations_vote ||
-		       f->account < g->accounts.founding_count;
-	if (key_was_given_up(g, f->account, &f->key))
-		return true;
-	/* Guardians must not be able to overwrite what the member signed. */
-	return (!cast || cast->height >= f->height) &&
-	       key_had_trusted_recovery(g, f->account, &f->key);
-}
-
-/* `cast` is NULL if the new ballot replaces none that the account signed. */
-static bool key_may_cast(const struct governance *g, const struct proposal *p,
-			 uint32_t account, const struct governance_ballot *cast)
-{
-	const struct accounts *all = &g->accounts;
-	const struct former_key *f =
-		accounts_former(all, all->list[account].former);
-
-	if (p->electorate_ms > 0)
-		return !governance_voting_former_key(g, p, account) &&
-		       !guardians_would_overwrite(g, p, account, cast);
-	/* An appeal has restored the key that the account had at the snapshot.
-	 */
-	if (f && rule_applies(g, PROTOCOL_TRUSTED_RECOVERY) &&
-	    public_key_equal(
-		    &all->list[account].key,
-		    governance_key_at(g, account, p->snapshot_height - 1)))
-		return true;
-	for (; f && f->height >= p->snapshot_height;
-	     f = accounts_former(all, f->previous))
-		if (!keeps_holder(g, p, f, cast))
-			return false;
-	return true;
-}
-
-bool governance_key_may_vote(const struct governance *g,
-			     const struct proposal *p, uint32_t account)
-{
-	const struct governance_ballot *held =
-		g->accounts.list[account].former
-			? governance_ballot_of(g, p->number, account, NULL)
-			: NULL;
-	const bool is_own =
-		held && ballot_signer(entry_of(g, p->number), held) == account;
-
-	return key_may_cast(g, p, account, is_own ? held : NULL);
-}
-
-bool electorate_key_may_replace(const struct governance *g,
-				const struct proposal *p, uint32_t account,
-				const struct governance_ballot *cast)
-{
-	return p->electorate_ms > 0
-		       ? !guardians_would_overwrite(g, p, account, cast)
-		       : key_may_cast(g, p, account, cast);
 }
 
 static bool casts_all(const struct governance *g, uint32_t account,

@@ -6,7 +6,8 @@
 
 bool register_kind_has_keys(uint32_t kind)
 {
-	return kind == REGISTER_INVITE || kind == REGISTER_WITHDRAW;
+	return kind == REGISTER_INVITE || kind == REGISTER_WITHDRAW ||
+	       kind == REGISTER_LINK;
 }
 
 /* Keys must ascend, so that a set has a single encoding and no duplicates. */
@@ -54,19 +55,38 @@ static enum err check_text(const char *what, struct bytes words, size_t max,
 	return ERR_OK;
 }
 
+/* Call after the number of keys has been bounded. */
+static enum err check_accounts(const struct payload_register_act *a,
+			       struct err_text *text)
+{
+	if (a->account_count != (a->kind == REGISTER_LINK ? a->keys.count : 0))
+		return err_set(text, ERR_MALFORMED,
+			       "an act with new links must list an account for "
+			       "each key, and other acts must list none");
+	for (uint32_t i = 1; i < a->account_count; i++)
+		for (uint32_t k = 0; k < i; k++)
+			if (a->accounts[k] == a->accounts[i])
+				return err_set(text, ERR_MALFORMED,
+					       "account %u is listed twice",
+					       a->accounts[i]);
+	return ERR_OK;
+}
+
 static enum err check_act(const struct payload_register_act *a,
 			  struct err_text *text)
 {
 	enum err err;
 
-	if (a->kind < REGISTER_INVITE || a->kind > REGISTER_EXCLUDE)
+	if (a->kind < REGISTER_INVITE || a->kind > REGISTER_LINK ||
+	    a->kind == REGISTER_LEAVE)
 		return err_set(text, ERR_MALFORMED, "unknown act kind %u",
 			       a->kind);
 	if (register_kind_has_keys(a->kind) != (a->keys.count > 0))
 		return err_set(text, ERR_MALFORMED,
 			       "an act that creates or withdraws invitations "
 			       "must list them, and other acts must list none");
-	if (a->expires_ms > 0 && a->kind != REGISTER_INVITE)
+	if (a->expires_ms > 0 && a->kind != REGISTER_INVITE &&
+	    a->kind != REGISTER_LINK)
 		return err_set(text, ERR_MALFORMED,
 			       "only an act that creates invitations can have "
 			       "an expiry time");
@@ -74,6 +94,8 @@ static enum err check_act(const struct payload_register_act *a,
 		return err_set(text, ERR_MALFORMED,
 			       "an exclusion must state a reason");
 	err = check_keys("invitations", &a->keys, LIMIT_INVITATIONS, text);
+	if (!err)
+		err = check_accounts(a, text);
 	return err ? err
 		   : check_text("ground", a->ground, LIMIT_REASON_BYTES, text);
 }

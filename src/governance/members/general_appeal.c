@@ -113,10 +113,8 @@ static bool is_held_by(const struct governance *g,
 static bool is_provisional(const struct governance *g, const struct proposal *p,
 			   uint32_t account)
 {
-	const struct register_act *invite =
-		register_act_of(g, governance_profile(g, account)->invited_by);
-	const struct proposal *individual =
-		governance_proposal(g, appeal_individual(g, invite));
+	const struct proposal *individual = governance_proposal(
+		g, appeal_individual(g, access_act(g, account)));
 
 	return governance_is_on_probation(g, p, account) &&
 	       (is_held_by(g, p, account) ||
@@ -124,12 +122,14 @@ static bool is_provisional(const struct governance *g, const struct proposal *p,
 }
 
 /* The roll is spared, so that registrars cannot use its members as hostages. It
- * includes the founding invitations. */
+ * includes the founding invitations, whose new links are not spared. */
 static bool is_spared(const struct governance *g, const struct proposal *p,
-		      uint32_t account)
+		      const struct register_act *a, uint32_t account)
 {
+	if (a->kind == REGISTER_INVITE && account < g->accounts.founding_count)
+		return true;
 	if (member_is_invitation(g, account))
-		return account < g->accounts.founding_count;
+		return false;
 	return !is_provisional(g, p, account) ||
 	       removal_check_rest(g, g->accounts.list[account].eligible,
 				  NULL) != ERR_OK;
@@ -141,12 +141,15 @@ static void undo_invite(struct governance *g, const struct proposal *p,
 {
 	bool spares = false;
 
-	for (uint32_t i = a->first_account; i < a->first_account + a->count;
-	     i++) {
-		if (is_spared(g, p, i))
+	for (uint32_t i = 0; i < a->count; i++) {
+		const uint32_t account = access_account(a, i);
+
+		if (!uninvite_reaches(g, a, account, p->submitted_ms))
+			continue;
+		if (is_spared(g, p, a, account))
 			spares = true;
 		else
-			uninvite_account(g, a, i);
+			uninvite_account(g, a, account, p->submitted_ms);
 	}
 	if (!spares)
 		register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);
@@ -161,8 +164,7 @@ static uint32_t undo_step(struct governance *g, const struct proposal *p,
 	const uint32_t last = p->conditions.last_act;
 	struct register_act *a =
 		register_act_of(g, last - (uint32_t)(step % last));
-	const bool admits =
-		a->kind == REGISTER_INVITE && a->state == REGISTER_DONE;
+	const bool admits = act_gives_access(a) && a->state == REGISTER_DONE;
 
 	if (admits != (step >= last) || !is_covered(g, a, p->created_ms))
 		return 0;

@@ -1,4 +1,5 @@
-/* Creation, acceptance and withdrawal of invitations. */
+/* Creation, acceptance and withdrawal of invitations, and the overturning of
+ * the acts that issue their links. */
 #include "base/span.h"
 #include "governance/authority/roll.h"
 #include "governance/internal.h"
@@ -32,7 +33,9 @@ static enum err check_invite(const struct governance *g,
 
 	if (!err)
 		err = roles_check(g, a->author, "inviter", text);
-	if (!err && a->count > LIMIT_ACCOUNTS - g->accounts.count)
+	if (!err && a->kind == REGISTER_LINK)
+		err = link_act_check(g, a, text);
+	else if (!err && a->count > LIMIT_ACCOUNTS - g->accounts.count)
 		return err_set(text, ERR_TOO_MANY_ACCOUNTS, "%u",
 			       g->accounts.count);
 	for (uint32_t i = 0; !err && i < a->count; i++)
@@ -54,22 +57,51 @@ static void invite(struct governance *g, struct register_act *a)
 	roll_note_invite(g);
 }
 
-/* ---- Overturning an invite: SPEC members 5.1, 5.3 ---- */
+/* ---- Overturning an invite or a new link: SPEC members 5.1, 5.3 ---- */
 
 uint64_t invite_last_joined_ms(const struct governance *g,
 			       const struct register_act *a)
 {
+	const bool has_accounts =
+		a->kind == REGISTER_LINK || a->first_account != NO_ACCOUNT;
 	uint64_t last_ms = 0;
 
-	for (uint32_t i = 0; a->first_account != NO_ACCOUNT && i < a->count;
-	     i++) {
-		uint64_t joined_ms =
-			governance_profile(g, a->first_account + i)->joined_ms;
+	for (uint32_t i = 0; has_accounts && i < a->count; i++) {
+		const uint32_t account = access_account(a, i);
+		const uint64_t joined_ms =
+			governance_profile(g, account)->joined_ms;
 
-		if (joined_ms > last_ms)
+		if (joined_ms > last_ms && access_act(g, account) == a)
 			last_ms = joined_ms;
 	}
 	return last_ms;
+}
+
+static uint64_t individual_appeal_ms(const struct governance *g,
+				     const struct register_act *a)
+{
+	const uint32_t appeal = appeal_individual(g, a);
+
+	return appeal > 0 ? entry_of(g, appeal)->p.submitted_ms
+			  : g->advance.time_ms;
+}
+
+/* The members had a whole appeal period to reject such an invite, so only the
+ * person behind a link is still in doubt. */
+static bool concerns_access_only(const struct governance *g,
+				 const struct register_act *a,
+				 uint64_t appealed_ms)
+{
+	return a->kind == REGISTER_LINK ||
+	       (links_are_separate(g) &&
+		a->due_ms <= roll_appeal_period_before(g, appealed_ms));
+}
+
+bool uninvite_reaches(const struct governance *g, const struct register_act *a,
+		      uint32_t account, uint64_t appealed_ms)
+{
+	return access_act(g, account) == a ||
+	       !concerns_access_only(g, a, appealed_ms);
 }
 
 /* Members who joined at or before this time are not affected by the appeal.
@@ -77,10 +109,7 @@ uint64_t invite_last_joined_ms(const struct governance *g,
 static uint64_t settled_until_ms(const struct governance *g,
 				 const struct register_act *a)
 {
-	const uint32_t appeal = appeal_individual(g, a);
-	const uint64_t appealed_ms =
-		appeal > 0 ? entry_of(g, appeal)->p.submitted_ms
-			   : g->advance.time_ms;
+	const uint64_t appealed_ms = individual_appeal_ms(g, a);
 	const uint64_t last_ms = invite_last_joined_ms(g, a);
 	const uint64_t end_ms = governance_appeal_end_ms(g, a);
 
@@ -92,11 +121,13 @@ static uint64_t settled_until_ms(const struct governance *g,
 	return appealed_ms - (end_ms - last_ms);
 }
 
-static bool is_affected(const struct governance *g, uint32_t account,
+static bool is_affected(const struct governance *g,
+			const struct register_act *a, uint32_t account,
 			uint64_t settled_ms)
 {
-	return member_is_invitation(g, account) || settled_ms == 0 ||
-	       governance_profile(g, account)->joined_ms > settled_ms;
+	return (member_is_invitation(g, account) || settled_ms == 0 ||
+		governance_profile(g, account)->joined_ms > settled_ms) &&
+	       uninvite_reaches(g, a, account, individual_appeal_ms(g, a));
 }
 
 enum err uninvite_check(const struct governance *g,
@@ -105,19 +136,20 @@ enum err uninvite_check(const struct governance *g,
 	const uint64_t settled_ms = settled_until_ms(g, a);
 	uint32_t voters = 0;
 
-	for (uint32_t i = a->first_account; i < a->first_account + a->count;
-	     i++)
-		voters += g->accounts.list[i].eligible &&
-			  is_affected(g, i, settled_ms);
+	for (uint32_t i = 0; i < a->count; i++)
+		voters += g->accounts.list[access_account(a, i)].eligible &&
+			  is_affected(g, a, access_account(a, i), settled_ms);
 	return removal_check_rest(g, voters, text);
 }
 
 /* An account that another act withdrew or removed is reassigned to this act, so
  * that undoing the other act does not restore it. */
 void uninvite_account(struct governance *g, const struct register_act *a,
-		      uint32_t account)
+		      uint32_t account, uint64_t appealed_ms)
 {
-	if (member_is_invitation(g, account)) {
+	if (concerns_access_only(g, a, appealed_ms)) {
+		access_remove(g, account, a->number);
+	} else if (member_is_invitation(g, account)) {
 		member_set_standing(g, account, MEMBER_WITHDRAWN, a->number);
 	} else if (g->accounts.list[account].standing == MEMBER_ACTIVE) {
 		member_set_standing(g, account, MEMBER_EXCLUDED, a->number);
@@ -132,11 +164,14 @@ static void uninvite(struct governance *g, const struct register_act *a)
 	const uint64_t settled_ms = settled_until_ms(g, a);
 
 	for (uint32_t i = 0; i < a->count; i++)
-		if (is_affected(g, a->first_account + i, settled_ms))
-			uninvite_account(g, a, a->first_account + i);
+		if (is_affected(g, a, access_account(a, i), settled_ms))
+			uninvite_account(g, a, access_account(a, i),
+					 individual_appeal_ms(g, a));
 }
 
 const struct register_effect INVITE_EFFECT = {check_invite, invite, uninvite};
+const struct register_effect LINK_EFFECT = {check_invite, link_act_carry_out,
+					    uninvite};
 
 /* ---- Accepting ---- */
 
@@ -149,8 +184,11 @@ static enum err check_open(const struct governance *g, uint32_t account,
 		return ERR_OK;
 	if (member_is_invitation(g, account))
 		return err_set(text, ERR_INVITATION_VOID,
-			       "the invitation is %s",
-			       member_state_name(state));
+			       "the invitation is %s%s",
+			       member_state_name(state),
+			       state == MEMBER_EXPIRED && links_are_separate(g)
+				       ? "; ask a registrar for a new link"
+				       : "");
 	return err_set(text, ERR_INVITATION_VOID,
 		       "the key does not belong to an invitation");
 }
@@ -189,10 +227,11 @@ void accept_apply(struct governance *g, uint32_t account,
 
 	profile->joined_ms = g->advance.time_ms;
 	joins_add(&g->roll, profile->joined_ms);
-	restart_appeal_period(g, register_act_of(g, profile->invited_by));
+	restart_appeal_period(g, access_act(g, account));
 	member_set_key(g, account, &p->key);
 	member_set_standing(g, account, MEMBER_ACTIVE, 0);
-	member_tell(g, account, MEMBER_STEP_JOINED, profile->invited_by);
+	member_tell(g, account, MEMBER_STEP_JOINED,
+		    access_act(g, account)->number);
 	if (p->name.size > 0)
 		naming_apply(g, account, p->name);
 	watch_joined(g, account);
@@ -242,11 +281,8 @@ static void reinstate(struct governance *g, const struct register_act *a)
 	for (uint32_t i = 0; i < a->count; i++)
 		if (accounts_find(&g->accounts, &account, &a->keys[i]) &&
 		    governance_profile(g, account)->removed_by == a->number) {
-			const uint32_t act =
-				governance_profile(g, account)->invited_by;
-
 			member_set_standing(g, account, MEMBER_INVITED, 0);
-			roles_review(g, register_act_of(g, act)->author);
+			roles_review(g, access_act(g, account)->author);
 		}
 }
 

@@ -4,6 +4,7 @@
 #include "governance/internal.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 void joins_add(struct member_register *r, uint64_t time_ms)
 {
@@ -42,4 +43,14 @@ uint32_t joins_since(const struct member_register *r, uint64_t time_ms)
 			high = middle;
 	}
 	return r->join_count - low;
+}
+
+void joins_remove(struct member_register *r, uint64_t time_ms)
+{
+	const uint32_t at = r->join_count - joins_since(r, time_ms);
+
+	assert(at < r->join_count && r->joins[at] == time_ms);
+	r->join_count--;
+	memmove(&r->joins[at], &r->joins[at + 1],
+		(r->join_count - at) * sizeof(*r->joins));
 }

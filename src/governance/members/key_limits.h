@@ -16,6 +16,10 @@
 #define WALLET_REPLACEMENTS_MAX 108U
 #define RECOVERIES_MAX		(WALLET_REPLACEMENTS_MAX + OWN_REPLACEMENTS_MAX)
 
+/* New links stop at this many former keys, which leaves as many for recoveries.
+ * They do not count against own replacements. */
+#define LINKS_MAX 60U
+
 /* Clients warn about the wallet's limit from this many former keys on. */
 #define KEY_CHANGES_SHOWN_FROM 12U
 

@@ -1,5 +1,5 @@
 /* Encoding of the trailing parts of an account record: name, former keys,
- * profile and times. */
+ * profile, times and access. */
 #include "base/arena.h"
 #include "governance/accounts/accounts.h"
 #include "governance/members/key_limits.h"
@@ -101,11 +101,63 @@ static void write_times(struct writer *w, const struct governance_account *x)
 	}
 }
 
+static bool has_access_fields(const struct member_profile *p)
+{
+	return p && (p->link_until_ms > 0 || p->is_delisted);
+}
+
+static bool has_access_part(const struct governance_account *x)
+{
+	for (uint32_t i = 0; x->history && i < x->history->count; i++)
+		if (x->history->list[i].is_delisted ||
+		    x->history->list[i].frozen_roll_ms > 0)
+			return true;
+	return has_access_fields(x->profile);
+}
+
+void member_link_write(struct writer *w, const struct member_profile *p)
+{
+	write_varint(w, p->link_act);
+	write_varint(w, p->link_count);
+	write_varint(w, p->link_until_ms);
+}
+
+void member_link_read(struct reader *r, struct member_profile *p)
+{
+	p->link_act = (uint32_t)read_varint_max(r, UINT32_MAX);
+	p->link_count = (uint32_t)read_varint_max(r, LINKS_MAX);
+	p->link_until_ms = read_varint(r);
+	r->bad |= (p->link_act > 0) != (p->link_count > 0) ||
+		  (p->link_act > 0 && p->link_until_ms == 0);
+}
+
+static void write_access(struct writer *w, const struct governance_account *x)
+{
+	member_link_write(w, x->profile);
+	write_u8(w, x->profile->is_delisted);
+	for (uint32_t i = 0; x->history && i < x->history->count; i++) {
+		write_u8(w, x->history->list[i].is_delisted);
+		write_varint(w, x->history->list[i].frozen_roll_ms);
+	}
+}
+
+static void read_access(struct reader *r, struct governance_account *x)
+{
+	member_link_read(r, x->profile);
+	x->profile->is_delisted = read_varint_max(r, 1);
+	for (uint32_t i = 0; x->history && i < x->history->count; i++) {
+		x->history->list[i].is_delisted = read_varint_max(r, 1);
+		x->history->list[i].frozen_roll_ms = read_varint(r);
+	}
+	r->bad |= !has_access_part(x);
+}
+
 void member_parts_write(struct writer *w, const struct accounts *a,
 			uint32_t account)
 {
 	unsigned parts = member_parts_of(&a->list[account]);
 	const struct member_profile *profile = a->list[account].profile;
+	const bool has_access = has_access_part(&a->list[account]);
 
 	if (parts & MEMBER_PART_NAME) {
 		const char *name = directory_name(&a->names, account);
@@ -121,6 +173,10 @@ void member_parts_write(struct writer *w, const struct accounts *a,
 		write_times(w, &a->list[account]);
 	if (profile && profile->stores_named_ms)
 		write_varint(w, profile->named_ms);
+	else if (has_access && (parts & MEMBER_PART_NAME))
+		write_varint(w, 0);
+	if (has_access)
+		write_access(w, &a->list[account]);
 }
 
 static void read_name(struct reader *r, struct accounts *a, uint32_t account)
@@ -213,8 +269,10 @@ void member_parts_read(struct reader *r, struct accounts *a, uint32_t account,
 		read_times(r, x);
 	if (x->named && x->profile && reader_left(r) > 0) {
 		x->profile->named_ms = read_varint(r);
-		x->profile->stores_named_ms = true;
-		r->bad |= x->profile->named_ms == 0;
+		x->profile->stores_named_ms = x->profile->named_ms > 0;
+		r->bad |= x->profile->named_ms == 0 && reader_left(r) == 0;
 	}
+	if (x->profile && reader_left(r) > 0)
+		read_access(r, x);
 	r->bad |= parts != member_parts_of(x) || (x->standing && !x->profile);
 }

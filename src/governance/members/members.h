@@ -59,6 +59,10 @@ governance_voting_former_key(const struct governance *g,
 bool governance_is_on_probation(const struct governance *g,
 				const struct proposal *p, uint32_t account);
 
+/* Find the account of a pending key. SPEC members 6.9. */
+bool governance_find_pending_key(const struct governance *g, uint32_t *account,
+				 const struct public_key *key);
+
 /* The digest that the key `fresh` signs in order to replace `old`. */
 void member_key_digest(struct hash *out, const struct hash *genesis,
 		       const struct public_key *old,
@@ -79,7 +83,7 @@ enum member_state {
 	MEMBER_EXCLUDED = 2,
 	MEMBER_LEFT = 3,
 	MEMBER_WITHDRAWN = 4, /* an invitation that was taken back */
-	MEMBER_EXPIRED = 5,   /* one that was not accepted in time */
+	MEMBER_EXPIRED = 5,   /* one whose link no longer works */
 	/* Excluded by the genesis. With members.equal, also any account without
 	 * a vote, such as a node's account. */
 	MEMBER_OUTSIDE = 6,
@@ -91,6 +95,10 @@ const char *member_state_name(uint32_t state);
 
 enum member_state governance_member_state(const struct governance *g,
 					  uint32_t account);
+
+/* When the latest link of an invited account stops, or stopped, working. */
+uint64_t governance_link_expiry_ms(const struct governance *g,
+				   uint32_t account);
 
 /* Whether the account was excluded by an act, or has left. */
 bool governance_is_former_member(const struct governance *g, uint32_t account);
@@ -119,6 +127,11 @@ struct member_profile {
 	 * registrars took effect, or for a member who left, the time of the
 	 * latest key recovery. Otherwise, and before version 9, 0. */
 	uint64_t standing_ms;
+	uint32_t link_act;	/* the act of its latest new link; 0: none */
+	uint32_t link_count;	/* of new links */
+	uint64_t link_until_ms; /* 0: its invite's expiry applies */
+	/* It has a standing time, but has departed. SPEC members 4.8. */
+	bool is_delisted;
 	struct guardian_set guardians;
 	/* The guardians who stay in charge for a while after a change. */
 	struct guardian_set former_guardians;
@@ -134,7 +147,7 @@ struct member_profile {
 	uint32_t last_pending;
 	/* The head of the unordered list of its executed key replacements. */
 	uint32_t last_replacement;
-	/* The newest invite that it proposed. */
+	/* The newest invite or link act that it proposed. */
 	uint32_t last_invite;
 	/* The newest report of its death or resignation. */
 	uint32_t last_departure;
@@ -168,8 +181,8 @@ enum register_state {
 	REGISTER_OVERTURNED = 8, /* stopped or undone by a vote */
 };
 
-/* Names of kinds ("invite", "withdraw", "replace", "exclude", "leave") and of
- * states ("open", "delayed" and so on). NULL for an unknown value. */
+/* Names of kinds ("invite", "withdraw", "replace", "exclude", "leave", "link")
+ * and of states ("open", "delayed" and so on). NULL for an unknown value. */
 const char *register_kind_name(uint32_t kind);
 const char *register_state_name(uint32_t state);
 
@@ -195,8 +208,9 @@ struct register_act {
 	/* Bit i: approval i came from an account that was not a registrar. */
 	uint64_t not_registrars;
 
-	/* Invite, withdraw. */
+	/* Invite, withdraw, link. */
 	uint32_t count;
+	uint32_t *accounts;	  /* of a link act, for each key; else NULL */
 	struct public_key *keys;  /* NULL for an invite that is not pending */
 	uint32_t first_account;	  /* of the `count` that an invite made, or
 				     NO_ACCOUNT */
@@ -276,10 +290,12 @@ enum member_step {
 	MEMBER_STEP_RESTORED = 7,
 	MEMBER_STEP_WALLET = 8,	   /* the address that can replace the key */
 	MEMBER_STEP_WITHDRAWN = 9, /* an invitation whose author departed */
+	MEMBER_STEP_LINK = 10,
+	MEMBER_STEP_ACCESS_ENDED = 11, /* the member stays listed */
 };
 
 /* "joined", "named", "guardians", "key", "excluded", "left", "restored",
- * "wallet", "withdrawn". */
+ * "wallet", "withdrawn", "link", "access-ended". */
 const char *member_step_name(uint32_t step);
 
 /* ---- For the ledger ---- */

@@ -87,8 +87,7 @@ enum member_state governance_member_state(const struct governance *g,
 	const struct governance_account *x = &g->accounts.list[account];
 
 	if (x->standing == MEMBER_INVITED &&
-	    register_act_of(g, x->profile->invited_by)->expires_ms <=
-		    g->advance.time_ms)
+	    governance_link_expiry_ms(g, account) <= g->advance.time_ms)
 		return MEMBER_EXPIRED;
 	if (x->standing == MEMBER_ACTIVE &&
 	    (x->excluded || (governance_counts_heads(g) && !x->eligible)))
@@ -100,12 +99,10 @@ enum member_state governance_member_state(const struct governance *g,
 static uint64_t standing_time(const struct governance *g, uint32_t account,
 			      enum member_state standing, uint32_t removed_by)
 {
-	uint32_t invited_by = governance_profile(g, account)->invited_by;
-
 	if (!rule_applies(g, PROTOCOL_ELECTORATES))
 		return 0;
 	if (standing == MEMBER_INVITED)
-		return register_act_of(g, invited_by)->expires_ms;
+		return governance_link_expiry_ms(g, account);
 	if (standing == MEMBER_EXCLUDED &&
 	    register_act_of(g, removed_by)->kind == REGISTER_EXCLUDE)
 		return g->advance.time_ms;
@@ -127,6 +124,7 @@ void member_set_standing(struct governance *g, uint32_t account,
 	accounts_set_standing(
 		&g->accounts, account, g->advance.height + 1, (uint8_t)standing,
 		standing_time(g, account, standing, removed_by), stake);
+	member_profile(g, account)->is_delisted = false;
 	g->stake = g->stake - had + stake;
 	g->globals_pending = true;
 	roles_review(g, account);

@@ -21,10 +21,7 @@ static bool is_member(const struct governance *g, uint32_t account,
 	case MEMBER_ACTIVE:
 		return true;
 	case MEMBER_INVITED:
-		return now_ms <
-		       governance_register_act(
-			       g, governance_profile(g, account)->invited_by)
-			       ->expires_ms;
+		return now_ms < governance_link_expiry_ms(g, account);
 	case MEMBER_EXCLUDED:
 	case MEMBER_LEFT:
 		return now_ms < member_departure_ms(g, account) ||
@@ -122,6 +119,8 @@ bool governance_key_may_read(const struct governance *g,
 			     const struct public_key *key, uint32_t account,
 			     uint64_t now_ms)
 {
+	uint32_t owner = NO_ACCOUNT;
+
 	if (now_ms < g->advance.time_ms)
 		now_ms = g->advance.time_ms;
 	if (account != NO_ACCOUNT && governance_holder(g, account))
@@ -136,5 +135,9 @@ bool governance_key_may_read(const struct governance *g,
 		if (is_member(g, account, now_ms))
 			return true;
 	}
+	if (account == NO_ACCOUNT &&
+	    governance_find_pending_key(g, &owner, key) &&
+	    is_member(g, owner, now_ms))
+		return true;
 	return holds_office(g, key, account) || operates_validator(g, key);
 }

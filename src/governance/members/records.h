@@ -16,6 +16,10 @@ void register_act_fini(struct register_act *a);
 void guardian_set_write(struct writer *w, const struct guardian_set *set);
 void guardian_set_read(struct reader *r, struct guardian_set *set);
 
+/* The fields of a profile that describe its link. */
+void member_link_write(struct writer *w, const struct member_profile *p);
+void member_link_read(struct reader *r, struct member_profile *p);
+
 void register_act_record_write(struct writer *w, const struct register_act *a);
 
 /* Decode a record without checking it against the rest of the state. After

@@ -8,6 +8,7 @@
 
 #include "governance/members/form.h"
 #include "governance/members/general_appeal.h"
+#include "governance/members/links.h"
 #include "governance/members/members.h"
 #include "governance/members/wallets.h"
 #include "governance/payload.h"
@@ -33,6 +34,7 @@ struct member_register {
 	uint32_t join_count, join_room;
 	struct deadlines reviews; /* by account + 1; see roles.c */
 	uint32_t withdrawing;	  /* the next invite that a review withdraws */
+	bool delists;		  /* reviews take accounts off the list */
 };
 
 /* ---- membership.c ---- */
@@ -90,6 +92,13 @@ enum err roles_check(const struct governance *g, uint32_t account,
 		     const char *role, struct err_text *text);
 /* Call when an account's time of departure or its invitations change. */
 void roles_review(struct governance *g, uint32_t account);
+/* Call before a block's due work. */
+void roles_begin_block(struct governance *g);
+void roles_end_delegations(struct governance *g, uint32_t account);
+/* Whether a recovery keeps the account's key from acting in a role. Pass
+ * `is_open_role` for standing for a named office, endorsing and meetings. */
+bool roles_are_suspended(const struct governance *g, uint32_t account,
+			 bool is_open_role);
 /* End the roles that are due. Returns true when none is left. */
 bool roles_end_some(struct governance *g, uint32_t budget);
 
@@ -138,14 +147,26 @@ void reserved_keys_keep(struct member_register *r,
  * that is recent. */
 const struct register_act *reserved_keys_attempt(const struct governance *g,
 						 const struct public_key *key);
+/* The member of the latest replacement with this new key, or NO_ACCOUNT. */
+uint32_t reserved_keys_member(const struct member_register *r,
+			      const struct public_key *key);
 void reserved_keys_fini(struct member_register *r);
 /* Always false before PROTOCOL_RESERVED_KEYS. */
 bool key_is_reserved(const struct governance *g, const struct public_key *key);
+
+/* ---- pending_keys.c ---- */
+
+/* The checks that precede those of a pending key's ballots. */
+enum err pending_key_check(const struct governance *g,
+			   const struct governance_context *ctx,
+			   const struct payload *payload,
+			   struct err_text *text);
 
 /* ---- joins.c ---- */
 
 /* Record that an invitation was accepted. After loading, call joins_sort. */
 void joins_add(struct member_register *r, uint64_t time_ms);
+void joins_remove(struct member_register *r, uint64_t time_ms);
 void joins_sort(struct member_register *r);
 /* The number of invitations accepted at or after `time_ms`. */
 uint32_t joins_since(const struct member_register *r, uint64_t time_ms);
@@ -221,6 +242,9 @@ const struct register_act *latest_recovery(const struct governance *g,
 /* Whether the key's holder replaced it with a key of their own choice. */
 bool key_was_given_up(const struct governance *g, uint32_t account,
 		      const struct public_key *key);
+/* Whether a recovery that is still in effect replaced the key. */
+bool key_was_recovered(const struct governance *g, uint32_t account,
+		       const struct public_key *key);
 /* Whether only the key's holder has changed the account's key since. */
 bool key_leads_to_current(const struct governance *g, uint32_t account,
 			  const struct public_key *key);
@@ -238,19 +262,23 @@ struct register_effect {
 };
 
 extern const struct register_effect INVITE_EFFECT, WITHDRAW_EFFECT,
-	REPLACE_EFFECT, REMOVE_EFFECT;
+	REPLACE_EFFECT, REMOVE_EFFECT, LINK_EFFECT;
 
 enum err accept_check(const struct governance *g, uint32_t account,
 		      const struct payload_accept *p, struct err_text *text);
 void accept_apply(struct governance *g, uint32_t account,
 		  const struct payload_accept *p);
-/* The latest acceptance of one of the act's invitations, or 0. */
+/* The latest acceptance of one of the act's links, or 0. */
 uint64_t invite_last_joined_ms(const struct governance *g,
 			       const struct register_act *a);
-/* Withdraw or exclude one account that the invite `a` created. */
+/* Whether overturning the executed invite or link act `a`, by an appeal that
+ * was submitted at `appealed_ms`, can affect this account of the act. */
+bool uninvite_reaches(const struct governance *g, const struct register_act *a,
+		      uint32_t account, uint64_t appealed_ms);
+/* Withdraw or exclude such an account, or remove its access. */
 void uninvite_account(struct governance *g, const struct register_act *a,
-		      uint32_t account);
-/* Check that overturning an executed invite would leave a voter. */
+		      uint32_t account, uint64_t appealed_ms);
+/* Check that overturning such an act would leave a voter. */
 enum err uninvite_check(const struct governance *g,
 			const struct register_act *a, struct err_text *text);
 
@@ -410,13 +438,12 @@ enum err electorate_check(const struct governance *g, uint64_t time_ms,
  * Linear in the number of acts, and in the accounts of unexpired invites. */
 uint32_t electorate_invitations(const struct governance *g,
 				const struct action_list *actions);
-/* Whether the account's current key may replace `cast`, a ballot that the
- * account signed as a proxy. Call after governance_key_may_vote has passed. */
-bool electorate_key_may_replace(const struct governance *g,
-				const struct proposal *p, uint32_t account,
-				const struct governance_ballot *cast);
 /* The value of `electorate_ms` for a proposal that is being submitted. */
 uint64_t electorate_time(const struct governance *g, const struct entry *e);
+/* The same for actions, with the probation counted back from `time_ms`. */
+uint64_t electorate_time_of(const struct governance *g,
+			    const struct action_list *actions,
+			    uint64_t time_ms);
 /* Compute the total of a snapshot of this block. Each call does a bounded
  * amount of work; returns true when the results are set. */
 bool electorate_count_some(struct governance *g, const struct snapshot *s,

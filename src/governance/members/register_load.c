@@ -59,6 +59,9 @@ static bool act_fits(const struct governance *g, const struct register_act *a)
 	for (uint32_t i = 0; i < a->approval_count; i++)
 		if (a->approvals[i] >= g->accounts.count)
 			return false;
+	for (uint32_t i = 0; a->accounts && i < a->count; i++)
+		if (a->accounts[i] >= g->accounts.count)
+			return false;
 	if (a->member != NO_ACCOUNT && a->member >= g->accounts.count)
 		return false;
 	if (a->kind == REGISTER_REPLACE &&
@@ -125,6 +128,10 @@ static bool profile_fits(const struct governance *g, uint32_t account)
 	if (p->invited_by > 0 && (!in || account < in->first_account ||
 				  account - in->first_account >= in->count))
 		return false;
+	if (p->link_act > 0 &&
+	    (!in || p->link_act > g->roll.count ||
+	     register_act_of(g, p->link_act)->kind != REGISTER_LINK))
+		return false;
 	return member_is_invitation(g, account) == (in && p->joined_ms == 0) &&
 	       is_out == (p->removed_by > 0) &&
 	       p->removed_by <= g->roll.count &&
@@ -149,7 +156,7 @@ static bool appeal_fits(const struct governance *g, const struct proposal *p)
 		return general_appeal_fits(g, p);
 	return p->appeals == 0 ||
 	       (a && (a->appeal == p->number || a->own_appeal == p->number ||
-		      (a->kind == REGISTER_INVITE && a->appeal > p->number)));
+		      (act_gives_access(a) && a->appeal > p->number)));
 }
 
 bool register_is_whole(const struct governance *g)

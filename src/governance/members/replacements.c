@@ -50,6 +50,16 @@ bool key_was_given_up(const struct governance *g, uint32_t account,
 	return a != NULL;
 }
 
+bool key_was_recovered(const struct governance *g, uint32_t account,
+		       const struct public_key *key)
+{
+	const struct register_act *a = first_done(g, account);
+
+	while (a && (a->is_own || !public_key_equal(&a->old_key, key)))
+		a = next_done(g, a);
+	return a != NULL;
+}
+
 const struct register_act *latest_recovery(const struct governance *g,
 					   uint32_t account)
 {
@@ -240,7 +250,8 @@ static uint32_t former_keys_max(const struct governance *g,
 		return wallet_replacements_max(
 			governance_protocol(g, g->advance.height));
 	if (a->is_own)
-		return OWN_REPLACEMENTS_MAX;
+		return OWN_REPLACEMENTS_MAX +
+		       governance_profile(g, a->member)->link_count;
 	return rule_applies(g, PROTOCOL_PACED_RECOVERY) ? RECOVERIES_MAX
 							: LIMIT_FORMER_KEYS;
 }

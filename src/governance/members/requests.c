@@ -29,7 +29,9 @@ static struct register_act draft_act(const struct governance *g,
 	register_act_keep(&a, p->ground, p->keys.list);
 	register_add_approval(g, &a, ctx->account);
 	departure_classify(g, &a);
-	if (a.kind == REGISTER_INVITE)
+	if (a.kind == REGISTER_LINK)
+		a.accounts = mem_copy(p->accounts, a.count * sizeof(uint32_t));
+	if (act_gives_access(&a))
 		a.expires_ms = p->expires_ms
 				       ? p->expires_ms
 				       : later(expected_ms(ctx), lasts_ms);
@@ -84,7 +86,7 @@ enum err register_check_pace(const struct governance *g,
 	if (!governance_is_registrar(g, a->author))
 		acts = GUARDIAN_ACTS_PER_EPOCH;
 	err = member_quota_check(g, a->author, QUOTA_ACTS, 1, acts, text);
-	if (err || a->kind != REGISTER_INVITE)
+	if (err || !act_gives_access(a))
 		return err;
 	return member_quota_check(g, a->author, QUOTA_INVITATIONS, a->count,
 				  invitations, text);
@@ -128,7 +130,7 @@ void register_propose(struct governance *g, const struct register_act *draft)
 		registrars_changed(g);
 	g->globals_pending = true;
 	member_quota_use(g, a->author, QUOTA_ACTS, 1);
-	if (a->kind == REGISTER_INVITE)
+	if (act_gives_access(a))
 		member_quota_use(g, a->author, QUOTA_INVITATIONS, a->count);
 	register_become(g, a, REGISTER_OPEN, later(a->created_ms, expiry_ms));
 	register_consider(g, a);

@@ -11,6 +11,7 @@ struct reserved_key {
 	struct public_key key;
 	uint32_t acts;	  /* pending acts that introduce the key */
 	uint32_t stopped; /* the newest stopped replacement with it; 0: none */
+	uint32_t member;  /* of the latest pending replacement, or NO_ACCOUNT */
 	UT_hash_handle hh;
 };
 
@@ -27,8 +28,7 @@ static struct key_list new_keys(const struct register_act *a)
 {
 	if (a->kind == REGISTER_REPLACE)
 		return (struct key_list){&a->new_key, 1};
-	return (struct key_list){a->keys,
-				 a->kind == REGISTER_INVITE ? a->count : 0};
+	return (struct key_list){a->keys, act_gives_access(a) ? a->count : 0};
 }
 
 static struct reserved_key *find_or_add(struct member_register *r,
@@ -39,6 +39,7 @@ static struct reserved_key *find_or_add(struct member_register *r,
 	if (!entry) {
 		entry = mem_alloc(sizeof(*entry));
 		entry->key = *key;
+		entry->member = NO_ACCOUNT;
 		HASH_ADD(hh, r->reserved, key, PUBLIC_KEY_BYTES, entry);
 	}
 	return entry;
@@ -59,8 +60,20 @@ void reserved_keys_add(struct member_register *r, const struct register_act *a)
 {
 	const struct key_list keys = new_keys(a);
 
-	for (uint32_t i = 0; i < keys.count; i++)
-		find_or_add(r, &keys.list[i])->acts++;
+	for (uint32_t i = 0; i < keys.count; i++) {
+		struct reserved_key *entry = find_or_add(r, &keys.list[i]);
+
+		entry->acts++;
+		entry->member = a->member;
+	}
+}
+
+uint32_t reserved_keys_member(const struct member_register *r,
+			      const struct public_key *key)
+{
+	const struct reserved_key *entry = find(r, key);
+
+	return entry ? entry->member : NO_ACCOUNT;
 }
 
 void reserved_keys_keep(struct member_register *r, const struct register_act *a)

@@ -3,6 +3,8 @@
  * The queue of accounts to review is derived data. A review changes nothing
  * when it is repeated, so a node that loads the state queues every former
  * member. */
+#include "governance/authority/eligibility.h"
+#include "governance/authority/protection.h"
 #include "governance/delegation/delegate.h"
 
 bool governance_is_former_member(const struct governance *g, uint32_t account)
@@ -22,6 +24,14 @@ bool member_key_was_disputed(const struct governance *g, uint32_t account,
 		    (a->state == REGISTER_OVERTURNED && a->due_ms >= since_ms))
 			return true;
 	return false;
+}
+
+bool roles_are_suspended(const struct governance *g, uint32_t account,
+			 bool is_open_role)
+{
+	return !(is_open_role && protection_applies(g) &&
+		 rule_applies(g, PROTOCOL_RECOVERED_ROLES)) &&
+	       member_key_was_disputed(g, account, UINT64_MAX);
 }
 
 static const struct register_act *removal_of(const struct governance *g,
@@ -77,8 +87,31 @@ void roles_review(struct governance *g, uint32_t account)
 		deadlines_set(&g->roll.reviews, account + 1, 1);
 }
 
+/* Earlier departures are recorded in the first block that has list votes. */
+void roles_begin_block(struct governance *g)
+{
+	if (g->roll.delists || !eligibility_has_list(g))
+		return;
+	g->roll.delists = true;
+	for (uint32_t i = 0; g->roll.count > 0 && i < g->accounts.count; i++)
+		roles_review(g, i);
+}
+
+/* The time of a departure depends on appeals, so snapshots cannot derive it. */
+static void delist(struct governance *g, uint32_t account)
+{
+	const struct governance_account *x = &g->accounts.list[account];
+
+	if (!g->roll.delists || x->profile->standing_ms == 0 ||
+	    x->profile->is_delisted)
+		return;
+	accounts_set(&g->accounts, account, g->advance.height + 1,
+		     x->power.tokens, x->power.reputation);
+	x->profile->is_delisted = true;
+}
+
 /* Votes that others delegate to the account then no longer pass through it. */
-static void end_delegations(struct governance *g, uint32_t account)
+void roles_end_delegations(struct governance *g, uint32_t account)
 {
 	const struct governance_context ctx = {.account = account,
 					       .height = g->advance.height,
@@ -94,13 +127,19 @@ static void withdraw_invitations(struct governance *g,
 				 const struct register_act *a)
 {
 	const uint32_t removal = governance_profile(g, a->author)->removed_by;
+	const bool has_accounts =
+		a->kind == REGISTER_LINK || a->first_account != NO_ACCOUNT;
 
-	for (uint32_t i = 0; a->first_account != NO_ACCOUNT && i < a->count;
-	     i++) {
-		const uint32_t account = a->first_account + i;
+	for (uint32_t i = 0; has_accounts && i < a->count; i++) {
+		const uint32_t account = access_account(a, i);
 
-		if (governance_member_state(g, account) != MEMBER_INVITED)
+		if (governance_member_state(g, account) != MEMBER_INVITED ||
+		    access_act(g, account) != a)
 			continue;
+		if (links_are_separate(g)) {
+			link_void(g, account, removal);
+			continue;
+		}
 		member_set_standing(g, account, MEMBER_WITHDRAWN, removal);
 		member_tell(g, account, MEMBER_STEP_WITHDRAWN, removal);
 	}
@@ -112,7 +151,8 @@ static void review(struct governance *g, uint32_t account)
 
 	deadlines_clear(&g->roll.reviews, account + 1);
 	if (member_has_departed(g, account)) {
-		end_delegations(g, account);
+		delist(g, account);
+		roles_end_delegations(g, account);
 		g->roll.withdrawing =
 			governance_profile(g, account)->last_invite;
 	} else if (time_ms != UINT64_MAX) {

@@ -10,6 +10,13 @@ static bool can_end_roles(const struct governance *g)
 	return g->roll.count > 0 && rule_applies(g, PROTOCOL_OFFICES);
 }
 
+/* An impostor may have won the role of an account whose access was removed. */
+static bool has_no_roles(const struct governance *g, uint32_t account)
+{
+	return member_has_departed(g, account) ||
+	       access_was_removed(g, account);
+}
+
 void office_end_candidacies(struct governance *g, struct entry *e)
 {
 	struct election_definition d;
@@ -22,7 +29,7 @@ void office_end_candidacies(struct governance *g, struct entry *e)
 			accounts_index(&g->accounts, &d.options[i].account);
 
 		if (!option_set_has(&e->p.election.declined, i) &&
-		    member_has_departed(g, account))
+		    has_no_roles(g, account))
 			consent_set(g, e, i, account, false);
 	}
 }
@@ -41,7 +48,7 @@ void offices_end_roles(struct governance *g)
 		struct office *o = &g->offices[i];
 
 		for (uint32_t seat = 0; seat < seats_in_use(g, i); seat++)
-			while (member_has_departed(g, seat_holder(g, o, seat)))
+			while (has_no_roles(g, seat_holder(g, o, seat)))
 				seat_vacate(g, o, seat, OFFICE_REMOVED);
 		if (o->election > 0)
 			office_end_candidacies(g, entry_of(g, o->election));

@@ -172,7 +172,11 @@ enum err office_tx_check(const struct governance *g,
 		return err;
 	if (!o && p->step != OFFICE_DEFINE)
 		return err_set(text, ERR_UNKNOWN_OFFICE, "\"%s\"", p->name);
-	if (member_key_was_disputed(g, ctx->account, UINT64_MAX))
+	if (roles_are_suspended(
+		    g, ctx->account,
+		    p->step == OFFICE_ENDORSE ||
+			    (p->step == OFFICE_STAND &&
+			     office_kind_of(p->name) == OFFICE_NAMED)))
 		return err_set(
 			text, ERR_UNAUTHORISED,
 			"the account's key was recovered without its "

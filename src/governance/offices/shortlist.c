@@ -64,10 +64,14 @@ static const struct endorsement *lightest(const struct governance *g,
 enum err shortlist_check(const struct governance *g, const struct office *o,
 			 uint32_t sender, struct err_text *text)
 {
-	if (governance_is_on_probation(g, &entry_of(g, o->election)->p, sender))
+	const struct proposal *p = &entry_of(g, o->election)->p;
+
+	/* No appeal can restore a candidate whom new accounts crowd out. */
+	if (governance_is_on_probation(g, p, sender) ||
+	    (proposal_is_list_vote(p) && member_is_new(g, sender)))
 		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "the member joined too recently to vote in "
-			       "election %u",
+			       "the member joined too recently to vote on the "
+			       "shortlist of election %u",
 			       o->election);
 	for (uint32_t i = 0; i < o->endorsement_count; i++)
 		if (o->endorsements[i].endorser == sender)

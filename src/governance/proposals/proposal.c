@@ -108,6 +108,7 @@ void proposal_snapshot(struct snapshot *out, const struct proposal *p)
 	out->epoch = p->snapshot_epoch;
 	out->electorate_ms = p->electorate_ms;
 	out->is_protected = p->conditions.is_protected;
+	out->is_list = proposal_is_list_vote(p);
 	out->base_before_ms = p->conditions.base_before_ms;
 	out->counts_heads = p->rules.mechanism == MECHANISM_HEADS;
 	out->invitations_vote =

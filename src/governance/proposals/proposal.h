@@ -100,6 +100,13 @@ static inline bool proposal_is_election(const struct proposal *p)
 	return p->election.options > 0 || p->election.office != OFFICE_NONE;
 }
 
+/* Every other vote that trusts guardians has an electorate time, so a list vote
+ * needs no condition that earlier clients would refuse. SPEC authority 3. */
+static inline bool proposal_is_list_vote(const struct proposal *p)
+{
+	return p->conditions.trusts_guardians && p->electorate_ms == 0;
+}
+
 /* REASON_NONE for TALLY_PASSES. */
 enum proposal_reason proposal_reason_of(enum tally_verdict verdict);
 /* "quorum not met"; "" for REASON_NONE; NULL for a number that is none. */

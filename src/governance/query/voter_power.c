@@ -89,9 +89,14 @@ static enum obstacle_kind register_obstacle(const struct governance *g,
 		return OBSTACLE_INVITED;
 	case MEMBER_EXCLUDED:
 		return OBSTACLE_EXCLUDED;
+	case MEMBER_EXPIRED:
+		if (links_are_separate(g) &&
+		    governance_profile(g, account)->standing_ms >
+			    g->accounts.listed_after_ms)
+			return OBSTACLE_NO_LINK;
+		break;
 	case MEMBER_LEFT:
 	case MEMBER_WITHDRAWN:
-	case MEMBER_EXPIRED:
 	case MEMBER_OUTSIDE:
 		break;
 	}
@@ -138,7 +143,9 @@ static struct obstacle vote_obstacle(const struct governance *g,
 uint64_t governance_probation_end_ms(const struct governance *g,
 				     uint32_t account)
 {
-	return roll_entry_ms(g, governance_profile(g, account)->joined_ms);
+	const uint64_t joined_ms = governance_profile(g, account)->joined_ms;
+
+	return roll_entry_ms(g, joined_ms > 0 ? joined_ms : g->advance.time_ms);
 }
 
 uint64_t governance_key_wait_end_ms(const struct governance *g,
@@ -163,16 +170,17 @@ bool governance_awaits_power(const struct governance *g,
 bool governance_can_still_vote(const struct governance *g,
 			       const struct proposal *p, uint32_t account)
 {
-	struct power power;
-
 	if (governance_awaits_power(g, p, account))
 		return true;
-	if (governance_ballot_of(g, p->number, account, NULL) ||
-	    !accounts_power_in(&g->accounts, account, p, &power))
+
+	const struct eligibility e = eligibility_of(g, p, account, KEY_CURRENT);
+
+	if (!e.counts || governance_ballot_of(g, p->number, account, NULL))
 		return false;
-	return governance_member_state(g, account) == MEMBER_INVITED ||
-	       governance_voting_former_key(g, p, account) ||
-	       governance_may_vote(g, p, account);
+	return e.verdict == VOTER_ADMITTED || e.verdict == VOTER_MUST_ACCEPT ||
+	       e.former_key ||
+	       (e.verdict == VOTER_NEEDS_LINK && proposal_is_list_vote(p) &&
+		governance_member_state(g, account) == MEMBER_EXPIRED);
 }
 
 /* ---- Lent and borrowed ---- */
@@ -323,65 +331,94 @@ static void find_represented(struct voter_power *s, const struct governance *g,
 	free(list);
 }
 
-/* The snapshot that a submitted proposal would get from the present state. */
-static struct snapshot expected_snapshot(const struct governance *g,
-					 const struct proposal *p)
-{
-	struct snapshot at = graph_of_now(g, p->voting_start_ms).at;
-
-	at.electorate_ms = roll_electorate_ms(g, p);
-	at.is_protected = p->conditions.is_protected;
-	at.counts_heads = governance_counts_heads(g);
-	return at;
-}
-
 bool governance_would_be_eligible(const struct governance *g,
 				  const struct proposal *p, uint32_t account)
 {
-	const struct snapshot at = expected_snapshot(g, p);
-	struct power power;
+	return eligibility_of(g, p, account, KEY_CURRENT).counts;
+}
 
-	return accounts_power_at(&g->accounts, account, &at, &power);
+static struct obstacle obstacle_of(const struct governance *g,
+				   const struct eligibility *e,
+				   uint32_t account)
+{
+	struct obstacle x = {.until_ms = e->until_ms};
+
+	switch (e->verdict) {
+	case VOTER_ON_PROBATION:
+		x.kind = OBSTACLE_PROBATION;
+		break;
+	case VOTER_MUST_ACCEPT:
+	case VOTER_NEEDS_LINK:
+		x.kind = register_obstacle(g, account);
+		break;
+	case VOTER_KEY_TOO_NEW:
+		x.kind = OBSTACLE_NEW_KEY;
+		break;
+	case VOTER_KEY_PENDING:
+		x.kind = OBSTACLE_PENDING_KEY;
+		break;
+	case VOTER_ADMITTED:
+	case VOTER_NOT_COUNTED:
+	case VOTER_KEY_REPLACED:
+		break;
+	}
+	return x;
+}
+
+/* Whether the vote ignores the delegation that the account has made. */
+static bool ignores_delegation(const struct carry_graph *graph,
+			       uint32_t account)
+{
+	struct snapshot any = graph->at;
+
+	any.electorate_ms = 0;
+
+	const uint32_t edge =
+		edges_effective(graph->edges, account, graph->type, &any);
+
+	return edge != EDGE_NONE &&
+	       graph->edges->pool[edge].target != EDGE_NOBODY &&
+	       !edge_is_seen(&graph->edges->pool[edge], &graph->at);
 }
 
 void governance_voter_power(const struct governance *g, struct voter_power *out,
 			    const struct proposal *p, uint32_t account)
 {
+	governance_key_power(g, out, p, account, KEY_CURRENT);
+}
+
+void governance_key_power(const struct governance *g, struct voter_power *out,
+			  const struct proposal *p, uint32_t account,
+			  enum signing_key key)
+{
 	const struct entry *e = entry_of(g, p->number);
+	const struct eligibility voter = eligibility_of(g, p, account, key);
 	const struct governance_ballot *b = ballots_find(&e->ballots, account);
 	struct carry_graph graph;
 	bool is_voting = p->state == STATE_VOTING, is_eligible;
-	/* A vote on the register has its electorate before it opens. */
-	bool is_key_new = (is_voting || p->electorate_ms > 0) &&
-			  !governance_key_may_vote(g, p, account);
 
 	assert(proposal_is_open(p));
 	*out = (struct voter_power){.total = p->total.power,
 				    .knows_borrowed = true};
 	cast_graph(&graph, g, p);
 	if (!is_voting) {
-		graph.at = expected_snapshot(g, p);
+		graph.at = eligibility_snapshot(g, p);
 		if (p->privacy == PRIVACY_SECRET)
 			graph.depth = 1;
 		out->total = governance_total(g)->power;
 	}
 	is_eligible =
 		accounts_power_at(&g->accounts, account, &graph.at, &out->own);
-	out->may_vote = governance_may_vote(g, p, account) &&
+	out->may_vote = is_voting && voter.verdict == VOTER_ADMITTED &&
 			(!b || b->changes < LIMIT_BALLOT_CHANGES ||
 			 ballot_signer(e, b) != account);
-	if (governance_is_on_probation(g, p, account))
-		out->obstacle = (struct obstacle){
-			.kind = OBSTACLE_PROBATION,
-			.until_ms = governance_probation_end_ms(g, account)};
-	else if (member_is_invitation(g, account) && is_eligible)
-		out->obstacle.kind = OBSTACLE_INVITED;
-	else if (tally_weight(&p->rules, &out->total, &out->own) == 0)
+	out->is_recent = voter.is_recent;
+	out->ignores_delegation = !b && ignores_delegation(&graph, account);
+	if (voter.verdict != VOTER_ON_PROBATION &&
+	    tally_weight(&p->rules, &out->total, &out->own) == 0)
 		out->obstacle = vote_obstacle(g, &p->rules, &graph.at, account);
-	else if (is_key_new)
-		out->obstacle = (struct obstacle){
-			.kind = OBSTACLE_NEW_KEY,
-			.until_ms = governance_key_wait_end_ms(g, p, account)};
+	else
+		out->obstacle = obstacle_of(g, &voter, account);
 	if (b) {
 		governance_carried_by(g, p->number, account, &out->borrowed);
 	} else if (is_eligible) {

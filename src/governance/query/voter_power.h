@@ -7,7 +7,7 @@
 #ifndef BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
 #define BCAI_GOVERNANCE_QUERY_VOTER_POWER_H
 
-#include "governance/governance.h"
+#include "governance/authority/eligibility.h"
 
 /* X(symbol, name, suggested remedy) */
 #define OBSTACLES(X)                                                           \
@@ -20,7 +20,9 @@
 	X(NO_REPUTATION, "no_reputation", "earn_reputation")                   \
 	X(MATURING, "maturing", "wait")                                        \
 	X(TOO_LITTLE_STAKE, "too_little_stake", "get_stake")                   \
-	X(POWER_UNKNOWN, "power_unknown", "request_power")
+	X(POWER_UNKNOWN, "power_unknown", "request_power")                     \
+	X(NO_LINK, "no_link", "ask_registrar")                                 \
+	X(PENDING_KEY, "pending_key", "next_vote")
 
 enum obstacle_kind {
 	OBSTACLE_NONE,
@@ -66,7 +68,7 @@ bool governance_awaits_power(const struct governance *g,
 			     const struct proposal *p, uint32_t account);
 
 /* Whether the account has no ballot on a proposal in voting and can still cast
- * it: with its current key, with a former key, after accepting its invitation,
+ * it: with its current key, with a former key, after accepting a link,
  * or after requesting its power. */
 bool governance_can_still_vote(const struct governance *g,
 			       const struct proposal *p, uint32_t account);
@@ -92,8 +94,10 @@ struct loan {
 
 struct voter_power {
 	struct obstacle obstacle;
-	bool may_vote;	    /* now, even if with zero weight */
-	struct power total; /* of everybody: for tally_weight */
+	bool may_vote;		 /* now, even if with zero weight */
+	bool is_recent;		 /* its ballot would make a result wait */
+	bool ignores_delegation; /* it was made with a recently recovered key */
+	struct power total;	 /* of everybody: for tally_weight */
 	struct power own;
 	struct loan loans[LIMIT_DELEGATIONS + 1]; /* none once it has voted */
 	uint32_t loan_count;
@@ -107,6 +111,11 @@ struct voter_power {
 /* The proposal must be submitted or in voting. */
 void governance_voter_power(const struct governance *g, struct voter_power *out,
 			    const struct proposal *p, uint32_t account);
+
+/* The same for the holder of one of the account's keys. */
+void governance_key_power(const struct governance *g, struct voter_power *out,
+			  const struct proposal *p, uint32_t account,
+			  enum signing_key key);
 
 /* The stake that one of the account's delegations would transfer in the votes
  * to which it applies, if they opened at the given time. */

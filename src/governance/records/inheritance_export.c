@@ -69,6 +69,8 @@ static void export_account(struct output *out, const struct governance *g,
 	guardian_set_write(w, &p->former_guardians);
 	write_varint(w, p->former_guardians_until_ms);
 	write_former_keys(w, &g->accounts, account);
+	if (p->link_until_ms > 0)
+		member_link_write(w, p);
 	emit(out);
 }
 

@@ -83,6 +83,8 @@ static bool import_account(struct governance *g, struct reader *r,
 	guardian_set_read(r, &p->former_guardians);
 	p->former_guardians_until_ms = read_varint(r);
 	read_former_keys(r, &g->accounts, account);
+	if (reader_left(r) > 0)
+		member_link_read(r, p);
 	if (x->funder < account &&
 	    all[x->funder].funded < LIMIT_SPONSORED_NODES)
 		all[x->funder].funded++;

@@ -159,8 +159,10 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	of_voter.account = voter;
 	watch_ballot(g, e, &of_voter, held, ballot, &power);
 	short_vote_note_ballot(e, voter, ctx->account);
-	/* A member who overrules a proxy's secret ballot is a new voter too. */
-	if (!held || (ctx->account == voter && ballot_signer(e, held) != voter))
+	/* A member who overrules a proxy's secret ballot is a new voter too,
+	 * as is one who overrules a pending key. */
+	if (!held || ballot_is_by_pending_key(held) ||
+	    (ctx->account == voter && ballot_signer(e, held) != voter))
 		countdown_note_voter(g, e);
 	if (held) {
 		cast_move(e, held, choice, &power);

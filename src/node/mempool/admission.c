@@ -57,13 +57,18 @@ static uint32_t account_of(const struct node *n, const struct public_key *key)
 static enum txpool_limit limit_of(void *context, const struct tx *tx)
 {
 	const struct node *n = context;
+	uint32_t account = 0;
 
+	/* A pending key has no budget, and cannot spend its owner's. */
+	if (!governance_find_account(ledger_governance(n->ledger), &account,
+				     tx_payer(tx)))
+		return TXPOOL_ALLOWANCE;
 	if (public_key_equal(tx_payer(tx), secret_key_public(n->key)))
 		return TXPOOL_UNLIMITED;
 	/* The rows of a trustee's turn are large, and yet exempt. */
 	if ((tx->raw.size > BUDGET_EXEMPT_BYTES &&
 	     tx->payload.kind != PAYLOAD_TRUSTEE) ||
-	    ledger_is_charged(n->ledger, account_of(n, tx_payer(tx)), tx))
+	    ledger_is_charged(n->ledger, account, tx))
 		return TXPOOL_BUDGET;
 	return TXPOOL_ALLOWANCE;
 }

@@ -169,6 +169,9 @@ enum err club_apply(uint32_t who, struct payload payload)
 
 	if (governance_find_account(gov(), &account, tx_payer(&tx)))
 		tx.nonce = ledger_nonces(club->l, account).base;
+	else if (governance_find_pending_key(gov(), &account, &tx.account))
+		tx.nonce =
+			PENDING_NONCE_MIN + ledger_last_block(club->l)->height;
 	tx.valid_until_ms = club->time_ms;
 	err = apply_to(club->l, &tx);
 	assert_int_equal(apply_to(twin, &tx), err);
