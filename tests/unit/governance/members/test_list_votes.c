@@ -139,6 +139,7 @@ static void win_appeal(uint32_t who, uint32_t act)
 	const uint32_t n = open_vote(who, appeal(act));
 
 	assert_does(who, ballot(n, CHOICE_FOR));
+	assert_does(0, ballot(n, CHOICE_FOR));
 	assert_int_equal(see_out(n), STATE_EXECUTED);
 }
 
