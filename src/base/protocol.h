@@ -302,5 +302,20 @@ uint32_t protocol_version_supported(void);
 /* A recovered key can stand for named offices, endorse, convene and chair. SPEC
  * members 6.5. */
 #define PROTOCOL_RECOVERED_ROLES 12u
+/* A notice fixes terms for its items, which get no halved quorums. SPEC
+ * meetings 2.3. */
+#define PROTOCOL_MEETING_TERMS 12u
+/* The parameter meeting.quorum_bp. SPEC meetings 2.3. */
+#define PROTOCOL_MEETING_QUORUM 12u
+/* A second meeting decides without a quorum. SPEC meetings 2.4. */
+#define PROTOCOL_SECOND_MEETINGS 12u
+/* Every member can demand a full ballot. SPEC meetings 3.3. */
+#define PROTOCOL_MEMBER_DEMANDS 12u
+/* The chair can withdraw or amend a resolution. SPEC meetings 3.5. */
+#define PROTOCOL_AMENDMENTS 12u
+/* A meeting can elect a named office at any time. SPEC meetings 4. */
+#define PROTOCOL_MEETING_ELECTIONS 12u
+/* An uncontested candidate needs a majority. SPEC authority 2.8. */
+#define PROTOCOL_UNCONTESTED_MAJORITY 12u
 
 #endif

@@ -136,6 +136,7 @@ libgovernance_a_SOURCES = \
 	src/governance/hidden/record.c \
 	src/governance/hidden/schedule.c src/governance/hidden/schedule.h \
 	src/governance/hidden/trustees.c \
+	src/governance/meetings/amendments.c \
 	src/governance/meetings/conveners.c \
 	src/governance/meetings/countdown.c \
 	src/governance/meetings/demands.c \
@@ -149,9 +150,11 @@ libgovernance_a_SOURCES = \
 	src/governance/meetings/record.c \
 	src/governance/meetings/state.h \
 	src/governance/meetings/steps.c \
+	src/governance/meetings/terms.c \
 	src/governance/offices/calls.c src/governance/offices/departures.c \
 	src/governance/offices/nominations.c src/governance/offices/seats.c \
 	src/governance/offices/shortlist.c \
+	src/governance/offices/scope.c \
 	src/governance/offices/dismissals.c src/governance/offices/founding.c \
 	src/governance/offices/handover.c src/governance/offices/replacement.c \
 	src/governance/offices/founding.h src/governance/offices/run_off.c \

@@ -11,6 +11,8 @@
 #include "governance/types.h"
 
 #define PARAM_NAME_BYTES 48
+/* The value of an OPTIONAL_SHARE that is not set: 1 more than 100%. */
+#define PARAM_SHARE_UNSET 10001U
 
 /* X(symbol, name in JSON, notation in param_value.c) */
 #define PARAM_UNITS(X)                                                         \
@@ -19,6 +21,7 @@
 	X(MS, "ms", DURATION)                                                  \
 	X(SHARE, "bp", SHARE)                                                  \
 	X(MAJORITY, "bp", MAJORITY)                                            \
+	X(OPTIONAL_SHARE, "bp or unset", OPTIONAL_SHARE)                       \
 	X(TOKENS, "micro-tokens", TOKENS)                                      \
 	X(POINTS, "milli-points", POINTS)                                      \
 	X(FLAG, "0 or 1", FLAG)                                                \

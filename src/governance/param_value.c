@@ -23,6 +23,7 @@ enum notation {
 	AS_DURATION,
 	AS_SHARE,
 	AS_MAJORITY,
+	AS_OPTIONAL_SHARE,
 	AS_TOKENS,
 	AS_POINTS,
 	AS_FLAG,
@@ -55,11 +56,16 @@ static const struct {
 	uint32_t value;
 	const char *word;
 } WORDS[] = {
-	{AS_FLAG, 0, "no"},	   {AS_FLAG, 1, "yes"},
-	{AS_FLAG, 0, "off"},	   {AS_FLAG, 1, "on"},
-	{AS_FLAG, 0, "false"},	   {AS_FLAG, 1, "true"},
-	{AS_AUTO_FLAG, 0, "auto"}, {AS_AUTO_FLAG, 1, "yes"},
+	{AS_FLAG, 0, "no"},
+	{AS_FLAG, 1, "yes"},
+	{AS_FLAG, 0, "off"},
+	{AS_FLAG, 1, "on"},
+	{AS_FLAG, 0, "false"},
+	{AS_FLAG, 1, "true"},
+	{AS_AUTO_FLAG, 0, "auto"},
+	{AS_AUTO_FLAG, 1, "yes"},
 	{AS_AUTO_FLAG, 2, "no"},
+	{AS_OPTIONAL_SHARE, PARAM_SHARE_UNSET, "unset"},
 };
 
 const char *param_unit_name(enum param_unit unit)
@@ -197,6 +203,9 @@ struct param_text param_format(enum param_unit unit, uint64_t value,
 		return format_duration(value);
 	case AS_SHARE:
 	case AS_MAJORITY:
+	case AS_OPTIONAL_SHARE:
+		if (notation == AS_OPTIONAL_SHARE && value == PARAM_SHARE_UNSET)
+			return format_word(notation, value);
 		if (notation == AS_MAJORITY && value == BP_TWO_THIRDS)
 			return text_of("2/3");
 		return join(decimal(value, PERCENT_PLACES), "", "%");
@@ -378,6 +387,10 @@ static bool parse_notation(uint64_t *out, enum param_unit unit,
 	case AS_SHARE:
 	case AS_MAJORITY:
 		return parse_share(out, input, notation);
+	case AS_OPTIONAL_SHARE:
+		return parse_word(out, input, notation) ||
+		       (parse_share(out, input, AS_SHARE) &&
+			*out != PARAM_SHARE_UNSET);
 	case AS_TOKENS:
 		return parse_tokens(out, input, token);
 	case AS_POINTS:
@@ -405,6 +418,8 @@ static const char *expected_form(enum param_unit unit, struct token_unit token)
 	case AS_SHARE:
 	case AS_MAJORITY:
 		return "a share such as 62.5% or 2/3, in steps of 0.01%";
+	case AS_OPTIONAL_SHARE:
+		return "a share from 0% to 100% in steps of 0.01%, or unset";
 	case AS_TOKENS:
 		return token.is_known
 			       ? "an amount such as 9000tokens, in steps of "

@@ -122,6 +122,10 @@ uint32_t payload_since(const struct payload *p)
 	for (uint32_t i = 0;
 	     p->kind == PAYLOAD_MEETING && i < p->meeting.item_count; i++)
 		require(&since, actions_since(&p->meeting.items[i].actions));
+	if (p->kind == PAYLOAD_MEETING &&
+	    (p->meeting.step == MEETING_WITHDRAW ||
+	     p->meeting.step == MEETING_AMEND))
+		require(&since, PROTOCOL_AMENDMENTS);
 	if (p->kind == PAYLOAD_COUNCIL_ACT) {
 		require(&since, actions_since(&p->council_act.actions));
 		require(&since, actions_since(&p->council_act.revert));

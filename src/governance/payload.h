@@ -183,6 +183,8 @@ enum meeting_step {
 	MEETING_MOTION = 7,
 	MEETING_DEMAND = 8,
 	MEETING_END = 9,
+	MEETING_WITHDRAW = 10,
+	MEETING_AMEND = 11,
 };
 
 static inline bool meeting_step_names_chair(uint32_t step)
@@ -194,11 +196,11 @@ static inline bool meeting_step_names_chair(uint32_t step)
 struct payload_meeting {
 	uint32_t step;			    /* enum meeting_step, unchecked */
 	uint32_t meeting;		    /* every step except call */
-	uint32_t proposal;		    /* open, close */
+	uint32_t proposal;		    /* open, close, withdraw, amend */
 	struct bytes title, place;	    /* call */
 	struct public_key chair;	    /* call, chair */
 	uint64_t starts_ms, ends_ms;	    /* call */
-	const struct payload_submit *items; /* Borrowed; call, motion. */
+	const struct payload_submit *items; /* Borrowed; call, motion, amend. */
 	uint32_t item_count;
 };
 

@@ -92,8 +92,11 @@ static void vary_thresholds(struct generator *gen, struct genesis *out)
 		{"quorum_counts_abstain", 0, 1},
 		{"quorum_counts_against", 0, 1},
 	};
+	static const struct range MEETING = {"meeting.quorum_bp", 0, 6000};
 
 	set_for_each_type(gen, out, RANGES, sizeof(RANGES) / sizeof(*RANGES));
+	if (out->protocol >= PROTOCOL_MEETING_QUORUM && gen_one_in(gen, 2))
+		set_within(gen, out, MEETING.name, &MEETING);
 }
 
 /* Enough for a founder to vote and to have several proposals open. */

@@ -2,6 +2,10 @@
  * periods of seconds and the defaults. */
 #include "tests/generator/internal.h"
 
+#include "governance/elections/definition.h"
+
+#include <string.h>
+
 #define ITEMS_MAX	3U
 #define RECENT_MEETINGS 8U
 
@@ -26,6 +30,51 @@ static struct payload_submit choose_item(struct generator *gen,
 	p.submit.draft = false;
 	p.submit.starts_ms = p.submit.ends_ms = 0;
 	return p.submit;
+}
+
+/* Returns false unless the first item of some meeting missed its quorum. All
+ * first items have the same title. */
+static bool has_missed_motion(const struct generator *gen, uint32_t *type)
+{
+	for (uint32_t n = governance_meeting_count(gen->g); n > 0; n--) {
+		const struct proposal *p = governance_proposal(
+			gen->g, governance_meeting(gen->g, n)->items[0]);
+
+		*type = p->type;
+		if (p->reason == REASON_BELOW_QUORUM && p->action_count == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Any number of seats is valid on an agenda, and one more is not. */
+static bool elect_named_office(struct generator *gen, struct payload_submit *s)
+{
+	const struct office *o =
+		governance_office(gen->g, OFFICES_BUILT_IN + gen_roll(gen, 2));
+	struct election_definition d = {.office = OFFICE_NAMED};
+	struct action *a = gen_alloc(gen, sizeof(*a));
+
+	if (o->rules.seats == 0)
+		return false;
+	d.method = o->rules.method - 1;
+	d.seats = 1 + gen_roll(gen, o->rules.seats) + gen_one_in(gen, 16);
+	memcpy(d.office_name, o->rules.name, sizeof(d.office_name));
+	if (election_pack(a, &gen->arena, &d, NULL))
+		return false;
+	s->type = TYPE_STANDARD;
+	s->actions = (struct action_list){a, 1};
+	return true;
+}
+
+static void vary_first_item(struct generator *gen, struct payload_submit *s)
+{
+	uint32_t type = 0;
+
+	if (gen_one_in(gen, 4) && elect_named_office(gen, s))
+		return;
+	if (gen_one_in(gen, 2) && has_missed_motion(gen, &type))
+		*s = (struct payload_submit){.type = type, .title = s->title};
 }
 
 static struct actor *call(struct generator *gen, struct payload_meeting *p)
@@ -60,7 +109,24 @@ static struct actor *call(struct generator *gen, struct payload_meeting *p)
 		items[i] = choose_item(gen, TITLES[i],
 				       has_actions &&
 					       (i == 0 || gen_one_in(gen, 2)));
+	if (gen->protocol >= PROTOCOL_MEETING_TERMS)
+		vary_first_item(gen, items);
 	return any_convener(gen);
+}
+
+static void amend(struct generator *gen, struct payload_meeting *p,
+		  const struct proposal *item)
+{
+	struct payload_submit *s = gen_alloc(gen, sizeof(*s));
+
+	*s = choose_item(gen, "Amended", gen_one_in(gen, 4));
+	if (!gen_one_in(gen, 8)) {
+		s->type = item->type;
+		s->privacy = item->privacy;
+	}
+	p->step = MEETING_AMEND;
+	p->items = s;
+	p->item_count = 1;
 }
 
 struct actor *gen_chair_step(struct generator *gen, struct payload_meeting *p,
@@ -80,6 +146,12 @@ struct actor *gen_chair_step(struct generator *gen, struct payload_meeting *p,
 		p->step = MEETING_MOTION;
 		p->items = motion;
 		p->item_count = 1;
+	} else if (gen->protocol >= PROTOCOL_AMENDMENTS &&
+		   item->state != STATE_VOTING && gen_one_in(gen, 5)) {
+		p->step = MEETING_WITHDRAW;
+		p->proposal = item->number;
+		if (!gen_one_in(gen, 3))
+			amend(gen, p, item);
 	} else {
 		p->step = item->state == STATE_VOTING ? MEETING_CLOSE
 						      : MEETING_OPEN;

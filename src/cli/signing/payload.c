@@ -480,7 +480,9 @@ static void print_meeting(FILE *out, const struct payload_meeting *p,
 		[MEETING_CLOSE] = "close",
 		[MEETING_MOTION] = "add a motion to",
 		[MEETING_DEMAND] = "demand a full ballot in",
-		[MEETING_END] = "end"};
+		[MEETING_END] = "end",
+		[MEETING_WITHDRAW] = "withdraw",
+		[MEETING_AMEND] = "amend"};
 
 	if (p->step == MEETING_CALL) {
 		fputs("call the meeting \"", out);

@@ -49,6 +49,7 @@ static bool is_right(const struct payload *p)
 	if (p->kind == PAYLOAD_MEETING)
 		return p->meeting.step == MEETING_OPEN ||
 		       p->meeting.step == MEETING_CLOSE ||
+		       p->meeting.step == MEETING_WITHDRAW ||
 		       p->meeting.step == MEETING_DEMAND;
 	if (p->kind == PAYLOAD_REGISTER_ACT)
 		return p->register_act.kind == REGISTER_REPLACE;

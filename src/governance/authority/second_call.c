@@ -1,5 +1,6 @@
 #include "governance/authority/second_call.h"
 
+#include "governance/meetings/meeting.h"
 #include "governance/offices/offices.h"
 
 /* The other subjects are 1 + the slot of an office. */
@@ -104,7 +105,8 @@ void second_call_halve(const struct governance *g, const struct entry *e,
 	struct vote_conditions *c = &p->conditions;
 
 	c->call_subject = c->is_protected ? subject_of(g, e) : 0;
-	if (c->call_subject == 0)
+	/* Halved quorums need the default period, which a chair can shorten. */
+	if (c->call_subject == 0 || meeting_item_terms(g, p))
 		c->quorum_halvings = 0;
 	rules_halve_quorums(&p->rules, c->quorum_halvings);
 }

@@ -145,10 +145,10 @@ void thresholds_require(const struct governance *g, const struct entry *e,
 	assert(p->rules.further.count == 0 || thresholds_may_have_record(p));
 }
 
-struct rules thresholds_forecast(const struct governance *g,
-				 enum proposal_type type,
-				 const struct action_list *actions,
-				 unsigned *raised)
+static struct rules forecast_first_call(const struct governance *g,
+					enum proposal_type type,
+					const struct action_list *actions,
+					unsigned *raised)
 {
 	struct proposal p = {.type = type,
 			     .appeals = appeal_of(actions),
@@ -165,8 +165,27 @@ struct rules thresholds_forecast(const struct governance *g,
 		p.rules.approval_strict = true;
 	}
 	appeal_adapt_rules(&p);
-	rules_halve_quorums(&p.rules, second_call_forecast(g, actions));
 	return p.rules;
+}
+
+struct rules thresholds_of_first_call(const struct governance *g,
+				      enum proposal_type type,
+				      const struct action_list *actions)
+{
+	unsigned raised;
+
+	return forecast_first_call(g, type, actions, &raised);
+}
+
+struct rules thresholds_forecast(const struct governance *g,
+				 enum proposal_type type,
+				 const struct action_list *actions,
+				 unsigned *raised)
+{
+	struct rules rules = forecast_first_call(g, type, actions, raised);
+
+	rules_halve_quorums(&rules, second_call_forecast(g, actions));
+	return rules;
 }
 
 /* --- Record --- */

@@ -19,6 +19,10 @@ struct rules thresholds_forecast(const struct governance *g,
 				 enum proposal_type type,
 				 const struct action_list *actions,
 				 unsigned *raised);
+/* The same without the halvings of a second call. */
+struct rules thresholds_of_first_call(const struct governance *g,
+				      enum proposal_type type,
+				      const struct action_list *actions);
 
 /* False if the proposal cannot have further thresholds, which saves a proof. */
 bool thresholds_may_have_record(const struct proposal *p);

@@ -7,10 +7,18 @@
 
 #define MEMBERS_PER_DEMAND 10U
 
-bool governance_may_demand(const struct governance *g, uint32_t account)
+/* Registrars must not be able to raise the number of demands by admissions. */
+static bool is_established(const struct governance *g, uint32_t account)
 {
 	return protection_applies(g) ? roll_has(g, account)
 				     : g->accounts.list[account].eligible;
+}
+
+bool governance_may_demand(const struct governance *g, uint32_t account)
+{
+	return is_established(g, account) ||
+	       (rule_applies(g, PROTOCOL_MEMBER_DEMANDS) &&
+		g->accounts.list[account].eligible);
 }
 
 uint32_t demands_needed(const struct governance *g)
@@ -19,7 +27,7 @@ uint32_t demands_needed(const struct governance *g)
 	uint32_t members = 0;
 
 	for (uint32_t i = 0; i < g->accounts.count && members < limit; i++)
-		members += governance_may_demand(g, i);
+		members += is_established(g, i);
 	return members > 0 ? (members - 1) / MEMBERS_PER_DEMAND + 1 : 1;
 }
 
@@ -35,8 +43,10 @@ enum err demand_check(const struct governance *g, const struct meeting *m,
 			       m->number);
 	if (!governance_may_demand(g, sender))
 		return err_set(text, ERR_NOT_ELIGIBLE,
-			       "only members who can vote on offices can "
-			       "demand a full ballot");
+			       "only members%s can demand a full ballot",
+			       rule_applies(g, PROTOCOL_MEMBER_DEMANDS)
+				       ? ""
+				       : " who can vote on offices");
 	for (uint32_t i = 0; i < m->demand_count; i++)
 		if (m->demands[i] == sender)
 			return err_set(text, ERR_WRONG_STATE,

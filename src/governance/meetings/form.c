@@ -12,17 +12,19 @@ const char *meeting_step_name(uint32_t step)
 		[MEETING_CANCEL] = "cancel", [MEETING_CHAIR] = "chair",
 		[MEETING_OPEN] = "open",     [MEETING_CLOSE] = "close",
 		[MEETING_MOTION] = "motion", [MEETING_DEMAND] = "demand",
-		[MEETING_END] = "end",
+		[MEETING_END] = "end",	     [MEETING_WITHDRAW] = "withdraw",
+		[MEETING_AMEND] = "amend",
 	};
 
-	return step <= MEETING_END ? NAMES[step] : NULL;
+	return step <= MEETING_AMEND ? NAMES[step] : NULL;
 }
 
 static bool has_fields_of_step(const struct payload_meeting *p)
 {
 	static const struct public_key NOBODY;
 	const bool names_item =
-		p->step == MEETING_OPEN || p->step == MEETING_CLOSE;
+		p->step == MEETING_OPEN || p->step == MEETING_CLOSE ||
+		p->step == MEETING_WITHDRAW || p->step == MEETING_AMEND;
 
 	if ((p->proposal > 0) != names_item ||
 	    public_key_equal(&p->chair, &NOBODY) ==
@@ -32,7 +34,8 @@ static bool has_fields_of_step(const struct payload_meeting *p)
 		return p->meeting == 0;
 	return p->meeting > 0 && p->title.size == 0 && p->place.size == 0 &&
 	       p->starts_ms == 0 && p->ends_ms == 0 &&
-	       p->item_count == (p->step == MEETING_MOTION);
+	       p->item_count ==
+		       (p->step == MEETING_MOTION || p->step == MEETING_AMEND);
 }
 
 static enum err check_call(const struct payload_meeting *p,

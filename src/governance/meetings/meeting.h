@@ -16,6 +16,9 @@ struct governance;
 #define MEETING_ITEMS_MAX     (3 * MEETING_AGENDA_MAX)
 #define MEETING_CONVENERS_MAX 32U
 #define MEETING_DEMANDS_MAX   20U
+/* The longest time to a meeting's start from the first call of its election,
+ * and from the missed quorum of an item that it repeats. */
+#define MEETING_HORIZON_MS (90 * MS_DAY)
 
 /* A longer time between two blocks does not count towards a countdown. */
 #define MEETING_PAUSE_MS (3 * MS_SECOND)
@@ -46,6 +49,7 @@ enum meeting_event {
 	MEETING_EVENT_DEMANDED,
 	MEETING_EVENT_FULL_BALLOT,
 	MEETING_EVENT_ENDED,
+	MEETING_EVENT_ITEM_WITHDRAWN,
 };
 
 /* The steps that one convener has taken. */
@@ -53,6 +57,17 @@ struct meeting_position {
 	uint32_t account;
 	uint32_t chair; /* the chosen replacement, or NO_ACCOUNT */
 	bool approves, cancels;
+};
+
+/* The terms of one item. SPEC meetings 2.3. */
+struct item_terms {
+	uint32_t repeats; /* the item that missed its quorum, or 0 */
+	/* The election of a named office: whether it fills all seats for new
+	 * terms, and otherwise the seats, as bits, that were due at its
+	 * opening.
+	 */
+	bool all_seats;
+	uint32_t due_seats;
 };
 
 struct meeting {
@@ -70,6 +85,12 @@ struct meeting {
 	uint32_t items[MEETING_ITEMS_MAX]; /* proposals */
 	struct meeting_position positions[MEETING_CONVENERS_MAX];
 	uint32_t demands[MEETING_DEMANDS_MAX]; /* accounts */
+
+	/* RECORD_ITEM_TERMS, which exists from a notice under
+	 * PROTOCOL_MEETING_TERMS. Released clients refuse a longer meeting. */
+	bool has_terms;
+	struct item_terms
+		terms[MEETING_ITEMS_MAX]; /* in the order of `items` */
 };
 
 struct conveners {
@@ -93,6 +114,28 @@ bool conveners_include(const struct conveners *c, uint32_t account);
 /* Whether the account is among those who can demand a full ballot. */
 bool governance_may_demand(const struct governance *g, uint32_t account);
 
+/* NULL unless `p` is an item of a meeting that has terms, or is being submitted
+ * to continue such an item. Valid until the next change. */
+const struct item_terms *meeting_item_terms(const struct governance *g,
+					    const struct proposal *p);
+
+/* An item of an agenda, which need not exist yet. */
+struct item_plan {
+	enum proposal_type type;
+	struct hash text_hash;
+	struct action_list actions;
+	uint64_t starts_ms; /* of the meeting */
+};
+
+/* The terms that a notice would now give to the item. */
+struct item_terms item_plan_terms(const struct governance *g,
+				  const struct item_plan *plan);
+/* The thresholds of the item with today's parameters. `terms` is NULL for an
+ * item that has none, and for a motion from the floor. */
+struct rules item_plan_rules(const struct governance *g,
+			     const struct item_plan *plan,
+			     const struct item_terms *terms);
+
 static inline bool meeting_is_pending(const struct meeting *m)
 {
 	return m->state == MEETING_PLANNED || m->state == MEETING_ANNOUNCED;
@@ -112,6 +155,12 @@ static inline bool item_is_closing(const struct proposal *p)
 	       !p->conditions.is_continued;
 }
 
+/* Whether the chair submitted `p` in place of the item that it `replaces`. */
+static inline bool item_is_amendment(const struct proposal *p)
+{
+	return p->conditions.replaces > 0 && p->election.office == OFFICE_NONE;
+}
+
 /* The checks that need no state, except those that the items share with every
  * submission. */
 MUST_USE enum err meeting_check_form(const struct payload_meeting *p,
@@ -122,5 +171,9 @@ void meeting_record_write(struct writer *w, const struct meeting *m);
 /* Returns false if the record is corrupt. */
 bool meeting_record_read(struct meeting *out, uint32_t number,
 			 struct bytes value);
+/* The key is governance_key_vote(RECORD_ITEM_TERMS, number). */
+void item_terms_record_write(struct writer *w, const struct meeting *m);
+/* Add the terms to their meeting. Returns false if the record is corrupt. */
+bool item_terms_record_read(struct meeting *m, struct bytes value);
 
 #endif

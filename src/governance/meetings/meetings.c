@@ -118,6 +118,7 @@ static bool has_own_items(const struct governance *g, const struct meeting *m)
 		const struct proposal *p = governance_proposal(g, m->items[i]);
 
 		if (!p || p->conditions.meeting != m->number ||
+		    m->terms[i].repeats > g->entry_count ||
 		    (p->state == STATE_DRAFT) != (m->state == MEETING_PLANNED))
 			return false;
 	}

@@ -72,19 +72,51 @@ void notice_give(struct governance *g, struct meeting *m);
 
 MUST_USE enum err items_check_slots(const struct governance *g, uint32_t count,
 				    struct err_text *text);
-/* Append a proposal that has no state yet. This moves all entries. */
+/* Refuse a motion or an amendment if the agenda has no place for it. */
+MUST_USE enum err items_check_place(const struct meeting *m,
+				    struct err_text *text);
+/* The place of a proposal on the agenda, or the number of items. */
+uint32_t item_place(const struct meeting *m, uint32_t proposal);
+/* Insert a proposal that has no state yet. This moves all entries. */
 struct entry *item_add(struct governance *g,
 		       const struct governance_context *ctx, struct meeting *m,
-		       const struct payload_submit *s);
+		       uint32_t place, const struct payload_submit *s);
 /* Submit an item, which then waits for the chair. */
 void item_submit(struct governance *g, struct entry *e);
 /* End that wait. The item opens now, or else at the window's start. */
 void item_release(struct governance *g, struct entry *e);
+/* The item that a run-off or replacement continues, if `p` is yet to join the
+ * meeting of that item. Otherwise NULL. */
+const struct proposal *item_continued_by(const struct governance *g,
+					 const struct proposal *p);
 /* Let a submitted run-off or replacement of an item join its meeting. */
 void item_adopt(struct governance *g, struct entry *e);
 /* Refuse to amend, publish or cancel an item of an agenda. */
 MUST_USE enum err item_check_change(const struct proposal *p,
 				    struct err_text *text);
+
+/* ---- terms.c: the seats and the quorum that a notice announces ---- */
+
+/* Call before the items are submitted. */
+void terms_fix(const struct governance *g, struct meeting *m);
+/* Store the seats, as bits, that an item's election fills. */
+void terms_set_due_seats(struct governance *g, const struct proposal *p,
+			 uint32_t seats);
+/* Replace the quorums that a classified proposal has taken from its types. */
+void terms_adapt_rules(const struct governance *g, struct proposal *p);
+enum err item_terms_load(struct governance *g, struct reader *key,
+			 struct bytes value, struct err_text *text);
+
+/* ---- amendments.c: the steps `withdraw` and `amend` ---- */
+
+MUST_USE enum err amendment_check(const struct governance *g,
+				  const struct governance_context *ctx,
+				  const struct payload_meeting *p,
+				  struct err_text *text);
+/* Returns the amended item, or else the withdrawn item. */
+uint32_t amendment_apply(struct governance *g,
+			 const struct governance_context *ctx,
+			 const struct payload_meeting *p);
 
 /* ---- ending.c: cancellation, expiry and the window's end ---- */
 

@@ -154,7 +154,7 @@ uint32_t notice_plan(struct governance *g, const struct governance_context *ctx,
 	if (p->place.size > 0)
 		memcpy(m->place, p->place.data, p->place.size);
 	for (uint32_t i = 0; i < p->item_count; i++) {
-		struct entry *e = item_add(g, ctx, m, &p->items[i]);
+		struct entry *e = item_add(g, ctx, m, i, &p->items[i]);
 
 		rules_from_params(&e->p.rules, &g->params, e->p.type);
 		e->p.expires_ms = later(m->approve_by_ms, 1);
@@ -195,6 +195,7 @@ void notice_give(struct governance *g, struct meeting *m)
 	m->state = MEETING_ANNOUNCED;
 	m->announced_ms = g->advance.time_ms;
 	m->demands_needed = demands_needed(g);
+	terms_fix(g, m);
 	for (uint32_t i = 0; i < m->item_count; i++)
 		item_submit(g, entry_of(g, m->items[i]));
 	meeting_report(g, m, MEETING_EVENT_ANNOUNCED, m->author, 0);

@@ -1,4 +1,4 @@
-/* The record of a meeting, and the names of its values. SPEC meetings 6. */
+/* The records of a meeting, and the names of its values. SPEC meetings 6. */
 #include "governance/meetings/meeting.h"
 
 #include "governance/prose.h"
@@ -36,9 +36,10 @@ const char *meeting_event_name(uint32_t event)
 		[MEETING_EVENT_DEMANDED] = "demanded",
 		[MEETING_EVENT_FULL_BALLOT] = "full_ballot",
 		[MEETING_EVENT_ENDED] = "ended",
+		[MEETING_EVENT_ITEM_WITHDRAWN] = "item_withdrawn",
 	};
 
-	return event <= MEETING_EVENT_ENDED ? NAMES[event] : NULL;
+	return event <= MEETING_EVENT_ITEM_WITHDRAWN ? NAMES[event] : NULL;
 }
 
 static void write_numbers(struct writer *w, const uint32_t *list,
@@ -139,4 +140,27 @@ bool meeting_record_read(struct meeting *out, uint32_t number,
 	out->demands_needed = read_bounded(&r, MEETING_DEMANDS_MAX);
 	out->demand_count = read_numbers(&r, out->demands, MEETING_DEMANDS_MAX);
 	return reader_done(&r) && is_consistent(out);
+}
+
+void item_terms_record_write(struct writer *w, const struct meeting *m)
+{
+	for (uint32_t i = 0; i < m->item_count; i++) {
+		write_u32(w, m->terms[i].repeats);
+		write_u8(w, m->terms[i].all_seats);
+		write_u32(w, m->terms[i].due_seats);
+	}
+}
+
+bool item_terms_record_read(struct meeting *m, struct bytes value)
+{
+	struct reader r;
+
+	reader_init(&r, value.data, value.size);
+	for (uint32_t i = 0; i < m->item_count; i++) {
+		m->terms[i].repeats = read_u32(&r);
+		m->terms[i].all_seats = read_bounded(&r, 1);
+		m->terms[i].due_seats = read_u32(&r);
+	}
+	m->has_terms = true;
+	return reader_done(&r) && m->announced_ms > 0;
 }

@@ -3,6 +3,7 @@
 #include "governance/meetings/meetings.h"
 
 #include "governance/elections/definition.h"
+#include "governance/offices/offices.h"
 
 #include <stdlib.h>
 
@@ -22,7 +23,7 @@ static enum err check_motion(const struct governance *g,
 			     struct err_text *text)
 {
 	const struct meeting *m = meeting_of(g, p->meeting);
-	const enum err err = check_question(g, ctx, p->items, text);
+	enum err err = check_question(g, ctx, p->items, text);
 
 	if (err)
 		return err;
@@ -30,16 +31,12 @@ static enum err check_motion(const struct governance *g,
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "a motion from the floor had no notice, so it "
 			       "must be a standard proposal without actions");
-	/* The remaining places are reserved for run-offs. */
-	if (m->item_count >= MEETING_ITEMS_MAX - MEETING_AGENDA_MAX)
-		return err_set(
-			text, ERR_TOO_MANY_OPEN,
-			"meeting %u has %u items, and takes no further motion",
-			m->number, m->item_count);
-	return items_check_slots(g, 1, text);
+	err = items_check_place(m, text);
+	return err ? err : items_check_slots(g, 1, text);
 }
 
-static enum err check_open(const struct proposal *p, struct err_text *text)
+static enum err check_open(const struct governance *g, const struct proposal *p,
+			   struct err_text *text)
 {
 	if (!p->conditions.awaits_chair)
 		return err_set(
@@ -54,6 +51,11 @@ static enum err check_open(const struct proposal *p, struct err_text *text)
 	if (proposal_is_election(p) && p->election.options == 0)
 		return err_set(text, ERR_WRONG_STATE,
 			       "election %u has no candidate yet", p->number);
+	if (scope_is_empty(g, p))
+		return err_set(text, ERR_WRONG_STATE,
+			       "election %u fills the seats that are vacant or "
+			       "due, and no seat is",
+			       p->number);
 	return ERR_OK;
 }
 
@@ -84,7 +86,9 @@ static enum err check_chair_step(const struct governance *g,
 		return err_set(text, ERR_UNKNOWN_PROPOSAL,
 			       "proposal %u is not an item of meeting %u",
 			       p->proposal, m->number);
-	return p->step == MEETING_OPEN ? check_open(item, text)
+	if (p->step == MEETING_WITHDRAW || p->step == MEETING_AMEND)
+		return amendment_check(g, ctx, p, text);
+	return p->step == MEETING_OPEN ? check_open(g, item, text)
 				       : countdown_check(g, m, item, text);
 }
 
@@ -119,7 +123,8 @@ enum err meeting_tx_check(const struct governance *g,
 	return check_chair_step(g, ctx, p, text);
 }
 
-/* Halved quorums need the default period, which the chair could cut short. */
+/* Halved quorums need the default period, which the chair could cut short. Only
+ * an item without terms has them. */
 static void open_item(struct governance *g, const struct meeting *m,
 		      struct entry *e)
 {
@@ -132,7 +137,7 @@ static uint32_t add_motion(struct governance *g,
 			   const struct governance_context *ctx,
 			   struct meeting *m, const struct payload_submit *s)
 {
-	struct entry *e = item_add(g, ctx, m, s);
+	struct entry *e = item_add(g, ctx, m, m->item_count, s);
 
 	e->p.conditions.is_from_floor = true;
 	item_submit(g, e);
@@ -168,6 +173,9 @@ uint32_t meeting_tx_apply(struct governance *g,
 	case MEETING_END:
 		meeting_end(g, m);
 		break;
+	case MEETING_WITHDRAW:
+	case MEETING_AMEND:
+		return amendment_apply(g, ctx, p);
 	}
 	return p->proposal;
 }

@@ -4,6 +4,7 @@
 
 #include "base/span.h"
 #include "governance/authority/protection.h"
+#include "governance/meetings/meeting.h"
 #include "governance/offices/founding.h"
 #include "governance/proposals/dates.h"
 
@@ -138,6 +139,37 @@ static enum err check_rules(const struct office *o,
 	return ERR_OK;
 }
 
+/* The seats are all those of the office, or stand for those that will be due.
+ * SPEC meetings 4. */
+static enum err check_announced_rules(const struct office *o,
+				      const struct election_definition *d,
+				      struct err_text *text)
+{
+	const struct office_rules *r = &o->rules;
+
+	if (d->seats <= r->seats && d->method + 1 == r->method &&
+	    d->max_choices == 0 && d->min_support_bp == 0)
+		return ERR_OK;
+	return err_set(text, ERR_ACTION_NOT_ALLOWED,
+		       "the office \"%s\" needs an election by the method %s "
+		       "for at most %u seats, without further limits",
+		       r->name, count_method_name(r->method - 1), r->seats);
+}
+
+/* The notice is the nomination period. */
+static enum err check_announced_dates(const struct proposal *p, uint64_t now_ms,
+				      struct err_text *text)
+{
+	char span[SPAN_BYTES];
+
+	if (p->starts_ms <= later(now_ms, MEETING_HORIZON_MS))
+		return ERR_OK;
+	return err_set(text, ERR_BAD_DATES,
+		       "a meeting that elects an office must start within %s "
+		       "of its notice",
+		       span_text(span, MEETING_HORIZON_MS));
+}
+
 static enum err check_dates(const struct governance *g, const struct office *o,
 			    const struct proposal *p, uint64_t now_ms,
 			    struct err_text *text)
@@ -194,22 +226,40 @@ enum err office_check_call(const struct governance *g,
 			       "%u bytes; others can use `office stand`",
 			       COUNT_OPTIONS_MAX / 2, LIMIT_ELECTION_BYTES / 2);
 
+	const struct proposal *last = governance_proposal(g, o->election);
+	const bool is_item = d.office == OFFICE_NAMED &&
+			     p->conditions.meeting > 0 &&
+			     rule_applies(g, PROTOCOL_MEETING_ELECTIONS);
+	/* Such a call can only make the item more private. */
+	const bool replaces_item = !is_item && last &&
+				   office_election_is_pending(last) &&
+				   scope_is_announced(g, last);
 	struct proposal planned = *p;
+	uint64_t due_by_ms = now_ms;
 
-	planned.election.seats = (uint16_t)d.seats;
+	planned.election.seats =
+		replaces_item ? last->election.seats : (uint16_t)d.seats;
 	plan_dates(g, o, &planned, now_ms);
+	if (is_item)
+		due_by_ms =
+			d.seats == o->rules.seats ? UINT64_MAX : p->starts_ms;
 
 	enum err err = check_turn(g, o, &planned, &d, now_ms, text);
 
 	if (!err)
-		err = check_rules(o, &d, now_ms, text);
+		err = is_item || replaces_item
+			      ? check_announced_rules(o, &d, text)
+			      : check_rules(o, &d, now_ms, text);
 	for (uint32_t i = 0;
 	     !err && d.office == OFFICE_NAMED && i < d.option_count; i++)
 		err = office_check_candidate(
 			g, o,
 			accounts_index(&g->accounts, &d.options[i].account),
-			now_ms, text);
-	return err ? err : check_dates(g, o, &planned, now_ms, text);
+			due_by_ms, text);
+	if (err)
+		return err;
+	return is_item ? check_announced_dates(p, now_ms, text)
+		       : check_dates(g, o, &planned, now_ms, text);
 }
 
 void office_call(struct governance *g, struct entry *e)
@@ -268,6 +318,28 @@ bool office_takes_nominations(const struct governance *g,
 	       office_of_proposal(g, p->number);
 }
 
+static bool needs_majority(const struct office *o, const struct proposal *p,
+			   bool is_uncontested)
+{
+	return p->conditions.is_protected && o->is_routine &&
+	       !o->rules.plurality &&
+	       (p->election.seats == 1 || is_uncontested);
+}
+
+/* With one mark on a ballot, at most one candidate could have a majority. SPEC
+ * authority 2.8. */
+void office_require_majority(const struct governance *g, struct proposal *p)
+{
+	const struct office *o = office_of_proposal(g, p->number);
+	const struct election_summary *s = &p->election;
+
+	if (o && rule_applies(g, PROTOCOL_UNCONTESTED_MAJORITY))
+		p->conditions.needs_majority = needs_majority(
+			o, p,
+			proposal_is_list_vote(p) && s->options <= s->seats &&
+				(s->method != COUNT_SINGLE || s->options == 1));
+}
+
 void office_adapt_rules(const struct governance *g, struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);
@@ -279,9 +351,7 @@ void office_adapt_rules(const struct governance *g, struct proposal *p)
 		p->rules.delay_ms = p->conditions.run_off_of > 0
 					    ? 0
 					    : delay_of(g, o, p->type);
-		p->conditions.needs_majority =
-			p->conditions.is_protected && o->is_routine &&
-			p->election.seats == 1 && !o->rules.plurality;
+		p->conditions.needs_majority = needs_majority(o, p, false);
 	}
 	if (o ? o->is_routine : dismissal_is_routine(&actions)) {
 		p->rules.approval_bp = BP_ONE / 2;

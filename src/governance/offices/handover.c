@@ -30,8 +30,9 @@ bool handover_defer(struct governance *g, struct entry *e)
 {
 	const struct office *o = office_of_proposal(g, e->p.number);
 	const bool is_of_meeting =
-		e->p.conditions.meeting > 0 &&
-		meeting_state_of(g, &e->p) != MEETING_CANCELLED;
+		scope_is_announced(g, &e->p) ||
+		(e->p.conditions.meeting > 0 &&
+		 meeting_state_of(g, &e->p) != MEETING_CANCELLED);
 	const bool waits = o && !is_of_meeting &&
 			   e->p.conditions.is_protected &&
 			   e->p.election.office == OFFICE_NAMED &&

@@ -135,7 +135,8 @@ static enum err check_stand(const struct governance *g, const struct office *o,
 			       options > COUNT_OPTIONS_MAX
 				       ? "another candidate"
 				       : "this statement; shorten or omit it");
-	return office_check_candidate(g, o, sender, e->p.submitted_ms, text);
+	return office_check_candidate(g, o, sender, scope_due_by_ms(g, &e->p),
+				      text);
 }
 
 static enum err check_endorse(const struct governance *g,
@@ -287,6 +288,17 @@ static bool lacks_stake(const struct governance *g, const struct entry *e,
 	       stake_held(a) < e->p.least_stake;
 }
 
+/* Such a candidate can come from an earlier election of all seats. */
+static bool keeps_seat(const struct governance *g, const struct office *o,
+		       const struct proposal *p, uint32_t account)
+{
+	const uint32_t seat = seat_find(g, o, account);
+
+	return rule_applies(g, PROTOCOL_MEETING_ELECTIONS) &&
+	       p->election.office == OFFICE_NAMED && seat != NO_SEAT &&
+	       !scope_includes(g, o, p, seat);
+}
+
 static struct option_set select_qualified(const struct governance *g,
 					  const struct office *o,
 					  const struct election_definition *d)
@@ -298,6 +310,8 @@ static struct option_set select_qualified(const struct governance *g,
 		const uint32_t account =
 			accounts_index(&g->accounts, &d->options[i].account);
 
+		if (keeps_seat(g, o, &e->p, account))
+			continue;
 		option_set_put(&kept, i,
 			       i < e->p.conditions.qualified_options ||
 				       (endorsers_of(o, account) >=
@@ -363,8 +377,12 @@ enum proposal_reason nominations_close(struct governance *g, struct entry *e)
 
 	if (e->p.conditions.run_off_of > 0)
 		return REASON_NONE;
-	if (o)
+	if (scope_is_empty(g, &e->p))
+		return REASON_NO_WINNER;
+	if (o) {
+		scope_fix(g, o, e);
 		drop_unqualified(g, o, e);
+	}
 	if (e->p.election.office == OFFICE_NONE)
 		return REASON_NONE;
 	if (e->p.election.options == 0)

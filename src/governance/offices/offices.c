@@ -113,6 +113,9 @@ static struct office *define(struct governance *g,
 	if (!o)
 		o = slot_of(g, "");
 	assert(o);
+
+	const bool keeps_election = scope_survives(g, o, rules);
+
 	if (office_kind_of(rules->name) == OFFICE_NAMED)
 		seats_reduce(g, o, rules->seats);
 	o->rules = *rules;
@@ -121,7 +124,8 @@ static struct office *define(struct governance *g,
 		for (uint32_t i = 0; i < OFFICE_SEATS_MAX; i++)
 			o->seats[i].ends_ms = 0;
 	}
-	office_supersede(g, o);
+	if (!keeps_election)
+		office_supersede(g, o);
 	return o;
 }
 

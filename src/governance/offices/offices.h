@@ -54,11 +54,34 @@ bool office_takes_nominations(const struct governance *g,
 			      const struct proposal *p);
 /* Adapt the rules that a proposal has just taken from its type. */
 void office_adapt_rules(const struct governance *g, struct proposal *p);
+/* Decide whether the winners need a majority, once the list is final. */
+void office_require_majority(const struct governance *g, struct proposal *p);
 MUST_USE enum err office_check_cancel(const struct governance *g,
 				      const struct entry *e,
 				      struct err_text *text);
 /* Whether a proposal is an election that can no longer be executed. */
 bool office_is_superseded(const struct governance *g, const struct entry *e);
+
+/* ---- scope.c: the seats that the election of a named office fills ---- */
+
+/* Whether `p` is such an election, and has the terms of a meeting's item. */
+bool scope_is_announced(const struct governance *g, const struct proposal *p);
+/* The time by which a seat must be due, for its holder to stand in `p`. */
+uint64_t scope_due_by_ms(const struct governance *g, const struct proposal *p);
+/* Whether `p` is announced, and would fill no seat if it opened now. */
+bool scope_is_empty(const struct governance *g, const struct proposal *p);
+/* Fix the seats of an announced election that is due to open. */
+void scope_fix(struct governance *g, const struct office *o, struct entry *e);
+/* Whether an election that is opening, or has opened, fills the seat. */
+bool scope_includes(const struct governance *g, const struct office *o,
+		    const struct proposal *p, uint32_t seat);
+/* Note that a shrinking office moves its last seat to `seat`, which ends. */
+void scope_move_seat(struct governance *g, const struct office *o,
+		     uint32_t last, uint32_t seat);
+/* Prepare the pending election for new rules. Returns false if they supersede
+ * it instead. */
+bool scope_survives(struct governance *g, struct office *o,
+		    const struct office_rules *rules);
 
 /* ---- replacement.c: a second call during the nominations ---- */
 

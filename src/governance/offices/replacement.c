@@ -5,6 +5,7 @@
 
 #include "base/span.h"
 #include "governance/authority/second_call.h"
+#include "governance/meetings/meeting.h"
 
 #include <string.h>
 
@@ -65,10 +66,10 @@ static bool is_replaceable(const struct governance *g, const struct office *o,
 /* An election that stalls nothing keeps its dates, and so does an item of a
  * meeting. The holders of a built-in office have powers, so one member cannot
  * delay their election at all. */
-static bool is_timely(const struct office *o, const struct proposal *p,
-		      const struct proposal *last)
+static bool is_timely(const struct governance *g, const struct office *o,
+		      const struct proposal *p, const struct proposal *last)
 {
-	if (last->conditions.awaits_chair)
+	if (last->conditions.awaits_chair || scope_is_announced(g, last))
 		return true;
 	return last->election.office == OFFICE_NAMED && !adds_seats(p, last) &&
 	       (last->voting_end_ms <= handover_ms(o) ||
@@ -84,7 +85,7 @@ static bool adds_privacy(const struct proposal *p, const struct proposal *last)
 static bool moves_dates(const struct governance *g, const struct office *o,
 			const struct proposal *p, const struct proposal *last)
 {
-	if (is_timely(o, p, last) ||
+	if (is_timely(g, o, p, last) ||
 	    (adds_privacy(p, last) && p->starts_ms == 0 && p->ends_ms == 0))
 		return false;
 	return later(end_of(g, p, last), least_gain_ms(g, p)) <=
@@ -106,9 +107,22 @@ static enum err check_item(const struct governance *g, const struct proposal *p,
 	while (first->conditions.replaces > 0 &&
 	       first->conditions.replaces < first->number)
 		first = governance_proposal(g, first->conditions.replaces);
-	if (p->voting_start_ms <= last->voting_start_ms ||
-	    p->voting_end_ms <=
-		    later(first->submitted_ms, OFFICE_ELECTION_MAX_MS))
+	if (p->voting_start_ms <= last->voting_start_ms)
+		return ERR_OK;
+	if (last->election.office == OFFICE_NAMED &&
+	    rule_applies(g, PROTOCOL_MEETING_ELECTIONS)) {
+		if (p->voting_start_ms <=
+		    later(first->submitted_ms, MEETING_HORIZON_MS))
+			return ERR_OK;
+		return err_set(text, ERR_ELECTION_PENDING,
+			       "proposal %u called this election, and the "
+			       "meeting must start within %s of that call; "
+			       "choose an earlier date",
+			       first->number,
+			       span_text(span, MEETING_HORIZON_MS));
+	}
+	if (p->voting_end_ms <=
+	    later(first->submitted_ms, OFFICE_ELECTION_MAX_MS))
 		return ERR_OK;
 	return err_set(text, ERR_ELECTION_PENDING,
 		       "proposal %u called this election, which must be able "
@@ -134,7 +148,7 @@ enum err replacement_check_call(const struct governance *g,
 		return check_item(g, p, last, text);
 	if (adds_privacy(p, last) || moves_dates(g, o, p, last))
 		return ERR_OK;
-	if (is_timely(o, p, last))
+	if (is_timely(g, o, p, last))
 		return err_set(
 			text, ERR_ELECTION_PENDING,
 			"proposal %u elects the office \"%s\" in time and "
@@ -147,7 +161,8 @@ enum err replacement_check_call(const struct governance *g,
 		       last->number, o->rules.name, span_text(span, gain_ms));
 }
 
-/* The replacement of a routine election cannot change its method. */
+/* The replacement of a routine election cannot change its method, unless a new
+ * definition has added seats to an election by instant run-off. */
 static void take_candidates(struct governance *g, struct entry *e,
 			    const struct entry *last, bool was_routine)
 {
@@ -157,7 +172,8 @@ static void take_candidates(struct governance *g, struct entry *e,
 				   contents_election(last, &before);
 
 	assert(are_elections);
-	if (was_routine) {
+	called.seats = e->p.election.seats;
+	if (was_routine && (before.method != COUNT_IRV || called.seats == 1)) {
 		called.method = before.method;
 		called.max_score = before.max_score;
 		called.points = before.points;
@@ -205,6 +221,8 @@ void replacement_take_over(struct governance *g, const struct office *o,
 	struct entry *last = entry_of(g, o->election);
 	struct proposal *p = &e->p;
 
+	if (p->conditions.meeting == 0 && scope_is_announced(g, &last->p))
+		p->election.seats = last->p.election.seats;
 	if (p->conditions.meeting == 0)
 		merge_dates(g, o, p, &last->p);
 	if (p->privacy < last->p.privacy)
@@ -231,6 +249,15 @@ static bool is_second_call(const struct governance *g, const struct office *o,
 	       office_of_routine_call(g, &actions);
 }
 
+static bool is_recent(const struct governance *g, const struct proposal *p,
+		      const struct proposal *last)
+{
+	const struct item_terms *terms = meeting_item_terms(g, p);
+
+	return g->advance.time_ms < later(last->ended_ms, SECOND_CALL_MS) ||
+	       (terms && terms->repeats == last->number);
+}
+
 bool replacement_repeat(struct governance *g, struct office *o, struct entry *e)
 {
 	const struct entry *last = entry_of(g, o->election);
@@ -238,7 +265,7 @@ bool replacement_repeat(struct governance *g, struct office *o, struct entry *e)
 	if (!last ||
 	    (last->p.reason != REASON_KEY_LOST &&
 	     !is_second_call(g, o, e, &last->p)) ||
-	    g->advance.time_ms >= later(last->p.ended_ms, SECOND_CALL_MS))
+	    !is_recent(g, &e->p, &last->p))
 		return false;
 	take_candidates(g, e, last, false);
 	/* The endorsements were discarded when its nominations closed. */

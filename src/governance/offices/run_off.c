@@ -81,7 +81,7 @@ void run_off_follow(struct governance *g, struct entry *e,
 	const struct office *o = office_of_proposal(g, e->p.number);
 	struct writer w;
 
-	if (!o || finalists->count < FINALISTS ||
+	if (!o || finalists->count < FINALISTS || e->p.election.seats > 1 ||
 	    e->p.conditions.run_off_of > 0) {
 		end_counting(g, e, REASON_NO_MAJORITY);
 		return;

@@ -3,6 +3,7 @@
 #include "governance/offices/offices.h"
 
 #include "governance/elections/progress.h"
+#include "governance/meetings/meeting.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -112,6 +113,7 @@ void seats_reduce(struct governance *g, struct office *o, uint32_t seats)
 			seat = last;
 			seat_vacate(g, o, seat, OFFICE_REMOVED);
 		}
+		scope_move_seat(g, o, last, seat);
 		o->seats[seat] = o->seats[last];
 		o->seats[last] = VACANT;
 	}
@@ -152,25 +154,29 @@ static uint32_t best_vacancy(const struct office *o)
 	return best;
 }
 
-/* Seats that became due after the call of the first round are not filled. */
 static void fill_named(struct governance *g, struct office *o,
 		       const struct proposal *p, const uint32_t *winners,
 		       uint32_t count)
 {
-	const struct proposal *first =
-		governance_proposal(g, p->conditions.run_off_of);
-	const uint64_t called_ms = (first ? first : p)->submitted_ms;
+	const struct item_terms *terms = meeting_item_terms(g, p);
 	const struct office before = *o;
 
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
-		if (office_seat_due_ms(o, i) > called_ms)
+		if (!scope_includes(g, o, p, i))
 			continue;
 		set_holder(o, i, NO_ACCOUNT, false);
+		if (terms && terms->all_seats)
+			o->seats[i].ends_ms = 0;
 		o->seats[i].ends_ms = next_end_ms(o, i, g->advance.time_ms,
 						  p->conditions.is_protected);
 	}
-	for (uint32_t i = 0; i < count && best_vacancy(o) != NO_SEAT; i++)
-		set_holder(o, best_vacancy(o), winners[i], false);
+	for (uint32_t i = 0; i < count && best_vacancy(o) != NO_SEAT; i++) {
+		const uint32_t own = seat_find(g, o, winners[i]);
+
+		/* A winner can be appointed to another seat during the vote. */
+		set_holder(o, terms && own != NO_SEAT ? own : best_vacancy(o),
+			   winners[i], false);
+	}
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
 		const uint32_t former = before.seats[i].holder;
 

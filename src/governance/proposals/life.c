@@ -136,6 +136,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	dates_schedule(&e->p, &g->params,
 		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
 	roll_prepare(g, e, &e->p);
+	terms_adapt_rules(g, &e->p);
 	if (e->p.ratifies == 0 && e->p.conditions.run_off_of == 0 &&
 	    e->p.conditions.meeting == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
@@ -194,6 +195,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
 	roll_prepare(g, e, &p);
+	terms_adapt_rules(g, &p);
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total, &outside))
 		return;
@@ -218,6 +220,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	p.id = e->p.id;
 	p.actions_hash = e->p.actions_hash;
 	p.election = e->p.election;
+	office_require_majority(g, &p);
 	e->p = p;
 	accounts_keep(&g->accounts, height, p.snapshot_epoch);
 	g->opened++;

@@ -17,6 +17,7 @@ static const char *const reason_texts[] = {
 	[REASON_REPLACED] = "replaced by an earlier or more private election",
 	[REASON_NO_MAJORITY] = "no candidate won a majority",
 	[REASON_MEETING_CANCELLED] = "its meeting was cancelled",
+	[REASON_WITHDRAWN] = "withdrawn by the chair of its meeting",
 	[REASON_READING_LOST] = "its reading of the token was lost",
 	[REASON_MAY_HAVE_RUN] = "it may have been executed before a restore",
 	[REASON_NO_KEY] = "its trustees did not generate a key",

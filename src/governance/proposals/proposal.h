@@ -38,9 +38,10 @@ enum proposal_reason {
 	REASON_MEETING_CANCELLED = 21,
 	REASON_READING_LOST = 22,
 	REASON_MAY_HAVE_RUN = 23, /* on its chain, during a gap */
+	REASON_WITHDRAWN = 25,	  /* by the chair, who may have amended it */
 };
 
-#define REASON_LAST REASON_MAY_HAVE_RUN
+#define REASON_LAST REASON_WITHDRAWN
 
 struct proposal {
 	uint32_t number; /* 1, 2, 3, ... in order of creation */

@@ -750,9 +750,16 @@ static void flush_meetings(struct governance *g, struct output *out)
 	struct deadline next;
 
 	while (deadlines_first(&g->meetings.changed, &next)) {
-		deadlines_clear(&g->meetings.changed, next.number);
-		governance_key_vote(&out->key, RECORD_MEETING, next.number);
-		meeting_record_write(&out->w, meeting_of(g, next.number));
+		const struct meeting *m = meeting_of(g, next.number);
+
+		deadlines_clear(&g->meetings.changed, m->number);
+		governance_key_vote(&out->key, RECORD_MEETING, m->number);
+		meeting_record_write(&out->w, m);
+		emit(out);
+		if (!m->has_terms)
+			continue;
+		governance_key_vote(&out->key, RECORD_ITEM_TERMS, m->number);
+		item_terms_record_write(&out->w, m);
 		emit(out);
 	}
 }

@@ -20,7 +20,7 @@
 bool governance_owns_key(struct bytes key)
 {
 	static const char kinds[] =
-		"01357ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
+		"013567ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;

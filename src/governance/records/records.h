@@ -24,6 +24,7 @@ enum governance_record {
 	RECORD_THRESHOLDS = '1',    /* number(4): further sets of a vote */
 	RECORD_ROLL = '3',	    /* - */
 	RECORD_MEETING = '5',	    /* number(4) */
+	RECORD_ITEM_TERMS = '6',    /* number(4): of a meeting's items */
 	RECORD_GAP = '7',	    /* - */
 	RECORD_ACCOUNT = 'A',	    /* index(4) */
 	RECORD_BALLOT = 'B',	    /* number(4) index(4) */

@@ -207,8 +207,10 @@ static bool covers_protection(const struct walk_totals *t)
 	return t->founding_votes && t->reduced_bases && t->short_votes &&
 	       t->second_calls && t->run_offs && t->replacements &&
 	       t->general_appeals && t->founder_definitions &&
-	       t->founder_appointments && t->closed_items &&
-	       t->meeting_events == WALK_BIT(MEETING_EVENT_ENDED + 1) - 2;
+	       t->founder_appointments && t->closed_items && t->amendments &&
+	       t->repeated_items && t->all_seat_elections &&
+	       t->meeting_events ==
+		       WALK_BIT(MEETING_EVENT_ITEM_WITHDRAWN + 1) - 2;
 }
 
 /* The walk recounts the roll of every open vote after each block. */

@@ -5,6 +5,7 @@
 #include "governance/authority/roll.h"
 #include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
+#include "governance/meetings/meeting.h"
 #include "governance/members/members.h"
 #include "governance/offices/offices.h"
 #include "ledger/successor.h"
@@ -218,6 +219,11 @@ static void count_loss(struct walk *w, const struct governance_event *e)
 
 static void count_opening(struct walk *w, const struct proposal *p)
 {
+	const struct item_terms *terms = meeting_item_terms(w->g, p);
+
+	w->totals->amendments += item_is_amendment(p);
+	w->totals->repeated_items += terms && terms->repeats > 0;
+	w->totals->all_seat_elections += terms && terms->all_seats;
 	w->totals->authority_votes += p->conditions.is_on_authority;
 	w->totals->founding_votes += roll_is_founding(w->g);
 	w->totals->reduced_bases += p->conditions.outside_base > 0;

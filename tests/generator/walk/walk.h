@@ -55,6 +55,8 @@ struct walk_totals {
 	uint32_t founder_definitions, founder_appointments;
 	uint64_t meeting_events; /* a set of enum meeting_event */
 	uint32_t closed_items;	 /* that a chair closed */
+	/* Items that opened. */
+	uint32_t amendments, repeated_items, all_seat_elections;
 };
 
 static inline enum preset walk_preset(uint64_t seed)
