@@ -30,6 +30,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/chain_methods.c \
 	src/admin/methods/check_methods.c \
 	src/admin/methods/council_methods.c \
+	src/admin/methods/meeting_forecast.c \
 	src/admin/methods/meeting_methods.c \
 	src/admin/methods/office_methods.c \
 	src/admin/methods/delegate_methods.c \

@@ -111,6 +111,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/alerts.c \
 	src/cli/governance/council.c \
 	src/cli/meetings/agenda.c \
+	src/cli/meetings/forecast.c \
 	src/cli/meetings/meetings.h \
 	src/cli/meetings/show.c \
 	src/cli/meetings/steps.c \

@@ -74,11 +74,14 @@ WEB_FILES = \
 	src/web/lang/meeting/es.js \
 	src/web/lang/meeting/fr.js \
 	src/web/meeting/agenda.js \
+	src/web/meeting/amend.js \
 	src/web/meeting/item-editor.js \
 	src/web/meeting/meeting.css \
 	src/web/meeting/plan.js \
 	src/web/meeting/progress.js \
 	src/web/meeting/steps.js \
+	src/web/meeting/terms.js \
+	src/web/meeting/withdrawn.js \
 	src/web/meeting/wording.js \
 	src/web/parts/meeting-card.js \
 	src/web/pages/meeting.js \

@@ -5,12 +5,15 @@
 #include "governance/authority/short_vote.h"
 #include "governance/meetings/meeting.h"
 
-const char *const CALL_FIELDS[] = {
-	"continuation_ms", "continued_from_ms", "quorum_halvings",
-	"repeat_until_ms", "attendance",	"lost_from_ms",
-	"restored_ms",	   "meeting",		"awaits_chair",
-	"awaits_key",	   "from_floor",	"closing",
-	"closes_ms",	   "advisory",		NULL};
+const char *const CALL_FIELDS[] = {"continuation_ms", "continued_from_ms",
+				   "quorum_halvings", "repeat_until_ms",
+				   "attendance",      "lost_from_ms",
+				   "restored_ms",     "meeting",
+				   "awaits_chair",    "awaits_key",
+				   "from_floor",      "closing",
+				   "closes_ms",	      "advisory",
+				   "withdrawn",	      "amended_in",
+				   "amends",	      NULL};
 
 static void put_item(json_t *o, const struct proposal *p)
 {
@@ -25,6 +28,11 @@ static void put_item(json_t *o, const struct proposal *p)
 	if (item_is_closing(p))
 		json_put(o, "closes_ms", json_u64(p->voting_end_ms));
 	json_put_flag(o, "advisory", c->is_advisory);
+	json_put_flag(o, "withdrawn", p->reason == REASON_WITHDRAWN);
+	if (p->reason == REASON_WITHDRAWN && c->continued_in > 0)
+		json_put(o, "amended_in", json_count(c->continued_in));
+	if (item_is_amendment(p))
+		json_put(o, "amends", json_count(c->replaces));
 }
 
 void json_put_call(json_t *o, const struct proposal *p)

@@ -58,3 +58,27 @@ json_t *meeting_value(const struct meeting *m, account_writer *put,
 	put_lists(o, m, put, context);
 	return o;
 }
+
+void item_terms_put(json_t *o, const struct item_terms *terms)
+{
+	json_put(o, "all_seats", json_boolean(terms->all_seats));
+	json_put(o, "repeats",
+		 terms->repeats > 0 ? json_count(terms->repeats) : json_null());
+}
+
+void meeting_put_terms(json_t *o, const struct meeting *m)
+{
+	if (!m->has_terms)
+		return;
+
+	json_t *rows = json_array();
+
+	for (uint32_t i = 0; i < m->item_count; i++) {
+		json_t *row = json_object();
+
+		json_put(row, "proposal", json_count(m->items[i]));
+		item_terms_put(row, &m->terms[i]);
+		json_push(rows, row);
+	}
+	json_put(o, "terms", rows);
+}

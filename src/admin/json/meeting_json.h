@@ -12,5 +12,9 @@ typedef void account_writer(json_t *o, const char *field, void *context,
 
 json_t *meeting_value(const struct meeting *m, account_writer *put,
 		      void *context);
+/* Add the list "terms", if the meeting has any. */
+void meeting_put_terms(json_t *o, const struct meeting *m);
+/* Add the fields of one row of that list, except "proposal". */
+void item_terms_put(json_t *o, const struct item_terms *terms);
 
 #endif

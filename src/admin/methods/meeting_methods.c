@@ -103,5 +103,6 @@ enum err rpc_MEETING_GET_handler(struct rpc_call *call)
 	if (has_account)
 		json_put(call->result, "may_demand",
 			 json_boolean(governance_may_demand(g, account)));
+	meeting_put_terms(call->result, m);
 	return ERR_OK;
 }

@@ -37,10 +37,16 @@
 		 "True during the item's countdown"},                          \
 		{"closes_ms", "time or absent", UNIT_TIME,                     \
 		 "End of that countdown; each new voter restarts it"},         \
+		{"advisory", "boolean or absent", UNIT_NONE,                   \
+		 "True if too few members attended for a motion from the "     \
+		 "floor to be binding"},                                       \
+		{"withdrawn", "boolean or absent", UNIT_NONE,                  \
+		 "True if the chair withdrew or amended the item"},            \
+		{"amended_in", "number or absent", UNIT_ID,                    \
+		 "The item with the amended text"},                            \
 	{                                                                      \
-		"advisory", "boolean or absent", UNIT_NONE,                    \
-			"True if too few members attended for a motion from "  \
-			"the floor to be binding"                              \
+		"amends", "number or absent", UNIT_ID,                         \
+			"The item whose text this item replaces"               \
 	}
 
 #define FIELD_REPORTED_LOSS                                                    \

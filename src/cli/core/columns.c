@@ -63,8 +63,9 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 /* These follow in a list with items of meetings. Lists of events and chains
  * have released columns with some of these names. */
 static const char *const ITEM_COLUMNS[] = {
-	"meeting", "awaits_chair", "awaits_key", "from_floor", "closing",
-	"closes",  "closes_ms",	   "advisory",	 NULL};
+	"meeting",   "awaits_chair", "awaits_key", "from_floor",
+	"closing",   "closes",	     "closes_ms",  "advisory",
+	"withdrawn", "amended_in",   "amends",	   NULL};
 
 /* The commands that print a list, besides those that have `list.rows`. */
 static const enum cli_command_id OTHER_LISTS[] = {
@@ -356,7 +357,8 @@ static const struct {
 		    "banned_until,bytes_in,bytes_out,last_error,"
 		    "operator_admitted"},
 	{CLI_PROPOSAL_LIST, PROPOSAL_NAMES
-	 "," ELECTION_NAMES "," CONDITION_NAMES "," ELECTION_DETAIL_NAMES},
+	 "," ELECTION_NAMES "," CONDITION_NAMES "," ELECTION_DETAIL_NAMES
+	 ",withdrawn,amended_in,amends"},
 	{CLI_TESTNET_STATUS,
 	 "name,state,pid,role,height,view,synced,peers,mempool,"
 	 "state_root,state_height,chain_id,endpoint"},
@@ -376,7 +378,7 @@ static const struct {
 	 ",voting_key,obstacle.why,obstacle.remedy,obstacle.until,"
 	 "obstacle.stake,own,borrowed,ballot.marks,ballot.spoiled,"
 	 "ballot.proxy,ballot.proxy_name,candidacy.option,"
-	 "candidacy.consent"},
+	 "candidacy.consent,withdrawn,amended_in,amends"},
 	{CLI_VOTER_BALLOTS,
 	 "proposal,type,state,choice,weight,height,changes,nonce,"
 	 "reason,title,delegated," ELECTION_NAMES

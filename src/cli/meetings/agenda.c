@@ -11,13 +11,15 @@
 #include "governance/meetings/meeting.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define DEFAULT_WINDOW_MS (4 * MS_HOUR)
 
 /* The memory that an item borrows. */
 struct item_source {
 	struct verified_proposal draft;
-	struct action election;
+	struct action action;
+	struct election_request request; /* without an office for other items */
 	bool has_privacy;
 };
 
@@ -75,11 +77,38 @@ static int add_item(struct cli *cli, struct agenda *a,
 		return copy_draft(cli, item, source, (uint32_t)given->number);
 	item->type = TYPE_STANDARD;
 	item->title = cli_bytes(given->value);
-	return is_option(given, "elect")
-		       ? office_plan_election(cli, item, &source->election,
+	if (is_option(given, "elect"))
+		source->request.office = given->value;
+	return CLI_EXIT_OK;
+}
+
+static int choose_seats(struct cli *cli, struct agenda *a, const char *word)
+{
+	struct election_request *request =
+		a->count > 0 ? &a->sources[a->count - 1].request : NULL;
+
+	if (!request || !request->office)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--seats must follow --elect");
+	if (strcasecmp(word, "all") != 0 && strcasecmp(word, "due") != 0)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--seats must be all or due");
+	request->seats = strcasecmp(word, "all") == 0 ? SEATS_ALL : SEATS_DUE;
+	return CLI_EXIT_OK;
+}
+
+static int complete_item(struct cli *cli, struct payload_submit *item,
+			 struct item_source *source, uint64_t starts_ms)
+{
+	int failed = CLI_EXIT_OK;
+
+	source->request.starts_ms = starts_ms;
+	if (source->request.office)
+		failed = office_plan_election(cli, item, &source->action,
 					      &source->draft.arena,
-					      given->value)
-		       : CLI_EXIT_OK;
+					      &source->request);
+	return failed ? failed
+		      : privacy_complete(cli, item, source->has_privacy);
 }
 
 static int refine_item(struct cli *cli, struct agenda *a,
@@ -103,7 +132,7 @@ static int refine_item(struct cli *cli, struct agenda *a,
 	return CLI_EXIT_OK;
 }
 
-static int read_agenda(struct cli *cli, struct agenda *a)
+static int read_agenda(struct cli *cli, struct agenda *a, uint64_t starts_ms)
 {
 	int failed = CLI_EXIT_OK;
 
@@ -116,17 +145,19 @@ static int read_agenda(struct cli *cli, struct agenda *a)
 		else if (is_option(given, "description") ||
 			 is_option(given, "privacy"))
 			failed = refine_item(cli, a, given);
+		else if (is_option(given, "seats"))
+			failed = choose_seats(cli, a, given->value);
 	}
 	for (uint32_t i = 0; !failed && i < a->count; i++)
-		failed = privacy_complete(cli, &a->items[i],
-					  a->sources[i].has_privacy);
+		failed = complete_item(cli, &a->items[i], &a->sources[i],
+				       starts_ms);
 	return failed;
 }
 
 static int send_items(struct cli *cli, struct payload_meeting step)
 {
 	struct agenda a = {.count = 0};
-	int failed = read_agenda(cli, &a);
+	int failed = read_agenda(cli, &a, step.starts_ms);
 
 	if (!failed && step.step == MEETING_MOTION && a.count != 1)
 		failed =
@@ -216,8 +247,11 @@ static const struct cli_option CALL_OPTIONS[] = {
 	 VALUE_END_DATE, 1},
 	{"chair", "MEMBER", false,
 	 "Member who opens and closes the items (default: the signer)"},
-	{"elect", "OFFICE", true,
-	 "Add an election for the seats that are vacant or due"},
+	{"elect", "OFFICE", true, "Add the election of an office"},
+	{"seats", "WHICH", true,
+	 "Seats of the preceding election: all, for new terms, or due, for "
+	 "those that are vacant or due when it opens (default: due, or all if "
+	 "none is due at the start)"},
 	OPTIONS_ITEM(true),
 	OPTION_VALID,
 	OPTION_NONCE,
@@ -232,7 +266,10 @@ const struct cli_command COMMAND_MEETING_CALL = {
 		   "a change of rules or a poll, save a draft and give --copy. "
 		   "The conveners are the holders of the offices with "
 		   "convenes=yes, or else the registrars. Enough of them must "
-		   "approve at least meeting.notice_ms before the start. Needs "
+		   "approve at least meeting.notice_ms before the start. The "
+		   "command first prints each item's expected quorum, and the "
+		   "members who cannot vote on it; add --dry-run to see only "
+		   "that. Needs "
 		   "protocol version 11 and one vote per member.",
 	.options = CALL_OPTIONS,
 	.output = TX_OUTPUT,
@@ -262,4 +299,96 @@ const struct cli_command COMMAND_MEETING_ADD = {
 	.options = ADD_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEETING_ADD,
+};
+
+static int read_amendment(struct cli *cli, struct payload_submit *item,
+			  struct item_source *sources, uint32_t number)
+{
+	const char *title = cli_option(cli, "title");
+	const char *description = cli_option(cli, "description");
+	const char *wording = cli_option(cli, "text");
+	const uint32_t copied = (uint32_t)cli_value(cli, "copy", 0);
+	int failed = copy_draft(cli, item, &sources[0], number);
+
+	if (failed)
+		return failed;
+
+	const struct payload_submit original = *item;
+
+	if (copied > 0)
+		failed = copy_draft(cli, item, &sources[1], copied);
+	item->type = original.type;
+	item->privacy = original.privacy;
+	if (title)
+		item->title = cli_bytes(title);
+	if (description)
+		item->description = cli_bytes(description);
+	if (failed || !wording)
+		return failed;
+	if (item->actions.count != 1 ||
+	    item->actions.list[0].kind != ACTION_TEXT)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--text needs an item with exactly one "
+			"text action; give --description or --copy");
+	sources[1].action =
+		(struct action){ACTION_TEXT, .text = {cli_bytes(wording)}};
+	item->actions.list = &sources[1].action;
+	return CLI_EXIT_OK;
+}
+
+static int cmd_MEETING_AMEND(struct cli *cli)
+{
+	struct payload_submit item;
+	struct payload_meeting step = {
+		.step = MEETING_AMEND, .items = &item, .item_count = 1};
+	struct item_source sources[2]; /* the original and the copied draft */
+	struct err_text text = {""};
+
+	if (cli_word_ordinal(cli, 1, "proposals", &step.proposal, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (!cli_option(cli, "title") && !cli_option(cli, "description") &&
+	    !cli_option(cli, "text") && !cli_option(cli, "copy"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"give --title, --description, --text or --copy");
+	verified_proposal_init(&sources[0].draft, 0);
+	verified_proposal_init(&sources[1].draft, 0);
+
+	int failed = read_amendment(cli, &item, sources, step.proposal);
+
+	if (!failed)
+		failed = meeting_send(cli, step);
+	verified_proposal_fini(&sources[0].draft);
+	verified_proposal_fini(&sources[1].draft);
+	return failed;
+}
+
+static const struct cli_option AMEND_OPTIONS[] = {
+	OPTION_AS,
+	{"title", "TEXT", false, "New title (default: unchanged)"},
+	{"description", "TEXT", false, "New description (default: unchanged)"},
+	{"text", "TEXT", false,
+	 "New wording of its text action (default: unchanged)"},
+	{"copy", "NUMBER", false,
+	 "Take the title, description and actions from a draft", VALUE_SERIAL,
+	 1, UINT32_MAX},
+	OPTION_VALID,
+	OPTION_NONCE,
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEETING_AMEND = {
+	.words = "meeting amend",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 2,
+	.arguments_max = 2,
+	.arguments = "MEETING PROPOSAL",
+	.doc = "Replace the text of a resolution as the chair, before it opens",
+	.details = "The new text is a new item with the same type and privacy, "
+		   "and the minutes keep both texts. If it passes, it waits "
+		   "three days for an appeal. Needs protocol version 12 and "
+		   "member protection.",
+	.options = AMEND_OPTIONS,
+	.output = TX_OUTPUT,
+	.run = cmd_MEETING_AMEND,
 };

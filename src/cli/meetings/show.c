@@ -41,6 +41,16 @@ const struct cli_command COMMAND_MEETING_LIST = {
 
 /* ---- One meeting ---- */
 
+static void show_amendment(const json_t *proposal)
+{
+	if (json_get_number(proposal, "amends") > 0)
+		printf("amends    #%" PRIu64 ", which has the earlier text\n",
+		       json_get_number(proposal, "amends"));
+	if (json_get_number(proposal, "amended_in") > 0)
+		printf("amended   in #%" PRIu64 "\n",
+		       json_get_number(proposal, "amended_in"));
+}
+
 void meeting_show_item(const json_t *proposal)
 {
 	if (json_get_number(proposal, "meeting") == 0)
@@ -60,6 +70,7 @@ void meeting_show_item(const json_t *proposal)
 	    json_get_number(proposal, "continuation_ms") == 0)
 		puts("          advisory unless more than half of the members "
 		     "vote themselves");
+	show_amendment(proposal);
 }
 
 static const char *state_cell(struct cli *cli, const json_t *item)
@@ -72,6 +83,9 @@ static const char *state_cell(struct cli *cli, const json_t *item)
 		state = "waits for the chair";
 	if (json_get_flag(item, "closing"))
 		state = "closing";
+	if (json_get_flag(item, "withdrawn"))
+		state = json_get_number(item, "amended_in") > 0 ? "amended"
+								: "withdrawn";
 	(void)snprintf(text, sizeof(text), "%s%s%s", state,
 		       json_get_flag(item, "advisory") ? ", advisory" : "",
 		       json_get_flag(item, "from_floor") ? " (from the floor)"
@@ -94,6 +108,20 @@ static void show_position(struct cli *cli, const json_t *position)
 		       name);
 }
 
+static void show_repetitions(const json_t *terms)
+{
+	for (size_t i = 0; i < json_array_size(terms); i++) {
+		const json_t *row = json_array_get(terms, i);
+
+		if (json_get_number(row, "repeats") > 0)
+			printf("repeated  #%" PRIu64
+			       " missed its quorum, so #%" PRIu64
+			       " needs none and cannot be amended\n",
+			       json_get_number(row, "repeats"),
+			       json_get_number(row, "proposal"));
+	}
+}
+
 static void show_notice(struct cli *cli, const json_t *m)
 {
 	const json_t *positions = json_object_get(m, "positions");
@@ -109,6 +137,7 @@ static void show_notice(struct cli *cli, const json_t *m)
 		       show_some(json_get_number(m, "conveners_needed"),
 				 "convener"),
 		       show_time(json_get_number(m, "approve_by_ms")));
+	show_repetitions(json_object_get(m, "terms"));
 	if (json_get_flag(m, "full_ballot"))
 		puts("demands   full ballot: poorly attended items continue "
 		     "for their default period");
@@ -144,6 +173,7 @@ void meeting_show(struct cli *cli, const json_t *meeting)
 	putchar('\n');
 	SHOW_ROWS_OF(cli, "proposal", json_object_get(meeting, "agenda"),
 		     COLUMNS);
+	forecast_show_agenda(cli, meeting);
 }
 
 static int cmd_MEETING_SHOW(struct cli *cli)

@@ -92,6 +92,8 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 					.meeting = step};
 	int failed = CLI_EXIT_OK;
 
+	if (step.step == MEETING_CALL && can_present(cli))
+		forecast_show_call(cli, &step);
 	if (step.step == MEETING_APPROVE && can_present(cli))
 		failed = present_plan(cli, step.meeting);
 	if (!failed)
@@ -169,6 +171,14 @@ STEP_COMMAND(
 		"The countdown usually lasts 60 seconds, and each new voter "
 		"restarts it. An outage does not count. If an election needs a "
 		"run-off, the run-off joins the agenda automatically.");
+
+STEP_COMMAND(MEETING_WITHDRAW, 2, .words = "meeting withdraw",
+	     .arguments = "MEETING PROPOSAL",
+	     .doc = "Withdraw a resolution as the chair, before it opens",
+	     .details =
+		     "The minutes keep its text. An election of an office, or "
+		     "an item with actions other than text, cannot be "
+		     "withdrawn. Needs protocol version 12.");
 
 STEP_COMMAND(
 	MEETING_DEMAND, 1, .words = "meeting demand", .arguments = "MEETING",

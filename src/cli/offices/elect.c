@@ -1,6 +1,7 @@
 /* The command `office elect`: an election under the office's own rules. */
 #include "cli/offices/offices.h"
 
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
@@ -31,8 +32,33 @@ static enum err count_due(uint32_t *out, const json_t *office, uint64_t now_ms,
 				  show_time(first_ms));
 }
 
+/* Any number below the office's seats stands for those that will be due. SPEC
+ * meetings 4. */
+static enum err count_for_meeting(uint32_t *out, const json_t *office,
+				  const struct election_request *request,
+				  struct err_text *text)
+{
+	const uint32_t seats = (uint32_t)json_get_number(office, "seats");
+	const bool is_any_due =
+		count_due(out, office, request->starts_ms, NULL) == ERR_OK;
+
+	if (request->seats == SEATS_USUAL && !is_any_due &&
+	    json_get_number(office, "groups") > 1)
+		return err_set(
+			text, ERR_USAGE,
+			"the terms of \"%s\" are staggered, and none is "
+			"due at the meeting; give --seats all or --seats "
+			"due",
+			json_get_text(office, "office"));
+	if (request->seats == SEATS_ALL || !is_any_due)
+		*out = request->seats == SEATS_DUE ? 1 : seats;
+	return ERR_OK;
+}
+
+/* `request` is NULL unless a meeting can elect the office at any time. */
 static enum err define(struct election_definition *d, const json_t *office,
-		       uint64_t now_ms, struct err_text *text)
+		       uint64_t now_ms, const struct election_request *request,
+		       struct err_text *text)
 {
 	const char *name = json_get_text(office, "office");
 
@@ -42,7 +68,9 @@ static enum err define(struct election_definition *d, const json_t *office,
 	d->office = office_kind_of(name);
 	if (d->office == OFFICE_NAMED) {
 		office_name_set(d->office_name, cli_bytes(name));
-		return count_due(&d->seats, office, now_ms, text);
+		return request ? count_for_meeting(&d->seats, office, request,
+						   text)
+			       : count_due(&d->seats, office, now_ms, text);
 	}
 	d->seats = (uint32_t)json_get_number(office, "seats");
 	d->threshold = (uint32_t)json_get_number(office, "threshold");
@@ -104,35 +132,60 @@ static enum err pack(struct payload_submit *s, struct action *election,
 
 int office_plan_election(struct cli *cli, struct payload_submit *s,
 			 struct action *election, struct arena *arena,
-			 const char *name)
+			 const struct election_request *request)
 {
 	struct election_definition d = {0};
 	struct err_text text = {""};
 	json_auto_t *office = NULL;
 	uint64_t now_ms = 0;
-	int failed = office_fetch(cli, &office, name);
+	int failed = office_fetch(cli, &office, request->office);
 
 	if (!failed)
 		failed = cli_network_now(cli, &now_ms);
 	if (failed)
 		return failed;
 
-	enum err err = define(&d, office, now_ms, &text);
+	const bool is_any_time =
+		rules_protocol(cli) >= PROTOCOL_MEETING_ELECTIONS;
+
+	if (!is_any_time && request->seats == SEATS_ALL)
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--seats all needs protocol version 12");
+
+	enum err err =
+		define(&d, office, now_ms, is_any_time ? request : NULL, &text);
 
 	if (!err)
 		err = pack(s, election, arena, &d, &text);
 	return err ? cli_fail_code(cli, err, text.text) : CLI_EXIT_OK;
 }
 
+/* Whether the pending election keeps the seats of a meeting's notice. */
+static bool is_announced(struct cli *cli, const json_t *office)
+{
+	const uint64_t number = json_get_number(office, "proposal");
+	json_auto_t *pending =
+		number == 0
+			? NULL
+			: rules_lookup(cli, "proposal.get",
+				       cli_params_number("proposal", number));
+
+	return json_get_number(pending, "meeting") > 0 &&
+	       rules_protocol(cli) >= PROTOCOL_MEETING_ELECTIONS;
+}
+
 static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
 {
+	const struct election_request item = {.seats = SEATS_DUE,
+					      .starts_ms = now_ms};
 	struct payload payload = {.kind = PAYLOAD_SUBMIT};
 	struct election_definition d = {0};
 	struct err_text text = {""};
 	char *description = NULL;
 	struct action election;
 	struct arena arena;
-	enum err err = define(&d, office, now_ms, &text);
+	enum err err = define(&d, office, now_ms,
+			      is_announced(cli, office) ? &item : NULL, &text);
 
 	if (json_get_number(office, "nominations_end_ms") > 0)
 		cli_note(cli,

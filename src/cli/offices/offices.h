@@ -10,11 +10,21 @@ struct election_definition;
 /* Fetch the row of office.list with this name. Prints any error
  * and returns the exit code. */
 int office_fetch(struct cli *cli, json_t **out, const char *name);
+
+enum seat_choice { SEATS_USUAL, SEATS_ALL, SEATS_DUE };
+
+/* The election of an office at a meeting. */
+struct election_request {
+	const char *office;
+	enum seat_choice seats;
+	uint64_t starts_ms;
+};
+
 /* Set the type and the action of the office's routine election. `s` borrows
  * `election`, whose data is in the arena. Returns the exit code. */
 int office_plan_election(struct cli *cli, struct payload_submit *s,
 			 struct action *election, struct arena *arena,
-			 const char *name);
+			 const struct election_request *request);
 /* Set the method and the seats, if the office of `d` has its own rules. Prints
  * any error and returns the exit code. */
 int office_apply_rules(struct cli *cli, struct election_definition *d,

@@ -265,6 +265,7 @@ const phrases = {
 	"due.past": "Abgeschlossen",
 
 	"edit.auto": "Automatisch",
+	"edit.unset": "Nicht festgelegt",
 	"edit.threshold": "Nötige Zustimmungen",
 
 	"embed.code": "HTML zum Einfügen in Ihre Seite",
@@ -474,6 +475,9 @@ const phrases = {
 	"meeting.back": "Zur Versammlung",
 	"meeting.awaitsChair": "Die Versammlungsleitung eröffnet die Abstimmung.",
 	"meeting.advisory": "Nur Meinungsbild",
+	"meeting.withdrawn": "Zurückgezogen",
+	"meeting.amended": "Durch eine geänderte Fassung ersetzt",
+	"meeting.earlierText": "Fassung vor der Änderung",
 	"minutes.title": "Ergebnisse für das Protokoll",
 	"minutes.online": "Prüfen mit einem Server des Netzwerks",
 	"minutes.cancelledBy": "Abgebrochen von {name}.",
@@ -633,6 +637,7 @@ const phrases = {
 	"rule.register.replace_delay_ms": "Widerspruchsfrist bei neuem Schlüssel",
 	"rule.register.exclude_delay_ms": "Frist vor einem Ausschluss",
 	"rule.members.protection": "Mitgliederschutz",
+	"rule.meeting.quorum_bp": "Quorum in Versammlungen",
 	"rule.register.appeal_ms": "Einspruchsfrist",
 	"rule.invitation.expiry_ms": "Gültigkeit einer Einladung",
 	"rule.election.min_support_bp": "Mindestunterstützung für Kandidierende und Projekte",

@@ -264,6 +264,7 @@ const phrases = {
 	"due.past": "Closed",
 
 	"edit.auto": "Automatic",
+	"edit.unset": "Not set",
 	"edit.threshold": "Approvals needed",
 
 	"embed.code": "HTML to paste into your page",
@@ -473,6 +474,9 @@ const phrases = {
 	"meeting.back": "To the meeting",
 	"meeting.awaitsChair": "The chair opens voting at the meeting.",
 	"meeting.advisory": "Advisory only",
+	"meeting.withdrawn": "Withdrawn",
+	"meeting.amended": "Replaced by an amended text",
+	"meeting.earlierText": "Text before the amendment",
 	"minutes.title": "Results for the minutes",
 	"minutes.online": "Verify with a server of the network",
 	"minutes.cancelledBy": "Cancelled by {name}.",
@@ -632,6 +636,7 @@ const phrases = {
 	"rule.register.replace_delay_ms": "Time to object to a new key",
 	"rule.register.exclude_delay_ms": "Notice of an exclusion",
 	"rule.members.protection": "Member protection",
+	"rule.meeting.quorum_bp": "Quorum in meetings",
 	"rule.register.appeal_ms": "Time to appeal",
 	"rule.invitation.expiry_ms": "Validity of an invitation",
 	"rule.election.min_support_bp": "Minimum support for candidates and projects",

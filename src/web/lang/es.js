@@ -265,6 +265,7 @@ const phrases = {
 	"due.past": "Cerrado el",
 
 	"edit.auto": "Automático",
+	"edit.unset": "Sin fijar",
 	"edit.threshold": "Aprobaciones necesarias",
 
 	"embed.code": "HTML para pegar en su página",
@@ -474,6 +475,9 @@ const phrases = {
 	"meeting.back": "Ir a la asamblea",
 	"meeting.awaitsChair": "La presidencia abre la votación en la asamblea.",
 	"meeting.advisory": "Solo consultivo",
+	"meeting.withdrawn": "Retirada",
+	"meeting.amended": "Sustituida por un texto enmendado",
+	"meeting.earlierText": "Texto anterior a la enmienda",
 	"minutes.title": "Resultados para el acta",
 	"minutes.online": "Verificar con un servidor de la red",
 	"minutes.cancelledBy": "Cancelada por {name}.",
@@ -633,6 +637,7 @@ const phrases = {
 	"rule.register.replace_delay_ms": "Plazo de oposición a una clave nueva",
 	"rule.register.exclude_delay_ms": "Preaviso de exclusión",
 	"rule.members.protection": "Protección de los miembros",
+	"rule.meeting.quorum_bp": "Cuórum en las asambleas",
 	"rule.register.appeal_ms": "Plazo de recurso",
 	"rule.invitation.expiry_ms": "Vigencia de una invitación",
 	"rule.election.min_support_bp": "Apoyo mínimo para candidaturas y proyectos",

@@ -265,6 +265,7 @@ const phrases = {
 	"due.past": "Clos le",
 
 	"edit.auto": "Automatique",
+	"edit.unset": "Non défini",
 	"edit.threshold": "Approbations requises",
 
 	"embed.code": "HTML à coller dans votre page",
@@ -474,6 +475,9 @@ const phrases = {
 	"meeting.back": "Aller à l’assemblée",
 	"meeting.awaitsChair": "La présidence ouvre le vote en séance.",
 	"meeting.advisory": "À titre consultatif",
+	"meeting.withdrawn": "Retirée",
+	"meeting.amended": "Remplacée par un texte amendé",
+	"meeting.earlierText": "Texte avant l’amendement",
 	"minutes.title": "Résultats pour le procès-verbal",
 	"minutes.online": "Vérifier avec un serveur du réseau",
 	"minutes.cancelledBy": "Annulée par {name}.",
@@ -633,6 +637,7 @@ const phrases = {
 	"rule.register.replace_delay_ms": "Délai d’opposition à une nouvelle clé",
 	"rule.register.exclude_delay_ms": "Préavis d’exclusion",
 	"rule.members.protection": "Protection des membres",
+	"rule.meeting.quorum_bp": "Quorum en assemblée",
 	"rule.register.appeal_ms": "Délai de recours",
 	"rule.invitation.expiry_ms": "Validité d’une invitation",
 	"rule.election.min_support_bp": "Soutien minimal des candidatures et des projets",

@@ -7,18 +7,19 @@
 /** @typedef {{voted: number, eligible: number}} Participation */
 /** @typedef {import("../protocol/actions.js").Action} Action */
 /** Present only for an election.
- * @typedef {{options: number, winners?: number[] | null, labels?: string[],
+ * @typedef {{options: number, seats?: number, winners?: number[] | null, labels?: string[],
  *	too_few_elected?: boolean, partly_paid?: boolean, needs_majority?: boolean,
  *	replaces?: number, run_off_of?: number, continued_in?: number, qualified_options?: number}} Summary */
 /** @typedef {{proposal: number, id: string, type: string, state: string,
  *	reason: string, title: string, proposer: string, proposer_name: Maybe,
  *	voting_start_ms: Maybe, voting_end_ms: Maybe, execute_after_ms: Maybe,
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
- *	turnout_ppm: number | null, tally?: Tally, election?: Summary,
+ *	action_count?: number, turnout_ppm: number | null, tally?: Tally, election?: Summary,
  *	meeting?: number, awaits_chair?: boolean, awaits_key?: boolean, from_floor?: boolean,
- *	closing?: boolean, advisory?: boolean, privacy?: string}} Row */
-/** @import { Conveners, Meeting } from "../protocol/meetings.js" */
-/** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean}} FullMeeting */
+ *	closing?: boolean, advisory?: boolean, withdrawn?: boolean, amended_in?: number, amends?: number, privacy?: string}} Row */
+/** @import { Conveners, Forecast, Meeting, Terms } from "../protocol/meetings.js" */
+/** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean,
+ *	terms?: (Terms & {proposal: number})[]}} FullMeeting */
 /** @typedef {{mechanism?: string, quorum_bp: number, counts_abstain: boolean, counts_against: boolean,
  *	floor_bp?: number, approval_bp: number, strict: boolean}} Thresholds */
 /** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
@@ -116,6 +117,7 @@
  *	ballots: {proposal: number, choice: Maybe, reason: string,
  *	election?: boolean}[]})[]},
  * "delegation.list": Paged & {delegations: Delegation[]},
+ * "meeting.forecast": Forecast,
  * "meeting.get": FullMeeting,
  * "meeting.list": Paged & Conveners & {meetings: Meeting[]},
  * "member.get": Member & {former_key: boolean, registrar: boolean,

@@ -61,6 +61,7 @@ export function parseWithUnit(typed, { name, unit }, symbol = "") {
 		case "ms":
 			return parseDuration(text);
 		case "bp":
+		case "bp or unset":
 			return parseShare(text, isMajority(name));
 		case "micro-tokens":
 			return withSuffix(text, [symbol, "token", "tokens", ...translated(tokens, TOKEN_PLACES)], TOKEN_PLACES);

@@ -74,6 +74,9 @@ export function parameterName(key) {
 		: term("rule", key);
 }
 
+/** The value of an optional share that is not set. */
+export const SHARE_UNSET = 10_001;
+
 /** @param {string} key */
 export const isMajority = (key) => key.endsWith(".approval_bp");
 
@@ -88,6 +91,8 @@ export function parameterValue(value, unit, key) {
 			return duration(value);
 		case "bp":
 			return isMajority(key) && Number(value) === TWO_THIRDS_BP ? "2/3" : percent(value);
+		case "bp or unset":
+			return Number(value) === SHARE_UNSET ? t("edit.unset") : percent(value);
 		case "0, 1 or 2":
 			return Number(value) ? t(Number(value) === 1 ? "yes" : "no") : t("edit.auto");
 		case "0 or 1":

@@ -10,12 +10,15 @@ import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { badge, card, fold, link, linkButton, proposalLink, quiet, row, stateName } from "../parts/basics.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
+import { keepsSeat } from "../parts/meeting-card.js";
 import { newerRow } from "../parts/newer.js";
 import { countSummary, provenVote, resultSummary } from "../parts/result-record.js";
 import { deadline } from "../parts/summary.js";
 import { isPlaceholder } from "../protocol/newer.js";
+import { amendmentTools } from "./amend.js";
 import { Progress, RefreshAt } from "./progress.js";
 import { chairButton } from "./steps.js";
+import { itemTerms } from "./terms.js";
 import { wording } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -33,6 +36,7 @@ const stateLine = (item) => row(badge(item.state === "voting" ? "info" : "plain"
 /** @param {Row} item one that is not open */
 export async function itemResult(item) {
 	const { proposal, id, state, snapshot_height } = item;
+	if (item.withdrawn) return row(badge("plain", t(item.amended_in ? "meeting.amended" : "meeting.withdrawn")));
 	if (UNDECIDED.includes(state) || snapshot_height === "0") return stateLine(item);
 	const key = `${proposal} ${id} ${state}`;
 	const vote = verified.get(key) ?? (await provenVote(proposal, await nodeHeight()).catch(noneIf("not_proven")));
@@ -49,8 +53,8 @@ async function candidacy(shown) {
 	if (!office) return null;
 	const isMine = (/** @type {{account?: string | null}} */ { account }) => account === session.me?.account;
 	const endorsing = (office.endorsers > 0 || office.shortlist_places > 0) && link("/offices", t("office.endorse"));
-	const keepsSeat = Number(office.holders.find(isMine)?.due_ms) > Number(office.called_ms);
-	if (!office.nominations_end_ms || keepsSeat || definitionOf(shown).options.some(isMine)) return endorsing;
+	const isSeated = keepsSeat(office.holders.find(isMine), office, shown);
+	if (!office.nominations_end_ms || isSeated || definitionOf(shown).options.some(isMine)) return endorsing;
 	const statement = textarea("statement", 2);
 	const fields = [
 		field(t("office.statement"), statement, t("office.statementHint")),
@@ -90,14 +94,18 @@ async function itemRow(meeting, item, isTitleOnly) {
 		{ id: `item-${item.proposal}`, class: "stack", "data-merge": true },
 		h("h3", "", proposalLink(item), " ",
 			Boolean(item.election?.run_off_of) && badge("info", t("meeting.runOff")),
+			Boolean(item.amends) && badge("info", t("meeting.amendment")),
 			item.from_floor && badge("plain", t("minutes.fromFloor"))),
+		!isTitleOnly && item.awaits_chair && (await itemTerms(meeting, item)),
 		!isTitleOnly && (await itemBody(meeting, item)),
 		!isTitleOnly && item.awaits_chair && chairButton(meeting, item),
+		!isTitleOnly && item.awaits_chair && (await amendmentTools(meeting, item)),
 	);
 }
 
 /** @param {FullMeeting} meeting */
 export async function agendaList(meeting, isTitleOnly = false) {
-	const rows = await Promise.all(meeting.agenda.map((item) => itemRow(meeting, item, isTitleOnly)));
+	const shown = meeting.agenda.filter(({ withdrawn }) => !isTitleOnly || !withdrawn);
+	const rows = await Promise.all(shown.map((item) => itemRow(meeting, item, isTitleOnly)));
 	return card("items", t("meeting.agenda"), h("ol", { class: "lines items", "data-merge": true }, rows));
 }

@@ -11,20 +11,32 @@ import { changed } from "../parts/autosave.js";
 import { button, fold, row } from "../parts/basics.js";
 import { ActionList, kindsFor } from "../parts/editor.js";
 import { field, input, readText, select, textarea } from "../parts/form.js";
+import { hasMeetingTerms } from "../parts/meeting-card.js";
 import { officeName } from "../parts/office-rules.js";
+import { meetingElection, routineElection } from "../protocol/offices.js";
 import { proposalType } from "../protocol/proposal-type.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 import { LINE_BYTES, TEXT_BYTES } from "./steps.js";
 
 /** @import { Action } from "../lib/answers.js" */
 /** @import { Context } from "../parts/editor.js" */
+/** @import { Office } from "../protocol/offices.js" */
 /** @import { Item } from "./wording.js" */
 
 /** A motion, unless it has an office or the purpose of another election.
  * @typedef {{office?: string, purpose?: string}} Kind */
-/** @typedef {{type: string, actions: Action[]}} Routine */
+/** @typedef {{type: string, actions: Action[], office: Office}} Routine */
 
 const ITEMS_MAX = 32;
+
+/** The choice between all seats and those that are due, or null if there is none. @param {Routine} [routine] */
+function seatChoice(routine) {
+	if (!routine || !hasMeetingTerms() || routine.type !== "standard" || routine.office.seats === 1) return null;
+	const { office } = routine;
+	const due = routineElection(office, session.client.now())?.actions[0].seats ?? 0;
+	const usual = office.groups > 1 || (due > 0 && due < office.seats) ? "due" : "all";
+	return select("seats", [["all", t("meeting.allSeats")], ["due", t("meeting.dueSeats")]], usual);
+}
 
 class ItemEditor extends HTMLElement {
 	heading = input("item");
@@ -41,6 +53,7 @@ class ItemEditor extends HTMLElement {
 		this.context = context;
 		this.kind = kind;
 		this.routine = list.routines.get(kind.office ?? "");
+		this.seats = seatChoice(this.routine);
 		this.election = kind.purpose ? electionEditor(context, kind.purpose) : undefined;
 		this.actions = new ActionList([], context, () => focusOn(this.adders));
 		const types = this.routine ? [this.routine.type] : context.types.filter(isTypeUsed);
@@ -64,6 +77,7 @@ class ItemEditor extends HTMLElement {
 				button(t("remove"), () => list.drop(this))),
 			field(t("propose.heading"), this.heading),
 			isMotion ? text : this.election,
+			this.seats && field(t("meeting.whichSeats"), this.seats),
 			fold(t("meeting.more"), field(t("subject"), this.type, this.thresholds), this.mode.element,
 				isMotion ? [this.actions, this.adders] : text),
 		);
@@ -78,20 +92,21 @@ class ItemEditor extends HTMLElement {
 		fill(this.thresholds, !this.routine && passingRules(this.type.value, rules));
 	}
 
-	/** @returns {Action[]} */
-	readActions() {
-		return this.routine?.actions ?? (this.election ?? this.actions).read();
+	/** @param {number} startsMs @returns {Action[]} */
+	readActions(startsMs) {
+		const due = this.routine && this.seats?.value === "due" ? meetingElection(this.routine.office, startsMs, "due") : null;
+		return (due ?? this.routine)?.actions ?? (this.election ?? this.actions).read();
 	}
 
-	/** @returns {Promise<Item>} */
-	async read() {
+	/** @param {number} startsMs @returns {Promise<Item>} */
+	async read(startsMs) {
 		const title = readText(this.heading, LINE_BYTES, true);
 		const description = readText(this.text, TEXT_BYTES);
-		const type = await proposalType(session.client, this.readActions(), this.type.value);
+		const type = await proposalType(session.client, this.readActions(startsMs), this.type.value);
 		if (![...this.type.options].some(({ value }) => value === type)) this.type.add(new Option(term("type", type), type));
 		this.type.value = type;
 		this.showType();
-		const actions = this.readActions();
+		const actions = this.readActions(startsMs);
 		if (this.election) await completeOptions(/** @type {any} */ (actions[0]), type);
 		return { type, title, description, ...this.mode.read(actions), actions: await completeCalls(actions, type) };
 	}
@@ -99,7 +114,7 @@ class ItemEditor extends HTMLElement {
 customElements.define("gov-item-editor", ItemEditor);
 
 export class ItemList extends HTMLElement {
-	/** @param {Context} context @param {Map<string, Routine>} routines the elections that are due, by office */
+	/** @param {Context} context @param {Map<string, Routine>} routines the possible elections, by office */
 	constructor(context, routines) {
 		super();
 		this.className = "stack items";
@@ -143,14 +158,15 @@ export class ItemList extends HTMLElement {
 		changed(this);
 	}
 
-	async read() {
+	/** @param {number} startsMs the start of the meeting */
+	async read(startsMs) {
 		if (!this.children.length || this.children.length > ITEMS_MAX) throw new Mistake("meeting.itemCount", { count: ITEMS_MAX });
 		/** @type {Item[]} */
 		const items = [];
 		for (const editor of this.editors()) {
 			// A restored election may no longer be due.
 			if (editor.kind.office && !editor.routine) throw new Mistake("error.wrong_state", {}, editor.heading);
-			const item = await editor.read();
+			const item = await editor.read(startsMs);
 			if (items.some(({ title }) => title === item.title)) throw new Mistake("meeting.sameTitle", {}, editor.heading);
 			items.push(item);
 		}

@@ -17,10 +17,11 @@ import { button, card, facts, link, nameOf, notice, people, quiet, row, said } f
 import { knownChains } from "../parts/effects.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
-import { isPending } from "../parts/meeting-card.js";
+import { hasMeetingTerms, isPending } from "../parts/meeting-card.js";
 import { officeName } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
 import { Steps } from "../parts/steps.js";
+import { forecastItem } from "../protocol/meetings.js";
 import { routineElection } from "../protocol/offices.js";
 import { ItemList } from "./item-editor.js";
 import { explain, isMe, LINE_BYTES } from "./steps.js";
@@ -63,6 +64,7 @@ function meetingFields(noticeMs, me) {
 /** @param {Plan} plan @param {Who} chair */
 async function preview({ title, place, starts_ms, ends_ms, items }, chair) {
 	const doubts = await checkRecipients(items.flatMap(possibleActions));
+	const forecasts = await Promise.all(items.map((item) => forecastItem(session.client, item, starts_ms)));
 	// After a lost response and a reload, the restored form may already have been sent.
 	const { meetings } = await ask("meeting.list");
 	const twin = meetings.find((each) => isPending(each) && Number(each.starts_ms) === starts_ms);
@@ -75,7 +77,7 @@ async function preview({ title, place, starts_ms, ends_ms, items }, chair) {
 			[t("meeting.place"), place && said(place)],
 			[t("meeting.chair"), nameOf(chair.account, chair.name)],
 		),
-		await fullAgenda(items),
+		await fullAgenda(items, forecasts),
 		doubts.map((phrase) => notice("warn", t(phrase))),
 		twin && notice("warn", t("meeting.twin"), link(`/meeting/${twin.meeting}`, said(twin.title))),
 		quiet(t("meeting.final")),
@@ -98,8 +100,8 @@ async function itemFields() {
 	]);
 	const routines = new Map();
 	for (const office of offices) {
-		const routine = routineElection(office, session.client.now());
-		if (routine) routines.set(office.office, routine);
+		const routine = routineElection(office, hasMeetingTerms() ? Infinity : session.client.now());
+		if (routine) routines.set(office.office, { ...routine, office });
 	}
 	const list = new ItemList({ rules, chains, types: TYPES.filter((type) => type !== "emergency") }, routines);
 	const adders = row(
@@ -124,7 +126,8 @@ export async function planPage() {
 	const writing = form("plan", [about.element, elements], submit(t("propose.preview")), async ({ keep }) => {
 		keep();
 		const [chair] = about.chair.value;
-		const plan = { ...about.read(), items: await list.read() };
+		const dated = about.read();
+		const plan = { ...dated, items: await list.read(dated.starts_ms) };
 		if (!isMe(chair)) await checkName(chair);
 		const buttons = [submit(t(conveners_needed > 1 ? "meeting.submit" : "meeting.announce")), button(t("edit"), () => steps.edit())];
 		steps.preview(form("call", await preview(plan, chair), buttons, () => call(plan, writing)));

@@ -7,7 +7,7 @@ import { duration, moment } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
-import { askRows, parameters, send, session } from "../lib/session.js";
+import { ask, askRows, parameters, send, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { fold, nameOf, notice, quiet } from "../parts/basics.js";
@@ -45,7 +45,7 @@ async function sendAndReload(payload) {
 }
 
 /** @param {FullMeeting} meeting @param {string} step @param {object} [fields] */
-const take = ({ meeting }, step, fields) => sendAndReload({ meeting: { step, meeting, ...fields } });
+export const take = ({ meeting }, step, fields) => sendAndReload({ meeting: { step, meeting, ...fields } });
 
 /** The support for a step among the current conveners. A convener can repeat a step only if that completes it.
  * @param {FullMeeting} meeting @param {(position: FullMeeting["positions"][0]) => boolean} agrees */
@@ -84,7 +84,7 @@ export async function approvalCard(meeting) {
 		{ id: "approval", class: "card" },
 		h("h2", "", t("meeting.agenda")),
 		quiet(t("meeting.window", { time: duration(Number(meeting.ends_ms) - Number(meeting.starts_ms)) })),
-		await fullAgenda(items),
+		await fullAgenda(items, await Promise.all(items.map(({ proposal }) => ask("meeting.forecast", { proposal })))),
 		notice("info", `${text} ${t("meeting.approveBy", { time: moment(meeting.approve_by_ms) })}`),
 		mayAgree && action("approve", t("meeting.approve"), approve, "primary"),
 	);

@@ -7,8 +7,10 @@ import { effects } from "../parts/effects.js";
 import { officeName } from "../parts/office-rules.js";
 import { prose } from "../parts/prose.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
+import { forecastLines } from "./terms.js";
 
 /** @import { Action, Proposal } from "../lib/answers.js" */
+/** @import { Forecast } from "../protocol/meetings.js" */
 
 /** @typedef {{type: string, title: string, description: string, actions: Action[], privacy?: string}} Item */
 
@@ -37,7 +39,7 @@ export async function wording({ type, description, actions, privacy }, open) {
 	);
 }
 
-/** @param {Item[]} items */
-export const fullAgenda = async (items) =>
-	h("ol", "lines items", await Promise.all(items.map(async (item) =>
-		h("li", "stack", h("h3", "", said(item.title)), await wording(item)))));
+/** The agenda as its conveners see it before the notice. @param {Item[]} items @param {Forecast[]} forecasts */
+export const fullAgenda = async (items, forecasts) =>
+	h("ol", "lines items", await Promise.all(items.map(async (item, i) =>
+		h("li", "stack", h("h3", "", said(item.title)), await wording(item), forecastLines(forecasts[i], item)))));

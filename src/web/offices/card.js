@@ -11,6 +11,7 @@ import { readProposal } from "../lib/voting.js";
 import { locale, rich, t } from "../lib/words.js";
 import { badge, card, fold, linkButton, notice, person, quiet, recordedPerson, row, said } from "../parts/basics.js";
 import { action, field, form, readText, submit, textarea } from "../parts/form.js";
+import { keepsSeat } from "../parts/meeting-card.js";
 import { hasPowers, officeFacts, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
 import { callForm, dismissForm } from "./propose.js";
@@ -104,7 +105,6 @@ async function nominations(office, own) {
 		];
 	const isListed = options.some(({ account }) => account === session.me?.account);
 	const missing = office.endorsers - endorsements(office, session.me?.account);
-	const keepsSeat = Number(own?.due_ms) > Number(office.called_ms);
 	const lines = office.endorsers > 0 ? unqualified.map((each) => candidateLine(office, each)) : [];
 	return [
 		h("h3", "", t("office.candidates", { count: options.length })),
@@ -114,7 +114,7 @@ async function nominations(office, own) {
 			(missing > 0 && unqualified.some(({ account }) => account === session.me?.account)
 				? notice("warn", t("office.needsEndorsers", { count: missing }))
 				: quiet(t("office.listed"))),
-		session.me && !isListed && !keepsSeat && standForm(office),
+		session.me && !isListed && !keepsSeat(own, office, shown) && standForm(office),
 	];
 }
 

@@ -101,7 +101,7 @@ async function agendaPage(meeting) {
 		meetingTools(meeting),
 	]);
 	const links = row(
-		openedItems(meeting).some(hasResult) &&
+		(openedItems(meeting).some(hasResult) || meeting.agenda.some(({ withdrawn }) => withdrawn)) &&
 			linkButton(`/minutes/meeting/${meeting.meeting}?print`, t("meeting.minutes"), isPending(meeting) ? "" : "primary"),
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);

@@ -2,6 +2,7 @@
 // a summary to sign, and one attachment with the verification data. `?print` opens the print dialogue.
 import { nodeHeight } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
+import { definitionOf } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
@@ -9,10 +10,11 @@ import { fullLink } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { loadPhrases, rich, t, term } from "../lib/words.js";
+import { withdrawnItem } from "../meeting/withdrawn.js";
 import { button, card, facts, notice, quiet, recordedPerson, row, said } from "../parts/basics.js";
 import { countSummary, otherRound, provenVote, resultRecord, resultSummary } from "../parts/result-record.js";
 import { Refusal } from "../protocol/errors.js";
-import { provenMeeting } from "../protocol/meetings.js";
+import { provenMeeting, provenTerms } from "../protocol/meetings.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { ProvenVote } from "../parts/result-record.js" */
@@ -41,7 +43,8 @@ function listedVotes(list) {
 async function meetingVotes(number, height) {
 	const meeting = /^\d{1,9}$/.test(number) && (await provenMeeting(session.client, Number(number), height)).value;
 	if (!meeting) throw new Refusal("not_found", "unknown meeting");
-	await loadPhrases("meeting");
+	const terms = await provenTerms(session.client, Number(number), height);
+	const repeated = [...terms].filter(([, { repeats }]) => repeats);
 	const { title, place, chair, chair_name, announced_ms, starts_ms, ended_ms, full_ballot, items, state } = meeting;
 	const about = [
 		facts(
@@ -52,6 +55,7 @@ async function meetingVotes(number, height) {
 			[t("meeting.announced"), Boolean(announced_ms) && moment(announced_ms)],
 		),
 		full_ballot && h("p", "", t("meeting.fullBallot")),
+		repeated.map(([item]) => h("p", "", t("proposal.number", { number: item }), " · ", t("meeting.second"))),
 	];
 	return { title: rich("meeting.minutesOf", { title: said(title) }), about, numbers: items };
 }
@@ -73,7 +77,10 @@ const verification = (path) =>
 /** @param {ProvenVote} vote */
 function overviewRow(vote) {
 	const { proposal: number, title } = vote.shown;
-	const origin = vote.proven.conditions.is_from_floor && ` · ${t("minutes.fromFloor")}`;
+	const origin = [
+		vote.proven.conditions.is_from_floor && ` · ${t("minutes.fromFloor")}`,
+		vote.proven.conditions.replaces > 0 && !definitionOf(vote.shown)?.office && ` · ${t("meeting.amendment")}`,
+	];
 	return h(
 		"tr",
 		"",
@@ -83,35 +90,36 @@ function overviewRow(vote) {
 	);
 }
 
-/** @param {ProvenVote[]} votes */
-function overview(votes) {
+/** @param {HTMLElement[]} rows */
+function overview(rows) {
 	const headings = [t("minutes.item"), t("tally.result"), t("minutes.count")];
 	const head = h("tr", "", headings.map((each) => h("th", { scope: "col" }, each)));
-	const table = h("table", "", h("thead", "", head), h("tbody", "", votes.map(overviewRow)));
+	const table = h("table", "", h("thead", "", head), h("tbody", "", rows));
 	return card("overview", t("minutes.summary"), table);
 }
 
 /** @param {Route} route */
 export default async function minutes({ args, query }) {
-	const [height] = await Promise.all([nodeHeight(), loadPagePhrases()]);
+	const [height] = await Promise.all([nodeHeight(), loadPagePhrases(), loadPhrases("meeting")]);
 	const { title, about, numbers } = args[0] === "meeting" ? await meetingVotes(args[1], height) : listedVotes(args.join("/"));
-	const votes = [];
+	const rows = [];
 	const records = [];
 	const omitted = [];
 	for (const number of numbers) {
 		const vote = await provenVote(number, height);
-		if (vote) {
-			votes.push(vote);
-			records.push(await resultRecord(vote));
+		const item = vote ? { row: overviewRow(vote), record: await resultRecord(vote) } : await withdrawnItem(number, height);
+		if (item) {
+			rows.push(item.row);
+			records.push(item.record);
 		} else omitted.push(notice("warn", t("minutes.noResult", { number })));
 	}
 	const head = [h("h1", "", title), h("p", "", h("strong", "", said(communityName())))];
-	if (!votes.length) return [head, about, omitted];
+	if (!rows.length) return [head, about, omitted];
 	return [
 		head,
 		row(button(t("print"), () => print(), "primary"), query.has("print") && new PrintOnce()),
 		about,
-		overview(votes),
+		overview(rows),
 		omitted,
 		h("div", "signatures", quiet(t("minutes.place")), quiet(t("minutes.signature"))),
 		h("h2", { id: "attachment" }, t("minutes.attachment")),

@@ -128,6 +128,8 @@ function cancellation(shown) {
 		return h("p", "", t("proposal.doubled"));
 	if (session.client.token && reason === "its reading of the token was lost" && shown.snapshot_height !== "0")
 		return h("p", "", t("holder.lostVote"));
+	if (shown.withdrawn)
+		return h("p", "", shown.amended_in ? link(`/proposal/${shown.amended_in}`, t("meeting.amended")) : t("meeting.withdrawn"));
 	if (shown.election?.continued_in) return null;
 	return quote(reason);
 }
@@ -293,6 +295,7 @@ export async function fullPage({ shown, alerts, standing }) {
 			"field",
 			deadline(about),
 			meetingLink(shown, "meeting.back"),
+			shown.amends && link(`/proposal/${shown.amends}`, t("meeting.earlierText")),
 			background(shown),
 			tokenPower.parts?.readingLine(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),

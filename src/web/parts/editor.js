@@ -17,7 +17,7 @@ import { parseWithUnit } from "../lib/parameter-input.js";
 import { hasChainRepairs, hasHiddenVotes, hasRegister, hasTreasuryCalls, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
-import { MECHANISMS, parameterName, parameterValue } from "../lib/units.js";
+import { MECHANISMS, parameterName, parameterValue, SHARE_UNSET } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { TRUSTEES_MAX } from "../protocol/actions.js";
 import { fitsChain, withoutPrefix } from "../protocol/chains.js";
@@ -237,6 +237,13 @@ function period({ value }) {
 	};
 }
 
+/** An empty field unsets the share. @type {Maker} */
+function optionalShare({ value }) {
+	const control = numberInput("value", Number(value) === SHARE_UNSET ? undefined : value, 2);
+	control.placeholder = t("edit.unset");
+	return part("value", control, () => (control.value.trim() ? readAmount(control, 2) : SHARE_UNSET), "inPercent");
+}
+
 /** @param {Parameter} rule @returns {Maker} */
 function valueMaker({ name, unit, max }) {
 	/** @param {number[]} values */
@@ -247,6 +254,7 @@ function valueMaker({ name, unit, max }) {
 		);
 	if (unit === "0 or 1") return among([0, 1]);
 	if (unit === "0, 1 or 2") return among([0, 1, 2]);
+	if (unit === "bp or unset") return optionalShare;
 	if (unit === "mechanism") return among(MECHANISMS.map((_, i) => i + 1));
 	if (unit === "set") return among(Array.from({ length: Number(max) }, (_, i) => i + 1));
 	return unit === "ms"
@@ -276,7 +284,7 @@ function parameter(action, context) {
 		const [now, min, max] = [rule.value, rule.min, rule.max].map((each) =>
 			parameterValue(each, rule.unit, rule.name),
 		);
-		const isChoice = ["0 or 1", "0, 1 or 2", "mechanism", "set"].includes(rule.unit);
+		const isChoice = ["0 or 1", "0, 1 or 2", "mechanism", "set", "bp or unset"].includes(rule.unit);
 		const made = valueMaker(rule)({ value: wanted ?? rule.value }, context);
 		fill(
 			place,

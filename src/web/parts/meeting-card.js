@@ -5,12 +5,25 @@ import { ask, askRows, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { badge, link, row, said } from "./basics.js";
 
+/** @import { Proposal } from "../lib/answers.js" */
 /** @import { Meeting } from "../protocol/meetings.js" */
+/** @import { Office, Seat } from "../protocol/offices.js" */
 
 export const PROTOCOL_MEETINGS = 11;
+const PROTOCOL_MEETING_TERMS = 12;
 const MEETINGS_SEARCHED = 100;
 
 export const hasMeetings = () => session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS;
+
+/** Whether a meeting can elect a named office at any time, and amend its resolutions. */
+export const hasMeetingTerms = () => session.client.protocol >= PROTOCOL_MEETING_TERMS;
+
+/** Whether the holder of a seat cannot stand, because the pending election does not fill that seat.
+ * @param {Seat | undefined} seat @param {Office} office @param {Proposal} election */
+export function keepsSeat(seat, office, { meeting, election, voting_start_ms }) {
+	if (!meeting || !hasMeetingTerms()) return Number(seat?.due_ms) > Number(office.called_ms);
+	return Number(election?.seats) < office.seats && Number(seat?.due_ms) > Math.max(Number(voting_start_ms), session.client.now());
+}
 
 export async function isConvener() {
 	if (!hasMeetings() || !session.me) return false;

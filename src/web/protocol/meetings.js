@@ -1,7 +1,9 @@
 // Meetings: the call, the proven record and the minutes. SPEC meetings.
-import { fromUtf8, Reader } from "./bytes.js";
+import { decodeActions, encodeActions } from "./actions.js";
+import { fromUtf8, Reader, toHex } from "./bytes.js";
 import { checkElectionResult, provenElection } from "./election-result.js";
 import { checking, decodeVerified, demand, demandKnown } from "./errors.js";
+import { textHash } from "./proposal.js";
 import { provenProposal, provenText } from "./proven.js";
 import { decodeAccount, recordKey } from "./records.js";
 
@@ -19,8 +21,13 @@ import { decodeAccount, recordKey } from "./records.js";
  *   full_ballot: boolean, demands_needed: number, items: number[], positions: Position[],
  *   demands: Person[]}} Meeting */
 /** @typedef {{conveners: Person[], conveners_needed: number, notice_ms: string}} Conveners */
+/** @typedef {{all_seats: boolean, repeats: number | null}} Terms */
+/** The result of `meeting.forecast`.
+ * @typedef {Terms & {vote_kind: string | null, base: number, quorum_required: number,
+ *   without_access: number, on_probation: number, new_keys: number, refused: Person[]}} Forecast */
 
 export const PROTOCOL_MEETINGS = 11;
+export const REASON_WITHDRAWN = 25;
 const STATES = ["planned", "announced", "ended", "cancelled", "expired"];
 const ITEMS_MAX = 96;
 const POSITIONS_MAX = 32;
@@ -36,6 +43,23 @@ export async function callMeeting(client, key, fields) {
 	const sent = await client.send(key, { meeting: { ...fields, step: "call" } });
 	const { meeting } = await client.callRecent("proposal.get", { proposal: sent.proposal });
 	return { ...sent, meeting: Number(meeting) };
+}
+
+/** The expected quorum and voters of an item, as the node reports them, before its meeting is called.
+ * @param {Client} client @param {{type?: string, title: string, description?: string, actions?: any[]}} item
+ * @param {Integer} startsMs @returns {Promise<Forecast>} */
+export const forecastItem = (client, { type = "standard", title, description = "", actions = [] }, startsMs) =>
+	client.call("meeting.forecast", {
+		type, actions: encodeActions(actions), text_hash: toHex(textHash(title, description)), starts_ms: `${startsMs}`,
+	});
+
+/** Replaces the given parts of an unopened resolution, as the chair. The result names the new item.
+ * @param {Client} client @param {Key} key @param {number} proposal
+ * @param {{title?: string, description?: string, actions?: object[]}} changes */
+export async function amendItem(client, key, proposal, changes) {
+	const { meeting, type, title, description, actions_layout, privacy = "public" } = await client.proposal(proposal);
+	const item = { title, description, actions: decodeActions(actions_layout || "00"), ...changes, type, privacy };
+	return client.send(key, { meeting: { step: "amend", meeting, proposal, items: [item] } });
 }
 
 /** People are account indexes. @param {Bytes} record */
@@ -98,6 +122,25 @@ export async function provenMeeting(client, number, minHeight) {
 	} };
 }
 
+/** The proven terms of a meeting's items, by their numbers; empty if the meeting has no terms.
+ * Both records are read together, because amendments and run-offs change them.
+ * @param {Client} client @param {number} number @param {Integer} [minHeight]
+ * @returns {Promise<Map<number, Terms>>} */
+export async function provenTerms(client, number, minHeight) {
+	const { records: [meeting, terms] } = await client.state.read([recordKey("5", number), recordKey("6", number)], minHeight);
+	if (!meeting || !terms) return new Map();
+	return decodeVerified(() => {
+		const reader = new Reader(terms);
+		const all = new Map(decodeMeeting(meeting).items.map((proposal) => {
+			const row = { repeats: reader.u32() || null, all_seats: reader.flag() };
+			reader.u32(); // The seats that were due at the opening.
+			return [proposal, row];
+		}));
+		demandKnown(!reader.left, "unknown terms of a meeting");
+		return all;
+	});
+}
+
 /** All pages of an election's count. @param {Client} client @param {number} proposal */
 async function fetchResult(client, proposal) {
 	let page = await client.call("election.get", { proposal });
@@ -122,13 +165,14 @@ async function provenItem(client, proposal) {
 	return { ...item, result };
 }
 
-/** Like `provenMeeting`, with `agenda`: the verified text, tally and count of each item.
+/** Like `provenMeeting`, with `agenda`: the verified text, terms, tally and count of each item.
  * @param {Client} client @param {number} number @param {Integer} [minHeight] */
 export async function provenMinutes(client, number, minHeight) {
 	const { value, ...asOf } = await provenMeeting(client, number, minHeight);
 	if (!value) return { ...asOf, value };
+	const terms = await provenTerms(client, number, asOf.height);
 	const agenda = [];
 	for (const proposal of value.items)
-		agenda.push(await checking("proposal", () => provenItem(client, proposal)));
+		agenda.push({ ...await checking("proposal", () => provenItem(client, proposal)), ...terms.get(proposal) });
 	return { ...asOf, value: { ...value, agenda } };
 }

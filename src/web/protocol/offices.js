@@ -45,6 +45,17 @@ export function routineElection(row, nowMs) {
 	};
 }
 
+/** Like `routineElection`, for the agenda of a meeting under protocol version 12, which can elect a named
+ * office at any time: SPEC meetings 4.
+ * @param {Office} row @param {number} startsMs the start of the meeting
+ * @param {"all" | "due"} seats all seats for new terms, or those that are vacant or due at the opening */
+export function meetingElection(row, startsMs, seats) {
+	const all = routineElection(row, Infinity);
+	if (!all || all.type !== "standard" || seats === "all") return all;
+	// Any number below the office's seats stands for those that will be due.
+	return routineElection(row, startsMs) ?? { ...all, actions: [{ ...all.actions[0], seats: 1 }] };
+}
+
 /** The shortest time from a call to its opening: SPEC offices 2.
  * @param {Office} row @param {string} type @param {Record<string, {value: string}>} params */
 export function nominationMs({ nomination_ms }, type, params) {

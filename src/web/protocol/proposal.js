@@ -42,6 +42,10 @@ export function contentOf(
 		...privacy && { privacy } };
 }
 
+/** @param {string} title @param {string} description */
+export const textHash = (title, description) =>
+	hash("bcai-gov/text/1", blob(utf8(title)), blob(utf8(description)));
+
 /** @param {Content} content @param {string} genesisHash */
 export function proposalId(content, genesisHash) {
 	const { title, description } = content;
@@ -52,7 +56,7 @@ export function proposalId(content, genesisHash) {
 		fromHex(content.proposer_key, 32), fixed(content.nonce, 8),
 		fixed(pb.named(TYPES).encode(content.type), 1),
 		hash("bcai-gov/actions/1", fromHex(content.actions_layout || "00")),
-		hash("bcai-gov/text/1", blob(utf8(title)), blob(utf8(description))),
+		textHash(title, description),
 		mode ? [mode] : []));
 }
 

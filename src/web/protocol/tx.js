@@ -102,7 +102,8 @@ const BODY = pb.message({
 		rules: officeRules,
 	})],
 	meeting: [44, inOrder({
-		step: pb.named(["call", "approve", "cancel", "chair", "open", "close", "motion", "demand", "end"]),
+		step: pb.named(["call", "approve", "cancel", "chair", "open", "close", "motion", "demand", "end",
+			"withdraw", "amend"]),
 		meeting: u32, proposal: u32, title: pb.line(200), place: pb.line(200), chair: key,
 		starts_ms: pb.time, ends_ms: pb.time, items: pb.repeated(submit, 32),
 	})],

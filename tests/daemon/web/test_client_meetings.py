@@ -25,9 +25,13 @@ const asText = (value) => JSON.parse(JSON.stringify(value,
 CALL = """
 const starts_ms = client.now() + 7200000;
 const board = (await client.call("office.list")).offices[2];
+const election = { title: "Board", ...gov.meetingElection(board, starts_ms, "all") };
+assert.deepEqual(election, { title: "Board", ...gov.routineElection(board, client.now()) });
+const forecast = await gov.forecastItem(client, election, starts_ms);
+assert.deepEqual([forecast.base, forecast.quorum_required, forecast.all_seats], [4, 1, true]);
 const { meeting } = await gov.callMeeting(client, ana, {
     title: "Généralé", chair: ana.account, starts_ms, ends_ms: starts_ms + 3600000,
-    items: [{ title: "Board", ...gov.routineElection(board, client.now()) }] });
+    items: [election] });
 await step(ben, "approve");
 const { height } = await step(ben, "chair", { chair: ben.account });
 assert.deepEqual(asText((await gov.provenMeeting(client, meeting, height)).value),
@@ -50,9 +54,15 @@ await client.send(ben, { office: { step: "stand", name: "Board", proposal: 1 } }
 await decide(1, "executed", [{ option: 1, value: 1 }]);
 await step(ana, "motion", { items: [{ title: "Thanks" }] });
 await decide(2, "passed");
+await step(ana, "motion", { items: [{ title: "Fee", description: "55" }] });
+const { proposal } = await gov.amendItem(client, ana, 3, { description: "50" });
+await step(ana, "withdraw", { proposal });
 await step(ben, "demand");
 const { value } = await gov.provenMinutes(client, 1, (await step(ana, "end")).height);
-const [election, motion] = value.agenda;
+const [election, motion, ...dropped] = value.agenda;
+assert.deepEqual([election.all_seats, election.repeats], [true, null]);
+assert.deepEqual(dropped.map((each) => [each.title, each.description, each.reason_code, each.conditions.continued_in]),
+    [["Fee", "55", 25, 4], ["Fee", "50", 25, 0]]);
 assert.deepEqual([election.privacy, election.winners, motion.title], ["secret", [1], "Thanks"]);
 assert.deepEqual([motion.tally.advisory, value.demands[0].name], [true, "ben"]);
 
@@ -75,7 +85,8 @@ def test_client_holds_a_meeting(context: Context) -> None:
     (project / "package.json").write_text('{"type": "module"}')
     net = cooperative(context, 2, preset="association", office="Board seats=1 nominations=1h",
                       settings=["http.access=public"],
-                      params=["standard.voting_min_ms=1s", "meeting.notice_ms=1h", LONG_EPOCH]).net
+                      params=["standard.voting_min_ms=1s", "meeting.notice_ms=1h", "members.protection=1",
+                              LONG_EPOCH]).net
 
     def run(script: str) -> None:
         (project / "test.js").write_text(PRELUDE + script, "utf-8")

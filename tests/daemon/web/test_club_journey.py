@@ -81,8 +81,9 @@ def check_minutes(chair: App) -> None:
     accounts, board = print_minutes(chair)
     assert accounts[:2] == ["Accounts No. 1", "Passed"]
     assert accounts[2].startswith("For 1 Against 0 Abstain 1")
-    assert board[1] == f"Elected {NAME} {FOUNDER}"
-    assert board[2].startswith(f"{NAME} 2 {FOUNDER} 1")
+    # Uncontested candidates need a majority, so both have both votes, in the drawn order.
+    assert board[1] in (f"Elected {NAME} {FOUNDER}", f"Elected {FOUNDER} {NAME}")
+    assert f"{NAME} 2" in board[2] and f"{FOUNDER} 2" in board[2]
     chair.look("club-minutes", "Minutes: General meeting", "The boathouse", "Attachment")
     chair.media(printed=True)
     chair.says("Signature")
@@ -111,7 +112,7 @@ def test_from_setup_to_minutes(context: Context, browser: Any) -> None:
         stand(member, BOARD, NAME)
         chair.wait_text(NAME, f"#item-{BOARD}")
         chair.look("club-agenda", "In session", "Passed")
-        decide(site, BOARD, {chair: [FOUNDER, NAME], member: [NAME]})
+        decide(site, BOARD, {chair: [FOUNDER, NAME], member: [FOUNDER, NAME]})
         chair.press("End the meeting")
         chair.press("End the meeting", "#end form")
         chair.says("Saved", "Ended")

@@ -552,7 +552,7 @@ static bool needs_real_node(enum rpc_method_id id)
 	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST ||
 	       id == RPC_POWER_GET || id == RPC_POWER_HOLDER ||
 	       id == RPC_POWER_REQUEST || id == RPC_MEETING_GET ||
-	       id == RPC_MEETING_LIST;
+	       id == RPC_MEETING_LIST || id == RPC_MEETING_FORECAST;
 }
 
 static void check_actions(struct fake *f)
@@ -645,8 +645,11 @@ static void put_person(json_t *o, const char *field, void *f, uint32_t account)
 static void check_item(enum proposal_state state)
 {
 	const struct proposal p = {.state = state,
+				   .reason = REASON_WITHDRAWN,
 				   .privacy = PRIVACY_SECRET,
 				   .conditions = {.meeting = 1,
+						  .replaces = 1,
+						  .continued_in = 3,
 						  .awaits_chair = true,
 						  .is_from_floor = true,
 						  .countdown_ms = 1,

@@ -1,0 +1,50 @@
+// The chair's forms that amend or withdraw a resolution before it opens.
+import { readProposal } from "../lib/voting.js";
+import { t } from "../lib/words.js";
+import { fold, quiet } from "../parts/basics.js";
+import { action, field, form, input, readText, submit, textarea } from "../parts/form.js";
+import { isInSession } from "../parts/meeting-card.js";
+import { decodeActions } from "../protocol/actions.js";
+import { explain, isChair, LINE_BYTES, take, TEXT_BYTES } from "./steps.js";
+import { isProtected, isResolution } from "./terms.js";
+
+/** @import { Action, FullMeeting, Proposal, Row } from "../lib/answers.js" */
+
+const WORDING_BYTES = 1024;
+
+/** The options of a poll stay as they are. @param {FullMeeting} meeting @param {Proposal} shown */
+function amendForm(meeting, { proposal, type, title, description, actions_layout, privacy = "public" }) {
+	/** @type {Action[]} */
+	const actions = decodeActions(actions_layout || "00");
+	const heading = input("title", { value: title });
+	const text = textarea("description", 3, description);
+	const wordings = actions.map((each, i) => (each.kind === "text" ? textarea(`wording-${i}`, 3, each.text) : null));
+	const fields = [
+		field(t("propose.heading"), heading),
+		field(t("proposal.text"), text),
+		wordings.map((control) => control && field(t("edit.text"), control)),
+		quiet(t("meeting.amendHint")),
+	];
+	return form(`amend-${proposal}`, fields, submit(t("meeting.amend")), () => {
+		const item = {
+			type, privacy, title: readText(heading, LINE_BYTES, true), description: readText(text, TEXT_BYTES),
+			actions: actions.map((each, i) => (wordings[i] ? { ...each, text: readText(wordings[i], WORDING_BYTES, true) } : each)),
+		};
+		return take(meeting, "amend", { proposal, items: [item] }).catch(explain("wrong_state", "meeting.cannotAmend"));
+	});
+}
+
+/** @param {FullMeeting} meeting @param {Row} item one that waits for the chair */
+export async function amendmentTools(meeting, { proposal }) {
+	const terms = meeting.terms?.find((each) => each.proposal === proposal);
+	if (!terms || !isChair(meeting) || !isInSession(meeting)) return null;
+	const shown = await readProposal(proposal);
+	if (!isResolution(shown.actions)) return null;
+	const mayAmend = !terms.repeats && (await isProtected());
+	const tools = fold(
+		t(mayAmend ? "meeting.change" : "meeting.withdraw"),
+		mayAmend && amendForm(meeting, shown),
+		action(`withdraw-${proposal}`, t("meeting.withdraw"), () => take(meeting, "withdraw", { proposal }), "danger"),
+	);
+	return Object.assign(tools, { id: `change-${proposal}` });
+}
