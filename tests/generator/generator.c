@@ -106,9 +106,15 @@ static bool attempt(struct generator *gen, struct generated_tx *out,
 	out->kind = kind;
 	out->signer = tx.account = signer->key;
 	out->account = gen_account(gen, tx_payer(&tx));
-	if (out->account == NO_ACCOUNT)
+	if (out->account != NO_ACCOUNT)
+		tx.nonce = gen_nonce(gen, out->account);
+	else if (kind == PAYLOAD_VOTE &&
+		 governance_find_pending_key(gen->g, &out->account,
+					     &tx.account))
+		tx.nonce = PENDING_NONCE_MIN + gen->signed_count;
+	else
 		return false;
-	out->nonce = tx.nonce = gen_nonce(gen, out->account);
+	out->nonce = tx.nonce;
 
 	/* Most transactions expire late enough to be valid after a gap. */
 	const uint64_t restored_ms = gap_last(gen->g).until_ms;

@@ -237,6 +237,9 @@ gen_payload_fn gen_register_act, gen_register_approve, gen_register_object;
 gen_action_fn gen_action_registrars, gen_action_appeal;
 /* The member whom the act concerns, or NULL. */
 struct actor *gen_appellant(struct generator *gen, uint32_t number);
+/* Sometimes the new key of a pending replacement, approved or not, and its
+ * account. Otherwise NULL. */
+struct actor *gen_pending_key(struct generator *gen, uint32_t *account);
 
 /* ---- validators.c ---- */
 

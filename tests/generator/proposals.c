@@ -211,6 +211,9 @@ static void fill_ballot(struct generator *gen, struct ballot *out,
 static bool wants_to_vote(struct generator *gen, uint32_t account,
 			  const struct proposal *p)
 {
+	const struct governance_ballot *held =
+		governance_ballot_of(gen->g, p->number, account, NULL);
+
 	if (!proposal_is_open(p) || !gen_owner(gen, p->proposer))
 		return false;
 	/* Some votes miss their quorum, so that second calls follow. */
@@ -220,14 +223,15 @@ static bool wants_to_vote(struct generator *gen, uint32_t account,
 		return false;
 	return gen_one_in(gen, 100) ||
 	       (governance_may_vote(gen->g, p, account) &&
-		!governance_ballot_of(gen->g, p->number, account, NULL));
+		(!held || ballot_is_by_pending_key(held)));
 }
 
 struct actor *gen_vote(struct generator *gen, struct payload *p)
 {
 	struct ballot *ballots = gen_alloc(gen, BALLOTS_MAX * sizeof(*ballots));
 	struct actor *voter = gen_member(gen);
-	const uint32_t account = gen_account(gen, &voter->key);
+	uint32_t account = gen_account(gen, &voter->key);
+	struct actor *pending = gen_pending_key(gen, &account);
 	struct payload_vote *v = &p->vote;
 	const struct public_key *former;
 	const struct proposal *target;
@@ -270,6 +274,8 @@ struct actor *gen_vote(struct generator *gen, struct payload *p)
 	if (v->has_ids_hash)
 		proposal_ids_hash(&v->ids_hash, ids, v->count);
 	target = governance_proposal(gen->g, ballots[0].proposal);
+	if (pending)
+		return pending;
 	former = governance_voting_former_key(gen->g, target, account);
 	return former ? gen_find(gen, former) : voter;
 }

@@ -68,11 +68,55 @@ static struct actor *exclude(struct generator *gen,
 	return registrar(gen);
 }
 
+/* Usually for members without access, whether or not their links work. */
+static struct actor *renew_links(struct generator *gen,
+				 struct payload_register_act *out)
+{
+	const uint32_t all = governance_account_count(gen->g);
+	const uint32_t start = gen_roll(gen, all);
+	uint32_t *accounts = gen_alloc(gen, 2 * sizeof(*accounts));
+	uint32_t count = 0;
+
+	out->keys = gen_keys(gen, 1 + gen_roll(gen, 2), gen_newcomer);
+	for (uint32_t i = 0; i < all && count < out->keys.count; i++) {
+		const uint32_t account = (start + i) % all;
+
+		if (gen_owner(gen, account) &&
+		    (governance_account(gen->g, account)->standing ==
+			     MEMBER_INVITED ||
+		     gen_one_in(gen, 100)))
+			accounts[count++] = account;
+	}
+	out->accounts = accounts;
+	out->account_count = out->keys.count = count;
+	if (gen_one_in(gen, 4))
+		out->expires_ms = gen->now_ms + gen_roll(gen, 15000);
+	return count > 0 ? registrar(gen) : NULL;
+}
+
+struct actor *gen_pending_key(struct generator *gen, uint32_t *account)
+{
+	if (gen->options.guide || gen->protocol < PROTOCOL_PENDING_KEYS)
+		return NULL;
+	for (const struct register_act *a = governance_register_act(
+		     gen->g, governance_register_pending(gen->g));
+	     a; a = governance_register_act(gen->g, a->older))
+		if (a->kind == REGISTER_REPLACE && gen_find(gen, &a->new_key) &&
+		    gen_one_in(gen, 3)) {
+			*account = a->member;
+			return gen_find(gen, &a->new_key);
+		}
+	return NULL;
+}
+
 struct actor *gen_register_act(struct generator *gen, struct payload *p)
 {
 	struct payload_register_act *act = &p->register_act;
 
-	act->kind = 1 + gen_roll(gen, gen_count_names(register_kind_name));
+	act->kind = 1 + gen_roll(gen,
+				 gen->protocol < PROTOCOL_NEW_LINKS
+					 ? REGISTER_LEAVE
+					 : gen_count_names(register_kind_name));
 	switch ((enum register_kind)act->kind) {
 	case REGISTER_INVITE:
 		act->keys = gen_keys(gen, 1 + gen_roll(gen, 3), gen_newcomer);
@@ -87,6 +131,7 @@ struct actor *gen_register_act(struct generator *gen, struct payload *p)
 	case REGISTER_EXCLUDE:
 		return exclude(gen, act);
 	case REGISTER_LINK:
+		return renew_links(gen, act);
 	case REGISTER_LEAVE: /* created by gen_resign */
 		break;
 	}

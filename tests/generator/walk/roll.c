@@ -25,10 +25,11 @@ static bool vote_is_true(const struct governance *g, const struct proposal *p)
 		outside += accounts_is_outside_base(&g->accounts, i, &at) &&
 			   !has_counted_vote(g, p, i);
 	}
-	/* The total of a resolution also has expired invitations. */
+	/* Some totals also have listed members who cannot vote. */
 	return outside == p->conditions.outside_base &&
-	       (p->conditions.is_on_authority ? eligible == p->total.voters
-					      : eligible <= p->total.voters);
+	       (at.is_list || at.base_before_ms == 0
+			? eligible == p->total.voters
+			: eligible <= p->total.voters);
 }
 
 bool walk_roll_is_true(const struct governance *g)

@@ -60,7 +60,8 @@ static const char *missing(const struct walk_totals *t,
 			return payload_kind_name(k);
 		if (action_kind_name(k) && !(actions & WALK_BIT(k)))
 			return action_kind_name(k);
-		if (register_kind_name(k) &&
+		/* A new link needs protection; see covers_protection. */
+		if (register_kind_name(k) && k != REGISTER_LINK &&
 		    !(t->effective.register_acts & WALK_BIT(k)))
 			return register_kind_name(k);
 	}
@@ -209,6 +210,8 @@ static bool covers_protection(const struct walk_totals *t)
 	       t->general_appeals && t->founder_definitions &&
 	       t->founder_appointments && t->closed_items && t->amendments &&
 	       t->repeated_items && t->all_seat_elections &&
+	       t->list_elections && t->pending_ballots && t->ended_access &&
+	       (t->effective.register_acts & WALK_BIT(REGISTER_LINK)) &&
 	       t->meeting_events ==
 		       WALK_BIT(MEETING_EVENT_ITEM_WITHDRAWN + 1) - 2;
 }

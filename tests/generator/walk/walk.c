@@ -1,6 +1,7 @@
 #include "tests/generator/walk/walk.h"
 
 #include "base/assert.h"
+#include "governance/members/links.h"
 #include "governance/authority/protection.h"
 #include "governance/authority/roll.h"
 #include "governance/hidden/hidden.h"
@@ -225,6 +226,8 @@ static void count_opening(struct walk *w, const struct proposal *p)
 	w->totals->repeated_items += terms && terms->repeats > 0;
 	w->totals->all_seat_elections += terms && terms->all_seats;
 	w->totals->authority_votes += p->conditions.is_on_authority;
+	w->totals->list_elections +=
+		proposal_is_list_vote(p) && p->conditions.is_on_authority;
 	w->totals->founding_votes += roll_is_founding(w->g);
 	w->totals->reduced_bases += p->conditions.outside_base > 0;
 	w->totals->short_votes += p->conditions.continuation_ms > 0;
@@ -254,6 +257,8 @@ static void count_event(struct walk *w, const struct governance_event *e)
 	if (e->kind == EVENT_REGISTER && e->amount == REGISTER_DONE)
 		t->effective.register_acts |=
 			WALK_BIT(governance_register_act(w->g, e->from)->kind);
+	if (e->kind == EVENT_MEMBER && e->from == MEMBER_STEP_ACCESS_ENDED)
+		t->ended_access += access_was_removed(w->g, e->account);
 	if (e->kind == EVENT_VALIDATORS && e->from == VALIDATORS_BEGUN)
 		count_epoch(w, (uint32_t)e->amount);
 	if (e->kind == EVENT_STATE && e->state == STATE_EXPIRED)
@@ -296,7 +301,11 @@ static void apply(struct walk *w, struct bytes raw)
 		twins_require(&w->twins, tx_is_signed(&tx, genesis),
 			      "a signature is invalid");
 	w->verified |= WALK_BIT(tx.payload.kind);
-	count_tx(w, &tx.payload, twins_apply(&w->twins, &tx));
+
+	const enum err result = twins_apply(&w->twins, &tx);
+
+	count_tx(w, &tx.payload, result);
+	w->totals->pending_ballots += !result && tx.nonce >= PENDING_NONCE_MIN;
 	arena_reset(&w->arena);
 }
 

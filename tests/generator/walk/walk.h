@@ -50,6 +50,7 @@ struct walk_totals {
 	 * outside the base. */
 	uint32_t authority_votes, founding_votes, reduced_bases;
 	uint32_t short_votes, second_calls;
+	uint32_t list_elections, pending_ballots, ended_access;
 	uint32_t lost_with_reading;			  /* proposals */
 	uint32_t run_offs, replacements, general_appeals; /* executed */
 	uint32_t founder_definitions, founder_appointments;

@@ -71,8 +71,8 @@ static bool is_same(struct power a, struct power b)
 	return memcmp(&a, &b, sizeof(a)) == 0;
 }
 
-/* The total of a resolution also includes expired invitations, with one vote
- * each. SPEC authority 2.5. */
+/* Except in a list vote, a base can include listed members who cannot vote,
+ * with one vote each. SPEC authority 2.5. */
 static void check_total(const struct poll *poll)
 {
 	const struct proposal *p = &poll->proposal;
@@ -87,7 +87,10 @@ static void check_total(const struct poll *poll)
 
 	const uint64_t expired = rest.voters;
 
-	REQUIRE(expired <= (p->conditions.base_before_ms ? poll->count : 0) &&
+	REQUIRE(expired <= (p->conditions.base_before_ms &&
+					    !proposal_is_list_vote(p)
+				    ? poll->count
+				    : 0) &&
 			is_same(rest.power,
 				(struct power){expired, expired << 20, 0}),
 		"recount: the total of vote %u is not the sum of its accounts",
