@@ -162,6 +162,7 @@ libcli_a_SOURCES = \
 	src/cli/members/additions.c src/cli/members/additions.h \
 	src/cli/members/invitations.c src/cli/members/invitations.h \
 	src/cli/members/invite.c \
+	src/cli/members/link.c \
 	src/cli/members/list.c \
 	src/cli/members/listed.c src/cli/members/listed.h \
 	src/cli/members/members.c \
@@ -245,6 +246,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
+	src/cli/signing/pending_key.c src/cli/signing/pending_key.h \
 	src/cli/signing/sealing.c src/cli/signing/sealing.h \
 	src/cli/signing/privacy.c src/cli/signing/privacy.h \
 	src/cli/governance/ballot_form.c src/cli/governance/ballot_form.h \

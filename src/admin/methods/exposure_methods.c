@@ -2,6 +2,7 @@
 
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
+#include "base/protocol.h"
 #include "base/span.h"
 #include "governance/authority/exposure.h"
 #include "ledger/ledger.h"
@@ -98,12 +99,29 @@ static json_t *timing_value(const struct exposure *x,
 		span_text(span, blocks * heartbeat_ms));
 }
 
+static void put_expired_members(json_t *health, const struct rpc_call *call)
+{
+	const uint32_t count = exposure_expired_members(call_governance(call));
+
+	if (count > 0)
+		json_put(health, "upgrade_warning",
+			 json_sprintf(
+				 "from protocol version %u, expired "
+				 "invitations count in the quorum of elections "
+				 "to named offices, and there are %u; before "
+				 "the upgrade, withdraw those of people who "
+				 "are not members (bcai-gov members list "
+				 "--state expired)",
+				 PROTOCOL_LISTED_INVITATIONS, count));
+}
+
 void put_exposure(json_t *health, const struct rpc_call *call)
 {
 	const struct exposure x = current(call);
 	char submitted[64] = "";
 	json_auto_t *timing = timing_value(&x, call);
 
+	put_expired_members(health, call);
 	if (!x.needs_upgrade && !x.needs_protection)
 		return;
 	if (x.proposal)

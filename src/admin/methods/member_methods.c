@@ -3,6 +3,7 @@
 #include "admin/schema/unknown_name.h"
 #include "admin/server/rows.h"
 #include "base/fold.h"
+#include "governance/authority/roll.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/departure.h"
 #include "governance/members/register.h"
@@ -48,6 +49,23 @@ static json_t *member_value(const struct governance *g, uint32_t account)
 		 json_time(act && !profile->joined_ms ? act->expires_ms : 0));
 	json_put(o, "joined_ms", json_time(profile->joined_ms));
 	json_put(o, "removed_act", json_ordinal(profile->removed_by));
+	return o;
+}
+
+/* Verifying clients of earlier releases require the invite's `expires_ms`. */
+void put_member_link(json_t *o, const struct member_profile *p)
+{
+	if (p->link_act > 0)
+		json_put(o, "link_act", json_count(p->link_act));
+	if (p->link_until_ms > 0 && p->joined_ms == 0)
+		json_put(o, "link_expires_ms", json_u64(p->link_until_ms));
+}
+
+static json_t *member_row(const struct governance *g, uint32_t account)
+{
+	json_t *o = member_value(g, account);
+
+	put_member_link(o, governance_profile(g, account));
 	return o;
 }
 
@@ -201,7 +219,7 @@ enum err rpc_MEMBER_LIST_handler(struct rpc_call *call)
 	list = json_array();
 	while (at < count && json_array_size(list) < limit) {
 		if (fits(&f, g, (uint32_t)at))
-			json_push(list, member_value(g, (uint32_t)at));
+			json_push(list, member_row(g, (uint32_t)at));
 		if (++at % CLOCK_EVERY == 0 && call_is_late(call))
 			break;
 	}
@@ -232,17 +250,31 @@ static enum err take_linked(struct rpc_call *call, uint32_t *account,
 	return ERR_OK;
 }
 
+static enum err take_pending(struct rpc_call *call, uint32_t *account)
+{
+	struct public_key key;
+
+	call_key(call, "pending_key", &key);
+	if (governance_find_pending_key(call_governance(call), account, &key))
+		return ERR_OK;
+	return err_set(&call->text, ERR_UNKNOWN_ACCOUNT,
+		       "no approved replacement with this key is pending");
+}
+
 static enum err take_member(struct rpc_call *call, uint32_t *account)
 {
 	const char *name = call_text(call, "name");
 	const char *address = call_text(call, "address");
+	const bool by_pending = json_object_get(call->params, "pending_key");
 	bool by_key;
 	enum err e = call_account(call, "account", account, &by_key);
 
-	if (by_key + (name != NULL) + (address != NULL) != 1)
+	if (by_key + by_pending + (name != NULL) + (address != NULL) != 1)
 		return err_set(
 			&call->text, ERR_RPC_PARAMS,
 			"give either \"account\" or \"name\" or \"address\"");
+	if (by_pending)
+		return take_pending(call, account);
 	if (address)
 		return take_linked(call, account, address);
 	if (!name)
@@ -302,6 +334,19 @@ static bool is_on_probation(const struct rpc_call *call, uint32_t account)
 	       member_is_new(g, account);
 }
 
+static void put_key_wait(json_t *o, const struct rpc_call *call,
+			 uint32_t account)
+{
+	const struct governance *g = call_governance(call);
+	const struct ledger_block *last = ledger_last_block(call_ledger(call));
+	const struct register_act *a = latest_recovery(g, account);
+	const uint64_t end_ms = a ? roll_entry_ms(g, a->due_ms) : 0;
+
+	if (end_ms > last->time_ms &&
+	    governance_protocol(g, last->height) >= PROTOCOL_ELECTORATES)
+		json_put(o, "key_wait_end_ms", json_u64(end_ms));
+}
+
 enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -330,12 +375,15 @@ enum err rpc_MEMBER_GET_handler(struct rpc_call *call)
 	    is_on_probation(call, account))
 		json_put(o, "probation_end_ms",
 			 json_u64(governance_probation_end_ms(g, account)));
+	if (json_get_flag(call->params, "probation"))
+		put_key_wait(o, call, account);
 	if (profile->former_guardians_until_ms > 0) {
 		json_put(o, "previous_guardians",
 			 guardians_value(g, &profile->former_guardians));
 		json_put(o, "previous_threshold",
 			 json_count(profile->former_guardians.threshold));
 	}
+	put_member_link(o, profile);
 	call->result = o;
 	return ERR_OK;
 }

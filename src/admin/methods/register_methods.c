@@ -204,8 +204,10 @@ static uint32_t member_act_before(const struct filter *f,
 
 	if (chained)
 		return chained;
-	if (p->removed_by && p->removed_by < below)
+	if (p->removed_by > p->link_act && p->removed_by < below)
 		return p->removed_by;
+	if (p->link_act && p->link_act < below)
+		return p->link_act;
 	return p->invited_by < below ? p->invited_by : 0;
 }
 

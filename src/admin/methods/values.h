@@ -63,6 +63,8 @@ json_t *named_actions_value(const struct governance *g,
 /* --- member_methods.c, register_methods.c --- */
 /* The key of the invitation that made the account, or null. */
 json_t *invitation_key_value(const struct governance *g, uint32_t account);
+/* Add `link_act` and `link_expires_ms`, if they apply. */
+void put_member_link(json_t *o, const struct member_profile *p);
 json_t *register_act_value(const struct governance *g,
 			   const struct register_act *a);
 /* The parts of that which the act's record alone settles. Its accounts stand

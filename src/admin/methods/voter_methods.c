@@ -76,8 +76,11 @@ static enum err find_part(struct rpc_call *call, struct part *out,
 		out->former_key = governance_voting_former_key(
 			call_governance(call), p, account);
 	if (proposal_is_open(p))
-		governance_voter_power(call_governance(call), &out->standing, p,
-				       account);
+		governance_key_power(call_governance(call), &out->standing, p,
+				     account,
+				     json_get_flag(call->params, "pending_key")
+					     ? KEY_PENDING
+					     : KEY_CURRENT);
 	else if (out->has_voted)
 		out->standing.own = (struct power){
 			b->tokens, power_quadratic(b->tokens), b->reputation};
@@ -189,6 +192,16 @@ static json_t *standing_value(struct rpc_call *call, const struct part *x)
 	return o;
 }
 
+static void put_eligibility(json_t *o, const struct part *x)
+{
+	const char *kind = electorate_kind_name(eligibility_kind(x->p));
+
+	if (kind)
+		json_put(o, "vote_kind", json_word(kind));
+	json_put_flag(o, "recent", x->standing.is_recent);
+	json_put_flag(o, "proxy_ignored", x->standing.ignores_delegation);
+}
+
 static enum err find_standing(struct rpc_call *call, json_t **out,
 			      const struct proposal *p, uint32_t account)
 {
@@ -204,6 +217,8 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 							p, account));
 	if (!e)
 		e = call_put_candidacy(call, *out, p, account);
+	if (!e && json_get_flag(call->params, "eligibility"))
+		put_eligibility(*out, &part);
 	if (e) {
 		json_decref(*out);
 		*out = json_null();

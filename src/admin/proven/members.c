@@ -167,6 +167,10 @@ static json_t *member_value(struct proven *s, const struct account_view *a,
 		 json_time(invited && !p->joined_ms ? act.expires_ms : 0));
 	json_put(o, "joined_ms", json_time(p->joined_ms));
 	json_put(o, "removed_act", json_ordinal(p->removed_by));
+	put_member_link(o, p);
+	expect_absent(
+		o, said,
+		(const char *const[]){"link_act", "link_expires_ms", NULL});
 	if (invited)
 		register_act_fini(&act);
 	return o;
@@ -269,6 +273,23 @@ static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 	return list;
 }
 
+/* Whether one of these proven acts will give its member the key. */
+static bool awaits_key(const json_t *acts, const json_t *key)
+{
+	struct public_key asked, fresh;
+
+	for (size_t i = 0; i < json_array_size(acts); i++) {
+		const json_t *act = json_array_get(acts, i);
+
+		if (strcmp(json_get_text(act, "state"), "delayed") == 0 &&
+		    json_get_key(key, &asked) &&
+		    json_get_key(json_object_get(act, "new_key"), &fresh) &&
+		    public_key_equal(&asked, &fresh))
+			return true;
+	}
+	return false;
+}
+
 static json_t *guardians_value(struct proven *s, const struct guardian_set *set)
 {
 	json_t *list = json_array();
@@ -285,13 +306,15 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	const char *name = json_string_value(json_object_get(params, "name"));
 	const char *address =
 		json_string_value(json_object_get(params, "address"));
+	const json_t *pending = json_object_get(params, "pending_key");
 	struct account_view a;
 	struct public_key asked;
 	json_t *o;
 
-	if (!record_account_of(s, &a,
-			       json_object_get(name || address ? said : params,
-					       "account")) ||
+	if (!record_account_of(
+		    s, &a,
+		    json_object_get(name || address || pending ? said : params,
+				    "account")) ||
 	    (name && !is_named(s, &a, name)) ||
 	    (address && !has_linked(s, &a, address)))
 		return NULL;
@@ -303,6 +326,10 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	json_put(o, "registrar", json_boolean(is_registrar(s, &a)));
 	json_put(o, "acts",
 		 acts_about(s, a.index, json_object_get(said, "acts")));
+	if (pending && !awaits_key(json_object_get(o, "acts"), pending)) {
+		json_decref(o);
+		return NULL;
+	}
 	json_put(o, "guardians", guardians_value(s, &a.profile.guardians));
 	json_put(o, "guardians_threshold",
 		 json_count(a.profile.guardians.threshold));

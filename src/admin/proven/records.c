@@ -258,6 +258,8 @@ static void read_member_parts(struct reader *r, struct account_view *a,
 	}
 	if ((flags & MEMBER_PART_NAME) && reader_left(r) > 0)
 		a->profile.named_ms = read_varint(r);
+	if (reader_left(r) > 0)
+		member_link_read(r, &a->profile);
 }
 
 bool record_account(struct proven *s, struct account_view *out, uint32_t index)

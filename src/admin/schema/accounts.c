@@ -156,11 +156,23 @@ RPC_METHOD(VOTER_BALLOTS, "voter.ballots", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_ACCOUNT, ERR_NOT_READY,
 				ERR_DATA_DAMAGED, ERR_IO));
 
+#define ELIGIBILITY_PARAMS                                                     \
+	{"eligibility", RPC_BOOL, false,                                       \
+	 "Include `vote_kind`, `recent` and `proxy_ignored` (default: "        \
+	 "false)"},                                                            \
+	{                                                                      \
+		"pending_key", RPC_BOOL, false,                                \
+			"Report the votes for a pending key of the account, "  \
+			"instead of its "                                      \
+			"current key (default: false)"                         \
+	}
+
 static const struct rpc_param POWER_PARAMS[] = {
 	{"account", RPC_HASH, true, "Public key of the account"},
 	{"proposal", RPC_NUMBER, false,
 	 "Also return the account's position on the proposal with this number"},
 	PARAM_PROOF,
+	ELIGIBILITY_PARAMS,
 	PARAMS_END};
 
 static const struct rpc_field VOTER_POWER_RESULT[] = {
@@ -247,6 +259,7 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	{"indirect", RPC_BOOL, false,
 	 "Include `represented`, `lent[].chain` and `lent[].stranded` "
 	 "(default: false)"},
+	ELIGIBILITY_PARAMS,
 	PARAMS_END};
 
 static const struct rpc_field VOTER_AGENDA_RESULT[] = {

@@ -137,8 +137,10 @@ static const struct rpc_field MEMBER_EVENT[] = {
 	{"account", "hash", UNIT_ACCOUNT, "Public key of the member"},
 	{"step", "member_step", UNIT_NONE,
 	 "Change to the member: joined, named, guardians, key, excluded, left, "
-	 "restored, wallet or withdrawn (an invitation whose author is no "
-	 "longer a member)"},
+	 "restored, wallet, withdrawn (an invitation whose author is no "
+	 "longer a member), link (a new link) or access-ended (the member "
+	 "stays "
+	 "listed, and needs a new link)"},
 	{"act", "number or absent", UNIT_ID,
 	 "Number of the register act that caused the change; absent if no act "
 	 "caused it"},

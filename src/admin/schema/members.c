@@ -15,7 +15,7 @@ static const struct rpc_param MEMBERS_PARAMS[] = {
 	{"not_voted", RPC_NUMBER, false,
 	 "Return only members who can vote on this proposal and have not "
 	 "voted, in person or through a delegate, "
-	 "including invitations that can vote once accepted, but no member "
+	 "including members who need to accept a link first, but no member "
 	 "whose death or resignation is recorded; the proposal must be in "
 	 "voting"},
 	{"invited_by", RPC_HASH, false,
@@ -55,7 +55,11 @@ static const struct rpc_param MEMBER_PARAMS[] = {
 	 "`account` and `name`"},
 	PARAM_PROOF,
 	{"probation", RPC_BOOL, false,
-	 "Include `probation_end_ms`, which has no proof (default: false)"},
+	 "Include `probation_end_ms` and `key_wait_end_ms`, which have no "
+	 "proof (default: false)"},
+	{"pending_key", RPC_HASH, false,
+	 "New key of an approved replacement that has not taken effect "
+	 "(members.md 6.9); give this instead of `account` and `name`"},
 	PARAMS_END};
 
 static const struct rpc_field MEMBER_GET_RESULT[] = {
@@ -92,6 +96,9 @@ static const struct rpc_field MEMBER_GET_RESULT[] = {
 	{"probation_end_ms", "time or absent", UNIT_TIME,
 	 "Expected end of the member's probation; absent unless it is running "
 	 "and was requested"},
+	{"key_wait_end_ms", "time or absent", UNIT_TIME,
+	 "Expected time from which the delegations of a recovered key count in "
+	 "all votes; absent unless it is ahead and `probation` was requested"},
 	FIELD_PROOF,
 	FIELDS_END};
 

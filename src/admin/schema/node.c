@@ -214,6 +214,9 @@ static const struct rpc_field NODE_HEALTH_RESULT[] = {
 	{"exposure.command", "string or null", UNIT_TEXT,
 	 "Command that submits the next proposal; null if its effect is "
 	 "already scheduled"},
+	{"upgrade_warning", "string or absent", UNIT_TEXT,
+	 "Present if the next protocol version makes expired invitations "
+	 "members; it does not affect `healthy`"},
 	FIELDS_END};
 
 RPC_METHOD(NODE_HEALTH, "node.health", RPC_READ, RPC_PRIVATE,

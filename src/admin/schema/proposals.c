@@ -6,6 +6,15 @@
 #include "admin/schema/hidden_fields.h"
 #include "admin/schema/call_fields.h"
 
+#define FIELD_FORECAST                                                         \
+	{                                                                      \
+		"forecast", "forecast or absent", UNIT_NONE,                   \
+			"Expected base, quorum and refusals, without a "       \
+			"proof; absent unless "                                \
+			"the proposal is submitted under member protection",   \
+			CSV_OMITTED                                            \
+	}
+
 static const struct rpc_param PROPOSALS_PARAMS[] = {
 	{"state", RPC_STRING, false,
 	 "Return only proposals in this state; open selects submitted and "
@@ -150,6 +159,7 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	 "proposal ended before protocol version 10"},
 	FIELD_VOTE_KEY,
 	FIELD_TRUSTEES,
+	FIELD_FORECAST,
 	FIELD_PROOF,
 	FIELDS_END};
 
@@ -340,6 +350,7 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	 "Part of `carried` that counts after the delegation cap"},
 	FIELD_VOTE_KEY,
 	FIELD_TRUSTEES,
+	FIELD_FORECAST,
 	FIELD_PROOF,
 	FIELDS_END};
 

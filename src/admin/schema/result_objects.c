@@ -388,7 +388,9 @@ static const struct rpc_field MEMBER[] = {
 	{"state", "member_state", UNIT_NONE,
 	 "Membership state: member, excluded or left for a member; invited, "
 	 "withdrawn or expired for an invitation; outside for an account that "
-	 "is not a member"},
+	 "is not a member. With member protection, an invited or expired "
+	 "account "
+	 "is a listed member without access (members.md 4.9)"},
 	{"eligible", "boolean", UNIT_NONE,
 	 "Whether the account is eligible to vote"},
 	{"invitation", "hash or null", UNIT_KEY,
@@ -412,12 +414,20 @@ static const struct rpc_field MEMBER[] = {
 	{"removed_act", "number or null", UNIT_ID,
 	 "Number of the register act that removed the member or invitation; "
 	 "null if there is none"},
+	{"link_act", "number or absent", UNIT_ID,
+	 "Number of the register act that issued the member's latest new link; "
+	 "absent if there is none",
+	 CSV_OMITTED},
+	{"link_expires_ms", "time or absent", UNIT_TIME,
+	 "Time at which the latest link stops, or stopped, working; absent "
+	 "if `expires_ms` gives it, or if the link was accepted",
+	 CSV_OMITTED},
 	FIELDS_END};
 
 static const struct rpc_field REGISTER_ACT[] = {
 	{"act", "number", UNIT_ID, "Number of the register act"},
 	{"kind", "register_kind", UNIT_NONE,
-	 "Kind of act: invite, withdraw, replace, exclude or leave"},
+	 "Kind of act: invite, withdraw, replace, exclude, leave or link"},
 	{"state", "register_state", UNIT_NONE,
 	 "State of the act: open, delayed, done, failed, expired, objected, "
 	 "retracted or overturned"},
@@ -672,12 +682,29 @@ static const struct rpc_field ENDED_ROLE[] = {
 	{"since_ms", "time", UNIT_TIME, "Time at which the membership ended"},
 	FIELDS_END};
 
+static const struct rpc_field FORECAST[] = {
+	{"vote_kind", "string or null", UNIT_NONE,
+	 "list or roll (authority.md 2.2); null for a resolution that was "
+	 "submitted before protocol version 12"},
+	{"without_access", "number", UNIT_COUNT,
+	 "Listed members who have not accepted a link; in a roll vote, only "
+	 "those who could not vote after accepting"},
+	{"on_probation", "number", UNIT_COUNT,
+	 "Members who joined too recently for this vote"},
+	{"new_keys", "number", UNIT_COUNT,
+	 "Members for whom only a former key can vote"},
+	{"tally", "tally", UNIT_NONE,
+	 "The tally at the opening, if the register does not change"},
+	FIELDS_END};
+
 static const struct rpc_field OBSTACLE[] = {
 	{"why", "string", UNIT_NONE,
 	 "Reason why the account has no voting power: excluded, no_member, "
 	 "invited, new_key (the current key is too new for this vote), "
 	 "came_later (joined after voting opened), probation (joined too "
-	 "recently for this kind of vote), no_reputation, maturing, "
+	 "recently for this kind of vote), no_link (listed, but needs a new "
+	 "link), pending_key (the key's recovery has not taken effect), "
+	 "no_reputation, maturing, "
 	 "too_little_stake or power_unknown (the validators have not attested "
 	 "the holder's power in the vote's reading)"},
 	{"remedy", "string", UNIT_NONE,
@@ -795,6 +822,19 @@ static const struct rpc_field STANDING[] = {
 	 "Consent of each candidate for an office, while it can change; absent "
 	 "unless a request for voter.agenda names the proposal",
 	 CSV_OMITTED},
+	{"vote_kind", "string or absent", UNIT_NONE,
+	 "list or roll (authority.md 2.2); absent for other votes, and unless "
+	 "`eligibility` is requested",
+	 CSV_OMITTED},
+	{"recent", "boolean or absent", UNIT_NONE,
+	 "True if `eligibility` is requested, and the account's ballot would "
+	 "make the result wait; otherwise absent",
+	 CSV_OMITTED},
+	{"proxy_ignored", "boolean or absent", UNIT_NONE,
+	 "True if `eligibility` is requested, and the account's delegation "
+	 "does not count because a recently recovered key made it; otherwise "
+	 "absent",
+	 CSV_OMITTED},
 	FIELDS_END};
 
 static const struct rpc_field LOAN[] = {
@@ -876,6 +916,7 @@ const struct rpc_object *rpc_objects(void)
 		{"meeting", MEETING_FIELDS},
 		{"minutes", MINUTES},
 		{"ended_role", ENDED_ROLE},
+		{"forecast", FORECAST},
 		{"obstacle", OBSTACLE},
 		{"ballot", BALLOT},
 		{"standing", STANDING},

@@ -1,4 +1,5 @@
 /* Delegating: who else may vote with an account's power. */
+#include "cli/members/explain.h"
 #include "cli/signing/sign.h"
 
 #include "admin/schema/unknown_name.h"
@@ -157,6 +158,8 @@ static int cmd_DELEGATE_SET(struct cli *cli)
 		failed = take_expiry(cli, d, lasts_ms);
 	if (!failed && d->has_target)
 		warn_of_chain(cli, &d->target);
+	if (!failed && d->has_target)
+		explain_recovered_proxy(cli);
 	return failed ? failed : send_change(cli, &payload);
 }
 

@@ -765,7 +765,10 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	show_execution(cli, p);
 	if (tallied) {
 		putchar('\n');
-		if (!tally_show_unopened(p))
+		if (json_object_get(p, "forecast"))
+			tally_show_forecast(cli, json_object_get(p, "forecast"),
+					    false);
+		else if (!tally_show_unopened(p))
 			tally_show_votes(cli, json_object_get(p, "tally"),
 					 false);
 	}

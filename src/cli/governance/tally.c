@@ -408,7 +408,7 @@ static void show_base(const json_t *tally)
 
 /* Rules that differ from those of an ordinary vote. SPEC members 5.4, 7.4, 8.
  */
-static void show_special_rules(const json_t *tally)
+static void show_special_rules(const json_t *tally, bool is_forecast)
 {
 	const json_t *eligible = json_object_get(tally, "eligible");
 	const uint64_t before_ms =
@@ -422,14 +422,14 @@ static void show_special_rules(const json_t *tally)
 		       "founding, "
 		       "exclusions and key recoveries since %s do not count\n",
 		       show_time(before_ms));
-	if (json_get_flag(eligible, "includes_invitations"))
+	if (json_get_flag(eligible, "includes_invitations") && !is_forecast)
 		puts("voters   an invitation that is valid when voting opens "
 		     "counts as a member");
 	if (counts_heads(tally) && voters > base)
 		printf("base     leaves out %s recently invited, until they "
 		       "vote\n",
 		       show_count(voters - base));
-	if (strcmp(state, "submitted") == 0 &&
+	if (strcmp(state, "submitted") == 0 && !is_forecast &&
 	    (before_ms > 0 || json_get_flag(eligible, "includes_invitations")))
 		puts("         the total above is today's membership; this "
 		     "rule is applied when voting opens");
@@ -679,6 +679,46 @@ static void show_further_sets(struct cli *cli, const json_t *tally)
 	}
 }
 
+static void show_refusals(const json_t *forecast)
+{
+	const bool is_list =
+		strcmp(json_get_text(forecast, "vote_kind"), "list") == 0;
+	const uint64_t without = json_get_number(forecast, "without_access");
+	const uint64_t on_probation = json_get_number(forecast, "on_probation");
+	const uint64_t new_keys = json_get_number(forecast, "new_keys");
+
+	if (is_list)
+		puts("voters   every listed member");
+	if (without > 0)
+		printf("         %s without access %s\n",
+		       show_some(without, "member"),
+		       is_list ? "can vote after accepting a link (members "
+				 "link)"
+			       : "cannot vote");
+	if (on_probation > 0)
+		printf("         %s on probation cannot vote\n",
+		       show_some(on_probation, "member"));
+	if (new_keys > 0)
+		printf("         %s can vote only with a former key\n",
+		       show_some(new_keys, "member"));
+	puts("         these numbers are the node's forecast from today's "
+	     "register");
+}
+
+void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain)
+{
+	const json_t *tally = json_object_get(forecast, "tally");
+
+	calls_show_attendance(tally);
+	show_set(cli, tally);
+	show_further_sets(cli, tally);
+	show_special_rules(tally, true);
+	show_refusals(forecast);
+	calls_show_repetition(tally);
+	if (explain)
+		show_base(tally);
+}
+
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 {
 	const bool voting =
@@ -687,6 +727,11 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 
 	if (tally_show_unopened(tally))
 		return;
+	if (json_object_get(tally, "forecast")) {
+		tally_show_forecast(cli, json_object_get(tally, "forecast"),
+				    explain);
+		return;
+	}
 	if (conceals)
 		show_choice(cli, tally, "hidden", "hidden", COLOR_YELLOW);
 	else
@@ -694,7 +739,7 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 	calls_show_attendance(tally);
 	show_set(cli, tally);
 	show_further_sets(cli, tally);
-	show_special_rules(tally);
+	show_special_rules(tally, false);
 	calls_show_repetition(tally);
 	if (explain)
 		show_base(tally);

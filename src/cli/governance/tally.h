@@ -19,6 +19,8 @@ void tally_show_contents(struct cli *cli, const json_t *o,
 /* If the proposal ended before voting opened, print that and return true. It
  * has no voting-power snapshot, so its totals would be today's. */
 bool tally_show_unopened(const json_t *o);
+/* The field `forecast` of a vote that has not opened. */
+void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 

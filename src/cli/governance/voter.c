@@ -2,7 +2,9 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
+#include "base/protocol.h"
 #include "cli/core/amounts.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -10,6 +12,7 @@
 #include "cli/governance/voter_power.h"
 #include "cli/members/explain.h"
 #include "cli/signing/byte_budget.h"
+#include "cli/signing/pending_key.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
 #include "cli/core/choices.h"
@@ -332,10 +335,28 @@ static int take_params(struct cli *cli, json_t **params)
 	return 0;
 }
 
+/* Earlier nodes refuse the further parameters. */
+static int take_voter_params(struct cli *cli, json_t **params)
+{
+	struct public_key key, account;
+	const int failed = take_params(cli, params);
+
+	if (failed || rules_protocol(cli) < PROTOCOL_LIST_VOTES)
+		return failed;
+	if (cli->format == FORMAT_TABLE)
+		json_put(*params, "eligibility", json_true());
+	if (json_get_key(json_object_get(*params, "account"), &key) &&
+	    pending_key_account(cli, &account, &key)) {
+		json_put(*params, "account", json_key(&account));
+		json_put(*params, "pending_key", json_true());
+	}
+	return CLI_EXIT_OK;
+}
+
 static int cmd_VOTER_POWER(struct cli *cli)
 {
 	json_t *params;
-	int failed = take_params(cli, &params);
+	int failed = take_voter_params(cli, &params);
 
 	return failed ? failed
 		      : cli_show(cli, "voter.power", params, voter_show_power);
@@ -357,7 +378,7 @@ const struct cli_command COMMAND_VOTER_POWER = {
 static int cmd_VOTER_AGENDA(struct cli *cli)
 {
 	json_t *params;
-	int failed = take_params(cli, &params);
+	int failed = take_voter_params(cli, &params);
 
 	if (failed)
 		return failed;

@@ -44,6 +44,12 @@ static void show_obstacle(const json_t *x, bool heads)
 		{"no_member", "the account is not a member; ask a registrar"},
 		{"invited",
 		 "this key belongs to an invitation; accept it first"},
+		{"no_link",
+		 "the member's link no longer works; ask a registrar "
+		 "for a new link"},
+		{"pending_key",
+		 "until its recovery takes effect, this key casts only a first "
+		 "ballot on resolutions and named offices"},
 		{"new_key", "the key was replaced after voting opened; it "
 			    "counts in later votes"},
 		{"came_later", "the voting power arrived after voting opened; "
@@ -242,6 +248,13 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 		show_obstacle(obstacle, heads);
 	else
 		show_probation_end(obstacle);
+	if (json_get_flag(vote, "proxy_ignored"))
+		puts("proxy       does not count in this vote, because a "
+		     "recently recovered key gave it");
+	if (json_get_flag(vote, "recent") && !json_is_object(ballot))
+		puts("recent      this ballot counts, and makes the result "
+		     "wait "
+		     "for appeals");
 	if (json_is_object(ballot))
 		show_choice(cli, vote, ballot);
 	else if (json_get_flag(vote, "may_vote"))

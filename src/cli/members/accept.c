@@ -138,8 +138,13 @@ static int explain_void(struct cli *cli, const json_t *member)
 		return cli_fail_code(
 			cli, ERR_INVITATION_VOID,
 			strcmp(json_get_text(member, "state"), "expired") == 0
-				? "it has expired"
+				? "it has expired; ask a registrar for a new "
+				  "link"
 				: "it was withdrawn");
+	if (!json_get_number(member, "joined_ms"))
+		return cli_fail_code(cli, ERR_INVITATION_VOID,
+				     "it was replaced; use the newest link, or "
+				     "ask a registrar for a new link");
 	if (!cli_find_key(&own, cli->keys, cli_option(cli, "as"), NULL) &&
 	    json_get_key(json_object_get(member, "account"), &present) &&
 	    public_key_equal(&own, &present))
@@ -217,7 +222,8 @@ static int accept_invitation(struct cli *cli, struct invitation *invitation)
 				     "or the link is mistyped");
 	if (e)
 		return cli_fail(cli, &error);
-	failed = strcmp(json_get_text(member, "state"), "invited") == 0
+	failed = strcmp(json_get_text(member, "state"), "invited") == 0 &&
+				 !json_get_flag(member, "former_key")
 			 ? join(cli, invitation)
 			 : explain_void(cli, member);
 	json_decref(member);

@@ -285,6 +285,8 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 	json_decref(council);
 	if (is_own)
 		warn_wallet(cli, key);
+	else
+		explain_recovery_waits(cli);
 	if (!is_own && json_get_flag(member, "registrar"))
 		warn_registrar(cli, show_account(cli, key));
 	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&
@@ -408,6 +410,130 @@ static json_t *lookup_unproven(struct cli *cli, const char *method,
 			   : rules_lookup(cli, method, params);
 }
 
+/* The subjects of the votes in which probation applies. */
+static const char *roll_subjects(struct cli *cli, bool is_protected)
+{
+	if (!is_protected)
+		return "the register and appeals";
+	return rules_protocol(cli) >= PROTOCOL_LIST_VOTES
+		       ? "registrars, dismissals, payments, rules and appeals"
+		       : "offices, payments, rules and appeals";
+}
+
+void explain_recovery_waits(struct cli *cli)
+{
+	if (rules_protocol(cli) < PROTOCOL_ELECTORATES)
+		return;
+
+	json_auto_t *rules = rules_lookup(cli, "params.list", NULL);
+	const bool is_protected =
+		rules_listed_param(rules, "members.protection");
+	const uint64_t probation_ms =
+		rules_listed_param(rules, "register.probation_ms");
+
+	if (!rules)
+		return;
+	if (is_protected && rules_protocol(cli) >= PROTOCOL_PENDING_KEYS)
+		cli_note(cli,
+			 "once approved, the new key can read, and vote on "
+			 "resolutions and named offices");
+	cli_note(cli, "it replaces the old key %s after the approval",
+		 show_duration(rules_listed_param(
+			 rules, "register.replace_delay_ms")));
+	if (probation_ms > 0)
+		cli_note(cli,
+			 "after a recovery by the registrars, it needs another "
+			 "%s for votes on %s",
+			 show_duration(probation_ms),
+			 roll_subjects(cli, is_protected));
+}
+
+void explain_recovered_proxy(struct cli *cli)
+{
+	const char *signer = cli_option(cli, "as");
+	struct public_key key;
+
+	if (cli->format != FORMAT_TABLE || !signer || cli_signs_offline(cli) ||
+	    cli_find_key(&key, cli->keys, signer, NULL))
+		return;
+
+	json_auto_t *member =
+		lookup_unproven(cli, "member.get",
+				json_pack("{sosb}", "account", json_key(&key),
+					  "probation", true));
+	const uint64_t key_ms = json_get_number(member, "key_wait_end_ms");
+	const uint64_t joined_ms = json_get_number(member, "probation_end_ms");
+
+	if (key_ms == 0 && joined_ms == 0)
+		return;
+
+	json_auto_t *rules = lookup_unproven(cli, "params.list", json_object());
+
+	cli_note(cli,
+		 "warning: %s, so this proxy does not count in votes on %s "
+		 "that open before %s",
+		 key_ms > joined_ms ? "your key was recovered recently"
+				    : "you joined recently",
+		 roll_subjects(cli,
+			       rules_listed_param(rules, "members.protection")),
+		 show_time(key_ms > joined_ms ? key_ms : joined_ms));
+}
+
+/* The key of the author of a member's latest link. `authors` is a cache. */
+static const json_t *link_author(struct cli *cli, json_t *authors,
+				 const json_t *member)
+{
+	const uint64_t number = json_get_number(member, "link_act");
+	char name[sizeof("18446744073709551615")];
+
+	if (number == 0)
+		return json_object_get(member, "invited_by");
+	snprintf(name, sizeof(name), "%" PRIu64, number);
+	if (!json_object_get(authors, name)) {
+		json_auto_t *act = rules_lookup(
+			cli, "register.act", cli_params_number("act", number));
+
+		json_object_set(authors, name, json_object_get(act, "author"));
+	}
+	return json_object_get(authors, name);
+}
+
+void explain_inviter_leaves(struct cli *cli)
+{
+	const char *signer = cli_option(cli, "as");
+	struct public_key key, inviter;
+	uint64_t is_protected = 0;
+	size_t count = 0;
+
+	if (!signer || cli_signs_offline(cli) ||
+	    cli_find_key(&key, cli->keys, signer, NULL) ||
+	    rules_protocol(cli) < PROTOCOL_ROLES_END)
+		return;
+
+	json_auto_t *rows = rules_lookup_rows(
+		cli, "member.list", cli_params_text("state", "invited"),
+		"members");
+	json_auto_t *authors = json_object();
+
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		count += json_get_key(link_author(cli, authors,
+						  json_array_get(rows, i)),
+				      &inviter) &&
+			 public_key_equal(&inviter, &key);
+	if (count == 0)
+		return;
+	if (rules_protocol(cli) >= PROTOCOL_LISTED_INVITATIONS &&
+	    !rules_param(cli, "members.protection", &is_protected))
+		return;
+	cli_note(cli, "warning: leaving %s %s that you issued%s",
+		 is_protected ? "voids" : "withdraws",
+		 show_some(count,
+			   is_protected ? "unused link" : "unused invitation"),
+		 is_protected ? "; those members stay listed, and need new "
+				"links from another registrar (members link)"
+			      : "");
+}
+
 void explain_probation(struct cli *cli, const char *account)
 {
 	json_auto_t *member = lookup_unproven(
@@ -421,8 +547,7 @@ void explain_probation(struct cli *cli, const char *account)
 	json_auto_t *rules = lookup_unproven(cli, "params.list", json_object());
 
 	printf("probation  until %s for votes on %s%s\n", show_time(end_ms),
-	       rules_listed_param(rules, "members.protection")
-		       ? "offices, payments, rules and appeals"
-		       : "the register and appeals",
+	       roll_subjects(cli,
+			     rules_listed_param(rules, "members.protection")),
 	       cli->remote ? " (reported by the node, without a proof)" : "");
 }

@@ -57,5 +57,11 @@ uint64_t explain_guardians_from_ms(struct cli *cli, const json_t *member);
 
 /* Print the end of the account's probation, if it is running. */
 void explain_probation(struct cli *cli, const char *account);
+/* Note from when the key of a recovery can vote. */
+void explain_recovery_waits(struct cli *cli);
+/* Warn if a delegation by the --as key would not count in some votes. */
+void explain_recovered_proxy(struct cli *cli);
+/* Warn if the departure of the --as key would end unused links. */
+void explain_inviter_leaves(struct cli *cli);
 
 #endif

@@ -355,6 +355,20 @@ static void show_first_votes(struct cli *cli)
 		       "is accepted");
 }
 
+static const char *renewal_advice(struct cli *cli)
+{
+	uint64_t is_protected = 0;
+
+	if (rules_protocol(cli) >= PROTOCOL_NEW_LINKS &&
+	    rules_param(cli, "members.protection", &is_protected) &&
+	    is_protected)
+		return "renew an expired link with members link; to invite "
+		       "somebody again after a withdrawal, delete the row from "
+		       "that file, and repeat this command";
+	return "to renew a link, withdraw it if it has expired, delete its row "
+	       "from that file, and repeat this command";
+}
+
 static void show_invited(struct cli *cli, const json_t *o)
 {
 	const uint64_t count = json_get_number(o, "invitations");
@@ -380,10 +394,9 @@ static void show_invited(struct cli *cli, const json_t *o)
 	if (earlier < count)
 		show_first_votes(cli);
 	if (json_get_number(o, "void"))
-		printf("expired or withdrawn: %s; to renew a link, withdraw it "
-		       "if it has expired, delete its row from that file, and "
-		       "repeat this command\n",
-		       show_count(json_get_number(o, "void")));
+		printf("expired or withdrawn: %s; %s\n",
+		       show_count(json_get_number(o, "void")),
+		       renewal_advice(cli));
 	if (json_get_text(o, "link")[0])
 		puts(json_get_text(o, "link"));
 }

@@ -152,6 +152,7 @@ static int cmd_MEMBERS_LEAVE(struct cli *cli)
 	const struct payload payload = {.kind = PAYLOAD_RESIGN};
 
 	offices_warn_of_leaving(cli);
+	explain_inviter_leaves(cli);
 	return register_transact_show(cli, &payload);
 }
 
@@ -163,7 +164,8 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 	.details =
 		"Takes effect immediately, without approvals. You can still "
 		"vote in votes that are already open, but not in later votes. "
-		"From protocol version 10, your seats and candidacies end. "
+		"From protocol version 10, your seats and candidacies end, "
+		"and the unused links that you issued stop working. "
 		"To undo it, appeal against the act with \"members appeal\". "
 		"Your name stays until you run \"members name --remove\". On a "
 		"members-only site, run that first, because your access ends.",

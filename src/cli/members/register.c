@@ -199,6 +199,9 @@ const char *register_act_words(struct cli *cli, const json_t *act)
 			 who);
 	else if (strcmp(kind, "exclude") == 0)
 		snprintf(words, sizeof(words), "exclude %s", who);
+	else if (strcmp(kind, "link") == 0)
+		snprintf(words, sizeof(words), "%s",
+			 show_some(count, "new link"));
 	else if (strcmp(kind, "leave") == 0)
 		snprintf(words, sizeof(words), "%s leaves", who);
 	else

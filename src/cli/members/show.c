@@ -28,13 +28,20 @@ static void show_registrars(struct cli *cli, const json_t *o)
 
 static void show_admission(struct cli *cli, const json_t *m)
 {
+	const char *expiry = json_object_get(m, "link_expires_ms")
+				     ? "link_expires_ms"
+				     : "expires_ms";
+
 	if (json_get_number(m, "invited_act"))
 		printf("invited    by %s, act #%" PRIu64 "\n",
 		       show_account(cli, json_get_text(m, "invited_by")),
 		       json_get_number(m, "invited_act"));
-	if (json_get_number(m, "expires_ms"))
+	if (json_get_number(m, "link_act"))
+		printf("new link   by act #%" PRIu64 "\n",
+		       json_get_number(m, "link_act"));
+	if (json_get_number(m, expiry))
 		printf("expires    %s\n",
-		       show_time(json_get_number(m, "expires_ms")));
+		       show_time(json_get_number(m, expiry)));
 	if (json_get_number(m, "joined_ms"))
 		printf("joined     %s\n",
 		       show_time(json_get_number(m, "joined_ms")));

@@ -15,8 +15,13 @@ static void show_checks(struct cli *cli, const json_t *value)
 	json_auto_t *rows =
 		json_pack("[{sssbss}]", "name", "exposure", "warning", true,
 			  "text", json_get_text(exposure, "text"));
+	const char *warning = json_get_text(value, "upgrade_warning");
+	json_auto_t *upgrade = json_pack("[{sssbss}]", "name", "members",
+					 "warning", true, "text", warning);
 
 	show_findings(cli, json_object_get(value, "checks"), LABEL_WIDTH);
+	if (warning[0])
+		show_findings(cli, upgrade, LABEL_WIDTH);
 	if (exposure)
 		show_findings(cli, rows, LABEL_WIDTH);
 	if (command[0])

@@ -300,9 +300,10 @@ static json_t *describe_newcomers(const struct genesis *g)
 			probation.text);
 	return json_format(
 		"Everybody invited within %s of the first invitation can vote "
-		"on everything. Later newcomers vote on resolutions "
-		"immediately, but wait %s to vote on offices, payments, rules "
-		"and appeals (register.probation_ms).",
+		"on everything with their first link. Other members vote on "
+		"resolutions and named offices immediately, but wait %s to "
+		"vote on registrars, dismissals, payments, rules and appeals "
+		"(register.probation_ms).",
 		probation.text, probation.text);
 }
 

@@ -4,7 +4,9 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/remote/remote.h"
+#include "cli/signing/pending_key.h"
 #include "cli/signing/resolve_id.h"
+#include "governance/governance.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
@@ -77,15 +79,20 @@ int nonce_choose(struct cli *cli, struct nonce_choice *out,
 		 const struct public_key *key)
 {
 	struct admin_error error;
+	bool is_pending;
 	json_t *voter;
 
 	out->key = *key;
 	/* The nonce of a node that stays behind may still be right. */
 	(void)wait_in_sync(cli, &out->height, false);
-	if (cli_ask(cli, "voter.get", id_params_account(key), &voter, &error))
+	if (pending_key_ask_voter(cli, key, &voter, &is_pending, &error))
 		return cli_refused(cli, &error);
 	out->account = json_get_number(voter, "index");
 	out->nonce = json_get_number(voter, "nonce");
+	if (is_pending) {
+		random_bytes(&out->nonce, sizeof(out->nonce));
+		out->nonce |= PENDING_NONCE_MIN;
+	}
 	json_decref(voter);
 	return CLI_EXIT_OK;
 }

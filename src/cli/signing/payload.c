@@ -7,6 +7,7 @@
 #include "base/hex.h"
 #include "cli/core/amounts.h"
 #include "cli/core/call_text.h"
+#include "governance/members/form.h"
 #include "governance/prose.h"
 #include "cli/core/render.h"
 #include "cli/signing/mark_text.h"
@@ -378,6 +379,8 @@ static void tell_register_act(FILE *out, const struct payload_register_act *a,
 		fprintf(out, "%s %s",
 			a->kind == REGISTER_INVITE ? "make" : "withdraw",
 			show_some(a->keys.count, "invitation"));
+	} else if (a->kind == REGISTER_LINK) {
+		fprintf(out, "issue %s", show_some(a->keys.count, "new link"));
 	} else {
 		fputs("propose a register act of unknown kind", out);
 	}
@@ -786,15 +789,20 @@ static void put_register_act(json_t *o, const struct payload_register_act *a)
 	const char *kind = register_kind_name(a->kind);
 
 	json_put(o, "of", kind ? json_string(kind) : json_count(a->kind));
-	if (a->kind == REGISTER_INVITE || a->kind == REGISTER_WITHDRAW)
+	if (register_kind_has_keys(a->kind))
 		json_put(o, "keys", keys_value(a->keys));
 	else
 		json_put(o, "member", json_key(&a->member));
-	if (a->kind == REGISTER_INVITE)
+	if (a->kind == REGISTER_INVITE || a->kind == REGISTER_LINK)
 		put_date(o, "expires_ms", a->expires_ms);
 	if (a->kind == REGISTER_REPLACE)
 		json_put(o, "new_key", json_key(&a->key));
 	json_put(o, "ground", bytes_text(a->ground));
+	if (a->account_count > 0)
+		json_put(o, "accounts", json_array());
+	for (uint32_t i = 0; i < a->account_count; i++)
+		json_push(json_object_get(o, "accounts"),
+			  json_count(a->accounts[i]));
 }
 
 static void put_members(json_t *o, const struct payload *p)

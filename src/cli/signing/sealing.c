@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "cli/core/epochs.h"
 #include "cli/core/render.h"
+#include "cli/signing/pending_key.h"
 #include "cli/signing/privacy.h"
 #include "cli/signing/attestation.h"
 #include "cli/signing/resolve_id.h"
@@ -79,8 +80,9 @@ static int query_node(json_t **facts, struct cli *cli,
 		      const struct public_key *voter)
 {
 	struct admin_error error;
-	const enum err e = cli_ask(cli, "voter.get", id_params_account(voter),
-				   facts, &error);
+	bool is_pending;
+	const enum err e =
+		pending_key_ask_voter(cli, voter, facts, &is_pending, &error);
 
 	if (e == ERR_UNKNOWN_ACCOUNT && cli_power_token(cli))
 		return attestation_fail_unlinked(cli);

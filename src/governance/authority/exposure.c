@@ -1,5 +1,6 @@
 #include "governance/authority/exposure.h"
 
+#include "governance/authority/eligibility.h"
 #include "governance/authority/protection.h"
 #include "governance/internal.h"
 
@@ -88,4 +89,16 @@ struct exposure exposure_of(const struct governance *g, uint64_t height)
 	if (x.has_remedy)
 		x.proposal = find_proposal(g, &x);
 	return x;
+}
+
+uint32_t exposure_expired_members(const struct governance *g)
+{
+	uint32_t count = 0;
+
+	if (!protection_applies(g) || links_are_separate(g))
+		return 0;
+	for (uint32_t i = 0; i < g->accounts.count; i++)
+		count += governance_member_state(g, i) == MEMBER_EXPIRED &&
+			 eligibility_is_listed(g, i);
+	return count;
 }

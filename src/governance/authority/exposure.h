@@ -19,5 +19,8 @@ struct exposure {
 
 /* `height` is that of the last block. */
 struct exposure exposure_of(const struct governance *g, uint64_t height);
+/* The expired invitations that PROTOCOL_LISTED_INVITATIONS would make members;
+ * 0 once it applies. Linear in the number of accounts. */
+uint32_t exposure_expired_members(const struct governance *g);
 
 #endif

@@ -73,7 +73,7 @@ def test_one_server_trial(context):
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)",
                  "turnout of 25.0% and more than", "turnout of 25.0% and at least two thirds",
                  "needs the constitutional turnout", "more than half of the members vote themselves",
-                 "exclude a member (after 14 days)", "wait 30 days to vote on offices, payments",
+                 "exclude a member (after 14 days)", "wait 30 days to vote on registrars",
                  "A meeting needs 14 days of notice",
                  "must trust its operator", "! node not started", "was not checked"):
         assert part in text
