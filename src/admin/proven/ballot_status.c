@@ -106,7 +106,11 @@ static bool is_later(const struct comparison *c, uint32_t voter,
 
 	if (!is_own && c->record->proposal->privacy != PRIVACY_SECRET)
 		return false;
-	if (is_own == is_held_own)
+	/* The nonce of a pending key has no order, and its ballot is the first.
+	 */
+	if (held->nonce >= PENDING_NONCE_MIN)
+		return false;
+	if (is_own == is_held_own && c->cast->nonce < PENDING_NONCE_MIN)
 		return held->nonce >= c->cast->nonce || held->height > height;
 	return is_held_own && held->height >= height;
 }
@@ -122,6 +126,29 @@ static bool find_ballot(struct ballot_record *out,
 		records_get(record->closed, (struct bytes){key.data, key.size});
 
 	return value.data && !ballot_record_read(out, value);
+}
+
+/* No record names a key that is pending, or whose replacement was stopped. Such
+ * a key casts only its own account's ballot. */
+static uint32_t find_pending_voter(const struct comparison *c,
+				   const struct ballot *b)
+{
+	const json_t *voters = c->record->voters;
+	struct hidden_field field;
+	struct ballot_record held;
+
+	if (hidden_field_read(&field, b->hidden))
+		return field.voter;
+	for (size_t i = 0; i < json_array_size(voters); i++) {
+		const uint32_t voter = (uint32_t)json_get_number(
+			json_array_get(voters, i), "index");
+
+		if (find_ballot(&held, c->record, voter) &&
+		    held.height == c->cast->facts->height &&
+		    is_same(c, b, &held))
+			return voter;
+	}
+	return NO_ACCOUNT;
 }
 
 static struct status status_of(const struct comparison *c,
@@ -141,6 +168,10 @@ static struct status status_of(const struct comparison *c,
 		return not_counted("this number now belongs to another vote");
 	if (!outcome_was_decided(p))
 		return not_counted("the vote ended without a result");
+	if (voter == NO_ACCOUNT && c->cast->nonce >= PENDING_NONCE_MIN)
+		return not_counted(
+			"it was signed by a pending key, and the "
+			"account's current key may have replaced it");
 	if (voter == NO_ACCOUNT && c->is_unidentified)
 		return UNIDENTIFIED;
 	if (!find_ballot(&held, c->record, voter))
@@ -183,6 +214,11 @@ json_t *ballot_statuses(const struct cast_ballots *cast,
 
 		if (b->proposal != record->proposal->number)
 			continue;
+		if (c.signer == NO_ACCOUNT &&
+		    cast->nonce >= PENDING_NONCE_MIN) {
+			c.signer = find_pending_voter(&c, b);
+			c.is_unidentified = false;
+		}
 
 		const uint32_t voter = hidden_field_read(&field, b->hidden)
 					       ? field.voter

@@ -378,9 +378,11 @@ def test_mail_about_a_secret_vote(context):
         assert readers("Rejected") == {"ana", "ben", "cho"}
 
 
-def test_mail_to_an_excluded_member_on_the_roll(context):
-    """The member gets a vote on authority but no resolution. A dead member gets neither."""
+@pytest.mark.parametrize("protocol, listed", [(11, set()), (12, {"cho"})])
+def test_mail_to_an_excluded_member_on_the_roll(context, protocol, listed):
+    """The member gets a roll vote, and from version 12 a resolution. A dead member gets neither."""
     club = cooperative(context, params=[
+        f"protocol={protocol}", f"register.appeal_ms={30 * DAY_S * 1000}",
         "members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}", *WEEK_VOTES,
         f"constitutional.voting_ms={7 * DAY_S * 1000}"])
     with MailServer(club.folder) as server:
@@ -398,4 +400,4 @@ def test_mail_to_an_excluded_member_on_the_roll(context):
             mailer.run("--once")
             messages = server.take()
             assert [{each.address[:3] for each in messages if f"/proposal/{number}" in each.text}
-                    for number in (1, 2)] == [{"ana", "ben", "cho"}, {"ana", "ben"}]
+                    for number in (1, 2)] == [{"ana", "ben", "cho"}, {"ana", "ben", *listed}]

@@ -22,7 +22,7 @@ def test_newcomers_and_unused_invitations(context: Any) -> None:
     club = cooperative(context, params=PROTECTED)
     club.invite()
     club.expect_text(["members", "accept", club.invite()["link"], "--as", "eva"], "probation  until")
-    club.expect_text(["members", "show", "eva"], "probation  until", "offices, payments")
+    club.expect_text(["members", "show", "eva"], "probation  until", "registrars, dismissals")
     club.expect_text(["members", "show", "ana"], absent=["probation"])
     wait_proven(club.node)
     assert "(reported by the node, without a proof)" in subprocess.check_output(
