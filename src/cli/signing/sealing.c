@@ -88,6 +88,7 @@ static int query_node(json_t **facts, struct cli *cli,
 		return attestation_fail_unlinked(cli);
 	if (e)
 		return cli_refused(cli, &error);
+	json_put_flag(*facts, "pending_key", is_pending);
 	json_object_set(*facts, "vote_key",
 			json_object_get(r->shown, "vote_key"));
 	json_object_set(*facts, "trustees",
@@ -349,7 +350,9 @@ int sealing_add(struct sealing *s, struct cli *cli,
 	if (!failed && !b->is_election)
 		cli_note(cli, "your ballot on proposal #%" PRIu32 ": %s",
 			 proposal->number, choice_name(ballot->choice));
-	if (!failed && b->proposal.privacy == PRIVACY_SECRET)
+	/* A pending key is no proxy, so the node refuses it for --only. */
+	if (!failed && b->proposal.privacy == PRIVACY_SECRET &&
+	    (!json_get_flag(facts, "pending_key") || cli_option(cli, "only")))
 		failed = represent(s, cli, proposal, &voter);
 	json_decref(facts);
 	return failed;
