@@ -129,6 +129,9 @@ static bool take_native(struct action *out, const Bcai__Tx__Action *pb)
 	case ACTION_OVERRIDE:
 		out->override.proposal = pb->override->proposal;
 		return true;
+	case ACTION_APPEAL_RESULT:
+		out->appeal_result.proposal = pb->appeal_result->proposal;
+		return true;
 	case ACTION_APPEAL:
 		out->appeal.act = pb->appeal->act;
 		return true;
@@ -260,6 +263,7 @@ union part {
 	Bcai__Tx__TransferAction transfer;
 	Bcai__Tx__CallAction call;
 	Bcai__Tx__OverrideAction override;
+	Bcai__Tx__AppealResultAction appeal_result;
 	Bcai__Tx__RegistrarsAction registrars;
 	Bcai__Tx__AppealAction appeal;
 	Bcai__Tx__ReconcileAction reconcile;
@@ -385,6 +389,10 @@ static bool give_part(union part *p, struct arena *arena,
 		return true;
 	case ACTION_REGISTRARS:
 		return give_registrars(&p->registrars, arena, &a->registrars);
+	case ACTION_APPEAL_RESULT:
+		bcai__tx__appeal_result_action__init(&p->appeal_result);
+		p->appeal_result.proposal = a->appeal_result.proposal;
+		return true;
 	case ACTION_APPEAL:
 		bcai__tx__appeal_action__init(&p->appeal);
 		p->appeal.act = a->appeal.act;

@@ -384,9 +384,9 @@
 	X(LAST_MEMBER, 454, "last_member", "no member would be left to vote",  \
 	  "invite another member, and wait until the invitation is accepted")  \
 	X(NO_APPEAL, 455, "no_appeal",                                         \
-	  "this act of the membership register cannot be appealed",            \
-	  "`bcai-gov members acts` shows its state; an act cannot be "         \
-	  "appealed once it is void, too old or already appealed")             \
+	  "this register act or result cannot be appealed",                    \
+	  "`bcai-gov members acts` or `proposal show` shows its state; it "    \
+	  "cannot be appealed once it is void, too old or already appealed")   \
 	X(EQUAL_VOTES, 456, "equal_votes",                                     \
 	  "this is not possible in a network with one vote per member",        \
 	  "such a network has no transferable stake and no reputation; a "     \

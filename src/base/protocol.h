@@ -317,5 +317,7 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_MEETING_ELECTIONS 12u
 /* An uncontested candidate needs a majority. SPEC authority 2.8. */
 #define PROTOCOL_UNCONTESTED_MAJORITY 12u
+/* A list vote with recent ballots waits for an appeal. SPEC authority 2.11. */
+#define PROTOCOL_WAITING_RESULTS 12u
 
 #endif

@@ -35,6 +35,13 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/gap.c src/governance/authority/gap.h \
 	src/governance/authority/protection.c \
 	src/governance/authority/protection.h \
+	src/governance/authority/recent_ballots.c \
+	src/governance/authority/recent_ballots.h \
+	src/governance/authority/review.c src/governance/authority/review.h \
+	src/governance/authority/review_store.c \
+	src/governance/authority/review_store.h \
+	src/governance/members/result_appeal.c \
+	src/governance/members/result_appeal.h \
 	src/governance/authority/roll.c \
 	src/governance/authority/roll.h \
 	src/governance/authority/roll_state.c \

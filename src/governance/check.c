@@ -267,8 +267,7 @@ static enum err check_submit(const struct governance *g,
 		err = office_check_call(g, ctx, &p, &s->actions, text);
 	if (err == ERR_OK)
 		err = check_proposer(g, ctx->account, s->type, text);
-	/* Only one runs at a time, so no other limit is needed. */
-	if (p.appeals == APPEAL_GENERAL)
+	if (appeal_has_own_slot(p.appeals))
 		return err;
 	if (err == ERR_OK)
 		err = check_room(g, ctx->account,

@@ -85,6 +85,7 @@ void governance_free(struct governance **g)
 	for (size_t i = 0; i < SLOT_ORDINARY; i++)
 		deadlines_fini(&old->slots[i].queue);
 	meetings_fini(&old->meetings);
+	reviews_fini(&old->reviews);
 	acts_fini(&old->acts);
 	register_fini(&old->roll);
 	deadlines_fini(&old->roll_state.holds);

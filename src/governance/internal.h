@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "governance/accounts/accounts.h"
+#include "governance/authority/review_store.h"
 #include "governance/authority/roll_state.h"
 #include "governance/bridge/chains.h"
 #include "governance/delegation/carry.h"
@@ -311,6 +312,7 @@ struct governance {
 	struct deadlines missed_calls; /* by second_call_until_ms */
 	struct census census;
 	struct roll_state roll_state;
+	struct reviews reviews;
 	struct halt halt;
 	struct gap_state gap;
 	struct watchers watchers;

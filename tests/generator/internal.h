@@ -214,6 +214,7 @@ gen_action_fn gen_action_reputation;
 
 gen_payload_fn gen_veto, gen_council_act, gen_council_approve;
 gen_action_fn gen_action_council, gen_action_override;
+gen_action_fn gen_action_appeal_result;
 
 /* ---- parameters.c ---- */
 

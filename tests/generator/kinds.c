@@ -123,6 +123,8 @@ static struct action_rule action_rule(enum action_kind kind)
 		return (struct action_rule){gen_action_registrars, {1, 1}};
 	case ACTION_APPEAL:
 		return (struct action_rule){gen_action_appeal, {3, 2}};
+	case ACTION_APPEAL_RESULT:
+		return (struct action_rule){gen_action_appeal_result, {4, 2}};
 	case ACTION_RECONCILE:
 		return (struct action_rule){gen_action_reconcile, {2, 0}};
 	case ACTION_CLOSE_CHAIN:

@@ -2,6 +2,7 @@
 #include "tests/generator/internal.h"
 
 #include "governance/authority/protection.h"
+#include "governance/authority/review.h"
 
 #define RECENT_PROPOSALS 48U
 #define BALLOTS_MAX	 12U
@@ -38,6 +39,20 @@ bool gen_action_text(struct generator *gen, struct action *a)
 {
 	a->text.text = gen_text(gen_one_in(gen, 2) ? "Agreed" : "Noted");
 	return true;
+}
+
+/* Mostly a result that can be appealed. */
+bool gen_action_appeal_result(struct generator *gen, struct action *a)
+{
+	const struct proposal *p;
+	uint32_t matches = 0;
+
+	for (uint32_t n = oldest_recent(gen);
+	     (p = governance_proposal(gen->g, n)); n++)
+		if ((review_takes_appeal(gen->g, p) || gen_one_in(gen, 200)) &&
+		    gen_one_in(gen, ++matches))
+			a->appeal_result.proposal = n;
+	return matches > 0;
 }
 
 static struct bytes description(struct generator *gen)

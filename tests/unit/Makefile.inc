@@ -300,6 +300,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/members/test_register_roles.c \
 	tests/unit/governance/members/test_register_roll.c \
 	tests/unit/governance/members/test_register_votes.c \
+	tests/unit/governance/members/test_waiting_results.c \
 	tests/unit/governance/members/test_wallet_recovery.c \
 	tests/unit/governance/offices/test_calls.c \
 	tests/unit/governance/offices/test_offices.c \

@@ -258,6 +258,11 @@ void action_words(char out[ACTION_WORDS_BYTES], const struct action *a,
 	case ACTION_DISMISS:
 		dismiss_words(out, &a->dismiss);
 		return;
+	case ACTION_APPEAL_RESULT:
+		snprintf(out, ACTION_WORDS_BYTES,
+			 "cancel the result of proposal #%u",
+			 a->appeal_result.proposal);
+		return;
 	case ACTION_APPEAL:
 		if (a->appeal.act == APPEAL_GENERAL)
 			snprintf(out, ACTION_WORDS_BYTES,
@@ -404,6 +409,9 @@ static void put_action(json_t *o, const struct action *a,
 	case ACTION_DISMISS:
 		json_put(o, "office", json_cstring(a->dismiss.name));
 		json_put(o, "account", json_key(&a->dismiss.account));
+		break;
+	case ACTION_APPEAL_RESULT:
+		json_put(o, "proposal", json_count(a->appeal_result.proposal));
 		break;
 	case ACTION_APPEAL:
 		json_put(o, "act", json_count(a->appeal.act));

@@ -124,6 +124,7 @@ static void put_effect(json_t *o, const struct rpc_call *call,
 	case ACTION_TEXT:
 	case ACTION_OVERRIDE:
 	case ACTION_APPEAL:
+	case ACTION_APPEAL_RESULT:
 	case ACTION_ELECTION:
 	case ACTION_OFFICE:
 	case ACTION_DISMISS:

@@ -5,7 +5,8 @@
 bool outcome_was_decided(const struct proposal *p)
 {
 	if (p->state == STATE_CANCELLED)
-		return p->reason == REASON_VETOED;
+		return p->reason == REASON_VETOED ||
+		       p->reason == REASON_APPEALED;
 	return p->state != STATE_EXPIRED ||
 	       p->reason == REASON_NOT_CARRIED_OUT ||
 	       p->reason == REASON_ABANDONED ||

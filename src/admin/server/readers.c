@@ -145,7 +145,7 @@ static bool is_remaining_right(const struct payload *p)
 {
 	if (p->kind == PAYLOAD_SUBMIT)
 		return p->submit.actions.count == 1 &&
-		       p->submit.actions.list[0].kind == ACTION_APPEAL;
+		       action_is_appeal(p->submit.actions.list);
 	if (p->kind == PAYLOAD_SET_NAME)
 		return p->set_name.name.size == 0 && !p->set_name.has_member;
 	return p->kind == PAYLOAD_VOTE;

@@ -511,6 +511,11 @@ static enum err read_appeal(struct spec *s, struct action *a)
 	return ERR_OK;
 }
 
+static enum err read_appeal_result(struct spec *s, struct action *a)
+{
+	return take_u32(s, s->words[1], &a->appeal_result.proposal);
+}
+
 static enum err read_upgrade(struct spec *s, struct action *a)
 {
 	const bool cancels = strcmp(s->words[1], "cancel") == 0;
@@ -817,6 +822,8 @@ static const struct {
 	{ACTION_TRUSTEES, 2, 2, "trustees NODE,NODE,…, or trustees validators",
 	 read_trustees},
 	{ACTION_APPEAL, 2, 2, "appeal ACT, or appeal all", read_appeal},
+	{ACTION_APPEAL_RESULT, 2, 2, "appeal-result NUMBER",
+	 read_appeal_result},
 	{ACTION_UPGRADE, 2, 4,
 	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
@@ -876,7 +883,7 @@ static enum err read_spec(struct spec *s, struct action *out, const char *spec)
 			       "--action '%.40s': unknown action; expected "
 			       "text, parameter, reputation, validators, "
 			       "council, registrars, trustees, office, appeal, "
-			       "upgrade, "
+			       "appeal-result, upgrade, "
 			       "transfer, treasury-call, import, call, "
 			       "reconcile, close-chain or "
 			       "override",

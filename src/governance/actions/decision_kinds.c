@@ -101,6 +101,23 @@ ACTION_KIND(APPEAL, "appeal", PROTOCOL_MEMBERS, TYPE_BIT(STANDARD),
 	    TYPE_BIT(STANDARD), ACTION_ON_REGISTER, ACTION_IN_NO_OPTION, NULL,
 	    NULL, NULL, write_appeal, read_appeal);
 
+/* --- appeal-result --- */
+
+static void write_appeal_result(struct writer *w, const struct action *a)
+{
+	write_u32(w, a->appeal_result.proposal);
+}
+
+static void read_appeal_result(struct reader *r, struct action *a)
+{
+	a->appeal_result.proposal = read_u32(r);
+}
+
+ACTION_KIND(APPEAL_RESULT, "appeal-result", PROTOCOL_WAITING_RESULTS,
+	    TYPE_BIT(STANDARD), TYPE_BIT(STANDARD), ACTION_ON_REGISTER,
+	    ACTION_IN_NO_OPTION, NULL, NULL, NULL, write_appeal_result,
+	    read_appeal_result);
+
 /* --- election --- */
 
 /* The actions of the options have their own types and thresholds. */

@@ -16,6 +16,8 @@
 	X(33, uint64_t, holds_roll_ms, UINT64_MAX)                             \
 	X(40, uint32_t, last_act, UINT32_MAX)                                  \
 	X(41, uint64_t, undo_steps, UINT64_MAX)                                \
+	X(42, uint32_t, contests, UINT32_MAX)                                  \
+	X(43, uint32_t, ballots_needed, UINT32_MAX)                            \
 	X(50, uint32_t, replaces, UINT32_MAX)                                  \
 	X(51, uint32_t, run_off_of, UINT32_MAX)                                \
 	X(52, uint32_t, continued_in, UINT32_MAX)                              \

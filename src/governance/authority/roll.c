@@ -305,7 +305,8 @@ static uint64_t hold_of(const struct governance *g, const struct proposal *p)
 	const struct register_act *act = register_act_of(g, p->appeals);
 	const uint64_t start_ms = roll_probation_before(g, p->submitted_ms);
 
-	if (act && (act->is_own || act->kind == REGISTER_LEAVE))
+	if (p->appeals == APPEAL_RESULT ||
+	    (act && (act->is_own || act->kind == REGISTER_LEAVE)))
 		return 0;
 	return act && act->created_ms > start_ms ? act->created_ms : start_ms;
 }

@@ -21,14 +21,35 @@ static uint64_t votes_by_proxy(const struct proposal *p)
 
 /* Absent members have no time to overrule their proxies, so a third of the roll
  * must be unable to outvote the room even with all those votes. */
-uint64_t short_vote_quorum(const struct proposal *p, uint64_t base)
+static uint64_t authority_quorum(const struct proposal *p, uint64_t base)
 {
-	if (!p->conditions.is_on_authority)
-		return base / 2 + 1;
-
 	const uint64_t quorum = (2 * base + 2) / 3 + votes_by_proxy(p);
 
 	return quorum < base ? quorum : base;
+}
+
+uint64_t short_vote_quorum(const struct proposal *p, uint64_t base)
+{
+	return p->conditions.is_on_authority ? authority_quorum(p, base)
+					     : base / 2 + 1;
+}
+
+/* In an election, the ballots in favour include those of the losers. */
+bool short_vote_may_be_minority(const struct governance *g,
+				const struct proposal *p)
+{
+	struct tally_result result;
+
+	if (!short_vote_needs_attendance(p))
+		return false;
+	governance_evaluate(g, &result, p);
+
+	const uint64_t base = (uint64_t)result.base;
+	const uint64_t in_favour = (uint64_t)result.weight[CHOICE_FOR - 1];
+
+	return p->conditions.own_ballots < authority_quorum(p, base) &&
+	       (proposal_is_election(p) ||
+		3 * in_favour < base + 3 * votes_by_proxy(p));
 }
 
 void short_vote_open(struct proposal *p, const struct proposal *planned)
@@ -42,7 +63,8 @@ void short_vote_open(struct proposal *p, const struct proposal *planned)
 
 /* The tally cannot supply this count, because the ballot that a proxy casts in
  * a secret vote is stored as the member's. */
-void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
+void short_vote_note_ballot(const struct governance *g, struct entry *e,
+			    uint32_t voter, uint32_t signer)
 {
 	const struct vote_conditions *c = &e->p.conditions;
 
@@ -51,8 +73,11 @@ void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer)
 		return;
 
 	const struct governance_ballot *held = ballots_find(&e->ballots, voter);
+	const struct review *review = governance_review(g, e->p.number);
 
-	if (!held || ballot_signer(e, held) != voter)
+	if (review)
+		e->p.conditions.own_ballots = review->established;
+	else if (!held || ballot_signer(e, held) != voter)
 		e->p.conditions.own_ballots++;
 }
 

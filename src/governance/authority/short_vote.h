@@ -23,10 +23,16 @@ uint64_t short_vote_quorum(const struct proposal *p, uint64_t base);
 /* Whether the vote has that many own ballots. */
 bool short_vote_is_attended(const struct governance *g,
 			    const struct proposal *p);
+/* Whether it ended on time, and less than a third of its base may have carried
+ * it. SPEC authority 2.11. */
+bool short_vote_may_be_minority(const struct governance *g,
+				const struct proposal *p);
 /* Keep the wait for the opening block from making a vote short. */
 void short_vote_open(struct proposal *p, const struct proposal *planned);
-/* Note a ballot that `signer` casts for `voter`, before it is stored. */
-void short_vote_note_ballot(struct entry *e, uint32_t voter, uint32_t signer);
+/* Note a ballot that `signer` casts for `voter`, before it is stored and after
+ * recent_ballots_note. */
+void short_vote_note_ballot(const struct governance *g, struct entry *e,
+			    uint32_t voter, uint32_t signer);
 /* Call at the end of voting. Returns true if voting continues. */
 bool short_vote_continue(struct governance *g, struct entry *e);
 

@@ -157,6 +157,7 @@ static void names_of(struct names *n, const struct action *a)
 	case ACTION_UPGRADE:
 	case ACTION_OVERRIDE:
 	case ACTION_APPEAL:
+	case ACTION_APPEAL_RESULT:
 		break;
 	}
 }

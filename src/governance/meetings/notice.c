@@ -10,7 +10,7 @@
 #define ANNOUNCED_MAX 2U
 
 /* The check of an agenda, item by item. */
-struct review {
+struct agenda_review {
 	struct governance_context author;
 	uint32_t meeting;
 	uint64_t starts_ms;
@@ -30,7 +30,7 @@ static const struct meeting *pending_at(const struct governance *g,
 }
 
 static enum err check_calendar(const struct governance *g,
-			       const struct review *r, uint32_t items,
+			       const struct agenda_review *r, uint32_t items,
 			       struct err_text *text)
 {
 	uint32_t announced = 0;
@@ -51,7 +51,8 @@ static enum err check_calendar(const struct governance *g,
 	return items_check_slots(g, items, text);
 }
 
-static enum err claim_office(const struct governance *g, struct review *r,
+static enum err claim_office(const struct governance *g,
+			     struct agenda_review *r,
 			     const struct action_list *actions,
 			     struct err_text *text)
 {
@@ -70,7 +71,7 @@ static enum err claim_office(const struct governance *g, struct review *r,
 	return ERR_OK;
 }
 
-static enum err check_item(const struct governance *g, struct review *r,
+static enum err check_item(const struct governance *g, struct agenda_review *r,
 			   const struct payload_submit *s,
 			   struct err_text *text)
 {
@@ -118,9 +119,9 @@ enum err notice_check_call(const struct governance *g,
 			   const struct payload_meeting *p,
 			   struct err_text *text)
 {
-	struct review r = {.author = *ctx,
-			   .meeting = g->meetings.count + 1,
-			   .starts_ms = p->starts_ms};
+	struct agenda_review r = {.author = *ctx,
+				  .meeting = g->meetings.count + 1,
+				  .starts_ms = p->starts_ms};
 	enum err err = convener_check(g, ctx->account, text);
 
 	if (!err)
@@ -169,9 +170,9 @@ enum err notice_check(const struct governance *g,
 		      const struct governance_context *ctx,
 		      const struct meeting *m, struct err_text *text)
 {
-	struct review r = {.author = *ctx,
-			   .meeting = m->number,
-			   .starts_ms = m->starts_ms};
+	struct agenda_review r = {.author = *ctx,
+				  .meeting = m->number,
+				  .starts_ms = m->starts_ms};
 	enum err err = check_calendar(g, &r, m->item_count, text);
 
 	r.author.account = m->author;

@@ -10,9 +10,17 @@
 
 uint32_t appeal_of(const struct action_list *actions)
 {
-	return actions->count == 1 && actions->list[0].kind == ACTION_APPEAL
-		       ? actions->list[0].appeal.act
-		       : 0;
+	if (actions->count != 1)
+		return 0;
+	if (actions->list->kind == ACTION_APPEAL_RESULT)
+		return APPEAL_RESULT;
+	return actions->list->kind == ACTION_APPEAL ? actions->list->appeal.act
+						    : 0;
+}
+
+bool appeal_has_own_slot(uint32_t appeals)
+{
+	return appeals == APPEAL_GENERAL || appeals == APPEAL_RESULT;
 }
 
 static bool is_running(const struct governance *g, uint32_t proposal)
@@ -54,7 +62,7 @@ bool appeal_is_own(const struct governance *g,
 
 bool appeal_is_free(const struct governance *g, const struct proposal *p)
 {
-	return p->appeals > 0 && p->appeals != APPEAL_GENERAL &&
+	return p->appeals > 0 && !appeal_has_own_slot(p->appeals) &&
 	       register_act_of(g, p->appeals)->own_appeal == p->number;
 }
 
@@ -151,12 +159,16 @@ enum err appeal_check(const struct governance *g,
 	bool own = appeal_is_own(g, ctx, number);
 	enum err err;
 
-	if (!a && number != APPEAL_GENERAL)
+	if (!a && !appeal_has_own_slot(number))
 		return ERR_OK;
 	if (s->draft || s->starts_ms > 0 || s->ends_ms > 0)
 		return err_set(text, ERR_ACTION_NOT_ALLOWED,
 			       "an appeal cannot be a draft or set its own "
 			       "voting dates");
+	if (number == APPEAL_RESULT)
+		return result_appeal_check(
+			g, ctx->account,
+			s->actions.list->appeal_result.proposal, text);
 	if (!a)
 		return general_appeal_check(g, text);
 	err = check_turn(g, a, own, ctx->time_ms, text);
@@ -172,6 +184,10 @@ void appeal_lodge(struct governance *g, const struct governance_context *ctx,
 		general_appeal_lodge(g, p);
 		return;
 	}
+	if (p->appeals == APPEAL_RESULT) {
+		result_appeal_lodge(g, p);
+		return;
+	}
 	if (appeal_is_own(g, ctx, a->number))
 		a->own_appeal = p->number;
 	else
@@ -184,8 +200,9 @@ void appeal_ended(struct governance *g, const struct proposal *p)
 {
 	if (p->appeals == APPEAL_GENERAL)
 		general_appeal_arm(g, p);
-	else
+	else if (p->appeals != APPEAL_RESULT)
 		register_arm(g, register_act_of(g, p->appeals));
+	review_note_verdict(g, p);
 }
 
 void appeal_adapt_rules(struct proposal *p)
@@ -194,7 +211,8 @@ void appeal_adapt_rules(struct proposal *p)
 		return;
 	if (p->rules.quorum_bp > APPEAL_QUORUM_MAX_BP)
 		p->rules.quorum_bp = APPEAL_QUORUM_MAX_BP;
-	if (p->appeals == APPEAL_GENERAL)
+	p->rules.ballots_needed = p->conditions.ballots_needed;
+	if (appeal_has_own_slot(p->appeals))
 		general_appeal_limit_periods(&p->rules);
 }
 

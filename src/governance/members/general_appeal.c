@@ -68,6 +68,9 @@ enum err general_appeal_check(const struct governance *g, struct err_text *text)
 		if (n > ACTS_CHECKED_MAX ||
 		    is_covered(g, register_act_of(g, n), g->advance.time_ms))
 			return ERR_OK;
+	/* Registrars can retract the acts that let them forge ballots. */
+	if (g->roll.count > 0 && review_takes_general_appeal(g))
+		return ERR_OK;
 	return err_set(text, ERR_NO_APPEAL,
 		       "no act of the registrars is pending or in its appeal "
 		       "period");

@@ -10,6 +10,7 @@
 #include "governance/members/general_appeal.h"
 #include "governance/members/links.h"
 #include "governance/members/members.h"
+#include "governance/members/result_appeal.h"
 #include "governance/members/wallets.h"
 #include "governance/payload.h"
 #include "governance/proposals/deadlines.h"
@@ -383,8 +384,13 @@ void wallet_object(struct governance *g, uint32_t account);
 
 /* ---- appeals.c ---- */
 
-/* The act against which these actions appeal; 0: none. */
+/* The act against which these actions appeal, APPEAL_GENERAL or APPEAL_RESULT;
+ * 0: none. */
 uint32_t appeal_of(const struct action_list *actions);
+
+/* Whether such an appeal is exempt from the limits on proposals. Only one
+ * general appeal runs at a time, and a result has at most one appeal. */
+bool appeal_has_own_slot(uint32_t appeals);
 
 /* The running appeal against this act alone, or 0. */
 uint32_t appeal_individual(const struct governance *g,

@@ -154,6 +154,8 @@ static bool appeal_fits(const struct governance *g, const struct proposal *p)
 
 	if (p->appeals == APPEAL_GENERAL)
 		return general_appeal_fits(g, p);
+	if (p->appeals == APPEAL_RESULT)
+		return result_appeal_fits(g, p);
 	return p->appeals == 0 ||
 	       (a && (a->appeal == p->number || a->own_appeal == p->number ||
 		      (act_gives_access(a) && a->appeal > p->number)));

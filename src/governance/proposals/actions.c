@@ -266,7 +266,7 @@ enum err actions_check(const struct action_list *actions,
 				       "the network runs version %u",
 				       i + 1, PROTOCOL_CALL_SIGNATURES,
 				       protocol);
-		if (a->kind == ACTION_APPEAL && actions->count > 1)
+		if (action_is_appeal(a) && actions->count > 1)
 			return err_set(text, ERR_ACTION_NOT_ALLOWED,
 				       "an appeal must be the only action of "
 				       "its proposal");

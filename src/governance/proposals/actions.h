@@ -31,14 +31,15 @@
 	X(OFFICE, 15)                                                          \
 	X(TRUSTEES, 16)                                                        \
 	X(DISMISS, 17)                                                         \
-	X(TREASURY_CALL, 18)
+	X(TREASURY_CALL, 18)                                                   \
+	X(APPEAL_RESULT, 19)
 
 enum action_kind {
 #define ACTION_ENUM(KIND, number) ACTION_##KIND = (number),
 	ACTION_KIND_TABLE(ACTION_ENUM)
 #undef ACTION_ENUM
 };
-#define ACTION_KINDS 18
+#define ACTION_KINDS 19
 
 /* What reputation is given for. */
 enum contribution {
@@ -125,6 +126,10 @@ struct action_appeal {
 	uint32_t act; /* of the register; executed, it is overturned */
 };
 
+struct action_appeal_result {
+	uint32_t proposal; /* whose waiting result is to be cancelled */
+};
+
 /* The bound on the magnitude of a correction, in micro-tokens. */
 #define RECONCILE_MAX (INT64_C(1) << 60)
 
@@ -164,6 +169,7 @@ struct action {
 		struct action_override override;
 		struct action_registrars registrars;
 		struct action_appeal appeal;
+		struct action_appeal_result appeal_result;
 		struct action_reconcile reconcile;
 		struct action_close_chain close_chain;
 		struct action_election election;
@@ -172,6 +178,11 @@ struct action {
 		struct key_list trustees; /* ascending; none: the validators */
 	};
 };
+
+static inline bool action_is_appeal(const struct action *a)
+{
+	return a->kind == ACTION_APPEAL || a->kind == ACTION_APPEAL_RESULT;
+}
 
 static inline bool action_is_call(const struct action *a)
 {

@@ -74,7 +74,8 @@ static bool is_in_progress(const struct proposal *p)
 	       p->state == STATE_QUEUED;
 }
 
-static enum err check_vetoable(const struct entry *e, struct err_text *text)
+static enum err check_vetoable(const struct governance *g,
+			       const struct entry *e, struct err_text *text)
 {
 	if (!is_in_progress(&e->p))
 		return err_set(text, ERR_WRONG_STATE, "proposal %u is %s",
@@ -93,6 +94,11 @@ static enum err check_vetoable(const struct entry *e, struct err_text *text)
 		return err_set(text, ERR_WRONG_STATE,
 			       "too late to veto: the timelock of election %u "
 			       "has ended",
+			       e->p.number);
+	if (review_outlasts_timelock(g, &e->p))
+		return err_set(text, ERR_WRONG_STATE,
+			       "too late to veto: proposal %u has passed, and "
+			       "waits only for appeals",
 			       e->p.number);
 	if (e->p.overridden)
 		return err_set(text, ERR_WRONG_STATE,
@@ -129,7 +135,7 @@ enum err veto_check(const struct governance *g,
 			       v->proposal);
 	err = check_member(g, ctx->account, text);
 	if (!err)
-		err = check_vetoable(e, text);
+		err = check_vetoable(g, e, text);
 	if (!err && veto_is_barred(g, e))
 		err = err_set(
 			text, ERR_UNAUTHORISED,

@@ -627,6 +627,16 @@ static enum err stage_appeal(struct stage *s, struct change *out,
 	return ERR_OK;
 }
 
+/* review_note_verdict has the effect, and cannot fail. */
+static void stage_appeal_result(struct change *out,
+				const struct action_appeal_result *appeal)
+{
+	*out = (struct change){
+		.from = "waiting", .to = "cancelled", .when = "immediately"};
+	snprintf(out->what, sizeof(out->what), "result of proposal %u",
+		 appeal->proposal);
+}
+
 /* ---- What a chain does: SPEC main-chain 5 ---- */
 
 static void stage_transfer(struct change *out, const struct action_transfer *t)
@@ -780,6 +790,9 @@ static enum err stage_one(struct stage *s, struct change *out,
 		return stage_trustees(s, out, a->trustees, text);
 	case ACTION_APPEAL:
 		return stage_appeal(s, out, &a->appeal, text);
+	case ACTION_APPEAL_RESULT:
+		stage_appeal_result(out, &a->appeal_result);
+		return ERR_OK;
 	case ACTION_RECONCILE:
 		return stage_reconcile(s, out, &a->reconcile, text);
 	case ACTION_CLOSE_CHAIN:

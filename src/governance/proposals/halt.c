@@ -211,6 +211,7 @@ static bool extend_proposal(struct governance *g, struct entry *e)
 		p->execute_after_ms,
 		halt_restart_ms(h, p->execute_after_ms, p->rules.timelock_ms));
 	entry_enlist(g, e);
+	review_extend(g, e);
 	pending_proposal(g, e);
 	return true;
 }

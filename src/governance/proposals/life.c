@@ -6,6 +6,7 @@
 
 #include "governance/accounts/stake.h"
 #include "governance/authority/protection.h"
+#include "governance/authority/recent_ballots.h"
 #include "governance/authority/roll.h"
 #include "governance/authority/second_call.h"
 #include "governance/authority/short_vote.h"
@@ -141,6 +142,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	    e->p.conditions.meeting == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
 	set_state(g, e, STATE_SUBMITTED);
+	review_note_appeal(g, &e->p);
 	outage_note_opening(g, e);
 	watch_submitted(g, e);
 	item_adopt(g, e);
@@ -226,6 +228,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	g->opened++;
 	g->globals_pending = true;
 	set_state(g, e, STATE_VOTING);
+	recent_ballots_open(g, e);
 	watch_open(g, e);
 	if (proposal_is_election(&e->p))
 		counter_open(g, e);
@@ -251,7 +254,11 @@ static void pass(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	if (is_vetoed(g, e)) {
 		end_vetoed(g, e, time_ms);
-	} else if (entry_has_effect(e) && e->p.ratifies == 0) {
+		return;
+	}
+	if (review_begin(g, e))
+		return;
+	if (entry_has_effect(e) && e->p.ratifies == 0) {
 		queue(g, e, time_ms);
 	} else {
 		deposit_return(g, e);
@@ -309,6 +316,7 @@ static void close_voting(struct governance *g, struct entry *e,
 	    watch_closing(g, e))
 		return;
 	countdown_finish(g, &e->p);
+	recent_ballots_close(g, e);
 	office_end_candidacies(g, e);
 	if (is_secret_below_quorum(&e->p))
 		reject(g, e, TALLY_BELOW_QUORUM, time_ms);
@@ -361,6 +369,14 @@ static void execute(struct governance *g, struct entry *e, uint64_t time_ms)
 			     time_ms);
 }
 
+/* Returns false if the due proposal was postponed or has ended instead. */
+static bool is_executable(struct governance *g, struct entry *e)
+{
+	if (e->p.appeals == APPEAL_GENERAL)
+		return general_appeal_undo_some(g, e);
+	return !review_intervenes(g, e) && !handover_defer(g, e);
+}
+
 /* SPEC governance 7: what falls due, in the order (deadline, number). False
  * when nothing is. */
 static bool do_next_due(struct governance *g)
@@ -382,8 +398,7 @@ static bool do_next_due(struct governance *g)
 		open_voting(g, e, g->advance.height, time_ms);
 	else if (e->p.state == STATE_VOTING)
 		close_voting(g, e, time_ms);
-	else if (e->p.appeals == APPEAL_GENERAL ? general_appeal_undo_some(g, e)
-						: !handover_defer(g, e))
+	else if (is_executable(g, e))
 		execute(g, e, time_ms);
 	return true;
 }

@@ -115,17 +115,12 @@ static void note_signers(struct governance *g, struct entry *e)
 	pending_minutes(g, e);
 }
 
-void minutes_note_proxies(struct governance *g, struct entry *e)
+struct minutes *minutes_of_carried(const struct governance *g,
+				   const struct entry *e)
 {
 	struct power delegated = {0};
 	bool lists = true;
 
-	if (!rule_applies(g, PROTOCOL_MINUTES))
-		return;
-	if (e->p.privacy == PRIVACY_SECRET) {
-		note_signers(g, e);
-		return;
-	}
 	for (uint32_t i = 0; lists && i < e->carry.count; i++) {
 		power_add(&delegated, &e->carry.list[i].power);
 		lists = power_is_zero(&delegated) ||
@@ -134,10 +129,22 @@ void minutes_note_proxies(struct governance *g, struct entry *e)
 	}
 
 	const uint64_t count = lists ? delegated.tokens : 0;
+	struct minutes *m = minutes_new(g->advance.height, count);
 
-	e->minutes = minutes_new(g->advance.height, count);
-	e->minutes->lists_proxies = lists;
-	list_proxies(e->minutes, g, e, count);
+	m->lists_proxies = lists;
+	list_proxies(m, g, e, count);
+	return m;
+}
+
+void minutes_note_proxies(struct governance *g, struct entry *e)
+{
+	if (!rule_applies(g, PROTOCOL_MINUTES))
+		return;
+	if (e->p.privacy == PRIVACY_SECRET) {
+		note_signers(g, e);
+		return;
+	}
+	e->minutes = minutes_of_carried(g, e);
 	pending_minutes(g, e);
 }
 

@@ -38,6 +38,10 @@ struct minutes *minutes_record_read(struct bytes value, uint32_t accounts);
 
 struct entry;
 
+/* The votes that proxies carry in an open vote without a ballot of their own.
+ * The caller frees the result. */
+struct minutes *minutes_of_carried(const struct governance *g,
+				   const struct entry *e);
 /* Call when voting ends, before its snapshot is released. */
 void minutes_note_proxies(struct governance *g, struct entry *e);
 /* Call when the proposal has reached a final state. */

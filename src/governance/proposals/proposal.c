@@ -20,6 +20,7 @@ static const char *const reason_texts[] = {
 	[REASON_WITHDRAWN] = "withdrawn by the chair of its meeting",
 	[REASON_READING_LOST] = "its reading of the token was lost",
 	[REASON_MAY_HAVE_RUN] = "it may have been executed before a restore",
+	[REASON_APPEALED] = "its result was overturned on appeal",
 	[REASON_NO_KEY] = "its trustees did not generate a key",
 	[REASON_KEY_LOST] = "its trustees have lost the key",
 	[REASON_NOT_DECRYPTED] = "its trustees did not decrypt the ballots",
@@ -225,13 +226,17 @@ static const unsigned may_become[] = {
 		TO(STATE_VOTING) | TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
 	[STATE_VOTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
 			 TO(STATE_CANCELLED) | TO(STATE_COUNTING) |
-			 TO(STATE_DECRYPTING) | TO(STATE_EXPIRED),
+			 TO(STATE_DECRYPTING) | TO(STATE_EXPIRED) |
+			 TO(STATE_QUEUED),
 	[STATE_DECRYPTING] = TO(STATE_PASSED) | TO(STATE_REJECTED) |
-			     TO(STATE_COUNTING) | TO(STATE_EXPIRED),
-	[STATE_COUNTING] = TO(STATE_PASSED) | TO(STATE_REJECTED),
+			     TO(STATE_COUNTING) | TO(STATE_EXPIRED) |
+			     TO(STATE_QUEUED),
+	[STATE_COUNTING] =
+		TO(STATE_PASSED) | TO(STATE_REJECTED) | TO(STATE_QUEUED),
 	[STATE_PASSED] = TO(STATE_QUEUED) | TO(STATE_CANCELLED),
 	[STATE_QUEUED] = TO(STATE_EXECUTED) | TO(STATE_EXECUTION_FAILED) |
-			 TO(STATE_CANCELLED) | TO(STATE_EXPIRED),
+			 TO(STATE_CANCELLED) | TO(STATE_EXPIRED) |
+			 TO(STATE_PASSED),
 	/* When its chain has lost its chain batch. */
 	[STATE_EXECUTED] = TO(STATE_EXPIRED),
 	[STATE_EXECUTION_FAILED] = TO(STATE_EXECUTED),

@@ -38,6 +38,7 @@ enum proposal_reason {
 	REASON_MEETING_CANCELLED = 21,
 	REASON_READING_LOST = 22,
 	REASON_MAY_HAVE_RUN = 23, /* on its chain, during a gap */
+	REASON_APPEALED = 24,	  /* as a waiting result */
 	REASON_WITHDRAWN = 25,	  /* by the chair, who may have amended it */
 };
 

@@ -38,7 +38,7 @@ static bool has_own_slot(const struct action_list *actions)
 {
 	struct election_definition d;
 
-	return appeal_of(actions) == APPEAL_GENERAL ||
+	return appeal_has_own_slot(appeal_of(actions)) ||
 	       (election_of_actions(&d, actions) && d.office != OFFICE_NONE);
 }
 

@@ -20,7 +20,9 @@ struct governance;
 
 enum slot_kind { SLOT_CONSTITUTIONAL, SLOT_APPEAL, SLOT_OWN, SLOT_ORDINARY };
 
-/* The most votes that are open at once, including those in their own slots. */
+/* The most votes that are open at once, including those in their own slots.
+ * Appeals against results are extra, but occur only where heads count, and an
+ * account there has far fewer versions. */
 #define SLOTS_MAX (LIMIT_VOTES_OPEN + OFFICES_MAX + MEETING_SLOTS + 1U)
 
 struct reserved_slots {

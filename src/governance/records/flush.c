@@ -813,5 +813,7 @@ void governance_flush(struct governance *g,
 	flush_single(g, &out);
 	flush_offices(g, &out);
 	flush_meetings(g, &out);
+	while (review_flush_next(g, &out.key, &out.w))
+		emit(&out);
 	flush_validators(g, &out);
 }

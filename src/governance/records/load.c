@@ -500,7 +500,9 @@ static bool is_consistent(const struct governance *g, const struct proposal *p)
 		return p->reason == REASON_NONE && p->ended_ms == 0;
 	case STATE_QUEUED:
 		return p->reason == REASON_NONE && p->ended_ms == 0 &&
-		       p->action_count > 0 && p->execute_after_ms > 0;
+		       p->execute_after_ms > 0 &&
+		       (p->action_count > 0 ||
+			review_is_waiting(governance_review(g, p->number), p));
 	case STATE_PASSED:
 	case STATE_EXECUTED:
 		return p->reason == REASON_NONE && p->ended_ms > 0;
@@ -993,6 +995,8 @@ enum err governance_load(struct governance *g, struct bytes key,
 		[RECORD_PUBLIC_KEY] = load_public_key,
 		[RECORD_PROPOSAL] = load_proposal,
 		[RECORD_THRESHOLDS] = load_thresholds,
+		[RECORD_REVIEW] = review_load,
+		[RECORD_RECENT] = review_load,
 		[RECORD_ACT] = load_act,
 		[RECORD_REGISTER_ACT] = load_register_act,
 		[RECORD_MEETING] = meeting_load,
@@ -1100,6 +1104,8 @@ enum err governance_load_finish(struct governance *g, struct err_text *text)
 			       "the marks of a ballot do not fit its proposal");
 	if (!register_is_whole(g) || !roll_record_fits(g))
 		return damaged(text, "the membership records are inconsistent");
+	if (!reviews_fit(g))
+		return damaged(text, "the reviews of votes are inconsistent");
 	if (!meetings_fit(g))
 		return damaged(text,
 			       "the records of meetings are inconsistent");

@@ -20,7 +20,7 @@
 bool governance_owns_key(struct bytes key)
 {
 	static const char kinds[] =
-		"013567ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
+		"01234567ABCDEFGHIJKMOPQRSTUVWXYZabcdefghijklmnopqrstuvwx";
 
 	return key.size > 0 &&
 	       memchr(kinds, key.data[0], sizeof(kinds) - 1) != NULL;
@@ -93,6 +93,12 @@ void governance_key_voters(struct governance_key *out, uint32_t proposal,
 			   uint32_t page)
 {
 	key_of_voter(out, RECORD_VOTERS, proposal, page);
+}
+
+void governance_key_recent(struct governance_key *out, uint32_t proposal,
+			   uint32_t page)
+{
+	key_of_voter(out, RECORD_RECENT, proposal, page);
 }
 
 void governance_key_edges(struct governance_key *out, uint32_t account)
@@ -662,6 +668,7 @@ enum err proposal_record_read(struct proposal *out, uint32_t number,
 	out->snapshot_epoch = read_u32(&r);
 	read_sum(&r, &out->total);
 	out->rules.outside_base = out->conditions.outside_base;
+	out->rules.ballots_needed = out->conditions.ballots_needed;
 	r.bad |= out->rules.outside_base > out->total.voters;
 	tally_read(&r, &out->tally);
 	if (version == HIDDEN_VERSION)

@@ -22,7 +22,9 @@ _Static_assert(ACTIONS_BYTES_MAX <= GOVERNANCE_RECORD_BYTES_MAX,
 enum governance_record {
 	RECORD_SUPPLEMENT = '0',    /* -: parameters that F omits; before F */
 	RECORD_THRESHOLDS = '1',    /* number(4): further sets of a vote */
+	RECORD_REVIEW = '2',	    /* number(4): of a list vote */
 	RECORD_ROLL = '3',	    /* - */
+	RECORD_RECENT = '4',	    /* number(4) page(4): its recent voters */
 	RECORD_MEETING = '5',	    /* number(4) */
 	RECORD_ITEM_TERMS = '6',    /* number(4): of a meeting's items */
 	RECORD_GAP = '7',	    /* - */
@@ -98,6 +100,9 @@ void governance_key_part(struct governance_key *out, uint32_t proposal,
 			 uint32_t index);
 void governance_key_closed(struct governance_key *out, uint32_t proposal);
 void governance_key_voters(struct governance_key *out, uint32_t proposal,
+			   uint32_t page);
+/* A page of the accounts whose votes are recent. */
+void governance_key_recent(struct governance_key *out, uint32_t proposal,
 			   uint32_t page);
 void governance_key_edges(struct governance_key *out, uint32_t account);
 /* Of a record that there is once: globals, parameters, settings. */

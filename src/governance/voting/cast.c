@@ -1,5 +1,6 @@
 #include "governance/voting/cast.h"
 
+#include "governance/authority/recent_ballots.h"
 #include "governance/authority/roll.h"
 #include "governance/authority/short_vote.h"
 #include "governance/voting/mark_store.h"
@@ -158,7 +159,8 @@ void cast_ballot(struct governance *g, const struct governance_context *ctx,
 	accounts_power_in(&g->accounts, voter, &e->p, &power);
 	of_voter.account = voter;
 	watch_ballot(g, e, &of_voter, held, ballot, &power);
-	short_vote_note_ballot(e, voter, ctx->account);
+	recent_ballots_note(g, e, ctx, voter);
+	short_vote_note_ballot(g, e, voter, ctx->account);
 	/* A member who overrules a proxy's secret ballot is a new voter too,
 	 * as is one who overrules a pending key. */
 	if (!held || ballot_is_by_pending_key(held) ||

@@ -227,6 +227,7 @@ static bool reaches(unsigned __int128 part, unsigned __int128 whole,
 struct standing {
 	unsigned __int128 yes, no, quorum, base;
 	uint64_t floor, tokens; /* tokens for and abstaining; of everybody */
+	uint32_t yes_ballots;
 };
 
 static bool needs_two_thirds(const struct rules *rules)
@@ -254,6 +255,8 @@ static bool meets_floor(const struct standing *s, const struct rules *rules)
 
 static bool meets_approval(const struct standing *s, const struct rules *rules)
 {
+	if (s->yes_ballots < rules->ballots_needed)
+		return false;
 	if (rules->approval_bp == BP_ONE)
 		return s->yes > 0 && s->no == 0;
 	/* SPEC members 7.1. */
@@ -299,6 +302,7 @@ static void stand(struct standing *out, const struct tally *t,
 		out->floor += no.tokens;
 	}
 	out->tokens = total->tokens;
+	out->yes_ballots = t->choice[CHOICE_FOR - 1].voters;
 }
 
 bool tally_would_pass(const struct tally *t, const struct rules *rules,

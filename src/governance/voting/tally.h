@@ -68,6 +68,7 @@ struct rules {
 	uint16_t carry_cap_bp; /* most of all power that one voter carries */
 	uint8_t depth;	       /* hops that delegated power goes */
 	uint32_t outside_base; /* a copy of the condition of that name */
+	uint32_t ballots_needed; /* likewise: own ballots in favour */
 	uint64_t delay_ms;
 	uint64_t voting_ms;
 	uint64_t late_window_ms; /* W; at most voting_ms */

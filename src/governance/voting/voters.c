@@ -1,6 +1,7 @@
 #include "governance/voting/voters.h"
 
 #include "base/arena.h"
+#include "base/assert.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -27,6 +28,15 @@ void voters_add(struct voters *v, uint32_t account)
 	if (!v->page[page])
 		v->page[page] = mem_alloc(VOTERS_PAGE_ACCOUNTS / 8);
 	v->page[page][bit / 64] |= UINT64_C(1) << bit % 64;
+}
+
+void voters_remove(struct voters *v, uint32_t account)
+{
+	const uint32_t bit = account % VOTERS_PAGE_ACCOUNTS;
+
+	assert(voters_has(v, account));
+	v->page[account / VOTERS_PAGE_ACCOUNTS][bit / 64] &=
+		~(UINT64_C(1) << bit % 64);
 }
 
 uint32_t voters_count(const struct voters *v)

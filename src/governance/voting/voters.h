@@ -17,6 +17,8 @@ struct voters {
 /* All zeros is an empty one. */
 void voters_fini(struct voters *v);
 void voters_add(struct voters *v, uint32_t account);
+/* The account must be in the set. */
+void voters_remove(struct voters *v, uint32_t account);
 uint32_t voters_count(const struct voters *v);
 
 static inline bool voters_has(const struct voters *v, uint32_t account)

@@ -87,6 +87,7 @@ static unsigned action_needs(const struct world *w, const struct action *a)
 	case ACTION_TEXT:
 	case ACTION_REPUTATION:
 	case ACTION_APPEAL:
+	case ACTION_APPEAL_RESULT:
 	case ACTION_ELECTION:
 	case ACTION_DISMISS: /* like a routine election */
 		return 0;

@@ -58,7 +58,9 @@ static const char *missing(const struct walk_totals *t,
 	for (uint32_t k = 1; k < 64; k++) {
 		if (payload_kind_name(k) && !(payloads & WALK_BIT(k)))
 			return payload_kind_name(k);
-		if (action_kind_name(k) && !(actions & WALK_BIT(k)))
+		/* covers_protection requires this kind. */
+		if (k != ACTION_APPEAL_RESULT && action_kind_name(k) &&
+		    !(actions & WALK_BIT(k)))
 			return action_kind_name(k);
 		/* A new link needs protection; see covers_protection. */
 		if (register_kind_name(k) && k != REGISTER_LINK &&
@@ -212,6 +214,8 @@ static bool covers_protection(const struct walk_totals *t)
 	       t->repeated_items && t->all_seat_elections &&
 	       t->list_elections && t->pending_ballots && t->ended_access &&
 	       (t->effective.register_acts & WALK_BIT(REGISTER_LINK)) &&
+	       t->final_results && t->cancelled_results &&
+	       (t->effective.actions & WALK_BIT(ACTION_APPEAL_RESULT)) &&
 	       t->meeting_events ==
 		       WALK_BIT(MEETING_EVENT_ITEM_WITHDRAWN + 1) - 2;
 }

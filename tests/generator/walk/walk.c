@@ -3,6 +3,7 @@
 #include "base/assert.h"
 #include "governance/members/links.h"
 #include "governance/authority/protection.h"
+#include "governance/authority/review.h"
 #include "governance/authority/roll.h"
 #include "governance/hidden/hidden.h"
 #include "governance/bridge/mainchain.h"
@@ -243,10 +244,28 @@ static void count_execution(struct walk *w, const struct proposal *p)
 	w->totals->general_appeals += p->appeals == APPEAL_GENERAL;
 }
 
+/* SPEC authority 2.11: a result with recent ballots is final only after its
+ * appeal period and its appeals. */
+static void check_review(struct walk *w, const struct proposal *p)
+{
+	const struct review *r = governance_review(w->g, p->number);
+
+	w->totals->cancelled_results += p->reason == REASON_APPEALED;
+	if (!r || r->recent == 0 || p->conditions.is_advisory ||
+	    p->overridden || p->ended_ms == 0 || p->reason != REASON_NONE)
+		return;
+	assert(r->until_ms > 0 && p->ended_ms >= r->until_ms);
+	assert(r->appeal == 0 ||
+	       governance_proposal(w->g, r->appeal)->state == STATE_REJECTED);
+	w->totals->final_results++;
+}
+
 static void count_event(struct walk *w, const struct governance_event *e)
 {
 	struct walk_totals *t = w->totals;
 
+	if (e->kind == EVENT_STATE)
+		check_review(w, governance_proposal(w->g, e->proposal));
 	if (e->kind == EVENT_STATE && e->state == STATE_EXECUTED)
 		count_execution(w, governance_proposal(w->g, e->proposal));
 	if (e->kind == EVENT_MEETING)

@@ -53,6 +53,7 @@ struct walk_totals {
 	uint32_t list_elections, pending_ballots, ended_access;
 	uint32_t lost_with_reading;			  /* proposals */
 	uint32_t run_offs, replacements, general_appeals; /* executed */
+	uint32_t final_results, cancelled_results;	  /* that had waited */
 	uint32_t founder_definitions, founder_appointments;
 	uint64_t meeting_events; /* a set of enum meeting_event */
 	uint32_t closed_items;	 /* that a chair closed */

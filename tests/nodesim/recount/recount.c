@@ -204,7 +204,7 @@ static bool is_decision(const struct governance_event *e)
 {
 	return (e->from == STATE_VOTING || e->from == STATE_DECRYPTING) &&
 	       (e->state == STATE_PASSED || e->state == STATE_REJECTED ||
-		e->state == STATE_COUNTING);
+		e->state == STATE_COUNTING || e->state == STATE_QUEUED);
 }
 
 void recount_on_block(const struct governance *g)
