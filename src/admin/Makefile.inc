@@ -14,6 +14,7 @@ libadmin_a_SOURCES = \
 	src/admin/json/election_json.c src/admin/json/election_json.h \
 	src/admin/json/genesis_json.h \
 	src/admin/json/call_json.c src/admin/json/call_json.h \
+	src/admin/json/review_json.c src/admin/json/review_json.h \
 	src/admin/json/abi_signature.c src/admin/json/abi_signature.h \
 	src/admin/json/abi_text.c src/admin/json/abi_text.h \
 	src/admin/json/abi_values.c src/admin/json/abi_values.h \

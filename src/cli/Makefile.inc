@@ -134,6 +134,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/anonymous_ballots.c \
 	src/cli/governance/hidden_record.c src/cli/governance/hidden_record.h \
 	src/cli/governance/calls.c src/cli/governance/calls.h \
+	src/cli/governance/review.c src/cli/governance/review.h \
 	src/cli/governance/tally.c src/cli/governance/tally.h \
 	src/cli/governance/treasury.c \
 	src/cli/governance/vote.c \

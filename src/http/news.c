@@ -52,11 +52,12 @@ static bool says(const json_t *row, const char *name, const char *word)
 }
 
 /* Until a meeting ends, its notice replaces the entries of its items, except
- * that a nominee must respond. */
+ * that a nominee must respond, and a forged ballot must be noticed. */
 static bool is_covered(const struct news *n, const struct atom_entry *entry)
 {
 	if (strcmp(entry->page, "proposal") != 0 ||
-	    strcmp(entry->kind, "nominated") == 0)
+	    strcmp(entry->kind, "nominated") == 0 ||
+	    strcmp(entry->kind, "key-ballot") == 0)
 		return false;
 	for (size_t i = 0; i < json_array_size(n->items); i++)
 		if (json_integer_value(json_array_get(n->items, i)) ==
@@ -198,8 +199,10 @@ static json_t *ask_agenda(const struct digest *d)
 {
 	json_t *params = ask_account(d);
 
-	if (params)
+	if (params) {
 		json_put(params, "indirect", json_true());
+		json_put(params, "recent_ballots", json_true());
+	}
 	return params;
 }
 
@@ -359,6 +362,19 @@ static struct buffer *title_with_winners(const json_t *vote)
 	return out;
 }
 
+/* SPEC authority 2.11. */
+static void offer_appeal(const struct news *n, struct atom_entry *entry,
+			 const json_t *review)
+{
+	const uint64_t until_ms = json_get_number(review, "appeal_until_ms");
+
+	if (!json_get_number(review, "waits_until_ms") ||
+	    json_get_number(review, "appeal") || until_ms <= n->now_ms)
+		return;
+	entry->body = n->feed.words->result_waits;
+	entry->deadline_ms = until_ms;
+}
+
 static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 {
 	const uint64_t continued_ms =
@@ -388,6 +404,7 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 		entry = vote_entry(n, vote, "opened", n->feed.words->opened);
 	} else {
 		entry = result_entry(n, vote, body);
+		offer_appeal(n, &entry, json_object_get(vote, "review"));
 		/* Proposals that were cancelled early sort among the open
 		 * votes. Do not count them, or they could displace open
 		 * votes. */
@@ -534,11 +551,25 @@ static void add_nomination(struct news *n, struct buffer *out,
 		add_entry(n, out, &entry);
 }
 
+/* SPEC authority 2.11. */
+static void add_recent_ballot(struct news *n, struct buffer *out,
+			      const json_t *vote)
+{
+	struct atom_entry entry =
+		vote_entry(n, vote, "key-ballot", n->feed.words->recent_ballot);
+
+	entry.account = n->feed.account;
+	entry.body = n->feed.words->not_your_ballot;
+	add_entry(n, out, &entry);
+}
+
 static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
 {
 	const json_t *vote;
 	size_t i;
 
+	json_array_foreach (json_object_get(page, "recent_ballots"), i, vote)
+		add_recent_ballot((struct news *)d, out, vote);
 	json_array_foreach (json_object_get(page, "votes"), i, vote) {
 		add_nomination((struct news *)d, out, vote);
 		add_delegates((struct news *)d, out, vote);

@@ -75,6 +75,14 @@ static const struct words LANGUAGES[] = {
 		.delegate_left = "Your delegate is no longer a member: ",
 		.guardian_left = "Your guardian is no longer a member: ",
 		.choose_another = "Choose another person in the app.",
+		.recent_ballot = "A vote was cast in your name: ",
+		.not_your_ballot =
+			"It came from a new membership, key or link. If "
+			"neither you nor your delegate cast it, tell the other "
+			"members immediately, because they can appeal against "
+			"the result. End of voting: ",
+		.result_waits = "The result is not final yet. Members can "
+				"appeal against it until ",
 		.replaced = "Your account has a new key",
 		.appeal = "If you did not request this, file an appeal.",
 	},
@@ -159,6 +167,16 @@ static const struct words LANGUAGES[] = {
 		.guardian_left =
 			"Ihre Vertrauensperson ist kein Mitglied mehr: ",
 		.choose_another = "Wählen Sie in der App eine andere Person.",
+		.recent_ballot = "In Ihrem Namen wurde abgestimmt: ",
+		.not_your_ballot =
+			"Die Stimme kam von einer neuen Mitgliedschaft, einem "
+			"neuen Schlüssel oder Link. Falls weder Sie noch Ihre "
+			"Vertretung sie abgegeben haben, informieren Sie "
+			"sofort die anderen Mitglieder, denn sie können "
+			"Einspruch gegen das Ergebnis erheben. Ende der "
+			"Abstimmung: ",
+		.result_waits = "Das Ergebnis ist noch nicht endgültig. "
+				"Mitglieder können Einspruch erheben bis ",
 		.replaced = "Ihr Konto hat einen neuen Schlüssel",
 		.appeal = "Falls Sie das nicht beantragt haben, erheben Sie "
 			  "Einspruch.",
@@ -243,6 +261,14 @@ static const struct words LANGUAGES[] = {
 		.delegate_left = "Su delegado ya no es miembro: ",
 		.guardian_left = "Su persona de confianza ya no es miembro: ",
 		.choose_another = "Elija a otra persona en la aplicación.",
+		.recent_ballot = "Se ha votado en su nombre: ",
+		.not_your_ballot =
+			"El voto procede de un alta, una clave o un enlace "
+			"recientes. Si no lo emitió usted ni su delegado, "
+			"avise de inmediato a los demás miembros, que pueden "
+			"recurrir el resultado. Fin de la votación: ",
+		.result_waits = "El resultado aún no es definitivo. Los "
+				"miembros pueden recurrirlo hasta el ",
 		.replaced = "Su cuenta tiene una clave nueva",
 		.appeal = "Si no lo ha solicitado, presente un recurso.",
 	},
@@ -328,6 +354,14 @@ static const struct words LANGUAGES[] = {
 		.guardian_left =
 			"Votre personne de confiance n’est plus membre : ",
 		.choose_another = "Choisissez une autre personne dans l’appli.",
+		.recent_ballot = "Un vote a été émis en votre nom : ",
+		.not_your_ballot =
+			"Il provient d’une adhésion, d’une clé ou d’un lien "
+			"récents. Si ni vous ni votre mandataire ne l’avez "
+			"émis, prévenez aussitôt les autres membres, qui "
+			"peuvent contester le résultat. Fin du vote : ",
+		.result_waits = "Le résultat n’est pas encore définitif. Les "
+				"membres peuvent le contester jusqu’au ",
 		.replaced = "Votre compte a une nouvelle clé",
 		.appeal = "Si vous ne l’avez pas demandée, faites un recours.",
 	},

@@ -25,6 +25,7 @@ struct words {
 	const char *lent_marks, *lent_none, *lent_hidden, *lent_secret;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;
+	const char *recent_ballot, *not_your_ballot, *result_waits;
 };
 
 /* Return the phrases for a tag such as "de" or "fr-CH". Returns English for "",

@@ -217,6 +217,8 @@ WEB_FILES = \
 	src/web/parts/prose.js \
 	src/web/parts/publish.js \
 	src/web/parts/result-record.js \
+	src/web/parts/result-appeal.js \
+	src/web/parts/review-line.js \
 	src/web/parts/share.js \
 	src/web/parts/short-vote.js \
 	src/web/parts/steps.js \

@@ -332,6 +332,10 @@ def action_override(number_of):
     return Action(9, fixed(number_of, 4), field_number(1, number_of))
 
 
+def action_appeal_result(number_of):
+    return Action(19, fixed(number_of, 4), field_number(1, number_of))
+
+
 def action_registrars(members, threshold):
     return Action(10, bytes([len(members)]) + b"".join(sorted(members)) +
                   bytes([threshold]), field_keys(1, members),

@@ -5,6 +5,7 @@
 #include "admin/server/server.h"
 
 #include "admin/json/hidden_json.h"
+#include "admin/json/review_json.h"
 #include "admin/methods/election_methods.h"
 #include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
@@ -101,6 +102,9 @@ static json_t *sums_value(const struct proposal *p,
 	json_put(part, "threshold_bp", json_count(r.approval_bp));
 	json_put(part, "strict", json_boolean(r.approval_strict));
 	json_put(part, "met", json_boolean(r.approval_met));
+	if (p->rules.ballots_needed > 0)
+		json_put(part, "ballots_needed",
+			 json_count(p->rules.ballots_needed));
 	json_put(o, "approval", part);
 	json_put_flag(o, "fixed_end",
 		      proposal_has_fixed_end(p) &&
@@ -473,6 +477,10 @@ static json_t *summary_value(struct rpc_call *call, const struct proposal *p,
 	hidden_put_privacy(o, p);
 	json_put_call(o, p);
 	put_reported_loss(call, o, p);
+	if (is_row)
+		json_put_review_in_row(o, governance_review(g, p->number), p);
+	else
+		json_put_review(o, governance_review(g, p->number), p);
 	return o;
 }
 
@@ -523,7 +531,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	json_put(call->result, "nonce", json_u64(p->nonce));
 	json_put(call->result, "starts_ms", json_time(p->starts_ms));
 	json_put(call->result, "ends_ms", json_time(p->ends_ms));
-	json_put(call->result, "appeals", json_ordinal(p->appeals));
+	json_put(call->result, "appeals", json_appealed_act(p));
 	put_extension(call->result, p);
 	put_council(call, call->result, p);
 	put_title(call, call->result, p, true);
@@ -660,6 +668,7 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 	call_put_election(call, call->result, p);
 	put_extension(call->result, p);
 	put_reported_loss(call, call->result, p);
+	json_put_review(call->result, governance_review(g, p->number), p);
 	if (p->state == STATE_VOTING)
 		json_put(call->result, "not_voted", not_voted(g, p));
 	json_put(call->result, "carriers", carriers_value(g, p));

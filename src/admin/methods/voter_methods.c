@@ -4,6 +4,7 @@
 
 #include "admin/methods/power_methods.h"
 #include "admin/methods/election_methods.h"
+#include "governance/authority/review.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/delegation/ranking.h"
 #include "governance/query/voter_power.h"
@@ -277,6 +278,27 @@ static enum err list_open(struct rpc_call *call, json_t *list, uint32_t account)
 	return e;
 }
 
+/* The item of a meeting ends before the member's mail is sent, so ended votes
+ * are included. */
+static void put_recent_ballots(struct rpc_call *call, uint32_t account)
+{
+	enum { ROWS_MAX = 64, AGE_MAX_DAYS = 14 };
+	const struct governance *g = call_governance(call);
+	const uint64_t now_ms = ledger_last_block(call_ledger(call))->time_ms;
+	const uint64_t age_ms = AGE_MAX_DAYS * MS_DAY;
+	uint32_t numbers[ROWS_MAX];
+	const uint32_t count =
+		governance_recent_votes(g, numbers, ROWS_MAX, account,
+					now_ms > age_ms ? now_ms - age_ms : 0);
+
+	if (count > 0)
+		json_put(call->result, "recent_ballots", json_array());
+	for (uint32_t i = 0; i < count; i++)
+		json_push(json_object_get(call->result, "recent_ballots"),
+			  proposal_value(call,
+					 governance_proposal(g, numbers[i])));
+}
+
 enum err rpc_VOTER_AGENDA_handler(struct rpc_call *call)
 {
 	uint32_t account;
@@ -291,6 +313,9 @@ enum err rpc_VOTER_AGENDA_handler(struct rpc_call *call)
 	call->result = json_object();
 	json_put(call->result, "votes", list);
 	json_put(call->result, "cursor", json_null());
+	if (json_get_flag(call->params, "recent_ballots") &&
+	    !json_object_get(call->params, "cursor"))
+		put_recent_ballots(call, account);
 	if (json_is_null(named))
 		return list_open(call, list, account);
 	json_push(list, named);

@@ -4,6 +4,7 @@
 #include "admin/methods/power_methods.h"
 #include "admin/json/call_json.h"
 #include "admin/json/election_json.h"
+#include "admin/json/review_json.h"
 #include "admin/proven/compare.h"
 #include "base/arena.h"
 #include "base/hex.h"
@@ -300,6 +301,9 @@ static void expect_set(json_t *o, const json_t *said)
 	expect_absent(json_object_get(o, "quorum"),
 		      json_object_get(said, "quorum"),
 		      (const char *const[]){"counts_against", NULL});
+	expect_absent(json_object_get(o, "approval"),
+		      json_object_get(said, "approval"),
+		      (const char *const[]){"ballots_needed", NULL});
 	expect_absent(json_object_get(o, "eligible"),
 		      json_object_get(said, "eligible"),
 		      (const char *const[]){"members_before_ms",
@@ -332,6 +336,32 @@ static void expect_extension(json_t *o, const struct proposal *p,
 	put_extension(o, p);
 	expect_absent(o, said,
 		      (const char *const[]){"extended_ms", "halted_ms", NULL});
+}
+
+/* A result that has waited was queued, so other rows need no record. */
+static void expect_review(json_t *o, struct proven *s, const struct proposal *p,
+			  const json_t *said, bool is_row)
+{
+	static const char *const OPTIONAL[] = {
+		"appeal_until_ms", "waits_until_ms", "appeal",
+		"general_appeal",  "cancelled_by",   NULL};
+	struct bytes record = {NULL, 0};
+	struct review review;
+
+	if (proposal_is_list_vote(p) && proposal_was_opened(p) &&
+	    (!is_row || p->execute_after_ms > 0))
+		record = record_numbered(s, RECORD_REVIEW, p->number);
+	if (record.data &&
+	    record_is_read(s, review_record_read(&review, record))) {
+		if (is_row)
+			json_put_review_in_row(o, &review, p);
+		else
+			json_put_review(o, &review, p);
+	}
+	if (json_object_get(o, "review"))
+		expect_absent(json_object_get(o, "review"),
+			      json_object_get(said, "review"), OPTIONAL);
+	expect_absent(o, said, (const char *const[]){"review", NULL});
 }
 
 static json_t *row_of(struct proven *s, const struct proposal *p,
@@ -373,6 +403,7 @@ json_t *expect_proposal_row(struct proven *s, const json_t *params,
 	if (p.state == STATE_CANCELLED &&
 	    json_get_flag(said, "reason_unavailable"))
 		json_put(o, "reason", json_string(UNAVAILABLE_REASON));
+	expect_review(o, s, &p, said, true);
 	put_texts(o, s, &p, said, false);
 	return o;
 }
@@ -387,6 +418,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	if (!record_proposal(s, &p, json_get_number(params, "proposal")))
 		return NULL;
 	o = row_of(s, &p, said);
+	expect_review(o, s, &p, said, false);
 	expect_contents(o, s, &p, said);
 	expect_labels(o, &p);
 	if (json_object_get(json_object_get(o, "election"), "labels"))
@@ -400,7 +432,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	json_put(o, "starts_ms", json_time(p.starts_ms));
 	json_put(o, "ends_ms", json_time(p.ends_ms));
 	json_put(o, "ratifies", json_ordinal(p.ratifies));
-	json_put(o, "appeals", json_ordinal(p.appeals));
+	json_put(o, "appeals", json_appealed_act(&p));
 	expect_extension(o, &p, said);
 	json_put(o, "vetoes",
 		 json_pack("{sbsb}", "cancelled_it",
@@ -424,6 +456,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 	record_thresholds(s, &p);
 	o = tally_of(s, &p, said);
 	put_course(o, s, &p, said);
+	expect_review(o, s, &p, said, false);
 	expect_extension(o, &p, said);
 	put_texts(o, s, &p, said, false);
 	expect_trustees(o, s, &p, said);

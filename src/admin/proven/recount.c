@@ -376,6 +376,20 @@ static void rule_out_summary(struct recount *c)
 			    (struct bytes){NULL, 0});
 }
 
+/* Files from earlier clients do not prove the review. Its counts depend on the
+ * register's history, so they are certified but not recounted. */
+static void permit_missing_review(struct recount *c)
+{
+	struct governance_key key;
+
+	governance_key_vote(&key, RECORD_REVIEW, c->proposal.number);
+
+	const struct bytes name = {key.data, key.size};
+
+	if (!records_has(c->state.records, name))
+		records_put(c->state.records, name, (struct bytes){NULL, 0});
+}
+
 /* SPEC proofs 6.5. */
 static bool texts_match(const struct recount *c, const json_t *texts,
 			const json_t *tally)
@@ -428,6 +442,7 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	enum err e;
 
 	rule_out_summary(c);
+	permit_missing_review(c);
 	o = expect_tally(&c->state, params, texts);
 	expect_contents(contents, &c->state, &c->proposal, texts);
 	if (!o || c->lacking || c->state.torn || c->state.unreadable)

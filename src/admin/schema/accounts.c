@@ -260,11 +260,16 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	 "Include `represented`, `lent[].chain` and `lent[].stranded` "
 	 "(default: false)"},
 	ELIGIBILITY_PARAMS,
+	{"recent_ballots", RPC_BOOL, false,
+	 "Include `recent_ballots` in the first page (default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field VOTER_AGENDA_RESULT[] = {
 	{"votes[]", "standing", UNIT_NONE,
 	 "Proposals, each with the account's position on it"},
+	{"recent_ballots[]", "proposal or absent", UNIT_NONE,
+	 "Up to 64 votes of the last 14 days in which the account's vote is "
+	 "recent (authority.md 2.11); absent if there are none"},
 	{"cursor", "string or null", UNIT_NONE,
 	 "Cursor for the next page; null on the last page"},
 	FIELD_PROOF,

@@ -49,6 +49,16 @@
 			"The item whose text this item replaces"               \
 	}
 
+#define FIELD_REVIEW                                                           \
+	{                                                                      \
+		"review", "review or absent", UNIT_NONE,                       \
+			"For a list vote that has opened: its recent "         \
+			"ballots, and the wait for appeals (authority.md "     \
+			"2.11). A row of a list has it only if the result "    \
+			"has waited",                                          \
+			CSV_OMITTED                                            \
+	}
+
 #define FIELD_REPORTED_LOSS                                                    \
 	{"repeated_in", "number or absent", UNIT_ID,                           \
 	 "For a vote that has lost its key: its first repetition among the "   \

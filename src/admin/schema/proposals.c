@@ -100,7 +100,7 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	 "requested"},
 	{"appeals", "number or null", UNIT_ID,
 	 "Number of the register act that the proposal would overturn; null if "
-	 "it is not an appeal, and 4294967295 for a general appeal"},
+	 "it appeals against no act, and 4294967295 for a general appeal"},
 	FIELD_EXTENDED,
 	FIELD_HALTED,
 	{"actions[]", "action", UNIT_NONE,
@@ -309,6 +309,7 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 	FIELD_EXTENDED,
 	FIELD_HALTED,
 	FIELD_REPORTED_LOSS,
+	FIELD_REVIEW,
 	{"type", "proposal_type", UNIT_NONE,
 	 "Proposal type, as in the `proposal` object"},
 	{"title", "string", UNIT_TEXT, "Title of the proposal"},

@@ -46,8 +46,8 @@ static const struct rpc_field PROPOSAL[] = {
 	 "Time at which voting ended or is scheduled to end; null if not yet "
 	 "known"},
 	{"execute_after_ms", "time or null", UNIT_TIME,
-	 "End of the timelock; null unless the proposal has actions and has "
-	 "passed"},
+	 "End of the timelock, or of the wait for appeals; null unless the "
+	 "proposal has passed and was queued"},
 	{"expires_ms", "time or null", UNIT_TIME,
 	 "Time at which the draft expires or would have expired; null if not "
 	 "applicable"},
@@ -76,6 +76,28 @@ static const struct rpc_field PROPOSAL[] = {
 	FIELDS_CALL,
 	FIELDS_ITEM,
 	FIELD_REPORTED_LOSS,
+	FIELD_REVIEW,
+	FIELDS_END};
+
+static const struct rpc_field REVIEW[] = {
+	{"established", "number", UNIT_COUNT,
+	 "Ballots that members signed themselves, and that a roll vote would "
+	 "accept"},
+	{"recent", "number", UNIT_COUNT,
+	 "Votes whose member, key or delegation a roll vote would refuse. "
+	 "Delegated votes without a ballot are added when voting ends"},
+	{"appeal_until_ms", "time or absent", UNIT_TIME,
+	 "End of the period for appeals; absent unless the result waits or has "
+	 "waited"},
+	{"waits_until_ms", "time or absent", UNIT_TIME,
+	 "While the result waits: the time at which it takes effect, unless an "
+	 "appeal succeeds or is extended"},
+	{"appeal", "number or absent", UNIT_ID,
+	 "Proposal that appeals against this result"},
+	{"general_appeal", "number or absent", UNIT_ID,
+	 "Latest general appeal for which the result has waited"},
+	{"cancelled_by", "number or absent", UNIT_ID,
+	 "Appeal that cancelled the result"},
 	FIELDS_END};
 
 static const struct rpc_field CHOICE[] = {
@@ -154,6 +176,10 @@ static const struct rpc_field TALLY[] = {
 	 "is enough"},
 	{"approval.met", "boolean or null", UNIT_NONE,
 	 "Whether the approval threshold is met"},
+	{"approval.ballots_needed", "number or absent", UNIT_COUNT,
+	 "For an appeal against a result: the own ballots in favour that "
+	 "`approval.met` also requires",
+	 CSV_OMITTED},
 	{"would_pass", "boolean or null", UNIT_NONE,
 	 "Whether the proposal would pass if voting closed now; for an "
 	 "election, whether its marks would be counted. With `proof` and "
@@ -183,7 +209,8 @@ static const struct rpc_field ACTION[] = {
 	{"kind", "action_kind", UNIT_NONE,
 	 "Kind of action: text, parameter, reputation, validators, council, "
 	 "upgrade, transfer, call, override, registrars, appeal, reconcile, "
-	 "close-chain, election, office or trustees. Each optional field is "
+	 "close-chain, election, office, trustees or appeal-result. Each "
+	 "optional field is "
 	 "present only for the "
 	 "kinds that its description names. The kind treasury-call has the "
 	 "fields of call"},
@@ -271,7 +298,8 @@ static const struct rpc_field ACTION[] = {
 	 "For kind close-chain: the recipient of all tokens in the vault; "
 	 "absent if they stay there"},
 	{"proposal", "number or absent", UNIT_ID,
-	 "For kind override: the number of the vetoed proposal"},
+	 "For kind override: the number of the vetoed proposal. For kind "
+	 "appeal-result: that of the proposal whose result is contested"},
 	{"method", "election_method or absent", UNIT_NONE,
 	 "For kind election: the counting method"},
 	{"seats", "number or absent", UNIT_COUNT,
@@ -908,6 +936,7 @@ const struct rpc_object *rpc_objects(void)
 		{"voting_token", TOKEN_FIELDS},
 		{"reading", READING_FIELDS},
 		{"mark", MARK_FIELDS},
+		{"review", REVIEW},
 		{"candidacy", CANDIDACY_FIELDS},
 		{"act", ACT},
 		{"member", MEMBER},

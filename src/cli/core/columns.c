@@ -58,6 +58,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "simulation.traced",
 					   "simulation.tokens",
 					   "scale",
+					   "review",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

@@ -82,6 +82,7 @@ enum cli_group {
 	X(PROPOSAL_AMEND) \
 	X(PROPOSAL_CANCEL) \
 	X(PROPOSAL_VETO) \
+	X(PROPOSAL_APPEAL) \
 	X(VOTE) \
 	X(VOTE_LIST) \
 	X(VOTE_ANONYMOUS) \
@@ -378,6 +379,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X("dismiss OFFICE MEMBER",                                             \
 	  "Remove a holder from an office. A proposal with only such actions " \
 	  "needs a simple majority")                                           \
+	X("appeal-result NUMBER",                                              \
+	  "Cancel the waiting result of a proposal; see proposal appeal")      \
 	X("override NUMBER", "Override the council's veto of a proposal")
 
 /* X(symbol, number, description): the exit codes of the command line. */

@@ -351,7 +351,10 @@ static void show_votes(const json_t *result, const json_t *round,
 		if (!gone[i])
 			vote_row(t, label(result, i),
 				 weight(result, item(round, "votes", i)),
-				 lists(round, "elected", i)    ? "elected"
+				 lists(round, "elected", i)
+					 ? (length(result, "winners")
+						    ? "elected"
+						    : "in the lead")
 				 : lists(round, "excluded", i) ? "excluded"
 							       : "");
 	}
@@ -362,6 +365,33 @@ static void show_votes(const json_t *result, const json_t *round,
 	table_print(&t, stdout);
 }
 
+/* Where totals alone rank the options, a tie among winners only orders them. */
+static bool is_tie_of_winners(const json_t *result, const json_t *round)
+{
+	const json_t *total =
+		item(result, "totals", json_get_number(round, "option") - 1);
+
+	if (!total ||
+	    strcmp(json_get_text(result, "method"), "equal-shares") == 0)
+		return false;
+	for (size_t i = 0; i < length(result, "totals"); i++) {
+		if (json_equal(item(result, "totals", i), total) &&
+		    !lists(result, "winners", i))
+			return false;
+	}
+	return true;
+}
+
+/* An election can be rejected although its count has a winner. */
+static const char *step_text(const json_t *result, const json_t *round)
+{
+	return length(result, "winners") == 0 && length(round, "elected") > 0 &&
+			       strcmp(json_get_text(round, "step"), "elect") ==
+				       0
+		       ? "in the lead is"
+		       : phrase(STEPS, round, "step");
+}
+
 static void show_round(const json_t *result, const json_t *round,
 		       const bool *gone)
 {
@@ -369,7 +399,7 @@ static void show_round(const json_t *result, const json_t *round,
 	const json_t *amount = json_object_get(round, "amount");
 
 	printf("Round %s: %s", show_count(json_get_number(round, "round")),
-	       phrase(STEPS, round, "step"));
+	       step_text(result, round));
 	if (option) {
 		putchar(' ');
 		put_folded(label(result, option - 1));
@@ -385,14 +415,16 @@ static void show_round(const json_t *result, const json_t *round,
 			       ? figure(amount)
 			       : weight(result, amount));
 	putchar('\n');
-	if (*json_get_text(round, "tie"))
+	if (*json_get_text(round, "tie") && !is_tie_of_winners(result, round))
 		printf("  TIE, decided by %s\n", phrase(TIES, round, "tie"));
 	if (length(round, "votes")) {
 		show_votes(result, round, gone);
 	} else if (!option ||
 		   length(round, "elected") + length(round, "excluded") > 1) {
 		show_list(result,
-			  "  elected: ", json_object_get(round, "elected"));
+			  length(result, "winners") ? "  elected: "
+						    : "  in the lead: ",
+			  json_object_get(round, "elected"));
 		show_list(result,
 			  "  excluded: ", json_object_get(round, "excluded"));
 	}
@@ -436,23 +468,6 @@ static void show_budget(const json_t *result)
 		       shown);
 	}
 	json_decref(share);
-}
-
-/* Where totals alone rank the options, a tie among winners only orders them. */
-static bool is_tie_of_winners(const json_t *result, const json_t *round)
-{
-	const json_t *total =
-		item(result, "totals", json_get_number(round, "option") - 1);
-
-	if (!total ||
-	    strcmp(json_get_text(result, "method"), "equal-shares") == 0)
-		return false;
-	for (size_t i = 0; i < length(result, "totals"); i++) {
-		if (json_equal(item(result, "totals", i), total) &&
-		    !lists(result, "winners", i))
-			return false;
-	}
-	return true;
 }
 
 /* Whether the rounds from `r` on exclude all candidates without votes, so that

@@ -12,6 +12,7 @@
 #include "cli/evm/policy_race.h"
 #include "cli/governance/ballot_form.h"
 #include "cli/governance/calls.h"
+#include "cli/governance/review.h"
 #include "cli/governance/tally.h"
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
@@ -205,7 +206,8 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 			"upgrade, transfer, treasury-call, import, call, "     \
 			"reconcile, close-chain, "                             \
 			"office, trustees, "                                   \
-			"override, registrars, appeal or election, followed "  \
+			"override, registrars, appeal, appeal-result or "      \
+			"election, followed "                                  \
 			"by its "                                              \
 			"arguments; see ACTIONS in man bcai-gov"               \
 	}
@@ -474,6 +476,8 @@ static const char *state_text(struct cli *cli, const json_t *row)
 			 json_get_text(row, "state"));
 		return text;
 	}
+	if (review_shows_waiting(row))
+		return "queued, waits for appeals";
 	if (json_get_flag(row, "awaits_chair"))
 		return "submitted, waits for the chair";
 	return json_get_flag(row, "waits_for_slot")

@@ -30,7 +30,7 @@
 
 /* The records that the download itself decodes come first, so that they are in
  * the first proof. */
-static const char LETTERS[] = "Pbkxnlm1RYX";
+static const char LETTERS[] = "Pbkxnlm12RYX";
 enum { ROW_PROPOSAL, ROW_CLOSED, ROW_TRUSTEES, ROW_TEXTS_SUMMARY };
 
 struct download {

@@ -23,6 +23,7 @@
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
 #include "cli/governance/repeat.h"
+#include "cli/governance/review.h"
 #include "cli/meetings/meetings.h"
 
 #include <inttypes.h>
@@ -605,7 +606,8 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	show_extension(cli, o);
 	meeting_show_item(o);
 	repeat_show_losses(o);
-	if (strcmp(state, "queued") == 0 &&
+	review_show(o);
+	if (strcmp(state, "queued") == 0 && !review_shows_waiting(o) &&
 	    json_get_number(o, "execute_after_ms"))
 		printf("timelock  until %s\n",
 		       show_time(json_get_number(o, "execute_after_ms")));
@@ -739,6 +741,7 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 	calls_show_attendance(tally);
 	show_set(cli, tally);
 	show_further_sets(cli, tally);
+	review_show_needed(tally);
 	show_special_rules(tally, false);
 	calls_show_repetition(tally);
 	if (explain)

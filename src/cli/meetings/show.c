@@ -4,6 +4,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/elections/fetch.h"
+#include "cli/governance/review.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -81,6 +82,8 @@ static const char *state_cell(struct cli *cli, const json_t *item)
 	(void)cli;
 	if (json_get_flag(item, "awaits_chair"))
 		state = "waits for the chair";
+	if (review_shows_waiting(item))
+		state = "queued, waits for appeals";
 	if (json_get_flag(item, "closing"))
 		state = "closing";
 	if (json_get_flag(item, "withdrawn"))

@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "governance/types.h"
+#include "cli/governance/review.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -80,6 +81,12 @@ static bool is_in_state(uint32_t state, uint32_t goal)
 				 stage_of(state) >= stage_of(STATE_QUEUED));
 }
 
+/* An appeal can still cancel a waiting result. */
+static bool is_still_to_pass(const json_t *o, uint32_t goal)
+{
+	return goal == STATE_PASSED && review_shows_waiting(o);
+}
+
 /* A node is synced with a block or two to go. Whoever waited for it wants to
  * find there what was final before. */
 static bool is_level(struct goal_of *g, const json_t *o)
@@ -99,7 +106,8 @@ static bool is_reached(struct goal_of *g, const json_t *o)
 	case GOAL_SYNCED:
 		return is_level(g, o);
 	case GOAL_PROPOSAL:
-		return is_in_state(state_number(json_get_text(o, "state")),
+		return !is_still_to_pass(o, state_number(g->state)) &&
+		       is_in_state(state_number(json_get_text(o, "state")),
 				   state_number(g->state));
 	}
 	return false;
@@ -127,7 +135,7 @@ static bool is_missed(const struct goal_of *g, const json_t *o)
 	if (g->kind != GOAL_PROPOSAL)
 		return false;
 	goal = state_number(g->state);
-	if (may_come_back(o, goal))
+	if (may_come_back(o, goal) || is_still_to_pass(o, goal))
 		return false;
 	return json_get_number(o, "ended_ms") > 0 ||
 	       (goal != STATE_CANCELLED && goal != STATE_EXPIRED &&
@@ -145,7 +153,8 @@ static void tell_where(char *out, size_t size, const struct goal_of *g,
 			 may_come_back(o, state_number(g->state))
 				 ? " by a veto, which a constitutional vote "
 				   "can override"
-				 : "");
+			 : review_shows_waiting(o) ? ", and waits for appeals"
+						   : "");
 	else
 		snprintf(out, size, "the node is at height %s, %s",
 			 show_thousands(json_get_text(o, "height")),
@@ -303,7 +312,9 @@ const struct cli_command COMMAND_WAIT = {
 		   "sync, or until a proposal reaches STATE. Exits with 6 if "
 		   "the proposal can no longer reach that state, and with 7 "
 		   "when --timeout expires. A veto does not end the wait as "
-		   "long as overriding it could still lead to STATE.",
+		   "long as overriding it could still lead to STATE. A result "
+		   "that waits for appeals counts as passed only when it is "
+		   "final.",
 	.output = WAIT_OUTPUT,
 	.run = cmd_WAIT,
 };

@@ -89,7 +89,7 @@ function remarks(outcome) {
 			quiet(rich("count.withdrawn", { names: labelList(outcome, withdrawn) })),
 		shortfallList(definition, outcome.unsupported),
 		result?.rounds.some((round) => isDrawn(outcome, round)) &&
-			notice("info", h("p", "", rich("count.tie", { names: labelList(outcome, tieOrder) }))),
+			notice("info", h("p", "", rich(outcome.isHidden ? "count.tieHidden" : "count.tie", { names: labelList(outcome, tieOrder) }))),
 		result?.bounded && notice("warn", t("count.bounded")),
 		counted && !result && notice("warn", t("count.noRounds")),
 	];

@@ -16,7 +16,8 @@
  *	expires_ms: Maybe, ended_ms: Maybe, snapshot_height: string,
  *	action_count?: number, turnout_ppm: number | null, tally?: Tally, election?: Summary,
  *	meeting?: number, awaits_chair?: boolean, awaits_key?: boolean, from_floor?: boolean,
- *	closing?: boolean, advisory?: boolean, withdrawn?: boolean, amended_in?: number, amends?: number, privacy?: string}} Row */
+ *	closing?: boolean, advisory?: boolean, withdrawn?: boolean, amended_in?: number, amends?: number, privacy?: string,
+ *	review?: import("../protocol/review.js").Review}} Row */
 /** @import { Conveners, Forecast, Meeting, Terms } from "../protocol/meetings.js" */
 /** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean,
  *	terms?: (Terms & {proposal: number})[]}} FullMeeting */
@@ -32,7 +33,7 @@
  *	eligible: Sum & {members_before_ms?: string, includes_invitations?: boolean},
  *	quorum: Hurdle & {counts_abstain: boolean, counts_against?: boolean},
  *	would_pass: boolean | null, further?: Tally[], election?: Summary, privacy?: string,
- *	approval: {threshold_bp: number, strict: boolean, met: boolean | null}}} Tally */
+ *	approval: {threshold_bp: number, strict: boolean, met: boolean | null, ballots_needed?: number}}} Tally */
 /** @typedef {Row & {description: string, submitted_ms: string,
  *	actions: Action[], actions_layout: string, tally: Tally,
  *	candidate_names?: Record<string, Maybe>,

@@ -39,6 +39,7 @@ import { gate } from "../parts/gate.js";
 import { PROTOCOL_MEETINGS } from "../parts/meeting-card.js";
 import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
+import { resultAppeal } from "../parts/result-appeal.js";
 import { pass } from "../parts/share.js";
 import {
 	deadline,
@@ -130,7 +131,7 @@ function cancellation(shown) {
 		return h("p", "", t("holder.lostVote"));
 	if (shown.withdrawn)
 		return h("p", "", shown.amended_in ? link(`/proposal/${shown.amended_in}`, t("meeting.amended")) : t("meeting.withdrawn"));
-	if (shown.election?.continued_in) return null;
+	if (shown.election?.continued_in || shown.review?.cancelled_by) return null;
 	return quote(reason);
 }
 
@@ -276,7 +277,7 @@ export async function readPage(number) {
 
 /** @param {Awaited<ReturnType<typeof readPage>>} read */
 export async function fullPage({ shown, alerts, standing }) {
-	const stoppable = !shown.ratifies && !shown.appeals;
+	const stoppable = !shown.ratifies && !shown.appeals && !shown.tally.approval.ballots_needed;
 	const isContinuation = shown.election?.replaces || shown.election?.run_off_of;
 	const [outcome, warned, { wide, narrow }, trustees, ...tools] = await Promise.all([
 		outcomeNotice(shown),
@@ -308,7 +309,7 @@ export async function fullPage({ shown, alerts, standing }) {
 		lostBallots(shown),
 		outcome,
 		warned,
-		columns(wide, [narrow, tools, tallyCard(shown), trustees], sharing(shown)),
+		columns(wide, [narrow, tools, tallyCard(shown), resultAppeal(shown), trustees], sharing(shown)),
 	];
 }
 

@@ -27,15 +27,17 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
-/** @typedef {{state: string, election?: import("../lib/answers.js").Summary}} Status */
+/** @typedef {{state: string, election?: import("../lib/answers.js").Summary,
+ *	review?: {waits_until_ms?: string}}} Status */
 
 /** An election with too few winners for its office stays queued until the timelock ends,
- * although its execution is certain to fail.
+ * although its execution is certain to fail. A waiting result has passed, and gets a line with its date.
  * @param {Status} proposal */
 export function shownState(proposal) {
 	const { state, election } = proposal;
 	if (state === "execution-failed" && election?.partly_paid) return "partly-paid";
-	return state === "queued" && election?.too_few_elected ? "too-few" : state;
+	if (state === "queued" && election?.too_few_elected) return "too-few";
+	return proposal.review?.waits_until_ms ? "passed" : state;
 }
 
 /** @param {Status} proposal */

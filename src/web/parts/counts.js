@@ -81,3 +81,9 @@ export function countsTable(tally) {
 		),
 	);
 }
+
+/** The numbers of established and recent ballots, if they matter to the result.
+ * @param {import("../protocol/review.js").Review} [review] */
+export const recentLine = (review) =>
+	review && (review.recent > 0 || review.appeal_until_ms) ?
+		quiet(t("review.ballots", { established: review.established, recent: review.recent })) : null;

@@ -153,6 +153,8 @@ const DESCRIBE = {
 				t("proposal.number", { number: proposal }),
 			),
 		}),
+	"appeal-result": ({ proposal }) =>
+		sentence("does.appealResult", { proposal: link(`/proposal/${proposal}`, t("proposal.number", { number: proposal })) }),
 	appeal: async ({ act }, { ahead }) =>
 		act === GENERAL_APPEAL
 			? h("p", "", t("general.what"), " ", link("/people?show=history", t("showMore")))

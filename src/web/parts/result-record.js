@@ -14,10 +14,11 @@ import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
 import { choiceName, facts, notice, quiet, said, shownState, split, stateName } from "./basics.js";
-import { countsTable, countsUnit, hiddenLine, spoiledLine, turnoutLine } from "./counts.js";
+import { countsTable, countsUnit, hiddenLine, recentLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
 import { recordOffer, recountCommand } from "./publish.js";
+import { reviewLine } from "./review-line.js";
 import { extensions, lostBallots, specialRules } from "./summary.js";
 import { conditions } from "./tally.js";
 import { voteMinutes } from "./vote-minutes.js";
@@ -43,14 +44,14 @@ export function otherRound({ state, conditions: { run_off_of, continued_in } }) 
 
 /** The names of a vote's result and of its later state, if the proposal has passed.
  * @param {Proven} proven */
-function verdict({ state, tally, election, conditions: own }) {
+function verdict({ state, tally, election, review, conditions: own }) {
 	const counted = tally?.would_pass ? "passed" : "rejected";
 	const isFinal = ["rejected", "cancelled"].includes(state) || (tally && isConcealed(tally));
 	const outcome = isFinal ? state : counted;
 	return {
 		result: stateName({ state: outcome, election }) + (own.is_advisory ? ` · ${t("meeting.advisory")}` : ""),
 		// "Carried out" would suggest that somebody has acted on a resolution.
-		later: ![outcome, "executed"].includes(state) && stateName({ state, election }),
+		later: ![outcome, "executed"].includes(state) && !review?.waits_until_ms && stateName({ state, election }),
 	};
 }
 
@@ -67,6 +68,7 @@ function decision(proven) {
 			[t("minutes.closed"), moment(Math.min(voting_end_ms, ended_ms || Infinity))],
 		),
 		otherRound(proven),
+		reviewLine(proven),
 		state === "cancelled" && notice("warn", t("minutes.cancelled")),
 	];
 }
@@ -96,7 +98,7 @@ async function resolution(shown) {
 }
 
 /** @param {Proposal} shown @param {Proven} proven */
-const count = (shown, { state, privacy, spoiled, conditions: own }) =>
+const count = (shown, { state, privacy, spoiled, review, conditions: own }) =>
 	h(
 		"div",
 		"stack unbroken",
@@ -110,6 +112,7 @@ const count = (shown, { state, privacy, spoiled, conditions: own }) =>
 		privacy && h("p", "", term(privacy, "minutes"), " ", hiddenLine({ ...shown.tally, state })),
 		countsTable(shown.tally),
 		spoiledLine(spoiled),
+		recentLine(review),
 		conditions(shown.tally),
 	);
 
@@ -145,7 +148,8 @@ export function resultSummary({ shown, proven, election }) {
 		(proven.election && "has_effect" in proven.election && Boolean(proven.election.has_effect));
 	const winners = election?.winners.map((name) => h("p", "", said(name)));
 	const isElected = hasWinners && definitionOf(shown)?.office && winners?.length;
-	return [h("strong", "", isElected ? t("count.elected") : result), later && quiet(later), hasWinners && winners];
+	return [h("strong", "", isElected ? t("count.elected") : result), later && quiet(later), hasWinners && winners,
+		reviewLine(proven)];
 }
 
 /** The votes of each choice or candidate. @param {ProvenVote} vote */
@@ -158,6 +162,7 @@ export function countSummary({ shown: { tally }, proven, election }) {
 		[...(election?.totals ?? []), ...choices].map(([name, votes]) => split(said(name), h("strong", "whole", votes))),
 		quiet(turnoutLine(tally)),
 		spoiledLine(proven.spoiled),
+		recentLine(proven.review),
 		!election && !countsHeads(tally) && quiet(countsUnit(tally)),
 		election?.isDrawn && quiet(t("tie.order")),
 		misses(tally) && quiet(t("trend.quorum")),

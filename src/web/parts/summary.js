@@ -24,6 +24,7 @@ import {
 import { Countdown } from "./countdown.js";
 import { ListTally } from "./list-tally.js";
 import { newerRow } from "./newer.js";
+import { reviewLine } from "./review-line.js";
 
 /** @import { Obstacle, Proposal, Row, Standing } from "../lib/answers.js" */
 
@@ -49,9 +50,9 @@ const stateBadge = (about) => [
 ];
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal, election, privacy, advisory }) =>
+export const labels = ({ state, type, proposal, election, privacy, advisory, review }) =>
 	row(
-		stateBadge({ state, election, advisory }),
+		stateBadge({ state, election, advisory, review }),
 		h(
 			"span",
 			"quiet",
@@ -106,7 +107,7 @@ export function deadline(about) {
 				t("time.queued", { start: moment(about.execute_after_ms) }),
 			);
 		default:
-			return quiet(t("time.ended", { end: moment(closedMs(about)) }));
+			return reviewLine(about) ?? quiet(t("time.ended", { end: moment(closedMs(about)) }));
 	}
 }
 

@@ -11,7 +11,7 @@ import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
 import { UNANIMITY_BP } from "../protocol/tally.js";
 import { badge, choiceName, quiet, split } from "./basics.js";
-import { hiddenLine, spoiledLine, turnoutLine } from "./counts.js";
+import { hiddenLine, recentLine, spoiledLine, turnoutLine } from "./counts.js";
 import { Page } from "./page.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -147,6 +147,12 @@ function conditionsOfSet(tally) {
 				reached: inFavour,
 			}),
 		),
+		approval.ballots_needed !== undefined &&
+			condition(
+				t("act.appeal"),
+				choices.for.voters >= approval.ballots_needed,
+				t("review.needs", { reached: choices.for.voters, needed: approval.ballots_needed }),
+			),
 		BigInt(floor.required) > 0n &&
 			condition(
 				t("tally.floor"),
@@ -192,6 +198,7 @@ const essence = ({ choices, eligible, quorum, floor, approval, ...rest }) =>
 		approval.threshold_bp,
 		approval.strict,
 		approval.met,
+		approval.ballots_needed,
 		eligible.weight,
 		eligible.voters ?? 0,
 		eligible.members_before_ms,
@@ -297,6 +304,8 @@ export class Tally extends HTMLElement {
 			throw new CheckFailed("proposal", "the ratified act differs from the ledger");
 		if (proven.conditions.is_advisory && !UNDECIDED.includes(this.proposal.state) && !this.proposal.advisory)
 			throw new CheckFailed("tally", "the result is only advisory");
+		if (proven.review?.appeal_until_ms && !UNDECIDED.includes(this.proposal.state) && !this.proposal.review?.appeal_until_ms)
+			throw new CheckFailed("tally", "the result had to wait for appeals");
 		const states = [proven.state, this.proposal.state];
 		if (
 			proven.tally &&
@@ -353,6 +362,7 @@ export class Tally extends HTMLElement {
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),
 			bars(tally),
 			spoiledLine(this.proven?.value?.spoiled),
+			recentLine(this.proven?.value?.review),
 			conditions(tally),
 			quiet(term("counting", tally.mechanism), " ", this.proofLine()),
 		);

@@ -18,6 +18,7 @@ WEB_FILES += \
 	src/web/protocol/encryption.js \
 	src/web/protocol/errors.js \
 	src/web/protocol/events.js \
+	src/web/protocol/review.js \
 	src/web/protocol/rollback.js \
 	src/web/protocol/evm.js \
 	src/web/protocol/hash.js \

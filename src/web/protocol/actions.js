@@ -197,6 +197,7 @@ const FIELDS = {
 	trustees: { members: { ...members, ...pb.keySet(TRUSTEES_MAX) } },
 	dismiss: { office: sized(pb.required(pb.line(64))), account: key },
 	"treasury-call": CALL,
+	"appeal-result": { proposal: u32 },
 };
 export const ACTION_KINDS = Object.keys(FIELDS);
 export const officeRules = pb.inOrder(FIELDS.office);

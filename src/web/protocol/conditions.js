@@ -23,6 +23,8 @@ export function readConditions(reader) {
 		holds_roll_ms: Number(take(33)),
 		last_act: Number(take(40)),
 		undo_steps: Number(take(41)),
+		contests: Number(take(42)),
+		ballots_needed: Number(take(43)),
 		replaces: Number(take(50)),
 		run_off_of: Number(take(51)),
 		continued_in: Number(take(52)),

@@ -8,6 +8,7 @@ import { notePrivacy } from "./privacy.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
 	decodeRegisterAct, decodeText, decodeThresholds, readHiddenProgress, recordKey } from "./records.js";
+import { readReview } from "./review.js";
 import { tallyOf } from "./tally.js";
 
 /** @import { Integer } from "./bytes.js" */
@@ -28,6 +29,7 @@ export async function provenRecord(client, number, minHeight, streamed) {
 /**
  * Reads a proposal. Its `tally` is null until voting opens. Once the ballots of a hidden
  * vote are opened, `spoiled` is the number of invalid ballots among the abstentions.
+ * A list vote has a `review` once voting has ended.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -38,8 +40,9 @@ export async function provenProposal(client, number, minHeight, streamed) {
 	if (!proposal)
 		return { ...asOf, value: null };
 	const tally = proposal.snapshot_height ? tallyOf(proposal, await furtherSets(client, number, proposal, asOf.height)) : null;
+	const review = await readReview(client, number, proposal, asOf.height);
 	const isOpened = proposal.privacy && tally && !tally.choices.hidden;
-	return { ...asOf, value: { ...proposal, tally, ...isOpened ? await readSpoiled(client, number) : {} } };
+	return { ...asOf, value: { ...proposal, tally, ...review, ...isOpened ? await readSpoiled(client, number) : {} } };
 }
 
 /** The sets are fixed when voting opens, so any later checkpoint will do.

@@ -137,7 +137,8 @@ function firstSetOf(proposal) {
 	rules.quorum_bp, base, proposal.conditions.is_protected);
 	const floor = hurdle(hidden ? cast?.stake ?? null : yes.stake + opposed.stake + abstain.stake,
 		WITH_FLOOR.includes(mechanism) ? rules.floor_bp : 0, electorate.stake);
-	const met = hidden ? null : isApproved(rules, yes.weight, against.weight);
+	const { ballots_needed } = proposal.conditions;
+	const met = hidden ? null : isApproved(rules, yes.weight, against.weight) && yes.voters >= ballots_needed;
 	/** @type {Record<string, typeof yes>} */
 	const choices = hidden ? { hidden } : { for: yes, against, abstain };
 	return {
@@ -149,7 +150,7 @@ function firstSetOf(proposal) {
 		quorum: { ...quorum, bp: rules.quorum_bp, counts_abstain,
 			...counts_against ? { counts_against } : {} },
 		floor,
-		approval: { threshold_bp: rules.approval_bp, strict, met },
+		approval: { threshold_bp: rules.approval_bp, strict, met, ...ballots_needed ? { ballots_needed } : {} },
 		would_pass: hidden ? null : base > 0n && quorum.met && floor.met && met,
 	};
 }

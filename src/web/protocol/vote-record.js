@@ -11,7 +11,7 @@ import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./re
 
 export const PROTOCOL_CLOSED_VOTES = 5;
 const KEYS_A_REQUEST = 256;
-const LETTERS = "PbRYXxlm1";
+const LETTERS = "PbRYXxlm12";
 /** The proof of an account is some twenty times as long as its ballot. */
 const NAMED_MAX = 10000;
 const PARTS_A_STEP_MAX = 64;
@@ -26,7 +26,7 @@ const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
 function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
 		const keys = [...letters].map((letter) => recordKey(letter, number));
-		const { records: [record, closed, , , , summary, , , , , partHashes], ...read } =
+		const { records: [record, closed, , , , summary, , , , , , partHashes], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))

@@ -380,6 +380,7 @@ def test_election_without_majority(context: Context) -> None:
     assert show(node, 1)["winners"] is None
     text = plain(net, "election", "show", "1")
     assert "Winners: none" in text and "elected" not in text
+    assert "Round 1: in the lead is Five" in text and ": elect " not in text
     for shown in (text, plain(net, "tally", "1"), plain(net, "proposal", "show", "1")):
         assert "its own support missed the approval threshold" in shown
 

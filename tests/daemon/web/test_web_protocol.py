@@ -43,6 +43,7 @@ ACTIONS, SIGNED_ACTIONS = zip(
     (dict(kind="appeal", act=4), wallet.action_appeal(4)))
 # A second list, because a proposal has at most 16 actions.
 CHAIN_ACTIONS, SIGNED_CHAIN_ACTIONS = zip(
+    (dict(kind="appeal-result", proposal=300), wallet.action_appeal_result(300)),
     (dict(CALL, kind="treasury-call", data="26121ff0", signature="f()", implementation=B[:20].hex()),
      wallet.action_call(1, ADDRESS, 0, bytes.fromhex("26121ff0"), 9, A, B[:20], signature=b"f()", kind=18)),
     (dict(CALL, require_true=True),

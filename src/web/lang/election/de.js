@@ -123,6 +123,7 @@ const phrases = {
 	"count.vacant": "{count} Sitz bleibt frei, weil keine weitere wählbare Option genug Unterstützung hatte.|{count} Sitze bleiben frei, weil keine weitere wählbare Option genug Unterstützung hatte.",
 	"count.withdrawn": "Nicht berücksichtigt, da die Kandidatur zurückgezogen oder nicht angenommen wurde: {names}.",
 	"count.tie": "Es gab einen Gleichstand. Entschieden hat die zu Beginn der Abstimmung ausgeloste Reihenfolge, in der frühere Einträge vorgehen: {names}.",
+	"count.tieHidden": "Es gab einen Gleichstand. Entschieden hat die beim Öffnen der Stimmen ausgeloste Reihenfolge, in der frühere Einträge vorgehen: {names}.",
 	"count.bounded": "Die Auszählung hat ihre Höchstzahl an Wiederholungen erreicht. Das Ergebnis gilt, könnte ohne diese Grenze aber anders ausfallen.",
 	"count.noRounds": "Diesem Server fehlen noch die Einzelheiten der Auszählung.",
 	"count.details": "So wurde ausgezählt",

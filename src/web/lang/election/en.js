@@ -121,6 +121,7 @@ const phrases = {
 	"count.vacant": "{count} seat stays vacant, because no other eligible option had enough support.|{count} seats stay vacant, because no other eligible option had enough support.",
 	"count.withdrawn": "Not eligible, because they withdrew or did not accept their candidacy: {names}.",
 	"count.tie": "The count had a tie. It was decided by the order drawn when voting opened, which favours earlier entries: {names}.",
+	"count.tieHidden": "The count had a tie. It was decided by the order drawn when the ballots were opened, which favours earlier entries: {names}.",
 	"count.bounded": "The count reached its limit on repetitions. The result is valid, but an unlimited count might differ.",
 	"count.noRounds": "This server does not have the details of the count yet.",
 	"count.details": "How the votes were counted",

@@ -123,6 +123,7 @@ const phrases = {
 	"count.vacant": "Queda {count} puesto vacante porque ninguna otra opción elegible tuvo apoyo suficiente.|Quedan {count} puestos vacantes porque ninguna otra opción elegible tuvo apoyo suficiente.",
 	"count.withdrawn": "Candidaturas retiradas o no aceptadas: {names}.",
 	"count.tie": "Hubo un empate. Lo decidió el orden sorteado al abrirse la votación, que favorece a las primeras entradas: {names}.",
+	"count.tieHidden": "Hubo un empate. Lo decidió el orden sorteado al abrirse los votos, que favorece a las primeras entradas: {names}.",
 	"count.bounded": "El recuento alcanzó su límite de repeticiones. El resultado es válido, pero sin límite podría ser otro.",
 	"count.noRounds": "Este servidor aún no tiene los detalles del recuento.",
 	"count.details": "Cómo se contaron los votos",

@@ -123,6 +123,7 @@ const phrases = {
 	"count.vacant": "{count} siège reste vacant, faute de soutien suffisant pour une autre option éligible.|{count} sièges restent vacants, faute de soutien suffisant pour une autre option éligible.",
 	"count.withdrawn": "Candidatures retirées ou non acceptées : {names}.",
 	"count.tie": "Une égalité a été tranchée par l’ordre tiré au sort à l’ouverture du vote, qui favorise les premières entrées : {names}.",
+	"count.tieHidden": "Une égalité a été tranchée par l’ordre tiré au sort à l’ouverture des bulletins, qui favorise les premières entrées : {names}.",
 	"count.bounded": "Le dépouillement a atteint sa limite de répétitions. Le résultat est valable, mais pourrait différer sans cette limite.",
 	"count.noRounds": "Ce serveur n’a pas encore le détail du dépouillement.",
 	"count.details": "Détail du dépouillement",
