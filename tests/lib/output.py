@@ -36,6 +36,18 @@ def plain(net, *words, code=0, terminal=False, environment=None):
     return text
 
 
+def converse(context, words, answers, code=0):
+    """Run `bcai-gov` on a terminal, on which `answers` are typed before the input ends."""
+    ours, theirs = pty.openpty()
+    os.write(ours, ("".join(f"{answer}\n" for answer in answers) + "\x04").encode())
+    with subprocess.Popen([f"{context.build}/bcai-gov", *words], stdin=theirs, stdout=theirs,
+                          stderr=theirs) as process:
+        os.close(theirs)
+        output = drain_terminal(ours)
+    assert process.returncode == code, output
+    return " ".join(output.split())
+
+
 def drain_terminal(terminal):
     """Read a pseudo-terminal until its other side is closed, and close it. A single read can
     miss output even after the writer has exited, because the kernel forwards it asynchronously."""

@@ -255,6 +255,8 @@ def test_server_setup(context, providers):
         proxy_streams_and_logs_no_pass(system)
         system.run(f"find {DATA}/ -mindepth 1 ! -path {DATA}/config.yaml -delete")
         assert "--restore FILE" in system.gov(SETUP, 1)["error"]["message"]
+        system.run(manual("install", "systemctl disable --now bcai-govd"))
+        assert system.gov(f"{SETUP} --param standard.quorum_bp=25%")["link"] not in (None, link)
 
 
 # --- Loss of the server

@@ -3,6 +3,7 @@
 #include "cli/core/help.h"
 #include "cli/core/render.h"
 #include "cli/power/founding.h"
+#include "cli/server/review.h"
 #include "cli/setup/setup.h"
 #include "governance/param_value.h"
 
@@ -10,7 +11,6 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #define ANSWER_BYTES  56U
 #define QUORUM_BP     100U
@@ -86,8 +86,7 @@ struct interview {
 
 static bool is_attended(const struct cli *cli)
 {
-	return isatty(STDIN_FILENO) && isatty(STDERR_FILENO) && !cli->yes &&
-	       cli->format == FORMAT_TABLE && cli->command != CLI_TESTNET_UP &&
+	return review_is_attended(cli) && cli->command != CLI_TESTNET_UP &&
 	       !(cli_takes(cli, "fast") && cli_flag(cli, "fast"));
 }
 
@@ -283,19 +282,6 @@ static uint64_t *parameter_of(const struct interview *v, enum topic topic)
 			.value[governance_param_find(QUESTIONS[topic].param)];
 }
 
-static bool is_given(const struct cli *cli, enum topic topic)
-{
-	const char *name = QUESTIONS[topic].param;
-	int at = 0;
-
-	for (const char *pair = NULL;
-	     (pair = cli_option_next(cli, "param", &at));)
-		if (strncmp(pair, name, strlen(name)) == 0 &&
-		    pair[strlen(name)] == '=')
-			return true;
-	return false;
-}
-
 static enum err read_answer(struct interview *v, enum topic topic)
 {
 	for (;;) {
@@ -353,7 +339,8 @@ static enum err put_questions(struct interview *v, bool *is_accepted)
 	static const char *const WORDS[] = {"yes", "no"};
 
 	for (enum topic topic = QUORUM; topic < TOPICS; topic++)
-		if (!is_given(v->cli, topic) && put_question(v, topic))
+		if (!review_has_param(v->cli, QUESTIONS[topic].param) &&
+		    put_question(v, topic))
 			return ERR_USAGE;
 
 	struct old_state unused;
@@ -364,6 +351,8 @@ static enum err put_questions(struct interview *v, bool *is_accepted)
 					   v->text);
 	if (e)
 		return e;
+	if (v->cli->command == CLI_SETUP)
+		review_print(v->cli, v->genesis);
 	(void)fputc('\n', stderr);
 	print("", json_format("From its submission, a payment takes %s, and a "
 			      "constitutional decision %s. An emergency "

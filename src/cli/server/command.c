@@ -653,7 +653,10 @@ static void show_report(struct cli *cli, const json_t *report)
 	if (json_get_text(report, "link")[0])
 		printf("\nOpen this link in your own browser to become the "
 		       "first member and registrar.\n"
-		       "Keep it secret; it works once.\n\n%s\n",
+		       "Keep it secret; it works once. Then add a second "
+		       "registrar, or save a recovery\n"
+		       "code, because nobody can be admitted for weeks if you "
+		       "lose your key.\n\n%s\n",
 		       json_get_text(report, "link"));
 }
 
@@ -663,11 +666,12 @@ static int emit_report(struct server *s)
 	const bool is_written = file_is_there(s->cli->data_dir, "genesis.json");
 	json_t *status = s->is_running ? ask_status(s->cli) : NULL;
 	json_t *report = cli_params_text("url", s->url);
+	const bool is_on_screen = s->is_reviewed && isatty(STDOUT_FILENO);
 
 	json_put(report, "dir", json_cstring(s->cli->data_dir));
 	json_object_set(report, "steps", s->steps);
 	json_put(report, "rules",
-		 is_written && (!s->is_founded || s->link) &&
+		 is_written && !is_on_screen && (!s->is_founded || s->link) &&
 				 s->genesis->lineage.count == 0
 			 ? rules_in_words(s->genesis)
 			 : json_array());
@@ -683,6 +687,26 @@ static int emit_report(struct server *s)
 	return cli_emit(s->cli, report, show_report);
 }
 
+/* The directory is moved and not deleted, because it can have other keys. */
+static json_t *hint_of(const struct server *s)
+{
+	if (s->is_restored)
+		return json_string("the backup was restored; remove the cause, "
+				   "and repeat the command");
+	if (!s->wants_other_rules)
+		return json_string("nothing was changed; \"bcai-gov help "
+				   "setup\" lists the options");
+	if (s->is_packaged)
+		return json_string(
+			"nothing was changed; to start again without the "
+			"members and votes so far, see \"Discard a site\" in "
+			"operations/install.md");
+	return json_format("nothing was changed; to start again without the "
+			   "members and votes so far, stop the node, move the "
+			   "directory %s away, and repeat this command",
+			   quoted(s->cli->data_dir).text);
+}
+
 static int cmd_SETUP(struct cli *cli)
 {
 	struct server s = {.cli = cli,
@@ -696,14 +720,12 @@ static int cmd_SETUP(struct cli *cli)
 	genesis_init(s.genesis);
 	e = check(&s, &text);
 	if (e) {
-		code = cli_fail_with(
-			cli, e,
-			text.text[0] ? text.text : error_info(e)->sentence,
-			s.is_restored ? "the backup was restored; remove the "
-					"cause, and repeat the command"
-				      : "nothing was changed; \"bcai-gov help "
-					"setup\" lists the "
-					"options");
+		json_auto_t *hint = hint_of(&s);
+
+		code = cli_fail_with(cli, e,
+				     text.text[0] ? text.text
+						  : error_info(e)->sentence,
+				     json_string_value(hint));
 	} else {
 		run_steps(&s);
 		code = emit_report(&s);
@@ -771,8 +793,9 @@ const struct cli_command COMMAND_SETUP = {
 		"https://DOMAIN leads to this node. It then prints a link that "
 		"makes a browser the first member and registrar. With --token, "
 		"the site is public, and holders vote with their wallets "
-		"instead; on a terminal it asks for the rules, unless --yes is "
-		"given. Without root, "
+		"instead. On a terminal, it prints the rules and asks before "
+		"it "
+		"founds the network, unless --yes is given. Without root, "
 		"systemd or the package, it writes the files and prints the "
 		"commands that start them. Use the DOMAIN localhost for a "
 		"trial. Repeating the command resumes it, and never replaces a "

@@ -11,6 +11,7 @@
 #include "cli/power/founding.h"
 #include "cli/server/direct.h"
 #include "cli/server/public_url.h"
+#include "cli/server/review.h"
 #include "cli/server/rules.h"
 #include "cli/server/successor_site.h"
 #include "cli/server/standby.h"
@@ -149,7 +150,11 @@ static enum err read_genesis(struct server *s, struct err_text *text)
 
 	if (!e)
 		e = genesis_json_read(s->genesis, path, text);
-	return e ? e : rules_compare(s->cli, s->genesis, text);
+	if (e)
+		return e;
+	e = rules_compare(s->cli, s->genesis, text);
+	s->wants_other_rules = e == ERR_FILE_EXISTS;
+	return e;
 }
 
 static enum err check_name(const char *name, struct err_text *text)
@@ -271,7 +276,7 @@ static bool has_office(const struct genesis *g,
 }
 
 /* A repeated run cannot add an office to the genesis. */
-static enum err compare_offices(const struct server *s, struct err_text *text)
+static enum err compare_offices(struct server *s, struct err_text *text)
 {
 	struct office_rules rules;
 	enum err e = ERR_OK;
@@ -288,6 +293,7 @@ static enum err compare_offices(const struct server *s, struct err_text *text)
 				"page of offices or `office define`",
 				rules.name);
 	}
+	s->wants_other_rules = e == ERR_FILE_EXISTS;
 	return e;
 }
 
@@ -327,6 +333,10 @@ enum err server_plan(struct server *s, struct err_text *text)
 		e = check_offices(s->genesis, text);
 	if (!e && s->genesis->token.source)
 		e = founding_check_endpoint(s->cli, &s->genesis->token, text);
+	s->is_reviewed = review_is_attended(s->cli);
+	/* The questions about a token end with their own review. */
+	if (!e && s->is_reviewed && !s->genesis->token.source)
+		e = review_confirm(s->cli, s->genesis, text);
 	return e;
 }
 

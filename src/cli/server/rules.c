@@ -6,6 +6,8 @@
 #include "cli/power/founding.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/address_spec.h"
+#include "cli/signing/office_spec.h"
+#include "counting/count.h"
 #include "governance/authority/short_vote.h"
 #include "governance/voting/tally.h"
 #include "ledger/preset.h"
@@ -344,9 +346,50 @@ static json_t *member_rules(const struct genesis *g)
 	return list;
 }
 
+static json_t *describe_term(const struct office_rules *r)
+{
+	if (r->term_ms == 0)
+		return json_string("no fixed term");
+	if (r->term_ms % OFFICE_SPEC_YEAR_MS == 0)
+		return json_format(
+			"a term of %s",
+			show_some(r->term_ms / OFFICE_SPEC_YEAR_MS, "year"));
+	return json_format("a term of %s", period(r->term_ms).text);
+}
+
+static json_t *describe_office(const struct office_rules *r)
+{
+	json_auto_t *term = describe_term(r);
+	json_auto_t *groups =
+		r->groups > 1 ? json_format(", elected in %u groups", r->groups)
+			      : json_string("");
+	json_auto_t *endorsers =
+		r->endorsers > 0
+			? json_format(" A candidate needs %s.",
+				      show_some(r->endorsers, "endorsement"))
+			: json_string("");
+
+	return json_format(
+		"The office \"%s\" has %s with %s%s. Its elections use the "
+		"method %s%s%s, after %s for nominations.%s%s%s",
+		r->name, show_some(r->seats, "seat"), json_string_value(term),
+		json_string_value(groups),
+		count_method_name((enum count_method)(r->method - 1)),
+		r->limits_marks ? ", with one mark for each seat" : "",
+		r->plurality ? ", without the need for a majority" : "",
+		period(r->nomination_ms).text, json_string_value(endorsers),
+		r->appoints ? " Its holders can fill a vacancy." : "",
+		r->convenes ? " Its holders call meetings." : "");
+}
+
 json_t *rules_in_words(const struct genesis *g)
 {
-	return g->token.source ? token_rules(g) : member_rules(g);
+	json_t *list = g->token.source ? token_rules(g) : member_rules(g);
+
+	for (uint32_t i = 0; i < g->office_count; i++)
+		if (g->offices[i].seats > 0)
+			json_push(list, describe_office(&g->offices[i]));
+	return list;
 }
 
 void rules_note_first_vote(const struct cli *cli, const struct genesis *g)

@@ -16,7 +16,7 @@ enum err rules_choose(struct cli *cli, struct genesis *genesis,
 enum err rules_compare(struct cli *cli, const struct genesis *existing,
 		       struct err_text *text) MUST_USE;
 
-/* An array of sentences for a network that `setup` has founded. */
+/* An array of sentences on the rules and offices of a network of `setup`. */
 json_t *rules_in_words(const struct genesis *genesis);
 
 /* For a command that founds a network: note the wait before an ordinary vote

@@ -29,6 +29,8 @@ struct server {
 	bool has_tls;	    /* http.cert is set */
 	bool is_founded;    /* genesis.json exists */
 	bool is_running;
+	bool is_reviewed;	 /* its rules were shown on the terminal */
+	bool wants_other_rules;	 /* than those of the existing genesis */
 	bool is_restored;	 /* by this run */
 	struct genesis *genesis; /* Owned. */
 	json_t *steps;		 /* Owned: findings. */

@@ -7,7 +7,11 @@
 #include "counting/count.h"
 #include "governance/params.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+
+#define TERM_DIGITS_MAX 4U
 
 static bool read_count(uint32_t *out, const char *value)
 {
@@ -30,6 +34,32 @@ static bool read_flag(bool *out, const char *value, const char *on,
 	return *out || strcmp(value, off) == 0;
 }
 
+/* Only terms take months and years, because other durations must be exact. A
+ * month is a twelfth of a year, and the term is rounded up to whole days. */
+static bool read_term(uint64_t *ms, const char *value)
+{
+	static const struct {
+		const char *name;
+		uint64_t months;
+	} UNITS[] = {{"mo", 1}, {"month", 1}, {"months", 1},
+		     {"y", 12}, {"year", 12}, {"years", 12}};
+	const uint64_t year_days = OFFICE_SPEC_YEAR_MS / MS_DAY;
+	const size_t digits = strspn(value, "0123456789");
+
+	for (size_t i = 0; i < sizeof(UNITS) / sizeof(*UNITS); i++) {
+		if (digits > TERM_DIGITS_MAX ||
+		    strcasecmp(value + digits, UNITS[i].name) != 0)
+			continue;
+
+		const uint64_t months =
+			strtoull(value, NULL, 10) * UNITS[i].months;
+
+		*ms = (months * year_days + 11) / 12 * MS_DAY;
+		return months > 0;
+	}
+	return span_parse(ms, value);
+}
+
 static bool read_rule(struct office_rules *r, const char *word)
 {
 	const char *value = strchr(word, '=');
@@ -45,7 +75,7 @@ static bool read_rule(struct office_rules *r, const char *word)
 	if (has_key(word, "endorsers="))
 		return read_count(&r->endorsers, value);
 	if (has_key(word, "term="))
-		return span_parse(&r->term_ms, value);
+		return read_term(&r->term_ms, value);
 	if (has_key(word, "nominations="))
 		return span_parse(&r->nomination_ms, value);
 	if (has_key(word, "vacancies="))
@@ -101,7 +131,7 @@ enum err office_spec_read(struct office_rules *out, char *const *words,
 			return err_set(text, ERR_USAGE,
 				       "invalid office rule \"%.30s\"; "
 				       "expected " OFFICE_SPEC_FORM
-				       ", with a TIME such as 730d",
+				       ", with a TIME such as 14d or term=2y",
 				       words[i]);
 	if (!removes && out->seats == 0)
 		return err_set(text, ERR_USAGE,

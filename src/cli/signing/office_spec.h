@@ -9,6 +9,9 @@
 	"[nominations=TIME] [endorsers=N] [vacancies=appointment] "            \
 	"[marks=seats] [majority=no] [convenes=yes]"
 
+/* The length of a year in a term. */
+#define OFFICE_SPEC_YEAR_MS (UINT64_C(365) * 86400000)
+
 /* Read a name, which may be in double quotes. Fails with ERR_USAGE. */
 MUST_USE enum err office_spec_name(char out[OFFICE_NAME_BYTES + 1],
 				   const char *word, struct err_text *text);

@@ -16,6 +16,7 @@ from lib.browser import find_program
 from lib.daemon import Daemon
 from lib.network import CommandLine, refuses
 from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts
+from lib.output import converse
 
 pytestmark = pytest.mark.core
 NAME = 'Zoë\'s "Club": #1 \\n {$x} %s'
@@ -67,7 +68,7 @@ def test_one_server_trial(context):
     http, peer = free_ports()
     words = ("setup", f"http://LOCALHOST:{http}/", "--name", NAME, "--peer-port", peer,
              "--param", "standard.quorum_bp=2500")
-    code, text = on_terminal(context, folder, " Meetings", *words)
+    code, text = on_terminal(context, folder, " Meetings\ny", *words)
     assert code == 0
     assert "--proxy is ignored" in gov(*words, "--votes", "meetings", "--proxy", "nginx").err
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)",
@@ -119,6 +120,39 @@ def test_one_server_trial(context):
         assert (again["link"], again["rules"]) == (None, [])
         assert step(again["steps"], "link")["text"].startswith("used")
         assert not (folder / "keys/setup-link.key").exists()
+
+
+def test_setup_shows_the_rules_first(context):
+    """A terminal shows mistyped values before anything is written, and a refusal of other rules
+    leads to a new network."""
+    folder = pathlib.Path(context.folder, "club")
+    gov = at(context, folder)
+    http, peer = map(str, free_ports())
+    words = ["--data-dir", str(folder), "setup", f"localhost:{http}", "--peer-port", peer,
+             "--votes", "days"]
+    mistyped = [*words, "--param", "standard.quorum_bp=25", "--office", "Board seats=3 term=24m"]
+    for answers in ([], [""], ["no"]):
+        shown, refusal = converse(context, mistyped, answers, USAGE).split("[y/N]")
+        assert "standard.quorum_bp is 0.25%" in shown
+        assert '"Board" has 3 seats with a term of 24 minutes' in shown
+        assert "not accepted" in refusal
+        assert not folder.exists()
+    shown = converse(context, mistyped, ["y"])
+    assert (shown.count("[y/N]"), shown.count("An ordinary vote")) == (1, 1)
+    assert "add a second registrar, or save a recovery code" in shown
+    assert "[y/N]" not in converse(context, mistyped, [])
+
+    for correction in (("--param", "standard.quorum_bp=25%"), ("--office", "Board seats=3 term=2y")):
+        assert "start again" in converse(context, [*words, *correction], [], REFUSED)
+    terms = {"24months": "2 years", "1Y": "1 year", "6mo": "183 days"}
+    offices = [f"--office=Office{term} seats=1 term={term}" for term in terms]
+    for number, unattended in enumerate((["--yes"], ["-o", "json"])):
+        folder.rename(f"{folder}{number}")
+        shown = converse(context, [*words, *offices, *unattended], [])
+        assert re.findall(r"with a term of (\w+ \w+)", shown) == list(terms.values())
+        assert "[y/N]" not in shown
+    refuses(gov, [((*words[2:], "--office", f"Board seats=1 term={term}"), USAGE, "invalid office rule")
+                  for term in ("0y", "y", "24M", "1.5y", "99999999999999999999y")])
 
 
 def test_founder_enters_the_sitting_board(context):

@@ -1,11 +1,8 @@
 """Interactive founding with a token, and the guide for DAOs on one server. Skipped without anvil."""
 
 import json
-import os
 import pathlib
-import pty
 import shlex
-import subprocess
 import time
 from typing import Any
 
@@ -20,27 +17,15 @@ from lib.daemon import Daemon
 from lib.decisions import FRIEND
 from lib.evm import COIN
 from lib.founders import free_ports
-from lib.output import drain_terminal
+from lib.output import converse
 from lib.procedure import Page, Party, row
 from lib.safe import execute_as_safe
 from lib.token_power import FAUCET, Token, guide_for_daos, token_chain
 
 MICRO, DAY_MS = 10 ** 6, 86400000
 USAGE, CHECK_FAILED = 3, 6
-END_OF_INPUT = "\x04"
 # Ethereum finalises a block after two epochs of 32 slots.
 SLOTS, SLOT_S = 32, 12
-
-
-def on_terminal(context: Context, words: list[str], answers: list[str], code: int = 0) -> str:
-    ours, theirs = pty.openpty()
-    os.write(ours, ("".join(f"{answer}\n" for answer in answers) + END_OF_INPUT).encode())
-    with subprocess.Popen([f"{context.build}/bcai-gov", *words], stdin=theirs, stdout=theirs,
-                          stderr=theirs) as process:
-        os.close(theirs)
-        output = drain_terminal(ours)
-    assert process.returncode == code, output
-    return " ".join(output.split())
 
 
 def test_founding_questions(context: Context) -> None:
@@ -52,7 +37,7 @@ def test_founding_questions(context: Context) -> None:
 
         def found(name: str, answers: list[str], *more: str, code: int = 0) -> tuple[str, Any]:
             path = pathlib.Path(context.folder, name, "genesis.json")
-            output = on_terminal(context, [
+            output = converse(context, [
                 "--data-dir", str(path.parent), "init", "--chain-id", "dao", "--token",
                 token.address, "--endpoint", chain.url, *more], answers, code)
             return output, path.exists() and json.loads(path.read_text())
@@ -104,10 +89,10 @@ class Site:
         http, peer = map(str, free_ports(2))
         # Steps of the clock are neither a halt nor an outage.
         params = [f"--param={each}" for each in (*PARAMS, "power.hold_max_ms=1000")]
-        output = on_terminal(self.context, [
+        output = converse(self.context, [
             *shlex.split(step.fill(step.find("setup", step.commands), {}))[1:], "--data-dir",
             self.root.node, "--http-port", http, "--peer-port", peer, *params], [""] * 9)
-        assert "the support or abstention of 1.0% of the supply" in output
+        assert "the support or abstention of 1.0% of the supply" in output.split("Use these")[0]
         assert "turnout" not in output
 
     def poll(self, node: Daemon) -> None:

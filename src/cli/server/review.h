@@ -1,0 +1,23 @@
+/* The review of a new site's rules on a terminal, before they are permanent. */
+#ifndef BCAI_CLI_SERVER_REVIEW_H
+#define BCAI_CLI_SERVER_REVIEW_H
+
+#include "cli/core/cli.h"
+
+#include "ledger/genesis.h"
+
+/* Whether a person can answer questions: the command has a terminal, and
+ * neither --yes nor an output format for programs. */
+bool review_is_attended(const struct cli *cli);
+
+/* Whether --param sets this parameter, so that no question is needed. */
+bool review_has_param(const struct cli *cli, const char *name);
+
+/* Print the rules, the offices and the values of --param to stderr. */
+void review_print(const struct cli *cli, const struct genesis *genesis);
+
+/* Print them, and ask once. ERR_USAGE if they are declined. */
+enum err review_confirm(const struct cli *cli, const struct genesis *genesis,
+			struct err_text *text) MUST_USE;
+
+#endif
