@@ -7,12 +7,10 @@
 #include "cli/setup/setup.h"
 #include "governance/param_value.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#define ANSWER_BYTES  56U
 #define QUORUM_BP     100U
 #define POLL_MS	      (5 * MS_DAY)
 #define VOTER_DIVISOR 1000U /* of the unattended minimum */
@@ -97,35 +95,14 @@ static void print(const char *indent, json_t *text)
 	json_decref(text);
 }
 
-/* Omits spaces. An overlong line gives an invalid answer. */
-static enum err prompt(char out[ANSWER_BYTES], const char *label,
-		       const char *proposed, struct err_text *text)
-{
-	size_t size = 0;
-
-	(void)fprintf(stderr, "%s [%s]: ", label, proposed);
-	for (int c = getchar(); c != '\n'; c = getchar()) {
-		if (c == EOF)
-			return err_set(text, ERR_USAGE,
-				       "the rules were not chosen; --yes takes "
-				       "the defaults without questions");
-		if (size == ANSWER_BYTES - 1)
-			out[0] = '?';
-		else if (!isspace(c))
-			out[size++] = (char)c;
-	}
-	out[size] = '\0';
-	return ERR_OK;
-}
-
 /* Repeat the question until the answer begins one of the two words. */
 static enum err choose(bool *is_first, const char *label,
 		       const char *const words[2], struct err_text *text)
 {
-	char answer[ANSWER_BYTES] = "";
+	char answer[REVIEW_ANSWER_BYTES] = "";
 
 	do {
-		if (prompt(answer, label, words[0], text))
+		if (review_prompt(answer, label, words[0], text))
 			return ERR_USAGE;
 		*is_first = strncasecmp(answer, words[0], strlen(answer)) == 0;
 	} while (!*is_first &&
@@ -200,7 +177,7 @@ static enum err parse_tokens(uint64_t *out, const struct interview *v,
 			     const char *answer, struct err_text *why)
 {
 	const struct governance_param_info info = info_of(VOTER);
-	char amount[ANSWER_BYTES + sizeof("tokens")];
+	char amount[REVIEW_ANSWER_BYTES + sizeof("tokens")];
 
 	(void)snprintf(amount, sizeof(amount), "%s%s", answer,
 		       answer[strspn(answer, "0123456789.,")] ? "" : "tokens");
@@ -285,11 +262,11 @@ static uint64_t *parameter_of(const struct interview *v, enum topic topic)
 static enum err read_answer(struct interview *v, enum topic topic)
 {
 	for (;;) {
-		char answer[ANSWER_BYTES] = "";
+		char answer[REVIEW_ANSWER_BYTES] = "";
 		struct err_text why = {""};
 		uint64_t value = 0;
-		const enum err e = prompt(answer, QUESTIONS[topic].label,
-					  shown(v, topic).text, v->text);
+		const enum err e = review_prompt(answer, QUESTIONS[topic].label,
+						 shown(v, topic).text, v->text);
 
 		if (e || !answer[0])
 			return e;

@@ -253,14 +253,54 @@ static bool permits_short_votes(const struct genesis *g)
 	return false;
 }
 
+bool rules_have_meeting_quorum(const struct genesis *g)
+{
+	return g->protocol >= PROTOCOL_MEETING_QUORUM &&
+	       g->governance.value[PARAM_MEMBERS_PROTECTION] &&
+	       permits_short_votes(g);
+}
+
+/* SPEC meetings 2.3, 2.4. */
+static json_t *describe_meeting_quorum(const struct genesis *g)
+{
+	const uint64_t quorum = g->governance.value[PARAM_MEETING_QUORUM_BP];
+	json_auto_t *need =
+		quorum == PARAM_SHARE_UNSET ? json_string("the turnout above")
+		: quorum > 0 ? json_format("a turnout of %s", show_bp(quorum))
+			     : json_string("no quorum");
+
+	return json_format(
+		"In a meeting, announced resolutions and elections of named "
+		"offices, such as the board, need %s (meeting.quorum_bp).%s "
+		"Other items need their usual turnout.",
+		json_string_value(need),
+		quorum > 0 ? " If they miss it, a second meeting within 90 "
+			     "days needs no quorum."
+			   : "");
+}
+
+static json_t *describe_list_votes(void)
+{
+	return json_string(
+		"Every invited member can vote on resolutions and named "
+		"offices, if necessary with a new link or key from a "
+		"registrar. A registrar could forge such ballots, so their "
+		"result waits at least 3 days for an appeal. Without an "
+		"appeal, "
+		"it takes effect.");
+}
+
 static void add_protected_votes(json_t *list, const struct genesis *g)
 {
 	json_push(list,
-		  json_string("Changing the voting rules also needs the "
+		  json_format("Changing the voting rules also needs the "
 			      "constitutional turnout and majority. A routine "
 			      "election needs only a simple majority; if it "
 			      "misses its quorum, a repetition within 30 days "
-			      "needs half the turnout."));
+			      "needs half the turnout%s.",
+			      g->protocol >= PROTOCOL_MEETING_TERMS
+				      ? ", unless it is held in a meeting"
+				      : ""));
 	if (permits_short_votes(g))
 		json_push(list,
 			  json_string(
@@ -293,6 +333,15 @@ static json_t *describe_newcomers(const struct genesis *g)
 		return json_string(
 			"New members vote on everything immediately, so a "
 			"registrar can win any vote by inventing members.");
+	if (value[PARAM_MEMBERS_PROTECTION] &&
+	    g->protocol < PROTOCOL_LIST_VOTES)
+		return json_format(
+			"Everybody invited within %s of the first invitation "
+			"can vote on everything. Later newcomers vote on "
+			"resolutions immediately, but wait %s to vote on "
+			"offices, payments, rules and appeals "
+			"(register.probation_ms).",
+			probation.text, probation.text);
 	if (!value[PARAM_MEMBERS_PROTECTION])
 		return json_format(
 			"For their first %s, new members cannot vote on "
@@ -325,6 +374,8 @@ static json_t *member_rules(const struct genesis *g)
 				      "the registrars or validators,"));
 	if (g->protocol >= PROTOCOL_MEETINGS && permits_short_votes(g))
 		json_push(list, describe_meetings(g));
+	if (rules_have_meeting_quorum(g))
+		json_push(list, describe_meeting_quorum(g));
 	if (value[PARAM_MEMBERS_PROTECTION])
 		add_protected_votes(list, g);
 	else
@@ -342,6 +393,10 @@ static json_t *member_rules(const struct genesis *g)
 			"member's key (%s). Members can appeal.",
 			wait_of(value[PARAM_REGISTER_EXCLUDE_DELAY_MS]).text,
 			wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text));
+	if (g->protocol >= PROTOCOL_LIST_VOTES &&
+	    value[PARAM_MEMBERS_PROTECTION] &&
+	    value[PARAM_REGISTER_PROBATION_MS] > 0)
+		json_push(list, describe_list_votes());
 	json_push(list, describe_newcomers(g));
 	return list;
 }

@@ -16,6 +16,9 @@ enum err rules_choose(struct cli *cli, struct genesis *genesis,
 enum err rules_compare(struct cli *cli, const struct genesis *existing,
 		       struct err_text *text) MUST_USE;
 
+/* Whether the members vote in meetings to which meeting.quorum_bp applies. */
+bool rules_have_meeting_quorum(const struct genesis *genesis);
+
 /* An array of sentences on the rules and offices of a network of `setup`. */
 json_t *rules_in_words(const struct genesis *genesis);
 

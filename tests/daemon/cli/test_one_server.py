@@ -1,6 +1,7 @@
 """`bcai-gov setup` without root or systemd, and `backup rotate`."""
 
 import contextlib
+import json
 import os
 import pathlib
 import pty
@@ -21,6 +22,7 @@ from lib.output import converse
 pytestmark = pytest.mark.core
 NAME = 'Zoë\'s "Club": #1 \\n {$x} %s'
 REFUSED, USAGE, CHECK_FAILED = 1, 3, 6
+UNSET = 10001
 
 
 def at(context, folder):
@@ -68,7 +70,7 @@ def test_one_server_trial(context):
     http, peer = free_ports()
     words = ("setup", f"http://LOCALHOST:{http}/", "--name", NAME, "--peer-port", peer,
              "--param", "standard.quorum_bp=2500")
-    code, text = on_terminal(context, folder, " Meetings\ny", *words)
+    code, text = on_terminal(context, folder, " Meetings\n\ny", *words)
     assert code == 0
     assert "--proxy is ignored" in gov(*words, "--votes", "meetings", "--proxy", "nginx").err
     for part in ("An ordinary vote opens immediately", "(at least 2 minutes)",
@@ -153,6 +155,35 @@ def test_setup_shows_the_rules_first(context):
         assert "[y/N]" not in shown
     refuses(gov, [((*words[2:], "--office", f"Board seats=1 term={term}"), USAGE, "invalid office rule")
                   for term in ("0y", "y", "24M", "1.5y", "99999999999999999999y")])
+
+
+def test_setup_asks_for_the_quorum_of_meetings(context):
+    """The answer reaches the genesis and the rules. Without one, the parameter stays unset."""
+    http, peer = map(str, free_ports())
+
+    def found(name, answers, *more, code=0):
+        path = pathlib.Path(context.folder, name, "genesis.json")
+        shown = converse(context, ["--data-dir", str(path.parent), "setup", f"localhost:{http}",
+                                   "--peer-port", peer, "--votes", "meetings", *more], answers, code)
+        return shown, path.exists() and int(
+            json.loads(path.read_text())["parameters"].get("meeting.quorum_bp", UNSET))
+
+    shown, quorum = found("typed", ["7", "100.01%", "many", "12,5 %", "y"])
+    assert (shown.count("expected a share of the members"), quorum) == (3, 1250)
+    assert "such as the board, need a turnout of 12.5%" in shown.split("[y/N]")[0]
+    assert "waits at least 3 days for an appeal" in shown
+    assert found("typed", [])[1] == 1250
+    shown, quorum = found("none", ["0", "y"])
+    assert ("such as the board, need no quorum" in shown, quorum) == (True, 0)
+    assert found("enter", ["", "y"])[1] == UNSET
+    assert found("abandoned", [], code=USAGE)[1] is False
+    for name, answers, more, wanted in (
+            ("given", ["y"], ["--param", "meeting.quorum_bp=1/4"], 2500),
+            ("unattended", [], ["--yes"], UNSET),
+            ("older", ["y"], ["--param", "protocol=11"], UNSET)):
+        shown, quorum = found(name, answers, *more)
+        assert ("Quorum of a meeting" in shown, quorum) == (False, wanted)
+        assert ("Every invited member can vote" in shown) == (name != "older")
 
 
 def test_founder_enters_the_sitting_board(context):
