@@ -382,7 +382,8 @@ def test_mail_about_a_secret_vote(context):
 def test_mail_to_an_excluded_member_on_the_roll(context, protocol, listed):
     """The member gets a roll vote, and from version 12 a resolution. A dead member gets neither."""
     club = cooperative(context, params=[
-        f"protocol={protocol}", f"register.appeal_ms={30 * DAY_S * 1000}",
+        f"protocol={protocol}", f"halt.min_ms={365 * DAY_S * 1000}",
+        f"register.appeal_ms={30 * DAY_S * 1000}",
         "members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}", *WEEK_VOTES,
         f"constitutional.voting_ms={7 * DAY_S * 1000}"])
     with MailServer(club.folder) as server:

@@ -38,10 +38,15 @@ static void check_account(const struct twins *t, const struct governance *old,
 		      are_same_guardians(&governance_profile(old, i)->guardians,
 					 &governance_profile(g, i)->guardians),
 		      "the successor changed guardians");
-	twins_require(t,
-		      !has_same_probation ||
-			      member_is_new(old, i) == member_is_new(g, i),
-		      "the successor began or ended a probation");
+	/* Without a probation, only an appeal keeps a member off the roll, and
+	 * the successor has no appeals. */
+	twins_require(
+		t,
+		!has_same_probation ||
+			member_is_new(old, i) == member_is_new(g, i) ||
+			(member_is_new(old, i) &&
+			 g->params.value[PARAM_REGISTER_PROBATION_MS] == 0),
+		"the successor began or ended a probation");
 	for (uint32_t slot = 0; slot < OFFICES_MAX; slot++)
 		twins_require(t,
 			      seat_find(old, &old->offices[slot], i) ==
