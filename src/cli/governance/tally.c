@@ -424,8 +424,8 @@ static void show_special_rules(const json_t *tally, bool is_forecast)
 		       "exclusions and key recoveries since %s do not count\n",
 		       show_time(before_ms));
 	if (json_get_flag(eligible, "includes_invitations") && !is_forecast)
-		puts("voters   an invitation that is valid when voting opens "
-		     "counts as a member");
+		puts("voters   invited people count as members "
+		     "(invitation.may_vote)");
 	if (counts_heads(tally) && voters > base)
 		printf("base     leaves out %s recently invited, until they "
 		       "vote\n",

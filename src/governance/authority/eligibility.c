@@ -254,7 +254,7 @@ bool governance_key_may_vote(const struct governance *g,
 					own_ballot(g, p, account)));
 }
 
-/* ---- Recent ballots: SPEC authority 2.11 ---- */
+/* ---- Recent ballots: SPEC authority 2.2 ---- */
 
 bool eligibility_is_recent(const struct governance *g, const struct proposal *p,
 			   uint32_t account, bool by_pending_key)

@@ -55,7 +55,7 @@ def test_invited_voter(context):
     club.expect_text(["members", "accept", text.split()[-1], "--as", "eva"],
                      f"you can vote: #{after}\n", f"you cannot vote: #{before}\n")
     club.run("vote", after, "for", "--as", "eva")
-    club.expect_text(["proposal", "show", after], "1 of 5 members", "an invitation that is valid",
+    club.expect_text(["proposal", "show", after], "1 of 5 members", "invited people count as",
                      "end      fixed")
     club.expect_text(["tally", before], "0 of 4 members", absent=["end      fixed"])
     used = club.run("voter", "show", "ana")["bytes_used"]
