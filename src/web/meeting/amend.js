@@ -1,10 +1,11 @@
 // The chair's forms that amend or withdraw a resolution before it opens.
+import { Mistake } from "../lib/mistake.js";
 import { readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
 import { action, field, form, input, readText, submit, textarea } from "../parts/form.js";
 import { isInSession } from "../parts/meeting-card.js";
-import { decodeActions } from "../protocol/actions.js";
+import { decodeActions, encodeActions } from "../protocol/actions.js";
 import { explain, isChair, LINE_BYTES, take, TEXT_BYTES } from "./steps.js";
 import { isProtected, isResolution } from "./terms.js";
 
@@ -30,6 +31,8 @@ function amendForm(meeting, { proposal, type, title, description, actions_layout
 			type, privacy, title: readText(heading, LINE_BYTES, true), description: readText(text, TEXT_BYTES),
 			actions: actions.map((each, i) => (wordings[i] ? { ...each, text: readText(wordings[i], WORDING_BYTES, true) } : each)),
 		};
+		if (item.title === title && item.description === description && encodeActions(item.actions) === encodeActions(actions))
+			throw new Mistake("meeting.cannotAmend", {}, text);
 		return take(meeting, "amend", { proposal, items: [item] }).catch(explain("wrong_state", "meeting.cannotAmend"));
 	});
 }

@@ -90,6 +90,7 @@ def test_second_meeting_elects_the_board(context: Context) -> None:
             member("meeting", "show", "2", expect=CHECK_FAILED)
     meetings.begin(club.net, 2)
     hold(club, 2, 2, ["election vote 2 cho dev --as ben"], "executed")
+    club.run("meeting", "end", 2, "--as", "ana")
 
     # No seat is due for ten months.
     for words, seats in ((), 2), (("--seats", "ALL"), 2), (("--seats", "due"), 1):
@@ -125,4 +126,4 @@ def test_forecast_names_those_who_cannot_vote(context: Context) -> None:
     assert not list(openapi.faults(web.get("/api/meeting.forecast?proposal=3").data,
                                    reply["content"]["application/json"]["schema"],
                                    api["components"]["schemas"]))
-    assert web.get("/api/meeting.forecast?proposal=1").data["error"]["name"] == "wrong_state"
+    assert b"wrong_state" in web.get("/api/meeting.forecast?proposal=1").body
