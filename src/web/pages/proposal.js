@@ -296,7 +296,7 @@ export async function fullPage({ shown, alerts, standing }) {
 			"field",
 			deadline(about),
 			meetingLink(shown, "meeting.back"),
-			shown.amends && link(`/proposal/${shown.amends}`, t("meeting.earlierText")),
+			Boolean(shown.amends) && link(`/proposal/${shown.amends}`, t("meeting.earlierText")),
 			background(shown),
 			tokenPower.parts?.readingLine(shown),
 			quiet(rich("proposal.by", { name: person(shown.proposer, shown.proposer_name) })),
