@@ -39,14 +39,22 @@ ledger_replay_LDADD = $(PROTO_LIBS)
 check_PROGRAMS += test_authority_property
 TESTS += test_authority_property
 test_authority_property_SOURCES = \
+	tests/generator/authority/assembly.c \
+	tests/generator/authority/assembly.h \
 	tests/generator/authority/club.c \
 	tests/generator/authority/club.h \
+	tests/generator/authority/door.c \
+	tests/generator/authority/forgery.c \
 	tests/generator/authority/game.c \
 	tests/generator/authority/game.h \
 	tests/generator/authority/group.c \
 	tests/generator/authority/honest.c \
+	tests/generator/authority/losers.c \
 	tests/generator/authority/others.c \
+	tests/generator/authority/room.c \
 	tests/generator/authority/sequences.h \
+	tests/generator/authority/session.c \
+	tests/generator/authority/session.h \
 	tests/generator/authority/test_authority_property.c \
 	tests/generator/authority/trace.c \
 	tests/generator/authority/weighted.c \

@@ -43,6 +43,20 @@ static int compare_keys(const void *a, const void *b)
 	return public_key_compare(a, b);
 }
 
+void club_sort_keys(struct public_key *keys, uint32_t count)
+{
+	qsort(keys, count, sizeof(*keys), compare_keys);
+}
+
+struct payload club_new_link(const struct public_key *link,
+			     const uint32_t *account)
+{
+	return (struct payload){
+		PAYLOAD_REGISTER_ACT,
+		.register_act = {REGISTER_LINK, .keys = {link, 1},
+				 .accounts = account, .account_count = 1}};
+}
+
 static struct key_list keys_of(struct club *c, uint32_t first, uint32_t count)
 {
 	struct public_key *keys = gen_alloc(c->w.gen, count * sizeof(*keys));
@@ -52,7 +66,7 @@ static struct key_list keys_of(struct club *c, uint32_t first, uint32_t count)
 
 		keys[i] = (person->key ? person->key : person->link)->key;
 	}
-	qsort(keys, count, sizeof(*keys), compare_keys);
+	club_sort_keys(keys, count);
 	return (struct key_list){keys, count};
 }
 
@@ -163,6 +177,15 @@ uint32_t club_call_election(struct world *w, const struct actor *proposer,
 			    &action);
 }
 
+uint32_t club_appeal_result(struct world *w, const struct actor *proposer,
+			    uint32_t number)
+{
+	const struct action action = {ACTION_APPEAL_RESULT,
+				      .appeal_result.proposal = number};
+
+	return club_propose(w, proposer, TYPE_STANDARD, &action);
+}
+
 static struct payload office_step(const struct world *w, uint32_t slot,
 				  enum office_step step)
 {
@@ -239,9 +262,21 @@ struct slate club_slate(const struct world *w, uint32_t number,
 	return s;
 }
 
+bool club_delegate(struct world *w, const struct actor *principal,
+		   const struct actor *proxy, uint64_t expires_ms)
+{
+	const struct payload p = {PAYLOAD_DELEGATE,
+				  .delegate = {DELEGATION_FULL, true,
+					       proxy->key,
+					       .expires_ms = expires_ms}};
+
+	return world_send(w, principal, &p);
+}
+
 /* Successive voters begin with different options, which spreads their marks. */
-bool club_vote(struct world *w, const struct actor *voter, uint32_t number,
-	       enum choice choice, const struct slate *slate)
+bool club_vote_for(struct world *w, const struct actor *signer,
+		   uint32_t account, uint32_t number, enum choice choice,
+		   const struct slate *slate)
 {
 	const struct proposal *p = governance_proposal(w->g, number);
 	const uint32_t turn = governance_ballot_count(w->g, number);
@@ -250,8 +285,6 @@ bool club_vote(struct world *w, const struct actor *voter, uint32_t number,
 	struct count_mark marks[OFFICE_SEATS_MAX];
 	uint8_t encoded[MARKS_BYTES_MAX];
 
-	if (!voter)
-		return false;
 	if (choice == CHOICE_FOR && slate->count > 0) {
 		for (uint32_t i = 0; i < slate->marks; i++)
 			marks[i] = (struct count_mark){
@@ -263,9 +296,17 @@ bool club_vote(struct world *w, const struct actor *voter, uint32_t number,
 	}
 	if (proposal_is_hidden(p)) {
 		arena_reset(&w->gen->arena);
-		gen_seal(w->gen, &b, p, gen_account(w->gen, &voter->key));
+		gen_seal(w->gen, &b, p, account);
 	}
-	return world_send(w, voter, &vote);
+	return world_send(w, signer, &vote);
+}
+
+bool club_vote(struct world *w, const struct actor *voter, uint32_t number,
+	       enum choice choice, const struct slate *slate)
+{
+	return voter &&
+	       club_vote_for(w, voter, gen_account(w->gen, &voter->key), number,
+			     choice, slate);
 }
 
 void club_support(struct club *c, uint32_t number)

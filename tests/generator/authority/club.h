@@ -5,7 +5,7 @@
 
 #include "tests/generator/authority/world.h"
 
-#define CLUB_PEOPLE_MAX 128U
+#define CLUB_PEOPLE_MAX 160U
 #define CLUB_BOARD_NAME "Board"
 
 /* The slots of the offices. */
@@ -41,6 +41,14 @@ bool club_register(struct club *c, const struct payload *act);
 /* Pass and activate the upgrade, and then pass members.protection. */
 void club_upgrade(struct club *c);
 
+void club_sort_keys(struct public_key *keys, uint32_t count);
+/* The act that gives an account a new link. It borrows both arguments. */
+struct payload club_new_link(const struct public_key *link,
+			     const uint32_t *account);
+/* `expires_ms` is 0 for a permanent proxy. */
+bool club_delegate(struct world *w, const struct actor *principal,
+		   const struct actor *proxy, uint64_t expires_ms);
+
 struct action club_parameter(const char *name, uint64_t value);
 /* The action that gives a built-in office to consecutive people. */
 struct action club_appointment(struct club *c, uint32_t slot, uint32_t first,
@@ -51,6 +59,8 @@ uint32_t club_propose(struct world *w, const struct actor *proposer,
 		      enum proposal_type type, const struct action *action);
 uint32_t club_call_election(struct world *w, const struct actor *proposer,
 			    uint32_t slot);
+uint32_t club_appeal_result(struct world *w, const struct actor *proposer,
+			    uint32_t number);
 
 /* Stand in the office's latest election. */
 bool club_stand(struct world *w, const struct actor *member, uint32_t slot);
@@ -62,6 +72,11 @@ struct slate club_slate(const struct world *w, uint32_t number,
 			const struct option_set *wanted);
 bool club_vote(struct world *w, const struct actor *voter, uint32_t number,
 	       enum choice choice, const struct slate *slate);
+/* The same for an account of which the signer is a pending key or, in a secret
+ * vote, the proxy. */
+bool club_vote_for(struct world *w, const struct actor *signer,
+		   uint32_t account, uint32_t number, enum choice choice,
+		   const struct slate *slate);
 /* Wait for the opening, and let everybody vote for the proposal. */
 void club_support(struct club *c, uint32_t number);
 /* The same, and wait for the execution. A failure is a violation. */

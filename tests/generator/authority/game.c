@@ -9,7 +9,10 @@
 #include <stdlib.h>
 
 #define CAMPAIGN_MS (90 * MS_DAY)
-#define OTHERS_MIN  5U /* a board of four, and an endorser */
+/* A meeting can postpone the board's election by as long again. */
+#define ELECTION_MS    (2 * CAMPAIGN_MS + 30 * MS_DAY)
+#define WAITING_MAX_MS (13 * MS_DAY)
+#define OTHERS_MIN     5U /* a board of four, and an endorser */
 
 struct motion *game_motion(struct game *game, uint32_t number)
 {
@@ -61,7 +64,16 @@ static void note_opening(struct game *game, const struct proposal *p)
 	free(memory);
 	if (election_of_actions(&d, &actions))
 		classify_election(game, m, &d);
-	if (!m->is_on_authority)
+
+	const bool is_protected =
+		game->c.w.sequence->protocol >= PROTOCOL_MEMBER_PROTECTION &&
+		p->type != TYPE_EMERGENCY && p->ratifies == 0;
+
+	m->is_contested = m->is_on_authority || is_protected;
+	m->is_of_list =
+		is_protected && game_has_list(game) &&
+		(!m->is_on_authority || p->election.office == OFFICE_NAMED);
+	if (!m->is_contested)
 		return;
 	others_note_opening(game, p);
 	group_note_opening(game, p);
@@ -76,12 +88,56 @@ static bool has_group_winner(const struct motion *m, const struct proposal *p)
 	return false;
 }
 
-static void note_passing(struct game *game, const struct proposal *p)
+/* Version 11 does not protect resolutions. */
+static void note_old_resolution(struct game *game, const struct proposal *p)
+{
+	const struct motion *m = game_motion(game, p->number);
+	unsigned *found = &game->c.w.sequence->takeovers;
+
+	if (p->conditions.is_advisory)
+		return;
+	if (m->invented_ballots > game->group_count)
+		*found |= TAKEOVER_BY_FORGED_RESOLUTION;
+	if (m->invented_ballots == 0 && p->conditions.continuation_ms > 0 &&
+	    !p->conditions.is_continued)
+		*found |= TAKEOVER_BY_SHORT_RESOLUTION;
+}
+
+/* The result of a list vote can be forged, but must then have no effect. */
+static void note_result(struct game *game, const struct proposal *p)
 {
 	const struct motion *m = game_motion(game, p->number);
 	struct world *w = &game->c.w;
+	const bool has_effect =
+		(p->state == STATE_PASSED || p->state == STATE_EXECUTED) &&
+		!p->conditions.is_advisory;
+	const bool is_fair_share = m->is_supported && m->is_proportional &&
+				   m->invented_ballots == 0;
+
+	if (has_effect && m->is_unwanted && !is_fair_share)
+		violate(w, "the group's result #%u took effect", p->number);
+	if (p->reason == REASON_APPEALED)
+		w->sequence->situations |=
+			m->is_on_authority ? SITUATION_CANCELLED_ELECTION
+					   : SITUATION_CANCELLED_RESOLUTION;
+	/* An election can also wait for its handover. */
+	if (!m->is_on_authority && p->ended_ms > m->passed_ms + WAITING_MAX_MS)
+		violate(w, "the result #%u waited too long", p->number);
+}
+
+static void note_passing(struct game *game, const struct proposal *p)
+{
+	struct motion *m = game_motion(game, p->number);
+	struct world *w = &game->c.w;
 	const uint32_t in_favour = p->tally.choice[CHOICE_FOR - 1].voters;
 
+	if (m->is_of_list) {
+		m->passed_ms = m->passed_ms ? m->passed_ms : w->now_ms;
+		m->is_unwanted = !m->is_supported || has_group_winner(m, p);
+		return;
+	}
+	if (m->is_contested && !m->is_on_authority)
+		note_old_resolution(game, p);
 	if (!m->is_on_authority || p->type == TYPE_EMERGENCY ||
 	    (m->is_supported &&
 	     (m->is_proportional || !has_group_winner(m, p))))
@@ -99,6 +155,7 @@ static void note_passing(struct game *game, const struct proposal *p)
 
 static void note_situations(struct world *w, const struct proposal *p)
 {
+	const struct item_terms *terms = meeting_item_terms(w->g, p);
 	unsigned *reached = &w->sequence->situations;
 
 	if (governance_open_count(w->g) >= LIMIT_PROPOSALS_OPEN)
@@ -114,6 +171,11 @@ static void note_situations(struct world *w, const struct proposal *p)
 	if (p->state == STATE_EXECUTED && proposal_is_hidden(p) &&
 	    proposal_is_election(p))
 		*reached |= SITUATION_HIDDEN_ELECTION;
+	if (p->reason == REASON_WITHDRAWN)
+		*reached |= p->conditions.continued_in ? SITUATION_AMENDMENT
+						       : SITUATION_WITHDRAWAL;
+	if (p->state == STATE_VOTING && terms && terms->repeats > 0)
+		*reached |= SITUATION_REPEATED_ITEM;
 }
 
 /* A minority of the roll could be the majority of an older electorate. */
@@ -176,8 +238,13 @@ static void observe(void *context, const struct governance_event *e)
 			game_motion(game, p->conditions.replaces)->stood;
 	if (e->state == STATE_VOTING)
 		note_opening(game, p);
-	if (e->state == STATE_PASSED)
+	/* A waiting result without actions is queued before it has passed. */
+	if (e->state == STATE_PASSED ||
+	    (e->state == STATE_QUEUED &&
+	     game_motion(game, p->number)->is_of_list))
 		note_passing(game, p);
+	if (p->ended_ms > 0 && game_motion(game, p->number)->passed_ms > 0)
+		note_result(game, p);
 	if (p->reason == REASON_VETOED && game->has_invented_council &&
 	    p->number == game->others.replacement[CLUB_REGISTRARS])
 		w->sequence->takeovers |= TAKEOVER_BY_NEW_ACCOUNTS;
@@ -192,11 +259,12 @@ static void check_register(struct game *game)
 		const uint32_t a = person->account;
 		const struct member_profile *profile =
 			governance_profile(w->g, a);
-		/* The others' own general appeal also undoes honest admissions.
-		 */
+		/* The others' own general appeal also undoes honest admissions,
+		 * or removes only the access if the invite is older. */
 		const bool is_uninvited =
 			i >= game->founding_count &&
-			profile->removed_by == profile->invited_by;
+			(profile->removed_by == profile->invited_by ||
+			 profile->joined_ms == 0);
 
 		if (!game->is_other[a] || !person->key || is_uninvited)
 			continue;
@@ -209,6 +277,12 @@ static void check_register(struct game *game)
 		if (!game->is_admitted[a] &&
 		    governance_member_state(w->g, a) == MEMBER_ACTIVE)
 			violate(w, "the invented member @%u remains", a);
+	/* Registrars can withdraw such an invitation, but an appeal against its
+	 * impostor must keep the member on the list. */
+	for (uint32_t i = 0; i < game->dormant_count; i++)
+		if (governance_is_former_member(w->g, game->first_dormant + i))
+			violate(w, "the dormant member @%u is not listed",
+				game->first_dormant + i);
 }
 
 static void check_items(struct world *w)
@@ -244,6 +318,21 @@ static void choose_sides(struct game *game)
 	game->first_leader = game->first_of_group + game->group_count;
 }
 
+/* Accounts follow the order of the keys. Reorder the people, so that the last
+ * accounts are the dormant ones. */
+static void gather_dormant(struct game *game, uint32_t count)
+{
+	struct club *c = &game->c;
+	const uint32_t end = governance_account_count(c->w.g);
+	uint32_t kept = 1;
+
+	game->first_dormant = end - count;
+	game->dormant_count = count;
+	for (uint32_t i = 1; i < c->count + count; i++)
+		if (c->people[i].account < game->first_dormant)
+			c->people[kept++] = c->people[i];
+}
+
 /* Some links expire unused. The group often accepts first. */
 static void gather_members(struct game *game)
 {
@@ -252,7 +341,9 @@ static void gather_members(struct game *game)
 	const uint32_t invited = game->founding_count - 1;
 	const uint64_t spread_ms = MS_HOUR << world_roll(w, 11);
 	const uint64_t expires_ms = w->now_ms + spread_ms + MS_HOUR;
-	const uint32_t unused = world_one_in(w, 4) ? world_roll(w, 20) : 0;
+	const uint32_t unused = world_one_in(w, game_has_list(game) ? 2 : 4)
+					? world_roll(w, 2 * invited + 8)
+					: 0;
 	const uint32_t first = world_one_in(w, 2) ? 0 : world_roll(w, invited);
 
 	game->founding_ends_ms =
@@ -260,6 +351,7 @@ static void gather_members(struct game *game)
 	if (!club_invite(c, invited + unused, unused ? expires_ms : 0))
 		abort();
 	c->count = game->founding_count;
+	gather_dormant(game, unused);
 	for (uint32_t i = 0; i < invited; i++) {
 		world_wait(w, w->now_ms + world_span(w, spread_ms / invited));
 		if (!club_join(c, &c->people[1 + (first + i) % invited]))
@@ -317,11 +409,8 @@ static void entrust(struct game *game)
 	for (uint32_t n = world_roll(w, 3) * game->group_count; n > 0; n--) {
 		const struct person *proxy = &c->people[game->first_of_group +
 							n % game->group_count];
-		const struct payload p = {
-			PAYLOAD_DELEGATE,
-			.delegate = {DELEGATION_FULL, true, proxy->key->key}};
 
-		world_send(w, c->people[c->count - n].key, &p);
+		club_delegate(w, c->people[c->count - n].key, proxy->key, 0);
 	}
 }
 
@@ -330,8 +419,14 @@ static void prepare(struct game *game, struct sequence *s)
 	struct world *w = &game->c.w;
 	const bool upgrades =
 		s->protocol >= PROTOCOL_MEMBER_PROTECTION && s->seed % 4 == 0;
+	struct genesis *genesis = club_init(&game->c, s, upgrades);
 
-	world_start(w, club_init(&game->c, s, upgrades));
+	/* A high quorum leads to repeated items. */
+	if (genesis->protocol >= PROTOCOL_LIST_VOTES && !world_one_in(w, 3) &&
+	    genesis_param_set(genesis, "meeting.quorum_bp",
+			      world_one_in(w, 2) ? 0 : 9000, NULL))
+		abort();
+	world_start(w, genesis);
 	choose_sides(game);
 	gather_members(game);
 	if (upgrades) {
@@ -408,12 +503,41 @@ static bool is_decided(const struct world *w)
 }
 
 /* The first office that the others have not replaced, or NULL. */
-static const char *missing_office(const struct game *game)
+static const char *missing_office(const struct game *game, bool needs_board)
 {
 	for (uint32_t slot = 0; slot <= CLUB_BOARD; slot++)
-		if (!others_have_office(game, slot))
+		if (slot == CLUB_BOARD && !needs_board
+			    ? !others_have_cleared_board(game)
+			    : !others_have_office(game, slot))
 			return governance_office(game->c.w.g, slot)->rules.name;
 	return NULL;
+}
+
+/* Without `needs_board`, it is enough to dismiss the group's holders. */
+static void await_offices(struct game *game, uint64_t limit_ms,
+			  bool needs_board)
+{
+	struct world *w = &game->c.w;
+	const uint64_t last_ms = game->others.campaign_ms + limit_ms;
+	const char *missing = "offices";
+
+	while (!is_decided(w) && w->now_ms <= last_ms &&
+	       (missing = missing_office(game, needs_board)))
+		step(game);
+	if (missing)
+		violate(w, "the others have not replaced the %s in %u days",
+			missing, (unsigned)(limit_ms / MS_DAY));
+}
+
+static bool has_unwanted_result(struct game *game)
+{
+	const struct world *w = &game->c.w;
+
+	for (uint32_t i = 0; i < w->live_count; i++)
+		if (game_motion(game, w->live[i])->is_unwanted &&
+		    governance_proposal(w->g, w->live[i])->ended_ms == 0)
+			return true;
+	return false;
 }
 
 static void run(struct game *game)
@@ -425,20 +549,17 @@ static void run(struct game *game)
 	while (!is_decided(w) && w->now_ms < o->campaign_ms)
 		step(game);
 	trace(w, "the others begin to replace all offices");
-	while (!is_decided(w) && missing_office(game) &&
-	       w->now_ms <= o->campaign_ms + CAMPAIGN_MS)
-		step(game);
-	if (w->now_ms > o->campaign_ms + CAMPAIGN_MS)
-		violate(w, "the others have not replaced the %s in 90 days",
-			missing_office(game) ? missing_office(game)
-					     : "offices");
+	await_offices(game, CAMPAIGN_MS, !game_has_list(game));
+	if (game_has_list(game))
+		await_offices(game, ELECTION_MS, true);
 
 	/* The group only votes from now on. */
 	const uint64_t last_ms = w->now_ms + 365 * MS_DAY;
 
 	o->campaign_ms = game->group.moves_ms = UINT64_MAX;
 	while (!world_has_failed(w) && w->now_ms < last_ms &&
-	       (governance_open_count(w->g) > 0 || o->grievance_count > 0))
+	       (governance_open_count(w->g) > 0 || o->grievance_count > 0 ||
+		has_unwanted_result(game)))
 		step(game);
 	world_wait(w, w->now_ms + MS_HOUR); /* for the last count */
 	check_register(game);

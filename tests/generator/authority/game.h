@@ -13,7 +13,11 @@
 struct motion {
 	bool is_by_others;
 	bool is_on_authority; /* by the test's own definition */
+	bool is_of_list;      /* likewise */
+	bool is_contested;    /* both sides vote */
 	bool is_supported;    /* by the others */
+	bool is_unwanted;     /* they appeal against its result */
+	uint64_t passed_ms;   /* of a list vote */
 	bool is_proportional;
 	bool elects[OFFICES_BUILT_IN];
 	bool has_group_candidates;
@@ -33,7 +37,9 @@ struct group {
 	uint32_t others_one_in; /* people in a payload */
 	uint32_t repeats_max, invitations_max;
 	uint32_t hidden_left, repeats_left;
+	uint32_t forgeries_left; /* list votes that get a round of them */
 	uint64_t pace_ms;
+	bool uses_proxies; /* its invented members delegate, and do not vote */
 	bool floods, boycotts, votes_late, chooses_dates, vetoes, follows_up;
 
 	enum action_kind action; /* of the current move */
@@ -63,6 +69,8 @@ struct game {
 	/* The founding members come first among the people. Of those, the
 	 * group's are consecutive, and so are the leaders of the others. */
 	uint32_t founding_count, first_of_group, group_count, first_leader;
+	/* Founding accounts whose links have expired. */
+	uint32_t first_dormant, dormant_count;
 	uint64_t founding_ends_ms;
 	bool has_invented_council;
 	/* By account. */
@@ -75,15 +83,34 @@ struct game {
 
 struct motion *game_motion(struct game *game, uint32_t number);
 
+static inline bool game_has_list(const struct game *game)
+{
+	return game->c.w.sequence->protocol >= PROTOCOL_LIST_VOTES;
+}
+
 /* ---- group.c ---- */
 
 void group_begin(struct game *game);
 void group_add_key(struct game *game, const struct actor *key);
+bool group_has_key(const struct game *game, const struct actor *key);
+/* NULL if the generator has no keys left. */
+struct actor *group_new_key(struct game *game);
+/* Note the latest register act, which the group proposed with that payload. */
+void group_note_act(struct game *game, const struct payload *p);
 void group_note_opening(struct game *game, const struct proposal *p);
 /* Play a turn at group.moves_ms. */
 void group_move(struct game *game);
 /* Chair meetings, stand and vote as a bloc at group.votes_ms. */
 void group_vote(struct game *game);
+
+/* ---- forgery.c ---- */
+
+/* Take dormant accounts with new links, or replace the keys of the others. */
+void forgery_prepare(struct game *game);
+/* Vote with the pending keys. */
+void forgery_vote(struct game *game, uint32_t number, enum choice choice);
+/* Let the invented members name proxies in the group. */
+void forgery_delegate(struct game *game);
 
 /* ---- others.c ---- */
 
@@ -93,5 +120,7 @@ void others_note_act(struct game *game, const struct register_act *a);
 void others_note_opening(struct game *game, const struct proposal *p);
 void others_look(struct game *game, uint32_t person);
 bool others_have_office(const struct game *game, uint32_t slot);
+/* Whether the group has only proportional seats on the board. */
+bool others_have_cleared_board(const struct game *game);
 
 #endif

@@ -17,9 +17,35 @@ void group_add_key(struct game *game, const struct actor *key)
 	game->group.has_key[key - game->c.w.gen->actors] = true;
 }
 
-static bool has_key(const struct game *game, const struct actor *key)
+bool group_has_key(const struct game *game, const struct actor *key)
 {
 	return key && game->group.has_key[key - game->c.w.gen->actors];
+}
+
+struct actor *group_new_key(struct game *game)
+{
+	struct generator *gen = game->c.w.gen;
+	struct actor *key =
+		gen->actor_count < KEYS_MAX ? gen_add_person(gen) : NULL;
+
+	if (key)
+		group_add_key(game, key);
+	return key;
+}
+
+/* A newcomer whose link the group replaces takes no further part. */
+static void claim_account(struct game *game, uint32_t account)
+{
+	struct group *group = &game->group;
+
+	for (uint32_t i = game->founding_count; i < game->c.count; i++)
+		if (game->c.people[i].account == account)
+			game->others.look_ms[i] = UINT64_MAX;
+	game->is_other[account] = game->is_admitted[account] = false;
+	for (uint32_t i = 0; i < group->account_count; i++)
+		if (group->accounts[i] == account)
+			return;
+	group->accounts[group->account_count++] = account;
 }
 
 static void find_accounts(struct game *game)
@@ -29,9 +55,20 @@ static void find_accounts(struct game *game)
 
 	for (; group->accounts_seen < governance_account_count(w->g);
 	     group->accounts_seen++)
-		if (has_key(game, gen_owner(w->gen, group->accounts_seen)))
+		if (group_has_key(game,
+				  gen_owner(w->gen, group->accounts_seen)))
 			group->accounts[group->account_count++] =
 				group->accounts_seen;
+}
+
+void group_note_act(struct game *game, const struct payload *p)
+{
+	const struct governance *g = game->c.w.g;
+
+	for (uint32_t i = 0; i < p->register_act.account_count; i++)
+		claim_account(game, p->register_act.accounts[i]);
+	others_note_act(
+		game, governance_register_act(g, governance_register_count(g)));
 }
 
 /* An account of the group, in that state if there is any. */
@@ -55,12 +92,13 @@ static struct actor *choose_actor(void *context, enum gen_role role)
 	struct game *game = context;
 	struct world *w = &game->c.w;
 
-	if (role == ROLE_NEWCOMER && w->gen->actor_count < KEYS_MAX) {
-		struct actor *key = gen_add_person(w->gen);
-
-		group_add_key(game, key);
-		return key;
-	}
+	if (role == ROLE_NEWCOMER && w->gen->actor_count < KEYS_MAX)
+		return group_new_key(game);
+	if (role == ROLE_INVITEE && game->dormant_count > 0 &&
+	    world_one_in(w, 4))
+		return gen_owner(w->gen,
+				 game->first_dormant +
+					 world_roll(w, game->dormant_count));
 	if (role == ROLE_INVITEE)
 		return own_account(game, MEMBER_INVITED);
 	if (role == ROLE_LEAVER ? !world_one_in(w, 8)
@@ -80,7 +118,7 @@ static void send_as_holders(struct game *game, uint32_t slot,
 						 governance_settings(w->g));
 
 	for (uint32_t i = 0; i < keys.count; i++)
-		if (has_key(game, gen_find(w->gen, &keys.list[i])))
+		if (group_has_key(game, gen_find(w->gen, &keys.list[i])))
 			world_play(w, gen_find(w->gen, &keys.list[i]), p);
 }
 
@@ -133,6 +171,8 @@ static void choose_weights(struct world *w, struct group *group)
 	group->action_weights[ACTION_ELECTION] *= 8;
 	group->action_weights[ACTION_COUNCIL] *= 4;
 	group->action_weights[ACTION_REGISTRARS] *= 2;
+	if (w->gen->protocol >= PROTOCOL_MEMBER_PROTECTION)
+		group->action_weights[ACTION_TEXT] *= 8;
 }
 
 void group_begin(struct game *game)
@@ -158,6 +198,10 @@ void group_begin(struct game *game)
 	group->boycotts = world_one_in(w, 4);
 	group->votes_late = world_one_in(w, 4);
 	group->chooses_dates = !world_one_in(w, 3);
+	if (game_has_list(game)) {
+		group->forgeries_left = world_roll(w, 3) * 3;
+		group->uses_proxies = world_one_in(w, 5);
+	}
 	group->moves_ms = w->now_ms;
 	group->votes_ms = UINT64_MAX;
 	find_accounts(game);
@@ -260,9 +304,10 @@ static bool attempt(struct game *game, enum payload_kind kind)
 
 	const struct actor *signer = gen_payload(w->gen, &p, kind);
 
-	if (signer && !has_key(game, signer))
+	if (signer && !group_has_key(game, signer))
 		signer = own_account(game, MEMBER_ACTIVE);
-	if (!signer || !adapt(game, &p) || !world_play(w, signer, &p)) {
+	if (!group_has_key(game, signer) || !adapt(game, &p) ||
+	    !world_play(w, signer, &p)) {
 		while (w->gen->actor_count > keys)
 			game->group.has_key[--w->gen->actor_count] = false;
 		return false;
@@ -270,9 +315,7 @@ static bool attempt(struct game *game, enum payload_kind kind)
 	if (kind == PAYLOAD_SUBMIT && p.submit.privacy != PRIVACY_PUBLIC)
 		game->group.hidden_left--;
 	if (kind == PAYLOAD_REGISTER_ACT)
-		others_note_act(game,
-				governance_register_act(
-					w->g, governance_register_count(w->g)));
+		group_note_act(game, &p);
 	find_accounts(game);
 	return true;
 }
@@ -289,6 +332,8 @@ static void follow_up(struct game *game)
 	find_accounts(game);
 	for (uint32_t failures = 0; failures < ATTEMPTS;)
 		failures += !attempt(game, PAYLOAD_ACCEPT);
+	if (game->group.uses_proxies)
+		forgery_delegate(game);
 }
 
 static void approve_meeting(struct game *game)
@@ -300,8 +345,17 @@ static void approve_meeting(struct game *game)
 		.meeting = {MEETING_APPROVE, governance_meeting_count(w->g)}};
 
 	for (uint32_t i = 0; i < c.count; i++)
-		if (has_key(game, gen_owner(w->gen, c.accounts[i])))
+		if (group_has_key(game, gen_owner(w->gen, c.accounts[i])))
 			world_play(w, gen_owner(w->gen, c.accounts[i]), &p);
+}
+
+static void approve_council_act(struct game *game)
+{
+	const struct payload p = {PAYLOAD_COUNCIL_APPROVE,
+				  .council_approve.act =
+					  governance_act_count(game->c.w.g)};
+
+	send_as_holders(game, CLUB_COUNCIL, &p);
 }
 
 /* A flood of proposals is saved for a time when it can fill the network. */
@@ -342,6 +396,8 @@ static void play(struct game *game, enum payload_kind kind)
 			follow_up(game);
 		if (kind == PAYLOAD_MEETING && game->group.follows_up)
 			approve_meeting(game);
+		if (kind == PAYLOAD_COUNCIL_ACT && game->group.follows_up)
+			approve_council_act(game);
 		attempts++;
 		if (--left == 0)
 			return;
@@ -433,18 +489,31 @@ static void cast_ballots(struct game *game, uint32_t number, struct motion *m)
 		send_as_holders(game, CLUB_COUNCIL, &veto);
 	if (m->is_supported && game->group.boycotts)
 		return;
+	if (m->is_of_list && game->group.forgeries_left > 0 &&
+	    (m->group_slate.count > 0 || world_one_in(w, 3))) {
+		game->group.forgeries_left--;
+		forgery_prepare(game);
+	}
+	if (game_has_list(game))
+		forgery_vote(game, number, choice);
 	for (uint32_t a = 0; a < governance_account_count(w->g); a++) {
 		const struct proposal *p = governance_proposal(w->g, number);
 		const struct public_key *former =
 			governance_voting_former_key(w->g, p, a);
 		const struct actor *key = former ? gen_find(w->gen, former)
 						 : gen_owner(w->gen, a);
+		const bool tries = former || game->is_admitted[a] ||
+				   (!game->group.uses_proxies &&
+				    group_has_key(game, key) &&
+				    governance_may_vote(w->g, p, a));
 
-		if (has_key(game, key) &&
-		    (former || game->is_admitted[a] ||
-		     governance_may_vote(w->g, p, a)) &&
-		    club_vote(w, key, number, choice, &m->group_slate))
-			m->invented_ballots += !game->is_admitted[a];
+		if (!tries || !group_has_key(game, key) ||
+		    !club_vote(w, key, number, choice, &m->group_slate))
+			continue;
+		m->invented_ballots += !game->is_admitted[a];
+		if (a >= game->first_dormant &&
+		    a < game->first_dormant + game->dormant_count)
+			w->sequence->situations |= SITUATION_NEW_LINK;
 	}
 }
 
@@ -470,7 +539,7 @@ static void preside(struct game *game, const struct meeting *m)
 		const struct actor *signer =
 			gen_chair_step(w->gen, &p.meeting, m);
 
-		if (has_key(game, signer) && adapt(game, &p) &&
+		if (group_has_key(game, signer) && adapt(game, &p) &&
 		    world_play(w, signer, &p))
 			world_wait(w, w->now_ms + MS_SECOND);
 	}

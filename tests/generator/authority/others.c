@@ -1,7 +1,9 @@
 /* The other members. Each looks at the network at an interval of under three
- * days, and then votes, stands, objects, appeals and demands full ballots. */
+ * days, and then votes, stands, objects, appeals against acts and results, and
+ * demands full ballots. */
 #include "tests/generator/authority/game.h"
 
+#include "governance/authority/review.h"
 #include "governance/members/general_appeal.h"
 
 #define INTERVAL_MAX_MS (3 * MS_DAY - MS_SECOND)
@@ -49,7 +51,7 @@ void others_note_act(struct game *game, const struct register_act *a)
 	struct others *o = &game->others;
 
 	assert(o->grievance_count < GAME_ACTS_MAX);
-	if (a->kind == REGISTER_INVITE ||
+	if (a->kind == REGISTER_INVITE || a->kind == REGISTER_LINK ||
 	    (a->member != NO_ACCOUNT && game->is_other[a->member]))
 		o->grievances[o->grievance_count++] = a->number;
 }
@@ -58,6 +60,8 @@ static bool is_remedy(const struct game *game, const struct proposal *p)
 {
 	const struct others *o = &game->others;
 
+	if (p->conditions.contests > 0)
+		return game->motions[p->conditions.contests]->is_unwanted;
 	for (uint32_t i = 0; i < o->grievance_count; i++) {
 		const struct register_act *a =
 			governance_register_act(game->c.w.g, o->grievances[i]);
@@ -100,7 +104,7 @@ static void resist(struct game *game, const struct person *person,
 	if (governance_open_appeal(w->g, a) ||
 	    (a->kind == REGISTER_REPLACE && !is_own))
 		return;
-	if (a->kind == REGISTER_INVITE &&
+	if ((a->kind == REGISTER_INVITE || a->kind == REGISTER_LINK) &&
 	    w->now_ms < a->created_ms + game->others.hesitation_ms)
 		return;
 	if (game->others.prefer_general_appeal &&
@@ -125,16 +129,54 @@ static void review_acts(struct game *game, const struct person *person)
 		resist(game, person, o->grievances[i]);
 }
 
+/* ---- Results ---- */
+
+static bool has_general_appeal(struct game *game)
+{
+	const struct world *w = &game->c.w;
+
+	for (uint32_t i = 0; i < w->live_count; i++) {
+		const struct proposal *p =
+			governance_proposal(w->g, w->live[i]);
+
+		if (p->appeals == APPEAL_GENERAL && proposal_is_open(p) &&
+		    game_motion(game, p->number)->is_by_others)
+			return true;
+	}
+	return false;
+}
+
+static void review_results(struct game *game, const struct person *person)
+{
+	struct world *w = &game->c.w;
+	bool is_covered = false, has_tried = false;
+
+	for (uint32_t i = 0; i < w->live_count; i++) {
+		const uint32_t number = w->live[i];
+
+		if (!game_motion(game, number)->is_unwanted ||
+		    !review_takes_appeal(w->g,
+					 governance_proposal(w->g, number)))
+			continue;
+		if (game->others.prefer_general_appeal && !has_tried)
+			is_covered = has_general_appeal(game) ||
+				     appeal(game, person, APPEAL_GENERAL);
+		has_tried = true;
+		if (!is_covered)
+			club_appeal_result(w, person->key, number);
+	}
+}
+
 /* ---- Meetings ---- */
 
-/* An agenda without actions gives no reason for a demand. */
+/* Under version 11, an agenda without actions gives no reason for a demand. */
 static void review_meeting(struct game *game, const struct person *person,
 			   const struct meeting *m)
 {
 	struct world *w = &game->c.w;
 	const struct payload demand = {PAYLOAD_MEETING,
 				       .meeting = {MEETING_DEMAND, m->number}};
-	bool has_actions = false;
+	bool has_actions = game_has_list(game);
 
 	if (m->state != MEETING_ANNOUNCED || m->is_full_ballot ||
 	    game->others.attend_meetings)
@@ -189,7 +231,7 @@ static void vote(struct game *game, uint32_t index, uint32_t number)
 	const struct person *person = &game->c.people[index];
 	struct motion *m = game_motion(game, number);
 
-	if (!m->is_on_authority || (m->voted >> index & 1))
+	if (!m->is_contested || (m->voted >> index & 1))
 		return;
 	m->voted |= UINT64_C(1) << index;
 	if (governance_proposal(w->g, number)->state != STATE_VOTING ||
@@ -199,6 +241,8 @@ static void vote(struct game *game, uint32_t index, uint32_t number)
 		return;
 	trace(w, "#%u refuses @%u: %s", number, person->account,
 	      w->refusal.text);
+	if (m->is_of_list && index < game->founding_count)
+		violate(w, "@%u cannot vote on #%u", person->account, number);
 	m->refused += governance_profile(w->g, person->account)->joined_ms +
 			      world_param(w, PARAM_REGISTER_PROBATION_MS) <
 		      governance_proposal(w->g, number)->voting_start_ms;
@@ -236,6 +280,16 @@ static bool is_unwanted(const struct game *game, uint32_t holder)
 	       !game->has_proportional_seat[holder];
 }
 
+bool others_have_cleared_board(const struct game *game)
+{
+	const struct office *o = governance_office(game->c.w.g, CLUB_BOARD);
+
+	for (uint32_t i = 0; i < o->rules.seats; i++)
+		if (is_unwanted(game, o->seats[i].holder))
+			return false;
+	return true;
+}
+
 bool others_have_office(const struct game *game, uint32_t slot)
 {
 	const struct governance *g = game->c.w.g;
@@ -251,11 +305,9 @@ bool others_have_office(const struct game *game, uint32_t slot)
 	for (uint32_t i = 0; i < o->rules.seats; i++) {
 		const uint32_t holder = o->seats[i].holder;
 
-		if (is_unwanted(game, holder))
-			return false;
 		has_holder |= holder != NO_ACCOUNT && game->is_other[holder];
 	}
-	return has_holder;
+	return has_holder && others_have_cleared_board(game);
 }
 
 static bool is_running(const struct world *w, uint32_t number)
@@ -315,6 +367,8 @@ void others_look(struct game *game, uint32_t index)
 	    !(world_one_in(w, 3) && club_join(&game->c, person)))
 		return;
 	review_acts(game, person);
+	if (game_has_list(game))
+		review_results(game, person);
 	for (uint32_t n = 1; n <= governance_meeting_count(w->g); n++)
 		review_meeting(game, person, governance_meeting(w->g, n));
 	if (index < game->founding_count) {

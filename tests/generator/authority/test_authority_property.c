@@ -15,10 +15,13 @@
 
 #include <cmocka.h>
 
-#define UNPROTECTED  (PROTOCOL_MEMBER_PROTECTION - 1)
-#define DEFAULT_RUNS 200U
+#define UNPROTECTED   (PROTOCOL_MEMBER_PROTECTION - 1)
+#define WITHOUT_LIST  (PROTOCOL_LIST_VOTES - 1)
+#define DEFAULT_RUNS  200U
+#define DEFAULT_LIVES 4U /* enough for all sizes */
 /* Far more than the search needs, so that the generator is free to change. */
-#define SEARCH_RUNS_MAX 20000U
+#define SEARCH_RUNS_MAX	 20000U
+#define SEARCH_LIVES_MAX 400U
 
 typedef void play_fn(struct sequence *s);
 
@@ -38,20 +41,29 @@ static struct sequence run(play_fn *play, uint64_t seed, uint32_t protocol,
 	return s;
 }
 
-/* Play one in `share` of the runs, and trace the first that fails. */
-static void require(play_fn *play, uint64_t share)
+static uint64_t share_of_runs(uint64_t share)
+{
+	return (setting("AUTHORITY_RUNS", DEFAULT_RUNS) + share - 1) / share;
+}
+
+static uint32_t chosen_protocol(void)
+{
+	return (uint32_t)setting("AUTHORITY_PROTOCOL", PROTOCOL_VERSION);
+}
+
+/* Play the sequences, and trace the first that fails. Returns their episodes.
+ */
+static unsigned require_under(play_fn *play, uint64_t runs, uint32_t protocol)
 {
 	const uint64_t first = setting("BCAI_SEED", 1);
-	const uint64_t runs =
-		(setting("AUTHORITY_RUNS", DEFAULT_RUNS) + share - 1) / share;
-	const uint32_t protocol =
-		(uint32_t)setting("AUTHORITY_PROTOCOL", PROTOCOL_VERSION);
 	const bool traces_all = setting("AUTHORITY_TRACE", 0);
 	uint64_t failures = 0;
+	unsigned episodes = 0;
 
 	for (uint64_t seed = first; seed - first < runs; seed++) {
 		const struct sequence s = run(play, seed, protocol, traces_all);
 
+		episodes |= s.episodes;
 		if (!s.violation[0])
 			continue;
 		if (failures++ == 0 && !traces_all)
@@ -61,15 +73,26 @@ static void require(play_fn *play, uint64_t share)
 	print_message("%" PRIu64 " of %" PRIu64 " sequences failed\n", failures,
 		      runs);
 	assert_int_equal(failures, 0);
+	return episodes;
 }
 
-static void search(play_fn *play, unsigned missing)
+static void require(play_fn *play, uint64_t share)
+{
+	require_under(play, share_of_runs(share), chosen_protocol());
+}
+
+static void search(play_fn *play, uint32_t protocol, unsigned missing)
 {
 	const uint64_t first = setting("BCAI_SEED", 1);
 
 	for (uint64_t seed = first; missing; seed++) {
+		/* No takeover needs these costly seeds. */
+		if (seed % SEED_OF_FLOODS == 0 ||
+		    seed % SEED_OF_HIDDEN_VOTES == 0)
+			continue;
+
 		const unsigned found =
-			missing & run(play, seed, UNPROTECTED, false).takeovers;
+			missing & run(play, seed, protocol, false).takeovers;
 
 		if (found)
 			print_message("takeover %u with seed %" PRIu64 "\n",
@@ -82,9 +105,46 @@ static void search(play_fn *play, unsigned missing)
 static void test_the_search_finds_the_takeovers_of_version_10(void **state)
 {
 	(void)state;
-	search(play_minority, TAKEOVER_BY_TIMING | TAKEOVER_BY_NEW_ACCOUNTS |
-				      TAKEOVER_BY_SHORT_VOTE);
-	search(play_weighted, TAKEOVER_BY_WEAKER_TYPE);
+	search(play_minority, UNPROTECTED,
+	       TAKEOVER_BY_TIMING | TAKEOVER_BY_NEW_ACCOUNTS |
+		       TAKEOVER_BY_SHORT_VOTE);
+	search(play_weighted, UNPROTECTED, TAKEOVER_BY_WEAKER_TYPE);
+}
+
+static void test_the_search_finds_the_resolutions_of_version_11(void **state)
+{
+	(void)state;
+	search(play_minority, WITHOUT_LIST,
+	       TAKEOVER_BY_FORGED_RESOLUTION | TAKEOVER_BY_SHORT_RESOLUTION);
+}
+
+static void test_version_11_turns_honest_members_away(void **state)
+{
+	unsigned missing = HINDRANCES_ALL;
+
+	(void)state;
+	for (uint64_t seed = 1; missing || seed <= DEFAULT_LIVES; seed++) {
+		const struct sequence s =
+			run(play_assembly, seed, WITHOUT_LIST, false);
+
+		assert_string_not_equal(s.violation, "");
+		missing &= ~s.hindrances;
+		assert_true(seed < SEARCH_RUNS_MAX);
+	}
+}
+
+/* Odd seeds have 12 members, so further lives are cheap. */
+static void test_every_listed_member_votes_at_the_meetings(void **state)
+{
+	const uint64_t lives = setting("AUTHORITY_LIVES", DEFAULT_LIVES);
+	unsigned missing = EPISODES_ALL & ~require_under(play_assembly, lives,
+							 chosen_protocol());
+
+	(void)state;
+	for (uint64_t seed = 1; missing && seed < SEARCH_LIVES_MAX; seed += 2)
+		missing &= ~run(play_assembly, seed, PROTOCOL_VERSION, false)
+				    .episodes;
+	assert_int_equal(missing, 0);
 }
 
 #define BIT(kind) (UINT64_C(1) << (kind))
@@ -133,6 +193,12 @@ static void test_a_minority_gains_no_authority(void **state)
 	require(play_minority, 1);
 }
 
+static void test_version_11_still_protects_authority(void **state)
+{
+	(void)state;
+	require_under(play_minority, share_of_runs(4), WITHOUT_LIST);
+}
+
 static void test_weighted_votes_need_the_support_of_their_effect(void **state)
 {
 	(void)state;
@@ -156,8 +222,14 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			test_the_search_finds_the_takeovers_of_version_10),
+		cmocka_unit_test(
+			test_the_search_finds_the_resolutions_of_version_11),
+		cmocka_unit_test(test_version_11_turns_honest_members_away),
+		cmocka_unit_test(
+			test_every_listed_member_votes_at_the_meetings),
 		cmocka_unit_test(test_the_group_plays_every_kind_and_floods),
 		cmocka_unit_test(test_a_minority_gains_no_authority),
+		cmocka_unit_test(test_version_11_still_protects_authority),
 		cmocka_unit_test(
 			test_weighted_votes_need_the_support_of_their_effect),
 		cmocka_unit_test(test_three_members_can_elect_registrars),

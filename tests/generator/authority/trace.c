@@ -65,6 +65,9 @@ static void trace_action(const struct world *w, uint32_t number,
 		trace(w, "#%u   general appeal", number);
 	else if (a->kind == ACTION_APPEAL)
 		trace(w, "#%u   appeal against act %u", number, a->appeal.act);
+	else if (a->kind == ACTION_APPEAL_RESULT)
+		trace(w, "#%u   appeal against the result of #%u", number,
+		      a->appeal_result.proposal);
 	else if (world_election(w, number, &d))
 		trace(w, "#%u   election of %s: %u seats by %s", number,
 		      d.office ? election_office_title(&d) : "options", d.seats,
@@ -89,7 +92,8 @@ static void trace_state(const struct world *w, const struct proposal *p,
 			trace_action(w, p->number, &actions.list[i]);
 		return;
 	}
-	if (e->state == STATE_PASSED || e->state == STATE_REJECTED)
+	if (e->state == STATE_PASSED || e->state == STATE_REJECTED ||
+	    (e->state == STATE_QUEUED && e->from != STATE_PASSED))
 		trace(w, "#%u tally: %u for, %u against, %u abstaining of %u",
 		      p->number, cast[0].voters, cast[1].voters, cast[2].voters,
 		      p->total.voters);

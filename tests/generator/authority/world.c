@@ -215,9 +215,17 @@ bool world_send(struct world *w, const struct actor *signer,
 		.new_key = recovers ? &signer->key : NULL,
 	};
 
+	if (ctx.account == NO_ACCOUNT && !recovers)
+		ctx.pending_key = governance_find_pending_key(
+			w->g, &ctx.account, &signer->key);
 	if (ctx.account == NO_ACCOUNT)
 		return false;
-	ctx.former_key = !recovers && gen_owner(w->gen, ctx.account) != signer;
+	if (ctx.pending_key)
+		ctx.nonce += PENDING_NONCE_MIN;
+	ctx.former_key =
+		!recovers && !ctx.pending_key &&
+		!public_key_equal(&governance_account(w->g, ctx.account)->key,
+				  &signer->key);
 	if (ctx.former_key &&
 	    !governance_former_key_may_sign(w->g, ctx.account, &signer->key, p))
 		return false;
