@@ -170,7 +170,7 @@ void losses_replace_disks(struct loss loss)
 		host_start(h);
 	}
 	if (is_tolerated)
-		resume_after_lost_log(first, RISK_DOUBLE_SIGN);
+		resume_after_lost_logs(loss.disks);
 	check_outcome(first);
 }
 

@@ -97,7 +97,7 @@ static void lose_with_absent(struct host *h, struct host *absent)
 			h, h->bootstrap | host_bit(&hosts[absent == hosts]));
 	host_start(h);
 	if (loses_sign_log)
-		resume_after_lost_log(h, RISK_DOUBLE_SIGN);
+		resume_after_lost_logs(host_bit(h));
 }
 
 void recovery_check(struct host *h, struct host *absent)

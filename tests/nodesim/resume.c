@@ -113,23 +113,39 @@ bool resume_network(enum recovery_risk accepted)
 	return true;
 }
 
-/* SPEC consensus 16. */
-bool resume_after_lost_log(struct host *h, enum recovery_risk accepted)
+/* SPEC consensus 16. While a validator is silent, a stale log skips two views,
+ * which only a quorum of intact logs is certain to complete. */
+bool resume_after_lost_logs(unsigned stale)
 {
 	const unsigned running = liveness_enabled_hosts();
-	const bool needs_operator = oracle_is_validator(h) &&
-				    (oracle_validator_hosts() & ~running) &&
-				    !oracle_is_quorum(running & ~host_bit(h));
+	const bool is_any_silent = oracle_validator_hosts() & ~running;
+	const bool may_confirm =
+		is_any_silent && !oracle_is_quorum(running & ~stale);
 	const uint32_t epoch = oracle.validators.epoch;
-	const unsigned before = h->confirmations;
+	unsigned before[NODES];
 
-	if (!resume_network(accepted))
+	EACH_NODE (h)
+		before[h - hosts] = h->confirmations;
+	if (!resume_network(RISK_DOUBLE_SIGN))
 		return false;
-	REQUIRE(epoch != oracle.validators.epoch ||
-			needs_operator == (h->confirmations > before),
-		"recovery: %s %s", h->name,
-		needs_operator
-			? "resumed without enough responses or a confirmation"
-			: "needed a confirmation despite enough responses");
+	if (epoch != oracle.validators.epoch)
+		return true;
+	EACH_NODE (h) {
+		const bool has_confirmed = h->confirmations > before[h - hosts];
+
+		if (!(stale & host_bit(h)))
+			continue;
+		REQUIRE(has_confirmed || !oracle_is_validator(h) ||
+				!is_any_silent ||
+				oracle_is_quorum(running & ~host_bit(h)),
+			"recovery: %s resumed without enough responses or a "
+			"confirmation",
+			h->name);
+		REQUIRE(!has_confirmed ||
+				(may_confirm && oracle_is_validator(h)),
+			"recovery: %s needed a confirmation despite enough "
+			"responses",
+			h->name);
+	}
 	return true;
 }

@@ -13,8 +13,9 @@ struct recovery_report resume_report(struct host *h);
 /* Confirm up to the risk `accepted`, until no running node is in doubt. Returns
  * false if the running nodes are no quorum. */
 bool resume_network(enum recovery_risk accepted);
-/* The same after `h` has lost its sign log, with a check that it waited for a
- * confirmation if, and only if, the other validators could not respond. */
-bool resume_after_lost_log(struct host *h, enum recovery_risk accepted);
+/* The same without a rollback, after the hosts in `stale` have lost their sign
+ * logs. Checks that each waited for a confirmation if too few validators could
+ * respond, and needed none if the validators with intact logs were a quorum. */
+bool resume_after_lost_logs(unsigned stale);
 
 #endif

@@ -49,6 +49,26 @@ DIRECTED_TEST(loss_of_a_validator_and_two_disks_records_a_gap)
 	finish_vote();
 }
 
+/* Each of the two has responses from a quorum, but the first validator cannot
+ * complete the two views that they must skip. */
+DIRECTED_TEST(loss_of_two_minor_disks_needs_a_confirmation_but_no_gap)
+{
+	static const uint64_t WEIGHTS[FOUNDERS] = {6, 1, 1, 2};
+
+	plan_with(PROTOCOL_VERSION, FOUNDERS);
+	for (unsigned i = 0; i < FOUNDERS; i++) {
+		struct genesis_validator *v = &world.genesis.validators[i];
+
+		v->weight = WEIGHTS[host_with_key(&v->key) - hosts];
+	}
+	crowd_add_voters(VOTERS);
+	start();
+	losses_replace_disks((struct loss){.gone = 1U << 3, .disks = 3U << 1});
+	EXPECT(hosts[1].confirmations + hosts[2].confirmations > 0);
+	EXPECT(!has_gap());
+	finish_vote();
+}
+
 DIRECTED_TEST(loss_of_blocks_with_a_forgotten_sign_log_records_a_gap)
 {
 	start_with_voters(FOUNDERS);
@@ -181,7 +201,7 @@ static void expect_confirmation_resumes(struct host *h, struct host *absent)
 	EXPECT(!AWAIT(s->height, MINUTE));
 	EXPECT(report.evidence == DOUBT_SIGN_LOG && report.silent_count == 1 &&
 	       host_with_key(&report.silent[0].key) == absent);
-	EXPECT(resume_after_lost_log(h, RISK_DOUBLE_SIGN));
+	EXPECT(resume_after_lost_logs(host_bit(h)));
 	EXPECT(AWAIT(s->height, MINUTE) && h->confirmations == 1);
 	host_start(absent);
 	EXPECT(liveness_check_finality());
