@@ -268,29 +268,18 @@ enum net_port link_reports_port(const struct node *n,
 		       : NET_PORT_UNKNOWN;
 }
 
-static void cut_unconfirmed(struct link_graph *g, const struct node *n,
-			    uint32_t reporter)
-{
-	const struct public_key *key = &g->set.list[reporter].key;
-	const struct report *report = find_report(n, key);
-	const bool is_self = is_own(n, key);
-
-	if (!is_self && !can_report(n, key))
-		return;
-	for (uint32_t i = 0; i < g->set.count; i++) {
-		const struct public_key *peer = &g->set.list[i].key;
-		const bool is_up = is_self ? link_reports_reaches(n, peer)
-					   : report && find_entry(report, peer);
-
-		if (i != reporter && !is_up)
-			link_graph_cut(g, reporter, i);
-	}
-}
-
 void link_reports_graph(struct link_graph *out, const struct node *n,
 			const struct validator_set *set)
 {
 	*out = (struct link_graph){.set = *set};
-	for (uint32_t i = 0; i < set->count; i++)
-		cut_unconfirmed(out, n, i);
+	for (uint32_t from = 0; from < set->count; from++) {
+		for (uint32_t to = 0; to < set->count; to++) {
+			const enum link_claim claim = link_reports_claim(
+				n, &set->list[from].key, &set->list[to].key);
+
+			if (from != to && (claim == LINK_CLAIM_DOWN ||
+					   claim == LINK_CLAIM_AWAITED))
+				link_graph_cut(out, from, to);
+		}
+	}
 }
