@@ -198,7 +198,7 @@ static void put_setting(FILE *out, const struct doc_setting *setting)
 	fputs(" | ", out);
 	if (!values.preset)
 		fputs("(required)", out);
-	else if (values.preset == setting->unset)
+	else if (!values.is_literal)
 		markdown_cell(out, values.preset);
 	else
 		fprintf(out, "`%s`", values.preset);

@@ -525,7 +525,8 @@ struct doc_values doc_values_of(const struct doc_setting *setting)
 	const bool is_known = config_limits_of(&limits, setting->key);
 
 	assert(is_known);
-	if (limits.preset && limits.preset[0])
+	values.is_literal = limits.preset && limits.preset[0];
+	if (values.is_literal)
 		values.preset = limits.preset;
 	if (limits.most > 0 && limits.most < UINT64_MAX)
 		snprintf(values.range, sizeof(values.range),

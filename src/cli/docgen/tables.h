@@ -3,6 +3,7 @@
 #ifndef BCAI_CLI_DOCGEN_TABLES_H
 #define BCAI_CLI_DOCGEN_TABLES_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* One entry of a definition list. An entry with a NULL term ends the list. */
@@ -41,7 +42,8 @@ extern const struct doc_section DOC_SETTINGS[];
 
 /* A setting's default and valid range, from the tables that the daemon uses. */
 struct doc_values {
-	const char *preset;	     /* NULL if the setting is required */
+	const char *preset; /* NULL if the setting is required */
+	bool is_literal;    /* `preset` is a value, not a description */
 	char range[DOC_VALUE_BYTES]; /* "0 to 256", or "" if not a number */
 };
 struct doc_values doc_values_of(const struct doc_setting *setting);
