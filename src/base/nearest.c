@@ -27,3 +27,11 @@ size_t nearest_distance(const char *a, const char *b)
 	}
 	return row[n];
 }
+
+bool nearest_is_swap(const char *a, const char *b)
+{
+	for (; *a && *a == *b; a++)
+		b++;
+	return a[0] && b[0] && a[0] == b[1] && a[1] == b[0] &&
+	       strcmp(a + 2, b + 2) == 0;
+}

@@ -71,11 +71,13 @@ static bool select_command(struct cli *cli, const char *words)
 
 #define NAME_BYTES 32
 
+/* A name is suggested only for a typing error. A more distant name often means
+ * something else: "proposal get" must not lead to "proposal veto". */
 struct suggestion {
-	size_t distance;       /* a candidate must be closer than this */
 	char name[NAME_BYTES]; /* "" until a candidate is close enough */
 };
 
+/* Prefers swapped letters, because "stauts" is "status" rather than "stats". */
 static void consider(struct suggestion *best, const char *typed,
 		     const char *name, size_t size)
 {
@@ -83,8 +85,8 @@ static void consider(struct suggestion *best, const char *typed,
 
 	snprintf(candidate.name, sizeof(candidate.name), "%.*s", (int)size,
 		 name);
-	candidate.distance = nearest_distance(typed, candidate.name);
-	if (candidate.distance < best->distance)
+	if (nearest_is_swap(typed, candidate.name) ||
+	    (!best->name[0] && nearest_distance(typed, candidate.name) <= 1))
 		*best = candidate;
 }
 
@@ -92,7 +94,7 @@ static void consider(struct suggestion *best, const char *typed,
  * candidates only `for_help`, because they cannot be run. */
 static struct suggestion nearest_command(const char *typed, bool for_help)
 {
-	struct suggestion best = {.distance = 4};
+	struct suggestion best = {""};
 
 	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
 		const char *name = cli_command((enum cli_command_id)id)->words;
@@ -108,39 +110,34 @@ static struct suggestion nearest_command(const char *typed, bool for_help)
 	return best;
 }
 
-/* Of the command, or of all; NULL when none is like it. */
-static const char *nearest_option(const struct cli *cli, const char *word)
+/* The option that other programs call `name`, or else `name` itself. */
+static const char *translate_option(const char *name)
 {
-	const struct cli_option *lists[] = {CLI_GLOBAL_OPTIONS, NULL};
-	const char *best = NULL;
-	size_t least = 3;
-
-	word += strspn(word, "-");
-	if (cli->command != CLI_COMMAND_COUNT)
-		lists[1] = cli_options_of(cli_command(cli->command));
-	for (int i = 0; i < 2 && lists[i]; i++) {
-		for (const struct cli_option *o = lists[i]; o->name; o++) {
-			size_t d = nearest_distance(word, o->name);
-
-			if (d < least && d < strlen(o->name)) {
-				least = d;
-				best = o->name;
-			}
-		}
-	}
-	return best;
+	if (strcmp(name, "json") == 0 || strcmp(name, "format") == 0)
+		return "output";
+	return strcmp(name, "key") == 0 ? "as" : name;
 }
 
 static enum err unknown_option(const struct cli *cli, const char *word,
 			       struct err_text *text)
 {
-	const char *near = nearest_option(cli, word);
-	bool named = cli->command != CLI_COMMAND_COUNT;
+	const bool named = cli->command != CLI_COMMAND_COUNT;
+	const struct cli_option *lists[] = {
+		CLI_GLOBAL_OPTIONS,
+		named ? cli_options_of(cli_command(cli->command)) : NULL};
+	const char *typed = word + strspn(word, "-");
+	struct suggestion near = {""};
 
-	return err_set(text, ERR_USAGE, "%s%s option %.64s%s%s%s",
+	for (int i = 0; i < 2 && lists[i]; i++) {
+		for (const struct cli_option *o = lists[i]; o->name; o++)
+			consider(&near, translate_option(typed), o->name,
+				 strlen(o->name));
+	}
+	return err_set(text, ERR_USAGE, "%s%s option %.64s%s%s%s%s",
 		       named ? cli->name : "unknown", named ? " has no" : "",
-		       word, near ? "; did you mean --" : "", near ? near : "",
-		       near ? "?" : "");
+		       word, near.name[0] ? "; did you mean --" : "", near.name,
+		       strcmp(typed, "json") == 0 ? " json" : "",
+		       near.name[0] ? "?" : "");
 }
 
 /* --- Parsing --- */
@@ -254,7 +251,7 @@ static const char *intended_command(const char *first, const char *second)
 static enum err unknown_subcommand(struct parse *p, const char *first,
 				   const char *second)
 {
-	struct suggestion near = {.distance = 3};
+	struct suggestion near = {""};
 	char list[160] = "";
 	size_t used = 0;
 
@@ -274,11 +271,39 @@ static enum err unknown_subcommand(struct parse *p, const char *first,
 	if (near.name[0])
 		return err_set(
 			p->text, ERR_USAGE,
-			"unknown command \"%s %.32s\"; did you mean \"%s %s\"?",
-			first, second, first, near.name);
+			"unknown command \"%s %.32s\"; did you mean \"%s %s\"? "
+			"The subcommands are: %s",
+			first, second, first, near.name, list);
 	return err_set(p->text, ERR_USAGE,
 		       "unknown command \"%s %.32s\"; the subcommands are: %s",
 		       first, second, list);
+}
+
+/* The command that a single word means: "vote list" for "votes", and "members
+ * invite" for "invite". NULL if there is none, or several. */
+static const char *command_with_word(const char *word)
+{
+	const int stem = (int)strlen(word) - 1;
+	const char *found = NULL;
+	struct cli probe = {0};
+	char name[64];
+
+	if (stem > 0 && word[stem] == 's') {
+		snprintf(name, sizeof(name), "%.*s list", stem, word);
+		if (select_command(&probe, name))
+			return probe.name;
+	}
+	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const char *words = cli_command((enum cli_command_id)id)->words;
+		const char *space = strchr(words, ' ');
+
+		if (!space || strcmp(space + 1, word) != 0)
+			continue;
+		if (found)
+			return NULL;
+		found = words;
+	}
+	return found;
 }
 
 static enum err unknown_command(struct parse *p, const char *first,
@@ -289,7 +314,7 @@ static enum err unknown_command(struct parse *p, const char *first,
 	struct suggestion near = nearest_command(both, for_help);
 
 	/* Before the groups, because "keys list" is meant as "key list". */
-	if (strchr(both, ' ') && strchr(near.name, ' ') && near.distance <= 2)
+	if (strchr(both, ' ') && strchr(near.name, ' '))
 		return err_set(p->text, ERR_USAGE,
 			       "unknown command \"%s\"; did you mean \"%s\"?",
 			       both, near.name);
@@ -298,7 +323,10 @@ static enum err unknown_command(struct parse *p, const char *first,
 			       "\"%s\" is a help group, not a command; "
 			       "\"bcai-gov help %s\" lists its commands",
 			       first, first);
-	if (!near.name[0])
+	if (command_with_word(first))
+		snprintf(near.name, sizeof(near.name), "%s",
+			 command_with_word(first));
+	else if (!near.name[0])
 		near = nearest_command(first, for_help);
 	if (near.name[0])
 		return err_set(p->text, ERR_USAGE,

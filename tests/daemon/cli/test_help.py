@@ -87,6 +87,14 @@ def test_help_of_every_command(program):
     ("backup restore", 'did you mean "restore"?'),
     ("list keys", 'did you mean "key list"?'),
     ("submit proposal", 'did you mean "proposal submit"?'),
+    ("stauts", 'did you mean "status"?'),
+    ("votes 1", 'did you mean "vote list"?'),
+    ("invite Fay", 'did you mean "members invite"?'),
+    ("proposal shwo 1", 'did you mean "proposal show"? The subcommands are: list, show'),
+    ("status --json", "did you mean --output json?"),
+    ("status --format json", "did you mean --output?"),
+    ("vote 1 for --key ann", "did you mean --as?"),
+    ("status --tiemout 3", "did you mean --timeout?"),
     ("key tally", "the subcommands are"),
     ("frobnicate", "hint: `bcai-gov help` gives an overview"),
     ("key frobnicate --help", "the subcommands are: new, show"),
@@ -97,6 +105,15 @@ def test_help_of_every_command(program):
 def test_help_suggests_a_name(program, line, message):
     """An unknown command or group is a usage error with a suggestion."""
     assert message in run(program, line, expect=USAGE_ERROR)
+
+
+@pytest.mark.parametrize("line", [
+    "proposal get 1", "members remove Ben", "members count", "office view", "council get",
+    "proposal submit --secret",
+])
+def test_help_suggests_no_other_meaning(program, line):
+    """A word with a meaning of its own is no typing error, so a read never leads to a signature."""
+    assert "did you mean" not in run(program, line, expect=USAGE_ERROR)
 
 
 def test_help_aliases(program):

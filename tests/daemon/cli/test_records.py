@@ -146,7 +146,7 @@ def test_records_completion(context):
              ["ann", "anton"])):
         expect(f"after {words}", complete(context, script, *words), offered)
     refuses(here.cli, [(["completion"], 3, "needs a subcommand: bash"),
-                       (["completion", "fish"], 3, 'did you mean "completion bash"')])
+                       (["completion", "fish"], 3, "the subcommands are: bash")])
     daemon = subprocess.run([os.path.join(context.build, "bcai-govd"),
                              "--version"], capture_output=True, text=True,
                             check=True, timeout=20).stdout
