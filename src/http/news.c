@@ -37,6 +37,7 @@ struct news {
 	struct atom_feed feed;
 	json_t *status; /* owns the strings of `feed` */
 	json_t *items;	/* the proposal numbers of announced meetings */
+	char key[HASH_HEX_BYTES]; /* the account's current key */
 	bool has_new_key;
 	bool is_departing; /* a report of death or resignation is approved */
 	uint64_t now_ms;
@@ -234,6 +235,8 @@ static bool take_member(struct digest *d, struct buffer *out, json_t *member)
 
 	json_array_foreach (json_object_get(member, "ended_roles"), i, role)
 		add_ended_role(n, out, role);
+	snprintf(n->key, sizeof(n->key), "%s",
+		 json_get_text(member, "account"));
 	n->has_new_key = json_get_flag(member, "former_key");
 	return take_acts(d, out, member);
 }
@@ -286,6 +289,15 @@ static bool has_lost_key(const json_t *vote)
 	       says(vote, "reason", "its trustees have lost the key");
 }
 
+static const char *advisory_headline(const struct words *w, const char *binding)
+{
+	if (binding == w->passed)
+		return w->advisory_passed;
+	if (binding == w->rejected || binding == w->no_winner)
+		return w->advisory_rejected;
+	return binding == w->elected ? w->advisory_result : binding;
+}
+
 /* A passed proposal keeps the same entry while it is queued and executed. */
 static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 				      char body[BODY_BYTES])
@@ -324,9 +336,8 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 		entry.kind = "passed";
 		entry.time_ms = entry.deadline_ms;
 	}
-	if (json_get_flag(vote, "advisory") && entry.headline != w->counting &&
-	    entry.headline != w->expired)
-		entry.headline = w->advisory_result;
+	if (json_get_flag(vote, "advisory"))
+		entry.headline = advisory_headline(w, entry.headline);
 	snprintf(body, BODY_BYTES, "%s%s%u%s%02u%s. %s",
 		 restored_ms(n, vote) ? w->after_restore : "", w->turnout,
 		 turnout_bp / 100, w->decimal_mark, turnout_bp % 100,
@@ -412,7 +423,8 @@ static void add_vote(struct news *n, struct buffer *out, const json_t *vote)
 			json_get_number(vote, "voting_end_ms") <=
 			(n->reader ? n->reader->complete_from_ms : n->now_ms);
 	}
-	if (entry.headline == n->feed.words->elected) {
+	if (entry.headline == n->feed.words->elected ||
+	    entry.headline == n->feed.words->advisory_result) {
 		title = title_with_winners(vote);
 		entry.title = title->data;
 	}
@@ -624,6 +636,55 @@ static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
 	return false;
 }
 
+static const json_t *find_account(const json_t *rows, const char *key)
+{
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (says(json_array_get(rows, i), "account", key))
+			return json_array_get(rows, i);
+	return NULL;
+}
+
+/* Only for mail, because a plan has no date that a feed could show. */
+static json_t *ask_planned(const struct digest *d)
+{
+	return ((const struct news *)d)->reader
+		       ? json_pack("{s:s}", "state", "planned")
+		       : NULL;
+}
+
+static void add_plan(struct news *n, struct buffer *out, const json_t *m)
+{
+	char kind[32];
+	const struct atom_entry entry = {
+		.page = "meeting",
+		.number = json_get_number(m, "meeting"),
+		.kind = kind,
+		.account = n->feed.account,
+		.headline = n->feed.words->meeting_planned,
+		.title = json_get_text(m, "title"),
+		.body = n->feed.words->approve_until,
+		.deadline_ms = json_get_number(m, "approve_by_ms"),
+	};
+
+	snprintf(kind, sizeof(kind), "planned-%" PRIu64, entry.deadline_ms);
+	if (!json_get_flag(
+		    find_account(json_object_get(m, "positions"), n->key),
+		    "approves"))
+		add_entry(n, out, &entry);
+}
+
+static bool take_planned(struct digest *d, struct buffer *out, json_t *page)
+{
+	const json_t *meetings = json_object_get(page, "meetings");
+	struct news *n = (struct news *)d;
+
+	if (!find_account(json_object_get(page, "conveners"), n->key))
+		return false;
+	for (size_t i = 0; i < json_array_size(meetings); i++)
+		add_plan(n, out, json_array_get(meetings, i));
+	return true;
+}
+
 /* --- Offices --- */
 
 /* The time in an entry's kind distinguishes it from those of earlier terms. */
@@ -732,6 +793,7 @@ static const struct digest_step STEPS[] = {
 	{RPC_REGISTER_ACTS, ask_past_acts, take_acts},
 	{RPC_MEETING_LIST, ask_announced, take_meetings},
 	{RPC_MEETING_LIST, ask_cancelled, take_meetings},
+	{RPC_MEETING_LIST, ask_planned, take_planned},
 	{RPC_OFFICE_LIST, ask_offices, take_offices},
 	{RPC_PROPOSAL_LIST, ask_votes, take_votes},
 	{RPC_PROPOSAL_LIST, ask_open_votes, take_open_votes},

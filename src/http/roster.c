@@ -150,12 +150,14 @@ static bool is_row(json_t *change)
 	const char *address = "";
 	const char *language = "";
 	const char *seed = "";
+	json_int_t index = 0;
 	int sends = 0;
 
-	return json_unpack(change, "{s:s, s:s, s?s, s?s, s?b !}", "name", &name,
-			   "address", &address, "language", &language, "seed",
-			   &seed, "send", &sends) == 0 &&
-	       strlen(name) <= TEXT_BYTES_MAX &&
+	return json_unpack(change, "{s:s, s:s, s?s, s?s, s?b, s?I !}", "name",
+			   &name, "address", &address, "language", &language,
+			   "seed", &seed, "send", &sends, "index",
+			   &index) == 0 &&
+	       index >= 0 && strlen(name) <= TEXT_BYTES_MAX &&
 	       strlen(address) <= TEXT_BYTES_MAX && strlen(language) <= 2 &&
 	       !strpbrk(address, " \t\r\n<>,;:\"()") &&
 	       (sends ? address[0] != '\0' : seed[0] == '\0');
@@ -170,6 +172,7 @@ static json_t *changed_row(json_t *old, json_t *change)
 			      ? json_copy(old)
 			      : json_object();
 
+	json_object_set(row, "index", json_object_get(old, "index"));
 	json_object_update(row, change);
 	json_object_del(row, "send");
 	return row;
@@ -184,7 +187,7 @@ static enum err change_row(json_t *roster, const char *digits, json_t *change,
 	if (digits[strspn(digits, "0123456789abcdef")] ||
 	    !hex_decode(key.b, sizeof(key.b), digits, strlen(digits)))
 		return err_set(text, ERR_RPC_PARAMS,
-			       "an invitation key must have 64 lower-case "
+			       "the key of a row must have 64 lower-case "
 			       "hexadecimal digits");
 	if (json_is_null(change)) {
 		json_object_del(people, digits);
@@ -248,6 +251,11 @@ json_t *roster_view(const json_t *roster, const json_t *deliveries)
 
 		json_object_set(shown, "language",
 				json_object_get(row, "language"));
+		json_object_set(shown, "index", json_object_get(row, "index"));
+		if (json_equal(json_object_get(row, "address"),
+			       json_object_get(delivery, "address")))
+			json_object_set(shown, "problem",
+					json_object_get(delivery, "problem"));
 		if (requested)
 			json_put(shown, "mail", json_string("queued"));
 		if (json_equal(requested,

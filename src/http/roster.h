@@ -1,4 +1,4 @@
-/* The roster: the registrars' list of invited people, which stays off the
+/* The roster: the registrars' list of names and addresses, which stays off the
  * ledger (SPEC http 13).
  *
  * Only the listener writes the roster, and only `bcai-gov mail` writes the
@@ -27,7 +27,7 @@ enum err roster_read(json_t **out, const char *dir, const char *name,
 enum err roster_write(const json_t *value, const char *dir, const char *name,
 		      struct err_text *text) MUST_USE;
 
-/* Apply a request's rows, by invitation key. Discard `roster` after an error.
+/* Apply a request's rows, by key. Discard `roster` after an error.
  */
 enum err roster_change(json_t *roster, json_t *changes, uint64_t now_ms,
 		       struct err_text *text) MUST_USE;

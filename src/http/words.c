@@ -6,9 +6,14 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "en",
 		.advisory_result = "Advisory result: ",
+		.advisory_passed = "Advisory result, passed: ",
+		.advisory_rejected = "Advisory result, rejected: ",
 		.advisory = "The result is advisory, because too few members "
 			    "attended.",
 		.meeting = "Notice of meeting: ",
+		.meeting_planned = "A meeting needs your approval: ",
+		.approve_until = "The plan expires unless enough conveners "
+				 "approve it by ",
 		.meeting_begins = "The meeting begins: ",
 		.meeting_cancelled = "Meeting cancelled: ",
 		.see_meeting = "Agenda and votes: ",
@@ -89,9 +94,14 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "de",
 		.advisory_result = "Unverbindliches Ergebnis: ",
+		.advisory_passed = "Unverbindliches Ergebnis, angenommen: ",
+		.advisory_rejected = "Unverbindliches Ergebnis, abgelehnt: ",
 		.advisory = "Das Ergebnis ist unverbindlich, weil zu wenige "
 			    "Mitglieder teilgenommen haben.",
 		.meeting = "Einladung zur Versammlung: ",
+		.meeting_planned = "Eine Versammlung braucht Ihre Zustimmung: ",
+		.approve_until =
+			"Der Plan verfällt ohne genügend Zustimmungen bis ",
 		.meeting_begins = "Die Versammlung beginnt: ",
 		.meeting_cancelled = "Versammlung abgesagt: ",
 		.see_meeting = "Tagesordnung und Abstimmungen: ",
@@ -184,9 +194,14 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "es",
 		.advisory_result = "Resultado consultivo: ",
+		.advisory_passed = "Resultado consultivo, aprobada: ",
+		.advisory_rejected = "Resultado consultivo, rechazada: ",
 		.advisory = "El resultado es consultivo, porque asistieron muy "
 			    "pocos miembros.",
 		.meeting = "Convocatoria de asamblea: ",
+		.meeting_planned = "Una reunión necesita su aprobación: ",
+		.approve_until = "El plan caduca si no recibe suficientes "
+				 "aprobaciones antes del ",
 		.meeting_begins = "La asamblea comienza: ",
 		.meeting_cancelled = "Asamblea cancelada: ",
 		.see_meeting = "Orden del día y votaciones: ",
@@ -275,9 +290,14 @@ static const struct words LANGUAGES[] = {
 	{
 		.tag = "fr",
 		.advisory_result = "Résultat consultatif : ",
+		.advisory_passed = "Résultat consultatif, adoptée : ",
+		.advisory_rejected = "Résultat consultatif, rejetée : ",
 		.advisory = "Le résultat est consultatif, car trop peu de "
 			    "membres étaient présents.",
 		.meeting = "Convocation à l’assemblée : ",
+		.meeting_planned = "Une assemblée attend votre approbation : ",
+		.approve_until = "Le projet expire sans approbations "
+				 "suffisantes avant le ",
 		.meeting_begins = "L’assemblée commence : ",
 		.meeting_cancelled = "Assemblée annulée : ",
 		.see_meeting = "Ordre du jour et votes : ",

@@ -22,6 +22,8 @@ struct words {
 		*call_election;
 	const char *meeting, *meeting_begins, *meeting_cancelled, *see_meeting,
 		*was_planned, *advisory, *advisory_result;
+	const char *advisory_passed, *advisory_rejected;
+	const char *meeting_planned, *approve_until;
 	const char *lent_marks, *lent_none, *lent_hidden, *lent_secret;
 	const char *replacing, *object, *object_until, *replaced, *appeal;
 	const char *delegate_left, *guardian_left, *choose_another;

@@ -91,6 +91,7 @@ WEB_FILES = \
 	src/web/pages/people.js \
 	src/web/people/actions.js \
 	src/web/people/add.js \
+	src/web/people/addresses.js \
 	src/web/people/contact.js \
 	src/web/people/delegates.js \
 	src/web/people/directory.js \

@@ -1,5 +1,6 @@
 libcli_a_SOURCES += \
 	src/cli/mail/admin_alerts.c src/cli/mail/admin_alerts.h \
+	src/cli/mail/agenda.c src/cli/mail/agenda.h \
 	src/cli/mail/compose.c src/cli/mail/compose.h \
 	src/cli/mail/deliveries.c src/cli/mail/deliveries.h \
 	src/cli/mail/journal.c src/cli/mail/journal.h \

@@ -1,16 +1,18 @@
-/* The sender's side of the roster (http/roster.h): the invitations that
- * registrars have asked it to mail, and their results.
+/* The sender's side of the roster (http/roster.h): the addresses that it uses,
+ * the invitations that registrars have asked it to mail, and their results.
  *
- * A request is adopted only while its invitation is unused. The address then
- * stays for as long as the membership, whatever the roster contains, because it
- * receives the warnings that protect the member from the registrars. */
+ * An address receives the warnings that protect a member from the registrars.
+ * It therefore stays for as long as the membership if its row is deleted, and
+ * keeps the warnings if a registrar changes it. */
 #ifndef BCAI_CLI_MAIL_DELIVERIES_H
 #define BCAI_CLI_MAIL_DELIVERIES_H
 
 #include "cli/mail/sender.h"
 
-/* Adopt new requests, and add their accounts to s->recipients. Call this after
- * matching the operator's lists, which prevail. */
+/* Adopt new addresses and requests, and add their rows to s->recipients and
+ * s->former_recipients. Call this after matching the operator's lists, which
+ * prevail. A row's `suffix` gives an address its own journal entries, and
+ * `changed_ms` marks a former address. */
 enum err mail_deliveries_match(struct mail_sender *s) MUST_USE;
 
 /* Store the results that the journal has for them. */

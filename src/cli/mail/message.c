@@ -31,6 +31,31 @@ void mail_add_line(struct buffer *out, const char *text)
 	}
 }
 
+void mail_add_indented(struct buffer *out, const char *text, size_t size,
+		       const char *indent)
+{
+	for (size_t at = 0; at < size;) {
+		const char *end = memchr(text + at, '\n', size - at);
+		const size_t length =
+			end ? (size_t)(end - text) - at : size - at;
+		struct buffer *line = buffer_new(text + at, length);
+
+		buffer_print(out, "\n%s", length > 0 ? indent : "");
+		mail_add_line(out, line->data);
+		buffer_drop(&line);
+		at += length + 1;
+	}
+}
+
+size_t mail_prefix_size(const char *text, size_t max)
+{
+	size_t size = strnlen(text, max);
+
+	while (size > 0 && ((unsigned char)text[size] & 0xc0) == 0x80)
+		size--;
+	return size;
+}
+
 static bool is_letter(char c)
 {
 	return isalpha((unsigned char)c) || (unsigned char)c >= 0xc3;

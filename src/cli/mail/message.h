@@ -27,6 +27,11 @@ bool mail_address_parse(char out[MAIL_ADDRESS_BYTES], const char *cell);
 
 /* Append a user's text with spaces in place of its control characters. */
 void mail_add_line(struct buffer *out, const char *text);
+/* Append a user's text line by line, each after a line break and `indent`. */
+void mail_add_indented(struct buffer *out, const char *text, size_t size,
+		       const char *indent);
+/* The size of the longest prefix of whole characters within `max` bytes. */
+size_t mail_prefix_size(const char *text, size_t max);
 /* Append text so that mail programs show no link in it: "http://a.org" becomes
  * "http[:]//a[.]org". */
 void mail_add_unlinked(struct buffer *out, const char *text);

@@ -1,6 +1,7 @@
 #include "cli/mail/notices.h"
 
 #include "base/clock.h"
+#include "cli/mail/agenda.h"
 #include "cli/mail/journal.h"
 #include "cli/mail/phrases.h"
 #include "governance/members/departure.h"
@@ -19,9 +20,11 @@ struct collector {
 	 * member can vote; otherwise NULL. */
 	json_t *votable;
 	uint64_t appeal, general_appeal; /* against that exclusion, or 0 */
-	/* An invited person gets notices of a restore. With a usable link, the
-	 * person also gets reminders and meetings. */
-	bool is_invited;
+	/* A person without access gets meetings. An invited person also gets
+	 * notices of a restore, and with a usable link also reminders. */
+	bool lacks_access, is_invited;
+	bool wants_only_warnings; /* at a former address */
+	const char *suffix;	  /* deliveries.h */
 	const char *invitation_link;
 	json_t *opened; /* the start of each open vote, by number */
 	json_t *out;
@@ -91,10 +94,9 @@ static bool is_restore(const struct atom_entry *entry)
 static bool concerns_invited(const struct collector *c,
 			     const struct atom_entry *entry)
 {
-	return is_restore(entry) ||
-	       (c->invitation_link &&
-		(is_of_meeting(entry) || strcmp(entry->kind, "ending") == 0 ||
-		 strcmp(entry->kind, "restored") == 0));
+	return is_of_meeting(entry) || (c->is_invited && is_restore(entry)) ||
+	       (c->invitation_link && (strcmp(entry->kind, "ending") == 0 ||
+				       strcmp(entry->kind, "restored") == 0));
 }
 
 static bool concerns_excluded(const struct collector *c,
@@ -117,7 +119,9 @@ static bool is_wanted(const struct collector *c, const struct atom_entry *entry,
 {
 	if (c->votable && !concerns_excluded(c, entry))
 		return false;
-	if (c->is_invited && !concerns_invited(c, entry))
+	if (c->wants_only_warnings && !is_urgent)
+		return false;
+	if (c->lacks_access && !concerns_invited(c, entry))
 		return false;
 	if (is_urgent && strstr(entry->kind, "-requested"))
 		return true;
@@ -141,24 +145,17 @@ static void put_title(json_t *notice, const char *title)
 static bool put_agenda(const struct collector *c, json_t *notice,
 		       uint64_t number)
 {
-	json_auto_t *meeting = NULL;
+	struct buffer *text = buffer_new("", 0);
+	const enum err e = mail_agenda(c->node, text, number);
 
-	if (mail_node_call(c->node, "meeting.get",
-			   cli_params_number("meeting", number), &meeting))
-		return false;
-
-	const json_t *agenda = json_object_get(meeting, "agenda");
-	struct buffer *text = buffer_new("\n", 1);
-
-	mail_add_unlinked(text, json_get_text(meeting, "place"));
-	for (size_t i = 0; i < json_array_size(agenda); i++) {
-		buffer_print(text, "\n%zu. ", i + 1);
-		mail_add_unlinked(text, json_get_text(json_array_get(agenda, i),
-						      "title"));
-	}
+	if (c->lacks_access)
+		buffer_print(text, "\n\n%s",
+			     c->invitation_link
+				     ? mail_phrases_of(c->words)->join_first
+				     : mail_phrases_of(c->words)->ask_for_link);
 	json_put(notice, "agenda", json_text(text->data, text->size));
 	buffer_drop(&text);
-	return true;
+	return !e;
 }
 
 /* A reminder takes the time of the vote's opening, because its own time moves
@@ -200,9 +197,11 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	/* A future time would make every delivery seem outdated. */
 	json_put(notice, "created_ms",
 		 json_u64(since_ms <= c->now_ms ? since_ms : 0));
+	/* A new address gets again whatever the member can still act on. */
 	json_put(notice, "id",
-		 json_format("%s:%" PRIu64 ":%s", entry->page, entry->number,
-			     entry->kind));
+		 json_format("%s:%" PRIu64 ":%s%s", entry->page, entry->number,
+			     entry->kind,
+			     is_urgent || entry->deadline_ms ? c->suffix : ""));
 	json_put(notice, "link",
 		 json_format("%s/#/%s/%" PRIu64, c->settings->url, entry->page,
 			     entry->number));
@@ -268,6 +267,27 @@ static void add_move(const struct collector *c)
 		 json_format("%s\n%s/#/me/code\n%s", p->fetch_code,
 			     s->former_url, p->enter_code));
 	json_put(notice, "link", json_format("%s/#/me", s->url));
+	json_push(c->out, notice);
+}
+
+static void add_address_change(const struct collector *c, uint64_t changed_ms)
+{
+	const struct mail_phrases *p = mail_phrases_of(c->words);
+	const struct atom_entry entry = {.headline = p->readdressed,
+					 .title = c->settings->name,
+					 .body = p->only_warnings,
+					 .time_ms = changed_ms};
+
+	if (clock_span_ms(changed_ms, c->now_ms) > NOTICE_AGE_MAX_MS)
+		return;
+	json_t *notice = new_notice(&entry);
+
+	json_put(notice, "id",
+		 json_format("address:%" PRIu64 ":changed%s", changed_ms,
+			     c->suffix));
+	json_put(notice, "link", json_cstring(c->settings->url));
+	json_put_flag(notice, "urgent", true);
+	json_put_flag(notice, "undelayed", true);
 	json_push(c->out, notice);
 }
 
@@ -409,6 +429,9 @@ enum err mail_notices(struct mail_node *node,
 		.settings = settings,
 		.words = words_find(json_get_text(row, "language")),
 		.now_ms = clock_wall_ms(),
+		.wants_only_warnings =
+			json_object_get(row, "changed_ms") != NULL,
+		.suffix = json_get_text(row, "suffix"),
 		.out = out,
 	};
 	const json_t *act;
@@ -427,7 +450,11 @@ enum err mail_notices(struct mail_node *node,
 		add_invitation(&c, row, member);
 		c.invitation_link = json_get_text(row, "link");
 	}
-	if (c.is_invited)
+	c.lacks_access = has(member, "state", "invited") ||
+			 has(member, "state", "expired");
+	if (c.wants_only_warnings)
+		add_address_change(&c, json_get_number(row, "changed_ms"));
+	if (c.lacks_access)
 		return add_news(&c, member);
 	if (has(member, "state", "excluded"))
 		return add_excluded(&c, member);
@@ -435,6 +462,7 @@ enum err mail_notices(struct mail_node *node,
 		return ERR_OK;
 	json_array_foreach (json_object_get(member, "acts"), i, act)
 		add_exclusion(&c, act);
-	add_move(&c);
+	if (!c.wants_only_warnings)
+		add_move(&c);
 	return add_news(&c, member);
 }

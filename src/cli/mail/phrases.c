@@ -33,6 +33,17 @@ static const struct mail_phrases LANGUAGES[] = {
 		.fetch_code = "Your key or passkey works only at the old "
 			      "address. Copy your recovery code there:",
 		.enter_code = "Then sign in with that code at the new address:",
+		.join_first = "To vote, sign in with your personal link. Do "
+			      "not forward it.",
+		.ask_for_link =
+			"You have not signed in yet. To vote, open your "
+			"invitation, or ask a registrar for a link.",
+		.readdressed = "Your email address was changed: ",
+		.only_warnings =
+			"A registrar has replaced this address. It now gets "
+			"only warnings about your key and your membership. If "
+			"you did not request this, contact the registrars or "
+			"the site's operator.",
 		.unsubscribe = "Turn reminders off or on: ",
 		.test = "Test message: ",
 		.test_body = "This message tests the mail settings.",
@@ -69,6 +80,19 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "Notfallcode:",
 		.enter_code = "Melden Sie sich dann mit diesem Code unter der "
 			      "neuen Adresse an:",
+		.join_first =
+			"Melden Sie sich zum Abstimmen mit Ihrem persönlichen "
+			"Link an. Leiten Sie ihn nicht weiter.",
+		.ask_for_link = "Sie haben sich noch nicht angemeldet. Öffnen "
+				"Sie zum Abstimmen Ihre Einladung, oder bitten "
+				"Sie die Registerführung um einen Link.",
+		.readdressed = "Ihre E-Mail-Adresse wurde geändert: ",
+		.only_warnings =
+			"Die Registerführung hat diese Adresse ersetzt. "
+			"Hierher gehen nur noch Warnungen zu Ihrem Schlüssel "
+			"und Ihrer Mitgliedschaft. Falls Sie das nicht "
+			"veranlasst haben, wenden Sie sich an die "
+			"Registerführung oder den Betreiber der Website.",
 		.unsubscribe = "Erinnerungen aus- oder einschalten: ",
 		.test = "Testnachricht: ",
 		.test_body = "Diese Nachricht prüft die E-Mail-Einstellungen.",
@@ -101,6 +125,16 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "recuperación:",
 		.enter_code = "Después, inicie sesión con ese código en la "
 			      "nueva dirección:",
+		.join_first = "Para votar, entre con su enlace personal. No lo "
+			      "reenvíe.",
+		.ask_for_link = "Aún no ha entrado. Para votar, abra su "
+				"invitación o pida un enlace a un registrador.",
+		.readdressed = "Su dirección de correo ha cambiado: ",
+		.only_warnings =
+			"Un registrador ha sustituido esta dirección. Aquí "
+			"solo llegarán avisos sobre su clave y su condición de "
+			"miembro. Si no lo ha solicitado, contacte con los "
+			"registradores o con quien gestiona el sitio.",
 		.unsubscribe = "Desactivar o activar los recordatorios: ",
 		.test = "Mensaje de prueba: ",
 		.test_body = "Este mensaje comprueba la configuración del "
@@ -137,6 +171,18 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "secours :",
 		.enter_code = "Connectez-vous ensuite avec ce code à la "
 			      "nouvelle adresse :",
+		.join_first = "Pour voter, connectez-vous avec votre lien "
+			      "personnel. Ne le transférez pas.",
+		.ask_for_link = "Vous n’avez pas encore d’accès. Pour voter, "
+				"ouvrez votre invitation ou demandez un lien à "
+				"un responsable du registre.",
+		.readdressed = "Votre adresse de courriel a été modifiée : ",
+		.only_warnings =
+			"Un responsable du registre a remplacé cette adresse. "
+			"Elle ne reçoit plus que les alertes sur votre clé et "
+			"votre adhésion. Si vous ne l’avez pas demandé, "
+			"contactez les responsables du registre ou "
+			"l’exploitant du site.",
 		.unsubscribe = "Désactiver ou activer les rappels : ",
 		.test = "Message de test : ",
 		.test_body = "Ce message vérifie les réglages du courriel.",

@@ -14,6 +14,8 @@ struct mail_phrases {
 		*appeal_until;
 	const char *departing, *departed;
 	const char *join_again, *moved, *fetch_code, *enter_code;
+	const char *join_first, *ask_for_link;
+	const char *readdressed, *only_warnings;
 	const char *unsubscribe;
 	const char *test, *test_body;
 };

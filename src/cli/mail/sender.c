@@ -84,6 +84,7 @@ void mail_sender_close(struct mail_sender *s)
 	json_decref(s->node.shared);
 	json_decref(s->states);
 	json_decref(s->recipients);
+	json_decref(s->former_recipients);
 	json_decref(s->problems);
 	json_decref(s->previews);
 }
@@ -313,8 +314,10 @@ static enum err match_rows(struct mail_sender *s)
 	enum err e = ERR_OK;
 
 	json_decref(s->recipients);
+	json_decref(s->former_recipients);
 	json_decref(s->problems);
 	s->recipients = json_object();
+	s->former_recipients = json_array();
 	s->problems = json_copy(s->lists.problems);
 	s->unregistered = 0;
 	for (size_t i = 0; !e && i < json_array_size(s->lists.rows); i++)
@@ -505,36 +508,41 @@ static int most_urgent_first(const void *left, const void *right)
 	return (a_index > b_index) - (a_index < b_index);
 }
 
-/* `plans` has space for two per recipient. The entries of all notices become
- * keys of `current`. */
+static enum err add_plans(struct mail_sender *s, json_t *row,
+			  struct plan *plans, size_t *count, json_t *current)
+{
+	json_auto_t *notices = json_array();
+	const enum err e = read_notices(s, row, notices);
+
+	for (size_t i = 0; i < json_array_size(notices); i++)
+		json_put_flag(current,
+			      json_get_text(json_array_get(notices, i), "id"),
+			      true);
+	for (int is_urgent = 0; !e && is_urgent <= 1; is_urgent++) {
+		plans[*count] = make_plan(s, row, notices, is_urgent);
+		if (json_array_size(plans[*count].notices) > 0)
+			(*count)++;
+		else
+			plan_fini(&plans[*count]);
+	}
+	return e;
+}
+
+/* `plans` has space for two per row. The entries of all notices become keys of
+ * `current`. */
 static enum err make_plans(struct mail_sender *s, struct plan *plans,
 			   size_t *count, json_t *current)
 {
 	enum err e = ERR_OK;
 	const char *key;
 	json_t *row;
+	size_t i;
 
-	json_object_foreach (s->recipients, key, row) {
-		json_t *notices;
-
-		if (e || json_get_flag(row, "is_ambiguous"))
-			continue;
-		notices = json_array();
-		e = read_notices(s, row, notices);
-		for (size_t i = 0; i < json_array_size(notices); i++)
-			json_put_flag(
-				current,
-				json_get_text(json_array_get(notices, i), "id"),
-				true);
-		for (int is_urgent = 0; !e && is_urgent <= 1; is_urgent++) {
-			plans[*count] = make_plan(s, row, notices, is_urgent);
-			if (json_array_size(plans[*count].notices) > 0)
-				(*count)++;
-			else
-				plan_fini(&plans[*count]);
-		}
-		json_decref(notices);
-	}
+	json_object_foreach (s->recipients, key, row)
+		if (!e && !json_get_flag(row, "is_ambiguous"))
+			e = add_plans(s, row, plans, count, current);
+	json_array_foreach (s->former_recipients, i, row)
+		e = e ? e : add_plans(s, row, plans, count, current);
 	qsort(plans, *count, sizeof(*plans), most_urgent_first);
 	return e;
 }
@@ -718,8 +726,9 @@ static enum err run_plans(struct mail_sender *s, const struct plan *plans,
 enum err mail_sender_round(struct mail_sender *s)
 {
 	enum err e = match_rows(s);
-	struct plan *plans = mem_alloc(
-		(2 * json_object_size(s->recipients) + 1) * sizeof(*plans));
+	const size_t rows = json_object_size(s->recipients) +
+			    json_array_size(s->former_recipients);
+	struct plan *plans = mem_alloc((2 * rows + 1) * sizeof(*plans));
 	json_t *current = json_pack("{s:b}", MAIL_INVITATION, true);
 	struct err_text text = {""};
 	size_t count = 0;

@@ -31,12 +31,13 @@ struct mail_sender {
 	json_t *states; /* of recent acts and proposals, to detect changes */
 
 	/* The results of the last round. */
-	json_t *recipients;    /* rows by account index */
-	json_t *problems;      /* of the rows, as sentences */
-	uint64_t unregistered; /* invitations that the register lacks */
-	uint64_t waiting;      /* messages that were not sent */
-	uint64_t next_ms;      /* when the next round is due */
-	uint64_t refused;      /* waiting messages with SMTP_SENDER_REFUSED */
+	json_t *recipients;	   /* rows by account index */
+	json_t *former_recipients; /* rows that get only warnings */
+	json_t *problems;	   /* of the rows, as sentences */
+	uint64_t unregistered;	   /* invitations that the register lacks */
+	uint64_t waiting;	   /* messages that were not sent */
+	uint64_t next_ms;	   /* when the next round is due */
+	uint64_t refused; /* waiting messages with SMTP_SENDER_REFUSED */
 	unsigned refusals_in_a_row;
 	bool is_server_down;
 	bool needs_round; /* more messages may be due immediately */

@@ -469,6 +469,7 @@ const phrases = {
 
 	"meeting.plan": "Versammlung planen",
 	"meeting.planned": "Wartet auf Zustimmung",
+	"meeting.approveNow": "Ihre Zustimmung fehlt",
 	"meeting.announced": "Einberufen",
 	"meeting.inSession": "Läuft",
 	"meeting.ended": "Beendet",

@@ -468,6 +468,7 @@ const phrases = {
 
 	"meeting.plan": "Plan a meeting",
 	"meeting.planned": "Awaiting approval",
+	"meeting.approveNow": "Your approval is needed",
 	"meeting.announced": "Notice given",
 	"meeting.inSession": "In session",
 	"meeting.ended": "Ended",

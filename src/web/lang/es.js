@@ -469,6 +469,7 @@ const phrases = {
 
 	"meeting.plan": "Planificar una asamblea",
 	"meeting.planned": "Pendiente de aprobación",
+	"meeting.approveNow": "Falta su aprobación",
 	"meeting.announced": "Convocada",
 	"meeting.inSession": "En curso",
 	"meeting.ended": "Terminada",

@@ -469,6 +469,7 @@ const phrases = {
 
 	"meeting.plan": "Préparer une assemblée",
 	"meeting.planned": "En attente d’approbation",
+	"meeting.approveNow": "Votre approbation est attendue",
 	"meeting.announced": "Convoquée",
 	"meeting.inSession": "En cours",
 	"meeting.ended": "Terminée",

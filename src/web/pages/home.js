@@ -55,7 +55,7 @@ const openVotes = () =>
 /** A replaced key has an agenda only if it can vote on the register.
  * @param {ReturnType<typeof meetingCards>} meetings list their upcoming items themselves */
 async function myVotes(meetings) {
-	const [votes, approvals, { items }] = await Promise.all([agenda(), actsToApprove(), meetings]);
+	const [votes, approvals, { items, needsApproval }] = await Promise.all([agenda(), actsToApprove(), meetings]);
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
 	const unknown = votes.filter(isPlaceholder);
@@ -65,7 +65,7 @@ async function myVotes(meetings) {
 	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting, items) || (!unknown.length && quiet(t("home.done"))),
+		group("waiting", waiting, items) || (!unknown.length && !needsApproval && !approvals && !isAsked && quiet(t("home.done"))),
 		...unknown.map(newerRow),
 		waiting.length > 0 &&
 			row(

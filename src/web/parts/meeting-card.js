@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
-import { badge, link, row, said } from "./basics.js";
+import { badge, link, linkButton, row, said } from "./basics.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Meeting } from "../protocol/meetings.js" */
@@ -47,18 +47,23 @@ export const meetingLine = (meeting) =>
 		h("span", "", moment(meeting.starts_ms), meeting.place && [" · ", said(meeting.place)]),
 	);
 
-/** The cards of the pending meetings and of the last meeting, and the pending meetings' items. */
+/** The cards of the pending meetings and of the last meeting, the pending meetings' items,
+ * and whether a plan awaits the member's approval. */
 export async function meetingCards() {
 	const all = hasMeetings() ? await askRows("meeting.list", "meetings", {}, MEETINGS_SEARCHED) : [];
 	all.sort((a, b) => Number(a.starts_ms) - Number(b.starts_ms));
 	const pending = all.filter(isPending);
+	const unapproved = pending.filter(({ state, positions }) =>
+		state === "planned" && !positions.some(({ account, approves }) => approves && account === session.me?.account));
+	const awaited = unapproved.length > 0 && (await isConvener()) ? unapproved : [];
 	const cards = [...pending, ...all.filter(({ state }) => state === "ended").slice(-1)].map((each) =>
 		h(
 			"article",
 			{ id: `meeting-${each.meeting}`, class: "card" },
 			h("h2", "", link(`/meeting/${each.meeting}`, said(each.title))),
 			meetingLine(each),
+			awaited.includes(each) && row(linkButton(`/meeting/${each.meeting}`, t("meeting.approveNow"), "primary")),
 		),
 	);
-	return { cards, items: new Set(pending.flatMap(({ items }) => items)) };
+	return { cards, items: new Set(pending.flatMap(({ items }) => items)), needsApproval: awaited.length > 0 };
 }

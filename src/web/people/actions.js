@@ -15,6 +15,7 @@ import { fold, quiet } from "../parts/basics.js";
 import { action, field, form, input, readText, submit } from "../parts/form.js";
 import { shareBox } from "../parts/share.js";
 import { isRefusal } from "../protocol/errors.js";
+import { contactForm } from "./addresses.js";
 import { forgetMembers, FORMER, WAITING } from "./directory.js";
 import { forgetRows, invitationActions } from "./links.js";
 import { unlockDesk } from "./roster.js";
@@ -60,7 +61,7 @@ function ending({ account, name = null }, cause, delayMs) {
 }
 
 /** @param {Entry} entry */
-async function removeName({ account, name, invitation }) {
+async function removeName({ account, name, row }) {
 	const key = await unlockDesk();
 	if (name) {
 		await checkName({ account, name });
@@ -71,7 +72,7 @@ async function removeName({ account, name, invitation }) {
 		await confirmed(sent);
 	}
 	// The site may have a row even if the page failed to read its list.
-	if (invitation) await forgetRows(key, [invitation]);
+	await forgetRows(key, [row]);
 	reload(t("saved"));
 }
 
@@ -88,11 +89,14 @@ const nameRemoval = (entry) =>
 export async function personActions(entry, roster) {
 	const { me } = session;
 	const { account, state } = entry;
-	if (!me || !hasRegister() || account === me.account) return [];
+	if (!me || !hasRegister()) return [];
+	const address = me.registrar && state === "member" && !roster.isLocked && !roster.failure && contactForm(entry);
+	if (account === me.account) return [address];
 	if (WAITING.includes(state)) return me.registrar ? invitationActions(entry, roster) : [];
 	const rules = await parameters();
 	const causes = me.registrar && state === "member" ? /** @type {const} */ (["resignation", "death", "exclude"]) : [];
 	return [
+		address,
 		["member", "excluded"].includes(state) && newPhone(entry, rules["register.replace_delay_ms"].value),
 		...causes.map((cause) => ending(entry, cause, rules["register.exclude_delay_ms"].value)),
 		me.registrar && !roster.isLocked && [...FORMER, "withdrawn"].includes(state) && nameRemoval(entry),

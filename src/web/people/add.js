@@ -9,6 +9,7 @@ import { rich, t } from "../lib/words.js";
 import { fold, notice, quiet, said } from "../parts/basics.js";
 import { field, form, input, readTime, submit, textarea, tick } from "../parts/form.js";
 import { LIST_SIZE_MAX, listFile, listProblem, noteList } from "../parts/list-input.js";
+import { missingRows } from "./addresses.js";
 import { contactOf, mistypedMail } from "./contact.js";
 import { forgetMembers, FORMER, readDirectory, WAITING } from "./directory.js";
 import { rosterNotice, withdraw } from "./links.js";
@@ -137,14 +138,6 @@ function listField(entries) {
 	return { elements: [field(t("registrar.whom"), text, t("people.whomHint")), file, shown], read };
 }
 
-/** Rows and addresses that the site lacks, such as those of an interrupted attempt.
- * @param {List} list @param {Roster} roster @returns {[string, Contact][]} */
-const unshared = ({ known }, { people }) =>
-	known.flatMap(([{ contact }, { invitation, state }]) =>
-		invitation && !FORMER.includes(state) && (!people[invitation] || (contact.address && !people[invitation].address))
-			? [[invitation, contact]]
-			: []);
-
 /** @param {ReturnType<typeof listField>} control @param {number} expiresMs */
 async function add(control, expiresMs) {
 	let list = control.read();
@@ -161,7 +154,7 @@ async function add(control, expiresMs) {
 	const keys = people.length > 0 ? await invite(key, list, expiresMs).finally(forgetMembers) : [];
 	/** @type {[string, Contact][]} */
 	const rows = keys.map((invitation, i) => [invitation, people[i].contact]);
-	const note = await changeRoster(key, [...rows, ...unshared(list, roster)]).then(
+	const note = await changeRoster(key, [...rows, ...missingRows(list.known, roster)]).then(
 		() => (list.later > 0 ? t("list.later", { count: list.later }) : ""),
 		() => t("people.unshared"),
 	);

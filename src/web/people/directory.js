@@ -11,7 +11,8 @@ import { contactOf } from "./contact.js";
 /** @import { Contact, Delivery, Roster } from "./roster.js" */
 /** Besides the register's states, an invitation can be "unapproved" or "withdrawing".
  * @typedef {Partial<Member> & {account: string, state: string}} Account */
-/** @typedef {Account & {label: string, contact?: Contact & Delivery, held?: Listed}} Entry */
+/** `row` is the key under which the site's list has, or would have, the person.
+ * @typedef {Account & {label: string, row: string, contact?: Contact & Delivery, held?: Listed}} Entry */
 
 export const WAITING = ["invited", "unapproved", "expired", "withdrawing"];
 export const FORMER = ["left", "excluded"];
@@ -76,10 +77,13 @@ async function readPending() {
 /** @param {Account[]} accounts @param {Roster} roster @returns {Entry[]} */
 export function withContacts(accounts, roster) {
 	const listed = session.me?.registrar ? listedPeople() : new Map();
+	/** An account without an invitation may have changed its key since its row was stored. */
+	const byIndex = new Map(Object.entries(roster.people).flatMap(([key, { index }]) => (index === undefined ? [] : [[index, key]])));
 	return accounts.map((account) => {
 		const held = listed.get(account.invitation);
-		const contact = roster.people[account.invitation ?? ""] ?? (held && contactOf(held));
-		return { ...account, held, contact, label: account.name ?? contact?.name ?? "" };
+		const row = account.invitation ?? byIndex.get(account.index ?? -1) ?? account.account;
+		const contact = roster.people[row] ?? (held && contactOf(held));
+		return { ...account, row, held, contact, label: account.name ?? contact?.name ?? "" };
 	});
 }
 

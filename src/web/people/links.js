@@ -3,18 +3,17 @@ import { confirmed } from "../lib/confirmed.js";
 import { saveCsv } from "../lib/csv.js";
 import { fill, h } from "../lib/dom.js";
 import { forgetInvitations, heldInvitations, invite } from "../lib/invitations.js";
-import { Mistake } from "../lib/mistake.js";
-import { mailsIn } from "../lib/people.js";
 import { go, reload } from "../lib/route.js";
 import { findMember, session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { badge, button, fold, linkButton, notice, quiet, row, said } from "../parts/basics.js";
-import { action, field, form, input, readText, submit } from "../parts/form.js";
+import { action, field, form, submit } from "../parts/form.js";
 import { KEY_HEADER } from "../parts/invite-review.js";
 import { problem } from "../parts/problem.js";
 import { shareBox } from "../parts/share.js";
 import { pause } from "../protocol/http.js";
+import { addressInput, contactForm, readAddress } from "./addresses.js";
 import { forgetMembers, isUsable } from "./directory.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
 
@@ -40,8 +39,11 @@ const deliveryWords = ({ mail, reply } = {}) => [
 ];
 
 /** @param {Entry} entry */
-export const mailState = (entry) =>
-	isUsable(entry) && entry.contact?.mail && h("span", { "data-mail": entry.account }, deliveryWords(entry.contact));
+export function mailState(entry) {
+	const { contact } = entry;
+	if (contact?.problem) return h("span", "", deliveryWords({ mail: "failed", reply: contact.problem }));
+	return isUsable(entry) && contact?.mail && h("span", { "data-mail": entry.row }, deliveryWords(contact));
+}
 
 /** The roster that is being followed. @type {Roster | undefined} */
 let followed;
@@ -88,16 +90,17 @@ export function sendButton(entry, { sender, isLocked }) {
 }
 
 /** @param {Entry} entry */
+const isMailed = ({ contact }) => ["queued", "sent"].includes(contact?.mail ?? "");
+
+/** @param {Entry} entry */
 function addressForm(entry) {
-	const address = input("address", { inputmode: "email", value: entry.contact?.address, "data-transient": true });
-	return form("address", field(t("mail.address"), address), submit(t("mail.sendThere"), ""), () => {
-		const found = mailsIn(readText(address, 254, true));
-		if (found.length !== 1) throw new Mistake("mail.oneAddress", {}, address);
-		const { mail, address: previous } = entry.contact ?? {};
-		if (!mail || mail === "failed" || previous?.toLowerCase() === found[0].toLowerCase())
-			return sendMail([entry], found[0]);
+	const control = addressInput(entry);
+	return form("address", field(t("mail.address"), control), submit(t("mail.sendThere"), ""), () => {
+		const address = readAddress(control, true);
+		if (!isMailed(entry) || entry.contact?.address.toLowerCase() === address.toLowerCase())
+			return sendMail([entry], address);
 		// The previous address may be a stranger's, who could join with its link.
-		return confirm(t("people.withdrawSure")) ? renew(entry, found[0]) : null;
+		return confirm(t("people.withdrawSure")) ? renew(entry, address) : null;
 	});
 }
 
@@ -135,11 +138,13 @@ async function renew(entry, corrected) {
 }
 
 /** @param {Entry} entry @param {Roster} roster */
-export function invitationActions(entry, { sender }) {
+export function invitationActions(entry, { sender, isLocked, failure }) {
 	const held = isUsable(entry) && entry.held;
 	const buttons = [submit(t("people.renew"), "", "renew"), submit(t("registrar.withdraw"), "danger")];
 	return [
-		held && sender !== "none" && addressForm(entry),
+		sender !== "none" && (held || (isUsable(entry) && isMailed(entry)))
+			? addressForm(entry)
+			: !isLocked && !failure && contactForm(entry),
 		held && shareBox(t("link"), held.link),
 		held && row(linkButton(`/people/slips/${entry.account}`, t("people.print"))),
 		!held && isUsable(entry) && quiet(t("people.elsewhere")),

@@ -15,6 +15,7 @@ import { orNewer } from "../parts/newer.js";
 import { problem } from "../parts/problem.js";
 import { isPlaceholder } from "../protocol/newer.js";
 import { personActions } from "./actions.js";
+import { shareAddresses } from "./addresses.js";
 import { delegateList } from "./delegates.js";
 import { FORMER, hasKeptMembers, readDirectory, shownName, SMALL, stateBadge, WAITING, withContacts } from "./directory.js";
 import { historyList } from "./history.js";
@@ -37,7 +38,7 @@ const GROUPS = {
 /** Released links select a state. @param {URLSearchParams} query */
 const groupOf = (query) =>
 	query.get("show") ??
-	["waiting", "former"].find((name) => GROUPS[name]({ account: "", label: name, state: query.get("state") ?? "" })) ??
+	["waiting", "former"].find((name) => GROUPS[name]({ account: "", row: "", label: name, state: query.get("state") ?? "" })) ??
 	"everybody";
 
 /** The names of each account's offices. */
@@ -78,7 +79,7 @@ function menu(entry, roster) {
 function line(entry, roster, roles) {
 	const { account, state, label } = entry;
 	const { me } = session;
-	const hasMenu = me?.registrar && account !== me.account && state !== "withdrawing" && (label || state !== "left");
+	const hasMenu = me?.registrar && state !== "withdrawing" && (label || state !== "left");
 	return h(
 		"div",
 		{ id: `person-${account}`, class: "person" },
@@ -111,7 +112,8 @@ function rows(found, draw, name) {
 }
 
 /** @param {Entry} entry */
-const hasFailed = ({ state, contact }) => state === "invited" && contact?.mail === "failed";
+const hasFailed = ({ state, contact }) =>
+	(state === "invited" && contact?.mail === "failed") || Boolean(contact?.problem && !FORMER.includes(state));
 
 /** @param {Entry[]} entries @param {Roster} roster */
 function summary(entries, roster) {
@@ -124,7 +126,7 @@ function summary(entries, roster) {
 		expired > 0 && t("people.expiredLinks", { count: expired }),
 		failed > 0 && `${t("mail.failed")}: ${failed}`,
 	];
-	return [h("p", "", figures.filter(Boolean).join(" · ")), mailAll(entries, roster), listTools(entries)];
+	return [h("p", "", figures.filter(Boolean).join(" · ")), mailAll(entries, roster), shareAddresses(entries, roster), listTools(entries)];
 }
 
 /** Failed mail comes first, and people without a name last.

@@ -14,8 +14,10 @@ import { signPass } from "../protocol/pass.js";
 
 /** @import { Key } from "../protocol/keys.js" */
 /** @typedef {{name: string, address: string, language?: string}} Contact */
-/** @typedef {{mail?: "queued" | "sent" | "failed", reply?: string}} Delivery */
-/** @typedef {{sender: string, challenge: string, people: Record<string, Contact & Delivery>,
+/** @typedef {{mail?: "queued" | "sent" | "failed", reply?: string, problem?: string}} Delivery */
+/** A row with its key; null deletes it.
+ * @typedef {[string, (Contact & {index?: number, send?: boolean, seed?: string}) | null]} Change */
+/** @typedef {{sender: string, challenge: string, people: Record<string, Contact & Delivery & {index?: number}>,
  *	isLocked?: boolean, failure?: unknown}} Roster */
 
 const PASS_MS = 12 * 3_600_000;
@@ -85,8 +87,7 @@ async function post(key, body) {
 	await call(`?challenge=${challenge}&signature=${toHex(await sign(key, digest))}`, body);
 }
 
-/** @param {Key} key
- * @param {[string, (Contact & {send?: boolean, seed?: string}) | null][]} rows by invitation; null deletes */
+/** @param {Key} key @param {Change[]} rows */
 export async function changeRoster(key, rows) {
 	for (let at = 0; at < rows.length; at += ROWS_PER_REQUEST) {
 		const body = JSON.stringify(Object.fromEntries(rows.slice(at, at + ROWS_PER_REQUEST)));

@@ -98,7 +98,7 @@ def test_meeting_from_notice_to_minutes(context):
     assert [each["item"] for each in events if each["step"] == "item_opened"] == [2, 4, 1, 5]
     club.expect_text(("meeting", "minutes", 1), "As audited", "the result is advisory", "ben")
     feed = web.get("/api/feed.atom").body
-    assert feed.count(b"The result is advisory") == feed.count(b">Advisory result") == 1
+    assert feed.count(b"The result is advisory") == feed.count(b">Advisory result, passed") == 1
     wait_proven(club.node)
     minutes = member("meeting", "minutes", "1").data
     assert minutes["items"] == [1, 2, 4, 3, 5]

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from lib import wallet
-from lib.club import HOUR_S, Club, cooperative
+from lib import meetings, wallet
+from lib.club import HOUR_S, LONG_EPOCH, Club, cooperative
 from lib.context import Context
 from lib.listener import Listener, Reply
 from lib.mail import Mailer, MailServer
@@ -133,11 +133,70 @@ def test_roster_mail(context: Context) -> None:
         club.members("accept", link, "--as", "eva", "--name", "Eva")
         ana.change(request(links[0], "ana@example.org"))
         mailer.run("--once")
+        changed, = server.take()
+        assert changed.address == "eva@example.org"
+        assert changed["Subject"].startswith("Your email address was changed")
         ana.change(dict.fromkeys(eva))
         club.members("exclude", "Eva", "--as", "ben", "--reason", "Dues")
         mailer.run("--once")
-        assert [each.address for each in server.take()] == ["eva@example.org"]
+        assert sorted(each.address for each in server.take() if "exclusion" in each["Subject"]) == [
+            "ana@example.org", "eva@example.org"]
         club.members("leave", "--as", "eva")
         mailer.run("--once")
         assert "example.org" not in "".join(
             path.read_text() for path in mailer.folder.glob("*.json"))
+
+
+def row(key: str, name: str, address: str) -> Rows:
+    return {key: {"name": name, "address": address}}
+
+
+@pytest.mark.slow
+def test_every_listed_address_gets_the_notice(context: Context) -> None:
+    """However a person joined, and also after a change of the address."""
+    club = cooperative(context, 2, preset="association", params=["meeting.notice_ms=1h", LONG_EPOCH])
+    links = [club.invite()["link"] for _ in range(4)]
+    for act in range(1, 5):
+        club.members("approve", act, "--as", "ben")
+    printed, waiting, *couple = (next(iter(request(link, ""))) for link in links)
+    club.members("accept", links[0], "--as", "eva", "--name", "Eva")
+    founders = {name: club.members("show", name)["account"] for name in ("ana", "ben", "dev")}
+    ana = Desk(club, "ana")
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+
+        def mail(expect: int = 0) -> dict[str, Any]:
+            mailer.run("--once", expect=expect)
+            return {each.address.split("@")[0]: each for each in server.take()}
+
+        ana.change({**row(printed, "Eva", "eva@example.org"), **row(waiting, "Wim", "wim@example.org"),
+                    **request(links[2], "home@example.org", "Jo Lee"),
+                    **request(links[3], "HOME@example.org", "Al at shop.example")})
+        for name, key in founders.items():
+            ana.change(row(key, name, f"{name}@example.org"))
+        assert {each.text.split("\n")[0] for each in mail().values()} == {
+            "Hello Jo Lee,", "Hello Al at shop[.]example,"}
+        ana.change(dict.fromkeys(couple))
+        club.run("meeting", "call", "--as", "ana-desk", "--title", "Assembly",
+                 "--from", meetings.date_in(club.net, 2 * HOUR_S), "--place", "https://meet.example.org/a",
+                 "--motion", "Fee", "--description", "The fee is 55.\nIt is due in May.")
+        assert {name: each["Subject"] for name, each in mail().items()} == {
+            "ben": "A meeting needs your approval: Assembly"}
+        club.run("meeting", "approve", 1, "--as", "ben")
+        notices = mail()
+        assert set(notices) == {"ana", "ben", "dev", "eva", "wim", "home", "HOME"}
+        assert ("\nhttps://meet.example.org/a\n1. Fee\n   The fee is 55.\n   It is due in May.\n"
+                in notices["eva"].text)
+        assert "ask a registrar for a link" in notices["wim"].text
+
+        server.refusals = {"typo@example.org": "550 5.1.1 unknown user"}
+        ana.change({**row(printed, "Eva", "new@example.org"), **row(waiting, "Wim", "typo@example.org")})
+        assert {name: each["Subject"].split(":")[0] for name, each in mail(6).items()} == {
+            "eva": "Your email address was changed", "new": "Notice of meeting"}
+        assert "unknown user" in ana.read().data["people"][waiting]["problem"]
+        ana.change({**row(printed, "Eva", ""), **row(waiting, "Wim", "wim@example.org")})
+        assert set(mail()) == {"new", "wim"}
+        assert "problem" not in ana.read().data["people"][waiting]
+        club.members("exclude", "Eva", "--as", "ben", "--reason", "Dues")
+        assert set(mail()) == {"eva", "new"}
+        assert mail() == {}

@@ -47,6 +47,8 @@ def give_notice(chair: App, member: App) -> None:
     chair.press("Submit for approval")
     chair.says("Approvals: 1 of 2")
     member.go("/")
+    member.says("Your approval is needed")
+    member.lacks("No proposals need your vote")
     member.press("General meeting")
     member.says("approved as audited", "Secret vote")
     member.press("Approve the notice")

@@ -83,6 +83,20 @@ static void user_text_stays_text(void **state)
 	buffer_drop(&m);
 }
 
+static void motions_stay_indented_and_whole(void **state)
+{
+	static const char MOTION[] = "Fee\r55 €\n\n-- \nBoard";
+	struct buffer *out = buffer_new("", 0);
+
+	(void)state;
+	mail_add_indented(out, MOTION, strlen(MOTION), "  ");
+	assert_string_equal(out->data, "\n  Fee 55 €\n\n  -- \n  Board");
+	assert_int_equal(mail_prefix_size("5€", 3), 1);
+	assert_int_equal(mail_prefix_size("5€", 4), 4);
+	assert_int_equal(mail_prefix_size("5€", 9), 4);
+	buffer_drop(&out);
+}
+
 static void titles_contain_no_link(void **state)
 {
 	static const char *const CASES[][2] = {
@@ -545,6 +559,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(journal_survives_any_truncation),
 		cmocka_unit_test(corrected_address_gets_what_is_missing),
 		cmocka_unit_test(backoff_and_rate_follow_the_records),
+		cmocka_unit_test(motions_stay_indented_and_whole),
 		cmocka_unit_test(titles_contain_no_link),
 		cmocka_unit_test(reused_number_is_announced_again),
 		cmocka_unit_test(rotation_keeps_the_state_and_the_records),

@@ -47,6 +47,7 @@ const phrases = {
 	"mail.sendThere": "An diese Adresse senden",
 	"mail.all": "{count} Einladung mailen|{count} Einladungen mailen",
 	"mail.address": "E-Mail",
+	"mail.share": "Mitteilungen an {count} Adresse von diesem Gerät senden|Mitteilungen an {count} Adressen von diesem Gerät senden",
 	"mail.oneAddress": "Geben Sie eine E-Mail-Adresse ein.",
 	"mail.requested": "E-Mails zum Versand vorgemerkt: {count}",
 	"mail.queued": "E-Mail wartet",

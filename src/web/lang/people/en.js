@@ -45,6 +45,7 @@ const phrases = {
 	"mail.sendThere": "Send to this address",
 	"mail.all": "Email {count} invitation|Email {count} invitations",
 	"mail.address": "Email",
+	"mail.share": "Send notices to {count} address from this device|Send notices to {count} addresses from this device",
 	"mail.oneAddress": "Enter one email address.",
 	"mail.requested": "Emails queued: {count}",
 	"mail.queued": "Email queued",

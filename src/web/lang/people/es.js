@@ -47,6 +47,7 @@ const phrases = {
 	"mail.sendThere": "Enviar a esta dirección",
 	"mail.all": "Enviar {count} invitación|Enviar {count} invitaciones",
 	"mail.address": "Correo",
+	"mail.share": "Enviar avisos a {count} dirección de este dispositivo|Enviar avisos a {count} direcciones de este dispositivo",
 	"mail.oneAddress": "Escriba una dirección de correo.",
 	"mail.requested": "Correos en cola: {count}",
 	"mail.queued": "Correo en cola",

@@ -47,6 +47,7 @@ const phrases = {
 	"mail.sendThere": "Envoyer à cette adresse",
 	"mail.all": "Envoyer {count} invitation|Envoyer {count} invitations",
 	"mail.address": "Courriel",
+	"mail.share": "Envoyer les avis à {count} adresse de cet appareil|Envoyer les avis à {count} adresses de cet appareil",
 	"mail.oneAddress": "Saisissez une adresse de courriel.",
 	"mail.requested": "Courriels mis en attente : {count}",
 	"mail.queued": "Courriel en attente",

@@ -1,0 +1,63 @@
+#include "cli/mail/agenda.h"
+
+#include "admin/json/json.h"
+#include "cli/mail/message.h"
+
+/* The meeting's page has the rest of a longer motion. */
+#define MOTION_BYTES_MAX 8000U
+#define INDENT		 "   "
+
+static void add_paragraph(struct buffer *motion, const char *text)
+{
+	if (text[0])
+		buffer_print(motion, "%s%s", motion->size ? "\n" : "", text);
+}
+
+static void add_motion(struct buffer *out, const json_t *proposal)
+{
+	struct buffer *motion = buffer_new("", 0);
+	const json_t *action = NULL;
+	size_t i = 0;
+
+	add_paragraph(motion, json_get_text(proposal, "description"));
+	json_array_foreach (json_object_get(proposal, "actions"), i, action)
+		add_paragraph(motion, json_get_text(action, "text"));
+	const size_t size = mail_prefix_size(motion->data, MOTION_BYTES_MAX);
+
+	mail_add_indented(out, motion->data, size, INDENT);
+	if (size < motion->size)
+		buffer_print(out, " […]");
+	buffer_drop(&motion);
+}
+
+static enum err add_item(struct mail_node *node, struct buffer *out,
+			 const json_t *item, size_t position)
+{
+	json_auto_t *proposal = NULL;
+	const enum err e = mail_node_call(
+		node, "proposal.get",
+		cli_params_number("proposal",
+				  json_get_number(item, "proposal")),
+		&proposal);
+
+	buffer_print(out, "\n%zu. ", position);
+	mail_add_unlinked(out, json_get_text(item, "title"));
+	add_motion(out, proposal);
+	return e;
+}
+
+enum err mail_agenda(struct mail_node *node, struct buffer *out,
+		     uint64_t meeting)
+{
+	json_auto_t *found = NULL;
+	enum err e =
+		mail_node_call(node, "meeting.get",
+			       cli_params_number("meeting", meeting), &found);
+	const json_t *agenda = json_object_get(found, "agenda");
+
+	buffer_print(out, "\n");
+	mail_add_line(out, json_get_text(found, "place"));
+	for (size_t i = 0; !e && i < json_array_size(agenda); i++)
+		e = add_item(node, out, json_array_get(agenda, i), i + 1);
+	return e;
+}

@@ -1,0 +1,59 @@
+// The email addresses in the site's list, which get the notices.
+import { Mistake } from "../lib/mistake.js";
+import { mailsIn } from "../lib/people.js";
+import { reload } from "../lib/route.js";
+import { t } from "../lib/words.js";
+import { action, field, form, input, readText, submit } from "../parts/form.js";
+import { FORMER } from "./directory.js";
+import { changeRoster, unlockDesk } from "./roster.js";
+
+/** @import { Entry } from "./directory.js" */
+/** @import { Change, Contact, Roster } from "./roster.js" */
+
+const ADDRESS_BYTES = 254;
+
+/** @param {Entry} entry */
+export const addressInput = ({ contact }) =>
+	input("address", { inputmode: "email", value: contact?.address, "data-transient": true });
+
+/** @param {HTMLInputElement} control @param {boolean} isRequired */
+export function readAddress(control, isRequired) {
+	const text = readText(control, ADDRESS_BYTES, isRequired);
+	const found = mailsIn(text);
+	if (text && found.length !== 1) throw new Mistake("mail.oneAddress", {}, control);
+	return found[0] ?? "";
+}
+
+/** @param {Entry} entry @param {Contact} contact @returns {Change} */
+export const rowOf = ({ row, index }, { name, address, language }) => [row, { name, address, language, index }];
+
+/** Changes the address without mailing a link. @param {Entry} entry */
+export function contactForm(entry) {
+	const control = addressInput(entry);
+	return form("address", field(t("mail.address"), control), submit(t("save"), ""), async () => {
+		const contact = { name: entry.label, ...entry.contact, address: readAddress(control, false) };
+		await changeRoster(await unlockDesk(), [rowOf(entry, contact)]);
+		reload(t("saved"));
+	});
+}
+
+/** The rows and addresses that the site lacks, such as the founder's or those of an interrupted attempt.
+ * @param {[{contact: Contact}, Entry][]} pairs @param {Roster} roster */
+export const missingRows = (pairs, { people }) =>
+	pairs
+		.filter(([{ contact }, { row, state }]) =>
+			!FORMER.includes(state) && (!people[row] || (contact.address && !people[row].address)))
+		.map(([{ contact }, entry]) => rowOf(entry, contact));
+
+/** The step for addresses that only this device has. @param {Entry[]} entries @param {Roster} roster */
+export function shareAddresses(entries, { people, isLocked, failure }) {
+	const rows = entries.flatMap((entry) =>
+		entry.contact?.address && !people[entry.row] && ![...FORMER, "withdrawn"].includes(entry.state)
+			? [rowOf(entry, entry.contact)]
+			: []);
+	return !isLocked && !failure && rows.length > 0 &&
+		action("share", t("mail.share", { count: rows.length }), async () => {
+			await changeRoster(await unlockDesk(), rows);
+			reload(t("saved"));
+		});
+}
