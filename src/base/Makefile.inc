@@ -32,6 +32,7 @@ libbase_a_SOURCES = \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \
 	src/base/cell.c src/base/cell.h \
+	src/base/cell_mail.c src/base/cell_mail.h \
 	src/base/note_limit.h \
 	src/base/people_words.h \
 	src/base/sheet.c src/base/sheet.h \

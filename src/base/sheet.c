@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/cell.h"
+#include "base/cell_mail.h"
 #include "base/fold.h"
 #include "base/note_limit.h"
 #include "base/numeral.h"
@@ -64,7 +65,7 @@ struct sheet {
 	struct header header;
 	struct row head;
 	unsigned titles;
-	bool is_doubtful;
+	bool is_doubtful, is_mail_ambiguous;
 	struct note_limit *notes; /* Owned. */
 	struct row *rows;
 	size_t count, room;
@@ -133,6 +134,11 @@ note(const struct sheet *s, unsigned line, const char *format, ...)
 	va_start(args, format);
 	pass_note(s, line, format, args);
 	va_end(args);
+}
+
+void sheet_note_header(const struct sheet *s, const char *sentence)
+{
+	note(s, s->header.line, "%s", sentence);
 }
 
 void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
@@ -311,19 +317,21 @@ static bool is_wanted(const struct sheet *s, unsigned cell)
 
 /* Report unused columns, because one may be a wanted column under another
  * name. */
-static void note_unused(const struct sheet *s, const struct rows *r)
+static void note_unused(const struct sheet *s)
 {
 	char list[ERR_TEXT_BYTES] = "";
+	const char *cell = s->head.cells;
 
-	for (unsigned i = 0; i < r->filled; i++) {
+	for (unsigned i = 0; i < s->head.count; i++) {
 		size_t used = strlen(list);
 
-		if (r->cells[i][0] && !is_wanted(s, i))
+		if (*cell && !is_wanted(s, i))
 			snprintf(list + used, sizeof(list) - used, "%s%s",
-				 used ? ", " : "", r->cells[i]);
+				 used ? ", " : "", cell);
+		cell = sheet_next_field(cell);
 	}
 	if (list[0] && s->header.found < s->format.column_count)
-		note(s, r->line, "ignoring unused columns: %s", list);
+		note(s, s->header.line, "ignoring unused columns: %s", list);
 }
 
 static void note_unnamed(const struct sheet *s)
@@ -338,7 +346,7 @@ static void note_unnamed(const struct sheet *s)
 	for (size_t row = 0; s->header.line && row < s->count; row++) {
 		cell = s->rows[row].cells;
 		for (unsigned i = 0; i < s->rows[row].count; i++) {
-			if (*cell && !is_named[i])
+			if (*cell && !is_named[i] && !is_wanted(s, i))
 				note(s, s->rows[row].line,
 				     "ignoring column %u, which has no header",
 				     i + 1);
@@ -482,10 +490,8 @@ static enum err take_row(struct sheet *s, const struct rows *r,
 	if (r->line < s->header.line)
 		note(s, r->line,
 		     "skipped this row because it is above the header");
-	if (r->line == s->header.line) {
+	if (r->line == s->header.line)
 		s->head = copy_row(s, r);
-		note_unused(s, r);
-	}
 	if (r->line <= s->header.line)
 		return ERR_OK;
 	if (looks_like_header(s, r))
@@ -536,6 +542,52 @@ static enum err find_header(struct sheet *s, const char *plain,
 	return check_header(s, text);
 }
 
+/* The number of addresses in each column. The caller frees the result. */
+static size_t *count_mail(const struct sheet *s)
+{
+	size_t *counts = mem_alloc(s->header.width * sizeof(*counts));
+
+	for (size_t row = 0; row < s->count; row++) {
+		const char *cell = s->rows[row].cells;
+
+		assert(s->rows[row].count <= s->header.width);
+		for (unsigned i = 0; i < s->rows[row].count; i++) {
+			counts[i] += cell_is_mail(cell);
+			cell = sheet_next_field(cell);
+		}
+	}
+	return counts;
+}
+
+static void find_mail_column(struct sheet *s, unsigned column)
+{
+	struct header *h = &s->header;
+	size_t *counts = count_mail(s);
+	unsigned best = 0, candidates = 0;
+
+	for (unsigned i = 0; i < h->width; i++) {
+		candidates += counts[i] > 0;
+		if (counts[i] > counts[best])
+			best = i;
+	}
+	if (sheet_has(s, 0) && counts[h->columns[0].cell] == counts[best])
+		candidates = 0;
+	free(counts);
+	if (candidates == 0)
+		return;
+	h->found++;
+	h->columns[column].rank = 1;
+	h->columns[column].cell = best;
+	s->is_mail_ambiguous = candidates > 1;
+	snprintf(h->columns[column].name, CELL_WORD_BYTES, "%s",
+		 sheet_header(s, best));
+	note(s, h->line, "reading column %u, \"%s\", as email%s", best + 1,
+	     sheet_header(s, best),
+	     candidates > 1 ? "; other columns have addresses too, so name "
+			      "the right column \"email\""
+			    : "");
+}
+
 static enum err read_rows(struct sheet *s, const char *plain,
 			  struct err_text *text)
 {
@@ -554,6 +606,12 @@ static enum err read_rows(struct sheet *s, const char *plain,
 	if (r.fault)
 		e = fail(s, r.line, text, "%s", r.fault);
 	rows_fini(&r);
+	for (unsigned c = 0; c < s->format.column_count; c++) {
+		if (s->format.columns[c].flags & SHEET_MAIL && !sheet_has(s, c))
+			find_mail_column(s, c);
+	}
+	if (!s->format.is_open)
+		note_unused(s);
 	if (!e && s->format.is_open && !s->head.cells)
 		return fail(s, s->header.line ? s->header.line : 1, text,
 			    "the file has no header row");
@@ -783,6 +841,11 @@ bool sheet_has(const struct sheet *s, unsigned column)
 const char *sheet_title(const struct sheet *s, unsigned column)
 {
 	return s->header.columns[column].name;
+}
+
+bool sheet_is_mail_ambiguous(const struct sheet *s)
+{
+	return s->is_mail_ambiguous;
 }
 
 const char *sheet_origin(const struct sheet *s)

@@ -25,6 +25,9 @@ enum sheet_flag {
 	SHEET_NUMBERS = 4,  /* used to detect the file's decimal mark */
 	SHEET_LOOSE = 8, /* may be repeated, or missing at the end of a row */
 	SHEET_UNIT = 16, /* the header may end in a unit: "Cost (EUR)" */
+	/* Without a header, take the first column with the most email
+	 * addresses, unless that is the format's first column. */
+	SHEET_MAIL = 32,
 };
 
 struct sheet_column {
@@ -65,6 +68,8 @@ size_t sheet_rows(const struct sheet *s);
 bool sheet_has(const struct sheet *s, unsigned column);
 /* The column's header as the file spells it, or "" if the file lacks it. */
 const char *sheet_title(const struct sheet *s, unsigned column);
+/* Whether the content of several columns suited a column with SHEET_MAIL. */
+bool sheet_is_mail_ambiguous(const struct sheet *s);
 const char *sheet_origin(const struct sheet *s);
 unsigned sheet_line(const struct sheet *s, size_t row);
 /* The cell without surrounding blanks, or "" if the file lacks the column.
@@ -135,6 +140,9 @@ enum err sheet_fail(const struct sheet *s, size_t row, struct err_text *text,
  * of note_limit.h. */
 void sheet_note(const struct sheet *s, size_t row, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+
+/* The same for the header's line. */
+void sheet_note_header(const struct sheet *s, const char *sentence);
 
 /* Whether a spreadsheet would run this text as a formula, or convert it to a
  * number, date or boolean. Writers prefix such text with an apostrophe, which

@@ -18,7 +18,11 @@ static enum err check_orientation(const struct sheet *s,
 	unsigned found = 0;
 
 	for (unsigned c = 0; c < f->column_count; c++) {
-		if (!sheet_has(s, c))
+		const bool is_by_content =
+			f->columns[c].flags & SHEET_MAIL &&
+			!cell_is_word(sheet_title(s, c), f->columns[c].headers);
+
+		if (!sheet_has(s, c) || is_by_content)
 			is_header = is_header ||
 				    cell_is_word(cell, f->columns[c].headers);
 		else

@@ -38,12 +38,16 @@ WEB_FILES = \
 	src/web/lib/load-page.js \
 	src/web/lib/markdown.js \
 	src/web/lib/member-search.js \
+	src/web/lib/mail-addresses.js \
+	src/web/lib/mail-recipients.js \
 	src/web/lib/mistake.js \
 	src/web/lib/notify-worker.js \
 	src/web/lib/notify.js \
 	src/web/lib/on-demand.js \
 	src/web/lib/parameter-input.js \
 	src/web/lib/passkey.js \
+	src/web/lib/people-columns.js \
+	src/web/lib/people-unheaded.js \
 	src/web/lib/people-words.js \
 	src/web/lib/people.js \
 	src/web/lib/recipients.js \
@@ -206,6 +210,7 @@ WEB_FILES = \
 	src/web/parts/gate.js \
 	src/web/parts/history.js \
 	src/web/parts/invite-review.js \
+	src/web/parts/list-columns.js \
 	src/web/parts/list-input.js \
 	src/web/parts/list-tally.js \
 	src/web/parts/list.js \

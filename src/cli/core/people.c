@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/cell.h"
+#include "base/cell_mail.h"
 #include "base/fold.h"
 #include "base/hex.h"
 #include "base/people_words.h"
@@ -14,14 +15,12 @@
 
 #define KEY_DIGITS 64u
 #define EVM_DIGITS 40u
-/* The characters that can surround an email address. */
-#define MAIL_DELIMITERS " \t\n<>,;:\"()"
 
 const struct sheet_column PEOPLE_COLUMNS[PEOPLE_HOLDER_COLUMNS] = {
 	[PEOPLE_NAME] = {WORDS_NAME "|" WORDS_ROLE, 0},
 	[PEOPLE_FIRST_NAME] = {WORDS_FIRST_NAME, 0},
 	[PEOPLE_LAST_NAME] = {WORDS_LAST_NAME, 0},
-	[PEOPLE_MAIL] = {WORDS_MAIL, 0},
+	[PEOPLE_MAIL] = {WORDS_MAIL, SHEET_MAIL},
 	[PEOPLE_KEY] = {WORDS_KEY, 0},
 	[PEOPLE_STATE] = {WORDS_STATE, 0},
 	[PEOPLE_STATUS] = {WORDS_STATUS, 0},
@@ -78,31 +77,19 @@ char *people_fold(const char *cell)
 	return fold_text(digits ? digits : cell);
 }
 
-/* The next email address in the text and its size, or NULL. */
-static const char *find_mail(const char *at, size_t *size)
-{
-	for (; *at; at += *size) {
-		at += strspn(at, MAIL_DELIMITERS);
-		*size = strcspn(at, MAIL_DELIMITERS);
-		if (*size > 2 && memchr(at + 1, '@', *size - 2))
-			return at;
-	}
-	return NULL;
-}
-
 static bool has_several_mails(const char *cell)
 {
 	size_t size = 0;
-	const char *first = find_mail(cell, &size);
+	const char *first = cell_find_mail(cell, &size);
 
-	return first && find_mail(first + size, &size);
+	return first && cell_find_mail(first + size, &size);
 }
 
 static char *folded_mail(const char *cell)
 {
 	char *folded = fold_text(cell);
 	size_t size = 0;
-	const char *mail = find_mail(folded, &size);
+	const char *mail = cell_find_mail(folded, &size);
 
 	if (mail)
 		memmove(folded, mail, size);
@@ -272,6 +259,85 @@ static void note_states(struct sheet *list, size_t row)
 	}
 }
 
+static void note_stray_mail(const struct sheet *list, const struct person *p)
+{
+	unsigned count;
+	const char *cell = sheet_fields(list, p->row, &count);
+	size_t size = 0;
+
+	if (*p->mail || cell_find_mail(p->name, &size) ||
+	    sheet_has(list, PEOPLE_STAKE))
+		return;
+	for (; count > 0; count--, cell = sheet_next_field(cell)) {
+		const char *mail = cell_find_mail(cell, &size);
+
+		if (!mail)
+			continue;
+		sheet_note(list, p->row,
+			   "the row gets no email address, because %.*s is not "
+			   "in the column \"email\"",
+			   (int)size, mail);
+		return;
+	}
+}
+
+/* --- The header --- */
+
+/* "Zed,,Member", above rows that have addresses in its gap. */
+static bool is_person_without_mail(const struct sheet *list)
+{
+	unsigned filled = 0, known = 0;
+
+	if (!has_role_header(list) || !sheet_has(list, PEOPLE_MAIL) ||
+	    *sheet_title(list, PEOPLE_MAIL))
+		return false;
+	for (unsigned column = 0; column <= PEOPLE_ELIGIBLE; column++)
+		known += *sheet_title(list, column) != '\0';
+	for (unsigned i = 0; filled < 2 && i < sheet_width(list); i++)
+		filled += *sheet_header(list, i) != '\0';
+	return known == 1 && filled > 1;
+}
+
+/* In a list without a header, "Ann,ann@example.org,Member" is taken for one. */
+static enum err check_header(const struct sheet *list, struct err_text *text)
+{
+	bool is_person = is_person_without_mail(list);
+
+	for (unsigned i = 0; !is_person && i < sheet_width(list); i++)
+		is_person = cell_is_mail(sheet_header(list, i));
+	if (!is_person)
+		return ERR_OK;
+	return err_set(text, ERR_MALFORMED,
+		       "%s:%u: the row looks like a person, so it is not a "
+		       "header; add a first row that names all columns, such "
+		       "as \"name\" and \"email\"",
+		       sheet_origin(list), sheet_head(list).line);
+}
+
+/* Columns of names are never guessed, because names can become public. */
+static void note_missing_names(const struct sheet *list)
+{
+	const bool has_first = sheet_has(list, PEOPLE_FIRST_NAME);
+	const bool has_last = sheet_has(list, PEOPLE_LAST_NAME);
+	unsigned used = 0;
+
+	if (sheet_has(list, PEOPLE_NAME) || sheet_has(list, PEOPLE_KEY) ||
+	    sheet_has(list, PEOPLE_STAKE) || (has_first && has_last))
+		return;
+	for (unsigned column = 0; column < PEOPLE_MEMBER_COLUMNS; column++)
+		used += sheet_has(list, column);
+	if (used < sheet_width(list))
+		sheet_note_header(
+			list,
+			has_first || has_last
+				? "names are incomplete; if another column has "
+				  "the rest, name the two columns \"first "
+				  "name\" and \"last name\""
+				: "names are missing; if the list has them, "
+				  "name their columns \"name\", or \"first "
+				  "name\" and \"last name\"");
+}
+
 /* --- The list --- */
 
 static enum err check_row(struct sheet *list, size_t row, struct err_text *text)
@@ -291,6 +357,7 @@ static enum err check_row(struct sheet *list, size_t row, struct err_text *text)
 	if (!e) {
 		note_similar(list, &p);
 		note_states(list, row);
+		note_stray_mail(list, &p);
 	}
 	free(p.name);
 	free(p.folded_name);
@@ -314,13 +381,16 @@ static void leave_out_former(struct sheet *list)
 
 enum err people_check(struct sheet *list, struct err_text *text)
 {
-	enum err e = ERR_OK;
+	enum err e = check_header(list, text);
 
+	if (e)
+		return e;
 	if (!has_names(list) && !sheet_has(list, PEOPLE_KEY) &&
 	    !sheet_has(list, PEOPLE_MAIL))
 		return err_set(text, ERR_MALFORMED,
 			       "%s has no column \"name\" or \"key\"",
 			       sheet_origin(list));
+	note_missing_names(list);
 	leave_out_former(list);
 	for (size_t row = 0; !e && row < sheet_rows(list); row++)
 		e = check_row(list, row, text);

@@ -208,6 +208,12 @@ void mail_lists_parse(struct mail_lists *lists, struct bytes raw,
 	if (!e && !has_addresses(r.sheet))
 		e = err_set(&text, ERR_MALFORMED, "%s has no column \"email\"",
 			    origin);
+	/* A link in the wrong mailbox would give a stranger a vote. */
+	if (!e && sheet_is_mail_ambiguous(r.sheet))
+		e = err_set(&text, ERR_MALFORMED,
+			    "%s has several columns with addresses; name the "
+			    "right column \"email\"",
+			    origin);
 	if (e)
 		add_problem(lists, &text);
 	for (size_t row = 0; !e && row < sheet_rows(r.sheet); row++)

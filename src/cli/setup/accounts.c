@@ -260,8 +260,10 @@ static enum err take_list(struct list *l, const char *path)
 	/* Columns that do not affect the genesis need not be well formed. */
 	memcpy(columns, PEOPLE_COLUMNS, sizeof(columns));
 	columns[PEOPLE_MAIL].flags |= SHEET_LOOSE;
-	if (!l->heads)
+	if (!l->heads) {
+		columns[PEOPLE_MAIL].flags = SHEET_LOOSE;
 		columns[PEOPLE_STATUS].flags |= SHEET_LOOSE;
+	}
 	format.column_count =
 		l->heads ? PEOPLE_MEMBER_COLUMNS : PEOPLE_HOLDER_COLUMNS;
 	e = path ? input_sheet(l->cli, &l->sheet, path, columns,

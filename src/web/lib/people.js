@@ -1,40 +1,34 @@
 // Reader for lists of people, with the rules of src/cli/core/people.h.
-// tests/lib/people_cases.py tests both. Only this reader accepts a single column
-// without a header, because the registrar sees a preview.
+// tests/lib/people_cases.py tests both. Only this reader accepts a list without a
+// header and guesses the columns of names, because the registrar sees a preview.
 import { foldText } from "./fold.js";
+import { mailsIn } from "./mail-addresses.js";
+import {
+	cellsByColumn, chooseColumns, COLUMNS, findMail, findNames, isWord, mayBeHeader, STATES, storedTitles, strayMail,
+} from "./people-columns.js";
+import { readUnheaded } from "./people-unheaded.js";
 import * as WORDS from "./people-words.js";
-import { asWord, ListError, readSheet, refuseTotal, splitRows } from "./sheet.js";
+import { ListError, readSheet } from "./sheet.js";
 
-/** @import { Header, Note, Row, Sheet } from "./sheet.js" */
+export { mailsIn };
+
+/** @import { Choices } from "./people-columns.js" */
+/** @import { Table } from "./people-unheaded.js" */
+/** @import { Header, Note, Row } from "./sheet.js" */
 
 /** @typedef {{line: number, name: string, label: string, cells: string[]}} Person */
-/** `columns` is empty without a header, and `unused` has the columns that are
- * not interpreted. `skipped` is about rows that are left out, and `doubts` about
- * rows that are included.
- * @typedef {{columns: string[], unused: string[], people: Person[],
- *	skipped: Note[], doubts: Note[]}} People */
+/** `columns` has the titles to store, and is empty for a single column without a
+ * header. `skipped` is about rows that are left out, and `doubts` about rows that
+ * are included.
+ * @typedef {{columns: string[], people: Person[], skipped: Note[], doubts: Note[]}} People */
+/** A table with its columns assigned. `options` has the columns that are not empty,
+ * and `guesses` the doubts about the assignment.
+ * @typedef {{table: Table, guesses: Note[],
+ *	options: {index: number, title: string, example: string}[]}} Layout */
 
-const COLUMNS = {
-	name: [...WORDS.NAME, ...WORDS.ROLE],
-	first: WORDS.FIRST_NAME,
-	last: WORDS.LAST_NAME,
-	mail: WORDS.MAIL,
-	key: WORDS.KEY,
-	state: WORDS.STATE,
-	status: WORDS.STATUS,
-	eligible: WORDS.ELIGIBLE,
-};
 /** The values that leave a row out, by column. */
 const OUTSIDE = { state: WORDS.FORMER, status: WORDS.FORMER, eligible: WORDS.NO };
 const INSIDE = [...WORDS.ROLE, ...WORDS.CURRENT];
-const STATES = [...WORDS.FORMER, ...WORDS.CURRENT, ...WORDS.NO];
-
-/** @param {string} cell @param {string[]} words */
-const isWord = (cell, words) => words.includes(asWord(cell));
-
-/** @param {string} cell */
-export const mailsIn = (cell) =>
-	cell.split(/[ \t\n<>,;:"()]/).filter((part) => /.@./.test(part));
 
 /** The form in which names, keys and EVM addresses are compared.
  * @param {string} cell */
@@ -136,39 +130,31 @@ class Comparison {
 	}
 }
 
-/** Joins the two cells of a name and an email address to "Name <address>". @param {Row} row */
-function joinAddress(row) {
-	const [name, address, ...rest] = row.cells;
-	const isPair = name && address && !rest.length && mailsIn(address)[0] === address && !isWord(name, STATES);
-	return isPair ? { ...row, cells: [`${name} <${address}>`] } : row;
-}
-
-/** A list without a header. A second column is refused unless it has email addresses,
- * because it could be a state.
- * @param {string} text @returns {Sheet} */
-function singleColumn(text) {
-	const rows = [...splitRows(text, "\t")].map(joinAddress);
-	for (const { line, cells } of rows) {
-		const [, ...rest] = cells[0].split(/[,()]/);
-		if (mailsIn(cells[0]).length > 1) throw new ListError("list.several", line);
-		if (
-			cells.length > 1 ||
-			/[;|\n]/.test(cells[0]) ||
-			rest.some((part) => isWord(part, STATES))
-		)
-			throw new ListError("list.needsHeader", line);
-	}
-	const header = { line: 0, cells: [], width: 0, separator: "\t", at: { name: 0 } };
-	const sheet = { header, rows, notes: [], doubts: [] };
-	refuseTotal(sheet);
-	return sheet;
-}
-
-/** Throws a ListError for a list that must be corrected.
- * @param {string} input @returns {People} */
-export function readPeople(input) {
+/** @param {string} input @returns {Table} */
+function readTable(input, allowsHeader = true) {
 	const text = input.replace(/\ufeff/g, "").replace(/\r\n?/g, "\n");
-	const { header, rows, notes, doubts } = readSheet(text, COLUMNS) ?? singleColumn(text);
+	return readSheet(text, COLUMNS, mayBeHeader) ?? readUnheaded(text, allowsHeader);
+}
+
+/** Finds the columns of a list. Throws a ListError if it is not a table.
+ * @param {string} input @param {{choices?: Choices, allowsHeader?: boolean}} [chosen]
+ * @returns {Layout} */
+export function readLayout(input, { choices = {}, allowsHeader = true } = {}) {
+	const table = readTable(input, allowsHeader);
+	const { header, rows } = table;
+	const mail = findMail(table);
+	const names = findNames(table);
+	chooseColumns(header, choices);
+	return {
+		table,
+		guesses: [...("mail" in choices ? [] : mail), ...(Object.keys(choices).some((role) => role !== "mail") ? [] : names)],
+		options: [...cellsByColumn(rows, Boolean)].map(([index, [example]]) => ({ index, title: header.cells[index] ?? "", example })),
+	};
+}
+
+/** @param {Table} table @returns {People} */
+function peopleOf({ header, rows, notes, doubts }) {
+	const skipped = [...notes];
 	const comparison = new Comparison();
 	const people = [];
 	for (const row of rows) {
@@ -180,31 +166,34 @@ export function readPeople(input) {
 			isWord(fields[column], words),
 		);
 		if (outside) {
-			notes.push({ phrase: "list.skipped", line, value: fields[outside[0]] });
+			skipped.push({ phrase: "list.skipped", line, value: fields[outside[0]] });
 			continue;
 		}
 		const person = personOf(header, row);
 		comparison.checkIdentity(person, fields);
 		comparison.noteStates(row, fields);
+		comparison.doubts.push(...strayMail(row, `${fields.mail} ${person.name}`));
 		people.push(person);
 	}
-	const used = Object.values(header.at);
-	return {
-		columns: Array.from({ length: header.width }, (_, i) => header.cells[i] ?? ""),
-		unused: header.cells.filter((cell, i) => cell && !used.includes(i)),
-		people,
-		skipped: notes,
-		doubts: [...doubts, ...comparison.doubts],
-	};
+	return { columns: storedTitles(header), people, skipped, doubts: [...doubts, ...comparison.doubts] };
 }
 
-/** Like `readPeople`, but refuses a list that was saved from an act.
+/** Reads a file whose titles were stored, so it guesses no names. Throws a ListError
+ * for a list that must be corrected.
  * @param {string} input */
-export function readInvitees(input) {
-	const list = readPeople(input);
+export function readPeople(input) {
+	const table = readTable(input);
+	findMail(table);
+	return peopleOf(table);
+}
+
+/** Throws a ListError for a list that must be corrected, or was saved from an act.
+ * @param {Layout} layout @returns {People} */
+export function readInvitees({ table, guesses }) {
+	const list = peopleOf(table);
 	if (list.columns.some((cell) => isWord(cell, ["invitationlink", "invitationkey"])))
 		throw new ListError("list.hasInvitations", 1);
-	return list;
+	return { ...list, doubts: [...guesses, ...list.doubts] };
 }
 
 /** The label, followed by the cells that add to it.

@@ -9,11 +9,12 @@ import { foldText } from "./fold.js";
 /** The accepted headers of each column, best first.
  * @typedef {Record<string, string[]>} Columns */
 /** @typedef {Row & {separator: string, at: Record<string, number>}} Header */
+/** @typedef {(row: Header, candidates: Header[]) => boolean} HeaderTest */
 /** `notes` is about rows that are left out, and `doubts` about rows that are included.
  * @typedef {{header: Header, rows: Row[], notes: Note[], doubts: Note[]}} Sheet */
 
 /** On a tie the first separator wins, so "Lee, Ann" stays one cell. */
-const SEPARATORS = "\t,;|";
+export const SEPARATORS = "\t,;|";
 const TITLE_ROWS_MAX = 20;
 const TOTAL_WORDS = "totals?|grandtotal|subtotal|summe|gesamt|gesamtsumme|zwischensumme";
 const TOTAL = new RegExp(`^(${TOTAL_WORDS}|sum|somme|suma)$`);
@@ -90,8 +91,8 @@ function firstRows(text, separator) {
 	return rows;
 }
 
-/** @param {Row} row @param {Columns} columns @returns {Header["at"]} */
-function locate({ cells }, columns) {
+/** @param {string[]} cells @param {Columns} columns @returns {Header["at"]} */
+export function locate(cells, columns) {
 	const words = cells.map((cell) => asWord(cell));
 	return Object.fromEntries(
 		Object.entries(columns).flatMap(([column, headers]) => {
@@ -118,17 +119,19 @@ function isDataBelow(row, above, columns) {
 }
 
 /** The earliest row that names the most columns.
- * @param {string} text @param {string} separators @param {Columns} columns */
-function findHeader(text, separators, columns) {
+ * @param {string} text @param {string} separators @param {Columns} columns
+ * @param {HeaderTest} mayBeHeader */
+function findHeader(text, separators, columns, mayBeHeader) {
 	const found = (/** @type {Header} */ { at }) => Object.keys(at).length;
 	return [...separators]
 		.flatMap((separator) =>
 			firstRows(text, separator).map((row) => ({
 				...row,
 				separator,
-				at: locate(row, columns),
+				at: locate(row.cells, columns),
 			})),
 		)
+		.filter((row, _, all) => mayBeHeader(row, all))
 		.filter((row, _, all) => !all.some((above) => isDataBelow(row, above, columns)))
 		.sort((a, b) => found(b) - found(a) || a.line - b.line)
 		.find(found);
@@ -215,11 +218,12 @@ function checkUnits({ rows: [{ line, cells }], doubts }) {
 }
 
 /** @param {string} text with LF line endings @param {Columns} columns
+ * @param {HeaderTest} mayBeHeader
  * @returns {Sheet | null} null if the text has no header */
-export function readSheet(text, columns) {
+export function readSheet(text, columns, mayBeHeader) {
 	const declared = /^"?sep=([\t !#-~]).*/i.exec(text);
 	const table = text.slice(declared?.[0].length);
-	const header = findHeader(table, declared?.[1] ?? SEPARATORS, columns);
+	const header = findHeader(table, declared?.[1] ?? SEPARATORS, columns, mayBeHeader);
 	if (!header) return null;
 	checkHeader(header);
 	/** @type {Sheet} */

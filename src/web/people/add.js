@@ -2,30 +2,32 @@
 import { fill, h } from "../lib/dom.js";
 import { invite, isRetry } from "../lib/invitations.js";
 import { Mistake } from "../lib/mistake.js";
-import { describePerson, readInvitees } from "../lib/people.js";
+import { describePerson, readInvitees, readLayout } from "../lib/people.js";
+import { ROLES } from "../lib/people-columns.js";
 import { go } from "../lib/route.js";
 import { session } from "../lib/session.js";
-import { rich, t } from "../lib/words.js";
+import { LANGUAGES, rich, t } from "../lib/words.js";
 import { fold, notice, quiet, said } from "../parts/basics.js";
 import { field, form, input, readTime, submit, textarea, tick } from "../parts/form.js";
+import { ColumnChoice } from "../parts/list-columns.js";
 import { LIST_SIZE_MAX, listFile, listProblem, noteList } from "../parts/list-input.js";
 import { missingRows } from "./addresses.js";
-import { contactOf, mistypedMail } from "./contact.js";
+import { contactOf, isLanguageTitle, mistypedMail } from "./contact.js";
 import { forgetMembers, FORMER, readDirectory, WAITING } from "./directory.js";
 import { rosterNotice, withdraw } from "./links.js";
 import { nameKey, pairRows } from "./matching.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
 
+/** @import { Layout } from "../lib/people.js" */
 /** @import { Note } from "../lib/sheet.js" */
 /** @import { Entry } from "./directory.js" */
 /** @import { Contact, Roster } from "./roster.js" */
 
 const INVITATIONS_MAX = 1000;
 
-/** @param {string} text */
-function readRows(text) {
-	if (text.length > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
-	const list = readInvitees(text);
+/** @param {Layout} layout */
+function readRows(layout) {
+	const list = readInvitees(layout);
 	const rows = list.people.map((person) => {
 		const cells = new Map(list.columns.map((title, i) => [title, person.cells[i] ?? ""]));
 		const contact = contactOf({ label: person.label, cells });
@@ -43,9 +45,9 @@ const differs = ({ name, address }, { contact }) =>
 		(address && contact.address && address.toLowerCase() !== contact.address.toLowerCase()));
 
 /** Selects the people who need a link.
- * @param {string} text @param {Entry[]} entries @param {boolean} readmits former members */
-function compare(text, entries, readmits) {
-	const list = readRows(text);
+ * @param {Layout} layout @param {Entry[]} entries @param {boolean} readmits former members */
+function compare(layout, entries, readmits) {
+	const list = readRows(layout);
 	const pairs = pairRows(list.rows, entries);
 	const needing = ["new", "expired", ...(readmits ? FORMER : [])];
 	const wanted = list.rows.filter((row) => needing.includes(pairs.get(row)?.state ?? "new"));
@@ -74,19 +76,32 @@ function compare(text, entries, readmits) {
 
 /** @typedef {ReturnType<typeof compare>} List */
 
-/** @param {List} list */
-const preview = ({ columns, unused, people, skipped, doubts, known, expired, later, unknown }) => [
+/** Exactly the data that the server will store. @param {Contact} contact */
+const describeContact = ({ name, address, language }) =>
+	[name, address !== name && address, Object.entries(LANGUAGES).find(([code]) => code === language)?.[1]].filter(Boolean).join(" · ");
+
+/** @param {Layout} layout */
+function layoutNotes({ table: { header, isRecipients }, options }) {
+	const read = ROLES.map((role) => header.at[role]);
+	const others = options.filter(({ index, title }) => !read.includes(index) && !isLanguageTitle(title));
+	return [
+		header.line === 0 && quiet(t(isRecipients ? "list.recipients" : "list.noHeader")),
+		others.length > 0 && quiet(rich("list.unused", { value: said(others.map(({ index, title }) => title || index + 1).join(", ")) })),
+	];
+}
+
+/** @param {Layout} layout @param {List} list */
+const preview = (layout, { people, skipped, doubts, known, expired, later, unknown }) => [
 	h("h2", { id: "invitees" }, t("list.preview", { count: people.length })),
 	known.length > 0 && quiet(t("list.known", { count: known.length })),
 	expired.length > 0 && quiet(t("list.renewed", { count: expired.length })),
 	later > 0 && notice("info", t("list.later", { count: later })),
-	columns.length === 0 && quiet(t("list.noHeader")),
-	unused.length > 0 && quiet(rich("list.unused", { value: said(unused.join(", ")) })),
+	layoutNotes(layout),
 	people.length > 0 &&
 		h(
 			"ol",
 			{ class: "invitees", tabindex: 0, "aria-labelledby": "invitees" },
-			people.map(({ line, text }) => h("li", { value: line }, said(text))),
+			people.map(({ line, contact }) => h("li", { value: line }, said(describeContact(contact)))),
 		),
 	noteList("info", skipped),
 	noteList("warn", doubts),
@@ -102,19 +117,29 @@ function listField(entries) {
 	const text = textarea("labels", 6);
 	const [confirmed, readmit] = ["confirmed", "readmit"].map((name) => h("input", { type: "checkbox", name }));
 	const shown = h("div", { id: "list-preview", class: "stack", "data-transient": true });
+	const columns = new ColumnChoice(() => {
+		confirmed.checked = false;
+		update();
+	});
 	/** Returns null for a list that is refused. */
 	function update() {
+		/** A wrong column can be the reason for a refusal. @type {Layout | undefined} */
+		let layout;
 		try {
-			const list = compare(text.value, entries, readmit.checked);
+			if (text.value.length > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
+			columns.follow(text.value);
+			layout = readLayout(text.value, columns);
+			const list = compare(layout, entries, readmit.checked);
 			fill(
 				shown,
-				text.value.trim() && preview(list),
+				columns.controls(layout, layout.guesses.length > 0),
+				text.value.trim() && preview(layout, list),
 				list.former > 0 && tick(readmit, t("list.readmit", { count: list.former })),
 				isDoubtful(list) && h("div", "field", tick(confirmed, t("list.confirm"))),
 			);
 			return list;
 		} catch (error) {
-			fill(shown, h("div", { role: "alert" }, listProblem(error)));
+			fill(shown, layout && columns.controls(layout, true), h("div", { role: "alert" }, listProblem(error)));
 			return null;
 		}
 	}

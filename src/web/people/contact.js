@@ -1,7 +1,7 @@
 // The name, email address and language in a row of a registrar's list.
+import { isMail, mailsIn } from "../lib/mail-addresses.js";
 import { MAIL } from "../lib/people-words.js";
-import { mailsIn } from "../lib/people.js";
-import { asWord } from "../lib/sheet.js";
+import { asWord, locate } from "../lib/sheet.js";
 import { LANGUAGES } from "../lib/words.js";
 
 const CODES = Object.keys(LANGUAGES);
@@ -16,15 +16,23 @@ const LANGUAGE_NAMES = new Map(
 	}),
 );
 
-/** @param {Map<string, string>} cells by title @param {string[]} titles */
-const cellOf = (cells, titles) => [...cells].find(([title]) => titles.includes(asWord(title)))?.[1].trim() ?? "";
+/** The reader's choice among the titles: "Email" precedes "Mail", wherever they are.
+ * @param {Map<string, string>} cells by title @param {string[]} titles */
+const cellOf = (cells, titles) => [...cells.values()][locate([...cells.keys()], { titles }).titles]?.trim() ?? "";
+
+/** @param {string} title */
+export const isLanguageTitle = (title) => LANGUAGE_TITLES.includes(asWord(title));
 
 /** @param {Map<string, string>} cells */
 export const languageCell = (cells) => cellOf(cells, LANGUAGE_TITLES);
 
-/** The text of an email cell that is probably mistyped, such as "ana@example,org", or else "".
+/** The text of an email cell that is probably mistyped, such as "ana@example,org" or
+ * "ana gil@example.org", or else "".
  * @param {Map<string, string>} cells @param {string} address as read from the row */
-export const mistypedMail = (cells, address) => (/@[^@.]+(\.[^@.]+)+$/.test(address) ? "" : cellOf(cells, MAIL) || address);
+export function mistypedMail(cells, address) {
+	const cell = cellOf(cells, MAIL) || address;
+	return isMail(cell) && /@[^@.']+(\.[^@.']+)+$/.test(address) ? "" : cell;
+}
 
 /** @param {string} cell such as "de", "de-AT", "Deutsch" or "German" */
 const languageOf = (cell) =>
@@ -35,13 +43,20 @@ const scratch = new Uint8Array(TEXT_BYTES);
 /** @param {string} text */
 const bounded = (text) => text.slice(0, encoder.encodeInto(text, scratch).read);
 
+/** Keeps the quotes of a nickname, as in `Ann "Nan" <address>`.
+ * @param {string} label @param {string} address */
+const withoutAddress = (label, address) =>
+	bounded(label.replace(address, "").replace(/mailto:/i, "").replace(/<>|\(\)/, ""))
+		.replace(/^[\s,:-]+|[\s,:-]+$/g, "")
+		.replace(/^"([^"]*)"$|^\(([^()]*)\)$/, "$1$2");
+
 /** @param {{label: string, cells: Map<string, string>}} row the label may be "Name <address>"
  * @returns {import("./roster.js").Contact} */
 export function contactOf({ label, cells }) {
 	const [inline] = mailsIn(label);
-	const name = inline ? label.replace(inline, "").replace(/<>|\(\)/, "").replace(/^[\s,"]+|[\s,"]+$/g, "") : label;
+	const name = inline ? withoutAddress(label, inline) : label;
 	return {
-		name: bounded(name || label),
+		name: bounded(name || inline || label),
 		address: bounded(mailsIn(cellOf(cells, MAIL))[0] ?? inline ?? ""),
 		language: languageOf(languageCell(cells)),
 	};

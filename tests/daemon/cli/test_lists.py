@@ -5,14 +5,18 @@ import pathlib
 import re
 from typing import Any
 
+import pytest
+
 from lib.assertions import expect
 from lib.club import URL, cooperative
 from lib.inputs import accounts_of, init_words, key_of, people, save
+from lib.mail import Mailer, MailServer
 from lib.network import refuses
 from lib.output import rows_of
 from lib.people_cases import ADDRESS, CASES, KEY, Case, messages_in
 
 SOURCES = pathlib.Path(__file__).parents[3] / "src"
+COMMAND_LINE_CASES = [case.on_command_line() for case in CASES]
 
 
 def read(path: str) -> str:
@@ -41,9 +45,12 @@ def test_lists_vocabulary() -> None:
 
 
 def test_lists_genesis(context: Any) -> None:
-    names = {name for case in CASES for name in case.names or []}
+    # A genesis needs names for the key files, and reads keys from a column "Account".
+    cases = [case for case in COMMAND_LINE_CASES
+             if all(case.names or []) and ",Account" not in case.text]
+    names = {name for case in cases for name in case.names or []}
     here = people(context, *(re.sub(r'[ ,"=+]', "_", name) for name in names))
-    for case in CASES:
+    for case in cases:
         words = init_words(context, "--preset", "members", "--accounts",
                            save(context, case.text))
         check_messages(case, here.cli(*words, expect=0 if case.names else 6))
@@ -67,22 +74,45 @@ def test_lists_holders_keep_their_stake(context: Any) -> None:
 
 def test_lists_invite(context: Any) -> None:
     club = cooperative(context)
-    for case in CASES:
+    for case in COMMAND_LINE_CASES:
         path = save(context, case.text)
         check_messages(case, club.node.cli(
             "members", "invite", "--as", "ana", "--url", URL, "--from", path, "--file",
             f"{path}.csv", "--suggest-names", expect=0 if case.names else 1))
         if case.names:
             links = [row["invitation_link"] for row in rows_of(read(f"{path}.csv"))]
-            expect(case.text, [bytes.fromhex(link.split("/")[-1]).decode()
-                               for link in links], case.names)
+            expect(case.text, [bytes.fromhex("".join(link.split("/join/")[1].split("/")[2:]))
+                               .decode() for link in links], case.names)
 
+    path = save(context, "name\nAnn\nBo\nCy\n")
+    club.invite("--from", path, "--file", f"{path}.csv")
+    links = [row["invitation_link"] for row in rows_of(read(f"{path}.csv"))]
     names = ["Éva Kovács", "eva kovacs", "Søren"]
     for number, (link, name) in enumerate(zip(links, names, strict=True)):
         club.members("accept", link, "--name", name, "--as", f"k{number}")
     for text, found in ("kovacs", names[:2]), ("ÉVA", names[:2]), ("sore", names[2:]):
         expect(text, set(club.names("--search", text)), set(found))
     expect("a prefix", len(club.node.rpc("member.list", prefix="eva")["members"]), 2)
+
+
+@pytest.mark.slow
+def test_lists_mail(context: Any) -> None:
+    """The sender finds the same addresses as the web app, but never guesses between columns."""
+    club = cooperative(context)
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        for case in COMMAND_LINE_CASES:
+            if not (case.names and case.mails):
+                continue
+            links = mailer.folder / "links.csv"
+            club.invite("--from", save(context, case.text), "--file", links)
+            problems = mailer.run("--once", expect=None)["problems"]
+            links.unlink()
+            is_ambiguous = "whichMail" in case.messages
+            expect(case.text, sorted(message.address for message in server.take()),
+                   sorted(f"{mail}@example.org" for mail in case.mails.split()
+                          if mail != "-" and not is_ambiguous))
+            expect(case.text, "several columns with addresses" in str(problems), is_ambiguous)
 
 
 def test_lists_review(context: Any) -> None:

@@ -1,5 +1,7 @@
 """Browser test of registrars' lists, from the preview to the list of members."""
 
+import json
+import pathlib
 from typing import Any
 
 import pytest
@@ -8,29 +10,24 @@ from lib.app import DAY_S, HOSTILE, REVERSING, App, run
 from lib.assertions import expect
 from lib.inputs import save
 from lib.output import rows_of
-from lib.pages import cooperative, invite
-from lib.people_cases import CASES, KEY, Case
+from lib.pages import add_people, cooperative, invite
+from lib.people_cases import CASES, KEY
 
 pytestmark = pytest.mark.timeout(900)
 
-READ = """const { readInvitees } = await import("/lib/people.js");
+READ = """const { readInvitees, readLayout } = await import("/lib/people.js");
+const { contactOf } = await import("/people/contact.js");
 const brief = (notes) => notes.map(({ phrase, line }) => `${phrase.slice(5)}:${line}`)
     .sort().join(" ");
 try {
-    const { people, skipped, doubts } = readInvitees(args[0]);
-    return [people.map(({ name }) => name), brief([...skipped, ...doubts])];
+    const { columns, people, skipped, doubts } = readInvitees(readLayout(args[0]));
+    const contacts = people.map(({ label, cells }) =>
+        contactOf({ label, cells: new Map(columns.map((title, i) => [title, cells[i] ?? ""])) }));
+    return [contacts.map(({ name }) => name), brief([...skipped, ...doubts]),
+        contacts.map(({ address }) => address.replace("@example.org", "") || "-").join(" ")];
 } catch (error) {
-    return [null, brief([error.note])];
+    return [null, brief([error.note]), null];
 }"""
-WITHOUT_HEADER = [
-    Case("Zed\n\nLee, Ann\nBo <b@x>", ["Zed", "Lee, Ann", "Bo <b@x>"]),
-    Case("Ann\ta@x\nZed\t", ["Ann <a@x>", "Zed"]),
-    Case("Ann\ta@x\tResigned", None, "needsHeader:1"),
-    Case("Zoë\nzoe", None, "duplicate:2"),
-    Case("a@x; b@x; c@x", None, "several:1"),
-    Case("Ann\nZed\tResigned", None, "needsHeader:2"),
-    Case("Ann\nZed (deceased)", None, "needsHeader:2"),
-]
 NAMES = ["Éva Kovács", "Zed", "Mara Lind", "Tom", "Ann", "Søren", "Bo"]
 TABLE = "Name\tE-Mail\tStatus\n" + "".join(
     f"{name}\tm{i}@example.org\t\n" for i, name in enumerate(NAMES))
@@ -116,12 +113,47 @@ def find_members(app: App) -> None:
 
 
 @pytest.mark.slow
+def test_pages_list_columns(context: Any) -> None:
+    """The preview shows what is stored, and the registrar can correct every guess."""
+    net = cooperative(context, 1)
+    with App(context, net) as app:
+        app.sign_in("ana")
+        for case in CASES:
+            names, messages, mails = app.run(READ, case.text)
+            expect(case.text, (names, messages, case.mails and mails),
+                   (case.names, case.messages, case.mails))
+        app.go("/people/add")
+        app.choose("Whom to invite", "Zed,none\nAnn,ann lee@example.org\nBo,bo@example.org")
+        app.says("2 people will be invited", "address in line 2: ann lee@example.org")
+        app.press("The list begins with a header")
+        app.says("3 people will be invited")
+        app.choose("Whom to invite", "Town,Forename,Family,Email,Private,Language\n"
+                   "Ulm,Ida,Lee,office@example.org,ida@example.org,de\n"
+                   "Bonn,Luc,Ek,,luc@example.org,\n")
+        app.look("invite-columns", "Ulm Ida · office@example.org", "Line 3 gets no email address")
+        app.refuses("Add people", "Check these lines first")
+        for label, column in (("First name", 1), ("Last name", 2), ("Email", 4)):
+            app.choose(label, str(column))
+        app.says("Ida Lee · ida@example.org · Deutsch", "stay on this device: Town, Email")
+        app.press("Add people")
+        app.says("Added: 2")
+        roster = json.loads(pathlib.Path(net.nodes[0].folder, "mail/people.json").read_bytes())
+        people = [("Ida Lee", "ida@example.org"), ("Luc Ek", "luc@example.org")]
+        expect("the roster", sorted((row["name"], row["address"])
+                                    for row in roster["people"].values()), people)
+        app.press("Print or save")
+        app.press("Save as spreadsheet")
+        expect("the file", [(f"{row['First name']} {row['Last name']}", row["Email"])
+                            for row in rows_of(app.download(".csv").read_text("utf-8"))], people)
+        add_people(app, 'Ida Lee <ida@example.org>, "Ng, Cy" <cy@example.org>')
+        app.says("Added: 1", "Ng, Cy", "cy@example.org")
+
+
+@pytest.mark.slow
 def test_pages_lists(context: Any) -> None:
     net = cooperative(context, 2)
     with App(context, net) as app:
         app.sign_in("ana")
-        for case in CASES + WITHOUT_HEADER:
-            expect(case.text, app.run(READ, case.text), [case.names, case.messages])
         preview_and_invite(app)
         links, review = save_files(app)
         app.sign_in("ben")
