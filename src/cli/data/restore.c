@@ -15,6 +15,7 @@
 #include "cli/setup/setup.h"
 #include "cli/validator/key_token.h"
 #include "config/config.h"
+#include "config/config_peers.h"
 #include "crypto/key_file.h"
 #include "storage/datadir.h"
 #include "storage/rehearsal.h"
@@ -298,8 +299,8 @@ static enum err prove_and_fill(const struct cli *cli, struct checked_backup *b,
 	return e;
 }
 
-/* A rehearsal keeps `sentries`, because it may run on the hidden machine. The
- * caller frees the result. */
+/* A rehearsal keeps `sentries`, because it may run on the hidden machine, and
+ * stays private. The caller frees the result. */
 static char *rehearsal_config(const struct cli *cli, struct bytes original)
 {
 	struct config_set *set = config_new();
@@ -319,6 +320,8 @@ static char *rehearsal_config(const struct cli *cli, struct bytes original)
 			 "warning: set sentries in the rehearsal yourself: %s",
 			 why.text);
 	fputs(REHEARSAL_CONFIG, f);
+	if (config_is_private(config_get(set)))
+		fputs("http.access: members\nstrangers: refuse\n", f);
 	if (sentries->count > 0)
 		config_print_list(sentries, "sentries", "from the backup", f);
 	fclose(f);

@@ -123,6 +123,9 @@ def test_further_nodes_stay_private(context):
         copy("restore", backup)
         (copy.folder / "config.yaml").unlink()
         assert audience(copy) == expected
+        rehearsal = Site(context, f"rehearsal{i}")
+        rehearsal("restore", backup, "--rehearse")
+        assert audience(rehearsal) == expected
 
 
 @pytest.mark.slow
