@@ -265,6 +265,17 @@ uint64_t consensus_view(const struct consensus *c)
 	return c->view;
 }
 
+uint64_t consensus_last_own_finalize(const struct consensus *c)
+{
+	for (uint64_t v = c->views.limit - 1; v > c->root.view; v--) {
+		const struct slot *s = views_peek(&c->views, v);
+
+		if (s && slot_has_voted(s, c->config.me, VOTE_FINALIZE))
+			return v;
+	}
+	return c->root.view;
+}
+
 void consensus_status(const struct consensus *c, struct consensus_status *out)
 {
 	memset(out, 0, sizeof(*out));

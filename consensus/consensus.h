@@ -421,5 +421,8 @@ struct consensus_status {
 
 void consensus_status(const struct consensus *c, struct consensus_status *out);
 uint64_t consensus_view(const struct consensus *c);
+/* The last view with this validator's FINALIZE vote; at least the root's view.
+ */
+uint64_t consensus_last_own_finalize(const struct consensus *c);
 
 #endif

@@ -845,6 +845,31 @@ DIRECTED_TEST(conflict_is_found_after_a_lost_response)
 	EXPECT(report_of(FOUNDER).evidence == DOUBT_CONFLICT);
 }
 
+DIRECTED_TEST(confirmation_waits_for_the_branch_of_a_conflict)
+{
+	outdate_only_validator();
+	operator_start_from_copy(FOUNDER);
+	FOUNDER->is_forking = true;
+	host_start(FOUNDER);
+	EXPECT(AWAIT(FOUNDER->node, MINUTE));
+
+	const uint64_t branch = commit_durable_height(FOUNDER->node) + 1;
+
+	await_new_block();
+	task_sleep(5 * MINUTE);
+	host_start(hosts);
+	while (FOUNDER->node->recovery.saved.conflict_height == 0)
+		task_sleep(100);
+	network.drops = withholds_blocks;
+	task_sleep(8 * SECOND);
+	EXPECT(FOUNDER->node->recovery.saved.conflict_height > branch);
+	EXPECT(report_of(FOUNDER).is_pending);
+	network.drops = NULL;
+	task_sleep(4 * SECOND);
+	EXPECT(FOUNDER->node->recovery.saved.conflict_height == branch);
+	EXPECT(!report_of(FOUNDER).obstacle);
+}
+
 DIRECTED_TEST(confirmation_does_not_cover_a_later_fork)
 {
 	meet_conflict_after(0);
@@ -971,9 +996,9 @@ static void run_with_two_observers(void)
 	task_sleep(SECOND);
 }
 
-DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
+/* The first observer has blocks beyond the copy, and the second has more. */
+static void expect_copy_waits_for_second_observer(void)
 {
-	run_with_two_observers();
 	host_stop(hosts);
 	finalise(FOUNDER, 10);
 	task_sleep(SECOND);
@@ -989,6 +1014,26 @@ DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
 	EXPECT(!report_of(FOUNDER).obstacle);
 	host_start(hosts + 1);
 	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
+{
+	run_with_two_observers();
+	expect_copy_waits_for_second_observer();
+}
+
+DIRECTED_TEST(one_block_beyond_the_sign_log_shows_an_outdated_copy)
+{
+	run_with_two_observers();
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+
+	const uint64_t copied = commit_durable_height(hosts->node);
+
+	host_start(FOUNDER);
+	EXPECT(AWAIT(commit_durable_height(hosts->node) > copied, MINUTE));
+	EXPECT(commit_durable_height(hosts->node) == copied + 1);
+	expect_copy_waits_for_second_observer();
 }
 
 DIRECTED_TEST(intact_log_needs_only_one_of_the_configured_observers)

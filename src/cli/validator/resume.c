@@ -23,11 +23,12 @@ static const char DOUBLE_SIGN[] = "A silent validator may have a vote that "
 				  "          less than a third of the weight.";
 static const char ROLLBACK[] =
 	"A rollback: blocks that this node lacks are abandoned with their\n"
-	"          ballots, and a gap is reported. To keep them, start the "
-	"silent peers,\n"
-	"          or restore a backup of the node that has them. If "
-	"validators still\n"
-	"          run elsewhere, this starts a second history.";
+	"          ballots, and a gap is reported. To keep them, restore a "
+	"backup of\n"
+	"          the node that has them, or start that node if they do not "
+	"conflict.\n"
+	"          If validators still run elsewhere, this starts a second "
+	"history.";
 
 static bool has(const json_t *o, const char *name, const char *value)
 {

@@ -17,6 +17,9 @@
 #define LAG_BLOCKS 4u
 /* The charge to a peer's share for each byte of a certificate. */
 #define VERIFY_COST 64u
+/* A peer with another history ignores this node for a while, because it takes
+ * this node's blocks for invalid. */
+#define SEARCH_REPEATS 20u
 
 /* The index of that key in the latest proven validator set, or -1. */
 static int validator_of(struct node *n, const struct public_key *peer)
@@ -158,11 +161,23 @@ static void search_below(struct node *n, const struct public_key *peer,
 		*s = (struct fork_search){
 			*peer,
 			first > commit_base(n) ? first - 1 : commit_base(n),
-			height};
+			height, SEARCH_REPEATS};
 	}
 	if (height < s->other)
 		s->other = height;
 	search_on(n, s);
+}
+
+void history_on_second(struct node *n)
+{
+	for (uint32_t i = 0; i < HISTORY_SEARCHES; i++) {
+		struct fork_search *s = &n->history.searches[i];
+
+		if (s->repeats > 0) {
+			s->repeats--;
+			search_on(n, s);
+		}
+	}
 }
 
 void history_on_peer_up(struct node *n, const struct public_key *peer)
@@ -261,6 +276,8 @@ bool history_take_proof(struct node *n, const struct public_key *peer,
 	recovery_on_conflict(n, peer, first.height - forks_below, !forks_below);
 	if (forks_below)
 		search_below(n, peer, first.height - 1);
+	else if (s)
+		s->repeats = 0;
 	return true;
 }
 

@@ -21,6 +21,7 @@ struct history_state {
 	struct fork_search {
 		struct public_key peer;
 		uint64_t common, other; /* heights */
+		uint32_t repeats;	/* of a request, that are left */
 	} searches[HISTORY_SEARCHES];
 	uint32_t search_count;
 };
@@ -31,6 +32,8 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 		       struct bytes body);
 /* On a validator, request an observer's block at the last common height. */
 void history_on_peer_up(struct node *n, const struct public_key *peer);
+/* Repeat the requests of unfinished searches. */
+void history_on_second(struct node *n);
 /* On a validator, check whether a sync response proves another finalised
  * history. Its sender is then not at fault, and must not be banned. */
 bool history_take_proof(struct node *n, const struct public_key *peer,

@@ -17,6 +17,8 @@
  */
 #define CLAIM_S		120U
 #define COMPARE_AGAIN_S 30U
+/* The longest wait of a confirmation for the branch of a conflict. */
+#define BRANCH_SEARCH_S 20U
 
 void recovery_save(struct node *n)
 {
@@ -164,11 +166,15 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 		if (net_peer_height(n->net, peer) >= r->saved.peer_height)
 			r->saved.peer_height = 0;
 	}
+	if (is_first)
+		r->branch_due_s = 0;
 	if ((r->saved.conflict_height > 0 &&
 	     height >= r->saved.conflict_height) ||
 	    common_ms < r->saved.gap_until_ms ||
 	    common_ms < gap_last(ledger_governance(n->ledger)).until_ms)
 		return;
+	if (r->saved.conflict_height == 0 && !is_first)
+		r->branch_due_s = r->up_s + BRANCH_SEARCH_S;
 	if (r->saved.conflict_height == 0)
 		log_warn(NODE,
 			 "peer %s has blocks that this validator has lost; "
@@ -366,6 +372,7 @@ void recovery_on_second(struct node *n)
 	r->height = height;
 	r->lacking_s = r->still_s > 0 && lacks_blocks(n) ? r->lacking_s + 1 : 0;
 	lost_history_watch(n, NULL);
+	history_on_second(n);
 	if (r->up_s % COMPARE_AGAIN_S == 0)
 		compare_again(n, r->up_s / COMPARE_AGAIN_S);
 	if (r->is_held)
@@ -385,7 +392,7 @@ void recovery_begin(struct node *n)
 	/* The end of a log beyond the window or the epoch is not known. */
 	r->opened_view =
 		node_is_validator(n) && consensus_is_recovered(n->consensus)
-			? consensus_view(n->consensus)
+			? consensus_last_own_finalize(n->consensus)
 			: UINT64_MAX;
 	r->height = last->height;
 	r->was_sole = r->saved.is_sole;

@@ -41,7 +41,10 @@ struct recovery_state {
 	uint64_t height;
 	uint64_t backup_height; /* of backups made after the last block */
 	uint64_t opened_ms;	/* monotonic */
-	uint64_t opened_view;	/* from the sign log */
+	uint64_t opened_view;	/* of the last FINALIZE vote in the sign log */
+	/* A confirmation waits for the branch of a conflict until this `up_s`,
+	 * because the gap begins there. */
+	uint32_t branch_due_s;
 	/* Validators with an unknown history since the last new block. */
 	struct voter_set doubting;
 	uint64_t doubting_ms;

@@ -144,6 +144,7 @@ void recovery_report(void *node, struct recovery_report *out)
 		describe_closed_votes(n, out->text);
 	out->is_pending =
 		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
+		r->up_s < r->branch_due_s ||
 		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);
 	if (evidence == DOUBT_NONE)
 		return;
