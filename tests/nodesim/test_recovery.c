@@ -1024,7 +1024,13 @@ DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
 
 DIRECTED_TEST(one_block_beyond_the_sign_log_shows_an_outdated_copy)
 {
-	run_with_two_observers();
+	open_motion_alone();
+	for (struct host *h = hosts; h < hosts + 2; h++) {
+		host_start(h);
+		operator_add_peer(FOUNDER, h);
+	}
+	EXPECT(liveness_check_finality());
+	task_sleep(SECOND);
 	host_stop(FOUNDER);
 	operator_copy_directory(FOUNDER);
 
