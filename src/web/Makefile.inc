@@ -159,6 +159,7 @@ WEB_FILES = \
 	src/web/private/locked.js \
 	src/web/private/lost.js \
 	src/web/private/passes.js \
+	src/web/private/refusal.js \
 	src/web/private/sign-out.js \
 	src/web/desk/listed.js \
 	src/web/desk/qr.js \

@@ -74,12 +74,21 @@ def vouch(desk, link, button="Approve"):
     desk.says("Saved")
 
 
-def add_authenticator(app, prf=True):
-    """Give Chromium a device for passkeys. They need the host name localhost."""
+def add_authenticator(app, prf=True, **options):
+    """Give Chromium a device for passkeys, which by default are synced. They need the host name localhost."""
     app.devtools("WebAuthn.enable")
     return app.devtools("WebAuthn.addVirtualAuthenticator", options={
         "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": prf,
-        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True,
+        "defaultBackupEligibility": True, "defaultBackupState": True, **options})
+
+
+def cancel_next_prompt(app, method):
+    """`method` is "create" or "get"."""
+    app.run("""navigator.credentials[args[0]] = async () => {
+        delete navigator.credentials[args[0]];
+        throw new DOMException("cancelled", "NotAllowedError");
+    };""", method)
 
 
 def keep_code(app):

@@ -396,6 +396,7 @@ const phrases = {
 	"home.open": "Nicht stimmberechtigt",
 	"home.coming": "Demnächst",
 	"first.title": "Erste Schritte",
+	"first.code": "Notfallcode sichern",
 	"first.people": "Personen hinzufügen",
 	"first.board": "Vorstand eintragen",
 	"first.done": "Erledigt",
@@ -428,6 +429,7 @@ const phrases = {
 	"passkey.refusedSetup": "Der Passkey wurde nicht bestätigt. Versuchen Sie es erneut oder fahren Sie ohne Passkey fort.",
 	"passkey.refusedSignIn": "Der Passkey wurde nicht bestätigt. Hat diese Seite eine neue Adresse, gilt er nur unter der alten: Verwenden Sie Ihren Notfallcode oder lassen Sie Ihren Schlüssel von Ihrer Organisation ersetzen.",
 	"passkey.unfit": "Passkeys funktionieren hier nicht.",
+	"passkey.unsaved": "Sichern Sie Ihren Notfallcode, denn Ihr Passkey allein reicht für eine neue Anmeldung vielleicht nicht.",
 	"passkey.wrong": "Der Passkey konnte Ihren Schlüssel nicht entsperren; nichts wurde gesendet. Verwenden Sie das ursprüngliche Gerät oder Ihren Notfallcode.",
 
 	"kind.text": "Beschluss",

@@ -395,6 +395,7 @@ const phrases = {
 	"home.open": "Not open to you",
 	"home.coming": "Coming up",
 	"first.title": "First steps",
+	"first.code": "Keep your recovery code",
 	"first.people": "Add people",
 	"first.board": "Enter the board",
 	"first.done": "Done",
@@ -427,6 +428,7 @@ const phrases = {
 	"passkey.refusedSetup": "The passkey was not confirmed. Try again, or continue without a passkey.",
 	"passkey.refusedSignIn": "The passkey was not confirmed. If this site’s address has changed, passkeys work only at the old one: use your recovery code, or ask your organisation to replace your key.",
 	"passkey.unfit": "Passkeys do not work here.",
+	"passkey.unsaved": "Keep your recovery code, because your passkey alone may not sign you in again.",
 	"passkey.wrong": "The passkey could not unlock your key, so nothing was sent. Use the device where you created it, or your recovery code.",
 
 	"kind.text": "Resolution",

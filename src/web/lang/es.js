@@ -396,6 +396,7 @@ const phrases = {
 	"home.open": "No puede votar en estas",
 	"home.coming": "Próximamente",
 	"first.title": "Primeros pasos",
+	"first.code": "Guardar su código de recuperación",
 	"first.people": "Añadir personas",
 	"first.board": "Registrar la junta",
 	"first.done": "Hecho",
@@ -428,6 +429,7 @@ const phrases = {
 	"passkey.refusedSetup": "No se confirmó la llave de acceso. Inténtelo de nuevo o continúe sin llave de acceso.",
 	"passkey.refusedSignIn": "No se confirmó la llave de acceso. Si este sitio cambió de dirección, solo funciona en la anterior: use su código de recuperación o pida a su organización que sustituya su clave.",
 	"passkey.unfit": "Las llaves de acceso no funcionan aquí.",
+	"passkey.unsaved": "Guarde su código de recuperación, porque su llave de acceso podría no bastar para volver a entrar.",
 	"passkey.wrong": "La llave de acceso no desbloqueó su clave y no se envió nada. Use el dispositivo donde la creó o su código de recuperación.",
 
 	"kind.text": "Resolución",

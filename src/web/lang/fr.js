@@ -396,6 +396,7 @@ const phrases = {
 	"home.open": "Vous ne pouvez pas y voter",
 	"home.coming": "À venir",
 	"first.title": "Premiers pas",
+	"first.code": "Conserver votre code de secours",
 	"first.people": "Ajouter des personnes",
 	"first.board": "Inscrire le bureau",
 	"first.done": "Fait",
@@ -428,6 +429,7 @@ const phrases = {
 	"passkey.refusedSetup": "La clé d’accès n’a pas été confirmée. Réessayez ou continuez sans clé d’accès.",
 	"passkey.refusedSignIn": "La clé d’accès n’a pas été confirmée. Si ce site a changé d’adresse, elle ne fonctionne qu’à l’ancienne : utilisez votre code de secours ou faites remplacer votre clé par votre organisation.",
 	"passkey.unfit": "Les clés d’accès ne fonctionnent pas ici.",
+	"passkey.unsaved": "Conservez votre code de secours, car votre clé d’accès pourrait ne pas suffire pour vous reconnecter.",
 	"passkey.wrong": "La clé d’accès n’a pas déverrouillé votre clé ; rien n’a été envoyé. Utilisez l’appareil d’origine ou votre code de secours.",
 
 	"kind.text": "Résolution",

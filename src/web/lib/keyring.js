@@ -8,8 +8,13 @@ import { Mistake } from "./mistake.js";
 /** @import { Bytes } from "../protocol/bytes.js" */
 /** @import { Key } from "../protocol/keys.js" */
 
-/** Without `wrapped`, the seed is derived from the passkey.
- * @typedef {{id: Bytes, wrapped?: {nonce: Bytes, box: Uint8Array}}} Passkey */
+/**
+ * @typedef {object} Passkey
+ * @property {Bytes} id
+ * @property {boolean} [isSynced] at its last use; unknown in entries of earlier releases
+ * @property {{nonce: Bytes, box: Uint8Array}} [wrapped] the encrypted seed, in entries of
+ *	earlier releases. Otherwise the seed is derived from the passkey.
+ */
 
 /**
  * @typedef {object} Entry
@@ -18,6 +23,8 @@ import { Mistake } from "./mistake.js";
  * @property {Passkey} [passkey]
  * @property {string} [seed] until the member has a backup
  * @property {string} [savedSeed] afterwards, unless that backup is a key file
+ * @property {boolean} [hasBackup] once the member has confirmed or used the recovery code or
+ *	a key file on this device
  * @property {Uint8Array} [file] the encrypted key file
  * @property {string} [invitation] the invitation that it was made for
  * @property {string} [replaces] the lost key that it was made for
@@ -29,6 +36,11 @@ import { Mistake } from "./mistake.js";
  */
 
 /** @typedef {"invitation" | "replaces" | "succeeds"} Purpose */
+
+/** Whether the member could lose the key together with this device or its storage.
+ * @param {Entry} entry */
+export const lacksBackup = ({ seed, passkey, hasBackup }) =>
+	Boolean(seed || (!hasBackup && (passkey?.wrapped || passkey?.isSynced === false)));
 
 /** @returns {Promise<IDBDatabase>} */
 const openDatabase = () =>
@@ -83,6 +95,13 @@ export async function keepKey(entry, seed = entry.seed) {
 	// Not awaited, because Firefox prompts the member.
 	navigator.storage?.persist?.().catch(() => null);
 	return kept;
+}
+
+/** Reads the entry again, because another tab may have changed or removed it.
+ * @param {string} account @param {(entry: Entry) => Partial<Entry>} change */
+export async function updateKey(account, change) {
+	const entry = await findKey(account);
+	if (entry) await keepKey({ ...entry, ...change(entry) });
 }
 
 /** @param {Partial<Entry>} [purpose] */

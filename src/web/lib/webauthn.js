@@ -1,38 +1,44 @@
 // WebAuthn wrapper that obtains secrets from passkeys through the PRF
 // extension. The passkeys' own signatures are not used and are never sent to a
 // node.
-import { utf8 } from "../protocol/bytes.js";
+import { equal, utf8 } from "../protocol/bytes.js";
 import { Mistake } from "./mistake.js";
 
 /** @import { Bytes } from "../protocol/bytes.js" */
 /** @import { Phrase } from "./words.js" */
 
-/** @typedef {{id: Bytes, user: Bytes, secret: Bytes}} Answer */
+/** @typedef {{id: Bytes, user: Bytes, secret: Bytes, isSynced: boolean}} Answer */
 
 // COSE: ES256, EdDSA and RS256.
 const ALGORITHMS = [-7, -8, -257];
 const SECRET_BYTES = 32;
+/** The position of the flags in the authenticator data, and the flag "backup state". */
+const FLAGS_OFFSET = 32;
+const BACKED_UP = 0x10;
 const IP_ADDRESS = /^[\d.]+$|:/;
 
 /** @param {number} count */
 export const randomBytes = (count) =>
 	crypto.getRandomValues(new Uint8Array(count));
 
-/** Whether to offer passkeys. They need a host name, not an IP address. PRF
- * support of the authenticator itself is only known once it is used. */
-export async function hasPasskeys() {
-	if (IP_ADDRESS.test(location.hostname)) return false;
+/** Whether the browser supports the PRF extension, or undefined if it does not report that.
+ * Support by the authenticator itself is only known once it is used.
+ * @returns {Promise<boolean | undefined>} */
+async function prfSupport() {
+	if (IP_ADDRESS.test(location.hostname) || !("PublicKeyCredential" in globalThis)) return false;
 	try {
-		const capabilities = await PublicKeyCredential.getClientCapabilities();
-		return capabilities["extension:prf"] === true;
+		return (await PublicKeyCredential.getClientCapabilities())["extension:prf"];
 	} catch {
-		return false;
+		return undefined;
 	}
 }
 
+/** Whether to offer passkeys. They need a host name, not an IP address. */
+export const hasPasskeys = async () => (await prfSupport()) !== false;
+
 /** Whether a passkey is the default, because the device itself can verify its user. */
 export const prefersPasskey = async () =>
-	(await hasPasskeys()) &&
+	(await prfSupport()) === true &&
 	PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable().catch(() => false);
 
 /** Awaits a credential. Browsers report a cancelled prompt and a missing
@@ -45,6 +51,10 @@ async function answered(request, refused) {
 	if (!credential) throw new Mistake(refused);
 	return /** @type {PublicKeyCredential} */ (credential);
 }
+
+/** Empty if the authenticator returned no secret. @param {PublicKeyCredential} credential */
+const secretOf = (credential) =>
+	new Uint8Array(/** @type {ArrayBuffer} */ (credential.getClientExtensionResults().prf?.results?.first));
 
 /** Gets a passkey's secret. User verification is always required, because a
  * security key returns a different secret without it.
@@ -64,26 +74,36 @@ export async function askPasskey(input, refused, id) {
 		}),
 		refused,
 	);
-	const { userHandle } = /** @type {AuthenticatorAssertionResponse} */ (
+	const { userHandle, authenticatorData } = /** @type {AuthenticatorAssertionResponse} */ (
 		credential.response
 	);
-	const { prf } = credential.getClientExtensionResults();
-	const secret = new Uint8Array(
-		/** @type {ArrayBuffer} */ (prf?.results?.first),
-	);
+	const secret = secretOf(credential);
 	if (secret.length !== SECRET_BYTES) throw new Mistake("passkey.unfit");
 	return {
 		id: new Uint8Array(credential.rawId),
 		user: new Uint8Array(userHandle ?? new ArrayBuffer(0)),
 		secret,
+		// A phone that is reached by QR code can return another secret than it does locally.
+		isSynced:
+			Boolean(new Uint8Array(authenticatorData)[FLAGS_OFFSET] & BACKED_UP) &&
+			credential.authenticatorAttachment !== "cross-platform",
 	};
 }
 
+/** Requests the removal of a passkey that no key depends on. Not all browsers support this.
+ * @param {PublicKeyCredential} credential */
+async function discard({ id }) {
+	const signals = /** @type {{signalUnknownCredential?: (options: object) => Promise<void>}} */ (
+		PublicKeyCredential
+	);
+	await signals.signalUnknownCredential?.({ rpId: location.hostname, credentialId: id }).catch(() => null);
+}
+
 /** Creates a passkey and immediately uses it once, so that no key depends on
- * a passkey that cannot return its secret.
+ * a passkey that cannot return its secret again.
  * @param {string} input @param {Bytes} user @param {string} name */
 export async function makePasskey(input, user, name) {
-	const { rawId } = await answered(
+	const created = await answered(
 		navigator.credentials.create({
 			publicKey: {
 				challenge: randomBytes(32),
@@ -102,5 +122,13 @@ export async function makePasskey(input, user, name) {
 		}),
 		"passkey.refusedSetup",
 	);
-	return askPasskey(input, "passkey.refusedSetup", new Uint8Array(rawId));
+	try {
+		const answer = await askPasskey(input, "passkey.refusedSetup", new Uint8Array(created.rawId));
+		const first = secretOf(created);
+		if (first.length > 0 && !equal(first, answer.secret)) throw new Mistake("passkey.unfit");
+		return answer;
+	} catch (error) {
+		await discard(created);
+		throw error;
+	}
 }

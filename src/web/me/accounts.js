@@ -13,10 +13,10 @@ import { action } from "../parts/form.js";
 /** @import { Entry } from "../lib/keyring.js" */
 
 /** @param {Entry} entry */
-export const signOutButton = ({ account, seed }) =>
+export const signOutButton = ({ account, seed, passkey, hasBackup }) =>
 	action("sign-out", t("key.remove"), async () => {
 		const warnings = [
-			t(seed ? "key.removeOnly" : "key.removeSure"),
+			t(seed || (passkey?.wrapped && !hasBackup) ? "key.removeOnly" : "key.removeSure"),
 			privateSite.parts?.signOutWarning(account),
 		];
 		if (!confirm(warnings.filter(Boolean).join("\n\n"))) return;

@@ -1,6 +1,6 @@
 // The printable recovery code, and the form that signs in with it.
 import { fill, focusOn, h } from "../lib/dom.js";
-import { findKey, keepKey } from "../lib/keyring.js";
+import { updateKey } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { session } from "../lib/session.js";
@@ -23,12 +23,13 @@ async function copy(code) {
 	return quiet(t("code.copied"));
 }
 
-/** Reads the entry again, because another tab may have protected the key.
- * @param {string} account */
-async function markSaved(account) {
-	const entry = await findKey(account);
-	if (entry?.seed) await keepKey({ ...entry, seed: undefined, savedSeed: entry.seed });
-}
+/** @param {string} account */
+const markSaved = (account) =>
+	updateKey(account, ({ seed, savedSeed }) => ({
+		seed: undefined,
+		savedSeed: seed ?? savedSeed,
+		hasBackup: true,
+	}));
 
 /** @param {Entry} entry @param {string} seed @param {string} next the path once it is kept */
 export function codeSheet(entry, seed, next) {
@@ -83,7 +84,7 @@ export function codeSignIn(back) {
 		if (count !== CODE_LENGTH) throw new Mistake("code.length", { count, needed: CODE_LENGTH }, code);
 		const seed = decodeCode(code.value);
 		if (!seed) throw new Mistake("code.wrong", {}, code);
-		await signInWith(seed, { savedSeed: seed });
+		await signInWith(seed, { savedSeed: seed, hasBackup: true });
 		go(back);
 	});
 }

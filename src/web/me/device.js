@@ -2,6 +2,7 @@
 // member has entered the digits that the new device shows.
 import { qrCode } from "../desk/qr.js";
 import { fill, focusOn, h } from "../lib/dom.js";
+import { lacksBackup } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, isKey, reload } from "../lib/route.js";
 import { t } from "../lib/words.js";
@@ -46,7 +47,7 @@ async function admit(place, entry, seed) {
 	const shared = agree(own, await channel.receive(REQUEST, place));
 	await confirmation(place, shared.digits);
 	show(place, quiet(t("device.waiting")));
-	await channel.send(SEED, shared.encrypt(seed, !entry.seed));
+	await channel.send(SEED, shared.encrypt(seed, !lacksBackup(entry)));
 	if ((await channel.receive(RECEIPT, place)) !== shared.receipt) throw new Mistake("device.failed");
 	show(place, notice("good", t("device.added")));
 }

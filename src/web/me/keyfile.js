@@ -1,7 +1,7 @@
 // Forms for saving and opening a key file. The command line reads the same
 // format.
 import { download, fill, focusOn, h } from "../lib/dom.js";
-import { findKey, keepKey } from "../lib/keyring.js";
+import { findKey, keepKey, lacksBackup } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
 import { network, session } from "../lib/session.js";
@@ -43,7 +43,7 @@ function checkForm(entry, file, next) {
 		[submit(t("key.check")), button(t("key.again"), () => save(entry.account, file))],
 		async () => {
 			if (!equal(await chosen.read(), file)) throw new Mistake("key.otherFile");
-			await update(entry, { seed: undefined });
+			await update(entry, { seed: undefined, hasBackup: true });
 			go(next, t("key.saved"));
 		},
 	);
@@ -77,7 +77,7 @@ export function saveKeyForm(entry, next) {
 
 /** Both kinds of backup, for a key that has none. @param {Entry} entry @param {string} next */
 export const backupCard = (entry, next) =>
-	Boolean(entry.seed) &&
+	lacksBackup(entry) &&
 	card("backup", t("code.title"), codeOffer(entry, next), fold(t("join.other"), saveKeyForm(entry, next)));
 
 /** @param {string} back the path after signing in */
@@ -91,7 +91,7 @@ export function openKeyForm(back) {
 		async ({ progress }) => {
 			const file = await chosen.read();
 			const seed = await readKeyFile(file, passphrase.value, progressBar(progress));
-			await signInWith(seed, inspectKeyFile(file).encrypted ? { file } : {});
+			await signInWith(seed, { hasBackup: true, ...(inspectKeyFile(file).encrypted && { file }) });
 			go(back);
 		},
 	);

@@ -1,21 +1,22 @@
-// Forms for creating a key with a passkey, protecting an existing key and
-// signing in.
+// Forms for creating a key with a passkey, and for signing in with a passkey.
 import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
-import { listKeys } from "../lib/keyring.js";
+import { dropKey, listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
-import { choosePasskey, keepLocked, wrapKey } from "../lib/passkey.js";
-import { go, reload } from "../lib/route.js";
-import { findMember, network, session, useKey } from "../lib/session.js";
+import { choosePasskey, keepLocked } from "../lib/passkey.js";
+import { go } from "../lib/route.js";
+import { findMember, network, useKey } from "../lib/session.js";
 import { confirmSuccessor } from "../lib/successor.js";
 import { hasPasskeys, prefersPasskey } from "../lib/webauthn.js";
 import { t } from "../lib/words.js";
 import { equal } from "../protocol/bytes.js";
 import { accountOf } from "../protocol/keys.js";
 import { action, tick } from "../parts/form.js";
-import { seedForm } from "./seed.js";
+import { problem } from "../parts/problem.js";
+import { refusalOfKey, restoreNotice } from "../private/refusal.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
+/** @import { Phrase } from "../lib/words.js" */
 
 /** For a form that makes a key. */
 export async function passkeyChoice() {
@@ -27,44 +28,50 @@ export async function passkeyChoice() {
 	};
 }
 
-/** An existing key can be protected once it has a backup, in case the passkey is lost.
- * @param {Entry} entry */
-export async function passkeyProtection(entry) {
-	const { passkey } = entry;
-	if (passkey) return h("p", "", t("passkey.protected"), " ", passkey.wrapped && t("passkey.stays"));
-	return (
-		!entry.seed &&
-		(await hasPasskeys()) &&
-		seedForm("lock", entry, t("passkey.protect"), async (seed) => {
-			await wrapKey(session.client, session.me?.name ?? "", entry, seed);
-			reload();
-		})
-	);
+/** @param {Entry} entry */
+export const passkeyStatus = ({ passkey }) =>
+	passkey && h("p", "", t("passkey.protected"), " ", passkey.wrapped && t("passkey.stays"));
+
+/** Throws unless the seed belongs to an account. Every passkey gives some seed, even one
+ * that was never used, was made for another network, or returns a wrong secret.
+ * @param {string} seed @param {Phrase} phrase the error message */
+async function requireAccount(seed, phrase) {
+	const refusal = privateSite.isLocked && (await refusalOfKey(seed));
+	if (refusal) throw Object.assign(new Mistake(phrase), { cause: refusal });
+	if (!privateSite.isLocked && !(await findMember(accountOf(seed)))) throw new Mistake(phrase);
 }
 
 /** The entry of the passkey that the member chooses. */
 async function chosenEntry() {
 	confirmSuccessor();
-	const { id, seed } = await choosePasskey(network());
+	const { passkey, seed } = await choosePasskey(network());
 	const keys = await listKeys();
-	const known = keys.find(({ passkey }) => passkey && equal(passkey.id, id));
-	if (known && !seed) return known;
-	if (known && seed && accountOf(seed) !== known.account) throw new Mistake("passkey.wrong");
-	if (!seed) throw new Mistake("passkey.stays");
-	const account = accountOf(seed);
-	const held = keys.find((each) => each.account === account);
-	// Every passkey gives some key, even one made for another network. A locked site
-	// reports that only once the key has signed a pass.
-	if (!held && !privateSite.isLocked && !(await findMember(account)))
-		throw new Mistake("passkey.noAccount");
-	return keepLocked(network(), seed, { ...held, passkey: { id } });
+	const known = keys.filter((each) => each.passkey && equal(each.passkey.id, passkey.id));
+	if (!seed) {
+		if (!known.length) throw new Mistake("passkey.keyGone");
+		return known[0];
+	}
+	const held = keys.find((each) => each.account === accountOf(seed));
+	const others = known.filter((each) => each !== held);
+	// A stored key may be waiting for a recovery or a deposit. The key of an invitation
+	// has an account unless joining failed.
+	if (!held || held.invitation)
+		await requireAccount(seed, others.length ? "passkey.wrong" : "passkey.noAccount");
+	const entry = await keepLocked(network(), seed, { ...held, passkey });
+	// Earlier releases stored the key of a wrong secret.
+	if (!held) for (const { account } of others) await dropKey(account);
+	return entry;
 }
 
 /** @param {string} back where to go with the key */
 export async function passkeySignIn(back) {
-	const signIn = async () => {
-		useKey((await chosenEntry()).account);
-		go(back);
-	};
+	const signIn = () =>
+		chosenEntry().then(
+			({ account }) => {
+				useKey(account);
+				go(back);
+			},
+			(error) => [problem(error), error.cause instanceof Error && restoreNotice(error.cause)],
+		);
 	return (await hasPasskeys()) && action("passkey", t("passkey.signIn"), signIn, "primary");
 }

@@ -3,7 +3,7 @@
 // key is never removed. Each step is derived from the keyring, so that the page
 // resumes after a reload.
 import { h } from "../lib/dom.js";
-import { keyFor, listKeys } from "../lib/keyring.js";
+import { keyFor, lacksBackup, listKeys, updateKey } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor, unlockSeed } from "../lib/passkey.js";
 import { go, reload } from "../lib/route.js";
 import { ask, hasKeyRecovery, send, session, useKey } from "../lib/session.js";
@@ -36,7 +36,7 @@ async function making(old, name) {
 async function replace(member, successor) {
 	const { client } = session;
 	const key = successor.account;
-	// The passkey is the only backup, and may have been deleted since it was made.
+	// The passkey may be the only backup, and may have been deleted since.
 	if (successor.passkey) await unlockSeed(client, successor);
 	const proof = await proofFor(client, successor, member);
 	const { height } = await send({
@@ -46,11 +46,21 @@ async function replace(member, successor) {
 	go("/me", t("rekey.done"));
 }
 
+/** The way out if the new key's passkey is lost. The key stays in the keyring, because its
+ * transaction may have been sent. @param {Entry} successor */
+const startAgain = ({ account }) =>
+	action("again", t("rekey.again"), async () => {
+		await updateKey(account, () => ({ succeeds: undefined }));
+		reload();
+	});
+
 /** @param {string} old @param {Entry} successor */
-const finishing = (old, successor) =>
-	successor.seed
+const finishing = (old, successor) => [
+	...(lacksBackup(successor)
 		? [notice("info", t("rekey.saveFirst")), backupCard(successor, "/me/rekey")]
-		: action("replace", t("rekey.now"), () => replace(old, successor), "primary");
+		: [action("replace", t("rekey.now"), () => replace(old, successor), "primary")]),
+	successor.passkey && startAgain(successor),
+];
 
 /** @param {import("../lib/answers.js").Answers["member.get"]} me */
 export async function rekey(me) {

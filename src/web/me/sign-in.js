@@ -1,7 +1,7 @@
 // The ways to sign in, which also work while a members-only site refuses this device.
 import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
-import { newKey } from "../lib/keyring.js";
+import { lacksBackup, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
 import { hasRegister, session, useKey } from "../lib/session.js";
@@ -35,7 +35,7 @@ async function newKeyCard() {
 		form("make", passkey.element, submit(t("key.make"), ""), async () => {
 			const entry = await (passkey.read() ? newDerivedKey(session.client, "") : newKey());
 			useKey(entry.account);
-			go(entry.seed ? "/me/keep?back=/me/key" : "/me/key");
+			go(lacksBackup(entry) ? "/me/keep?back=/me/key" : "/me/key");
 		}),
 	);
 }

@@ -7,11 +7,11 @@ import { askRows, hasElections, hasHiddenVotes, session } from "../lib/session.j
 import { communityName, site, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
-import { link, linkButton, notice, quiet, row, said } from "../parts/basics.js";
+import { link, linkButton, quiet, row, said } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { exposureNotice } from "../parts/exposure.js";
 import { firstSteps } from "../parts/first-steps.js";
-import { gate } from "../parts/gate.js";
+import { backupReminder, gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
 import { hasMeetings, isConvener, meetingCards } from "../parts/meeting-card.js";
 import { newerRow } from "../parts/newer.js";
@@ -71,8 +71,7 @@ async function myVotes(meetings) {
 			row(
 				linkButton(isChaired(waiting[0], items) ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
 			),
-		session.entry?.seed &&
-			notice("info", t("key.unsaved"), link("/me/keep", t("code.title"))),
+		backupReminder(),
 		approvals,
 		...nominations,
 		group(

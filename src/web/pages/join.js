@@ -1,6 +1,6 @@
 // Invitation page: #/join/SEED/GENESIS_HASH[/NAME].
 import { h } from "../lib/dom.js";
-import { findKey, keyFor, listKeys } from "../lib/keyring.js";
+import { findKey, keyFor, lacksBackup, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, proofFor } from "../lib/passkey.js";
 import { holdInvitation, isKey, reload } from "../lib/route.js";
 import { checkLink, findMember, session, useKey } from "../lib/session.js";
@@ -36,7 +36,7 @@ function enter({ account }, path, message = "") {
 
 /** A mail app's browser may forget the key when it closes, so a backup comes first.
  * @param {Entry} entry */
-const firstPage = (entry) => (entry.seed ? "/me/keep" : "/");
+const firstPage = (entry) => (lacksBackup(entry) ? "/me/keep" : "/");
 
 /** @param {string} invited @param {Entry} entry @param {string | number | bigint} [height] */
 async function welcome(invited, entry, height) {

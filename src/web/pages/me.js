@@ -1,5 +1,6 @@
 // The Me tab: #/me[/SECTION]. It also has the steps for signing in and choosing the voter.
 import { fill, h } from "../lib/dom.js";
+import { lacksBackup } from "../lib/keyring.js";
 import { hasKeyRecovery, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -11,14 +12,14 @@ import { deviceOffer, linkPage } from "../me/device.js";
 import { guardians } from "../me/guardians.js";
 import { saveKeyForm } from "../me/keyfile.js";
 import { membership } from "../me/membership.js";
-import { passkeyProtection } from "../me/passkey.js";
+import { passkeyStatus } from "../me/passkey.js";
 import { loadMePhrases } from "../me/phrases.js";
 import { personalData } from "../me/privacy.js";
 import { rekey } from "../me/rekey.js";
 import { reminders } from "../me/reminders.js";
 import { signInPage } from "../me/sign-in.js";
-import { fold, link, linkButton, notice, quiet, said } from "../parts/basics.js";
-import { gate, insecure } from "../parts/gate.js";
+import { fold, link, linkButton, quiet, said } from "../parts/basics.js";
+import { backupReminder, gate, insecure } from "../parts/gate.js";
 import { problem } from "../parts/problem.js";
 
 /** @import { Child } from "../lib/dom.js" */
@@ -29,11 +30,11 @@ import { problem } from "../parts/problem.js";
 /** The name in the address, the title, and the content.
  * @typedef {[string, Phrase, () => Child | Promise<Child>]} Section */
 
-/** @param {Entry} entry @returns {Promise<Child>} */
-async function security(entry) {
+/** @param {Entry} entry @returns {Child} */
+function security(entry) {
 	const file = saveKeyForm(entry, "/me");
 	return [
-		await passkeyProtection(entry),
+		passkeyStatus(entry),
 		file && [h("h2", "", t("key.file")), file],
 		session.me && hasRegister() && linkButton("/me/guardians", t("guardians.title")),
 		session.me && hasKeyRecovery() && linkButton("/me/rekey", t("rekey.title")),
@@ -94,12 +95,20 @@ async function sectionList(route) {
 	return h("div", "card sections", await Promise.all(folds));
 }
 
-/** The step after making a key without a passkey.
- * @param {Entry} entry @param {string} seed @param {string} back */
-const keepPage = (entry, seed, back) => [
-	h("h1", "", t("code.title")),
-	h("div", "card", codeSheet(entry, seed, back), fold(t("join.other"), saveKeyForm(entry, back))),
-];
+/** The step after making a key that needs a backup. @param {Entry} entry @param {string} back */
+function keepPage(entry, back) {
+	const file = saveKeyForm(entry, back);
+	return [
+		h("h1", "", t("code.title")),
+		entry.passkey && h("p", "", t("passkey.unsaved")),
+		h(
+			"div",
+			"card",
+			entry.seed ? codeSheet(entry, entry.seed, back) : codeOffer(entry, back),
+			file && fold(t("join.other"), file),
+		),
+	];
+}
 
 /** @param {Entry} entry @param {Route} route */
 async function overview(entry, route) {
@@ -112,7 +121,7 @@ async function overview(entry, route) {
 			h("span", "whole", link("/me/switch", t("me.switch"))),
 		),
 		!entry.holder && gate(),
-		entry.seed && notice("info", t("key.unsaved"), link("/me/keep", t("code.title"))),
+		backupReminder(),
 		await sectionList(route),
 		(me || entry.holder || uses().wallet) &&
 			h(
@@ -137,6 +146,6 @@ export default async function me(route) {
 	if (wanted === "sign-in") return signInPage(back);
 	if (!entry) return [...(await signInPage(back)), await sectionList(route)];
 	if (wanted === "switch") return switchPage(back);
-	if (wanted === "keep" && entry.seed) return keepPage(entry, entry.seed, back);
+	if (wanted === "keep" && !entry.holder && (lacksBackup(entry) || !entry.hasBackup)) return keepPage(entry, back);
 	return overview(entry, route);
 }

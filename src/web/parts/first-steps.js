@@ -1,8 +1,8 @@
-// The founder's first steps. Each is ticked according to the node's data.
+// The founder's first steps. Each is ticked according to the node's data, or the keyring.
 import { h } from "../lib/dom.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { badge, card, linkButton, split } from "./basics.js";
+import { badge, card, isVacancy, linkButton, split } from "./basics.js";
 import { hasMeetings } from "./meeting-card.js";
 
 /** @import { Office } from "../protocol/offices.js" */
@@ -11,14 +11,23 @@ import { hasMeetings } from "./meeting-card.js";
 const isFilledBoard = ({ office, holders }) =>
 	!["council", "registrars"].includes(office) && holders?.some(({ account }) => account);
 
+/** Whether the other registrars can replace the founder's key. */
+async function canBeRecovered() {
+	const { members, threshold } = await ask("registrars.get");
+	return members.filter((key) => key !== session.me?.account && !isVacancy(key)).length >= threshold;
+}
+
 /** @param {Office[]} offices */
 async function readSteps(offices) {
-	const [members, invited, meetings] = await Promise.all([
+	const hasBackup = Boolean(session.entry?.hasBackup);
+	const [members, invited, meetings, hasHelpers] = await Promise.all([
 		askRows("member.list", "members", { state: "member" }, 2),
 		askRows("member.list", "members", { state: "invited" }, 1),
 		askRows("meeting.list", "meetings", {}),
+		canBeRecovered(),
 	]);
 	return [
+		...(hasHelpers ? [] : [{ path: "/me/keep", label: t("first.code"), isDone: hasBackup }]),
 		{ path: "/people/add", label: t("first.people"), isDone: members.length + invited.length > 1 },
 		{ path: "/offices", label: t("first.board"), isDone: offices.some(isFilledBoard) },
 		{ path: "/meeting", label: t("meeting.plan"), isDone: meetings.some(({ state }) => state !== "cancelled") },

@@ -1,16 +1,24 @@
-// Notices that explain why a visitor cannot sign.
+// Notices that explain why a visitor cannot sign, or could lose the ability to sign.
 import { h } from "../lib/dom.js";
+import { lacksBackup } from "../lib/keyring.js";
 import { hasElectorates, hasRegister, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { depositName, recall } from "../lib/storage.js";
 import { tokenPower } from "../lib/token-power.js";
 import { t } from "../lib/words.js";
-import { linkButton, notice, row } from "./basics.js";
+import { link, linkButton, notice, row } from "./basics.js";
 
 /** A warning if the connection is too insecure for keys, otherwise false. */
 export const insecure = () =>
 	!isSecureContext &&
 	notice("warn", h("strong", "", t("gate.readOnly")), t("gate.noTls"));
+
+/** A reminder if the key in use needs a backup. */
+export function backupReminder() {
+	const { entry } = session;
+	if (!entry || !lacksBackup(entry)) return null;
+	return notice("info", t(entry.passkey ? "passkey.unsaved" : "key.unsaved"), link("/me/keep", t("code.title")));
+}
 
 /** The phrase about what a replaced key can still do. */
 export const replacedKey = () =>

@@ -2,7 +2,7 @@
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
-import { newKey } from "../lib/keyring.js";
+import { lacksBackup, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
 import { reload } from "../lib/route.js";
 import { session, useKey } from "../lib/session.js";
@@ -171,7 +171,7 @@ export async function depositCards(holdings) {
 			contracts(chain),
 		);
 	if (!depositor) return newKeyCard();
-	return entry?.seed
+	return entry && lacksBackup(entry)
 		? [notice("info", t("wallet.saveFirst")), backupCard(entry, "/wallet")]
 		: amountCard(holdings, depositor, wallet, least);
 }

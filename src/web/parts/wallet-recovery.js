@@ -2,7 +2,7 @@
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
-import { keyFor, listKeys } from "../lib/keyring.js";
+import { keyFor, lacksBackup, listKeys } from "../lib/keyring.js";
 import { derivedKeyFor, signingKey } from "../lib/passkey.js";
 import { reload } from "../lib/route.js";
 import { hasKeyRecovery, sender, session, useKey } from "../lib/session.js";
@@ -99,7 +99,7 @@ async function otherAccount({ wallet, rules }, other) {
 	};
 	const nextStep = async (/** @type {Wallet} */ signer) => {
 		if (!successor) return newKeyForm(other);
-		return successor.seed
+		return lacksBackup(successor)
 			? notice("info", t("wallet.saveFirst"))
 			: requestForm(other, signer, successor);
 	};
@@ -117,7 +117,7 @@ async function otherAccount({ wallet, rules }, other) {
 				: notice("warn", t("wallet.cannotRecover")),
 			canRecover && (await nextStep(wallet)),
 		),
-		canRecover && successor?.seed && backupCard(successor, "/wallet"),
+		canRecover && successor && backupCard(successor, "/wallet"),
 	];
 }
 

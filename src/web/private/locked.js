@@ -1,7 +1,6 @@
 // The pages for a device that a members-only site refuses.
 import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
-import { moment } from "../lib/format.js";
 import { listKeys } from "../lib/keyring.js";
 import { failedImport } from "../lib/on-demand.js";
 import { signingKey } from "../lib/passkey.js";
@@ -26,6 +25,7 @@ import { wasAdmitted } from "./admission.js";
 import { appealOffer } from "./appeal.js";
 import { pendingRequest } from "./lost.js";
 import { passOf } from "./passes.js";
+import { restoreNotice } from "./refusal.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -45,13 +45,6 @@ function passkeyPrompt(entry) {
 		reload();
 	};
 	return action("unlock", t("private.unlock"), prompt, "primary");
-}
-
-/** The advice after a recent restore, whose time is in the refusal: SPEC http 11.
- * @param {Error} error */
-function restoreNotice(error) {
-	const time = Date.parse(/restored to (\S+Z)/.exec(error.message)?.[1] ?? "");
-	return time > 0 && notice("bad", h("p", "", t("private.restored", { time: moment(time) })));
 }
 
 /** The reason for the refusal, unless the device has no key.

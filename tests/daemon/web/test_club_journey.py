@@ -25,7 +25,7 @@ ACCOUNTS, BOARD = 1, 2
 def found_club(site: Site, chair: App, member: App) -> None:
     add_authenticator(chair)
     join(chair, site.link, FOUNDER)
-    chair.says("Add people", "Enter the board", "Plan a meeting")
+    chair.says("Keep your recovery code", "Add people", "Enter the board", "Plan a meeting")
     links = invite(chair, NAME, "Cho Park")
     join(member, links[NAME])
     enter_board(chair, 2, FOUNDER, NAME)

@@ -16,6 +16,7 @@ from lib.pages import NAME, PASSPHRASE, add_authenticator, cooperative, enter_co
 pytestmark = pytest.mark.timeout(900)
 BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"
 CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+PASSKEY_ALONE = "your passkey alone may not sign you in again"
 FAILED = "This link no longer works"
 # An authenticator that returns its secret only while it creates the passkey.
 CREATES_ONLY = "navigator.credentials.get = () => Promise.reject(new DOMException('', 'UnknownError'))"
@@ -222,7 +223,8 @@ def test_pages_second_browser(context: Context, access: str) -> None:
 
 @pytest.mark.slow
 def test_pages_released_keys(context: Context) -> None:
-    """Each kind of entry that released versions stored votes and yields a recovery code."""
+    """Each kind of entry that released versions stored votes and yields a recovery code. The app
+    asks for that code if a passkey only encrypts the stored key."""
     net = cooperative(context, 1)
     number = open_vote(net, "ana", "A shed")
     with App(context, net) as app:
@@ -233,6 +235,8 @@ def test_pages_released_keys(context: Context) -> None:
             seed = app.run(RELEASED_ENTRY, file.read_bytes().hex(), layout, PASSPHRASE)
             app.go("/me/switch?back=/me/code")
             app.press(name, "#keys")
+            if layout == "wrapped":
+                app.says(PASSKEY_ALONE)
             if layout == "saved":
                 app.enter("Passphrase", PASSPHRASE)
             if layout == "opened":
@@ -240,9 +244,20 @@ def test_pages_released_keys(context: Context) -> None:
                 app.refuses("Show my code", "That is a different file")
                 app.enter("Key file", file)
             app.press("Show my code")
-            assert keep_code(app).replace(" ", "") == code_of(bytes.fromhex(seed))
+            code = keep_code(app)
+            assert code.replace(" ", "") == code_of(bytes.fromhex(seed))
+            app.says("Add a device")
+            app.lacks(PASSKEY_ALONE)
             vote(app, number)
         app.go("/account")
         app.look("me", "Add a device")
         app.press("Switch account")
         app.look("who", "Who is voting?", NAME)
+        app.go("/me/sign-in")
+        app.press("Sign in with a passkey")
+        app.says("A shed")
+        app.wipe()
+        app.go("/me")
+        app.refuses("Sign in with a passkey", "is not stored in this browser. Use your recovery code")
+        enter_code(app, code)
+        app.wait_text("dev", "#me")

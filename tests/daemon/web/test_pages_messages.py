@@ -9,17 +9,10 @@ from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
 from lib.context import Context
 from lib.invariants import wait_block_after
-from lib.pages import NAME, cooperative, invite
+from lib.pages import NAME, add_authenticator, cancel_next_prompt, cooperative, invite
 
 pytestmark = pytest.mark.timeout(900)
 WITHOUT = "Try again, or continue without a passkey"
-
-
-def cancel_next_prompt(app: App, method: str) -> None:
-    app.run("""navigator.credentials[args[0]] = async () => {
-        delete navigator.credentials[args[0]];
-        throw new DOMException("cancelled", "NotAllowedError");
-    };""", method)
 
 
 @pytest.mark.slow
@@ -35,10 +28,7 @@ def test_pages_passkey_prompts(context: Context) -> None:
         cancel_next_prompt(app, "get")
         app.refuses("Sign in with a passkey", "use your recovery code")
 
-        app.devtools("WebAuthn.enable")
-        authenticator = app.devtools("WebAuthn.addVirtualAuthenticator", options={
-            "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
-            "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+        authenticator = add_authenticator(app)
         app.go(link)
         app.enter("Your name", "ben")
         cancel_next_prompt(app, "create")

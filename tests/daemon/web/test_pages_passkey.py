@@ -10,12 +10,11 @@ import pytest
 
 from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
-from lib.pages import NAME, PASSPHRASE, cooperative, invite, save_key_file, vouch
+from lib.pages import NAME, PASSPHRASE, add_authenticator, cooperative, invite, save_key_file, vouch
 
 # A browser is much slower on a busy machine. Each wait also has its own
 # timeout.
 pytestmark = pytest.mark.timeout(900)
-PROTECT = "Protect my key with a passkey"
 SIGN_IN = "Sign in with a passkey"
 STORED = """const keys = await (await import("/lib/keyring.js")).listKeys();
 return keys.map((entry) => Object.keys(entry).filter((name) => entry[name]).sort());"""
@@ -32,13 +31,9 @@ class Phone(App):
     authenticator = None
 
     def new_authenticator(self, prf=True):
-        self.devtools("WebAuthn.enable")
         if self.authenticator:
             self.devtools("WebAuthn.removeVirtualAuthenticator", **self.authenticator)
-        self.authenticator = self.devtools("WebAuthn.addVirtualAuthenticator", options={
-            "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal",
-            "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True,
-            "hasPrf": prf})
+        self.authenticator = add_authenticator(self, prf)
 
     def passkeys(self):
         return self.devtools("WebAuthn.getCredentials", **self.authenticator)["credentials"]
@@ -115,7 +110,7 @@ def save_the_file(phone):
     phone.go("/me/key")
     phone.look("passkey-key", "A passkey protects your key")
     key_file = save_key_file(phone)
-    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+    expect("stored", phone.run(STORED), [["account", "file", "hasBackup", "passkey"]])
     return key_file
 
 
@@ -124,16 +119,27 @@ def lose_the_passkey(phone, key_file):
     phone.go("/me/name")
     phone.refuses("Save", "The passkey was not confirmed")
     phone.sign_in(NAME, key_file, PASSPHRASE)
-    expect("stored", phone.run(STORED), [["account", "file", "key"]])
+    expect("stored", phone.run(STORED), [["account", "file", "hasBackup", "key"]])
 
 
-def wrap(phone):
+def get_a_new_passkey(phone):
+    """A stored key gets a passkey only by being replaced. A passkey that is lost before the
+    switch does not block the replacement."""
     phone.go("/me/key")
-    phone.enter("Passphrase", PASSPHRASE)
-    phone.look("passkey-lock")
-    phone.press(PROTECT)
-    phone.says("A passkey protects your key", "only in the browser")
-    expect("stored", phone.run(STORED), [["account", "file", "passkey"]])
+    phone.lacks("Protect my key")
+    phone.press("Replace my key")
+    phone.press("Make a new key")
+    phone.look("passkey-rekey", "Switch to the new key")
+    phone.new_authenticator()
+    phone.refuses("Switch to the new key", "The passkey was not confirmed")
+    phone.press("Start again")
+    phone.press("Make a new key")
+    phone.press("Switch to the new key")
+    phone.says("Your key was replaced")
+    phone.forget()
+    phone.press(SIGN_IN)
+    phone.wait_text(NAME, "#me")
+    phone.go("/me/key")
 
 
 def save_in_an_old_tab(phone):
@@ -171,9 +177,8 @@ def recover(phone, net):
 
 
 def test_pages_passkey(context):
-    """A passkey derives a key and restores it in an empty browser, or wraps a
-    key from a file; signing requires the passkey, and the key file still
-    works if the passkey is lost."""
+    """A passkey derives a key and restores it in an empty browser; signing
+    requires the passkey, and the key file still works if the passkey is lost."""
     # The app is served unbundled, because this test calls its modules.
     net = cooperative(context, 1, settings=[f"http.web_root={context.source}/src/web"])
     with Phone(context, net) as phone:
@@ -186,12 +191,11 @@ def test_pages_passkey(context):
         vote(phone, net)
         publish_an_edited_draft(phone)
         lose_the_passkey(phone, save_the_file(phone))
-        wrap(phone)
+        get_a_new_passkey(phone)
         save_in_an_old_tab(phone)
         vote(phone, net)
         phone.forget()
-        phone.refuses(SIGN_IN, "only in the browser")
         recover(phone, net)
-        phone.run("PublicKeyCredential.getClientCapabilities = async () => ({})")
+        phone.run("PublicKeyCredential.getClientCapabilities = async () => ({ 'extension:prf': false })")
         phone.forget()
         phone.lacks("passkey")

@@ -8,7 +8,7 @@ import pytest
 
 from lib.app import DAY_S, App, open_vote, run
 from lib.assertions import expect
-from lib.pages import NAME, cooperative, invite, vouch
+from lib.pages import NAME, add_authenticator, cooperative, invite, vouch
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 TITLE = "A cargo bike"
@@ -83,10 +83,7 @@ def registrar_invites(app, net):
 
 def join_and_vote(app, net, link):
     """The member's key is protected by a passkey, which a reload does not ask for."""
-    app.devtools("WebAuthn.enable")
-    device = app.devtools("WebAuthn.addVirtualAuthenticator", options={
-        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
-        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+    device = add_authenticator(app)
 
     def prompts():
         return app.devtools("WebAuthn.getCredentials", **device)["credentials"][0]["signCount"]

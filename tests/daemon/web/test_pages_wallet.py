@@ -9,7 +9,7 @@ from lib.app import DAY_S, HOSTILE, WARNING, App, open_vote
 from lib.assertions import expect, expect_in
 from lib.browser_wallet import BrowserWallet
 from lib.evm import COIN, Chain
-from lib.pages import keep_code, flip, network
+from lib.pages import add_authenticator, keep_code, flip, network
 from lib.safeguards import as_guard, forge_cancellation, forge_rotation, send_as, set_delay
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
@@ -141,10 +141,7 @@ def request_replacement(app: App) -> None:
 def replace_key(old: App, new: App, wallet: BrowserWallet) -> None:
     """The current key stops the first request, but not the second. The new key has a passkey."""
     new.url = new.url.replace("127.0.0.1", "localhost")
-    new.devtools("WebAuthn.enable")
-    new.devtools("WebAuthn.addVirtualAuthenticator", options={
-        "protocol": "ctap2", "ctap2Version": "ctap2_1", "transport": "internal", "hasPrf": True,
-        "hasResidentKey": True, "hasUserVerification": True, "isUserVerified": True})
+    add_authenticator(new)
     new.go("/lost")
     wallet.attach(new)
     new.press("Replace my key with my linked wallet")

@@ -106,13 +106,15 @@ const phrases = {
 	"name.optional": "Ihr Name (freiwillig)",
 	"name.own": "Ihr Name",
 	"name.public": "Er ist auf dieser Website für alle sichtbar.",
-	"passkey.noAccount": "Zu diesem Passkey gehört hier noch kein Konto.",
+	"passkey.keyGone": "Der Schlüssel zu diesem Passkey ist nicht in diesem Browser gespeichert. Verwenden Sie Ihren Notfallcode oder ein anderes Gerät.",
+	"passkey.noAccount": "Zu diesem Passkey gehört hier noch kein Konto. Wenn Sie mehrere Passkeys haben, versuchen Sie einen anderen, oder verwenden Sie Ihren Notfallcode.",
 	"passkey.passphrase": "Passwort Ihrer Schlüsseldatei",
 	"passkey.protect": "Schlüssel mit Passkey schützen",
 	"passkey.protected": "Ein Passkey schützt Ihren Schlüssel.",
 	"passkey.signIn": "Mit Passkey anmelden",
-	"passkey.stays": "Dieser Passkey gilt nur in dem Browser, in dem Sie ihn eingerichtet haben.",
+	"passkey.stays": "Dieser Passkey gilt nur in diesem Browser, bis dessen Daten gelöscht werden.",
 	"privacy.title": "Ihre persönlichen Daten",
+	"rekey.again": "Neu beginnen",
 	"rekey.council": "Ihr Sitz im Notfallrat gehört zu Ihrem jetzigen Schlüssel. Ein neuer Schlüssel hat erst einen Sitz, wenn eine Abstimmung ihn einsetzt.",
 	"rekey.done": "Ihr Schlüssel wurde ersetzt. Prüfen Sie Ihre Vertrauenspersonen, Vertretungen und Stimmen.",
 	"rekey.none": "In diesem Netzwerk können nur Vertrauenspersonen und die Registerführung einen Schlüssel ersetzen.",
@@ -120,7 +122,7 @@ const phrases = {
 	"rekey.saveFirst": "Sichern Sie zuerst den neuen Notfallcode.",
 	"rekey.title": "Meinen Schlüssel ersetzen",
 	"rekey.wallet": "Die verknüpfte Wallet {address} kann auch Ihren neuen Schlüssel ersetzen. Gehört sie nicht Ihnen, ändern Sie danach die Verknüpfung.",
-	"rekey.what": "Ersetzen Sie Ihren Schlüssel, wenn ihn jemand anderes haben könnte. Ihre anderen Geräte sowie der alte Notfallcode, die alte Schlüsseldatei und der alte Passkey gelten dann nur noch bei Anfechtungen.",
+	"rekey.what": "Ersetzen Sie Ihren Schlüssel, wenn ihn jemand anderes haben könnte oder Sie einen Passkey möchten. Ihre anderen Geräte sowie der alte Notfallcode, die alte Schlüsseldatei und der alte Passkey gelten dann nur noch bei Anfechtungen.",
 };
 
 export default phrases;

@@ -104,13 +104,15 @@ const phrases = {
 	"name.optional": "Your name (optional)",
 	"name.own": "Your name",
 	"name.public": "Anybody can see it on this site.",
-	"passkey.noAccount": "No account here belongs to this passkey yet.",
+	"passkey.keyGone": "The key for this passkey is not stored in this browser. Use your recovery code or another device.",
+	"passkey.noAccount": "No account here belongs to this passkey yet. If you have several passkeys, try another, or use your recovery code.",
 	"passkey.passphrase": "Passphrase of your key file",
 	"passkey.protect": "Protect my key with a passkey",
 	"passkey.protected": "A passkey protects your key.",
 	"passkey.signIn": "Sign in with a passkey",
-	"passkey.stays": "This passkey works only in the browser where you set it up.",
+	"passkey.stays": "This passkey works only in this browser, until its data is cleared.",
 	"privacy.title": "Your personal data",
+	"rekey.again": "Start again",
 	"rekey.council": "Your seat on the emergency council belongs to your current key. A new key has no seat until a vote appoints it.",
 	"rekey.done": "Your key was replaced. Check your guardians, delegations and ballots.",
 	"rekey.none": "In this network, only guardians and registrars can replace a key.",
@@ -118,7 +120,7 @@ const phrases = {
 	"rekey.saveFirst": "Keep the new recovery code first.",
 	"rekey.title": "Replace my key",
 	"rekey.wallet": "The linked wallet {address} can also replace your new key. If it is not yours, change the link afterwards.",
-	"rekey.what": "Replace your key if somebody else may have it. Your other devices and your old recovery code, key file and passkey then work only in appeals.",
+	"rekey.what": "Replace your key if somebody else may have it, or to get a passkey. Your other devices and your old recovery code, key file and passkey then work only in appeals.",
 };
 
 export default phrases;

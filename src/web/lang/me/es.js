@@ -106,13 +106,15 @@ const phrases = {
 	"name.optional": "Su nombre (opcional)",
 	"name.own": "Su nombre",
 	"name.public": "Cualquiera puede verlo en este sitio.",
-	"passkey.noAccount": "Esta llave de acceso aún no tiene cuenta aquí.",
+	"passkey.keyGone": "La clave de esta llave de acceso no está guardada en este navegador. Use su código de recuperación u otro dispositivo.",
+	"passkey.noAccount": "Esta llave de acceso aún no tiene cuenta aquí. Si tiene varias, pruebe otra o use su código de recuperación.",
 	"passkey.passphrase": "Contraseña de su archivo de clave",
 	"passkey.protect": "Proteger mi clave con una llave de acceso",
 	"passkey.protected": "Una llave de acceso protege su clave.",
 	"passkey.signIn": "Entrar con una llave de acceso",
-	"passkey.stays": "Esta llave de acceso solo sirve en el navegador donde la configuró.",
+	"passkey.stays": "Esta llave de acceso solo sirve en este navegador, hasta que se borren sus datos.",
 	"privacy.title": "Sus datos personales",
+	"rekey.again": "Empezar de nuevo",
 	"rekey.council": "Su puesto en el consejo de emergencia pertenece a su clave actual. Una clave nueva no tiene puesto hasta que una votación la nombre.",
 	"rekey.done": "Su clave se ha sustituido. Revise sus personas de confianza, delegaciones y votos.",
 	"rekey.none": "En esta red, solo las personas de confianza y los registradores pueden sustituir una clave.",
@@ -120,7 +122,7 @@ const phrases = {
 	"rekey.saveFirst": "Guarde primero el nuevo código de recuperación.",
 	"rekey.title": "Sustituir mi clave",
 	"rekey.wallet": "La cartera vinculada {address} también puede sustituir su nueva clave. Si no es suya, cambie el vínculo después.",
-	"rekey.what": "Sustituya su clave si otra persona puede tenerla. Sus otros dispositivos y su código, archivo y llave de acceso anteriores solo servirán en apelaciones.",
+	"rekey.what": "Sustituya su clave si otra persona puede tenerla o si quiere una llave de acceso. Sus otros dispositivos y su código, archivo y llave de acceso anteriores solo servirán en apelaciones.",
 };
 
 export default phrases;

@@ -106,13 +106,15 @@ const phrases = {
 	"name.optional": "Votre nom (facultatif)",
 	"name.own": "Votre nom",
 	"name.public": "Tout le monde peut le voir sur ce site.",
-	"passkey.noAccount": "Aucun compte ne correspond encore à cette clé d’accès.",
+	"passkey.keyGone": "La clé liée à cette clé d’accès n’est pas enregistrée dans ce navigateur. Utilisez votre code de secours ou un autre appareil.",
+	"passkey.noAccount": "Aucun compte ne correspond encore à cette clé d’accès. Si vous en avez plusieurs, essayez-en une autre, ou utilisez votre code de secours.",
 	"passkey.passphrase": "Mot de passe de votre fichier de clé",
 	"passkey.protect": "Protéger ma clé par une clé d’accès",
 	"passkey.protected": "Une clé d’accès protège votre clé.",
 	"passkey.signIn": "Se connecter avec une clé d’accès",
-	"passkey.stays": "Cette clé d’accès ne fonctionne que dans le navigateur où vous l’avez créée.",
+	"passkey.stays": "Cette clé d’accès ne fonctionne que dans ce navigateur, tant que ses données ne sont pas effacées.",
 	"privacy.title": "Vos données personnelles",
+	"rekey.again": "Recommencer",
 	"rekey.council": "Votre siège au conseil d’urgence est lié à votre clé actuelle. Une nouvelle clé n’a pas de siège tant qu’un vote ne l’a pas désignée.",
 	"rekey.done": "Votre clé a été remplacée. Vérifiez vos personnes de confiance, délégations et bulletins.",
 	"rekey.none": "Dans ce réseau, seuls les personnes de confiance et les responsables du registre peuvent remplacer une clé.",
@@ -120,7 +122,7 @@ const phrases = {
 	"rekey.saveFirst": "Conservez d’abord le nouveau code de secours.",
 	"rekey.title": "Remplacer ma clé",
 	"rekey.wallet": "Le portefeuille lié {address} peut aussi remplacer votre nouvelle clé. S’il n’est pas le vôtre, modifiez ensuite ce lien.",
-	"rekey.what": "Remplacez votre clé si quelqu’un d’autre peut l’avoir. Vos autres appareils et vos anciens code, fichier et clé d’accès ne serviront plus que pour les recours.",
+	"rekey.what": "Remplacez votre clé si quelqu’un d’autre peut l’avoir, ou pour obtenir une clé d’accès. Vos autres appareils et vos anciens code, fichier et clé d’accès ne serviront plus que pour les recours.",
 };
 
 export default phrases;
