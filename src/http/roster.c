@@ -130,14 +130,29 @@ static enum err charge(json_t *counts, const char *address,
 
 /* --- Changes --- */
 
-static bool is_seed_of(const char *digits, const struct public_key *key)
+const char *roster_link_key(const json_t *row, const char *key)
+{
+	return json_object_get(row, "link") ? json_get_text(row, "link") : key;
+}
+
+static bool is_key(const char *digits)
+{
+	const size_t size = strspn(digits, "0123456789abcdef");
+
+	return size == 2 * sizeof(struct public_key) && !digits[size];
+}
+
+static bool is_seed_of(const char *digits, const char *key_digits)
 {
 	uint8_t seed[SEED_BYTES];
+	struct public_key key;
 
-	if (!hex_decode(seed, sizeof(seed), digits, strlen(digits)))
+	if (!hex_decode(seed, sizeof(seed), digits, strlen(digits)) ||
+	    !is_key(key_digits) ||
+	    !hex_decode(key.b, sizeof(key.b), key_digits, strlen(key_digits)))
 		return false;
 	struct secret_key *secret = secret_key_from_seed(seed);
-	const bool fits = public_key_equal(secret_key_public(secret), key);
+	const bool fits = public_key_equal(secret_key_public(secret), &key);
 
 	secret_key_free(&secret);
 	return fits;
@@ -150,17 +165,18 @@ static bool is_row(json_t *change)
 	const char *address = "";
 	const char *language = "";
 	const char *seed = "";
+	const char *link = "";
 	json_int_t index = 0;
 	int sends = 0;
 
-	return json_unpack(change, "{s:s, s:s, s?s, s?s, s?b, s?I !}", "name",
-			   &name, "address", &address, "language", &language,
-			   "seed", &seed, "send", &sends, "index",
-			   &index) == 0 &&
+	return json_unpack(change, "{s:s, s:s, s?s, s?s, s?b, s?I, s?s !}",
+			   "name", &name, "address", &address, "language",
+			   &language, "seed", &seed, "send", &sends, "index",
+			   &index, "link", &link) == 0 &&
 	       index >= 0 && strlen(name) <= TEXT_BYTES_MAX &&
 	       strlen(address) <= TEXT_BYTES_MAX && strlen(language) <= 2 &&
 	       !strpbrk(address, " \t\r\n<>,;:\"()") &&
-	       (sends ? address[0] != '\0' : seed[0] == '\0');
+	       (sends ? address[0] != '\0' : !seed[0] && !link[0]);
 }
 
 /* A stored secret goes only to its stored address, because another registrar
@@ -173,6 +189,8 @@ static json_t *changed_row(json_t *old, json_t *change)
 			      : json_object();
 
 	json_object_set(row, "index", json_object_get(old, "index"));
+	if (json_object_get(change, "seed"))
+		json_object_del(row, "link");
 	json_object_update(row, change);
 	json_object_del(row, "send");
 	return row;
@@ -182,10 +200,8 @@ static enum err change_row(json_t *roster, const char *digits, json_t *change,
 			   uint64_t now_ms, struct err_text *text)
 {
 	json_t *people = section(roster, "people");
-	struct public_key key;
 
-	if (digits[strspn(digits, "0123456789abcdef")] ||
-	    !hex_decode(key.b, sizeof(key.b), digits, strlen(digits)))
+	if (!is_key(digits))
 		return err_set(text, ERR_RPC_PARAMS,
 			       "the key of a row must have 64 lower-case "
 			       "hexadecimal digits");
@@ -203,7 +219,8 @@ static enum err change_row(json_t *roster, const char *digits, json_t *change,
 	json_object_set_new(people, digits, row);
 	if (!json_get_flag(change, "send"))
 		return ERR_OK;
-	if (!is_seed_of(json_get_text(row, "seed"), &key))
+	if (!is_seed_of(json_get_text(row, "seed"),
+			roster_link_key(row, digits)))
 		return err_set(
 			text, ERR_RPC_PARAMS,
 			"mail to a new address needs the seed of invitation %s",
@@ -251,6 +268,7 @@ json_t *roster_view(const json_t *roster, const json_t *deliveries)
 
 		json_object_set(shown, "language",
 				json_object_get(row, "language"));
+		json_object_set(shown, "link", json_object_get(row, "link"));
 		json_object_set(shown, "index", json_object_get(row, "index"));
 		if (json_equal(json_object_get(row, "address"),
 			       json_object_get(delivery, "address")))

@@ -32,6 +32,9 @@ enum err roster_write(const json_t *value, const char *dir, const char *name,
 enum err roster_change(json_t *roster, json_t *changes, uint64_t now_ms,
 		       struct err_text *text) MUST_USE;
 
+/* The key of the link whose seed the row at `key` has. */
+const char *roster_link_key(const json_t *row, const char *key);
+
 /* The rows without their secrets, and with the state of their mail. */
 json_t *roster_view(const json_t *roster, const json_t *deliveries);
 

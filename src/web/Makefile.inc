@@ -77,6 +77,7 @@ WEB_FILES = \
 	src/web/lang/meeting/en.js \
 	src/web/lang/meeting/es.js \
 	src/web/lang/meeting/fr.js \
+	src/web/meeting/access.js \
 	src/web/meeting/agenda.js \
 	src/web/meeting/amend.js \
 	src/web/meeting/item-editor.js \
@@ -103,6 +104,7 @@ WEB_FILES = \
 	src/web/people/links.js \
 	src/web/people/list.js \
 	src/web/people/matching.js \
+	src/web/people/new-links.js \
 	src/web/people/people.css \
 	src/web/people/profile.js \
 	src/web/people/roster.js \

@@ -3,6 +3,8 @@
 #include "admin/json/json.h"
 #include "cli/mail/message.h"
 
+#include <string.h>
+
 /* The meeting's page has the rest of a longer motion. */
 #define MOTION_BYTES_MAX 8000U
 #define INDENT		 "   "
@@ -30,9 +32,24 @@ static void add_motion(struct buffer *out, const json_t *proposal)
 	buffer_drop(&motion);
 }
 
-static enum err add_item(struct mail_node *node, struct buffer *out,
-			 const json_t *item, size_t position)
+static bool is_repeated(const json_t *meeting, const json_t *item)
 {
+	const json_t *terms = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(meeting, "terms"), i, terms)
+		if (json_get_number(terms, "proposal") ==
+		    json_get_number(item, "proposal"))
+			return json_get_number(terms, "repeats") > 0;
+	return false;
+}
+
+static enum err add_item(struct mail_node *node, struct buffer *out,
+			 const struct mail_phrases *p, const json_t *meeting,
+			 size_t position)
+{
+	const json_t *item = json_array_get(json_object_get(meeting, "agenda"),
+					    position - 1);
 	json_auto_t *proposal = NULL;
 	const enum err e = mail_node_call(
 		node, "proposal.get",
@@ -42,12 +59,18 @@ static enum err add_item(struct mail_node *node, struct buffer *out,
 
 	buffer_print(out, "\n%zu. ", position);
 	mail_add_unlinked(out, json_get_text(item, "title"));
+	if (strcmp(json_get_text(json_object_get(proposal, "forecast"),
+				 "vote_kind"),
+		   "roll") == 0)
+		buffer_print(out, "\n* %s", p->roll_vote);
+	if (is_repeated(meeting, item))
+		buffer_print(out, "\n* %s", p->second_meeting);
 	add_motion(out, proposal);
 	return e;
 }
 
 enum err mail_agenda(struct mail_node *node, struct buffer *out,
-		     uint64_t meeting)
+		     const struct mail_phrases *p, uint64_t meeting)
 {
 	json_auto_t *found = NULL;
 	enum err e =
@@ -58,6 +81,6 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 	buffer_print(out, "\n");
 	mail_add_line(out, json_get_text(found, "place"));
 	for (size_t i = 0; !e && i < json_array_size(agenda); i++)
-		e = add_item(node, out, json_array_get(agenda, i), i + 1);
+		e = add_item(node, out, p, found, i + 1);
 	return e;
 }

@@ -3,11 +3,12 @@
 #define BCAI_CLI_MAIL_AGENDA_H
 
 #include "cli/mail/notices.h"
+#include "cli/mail/phrases.h"
 #include "http/buffer.h"
 
 /* Append the lines, each after a line break. Links in the place and in the
  * motions stay usable, because the conveners have approved them. */
 enum err mail_agenda(struct mail_node *node, struct buffer *out,
-		     uint64_t meeting) MUST_USE;
+		     const struct mail_phrases *p, uint64_t meeting) MUST_USE;
 
 #endif

@@ -95,7 +95,9 @@ static bool is_listed(const json_t *member)
 	       has(member, "state", "expired");
 }
 
-static void take_row(json_t *delivery, const json_t *row, const json_t *member)
+/* A request waits until its link is the account's current key. */
+static void take_row(json_t *delivery, const char *key, const json_t *row,
+		     const json_t *member)
 {
 	json_t *requested = json_object_get(row, "requested_ms");
 
@@ -104,7 +106,8 @@ static void take_row(json_t *delivery, const json_t *row, const json_t *member)
 	json_put(delivery, "language",
 		 json_cstring(json_get_text(row, "language")));
 	if (!requested || is_same_request(row, delivery) ||
-	    !has(member, "state", "invited"))
+	    !has(member, "state", "invited") ||
+	    !has(member, "account", roster_link_key(row, key)))
 		return;
 	json_object_set(delivery, "requested_ms", requested);
 	json_put(delivery, "mail", json_string("queued"));
@@ -139,7 +142,7 @@ static enum err adopt(struct mail_sender *s, const char *key, const json_t *row)
 	} else if (!is_same_address(row, delivery)) {
 		change_address(delivery, member);
 	}
-	take_row(delivery, row, member);
+	take_row(delivery, key, row, member);
 	return ERR_OK;
 }
 
@@ -147,7 +150,7 @@ static enum err adopt(struct mail_sender *s, const char *key, const json_t *row)
 
 /* The link leads to this site, and has the name only in hexadecimal, so that a
  * registrar chooses no word of the message. */
-static void put_link(const struct mail_sender *s, json_t *row,
+static void put_link(const struct mail_sender *s, json_t *row, const char *key,
 		     const json_t *request)
 {
 	const char *seed = json_get_text(request, "seed");
@@ -161,6 +164,9 @@ static void put_link(const struct mail_sender *s, json_t *row,
 	invitation_write(link, s->settings.url, &invitation);
 	invitation_suggest_name(link, json_get_text(request, "name"));
 	json_put(row, "link", json_cstring(link));
+	json_put(row, "link_key", json_cstring(roster_link_key(request, key)));
+	json_put(row, "requested_ms",
+		 json_u64(json_get_number(request, "requested_ms")));
 	json_put(row, "entry",
 		 json_format(MAIL_INVITATION ":%" PRIu64,
 			     json_get_number(request, "requested_ms")));
@@ -343,7 +349,7 @@ static enum err match(struct mail_sender *s, const char *key, json_t *delivery,
 		return ERR_OK;
 	put_name(row, name[0] ? name : json_get_text(member, "name"));
 	if (is_same_request(listed, delivery))
-		put_link(s, row, listed);
+		put_link(s, row, key, listed);
 	return ERR_OK;
 }
 

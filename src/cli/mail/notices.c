@@ -26,7 +26,8 @@ struct collector {
 	bool wants_only_warnings; /* at a former address */
 	const char *suffix;	  /* deliveries.h */
 	const char *invitation_link;
-	json_t *opened; /* the start of each open vote, by number */
+	uint64_t requested_ms; /* of the mail with that link, or 0 */
+	json_t *opened;	       /* the start of each open vote, by number */
 	json_t *out;
 };
 
@@ -146,7 +147,8 @@ static bool put_agenda(const struct collector *c, json_t *notice,
 		       uint64_t number)
 {
 	struct buffer *text = buffer_new("", 0);
-	const enum err e = mail_agenda(c->node, text, number);
+	const enum err e =
+		mail_agenda(c->node, text, mail_phrases_of(c->words), number);
 
 	if (c->lacks_access)
 		buffer_print(text, "\n\n%s",
@@ -209,6 +211,13 @@ static void add_entry(void *context, const struct atom_entry *entry)
 		json_put(notice, "body",
 			 json_format("%s\n%s", entry->body,
 				     mail_phrases_of(c->words)->join_again));
+	/* A notice that left without the link is repeated with it. */
+	if (strcmp(entry->kind, "meeting") == 0 &&
+	    c->requested_ms > entry->time_ms)
+		json_put(notice, "id",
+			 json_format("%s:link-%" PRIu64,
+				     json_get_text(notice, "id"),
+				     c->requested_ms));
 	if (c->invitation_link) {
 		json_put(notice, "link", json_cstring(c->invitation_link));
 		if (!is_of_meeting(entry) && !is_restore(entry))
@@ -226,6 +235,26 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	json_push(c->out, notice);
 }
 
+static uint64_t link_expiry_ms(const json_t *member)
+{
+	return json_get_number(member,
+			       json_object_get(member, "link_expires_ms")
+				       ? "link_expires_ms"
+				       : "expires_ms");
+}
+
+/* A new link voids the link of an earlier row. */
+static bool has_working_link(const struct collector *c, const json_t *row,
+			     const json_t *member)
+{
+	const char *key = json_get_text(
+		row, json_object_get(row, "link_key") ? "link_key" : "key");
+
+	return has(member, "state", "invited") &&
+	       json_object_get(row, "link") && has(member, "account", key) &&
+	       link_expiry_ms(member) > c->now_ms;
+}
+
 static void add_invitation(const struct collector *c, const json_t *row,
 			   const json_t *member)
 {
@@ -234,7 +263,7 @@ static void add_invitation(const struct collector *c, const json_t *row,
 		.headline = p->invitation,
 		.title = c->settings->name,
 		.body = p->join_until,
-		.deadline_ms = json_get_number(member, "expires_ms"),
+		.deadline_ms = link_expiry_ms(member),
 	};
 	json_t *notice = new_notice(&entry);
 
@@ -444,9 +473,9 @@ enum err mail_notices(struct mail_node *node,
 	 */
 	c.is_invited = has(member, "state", "invited") ||
 		       (has(member, "state", "expired") &&
-			json_get_number(member, "expires_ms") > c.since_ms);
-	if (has(member, "state", "invited") && json_object_get(row, "link") &&
-	    json_get_number(member, "expires_ms") > c.now_ms) {
+			link_expiry_ms(member) > c.since_ms);
+	if (has_working_link(&c, row, member)) {
+		c.requested_ms = json_get_number(row, "requested_ms");
 		add_invitation(&c, row, member);
 		c.invitation_link = json_get_text(row, "link");
 	}

@@ -38,6 +38,10 @@ static const struct mail_phrases LANGUAGES[] = {
 		.ask_for_link =
 			"You have not signed in yet. To vote, open your "
 			"invitation, or ask a registrar for a link.",
+		.roll_vote = "Members in the waiting period after joining, a "
+			     "new link or a new key cannot vote on this item.",
+		.second_meeting = "Second meeting: this item is decided "
+				  "without a quorum, and cannot be amended.",
 		.readdressed = "Your email address was changed: ",
 		.only_warnings =
 			"A registrar has replaced this address. It now gets "
@@ -86,6 +90,12 @@ static const struct mail_phrases LANGUAGES[] = {
 		.ask_for_link = "Sie haben sich noch nicht angemeldet. Öffnen "
 				"Sie zum Abstimmen Ihre Einladung, oder bitten "
 				"Sie die Registerführung um einen Link.",
+		.roll_vote = "Mitglieder in der Wartezeit nach einem Beitritt, "
+			     "einem neuen Link oder einem neuen Schlüssel "
+			     "können hierzu nicht abstimmen.",
+		.second_meeting =
+			"Zweite Versammlung: Dieser Punkt wird ohne Quorum "
+			"entschieden und kann nicht geändert werden.",
 		.readdressed = "Ihre E-Mail-Adresse wurde geändert: ",
 		.only_warnings =
 			"Die Registerführung hat diese Adresse ersetzt. "
@@ -129,6 +139,11 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "reenvíe.",
 		.ask_for_link = "Aún no ha entrado. Para votar, abra su "
 				"invitación o pida un enlace a un registrador.",
+		.roll_vote = "Los miembros en periodo de espera tras su "
+			     "ingreso, un enlace nuevo o una clave nueva no "
+			     "pueden votar este punto.",
+		.second_meeting = "Segunda convocatoria: este punto se decide "
+				  "sin cuórum y no admite enmiendas.",
 		.readdressed = "Su dirección de correo ha cambiado: ",
 		.only_warnings =
 			"Un registrador ha sustituido esta dirección. Aquí "
@@ -176,6 +191,11 @@ static const struct mail_phrases LANGUAGES[] = {
 		.ask_for_link = "Vous n’avez pas encore d’accès. Pour voter, "
 				"ouvrez votre invitation ou demandez un lien à "
 				"un responsable du registre.",
+		.roll_vote = "Les membres en période d’attente après une "
+			     "adhésion, un nouveau lien ou une nouvelle clé ne "
+			     "peuvent pas voter sur ce point.",
+		.second_meeting = "Seconde assemblée : ce point est décidé "
+				  "sans quorum et ne peut pas être amendé.",
 		.readdressed = "Votre adresse de courriel a été modifiée : ",
 		.only_warnings =
 			"Un responsable du registre a remplacé cette adresse. "

@@ -54,6 +54,7 @@ const phrases = {
 
 
 	"act.invite": "{count} Einladung|{count} Einladungen",
+	"act.link": "{count} neuer Link|{count} neue Links",
 	"act.withdraw": "Rücknahme von {count} Einladung|Rücknahme von {count} Einladungen",
 	"act.replace": "Neuer Schlüssel für {name}",
 	"act.replaceContested": "Neuer Schlüssel für {name} (umstritten)",
@@ -823,6 +824,9 @@ const phrases = {
 	"why.recovered_key": "Ihr Schlüssel wurde erst kürzlich wiederhergestellt. An dieser Abstimmung kann nur Ihr früherer Schlüssel teilnehmen.",
 	"why.came_later": "Diese Abstimmung begann, bevor Sie Stimmrecht hatten. Bei der nächsten sind Sie dabei.",
 	"why.new_key": "Diese Abstimmung begann, bevor Sie Ihren neuen Schlüssel erhielten. An der nächsten können Sie teilnehmen.",
+	"why.no_link": "Bitten Sie die Registerführung um einen neuen Link.",
+	"why.pending_key": "Vorerst kann Ihr neuer Schlüssel nur eine erste Stimme zu Beschlüssen und Vereinsämtern abgeben.",
+	"why.proxy": "Ihre Vollmacht zählt hier nicht, weil Sie sie mit einem kürzlich ersetzten Schlüssel erteilt haben.",
 
 	"work.community_support": "Hilfe für Mitglieder",
 	"work.documentation": "Dokumentation",

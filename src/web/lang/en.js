@@ -53,6 +53,7 @@ const phrases = {
 
 
 	"act.invite": "{count} invitation|{count} invitations",
+	"act.link": "{count} new link|{count} new links",
 	"act.withdraw": "Withdrawal of {count} invitation|Withdrawal of {count} invitations",
 	"act.replace": "New key for {name}",
 	"act.replaceContested": "New key for {name} (contested)",
@@ -822,6 +823,9 @@ const phrases = {
 	"why.recovered_key": "Your key was recovered too recently to take part in this kind of vote. Only your previous key can vote here.",
 	"why.came_later": "This vote opened before you had voting power. You can take part in the next one.",
 	"why.new_key": "This vote opened before you got your new key. You can take part in the next one.",
+	"why.no_link": "Ask a registrar for a new link.",
+	"why.pending_key": "For now, your new key can only cast a first ballot on resolutions and named offices.",
+	"why.proxy": "Your proxy does not count in this vote, because you named it with a recently recovered key.",
 
 	"work.community_support": "help for members",
 	"work.documentation": "documentation",

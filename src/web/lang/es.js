@@ -54,6 +54,7 @@ const phrases = {
 
 
 	"act.invite": "{count} invitación|{count} invitaciones",
+	"act.link": "{count} enlace nuevo|{count} enlaces nuevos",
 	"act.withdraw": "Retirada de {count} invitación|Retirada de {count} invitaciones",
 	"act.replace": "Clave nueva para {name}",
 	"act.replaceContested": "Clave nueva para {name} (en disputa)",
@@ -823,6 +824,9 @@ const phrases = {
 	"why.recovered_key": "Su clave se recuperó hace demasiado poco para participar en una votación de este tipo. Aquí solo puede votar su clave anterior.",
 	"why.came_later": "Esta votación se abrió antes de que pudiera votar. Podrá participar en la próxima.",
 	"why.new_key": "Esta votación se abrió antes de que recibiera su clave nueva. Podrá participar en la próxima.",
+	"why.no_link": "Pida un enlace nuevo a un registrador.",
+	"why.pending_key": "Por ahora, su nueva clave solo puede emitir un primer voto sobre resoluciones y cargos con nombre.",
+	"why.proxy": "Su delegación no cuenta en esta votación, porque la hizo con una clave recuperada hace poco.",
 
 	"work.community_support": "ayuda a miembros",
 	"work.documentation": "documentación",

@@ -54,6 +54,7 @@ const phrases = {
 
 
 	"act.invite": "{count} invitation|{count} invitations",
+	"act.link": "{count} nouveau lien|{count} nouveaux liens",
 	"act.withdraw": "Retrait de {count} invitation|Retrait de {count} invitations",
 	"act.replace": "Nouvelle clé pour {name}",
 	"act.replaceContested": "Nouvelle clé pour {name} (contestée)",
@@ -823,6 +824,9 @@ const phrases = {
 	"why.recovered_key": "Votre clé a été récupérée trop récemment pour participer à ce type de scrutin. Seule votre clé précédente peut y voter.",
 	"why.came_later": "Ce scrutin s’est ouvert avant que vous puissiez voter. Vous participerez au prochain.",
 	"why.new_key": "Ce scrutin s’est ouvert avant que vous receviez votre nouvelle clé. Vous pourrez participer au prochain.",
+	"why.no_link": "Demandez un nouveau lien à un responsable du registre.",
+	"why.pending_key": "Pour l’instant, votre nouvelle clé ne peut déposer qu’un premier bulletin sur les résolutions et les fonctions nommées.",
+	"why.proxy": "Votre procuration ne compte pas dans ce vote, car vous l’avez donnée avec une clé récupérée récemment.",
 
 	"work.community_support": "aide aux membres",
 	"work.documentation": "documentation",

@@ -3,7 +3,7 @@
 // the ballot instead: SPEC members 5.4.
 import { isPlaceholder } from "../protocol/newer.js";
 import { followDelegates } from "./live.js";
-import { ask, askRows, hasElectorates, session } from "./session.js";
+import { ask, askRows, hasElectorates, hasEligibility, session } from "./session.js";
 import { tokenPower } from "./token-power.js";
 
 /** @import { Standing } from "./answers.js" */
@@ -12,7 +12,7 @@ const BALLOT_CHANGES_MAX = 16;
 
 /** The account for which the key in use may be able to vote. */
 export const voter = () =>
-	session.me ?? (hasElectorates() ? session.replaced : null);
+	session.me ?? session.pending ?? (hasElectorates() ? session.replaced : null);
 
 /** In a secret vote, a proxy's ballot is recorded as the member's. Pages show it like a
  * delegate's ballot in any other vote. @param {Standing} vote @returns {Standing} */
@@ -46,10 +46,18 @@ function forKeyInUse(reported) {
 	};
 }
 
+/** @param {string} account */
+const agendaParams = (account) => ({
+	account,
+	indirect: true,
+	eligibility: hasEligibility() || undefined,
+	pending_key: account === session.pending?.account || undefined,
+});
+
 /** The open and upcoming votes, with an account's status in each.
  * @param {string} account */
 export const agendaOf = (account) =>
-	askRows("voter.agenda", "votes", { account, tallies: true, indirect: true });
+	askRows("voter.agenda", "votes", { ...agendaParams(account), tallies: true });
 
 /** The agenda of the key in use. */
 export async function agenda() {
@@ -64,7 +72,7 @@ export async function standingIn(proposal) {
 	if (tokenPower.parts?.isHolder()) return (await tokenPower.parts.holderStandings(proposal))[0];
 	const account = voter()?.account;
 	if (!account) return undefined;
-	const { votes } = await ask("voter.agenda", { account, proposal, indirect: true });
+	const { votes } = await ask("voter.agenda", { ...agendaParams(account), proposal });
 	return forKeyInUse(votes[0]);
 }
 

@@ -56,13 +56,14 @@
  *	represented?: boolean, consents?: {option: number, consent: string}[],
  *	lent: {to: string, to_name: Maybe, stake: string, carrier: Maybe,
  *	chain?: string[], chain_names?: Maybe[], stranded?: boolean,
- *	carrier_name: Maybe, choice: Maybe}[]}} Standing */
+ *	carrier_name: Maybe, choice: Maybe}[], proxy_ignored?: boolean}} Standing */
 /** @typedef {{serial: number, kind: string, principal: string,
  *	principal_name: Maybe, target: Maybe, target_name: Maybe, types: string[],
  *	amount: Maybe, expires_ms: Maybe, expired: boolean, from_height: string}} Delegation */
 /** @typedef {Who & {state: string, joined_ms: Maybe, eligible: boolean, expires_ms: Maybe,
  *	invited_by: Maybe, invited_by_name: Maybe, invited_act: number | null,
- *	removed_act: number | null, index: number, invitation: Maybe}} Member */
+ *	removed_act: number | null, index: number, invitation: Maybe,
+ *	link_act?: number, link_expires_ms?: string}} Member */
 /** @typedef {{act: number, state: string, author: string, author_name: Maybe,
  *	created_ms: string, due_ms: string, approvals: string[],
  *	approvals_names: Maybe[], failure: Maybe}} AnyAct */

@@ -13,8 +13,9 @@ import { nameSuffix } from "./suggested-name.js";
 
 /** An invitation with its row of the list. Only a list's first invitation has
  * `columns`, and a list without a header has neither `columns` nor `cells`.
+ * A new link has no row of its own, but names the invitation that it `renews`.
  * @typedef {{label: string, link: string, cells?: string[],
- *	columns?: string[]}} Held */
+ *	columns?: string[], renews?: string}} Held */
 
 /** @returns {Record<string, Held>} */
 export const heldInvitations = () => recall("invitations") ?? {};
@@ -28,12 +29,12 @@ export function forgetInvitations(accounts) {
 	for (const [account, row] of Object.entries(held)) {
 		row.columns ??= columns;
 		columns = unwanted.has(account) ? row.columns : undefined;
-		if (unwanted.has(account)) delete held[account];
+		if (unwanted.has(account) || unwanted.has(row.renews ?? "")) delete held[account];
 	}
 	remember("invitations", held);
 }
 
-async function newSecret() {
+export async function newSecret() {
 	const seed = newSeed();
 	const link = fullLink(`/join/${seed}/${session.client.genesisHash}`);
 	return { account: (await keyFromSeed(seed)).account, link };

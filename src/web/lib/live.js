@@ -111,7 +111,7 @@ function onState(live, error) {
 /** @param {Told} event of the register */
 const isAboutMe = ({ account, act }) =>
 	[session.entry?.account, session.entry?.replaces].includes(account) ||
-	session.me?.acts.some((each) => each.act === act);
+	(session.me ?? session.pending)?.acts.some((each) => each.act === act);
 
 /** @param {Told & Status} event */
 function onEvent(event) {
@@ -165,7 +165,7 @@ export const expectedKey = () =>
 /** The accounts whose ballots concern the member, unless the stream cannot select them.
  * @param {string} key */
 function followedVoters(key) {
-	const voters = new Set([key, (session.me ?? session.replaced)?.account ?? key, ...delegates]);
+	const voters = new Set([key, (session.me ?? session.replaced ?? session.pending)?.account ?? key, ...delegates]);
 	return isOlderNode || voters.size > VOTERS_MAX ? undefined : [...voters];
 }
 

@@ -3,6 +3,7 @@ import { PROTOCOL_TREASURY_CALLS } from "../protocol/actions.js";
 import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
+import { findPendingMember } from "../protocol/pending-key.js";
 import { PROTOCOL_HIDDEN_VOTES } from "../protocol/proposal.js";
 import { access } from "./access.js";
 import { adoptRootStorage } from "./base.js";
@@ -41,6 +42,8 @@ const PROTOCOL_TRUSTED_RECOVERY = 10;
 const PROTOCOL_PACED_RECOVERY = 10;
 const PROTOCOL_OFFICES = 10;
 const PROTOCOL_DECLINED_PROXIES = 11;
+/** List votes, new links and pending keys: SPEC authority 2.2. */
+const PROTOCOL_LIST_VOTES = 12;
 
 export const session = {
 	/** Set before any page is shown. */
@@ -52,6 +55,9 @@ export const session = {
 	/** The key's former account, if the key has been replaced.
 	 * @type {Answers["member.get"] | null} */
 	replaced: null,
+	/** The key's future account, while the key is pending: SPEC members 6.9.
+	 * @type {Answers["member.get"] | null} */
+	pending: null,
 	oneVoteEach: false,
 	voters: 0,
 	/** Whether the node could record votes at start-up. */
@@ -80,6 +86,7 @@ export const hasElections = since(PROTOCOL_ELECTIONS);
 export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasOffices = since(PROTOCOL_OFFICES);
 export const hasDeclinedProxies = since(PROTOCOL_DECLINED_PROXIES);
+export const hasEligibility = since(PROTOCOL_LIST_VOTES);
 export const hasHiddenVotes = since(PROTOCOL_HIDDEN_VOTES);
 export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
 
@@ -183,6 +190,9 @@ export function useKey(account) {
 /** @param {Entry[]} keys @returns {Entry | undefined} */
 export const chosenEntry = (keys) => keys.find((each) => each.account === chosen) ?? keys[0];
 
+/** @param {Entry | undefined} entry @returns {Promise<Answers["member.get"] | null>} */
+const pendingAccount = async (entry) => (entry?.replaces ? findPendingMember(session.client, entry.account) : null);
+
 /** @param {Promise<Status | undefined>} streamed the first status of a stream that is opening.
  * The account is read after it, so that the stream reports every later change.
  * @returns {Promise<void>} */
@@ -199,6 +209,7 @@ export async function refreshSession(streamed = Promise.resolve(undefined)) {
 		// Without a key, no other request would show that a private site refuses the device.
 		!entry && access.isPrivate && session.client && ask("node.status"),
 	]);
+	const pending = member ? null : await pendingAccount(entry);
 	if (chosen !== asked) return refreshSession();
 	// Complete a replacement of the member's own key, even if its response was
 	// lost. This happens only once, so that the old key can still be chosen.
@@ -213,6 +224,7 @@ export async function refreshSession(streamed = Promise.resolve(undefined)) {
 	// The next visit opens its stream before it has read the keyring.
 	remember("holder", entry?.holder ?? null);
 	session.entry = entry;
+	session.pending = pending;
 	session.replaced = member?.former_key ? member : null;
 	session.me = member && !member.former_key ? member : null;
 }
@@ -221,10 +233,10 @@ export async function refreshSession(streamed = Promise.resolve(undefined)) {
 export async function hasAccountChanged() {
 	const key = session.entry?.account;
 	if (!key) return false;
-	const member = await findMember(session.entry?.holder ?? key);
+	const member = (await findMember(session.entry?.holder ?? key)) ?? (await pendingAccount(session.entry));
 	return (
 		key === session.entry?.account &&
-		JSON.stringify(member) !== JSON.stringify(session.me ?? session.replaced)
+		JSON.stringify(member) !== JSON.stringify(session.me ?? session.replaced ?? session.pending)
 	);
 }
 
@@ -249,6 +261,10 @@ export async function parameters() {
 	const { params } = await ask("params.list", { unused: true });
 	return Object.fromEntries(params.map((each) => [each.name, each]));
 }
+
+/** Whether every listed member votes on resolutions and named offices. */
+export const hasListVotes = async () =>
+	hasEligibility() && Boolean(Number((await parameters())["members.protection"]?.value));
 
 /** Refuses a link that was cut short, or made for another network.
  * @param {string | undefined} genesisHash

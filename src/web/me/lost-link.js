@@ -1,12 +1,13 @@
 // Recovery of a lost key through a link from a guardian or registrar:
-// #/lost/ACCOUNT/GENESIS_HASH[/NAME][?wait=MILLISECONDS]. It needs no access to the site.
+// #/lost/ACCOUNT/GENESIS_HASH[/NAME][?wait=MILLISECONDS[&votes=1]]. It needs no access to the site.
+import { qrCode } from "../desk/qr.js";
 import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { keyFor } from "../lib/keyring.js";
 import { derivedKeyFor } from "../lib/passkey.js";
 import { go, isKey } from "../lib/route.js";
-import { checkLink, network, parameters, session, useKey } from "../lib/session.js";
+import { checkLink, hasListVotes, network, parameters, session, useKey } from "../lib/session.js";
 import { recall, remember } from "../lib/storage.js";
 import { networkOfLink } from "../lib/successor.js";
 import { suggestedName } from "../lib/suggested-name.js";
@@ -14,6 +15,7 @@ import { rich, t } from "../lib/words.js";
 import { link, nameOf, notice } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
+import { shareBox } from "../parts/share.js";
 import { passkeyChoice } from "./passkey.js";
 
 /** @import { Route } from "../lib/route.js" */
@@ -23,12 +25,16 @@ export async function delayNotice() {
 	const ms = privateSite.isLocked
 		? recall("recovery-delay")
 		: (await parameters())["register.replace_delay_ms"].value;
+	const canVote = privateSite.isLocked ? recall("recovery-votes") : await hasListVotes();
 	return notice(
 		"info",
-		h("strong", "", ms ? t("lost.delay", { time: duration(ms) }) : t("lost.usualDelay")),
+		h("strong", "", ms ? t(canVote ? "lost.delayMostly" : "lost.delay", { time: duration(ms) }) : t("lost.usualDelay")),
 		link("/me/sign-in", t("lost.faster")),
 	);
 }
+
+/** The request as a link, and as a code for an approver who is present. @param {string} label @param {string} url */
+export const requestBox = (label, url) => [h("div", "qr", qrCode(url, t("lost.request"))), shareBox(label, url)];
 
 /** @param {string} old @param {boolean} withPasskey */
 export async function makeKey(old, withPasskey, name = "") {
@@ -52,6 +58,7 @@ export const hasAnswered = ({ args }) => session.entry?.replaces === args[0];
 export async function lostLinkPage({ args: [account, genesisHash, suffix], query }) {
 	checkLink(networkOfLink(genesisHash), isKey(account));
 	remember("recovery-delay", /^\d{1,12}\b/.exec(query.get("wait") ?? "")?.[0] ?? null);
+	remember("recovery-votes", query.has("votes") || null);
 	const passkey = await passkeyChoice();
 	const name = suggestedName(suffix);
 	return [

@@ -121,6 +121,8 @@ async function offer(seed, suggested) {
 	const invited = await findMember(invitation.account);
 	if (!invited)
 		return notice("info", t("join.unknown"), contactLine(), row(button(t("again"), () => reload())));
+	const hasNewerLink = invited.former_key && ["invited", "expired"].includes(invited.state);
+	if (hasNewerLink) return notice("info", t("error.invitation_void"), contactLine());
 	if (invited.former_key) return used(invited.account);
 	const isFirst = invited.registrar && !invited.invited_by;
 	if (invited.state !== (isFirst ? "member" : "invited"))

@@ -1,7 +1,7 @@
 // Lost-key page. It creates a new key and a request for guardians or registrars
 // to approve.
 import { h } from "../lib/dom.js";
-import { moment } from "../lib/format.js";
+import { duration, moment } from "../lib/format.js";
 import { proofFor } from "../lib/passkey.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { fullLink } from "../lib/route.js";
@@ -9,14 +9,16 @@ import {
 	ask,
 	hasElectorates,
 	hasKeyRecovery,
+	hasListVotes,
 	hasTrustedRecovery,
+	parameters,
 	session,
 } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { rich, t } from "../lib/words.js";
 import { verifyKeyChange } from "../me/key-change.js";
 import { backupCard } from "../me/keyfile.js";
-import { delayNotice, hasAnswered, isLostLink, lostLinkPage, makeKey } from "../me/lost-link.js";
+import { delayNotice, hasAnswered, isLostLink, lostLinkPage, makeKey, requestBox } from "../me/lost-link.js";
 import { passkeyChoice } from "../me/passkey.js";
 import { loadMePhrases } from "../me/phrases.js";
 import {
@@ -42,7 +44,6 @@ import {
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
-import { shareBox } from "../parts/share.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -50,10 +51,23 @@ import { shareBox } from "../parts/share.js";
 export const live = () => ({ types: [] });
 
 /** The limits on the votes in which the new key can be used. */
-const limits = () => [
-	t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"),
-	hasElectorates() && ` ${t("lost.probation")}`,
-];
+async function limits() {
+	if (!(await hasListVotes()))
+		return [t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"), hasElectorates() && ` ${t("lost.probation")}`];
+	const ms = Number((await parameters())["register.probation_ms"].value);
+	return [t("lost.listVotes"), ms > 0 && ` ${t("lost.rollVotes", { time: duration(ms) })}`];
+}
+
+/** @param {Entry} entry @param {NonNullable<typeof session.pending>} member */
+async function pendingPage(entry, { acts }) {
+	const due = acts.find(({ new_key }) => new_key === entry.account)?.due_ms ?? null;
+	return [
+		notice("good", h("strong", "", t("lost.canVote")), row(linkButton("/", t("toStart"), "primary"))),
+		h("p", "", t("why.pending_key"), " ", t("lost.takesEffect", { time: moment(due) })),
+		quiet(await limits()),
+		backupCard(entry, "/"),
+	];
+}
 
 const walletChoice = () =>
 	uses().wallet && hasKeyRecovery() && row(linkButton("/wallet", t("lost.wallet")));
@@ -132,7 +146,7 @@ async function request(entry, old) {
 			),
 			changed &&
 				notice("warn", t("guardians.changed", { time: moment(fromMs) })),
-			shareBox(
+			requestBox(
 				t("lost.request"),
 				fullLink(`/recover/${old}/${account}/${genesisHash}/${proof}`),
 			),
@@ -146,7 +160,7 @@ async function request(entry, old) {
 				: h("p", "", t("lost.noAnswer")),
 			insist && notice("info", t("act.insist")),
 			await recoveryRisks(old),
-			fold(t("lost.effects"), quiet(limits())),
+			fold(t("lost.effects"), quiet(await limits())),
 		),
 		backupCard(entry, "/lost"),
 		row(linkButton("/lost/anew", t("me.another"))),
@@ -165,7 +179,7 @@ export default async function lost(route) {
 	if (me)
 		return [
 			heading,
-			notice("good", t("lost.done"), " ", limits()),
+			notice("good", t("lost.done"), " ", await limits()),
 			hasKeyRecovery() && me.guardians.length === 0 && link("/me/guardians", t("guardians.gone")),
 			backupCard(entry, "/"),
 			row(
@@ -173,5 +187,6 @@ export default async function lost(route) {
 				linkButton("/lost/anew", t("me.another")),
 			),
 		];
+	if (session.pending) return [heading, await pendingPage(entry, session.pending)];
 	return [heading, await request(entry, entry.replaces)];
 }

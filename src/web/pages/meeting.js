@@ -8,6 +8,7 @@ import { ask, session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
+import { accessNotes } from "../meeting/access.js";
 import { agendaList, itemResult } from "../meeting/agenda.js";
 import { Progress, RefreshAt } from "../meeting/progress.js";
 import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
@@ -96,9 +97,10 @@ const hasResult = ({ state }) => !UNDECIDED.includes(state);
 
 /** @param {FullMeeting} meeting */
 async function agendaPage(meeting) {
-	const [agenda, tools] = await Promise.all([
+	const [agenda, tools, access] = await Promise.all([
 		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting),
 		meetingTools(meeting),
+		accessNotes(meeting),
 	]);
 	const links = row(
 		(openedItems(meeting).some(hasResult) || meeting.agenda.some(({ withdrawn }) => withdrawn)) &&
@@ -106,7 +108,7 @@ async function agendaPage(meeting) {
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);
 	const latest = isInSession(meeting) && (await latestResult(meeting, ITEMS_ON_FIRST_SCREEN));
-	return [heading(meeting), columns([latest, agenda], [tools, links], [])];
+	return [heading(meeting), columns([latest, agenda], [access, tools, links], [])];
 }
 
 /** @param {Route} route */

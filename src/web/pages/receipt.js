@@ -25,6 +25,7 @@ import {
 import { action, field, form, submit } from "../parts/form.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
+import { findPendingMember, isPendingNonce, provenPendingIndex } from "../protocol/pending-key.js";
 import { provenAccount } from "../protocol/proven.js";
 import { castBallots, checkReceipt, decodeTextFile, parseReceiptFile } from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
@@ -171,9 +172,11 @@ async function show(receipt, isUnlimited = false) {
 	const texts = await readTexts(proven, statuses);
 	const proposals = texts.flatMap((each) => each ?? []);
 	await (texts.includes(null) ? Promise.all([...new Set(proposals)].map(proveText)) : checkTexts(proven, proposals));
+	const pending = isPendingNonce(proven.nonce) ? await findPendingMember(session.client, proven.account) : null;
+	const voter = pending?.account ?? proven.account;
 	const [list, name, holder] = await Promise.all([
 		ballotList(proven, texts, statuses),
-		voterName(proven.account, proposals),
+		voterName(voter, proposals),
 		tokenPower.parts?.provenVoter(proven),
 	]);
 	const element = h("div", { class: "stack", "data-touched": isUnlimited });
@@ -187,7 +190,7 @@ async function show(receipt, isUnlimited = false) {
 			"div",
 			"card",
 			facts(
-				[t("receipt.voter"), holder ?? person(proven.account, name)],
+				[t("receipt.voter"), holder ?? person(voter, name)],
 				[t("receipt.time"), moment(proven.time_ms)],
 				[t("key.public"), h("code", "", proven.account)],
 				[t("receipt.id"), h("code", "", proven.tx)],
@@ -213,7 +216,7 @@ async function receiptOfBallot(proposal, account) {
 					[signer, account].map(
 						async (key) =>
 							(await provenAccount(session.client, key)).value
-								?.index ?? key,
+								?.index ?? (await provenPendingIndex(session.client, key, account)) ?? key,
 					),
 				);
 	// The ledger keeps only a holder's last eight keys.

@@ -41,7 +41,7 @@ import {
 } from "./form.js";
 import { concise } from "./concise.js";
 import { problem } from "./problem.js";
-import { lentNotices, obstacle } from "./summary.js";
+import { ignoredProxy, lentNotices, obstacle } from "./summary.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -353,7 +353,7 @@ export class Ballot extends HTMLElement {
 			prompt,
 			next,
 			row(
-				button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
+				!session.pending && button(t(this.hasVoted || !member ? "ballot.change" : "proxy.back"), () => this.reopen(true)),
 				link(`/receipt/${sent.tx}`, t("receipt.title")),
 			),
 			duties?.list(this),
@@ -384,7 +384,7 @@ export class Ballot extends HTMLElement {
 
 	/** @param {Standing} standing */
 	lentNotes(standing) {
-		return concise(this.format.lent(standing), "info");
+		return concise(ignoredProxy(standing) || this.format.lent(standing), "info");
 	}
 
 	power() {
@@ -413,10 +413,12 @@ export class Ballot extends HTMLElement {
 		return [
 			split(
 				[t("ballot.yours"), " ", !ballot.marks && choiceBadge(shownChoice(ballot), definitionOf(this.shown))],
-				link(`/receipt/${proposal}/${session.entry?.holder ?? session.entry?.account}`, t("receipt.title")),
+				link(`/receipt/${proposal}/${session.entry?.holder ?? (session.pending ?? session.entry)?.account}`, t("receipt.title")),
 			),
 			h("div", "stack", this.format.describe?.(ballot.marks), quote(ballot.reason)),
+			state === "voting" && session.pending && quiet(t("why.pending_key")),
 			state === "voting" &&
+				!session.pending &&
 				ballot.changes_left <= FEW_CHANGES &&
 				quiet(why?.why === "new_key" ? t("ballot.oldKey") : t("ballot.changesLeft", { count: ballot.changes_left })),
 			next,

@@ -3,7 +3,7 @@
 import { definitionOf, possibleActions } from "../lib/elections.js";
 import { duration } from "../lib/format.js";
 import { allMembers } from "../lib/member-search.js";
-import { ask, askRows, hasElectorates, parameters, session } from "../lib/session.js";
+import { ask, askRows, hasElectorates, hasListVotes, parameters, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { notice, quiet } from "./basics.js";
 
@@ -19,10 +19,14 @@ const concernsRegister = (actions) =>
 			(kind === "parameter" && /^(register|invitation)\./.test(key)),
 	);
 
-/** SPEC authority 2. @param {Action[]} actions */
-const concernsAuthority = (actions) =>
-	Boolean(definitionOf({ actions })?.office) ||
-	possibleActions({ actions }).some(({ kind }) => kind !== "text" && kind !== "election");
+/** SPEC authority 2. @param {Action[]} actions @param {boolean} hasList */
+function isRollVote(actions, hasList) {
+	const office = definitionOf({ actions })?.office;
+	return (
+		(hasList ? ["registrars", "council"].includes(office ?? "") : Boolean(office)) ||
+		possibleActions({ actions }).some(({ kind }) => kind !== "text" && kind !== "election")
+	);
+}
 
 /** Returns null without member protection. The roll is counted only when voting opens. */
 async function rollNote() {
@@ -46,19 +50,22 @@ async function probationNotice() {
 	return count < all ? notice("warn", rule, " ", t("propose.someVoters", { count, all })) : null;
 }
 
-/** The number of invited people who could join an open vote: SPEC members 7.4. */
-async function invitedVoters() {
+/** The number of invited people who could join an open vote: SPEC members 7.4.
+ * @param {boolean} hasList */
+async function invitedVoters(hasList) {
 	if (!session.oneVoteEach || (await parameters())["invitation.may_vote"]?.value !== "1") return 0;
-	return (await askRows("member.list", "members", { state: "invited" })).length;
+	const states = hasList ? ["invited", "expired"] : ["invited"];
+	return (await Promise.all(states.map((state) => askRows("member.list", "members", { state })))).flat().length;
 }
 
 /** @param {Action[]} actions */
 export async function electorateNote(actions) {
 	if (session.client.token) return quiet(t("holder.electorate"));
-	const roll = concernsAuthority(actions) && (await rollNote());
+	const hasList = await hasListVotes();
+	const roll = isRollVote(actions, hasList) && (await rollNote());
 	if (roll) return roll;
 	const probation = hasElectorates() && concernsRegister(actions) && (await probationNotice());
 	if (probation) return probation;
-	const [{ voters }, invited] = await Promise.all([ask("stats.get"), invitedVoters()]);
+	const [{ voters }, invited] = await Promise.all([ask("stats.get"), invitedVoters(hasList)]);
 	return quiet(t("propose.voters", { count: voters + invited }));
 }

@@ -35,7 +35,7 @@ export function gate() {
 	if (session.entry?.replaces && !session.replaced)
 		return notice(
 			"info",
-			t("gate.waiting"),
+			t(session.pending ? "why.pending_key" : "gate.waiting"),
 			row(linkButton("/lost", t("lost.request"))),
 		);
 	const back = new URLSearchParams({ back: location.hash.slice(1) });

@@ -8,6 +8,7 @@ import { session } from "../lib/session.js";
 import { asWord, ListError } from "../lib/sheet.js";
 import { t } from "../lib/words.js";
 import { shownName, withContacts } from "../people/directory.js";
+import { linkedEntries } from "../people/new-links.js";
 import { readRoster } from "../people/roster.js";
 import { card, link, notice, quiet, said } from "./basics.js";
 import { listFile, noteList } from "./list-input.js";
@@ -57,7 +58,8 @@ function comparison({ act, invitations }) {
 export async function invitationReview(act) {
 	const labels = reviews.get(act.act)?.labels;
 	const accounts = act.invitations.map((each) => ({ ...each, account: each.invitation, state: each.state ?? "" }));
-	const entries = withContacts(accounts, await readRoster());
+	const roster = await readRoster();
+	const entries = act.kind === "link" ? await linkedEntries(act.act, roster) : withContacts(accounts, roster);
 	const order = new Map([...(labels?.keys() ?? [])].map((key, i) => [key, i]));
 	entries.sort((a, b) => (order.get(a.account) ?? -1) - (order.get(b.account) ?? -1) || a.label.localeCompare(b.label));
 	const lines = entries.map((entry) => {

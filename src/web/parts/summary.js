@@ -188,6 +188,9 @@ export function obstacle(why) {
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 
+/** @param {Standing} vote */
+export const ignoredProxy = (vote) => vote.proxy_ignored && notice("warn", t("why.proxy"));
+
 /** Shows how the member's delegates have voted.
  * @param {Standing} vote */
 export const lentNotices = (vote) =>
@@ -232,7 +235,7 @@ export const lentNotices = (vote) =>
 /** @param {Standing} vote */
 function myPart(vote) {
 	const { ballot, election } = vote;
-	if (!ballot) return [obstacle(vote.obstacle), lentNotices(vote)];
+	if (!ballot) return [obstacle(vote.obstacle), ignoredProxy(vote) || lentNotices(vote)];
 	const hasMarks = election && ballot.choice === "for";
 	return row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election));
 }

@@ -7,7 +7,7 @@ import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
-import { hasRegister, parameters, send, session } from "../lib/session.js";
+import { hasListVotes, hasRegister, parameters, send, session } from "../lib/session.js";
 import { nameSuffix } from "../lib/suggested-name.js";
 import { t } from "../lib/words.js";
 import { showOwnAct } from "../parts/acts.js";
@@ -27,12 +27,12 @@ const PROTOCOL_NAME_REMOVAL = 11;
 const REFERENCE_BYTES = 200;
 
 /** Any member can pass this link on, because it only starts a request.
- * @param {Entry} entry @param {string} waitMs */
-function newPhone({ account, name }, waitMs) {
-	const url = fullLink(`/lost/${account}/${session.client.genesisHash}${nameSuffix(name ?? "")}?wait=${waitMs}`);
+ * @param {Entry} entry @param {string} waitMs @param {boolean} canVote before the wait ends */
+function newPhone({ account, name }, waitMs, canVote) {
+	const url = fullLink(`/lost/${account}/${session.client.genesisHash}${nameSuffix(name ?? "")}?wait=${waitMs}${canVote ? "&votes=1" : ""}`);
 	return fold(
 		t("people.phone"),
-		h("p", "", t("people.phoneHint", { time: duration(waitMs) })),
+		h("p", "", t(canVote ? "people.phoneNow" : "people.phoneHint", { time: duration(waitMs) })),
 		h("div", { class: "person-code" }, qrCode(url, t("people.phone"))),
 		shareBox(t("link"), url),
 	);
@@ -97,7 +97,7 @@ export async function personActions(entry, roster) {
 	const causes = me.registrar && state === "member" ? /** @type {const} */ (["resignation", "death", "exclude"]) : [];
 	return [
 		address,
-		["member", "excluded"].includes(state) && newPhone(entry, rules["register.replace_delay_ms"].value),
+		["member", "excluded"].includes(state) && newPhone(entry, rules["register.replace_delay_ms"].value, await hasListVotes()),
 		...causes.map((cause) => ending(entry, cause, rules["register.exclude_delay_ms"].value)),
 		me.registrar && !roster.isLocked && [...FORMER, "withdrawn"].includes(state) && nameRemoval(entry),
 	];

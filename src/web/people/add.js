@@ -5,7 +5,7 @@ import { Mistake } from "../lib/mistake.js";
 import { describePerson, readInvitees, readLayout } from "../lib/people.js";
 import { ROLES } from "../lib/people-columns.js";
 import { go } from "../lib/route.js";
-import { session } from "../lib/session.js";
+import { hasListVotes, session } from "../lib/session.js";
 import { LANGUAGES, rich, t } from "../lib/words.js";
 import { fold, notice, quiet, said } from "../parts/basics.js";
 import { field, form, input, readTime, submit, textarea, tick } from "../parts/form.js";
@@ -16,6 +16,7 @@ import { contactOf, isLanguageTitle, mistypedMail } from "./contact.js";
 import { forgetMembers, FORMER, readDirectory, WAITING } from "./directory.js";
 import { rosterNotice, withdraw } from "./links.js";
 import { nameKey, pairRows } from "./matching.js";
+import { giveLinks } from "./new-links.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
 
 /** @import { Layout } from "../lib/people.js" */
@@ -69,6 +70,7 @@ function compare(layout, entries, readmits) {
 		doubts: list.doubts.filter(({ phrase, line }) => lines.has(line) || !phrase.startsWith("list.same")),
 		later: wanted.length - people.length,
 		expired: people.flatMap((row) => pairs.get(row) ?? []).filter(({ state }) => state === "expired"),
+		unlisted: people.filter((row) => pairs.get(row)?.state !== "expired"),
 		former: [...paired].filter(({ state }) => FORMER.includes(state)).length,
 		unknown: people.length && entries.filter((entry) => isUnknown(entry) && entry.account !== session.me?.account).length,
 	};
@@ -172,8 +174,13 @@ async function add(control, expiresMs) {
 	if (!isRetry(list)) {
 		// Another registrar may have added the same people since the preview.
 		list = control.read(await readDirectory(roster));
-		// An expired invitation can count for the quorum until it is withdrawn.
-		await withdraw(key, list.expired);
+		if (await hasListVotes()) {
+			await giveLinks(key, list.expired, expiresMs);
+			list = { ...list, people: list.unlisted };
+		} else {
+			// An expired invitation can count for the quorum until it is withdrawn.
+			await withdraw(key, list.expired);
+		}
 	}
 	const { people } = list;
 	const keys = people.length > 0 ? await invite(key, list, expiresMs).finally(forgetMembers) : [];

@@ -27,6 +27,20 @@ export function readAddress(control, isRequired) {
 /** @param {Entry} entry @param {Contact} contact @returns {Change} */
 export const rowOf = ({ row, index }, { name, address, language }) => [row, { name, address, language, index }];
 
+/** @param {Entry} entry */
+export const isMailed = ({ contact }) => ["queued", "sent"].includes(contact?.mail ?? "");
+
+/** The row that requests a mail with the entry's current link.
+ * @param {Entry} entry @param {string} [address] in place of the listed address @returns {Change} */
+export const mailRequest = ({ account, row, label, contact, held }, address) => [row, {
+	name: label,
+	address: address ?? contact?.address ?? "",
+	language: contact?.language,
+	link: account === row ? undefined : account,
+	seed: held?.link.match(/#\/join\/(\w+)/)?.[1],
+	send: true,
+}];
+
 /** Changes the address without mailing a link. @param {Entry} entry */
 export function contactForm(entry) {
 	const control = addressInput(entry);

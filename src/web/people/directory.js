@@ -10,7 +10,8 @@ import { contactOf } from "./contact.js";
 /** @import { Member } from "../lib/answers.js" */
 /** @import { Contact, Delivery, Roster } from "./roster.js" */
 /** Besides the register's states, an invitation can be "unapproved" or "withdrawing".
- * @typedef {Partial<Member> & {account: string, state: string}} Account */
+ * `isRenewing` means that a new link awaits approval.
+ * @typedef {Partial<Member> & {account: string, state: string, isRenewing?: boolean}} Account */
 /** `row` is the key under which the site's list has, or would have, the person.
  * @typedef {Account & {label: string, row: string, contact?: Contact & Delivery, held?: Listed}} Entry */
 
@@ -61,7 +62,7 @@ async function readMembers() {
 	return members;
 }
 
-/** The invitations of pending acts, by key. */
+/** The invitations of pending acts, by key, and the keys of pending new links. */
 async function readPending() {
 	/** @type {Map<string, Account>} */
 	const found = new Map();
@@ -71,8 +72,25 @@ async function readPending() {
 		for (const { invitation } of (await ask("register.act", { act })).invitations)
 			found.set(invitation, { account: invitation, invitation, state, expires_ms, invited_act: act });
 	}
-	return found;
+	const links = await Promise.all(acts.filter(({ kind }) => kind === "link").map(({ act }) => ask("register.act", { act })));
+	return { pending: found, links: new Set(links.flatMap(({ invitations }) => invitations.map(({ invitation }) => invitation))) };
 }
+
+/** The row of the device's list, with the account's current link.
+ * @param {Map<string | null | undefined, Listed>} listed @param {Account} account */
+function heldFor(listed, { account, invitation, link_act, state }) {
+	const first = listed.get(invitation);
+	if (!link_act || state !== "invited") return first;
+	const renewed = listed.get(account);
+	return renewed && { ...(first ?? renewed), link: renewed.link };
+}
+
+/** The state of a mail concerns only the link that it contained.
+ * @param {(Contact & Delivery) | undefined} stored @param {Account} account */
+const currentMail = (stored, { account, invitation, state }) =>
+	stored && state === "invited" && (stored.link ?? invitation) !== account
+		? { ...stored, mail: undefined, reply: undefined }
+		: stored;
 
 /** @param {Account[]} accounts @param {Roster} roster @returns {Entry[]} */
 export function withContacts(accounts, roster) {
@@ -80,23 +98,25 @@ export function withContacts(accounts, roster) {
 	/** An account without an invitation may have changed its key since its row was stored. */
 	const byIndex = new Map(Object.entries(roster.people).flatMap(([key, { index }]) => (index === undefined ? [] : [[index, key]])));
 	return accounts.map((account) => {
-		const held = listed.get(account.invitation);
+		const first = listed.get(account.invitation);
 		const row = account.invitation ?? byIndex.get(account.index ?? -1) ?? account.account;
-		const contact = roster.people[row] ?? (held && contactOf(held));
-		return { ...account, row, held, contact, label: account.name ?? contact?.name ?? "" };
+		const contact = currentMail(roster.people[row], account) ?? (first && contactOf(first));
+		const expires_ms = account.link_expires_ms ?? account.expires_ms;
+		return { ...account, expires_ms, row, held: heldFor(listed, account), contact, label: account.name ?? contact?.name ?? "" };
 	});
 }
 
 /** Pending acts are read first, so that an approval in between hides nobody.
  * @param {Roster} roster */
 export async function readDirectory(roster) {
-	const pending = await readPending();
+	const { pending, links } = await readPending();
 	const members = (await readMembers()).map((member) => {
 		const isWithdrawn = pending.get(member.account)?.state === "withdrawing";
 		pending.delete(member.invitation ?? "");
 		return isWithdrawn ? { ...member, state: "withdrawing" } : member;
 	});
-	return withContacts([...members, ...pending.values()], roster);
+	return withContacts([...members, ...pending.values()], roster).map((entry) =>
+		links.has(entry.contact?.link ?? "") ? { ...entry, isRenewing: true } : entry);
 }
 
 /** Whether the invitation works, or will once it is approved. @param {Account} entry */

@@ -1,20 +1,23 @@
 // The ways in which a registrar hands out, renews and withdraws invitations.
+import { qrCode } from "../desk/qr.js";
 import { confirmed } from "../lib/confirmed.js";
 import { saveCsv } from "../lib/csv.js";
 import { fill, h } from "../lib/dom.js";
 import { forgetInvitations, heldInvitations, invite } from "../lib/invitations.js";
 import { go, reload } from "../lib/route.js";
-import { findMember, session } from "../lib/session.js";
+import { findMember, hasListVotes, noneIf, session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
 import { t } from "../lib/words.js";
+import { showOwnAct } from "../parts/acts.js";
 import { badge, button, fold, linkButton, notice, quiet, row, said } from "../parts/basics.js";
 import { action, field, form, submit } from "../parts/form.js";
 import { KEY_HEADER } from "../parts/invite-review.js";
 import { problem } from "../parts/problem.js";
 import { shareBox } from "../parts/share.js";
 import { pause } from "../protocol/http.js";
-import { addressInput, contactForm, readAddress } from "./addresses.js";
+import { addressInput, contactForm, isMailed, mailRequest, readAddress } from "./addresses.js";
 import { forgetMembers, isUsable } from "./directory.js";
+import { giveLinks, isInEffect } from "./new-links.js";
 import { changeRoster, readRoster, unlockDesk } from "./roster.js";
 
 /** @import { Key } from "../protocol/keys.js" */
@@ -67,13 +70,7 @@ const seedIn = (held) => held?.link.match(/#\/join\/(\w+)/)?.[1];
 
 /** @param {Entry[]} entries @param {string} [address] in place of the listed address */
 async function sendMail(entries, address) {
-	await changeRoster(await unlockDesk(), entries.map(({ account, label, contact, held }) => [account, {
-		name: label,
-		address: address ?? contact?.address ?? "",
-		language: contact?.language,
-		seed: seedIn(held),
-		send: true,
-	}]));
+	await changeRoster(await unlockDesk(), entries.map((entry) => mailRequest(entry, address)));
 	reload(t("mail.requested", { count: entries.length }));
 }
 
@@ -88,9 +85,6 @@ export function sendButton(entry, { sender, isLocked }) {
 	const [to, title, body] = [contact.address, subject, `${subject}\r\n\r\n${held.link}\r\n`].map(encodeURIComponent);
 	return h("a", { class: "button", href: `mailto:${to.replace("%40", "@")}?subject=${title}&body=${body}` }, t("mail.send"));
 }
-
-/** @param {Entry} entry */
-const isMailed = ({ contact }) => ["queued", "sent"].includes(contact?.mail ?? "");
 
 /** @param {Entry} entry */
 function addressForm(entry) {
@@ -124,11 +118,21 @@ export async function withdraw(key, entries) {
 
 /** @param {Entry} entry @param {string} [corrected] an address to which the new link is mailed */
 async function renew(entry, corrected) {
+	const key = await unlockDesk();
+	// An invitation that expired before member protection began gets no new link.
+	const [renewed] = ((await hasListVotes()) && (await giveLinks(key, [entry]).catch(noneIf("invitation_void")))) || [];
+	if (!renewed) return reinvite(key, entry, corrected);
+	if (corrected) await changeRoster(key, [mailRequest(renewed, corrected)]);
+	return (await isInEffect(renewed)) ? go(`/people/${entry.row}`, t("saved")) : showOwnAct();
+}
+
+/** Replaces the invitation by another, with a new account.
+ * @param {Key} key @param {Entry} entry @param {string} [corrected] */
+async function reinvite(key, entry, corrected) {
 	const { label, contact, held } = entry;
 	const { address = "", language } = contact ?? {};
 	const cells = held?.cells.size && !corrected ? held.cells : new Map([["Name", label], ["Email", corrected ?? address]]);
 	const person = { line: 1, label, name: label, cells: [...cells.values()] };
-	const key = await unlockDesk();
 	// While the old link works, a new link could give a second vote.
 	if (!(await withdraw(key, [entry])) && isUsable(entry)) return reload(t("people.renewLater"));
 	const [invitation] = await invite(key, { columns: [...cells.keys()], people: [person] }, 0).finally(forgetMembers);
@@ -140,8 +144,9 @@ async function renew(entry, corrected) {
 /** @param {Entry} entry @param {Roster} roster */
 export function invitationActions(entry, { sender, isLocked, failure }) {
 	const held = isUsable(entry) && entry.held;
-	const buttons = [submit(t("people.renew"), "", "renew"), submit(t("registrar.withdraw"), "danger")];
+	const buttons = [submit(t("people.renew"), entry.state === "expired" ? "primary" : "", "renew"), submit(t("registrar.withdraw"), "danger")];
 	return [
+		held && h("div", "person-code", qrCode(held.link, t("link"))),
 		sender !== "none" && (held || (isUsable(entry) && isMailed(entry)))
 			? addressForm(entry)
 			: !isLocked && !failure && contactForm(entry),
@@ -152,6 +157,7 @@ export function invitationActions(entry, { sender, isLocked, failure }) {
 		["invited", "expired"].includes(entry.state) &&
 			form("withdraw", null, buttons, async ({ value }) => {
 				if (isUsable(entry) && !confirm(t("people.withdrawSure"))) return;
+				if (!value && (await hasListVotes()) && !isUsable(entry) && !confirm(t("people.unlistSure"))) return;
 				if (value) await renew(entry);
 				else await withdraw(await unlockDesk(), [entry]).then(() => reload(t("saved")));
 			}),

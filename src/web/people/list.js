@@ -20,6 +20,7 @@ import { delegateList } from "./delegates.js";
 import { FORMER, hasKeptMembers, readDirectory, shownName, SMALL, stateBadge, WAITING, withContacts } from "./directory.js";
 import { historyList } from "./history.js";
 import { listTools, mailAll, mailState, sendButton } from "./links.js";
+import { mailMissingLinks } from "./new-links.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { Entry } from "./directory.js" */
@@ -116,7 +117,7 @@ const hasFailed = ({ state, contact }) =>
 	(state === "invited" && contact?.mail === "failed") || Boolean(contact?.problem && !FORMER.includes(state));
 
 /** @param {Entry[]} entries @param {Roster} roster */
-function summary(entries, roster) {
+async function summary(entries, roster) {
 	const count = (/** @type {string[]} */ states) => entries.filter(({ state }) => states.includes(state)).length;
 	const [waiting, expired] = [count(["invited", "expired"]), count(["expired"])];
 	const failed = entries.filter(hasFailed).length;
@@ -126,7 +127,8 @@ function summary(entries, roster) {
 		expired > 0 && t("people.expiredLinks", { count: expired }),
 		failed > 0 && `${t("mail.failed")}: ${failed}`,
 	];
-	return [h("p", "", figures.filter(Boolean).join(" · ")), mailAll(entries, roster), shareAddresses(entries, roster), listTools(entries)];
+	const mail = (await mailMissingLinks(entries, roster)) ?? mailAll(entries, roster);
+	return [h("p", "", figures.filter(Boolean).join(" · ")), mail, shareAddresses(entries, roster), listTools(entries)];
 }
 
 /** Failed mail comes first, and people without a name last.
@@ -158,7 +160,7 @@ export async function peopleList(route, roster) {
 	async function load() {
 		const entries = await readDirectory(roster);
 		index = searchIndex(entries, roles);
-		fill(head, summary(entries, roster));
+		fill(head, await summary(entries, roster));
 	}
 	/** @param {URLSearchParams} query */
 	async function results(query) {

@@ -14,9 +14,9 @@ import { signPass } from "../protocol/pass.js";
 
 /** @import { Key } from "../protocol/keys.js" */
 /** @typedef {{name: string, address: string, language?: string}} Contact */
-/** @typedef {{mail?: "queued" | "sent" | "failed", reply?: string, problem?: string}} Delivery */
+/** @typedef {{mail?: "queued" | "sent" | "failed", reply?: string, problem?: string, link?: string}} Delivery */
 /** A row with its key; null deletes it.
- * @typedef {[string, (Contact & {index?: number, send?: boolean, seed?: string}) | null]} Change */
+ * @typedef {[string, (Contact & {index?: number, send?: boolean, seed?: string, link?: string}) | null]} Change */
 /** @typedef {{sender: string, challenge: string, people: Record<string, Contact & Delivery & {index?: number}>,
  *	isLocked?: boolean, failure?: unknown}} Roster */
 

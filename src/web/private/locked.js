@@ -106,7 +106,7 @@ async function tokenEntrance(route) {
 export async function entrancePage(route, error) {
 	const [keys] = await Promise.all([isSecureContext ? listKeys() : [], loadSite(), loadMePhrases()]);
 	const entry = chosenEntry(keys);
-	Object.assign(session, { entry, me: null, replaced: null });
+	Object.assign(session, { entry, me: null, replaced: null, pending: null });
 	const [section, offer] = route.args;
 	if (isSecureContext && route.name === "me" && section === "link") return linkPage(offer);
 	const forHolders = isSecureContext && !route.query.has("file") && (await tokenEntrance(route));

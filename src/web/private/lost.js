@@ -5,10 +5,9 @@ import { fullLink, reload } from "../lib/route.js";
 import { network } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { backupCard } from "../me/keyfile.js";
-import { delayNotice } from "../me/lost-link.js";
+import { delayNotice, requestBox } from "../me/lost-link.js";
 import { keyCode } from "../parts/acts.js";
 import { button, card, row } from "../parts/basics.js";
-import { shareBox } from "../parts/share.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 
@@ -23,7 +22,7 @@ export async function pendingRequest(entry, old) {
 			"request",
 			t("lost.request"),
 			h("p", "", t("private.lostReply")),
-			shareBox(
+			requestBox(
 				t("link"),
 				fullLink(`/recover/${old}/${account}/${network().genesisHash}/${proof}`),
 			),

@@ -37,6 +37,7 @@ WEB_FILES += \
 	src/web/protocol/offices.js \
 	src/web/protocol/own-writes.js \
 	src/web/protocol/pass.js \
+	src/web/protocol/pending-key.js \
 	src/web/protocol/plaintext.js \
 	src/web/protocol/privacy.js \
 	src/web/protocol/proposal-type.js \

@@ -2,6 +2,7 @@
 // src/admin/proven/ballot_status.c has the same rules.
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
 import { checking } from "./errors.js";
+import { isPendingNonce, provenPendingIndex } from "./pending-key.js";
 import { decodeBallot, decodeClosed, decodeProposal, recordKey } from "./records.js";
 import { StateReader } from "./state.js";
 import { voterOf } from "./tx.js";
@@ -40,6 +41,10 @@ const isSame = (cast, held) =>
 
 /** @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {ProposalRecord} vote */
 function isLater(cast, held, signer, { privacy }) {
+	if (isPendingNonce(held.nonce))
+		return false;
+	if (isPendingNonce(cast.nonce))
+		return (held.signer_index ?? signer) === signer && held.height >= BigInt(cast.height);
 	if ((held.signer_index ?? signer) === signer)
 		return held.nonce >= BigInt(cast.nonce) || held.height > BigInt(cast.height);
 	return privacy === "secret" && held.signer_index === voterOf(cast) && held.height >= BigInt(cast.height);
@@ -74,7 +79,7 @@ export class VoteBallots {
 		this.timeMs = time_ms;
 		this.vote = vote && decodeProposal(vote);
 		this.closed = closed && decodeClosed(closed);
-		this.signer = index && new Reader(index).u32();
+		this.signer = index ? new Reader(index).u32() : await provenPendingIndex(this.client, this.account);
 		return rest;
 	}
 
@@ -122,8 +127,8 @@ export class VoteBallots {
 			return { status: "unknown", cause: "large-vote" };
 		if (held && isSame(cast, held))
 			return { status: "counted" };
-		// The ledger keeps only a token holder's latest keys.
-		if (signer === null && this.client.token)
+		// The ledger keeps only a token holder's latest keys, and no pending key that was stopped.
+		if (signer === null && (this.client.token || isPendingNonce(cast.nonce)))
 			return { status: "unknown", cause: "old-key" };
 		if (held && wasOpen && isLater(cast, held, signer, vote))
 			return { status: "replaced" };

@@ -65,18 +65,19 @@ export const flag = {
 	isVarint: true, encode: (value) => value ? 1n : 0n, decode: Boolean,
 };
 
-/** @param {readonly string[]} names Numbered from 1. @returns {Kind} */
+/** @param {readonly (string | null)[]} names Numbered from 1; null for an unused number.
+ * @returns {Kind} */
 export function named(names) {
-	const reason = `expected one of ${names.join(", ")}`;
+	const reason = `expected one of ${names.filter(Boolean).join(", ")}`;
 	return {
 		isVarint: true,
 		isRequired: true,
 		encode(name) {
-			demand(names.includes(name), reason);
+			demand(name && names.includes(name), reason);
 			return BigInt(names.indexOf(name) + 1);
 		},
 		decode(wire) {
-			demand(wire >= 1 && wire <= names.length, reason);
+			demand(names[Number(wire) - 1], reason);
 			return names[Number(wire) - 1];
 		},
 	};
@@ -153,12 +154,21 @@ export function keySet(most) {
  * @returns {Kind}
  */
 export function packed(kind, most) {
+	const list = packedList(kind, most);
+	return { ...list, encode: (/** @type {unknown[]} */ values) =>
+		joinVarints([...new Set(values.map(kind.encode))].sort((a, b) => Number(a - b)), most) };
+}
+
+/** @param {bigint[]} numbers @param {number} most */
+function joinVarints(numbers, most) {
+	return concat(...atMost(numbers, most, "entries").map(varint));
+}
+
+/** Numbers in their given order, in one field.
+ * @param {Kind} kind @param {number} most @returns {Kind} */
+export function packedList(kind, most) {
 	return {
-		encode(/** @type {unknown[]} */ values) {
-			const numbers = [...new Set(values.map(kind.encode))];
-			return concat(...atMost(numbers, most, "entries")
-				.sort((a, b) => Number(a - b)).map(varint));
-		},
+		encode: (/** @type {unknown[]} */ values) => joinVarints(values.map(kind.encode), most),
 		decode(wire) {
 			const reader = new Reader(wire);
 			const values = [];

@@ -19,7 +19,7 @@ export const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
 export const ACT_STATES = ["open", "delayed", "done", "failed", "expired", "objected", "retracted", "overturned"];
-export const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave"];
+export const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave", "link"];
 const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
 const RULE_FLAGS = 63;
@@ -286,15 +286,19 @@ export function decodeAccount(record) {
 	};
 }
 
-/** @param {Reader} reader @param {string} kind @param {boolean} pending */
+/** @param {Reader} reader @param {string} kind @param {boolean} pending
+ * @returns {{expires_ms: number, count: number, keys: string[], accounts?: number[]}} */
 function readInvitations(reader, kind, pending) {
 	const invites = kind === "invite";
-	const expires_ms = invites ? Number(reader.varint()) : 0;
+	const expires_ms = kind === "withdraw" ? 0 : Number(reader.varint());
 	skipVarints(reader, invites ? 1 : 0); // The first account that it made.
 	const count = Number(reader.varint());
 	const keys = reader.list(invites && !pending ? 0 : count, INVITATIONS_MAX,
 		() => reader.hex(32));
-	return { expires_ms, count, keys };
+	if (kind !== "link")
+		return { expires_ms, count, keys };
+	return { expires_ms, count, keys,
+		accounts: reader.list(count, INVITATIONS_MAX, () => Number(reader.varint())) };
 }
 
 /** Decodes a register act record (`a`).
@@ -307,7 +311,7 @@ export function decodeRegisterAct(record) {
 	const author_index = Number(reader.varint());
 	skipVarints(reader, 6); // Nonce, two times, error, two appeals.
 	skipVarints(reader, reader.u8()); // Approvals.
-	const ofKeys = kind === "invite" || kind === "withdraw";
+	const ofKeys = ["invite", "withdraw", "link"].includes(kind);
 	return {
 		kind,
 		open: state === ACT_STATE.open,
@@ -317,7 +321,7 @@ export function decodeRegisterAct(record) {
 		old_key: kind === "replace" ? reader.hex(32) : null,
 		new_key: kind === "replace" ? reader.hex(32) : null,
 		...ofKeys ? readInvitations(reader, kind, state <= ACT_STATE.delayed) :
-			{ expires_ms: 0, count: 0, keys: [] },
+			/** @type {ReturnType<typeof readInvitations>} */ ({ expires_ms: 0, count: 0, keys: [] }),
 		contested: Boolean(reader.left && reader.varint() & ACT_CONTESTED),
 	};
 }

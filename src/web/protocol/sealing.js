@@ -4,6 +4,7 @@
 import { concat, fromHex, Reader } from "./bytes.js";
 import { encryptBallots, isKeyOf } from "./encryption.js";
 import { CheckFailed, demand, isRefusal, Refusal } from "./errors.js";
+import { findPendingMember, provenPendingIndex } from "./pending-key.js";
 import { plaintextOf, SECRET_MEMBERS_MAX } from "./plaintext.js";
 import { readRecent } from "./privacy.js";
 import { decodeProposal, recordKey } from "./records.js";
@@ -36,7 +37,8 @@ async function readVote(client, account, { proposal: number, id, reason }) {
 	const [record, index, trustees] = await readRecent(client,
 		[recordKey("P", number), concat(recordKey("K"), fromHex(account, 32)), recordKey("k", number)],
 		(each, i) => each && (i > 0 || decodeProposal(each).state !== "submitted"));
-	if (!index)
+	const voter = index ? new Reader(index).u32() : await provenPendingIndex(client, account);
+	if (voter === null)
 		throw new Refusal("unknown_account", `the ledger has no account ${account}`);
 	const vote = record && decodeProposal(record);
 	// After voting, the secret key may be public.
@@ -46,7 +48,7 @@ async function readVote(client, account, { proposal: number, id, reason }) {
 		throw new Refusal("other_proposal", `the id of proposal ${number} does not match the ballot`);
 	if (!trustees || !isKeyOf(vote.vote_key, decodeTrustees(trustees).key_parts))
 		throw new CheckFailed("proposal", "the vote's key does not follow from its trustees' record");
-	return { id: vote.id, key: vote.vote_key, voter: new Reader(index).u32(),
+	return { id: vote.id, key: vote.vote_key, voter,
 		election: vote.election && await definitionOf(client, number, vote.id) };
 }
 
@@ -121,7 +123,13 @@ async function castFor(client, account, ballot, members, send) {
  * @param {Ballot[]} ballots All are for secret votes.
  */
 export async function findDuties(client, account, ballots) {
-	const lists = await Promise.all(ballots.map((ballot) => representedBy(client, account, ballot)));
+	const lists = await Promise.all(ballots.map((ballot) => representedBy(client, account, ballot)))
+		.catch(async (error) => {
+			// A pending key casts only its member's own ballot.
+			if (isRefusal(error, "unknown_account") && await findPendingMember(client, account))
+				return [];
+			throw error;
+		});
 	return lists.flatMap((members, i) => members.length ?
 		[(/** @type {Send} */ send) => castFor(client, account, ballots[i], members, send)] : []);
 }

@@ -8,6 +8,7 @@
 import { CheckFailed, isRefusal, Refusal } from "./errors.js";
 import { PASSING, persist, request } from "./http.js";
 import { caughtUp, findRival, mayBeSameRequest } from "./nonce.js";
+import { findPendingMember, isPendingNonce, pendingNonce } from "./pending-key.js";
 import { proxyDuties, sealBallots, withDefaultPrivacy } from "./privacy.js";
 import { idsHash } from "./proposal.js";
 import { withType } from "./proposal-type.js";
@@ -147,8 +148,14 @@ export class Sender {
 	 * @param {bigint} least
 	 */
 	async freeNonce(highest, least) {
-		const voter = await this.client.call("voter.get",
-			{ account: this.key.account });
+		const { account } = this.key;
+		const voter = await this.client.call("voter.get", { account }).catch(async (error) => {
+			if (isRefusal(error, "unknown_account") && await findPendingMember(this.client, account))
+				return null;
+			throw error;
+		});
+		if (!voter)
+			return pendingNonce();
 		const base = BigInt(voter.nonce);
 		let nonce = base > least ? base : least;
 		let used = BigInt(voter.nonces_used) >> (nonce - base);
@@ -174,7 +181,7 @@ export class Sender {
 			nonce, valid_until_ms: untilMs,
 			payload: fitToVersion(vote ? { vote } : payload, client.protocol),
 		});
-		if (payload.vote && nonce > this.ballotNonce)
+		if (payload.vote && nonce > this.ballotNonce && !isPendingNonce(nonce))
 			this.ballotNonce = nonce;
 		return { ...signed, nonce, untilMs };
 	}

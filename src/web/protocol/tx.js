@@ -85,9 +85,10 @@ const BODY = pb.message({
 	})],
 	guardians: [32, inOrder({ keys: pb.keySet(8), threshold: u32 })],
 	register_act: [33, inOrder({
-		kind: pb.named(["invite", "withdraw", "replace", "exclude"]),
+		kind: pb.named(["invite", "withdraw", "replace", "exclude", null, "link"]),
 		keys: pb.keySet(1000), expires_ms: pb.time,
 		member: key, key, proof: signature, ground: reason,
+		accounts: { ...pb.packedList(u32, 1000), isOptional: true },
 	})],
 	register_approve: [34, inOrder({ act: u32 })],
 	register_object: [35, inOrder({ act: u32 })],
@@ -123,11 +124,23 @@ function checkVote({ vote }) {
 			'a hidden ballot needs the choice "hidden", a ciphertext and an id, and has no reason');
 }
 
+/** Keys are encoded in ascending order, which would otherwise separate them from their accounts.
+ * @param {Payload} payload */
+function checkLinks({ register_act: act }) {
+	const { keys = [], accounts = [] } = act ?? {};
+	demand(accounts.length === (act?.kind === "link" ? keys.length : 0) && new Set(accounts.map(Number)).size === accounts.length,
+		"a link act needs a different account for each key, and other acts have no accounts");
+	const ordered = (/** @type {string} */ each, /** @type {number} */ i) =>
+		i === 0 || toHex(fromHex(keys[i - 1])) < toHex(fromHex(each));
+	demand(!accounts.length || keys.every(ordered), "the keys of a link act must be in ascending order");
+}
+
 /** @param {Body} body @returns {Bytes} */
 export function encodeBody({ payload, ...envelope }) {
 	pb.chosen(payload);
 	const bytes = BODY.encode({ ...payload, ...envelope });
 	checkVote(payload);
+	checkLinks(payload);
 	return bytes;
 }
 

@@ -38,7 +38,7 @@ export class ProxyDuties {
 
 	async read() {
 		const account = voter()?.account;
-		if (account) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
+		if (account && !session.pending) this.members = await askRows("proxy.list", "members", { proposal: this.proposal, account });
 	}
 
 	/** A node could otherwise exchange the names, and so the choices, of two members. The latest

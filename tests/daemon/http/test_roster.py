@@ -154,7 +154,8 @@ def row(key: str, name: str, address: str) -> Rows:
 @pytest.mark.slow
 def test_every_listed_address_gets_the_notice(context: Context) -> None:
     """However a person joined, and also after a change of the address."""
-    club = cooperative(context, 2, preset="association", params=["meeting.notice_ms=1h", LONG_EPOCH])
+    club = cooperative(context, 2, preset="association", params=[
+        "meeting.notice_ms=1h", "members.protection=1", LONG_EPOCH])
     links = [club.invite()["link"] for _ in range(4)]
     for act in range(1, 5):
         club.members("approve", act, "--as", "ben")
@@ -179,7 +180,8 @@ def test_every_listed_address_gets_the_notice(context: Context) -> None:
         ana.change(dict.fromkeys(couple))
         club.run("meeting", "call", "--as", "ana-desk", "--title", "Assembly",
                  "--from", meetings.date_in(club.net, 2 * HOUR_S), "--place", "https://meet.example.org/a",
-                 "--motion", "Fee", "--description", "The fee is 55.\nIt is due in May.")
+                 "--motion", "Fee", "--description", "The fee is 55.\nIt is due in May.",
+                 "--elect", "registrars")
         assert {name: each["Subject"] for name, each in mail().items()} == {
             "ben": "A meeting needs your approval: Assembly"}
         club.run("meeting", "approve", 1, "--as", "ben")
@@ -187,6 +189,7 @@ def test_every_listed_address_gets_the_notice(context: Context) -> None:
         assert set(notices) == {"ana", "ben", "dev", "eva", "wim", "home", "HOME"}
         assert ("\nhttps://meet.example.org/a\n1. Fee\n   The fee is 55.\n   It is due in May.\n"
                 in notices["eva"].text)
+        assert re.search(r"\n2\. .*\n\* Members in the waiting period", notices["eva"].text)
         assert "ask a registrar for a link" in notices["wim"].text
 
         server.refusals = {"typo@example.org": "550 5.1.1 unknown user"}

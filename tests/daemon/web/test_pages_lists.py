@@ -184,7 +184,7 @@ def test_pages_list_again(context: Any) -> None:
                ["Fay", "Gus"])
         expect("the states", sorted(row["state"] for row in run(net, "members", "list")
                                     if row["invitation"]),
-               ["invited", "invited", "member", "withdrawn"])
+               ["invited", "invited", "member"])
         number = run(net, "proposal", "submit", "--title", "A door", "--as", "ana")["proposal"]
         net.wait_state(number, "voting")
         app.go(f"/details/{number}")

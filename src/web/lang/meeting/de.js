@@ -27,6 +27,8 @@ const phrases = {
 	"meeting.approve": "Der Einberufung zustimmen",
 	"meeting.agreed": "Zustimmungen: {count} von {needed}.",
 	"meeting.approveBy": "Frist: {time}.",
+	"meeting.limits": "Einschränkungen Ihrer Stimme",
+	"meeting.giveLinks": "Links an Mitglieder ohne Zugang geben",
 	"meeting.cancel": "Versammlung absagen",
 	"meeting.replace": "Leitung ersetzen",
 	"meeting.open": "Abstimmung eröffnen",

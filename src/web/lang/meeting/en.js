@@ -25,6 +25,8 @@ const phrases = {
 	"meeting.approve": "Approve the notice",
 	"meeting.agreed": "Approvals: {count} of {needed}.",
 	"meeting.approveBy": "Deadline: {time}.",
+	"meeting.limits": "Limits on your vote",
+	"meeting.giveLinks": "Give links to members without access",
 	"meeting.cancel": "Cancel the meeting",
 	"meeting.replace": "Replace the chair",
 	"meeting.open": "Open voting",

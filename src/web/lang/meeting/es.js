@@ -27,6 +27,8 @@ const phrases = {
 	"meeting.approve": "Aprobar la convocatoria",
 	"meeting.agreed": "Aprobaciones: {count} de {needed}.",
 	"meeting.approveBy": "Plazo: {time}.",
+	"meeting.limits": "Límites de su voto",
+	"meeting.giveLinks": "Dar enlaces a miembros sin acceso",
 	"meeting.cancel": "Cancelar la asamblea",
 	"meeting.replace": "Cambiar la presidencia",
 	"meeting.open": "Abrir la votación",

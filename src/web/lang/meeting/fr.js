@@ -27,6 +27,8 @@ const phrases = {
 	"meeting.approve": "Approuver la convocation",
 	"meeting.agreed": "Approbations : {count} sur {needed}.",
 	"meeting.approveBy": "Échéance : {time}.",
+	"meeting.limits": "Limites de votre vote",
+	"meeting.giveLinks": "Donner des liens aux membres sans accès",
 	"meeting.cancel": "Annuler l’assemblée",
 	"meeting.replace": "Changer la présidence",
 	"meeting.open": "Ouvrir le vote",
