@@ -53,7 +53,7 @@ void review_show(const json_t *o)
 	show_appeal(review,
 		    canceller > 0 && canceller != appeal ? "cancelled_by"
 							 : "general_appeal",
-		    ", a general appeal");
+		    " (a general appeal)");
 }
 
 void review_show_needed(const json_t *tally)

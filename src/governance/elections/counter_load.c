@@ -32,8 +32,9 @@ static bool fits_state(const struct proposal *p,
 {
 	const bool accepted =
 		tally_would_pass(&p->tally, &p->rules, &p->total.power);
-	const bool cancelled =
-		p->state == STATE_CANCELLED && p->reason != REASON_VETOED;
+	const bool cancelled = p->state == STATE_CANCELLED &&
+			       p->reason != REASON_VETOED &&
+			       p->reason != REASON_APPEALED;
 
 	if (p->state == STATE_COUNTING)
 		return accepted && !progress->counted;

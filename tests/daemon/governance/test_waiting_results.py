@@ -17,7 +17,7 @@ def test_a_waiting_result_becomes_final(context: Context) -> None:
     text = plain(net, "tally", "1")
     assert "3 established, 1 recent" in text and "final on" in text and "proposal appeal 1" in text
     assert "queued, waits for appeals" in plain(net, "proposal", "list")
-    net.cli("wait", "proposal", "1", "passed", "--timeout", "1", expect=7)
+    node.cli("wait", "proposal", "1", "passed", "--timeout", "1", expect=7)
     wait_proven(node)
     remote = ("--node", net.up["nodes"][0]["http"], "--genesis-hash", node.status()["genesis_hash"])
     review = run(net, "tally", 1)["review"]

@@ -1,5 +1,6 @@
 /* Tests of meetings. SPEC meetings 1 to 6. The registrars 0 and 1 convene, and
  * member 4 is the chair. */
+#include "governance/authority/review.h"
 #include "governance/hidden/turn.h"
 #include "governance/meetings/meeting.h"
 #include "governance/offices/office.h"
@@ -1101,6 +1102,20 @@ static void an_amendment_takes_the_place_of_its_item(void **state)
 	assert_int_equal(proposal_of(3)->rules.quorum_bp, 300);
 }
 
+/* SPEC authority 2.11. */
+static void an_amended_result_waits_for_appeals(void **state)
+{
+	(void)state;
+	world_start(club);
+	begin_session(statutes("Fee 55"), 1);
+	assert_does(CHAIR, amendment(1, statutes("Fee 50")));
+	open_item(2, 5);
+	end_voting(2);
+	assert_int_equal(governance_review(gov(), 2)->recent, 0);
+	assert_true(review_takes_appeal(gov(), proposal_of(2)));
+	assert_int_equal(see_out(2), STATE_EXECUTED);
+}
+
 static void an_amended_motion_from_the_floor_stays_advisory(void **state)
 {
 	(void)state;
@@ -1371,6 +1386,7 @@ TEST_SUITE(test_meetings)
 		TEST_11(version_11_has_no_withdrawal),
 		TEST_12(the_chair_changes_only_resolutions),
 		TEST_12(an_amendment_takes_the_place_of_its_item),
+		TEST_12(an_amended_result_waits_for_appeals),
 		TEST_12(an_amended_motion_from_the_floor_stays_advisory),
 		TEST_12(amendments_leave_places_for_run_offs),
 		TEST_12(amendments_need_protection),

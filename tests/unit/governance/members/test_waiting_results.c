@@ -120,6 +120,7 @@ static void assert_overturned(uint32_t number, uint32_t by)
 	assert_int_equal(proposal_of(number)->state, STATE_CANCELLED);
 	assert_int_equal(proposal_of(number)->reason, REASON_APPEALED);
 	assert_int_equal(review_of(number)->upheld, by);
+	club_wait(1); /* reloads the state */
 }
 
 static void established_ballots_decide_immediately(void **state)
