@@ -68,7 +68,8 @@ static enum err check_wording(const struct governance *g,
 	if (has_contents(p, s))
 		return err_set(text, ERR_WRONG_STATE,
 			       "proposal %u already has this text", p->number);
-	return ERR_OK;
+	return p->conditions.is_from_floor ? motion_check_effect(s, text)
+					   : ERR_OK;
 }
 
 enum err amendment_check(const struct governance *g,

@@ -35,6 +35,9 @@ MUST_USE enum err meeting_tx_check(const struct governance *g,
 				   const struct governance_context *ctx,
 				   const struct payload_meeting *p,
 				   struct err_text *text);
+/* Refuse a motion from the floor, or its amendment, that would be executed. */
+MUST_USE enum err motion_check_effect(const struct payload_submit *s,
+				      struct err_text *text);
 /* Returns the proposal that it created or acted upon, or 0. */
 uint32_t meeting_tx_apply(struct governance *g,
 			  const struct governance_context *ctx,

@@ -17,6 +17,16 @@ static bool has_effect(const struct action_list *actions)
 	       (election_of_actions(&d, actions) && d.office != OFFICE_NONE);
 }
 
+enum err motion_check_effect(const struct payload_submit *s,
+			     struct err_text *text)
+{
+	if (s->type == TYPE_STANDARD && !has_effect(&s->actions))
+		return ERR_OK;
+	return err_set(text, ERR_ACTION_NOT_ALLOWED,
+		       "a motion from the floor had no notice, so it must be a "
+		       "standard proposal without actions");
+}
+
 static enum err check_motion(const struct governance *g,
 			     const struct governance_context *ctx,
 			     const struct payload_meeting *p,
@@ -27,11 +37,9 @@ static enum err check_motion(const struct governance *g,
 
 	if (err)
 		return err;
-	if (p->items->type != TYPE_STANDARD || has_effect(&p->items->actions))
-		return err_set(text, ERR_ACTION_NOT_ALLOWED,
-			       "a motion from the floor had no notice, so it "
-			       "must be a standard proposal without actions");
-	err = items_check_place(m, text);
+	err = motion_check_effect(p->items, text);
+	if (!err)
+		err = items_check_place(m, text);
 	return err ? err : items_check_slots(g, 1, text);
 }
 

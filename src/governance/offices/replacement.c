@@ -130,6 +130,16 @@ static enum err check_item(const struct governance *g, const struct proposal *p,
 		       first->number, span_text(span, OFFICE_ELECTION_MAX_MS));
 }
 
+/* Conveners could otherwise end the election of their rivals with an item for
+ * the due seats, of which there may be none. */
+static bool drops_seats(const struct governance *g, const struct office *o,
+			const struct proposal *p, const struct proposal *last)
+{
+	const struct item_terms *terms = meeting_item_terms(g, last);
+
+	return terms && terms->all_seats && p->election.seats < o->rules.seats;
+}
+
 enum err replacement_check_call(const struct governance *g,
 				const struct office *o,
 				const struct proposal *p, uint64_t now_ms,
@@ -144,6 +154,12 @@ enum err replacement_check_call(const struct governance *g,
 			       "proposal %u elects the office \"%s\", and "
 			       "cannot be replaced",
 			       last->number, o->rules.name);
+	if (p->conditions.meeting > 0 && drops_seats(g, o, p, last))
+		return err_set(
+			text, ERR_ELECTION_PENDING,
+			"proposal %u elects all seats of the office "
+			"\"%s\", so the meeting must elect all seats too",
+			last->number, o->rules.name);
 	if (p->conditions.meeting > 0)
 		return check_item(g, p, last, text);
 	if (adds_privacy(p, last) || moves_dates(g, o, p, last))

@@ -934,6 +934,19 @@ static void an_election_of_all_seats_outlives_its_meeting(void **state)
 	}
 }
 
+static void another_meeting_takes_over_all_seats_or_none(void **state)
+{
+	(void)state;
+	start_with_board(2, 1);
+	announce(agenda(election_of(2), 1, 2 * NOTICE_MS));
+	nominate(2, 2);
+	cancel_meeting();
+	assert_gets(0, agenda(election_of(1), 1, NOTICE_MS),
+		    ERR_ELECTION_PENDING);
+	announce(agenda(election_of(2), 1, NOTICE_MS));
+	assert_int_equal(proposal_of(latest())->election.options, 2);
+}
+
 static void a_cancelled_meeting_delays_no_handover(void **state)
 {
 	(void)state;
@@ -1118,10 +1131,14 @@ static void an_amended_result_waits_for_appeals(void **state)
 
 static void an_amended_motion_from_the_floor_stays_advisory(void **state)
 {
+	struct payload binding = statutes("A");
+
 	(void)state;
+	binding.submit.type = TYPE_STANDARD;
 	world_start(club);
 	begin_session(submit(), 1);
 	assert_does(CHAIR, motion(submit()));
+	assert_gets(CHAIR, amendment(2, binding), ERR_ACTION_NOT_ALLOWED);
 	assert_does(CHAIR, amendment(2, submit()));
 	open_item(3, 2);
 	close_item(3);
@@ -1376,6 +1393,7 @@ TEST_SUITE(test_meetings)
 		TEST_12(a_new_definition_keeps_the_candidates),
 		TEST_12(an_abolished_office_is_not_filled),
 		TEST_12(an_election_of_all_seats_outlives_its_meeting),
+		TEST_12(another_meeting_takes_over_all_seats_or_none),
 		TEST_12(a_cancelled_meeting_delays_no_handover),
 		TEST_12(nobody_gets_a_second_seat_from_a_second_call),
 		TEST(an_uncontested_candidate_needs_a_majority),
