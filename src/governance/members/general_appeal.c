@@ -147,12 +147,12 @@ static void undo_invite(struct governance *g, const struct proposal *p,
 	for (uint32_t i = 0; i < a->count; i++) {
 		const uint32_t account = access_account(a, i);
 
-		if (!uninvite_reaches(g, a, account, p->submitted_ms))
+		if (!uninvite_reaches(g, a, account, p))
 			continue;
 		if (is_spared(g, p, a, account))
 			spares = true;
 		else
-			uninvite_account(g, a, account, p->submitted_ms);
+			uninvite_account(g, a, account, p);
 	}
 	if (!spares)
 		register_become(g, a, REGISTER_OVERTURNED, g->advance.time_ms);

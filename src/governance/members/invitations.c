@@ -77,31 +77,41 @@ uint64_t invite_last_joined_ms(const struct governance *g,
 	return last_ms;
 }
 
-static uint64_t individual_appeal_ms(const struct governance *g,
-				     const struct register_act *a)
+static const struct proposal *individual_appeal(const struct governance *g,
+						const struct register_act *a)
 {
-	const uint32_t appeal = appeal_individual(g, a);
+	return governance_proposal(g, appeal_individual(g, a));
+}
 
-	return appeal > 0 ? entry_of(g, appeal)->p.submitted_ms
-			  : g->advance.time_ms;
+static uint64_t appealed_ms_of(const struct governance *g,
+			       const struct proposal *appeal)
+{
+	return appeal ? appeal->submitted_ms : g->advance.time_ms;
 }
 
 /* The members had a whole appeal period to reject such an invite, so only the
- * person behind a link is still in doubt. */
+ * person behind a link is still in doubt. An upgrade must not change the effect
+ * of an appeal on which they have begun to vote. */
 static bool concerns_access_only(const struct governance *g,
 				 const struct register_act *a,
-				 uint64_t appealed_ms)
+				 const struct proposal *appeal)
 {
-	return a->kind == REGISTER_LINK ||
-	       (links_are_separate(g) &&
-		a->due_ms <= roll_appeal_period_before(g, appealed_ms));
+	if (a->kind == REGISTER_LINK)
+		return true;
+	if (appeal && proposal_was_opened(appeal) &&
+	    governance_protocol(g, appeal->snapshot_height) <
+		    PROTOCOL_LISTED_INVITATIONS)
+		return false;
+	return links_are_separate(g) &&
+	       a->due_ms <=
+		       roll_appeal_period_before(g, appealed_ms_of(g, appeal));
 }
 
 bool uninvite_reaches(const struct governance *g, const struct register_act *a,
-		      uint32_t account, uint64_t appealed_ms)
+		      uint32_t account, const struct proposal *appeal)
 {
 	return access_act(g, account) == a ||
-	       !concerns_access_only(g, a, appealed_ms);
+	       !concerns_access_only(g, a, appeal);
 }
 
 /* Members who joined at or before this time are not affected by the appeal.
@@ -109,7 +119,7 @@ bool uninvite_reaches(const struct governance *g, const struct register_act *a,
 static uint64_t settled_until_ms(const struct governance *g,
 				 const struct register_act *a)
 {
-	const uint64_t appealed_ms = individual_appeal_ms(g, a);
+	const uint64_t appealed_ms = appealed_ms_of(g, individual_appeal(g, a));
 	const uint64_t last_ms = invite_last_joined_ms(g, a);
 	const uint64_t end_ms = governance_appeal_end_ms(g, a);
 
@@ -127,7 +137,7 @@ static bool is_affected(const struct governance *g,
 {
 	return (member_is_invitation(g, account) || settled_ms == 0 ||
 		governance_profile(g, account)->joined_ms > settled_ms) &&
-	       uninvite_reaches(g, a, account, individual_appeal_ms(g, a));
+	       uninvite_reaches(g, a, account, individual_appeal(g, a));
 }
 
 enum err uninvite_check(const struct governance *g,
@@ -145,9 +155,9 @@ enum err uninvite_check(const struct governance *g,
 /* An account that another act withdrew or removed is reassigned to this act, so
  * that undoing the other act does not restore it. */
 void uninvite_account(struct governance *g, const struct register_act *a,
-		      uint32_t account, uint64_t appealed_ms)
+		      uint32_t account, const struct proposal *appeal)
 {
-	if (concerns_access_only(g, a, appealed_ms)) {
+	if (concerns_access_only(g, a, appeal)) {
 		access_remove(g, account, a->number);
 	} else if (member_is_invitation(g, account)) {
 		member_set_standing(g, account, MEMBER_WITHDRAWN, a->number);
@@ -166,7 +176,7 @@ static void uninvite(struct governance *g, const struct register_act *a)
 	for (uint32_t i = 0; i < a->count; i++)
 		if (is_affected(g, a, access_account(a, i), settled_ms))
 			uninvite_account(g, a, access_account(a, i),
-					 individual_appeal_ms(g, a));
+					 individual_appeal(g, a));
 }
 
 const struct register_effect INVITE_EFFECT = {check_invite, invite, uninvite};

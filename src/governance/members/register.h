@@ -272,13 +272,13 @@ void accept_apply(struct governance *g, uint32_t account,
 /* The latest acceptance of one of the act's links, or 0. */
 uint64_t invite_last_joined_ms(const struct governance *g,
 			       const struct register_act *a);
-/* Whether overturning the executed invite or link act `a`, by an appeal that
- * was submitted at `appealed_ms`, can affect this account of the act. */
+/* Whether overturning the executed invite or link act `a`, can affect this
+ * account of the act. `appeal` is NULL until it has been submitted. */
 bool uninvite_reaches(const struct governance *g, const struct register_act *a,
-		      uint32_t account, uint64_t appealed_ms);
+		      uint32_t account, const struct proposal *appeal);
 /* Withdraw or exclude such an account, or remove its access. */
 void uninvite_account(struct governance *g, const struct register_act *a,
-		      uint32_t account, uint64_t appealed_ms);
+		      uint32_t account, const struct proposal *appeal);
 /* Check that overturning such an act would leave a voter. */
 enum err uninvite_check(const struct governance *g,
 			const struct register_act *a, struct err_text *text);

@@ -73,6 +73,11 @@ enum err shortlist_check(const struct governance *g, const struct office *o,
 			       "the member joined too recently to vote on the "
 			       "shortlist of election %u",
 			       o->election);
+	if (member_key_was_disputed(g, sender, UINT64_MAX))
+		return err_set(
+			text, ERR_UNAUTHORISED,
+			"the account cannot vote on a shortlist while the "
+			"recovery of its key can be appealed");
 	for (uint32_t i = 0; i < o->endorsement_count; i++)
 		if (o->endorsements[i].endorser == sender)
 			return err_set(text, ERR_WRONG_STATE,

@@ -525,6 +525,38 @@ static void a_recovered_key_stands_and_votes_from_version_12(void **state)
 	assert_int_equal(power.obstacle.kind, OBSTACLE_NEW_KEY);
 }
 
+static void a_recovered_key_cannot_vote_on_a_shortlist(void **state)
+{
+	(void)state;
+	assert_does(0, replace(4, PHONE));
+	club_wait(DELAY_MS);
+
+	const struct office o = {.election = call_election()};
+
+	assert_int_equal(shortlist_check(gov(), &o, index_of(4), NULL),
+			 ERR_UNAUTHORISED);
+	assert_int_equal(shortlist_check(gov(), &o, index_of(5), NULL), ERR_OK);
+}
+
+static void an_open_appeal_keeps_its_effect_across_the_upgrade(void **state)
+{
+	(void)state;
+	club_schedule_upgrade();
+	assert_does(0, invite(100, 1));
+	club_wait(MONTH_MS);
+	assert_does(100, accept_as(1100, ""));
+
+	const uint32_t n = open_vote(4, appeal(1));
+
+	assert_does(4, ballot(n, CHOICE_FOR));
+	assert_does(0, ballot(n, CHOICE_FOR));
+	club_upgrade();
+	assert_true(eligibility_has_list(gov()));
+	assert_int_equal(proposal_of(n)->state, STATE_VOTING);
+	assert_int_equal(see_out(n), STATE_EXECUTED);
+	assert_int_equal(state_of(100), MEMBER_EXCLUDED);
+}
+
 #define ESTABLISHED(test) CLUB_TEST(12, test, established)
 #define FOUNDED(test)	  CLUB_TEST(12, test, founded)
 #define BOTH(test, setup) CLUB_TEST(11, test, setup), CLUB_TEST(12, test, setup)
@@ -555,6 +587,10 @@ TEST_SUITE(test_list_votes)
 		ESTABLISHED(a_recovery_overwrites_no_ballot_of_the_member),
 		BOTH(a_recovered_key_stands_and_votes_from_version_12,
 		     established),
+		ESTABLISHED(a_recovered_key_cannot_vote_on_a_shortlist),
+		CLUB_TEST(11,
+			  an_open_appeal_keeps_its_effect_across_the_upgrade,
+			  established),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
