@@ -32,7 +32,7 @@ export function decodeReview(record, { state, reason_code, execute_after_ms, con
 
 /** Returns no field unless the proposal is a list vote whose voting has ended.
  * @param {Client} client @param {number} number @param {ProposalRecord} proposal
- * @param {Integer} height of that record @returns {Promise<{review?: Review}>} */
+ * @param {Integer} height of that record @returns {Promise<{review?: import("./review.js").Review}>} */
 export async function readReview(client, number, proposal, height) {
 	const { state, snapshot_height, electorate_ms, conditions } = proposal;
 	if (!conditions.trusts_guardians || electorate_ms || !snapshot_height || state === "voting") return {};

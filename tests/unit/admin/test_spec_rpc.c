@@ -206,11 +206,23 @@ static void check(const char *of, const struct rpc_field *fields,
  * test_key_recovery.py, test_wallet_recovery.py, test_rules_explained.py,
  * test_vault_checks.py, test_bindings.py, test_election_api.py,
  * test_calls.py, test_roles.py, test_remedies.py, test_freeze.py,
- * test_meeting_commands.py and test_client_differences.py. */
+ * test_meeting_commands.py, test_list_votes.py, test_waiting_results.py and
+ * test_client_differences.py. */
 static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
 		"waits_for_slot",
+		"upgrade_warning",
+		"forecast",
+		"key_wait_end_ms",
+		"link_act",
+		"link_expires_ms",
+		"vote_kind",
+		"recent",
+		"proxy_ignored",
+		"review",
+		"recent_ballots[]",
+		"approval.ballots_needed",
 		"advisory",
 		"consents[]",
 		"overridden_types[]",
