@@ -408,6 +408,14 @@ json_t *expect_proposal_row(struct proven *s, const json_t *params,
 	return o;
 }
 
+/* A forecast has no proof, so it must never take the place of a tally. */
+static void expect_forecast(json_t *o, const struct proposal *p,
+			    const json_t *said)
+{
+	if (p->state != STATE_SUBMITTED)
+		expect_absent(o, said, (const char *const[]){"forecast", NULL});
+}
+
 json_t *expect_proposal(struct proven *s, const json_t *params,
 			const json_t *said)
 {
@@ -419,6 +427,7 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 		return NULL;
 	o = row_of(s, &p, said);
 	expect_review(o, s, &p, said, false);
+	expect_forecast(o, &p, said);
 	expect_contents(o, s, &p, said);
 	expect_labels(o, &p);
 	if (json_object_get(json_object_get(o, "election"), "labels"))
@@ -457,6 +466,7 @@ json_t *expect_tally(struct proven *s, const json_t *params, const json_t *said)
 	o = tally_of(s, &p, said);
 	put_course(o, s, &p, said);
 	expect_review(o, s, &p, said, false);
+	expect_forecast(o, &p, said);
 	expect_extension(o, &p, said);
 	put_texts(o, s, &p, said, false);
 	expect_trustees(o, s, &p, said);

@@ -6,6 +6,7 @@ import pytest
 
 from lib.assertions import expect
 from lib.club import HOUR_S, LONG_EPOCH, URL, Club, cooperative
+from lib.liar import Liar
 from lib.network import wait_until
 from lib.output import refusal
 from lib.remote import Member, wait_proven
@@ -69,6 +70,22 @@ def test_forecast_has_the_base_of_the_opening(context: Any) -> None:
         tally = club.run("tally", number)
         expect("the quorum and its base", (tally["quorum"], tally["eligible"]["weight"]),
                (forecast["quorum"], forecast["eligible"]["weight"]))
+
+
+def test_forecast_cannot_replace_a_proven_tally(context: Any) -> None:
+    club = cooperative(context, preset="association", settings=["http.access=public"],
+                       params=[*PROTECTED, f"standard.delay_ms={HOUR_S * 1000}", "standard.voting_ms=7d"])
+    motion = club.run("proposal", "submit", "--as", "ana", "--title", "A roof")["proposal"]
+    forecast = club.run("tally", motion)["forecast"]
+    club.net.move_on(HOUR_S + 1)
+    club.net.wait_state(motion, "voting")
+    wait_proven(club.node)
+    with Liar(club.net.up["nodes"][0]["http"]) as liar:
+        member = Member(club.net, liar.url)
+        for method, words in ("tally.get", ["tally"]), ("proposal.get", ["proposal", "show"]):
+            member(*words, str(motion))
+            liar.lies = {method: lambda answer: {**answer, "forecast": forecast}}
+            member(*words, str(motion), expect=6)
 
 
 def test_pending_key_on_a_private_site(context: Any) -> None:
