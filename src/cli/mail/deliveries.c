@@ -67,19 +67,35 @@ static void keep_former(json_t *delivery)
 				    "changed_ms", json_u64(clock_wall_ms())));
 }
 
-/* Whether the owner of the address has the account, or can still take it. */
-static bool is_protected(const json_t *delivery, const json_t *member)
+/* Whether the member has had mail, and none has failed at this address. */
+static bool was_reached(const struct mail_sender *s, const json_t *delivery,
+			const json_t *member)
+{
+	json_auto_t *channel =
+		json_pack("{s:I, s:s}", "recipient",
+			  (json_int_t)json_get_number(member, "index"),
+			  "address", json_get_text(delivery, "address"));
+
+	return mail_journal_time(s->journal.last_sent, channel) > 0 &&
+	       !mail_journal_unsent(&s->journal, channel);
+}
+
+/* Whether the owner of the address has the account, or has learnt of it. */
+static bool is_protected(const struct mail_sender *s, const json_t *delivery,
+			 const json_t *member)
 {
 	const bool has_access = !has(member, "state", "invited") &&
 				!has(member, "state", "expired");
 
 	return json_get_text(delivery, "address")[0] &&
-	       (has_access || has(delivery, "mail", "sent"));
+	       (has_access || has(delivery, "mail", "sent") ||
+		was_reached(s, delivery, member));
 }
 
-static void change_address(json_t *delivery, const json_t *member)
+static void change_address(const struct mail_sender *s, json_t *delivery,
+			   const json_t *member)
 {
-	if (is_protected(delivery, member))
+	if (is_protected(s, delivery, member))
 		keep_former(delivery);
 	json_put(delivery, "changes",
 		 json_count(json_get_number(delivery, "changes") + 1));
@@ -140,7 +156,7 @@ static enum err adopt(struct mail_sender *s, const char *key, const json_t *row)
 		delivery = json_object();
 		json_put(s->deliveries, key, delivery);
 	} else if (!is_same_address(row, delivery)) {
-		change_address(delivery, member);
+		change_address(s, delivery, member);
 	}
 	take_row(delivery, key, row, member);
 	return ERR_OK;
@@ -332,10 +348,9 @@ static enum err match(struct mail_sender *s, const char *key, json_t *delivery,
 		e = find_need(s, member, &is_needed);
 	if (e && e != ERR_UNKNOWN_ACCOUNT)
 		return e;
-	/* A link that was mailed can be used without its row. */
-	is_needed |= has(member, "state", "invited") &&
-		     (has(delivery, "mail", "sent") ||
-		      json_object_get(delivery, "former"));
+	/* A registrar can issue a new link, and vote with it. */
+	is_needed |= is_listed(member) && (is_protected(s, delivery, member) ||
+					   json_object_get(delivery, "former"));
 	if (e || !is_needed) {
 		json_object_del(s->deliveries, key);
 		return ERR_OK;

@@ -474,8 +474,9 @@ enum err mail_notices(struct mail_node *node,
 	c.is_invited = has(member, "state", "invited") ||
 		       (has(member, "state", "expired") &&
 			link_expiry_ms(member) > c.since_ms);
+	/* Also after joining, so that a notice keeps its id. */
+	c.requested_ms = json_get_number(row, "requested_ms");
 	if (has_working_link(&c, row, member)) {
-		c.requested_ms = json_get_number(row, "requested_ms");
 		add_invitation(&c, row, member);
 		c.invitation_link = json_get_text(row, "link");
 	}

@@ -195,11 +195,27 @@ def test_every_listed_address_gets_the_notice(context: Context) -> None:
         server.refusals = {"typo@example.org": "550 5.1.1 unknown user"}
         ana.change({**row(printed, "Eva", "new@example.org"), **row(waiting, "Wim", "typo@example.org")})
         assert {name: each["Subject"].split(":")[0] for name, each in mail(6).items()} == {
-            "eva": "Your email address was changed", "new": "Notice of meeting"}
+            "eva": "Your email address was changed", "wim": "Your email address was changed",
+            "new": "Notice of meeting"}
         assert "unknown user" in ana.read().data["people"][waiting]["problem"]
         ana.change({**row(printed, "Eva", ""), **row(waiting, "Wim", "wim@example.org")})
         assert set(mail()) == {"new", "wim"}
         assert "problem" not in ana.read().data["people"][waiting]
         club.members("exclude", "Eva", "--as", "ben", "--reason", "Dues")
         assert set(mail()) == {"eva", "new"}
+        assert mail() == {}
+
+        # Deleting a row diverts no warning from a member who has not joined.
+        ana.change({waiting: None})
+        assert mail() == {}
+        club.members("accept", links[1], "--as", "wim", "--name", "Wim")
+        club.members("exclude", "Wim", "--as", "ben", "--reason", "Dues")
+        assert set(mail()) == {"wim"}
+
+        # A notice that came with the link is not repeated after joining.
+        late = club.invite()
+        club.members("approve", late["act"], "--as", "ben")
+        ana.change(request(late["link"], "bo@example.org", "Bo"))
+        assert "1. Fee" in mail()["bo"].text
+        club.members("accept", late["link"], "--as", "bo", "--name", "Bo")
         assert mail() == {}
