@@ -25,7 +25,7 @@ import {
 import { action, field, form, submit } from "../parts/form.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
-import { findPendingMember, isPendingNonce, provenPendingIndex } from "../protocol/pending-key.js";
+import { isPendingNonce, provenPendingAccount, provenPendingIndex } from "../protocol/pending-key.js";
 import { provenAccount } from "../protocol/proven.js";
 import { castBallots, checkReceipt, decodeTextFile, parseReceiptFile } from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
@@ -172,8 +172,8 @@ async function show(receipt, isUnlimited = false) {
 	const texts = await readTexts(proven, statuses);
 	const proposals = texts.flatMap((each) => each ?? []);
 	await (texts.includes(null) ? Promise.all([...new Set(proposals)].map(proveText)) : checkTexts(proven, proposals));
-	const pending = isPendingNonce(proven.nonce) ? await findPendingMember(session.client, proven.account) : null;
-	const voter = pending?.account ?? proven.account;
+	const voter = (isPendingNonce(proven.nonce) && await provenPendingAccount(session.client, proven.account))
+		|| proven.account;
 	const [list, name, holder] = await Promise.all([
 		ballotList(proven, texts, statuses),
 		voterName(voter, proposals),

@@ -1,7 +1,7 @@
 // Pending keys: new keys that can vote before their replacement takes effect. SPEC members 6.9.
 import { toInteger } from "./bytes.js";
 import { isRefusal } from "./errors.js";
-import { decodeRegisterAct, recordKey } from "./records.js";
+import { decodeAccount, decodeRegisterAct, recordKey } from "./records.js";
 
 /** @import { Client } from "./client.js" */
 
@@ -39,4 +39,14 @@ export async function provenPendingIndex(client, key, account) {
 	const { records: [record] } = await client.state.read([recordKey("a", number)]);
 	const act = record && decodeRegisterAct(record);
 	return act?.new_key === key ? act.account_index : null;
+}
+
+/** The current key of that account, or null.
+ * @param {Client} client @param {string} key */
+export async function provenPendingAccount(client, key) {
+	const index = await provenPendingIndex(client, key);
+	if (index === null)
+		return null;
+	const { records: [record] } = await client.state.read([recordKey("A", index)]);
+	return record && decodeAccount(record).account;
 }
