@@ -383,7 +383,7 @@ const struct cli_command COMMAND_MEETING_AMEND = {
 	.arguments_min = 2,
 	.arguments_max = 2,
 	.arguments = "MEETING PROPOSAL",
-	.doc = "Replace the text of a resolution as the chair, before it opens",
+	.doc = "Replace the text of an unopened resolution as the chair",
 	.details = "The new text is a new item with the same type and privacy, "
 		   "and the minutes keep both texts. If it passes, it waits "
 		   "three days for an appeal. Needs protocol version 12 and "

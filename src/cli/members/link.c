@@ -141,7 +141,7 @@ const struct cli_command COMMAND_MEMBERS_LINK = {
 	.arguments_min = 1,
 	.arguments_max = CLI_MANY,
 	.arguments = "LINK|PUBKEY…",
-	.doc = "Give new links to members who have not joined, as a registrar",
+	.doc = "Give new links to members without access as a registrar",
 	.details =
 		"Give each member as an earlier link or its public key. The "
 		"new links are secret, are printed once, and void the earlier "

@@ -272,7 +272,7 @@ static void what_cannot_be_read_is_explained(void **state)
 		{"reconcile 1 0.0000001", "number of tokens"},
 		{"reconcile 1 --1", "number of tokens"},
 		{"reconcile 1 2000000000000", "number of tokens"},
-		{"office Board term=2y", "invalid office rule"},
+		{"office Board term=2x", "invalid office rule"},
 		{"office Board term=730d", "needs seats=N"},
 		{"office Board seats=2 groups=2", "need a term"},
 		{"close-chain 1 " A40, "unknown argument"},

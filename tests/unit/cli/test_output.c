@@ -273,7 +273,8 @@ static void check_columns(enum cli_command_id command,
 		const struct rpc_field *inner = rpc_object_fields(f->type);
 		char path[256];
 
-		if (strncmp(f->name, prefix, strlen(prefix)) != 0)
+		if (strncmp(f->name, prefix, strlen(prefix)) != 0 ||
+		    (inner && f->csv == CSV_OMITTED))
 			continue;
 
 		const char *rest = f->name + strlen(prefix);

@@ -425,7 +425,8 @@ void overturn(uint32_t who, uint32_t act)
 
 static uint32_t next_version(void)
 {
-	return club_runs_version_9() ? 10 : 9;
+	return governance_protocol(gov(), ledger_last_block(club->l)->height) +
+	       1;
 }
 
 void club_schedule_upgrade(void)
