@@ -181,8 +181,8 @@ static void put_link(const struct mail_sender *s, json_t *row, const char *key,
 	invitation_suggest_name(link, json_get_text(request, "name"));
 	json_put(row, "link", json_cstring(link));
 	json_put(row, "link_key", json_cstring(roster_link_key(request, key)));
-	json_put(row, "requested_ms",
-		 json_u64(json_get_number(request, "requested_ms")));
+	json_object_set(row, "requested_ms",
+			json_object_get(request, "requested_ms"));
 	json_put(row, "entry",
 		 json_format(MAIL_INVITATION ":%" PRIu64,
 			     json_get_number(request, "requested_ms")));
