@@ -55,7 +55,7 @@ def test_drafts_published(context):
 # An example of each signing command. These are run with --dry-run.
 SIGNED = [
     "proposal submit --title T", "proposal publish 1", "proposal amend 1 --title T",
-    "proposal cancel 1", "proposal veto 1 --reason R", "vote 1 for",
+    "proposal cancel 1", "proposal veto 1 --reason R", "proposal appeal 1", "vote 1 for",
     "delegate set alice_whale", "delegate clear --all",
     "stake transfer alice_whale 1",
     "stake withdraw 0x00000000000000000000000000000000000a11ce 1",
