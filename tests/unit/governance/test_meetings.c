@@ -1199,7 +1199,10 @@ static void the_quorum_applies_to_announced_list_votes(void **state)
 	world_start(club);
 
 	struct payload call = agenda(submit(), 3, NOTICE_MS);
-	struct payload_submit items[3] = {statutes("A").submit};
+	struct payload_submit items[3] = {0};
+
+	items[0] = statutes("A").submit;
+
 	const struct action text = items[0].actions.list[0];
 
 	items[0].actions.list = &text;
