@@ -28,7 +28,7 @@ PREVIOUS = int(os.environ["PREVIOUS_PROTOCOL"])
 CURRENT = int(re.search(r"define PROTOCOL_VERSION (\d+)",
                         (SOURCE / "src/base/protocol.h").read_text("utf-8"))[1])
 # The previous client receives these only after a network has set them.
-NEW_PARAMETERS = ()
+NEW_PARAMETERS = ("meeting.quorum_bp",)
 VOTERS = [(name, 900000, 100) for name in ("ana", "ben", "cho", "dev")]
 READS = ["proposal list", "voter list", "voter show ben", "voter power dev", "voter agenda cho",
          "voter ballots ben", "delegate list dev", "delegates", "params", "stats", "alerts",
@@ -296,3 +296,40 @@ def test_previous_client_reads_later_names(context):
                     "proposal proxies 1", "vote list 1", "voter ballot Benno 1",
                     f"tally 1 --save-record {net.folder}/record.json"):
         old(command)
+
+
+def test_previous_client_in_list_votes(context):
+    """It accepts a new link, stands, votes, and verifies results while they wait and afterwards."""
+    net = context.network(
+        validators=1, voters=VOTERS, preset="association", registrars="threshold=1 ana",
+        office="Board seats=1 nominations=1h", settings=["http.access=public"],
+        clock=Clock(context).for_all_processes(),
+        params=[*PARAMS, "halt.min_ms=365d", "members.protection=1", "register.probation_ms=30d",
+                "standard.voting_ms=7d"])
+    old, node, site = PreviousClient(net, "node"), net.nodes[0], "http://127.0.0.1:1"
+    first = node.cli("members", "invite", "--as", "ana", "--url", site, expect=0).data["link"]
+    [row] = node.cli("members", "link", first, "--as", "ana", "--url", site, expect=0).data["links"]
+    PreviousClient(net, "socket")(f"members accept {row['link']} --as eva --name Eva")
+    election = old("office elect Board --as ben")["proposal"]
+    old("office stand Board --as eva")
+    net.move_on(3600)
+    net.wait_state(election, "voting")
+    motion = old("proposal submit --as ben --title Pond")["proposal"]
+    net.wait_state(motion, "voting")
+    for voter in "ana", "ben", "eva":
+        old(f"election vote {election} Eva --as {voter}")
+        tx = old(f"vote {motion} for --as {voter}")["tx"]
+    net.end_vote(motion)
+    for states in ("queued", "queued"), ("executed", "passed"):
+        for number, state in zip((election, motion), states):
+            net.wait_state(number, state, seconds=120)
+            wait_proven(node)
+            assert old(f"proposal show {number}")["state"] == state
+            old(f"tally {number} --save-record {net.folder}/{number}-{state}.json")
+            old(f"tally {number} --record {net.folder}/{number}-{state}.json")
+        for command in ("proposal list", "members list", "members show Eva", "office list",
+                        "voter agenda Eva", f"election show {election}"):
+            old(command)
+        net.move_on(4 * 86400)
+    old(f"receipt get {tx} --file {net.folder}/receipt.json")
+    old(f"receipt verify {net.folder}/receipt.json --genesis {node.folder}/genesis.json")
