@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from lib import meetings, wallet
-from lib.club import HOUR_S, LONG_EPOCH, Club, cooperative
+from lib.club import HOUR_S, LONG_EPOCH, URL, Club, cooperative
 from lib.context import Context
 from lib.listener import Listener, Reply
 from lib.mail import Mailer, MailServer
@@ -213,8 +213,8 @@ def test_every_listed_address_gets_the_notice(context: Context) -> None:
         assert set(mail()) == {"wim"}
 
         # A notice that came with the link is not repeated after joining.
-        late = club.invite()
-        club.members("approve", late["act"], "--as", "ben")
+        late = club.members("invite", "--as", "ana-desk", "--url", URL)
+        club.members("approve", max(club.acts()), "--as", "ben")
         ana.change(request(late["link"], "bo@example.org", "Bo"))
         assert "1. Fee" in mail()["bo"].text
         club.members("accept", late["link"], "--as", "bo", "--name", "Bo")
