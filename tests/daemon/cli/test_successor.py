@@ -46,7 +46,8 @@ def test_successor_site_keeps_its_people(context):
     """Members, seats and rules stay. Excluded members, replaced keys, newcomers, the founder
     and strangers gain nothing, although the site is down for longer than the probation."""
     clock = Clock(context).for_all_processes()
-    site = Site(context, "--office", "Board seats=2 term=365d",
+    # The first stop is no halt, so dev's appeal period ends, and with it the vote on resolutions.
+    site = Site(context, "--office", "Board seats=2 term=365d", "--param", "halt.min_ms=365d",
                 "--param", "register.exclude_delay_ms=1s", "--param", "constitutional.delay_ms=0")
     with site.running() as node:
         site.take_over()
