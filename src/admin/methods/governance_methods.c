@@ -719,7 +719,9 @@ static bool is_listed(const struct rpc_call *call,
 {
 	const struct governance *g = call_governance(call);
 
-	return json_get_flag(call->params, "unused") ||
+	return (json_get_flag(call->params, "unused") &&
+		info->since <= call_number(call, "known_protocol",
+					   PROTOCOL_MEMBER_PROTECTION)) ||
 	       info->since < PROTOCOL_MEMBER_PROTECTION ||
 	       governance_params(g)->value[index] != info->value_default ||
 	       governance_settings(g)->change[index].changed_ms > 0;

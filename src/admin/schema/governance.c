@@ -10,6 +10,10 @@ static const struct rpc_param PARAMS_LIST_PARAMS[] = {
 	{"unused", RPC_BOOL, false,
 	 "Include parameters from protocol version 11 on that were never set, "
 	 "which earlier clients cannot show (default: false)"},
+	{"known_protocol", RPC_NUMBER, false,
+	 "With `unused`: the latest protocol version whose parameters the "
+	 "client "
+	 "can show (default: 11)"},
 	PARAMS_END};
 
 static const struct rpc_field PARAMS_LIST_RESULT[] = {

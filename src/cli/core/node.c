@@ -199,6 +199,7 @@ enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
 		 * fields. */
 		if (error->code == ERR_RPC_PARAMS &&
 		    (json_object_del(params, "indirect") == 0 ||
+		     json_object_del(params, "known_protocol") == 0 ||
 		     json_object_del(params, "unused") == 0 ||
 		     json_object_del(params, "admission") == 0))
 			continue;

@@ -230,7 +230,9 @@ static int emit_selected(struct cli *cli, const json_t *list,
 
 static int cmd_PARAMS(struct cli *cli)
 {
-	json_auto_t *request = json_pack("{sb}", "unused", true);
+	json_auto_t *request =
+		json_pack("{sbsi}", "unused", true, "known_protocol",
+			  (int)PROTOCOL_VERSION);
 	json_auto_t *result = NULL;
 	int failed;
 

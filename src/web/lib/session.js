@@ -258,7 +258,7 @@ export const send = async (payload) => (await sender())(payload);
 
 /** The parameters in force, by name. */
 export async function parameters() {
-	const { params } = await ask("params.list", { unused: true });
+	const { params } = await ask("params.list", { unused: true, known_protocol: session.client.protocol });
 	return Object.fromEntries(params.map((each) => [each.name, each]));
 }
 
