@@ -310,7 +310,7 @@ def test_previous_client_in_list_votes(context):
     first = node.cli("members", "invite", "--as", "ana", "--url", site, expect=0).data["link"]
     [row] = node.cli("members", "link", first, "--as", "ana", "--url", site, expect=0).data["links"]
     PreviousClient(net, "socket")(f"members accept {row['link']} --as eva --name Eva")
-    election = old("office elect Board --as ben")["proposal"]
+    election = old("office elect Board --title Board --as ben")["proposal"]
     old("office stand Board --as eva")
     net.move_on(3600)
     net.wait_state(election, "voting")
