@@ -3,6 +3,7 @@
 #include "governance/authority/short_vote.h"
 #include "governance/elections/enact.h"
 #include "governance/internal.h"
+#include "governance/meetings/meeting.h"
 
 #define PERIOD_MS (3 * MS_DAY)
 
@@ -13,11 +14,6 @@ static uint64_t period_ms(const struct governance *g)
 		&g->params, TYPE_STANDARD, PARAM_TYPE_VOTING_MS);
 
 	return voting_ms < PERIOD_MS ? voting_ms : PERIOD_MS;
-}
-
-bool review_is_of_amendment(const struct proposal *p)
-{
-	return p->conditions.replaces > 0 && p->election.office == OFFICE_NONE;
 }
 
 bool review_is_waiting(const struct review *r, const struct proposal *p)
@@ -135,7 +131,7 @@ static bool has_doubtful_votes(const struct governance *g,
 static bool must_wait(const struct governance *g, const struct proposal *p)
 {
 	return !p->conditions.is_advisory &&
-	       (review_is_of_amendment(p) || has_doubtful_votes(g, p) ||
+	       (item_is_amendment(p) || has_doubtful_votes(g, p) ||
 		has_doubtful_votes(
 			g, governance_proposal(g, p->conditions.run_off_of)));
 }

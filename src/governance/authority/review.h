@@ -33,8 +33,6 @@ uint32_t governance_recent_votes(const struct governance *g, uint32_t *out,
 				 uint32_t max, uint32_t account,
 				 uint64_t since_ms);
 
-/* Whether the chair has replaced an announced text by this proposal. */
-bool review_is_of_amendment(const struct proposal *p);
 /* Whether `p` is queued as a waiting result. `r` may be NULL. */
 bool review_is_waiting(const struct review *r, const struct proposal *p);
 /* The own ballots in favour that an appeal needs to cancel the result. */
