@@ -280,7 +280,7 @@ static enum err unknown_subcommand(struct parse *p, const char *first,
 }
 
 /* The command that a single word means: "vote list" for "votes", and "members
- * invite" for "invite". NULL if there is none, or several. */
+ * invite" for "invite". NULL unless exactly one command matches. */
 static const char *command_with_word(const char *word)
 {
 	const int stem = (int)strlen(word) - 1;
