@@ -36,7 +36,7 @@ def fund(net: Network, number: int, *options: int) -> None:
     net.wait_state(number, "voting")
     elections.vote(net.nodes[0], number, "alice_whale", *options)
     net.end_vote(number)
-    wait_outcome(net, number)
+    wait_outcome(net, number, seconds=90 + 5 * len(options))
 
 
 def payout_column(net: Network, number: int) -> list[str]:
