@@ -323,9 +323,11 @@ static enum err unknown_command(struct parse *p, const char *first,
 			       "\"%s\" is a help group, not a command; "
 			       "\"bcai-gov help %s\" lists its commands",
 			       first, first);
-	if (command_with_word(first))
-		snprintf(near.name, sizeof(near.name), "%s",
-			 command_with_word(first));
+
+	const char *meant = command_with_word(first);
+
+	if (meant)
+		snprintf(near.name, sizeof(near.name), "%s", meant);
 	else if (!near.name[0])
 		near = nearest_command(first, for_help);
 	if (near.name[0])

@@ -336,8 +336,6 @@ struct eligibility eligibility_of(const struct governance *g,
 	};
 
 	e.verdict = judge(g, p, account, key, e.counts);
-	e.is_recent = e.counts &&
-		      eligibility_is_recent(g, p, account, key == KEY_PENDING);
 	if (e.verdict == VOTER_ON_PROBATION)
 		e.until_ms = governance_probation_end_ms(g, account);
 	else if (e.verdict == VOTER_KEY_TOO_NEW)

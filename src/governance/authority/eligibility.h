@@ -53,8 +53,7 @@ enum voter_verdict {
 
 struct eligibility {
 	enum voter_verdict verdict;
-	bool counts;	/* the account has power in the vote */
-	bool is_recent; /* see eligibility_is_recent */
+	bool counts; /* the account has power in the vote */
 	/* The earlier key that casts the ballot in a roll vote, or NULL. */
 	const struct public_key *former_key;
 	/* After a refusal: the earliest opening of a vote of this kind in which

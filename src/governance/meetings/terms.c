@@ -2,7 +2,7 @@
  * repetition of an item that missed it. SPEC meetings 2.3 and 2.4. */
 #include "governance/meetings/meetings.h"
 
-#include "governance/authority/protection.h"
+#include "governance/authority/eligibility.h"
 #include "governance/authority/thresholds.h"
 #include "governance/offices/offices.h"
 
@@ -65,8 +65,10 @@ static struct subject subject_of(const struct governance *g,
 
 static bool is_list_vote(const struct governance *g, const struct subject *s)
 {
-	return protection_applies(g) &&
-	       (s->office || !protection_concerns_authority(&s->plan->actions));
+	struct proposal planned;
+
+	eligibility_plan(g, &planned, &s->plan->actions, s->plan->starts_ms);
+	return eligibility_kind(&planned) == VOTE_LIST;
 }
 
 static bool has_subject(const struct governance *g, const struct proposal *p,

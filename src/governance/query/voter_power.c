@@ -412,7 +412,9 @@ void governance_key_power(const struct governance *g, struct voter_power *out,
 	out->may_vote = is_voting && voter.verdict == VOTER_ADMITTED &&
 			(!b || b->changes < LIMIT_BALLOT_CHANGES ||
 			 ballot_signer(e, b) != account);
-	out->is_recent = voter.is_recent;
+	out->is_recent =
+		voter.counts &&
+		eligibility_is_recent(g, p, account, key == KEY_PENDING);
 	out->ignores_delegation = !b && ignores_delegation(&graph, account);
 	if (voter.verdict != VOTER_ON_PROBATION &&
 	    tally_weight(&p->rules, &out->total, &out->own) == 0)

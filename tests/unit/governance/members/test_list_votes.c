@@ -121,6 +121,13 @@ static struct eligibility verdict_on(uint32_t number, uint32_t who)
 			      KEY_CURRENT);
 }
 
+static bool is_recent(uint32_t number, uint32_t who)
+{
+	return verdict_on(number, who).counts &&
+	       eligibility_is_recent(gov(), proposal_of(number), index_of(who),
+				     false);
+}
+
 static bool is_listed(uint32_t who)
 {
 	return eligibility_is_listed(gov(), index_of(who));
@@ -156,8 +163,8 @@ static void newcomers_elect_a_named_office_from_version_12(void **state)
 
 	assert_int_equal(eligibility_kind(proposal_of(n)),
 			 has_list ? VOTE_LIST : VOTE_ROLL);
-	assert_int_equal(verdict_on(n, 1100).is_recent, has_list);
-	assert_false(verdict_on(n, 1).is_recent);
+	assert_int_equal(is_recent(n, 1100), has_list);
+	assert_false(is_recent(n, 1));
 	assert_gets(1100, definition_ballot(n, 0, 1),
 		    has_list ? ERR_OK : ERR_NOT_ELIGIBLE);
 	assert_gets(1100, ballot(open_vote(0, new_council()), CHOICE_FOR),
@@ -235,7 +242,7 @@ static void a_new_link_works_in_an_open_list_vote(void **state)
 	assert_int_equal(verdict_on(n, 102).verdict, VOTER_MUST_ACCEPT);
 	let_in(102, 201);
 	assert_gets(200, accept_as(1200, ""), ERR_KEY_REPLACED);
-	assert_true(verdict_on(n, 102).is_recent);
+	assert_true(is_recent(n, 102));
 	assert_does(1201, definition_ballot(n, 0, 1));
 	assert_int_equal(base_of(n), 11);
 	assert_gets(0, new_link(102, 202), ERR_INVITATION_VOID);
@@ -497,7 +504,7 @@ static void a_recovery_overwrites_no_ballot_of_the_member(void **state)
 	assert_gets(PHONE, ballot(n, CHOICE_FOR), ERR_KEY_TOO_NEW);
 	assert_does(PHONE + 1, ballot(n, CHOICE_AGAINST));
 	assert_does(PHONE + 2, ballot(n, CHOICE_FOR));
-	assert_true(verdict_on(n, 6).is_recent);
+	assert_true(is_recent(n, 6));
 }
 
 static void a_recovered_key_stands_and_votes_from_version_12(void **state)
