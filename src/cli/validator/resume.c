@@ -11,8 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define POLL_MS 200U
-#define GUIDE	"see \"Resume signing\" in doc/operations/recovery.md"
+#define POLL_MS	   200U
+#define RESTART_MS 6000U
+#define GUIDE	   "see \"Resume signing\" in doc/operations/recovery.md"
 
 static const char DOUBLE_SIGN[] = "A silent validator may have a vote that "
 				  "this key has forgotten. If it\n"
@@ -60,16 +61,26 @@ static void show(struct cli *cli, const json_t *o)
 		printf("obstacle  %s\n", json_get_text(o, "obstacle"));
 }
 
+/* A peer that has just confirmed the same loss is silent while it restarts. */
+static bool may_change(const json_t *report, uint64_t waited_ms)
+{
+	return json_get_flag(report, "pending") ||
+	       (waited_ms < RESTART_MS && json_object_get(report, "obstacle") &&
+		(has(report, "evidence", "lost-blocks") ||
+		 has(report, "evidence", "later-set")));
+}
+
 static int await_report(struct cli *cli, json_t **report)
 {
-	const uint64_t end_ms = clock_mono_ms() + cli->timeout_ms;
+	const uint64_t start_ms = clock_mono_ms();
 
 	for (;;) {
 		const int failed =
 			cli_call(cli, "validator.recovery", NULL, report);
+		const uint64_t waited_ms = clock_mono_ms() - start_ms;
 
-		if (failed || !json_get_flag(*report, "pending") ||
-		    clock_mono_ms() >= end_ms)
+		if (failed || !may_change(*report, waited_ms) ||
+		    waited_ms >= cli->timeout_ms)
 			return failed;
 		json_decref(*report);
 		clock_sleep_ms(POLL_MS);
