@@ -11,7 +11,7 @@
 #define OLD_GAP	   "history-gap" /* has only the first three fields */
 #define OLD_SOLE   "sole-validator"
 #define ASIDE	   "keys/sign.log.abandoned"
-#define FILE_BYTES 39U
+#define FILE_BYTES 47U
 
 enum err recovery_file_load(struct recovery_file *out, const char *dir,
 			    struct err_text *text)
@@ -36,6 +36,7 @@ enum err recovery_file_load(struct recovery_file *out, const char *dir,
 	if (!is_old) {
 		out->peer_height = read_u64(&r);
 		out->conflict_height = read_u64(&r);
+		out->common_height = read_u64(&r);
 		out->is_outdated = read_u8(&r) == 1;
 		out->is_sole |= read_u8(&r) == 1;
 		out->is_confirmed = read_u8(&r) == 1;
@@ -66,6 +67,7 @@ enum err recovery_file_save(const struct recovery_file *f, const char *dir,
 	write_u8(&w, f->is_gap_local);
 	write_u64(&w, f->peer_height);
 	write_u64(&w, f->conflict_height);
+	write_u64(&w, f->common_height);
 	write_u8(&w, f->is_outdated);
 	write_u8(&w, f->is_sole);
 	write_u8(&w, f->is_confirmed);

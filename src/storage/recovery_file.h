@@ -11,6 +11,7 @@ struct recovery_file {
 	bool is_gap_local; /* the ledger does not record it */
 	/* Evidence from peers; 0: none. */
 	uint64_t peer_height, conflict_height;
+	uint64_t common_height; /* verified to precede the conflict's branch */
 	bool is_outdated; /* a peer has served blocks beyond the sign log */
 	/* The operator's statements, which serve one recovery. */
 	bool is_sole;	      /* no other validator exists */

@@ -845,7 +845,8 @@ DIRECTED_TEST(conflict_is_found_after_a_lost_response)
 	EXPECT(report_of(FOUNDER).evidence == DOUBT_CONFLICT);
 }
 
-DIRECTED_TEST(confirmation_waits_for_the_branch_of_a_conflict)
+/* Returns the first height at which the histories differ. */
+static uint64_t interrupt_search_for_branch(void)
 {
 	outdate_only_validator();
 	operator_start_from_copy(FOUNDER);
@@ -863,10 +864,28 @@ DIRECTED_TEST(confirmation_waits_for_the_branch_of_a_conflict)
 	network.drops = withholds_blocks;
 	task_sleep(8 * SECOND);
 	EXPECT(FOUNDER->node->recovery.saved.conflict_height > branch);
+	return branch;
+}
+
+DIRECTED_TEST(gap_covers_a_branch_that_was_not_found)
+{
+	const uint64_t branch = interrupt_search_for_branch();
+
+	task_sleep(30 * SECOND);
+	resume(FOUNDER, DOUBT_CONFLICT, RISK_ROLLBACK);
+	EXPECT(FOUNDER->node->recovery.saved.gap_from_ms <=
+	       lost_history_time_of(FOUNDER->node, branch - 1));
+}
+
+DIRECTED_TEST(confirmation_waits_for_the_branch_of_a_conflict)
+{
+	const uint64_t branch = interrupt_search_for_branch();
+
 	EXPECT(report_of(FOUNDER).is_pending);
 	network.drops = NULL;
 	task_sleep(4 * SECOND);
 	EXPECT(FOUNDER->node->recovery.saved.conflict_height == branch);
+	EXPECT(FOUNDER->node->recovery.saved.common_height == branch - 1);
 	EXPECT(!report_of(FOUNDER).obstacle);
 }
 
@@ -997,7 +1016,7 @@ static void run_with_two_observers(void)
 }
 
 /* The first observer has blocks beyond the copy, and the second has more. */
-static void expect_copy_waits_for_second_observer(void)
+static void expect_copy_waits_for_second_observer(uint64_t downtime)
 {
 	host_stop(hosts);
 	finalise(FOUNDER, 10);
@@ -1005,7 +1024,7 @@ static void expect_copy_waits_for_second_observer(void)
 	host_kill(FOUNDER);
 	host_stop(hosts + 1);
 	host_start(hosts);
-	task_sleep(2 * MINUTE);
+	task_sleep(downtime);
 	operator_start_from_copy(FOUNDER);
 	host_start(FOUNDER);
 	task_sleep(3 * MINUTE);
@@ -1019,7 +1038,18 @@ static void expect_copy_waits_for_second_observer(void)
 DIRECTED_TEST(outdated_copy_waits_for_all_configured_observers)
 {
 	run_with_two_observers();
-	expect_copy_waits_for_second_observer();
+	expect_copy_waits_for_second_observer(2 * MINUTE);
+}
+
+DIRECTED_TEST(recent_copy_waits_for_all_configured_observers)
+{
+	run_with_two_observers();
+	task_sleep(10 * SECOND);
+	host_stop(FOUNDER);
+	operator_copy_directory(FOUNDER);
+	host_start(FOUNDER);
+	task_sleep(12 * SECOND);
+	expect_copy_waits_for_second_observer(SECOND);
 }
 
 DIRECTED_TEST(one_block_beyond_the_sign_log_shows_an_outdated_copy)
@@ -1039,7 +1069,7 @@ DIRECTED_TEST(one_block_beyond_the_sign_log_shows_an_outdated_copy)
 	host_start(FOUNDER);
 	EXPECT(AWAIT(commit_durable_height(hosts->node) > copied, MINUTE));
 	EXPECT(commit_durable_height(hosts->node) == copied + 1);
-	expect_copy_waits_for_second_observer();
+	expect_copy_waits_for_second_observer(2 * MINUTE);
 }
 
 DIRECTED_TEST(intact_log_needs_only_one_of_the_configured_observers)

@@ -11,7 +11,8 @@
 #include <stdlib.h>
 
 /* Listening would delay every restart, so a node with newer blocks skips it.
- * A copy that is put back sooner is detected only by a conflict. */
+ * A copy that is put back sooner is detected only by a peer that connects
+ * before its first block, or by a conflict. */
 #define OLD_DATA_MS 60000U
 /* The time that a peer has to prove its height, if nothing else causes doubt.
  */
@@ -133,6 +134,13 @@ static bool is_trusted(const struct node *n, const struct public_key *peer)
 	return net_peer_origin(n->net, peer) == NET_CONFIGURED;
 }
 
+static bool is_starting(const struct node *n)
+{
+	return n->recovery.up_s < RECOVERY_LISTEN_S && node_is_validator(n) &&
+	       consensus_last_own_finalize(n->consensus) ==
+		       n->recovery.opened_view;
+}
+
 /* Anybody can claim a height, so only configured peers count. The claim is
  * saved, because the blocks still exist after the peer has disconnected. */
 void recovery_on_height(struct node *n, const struct public_key *peer,
@@ -143,7 +151,8 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
 	if (height <= commit_final_height(n) ||
 	    height <= r->saved.peer_height || r->saved.is_confirmed ||
 	    !is_alone(n) || later_epoch_is_proven(n) ||
-	    !(r->is_held || is_unknown(n)) || !is_trusted(n, peer))
+	    !(r->is_held || is_unknown(n) || is_starting(n)) ||
+	    !is_trusted(n, peer))
 		return;
 	r->saved.peer_height = height;
 	r->is_held = true;
@@ -180,9 +189,21 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			 "peer %s has blocks that this validator has lost; "
 			 "keep that peer's data",
 			 label_of_key(label, n, peer));
+	if (r->saved.conflict_height == 0 || r->saved.common_height >= height)
+		r->saved.common_height = 0;
 	r->saved.conflict_height = height;
 	r->saved.is_confirmed = false;
 	r->is_held |= is_alone(n);
+	recovery_save(n);
+}
+
+void recovery_on_common(struct node *n, uint64_t height)
+{
+	struct recovery_file *f = &n->recovery.saved;
+
+	if (height <= f->common_height || height >= f->conflict_height)
+		return;
+	f->common_height = height;
 	recovery_save(n);
 }
 

@@ -44,8 +44,9 @@ void lost_history_save(struct node *n)
 
 	/* The ledger's gap cannot reach back to a fork, so this node reports
 	 * that longer period itself. */
-	f->gap_from_ms = conflict > 0 ? lost_history_time_of(n, conflict - 1)
-				      : ledger_last_block(n->ledger)->time_ms;
+	f->gap_from_ms = conflict > 0
+				 ? lost_history_time_of(n, f->common_height)
+				 : ledger_last_block(n->ledger)->time_ms;
 	f->gap_until_ms = next_block_ms(n);
 	f->is_gap_local = conflict > 0;
 	f->conflict_height = 0;

@@ -52,7 +52,7 @@ static void describe_closed_votes(const struct node *n, char *out)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 	const struct history_gap gap = {
-		lost_history_time_of(n, n->recovery.saved.conflict_height - 1),
+		lost_history_time_of(n, n->recovery.saved.common_height),
 		ledger_last_block(n->ledger)->time_ms};
 	const char *lead = "; these closed votes may lack ballots, but keep "
 			   "their results if you confirm:";

@@ -752,7 +752,7 @@ static void refuse_answer(struct node *n, const struct public_key *peer,
 		log_warn(NODE, "rejected a block sync response: %s: %s",
 			 error_name(e), text->text);
 	/* This node's own blocks may be the wrong ones, so ask another peer. */
-	if (later_epoch_is_proven(n) &&
+	if ((later_epoch_is_proven(n) || history_conflict(n) > 0) &&
 	    electorate_find(later_epoch_validators(n), peer) >= 0)
 		claims_silent(&n->sync.claims, peer,
 			      clock_mono_ms() + SILENT_MS);
