@@ -462,8 +462,11 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 		  enum proposal_reason reason, uint64_t time_ms);
 /* Evaluate the complete tally: reject, pass, or begin the count. */
 void decide_vote(struct governance *g, struct entry *e, uint64_t time_ms);
-/* End the state `counting`: pass with REASON_NONE, and otherwise reject. */
-void end_counting(struct governance *g, struct entry *e,
+/* `lead` is an election's support_lead, and otherwise UINT64_MAX. */
+void pass_vote(struct governance *g, struct entry *e, uint64_t lead,
+	       uint64_t time_ms);
+/* End the state `counting` without winners. */
+void reject_count(struct governance *g, struct entry *e,
 		  enum proposal_reason reason);
 /* Submit it: its rules and times as they are planned. */
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms);

@@ -56,7 +56,7 @@ static struct rules default_rules(const struct governance *g,
 
 	rules_from_params(&fresh.rules, &g->params, p->type);
 	office_adapt_rules(g, &fresh);
-	appeal_adapt_rules(&fresh);
+	appeal_adapt_rules(g, &fresh);
 	return fresh.rules;
 }
 

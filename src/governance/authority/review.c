@@ -119,13 +119,20 @@ static bool has_unclassified_votes(const struct proposal *p)
 	return carried > MINUTES_PROXIES_MAX;
 }
 
-static bool has_doubtful_votes(const struct governance *g,
-			       const struct proposal *p)
+static bool has_recent_votes(const struct governance *g,
+			     const struct proposal *p)
 {
 	const struct review *r = p ? governance_review(g, p->number) : NULL;
 
-	return r && (r->recent > 0 || has_unclassified_votes(p) ||
-		     short_vote_may_be_minority(g, p));
+	return r && (r->recent > 0 || has_unclassified_votes(p));
+}
+
+static bool has_doubtful_votes(const struct governance *g,
+			       const struct proposal *p)
+{
+	return has_recent_votes(g, p) ||
+	       (p && governance_review(g, p->number) &&
+		short_vote_may_be_minority(g, p));
 }
 
 static bool must_wait(const struct governance *g, const struct proposal *p)
@@ -145,7 +152,29 @@ static void uphold(struct governance *g, struct review_entry *x,
 	review_touch(g, x);
 }
 
-bool review_begin(struct governance *g, struct entry *e)
+/* Whether the vote would have the same result without its recent votes, even if
+ * they were all in favour. */
+static bool is_clear(const struct governance *g, const struct proposal *p,
+		     uint64_t lead)
+{
+	const uint32_t recent = governance_review(g, p->number)->recent;
+	const struct proposal *first =
+		governance_proposal(g, p->conditions.run_off_of);
+	const struct power one = {1, power_quadratic(1), 0};
+	struct tally rest = p->tally;
+
+	if (has_unclassified_votes(p) || has_recent_votes(g, first))
+		return false;
+	if (recent == 0)
+		return true;
+	if (recent >= lead || recent > rest.choice[CHOICE_FOR - 1].voters)
+		return false;
+	for (uint32_t i = 0; i < recent; i++)
+		tally_remove(&rest, CHOICE_FOR, &one);
+	return tally_would_pass(&rest, &p->rules, &p->total.power);
+}
+
+bool review_begin(struct governance *g, struct entry *e, uint64_t lead)
 {
 	struct review_entry *x = review_find(g, e->p.number);
 	const uint64_t now_ms = g->advance.time_ms;
@@ -169,6 +198,11 @@ bool review_begin(struct governance *g, struct entry *e)
 					? r->until_ms
 					: r->timelock_end_ms;
 	set_state(g, e, STATE_QUEUED);
+	/* An earlier general appeal disputes only accounts and keys. */
+	if (is_clear(g, &e->p, lead)) {
+		r->upheld = 0;
+		return true;
+	}
 	if (first)
 		uphold(g, x, first->upheld);
 	if (!cancel_if_overturned(g, e, r) &&

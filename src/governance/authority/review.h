@@ -48,8 +48,9 @@ bool review_record_read(struct review *out, struct bytes value);
 struct entry;
 
 /* Call when the vote has passed. Returns false if the result need not wait.
- * Otherwise the proposal is queued, or has been cancelled. */
-bool review_begin(struct governance *g, struct entry *e);
+ * Otherwise the proposal is queued, or has been cancelled. `lead` is that of
+ * pass_vote. */
+bool review_begin(struct governance *g, struct entry *e, uint64_t lead);
 /* Call when a queued proposal is due. Returns true if it is not to be executed
  * now, because it still waits or has ended. */
 bool review_intervenes(struct governance *g, struct entry *e);

@@ -164,7 +164,9 @@ static struct rules forecast_first_call(const struct governance *g,
 		p.rules.approval_bp = BP_ONE / 2;
 		p.rules.approval_strict = true;
 	}
-	appeal_adapt_rules(&p);
+	if (p.appeals == APPEAL_RESULT)
+		p.conditions.contests = actions->list->appeal_result.proposal;
+	appeal_adapt_rules(g, &p);
 	return p.rules;
 }
 

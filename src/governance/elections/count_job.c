@@ -177,6 +177,7 @@ static void end_count(struct count_job *job)
 
 	d->result = count_result(job->count);
 	d->rejection = rejection_of(job, winners);
+	d->lead = support_lead(s, winners);
 	if (d->rejection == REASON_NO_MAJORITY)
 		d->finalists = finalists_of(job, winners->options[0]);
 	d->is_supported = !falls_short && !allowance_needs_check(s, winners) &&

@@ -29,6 +29,7 @@ struct count_decision {
 	/* Whether the winners are known to meet the conditions of SPEC
 	 * elections 4, even if these do not apply. */
 	bool is_supported;
+	uint64_t lead; /* see support_lead */
 };
 
 struct count_job;

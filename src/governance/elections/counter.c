@@ -177,8 +177,10 @@ static void declare(struct governance *g, struct entry *e,
 	event_add(g, &event);
 	if (decision->rejection == REASON_NO_MAJORITY)
 		run_off_follow(g, e, &decision->finalists);
+	else if (decision->rejection)
+		reject_count(g, e, decision->rejection);
 	else
-		end_counting(g, e, decision->rejection);
+		pass_vote(g, e, decision->lead, g->advance.time_ms);
 }
 
 static uint64_t least(uint64_t a, uint64_t b)

@@ -189,3 +189,32 @@ enum shortfall support_shortfall(const struct support *s, uint32_t option)
 	}
 	return own;
 }
+
+uint64_t support_lead(const struct support *s, const struct count_list *winners)
+{
+	const struct proposal *p = &s->proposal;
+	const uint64_t voted = voted_power(s).tokens;
+	uint64_t rival = (uint64_t)((unsigned __int128)voted *
+				    s->min_support_bp / BP_ONE);
+	uint64_t weakest = voted;
+	struct option_set won = {0};
+
+	if (p->election.method != COUNT_APPROVAL &&
+	    p->election.method != COUNT_SINGLE)
+		return 0;
+	for (uint32_t i = 0; i < winners->count; i++)
+		option_set_put(&won, winners->options[i], true);
+	for (uint32_t i = 0; i < p->election.options; i++) {
+		const uint64_t votes = s->of[i].tokens;
+		uint64_t opposed = votes;
+
+		if (option_set_has(&won, i)) {
+			if (s->needs[i].tally)
+				return 0;
+			weakest = votes < weakest ? votes : weakest;
+			opposed = s->needs[i].majority ? voted - votes : 0;
+		}
+		rival = opposed > rival ? opposed : rival;
+	}
+	return weakest > rival ? weakest - rival : 0;
+}

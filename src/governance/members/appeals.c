@@ -205,12 +205,18 @@ void appeal_ended(struct governance *g, const struct proposal *p)
 	review_note_verdict(g, p);
 }
 
-void appeal_adapt_rules(struct proposal *p)
+void appeal_adapt_rules(const struct governance *g, struct proposal *p)
 {
+	const struct proposal *result =
+		governance_proposal(g, p->conditions.contests);
+
 	if (p->appeals == 0 || !p->conditions.is_protected)
 		return;
 	if (p->rules.quorum_bp > APPEAL_QUORUM_MAX_BP)
 		p->rules.quorum_bp = APPEAL_QUORUM_MAX_BP;
+	/* The members who could decide must also be able to appeal. */
+	if (result && p->rules.quorum_bp > result->rules.quorum_bp)
+		p->rules.quorum_bp = result->rules.quorum_bp;
 	p->rules.ballots_needed = p->conditions.ballots_needed;
 	if (appeal_has_own_slot(p->appeals))
 		general_appeal_limit_periods(&p->rules);

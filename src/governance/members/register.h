@@ -415,7 +415,7 @@ void appeal_lodge(struct governance *g, const struct governance_context *ctx,
 /* Release the acts that an ended appeal has suspended. */
 void appeal_ended(struct governance *g, const struct proposal *p);
 /* Limit the quorum and the periods if `p` is a protected appeal. */
-void appeal_adapt_rules(struct proposal *p);
+void appeal_adapt_rules(const struct governance *g, struct proposal *p);
 
 /* A member's own appeal locks no deposit. */
 bool appeal_is_free(const struct governance *g, const struct proposal *p);

@@ -332,12 +332,15 @@ void office_require_majority(const struct governance *g, struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);
 	const struct election_summary *s = &p->election;
+	uint32_t candidates = 0;
 
+	for (uint32_t i = 0; i < s->options; i++)
+		candidates += !option_set_has(&s->declined, i);
 	if (o && rule_applies(g, PROTOCOL_UNCONTESTED_MAJORITY))
 		p->conditions.needs_majority = needs_majority(
 			o, p,
-			proposal_is_list_vote(p) && s->options <= s->seats &&
-				(s->method != COUNT_SINGLE || s->options == 1));
+			proposal_is_list_vote(p) && candidates <= s->seats &&
+				(s->method != COUNT_SINGLE || candidates == 1));
 }
 
 void office_adapt_rules(const struct governance *g, struct proposal *p)

@@ -299,18 +299,29 @@ static bool keeps_seat(const struct governance *g, const struct office *o,
 	       !scope_includes(g, o, p, seat);
 }
 
+/* A shortlist would move the election out of its meeting, so options that
+ * nobody has accepted must not cause one. */
+static bool is_crowded_item(const struct governance *g, const struct entry *e)
+{
+	return rule_applies(g, PROTOCOL_MEETING_ELECTIONS) &&
+	       e->p.conditions.meeting > 0 &&
+	       e->p.election.options > privacy_options_max(e);
+}
+
 static struct option_set select_qualified(const struct governance *g,
 					  const struct office *o,
 					  const struct election_definition *d)
 {
 	const struct entry *e = entry_of(g, o->election);
+	const bool is_crowded = is_crowded_item(g, e);
 	struct option_set kept = {0};
 
 	for (uint32_t i = 0; i < d->option_count; i++) {
 		const uint32_t account =
 			accounts_index(&g->accounts, &d->options[i].account);
 
-		if (keeps_seat(g, o, &e->p, account))
+		if (keeps_seat(g, o, &e->p, account) ||
+		    (is_crowded && election_is_withdrawn(&e->p.election, i)))
 			continue;
 		option_set_put(&kept, i,
 			       i < e->p.conditions.qualified_options ||

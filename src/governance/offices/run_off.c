@@ -83,12 +83,12 @@ void run_off_follow(struct governance *g, struct entry *e,
 
 	if (!o || finalists->count < FINALISTS || e->p.election.seats > 1 ||
 	    e->p.conditions.run_off_of > 0) {
-		end_counting(g, e, REASON_NO_MAJORITY);
+		reject_count(g, e, REASON_NO_MAJORITY);
 		return;
 	}
 	write_definition(&w, e, finalists);
 	e->p.conditions.continued_in = g->entry_count + 1;
-	end_counting(g, e, REASON_NO_MAJORITY);
+	reject_count(g, e, REASON_NO_MAJORITY);
 	submit(g, o, (struct bytes){w.data, w.size});
 	free(w.data);
 }

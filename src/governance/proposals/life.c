@@ -127,7 +127,7 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 	second_call_plan(g, e);
 	second_call_halve(g, e, &e->p);
 	slots_assign(g, e);
-	appeal_adapt_rules(&e->p);
+	appeal_adapt_rules(g, &e->p);
 	e->p.least_stake =
 		governance_param_global(&g->params, PARAM_PROPOSAL_MIN_STAKE);
 	e->p.submitted_ms = time_ms;
@@ -189,7 +189,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	thresholds_require(g, e, &p);
 	office_adapt_rules(g, &p);
 	second_call_halve(g, e, &p);
-	appeal_adapt_rules(&p);
+	appeal_adapt_rules(g, &p);
 	dates_schedule(&p, &g->params, time_ms);
 	short_vote_open(&p, &e->p);
 	if (meeting_state_of(g, &p) == MEETING_ANNOUNCED)
@@ -250,13 +250,14 @@ static void queue(struct governance *g, struct entry *e, uint64_t time_ms)
 	set_state(g, e, STATE_QUEUED);
 }
 
-static void pass(struct governance *g, struct entry *e, uint64_t time_ms)
+void pass_vote(struct governance *g, struct entry *e, uint64_t lead,
+	       uint64_t time_ms)
 {
 	if (is_vetoed(g, e)) {
 		end_vetoed(g, e, time_ms);
 		return;
 	}
-	if (review_begin(g, e))
+	if (review_begin(g, e, lead))
 		return;
 	if (entry_has_effect(e) && e->p.ratifies == 0) {
 		queue(g, e, time_ms);
@@ -293,7 +294,7 @@ void decide_vote(struct governance *g, struct entry *e, uint64_t time_ms)
 		counter_fix_terms(g, e);
 		counter_add(g, e);
 	} else {
-		pass(g, e, time_ms);
+		pass_vote(g, e, UINT64_MAX, time_ms);
 	}
 }
 
@@ -326,13 +327,9 @@ static void close_voting(struct governance *g, struct entry *e,
 		decide_vote(g, e, time_ms);
 }
 
-void end_counting(struct governance *g, struct entry *e,
+void reject_count(struct governance *g, struct entry *e,
 		  enum proposal_reason reason)
 {
-	if (reason == REASON_NONE) {
-		pass(g, e, g->advance.time_ms);
-		return;
-	}
 	deposit_return(g, e);
 	end_proposal(g, e, STATE_REJECTED, reason, g->advance.time_ms);
 }

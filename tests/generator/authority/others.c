@@ -131,25 +131,21 @@ static void review_acts(struct game *game, const struct person *person)
 
 /* ---- Results ---- */
 
-static bool has_general_appeal(struct game *game)
+static bool awaits_general_appeal(struct game *game, uint32_t result)
 {
-	const struct world *w = &game->c.w;
+	const struct governance *g = game->c.w.g;
+	const struct proposal *p = governance_proposal(
+		g, governance_review(g, result)->general_appeal);
 
-	for (uint32_t i = 0; i < w->live_count; i++) {
-		const struct proposal *p =
-			governance_proposal(w->g, w->live[i]);
-
-		if (p->appeals == APPEAL_GENERAL && proposal_is_open(p) &&
-		    game_motion(game, p->number)->is_by_others)
-			return true;
-	}
-	return false;
+	return p && proposal_is_open(p) &&
+	       game_motion(game, p->number)->is_by_others;
 }
 
 static void review_results(struct game *game, const struct person *person)
 {
 	struct world *w = &game->c.w;
-	bool is_covered = false, has_tried = false;
+	const bool prefers_general = game->others.prefer_general_appeal;
+	bool has_tried = false;
 
 	for (uint32_t i = 0; i < w->live_count; i++) {
 		const uint32_t number = w->live[i];
@@ -158,11 +154,11 @@ static void review_results(struct game *game, const struct person *person)
 		    !review_takes_appeal(w->g,
 					 governance_proposal(w->g, number)))
 			continue;
-		if (game->others.prefer_general_appeal && !has_tried)
-			is_covered = has_general_appeal(game) ||
-				     appeal(game, person, APPEAL_GENERAL);
+		if (prefers_general && !has_tried &&
+		    !awaits_general_appeal(game, number))
+			appeal(game, person, APPEAL_GENERAL);
 		has_tried = true;
-		if (!is_covered)
+		if (!prefers_general || !awaits_general_appeal(game, number))
 			club_appeal_result(w, person->key, number);
 	}
 }

@@ -977,12 +977,17 @@ static void nobody_gets_a_second_seat_from_a_second_call(void **state)
 }
 
 /* Candidate 7 has only one of five ballots. Returns the holders. */
-static const char *elect_with_outsider(uint32_t candidates)
+static const char *elect_with_outsider(uint32_t candidates, bool last_withdraws)
 {
 	club->genesis.offices[0].seats = 3;
 	world_start(club);
 	begin_session(election_of(3), 1);
 	nominate(5, candidates);
+	if (last_withdraws)
+		assert_does(4 + candidates,
+			    ((struct payload){PAYLOAD_CONSENT,
+					      .consent = {1, proposal_of(1)->id,
+							  false}}));
 	open_item(1, 0);
 	for (uint32_t who = 0; who < 5; who++)
 		assert_does(who,
@@ -994,21 +999,48 @@ static const char *elect_with_outsider(uint32_t candidates)
 
 static void an_uncontested_candidate_needs_a_majority(void **state)
 {
-	assert_string_equal(elect_with_outsider(3),
+	assert_string_equal(elect_with_outsider(3, false),
 			    *(const uint32_t *)*state < 12 ? "567" : "56-");
+}
+
+static void a_withdrawn_candidate_contests_no_seat(void **state)
+{
+	(void)state;
+	assert_string_equal(elect_with_outsider(4, true), "56-");
+}
+
+static void only_accepted_candidacies_cause_a_shortlist(void **state)
+{
+	struct count_rules rules;
+	struct payload p = council_election(MEMBERS, &rules);
+
+	(void)state;
+	world_start(club);
+	assert_true(hidden_options_max(&rules) < MEMBERS);
+	assert_does(5, p);
+	p = council_election(0, &rules);
+	p.submit.privacy = PRIVACY_SECRET;
+	begin_session(p, 1);
+	assert_int_equal(proposal_of(2)->election.options, MEMBERS);
+	assert_does(5, ((struct payload){
+			       PAYLOAD_CONSENT,
+			       .consent = {2, proposal_of(2)->id, true}}));
+	run_until(2, HIDDEN_KEYED);
+	open_item(2, 0);
+	assert_int_equal(proposal_of(2)->election.options, 1);
 }
 
 static void a_contested_seat_needs_no_majority(void **state)
 {
 	(void)state;
-	assert_string_equal(elect_with_outsider(4), "567");
+	assert_string_equal(elect_with_outsider(4, false), "567");
 }
 
 static void an_office_can_accept_a_plurality(void **state)
 {
 	(void)state;
 	club->genesis.offices[0].plurality = true;
-	assert_string_equal(elect_with_outsider(3), "567");
+	assert_string_equal(elect_with_outsider(3, false), "567");
 }
 
 static void several_seats_have_no_run_off(void **state)
@@ -1127,6 +1159,24 @@ static void an_amended_result_waits_for_appeals(void **state)
 	assert_int_equal(governance_review(gov(), 2)->recent, 0);
 	assert_true(review_takes_appeal(gov(), proposal_of(2)));
 	assert_int_equal(see_out(2), STATE_EXECUTED);
+}
+
+static void an_appeal_needs_no_higher_quorum_than_its_result(void **state)
+{
+	(void)state;
+	parameters()[PARAM_MEETING_QUORUM_BP] = 0;
+	world_start(club);
+	begin_session(statutes("Fee 55"), 1);
+	assert_does(CHAIR, amendment(1, statutes("Fee 50")));
+	open_item(2, 1);
+	end_voting(2);
+	open_vote(0, propose(TYPE_STANDARD,
+			     (struct action){ACTION_APPEAL_RESULT,
+					     .appeal_result = {2}}));
+	assert_int_equal(proposal_of(3)->rules.quorum_bp, 0);
+	assert_does(0, ballot(3, CHOICE_FOR));
+	assert_int_equal(see_out(3), STATE_EXECUTED);
+	assert_outcome(2, STATE_CANCELLED, REASON_APPEALED);
 }
 
 static void an_amended_motion_from_the_floor_stays_advisory(void **state)
@@ -1400,6 +1450,9 @@ TEST_SUITE(test_meetings)
 		TEST_12(a_cancelled_meeting_delays_no_handover),
 		TEST_12(nobody_gets_a_second_seat_from_a_second_call),
 		TEST(an_uncontested_candidate_needs_a_majority),
+		TEST_12(a_withdrawn_candidate_contests_no_seat),
+		TEST_12(only_accepted_candidacies_cause_a_shortlist),
+		TEST_12(an_appeal_needs_no_higher_quorum_than_its_result),
 		TEST_12(a_contested_seat_needs_no_majority),
 		TEST_12(an_office_can_accept_a_plurality),
 		TEST_12(several_seats_have_no_run_off),

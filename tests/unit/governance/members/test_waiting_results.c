@@ -338,7 +338,7 @@ static void a_short_vote_waits_if_a_third_may_have_won_it(void **state)
 	}
 }
 
-static void a_run_off_waits_for_its_first_round(void **state)
+static void call_board_election(void)
 {
 	struct election_definition *d = definition_begin(COUNT_APPROVAL, 0);
 	const struct payload stand = {PAYLOAD_OFFICE,
@@ -346,12 +346,64 @@ static void a_run_off_waits_for_its_first_round(void **state)
 						 .name = "Board",
 						 .proposal = 1}};
 
-	(void)state;
 	d->office = OFFICE_NAMED;
 	office_name_set(d->office_name, words("Board"));
 	assert_does(0, propose(TYPE_STANDARD, definition_action()));
 	for (uint32_t i = 0; i < 3; i++)
 		assert_does(i, stand);
+}
+
+/* A general appeal passes before or after the end of an election, whose winner
+ * has two recent votes and whose loser has three established votes. */
+static enum proposal_state elect_beside_appeal(uint32_t support,
+					       uint64_t appeal_in_ms)
+{
+	call_board_election();
+	club_wait(appeal_in_ms);
+	cast(propose_and_open(8, appeal(APPEAL_GENERAL)), CHOICE_FOR, 0, 7);
+	if (proposal_of(1)->state == STATE_SUBMITTED)
+		wait_until(proposal_of(1)->voting_start_ms);
+	for (uint32_t i = 0; i < 3 + support; i++)
+		assert_does(i, definition_ballot(1, i < 3, 1));
+	for (uint32_t i = 0; i < 2; i++)
+		assert_does(NEWCOMER + i, definition_ballot(1, 0, 1));
+	assert_int_equal(see_out(2), STATE_EXECUTED);
+	return see_out(1);
+}
+
+static void an_ended_general_appeal_spares_a_clear_winner(void **state)
+{
+	(void)state;
+	assert_int_equal(elect_beside_appeal(4, 2 * MS_DAY), STATE_EXECUTED);
+}
+
+static void a_running_general_appeal_spares_a_clear_winner(void **state)
+{
+	(void)state;
+	assert_int_equal(elect_beside_appeal(4, WEEK_MS), STATE_EXECUTED);
+}
+
+static void a_general_appeal_cancels_a_win_by_recent_votes(void **state)
+{
+	(void)state;
+	assert_int_equal(elect_beside_appeal(3, WEEK_MS), STATE_CANCELLED);
+}
+
+static void a_clear_resolution_needs_its_own_appeal(void **state)
+{
+	(void)state;
+	cast(propose_and_open(8, appeal(APPEAL_GENERAL)), CHOICE_FOR, 0, 7);
+	doubtful(submit());
+	assert_int_equal(see_out(1), STATE_EXECUTED);
+	cast(propose_and_open(8, contest(2)), CHOICE_FOR, 0, 4);
+	assert_int_equal(see_out(3), STATE_EXECUTED);
+	assert_overturned(2, 3);
+}
+
+static void a_run_off_waits_for_its_first_round(void **state)
+{
+	(void)state;
+	call_board_election();
 	open_latest();
 	for (uint32_t i = 0; i < 3; i++)
 		assert_does(NEWCOMER + i, definition_ballot(1, i, 1));
@@ -426,6 +478,10 @@ TEST_SUITE(test_waiting_results)
 		TEST(a_member_replaces_the_ballot_of_a_recent_proxy),
 		TEST(recent_ballots_are_no_attendance),
 		TEST(a_short_vote_waits_if_a_third_may_have_won_it),
+		TEST(an_ended_general_appeal_spares_a_clear_winner),
+		TEST(a_running_general_appeal_spares_a_clear_winner),
+		TEST(a_general_appeal_cancels_a_win_by_recent_votes),
+		TEST(a_clear_resolution_needs_its_own_appeal),
 		TEST(a_run_off_waits_for_its_first_round),
 		TEST(the_wait_gives_the_council_no_time_to_veto),
 		TEST(a_gap_restarts_the_period),
