@@ -153,7 +153,7 @@ static void uphold(struct governance *g, struct review_entry *x,
 }
 
 /* Whether the vote would have the same result without its recent votes, even if
- * they were all in favour. */
+ * they were all in favour, and each has displaced a proxy's vote against. */
 static bool is_clear(const struct governance *g, const struct proposal *p,
 		     uint64_t lead)
 {
@@ -167,10 +167,15 @@ static bool is_clear(const struct governance *g, const struct proposal *p,
 		return false;
 	if (recent == 0)
 		return true;
-	if (recent >= lead || recent > rest.choice[CHOICE_FOR - 1].voters)
+	if (2 * (uint64_t)recent >= lead ||
+	    recent > rest.choice[CHOICE_FOR - 1].voters)
 		return false;
 	for (uint32_t i = 0; i < recent; i++)
 		tally_remove(&rest, CHOICE_FOR, &one);
+	if (!tally_would_pass(&rest, &p->rules, &p->total.power))
+		return false;
+	for (uint32_t i = 0; i < recent; i++)
+		tally_add(&rest, CHOICE_AGAINST, &one);
 	return tally_would_pass(&rest, &p->rules, &p->total.power);
 }
 

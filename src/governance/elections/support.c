@@ -213,6 +213,9 @@ uint64_t support_lead(const struct support *s, const struct count_list *winners)
 				return 0;
 			weakest = votes < weakest ? votes : weakest;
 			opposed = s->needs[i].majority ? voted - votes : 0;
+		} else if (winners->count < p->election.seats &&
+			   !election_is_withdrawn(&p->election, i)) {
+			return 0;
 		}
 		rival = opposed > rival ? opposed : rival;
 	}

@@ -55,8 +55,9 @@ enum tally_verdict support_verdict(const struct support *s, uint32_t option);
 enum tally_verdict support_acceptance(const struct support *s);
 /* The first condition that the option misses, whichever other options win. */
 enum shortfall support_shortfall(const struct support *s, uint32_t option);
-/* With one vote each: the winners remain winners if fewer than this many votes
- * are removed. 0 if the method does not order the options by their support. */
+/* With one vote each: the margin of the weakest winner, in votes. 0 if the
+ * method does not order the options by their support, or if a candidate has
+ * missed a seat that stays vacant. */
 uint64_t support_lead(const struct support *s,
 		      const struct count_list *winners);
 

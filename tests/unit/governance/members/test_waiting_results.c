@@ -43,13 +43,18 @@ static int planned(void **state)
 	return 0;
 }
 
-static int started(void **state)
+static void start_with_newcomers(void)
 {
-	planned(state);
 	world_start(club);
 	enact(invite(100, NEWCOMERS));
 	for (uint32_t i = 0; i < NEWCOMERS; i++)
 		assert_does(100 + i, accept_as(NEWCOMER + i, ""));
+}
+
+static int started(void **state)
+{
+	planned(state);
+	start_with_newcomers();
 	return (int)genesis_check(&club->genesis, NULL);
 }
 
@@ -347,6 +352,7 @@ static void call_board_election(void)
 						 .proposal = 1}};
 
 	d->office = OFFICE_NAMED;
+	d->seats = club->genesis.offices[0].seats;
 	office_name_set(d->office_name, words("Board"));
 	assert_does(0, propose(TYPE_STANDARD, definition_action()));
 	for (uint32_t i = 0; i < 3; i++)
@@ -374,19 +380,45 @@ static enum proposal_state elect_beside_appeal(uint32_t support,
 static void an_ended_general_appeal_spares_a_clear_winner(void **state)
 {
 	(void)state;
-	assert_int_equal(elect_beside_appeal(4, 2 * MS_DAY), STATE_EXECUTED);
+	assert_int_equal(elect_beside_appeal(6, 2 * MS_DAY), STATE_EXECUTED);
 }
 
 static void a_running_general_appeal_spares_a_clear_winner(void **state)
 {
 	(void)state;
-	assert_int_equal(elect_beside_appeal(4, WEEK_MS), STATE_EXECUTED);
+	assert_int_equal(elect_beside_appeal(6, WEEK_MS), STATE_EXECUTED);
 }
 
 static void a_general_appeal_cancels_a_win_by_recent_votes(void **state)
 {
 	(void)state;
-	assert_int_equal(elect_beside_appeal(3, WEEK_MS), STATE_CANCELLED);
+	assert_int_equal(elect_beside_appeal(5, WEEK_MS), STATE_CANCELLED);
+}
+
+static void overruled_proxies_make_no_result_clear(void **state)
+{
+	(void)state;
+	assert_does(NEWCOMER, delegate_to(3));
+	cast(propose_and_open(8, appeal(APPEAL_GENERAL)), CHOICE_FOR, 0, 7);
+	cast(propose_and_open(0, submit()), CHOICE_FOR, 0, 3);
+	cast(2, CHOICE_AGAINST, 3, 2);
+	cast(2, CHOICE_FOR, NEWCOMER, 1);
+	assert_int_equal(see_out(2), STATE_CANCELLED);
+}
+
+/* Three of five ballots are a majority, but three of six are not. */
+static void an_election_with_a_vacancy_is_not_clear(void **state)
+{
+	(void)state;
+	club->genesis.offices[0].seats = 3;
+	start_with_newcomers();
+	call_board_election();
+	open_latest();
+	cast(propose_and_open(8, appeal(APPEAL_GENERAL)), CHOICE_FOR, 0, 7);
+	for (uint32_t i = 0; i < 5; i++)
+		assert_does(i, definition_ballot(1, 0, i < 3 ? 3 : 1));
+	assert_does(NEWCOMER, definition_ballot(1, 0, 1));
+	assert_int_equal(see_out(1), STATE_CANCELLED);
 }
 
 static void a_clear_resolution_needs_its_own_appeal(void **state)
@@ -481,6 +513,8 @@ TEST_SUITE(test_waiting_results)
 		TEST(an_ended_general_appeal_spares_a_clear_winner),
 		TEST(a_running_general_appeal_spares_a_clear_winner),
 		TEST(a_general_appeal_cancels_a_win_by_recent_votes),
+		TEST(overruled_proxies_make_no_result_clear),
+		CLUB_TEST(12, an_election_with_a_vacancy_is_not_clear, planned),
 		TEST(a_clear_resolution_needs_its_own_appeal),
 		TEST(a_run_off_waits_for_its_first_round),
 		TEST(the_wait_gives_the_council_no_time_to_veto),
