@@ -60,10 +60,11 @@ static enum err check_room(const struct governance *g,
 	for (; other; other = register_act_of(g, other->previous_pending)) {
 		if (other->kind == a->kind &&
 		    (a->kind == REGISTER_EXCLUDE || other->author == a->author))
-			return err_set(
-				text, ERR_TOO_MANY_OPEN,
-				"act %u about this member is still pending",
-				other->number);
+			return err_set(text, ERR_TOO_MANY_OPEN,
+				       "act %u about this member is still "
+				       "pending; its author can withdraw it "
+				       "with `members object`",
+				       other->number);
 		count++;
 	}
 	if (count >= LIMIT_GUARDIANS && !a->is_contested &&

@@ -10,8 +10,6 @@ import { readUnheaded } from "./people-unheaded.js";
 import * as WORDS from "./people-words.js";
 import { ListError, readSheet } from "./sheet.js";
 
-export { mailsIn };
-
 /** @import { Choices } from "./people-columns.js" */
 /** @import { Table } from "./people-unheaded.js" */
 /** @import { Header, Note, Row } from "./sheet.js" */

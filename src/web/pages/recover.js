@@ -39,9 +39,15 @@ const actFor = (member, key) => member.acts.find((act) => act.new_key === key);
 /** Creates the replacement act, or approves it if another guardian or
  * registrar has already created it.
  * @param {string} member @param {string} key @param {string} proof
- * @param {boolean} contested as the page has shown it */
-async function confirmKey(member, key, proof, contested) {
-	const found = actFor(await ask("member.get", { account: member }), key);
+ * @param {boolean} contested as the page has shown it
+ * @param {{act: number} | false} [earlier] the approver's own act, to withdraw first */
+async function confirmKey(member, key, proof, contested, earlier) {
+	const current = await ask("member.get", { account: member });
+	const found = actFor(current, key);
+	if (earlier && current.acts.some(({ act }) => act === earlier.act)) {
+		await checkRegisterAct(earlier.act, { kind: "replace", account: current.account });
+		await confirmed(await send({ register_object: { act: earlier.act } }));
+	}
 	if (found) {
 		const { act } = found;
 		if (Boolean(found.contested) !== contested)
@@ -97,6 +103,8 @@ export default async function recover({ args: [old, key, network, proof] }) {
 	const own = hasKeyRecovery() && me.account === member.account;
 	if (!allowed || own)
 		return [heading, notice("warn", t(own ? "recover.own" : "recover.notYou"))];
+	// An author can have only one pending replacement for each member.
+	const earlier = !act && member.acts.find(({ kind, author }) => kind === "replace" && author === me.account);
 	const vouch = vouching();
 	return [
 		heading,
@@ -108,6 +116,7 @@ export default async function recover({ args: [old, key, network, proof] }) {
 			changed &&
 				notice("info", t("guardians.changed", { time: moment(fromMs) })),
 			contested && (await contestWarning()),
+			earlier && notice("warn", t("recover.earlier")),
 			await recoveryRisks(old),
 			keyCode(key),
 			form(
@@ -117,7 +126,7 @@ export default async function recover({ args: [old, key, network, proof] }) {
 				async () => {
 					vouch.demand();
 					await checkName({ account: old, name: member.name });
-					await confirmKey(old, key, proof, contested);
+					await confirmKey(old, key, proof, contested, earlier);
 				},
 			),
 		),

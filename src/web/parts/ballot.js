@@ -289,7 +289,7 @@ export class Ballot extends HTMLElement {
 	form(member) {
 		const { shown, format } = this;
 		const paper = ballotPaper(shown, format, member ? null : this.standing.ballot);
-		const bar = [submit(t(member ? "proxy.cast" : "ballot.cast")), quiet(format.readers)];
+		const bar = [submit(t(member ? "proxy.cast" : "ballot.cast")), quiet(format.readers, session.pending && ` ${t("ballot.once")}`)];
 		const element = form("vote", paper.element, bar, () => this.cast(paper.read(), member));
 		element.addEventListener("input", () => {
 			this.isUnconfirmed = true;

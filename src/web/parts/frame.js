@@ -84,7 +84,7 @@ function linkManifest({ name }) {
 /** @param {Route} route */
 export function showFrame(route) {
 	linkManifest(route);
-	const { client, entry, me } = session;
+	const { client, entry, me, pending } = session;
 	fill(
 		byId("header"),
 		button(t("skip"), () => focusOn(byId("main")), "skip"),
@@ -103,7 +103,7 @@ export function showFrame(route) {
 				{ id: "me", href: entry && !privateSite.isLocked ? "#/me" : "#/me/sign-in" },
 				icon("me"),
 				entry
-					? nameOf(entry.holder ?? entry.account, me?.name)
+					? nameOf(entry.holder ?? entry.account, (me ?? pending)?.name)
 					: h("span", "", t("signIn")),
 			),
 		),

@@ -1,6 +1,6 @@
 // The email addresses in the site's list, which get the notices.
+import { isMail, mailsIn } from "../lib/mail-addresses.js";
 import { Mistake } from "../lib/mistake.js";
-import { mailsIn } from "../lib/people.js";
 import { reload } from "../lib/route.js";
 import { t } from "../lib/words.js";
 import { action, field, form, input, readText, submit } from "../parts/form.js";
@@ -20,7 +20,7 @@ export const addressInput = ({ contact }) =>
 export function readAddress(control, isRequired) {
 	const text = readText(control, ADDRESS_BYTES, isRequired);
 	const found = mailsIn(text);
-	if (text && found.length !== 1) throw new Mistake("mail.oneAddress", {}, control);
+	if (text && (found.length !== 1 || !isMail(text))) throw new Mistake("mail.oneAddress", {}, control);
 	return found[0] ?? "";
 }
 

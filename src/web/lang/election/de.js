@@ -61,7 +61,7 @@ const phrases = {
 	"elect.office": "Amt",
 	"powers.council": "Der Rat kann Beschlüsse per Veto stoppen und Notmaßnahmen treffen.",
 	"powers.registrars": "Die Registerführung kann Mitglieder aufnehmen, ausschließen und ihre Schlüssel ersetzen.",
-	"elect.fills": "Die Gewählten erhalten die freien und die fälligen Sitze. Wer zuerst gewählt ist, erhält die längste Amtszeit.",
+	"elect.fills": "Wer zuerst gewählt ist, erhält die längste Amtszeit.",
 	"elect.untilOpened": "Mitglieder können kandidieren, bis die Versammlungsleitung die Wahl eröffnet.",
 	"elect.nominations": "Mitglieder können bis {time} kandidieren.",
 	"elect.noCandidates": "Es gab keine gültige Kandidatur.",

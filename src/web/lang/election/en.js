@@ -59,7 +59,7 @@ const phrases = {
 	"elect.office": "Office",
 	"powers.council": "The council can veto decisions and take emergency measures.",
 	"powers.registrars": "Registrars can admit and exclude members and replace their keys.",
-	"elect.fills": "The winners take the seats that are vacant or due. Those elected first get the longest terms.",
+	"elect.fills": "Those elected first get the longest terms.",
 	"elect.untilOpened": "Members can stand until the chair opens voting.",
 	"elect.nominations": "Members can stand until {time}.",
 	"elect.noCandidates": "No candidate qualified for the ballot.",

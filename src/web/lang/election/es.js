@@ -61,7 +61,7 @@ const phrases = {
 	"elect.office": "Cargo",
 	"powers.council": "El consejo puede vetar decisiones y tomar medidas de emergencia.",
 	"powers.registrars": "Los registradores pueden admitir y excluir a miembros y sustituir sus claves.",
-	"elect.fills": "Las personas elegidas ocupan los puestos vacantes o por renovar. Las primeras reciben los mandatos más largos.",
+	"elect.fills": "Las primeras personas elegidas reciben los mandatos más largos.",
 	"elect.untilOpened": "Se admiten candidaturas hasta que la presidencia abra la votación.",
 	"elect.nominations": "Los miembros pueden presentarse hasta el {time}.",
 	"elect.noCandidates": "No hubo ninguna candidatura válida.",

@@ -61,7 +61,7 @@ const phrases = {
 	"elect.office": "Fonction",
 	"powers.council": "Le conseil peut opposer son veto aux décisions et prendre des mesures d’urgence.",
 	"powers.registrars": "Les responsables du registre peuvent admettre et exclure des membres et remplacer leurs clés.",
-	"elect.fills": "Les élus occupent les sièges vacants ou à renouveler. Les premiers élus obtiennent les mandats les plus longs.",
+	"elect.fills": "Les premiers élus obtiennent les mandats les plus longs.",
 	"elect.untilOpened": "Les candidatures sont reçues jusqu’à l’ouverture du vote en séance.",
 	"elect.nominations": "Les membres peuvent se présenter jusqu’au {time}.",
 	"elect.noCandidates": "Il n’y avait aucune candidature valable.",
