@@ -13,14 +13,16 @@ import shutil
 
 import pytest
 
-from lib import chain_network, columns, elections, exposure, npm
-from lib.app import PARAMS
+from lib import chain_network, columns, door, elections, exposure, npm
+from lib.app import DAY_S, PARAMS, App
 from lib.basics import wait_until
+from lib.browser import DESKTOP
 from lib.clock import Clock
 from lib.context import SOURCE
 from lib.network import CommandLine
 from lib.recorded import RECORDS, RecordedNetwork, differences, records_with
 from lib.remote import wait_proven
+from lib.setup_site import Site
 from lib.token_power import Token, Wallet, start_network, token_chain
 from lib.upgrade import BUILD
 
@@ -278,6 +280,48 @@ def test_setup_accepts_a_previous_site(context, votes):
     genesis = (site / "genesis.json").read_bytes()
     CommandLine(context.build).cli(*words, expect=0)
     assert (site / "genesis.json").read_bytes() == genesis
+
+
+def vote_for_upgrade(site, founder):
+    founder.go("/propose")
+    founder.enter("Title", "New voting rules")
+    founder.press("More options")
+    founder.press("Also offer unused features")
+    founder.press("+ Upgrade")
+    height = int(site.rpc("node.status")["height"]) + 60
+    for name, value in {"version": CURRENT, "build": BUILD, "height": height}.items():
+        founder.type(f"gov-action-editor [name={name}]", str(value))
+    founder.press("Preview")
+    founder.press("Submit for a vote")
+    founder.says("Your proposal is submitted")
+
+    def step_until(state):
+        wait_until(f"the upgrade is {state}", 120, lambda: (
+            site.rpc("proposal.get", proposal=1)["state"] == state or site.move_on(DAY_S)), 1)
+
+    step_until("voting")
+    founder.driver.refresh()
+    founder.vote("For")
+    founder.says("Your vote is recorded")
+    step_until("executed")
+    wait_until("the version is active", 300, lambda: (
+        site.rpc("network.get")["protocol"] == CURRENT or site.move_on(3600)), 0.5)
+    founder.driver.refresh()
+
+
+@pytest.mark.timeout(1500)
+def test_upgraded_site_holds_its_meeting(context, monkeypatch):
+    """The previous release's app made the keys and the links, which expired before the upgrade."""
+    with monkeypatch.context() as patch:
+        patch.setattr(context, "build", os.environ["PREVIOUS_RELEASE"])
+        site = Site(context, params=door.NO_HALTS)
+    with site, App(context, site, DESKTOP) as chair, App(context, site) as phone:
+        door.found_club(site, chair, phone)
+        assert site.rpc("network.get")["protocol"] == PREVIOUS
+        site.restart(context)
+        chair.driver.refresh()
+        vote_for_upgrade(site, chair)
+        door.hold_meeting(site, chair, phone, context)
 
 
 def test_previous_client_reads_later_names(context):

@@ -3,6 +3,7 @@
 import socket
 from collections.abc import Sequence
 
+from lib.basics import wait_until
 from lib.clock import Clock
 from lib.context import Context
 from lib.daemon import Daemon
@@ -24,7 +25,14 @@ class Site(Daemon):
         self.up = {"nodes": [{"http": f"http://localhost:{http}"}]}
         self.clock, self.ahead = Clock(context), 0.0
         self.environment = self.clock.environment
+        self.settings = settings
         super().__init__(context, folder, *settings, listen=None)
+
+    def restart(self, context: Context) -> None:
+        """Continue with the daemon of `context.build`."""
+        self.__exit__()
+        super().__init__(context, self.folder, *self.settings, listen=None)
+        wait_until("the node runs", 60, lambda: self.rpc("node.ready")["ready"])
 
     def move_on(self, seconds: float) -> None:
         self.ahead += seconds

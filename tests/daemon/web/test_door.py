@@ -1,171 +1,24 @@
-"""A club's meeting on day 400, with members who never joined and members who lost their phones."""
-
-import pathlib
-import re
+"""Browser tests of the members' access to a meeting's votes."""
 
 import pytest
 
 from lib.app import DAY_S, App, run
-from lib.basics import wait_until
-from lib.brevity import check_ballot
 from lib.browser import DESKTOP
 from lib.context import Context
-from lib.mail import MailServer, setup_words
-from lib.meeting_pages import RECORDED, add_motion, print_minutes, set_start, stand
-from lib.meetings import date_in, run_countdown
-from lib.network import CommandLine
-from lib.pages import add_people, cooperative, enter_board, invite, join, open_menu, vouch
+from lib.door import LATE, NO_HALTS, found_club, hold_meeting
+from lib.meetings import date_in
+from lib.pages import cooperative, join
 from lib.setup_site import Site
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1500)]
-FOUNDER, LOST, LATE, MAILED = "Ana Berg", "Lou Stein", "Lea Tan", "Max Imm"
-FEE, ROOF, BOARD, AMENDED = 1, 2, 3, 4
-
-
-def found_club(site: Site, chair: App, phone: App) -> None:
-    join(chair, site.link, FOUNDER)
-    links = invite(chair, LOST, LATE)
-    join(phone, links[LOST])
-    add_people(chair, f"{MAILED}\tmax@example.org")
-    enter_board(chair, 1, FOUNDER)
-    site.move_on(200 * DAY_S)
-    chair.driver.refresh()
-    wait_until("a block has the new time", 60, lambda: "expired" in str(site.rpc("member.list")))
-    site.move_on(185 * DAY_S)
-    chair.driver.refresh()
-
-
-def give_notice(chair: App) -> None:
-    chair.go("/meeting")
-    chair.enter("Title", "General meeting")
-    add_motion(chair, "Fee", "The fee is 55.")
-    add_motion(chair, "Roof", "Slates")
-    chair.press("+ Election: Board")
-    set_start(chair, 15 * DAY_S)
-    chair.press("Preview")
-    chair.press("Give notice")
-    chair.says("Notice given")
-    stand(chair, BOARD, FOUNDER)
-
-
-def mail_link(site: Site, chair: App, context: Context) -> str:
-    """One confirmation repeats the notice with a working link, which is returned."""
-    folder = pathlib.Path(context.folder)
-
-    def command(*words: str) -> None:
-        CommandLine(context.build).cli("--data-dir", site.folder, *words, expect=0, environment=site.environment)
-
-    with MailServer(folder) as server:
-        command(*setup_words(server, folder))
-        command("mail", "--once")
-        assert "ask a registrar for a link" in server.take()[-1].text
-        chair.press("Give links to members without access")
-        chair.press("Email a working link to 1 person")
-        chair.says("Emails queued: 1")
-        chair.lacks("Email a working link")
-        command("mail", "--once")
-        message, = server.take()
-    assert message.address == "max@example.org" and "The fee is 55." in message.text
-    link, = set(re.findall(r"http\S+#/join/\S+", message.text))
-    return str(link)
-
-
-def admit_late_member(site: Site, chair: App, phone: App) -> None:
-    accounts = len(site.rpc("member.list")["members"])
-    open_menu(chair, LATE)
-    chair.press("New link")
-    chair.find(".person-code svg")
-    chair.look("door-link", "Saved")
-    phone.wipe()
-    join(phone, chair.value("[name=link]"))
-    assert len(site.rpc("member.list")["members"]) == accounts
-
-
-def admit_new_phone(chair: App, phone: App) -> None:
-    open_menu(chair, LOST)
-    chair.press("New phone")
-    chair.says("They can vote as soon as it is approved")
-    phone.wipe()
-    phone.go(chair.value("[name=link]"))
-    phone.says("you can vote immediately", "3 days")
-    phone.press("Make a new key")
-    phone.find("#request .qr svg")
-    vouch(chair, phone.value("[name=link]"))
-    phone.press("Check again")
-    phone.look("door-phone", "you can vote now", "30 days")
-
-
-def cast(app: App, choice: str) -> None:
-    app.go("/meeting/1")
-    app.press(choice, "#ballot")
-    if app.size != DESKTOP:
-        check_ballot(app)
-    app.press("Cast my vote")
-    app.says(RECORDED)
-
-
-def close(site: Site, chair: App, item: int) -> None:
-    site.move_on(120)
-    chair.press("Close voting")
-    wait_until("the countdown runs", 60, lambda: "closing" in site.rpc("proposal.get", proposal=item))
-    run_countdown(site, item)
-    chair.go("/meeting/1")
-    chair.find(f"#item-{item} .item-result")
-
-
-def change_agenda(chair: App) -> None:
-    chair.go("/meeting/1")
-    chair.press("Amend or withdraw", f"#item-{FEE}")
-    chair.enter("Text", "The fee is 50.", f"#item-{FEE}")
-    chair.press("Save the amendment", f"#item-{FEE}")
-    chair.wait_text("Replaced by an amended text", f"#item-{FEE}")
-    chair.press("Amend or withdraw", f"#item-{ROOF}")
-    chair.press("Withdraw the motion", f"#item-{ROOF}")
-    chair.wait_text("Withdrawn", f"#item-{ROOF}")
-
-
-def vote_with_new_phone(site: Site, chair: App, phone: App) -> None:
-    """The pending key votes in the secret election, which is already open, and on a motion."""
-    admit_new_phone(chair, phone)
-    cast(phone, FOUNDER)
-    phone.lacks("Change my vote")
-    cast(chair, FOUNDER)
-    close(site, chair, BOARD)
-    change_agenda(chair)
-    chair.press("Open voting", f"#item-{AMENDED}")
-    cast(phone, "For")
-    phone.go(f"/receipt/{AMENDED}/{site.rpc('member.get', name=LOST)['account']}")
-    phone.says("Counted", LOST)
-    phone.driver.refresh()
-    phone.says("Counted", LOST)
-    for doubt in ("Not counted", "Not confirmed"):
-        phone.lacks(doubt)
-    cast(chair, "For")
-    close(site, chair, AMENDED)
 
 
 def test_meeting_on_day_400(context: Context) -> None:
     """Everybody on the list votes: by a mailed link, by a code at the door, and with a new phone."""
-    with (Site(context, params=["halt.min_ms=31536000000"]) as site,
+    with (Site(context, params=NO_HALTS) as site,
           App(context, site, DESKTOP) as chair, App(context, site) as phone):
-        wait_until("the node runs", 60, lambda: site.rpc("node.ready")["ready"])
         found_club(site, chair, phone)
-        give_notice(chair)
-        link = mail_link(site, chair, context)
-        site.move_on(15 * DAY_S)
-        chair.driver.refresh()
-        chair.go("/meeting/1")
-        chair.press("Open voting", f"#item-{BOARD}")
-        phone.wipe()
-        join(phone, link)
-        cast(phone, FOUNDER)
-        admit_late_member(site, chair, phone)
-        cast(phone, FOUNDER)
-        vote_with_new_phone(site, chair, phone)
-        rows = {row[0].split()[0] + row[1].split()[0]: row for row in print_minutes(chair)}
-        assert set(rows) == {"FeeReplaced", "FeePassed", "RoofWithdrawn", "Election:Elected"}
-        assert rows["FeePassed"][2].startswith("For 2")
-        assert rows["Election:Elected"][2].startswith(f"{FOUNDER} 4")
+        hold_meeting(site, chair, phone, context)
 
 
 def test_limits_are_shown_in_advance(context: Context) -> None:
