@@ -1,16 +1,20 @@
 // Forms for creating a key with a passkey, and for signing in with a passkey.
-import { privateSite } from "../lib/access.js";
+import { access, privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { dropKey, listKeys } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { choosePasskey, keepLocked } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
-import { findMember, network, useKey } from "../lib/session.js";
+import { findMember, network, session, useKey } from "../lib/session.js";
 import { confirmSuccessor } from "../lib/successor.js";
 import { hasPasskeys, prefersPasskey } from "../lib/webauthn.js";
 import { t } from "../lib/words.js";
+import { Access } from "../protocol/access.js";
 import { equal } from "../protocol/bytes.js";
-import { accountOf } from "../protocol/keys.js";
+import { Refusal } from "../protocol/errors.js";
+import { PASSING, persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
+import { accountOf, keyFromSeed } from "../protocol/keys.js";
+import { findPendingMember } from "../protocol/pending-key.js";
 import { action, tick } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { refusalOfKey, restoreNotice } from "../private/refusal.js";
@@ -41,6 +45,21 @@ async function requireAccount(seed, phrase) {
 	if (!privateSite.isLocked && !(await findMember(accountOf(seed)))) throw new Mistake(phrase);
 }
 
+/** The lost key that the seed's key will replace, if that recovery is approved: SPEC members 6.9.
+ * @param {string} seed @returns {Promise<string | undefined>} */
+async function lostKeyOf(seed) {
+	const key = await keyFromSeed(seed);
+	if (!privateSite.isLocked) return (await findPendingMember(session.client, key.account))?.account;
+	const guest = new Access(access.base, access.genesisHash);
+	guest.useKey(key);
+	try {
+		return (await persist(READ_PATIENCE_MS, () => request(guest, "member.get", { pending_key: key.account }))).account;
+	} catch (error) {
+		if (error instanceof Refusal && !PASSING.includes(error.name)) return undefined;
+		throw error;
+	}
+}
+
 /** The entry of the passkey that the member chooses. */
 async function chosenEntry() {
 	confirmSuccessor();
@@ -53,11 +72,12 @@ async function chosenEntry() {
 	}
 	const held = keys.find((each) => each.account === accountOf(seed));
 	const others = known.filter((each) => each !== held);
+	const replaces = held ? held.replaces : await lostKeyOf(seed);
 	// A stored key may be waiting for a recovery or a deposit. The key of an invitation
 	// has an account unless joining failed.
-	if (!held || held.invitation)
+	if (held ? held.invitation : !replaces)
 		await requireAccount(seed, others.length ? "passkey.wrong" : "passkey.noAccount");
-	const entry = await keepLocked(network(), seed, { ...held, passkey });
+	const entry = await keepLocked(network(), seed, { ...held, passkey, replaces });
 	// Earlier releases stored the key of a wrong secret.
 	if (!held) for (const { account } of others) await dropKey(account);
 	return entry;

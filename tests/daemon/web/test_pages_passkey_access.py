@@ -8,7 +8,7 @@ from lib.app import PARAMS, App, open_vote, run
 from lib.brevity import check_brief
 from lib.clock import Clock
 from lib.context import Context
-from lib.pages import NAME, add_authenticator, cancel_next_prompt, cooperative, enter_code, join, keep_code
+from lib.pages import NAME, add_authenticator, cancel_next_prompt, cooperative, enter_code, join, keep_code, vouch
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 SIGN_IN = "Sign in with a passkey"
@@ -162,6 +162,30 @@ def test_wrong_secret_has_no_lasting_effect(context: Context, access: str) -> No
         app.go("/me/sign-in")
         sign_in(app)
         assert stored_accounts(app) == own
+
+
+@pytest.mark.parametrize("access", ["members", "public"])
+def test_pending_key_signs_in(context: Context, access: str) -> None:
+    """A new phone's passkey restores the vote while its recovery is still pending."""
+    net = cooperative(context, 1, "members.protection=1", settings=[f"http.access={access}"])
+    with App(context, net) as app:
+        link = invitation(app)
+        lost = net.nodes[0].rpc("member.get", name="ben")["account"]
+        genesis = link.split("/")[-2]
+        add_authenticator(app)
+        app.go(f"/lost/{lost}/{genesis}")
+        app.press("Make a new key")
+        app.find("#request .qr svg")
+        request = app.value("[name=link]")
+        app.wipe()
+        app.sign_in("ana")
+        vouch(app, request)
+        clear_storage(app)
+        app.press(SIGN_IN)
+        app.wait("the key is stored", lambda: stored_accounts(app))
+        app.go(f"/proposal/{open_vote(net, 'ana', 'A shed')}")
+        app.vote("For")
+        app.says("Your vote is recorded")
 
 
 def test_former_member_signs_in_to_appeal(context: Context) -> None:
