@@ -2,13 +2,15 @@
 // `Ann Lee <ann@example.org>, "Ek, Bo" <bo@example.org>; cy@example.org`.
 import { foldText } from "./fold.js";
 import { isBareMail, mailsIn } from "./mail-addresses.js";
+import { isWord } from "./people-columns.js";
+import { FORMER } from "./people-words.js";
 import { ListError } from "./sheet.js";
 
 /** @import { Note, Sheet } from "./sheet.js" */
 /** @typedef {{name: string, address: string, isSplit?: boolean}} Recipient
  * `isSplit` marks a name with an unquoted comma, which could be two people. */
 
-const FIELD_LABEL = /^ *(to|b?cc[io]?|an|kopie|para|[aà]) ?: /gim;
+const FIELD_LABEL = /^ *(to|b?cc[io]?|an|kopie|para|[aà])[ \u00a0\u202f]?:\s/gim;
 /** The text between separators. Names and addresses are short, and the bounds
  * keep an unclosed quote or bracket from being searched to the end each time. */
 const PIECE = /((?:"(?:[^"\\\n]|\\.){0,254}"|<[^<>]{0,300}>|\([^()\n]{0,254}\)|\n(?= *<)|[^,;\n])+)(,?)/g;
@@ -71,6 +73,8 @@ function sheetOf(recipients, doubtsCommas) {
 		}
 		seen.add(foldText(label));
 		sheet.rows.push({ line, cells: [label], width: 1 });
+		const state = name.split(/[,()]/).find((part) => isWord(part, FORMER));
+		if (state) sheet.doubts.push({ phrase: "list.unknownState", line, value: state.trim() });
 		if (isSplit && doubtsCommas) sheet.doubts.push({ phrase: "list.onePerson", line, value: name });
 	}
 	return sheet;
@@ -87,6 +91,9 @@ export function readRecipients(input) {
 	const { recipients, rest } = split(text);
 	const isNamed = recipients.some(({ name }) => name);
 	if (recipients.length === 0 || (rest.length > 0 && !isNamed)) return null;
+	// A list with one person on each line may have people without an address.
+	const isByLine = text === input && !/[;"]|< *\n|\n *</.test(text) && lines.every((line) => mailsIn(line).length < 2);
+	if (isByLine && (rest.length > 0 || recipients.some(({ isSplit }) => isSplit))) return null;
 	if (rest.length > 0) throw new ListError("list.noAddress", 0, rest[0]);
 	const sheet = sheetOf(recipients, !text.includes(";"));
 	// Rows of a table have neither a field's label nor a separator at their end.

@@ -61,6 +61,10 @@ function nameColumns({ header, rows }) {
 	return new Map([...cellsByColumn(rows, isName)].filter(([i, cells]) => !used.includes(i) && 2 * cells.length > rows.length));
 }
 
+/** Accepts "Forename", "Last", "Prénoms" and "Primer apellido". @param {string} [title] */
+const isPartTitle = (title) =>
+	asWord(title).includes("name") || [...WORDS.FIRST_NAME, ...WORDS.LAST_NAME].some((part) => `${asWord(title)}name`.includes(part));
+
 /** A column that repeats a few values, such as "Mr" and "Ms", is passed over. Without a
  * column of whole names, two neighbouring columns are first and last names.
  * @param {Sheet} sheet @returns {Choices} */
@@ -68,7 +72,12 @@ function guessNames(sheet) {
 	const { at, cells: titles } = sheet.header;
 	const columns = nameColumns(sheet);
 	const variety = (/** @type {number} */ i) => new Set(columns.get(i)).size;
+	const [first, last] = [WORDS.FIRST_NAME, WORDS.LAST_NAME].map((words) =>
+		[...columns.keys()].find((i) => isWord(`${titles[i]}name`, words)));
+	if (first !== undefined && last !== undefined && !("first" in at || "last" in at)) return { first, last };
 	if ("first" in at || "last" in at) {
+		// A list may have only first names, so a neighbour such as "Town" is not the rest.
+		for (const i of columns.keys()) if (!isPartTitle(titles[i])) columns.delete(i);
 		const [role, known] = "first" in at ? ["last", at.first] : ["first", at.last];
 		const best = variety(known + 1) > variety(known - 1) ? known + 1 : known - 1;
 		return columns.has(best) ? { [role]: best } : {};
@@ -82,11 +91,25 @@ function guessNames(sheet) {
 	return isWord(`${titles[i]}name`, WORDS.LAST_NAME) ? { last: i, first: i + 1 } : { first: i, last: i + 1 };
 }
 
+/** Whether most names are single words, beside an unused column such as "Vorname(n)".
+ * @param {Sheet} sheet */
+function hasPartialNames(sheet) {
+	const { at, cells: titles } = sheet.header;
+	if ("first" in at || "last" in at) return false;
+	return (
+		2 * sheet.rows.filter(({ cells }) => cells[at.name]?.includes(" ")).length < sheet.rows.length &&
+		[...nameColumns(sheet).keys()].some((i) => isPartTitle(titles[i]))
+	);
+}
+
 /** Adds a guess if the names, or a part of them, may be in an unused column.
  * @param {Sheet} sheet @returns {Note[]} */
 export function findNames(sheet) {
 	const { at, line, width } = sheet.header;
-	if ("name" in at || "key" in at || ("first" in at && "last" in at) || Object.keys(at).length === width) return [];
+	if ("name" in at) return hasPartialNames(sheet) ? [{ phrase: "list.whichNames", line }] : [];
+	// A column "Account" can also contain a club's own numbers.
+	const hasKeys = sheet.rows.some(({ cells }) => /[\da-f]{40}/i.test(cells[at.key] ?? ""));
+	if (hasKeys || ("first" in at && "last" in at) || Object.keys(at).length === width) return [];
 	if (line === 0 && width === 2 && "mail" in at) {
 		at.name = 1 - at.mail;
 		return [];
