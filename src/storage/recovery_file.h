@@ -11,7 +11,7 @@ struct recovery_file {
 	bool is_gap_local; /* the ledger does not record it */
 	/* Evidence from peers; 0: none. */
 	uint64_t peer_height, conflict_height;
-	uint64_t common_height; /* verified to precede the conflict's branch */
+	uint64_t common_height; /* before the branch, or 0 if unknown */
 	bool is_outdated; /* a peer has served blocks beyond the sign log */
 	/* The operator's statements, which serve one recovery. */
 	bool is_sole;	      /* no other validator exists */

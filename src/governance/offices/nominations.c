@@ -300,7 +300,7 @@ static bool keeps_seat(const struct governance *g, const struct office *o,
 }
 
 /* A shortlist would move the election out of its meeting, so options that
- * nobody has accepted must not cause one. */
+ * nobody has accepted are removed first. */
 static bool is_crowded_item(const struct governance *g, const struct entry *e)
 {
 	return rule_applies(g, PROTOCOL_MEETING_ELECTIONS) &&

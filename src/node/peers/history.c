@@ -17,7 +17,7 @@
 #define LAG_BLOCKS 4u
 /* The charge to a peer's share for each byte of a certificate. */
 #define VERIFY_COST 64u
-/* A released peer with another history ignores this node for a while, because
+/* A peer of 0.4.0 with another history ignores this node for a while, because
  * it takes this node's blocks for invalid. */
 #define SEARCH_REPEATS 20u
 
@@ -259,7 +259,6 @@ bool history_take_proof(struct node *n, const struct public_key *peer,
 	if (!forks_below && !history_differs(n, first.height, &digest)) {
 		if (s && first.height > s->common && first.height < s->other) {
 			s->common = first.height;
-			recovery_on_common(n, first.height);
 			search_on(n, s);
 		}
 		return false;
@@ -275,12 +274,9 @@ bool history_take_proof(struct node *n, const struct public_key *peer,
 	    (set != &n->voters && !epoch_is_own_quorum(n, &n->voters)))
 		return true;
 	recovery_on_conflict(n, peer, first.height - forks_below, !forks_below);
-	if (forks_below) {
+	if (forks_below)
 		search_below(n, peer, first.height - 1);
-		return true;
-	}
-	recovery_on_common(n, first.height - 1);
-	if (s)
+	else if (s)
 		s->repeats = 0;
 	return true;
 }

@@ -166,8 +166,13 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			  uint64_t height, bool is_first)
 {
 	struct recovery_state *r = &n->recovery;
+	const uint64_t common = is_first ? height - 1 : 0;
 	const uint64_t common_ms =
-		is_first ? lost_history_time_of(n, height - 1) : 0;
+		is_first ? lost_history_time_of(n, common) : 0;
+	const bool adds_evidence = r->saved.conflict_height == 0 ||
+				   height < r->saved.conflict_height ||
+				   (height == r->saved.conflict_height &&
+				    common > r->saved.common_height);
 	char label[NODE_LABEL_BYTES];
 
 	if (is_trusted(n, peer)) {
@@ -177,9 +182,7 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 	}
 	if (is_first)
 		r->branch_due_s = 0;
-	if ((r->saved.conflict_height > 0 &&
-	     height >= r->saved.conflict_height) ||
-	    common_ms < r->saved.gap_until_ms ||
+	if (!adds_evidence || common_ms < r->saved.gap_until_ms ||
 	    common_ms < gap_last(ledger_governance(n->ledger)).until_ms)
 		return;
 	if (r->saved.conflict_height == 0 && !is_first)
@@ -189,21 +192,10 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			 "peer %s has blocks that this validator has lost; "
 			 "keep that peer's data",
 			 label_of_key(label, n, peer));
-	if (r->saved.conflict_height == 0 || r->saved.common_height >= height)
-		r->saved.common_height = 0;
+	r->saved.common_height = common;
 	r->saved.conflict_height = height;
 	r->saved.is_confirmed = false;
 	r->is_held |= is_alone(n);
-	recovery_save(n);
-}
-
-void recovery_on_common(struct node *n, uint64_t height)
-{
-	struct recovery_file *f = &n->recovery.saved;
-
-	if (height <= f->common_height || height >= f->conflict_height)
-		return;
-	f->common_height = height;
 	recovery_save(n);
 }
 

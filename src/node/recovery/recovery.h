@@ -66,8 +66,6 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
  * `is_first`: its parent is in this node's history. */
 void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			  uint64_t height, bool is_first);
-/* Call with a block that is in both histories. The gap begins at the last. */
-void recovery_on_common(struct node *n, uint64_t height);
 
 /* The gravest evidence that applies now. */
 enum doubt recovery_evidence(const struct node *n);
