@@ -6,6 +6,7 @@
 #include "tests/nodesim/clock_jumps.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
+#include "tests/nodesim/rpc_client.h"
 #include "tests/nodesim/sealed.h"
 #include "tests/nodesim/sign_log.h"
 
@@ -872,7 +873,16 @@ DIRECTED_TEST(gap_covers_a_branch_that_was_not_found)
 	const uint64_t branch = interrupt_search_for_branch();
 
 	task_sleep(30 * SECOND);
+
+	const struct recovery_report report = report_of(FOUNDER);
+
+	EXPECT(strstr(report.text, "if you confirm: #1"));
 	resume(FOUNDER, DOUBT_CONFLICT, RISK_ROLLBACK);
+
+	json_auto_t *vote = rpc_client_get(FOUNDER, "proposal.get",
+					   json_pack("{si}", "proposal", 1));
+
+	EXPECT(json_object_get(vote, "reported_loss_ms"));
 	EXPECT(FOUNDER->node->recovery.saved.gap_from_ms <=
 	       lost_history_time_of(FOUNDER->node, branch - 1));
 }

@@ -12,6 +12,13 @@ static struct history_gap local_gap(const struct rpc_call *call)
 	return gap;
 }
 
+bool local_gap_affects(struct history_gap gap, const struct proposal *p)
+{
+	if (p->submitted_ms > gap.from_ms && p->submitted_ms < gap.until_ms)
+		gap.from_ms = p->submitted_ms;
+	return gap_affects(gap, p);
+}
+
 void put_last_gap(struct rpc_call *call, json_t *status)
 {
 	struct history_gap gap = {0};
@@ -62,6 +69,6 @@ void put_reported_loss(struct rpc_call *call, json_t *o,
 
 	if (p->reason == REASON_KEY_LOST)
 		put_repetition(o, call_governance(call), p);
-	if (gap_affects(gap, p))
+	if (local_gap_affects(gap, p))
 		json_put(o, "reported_loss_ms", json_u64(gap.from_ms));
 }

@@ -4,6 +4,10 @@
 
 #include "admin/methods/values.h"
 
+/* Like gap_affects, for a gap that spans blocks of this node. A vote that was
+ * submitted in those blocks counts too, because the lost history may branch
+ * off later, or may have admitted further voters. */
+bool local_gap_affects(struct history_gap gap, const struct proposal *p);
 /* Add the last gap, whether or not the ledger has recorded it. */
 void put_last_gap(struct rpc_call *call, json_t *status);
 /* Add "reported_loss_ms" if a gap that the ledger lacks affected the vote, and

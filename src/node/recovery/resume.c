@@ -1,6 +1,7 @@
 /* The operator's side of a recovery: the report and the confirmation. */
 #include "node/state.h"
 
+#include "admin/methods/gap_values.h"
 #include "backup/rotated.h"
 #include "base/log.h"
 #include "node/api/diagnosis.h"
@@ -62,7 +63,7 @@ static void describe_closed_votes(const struct node *n, char *out)
 		const struct proposal *p = governance_proposal(g, i);
 
 		if (proposal_was_opened(p) && p->state != STATE_VOTING &&
-		    gap_affects(gap, p) && ++count <= LISTED_VOTES_MAX)
+		    local_gap_affects(gap, p) && ++count <= LISTED_VOTES_MAX)
 			diagnosis_append(out, "%s #%u", count > 1 ? "," : lead,
 					 i);
 	}
