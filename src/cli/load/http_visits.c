@@ -16,10 +16,10 @@
 #define SUBMIT	   "tx.submit", "{'tx':'$B','timeout_ms':20000}"
 #define RECEIPT	   "receipt.get", "{'tx':'$T','when':true}"
 #define STANDING                                                               \
-	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true}"
+	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true$E}"
 #define AGENDA                                                                 \
-	"voter.agenda",                                                        \
-		"{'account':'$A','tallies':true,'indirect':true,'limit':200}"
+	"voter.agenda", "{'account':'$A','tallies':true,'indirect':true$E,'"   \
+			"limit':200}"
 
 #define EVENTS(more)                                                           \
 	"events?types=proposal,register,halt,alert,veto," more "&proposal=$P"
