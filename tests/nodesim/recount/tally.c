@@ -204,9 +204,8 @@ static enum proposal_reason verdict_by(const struct poll *poll,
 	if ((wide)present.tokens * BP_ONE <
 	    (wide)p->total.power.tokens * set->floor_bp)
 		return REASON_BELOW_FLOOR;
-	/* SPEC authority 2.11. check_sums has verified the number of ballots.
-	 */
-	if (p->tally.choice[CHOICE_FOR - 1].voters <
+	/* SPEC authority 2.11. */
+	if (poll->tally.choice[CHOICE_FOR - 1].voters <
 	    p->conditions.ballots_needed)
 		return REASON_NOT_APPROVED;
 	return is_approved(set, weigh(p, set, yes), weigh(p, set, no))
