@@ -318,8 +318,10 @@ def test_upgraded_site_holds_its_meeting(context, monkeypatch):
     with site, App(context, site, DESKTOP) as chair, App(context, site) as phone:
         door.found_club(site, chair, phone)
         assert site.rpc("network.get")["protocol"] == PREVIOUS
+        for app in chair, phone:
+            app.open("about:blank")
         site.restart(context)
-        chair.driver.refresh()
+        phone.go("/")
         vote_for_upgrade(site, chair)
         door.hold_meeting(site, chair, phone, context)
 

@@ -1,6 +1,6 @@
 // Page on which a guardian or registrar approves a request for a new key, or
 // insists on it after an objection: #/recover/OLD_KEY/NEW_KEY/GENESIS_HASH/PROOF.
-import { checkName, checkRegisterAct } from "../lib/checks.js";
+import { checkName, checkRegisterAct, nodeHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
@@ -28,6 +28,7 @@ import {
 import { nameOf, notice } from "../parts/basics.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
+import { provenRegisterAct } from "../protocol/proven.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -45,7 +46,8 @@ async function confirmKey(member, key, proof, contested, earlier) {
 	const current = await ask("member.get", { account: member });
 	const found = actFor(current, key);
 	if (earlier && current.acts.some(({ act }) => act === earlier.act)) {
-		await checkRegisterAct(earlier.act, { kind: "replace", account: current.account });
+		const { value } = await provenRegisterAct(session.client, earlier.act, await nodeHeight());
+		if (value?.old_key !== member) throw new Mistake("error.wrong_state");
 		await confirmed(await send({ register_object: { act: earlier.act } }));
 	}
 	if (found) {
@@ -104,7 +106,7 @@ export default async function recover({ args: [old, key, network, proof] }) {
 	if (!allowed || own)
 		return [heading, notice("warn", t(own ? "recover.own" : "recover.notYou"))];
 	// An author can have only one pending replacement for each member.
-	const earlier = !act && member.acts.find(({ kind, author }) => kind === "replace" && author === me.account);
+	const earlier = !act && member.acts.find(({ old_key, author }) => old_key === old && author === me.account);
 	const vouch = vouching();
 	return [
 		heading,
