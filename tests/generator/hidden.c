@@ -103,6 +103,17 @@ static bool awaits_trustees(const struct proposal *p)
 	return proposal_awaits_key(p) || p->state == STATE_DECRYPTING;
 }
 
+/* A guided trustee is correct, so it repeats no part. */
+static uint32_t choose_part(struct generator *gen, const struct hidden_vote *v)
+{
+	const uint32_t any = gen_roll(gen, secret_parts(v));
+
+	for (uint32_t i = 0; gen->options.guide && i < secret_parts(v); i++)
+		if (!(v->mix.received >> i & 1))
+			return i;
+	return any;
+}
+
 /* The generator stores no turn, so it proves the same turn again for its part.
  * A corrupted head is therefore replaced, like that of a restarted trustee. */
 static bool make_turn(struct generator *gen, struct payload_trustee *out,
@@ -116,8 +127,7 @@ static bool make_turn(struct generator *gen, struct payload_trustee *out,
 
 	if (is_proven) {
 		if (turn_is_accepted(turn, v))
-			turn_part(out, room, turn,
-				  gen_roll(gen, secret_parts(v)));
+			turn_part(out, room, turn, choose_part(gen, v));
 		else
 			turn_head(out, turn);
 
