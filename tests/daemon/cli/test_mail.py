@@ -142,7 +142,9 @@ def check_invitations(club, mailer, server):
     mailer.configure(per_hour=3)
     for _ in range(2):
         mailer.run("--once", expect=None)
-        assert len(mailer.run("journal")) == 2, "the third message of the hour is for warnings"
+        # The order is random, and a refusal of the sender does not count towards the limit.
+        counted = [row for row in mailer.run("journal") if row["address"] not in server.filtered]
+        assert len(counted) == 2, "the third message of the hour is for warnings"
     mailer.configure()
     assert [re.sub(r" http.*", "", each) for each in mailer.run("--once", expect=6)["problems"]] == [
         "links.csv:4: mail to gone@example.org was rejected: 550 5.1.1 no such user",
