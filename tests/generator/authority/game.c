@@ -178,6 +178,16 @@ static void note_situations(struct world *w, const struct proposal *p)
 		*reached |= SITUATION_REPEATED_ITEM;
 }
 
+/* A new link takes a founding invitation off the roll. SPEC authority 2.3. */
+static bool has_link_since(const struct world *w, uint32_t account,
+			   uint64_t time_ms)
+{
+	const struct register_act *link = governance_register_act(
+		w->g, governance_profile(w->g, account)->link_act);
+
+	return link && link->due_ms >= time_ms;
+}
+
 /* A minority of the roll could be the majority of an older electorate. */
 static void check_appeal(struct game *game, const struct proposal *p,
 			 enum proposal_state state)
@@ -191,7 +201,8 @@ static void check_appeal(struct game *game, const struct proposal *p,
 		if (state == STATE_SUBMITTED && roll_has(w->g, account))
 			m->enrolled |= UINT64_C(1) << i;
 		if (state == STATE_VOTING && (m->enrolled >> i & 1) &&
-		    governance_is_on_probation(w->g, p, account))
+		    governance_is_on_probation(w->g, p, account) &&
+		    !has_link_since(w, account, p->submitted_ms))
 			violate(w, "the appeal #%u omits @%u of the roll",
 				p->number, account);
 	}
