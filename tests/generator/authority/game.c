@@ -111,10 +111,8 @@ static void note_result(struct game *game, const struct proposal *p)
 	const bool has_effect =
 		(p->state == STATE_PASSED || p->state == STATE_EXECUTED) &&
 		!p->conditions.is_advisory;
-	const bool is_fair_share = m->is_supported && m->is_proportional &&
-				   m->invented_ballots == 0;
 
-	if (has_effect && m->is_unwanted && !is_fair_share)
+	if (has_effect && m->is_unwanted && !is_fair_share(m))
 		violate(w, "the group's result #%u took effect", p->number);
 	if (p->reason == REASON_APPEALED)
 		w->sequence->situations |=

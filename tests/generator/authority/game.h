@@ -123,4 +123,10 @@ bool others_have_office(const struct game *game, uint32_t slot);
 /* Whether the group has only proportional seats on the board. */
 bool others_have_cleared_board(const struct game *game);
 
+static inline bool is_fair_share(const struct motion *m)
+{
+	return m->is_supported && m->is_proportional &&
+	       m->invented_ballots == 0;
+}
+
 #endif

@@ -141,6 +141,17 @@ static bool awaits_general_appeal(struct game *game, uint32_t result)
 	       game_motion(game, p->number)->is_by_others;
 }
 
+/* The group wins its proportional seats in every repetition, so the others stop
+ * cancelling such an election. */
+static bool is_worth_appealing(struct game *game, uint32_t result)
+{
+	const struct motion *m = game_motion(game, result);
+
+	return m->is_unwanted &&
+	       !(is_fair_share(m) &&
+		 game->c.w.now_ms > game->others.campaign_ms + 90 * MS_DAY);
+}
+
 static void review_results(struct game *game, const struct person *person)
 {
 	struct world *w = &game->c.w;
@@ -150,7 +161,7 @@ static void review_results(struct game *game, const struct person *person)
 	for (uint32_t i = 0; i < w->live_count; i++) {
 		const uint32_t number = w->live[i];
 
-		if (!game_motion(game, number)->is_unwanted ||
+		if (!is_worth_appealing(game, number) ||
 		    !review_takes_appeal(w->g,
 					 governance_proposal(w->g, number)))
 			continue;
