@@ -3,6 +3,7 @@
 
 #include "admin/methods/gap_values.h"
 #include "backup/rotated.h"
+#include "base/clock.h"
 #include "base/log.h"
 #include "node/api/diagnosis.h"
 #include "node/epoch/later_epoch.h"
@@ -121,6 +122,18 @@ static const char *find_obstacle(const struct node *n,
 			 "network halts\" in doc/operations/availability.md";
 }
 
+/* Whether the node has just applied a block from before its start. It needs a
+ * second at that height to notice that the next block is missing. */
+static bool is_replaying(const struct node *n)
+{
+	const struct ledger_block *last = ledger_last_block(n->ledger);
+	const struct recovery_state *r = &n->recovery;
+
+	return (r->still_s == 0 || r->height != last->height) &&
+	       clock_span_ms(last->time_ms, clock_wall_ms()) >
+		       clock_span_ms(r->opened_ms, clock_mono_ms());
+}
+
 void recovery_report(void *node, struct recovery_report *out)
 {
 	const struct node *n = node;
@@ -147,8 +160,10 @@ void recovery_report(void *node, struct recovery_report *out)
 		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
 		r->up_s < r->branch_due_s ||
 		(r->lacking_s > 0 && r->lacking_s < RECOVERY_LISTEN_S);
-	if (evidence == DOUBT_NONE)
+	if (evidence == DOUBT_NONE) {
+		out->is_pending |= is_replaying(n);
 		return;
+	}
 	recovery_list_silent(n, out);
 	out->is_pending |= waited_s < RECOVERY_LISTEN_S;
 	out->obstacle = find_obstacle(n, out);
