@@ -7,6 +7,7 @@ import pytest
 from lib.assertions import expect
 from lib.club import HOUR_S, LONG_EPOCH, URL, Club, cooperative
 from lib.liar import Liar
+from lib.meetings import date_in
 from lib.network import wait_until
 from lib.output import refusal
 from lib.remote import Member, wait_proven
@@ -53,6 +54,16 @@ def test_new_link_in_an_open_vote(context: Any) -> None:
     expect("a roll vote", club.refusal("vote", club.open_vote(*COUNCIL), "for", "--as", "eva"),
            "not_eligible")
     expect("a link for a member who has joined", club.refusal("members", *renew), "invitation_void")
+
+
+def test_new_link_with_an_expiry_and_a_reason(context: Any) -> None:
+    club, old = with_expired_link(context)
+    club.members("link", old, "--url", URL, "--as", "ana", "--until", date_in(club.net, 2 * HOUR_S),
+                 "--reason", "letter of 3 May", "--valid", 600)
+    assert "letter of 3 May" in [act["ground"] for act in club.members("acts")]
+    assert not club.names("--state", "expired")
+    club.net.move_on(3 * HOUR_S)
+    wait_until("the new link has expired", 30, lambda: club.names("--state", "expired"))
 
 
 def test_forecast_has_the_base_of_the_opening(context: Any) -> None:
