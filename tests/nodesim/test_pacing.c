@@ -57,23 +57,22 @@ static struct outcome run_load(unsigned validators, uint64_t delay)
 	return o;
 }
 
-static void check_near(unsigned validators, uint64_t slot)
+DIRECTED_TEST(a_busy_validator_spaces_its_blocks)
 {
-	const struct outcome o = run_load(validators, NEAR);
+	const struct outcome o = run_load(1, NEAR);
+	const uint64_t slot = 10 * MS;
 
 	EXPECT(o.blocks <= SECOND / slot + 10);
 	EXPECT(o.busy_latency <= slot + 15 * MS);
 	EXPECT(o.lone_latency <= 5 * MS);
 }
 
-DIRECTED_TEST(a_busy_validator_spaces_its_blocks)
+DIRECTED_TEST(four_busy_validators_wait_for_no_slot)
 {
-	check_near(1, 10 * MS);
-}
+	const struct outcome o = run_load(FOUNDERS, NEAR);
 
-DIRECTED_TEST(four_busy_validators_space_their_blocks)
-{
-	check_near(FOUNDERS, 25 * MS);
+	EXPECT(o.busy_latency <= 15 * MS);
+	EXPECT(o.lone_latency <= 5 * MS);
 }
 
 /* A client sends `window` transactions whenever its last ones are finalised. */

@@ -21,20 +21,19 @@ static uint64_t later_of(uint64_t a_ms, uint64_t b_ms)
 	return a_ms > b_ms ? a_ms : b_ms;
 }
 
-/* Several validators share one interval, because they must build their batches
- * for the same slot. A lone validator adapts it to the speed of its machine. */
+/* The interval adapts to the speed of the machine. */
 static uint64_t spacing_ms(const struct pacing *p)
 {
 	uint64_t total_ms = 0;
 
 	for (unsigned i = 0; i < PACING_TIMED_BLOCKS; i++)
 		total_ms += p->took_ms[i];
-	return p->is_alone && total_ms < PACING_SPACING_MS
+	return total_ms < PACING_SPACING_MS
 		       ? later_of(total_ms, PACING_MIN_SPACING_MS)
 		       : PACING_SPACING_MS;
 }
 
-/* Blocks beyond the rate, for example of an older leader, leave no debt. */
+/* Blocks beyond the rate leave no debt. */
 static void count_block(struct pacing *p, uint32_t txs, uint64_t now_ms)
 {
 	const uint64_t interval_ms = spacing_ms(p);
@@ -56,7 +55,9 @@ static void count_block(struct pacing *p, uint32_t txs, uint64_t now_ms)
 /* When the rate permits the next block, or 0 if no limit applies. */
 static uint64_t next_slot_ms(const struct pacing *p)
 {
-	return p->lone_left > 0 && p->slot_ms > p->proposed_ms ? p->slot_ms : 0;
+	return p->is_alone && p->lone_left > 0 && p->slot_ms > p->proposed_ms
+		       ? p->slot_ms
+		       : 0;
 }
 
 void pacing_proposed(struct pacing *p, uint64_t view, uint32_t origins,
@@ -124,16 +125,10 @@ uint64_t pacing_write_wait_ms(const struct pacing *p)
 uint64_t pacing_build_at(const struct pacing *p, uint64_t since_ms,
 			 uint32_t origins)
 {
-	uint64_t gather_ms = origins < p->origins ? p->final_ms : 0;
-
-	/* The other validators build their batches in the slot, and a batch
-	 * that misses this block waits for a whole slot. */
-	if (!p->is_alone)
-		gather_ms = later_of(gather_ms, next_slot_ms(p));
-	if (waits(p) && p->final_ms > 0 && gather_ms > 0)
-		return bounded(
-			later_of(gather_ms + PACING_GATHER_MS, next_slot_ms(p)),
-			since_ms);
+	if (waits(p) && p->final_ms > 0 && origins < p->origins)
+		return bounded(later_of(p->final_ms + PACING_GATHER_MS,
+					next_slot_ms(p)),
+			       since_ms);
 	return pacing_seal_at(p, since_ms);
 }
 

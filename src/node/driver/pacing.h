@@ -7,12 +7,13 @@
  * block after next. In that case all validators build their batches when the
  * current block is finalised, and the leader briefly waits for them.
  *
- * Near validators could build a block for almost every transaction, and pay its
- * signatures and disk syncs as often as the CPU allows. They therefore limit
+ * A lone validator could build a block for almost every transaction, and spend
+ * the CPU time of its listener on signatures and syncs. It therefore limits
  * the rate of blocks with transactions. A short burst is exempt, so that a
  * ballot on a quiet network never waits. The limit also ends where waiting
  * gains nothing: when transactions arrive one at a time, or blocks are already
- * large.
+ * large. Several validators have no such limit, because their rounds of votes
+ * already collect transactions.
  *
  * A distant validator with a pending batch builds the next batch when a
  * proposal arrives. The more validators send batches, the longer it waits for
@@ -37,7 +38,7 @@
  * number of such blocks that a quiet network can build without waiting. */
 #define PACING_SPACING_MS 25U
 #define PACING_BURST	  4U
-/* A lone validator shortens that interval to the time that this many recent
+/* That interval is shortened to the time that this many recent
  * blocks took from proposal to finality, down to a minimum. */
 #define PACING_TIMED_BLOCKS   6U
 #define PACING_MIN_SPACING_MS 10U

@@ -110,21 +110,17 @@ static struct pacing after_run(bool is_near, uint64_t count, uint32_t origins)
 	return c;
 }
 
-static void only_a_busy_near_network_spaces_its_blocks(void **state)
+static void only_a_busy_lone_validator_spaces_its_blocks(void **state)
 {
-	const struct pacing busy = after_run(true, 100, 4);
 	const struct pacing single = after_run(true, 100, 1);
-	const struct pacing others[] = {after_run(true, PACING_BURST - 1, 4),
-					after_run(true, 100, 0),
+	const struct pacing others[] = {after_run(true, PACING_BURST - 1, 1),
+					after_run(true, 100, 4),
 					after_run(false, 100, 4)};
-	const uint64_t slot_ms = 2000 + PACING_SPACING_MS;
+	const uint64_t slot_ms = 2000 + PACING_MIN_SPACING_MS;
 
 	(void)state;
-	assert_int_equal(pacing_seal_at(&busy, 2001), slot_ms);
-	assert_int_equal(pacing_build_at(&single, 2001, 1),
-			 2000 + PACING_MIN_SPACING_MS);
-	assert_int_equal(pacing_build_at(&busy, 2001, 4),
-			 slot_ms + PACING_GATHER_MS);
+	assert_int_equal(pacing_seal_at(&single, 2001), slot_ms);
+	assert_int_equal(pacing_build_at(&single, 2001, 1), slot_ms);
 	for (size_t i = 0; i < 3; i++) {
 		assert_int_equal(pacing_seal_at(&others[i], 2001), 0);
 		assert_int_equal(pacing_build_at(&others[i], 2001, 4), 0);
@@ -153,7 +149,7 @@ static void a_lone_validator_adapts_its_slots_to_its_speed(void **state)
 
 static void lone_transactions_and_large_blocks_end_the_spacing(void **state)
 {
-	struct pacing lone = after_run(true, 100, 4);
+	struct pacing lone = after_run(true, 100, 1);
 	struct pacing large = lone;
 
 	(void)state;
@@ -262,7 +258,7 @@ TEST_SUITE(test_pacing)
 			near_validators_wait_for_the_block_in_progress),
 		cmocka_unit_test(far_validators_and_slow_blocks_cause_no_wait),
 		cmocka_unit_test(more_origins_mean_fewer_batches_of_each),
-		cmocka_unit_test(only_a_busy_near_network_spaces_its_blocks),
+		cmocka_unit_test(only_a_busy_lone_validator_spaces_its_blocks),
 		cmocka_unit_test(
 			lone_transactions_and_large_blocks_end_the_spacing),
 		cmocka_unit_test(
