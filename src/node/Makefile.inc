@@ -99,10 +99,8 @@ libnode_a_SOURCES = \
 libnode_a_CFLAGS = $(AM_CFLAGS) $(LIBCYAML_CFLAGS) $(JANSSON_CFLAGS)
 
 bin_PROGRAMS += bcai-govd
-bcai_govd_SOURCES = src/node/main.c src/crypto/tls_x25519.c src/crypto/tls_x25519.h
+bcai_govd_SOURCES = src/node/main.c
 bcai_govd_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
-bcai_govd_LDFLAGS = $(AM_LDFLAGS) -Wl,--export-dynamic-symbol=nettle_curve25519_mul \
-	-Wl,--export-dynamic-symbol=nettle_curve25519_mul_g
 bcai_govd_LDADD = libnode.a libbridge.a $(SHARED_LIBS) \
 	$(HTTP_LIBS) libadmin.a libmonitor.a $(NET_LIBS) $(GENESIS_LIBS) \
 	$(STORAGE_LIBS) $(CHAIN_LIBS) $(LEDGER_LIBS) $(PROTO_LIBS) \

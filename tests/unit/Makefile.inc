@@ -227,11 +227,6 @@ tests_unit_crypto_test_sign_rule_LDADD = $(tests_unit_crypto_suites_LDADD)
 UNIT_STANDALONE += tests/unit/crypto/test_table_hash
 tests_unit_crypto_test_table_hash_LDADD = $(UNIT_LIBS) $(GOVERNANCE_LIBS)
 
-UNIT_STANDALONE += tests/unit/crypto/test_tls_x25519
-tests_unit_crypto_test_tls_x25519_SOURCES = tests/unit/crypto/test_tls_x25519.c \
-	src/crypto/tls_x25519.c
-tests_unit_crypto_test_tls_x25519_LDADD = $(UNIT_LIBS) $(CRYPTO_LIBS) $(MICROHTTPD_LIBS) -ldl
-
 UNIT_STANDALONE += tests/unit/crypto/test_token
 tests_unit_crypto_test_token_SOURCES = tests/unit/crypto/test_token.c \
 	tests/daemon/programs/tokendevice.c tests/daemon/programs/tokendevice.h
