@@ -561,7 +561,11 @@ static nghttp2_session_callbacks *callbacks_new(void)
 	return c;
 }
 
-static nghttp2_option *options_new(void)
+/* NULL if the library has no limit on resets. */
+static void set_reset_limit(nghttp2_option *o, uint64_t burst, uint64_t rate)
+	__attribute__((weakref("nghttp2_option_set_stream_reset_rate_limit")));
+
+static nghttp2_option *options_new(bool is_proxy)
 {
 	nghttp2_option *o;
 
@@ -572,6 +576,9 @@ static nghttp2_option *options_new(void)
 							  DEFLATE_TABLE_BYTES);
 	/* HTTP/1 accepts spaces around a value, and clients switch silently. */
 	nghttp2_option_set_no_rfc9113_leading_and_trailing_ws_validation(o, 1);
+	/* A proxy forwards the cancellations of all its clients. */
+	if (is_proxy && set_reset_limit)
+		set_reset_limit(o, UINT32_MAX, UINT32_MAX);
 	return o;
 }
 
@@ -587,7 +594,7 @@ struct http2 *http2_new(struct connection *c,
 	};
 	nghttp2_mem memory = {NULL, on_malloc, on_free, on_calloc, on_realloc};
 	nghttp2_session_callbacks *callbacks = callbacks_new();
-	nghttp2_option *options = options_new();
+	nghttp2_option *options = options_new(c->is_proxy);
 	struct http2 *h = mem_alloc(sizeof(*h));
 
 	h->connection = c;

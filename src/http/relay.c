@@ -26,6 +26,7 @@ struct relay_channel *relay_open(struct relay *relay, const struct relay_id *id,
 				 struct ip prefix, uint64_t now_ms)
 {
 	struct relay_channel *found = relay_find(relay, id, now_ms);
+	struct relay_channel *finished = NULL;
 	unsigned own = 0;
 
 	if (found)
@@ -35,9 +36,15 @@ struct relay_channel *relay_open(struct relay *relay, const struct relay_id *id,
 
 		if (!is_open(channel, now_ms))
 			found = channel;
-		else if (memcmp(&channel->prefix, &prefix, sizeof(prefix)) == 0)
-			own++;
+		else if (channel->count < RELAY_MESSAGES)
+			own += memcmp(&channel->prefix, &prefix,
+				      sizeof(prefix)) == 0;
+		else if (!finished ||
+			 channel->expires_ms < finished->expires_ms)
+			finished = channel;
 	}
+	if (!found)
+		found = finished;
 	if (!found || own >= RELAY_PREFIX_CHANNELS)
 		return NULL;
 	*found = (struct relay_channel){

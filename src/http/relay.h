@@ -39,7 +39,8 @@ struct relay {
 /* Returns NULL if the channel is unknown or has expired. */
 struct relay_channel *relay_find(struct relay *relay, const struct relay_id *id,
 				 uint64_t now_ms);
-/* Find or create a channel. Returns NULL if a limit is reached. */
+/* Find or create a channel. Returns NULL if a limit is reached. A finished
+ * channel counts towards no limit, and stays until its space is needed. */
 struct relay_channel *relay_open(struct relay *relay, const struct relay_id *id,
 				 struct ip prefix, uint64_t now_ms);
 /* Store the message only if `index` is the next free position, so that a

@@ -8,6 +8,8 @@
 
 #include <string.h>
 
+#define FULL_RETRY_MS 30000U
+
 struct exchange {
 	struct relay_id id;
 	uint64_t index;
@@ -79,9 +81,11 @@ enum err relay_open_serve(struct request *r, struct err_text *text)
 		s->relay = mem_alloc(sizeof(*s->relay));
 	channel = relay_open(s->relay, &given.id, r->limits->prefix->key.ip,
 			     clock_wall_ms());
-	if (!channel)
-		return err_set(text, ERR_HTTP_LIMIT, "too many open channels");
-	reply_messages(r, channel);
+	if (channel)
+		reply_messages(r, channel);
+	else
+		reply_error(r, ERR_HTTP_LIMIT, "too many open channels",
+			    FULL_RETRY_MS);
 	return ERR_OK;
 }
 

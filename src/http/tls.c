@@ -53,6 +53,9 @@ static enum err read_leaf(struct tls *t, const char *path,
 	return ERR_OK;
 }
 
+/* HTTP/2 permits only authenticated encryption: RFC 9113 9.2.2. */
+#define HTTP2_PRIORITIES TLS_PRIORITIES ":-MAC-ALL:+AEAD"
+
 static enum err load_pair(struct tls *t, const char *path,
 			  struct err_text *text)
 {
@@ -60,7 +63,7 @@ static enum err load_pair(struct tls *t, const char *path,
 	int code;
 
 	if (gnutls_certificate_allocate_credentials(&t->credentials) ||
-	    gnutls_priority_init(&t->priorities, TLS_PRIORITIES, NULL))
+	    gnutls_priority_init(&t->priorities, HTTP2_PRIORITIES, NULL))
 		return ERR_NO_MEMORY;
 	code = gnutls_certificate_set_x509_key_mem(t->credentials, &cert, &key,
 						   GNUTLS_X509_FMT_PEM);

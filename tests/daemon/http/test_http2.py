@@ -305,3 +305,22 @@ def test_http2_tools(context):
         report = run("h2load", "-n", str(count), "-c", "2", *words)
         assert "Application protocol: h2" in report
         assert f"{count} succeeded" in report
+
+
+def test_http2_needs_authenticated_encryption(context):
+    _, web = site(context)
+    web.tls.maximum_version = ssl.TLSVersion.TLSv1_2
+    web.tls.set_ciphers("ECDHE-ECDSA-AES128-SHA:ECDHE-ECDSA-AES128-GCM-SHA256")
+    assert web.connect_http2().sock.cipher()[0] == "ECDHE-ECDSA-AES128-GCM-SHA256"
+
+
+def test_a_proxy_may_cancel_many_requests(context):
+    """nghttp2's own limit is 1,000 resets."""
+    _, web = site(context, trusted_proxies="127.0.0.1")
+    link = web.connect_http2()
+    for _ in range(100):
+        for _ in range(20):
+            number = link.state.get_next_available_stream_id()
+            link.request("GET", EVENTS).getresponse()
+            link.state.reset_stream(number)
+        assert ask(link, "GET", "/live").status == 200

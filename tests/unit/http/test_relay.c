@@ -33,11 +33,33 @@ static void a_full_relay_keeps_its_channels_until_they_expire(void **state)
 	assert_non_null(open_at(RELAY_CHANNELS, RELAY_LIFETIME_MS));
 }
 
+static void finished_transfers_count_towards_no_limit(void **state)
+{
+	const struct relay_message message = {.size = 1};
+	const struct ip prefix = {{1}};
+	struct relay_id id = {0};
+
+	(void)state;
+	memset(&relay, 0, sizeof(relay));
+	for (unsigned i = 0; i <= RELAY_CHANNELS; i++) {
+		memcpy(id.b, &i, sizeof(i));
+
+		struct relay_channel *c = relay_open(&relay, &id, prefix, i);
+
+		assert_non_null(c);
+		for (unsigned index = 0; index < RELAY_MESSAGES; index++)
+			relay_put(c, index, &message);
+	}
+	assert_null(relay_find(&relay, &(struct relay_id){0}, RELAY_CHANNELS));
+	assert_int_equal(open_at(1, RELAY_CHANNELS)->count, RELAY_MESSAGES);
+}
+
 TEST_SUITE(test_relay)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			a_full_relay_keeps_its_channels_until_they_expire),
+		cmocka_unit_test(finished_transfers_count_towards_no_limit),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
