@@ -47,6 +47,8 @@ static const struct rpc_field STATUS_EVENT[] = {
 	{"voters", "number", UNIT_COUNT, "Number of accounts"},
 	{"lost_from_ms", "time or absent", UNIT_TIME, "As in node.status"},
 	{"restored_ms", "time or absent", UNIT_TIME, "As in node.status"},
+	{"meeting_in_session", "boolean or absent", UNIT_NONE,
+	 "As in node.status"},
 	FIELDS_END};
 
 /* The types from EVENT_TALLY on. */

@@ -30,8 +30,10 @@ static bool flag_differs(const json_t *a, const json_t *b, const char *name)
 /* Steals `value`. */
 static void publish(struct status *s, json_t *value)
 {
-	const bool is_change = flag_differs(value, s->value, "ready") ||
-			       flag_differs(value, s->value, "quorum");
+	const bool is_change =
+		flag_differs(value, s->value, "ready") ||
+		flag_differs(value, s->value, "quorum") ||
+		flag_differs(value, s->value, "meeting_in_session");
 
 	json_decref(s->value);
 	s->value = value;
@@ -92,6 +94,11 @@ void status_read(const struct status *status, struct buffer *out,
 	if (*seen != status->changes)
 		buffer_add(out, text->data, text->size);
 	*seen = status->changes;
+}
+
+bool status_has_meeting(const struct status *status)
+{
+	return json_get_flag(status->value, "meeting_in_session");
 }
 
 struct status *status_new(struct ev_loop *loop, struct calls *calls,

@@ -18,5 +18,7 @@ void status_free(struct status **status);
  * initially 0, and setting it to 0 repeats the event. */
 void status_read(const struct status *status, struct buffer *out,
 		 uint64_t *seen);
+/* Whether the latest status reports a meeting in session. */
+bool status_has_meeting(const struct status *status);
 
 #endif

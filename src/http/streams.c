@@ -21,6 +21,9 @@
 #define RETRY_MS	1000u
 #define RETRY_SPREAD_MS 4000u /* plus 1 ms for each open stream */
 #define FETCH_AGAIN_S	0.25
+/* Divides the interval of keep-alives during a meeting, so that a phone notices
+ * a dead connection well within a countdown. */
+#define MEETING_SPEED_UP 4.
 /* Limits on the work of sharing one page with other streams: events filtered
  * and bytes copied. */
 #define SHARE_EVENTS 65536u
@@ -48,6 +51,8 @@ struct stream {
 	bool owes_id;
 	bool has_ended;
 	struct buffer *error; /* sent before the stream ends */
+	double alive_s;	      /* between keep-alives, outside a meeting */
+	bool is_in_meeting;
 	ev_timer timer;
 	struct stream *prev, *next; /* of the same state */
 };
@@ -309,8 +314,15 @@ static void add_status(struct stream *s, struct buffer *text)
 {
 	if (s->owes_id)
 		s->status_seen = 0;
-	if (wants(s, EVENT_STATUS) && !s->has_ended)
-		status_read(s->all->status, text, &s->status_seen);
+	if (!wants(s, EVENT_STATUS) || s->has_ended)
+		return;
+	status_read(s->all->status, text, &s->status_seen);
+	if (s->is_in_meeting == status_has_meeting(s->all->status))
+		return;
+	s->is_in_meeting = !s->is_in_meeting;
+	s->timer.repeat =
+		s->alive_s / (s->is_in_meeting ? MEETING_SPEED_UP : 1.);
+	ev_timer_again(s->all->loop, &s->timer);
 }
 
 static void add_keep_alive(const struct stream *s, struct buffer *text)
@@ -510,6 +522,7 @@ static struct stream *stream_new(struct request *r, const struct filter *filter,
 		open_feed(all);
 	s->all = all;
 	s->request = r;
+	s->alive_s = alive_s;
 	s->listener = (struct listener){.filter = *filter, .arg = s};
 	s->cursor = feed_end(all->feed);
 	s->cursor.next =

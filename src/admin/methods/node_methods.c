@@ -6,6 +6,8 @@
 #include "base/arena.h"
 #include "governance/governance.h"
 #include "admin/methods/gap_values.h"
+#include "base/clock.h"
+#include "governance/meetings/meeting.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -85,6 +87,21 @@ static json_t *instance_value(void)
 	return json_hash(&instance);
 }
 
+static bool has_meeting_in_session(struct rpc_call *call)
+{
+	if (!call->server->backend->ledger)
+		return false;
+
+	const struct governance *g = call_governance(call);
+	const uint64_t now_ms = clock_wall_ms();
+
+	for (uint32_t i = governance_meeting_count(g); i > 0; i--) {
+		if (meeting_is_in_session(governance_meeting(g, i), now_ms))
+			return true;
+	}
+	return false;
+}
+
 enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 {
 	struct admin_status st = {.version = ""};
@@ -119,6 +136,8 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	put_extra(o, &st);
 	json_put(o, "protocol", protocol_value(&st));
 	put_last_gap(call, o);
+	if (has_meeting_in_session(call))
+		json_put(o, "meeting_in_session", json_true());
 	if (json_get_flag(call->params, "instance"))
 		json_put(o, "instance", instance_value());
 	call->result = o;

@@ -112,6 +112,8 @@ static const struct rpc_field NODE_STATUS_RESULT[] = {
 	{"instance", "hash or absent", UNIT_ID,
 	 "Random value that distinguishes this process from a copy of the "
 	 "node; absent unless requested"},
+	{"meeting_in_session", "boolean or absent", UNIT_NONE,
+	 "True while a meeting is in session; otherwise absent"},
 	FIELDS_END};
 
 static const struct rpc_param NODE_STATUS_PARAMS[] = {
