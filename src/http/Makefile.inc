@@ -7,6 +7,7 @@ libhttp_a_SOURCES = \
 	src/http/atom.c src/http/atom.h \
 	src/http/audience.c src/http/audience.h \
 	src/http/authority.c \
+	src/http/batch.c \
 	src/http/buffer.c src/http/buffer.h \
 	src/http/calendar.c \
 	src/http/calls.c src/http/calls.h \
@@ -32,6 +33,7 @@ libhttp_a_SOURCES = \
 	src/http/http2_socket.c \
 	src/http/ical.c src/http/ical.h \
 	src/http/ip.c src/http/ip.h \
+	src/http/joined_body.c src/http/joined_body.h \
 	src/http/link.c src/http/link.h \
 	src/http/metrics.c \
 	src/http/mhd.c src/http/mhd.h \

@@ -29,6 +29,7 @@ void buffer_drop(struct buffer **b)
 	for (struct buffer *at = *b, *next; at && --at->references == 0;
 	     at = next) {
 		next = at->gzip;
+		free(at->blocks.data);
 		free(at->data);
 		free(at);
 	}

@@ -14,8 +14,14 @@ struct buffer {
 	uint32_t references;
 	uint32_t holders; /* requests charged for its memory */
 	char etag[35];	  /* empty until buffer_etag() is called */
+	uint32_t batches; /* references of waiting batches (batch.c) */
 	bool is_gzip_tried;
 	struct buffer *gzip; /* Owned; set by encoding_gzip(). */
+	struct {
+		uint8_t *data; /* Owned. */
+		size_t size;
+		uint32_t crc;
+	} blocks; /* set by joined_body_add() */
 };
 
 struct buffer *buffer_new(const void *data, size_t size);

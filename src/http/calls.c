@@ -317,6 +317,7 @@ void calls_ask(struct calls *calls, struct waiter *waiter,
 	else if (calls->link)
 		e = admit(calls, &c, question, text);
 	buffer_drop(&text);
+	waiter->has_joined = !e && (c->result || c->waiters);
 	if (!e && !c->result) {
 		waiter->call = c;
 		waiter->round = question->round;

@@ -28,6 +28,7 @@ struct waiter {
 	void *arg;
 	struct call *call; /* NULL while it does not wait */
 	uint64_t *round;   /* from the request; valid while waiting */
+	bool has_joined;   /* it shares the call of another request */
 	struct waiter *prev, *next;
 };
 

@@ -160,6 +160,17 @@ void client_refund_pass(struct clients *all, struct client *client,
 				 PREFIX_ALLOWANCE * BURST_S);
 }
 
+void client_refund(const struct clients *all, struct client *client,
+		   uint64_t cost)
+{
+	const struct http_settings *s = all->settings;
+
+	bucket_give_back(&client->requests, cost,
+			 s->client_rate * COST_REQUEST * BURST_S);
+	bucket_give_back(&client->prefix->requests, cost,
+			 s->prefix_rate * COST_REQUEST * BURST_S);
+}
+
 bool client_may_greet(const struct clients *all, struct client *client,
 		      uint64_t now_ms)
 {

@@ -59,6 +59,9 @@ uint32_t client_check_pass(struct clients *all, struct client *client,
 /* Undo that charge for a pass that was accepted. */
 void client_refund_pass(struct clients *all, struct client *client,
 			bool is_shared);
+/* Undo a part of the charge of client_spend(). */
+void client_refund(const struct clients *all, struct client *client,
+		   uint64_t cost);
 /* Count a TLS handshake, which costs work even if no request follows. */
 bool client_may_greet(const struct clients *all, struct client *client,
 		      uint64_t now_ms);

@@ -19,6 +19,7 @@ static const struct route ROUTES[] = {
 	{"/api/events", ROUTE_EVENTS, GET, stream_serve},
 	{"/api/calendar.ics", ROUTE_DIGEST, GET, calendar_serve},
 	{"/api/feed.atom", ROUTE_DIGEST, GET, news_serve},
+	{"/api/batch", ROUTE_READ, POST, batch_serve},
 	{"/api/relay.open", ROUTE_READ, POST, relay_open_serve},
 	{"/api/relay.exchange", ROUTE_READ, POST, relay_exchange_serve},
 	{"/api/openapi.json", ROUTE_READ, GET, openapi_serve},

@@ -90,6 +90,7 @@ struct http_server {
 	struct connection *idle; /* between requests; oldest first */
 	struct request *holding; /* with a large `held`; oldest first */
 	size_t held_bytes;
+	size_t batch_bytes;	  /* of the results in waiting batches */
 	struct connection *spare; /* idle after a response; oldest first */
 	uint64_t spare_count;
 };
@@ -372,7 +373,7 @@ void route_serve(struct request *r);
 route_handler relay_open_serve, relay_exchange_serve;
 route_handler api_serve, live_serve, ready_serve, assets_serve, stream_serve,
 	calendar_serve, news_serve, openapi_serve, metrics_serve;
-route_handler reminders_serve, roster_serve;
+route_handler batch_serve, reminders_serve, roster_serve;
 extern const struct rpc_param CALENDAR_PARAMS[], NEWS_PARAMS[];
 void assets_free(struct http_server *s);
 
