@@ -27,6 +27,8 @@ check_PROGRAMS += tests/bench/hidden-proofs
 tests_bench_hidden_proofs_SOURCES = tests/bench/hidden_proofs.c $(SECRET_SAMPLE)
 tests_bench_hidden_proofs_LDADD = $(tests_bench_lists_LDADD)
 
+EXTRA_DIST += tests/bench/hall.py tests/bench/phones
+
 EXTRA_DIST += tests/bench/token_holders.py
 check_PROGRAMS += tests/bench/holder-requests
 tests_bench_holder_requests_SOURCES = tests/bench/holder_requests.c

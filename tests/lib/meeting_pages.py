@@ -37,3 +37,9 @@ def print_minutes(app: App) -> list[list[str]]:
     }""")
     app.press("Print the minutes")
     return list(app.wait("the minutes are printed", lambda: app.run("return window.printed ?? null")))
+
+
+def set_hidden(app: App, is_hidden: bool) -> None:
+    """Lock or unlock the phone."""
+    app.run("""Object.defineProperty(document, "hidden", { value: args[0], configurable: true });
+        document.dispatchEvent(new Event("visibilitychange"));""", is_hidden)

@@ -1,0 +1,106 @@
+"""The simulated phones of the benchmark `hall`, compared with Chromium.
+
+After a change of the app's requests, update tests/bench/phones/phone.js."""
+
+import json
+import urllib.parse
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from lib.app import App
+from lib.context import Context
+from lib.hall import Hall, hall_in_session
+from lib.meeting_pages import RECORDED, set_hidden
+from lib.quiet import TIMERS, settle
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+SIZE = 10
+# The values of these parameters differ between members.
+VARYING = {"account", "voters", "tx", "min_height"}
+Request = tuple[str, Any]
+
+
+def describe_call(name: str, params: dict[str, Any]) -> str:
+    values = {key: "*" if key in VARYING else value for key, value in params.items() if value is not None}
+    if "keys" in values:
+        values["keys"] = "".join(sorted(chr(int(key[:2], 16)) for key in values["keys"]))
+    return f"{name} {json.dumps(values, sort_keys=True)}"
+
+
+def describe(requests: list[Request]) -> list[list[str]]:
+    """Return the calls of each request. Proofs and receipts that await a checkpoint count once."""
+    found: list[list[str]] = []
+    for target, body in requests:
+        path, _, query = target.removeprefix("/api/").partition("?")
+        calls = body["calls"] if path == "batch" else [
+            {"method": path, "params": body or dict(urllib.parse.parse_qsl(query))}]
+        names = sorted(describe_call(each["method"], each["params"]) for each in calls)
+        if path not in ("state.proof", "receipt.get") or not any(names[0] in each for each in found):
+            found.append(names)
+    return found
+
+
+def browser_requests(app: App) -> Iterator[Request]:
+    settle(app)
+    for entry in app.driver.get_log("performance"):
+        event = json.loads(entry["message"])["message"]
+        request = event["params"].get("request", {})
+        if event["method"] == "Network.requestWillBeSent" and request["url"].startswith(app.url):
+            yield request["url"].removeprefix(app.url), json.loads(request.get("postData", "null"))
+
+
+def follow_item(hall: Hall, app: App, number: int) -> Iterator[tuple[str, Any]]:
+    """Yield the name of each step, and the simulated phones' report."""
+    hall.open(number)
+    app.find(f"#vote-{number}")
+    yield "open", hall.phones("opened", number)
+    app.press("member1", "#ballot")
+    app.press("Cast my vote")
+    app.says(RECORDED)
+    hall.phones("mark", number)
+    yield "vote", hall.phones("vote", number, 0)
+    hall.close(number)
+    app.says("Closes in")
+    yield "countdown", hall.phones("closing")
+    state = hall.count(number)
+    app.wait_text("Elected", f"#item-{number}")
+    yield "result", hall.phones("result", number, state)
+    for is_hidden in True, False:
+        set_hidden(app, is_hidden)
+    hall.phones("sleep", 0)
+    yield "wake", hall.phones("wake", 0)
+
+
+def follow_meeting(hall: Hall, app: App) -> Iterator[tuple[str, Any]]:
+    hall.sign_in(app)
+    app.driver.get("about:blank")
+    app.check()
+    app.before_pages(TIMERS)
+    app.devtools("Network.clearBrowserCache")
+    app.open(f"{app.url}/#/meeting/1")
+    app.says("member9")
+    yield "visit", hall.phones("visit", SIZE, 0)
+    for number in 1, 2:
+        yield from follow_item(hall, app, number)
+
+
+def test_the_simulated_phone_is_chromium(context: Context) -> None:
+    counts: dict[str, int] = {}
+    differing = []
+    with hall_in_session(context, SIZE, 2) as hall, App(context, hall) as app:
+        for step, report in follow_meeting(hall, app):
+            real, simulated = describe(list(browser_requests(app))), describe(report["first"])
+            counts[step] = max(counts.get(step, 0), len(real))
+            print(step, len(real), len(simulated))
+            # Whether a phone also sees the decryption in progress depends on its duration.
+            if step == "result":
+                real, simulated = real[-2:], simulated[-2:]
+            if sorted(real) != sorted(simulated):
+                differing.append(step)
+                print("only in Chromium:", *(each for each in real if real.count(each) > simulated.count(each)),
+                      "only simulated:", *(each for each in simulated if simulated.count(each) > real.count(each)), sep="\n")
+    assert differing == []
+    assert max(counts["open"], counts["result"]) <= 4
+    assert counts["visit"] + counts["open"] + counts["vote"] <= 25
