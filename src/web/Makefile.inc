@@ -16,6 +16,7 @@ WEB_FILES = \
 	src/web/lib/access.js \
 	src/web/lib/agenda.js \
 	src/web/lib/base.js \
+	src/web/lib/batch.js \
 	src/web/lib/chain-name.js \
 	src/web/lib/cast-ballots.js \
 	src/web/lib/checks.js \
@@ -50,6 +51,7 @@ WEB_FILES = \
 	src/web/lib/people-unheaded.js \
 	src/web/lib/people-words.js \
 	src/web/lib/people.js \
+	src/web/lib/reading.js \
 	src/web/lib/recipients.js \
 	src/web/lib/register.js \
 	src/web/lib/route.js \
@@ -60,6 +62,8 @@ WEB_FILES = \
 	src/web/lib/successor.js \
 	src/web/lib/subjects.js \
 	src/web/lib/suggested-name.js \
+	src/web/lib/timers.js \
+	src/web/lib/transport.js \
 	src/web/lib/units.js \
 	src/web/lib/unsent.js \
 	src/web/lib/visit.js \
@@ -84,8 +88,10 @@ WEB_FILES = \
 	src/web/meeting/meeting.css \
 	src/web/meeting/plan.js \
 	src/web/meeting/progress.js \
+	src/web/meeting/reads.js \
 	src/web/meeting/steps.js \
 	src/web/meeting/terms.js \
+	src/web/meeting/turnout.js \
 	src/web/meeting/withdrawn.js \
 	src/web/meeting/wording.js \
 	src/web/parts/meeting-card.js \

@@ -7,9 +7,10 @@ import { byId, fill, focusOn } from "./lib/dom.js";
 import { listen, markStale, news, stopListening, stream } from "./lib/live.js";
 import { loadPage } from "./lib/load-page.js";
 import { watchFeed } from "./lib/notify.js";
-import { failedImport } from "./lib/on-demand.js";
+import { failedImport, isFailedImport, reloadScripts } from "./lib/on-demand.js";
+import { beginReading, prefetch } from "./lib/reading.js";
 import { currentRoute, navigation, takeMessage } from "./lib/route.js";
-import { ask, hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
+import { ask, findMember, hasAccountChanged, refreshSession, session, useKey } from "./lib/session.js";
 import { communityName, loadFeatures } from "./lib/site.js";
 import { recall } from "./lib/storage.js";
 import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
@@ -24,7 +25,8 @@ import { Page } from "./parts/page.js";
 import { problemPage } from "./parts/problem.js";
 import * as privateParts from "./private/index.js";
 import { isDenied } from "./protocol/access.js";
-import { isRefusal } from "./protocol/errors.js";
+import { CheckFailed, isRefusal } from "./protocol/errors.js";
+import { backoffMs, PASSING } from "./protocol/http.js";
 
 // For tests and the browser's console, which cannot import a module of a bundle.
 Object.assign(window, { bcai: { session, useKey } });
@@ -36,6 +38,11 @@ let wanted;
 /** False after an event, because a vote may have appointed a council or closed a chain. */
 let areFeaturesFresh = false;
 let loading = Promise.resolve();
+/** The page whose refresh waits for `loading`. @type {Page | undefined} */
+let queued;
+/** The number of consecutive loads that failed for a temporary reason. */
+let failures = 0;
+let retryTimer = 0;
 /** @type {string | HTMLElement} */
 let message = "";
 /** The stream that was already open when the account was read. @type {typeof stream} */
@@ -52,11 +59,13 @@ access.passes = async () => (access.isPrivate ? await loadPrivate() : privatePar
 /** @param {Page} page @param {Error} refusal */
 async function lock(page, refusal) {
 	const { lockedPage } = await loadPrivate();
-	if (page !== wanted) return;
+	if (page !== wanted || page.isLocked) return undefined;
 	privateSite.isLocked = true;
 	stopListening();
 	setOffline(false);
 	fill(page, await lockedPage(page.route, refusal));
+	Object.assign(page, { view: undefined, hasFailed: false, isLocked: true });
+	return {};
 }
 
 /** Refreshes the session, with the code for voting power from a token if the network needs it.
@@ -83,84 +92,125 @@ async function listenEarly(page, requested) {
 }
 
 /** A member's ballot does not depend on the optional features. @param {Page} page */
-async function refreshFeatures({ route }) {
-	if (areFeaturesFresh || (route.name === "proposal" && session.me)) return;
+async function refreshFeatures({ route, view }) {
+	if (view || areFeaturesFresh || (route.name === "proposal" && session.me)) return;
 	await loadFeatures(ask);
 	areFeaturesFresh = true;
 }
 
-/** @param {Page} page */
-async function show(page) {
-	const code = loadPage(page.route.name).catch(failedImport);
+/** Starts the reads of the account and of the page, so that they share a request.
+ * @param {import("./parts/page.js").View} view @param {Page["route"]} route */
+function readAhead(view, route) {
+	const { entry } = session;
+	prefetch(entry && findMember(entry.holder ?? entry.account), view.firstReads?.(route));
+}
+
+/** Reads the session and the page's data. Returns the result of `Page.show`. @param {Page} page */
+async function read(page) {
+	const { route } = page;
+	const { entry } = session;
+	if (page.view) readAhead(page.view, route);
+	const code = loadPage(route.name).catch(failedImport);
 	const [requested] = await Promise.all([code, loadSession(listenEarly(page, code))]);
-	if (access.isPrivate) await (await loadPrivate()).unlock();
-	/** @type {import("./parts/page.js").View} */
-	const view = tokenPower.parts?.replacementView(page.route) ?? requested;
-	await Promise.all([page === wanted && listen(view.live?.(page.route)), refreshFeatures(page)]);
-	await page.show(view);
-}
-
-/** @param {Page} page */
-async function load(page) {
-	try {
-		await show(page).catch((error) => {
-			if (!isDenied(error)) throw error;
-			return lock(page, error);
-		});
-	} catch (error) {
-		const lost = isRefusal(error, "unreachable");
-		fill(page, lost ? unreachablePage() : problemPage(error), contactLine());
+	if (page !== wanted) return undefined;
+	// Another tab removed the key, and an open form would sign with a different key.
+	// An invitation's form stores a key itself, and must stay to show the outcome.
+	if (page.isConnected && entry?.account !== session.entry?.account && route.name !== "join") {
+		message = "";
+		navigate();
+		return undefined;
 	}
+	if (access.isPrivate) await (await loadPrivate()).unlock();
+	if (page.isConnected) showAlarms();
+	/** @type {import("./parts/page.js").View} */
+	const view = page.view ?? tokenPower.parts?.replacementView(route) ?? requested;
+	if (page === wanted) await listen(view.live?.(route));
+	// After a change of the stream, `catchUp` needs the account again.
+	readAhead(view, route);
+	await refreshFeatures(page);
+	const replaced = await page.show(view);
+	failures = 0;
+	if (page.isConnected) setOffline(false);
+	return replaced;
 }
 
-/** @param {Event} [event] */
-async function navigate(event) {
-	saveScroll();
-	const first = !wanted;
-	const page = (wanted = new Page(currentRoute()));
-	// A redraw that the member did not cause keeps the outcome of their last step.
-	if (event) message = takeMessage();
-	byId("main").setAttribute("aria-busy", "true");
-	await (loading = load(page));
-	if (page !== wanted) return;
+/** A page that is shown stays during an outage, and any other page is replaced by the error.
+ * @param {Page} page @param {unknown} error @returns {ReturnType<Page["show"]>} */
+async function handleFailure(page, error) {
+	if (page !== wanted) return undefined;
+	if (isDenied(error)) return lock(page, /** @type {Error} */ (error)).catch((other) => handleFailure(page, other));
+	const isPassing = isRefusal(error, ...PASSING, "not_proven");
+	if (isPassing) retryTimer = setTimeout(retry, backoffMs(failures++, error.retryAfterMs), error);
+	if (page.isConnected && !(error instanceof CheckFailed) && (page.view || isPassing)) {
+		if (page.view) setOffline(true);
+		return undefined;
+	}
+	if (page.hasFailed) return undefined;
+	if (!isPassing) page.fail(error);
+	else fill(page, isRefusal(error, "unreachable") ? unreachablePage() : problemPage(error));
+	page.append(contactLine() || "");
+	return {};
+}
+
+/** @param {unknown} error */
+async function retry(error) {
+	if (isFailedImport(error) && !document.querySelector("form[data-touched]")) await reloadScripts();
+	markStale();
+}
+
+/** Shows a page that is new to the member. @param {Page} page @param {boolean} restoresScroll */
+function present(page, restoresScroll) {
+	const isFirst = !byId("header").firstChild;
 	const heading = page.querySelector("h1");
 	const told = message && (typeof message === "string" ? notice("good message", message) : message);
 	showFrame(page.route);
 	showOutage();
 	showAlarms();
-	reviewBallots();
-	fill(byId("page"), told, page);
+	if (!page.isConnected) fill(byId("page"), page);
+	page.previousSibling?.remove();
+	if (told) page.before(told);
 	byId("main").setAttribute("aria-busy", "false");
 	document.title = [heading?.textContent, communityName()]
 		.filter(Boolean)
 		.map((part) => `\u2068${part}\u2069`)
 		.join(" · ");
-	if (!first) focusOn(told || heading);
-	scrollPage(event?.type !== "go");
+	if (!isFirst) focusOn(told || heading);
+	scrollPage(restoresScroll);
 }
 
+/** Loads a page, refreshes it, or repeats a load that failed. @param {Page} page */
+async function load(page, restoresScroll = false) {
+	const endReading = beginReading();
+	clearTimeout(retryTimer);
+	const replaced = await read(page).catch((error) => handleFailure(page, error));
+	endReading();
+	if (page !== wanted) return;
+	message = replaced?.notice ?? message;
+	if (replaced) present(page, restoresScroll);
+	else if (!failures) news.dispatchEvent(new Event("refreshed"));
+	reviewBallots();
+}
+
+/** @param {Event} [event] */
+function navigate(event) {
+	saveScroll();
+	wanted = new Page(currentRoute());
+	// A redraw that the member did not cause keeps the outcome of their last step.
+	if (event) message = takeMessage();
+	byId("main").setAttribute("aria-busy", "true");
+	loading = load(wanted, event?.type !== "go");
+}
+
+/** A page has one load in progress, so a slow server gets fewer requests. */
 async function refresh() {
+	const page = wanted;
 	areFeaturesFresh = false;
-	try {
-		const page = wanted;
-		await loading;
-		const signer = session.entry?.account;
-		await loadSession();
-		// Another tab removed the key. Reload, or an open form would sign with
-		// a different key. A locked site may also have admitted the device.
-		// An invitation's form stores a key itself, and must stay to show the outcome.
-		const hasOtherSigner = signer !== session.entry?.account && page?.route.name !== "join";
-		if (hasOtherSigner && page === wanted) message = "";
-		if (page === wanted && (privateSite.isLocked || hasOtherSigner)) await navigate();
-		showAlarms();
-		reviewBallots();
-		if (wanted?.view) await listen(wanted.view.live?.(wanted.route));
-		await wanted?.refresh();
-		setOffline(false);
-	} catch (error) {
-		if (!isDenied(error)) setOffline(true);
-		else if (!privateSite.isLocked) await navigate();
-	}
+	if (!page || page === queued) return;
+	queued = page;
+	await loading;
+	if (page !== wanted) return;
+	queued = undefined;
+	loading = load(page);
 }
 
 /** Most filters depend on the account, which is then read before the stream
@@ -172,7 +222,10 @@ async function catchUp() {
 }
 
 async function start() {
-	await loadLanguage();
+	await loadLanguage().catch((error) => {
+		setInterval(reloadScripts, backoffMs(Infinity));
+		throw error;
+	});
 	if (recall("private") && access.genesisHash) await privateParts.resume();
 	addEventListener("hashchange", navigate);
 	navigation.addEventListener("go", navigate);
@@ -180,7 +233,8 @@ async function start() {
 	news.addEventListener("stale", refresh);
 	news.addEventListener("outage", showOutage);
 	addEventListener("pagehide", saveScroll);
-	await navigate();
+	navigate();
+	await loading;
 	watchConnection();
 	watchFeed();
 }

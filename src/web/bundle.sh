@@ -25,7 +25,7 @@ ON_DEMAND="
 # elections are secret by default.
 INLINED="protocol/sealing.js sealed/index.js"
 # Small modules that several scripts share. Each would cost a ballot a request.
-SHARED="parts/history.js protocol/abi.js protocol/election-result.js"
+SHARED="lib/member-search.js parts/history.js protocol/abi.js protocol/election-result.js sealed/mode.js"
 # DIRECTORY:MODULE pairs. MODULE shares code with DIRECTORY/index.js. It gets all
 # of that script, so that a ballot needs no separate chunk of the shared code.
 UNSPLIT="election:election/editor.js holder:pages/wallet.js"
@@ -74,6 +74,9 @@ for file in lang/*.js; do
 		echo "export { default as $group } from './$group/$name';" >>"$file"
 	done
 	echo "export { default as voting } from '../voting/$name';" >>"lang/election/$name"
+	for group in election offices pages status voting; do
+		echo "export { default as $group } from '../$group/$name';" >>"lang/meeting/$name"
+	done
 done
 
 # Browsers run Argon2 in a worker, which imports the source file.

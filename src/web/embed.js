@@ -10,8 +10,9 @@ import { byId, fill, h } from "./lib/dom.js";
 import { definitionOf, withElection } from "./lib/elections.js";
 import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
-import { isKey, navigation } from "./lib/route.js";
+import { isKey } from "./lib/route.js";
 import { session } from "./lib/session.js";
+import { retrying } from "./lib/timers.js";
 import { loadTokenPhrases } from "./lib/token-power.js";
 import { UNDECIDED } from "./lib/units.js";
 import { readProposal } from "./lib/voting.js";
@@ -22,6 +23,8 @@ import { problem } from "./parts/problem.js";
 import { deadline, labels } from "./parts/summary.js";
 import { Tally } from "./parts/tally.js";
 import { connect } from "./protocol/client.js";
+import { CheckFailed, isRefusal } from "./protocol/errors.js";
+import { PASSING } from "./protocol/http.js";
 
 const args = location.hash.slice(1).split("/");
 const [number, genesisHash, language] = args;
@@ -36,7 +39,6 @@ async function count() {
 	const shown = await readProposal(number);
 	const href = `./#/proposal/${shown.proposal}`;
 	session.oneVoteEach = shown.tally.mechanism === "one-member-one-vote";
-	session.voters = shown.tally.eligible.voters ?? 0;
 	undecided = UNDECIDED.includes(shown.state);
 	const definition = definitionOf(shown);
 	if (definition) await loadPhrases("election");
@@ -63,29 +65,33 @@ async function count() {
 const showOffline = (offline) =>
 	fill(byId("offline"), offline && notice("warn", t("offline")));
 
-async function start() {
+async function read() {
 	if (!isKey(genesisHash)) throw new Mistake("error.link");
-	session.client = await connect({ base: BASE, genesisHash });
+	session.client ??= await connect({ base: BASE, genesisHash });
 	if (session.client.token) await loadTokenPhrases(session.client.token);
-	await page.show({ default: count, live });
+	const isNew = await page.show({ default: count, live });
+	showOffline(false);
 	// Embeds remain in old articles for years, so open no stream for a finished
 	// vote.
-	if (!undecided) return;
+	if (!isNew || !undecided) return;
 	await listen(live());
 	markStale(); // Catch up on changes made before the stream opened.
 }
 
+const retry = retrying(markStale);
+
+const load = () =>
+	read().catch((error) => {
+		if (error instanceof CheckFailed || !(page.view || isRefusal(error, ...PASSING))) return page.fail(error);
+		showOffline(true);
+		return retry();
+	});
+
 await loadLanguage(language, false);
 addEventListener("hashchange", () => location.reload());
-navigation.addEventListener("go", () => location.reload());
-news.addEventListener("stale", () =>
-	page.refresh().then(
-		() => showOffline(false),
-		() => showOffline(true),
-	),
-);
+news.addEventListener("stale", load);
 news.addEventListener("open", () => showOffline(false));
 news.addEventListener("lost", () => showOffline(true));
 fill(byId("page"), page);
-await start().catch((error) => page.fail(error));
+await load();
 byId("main").setAttribute("aria-busy", "false");

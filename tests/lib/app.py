@@ -45,8 +45,25 @@ return flaws;"""
 # `asked` records the methods that the page called.
 LIAR = """window.lies = {}; window.asked = [];
 const honest = window.fetch;
+async function alterBatch(url, options) {
+    const methods = JSON.parse(options.body).calls.map(({ method }) => method);
+    asked.push(...methods);
+    const response = await honest(url, options);
+    if (!methods.some((method) => lies[method]) || !response.ok)
+        return response;
+    const { responses } = await response.json();
+    for (const [i, each] of responses.entries())
+        try {
+            if (each?.result) each.result = await lies[methods[i]]?.(each.result) ?? each.result;
+        } catch {
+            each.error = { data: { name: "unreachable" } };
+        }
+    return Response.json({ responses });
+}
 window.fetch = async (url, options) => {
     const method = /api\\/([\\w.]+)/.exec(url)?.[1];
+    if (method === "batch")
+        return alterBatch(url, options);
     asked.push(method);
     const response = await honest(url, options);
     if (!lies[method] || !response.ok)

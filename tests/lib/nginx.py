@@ -1,6 +1,8 @@
 """nginx with TLS on loopback, as a recording proxy or as a baseline."""
 
+import base64
 import contextlib
+import hashlib
 import os
 import pathlib
 import shutil
@@ -64,3 +66,11 @@ def serve(directory: str, port: int, site: str, http2: bool = True) -> Iterator[
             yield process.pid
         finally:
             process.terminate()
+
+
+def trust_flag(directory: str) -> str:
+    """After a certificate error, Chromium repeats the handshake and caches nothing."""
+    key = subprocess.check_output(
+        ["openssl", "pkey", "-in", "key.pem", "-pubout", "-outform", "der"], cwd=directory)
+    digest = base64.b64encode(hashlib.sha256(key).digest()).decode()
+    return f"--ignore-certificate-errors-spki-list={digest}"

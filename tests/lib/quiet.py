@@ -8,7 +8,7 @@ from lib.assertions import expect
 
 # The requests with which a member opens a plain motion and votes.
 VISIT = ["", "app.js", "en.js", "site.json", "events", "network.get",
-         "member.get", "proposal.get", "alert.list", "voter.agenda", "state.proof"]
+         "member.get", "batch", "state.proof"]
 VOTE = ["voter.get", "tx.submit", "receipt.get", "voter.agenda"]
 # For `before_pages`. It also suspends two timers that add requests on a busy machine: the one-second
 # limit for opening the stream, and the check of the connection after two seconds of a submission.
@@ -30,11 +30,13 @@ window.setInterval = (fire, ms) => {
 window.clearTimeout = window.clearInterval = (id) => (timers.delete(id), clearTimeout(id));
 window.fetch = (...request) => (pending++, fetch(...request).finally(() => pending--));
 window.fireTimers = (isDue) => [...timers.values()].forEach(({ ms, fire }) => isDue(ms) && fire());
+// The time limits of a response and of the stream.
+const isLimit = (ms) => (ms >= 8000 && ms < 8500) || [12000, 30000, 45000].includes(ms);
 // Returns whether the page stayed idle.
 window.passTime = async (isDue) => {
     const before = asked.length;
     for (let round = 0; round < 5; round++) {
-        fireTimers(isDue);
+        fireTimers((ms) => isDue(ms) && !isLimit(ms));
         await new Promise((resolve) => setTimeout(resolve, 200));
     }
     return !pending && asked.length === before;
@@ -53,6 +55,5 @@ def expect_quiet(app: App) -> Iterator[None]:
     settle(app)
     app.run("asked.length = 0")
     yield
-    # The excepted timers are the time limits of a response and of the stream.
-    app.run("await passTime((ms) => ms <= 3600000 && ![30000, 45000].includes(ms))")
+    app.run("await passTime((ms) => ms <= 3600000)")
     expect("the requests of an open page", app.run("return asked"), [])

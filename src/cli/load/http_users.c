@@ -33,7 +33,6 @@
 #define RELOAD_POLL_US	       (600 * SECOND_US)
 #define REVIEW_DELAY_US	       1300000u
 #define BACKOFF_US	       250000u
-#define RESULT_DELAY_US	       300000u
 #define CHECKPOINT_WAIT_MAX_MS 5000u
 #define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
 
@@ -272,6 +271,12 @@ static struct buffer *expand(const struct person *p, const char *prefix,
 	return out;
 }
 
+/* A batch has status 200 even if its calls fail. */
+static bool is_batch(const struct visit_step *step)
+{
+	return strcmp(step->path, "batch") == 0;
+}
+
 static http_response_handler on_response, on_events;
 
 static void send_step(struct person *p, struct call *call,
@@ -288,7 +293,7 @@ static void send_step(struct person *p, struct call *call,
 		.on_response = is_stream ? on_events : on_response,
 		.owner = call,
 		.is_stream = is_stream,
-		.needs_text = p->act == VISIT_RECEIPT};
+		.needs_text = p->act == VISIT_RECEIPT || is_batch(step)};
 	p->crowd->report->requests += !is_stream || is_visitor(p);
 	http_device_send(step->flags & STEP_ANONYMOUS ? &p->anonymous
 						      : &p->device,
@@ -401,7 +406,8 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 		latencies_add(&c->report->finality, p->click_us, now_us);
 		p->due_us[VISIT_NEXT] = now_us + c->plan->visit->next_delay_us;
 		p->due_us[VISIT_REVIEW] = now_us + REVIEW_DELAY_US;
-		p->due_us[VISIT_RECEIPT] = now_us + RESULT_DELAY_US;
+		p->due_us[VISIT_RECEIPT] =
+			now_us + c->plan->visit->receipt_delay_us;
 	} else if (p->act == VISIT_RECEIPT && says_counted(c, answer)) {
 		latencies_add(&c->report->receipt, p->click_us, now_us);
 	} else if (p->act == VISIT_RECEIPT) {
@@ -441,7 +447,8 @@ static void on_response(struct http_exchange *exchange, unsigned status,
 		send_step(p, call, call->step); /* as browsers do */
 		return;
 	}
-	if (status != 200 && !is_early)
+	if ((status != 200 && !is_early) ||
+	    (is_batch(call->step) && strstr(body, "{\"error\":")))
 		count_failure(p, call->step, status);
 	if (status == 200 && !is_submission)
 		latencies_add(&p->crowd->report->reading, p->round_us,

@@ -21,6 +21,9 @@
 	"voter.agenda", "{'account':'$A','tallies':true,'indirect':true$E,'"   \
 			"limit':200}"
 
+#define CALL_OF(method, params) "{'method':'" method "','params':" params "}"
+#define CALL(step)		CALL_OF(step)
+
 #define EVENTS(more)                                                           \
 	"events?types=proposal,register,halt,alert,veto," more "&proposal=$P"
 
@@ -43,30 +46,41 @@ const struct visit VISIT_STRESS = {
 	.acts[VISIT_RECEIPT] = STEPS(
 		{STEP_FIRST, "receipt.get?tx=$T&when=true"}),
 	.acts[VISIT_PROVE] = STEPS({STEP_FIRST, "state.proof?keys=$K"}),
+	.receipt_delay_us = 300000,
 };
 
-/* Open pages show the details with the live count, which cost the node most. */
+/* Open pages show the details with the live count, which cost the node most.
+ * The arguments are the steps that read the proposal. */
+#define VISIT_OF_BALLOT(...) \
+	.events = EVENTS("meeting,ballot,status,tally,proof&voters=$A"), \
+	.acts[VISIT_READ] = STEPS( \
+		{STEP_FIRST, "/"}, \
+		{STEP_FIRST, "/v/$V/lang/en.js"}, \
+		{STEP_ALONG, "/v/$V/app.js"}, \
+		{STEP_FIRST, "/site.json"}, \
+		{STEP_FIRST | STEP_STREAM, \
+		 EVENTS("meeting,ballot,status&voters=$A")}, \
+		{STEP_ALONG, NETWORK}, \
+		{STEP_FIRST, MEMBER}, \
+		__VA_ARGS__, \
+		{STEP_FIRST, PROOF}), \
+	.acts[VISIT_CLICK] = STEPS( \
+		{STEP_FIRST, VOTER}, \
+		{STEP_FIRST | STEP_SUBMIT, SUBMIT}), \
+	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}), \
+	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA})
+
 const struct visit VISIT_CURRENT = {
-	.events = EVENTS("meeting,ballot,status,tally,proof&voters=$A"),
-	.acts[VISIT_READ] = STEPS(
-		{STEP_FIRST, "/"},
-		{STEP_FIRST, "/v/$V/lang/en.js"},
-		{STEP_ALONG, "/v/$V/app.js"},
-		{STEP_FIRST, "/site.json"},
-		{STEP_FIRST | STEP_STREAM,
-		 EVENTS("meeting,ballot,status&voters=$A")},
-		{STEP_ALONG, NETWORK},
-		{STEP_FIRST, MEMBER},
-		{STEP_FIRST, PROPOSAL},
-		{STEP_ALONG, ALERTS},
-		{STEP_ALONG, STANDING},
-		{STEP_FIRST, PROOF}),
-	.acts[VISIT_CLICK] = STEPS(
-		{STEP_FIRST, VOTER},
-		{STEP_FIRST | STEP_SUBMIT, SUBMIT}),
-	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}),
-	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA}),
+	VISIT_OF_BALLOT({STEP_FIRST, "batch", "{'calls':["
+		CALL(PROPOSAL) "," CALL(ALERTS) "," CALL(STANDING) "]}"}),
+	.next_delay_us = 10000,
+};
+
+const struct visit VISIT_0_4_0 = {
+	VISIT_OF_BALLOT({STEP_FIRST, PROPOSAL}, {STEP_ALONG, ALERTS},
+			{STEP_ALONG, STANDING}),
 	.next_delay_us = 310000,
+	.receipt_delay_us = 300000,
 };
 
 const struct visit VISIT_0_3_0 = {
@@ -113,5 +127,6 @@ const struct visit VISIT_0_3_0 = {
 		{STEP_ALONG, ALERTS},
 		{STEP_ALONG, STANDING},
 		{STEP_ALONG, COUNCIL}),
+	.receipt_delay_us = 300000,
 };
 /* clang-format on */

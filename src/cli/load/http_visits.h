@@ -43,7 +43,8 @@ struct visit_step {
 struct visit {
 	const char *events; /* the stream of a page that is already open */
 	const struct visit_step *acts[VISIT_ACTS]; /* NULL: omitted */
-	uint64_t next_delay_us; /* from finality to VISIT_NEXT */
+	/* From finality to VISIT_NEXT and to VISIT_RECEIPT. */
+	uint64_t next_delay_us, receipt_delay_us;
 };
 
 /* The stress test: API requests only, one at a time. It does not follow changes
@@ -51,7 +52,7 @@ struct visit {
 extern const struct visit VISIT_STRESS;
 /* A first visit with the app of this release. */
 extern const struct visit VISIT_CURRENT;
-/* The same with the app of release 0.3.0, the baseline of the benchmarks. */
-extern const struct visit VISIT_0_3_0;
+/* The same with the apps of earlier releases, for the benchmarks' baselines. */
+extern const struct visit VISIT_0_4_0, VISIT_0_3_0;
 
 #endif

@@ -305,6 +305,8 @@ static const struct visit *visit_for(const struct http_users_plan *plan,
 {
 	if (plan->arrivals == 0)
 		return &VISIT_STRESS;
+	if (strcmp(json_get_text(status, "version"), "0.4.0") == 0)
+		return &VISIT_0_4_0;
 	return strcmp(json_get_text(status, "version"), "0.3.0") == 0
 		       ? &VISIT_0_3_0
 		       : &VISIT_CURRENT;

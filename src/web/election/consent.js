@@ -1,6 +1,6 @@
 // The consent of candidates for an office: their own form, and the notes for voters.
 import { standingIn } from "../lib/agenda.js";
-import { nodeHeight } from "../lib/checks.js";
+import { newsHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
@@ -47,19 +47,19 @@ export class ConsentNotes extends HTMLElement {
 	}
 
 	connectedCallback() {
-		news.addEventListener("stale", this.listener);
+		news.addEventListener("refreshed", this.listener);
 		this.draw();
 		this.start().catch(this.listener);
 	}
 
 	disconnectedCallback() {
-		news.removeEventListener("stale", this.listener);
+		news.removeEventListener("refreshed", this.listener);
 	}
 
 	/** The proof of the text suffices, unless the node has reported other answers. */
 	async start() {
 		const { shown, reported } = this;
-		if (reported) await proveText(shown);
+		if (reported && !answers.has(shown.id)) await proveText(shown);
 		const proven = matched.get(shown)?.election;
 		const isCurrent = proven && reported?.every(({ option, consent }) =>
 			proven.consented.includes(option) === (consent === "accepted") &&
@@ -70,7 +70,7 @@ export class ConsentNotes extends HTMLElement {
 	}
 
 	async refresh() {
-		const { value } = await provenRecord(session.client, this.shown.proposal, await nodeHeight());
+		const { value } = await provenRecord(session.client, this.shown.proposal, await newsHeight());
 		if (value?.election) answers.set(value.id, value.election);
 		fill(this);
 		this.draw();

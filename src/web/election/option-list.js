@@ -19,7 +19,7 @@ export const optionsTitle = ({ office, budget }) =>
 export async function optionList(definition, type, open) {
 	const { options, office } = definition;
 	if (!options.length) return quiet(t("noneYet"));
-	const details = await optionDetails(definition, { type });
+	const details = await optionDetails(definition, { type, candidate_names: open?.candidate_names });
 	const consents = open && office ? new ConsentNotes(open) : null;
 	const order = open ? voterOrder(open, options.length) : options.map((_, i) => i + 1);
 	/** @param {number} option */

@@ -3,8 +3,8 @@
 import { fill, h } from "../lib/dom.js";
 import { isConcealed } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
-import { staggered } from "../lib/live.js";
 import { ask, askAll, session } from "../lib/session.js";
+import { retrying } from "../lib/timers.js";
 import { UNDECIDED } from "../lib/units.js";
 import { t } from "../lib/words.js";
 import { quiet } from "../parts/basics.js";
@@ -31,7 +31,6 @@ import { provenProposal } from "../protocol/proven.js";
  *	result: Result | null, time_ms: number}} Outcome */
 /** @typedef {Outcome & {result: Result}} Count */
 
-const RETRY_MS = 2000;
 const REASON_NO_MAJORITY = 19;
 
 /** Whether voting has taken place and ended, and no ballot is still encrypted.
@@ -89,7 +88,7 @@ let latest;
 
 /** Shows the progress of the count, and then the outcome as soon as it is proven. */
 export class ElectionOutcome extends HTMLElement {
-	retry = staggered(() => this.isConnected && this.update(), RETRY_MS);
+	retry = retrying(() => this.isConnected && this.update());
 	work = quiet();
 
 	/** @param {Proposal} shown @param {Election} definition

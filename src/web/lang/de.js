@@ -153,7 +153,7 @@ const phrases = {
 	"ballot.soon": "Sobald die Abstimmung beginnt, stimmen Sie hier ab.",
 	"ballot.interrupted": "Ihre Auswahl zu „{title}“ wurde nicht bestätigt.",
 	"ballot.otherItem": "Dies ist ein anderer Punkt.",
-	"ballot.unchecked": "Ihre Stimme wurde gesendet, ist aber noch nicht bestätigt. Prüfen Sie es gleich noch einmal.",
+	"ballot.unchecked": "Ihre Stimme wurde gesendet, ist aber noch nicht bestätigt. Diese Seite prüft es weiter.",
 	"ballot.yours": "Ihre Stimme:",
 	"ballot.byProxy": "In Vertretung abgegeben von {name}.",
 	"ballot.replaced": "Ihre Stimme wurde inzwischen in einem anderen Tab oder auf einem anderen Gerät geändert.",

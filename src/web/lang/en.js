@@ -152,7 +152,7 @@ const phrases = {
 	"ballot.soon": "You can vote here once voting opens.",
 	"ballot.interrupted": "Your choice on “{title}” has not been confirmed.",
 	"ballot.otherItem": "This is a different item.",
-	"ballot.unchecked": "Your ballot was sent, but it has not been confirmed yet. Check again in a moment.",
+	"ballot.unchecked": "Your ballot was sent, but it has not been confirmed yet. This page keeps checking.",
 	"ballot.yours": "You voted",
 	"ballot.byProxy": "Cast by the proxy {name}.",
 	"ballot.replaced": "Your vote has since been changed in another tab or on another device.",

@@ -153,7 +153,7 @@ const phrases = {
 	"ballot.soon": "Podrá votar aquí cuando se abra la votación.",
 	"ballot.interrupted": "Su elección en «{title}» no se ha confirmado.",
 	"ballot.otherItem": "Este es otro punto.",
-	"ballot.unchecked": "Su voto se envió, pero aún no está confirmado. Vuelva a comprobarlo en un momento.",
+	"ballot.unchecked": "Su voto se envió, pero aún no está confirmado. Esta página sigue comprobándolo.",
 	"ballot.yours": "Su voto:",
 	"ballot.byProxy": "Emitido por su representante {name}.",
 	"ballot.replaced": "Su voto se ha cambiado después en otra pestaña o en otro dispositivo.",

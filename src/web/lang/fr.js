@@ -153,7 +153,7 @@ const phrases = {
 	"ballot.soon": "Vous pourrez voter ici dès l’ouverture du scrutin.",
 	"ballot.interrupted": "Votre choix pour « {title} » n’a pas été confirmé.",
 	"ballot.otherItem": "Ceci est un autre point.",
-	"ballot.unchecked": "Votre vote a été envoyé, mais n’est pas encore confirmé. Vérifiez dans un instant.",
+	"ballot.unchecked": "Votre vote a été envoyé, mais n’est pas encore confirmé. Cette page continue de vérifier.",
 	"ballot.yours": "Votre vote :",
 	"ballot.byProxy": "Déposé par procuration par {name}.",
 	"ballot.replaced": "Votre vote a depuis été modifié dans un autre onglet ou sur un autre appareil.",

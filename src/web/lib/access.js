@@ -1,10 +1,10 @@
 // The app's access to its site. The code for a members-only site is in private/, and
 // is enabled when the site first requires a pass.
-import { Access } from "../protocol/access.js";
 import { BASE } from "./base.js";
 import { recall } from "./storage.js";
+import { WatchedAccess } from "./transport.js";
 
-export const access = new Access(BASE, recall("network"));
+export const access = new WatchedAccess(BASE, recall("network"));
 
 export const privateSite = {
 	/** Set only on a members-only site.

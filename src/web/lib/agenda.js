@@ -56,14 +56,14 @@ const agendaParams = (account) => ({
 
 /** The open and upcoming votes, with an account's status in each.
  * @param {string} account */
-export const agendaOf = (account) =>
-	askRows("voter.agenda", "votes", { ...agendaParams(account), tallies: true });
+export const agendaOf = (account, tallies = true) =>
+	askRows("voter.agenda", "votes", { ...agendaParams(account), tallies });
 
 /** The agenda of the key in use. */
-export async function agenda() {
+export async function agenda(tallies = true) {
 	if (tokenPower.parts?.isHolder()) return tokenPower.parts.holderStandings();
 	const account = voter()?.account;
-	const votes = account ? await agendaOf(account) : [];
+	const votes = account ? await agendaOf(account, tallies) : [];
 	return votes.flatMap((vote) => forKeyInUse(vote) ?? []);
 }
 

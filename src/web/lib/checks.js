@@ -8,6 +8,7 @@ import {
 	provenCouncilAct,
 	provenRegisterAct,
 } from "../protocol/proven.js";
+import { stream } from "./live.js";
 import { Mistake } from "./mistake.js";
 import { findMember, noneIf, PROTOCOL_MEMBERS, session } from "./session.js";
 import { t } from "./words.js";
@@ -17,6 +18,18 @@ import { t } from "./words.js";
 /** A proof that covers this block is no older than what the page shows. */
 export const nodeHeight = async () =>
 	BigInt((await session.client.call("node.status")).height);
+
+/** A proof that covers this block has every change that the event stream has reported, or that
+ * preceded the stream. Unlike the latest block, it is usually covered while others are voting. */
+export async function newsHeight() {
+	const current = stream;
+	if (!current) return nodeHeight();
+	if (current.height === undefined) {
+		const height = await nodeHeight();
+		current.height ??= height;
+	}
+	return current.height;
+}
 
 /** Asks the member to confirm a key. A name cannot be proven before the first
  * checkpoint, or if it comes from an older genesis. A node could fake either

@@ -2,8 +2,9 @@
 // it. The event stream delivers that state, which is polled only without a stream.
 import { CheckFailed } from "../protocol/errors.js";
 import { privateSite } from "./access.js";
-import { markStale, news, staggered, stream } from "./live.js";
+import { markStale, news, stream } from "./live.js";
 import { session } from "./session.js";
+import { delayed } from "./timers.js";
 
 /** @typedef {"offline" | "halted" | "unready" | null} Outage */
 
@@ -59,13 +60,12 @@ export function checkConnection() {
 
 export function watchConnection() {
 	/** @type {() => void} */
-	const poll = staggered(() => {
+	const poll = delayed(() => {
 		if (offline || !stream?.status) checkConnection();
 		poll();
-	}, POLL_MS);
-	const checkSoon = staggered(checkConnection);
+	}, () => POLL_MS);
 	news.addEventListener("open", () => {
-		if (offline) checkSoon();
+		if (offline) checkConnection();
 		setOffline(false);
 	});
 	news.addEventListener("lost", () => setOffline(true));

@@ -1,24 +1,29 @@
 // Live updates from the tab's single event stream. Tallies, their proofs and the
 // node's status arrive complete, so they need no request. Other events mark the
-// page as stale. All clients receive them at the same time, so each reloads after
-// a random delay whose range grows with the number of voters.
+// page as stale.
 import { isDenied } from "../protocol/access.js";
 import { isRefusal } from "../protocol/errors.js";
 import { listen as openStream } from "../protocol/events.js";
 import { access } from "./access.js";
+import { forgetReads } from "./reading.js";
 import { hasHaltExtension, session } from "./session.js";
 import { recall } from "./storage.js";
+import { delayed } from "./timers.js";
 
 /** @import { Tally } from "./answers.js" */
 /** @import { Status } from "./session.js" */
 
 /** The events that a page needs. Events about an account are limited to the
- * member's own, unless `everybody` is set.
+ * member's own, unless `everybody` is set. `ignoresCounting` omits the steps between the
+ * end of voting and the result.
  * @typedef {{types: string[], proposal?: number,
- *	everybody?: boolean}} Interest */
+ *	everybody?: boolean, ignoresCounting?: boolean}} Interest */
 
-const SPREAD_MS_PER_VOTER = 10;
-const SPREAD_MAX_MS = 120_000;
+/** By then, a step's other events have arrived, and a checkpoint covers them: SPEC ledger 6. */
+const SETTLE_MS = 300;
+/** Any member can cause these events, so they refresh a page at most once in this interval. */
+const FREQUENT = ["office", "register", "delegation", "alert"];
+const FREQUENT_MS = 3000;
 /** Some changes have no event, such as a treasury's balance. Data of this age is
  * read again when the member uses the page. */
 const OLD_MS = 600_000;
@@ -27,35 +32,24 @@ const VOTERS_MAX = 8;
 /** Short reconnections are normal and are not reported as a lost connection. */
 const LOST_AFTER_MS = 4000;
 const OPENING_MS = 1000;
+/** A page that is already shown can wait longer, which saves a second refresh in a crowd. */
+const REOPENING_MS = 4000;
 
-/** Dispatches "tally", "status", "stale", "open" and "lost". The `detail` of "proof" and
+/** Dispatches "tally", "status", "stale", "refreshed", "open" and "lost". The `detail` of "proof" and
  * "ballot" is the stream's event. */
 export const news = new EventTarget();
 
 /** @param {string} type @param {Told} [detail] */
 const tell = (type, detail) => news.dispatchEvent(new CustomEvent(type, { detail }));
 
-/** Wraps `work` with a random delay. Calls made during the delay are
- * coalesced.
- * @param {() => unknown} work */
-export function staggered(work, leastMs = 250) {
-	let timer = 0;
-	return () => {
-		const spread = Math.min(
-			session.voters * SPREAD_MS_PER_VOTER,
-			SPREAD_MAX_MS,
-		);
-		timer ||= setTimeout(
-			() => {
-				timer = 0;
-				work();
-			},
-			leastMs + Math.random() * spread,
-		);
-	};
-}
+const tellStale = () => document.hidden || tell("stale");
+export const markStale = delayed(tellStale, () => SETTLE_MS);
 
-export const markStale = staggered(() => document.hidden || tell("stale"));
+let frequentAtMs = -Infinity;
+const markStaleRarely = delayed(() => {
+	frequentAtMs = performance.now();
+	markStale();
+}, () => Math.max(frequentAtMs + FREQUENT_MS - performance.now(), 0));
 
 /** @type {Interest} */
 let interest = { types: [] };
@@ -76,8 +70,8 @@ let lostTimer = 0;
 let readAtMs = Date.now();
 /** Whether events may have been missed. */
 let gap = false;
-/** The open connection with its latest status. Each connection has a new object.
- * @type {{status?: Status} | undefined} */
+/** The open connection with its latest status and its `newsHeight`. Each connection has a new object.
+ * @type {{status?: Status, height?: bigint} | undefined} */
 export let stream;
 /** The stream's latest tally, for a page that was still loading when it
  * arrived.
@@ -91,6 +85,7 @@ function onState(live, error) {
 	if (live) {
 		clearTimeout(lostTimer);
 		lostTimer = 0;
+		forgetReads();
 		if (gap) markStale();
 		tell("open");
 	} else {
@@ -106,12 +101,24 @@ function onState(live, error) {
 }
 
 /** @typedef {{type: string, tally?: Tally, account?: string, act?: number,
- *	proposal?: number, tx?: string, proof?: object}} Told */
+ *	proposal?: number, tx?: string, proof?: object, height?: string, state?: string, reason?: string}} Told */
 
 /** @param {Told} event of the register */
 const isAboutMe = ({ account, act }) =>
 	[session.entry?.account, session.entry?.replaces].includes(account) ||
 	(session.me ?? session.pending)?.acts.some((each) => each.act === act);
+
+/** @param {Told} event */
+const isCounting = ({ type, state, reason }) =>
+	type === "proposal" && (state === "counting" || (state === "decrypting" && Boolean(reason)));
+
+/** @param {Told} event */
+function onChange(event) {
+	if (interest.ignoresCounting && isCounting(event)) return;
+	if (stream && event.height) stream.height = BigInt(event.height);
+	if (FREQUENT.includes(event.type) && !(event.account && isAboutMe(event))) markStaleRarely();
+	else markStale();
+}
 
 /** @param {Told & Status} event */
 function onEvent(event) {
@@ -127,12 +134,12 @@ function onEvent(event) {
 	} else if (type === "proof" || (type === "ballot" && interest.everybody)) {
 		tell(type, event);
 	} else if (type !== "register" || interest.types.includes(type) || isAboutMe(event)) {
-		markStale();
+		onChange(event);
 	}
 }
 
 /** Reopens the stream. Data read after it has opened misses no change. */
-async function reopen() {
+async function reopen(limitMs = OPENING_MS) {
 	stop?.();
 	endOpening?.();
 	stop = stream = lastTally = undefined;
@@ -144,7 +151,7 @@ async function reopen() {
 	stop = openStream(access, filter, onEvent, onState, false);
 	await new Promise((resolve) => {
 		endOpening = () => resolve(null);
-		setTimeout(resolve, OPENING_MS);
+		setTimeout(resolve, limitMs);
 	});
 	gap = !stream;
 }
@@ -209,9 +216,9 @@ function widen() {
 	if (filter.types.length && isFilterOutdated()) tell("stale");
 }
 
-/** Adds the tallies and proofs of the page's proposal to the stream. */
-export function followTally() {
-	if (showsTally || !interest.proposal) return;
+/** Adds the tallies and proofs of the page's proposal to the stream, or else those of all proposals. */
+export function followTally(ofAll = false) {
+	if (showsTally || !(interest.proposal || ofAll)) return;
 	showsTally = true;
 	widen();
 }
@@ -227,7 +234,8 @@ export function followDelegates(accounts) {
 export const provingStream = () => (filter.types.includes("proof") ? stream : undefined);
 
 document.addEventListener("visibilitychange", async () => {
-	await reopen();
+	gap = false;
+	await reopen(REOPENING_MS);
 	if (!document.hidden) tell("stale");
 });
 for (const type of ["focus", "click", "scroll"])

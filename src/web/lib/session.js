@@ -25,6 +25,8 @@ import { tokenPower } from "./token-power.js";
 
 /** The version with the actions `reconcile` and `close-chain`. */
 const PROTOCOL_CHAIN_REPAIRS = 9;
+/** Shorter than the silence after which transport.js abandons a connection. */
+const FINALITY_MS = 5000;
 const RESTORE_NOTICE_MS = 14 * 86_400_000;
 /** The version with names, the register, dates and ballots that name ids. */
 export const PROTOCOL_MEMBERS = 6;
@@ -175,6 +177,8 @@ async function start(streamed) {
 		load: (account) => recall(pending + account, "sessionStorage"),
 		save: (account, value) => remember(pending + account, value, "sessionStorage"),
 	};
+	client.resendsBallots = true;
+	client.finalityMs = FINALITY_MS;
 	session.client = client;
 }
 

@@ -1,9 +1,11 @@
 // The voting flow: read a proposal, cast ballots and verify the receipt.
-import { CheckFailed, Refusal } from "../protocol/errors.js";
+import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
+import { backoffMs, pause } from "../protocol/http.js";
 import { sealBallots } from "../protocol/privacy.js";
 import { provenRecord } from "../protocol/proven.js";
+import { BALLOT_SIGNING_MS } from "../protocol/sender.js";
 import { failedImport } from "./on-demand.js";
-import { hasHiddenVotes, hasRegister, send, session } from "./session.js";
+import { hasHiddenVotes, hasRegister, sender, session } from "./session.js";
 import { loadPhrases } from "./words.js";
 
 /** @import { Mark } from "../protocol/marks.js" */
@@ -62,16 +64,35 @@ export function compareText(shown, value) {
 	matched.set(shown, value);
 }
 
+/** Repeats the reads that precede a ballot's signature. The limit is by the wall clock,
+ * which also runs while the device sleeps.
+ * @template T @param {() => Promise<T>} work @returns {Promise<T>} */
+async function throughOutage(work) {
+	const endMs = Date.now() + BALLOT_SIGNING_MS;
+	for (;;) {
+		try {
+			return await work();
+		} catch (error) {
+			if (!isRefusal(error, "unreachable", "shutting_down", "too_many_requests", "busy")) throw error;
+			await pause(backoffMs(2));
+			if (Date.now() > endMs) throw error;
+		}
+	}
+}
+
 /** Casts exactly one ballot. A secret ballot is encrypted here, because the client would
  * otherwise cast the same choice for all members of a proxy.
  * @param {Proposal} shown @param {Choice} chosen
  * @param {string} [account] the member whose ballot it is */
 export async function cast(shown, chosen, account = session.entry?.account) {
 	const { proposal, id, actions, privacy } = shown;
-	if (!hasRegister() || actions.length || privacy) await proveText(shown);
 	const plain = [{ proposal, id, ...chosen }];
-	const ballots = privacy === "secret" && account ? await sealBallots(session.client, account, plain) : plain;
-	return send({ vote: { ballots } });
+	const ballots = await throughOutage(async () => {
+		if (!hasRegister() || actions.length || privacy) await proveText(shown);
+		return privacy === "secret" && account ? sealBallots(session.client, account, plain) : plain;
+	});
+	const send = await sender();
+	return throughOutage(() => send({ vote: { ballots } }));
 }
 
 /** Returns the facts of a locally verified receipt if it proves that the ballots were

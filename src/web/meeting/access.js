@@ -11,7 +11,7 @@ import { ignoredProxy, obstacle } from "../parts/summary.js";
 
 /** @param {FullMeeting} meeting */
 async function ownLimits({ items }) {
-	const limits = (await agenda()).flatMap((vote) => {
+	const limits = (await agenda(false)).flatMap((vote) => {
 		const reason = items.includes(vote.proposal) && !vote.ballot && (obstacle(vote.obstacle) || ignoredProxy(vote));
 		return reason ? [h("h3", "", said(vote.title)), reason] : [];
 	});

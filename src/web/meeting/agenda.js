@@ -1,5 +1,5 @@
 // The items of an announced meeting, with their candidates, turnout or verified result.
-import { nodeHeight } from "../lib/checks.js";
+import { newsHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
@@ -19,6 +19,7 @@ import { amendmentTools } from "./amend.js";
 import { Progress, RefreshAt } from "./progress.js";
 import { chairButton } from "./steps.js";
 import { itemTerms } from "./terms.js";
+import { Turnout } from "./turnout.js";
 import { wording } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -33,15 +34,23 @@ const verified = new Map();
 /** @param {Row} item */
 const stateLine = (item) => row(badge(item.state === "voting" ? "info" : "plain", stateName(item)));
 
+/** @param {Row} item */
+const resultKey = ({ proposal, id, state }) => `${proposal} ${id} ${state}`;
+
+/** @param {Row} item */
+const hasResult = ({ state, snapshot_height }) => Number(snapshot_height) > 0 && !UNDECIDED.includes(state);
+
+/** Whether the item has a result that this tab has not verified yet. @param {Row} item */
+export const lacksResult = (item) => hasResult(item) && !verified.has(resultKey(item));
+
 /** @param {Row} item one that is not open */
 export async function itemResult(item) {
-	const { proposal, id, state, snapshot_height } = item;
 	if (item.withdrawn) return row(badge("plain", t(item.amended_in ? "meeting.amended" : "meeting.withdrawn")));
-	if (UNDECIDED.includes(state) || snapshot_height === "0") return stateLine(item);
-	const key = `${proposal} ${id} ${state}`;
-	const vote = verified.get(key) ?? (await provenVote(proposal, await nodeHeight()).catch(noneIf("not_proven")));
+	if (!hasResult(item)) return stateLine(item);
+	const key = resultKey(item);
+	const vote = verified.get(key) ?? (await provenVote(item.proposal, await newsHeight()).catch(noneIf("not_proven")));
 	if (!vote) return quiet(t("form.working"), new RefreshAt(session.client.now() + RETRY_MS));
-	verified.set(key, vote);
+	if (vote.shown.state === item.state) verified.set(key, vote);
 	return h("div", "pair item-result", h("div", "", resultSummary(vote)), h("div", "", countSummary(vote)));
 }
 
@@ -73,7 +82,8 @@ async function itemBody(meeting, item) {
 	if (item.state === "voting") {
 		const shown = await readProposal(item.proposal);
 		return [
-			new Progress(shown, true),
+			shown.closing && new Progress(shown),
+			new Turnout(shown),
 			!shown.closing && deadline(shown),
 			row(linkButton(`/proposal/${item.proposal}`, t("ballot.title"))),
 			!shown.tally.continued_from_ms && chairButton(meeting, shown),

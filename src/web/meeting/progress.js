@@ -1,9 +1,8 @@
 // The elements of a meeting's page that change without a request.
 import { fill, h } from "../lib/dom.js";
-import { totalOf } from "../lib/figures.js";
 import { lastTally, markStale, news } from "../lib/live.js";
 import { session } from "../lib/session.js";
-import { rich, t } from "../lib/words.js";
+import { rich } from "../lib/words.js";
 import { notice } from "../parts/basics.js";
 import { Countdown } from "../parts/countdown.js";
 
@@ -11,15 +10,14 @@ import { Countdown } from "../parts/countdown.js";
 
 const TIMEOUT_MAX_MS = 2 ** 31 - 1;
 
-/** The countdown of an open item, which each new voter restarts, and its turnout. */
+/** The countdown of an open item, which each new voter restarts. */
 export class Progress extends HTMLElement {
-	/** @param {Proposal} shown @param {boolean} showsTurnout */
-	constructor(shown, showsTurnout) {
+	/** @param {Proposal} shown */
+	constructor(shown) {
 		super();
 		this.className = "stack";
 		this.shown = shown;
 		this.tally = shown.tally;
-		this.showsTurnout = showsTurnout;
 	}
 
 	connectedCallback() {
@@ -36,11 +34,9 @@ export class Progress extends HTMLElement {
 		if (lastTally?.proposal === proposal) this.tally = lastTally;
 		const { tally } = this;
 		const endMs = Math.max(Number(voting_end_ms), Number(tally.closes_ms ?? 0));
-		const turnout = { count: Number(totalOf(tally, "weight")), all: tally.eligible.voters };
 		fill(
 			this,
-			closing && notice("info", h("strong", { role: "timer" }, rich("meeting.closesIn", { time: new Countdown(endMs) }))),
-			this.showsTurnout && h("p", "turnout", t("tally.voters", turnout), " ", h("small", "", t("tally.unverified"))),
+			closing && notice("info", h("strong", { role: "timer" }, rich("meeting.closesIn", { time: new Countdown(endMs, false) }))),
 		);
 	}
 }

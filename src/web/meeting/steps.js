@@ -1,7 +1,7 @@
 // The forms for the steps of a meeting: those of the conveners, the chair and the members.
 import { checkName, nodeHeight } from "../lib/checks.js";
 import { confirmed } from "../lib/confirmed.js";
-import { h } from "../lib/dom.js";
+import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { duration, moment } from "../lib/format.js";
 import { markStale } from "../lib/live.js";
@@ -169,10 +169,18 @@ async function proxyTool({ ends_ms, agenda }) {
 }
 
 /** @param {FullMeeting} meeting */
-const demandForm = (meeting) => [
-	h("p", "", t("meeting.demandHint", { count: meeting.demands.length, needed: meeting.demands_needed })),
-	meeting.may_demand && action("demand", t("meeting.demand"), () => take(meeting, "demand")),
-];
+const mayDemand = async ({ meeting }) => session.me && (await ask("meeting.get", { meeting, account: session.me.account })).may_demand;
+
+/** The member's right is read when the tool is opened, because few members use it. @param {FullMeeting} meeting */
+function demandTool(meeting) {
+	const place = h("div");
+	const element = tool("demand", h("p", "", t("meeting.demandHint", { count: meeting.demands.length, needed: meeting.demands_needed })), place);
+	element.addEventListener("toggle", async () => {
+		// Without a response, the ledger decides.
+		if (await mayDemand(meeting).catch(() => true)) fill(place, action("demand", t("meeting.demand"), () => take(meeting, "demand")));
+	}, { once: true });
+	return element;
+}
 
 /** @param {FullMeeting} meeting */
 function chairForm(meeting) {
@@ -203,14 +211,14 @@ const tool = (id, ...children) => Object.assign(fold(t(`meeting.${id}`), ...chil
 
 /** The steps that the member can take, besides those on an item. @param {FullMeeting} meeting */
 export async function meetingTools(meeting) {
-	if (!isPending(meeting) && !meeting.may_demand) return null;
+	if (!isPending(meeting) && !(await mayDemand(meeting))) return null;
 	if (!session.me) return gate();
 	const presides = isChair(meeting) && isInSession(meeting);
 	const convenes = isPending(meeting) && meeting.conveners.some(isMe);
 	const tools = [
 		presides && tool("floor", await motionForm(meeting)),
 		meeting.state === "announced" && (await proxyTool(meeting)),
-		meeting.state !== "planned" && !meeting.full_ballot && tool("demand", demandForm(meeting)),
+		meeting.state !== "planned" && !meeting.full_ballot && demandTool(meeting),
 		convenes && tool("replace", chairForm(meeting)),
 		convenes && !isInSession(meeting) && tool("cancel", cancelForm(meeting)),
 		presides && tool("end", h("p", "", t("meeting.endHint")), action("end", t("meeting.end"), () => take(meeting, "end"), "danger")),

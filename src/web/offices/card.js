@@ -3,7 +3,7 @@ import { confirmed } from "../lib/confirmed.js";
 import { departureOf } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
-import { fullKey, moment } from "../lib/format.js";
+import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { findMember, send, session } from "../lib/session.js";
@@ -65,7 +65,7 @@ async function candidateLine(office, { account, description }) {
 		"li",
 		{ id: `candidate-${proposal}-${account}`, class: "field" },
 		// A holder can choose any free name.
-		(fullKey(`${account}`) === account ? person : recordedPerson)(`${account}`, member?.name),
+		recordedPerson(`${account}`, member?.name),
 		(await loadElections()).optionText({ account, description }),
 		quiet(t(places ? "office.endorsements" : "office.endorsed", { count, needed })),
 		mayEndorse &&

@@ -1,17 +1,19 @@
 // A meeting. #/meeting plans one, and #/meeting/NUMBER follows the open item, or else shows the
 // agenda. `?agenda=ITEM` shows the agenda while that item is open, and `?screen` suits a projector.
 import { qrCode } from "../desk/qr.js";
+import { standingIn } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink } from "../lib/route.js";
-import { ask, session } from "../lib/session.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
 import { accessNotes } from "../meeting/access.js";
 import { agendaList, itemResult } from "../meeting/agenda.js";
 import { Progress, RefreshAt } from "../meeting/progress.js";
+import { prefetchAgenda, prefetchBallot, readMeeting } from "../meeting/reads.js";
 import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
+import { Turnout } from "../meeting/turnout.js";
 import { wording } from "../meeting/wording.js";
 import { ballotView } from "../parts/ballot-view.js";
 import { badge, card, link, linkButton, nameOf, notice, quiet, row, said, stateName } from "../parts/basics.js";
@@ -24,12 +26,17 @@ import { Refusal } from "../protocol/errors.js";
 /** @import { Route } from "../lib/route.js" */
 
 const ITEMS_ON_FIRST_SCREEN = 2;
+const NUMBER = /^\d{1,9}$/;
 
 /** @param {Route} route */
-export const live = ({ args }) => ({
-	types: args.length && hasMeetings() ? ["meeting", "office", "tally"] : [],
+export const live = ({ args, query }) => ({
+	types: args.length && hasMeetings() ? ["meeting", "office", "tally", ...(query.has("screen") ? ["proof"] : [])] : [],
 	everybody: true,
+	ignoresCounting: true,
 });
+
+/** @param {Route} route */
+export const firstReads = ({ args: [number] }) => hasMeetings() && NUMBER.test(number) && readMeeting(Number(number));
 
 /** The items whose voting has opened, latest first. @param {FullMeeting} meeting */
 const openedItems = ({ agenda }) =>
@@ -38,15 +45,14 @@ const openedItems = ({ agenda }) =>
 		.sort((a, b) => Number(b.snapshot_height) - Number(a.snapshot_height));
 
 /** The item on which the room is voting. An item that continues for days is not such an item.
- * @param {FullMeeting} meeting */
-async function currentItem(meeting) {
+ * @param {FullMeeting} meeting @param {(item: Row) => unknown} readAhead */
+async function currentItem(meeting, readAhead) {
 	const open = openedItems(meeting).filter(({ state }) => state === "voting");
 	const closing = open.filter((item) => item.closing);
-	for (const { proposal } of closing.length || !isInSession(meeting) ? closing : open) {
-		const shown = await readProposal(proposal);
-		if (shown.state === "voting" && !shown.tally.continued_from_ms) return shown;
-	}
-	return null;
+	const items = closing.length || !isInSession(meeting) ? closing : open;
+	if (items.length) readAhead(items[0]);
+	const all = await Promise.all(items.map(({ proposal }) => readProposal(proposal)));
+	return all.find(({ state, tally }) => state === "voting" && !tally.continued_from_ms) ?? null;
 }
 
 /** @param {FullMeeting} meeting @param {Proposal} shown */
@@ -54,9 +60,10 @@ const ballotPage = async (meeting, shown) => [
 	h("div", "split", quiet(said(meeting.title)),
 		h("span", "whole", link(`/meeting/${meeting.meeting}?agenda=${shown.proposal}`, t("meeting.agenda")))),
 	h("h1", { "data-id": shown.id }, said(shown.title)),
-	new Progress(shown, isChair(meeting)),
+	new Progress(shown),
+	isChair(meeting) && new Turnout(shown),
 	chairButton(meeting, shown),
-	await ballotView(shown, { hasNext: false }),
+	await ballotView(shown, { hasNext: false, standing: await standingIn(shown.proposal) }),
 ];
 
 /** @param {FullMeeting} meeting */
@@ -86,7 +93,7 @@ async function nextItem({ agenda }) {
 async function screenPage(meeting, shown) {
 	const path = `/meeting/${meeting.meeting}`;
 	const stage = shown
-		? card("stage", said(shown.title), new Progress(shown, true), await wording(shown, shown))
+		? card("stage", said(shown.title), shown.closing && new Progress(shown), new Turnout(shown), await wording(shown, shown))
 		: await Promise.all([latestResult(meeting), nextItem(meeting)]);
 	const side = [link(path, qrCode(fullLink(path), t("meeting.back"))), await agendaList(meeting, true)];
 	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, h("div", "stack", stage), h("div", "stack", side))];
@@ -113,16 +120,21 @@ async function agendaPage(meeting) {
 
 /** @param {Route} route */
 export default async function meetingPage({ args: [number], query }) {
-	await Promise.all([loadPhrases("meeting").catch(failedImport), loadPagePhrases(), loadOfficePhrases(), loadSealedPhrases()]);
+	// The bundle of the first file includes the others.
+	await loadPhrases("meeting").catch(failedImport);
+	await Promise.all([loadPagePhrases(), loadOfficePhrases(), loadSealedPhrases()]);
 	if (!hasMeetings())
 		return [
 			h("h1", "", t("meeting.plan")),
 			notice("info", t("meeting.unavailable"), row(linkButton("/propose", t("propose.title")))),
 		];
 	if (!number) return (await import("../meeting/plan.js").catch(failedImport)).planPage();
-	if (!/^\d{1,9}$/.test(number)) throw new Refusal("not_found", "invalid meeting number");
-	const meeting = await ask("meeting.get", { meeting: Number(number), account: session.me?.account });
-	const shown = await currentItem(meeting);
+	if (!NUMBER.test(number)) throw new Refusal("not_found", "invalid meeting number");
+	const [meeting, height] = await readMeeting(Number(number));
+	const showsBallot = (/** @type {Row} */ item) => !query.has("screen") && query.get("agenda") !== `${item.proposal}`;
+	const shown = await currentItem(meeting, (item) => showsBallot(item) && prefetchBallot(item, height));
 	if (query.has("screen")) return screenPage(meeting, shown);
-	return shown && query.get("agenda") !== `${shown.proposal}` ? ballotPage(meeting, shown) : agendaPage(meeting);
+	if (shown && showsBallot(shown)) return ballotPage(meeting, shown);
+	prefetchAgenda(meeting, height);
+	return agendaPage(meeting);
 }

@@ -6,8 +6,8 @@ import { h } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { earlier, moment } from "../lib/format.js";
 import { listKeys } from "../lib/keyring.js";
-import { staggered } from "../lib/live.js";
 import { askRows, session } from "../lib/session.js";
+import { retrying } from "../lib/timers.js";
 import { proveText } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { isRefusal } from "../protocol/errors.js";
@@ -25,13 +25,12 @@ import { warnings } from "./warnings.js";
 
 /** A longer text would push an election's options off the first screen. */
 const UNFOLDED_LENGTH = 160;
-const RETRY_MS = 3000;
 /** These alerts concern the count, which only the details page shows. */
 const COUNT_ALERTS = ["power-surge", "dormant-accounts", "late-swing", "sybil-burst", "quorum-sniping"];
 
 /** Verifies the text against a state proof without delaying the ballot. A failure replaces the page. */
 class TextCheck extends HTMLElement {
-	retry = staggered(() => this.isConnected && this.prove(), RETRY_MS);
+	retry = retrying(() => this.isConnected && this.prove());
 
 	/** @param {Proposal} shown */
 	constructor(shown) {

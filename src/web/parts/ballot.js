@@ -3,10 +3,11 @@ import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { keepBallots } from "../lib/cast-ballots.js";
 import { fill, focusOn, h, merge } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
-import { markStale, news, staggered } from "../lib/live.js";
+import { markStale, news } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
 import { reload } from "../lib/route.js";
 import { askRows, session } from "../lib/session.js";
+import { delayed, retrying } from "../lib/timers.js";
 import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
@@ -30,7 +31,6 @@ import {
 	split,
 } from "./basics.js";
 import {
-	action,
 	cleanText,
 	field,
 	form,
@@ -66,6 +66,7 @@ import { ignoredProxy, lentNotices, obstacle } from "./summary.js";
 const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
 const NAMES_MAX = 10;
+const RECHECK_MS = 1000;
 
 /** The subject under which a ballot's unsent input is saved. @param {Proposal} shown */
 const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
@@ -176,21 +177,26 @@ async function principalNames({ snapshot_height }, count) {
 	return h("span", "", rows.map(({ principal_name }, i) => [i > 0 && ", ", said(`${principal_name}`)]));
 }
 
-/** Calls `listener` for events that may be ballots of the member or a delegate, until
- * `element` leaves the page.
- * @param {Element} element @param {(tx?: string) => void} listener */
-function watch(element, listener) {
-	const types = ["ballot", "stale"];
+/** Calls `listener` for events of this type, until `element` leaves the page.
+ * @param {Element} element @param {string} type @param {(tx?: string) => void} listener */
+function watch(element, type, listener) {
 	const onEvent = (/** @type {Event} */ event) => {
 		if (element.isConnected) listener(/** @type {CustomEvent} */ (event).detail?.tx);
-		else for (const type of types) news.removeEventListener(type, onEvent);
+		else news.removeEventListener(type, onEvent);
 	};
-	for (const type of types) news.addEventListener(type, onEvent);
+	news.addEventListener(type, onEvent);
 }
 
-/** Delays `check`. A failure refreshes the page, which repeats the check.
+/** Runs `check` with each refresh, whose reads it shares, and soon after an event that may be
+ * a ballot of the member or a delegate. Returns the function that schedules the latter.
  * @param {Element} element @param {() => Promise<void>} check */
-const delayed = (element, check) => staggered(() => element.isConnected && check().catch(markStale), 1000);
+function recheck(element, check) {
+	const run = () => element.isConnected && check().catch(retrying(markStale));
+	const runSoon = delayed(run, () => RECHECK_MS);
+	watch(element, "refreshed", run);
+	watch(element, "ballot", runSoon);
+	return runSoon;
+}
 
 /** Returns the ballot, or null while no receipt is available. @param {string} tx @param {Proposal} shown */
 async function confirmAndKeep(tx, { id, title }) {
@@ -227,8 +233,8 @@ export class Ballot extends HTMLElement {
 	}
 
 	connectedCallback() {
-		watch(this, (tx) => this.reported.add(tx));
-		watch(this, delayed(this, () => this.refresh()));
+		for (const type of ["ballot", "refreshed"]) watch(this, type, (tx) => this.reported.add(tx));
+		recheck(this, () => this.refresh());
 	}
 
 	/** The notice for a page that replaces this ballot without the member's request.
@@ -323,11 +329,21 @@ export class Ballot extends HTMLElement {
 		}
 	}
 
+	/** The notice for a ballot without a receipt. @param {string} tx @param {() => unknown} show */
+	awaitReceipt(tx, show) {
+		const element = notice("info", t("ballot.unchecked"));
+		const retry = retrying(async () => {
+			const isDecided = element.isConnected && (await proveAccepted(tx).catch(() => true));
+			if (element.isConnected) (isDecided ? show : retry)();
+		});
+		retry();
+		return element;
+	}
+
 	/** @param {Sent} sent @param {Choice} chosen @param {Represented} [member] */
 	async verdict(sent, chosen, member) {
 		const kept = await confirmAndKeep(sent.tx, this.shown);
-		if (!kept)
-			return notice("info", t("ballot.unchecked"), action("check", t("again"), () => this.showOutcome(sent, chosen, member)));
+		if (!kept) return this.awaitReceipt(sent.tx, () => this.showOutcome(sent, chosen, member));
 		const title = await this.format.duties?.record(member);
 		const element = notice(
 			"good",
@@ -362,9 +378,7 @@ export class Ballot extends HTMLElement {
 		focusOn(verdict);
 		if (!isRecorded || member) return;
 		this.hasVoted = true;
-		const check = delayed(verdict, () => this.checkOutcome(verdict, sent, chosen));
-		watch(verdict, check);
-		check();
+		recheck(verdict, () => this.checkOutcome(verdict, sent, chosen))();
 	}
 
 	/** Withdraws the confirmation if its ballot has been replaced.

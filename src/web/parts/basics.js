@@ -104,14 +104,13 @@ export const person = (account, name) =>
 	isVacancy(account) ? h("span", "quiet", t("seat.vacant")) :
 	link(`/people/${account}`, nameOf(account, name));
 
-/** A person in the record of a vote. A name can pass to another member, so it has the key.
+/** A person in the record of a vote. A token holder is identified by the full address.
  * @param {string} account @param {string | null} [name] */
 export function recordedPerson(account, name) {
 	// Forged addresses can match the start and end of a real address.
 	const address = fullKey(account) !== account && h("code", "", fullKey(account));
 	if (address && !name) return link(`/people/${account}`, address);
-	const key = address || h("code", "", shortKey(account));
-	return h("span", "", person(account, name), name && [" (", key, ")"]);
+	return h("span", "", person(account, name), address && [" (", address, ")"]);
 }
 
 /** @param {{proxy?: string | null, proxy_name?: string | null}} ballot of a secret vote */

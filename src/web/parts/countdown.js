@@ -7,9 +7,10 @@ import { session } from "../lib/session.js";
 export class Countdown extends HTMLElement {
 	timer = 0;
 
-	/** @param {string | number | null} untilMs */
-	constructor(untilMs) {
+	/** @param {string | number | null} untilMs @param {boolean} refreshes false if events report every change of the deadline */
+	constructor(untilMs, refreshes = true) {
 		super();
+		this.refreshes = refreshes;
 		this.untilMs = Number(untilMs);
 	}
 
@@ -26,7 +27,7 @@ export class Countdown extends HTMLElement {
 
 	tick() {
 		// A late change of the outcome extends a vote without an event.
-		if (session.client.now() >= this.untilMs) markStale();
+		if (this.refreshes && session.client.now() >= this.untilMs) markStale();
 		this.connectedCallback();
 	}
 

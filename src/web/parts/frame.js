@@ -77,7 +77,7 @@ function languageChoice() {
 /** A browser fetches the manifest and its icon immediately, and a vote needs neither.
  * @param {Route} route */
 function linkManifest({ name }) {
-	if (name === "proposal" || document.querySelector("link[rel=manifest]")) return;
+	if (["proposal", "meeting"].includes(name) || document.querySelector("link[rel=manifest]")) return;
 	document.head.append(h("link", { rel: "manifest", href: "app.webmanifest", crossorigin: "use-credentials" }));
 }
 

@@ -1,5 +1,6 @@
 // The name, powers and rules of an office, in words.
 import { decimal, duration } from "../lib/format.js";
+import { failedImport } from "../lib/on-demand.js";
 import { loadPhrases, rich, t, term } from "../lib/words.js";
 import { h } from "../lib/dom.js";
 import { facts, said } from "./basics.js";
@@ -15,7 +16,7 @@ export const officeName = (office) => (hasPowers(office) ? term("kind", office) 
 /** Needs the phrases of elections. @param {string} office */
 export const officePowers = (office) => (hasPowers(office) ? term("powers", office) : "");
 
-export const loadOfficePhrases = () => Promise.all(["election", "offices"].map(loadPhrases));
+export const loadOfficePhrases = () => Promise.all(["election", "offices"].map(loadPhrases)).catch(failedImport);
 
 /** @param {Rules} rules */
 export const officeFacts = (rules) =>

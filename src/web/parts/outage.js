@@ -3,6 +3,7 @@
 // could not be loaded.
 import { checkConnection, outage } from "../lib/connection.js";
 import { byId, fill, h } from "../lib/dom.js";
+import { isSiteReachable } from "../lib/on-demand.js";
 import { hasHaltExtension } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { button, notice, quiet, row } from "./basics.js";
@@ -39,19 +40,16 @@ export function waiting() {
 	return [quiet(t("form.working")), reason];
 }
 
-/** Replaces a page that could not be loaded. A retry reloads the document, because
- * browsers cache a failed import. It first checks the connection, because a reload
- * without one ends on the browser's error page. */
+/** Replaces a page that could not be loaded. The app retries automatically, and the
+ * button only shortens the wait. */
 export function unreachablePage() {
 	const status = h("p", { role: "status" });
 	async function retry() {
 		if (!status.isConnected) return;
 		fill(status, t("form.working"));
-		const response = await fetch("./", { cache: "no-store" }).catch(() => null);
-		if (response?.ok && status.isConnected) location.reload();
+		if ((await isSiteReachable()) && status.isConnected) location.reload();
 		else fill(status, t("outage.still"));
 	}
-	addEventListener("online", retry, { once: true });
 	return [
 		h("h1", "", t("error.title")),
 		notice("bad", t("error.unreachable")),

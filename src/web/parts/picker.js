@@ -3,7 +3,7 @@ import { checkName } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
 import { nameQuery } from "../lib/member-search.js";
-import { shortKey } from "../lib/format.js";
+import { fullKey, shortKey } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { isKey } from "../lib/route.js";
 import { ask, findMember, session } from "../lib/session.js";
@@ -42,11 +42,12 @@ async function search(text) {
 	return found.slice(0, MATCHES);
 }
 
-/** The key is what gets signed, so it is shown too. @param {Who} who */
-const describe = ({ account, name }) => [
+/** A name is unique, and is verified before its key is signed. The key appears only
+ * where the name is not enough to choose. @param {Who} who */
+const describe = ({ account, name }, isAmbiguous = false) => [
 	name && said(name),
 	" ",
-	h("code", "quiet", shortKey(account)),
+	(!name || isAmbiguous || fullKey(account) !== account) && h("code", "quiet", shortKey(account)),
 ];
 
 /** Names that differ only in accents are different names: SPEC members 2.2.
@@ -104,7 +105,7 @@ export class Picker extends HTMLElement {
 		return [
 			hasLookAlikes(found) && notice("warn", t("picker.alike")),
 			...found.map((who) =>
-				button(describe(who), () => this.choose([...this.without(who), who]), "entry"),
+				button(describe(who, hasLookAlikes(found)), () => this.choose([...this.without(who), who]), "entry"),
 			),
 		];
 	}

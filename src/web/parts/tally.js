@@ -3,8 +3,9 @@ import { fill, h } from "../lib/dom.js";
 import { withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, inShares, isConcealed, totalOf } from "../lib/figures.js";
 import { duration, moment, percent, share } from "../lib/format.js";
-import { followTally, lastTally, markStale, news, provingStream, staggered } from "../lib/live.js";
+import { followTally, lastTally, markStale, news, provingStream } from "../lib/live.js";
 import { session } from "../lib/session.js";
+import { retrying } from "../lib/timers.js";
 import { CHOICES, UNDECIDED, tokens, weight } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
@@ -18,8 +19,6 @@ import { Page } from "./page.js";
 
 /** @typedef {import("../lib/answers.js").Tally} Figures */
 
-/** Proofs lag behind the live count by a checkpoint. */
-const PROOF_LAG_MS = 3000;
 
 /** A decorative bar. The text beside it gives the same value.
  * @param {string} tone @param {number} part */
@@ -224,10 +223,7 @@ export class Tally extends HTMLElement {
 	/** The stream that will deliver a proof of every change that `proven` lacks.
 	 * @type {object | undefined} */
 	prover;
-	proveLater = staggered(
-		() => this.isConnected && !document.hidden && this.needsRequest() && this.prove(),
-		PROOF_LAG_MS,
-	);
+	proveLater = retrying(() => this.isConnected && !document.hidden && this.needsRequest() && this.prove());
 	onProof = (/** @type {Event} */ event) => {
 		const { proposal, proof } = /** @type {CustomEvent} */ (event).detail;
 		if (proposal === this.proposal.proposal) this.prove(proof);

@@ -62,6 +62,9 @@ export class Access {
 		this.passes = async () => [];
 		/** Kept here, because an appeal is sent before a client can connect. */
 		this.ownWrites = new OwnWrites();
+		/** If set, it replaces the one request for each call, for example to combine calls.
+		 * @type {((method: string, params: object) => Promise<any>) | null} */
+		this.request = null;
 	}
 
 	/** The current time by the site's clock, as of its last refusal. */

@@ -24,8 +24,6 @@ import { genesisToken } from "./token.js";
 // Behind a load balancer, the next node may not have the latest block yet.
 const LAG_PATIENCE_MS = 1500;
 const RESULT_PATIENCE_MS = 10000;
-// By then a checkpoint usually covers a finalised transaction: SPEC ledger 6.
-const RESULT_DELAY_MS = 300;
 const CHECKPOINT_WAIT_MAX_MS = 5000;
 const CROWD_SPREAD_MS = 1000;
 // Twice the longest interval between status events.
@@ -49,6 +47,10 @@ export class Client {
 		this.token = genesisToken(network);
 		/** The time limit for retrying a send or waiting for a checkpoint. */
 		this.patienceMs = 30000;
+		/** Whether a signed ballot is resent beyond that limit, until it is finalised or refused. */
+		this.resendsBallots = false;
+		/** The time for which one attempt to send waits for finality. */
+		this.finalityMs = 20000;
 		/** The time limit for retrying a read. */
 		this.readPatienceMs = READ_PATIENCE_MS;
 		this.clockOffsetMs = 0;
@@ -61,8 +63,6 @@ export class Client {
 		this.epochProofs = [];
 		/** @type {Map<string, Sender>} */
 		this.senders = new Map();
-		/** The last transaction sent, and when its result is expected to be provable. */
-		this.lastSent = { tx: "", provableAt: 0 };
 		/** The proven privacy modes, by proposal number. @type {Map<number, string>} */
 		this.provenPrivacy = new Map();
 		/** The proven records of further thresholds, by vote.
@@ -141,9 +141,7 @@ export class Client {
 	async send(key, payload, { nonce } = {}) {
 		const sender = this.senders.get(key.account) ?? new Sender(this, key);
 		this.senders.set(key.account, sender);
-		const sent = await sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
-		this.lastSent = { tx: sent.tx, provableAt: performance.now() + RESULT_DELAY_MS };
-		return sent;
+		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
 	}
 
 	/** Fetches a proposal and checks that its id matches its text and
@@ -219,10 +217,6 @@ export class Client {
 	 * @param {string} tx
 	 */
 	async receipt(tx) {
-		// An earlier receipt would lack the result, and be fetched and verified twice.
-		const earlyMs = this.lastSent.provableAt - performance.now();
-		if (tx === this.lastSent.tx && earlyMs > 0)
-			await pause(earlyMs);
 		const end = performance.now() + RESULT_PATIENCE_MS;
 		for (let attempt = 0; ; attempt++) {
 			const { dueMs, ...receipt } = await this.receiptNow(tx);
@@ -232,7 +226,8 @@ export class Client {
 			// checkpoint.
 			const waitMs = Math.min(dueMs, CHECKPOINT_WAIT_MAX_MS) +
 				Math.random() * Math.min(dueMs, CROWD_SPREAD_MS);
-			await pause(waitMs + backoffMs(Math.min(attempt, 3)) / 2);
+			// If no checkpoint is due, only the validators' signatures are missing.
+			await pause(waitMs + backoffMs(Math.min(dueMs ? attempt : attempt - 2, 3)) / 2);
 		}
 	}
 

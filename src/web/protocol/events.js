@@ -28,6 +28,8 @@ const RETRY_MS = 1000;
 const SILENCE_MS = 75000;
 // A reader of status events relies on the stream to notice a lost connection.
 const STATUS_SILENCE_MS = 45000;
+// During a meeting, it gets a status at least every 7.5 s.
+const MEETING_SILENCE_MS = 12000;
 
 /** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
 function queryOf(filter, lastId) {
@@ -76,6 +78,7 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 	let failures = 0;
 	let retryMs = RETRY_MS;
 	let isClosed = false;
+	let isInMeeting = false;
 	/** @type {AbortController} */
 	let connection;
 	/** @type {ReturnType<typeof setTimeout>} */
@@ -93,7 +96,8 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 	 * @param {() => void} callback */
 	const notify = (callback) => queueMicrotask(() => isClosed || callback());
 	const silenceMs = types.includes("status") ? STATUS_SILENCE_MS : SILENCE_MS;
-	const expectData = () => schedule(silenceMs, () => connection.abort());
+	const expectData = () =>
+		schedule(isInMeeting ? MEETING_SILENCE_MS : silenceMs, () => connection.abort(noResponse()));
 
 	async function read() {
 		expectData();
@@ -105,8 +109,10 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 			seen = await latestBlock(access).catch(() => undefined);
 		notify(() => onState?.(true));
 		for await (const { data, event, id, retry } of messages) {
-			expectData();
 			const value = data && JSON.parse(data);
+			if (value?.type === "status")
+				isInMeeting = Boolean(value.meeting_in_session);
+			expectData();
 			if (event === "refused")
 				throw refusalOf(response, value);
 			demand(!id || /^\d+:\d+$/.test(id), "an event has an invalid id");
@@ -128,13 +134,15 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 		connection = new AbortController();
 		const cause = await read().catch((error) => error);
 		const error = cause instanceof Refusal ? cause : noResponse();
+		// Silent streams end at different times, so their clients are already spread out.
+		const leastMs = connection.signal.aborted ? 0 : retryMs;
 		connection.abort();
 		if (!resumes || error.name === "pruned" || error instanceof CheckFailed) {
 			seen = undefined;
 			lastId = "";
 			filter = { ...filter, from_height: 0, from_position: 0 };
 		}
-		schedule(backoffMs(failures++, Math.max(retryMs, error.retryAfterMs ?? 0)),
+		schedule(backoffMs(failures++, Math.max(leastMs, error.retryAfterMs ?? 0)),
 			follow);
 		notify(() => onState?.(false, error));
 	}

@@ -5,7 +5,7 @@ import { isRefusal, Refusal } from "./errors.js";
 /** @import { Access } from "./access.js" */
 
 const ANSWER_MS = 30000;
-const PAUSE_MAX_MS = 10000;
+const PAUSE_MAX_MS = 6000;
 const RETRY_AFTER_MAX_MS = 300000;
 const TOO_MANY_REQUESTS = 429;
 /** The default time limit for retrying a read. */
@@ -58,11 +58,15 @@ export function refusalOf({ status, headers }, answer) {
 	const { message = `unexpected response with HTTP status ${status}`, data } =
 		answer?.error ?? {};
 	const name = status === TOO_MANY_REQUESTS ? "too_many_requests" : "unreachable";
-	return new Refusal(data?.name ?? name, message, {
+	return Object.assign(new Refusal(data?.name ?? name, message, {
 		hint: data?.hint, searchedFrom: data?.searched_from,
 		retryAfterMs: Number(data?.retry_after_ms) || retryAfterMs(headers),
-	});
+	}), { status });
 }
+
+/** @param {object} params Null values are omitted. */
+export const bodyOf = (params) => JSON.stringify(params, (_, value) =>
+	typeof value === "bigint" ? String(value) : value ?? undefined);
 
 /**
  * @param {Access | string} site
@@ -71,13 +75,19 @@ export function refusalOf({ status, headers }, answer) {
  * @returns {Promise<any>}
  */
 export async function request(site, method, params) {
-	const body = JSON.stringify(params, (_, value) =>
-		typeof value === "bigint" ? String(value) : value ?? undefined);
+	const access = accessTo(site);
+	return access.request?.(method, params) ?? post(access, method, params);
+}
+
+/** Sends exactly one request.
+ * @param {Access} access @param {string} method @param {object} params @returns {Promise<any>} */
+export async function post(access, method, params) {
+	const body = bodyOf(params);
 	const abort = new AbortController();
-	const timer = setTimeout(() => abort.abort(), ANSWER_MS);
+	const timer = setTimeout(() => abort.abort(noResponse()), ANSWER_MS);
 	let response, answer;
 	try {
-		response = await accessTo(site).fetch(`/api/${method}`, {
+		response = await access.fetch(`/api/${method}`, {
 			method: "POST", body, signal: abort.signal,
 			headers: { "Content-Type": "application/json" },
 		});

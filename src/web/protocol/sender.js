@@ -25,6 +25,7 @@ import { checkPayload, signTx } from "./tx.js";
  *   a node. They all have the same nonce.
  * @property {number} [height] A height at which the nonce was unused.
  * @property {boolean} [addsUp] A second execution would add to the first.
+ * @property {boolean} [isBallot]
  * @property {boolean} [isRestored] It comes from the journal.
  */
 /**
@@ -39,10 +40,13 @@ import { checkPayload, signTx } from "./tx.js";
 const UNKNOWN = ["timeout", "shutting_down", "already_known", "internal",
 	"no_memory", "io_error", "disk_full", "data_damaged", "unreachable",
 	"parse_error", "slow_reader", "check_failed"];
+const BALLOT_UNDECIDED = [...PASSING, ...UNKNOWN.filter((name) => name !== "check_failed")];
 const BALLOT_OUTDATED = ["replay", "older_ballot", "expired"];
 const VALID_MS = 600000;
 const VALID_MAX_MS = 86400000;
-const FINALITY_MS = 20000;
+/** A ballot is signed only this soon after the member's request. A device that wakes
+ * up later would replace a newer ballot from another device. */
+export const BALLOT_SIGNING_MS = 120000;
 const VERSION_WITH_IDS = 6;
 const VERSION_WITH_IDS_HASH = 8;
 // Fewer ballots keep their ids: each can then be checked without the others.
@@ -213,7 +217,7 @@ export class Sender {
 		const { id, raw } = pending.signed;
 		try {
 			const answer = await request(this.client.access, "tx.submit",
-				{ tx: raw, timeout_ms: FINALITY_MS });
+				{ tx: raw, timeout_ms: this.client.finalityMs });
 			if (!answer.result)
 				throw new Refusal("unreachable", "the response has no result");
 			return this.finalised(answer, id);
@@ -234,7 +238,9 @@ export class Sender {
 	/** Submits with retries. Throws "timeout" if the outcome is unknown.
 	 * @param {Pending} pending @returns {Promise<Sent>} */
 	async deliver(pending) {
-		const answer = await persist(this.client.patienceMs, () => this.submit(pending))
+		const submit = () => this.submit(pending);
+		const answer = await (pending.isBallot && this.client.resendsBallots ?
+			persist(Infinity, submit, BALLOT_UNDECIDED) : persist(this.client.patienceMs, submit))
 			.catch((error) => {
 				if (isRefusal(error, "replay"))
 					this.spent.add(pending.signed.nonce);
@@ -291,6 +297,7 @@ export class Sender {
 		return {
 			signed: await this.sign(payload, highest, nonce), arrived: [], height,
 			addsUp: Boolean(transfer ?? withdraw ?? submit ?? council_act ?? meeting?.items?.length),
+			isBallot: Boolean(payload.vote),
 		};
 	}
 
@@ -333,6 +340,7 @@ export class Sender {
 
 	/** @param {Payload} payload @param {bigint} [nonce] */
 	async sendNow(payload, nonce) {
+		const signByMs = payload.vote && this.client.resendsBallots ? Date.now() + BALLOT_SIGNING_MS : Infinity;
 		const wish = checkPayload(payload);
 		const earlier = this.pending.get(wish);
 		const pending = earlier && (nonce === undefined || nonce === earlier.signed.nonce) ?
@@ -352,7 +360,7 @@ export class Sender {
 					return this.track(wish, pending);
 				}
 			}
-			if (nonce !== undefined)
+			if (nonce !== undefined || Date.now() > signByMs)
 				throw error;
 			await this.demandHarmless(error, pending, payload);
 			return this.track(wish, await this.prepare(payload, Boolean(payload.vote)));

@@ -40,7 +40,6 @@ BACKEND = """backend {name}
 # the page loads only if it sends these calls concurrently.
 CONCURRENT = """for (const group of [
     ["network.get", "site.json"],
-    ["proposal.get", "alert.list", "voter.agenda"],
 ]) {
     const next = window.fetch, missing = new Set(group), all = Promise.withResolvers();
     window.fetch = async (url, options) => {

@@ -3,11 +3,8 @@
 Both pass through nginx, which records them. After a change of the app's requests, update
 VISIT_CURRENT in src/cli/load/http_visits.c."""
 
-import base64
-import hashlib
 import json
 import pathlib
-import subprocess
 import urllib.parse
 
 import pytest
@@ -35,7 +32,8 @@ def describe(method: str, target: str, codings: str, body: str) -> str:
     path, _, query = target.partition("?")
     params = json.loads(body) if method == "POST" else {
         name: sorted(value.split(",")) for name, value in urllib.parse.parse_qsl(query)}
-    params.update(dict.fromkeys(VARYING & set(params), "*"))
+    for each in [call["params"] for call in params.get("calls", [])] or [params]:
+        each.update(dict.fromkeys(VARYING & set(each), "*"))
     return f"{method} {path} {json.dumps(params, sort_keys=True)} ({codings})"
 
 
@@ -71,14 +69,6 @@ def simulate(context: Context, http2: bool, *words: str) -> list[list[str]]:
     return connections(log)[1:]
 
 
-def trust_flag(directory: str) -> str:
-    """After a certificate error, Chromium repeats the handshake and caches nothing."""
-    key = subprocess.check_output(
-        ["openssl", "pkey", "-in", "key.pem", "-pubout", "-outform", "der"], cwd=directory)
-    digest = base64.b64encode(hashlib.sha256(key).digest()).decode()
-    return f"--ignore-certificate-errors-spki-list={digest}"
-
-
 def test_without_http2_a_visit_uses_parallel_connections(context: Context) -> None:
     _, *visit = simulate(context, False)
     assert 2 <= len(visit) <= 6
@@ -89,7 +79,7 @@ def test_without_http2_a_visit_uses_parallel_connections(context: Context) -> No
 def test_the_simulated_visit_is_chromiums(context: Context, monkeypatch: pytest.MonkeyPatch,
                                           access: str) -> None:
     open_page, *visit = simulate(context, True, *(["--private"] if access == "members" else []))
-    monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, trust_flag(context.folder)])
+    monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, nginx.trust_flag(context.folder)])
     port = free_ports(1)[0]
     before, log = (pathlib.Path(context.folder, name) for name in ("before.log", "visit.log"))
     net = network_with_vote(context, f"http.access={access}", f"http.hosts=127.0.0.1:{port}",

@@ -4,7 +4,6 @@ With --soak, screenshots are saved in the build directory."""
 import csv
 import datetime
 import json
-import time
 import zoneinfo
 
 import pytest
@@ -18,7 +17,6 @@ from lib.chain_network import wait_status
 from lib.clock import Clock
 from lib.decisions import FRIEND, call, open_chains, vote_for
 from lib.evm import COIN
-from lib.network import Failure
 from lib.pages import VOTERS, flip, network
 from lib.safeguards import TERMS, as_guard, set_delay
 
@@ -443,21 +441,15 @@ def doubt_an_old_name(app, net):
     app.says("Saved")
 
 
-def check_patience(app, net):
-    """With 10,000 voters and the longest random delay, an event triggers no
-    immediate request."""
+def check_prompt_refresh(app, net):
+    """The size of the register does not delay a change."""
     app.go("/details/1")
     app.says("This device has checked these figures")
     app.run("""window.bcai.session.voters = 10000;
         Math.random = () => 0.999""")
-    app.driver.execute_script("asked.length = 0")
     run(net, "vote", 1, "for", "--as", "ben")
     run(net, "proposal", "veto", 1, "--as", "ben", "--reason", "Too dear")
-    app.says("2 of 3 members")
-    time.sleep(1)
-    asked = set(app.run("return asked"))
-    if asked:
-        raise Failure(f"an event made the page call {asked} immediately")
+    app.says("2 of 3 members", "Too dear")
 
 
 def make_and_remove_a_key(app):
@@ -534,7 +526,7 @@ def test_pages_visitor(context):
         app.says("Your vote is recorded")
         app.press("Receipt")
         app.says("Counted")
-        check_patience(app, net)
+        check_prompt_refresh(app, net)
         doubt_an_old_name(app, net)
         app.allow("Cross-Origin-Opener-Policy header has been ignored")
         app.url = app.url.replace("127.0.0.1", PLAIN_HOST)

@@ -150,7 +150,6 @@ def load_without_a_connection(app: App) -> None:
     app.press("Try again")
     app.look("unreachable", "cannot be reached", "still no connection")
     app.devtools("Network.setBlockedURLs", urls=[])
-    app.press("Try again")
     app.find("form[name=guardians]")
 
 

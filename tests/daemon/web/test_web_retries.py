@@ -18,7 +18,7 @@ LIMIT = Fault(429, "1", body=json.dumps({"error": {"message": "too many requests
 
 def check_ballot(app: App, proxy: UnsteadyProxy) -> None:
     app.sign_in("bob_dev")
-    proxy.plan({"proposal.get": [LIMIT],
+    proxy.plan({"batch": [LIMIT],
                 "tx.submit": [LIMIT, Fault(504, delivered=True)], "receipt.get": [Fault(502)]})
     app.go("/proposal/1")
     app.vote("For")

@@ -1,0 +1,171 @@
+"""A meeting's page recovers from outages without a tap."""
+
+import contextlib
+from collections.abc import Iterator
+
+import pytest
+
+from lib import browser, meetings
+from lib.app import PARAMS, WARNING, App, account, run
+from lib.context import Context
+from lib.faultproxy import FaultProxy
+from lib.listener import Listener
+from lib.meeting_pages import RECORDED, set_hidden
+from lib.network import Network
+from lib.nginx import trust_flag
+from lib.pages import flip
+from lib.quiet import TIMERS, expect_quiet, settle
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+SPY = """{ const { fetch } = window;
+window.submitted = [];
+window.fetch = (url, options) => {
+    if (`${url}`.endsWith("tx.submit")) submitted.push(JSON.parse(options.body).tx);
+    if (window.isOlder && `${url}`.endsWith("api/batch")) url = "/api/unknown";
+    return fetch(url, options);
+}; }"""
+
+
+def in_session(context: Context, tls: bool = False) -> Network:
+    net = context.network(validators=1, preset="members", registrars="ana", tls=tls,
+                          voters=[(name, 1, 0) for name in ("ana", "ben", "cho")],
+                          params=[*PARAMS, "meeting.notice_ms=0", "standard.voting_min_ms=2000",
+                                  "standard.delay_max_ms=86400000"])
+    run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--from", meetings.date_in(net, 3600),
+        *(word for title in ("Accounts", "Roof", "Fees") for word in ("--motion", title)))
+    assert "meeting_in_session" not in net.nodes[0].status()
+    meetings.begin(net, 1)
+    return net
+
+
+@contextlib.contextmanager
+def phone(context: Context, net: Network, url: str = "") -> Iterator[App]:
+    with App(context, net) as app:
+        app.url = url or app.url
+        app.allow("net::ERR_")
+        app.before_pages(TIMERS + SPY)
+        app.sign_in("ben")
+        app.go("/meeting/1")
+        yield app
+
+
+def open_item(net: Network, number: int) -> None:
+    run(net, "meeting", "open", 1, number, "--as", "ana")
+
+
+def bens_choice(app: App, number: int) -> str:
+    return app.net.nodes[0].rpc("vote.get", proposal=number, account=account(app.net, "ben"))["choice"]
+
+
+@pytest.mark.parametrize("tls", [False, True])
+def test_connections_die_silently(context: Context, monkeypatch: pytest.MonkeyPatch, tls: bool) -> None:
+    """Open connections drop their packets, and new connections work."""
+    net = in_session(context, tls)
+    if tls:
+        monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, trust_flag(net.folder)])
+    proxy, dead = FaultProxy(), []
+    port = proxy.add("wifi", Listener(net.nodes[0]).address)
+
+    def change_network() -> None:
+        settle(app)
+        with proxy.lock:
+            dead.extend(proxy.links["wifi"].flows)
+            proxy.links["wifi"].flows = []
+
+    with proxy, phone(context, net, f"http{'s' * tls}://127.0.0.1:{port}") as app:
+        change_network()
+        open_item(net, 1)
+        # The limit for a silent stream is the only one that has to pass.
+        app.run("""const { setTimeout } = window;
+            window.setTimeout = (work, ms) => setTimeout(work, !window.ballot && ms >= 8000 ? 600000 : ms);
+            window.resume = () => { window.setTimeout = setTimeout; };
+            fireTimers((ms) => ms === 12000);""")
+        app.find("#vote-1")
+        app.run("resume()")
+        change_network()
+        app.vote("For")
+        app.says(RECORDED)
+        assert (bens_choice(app, 1), len(set(app.run("return submitted")))) == ("for", 1)
+
+
+def test_a_meeting_shortens_the_keep_alive(context: Context) -> None:
+    """The streams open together, so the stream without a status serves as the clock."""
+    web = Listener(in_session(context).nodes[0])
+    ordinary, phones = web.stream("types=halt"), web.stream("types=status")
+    ordinary.block()
+    run(web.node.network, "meeting", "end", 1, "--as", "ana", "--yes")
+    assert len(phones.until(lambda event: "meeting_in_session" not in event)) >= 4
+
+
+def error_page_ends(app: App) -> None:
+    node = app.net.nodes[0]
+    node.stop()
+    app.run("bcai.session.client.readPatienceMs = bcai.session.client.patienceMs = 0; location.hash = '/meeting/1?agenda=9'")
+    app.says("cannot be reached")
+    node.start()
+    open_item(app.net, 1)
+    app.find("#vote-1")
+
+
+def ballot_outlasts_the_time_limits(app: App) -> None:
+    """Each request of a vote fails in turn."""
+    app.devtools("Network.setBlockedURLs", urls=["*/voter.get", "*/tx.submit", "*/receipt.get"])
+    app.vote("For")
+    app.wait("the nonce is requested again", lambda: app.run("return asked").count("voter.get") > 1)
+    app.devtools("Network.setBlockedURLs", urls=["*/tx.submit", "*/receipt.get"])
+    app.wait("the ballot is resent", lambda: app.run("return submitted.length > 2"))
+    app.devtools("Network.setBlockedURLs", urls=["*/receipt.get"])
+    app.says("not been confirmed yet")
+    app.devtools("Network.setBlockedURLs", urls=[])
+    app.says(RECORDED)
+    assert len(set(app.run("return submitted"))) == 1
+    app.run("bcai.session.client.patienceMs = 30000")
+
+
+def phone_wakes_on_an_older_node(app: App) -> None:
+    set_hidden(app, True)
+    open_item(app.net, 2)
+    app.run("window.isOlder = true")
+    set_hidden(app, False)
+    app.find("#vote-2")
+
+
+def late_ballot_replaces_no_newer_one(app: App) -> None:
+    app.devtools("Network.setBlockedURLs", urls=["*/tx.submit"])
+    app.run("submitted.length = 0")
+    app.vote("For")
+    app.wait("the ballot is signed", lambda: app.run("return submitted.length"))
+    run(app.net, "vote", 2, "against", "--as", "ben")
+    app.run("const { now } = Date; Date.now = () => now() + 180000")
+    app.devtools("Network.setBlockedURLs", urls=[])
+    app.wait("the submission has ended", lambda: app.run("return !document.querySelector('form[aria-busy]')"))
+    app.lacks(RECORDED)
+    assert (bens_choice(app, 2), len(set(app.run("return submitted")))) == ("against", 1)
+
+
+def test_pages_outlast_outages(context: Context) -> None:
+    with phone(context, in_session(context)) as app:
+        error_page_ends(app)
+        ballot_outlasts_the_time_limits(app)
+        phone_wakes_on_an_older_node(app)
+        late_ballot_replaces_no_newer_one(app)
+
+
+def test_the_projector_verifies_its_turnout(context: Context) -> None:
+    with phone(context, in_session(context)) as app:
+        open_item(app.net, 1)
+        app.resize((1920, 1080))
+        app.lie("proposal.get", "answer.tally.choices.for.weight = '3'")
+        app.go("/meeting/1?screen")
+        app.says("0 of 3")
+        with expect_quiet(app):
+            run(app.net, "vote", 1, "for", "--as", "cho")
+            app.says("1 of 3")
+        app.lacks("unverified")
+        code = app.run("return document.querySelector('.projector svg').getBoundingClientRect()")
+        assert code["height"] > 500
+        assert code["bottom"] < 1080
+        app.screenshot("projector")
+        app.lie("state.proof", flip("answer.records[0].value"))
+        app.go("/meeting/1?screen")
+        app.says(WARNING)
