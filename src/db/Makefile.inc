@@ -4,6 +4,7 @@ libdb_a_SOURCES = \
 	src/db/ballot_index.c src/db/ballot_index.h \
 	src/db/ballot_packing.c src/db/ballot_packing.h \
 	src/db/ballot_pages.c src/db/ballot_pages.h \
+	src/db/ballot_paths.c src/db/ballot_paths.h \
 	src/db/ballot_root.c src/db/ballot_root.h \
 	src/db/deferred_votes.c src/db/deferred_votes.h \
 	src/db/retired_records.c src/db/retired_records.h \

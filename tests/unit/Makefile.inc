@@ -244,6 +244,7 @@ tests_unit_crypto_test_vote_proofs_LDADD = $(tests_unit_crypto_suites_LDADD)
 
 UNIT_DB = \
 	tests/unit/db/test_ballot_packing.c \
+	tests/unit/db/test_ballot_paths.c \
 	tests/unit/db/test_block_pack.c \
 	tests/unit/db/test_blockstore.c \
 	tests/unit/db/test_closed_ballots.c \

@@ -1,5 +1,5 @@
 /* Handlers that let a light client verify responses without trusting this node:
- * network.get, state.proof, state.closed, state.part and attached proofs. */
+ * network.get, the state.* methods and attached proofs. */
 #include "admin/methods/state_methods.h"
 
 #include "admin/methods/power_methods.h"
@@ -315,18 +315,12 @@ static bool add_closed(void *arg, uint64_t place, struct bytes key,
 	return true;
 }
 
-enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
+/* Succeeds if all records of the closed vote are in the store. */
+static enum err await_closed(struct rpc_call *call, const struct proposal *p)
 {
 	const struct admin_server *s = call->server;
-	const struct proposal *p;
-	uint32_t limit;
-	uint64_t from;
-	enum err e = call_proposal(call, &p);
+	enum err e;
 
-	if (!e)
-		e = call_page(call, &limit, &from);
-	if (e)
-		return e;
 	call->hint = "vote.list returns the ballots of any proposal";
 	if (!governance_closed(call_governance(call), p->number))
 		return err_set(&call->text, ERR_NOT_FOUND,
@@ -347,11 +341,103 @@ enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
 	if (governance_ballot_at(call_governance(call), p->number, 0) &&
 	    call_await_store(call))
 		return ERR_NOT_READY;
+	return ERR_OK;
+}
+
+enum err rpc_STATE_CLOSED_handler(struct rpc_call *call)
+{
+	const struct admin_server *s = call->server;
+	const struct proposal *p;
+	uint32_t limit;
+	uint64_t from;
+	enum err e = call_proposal(call, &p);
+
+	if (!e)
+		e = call_page(call, &limit, &from);
+	if (!e)
+		e = await_closed(call, p);
+	if (e)
+		return e;
 	call->result = json_object();
 	json_put(call->result, "records", json_array());
 	json_put(call->result, "cursor", json_null());
 	return s->backend->closed_records(s->ctx, p->number, from, add_closed,
 					  call);
+}
+
+enum err call_voters(struct rpc_call *call, struct voter_list *out)
+{
+	const json_t *list = json_object_get(call->params, "voters");
+
+	out->count = json_array_size(list);
+	if (out->count > PROOF_KEYS_MAX)
+		return err_set(&call->text, ERR_RPC_PARAMS,
+			       "\"voters\" must have at most %u entries",
+			       PROOF_KEYS_MAX);
+	for (size_t i = 0; i < out->count; i++) {
+		uint64_t index;
+
+		if (!json_get_u64(json_array_get(list, i), &index) ||
+		    index > UINT32_MAX)
+			return err_set(&call->text, ERR_RPC_PARAMS,
+				       "voter %zu must be an account index",
+				       i + 1);
+		out->list[i] = (uint32_t)index;
+	}
+	return ERR_OK;
+}
+
+static enum err add_path(struct rpc_call *call, json_t *rows, uint32_t number,
+			 uint32_t voter)
+{
+	const struct admin_server *s = call->server;
+	uint8_t raw[STATETREE_PROOF_BYTES_MAX];
+	struct admin_bytes record;
+	struct writer w;
+	enum err e;
+
+	writer_init(&w, raw, sizeof(raw));
+	e = s->backend->closed_path(s->ctx, &record, &w, number, voter);
+	if (e == ERR_NOT_READY) {
+		call->retry_after_ms = RETRY_MS;
+		return err_set(&call->text, e,
+			       "the node is still preparing the proofs of "
+			       "proposal %u",
+			       number);
+	}
+	if (e)
+		return err_set(&call->text, e,
+			       "the ballots of proposal %u cannot be read",
+			       number);
+	json_push(rows,
+		  json_pack("{soso}", "value",
+			    record.data ? json_hex(record.data, record.size)
+					: json_null(),
+			    "proof", json_hex(raw, w.size)));
+	free(record.data);
+	return ERR_OK;
+}
+
+/* SPEC proofs 5.1. */
+enum err rpc_STATE_BALLOTS_handler(struct rpc_call *call)
+{
+	const struct proposal *p;
+	struct voter_list voters;
+	json_t *rows;
+	enum err e = call_proposal(call, &p);
+
+	if (!e)
+		e = call_voters(call, &voters);
+	if (!e)
+		e = await_closed(call, p);
+	if (e)
+		return e;
+	rows = json_array();
+	call->result = json_pack("{so}", "records", rows);
+	for (size_t i = 0;
+	     !e && i < voters.count && (i == 0 || !call_is_late(call)); i++)
+		e = add_path(call, rows, p->number, voters.list[i]);
+	return e;
 }
 
 enum err rpc_STATE_PART_handler(struct rpc_call *call)

@@ -96,6 +96,7 @@ enum rpc_exposure {
 	X(NETWORK_GET) \
 	X(STATE_PROOF) \
 	X(STATE_CLOSED) \
+	X(STATE_BALLOTS) \
 	X(STATE_PART) \
 	X(BLOCK_GET) \
 	X(CHECKPOINT_GET) \

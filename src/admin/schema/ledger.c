@@ -230,6 +230,28 @@ RPC_METHOD(STATE_CLOSED, "state.closed", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND,
 				ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
 
+static const struct rpc_param BALLOTS_PARAMS[] = {
+	{"proposal", RPC_NUMBER, true, "Proposal number"},
+	{"voters", RPC_STRINGS, true,
+	 "Account indexes of the voters, in decimal; at most 256"},
+	PARAMS_END};
+
+static const struct rpc_field STATE_BALLOTS_RESULT[] = {
+	{"records[]", "object", UNIT_NONE,
+	 "Ballots in the order of `voters`; the list may end early"},
+	{"records[].value", "hex or null", UNIT_NONE,
+	 "Encoded ballot; null if the account has none"},
+	{"records[].proof", "hex", UNIT_NONE,
+	 "Merkle path to the root of the closed vote"},
+	FIELDS_END};
+
+RPC_METHOD(STATE_BALLOTS, "state.ballots", RPC_READ, RPC_PUBLIC,
+	   .doc = "Prove single ballots of a closed vote, or their absence "
+		  "(doc/spec/proofs.md).",
+	   .params = BALLOTS_PARAMS, .result = STATE_BALLOTS_RESULT,
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND,
+				ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
+
 static const struct rpc_param PART_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"index", RPC_NUMBER, true,

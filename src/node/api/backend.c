@@ -874,6 +874,7 @@ const struct admin_backend NODE_BACKEND = {
 	.closed_ready = backend_closed_ready,
 	.closed_voters = backend_closed_voters,
 	.closed_records = backend_closed_records,
+	.closed_path = backend_closed_path,
 	.closed_votes = backend_closed_votes,
 	.state_record = get_state_record,
 	.await_store = pending_reads_await_store,

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "db/ballot_paths.h"
 #include "node/commit/repacker.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
@@ -25,6 +26,8 @@ struct closed_ballots {
 	uint32_t indexed, durable;
 	struct ballot_indexer indexer; /* for the next vote */
 	struct ev_timer release;
+	struct ballot_paths *paths; /* Owned. */
+	struct ev_timer build_paths;
 };
 
 static void on_release(struct ev_loop *loop, ev_timer *w, int events)
@@ -44,6 +47,16 @@ static void on_release(struct ev_loop *loop, ev_timer *w, int events)
 		node_arm(n, w, clock_mono_ms());
 }
 
+static void on_build_paths(struct ev_loop *loop, ev_timer *w, int events)
+{
+	struct node *n = w->data;
+
+	(void)loop;
+	(void)events;
+	if (!ballot_paths_build_some(n->closed_ballots->paths))
+		node_arm(n, w, clock_mono_ms() + 1);
+}
+
 enum err closed_ballots_open(struct node *n, struct err_text *text)
 {
 	struct closed_ballots *c = mem_alloc(sizeof(*c));
@@ -51,6 +64,9 @@ enum err closed_ballots_open(struct node *n, struct err_text *text)
 	n->closed_ballots = c;
 	ev_timer_init(&c->release, on_release, 0, 0);
 	c->release.data = n;
+	c->paths = ballot_paths_new(n->store);
+	ev_timer_init(&c->build_paths, on_build_paths, 0, 0);
+	c->build_paths.data = n;
 	ledger_hold_ballots(n->ledger);
 	c->repacker = repacker_new(n);
 	c->retired = retired_fetch_new(n);
@@ -64,6 +80,8 @@ void closed_ballots_free(struct node *n)
 	if (!c)
 		return;
 	ev_timer_stop(n->loop, &c->release);
+	ev_timer_stop(n->loop, &c->build_paths);
+	ballot_paths_free(c->paths);
 	repacker_free(c->repacker);
 	ballot_fetch_free(&c->fetch);
 	retired_fetch_free(&c->retired);
@@ -204,6 +222,28 @@ enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
 
 	return ballot_index_each(n->store, place, tell_record,
 				 &(struct telling){sink, arg});
+}
+
+enum err backend_closed_path(void *ctx, struct admin_bytes *record,
+			     struct writer *path, uint32_t number,
+			     uint32_t voter)
+{
+	struct node *n = ctx;
+	const struct governance *g = ledger_governance(n->ledger);
+	const struct vote_place place = {number, RECORD_BALLOT, voter};
+	struct closed_ballots *c = n->closed_ballots;
+	struct ballot_path found;
+	const enum err e = ballot_paths_prove(c->paths, &found, place,
+					      governance_closed(g, number),
+					      governance_account_count(g));
+
+	if (e == ERR_NOT_READY && !ev_is_active(&c->build_paths))
+		node_arm(n, &c->build_paths, clock_mono_ms());
+	if (e)
+		return e;
+	*record = (struct admin_bytes){found.record, found.size};
+	statetree_proof_write(path, &found.proof);
+	return ERR_OK;
 }
 
 enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,

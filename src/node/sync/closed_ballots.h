@@ -45,6 +45,9 @@ enum err backend_closed_voters(void *ctx, uint32_t *out, uint32_t number,
 			       uint32_t position, uint32_t count) MUST_USE;
 enum err backend_closed_records(void *ctx, uint32_t number, uint64_t from,
 				admin_record_sink *sink, void *arg) MUST_USE;
+enum err backend_closed_path(void *ctx, struct admin_bytes *record,
+			     struct writer *path, uint32_t number,
+			     uint32_t voter) MUST_USE;
 enum err backend_closed_votes(void *ctx, struct ballot_search *votes) MUST_USE;
 
 #endif

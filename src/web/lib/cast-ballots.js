@@ -9,8 +9,10 @@ import { session } from "./session.js";
 import { recall, remember } from "./storage.js";
 import { language } from "./words.js";
 
-/** `root` identifies the closed vote in which the ballot was last found.
- * @typedef {import("../protocol/receipt.js").CastBallot & {title: string, root?: string}} Kept */
+/** `root` identifies the closed vote in which the ballot was last found, at `checked_ms` by this
+ * device's clock. The ballot is kept until the block time `until_ms`.
+ * @typedef {import("../protocol/receipt.js").CastBallot & {title: string, root?: string,
+ *   checked_ms?: number, until_ms?: number}} Kept */
 
 const KEPT_MAX = 1000;
 

@@ -22,7 +22,7 @@ import {
 	quote,
 	row,
 } from "../parts/basics.js";
-import { action, field, form, submit } from "../parts/form.js";
+import { field, form, submit } from "../parts/form.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
 import { isPendingNonce, provenPendingAccount, provenPendingIndex } from "../protocol/pending-key.js";
@@ -55,10 +55,10 @@ async function readText(ballot, { code, payload }) {
 }
 
 /** Returns an empty list if the node sends no proof.
- * @param {Receipt["proven"]} proven @param {boolean} isUnlimited */
-const readStatuses = (proven, isUnlimited) =>
+ * @param {Receipt["proven"]} proven */
+const readStatuses = (proven) =>
 	loadBallotStatus()
-		.then(({ receiptStatuses }) => receiptStatuses(castBallots(proven), isUnlimited))
+		.then(({ receiptStatuses }) => receiptStatuses(castBallots(proven)))
 		.catch((error) => {
 			if (error instanceof CheckFailed || !(error instanceof Refusal)) throw error;
 			return [];
@@ -162,13 +162,12 @@ async function voterName(account, proposals) {
 	return ballots.some((each) => each?.name === null) ? null : voter?.name;
 }
 
-/** @param {Receipt} receipt @param {boolean} [isUnlimited] also download a large vote
- * @returns {Promise<HTMLElement>} */
-async function show(receipt, isUnlimited = false) {
+/** @param {Receipt} receipt */
+async function show(receipt) {
 	const { proven } = receipt;
 	if (!ballotsOf(proven).length)
 		throw new Mistake(proven.payload ? "receipt.noBallot" : "receipt.unknownKind");
-	const statuses = await readStatuses(proven, isUnlimited);
+	const statuses = await readStatuses(proven);
 	const texts = await readTexts(proven, statuses);
 	const proposals = texts.flatMap((each) => each ?? []);
 	await (texts.includes(null) ? Promise.all([...new Set(proposals)].map(proveText)) : checkTexts(proven, proposals));
@@ -179,13 +178,11 @@ async function show(receipt, isUnlimited = false) {
 		voterName(voter, proposals),
 		tokenPower.parts?.provenVoter(proven),
 	]);
-	const element = h("div", { class: "stack", "data-touched": isUnlimited });
-	return fill(
-		element,
+	return h(
+		"div",
+		"stack",
 		verdict(proven, statuses),
 		list,
-		statuses.some(({ cause }) => cause === "large-vote") &&
-			action("download", t("status.download"), async () => element.replaceWith(await show(receipt, true))),
 		h(
 			"div",
 			"card",

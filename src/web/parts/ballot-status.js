@@ -5,18 +5,20 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
-import { ballotStatuses, hasNoResult, VoteBallots } from "../protocol/ballot-status.js";
+import { ballotStatuses, hasNoResult, latestReader, VoteBallots } from "../protocol/ballot-status.js";
 import { toHex } from "../protocol/bytes.js";
+import { decodeClosed, recordKey } from "../protocol/records.js";
+import { SharedReader } from "../protocol/shared-reader.js";
 import { button, notice, row, said } from "./basics.js";
 
 /** @import { Kept } from "../lib/cast-ballots.js" */
 /** @import { BallotStatus } from "../protocol/ballot-status.js" */
 
-/** The ballots of a larger ended vote are downloaded only on request. */
-const DOWNLOAD_MAX = 20_000;
+const VOTES_AT_ONCE = 16;
 const BALLOTS_A_PROOF = 128;
 /** A restore can reopen an ended vote, so its ballots are checked for this much longer. */
 const WATCH_MS = 30 * 86_400_000;
+const RECHECK_MS = 86_400_000;
 
 /** @param {BallotStatus} status */
 function statusNotice({ status, cause }) {
@@ -28,10 +30,10 @@ function statusNotice({ status, cause }) {
 	);
 }
 
-/** @param {import("../protocol/receipt.js").CastBallot[]} ballots @param {boolean} isUnlimited */
-export async function receiptStatuses(ballots, isUnlimited) {
+/** @param {import("../protocol/receipt.js").CastBallot[]} ballots */
+export async function receiptStatuses(ballots) {
 	const [statuses] = await Promise.all([
-		ballotStatuses(session.client, ballots, isUnlimited ? Infinity : DOWNLOAD_MAX),
+		ballotStatuses(session.client, ballots),
 		loadPhrases("status"),
 	]);
 	return statuses.map((each) => ({ ...each, note: statusNotice(each) }));
@@ -40,9 +42,9 @@ export async function receiptStatuses(ballots, isUnlimited) {
 /** An account's proven ballot, for which the node no longer has a receipt.
  * @param {import("../lib/answers.js").Proposal} shown @param {string} account */
 export async function prunedBallot({ proposal, id }, account) {
-	const [read] = await Promise.all([new VoteBallots(session.client, proposal, account).open(), loadPhrases("status")]);
-	await read.read([{}], DOWNLOAD_MAX);
-	const ballot = read.held?.get(read.signer);
+	const [state] = await Promise.all([latestReader(session.client), loadPhrases("status")]);
+	const read = await new VoteBallots(session.client, proposal, account, state).read([{}]);
+	const ballot = read.held.get(read.signer);
 	if (!ballot || read.vote?.id !== id) return null;
 	const note = hasNoResult(read.vote)
 		? statusNotice({ status: "not-counted", cause: "no-result" })
@@ -89,38 +91,73 @@ async function lossNotice(read, lost) {
 	return element;
 }
 
-/** @param {Kept[]} ballots all for the same proposal */
-async function review(ballots) {
-	const read = await new VoteBallots(session.client, ballots[0].proposal, ballots[0].account).open();
-	const rootOf = () => (read.closed ? toHex(read.closed.root) : undefined);
-	if (!read.closed || ballots.some(({ root }) => root !== rootOf())) {
-		await read.read(ballots, DOWNLOAD_MAX);
-		const lost = ballots.filter((each) => ![undefined, "large-vote"].includes(read.statusOf(each).cause));
-		if (lost.length) return lossNotice(read, lost);
+/** @param {Kept[]} ballots all for the same proposal @param {SharedReader} state
+ * @param {Promise<unknown>} earlier the check of the earlier votes, for which this vote may stand from now on */
+async function review(ballots, state, earlier) {
+	const [{ proposal, account }] = ballots;
+	const read = await new VoteBallots(session.client, proposal, account, state).read(ballots);
+	const findLost = () => ballots.filter((each) => read.statusOf(each).cause);
+	if (findLost().length) {
+		// The checkpoint may only be lagging.
+		read.state = await latestReader(session.client);
+		await read.read(ballots);
 	}
-	if (read.closed && read.vote) {
-		const isOld = read.timeMs > read.vote.voting_end_ms + WATCH_MS;
-		update(ballots, (each) => (isOld ? [] : [{ ...each, root: rootOf() }]));
-	}
+	const lost = findLost();
+	if (lost.length) return lossNotice(read, lost);
+	if (!read.closed || !read.vote) return null;
+	const found = { root: toHex(read.closed.root), checked_ms: Date.now(), until_ms: read.vote.voting_end_ms + WATCH_MS };
+	await earlier;
+	update(ballots, (each) => (read.timeMs > found.until_ms ? [] : [{ ...each, ...found }]));
 	return null;
 }
+
+/** @param {Kept[]} kept @param {SharedReader} state @param {Promise<unknown>} earlier */
+async function reviewEach(kept, state, earlier) {
+	const groups = [];
+	for (const vote of new Set(kept.map(({ id }) => id))) {
+		const ballots = kept.filter(({ id }) => id === vote);
+		while (ballots.length) groups.push(ballots.splice(0, BALLOTS_A_PROOF));
+	}
+	const results = [];
+	while (groups.length)
+		results.push(...(await Promise.allSettled(groups.splice(0, VOTES_AT_ONCE).map((each) => review(each, state, earlier)))));
+	return results;
+}
+
+/** Returns the ballots that need a full check again. A restore that loses a ballot also loses all later
+ * ballots, so the root of the last ballot's vote stands for the others. Each is still compared once a day.
+ * @param {Kept[]} counted @param {SharedReader} state */
+async function findDoubtful(counted, state) {
+	const lastMs = Math.max(...counted.map(({ time_ms }) => time_ms));
+	const due = counted.filter(({ time_ms, checked_ms = 0 }) => time_ms === lastMs || Math.abs(Date.now() - checked_ms) > RECHECK_MS);
+	if (!due.length) return [];
+	const reads = await Promise.all(due.map(({ proposal }) => state.read([recordKey("b", proposal)])));
+	if (reads.every(({ records: [closed] }, i) => closed && toHex(decodeClosed(closed).root) === due[i].root)) {
+		update(due, (each) => (reads[0].time_ms > Number(each.until_ms) ? [] : [{ ...each, checked_ms: Date.now() }]));
+		return [];
+	}
+	update(counted, (each) => [{ ...each, root: undefined }]);
+	return counted;
+}
+
+/** @param {Kept} ballot */
+const wasCounted = ({ root, until_ms }) => Boolean(root && until_ms);
 
 /** Checks the stored ballots, and returns a notice for each vote that lacks some.
  * @param {string} account */
 export async function lossNotices(account) {
 	const kept = keptBallots(account);
-	const notices = [];
-	const errors = [];
-	for (const vote of new Set(kept.map(({ id }) => id))) {
-		const ballots = kept.filter(({ id }) => id === vote);
-		while (ballots.length)
-			try {
-				notices.push(await review(ballots.splice(0, BALLOTS_A_PROOF)));
-			} catch (error) {
-				errors.push(error);
-			}
-	}
+	const state = new SharedReader(session.client);
+	const doubtful = findDoubtful(kept.filter(wasCounted), state);
+	const results = (
+		await Promise.all([
+			reviewEach(kept.filter((each) => !wasCounted(each)), state, doubtful),
+			doubtful.then((ballots) => reviewEach(ballots, state, doubtful), () => Promise.allSettled([doubtful.then(() => null)])),
+		])
+	).flat();
+	const notices = results.map((each) => each.status === "fulfilled" && each.value);
+	const failure = results.find((each) => each.status === "rejected");
 	// A failed check must not hide the loss of another ballot.
-	if (errors.length && !notices.some(Boolean)) throw errors[0];
+	if (failure && !notices.some(Boolean)) throw failure.reason;
 	return notices;
 }

@@ -11,6 +11,7 @@ WEB_FILES += \
 	src/web/protocol/certificates.js \
 	src/web/protocol/chains.js \
 	src/web/protocol/client.js \
+	src/web/protocol/closed-ballots.js \
 	src/web/protocol/deposit-tracking.js \
 	src/web/protocol/deposit.js \
 	src/web/protocol/election-result.js \
@@ -50,6 +51,7 @@ WEB_FILES += \
 	src/web/protocol/safe-grant.js \
 	src/web/protocol/sealing.js \
 	src/web/protocol/sender.js \
+	src/web/protocol/shared-reader.js \
 	src/web/protocol/signature.js \
 	src/web/protocol/sse.js \
 	src/web/protocol/state.js \

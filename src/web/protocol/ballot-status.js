@@ -1,12 +1,12 @@
 // Comparison of a receipt's ballots with the proven ballots of their vote: SPEC proofs 6.10.
 // src/admin/proven/ballot_status.c has the same rules.
-import { concat, fromHex, Reader, toHex } from "./bytes.js";
+import { concat, fromHex, Reader } from "./bytes.js";
+import { readClosedBallots } from "./closed-ballots.js";
 import { checking } from "./errors.js";
 import { isPendingNonce, provenPendingIndex } from "./pending-key.js";
 import { decodeBallot, decodeClosed, decodeProposal, recordKey } from "./records.js";
-import { StateReader } from "./state.js";
+import { SharedReader } from "./shared-reader.js";
 import { voterOf } from "./tx.js";
-import { readClosed } from "./vote-record.js";
 
 /** @import { Bytes } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
@@ -18,7 +18,7 @@ import { readClosed } from "./vote-record.js";
  * @property {"counted" | "replaced" | "not-counted" | "unknown"} status Until the vote has
  *   ended, `counted` means that the ballot is the one to be counted.
  * @property {"missing" | "other-ballot" | "other-vote" | "no-result" | "old-checkpoint" |
- *   "old-key" | "large-vote"} [cause]
+ *   "old-key"} [cause]
  */
 
 const VETOED = 9;
@@ -50,15 +50,17 @@ function isLater(cast, held, signer, { privacy }) {
 	return privacy === "secret" && held.signer_index === voterOf(cast) && held.height >= BigInt(cast.height);
 }
 
+/** A reader whose checkpoints cover the node's latest block. @param {Client} client */
+export const latestReader = async (client) => new SharedReader(client, (await client.call("node.status")).height);
+
 /** The proven records of one vote, for the ballots that one key signed. */
 export class VoteBallots {
-	/** @param {Client} client @param {number} number @param {string} account */
-	constructor(client, number, account) {
+	/** @param {Client} client @param {number} number @param {string} account @param {SharedReader} state */
+	constructor(client, number, account, state) {
 		this.client = client;
 		this.number = number;
 		this.account = account;
-		// The client's reader refuses checkpoints below one that a restore has undone.
-		this.state = new StateReader(client);
+		this.state = state;
 		/** @type {ProposalRecord | null} */
 		this.vote = null;
 		/** @type {ReturnType<typeof decodeClosed> | null} */
@@ -67,15 +69,15 @@ export class VoteBallots {
 		this.signer = null;
 		/** The time of the checkpoint. */
 		this.timeMs = 0;
-		/** By voter; null until they are read. @type {Map<number | null, Held | null> | null} */
-		this.held = null;
+		/** By voter. @type {Map<number | null, Held | null>} */
+		this.held = new Map();
 	}
 
-	/** @param {Bytes[]} more Further keys, whose records are returned. @param {string} [height] */
-	async readVote(more, height) {
+	/** @param {Bytes[]} more Further keys, whose records are returned. */
+	async readVote(more) {
 		const { time_ms, records: [vote, closed, index, ...rest] } = await this.state.read([
 			recordKey("P", this.number), recordKey("b", this.number),
-			concat(recordKey("K"), fromHex(this.account, 32)), ...more], height);
+			concat(recordKey("K"), fromHex(this.account, 32)), ...more]);
 		this.timeMs = time_ms;
 		this.vote = vote && decodeProposal(vote);
 		this.closed = closed && decodeClosed(closed);
@@ -83,48 +85,37 @@ export class VoteBallots {
 		return rest;
 	}
 
-	/** Reads the vote as of the node's latest block. */
-	async open() {
-		await this.readVote([], (await this.client.call("node.status")).height);
-		return this;
-	}
-
 	/** @param {Pick<CastBallot, "hidden">} cast */
 	voterOf(cast) {
 		return cast.hidden ? voterOf(cast) : this.signer;
 	}
 
-	/** Reads the ballots of these voters. A closed vote proves them only with all other ballots.
-	 * @param {Pick<CastBallot, "hidden">[]} ballots At most 128.
-	 * @param {number} [downloadMax] The most ballots to download. */
-	async read(ballots, downloadMax = Infinity) {
+	/** Reads the vote, and the ballots of these voters.
+	 * @param {Pick<CastBallot, "hidden">[]} ballots At most 128. */
+	async read(ballots) {
+		// Only a hidden ballot contains its voter's index.
+		if (ballots.some(({ hidden }) => !hidden))
+			await this.readVote([]);
 		const voters = ballots.flatMap((each) => this.voterOf(each) ?? []);
-		const keys = voters.map((voter) => recordKey("B", this.number, voter));
-		let records = this.closed ? [] : await this.readVote(keys);
+		let records = this.closed ? [] : await this.readVote(voters.map((voter) => recordKey("B", this.number, voter)));
 		const { closed } = this;
-		if (closed) {
-			if (closed.ballots > downloadMax)
-				return;
-			const rows = await checking("record", () => readClosed(this.client, this.number, closed));
-			const values = new Map(rows.map(({ key, value }) => [toHex(fromHex(key)), fromHex(value)]));
-			records = keys.map((key) => values.get(toHex(key)) ?? null);
-		}
+		if (closed)
+			records = await checking("record", () => readClosedBallots(this.client, this.number, closed, voters));
 		this.held = new Map(records.map((record, i) => [voters[i], record && decodeBallot(record)]));
+		return this;
 	}
 
 	/** @param {CastBallot} cast @returns {BallotStatus} */
 	statusOf(cast) {
 		const { vote, signer } = this;
 		const wasOpen = vote?.snapshot_height && vote.voting_start_ms <= cast.time_ms;
-		const held = this.held?.get(this.voterOf(cast));
+		const held = this.held.get(this.voterOf(cast));
 		if (this.timeMs < cast.time_ms)
 			return { status: "unknown", cause: "old-checkpoint" };
 		if (!vote || (cast.id ? cast.id !== vote.id : !wasOpen))
 			return { status: "not-counted", cause: "other-vote" };
 		if (hasNoResult(vote))
 			return { status: "not-counted", cause: "no-result" };
-		if (!this.held)
-			return { status: "unknown", cause: "large-vote" };
 		if (held && isSame(cast, held))
 			return { status: "counted" };
 		// The ledger keeps only a token holder's latest keys, and no pending key that was stopped.
@@ -141,17 +132,14 @@ export class VoteBallots {
  * ended, and `time_ms` is the time of the proof.
  * @param {Client} client
  * @param {CastBallot[]} ballots From `castBallots`.
- * @param {number} [downloadMax] The size above which an ended vote gives `unknown`.
  */
-export async function ballotStatuses(client, ballots, downloadMax) {
+export async function ballotStatuses(client, ballots) {
 	/** @type {Record<number, VoteBallots>} */
 	const votes = {};
-	for (const { proposal, account } of ballots) {
-		if (votes[proposal])
-			continue;
-		votes[proposal] = await new VoteBallots(client, proposal, account).open();
-		await votes[proposal].read(ballots.filter((each) => each.proposal === proposal), downloadMax);
-	}
+	const state = await latestReader(client);
+	for (const { proposal, account } of ballots)
+		votes[proposal] ??= await new VoteBallots(client, proposal, account, state)
+			.read(ballots.filter((each) => each.proposal === proposal));
 	return ballots.map((cast) => {
 		const vote = votes[cast.proposal];
 		return { ...vote.statusOf(cast), isFinal: Boolean(vote.closed), time_ms: vote.timeMs };

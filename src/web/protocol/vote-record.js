@@ -1,9 +1,9 @@
 // Download and verification of the full record of an ended vote: SPEC proofs 6.
 import { equal, fromHex, Reader, toHex, utf8 } from "./bytes.js";
+import { readClosed } from "./closed-ballots.js";
 import { checking, demand, Refusal } from "./errors.js";
 import { hash } from "./hash.js";
 import { persist, request } from "./http.js";
-import { TreeStream } from "./merkle.js";
 import { proposalId } from "./proposal.js";
 import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
 
@@ -53,32 +53,6 @@ async function readRetired(client, number, id, reasonHash) {
 	demand(toHex(hash("bcai-gov/reason/1", utf8(reason))) === reasonHash,
 		"the reason for the cancellation differs from the ledger");
 	return { title, description, actions_layout, reason };
-}
-
-/**
- * SPEC proofs 5.
- * @param {Client} client
- * @param {number} proposal
- * @param {ReturnType<typeof decodeClosed>} vote
- */
-export async function readClosed(client, proposal, vote) {
-	/** @type {{key: string, value: string}[]} */
-	const rows = [];
-	const tree = new TreeStream();
-	const params = { proposal, cursor: null };
-	do {
-		const page = await persist(client.patienceMs,
-			() => request(client.access, "state.closed", params));
-		demand(page.records?.length, "ballots are missing");
-		for (const { key, value } of page.records) {
-			tree.add(fromHex(key, 9), fromHex(value));
-			rows.push({ key, value });
-		}
-		params.cursor = page.cursor;
-	} while (params.cursor && rows.length < vote.ballots + vote.carried);
-	demand(equal(tree.root(), vote.root),
-		"the ballots do not match the certified root");
-	return rows;
 }
 
 /**

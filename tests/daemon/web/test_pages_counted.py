@@ -1,11 +1,13 @@
 """Browser tests of lost ballots after a real restore, and of a proxy's separate ballots."""
 
+import shutil
+
 import pytest
 
 from lib.app import App, account, run
 from lib.brevity import check_ballot
 from lib.context import Context
-from lib.lost_ballots import SECRET, STATUSES, Club
+from lib.lost_ballots import MODES, SECRET, STATUSES, Club
 from lib.sealed_records import finish
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
@@ -13,7 +15,15 @@ LOST = "#lost-ballots"
 STATUS = """const { ballotStatuses, castBallots, checkReceipt } = await import("/protocol/index.js");
 const { client } = bcai.session;
 const ballots = castBallots(await checkReceipt(JSON.parse(args[0]), client.genesisHash));
-return (await ballotStatuses(client, ballots, args[1])).map(({ status }) => status).sort();"""
+return (await ballotStatuses(client, ballots)).map(({ status }) => status).sort();"""
+WAKE = """const kept = () => JSON.parse(Object.entries(localStorage).find(([name]) => name.includes("ballots "))[1]);
+const { lossNotices } = await import("/parts/ballot-status.js");
+const { session } = await import("/lib/session.js");
+const client = session.client = await (await import("/protocol/index.js")).connect();
+const keys = [], plain = client.access.fetch.bind(client.access);
+client.access.fetch = (path, init) => (keys.push(...JSON.parse(init.body).keys ?? [path]), plain(path, init));
+const notices = (await lossNotices(kept()[0].account)).filter(Boolean).length;
+return { keys, notices, counted: kept().filter(({ root }) => root).length };"""
 # Stands for validators who certify the base point, whose secret key is 1, as the vote's key.
 FALSE_KEY = """const { connect, fromHex, sealBallots, toHex } = await import("/protocol/index.js");
 const client = await connect(), { id, vote_key } = await client.proposal(2);
@@ -25,7 +35,7 @@ return sealBallots(client, args[0], [{ proposal: 2, id, choice: "for" }]).catch(
 
 def check_statuses(app: App, club: Club) -> None:
     for receipt, votes in STATUSES.items():
-        assert app.run(STATUS, (club.folder / receipt).read_text(), 100) == [
+        assert app.run(STATUS, (club.folder / receipt).read_text()) == [
             status for statuses in votes.values() for status in statuses], receipt
 
 
@@ -90,13 +100,41 @@ def test_pages_lost_ballot(context: Context) -> None:
             "return JSON.stringify({ ...localStorage }).match(/root\\\\/g)?.length") == 3)
         wait_notices(app, 0)
         check_statuses(app, club)
-        assert app.run(STATUS, (club.folder / "kept").read_text(), 1) == ["unknown"] * 3
+        assert "state.closed" not in app.run("return asked")
+        app.lie("state.ballots", "answer.records[0].value = null")
+        assert "does not match" in app.run(f"try {{ {STATUS} }} catch (error) {{ return error.message }}",
+                                           (club.folder / "kept").read_text())
+        app.lie()
         for file, words in (("kept", "Counted"), ("lost-change", "possibly an earlier one"),
                             ("proxy", "replaced by a later one"), (saved, "The vote itself is missing")):
             app.go("/receipt")
             app.enter("Receipt file", str(club.folder / file))
             app.press("Check a receipt")
             app.says(words)
+
+
+def test_pages_waking_reads_one_root(context: Context) -> None:
+    """One record stands for all ended votes, and reveals a rollback that the server does not report."""
+    club = Club(context)
+    with App(context, club.net) as app:
+        app.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE_CHUNKED_ENCODING")
+        app.sign_in("hal")
+        club.node.stop()
+        shutil.copytree(club.node.folder, club.folder / "image")
+        club.node.start()
+        for number in MODES:
+            app.go(f"/proposal/{number}")
+            app.vote("For")
+            app.says("Your vote is recorded")
+        finish(club.net, SECRET)
+        app.wait("the ended votes are checked", lambda: app.run(WAKE)["counted"] == len(MODES))
+        assert app.run(WAKE) == {"counted": len(MODES), "notices": 0, "keys": [f"62{SECRET:08x}"]}
+        club.node.stop()
+        shutil.rmtree(club.node.folder)
+        shutil.copytree(club.folder / "image", club.node.folder)
+        club.node.start()
+        app.run("document.dispatchEvent(new Event('visibilitychange'))")
+        wait_notices(app, len(MODES))
 
 
 def test_pages_proxy_marks_separately(context: Context) -> None:

@@ -12,8 +12,6 @@ const phrases = {
 	"status.no-result": "Die Abstimmung endete ohne Ergebnis. Wird sie wiederholt, stimmen Sie erneut ab.",
 	"status.old-checkpoint": "Der Stand dieses Servers ist älter als die Stimme. Er holt gerade auf oder hat die Stimme verloren. Erneut abzustimmen schadet nicht.",
 	"status.old-key": "Das Netzwerk kennt den Schlüssel dieser Stimme nicht mehr. Prüfen Sie Ihre Stimme auf der Seite der Abstimmung.",
-	"status.large-vote": "Die Prüfung braucht alle Stimmen dieser großen Abstimmung.",
-	"status.download": "Stimmen laden und prüfen",
 	"status.proven": "Der Status beruht auf der Aufzeichnung, die diese Server unterschrieben haben, Stand {time}.",
 	"status.pruned": "Dieses Gerät hat geprüft, dass diese Stimme für das Mitglied zählt. Der Server speichert die Quittung nicht mehr; eine gespeicherte Quittung lässt sich weiterhin prüfen.",
 	"status.yours": "Ihre Stimme vom {time} zu „{title}“.",

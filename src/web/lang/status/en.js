@@ -10,8 +10,6 @@ const phrases = {
 	"status.no-result": "The vote ended without a result. If it is repeated, vote again.",
 	"status.old-checkpoint": "This server’s record is older than the ballot. The server is catching up, or has lost the ballot. Voting again does no harm.",
 	"status.old-key": "The network no longer has the key that signed this ballot. Check your ballot on the proposal’s page.",
-	"status.large-vote": "The check needs all ballots of this large vote.",
-	"status.download": "Download and check the ballots",
 	"status.proven": "The status is based on the vote’s record, as those servers signed it on {time}.",
 	"status.pruned": "This device has checked that this ballot counts for the voter. The server no longer stores its receipt, but a saved receipt can still be checked.",
 	"status.yours": "Your ballot of {time} on “{title}”.",

@@ -12,8 +12,6 @@ const phrases = {
 	"status.no-result": "La votación terminó sin resultado. Si se repite, vote de nuevo.",
 	"status.old-checkpoint": "El registro de este servidor es anterior al voto. Se está poniendo al día o ha perdido el voto. Puede votar de nuevo sin riesgo.",
 	"status.old-key": "La red ya no tiene la clave que firmó este voto. Compruebe su voto en la página de la propuesta.",
-	"status.large-vote": "La comprobación necesita todos los votos de esta gran votación.",
-	"status.download": "Descargar y comprobar los votos",
 	"status.proven": "El estado se basa en el registro de la votación que esos servidores firmaron el {time}.",
 	"status.pruned": "Este dispositivo ha comprobado que este voto cuenta para la persona. El servidor ya no guarda el recibo, pero un recibo guardado aún puede comprobarse.",
 	"status.yours": "Su voto del {time} sobre «{title}».",

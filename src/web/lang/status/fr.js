@@ -12,8 +12,6 @@ const phrases = {
 	"status.no-result": "Le vote s’est terminé sans résultat. S’il est répété, votez à nouveau.",
 	"status.old-checkpoint": "Le registre de ce serveur est antérieur au bulletin. Il rattrape son retard ou a perdu le bulletin. Vous pouvez revoter sans risque.",
 	"status.old-key": "Le réseau n’a plus la clé qui a signé ce bulletin. Vérifiez votre bulletin sur la page de la proposition.",
-	"status.large-vote": "La vérification nécessite tous les bulletins de ce grand vote.",
-	"status.download": "Télécharger et vérifier les bulletins",
 	"status.proven": "Le statut repose sur le registre du vote que ces serveurs ont signé le {time}.",
 	"status.pruned": "Cet appareil a vérifié que ce bulletin compte pour ce membre. Le serveur ne conserve plus le reçu, mais un reçu enregistré reste vérifiable.",
 	"status.yours": "Votre bulletin du {time} sur « {title} ».",

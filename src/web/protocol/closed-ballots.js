@@ -1,0 +1,69 @@
+// The ballots of a closed vote, verified against the root in its record `b`.
+import { equal, fromHex, toHex } from "./bytes.js";
+import { demand, isRefusal } from "./errors.js";
+import { persist, request } from "./http.js";
+import { checkRecord, TreeStream } from "./merkle.js";
+import { recordKey } from "./records.js";
+
+/** @import { Client } from "./client.js" */
+/** @typedef {ReturnType<typeof import("./records.js").decodeClosed>} Closed */
+
+/**
+ * SPEC proofs 5.
+ * @param {Client} client
+ * @param {number} proposal
+ * @param {Closed} vote
+ */
+export async function readClosed(client, proposal, vote) {
+	/** @type {{key: string, value: string}[]} */
+	const rows = [];
+	const tree = new TreeStream();
+	const params = { proposal, cursor: null };
+	do {
+		const page = await persist(client.patienceMs,
+			() => request(client.access, "state.closed", params));
+		demand(page.records?.length, "ballots are missing");
+		for (const { key, value } of page.records) {
+			tree.add(fromHex(key, 9), fromHex(value));
+			rows.push({ key, value });
+		}
+		params.cursor = page.cursor;
+	} while (params.cursor && rows.length < vote.ballots + vote.carried);
+	demand(equal(tree.root(), vote.root),
+		"the ballots do not match the certified root");
+	return rows;
+}
+
+/** @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
+async function readPaths(client, proposal, vote, voters) {
+	/** @type {(import("./bytes.js").Bytes | null)[]} */
+	const found = [];
+	while (found.length < voters.length) {
+		const left = voters.slice(found.length);
+		const { records } = await persist(client.patienceMs,
+			() => request(client.access, "state.ballots", { proposal, voters: left.map(String) }));
+		demand(records?.length > 0, "the response contains no records");
+		for (const [i, voter] of left.slice(0, records.length).entries()) {
+			const { value, proof } = records[i] ?? {};
+			const record = value === null ? null : fromHex(value);
+			checkRecord(vote.root, recordKey("B", proposal, voter), record, fromHex(proof));
+			found.push(record);
+		}
+	}
+	return found;
+}
+
+/** The ballots of up to 256 voters, with null for a proven absence: SPEC proofs 5.1.
+ * @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
+export async function readClosedBallots(client, proposal, vote, voters) {
+	try {
+		return await readPaths(client, proposal, vote, voters);
+	} catch (error) {
+		if (!isRefusal(error, "unknown_method"))
+			throw error;
+	}
+	// A node of an earlier release proves a ballot only with all others.
+	const rows = await readClosed(client, proposal, vote);
+	const values = new Map(rows.map(({ key, value }) => [toHex(fromHex(key)), fromHex(value)]));
+	return voters.map((voter) => values.get(toHex(recordKey("B", proposal, voter))) ?? null);
+}
