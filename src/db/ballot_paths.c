@@ -261,10 +261,11 @@ static enum err prove(struct ballot_paths *cache, struct ballot_path *out,
 
 static void evict(struct ballot_paths *cache, uint32_t index)
 {
+	const uint32_t count = --cache->count;
+
 	free(cache->votes[index]->groups.items);
 	free(cache->votes[index]);
-	cache->count--;
-	for (uint32_t i = index; i < cache->count; i++)
+	for (uint32_t i = index; i < count; i++)
 		cache->votes[i] = cache->votes[i + 1];
 }
 

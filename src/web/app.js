@@ -229,7 +229,7 @@ async function start() {
 	if (recall("private") && access.genesisHash) await privateParts.resume();
 	addEventListener("hashchange", navigate);
 	navigation.addEventListener("go", navigate);
-	news.addEventListener("open", catchUp);
+	news.addEventListener("filter", catchUp);
 	news.addEventListener("stale", refresh);
 	news.addEventListener("outage", showOutage);
 	addEventListener("pagehide", saveScroll);

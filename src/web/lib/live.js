@@ -35,7 +35,8 @@ const OPENING_MS = 1000;
 /** A page that is already shown can wait longer, which saves a second refresh in a crowd. */
 const REOPENING_MS = 4000;
 
-/** Dispatches "tally", "status", "stale", "refreshed", "open" and "lost". The `detail` of "proof" and
+/** Dispatches "tally", "status", "stale", "refreshed", "open", "lost", and "filter" if a
+ * stream opens without a refresh. The `detail` of "proof" and
  * "ballot" is the stream's event. */
 export const news = new EventTarget();
 
@@ -87,6 +88,7 @@ function onState(live, error) {
 		lostTimer = 0;
 		forgetReads();
 		if (gap) markStale();
+		else tell("filter");
 		tell("open");
 	} else {
 		lastTally = undefined;
@@ -234,9 +236,9 @@ export function followDelegates(accounts) {
 export const provingStream = () => (filter.types.includes("proof") ? stream : undefined);
 
 document.addEventListener("visibilitychange", async () => {
-	gap = false;
+	gap = true;
 	await reopen(REOPENING_MS);
-	if (!document.hidden) tell("stale");
+	if (!stream) tellStale();
 });
 for (const type of ["focus", "click", "scroll"])
 	addEventListener(type, () => {

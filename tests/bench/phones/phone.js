@@ -3,7 +3,9 @@
 import { backoffMs, pause } from "../../../src/web/protocol/http.js";
 import { Device, recordKey } from "./device.js";
 
-export const hasResult = ({ state }) => !["submitted", "voting", "decrypting", "counting"].includes(state);
+const SETTLE_MS = 300;
+
+const hasResult = ({ state }) => !["submitted", "voting", "decrypting", "counting"].includes(state);
 export const keysOf = (letters, proposal) => [...letters].map((letter) => recordKey(letter, proposal));
 export const proposalGet = (proposal) => ["proposal.get", { proof: false, proposal }];
 export const electionGet = (proposal) => ["election.get", { proposal, proof: false, limit: 200 }];
@@ -48,7 +50,7 @@ export class Phone extends Device {
 	onEvent({ type, state, reason, height }) {
 		if (type === "proposal" && (state === "counting" || (state === "decrypting" && reason))) return;
 		this.newsHeight = Number(height);
-		this.refreshAfter(300);
+		this.refreshAfter(SETTLE_MS);
 	}
 
 	async refreshAfter(ms) {
@@ -141,6 +143,7 @@ export class Phone extends Device {
 
 	async wake() {
 		await this.openStream();
+		await pause(SETTLE_MS);
 		await this.refresh();
 		if (!this.hasReviewed) await this.files(this.site.scripts["ballot-status"]);
 		this.hasReviewed = true;

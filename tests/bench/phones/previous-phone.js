@@ -90,6 +90,7 @@ export class PreviousPhone extends Phone {
 	}
 
 	async review() {
+		await this.call(...this.memberGet);
 		for (const ballot of this.ballots) {
 			const { proposal } = ballot;
 			await this.prove([...keysOf("Pb", proposal), recordKey("K") + this.account], (await this.call("node.status")).height);

@@ -53,6 +53,9 @@ def browser_requests(app: App) -> Iterator[Request]:
 
 def follow_item(hall: Hall, app: App, number: int) -> Iterator[tuple[str, Any]]:
     """Yield the name of each step, and the simulated phones' report."""
+    # Otherwise the stepped clock would cost the ballot a request.
+    app.run("await bcai.session.client.refresh()")
+    app.check()
     hall.open(number)
     app.find(f"#vote-{number}")
     yield "open", hall.phones("opened", number)

@@ -7,6 +7,7 @@ import pytest
 
 from lib import browser, meetings
 from lib.app import PARAMS, WARNING, App, account, run
+from lib.clock import Clock
 from lib.context import Context
 from lib.faultproxy import FaultProxy
 from lib.listener import Listener
@@ -27,7 +28,7 @@ window.fetch = (url, options) => {
 
 
 def in_session(context: Context, tls: bool = False) -> Network:
-    net = context.network(validators=1, preset="members", registrars="ana", tls=tls,
+    net = context.network(validators=1, preset="members", registrars="ana", tls=tls, clock=Clock(context).for_all_processes(),
                           voters=[(name, 1, 0) for name in ("ana", "ben", "cho")],
                           params=[*PARAMS, "meeting.notice_ms=0", "standard.voting_min_ms=2000",
                                   "standard.delay_max_ms=86400000"])
