@@ -61,7 +61,7 @@ def hold_meeting(bench: Any, size: int, cpu_s: CpuTime) -> Figures:
                    "caddy_peak_mb": members.peak_mb(hall.caddy_pid),
                    "node_peak_mb": members.peak_mb(hall.nodes[0].process.pid)}
         hall.phones("sleep", 0)
-        motion = hall.run("meeting", "add", 1, "--title", "A break", "--as", "chair")["proposal"]
+        motion = hall.run("meeting", "add", 1, "--motion", "A break", "--as", "chair")["proposal"]
         hall.open(motion)
         return {**figures, "receipt_p50_ms": statistics.median(hall.phones("timeReceipts", motion))}
 

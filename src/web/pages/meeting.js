@@ -95,8 +95,9 @@ async function screenPage(meeting, shown) {
 	const stage = shown
 		? card("stage", said(shown.title), shown.closing && new Progress(shown), new Turnout(shown), await wording(shown, shown))
 		: await Promise.all([latestResult(meeting), nextItem(meeting)]);
-	const side = [link(path, qrCode(fullLink(path), t("meeting.back"))), await agendaList(meeting, true)];
-	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, h("div", "stack", stage), h("div", "stack", side))];
+	const code = link(path, qrCode(fullLink(path), t("meeting.back")));
+	const text = h("div", "stack", stage, await agendaList(meeting, true));
+	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, text, code)];
 }
 
 /** @param {Row} item */
