@@ -15,6 +15,7 @@
 #include "tests/nodesim/recount/recount.h"
 #include "tests/nodesim/recovery.h"
 #include "tests/nodesim/reports.h"
+#include "tests/nodesim/resume.h"
 #include "tests/nodesim/scenario.h"
 #include "tests/nodesim/sealed.h"
 #include "tests/nodesim/task.h"
@@ -88,6 +89,20 @@ static void plan_sealed_votes(void)
 			CONDUCT_LIES_SOMETIMES;
 }
 
+/* An observer that has lost its sign log rebuilds it when it takes a seat. If
+ * the absent node's response is needed for that, the operator confirms. */
+static void resume_new_validators(void)
+{
+	EACH_NODE (h) {
+		const unsigned others = liveness_enabled_hosts() & ~host_bit(h);
+
+		if (h->node && h >= hosts + FOUNDERS && h->has_lost_sign_log &&
+		    !oracle_is_quorum(others) &&
+		    resume_report(h).evidence != DOUBT_NONE)
+			resume_after_lost_logs(host_bit(h));
+	}
+}
+
 /* The others must recover without help from the absent node. After a loss of
  * data, that node can only be the one which lost them. */
 static void recover_without_one(struct host *unreliable)
@@ -100,6 +115,7 @@ static void recover_without_one(struct host *unreliable)
 	host_kill(absent);
 	host_kill(&hosts[NODES]);
 	faults_end(absent);
+	resume_new_validators();
 	liveness_check_finality();
 	/* Without a quorum, that check does not wait for a frozen node. */
 	EACH_NODE (h) {
