@@ -22,6 +22,9 @@ const struct rpc_param STREAM_PARAMS[] = {
 	{"voters", RPC_STRINGS, false,
 	 "Send only the ballot events of these accounts, regardless of "
 	 "`account`; at most 8"},
+	{"closing", RPC_BOOL, false,
+	 "Send tally events only for items of a meeting that are counting "
+	 "down"},
 	{NULL, RPC_STRING, false, NULL},
 };
 
@@ -194,6 +197,7 @@ enum err filter_parse(struct filter *out, const json_t *params,
 	memset(out, 0, sizeof(*out));
 	out->types = json_array_size(types) ? 0 : EVENT_STORED_TYPES;
 	out->proposal = json_get_number(params, "proposal");
+	out->only_closing = json_get_flag(params, "closing");
 	out->has_account =
 		json_get_key(json_object_get(params, "account"), &out->account);
 	json_array_foreach (types, i, item) {
@@ -218,6 +222,8 @@ bool filter_passes(const struct filter *filter, const struct event *event)
 	    (filter->proposal && event->proposal &&
 	     filter->proposal != event->proposal))
 		return false;
+	if (event->type == EVENT_TALLY && filter->only_closing)
+		return event->is_closing;
 	if (event->type == ADMIN_EVENT_BALLOT && filter->voter_count > 0)
 		return has_voter(filter, &event->accounts[0]);
 	for (uint32_t i = 0; i < event->account_count; i++) {
@@ -235,6 +241,8 @@ void event_init(struct event *event, const json_t *value)
 	memset(event, 0, sizeof(*event));
 	event->type = type_of(json_get_text(value, "type"));
 	event->proposal = json_get_number(value, "proposal");
+	event->is_closing =
+		json_get_flag(json_object_get(value, "tally"), "closing");
 	for (size_t i = 0; i < EVENT_ACCOUNTS; i++)
 		event->account_count +=
 			json_get_key(json_object_get(value, ACCOUNTS[i]),

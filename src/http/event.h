@@ -27,6 +27,7 @@ struct event {
 	struct place place;
 	uint32_t type;
 	uint32_t account_count;
+	bool is_closing;   /* the tally of an item that counts down */
 	uint64_t proposal; /* 0: no proposal */
 	struct public_key accounts[EVENT_ACCOUNTS];
 	struct buffer *text; /* Owned; in wire format. */
@@ -36,7 +37,7 @@ struct filter {
 	uint64_t types;	   /* one bit per type */
 	uint64_t proposal; /* 0: any */
 	struct public_key account;
-	bool has_account;
+	bool has_account, only_closing;
 	uint32_t voter_count; /* 0: `account` also applies to ballots */
 	struct public_key voters[FILTER_VOTERS]; /* distinct */
 };
