@@ -17,6 +17,7 @@ import { loadTokenPhrases, tokenPower } from "./lib/token-power.js";
 import { saveScroll, scrollPage } from "./lib/visit.js";
 import { loadLanguage, loadPhrases } from "./lib/words.js";
 import { showAlarms } from "./parts/alarms.js";
+import { Ballot } from "./parts/ballot.js";
 import { notice } from "./parts/basics.js";
 import { contactLine } from "./parts/community.js";
 import { showFrame } from "./parts/frame.js";
@@ -154,7 +155,7 @@ async function handleFailure(page, error) {
 
 /** @param {unknown} error */
 async function retry(error) {
-	if (isFailedImport(error) && !document.querySelector("form[data-touched]")) await reloadScripts();
+	if (isFailedImport(error)) await reloadScripts(() => Ballot.inProgress > 0 || document.querySelector("form[aria-busy]"));
 	markStale();
 }
 
@@ -167,7 +168,7 @@ function present(page, restoresScroll) {
 	showOutage();
 	showAlarms();
 	if (!page.isConnected) fill(byId("page"), page);
-	page.previousSibling?.remove();
+	while (page.previousSibling) page.previousSibling.remove();
 	if (told) page.before(told);
 	byId("main").setAttribute("aria-busy", "false");
 	document.title = [heading?.textContent, communityName()]
@@ -223,7 +224,7 @@ async function catchUp() {
 
 async function start() {
 	await loadLanguage().catch((error) => {
-		setInterval(reloadScripts, backoffMs(Infinity));
+		setInterval(() => reloadScripts(), backoffMs(Infinity));
 		throw error;
 	});
 	if (recall("private") && access.genesisHash) await privateParts.resume();

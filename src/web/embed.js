@@ -10,6 +10,7 @@ import { byId, fill, h } from "./lib/dom.js";
 import { definitionOf, withElection } from "./lib/elections.js";
 import { listen, markStale, news } from "./lib/live.js";
 import { Mistake } from "./lib/mistake.js";
+import { failedImport, isFailedImport, reloadScripts } from "./lib/on-demand.js";
 import { isKey } from "./lib/route.js";
 import { session } from "./lib/session.js";
 import { retrying } from "./lib/timers.js";
@@ -41,7 +42,7 @@ async function count() {
 	session.oneVoteEach = shown.tally.mechanism === "one-member-one-vote";
 	undecided = UNDECIDED.includes(shown.state);
 	const definition = definitionOf(shown);
-	if (definition) await loadPhrases("election");
+	if (definition) await loadPhrases("election").catch(failedImport);
 	const about = withElection(shown, shown);
 	return [
 		labels(about),
@@ -83,6 +84,7 @@ const retry = retrying(markStale);
 const load = () =>
 	read().catch((error) => {
 		if (error instanceof CheckFailed || !(page.view || isRefusal(error, ...PASSING))) return page.fail(error);
+		if (isFailedImport(error)) reloadScripts();
 		showOffline(true);
 		return retry();
 	});

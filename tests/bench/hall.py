@@ -47,6 +47,7 @@ def hold_item(hall: Hall, number: int, size: int, cpu_s: CpuTime) -> Figures:
     return {**{f"{name}_requests": mean(step, "requests") for name, step in steps.items()}, **used,
             "cpu_s": sum(used.values()), "ballot_p99_s": delays[size * 99 // 100],
             "wake_s": time.time() - woken, "wake_bytes": mean(steps["wake"], "bytes"),
+            "slowest_ms": max(phone["slowest_ms"] for step in steps.values() for phone in step["phones"]),
             "refused": sum(phone["refused"] for step in steps.values() for phone in step["phones"])}
 
 

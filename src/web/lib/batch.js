@@ -7,19 +7,20 @@ import { access } from "./access.js";
 /** @typedef {{method: string, params: object, settle: (result: unknown) => void}} Call */
 
 const CALLS_MAX = 32;
+const MISSING_MS = 600_000;
 
 /** @type {Call[]} */
 const queue = [];
-/** False for an older node, and behind a proxy that lists the permitted routes. */
-let hasRoute = true;
+/** An older node lacks the route, and so may a proxy that lists the permitted routes. */
+let missingUntilMs = 0;
 
 /** @param {Call[]} calls @returns {Promise<any[]>} no response for a call that must be sent alone */
 async function sendTogether(calls) {
-	if (calls.length === 1 || !hasRoute) return [];
+	if (calls.length === 1 || performance.now() < missingUntilMs) return [];
 	try {
 		return (await post(access, "batch", { calls: calls.map(({ method, params }) => ({ method, params })) })).responses;
 	} catch (error) {
-		if ([403, 404, 405].includes(Object(error).status) && !isDenied(error)) hasRoute = false;
+		if ([403, 404, 405].includes(Object(error).status) && !isDenied(error)) missingUntilMs = performance.now() + MISSING_MS;
 		else if (isDenied(error) || isRefusal(error, ...PASSING)) throw error;
 		return [];
 	}

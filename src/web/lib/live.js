@@ -14,10 +14,10 @@ import { delayed } from "./timers.js";
 /** @import { Status } from "./session.js" */
 
 /** The events that a page needs. Events about an account are limited to the
- * member's own, unless `everybody` is set. `ignoresCounting` omits the steps between the
- * end of voting and the result.
+ * member's own, unless `everybody` is set. `isMeeting` omits the tallies before a countdown,
+ * and the steps between the end of voting and the result.
  * @typedef {{types: string[], proposal?: number,
- *	everybody?: boolean, ignoresCounting?: boolean}} Interest */
+ *	everybody?: boolean, isMeeting?: boolean}} Interest */
 
 /** By then, a step's other events have arrived, and a checkpoint covers them: SPEC ledger 6. */
 const SETTLE_MS = 300;
@@ -58,7 +58,7 @@ let interest = { types: [] };
 let showsTally = false;
 /** The member's delegates in open votes. @type {Set<string>} */
 const delegates = new Set();
-/** During a rolling upgrade, a node may refuse `status`, `proof` and `voters`. */
+/** During a rolling upgrade, a node may refuse `status`, `proof`, `voters` and `closing`. */
 let isOlderNode = false;
 /** @type {import("../protocol/events.js").Filter & {types: string[]}} */
 let filter = { types: [] };
@@ -116,7 +116,7 @@ const isCounting = ({ type, state, reason }) =>
 
 /** @param {Told} event */
 function onChange(event) {
-	if (interest.ignoresCounting && isCounting(event)) return;
+	if (interest.isMeeting && isCounting(event)) return;
 	if (stream && event.height) stream.height = BigInt(event.height);
 	if (FREQUENT.includes(event.type) && !(event.account && isAboutMe(event))) markStaleRarely();
 	else markStale();
@@ -196,7 +196,8 @@ function wantedFilter() {
 	if (showsTally) types.add("tally").add("proof");
 	if (isOlderNode) types.delete("proof");
 	else types.add("status");
-	return { types: [...types], proposal: interest.proposal, account, voters };
+	const closing = interest.isMeeting && !isOlderNode && Boolean(voters || !key);
+	return { types: [...types], proposal: interest.proposal, account, voters, closing };
 }
 
 const isFilterOutdated = () => JSON.stringify(wantedFilter()) !== JSON.stringify(filter);
@@ -223,6 +224,11 @@ export function followTally(ofAll = false) {
 	if (showsTally || !(interest.proposal || ofAll)) return;
 	showsTally = true;
 	widen();
+}
+
+/** Removes them again at the next refresh. */
+export function unfollowTally() {
+	showsTally = false;
 }
 
 /** Adds the ballots of the member's delegates to the stream. @param {string[]} accounts */

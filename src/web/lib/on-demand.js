@@ -20,10 +20,11 @@ export const isFailedImport = (error) => error instanceof FailedImport;
 /** Without a connection, a reload would end on the browser's error page. */
 export const isSiteReachable = () => access.fetch("/", { cache: "no-store" }).then(({ ok }) => ok, () => false);
 
-/** Reloads the document, but not in a tight loop if a script stays unavailable. */
-export async function reloadScripts() {
+/** Reloads the document, but not in a tight loop if a script stays unavailable.
+ * @param {() => unknown} isBusy whether a submission would be lost */
+export async function reloadScripts(isBusy = () => false) {
 	const { hash } = location;
-	if (performance.now() > RELOAD_MS && (await isSiteReachable()) && hash === location.hash) location.reload();
+	if (performance.now() > RELOAD_MS && (await isSiteReachable()) && hash === location.hash && !isBusy()) location.reload();
 }
 
 export const loadCallPhrases = () => loadPhrases("calls").catch(failedImport);

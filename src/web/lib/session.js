@@ -250,9 +250,11 @@ export async function sender() {
 	const { client, entry } = session;
 	if (!entry) throw new Mistake("gate.noKey");
 	const key = await signingKey(client, entry);
-	return async (/** @type {Payload} */ payload) => {
+	return async (/** @type {Payload} */ payload, signByMs = Infinity) => {
+		// A holder waits for the attestation without a time limit.
+		const leftMs = signByMs - Date.now();
 		await tokenPower.parts?.awaitPower(payload);
-		return client.send(key, payload);
+		return client.send(key, payload, { signByMs: Date.now() + leftMs });
 	};
 }
 

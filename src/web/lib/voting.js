@@ -3,7 +3,7 @@ import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
 import { backoffMs, pause } from "../protocol/http.js";
 import { sealBallots } from "../protocol/privacy.js";
 import { provenRecord } from "../protocol/proven.js";
-import { BALLOT_SIGNING_MS } from "../protocol/sender.js";
+import { Mistake } from "./mistake.js";
 import { failedImport } from "./on-demand.js";
 import { hasHiddenVotes, hasRegister, sender, session } from "./session.js";
 import { loadPhrases } from "./words.js";
@@ -13,6 +13,10 @@ import { loadPhrases } from "./words.js";
 /** @import { Proposal } from "./answers.js" */
 
 /** @typedef {{choice: string, reason: string, marks?: Mark[]}} Choice */
+
+/** A ballot is signed only this soon after the member's tap. The limit is by the wall
+ * clock, which also runs while the device sleeps. */
+const SIGNING_MS = 120_000;
 
 /** @param {Mark[]} [a] @param {Mark[]} [b] both in ascending order of option */
 export const areSameMarks = (a = [], b = []) =>
@@ -64,13 +68,13 @@ export function compareText(shown, value) {
 	matched.set(shown, value);
 }
 
-/** Repeats the reads that precede a ballot's signature. The limit is by the wall clock,
- * which also runs while the device sleeps.
- * @template T @param {() => Promise<T>} work @returns {Promise<T>} */
-async function throughOutage(work) {
-	const endMs = Date.now() + BALLOT_SIGNING_MS;
-	for (;;) {
+/** Repeats the reads that precede a ballot's signature.
+ * @template T @param {number} endMs @param {() => Promise<boolean>} isOvertaken
+ * @param {() => Promise<T>} work @returns {Promise<T>} */
+async function throughOutage(endMs, isOvertaken, work) {
+	for (let attempt = 0; ; attempt++) {
 		try {
+			if (attempt && (await isOvertaken())) throw new Mistake("form.notSent");
 			return await work();
 		} catch (error) {
 			if (!isRefusal(error, "unreachable", "shutting_down", "too_many_requests", "busy")) throw error;
@@ -83,16 +87,20 @@ async function throughOutage(work) {
 /** Casts exactly one ballot. A secret ballot is encrypted here, because the client would
  * otherwise cast the same choice for all members of a proxy.
  * @param {Proposal} shown @param {Choice} chosen
- * @param {string} [account] the member whose ballot it is */
-export async function cast(shown, chosen, account = session.entry?.account) {
+ * @param {string} [account] the member whose ballot it is
+ * @param {() => Promise<boolean>} [isOvertaken] whether another device has voted during an outage */
+export async function cast(shown, chosen, account = session.entry?.account, isOvertaken = async () => false) {
+	const signer = session.entry?.account;
+	const signByMs = Date.now() + SIGNING_MS;
 	const { proposal, id, actions, privacy } = shown;
 	const plain = [{ proposal, id, ...chosen }];
-	const ballots = await throughOutage(async () => {
+	const ballots = await throughOutage(signByMs, isOvertaken, async () => {
 		if (!hasRegister() || actions.length || privacy) await proveText(shown);
 		return privacy === "secret" && account ? sealBallots(session.client, account, plain) : plain;
 	});
+	if (signer !== session.entry?.account) throw new Mistake("form.notSent");
 	const send = await sender();
-	return throughOutage(() => send({ vote: { ballots } }));
+	return throughOutage(signByMs, isOvertaken, () => send({ vote: { ballots } }, signByMs));
 }
 
 /** Returns the facts of a locally verified receipt if it proves that the ballots were

@@ -1,7 +1,7 @@
 // The running turnout of an open item, from state proofs.
 import { nodeHeight } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
-import { followTally, news, provingStream } from "../lib/live.js";
+import { followTally, news, provingStream, unfollowTally } from "../lib/live.js";
 import { session } from "../lib/session.js";
 import { retrying } from "../lib/timers.js";
 import { t } from "../lib/words.js";
@@ -31,6 +31,7 @@ export class Turnout extends HTMLElement {
 
 	disconnectedCallback() {
 		news.removeEventListener("proof", this);
+		if (!document.querySelector("gov-turnout, gov-tally")) unfollowTally();
 	}
 
 	/** @param {Event} event */

@@ -32,7 +32,7 @@ const NUMBER = /^\d{1,9}$/;
 export const live = ({ args, query }) => ({
 	types: args.length && hasMeetings() ? ["meeting", "office", "tally", ...(query.has("screen") ? ["proof"] : [])] : [],
 	everybody: true,
-	ignoresCounting: true,
+	isMeeting: true,
 });
 
 /** @param {Route} route */

@@ -5,7 +5,7 @@ import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { loadPagePhrases } from "../lib/on-demand.js";
+import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink } from "../lib/route.js";
 import { session } from "../lib/session.js";
 import { communityName } from "../lib/site.js";
@@ -100,7 +100,7 @@ function overview(rows) {
 
 /** @param {Route} route */
 export default async function minutes({ args, query }) {
-	const [height] = await Promise.all([nodeHeight(), loadPagePhrases(), loadPhrases("meeting")]);
+	const [height] = await Promise.all([nodeHeight(), loadPagePhrases(), loadPhrases("meeting").catch(failedImport)]);
 	const { title, about, numbers } = args[0] === "meeting" ? await meetingVotes(args[1], height) : listedVotes(args.join("/"));
 	const rows = [];
 	const records = [];

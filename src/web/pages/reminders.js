@@ -4,6 +4,7 @@ import { listedPeople } from "../desk/listed.js";
 import { saveCsv } from "../lib/csv.js";
 import { h, withoutOverrides } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { failedImport } from "../lib/on-demand.js";
 import { askRows, noneIf } from "../lib/session.js";
 import { loadPhrases, locale, t, term } from "../lib/words.js";
 import { noRegister } from "../parts/acts.js";
@@ -147,7 +148,7 @@ function agendaOptions(votes) {
 
 /** @param {Route} route */
 export default async function reminders(route) {
-	await loadPhrases("desk");
+	await loadPhrases("desk").catch(failedImport);
 	const heading = h("h1", "", t("reminders.title"));
 	if (noRegister()) return [heading, noRegister()];
 	const rows = await askRows("proposal.list", "proposals", { state: "voting", ascending: true });

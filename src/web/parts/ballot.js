@@ -1,7 +1,7 @@
 // The ballot form and the confirmation shown after voting.
 import { agenda, standingIn, waitsForMe } from "../lib/agenda.js";
 import { keepBallots } from "../lib/cast-ballots.js";
-import { fill, focusOn, h, merge } from "../lib/dom.js";
+import { byId, fill, focusOn, h, merge } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { markStale, news } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
@@ -67,6 +67,7 @@ const REASON_BYTES = 1024;
 const FEW_CHANGES = 3;
 const NAMES_MAX = 10;
 const RECHECK_MS = 1000;
+const LATE_RECEIPTS_MAX = 30;
 
 /** The subject under which a ballot's unsent input is saved. @param {Proposal} shown */
 const subjectOf = ({ proposal, id }) => `ballot ${proposal} ${id}`;
@@ -209,6 +210,8 @@ async function confirmAndKeep(tx, { id, title }) {
 
 /** Shows the member's eligibility and ballot for one proposal. */
 export class Ballot extends HTMLElement {
+	/** The number of ballots that this tab is sending, also from pages that it has left. */
+	static inProgress = 0;
 	hasVoted = false;
 	/** Whether a choice has been marked or sent, but has no verified receipt. */
 	isUnconfirmed = false;
@@ -319,12 +322,20 @@ export class Ballot extends HTMLElement {
 		for (const each of others) each.toggleAttribute("inert", true);
 		this.isUnconfirmed = true;
 		this.reported.clear();
+		const isOvertaken = async () =>
+			!member && (await standingIn(this.shown.proposal))?.ballot?.height !== this.standing.ballot?.height;
+		Ballot.inProgress++;
 		try {
 			if (member) await this.format.duties?.verifyName(member);
-			const sent = await cast(this.shown, chosen, member?.account);
+			const sent = await cast(this.shown, chosen, member?.account, isOvertaken);
 			forgetCast(this.shown, chosen);
 			await this.showOutcome(sent, chosen, member);
+		} catch (error) {
+			// The member has moved on to another page.
+			if (!this.isConnected) byId("page").prepend(h("div", { class: "stack", role: "alert" }, this.removalNotice(null), problem(error)));
+			throw error;
 		} finally {
+			Ballot.inProgress--;
 			for (const each of others) each.removeAttribute("inert");
 		}
 	}
@@ -332,9 +343,12 @@ export class Ballot extends HTMLElement {
 	/** The notice for a ballot without a receipt. @param {string} tx @param {() => unknown} show */
 	awaitReceipt(tx, show) {
 		const element = notice("info", t("ballot.unchecked"));
+		let attempts = 0;
 		const retry = retrying(async () => {
-			const isDecided = element.isConnected && (await proveAccepted(tx).catch(() => true));
-			if (element.isConnected) (isDecided ? show : retry)();
+			const isDecided = await confirmAndKeep(tx, this.shown).catch(() => true);
+			if (isDecided && element.isConnected) show();
+			// After the page has moved on, the device still needs the ballot for later checks.
+			else if (!isDecided && (element.isConnected || (!this.isConnected && ++attempts < LATE_RECEIPTS_MAX))) retry();
 		});
 		retry();
 		return element;
@@ -374,7 +388,7 @@ export class Ballot extends HTMLElement {
 			),
 			duties?.list(this),
 		);
-		scrollTo(0, 0);
+		if (this.isConnected) scrollTo(0, 0);
 		focusOn(verdict);
 		if (!isRecorded || member) return;
 		this.hasVoted = true;

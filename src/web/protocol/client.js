@@ -135,13 +135,14 @@ export class Client {
 	 * also cast for its members, in the transactions that `proxied` lists.
 	 * @param {Key} key
 	 * @param {Payload} payload
-	 * @param {{nonce?: bigint | number | string}} [options] With the `nonce`
-	 *   of a `timeout`, any client can safely repeat the payload.
+	 * @param {{nonce?: bigint | number | string, signByMs?: number}} [options] With the `nonce`
+	 *   of a `timeout`, any client can safely repeat the payload. After `signByMs` on this
+	 *   device's clock, nothing new is signed.
 	 */
-	async send(key, payload, { nonce } = {}) {
+	async send(key, payload, { nonce, signByMs } = {}) {
 		const sender = this.senders.get(key.account) ?? new Sender(this, key);
 		this.senders.set(key.account, sender);
-		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce));
+		return sender.send(payload, nonce === undefined ? nonce : BigInt(nonce), signByMs);
 	}
 
 	/** Fetches a proposal and checks that its id matches its text and

@@ -12,7 +12,7 @@ import { readMessages } from "./sse.js";
 /**
  * The parameters of the stream: SPEC http 4.
  * @typedef {{types?: string[], account?: string, proposal?: number, voters?: string[],
- *   from_height?: number | string, from_position?: number}} Filter
+ *   closing?: boolean, from_height?: number | string, from_position?: number}} Filter
  */
 /**
  * Called when the stream opens, and with the error when it breaks or cannot be

@@ -44,9 +44,6 @@ const BALLOT_UNDECIDED = [...PASSING, ...UNKNOWN.filter((name) => name !== "chec
 const BALLOT_OUTDATED = ["replay", "older_ballot", "expired"];
 const VALID_MS = 600000;
 const VALID_MAX_MS = 86400000;
-/** A ballot is signed only this soon after the member's request. A device that wakes
- * up later would replace a newer ballot from another device. */
-export const BALLOT_SIGNING_MS = 120000;
 const VERSION_WITH_IDS = 6;
 const VERSION_WITH_IDS_HASH = 8;
 // Fewer ballots keep their ids: each can then be checked without the others.
@@ -121,13 +118,17 @@ export class Sender {
 		this.ballotNonce = 0n;
 		/** The earliest expiry time after a restore: SPEC authority 4.1. */
 		this.leastUntilMs = 0;
+		/** The time limit for signing the request in progress. */
+		this.signByMs = Infinity;
 	}
 
 	/** Sends transactions one at a time, in call order.
 	 * @param {Payload} payload @param {bigint} [nonce] */
-	send(payload, nonce) {
-		const sent = this.queue.then(async () =>
-			this.sendWithProxied(await withDefaults(this.client, payload), nonce));
+	send(payload, nonce, signByMs = Infinity) {
+		const sent = this.queue.then(async () => {
+			this.signByMs = signByMs;
+			return this.sendWithProxied(await withDefaults(this.client, payload), nonce);
+		});
 		this.queue = sent.catch(() => null);
 		return sent;
 	}
@@ -181,6 +182,8 @@ export class Sender {
 		const untilMs = Math.max(client.now() + VALID_MS, this.leastUntilMs);
 		const vote = payload.vote && { ...payload.vote,
 			ballots: await sealBallots(client, this.key.account, payload.vote.ballots) };
+		if (Date.now() > this.signByMs)
+			throw new Refusal("expired", "the time limit for signing has passed");
 		const signed = await signTx(this.key, client.genesisHash, {
 			nonce, valid_until_ms: untilMs,
 			payload: fitToVersion(vote ? { vote } : payload, client.protocol),
@@ -340,7 +343,6 @@ export class Sender {
 
 	/** @param {Payload} payload @param {bigint} [nonce] */
 	async sendNow(payload, nonce) {
-		const signByMs = payload.vote && this.client.resendsBallots ? Date.now() + BALLOT_SIGNING_MS : Infinity;
 		const wish = checkPayload(payload);
 		const earlier = this.pending.get(wish);
 		const pending = earlier && (nonce === undefined || nonce === earlier.signed.nonce) ?
@@ -360,8 +362,13 @@ export class Sender {
 					return this.track(wish, pending);
 				}
 			}
-			if (nonce !== undefined || Date.now() > signByMs)
+			if (nonce !== undefined)
 				throw error;
+			// While this ballot was being resent, the member may have voted on another device.
+			if (pending.isBallot && this.client.resendsBallots && isRefusal(Object(error).cause, "replay", "older_ballot")) {
+				this.pending.delete(wish);
+				throw error;
+			}
 			await this.demandHarmless(error, pending, payload);
 			return this.track(wish, await this.prepare(payload, Boolean(payload.vote)));
 		}

@@ -15,6 +15,7 @@ export class Device {
 	requests = [];
 	bytes = 0;
 	refused = 0;
+	slowestMs = 0;
 
 	constructor(site, pass) {
 		this.site = site;
@@ -36,9 +37,10 @@ export class Device {
 	/** Returns a function for the text, because most files need not be decompressed. */
 	fetch(path, params) {
 		return new Promise((resolve, reject) => {
-			const [stream, pieces] = [this.start(path, params), []];
+			const [stream, pieces, startMs] = [this.start(path, params), [], performance.now()];
 			stream.on("error", reject).on("data", (piece) => pieces.push(piece));
 			stream.on("response", (headers) => stream.on("end", () => {
+				this.slowestMs = Math.max(this.slowestMs, performance.now() - startMs);
 				const decode = { gzip: zlib.gunzipSync, br: zlib.brotliDecompressSync }[headers["content-encoding"]];
 				const text = () => `${(decode ?? String)(Buffer.concat(pieces))}`;
 				if (headers[":status"] === 200) resolve(text);

@@ -61,9 +61,9 @@ const within = (seconds, work) =>
 /** The figures of the phones that are awake, since the last report. */
 function report(more = () => ({})) {
 	const awake = phones.filter(({ stream }) => stream);
-	const rows = awake.map((each) => ({ requests: each.requests.length, bytes: each.bytes, refused: each.refused, ...more(each) }));
+	const rows = awake.map((each) => ({ requests: each.requests.length, bytes: each.bytes, refused: each.refused, slowest_ms: each.slowestMs, ...more(each) }));
 	const first = phones[0].requests;
-	for (const each of phones) Object.assign(each, { requests: [], bytes: 0, refused: 0 });
+	for (const each of phones) Object.assign(each, { requests: [], bytes: 0, refused: 0, slowestMs: 0 });
 	return { phones: rows, first };
 }
 

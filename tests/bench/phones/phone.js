@@ -32,6 +32,7 @@ export class Phone extends Device {
 	/** The height of the last event, and of the last proof or own transaction. */
 	newsHeight = 0;
 	seenHeight = 0;
+	filter = "&closing=true";
 
 	constructor(site, member, pass) {
 		super(site, pass);
@@ -44,7 +45,7 @@ export class Phone extends Device {
 	openStream() {
 		this.newsHeight = 0;
 		const types = "proposal,register,halt,meeting,office,tally,ballot,status";
-		return this.listen(`types=${types}&voters=${this.account}`, (event) => this.onEvent(event));
+		return this.listen(`types=${types}&voters=${this.account}${this.filter}`, (event) => this.onEvent(event));
 	}
 
 	onEvent({ type, state, reason, height }) {

@@ -6,6 +6,7 @@ import { alertList, electionGet, FEATURES, keysOf, OFFICES, Phone, proposalGet }
 export class PreviousPhone extends Phone {
 	/** The elections on the page. Each proves its candidates' consent again after an event. */
 	elections = [];
+	filter = "";
 
 	onEvent() {
 		this.refreshAfter(250 + Math.random() * 10 * this.site.size);

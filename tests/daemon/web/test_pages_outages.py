@@ -98,6 +98,15 @@ def test_a_meeting_shortens_the_keep_alive(context: Context) -> None:
     assert len(phones.until(lambda event: "meeting_in_session" not in event)) >= 4
 
 
+def test_a_ballot_gets_tallies_only_during_its_countdown(context: Context) -> None:
+    net = in_session(context)
+    every, closing = (Listener(net.nodes[0]).stream(f"types=tally&closing={each}") for each in ("false", "true"))
+    open_item(net, 1)
+    assert "closes_ms" not in next(iter(every))["tally"]
+    run(net, "meeting", "close", 1, 1, "--as", "ana")
+    assert "closes_ms" in next(iter(closing))["tally"]
+
+
 def error_page_ends(app: App) -> None:
     node = app.net.nodes[0]
     node.stop()
@@ -131,17 +140,32 @@ def phone_wakes_on_an_older_node(app: App) -> None:
     app.find("#vote-2")
 
 
-def late_ballot_replaces_no_newer_one(app: App) -> None:
-    app.devtools("Network.setBlockedURLs", urls=["*/tx.submit"])
-    app.run("submitted.length = 0")
+@contextlib.contextmanager
+def abandoned_vote(app: App, number: int, *blocked: str) -> Iterator[None]:
+    """Vote while these methods fail. After the block, the ballot must not be cast."""
+    app.go(f"/proposal/{number}")
+    settle(app)
+    app.devtools("Network.setBlockedURLs", urls=[f"*/{method}" for method in blocked])
+    app.run("asked.length = 0")
     app.vote("For")
-    app.wait("the ballot is signed", lambda: app.run("return submitted.length"))
-    run(app.net, "vote", 2, "against", "--as", "ben")
-    app.run("const { now } = Date; Date.now = () => now() + 180000")
+    app.wait("a request is repeated", lambda: app.run("return asked").count(blocked[0]) > 1)
+    yield
     app.devtools("Network.setBlockedURLs", urls=[])
     app.wait("the submission has ended", lambda: app.run("return !document.querySelector('form[aria-busy]')"))
     app.lacks(RECORDED)
-    assert (bens_choice(app, 2), len(set(app.run("return submitted")))) == ("against", 1)
+    assert app.net.nodes[0].rpc("tally.get", proposal=number)["choices"]["for"]["voters"] == 0
+
+
+def late_ballot_replaces_no_newer_one(app: App) -> None:
+    open_item(app.net, 3)
+    with abandoned_vote(app, 2, "tx.submit"):
+        run(app.net, "vote", 2, "against", "--as", "ben")
+    app.run("bcai.session.client.readPatienceMs = 600000")
+    with abandoned_vote(app, 3, "voter.get"):
+        app.run("const { now } = Date; Date.now = () => now() + 180000")
+    app.run("bcai.session.client.readPatienceMs = 0")
+    with abandoned_vote(app, 3, "voter.agenda", "voter.get"):
+        run(app.net, "vote", 3, "against", "--as", "ben")
 
 
 def test_pages_outlast_outages(context: Context) -> None:

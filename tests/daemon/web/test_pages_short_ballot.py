@@ -121,7 +121,7 @@ def test_meeting_replaces_ballot(context: Context) -> None:
         app.wait("the ballot is held", lambda: app.run("return 'release' in window"))
         chair("close", 3)
         meetings.run_countdown(net, 3)
-        app.run("await document.querySelector('gov-page').refresh()")
+        app.run("""const page = document.querySelector("gov-page"); await page.show(page.view)""")
         app.find("main[aria-busy=false] #vote-3")
         app.run("release()")
         app.says("Your choice on “Trip” has not been confirmed")
