@@ -1,10 +1,12 @@
 #include "tests/nodesim/resume.h"
 
 #include "node/state.h"
+#include "tests/nodesim/clients.h"
 #include "tests/nodesim/liveness.h"
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/task.h"
+#include "tests/nodesim/world.h"
 
 struct recovery_report resume_report(struct host *h)
 {
@@ -126,7 +128,20 @@ bool resume_after_lost_logs(unsigned stale)
 
 	EACH_NODE (h)
 		before[h - hosts] = h->confirmations;
-	if (!resume_network(RISK_DOUBLE_SIGN))
+	/* Without heartbeats, only transactions complete those views. */
+	const bool needs_traffic =
+		is_any_silent && !may_confirm &&
+		world.genesis.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] ==
+			0;
+
+	if (needs_traffic)
+		clients_generate(SECOND);
+
+	const bool has_resumed = resume_network(RISK_DOUBLE_SIGN);
+
+	if (needs_traffic)
+		clients_generate(0);
+	if (!has_resumed)
 		return false;
 	if (epoch != oracle.validators.epoch)
 		return true;
