@@ -97,8 +97,10 @@ bool resume_network(enum recovery_risk accepted)
 	struct attendance a = {accepted, sim.now + LIVENESS_LIMIT};
 	uint64_t wipe_due = oracle.may_lose_from ? sim.now + 2 * MINUTE : NEVER;
 
-	/* A node can meet new evidence when the others have resumed. */
-	for (unsigned calm_s = 0; calm_s < 3; calm_s++) {
+	/* A node can meet new evidence when the others have resumed. Lost
+	 * blocks show only once a later block is finalised. */
+	for (unsigned calm_s = 0; calm_s < (oracle.may_lose_from ? 15 : 3);
+	     calm_s++) {
 		if (!oracle_is_quorum(liveness_enabled_hosts()))
 			return false;
 		EACH_NODE (h) {
