@@ -34,7 +34,7 @@ export function beginReading() {
 /** A temporary failure is not kept, so that a retry reaches the node.
  * @param {string} method @param {Record<string, any>} params */
 function readOnce(method, params, send = () => enqueue(method, params)) {
-	const id = method + bodyOf(params);
+	const id = method + bodyOf(Object.fromEntries(Object.entries(params).sort()));
 	const known = reads?.get(id);
 	if (known && performance.now() < known.untilMs) return known.response;
 	const read = { response: send(), keys: params.keys, untilMs: Infinity };

@@ -1,6 +1,7 @@
 """A meeting's page recovers from outages without a tap."""
 
 import contextlib
+import itertools
 from collections.abc import Iterator
 
 import pytest
@@ -10,7 +11,7 @@ from lib.app import PARAMS, WARNING, App, account, run
 from lib.clock import Clock
 from lib.context import Context
 from lib.faultproxy import FaultProxy
-from lib.listener import Listener
+from lib.listener import Listener, Stream
 from lib.meeting_pages import RECORDED, set_hidden
 from lib.network import Network
 from lib.nginx import trust_flag
@@ -30,7 +31,7 @@ window.fetch = (url, options) => {
 def in_session(context: Context, tls: bool = False) -> Network:
     net = context.network(validators=1, preset="members", registrars="ana", tls=tls, clock=Clock(context).for_all_processes(),
                           voters=[(name, 1, 0) for name in ("ana", "ben", "cho")],
-                          params=[*PARAMS, "meeting.notice_ms=0", "standard.voting_min_ms=2000",
+                          params=[*PARAMS, "meeting.notice_ms=0", "standard.voting_min_ms=120000",
                                   "standard.delay_max_ms=86400000"])
     run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--from", meetings.date_in(net, 3600),
         *(word for title in ("Accounts", "Roof", "Fees") for word in ("--motion", title)))
@@ -98,13 +99,20 @@ def test_a_meeting_shortens_the_keep_alive(context: Context) -> None:
     assert len(phones.until(lambda event: "meeting_in_session" not in event)) >= 4
 
 
+def first_tally(stream: Stream) -> dict[str, object]:
+    """The statuses limit the wait."""
+    return next(event["tally"] for event in itertools.islice(stream, 8) if event["type"] == "tally")
+
+
 def test_a_ballot_gets_tallies_only_during_its_countdown(context: Context) -> None:
     net = in_session(context)
-    every, closing = (Listener(net.nodes[0]).stream(f"types=tally&closing={each}") for each in ("false", "true"))
+    every, closing = (Listener(net.nodes[0]).stream(f"types=tally,status&closing={each}") for each in ("false", "true"))
     open_item(net, 1)
-    assert "closes_ms" not in next(iter(every))["tally"]
+    assert "closes_ms" not in first_tally(every)
+    net.move_on(120)
     run(net, "meeting", "close", 1, 1, "--as", "ana")
-    assert "closes_ms" in next(iter(closing))["tally"]
+    run(net, "vote", 1, "for", "--as", "ben")
+    assert "closes_ms" in first_tally(closing)
 
 
 def error_page_ends(app: App) -> None:
