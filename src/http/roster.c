@@ -1,16 +1,21 @@
 #include "http/roster.h"
 
+#include "base/clock.h"
 #include "base/files.h"
 #include "base/hex.h"
 #include "base/span.h"
 #include "http/buffer.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <unistd.h>
 
+#define LOCK_TRIES     200U
+#define LOCK_PAUSE_MS  5U
 #define TEXT_BYTES_MAX 254U
 /* The deliveries also have replies, and rows that the roster has lost. */
 #define FILE_BYTES_MAX (256U << 20)
@@ -59,6 +64,20 @@ enum err roster_write(const json_t *value, const char *dir, const char *name,
 				 text);
 	buffer_drop(&content);
 	return e;
+}
+
+enum err roster_lock(int *fd, const char *dir, struct err_text *text)
+{
+	*fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	for (unsigned i = 0; i < LOCK_TRIES; i++) {
+		if (*fd < 0 || flock(*fd, LOCK_EX | LOCK_NB) == 0 ||
+		    errno != EWOULDBLOCK)
+			return ERR_OK;
+		clock_sleep_ms(LOCK_PAUSE_MS);
+	}
+	close(*fd);
+	*fd = -1;
+	return err_set(text, ERR_BUSY, "the list of people is being changed");
 }
 
 bool roster_has_sender(const char *dir)

@@ -1,9 +1,9 @@
 /* The roster: the registrars' list of names and addresses, which stays off the
  * ledger (SPEC http 13).
  *
- * Only the listener writes the roster, and only `bcai-gov mail` writes the
- * deliveries. Each file is one JSON object that is replaced atomically, so the
- * two processes need no lock. */
+ * The listener writes the roster, from which `bcai-gov mail` deletes spent
+ * secrets. Only `bcai-gov mail` writes the deliveries. Each file is one JSON
+ * object that is replaced atomically, so readers need no lock. */
 #ifndef BCAI_HTTP_ROSTER_H
 #define BCAI_HTTP_ROSTER_H
 
@@ -26,6 +26,10 @@ enum err roster_read(json_t **out, const char *dir, const char *name,
 		     struct err_text *text) MUST_USE;
 enum err roster_write(const json_t *value, const char *dir, const char *name,
 		      struct err_text *text) MUST_USE;
+
+/* Exclude the other process from reading the roster to writing it back. Close
+ * *fd to unlock; it is -1 if `dir` does not exist. ERR_BUSY after a second. */
+enum err roster_lock(int *fd, const char *dir, struct err_text *text) MUST_USE;
 
 /* Apply a request's rows, by key. Discard `roster` after an error.
  */

@@ -7,6 +7,7 @@
 #include "http/server.h"
 
 #include <string.h>
+#include <unistd.h>
 
 #define SIGNATURE_DOMAIN "bcai-gov/roster/1"
 
@@ -106,6 +107,22 @@ static enum err serve_registrar(struct request *r, struct err_text *text)
 	return ERR_OK;
 }
 
+static enum err serve_locked(struct request *r, struct err_text *text)
+{
+	char dir[FILE_PATH_BYTES];
+	int lock = -1;
+	enum err e = file_path(dir, r->connection->server->data_dir,
+			       ROSTER_DIRECTORY);
+
+	if (!e && strcmp(r->verb, "POST") == 0)
+		e = roster_lock(&lock, dir, text);
+	if (!e)
+		e = serve_registrar(r, text);
+	if (lock >= 0)
+		close(lock);
+	return e;
+}
+
 static void on_member(void *arg, const struct answer *answer)
 {
 	json_auto_t *member = answer_result(answer);
@@ -120,7 +137,7 @@ static void on_member(void *arg, const struct answer *answer)
 	}
 	const enum err e = json_get_flag(member, "registrar") &&
 					   !json_get_flag(member, "former_key")
-				   ? serve_registrar(r, &text)
+				   ? serve_locked(r, &text)
 				   : err_set(&text, ERR_UNAUTHORISED,
 					     "only a registrar can use the "
 					     "list of people");
