@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/mail/phrases.h"
+#include "cli/mail/spent_links.h"
 #include "http/roster.h"
 
 #include <ctype.h>
@@ -173,6 +174,13 @@ static void put_link(const struct mail_sender *s, json_t *row, const char *key,
 	char link[MEMBER_LINK_BYTES];
 	struct invitation invitation;
 
+	if (!json_object_get(request, "requested_ms"))
+		return;
+	json_object_set(row, "requested_ms",
+			json_object_get(request, "requested_ms"));
+	json_put(row, "entry",
+		 json_format(MAIL_INVITATION ":%" PRIu64,
+			     json_get_number(request, "requested_ms")));
 	if (!hex_decode(invitation.seed, SEED_BYTES, seed, strlen(seed)) ||
 	    !hex_decode(invitation.genesis.b, HASH_BYTES, s->journal.network,
 			strlen(s->journal.network)))
@@ -181,11 +189,6 @@ static void put_link(const struct mail_sender *s, json_t *row, const char *key,
 	invitation_suggest_name(link, json_get_text(request, "name"));
 	json_put(row, "link", json_cstring(link));
 	json_put(row, "link_key", json_cstring(roster_link_key(request, key)));
-	json_object_set(row, "requested_ms",
-			json_object_get(request, "requested_ms"));
-	json_put(row, "entry",
-		 json_format(MAIL_INVITATION ":%" PRIu64,
-			     json_get_number(request, "requested_ms")));
 }
 
 /* Returns NULL for an invalid address. `source` is a delivery or one of its
@@ -390,7 +393,7 @@ enum err mail_deliveries_match(struct mail_sender *s)
 			e = match(s, key, value, json_object_get(people, key));
 	}
 	name_sharers(s);
-	return e;
+	return e || !s->smtp ? e : mail_delete_spent_links(s, people);
 }
 
 /* --- Results --- */

@@ -275,6 +275,40 @@ static void add_invitation(const struct collector *c, const json_t *row,
 	json_push(c->out, notice);
 }
 
+/* Anybody who has seen a mailed link could have used it. */
+static void add_joining(const struct collector *c, const json_t *row,
+			const json_t *member)
+{
+	const struct mail_phrases *p = mail_phrases_of(c->words);
+	const struct atom_entry entry = {
+		.headline = p->joined,
+		.title = c->settings->name,
+		.body = p->object_to_joining,
+		.time_ms = json_get_number(member, "joined_ms"),
+	};
+	const uint64_t mailed_ms = json_get_number(
+		json_object_get(row, "delivery"), "requested_ms");
+
+	/* A registrar must not divert the notice by changing the address. */
+	const bool was_diverted =
+		c->wants_only_warnings &&
+		json_get_number(row, "changed_ms") <= entry.time_ms;
+
+	if (entry.time_ms < c->since_ms ||
+	    !(json_object_get(row, "link") || mailed_ms || was_diverted))
+		return;
+
+	json_t *notice = new_notice(&entry);
+
+	json_put(notice, "id",
+		 json_format("member:%" PRIu64 ":joined%s", entry.time_ms,
+			     c->suffix));
+	json_put(notice, "link", json_cstring(c->settings->url));
+	json_put_flag(notice, "urgent", c->wants_only_warnings);
+	json_put_flag(notice, "undelayed", true);
+	json_push(c->out, notice);
+}
+
 /* A message takes all waiting notices with it, so this notice leaves no later
  * than the first link to the new name. */
 static void add_move(const struct collector *c)
@@ -492,6 +526,7 @@ enum err mail_notices(struct mail_node *node,
 		return ERR_OK;
 	json_array_foreach (json_object_get(member, "acts"), i, act)
 		add_exclusion(&c, act);
+	add_joining(&c, row, member);
 	if (!c.wants_only_warnings)
 		add_move(&c);
 	return add_news(&c, member);

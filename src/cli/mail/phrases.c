@@ -16,6 +16,13 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "place. It is valid until ",
 		.join_to_vote = "Join with your invitation link, which you "
 				"should not forward, and vote before ",
+		.joined = "You have joined: ",
+		.object_to_joining =
+			"Your invitation link has been used. If that was not "
+			"you, somebody else can vote in your name. In that "
+			"case, contact a registrar and another member "
+			"immediately, and ask to have the key of your account "
+			"replaced.",
 		.departing =
 			"A registrar is recording the end of your membership",
 		.departed = "Your membership has ended",
@@ -65,6 +72,13 @@ static const struct mail_phrases LANGUAGES[] = {
 		.join_to_vote =
 			"Treten Sie mit Ihrem Einladungslink bei (bitte nicht "
 			"weiterleiten), und stimmen Sie ab bis ",
+		.joined = "Sie sind beigetreten: ",
+		.object_to_joining =
+			"Ihr Einladungslink wurde verwendet. Falls Sie das "
+			"nicht waren, kann jemand in Ihrem Namen abstimmen. "
+			"Wenden Sie sich dann sofort an die Registerführung "
+			"und an ein weiteres Mitglied, und lassen Sie den "
+			"Schlüssel Ihres Kontos ersetzen.",
 		.departing = "Die Registerführung trägt das Ende Ihrer "
 			     "Mitgliedschaft ein",
 		.departed = "Ihre Mitgliedschaft ist beendet",
@@ -118,6 +132,12 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "su lugar. Es válido hasta el ",
 		.join_to_vote = "Únase con su enlace de invitación, que no "
 				"debe reenviar, y vote antes del ",
+		.joined = "Se ha unido: ",
+		.object_to_joining =
+			"Se ha usado su enlace de invitación. Si no fue usted, "
+			"otra persona puede votar en su nombre. En ese caso, "
+			"avise de inmediato a un registrador y a otro miembro, "
+			"y pida que se sustituya la clave de su cuenta.",
 		.departing = "Un registrador está inscribiendo su baja",
 		.departed = "Su baja ha surtido efecto",
 		.excluding = "Se ha solicitado su exclusión",
@@ -166,6 +186,13 @@ static const struct mail_phrases LANGUAGES[] = {
 			      "adhérer à votre place. Il est valable jusqu’au ",
 		.join_to_vote = "Adhérez avec votre lien d’invitation, à ne "
 				"pas transférer, et votez avant le ",
+		.joined = "Vous avez adhéré : ",
+		.object_to_joining =
+			"Votre lien d’invitation a été utilisé. Si ce n’était "
+			"pas vous, quelqu’un peut voter en votre nom. Dans ce "
+			"cas, prévenez immédiatement un responsable du "
+			"registre et un autre membre, et faites remplacer la "
+			"clé de votre compte.",
 		.departing = "La fin de votre adhésion est en cours "
 			     "d’enregistrement",
 		.departed = "Votre adhésion a pris fin",

@@ -336,6 +336,8 @@ def test_mail_of_a_club(context):
         links = check_invitations(club, mailer, server)
         club.net.cli("members", "accept", links["eva@example.org"].replace(
             "http://127.0.0.1:1", mailer.url), "--as", "eva", "--name", "Eva", "--yes", expect=0)
+        mailer.run("--once")
+        assert [each.address for each in server.take() if "Sie sind beigetreten" in each["Subject"]] == ["eva@example.org"]
         check_meeting(club, mailer, server, links)
         check_warnings(club, mailer, server)
         check_nominations(club, mailer, server)

@@ -131,6 +131,9 @@ def test_roster_mail(context: Context) -> None:
         assert ana.change(dict.fromkeys(eva)).status == 200
         assert mailer.run("--once")["sent"] == 0
         club.members("accept", link, "--as", "eva", "--name", "Eva")
+        mailer.run("--once")
+        joined, = server.take()
+        assert (joined.address, "If that was not you" in joined.text) == ("eva@example.org", True)
         ana.change(request(links[0], "ana@example.org"))
         mailer.run("--once")
         changed, = server.take()
@@ -145,6 +148,35 @@ def test_roster_mail(context: Context) -> None:
         mailer.run("--once")
         assert "example.org" not in "".join(
             path.read_text() for path in mailer.folder.glob("*.json"))
+
+
+def test_spent_links_are_deleted(context: Context) -> None:
+    """A seed goes on acceptance, withdrawal and expiry, and only the joining is confirmed."""
+    club = cooperative(context)
+    links = [club.invite()["link"] for _ in range(3)]
+    ana = Desk(club, "ana")
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+
+        def stored() -> list[bool]:
+            mailer.run("--once")
+            text = "".join(path.read_text() for path in mailer.folder.glob("*json"))
+            return [link.split("/")[-2] in text for link in links]
+
+        for i, link in enumerate(links):
+            ana.change(request(link, f"p{i}@example.org"))
+        assert stored() == [True] * 3
+        server.take()
+        club.members("accept", links[0], "--as", "eva", "--name", "Eva")
+        assert stored() == [False, True, True]
+        club.members("withdraw", *request(links[1], ""), "--as", "ben")
+        assert stored() == [False, False, True]
+        assert [(each.address, each["Subject"].split(":")[0]) for each in server.take()] == [
+            ("p0@example.org", "You have joined")]
+        assert ana.states() == ["sent"] * 3
+        last, = request(links[2], "")
+        club.net.move_on(int(club.node.rpc("member.get", account=last)["expires_ms"]) / 1000 - time.time() + 1)
+        wait_until("the expired link is deleted", 60, lambda: not any(stored()))
 
 
 def row(key: str, name: str, address: str) -> Rows:
@@ -218,4 +250,5 @@ def test_every_listed_address_gets_the_notice(context: Context) -> None:
         ana.change(request(late["link"], "bo@example.org", "Bo"))
         assert "1. Fee" in mail()["bo"].text
         club.members("accept", late["link"], "--as", "bo", "--name", "Bo")
+        assert "1. Fee" not in mail()["bo"].text
         assert mail() == {}
