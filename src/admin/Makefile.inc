@@ -58,6 +58,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/proof_methods.c \
 	src/admin/methods/register_methods.c \
 	src/admin/methods/rule_methods.c \
+	src/admin/methods/signature_methods.c \
 	src/admin/methods/state_methods.c src/admin/methods/state_methods.h \
 	src/admin/methods/retired_lookup.c src/admin/methods/retired_lookup.h \
 	src/admin/methods/titles.c \

@@ -274,10 +274,13 @@ struct admin_certified {
 };
 
 struct arena;
+struct ballot_record;
 struct statetree_proof;
 /* `place` is where a later visit would begin with it. False ends the visit. */
 typedef bool admin_record_sink(void *arg, uint64_t place, struct bytes key,
 			       struct bytes value);
+
+typedef bool admin_tx_sink(void *arg, struct bytes key, struct bytes raw);
 
 /* --- EVM chains --- */
 
@@ -562,6 +565,15 @@ struct admin_backend {
 				uint32_t voter);
 	/* Of all closed votes that are stored here. */
 	enum err (*closed_votes)(void *ctx, struct ballot_search *votes);
+
+	/* The SignedTx that cast a ballot. ERR_NOT_FOUND. */
+	enum err (*signed_ballot)(void *ctx, struct admin_bytes *out,
+				  uint32_t number, uint32_t signer,
+				  const struct ballot_record *ballot);
+	/* The account's delegations below `height`, the newest first. */
+	enum err (*signed_delegations)(void *ctx, uint32_t account,
+				       uint64_t height, admin_tx_sink *sink,
+				       void *arg);
 
 	/* A record of the replicated state by its key ("X" number, …), as the
 	 * table in doc/internals/architecture.md names them, or a retired

@@ -46,6 +46,7 @@ struct config {
 	char *backup_list;	/* a shell command that lists the copies */
 	char *keep;		/* all, or a time like 90d */
 	uint64_t keep_ms;	/* the same; 0 = all */
+	char *vote_signatures;	/* keep, discard */
 	uint64_t workers;	/* 0 = one per core */
 	uint64_t alert_drill_s; /* 0 = the rules' own times */
 	uint64_t batch_age_ms;

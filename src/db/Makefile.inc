@@ -21,6 +21,7 @@ libdb_a_SOURCES = \
 	src/db/snapshot_file.c src/db/snapshot_file.h \
 	src/db/stake_maturity.c src/db/stake_maturity.h \
 	src/db/stored_state.c src/db/stored_state.h \
+	src/db/vote_signatures.c src/db/vote_signatures.h \
 	src/db/tx_verdict.c src/db/tx_verdict.h \
 	src/db/verify_pool.c src/db/verify_pool.h
 libdb_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)

@@ -30,6 +30,7 @@
  *	s key                           record of the state
  *	m                               STORED_STATE_READY: stored_state.h
  *	i, j, l, n, o                   ballots: ballot_index.h, ballot_pages.h
+ *	x, y                            see vote_signatures.h
  *
  * Integers are big-endian, so that scans go upwards. This module knows keys;
  * values are encoded by their own modules. */

@@ -231,6 +231,7 @@ WEB_FILES = \
 	src/web/parts/problem.js \
 	src/web/parts/prose.js \
 	src/web/parts/publish.js \
+	src/web/parts/record-check.js \
 	src/web/parts/result-record.js \
 	src/web/parts/result-appeal.js \
 	src/web/parts/review-line.js \

@@ -25,7 +25,7 @@ ON_DEMAND="
 # elections are secret by default.
 INLINED="protocol/sealing.js sealed/index.js"
 # Small modules that several scripts share. Each would cost a ballot a request.
-SHARED="lib/member-search.js parts/history.js protocol/abi.js protocol/election-result.js sealed/mode.js"
+SHARED="lib/member-search.js parts/history.js protocol/abi.js protocol/election-result.js sealed/mode.js protocol/minutes.js"
 # DIRECTORY:MODULE pairs. MODULE shares code with DIRECTORY/index.js. It gets all
 # of that script, so that a ballot needs no separate chunk of the shared code.
 UNSPLIT="election:election/editor.js holder:pages/wallet.js"

@@ -31,7 +31,8 @@ check_PROGRAMS += tests/daemon/programs/bad-validator
 tests_daemon_programs_bad_validator_SOURCES = tests/daemon/programs/bad_validator.c src/node/main.c
 tests_daemon_programs_bad_validator_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=net_broadcast_validators -Wl,--wrap=checkpoint_vote_sign \
-	-Wl,--wrap=sign_verify
+	-Wl,--wrap=sign_verify -Wl,--wrap=vote_signatures_put \
+	-Wl,--wrap=cast_ballot -Wl,--wrap=governance_check
 tests_daemon_programs_bad_validator_LDADD = $(bcai_govd_LDADD)
 
 check_PROGRAMS += tests/daemon/programs/later-gov

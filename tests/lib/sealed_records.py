@@ -1,9 +1,11 @@
 """Records of hidden votes, and their Belenios archives."""
 
+import json
 import pathlib
 import subprocess
 from typing import Any
 
+from lib import npm
 from lib.basics import Skip, wait_until
 from lib.clock import Clock
 from lib.context import SOURCE, Context
@@ -43,6 +45,20 @@ def save(node: Any, number: int, path: pathlib.Path, net: Network | None = None)
                               str(path), expect=0, timeout=900)
     return ["--socket", f"{path}.none", "tally", str(number), "--record", str(path),
             "--genesis-hash", node.rpc("node.status")["genesis_hash"]]
+
+
+def compare_library(net: Network, number: int, path: pathlib.Path) -> None:
+    """The JavaScript library finds all signatures, and the command line agrees."""
+    npm.require_node(20, 19)
+    status = net.nodes[0].status()
+    found = json.loads(npm.run(path.parent, "node", "--input-type=module", "-e", f"""
+        const {{ connect, voteRecord }} = await import("{SOURCE}/src/web/protocol/index.js");
+        const client = await connect({{ base: "{net.up['nodes'][0]['http']}" }});
+        console.log(JSON.stringify(await voteRecord(client, {number}, (await client.proposal({number})).id)));"""))
+    path.write_text(json.dumps(found["file"]))
+    assert found["signatures"] == net.cli(
+        "tally", str(number), "--record", str(path), "--require-signatures",
+        "--genesis-hash", status["genesis_hash"], expect=0).data["signatures"]
 
 
 def locate(script: str, *words: str) -> str:

@@ -22,6 +22,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \
 	src/admin/proven/recount_outcome.c src/admin/proven/recount_outcome.h \
+	src/admin/proven/recount_signatures.c src/admin/proven/recount_signatures.h \
 	src/admin/proven/settings.c \
 	src/admin/proven/token_power.c
 EXTRA_DIST += src/admin/proven/README.md

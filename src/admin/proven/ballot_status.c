@@ -2,6 +2,7 @@
 
 #include "admin/proven/internal.h"
 #include "admin/proven/recount_outcome.h"
+#include "admin/proven/recount_signatures.h"
 #include "governance/hidden/form.h"
 
 #include <string.h>
@@ -9,6 +10,7 @@
 struct status {
 	const char *name;
 	const char *explanation;
+	bool is_unproven;
 };
 
 struct comparison {
@@ -27,8 +29,8 @@ static struct status not_counted(const char *explanation)
 	return (struct status){"not-counted", explanation};
 }
 
-static bool has_had_key(const struct account_view *a,
-			const struct public_key *key)
+bool account_has_had_key(const struct account_view *a,
+			 const struct public_key *key)
 {
 	struct reader r = a->former;
 	struct public_key former;
@@ -66,7 +68,7 @@ static void find_signer(struct comparison *c)
 			json_array_get(voters, i), "index");
 		const bool is_known = record_account(s, &a, voter);
 
-		if (is_known && has_had_key(&a, signer))
+		if (is_known && account_has_had_key(&a, signer))
 			c->signer = voter;
 		/* A token holder's account record has no voting keys. */
 		lacks_keys |= !is_known || s->head->token.source;
@@ -80,9 +82,8 @@ static bool are_equal(struct bytes a, struct bytes b)
 	       (a.size == 0 || memcmp(a.data, b.data, a.size) == 0);
 }
 
-/* A restore frees nonces and heights, so they do not identify a ballot. */
-static bool is_same(const struct comparison *c, const struct ballot *b,
-		    const struct ballot_record *held)
+bool ballot_has_contents(const struct ballot *b,
+			 const struct ballot_record *held)
 {
 	struct hidden_field field;
 
@@ -91,15 +92,30 @@ static bool is_same(const struct comparison *c, const struct ballot *b,
 			held->encrypted,
 			(struct bytes){(const uint8_t *)&field.encrypted,
 				       sizeof(field.encrypted)});
-	return held->nonce == c->cast->nonce && held->choice == b->choice &&
-	       are_equal(held->marks, b->marks) &&
+	return held->choice == b->choice && are_equal(held->marks, b->marks) &&
 	       are_equal(held->reason, b->reason);
+}
+
+/* A restore frees nonces and heights, so they do not identify a ballot. */
+static bool is_same(const struct comparison *c, const struct ballot *b,
+		    const struct ballot_record *held)
+{
+	return (ballot_is_hidden(b) || held->nonce == c->cast->nonce) &&
+	       ballot_has_contents(b, held);
+}
+
+static const json_t *signature_of(const struct comparison *c, uint32_t voter)
+{
+	const struct index_name name = index_name(voter);
+
+	return json_object_get(c->record->signed_ballots, name.text);
 }
 
 static bool is_later(const struct comparison *c, uint32_t voter,
 		     const struct ballot_record *held)
 {
 	const uint64_t height = c->cast->facts->height;
+	const json_t *signature = signature_of(c, voter);
 	const bool is_own = c->signer == voter;
 	const bool is_held_own =
 		held->encrypted.size == 0 || held->signer == voter;
@@ -110,13 +126,47 @@ static bool is_later(const struct comparison *c, uint32_t voter,
 	 */
 	if (held->nonce >= PENDING_NONCE_MIN)
 		return false;
-	if (is_own == is_held_own && c->cast->nonce < PENDING_NONCE_MIN)
+	if (is_own != is_held_own || c->cast->nonce >= PENDING_NONCE_MIN)
+		return is_held_own && held->height >= height;
+	if (!is_own && held->signer != c->signer)
+		return false;
+	if (!signature)
 		return held->nonce >= c->cast->nonce || held->height > height;
-	return is_held_own && held->height >= height;
+	/* The validators choose the height, so only signed fields count. */
+	return held->nonce > c->cast->nonce ||
+	       (held->nonce == c->cast->nonce &&
+		json_get_number(signature, "valid_until_ms") >
+			c->cast->valid_until_ms);
 }
 
-static bool find_ballot(struct ballot_record *out,
-			const struct recorded_vote *record, uint32_t voter)
+/* The validators could invent a former key without the member noticing. */
+static struct status replaced(const struct comparison *c, uint32_t voter)
+{
+	const json_t *signature = signature_of(c, voter);
+	struct public_key key;
+
+	if (!json_get_key(json_object_get(signature, "key"), &key))
+		return (struct status){"replaced",
+				       "the validators certify a later ballot, "
+				       "but the record lacks its signature",
+				       true};
+	if (public_key_equal(&key, &c->cast->facts->account))
+		return (struct status){"replaced",
+				       "a later ballot was counted instead, "
+				       "signed with the same key"};
+	if (json_get_flag(signature, "is_current"))
+		return (struct status){
+			"replaced",
+			"a later ballot was counted instead, signed with "
+			"another key that is certified for this voter"};
+	return (struct status){"replaced",
+			       "the validators certify a later ballot, but a "
+			       "former key signed it",
+			       true};
+}
+
+bool recorded_ballot(struct ballot_record *out,
+		     const struct recorded_vote *record, uint32_t voter)
 {
 	struct governance_key key;
 
@@ -143,7 +193,7 @@ static uint32_t find_pending_voter(const struct comparison *c,
 		const uint32_t voter = (uint32_t)json_get_number(
 			json_array_get(voters, i), "index");
 
-		if (find_ballot(&held, c->record, voter) &&
+		if (recorded_ballot(&held, c->record, voter) &&
 		    held.height == c->cast->facts->height &&
 		    is_same(c, b, &held))
 			return voter;
@@ -174,7 +224,7 @@ static struct status status_of(const struct comparison *c,
 			"account's current key may have replaced it");
 	if (voter == NO_ACCOUNT && c->is_unidentified)
 		return UNIDENTIFIED;
-	if (!find_ballot(&held, c->record, voter))
+	if (!recorded_ballot(&held, c->record, voter))
 		return not_counted("the record has no ballot of this voter");
 	if (is_same(c, b, &held))
 		return (struct status){
@@ -184,8 +234,7 @@ static struct status status_of(const struct comparison *c,
 	if (c->is_unidentified)
 		return UNIDENTIFIED;
 	if (was_open && is_later(c, voter, &held))
-		return (struct status){"replaced",
-				       "a later ballot was counted instead"};
+		return replaced(c, voter);
 	return not_counted("the record has another ballot of this voter, "
 			   "which may be an earlier one");
 }
@@ -232,6 +281,7 @@ json_t *ballot_statuses(const struct cast_ballots *cast,
 		json_put(row, "name", name_of(record->voters, voter));
 		json_put(row, "status", json_string(status.name));
 		json_put(row, "explanation", json_string(status.explanation));
+		json_put_flag(row, "unproven", status.is_unproven);
 		json_push(rows, row);
 	}
 	return rows;

@@ -12,6 +12,7 @@ struct cast_ballots {
 	const struct receipt_facts *facts;
 	const struct payload_vote *vote;
 	uint64_t nonce;
+	uint64_t valid_until_ms;
 };
 
 struct recorded_vote {
@@ -20,10 +21,25 @@ struct recorded_vote {
 	const json_t *closed; /* the set of its B and C records */
 	const json_t *voters; /* rows with an account's `index` */
 	uint64_t time_ms;     /* of the checkpoint that proves the proposal */
+	/* The ballots with verified signatures, by voter: the signing `key`,
+	 * whether it `is_current`, and `valid_until_ms`. */
+	json_t *signed_ballots;
 };
 
+struct account_view;
+struct ballot_record;
+
+bool account_has_had_key(const struct account_view *a,
+			 const struct public_key *key);
+bool recorded_ballot(struct ballot_record *out,
+		     const struct recorded_vote *record, uint32_t voter);
+/* Compares the ciphertext, or else the choice, the marks and the reason. */
+bool ballot_has_contents(const struct ballot *b,
+			 const struct ballot_record *held);
+
 /* Returns a row for each ballot with the proposal's number. It has `proposal`,
- * `index`, `name`, `status` and `explanation`. The caller owns the list. */
+ * `index`, `name`, `status`, `explanation` and, for a replacement without a
+ * signature, `unproven`. The caller owns the list. */
 json_t *ballot_statuses(const struct cast_ballots *cast,
 			const struct recorded_vote *record);
 

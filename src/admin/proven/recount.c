@@ -10,6 +10,7 @@
 #include "admin/proven/recount_hidden.h"
 #include "admin/proven/recount_marks.h"
 #include "admin/proven/recount_outcome.h"
+#include "admin/proven/recount_signatures.h"
 #include "base/arena.h"
 #include "base/hex.h"
 #include "governance/authority/thresholds.h"
@@ -485,6 +486,26 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 	return ERR_OK;
 }
 
+/* Frees and nulls *tally after an error. */
+static enum err check_voters(struct recount *c, json_t **tally,
+			     const json_t *file,
+			     const struct cast_ballots *cast)
+{
+	const struct recorded_vote record = {&c->state,	 &c->proposal,
+					     c->closed,	 c->ballots,
+					     c->time_ms, json_object()};
+	const enum err e = recount_signatures(*tally, &record, file, c->text);
+
+	if (e) {
+		json_decref(*tally);
+		*tally = NULL;
+	} else if (cast) {
+		json_put(*tally, "statuses", ballot_statuses(cast, &record));
+	}
+	json_decref(record.signed_ballots);
+	return e;
+}
+
 enum err recount_record(json_t **out, struct bulletin *bulletin,
 			const json_t *file, const struct epoch_proofs *epochs,
 			const struct recount_subject *subject,
@@ -516,14 +537,8 @@ enum err recount_record(json_t **out, struct bulletin *bulletin,
 		e = take_closed(c, json_object_get(file, "closed"));
 	if (!e)
 		e = conclude(c, out, json_object_get(file, "texts"));
-	if (!e && subject->cast) {
-		const struct recorded_vote record = {&c->state, &c->proposal,
-						     c->closed, c->ballots,
-						     c->time_ms};
-
-		json_put(*out, "statuses",
-			 ballot_statuses(subject->cast, &record));
-	}
+	if (!e)
+		e = check_voters(c, out, file, subject->cast);
 	json_decref(c->state.records);
 	json_decref(c->closed);
 	json_decref(c->ballots);

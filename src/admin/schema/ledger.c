@@ -252,6 +252,35 @@ RPC_METHOD(STATE_BALLOTS, "state.ballots", RPC_READ, RPC_PUBLIC,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_FOUND,
 				ERR_NOT_READY, ERR_DATA_DAMAGED, ERR_IO));
 
+static const struct rpc_field STATE_SIGNATURES_RESULT[] = {
+	{"signatures[]", "object", UNIT_NONE,
+	 "Rows in the order of `voters`; the list may end early"},
+	{"signatures[].voter", "number", UNIT_ID, "Account index of the voter"},
+	{"signatures[].keys[]", "hex", UNIT_NONE,
+	 "Keys of the state records that name the owners of the signing keys"},
+	{"signatures[].ballot", "hex or absent", UNIT_NONE,
+	 "Signed transaction of the voter's ballot, if the node has it"},
+	{"signatures[].act", "number or absent", UNIT_ID,
+	 "Register act that names the ballot's pending key"},
+	{"signatures[].delegations[]", "object or absent", UNIT_NONE,
+	 "Path from the voter to the proxy, if the node has all of it"},
+	{"signatures[].delegations[].from", "number", UNIT_ID,
+	 "Account index of the delegator"},
+	{"signatures[].delegations[].tx", "hex", UNIT_NONE,
+	 "Signed transaction of the delegation"},
+	{"proposal_ids[]", "object", UNIT_NONE,
+	 "Proposals that the `ids_hash` of these transactions covers"},
+	{"proposal_ids[].proposal", "number", UNIT_ID, "Proposal number"},
+	{"proposal_ids[].id", "hash", UNIT_ID, "Id of the proposal"},
+	FIELDS_END};
+
+RPC_METHOD(STATE_SIGNATURES, "state.signatures", RPC_READ, RPC_PUBLIC,
+	   .doc = "Return the signed ballots and delegations behind the votes "
+		  "of some accounts (doc/spec/proofs.md).",
+	   .params = BALLOTS_PARAMS, .result = STATE_SIGNATURES_RESULT,
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY,
+				ERR_DATA_DAMAGED, ERR_IO));
+
 static const struct rpc_param PART_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
 	{"index", RPC_NUMBER, true,

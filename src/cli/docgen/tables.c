@@ -198,6 +198,10 @@ static const struct doc_setting NODE[] = {
 	 NULL},
 	{"keep", "Retention period for blocks: all, or a duration such as 90d",
 	 NULL},
+	{"vote_signatures",
+	 "keep: store signed ballots and delegations permanently, for vote "
+	 "records. discard: store no further ones outside their blocks",
+	 NULL},
 	{"passphrase_file", "File that contains the passphrase of the node key",
 	 "BCAI_GOV_PASSPHRASE, or a prompt"},
 	{"token_pin_file",

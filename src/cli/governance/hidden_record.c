@@ -120,14 +120,8 @@ void hidden_record_show_limits(const json_t *tally)
 {
 	const json_t *v = json_object_get(tally, "verified");
 
-	if (v)
-		puts("certified by the validators, not verified again: voting "
-		     "power, delegations, the choice of trustees, and the "
-		     "signatures of voters and trustees");
 	if (json_get_number(v, "proxy_ballots") > 0)
-		printf("proxies cast %s; their mandates are among those "
-		       "delegations\n",
-		       some(v, "proxy_ballots", "ballot"));
+		printf("proxies cast %s\n", some(v, "proxy_ballots", "ballot"));
 	if (json_object_get(tally, "belenios_archive"))
 		printf("saved the Belenios archive in %s\n",
 		       json_get_text(tally, "belenios_archive"));

@@ -4,6 +4,7 @@
 #include "admin/methods/state_methods.h"
 #include "admin/proven/proof.h"
 #include "admin/proven/recount.h"
+#include "admin/proven/recount_signatures.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/json_bounds.h"
@@ -13,6 +14,7 @@
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
 #include "governance/hidden/secret.h"
+#include "governance/proposals/minutes.h"
 #include "governance/voting/closed.h"
 
 #include <stdio.h>
@@ -25,8 +27,12 @@
 #define PAUSE_MS 200U
 /* The proof of an account is about twenty times as long as its ballot. */
 #define NAMED_VOTERS_MAX 10000U
-#define KEY_DIGITS	 10
-#define ARENA_BYTES	 (1U << 20)
+/* With its proofs, a larger record would exceed RECORD_BYTES_MAX. */
+#define SIGNED_VOTERS_MAX 50000U
+#define SIGNED_DIGITS_MAX (64U << 20)
+#define KEYS_PER_VOTER	  (LIMIT_DELEGATION_DEPTH + 4)
+#define KEY_DIGITS	  10
+#define ARENA_BYTES	  (1U << 20)
 
 /* The records that the download itself decodes come first, so that they are in
  * the first proof. */
@@ -43,6 +49,8 @@ struct download {
 	struct closed_vote closed; /* zeros if nobody voted */
 	struct hidden_vote trustees;
 	struct proof_head head; /* of the newest proof */
+	json_t *needed; /* Owned; the set of the keys that identify voters */
+	size_t signed_digits;
 	struct admin_error error;
 	uint64_t until_ms; /* deadline shared by several requests, or 0 */
 };
@@ -79,6 +87,17 @@ static json_t *key_of(char letter, uint32_t number)
 	return json_sprintf("%02x%08x", (unsigned)letter, number);
 }
 
+/* As many entries from `first` on as one request takes. */
+static json_t *slice(const json_t *list, size_t first)
+{
+	json_t *some = json_array();
+
+	for (size_t i = first;
+	     i < first + PROOF_KEYS_MAX && i < json_array_size(list); i++)
+		json_push(some, json_incref(json_array_get(list, i)));
+	return some;
+}
+
 /* Append the proofs of the keys to the file. Takes ownership of `keys`. */
 static enum err prove(struct download *d, json_t *keys)
 {
@@ -87,14 +106,9 @@ static enum err prove(struct download *d, json_t *keys)
 	for (size_t next = 0; !e && next < json_array_size(keys);) {
 		json_t *params = cli_params_number(
 			"min_height", d->head.certificate.checkpoint.height);
-		json_t *some = json_array();
 		json_t *proof = NULL;
 
-		for (size_t i = next;
-		     i < next + PROOF_KEYS_MAX && i < json_array_size(keys);
-		     i++)
-			json_push(some, json_incref(json_array_get(keys, i)));
-		json_put(params, "keys", some);
+		json_put(params, "keys", slice(keys, next));
 		e = ask(d, "state.proof", params, &proof);
 		json_decref(params);
 		if (e)
@@ -194,27 +208,129 @@ static enum err fetch_ballots(struct download *d)
 }
 
 /* A ballot's key ends with the index of its account. */
-static enum err prove_voters(struct download *d)
+static void list_voters(struct download *d, json_t *voters)
 {
 	const json_t *rows = json_object_get(d->file, "closed");
+
+	for (uint32_t i = 0; i < d->closed.ballots; i++) {
+		const char *key = json_get_text(json_array_get(rows, i), "key");
+
+		if (strlen(key) <= KEY_DIGITS)
+			continue;
+
+		const uint32_t voter =
+			(uint32_t)strtoul(key + KEY_DIGITS, NULL, 16);
+		json_auto_t *account = key_of(RECORD_ACCOUNT, voter);
+
+		json_put(d->needed, json_string_value(account), json_true());
+		json_push(voters, json_u64(voter));
+	}
+}
+
+/* The minutes name the members whose votes a delegate carried. */
+static enum err list_principals(struct download *d, json_t *voters)
+{
+	const json_t *proofs = json_object_get(d->file, "proofs");
+	const size_t next = json_array_size(proofs);
+
+	if (d->closed.carried == 0)
+		return ERR_OK;
+
+	const enum err e =
+		prove(d, json_pack("[o]", key_of(RECORD_MINUTES, d->number)));
+	const json_t *rows =
+		json_object_get(json_array_get(proofs, next), "records");
+	const struct bytes record =
+		proof_bytes(&d->arena, json_array_get(rows, 0), "value");
+	struct minutes *m =
+		record.data ? minutes_record_read(record, LIMIT_ACCOUNTS)
+			    : NULL;
+
+	for (uint32_t i = 0; m && i < m->proxy_count; i++)
+		json_push(voters, json_u64(m->proxies[i].principal));
+	free(m);
+	return e;
+}
+
+static void take_signatures(struct download *d, const json_t *page)
+{
+	json_t *row = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(page, "signatures"), i, row) {
+		const json_t *keys = json_object_get(row, "keys");
+
+		for (size_t k = 0; k < KEYS_PER_VOTER &&
+				   json_is_string(json_array_get(keys, k));
+		     k++)
+			json_put(d->needed,
+				 json_string_value(json_array_get(keys, k)),
+				 json_true());
+		json_object_del(row, "keys");
+		json_array_append(json_object_get(d->file, "signatures"), row);
+		d->signed_digits += json_dumpb(row, NULL, 0, JSON_COMPACT);
+	}
+	json_array_foreach (json_object_get(page, "proposal_ids"), i, row) {
+		const struct index_name name =
+			index_name(json_get_number(row, "proposal"));
+
+		json_object_set(json_object_get(d->file, "proposal_ids"),
+				name.text, json_object_get(row, "id"));
+	}
+}
+
+/* A node of an earlier release has no signatures. */
+static enum err fetch_signatures(struct download *d, const json_t *voters)
+{
+	json_t *rows = json_array();
+	enum err e = ERR_OK;
+
+	json_put(d->file, "signatures", rows);
+	json_put(d->file, "proposal_ids", json_object());
+	while (!e && json_array_size(rows) < json_array_size(voters) &&
+	       d->signed_digits < SIGNED_DIGITS_MAX) {
+		const size_t next = json_array_size(rows);
+		json_auto_t *params = cli_params_number("proposal", d->number);
+		json_auto_t *page = NULL;
+
+		json_put(params, "voters", slice(voters, next));
+		e = ask(d, "state.signatures", params, &page);
+		take_signatures(d, page);
+		if (!e && json_array_size(rows) == next)
+			e = refute(d, "the node returned too few voters");
+	}
+	return e == ERR_RPC_METHOD ? ERR_OK : e;
+}
+
+/* A signature is worthless without the proof of its account. */
+static enum err identify_voters(struct download *d)
+{
+	json_auto_t *voters = json_array();
+
+	if (d->closed.ballots > (cli_flag(d->cli, "require-signatures")
+					 ? SIGNED_VOTERS_MAX
+					 : NAMED_VOTERS_MAX))
+		return ERR_OK;
+	list_voters(d, voters);
+
+	const enum err e = list_principals(d, voters);
+
+	return e ? e : fetch_signatures(d, voters);
+}
+
+static enum err prove_voters(struct download *d)
+{
 	json_t *keys = json_array();
 	struct governance_key index;
+	const char *key = NULL;
+	json_t *unused = NULL;
 
 	if (d->voter) {
 		governance_key_public_key(&index, d->voter);
 		json_push(keys, json_hex(index.data, index.size));
 	}
-	for (uint32_t i = 0;
-	     d->closed.ballots <= NAMED_VOTERS_MAX && i < d->closed.ballots;
-	     i++) {
-		const char *key = json_get_text(json_array_get(rows, i), "key");
-
-		if (strlen(key) > KEY_DIGITS)
-			json_push(keys,
-				  key_of(RECORD_ACCOUNT,
-					 (uint32_t)strtoul(key + KEY_DIGITS,
-							   NULL, 16)));
-	}
+	json_object_foreach (d->needed, key, unused)
+		json_push(keys, json_string(key));
 	return prove(d, keys);
 }
 
@@ -332,6 +448,8 @@ static enum err fetch(struct download *d)
 	if (!e)
 		e = fetch_ballots(d);
 	if (!e)
+		e = identify_voters(d);
+	if (!e)
 		e = prove_voters(d);
 	if (!e)
 		e = prove_reading(d);
@@ -353,6 +471,7 @@ int record_download(struct cli *cli, uint32_t number,
 	d->cli = cli;
 	d->number = number;
 	d->voter = voter;
+	d->needed = json_object();
 	d->file = *file = json_object();
 	arena_init(&d->arena, ARENA_BYTES);
 
@@ -365,6 +484,7 @@ int record_download(struct cli *cli, uint32_t number,
 	if (epochs)
 		json_put(*file, "epochs", epochs);
 	arena_fini(&d->arena);
+	json_decref(d->needed);
 	free(d);
 	return failed;
 }

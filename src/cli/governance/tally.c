@@ -24,6 +24,7 @@
 #include "cli/governance/record_download.h"
 #include "cli/governance/repeat.h"
 #include "cli/governance/review.h"
+#include "cli/governance/signature_report.h"
 #include "cli/meetings/meetings.h"
 
 #include <inttypes.h>
@@ -811,6 +812,7 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		puts("the outcome is as the validators certified it: the vote "
 		     "ended without a decision, or the file omits some of its "
 		     "rules");
+	signature_report_show(tally);
 	show_reading(tally);
 	hidden_record_show_limits(tally);
 	if (cli_option(cli, "record"))
@@ -852,6 +854,8 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 			&tally, &hidden->bulletin, file, &epochs,
 			&(struct recount_subject){genesis, number, NULL},
 			&text);
+	if (!e)
+		e = signature_report_require(cli, tally, &text);
 	if (!e && copy)
 		e = save_record(tally, file, copy, &text);
 	if (!e && archive)
@@ -945,6 +949,10 @@ static int cmd_TALLY(struct cli *cli)
 		return cli_fail_code(
 			cli, ERR_USAGE,
 			"--belenios needs --record or --save-record");
+	if (cli_flag(cli, "require-signatures"))
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--require-signatures needs --record or --save-record");
 	return cli_show_numbered(cli, "tally.get", "proposal", show_tally);
 }
 
@@ -958,9 +966,13 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	{"save-record", "FILE", false,
 	 "Download the record of an ended vote, verify and recount it, and "
 	 "save it for --record"},
+	{"require-signatures", NULL, false,
+	 "Exit with 6 if the record lacks the signature of a ballot or "
+	 "delegation. With --save-record, also download the signatures of more "
+	 "than 10,000 ballots"},
 	{"voter", "KEY", false,
 	 "With --save-record, identify this voter for \"receipt verify\"; "
-	 "needed for a token holder, or above 10,000 ballots"},
+	 "needed above 10,000 ballots, or for a token holder's replaced key"},
 	{"belenios", "FILE", false,
 	 "With --record or --save-record, also save a sealed or secret vote as "
 	 "a Belenios archive (.bel) for independent verifiers"},
@@ -989,6 +1001,11 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT_FROM("", "election.get"),
 	OUT_FROM("token", "voting_token"),
 	OUT_FROM("reading", "power.get:reading"),
+	OUT("signatures.ballots", COUNT),
+	OUT("signatures.signed_ballots", COUNT),
+	OUT("signatures.delegations", COUNT),
+	OUT("signatures.signed_delegations", COUNT),
+	OUT("signatures.other_keys", ID),
 	OUT_END,
 };
 
@@ -1003,7 +1020,8 @@ const struct cli_command COMMAND_TALLY = {
 		   "fixed when voting opens. Approval is the share of \"for\" "
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
-		   "match the certified totals and outcome. For a sealed or "
+		   "match the certified totals and outcome, or the voters' "
+		   "signatures. For a sealed or "
 		   "secret vote it "
 		   "also verifies the key generation, the ballots' proofs, any "
 		   "shuffles, the decryption and the tie order.",

@@ -161,6 +161,9 @@ static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 {
 	struct tx tx;
 
+	if (cli_flag(cli, "require-signatures") && !cli_option(cli, "record"))
+		return err_set(text, ERR_USAGE,
+			       "--require-signatures needs --record");
 	if (codec_tx_decode(&tx, arena, genesis, raw, text)) {
 		json_put(o, "content", placeholder_new(NULL));
 		return cli_option(cli, "id") || cli_option(cli, "record")
@@ -181,7 +184,8 @@ static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 			       "the receipt is not for a ballot");
 	return receipt_record_compare(
 		cli, o,
-		&(struct cast_ballots){facts, &tx.payload.vote, tx.nonce},
+		&(struct cast_ballots){facts, &tx.payload.vote, tx.nonce,
+				       tx.valid_until_ms},
 		genesis, text);
 }
 
@@ -364,6 +368,9 @@ static const struct cli_option VERIFY_OPTIONS[] = {
 	{"record", "FILE", false,
 	 "Verify this vote record, and report whether each ballot on its "
 	 "proposal was counted, replaced by a later ballot or not counted"},
+	{"require-signatures", NULL, false,
+	 "With --record, exit with 6 if the record lacks the signature of a "
+	 "ballot or delegation"},
 	{"epochs", "FILE", false,
 	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,

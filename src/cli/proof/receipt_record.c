@@ -4,6 +4,7 @@
 #include "cli/core/epochs.h"
 #include "cli/governance/hidden_record.h"
 #include "cli/governance/record_download.h"
+#include "cli/governance/signature_report.h"
 #include "cli/remote/remote.h"
 
 #include <inttypes.h>
@@ -55,6 +56,8 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 	if (!e)
 		e = recount_record(&tally, &hidden->bulletin, file, &epochs,
 				   &subject, text);
+	if (!e)
+		e = signature_report_require(cli, tally, text);
 	if (!e) {
 		json_object_set(o, "record_height",
 				json_object_get(tally, "checkpoint_height"));
@@ -167,7 +170,9 @@ void receipt_record_show(const json_t *o)
 			       ? "NOT COUNTED"
 			       : json_get_text(row, "status"),
 		       json_get_text(row, "explanation"),
-		       show_mark(is_good(row)));
+		       json_get_flag(row, "unproven")
+			       ? "(warning: not proven)"
+			       : show_mark(is_good(row)));
 	}
 	if (rows)
 		record_show_height(json_get_text(o, "record_height"));

@@ -41,7 +41,10 @@
 static const char TRUST[] =
 	"Members of a network with one server must trust its operator. The "
 	"operator can read everything, block or drop ballots, roll the ledger "
-	"back, and serve a modified app that takes the members' keys. "
+	"back, invent members, use mailed invitations that nobody has opened, "
+	"replace the keys of members who do not return, and serve a modified "
+	"app that takes the members' keys. A vote's record reveals ballots "
+	"that the members' keys did not sign. "
 	"Validators at independent operators reduce that power; see "
 	"operations/grow.md in the documentation.";
 

@@ -7,6 +7,7 @@
 #include "bridge/bridge.h"
 #include "db/ballot_packing.h"
 #include "db/stored_state.h"
+#include "db/vote_signatures.h"
 #include "node/api/events.h"
 #include "node/commit/certified_state.h"
 #include "node/commit/commit.h"
@@ -72,6 +73,7 @@ struct apply {
 	struct batch batch; /* in hand when raw.data is set */
 	struct bytes raw;   /* owned: the pool may change meanwhile */
 	struct hash *ids;   /* owned; of its transactions, when known */
+	bool keeps_signatures;
 };
 
 /* One step; true when none was left. */
@@ -133,6 +135,7 @@ struct apply *apply_begin(struct node *n, struct commit_item *item,
 	a = mem_alloc(sizeof(*a));
 	a->n = n;
 	a->item = item;
+	a->keeps_signatures = strcmp(n->config->vote_signatures, "keep") == 0;
 	a->ref_count = body->ref_count;
 	if (body->ref_count > 0)
 		a->refs = mem_copy(body->refs,
@@ -189,6 +192,7 @@ static void apply_tx(struct apply *a, struct tx_place place)
 {
 	struct node *n = a->n;
 	struct tx tx;
+	enum err code = ERR_OK;
 	enum err e = decode(a, &tx, place.index);
 
 	/* This can happen with a batch that was read from the store. */
@@ -197,7 +201,11 @@ static void apply_tx(struct apply *a, struct tx_place place)
 				 a->batch.txs[place.index]);
 		return;
 	}
-	e = ledger_apply_tx(n->ledger, NULL, &tx, place, NULL);
+	e = ledger_apply_tx(n->ledger, &code, &tx, place, NULL);
+	if (e == ERR_OK && code == ERR_OK && a->keeps_signatures)
+		vote_signatures_put(&a->job->changes,
+				    ledger_governance(n->ledger), &tx,
+				    a->applied->height, place);
 	if (e != ERR_OK) {
 		struct txpool_outcome *o = add_outcome(&a->applied->refusals);
 

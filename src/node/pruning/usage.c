@@ -46,7 +46,7 @@ struct sizes usage_measure(struct store *s)
 
 	z.files = store_size(s);
 	z.state = between(s, "s", "sB") + between(s, "sC", "t");
-	z.ballots = between(s, "sB", "sC") + of_letters(s, "ijlno");
+	z.ballots = between(s, "sB", "sC") + of_letters(s, "ijlnoxy");
 	z.blocks = of_letters(s, "bcdfhv");
 	z.indexes = of_letters(s, "ptu");
 	z.proofs = of_letters(s, "ekqwz");

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "db/ballot_paths.h"
+#include "db/vote_signatures.h"
 #include "node/commit/repacker.h"
 #include "node/sync/ballot_fetch.h"
 #include "node/sync/ballot_message.h"
@@ -259,4 +260,25 @@ enum err backend_closed_votes(void *ctx, struct ballot_search *votes)
 	const struct node *n = ctx;
 
 	return ballot_index_votes(n->store, votes);
+}
+
+enum err backend_signed_ballot(void *ctx, struct admin_bytes *out,
+			       uint32_t number, uint32_t signer,
+			       const struct ballot_record *ballot)
+{
+	const struct node *n = ctx;
+	const struct store_key key =
+		vote_signatures_key(number, signer, ballot);
+
+	return blockstore_get(n->store, &key, &out->data, &out->size);
+}
+
+enum err backend_signed_delegations(void *ctx, uint32_t account,
+				    uint64_t height, admin_tx_sink *sink,
+				    void *arg)
+{
+	const struct node *n = ctx;
+
+	return vote_signatures_each_delegation(n->store, account, height, sink,
+					       arg);
 }

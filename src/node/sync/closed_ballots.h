@@ -49,5 +49,11 @@ enum err backend_closed_path(void *ctx, struct admin_bytes *record,
 			     struct writer *path, uint32_t number,
 			     uint32_t voter) MUST_USE;
 enum err backend_closed_votes(void *ctx, struct ballot_search *votes) MUST_USE;
+enum err backend_signed_ballot(void *ctx, struct admin_bytes *out,
+			       uint32_t number, uint32_t signer,
+			       const struct ballot_record *ballot) MUST_USE;
+enum err backend_signed_delegations(void *ctx, uint32_t account,
+				    uint64_t height, admin_tx_sink *sink,
+				    void *arg) MUST_USE;
 
 #endif

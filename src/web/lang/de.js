@@ -156,6 +156,7 @@ const phrases = {
 	"ballot.unchecked": "Ihre Stimme wurde gesendet, ist aber noch nicht bestätigt. Diese Seite prüft es weiter.",
 	"ballot.yours": "Ihre Stimme:",
 	"ballot.byProxy": "In Vertretung abgegeben von {name}.",
+	"ballot.elsewhere": "Keine Quittung auf diesem Gerät. Nicht Ihre Stimme? Informieren Sie Ihre Organisation.",
 	"ballot.replaced": "Ihre Stimme wurde inzwischen in einem anderen Tab oder auf einem anderen Gerät geändert.",
 	"ballot.keepReason": "Begründung beibehalten oder ändern",
 
@@ -583,7 +584,7 @@ const phrases = {
 
 	"record.checked": "Stimmzettel im Protokoll: {count}. Dieses Gerät hat es anhand der Unterschriften des Netzwerks vom {time} geprüft: Kein gezählter Stimmzettel fehlt oder ist verändert.",
 	"record.later": "Das vollständige Protokoll gibt es nach dem Ende der Abstimmung.",
-	"record.limits": "Eigenes und übertragenes Stimmgewicht gelten so, wie das Netzwerk sie bestätigt hat. Ersetzte Stimmzettel und die Unterschriften der Abstimmenden stehen nicht im Protokoll, sondern in deren Quittungen.",
+	"record.limits": "Stimmgewicht und Inhaber der Schlüssel gelten so, wie das Netzwerk sie bestätigt hat. Das Protokoll kann nicht zeigen, dass kein Stimmzettel fehlt.",
 	"record.recount": "So zählen Sie ohne Server nach:",
 	"record.save": "Vollständiges Protokoll herunterladen",
 	"record.unnamed": "Bei so vielen Stimmen erscheinen die Abstimmenden nur mit ihrer Kontonummer.",

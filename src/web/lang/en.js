@@ -155,6 +155,7 @@ const phrases = {
 	"ballot.unchecked": "Your ballot was sent, but it has not been confirmed yet. This page keeps checking.",
 	"ballot.yours": "You voted",
 	"ballot.byProxy": "Cast by the proxy {name}.",
+	"ballot.elsewhere": "No receipt on this device. Not your vote? Inform your organisation.",
 	"ballot.replaced": "Your vote has since been changed in another tab or on another device.",
 	"ballot.keepReason": "Keep or edit your reason",
 
@@ -582,7 +583,7 @@ const phrases = {
 
 	"record.checked": "Ballots in the record: {count}. This device has checked it against the network’s signatures of {time}: no counted ballot is missing or changed.",
 	"record.later": "The full record can be downloaded when voting has ended.",
-	"record.limits": "The record shows own and delegated voting power as certified by the network. It does not contain replaced ballots or the voters’ signatures, which are in the voters’ receipts.",
+	"record.limits": "Voting power and the owners of keys are as certified by the network. The record cannot show that no ballot is missing.",
 	"record.recount": "To recount it without a server:",
 	"record.save": "Download the full record",
 	"record.unnamed": "In a vote this large, voters appear by account number only.",

@@ -156,6 +156,7 @@ const phrases = {
 	"ballot.unchecked": "Su voto se envió, pero aún no está confirmado. Esta página sigue comprobándolo.",
 	"ballot.yours": "Su voto:",
 	"ballot.byProxy": "Emitido por su representante {name}.",
+	"ballot.elsewhere": "Sin recibo en este dispositivo. ¿No es su voto? Informe a su organización.",
 	"ballot.replaced": "Su voto se ha cambiado después en otra pestaña o en otro dispositivo.",
 	"ballot.keepReason": "Mantener o editar su motivo",
 
@@ -583,7 +584,7 @@ const phrases = {
 
 	"record.checked": "Papeletas en el acta: {count}. Este dispositivo la ha comprobado con las firmas de la red del {time}: ninguna papeleta contada falta ni está alterada.",
 	"record.later": "El acta completa podrá descargarse al terminar la votación.",
-	"record.limits": "El poder de voto propio y delegado es el que certificó la red. El acta no contiene papeletas sustituidas ni las firmas de los votantes: están en sus recibos.",
+	"record.limits": "El poder de voto y los titulares de las claves son los que certificó la red. El acta no puede demostrar que no falte ninguna papeleta.",
 	"record.recount": "Para repetir el recuento sin servidor:",
 	"record.save": "Descargar el acta completa",
 	"record.unnamed": "En una votación tan grande, los votantes figuran solo por su número de cuenta.",

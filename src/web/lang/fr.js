@@ -156,6 +156,7 @@ const phrases = {
 	"ballot.unchecked": "Votre vote a été envoyé, mais n’est pas encore confirmé. Cette page continue de vérifier.",
 	"ballot.yours": "Votre vote :",
 	"ballot.byProxy": "Déposé par procuration par {name}.",
+	"ballot.elsewhere": "Aucun reçu sur cet appareil. Si ce vote n’est pas le vôtre, informez votre organisation.",
 	"ballot.replaced": "Votre vote a depuis été modifié dans un autre onglet ou sur un autre appareil.",
 	"ballot.keepReason": "Conserver ou modifier votre motif",
 
@@ -583,7 +584,7 @@ const phrases = {
 
 	"record.checked": "Bulletins au procès-verbal : {count}. Cet appareil l’a vérifié avec les signatures du réseau du {time} : aucun bulletin compté ne manque ni n’a été modifié.",
 	"record.later": "Le procès-verbal complet sera disponible à la fin du vote.",
-	"record.limits": "Le poids propre et délégué est celui que le réseau a certifié. Le procès-verbal ne contient ni les bulletins remplacés ni les signatures des votants : ils figurent dans leurs reçus.",
+	"record.limits": "Le poids des voix et les titulaires des clés sont ceux que le réseau a certifiés. Le procès-verbal ne peut pas montrer qu’aucun bulletin ne manque.",
 	"record.recount": "Pour recompter sans serveur :",
 	"record.save": "Télécharger le procès-verbal complet",
 	"record.unnamed": "Dans un vote de cette taille, les votants ne figurent que par leur numéro de compte.",

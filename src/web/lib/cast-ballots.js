@@ -15,6 +15,8 @@ import { language } from "./words.js";
  *   checked_ms?: number, until_ms?: number}} Kept */
 
 const KEPT_MAX = 1000;
+/** A restore can reopen an ended vote, so its ballots are checked for this much longer. */
+export const WATCH_MS = 30 * 86_400_000;
 
 export const loadBallotStatus = () => import("../parts/ballot-status.js").catch(failedImport);
 

@@ -1,6 +1,6 @@
 // Notices on whether a ballot was counted, for receipts and for a member who returns.
 // Loaded on demand.
-import { keptBallots, storeBallots } from "../lib/cast-ballots.js";
+import { keptBallots, storeBallots, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
@@ -11,17 +11,19 @@ import { decodeClosed, recordKey } from "../protocol/records.js";
 import { SharedReader } from "../protocol/shared-reader.js";
 import { button, notice, row, said } from "./basics.js";
 
+// In a script of its own, the code that both share would cost a returning member a request.
+export { checkRecord } from "./record-check.js";
+
 /** @import { Kept } from "../lib/cast-ballots.js" */
 /** @import { BallotStatus } from "../protocol/ballot-status.js" */
 
 const VOTES_AT_ONCE = 16;
 const BALLOTS_A_PROOF = 128;
-/** A restore can reopen an ended vote, so its ballots are checked for this much longer. */
-const WATCH_MS = 30 * 86_400_000;
 const RECHECK_MS = 86_400_000;
 
 /** @param {BallotStatus} status */
-function statusNotice({ status, cause }) {
+function statusNotice({ status, cause, unproven }) {
+	if (unproven) return notice("bad", h("strong", "", t("status.not-counted")), h("p", "", t("status.unsigned")));
 	if (!cause) return status === "replaced" && notice("warn", t("status.replaced"));
 	return notice(
 		status === "unknown" ? "warn" : "bad",
@@ -74,7 +76,10 @@ async function lossNotice(read, lost) {
 	// A page that stayed open during a restore still shows the confirmation.
 	for (const each of lost) document.querySelector(`[data-confirms="${id} ${each.time_ms}"]`)?.remove();
 	const isOwn = read.signer === null || lost.some((each) => read.voterOf(each) === read.signer);
-	const element = statusNotice(read.statusOf(lost[0])) || notice("bad");
+	const status = read.statusOf(lost[0]);
+	const element =
+		((status.cause || status.unproven) && statusNotice(status)) ||
+		notice("warn", h("strong", "", t("status.replaced")), h("p", "", t("status.elsewhere")));
 	const words = { title: said(title), time: moment(time_ms), count: lost.length };
 	element.firstChild?.after(h("p", "", rich(isOwn ? "status.yours" : "status.proxied", words)));
 	element.append(
@@ -91,16 +96,26 @@ async function lossNotice(read, lost) {
 	return element;
 }
 
+/** A member may overrule their proxy, and this device may have voted again during the check.
+ * @param {VoteBallots} read @param {Kept} ballot */
+function needsNotice(read, ballot) {
+	const { status, cause, unproven } = read.statusOf(ballot);
+	if (status !== "replaced") return Boolean(cause);
+	const signer = read.held.get(read.voterOf(ballot))?.signer_index ?? read.signer;
+	const isLatest = keptBallots(ballot.account).some(({ id, time_ms }) => id === ballot.id && time_ms === ballot.time_ms);
+	return isLatest && (unproven || signer === read.signer);
+}
+
 /** @param {Kept[]} ballots all for the same proposal @param {SharedReader} state
  * @param {Promise<unknown>} earlier the check of the earlier votes, for which this vote may stand from now on */
 async function review(ballots, state, earlier) {
 	const [{ proposal, account }] = ballots;
-	const read = await new VoteBallots(session.client, proposal, account, state).read(ballots);
-	const findLost = () => ballots.filter((each) => read.statusOf(each).cause);
+	const read = await new VoteBallots(session.client, proposal, account, state).check(ballots);
+	const findLost = () => ballots.filter((each) => needsNotice(read, each));
 	if (findLost().length) {
 		// The checkpoint may only be lagging.
 		read.state = await latestReader(session.client);
-		await read.read(ballots);
+		await read.check(ballots);
 	}
 	const lost = findLost();
 	if (lost.length) return lossNotice(read, lost);

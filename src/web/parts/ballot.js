@@ -41,7 +41,7 @@ import {
 } from "./form.js";
 import { concise } from "./concise.js";
 import { problem } from "./problem.js";
-import { ignoredProxy, lentNotices, obstacle } from "./summary.js";
+import { elsewhereNote, ignoredProxy, lentNotices, obstacle } from "./summary.js";
 
 /** @import { Proposal, Standing } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -444,6 +444,7 @@ export class Ballot extends HTMLElement {
 				link(`/receipt/${proposal}/${session.entry?.holder ?? (session.pending ?? session.entry)?.account}`, t("receipt.title")),
 			),
 			h("div", "stack", this.format.describe?.(ballot.marks), quote(ballot.reason)),
+			elsewhereNote(this.standing),
 			state === "voting" && session.pending && quiet(t("why.pending_key")),
 			state === "voting" &&
 				!session.pending &&

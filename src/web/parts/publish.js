@@ -1,12 +1,12 @@
 // Export of a vote: the embed code for its tally and the download of its full
 // record.
 import { access } from "../lib/access.js";
+import { loadBallotStatus } from "../lib/cast-ballots.js";
 import { download, h } from "../lib/dom.js";
-import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
 import { language, t } from "../lib/words.js";
-import { PROTOCOL_CLOSED_VOTES, voteRecord } from "../protocol/vote-record.js";
-import { fold, notice, quiet } from "./basics.js";
+import { PROTOCOL_CLOSED_VOTES } from "../protocol/proposal.js";
+import { fold, quiet } from "./basics.js";
 import { action, field, textarea } from "./form.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -39,17 +39,12 @@ export const recountCommand = (proposal) =>
 
 /** @param {Proposal} shown */
 async function saveRecord({ proposal, id, privacy }) {
-	const { client } = session;
-	const { file, count, named, time_ms } = await voteRecord(
-		client,
-		proposal,
-		id,
-	);
+	const { file, named, notices } = await (await loadBallotStatus()).checkRecord(proposal, id);
 	download(recordName(proposal), JSON.stringify(file), "application/json");
 	return h(
 		"div",
 		"stack",
-		notice("good", t("record.checked", { count, time: moment(time_ms) })),
+		notices,
 		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
 		privacy && quiet(t(privacy === "secret" ? "tally.shuffles" : "tally.decryption")),
 		quiet(t("record.recount")),

@@ -1,7 +1,8 @@
 // The printable record of one ended vote. Its state, dates and figures come from
 // a state proof, and never from the node's unverified response.
 import { BASE } from "../lib/base.js";
-import { h } from "../lib/dom.js";
+import { loadBallotStatus } from "../lib/cast-ballots.js";
+import { fill, h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, isConcealed, misses, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
@@ -12,11 +13,12 @@ import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
-import { PROTOCOL_CLOSED_VOTES } from "../protocol/vote-record.js";
+import { PROTOCOL_CLOSED_VOTES } from "../protocol/proposal.js";
 import { choiceName, facts, notice, quiet, said, shownState, split, stateName } from "./basics.js";
 import { countsTable, countsUnit, hiddenLine, recentLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
 import { prose } from "./prose.js";
+import { action } from "./form.js";
 import { recordOffer, recountCommand } from "./publish.js";
 import { reviewLine } from "./review-line.js";
 import { extensions, lostBallots, specialRules } from "./summary.js";
@@ -116,6 +118,18 @@ const count = (shown, { state, privacy, spoiled, review, conditions: own }) =>
 		conditions(shown.tally),
 	);
 
+/** Verifies the record's signatures on request. The result is outside the form, so that it is printed.
+ * @param {Proposal} shown an ended vote */
+function signatureOffer({ proposal, id }) {
+	const result = h("div", { class: "stack", role: "status" });
+	const offer = action("signatures", t("minutes.checkSignatures"), async () => {
+		fill(result);
+		fill(result, (await (await loadBallotStatus()).checkRecord(proposal, id)).notices);
+		result.toggleAttribute("data-touched", true);
+	});
+	return session.client.protocol >= PROTOCOL_CLOSED_VOTES && [offer, result];
+}
+
 /** @param {Proposal} shown @param {{height: bigint, time_ms: number}} checkpoint */
 function evidence(shown, { height, time_ms }) {
 	const { proposal, id, tally } = shown;
@@ -136,6 +150,7 @@ function evidence(shown, { height, time_ms }) {
 				protocol >= PROTOCOL_CLOSED_VOTES && h("code", "", recountCommand(proposal)),
 			],
 		),
+		signatureOffer(shown),
 		recordOffer(shown),
 	);
 }

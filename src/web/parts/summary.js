@@ -1,4 +1,5 @@
 // Summary cards of proposals, including the member's status in each vote.
+import { keptBallots, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { earlier, moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
@@ -232,12 +233,20 @@ export const lentNotices = (vote) =>
 		);
 	});
 
+/** The note on an own ballot for which this device has no receipt. @param {Standing} vote */
+export const elsewhereNote = ({ proposal, ballot, voting_end_ms }) =>
+	ballot &&
+	!ballot.proxy &&
+	session.client.now() < Number(voting_end_ms) + WATCH_MS &&
+	!keptBallots(session.entry?.account).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height)) &&
+	quiet(t("ballot.elsewhere"));
+
 /** @param {Standing} vote */
 function myPart(vote) {
 	const { ballot, election } = vote;
 	if (!ballot) return [obstacle(vote.obstacle), ignoredProxy(vote) || lentNotices(vote)];
 	const hasMarks = election && ballot.choice === "for";
-	return row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election));
+	return [row(t("ballot.yours"), !hasMarks && choiceBadge(ballot.choice, election)), elsewhereNote(vote)];
 }
 
 /** The node sends only the first labels, and none while it lacks the definition.

@@ -5,32 +5,14 @@ import { session } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { fromUtf8, Reader } from "../protocol/bytes.js";
 import { CheckFailed } from "../protocol/errors.js";
+import { decodeMinutes } from "../protocol/minutes.js";
 import { provenAccount } from "../protocol/proven.js";
 import { decodeAccount, recordKey } from "../protocol/records.js";
 import { notice, quiet, quote, recordedPerson } from "./basics.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
-/** @import { Bytes } from "../protocol/bytes.js" */
 
-const PROXIES_MAX = 2000;
-const SEATS_MAX = 64;
-const FLAG_ENDED = 1;
-const FLAG_LISTS_PROXIES = 2;
 const ACCOUNTS_PER_REQUEST = 32;
-
-/** @param {Bytes} record */
-function decodeMinutes(record) {
-	const reader = new Reader(record);
-	const next = () => Number(reader.varint());
-	const [, count, flags, vetoes, needed, canceller] = Array.from({ length: 6 }, next);
-	return {
-		vetoes: flags & FLAG_ENDED ? { count: vetoes, needed } : null,
-		listsProxies: Boolean(flags & FLAG_LISTS_PROXIES),
-		cancellers: canceller ? [canceller - 1] : [],
-		unusable: reader.list(next(), SEATS_MAX, next),
-		proxies: reader.list(count, PROXIES_MAX, () => [next(), next()]),
-	};
-}
 
 /** Omits a name that was taken after the vote: SPEC authority 1.3.
  * @param {ReturnType<typeof decodeAccount>} who @param {Proposal} shown */

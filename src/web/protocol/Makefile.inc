@@ -31,6 +31,7 @@ WEB_FILES += \
 	src/web/protocol/marks.js \
 	src/web/protocol/meetings.js \
 	src/web/protocol/merkle.js \
+	src/web/protocol/minutes.js \
 	src/web/protocol/network.js \
 	src/web/protocol/conditions.js \
 	src/web/protocol/newer.js \
@@ -64,6 +65,7 @@ WEB_FILES += \
 	src/web/protocol/vault-checks.js \
 	src/web/protocol/vault-records.js \
 	src/web/protocol/vote-record.js \
+	src/web/protocol/vote-signatures.js \
 	src/web/protocol/wallet-link.js \
 	src/web/protocol/wallet.js
 EXTRA_DIST += src/web/protocol/README.md

@@ -2,23 +2,26 @@
 // src/admin/proven/ballot_status.c has the same rules.
 import { concat, fromHex, Reader } from "./bytes.js";
 import { readClosedBallots } from "./closed-ballots.js";
-import { checking } from "./errors.js";
+import { checking, isRefusal } from "./errors.js";
 import { isPendingNonce, provenPendingIndex } from "./pending-key.js";
 import { decodeBallot, decodeClosed, decodeProposal, recordKey } from "./records.js";
 import { SharedReader } from "./shared-reader.js";
 import { voterOf } from "./tx.js";
+import { fetchSignatures, hasContents, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Bytes } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 /** @import { CastBallot } from "./receipt.js" */
 /** @import { ProposalRecord } from "./records.js" */
 /** @typedef {ReturnType<typeof decodeBallot>} Held */
+/** @typedef {Awaited<ReturnType<SignatureCheck["ballot"]>>["signed"]} Signed */
 /**
  * @typedef {object} BallotStatus
  * @property {"counted" | "replaced" | "not-counted" | "unknown"} status Until the vote has
  *   ended, `counted` means that the ballot is the one to be counted.
  * @property {"missing" | "other-ballot" | "other-vote" | "no-result" | "old-checkpoint" |
  *   "old-key"} [cause]
+ * @property {boolean} [unproven] With `replaced`: no signature proves the later ballot.
  */
 
 const VETOED = 9;
@@ -29,22 +32,21 @@ const NOT_CARRIED_OUT = [10, 11, 23];
 export const hasNoResult = ({ state, reason_code }) =>
 	state === "cancelled" ? reason_code !== VETOED : state === "expired" && !NOT_CARRIED_OUT.includes(reason_code);
 
-/** @param {Pick<CastBallot, "choice" | "reason" | "marks">} ballot */
-const contentOf = ({ choice, reason = "", marks = [] }) =>
-	JSON.stringify([choice, reason, marks.map(({ option, value }) => [option, value])]);
-
 /** A restore frees nonces and heights, so they do not identify a ballot.
  * @param {CastBallot} cast @param {Held} held */
-const isSame = (cast, held) =>
-	cast.hidden ? cast.hidden.slice(72) === held.encrypted :
-		held.nonce === BigInt(cast.nonce) && contentOf(cast) === contentOf(held);
+const isSame = (cast, held) => hasContents(cast, held) && (Boolean(cast.hidden) || held.nonce === BigInt(cast.nonce));
 
-/** @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {ProposalRecord} vote */
-function isLater(cast, held, signer, { privacy }) {
+/** @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {ProposalRecord} vote
+ * @param {Signed} [signed] The verified transaction of `held`. */
+function isLater(cast, held, signer, { privacy }, signed) {
 	if (isPendingNonce(held.nonce))
 		return false;
 	if (isPendingNonce(cast.nonce))
 		return (held.signer_index ?? signer) === signer && held.height >= BigInt(cast.height);
+	// The validators choose the height, so only signed fields count.
+	if (signed && (held.signer_index ?? signer) === signer)
+		return held.nonce > BigInt(cast.nonce) ||
+			(held.nonce === BigInt(cast.nonce) && Number(signed.valid_until_ms) > (cast.valid_until_ms ?? 0));
 	if ((held.signer_index ?? signer) === signer)
 		return held.nonce >= BigInt(cast.nonce) || held.height > BigInt(cast.height);
 	return privacy === "secret" && held.signer_index === voterOf(cast) && held.height >= BigInt(cast.height);
@@ -71,6 +73,8 @@ export class VoteBallots {
 		this.timeMs = 0;
 		/** By voter. @type {Map<number | null, Held | null>} */
 		this.held = new Map();
+		/** The signatures of replacements, by voter. @type {Map<number | null, Signed>} */
+		this.signed = new Map();
 	}
 
 	/** @param {Bytes[]} more Further keys, whose records are returned. */
@@ -105,6 +109,30 @@ export class VoteBallots {
 		return this;
 	}
 
+	/** Like `read`, and also verifies the signatures of any replacements. @param {CastBallot[]} ballots */
+	async check(ballots) {
+		this.signed.clear();
+		const { client, number, vote } = await this.read(ballots);
+		const voters = ballots.flatMap((each) => this.statusOf(each).status === "replaced" ? this.voterOf(each) ?? [] : []);
+		if (!vote || !voters.length)
+			return this;
+		const { rows, ids, keys } = await checking("record", () => fetchSignatures(client, number, voters));
+		const reads = await Promise.all([...keys].map((key) => this.state.read([fromHex(key)])));
+		const records = new Map([...keys].map((key, i) => [key, reads[i].records[0]]));
+		const check = new SignatureCheck(client, { ...vote, number }, records, ids);
+		for (const row of rows) {
+			const held = this.held.get(row.voter);
+			// A mismatch proves no forgery here, because the ballot may just have changed again.
+			const found = held && await check.ballot(row, held).catch((error) => {
+				if (isRefusal(error, "malformed", "too_large"))
+					return null;
+				throw error;
+			});
+			this.signed.set(row.voter, found?.signed ?? null);
+		}
+		return this;
+	}
+
 	/** @param {CastBallot} cast @returns {BallotStatus} */
 	statusOf(cast) {
 		const { vote, signer } = this;
@@ -121,8 +149,10 @@ export class VoteBallots {
 		// The ledger keeps only a token holder's latest keys, and no pending key that was stopped.
 		if (signer === null && (this.client.token || isPendingNonce(cast.nonce)))
 			return { status: "unknown", cause: "old-key" };
-		if (held && wasOpen && isLater(cast, held, signer, vote))
-			return { status: "replaced" };
+		const signed = this.signed.get(this.voterOf(cast));
+		// The validators could invent a former key without the member noticing.
+		if (held && wasOpen && isLater(cast, held, signer, vote, signed))
+			return { status: "replaced", unproven: !signed?.isCurrent && signed?.account !== cast.account };
 		return { status: "not-counted", cause: held ? "other-ballot" : "missing" };
 	}
 }
@@ -139,7 +169,7 @@ export async function ballotStatuses(client, ballots) {
 	const state = await latestReader(client);
 	for (const { proposal, account } of ballots)
 		votes[proposal] ??= await new VoteBallots(client, proposal, account, state)
-			.read(ballots.filter((each) => each.proposal === proposal));
+			.check(ballots.filter((each) => each.proposal === proposal));
 	return ballots.map((cast) => {
 		const vote = votes[cast.proposal];
 		return { ...vote.statusOf(cast), isFinal: Boolean(vote.closed), time_ms: vote.timeMs };

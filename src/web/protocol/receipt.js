@@ -21,6 +21,7 @@ import { checkSignedTx, decodeBody } from "./tx.js";
  * @property {Payload | null} payload Null for a validator's transaction or an
  *   unknown payload type.
  * @property {string | null} nonce Null without a payload.
+ * @property {number} [valid_until_ms] Absent without a payload.
  * @property {bigint} height
  * @property {number} time_ms
  * @property {number | null} code 0: it took effect. Null: not proven yet.
@@ -127,8 +128,8 @@ function checkResult(reader, id, height) {
 /** @param {Bytes} body */
 function knownContent(body) {
 	try {
-		const { payload, nonce } = decodeBody(body);
-		return { payload, nonce: `${nonce}` };
+		const { payload, nonce, valid_until_ms } = decodeBody(body);
+		return { payload, nonce: `${nonce}`, valid_until_ms: Number(valid_until_ms) };
 	} catch (error) {
 		if (isRefusal(error, "malformed", "too_large"))
 			return { payload: null, nonce: null };
@@ -196,10 +197,10 @@ export async function checkReceipt(file, genesisHash, onStep, reach) {
 }
 
 /** @typedef {Ballot & {proposal: number, account: string, nonce: string, height: string,
- *   time_ms: number}} CastBallot */
+ *   time_ms: number, valid_until_ms?: number}} CastBallot */
 
 /** The ballots that a receipt proves to be accepted, in a form that JSON can store.
  * @param {Proven} proven @returns {CastBallot[]} */
-export const castBallots = ({ payload, code, account, nonce, height, time_ms }) =>
+export const castBallots = ({ payload, code, account, nonce, height, time_ms, valid_until_ms }) =>
 	(code === 0 && payload?.vote?.ballots || []).map((ballot) =>
-		({ ...ballot, account, nonce: `${nonce}`, height: `${height}`, time_ms }));
+		({ ...ballot, account, nonce: `${nonce}`, height: `${height}`, time_ms, valid_until_ms }));

@@ -4,12 +4,15 @@ import { readClosed } from "./closed-ballots.js";
 import { checking, demand, Refusal } from "./errors.js";
 import { hash } from "./hash.js";
 import { persist, request } from "./http.js";
+import { decodeMinutes } from "./minutes.js";
 import { proposalId } from "./proposal.js";
 import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
+import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
 
-export const PROTOCOL_CLOSED_VOTES = 5;
+export { PROTOCOL_CLOSED_VOTES } from "./proposal.js";
+
 const KEYS_A_REQUEST = 256;
 const LETTERS = "PbRYXxlm12";
 /** The proof of an account is some twenty times as long as its ballot. */
@@ -79,14 +82,11 @@ async function readParts(client, proposal, hashes) {
 }
 
 /**
- * Fetches proofs of the voters' accounts. An account's index never changes,
- * so any checkpoint will do.
+ * Fetches proofs of records for which any checkpoint after the vote will do.
  * @param {Client} client
- * @param {{key: string}[]} ballots
+ * @param {import("./bytes.js").Bytes[]} keys Consumed.
  */
-async function proveVoters(client, ballots) {
-	const keys = ballots.map(({ key }) =>
-		recordKey("A", new Reader(fromHex(key.slice(-8))).u32()));
+async function proveEach(client, keys) {
 	const proofs = [];
 	while (keys.length) {
 		const { proof } = await persist(client.patienceMs,
@@ -98,8 +98,30 @@ async function proveVoters(client, ballots) {
 }
 
 /**
+ * Fetches the voters' accounts and signatures, unless the vote is too large, and verifies them.
+ * @param {Client} client
+ * @param {SignatureCheck["vote"]} vote
+ * @param {{key: string, value: string}[]} closed
+ * @param {number} count Of the ballots.
+ */
+async function proveVoters(client, vote, closed, count) {
+	const voters = closed.slice(0, count).map(({ key }) => new Reader(fromHex(key.slice(-8))).u32());
+	const proofs = await proveEach(client, closed.length > count ? [recordKey("v", vote.number)] : []);
+	const minutes = proofs[0]?.records[0].value;
+	const holders = new Map(minutes ? decodeMinutes(fromHex(minutes)).proxies.map(([from, to]) => [from, to]) : []);
+	const named = count <= NAMED_MAX ? [...new Set([...voters, ...holders.keys()])] : [];
+	const { rows, ids, keys } = await fetchSignatures(client, vote.number, named);
+	const needed = new Set([...named.map((voter) => toHex(recordKey("A", voter))), ...keys]);
+	proofs.push(...await proveEach(client, [...needed].map((key) => fromHex(key))));
+	const records = new Map([...proofs.flatMap((each) => each.records), ...closed].map(({ key, value }) =>
+		[toHex(fromHex(key)), value === null ? null : fromHex(value)]));
+	const signatures = await new SignatureCheck(client, vote, records, ids).count(rows, voters, holders);
+	return { proofs, signatures, fields: { signatures: rows, proposal_ids: ids } };
+}
+
+/**
  * Builds the record file. `named` is true if it also proves the voters' keys
- * and names.
+ * and names. `signatures` has the numbers of the votes and of their verified signatures.
  * @param {Client} client
  * @param {number} number
  * @param {string} id Of the text that was shown.
@@ -116,8 +138,8 @@ export function voteRecord(client, number, id) {
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");
 		const closed = vote ? await readClosed(client, number, vote) : [];
 		const named = count <= NAMED_MAX;
-		if (named)
-			proofs.push(...await proveVoters(client, closed.slice(0, count)));
+		const voters = await proveVoters(client, { ...proposal, number }, closed, count);
+		proofs.push(...voters.proofs);
 		if (client.token) {
 			const keys = [recordKey("i", proposal.snapshot_epoch)];
 			proofs.push((await persist(client.patienceMs, () => client.state.readSome(keys, 0))).proof);
@@ -129,10 +151,11 @@ export function voteRecord(client, number, id) {
 			epochs: client.epochProofs,
 			proofs,
 			closed,
+			...voters.fields,
 			...partHashes && { parts: await readParts(client, number, partHashes) },
 			...summary &&
 				{ texts: await readRetired(client, number, id, summary.reason_hash) },
 		};
-		return { file, count, named, time_ms };
+		return { file, count, named, time_ms, signatures: voters.signatures };
 	});
 }

@@ -340,14 +340,14 @@ def check_proofs(net, member, address, tx):
     signer = member("receipt", "verify", receipt).data["account"]
     expect("a receipt proves the key", signer, node.rpc("power.holder", key=signer)["key"])
     for number in "12":
-        member("tally", number, "--save-record", record)
+        member("tally", number, "--save-record", record, "--require-signatures")
         recounted = member("tally", number, "--record", record).data
         expect_in(address[2:].lower().zfill(64), [row["account"] for row in recounted["ballots"]])
         reading = node.rpc("power.get", proposal=int(number))["reading"]
         expect("the reading's block", recounted["reading"]["block_hash"], reading["block_hash"])
     expect_in(f"{net.chains[0].token} at timepoint {reading['timepoint']},".lower(),
               plain(net, "tally", "2", "--record", record).lower())
-    for number, voter, status in (("1", [], "unknown"), ("1", ["--voter", signer], "counted"),
+    for number, voter, status in (("1", [], "counted"), ("1", ["--voter", signer], "counted"),
                                   ("2", [], "counted")):
         member("tally", number, "--save-record", record, *voter)
         checked = member("receipt", "verify", receipt, "--record", record, expect=None).data

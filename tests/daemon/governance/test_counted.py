@@ -22,7 +22,7 @@ def test_counted_after_a_restore(context: Context) -> None:
     club.finish()
     for number in *MODES, REUSED:
         assert run(club.net, "tally", number, "--save-record", club.folder / str(number),
-                   "--voter", "cho")["outcome_recomputed"]
+                   "--voter", "cho", "--require-signatures")["outcome_recomputed"]
     verify = "receipt", "verify", "--genesis-hash", club.node.status()["genesis_hash"]
     assert "ballot on #3 for cho: counted" in plain(
         club.net, *verify, f"{club.folder}/kept", "--record", f"{club.folder}/3")

@@ -11,6 +11,7 @@ from lib.meetings import date_in
 from lib.network import wait_until
 from lib.output import refusal
 from lib.remote import Member, wait_proven
+from lib.sealed_records import compare_library
 
 pytestmark = pytest.mark.idle
 
@@ -141,12 +142,13 @@ def test_receipts_of_pending_keys(context: Any) -> None:
     club.net.end_vote(motion)
     wait_proven(club.node)
     record = club.folder / "record.json"
-    Member(club.net)("tally", str(motion), "--save-record", str(record))
+    Member(club.net)("tally", str(motion), "--save-record", str(record), "--require-signatures")
     genesis = club.node.status()["genesis_hash"]
     statuses = [club.node.cli("receipt", "verify", str(club.folder / name), "--record", str(record),
                               "--genesis-hash", genesis).data["ballots"][0]["status"]
                 for name in ("cho", "dev")]
     expect("the statuses", statuses, ["counted", "not-counted"])
+    compare_library(club.net, motion, record)
 
 
 def test_proxy_of_a_recovered_key(context: Any) -> None:

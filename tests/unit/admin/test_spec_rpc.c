@@ -560,12 +560,12 @@ static bool needs_real_node(enum rpc_method_id id)
 	return id == RPC_PROPOSAL_PROXIES || id == RPC_STATE_CLOSED ||
 	       id == RPC_AUDIT_TAIL || id == RPC_ACTION_SIMULATE ||
 	       id == RPC_ELECTION_GET || id == RPC_TREASURY_FOREIGN ||
-	       id == RPC_STATE_BALLOTS || id == RPC_STATE_PART ||
-	       id == RPC_TX_CHECK || id == RPC_PLAINTEXT_LIST ||
-	       id == RPC_PROXY_LIST || id == RPC_POWER_GET ||
-	       id == RPC_POWER_HOLDER || id == RPC_POWER_REQUEST ||
-	       id == RPC_MEETING_GET || id == RPC_MEETING_LIST ||
-	       id == RPC_MEETING_FORECAST;
+	       id == RPC_STATE_BALLOTS || id == RPC_STATE_SIGNATURES ||
+	       id == RPC_STATE_PART || id == RPC_TX_CHECK ||
+	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST ||
+	       id == RPC_POWER_GET || id == RPC_POWER_HOLDER ||
+	       id == RPC_POWER_REQUEST || id == RPC_MEETING_GET ||
+	       id == RPC_MEETING_LIST || id == RPC_MEETING_FORECAST;
 }
 
 static void check_actions(struct fake *f)

@@ -1,0 +1,89 @@
+#include "cli/governance/signature_report.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define NAMES_MAX 10U
+
+static uint64_t count(const json_t *tally, const char *name)
+{
+	return json_get_number(json_object_get(tally, "signatures"), name);
+}
+
+enum err signature_report_require(struct cli *cli, const json_t *tally,
+				  struct err_text *text)
+{
+	const uint64_t ballots =
+		count(tally, "ballots") - count(tally, "signed_ballots");
+	const uint64_t delegations = count(tally, "delegations") -
+				     count(tally, "signed_delegations");
+
+	if (!cli_flag(cli, "require-signatures") || (!ballots && !delegations))
+		return ERR_OK;
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the vote record lacks the signatures of %s and %s",
+		       show_some(ballots, "ballot"),
+		       show_some(delegations, "delegated vote"));
+}
+
+static void show_share(uint64_t good, uint64_t all, const char *claim)
+{
+	if (good < all)
+		printf("warning: %s of %s %s; the validators could have forged "
+		       "the others\n",
+		       show_count(good), show_count(all), claim);
+	else if (all > 0)
+		printf("%s of %s %s %s\n", show_count(good), show_count(all),
+		       claim, show_mark(true));
+}
+
+static void show_voter(const json_t *tally, uint64_t index)
+{
+	const json_t *row = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(tally, "ballots"), i, row)
+		if (json_get_number(row, "index") == index &&
+		    json_get_text(row, "name")[0]) {
+			fputs(json_get_text(row, "name"), stdout);
+			return;
+		}
+	printf("account %" PRIu64, index);
+}
+
+static void show_other_keys(const json_t *tally)
+{
+	const json_t *voters = json_object_get(
+		json_object_get(tally, "signatures"), "other_keys");
+	const size_t all = json_array_size(voters);
+
+	if (all == 0)
+		return;
+	printf("former or pending keys are behind %s, which the members can "
+	       "confirm",
+	       show_some(all, "vote"));
+	for (size_t i = 0; i < all && i < NAMES_MAX; i++) {
+		fputs(i ? ", " : ": ", stdout);
+		show_voter(tally, (uint64_t)json_integer_value(
+					  json_array_get(voters, i)));
+	}
+	puts(all > NAMES_MAX ? ", …" : "");
+}
+
+void signature_report_show(const json_t *tally)
+{
+	const json_t *hidden = json_object_get(tally, "verified");
+
+	show_share(count(tally, "signed_ballots"), count(tally, "ballots"),
+		   json_get_number(hidden, "proxy_ballots") > 0
+			   ? "ballots are signed by their voters or proxies"
+			   : "ballots are signed by their voters");
+	show_share(count(tally, "signed_delegations"),
+		   count(tally, "delegations"),
+		   "delegated votes have signed delegations");
+	show_other_keys(tally);
+	printf("certified by the validators, not verified again: voting power, "
+	       "the owners of keys, %sand that no ballot or revocation is "
+	       "missing\n",
+	       hidden ? "the trustees and their signatures, " : "");
+}

@@ -1,0 +1,76 @@
+"""Benchmark of the offline verification of a public vote's record, with and without signatures."""
+
+import csv
+import ctypes
+import ctypes.util
+import json
+import os
+import pathlib
+import resource
+import subprocess
+import sys
+import time
+from collections.abc import Callable
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
+from lib import processes, sealed_records, wallet
+from lib.clock import Clock
+from lib.context import Context
+from lib.network import CommandLine
+
+ROUNDS = 3
+
+
+def cpu_s(words: list[str]) -> float:
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    subprocess.run(words, stdout=subprocess.DEVNULL, check=True)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def bare_s(count: int) -> float:
+    """The CPU time in which libsodium verifies this many signatures."""
+    sodium, key, message = ctypes.CDLL(ctypes.util.find_library("sodium")), wallet.Key(), bytes(32)
+    arguments = key.sign(message), message, ctypes.c_ulonglong(len(message)), key.public
+    assert sodium.sodium_init() >= 0
+    began = time.process_time()
+    assert not any(sodium.crypto_sign_verify_detached(*arguments) for _ in range(count))
+    return time.process_time() - began
+
+
+def make_record(build: str, path: pathlib.Path, ballots: int) -> list[str]:
+    """Return the command that verifies the record."""
+    context = Context(build, str(path.parent), soak=False)
+    source, members = path.with_name("ballots.blt"), path.with_name("members.csv")
+    source.write_text("2 1\n" + "1 1 2 0\n" * ballots + '0\n"Lake"\n"Hills"\n"Benchmark"\n')
+    replay = ["replay", str(source), "--method", "stv"]
+    params = CommandLine(build).cli(*replay, "--voters-file", str(members), expect=0).data["params"]
+    voters = list(csv.reader(members.read_text().splitlines()[1:]))
+    with context.network(validators=1, fast=False, clock=Clock(context), voters=voters,
+                         params=[*params, "standard.voting_ms=3600000"]) as net, \
+            subprocess.Popen([f"{build}/bcai-gov", *replay, "--network", net.folder], text=True,
+                             stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+        assert process.stderr
+        if not any("waiting for the result" in line for line in process.stderr):
+            raise SystemExit("bench: the ballots were not cast")
+        sealed_records.finish(net, 1)
+        process.communicate()
+        return [f"{build}/bcai-gov", *sealed_records.save(net.nodes[0], 1, path)]
+
+
+def run(build: str, work: str, show: Callable[..., None]) -> None:
+    processes.adopt()
+    path = pathlib.Path(work, "signed-record", "record.json")
+    path.parent.mkdir()
+    verify = make_record(build, path, min(int(os.environ.get("BENCH_BALLOTS", "10000").split()[0]), 10000))
+    signed, size = min(cpu_s([*verify, "--require-signatures"]) for _ in range(ROUNDS)), path.stat().st_size
+    record = json.loads(path.read_text())
+    ballots = len(record.pop("signatures"))
+    path.write_text(json.dumps(record, separators=(",", ":")))
+    unsigned, bare = min(cpu_s(verify) for _ in range(ROUNDS)), min(bare_s(ballots) for _ in range(ROUNDS))
+    show("record_ballots", ballots, "ballots")
+    show("record_signed_s", signed, "s", 2)
+    show("record_unsigned_s", unsigned, "s", 2)
+    show("record_bare_signatures_s", bare, "s", 2)
+    show("record_signature_ratio", (signed - unsigned) / bare, "of-bare-signatures", 2)
+    show("record_signature_bytes", (size - path.stat().st_size) / ballots, "bytes/ballot")

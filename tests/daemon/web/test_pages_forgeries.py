@@ -1,0 +1,49 @@
+"""The library, the minutes and a returning member's device against a dishonest validator."""
+
+import json
+
+import pytest
+
+from lib.app import App, account, run
+from lib.context import Context
+from lib.forgeries import CASES, Forgeries
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
+RECORD = """const { voteRecord } = await import("/protocol/index.js");
+const { client } = bcai.session;
+return voteRecord(client, args[0], (await client.proposal(args[0])).id).catch((error) => error.name);"""
+# Leaves the storage as if this device had cast the receipt's ballots.
+KEEP = """const { castBallots, checkReceipt } = await import("/protocol/index.js");
+const { remember } = await import("/lib/storage.js");
+const proven = await checkReceipt(JSON.parse(args[0]), null);
+const { id, title } = await bcai.session.client.proposal(args[1]);
+remember(`ballots ${proven.account}`, castBallots(proven).map((each) => ({ ...each, id, title })));"""
+
+
+@pytest.mark.parametrize("privacy", ["public", "sealed", "secret"])
+def test_pages_dishonest_validator(context: Context, privacy: str) -> None:
+    site = Forgeries(context, privacy)
+    path = site.folder / "record.json"
+    with App(context, site.net) as app:
+        app.go(f"/minutes/{site.numbers['honest']},{site.numbers['added-hidden']}")
+        app.says("only where stated above")
+        assert not {"state.closed", "state.signatures"} & {*app.run("return asked")}
+        for case, tone in ("honest", "good"), ("added-hidden", "warn"):
+            section = f"#result-{site.numbers[case]}"
+            app.press("Check the voters", section)
+            app.wait_text("ballots are signed", f"{section} .evidence .good + .{tone}")
+        for case, number in site.numbers.items():
+            record, receipt, device = CASES[case]
+            found = app.run(RECORD, number)
+            assert (found == "check_failed") == (record == "fails"), (case, found)
+            if record != "fails":
+                path.write_text(json.dumps(found["file"]))
+                assert found["signatures"] == run(site.net, "tally", number, "--record", path, "--genesis-hash",
+                                                  site.node.status()["genesis_hash"])["signatures"], case
+            if receipt:
+                app.run(KEEP, (site.folder / case).read_text(), number)
+            if device:
+                # The app shows a replaced key without the account's name.
+                app.sign_in(account(site.net, case)[:6] if case == "rekeyed" else case, f"{site.net.keys}/{case}.key")
+                app.go(f"/proposal/{number}")
+                app.wait_text(device, "#lost-ballots" if receipt else "#alarms" if case == "rekeyed" else "main")
