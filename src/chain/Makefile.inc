@@ -22,6 +22,7 @@ libchain_a_SOURCES += src/chain/limit.c src/chain/limit.h
 libchain_a_SOURCES += src/chain/log_scan.c src/chain/log_scan.h
 libchain_a_SOURCES += src/chain/logs.c src/chain/logs.h
 libchain_a_SOURCES += src/chain/rlp.c src/chain/rlp.h
+libchain_a_SOURCES += src/chain/bid.c src/chain/bid.h
 libchain_a_SOURCES += src/chain/blocking.c src/chain/blocking.h
 libchain_a_SOURCES += src/chain/rpc.c src/chain/rpc.h
 libchain_a_SOURCES += src/chain/sender.c src/chain/sender.h

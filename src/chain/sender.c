@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "chain/bid.h"
 #include "chain/fee_market.h"
 #include "chain/gas_search.h"
 #include "chain/journal.h"
@@ -70,8 +71,6 @@ struct goal {
 	bool fills;		       /* a gap; see fill_gap */
 	bool looked;		       /* the look of this turn asks for it */
 	uint32_t older;		 /* attempts before the last that it asks for */
-	bool taken;		 /* the last, ever: some pool may have it */
-	bool turned_away;	 /* the last, and not for its price */
 	bool priced;		 /* in this turn */
 	bool displaced;		 /* somebody else has used its nonce */
 	struct doubt no_receipt; /* though its nonce is used */
@@ -79,7 +78,6 @@ struct goal {
 	uint64_t mined_ms, look_ms; /* when it was found; the next look at it */
 	uint64_t sent_ms;	    /* the last attempt */
 	uint64_t sent_block;
-	uint64_t sent_gas;	/* 0: an earlier run sent it */
 	uint64_t again_ms;	/* what was refused is not sent before */
 	uint64_t rest_until_ms; /* the chain refuses it now */
 };
@@ -106,12 +104,7 @@ struct chain_sender {
 	uint64_t least_tip_until_ms;
 	struct doubt shorter; /* the chain is, than `block` */
 	unsigned idle_looks;  /* that were answered */
-	/* What the last transaction of `last_nonce` pays: the next with that
-	 * nonce must pay more, whoever it is for. */
-	bool sent_any;
-	uint64_t last_nonce;
-	struct fees last_fees;
-	bool last_turned_away; /* then there is nothing to outbid */
+	struct bid bid;	      /* the last offer, for whichever goal */
 };
 
 static chain_rpc_done on_idle, on_look, on_estimate, on_sent, on_reason,
@@ -163,9 +156,9 @@ static void remove_goal(struct chain_sender *s, struct goal *g)
 	free(g);
 }
 
-/* Keeps the raw bytes, which are the goal's then. */
+/* Takes the raw bytes. `gas` is as for bid_record(). */
 static void add_attempt(struct chain_sender *s, struct goal *g,
-			const struct chain_attempt *a)
+			const struct chain_attempt *a, uint64_t gas)
 {
 	uint32_t count = g->info.attempts;
 
@@ -178,17 +171,14 @@ static void add_attempt(struct chain_sender *s, struct goal *g,
 		g->info.lost++;
 	g->info.tx = a->tx;
 	g->info.nonce = a->nonce;
-	g->known = g->taken = false;
-	g->turned_away = s->last_turned_away = false;
+	g->known = false;
 	g->again_ms = 0;
 	g->displaced = false;
 	g->no_receipt.looks = 0;
 	g->search.state = SEARCH_NONE;
 	g->sent_ms = clock_mono_ms();
 	g->sent_block = s->block;
-	s->sent_any = true;
-	s->last_nonce = a->nonce;
-	s->last_fees = a->fees;
+	bid_record(&s->bid, a, gas);
 }
 
 static bool is_mined(const struct goal *g)
@@ -206,6 +196,13 @@ static bool is_too_dear(const struct goal *g)
 static const struct chain_attempt *last_attempt(const struct goal *g)
 {
 	return &g->attempt[g->info.attempts - 1];
+}
+
+/* Whether the goal made the last offer for the payer's next nonce. */
+static bool has_bid(const struct chain_sender *s, const struct goal *g)
+{
+	return g->info.attempts > 0 && s->bid.nonce == s->nonce &&
+	       hash_equal(&last_attempt(g)->tx, &s->bid.tx);
 }
 
 static void set_waiting(struct goal *g)
@@ -627,7 +624,6 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	struct err_text text;
 	struct u256 cost;
 	char need[U256_DECIMAL_BYTES];
-	struct fees more;
 
 	if (fee_market_offer(&s->market, fees, cap_gwei, &text) != ERR_OK) {
 		set_stuck(g, ERR_CHAIN_FEE_CAP, &text);
@@ -635,16 +631,12 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	}
 	if (is_too_dear(g))
 		set_waiting(g);
-	if (s->sent_any && s->last_nonce == s->nonce && !s->last_turned_away) {
-		if (fee_market_raise(&s->market, &more, &s->last_fees,
-				     cap_gwei)) {
-			*fees = more;
-		} else if (g->info.attempts > 0 && g->info.nonce == s->nonce) {
-			/* What is sent pays enough, for another while. */
-			g->sent_ms = clock_mono_ms();
-			return false;
-		}
-		/* That of another goal may be forgotten by now. */
+	/* At the cap, a goal keeps its own offer. The offer of another goal may
+	 * have left the pool, so the market price is tried against it. */
+	if (!bid_raise(&s->bid, fees, &s->market, s->nonce, cap_gwei) &&
+	    g->info.attempts > 0 && g->info.nonce == s->nonce) {
+		g->sent_ms = clock_mono_ms();
+		return false;
 	}
 	fee_market_need(&s->market, &cost, gas, fees, g->data.size, &g->value);
 	if (memcmp(cost.b, s->balance.b, U256_BYTES) <= 0)
@@ -690,23 +682,12 @@ static void send_last(struct chain_sender *s, const struct goal *g)
 {
 	const struct chain_attempt *a = last_attempt(g);
 
+	if (a->nonce == s->nonce && !has_bid(s, g))
+		bid_record(&s->bid, a, 0);
 	s->current = g->info.goal;
 	chain_rpc_call(s->rpc, "eth_sendRawTransaction",
 		       json_pack("[o]", json_data(a->raw.data, a->raw.size)),
 		       on_sent, s);
-}
-
-/* Whether a new attempt would only be turned away like the last. */
-static bool is_futile(const struct chain_sender *s, const struct goal *g,
-		      uint64_t gas)
-{
-	uint64_t was = g->sent_gas;
-	bool same_gas = gas == within(was - was / 8, gas, was + was / 8) &&
-			(gas > FEES_GAS_MAX) == (was > FEES_GAS_MAX);
-
-	return g->turned_away && g->info.nonce == s->nonce && same_gas &&
-	       !fee_market_has_passed(&s->market, &last_attempt(g)->fees,
-				      s->config.fee_cap_gwei);
 }
 
 /* The journal first: after a crash the chain has nothing we do not know. */
@@ -723,7 +704,8 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 	struct err_text text;
 	enum err e;
 
-	if (is_futile(s, g, gas)) {
+	if (has_bid(s, g) &&
+	    bid_is_current(&s->bid, &s->market, gas, s->config.fee_cap_gwei)) {
 		g->sent_ms = clock_mono_ms();
 		return false;
 	}
@@ -743,8 +725,7 @@ static bool attempt(struct chain_sender *s, struct goal *g, uint64_t gas)
 	}
 	if (g->info.attempts == 0 || a.nonce != g->info.nonce)
 		g->search.first = s->block + 1;
-	add_attempt(s, g, &a);
-	g->sent_gas = gas;
+	add_attempt(s, g, &a, gas);
 	send_last(s, g);
 	return true;
 }
@@ -838,20 +819,16 @@ static void on_estimate(void *context, enum err e, const json_t *results,
 	rest(s);
 }
 
-static void set_turned_away(struct chain_sender *s, struct goal *g, bool is)
-{
-	g->taken |= g->known;
-	g->turned_away = is && !g->taken;
-	if (g->info.nonce == s->last_nonce)
-		s->last_turned_away = g->turned_away;
-}
-
 static void take_refusal(struct chain_sender *s, struct goal *g,
 			 struct err_text said)
 {
 	uint64_t until_ms = clock_mono_ms() + resends_ms(s, LEAST_TIP_TIMES);
+	const enum fee_refusal kind =
+		fee_market_refused(&s->market, &said, &last_attempt(g)->fees);
 
-	switch (fee_market_refused(&s->market, &said, &last_attempt(g)->fees)) {
+	if (has_bid(s, g))
+		bid_refused(&s->bid, kind, said.text);
+	switch (kind) {
 	case FEE_REFUSAL_KNOWN:
 	case FEE_REFUSAL_NONCE_USED:
 		return;
@@ -860,11 +837,8 @@ static void take_refusal(struct chain_sender *s, struct goal *g,
 		return;
 	case FEE_REFUSAL_GAS:
 		set_aside(s, g);
-		set_turned_away(s, g, true);
 		break;
 	case FEE_REFUSAL_OTHER:
-		set_turned_away(s, g, true);
-		break;
 	case FEE_REFUSAL_CHEAP:
 		break;
 	}
@@ -876,8 +850,13 @@ static void take_refusal(struct chain_sender *s, struct goal *g,
 static void take_sent(struct chain_sender *s, struct goal *g, enum err e,
 		      const struct err_text *text)
 {
-	g->taken |= e == ERR_OK;
-	set_turned_away(s, g, e != ERR_OK && e != ERR_CHAIN_REFUSED);
+	struct chain_rpc_status rpc;
+
+	chain_rpc_status(s->rpc, &rpc);
+	if (has_bid(s, g) && e == ERR_OK)
+		bid_accepted(&s->bid);
+	else if (has_bid(s, g) && (e != ERR_CHAIN_REFUSED || rpc.unconfirmed))
+		bid_unconfirmed(&s->bid);
 	if (e == ERR_CHAIN_REFUSED) {
 		take_refusal(s, g, *text);
 	} else if (e != ERR_OK) {
@@ -1063,8 +1042,10 @@ static bool push(struct chain_sender *s, struct goal *g)
 
 	if (s->nonce > g->info.nonce)
 		return g->displaced && estimate(s, g);
-	if (g->known)
-		set_turned_away(s, g, false);
+	if (g->known && s->nonce == g->info.nonce && s->bid.nonce != s->nonce)
+		bid_record(&s->bid, last_attempt(g), 0);
+	if (g->known && has_bid(s, g))
+		bid_accepted(&s->bid);
 	if (s->nonce == g->info.nonce && !g->known &&
 	    last_attempt(g)->fees.tip < s->market.limits.least_tip &&
 	    estimate(s, g))
@@ -1254,7 +1235,7 @@ static void on_journal_attempt(void *context, const struct chain_attempt *a)
 	if (!g)
 		g = add_goal(s, &a->goal, &a->to, &a->value, a->data, a->gas);
 	copy.raw.data = mem_copy(a->raw.data, a->raw.size);
-	add_attempt(s, g, &copy);
+	add_attempt(s, g, &copy, 0);
 }
 
 static void on_journal_drop(void *context, const struct hash *goal)

@@ -5,8 +5,8 @@
  * journal, synced before it is sent; after a crash what was sent is found
  * again, and sent again when the chain lost it. Fees are the chain's
  * (chain/fee_market.h), capped, raised by at least 12.5% when nothing happens.
- * What is refused for another reason than its price is stuck with
- * ERR_CHAIN_REFUSED, and sent again as it is, at most once in `resend_ms`.
+ * A refused goal is stuck with ERR_CHAIN_REFUSED, and is offered again at most
+ * once in `resend_ms`, at the price that chain/bid.h determines.
  *
  * One transaction is under way at a time, with the first nonce that is free, so
  * none waits behind a gap. One process owns a payer's nonces. When another used

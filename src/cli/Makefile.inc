@@ -102,6 +102,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/log_search.c src/cli/evm/log_search.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
 	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
+	src/cli/evm/pool_check.c src/cli/evm/pool_check.h \
 	src/cli/evm/safe_modules.c src/cli/evm/safe_modules.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
 	src/cli/evm/succession.c src/cli/evm/succession.h \

@@ -748,10 +748,13 @@ def test_sending_is_refused(ctx):
     """What is refused, but not for its price, is sent again as it is and ever
     less often; the next goal does not outbid it"""
     chain = ctx.anvil(block_s=None)
+    chain.rpc("anvil_setNextBlockBaseFeePerGas", hex(GWEI))
+    chain.mine()
     point, offers = provider(ctx, chain, tip=GWEI), []
 
     def refuse(params, _head):
         offers.append((time.monotonic(), params[0]))
+        chain.rpc("anvil_setNextBlockBaseFeePerGas", hex(GWEI))
         chain.mine()
         raise endpoint.Refusal("own", -32601, "method not allowed")
     point.own_eth_sendRawTransaction = refuse
@@ -773,6 +776,44 @@ def test_sending_is_refused(ctx):
     point.own_eth_sendRawTransaction = lambda params, _head: accepted.append(params[0])
     pooled(chain, tool, SECOND)
     assert endpoint.tip_of(bytes.fromhex(accepted[0][2:])) == GWEI
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+def test_refused_offer_follows_the_market_down(ctx, restarts):
+    """An offer above the endpoint's fee cap is priced again after the spike."""
+    chain = ctx.anvil(block_s=None)
+    dear_block(chain)
+    point = provider(ctx, chain, tip=GWEI)
+
+    def capped(params, _head):
+        if int.from_bytes(list(rlp_items(bytes.fromhex(params[0][4:])))[3], "big") > 10 * GWEI:
+            raise endpoint.Refusal("own", -32000, "tx fee exceeds the configured cap")
+    point.own_eth_sendRawTransaction = capped
+    tool = payer(ctx, point.url, resend=300)
+    transfer(tool)
+    tool.wait(GOAL, "stuck", error="chain_refused", attempts=1)
+    if restarts:
+        tool.kill()
+        tool = payer(ctx, point.url, resend=300)
+        transfer(tool)
+    chain.rpc("anvil_setNextBlockBaseFeePerGas", hex(GWEI))
+    mine_until_mined(chain, tool, GOAL, nonce=0)
+    once(chain)
+
+
+def test_foreign_transaction_is_not_outbid(ctx):
+    """A nonce that another pending transaction occupies causes no higher offer."""
+    chain = ctx.anvil(block_s=None)
+    point, tips = provider(ctx, chain, tip=GWEI), []
+
+    def occupied(params, _head):
+        tips.append(endpoint.tip_of(bytes.fromhex(params[0][2:])))
+        chain.mine()
+        raise endpoint.Refusal("own", -32000, "replacement transaction underpriced")
+    point.own_eth_sendRawTransaction = occupied
+    transfer(payer(ctx, point.url, resend=100))
+    wait_until("it is sent repeatedly", 30, lambda: len(tips) > 4)
+    assert set(tips) == {GWEI}
 
 
 def test_cheap_is_raised(ctx):

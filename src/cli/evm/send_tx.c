@@ -4,9 +4,11 @@
 
 #include "base/arena.h"
 #include "base/clock.h"
+#include "chain/bid.h"
 #include "chain/evm_tx.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
+#include "cli/evm/pool_check.h"
 #include "cli/evm/tx_journal.h"
 
 #include <inttypes.h>
@@ -44,15 +46,16 @@ struct sending {
 	const struct chain_order *order;
 	uint64_t gas;		   /* 0: not estimated yet */
 	struct chain_attempt last; /* its raw bytes are owned */
-	struct hash *attempt;	   /* owned; includes earlier runs */
-	unsigned attempts, made;   /* in total, and in this run */
-	bool taken;		   /* the endpoint accepted the last attempt */
-	bool handed;		   /* it may have received some attempt */
-	struct hash seen;	   /* attempt found in a block */
-	uint64_t seen_block;	   /* 0: none */
-	enum fee_refusal refusal;  /* of the last attempt */
-	bool follows;		   /* the previous try was displaced */
-	bool displaced;		   /* another transaction has used the nonce */
+	struct bid bid;
+	struct hash *attempt;	  /* owned; includes earlier runs */
+	unsigned attempts, made;  /* in total, and in this run */
+	bool taken;		  /* the endpoint accepted the last attempt */
+	bool handed;		  /* it may have received some attempt */
+	struct hash seen;	  /* attempt found in a block */
+	uint64_t seen_block;	  /* 0: none */
+	enum fee_refusal refusal; /* of the last attempt */
+	bool follows;		  /* the previous try was displaced */
+	bool displaced;		  /* another transaction has used the nonce */
 	unsigned unfound;    /* consecutive polls: nonce used, no receipt */
 	uint64_t unfound_ms; /* time of the first such poll */
 };
@@ -93,14 +96,20 @@ bool chain_order_begun(const struct chain_order *order, uint64_t *nonce)
 	return a != NULL;
 }
 
+static void note_attempt(struct sending *s, const struct chain_attempt *a)
+{
+	s->attempt = mem_resize(s->attempt, (s->attempts + 1) * sizeof(a->tx));
+	s->attempt[s->attempts++] = a->tx;
+	bid_record(&s->bid, a, s->gas);
+}
+
 static void add_attempt(struct sending *s, const struct chain_attempt *a)
 {
 	free((void *)(uintptr_t)s->last.raw.data);
 	s->last = *a;
 	s->last.data = s->order->data;
 	s->last.raw.data = mem_copy(a->raw.data, a->raw.size);
-	s->attempt = mem_resize(s->attempt, (s->attempts + 1) * sizeof(a->tx));
-	s->attempt[s->attempts++] = a->tx;
+	note_attempt(s, a);
 }
 
 static json_t *payer_data(const struct sending *s)
@@ -147,7 +156,7 @@ static enum err price(struct sending *s, struct fees *fees,
 		return e;
 	fee_market_format_gwei(gwei, fee_market_price(m));
 	if (fee_market_offer(m, fees, cap, text) ||
-	    (s->attempts && !fee_market_raise(m, fees, &s->last.fees, cap)))
+	    !bid_raise(&s->bid, fees, m, s->last.nonce, cap))
 		return err_set(text, ERR_CHAIN_FEE_CAP,
 			       "gas costs %s gwei and the cap is %" PRIu64
 			       " gwei; raise it with --fee-cap-gwei",
@@ -194,11 +203,17 @@ static enum err send_last(struct sending *s, struct err_text *text)
 	json_decref(result);
 	s->taken = !e;
 	s->handed |= e != ERR_CHAIN_REFUSED;
+	if (!e)
+		bid_accepted(&s->bid);
+	else if (e != ERR_CHAIN_REFUSED ||
+		 chain_client_is_unconfirmed(s->client))
+		bid_unconfirmed(&s->bid);
 	s->refusal = FEE_REFUSAL_OTHER;
 	if (e != ERR_CHAIN_REFUSED)
 		return e == ERR_CHAIN_REVERTED ? e : ERR_OK;
 	s->refusal = fee_market_refused(chain_client_market(s->client), text,
 					&s->last.fees);
+	bid_refused(&s->bid, s->refusal, text->text);
 	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
 	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
 		   s->refusal == FEE_REFUSAL_NONCE_USED;
@@ -207,7 +222,7 @@ static enum err send_last(struct sending *s, struct err_text *text)
 		s->handed = true;
 		return ERR_OK;
 	}
-	return s->taken || s->refusal == FEE_REFUSAL_CHEAP ? ERR_OK : e;
+	return s->taken || s->bid.state == BID_TOO_LOW ? ERR_OK : e;
 }
 
 /* Send a new attempt, and repeat immediately if the rejection states a minimum
@@ -225,20 +240,46 @@ static enum err offer(struct sending *s, struct err_text *text)
 	return e;
 }
 
-/* Raise the fees, unless the last attempt was rejected for a reason other than
- * its price. */
-static enum err offer_more(struct sending *s, struct err_text *text)
+static enum err nonce_is_occupied(const struct sending *s,
+				  struct err_text *text)
+{
+	return err_set(text, ERR_TIMEOUT,
+		       "another transaction of this wallet is pending with "
+		       "nonce %" PRIu64 "; wait for it, or speed it up in the "
+		       "wallet, and run the command again",
+		       s->last.nonce);
+}
+
+/* The wallet may have used the nonce since the last attempt. */
+static enum err check_pool(const struct sending *s, struct err_text *text)
+{
+	bool found;
+	enum err e = pool_has_other(s->client, &found, s->order, s->last.nonce,
+				    s->attempt, s->attempts, text);
+
+	return found ? nonce_is_occupied(s, text) : e;
+}
+
+static enum err resend(struct sending *s, struct err_text *text)
+{
+	enum err e = check_pool(s, text);
+
+	return e ? e : send_last(s, text);
+}
+
+/* Send a new attempt, unless the last attempt has the same chance. */
+static enum err offer_again(struct sending *s, struct err_text *text)
 {
 	struct chain_client *c = s->client;
-	enum err e;
+	enum err e = check_pool(s, text);
 
-	if (s->taken || s->refusal != FEE_REFUSAL_OTHER)
-		return offer(s, text);
-	e = chain_client_ask_prices(c, s->order->data, text);
-	if (!e && fee_market_has_passed(chain_client_market(c), &s->last.fees,
-					chain_client_fee_cap_gwei(c)))
-		return offer(s, text);
-	return send_last(s, text);
+	if (e)
+		return e;
+	if (!s->taken && (chain_client_ask_prices(c, s->order->data, text) ||
+			  bid_is_current(&s->bid, chain_client_market(c),
+					 s->gas, chain_client_fee_cap_gwei(c))))
+		return send_last(s, text);
+	return offer(s, text);
 }
 
 /* ---- Waiting ---- */
@@ -475,9 +516,9 @@ static enum err wait_mined(struct sending *s, struct chain_paid *out,
 				s, refused ? refusal.text : problem.text, text);
 		if (!s->unfound && s->made < ATTEMPTS_MAX &&
 		    is_due(&raised_ms, RAISE_MS))
-			refused = offer_more(s, &refusal);
+			refused = offer_again(s, &refusal);
 		else if (!s->unfound && !s->taken && is_due(&sent_ms, AGAIN_MS))
-			refused = send_last(s, &refusal);
+			refused = resend(s, &refusal);
 		pause_after(clock_mono_ms() - since_ms);
 	}
 }
@@ -500,8 +541,8 @@ static bool resume(struct sending *s)
 		return false;
 	tell(s, "an earlier run was interrupted; resuming its", &s->last.tx);
 	s->handed = true;
-	if (send_last(s, &unused))
-		(void)!offer_more(s, &unused);
+	if (resend(s, &unused))
+		(void)!offer_again(s, &unused);
 	return true;
 }
 
@@ -528,18 +569,63 @@ static enum err read_nonce(struct sending *s, uint64_t *next,
 	}
 }
 
+/* Without a journal, only the pool shows the attempt of an earlier run. */
+static bool adopt_pending(struct sending *s)
+{
+	struct chain_attempt a = s->last;
+
+	if (s->order->begun || !pool_has_order(s->client, &a, s->order))
+		return false;
+	tell(s, "the same call is pending; raising the fee of", &a.tx);
+	note_attempt(s, &a);
+	bid_accepted(&s->bid);
+	s->handed = true;
+	return true;
+}
+
+/* Wait for the wallet's pending transactions instead of queueing after them,
+ * because they can change the balance and the gas of this order. */
+static enum err choose_nonce(struct sending *s, uint64_t least_nonce,
+			     struct err_text *text)
+{
+	const struct chain_order *o = s->order;
+	const uint64_t since_ms = clock_mono_ms();
+	uint64_t occupied = UINT64_MAX;
+
+	for (;;) {
+		uint64_t next;
+		bool found;
+		enum err e = read_nonce(s, &next, least_nonce, text);
+
+		if (e)
+			return e;
+		if (o->no_later && next > least_nonce)
+			return displaced(s, text);
+		s->last.nonce = next > least_nonce ? next : least_nonce;
+		e = pool_has_other(s->client, &found, o, s->last.nonce, NULL, 0,
+				   text);
+		if (e || !found ||
+		    (occupied != s->last.nonce && adopt_pending(s)))
+			return e;
+		if (clock_mono_ms() - since_ms > o->timeout_ms)
+			return nonce_is_occupied(s, text);
+		if (occupied == UINT64_MAX && o->teller.tell)
+			o->teller.tell(o->teller.context,
+				       "waiting for another pending "
+				       "transaction of this wallet");
+		occupied = s->last.nonce;
+		pause_after(clock_mono_ms() - since_ms);
+	}
+}
+
 static enum err begin(struct sending *s, uint64_t least_nonce,
 		      struct err_text *text)
 {
 	const struct chain_order *o = s->order;
-	uint64_t next;
-	enum err e = read_nonce(s, &next, least_nonce, text);
+	enum err e = choose_nonce(s, least_nonce, text);
 
 	if (e)
 		return e;
-	if (o->no_later && next > least_nonce)
-		return displaced(s, text);
-	s->last.nonce = next > least_nonce ? next : least_nonce;
 	e = offer(s, text);
 	/* The nonce came from a lagging EVM node. An identical order sent just
 	 * before may have had the same bytes, and its receipt must not count
@@ -554,7 +640,6 @@ static enum err carry_out(struct sending *s, struct chain_paid *out,
 			  uint64_t least_nonce, struct err_text *text)
 {
 	const struct chain_order *o = s->order;
-	uint64_t deadline = clock_mono_ms() + o->timeout_ms;
 	enum err e;
 
 	memset(out, 0, sizeof(*out));
@@ -566,7 +651,7 @@ static enum err carry_out(struct sending *s, struct chain_paid *out,
 	out->earlier = resume(s);
 	e = out->earlier ? ERR_OK : begin(s, least_nonce, text);
 	if (!e)
-		e = wait_mined(s, out, deadline, text);
+		e = wait_mined(s, out, clock_mono_ms() + o->timeout_ms, text);
 	out->nonce = s->last.nonce;
 	/* Only in these cases can no attempt succeed later. */
 	if (s->displaced || (e == ERR_CHAIN_REVERTED && out->block))

@@ -13,7 +13,7 @@ import time
 import pytest
 
 from lib.assertions import expect
-from lib.endpoint import GWEI, PROFILES, EndPoint, Refusal
+from lib.endpoint import GWEI, PROFILES, EndPoint, Refusal, tip_of
 from lib.decisions import open_chains
 from lib.evm import COIN
 from lib.network import Failure, refuses
@@ -201,6 +201,46 @@ def unsure(node, words):
     done = node.cli(*words, "--timeout", "3")
     expect("the error", done.data["error"]["name"], "timeout")
     return done.out
+
+
+def test_providers_cli_pending(context):
+    """No command replaces a wallet's other pending transaction, even when it resumes. A refused
+    offer is priced again, and a command without a journal outbids its own earlier call."""
+    node, chain = start(context)
+    payers = fund(node, chain, ["new", "resumed", "spike", "again"])
+    with EndPoint(chain.url, tip=100 * GWEI) as point:
+        point.own_eth_sendRawTransaction = lambda params, head: (
+            tip_of(bytes.fromhex(params[0][2:])) > 50 * GWEI and refuse("over the cap")(params, head)
+            or None)
+        for key in ("resumed", "spike"):
+            refuses(node.cli, [(deposit(key, point.url), 1, "over the cap")])
+        point.profile.tip = GWEI
+        node.cli(*deposit("spike", point.url), expect=0)
+
+        chain.rpc("evm_setIntervalMining", 0)
+        chain.rpc("evm_setAutomine", False)
+        others = []
+        for key in ("new", "resumed"):
+            chain.rpc("anvil_impersonateAccount", payers[key])
+            others.append(chain.rpc("eth_sendTransaction", {
+                "from": payers[key], "to": payers[key], "maxPriorityFeePerGas": "0x1",
+                "maxFeePerGas": hex(GWEI)}))
+            assert "is pending with nonce 0" in unsure(node, deposit(key, chain.url))
+
+        def pool(params, _head):
+            pending = chain.rpc("txpool_content")["pending"]
+            return {"pending": {key.lower(): txs for key, txs in pending.items()}[params[0].lower()]}
+        point.own_txpool_contentFrom = pool
+        tips = []
+        for _ in range(2):
+            unsure(node, deploy("again", point.url, pathlib.Path(context.folder, "again.yaml")))
+            tips.append(int(pool([payers["again"]], 0)["pending"]["0"]["maxPriorityFeePerGas"], 16))
+        assert tips[1] > tips[0]
+    chain.rpc("anvil_mine", 1)
+    chain.rpc("evm_setAutomine", True)
+    assert all(chain.rpc("eth_getTransactionReceipt", tx) for tx in others)
+    node.cli(*deposit("new", chain.url), expect=0)
+    expect("paid", [paid(chain, payers[key]) for key in ("new", "spike")], [(7, 3), (7, 2)])
 
 
 def hide(point, field, seconds):

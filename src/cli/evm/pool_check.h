@@ -1,0 +1,21 @@
+/* Queries of an endpoint's transaction pool, with which a command avoids
+ * replacing a wallet's other pending transaction. */
+#ifndef BCAI_CLI_EVM_POOL_CHECK_H
+#define BCAI_CLI_EVM_POOL_CHECK_H
+
+#include "chain/journal.h"
+#include "cli/evm/chain_client.h"
+
+/* Set *found if a pending or mined transaction of the order's payer has this
+ * nonce and is none of the `count` transactions `own`. An endpoint that refuses
+ * these queries shows no such transaction. */
+enum err pool_has_other(struct chain_client *c, bool *found,
+			const struct chain_order *order, uint64_t nonce,
+			const struct hash *own, unsigned count,
+			struct err_text *text) MUST_USE;
+/* Whether the pending transaction with a->nonce makes exactly the order's call.
+ * If so, set a->tx and a->fees. Needs the method txpool_contentFrom. */
+bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
+		    const struct chain_order *order);
+
+#endif
