@@ -483,6 +483,18 @@ groups:
           first_command: "bcai-gov execution list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executiondelayed"
 
+      - alert: ExecutionFailing
+        expr: |-
+          bcai_chain_failing_decisions > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A passed proposal fails in its simulation on chain {{ $labels.chain }}."
+          description: "Unless the cause ends in time, the decision needs a new vote."
+          first_command: "bcai-gov health"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executionfailing"
+
       - alert: DepositsUnsafe
         expr: |-
           bcai_chain_deposits_unsafe > 0

@@ -2,6 +2,8 @@ noinst_LIBRARIES += libbridge.a
 libbridge_a_SOURCES = \
 	src/bridge/balances.c src/bridge/balances.h \
 	src/bridge/balance_trace.c src/bridge/balance_trace.h \
+	src/bridge/batch_order.c src/bridge/batch_order.h \
+	src/bridge/batch_retry.c src/bridge/batch_retry.h \
 	src/bridge/binding.c src/bridge/binding.h \
 	src/bridge/bridge.h \
 	src/bridge/cancellations.c src/bridge/cancellations.h \
@@ -20,6 +22,7 @@ libbridge_a_SOURCES = \
 	src/bridge/endpoint_check.c src/bridge/endpoint_check.h \
 	src/bridge/effects.c src/bridge/effects.h \
 	src/bridge/event_check.c src/bridge/event_check.h \
+	src/bridge/forecast.c src/bridge/forecast.h \
 	src/bridge/foreign.c src/bridge/foreign.h \
 	src/bridge/freeze.c src/bridge/freeze.h \
 	src/bridge/replacements.c src/bridge/replacements.h \

@@ -366,6 +366,10 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 		row->is_warning = !what && c.endpoint_warning[0];
 		if (row->is_warning)
 			what = c.endpoint_warning;
+		if (row->ok && forecast_failures(&m->clients[i], &text) > 0) {
+			row->is_warning = true;
+			what = text.text;
+		}
 		snprintf(row->text, sizeof(row->text), "%s",
 			 what ? what
 			      : "reachable and matches the configuration");
@@ -387,6 +391,7 @@ static void measure_client(struct readings *out, size_t i,
 			   const struct bridge_chain *c)
 {
 	char coins[U256_DECIMAL_BYTES];
+	struct err_text cause;
 	struct admin_chain seen;
 
 	show_client(&seen, c);
@@ -411,6 +416,10 @@ static void measure_client(struct readings *out, size_t i,
 			readings_set_at(out, METRIC_CHAIN_DELAYED, i,
 					(double)c->head.at.held);
 		}
+		if (c->head.seen_ms > 0 &&
+		    mainchain_seat(c->main) != UINT32_MAX)
+			readings_set_at(out, METRIC_CHAIN_FAILING, i,
+					forecast_failures(c, &cause));
 	}
 	if (client_is_open(c) && client_is_main(c) &&
 	    (seen.deposits_refused[0] || seen.vault_known))
@@ -460,12 +469,18 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			     const struct chain_task *t)
 {
 	const struct bridge_chain *c = t->client;
+	const struct chain_task *earlier = batch_predecessor(t);
 	const uint64_t rotation_s = rotation_delayed_until_s(c);
 	char span[SPAN_BYTES];
 
 	memcpy(out, t->problem.text, ERR_TEXT_BYTES);
 	if (t->state == RELAY_DONE)
 		return;
+	if (earlier && c->head.at.time_s >= t->hold.until_s)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "waiting for delayed batch %" PRIu64
+			 ", which was decided earlier",
+			 earlier->number);
 	if (t->proxies.problem.text[0])
 		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
 	if (t->size.too_large)
@@ -517,10 +532,9 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 		out->tx = info.tx;
 		out->attempts = info.attempts;
 	}
-	out->tried = t->dry_run.state == DRY_RUN_GOOD ||
-		     t->dry_run.state == DRY_RUN_BAD;
-	out->would_work = t->dry_run.state == DRY_RUN_GOOD;
-	if (t->dry_run.state == DRY_RUN_BAD)
+	out->tried = t->dry_run.is_known;
+	out->would_work = out->tried && !t->dry_run.fails;
+	if (t->dry_run.fails)
 		memcpy(out->reason, t->dry_run.reason.text,
 		       sizeof(out->reason));
 	return true;

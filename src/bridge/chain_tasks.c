@@ -453,6 +453,7 @@ static void ensure(struct bridge_chain *c, enum chain_kind kind,
 			     governance_batch_requests_guards(
 				     client_governance(c), task_batch(t));
 	proxy_check_init(t);
+	batch_order_init(t);
 	log_info(CHAIN, "chain %" PRIu64 ": %s %" PRIu64 " is waiting to be %s",
 		 c->config->chain_id, kind_name(kind), number,
 		 kind == CHAIN_ROTATE ? "relayed" : "signed");
@@ -542,6 +543,7 @@ void tasks_look(struct bridge_chain *c)
 	freeze_report(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);
+		batch_order_poll(t);
 		proxy_check_look(t);
 		size_check_look(t);
 		if (t->lost)

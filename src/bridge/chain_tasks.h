@@ -6,6 +6,8 @@
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/limits.h"
+#include "bridge/batch_order.h"
+#include "bridge/batch_retry.h"
 #include "bridge/delayed_batches.h"
 #include "bridge/dry_run.h"
 #include "bridge/proxy_check.h"
@@ -32,6 +34,8 @@ struct chain_task {
 	bool told;		/* the dry run's result is logged */
 	uint64_t epoch;		/* of the members whose certificate is sent */
 	struct hold hold;
+	struct batch_order order;
+	struct batch_retry retry;
 	struct proxy_check proxies;
 	struct size_check size;
 	bool objects;	      /* this validator wants it cancelled */

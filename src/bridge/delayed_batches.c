@@ -144,6 +144,11 @@ bool hold_is_known(struct chain_task *t)
 	       (!may_wait(t) || t->hold.seen_ms != 0);
 }
 
+bool hold_is_current(const struct chain_task *t)
+{
+	return !may_wait(t) || t->hold.seen_ms >= t->client->head.stirred_ms;
+}
+
 void hold_look(struct chain_task *t)
 {
 	struct bridge_chain *c = t->client;

@@ -28,5 +28,7 @@ struct hold {
 void hold_look(struct chain_task *t);
 /* Whether t->hold reflects the gateway as of the task's creation or later. */
 bool hold_is_known(struct chain_task *t);
+/* Whether t->hold reflects the last known change of the gateway. */
+bool hold_is_current(const struct chain_task *t);
 
 #endif

@@ -3,6 +3,7 @@
 #include "bridge/dry_run.h"
 
 #include "base/arena.h"
+#include "base/clock.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
@@ -58,6 +59,7 @@ bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 	if (is) {
 		*until_s = word_read_u64(&r);
 		out->state = DRY_RUN_BAD;
+		out->is_known = out->fails = true;
 		chain_revert_describe(out->reason.text,
 				      sizeof(out->reason.text),
 				      abi_read_bytes(&r));
@@ -81,8 +83,12 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 		dry_run_describe(&out->reason, data);
 	} else {
 		out->state = DRY_RUN_UNKNOWN;
-		out->reason = *text;
+		if (!out->fails)
+			out->reason = *text;
+		return;
 	}
+	out->is_known = true;
+	out->fails = out->state == DRY_RUN_BAD;
 }
 
 static void on_answer(void *context, enum err e, const json_t *result,
@@ -121,6 +127,7 @@ void dry_run_ask(struct chain_task *t)
 	if (t->dry_run.state == DRY_RUN_ASKING)
 		return;
 	t->dry_run.state = DRY_RUN_ASKING;
+	t->dry_run.started_ms = clock_mono_ms();
 	task_batch_data(&batch, calls, &memory, t);
 	client_ask(c, dry_run_question(&batch, &c->config->contracts.gateway),
 		   on_answer, t);

@@ -24,6 +24,9 @@ struct dry_run {
 	enum dry_run_state state;
 	struct err_text reason; /* unless it is good */
 	bool held;		/* succeeds after the gateway's delay */
+	/* The last conclusive result, which outlasts an endpoint's failure. */
+	bool is_known, fails;
+	uint64_t started_ms;
 };
 
 /* Start a dry run, unless one is in progress. */

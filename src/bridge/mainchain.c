@@ -95,6 +95,7 @@ void mainchain_poll(struct mainchain *m)
 		if (client_is_open(c)) {
 			head_look(c);
 			tasks_look(c);
+			forecast_poll(c);
 			lost_deposits_look(c);
 			reports_look(c);
 			foreign_look(c);

@@ -12,6 +12,7 @@
 #include "bridge/binding.h"
 #include "bridge/contract_check.h"
 #include "bridge/counters.h"
+#include "bridge/forecast.h"
 #include "bridge/foreign.h"
 #include "bridge/gateway_head.h"
 #include "bridge/host.h"
@@ -51,6 +52,7 @@ struct bridge_chain {
 	struct counter_reading reading;
 	struct bygone bygone;
 	struct foreign foreign;
+	struct forecast forecast;
 	struct vault_check vault;
 	struct safe_watch safe_watch; /* outlives the contracts' closing */
 	struct spending spending;

@@ -5,9 +5,9 @@
  * A validator whose turn it is looks whether that is so, then whether the call
  * would work, and sends. A call that the gateway would refuse is never sent; a
  * chain batch whose actions would fail is queued there and tried at each turn,
- * and sent all the same once its failure counts, so that this stands on the
- * chain with the reason. What the gateway holds is sent once more when its time
- * has come. */
+ * and is sent to record its failure when batch_retry.h decides so. Delayed
+ * chain batches are sent again after their delay, in the order of
+ * batch_order.h. */
 #include "bridge/relay.h"
 
 #include "base/arena.h"
@@ -202,6 +202,13 @@ static void judge(struct chain_task *t)
 		try_later(t);
 		return;
 	}
+	if (!t->dry_run.fails)
+		t->retry.yields = false;
+	else if (batch_retry_check(t) != RETRY_SEND) {
+		if (t->retry.verdict == RETRY_KEEP)
+			try_later(t);
+		return;
+	}
 	if (t->kind == CHAIN_BATCH && t->dry_run.state != DRY_RUN_GOOD &&
 	    t->refusals < REFUSALS_MAX) {
 		t->problem = t->dry_run.reason;
@@ -220,7 +227,8 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 		return;
 	}
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
-		"the batch currently fails and is retried for another %s: "
+		"the batch currently fails and is retried for another %s or "
+		"longer: "
 		"%.160s",
 		head_time_left(span, t->client, until_s),
 		t->dry_run.reason.text);
@@ -295,6 +303,7 @@ static void check(struct chain_task *t)
 	data = task_call_data(t, &arena);
 	if (data.data) {
 		t->accepted = false;
+		t->retry.verdict = RETRY_UNCHECKED;
 		set_state(t, RELAY_CHECKING);
 		client_ask(c,
 			   view_call(evm_key_address(c->payer),
@@ -348,7 +357,9 @@ static void watch(struct chain_task *t)
 			error_info(info.error)->sentence,
 			info.text.text[0] ? ": " : "", info.text.text);
 		/* It has begun to fail since it was checked. */
-		if (info.error == ERR_CHAIN_REVERTED)
+		if (info.error == ERR_CHAIN_REVERTED ||
+		    (t->dry_run.fails && t->step != RELAY_QUEUE &&
+		     t->retry.verdict != RETRY_SEND))
 			break;
 		return;
 	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
@@ -419,6 +430,7 @@ static void begin_anew(struct chain_task *t, enum relay_step step)
 	t->epoch = task_epoch(t);
 	t->since_ms = 0;
 	t->refusals = 0;
+	t->retry.yields = false;
 }
 
 void relay_look(struct chain_task *t)
@@ -443,7 +455,11 @@ void relay_look(struct chain_task *t)
 	    ((t->proxies.differs || freeze_keeps_back(t)) &&
 	     t->state != RELAY_WAITING))
 		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);
-	if (!is_next(t)) {
+	if (!is_next(t) ||
+	    (t->state != RELAY_SENDING && batch_predecessor(t))) {
+		/* The result of a check would be outdated afterwards. */
+		if (t->state == RELAY_CHECKING)
+			set_state(t, RELAY_WAITING);
 		t->since_ms = 0;
 		return;
 	}

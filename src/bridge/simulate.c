@@ -451,8 +451,8 @@ static bool may_be_proxy(const struct simulation *s, uint32_t i)
 		!evm_address_equal(&p->at, &ours->treasury));
 }
 
-static bool is_payment(const struct chain_call *call,
-		       const struct chain_contracts *ours)
+bool call_is_payment(const struct chain_call *call,
+		     const struct chain_contracts *ours)
 {
 	struct reader r;
 
@@ -468,7 +468,8 @@ static bool lacks_code_hash(const struct chain_call *call,
 {
 	static const struct hash NONE;
 
-	return !is_payment(call, ours) && hash_equal(&call->code_hash, &NONE);
+	return !call_is_payment(call, ours) &&
+	       hash_equal(&call->code_hash, &NONE);
 }
 
 /* Set first[i] to the first payment of the same asset, or to i for any other
@@ -486,7 +487,7 @@ static void group_payments(uint32_t first[LIMIT_EXECUTED_ACTIONS],
 		const struct chain_call *call = &batch->calls[i];
 
 		first[i] = i;
-		pays[i] = is_payment(call, ours) &&
+		pays[i] = call_is_payment(call, ours) &&
 			  evm_address_is_zero(&call->implementation);
 		if (abi_begin(&r, call->data,
 			      "sendToken(address,address,uint256)"))

@@ -8,6 +8,8 @@
 #include <stdint.h>
 
 struct chain_batch_data;
+struct chain_call;
+struct chain_contracts;
 struct bridge_chain;
 
 /* Ends in the host's `respond`. */
@@ -17,5 +19,8 @@ void simulate_begin(struct bridge_chain *c,
 enum err simulate_shared(struct bridge_chain *c, json_t **result,
 			 const struct chain_batch_data *batch, bool is_proposed,
 			 struct err_text *text) MUST_USE;
+/* Whether the call pays coins or tokens from the treasury. */
+bool call_is_payment(const struct chain_call *call,
+		     const struct chain_contracts *ours);
 
 #endif

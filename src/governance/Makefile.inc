@@ -81,6 +81,7 @@ libgovernance_a_SOURCES = \
 	src/governance/bridge/chain_postponing.c src/governance/bridge/chain_postponing.h \
 	src/governance/bridge/lost_nonces.c src/governance/bridge/lost_nonces.h \
 	src/governance/bridge/lost_releases.c src/governance/bridge/lost_releases.h \
+	src/governance/bridge/planned_calls.c src/governance/bridge/planned_calls.h \
 	src/governance/bridge/stake_release.c src/governance/bridge/stake_release.h \
 	src/governance/bridge/withdrawal_rounds.c src/governance/bridge/withdrawal_rounds.h \
 	src/governance/bridge/chain_claims.c \

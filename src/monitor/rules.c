@@ -597,6 +597,20 @@ static const struct rule RULES[RULE_COUNT] = {
 		"further chain batches do not raise it again.",
 	.wake = "Do not page. Notify the guards before the delay ends.",
 },
+[RULE_EXECUTION_FAILING] = {
+	"ExecutionFailing", SEVERITY_WARNING,
+	.when = {METRIC_CHAIN_FAILING, TEST_ABOVE, 0},
+	.for_s = MINUTE,
+	.summary = "A passed proposal fails in its simulation on chain "
+		"{label}.",
+	.voters = "Unless the cause ends in time, the decision needs a new "
+		"vote.",
+	.command = "bcai-gov health",
+	.then = "The chain's row names the proposal and the cause. Remove the "
+		"cause, for example by refilling the treasury. The validators "
+		"[retry](guide/treasury.md#order-and-failures) automatically.",
+	.wake = "Page only if the proposal is due before the next working day.",
+},
 [RULE_DEPOSITS_UNSAFE] = {
 	"DepositsUnsafe", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_DEPOSITS_UNSAFE, TEST_ABOVE, 0},

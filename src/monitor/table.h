@@ -387,6 +387,9 @@
 	  "1 while the guards have frozen the gateway.") \
 	X(CHAIN_DELAYED, "bcai_chain_delayed_batches", GAUGE, NONE, CHAIN, \
 	  "Number of chain batches that the gateway is delaying.") \
+	X(CHAIN_FAILING, "bcai_chain_failing_decisions", GAUGE, NONE, CHAIN, \
+	  "Number of passed decisions whose last simulation on the chain " \
+	  "failed. Absent on an observer.") \
 	X(CHAIN_DEPOSITS_UNSAFE, "bcai_chain_deposits_unsafe", GAUGE, FLAG, \
 	  CHAIN, \
 	  "1 while a deposit into the main chain's vault would be unsafe. " \

@@ -637,6 +637,7 @@ VIEW(standing, NUMBER(c->g->next_nonce), NUMBER(c->g->last_anchor),
 VIEW(safety, NUMBER(c->g->frozen_since), NUMBER(0),
      NUMBER(c->g->rotations_held), NUMBER(0))
 VIEW(queued, queued(c->g, wait_of(c, word_read_u64(&c->arguments))))
+VIEW(stopped, NUMBER(c->g->stopped_up_to))
 VIEW(rotation_from, NUMBER(rotation_from(c->g, read_word(&c->arguments))))
 
 static bool view_waits(struct call *c)
@@ -646,6 +647,16 @@ static bool view_waits(struct call *c)
 
 	return reply(c, WORDS(NUMBER(hash_is_zero(&digest) ? 0 : w->queued_at),
 			      NUMBER(w->held_until), NUMBER(0)));
+}
+
+static bool view_policy(struct call *c)
+{
+	const struct chain_terms terms = {.retry_s = (uint32_t)c->g->retry,
+					  .delay_s = (uint32_t)c->g->delay};
+
+	word_write_u64(c->out, EVM_WORD_BYTES);
+	chain_terms_write(c->out, &terms);
+	return true;
 }
 
 static bool view_anchored(struct call *c)
@@ -669,6 +680,8 @@ static const struct function {
 	const struct evm_address *contract; /* NULL: the gateway */
 } FUNCTIONS[] = {
 	{"standing()", view_standing},
+	{"terms()", view_policy},
+	{"stoppedUpTo()", view_stopped},
 	{"safety()", view_safety},
 	{"version()", view_version},
 	{"membersHash()", view_members},

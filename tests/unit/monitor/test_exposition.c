@@ -107,6 +107,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_chain_keys_stolen gauge chain",
 		"bcai_chain_frozen gauge chain",
 		"bcai_chain_delayed_batches gauge chain",
+		"bcai_chain_failing_decisions gauge chain",
 		"bcai_chain_deposits_unsafe gauge chain",
 		"bcai_chain_lag_blocks gauge chain",
 		"bcai_chain_head_age_seconds gauge chain",

@@ -1,0 +1,31 @@
+/* Retries of a failing chain batch beyond the gateway's retry period (SPEC
+ * main-chain 5).
+ *
+ * After that period, relaying a failing chain batch makes the failure final.
+ * This relayer therefore withholds it while it blocks no other chain batch. It
+ * keeps its nonce, so it cannot execute twice. */
+#ifndef BCAI_BRIDGE_BATCH_RETRY_H
+#define BCAI_BRIDGE_BATCH_RETRY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct chain_task;
+
+enum retry_verdict {
+	RETRY_UNCHECKED,
+	RETRY_CHECKING,
+	RETRY_KEEP, /* the task's `problem` has the cause */
+	RETRY_SEND,
+};
+
+struct batch_retry {
+	enum retry_verdict verdict; /* reset for each try */
+	bool yields; /* it has failed beyond the gateway's retry period */
+};
+
+/* Decide on a chain batch that fails its dry run, although the gateway accepts
+ * its transaction. Call again after RETRY_CHECKING. */
+enum retry_verdict batch_retry_check(struct chain_task *t);
+
+#endif

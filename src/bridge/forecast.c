@@ -1,0 +1,160 @@
+#include "bridge/forecast.h"
+
+#include "base/clock.h"
+#include "base/log.h"
+#include "bridge/chain_tasks.h"
+#include "bridge/mainchain.h"
+#include "governance/bridge/planned_calls.h"
+#include "governance/query/index.h"
+
+#include <stdlib.h>
+
+#define INTERVAL_TURNS 20u /* times stagger_ms */
+
+static bool is_stale(const struct bridge_chain *c, const struct dry_run *run)
+{
+	const uint64_t interval_ms = chain_rpc_pace(
+		c->rpc, (uint64_t)INTERVAL_TURNS * c->config->stagger_ms);
+
+	return run->state == DRY_RUN_NONE ||
+	       (run->state != DRY_RUN_ASKING &&
+		clock_mono_ms() >= run->started_ms + interval_ms);
+}
+
+static bool is_timelocked(const struct bridge_chain *c, uint32_t number)
+{
+	const struct proposal *p =
+		governance_proposal(client_governance(c), number);
+
+	return p && p->state == STATE_QUEUED && !p->on_chain;
+}
+
+static void on_result(void *context, enum err e, const json_t *result,
+		      const char *data, const struct err_text *text)
+{
+	struct forecast_entry *entry = context;
+	const bool failed_before = entry->run.fails;
+
+	(void)result;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	dry_run_judge(&entry->run, e, data, text);
+	if (entry->run.fails && !failed_before)
+		log_warn(CHAIN, "proposal %u: simulation failed: %s",
+			 entry->proposal, entry->run.reason.text);
+}
+
+/* Leaves the entry unused if the proposal calls nothing on this chain. */
+static void start(struct bridge_chain *c, struct forecast_entry *entry,
+		  uint32_t proposal)
+{
+	const struct governance *g = client_governance(c);
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint8_t *memory = NULL;
+	const struct chain_batch_data batch = {
+		.emergency = governance_proposal(g, proposal)->type ==
+			     TYPE_EMERGENCY,
+		.calls = calls,
+		.call_count = governance_planned_calls(
+			g, client_state(c), proposal, calls, &memory),
+	};
+
+	if (batch.call_count > 0) {
+		entry->proposal = proposal;
+		entry->run.state = DRY_RUN_ASKING;
+		entry->run.started_ms = clock_mono_ms();
+		client_ask(
+			c,
+			dry_run_question(&batch, &c->config->contracts.gateway),
+			on_result, entry);
+	}
+	free(memory);
+}
+
+static struct forecast_entry *find(struct forecast *f, uint32_t proposal)
+{
+	for (unsigned i = 0; i < FORECAST_PROPOSALS; i++)
+		if (f->entries[i].proposal == proposal)
+			return &f->entries[i];
+	return NULL;
+}
+
+static void add_proposals(struct bridge_chain *c)
+{
+	const struct index_query queued = {.states = 1U << STATE_QUEUED};
+	struct index_place place = {0, 0};
+	struct index_walk walk;
+
+	index_begin(&walk, governance_index(client_governance(c)), &queued,
+		    &place);
+	while (index_next(&walk, &place)) {
+		struct forecast_entry *unused = find(&c->forecast, 0);
+
+		if (!unused)
+			return;
+		if (is_timelocked(c, place.number) &&
+		    !find(&c->forecast, place.number))
+			start(c, unused, place.number);
+	}
+}
+
+static bool is_open_decision(const struct chain_task *t)
+{
+	return t->kind == CHAIN_BATCH && !t->lost && !relay_is_met(t) &&
+	       task_is_wanted(t->client, t->kind, t->number) &&
+	       task_batch(t)->proposal != 0;
+}
+
+void forecast_poll(struct bridge_chain *c)
+{
+	const uint64_t height = ledger_last_block(c->main->host.ledger)->height;
+
+	if (mainchain_seat(c->main) == UINT32_MAX)
+		return;
+	for (unsigned i = 0; i < FORECAST_PROPOSALS; i++) {
+		struct forecast_entry *entry = &c->forecast.entries[i];
+
+		if (entry->proposal == 0)
+			continue;
+		if (!is_timelocked(c, entry->proposal)) {
+			chain_rpc_forget(c->rpc, entry);
+			*entry = (struct forecast_entry){0};
+		} else if (is_stale(c, &entry->run)) {
+			start(c, entry, entry->proposal);
+		}
+	}
+	if (c->forecast.height != height)
+		add_proposals(c);
+	c->forecast.height = height;
+	for (struct chain_task *t = c->tasks; t; t = t->next)
+		if (is_open_decision(t) && t->state != RELAY_CHECKING &&
+		    is_stale(c, &t->dry_run))
+			dry_run_ask(t);
+}
+
+static void count_failure(unsigned *count, uint32_t proposal,
+			  const struct dry_run *run, struct err_text *text)
+{
+	if (run->fails && (*count)++ == 0)
+		err_set(text, ERR_CHAIN_REVERTED,
+			"proposal %u has passed, but would fail now: %.180s",
+			proposal, run->reason.text);
+}
+
+unsigned forecast_failures(const struct bridge_chain *c, struct err_text *text)
+{
+	unsigned count = 0;
+
+	if (!client_is_open(c) || mainchain_seat(c->main) == UINT32_MAX)
+		return 0;
+	for (const struct chain_task *t = c->tasks; t; t = t->next)
+		if (is_open_decision(t))
+			count_failure(&count, task_batch(t)->proposal,
+				      &t->dry_run, text);
+	for (unsigned i = 0; i < FORECAST_PROPOSALS; i++) {
+		const struct forecast_entry *entry = &c->forecast.entries[i];
+
+		count_failure(&count, entry->proposal, &entry->run, text);
+	}
+	return count;
+}
