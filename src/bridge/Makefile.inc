@@ -56,6 +56,7 @@ libbridge_a_SOURCES = \
 	src/bridge/size_check.c src/bridge/size_check.h \
 	src/bridge/spending.c src/bridge/spending.h \
 	src/bridge/backup_wait.c src/bridge/backup_wait.h \
+	src/bridge/relay_gas.c src/bridge/relay_gas.h \
 	src/bridge/release_lookup.c src/bridge/release_lookup.h \
 	src/bridge/restored.c src/bridge/restored.h \
 	src/bridge/theft.c src/bridge/theft.h \

@@ -12,6 +12,7 @@
 #include "bridge/dry_run.h"
 #include "bridge/proxy_check.h"
 #include "bridge/relay.h"
+#include "bridge/relay_gas.h"
 #include "bridge/size_check.h"
 #include "crypto/hash.h"
 #include "governance/bridge/mainchain.h"
@@ -36,6 +37,7 @@ struct chain_task {
 	struct hold hold;
 	struct batch_order order;
 	struct batch_retry retry;
+	struct relay_gas gas;
 	struct proxy_check proxies;
 	struct size_check size;
 	bool objects;	      /* this validator wants it cancelled */

@@ -49,6 +49,16 @@ void dry_run_describe(struct err_text *out, const char *data)
 	free((void *)raw.data);
 }
 
+bool dry_run_is_action_failure(const char *data)
+{
+	struct bytes raw = revert_data(data);
+	struct reader r;
+	const bool is = abi_begin(&r, raw, "ActionFailed(bytes)");
+
+	free((void *)raw.data);
+	return is;
+}
+
 bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 			    const char *data)
 {

@@ -37,6 +37,8 @@ json_t *dry_run_question(const struct chain_batch_data *batch,
 void dry_run_describe(struct err_text *out, const char *data);
 void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 		   const struct err_text *text);
+/* Whether the revert data, which may be NULL, reports a failed action. */
+bool dry_run_is_action_failure(const char *data);
 /* Whether the gateway still refuses to settle the chain batch as failed.
  * *until_s is the end of the retry period, or 0 if it must be queued first. */
 bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,

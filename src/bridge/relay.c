@@ -181,8 +181,8 @@ static void send(struct chain_task *t)
 		set_state(t, RELAY_SENDING);
 		head_stir(c);
 		if (chain_send(c->sender, &t->goal,
-			       &c->config->contracts.gateway, &NOTHING, data, 0,
-			       &t->problem))
+			       &c->config->contracts.gateway, &NOTHING, data,
+			       t->gas.limit, &t->problem))
 			try_later(t);
 	}
 	arena_fini(&arena);
@@ -215,7 +215,11 @@ static void judge(struct chain_task *t)
 		try_later(t);
 		return;
 	}
-	send(t);
+	if (t->dry_run.state != DRY_RUN_GOOD ||
+	    relay_gas_check(t) == RELAY_GAS_KNOWN)
+		send(t);
+	else if (t->gas.state == RELAY_GAS_UNKNOWN)
+		try_later(t);
 }
 
 static void keep_trying(struct chain_task *t, uint64_t until_s)
@@ -303,6 +307,7 @@ static void check(struct chain_task *t)
 	data = task_call_data(t, &arena);
 	if (data.data) {
 		t->accepted = false;
+		t->gas = (struct relay_gas){0};
 		t->retry.verdict = RETRY_UNCHECKED;
 		set_state(t, RELAY_CHECKING);
 		client_ask(c,

@@ -60,6 +60,7 @@ struct simulation {
 	json_t *simulate;	    /* its calls */
 	json_t *result;		    /* while the balances are traced */
 	bool needs_trace;
+	bool is_unlimited; /* the calls have the endpoint's default gas */
 	struct balance_trace trace;
 	struct simulated_call calls[LIMIT_EXECUTED_ACTIONS];
 	uint32_t at[LIMIT_EXECUTED_ACTIONS];	/* where its result stands */
@@ -349,6 +350,22 @@ static void trace_balances(struct simulation *s, const json_t *results)
 		       on_traced, s);
 }
 
+/* A separate call lacks the transaction's reserve for new state (relay_gas.h),
+ * so it can fail although the chain batch succeeds. Some endpoints also refuse
+ * calls whose gas limits together exceed a block. */
+static bool needs_default_gas(const struct simulation *s, enum err e,
+			      const json_t *results,
+			      const struct err_text *text)
+{
+	if (e != ERR_OK)
+		return e == ERR_CHAIN_REFUSED && strcasestr(text->text, "gas");
+	for (uint32_t i = 0; i < s->reads; i++)
+		if (strcmp(json_get_text(json_array_get(results, i), "status"),
+			   "0x0") == 0)
+			return s->verdict.state == DRY_RUN_GOOD;
+	return false;
+}
+
 static void on_simulated(void *context, enum err e, const json_t *result,
 			 const char *data, const struct err_text *text)
 {
@@ -361,6 +378,15 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 	(void)data;
 	if (e == ERR_SHUTTING_DOWN) {
 		finish(s, e, text->text, NULL);
+		return;
+	}
+	if (!s->is_unlimited && needs_default_gas(s, e, results, text)) {
+		s->is_unlimited = true;
+		for (size_t i = 0; i < json_array_size(s->simulate); i++)
+			json_object_del(json_array_get(s->simulate, i), "gas");
+		chain_rpc_call(s->client->rpc, "eth_simulateV1",
+			       simulate_params(json_incref(s->simulate)),
+			       on_simulated, s);
 		return;
 	}
 	calls = json_array();
@@ -698,8 +724,8 @@ enum err simulate_shared(struct bridge_chain *c, json_t **result,
 {
 	struct shared_read_request request = {
 		.kind = is_proposed ? INQUIRY_PROPOSAL : INQUIRY_ACTIONS,
-		/* The verdict, and one or two simulations. */
-		.calls = 2u + needs_trace(batch),
+		/* The verdict, and up to three simulations. */
+		.calls = 3u + needs_trace(batch),
 		.begin = begin_shared,
 		.subject = batch,
 	};

@@ -1157,6 +1157,7 @@ enum err chain_send(struct chain_sender *s, const struct hash *goal,
 		return e;
 	if (!g)
 		g = add_goal(s, goal, to ? to : &NOBODY, value, data, gas);
+	g->gas = gas;
 	g->info.asked = true;
 	if (!is_any_stuck(s))
 		s->moved_ms = clock_mono_ms();

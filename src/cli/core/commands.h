@@ -344,8 +344,9 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "delay. An example is approve(address,uint256) ADDRESS 1.5e18. "     \
 	  "Write an array or tuple as [1,2]. DATA and the other arguments of " \
 	  "call work too")                                                     \
-	X("import FILE", "Add the payments and calls in a JSON file of the "   \
-			 "Safe Transaction Builder")                           \
+	X("import FILE [gas=N]",                                               \
+	  "Add the payments and calls in a JSON file of the Safe Transaction " \
+	  "Builder. N is the gas of each call that will succeed only later")   \
 	X("call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "              \
 	  "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",       \
 	  "Call a contract as the gateway, not as the treasury. Voters "       \

@@ -23,11 +23,17 @@
 /* The gas that is left for each other action of a long list. */
 #define LISTED_PAYMENT_GAS (BATCH_GAS / ACTIONS_MAX)
 
+struct gas_need {
+	uint64_t least, margin;
+	bool is_measured;
+};
+
 /* One call and the node's simulation of it. */
 struct trial {
 	struct cli *cli;
 	uint32_t number; /* of the action, from 1 */
 	struct action_call *call;
+	struct gas_need *need;
 	bool by_treasury;
 	const json_t *simulation; /* NULL if there is none */
 	const json_t *result;	  /* the call's entry in it, or NULL */
@@ -35,26 +41,24 @@ struct trial {
 	struct err_text *text;
 };
 
-/* An equal share of the gas that the other actions leave. */
-static uint64_t gas_share(const struct action *actions,
-			  const struct call_omitted *omitted, uint32_t count)
+/* The gas that the other actions leave for the calls that omit it. */
+static uint64_t gas_left(const struct action *actions,
+			 const struct call_omitted *omitted, uint32_t count)
 {
-	uint64_t left = BATCH_GAS, open = 0;
+	uint64_t left = BATCH_GAS;
 
 	for (uint32_t i = 0; i < count; i++) {
 		uint64_t gas = 0;
 
-		if (omitted[i].gas)
-			open++;
-		else if (action_is_call(&actions[i]))
-			gas = actions[i].call.gas;
+		if (action_is_call(&actions[i]))
+			gas = omitted[i].gas ? 0 : actions[i].call.gas;
 		else if (count > LIMIT_ACTIONS)
 			gas = LISTED_PAYMENT_GAS;
 		else if (actions[i].kind == ACTION_TRANSFER)
 			gas = chain_pay_gas(PROTOCOL_VERSION);
 		left -= gas < left ? gas : left;
 	}
-	return open ? left / open : left;
+	return left;
 }
 
 /* Returns NULL, with the reason in `error`, if the node cannot simulate. */
@@ -111,56 +115,60 @@ static enum err fill_code(const struct trial *t, bool lacks_gas)
 	return ERR_OK;
 }
 
-/* The call has its whole share of gas on entry. */
-static enum err fill_gas(const struct trial *t)
+static enum err use_fallback(const struct trial *t, uint64_t gas, uint64_t used)
 {
-	const uint64_t share = t->call->gas;
-	uint64_t used = json_get_number(t->result, "gas_used"), gas;
+	const char *reason =
+		json_get_text(used ? t->result : t->simulation, "reason");
 
-	if (t->by_treasury && json_get_flag(t->result, "reverted") &&
-	    !json_object_get(t->result, "code_hash") &&
-	    strstr(json_get_text(t->result, "reason"), "CodeChanged("))
+	if (gas > 0) {
+		*t->need = (struct gas_need){.least = gas};
+		cli_note(t->cli,
+			 "warning: action %u fails now (%s), so it gets "
+			 "gas=%" PRIu64
+			 ", and later actions are measured without its effect",
+			 t->number, reason, gas);
+		return ERR_OK;
+	}
+	if (t->by_treasury && !json_object_get(t->result, "code_hash") &&
+	    json_get_flag(t->result, "reverted") &&
+	    strstr(reason, "CodeChanged("))
 		return err_set(t->text, ERR_USAGE,
 			       "action %u calls an address that has no "
 			       "contract on this chain",
 			       t->number);
-	if (t->by_treasury &&
-	    (json_get_flag(t->result, "reverted") ||
-	     (t->result && !used && !json_get_flag(t->simulation, "ok"))))
+	/* Each nested call keeps back 1/64 of its gas. */
+	if (used >= t->call->gas - t->call->gas / 8)
 		return err_set(t->text, ERR_USAGE,
-			       "cannot determine the gas of action %u, because "
-			       "the simulation fails: %s",
-			       t->number,
-			       json_get_text(used ? t->result : t->simulation,
-					     "reason"));
+			       "action %u runs out of gas, although it has all "
+			       "%" PRIu64 " gas that the proposal has left",
+			       t->number, t->call->gas);
+	return err_set(t->text, ERR_USAGE,
+		       "cannot determine the gas of action %u, because the "
+		       "simulation fails: %.110s; "
+		       "if it will succeed later, its --action needs gas=N",
+		       t->number, reason);
+}
+
+/* The call was simulated with all the gas that is left. */
+static enum err measure_gas(const struct trial *t, uint64_t fallback_gas)
+{
+	uint64_t used = json_get_number(t->result, "gas_used"), gas;
+
+	if (json_get_flag(t->result, "reverted") ||
+	    (t->result && !used && !json_get_flag(t->simulation, "ok")))
+		return use_fallback(t, fallback_gas, used);
 	if (t->by_treasury && t->result && !used) {
-		cli_note(t->cli,
-			 "action %u: gas=%" PRIu64
-			 ", the most available, because the node's RPC "
-			 "endpoint does not report the gas of calls",
-			 t->number, share);
+		*t->need = (struct gas_need){.margin = t->call->gas};
 		return ERR_OK;
 	}
-	if (json_get_flag(t->result, "reverted"))
-		return err_set(t->text, ERR_USAGE,
-			       "action %u needs gas=N, because the call fails "
-			       "in a simulation: %s",
-			       t->number, json_get_text(t->result, "reason"));
-	if (used < TRANSACTION_GAS || used > 2 * BATCH_GAS)
+	if (used == 0 || used > UINT32_MAX)
 		return cannot_fill(t, "gas=N",
 				   "the node's RPC endpoint does not report "
 				   "the gas of calls (eth_simulateV1)");
-	used -= TRANSACTION_GAS;
+	used -= used < TRANSACTION_GAS ? used : TRANSACTION_GAS;
 	gas = REPRICING_FACTOR * used + RESERVE_GAS;
 	gas += GAS_STEP - gas % GAS_STEP;
-	t->call->gas = gas < share ? gas : share;
-	cli_note(t->cli,
-		 "action %u: gas=%" PRIu64 "; the call uses %" PRIu64
-		 " now, and %s",
-		 t->number, t->call->gas, used,
-		 gas <= share ? "the rest is a margin for higher storage costs"
-			      : "the limit of a chain batch leaves less than "
-				"the usual margin for higher storage costs");
+	*t->need = (struct gas_need){used, gas - used, true};
 	return ERR_OK;
 }
 
@@ -266,43 +274,87 @@ static enum err fill_call(const struct trial *t,
 	enum err e = omitted->code ? fill_code(t, omitted->gas) : ERR_OK;
 
 	if (!e && omitted->gas)
-		e = fill_gas(t);
+		e = measure_gas(t, omitted->fallback_gas);
 	if (!e && omitted->returns)
 		fill_returns(t, omitted);
 	return e;
 }
 
-/* An equal share can be too small for one expensive call. Give the spare gas of
- * the successful calls to the first treasury-call that reverted. Returns false
- * if there is nothing to give. */
-static bool move_spare_gas(struct action *actions,
-			   const struct call_omitted *omitted, uint32_t count,
-			   const json_t *simulation)
+static enum err exceeds_batch(struct err_text *text)
 {
-	const json_t *results = json_object_get(simulation, "calls");
-	struct action_call *needy = NULL;
-	uint64_t spare[ACTIONS_MAX] = {0}, total = 0;
+	return err_set(text, ERR_TOO_LARGE,
+		       "the actions need more than %" PRIu64
+		       " gas; split them into several proposals",
+		       BATCH_GAS);
+}
 
-	for (uint32_t i = 0, at = 0; i < count; i++) {
-		const json_t *result = json_array_get(results, at);
-		const uint64_t used = json_get_number(result, "gas_used");
+static void print_gas(struct cli *cli, uint32_t number, uint64_t gas,
+		      const struct gas_need *need)
+{
+	if (need->is_measured)
+		cli_note(
+			cli,
+			"action %u: gas=%" PRIu64 "; the call uses %" PRIu64
+			" now, and %s",
+			number, gas, need->least,
+			gas == need->least + need->margin
+				? "the rest is a margin for higher storage "
+				  "costs"
+				: "the limit of a chain batch leaves less than "
+				  "the usual margin for higher storage costs");
+	else if (need->margin > 0)
+		cli_note(cli,
+			 "action %u: gas=%" PRIu64
+			 ", the most available, because the node's RPC "
+			 "endpoint does not report the gas of calls",
+			 number, gas);
+}
 
-		at += action_chain(&actions[i]) != 0;
-		if (!omitted[i].gas || actions[i].kind != ACTION_TREASURY_CALL)
+/* Give each call its need. If the margins do not fit into `left`, reduce them
+ * in proportion and set *is_reduced. Returns false if the needs do not fit. */
+static bool assign_gas(struct cli *cli, bool *is_reduced,
+		       struct action *actions, const struct gas_need *needs,
+		       uint32_t count, uint64_t left)
+{
+	uint64_t margins = 0;
+
+	for (uint32_t i = 0; i < count; i++) {
+		if (needs[i].least > left)
+			return false;
+		left -= needs[i].least;
+		margins += needs[i].margin;
+	}
+	*is_reduced = margins > left;
+	for (uint32_t i = 0; i < count; i++) {
+		const struct gas_need *need = &needs[i];
+
+		if (need->least == 0 && need->margin == 0)
 			continue;
-		if (json_get_flag(result, "reverted"))
-			needy = needy ? needy : &actions[i].call;
-		else if (used < BATCH_GAS &&
-			 2 * used + RESERVE_GAS < actions[i].call.gas)
-			spare[i] = actions[i].call.gas - 2 * used - RESERVE_GAS;
+		actions[i].call.gas =
+			need->least + (margins > left
+					       ? need->margin * left / margins
+					       : need->margin);
+		print_gas(cli, i + 1, actions[i].call.gas, need);
 	}
-	for (uint32_t i = 0; needy && i < count; i++) {
-		if (spare[i] > 0)
-			actions[i].call.gas -= spare[i];
-		needy->gas += spare[i];
-		total += spare[i];
-	}
-	return total > 0;
+	return true;
+}
+
+/* A call needs more gas than it finally uses, for example before a refund. */
+static bool fails_with_less_gas(struct cli *cli, const struct action_list *list,
+				const json_t *before, struct arena *arena)
+{
+	struct admin_error error;
+	json_t *after = simulate(cli, TYPE_CONSTITUTIONAL, list, arena, &error);
+	const json_t *calls = json_object_get(before, "calls"), *call;
+	bool fails = after && json_get_flag(before, "ok") &&
+		     !json_get_flag(after, "ok");
+	size_t i;
+
+	json_array_foreach (json_object_get(after, "calls"), i, call)
+		fails |= json_get_flag(call, "reverted") &&
+			 !json_get_flag(json_array_get(calls, i), "reverted");
+	json_decref(after);
+	return fails;
 }
 
 enum err call_defaults_fill(struct cli *cli, struct action *actions,
@@ -310,7 +362,10 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			    struct arena *arena, struct err_text *text)
 {
 	const struct action_list list = {actions, count};
-	const uint64_t share = gas_share(actions, omitted, count);
+	const uint64_t left = gas_left(actions, omitted, count);
+	struct gas_need needs[ACTIONS_MAX] = {{0}};
+	struct action probes[ACTIONS_MAX];
+	bool is_reduced = false;
 	bool needs_values = false, needs_returns = false;
 	struct admin_error error = {0};
 	json_t *simulation;
@@ -318,13 +373,13 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 	enum err e;
 
 	for (uint32_t i = 0; i < count; i++) {
-		if (omitted[i].gas && share == 0)
+		if (omitted[i].gas && left == 0)
 			return err_set(text, ERR_TOO_LARGE,
 				       "the other actions leave no gas for "
 				       "action %u",
 				       i + 1);
 		if (omitted[i].gas)
-			actions[i].call.gas = share;
+			actions[i].call.gas = left;
 		needs_values |= omitted[i].gas || omitted[i].code;
 		needs_returns |= omitted[i].returns;
 	}
@@ -336,16 +391,13 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 	simulation = simulate(cli, TYPE_CONSTITUTIONAL, &list, arena, &error);
 	if (!simulation && error.code == ERR_CHAIN_CONTRACTS)
 		return err_set(text, error.code, "%s", error.message);
-	if (move_spare_gas(actions, omitted, count, simulation)) {
-		json_decref(simulation);
-		simulation = simulate(cli, TYPE_CONSTITUTIONAL, &list, arena,
-				      &error);
-	}
+	memcpy(probes, actions, count * sizeof(*actions));
 	for (uint32_t i = 0; !e && i < count; i++) {
 		const struct trial t = {
 			.cli = cli,
 			.number = i + 1,
 			.call = &actions[i].call,
+			.need = &needs[i],
 			.by_treasury = actions[i].kind == ACTION_TREASURY_CALL,
 			.simulation = simulation,
 			.result = json_array_get(
@@ -359,6 +411,16 @@ enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			warn_of_sender(&t);
 		e = fill_call(&t, &omitted[i]);
 	}
+	if (!e && !assign_gas(cli, &is_reduced, actions, needs, count, left))
+		e = exceeds_batch(text);
+	/* Only the gas may differ between the two simulations. */
+	for (uint32_t i = 0; i < count; i++)
+		if (omitted[i].gas)
+			probes[i].call.gas = actions[i].call.gas;
+	if (is_reduced &&
+	    fails_with_less_gas(cli, &(struct action_list){probes, count},
+				simulation, arena))
+		e = exceeds_batch(text);
 	if (!e && needs_values && cli->remote)
 		cli_note(cli, "these values come from the node and are not "
 			      "verified; add gas=N and code=HASH to choose "

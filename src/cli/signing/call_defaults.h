@@ -15,11 +15,13 @@ struct call_omitted {
 	bool code;
 	bool returns;	 /* the action does not decide on `require_true` */
 	bool is_boolean; /* its `sig=` has the return type bool */
+	uint64_t fallback_gas; /* if the simulation fails; 0: refuse the call */
 };
 
 /* Fill in what `omitted`, which has one entry for each action, names.
  *
- * ERR_USAGE  the gas or the code hash is omitted and cannot be determined */
+ * ERR_USAGE  the gas or the code hash is omitted and cannot be determined
+ * ERR_TOO_LARGE  the actions exceed the gas of a chain batch */
 enum err call_defaults_fill(struct cli *cli, struct action *actions,
 			    const struct call_omitted *omitted, uint32_t count,
 			    struct arena *arena,

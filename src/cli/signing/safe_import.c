@@ -1,5 +1,7 @@
 #include "cli/signing/safe_import.h"
 
+#include "admin/json/json.h"
+#include "base/files.h"
 #include "base/text.h"
 #include "cli/core/network_rules.h"
 #include "cli/signing/safe_batch.h"
@@ -8,6 +10,7 @@
 
 #define BLANKS	" \t"
 #define KEYWORD "import"
+#define GAS	"gas="
 
 const char *safe_import_path(const char *spec)
 {
@@ -59,16 +62,37 @@ static enum err load(struct cli *cli, struct safe_batch *out, const char *path,
 		 : ERR_OK;
 }
 
-enum err safe_import(struct cli *cli, const char *path,
+/* Remove a final "gas=N" from `words`. Returns false if N is invalid. */
+static bool take_gas(uint64_t *gas, char *words)
+{
+	size_t at = strlen(words);
+
+	while (at > 0 && !strchr(BLANKS, words[at - 1]))
+		at--;
+	if (at == 0 || strncmp(words + at, GAS, strlen(GAS)) != 0)
+		return true;
+	if (!parse_u64(words + at + strlen(GAS), gas) || *gas == 0)
+		return false;
+	while (at > 0 && strchr(BLANKS, words[at - 1]))
+		words[--at] = '\0';
+	return true;
+}
+
+enum err safe_import(struct cli *cli, const char *words,
 		     struct action actions[ACTIONS_MAX],
 		     struct call_omitted omitted[ACTIONS_MAX], uint32_t *count,
 		     struct arena *arena, struct err_text *text)
 {
 	struct safe_batch batch = {0};
-	const enum err e =
-		path[0] ? load(cli, &batch, path, arena, text)
-			: err_set(text, ERR_USAGE,
-				  "--action 'import': expected: import FILE");
+	char path[FILE_PATH_BYTES];
+	uint64_t gas = 0;
+	const bool fits =
+		snprintf(path, sizeof(path), "%s", words) < (int)sizeof(path);
+	const enum err e = fits && path[0] && take_gas(&gas, path)
+				   ? load(cli, &batch, path, arena, text)
+				   : err_set(text, ERR_USAGE,
+					     "--action 'import': expected: "
+					     "import FILE [gas=N]");
 
 	if (e)
 		return e;
@@ -83,8 +107,10 @@ enum err safe_import(struct cli *cli, const char *path,
 
 		const bool is_call = action_is_call(&actions[*count]);
 
-		omitted[*count] = (struct call_omitted){
-			.gas = is_call, .code = is_call, .returns = is_call};
+		omitted[*count] = (struct call_omitted){.gas = is_call,
+							.code = is_call,
+							.returns = is_call,
+							.fallback_gas = gas};
 	}
 	return ERR_OK;
 }

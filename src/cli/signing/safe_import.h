@@ -5,12 +5,12 @@
 
 #include "cli/signing/call_defaults.h"
 
-/* The FILE of such an action, or NULL for any other action. */
+/* The words "FILE [gas=N]" of such an action, or NULL for any other action. */
 const char *safe_import_path(const char *spec);
 
 /* Compare the file with the node's chain and Safe, and append its actions to
  * the *count entries of both arrays. */
-enum err safe_import(struct cli *cli, const char *path,
+enum err safe_import(struct cli *cli, const char *words,
 		     struct action actions[ACTIONS_MAX],
 		     struct call_omitted omitted[ACTIONS_MAX], uint32_t *count,
 		     struct arena *arena, struct err_text *text) MUST_USE;

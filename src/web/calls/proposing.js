@@ -4,8 +4,8 @@ import { fill, h, withoutOverrides } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
-import { said } from "../parts/basics.js";
-import { field } from "../parts/form.js";
+import { fold, said } from "../parts/basics.js";
+import { field, input } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
 import { isCall } from "../protocol/actions.js";
 import { completeCalls as complete } from "../protocol/call-defaults.js";
@@ -39,9 +39,16 @@ export function importedFile({ name, actions }, { chains }) {
 	/** @type {import("./amounts.js").Batch} */
 	const batch = { actions, chain: actions[0].chain, chains };
 	const calls = batch.actions.filter(isCall).map((each) => new CallView(each, batch));
+	const gas = input("fallback_gas", { inputmode: "numeric" });
 	return {
-		element: h("div", "stack", h("strong", "", said(name)), digest(calls, batch)),
-		read: () => ({ actions }),
+		element: h("div", "stack", h("strong", "", said(name)), digest(calls, batch),
+			calls.length > 0 && fold(t("edit.technical"), field(t("batch.laterGas"), gas))),
+		read() {
+			const fallback_gas = gas.value.trim();
+			if (!fallback_gas) return { actions };
+			if (!/^[1-9]\d*$/.test(fallback_gas)) throw new Mistake("refused.laterGas");
+			return { actions: batch.actions.map((each) => (isCall(each) ? { ...each, fallback_gas } : each)) };
+		},
 	};
 }
 

@@ -21,10 +21,12 @@ const NO_HASH = "0".repeat(64);
 /** transfer, approve and transferFrom, for which the treasury itself refuses the result false. */
 const ERC20 = /^(0x)?(a9059cbb|095ea7b3|23b872dd)/i;
 
-/** An equal share of the gas that the other actions leave.
+const outOfGas = () =>
+	new BatchRefused("gas", `out of gas: the actions need more than ${BATCH_GAS}`, { expected: Number(BATCH_GAS) });
+
+/** The gas that the other actions leave for the calls that omit it.
  * @param {Action[]} actions */
-function gasShare(actions) {
-	const open = actions.filter((each) => isCall(each) && !each.gas);
+function gasLeft(actions) {
 	/** @param {Action} action */
 	function reserved(action) {
 		if (isCall(action))
@@ -33,22 +35,39 @@ function gasShare(actions) {
 			return LISTED_PAYMENT_GAS;
 		return action.kind === "transfer" ? PAYMENT_GAS : 0n;
 	}
-	const left = actions.reduce((rest, action) => rest - reserved(action), BATCH_GAS);
-	if (open.length && left < open.length)
-		throw new BatchRefused("gas", `the actions need more than ${BATCH_GAS} gas`, { expected: Number(BATCH_GAS) });
-	return left / BigInt(open.length || 1);
+	return actions.reduce((rest, action) => rest - reserved(action), BATCH_GAS);
 }
 
-/** A call that depends on an earlier call may have no measurement, and then keeps its share.
- * @param {SimulatedCall | undefined} result @param {bigint} share
- * @param {boolean} succeeds Whether all calls succeed together. */
-function gasFor(result, share, succeeds) {
-	if (!result?.gas_used || result.reverted)
-		return succeeds ? share : null;
-	const used = BigInt(result.gas_used) - TRANSACTION_GAS;
-	const gas = REPRICING_FACTOR * used + RESERVE_GAS;
-	const rounded = gas + GAS_STEP - (gas % GAS_STEP);
-	return rounded < share ? rounded : share;
+/** @param {string} found */
+const simulationFailed = (found) => new BatchRefused("simulation", `the simulation failed: ${found}`, { found });
+
+/** The gas that a call needs at least, and its usual margin. Without a measurement, all gas is margin.
+ * @param {Action} action @param {SimulatedCall | undefined} result
+ * @param {{ok?: boolean, reason: string}} run @param {bigint} left The call's gas in that run. */
+function needOf(action, result, run, left) {
+	const used = BigInt(result?.gas_used ?? 0);
+	if (used && !result?.reverted) {
+		const least = used > TRANSACTION_GAS ? used - TRANSACTION_GAS : 0n;
+		const gas = REPRICING_FACTOR * least + RESERVE_GAS;
+		return { action, least, margin: gas + GAS_STEP - (gas % GAS_STEP) - least };
+	}
+	if (run.ok)
+		return { action, least: 0n, margin: left };
+	if (result && action.fallback_gas)
+		return { action, least: BigInt(action.fallback_gas), margin: 0n };
+	throw used >= left - left / 8n ? outOfGas() : simulationFailed(run.reason);
+}
+
+/** Reduces the margins in proportion if they do not fit.
+ * @param {ReturnType<typeof needOf>[]} needs @param {bigint} left */
+function assignGas(needs, left) {
+	const spare = needs.reduce((rest, { least }) => rest - least, left);
+	const margins = needs.reduce((sum, { margin }) => sum + margin, 0n);
+	if (needs.length && spare < 0n)
+		throw outOfGas();
+	const isReduced = needs.length > 0 && margins > spare;
+	return { isReduced, limits: new Map(needs.map(({ action, least, margin }) =>
+		[action, least + (isReduced ? margin * spare / margins : margin)])) };
 }
 
 /** Tokens such as USDT have the selectors of ERC-20 but return nothing.
@@ -71,37 +90,25 @@ async function check(client, actions) {
 		checkContracts(actions, await treasuries(client));
 }
 
-/** An equal share can be too small for one expensive call. Gives the spare gas of the successful calls
- * to the first treasury call that reverted, and returns whether there was any.
- * @param {Map<Action, bigint>} shares @param {(action: Action) => SimulatedCall | undefined} resultOf */
-function moveSpareGas(shares, resultOf) {
-	const needy = [...shares].find(([action]) => action.kind === "treasury-call" && resultOf(action)?.reverted);
-	if (!needy)
-		return false;
-	let spare = 0n;
-	for (const [action, share] of shares) {
-		const { gas_used, reverted } = resultOf(action) ?? {};
-		const enough = 2n * BigInt(gas_used ?? 0) + RESERVE_GAS;
-		if (reverted || enough >= share)
-			continue;
-		spare += share - enough;
-		shares.set(action, enough);
-	}
-	shares.set(needy[0], needy[1] + spare);
-	return spare > 0n;
+/** `fallback_gas` is not a field of an encoded action. @param {Action} action */
+function withoutFallback(action) {
+	const copy = { ...action };
+	delete copy.fallback_gas;
+	return copy;
 }
 
 /** Resolutions are included, because the number of actions determines the gas of a payment.
- * @param {Client} client @param {string} type @param {Action[]} actions @param {Map<Action, bigint>} shares */
-function simulate(client, type, actions, shares) {
+ * @param {Client} client @param {string} type @param {Action[]} actions @param {Map<Action, bigint>} limits */
+function simulate(client, type, actions, limits) {
 	const probes = actions.filter((each) => isOnChain(each) || each.kind === "text").map((each) =>
-		isOpen(each) ? { ...each, gas: each.gas || shares.get(each), code_hash: each.code_hash || NO_HASH } : each);
+		isOpen(each) ? { ...withoutFallback(each), gas: each.gas || limits.get(each), code_hash: each.code_hash || NO_HASH } : each);
 	return client.call("action.simulate", { type, actions: encodeActions(probes) })
 		.catch((error) => ({ calls: [], reason: error.message }));
 }
 
 /** Fills in `gas`, `code_hash` and `require_true` from the node's simulation, where a call omits them.
  * A call of a proxy gets its `implementation` together with the code hash.
+ * A call that fails in the simulation is refused, unless it has `gas` or `fallback_gas`.
  * @param {Client} client @param {Action[]} actions @returns {Promise<Action[]>} */
 export async function completeCalls(client, actions, type = "treasury") {
 	const onChain = actions.filter(isOnChain);
@@ -109,28 +116,35 @@ export async function completeCalls(client, actions, type = "treasury") {
 		await check(client, actions);
 	if (!actions.some(isOpen))
 		return actions;
-	const share = gasShare(actions);
-	const shares = new Map(actions.filter((each) => isCall(each) && !each.gas).map((each) => [each, share]));
-	let run = await simulate(client, type, actions, shares);
+	const left = gasLeft(actions);
+	const open = actions.filter((each) => isCall(each) && !each.gas);
+	if (open.length && left < open.length)
+		throw outOfGas();
+	const run = await simulate(client, type, actions, new Map(open.map((each) => [each, left])));
 	const resultOf = (/** @type {Action} */ action) => run.calls[onChain.indexOf(action)];
-	if (moveSpareGas(shares, resultOf))
-		run = await simulate(client, type, actions, shares);
 	if (!run.ok && /ReservedTarget/.test(run.reason))
 		throw new BatchRefused("reserved", "a call to the Safe or its modules needs a constitutional proposal");
+	const { limits, isReduced } = assignGas(open.map((each) => needOf(each, resultOf(each), run, left)), left);
+	if (isReduced) {
+		// A call needs more gas than it finally uses, for example before a refund.
+		/** @type {{ok?: boolean, calls: SimulatedCall[]}} */
+		const { ok, calls } = await simulate(client, type, actions, limits);
+		if (run.ok && ok === false || calls.some(({ reverted }, i) => reverted && !run.calls[i].reverted))
+			throw outOfGas();
+	}
 	return actions.map((action) => {
 		if (!isOpen(action))
 			return action;
 		const result = resultOf(action);
 		// An earlier action can create the target. The treasury refuses to send data to an address without code.
-		const code_hash = action.code_hash || result?.code_hash || run.ok && action.kind === "treasury-call" && NO_HASH;
-		const gas = action.gas || gasFor(result, shares.get(action) ?? share, run.ok);
-		if (!code_hash || !gas) {
-			const found = run.reason || "the contract's code is unknown";
-			throw new BatchRefused("simulation", `the simulation failed: ${found}`, { found });
-		}
+		const code_hash = action.code_hash || result?.code_hash ||
+			(run.ok || action.fallback_gas) && action.kind === "treasury-call" && NO_HASH;
+		const gas = action.gas || limits.get(action);
+		if (!code_hash)
+			throw simulationFailed(run.reason || "the contract's code is unknown");
 		const require_true = action.require_true ?? (Boolean(run.checks_results) && returnsBoolean(result, action));
 		// The code hash of a proxy stays the same when its implementation is replaced.
 		const implementation = action.implementation || run.binds && !action.code_hash && result?.implementation;
-		return { ...action, code_hash, gas, require_true, ...implementation && { implementation } };
+		return { ...withoutFallback(action), code_hash, gas, require_true, ...implementation && { implementation } };
 	});
 }

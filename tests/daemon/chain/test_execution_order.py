@@ -1,16 +1,20 @@
 """The order of delayed decisions, and decisions that fail temporarily. Skipped without anvil."""
 
+from typing import Any
+
 import pytest
 
 from lib.assertions import expect, expect_in
 from lib.chain_network import DAY_S, verified_network, wait_outcome
 from lib.context import Context
-from lib.decisions import FRIEND, OTHER, passed
+from lib.decisions import FRIEND, OTHER, execution, passed
+from lib.endpoint import Refusal
 from lib.evm import COIN
 from lib.gateway_calls import later
 from lib.metrics import wait_for
 from lib.network import Network
 from lib.output import plain
+from lib.providers import behind
 from lib.relaying import pay, wait_delayed, wait_problem
 from lib.safeguards import GUARD, TERMS, as_guard, chain_health, send_as
 
@@ -129,3 +133,26 @@ def test_failure_is_reported_during_the_timelock(context: Context) -> None:
     expect_in("InsufficientBalance", plain(net, "proposal", "show", str(number)))
     main.rpc("anvil_setBalance", main.treasury, hex(COIN))
     wait_for(node, "the obstacle has ended", lambda values: values[metric] == 0)
+
+
+def test_gas_limit_covers_new_state(context: Context) -> None:
+    """The endpoint imitates EIP-8037: the payment fails with its signed gas, unless the transaction
+    has 20 million gas. The simulation shows a success, and the relayer provides that gas."""
+    net, node, main = verified_network(context, stagger_ms=None)
+    point, = behind(net, "plain", stagger_ms=200)
+    failure = Refusal("own", 3, "execution reverted")
+    failure.error["data"] = main.cast("calldata", "ActionFailed(bytes)", "0x")
+
+    def needs_reserve(params: Any, _head: object) -> None:
+        if "gas" in params[0] and int(params[0]["gas"], 16) < 20_000_000:
+            raise failure
+
+    def lacks_reserve(params: Any, _head: object) -> object:
+        calls = params[0]["blockStateCalls"][0]["calls"]
+        return [{"calls": [{"status": "0x0"}] * len(calls)}] if "gas" in calls[0] else None
+    point.own_eth_call, point.own_eth_simulateV1 = needs_reserve, lacks_reserve
+    number, = passed(net, pay(main, FRIEND, 7))
+    wait_outcome(net, number)
+    sent = main.rpc("eth_getTransactionByHash", execution(net, number)["settled"]["tx"])
+    assert 20_000_000 < int(sent["gas"], 16) < 24_000_000
+    expect("the simulated call", node.rpc("action.simulate", proposal=number)["calls"][0]["ok"], True)

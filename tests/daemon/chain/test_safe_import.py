@@ -130,6 +130,28 @@ def test_imported_file_is_read_and_executed(context):
     expect_in("deposit()", plain(dao.net, "execution", "show", str(number)))
 
 
+def test_gas_is_measured(context):
+    """A file is accepted if its calls fit together, and a failing call needs explicit gas."""
+    dao = Dao(context)
+    costly = [method(f"0x67{number:038}", "f") for number in range(10)]
+    for row in costly:
+        dao.chain.rpc("anvil_setCode", row["to"], EXPENSIVE_CODE)
+    file = dao.file([method(WRAPPER, "deposit")] * 28 + costly[:2])
+    expect("two costly calls", dao.submit(file, "--dry-run")["simulation"]["ok"], True)
+    expect_in("need more than 12000000 gas", dao.submit(dao.file(costly), code=1)["error"]["message"])
+
+    dao.chain.rpc("anvil_setCode", SELLER, "0xfe")
+    for action, cause in ((dao.file([method(SELLER, "f")]), "runs out of gas"),
+                          (f"{file} gas=x", "import FILE [gas=N]")):
+        expect_in(cause, dao.submit(action, code=3)["error"]["message"])
+    dao.chain.rpc("anvil_setCode", SELLER, "0x5f5ffd")
+    done = dao.node.cli("proposal", "submit", "--as", "henry_dao", "--title", "Later", "--dry-run", "--action",
+                        dao.file([method(SELLER, "f"), costly[0]]) + " gas=500000", expect=0)
+    expect_in("warning: action 1 fails now", done.err)
+    failing, measured = (int(action["gas"]) for action in done.data["actions"])
+    expect("the gas", (failing, measured > 6_000_000), (500000, True))
+
+
 @pytest.mark.slow
 def test_simulation_reports_only_what_it_has_read(context):
     """Tokens are found through logs, and missing balances and undecodable calls are reported."""
@@ -168,7 +190,7 @@ def test_simulation_reports_only_what_it_has_read(context):
     expect("type", dao.submit(reserved, "--dry-run")["type"], "constitutional")
     expect_in("only a constitutional", dao.submit(reserved, "--type", "treasury", code=1)["error"]["message"])
 
-    # One call needs more than an equal share of the gas, and there are too many contracts.
+    # There are too many contracts.
     targets = [f"0x66{number:038}" for number in range(16)]
     for target in targets:
         chain.rpc("anvil_setCode", target, "0x00")

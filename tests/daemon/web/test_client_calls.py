@@ -99,7 +99,7 @@ def test_import_limits() -> None:
         await assert.rejects(load(...words), { reason });""")
 
 
-def test_one_expensive_call_gets_enough_gas() -> None:
+def test_expensive_calls_get_enough_gas() -> None:
     """The node is a stand-in on which a call needs as much gas as it has value."""
     check("""
     const client = { protocol: 11, async call(method, params) {
@@ -110,10 +110,12 @@ def test_one_expensive_call_gets_enough_gas() -> None:
     } };
     const complete = (...values) => gov.completeCalls(client,
         values.map((value) => ({ kind: "treasury-call", chain, target: safe, value })));
-    const actions = await complete(90_000, 8_000_000, 90_000);
+    const actions = await complete(...Array(28).fill(60_000), 2_000_000, 2_000_000);
     assert.ok(actions.every(({ gas, value, require_true }) => gas > value && !require_true));
     assert.ok(actions.reduce((sum, { gas }) => sum + gas, 0n) <= 12_000_000n);
-    await assert.rejects(complete(7_000_000, 7_000_000), /out of gas/);""")
+    await assert.rejects(complete(7_000_000, 7_000_000), /out of gas/);
+    await assert.rejects(complete(6_010_000, 6_010_000), { reason: "gas" });
+    await assert.rejects(complete(13_000_000), { reason: "gas" });""")
 
 
 def test_approval_of_a_proxy_is_completed() -> None:

@@ -107,6 +107,22 @@ def refuse_files(dao: Dao) -> None:
     dao.app.says("There are 65 transactions, but this proposal can have only 64")
 
 
+def test_file_that_succeeds_later(dao: Dao) -> None:
+    """A failing call can be proposed with explicit gas, and its ballot shows the failure."""
+    app = dao.app
+    dao.sign_in(ADA, "/propose")
+    app.enter("Title", "Later")
+    dao.upload([method(dao.token, "release")])
+    app.says("Imported file")
+    app.press("Preview")
+    app.says("If they will succeed later")
+    app.press("Gas and checks")
+    app.enter("Gas for each call", "500000")
+    app.press("Preview")
+    dao.open_ballot(1, "The simulation failed")
+    assert app.net.nodes[0].rpc("proposal.get", proposal=1)["actions"][0]["gas"] == "500000"
+
+
 def propose_file(dao: Dao) -> None:
     app = dao.app
     rows = [method(dao.weth, "deposit", 3 * COIN), method(dao.weth, "approve", guy=SPENDER, wad=2 * COIN),
