@@ -368,7 +368,8 @@ static void put_settings(FILE *f, const struct server *s)
 		fputs("strangers: refuse\n", f);
 	if (s->genesis->token.source &&
 	    s->genesis->protocol >= PROTOCOL_SITE_GRANTS)
-		fprintf(f, "grant_sites: \"%s, plain\"\n", s->domain.name);
+		fprintf(f, "grant_sites: \"%s%s\"\n", s->domain.name,
+			s->is_reviewed ? "" : ", plain");
 	fprintf(f, "http:\n  listen: \"%s\"\n  hosts: [\"%s\"]\n", s->upstream,
 		s->domain.name);
 	if (is_private)

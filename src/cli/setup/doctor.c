@@ -110,6 +110,8 @@ static void check_key(struct cli *cli, json_t *list, struct owner *owner)
 				  "passphrase");
 }
 
+static void check_grant_sites(struct cli *cli, json_t *list);
+
 static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
 {
 	struct genesis *g = mem_alloc(sizeof(*g));
@@ -141,6 +143,8 @@ static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
 			    good ? ""
 				 : ": needs a newer protocol version than this "
 				   "program supports; upgrade bcai-gov");
+		if (g->token.source)
+			check_grant_sites(cli, list);
 	}
 	genesis_fini(g);
 	free(g);
@@ -307,6 +311,26 @@ static void check_tls(struct cli *cli, json_t *list, bool is_running)
 				     : "; it was not compared with http.cert "
 				       "(see the row config)");
 	tls_free(&file);
+}
+
+static void check_grant_sites(struct cli *cli, json_t *list)
+{
+	char printed[65536], sites[FILE_PATH_BYTES], *at = sites;
+	struct err_text text;
+	bool is_open;
+
+	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+		return;
+	printed_path(sites, printed, "\ngrant_sites: \"");
+	is_open = !sites[0];
+	while (at)
+		is_open |= strcasecmp(strsep(&at, ", "), "plain") == 0;
+	if (is_open)
+		add_finding_warning(
+			list, "phishing",
+			"another site can obtain a holder's vote without a "
+			"warning from the wallet; from protocol version 11, "
+			"set grant_sites to your host names, without plain");
 }
 
 static void check_config(struct cli *cli, json_t *list)

@@ -66,6 +66,11 @@ def test_founding_questions(context: Context) -> None:
             "standard.quorum_bp": 400, "vote.min_stake": MICRO, "standard.delay_ms": 3 * DAY_MS})
         assert not found("abandoned", ["", ""], code=USAGE)[1]
 
+    operator = Party(context.build, f"{context.folder}/root/keys", f"{context.folder}/chosen")
+    for sites, warns in (("", True), ("a.org, Plain", True), ("plain.org", False)):
+        pathlib.Path(operator.node, "config.yaml").write_text(f'grant_sites: "{sites}"\n', "utf-8")
+        assert ("phishing" in operator.run("bcai-gov doctor", None)) == warns
+
 
 class Site:
     """The operator of one server, who follows the guide."""
@@ -94,6 +99,7 @@ class Site:
             self.root.node, "--http-port", http, "--peer-port", peer, *params], [""] * 9)
         assert "the support or abstention of 1.0% of the supply" in output.split("Use these")[0]
         assert "turnout" not in output
+        assert 'grant_sites: "localhost"' in pathlib.Path(self.root.node, "config.yaml").read_text("utf-8")
 
     def poll(self, node: Daemon) -> None:
         wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
