@@ -37,6 +37,10 @@
  * then only. */
 #define SAVE_MS 60000u
 
+#define NO_FINAL_BLOCK                                                         \
+	"the RPC endpoint no longer returns a finalised block; it may be "     \
+	"restarting or syncing"
+
 struct mark {
 	uint64_t number;
 	struct hash hash;
@@ -441,8 +445,9 @@ static bool take_tip(struct chain_follower *f, struct mark *tip,
 	if (!read_block(tip, block)) {
 		f->error = nonsense(
 			f,
-			f->config.depth > 0
-				? "the chain has no latest block"
+			f->config.depth > 0 ? "the chain has no latest block"
+			: f->final > 0
+				? NO_FINAL_BLOCK
 				: "the RPC endpoint has no finalised block "
 				  "yet; if this persists, set finality_depth");
 		return false;
@@ -468,6 +473,9 @@ static enum err tip_error(struct chain_follower *f, const json_t *tip)
 		return e;
 	if (f->config.depth > 0)
 		return err_set(&f->problem, e, "%s", words.text);
+	if (f->final > 0)
+		return err_set(&f->problem, e, NO_FINAL_BLOCK " (%.100s)",
+			       words.text);
 	if (strstr(words.text, "block not found"))
 		return err_set(&f->problem, e,
 			       "the RPC endpoint has no finalised block yet "

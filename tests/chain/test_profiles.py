@@ -188,6 +188,9 @@ def test_no_final_block(ctx):
         point.waking = 0
     wait_until("it goes on", 30, lambda: told_up_to(tool) == 3)
     assert tool.ask("follower")["error"] == "ok"
+    with point.lock:
+        point.waking = 10 ** 6
+    wait_until("the outage is named", 30, lambda: "restarting" in tool.ask("follower")["text"])
 
 
 def test_cost_of_polls(ctx):
