@@ -63,6 +63,16 @@ static bool is_transfer(const json_t *log)
 	return false;
 }
 
+/* EIP-7708 logs coin transfers from the address 0xff...fe. */
+static bool is_coin_log(const struct evm_address *source)
+{
+	struct evm_address logger;
+
+	memset(logger.b, 0xff, EVM_ADDRESS_BYTES);
+	logger.b[EVM_ADDRESS_BYTES - 1] = 0xfe;
+	return evm_address_equal(source, &logger);
+}
+
 void balance_trace_add_logs(struct balance_trace *t, const json_t *results)
 {
 	const struct hash holder = abi_address_word(&t->holder);
@@ -77,7 +87,8 @@ void balance_trace_add_logs(struct balance_trace *t, const json_t *results)
 
 			if (has_topic(log, &holder) &&
 			    json_read_data(source.b, EVM_ADDRESS_BYTES,
-					   json_object_get(log, "address")))
+					   json_object_get(log, "address")) &&
+			    !is_coin_log(&source))
 				balance_trace_add(t, &source, is_transfer(log));
 		}
 	}

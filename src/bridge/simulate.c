@@ -13,6 +13,7 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "bridge/balance_trace.h"
+#include "bridge/balances.h"
 #include "bridge/contract_calls.h"
 #include "bridge/dry_run.h"
 #include "bridge/effects.h"
@@ -50,6 +51,7 @@ struct simulated_call {
 	bool has_code_hash;
 	struct hash code_hash; /* of the target, if the call names none */
 	int decimals;	       /* of the token in its amount, or -1 */
+	json_t *symbol;	       /* of that token; owned, or NULL */
 };
 
 struct simulation {
@@ -94,6 +96,7 @@ static void finish(struct simulation *s, enum err e, const char *text,
 	for (uint32_t i = 0; i < s->call_count; i++) {
 		free((void *)s->calls[i].call.data.data);
 		free((void *)s->calls[i].call.signature.data);
+		json_decref(s->calls[i].symbol);
 	}
 	free(s);
 }
@@ -228,6 +231,8 @@ static json_t *call_result(const struct simulation *s, uint32_t i,
 		json_put(o, "code_hash", json_hash(&c->code_hash));
 	if (c->decimals >= 0)
 		json_put(o, "decimals", json_integer(c->decimals));
+	if (json_is_string(s->calls[s->first[i]].symbol))
+		json_object_set(o, "symbol", s->calls[s->first[i]].symbol);
 	json_put(o, "implementation",
 		 evm_address_is_zero(&s->behind[i])
 			 ? json_null()
@@ -551,9 +556,11 @@ static uint32_t request_details(json_t *questions,
 					       json_data(call->target.b,
 							 EVM_ADDRESS_BYTES),
 					       "latest"));
-	if (questions && needs_decimals)
+	if (questions && needs_decimals) {
 		json_push(questions, view_request(&token, "decimals()", NULL));
-	return (uint32_t)needs_code + needs_decimals;
+		json_push(questions, view_request(&token, "symbol()", NULL));
+	}
+	return (uint32_t)needs_code + 2u * needs_decimals;
 }
 
 /* Returns the position of the next result. */
@@ -572,11 +579,13 @@ static size_t read_details(struct simulated_call *c, const json_t *answers,
 		keccak256(&c->code_hash, code.data, code.size);
 		free((void *)code.data);
 	}
-	if (chain_call_needs_decimals(&token, &c->call.target, c->call.data,
-				      ours) &&
-	    view_number(&decimals, json_array_get(answers, at++)) &&
+	if (!chain_call_needs_decimals(&token, &c->call.target, c->call.data,
+				       ours))
+		return at;
+	if (view_number(&decimals, json_array_get(answers, at++)) &&
 	    decimals <= DECIMALS_MAX)
 		c->decimals = (int)decimals;
+	c->symbol = balance_symbol(json_array_get(answers, at++));
 	return at;
 }
 

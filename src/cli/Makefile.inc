@@ -249,6 +249,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
+	src/cli/signing/payment_list.c src/cli/signing/payment_list.h \
 	src/cli/signing/pending_key.c src/cli/signing/pending_key.h \
 	src/cli/signing/sealing.c src/cli/signing/sealing.h \
 	src/cli/signing/privacy.c src/cli/signing/privacy.h \

@@ -479,6 +479,8 @@ static const struct rpc_field ACTION_SIMULATE_RESULT[] = {
 	{"calls[].decimals", "number or absent", UNIT_COUNT,
 	 "Decimal places of the third-party token that the call pays or whose "
 	 "limit it sets; otherwise absent"},
+	{"calls[].symbol", "string or absent", UNIT_TEXT,
+	 "Symbol that this token claims; otherwise absent"},
 	{"calls[].gas_used", "decimal or null", UNIT_GAS,
 	 "Gas that the call would use; null if unknown"},
 	{"calls[].implementation", "address or null", UNIT_ADDRESS,

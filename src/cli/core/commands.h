@@ -346,7 +346,8 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	  "call work too")                                                     \
 	X("import FILE [gas=N]",                                               \
 	  "Add the payments and calls in a JSON file of the Safe Transaction " \
-	  "Builder. N is the gas of each call that will succeed only later")   \
+	  "Builder, or the payments in a .csv file. N is the gas of each "     \
+	  "call that will succeed only later")                                 \
 	X("call CHAIN TARGET DATA [gas=N] [code=HASH] [value=N] "              \
 	  "[implementation=ADDRESS] [returns=true|any] [sig=SIGNATURE]",       \
 	  "Call a contract as the gateway, not as the treasury. Voters "       \

@@ -106,7 +106,7 @@ static int decimals_of(const json_t *row)
 		       : -1;
 }
 
-/* A simulation reports the decimals of any token, but no symbol. */
+/* A simulation reports the decimals of any token. */
 static int simulate_decimals(struct cli *cli, const struct action *payment)
 {
 	const struct action_list one = {.list = payment, .count = 1};

@@ -186,6 +186,17 @@ static bool is_function(const json_t *method)
 	       strcmp(name, "receive") != 0 && strcmp(name, "fallback") != 0;
 }
 
+/* The Builder keeps the selected method when its user switches to custom data.
+ * Without its values, a method that has parameters describes no call. */
+static bool is_leftover(struct arena *arena, const json_t *method,
+			const json_t *values, struct bytes data)
+{
+	return is_function(method) && data.size > 0 &&
+	       json_object_size(values) == 0 &&
+	       json_array_size(json_object_get(method, "inputs")) > 0 &&
+	       !is_decodable(signature_of(arena, method, false), data);
+}
+
 /* ---- Transactions ---- */
 
 /* out->data stays NULL if the field is absent, null or "". */
@@ -242,6 +253,8 @@ static enum err read_transaction(struct action_call *call, struct arena *arena,
 			      text);
 	if (e)
 		return e;
+	if (is_leftover(arena, method, values, call->data))
+		method = NULL;
 	if (is_function(method))
 		return read_method(call, arena, method, values, text);
 	if (json_array_size(json_object_get(method, "inputs")) > 0 ||

@@ -4,6 +4,7 @@
 #include "base/files.h"
 #include "base/text.h"
 #include "cli/core/network_rules.h"
+#include "cli/signing/payment_list.h"
 #include "cli/signing/safe_batch.h"
 
 #include <stdlib.h>
@@ -88,11 +89,18 @@ enum err safe_import(struct cli *cli, const char *words,
 	uint64_t gas = 0;
 	const bool fits =
 		snprintf(path, sizeof(path), "%s", words) < (int)sizeof(path);
-	const enum err e = fits && path[0] && take_gas(&gas, path)
-				   ? load(cli, &batch, path, arena, text)
-				   : err_set(text, ERR_USAGE,
-					     "--action 'import': expected: "
-					     "import FILE [gas=N]");
+
+	if (!fits || !path[0] || !take_gas(&gas, path))
+		return err_set(
+			text, ERR_USAGE,
+			"--action 'import': expected: import FILE [gas=N]");
+	if (payment_list_has_suffix(path)) {
+		memset(omitted + *count, 0,
+		       (ACTIONS_MAX - *count) * sizeof(*omitted));
+		return payment_list_read(cli, actions, count, path, text);
+	}
+
+	const enum err e = load(cli, &batch, path, arena, text);
 
 	if (e)
 		return e;

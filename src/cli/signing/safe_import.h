@@ -1,5 +1,5 @@
 /* The action "import FILE", which stands for the transactions in a file of the
- * Safe Transaction Builder. */
+ * Safe Transaction Builder, or for a list of payment_list.h. */
 #ifndef BCAI_CLI_SIGNING_SAFE_IMPORT_H
 #define BCAI_CLI_SIGNING_SAFE_IMPORT_H
 

@@ -2,6 +2,7 @@
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
+import { isListed } from "../parts/assets.js";
 import { fold, notice, said } from "../parts/basics.js";
 import { amountOf, series } from "./amounts.js";
 import { paymentList, paymentsHeadline } from "./payments.js";
@@ -42,6 +43,7 @@ export function digest(calls, batch) {
 	return lines.length > 0 && [
 		h("p", "", t(byGateway ? "batch.on" : "batch.byTreasury", { chain: chainName(batch.chain) })),
 		h("div", "digest", lines.sort((a, b) => a.position - b.position).map(({ line }) => line)),
+		payments.some(({ token }) => token && !isListed(batch.chains, batch.chain, token)) && h("p", "", t("batch.unlistedAny")),
 		calls.some((call) => call.isApproval()) && h("p", "", h("strong", "", t("batch.approval"))),
 		count > 0 && h("small", "", t("batch.names", { count })),
 		...[...new Set(calls.flatMap((call) => call.warnings()))].map((text) => notice("warn", text)),

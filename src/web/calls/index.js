@@ -3,11 +3,12 @@ import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { ask, hasTreasuryCalls } from "../lib/session.js";
 import { t } from "../lib/words.js";
+import { isListed } from "../parts/assets.js";
 import { chainStatuses } from "../parts/chain-notices.js";
 import { isCall, isOnChain } from "../protocol/actions.js";
 import { CallView } from "./call.js";
 import { digest } from "./digest.js";
-import { paymentList, paymentsHeadline } from "./payments.js";
+import { paymentList, paymentsHeadline, unlistedPayment } from "./payments.js";
 import { simulation } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
@@ -46,7 +47,7 @@ function fullGroups(batch) {
 	);
 }
 
-/** `described` omits the payments that get a sentence of their own.
+/** `described` omits the payments of listed assets that get a sentence of their own.
  * @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
  * @param {{effects?: Effect[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
 export async function chainEffects(all, subject, { effects, chains, ahead, isShort }) {
@@ -58,5 +59,8 @@ export async function chainEffects(all, subject, { effects, chains, ahead, isSho
 	const calls = all.flatMap((action, i) => (isCall(action) ? new CallView(action, batch, effects?.[i]) : []));
 	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));
 	for (const call of calls) if (!described.has(call.action)) described.set(call.action, call.describe(isShort));
-	return { described, simulated: ahead && simulation(batch, actions.filter((each) => !described.has(each)), isShort) };
+	for (const each of actions)
+		if (!described.has(each) && each.token && !isListed(chains, chain, each.token))
+			described.set(each, unlistedPayment(each, batch, isShort));
+	return { described, simulated: ahead && simulation(batch, isShort) };
 }

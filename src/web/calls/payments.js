@@ -1,4 +1,5 @@
 // A list of payments, with its total in each asset.
+import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { decimal } from "../lib/format.js";
 import { rich } from "../lib/words.js";
@@ -34,3 +35,13 @@ export const paymentList = (payments, batch) =>
 				h("strong", "", amountOf(batch, each.amount, token)), " → ", address(each.to)))),
 		token && quiet(rich("does.exactly", { amount: decimal(sum), token: address(token) })),
 	]);
+
+/** Any contract can claim the symbol of a valuable token, so the token is marked as unverified.
+ * @param {Action} payment @param {Batch} batch @param {boolean} isShort */
+export const unlistedPayment = ({ amount, token, to }, batch, isShort) => [
+	h("p", "", rich("does.transfer", {
+		amount: h("strong", "", amountOf(batch, amount, token)), to: address(to), chain: chainName(batch.chain),
+	})),
+	h("p", "", rich("batch.unlisted", { token: address(token) })),
+	!isShort && quiet(rich("does.exactly", { amount: decimal(amount), token: address(token) })),
+];

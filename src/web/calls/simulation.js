@@ -9,7 +9,7 @@ import { change } from "../parts/effects.js";
 import { argumentsOf } from "../protocol/abi.js";
 import { claimedAsset, isSameAddress, series } from "./amounts.js";
 
-/** @import { Action, Change } from "../lib/answers.js" */
+/** @import { Change } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch, Run } from "./amounts.js" */
 
@@ -77,19 +77,16 @@ function verdict(run, isShort) {
 }
 
 /** Notes for which an action needs its simulation.
- * @param {Run} run @param {Batch} batch @param {Action[]} unscaled */
-function callNotes(run, { actions, chain, chains }, unscaled) {
+ * @param {Run} run @param {Batch} batch */
+function callNotes(run, { actions }) {
 	const isUnchecked = actions.some(({ kind, require_true }, i) =>
 		kind === "call" && !require_true && run.calls[i]?.boolean && run.calls[i].returned === 1);
 	const amounts = actions.map((action, i) => {
-		const { data = "", token, amount } = action;
+		const { data = "" } = action;
 		const { decimals } = run.calls[i] ?? {};
 		if (decimals === undefined) return null;
 		const limit = argumentsOf(data, "setLimit(address,uint112)");
-		if (limit)
-			return rich("trial.limit", { amount: decimal(limit.integer(1), decimals), token: address(limit.address(0)) });
-		return token && unscaled.includes(action) && !isListed(chains, chain, token) &&
-			rich("trial.amount", { amount: decimal(amount, decimals), token: address(token) });
+		return limit && rich("trial.limit", { amount: decimal(limit.integer(1), decimals), token: address(limit.address(0)) });
 	});
 	return [
 		isUnchecked && notice("warn", t(run.checks_results ? "trial.unchecked" : "trial.cannotCheck")),
@@ -107,14 +104,12 @@ function otherChanges({ changes, treasury }, batch) {
 	return rows.length > 2 ? fold(t("trial.others"), rows) : rows;
 }
 
-/** @param {Batch} batch @param {Action[]} unscaled the payments that are shown in base units if their
- *	token is not listed
- * @param {boolean} isShort */
-export function simulation(batch, unscaled, isShort) {
+/** @param {Batch} batch @param {boolean} isShort */
+export function simulation(batch, isShort) {
 	const place = h("div", "stack", !isShort && quiet(t("form.working")));
 	batch.run?.then((run) => {
 		if (!run) return fill(place, quiet(t("trial.none")));
-		const notes = [verdict(run, isShort), ...callNotes(run, batch, unscaled), ...balances(run, batch, isShort)];
+		const notes = [verdict(run, isShort), ...callNotes(run, batch), ...balances(run, batch, isShort)];
 		return isShort ? fill(place, [...concise(notes).children]) : fill(place, notes, otherChanges(run, batch));
 	});
 	return place;

@@ -110,6 +110,9 @@ function dataOf({ data, contractMethod: method, contractInputsValues: values }, 
 	const signature = reading("method", () => signatureOf(method), row);
 	/** @type {{name?: string, type: string}[]} */
 	const inputs = method.inputs ?? [];
+	// The Builder keeps the selected method when its user switches to custom data.
+	if (given && inputs.length && !Object.keys(values ?? {}).length && !decodeCall(signature, given))
+		return { data: given, signature: readCall({ data: given })?.canonical };
 	const names = inputs.map(({ name }, i) => name || `${i}`);
 	const listed = names.map((name, i) => values?.[name] ?? (inputs[i].type === "string" ? "" : null));
 	const encoded = given !== null && !Object.keys(values ?? {}).length ? given :

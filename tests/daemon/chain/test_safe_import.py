@@ -130,6 +130,42 @@ def test_imported_file_is_read_and_executed(context):
     expect_in("deposit()", plain(dao.net, "execution", "show", str(number)))
 
 
+def test_payment_lists_and_odd_input(context):
+    """CSV files give exact amounts or name their faulty line. A leftover method, the coin's log
+    under EIP-7708 and a lack of coins cause no misleading message."""
+    dao = Dao(context)
+
+    def listed(text, encoding="utf-8", code=0):
+        path = dao.path.with_suffix(".CSV")
+        path.write_text(text, encoding)
+        return dao.submit(f"import {path}", "--dry-run", code=code)
+    for made in (
+            listed(f"token_type,token_address,receiver,amount\nerc20,{dao.token},{OTHER},1500.25\nnative,,{FRIEND},2"),
+            listed(f"Amount;Recipient;Token\n1.500,25;{OTHER};{dao.token}\n\n2;{FRIEND};Coin\n", "utf-16")):
+        expect("payments", [(row["to"].lower(), (row["token"] or "").lower(), int(row["amount"]))
+                            for row in made["actions"]],
+               [(OTHER.lower(), dao.token.lower(), 150025 * COIN // 100), (FRIEND.lower(), "", 2 * COIN)])
+    for row in (f"{OTHER},1,", f"{OTHER},-1,coin", f"{OTHER},0,coin", "bob,1,coin", f"{OTHER},1,{MODULE}",
+                f"{OTHER},0.{1:019},coin", f'{OTHER},"1,500",coin'):
+        expect_in(".CSV:2: ", listed(f"to,amount,token\n{row}\n", code=1)["error"]["message"])
+
+    leftover = {**method(WRAPPER, "burn", id=("uint256", 1)), "contractInputsValues": None, "data": "0x12345678"}
+    action, = dao.submit(dao.file([leftover]), "--dry-run")["actions"]
+    assert action["data"].endswith("12345678") and not action.get("signature")
+
+    coin_log = {"address": "0x" + "f" * 39 + "e", "data": "0x", "topics": [
+        dao.chain.cast("keccak", "Transfer(address,address,uint256)"), "0x" + dao.safe[2:].zfill(64)]}
+    dao.endpoint.lie = lambda value: {**value, "logs": [coin_log]} if "returnData" in value else value
+    expect("traced", dao.submit(dao.file([method(WRAPPER, "deposit", COIN)]), "--dry-run")["simulation"]["traced"],
+           "complete")
+
+    def lacks_funds(*_):
+        raise Refusal("own", -38014, "insufficient funds")
+    dao.endpoint.own_eth_simulateV1 = lacks_funds
+    expect_in("the simulation fails",
+              dao.submit(f"call {dao.chain.id} {WRAPPER} f() value=99coins", code=3)["error"]["message"])
+
+
 def test_gas_is_measured(context):
     """A file is accepted if its calls fit together, and a failing call needs explicit gas."""
     dao = Dao(context)

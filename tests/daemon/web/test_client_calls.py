@@ -93,6 +93,8 @@ def test_import_limits() -> None:
     assert.equal((await load(16, payment, 10, false))[0].kind, "transfer");
     for (const row of [{ ...payment, value: 1 }, { data: `${payment.data}00` }, bytes(8192)])
         assert.equal((await load(7, row))[0].kind, "treasury-call");
+    const [custom] = await load(1, { ...bytes(4), contractMethod: { name: "burn", inputs: [{ type: "uint8" }] } });
+    assert.deepEqual([custom.data, custom.signature], ["11111111", undefined]);
     for (const [reason, ...words] of [["count", 65, payment], ["count", 17, payment, 10], ["idle", 1, {}],
         ["callBytes", 1, bytes(8193)], ["bytes", 9, bytes(8192)], ["size", 64, bytes(8192)],
         ["bytes", 64, bytes(1000)], ["contracts", 1, bytes(4), 11, false]])

@@ -161,9 +161,9 @@ def test_safe_balances_and_token_payments(context):
         expect_in("which pays 2.5 tokens", plain(net, "proposal", "show", "2"))
         expect_in("action 1 pays 2.5 of that token", ballot_text(net, 2))
         app.go("/details/2")
-        app.says(f"The payment is 2.5 whole tokens of {unlisted}", "The gateway makes this call")
+        app.says(f"Pays 2.5 {symbol}", f"2,500,000 base units of the token {unlisted}", "The gateway makes this call")
         expect("mentions of the token in the summary and in the full list",
-               app.text("main").count(f"2,500,000 base units of the token {unlisted}"), 2)
+               app.text("main").count(f"Unverified token: {unlisted}"), 2)
 
         app.become(DESKTOP)
         app.open(f"{app.url}/dashboard#/1/treasury")
