@@ -70,7 +70,8 @@ def is_whole(node):
 def test_keep_killed(context):
     """A node that is killed 50 times while pruning resumes where it stopped, and its
     database then shrinks automatically."""
-    node = Loaded(context, 30000).nodes[0]
+    # Signatures are never pruned, and would hide the shrinking.
+    node = Loaded(context, 30000, {"BCAI_GOVD_VOTE_SIGNATURES": "discard"}).nodes[0]
     top, tally = node.height(), node.cli("tally", "1", expect=0).data["choices"]
     wait_until("a checkpoint covers all, and is old", 60, lambda: (
         top - 1 <= int(node.rpc("checkpoint.get")["height"]) < node.height() - 1))
