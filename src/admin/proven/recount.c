@@ -229,6 +229,9 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 
 	if (ballot_record_read(&b, record) || !read_carried(c, &carried, index))
 		return false;
+	/* One signature must not add several members' votes. */
+	if (c->proposal.rules.mechanism == MECHANISM_HEADS && b.tokens > 1)
+		return false;
 	own = (struct power){b.tokens, power_quadratic(b.tokens), b.reputation};
 	tally_add(&c->tally, b.choice, &own);
 	c->own_ballots += b.encrypted.size == 0 || b.signer == index;

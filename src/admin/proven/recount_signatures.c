@@ -290,9 +290,11 @@ static uint64_t carried_by(const struct recorded_vote *record, uint32_t voter)
 
 	const struct bytes value = find(record->closed, &key);
 
-	return value.data && !carried_record_read(&carried, value)
-		       ? carried.tokens
-		       : 0;
+	if (!value.data || carried_record_read(&carried, value))
+		return 0;
+	/* Forged amounts must not make the sum overflow to zero. */
+	return carried.tokens < LIMIT_ACCOUNTS ? carried.tokens
+					       : LIMIT_ACCOUNTS;
 }
 
 static enum verdict check_carried(struct check *c, const json_t *row)

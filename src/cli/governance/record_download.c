@@ -257,6 +257,7 @@ static void take_signatures(struct download *d, const json_t *page)
 	json_t *row = NULL;
 	size_t i = 0;
 
+	d->signed_digits += json_dumpb(page, NULL, 0, JSON_COMPACT);
 	json_array_foreach (json_object_get(page, "signatures"), i, row) {
 		const json_t *keys = json_object_get(row, "keys");
 
@@ -268,7 +269,6 @@ static void take_signatures(struct download *d, const json_t *page)
 				 json_true());
 		json_object_del(row, "keys");
 		json_array_append(json_object_get(d->file, "signatures"), row);
-		d->signed_digits += json_dumpb(row, NULL, 0, JSON_COMPACT);
 	}
 	json_array_foreach (json_object_get(page, "proposal_ids"), i, row) {
 		const struct index_name name =

@@ -4,12 +4,13 @@ import { keptBallots, storeBallots, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
-import { loadPhrases, rich, t } from "../lib/words.js";
+import { rich, t } from "../lib/words.js";
 import { ballotStatuses, hasNoResult, latestReader, VoteBallots } from "../protocol/ballot-status.js";
 import { toHex } from "../protocol/bytes.js";
 import { decodeClosed, recordKey } from "../protocol/records.js";
 import { SharedReader } from "../protocol/shared-reader.js";
 import { button, notice, row, said } from "./basics.js";
+import { loadStatusPhrases } from "./record-check.js";
 
 // In a script of its own, the code that both share would cost a returning member a request.
 export { checkRecord } from "./record-check.js";
@@ -28,7 +29,7 @@ function statusNotice({ status, cause, unproven }) {
 	return notice(
 		status === "unknown" ? "warn" : "bad",
 		h("strong", "", t(`status.${status === "unknown" ? status : "not-counted"}`)),
-		h("p", "", t(`status.${cause}`)),
+		cause !== "large-vote" && h("p", "", t(`status.${cause}`)),
 	);
 }
 
@@ -36,7 +37,7 @@ function statusNotice({ status, cause, unproven }) {
 export async function receiptStatuses(ballots) {
 	const [statuses] = await Promise.all([
 		ballotStatuses(session.client, ballots),
-		loadPhrases("status"),
+		loadStatusPhrases(),
 	]);
 	return statuses.map((each) => ({ ...each, note: statusNotice(each) }));
 }
@@ -44,7 +45,7 @@ export async function receiptStatuses(ballots) {
 /** An account's proven ballot, for which the node no longer has a receipt.
  * @param {import("../lib/answers.js").Proposal} shown @param {string} account */
 export async function prunedBallot({ proposal, id }, account) {
-	const [state] = await Promise.all([latestReader(session.client), loadPhrases("status")]);
+	const [state] = await Promise.all([latestReader(session.client), loadStatusPhrases()]);
 	const read = await new VoteBallots(session.client, proposal, account, state).read([{}]);
 	const ballot = read.held.get(read.signer);
 	if (!ballot || read.vote?.id !== id) return null;
@@ -71,7 +72,7 @@ function voteAgain(proposal) {
 
 /** @param {VoteBallots} read @param {Kept[]} lost */
 async function lossNotice(read, lost) {
-	await loadPhrases("status");
+	await loadStatusPhrases();
 	const [{ proposal, id, title, time_ms }] = lost;
 	// A page that stayed open during a restore still shows the confirmation.
 	for (const each of lost) document.querySelector(`[data-confirms="${id} ${each.time_ms}"]`)?.remove();
@@ -107,7 +108,7 @@ function needsNotice(read, ballot) {
 }
 
 /** @param {Kept[]} ballots all for the same proposal @param {SharedReader} state
- * @param {Promise<unknown>} earlier the check of the earlier votes, for which this vote may stand from now on */
+ * @param {Promise<unknown>} earlier the check of the earlier votes, which must succeed before this vote's root is stored */
 async function review(ballots, state, earlier) {
 	const [{ proposal, account }] = ballots;
 	const read = await new VoteBallots(session.client, proposal, account, state).check(ballots);
@@ -140,7 +141,7 @@ async function reviewEach(kept, state, earlier) {
 }
 
 /** Returns the ballots that need a full check again. A restore that loses a ballot also loses all later
- * ballots, so the root of the last ballot's vote stands for the others. Each is still compared once a day.
+ * ballots, so comparing the root of the last ballot's vote is enough. The other roots are compared once a day.
  * @param {Kept[]} counted @param {SharedReader} state */
 async function findDoubtful(counted, state) {
 	const lastMs = Math.max(...counted.map(({ time_ms }) => time_ms));

@@ -54,8 +54,9 @@ async function readPaths(client, proposal, vote, voters) {
 }
 
 /** The ballots of up to 256 voters, with null for a proven absence: SPEC proofs 5.1.
+ * Returns null if that would require a download of more than `downloadMax` ballots.
  * @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
-export async function readClosedBallots(client, proposal, vote, voters) {
+export async function readClosedBallots(client, proposal, vote, voters, downloadMax = Infinity) {
 	try {
 		return await readPaths(client, proposal, vote, voters);
 	} catch (error) {
@@ -63,6 +64,8 @@ export async function readClosedBallots(client, proposal, vote, voters) {
 			throw error;
 	}
 	// A node of an earlier release proves a ballot only with all others.
+	if (vote.ballots > downloadMax)
+		return null;
 	const rows = await readClosed(client, proposal, vote);
 	const values = new Map(rows.map(({ key, value }) => [toHex(fromHex(key)), fromHex(value)]));
 	return voters.map((voter) => values.get(toHex(recordKey("B", proposal, voter))) ?? null);

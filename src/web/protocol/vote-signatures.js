@@ -161,6 +161,8 @@ export class SignatureCheck {
 		const ballots = new Map();
 		for (const voter of voters) {
 			const held = decodeBallot(this.record("B", this.vote.number, voter) ?? concat());
+			demand(this.vote.rules.mechanism !== "one-member-one-vote" || held.stake <= 1n,
+				`the ballot of account ${voter} counts as several votes`);
 			ballots.set(voter, { held, left: this.carriedBy(voter) });
 			counts.delegations += this.carriedBy(voter) + Number((held.signer_index ?? voter) !== voter);
 		}

@@ -6,11 +6,13 @@ from typing import Any
 
 import pytest
 
+from lib import npm
 from lib.app import open_vote, run
-from lib.context import Context
+from lib.context import SOURCE, Context
 from lib.daemon import Daemon
 from lib.forgeries import CASES, Forgeries
 from lib.output import plain
+from lib.remote import wait_proven
 from lib.sealed_records import club, compare_library, finish, save
 
 
@@ -94,3 +96,32 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
     path.write_text(json.dumps(record))
     assert "warning: 0 of 2 ballots" in plain(net, *verify)
     compare_library(net, 1, path)
+
+
+LIMITS = """import assert from "node:assert/strict";
+const [source, base, tx] = process.argv.slice(1);
+const { ballotStatuses, castBallots, connect } = await import(`${source}/index.js`);
+const { SignatureCheck } = await import(`${source}/vote-signatures.js`);
+const client = await connect({ base });
+const ballots = castBallots((await client.receipt(tx)).proven);
+const status = (limit) => ballotStatuses(client, ballots, limit).then(([each]) => each.cause ?? each.status);
+assert.equal(await status(0), "counted");
+const plain = client.access.fetch.bind(client.access);
+client.access.fetch = (path, init) => plain(path.replace("state.ballots", "state.absent"), init);
+assert.deepEqual([await status(0), await status(1), await status()], ["large-vote", "counted", "counted"]);
+
+const count = (stake) => new SignatureCheck(client, { number: 1, rules: { mechanism: "one-member-one-vote" } },
+    new Map([["420000000100000000", Uint8Array.of(1, 0, 0, 0, 1, stake, 0, 0)]]), {}).count([], [0], new Map());
+assert.equal((await count(1)).ballots, 1);
+await assert.rejects(count(2), /counts as several votes/);"""
+
+
+def test_library_limits(context: Context) -> None:
+    """The download limit applies only without `state.ballots`, and a member's ballot is one vote."""
+    npm.require_node(20, 19)
+    net = club(context, 4, 1)
+    tx = run(net, "vote", open_vote(net, "p0", "Roof", "--privacy", "public"), "for", "--as", "p0")["tx"]
+    finish(net, 1)
+    wait_proven(net.nodes[0])
+    npm.run(pathlib.Path(context.folder), "node", "--input-type=module", "-e", LIMITS,
+            f"{SOURCE}/src/web/protocol", net.up["nodes"][0]["http"], tx)

@@ -114,7 +114,7 @@ def test_pages_lost_ballot(context: Context) -> None:
 
 
 def test_pages_waking_reads_one_root(context: Context) -> None:
-    """One record stands for all ended votes, and reveals a rollback that the server does not report."""
+    """One record covers all ended votes, and reveals a rollback that the server does not report."""
     club = Club(context)
     with App(context, club.net) as app:
         app.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE_CHUNKED_ENCODING")

@@ -687,6 +687,8 @@ static void a_false_secret_result_is_refused(void **state)
 	assert_outcome("the recorded ballots differ from the decrypted");
 	altered.b[0].choice = CHOICE_FOR;
 	assert_outcome("the secret ballot of account 0 has a choice");
+	altered.b[0].tokens = 2;
+	assert_outcome("contains an invalid ballot");
 	altered.v.spoiled = 0;
 	assert_outcome("numbers of opened and spoiled ballots");
 	altered.p.tally.choice[CHOICE_AGAINST - 1].power.tokens++;
