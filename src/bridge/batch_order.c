@@ -107,19 +107,15 @@ const struct chain_task *batch_predecessor(const struct chain_task *t)
 }
 
 /* Whether `later` needs the gateway's next nonce to advance. A decision that
- * would fail too gains nothing while a delayed decision may fund both. */
+ * would fail counts too: its retry period starts only with its turn, and would
+ * otherwise delay the next withdrawal or payment. */
 static bool needs_turn(const struct chain_task *later)
 {
 	if (later->hold.ahead)
 		return false;
 	if (later->kind != CHAIN_BATCH)
 		return later->kind == CHAIN_CANCEL;
-	if (relay_has_turn(later))
-		return false;
-	if (batch_is_urgent(later) || later->client->head.at.held == 0)
-		return true;
-	return later->dry_run.is_known ? !later->dry_run.fails
-				       : later->dry_run.state != DRY_RUN_ASKING;
+	return !relay_has_turn(later);
 }
 
 bool batch_blocks_another(const struct chain_task *t)
@@ -131,7 +127,8 @@ bool batch_blocks_another(const struct chain_task *t)
 	for (const struct chain_task *x = t->client->tasks; x; x = x->next) {
 		/* After an outage, the funding may be just one block away. */
 		if (x->number < t->number && is_due(x) && !x->dry_run.fails &&
-		    !x->problem.text[0] && !batch_predecessor(x) &&
+		    !x->problem.text[0] && !x->proxies.problem.text[0] &&
+		    !batch_predecessor(x) &&
 		    t->client->head.safety.frozen_since_s == 0)
 			return false;
 		is_awaited |= x->number > t->number && needs_turn(x);

@@ -82,16 +82,20 @@ def test_due_decisions_keep_their_order(context: Context, validators: int) -> No
 
 
 def test_payments_wait_for_their_funding(context: Context) -> None:
-    """Two payments that depend on an earlier, delayed decision succeed after its delay."""
+    """A payment that depends on an earlier, delayed decision succeeds after its delay. Only the
+    last such payment is kept, so that a withdrawal never finds unused retry periods before it."""
     net = start(context)
     main, = net.chains
     _, first, second = in_order(net, call(net, GATE, 1), pay(main, GATE, 3), pay(main, GATE, 4))
     wait_problem(net, first, "currently fails")
     later(main, 2 * HOUR_S)
-    wait_problem(net, first, EXTENDED)
+    wait_outcome(net, first, "execution-failed")
+    wait_problem(net, second, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, second, EXTENDED)
     later(main, DAY_S)
     wait_outcome(net, second)
-    expect("the payments", main.balance(GATE), 7)
+    expect("the payment", main.balance(GATE), 4)
 
 
 def test_retries_end(context: Context) -> None:
