@@ -1,5 +1,6 @@
 #include "cli/evm/pool_check.h"
 
+#include "chain/abi.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
 
@@ -84,4 +85,14 @@ bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
 
 	json_decref(pool);
 	return found;
+}
+
+bool pool_may_replace(const struct chain_order *order)
+{
+	struct reader r;
+
+	return order->to && (abi_begin(&r, order->data, "stop(uint64)") ||
+			     abi_begin(&r, order->data, "stopAll()") ||
+			     abi_begin(&r, order->data, "freeze()") ||
+			     abi_begin(&r, order->data, "stopRecovery()"));
 }

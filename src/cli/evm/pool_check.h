@@ -17,5 +17,8 @@ enum err pool_has_other(struct chain_client *c, bool *found,
  * If so, set a->tx and a->fees. Needs the method txpool_contentFrom. */
 bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
 		    const struct chain_order *order);
+/* Whether the order is a guard's vote to stop, freeze or oppose. It may replace
+ * any pending transaction, because waiting could let a theft through. */
+bool pool_may_replace(const struct chain_order *order);
 
 #endif

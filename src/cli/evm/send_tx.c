@@ -213,6 +213,7 @@ static enum err send_last(struct sending *s, struct err_text *text)
 		return e == ERR_CHAIN_REVERTED ? e : ERR_OK;
 	s->refusal = fee_market_refused(chain_client_market(s->client), text,
 					&s->last.fees);
+	s->bid.may_be_pooled |= pool_may_replace(s->order);
 	bid_refused(&s->bid, s->refusal, text->text);
 	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
 	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
@@ -253,6 +254,9 @@ static enum err nonce_is_occupied(const struct sending *s,
 /* The wallet may have used the nonce since the last attempt. */
 static enum err check_pool(const struct sending *s, struct err_text *text)
 {
+	if (pool_may_replace(s->order))
+		return ERR_OK;
+
 	bool found;
 	enum err e = pool_has_other(s->client, &found, s->order, s->last.nonce,
 				    s->attempt, s->attempts, text);
@@ -583,6 +587,19 @@ static bool adopt_pending(struct sending *s)
 	return true;
 }
 
+static void report_pending(const struct chain_order *o)
+{
+	if (o->teller.tell)
+		o->teller.tell(
+			o->teller.context,
+			pool_may_replace(o)
+				? "warning: this vote cannot wait, so it "
+				  "outbids a pending transaction of this "
+				  "wallet; send that again if you need it"
+				: "waiting for another pending "
+				  "transaction of this wallet");
+}
+
 /* Wait for the wallet's pending transactions instead of queueing after them,
  * because they can change the balance and the gas of this order. */
 static enum err choose_nonce(struct sending *s, uint64_t least_nonce,
@@ -606,13 +623,13 @@ static enum err choose_nonce(struct sending *s, uint64_t least_nonce,
 				   text);
 		if (e || !found ||
 		    (occupied != s->last.nonce && adopt_pending(s)))
-			return e;
+			return pool_may_replace(o) ? ERR_OK : e;
+		if (occupied == UINT64_MAX)
+			report_pending(o);
+		if (pool_may_replace(o))
+			return ERR_OK;
 		if (clock_mono_ms() - since_ms > o->timeout_ms)
 			return nonce_is_occupied(s, text);
-		if (occupied == UINT64_MAX && o->teller.tell)
-			o->teller.tell(o->teller.context,
-				       "waiting for another pending "
-				       "transaction of this wallet");
 		occupied = s->last.nonce;
 		pause_after(clock_mono_ms() - since_ms);
 	}

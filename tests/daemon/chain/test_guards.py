@@ -9,8 +9,9 @@ import pytest
 
 from lib.assertions import expect, expect_in
 from lib.chain_network import DAY_S, open_chains, verified_network, wait_status
+from lib.context import Context
 from lib.decisions import FRIEND, OTHER, decide, propose
-from lib.endpoint import EndPoint
+from lib.endpoint import GWEI, EndPoint, Refusal
 from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, run_actions, send_as, struct_hash, typed_digest
 from lib.network import refuses, wait_until
@@ -95,6 +96,30 @@ class Gateway:
 
     def signers(self):
         return self.chain.call(self.at, "membersHash()(bytes32)")
+
+
+def test_guard_outbids_a_stuck_vote(context: Context) -> None:
+    """A repeated vote replaces the pending vote, although the endpoint cannot identify that."""
+    g = Gateway(context)
+    g.chain.rpc("evm_setIntervalMining", 0)
+    g.chain.rpc("evm_setAutomine", False)
+
+    def unsupported(*_: object) -> None:
+        raise Refusal("own", -32601, "method not found")
+    with EndPoint(g.chain.url, tip=GWEI) as point:
+        point.own_txpool_contentFrom = unsupported
+        g.options[3] = point.url
+        for guard, *words in (("guard1", "stop", "all"), ("guard2", "freeze")):
+            # The second offer is too low, which must not end the command.
+            for tip in (2, 1, 8):
+                point.profile.tip = tip * GWEI
+                done = g.net.cli(*g.words(*words, "--from", guard, "--timeout", "1"))
+                expect("the error", done.data["error"]["name"], "timeout")
+            expect_in("outbids a pending transaction", done.err)
+    expect("the pending tips", [int(tx["maxPriorityFeePerGas"], 16)
+                                for txs in g.chain.rpc("txpool_content")["pending"].values()
+                                for tx in txs.values() if tx["to"].lower() == g.at.lower()],
+           [8 * GWEI] * 2)
 
 
 def test_guards_freeze_and_recover(context):
