@@ -26,6 +26,7 @@ static const struct sheet_column COLUMNS[COLUMN_COUNT] = {
 
 struct list {
 	struct cli *cli;
+	const char *plain; /* the text of the file */
 	struct sheet *sheet;
 	struct assets assets;
 	uint64_t chain; /* if the file has no such column */
@@ -120,6 +121,8 @@ static enum err scale_amount(struct list *l, struct action *a, struct numeral n,
 
 	if (n.digits == 0)
 		return err_set(text, ERR_MALFORMED, "the amount is zero");
+	for (; n.places > 0 && n.digits % 10 == 0; n.places--)
+		n.digits /= 10;
 	for (size_t i = U256_BYTES; n.digits > 0; n.digits >>= 8)
 		amount->b[--i] = (uint8_t)n.digits;
 
@@ -143,6 +146,28 @@ static enum err scale_amount(struct list *l, struct action *a, struct numeral n,
 				 "the amount is too large");
 }
 
+/* Without quotes, the end of 1,500 or 2,5 can land in an unused column. */
+static bool is_split(const struct list *l, size_t row)
+{
+	const struct sheet *s = l->sheet;
+	const char *amount = sheet_cell(s, row, AMOUNT);
+	char joined[2 * U256_DECIMAL_BYTES];
+	struct numeral n;
+
+	for (unsigned i = 1; i < sheet_width(s); i++) {
+		const char *next = sheet_field(s, row, i);
+
+		if (sheet_field(s, row, i - 1) != amount ||
+		    next == sheet_cell(s, row, CHAIN_ID))
+			continue;
+		snprintf(joined, sizeof(joined), "%.40s,%.40s", amount, next);
+		return strstr(l->plain, joined) &&
+		       (numeral_read(&n, joined, '.') ||
+			numeral_read(&n, joined, ','));
+	}
+	return false;
+}
+
 static enum err read_row(struct list *l, struct action *a, size_t row,
 			 struct err_text *text)
 {
@@ -156,6 +181,10 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 		replace_advice(text);
 		return e;
 	}
+	if (is_split(l, row))
+		return sheet_fail(s, row, text,
+				  "the amount may continue after the comma; "
+				  "write it like 1500.00");
 	*a = (struct action){.kind = ACTION_TRANSFER,
 			     .transfer.chain = l->chain};
 	if (sheet_has(s, CHAIN_ID) &&
@@ -187,6 +216,8 @@ enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
 			&l.sheet,
 			(struct bytes){(const uint8_t *)plain, strlen(plain)},
 			path, &format, text);
+
+	l.plain = plain;
 
 	const size_t rows = e ? 0 : sheet_rows(l.sheet);
 

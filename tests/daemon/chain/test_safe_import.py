@@ -148,6 +148,11 @@ def test_payment_lists_and_odd_input(context):
     for row in (f"{OTHER},1,", f"{OTHER},-1,coin", f"{OTHER},0,coin", "bob,1,coin", f"{OTHER},1,{MODULE}",
                 f"{OTHER},0.{1:019},coin", f'{OTHER},"1,500",coin'):
         expect_in(".CSV:2: ", listed(f"to,amount,token\n{row}\n", code=1)["error"]["message"])
+    start = f"token,receiver,amount,id\ncoin,{OTHER},"
+    for cells in ("1,500", "1,500.25,", "2,5"):
+        expect_in("may continue after the comma", listed(start + cells, code=1)["error"]["message"])
+    for cells in ("1,", "1.00,500", f"1.{0:020},"):
+        expect("the amount", int(listed(start + cells)["actions"][0]["amount"]), COIN)
 
     leftover = {**method(WRAPPER, "burn", id=("uint256", 1)), "contractInputsValues": None, "data": "0x12345678"}
     action, = dao.submit(dao.file([leftover]), "--dry-run")["actions"]
