@@ -278,6 +278,7 @@ static bool is_tested_with_processes(const char *name)
 		"continued_from_ms",
 		"lost_from_ms",
 		"restored_ms",
+		"meeting_in_session",
 		"reported_loss_ms",
 		"repeated_in",
 		"qualified_options",
