@@ -26,11 +26,11 @@ async function pausesOf(tx, ...dueMs) {
     assert.equal((await client.receipt(tx)).proven.code, 0);
     return pauses.splice(0);
 }
-assert.deepEqual(await pausesOf("sent"), [300]);
+assert.deepEqual(await pausesOf("sent"), []);
 assert.deepEqual(await pausesOf("older"), []);
 assert.deepEqual(await pausesOf("older", 100), [100 + 100 + 187.5]);
 assert.deepEqual(await pausesOf("older", 60000), [5000 + 1000 + 187.5]);
-assert.deepEqual(await pausesOf("older", 0, 0, 0, 0, 0), [187.5, 375, 750, 1500, 1500]);
+assert.deepEqual(await pausesOf("older", 0, 0, 0, 0, 0, 0, 0), [46.875, 93.75, 187.5, 375, 750, 1500, 1500]);
 
 // Every response has two records and a later checkpoint.
 let height = 0n;
