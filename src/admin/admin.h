@@ -557,9 +557,9 @@ struct admin_backend {
 	/* Its records in the order of their keys, from a place on; 0: all. */
 	enum err (*closed_records)(void *ctx, uint32_t number, uint64_t from,
 				   admin_record_sink *sink, void *arg);
-	/* A voter's record, without data if there is none, and its encoded
-	 * path to the vote's root. ERR_NOT_READY while the paths of a large
-	 * vote are prepared. */
+	/* A voter's ballot record and its encoded path to the vote's root.
+	 * record->data is NULL if the voter has no ballot. Returns
+	 * ERR_NOT_READY while the paths of a large vote are being prepared. */
 	enum err (*closed_path)(void *ctx, struct admin_bytes *record,
 				struct writer *path, uint32_t number,
 				uint32_t voter);

@@ -136,8 +136,7 @@ enum err rpc_NODE_STATUS_handler(struct rpc_call *call)
 	put_extra(o, &st);
 	json_put(o, "protocol", protocol_value(&st));
 	put_last_gap(call, o);
-	if (has_meeting_in_session(call))
-		json_put(o, "meeting_in_session", json_true());
+	json_put_flag(o, "meeting_in_session", has_meeting_in_session(call));
 	if (json_get_flag(call->params, "instance"))
 		json_put(o, "instance", instance_value());
 	call->result = o;

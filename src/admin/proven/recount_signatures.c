@@ -1,5 +1,6 @@
 #include "admin/proven/recount_signatures.h"
 
+#include "admin/methods/ballot_lookup.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
 #include "governance/hidden/form.h"
@@ -197,11 +198,6 @@ static bool casts(const struct check *c, const struct tx *tx, uint32_t voter,
 	return false;
 }
 
-static uint32_t signer_of(const struct ballot_record *held, uint32_t voter)
-{
-	return held->encrypted.size > 0 ? held->signer : voter;
-}
-
 /* `mandate` is the verdict on the signer's right to cast this ballot. */
 static enum verdict check_ballot(struct check *c, const json_t *row,
 				 const struct ballot_record *held,
@@ -219,7 +215,8 @@ static enum verdict check_ballot(struct check *c, const json_t *row,
 		return mismatch(c, "the counted ballot differs from the signed "
 				   "ballot");
 
-	enum verdict v = check_key(c, signer_of(held, voter), &tx.account);
+	enum verdict v =
+		check_key(c, ballot_record_signer(held, voter), &tx.account);
 
 	if (v == MISMATCH && tx.nonce >= PENDING_NONCE_MIN)
 		v = check_pending_key(c, voter, &tx.account, row);
@@ -327,7 +324,7 @@ static enum verdict check_row(struct check *c, const json_t *row)
 			       ? mismatch(c, "its ballot was not counted")
 			       : check_carried(c, row);
 	return check_ballot(c, row, &held,
-			    signer_of(&held, voter) == voter
+			    ballot_record_signer(&held, voter) == voter
 				    ? SIGNED
 				    : check_path(c, row, held.signer));
 }
@@ -373,7 +370,7 @@ static uint64_t count_delegated(const struct recorded_vote *record)
 
 		count += carried_by(record, voter) +
 			 (recorded_ballot(&held, record, voter) &&
-			  signer_of(&held, voter) != voter);
+			  ballot_record_signer(&held, voter) != voter);
 	}
 	return count;
 }

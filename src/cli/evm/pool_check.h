@@ -7,8 +7,8 @@
 #include "cli/evm/chain_client.h"
 
 /* Set *found if a pending or mined transaction of the order's payer has this
- * nonce and is none of the `count` transactions `own`. An endpoint that refuses
- * these queries shows no such transaction. */
+ * nonce and its hash is not in own[0..count). If the endpoint refuses these
+ * queries, *found is false. */
 enum err pool_has_other(struct chain_client *c, bool *found,
 			const struct chain_order *order, uint64_t nonce,
 			const struct hash *own, unsigned count,

@@ -4,7 +4,6 @@ import { CheckFailed } from "../protocol/errors.js";
 import { privateSite } from "./access.js";
 import { markStale, news, stream } from "./live.js";
 import { session } from "./session.js";
-import { delayed } from "./timers.js";
 
 /** @typedef {"offline" | "halted" | "unready" | null} Outage */
 
@@ -59,11 +58,9 @@ export function checkConnection() {
 }
 
 export function watchConnection() {
-	/** @type {() => void} */
-	const poll = delayed(() => {
+	setInterval(() => {
 		if (offline || !stream?.status) checkConnection();
-		poll();
-	}, () => POLL_MS);
+	}, POLL_MS);
 	news.addEventListener("open", () => {
 		if (offline) checkConnection();
 		setOffline(false);
@@ -75,5 +72,4 @@ export function watchConnection() {
 	addEventListener("online", checkConnection);
 	if (!session.wasHealthy && !stream?.status) checkConnection();
 	noteStream();
-	poll();
 }

@@ -38,7 +38,7 @@ const stateLine = (item) => row(badge(item.state === "voting" ? "info" : "plain"
 const resultKey = ({ proposal, id, state }) => `${proposal} ${id} ${state}`;
 
 /** @param {Row} item */
-const hasResult = ({ state, snapshot_height }) => Number(snapshot_height) > 0 && !UNDECIDED.includes(state);
+export const hasResult = ({ state, snapshot_height }) => Number(snapshot_height) > 0 && !UNDECIDED.includes(state);
 
 /** Whether the item has a result that this tab has not verified yet. @param {Row} item */
 export const lacksResult = (item) => hasResult(item) && !verified.has(resultKey(item));

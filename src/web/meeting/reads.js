@@ -7,12 +7,10 @@ import { prefetch, prefetchRecords } from "../lib/reading.js";
 import { ask, askAll, askRows, hasEligibility, parameters, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { recordKey } from "../protocol/records.js";
+import { KEYS_A_REQUEST } from "../protocol/state.js";
 import { lacksResult } from "./agenda.js";
 
 /** @import { FullMeeting, Row } from "../lib/answers.js" */
-
-/** The limit of state.proof. */
-const KEYS_MAX = 256;
 
 /** @param {Row} item @param {string} letters */
 const keysOf = ({ proposal }, letters) => [...letters].map((letter) => recordKey(letter, proposal));
@@ -45,5 +43,5 @@ export function prefetchAgenda(meeting, height) {
 	const account = session.me?.account;
 	if (account && meeting.state === "announced")
 		prefetch(hasEligibility() && agenda(false), askRows("delegation.list", "delegations", { account }));
-	prefetchRecords(meeting.agenda.flatMap(prefetchItem).slice(0, KEYS_MAX), height);
+	prefetchRecords(meeting.agenda.flatMap(prefetchItem).slice(0, KEYS_A_REQUEST), height);
 }

@@ -5,11 +5,10 @@ import { standingIn } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink } from "../lib/route.js";
-import { UNDECIDED } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
 import { accessNotes } from "../meeting/access.js";
-import { agendaList, itemResult } from "../meeting/agenda.js";
+import { agendaList, hasResult, itemResult } from "../meeting/agenda.js";
 import { Progress, RefreshAt } from "../meeting/progress.js";
 import { prefetchAgenda, prefetchBallot, readMeeting } from "../meeting/reads.js";
 import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
@@ -100,9 +99,6 @@ async function screenPage(meeting, shown) {
 	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, text, code)];
 }
 
-/** @param {Row} item */
-const hasResult = ({ state }) => !UNDECIDED.includes(state);
-
 /** @param {FullMeeting} meeting */
 async function agendaPage(meeting) {
 	const [agenda, tools, access] = await Promise.all([
@@ -111,7 +107,7 @@ async function agendaPage(meeting) {
 		accessNotes(meeting),
 	]);
 	const links = row(
-		(openedItems(meeting).some(hasResult) || meeting.agenda.some(({ withdrawn }) => withdrawn)) &&
+		(meeting.agenda.some(hasResult) || meeting.agenda.some(({ withdrawn }) => withdrawn)) &&
 			linkButton(`/minutes/meeting/${meeting.meeting}?print`, t("meeting.minutes"), isPending(meeting) ? "" : "primary"),
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);

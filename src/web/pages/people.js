@@ -27,7 +27,7 @@ const related = () =>
 export default async function people(route) {
 	const [view, subject] = route.args;
 	const { me } = session;
-	const [roster] = await Promise.all([readRoster(), loadPhrases("people").catch(failedImport), me?.registrar && loadPhrases("desk").catch(failedImport)])
+	const [roster] = await Promise.all([readRoster(), loadPhrases("people"), me?.registrar && loadPhrases("desk")])
 		.catch(failedImport);
 	const heading = h("h1", "", t("tab.people"));
 	if (session.client.token)

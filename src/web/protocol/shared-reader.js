@@ -1,10 +1,8 @@
 // A reader that combines simultaneous reads of state records into one request.
 import { fromHex, toHex } from "./bytes.js";
-import { StateReader } from "./state.js";
+import { KEYS_A_REQUEST, StateReader } from "./state.js";
 
 /** @import { Bytes } from "./bytes.js" */
-
-const KEYS_A_REQUEST = 256;
 
 export class SharedReader {
 	/** @param {import("./client.js").Client} client

@@ -14,6 +14,8 @@ import { LAG_MAX_MS } from "./rollback.js";
 
 // A longer wait for a checkpoint is unusual, and may be due to a restore.
 const USUAL_WAIT_MS = 3000;
+/** The limit of state.proof. */
+export const KEYS_A_REQUEST = 256;
 
 export class StateReader {
 	/** @param {Client} client */

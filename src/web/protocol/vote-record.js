@@ -7,13 +7,13 @@ import { persist, request } from "./http.js";
 import { decodeMinutes } from "./minutes.js";
 import { proposalId } from "./proposal.js";
 import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
+import { KEYS_A_REQUEST } from "./state.js";
 import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
 
 export { PROTOCOL_CLOSED_VOTES } from "./proposal.js";
 
-const KEYS_A_REQUEST = 256;
 const LETTERS = "PbRYXxlm12";
 /** The proof of an account is some twenty times as long as its ballot. */
 const NAMED_MAX = 10000;
