@@ -96,6 +96,7 @@ libadmin_a_SOURCES = \
 	src/admin/schema/unknown_name.c src/admin/schema/unknown_name.h \
 	src/admin/server/conn.c \
 	src/admin/server/deferred_reads.c src/admin/server/deferred_reads.h \
+	src/admin/server/paused_calls.c src/admin/server/paused_calls.h \
 	src/admin/server/event_pages.c \
 	src/admin/server/events.c \
 	src/admin/server/peercred.c src/admin/server/peercred.h \

@@ -3,10 +3,15 @@
 
 #include "admin/json/json.h"
 #include "admin/methods/values.h"
+#include "admin/server/paused_calls.h"
 #include "base/clock.h"
 #include "ledger/ledger.h"
 
 #include <stdlib.h>
+
+/* The default checkpoint interval, and the time to certify a checkpoint. */
+#define RECEIPT_PAUSE_MAX_MS 250U
+#define CERTIFY_MS	     30U
 
 static enum err fetch_tx(struct rpc_call *call, struct admin_fetched *got,
 			 struct hash *id)
@@ -79,6 +84,24 @@ static uint64_t checkpoint_in_ms(const struct admin_server *s)
 	return clock_span_ms(clock_wall_ms(), ledger_checkpoint_deadline_ms(l));
 }
 
+/* In a crowd, few ballots are in a block that has a checkpoint, so almost every
+ * voter would request the receipt twice. */
+static bool pause_for_checkpoint(struct rpc_call *call, const struct hash *tx)
+{
+	const struct admin_server *s = call->server;
+	struct admin_location at;
+	uint64_t due_ms;
+
+	if (!call->conn->is_public || !json_get_flag(call->params, "when"))
+		return false;
+	due_ms = checkpoint_in_ms(s);
+	return due_ms > 0 && due_ms <= RECEIPT_PAUSE_MAX_MS &&
+	       !s->backend->tx_location(s->ctx, tx, &at) &&
+	       at.height >
+		       ledger_checkpoint_height(s->backend->ledger(s->ctx)) &&
+	       call_pause(call, RPC_RECEIPT_GET, (uint32_t)due_ms + CERTIFY_MS);
+}
+
 enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 {
 	struct admin_server *s = call->server;
@@ -87,6 +110,8 @@ enum err rpc_RECEIPT_GET_handler(struct rpc_call *call)
 	struct admin_fetched got;
 	enum err e = fetch_tx(call, &got, &id);
 
+	if (!e && pause_for_checkpoint(call, &id))
+		return ERR_OK;
 	if (!e)
 		e = s->backend->receipt(s->ctx, &id, &receipt);
 	if (e)

@@ -1,5 +1,6 @@
 #include "admin/server/server.h"
 
+#include "admin/server/paused_calls.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/descriptors.h"
@@ -241,6 +242,7 @@ void admin_server_free(struct admin_server **server)
 	event_pages_fini(s);
 	readers_fini(s);
 	older_fini(s);
+	paused_calls_fini(s);
 	submit_fini(s);
 	free(s);
 }

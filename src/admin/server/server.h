@@ -141,6 +141,8 @@ struct admin_server {
 	ev_timer sweep;	    /* submissions that wait too long */
 	ev_timer replay;    /* subscriptions that catch up */
 	struct older_calls older;
+	struct paused_call *paused;
+	uint32_t paused_count;
 	struct pending *pending;
 	uint32_t pending_capacity, pending_free;
 	uint64_t height; /* of the last published block */
@@ -178,6 +180,7 @@ struct rpc_call {
 	bool fetching;	   /* it failed for now, and is made again */
 	bool unstored;	   /* it is void, whatever the handler returns */
 	bool reads_hidden; /* the client understands hidden tallies */
+	bool has_paused;   /* see paused_calls.h */
 	/* Why a record for the result could not be read. The call then fails
 	 * with this error, whatever the handler returns. */
 	enum err unread;

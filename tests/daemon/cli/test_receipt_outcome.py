@@ -3,6 +3,7 @@
 import pytest
 
 from lib.liar import Liar
+from lib.listener import Listener
 from lib.remote import Member, wait_proven
 
 pytestmark = pytest.mark.idle
@@ -31,3 +32,13 @@ def test_receipt_get_waits_for_the_outcome_or_warns(context):
         late = Member(net, lagging.url)("receipt", "get", tx)
     assert WARNING not in late.err
     assert not responses and late.data["receipt"] != early.data["receipt"]
+
+
+def test_the_node_waits_for_an_imminent_checkpoint(context):
+    net = context.network(validators=1, params=[
+        "checkpoint.ms=2000", "epoch.length_ms=86400000", "stake.maturity_ms=86400000"])
+    node = net.nodes[0]
+    web = Listener(node)
+    for _ in range(6):
+        tx = node.cli("stake", "transfer", "bob_dev", "1", "--as", "alice_whale", expect=0).data["tx"]
+        assert web.post("receipt.get", tx=tx, when=True).data["checkpoint_in_ms"] == "0"
