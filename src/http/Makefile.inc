@@ -1,67 +1,67 @@
 noinst_LIBRARIES += libhttp.a
 libhttp_a_SOURCES = \
-	src/http/accept.c \
-	src/http/alpn.c \
-	src/http/api.c \
-	src/http/assets.c src/http/assets.h \
-	src/http/atom.c src/http/atom.h \
-	src/http/audience.c src/http/audience.h \
-	src/http/authority.c \
-	src/http/batch.c \
+	src/http/access/authority.c \
+	src/http/access/clients.c src/http/access/clients.h \
+	src/http/access/gate.c src/http/access/gate.h \
+	src/http/access/hosts.c \
+	src/http/access/ip.c src/http/access/ip.h \
+	src/http/access/passes.c src/http/access/passes.h \
+	src/http/access/power_limit.c src/http/access/power_limit.h \
+	src/http/access/refused_hosts.c src/http/access/refused_hosts.h \
+	src/http/api/api.c \
+	src/http/api/batch.c \
+	src/http/api/calls.c src/http/api/calls.h \
+	src/http/api/joined_body.c src/http/api/joined_body.h \
+	src/http/api/link.c src/http/api/link.h \
+	src/http/api/openapi.c \
+	src/http/api/params.c src/http/api/params.h \
+	src/http/api/schema.c src/http/api/schema.h \
 	src/http/buffer.c src/http/buffer.h \
-	src/http/calendar.c \
-	src/http/calls.c src/http/calls.h \
-	src/http/clients.c src/http/clients.h \
-	src/http/connection.c \
-	src/http/console.c src/http/console.h \
-	src/http/dashboard.c src/http/dashboard.h \
-	src/http/digest.c src/http/digest.h \
 	src/http/encoding.c src/http/encoding.h \
-	src/http/event.c src/http/event.h \
-	src/http/feed.c src/http/feed.h \
+	src/http/events/audience.c src/http/events/audience.h \
+	src/http/events/event.c src/http/events/event.h \
+	src/http/events/feed.c src/http/events/feed.h \
+	src/http/events/status.c src/http/events/status.h \
+	src/http/events/streams.c src/http/events/streams.h \
+	src/http/events/tallies.c src/http/events/tallies.h \
+	src/http/feeds/atom.c src/http/feeds/atom.h \
+	src/http/feeds/calendar.c \
+	src/http/feeds/digest.c src/http/feeds/digest.h \
+	src/http/feeds/ical.c src/http/feeds/ical.h \
+	src/http/feeds/news.c src/http/feeds/news.h \
+	src/http/feeds/words.c src/http/feeds/words.h \
 	src/http/fields.c src/http/fields.h \
-	src/http/gate.c src/http/gate.h \
-	src/http/handshake.c \
-	src/http/head.c src/http/head.h \
-	src/http/hosts.c \
-	src/http/refused_hosts.c src/http/refused_hosts.h \
 	src/http/http.c src/http/http.h \
-	src/http/http1.c \
-	src/http/http2.c src/http/http2.h \
-	src/http/http2_budget.c src/http/http2_budget.h \
-	src/http/http2_head.c src/http/http2_head.h \
-	src/http/http2_socket.c \
-	src/http/ical.c src/http/ical.h \
-	src/http/ip.c src/http/ip.h \
-	src/http/joined_body.c src/http/joined_body.h \
-	src/http/link.c src/http/link.h \
+	src/http/members/relay.c src/http/members/relay.h \
+	src/http/members/relay_routes.c \
+	src/http/members/reminders.c src/http/members/reminders.h \
+	src/http/members/roster.c src/http/members/roster.h src/http/members/roster_route.c \
 	src/http/metrics.c \
-	src/http/mhd.c src/http/mhd.h \
-	src/http/news.c src/http/news.h \
-	src/http/openapi.c \
-	src/http/packets.c \
-	src/http/params.c src/http/params.h \
-	src/http/power_limit.c src/http/power_limit.h \
-	src/http/passes.c src/http/passes.h \
+	src/http/pages/assets.c src/http/pages/assets.h \
+	src/http/pages/console.c src/http/pages/console.h \
+	src/http/pages/dashboard.c src/http/pages/dashboard.h \
+	src/http/pages/site.c src/http/pages/site.h \
 	src/http/probes.c \
-	src/http/reminders.c src/http/reminders.h \
-	src/http/relay.c src/http/relay.h \
-	src/http/relay_routes.c \
 	src/http/reply.c \
 	src/http/request.c \
-	src/http/roster.c src/http/roster.h src/http/roster_route.c \
 	src/http/routes.c \
-	src/http/schema.c src/http/schema.h \
 	src/http/server.h \
 	src/http/settings.h \
-	src/http/shards.c \
-	src/http/site.c src/http/site.h \
-	src/http/status.c src/http/status.h \
-	src/http/streams.c src/http/streams.h \
-	src/http/tallies.c src/http/tallies.h \
-	src/http/tls.c src/http/tls.h \
-	src/http/transfer.c \
-	src/http/words.c src/http/words.h
+	src/http/transport/accept.c \
+	src/http/transport/alpn.c \
+	src/http/transport/connection.c \
+	src/http/transport/handshake.c \
+	src/http/transport/head.c src/http/transport/head.h \
+	src/http/transport/http1.c \
+	src/http/transport/http2.c src/http/transport/http2.h \
+	src/http/transport/http2_budget.c src/http/transport/http2_budget.h \
+	src/http/transport/http2_head.c src/http/transport/http2_head.h \
+	src/http/transport/http2_socket.c \
+	src/http/transport/mhd.c src/http/transport/mhd.h \
+	src/http/transport/packets.c \
+	src/http/transport/shards.c \
+	src/http/transport/tls.c src/http/transport/tls.h \
+	src/http/transport/transfer.c
 nodist_libhttp_a_SOURCES = web_assets.c
 libhttp_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(MICROHTTPD_CFLAGS) \
 	$(NGHTTP2_CFLAGS)

@@ -7,7 +7,7 @@
 set -eu
 
 cd "$1"
-echo '#include "http/assets.h"'
+echo '#include "http/pages/assets.h"'
 echo "const char WEB_VERSION[] = \"$(ls v)\";"
 echo "const size_t WEB_ASSET_COUNT = $(find . -type f | wc -l);"
 echo 'const struct asset WEB_ASSETS[] = {'

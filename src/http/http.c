@@ -7,10 +7,10 @@
 #include "base/clock.h"
 #include "base/files.h"
 #include "base/log.h"
-#include "http/dashboard.h"
-#include "http/head.h"
+#include "http/pages/dashboard.h"
+#include "http/transport/head.h"
 #include "http/server.h"
-#include "http/streams.h"
+#include "http/events/streams.h"
 
 #include <errno.h>
 #include <netdb.h>

@@ -6,7 +6,7 @@
 #define BCAI_HTTP_HTTP_H
 
 #include "base/error.h"
-#include "http/refused_hosts.h"
+#include "http/access/refused_hosts.h"
 #include "http/settings.h"
 #include "monitor/readings.h"
 

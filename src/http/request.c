@@ -3,8 +3,8 @@
 
 #include "base/clock.h"
 #include "http/encoding.h"
-#include "http/head.h"
-#include "http/params.h"
+#include "http/transport/head.h"
+#include "http/api/params.h"
 
 static bool match_field(void *arg, const struct field *field)
 {

@@ -2,9 +2,9 @@
 #include "http/server.h"
 
 #include "base/clock.h"
-#include "http/head.h"
-#include "http/reminders.h"
-#include "http/roster.h"
+#include "http/transport/head.h"
+#include "http/members/reminders.h"
+#include "http/members/roster.h"
 
 #define GET  "GET, HEAD, OPTIONS"
 #define POST "POST, OPTIONS"

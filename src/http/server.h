@@ -7,14 +7,14 @@
 
 #include "admin/schema/commands.h"
 #include "base/lasting.h"
-#include "http/calls.h"
-#include "http/clients.h"
+#include "http/api/calls.h"
+#include "http/access/clients.h"
 #include "http/fields.h"
-#include "http/gate.h"
-#include "http/power_limit.h"
-#include "http/refused_hosts.h"
-#include "http/site.h"
-#include "http/tls.h"
+#include "http/access/gate.h"
+#include "http/access/power_limit.h"
+#include "http/access/refused_hosts.h"
+#include "http/pages/site.h"
+#include "http/transport/tls.h"
 #include "monitor/readings.h"
 
 #include <gnutls/gnutls.h>

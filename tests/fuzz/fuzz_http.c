@@ -4,12 +4,12 @@
 #include "admin/json/json.h"
 #include "base/assert.h"
 #include "crypto/read_pass.h"
-#include "http/atom.h"
-#include "http/event.h"
-#include "http/head.h"
-#include "http/ical.h"
-#include "http/ip.h"
-#include "http/params.h"
+#include "http/feeds/atom.h"
+#include "http/events/event.h"
+#include "http/transport/head.h"
+#include "http/feeds/ical.h"
+#include "http/access/ip.h"
+#include "http/api/params.h"
 
 #include <string.h>
 

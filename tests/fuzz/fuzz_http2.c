@@ -5,9 +5,9 @@
  * The node never responds, so a call ends only when the node is detached. */
 #include "base/assert.h"
 #include "crypto/sign.h"
-#include "http/http2.h"
+#include "http/transport/http2.h"
 #include "http/server.h"
-#include "http/streams.h"
+#include "http/events/streams.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #include "base/hex.h"
 #include "cli/mail/phrases.h"
 #include "cli/mail/spent_links.h"
-#include "http/roster.h"
+#include "http/members/roster.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -1,5 +1,6 @@
-/* The sender's side of the roster (http/roster.h): the addresses that it uses,
- * the invitations that registrars have asked it to mail, and their results.
+/* The sender's side of the roster (http/members/roster.h): the addresses that
+ * it uses, the invitations that registrars have asked it to mail, and their
+ * results.
  *
  * An address receives the warnings that protect a member from the registrars.
  * It therefore stays for as long as the membership if its row is deleted, and

@@ -17,7 +17,7 @@
 
 #include "admin/json/json.h"
 #include "base/files.h"
-#include "http/roster.h"
+#include "http/members/roster.h"
 
 #include <stdio.h>
 

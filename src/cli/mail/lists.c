@@ -6,7 +6,7 @@
 #include "cli/core/render.h"
 #include "cli/mail/phrases.h"
 #include "governance/power/token.h"
-#include "http/roster.h"
+#include "http/members/roster.h"
 
 #include <dirent.h>
 #include <stdlib.h>

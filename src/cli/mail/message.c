@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "cli/mail/smtp.h"
-#include "http/words.h"
+#include "http/feeds/words.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "cli/mail/journal.h"
 #include "cli/mail/phrases.h"
 #include "governance/members/departure.h"
-#include "http/news.h"
+#include "http/feeds/news.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

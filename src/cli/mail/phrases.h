@@ -1,8 +1,9 @@
-/* Translated phrases that only mail uses. The others are in http/words.h. */
+/* Translated phrases that only mail uses. The others are in http/feeds/words.h.
+ */
 #ifndef BCAI_CLI_MAIL_PHRASES_H
 #define BCAI_CLI_MAIL_PHRASES_H
 
-#include "http/words.h"
+#include "http/feeds/words.h"
 
 /* A phrase that ends in a space is followed by a name, a time or a link. */
 struct mail_phrases {

@@ -6,7 +6,7 @@
 #include "base/files.h"
 #include "cli/mail/message.h"
 #include "cli/signing/member_link.h"
-#include "http/words.h"
+#include "http/feeds/words.h"
 
 #define MAIL_TEXT_BYTES		256
 #define MAIL_SETTINGS_FILE	"mail/config.yaml"

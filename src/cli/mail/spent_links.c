@@ -1,6 +1,6 @@
 #include "cli/mail/spent_links.h"
 
-#include "http/roster.h"
+#include "http/members/roster.h"
 
 #include <string.h>
 #include <unistd.h>

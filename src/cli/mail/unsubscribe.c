@@ -1,7 +1,7 @@
 #include "cli/mail/unsubscribe.h"
 
 #include "base/hex.h"
-#include "http/reminders.h"
+#include "http/members/reminders.h"
 
 #include <dirent.h>
 #include <fnmatch.h>

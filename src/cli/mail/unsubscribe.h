@@ -1,4 +1,5 @@
-/* The mail client's side of the unsubscribe links (http/reminders.h). */
+/* The mail client's side of the unsubscribe links (http/members/reminders.h).
+ */
 #ifndef BCAI_CLI_MAIL_UNSUBSCRIBE_H
 #define BCAI_CLI_MAIL_UNSUBSCRIBE_H
 

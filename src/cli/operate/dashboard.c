@@ -5,7 +5,7 @@
 #include "cli/core/interrupt.h"
 #include "cli/core/options.h"
 #include "cli/fleet/fleet.h"
-#include "http/console.h"
+#include "http/pages/console.h"
 
 #include <signal.h>
 

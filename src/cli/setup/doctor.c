@@ -17,7 +17,7 @@
 #include "config/config_peers.h"
 #include "config/preflight.h"
 #include "crypto/keystore.h"
-#include "http/tls.h"
+#include "http/transport/tls.h"
 #include "storage/backupmark.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"

@@ -9,7 +9,7 @@
 #include "cli/setup/setup.h"
 #include "cli/testnet/demo_token.h"
 #include "crypto/keystore.h"
-#include "http/tls.h"
+#include "http/transport/tls.h"
 
 #include <errno.h>
 #include <ftw.h>

@@ -9,7 +9,7 @@
 #include "cli/mail/journal.h"
 #include "cli/mail/lists.h"
 #include "cli/mail/smtp.h"
-#include "http/news.h"
+#include "http/feeds/news.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Tests of the HTTP listener's RPC calls. The test acts as the node. */
 #include "admin/json/json.h"
 #include "admin/server/public.h"
-#include "http/calls.h"
+#include "http/api/calls.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

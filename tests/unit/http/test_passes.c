@@ -1,7 +1,7 @@
 /* Tests of read passes, and of the listener's cache of them. */
-#include "http/passes.h"
+#include "http/access/passes.h"
 
-#include "http/clients.h"
+#include "http/access/clients.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

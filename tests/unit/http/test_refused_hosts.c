@@ -1,5 +1,5 @@
 /* Tests of the evaluation of refused host names. */
-#include "http/refused_hosts.h"
+#include "http/access/refused_hosts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

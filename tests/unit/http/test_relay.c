@@ -1,5 +1,5 @@
 /* Tests of the limits of the relay between devices. */
-#include "http/relay.h"
+#include "http/members/relay.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
