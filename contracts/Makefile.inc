@@ -28,6 +28,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/package-lock.json \
 	contracts/package.json \
 	contracts/packages \
+	contracts/released/3c6a407.json \
 	contracts/released/80ceb8d.json \
 	contracts/released/f22af8d.json \
 	contracts/released/f7d55c8.json \

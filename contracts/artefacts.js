@@ -16,8 +16,8 @@ const { keccak256 } = require(require.resolve("js-sha3", { paths: [out] }));
 const CONTRACTS = ["Deployment", "ERC1967Proxy", "GatewaySafeguards",
 	"GovernanceGateway", "GovernanceToken", "PowerScreen", "SafeTreasury",
 	"StakeVault", "SystemParameters", "Treasury"];
-const DEPLOYED = ["Deployment", "GovernanceGateway", "GovernanceToken",
-	"PowerScreen", "SystemParameters"];
+const DEPLOYED = ["Deployment", "GatewaySafeguards", "GovernanceGateway",
+	"GovernanceToken", "PowerScreen", "SystemParameters"];
 
 function type(input) {
 	if (!input.type.startsWith("tuple"))

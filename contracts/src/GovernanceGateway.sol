@@ -8,7 +8,6 @@ import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProo
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {movesAssets} from "./AssetCalls.sol";
 import {GatewayPolicy} from "./GatewayPolicy.sol";
-import {GatewaySafeguards} from "./GatewaySafeguards.sol";
 import {GatewayState} from "./GatewayState.sol";
 import {Certificate} from "./QuorumVerifier.sol";
 import {StakeVault} from "./StakeVault.sol";
@@ -80,7 +79,13 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     uint256 private constant CALL_GAS = 45_000;
 
     /// @notice The second half of the gateway's code.
-    address public immutable safeguards = address(new GatewaySafeguards());
+    address public immutable safeguards;
+
+    /// @param safeguards_ a deployed `GatewaySafeguards`. It has its own transaction, because
+    /// under EIP-8037 both halves together need more gas than endpoints allow.
+    constructor(address safeguards_) {
+        safeguards = safeguards_;
+    }
 
     /// @dev Accepts coins that an action sends back. `run` forwards them to the treasury.
     receive() external payable {}

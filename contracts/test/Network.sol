@@ -89,7 +89,8 @@ abstract contract Network {
 
     /// @dev Loads the code at run time, because embedding it in every test slows the compiler.
     function _newImplementation() internal returns (address) {
-        return _create(vm.getCode("GovernanceGateway.sol:GovernanceGateway"), "");
+        address half = _create(vm.getCode("GatewaySafeguards.sol:GatewaySafeguards"), "");
+        return _create(vm.getCode("GovernanceGateway.sol:GovernanceGateway"), abi.encode(half));
     }
 
     function _create(bytes memory code, bytes memory arguments) internal returns (address made) {

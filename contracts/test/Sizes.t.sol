@@ -23,15 +23,16 @@ contract SizesTest is Network {
         assertTrue(vm.getCode("Deployment.sol:Deployment").length + arguments <= 49_152, "factory");
     }
 
-    /// @dev EIP-7825, with all data priced as non-zero bytes. Both transactions together fit,
+    /// @dev EIP-7825, with all data priced as non-zero bytes. All transactions together fit,
     /// so each does.
     function test_deploymentFitsATransaction() public {
         _start(4);
         bytes memory members = _pack(_equal(128, 1));
         uint256 data = _gatewayCode().length + vm.getCode("Deployment.sol:Deployment").length;
+        data += vm.getCode("GatewaySafeguards.sol:GatewaySafeguards").length;
         uint256 before = gasleft();
         _deploy(members, 1, _strictTerms(), _binding());
-        uint256 used = before - gasleft() + 2 * 21_000 + 16 * (data + members.length + 1024);
+        uint256 used = before - gasleft() + 3 * 21_000 + 16 * (data + members.length + 1024);
         assertTrue(used < 1 << 24, "gas");
     }
 

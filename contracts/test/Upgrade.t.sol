@@ -18,6 +18,8 @@ import {assertEq, assertTrue, vm} from "./Vm.sol";
 contract NextGateway is GovernanceGateway {
     uint256 public added;
 
+    constructor(address safeguards_) GovernanceGateway(safeguards_) {}
+
     function add(uint256 value) external onlySelf {
         added = value;
     }
@@ -115,7 +117,7 @@ contract UpgradeTest is Network {
     }
 
     function test_outsiderUpgradesNothing() public {
-        address next = address(new NextGateway());
+        address next = address(new NextGateway(gateway.safeguards()));
         vm.expectRevert(GatewayState.OnlyGateway.selector);
         gateway.upgradeToAndCall(next, "");
         next = address(new NextParameters());
@@ -129,7 +131,7 @@ contract UpgradeTest is Network {
 
     function test_batchUpgradesTheGatewayAndStateStays() public {
         _executes(_batch(address(parameters), abi.encodeCall(SystemParameters.set, ("fee", 5))));
-        address next = address(new NextGateway());
+        address next = address(new NextGateway(gateway.safeguards()));
         bytes32 hash = gateway.membersHash();
         _executes(
             _batch(

@@ -41,17 +41,18 @@ gen_artefacts_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS)
 gen_artefacts_LDADD = $(JANSSON_LIBS)
 nodist_libchain_a_SOURCES = src/chain/artefacts.c
 CLEANFILES += src/chain/artefacts.c
-src/chain/artefacts.c: contracts/artefacts.json \
-		contracts/released/f22af8d.json \
-		contracts/released/80ceb8d.json \
-		contracts/released/f7d55c8.json gen-artefacts$(EXEEXT)
+# Oldest first.
+RELEASED_CONTRACTS = \
+	$(srcdir)/contracts/released/f22af8d.json \
+	$(srcdir)/contracts/released/80ceb8d.json \
+	$(srcdir)/contracts/released/f7d55c8.json \
+	$(srcdir)/contracts/released/3c6a407.json
+src/chain/artefacts.c: contracts/artefacts.json $(RELEASED_CONTRACTS) \
+		gen-artefacts$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) src/chain && \
 		$(EMULATOR) ./gen-artefacts$(EXEEXT) \
 			$(srcdir)/contracts/artefacts.json \
-			$(srcdir)/contracts/released/f22af8d.json \
-			$(srcdir)/contracts/released/80ceb8d.json \
-			$(srcdir)/contracts/released/f7d55c8.json \
-			>$@.new && mv $@.new $@
+			$(RELEASED_CONTRACTS) >$@.new && mv $@.new $@
 
 libchain_a_CFLAGS = $(AM_CFLAGS) $(JANSSON_CFLAGS) $(CURL_CFLAGS)
 CHAIN_LIBS = libchain.a $(GOVERNANCE_LIBS) $(JANSSON_LIBS) $(CURL_LIBS) \

@@ -28,8 +28,17 @@ struct chain_artefact {
 extern const struct chain_artefact CHAIN_ARTEFACTS[];
 extern const size_t CHAIN_ARTEFACT_COUNT;
 
-/* The creation code of `Deployment` in earlier releases. */
-extern const struct bytes CHAIN_RELEASED[];
+/* The code by which a release's contracts are recognised. */
+struct chain_release {
+	struct bytes deployment; /* creation code */
+	/* Both are empty before gateway version 3, where `deployment` contains
+	 * the whole gateway. */
+	struct bytes gateway; /* creation code */
+	struct bytes safeguards_hash;
+};
+
+/* Earlier releases, oldest first. */
+extern const struct chain_release CHAIN_RELEASED[];
 extern const size_t CHAIN_RELEASED_COUNT;
 
 #endif

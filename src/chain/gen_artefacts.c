@@ -2,7 +2,7 @@
  *
  * usage: gen-artefacts FILE RELEASED... >artefacts.c
  *
- * Of the same file of earlier releases it takes the code of `Deployment` alone.
+ * RELEASED is the same file of an earlier release.
  * What it writes is declared in chain/artefacts.h. */
 #include <jansson.h>
 #include <stdio.h>
@@ -103,26 +103,36 @@ static void print_row(const char *name, const json_t *contract)
 	printf("},\n");
 }
 
+/* Print the initialiser of a `struct bytes`. */
+static void print_field(const json_t *value, const char *file)
+{
+	printf("\t{(const uint8_t[]){");
+	printf("}, %zu},\n", print_bytes(value, file));
+}
+
+static void print_release(const char *file)
+{
+	json_t *root = json_load_file(file, 0, NULL);
+	const json_t *gateway = member(root, "GovernanceGateway");
+	const json_t *safeguards = member(root, "GatewaySafeguards");
+
+	printf("{\n");
+	print_field(member(member(root, "Deployment"), "creation"), file);
+	if (safeguards) {
+		print_field(member(gateway, "creation"), file);
+		print_field(member(safeguards, "codeHash"), file);
+	} else {
+		printf("\t{NULL, 0}, {NULL, 0},\n");
+	}
+	printf("},\n");
+	json_decref(root);
+}
+
 static void print_released(int count, char **files)
 {
-	size_t size[16];
-
-	if (count < 1 || count > 16)
-		die("expected 1 to 16 files", "released");
-	for (int i = 0; i < count; i++) {
-		json_t *root = json_load_file(files[i], 0, NULL);
-
-		printf("\nstatic const uint8_t released_%d[] = {", i);
-		size[i] = print_bytes(
-			json_object_get(json_object_get(root, "Deployment"),
-					"creation"),
-			files[i]);
-		printf("\n};\n");
-		json_decref(root);
-	}
-	printf("\nconst struct bytes CHAIN_RELEASED[] = {\n");
+	printf("\nconst struct chain_release CHAIN_RELEASED[] = {\n");
 	for (int i = 0; i < count; i++)
-		printf("\t{released_%d, %zu},\n", i, size[i]);
+		print_release(files[i]);
 	printf("};\nconst size_t CHAIN_RELEASED_COUNT = %d;\n", count);
 }
 

@@ -257,7 +257,9 @@ def test_contracts(ctx):
     token = payer.send(payer.codec(
         holder=ACCOUNTS[0], supply=hex(10 ** 24))["data"])["contractAddress"]
     with open(SOURCE / "contracts/artefacts.json") as file:
-        code = json.load(file)["GovernanceGateway"]["creation"]
+        artefacts = json.load(file)
+    safeguards = payer.send(artefacts["GatewaySafeguards"]["creation"])["contractAddress"]
+    code = artefacts["GovernanceGateway"]["creation"] + words(safeguards)
     made = payer.send(payer.codec(
         members=payer.members, token=token,
         implementation=payer.send(code)["contractAddress"])["data"])

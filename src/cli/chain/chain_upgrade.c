@@ -2,33 +2,24 @@
  *
  * Anyone can deploy the implementation and pay for it. The gateway switches to
  * it only when a constitutional proposal calls for the upgrade. */
-#include "chain/evm_tx.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/binding.h"
+#include "cli/evm/deploy_plan.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/known_code.h"
 #include "cli/evm/terms_spec.h"
 
 #include <stdio.h>
 
-#define LOOK_BACK 16u /* payer transactions to search */
-
 struct upgrade {
 	bool is_current; /* The gateway runs this release's code. */
 	bool is_first;	 /* It runs version 1 and will get `terms`. */
-	bool is_there;	 /* The new code is deployed at `code`. */
 	struct chain_terms terms;
-	struct evm_address code;
-	struct chain_paid paid;
+	struct deployment made;
 	struct hash network; /* to bind the gateway to; zeros: no binding */
 };
-
-static struct bytes new_code(void)
-{
-	return chain_creation_code("GovernanceGateway");
-}
 
 /* ---- Inspection ---- */
 
@@ -55,43 +46,24 @@ static enum err look_at_gateway(struct gateway *g, struct upgrade *u)
 	return terms_take(g->cli, &u->terms, &g->text);
 }
 
-/* Search the payer's recent transactions for an implementation that an earlier
- * run deployed, so that it is not deployed twice. */
-static enum err find_code(struct gateway *g, struct upgrade *u)
-{
-	const struct evm_address *payer = evm_key_address(g->key);
-	uint64_t next;
-	enum err e = chain_client_nonce(g->client, &next, payer, &g->text);
-
-	for (uint64_t i = 1; !e && !u->is_there && i <= next && i <= LOOK_BACK;
-	     i++) {
-		evm_created_address(&u->code, payer, next - i);
-		e = known_code_is_gateway(&u->is_there, g->client, &u->code,
-					  &g->text);
-	}
-	return e;
-}
-
 /* ---- Deployment ---- */
+
+static bool is_deployed(const struct upgrade *u)
+{
+	return !evm_address_is_zero(&u->made.implementation);
+}
 
 static enum err make_code(struct gateway *g, struct upgrade *u)
 {
-	struct chain_order order = gateway_order(g);
-	enum err e;
+	const struct chain_order order = gateway_order(g);
+	const struct deploy_spec spec = {.payer = order.key,
+					 .timeout_ms = order.timeout_ms,
+					 .teller = order.teller};
 
-	order.data = new_code();
-	if (g->cli->dry_run) {
-		e = chain_client_estimate(g->client, &u->paid.gas, &g->from,
-					  NULL, order.data, &g->text);
-		return e ? e
-			 : chain_client_reckon(g->client, &u->paid.fee_wei,
-					       u->paid.gas, order.data,
-					       &g->text);
-	}
-	e = chain_client_send(g->client, &u->paid, &order, &g->text);
-	u->is_there = !e;
-	u->code = u->paid.created;
-	return e;
+	if (g->cli->dry_run)
+		return deploy_plan_implementation(&u->made, g->client, &spec,
+						  &g->text);
+	return deploy_implementation(&u->made, g->client, &spec, &g->text);
 }
 
 static struct bytes encode_bind(struct gateway *g, const struct upgrade *u)
@@ -106,14 +78,12 @@ static struct bytes encode_bind(struct gateway *g, const struct upgrade *u)
 static enum err prepare(struct gateway *g, struct upgrade *u, json_t *actions)
 {
 	struct bytes bind = encode_bind(g, u), upgrade;
-	enum err e = find_code(g, u);
+	enum err e = make_code(g, u);
 
-	if (!e && !u->is_there)
-		e = make_code(g, u);
-	if (e || !u->is_there)
+	if (e || !is_deployed(u))
 		return e;
 	upgrade = chain_encode_upgrade(
-		&g->arena, &u->code,
+		&g->arena, &u->made.implementation,
 		u->is_first ? chain_encode_set_terms(&g->arena, &u->terms)
 			    : bind);
 	e = gateway_action(g, actions, upgrade);
@@ -207,9 +177,10 @@ static enum err work(struct gateway *g, json_t *result)
 		json_put(result, "network", json_hash(&u.network));
 	json_put(result, "current", json_boolean(u.is_current));
 	json_put(result, "code",
-		 u.is_there ? json_address(&u.code) : json_null());
-	json_put(result, "gas", json_u64(u.paid.gas));
-	json_put(result, "fee_wei", json_u128(u.paid.fee_wei));
+		 is_deployed(&u) ? json_address(&u.made.implementation)
+				 : json_null());
+	json_put(result, "gas", json_u64(u.made.gas));
+	json_put(result, "fee_wei", json_u128(u.made.fee_wei));
 	json_put(result, "terms", terms_value(&u.terms));
 	return ERR_OK;
 }

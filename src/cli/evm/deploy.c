@@ -174,6 +174,15 @@ static enum err look_at_implementation(const struct work *w, uint64_t nonce,
 	return known_code_is_gateway(found, w->client, at, w->text);
 }
 
+static enum err look_at_safeguards(const struct work *w, uint64_t nonce,
+				   bool *found)
+{
+	struct evm_address *at = &w->out->safeguards;
+
+	evm_created_address(at, evm_key_address(w->spec->payer), nonce);
+	return known_code_is_safeguards(found, w->client, at, w->text);
+}
+
 static enum err look_at_token(const struct work *w, uint64_t nonce, bool *found)
 {
 	struct evm_address *at = &w->out->contracts.token;
@@ -201,6 +210,21 @@ static enum err find(const struct work *w, bool *found,
 	*found = false;
 	for (uint64_t i = 1; !e && !*found && i <= next && i <= LOOK_BACK; i++)
 		e = look(w, next - i, found);
+	return e;
+}
+
+static enum err find_implementation(const struct work *w)
+{
+	struct deployment *out = w->out;
+	bool found;
+	enum err e = find(w, &found, look_at_implementation);
+
+	if (e || found)
+		return e;
+	memset(&out->implementation, 0, sizeof(out->implementation));
+	e = find(w, &found, look_at_safeguards);
+	if (!found)
+		memset(&out->safeguards, 0, sizeof(out->safeguards));
 	return e;
 }
 
@@ -404,6 +428,14 @@ struct bytes deploy_token_code(struct arena *a, const struct deploy_spec *spec)
 	return chain_encode_creation(a, "GovernanceToken", words, 2);
 }
 
+struct bytes deploy_gateway_code(struct arena *a,
+				 const struct evm_address *safeguards)
+{
+	const struct hash word = abi_address_word(safeguards);
+
+	return chain_encode_creation(a, "GovernanceGateway", &word, 1);
+}
+
 struct bytes deploy_contracts_code(struct arena *a,
 				   const struct deploy_spec *spec,
 				   const struct deployment *found)
@@ -425,6 +457,29 @@ struct bytes deploy_contracts_code(struct arena *a,
 	return chain_encode_deployment(a, &d);
 }
 
+static enum err make_implementation(const struct work *w)
+{
+	struct deployment *out = w->out;
+	struct arena arena;
+	enum err e = ERR_OK;
+
+	if (!evm_address_is_zero(&out->implementation))
+		return ERR_OK;
+	if (evm_address_is_zero(&out->safeguards)) {
+		tell(w, "deploying the gateway's safeguards");
+		e = make(w, &out->safeguards,
+			 chain_creation_code("GatewaySafeguards"));
+	}
+	if (e)
+		return e;
+	tell(w, "deploying the gateway's implementation");
+	arena_init(&arena, DEPLOY_CODE_BYTES);
+	e = make(w, &out->implementation,
+		 deploy_gateway_code(&arena, &out->safeguards));
+	arena_fini(&arena);
+	return e;
+}
+
 static enum err make_missing(const struct work *w)
 {
 	struct deployment *out = w->out;
@@ -438,11 +493,8 @@ static enum err make_missing(const struct work *w)
 		e = make(w, &out->contracts.token,
 			 deploy_token_code(&arena, w->spec));
 	}
-	if (!e && evm_address_is_zero(&out->implementation)) {
-		tell(w, "deploying the gateway's implementation");
-		e = make(w, &out->implementation,
-			 chain_creation_code("GovernanceGateway"));
-	}
+	if (!e)
+		e = make_implementation(w);
 	if (!e) {
 		tell(w,
 		     "deploying the gateway, treasury, vault and parameters");
@@ -454,22 +506,24 @@ static enum err make_missing(const struct work *w)
 	return e;
 }
 
+static enum err read_nonce(const struct work *w)
+{
+	return chain_client_nonce(w->client, &w->out->nonce,
+				  evm_key_address(w->spec->payer), w->text);
+}
+
 static enum err find_parts(const struct work *w)
 {
 	struct deployment *out = w->out;
 	bool found = false;
-	enum err e =
-		chain_client_nonce(w->client, &out->nonce,
-				   evm_key_address(w->spec->payer), w->text);
+	enum err e = read_nonce(w);
 
 	if (!e)
 		e = find(w, &found, look_at_deployment);
 	if (e || found)
 		return e;
 	memset(&out->contracts, 0, sizeof(out->contracts));
-	e = find(w, &found, look_at_implementation);
-	if (!found)
-		memset(&out->implementation, 0, sizeof(out->implementation));
+	e = find_implementation(w);
 	if (w->spec->token) {
 		out->contracts.token = *w->spec->token;
 		return e;
@@ -521,6 +575,40 @@ enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 	 * then what it made is found. */
 	for (int i = 0; e == ERR_CHAIN_REFUSED && i < TRIES; i++)
 		e = find_or_make(&w);
+	return e;
+}
+
+static enum err find_upgrade(const struct work *w)
+{
+	const enum err e = read_nonce(w);
+
+	return e ? e : find_implementation(w);
+}
+
+enum err deploy_find_implementation(struct deployment *out,
+				    struct chain_client *c,
+				    const struct deploy_spec *spec,
+				    struct err_text *text)
+{
+	struct work w = {c, spec, out, text};
+
+	memset(out, 0, sizeof(*out));
+	return find_upgrade(&w);
+}
+
+enum err deploy_implementation(struct deployment *out, struct chain_client *c,
+			       const struct deploy_spec *spec,
+			       struct err_text *text)
+{
+	struct work w = {c, spec, out, text};
+	enum err e = ERR_CHAIN_REFUSED;
+
+	memset(out, 0, sizeof(*out));
+	for (int i = 0; e == ERR_CHAIN_REFUSED && i < TRIES; i++) {
+		e = find_upgrade(&w);
+		if (!e)
+			e = make_implementation(&w);
+	}
 	return e;
 }
 

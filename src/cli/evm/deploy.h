@@ -1,7 +1,7 @@
 /* Puts the contracts of a network on a chain (SPEC main-chain 1), and stake
  * into their vault.
  *
- * One transaction creates the gateway's implementation and another all the
+ * Two transactions create the gateway's implementation and a third all other
  * contracts. A network without a token needs one more before them. Nothing
  * needs to be remembered of a deployment that broke off: what a payer has made
  * is found on the chain by its address and nonce, and is not made twice. */
@@ -42,6 +42,7 @@ struct deployment {
 	struct chain_contracts contracts;
 	struct hash members;		   /* what the gateway keeps of them */
 	struct evm_address implementation; /* of the gateway */
+	struct evm_address safeguards;	   /* for a missing implementation */
 	uint64_t block;			   /* nothing happened to them before */
 	uint64_t nonce;	       /* what the payer made before it was looked at */
 	uint32_t transactions; /* 0: all was there */
@@ -70,10 +71,12 @@ void deploy_derive(struct chain_contracts *out,
 /* Whether a `Deployment` of any release at `factory` creates this gateway. */
 bool deploy_has_created(const struct evm_address *factory,
 			const struct evm_address *gateway);
-/* The creation code of the new token, and of the contracts with the token and
- * the implementation in `found`. */
-#define DEPLOY_CODE_BYTES (256u << 10) /* enough for the arena */
+/* The creation code of the new token, of the gateway's implementation, and of
+ * the contracts with the token and the implementation in `found`. */
+#define DEPLOY_CODE_BYTES (512u << 10) /* enough for the arena */
 struct bytes deploy_token_code(struct arena *a, const struct deploy_spec *spec);
+struct bytes deploy_gateway_code(struct arena *a,
+				 const struct evm_address *safeguards);
 struct bytes deploy_contracts_code(struct arena *a,
 				   const struct deploy_spec *spec,
 				   const struct deployment *found);
@@ -82,6 +85,15 @@ struct bytes deploy_contracts_code(struct arena *a,
 enum err deploy_contracts(struct deployment *out, struct chain_client *c,
 			  const struct deploy_spec *spec,
 			  struct err_text *text) MUST_USE;
+/* Like deploy_find() and deploy_contracts(), for the gateway's implementation
+ * alone. They use only the payer, the timeout and the teller of `spec`. */
+enum err deploy_find_implementation(struct deployment *out,
+				    struct chain_client *c,
+				    const struct deploy_spec *spec,
+				    struct err_text *text) MUST_USE;
+enum err deploy_implementation(struct deployment *out, struct chain_client *c,
+			       const struct deploy_spec *spec,
+			       struct err_text *text) MUST_USE;
 
 /* The vault refuses less: MIN_DEPOSIT of contracts/src/StakeVault.sol. */
 #define DEPLOY_DEPOSIT_MIN UINT64_C(1000000) /* micro-tokens */

@@ -206,15 +206,78 @@ static void add_call(json_t *calls, const struct evm_address *from,
  *   revert(0, returndatasize()) */
 #define FACTORY_CODE "0x365f5f37365f5ff06012573d5f5f3e3d5ffd5b00"
 static const struct evm_address FACTORY = {{0xfa, 0xc7, 0x02, 0x11}};
+/* Unused addresses for the two halves of the gateway's implementation. */
+static const struct evm_address SAFEGUARDS = {{0xfa, 0xc7, 0x02, 0x12}};
+static const struct evm_address IMPLEMENTATION = {{0xfa, 0xc7, 0x02, 0x13}};
 
-static json_t *factory_override(void)
+static void put_code(json_t *overrides, const struct evm_address *at,
+		     const char *code)
 {
-	json_t *address = json_data(FACTORY.b, EVM_ADDRESS_BYTES);
-	json_t *overrides = json_pack("{s{ssss}}", json_string_value(address),
-				      "code", FACTORY_CODE, "nonce", "0x1");
+	json_t *address = json_data(at->b, EVM_ADDRESS_BYTES);
 
+	json_object_set_new(overrides, json_string_value(address),
+			    json_pack("{ssss}", "code", code, "nonce", "0x1"));
 	json_decref(address);
-	return overrides;
+}
+
+/* The results of the calls as a new array, or NULL if the endpoint cannot
+ * simulate them. */
+static json_t *run_calls(struct planning *p, json_t *overrides, json_t *calls)
+{
+	json_t *blocks = NULL;
+
+	(void)!chain_client_ask_fresh(
+		p->client, &blocks, "eth_simulateV1",
+		json_pack("[{s[{sOsO}]}s]", "blockStateCalls", "stateOverrides",
+			  overrides, "calls", calls, "latest"),
+		p->text);
+
+	json_t *results = json_incref(
+		json_object_get(json_array_get(blocks, 0), "calls"));
+
+	json_decref(blocks);
+	return results;
+}
+
+/* Put a contract at an address without paying for its code: the creation code
+ * is called there, and then replaced by the code that it returns. */
+static bool put_contract(struct planning *p, json_t *overrides,
+			 const struct evm_address *at, struct bytes creation)
+{
+	json_t *hex = json_data(creation.data, creation.size);
+	json_t *calls = json_array();
+
+	put_code(overrides, at, json_string_value(hex));
+	add_call(calls, evm_key_address(p->spec->payer), at,
+		 (struct bytes){creation.data, 0});
+
+	json_t *results = run_calls(p, overrides, calls);
+	const char *code =
+		json_get_text(json_array_get(results, 0), "returnData");
+	const bool has_code = strlen(code) > strlen("0x");
+
+	put_code(overrides, at, code);
+	json_decref(results);
+	json_decref(calls);
+	json_decref(hex);
+	return has_code;
+}
+
+/* An endpoint limits the gas of a whole simulation. Under EIP-8037, creating
+ * the gateway's implementation in it would exceed the usual limit. */
+static json_t *run_deployment(struct planning *p, json_t *calls)
+{
+	json_t *overrides = json_object(), *results = NULL;
+
+	put_code(overrides, &FACTORY, FACTORY_CODE);
+	if (!evm_address_is_zero(&p->found->implementation) ||
+	    (put_contract(p, overrides, &SAFEGUARDS,
+			  chain_creation_code("GatewaySafeguards")) &&
+	     put_contract(p, overrides, &IMPLEMENTATION,
+			  deploy_gateway_code(&p->arena, &SAFEGUARDS))))
+		results = run_calls(p, overrides, calls);
+	json_decref(overrides);
+	return results;
 }
 
 /* Creations precede all other calls, so their number gives the nonce. */
@@ -238,17 +301,40 @@ static void add_deposit(struct planning *p, json_t *calls,
 		 chain_encode_call(&p->arena, "fund(uint256)", &p->amount, 1));
 }
 
+static const json_t *revert_data(const json_t *call)
+{
+	const json_t *data =
+		json_object_get(json_object_get(call, "error"), "data");
+
+	return json_is_string(data) ? data
+				    : json_object_get(call, "returnData");
+}
+
+/* Whether the first failure is due to the endpoint's gas limit. Our
+ * constructors give a reason for every rejection, whereas a token need not. */
+static bool lacks_gas(const json_t *results, size_t creations)
+{
+	for (size_t i = 0; i < json_array_size(results); i++) {
+		const json_t *call = json_array_get(results, i);
+		const char *message = json_get_text(
+			json_object_get(call, "error"), "message");
+
+		if (strcmp(json_get_text(call, "status"), "0x0") == 0)
+			return json_string_length(revert_data(call)) <=
+				       strlen("0x") &&
+			       (i < creations ||
+				strcasestr(message, "out of gas"));
+	}
+	return false;
+}
+
 static enum err call_failed(struct planning *p, const json_t *call,
 			    bool is_deposit)
 {
-	const json_t *error = json_object_get(call, "error");
 	char token[EVM_ADDRESS_TEXT_BYTES], reason[96] = "";
 	struct bytes data;
 
-	if (json_read_bytes(&data,
-			    json_is_string(json_object_get(error, "data"))
-				    ? json_object_get(error, "data")
-				    : json_object_get(call, "returnData"))) {
+	if (json_read_bytes(&data, revert_data(call))) {
 		chain_revert_describe(reason, sizeof(reason), data);
 		free((void *)data.data);
 	}
@@ -290,8 +376,7 @@ static enum err read_simulation(struct planning *p, uint64_t *gas,
 static enum err simulate(struct planning *p, uint64_t *gas)
 {
 	struct deployment d = *p->found;
-	json_t *calls = json_array(), *blocks;
-	const json_t *results;
+	json_t *calls = json_array(), *results;
 	struct evm_address at;
 	size_t creations, count;
 	enum err e;
@@ -300,8 +385,7 @@ static enum err simulate(struct planning *p, uint64_t *gas)
 		add_creation(p, calls, &d.contracts.token,
 			     deploy_token_code(&p->arena, p->spec));
 	if (evm_address_is_zero(&d.implementation))
-		add_creation(p, calls, &d.implementation,
-			     chain_creation_code("GovernanceGateway"));
+		d.implementation = IMPLEMENTATION;
 	add_creation(p, calls, &at,
 		     deploy_contracts_code(&p->arena, p->spec, &d));
 	deploy_derive(&d.contracts, &at);
@@ -309,14 +393,11 @@ static enum err simulate(struct planning *p, uint64_t *gas)
 	if (!evm_address_is_zero(&p->plan->holder))
 		add_deposit(p, calls, &d.contracts);
 	count = json_array_size(calls);
-	e = chain_client_ask_fresh(
-		p->client, &blocks, "eth_simulateV1",
-		json_pack("[{s[{soso}]}s]", "blockStateCalls", "stateOverrides",
-			  factory_override(), "calls", calls, "latest"),
-		p->text);
-	results = json_object_get(json_array_get(blocks, 0), "calls");
+	results = run_deployment(p, calls);
+	json_decref(calls);
 	*gas = 0;
-	if (!e && json_array_size(results) == count) {
+	if (json_array_size(results) == count &&
+	    !lacks_gas(results, creations)) {
 		e = read_simulation(p, gas, results, creations);
 	} else {
 		e = ERR_OK;
@@ -327,7 +408,7 @@ static enum err simulate(struct planning *p, uint64_t *gas)
 					       "--dry-run with another endpoint"
 					     : "its cost is a rough estimate"));
 	}
-	json_decref(blocks);
+	json_decref(results);
 	return e;
 }
 
@@ -352,28 +433,40 @@ static enum err estimate(struct planning *p, uint64_t *gas, struct bytes code)
 				     code, p->text);
 }
 
-/* `contracts_gas` is 0 if it was not simulated. It is then scaled from the gas
- * of the implementation, because the size of the code dominates both. */
+static enum err add_estimate(struct planning *p, struct bytes code)
+{
+	uint64_t gas = 0;
+	const enum err e = estimate(p, &gas, code);
+
+	return e ? e : add_cost(p, gas, code);
+}
+
+static enum err add_implementation(struct planning *p)
+{
+	enum err e = ERR_OK;
+
+	if (!evm_address_is_zero(&p->found->implementation))
+		return ERR_OK;
+	if (evm_address_is_zero(&p->found->safeguards))
+		e = add_estimate(p, chain_creation_code("GatewaySafeguards"));
+	return e ? e
+		 : add_estimate(p, deploy_gateway_code(&p->arena, &SAFEGUARDS));
+}
+
+/* `contracts_gas` is 0 if it was not simulated. The gas of the implementation
+ * then replaces it, because both create a similar amount of code. */
 static enum err add_costs(struct planning *p, uint64_t contracts_gas)
 {
-	const struct bytes gateway = chain_creation_code("GovernanceGateway");
-	const struct bytes contracts = chain_creation_code("Deployment");
-	uint64_t gas = 0;
-	enum err e = estimate(p, &gas, gateway);
+	enum err e = add_implementation(p);
 
-	if (!e && evm_address_is_zero(&p->found->implementation))
-		e = add_cost(p, gas, gateway);
-	if (!contracts_gas)
-		contracts_gas = gas / gateway.size * contracts.size;
+	if (!e && !contracts_gas)
+		e = estimate(p, &contracts_gas,
+			     deploy_gateway_code(&p->arena, &SAFEGUARDS));
 	if (!e)
-		e = add_cost(p, contracts_gas, contracts);
-	if (!e && evm_address_is_zero(&p->found->contracts.token)) {
-		struct bytes token = deploy_token_code(&p->arena, p->spec);
-
-		e = estimate(p, &gas, token);
-		if (!e)
-			e = add_cost(p, gas, token);
-	}
+		e = add_cost(p, contracts_gas,
+			     chain_creation_code("Deployment"));
+	if (!e && evm_address_is_zero(&p->found->contracts.token))
+		e = add_estimate(p, deploy_token_code(&p->arena, p->spec));
 	return e;
 }
 
@@ -433,6 +526,23 @@ enum err deploy_plan(struct deploy_plan *plan, struct deployment *found,
 		e = add_costs(&p, gas);
 	if (!e)
 		e = check_payer(&p);
+	arena_fini(&p.arena);
+	return e;
+}
+
+enum err deploy_plan_implementation(struct deployment *out,
+				    struct chain_client *c,
+				    const struct deploy_spec *spec,
+				    struct err_text *text)
+{
+	struct planning p = {
+		.found = out, .client = c, .spec = spec, .text = text};
+	enum err e = deploy_find_implementation(out, c, spec, text);
+
+	if (e)
+		return e;
+	arena_init(&p.arena, DEPLOY_CODE_BYTES);
+	e = add_implementation(&p);
 	arena_fini(&p.arena);
 	return e;
 }

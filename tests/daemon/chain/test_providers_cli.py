@@ -100,7 +100,7 @@ def test_providers_cli_profiles(context):
         expect(f"depth of {name}", "finality_depth: 6" in config.read_text(),
                bool(depth))
         expect(f"paid with {name}", paid(chain, payers[name]),
-               (7 * times, 3 + 2 * times))
+               (7 * times, 4 + 2 * times))
     at_once(use, kinds)
 
 

@@ -15,6 +15,7 @@ from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, send_as
 from lib.network import refuses, wait_until
 from lib.relaying import wait_delayed
+from lib.released_contracts import redeploy
 from lib.safe import create_safe
 
 pytestmark = pytest.mark.idle
@@ -30,7 +31,6 @@ class Dao:
     """A network of one validator, and a funded Safe."""
 
     def __init__(self, context: Context) -> None:
-        self.contracts = pathlib.Path(context.source, "contracts")
         self.net, self.node, self.chain = verified_network(context)
         self.safe = create_safe(self.chain, OTHER)
         self.chain.rpc("anvil_setCode", WRAPPER, WRAPPER_CODE)
@@ -39,16 +39,6 @@ class Dao:
         """Change a setting of the Safe, and restore the balance that `send_as` overwrites."""
         send_as(self.chain, self.safe, self.safe, self.chain.cast("calldata", *call))
         self.chain.rpc("anvil_setBalance", self.safe, hex(10 * COIN))
-
-    def redeploy_released(self, gateway: str) -> str:
-        """Repeat a gateway's deployment with the released code, and return the new gateway."""
-        current, released = (
-            json.loads((self.contracts / name).read_text())["Deployment"]["creation"]
-            for name in ("artefacts.json", "released/f7d55c8.json"))
-        log = self.chain.rpc("eth_getLogs", {"address": gateway, "fromBlock": "0x0"})[0]
-        data = self.chain.rpc("eth_getTransactionByHash", log["transactionHash"])["input"]
-        factory = self.chain.send("--create", released + data[len(current):])["contractAddress"]
-        return str(self.chain.call(factory, "gateway()(address)"))
 
     def close(self) -> None:
         decide(self.net, [("constitutional", "Close", [f"close-chain {self.chain.id}"])])
@@ -65,7 +55,7 @@ class Dao:
             self.safe, "--delay", f"{DELAY_S}s", "--limit", "coin=5coins", "--limit", "stake=0",
             *common, expect=0).data["contracts"]["gateway"]
         if released:
-            gateway = self.redeploy_released(gateway)
+            gateway = redeploy(self.chain, gateway, "f7d55c8")
             config.write_text(without_chain)
         self.node.cli("chain", "adopt", "--gateway", gateway, *common, expect=0)
         treasury = str(self.chain.call(gateway, "treasury()(address)"))
