@@ -105,6 +105,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/pool_check.c src/cli/evm/pool_check.h \
 	src/cli/evm/safe_modules.c src/cli/evm/safe_modules.h \
 	src/cli/evm/safety_check.c src/cli/evm/safety_check.h \
+	src/cli/evm/sent_hashes.c src/cli/evm/sent_hashes.h \
 	src/cli/evm/succession.c src/cli/evm/succession.h \
 	src/cli/evm/send_tx.c \
 	src/cli/evm/terms_spec.c src/cli/evm/terms_spec.h \

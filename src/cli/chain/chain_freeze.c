@@ -84,6 +84,7 @@ static const struct cli_option GUARD_OPTIONS[] = {
 
 static enum err freeze(struct gateway *g, json_t *result)
 {
+	g->is_urgent = true;
 	return vote_on_freeze(g, result, "freeze()",
 			      g->state.safety.frozen_since_s
 				      ? "the gateway is already frozen"
@@ -192,6 +193,7 @@ const struct cli_command COMMAND_CHAIN_UNFREEZE = {
 
 static enum err oppose(struct gateway *g, json_t *result)
 {
+	g->is_urgent = true;
 	return vote(
 		g, result, "stopRecovery()",
 		has_takeover(&g->state)

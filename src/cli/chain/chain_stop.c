@@ -43,6 +43,7 @@ static enum err work(struct gateway *g, json_t *result)
 
 	if (e)
 		return e;
+	g->is_urgent = true;
 	json_put(result, "still_held", json_null());
 	if (strcasecmp(g->cli->words[0], "all") != 0)
 		return stop_one(g, result);

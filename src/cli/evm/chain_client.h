@@ -174,6 +174,8 @@ struct chain_order {
 	uint64_t least_nonce; /* Those below are known to be used. */
 	bool no_later;	      /* It has that nonce, or is not sent. */
 	bool repeatable;      /* Done twice it does no harm. */
+	/* It may replace any pending transaction of the payer. */
+	bool is_urgent;
 };
 
 struct chain_paid {

@@ -342,6 +342,7 @@ struct chain_order gateway_order(const struct gateway *g)
 		.timeout_ms = g->cli->timeout_given ? g->cli->timeout_ms
 						    : SEND_WAIT_MS,
 		.teller = cli_teller(g->cli),
+		.is_urgent = g->is_urgent,
 	};
 }
 

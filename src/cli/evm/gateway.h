@@ -22,6 +22,8 @@ struct gateway {
 	struct arena arena;	    /* for call data */
 	struct err_text text;	    /* of the last error */
 	const char *hint; /* replaces that error's generic hint, or NULL */
+	/* Set for a guard's vote whose delay could let a theft through. */
+	bool is_urgent;
 };
 
 /* Run a gateway command and return its exit code. Opens the gateway of --chain

@@ -1,8 +1,8 @@
 #include "cli/evm/pool_check.h"
 
-#include "chain/abi.h"
 #include "chain/rpc.h"
 #include "chain/values.h"
+#include "cli/evm/sent_hashes.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -62,20 +62,59 @@ static bool makes_call(const json_t *tx, const struct chain_order *o)
 			       : json_null());
 }
 
-bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
-		    const struct chain_order *order)
+/* The payer's transaction with this nonce according to txpool_contentFrom, as a
+ * new reference, or NULL. */
+static json_t *find_listed(struct chain_client *c,
+			   const struct chain_order *order, uint64_t nonce)
 {
-	char nonce[U256_DECIMAL_BYTES];
+	char key[U256_DECIMAL_BYTES];
 	struct err_text unused;
 	json_t *pool = NULL;
 
 	if (chain_client_ask_once(c, &pool, "txpool_contentFrom",
 				  json_pack("[o]", payer_of(order)), &unused))
-		return false;
-	snprintf(nonce, sizeof(nonce), "%" PRIu64, a->nonce);
+		return NULL;
+	snprintf(key, sizeof(key), "%" PRIu64, nonce);
 
-	const json_t *tx =
-		json_object_get(json_object_get(pool, "pending"), nonce);
+	json_t *tx = json_incref(
+		json_object_get(json_object_get(pool, "pending"), key));
+
+	json_decref(pool);
+	return tx;
+}
+
+/* The same for the newest recorded transaction that the endpoint still has. */
+static json_t *find_recorded(struct chain_client *c,
+			     const struct chain_order *order, uint64_t nonce)
+{
+	struct sent_hashes sent;
+	struct err_text unused;
+
+	sent_hashes_read(&sent, c, order->key);
+	for (size_t i = 0; i < sent.count; i++) {
+		json_t *tx = NULL;
+
+		if (chain_client_ask(c, &tx, "eth_getTransactionByHash",
+				     json_pack("[o]", json_data(sent.tx[i].b,
+								HASH_BYTES)),
+				     &unused) == ERR_CHAIN_UNREACHABLE)
+			break;
+		if (has_field(tx, "nonce", json_quantity(nonce)) &&
+		    !json_is_string(json_object_get(tx, "blockNumber")))
+			return tx;
+		json_decref(tx);
+	}
+	return NULL;
+}
+
+bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
+		    const struct chain_order *order, bool is_occupied)
+{
+	json_t *tx = is_occupied ? find_listed(c, order, a->nonce) : NULL;
+
+	if (!tx)
+		tx = find_recorded(c, order, a->nonce);
+
 	const bool found =
 		makes_call(tx, order) &&
 		read_price(&a->fees.cap, tx, "maxFeePerGas") &&
@@ -83,16 +122,6 @@ bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
 		json_read_data(a->tx.b, HASH_BYTES,
 			       json_object_get(tx, "hash"));
 
-	json_decref(pool);
+	json_decref(tx);
 	return found;
-}
-
-bool pool_may_replace(const struct chain_order *order)
-{
-	struct reader r;
-
-	return order->to && (abi_begin(&r, order->data, "stop(uint64)") ||
-			     abi_begin(&r, order->data, "stopAll()") ||
-			     abi_begin(&r, order->data, "freeze()") ||
-			     abi_begin(&r, order->data, "stopRecovery()"));
 }

@@ -14,11 +14,9 @@ enum err pool_has_other(struct chain_client *c, bool *found,
 			const struct hash *own, unsigned count,
 			struct err_text *text) MUST_USE;
 /* Whether the pending transaction with a->nonce makes exactly the order's call.
- * If so, set a->tx and a->fees. Needs the method txpool_contentFrom. */
+ * If so, set a->tx and a->fees. `is_occupied` is the result of
+ * pool_has_other(), which can miss a transaction below the base fee. */
 bool pool_has_order(struct chain_client *c, struct chain_attempt *a,
-		    const struct chain_order *order);
-/* Whether the order is a guard's vote to stop, freeze or oppose. It may replace
- * any pending transaction, because waiting could let a theft through. */
-bool pool_may_replace(const struct chain_order *order);
+		    const struct chain_order *order, bool is_occupied);
 
 #endif

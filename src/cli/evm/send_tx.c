@@ -9,6 +9,7 @@
 #include "chain/rpc.h"
 #include "chain/values.h"
 #include "cli/evm/pool_check.h"
+#include "cli/evm/sent_hashes.h"
 #include "cli/evm/tx_journal.h"
 
 #include <inttypes.h>
@@ -101,6 +102,8 @@ static void note_attempt(struct sending *s, const struct chain_attempt *a)
 	s->attempt = mem_resize(s->attempt, (s->attempts + 1) * sizeof(a->tx));
 	s->attempt[s->attempts++] = a->tx;
 	bid_record(&s->bid, a, s->gas);
+	if (!s->order->begun)
+		sent_hashes_add(s->client, s->order->key, &a->tx);
 }
 
 static void add_attempt(struct sending *s, const struct chain_attempt *a)
@@ -213,7 +216,7 @@ static enum err send_last(struct sending *s, struct err_text *text)
 		return e == ERR_CHAIN_REVERTED ? e : ERR_OK;
 	s->refusal = fee_market_refused(chain_client_market(s->client), text,
 					&s->last.fees);
-	s->bid.may_be_pooled |= pool_may_replace(s->order);
+	s->bid.may_be_pooled |= s->order->is_urgent;
 	bid_refused(&s->bid, s->refusal, text->text);
 	s->handed |= s->refusal == FEE_REFUSAL_KNOWN;
 	s->taken = s->refusal == FEE_REFUSAL_KNOWN ||
@@ -254,7 +257,7 @@ static enum err nonce_is_occupied(const struct sending *s,
 /* The wallet may have used the nonce since the last attempt. */
 static enum err check_pool(const struct sending *s, struct err_text *text)
 {
-	if (pool_may_replace(s->order))
+	if (s->order->is_urgent)
 		return ERR_OK;
 
 	bool found;
@@ -574,11 +577,12 @@ static enum err read_nonce(struct sending *s, uint64_t *next,
 }
 
 /* Without a journal, only the pool shows the attempt of an earlier run. */
-static bool adopt_pending(struct sending *s)
+static bool adopt_pending(struct sending *s, bool is_occupied)
 {
 	struct chain_attempt a = s->last;
 
-	if (s->order->begun || !pool_has_order(s->client, &a, s->order))
+	if (s->order->begun ||
+	    !pool_has_order(s->client, &a, s->order, is_occupied))
 		return false;
 	tell(s, "the same call is pending; raising the fee of", &a.tx);
 	note_attempt(s, &a);
@@ -592,12 +596,11 @@ static void report_pending(const struct chain_order *o)
 	if (o->teller.tell)
 		o->teller.tell(
 			o->teller.context,
-			pool_may_replace(o)
-				? "warning: this vote cannot wait, so it "
-				  "outbids a pending transaction of this "
-				  "wallet; send that again if you need it"
-				: "waiting for another pending "
-				  "transaction of this wallet");
+			o->is_urgent ? "warning: this vote cannot wait, so it "
+				       "outbids a pending transaction of this "
+				       "wallet; send that again if you need it"
+				     : "waiting for another pending "
+				       "transaction of this wallet");
 }
 
 /* Wait for the wallet's pending transactions instead of queueing after them,
@@ -621,12 +624,13 @@ static enum err choose_nonce(struct sending *s, uint64_t least_nonce,
 		s->last.nonce = next > least_nonce ? next : least_nonce;
 		e = pool_has_other(s->client, &found, o, s->last.nonce, NULL, 0,
 				   text);
-		if (e || !found ||
-		    (occupied != s->last.nonce && adopt_pending(s)))
-			return pool_may_replace(o) ? ERR_OK : e;
+		if (e ||
+		    (occupied != s->last.nonce && adopt_pending(s, found)) ||
+		    !found)
+			return o->is_urgent ? ERR_OK : e;
 		if (occupied == UINT64_MAX)
 			report_pending(o);
-		if (pool_may_replace(o))
+		if (o->is_urgent)
 			return ERR_OK;
 		if (clock_mono_ms() - since_ms > o->timeout_ms)
 			return nonce_is_occupied(s, text);
@@ -670,6 +674,8 @@ static enum err carry_out(struct sending *s, struct chain_paid *out,
 	if (!e)
 		e = wait_mined(s, out, clock_mono_ms() + o->timeout_ms, text);
 	out->nonce = s->last.nonce;
+	if (out->block)
+		sent_hashes_clear(s->client, o->key);
 	/* Only in these cases can no attempt succeed later. */
 	if (s->displaced || (e == ERR_CHAIN_REVERTED && out->block))
 		chain_order_forget(o);

@@ -115,6 +115,8 @@ def test_guard_outbids_a_stuck_vote(context: Context) -> None:
                 point.profile.tip = tip * GWEI
                 done = g.net.cli(*g.words(*words, "--from", guard, "--timeout", "1"))
                 expect("the error", done.data["error"]["name"], "timeout")
+                # The guard repeats the vote on another machine.
+                next(pathlib.Path(g.net.keys).glob("*.sent")).unlink()
             expect_in("outbids a pending transaction", done.err)
     expect("the pending tips", [int(tx["maxPriorityFeePerGas"], 16)
                                 for txs in g.chain.rpc("txpool_content")["pending"].values()

@@ -230,12 +230,26 @@ def test_providers_cli_pending(context):
         def pool(params, _head):
             pending = chain.rpc("txpool_content")["pending"]
             return {"pending": {key.lower(): txs for key, txs in pending.items()}[params[0].lower()]}
+        again = deploy("again", point.url, pathlib.Path(context.folder, "again.yaml"))
+
+        def next_tip():
+            unsure(node, again)
+            return int(pool([payers["again"]], 0)["pending"]["0"]["maxPriorityFeePerGas"], 16)
+        point.own_txpool_contentFrom = refuse("method not found")
+        first, second = next_tip(), next_tip()
+        record, = pathlib.Path(node.network.keys).glob("*.sent")
+        record.unlink()
         point.own_txpool_contentFrom = pool
-        tips = []
-        for _ in range(2):
-            unsure(node, deploy("again", point.url, pathlib.Path(context.folder, "again.yaml")))
-            tips.append(int(pool([payers["again"]], 0)["pending"]["0"]["maxPriorityFeePerGas"], 16))
-        assert tips[1] > tips[0]
+        assert first < second < next_tip()
+
+        # The wallet replaces the recorded transaction.
+        point.own_txpool_contentFrom = refuse("method not found")
+        chain.rpc("anvil_impersonateAccount", payers["again"])
+        others.append(chain.rpc("eth_sendTransaction", {
+            "from": payers["again"], "to": payers["again"], "nonce": "0x0",
+            "maxPriorityFeePerGas": hex(9 * GWEI), "maxFeePerGas": hex(9 * GWEI)}))
+        point.profile.tip = 20 * GWEI
+        assert "is pending with nonce 0" in unsure(node, again)
     chain.rpc("anvil_mine", 1)
     chain.rpc("evm_setAutomine", True)
     assert all(chain.rpc("eth_getTransactionReceipt", tx) for tx in others)
