@@ -18,6 +18,7 @@ libnode_a_SOURCES = \
 	src/node/api/diagnosis.c src/node/api/diagnosis.h \
 	src/node/api/health.c src/node/api/health.h \
 	src/node/api/listener.c src/node/api/listener.h \
+	src/node/api/spent_links.c src/node/api/spent_links.h \
 	src/node/api/receipts.c src/node/api/receipts.h \
 	src/node/commit/apply.c src/node/commit/apply.h \
 	src/node/commit/certified_state.c src/node/commit/certified_state.h \

@@ -17,6 +17,7 @@
 #include "crypto/sign.h"
 #include "http/http.h"
 #include "node/api/listener.h"
+#include "node/api/spent_links.h"
 #include "node/node.h"
 #include "node/stop_signals.h"
 #include "node/supervisor.h"
@@ -356,8 +357,11 @@ static int run(struct daemon *daemon)
 	hold_hup(SIG_UNBLOCK);
 	/* It may have found at once why it must not run. */
 	if (node_stopped_by(node) == ERR_OK) {
+		struct spent_links *links = spent_links_new(node);
+
 		supervisor_report_started();
 		ev_run(loop, 0);
+		spent_links_free(&links);
 	}
 	daemon->again = node_starts_over(node);
 	if (daemon->again) { /* As before the first. */

@@ -14,6 +14,5 @@ libcli_a_SOURCES += \
 	src/cli/mail/settings.c src/cli/mail/settings.h \
 	src/cli/mail/setup_command.c \
 	src/cli/mail/smtp.c src/cli/mail/smtp.h \
-	src/cli/mail/spent_links.c src/cli/mail/spent_links.h \
 	src/cli/mail/unsubscribe.c src/cli/mail/unsubscribe.h
 EXTRA_DIST += src/cli/mail/README.md

@@ -3,7 +3,6 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "cli/mail/phrases.h"
-#include "cli/mail/spent_links.h"
 #include "http/members/roster.h"
 
 #include <ctype.h>
@@ -393,7 +392,7 @@ enum err mail_deliveries_match(struct mail_sender *s)
 			e = match(s, key, value, json_object_get(people, key));
 	}
 	name_sharers(s);
-	return e || !s->smtp ? e : mail_delete_spent_links(s, people);
+	return e;
 }
 
 /* --- Results --- */

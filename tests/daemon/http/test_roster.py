@@ -151,32 +151,32 @@ def test_roster_mail(context: Context) -> None:
 
 
 def test_spent_links_are_deleted(context: Context) -> None:
-    """A seed goes on acceptance, withdrawal and expiry, and only the joining is confirmed."""
+    """A seed goes on acceptance, withdrawal and expiry while no sender runs. Only the joining is confirmed."""
     club = cooperative(context)
     links = [club.invite()["link"] for _ in range(3)]
     ana = Desk(club, "ana")
     with MailServer(club.folder) as server:
         mailer = Mailer(club, server)
 
-        def stored() -> list[bool]:
-            mailer.run("--once")
+        def stored() -> list[str]:
             text = "".join(path.read_text() for path in mailer.folder.glob("*json"))
-            return [link.split("/")[-2] in text for link in links]
+            return [link for link in links if link.split("/")[-2] in text]
 
         for i, link in enumerate(links):
             ana.change(request(link, f"p{i}@example.org"))
-        assert stored() == [True] * 3
+        mailer.run("--once")
+        assert stored() == links
         server.take()
         club.members("accept", links[0], "--as", "eva", "--name", "Eva")
-        assert stored() == [False, True, True]
         club.members("withdraw", *request(links[1], ""), "--as", "ben")
-        assert stored() == [False, False, True]
+        wait_until("only the open link is stored", 30, lambda: stored() == links[2:])
+        mailer.run("--once")
         assert [(each.address, each["Subject"].split(":")[0]) for each in server.take()] == [
             ("p0@example.org", "You have joined")]
         assert ana.states() == ["sent"] * 3
         last, = request(links[2], "")
         club.net.move_on(int(club.node.rpc("member.get", account=last)["expires_ms"]) / 1000 - time.time() + 1)
-        wait_until("the expired link is deleted", 60, lambda: not any(stored()))
+        wait_until("the expired link is deleted", 60, lambda: not stored())
 
 
 def row(key: str, name: str, address: str) -> Rows:
