@@ -43,12 +43,12 @@ def votes(net, count):
 class Loaded(Nodes):
     """One validator with a history that `load` made."""
 
-    def __init__(self, context, txs, environment=None):
+    def __init__(self, context, txs):
         super().__init__(context.build, os.path.join(context.folder, "net"))
         context.networks.append(self)
         self.cli("load", "--validators", "1", "--clients", "200", "--txs",
                  str(txs), "--in-flight", "200", "--seconds", "120", "--dir",
-                 self.folder, expect=0, timeout=200, environment=environment)
+                 self.folder, expect=0, timeout=200)
         book = json.loads(pathlib.Path(self.folder, "testnet.json").read_text())
         self.nodes = [Node(self, 0, book["nodes"][0])]
 

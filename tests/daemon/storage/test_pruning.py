@@ -66,16 +66,26 @@ def is_whole(node):
            [block["hash"] for block in blocks[:-1]])
 
 
+def signed_ballots(node):
+    rows = []
+    while voters := [str(index) for index in range(len(rows), 256)]:
+        rows += node.rpc("state.signatures", proposal=1, voters=voters)["signatures"]
+    return {row["voter"]: row["ballot"] for row in rows if "ballot" in row}
+
+
 @pytest.mark.critical
 def test_keep_killed(context):
     """A node that is killed 50 times while pruning resumes where it stopped, and its
-    database then shrinks automatically."""
-    # Signatures are never pruned, and would hide the shrinking.
-    node = Loaded(context, 30000, {"BCAI_GOVD_VOTE_SIGNATURES": "discard"}).nodes[0]
+    database then shrinks automatically. The voters' signatures remain."""
+    node = Loaded(context, 30000).nodes[0]
+    signed = signed_ballots(node)
+    expect("signed ballots", len(signed), 200)
     top, tally = node.height(), node.cli("tally", "1", expect=0).data["choices"]
     wait_until("a checkpoint covers all, and is old", 60, lambda: (
         top - 1 <= int(node.rpc("checkpoint.get")["height"]) < node.height() - 1))
     before = int(db(node, "compact").data["after_bytes"])
+    kept = stats(node)["ballots_bytes"]
+    assert kept < 30000 * 200
     node.stop()
     chance, steps = random.Random(1), [0]
     copy = shutil.copytree(node.folder, os.path.join(context.folder, "copy"))
@@ -92,7 +102,8 @@ def test_keep_killed(context):
     restart(node, "1s")
     wait_pruned(node, top - 1)
     wait_until(f"a store of {before} bytes has shrunk", 90,
-               lambda: stats(node)["store_bytes"] < before / 8, 0.3)
+               lambda: stats(node)["store_bytes"] - kept < (before - kept) / 8, 0.3)
+    expect("the signatures", signed_ballots(node), signed)
     expect("the tally", node.cli("tally", "1", expect=0).data["choices"], tally)
     node.stop()
     db(node, "check")
