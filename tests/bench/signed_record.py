@@ -1,6 +1,5 @@
 """Benchmark of the offline verification of a public vote's record, with and without signatures."""
 
-import csv
 import ctypes
 import ctypes.util
 import json
@@ -14,9 +13,7 @@ from collections.abc import Callable
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 from lib import processes, sealed_records, wallet
-from lib.clock import Clock
 from lib.context import Context
-from lib.network import CommandLine
 
 ROUNDS = 3
 
@@ -40,21 +37,7 @@ def bare_s(count: int) -> float:
 
 def make_record(build: str, path: pathlib.Path, ballots: int) -> list[str]:
     """Return the command that verifies the record."""
-    context = Context(build, str(path.parent), soak=False)
-    source, members = path.with_name("ballots.blt"), path.with_name("members.csv")
-    source.write_text("2 1\n" + "1 1 2 0\n" * ballots + '0\n"Lake"\n"Hills"\n"Benchmark"\n')
-    replay = ["replay", str(source), "--method", "stv"]
-    params = CommandLine(build).cli(*replay, "--voters-file", str(members), expect=0).data["params"]
-    voters = list(csv.reader(members.read_text().splitlines()[1:]))
-    with context.network(validators=1, fast=False, clock=Clock(context), voters=voters,
-                         params=[*params, "standard.voting_ms=3600000"]) as net, \
-            subprocess.Popen([f"{build}/bcai-gov", *replay, "--network", net.folder], text=True,
-                             stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
-        assert process.stderr
-        if not any("waiting for the result" in line for line in process.stderr):
-            raise SystemExit("bench: the ballots were not cast")
-        sealed_records.finish(net, 1)
-        process.communicate()
+    with sealed_records.large_vote(Context(build, str(path.parent), soak=False), ballots) as net:
         return [f"{build}/bcai-gov", *sealed_records.save(net.nodes[0], 1, path)]
 
 

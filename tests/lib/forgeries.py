@@ -33,7 +33,7 @@ CASES = {
     "altered-hidden": Verdicts("warns", "unproven", UNSIGNED),
     "added": Verdicts("fails", None, NO_RECEIPT),
     "added-hidden": Verdicts("warns", None, NO_RECEIPT),
-    "reordered": Verdicts("passes", "not-counted", "possibly an earlier one"),
+    "reordered": Verdicts("passes", "unproven", "possibly an earlier one"),
     "dropped": Verdicts("passes", "not-counted", "The ballot is missing"),
     "delegated": Verdicts("fails", None, None),
     "delegated-hidden": Verdicts("warns", None, None),

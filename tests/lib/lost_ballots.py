@@ -26,6 +26,7 @@ STATUSES = {
     "lost-change": everywhere("not-counted"),
     "lost": everywhere("not-counted"),
     "nonce-reused": everywhere("replaced"),
+    "nonce-lower": {1: ["replaced"]},
     "repeated": everywhere("counted"),
     "proxy": {SECRET: ["counted", "counted", "replaced"]},
     "lost-override": {SECRET: ["not-counted"]},
@@ -63,17 +64,23 @@ class Club:
         self.cast("lost-change", "cho", "for")
         self.cast("lost", "fay", "for")
         self.cast("nonce-reused", "gus", "for")
+        self.cast("nonce-lower", "gus", "abstain")
         self.cast("lost-override", "dev", "against")
         open_vote(self.net, "ana", "A lost motion")
         self.cast("number-reused", "ana", "for")
 
     def restore(self) -> None:
+        lost_height = self.node.height()
         self.node.kill()
         keys = pathlib.Path(self.node.folder, "keys")
         self.operator("--keys", str(keys), "restore", f"{self.folder}/backup", "--replace", "--yes")
         (keys / "sign.log").unlink()
         self.operator("--keys", str(keys), "key", "recover-sign-log", "--yes")
         self.node.start()
+        # The repeated ballot gets a greater height than the lost ballots, but a lower nonce than one.
+        while self.node.height() < lost_height:
+            run(self.net, "delegate", "set", "cho", "--as", "fay")
+            wait_proven(self.node)
         self.cast("repeated", "gus", "against")
         run(self.net, "vote", SECRET, "against", "--as", "eve")
         assert open_vote(self.net, "ana", "Another motion") == REUSED

@@ -1,15 +1,18 @@
 """Records of hidden votes, and their Belenios archives."""
 
+import contextlib
+import csv
 import json
 import pathlib
 import subprocess
+from collections.abc import Iterator
 from typing import Any
 
 from lib import npm
 from lib.basics import Skip, wait_until
 from lib.clock import Clock
 from lib.context import SOURCE, Context
-from lib.network import Network
+from lib.network import CommandLine, Network
 
 PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000", "standard.privacy=3",
           "standard.quorum_bp=500", "proposal.deposit=0", "checkpoint.blocks=1",
@@ -37,6 +40,25 @@ def finish(net: Network, number: int) -> None:
     node = net.nodes[0]
     wait_until(f"proposal {number} is decided", 300,
                lambda: node.rpc("proposal.get", proposal=number)["ended_ms"])
+
+
+@contextlib.contextmanager
+def large_vote(context: Context, ballots: int) -> Iterator[Network]:
+    """A network whose proposal 1 is an ended public election."""
+    source, members = pathlib.Path(context.folder, "ballots.blt"), pathlib.Path(context.folder, "members.csv")
+    source.write_text("2 1\n" + "1 1 2 0\n" * ballots + '0\n"Lake"\n"Hills"\n"Benchmark"\n')
+    replay = ["replay", str(source), "--method", "stv"]
+    params = CommandLine(context.build).cli(*replay, "--voters-file", str(members), expect=0).data["params"]
+    voters = list(csv.reader(members.read_text().splitlines()[1:]))
+    with context.network(validators=1, fast=False, clock=Clock(context), voters=voters,
+                         params=[*params, "standard.voting_ms=3600000"]) as net, \
+            subprocess.Popen([f"{context.build}/bcai-gov", *replay, "--network", net.folder], text=True,
+                             stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+        assert process.stderr
+        assert any("waiting for the result" in line for line in process.stderr), "the ballots were not cast"
+        finish(net, 1)
+        process.communicate()
+        yield net
 
 
 def save(node: Any, number: int, path: pathlib.Path, net: Network | None = None) -> list[str]:

@@ -238,8 +238,10 @@ class Record:
             return Check.PASSED
         if account and key in former_keys(account):
             return Check.OTHER_KEY
-        if self.has_token and self.state.get(b"K" + key) == wallet.fixed(index, 4):
+        if self.has_token and self.get(b"f", index)[:32] == key:
             return Check.PASSED
+        if self.has_token and self.state.get(b"K" + key) == wallet.fixed(index, 4):
+            return Check.OTHER_KEY
         if self.has_token or not account:
             return Check.UNPROVEN
         if pending_row is None:

@@ -47,6 +47,23 @@ static void need_account(const struct lookup *l, uint32_t account)
 	need(l, &key);
 }
 
+static void need_voting_key(const struct lookup *l, uint32_t account,
+			    const struct public_key *signer)
+{
+	const struct holder *holder = governance_token(l->g)
+					      ? governance_holder(l->g, account)
+					      : NULL;
+	struct governance_key key;
+
+	if (!holder)
+		return;
+	if (public_key_equal(&holder->key, signer))
+		governance_key_vote(&key, RECORD_HOLDER, account);
+	else
+		governance_key_public_key(&key, signer);
+	need(l, &key);
+}
+
 /* --- Ballots --- */
 
 static void put_pending_act(struct lookup *l, uint32_t signer,
@@ -89,7 +106,6 @@ static void put_ballot(struct lookup *l, uint32_t signer,
 {
 	const struct admin_server *s = l->call->server;
 	struct admin_bytes raw = {NULL, 0};
-	struct governance_key key;
 	struct tx tx;
 	const enum err e = s->backend->signed_ballot(s->ctx, &raw, l->p->number,
 						     signer, held);
@@ -100,9 +116,7 @@ static void put_ballot(struct lookup *l, uint32_t signer,
 		json_put(l->row, "ballot", json_hex(raw.data, raw.size));
 		l->bytes += raw.size;
 		need_account(l, signer);
-		governance_key_public_key(&key, &tx.account);
-		if (governance_token(l->g))
-			need(l, &key);
+		need_voting_key(l, signer, &tx.account);
 		if (tx.nonce >= PENDING_NONCE_MIN)
 			put_pending_act(l, signer, &tx.account);
 		put_ids(l, &tx.payload.vote);

@@ -1,5 +1,6 @@
 #include "admin/proven/ballot_status.h"
 
+#include "admin/methods/ballot_lookup.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/recount_outcome.h"
 #include "admin/proven/recount_signatures.h"
@@ -45,6 +46,20 @@ bool account_has_had_key(const struct account_view *a,
 	return public_key_equal(&a->key, key);
 }
 
+bool is_voting_key(const struct proven *s, uint32_t account,
+		   const struct public_key *key)
+{
+	struct governance_key name;
+
+	governance_key_vote(&name, RECORD_HOLDER, account);
+
+	const struct bytes holder =
+		records_get(s->records, (struct bytes){name.data, name.size});
+
+	return holder.size >= PUBLIC_KEY_BYTES &&
+	       memcmp(holder.data, key->b, PUBLIC_KEY_BYTES) == 0;
+}
+
 static void find_signer(struct comparison *c)
 {
 	const struct public_key *signer = &c->cast->facts->account;
@@ -68,7 +83,8 @@ static void find_signer(struct comparison *c)
 			json_array_get(voters, i), "index");
 		const bool is_known = record_account(s, &a, voter);
 
-		if (is_known && account_has_had_key(&a, signer))
+		if ((is_known && account_has_had_key(&a, signer)) ||
+		    is_voting_key(s, voter, signer))
 			c->signer = voter;
 		/* A token holder's account record has no voting keys. */
 		lacks_keys |= !is_known || s->head->token.source;
@@ -115,7 +131,6 @@ static bool is_later(const struct comparison *c, uint32_t voter,
 		     const struct ballot_record *held)
 {
 	const uint64_t height = c->cast->facts->height;
-	const json_t *signature = signature_of(c, voter);
 	const bool is_own = c->signer == voter;
 	const bool is_held_own =
 		held->encrypted.size == 0 || held->signer == voter;
@@ -130,9 +145,20 @@ static bool is_later(const struct comparison *c, uint32_t voter,
 		return is_held_own && held->height >= height;
 	if (!is_own && held->signer != c->signer)
 		return false;
-	if (!signature)
-		return held->nonce >= c->cast->nonce || held->height > height;
-	/* The validators choose the height, so only signed fields count. */
+	return held->nonce >= c->cast->nonce || held->height > height;
+}
+
+/* The validators choose the height, so only signed fields prove the order. A
+ * member's own ballot overrules that of a proxy or a pending key in any order.
+ */
+static bool has_signed_order(const struct comparison *c, uint32_t voter,
+			     const struct ballot_record *held)
+{
+	const json_t *signature = signature_of(c, voter);
+
+	if (ballot_record_signer(held, voter) != c->signer ||
+	    c->cast->nonce >= PENDING_NONCE_MIN)
+		return true;
 	return held->nonce > c->cast->nonce ||
 	       (held->nonce == c->cast->nonce &&
 		json_get_number(signature, "valid_until_ms") >
@@ -140,7 +166,8 @@ static bool is_later(const struct comparison *c, uint32_t voter,
 }
 
 /* The validators could invent a former key without the member noticing. */
-static struct status replaced(const struct comparison *c, uint32_t voter)
+static struct status replaced(const struct comparison *c, uint32_t voter,
+			      const struct ballot_record *held)
 {
 	const json_t *signature = signature_of(c, voter);
 	struct public_key key;
@@ -150,6 +177,13 @@ static struct status replaced(const struct comparison *c, uint32_t voter)
 				       "the validators certify a later ballot, "
 				       "but the record lacks its signature",
 				       true};
+	if (!has_signed_order(c, voter, held))
+		return (struct status){
+			"replaced",
+			"the counted ballot is signed, but its nonce is not "
+			"greater: either the voter voted again after a "
+			"restore, or an OLDER ballot was counted instead",
+			true};
 	if (public_key_equal(&key, &c->cast->facts->account))
 		return (struct status){"replaced",
 				       "a later ballot was counted instead, "
@@ -234,9 +268,10 @@ static struct status status_of(const struct comparison *c,
 	if (c->is_unidentified)
 		return UNIDENTIFIED;
 	if (was_open && is_later(c, voter, &held))
-		return replaced(c, voter);
-	return not_counted("the record has another ballot of this voter, "
-			   "which may be an earlier one");
+		return replaced(c, voter, &held);
+	return not_counted(
+		"the record has another ballot of this voter, "
+		"which may be an earlier one; a restore can cause this");
 }
 
 static json_t *name_of(const json_t *voters, uint32_t index)

@@ -31,6 +31,9 @@ struct ballot_record;
 
 bool account_has_had_key(const struct account_view *a,
 			 const struct public_key *key);
+/* Whether the records prove that this is a token holder's current key. */
+bool is_voting_key(const struct proven *s, uint32_t account,
+		   const struct public_key *key);
 bool recorded_ballot(struct ballot_record *out,
 		     const struct recorded_vote *record, uint32_t voter);
 /* Compares the ciphertext, or else the choice, the marks and the reason. */
@@ -38,8 +41,8 @@ bool ballot_has_contents(const struct ballot *b,
 			 const struct ballot_record *held);
 
 /* Returns a row for each ballot with the proposal's number. It has `proposal`,
- * `index`, `name`, `status`, `explanation` and, for a replacement without a
- * signature, `unproven`. The caller owns the list. */
+ * `index`, `name`, `status`, `explanation` and, for a replacement that no
+ * signature proves, `unproven`. The caller owns the list. */
 json_t *ballot_statuses(const struct cast_ballots *cast,
 			const struct recorded_vote *record);
 

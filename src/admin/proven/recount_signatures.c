@@ -114,13 +114,16 @@ static enum verdict check_key(const struct check *c, uint32_t account,
 							: SIGNED_BY_OTHER_KEY;
 	if (!s->head->token.source)
 		return is_known ? MISMATCH : UNPROVEN;
+	if (is_voting_key(s, account, signer))
+		return SIGNED;
 	/* The state keeps only a token holder's latest keys. */
 	governance_key_public_key(&key, signer);
 
 	const struct bytes index = find(s->records, &key);
 
 	reader_init(&r, index.data, index.size);
-	return index.data && read_u32(&r) == account ? SIGNED : UNPROVEN;
+	return index.data && read_u32(&r) == account ? SIGNED_BY_OTHER_KEY
+						     : UNPROVEN;
 }
 
 static enum verdict check_pending_key(const struct check *c, uint32_t account,
@@ -129,9 +132,12 @@ static enum verdict check_pending_key(const struct check *c, uint32_t account,
 {
 	struct governance_key key;
 	struct register_act act;
+	uint64_t number = 0;
 
-	governance_key_register_act(&key,
-				    (uint32_t)json_get_number(row, "act"));
+	if (!json_get_u64(json_object_get(row, "act"), &number) ||
+	    number > UINT32_MAX)
+		return UNPROVEN;
+	governance_key_register_act(&key, (uint32_t)number);
 
 	const struct bytes record = find(c->record->state->records, &key);
 

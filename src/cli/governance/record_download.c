@@ -26,9 +26,9 @@
 
 #define PAUSE_MS 200U
 /* The proof of an account is about twenty times as long as its ballot. */
-#define NAMED_VOTERS_MAX 10000U
-/* With its proofs, a larger record would exceed RECORD_BYTES_MAX. */
-#define SIGNED_VOTERS_MAX 50000U
+#define NAMED_VOTERS_MAX 50000U
+/* The voters' proofs end here, so that the record stays readable. */
+#define NAMED_BYTES_MAX	  (RECORD_BYTES_MAX - (16U << 20))
 #define SIGNED_DIGITS_MAX (64U << 20)
 #define KEYS_PER_VOTER	  (LIMIT_DELEGATION_DEPTH + 4)
 #define KEY_DIGITS	  10
@@ -51,6 +51,7 @@ struct download {
 	struct proof_head head; /* of the newest proof */
 	json_t *needed; /* Owned; the set of the keys that identify voters */
 	size_t signed_digits;
+	size_t proof_bytes;
 	struct admin_error error;
 	uint64_t until_ms; /* deadline shared by several requests, or 0 */
 };
@@ -117,6 +118,7 @@ static enum err prove(struct download *d, json_t *keys)
 		const size_t rows =
 			json_array_size(json_object_get(proof, "records"));
 
+		d->proof_bytes += json_dumpb(proof, NULL, 0, JSON_COMPACT);
 		json_push(json_object_get(d->file, "proofs"), proof);
 		if (rows == 0 || proof_read_head(&d->head, proof, NULL))
 			e = refute(d, "the node returned an invalid proof");
@@ -143,6 +145,7 @@ static enum err prove_vote(struct download *d)
 	json_t *keys = json_array();
 
 	json_put(d->file, "proofs", json_array());
+	d->proof_bytes = 0;
 	for (const char *letter = LETTERS; *letter; letter++)
 		json_push(keys, key_of(*letter, d->number));
 
@@ -307,9 +310,7 @@ static enum err identify_voters(struct download *d)
 {
 	json_auto_t *voters = json_array();
 
-	if (d->closed.ballots > (cli_flag(d->cli, "require-signatures")
-					 ? SIGNED_VOTERS_MAX
-					 : NAMED_VOTERS_MAX))
+	if (d->closed.ballots > NAMED_VOTERS_MAX)
 		return ERR_OK;
 	list_voters(d, voters);
 
@@ -320,7 +321,10 @@ static enum err identify_voters(struct download *d)
 
 static enum err prove_voters(struct download *d)
 {
-	json_t *keys = json_array();
+	const size_t other_bytes =
+		json_dumpb(d->file, NULL, 0, JSON_COMPACT) - d->proof_bytes;
+	json_auto_t *keys = json_array();
+	enum err e = ERR_OK;
 	struct governance_key index;
 	const char *key = NULL;
 	json_t *unused = NULL;
@@ -331,7 +335,13 @@ static enum err prove_voters(struct download *d)
 	}
 	json_object_foreach (d->needed, key, unused)
 		json_push(keys, json_string(key));
-	return prove(d, keys);
+	for (size_t i = 0; !e && i < json_array_size(keys);
+	     i += PROOF_KEYS_MAX) {
+		e = prove(d, slice(keys, i));
+		if (other_bytes + d->proof_bytes > NAMED_BYTES_MAX)
+			break;
+	}
+	return e;
 }
 
 static enum err prove_reading(struct download *d)
@@ -448,13 +458,13 @@ static enum err fetch(struct download *d)
 	if (!e)
 		e = fetch_ballots(d);
 	if (!e)
+		e = fetch_parts(d);
+	if (!e)
 		e = identify_voters(d);
 	if (!e)
 		e = prove_voters(d);
 	if (!e)
 		e = prove_reading(d);
-	if (!e)
-		e = fetch_parts(d);
 	if (!e)
 		copy_texts(d, proposal);
 	json_decref(proposal);

@@ -26,7 +26,14 @@ enum err signature_report_require(struct cli *cli, const json_t *tally,
 		       show_some(delegations, "delegated vote"));
 }
 
-static void show_share(uint64_t good, uint64_t all, const char *claim)
+static const json_t *other_keys(const json_t *tally)
+{
+	return json_object_get(json_object_get(tally, "signatures"),
+			       "other_keys");
+}
+
+static void show_share(const json_t *tally, uint64_t good, uint64_t all,
+		       const char *claim)
 {
 	if (good < all)
 		printf("warning: %s of %s %s; the validators could have forged "
@@ -34,7 +41,10 @@ static void show_share(uint64_t good, uint64_t all, const char *claim)
 		       show_count(good), show_count(all), claim);
 	else if (all > 0)
 		printf("%s of %s %s %s\n", show_count(good), show_count(all),
-		       claim, show_mark(true));
+		       claim,
+		       json_array_size(other_keys(tally)) > 0
+			       ? "(see the warning below)"
+			       : show_mark(true));
 }
 
 static void show_voter(const json_t *tally, uint64_t index)
@@ -53,14 +63,13 @@ static void show_voter(const json_t *tally, uint64_t index)
 
 static void show_other_keys(const json_t *tally)
 {
-	const json_t *voters = json_object_get(
-		json_object_get(tally, "signatures"), "other_keys");
+	const json_t *voters = other_keys(tally);
 	const size_t all = json_array_size(voters);
 
 	if (all == 0)
 		return;
-	printf("former or pending keys are behind %s, which the members can "
-	       "confirm",
+	printf("warning: former or pending keys, which the validators could "
+	       "have invented, are behind %s; ask these members to confirm",
 	       show_some(all, "vote"));
 	for (size_t i = 0; i < all && i < NAMES_MAX; i++) {
 		fputs(i ? ", " : ": ", stdout);
@@ -73,12 +82,15 @@ static void show_other_keys(const json_t *tally)
 void signature_report_show(const json_t *tally)
 {
 	const json_t *hidden = json_object_get(tally, "verified");
+	const char *claim = "ballots are signed by their voters";
 
-	show_share(count(tally, "signed_ballots"), count(tally, "ballots"),
-		   json_get_number(hidden, "proxy_ballots") > 0
-			   ? "ballots are signed by their voters or proxies"
-			   : "ballots are signed by their voters");
-	show_share(count(tally, "signed_delegations"),
+	if (json_array_size(other_keys(tally)) > 0)
+		claim = "ballots have valid signatures";
+	else if (json_get_number(hidden, "proxy_ballots") > 0)
+		claim = "ballots are signed by their voters or proxies";
+	show_share(tally, count(tally, "signed_ballots"),
+		   count(tally, "ballots"), claim);
+	show_share(tally, count(tally, "signed_delegations"),
 		   count(tally, "delegations"),
 		   "delegated votes have signed delegations");
 	show_other_keys(tally);

@@ -968,11 +968,10 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	 "save it for --record"},
 	{"require-signatures", NULL, false,
 	 "Exit with 6 if the record lacks the signature of a ballot or "
-	 "delegation. With --save-record, also download the signatures of more "
-	 "than 10,000 ballots"},
+	 "delegation"},
 	{"voter", "KEY", false,
 	 "With --save-record, identify this voter for \"receipt verify\"; "
-	 "needed above 10,000 ballots, or for a token holder's replaced key"},
+	 "needed above 50,000 ballots, or for a token holder's replaced key"},
 	{"belenios", "FILE", false,
 	 "With --record or --save-record, also save a sealed or secret vote as "
 	 "a Belenios archive (.bel) for independent verifiers"},

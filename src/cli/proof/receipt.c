@@ -245,7 +245,9 @@ static void show_facts(struct cli *cli, const json_t *o)
 
 static int emit_facts(struct cli *cli, json_t *o)
 {
-	const bool has_failed = receipt_record_has_failed(o);
+	const bool has_failed = receipt_record_has_failed(
+		o, cli_takes(cli, "require-signatures") &&
+			   cli_flag(cli, "require-signatures"));
 	const int code = cli_emit(cli, o, show_facts);
 
 	return !code && has_failed ? CLI_EXIT_CHECK_FAILED : code;
@@ -370,7 +372,7 @@ static const struct cli_option VERIFY_OPTIONS[] = {
 	 "proposal was counted, replaced by a later ballot or not counted"},
 	{"require-signatures", NULL, false,
 	 "With --record, exit with 6 if the record lacks the signature of a "
-	 "ballot or delegation"},
+	 "ballot or delegation, or does not prove a replacement"},
 	{"epochs", "FILE", false,
 	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,

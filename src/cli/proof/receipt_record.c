@@ -140,12 +140,14 @@ static bool is_good(const json_t *row)
 	return has_status(row, "counted") || has_status(row, "replaced");
 }
 
-bool receipt_record_has_failed(const json_t *o)
+bool receipt_record_has_failed(const json_t *o, bool needs_proof)
 {
 	const json_t *rows = json_object_get(o, "ballots");
 
 	for (size_t i = 0; i < json_array_size(rows); i++)
-		if (!is_good(json_array_get(rows, i)))
+		if (!is_good(json_array_get(rows, i)) ||
+		    (needs_proof &&
+		     json_get_flag(json_array_get(rows, i), "unproven")))
 			return true;
 	return false;
 }

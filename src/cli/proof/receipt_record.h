@@ -15,8 +15,9 @@ MUST_USE enum err receipt_record_compare(struct cli *cli, json_t *o,
 void receipt_node_compare(struct cli *cli, json_t *o,
 			  const struct receipt_facts *facts,
 			  const struct hash *genesis);
-/* Whether a ballot in `o` was neither counted nor replaced. */
-bool receipt_record_has_failed(const json_t *o);
+/* Whether a ballot in `o` was neither counted nor replaced. With `needs_proof`,
+ * an unproven replacement fails too. */
+bool receipt_record_has_failed(const json_t *o, bool needs_proof);
 void receipt_record_show(const json_t *o);
 
 #endif

@@ -27,6 +27,16 @@ export const keptBallots = (account) => recall(`ballots ${account}`) ?? [];
 export const storeBallots = (account, ballots) =>
 	remember(`ballots ${account}`, ballots.length ? ballots.slice(-KEPT_MAX) : null);
 
+/** Returns the member's keys that have ballots on this device. It also stores that list, so that
+ * the member's next key finds them. @returns {string[]} */
+export function votingKeys() {
+	const member = session.me ?? session.pending;
+	const name = member && `voting keys ${session.client.genesisHash} ${member.index}`;
+	const keys = [...new Set([session.entry?.account, ...((name && recall(name)) || [])])].filter((key) => keptBallots(key).length);
+	if (name) remember(name, keys.length ? keys : null);
+	return keys;
+}
+
 /** The key and language of the last check, or "" if another check is due. */
 let reviewed = "";
 let reviews = 0;
@@ -38,7 +48,7 @@ export async function reviewBallots() {
 	const review = ++reviews;
 	try {
 		const notices =
-			account && keptBallots(account).length > 0 && (await (await loadBallotStatus()).lossNotices(account));
+			account && votingKeys().length > 0 && (await (await loadBallotStatus()).lossNotices(...votingKeys()));
 		if (review === reviews) fill(byId("lost-ballots"), notices);
 	} catch {
 		reviewed = "";
@@ -47,8 +57,11 @@ export async function reviewBallots() {
 
 /** @param {string} account @param {Kept[]} ballots */
 export function keepBallots(account, ballots) {
-	const byVoter = new Map([...keptBallots(account), ...ballots].map((each) => [`${each.id} ${voterOf(each)}`, each]));
-	storeBallots(account, [...byVoter.values()]);
+	const others = (/** @type {string} */ key) =>
+		keptBallots(key).filter((old) => !ballots.some((each) => each.id === old.id && Object.is(voterOf(each), voterOf(old))));
+	storeBallots(account, [...others(account), ...ballots]);
+	// A late receipt can arrive after another member has signed in.
+	if (account === session.entry?.account) for (const key of votingKeys().slice(1)) storeBallots(key, others(key));
 	if (!byId("lost-ballots").firstChild) return;
 	reviewed = "";
 	reviewBallots();

@@ -23,8 +23,8 @@ const BALLOTS_A_PROOF = 128;
 const RECHECK_MS = 86_400_000;
 
 /** @param {BallotStatus} status */
-function statusNotice({ status, cause, unproven }) {
-	if (unproven) return notice("bad", h("strong", "", t("status.not-counted")), h("p", "", t("status.unsigned")));
+function statusNotice({ status, cause, unproven, unordered }) {
+	if (unproven) return notice("warn", h("strong", "", t("status.unproven")), h("p", "", t(unordered ? "status.other-ballot" : "status.unsigned")));
 	if (!cause) return status === "replaced" && notice("warn", t("status.replaced"));
 	return notice(
 		status === "unknown" ? "warn" : "bad",
@@ -159,18 +159,23 @@ async function findDoubtful(counted, state) {
 /** @param {Kept} ballot */
 const wasCounted = ({ root, until_ms }) => Boolean(root && until_ms);
 
-/** Checks the stored ballots, and returns a notice for each vote that lacks some.
- * @param {string} account */
-export async function lossNotices(account) {
+/** @param {string} account @param {SharedReader} state */
+async function reviewKey(account, state) {
 	const kept = keptBallots(account);
-	const state = new SharedReader(session.client);
 	const doubtful = findDoubtful(kept.filter(wasCounted), state);
-	const results = (
+	return (
 		await Promise.all([
 			reviewEach(kept.filter((each) => !wasCounted(each)), state, doubtful),
 			doubtful.then((ballots) => reviewEach(ballots, state, doubtful), () => Promise.allSettled([doubtful.then(() => null)])),
 		])
 	).flat();
+}
+
+/** Checks the stored ballots of these keys, and returns a notice for each vote that lacks some.
+ * @param {string[]} keys */
+export async function lossNotices(...keys) {
+	const state = new SharedReader(session.client);
+	const results = (await Promise.all(keys.map((key) => reviewKey(key, state)))).flat();
 	const notices = results.map((each) => each.status === "fulfilled" && each.value);
 	const failure = results.find((each) => each.status === "rejected");
 	// A failed check must not hide the loss of another ballot.

@@ -1,5 +1,5 @@
 // Summary cards of proposals, including the member's status in each vote.
-import { keptBallots, WATCH_MS } from "../lib/cast-ballots.js";
+import { keptBallots, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { earlier, moment, timeLeft } from "../lib/format.js";
 import { hasElectorates, session } from "../lib/session.js";
@@ -238,7 +238,7 @@ export const elsewhereNote = ({ proposal, ballot, voting_end_ms }) =>
 	ballot &&
 	!ballot.proxy &&
 	session.client.now() < Number(voting_end_ms) + WATCH_MS &&
-	!keptBallots(session.entry?.account).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height)) &&
+	!votingKeys().flatMap(keptBallots).some((each) => each.proposal === proposal && Number(each.height) >= Number(ballot.height)) &&
 	quiet(t("ballot.elsewhere"));
 
 /** @param {Standing} vote */

@@ -22,6 +22,7 @@ import { fetchSignatures, hasContents, SignatureCheck } from "./vote-signatures.
  * @property {"missing" | "other-ballot" | "other-vote" | "no-result" | "old-checkpoint" |
  *   "old-key" | "large-vote"} [cause]
  * @property {boolean} [unproven] With `replaced`: no signature proves the later ballot.
+ * @property {boolean} [unordered] With `unproven`: the counted ballot is signed, but is older unless it follows a restore.
  */
 
 const VETOED = 9;
@@ -36,21 +37,23 @@ export const hasNoResult = ({ state, reason_code }) =>
  * @param {CastBallot} cast @param {Held} held */
 const isSame = (cast, held) => hasContents(cast, held) && (Boolean(cast.hidden) || held.nonce === BigInt(cast.nonce));
 
-/** @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {ProposalRecord} vote
- * @param {Signed} [signed] The verified transaction of `held`. */
-function isLater(cast, held, signer, { privacy }, signed) {
+/** @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {ProposalRecord} vote */
+function isLater(cast, held, signer, { privacy }) {
 	if (isPendingNonce(held.nonce))
 		return false;
 	if (isPendingNonce(cast.nonce))
 		return (held.signer_index ?? signer) === signer && held.height >= BigInt(cast.height);
-	// The validators choose the height, so only signed fields count.
-	if (signed && (held.signer_index ?? signer) === signer)
-		return held.nonce > BigInt(cast.nonce) ||
-			(held.nonce === BigInt(cast.nonce) && Number(signed.valid_until_ms) > (cast.valid_until_ms ?? 0));
 	if ((held.signer_index ?? signer) === signer)
 		return held.nonce >= BigInt(cast.nonce) || held.height > BigInt(cast.height);
 	return privacy === "secret" && held.signer_index === voterOf(cast) && held.height >= BigInt(cast.height);
 }
+
+/** The validators choose the height, so only signed fields prove the order. A member's own ballot
+ * overrules that of a proxy or a pending key in any order.
+ * @param {CastBallot} cast @param {Held} held @param {number | null} signer @param {NonNullable<Signed>} signed */
+const hasSignedOrder = (cast, held, signer, signed) =>
+	(held.signer_index ?? signer) !== signer || isPendingNonce(cast.nonce) || held.nonce > BigInt(cast.nonce) ||
+	(held.nonce === BigInt(cast.nonce) && Number(signed.valid_until_ms) > (cast.valid_until_ms ?? Infinity));
 
 /** A reader whose checkpoints cover the node's latest block. @param {Client} client */
 export const latestReader = async (client) => new SharedReader(client, (await client.call("node.status")).height);
@@ -154,11 +157,13 @@ export class VoteBallots {
 		// The ledger keeps only a token holder's latest keys, and no pending key that was stopped.
 		if (signer === null && (this.client.token || isPendingNonce(cast.nonce)))
 			return { status: "unknown", cause: "old-key" };
+		if (!held || !wasOpen || !isLater(cast, held, signer, vote))
+			return { status: "not-counted", cause: held ? "other-ballot" : "missing" };
 		const signed = this.signed.get(this.voterOf(cast));
+		if (signed && !hasSignedOrder(cast, held, signer, signed))
+			return { status: "replaced", unproven: true, unordered: true };
 		// The validators could invent a former key without the member noticing.
-		if (held && wasOpen && isLater(cast, held, signer, vote, signed))
-			return { status: "replaced", unproven: !signed?.isCurrent && signed?.account !== cast.account };
-		return { status: "not-counted", cause: held ? "other-ballot" : "missing" };
+		return { status: "replaced", unproven: !signed?.isCurrent && signed?.account !== cast.account };
 	}
 }
 

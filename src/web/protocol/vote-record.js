@@ -16,7 +16,9 @@ export { PROTOCOL_CLOSED_VOTES } from "./proposal.js";
 
 const LETTERS = "PbRYXxlm12";
 /** The proof of an account is some twenty times as long as its ballot. */
-const NAMED_MAX = 10000;
+const NAMED_MAX = 50000;
+/** Further proofs could make the file too large for `tally --record`. */
+const PROOF_DIGITS_MAX = 144 << 20;
 const PARTS_A_STEP_MAX = 64;
 /** The further records that let others verify the decryption. @type {Record<string, string>} */
 const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
@@ -88,10 +90,11 @@ async function readParts(client, proposal, hashes) {
  */
 async function proveEach(client, keys) {
 	const proofs = [];
-	while (keys.length) {
+	for (let digits = 0; keys.length && digits < PROOF_DIGITS_MAX;) {
 		const { proof } = await persist(client.patienceMs,
 			() => client.state.readSome(keys.slice(0, KEYS_A_REQUEST), 0));
 		proofs.push(proof);
+		digits += JSON.stringify(proof).length;
 		keys.splice(0, proof.records.length);
 	}
 	return proofs;
@@ -103,13 +106,14 @@ async function proveEach(client, keys) {
  * @param {SignatureCheck["vote"]} vote
  * @param {{key: string, value: string}[]} closed
  * @param {number} count Of the ballots.
+ * @param {boolean} isNamed
  */
-async function proveVoters(client, vote, closed, count) {
+async function proveVoters(client, vote, closed, count, isNamed) {
 	const voters = closed.slice(0, count).map(({ key }) => new Reader(fromHex(key.slice(-8))).u32());
 	const proofs = await proveEach(client, closed.length > count ? [recordKey("v", vote.number)] : []);
 	const minutes = proofs[0]?.records[0].value;
 	const holders = new Map(minutes ? decodeMinutes(fromHex(minutes)).proxies.map(([from, to]) => [from, to]) : []);
-	const named = count <= NAMED_MAX ? [...new Set([...voters, ...holders.keys()])] : [];
+	const named = isNamed ? [...new Set([...voters, ...holders.keys()])] : [];
 	const { rows, ids, keys } = await fetchSignatures(client, vote.number, named);
 	const needed = new Set([...named.map((voter) => toHex(recordKey("A", voter))), ...keys]);
 	proofs.push(...await proveEach(client, [...needed].map((key) => fromHex(key))));
@@ -125,8 +129,9 @@ async function proveVoters(client, vote, closed, count) {
  * @param {Client} client
  * @param {number} number
  * @param {string} id Of the text that was shown.
+ * @param {number} [namedMax] A vote with more ballots gets neither names nor signatures.
  */
-export function voteRecord(client, number, id) {
+export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 	return checking("record", async () => {
 		const ended = await readEnded(client, number);
 		const { privacy } = ended.proposal;
@@ -137,8 +142,8 @@ export function voteRecord(client, number, id) {
 			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");
 		const closed = vote ? await readClosed(client, number, vote) : [];
-		const named = count <= NAMED_MAX;
-		const voters = await proveVoters(client, { ...proposal, number }, closed, count);
+		const named = count <= namedMax;
+		const voters = await proveVoters(client, { ...proposal, number }, closed, count, named);
 		proofs.push(...voters.proofs);
 		if (client.token) {
 			const keys = [recordKey("i", proposal.snapshot_epoch)];

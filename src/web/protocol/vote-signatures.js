@@ -21,6 +21,9 @@ const DIGITS_MAX = 64 << 20;
 /** The verdicts, from the best to the worst. A mismatch is an error. */
 const [SIGNED, OTHER_KEY, UNPROVEN] = [0, 1, 2];
 
+/** @param {unknown} act */
+const isActNumber = (act) => typeof act !== "object" && /^\d+$/.test(`${act}`) && Number(act) < 2 ** 32;
+
 /** @param {Pick<Ballot, "choice" | "reason" | "marks">} ballot */
 const contentOf = ({ choice, reason = "", marks = [] }) =>
 	JSON.stringify([choice, reason, marks.map(({ option, value }) => [option, value])]);
@@ -91,10 +94,13 @@ export class SignatureCheck {
 		if (owner?.former_keys.includes(key))
 			return OTHER_KEY;
 		if (this.client.token) {
+			const holder = this.record("f", index);
+			if (holder && toHex(holder).startsWith(key))
+				return SIGNED;
 			const found = this.records.get(toHex(concat(recordKey("K"), fromHex(key))));
-			return found && new Reader(found).u32() === index ? SIGNED : UNPROVEN;
+			return found && new Reader(found).u32() === index ? OTHER_KEY : UNPROVEN;
 		}
-		const named = pending && this.record("a", pending.act ?? 0);
+		const named = pending && isActNumber(pending.act) && this.record("a", Number(pending.act));
 		if (!owner || (pending && !named))
 			return UNPROVEN;
 		const act = named && decodeRegisterAct(named);

@@ -21,6 +21,7 @@ from lib.network import CommandLine, refuses
 from lib.output import plain
 from lib.remote import Member, wait_proven
 from lib.rpcproxy import Refusal, RpcProxy
+from lib.sealed_records import compare_library, save
 from lib.token_power import (EPOCH_S, FAUCET, STEPPED, Token, Wallet, attach_safe, next_reading,
                              start_network, token_chain)
 
@@ -231,6 +232,7 @@ def test_token_holders(context):
     check_proofs(net, member, dave, sent["tx"])
     check_verification(net, member)
     check_candidates(net, member, dave)
+    check_replaced_key(net)
     refuses(node.cli, [
         (["stake", "deposit", "alice", "5", "--from", "alice-wallet"], REFUSED, "no deposits"),
         (["key", "recover", "new", "--evm", "bob-wallet"], REFUSED, "without recovery"),
@@ -352,6 +354,16 @@ def check_proofs(net, member, address, tx):
         member("tally", number, "--save-record", record, *voter)
         checked = member("receipt", "verify", receipt, "--record", record, expect=None).data
         expect("the status of a holder's ballot", checked["ballots"][0]["status"], status)
+
+
+def check_replaced_key(net):
+    """A holder's replaced voting key gets no tick."""
+    node, path = net.nodes[0], pathlib.Path(f"{net.folder}.record")
+    expect_in("4 of 4 ballots are signed by their voters", plain(net, *save(node, 1, path)))
+    node.cli("power", "link", "laptop", "--evm", "carol-wallet", expect=0)
+    wait_proven(node)
+    expect_in("could have invented, are behind 1 vote;", plain(net, *save(node, 1, path)))
+    compare_library(net, 1, path)
 
 
 def check_verification(net, member):

@@ -28,6 +28,9 @@ def test_counted_after_a_restore(context: Context) -> None:
         club.net, *verify, f"{club.folder}/kept", "--record", f"{club.folder}/3")
     assert "add --record" in plain(club.net, *verify, f"{club.folder}/lost")
     club.node.stop()
+    lower = *verify, f"{club.folder}/nonce-lower", "--record", f"{club.folder}/1"
+    assert "voted again after a restore" in plain(club.net, *lower)
+    club.net.cli(*lower, "--require-signatures", expect=6)
 
     def check(receipt: str, number: int, expected: list[str]) -> None:
         rows = club.net.cli(*verify, f"{club.folder}/{receipt}", "--record", f"{club.folder}/{number}",

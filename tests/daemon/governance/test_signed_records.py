@@ -13,7 +13,7 @@ from lib.daemon import Daemon
 from lib.forgeries import CASES, Forgeries
 from lib.output import plain
 from lib.remote import wait_proven
-from lib.sealed_records import club, compare_library, finish, save
+from lib.sealed_records import club, compare_library, finish, large_vote, save
 
 
 @pytest.mark.parametrize("privacy", ["public", *(pytest.param(mode, marks=pytest.mark.slow)
@@ -33,13 +33,16 @@ def test_dishonest_validator(context: Context, privacy: str) -> None:
             assert saved["signatures"]["signed_delegations"] == (1 if privacy == "secret" else 2)
         tally = "tally", str(number), "--record", path, *genesis
         assert ("could have forged" in plain(site.net, *tally)) == (record == "warns"), case
+        if case == "honest":
+            assert "ballots are signed by their voters" in plain(site.net, *tally)
         site.net.cli(*tally, "--require-signatures", expect=6 if record == "warns" else 0)
         if receipt:
             verify = "receipt", "verify", str(site.folder / case), "--record", path, *genesis
             rows = site.net.cli(*verify, expect=6 if receipt == "not-counted" else 0).data["ballots"]
             assert {"unproven" if row.get("unproven") else row["status"] for row in rows} == {receipt}, case
             if receipt == "unproven":
-                assert "lacks its signature (warning: not proven)\n" in plain(site.net, *verify)
+                cause = "an OLDER ballot was counted instead" if case == "reordered" else "lacks its signature"
+                assert f"{cause} (warning: not proven)\n" in plain(site.net, *verify)
                 site.net.cli(*verify, "--require-signatures", expect=6)
 
 
@@ -68,12 +71,12 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
         run(net, "vote", 2, "for", "--as", "p3")
     node.start()
     finish(net, 2)
-    assert "warning: 2 of 3 ballots are signed" in plain(net, *save(node, 2, path.with_name("other.json")))
+    assert "warning: 2 of 3 ballots" in plain(net, *save(node, 2, path.with_name("other.json")))
     verify = save(node, 1, path)
     report = plain(net, *verify)
-    assert "\n2 of 2 ballots are signed by their voters" in report
-    assert "\n1 of 1 delegated votes" in report
-    assert "can confirm: p1\n" in report
+    assert "\n2 of 2 ballots have valid signatures (see the warning below)\n" in report
+    assert "\n1 of 1 delegated votes have signed delegations (see the warning below)\n" in report
+    assert "could have invented, are behind 1 vote; ask these members to confirm: p1\n" in report
 
     record = json.loads(path.read_text())
     first, second, carried = record["signatures"]
@@ -96,6 +99,15 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
     path.write_text(json.dumps(record))
     assert "warning: 0 of 2 ballots" in plain(net, *verify)
     compare_library(net, 1, path)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_large_vote_is_signed_by_default(context: Context) -> None:
+    path = pathlib.Path(context.folder, "record.json")
+    with large_vote(context, 10001) as net:
+        assert "\n10,001 of 10,001 ballots are signed" in plain(net, *save(net.nodes[0], 1, path))
+        compare_library(net, 1, path)
 
 
 LIMITS = """import assert from "node:assert/strict";

@@ -217,6 +217,7 @@ def alter_keys(vote: Comparison) -> None:
                        ballot=vote.sign(signer, wallet.field_bytes(14, body["vote"]), body["nonce"]))
     vote.check_row("no act", WARNS, "lost", act=...)
     vote.check_row("unknown act", WARNS, "lost", act=99)
+    vote.check_row("act beyond 32 bits", WARNS, "lost", act=2**32 + vote.row("lost")["act"])
     vote.check_without(WARNS, b"a", vote.row("lost")["act"])
     vote.check_row("current key as target", PASSES, "client", delegations=[vote.hop("client", "newer")])
 

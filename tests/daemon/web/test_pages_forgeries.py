@@ -4,9 +4,12 @@ import json
 
 import pytest
 
-from lib.app import App, account, run
+from lib.app import App, account, open_vote, run
 from lib.context import Context
-from lib.forgeries import CASES, Forgeries
+from lib.daemon import Daemon
+from lib.forgeries import CASES, NO_RECEIPT, Forgeries
+from lib.remote import wait_proven
+from lib.sealed_records import club, finish
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 RECORD = """const { voteRecord } = await import("/protocol/index.js");
@@ -47,3 +50,41 @@ def test_pages_dishonest_validator(context: Context, privacy: str) -> None:
                 app.sign_in(account(site.net, case)[:6] if case == "rekeyed" else case, f"{site.net.keys}/{case}.key")
                 app.go(f"/proposal/{number}")
                 app.wait_text(device, "#lost-ballots" if receipt else "#alarms" if case == "rekeyed" else "main")
+
+
+def test_pages_honest_changes(context: Context) -> None:
+    """A new key keeps the device's receipts, and an unproven change is neither a tick nor an alarm."""
+    net = club(context, 4, 1)
+    node = net.nodes[0]
+    kept, changed, elsewhere = (open_vote(net, f"p{i}", f"Motion {i}", "--privacy", "public") for i in (1, 2, 3))
+    with App(context, net) as app:
+        app.allow("ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|ERR_INCOMPLETE_CHUNKED_ENCODING")
+        app.sign_in("p0")
+        for number in kept, changed, elsewhere:
+            app.go(f"/proposal/{number}")
+            app.vote("For")
+            app.says("Your vote is recorded")
+        run(net, "members", "replace-key", "--as", "p0", "--new-key", "newer", "--yes")
+        app.sign_in("p0", f"{net.keys}/newer.key")
+        app.go(f"/proposal/{changed}")
+        app.says("You voted")
+        app.lacks(NO_RECEIPT)
+        app.press("Change my vote")
+        app.vote("Against")
+        app.says("Your vote is recorded")
+
+        node.stop()
+        with Daemon(context, node.folder, "vote_signatures=discard", listen=None):
+            node.wait_ready()
+            run(net, "vote", elsewhere, "against", "--as", "newer")
+        node.start()
+        finish(net, elsewhere)
+        wait_proven(node)
+        app.driver.refresh()
+        app.wait_text("Replacement not proven", "#lost-ballots > .warn:only-child")
+        app.wait_text("Motion 3", "#lost-ballots")
+
+        app.go(f"/minutes/{kept}")
+        app.press("Check the voters")
+        app.wait_text("1 of 1 ballots have valid signatures", ".evidence .info")
+        app.wait_text("could have invented", ".evidence .warn")
