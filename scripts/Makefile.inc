@@ -14,6 +14,7 @@ EXTRA_DIST += .ci/run \
 	scripts/count-cases \
 	scripts/coverage \
 	scripts/demo \
+	scripts/demo-club \
 	scripts/failed-cases \
 	scripts/hardhat/.npmrc \
 	scripts/hardhat/package-lock.json \

@@ -29,13 +29,13 @@ def stand(app: App, item: int, name: str) -> None:
     app.wait_text(name, f"#item-{item}")
 
 
-def print_minutes(app: App) -> list[list[str]]:
+def print_minutes(app: App, button: str = "Print the minutes") -> list[list[str]]:
     """Return the cells of the summary, as they were when the page opened the print dialogue."""
     app.run("""window.print = () => {
         window.printed = [...document.querySelectorAll("#overview tbody tr")].map((row) =>
             [...row.cells].map((cell) => cell.innerText.replace(/\\s+/g, " ").trim()));
     }""")
-    app.press("Print the minutes")
+    app.press(button)
     return list(app.wait("the minutes are printed", lambda: app.run("return window.printed ?? null")))
 
 

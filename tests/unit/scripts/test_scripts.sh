@@ -160,13 +160,13 @@ refuses "a pure directory sees no generated protobuf header" src/ledger/b.c \
 	[ "$(wc -l <"$work/out")" = 1 ]
 result $? "bootstrap answers a wrong option with one line"
 
-for script in bootstrap check demo; do
+for script in bootstrap check demo demo-club; do
 	"$scripts/$script" --help >"$work/out" 2>&1 &&
 		grep -q "^usage: scripts/$script" "$work/out"
 	result $? "$script prints its usage for --help"
 done
 
-for words in "demo --nonsense" "demo absent.csv" "check --nonsense" "check --only"; do
+for words in "demo --nonsense" "demo absent.csv" "demo-club --nonsense" "check --nonsense" "check --only"; do
 	"$scripts/${words% *}" "${words#* }" >"$work/out" 2>&1
 	[ $? = 2 ] && head -n 1 "$work/out" | grep -q -e "${words#* }"
 	result $? "$words is refused with a message that names the argument"
