@@ -10,8 +10,9 @@ from typing import Any
 
 from lib import isolation
 from lib.basics import Skip, wait_until
-from lib.browser import PLAIN_HOST
+from lib.browser import PLAIN_HOST, find_program
 from lib.context import SOURCE, Context
+from lib.page import commands
 
 DOMAIN = PLAIN_HOST
 CLONE_NEWNS = 0x20000  # unshare(2)
@@ -58,8 +59,11 @@ def wait_for_port(port: int) -> None:
 
 
 def manual(page: str, start: str) -> str:
-    """The example on a page of doc/operations, from `start` to the end of its block."""
-    text = (SOURCE / f"doc/operations/{page}.md").read_text("utf-8")
+    """The example on a page of doc/operations, from `start` to the end of its block,
+    without any output."""
+    text = re.sub(r"(?ms)^```console\n(.*?)^(?=```)",
+                  lambda block: "".join(f"{command}\n" for command, _ in commands(block[1])),
+                  (SOURCE / f"doc/operations/{page}.md").read_text("utf-8"))
     return re.findall(f"^({start}.*?)\n```", text, re.M | re.S)[0].replace(
         "vote.example.org", DOMAIN)
 
@@ -72,3 +76,19 @@ def serving(port: int, *words: Any, **options: Any) -> Iterator[None]:
             yield
         finally:
             process.kill()
+
+
+@contextlib.contextmanager
+def haproxy(context: Context, cert: str, key: str, backend: str) -> Iterator[None]:
+    pem, config = (pathlib.Path(context.folder, name) for name in ("both.pem", "haproxy.cfg"))
+    pem.write_text(pathlib.Path(cert).read_text() + pathlib.Path(key).read_text())
+    with socket.create_server(("127.0.0.1", 443)) as port:
+        config.write_text(f"frontend site\n mode http\n bind fd@{port.fileno()} ssl crt {pem}\n"
+                          f" default_backend bcai-gov\n{backend}")
+        proxy = subprocess.Popen([find_program("haproxy"), "-q", "-f", config],
+                                 pass_fds=[port.fileno()])
+    try:
+        yield
+    finally:
+        proxy.kill()
+        proxy.wait()

@@ -8,7 +8,7 @@ machine, and is not run.
 
 In the output of a ```console block, a line "…" stands for any number of
 omitted lines. A command whose whole output is omitted must exit with 0.
-The answer at the end of a line with "[y/N]" is typed.
+The answer after a question, such as a line with "[y/N]", is typed.
 
 A ```console block between the lines "<!-- test" and "-->" is hidden from the
 reader, and is only for set-up and waiting. Its commands take none of the
@@ -34,6 +34,7 @@ from lib.identifiers import Identifiers
 VOLATILE = [
     (r"\b0x[0-9a-fA-F]{40,}\b", "HEX"),
     (r"\b[0-9a-f]{32,}\b", "HEX"),
+    (r"\bgenesis hash [0-9a-f]{4}(-[0-9a-f]{4}){7}", "genesis hash HEX"),
     (r"\b[0-9a-f]{4,12}…[0-9a-f]{2,4}\b( at [\d,]+)?", "HEX"),
     (r"\d{4}-\d\d-\d\d \d\d:\d\d(:\d\d)? UTC", "TIME"),
     (r"\(?\d[\d.]* (d|h|min|s|ms)( \d+ (h|min|s))?( ago)?\)?", "DURATION"),
@@ -60,6 +61,7 @@ VOLATILE = [
 ]
 
 OMITTED = "…"
+ANSWER = re.compile(r"(\[y/N\] (?=[yn]$)|^Type meetings or days: |^Quorum of a meeting \[.*\]: )(.+)$", re.M)
 HIDDEN = re.compile(r"(^<!-- test\b.*?-->)", re.S | re.M)
 BLOCK = re.compile(r"^```console\n(?P<console>.*?)^```\n|"
                    r"^```sh\n(?P<sh>.*?)^```\n"
@@ -86,6 +88,15 @@ def commands(block):
     """The (command, output) pairs of a ```console block."""
     return [(command.replace("\n> ", "\n").rstrip("\n"), shown) for command, shown
             in re.findall(r"^\$ (.*\n(?:> .*\n)*)((?:(?!\$ ).*\n)*)", block, re.M)]
+
+
+def echoed(output, answers):
+    """Insert each answer after its question, because the terminal does not echo."""
+    done = ""
+    for question, typed in answers:
+        before, found, output = output.partition(question)
+        done += before + (found and f"{found}{typed}\n")
+    return done + output
 
 
 def told(command, output, code, shown, source="the page"):
@@ -225,10 +236,9 @@ class Reader:
     def console(self, block, hidden=False):
         written = ""
         for command, shown in commands(block):
-            answers = re.findall(r"(?m)\[y/N\] ([yn])$", shown)
-            output, code = self.run("\n".join([command, *answers]), hidden)
-            for answer in answers:  # The terminal does not echo them.
-                output = re.sub(r"\[y/N\] (?![yn]\n)", f"[y/N] {answer}\n", output, count=1)
+            answers = ANSWER.findall(shown)
+            output, code = self.run("\n".join([command, *(typed for _, typed in answers)]), hidden)
+            output = echoed(output, answers)
             self.identifiers.note(output, shown)
             self.compare_unabridged(command, output, code)
             wanted = OMITTED if hidden and not shown else shown

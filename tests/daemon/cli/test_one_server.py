@@ -13,10 +13,9 @@ import subprocess
 import pytest
 
 from lib.basics import wait_until
-from lib.browser import find_program
 from lib.daemon import Daemon
 from lib.network import CommandLine, refuses
-from lib.one_server import DOMAIN, make_certificate, shell, use_private_hosts
+from lib.one_server import DOMAIN, haproxy, make_certificate, shell, use_private_hosts
 from lib.output import converse
 
 pytestmark = pytest.mark.core
@@ -285,22 +284,6 @@ def test_one_server_resumes(context):
     (folder / "genesis.json").unlink()
     assert not step(gov(*words, expect=CHECK_FAILED).data["steps"], "network")["ok"]
     assert not (folder / "genesis.json").exists()
-
-
-@contextlib.contextmanager
-def haproxy(context, cert, key, backend):
-    pem, config = (pathlib.Path(context.folder, name) for name in ("both.pem", "haproxy.cfg"))
-    pem.write_text(pathlib.Path(cert).read_text() + pathlib.Path(key).read_text())
-    with socket.create_server(("127.0.0.1", 443)) as port:
-        config.write_text(f"frontend site\n mode http\n bind fd@{port.fileno()} ssl crt {pem}\n"
-                          f" default_backend bcai-gov\n{backend}")
-        proxy = subprocess.Popen([find_program("haproxy"), "-q", "-f", config],
-                                 pass_fds=[port.fileno()])
-    try:
-        yield
-    finally:
-        proxy.kill()
-        proxy.wait()
 
 
 @pytest.mark.slow
