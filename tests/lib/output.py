@@ -36,7 +36,7 @@ def plain(net, *words, code=0, terminal=False, environment=None):
     return text
 
 
-def converse(context, words, answers, code=0):
+def converse(context, words, answers, code=0, keep_lines=False):
     """Run `bcai-gov` on a terminal, on which `answers` are typed before the input ends."""
     ours, theirs = pty.openpty()
     os.write(ours, ("".join(f"{answer}\n" for answer in answers) + "\x04").encode())
@@ -45,7 +45,7 @@ def converse(context, words, answers, code=0):
         os.close(theirs)
         output = drain_terminal(ours)
     assert process.returncode == code, output
-    return " ".join(output.split())
+    return output if keep_lines else " ".join(output.split())
 
 
 def drain_terminal(terminal):

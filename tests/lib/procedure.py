@@ -12,7 +12,7 @@ import subprocess
 from lib.assertions import expect, expect_in, require
 from lib.context import SOURCE
 from lib.evm import find_program
-from lib.page import settled
+from lib.page import matches, settled
 
 FENCE = re.compile(r"^```(\w*)\n(.*?)^```\n", re.S | re.M)
 INLINE = re.compile(r"`([^`]+)`")
@@ -110,6 +110,12 @@ class Step:
         """Compare the output with the step's ```text block."""
         shown, = (block for kind, block in FENCE.findall(self.text) if kind == "text")
         expect("the output", settled(output), settled(shown))
+
+    def expect_excerpts(self, *outputs):
+        """Compare each output with one ```text block, in which a line "…" omits lines."""
+        blocks = [block for kind, block in FENCE.findall(self.text) if kind == "text"]
+        for shown, output in zip(blocks, outputs, strict=True):
+            require(matches(shown, output), f"the output is\n{output}\nbut the page shows\n{shown}")
 
 
 class Page:

@@ -385,7 +385,9 @@ def test_drill_token_with_votes(context):
         net.start()
         net.wait_output(step, deployer, "chain doctor", lambda output: not failures(output))
     with Page("token-holder.md", net.values).section("Sign once and vote") as step:
-        expect_in("not delegated", step.run(holder, "power show"))
+        shown = step.run(holder, "power show")
+        expect_in("not delegated", shown)
+        step.expect_excerpts(shown)
         step.run(holder, "power delegate")
         chain.finalise()
         chain.finalise()

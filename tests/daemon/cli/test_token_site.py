@@ -89,14 +89,16 @@ class Site:
 
     def set_up(self) -> None:
         with self.guide.section("1. Check the token") as step:
-            step.run(self.root, "power check")
+            step.expect_excerpts(step.run(self.root, "power check"))
         step = self.guide.section("2. Set up the server")
         http, peer = map(str, free_ports(2))
         # Steps of the clock are neither a halt nor an outage.
         params = [f"--param={each}" for each in (*PARAMS, "power.hold_max_ms=1000")]
         output = converse(self.context, [
             *shlex.split(step.fill(step.find("setup", step.commands), {}))[1:], "--data-dir",
-            self.root.node, "--http-port", http, "--peer-port", peer, *params], [""] * 9)
+            self.root.node, "--http-port", http, "--peer-port", peer, *params], [""] * 9, keep_lines=True)
+        step.expect_excerpts(output)
+        output = " ".join(output.split())
         assert "the support or abstention of 1.0% of the supply" in output.split("Use these")[0]
         assert "turnout" not in output
         assert 'grant_sites: "localhost"' in pathlib.Path(self.root.node, "config.yaml").read_text("utf-8")
@@ -104,15 +106,18 @@ class Site:
     def poll(self, node: Daemon) -> None:
         wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
         with self.guide.section("3. Hold the first poll") as step:
-            for command in ("power link", "proposal submit", "wait", "vote", "power verify"):
+            for command in ("power link", "proposal submit", "wait", "vote"):
                 step.run(self.root, command)
+            step.expect_excerpts(step.run(self.root, "power verify"))
 
     def deploy(self) -> str:
         with self.guide.section("4. Deploy the contracts") as step:
-            payer = row(step.run(self.root, "chain deploy"), step.quotes("payer"))
+            trial = step.run(self.root, "chain deploy")
+            payer = row(trial, step.quotes("payer"))
             assert "needs ETH" in payer
             self.chain.rpc("anvil_setBalance", payer.split()[0], hex(COIN))
             deployed: str = step.run(self.root, "chain deploy", without="--dry-run")
+            step.expect_excerpts(trial, deployed)
             assert " ETH, for " in row(deployed, "paid") and "(Sepolia)" in deployed
             assert "in 0 transactions" in step.run(self.root, "chain deploy", without="--dry-run")
             key = pathlib.Path(self.root.node, "keys/chain.key")
@@ -125,7 +130,7 @@ class Site:
         self.settle("the chain is open", lambda: any(
             chain["open"] for chain in node.rpc("chain.status")))
         with self.guide.section("5. Enable the module") as step:
-            assert "✗ safe" in step.run(self.root, "chain doctor", code=CHECK_FAILED)
+            step.expect_excerpts(step.run(self.root, "chain doctor", code=CHECK_FAILED))
         execute_as_safe(self.chain, self.guide.values["SAFE"], FAUCET, row(deployed, "to"),
                         row(deployed, "data"))
 
@@ -134,7 +139,8 @@ class Site:
         self.root.run("umask 077; echo a long passphrase > pass; "
                       f"bcai-gov backup create last --with-keys {shlex.join(secret)}")
         self.root = self.root.using(f"{self.context.folder}/restored")
-        self.guide.section("Recover").run(self.root, "setup", "--yes", *secret, FILE="last")
+        step = self.guide.section("Recover")
+        step.expect_excerpts(step.run(self.root, "setup", "--yes", *secret, FILE="last"))
 
     def pay(self, node: Daemon) -> None:
         def reach(state: str, field: str) -> None:
@@ -145,7 +151,7 @@ class Site:
         assert "coin: 2.5 ETH a day" in str(self.root.run("bcai-gov chain policy --limit coin=2.5eth"))
         with self.guide.section("6. Make a first payment") as step:
             step.run(self.root, "treasury")
-            step.run(self.root, "proposal submit", RECIPIENT=FRIEND)
+            step.expect_excerpts(step.run(self.root, "proposal submit", RECIPIENT=FRIEND))
         reach("voting", "voting_start_ms")
         self.root.run("bcai-gov vote 2 for --as member")
         reach("queued", "voting_end_ms")
@@ -186,7 +192,7 @@ def propose_from_treasury_guide(site: Site, weth: str) -> None:
         "chainId": str(chain.id), "transactions": [{"to": token.address, "value": "0", "data": chain.cast(
             "calldata", "transfer(address,uint256)", FRIEND, 15 * MICRO)}]}), "utf-8")
     with guide.section("Import a Transaction Builder file") as step:
-        assert "pays 15 tokens" in step.run(root, "proposal submit")
+        step.expect_excerpts(step.run(root, "proposal submit"))
         step.run(root, "proposal submit", without="--dry-run")
     with guide.section("Write calls by hand") as step:
         step.run(root, "proposal submit")
@@ -231,10 +237,10 @@ def test_treasury_guide(context: Context) -> None:
     with token_chain(context, CHAIN_ID) as chain:
         site = Site(context, chain, clock)
         safe, token, weth = site.guide.values["SAFE"], site.guide.values["TOKEN"], chain.create("WrappedCoin")
-        token.mint(safe, 100)
         chain.rpc("anvil_setBalance", safe, hex(10 * COIN))
         chain.finalise()
         site.set_up()
+        token.mint(safe, 100)
         with site.daemon() as node:
             wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
             assert "1.0% of the supply can pass" in site.root.run(
