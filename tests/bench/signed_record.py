@@ -46,14 +46,20 @@ def run(build: str, work: str, show: Callable[..., None]) -> None:
     path = pathlib.Path(work, "signed-record", "record.json")
     path.parent.mkdir()
     verify = make_record(build, path, min(int(os.environ.get("BENCH_BALLOTS", "10000").split()[0]), 10000))
-    signed, size = min(cpu_s([*verify, "--require-signatures"]) for _ in range(ROUNDS)), path.stat().st_size
-    record = json.loads(path.read_text())
+    whole = path.read_text()
+    record = json.loads(whole)
     ballots = len(record.pop("signatures"))
-    path.write_text(json.dumps(record, separators=(",", ":")))
-    unsigned, bare = min(cpu_s(verify) for _ in range(ROUNDS)), min(bare_s(ballots) for _ in range(ROUNDS))
+    stripped, rounds = json.dumps(record, separators=(",", ":")), []
+    # The three measurements alternate, so that a change of load affects them alike.
+    for _ in range(ROUNDS):
+        path.write_text(whole)
+        signed = cpu_s([*verify, "--require-signatures"])
+        path.write_text(stripped)
+        rounds.append((signed, cpu_s(verify), bare_s(ballots)))
+    signed, unsigned, bare = (min(times) for times in zip(*rounds, strict=True))
     show("record_ballots", ballots, "ballots")
     show("record_signed_s", signed, "s", 2)
     show("record_unsigned_s", unsigned, "s", 2)
     show("record_bare_signatures_s", bare, "s", 2)
     show("record_signature_ratio", (signed - unsigned) / bare, "of-bare-signatures", 2)
-    show("record_signature_bytes", (size - path.stat().st_size) / ballots, "bytes/ballot")
+    show("record_signature_bytes", (len(whole) - len(stripped)) / ballots, "bytes/ballot")
