@@ -44,7 +44,8 @@ static const char *problem_text(const char *problem)
 	if (strcmp(problem, "budget") == 0)
 		return "the RPC call budget for balance queries is used up; "
 		       "try again later";
-	return "the RPC endpoint did not return every balance";
+	return "not every balance could be read yet; if this lasts, run "
+	       "`bcai-gov chain status`";
 }
 
 static void show_chain(const json_t *chain)

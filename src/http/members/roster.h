@@ -1,7 +1,7 @@
 /* The roster: the registrars' list of names and addresses, which stays off the
  * ledger (SPEC http 13).
  *
- * The listener writes the roster, from which `bcai-gov mail` deletes spent
+ * The listener writes the roster, from which the node deletes spent
  * secrets. Only `bcai-gov mail` writes the deliveries. Each file is one JSON
  * object that is replaced atomically, so readers need no lock. */
 #ifndef BCAI_HTTP_MEMBERS_ROSTER_H
@@ -27,7 +27,7 @@ enum err roster_read(json_t **out, const char *dir, const char *name,
 enum err roster_write(const json_t *value, const char *dir, const char *name,
 		      struct err_text *text) MUST_USE;
 
-/* Exclude the other process from reading the roster to writing it back. Close
+/* Exclude other writers while the roster is read and written back. Close
  * *fd to unlock; it is -1 if `dir` does not exist. ERR_BUSY after a second. */
 enum err roster_lock(int *fd, const char *dir, struct err_text *text) MUST_USE;
 
