@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
+#include "governance/actions/descriptor.h"
 #include "ledger/genesis.h"
 #include "storage/lastword.h"
 
@@ -151,10 +152,10 @@ int cli_call(struct cli *cli, const char *method, json_t *params,
 
 static bool is_for_chain(const json_t *action)
 {
-	const char *kind = json_get_text(action, "kind");
+	const struct action_descriptor *d = action_descriptor(
+		action_kind_from_name(json_get_text(action, "kind")));
 
-	return strcmp(kind, "transfer") == 0 || strcmp(kind, "call") == 0 ||
-	       strcmp(kind, "treasury-call") == 0;
+	return d && (d->traits.flags & ACTION_CALLS_CHAIN);
 }
 
 json_t *cli_simulate(struct cli *cli, const json_t *actions, json_t *params)

@@ -201,15 +201,8 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 #define OPTION_ACTION                                                          \
 	{                                                                      \
 		"action", "SPEC", true,                                        \
-			"Action to execute if the proposal passes: text, "     \
-			"parameter, reputation, validators, council, "         \
-			"upgrade, transfer, treasury-call, import, call, "     \
-			"reconcile, close-chain, "                             \
-			"office, trustees, "                                   \
-			"override, registrars, appeal, appeal-result or "      \
-			"election, followed "                                  \
-			"by its "                                              \
-			"arguments; see ACTIONS in man bcai-gov"               \
+			"Action to execute if the proposal passes: a kind "    \
+			"and its arguments; see ACTIONS in man bcai-gov"       \
 	}
 
 #define OPTION_ALLOW_UNSUPPORTED                                               \

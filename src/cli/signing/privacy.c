@@ -4,6 +4,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
+#include "governance/actions/descriptor.h"
 #include "governance/authority/resolutions.h"
 #include "governance/elections/definition.h"
 #include "governance/hidden/ballot.h"
@@ -47,16 +48,6 @@ static bool permits(uint64_t modes, enum privacy mode)
 	return modes >> mode & 1;
 }
 
-/* Every election counts, because any label can be a person. */
-static bool concerns_people(const struct action_list *actions)
-{
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (actions->list[i].kind == ACTION_ELECTION ||
-		    actions->list[i].kind == ACTION_DISMISS)
-			return true;
-	return false;
-}
-
 /* A vote on people is secret if that is permitted. A failed lookup is an error,
  * because it would make the vote public. */
 static int find_default(struct cli *cli, struct payload_submit *s,
@@ -80,7 +71,8 @@ static int find_default(struct cli *cli, struct payload_submit *s,
 			rules_listed_param(list, "standard.privacy"));
 	json_decref(list);
 	if (permits(modes, PRIVACY_SECRET) &&
-	    (concerns_people(&s->actions) || modes == 1U << PRIVACY_SECRET))
+	    (actions_have_flag(&s->actions, ACTION_JUDGES_PEOPLE) ||
+	     modes == 1U << PRIVACY_SECRET))
 		s->privacy = PRIVACY_SECRET;
 	else if (permits(modes, PRIVACY_SEALED) &&
 		 !permits(modes, PRIVACY_PUBLIC))
@@ -134,7 +126,8 @@ int privacy_complete(struct cli *cli, struct payload_submit *s, bool is_chosen)
 {
 	struct election_definition d;
 	const bool is_election = election_of_actions(&d, &s->actions);
-	const bool is_personal = concerns_people(&s->actions);
+	const bool is_personal =
+		actions_have_flag(&s->actions, ACTION_JUDGES_PEOPLE);
 	const bool is_default = !is_chosen && cli_option(cli, "as") &&
 				!privacy_is_always_permitted(&s->actions);
 	int failed = CLI_EXIT_OK;

@@ -1,6 +1,7 @@
 #include "cli/signing/proxies.h"
 
 #include "base/protocol.h"
+#include "governance/actions/descriptor.h"
 
 static bool is_unbound(const struct action *a)
 {
@@ -18,8 +19,7 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 	for (uint32_t i = 0; i < count; i++) {
 		const json_t *call = json_array_get(calls, at);
 
-		at += action_is_call(&list[i]) ||
-		      list[i].kind == ACTION_TRANSFER;
+		at += action_has_flag(&list[i], ACTION_CALLS_CHAIN);
 		if (!is_unbound(&list[i]) ||
 		    !evm_address_parse(&behind,
 				       json_get_text(call, "implementation")))

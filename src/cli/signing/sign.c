@@ -22,6 +22,7 @@
 #include "cli/signing/upgrades.h"
 #include "cli/signing/validator_change.h"
 #include "crypto/keystore.h"
+#include "governance/actions/descriptor.h"
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
 #include "cli/signing/option_trial.h"
@@ -349,16 +350,6 @@ static void put_preview(struct cli *cli, json_t *o,
 		json_put(o, "simulation", result);
 }
 
-/* An upgrade may make hold what was decided before. */
-static bool may_change_validators(const struct action_list *actions)
-{
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (actions->list[i].kind == ACTION_VALIDATORS ||
-		    actions->list[i].kind == ACTION_UPGRADE)
-			return true;
-	return false;
-}
-
 static void tell_outlook(struct cli *cli, json_t *params)
 {
 	struct admin_error error;
@@ -387,7 +378,7 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 					  payload->vote.ballots[0].proposal));
 	if (!params)
 		return;
-	if (may_change_validators(actions_of(payload)))
+	if (actions_have_flag(actions_of(payload), ACTION_AFFECTS_VALIDATORS))
 		tell_outlook(cli, json_copy(params));
 	actions = actions_value(actions_of(payload), TOKEN_UNIT_UNKNOWN);
 	result = cli_simulate(cli, actions, params);

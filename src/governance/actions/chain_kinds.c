@@ -55,8 +55,9 @@ static void read_transfer(struct reader *r, struct action *a)
 
 ACTION_KIND(TRANSFER, "transfer", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN), TYPE_BIT(TREASURY),
-	    ACTION_ON_OTHER, ACTION_IN_ANY_OPTION, refine_transfer, NULL,
-	    check_transfer, write_transfer, read_transfer);
+	    ACTION_ON_OTHER, ACTION_CALLS_CHAIN, ACTION_IN_ANY_OPTION,
+	    refine_transfer, NULL, check_transfer, write_transfer,
+	    read_transfer);
 
 /* --- call --- */
 
@@ -184,8 +185,8 @@ static void read_call(struct reader *r, struct action *a)
 
 ACTION_KIND(CALL, "call", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN), TYPE_BIT(TREASURY),
-	    ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER, refine_call, NULL,
-	    check_call, write_call, read_call);
+	    ACTION_ON_OTHER, ACTION_CALLS_CHAIN, ACTION_IN_SOLE_WINNER,
+	    refine_call, NULL, check_call, write_call, read_call);
 
 /* --- treasury-call --- */
 
@@ -204,8 +205,9 @@ static enum err check_treasury_call(const struct action *a,
 ACTION_KIND(TREASURY_CALL, "treasury-call", PROTOCOL_TREASURY_CALLS,
 	    TYPE_BIT(TREASURY) | TYPE_BIT(CROSSCHAIN) |
 		    TYPE_BIT(CONSTITUTIONAL),
-	    TYPE_BIT(TREASURY), ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER, NULL,
-	    NULL, check_treasury_call, write_call, read_call);
+	    TYPE_BIT(TREASURY), ACTION_ON_OTHER, ACTION_CALLS_CHAIN,
+	    ACTION_IN_SOLE_WINNER, NULL, NULL, check_treasury_call, write_call,
+	    read_call);
 
 /* --- reconcile --- */
 
@@ -238,8 +240,9 @@ static void read_reconcile(struct reader *r, struct action *a)
 
 ACTION_KIND(RECONCILE, "reconcile", PROTOCOL_RECONCILE,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER,
-	    ACTION_IN_SOLE_WINNER, NULL, actions_always_conflict,
-	    check_reconcile, write_reconcile, read_reconcile);
+	    ACTION_EMITS_SETTING, ACTION_IN_SOLE_WINNER, NULL,
+	    actions_always_conflict, check_reconcile, write_reconcile,
+	    read_reconcile);
 
 /* --- close-chain --- */
 
@@ -278,5 +281,6 @@ static void read_close_chain(struct reader *r, struct action *a)
 
 ACTION_KIND(CLOSE_CHAIN, "close-chain", PROTOCOL_CLOSE_CHAIN,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER,
-	    ACTION_IN_SOLE_WINNER, refine_close_chain, is_same_close_chain,
-	    check_close_chain, write_close_chain, read_close_chain);
+	    ACTION_EMITS_SETTING, ACTION_IN_SOLE_WINNER, refine_close_chain,
+	    is_same_close_chain, check_close_chain, write_close_chain,
+	    read_close_chain);

@@ -31,8 +31,8 @@ static void read_text(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(TEXT, "text", PROTOCOL_VERSION_FIRST, TYPES_DECIDING, TYPES_NONE,
-	    ACTION_ON_OTHER, ACTION_IN_ANY_OPTION, NULL, NULL, check_text,
-	    write_text, read_text);
+	    ACTION_ON_OTHER, ACTION_NO_FLAGS, ACTION_IN_ANY_OPTION, NULL, NULL,
+	    check_text, write_text, read_text);
 
 /* --- reputation --- */
 
@@ -60,8 +60,8 @@ static void read_reputation(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(REPUTATION, "reputation", PROTOCOL_VERSION_FIRST, TYPES_DECIDING,
-	    TYPES_NONE, ACTION_ON_OTHER, ACTION_IN_ANY_OPTION, NULL, NULL,
-	    check_reputation, write_reputation, read_reputation);
+	    TYPES_NONE, ACTION_ON_OTHER, ACTION_NO_FLAGS, ACTION_IN_ANY_OPTION,
+	    NULL, NULL, check_reputation, write_reputation, read_reputation);
 
 /* --- override --- */
 
@@ -82,8 +82,8 @@ static void read_override(struct reader *r, struct action *a)
 
 ACTION_KIND(OVERRIDE, "override", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER,
-	    ACTION_IN_NO_OPTION, NULL, is_same_override, NULL, write_override,
-	    read_override);
+	    ACTION_NO_FLAGS, ACTION_IN_NO_OPTION, NULL, is_same_override, NULL,
+	    write_override, read_override);
 
 /* --- appeal --- */
 
@@ -98,8 +98,8 @@ static void read_appeal(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(APPEAL, "appeal", PROTOCOL_MEMBERS, TYPE_BIT(STANDARD),
-	    TYPE_BIT(STANDARD), ACTION_ON_REGISTER, ACTION_IN_NO_OPTION, NULL,
-	    NULL, NULL, write_appeal, read_appeal);
+	    TYPE_BIT(STANDARD), ACTION_ON_REGISTER, ACTION_NO_FLAGS,
+	    ACTION_IN_NO_OPTION, NULL, NULL, NULL, write_appeal, read_appeal);
 
 /* --- appeal-result --- */
 
@@ -115,8 +115,8 @@ static void read_appeal_result(struct reader *r, struct action *a)
 
 ACTION_KIND(APPEAL_RESULT, "appeal-result", PROTOCOL_WAITING_RESULTS,
 	    TYPE_BIT(STANDARD), TYPE_BIT(STANDARD), ACTION_ON_REGISTER,
-	    ACTION_IN_NO_OPTION, NULL, NULL, NULL, write_appeal_result,
-	    read_appeal_result);
+	    ACTION_NO_FLAGS, ACTION_IN_NO_OPTION, NULL, NULL, NULL,
+	    write_appeal_result, read_appeal_result);
 
 /* --- election --- */
 
@@ -159,5 +159,6 @@ static void read_election(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(ELECTION, "election", PROTOCOL_ELECTIONS, TYPES_DECIDING,
-	    TYPES_NONE, ACTION_ON_OTHER, ACTION_IN_NO_OPTION, refine_election,
-	    NULL, check_election, write_election, read_election);
+	    TYPES_NONE, ACTION_ON_OTHER, ACTION_JUDGES_PEOPLE,
+	    ACTION_IN_NO_OPTION, refine_election, NULL, check_election,
+	    write_election, read_election);

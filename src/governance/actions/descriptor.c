@@ -35,3 +35,16 @@ enum action_subject action_subject(const struct action *a)
 {
 	return action_traits(a, PROTOCOL_VERSION).subject;
 }
+
+bool action_has_flag(const struct action *a, enum action_flag flag)
+{
+	return action_traits(a, PROTOCOL_VERSION).flags & flag;
+}
+
+bool actions_have_flag(const struct action_list *actions, enum action_flag flag)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (action_has_flag(&actions->list[i], flag))
+			return true;
+	return false;
+}

@@ -27,6 +27,20 @@ enum action_options {
 	ACTION_IN_ANY_OPTION,
 };
 
+enum action_flag {
+	ACTION_NO_FLAGS = 0,
+	ACTION_CALLS_CHAIN = 1,	  /* becomes one call of a chain batch */
+	ACTION_EMITS_SETTING = 2, /* its execution emits EVENT_SETTING */
+	/* Changes the council or the registrars, which can bar a veto. */
+	ACTION_AFFECTS_OVERSEERS = 4,
+	/* Can change the validator set. An upgrade can, by activating earlier
+	 * decisions. */
+	ACTION_AFFECTS_VALIDATORS = 8,
+	/* Clients prefer a secret vote. Every election has this flag, because
+	 * any label can be a person. */
+	ACTION_JUDGES_PEOPLE = 16,
+};
+
 /* The properties that can depend on an action's fields. */
 struct action_traits {
 	unsigned types; /* of the proposals that can contain the action */
@@ -34,6 +48,7 @@ struct action_traits {
 	 * of its own type. SPEC authority 1.1. */
 	unsigned thresholds;
 	enum action_subject subject;
+	unsigned flags; /* of enum action_flag */
 };
 
 struct action_descriptor {
@@ -55,10 +70,10 @@ struct action_descriptor {
 };
 
 /* Every argument is mandatory, so that no kind gets a default. */
-#define ACTION_KIND(KIND, name, since, types, thresholds, subject, options,    \
-		    refine, conflict, check, write, read)                      \
+#define ACTION_KIND(KIND, name, since, types, thresholds, subject, flags,      \
+		    options, refine, conflict, check, write, read)             \
 	const struct action_descriptor DESCRIPTOR_OF_##KIND = {                \
-		name,	 since,	 {types, thresholds, subject},                 \
+		name,	 since,	 {types, thresholds, subject, flags},          \
 		options, refine, conflict,                                     \
 		check,	 write,	 read}
 
@@ -75,5 +90,9 @@ const struct action_descriptor *action_descriptor(uint32_t kind);
 /* Zeros for an unknown kind. */
 struct action_traits action_traits(const struct action *a, uint32_t protocol);
 enum action_subject action_subject(const struct action *a);
+bool action_has_flag(const struct action *a, enum action_flag flag);
+/* Whether any action has it. The options of an election are not searched. */
+bool actions_have_flag(const struct action_list *actions,
+		       enum action_flag flag);
 
 #endif

@@ -93,7 +93,7 @@ static void read_parameter(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(PARAMETER, "parameter", PROTOCOL_VERSION_FIRST, TYPES_NONE,
-	    TYPES_NONE, ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER,
+	    TYPES_NONE, ACTION_ON_OTHER, ACTION_NO_FLAGS, ACTION_IN_SOLE_WINNER,
 	    refine_parameter, is_same_parameter, check_parameter,
 	    write_parameter, read_parameter);
 
@@ -126,8 +126,10 @@ static void read_validators(struct reader *r, struct action *a)
 
 ACTION_KIND(VALIDATORS, "validators", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL),
-	    ACTION_ON_TRUSTEES, ACTION_IN_SOLE_WINNER, NULL, is_same_validators,
-	    check_validators, write_validators, read_validators);
+	    ACTION_ON_TRUSTEES,
+	    ACTION_EMITS_SETTING | ACTION_AFFECTS_VALIDATORS,
+	    ACTION_IN_SOLE_WINNER, NULL, is_same_validators, check_validators,
+	    write_validators, read_validators);
 
 /* --- council --- */
 
@@ -182,6 +184,7 @@ static void read_council(struct reader *r, struct action *a)
 
 ACTION_KIND(COUNCIL, "council", PROTOCOL_VERSION_FIRST,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER,
+	    ACTION_EMITS_SETTING | ACTION_AFFECTS_OVERSEERS,
 	    ACTION_IN_SOLE_WINNER, NULL, actions_always_conflict, check_council,
 	    write_council, read_council);
 
@@ -212,9 +215,10 @@ static void read_upgrade(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(UPGRADE, "upgrade", PROTOCOL_VERSION_FIRST, TYPE_BIT(TECHNICAL),
-	    TYPE_BIT(TECHNICAL), ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER, NULL,
-	    actions_always_conflict, check_upgrade, write_upgrade,
-	    read_upgrade);
+	    TYPE_BIT(TECHNICAL), ACTION_ON_OTHER,
+	    ACTION_EMITS_SETTING | ACTION_AFFECTS_VALIDATORS,
+	    ACTION_IN_SOLE_WINNER, NULL, actions_always_conflict, check_upgrade,
+	    write_upgrade, read_upgrade);
 
 /* --- registrars --- */
 
@@ -247,18 +251,25 @@ static void read_registrars(struct reader *r, struct action *a)
 
 ACTION_KIND(REGISTRARS, "registrars", PROTOCOL_MEMBERS,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL),
-	    ACTION_ON_REGISTER, ACTION_IN_SOLE_WINNER, NULL,
-	    actions_always_conflict, check_registrars, write_registrars,
-	    read_registrars);
+	    ACTION_ON_REGISTER, ACTION_EMITS_SETTING | ACTION_AFFECTS_OVERSEERS,
+	    ACTION_IN_SOLE_WINNER, NULL, actions_always_conflict,
+	    check_registrars, write_registrars, read_registrars);
 
 /* --- office --- */
+
+static void refine_by_office(struct action_traits *t, enum election_office kind)
+{
+	if (kind != OFFICE_NAMED)
+		t->flags |= ACTION_AFFECTS_OVERSEERS;
+	if (kind == OFFICE_REGISTRARS)
+		t->subject = ACTION_ON_REGISTER;
+}
 
 static void refine_office(struct action_traits *t, const struct action *a,
 			  uint32_t protocol)
 {
 	(void)protocol;
-	if (office_kind_of(a->office.name) == OFFICE_REGISTRARS)
-		t->subject = ACTION_ON_REGISTER;
+	refine_by_office(t, office_kind_of(a->office.name));
 }
 
 static bool is_same_office(const struct action *a, const struct action *b)
@@ -282,9 +293,9 @@ static void read_office(struct reader *r, struct action *a)
 }
 
 ACTION_KIND(OFFICE, "office", PROTOCOL_OFFICES, TYPE_BIT(CONSTITUTIONAL),
-	    TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER, ACTION_IN_SOLE_WINNER,
-	    refine_office, is_same_office, check_office, write_office,
-	    read_office);
+	    TYPE_BIT(CONSTITUTIONAL), ACTION_ON_OTHER, ACTION_NO_FLAGS,
+	    ACTION_IN_SOLE_WINNER, refine_office, is_same_office, check_office,
+	    write_office, read_office);
 
 /* --- dismiss --- */
 
@@ -297,8 +308,7 @@ static void refine_dismiss(struct action_traits *t, const struct action *a,
 	(void)protocol;
 	if (kind != OFFICE_NAMED)
 		t->types = t->thresholds = TYPE_BIT(CONSTITUTIONAL);
-	if (kind == OFFICE_REGISTRARS)
-		t->subject = ACTION_ON_REGISTER;
+	refine_by_office(t, kind);
 }
 
 static bool is_same_holder(const struct action *a, const struct action *b)
@@ -327,8 +337,9 @@ static void read_dismiss(struct reader *r, struct action *a)
 
 ACTION_KIND(DISMISS, "dismiss", PROTOCOL_OFFICE_REMOVAL,
 	    TYPE_BIT(STANDARD) | TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(STANDARD),
-	    ACTION_ON_OTHER, ACTION_IN_NO_OPTION, refine_dismiss,
-	    is_same_holder, check_dismiss, write_dismiss, read_dismiss);
+	    ACTION_ON_OTHER, ACTION_JUDGES_PEOPLE, ACTION_IN_NO_OPTION,
+	    refine_dismiss, is_same_holder, check_dismiss, write_dismiss,
+	    read_dismiss);
 
 /* --- trustees --- */
 
@@ -351,6 +362,6 @@ static void read_trustees(struct reader *r, struct action *a)
 
 ACTION_KIND(TRUSTEES, "trustees", PROTOCOL_HIDDEN_VOTES,
 	    TYPE_BIT(CONSTITUTIONAL), TYPE_BIT(CONSTITUTIONAL),
-	    ACTION_ON_TRUSTEES, ACTION_IN_SOLE_WINNER, NULL,
-	    actions_always_conflict, check_trustees, write_trustees,
+	    ACTION_ON_TRUSTEES, ACTION_EMITS_SETTING, ACTION_IN_SOLE_WINNER,
+	    NULL, actions_always_conflict, check_trustees, write_trustees,
 	    read_trustees);

@@ -1,5 +1,6 @@
 #include "governance/authority/veto.h"
 
+#include "governance/actions/descriptor.h"
 #include "governance/elections/definition.h"
 #include "governance/internal.h"
 
@@ -7,15 +8,6 @@
 
 /* The values of council.veto_successors. */
 enum { VETO_BY_NETWORK, VETO_ALLOWED, VETO_BARRED };
-
-static bool changes_overseers(const struct action *a)
-{
-	return a->kind == ACTION_COUNCIL || a->kind == ACTION_REGISTRARS ||
-	       (a->kind == ACTION_DISMISS &&
-		office_kind_of(a->dismiss.name) != OFFICE_NAMED) ||
-	       (a->kind == ACTION_OFFICE &&
-		office_kind_of(a->office.name) != OFFICE_NAMED);
-}
 
 static bool only_changes_overseers(const struct entry *e)
 {
@@ -30,7 +22,7 @@ static bool only_changes_overseers(const struct entry *e)
 		    (e->p.election.office == OFFICE_NONE && all.count > 0);
 
 	for (uint32_t i = 0; i < all.count; i++)
-		only &= changes_overseers(&all.list[i]);
+		only &= action_has_flag(&all.list[i], ACTION_AFFECTS_OVERSEERS);
 	free(memory);
 	return only;
 }

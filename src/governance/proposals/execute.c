@@ -4,6 +4,7 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "base/span.h"
+#include "governance/actions/descriptor.h"
 #include "governance/authority/floors.h"
 #include "governance/bridge/chain_names.h"
 #include "governance/internal.h"
@@ -902,13 +903,7 @@ static void tell_settings(struct governance *g, const struct execution *x,
 			.from = actions->list[i].kind,
 		};
 
-		if (actions->list[i].kind == ACTION_VALIDATORS ||
-		    actions->list[i].kind == ACTION_COUNCIL ||
-		    actions->list[i].kind == ACTION_REGISTRARS ||
-		    actions->list[i].kind == ACTION_TRUSTEES ||
-		    actions->list[i].kind == ACTION_RECONCILE ||
-		    actions->list[i].kind == ACTION_CLOSE_CHAIN ||
-		    actions->list[i].kind == ACTION_UPGRADE)
+		if (action_has_flag(&actions->list[i], ACTION_EMITS_SETTING))
 			event_add(g, &event);
 	}
 }

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/actions/descriptor.h"
 #include "governance/internal.h"
 
 #include <setjmp.h>
@@ -258,6 +259,28 @@ static void what_needs_a_number_has_one(void **state)
 }
 
 /* Two awards, texts, transfers or calls may be alike. */
+static void flags_follow_the_fields(void **state)
+{
+	const struct action offices[] = {
+		{ACTION_OFFICE, .office.name = "Board"},
+		{ACTION_DISMISS, .dismiss.name = "Board"},
+		{ACTION_OFFICE, .office.name = "council"},
+		{ACTION_DISMISS, .dismiss.name = "registrars"},
+	};
+	struct action samples[ACTION_SAMPLES];
+
+	(void)state;
+	for (uint32_t i = 0; i < 4; i++)
+		assert_int_equal(
+			action_has_flag(&offices[i], ACTION_AFFECTS_OVERSEERS),
+			i >= 2);
+	action_samples(samples);
+	for (uint32_t i = 0; i < ACTION_SAMPLES; i++)
+		assert_int_equal(
+			action_has_flag(&samples[i], ACTION_CALLS_CHAIN),
+			action_chain(&samples[i]) != 0);
+}
+
 static void one_thing_is_set_once(void **state)
 {
 	struct action s[ACTION_SAMPLES];
@@ -640,6 +663,7 @@ TEST_SUITE(test_governance_actions)
 		cmocka_unit_test(keys_of_parameters_are_plain),
 		cmocka_unit_test(a_council_s_thresholds_fit_its_members),
 		cmocka_unit_test(what_needs_a_number_has_one),
+		cmocka_unit_test(flags_follow_the_fields),
 		cmocka_unit_test(one_thing_is_set_once),
 		cmocka_unit_test(the_actions_of_version_9_have_a_fixed_layout),
 		cmocka_unit_test(the_number_of_calls_is_bounded),
