@@ -89,17 +89,8 @@ static json_t *instance_value(void)
 
 static bool has_meeting_in_session(struct rpc_call *call)
 {
-	if (!call->server->backend->ledger)
-		return false;
-
-	const struct governance *g = call_governance(call);
-	const uint64_t now_ms = clock_wall_ms();
-
-	for (uint32_t i = governance_meeting_count(g); i > 0; i--) {
-		if (meeting_is_in_session(governance_meeting(g, i), now_ms))
-			return true;
-	}
-	return false;
+	return call->server->backend->ledger &&
+	       governance_is_in_session(call_governance(call), clock_wall_ms());
 }
 
 enum err rpc_NODE_STATUS_handler(struct rpc_call *call)

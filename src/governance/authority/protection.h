@@ -1,5 +1,17 @@
 /* Member protection: the switch for the restrictions that keep a minority from
- * taking over a network with one vote per member. SPEC authority 2. */
+ * taking over a network with one vote per member. SPEC authority 2.
+ *
+ * Whoever can choose the circumstances of a vote can win it with few members.
+ * Each module of this directory removes one such choice:
+ *
+ *   the voters        roll.h, eligibility.h, review.h
+ *   the thresholds    thresholds.h, floors.h
+ *   notice, privacy   resolutions.h
+ *   the hour          short_vote.h
+ *
+ * veto.h and second_call.h keep the incumbents and the absent members from
+ * blocking every change. Protection cannot be turned off. A vote records the
+ * rules that apply to it in its conditions (conditions.h). */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_PROTECTION_H
 #define BCAI_GOVERNANCE_AUTHORITY_PROTECTION_H
 

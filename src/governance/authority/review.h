@@ -2,7 +2,10 @@
  * count, but the result then waits, so that the roll can cancel it.
  * SPEC authority 2.11.
  *
- * eligibility.h decides which ballots are recent. */
+ * Every list vote gets one review when it opens, and keeps it. eligibility.h
+ * decides which ballots are recent, and recent_ballots.h counts them. A waiting
+ * result has no state of its own: the proposal is queued, as in a timelock, and
+ * review_intervenes decides whether it is executed when it is due. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_REVIEW_H
 #define BCAI_GOVERNANCE_AUTHORITY_REVIEW_H
 

@@ -114,6 +114,7 @@ void review_set_recent(struct governance *g, struct review_entry *x,
 		voters_add(&x->recent, account);
 		x->review.recent++;
 	} else {
+		assert(x->review.recent > 0);
 		voters_remove(&x->recent, account);
 		x->review.recent--;
 	}
@@ -170,6 +171,7 @@ bool review_flush_next(struct governance *g, struct governance_key *key,
 
 	struct review_entry *x = review_find(g, next.number);
 
+	assert(x);
 	for (uint32_t page = 0; page < x->recent.pages; page++) {
 		if (!voters_has(&x->changed_pages, page))
 			continue;

@@ -159,6 +159,7 @@ void roll_note_halt(struct governance *g, uint64_t since_ms, uint64_t length_ms)
 		return;
 	if (s->halt_count == ROLL_HALTS_MAX)
 		forget_halt(g, since_ms);
+	assert(s->halt_count < ROLL_HALTS_MAX);
 	s->halts[s->halt_count++] = (struct roll_halt){since_ms, length_ms};
 	s->is_pending = true;
 }

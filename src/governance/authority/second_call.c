@@ -108,6 +108,8 @@ void second_call_halve(const struct governance *g, const struct entry *e,
 	/* Halved quorums need the default period, which a chair can shorten. */
 	if (c->call_subject == 0 || meeting_item_terms(g, p))
 		c->quorum_halvings = 0;
+	assert(c->call_subject <= SUBJECT_QUORUMS);
+	assert(c->quorum_halvings <= HALVINGS_MAX);
 	rules_halve_quorums(&p->rules, c->quorum_halvings);
 }
 

@@ -1,6 +1,11 @@
 /* Second calls: repetitions of a vote that missed its quorum, with which an
  * inactive club can fill its offices or lower its quorums.
- * SPEC authority 2.9. */
+ * SPEC authority 2.9.
+ *
+ * A proposal does not name the vote that it repeats. It is matched by subject
+ * with the votes that missed their quorum within SECOND_CALL_MS. Each attempt
+ * halves the quorums again (50%, 25%, 12.5%), and never lowers the approval.
+ * The index of missed votes is rebuilt from the proposals when they load. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_SECOND_CALL_H
 #define BCAI_GOVERNANCE_AUTHORITY_SECOND_CALL_H
 

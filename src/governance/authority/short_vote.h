@@ -1,6 +1,11 @@
 /* Short votes, which end on time only if enough members attend. Otherwise a
  * proposer could choose an hour at which the others are away.
- * SPEC authority 2.6. */
+ * SPEC authority 2.6.
+ *
+ * Attendance counts the ballots that members signed themselves, with any
+ * choice. It decides when voting ends, while the usual thresholds decide the
+ * result. A vote with too few such ballots continues once, for
+ * `continuation_ms`, and keeps its ballots. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_SHORT_VOTE_H
 #define BCAI_GOVERNANCE_AUTHORITY_SHORT_VOTE_H
 

@@ -201,6 +201,7 @@ bool thresholds_may_have_record(const struct proposal *p)
 void thresholds_record_write(struct writer *w,
 			     const struct further_thresholds *further)
 {
+	assert(further->count <= FURTHER_THRESHOLDS_MAX);
 	write_u8(w, further->count);
 	for (uint32_t i = 0; i < further->count; i++) {
 		const struct thresholds *t = &further->set[i];

@@ -1,5 +1,14 @@
 /* The thresholds that the effect of a proposal requires, and their record. SPEC
- * authority 1.1 and 2.1. */
+ * authority 1.1 and 2.1.
+ *
+ * The proposer chooses the type, so the type alone must not decide how easily
+ * an action passes. Each action's descriptor names further types, and the vote
+ * must meet their quorums and approvals too. Under protection, a vote that sets
+ * thresholds must also meet the new values.
+ *
+ * A stricter requirement replaces the proposal's own. Requirements that cannot
+ * be compared, for example because they weigh ballots differently, are kept as
+ * further sets, and the vote must pass every set. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_THRESHOLDS_H
 #define BCAI_GOVERNANCE_AUTHORITY_THRESHOLDS_H
 

@@ -82,6 +82,7 @@ void countdown_begin(struct governance *g, const struct meeting *m,
 {
 	const uint64_t least_ms = shortest_ms(g, &e->p);
 
+	assert(e->p.state == STATE_VOTING && !countdown_item(g, m));
 	e->p.conditions.countdown_ms = least_ms < MEETING_COUNTDOWN_MS
 					       ? least_ms
 					       : MEETING_COUNTDOWN_MS;

@@ -57,6 +57,7 @@ enum err demand_check(const struct governance *g, const struct meeting *m,
 
 void demand_grant(struct governance *g, struct meeting *m)
 {
+	assert(!m->is_full_ballot);
 	m->is_full_ballot = true;
 	countdown_apply_demand(g, m);
 	meeting_report(g, m, MEETING_EVENT_FULL_BALLOT, NO_ACCOUNT, 0);
@@ -68,6 +69,7 @@ void demand_apply(struct governance *g, struct meeting *m, uint32_t sender)
 
 	if (needed < m->demands_needed)
 		m->demands_needed = needed;
+	assert(m->demand_count < MEETING_DEMANDS_MAX);
 	m->demands[m->demand_count++] = sender;
 	meeting_report(g, m, MEETING_EVENT_DEMANDED, sender, 0);
 	if (m->demand_count >= m->demands_needed)

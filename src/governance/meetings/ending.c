@@ -8,6 +8,7 @@
 static void conclude(struct governance *g, struct meeting *m,
 		     enum meeting_state state, enum meeting_event event)
 {
+	assert(meeting_is_pending(m));
 	m->state = state;
 	m->ended_ms = g->advance.time_ms;
 	meeting_report(g, m, event, NO_ACCOUNT, 0);
@@ -34,6 +35,7 @@ void meeting_cancel(struct governance *g, struct meeting *m)
 
 void meeting_end(struct governance *g, struct meeting *m)
 {
+	assert(m->state == MEETING_ANNOUNCED);
 	conclude(g, m, MEETING_ENDED, MEETING_EVENT_ENDED);
 	for (uint32_t i = 0; i < m->item_count; i++) {
 		struct entry *e = entry_of(g, m->items[i]);

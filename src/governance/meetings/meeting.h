@@ -1,5 +1,20 @@
 /* A meeting, for readers: its record, its conveners, and the form of its
- * transaction. The items are proposals. SPEC meetings 1 and 6. */
+ * transaction. SPEC meetings 1 and 6.
+ *
+ * A meeting is an agenda and a window of time. Its items are ordinary
+ * proposals with their own ballots and results. Within the window, the chair
+ * chooses when each item opens and closes. The state only moves forward:
+ *
+ *   planned   -> announced  enough conveners approve, which gives the notice
+ *   planned   -> expired    too little time remains for the notice
+ *   announced -> ended      by the chair, the window's end or lost history
+ *   either    -> cancelled  by the conveners, or by the author of a plan
+ *
+ * "In session" is not stored: it is an announced meeting within its window.
+ *
+ * The items are drafts exactly while the meeting is planned. The notice submits
+ * them, and they then wait for the chair. An item that still waits at the end
+ * opens for its default period, so an absent chair cannot prevent a vote. */
 #ifndef BCAI_GOVERNANCE_MEETINGS_MEETING_H
 #define BCAI_GOVERNANCE_MEETINGS_MEETING_H
 
@@ -109,6 +124,8 @@ uint32_t governance_meeting_count(const struct governance *g);
 /* NULL unless `number` is from 1 to the count. Valid until the next change. */
 const struct meeting *governance_meeting(const struct governance *g,
 					 uint32_t number);
+/* Visits only the planned and announced meetings. */
+bool governance_is_in_session(const struct governance *g, uint64_t time_ms);
 struct conveners governance_conveners(const struct governance *g);
 bool conveners_include(const struct conveners *c, uint32_t account);
 /* Whether the account is among those who can demand a full ballot. */

@@ -23,6 +23,17 @@ const struct meeting *governance_meeting(const struct governance *g,
 	return meeting_of(g, number);
 }
 
+bool governance_is_in_session(const struct governance *g, uint64_t time_ms)
+{
+	const struct deadlines *pending = &g->meetings.pending;
+
+	for (uint32_t i = 0; i < pending->count; i++)
+		if (meeting_is_in_session(
+			    meeting_of(g, pending->heap[i].number), time_ms))
+			return true;
+	return false;
+}
+
 enum meeting_state meeting_state_of(const struct governance *g,
 				    const struct proposal *p)
 {

@@ -1,5 +1,17 @@
 /* The rules of meetings, as the rest of the governance module calls them. None
- * of them affects a state without meetings. */
+ * of them affects a state without meetings. meeting.h describes the model.
+ *
+ * Each step has a check, which changes nothing, and an effect, which cannot
+ * fail. An effect asserts only what its check or the loader has established.
+ *
+ * - Every proposal on an agenda names that meeting. The reverse is false: a
+ *   replaced election keeps the number, but loses its place.
+ * - An item waits for the chair only while its meeting is announced.
+ * - A countdown begins only if the meeting has no other countdown.
+ * - Without a full ballot, a meeting has fewer demands than it needs.
+ * - The indexes of state.h are not stored. meeting_report keeps `pending` equal
+ *   to the planned and announced meetings, and meetings_enlist maintains
+ *   `open_items` and `countdowns`. */
 #ifndef BCAI_GOVERNANCE_MEETINGS_MEETINGS_H
 #define BCAI_GOVERNANCE_MEETINGS_MEETINGS_H
 

@@ -193,6 +193,7 @@ enum err notice_check(const struct governance *g,
 
 void notice_give(struct governance *g, struct meeting *m)
 {
+	assert(m->state == MEETING_PLANNED);
 	m->state = MEETING_ANNOUNCED;
 	m->announced_ms = g->advance.time_ms;
 	m->demands_needed = demands_needed(g);

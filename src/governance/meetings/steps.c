@@ -136,6 +136,8 @@ enum err meeting_tx_check(const struct governance *g,
 static void open_item(struct governance *g, const struct meeting *m,
 		      struct entry *e)
 {
+	assert(e->p.conditions.awaits_chair);
+	assert(e->p.conditions.meeting == m->number);
 	e->p.conditions.quorum_halvings = 0;
 	item_release(g, e);
 	meeting_report(g, m, MEETING_EVENT_ITEM_OPENED, m->chair, e->p.number);

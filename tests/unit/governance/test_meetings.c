@@ -330,7 +330,11 @@ static void ending_the_meeting_prevents_no_demand(void **state)
 	begin_session(submit(), 1);
 	open_item(1, 1);
 	begin_countdown(1);
+	assert_true(governance_is_in_session(gov(), club->time_ms));
+	assert_false(governance_is_in_session(gov(), meeting()->starts_ms - 1));
+	assert_false(governance_is_in_session(gov(), meeting()->ends_ms));
 	assert_does(CHAIR, step(MEETING_END, 0));
+	assert_false(governance_is_in_session(gov(), club->time_ms));
 	assert_does(8, step(MEETING_DEMAND, 0));
 	tick(60);
 	assert_int_equal(left_ms(1), WEEK_MS);
