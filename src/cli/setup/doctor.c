@@ -110,9 +110,10 @@ static void check_key(struct cli *cli, json_t *list, struct owner *owner)
 				  "passphrase");
 }
 
-static void check_grant_sites(struct cli *cli, json_t *list);
+static void check_grant_sites(json_t *list, const char *printed);
 
-static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
+static void check_genesis(struct cli *cli, json_t *list, const char *printed,
+			  struct owner *owner)
 {
 	struct genesis *g = mem_alloc(sizeof(*g));
 	char path[FILE_PATH_BYTES], hex[HASH_HEX_BYTES];
@@ -144,7 +145,7 @@ static void check_genesis(struct cli *cli, json_t *list, struct owner *owner)
 				 : ": needs a newer protocol version than this "
 				   "program supports; upgrade bcai-gov");
 		if (g->token.source)
-			check_grant_sites(cli, list);
+			check_grant_sites(list, printed);
 	}
 	genesis_fini(g);
 	free(g);
@@ -267,13 +268,13 @@ static bool query_served(struct cli *cli, uint64_t *until_ms)
 
 /* Returns NULL without TLS, and also if the configuration or the files do not
  * load, which check_config reports. Sets *is_unset in the first case. */
-static struct tls *load_configured(struct cli *cli, bool *is_unset)
+static struct tls *load_configured(const char *printed, bool *is_unset)
 {
-	char printed[65536], cert[FILE_PATH_BYTES], key[FILE_PATH_BYTES];
+	char cert[FILE_PATH_BYTES], key[FILE_PATH_BYTES];
 	struct err_text text;
 	struct tls *tls;
 
-	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+	if (!printed[0])
 		return NULL;
 	printed_path(cert, printed, "\nhttp.cert: \"");
 	printed_path(key, printed, "\nhttp.key: \"");
@@ -281,10 +282,11 @@ static struct tls *load_configured(struct cli *cli, bool *is_unset)
 	return *is_unset || tls_load(&tls, cert, key, &text) ? NULL : tls;
 }
 
-static void check_tls(struct cli *cli, json_t *list, bool is_running)
+static void check_tls(struct cli *cli, json_t *list, const char *printed,
+		      bool is_running)
 {
 	bool is_unset = false;
-	struct tls *file = load_configured(cli, &is_unset);
+	struct tls *file = load_configured(printed, &is_unset);
 	uint64_t served = 0;
 	const bool is_known = is_running && query_served(cli, &served);
 
@@ -313,13 +315,12 @@ static void check_tls(struct cli *cli, json_t *list, bool is_running)
 	tls_free(&file);
 }
 
-static void check_grant_sites(struct cli *cli, json_t *list)
+static void check_grant_sites(json_t *list, const char *printed)
 {
-	char printed[65536], sites[FILE_PATH_BYTES], *at = sites;
-	struct err_text text;
+	char sites[FILE_PATH_BYTES], *at = sites;
 	bool is_open;
 
-	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+	if (!printed[0])
 		return;
 	printed_path(sites, printed, "\ngrant_sites: \"");
 	is_open = !sites[0];
@@ -543,13 +544,13 @@ static void add_unreachable(const struct cli *cli, json_t *list,
 	add_finding(list, "socket", false, "%s; %s", error->message, next);
 }
 
-static void check_running(struct cli *cli, json_t *list)
+static void check_running(struct cli *cli, json_t *list, const char *printed)
 {
 	struct admin_error error;
 	json_t *status;
 	const enum err e = cli_ask(cli, "node.status", NULL, &status, &error);
 
-	check_tls(cli, list, !e);
+	check_tls(cli, list, printed, !e);
 	if (e) {
 		add_unreachable(cli, list, &error);
 		check_last_word(cli, list);
@@ -577,6 +578,7 @@ static int cmd_DOCTOR(struct cli *cli)
 	struct owner owner = {0};
 	const bool notifies = cli_flag(cli, "notify");
 	struct err_text text = {""};
+	char printed[65536];
 	bool well, is_unsent;
 	int code;
 
@@ -585,10 +587,13 @@ static int cmd_DOCTOR(struct cli *cli)
 	key_rotate_check_files(cli, list);
 	key_token_note(cli, "this command does not contact the token, but `key "
 			    "check` does");
-	check_genesis(cli, list, &owner);
+	/* check_config reports a configuration that does not load. */
+	if (daemon_ask(cli, "--print-config", printed, sizeof(printed), &text))
+		printed[0] = '\0';
+	check_genesis(cli, list, printed, &owner);
 	check_sign_log(cli, list, &owner);
 	check_config(cli, list);
-	check_running(cli, list);
+	check_running(cli, list, printed);
 	site_check(cli, list, notifies);
 	is_unsent = notifies && !cli->dry_run &&
 		    admin_alerts_send(cli, list, &text);
