@@ -862,6 +862,10 @@ static enum err simulate(struct rpc_call *call, const struct preview *p)
 		return err_set(&call->text, ERR_RPC_PARAMS,
 			       "the election has no winners; give an option's "
 			       "\"actions\" to simulate them");
+	if (chain_of(&p->enacted.actions) == 0)
+		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
+			       "there is nothing to simulate, because no "
+			       "action is a payment or a call");
 	if (!c || !c->open)
 		return err_set(&call->text, ERR_NO_MAIN_CHAIN,
 			       "the actions do not target an EVM chain that "

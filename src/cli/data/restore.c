@@ -502,7 +502,8 @@ static void show_restored(struct cli *cli, const json_t *o)
 		printf("the previous state snapshots are in %s/" OLD_SNAPSHOTS
 		       "; you can delete that subdirectory too\n",
 		       dir);
-	printf("start the node with: bcai-govd --data-dir %s\n", dir);
+	fputs("start the node with: ", stdout);
+	site_print_start(dir);
 }
 
 /* The generic hint advises another location, which would lack the sign log. */

@@ -515,6 +515,9 @@ static void show_token_outage(struct cli *cli, int indent)
 	json_decref(power);
 }
 
+/* The time that a running network may need to close a vote. */
+#define CLOSING_MS (10 * MS_SECOND)
+
 static const char *overdue_outlook(struct cli *cli)
 {
 	if (cli_power_token(cli))
@@ -532,7 +535,16 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 	if (strcmp(json_get_text(o, "state"), "voting") != 0)
 		return;
 	show_token_outage(cli, indent);
-	if (json_get_number(o, "voting_end_ms") <= clock_wall_ms())
+
+	const uint64_t end_ms = json_get_number(o, "voting_end_ms");
+	const uint64_t now_ms = clock_wall_ms();
+
+	if (now_ms < end_ms)
+		return;
+	if (now_ms - end_ms < CLOSING_MS)
+		printf("%-*sthe voting period has just ended\n", indent,
+		       "closing");
+	else
 		printf("%-*sno block has closed this vote yet; %s\n", indent,
 		       "overdue", overdue_outlook(cli));
 }

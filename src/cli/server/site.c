@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <grp.h>
 #include <pwd.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -104,6 +105,14 @@ bool site_has_units(const char *data_dir)
 	       given.st_ino == service.st_ino &&
 	       file_is_there("/run/systemd", "system") && has_unit(NODE_UNIT) &&
 	       has_unit(BACKUP_TIMER);
+}
+
+void site_print_start(const char *data_dir)
+{
+	if (site_has_units(data_dir))
+		puts("systemctl start bcai-govd");
+	else
+		printf("bcai-govd --data-dir %s\n", data_dir);
 }
 
 enum err site_become_owner(const char *data_dir, struct err_text *text)

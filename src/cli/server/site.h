@@ -36,6 +36,8 @@ bool site_serves(const struct config *config, const char *host);
 
 /* Whether systemd and the package's units run this data directory. */
 bool site_has_units(const char *data_dir);
+/* Print the command that starts this directory's node, and end the line. */
+void site_print_start(const char *data_dir);
 
 /* If root works on a service's directory, continue permanently as the service's
  * user. Checks then have the service's permissions, and that user's settings

@@ -4,6 +4,7 @@
 #include "backup/unpack.h"
 #include "base/arena.h"
 #include "base/text.h"
+#include "cli/server/site.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_file.h"
@@ -264,10 +265,11 @@ static void show_made(struct cli *cli, const json_t *o)
 	(void)cli;
 	printf("data directory  %s\nnode            %s (%s)\n"
 	       "network         %s\n"
-	       "genesis hash    %s\n\nstart it: bcai-govd --data-dir %s\n",
+	       "genesis hash    %s\n\nstart it: ",
 	       json_get_text(o, "dir"), json_get_text(o, "node_id"),
 	       json_get_text(o, "role"), json_get_text(o, "chain_id"),
-	       json_get_text(o, "genesis_hash"), json_get_text(o, "dir"));
+	       json_get_text(o, "genesis_hash"));
+	site_print_start(json_get_text(o, "dir"));
 }
 
 int data_dir_emit(struct cli *cli, const struct public_key *node,

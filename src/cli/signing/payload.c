@@ -538,6 +538,8 @@ void payload_tell(FILE *out, const struct payload *p, const char *recipient,
 			p->amend.proposal);
 		tell_bytes(out, p->amend.title);
 		fputs("\"\n", out);
+		if (p->amend.actions.count == 0)
+			fputs("  the amended draft has no actions\n", out);
 		payload_tell_actions(out, &p->amend.actions);
 		tell_dates(out, p->amend.starts_ms, p->amend.ends_ms);
 		print_privacy(out, p->amend.privacy);

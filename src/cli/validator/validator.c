@@ -2,6 +2,7 @@
  * replace another validator's key, leave the validator set, and move the
  * validator to another machine. */
 #include "cli/signing/declaration.h"
+#include "cli/server/site.h"
 #include "cli/signing/sign.h"
 
 #include "base/arena.h"
@@ -640,12 +641,13 @@ static void show_imported(struct cli *cli, const json_t *o)
 {
 	(void)cli;
 	printf("imported node %s into %s\n\nset listen and advertise in "
-	       "config.yaml to this machine's address\nstart it: bcai-govd "
-	       "--data-dir %s\nonce the node signs, delete %s, because it "
+	       "config.yaml to this machine's address\nstart it: ",
+	       json_get_text(o, "node_id"), json_get_text(o, "dir"));
+	site_print_start(json_get_text(o, "dir"));
+	printf("once the node signs, delete %s, because it "
 	       "contains secret keys, and any trustee seeds in it can reveal "
 	       "sealed and secret ballots\n",
-	       json_get_text(o, "node_id"), json_get_text(o, "dir"),
-	       json_get_text(o, "dir"), json_get_text(o, "file"));
+	       json_get_text(o, "file"));
 }
 
 static int cmd_VALIDATOR_IMPORT(struct cli *cli)

@@ -18,7 +18,7 @@ from lib.browser import find_program
 from lib.clock import Clock
 from lib.mail import PASSWORD, MailServer, setup_words
 from lib.network import refuses
-from lib.one_server import DOMAIN
+from lib.one_server import DOMAIN, mount, shell
 from lib.site_directory import Site, found
 
 REFUSED, USAGE, NOT_FOUND, CHECK_FAILED = 1, 3, 5, 6
@@ -61,6 +61,24 @@ def test_mail_setup(context):
         assert server.greeting == "own.test"
         server.login_refusal = "535 5.7.8 expired"
         assert "5.7.8 expired" in site.failures("mail")
+
+
+def test_start_hint_names_the_service(context):
+    """Only the packaged directory is started with systemctl. The mounts are private."""
+    site = found(context)
+    backup = site.home / "site.backup"
+    with site.running():
+        site("backup", "create", backup)
+    for path in ("/run", "/etc/systemd", "/var/lib"):
+        mount("none", path, "tmpfs")
+    os.makedirs("/run/systemd/system")
+    os.mkdir("/etc/systemd/system")
+    for unit in ("bcai-govd.service", "bcai-gov-backup.timer"):
+        pathlib.Path("/etc/systemd/system", unit).touch()
+    for folder, hint in (("/var/lib/bcai-gov", "systemctl start bcai-govd"),
+                         ("/var/lib/other", "bcai-govd --data-dir /var/lib/other")):
+        assert shell(f"{context.build}/bcai-gov", "--data-dir", folder, "restore",
+                     backup).endswith(f"start the node with: {hint}\n")
 
 
 def test_mail_follows_a_new_host_name(context):

@@ -2,10 +2,12 @@
 quorums, halts, timing changes and corrected upgrades."""
 
 import re
+import time
 
 import pytest
 
 from lib.assertions import expect, require
+from lib.basics import RpcError
 from lib.club import BOARD, HOUR_S, LONG_EPOCH, URL, cooperative, in_days
 from lib.daemon_log import expect_logged
 from lib.network import refuses, wait_until
@@ -94,11 +96,26 @@ def test_overdue_vote(context, protocol, outcome):
     """A vote whose end passes during a halt is shown as not closed."""
     club = cooperative(context, params=[f"protocol={protocol}"], validators=2)
     number = club.open_vote()
-    club.expect_text(["tally", number], absent=["overdue"])
+    club.expect_text(["tally", number], absent=["overdue", "just ended"])
+    end_s = int(club.run("tally", number)["voting_end_ms"]) / 1000
     club.net.nodes[1].stop()
+    club.net.clock.set(end_s + 0.1 - time.time())
+    club.expect_text(["tally", number], "has just ended", absent=["overdue"])
     club.net.move_on(90 * 24 * HOUR_S)
     for words in ["tally", number], ["voter", "agenda", "ana"]:
         club.expect_text(words, "no block has closed this vote yet", f"the vote {outcome}")
+
+
+def test_draft_without_actions(context):
+    """The signer sees that no action remains, and a simulation blames no missing chain."""
+    club = cooperative(context)
+    number = club.run("proposal", "submit", "--as", "ana", "--title", "A roof", "--draft",
+                      "--action", "text Build it")["proposal"]
+    amend = ["proposal", "amend", number, "--as", "ana"]
+    club.expect_text([*amend, "--title", "A new roof"], "Build it", absent=["no actions"])
+    with pytest.raises(RpcError, match="nothing to simulate"):
+        club.node.rpc("action.simulate", proposal=number)
+    club.expect_text([*amend, "--no-actions"], "the amended draft has no actions")
 
 
 def test_timing_change(context):
