@@ -52,6 +52,13 @@ static bool has_similar_gas(const struct bid *b, uint64_t gas)
 	       (gas > FEES_GAS_MAX) == (b->gas > FEES_GAS_MAX);
 }
 
+bool bid_can_fit(const struct bid *b, const struct fee_market *m)
+{
+	struct fees fees = b->fees;
+
+	return b->state == BID_REFUSED && fee_market_fit(m, &fees, b->gas);
+}
+
 bool bid_is_current(const struct bid *b, const struct fee_market *m,
 		    uint64_t gas, uint64_t cap_gwei)
 {
@@ -63,6 +70,7 @@ bool bid_is_current(const struct bid *b, const struct fee_market *m,
 	if (b->state == BID_UNCONFIRMED)
 		return b->gas == 0 || has_similar_gas(b, gas);
 	return b->state == BID_REFUSED && has_similar_gas(b, gas) &&
+	       !bid_can_fit(b, m) &&
 	       fee_market_offer(m, &now, cap_gwei, &unused) == ERR_OK &&
 	       now.cap >= b->fees.cap - b->fees.cap / PRICE_PARTS;
 }

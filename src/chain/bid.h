@@ -37,6 +37,8 @@ void bid_unconfirmed(struct bid *b);
 /* Record a refusal, with its message and the result of fee_market_refused(). */
 void bid_refused(struct bid *b, enum fee_refusal kind, const char *message);
 
+/* Whether the offer was refused, and fee_market_fit() would lower it. */
+bool bid_can_fit(const struct bid *b, const struct fee_market *m);
 /* Whether the same bytes should be sent again, because a new offer with this
  * gas limit would have no better chance. */
 bool bid_is_current(const struct bid *b, const struct fee_market *m,

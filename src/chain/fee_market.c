@@ -8,6 +8,7 @@
 #include "crypto/evm_word.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -319,6 +320,20 @@ enum err fee_market_offer(const struct fee_market *m, struct fees *out,
 		       price, cap_gwei);
 }
 
+bool fee_market_fit(const struct fee_market *m, struct fees *fees, uint64_t gas)
+{
+	if (m->limits.total_gwei == 0 || gas == 0)
+		return false;
+
+	const unsigned __int128 most =
+		(unsigned __int128)m->limits.total_gwei * GWEI / gas;
+
+	if (most >= fees->cap || most < (unsigned __int128)m->base + fees->tip)
+		return false;
+	fees->cap = (uint64_t)most;
+	return true;
+}
+
 bool fee_market_has_passed(const struct fee_market *m, const struct fees *fees,
 			   uint64_t cap_gwei)
 {
@@ -404,6 +419,19 @@ static uint64_t named_tip(const char *said)
 	return 0;
 }
 
+/* Return the cap of geth's --rpc.txfeecap from an error message, or 0. */
+static uint64_t named_total_gwei(const char *said)
+{
+	const char *at = strstr(said, "configured cap (");
+	char coins[10], hundredths[3];
+
+	if (!at || sscanf(at, "configured cap (%9[0-9].%2[0-9]", coins,
+			  hundredths) != 2)
+		return 0;
+	return strtoull(coins, NULL, 10) * GWEI +
+	       strtoull(hundredths, NULL, 10) * (GWEI / 100);
+}
+
 static enum fee_refusal kind_of(const char *said)
 {
 	static const struct {
@@ -438,7 +466,12 @@ enum fee_refusal fee_market_refused(struct fee_market *m, struct err_text *said,
 {
 	enum fee_refusal kind = kind_of(said->text);
 	uint64_t least = named_tip(said->text);
+	uint64_t total_gwei = named_total_gwei(said->text);
 
+	if (total_gwei) {
+		m->limits.total_gwei = total_gwei;
+		return FEE_REFUSAL_TOTAL;
+	}
 	if (least > fees->tip) {
 		m->limits.least_tip = least;
 		return FEE_REFUSAL_LEAST_TIP;

@@ -15,6 +15,8 @@
 struct fee_limits {
 	uint64_t least_tip;
 	bool caps_gas; /* at FEES_GAS_MAX */
+	/* An endpoint's cap on the gas limit times the fee cap; 0: unknown. */
+	uint64_t total_gwei;
 };
 
 /* Initialise with zeros. Prices are in wei per unit of gas. */
@@ -64,6 +66,11 @@ bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance);
  * is above the cap. */
 enum err fee_market_offer(const struct fee_market *m, struct fees *out,
 			  uint64_t cap_gwei, struct err_text *text) MUST_USE;
+/* Reduce the room for a rising base fee, so that a transaction with this gas
+ * limit stays within `limits.total_gwei`. Returns false, without a change, if
+ * that is unnecessary or would not pay the current price. */
+bool fee_market_fit(const struct fee_market *m, struct fees *fees,
+		    uint64_t gas);
 /* Return true if `fees` are below the current market price. */
 bool fee_market_has_passed(const struct fee_market *m, const struct fees *fees,
 			   uint64_t cap_gwei);
@@ -93,6 +100,7 @@ enum fee_refusal {
 	FEE_REFUSAL_CHEAP,	/* underpriced; no minimum stated */
 	FEE_REFUSAL_LEAST_TIP,	/* `limits` has the minimum tip */
 	FEE_REFUSAL_GAS,	/* gas limit too high */
+	FEE_REFUSAL_TOTAL,	/* `limits` has the cap on the total fee */
 };
 
 /* Classify the error message of a rejected transaction that offered `fees`, and

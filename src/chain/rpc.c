@@ -339,6 +339,7 @@ static size_t rank_rejection(const json_t *rejection)
 	case FEE_REFUSAL_LEAST_TIP:
 		return 1;
 	case FEE_REFUSAL_GAS:
+	case FEE_REFUSAL_TOTAL:
 	case FEE_REFUSAL_OTHER:
 		break;
 	}

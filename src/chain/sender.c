@@ -631,6 +631,7 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	}
 	if (is_too_dear(g))
 		set_waiting(g);
+	fee_market_fit(&s->market, fees, gas);
 	/* At the cap, a goal keeps its own offer. The offer of another goal may
 	 * have left the pool, so the market price is tried against it. */
 	if (!bid_raise(&s->bid, fees, &s->market, s->nonce, cap_gwei) &&
@@ -837,6 +838,11 @@ static void take_refusal(struct chain_sender *s, struct goal *g,
 		return;
 	case FEE_REFUSAL_GAS:
 		set_aside(s, g);
+		break;
+	case FEE_REFUSAL_TOTAL:
+		/* Smaller transactions are still accepted. */
+		if (!g->known && !bid_can_fit(&s->bid, &s->market))
+			set_aside(s, g);
 		break;
 	case FEE_REFUSAL_OTHER:
 	case FEE_REFUSAL_CHEAP:
@@ -1047,7 +1053,8 @@ static bool push(struct chain_sender *s, struct goal *g)
 	if (g->known && has_bid(s, g))
 		bid_accepted(&s->bid);
 	if (s->nonce == g->info.nonce && !g->known &&
-	    last_attempt(g)->fees.tip < s->market.limits.least_tip &&
+	    (last_attempt(g)->fees.tip < s->market.limits.least_tip ||
+	     (has_bid(s, g) && bid_can_fit(&s->bid, &s->market))) &&
 	    estimate(s, g))
 		return true;
 	/* A block has come without it: waiting longer will not help. */

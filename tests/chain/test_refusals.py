@@ -3,6 +3,7 @@
 import pytest
 
 from lib.anvil import ACCOUNTS, KEYS
+from lib.basics import wait_until
 from lib.endpoint import Refusal
 
 pytestmark = pytest.mark.idle
@@ -86,6 +87,24 @@ def test_gas_without_an_estimate(ctx):
     point.own_eth_call = lambda _params, _head: "0x"
     tool.send(THIRD, TARGET)
     tool.wait(THIRD, "stuck", text=words, attempts=0)
+
+
+@pytest.mark.parametrize("follows_larger", [False, True])
+def test_offer_fits_the_endpoints_fee_cap(ctx, follows_larger):
+    """An offer keeps only as much room for a rising base fee as the cap allows.
+    A transaction that cannot fit does not block the next."""
+    chain = ctx.anvil(block_s=None)
+    cap, gas = 10 ** 16, 8_000_000
+    point = ctx.end_point(chain.url, fee_cap=cap, tip=1)
+    tool = payer(ctx, point)
+    if follows_larger:
+        tool.send(SECOND, TARGET, 6, gas=2 * gas)
+        tool.wait(SECOND, "stuck", error="chain_refused")
+    tool.send(GOAL, TARGET, 5, gas=gas)
+    wait_until("the pool has an offer", 30, lambda: chain.rpc("txpool_content")["pending"])
+    chain.mine()
+    sent = chain.rpc("eth_getTransactionByHash", tool.wait(GOAL, "mined")["tx"])
+    assert int(sent["maxFeePerGas"], 16) == cap // gas
 
 
 def test_operator_fee(ctx):

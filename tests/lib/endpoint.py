@@ -46,6 +46,7 @@ class Profile:
     indexing: int = 0  # Number of calls for which each receipt is not yet indexed.
     tip: int = None  # The suggested tip, in wei per gas.
     least_tip: int = 0  # A lower tip is rejected.
+    fee_cap: int = None  # The most for the gas limit times the fee cap, in wei.
     l1_fee: int = 0  # The fee for data on the parent chain, in wei per byte.
     operator_fee: tuple = None  # In wei per transaction, and in wei per gas.
     range: int = None  # Maximum block range of eth_getLogs.
@@ -164,6 +165,12 @@ def tip_of(raw):
     typed = raw[0] < 0x80
     fields = list(rlp_items(raw[1:] if typed else raw))
     return int.from_bytes(fields[2 if typed else 1], "big")
+
+
+def most_fee_of(raw):
+    """The gas limit of a signed transaction, times its fee cap."""
+    price, gas = list(rlp_items(raw[1:]))[3:5] if raw[0] < 0x80 else list(rlp_items(raw))[1:3]
+    return int.from_bytes(price, "big") * int.from_bytes(gas, "big")
 
 
 class EndPoint:
@@ -441,6 +448,10 @@ class EndPoint:
             return
         if not self.profile.fees and raw[0] < 0x80:
             raise Refusal("fees", -32000, "transaction type not supported")
+        if self.profile.fee_cap and most_fee_of(raw) > self.profile.fee_cap:
+            raise Refusal("fee_cap", -32000,
+                          f"tx fee ({most_fee_of(raw) / 1e18:.2f} ether) exceeds the "
+                          f"configured cap ({self.profile.fee_cap / 1e18:.2f} ether)")
         if tip_of(raw) < self.profile.least_tip:
             raise Refusal("tip", -32000, "transaction gas price below minimum: "
                           f"gas tip cap {tip_of(raw)}, minimum needed "

@@ -158,8 +158,9 @@ static enum err price(struct sending *s, struct fees *fees,
 	if (e)
 		return e;
 	fee_market_format_gwei(gwei, fee_market_price(m));
-	if (fee_market_offer(m, fees, cap, text) ||
-	    !bid_raise(&s->bid, fees, m, s->last.nonce, cap))
+	e = fee_market_offer(m, fees, cap, text);
+	fee_market_fit(m, fees, s->gas);
+	if (e || !bid_raise(&s->bid, fees, m, s->last.nonce, cap))
 		return err_set(text, ERR_CHAIN_FEE_CAP,
 			       "gas costs %s gwei and the cap is %" PRIu64
 			       " gwei; raise it with --fee-cap-gwei",
@@ -229,8 +230,14 @@ static enum err send_last(struct sending *s, struct err_text *text)
 	return s->taken || s->bid.state == BID_TOO_LOW ? ERR_OK : e;
 }
 
-/* Send a new attempt, and repeat immediately if the rejection states a minimum
- * tip. */
+/* Whether the rejection states a limit that the next attempt can meet. */
+static bool can_meet_limit(const struct sending *s)
+{
+	return s->refusal == FEE_REFUSAL_LEAST_TIP ||
+	       bid_can_fit(&s->bid, chain_client_market(s->client));
+}
+
+/* Send a new attempt, and repeat immediately within a stated limit. */
 static enum err offer(struct sending *s, struct err_text *text)
 {
 	enum err e;
@@ -240,7 +247,7 @@ static enum err offer(struct sending *s, struct err_text *text)
 		if (e)
 			return e;
 		e = send_last(s, text);
-	} while (s->refusal == FEE_REFUSAL_LEAST_TIP && s->made < ATTEMPTS_MAX);
+	} while (can_meet_limit(s) && s->made < ATTEMPTS_MAX);
 	return e;
 }
 
