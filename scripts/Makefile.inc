@@ -16,6 +16,9 @@ EXTRA_DIST += .ci/run \
 	scripts/demo \
 	scripts/demo-club \
 	scripts/failed-cases \
+	scripts/ethereumjs/.npmrc \
+	scripts/ethereumjs/package-lock.json \
+	scripts/ethereumjs/package.json \
 	scripts/hardhat/.npmrc \
 	scripts/hardhat/package-lock.json \
 	scripts/hardhat/package.json \

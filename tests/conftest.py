@@ -61,7 +61,8 @@ def fetch_tools(markers):
     run("scripts/npm-packages", "axe")
     if markers != "quick":
         run("scripts/prometheus")
-        for name in ("wallet", *(() if "not slow" in markers else ("hardhat", "openapi", "web"))):
+        slow = () if "not slow" in markers else ("ethereumjs", "hardhat", "openapi", "web")
+        for name in ("wallet", *slow):
             run("scripts/npm-packages", name)
     if not os.environ.get("BCAI_GOV_EVM_BIN") and (evm := run("contracts/packages")):
         os.environ["BCAI_GOV_EVM_BIN"] = os.path.join(evm, "bin")

@@ -237,10 +237,14 @@ def test_providers_cli_pending(context):
             return int(pool([payers["again"]], 0)["pending"]["0"]["maxPriorityFeePerGas"], 16)
         point.own_txpool_contentFrom = refuse("method not found")
         first, second = next_tip(), next_tip()
+        # Some pools do not count a transaction below the base fee as pending.
+        point.own_eth_getTransactionCount = lambda _params, _head: "0x0"
+        third = next_tip()
+        del point.own_eth_getTransactionCount
         record, = pathlib.Path(node.network.keys).glob("*.sent")
         record.unlink()
         point.own_txpool_contentFrom = pool
-        assert first < second < next_tip()
+        assert first < second < third < next_tip()
 
         # The wallet replaces the recorded transaction.
         point.own_txpool_contentFrom = refuse("method not found")
@@ -255,6 +259,20 @@ def test_providers_cli_pending(context):
     assert all(chain.rpc("eth_getTransactionReceipt", tx) for tx in others)
     node.cli(*deposit("new", chain.url), expect=0)
     expect("paid", [paid(chain, payers[key]) for key in ("new", "spike")], [(7, 3), (7, 2)])
+
+
+@pytest.mark.slow
+def test_deployment_exceeds_the_gas_of_a_simulation(context):
+    """A simulation that runs out of gas causes a warning, whereas a rejection is an error."""
+    node, chain = start(context)
+    fund(node, chain, ["ana"])
+    with EndPoint(chain.url) as point:
+        words = [*deploy("ana", point.url, pathlib.Path(context.folder, "ana.yaml")), "--dry-run"]
+        failure = {"status": "0x0", "returnData": "0x"}
+        point.lie = lambda call: {**call, **failure} if call.get("returnData") == "0x" else call
+        assert "rough estimate" in node.cli(*words, expect=0).out
+        failure["returnData"] = "0x12345678"
+        assert "simulated deployment failed" in node.cli(*words).data["error"]["message"]
 
 
 def hide(point, field, seconds):
