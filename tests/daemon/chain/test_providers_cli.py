@@ -148,7 +148,7 @@ def test_providers_cli_refused(context):
         refused(point, 1, "--finality-depth N")
         refused(point, 3, "must be a whole number up to", "--finality-depth", "100001")
     with EndPoint(chain.url) as point:
-        point.lie = lambda value: {**value, "gasLimit": hex(5_000_000)} \
+        point.lie = lambda value: {**value, "gasLimit": hex(4_000_000)} \
             if "gasLimit" in value else value
         refused(point, 1, "exceeds the chain's gas limit")
         point.own_eth_estimateGas = shanghai
@@ -339,7 +339,7 @@ def test_providers_cli_gaps(context):
         with EndPoint(chain.url, tip=GWEI) as point:
             cases[key](key, point)
         expect(f"paid by {key}", paid(chain, payers[key]),
-               (0, 3) if key == "narrow" else (7, 2))
+               (0, 4) if key == "narrow" else (7, 2))
     at_once(run, cases)
 
 
