@@ -319,5 +319,8 @@ uint32_t protocol_version_supported(void);
 #define PROTOCOL_UNCONTESTED_MAJORITY 12u
 /* A list vote with recent ballots waits for an appeal. SPEC authority 2.11. */
 #define PROTOCOL_WAITING_RESULTS 12u
+/* power.supply states the size of a collection without totalSupply(). SPEC
+ * token-power 3.1. */
+#define PROTOCOL_STATED_SUPPLY 12u
 
 #endif

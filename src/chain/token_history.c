@@ -15,7 +15,11 @@ void history_check_request(const struct history_check *check, json_t *requests)
 	if (check->token->source == TOKEN_SOURCE_BALANCES)
 		json_array_append_new(
 			requests,
-			token_request_total(&check->token->address, &block));
+			check->is_supply_stated
+				? token_request_collection(
+					  &check->token->address, &block)
+				: token_request_total(&check->token->address,
+						      &block));
 	if (check->is_pruned) {
 		json_array_append_new(requests, token_request_tagged("latest"));
 		json_array_append_new(
@@ -69,6 +73,8 @@ static bool has_state(const struct history_check *check, const json_t *result)
 	struct u256 supply;
 	uint64_t base = 0;
 
+	if (check->is_supply_stated)
+		return token_is_collection(result);
 	return token_amount(&supply, result) &&
 	       power_from_votes(&base, &token, &supply) && base > 0 &&
 	       (base == r->point.base ||
@@ -98,6 +104,8 @@ enum history_verdict history_check_result(const struct history_check *check,
 	if (check->token->source != TOKEN_SOURCE_BALANCES ||
 	    has_state(check, supply))
 		return verdict;
+	if (check->is_supply_stated)
+		err_set(&why, ERR_CHAIN_ANSWER, "it returns no ERC-721 token");
 	(void)chain_result_error(supply, &why);
 	err_set(text, ERR_CHAIN_ANSWER,
 		"the RPC endpoint lacks the state of block %" PRIu64

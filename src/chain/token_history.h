@@ -21,7 +21,8 @@ struct history_check {
 	const struct power_token *token;
 	struct reading reading;
 	struct reading newest;
-	bool is_pruned; /* also request later headers */
+	bool is_pruned;	       /* also request later headers */
+	bool is_supply_stated; /* power.supply is above 0 */
 };
 
 /* Append the requests to a batch. */

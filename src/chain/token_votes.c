@@ -58,6 +58,22 @@ json_t *token_request_base(const struct power_token *token, uint64_t block,
 		token->clock == TOKEN_CLOCK_BLOCK ? &timepoint : &block);
 }
 
+json_t *token_request_collection(const struct evm_address *token,
+				 const uint64_t *block)
+{
+	static const struct hash ERC721 = {{0x80, 0xac, 0x58, 0xcd}};
+
+	return view_request_with(token, "supportsInterface(bytes4)", &ERC721, 1,
+				 block);
+}
+
+bool token_is_collection(const json_t *result)
+{
+	uint64_t value = 0;
+
+	return view_number(&value, result) && value == 1;
+}
+
 json_t *token_request_supply(const struct evm_address *token,
 			     uint64_t timepoint)
 {

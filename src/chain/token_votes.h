@@ -49,6 +49,11 @@ json_t *token_request_total(const struct evm_address *token,
  * unless the token follows ERC-5805. */
 json_t *token_request_base(const struct power_token *token, uint64_t block,
 			   uint64_t timepoint);
+/* supportsInterface for ERC-721. Without a supply, its result true shows that
+ * the endpoint has the block's state. */
+json_t *token_request_collection(const struct evm_address *token,
+				 const uint64_t *block);
+bool token_is_collection(const json_t *result);
 /* getPastTotalSupply. */
 json_t *token_request_supply(const struct evm_address *token,
 			     uint64_t timepoint);

@@ -475,6 +475,9 @@ static enum err check_equal(const struct genesis *g, struct err_text *text)
 static enum err check_token(const struct genesis *g, struct err_text *text)
 {
 	const uint64_t supply = g->governance.value[PARAM_POWER_SUPPLY];
+	const bool may_state_supply =
+		g->token.source == TOKEN_SOURCE_BALANCES &&
+		g->protocol >= PROTOCOL_STATED_SUPPLY;
 	bool has_registrars = g->registrars.count > 0;
 
 	if (has_token(g) != (g->token.source != TOKEN_SOURCE_NONE))
@@ -486,7 +489,8 @@ static enum err check_token(const struct genesis *g, struct err_text *text)
 		return err_set(text, ERR_GENESIS,
 			       "token: balances require protocol version %u",
 			       PROTOCOL_TOKEN_BALANCES);
-	if ((supply > 0 || g->protocol < PROTOCOL_READ_SUPPLY) &&
+	if (!may_state_supply &&
+	    (supply > 0 || g->protocol < PROTOCOL_READ_SUPPLY) &&
 	    power_supply_check(&g->token, supply, text))
 		return ERR_GENESIS;
 	if (!has_token(g))

@@ -62,6 +62,9 @@ void gen_found_token(struct generator *gen, struct genesis *out)
 	genesis_set_token(out, &MODEL);
 	if (out->protocol >= PROTOCOL_TOKEN_BALANCES && gen_one_in(gen, 2))
 		out->token.source = TOKEN_SOURCE_BALANCES;
+	if (out->token.source == TOKEN_SOURCE_BALANCES &&
+	    out->protocol >= PROTOCOL_STATED_SUPPLY && gen_one_in(gen, 2))
+		out->governance.value[PARAM_POWER_SUPPLY] = true_base();
 	out->governance.value[PARAM_POWER_OUTAGE_MS] =
 		3000 + gen_roll(gen, 20000);
 	out->governance.value[PARAM_POWER_HOLD_MAX_MS] =

@@ -110,6 +110,9 @@ void power_history_request(struct power_work *w, struct history_check *out,
 		.token = w->token,
 		.reading = *governance_reading(g, reading),
 		.newest = *governance_newest_reading(g),
+		.is_supply_stated =
+			governance_param_global(governance_params(g),
+						PARAM_POWER_SUPPLY) > 0,
 		.is_pruned = find_or_add(w, reading)->is_pruned};
 	history_check_request(out, requests);
 }

@@ -12,12 +12,27 @@
 /* The last two are only for a Compound-style token. */
 enum { AT_SUPPLY, AT_LATEST, AT_VOTES };
 
+static uint64_t stated_supply(const struct power_work *w)
+{
+	return governance_param_global(governance_params(power_governance(w)),
+				       PARAM_POWER_SUPPLY);
+}
+
+static bool is_stated_collection(const struct power_work *w)
+{
+	return w->token->source == TOKEN_SOURCE_BALANCES &&
+	       stated_supply(w) > 0;
+}
+
 json_t *power_supply_requests(const struct power_work *w,
 			      const struct reading_point *point)
 {
 	const struct power_token *token = w->token;
-	json_t *supply =
-		token_request_base(token, point->block, point->timepoint);
+	json_t *supply = is_stated_collection(w)
+				 ? token_request_collection(&token->address,
+							    &point->block)
+				 : token_request_base(token, point->block,
+						      point->timepoint);
 
 	if (token->source != TOKEN_SOURCE_COMPOUND)
 		return json_pack("[o]", supply);
@@ -101,15 +116,33 @@ static enum err take_recent(const struct power_work *w,
 	return ERR_OK;
 }
 
+static enum err take_stated(const struct power_work *w,
+			    struct reading_point *point, const json_t *result,
+			    struct err_text *text)
+{
+	struct err_text why = {"it is not an ERC-721 token"};
+
+	point->base = stated_supply(w);
+	point->scale = 0;
+	if (token_is_collection(result))
+		return ERR_OK;
+	(void)chain_result_error(result, &why);
+	return err_set(text, ERR_CHAIN_ANSWER,
+		       "the token in block %" PRIu64 ": %s", point->block,
+		       why.text);
+}
+
 enum err power_supply_take(const struct power_work *w,
 			   struct reading_point *point,
 			   const struct reading_point *claimed,
 			   const json_t *results, struct err_text *text)
 {
-	const uint64_t configured = governance_param_global(
-		governance_params(power_governance(w)), PARAM_POWER_SUPPLY);
+	const uint64_t configured = stated_supply(w);
 	struct u256 unused;
 
+	if (is_stated_collection(w))
+		return take_stated(w, point, json_array_get(results, AT_SUPPLY),
+				   text);
 	if (w->token->source != TOKEN_SOURCE_COMPOUND)
 		return take_exact(w, point, json_array_get(results, AT_SUPPLY),
 				  text);

@@ -99,6 +99,14 @@ static int cmd_POWER_CHECK(struct cli *cli)
 {
 	struct err_text text = {""};
 	struct token_facts facts;
+	const char *pair = cli_option(cli, "param");
+
+	if (pair &&
+	    strncmp(pair, FOUNDING_SUPPLY, strlen(FOUNDING_SUPPLY)) != 0)
+		return cli_fail_code(
+			cli, ERR_USAGE,
+			"--param takes only power.supply=COUNT here");
+
 	enum err e = founding_probe(&facts, cli, cli->words[0], &text);
 
 	if (e)
@@ -130,6 +138,9 @@ static const struct cli_option CHECK_OPTIONS[] = {
 	{"endpoint", "URL", false,
 	 "RPC endpoint of the token's chain (required)"},
 	OPTION_BALANCES,
+	{"param", "KEY=VALUE", false,
+	 "Give power.supply, the number of tokens of an ERC-721 token without "
+	 "totalSupply()"},
 	OPTIONS_END};
 
 static const struct cli_field CHECK_OUTPUT[] = {

@@ -99,7 +99,11 @@ static enum err probe_reading(const struct diagnosis *d,
 			      struct chain_client *client, size_t index,
 			      struct err_text *text)
 {
+	uint64_t stated = 0;
+	const bool is_stated =
+		rules_param(d->cli, "power.supply", &stated) && stated > 0;
 	const struct history_check check = {.token = d->token,
+					    .is_supply_stated = is_stated,
 					    .reading = reading_at(d, index),
 					    .newest = reading_at(d, 0),
 					    .is_pruned = true};

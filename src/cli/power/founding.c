@@ -107,6 +107,20 @@ enum err founding_check_history(struct old_state *out, const struct cli *cli,
 	return e;
 }
 
+/* The value of --param power.supply, or NULL. */
+static const char *stated_supply(const struct cli *cli)
+{
+	const char *value = NULL;
+	const char *pair;
+	int at = 0;
+
+	while ((pair = cli_option_next(cli, "param", &at)))
+		if (strncmp(pair, FOUNDING_SUPPLY, strlen(FOUNDING_SUPPLY)) ==
+		    0)
+			value = pair + strlen(FOUNDING_SUPPLY);
+	return value;
+}
+
 enum err founding_probe(struct token_facts *out, const struct cli *cli,
 			const char *word, struct err_text *text)
 {
@@ -127,7 +141,8 @@ enum err founding_probe_as(struct token_facts *out, const struct cli *cli,
 	enum err e = open_endpoint(&client, cli, 0, text);
 
 	if (!e)
-		e = token_probe(out, client, &address, wants_balances, text);
+		e = token_probe(out, client, &address, wants_balances,
+				stated_supply(cli), text);
 	if (!e)
 		e = check_usual_history(client, &out->token, text);
 	chain_client_close(&client);

@@ -8,6 +8,9 @@
 #include "cli/power/token_probe.h"
 #include "ledger/genesis.h"
 
+/* The start of the --param that states the size of a collection. */
+#define FOUNDING_SUPPLY "power.supply="
+
 /* Set the token, and parameters that suit its supply. */
 void founding_apply(struct genesis *genesis, const struct token_facts *facts);
 /* Read the token at the address `word` through --endpoint. */

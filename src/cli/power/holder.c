@@ -124,12 +124,13 @@ static enum err read_wallet(struct wallet *w, const json_t *reading)
 static enum err read_old_balance(struct wallet *w, uint64_t block)
 {
 	struct u256 supply;
-	const enum err e = token_read(
-		&supply, w->client,
-		token_request_total(&w->token->address, &block), &w->text);
+	bool is_stated = false;
+	const enum err e =
+		token_read_total(&supply, &is_stated, w->client,
+				 &w->token->address, &block, &w->text);
 
 	if (e == ERR_CHAIN_REFUSED || e == ERR_CHAIN_CONTRACTS ||
-	    (!e && u256_is_zero(&supply)))
+	    (!e && !is_stated && u256_is_zero(&supply)))
 		return err_set(&w->text, ERR_CHAIN_ANSWER,
 			       "the endpoint did not return the state of block "
 			       "%" PRIu64 "; use an archive endpoint",

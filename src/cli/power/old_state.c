@@ -103,6 +103,12 @@ static enum err has_supply(const struct search *s, uint64_t block, bool *has)
 	*has = !e && token_amount(&supply, result) && !u256_is_zero(&supply);
 	if (!e && chain_result_error(result, &why) == ERR_CHAIN_REFUSED)
 		e = refuse(s, block, why.text);
+	if (!e && chain_result_error(result, NULL) == ERR_CHAIN_REVERTED) {
+		json_decref(result);
+		e = fetch(s, &result,
+			  token_request_collection(s->token, &block));
+		*has = !e && token_is_collection(result);
+	}
 	json_decref(result);
 	return e;
 }

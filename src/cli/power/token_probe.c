@@ -1,5 +1,6 @@
 #include "cli/power/token_probe.h"
 
+#include "admin/json/json.h"
 #include "base/clock.h"
 #include "chain/abi.h"
 #include "chain/token_votes.h"
@@ -27,6 +28,7 @@ struct probe {
 	struct token_header head;
 	uint64_t clock; /* its value in the head */
 	bool has_clock;
+	bool is_supply_stated;
 	struct err_text *text;
 };
 
@@ -90,6 +92,26 @@ static uint64_t number_of(const struct u256 *value)
 
 	memcpy(word.b, value->b, HASH_BYTES);
 	return abi_word_number(&word);
+}
+
+enum err token_read_total(struct u256 *out, bool *is_stated,
+			  struct chain_client *client,
+			  const struct evm_address *token,
+			  const uint64_t *block, struct err_text *text)
+{
+	struct u256 supported;
+	enum err e = token_read(out, client, token_request_total(token, block),
+				text);
+
+	*is_stated = false;
+	if (e != ERR_CHAIN_CONTRACTS)
+		return e;
+	e = token_read(&supported, client,
+		       token_request_collection(token, block), text);
+	*is_stated = !e && number_of(&supported) == 1;
+	return e || *is_stated ? e
+			       : err_set(text, ERR_CHAIN_CONTRACTS,
+					 "the token returned no supply");
 }
 
 static enum err read_head(struct probe *p)
@@ -206,7 +228,7 @@ static enum err check_assumed_clock(const struct probe *p)
 			 "so its clock is unknown");
 }
 
-static enum err check_balances(const struct probe *p)
+static enum err check_balances(struct probe *p)
 {
 	const struct evm_address *token = &p->token->address;
 	struct u256 unused;
@@ -220,9 +242,9 @@ static enum err check_balances(const struct probe *p)
 		return refuse(p, "has no balanceOf(address), so it is neither "
 				 "an ERC-20 nor an ERC-721 token");
 	if (!e)
-		e = read_optional(p, &unused, &exists,
-				  token_request_total(token, NULL));
-	if (!e && !exists)
+		e = token_read_total(&unused, &p->is_supply_stated, p->client,
+				     token, NULL, p->text);
+	if (e == ERR_CHAIN_CONTRACTS)
 		return refuse(p, "lacks totalSupply(), which the quorum needs");
 	return e;
 }
@@ -334,9 +356,35 @@ static enum err inspect(struct probe *p, struct u256 *supply)
 	return e ? e : read_amounts(p, supply);
 }
 
+static enum err take_stated_supply(const struct probe *p,
+				   struct token_facts *facts,
+				   const char *stated)
+{
+	uint64_t count = 0;
+
+	if (!p->is_supply_stated)
+		return stated && strcmp(stated, "0") != 0 &&
+				       p->token->source == TOKEN_SOURCE_BALANCES
+			       ? refuse(p,
+					"reports its supply; omit power.supply")
+			       : ERR_OK;
+	if (p->token->decimals > 0)
+		return refuse(p, "has decimals but lacks totalSupply(), which "
+				 "the quorum needs");
+	if (!stated || !parse_u64(stated, &count) || count == 0)
+		return refuse(p, "lacks totalSupply(), which the quorum needs; "
+				 "give the number of its tokens in digits, as "
+				 "in --param power.supply=500");
+
+	const struct hash word = abi_number_word(count);
+
+	memcpy(facts->supply.b, word.b, U256_BYTES);
+	return ERR_OK;
+}
+
 enum err token_probe(struct token_facts *out, struct chain_client *client,
 		     const struct evm_address *address, bool wants_balances,
-		     struct err_text *text)
+		     const char *stated_supply, struct err_text *text)
 {
 	struct probe p = {.client = client, .token = &out->token, .text = text};
 
@@ -347,6 +395,8 @@ enum err token_probe(struct token_facts *out, struct chain_client *client,
 
 	enum err e = inspect(&p, &out->supply);
 
+	if (!e)
+		e = take_stated_supply(&p, out, stated_supply);
 	if (!e)
 		e = read_symbol(&p);
 	return e ? e : choose_unit(&p, out);

@@ -15,10 +15,12 @@ struct token_facts {
 
 /* Read the token at the latest block. Its source is its votes, unless it has
  * none or `wants_balances` is set. Returns ERR_CHECK_FAILED with the reason
- * if it is unsuitable. Any other error is the endpoint's. */
+ * if it is unsuitable. Any other error is the endpoint's. `stated_supply` is
+ * the number of tokens of a collection without totalSupply(), as typed, or
+ * NULL. */
 enum err token_probe(struct token_facts *out, struct chain_client *client,
 		     const struct evm_address *address, bool wants_balances,
-		     struct err_text *text) MUST_USE;
+		     const char *stated_supply, struct err_text *text) MUST_USE;
 /* Like token_probe(), for a network's token, whose unit `out` keeps. Also
  * returns ERR_CHECK_FAILED if the interface, clock or decimals differ. */
 enum err token_probe_compare(struct token_facts *out,
@@ -30,6 +32,13 @@ enum err token_probe_compare(struct token_facts *out,
  * ERR_CHAIN_CONTRACTS if the call reverts or returns something else. */
 enum err token_read(struct u256 *out, struct chain_client *client,
 		    json_t *request, struct err_text *text) MUST_USE;
+/* Like token_read() for totalSupply(), but a collection without that function
+ * gives ERR_OK, and sets *is_stated. */
+enum err token_read_total(struct u256 *out, bool *is_stated,
+			  struct chain_client *client,
+			  const struct evm_address *token,
+			  const uint64_t *block,
+			  struct err_text *text) MUST_USE;
 /* Open the token's chain through --endpoint, or else through the endpoints in
  * the node's configuration. */
 enum err token_open_chain(struct chain_client **out, struct cli *cli,

@@ -201,13 +201,25 @@ static void check_base(struct verification *v)
 	struct u256 supply;
 	json_t *text = NULL;
 	enum verdict verdict = UNCHECKED;
+	bool is_stated = false;
+	const uint64_t block = json_get_number(reading_of(v), "block");
+	const enum err e =
+		v->token->source == TOKEN_SOURCE_BALANCES
+			? token_read_total(&supply, &is_stated, v->client,
+					   &v->token->address, &v->timepoint,
+					   &why)
+			: token_read(&supply, v->client,
+				     token_request_base(v->token, block,
+							v->timepoint),
+				     &why);
 
-	if (token_read(
-		    &supply, v->client,
-		    token_request_base(v->token,
-				       json_get_number(reading_of(v), "block"),
-				       v->timepoint),
-		    &why))
+	if (is_stated) {
+		cli_note(v->cli,
+			 "the base is not compared: this token has no "
+			 "totalSupply(), so the base comes from power.supply");
+		return;
+	}
+	if (e)
 		text = json_cstring(why.text);
 	else if (u256_is_zero(&supply) &&
 		 v->token->source != TOKEN_SOURCE_ERC5805)

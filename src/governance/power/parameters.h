@@ -12,7 +12,7 @@
 	X(POWER_SUPPLY, "power.supply", TOKENS, 0, LIMIT_STAKE_TOTAL, 0, 0, 0, \
 	  NORMAL, GLOBAL, ON_OTHER, NEEDS_CONSTITUTIONAL, BY_CONSTITUTIONAL,   \
 	  PROTOCOL_TOKEN_POWER,                                                \
-	  "total voting power of a compound token whose supply is not read")   \
+	  "total voting power of a token whose supply is not read")            \
 	X(POWER_OUTAGE_MS, "power.outage_ms", MS, 3 * MS_SECOND, MS_DAY,       \
 	  360 * MS_SECOND, 0, 0, NORMAL, GLOBAL, ON_OTHER,                     \
 	  NEEDS_CONSTITUTIONAL, BY_CONSTITUTIONAL, PROTOCOL_TOKEN_POWER,       \

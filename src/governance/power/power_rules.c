@@ -120,6 +120,20 @@ static enum err check_council(const struct governance *g,
 	return ERR_OK;
 }
 
+/* Only the genesis decides whether the supply of balances is stated, because
+ * validators check the endpoint for live readings accordingly. */
+static enum err check_supply(const struct governance *g, uint64_t supply,
+			     struct err_text *text)
+{
+	if (g->power.token.source != TOKEN_SOURCE_BALANCES ||
+	    governance_param_global(&g->params, PARAM_POWER_SUPPLY) == 0)
+		return power_supply_check(&g->power.token, supply, text);
+	return supply > 0 ? ERR_OK
+			  : err_set(text, ERR_PARAMETER_BOUNDS,
+				    "power.supply must be above 0, because the "
+				    "token has no totalSupply()");
+}
+
 enum err power_check_action(const struct governance *g, const struct action *a,
 			    struct err_text *text)
 {
@@ -127,8 +141,7 @@ enum err power_check_action(const struct governance *g, const struct action *a,
 		return ERR_OK;
 	if (a->kind == ACTION_PARAMETER &&
 	    governance_param_find_bytes(a->parameter.key) == PARAM_POWER_SUPPLY)
-		return power_supply_check(&g->power.token, a->parameter.value,
-					  text);
+		return check_supply(g, a->parameter.value, text);
 	if (a->kind == ACTION_REPUTATION)
 		return err_set(text, ERR_TOKEN_POWER,
 			       "reputation gives no voting power");

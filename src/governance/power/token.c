@@ -215,7 +215,8 @@ enum err power_supply_check(const struct power_token *token, uint64_t supply,
 			       "token has no getPastTotalSupply");
 	if (token->source != TOKEN_SOURCE_COMPOUND && supply > 0)
 		return err_set(text, ERR_PARAMETER_BOUNDS,
-			       "power.supply applies only to a compound token");
+			       "power.supply applies only to a compound token, "
+			       "or to a collection that was founded with it");
 	return ERR_OK;
 }
 

@@ -196,6 +196,46 @@ def test_a_mint_locks_nobody_out(context: Context, kind: str, minted: int, scale
                   elect(net).replace(",", ""))
 
 
+@pytest.mark.slow
+def test_collection_without_total_supply(context: Context) -> None:
+    """The founder states the supply, a vote changes it, and missing state is still detected."""
+    clock, ada = SharedClock(context), Wallet("ada")
+    stated = ["--param", "power.supply=10"]
+    with token_chain(context) as chain, contextlib.closing(RpcProxy(chain.url)) as proxy:
+        token, counted = Token(chain, "Collection", 0), Token(chain, "Collection", 0)
+        code = chain.rpc("eth_getCode", token.address, "latest")
+        chain.rpc("anvil_setCode", token.address, code.replace("18160ddd", "18160dde"))
+        token.mint(ada, 8)
+        chain.finalise()
+        net = start_network(context, token, proxy.url, stated, clock=clock, params=[
+            *STEPPED, "constitutional.delay_ms=0", "constitutional.timelock_ms=0", "constitutional.voting_ms=7200000"])
+        check = ["power", "check", "--endpoint", chain.url]
+        expect_in("supply  10 TEST", plain(net, *check, token.address, *stated))
+        refuses(net.cli, [([*check, token.address], CHECK_FAILED, "--param power.supply=500"),
+                          ([*check, token.address, "--param", "protocol=9"], 2, "only power.supply"),
+                          ([*check, counted.address, *stated], CHECK_FAILED, "reports its supply")])
+        expect("the base", next_reading(net, chain)["base"], "10")
+        link(net, ada)
+        node = net.nodes[0]
+        submit = ["proposal", "submit", "--as", "ada", "--title", "More tokens", "--type", "constitutional", "--action"]
+        expect_in("must be above 0", node.cli(*submit, "parameter power.supply 0", expect=REFUSED).out)
+        node.cli(*submit, "parameter power.supply 20", expect=0)
+        net.wait_state(1, "voting")
+        node.cli("vote", "1", "for", "--as", "ada", expect=0)
+        expect("the ballot", weights(net, 1)["for"], 8)
+        expect_in(" 8 TEST", plain(net, "power", "show", ada.address))
+        wait_proven(node)
+        expect_in("comes from power.supply", Member(net)("power", "verify", "1", "--endpoint", chain.url).err)
+        plain(net, "chain", "doctor")
+        proxy.lie = pruning(instead="0x" + word(0))
+        expect_in("returns no ERC-721 token", plain(net, "chain", "doctor", code=CHECK_FAILED))
+        proxy.lie = None
+        net.end_vote(1)
+        net.wait_state(1, "executed")
+        next_reading(net, chain)
+        expect("the new base", next_reading(net, chain)["base"], "20")
+
+
 def check_export(context: Context, net: Any, power: int) -> None:
     with Postgres(context.folder) as pg:
         net.nodes[0].cli("export", "postgres", "--once", expect=0)

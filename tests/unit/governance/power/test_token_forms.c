@@ -63,6 +63,11 @@ static void test_invalid_tokens_are_refused(void **state)
 	assert_int_equal(check_genesis(), ERR_OK);
 	g->token.source = token_source_parse("balances");
 	assert_int_equal(check_genesis(), ERR_OK);
+	parameters()[PARAM_POWER_SUPPLY] = BASE;
+	assert_int_equal(check_genesis(), ERR_OK);
+	g->protocol = PROTOCOL_STATED_SUPPLY - 1;
+	assert_int_equal(check_genesis(), ERR_GENESIS);
+	parameters()[PARAM_POWER_SUPPLY] = 0;
 	g->protocol = PROTOCOL_TOKEN_POWER;
 	assert_int_equal(check_genesis(), ERR_GENESIS);
 	g->token = bad[6];
