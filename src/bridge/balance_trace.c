@@ -7,9 +7,6 @@
 #include "chain/values.h"
 #include "governance/bridge/chain_names.h"
 
-/* Limited, so that no contract can use up the gas of the simulation. */
-#define READ_GAS 200000u
-
 /* The reads of each contract that follow the calls. */
 enum { READ_BALANCE, READ_DECIMALS, READ_SYMBOL, READS };
 
@@ -113,10 +110,9 @@ static json_t *read_call(const struct balance_trace *t, size_t asset,
 	json_t *call = effect_call(&e);
 	uint8_t selector[ABI_SELECTOR_BYTES];
 
-	json_put(call, "gas", json_quantity(READ_GAS));
 	if (function) {
 		abi_selector(selector, function);
-		json_put(call, "data", json_data(selector, sizeof(selector)));
+		json_put(call, "input", json_data(selector, sizeof(selector)));
 	}
 	return call;
 }

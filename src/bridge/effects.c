@@ -14,6 +14,9 @@
 
 #define MICRO_TOKEN UINT64_C(1000000000000) /* least units: 18 decimals */
 
+/* Limited, so that no contract can use up the gas of a simulation. */
+#define READ_GAS 200000u
+
 /* --- What a call does --- */
 
 static struct u256 sum(const struct u256 *a, const struct u256 *b)
@@ -225,7 +228,7 @@ static json_t *call_of(const struct evm_address *to, const char *signature,
 			 "data", json_data(data, used));
 }
 
-json_t *effect_call(const struct effect *e)
+static json_t *read_of(const struct effect *e)
 {
 	uint8_t word[EVM_WORD_BYTES] = {0};
 
@@ -248,6 +251,18 @@ json_t *effect_call(const struct effect *e)
 	return NULL;
 }
 
+json_t *effect_call(const struct effect *e)
+{
+	json_t *call = read_of(e);
+
+	if (!call)
+		return NULL;
+	json_object_set(call, "input", json_object_get(call, "data"));
+	json_object_del(call, "data");
+	json_put(call, "gas", json_quantity(READ_GAS));
+	return call;
+}
+
 json_t *effect_question(const struct effect *e, const uint64_t *block)
 {
 	json_t *when;
@@ -258,7 +273,7 @@ json_t *effect_question(const struct effect *e, const uint64_t *block)
 	if (e->kind == EFFECT_COINS)
 		return json_pack("[s,[o,o]]", "eth_getBalance",
 				 json_data(e->who.b, EVM_ADDRESS_BYTES), when);
-	return json_pack("[s,[o,o]]", "eth_call", effect_call(e), when);
+	return json_pack("[s,[o,o]]", "eth_call", read_of(e), when);
 }
 
 bool effect_read(struct u256 *out, const json_t *answer)

@@ -44,9 +44,9 @@ uint32_t effects_on_treasury(struct effect out[LIMIT_EXECUTED_ACTIONS],
 json_t *effect_question(const struct effect *e, const uint64_t *block);
 bool effect_read(struct u256 *out, const json_t *answer);
 
-/* The same as a call inside eth_simulateV1, {to, data}; NULL for code, which
- * no call tells. Coins are told by a few bytes of code at an address that a
- * simulation puts them to. */
+/* The same as a call inside eth_simulateV1, {to, input, gas}; NULL for code,
+ * which no call tells. Coins are told by a few bytes of code at an address that
+ * a simulation puts them to. */
 #define EFFECT_PROBE_ADDRESS "0x00000000000000000000000000000000000ba1a0"
 #define EFFECT_PROBE_CODE    "0x6000353160005260206000f3"
 json_t *effect_call(const struct effect *e);

@@ -113,7 +113,7 @@ static void add_call(json_t *list, const struct evm_address *from,
 		list,
 		json_pack("{s:o,s:o,s:o,s:o,s:o}", "from",
 			  json_data(from->b, EVM_ADDRESS_BYTES), "to",
-			  json_data(call->target.b, EVM_ADDRESS_BYTES), "data",
+			  json_data(call->target.b, EVM_ADDRESS_BYTES), "input",
 			  json_data(call->data.data, call->data.size), "value",
 			  json_quantity_u256(&call->value), "gas",
 			  json_quantity(gas)));
@@ -386,8 +386,12 @@ static void on_simulated(void *context, enum err e, const json_t *result,
 		return;
 	}
 	if (!s->is_unlimited && needs_default_gas(s, e, results, text)) {
+		/* The reads keep their gas, unless the sum was refused. */
+		const size_t count =
+			e ? json_array_size(s->simulate) : s->reads;
+
 		s->is_unlimited = true;
-		for (size_t i = 0; i < json_array_size(s->simulate); i++)
+		for (size_t i = 0; i < count; i++)
 			json_object_del(json_array_get(s->simulate, i), "gas");
 		chain_rpc_call(s->client->rpc, "eth_simulateV1",
 			       simulate_params(json_incref(s->simulate)),
