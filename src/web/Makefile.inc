@@ -144,7 +144,10 @@ WEB_FILES = \
 	src/web/calls/digest.js \
 	src/web/calls/fields.js \
 	src/web/calls/index.js \
+	src/web/calls/list-import.js \
+	src/web/calls/lookups.js \
 	src/web/calls/own-calls.js \
+	src/web/calls/payment-list.js \
 	src/web/calls/payments.js \
 	src/web/calls/proposing.js \
 	src/web/calls/simulation.js \

@@ -15,6 +15,7 @@ IN_APP="home missing proposal"
 # Further modules that get a script of their own, which a first visit does not load.
 ON_DEMAND="
 	calls/index.js
+	calls/list-import.js
 	election/index.js
 	holder/index.js
 	meeting/plan.js

@@ -7,8 +7,8 @@ from lib.basics import Failure
 
 SMALL_PHONE = (390, 750)
 JARGON = r"\b(?:key|network|trustee|act)s?\b|\b0x[0-9a-f]+|\b[0-9a-f]{8,}\b|[0-9a-f]{4}…[0-9a-f]{4}"
-# Names, titles and texts that the community wrote.
-COMMUNITY = "bdi, blockquote, .prose, .unformatted"
+# Names, titles, texts and recipients that the community wrote.
+COMMUNITY = "bdi, blockquote, .prose, .unformatted, .recipient"
 
 TEXTS = """const walker = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
 const texts = [...document.querySelectorAll("main [placeholder]")]

@@ -23,6 +23,7 @@ struct tokens {
 	struct evm_address list[BALANCES_MAX]; /* zero: native coin */
 	bool is_guess[BALANCES_MAX];	       /* it may be no token at all */
 	uint32_t count;
+	uint32_t known; /* the later ones come only from proposals */
 };
 
 static void add_asset(struct tokens *t, const struct evm_address *token,
@@ -80,6 +81,7 @@ static struct tokens *known_tokens(const struct admin_server *s,
 		else if (voting->chain == c->id)
 			add_token(&all[i], &voting->address);
 		add_configured(&all[i], c->id, list, configured);
+		all[i].known = all[i].count;
 	}
 	free(list);
 	return all;
@@ -339,6 +341,10 @@ static json_t *chain_value(struct rpc_call *call, const struct chain_state *c,
 		enum err e =
 			push_balance(call, o, list, c->id, &tokens->list[i]);
 
+		if (!e && i >= tokens->known)
+			json_put(
+				json_array_get(list, json_array_size(list) - 1),
+				"unverified", json_true());
 		if (!problem && !(tokens->is_guess[i] && e == ERR_CHAIN_ANSWER))
 			problem = e;
 	}

@@ -306,6 +306,9 @@ static const struct rpc_field TREASURY_GET_RESULT[] = {
 	 "unknown"},
 	{"chains[].balances[].read_ms", "time", UNIT_TIME,
 	 "Time at which this node read the balance (evm-endpoints.md)"},
+	{"chains[].balances[].unverified", "boolean or absent", UNIT_NONE,
+	 "True if only a proposal names the token, so that it may imitate "
+	 "another token"},
 	{"chains[].problem", "string or null", UNIT_NONE,
 	 "Reason why a balance is missing: no_end_point (no RPC endpoint is "
 	 "configured), unreadable (the request failed) or budget (the call "

@@ -19,6 +19,7 @@ void assets_fini(struct assets *assets)
 {
 	json_decref(assets->treasury);
 	json_decref(assets->tokens);
+	json_decref(assets->call);
 }
 
 static const json_t *chain_row(const json_t *treasury, uint64_t chain)
@@ -106,15 +107,14 @@ static int decimals_of(const json_t *row)
 		       : -1;
 }
 
-/* A simulation reports the decimals of any token. */
-static int simulate_decimals(struct cli *cli, const struct action *payment)
+/* A simulation reports the decimals and the symbol of any token. */
+static json_t *simulate_payment(struct cli *cli, const struct action *payment)
 {
 	const struct action_list one = {.list = payment, .count = 1};
 	const size_t size = actions_size(&one);
 	uint8_t *layout = mem_alloc(size);
-	json_t *params = json_object(), *result;
+	json_t *params = json_object(), *result, *call;
 	struct writer w;
-	int decimals;
 
 	writer_init(&w, layout, size);
 	actions_write(&w, &one);
@@ -122,35 +122,43 @@ static int simulate_decimals(struct cli *cli, const struct action *payment)
 	json_put(params, "type", json_string("treasury"));
 	free(layout);
 	result = rules_lookup(cli, "action.simulate", params);
-	decimals = decimals_of(
-		json_array_get(json_object_get(result, "calls"), 0));
+	call = json_incref(json_array_get(json_object_get(result, "calls"), 0));
 	json_decref(result);
-	return decimals;
+	return call;
 }
 
 /* All projects of a budget pay in one token, which needs one simulation. */
-static int unlisted_decimals(struct assets *assets, struct cli *cli,
-			     const struct action *payment)
+static const json_t *unlisted_token(struct assets *assets, struct cli *cli,
+				    const struct action *payment)
 {
 	const struct action_transfer *t = &payment->transfer;
 
 	if (t->chain != assets->simulated.chain ||
-	    !evm_address_equal(&t->token, &assets->simulated.token))
-		assets->decimals = simulate_decimals(cli, payment);
+	    !evm_address_equal(&t->token, &assets->simulated.token)) {
+		json_decref(assets->call);
+		assets->call = simulate_payment(cli, payment);
+	}
 	assets->simulated = *t;
-	return assets->decimals;
+	return assets->call;
 }
 
-int assets_decimals(struct assets *assets, struct cli *cli,
-		    const struct action *payment)
+/* The token's balance or simulated call, or NULL. */
+static const json_t *find_token(struct assets *assets, struct cli *cli,
+				const struct action *payment)
 {
 	const json_t *chain = find_chain(assets, cli, payment->transfer.chain);
 	const json_t *balance = find_balance(chain, &payment->transfer.token);
 
 	/* Do not wait for an RPC endpoint again that has just failed. */
 	if (!balance && json_array_size(json_object_get(chain, "balances")))
-		return unlisted_decimals(assets, cli, payment);
-	return decimals_of(balance);
+		return unlisted_token(assets, cli, payment);
+	return balance;
+}
+
+int assets_decimals(struct assets *assets, struct cli *cli,
+		    const struct action *payment)
+{
+	return decimals_of(find_token(assets, cli, payment));
 }
 
 static void print_payment(struct assets *assets, struct cli *cli,
@@ -159,9 +167,11 @@ static void print_payment(struct assets *assets, struct cli *cli,
 	const struct action_transfer *t = &payment->transfer;
 	const json_t *chain = find_chain(assets, cli, t->chain);
 	const json_t *balance = find_balance(chain, &t->token);
-	const char *symbol = json_get_text(balance, "symbol");
-	char whole[U256_DECIMAL_BYTES], unit[32];
-	const int decimals = assets_decimals(assets, cli, payment);
+	const json_t *token = find_token(assets, cli, payment);
+	const char *symbol = json_get_text(token, "symbol");
+	const bool is_known = balance && !json_get_flag(balance, "unverified");
+	char whole[U256_DECIMAL_BYTES], unit[32], to[EVM_ADDRESS_TEXT_BYTES];
+	const int decimals = decimals_of(token);
 
 	if (decimals < 0) {
 		fprintf(stderr,
@@ -174,8 +184,9 @@ static void print_payment(struct assets *assets, struct cli *cli,
 	snprintf(unit, sizeof(unit), "%s",
 		 symbol[0] ? symbol : "of that token");
 	make_harmless(unit);
-	fprintf(stderr, "action %u pays %s %s, according to the node\n", number,
-		whole, unit);
+	evm_address_format(to, &t->to);
+	fprintf(stderr, "action %u pays %s %s%s to %s, according to the node\n",
+		number, whole, unit, is_known ? "" : " (unverified)", to);
 }
 
 /* `option` is 0 outside an election. */

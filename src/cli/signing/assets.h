@@ -14,9 +14,9 @@ struct assets {
 	json_t *treasury; /* the result of treasury.get, or NULL */
 	bool are_tokens_requested;
 	json_t *tokens; /* the same with the parameter `tokens` */
-	/* The last payment that was simulated, and its token's decimals. */
+	/* The last payment that was simulated, and its call in the result. */
 	struct action_transfer simulated;
-	int decimals;
+	json_t *call;
 };
 
 void assets_fini(struct assets *assets);
@@ -32,8 +32,8 @@ bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain);
 int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment);
 
-/* Print the amount of each token payment in whole tokens to stderr, or that
- * the token's decimals are unknown, and simulate treasury calls. Without
+/* Print each token payment in whole tokens, with its recipient, to stderr, or
+ * that the token's decimals are unknown, and simulate treasury calls. Without
  * --timeout, each request waits only a few seconds, so that a hanging RPC
  * endpoint does not delay a vote. */
 void assets_print_payments(struct assets *assets, struct cli *cli,

@@ -40,25 +40,6 @@ bool payment_list_has_suffix(const char *path)
 	       (!strcasecmp(suffix, ".csv") || !strcasecmp(suffix, ".tsv"));
 }
 
-/* Commands that take actions lack the option that the sheet reader suggests. */
-static void replace_advice(struct err_text *text)
-{
-	char *at = strstr(text->text, "use --decimal");
-
-	if (at)
-		snprintf(at, sizeof(text->text) - (size_t)(at - text->text),
-			 "write it like 1500 or 1.5000");
-}
-
-static void print_note(const char *sentence)
-{
-	struct err_text note;
-
-	snprintf(note.text, sizeof(note.text), "%s", sentence);
-	replace_advice(&note);
-	input_note(note.text);
-}
-
 static enum err find_only_chain(struct list *l, struct err_text *text)
 {
 	struct admin_error error;
@@ -177,10 +158,8 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 	struct numeral amount;
 	const enum err e = sheet_numeral(s, &amount, row, AMOUNT, text);
 
-	if (e) {
-		replace_advice(text);
+	if (e)
 		return e;
-	}
 	if (is_split(l, row))
 		return sheet_fail(s, row, text,
 				  "the amount may continue after the comma; "
@@ -206,10 +185,12 @@ enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
 {
 	const struct sheet_format format = {.columns = COLUMNS,
 					    .column_count = COLUMN_COUNT,
-					    .note = print_note};
+					    .decimal = cli->decimal,
+					    .note = input_note};
 	struct list l = {.cli = cli};
 	char *plain = NULL;
-	enum err e = text_read_once(&plain, path, LIST_BYTES, NULL, text);
+	enum err e = text_read_once(&plain, path, LIST_BYTES,
+				    cli_option(cli, "encoding"), text);
 
 	if (!e)
 		e = sheet_parse(

@@ -8,6 +8,7 @@ import { facts, fold, notice, quiet, said } from "../parts/basics.js";
 import { argumentText, decodeCall, knownSignature, readCall } from "../protocol/call-data.js";
 import { amountOf, isSameAddress, withAsset } from "./amounts.js";
 import { describeOwnCall, ownSignatures } from "./own-calls.js";
+import { recipient } from "./payments.js";
 
 /** @import { Action, Effect } from "../lib/answers.js" */
 /** @import { Batch } from "./amounts.js" */
@@ -69,13 +70,19 @@ export class CallView {
 		return withAsset(batch, action.target, (of) => phrase(money(read.values.at(-1), of)));
 	}
 
+	/** @param {HTMLElement} amount @param {string | false | undefined} to */
+	paid(amount, to) {
+		return [": ", ...(to ? rich("batch.payment", { amount, to: recipient(to, this.batch) }) : [amount])];
+	}
+
 	headline() {
+		const { read, action } = this;
 		return h(
 			"span",
 			"",
-			this.read ? said(this.read.name) : t("kind.treasury-call"),
-			this.tokenAmount((amount) => [": ", amount]),
-			this.coins > 0n && [": ", amountOf(this.batch, this.coins)],
+			read ? said(read.name) : t("kind.treasury-call"),
+			this.tokenAmount((amount) => this.paid(amount, read?.canonical !== APPROVE && read?.values.at(-2))),
+			this.coins > 0n && this.paid(amountOf(this.batch, this.coins), !action.data && action.target),
 		);
 	}
 

@@ -2,10 +2,9 @@
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
-import { isListed } from "../parts/assets.js";
 import { fold, notice, said } from "../parts/basics.js";
 import { amountOf, series } from "./amounts.js";
-import { paymentList, paymentsHeadline } from "./payments.js";
+import { foldedPayment, paymentList, paymentsHeadline, SENTENCES_MAX } from "./payments.js";
 
 /** @import { Batch } from "./amounts.js" */
 /** @import { CallView } from "./call.js" */
@@ -33,7 +32,9 @@ function callLines(calls, batch) {
 export function digest(calls, batch) {
 	const payments = batch.actions.filter(({ kind }) => kind === "transfer");
 	const lines = callLines(calls, batch);
-	if (payments.length)
+	if (payments.length <= SENTENCES_MAX)
+		lines.push(...payments.map((each) => ({ position: batch.actions.indexOf(each), line: foldedPayment(each, batch) })));
+	else
 		lines.push({
 			position: batch.actions.indexOf(payments[0]),
 			line: fold(paymentsHeadline(payments, batch), paymentList(payments, batch)),
@@ -43,7 +44,6 @@ export function digest(calls, batch) {
 	return lines.length > 0 && [
 		h("p", "", t(byGateway ? "batch.on" : "batch.byTreasury", { chain: chainName(batch.chain) })),
 		h("div", "digest", lines.sort((a, b) => a.position - b.position).map(({ line }) => line)),
-		payments.some(({ token }) => token && !isListed(batch.chains, batch.chain, token)) && h("p", "", t("batch.unlistedAny")),
 		calls.some((call) => call.isApproval()) && h("p", "", h("strong", "", t("batch.approval"))),
 		count > 0 && h("small", "", t("batch.names", { count })),
 		...[...new Set(calls.flatMap((call) => call.warnings()))].map((text) => notice("warn", text)),

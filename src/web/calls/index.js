@@ -3,20 +3,17 @@ import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { ask, hasTreasuryCalls } from "../lib/session.js";
 import { t } from "../lib/words.js";
-import { isListed } from "../parts/assets.js";
 import { chainStatuses } from "../parts/chain-notices.js";
 import { isCall, isOnChain } from "../protocol/actions.js";
 import { CallView } from "./call.js";
 import { digest } from "./digest.js";
-import { paymentList, paymentsHeadline, unlistedPayment } from "./payments.js";
+import { lookUp } from "./lookups.js";
+import { describePayment, foldedPayment, paymentList, paymentsHeadline, SENTENCES_MAX } from "./payments.js";
 import { simulation } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch } from "./amounts.js" */
-
-/** More payments are shown as a list. */
-const SENTENCES_MAX = 2;
 
 /** Gives the first of some actions the description of all.
  * @param {Action[]} actions @param {Child} description @returns {[Action, Child][]} */
@@ -47,20 +44,28 @@ function fullGroups(batch) {
 	);
 }
 
-/** `described` omits the payments of listed assets that get a sentence of their own.
- * @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
+/** Returns the function that describes a payment of an election's option.
+ * @param {Action[]} actions of all options @param {Chain[]} chains */
+export async function optionPayments(actions, chains) {
+	const lookups = await lookUp(actions, chains);
+	return (/** @type {Action} */ payment, /** @type {boolean} */ isShort) =>
+		(isShort ? foldedPayment : describePayment)(payment, { actions: [payment], chain: `${payment.chain}`, chains, ...lookups });
+}
+
+/** @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
  * @param {{effects?: Effect[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
 export async function chainEffects(all, subject, { effects, chains, ahead, isShort }) {
 	const actions = all.filter(isOnChain);
 	const chain = `${actions[0].chain}`;
 	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
-	const statuses = actions.some(isCall) ? await chainStatuses(hasTreasuryCalls() ? { treasury: true } : {}) : [];
-	const batch = { actions, chain, chains, run, status: statuses.find((each) => each.chain === chain) };
+	const [lookups, statuses] = await Promise.all([
+		lookUp(actions, chains, run),
+		actions.some(isCall) ? chainStatuses(hasTreasuryCalls() ? { treasury: true } : {}) : [],
+	]);
+	const batch = { actions, chain, chains, run, ...lookups, status: statuses.find((each) => each.chain === chain) };
 	const calls = all.flatMap((action, i) => (isCall(action) ? new CallView(action, batch, effects?.[i]) : []));
 	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));
 	for (const call of calls) if (!described.has(call.action)) described.set(call.action, call.describe(isShort));
-	for (const each of actions)
-		if (!described.has(each) && each.token && !isListed(chains, chain, each.token))
-			described.set(each, unlistedPayment(each, batch, isShort));
+	for (const each of actions) if (!described.has(each)) described.set(each, describePayment(each, batch, isShort));
 	return { described, simulated: ahead && simulation(batch, isShort) };
 }

@@ -1,14 +1,33 @@
-// A list of payments, with its total in each asset.
+// Payments in the form "1,500 DAI to ADDRESS", and their totals in each asset.
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
 import { decimal } from "../lib/format.js";
 import { rich } from "../lib/words.js";
 import { address } from "../parts/assets.js";
-import { quiet } from "../parts/basics.js";
-import { amountOf, series } from "./amounts.js";
+import { fold, quiet, said } from "../parts/basics.js";
+import { checksumAddress } from "../protocol/evm.js";
+import { amountOf, isUnverified, series } from "./amounts.js";
+import { keyOf } from "./lookups.js";
 
 /** @import { Action } from "../lib/answers.js" */
 /** @import { Batch } from "./amounts.js" */
+
+/** More payments are shown as a list. */
+export const SENTENCES_MAX = 2;
+
+/** Accounts choose their own names, so a name never replaces or precedes the address.
+ * @param {string} to @param {Batch} batch */
+export function recipient(to, { chain, names }) {
+	const name = names?.get(keyOf(chain, to));
+	return h("span", "", h("code", "recipient", checksumAddress(to)), name && [" ", rich("batch.name", { name: said(name) })]);
+}
+
+/** @param {Action} payment @param {Batch} batch */
+const termsOf = ({ amount, token, to }, batch) =>
+	({ amount: h("strong", "", amountOf(batch, amount, token)), to: recipient(to, batch) });
+
+/** @param {Action} payment @param {Batch} batch */
+const paymentLine = (payment, batch) => rich("batch.payment", termsOf(payment, batch));
 
 /** @param {Action[]} payments */
 function totals(payments) {
@@ -31,17 +50,19 @@ export const paymentsHeadline = (payments, batch) =>
 export const paymentList = (payments, batch) =>
 	totals(payments).map(([token, sum]) => [
 		h("ol", "numbered", payments.filter((each) => each.token === token).map((each) =>
-			h("li", { value: batch.actions.indexOf(each) + 1 },
-				h("strong", "", amountOf(batch, each.amount, token)), " → ", address(each.to)))),
+			h("li", { value: batch.actions.indexOf(each) + 1 }, paymentLine(each, batch)))),
 		token && quiet(rich("does.exactly", { amount: decimal(sum), token: address(token) })),
 	]);
 
-/** Any contract can claim the symbol of a valuable token, so the token is marked as unverified.
- * @param {Action} payment @param {Batch} batch @param {boolean} isShort */
-export const unlistedPayment = ({ amount, token, to }, batch, isShort) => [
-	h("p", "", rich("does.transfer", {
-		amount: h("strong", "", amountOf(batch, amount, token)), to: address(to), chain: chainName(batch.chain),
-	})),
-	h("p", "", rich("batch.unlisted", { token: address(token) })),
-	!isShort && quiet(rich("does.exactly", { amount: decimal(amount), token: address(token) })),
-];
+/** @param {Action} payment @param {Batch} batch */
+export function describePayment(payment, batch, isShort = false) {
+	const { amount, token } = payment;
+	return [
+		h("p", "", rich("does.transfer", { ...termsOf(payment, batch), chain: chainName(batch.chain) })),
+		token && isUnverified(batch, token) && h("p", "", rich("batch.unlisted", { token: address(token) })),
+		token && !isShort && quiet(rich("does.exactly", { amount: decimal(amount), token: address(token) })),
+	];
+}
+
+/** A line that unfolds to the chain and the token. @param {Action} payment @param {Batch} batch */
+export const foldedPayment = (payment, batch) => fold(paymentLine(payment, batch), describePayment(payment, batch));

@@ -1,19 +1,22 @@
-// The import of a Safe Transaction Builder file and the completion of calls, with translated refusals.
+// The import of a Safe Transaction Builder file or a payment list, and the completion of calls, with translated refusals.
 import { chainName } from "../lib/chain-name.js";
 import { fill, h, withoutOverrides } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
-import { session } from "../lib/session.js";
+import { failedImport } from "../lib/on-demand.js";
+import { hasTreasuryCalls, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
+import { balanceOf } from "../parts/assets.js";
 import { fold, said } from "../parts/basics.js";
 import { field, input } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
-import { isCall } from "../protocol/actions.js";
+import { ACTIONS_MAX, CHAIN_ACTIONS_MAX, isCall } from "../protocol/actions.js";
 import { completeCalls as complete } from "../protocol/call-defaults.js";
 import { BatchRefused, FILE_BYTES, importSafeBatch } from "../protocol/safe-batch.js";
 import { CallView } from "./call.js";
 import { digest } from "./digest.js";
+import { claimOf, lookUp } from "./lookups.js";
 
-/** @import { Action } from "../lib/answers.js" */
+/** @import { Action, Chain } from "../lib/answers.js" */
 /** @import { Phrase } from "../lib/words.js" */
 /** @import { ActionList, Maker } from "../parts/editor.js" */
 
@@ -40,8 +43,10 @@ export function importedFile({ name, actions }, { chains }) {
 	const batch = { actions, chain: actions[0].chain, chains };
 	const calls = batch.actions.filter(isCall).map((each) => new CallView(each, batch));
 	const gas = input("fallback_gas", { inputmode: "numeric" });
+	const content = h("div", "stack", digest(calls, batch));
+	lookUp(actions, chains).then((lookups) => fill(content, digest(calls, { ...batch, ...lookups })));
 	return {
-		element: h("div", "stack", h("strong", "", said(name)), digest(calls, batch),
+		element: h("div", "stack", h("strong", "", said(name)), content,
 			calls.length > 0 && fold(t("edit.technical"), field(t("batch.laterGas"), gas))),
 		read() {
 			const fallback_gas = gas.value.trim();
@@ -52,10 +57,21 @@ export function importedFile({ name, actions }, { chains }) {
 	};
 }
 
+/** @param {File} file @param {Chain[]} chains */
+async function readFile(file, chains) {
+	if (!/\.[ct]sv$/i.test(file.name))
+		return importSafeBatch(session.client, new Uint8Array(await file.slice(0, FILE_BYTES + 1).arrayBuffer())).catch(translate);
+	const { importPayments } = await import("./list-import.js").catch(failedImport);
+	return importPayments(file, {
+		chains: chains.map(({ chain }) => chain),
+		most: hasTreasuryCalls() ? CHAIN_ACTIONS_MAX : ACTIONS_MAX,
+		decimalsOf: async (chain, token) => (balanceOf(chains, chain, token) ?? (await claimOf(chain, token)))?.decimals,
+	});
+}
+
 /** @param {File} file @param {ActionList} list */
 async function addFile(file, list) {
-	const bytes = new Uint8Array(await file.slice(0, FILE_BYTES + 1).arrayBuffer());
-	const actions = await importSafeBatch(session.client, bytes).catch(translate);
+	const actions = await readFile(file, list.context.chains);
 	// Choosing a file again would otherwise pay everybody twice.
 	const isTwin = list.value.some((each) => typeof each !== "number" && each.actions &&
 		(each.name === file.name || JSON.stringify(each.actions) === JSON.stringify(actions)));

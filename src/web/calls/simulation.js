@@ -7,7 +7,7 @@ import { fold, notice, quiet, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
 import { change } from "../parts/effects.js";
 import { argumentsOf } from "../protocol/abi.js";
-import { claimedAsset, isSameAddress, series } from "./amounts.js";
+import { claimedAsset, isSameAddress, isUnverified, series } from "./amounts.js";
 
 /** @import { Change } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
@@ -17,12 +17,14 @@ import { claimedAsset, isSameAddress, series } from "./amounts.js";
 const tokenOf = ({ kind, contract }) => (kind === "tokens" ? contract : null);
 
 /** Any contract can claim the symbol of a valuable token. @param {Change} changed @param {Batch} batch */
-const isUnknown = (changed, { chains, chain }) =>
-	changed.kind === "tokens" && !isListed(chains, chain, `${changed.contract}`);
+const isUnknown = (changed, batch) => changed.kind === "tokens" && isUnverified(batch, `${changed.contract}`);
 
-/** @param {Change} changed @param {Batch} batch */
-const assetOf = (changed, batch) =>
-	isUnknown(changed, batch) ? claimedAsset(changed) : asset(batch.chains, batch.chain, tokenOf(changed));
+/** These amounts need no mark of their own, because they follow a label or the token's address.
+ * @param {Change} changed @param {Batch} batch */
+function assetOf(changed, { chains, chain }) {
+	const token = tokenOf(changed);
+	return token && !isListed(chains, chain, token) ? claimedAsset(changed) : { ...asset(chains, chain, token), unverified: false };
+}
 
 /** @param {Change} changed @param {Batch} batch @param {Child} label */
 function beforeAndAfter(changed, batch, label) {

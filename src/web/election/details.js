@@ -2,16 +2,15 @@
 import { fill, h } from "../lib/dom.js";
 import { findMember } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
-import { asset, money } from "../parts/assets.js";
 import { fold, person, quiet, quote, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
-import { effects, knownChains, plainEffects } from "../parts/effects.js";
+import { describeResolution, effects, knownChains, loadCalls } from "../parts/effects.js";
 import { problem } from "../parts/problem.js";
 import { unformatted } from "../parts/prose.js";
-import { encodeActions } from "../protocol/actions.js";
+import { encodeActions, isOnChain } from "../protocol/actions.js";
 import { cost } from "./cost.js";
 
-/** @import { Action, Chain } from "../lib/answers.js" */
+/** @import { Action } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Election } from "../protocol/election.js" */
 
@@ -57,16 +56,19 @@ export function optionText({ description: text, account }) {
 	return isLong ? fold(said(`“${opening}…”`), body) : body;
 }
 
-/** The effects of an option on a ballot. A single payment shows only its amount until it is
- * unfolded, because a budget would repeat the same sentence for each project.
- * @param {Action[]} actions @param {Chain[]} chains @param {boolean} isLazy @param {string} type */
-function shortEffects(actions, chains, isLazy, type) {
-	const [{ kind, amount, chain, token }] = actions;
-	if (actions.length === 1 && kind === "transfer")
-		return fold(["→ ", money(amount, asset(chains, chain, token))], plainEffects(actions, chains));
-	const plain = plainEffects(actions, chains, true);
-	const load = async () => concise(await effects(actions, { type, actions: encodeActions(actions) }, false, true));
-	return plain ? concise(plain) : loaded(quiet("…"), isLazy, load);
+/** Returns the function that describes an option's actions. Resolutions and payments need no request of their own.
+ * @param {Action[]} all of all options @param {{type: string, isShort: boolean, isLazy: boolean}} form */
+async function describer(all, { type, isShort, isLazy }) {
+	const payment = all.some(({ kind }) => kind === "transfer") &&
+		(await Promise.all([loadCalls(), knownChains()]).then(([calls, chains]) => calls.optionPayments(all, chains)));
+	const finish = (/** @type {Child} */ content) => (isShort ? concise(content) : content);
+	const plain = (/** @type {Action} */ action) =>
+		h("li", "stack", (payment && action.kind === "transfer" ? payment : describeResolution)(action, isShort));
+	return (/** @type {Action[]} */ actions) =>
+		actions.every(({ kind }) => ["text", "transfer"].includes(kind)) && (!isShort || actions.filter(isOnChain).length < 2)
+			? finish(h("ul", "lines", actions.map(plain)))
+			: loaded(quiet(isShort ? "…" : t("form.working")), isLazy, async () =>
+				finish(await effects(actions, { type, actions: encodeActions(actions) }, false, isShort)));
 }
 
 /** @param {Election} definition @param {{type: string, candidate_names?: Record<string, string | null>}} proposal
@@ -77,18 +79,11 @@ export async function optionDetails(definition, { type, candidate_names = {} }, 
 	const isShort = place === "ballot";
 	const { options } = definition;
 	const isLazy = !won && options.length > LOADED_AT_ONCE;
-	const pays = options.some(({ actions }) => actions.some(({ kind }) => kind === "transfer"));
-	const chains = pays ? await knownChains() : [];
+	const describe = await describer(options.flatMap(({ actions }) => actions), { type, isShort, isLazy });
 	// A line that disappeared later would move the options under the member's finger.
 	const names = options.every(({ account }) => !account || candidate_names[account] !== undefined)
 		? options.map(({ account }) => account && candidate_names[account])
 		: options.length <= LOADED_AT_ONCE && (await Promise.all(options.map(nameOf)).catch(() => null));
-	/** @param {Action[]} actions */
-	const describe = (actions) =>
-		plainEffects(actions, chains) ??
-		loaded(quiet(t("form.working")), isLazy, () =>
-			effects(actions, { type, actions: encodeActions(actions) }, false),
-		);
 	return (number) => {
 		const option = options[number - 1];
 		const { account, actions } = option;
@@ -103,10 +98,7 @@ export async function optionDetails(definition, { type, candidate_names = {} }, 
 			optionText(option),
 			account &&
 				(names ? line(names[number - 1]) : loaded(line(), isLazy, () => nameOf(option).then(line))),
-			actions.length > 0 &&
-				(isShort
-					? h("div", "change", shortEffects(actions, chains, isLazy, type))
-					: h("div", "change", !won && quiet(t("mark.actions")), describe(actions))),
+			actions.length > 0 && h("div", "change", !place && quiet(t("mark.actions")), describe(actions)),
 		];
 	};
 }

@@ -125,6 +125,7 @@ const phrases = {
 	"asset.coins": "Coins",
 	"asset.tokens": "Token",
 	"asset.units": "Basiseinheiten",
+	"asset.unverified": "ungeprüft",
 
 	"ballot.title": "Ihre Stimme",
 	"ballot.alsoFor": "Sie vertreten auch {names}.",
@@ -244,7 +245,6 @@ const phrases = {
 	"does.blocked": "Nach jetzigem Stand ließe sich das nicht ausführen.",
 	"does.closeChain": "Gibt die Verträge des Netzwerks auf {chain} auf. Was in der Kasse bleibt, kann das Netzwerk nicht mehr auszahlen.",
 	"does.council": "Dem Notfallrat gehören künftig an: {names}.",
-	"does.exactly": "Das sind {amount} Basiseinheiten des Tokens {token}.",
 	"does.noValidator": "Entfernt den Prüfserver {key}.",
 	"does.nothing": "Der Beschluss wird festgehalten.",
 	"does.nothingStopped": "Der Antrag hat keine Wirkung.",
@@ -260,7 +260,6 @@ const phrases = {
 	"does.stakeStays": "Token, die Mitglieder eingezahlt haben, bleiben im alten Tresor.",
 	"does.stakeTo": "Alle Token, die Mitglieder eingezahlt haben, werden zuvor an {to} gezahlt.",
 	"does.text": "Hält diesen Beschluss fest:",
-	"does.transfer": "Zahlt {amount} aus der Kasse an {to} auf {chain}.",
 	"does.upgrade": "Stellt das Netzwerk ab Block {height} auf Version {version} um (Programm {build}).",
 	"does.validator": "Setzt das Gewicht des Prüfservers {key} auf {weight}.",
 

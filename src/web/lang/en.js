@@ -124,6 +124,7 @@ const phrases = {
 	"asset.coins": "coins",
 	"asset.tokens": "tokens",
 	"asset.units": "base units",
+	"asset.unverified": "unverified",
 
 	"ballot.title": "Your vote",
 	"ballot.alsoFor": "You also represent {names}.",
@@ -243,7 +244,6 @@ const phrases = {
 	"does.blocked": "This could not be carried out at the moment.",
 	"does.closeChain": "Gives up our contracts on {chain}. What remains in the treasury can no longer be paid out.",
 	"does.council": "The emergency council will be: {names}.",
-	"does.exactly": "That is {amount} base units of the token {token}.",
 	"does.noValidator": "Removes the validator {key}.",
 	"does.nothing": "The decision is recorded.",
 	"does.nothingStopped": "The proposal has no effect.",
@@ -259,7 +259,6 @@ const phrases = {
 	"does.stakeStays": "Any tokens that members have deposited stay in the old vault.",
 	"does.stakeTo": "All tokens that members have deposited are first paid to {to}.",
 	"does.text": "Records this resolution:",
-	"does.transfer": "Pays {amount} from the treasury to {to} on {chain}.",
 	"does.upgrade": "Upgrades the rules to version {version}, starting at block {height} (program {build}).",
 	"does.validator": "Sets the weight of validator {key} to {weight}.",
 

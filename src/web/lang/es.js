@@ -125,6 +125,7 @@ const phrases = {
 	"asset.coins": "monedas",
 	"asset.tokens": "tokens",
 	"asset.units": "unidades base",
+	"asset.unverified": "sin verificar",
 
 	"ballot.title": "Su voto",
 	"ballot.alsoFor": "También representa a {names}.",
@@ -244,7 +245,6 @@ const phrases = {
 	"does.blocked": "Ahora mismo no podría ejecutarse.",
 	"does.closeChain": "Abandona los contratos de la red en {chain}. La red ya no podrá pagar lo que quede en la tesorería.",
 	"does.council": "El consejo de emergencia será: {names}.",
-	"does.exactly": "Son {amount} unidades base del token {token}.",
 	"does.noValidator": "Retira al validador {key}.",
 	"does.nothing": "La decisión queda registrada.",
 	"does.nothingStopped": "La propuesta no tiene efecto.",
@@ -260,7 +260,6 @@ const phrases = {
 	"does.stakeStays": "Los tokens que hayan depositado los miembros se quedan en la bóveda antigua.",
 	"does.stakeTo": "Antes se pagan a {to} todos los tokens que han depositado los miembros.",
 	"does.text": "Registra esta resolución:",
-	"does.transfer": "Paga {amount} de la tesorería a {to} en {chain}.",
 	"does.upgrade": "Actualiza la red a la versión {version} a partir del bloque {height} (programa {build}).",
 	"does.validator": "Fija el peso del validador {key} en {weight}.",
 

@@ -125,6 +125,7 @@ const phrases = {
 	"asset.coins": "pièces",
 	"asset.tokens": "jetons",
 	"asset.units": "unités de base",
+	"asset.unverified": "non vérifié",
 
 	"ballot.title": "Votre vote",
 	"ballot.alsoFor": "Vous représentez aussi {names}.",
@@ -244,7 +245,6 @@ const phrases = {
 	"does.blocked": "En l’état, cela ne pourrait pas être exécuté.",
 	"does.closeChain": "Abandonne les contrats du réseau sur {chain}. Le réseau ne pourra plus verser ce qui reste dans la trésorerie.",
 	"does.council": "Le conseil d’urgence sera : {names}.",
-	"does.exactly": "Soit {amount} unités de base du jeton {token}.",
 	"does.noValidator": "Retire le validateur {key}.",
 	"does.nothing": "La décision est consignée.",
 	"does.nothingStopped": "La proposition est sans effet.",
@@ -260,7 +260,6 @@ const phrases = {
 	"does.stakeStays": "Les jetons déposés par les membres restent dans l’ancien coffre.",
 	"does.stakeTo": "Tous les jetons déposés par les membres sont d’abord versés à {to}.",
 	"does.text": "Consigne cette résolution :",
-	"does.transfer": "Verse {amount} de la trésorerie à {to} sur {chain}.",
 	"does.upgrade": "Passe le réseau à la version {version} dès le bloc {height} (programme {build}).",
 	"does.validator": "Fixe le poids du validateur {key} à {weight}.",
 

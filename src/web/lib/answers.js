@@ -87,7 +87,7 @@
 /** @typedef {{kind: string, contract: Maybe, holder: Maybe, key: Maybe,
  *	symbol?: Maybe, decimals: number | null, before: string, after: string}} Change */
 /** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
- *	amount: string, read_ms: string}} Balance */
+ *	amount: string, read_ms: string, unverified?: boolean}} Balance */
 /** @typedef {{chain: string, address: string, problem: Maybe,
  *	balances: Balance[], safe?: string, module_enabled?: boolean}} Chain */
 /** @typedef {{chain: string, safe?: string, frozen_since_ms?: string,

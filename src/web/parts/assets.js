@@ -31,7 +31,8 @@ export const isListed = (chains, chain, token) =>
 /** The decimals and symbol of a token, or of the native coin if `token` is
  * empty.
  * @param {Chain[]} chains
- * @param {Integer} chain @param {string | null | undefined} token */
+ * @param {Integer} chain @param {string | null | undefined} token
+ * @returns {{places: number, symbol: string, unverified?: boolean}} */
 export function asset(chains, chain, token) {
 	const known = balanceOf(chains, chain, token);
 	if (!token)
@@ -44,9 +45,11 @@ export function asset(chains, chain, token) {
 	return {
 		places: known.decimals,
 		symbol: known.symbol ?? t("asset.tokens"),
+		unverified: known.unverified,
 	};
 }
 
-/** @param {Integer} amount @param {ReturnType<typeof asset>} of */
-export const money = (amount, { places, symbol }) =>
-	h("span", "", decimal(amount, places), " ", said(symbol));
+/** Any contract can claim the symbol of a valuable token, so the amount itself carries the mark.
+ * @param {Integer} amount @param {ReturnType<typeof asset>} of */
+export const money = (amount, { places, symbol, unverified }) =>
+	h("span", "", decimal(amount, places), " ", said(symbol), unverified && ` (${t("asset.unverified")})`);

@@ -1,4 +1,5 @@
-// The form that shared components take on a ballot: without hexadecimal digits or amber boxes.
+// The form that shared components take on a ballot: without amber boxes, and without hexadecimal digits
+// other than the recipients of payments.
 import { fill, focusOn, h } from "../lib/dom.js";
 import { t } from "../lib/words.js";
 import { button } from "./basics.js";
@@ -24,7 +25,7 @@ export function concise(content, tone = "bad") {
 	const element = h("div", "stack", content);
 	for (const each of element.querySelectorAll(".warn")) each.classList.replace("warn", tone);
 	for (const each of element.querySelectorAll("a code")) each.replaceWith(t("ballot.unnamed"));
-	for (const code of element.querySelectorAll("code:not(details *)"))
+	for (const code of element.querySelectorAll("code:not(details *, .recipient)"))
 		fill(code, `${code.textContent}`.split(HEX).map((part, i) => (i % 2 ? revealer(part) : part)));
 	return element;
 }

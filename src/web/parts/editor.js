@@ -328,6 +328,7 @@ function payment(action, { chains }) {
 			held,
 			[
 				withoutOverrides(of(held).symbol),
+				...(of(held).unverified ? [t("asset.unverified")] : []),
 				held.trim().replace(/^\d+/, chainTitle),
 			].join(" · "),
 		]),

@@ -11,7 +11,7 @@ import { parameterName, parameterValue, points } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { actTitle } from "./acts.js";
-import { address, asset, isListed, money } from "./assets.js";
+import { address } from "./assets.js";
 import { link, notice, people, quiet, quote } from "./basics.js";
 import { explain } from "./problem.js";
 import { describeDismissal, describeOffice } from "./office-rules.js";
@@ -58,9 +58,14 @@ const named = async (accounts) =>
 			)
 		: t("nobody");
 
+/** @param {Action} action */
+export const describeResolution = ({ text }, isShort = false) => [!isShort && sentence("does.text", {}), quote(text)];
+
+export const loadCalls = async () => (await Promise.all([import("../calls/index.js").catch(failedImport), loadCallPhrases()]))[0];
+
 /** @type {Record<string, (action: any, known: Known) => Child | Promise<Child>>} */
 const DESCRIBE = {
-	text: ({ text }, { isShort }) => [!isShort && sentence("does.text", {}), quote(text)],
+	text: (action, { isShort }) => describeResolution(action, isShort),
 	parameter: async ({ key, value }, known) => {
 		const unit = known.effect?.unit ?? (await parameters())[key]?.unit;
 		return [
@@ -108,24 +113,6 @@ const DESCRIBE = {
 			build: code(build),
 		}),
 		figures(known, decimal),
-	],
-	transfer: ({ chain, token, to, amount }, { chains, isShort }) => [
-		sentence("does.transfer", {
-			amount: strong(money(amount, asset(chains, chain, token))),
-			to: address(to),
-			chain: chainName(chain),
-		}),
-		// The summary omits quiet text, but must name a token without a symbol.
-		token &&
-			!(isShort && isListed(chains, chain, token)) &&
-			h(
-				"p",
-				isListed(chains, chain, token) ? "quiet" : "",
-				rich("does.exactly", {
-					amount: decimal(amount),
-					token: address(token),
-				}),
-			),
 	],
 	reconcile({ chain, correction }) {
 		const micro = BigInt(correction);
@@ -184,8 +171,7 @@ export async function effects(actions, subject, ahead, isShort = false) {
 	const [preview, chains, calls] = await Promise.all([
 		ask("proposal.preview", subject).catch(() => null),
 		onChain ? knownChains() : [],
-		onChain ? import("../calls/index.js").catch(failedImport) : null,
-		onChain && loadCallPhrases(),
+		onChain ? loadCalls() : null,
 	]);
 	const known = { chains, ahead, isShort };
 	const batch = await calls?.chainEffects(actions, subject, { ...known, effects: preview?.effects });
@@ -204,18 +190,6 @@ export async function effects(actions, subject, ahead, isShort = false) {
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),
 		batch?.simulated,
 	];
-}
-
-/** Describes resolutions and payments, which needs no request. Returns null if there
- * is any other action, or if a ballot would have several payments.
- * @param {Action[]} actions @param {Chain[]} chains */
-export function plainEffects(actions, chains, isShort = false) {
-	if (!actions.every(({ kind }) => ["text", "transfer"].includes(kind))) return null;
-	if (isShort && actions.filter(isOnChain).length > 1) return null;
-	const items = actions.map(
-		(action) => /** @type {Child} */ (DESCRIBE[action.kind](action, { chains, ahead: false, isShort })),
-	);
-	return h("ul", "lines", items.map((item) => h("li", "stack", item)));
 }
 
 /** @param {Proposal} shown */

@@ -38,7 +38,7 @@ export const listProblem = (error) =>
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark. A code page is never guessed.
  * @param {File} file */
-async function textOf(file) {
+export async function textOf(file) {
 	if (file.size > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	const mark = `${bytes.subarray(0, 2)}`;

@@ -135,10 +135,10 @@ def test_payment_lists_and_odd_input(context):
     under EIP-7708 and a lack of coins cause no misleading message."""
     dao = Dao(context)
 
-    def listed(text, encoding="utf-8", code=0):
+    def listed(text, encoding="utf-8", code=0, words=()):
         path = dao.path.with_suffix(".CSV")
         path.write_text(text, encoding)
-        return dao.submit(f"import {path}", "--dry-run", code=code)
+        return dao.submit(f"import {path}", "--dry-run", *words, code=code)
     for made in (
             listed(f"token_type,token_address,receiver,amount\nerc20,{dao.token},{OTHER},1500.25\nnative,,{FRIEND},2"),
             listed(f"Amount;Recipient;Token\n1.500,25;{OTHER};{dao.token}\n\n2;{FRIEND};Coin\n", "utf-16")):
@@ -148,6 +148,11 @@ def test_payment_lists_and_odd_input(context):
     for row in (f"{OTHER},1,", f"{OTHER},-1,coin", f"{OTHER},0,coin", "bob,1,coin", f"{OTHER},1,{MODULE}",
                 f"{OTHER},0.{1:019},coin", f'{OTHER},"1,500",coin'):
         expect_in(".CSV:2: ", listed(f"to,amount,token\n{row}\n", code=1)["error"]["message"])
+    unclear = f"to;amount;token;note\n{OTHER};1,500;coin;Käse\n"
+    expect_in("--decimal point", listed(unclear, code=1)["error"]["message"])
+    for mark, amount in ("point", 1500 * COIN), ("comma", 3 * COIN // 2):
+        made = listed(unclear, "cp1252", words=["--decimal", mark, "--encoding", "windows-1252"])
+        expect("the amount", int(made["actions"][0]["amount"]), amount)
     start = f"token,receiver,amount,id\ncoin,{OTHER},"
     for cells in ("1,500", "1,500.25,", "2,5"):
         expect_in("may continue after the comma", listed(start + cells, code=1)["error"]["message"])
@@ -157,6 +162,12 @@ def test_payment_lists_and_odd_input(context):
     leftover = {**method(WRAPPER, "burn", id=("uint256", 1)), "contractInputsValues": None, "data": "0x12345678"}
     action, = dao.submit(dao.file([leftover]), "--dry-run")["actions"]
     assert action["data"].endswith("12345678") and not action.get("signature")
+
+    calls = []
+    dao.endpoint.own_eth_simulateV1 = lambda params, _: calls.extend(params[0]["blockStateCalls"][0]["calls"])
+    listed(start + "3,")
+    expect("the fields of simulated calls", {("input" in each, "data" in each, "gas" in each) for each in calls},
+           {(True, False, True)})
 
     coin_log = {"address": "0x" + "f" * 39 + "e", "data": "0x", "topics": [
         dao.chain.cast("keccak", "Transfer(address,address,uint256)"), "0x" + dao.safe[2:].zfill(64)]}

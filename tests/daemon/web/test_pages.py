@@ -296,7 +296,6 @@ def test_pages_treasury(context):
         app.press("Submit for a vote")
         app.look("payment-ballot", "Cast my vote", "Pays 1.5 coins from the treasury")
         check_ballot(app)
-        app.press("this address")
         app.wait("the recipient is shown", lambda: FRIEND.lower() in app.text("#does").lower())
         vote_for(net, [1], ["cho"])
         edit_without_change(

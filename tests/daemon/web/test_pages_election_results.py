@@ -327,7 +327,7 @@ def test_pages_budget_pays(context: Context) -> None:
         app.press("Preview")
         app.look("election-preview-budget", "Pays 0.25 coins")
         expect("the edited draft", definition(net, submit(app)), drafted)
-        app.look("budget-ballot", "The treasury pays winners", "→ 0.25 coins")
+        app.look("budget-ballot", "The treasury pays winners", f"0.25 coins to {payees[2]}")
         check_ballot(app)
         for project in projects[:3]:
             app.press(project, "#ballot")

@@ -123,6 +123,46 @@ def test_file_that_succeeds_later(dao: Dao) -> None:
     assert app.net.nodes[0].rpc("proposal.get", proposal=1)["actions"][0]["gas"] == "500000"
 
 
+def test_look_alike_payments(dao: Dao) -> None:
+    """A CSV file pays a token that copies our symbol. It has whole amounts and its mark on ballots, in an
+    election's options, and after a cancellation or a payment."""
+    app, net, copy = dao.app, dao.app.net, Token(dao.chain, "NoVotesToken", 18)
+    copy.mint(dao.safe, 2000)
+    path = pathlib.Path(app.context.folder, "March.CSV")
+    dao.sign_in(ADA, "/propose")
+    app.enter("Title", "March")
+    for amount, words in ("1.500", "Line 2: the separator in “1.500” is ambiguous"), ("1.500,00", "1,500 TEST (unverified)"):
+        path.write_text(f"Recipient;Amount;Token\r\n{ADA};{amount};{copy}\r\n{PEOPLE[0]};2;{dao.token}\r\n", "utf-16")
+        app.enter("Import a Safe", str(path))
+        app.says(words)
+    app.press("Preview")
+    line = f"1,500 TEST (unverified) to {ADA}"
+    dao.open_ballot(1, line, f"2 TEST to {PEOPLE[0]}")
+    dao.vote()
+
+    payment = {"kind": "transfer", "chain": dao.chain.id, "token": str(copy), "to": str(ADA), "amount": str(1500 * COIN)}
+    election = {"kind": "election", "method": "single", "seats": 1,
+                "options": [{"label": "Pay", "actions": [payment]}, {"label": "Wait"}]}
+    for payload in ({"set_name": {"name": "Red Cross"}}, {"submit": {"title": "Choose", "actions": [election]}},
+                    {"submit": {"title": "Again", "actions": [payment]}}, {"cancel": {"proposal": 3}}):
+        app.run("await bcai.session.client.send(bcai.session.entry.key, args[0])", payload)
+    app.go("/proposal/2")
+    app.look("option-payment", f"{line} (self-chosen name: “Red Cross”)")
+    check_ballot(app)
+    sentence = f"Pays 1,500 TEST (unverified) from the treasury to {ADA}"
+    app.go("/proposal/3")
+    app.says(sentence)
+
+    net.end_vote(1)
+    net.wait_state(1, "executed", seconds=180)
+    assert [dao.balance(copy, str(ADA)), dao.balance(dao.token, PEOPLE[0])] == [1500 * COIN, 2 * MILLION]
+    balances = net.nodes[0].rpc("treasury.get")["chains"][0]["balances"]
+    assert [row.get("unverified") for row in balances] == [None, None, True]
+    print("CSVOUT", __import__("lib.output").output.plain(net, "treasury", "-o", "csv"))
+    app.go("/proposal/1")
+    app.says(sentence, "Pays 2 TEST from")
+
+
 def propose_file(dao: Dao) -> None:
     app = dao.app
     rows = [method(dao.weth, "deposit", 3 * COIN), method(dao.weth, "approve", guy=SPENDER, wad=2 * COIN),

@@ -75,6 +75,17 @@ const phrases = {
 	"review.missing": "Die Datei nennt für {count} Einladung niemanden.|Die Datei nennt für {count} Einladungen niemanden.",
 	"review.save": "Prüfdatei speichern (ohne Links)",
 	"review.wrongFile": "Das ist keine Prüfdatei: Sie enthält keine Einladungsschlüssel.",
+	"payments.ambiguous": "Zeile {line}: Das Trennzeichen in „{value}“ ist mehrdeutig. Schreiben Sie den Betrag wie 1500.00 oder 1.5000.",
+	"payments.amount": "Zeile {line}: „{value}“ ist kein gültiger Betrag. Schreiben Sie eine Zahl über 0 ohne Einheit, mit demselben Dezimalzeichen in der ganzen Datei.",
+	"payments.chain": "Zeile {line}: Die Spalte „chain“ muss in jeder Zeile dieselbe Chain-ID enthalten. Möglich: {value}.",
+	"payments.count": "Eine Liste braucht 1 bis {value} Zahlungen. Verteilen Sie eine längere Liste auf mehrere Anträge.",
+	"payments.decimals": "Zeile {line}: Der Server meldet keine Dezimalstellen für {value}. Prüfen Sie die Adresse des Tokens.",
+	"payments.header": "Die Liste muss mit einer Kopfzeile mit den Spalten „recipient“, „amount“ und „token“ beginnen.",
+	"payments.other": "Zeile {line}: „{value}“ ist keine Zahlung. Entfernen Sie die Zeile.",
+	"payments.places": "Zeile {line}: Diese Währung hat nur {value} Dezimalstellen.",
+	"payments.to": "Zeile {line}: „{value}“ ist keine gültige Adresse auf dieser Chain.",
+	"payments.token": "Zeile {line}: „{value}“ ist weder die Adresse eines Tokens noch „coin“.",
+	"payments.type": "Zeile {line}: „token_type“ muss für einen Token „erc20“ und für den Coin „native“ sein.",
 };
 
 export default phrases;

@@ -73,6 +73,17 @@ const phrases = {
 	"review.missing": "The file names nobody for {count} invitation.|The file names nobody for {count} invitations.",
 	"review.save": "Save review file (no links)",
 	"review.wrongFile": "This is not a review file: it has no invitation keys.",
+	"payments.ambiguous": "Line {line}: the separator in “{value}” is ambiguous. Write the amount like 1500.00 or 1.5000.",
+	"payments.amount": "Line {line}: “{value}” is not a valid amount. Write a number above 0 without a unit, and use one decimal mark in the whole file.",
+	"payments.chain": "Line {line}: the column “chain” must have the same chain ID in every line. Possible: {value}.",
+	"payments.count": "A list needs 1 to {value} payments. Split a longer list into several proposals.",
+	"payments.decimals": "Line {line}: the server reports no decimals for {value}. Check the token’s address.",
+	"payments.header": "The list must start with a header that has the columns “recipient”, “amount” and “token”.",
+	"payments.other": "Line {line}: “{value}” is not a payment. Remove the line.",
+	"payments.places": "Line {line}: this asset has only {value} decimal places.",
+	"payments.to": "Line {line}: “{value}” is not a valid address on this chain.",
+	"payments.token": "Line {line}: “{value}” is neither a token’s address nor “coin”.",
+	"payments.type": "Line {line}: “token_type” must be “erc20” for a token, or “native” for the coin.",
 };
 
 export default phrases;

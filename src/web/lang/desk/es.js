@@ -75,6 +75,17 @@ const phrases = {
 	"review.missing": "El archivo no nombra a nadie para {count} invitación.|El archivo no nombra a nadie para {count} invitaciones.",
 	"review.save": "Guardar archivo de revisión (sin enlaces)",
 	"review.wrongFile": "No es un archivo de revisión: no contiene claves de invitación.",
+	"payments.ambiguous": "Línea {line}: el separador de «{value}» es ambiguo. Escriba el importe como 1500.00 o 1.5000.",
+	"payments.amount": "Línea {line}: «{value}» no es un importe válido. Escriba un número mayor que 0 sin unidad, con el mismo signo decimal en todo el archivo.",
+	"payments.chain": "Línea {line}: la columna «chain» debe tener el mismo ID de cadena en todas las líneas. Posibles: {value}.",
+	"payments.count": "Una lista necesita entre 1 y {value} pagos. Reparta una lista más larga entre varias propuestas.",
+	"payments.decimals": "Línea {line}: el servidor no indica los decimales de {value}. Compruebe la dirección del token.",
+	"payments.header": "La lista debe empezar por un encabezado con las columnas «recipient», «amount» y «token».",
+	"payments.other": "Línea {line}: «{value}» no es un pago. Elimine la línea.",
+	"payments.places": "Línea {line}: este activo solo tiene {value} decimales.",
+	"payments.to": "Línea {line}: «{value}» no es una dirección válida en esta cadena.",
+	"payments.token": "Línea {line}: «{value}» no es la dirección de un token ni «coin».",
+	"payments.type": "Línea {line}: «token_type» debe ser «erc20» para un token, o «native» para la moneda.",
 };
 
 export default phrases;

@@ -75,6 +75,17 @@ const phrases = {
 	"review.missing": "Le fichier ne nomme personne pour {count} invitation.|Le fichier ne nomme personne pour {count} invitations.",
 	"review.save": "Enregistrer le fichier de contrôle (sans liens)",
 	"review.wrongFile": "Ce n’est pas un fichier de contrôle : il ne contient aucune clé d’invitation.",
+	"payments.ambiguous": "Ligne {line} : le séparateur de « {value} » est ambigu. Écrivez le montant comme 1500.00 ou 1.5000.",
+	"payments.amount": "Ligne {line} : « {value} » n’est pas un montant valide. Écrivez un nombre supérieur à 0 sans unité, avec le même signe décimal dans tout le fichier.",
+	"payments.chain": "Ligne {line} : la colonne « chain » doit contenir le même identifiant de chaîne à chaque ligne. Possibles : {value}.",
+	"payments.count": "Une liste doit contenir de 1 à {value} paiements. Répartissez une liste plus longue sur plusieurs propositions.",
+	"payments.decimals": "Ligne {line} : le serveur n’indique pas les décimales de {value}. Vérifiez l’adresse du jeton.",
+	"payments.header": "La liste doit commencer par un en-tête avec les colonnes « recipient », « amount » et « token ».",
+	"payments.other": "Ligne {line} : « {value} » n’est pas un paiement. Supprimez la ligne.",
+	"payments.places": "Ligne {line} : cet actif n’a que {value} décimales.",
+	"payments.to": "Ligne {line} : « {value} » n’est pas une adresse valide sur cette chaîne.",
+	"payments.token": "Ligne {line} : « {value} » n’est ni l’adresse d’un jeton ni « coin ».",
+	"payments.type": "Ligne {line} : « token_type » doit valoir « erc20 » pour un jeton, ou « native » pour la monnaie native.",
 };
 
 export default phrases;
