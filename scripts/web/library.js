@@ -45,6 +45,8 @@ fs.writeFileSync(join(stage, "package.json"), JSON.stringify(
 	{ ...JSON.parse(read("contrib/npm/package.json")), version }, null, "\t"));
 fs.cpSync("contrib/npm/README.md", join(stage, "README.md"));
 fs.cpSync("LICENSE", join(stage, "LICENSE"));
+fs.cpSync("proto/tx.proto", join(stage, "tx.proto"));
 copyModule("protocol/index.js");
+copyModule("protocol/payloads.js");
 copyModule("protocol/argon2-worker.js");
 writeDeclarations("protocol/index.js");

@@ -76,7 +76,7 @@ def compare_library(net: Network, number: int, path: pathlib.Path) -> None:
     found = json.loads(npm.run(path.parent, "node", "--input-type=module", "-e", f"""
         const {{ connect, voteRecord }} = await import("{SOURCE}/src/web/protocol/index.js");
         const client = await connect({{ base: "{net.up['nodes'][0]['http']}" }});
-        console.log(JSON.stringify(await voteRecord(client, {number}, (await client.proposal({number})).id)));"""))
+        console.log(JSON.stringify(await voteRecord(client, {number})));"""))
     path.write_text(json.dumps(found["file"]))
     assert found["signatures"] == net.cli(
         "tally", str(number), "--record", str(path), "--require-signatures",

@@ -39,6 +39,7 @@ WEB_FILES += \
 	src/web/protocol/offices.js \
 	src/web/protocol/own-writes.js \
 	src/web/protocol/pass.js \
+	src/web/protocol/payloads.js \
 	src/web/protocol/pending-key.js \
 	src/web/protocol/plaintext.js \
 	src/web/protocol/privacy.js \

@@ -38,6 +38,7 @@ export { voteRecord } from "./vote-record.js";
 export { connectWallet, reconnectWallet, Wallet } from "./wallet.js";
 export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 
+/** @typedef {import("./actions.js").Action} Action */
 /** @typedef {import("./client.js").Client} Client */
 /** @typedef {import("./election.js").Election} Election */
 /** @typedef {import("./events.js").Filter} Filter */
@@ -45,6 +46,7 @@ export { holderOf, provenHolder, recoverKey, signLink } from "./wallet-link.js";
 /** @typedef {import("./marks.js").Mark} Mark */
 /** @typedef {import("./meetings.js").Meeting} Meeting */
 /** @typedef {import("./pass.js").Signer} Signer */
+/** @typedef {import("./payloads.js").Submit} Submit */
 /** @typedef {import("./receipt.js").Proven} Proven */
 /** @typedef {import("./receipt.js").ReceiptFile} ReceiptFile */
 /** @typedef {import("./token.js").Token} Token */

@@ -38,7 +38,7 @@ const RESULT_PAGES_MAX = 1024;
 /** Calls a meeting, and adds its number, as the node reports it, to the result of `client.send`.
  * @param {Client} client @param {Key} key
  * @param {{title: string, place?: string, chair: string, starts_ms: Integer, ends_ms: Integer,
- *   items: object[]}} fields Each item is like the payload `submit`, without dates. */
+ *   items: import("./payloads.js").Submit[]}} fields Each item is like the payload `submit`, without dates. */
 export async function callMeeting(client, key, fields) {
 	const sent = await client.send(key, { meeting: { ...fields, step: "call" } });
 	const { meeting } = await client.callRecent("proposal.get", { proposal: sent.proposal });
@@ -55,7 +55,7 @@ export const forecastItem = (client, { type = "standard", title, description = "
 
 /** Replaces the given parts of an unopened resolution, as the chair. The result names the new item.
  * @param {Client} client @param {Key} key @param {number} proposal
- * @param {{title?: string, description?: string, actions?: object[]}} changes */
+ * @param {{title?: string, description?: string, actions?: import("./actions.js").Action[]}} changes */
 export async function amendItem(client, key, proposal, changes) {
 	const { meeting, type, title, description, actions_layout, privacy = "public" } = await client.proposal(proposal);
 	const item = { title, description, actions: decodeActions(actions_layout || "00"), ...changes, type, privacy };

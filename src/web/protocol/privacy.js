@@ -88,17 +88,34 @@ export async function proxyDuties(client, account, ballots) {
 	return secret.length ? (await loadSealing()).findDuties(client, account, secret) : [];
 }
 
-/** Makes an election or a dismissal that names no mode secret, if the node reports that this is permitted.
+/** The permitted modes, with the default first: secret for a vote on people, and otherwise the most public mode.
+ * @param {number} mask The parameter TYPE.privacy. @param {unknown} oneVoteEach @param {unknown} concernsPeople */
+export function modesByDefault(mask, oneVoteEach, concernsPeople) {
+	const modes = PRIVACY_MODES.filter((mode, bit) => mask >> bit & 1 && (mode !== "secret" || oneVoteEach));
+	return concernsPeople && modes.includes("secret") ? [...new Set(["secret", ...modes])] : modes;
+}
+
+/** Like resolution_is_contained() of the ledger. @param {import("./payloads.js").Submit} submit */
+function hasResolution({ type, actions = [] }) {
+	const all = actions.flatMap((action) =>
+		action.options?.flatMap((/** @type {{actions?: object[]}} */ option) => option.actions ?? []) ?? action);
+	return type !== "emergency" && (all.length ? all.some(({ kind }) => kind === "text") : !actions[0]?.office);
+}
+
+/** Gives a proposal that names no mode the default of the rules that the node reports.
  * @param {Client} client @param {Payload} payload @returns {Promise<Payload>} */
 export async function withDefaultPrivacy(client, payload) {
 	const { submit } = payload;
-	const action = submit?.actions?.find((/** @type {{kind: string}} */ { kind }) => ["election", "dismiss"].includes(kind));
-	if (!submit || submit.privacy || !action)
+	if (!submit || submit.privacy)
 		return payload;
+	const action = submit.actions?.find(({ kind }) => ["election", "dismiss"].includes(kind));
 	/** @type {{params: {name: string, value: string}[]}} */
 	const { params } = await client.call("params.list");
 	const value = (/** @type {string} */ wanted) => Number(params.find(({ name }) => name === wanted)?.value);
-	const modes = value(`${action.kind === "election" && action.office ? "office" : submit.type}.privacy`);
-	return value("members.equal") && modes >> PRIVACY_MODES.indexOf("secret") & 1 ?
-		{ submit: { ...submit, privacy: "secret" } } : payload;
+	const standard = value("standard.privacy");
+	let mask = value(`${action?.kind === "election" && action.office ? "office" : submit.type}.privacy`);
+	if (value("members.protection") && hasResolution(submit))
+		mask &= standard | standard << 1 | standard << 2;
+	const [privacy = "public"] = modesByDefault(mask, value("members.equal"), action);
+	return privacy === "public" ? payload : { ...payload, submit: { ...submit, privacy } };
 }

@@ -19,11 +19,7 @@ import * as pb from "./protobuf.js";
  */
 /** @typedef {{ballots: Ballot[], ids_hash?: string | null}} Vote */
 /** @typedef {{proposal: number, id: string, accept: boolean}} Consent */
-/**
- * An object with one property, named as in BODY below. Fields with default
- * values may be omitted.
- * @typedef {{vote?: Vote, consent?: Consent, [kind: string]: any}} Payload
- */
+/** @typedef {import("./payloads.js").Payload} Payload */
 /**
  * @typedef {{account: string, nonce: Integer, valid_until_ms: Integer,
  *   payload: Payload}} Body

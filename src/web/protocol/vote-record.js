@@ -128,7 +128,7 @@ async function proveVoters(client, vote, closed, count, isNamed) {
  * and names. `signatures` has the numbers of the votes and of their verified signatures.
  * @param {Client} client
  * @param {number} number
- * @param {string} id Of the text that was shown.
+ * @param {string} [id] Of the text that was shown, if the record must be about that text.
  * @param {number} [namedMax] A vote with more ballots gets neither names nor signatures.
  */
 export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
@@ -137,7 +137,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 		const { privacy } = ended.proposal;
 		const { proposal, vote, summary, partHashes, proofs, time_ms } =
 			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
-		demand(proposal.id === id, "the text differs from the ledger");
+		demand(id === undefined || proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
 			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");
@@ -159,7 +159,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 			...voters.fields,
 			...partHashes && { parts: await readParts(client, number, partHashes) },
 			...summary &&
-				{ texts: await readRetired(client, number, id, summary.reason_hash) },
+				{ texts: await readRetired(client, number, proposal.id, summary.reason_hash) },
 		};
 		return { file, count, named, time_ms, signatures: voters.signatures };
 	});

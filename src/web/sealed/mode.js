@@ -8,6 +8,7 @@ import { t, term } from "../lib/words.js";
 import { notice } from "../parts/basics.js";
 import { field, select } from "../parts/form.js";
 import { hiddenOptionsMax, SECRET_MEMBERS_MAX } from "../protocol/plaintext.js";
+import { modesByDefault } from "../protocol/privacy.js";
 import { PRIVACY_MODES } from "../protocol/proposal.js";
 
 /** @import { Action } from "../lib/answers.js" */
@@ -18,10 +19,7 @@ import { PRIVACY_MODES } from "../protocol/proposal.js";
  * @param {unknown} [election] truthy for any election */
 export function permittedModes(rules, type, office, election = office) {
 	const mask = Number(rules[`${office ? "office" : type}.privacy`]?.value ?? 1);
-	const modes = PRIVACY_MODES.filter(
-		(mode, bit) => (mask >> bit) & 1 && (mode !== "secret" || session.oneVoteEach),
-	);
-	return election && modes.includes("secret") ? [...new Set(["secret", ...modes])] : modes;
+	return modesByDefault(mask, session.oneVoteEach, election);
 }
 
 /** The limits that a mode sets for a proposal, if more than half of a limit is in use.

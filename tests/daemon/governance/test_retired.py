@@ -184,7 +184,7 @@ def test_retired_vote_record(context, protocol):
         text, *files = browser.run("""
             const { voteRecord } = await import("/protocol/vote-record.js");
             const file = async (number) =>
-                (await voteRecord(client, number, (await client.proposal(number)).id)).file;
+                (await voteRecord(client, number)).file;
             return [(await provenText(client, 1)).value, await file(1), await file(2)]""")
     expect("the text", text, {"title": "Roof", "description": "It leaks",
                               "actions": [{"kind": "text", "text": "Repair"}]})

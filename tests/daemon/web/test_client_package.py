@@ -19,7 +19,7 @@ PASSPHRASE = "grüne Wiese"
 # An expected error that does not occur fails the check, so `any` cannot pass.
 CONSUMER = """
 import { connect, isRefusal, keyFromSeed, newSeed, provenBallot } from "bcai-gov-client";
-import type { Client, Key, Proven } from "bcai-gov-client";
+import type { Client, Key, Payload, Proven } from "bcai-gov-client";
 
 const client: Client = await connect({ base: new URL("https://vote.example.org") });
 const key: Key = await keyFromSeed(newSeed());
@@ -35,7 +35,30 @@ client.send(newSeed(), { resign: {} });
 client.send(key, { vote: { ballots: [{ proposal: "1", choice: "for" }] } });
 // @ts-expect-error
 client.events({ type: "ballot" }, () => {});
+// @ts-expect-error
+client.send(key, { transfer: { to: key.account } });
+// @ts-expect-error
+client.send(key, { tranfser: { to: key.account, amount: 1n } });
+// @ts-expect-error
+client.send(key, { meeting: { step: "motion", items: [{ title: 1 }] } });
+const stored = { meeting: { step: "open", meeting: 1, proposal: 2 } };
+client.send(key, stored);
+type Fields<Kind extends keyof Payload> = Record<keyof NonNullable<Payload[Kind]>, 0>;
 """
+
+
+def field_checks(package: pathlib.Path) -> str:
+    """Statements that compile only if each payload of the encoder has exactly the fields of tx.proto."""
+    proto = re.sub(r"//.*", "", (package / "tx.proto").read_text("utf-8"))
+    kinds = re.findall(r"^\t(\w+): \[(\d\d),", (package / "protocol/tx.js").read_text("utf-8"), re.M)
+    assert len(kinds) >= 24
+    lines = []
+    for kind, number in kinds:
+        message = re.findall(rf"(\w+) {kind} = {number};", proto)[0]
+        body = re.findall(rf"^message {message} {{(}}|.*?^}})", proto, re.S | re.M)[0]
+        fields = dict.fromkeys(re.findall(r"\w ([a-z_]+) = \d", body), 0)
+        lines.append(f'({json.dumps(fields)}) satisfies Fields<"{kind}">;\n')
+    return "".join(lines)
 
 
 def install(project: pathlib.Path, folder: str) -> pathlib.Path:
@@ -49,6 +72,9 @@ def install(project: pathlib.Path, folder: str) -> pathlib.Path:
 def check_content(package: pathlib.Path) -> None:
     expect("modules", *({path.name: path.read_bytes() for path in root.glob("protocol/*.js")}
                         for root in (package, SOURCE / "src/web")))
+    named = set(re.findall(r"`(\w[\w/-]*\.(?:js|ts|json|md|proto))`", (package / "README.md").read_text("utf-8")))
+    assert "tx.proto" in named
+    expect("missing files", [name for name in named if not (package / name).exists()], [])
     expect("libraries and their licences",
            {path.name: (path / "LICENSE").exists() for path in package.glob("vendor/*")},
            {"ciphers": True, "ed25519": True, "hashes": True})
@@ -86,7 +112,7 @@ def test_client_package(context: Context) -> None:
     project = pathlib.Path(context.folder, "project")
     package = install(project, context.folder)
     check_content(package)
-    (project / "consumer.mts").write_text(CONSUMER)
+    (project / "consumer.mts").write_text(CONSUMER + field_checks(package))
     npm.run(project, "node", tsc, "--strict", "--noEmit", "--skipDefaultLibCheck",
             "--module", "nodenext", "--lib", "es2022,dom", "consumer.mts")
 
@@ -106,6 +132,23 @@ def test_client_package(context: Context) -> None:
         project, "node", "vote.mjs", proxy.url + "/", genesis, "bob.key", 1,
         BCAI_GOV_PASSPHRASE=PASSPHRASE), blocks["text"])
     node.cli("receipt", "verify", str(project / "receipt.json"), "--genesis-hash", genesis, expect=0)
+
+
+def test_default_privacy() -> None:
+    """A proposal without a mode gets the same default as on the command line."""
+    npm.require_node(20, 19)
+    npm.run(SOURCE, "node", "--input-type=module", "--eval", """import assert from "node:assert/strict";
+    import { withDefaultPrivacy } from "./src/web/protocol/privacy.js";
+    for (const [standard, type, kinds, expected] of [
+        [4, "standard", [], "secret"], [6, "standard", [], "sealed"], [7, "standard", [], undefined],
+        [7, "standard", ["dismiss"], "secret"], [4, "treasury", ["transfer"], undefined],
+        [4, "treasury", ["transfer", "text"], "secret"], [undefined, "standard", [], undefined],
+    ]) {
+        const rules = { "members.equal": 1, "members.protection": 1, "standard.privacy": standard, "treasury.privacy": 7 };
+        const client = { call: async () => ({ params: Object.entries(rules).map(([name, value]) => ({ name, value })) }) };
+        const { submit } = await withDefaultPrivacy(client, { submit: { type, actions: kinds.map((kind) => ({ kind })) } });
+        assert.equal(submit.privacy, expected, `${[standard, type, kinds]}`);
+    }""")
 
 
 def signature(inputs: list[dict]) -> str:
