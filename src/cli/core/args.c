@@ -90,6 +90,25 @@ static void consider(struct suggestion *best, const char *typed,
 		*best = candidate;
 }
 
+static bool signs(const struct cli_command *c)
+{
+	for (const struct cli_option *o = cli_options_of(c); o->name; o++)
+		if (strcmp(o->name, "as") == 0 || strcmp(o->name, "payer") == 0)
+			return true;
+	return false;
+}
+
+/* A command that signs is suggested only for a missing letter or swapped
+ * letters. Other edits give words for reading: "delegate get", "election
+ * votes". */
+static void consider_command(struct suggestion *best, const char *typed,
+			     const struct cli_command *c, const char *name)
+{
+	if (!signs(c) || strlen(typed) < strlen(name) ||
+	    nearest_is_swap(typed, name))
+		consider(best, typed, name, strlen(name));
+}
+
 /* The command or first word that is closest to `typed`. Group names are
  * candidates only `for_help`, because they cannot be run. */
 static struct suggestion nearest_command(const char *typed, bool for_help)
@@ -97,9 +116,11 @@ static struct suggestion nearest_command(const char *typed, bool for_help)
 	struct suggestion best = {""};
 
 	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
-		const char *name = cli_command((enum cli_command_id)id)->words;
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)id);
+		const char *name = c->words;
 
-		consider(&best, typed, name, strlen(name));
+		consider_command(&best, typed, c, name);
 		consider(&best, typed, name, strcspn(name, " "));
 	}
 	for (int g = 0; for_help && g < CLI_GROUP_COUNT; g++) {
@@ -256,12 +277,13 @@ static enum err unknown_subcommand(struct parse *p, const char *first,
 	size_t used = 0;
 
 	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
-		const char *word = cli_subcommand_of(
-			cli_command((enum cli_command_id)id), first);
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)id);
+		const char *word = cli_subcommand_of(c, first);
 
 		if (!word || used + strlen(", ") + strlen(word) >= sizeof(list))
 			continue;
-		consider(&near, second, word, strlen(word));
+		consider_command(&near, second, c, word);
 		used += (size_t)snprintf(list + used, sizeof(list) - used,
 					 "%s%s", used ? ", " : "", word);
 	}

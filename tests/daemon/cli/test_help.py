@@ -87,6 +87,7 @@ def test_help_of_every_command(program):
     ("backup restore", 'did you mean "restore"?'),
     ("list keys", 'did you mean "key list"?'),
     ("submit proposal", 'did you mean "proposal submit"?'),
+    ("proposal submt", 'did you mean "proposal submit"?'),
     ("stauts", 'did you mean "status"?'),
     ("votes 1", 'did you mean "vote list"?'),
     ("invite Fay", 'did you mean "members invite"?'),
@@ -109,7 +110,7 @@ def test_help_suggests_a_name(program, line, message):
 
 @pytest.mark.parametrize("line", [
     "proposal get 1", "members remove Ben", "members count", "office view", "council get",
-    "proposal submit --secret",
+    "proposal submit --secret", "delegate get", "election votes 1", "members invites", "council acts",
 ])
 def test_help_suggests_no_other_meaning(program, line):
     """A word with a meaning of its own is no typing error, so a read never leads to a signature."""
