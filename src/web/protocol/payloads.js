@@ -48,7 +48,7 @@
  * @property {Record<string, never>} [resign]
  * @property {{member: string, address: string, signature: string}} [recover]
  * @property {Consent} [consent]
- * @property {{step: Named<"stand" | "endorse" | "resign" | "appoint" | "define">, name: string, proposal?: Integer,
+ * @property {{step: Named<"stand" | "endorse" | "resign" | "appoint" | "define">, name: string, proposal?: number,
  *   account?: string | null, statement?: string, rules?: OfficeRules}} [office]
  * @property {{step: Named<"call" | "approve" | "cancel" | "chair" | "open" | "close" | "motion" | "demand" | "end" |
  *   "withdraw" | "amend">, meeting?: Integer, proposal?: Integer, title?: string, place?: string,

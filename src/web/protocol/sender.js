@@ -73,7 +73,7 @@ async function withDefaults(client, payload) {
 		return withDefaultPrivacy(client, await withType(client, payload));
 	const items = [];
 	for (const submit of payload.meeting.items)
-		items.push((await withDefaults(client, { submit })).submit);
+		items.push((await withDefaults(client, { submit })).submit ?? submit);
 	return { ...payload, meeting: { ...payload.meeting, items } };
 }
 

@@ -129,7 +129,7 @@ export class SignatureCheck {
 			const { account, payload } = await this.open(tx);
 			const { kind, types, target, expires_ms } = payload.delegate ?? {};
 			demand(target && (!Number(expires_ms) || Number(expires_ms) > voting_start_ms) &&
-				(kind === "full" || (kind === "conditional" && types.includes(type))),
+				(kind === "full" || (kind === "conditional" && types?.includes(type))),
 			`the delegation of account ${from} does not apply to this vote`);
 			verdict = Math.max(verdict, this.key(from, account), this.key(delegations[i + 1]?.from ?? holder, target));
 		}

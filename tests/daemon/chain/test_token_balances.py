@@ -212,14 +212,14 @@ def test_collection_without_total_supply(context: Context) -> None:
         check = ["power", "check", "--endpoint", chain.url]
         expect_in("supply  10 TEST", plain(net, *check, token.address, *stated))
         refuses(net.cli, [([*check, token.address], CHECK_FAILED, "--param power.supply=500"),
-                          ([*check, token.address, "--param", "protocol=9"], 2, "only power.supply"),
+                          ([*check, token.address, "--param", "protocol=9"], 3, "only power.supply"),
                           ([*check, counted.address, *stated], CHECK_FAILED, "reports its supply")])
         expect("the base", next_reading(net, chain)["base"], "10")
         link(net, ada)
         node = net.nodes[0]
         submit = ["proposal", "submit", "--as", "ada", "--title", "More tokens", "--type", "constitutional", "--action"]
-        expect_in("must be above 0", node.cli(*submit, "parameter power.supply 0", expect=REFUSED).out)
-        node.cli(*submit, "parameter power.supply 20", expect=0)
+        expect_in("must be above 0", node.cli(*submit, "parameter power.supply=0", expect=REFUSED).out)
+        node.cli(*submit, "parameter power.supply=20", expect=0)
         net.wait_state(1, "voting")
         node.cli("vote", "1", "for", "--as", "ada", expect=0)
         expect("the ballot", weights(net, 1)["for"], 8)

@@ -144,7 +144,7 @@ def test_look_alike_payments(dao: Dao) -> None:
     election = {"kind": "election", "method": "single", "seats": 1,
                 "options": [{"label": "Pay", "actions": [payment]}, {"label": "Wait"}]}
     for payload in ({"set_name": {"name": "Red Cross"}}, {"submit": {"title": "Choose", "actions": [election]}},
-                    {"submit": {"title": "Again", "actions": [payment]}}, {"cancel": {"proposal": 3}}):
+                    {"submit": {"title": "Again", "draft": True, "actions": [payment]}}, {"cancel": {"proposal": 3}}):
         app.run("await bcai.session.client.send(bcai.session.entry.key, args[0])", payload)
     app.go("/proposal/2")
     app.look("option-payment", f"{line} (self-chosen name: “Red Cross”)")
@@ -158,7 +158,6 @@ def test_look_alike_payments(dao: Dao) -> None:
     assert [dao.balance(copy, str(ADA)), dao.balance(dao.token, PEOPLE[0])] == [1500 * COIN, 2 * MILLION]
     balances = net.nodes[0].rpc("treasury.get")["chains"][0]["balances"]
     assert [row.get("unverified") for row in balances] == [None, None, True]
-    print("CSVOUT", __import__("lib.output").output.plain(net, "treasury", "-o", "csv"))
     app.go("/proposal/1")
     app.says(sentence, "Pays 2 TEST from")
 

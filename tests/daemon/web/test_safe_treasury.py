@@ -145,7 +145,8 @@ def test_safe_balances_and_token_payments(context):
         app.says(f"Pays 1,500.25 {symbol}", "it would succeed", f"3,499.75 {symbol}")
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
-        expect_in(f"action 1 pays 1500.25 {symbol} to {FRIEND}, according to the node", ballot_text(net, 1))
+        friend = chain.cast("to-check-sum-address", FRIEND)
+        expect_in(f"action 1 pays 1500.25 {symbol} to {friend}, according to the node", ballot_text(net, 1))
         net.end_vote(1)
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.call(listed, "balanceOf(address)(uint256)", FRIEND), 1500_250000)
@@ -159,7 +160,7 @@ def test_safe_balances_and_token_payments(context):
             "--action", f"call {chain.id} {listed} {approve}", expect=0)
         expect_in("action 2 is a call by the gateway", submitted.err)
         expect_in("which pays 2.5 tokens", plain(net, "proposal", "show", "2"))
-        expect_in(f"action 1 pays 2.5 {symbol} (unverified) to {FRIEND}", ballot_text(net, 2))
+        expect_in(f"action 1 pays 2.5 {symbol} (unverified) to {friend}", ballot_text(net, 2))
         app.go("/details/2")
         app.says(f"Pays 2.5 {symbol}", f"2,500,000 base units of the token {unlisted}", "The gateway makes this call")
         expect("mentions of the token in the summary and in the full list",
