@@ -12,9 +12,19 @@
 /* The last two are only for a Compound-style token. */
 enum { AT_SUPPLY, AT_LATEST, AT_VOTES };
 
+/* The value in the reading's epoch, which can begin before a block has put a
+ * pending change in force. */
 static uint64_t stated_supply(const struct power_work *w)
 {
-	return governance_param_global(governance_params(power_governance(w)),
+	const struct governance *g = power_governance(w);
+	const struct param_change *change =
+		&governance_settings(g)->change[PARAM_POWER_SUPPLY];
+	uint64_t ends_ms = 0;
+
+	(void)governance_epoch(g, &ends_ms);
+	if (change->pending && w->readings.start_ms >= ends_ms)
+		return change->next;
+	return governance_param_global(governance_params(g),
 				       PARAM_POWER_SUPPLY);
 }
 

@@ -232,7 +232,7 @@ def test_collection_without_total_supply(context: Context) -> None:
         proxy.lie = None
         net.end_vote(1)
         net.wait_state(1, "executed")
-        next_reading(net, chain)
+        wait_until("this epoch has its reading", 60, lambda: not node.rpc("power.get")["reading_due"])
         expect("the new base", next_reading(net, chain)["base"], "20")
 
 
