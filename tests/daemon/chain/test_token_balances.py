@@ -230,9 +230,10 @@ def test_collection_without_total_supply(context: Context) -> None:
         proxy.lie = pruning(instead="0x" + word(0))
         expect_in("returns no ERC-721 token", plain(net, "chain", "doctor", code=CHECK_FAILED))
         proxy.lie = None
+        old = node.rpc("power.get")["reading"]["number"]
         net.end_vote(1)
         net.wait_state(1, "executed")
-        wait_until("this epoch has its reading", 60, lambda: not node.rpc("power.get")["reading_due"])
+        wait_until("this epoch has its reading", 60, lambda: node.rpc("power.get")["reading"]["number"] > old)
         expect("the new base", next_reading(net, chain)["base"], "20")
 
 

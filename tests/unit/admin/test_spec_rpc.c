@@ -271,6 +271,7 @@ static bool is_tested_with_processes(const char *name)
 		"[].first_epoch",
 		"[].first_nonce",
 		"calls[].require_true",
+		"chains[].balances[].unverified",
 		"reason_unavailable",
 		"extended_ms",
 		"halted_ms",
