@@ -102,7 +102,6 @@ def admit_new_phone(chair: App, phone: App) -> None:
     phone.press("Make a new key")
     phone.find("#request .qr svg")
     vouch(chair, phone.value("[name=link]"))
-    phone.press("Check again")
     phone.look("door-phone", "you can vote now", "30 days")
 
 

@@ -34,7 +34,7 @@ export async function wording({ type, description, actions, privacy }, open) {
 		election && !open && fold(t("elect.rules"), elections.electionRules(election)),
 		election?.office && election.options.length > 0 && quiet(t("elect.candidates")),
 		election
-			? election.options.length > 0 && (await elections.optionList(election, type, open))
+			? election.options.length > 0 && h("div", election.office ? "options" : "", await elections.optionList(election, type, open))
 			: actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),
 	);
 }

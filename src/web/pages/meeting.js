@@ -15,7 +15,7 @@ import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/ste
 import { Turnout } from "../meeting/turnout.js";
 import { wording } from "../meeting/wording.js";
 import { ballotView } from "../parts/ballot-view.js";
-import { badge, card, link, linkButton, nameOf, notice, quiet, row, said, stateName } from "../parts/basics.js";
+import { badge, card, link, linkButton, notice, quiet, row, said, stateName } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
 import { hasMeetings, isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
@@ -69,14 +69,27 @@ const ballotPage = async (meeting, shown) => [
 const heading = (meeting) => [
 	h("h1", { "data-layout": `${meeting.state} ${meeting.chair}` }, said(meeting.title)),
 	h("div", "field", meetingLine(meeting),
-		quiet(rich("meeting.chairedBy", { name: nameOf(meeting.chair, meeting.chair_name) }))),
+		meeting.chair_name && quiet(rich("meeting.chairedBy", { name: said(meeting.chair_name) }))),
 	meeting.full_ballot && notice("info", t("meeting.fullBallot")),
 	new RefreshAt(Number(meeting.starts_ms)),
 ];
 
+/** A cancelled item keeps the end that was planned. @param {Row} item */
+const closedMs = (item) => Number(item.state === "cancelled" ? item.voting_start_ms : item.voting_end_ms);
+
+/** The item that closed last. Several can be open at once, and close in any order. @param {FullMeeting} meeting */
+const lastClosed = (meeting) =>
+	openedItems(meeting).filter(({ state }) => state !== "voting").sort((a, b) => closedMs(b) - closedMs(a))[0];
+
+/** The result of an item that closed while this item was open. @param {FullMeeting} meeting @param {Proposal} shown */
+async function resultDuring(meeting, shown) {
+	const last = lastClosed(meeting);
+	return last && closedMs(last) > Number(shown.voting_start_ms) && card("closed", said(last.title), await itemResult(last));
+}
+
 /** The latest result, unless it is among the first `skipped` items. @param {FullMeeting} meeting */
 async function latestResult(meeting, skipped = 0) {
-	const last = openedItems(meeting).find(({ state }) => state !== "voting");
+	const last = lastClosed(meeting);
 	return last && meeting.agenda.indexOf(last) >= skipped && card("stage", said(last.title), await itemResult(last));
 }
 
@@ -95,7 +108,7 @@ async function screenPage(meeting, shown) {
 		? card("stage", said(shown.title), shown.closing && new Progress(shown), new Turnout(shown), await wording(shown, shown))
 		: await Promise.all([latestResult(meeting), nextItem(meeting)]);
 	const code = link(path, qrCode(fullLink(path), t("meeting.back")));
-	const text = h("div", "stack", stage, await agendaList(meeting, true));
+	const text = h("div", "stack", shown && (await resultDuring(meeting, shown)), stage, await agendaList(meeting, true));
 	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, text, code)];
 }
 

@@ -1,4 +1,5 @@
 // Recovery of a lost key without access to the site.
+import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { proofFor } from "../lib/passkey.js";
 import { fullLink, reload } from "../lib/route.js";
@@ -7,9 +8,34 @@ import { t } from "../lib/words.js";
 import { backupCard } from "../me/keyfile.js";
 import { delayNotice, requestBox } from "../me/lost-link.js";
 import { keyCode } from "../parts/acts.js";
-import { button, card, row } from "../parts/basics.js";
+import { card } from "../parts/basics.js";
+import { request } from "../protocol/http.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
+
+const POLL_MS = 3000;
+
+/** Reloads the page once the site admits the key. A key without access has no event stream. */
+class AwaitAccess extends HTMLElement {
+	timer = 0;
+
+	connectedCallback() {
+		this.hidden = true;
+		this.timer = setTimeout(() => this.poll(), POLL_MS);
+	}
+
+	disconnectedCallback() {
+		clearTimeout(this.timer);
+	}
+
+	async poll() {
+		const isAdmitted = !document.hidden && (await request(access, "node.status", {}).catch(() => false));
+		if (!this.isConnected) return;
+		this.connectedCallback();
+		if (isAdmitted) reload();
+	}
+}
+customElements.define("gov-await-access", AwaitAccess);
 
 /** The request of a key that has no access yet. @param {Entry} entry @param {string} old */
 export async function pendingRequest(entry, old) {
@@ -29,7 +55,7 @@ export async function pendingRequest(entry, old) {
 			keyCode(account),
 		),
 		h("p", "", t("gate.waiting")),
-		row(button(t("private.check"), () => reload())),
+		new AwaitAccess(),
 		backupCard(entry, "/lost"),
 	];
 }

@@ -11,6 +11,7 @@ from lib.app import PARAMS, WARNING, App, account, run
 from lib.clock import Clock
 from lib.context import Context
 from lib.faultproxy import FaultProxy
+from lib.hall import hall_in_session
 from lib.listener import Listener, Stream
 from lib.meeting_pages import RECORDED, set_hidden
 from lib.network import Network
@@ -182,6 +183,26 @@ def test_pages_outlast_outages(context: Context) -> None:
         ballot_outlasts_the_time_limits(app)
         phone_wakes_on_an_older_node(app)
         late_ballot_replaces_no_newer_one(app)
+
+
+def test_the_projector_shows_all_candidates_and_each_result(context: Context) -> None:
+    with hall_in_session(context, 10, 2) as hall, App(context, hall) as app:
+        hall.sign_in(app)
+        app.resize((1920, 1080))
+        hall.open(1)
+        app.go("/meeting/1?screen")
+        app.wait_text("member9", "#stage")
+        app.screenshot("candidates")
+        assert app.run("return document.querySelector('#stage').getBoundingClientRect().bottom") < 1080
+        hall.open(2)
+        for number, title, card in (2, "Auditors", "#closed"), (1, "Board", "#stage:has(.item-result)"):
+            hall.phones("visit", 10, 0)
+            hall.phones("mark", number)
+            hall.phones("vote", number, 0)
+            hall.close(number)
+            hall.count(number)
+            app.wait_text("Elected", card)
+            app.wait_text(title, card)
 
 
 def test_the_projector_verifies_its_turnout(context: Context) -> None:

@@ -155,7 +155,6 @@ def recover(app, net):
     net.clock.set(6 * DAY_S)
     app.wait("the key is replaced",
              lambda: net.nodes[0].rpc("member.get", name=NAME)["account"] == key)
-    app.press("Check again")
     app.says("You have access to your account again")
     app.go(link)
     app.says("You have access to your account again")
