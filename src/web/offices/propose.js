@@ -62,7 +62,7 @@ async function modeField(type, actions) {
 	return new ModeField(permittedModes(rules, type, actions), { actions });
 }
 
-/** @param {object} content */
+/** @param {import("../protocol/payloads.js").Submit} content */
 async function propose(content) {
 	const { proposal } = await send({ submit: content });
 	go(`/proposal/${proposal}`, t("propose.submitted"));

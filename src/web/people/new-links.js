@@ -36,7 +36,7 @@ export async function giveLinks(key, entries, expires_ms = 0) {
 	const made = renewed.map(({ account, row, held: { label, link } }) => [account, { label, link, renews: row }]);
 	remember("invitations", { ...heldInvitations(), ...Object.fromEntries(made) });
 	if (!heldInvitations()[renewed[0].account]) throw new Mistake("key.notKept");
-	const act = { kind: "link", keys: renewed.map(({ account }) => account), accounts: renewed.map(({ index }) => index), expires_ms };
+	const act = { kind: "link", keys: renewed.map(({ account }) => account), accounts: renewed.map(({ index }) => Number(index)), expires_ms };
 	await confirmed(await session.client.send(key, { register_act: act }).finally(forgetMembers));
 	return renewed;
 }
