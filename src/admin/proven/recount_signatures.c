@@ -355,10 +355,12 @@ static enum err check_rows(struct check *c, const json_t *rows,
 		const enum verdict v = check_row(c, row);
 
 		if (v == MISMATCH)
-			return err_set(text, ERR_CHECK_FAILED,
-				       "the vote of account %u does not match "
-				       "its signatures: %s",
-				       voter, c->problem);
+			return err_set(
+				text, ERR_CHECK_FAILED,
+				"the vote of account %u does not match "
+				"its signatures: %s; if the file may have been "
+				"edited, save the record again",
+				voter, c->problem);
 		if (v == SIGNED_BY_OTHER_KEY)
 			json_push(c->other_keys, json_count(voter));
 	}
@@ -379,6 +381,28 @@ static uint64_t count_delegated(const struct recorded_vote *record)
 			  ballot_record_signer(&held, voter) != voter);
 	}
 	return count;
+}
+
+/* A member whose vote a proxy carried has no row among the ballots. */
+static json_t *names_of(const struct recorded_vote *record,
+			const json_t *voters)
+{
+	json_t *names = json_array();
+
+	for (size_t i = 0; i < json_array_size(voters); i++) {
+		const uint32_t index =
+			(uint32_t)json_integer_value(json_array_get(voters, i));
+		struct account_view a;
+		const bool is_named =
+			record_account(record->state, &a, index) &&
+			a.name.size > 0 &&
+			!proposal_was_closed_at(record->proposal,
+						a.profile.named_ms);
+
+		json_push(names, is_named ? json_text(a.name.data, a.name.size)
+					  : json_null());
+	}
+	return names;
 }
 
 enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
@@ -412,6 +436,9 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 	json_put(o, "signed_delegations", json_count(c.delegations));
 	json_put(o, "other_keys", c.other_keys);
 	json_put(tally, "signatures", o);
+	if (json_array_size(c.other_keys) > 0)
+		json_put(tally, "other_key_names",
+			 names_of(record, c.other_keys));
 	arena_fini(&c.arena);
 	json_decref(c.carried);
 	free(c.minutes);

@@ -47,18 +47,17 @@ static void show_share(const json_t *tally, uint64_t good, uint64_t all,
 			       : show_mark(true));
 }
 
-static void show_voter(const json_t *tally, uint64_t index)
+static void show_voter(const json_t *tally, size_t i)
 {
-	const json_t *row = NULL;
-	size_t i = 0;
+	const json_t *name =
+		json_array_get(json_object_get(tally, "other_key_names"), i);
 
-	json_array_foreach (json_object_get(tally, "ballots"), i, row)
-		if (json_get_number(row, "index") == index &&
-		    json_get_text(row, "name")[0]) {
-			fputs(json_get_text(row, "name"), stdout);
-			return;
-		}
-	printf("account %" PRIu64, index);
+	if (json_is_string(name))
+		fputs(json_string_value(name), stdout);
+	else
+		printf("account %" PRIu64,
+		       (uint64_t)json_integer_value(
+			       json_array_get(other_keys(tally), i)));
 }
 
 static void show_other_keys(const json_t *tally)
@@ -68,13 +67,14 @@ static void show_other_keys(const json_t *tally)
 
 	if (all == 0)
 		return;
-	printf("warning: former or pending keys, which the validators could "
-	       "have invented, are behind %s; ask these members to confirm",
+	printf("warning: a former or pending key of a member or proxy is "
+	       "behind %s. That is normal after a change of device, but the "
+	       "validators could have invented the key; ask these members to "
+	       "confirm",
 	       show_some(all, "vote"));
 	for (size_t i = 0; i < all && i < NAMES_MAX; i++) {
 		fputs(i ? ", " : ": ", stdout);
-		show_voter(tally, (uint64_t)json_integer_value(
-					  json_array_get(voters, i)));
+		show_voter(tally, i);
 	}
 	puts(all > NAMES_MAX ? ", …" : "");
 }
@@ -93,6 +93,9 @@ void signature_report_show(const json_t *tally)
 	show_share(tally, count(tally, "signed_delegations"),
 		   count(tally, "delegations"),
 		   "delegated votes have signed delegations");
+	if (count(tally, "signed_ballots") < count(tally, "ballots"))
+		puts("note: a node has no signatures from before release 0.5.0 "
+		     "or its state sync; another node may have them");
 	show_other_keys(tally);
 	printf("certified by the validators, not verified again: voting power, "
 	       "the owners of keys, %sand that no ballot or revocation is "

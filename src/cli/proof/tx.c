@@ -121,7 +121,8 @@ void tx_show_ballots(const json_t *o)
 		putchar('\n');
 		marks_print(stdout, json_object_get(row, "marks"));
 		if (json_get_text(row, "ciphertext")[0])
-			printf("%-12s %s\n%-12s this shows that the ballot was "
+			printf("%-12s %s\n%-12s alone, this shows that the "
+			       "ballot was "
 			       "cast for account index %" PRIu64
 			       ", but not its choice, "
 			       "nor that no later ballot replaced it\n",

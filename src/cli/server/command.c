@@ -44,7 +44,8 @@ static const char TRUST[] =
 	"back, invent members, use mailed invitations that nobody has opened, "
 	"replace the keys of members who do not return, and serve a modified "
 	"app that takes the members' keys. A vote's record reveals ballots "
-	"that the members' keys did not sign. "
+	"that the members' keys did not sign, and names the members who must "
+	"confirm a former key. "
 	"Validators at independent operators reduce that power; see "
 	"operations/grow.md in the documentation.";
 

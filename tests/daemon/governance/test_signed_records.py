@@ -76,7 +76,7 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
     report = plain(net, *verify)
     assert "\n2 of 2 ballots have valid signatures (see the warning below)\n" in report
     assert "\n1 of 1 delegated votes have signed delegations (see the warning below)\n" in report
-    assert "could have invented, are behind 1 vote; ask these members to confirm: p1\n" in report
+    assert "could have invented the key; ask these members to confirm: p1\n" in report
 
     record = json.loads(path.read_text())
     first, second, carried = record["signatures"]
@@ -137,3 +137,14 @@ def test_library_limits(context: Context) -> None:
     wait_proven(net.nodes[0])
     npm.run(pathlib.Path(context.folder), "node", "--input-type=module", "-e", LIMITS,
             f"{SOURCE}/src/web/protocol", net.up["nodes"][0]["http"], tx)
+
+
+def test_a_former_key_of_a_proxy_names_the_member(context: Context) -> None:
+    net = club(context, 4, 1)
+    run(net, "delegate", "set", "p0", "--as", "p2")
+    number = open_vote(net, "p1", "Motion", "--privacy", "public")
+    run(net, "members", "replace-key", "--as", "p0", "--new-key", "newer", "--yes")
+    run(net, "vote", number, "for", "--as", "newer")
+    finish(net, number)
+    report = plain(net, *save(net.nodes[0], number, pathlib.Path(context.folder, "record.json")))
+    assert "ask these members to confirm: p2\n" in report
