@@ -305,6 +305,8 @@ static void add_joining(const struct collector *c, const json_t *row,
 			     c->suffix));
 	json_put(notice, "link", json_cstring(c->settings->url));
 	json_put_flag(notice, "urgent", c->wants_only_warnings);
+	/* Only another warning may take the subject from this notice. */
+	json_put_flag(notice, "leading", !c->wants_only_warnings);
 	json_put_flag(notice, "undelayed", true);
 	json_push(c->out, notice);
 }

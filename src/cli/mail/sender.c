@@ -388,8 +388,13 @@ static uint64_t due_ms(const struct mail_sender *s, const struct plan *p,
 				  : time_ms);
 }
 
-/* Add the owed notices that `only` lists, or all if it is NULL. The notice with
- * the earliest deadline goes first, because it becomes the subject. */
+static bool has_leading_notice(const struct plan *p)
+{
+	return json_get_flag(json_array_get(p->notices, 0), "leading");
+}
+
+/* Add the owed notices that `only` lists, or all if it is NULL. The first one
+ * becomes the subject: a leading notice, or else the earliest deadline. */
 static void choose(const struct mail_sender *s, struct plan *p,
 		   const json_t *notices, const json_t *only)
 {
@@ -406,8 +411,10 @@ static void choose(const struct mail_sender *s, struct plan *p,
 			continue;
 		if (deadline_ms && deadline_ms <= p->deadline_ms) {
 			p->deadline_ms = deadline_ms;
-			at = 0;
+			at = has_leading_notice(p) ? 1 : 0;
 		}
+		if (json_get_flag(notice, "leading"))
+			at = 0;
 		if (due_ms(s, p, notice) < p->due_ms)
 			p->due_ms = due_ms(s, p, notice);
 		json_array_insert(p->notices, at, notice);

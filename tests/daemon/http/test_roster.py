@@ -179,6 +179,24 @@ def test_spent_links_are_deleted(context: Context) -> None:
         wait_until("the expired link is deleted", 60, lambda: not stored())
 
 
+@pytest.mark.slow
+def test_joining_is_the_subject(context: Context) -> None:
+    """A person whose link was misused would not open a message about a vote."""
+    club = cooperative(context)
+    link = club.invite()["link"]
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        Desk(club, "ana").change(request(link, "eva@example.org"))
+        mailer.run("--once")
+        server.take()
+        club.members("accept", link, "--as", "eva", "--name", "Eva")
+        club.run("proposal", "submit", "--as", "ben", "--title", "A roof")
+        club.net.wait_state(1, "voting")
+        mailer.run("--once")
+        message, = server.take()
+        assert re.fullmatch(r"You have joined: .* \(\+1\)", message["Subject"])
+
+
 def row(key: str, name: str, address: str) -> Rows:
     return {key: {"name": name, "address": address}}
 
