@@ -301,6 +301,7 @@ struct admin_chain {
 	struct evm_address payer;
 	struct u256 balance; /* wei */
 	bool balance_low;
+	struct u256 reserve; /* the smallest balance that is not low */
 	/* By the payer, in the last 24 hours of this process. */
 	uint64_t spent_transactions, spent_gas, spent_period_ms;
 	struct u256 spent_wei;

@@ -286,13 +286,19 @@ void fee_market_need(const struct fee_market *m, struct u256 *out, uint64_t gas,
 	fees_cost(out, gas, fees->cap, &with_operator);
 }
 
-bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance)
+void fee_market_reserve(const struct fee_market *m, struct u256 *out)
 {
 	const struct fees likely = {.cap = fee_market_price(m)};
+
+	fee_market_need(m, out, FEES_GAS_LOW, &likely, FEES_BYTES_LOW,
+			&NOTHING);
+}
+
+bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance)
+{
 	struct u256 least;
 
-	fee_market_need(m, &least, FEES_GAS_LOW, &likely, FEES_BYTES_LOW,
-			&NOTHING);
+	fee_market_reserve(m, &least);
 	return memcmp(balance->b, least.b, U256_BYTES) < 0;
 }
 

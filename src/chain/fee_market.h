@@ -59,7 +59,9 @@ unsigned __int128 fee_market_operator_wei(const struct fee_market *m,
 void fee_market_need(const struct fee_market *m, struct u256 *out, uint64_t gas,
 		     const struct fees *fees, size_t size,
 		     const struct u256 *value);
-/* Return true if the balance cannot pay for FEES_GAS_LOW and FEES_BYTES_LOW. */
+/* Balance that pays for FEES_GAS_LOW and FEES_BYTES_LOW at the current fees. */
+void fee_market_reserve(const struct fee_market *m, struct u256 *out);
+/* Return true if the balance is below that reserve. */
 bool fee_market_is_low(const struct fee_market *m, const struct u256 *balance);
 
 /* Compute the fees of a first attempt. Returns ERR_CHAIN_FEE_CAP if the price

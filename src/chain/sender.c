@@ -1232,6 +1232,11 @@ bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei)
 	return fee_market_is_low(&s->market, &s->balance);
 }
 
+void chain_payer_reserve(const struct chain_sender *s, struct u256 *wei)
+{
+	fee_market_reserve(&s->market, wei);
+}
+
 /* ---- beginning and end */
 
 static void on_journal_attempt(void *context, const struct chain_attempt *a)

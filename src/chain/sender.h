@@ -94,5 +94,7 @@ bool chain_payer_is_seen(const struct chain_sender *s);
 /* The payer's balance as last seen; true when it is low, as
  * fee_market_is_low() has it. */
 bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei);
+/* The smallest balance that is not low. */
+void chain_payer_reserve(const struct chain_sender *s, struct u256 *wei);
 
 #endif

@@ -511,8 +511,9 @@ static const struct rule RULES[RULE_COUNT] = {
 		"pay. If no validator can, approved payments and anchors are "
 		"delayed.",
 	.command = "bcai-gov chain status",
-	.then = "The output shows the payer's address. Send the chain's "
-		"native coin to that address.",
+	.then = "The output shows the payer's address and the balance that "
+		"it needs at the current fees. Send several times that amount "
+		"in the chain's native coin, because fees can rise.",
 	.wake = "Do not page.",
 },
 [RULE_HARDWARE_KEY_FAILING] = {

@@ -61,6 +61,7 @@ static void put_seen(json_t *o, const struct admin_chain *c)
 		json_put(payer, "address", json_address(&c->payer));
 		json_put(payer, "balance_wei", json_u256(&c->balance));
 		json_put(payer, "low", json_boolean(c->balance_low));
+		json_put(payer, "needed_wei", json_u256(&c->reserve));
 	}
 	json_put(o, "configured", json_boolean(c != NULL));
 	json_put(o, "endpoint", json_cstring(c ? c->endpoint : ""));

@@ -91,6 +91,9 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Balance of the paying account, in wei"},
 	{"[].payer.low", "boolean", UNIT_NONE,
 	 "Whether the balance of the paying account is too low"},
+	{"[].payer.needed_wei", "decimal", UNIT_BASE,
+	 "Smallest balance that is not too low at the current fees, in wei; 0 "
+	 "until the node has read the fees"},
 	{"[].vault", "object or null", UNIT_NONE,
 	 "Comparison of the vault's balance with the network state; null if "
 	 "this node has not checked it yet"},

@@ -14,6 +14,7 @@ from lib.decisions import FRIEND, OTHER, call, decide, execution
 from lib.endpoint import EndPoint
 from lib.evm import COIN, IMPLEMENTATION
 from lib.network import Failure, refuses, wait_until
+from lib.output import plain
 from lib.relaying import make_keys
 from lib.remote import Member
 
@@ -138,7 +139,7 @@ PROMISED = {
     "chain": "chain main open contracts epoch next_nonce settled configured "
              "endpoint reachable head final problem signer payer vault said",
     "contracts": "gateway treasury vault parameters token",
-    "payer": "address balance_wei low",
+    "payer": "address balance_wei low needed_wei",
     "execution": "proposal chain nonce state deadline_ms emergency calls signed "
                  "relay reported settled simulation",
     "call": "target value_wei data gas words",
@@ -497,3 +498,26 @@ def test_mainchain_absent(context):
                                        "12"])])
     expect("coins", chain.balance(OTHER), 23)
     invariants.same_state_root(net.nodes)
+
+
+@pytest.mark.slow
+def test_status_gives_the_balance_that_the_payer_needs(context):
+    net = network(context, validators=1)
+    node, main = net.nodes[0], net.chains[0]
+
+    def payer():
+        return node.rpc("chain.status")[0]["payer"]
+
+    def restart_with(wei):
+        address = payer()["address"]
+        node.stop()
+        main.rpc("anvil_setBalance", address, hex(wei))
+        node.start()
+        wait_until("the node has read the balance", 30, lambda: int(payer()["balance_wei"]) > 0)
+        return payer()
+
+    poor = restart_with(1)
+    assert poor["low"]
+    assert "needs at least " in plain(net, "chain", "status")
+    assert not restart_with(2 * int(poor["needed_wei"]))["low"]
+    assert "needs at least" not in plain(net, "chain", "status")
