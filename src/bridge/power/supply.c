@@ -22,7 +22,8 @@ static uint64_t stated_supply(const struct power_work *w)
 	uint64_t ends_ms = 0;
 
 	(void)governance_epoch(g, &ends_ms);
-	if (change->pending && w->readings.start_ms >= ends_ms)
+	if (mainchain_protocol(w->main) >= PROTOCOL_STATED_SUPPLY &&
+	    change->pending && w->readings.start_ms >= ends_ms)
 		return change->next;
 	return governance_param_global(governance_params(g),
 				       PARAM_POWER_SUPPLY);
