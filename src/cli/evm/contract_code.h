@@ -6,12 +6,11 @@
 
 #include <stdbool.h>
 
-/* Whether `creation`, the code that makes one or several contracts, holds the
- * code of this one. What a constructor puts into a contract stands there as
- * PUSH32 and zeros, and may be anything in `code`. False for no code. */
+/* Whether `code` is the complete runtime code of a contract that `creation`
+ * deploys. An immutable may have any value, but all its copies must agree. */
 bool contract_code_is_made_by(struct bytes creation, struct bytes code);
-/* The same, but each value from the constructor must be one of the EVM words in
- * `values`, unless that is empty. */
+/* The same, but the first immutables must equal the EVM words in `values`, in
+ * the order of their declaration. */
 bool contract_code_is_made_with(struct bytes creation, struct bytes code,
 				struct bytes values);
 

@@ -44,10 +44,14 @@ def test_gateway_with_other_safeguards_is_unknown(context: Context) -> None:
     assert node.cli(*upgrade, expect=0).data["current"]
 
     code = chain.rpc("eth_getCode", implementation, "latest")
-    for parts in (code.split(genuine[2:]), code.split(genuine[2:], 1), code.rsplit(genuine[2:], 1)):
-        chain.rpc("anvil_setCode", implementation, other[2:].join(parts))
+    splits = code.split(genuine[2:]), code.split(genuine[2:], 1), code.rsplit(genuine[2:], 1)
+    upgradable = [address[2:].join(parts) for address in (other, implementation) for parts in splits]
+    for altered in (*upgradable, code.replace(implementation[2:], genuine[2:]), code[:-2]):
+        chain.rpc("anvil_setCode", implementation, altered)
         refusal = node.cli("chain", "adopt", "--config", str(config), *at, expect=6)
         expect_in("does not have the code of a known release", str(refusal.data))
+    for altered in upgradable:
+        chain.rpc("anvil_setCode", implementation, altered)
         plan = node.cli(*upgrade, expect=0).data
         assert not plan["current"]
         assert plan["code"].lower() != implementation

@@ -221,26 +221,34 @@ static void members_stand_in_order_and_once(void **state)
 	}
 }
 
-/* Constructor, code with a place for a word, and something behind it. */
+/* The constructor stores one immutable at offsets 1 and 34 of 68 bytes. */
 static void code_is_known_whatever_was_put_into_it(void **state)
 {
-	uint8_t creation[64] = {1, 2, 3, 4, 0x7f}, code[40];
+	const uint8_t creation[96] = {
+		0x5f, 0x39, 0x5f, 0x81,	       0x81,	 0x60, 1,  0x01,
+		0x52, 0x60, 34,	  0x01,	       0x52,	 0x60, 68, 0x5f,
+		0xf3, 0xfe, 0x7f, [51] = 0x7f, [84] = 5, 6};
 	const struct bytes made = {creation, sizeof(creation)};
+	uint8_t code[68];
+	const struct bytes whole = {code, sizeof(code)};
 
 	(void)state;
-	creation[37] = 5;
-	creation[38] = 6;
-	memcpy(code, creation + 2, 36);
-	memset(code + 3, 9, 32);
-	assert_true(contract_code_is_made_by(made, (struct bytes){code, 36}));
-	code[35] ^= 1;
-	assert_false(contract_code_is_made_by(made, (struct bytes){code, 36}));
-	code[35] ^= 1;
-	code[0] ^= 1;
-	assert_false(contract_code_is_made_by(made, (struct bytes){code, 36}));
-	assert_false(contract_code_is_made_by(made, (struct bytes){code, 0}));
-	assert_false(contract_code_is_made_by((struct bytes){creation, 9},
-					      (struct bytes){creation, 10}));
+	memcpy(code, creation + 18, sizeof(code));
+	code[32] = code[65] = 9;
+	assert_true(contract_code_is_made_by(made, whole));
+	assert_true(contract_code_is_made_with(made, whole,
+					       (struct bytes){code + 1, 32}));
+	assert_false(contract_code_is_made_with(made, whole,
+						(struct bytes){code, 32}));
+	for (size_t i = 0; i < sizeof(code); i++) {
+		assert_false(contract_code_is_made_by(made,
+						      (struct bytes){code, i}));
+		code[i] ^= 1;
+		assert_false(contract_code_is_made_by(made, whole));
+		code[i] ^= 1;
+	}
+	assert_false(
+		contract_code_is_made_by((struct bytes){creation, 9}, whole));
 }
 
 static int make_folder(void **state)
