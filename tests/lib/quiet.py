@@ -31,7 +31,7 @@ window.clearTimeout = window.clearInterval = (id) => (timers.delete(id), clearTi
 window.fetch = (...request) => (pending++, fetch(...request).finally(() => pending--));
 window.fireTimers = (isDue) => [...timers.values()].forEach(({ ms, fire }) => isDue(ms) && fire());
 // The time limits of a response and of the stream.
-const isLimit = (ms) => (ms >= 8000 && ms < 8500) || [12000, 30000, 45000].includes(ms);
+const isLimit = (ms) => (ms >= 8000 && ms <= 8500) || [3500, 30000, 45000].includes(ms);
 // Returns whether the page stayed idle.
 window.passTime = async (isDue) => {
     const before = asked.length;

@@ -24,6 +24,7 @@
 #define POLICY_FRAMED	POLICY_BASE OWN_ORIGIN
 #define POLICY_APP                                                             \
 	POLICY_UNFRAMED OWN_ORIGIN                                             \
+		"; frame-src 'self'"                                           \
 		"; worker-src 'self'; manifest-src 'self'; font-src 'self'"
 /* An SVG logo that is opened as a page must not run scripts in the origin that
  * stores the keys. */

@@ -62,6 +62,11 @@ export function keepBallots(account, ballots) {
 	storeBallots(account, [...others(account), ...ballots]);
 	// A late receipt can arrive after another member has signed in.
 	if (account === session.entry?.account) for (const key of votingKeys().slice(1)) storeBallots(key, others(key));
+	reviewNotices();
+}
+
+/** A new ballot, also from another tab, may replace a ballot that is shown as lost. */
+export function reviewNotices() {
 	if (!byId("lost-ballots").firstChild) return;
 	reviewed = "";
 	reviewBallots();

@@ -17,6 +17,10 @@ import { loadPhrases } from "./words.js";
 /** A ballot is signed only this soon after the member's tap. The limit is by the wall
  * clock, which also runs while the device sleeps. */
 const SIGNING_MS = 120_000;
+const CONFLICTS_MAX = 2;
+
+/** The member's ballot in this vote has changed since the tap. */
+export class Overtaken extends Mistake {}
 
 /** @param {Mark[]} [a] @param {Mark[]} [b] both in ascending order of option */
 export const areSameMarks = (a = [], b = []) =>
@@ -68,15 +72,20 @@ export function compareText(shown, value) {
 	matched.set(shown, value);
 }
 
-/** Repeats the reads that precede a ballot's signature.
- * @template T @param {number} endMs @param {() => Promise<boolean>} isOvertaken
+/** Repeats the reads that precede a ballot's signature, and a ballot whose nonce another tab or
+ * device has used. The latter needs `isOvertaken`, because it must not replace a newer ballot.
+ * @template T @param {number} endMs @param {(() => Promise<boolean>) | undefined} isOvertaken
  * @param {() => Promise<T>} work @returns {Promise<T>} */
 async function throughOutage(endMs, isOvertaken, work) {
-	for (let attempt = 0; ; attempt++) {
+	for (let attempt = 0, conflicts = 0; ; attempt++) {
 		try {
-			if (attempt && (await isOvertaken())) throw new Mistake("form.notSent");
+			if (attempt && (await isOvertaken?.())) throw new Overtaken("ballot.overtaken");
 			return await work();
 		} catch (error) {
+			// The refusal of a resent ballot is the cause of a "timeout".
+			const refusal = Object(error).cause ?? error;
+			if (isRefusal(refusal, "not_voting")) throw refusal;
+			if (isOvertaken && isRefusal(refusal, "replay", "older_ballot", "expired") && conflicts++ < CONFLICTS_MAX) continue;
 			if (!isRefusal(error, "unreachable", "shutting_down", "too_many_requests", "busy")) throw error;
 			await pause(backoffMs(2));
 			if (Date.now() > endMs) throw error;
@@ -89,7 +98,7 @@ async function throughOutage(endMs, isOvertaken, work) {
  * @param {Proposal} shown @param {Choice} chosen
  * @param {string} [account] the member whose ballot it is
  * @param {() => Promise<boolean>} [isOvertaken] whether another device has voted during an outage */
-export async function cast(shown, chosen, account = session.entry?.account, isOvertaken = async () => false) {
+export async function cast(shown, chosen, account = session.entry?.account, isOvertaken = undefined) {
 	const signer = session.entry?.account;
 	const signByMs = Date.now() + SIGNING_MS;
 	const { proposal, id, actions, privacy } = shown;

@@ -4,6 +4,7 @@ import { departureOf, shownGround } from "../lib/departure.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { failedImport } from "../lib/on-demand.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, reload } from "../lib/route.js";
 import { ask, hasElectorates, send, session } from "../lib/session.js";
@@ -208,6 +209,7 @@ export async function appealForm(act, proposedTitle, isFree) {
 
 /** @param {Route} route */
 export default async function actPage({ args }) {
+	await loadPagePhrases();
 	const act = await ask("register.act", { act: Number(args[0]) });
 	const id = JSON.stringify([registerTerms(act), act.name, act.author_name]);
 	const hasPeople = act.invitations.length > 0;

@@ -1,6 +1,7 @@
 // Statement of the member's voting power and delegations.
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
+import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
 import { ask, hasDeclinedProxies, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
@@ -132,6 +133,7 @@ const lenders = (account) =>
 
 /** @param {import("../lib/route.js").Route} route */
 export default async function statement({ args: [suggested] }) {
+	await loadPagePhrases();
 	const heading = h("h1", "", t("power.title"));
 	const directory = linkButton("/people?show=delegates", t("delegates.title"));
 	if (!session.me) return [heading, gate(), row(directory)];

@@ -1,6 +1,7 @@
 // Notices on whether a ballot was counted, for receipts and for a member who returns.
 // Loaded on demand.
-import { keptBallots, storeBallots, WATCH_MS } from "../lib/cast-ballots.js";
+import { scoped } from "../lib/base.js";
+import { keptBallots, reviewNotices, storeBallots, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { session } from "../lib/session.js";
@@ -182,3 +183,11 @@ export async function lossNotices(...keys) {
 	if (failure && !notices.some(Boolean)) throw failure.reason;
 	return notices;
 }
+
+/** @param {string | null} stored */
+const timesOf = (stored) => `${JSON.parse(stored ?? "[]").map((/** @type {Kept} */ each) => each.time_ms)}`;
+
+// Checks also write to this list, and must not start each other.
+addEventListener("storage", ({ key, oldValue, newValue }) => {
+	if (key === scoped(`ballots ${session.entry?.account}`) && timesOf(oldValue) !== timesOf(newValue)) reviewNotices();
+});

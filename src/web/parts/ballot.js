@@ -5,14 +5,16 @@ import { byId, fill, focusOn, h, merge } from "../lib/dom.js";
 import { definitionOf, loadElections } from "../lib/elections.js";
 import { markStale, news } from "../lib/live.js";
 import { Mistake } from "../lib/mistake.js";
+import { forgetReads } from "../lib/reading.js";
 import { reload } from "../lib/route.js";
 import { askRows, session } from "../lib/session.js";
 import { delayed, retrying } from "../lib/timers.js";
 import { tokenPower } from "../lib/token-power.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { UnsentInput } from "../lib/unsent.js";
-import { areSameMarks, cast, loadSealed, proveAccepted } from "../lib/voting.js";
+import { areSameMarks, cast, loadSealed, Overtaken, proveAccepted } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
+import { isRefusal } from "../protocol/errors.js";
 import { castBallots } from "../protocol/receipt.js";
 import { autosave } from "./autosave.js";
 import {
@@ -215,6 +217,8 @@ export class Ballot extends HTMLElement {
 	hasVoted = false;
 	/** Whether a choice has been marked or sent, but has no verified receipt. */
 	isUnconfirmed = false;
+	/** Whether the last ballot was refused because voting had ended. */
+	isLate = false;
 	/** The transactions of the ballots reported since the last submission began. An unknown
 	 * change is `undefined`. @type {Set<string | undefined>} */
 	reported = new Set();
@@ -246,7 +250,7 @@ export class Ballot extends HTMLElement {
 		const { proposal, title } = this.shown;
 		const isSwapped = next && next.shown.proposal !== proposal && (!this.hasVoted || this.isUnconfirmed);
 		const lines = [
-			this.isUnconfirmed && h("p", "", rich("ballot.interrupted", { title: link(`/proposal/${proposal}`, said(title)) })),
+			this.isUnconfirmed && h("p", "", rich(this.isLate ? "ballot.late" : "ballot.interrupted", { title: link(`/proposal/${proposal}`, said(title)) })),
 			isSwapped && h("strong", "", t("ballot.otherItem")),
 		];
 		return lines.some(Boolean) ? notice(this.isUnconfirmed ? "bad message" : "info message", lines) : "";
@@ -322,15 +326,27 @@ export class Ballot extends HTMLElement {
 		for (const each of others) each.toggleAttribute("inert", true);
 		this.isUnconfirmed = true;
 		this.reported.clear();
-		const isOvertaken = async () =>
-			!member && (await standingIn(this.shown.proposal))?.ballot?.height !== this.standing.ballot?.height;
+		this.isLate = false;
+		let latest = this.standing;
+		const isOvertaken = async () => {
+			forgetReads();
+			latest = (await standingIn(this.shown.proposal)) ?? latest;
+			return Boolean(latest.ballot) && latest.ballot?.height !== this.standing.ballot?.height;
+		};
 		Ballot.inProgress++;
 		try {
 			if (member) await this.format.duties?.verifyName(member);
-			const sent = await cast(this.shown, chosen, member?.account, isOvertaken);
+			const sent = await cast(this.shown, chosen, member?.account, member ? undefined : isOvertaken);
 			forgetCast(this.shown, chosen);
 			await this.showOutcome(sent, chosen, member);
 		} catch (error) {
+			this.isLate = isRefusal(error, "not_voting");
+			if (error instanceof Overtaken && this.isConnected) {
+				this.update(latest);
+				this.toggleAttribute("data-touched", true);
+				this.prepend(h("p", { class: "notice warn", role: "alert" }, t("ballot.overtaken")));
+				return;
+			}
 			// The member has moved on to another page.
 			if (!this.isConnected) byId("page").prepend(h("div", { class: "stack", role: "alert" }, this.removalNotice(null), problem(error)));
 			throw error;

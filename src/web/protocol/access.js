@@ -65,6 +65,8 @@ export class Access {
 		/** If set, it replaces the one request for each call, for example to combine calls.
 		 * @type {((method: string, params: object) => Promise<any>) | null} */
 		this.request = null;
+		/** Called when data of an event stream is overdue. @type {(() => void) | null} */
+		this.onSilence = null;
 	}
 
 	/** The current time by the site's clock, as of its last refusal. */

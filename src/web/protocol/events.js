@@ -29,6 +29,7 @@ const SILENCE_MS = 75000;
 // A reader of status events relies on the stream to notice a lost connection.
 const STATUS_SILENCE_MS = 45000;
 // During a meeting, it gets a status at least every 7.5 s.
+const MEETING_OVERDUE_MS = 8500;
 const MEETING_SILENCE_MS = 12000;
 
 /** @param {Filter} filter @param {string} lastId HEIGHT:POSITION, or empty. */
@@ -96,8 +97,13 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 	 * @param {() => void} callback */
 	const notify = (callback) => queueMicrotask(() => isClosed || callback());
 	const silenceMs = types.includes("status") ? STATUS_SILENCE_MS : SILENCE_MS;
+	const giveUp = () => connection.abort(noResponse());
+	function onOverdue() {
+		access.onSilence?.();
+		schedule(MEETING_SILENCE_MS - MEETING_OVERDUE_MS, giveUp);
+	}
 	const expectData = () =>
-		schedule(isInMeeting ? MEETING_SILENCE_MS : silenceMs, () => connection.abort(noResponse()));
+		isInMeeting ? schedule(MEETING_OVERDUE_MS, onOverdue) : schedule(silenceMs, giveUp);
 
 	async function read() {
 		expectData();
@@ -135,7 +141,7 @@ export function listen(site, filter, onEvent, onState, resumes = true) {
 		const cause = await read().catch((error) => error);
 		const error = cause instanceof Refusal ? cause : noResponse();
 		// Silent streams end at different times, so their clients are already spread out.
-		const leastMs = connection.signal.aborted ? 0 : retryMs;
+		const leastMs = connection.signal.aborted || cause?.name === "AbortError" ? 0 : retryMs;
 		connection.abort();
 		if (!resumes || error.name === "pruned" || error instanceof CheckFailed) {
 			seen = undefined;

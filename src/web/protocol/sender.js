@@ -228,8 +228,9 @@ export class Sender {
 			if (isRefusal(refusal, ...UNKNOWN) && !pending.arrived.includes(id))
 				pending.arrived.push(id);
 			// A transaction that is already final gets these errors too.
-			const found = isRefusal(refusal, "replay", "expired", "key_replaced") &&
-				await this.lookUp([...pending.arrived, id], pending);
+			const mayBeFinal = isRefusal(refusal, "replay", "expired", "key_replaced") ||
+				(isRefusal(refusal, "not_voting") && pending.arrived.length > 0);
+			const found = mayBeFinal && await this.lookUp([...pending.arrived, id], pending);
 			if (!found)
 				throw refusal;
 			if (pending.isRestored && !found.result.code)

@@ -24,6 +24,11 @@ const keys = [], plain = client.access.fetch.bind(client.access);
 client.access.fetch = (path, init) => (keys.push(...JSON.parse(init.body).keys ?? [path]), plain(path, init));
 const notices = (await lossNotices(kept()[0].account)).filter(Boolean).length;
 return { keys, notices, counted: kept().filter(({ root }) => root).length };"""
+HOLD_BALLOT = """const { access } = bcai.session.client, { request } = access;
+access.request = async (method, params) => {
+    if (method === "tx.submit" && !window.release) await new Promise((resolve) => { window.release = resolve; });
+    return request(method, params);
+};"""
 # Stands for validators who certify the base point, whose secret key is 1, as the vote's key.
 FALSE_KEY = """const { connect, fromHex, sealBallots, toHex } = await import("/protocol/index.js");
 const client = await connect(), { id, vote_key } = await client.proposal(2);
@@ -57,6 +62,24 @@ def test_pages_lost_confirmation(context: Context) -> None:
         app.run("document.dispatchEvent(new Event('visibilitychange'))")
         wait_notices(app, 1)
         app.lacks("Your vote is recorded")
+
+        # Another tab votes while this tab's ballot is on its way, with the same nonce.
+        app.driver.refresh()
+        wait_notices(app, 1)
+        app.run(HOLD_BALLOT)
+        app.vote("For")
+        app.wait("the ballot is signed", lambda: app.run("return Boolean(window.release)"))
+        first = app.driver.current_window_handle
+        app.driver.switch_to.new_window("window")
+        app.open(f"{app.url}/#/proposal/1")
+        app.vote("For")
+        app.says("Your vote is recorded")
+        app.driver.switch_to.window(first)
+        wait_notices(app, 0)
+        app.run("release()")
+        app.wait("the submission has ended", lambda: app.run("return !document.querySelector('form[aria-busy]')"))
+        app.says("You voted For")
+        app.lacks("expired")
 
 
 def test_pages_lost_ballot(context: Context) -> None:

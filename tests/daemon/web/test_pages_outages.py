@@ -2,7 +2,8 @@
 
 import contextlib
 import itertools
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 
 import pytest
 
@@ -16,6 +17,7 @@ from lib.listener import Listener, Stream
 from lib.meeting_pages import RECORDED, set_hidden
 from lib.network import Network
 from lib.nginx import trust_flag
+from lib.other_browsers import Firefox
 from lib.pages import flip
 from lib.quiet import TIMERS, expect_quiet, settle
 
@@ -60,35 +62,64 @@ def bens_choice(app: App, number: int) -> str:
     return app.net.nodes[0].rpc("vote.get", proposal=number, account=account(app.net, "ben"))["choice"]
 
 
+@contextlib.contextmanager
+def wifi(net: Network, tls: bool) -> Iterator[tuple[str, Callable[[], None]]]:
+    """Yield the site's URL, and a function after which the open connections drop their packets."""
+    proxy, dead = FaultProxy(), []
+    port = proxy.add("wifi", Listener(net.nodes[0]).address)
+
+    def change_network() -> None:
+        with proxy.lock:
+            dead.extend(proxy.links["wifi"].flows)
+            proxy.links["wifi"].flows = []
+
+    with proxy:
+        yield f"http{'s' * tls}://127.0.0.1:{port}", change_network
+
+
 @pytest.mark.parametrize("tls", [False, True])
 def test_connections_die_silently(context: Context, monkeypatch: pytest.MonkeyPatch, tls: bool) -> None:
     """Open connections drop their packets, and new connections work."""
     net = in_session(context, tls)
     if tls:
         monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, trust_flag(net.folder)])
-    proxy, dead = FaultProxy(), []
-    port = proxy.add("wifi", Listener(net.nodes[0]).address)
-
-    def change_network() -> None:
+    with wifi(net, tls) as (url, change_network), phone(context, net, url) as app:
         settle(app)
-        with proxy.lock:
-            dead.extend(proxy.links["wifi"].flows)
-            proxy.links["wifi"].flows = []
-
-    with proxy, phone(context, net, f"http{'s' * tls}://127.0.0.1:{port}") as app:
         change_network()
         open_item(net, 1)
         # The limit for a silent stream is the only one that has to pass.
         app.run("""const { setTimeout } = window;
             window.setTimeout = (work, ms) => setTimeout(work, !window.ballot && ms >= 8000 ? 600000 : ms);
             window.resume = () => { window.setTimeout = setTimeout; };
-            fireTimers((ms) => ms === 12000);""")
+            fireTimers((ms) => ms === 8500);""")
         app.find("#vote-1")
         app.run("resume()")
+        settle(app)
         change_network()
         app.vote("For")
         app.says(RECORDED)
         assert (bens_choice(app, 1), len(set(app.run("return submitted")))) == ("for", 1)
+
+
+@pytest.mark.parametrize("engine", [App, Firefox])
+def test_both_pools_die(context: Context, monkeypatch: pytest.MonkeyPatch, engine: type[App]) -> None:
+    """The browser's own timers cannot be stepped. Without probes, Chromium needs 26 s and Firefox 65 s."""
+    net = in_session(context, tls=True)
+    monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, trust_flag(net.folder)])
+    open_item(net, 1)
+    with wifi(net, tls=True) as (url, change_network), engine(context, net) as app:
+        app.url = url
+        if engine is App:
+            app.allow("net::ERR_")
+        app.sign_in("ben")
+        app.go("/meeting/1")
+        app.find("#vote-1")
+        app.run("await fetch('/live', { credentials: 'omit' })")
+        change_network()
+        app.vote("For")
+        start = time.monotonic()
+        app.says(RECORDED)
+        assert time.monotonic() - start < 25
 
 
 def test_a_meeting_shortens_the_keep_alive(context: Context) -> None:
@@ -203,6 +234,36 @@ def test_the_projector_shows_all_candidates_and_each_result(context: Context) ->
             hall.count(number)
             app.wait_text("Elected", card)
             app.wait_text(title, card)
+
+
+@contextlib.contextmanager
+def delayed_vote(app: App, number: int) -> Iterator[None]:
+    """Open an item and sign a ballot, which reaches the node only after the block."""
+    open_item(app.net, number)
+    app.find(f"#vote-{number}")
+    app.devtools("Network.setBlockedURLs", urls=["*/tx.submit"])
+    app.run("submitted.length = 0")
+    app.vote("For")
+    app.wait("the ballot is resent", lambda: app.run("return submitted.length > 1"))
+    yield
+    app.devtools("Network.setBlockedURLs", urls=[])
+
+
+def test_a_delayed_ballot_reports_its_outcome(context: Context) -> None:
+    net = in_session(context)
+    with phone(context, net) as app:
+        with delayed_vote(app, 1):
+            run(net, "vote", 1, "against", "--as", "ben")
+        app.says("recorded meanwhile", "You voted Against")
+        with delayed_vote(app, 2):
+            run(net, "vote", 1, "abstain", "--as", "ben")
+        app.says(RECORDED)
+        assert (bens_choice(app, 1), bens_choice(app, 2)) == ("abstain", "for")
+        with delayed_vote(app, 3):
+            net.move_on(120)
+            run(net, "meeting", "close", 1, 3, "--as", "ana")
+            meetings.run_countdown(net, 3)
+        app.says("Your ballot on “Fees” arrived after voting had ended")
 
 
 def test_the_projector_verifies_its_turnout(context: Context) -> None:

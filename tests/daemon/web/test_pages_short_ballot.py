@@ -124,7 +124,7 @@ def test_meeting_replaces_ballot(context: Context) -> None:
         app.run("""const page = document.querySelector("gov-page"); await page.show(page.view)""")
         app.find("main[aria-busy=false] #vote-3")
         app.run("release()")
-        app.says("Your choice on “Trip” has not been confirmed")
+        app.says("Your ballot on “Trip” arrived after voting had ended")
 
         app.go("/proposal/1")
         app.says("may close it earlier")
