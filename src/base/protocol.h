@@ -288,6 +288,9 @@ uint32_t protocol_version_supported(void);
 /* A genesis can continue the register, offices and rules of an earlier network.
  */
 #define PROTOCOL_SUCCESSORS 12u
+/* After a restore, a delayed decision blocks no withdrawals. SPEC authority
+ * 4.1. */
+#define PROTOCOL_DELAY_REPORTS 12u
 /* Every listed member votes on resolutions and named offices. SPEC authority
  * 2.2. */
 #define PROTOCOL_LIST_VOTES 12u

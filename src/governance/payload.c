@@ -165,6 +165,9 @@ uint32_t payload_since(const struct payload *p)
 	if (p->kind == PAYLOAD_CHAIN_REPORT &&
 	    p->chain_report.kind == SEEN_TREASURY)
 		require(&since, PROTOCOL_TREASURY_CALLS);
+	if (p->kind == PAYLOAD_CHAIN_REPORT &&
+	    p->chain_report.kind == SEEN_DELAYED)
+		require(&since, PROTOCOL_DELAY_REPORTS);
 	if (payload_is_long(p))
 		require(&since, PROTOCOL_LONG_DESCRIPTIONS);
 	if (has_dates(p))

@@ -250,13 +250,14 @@ enum chain_seen { /* what is reported */
 		  SEEN_FROZEN =
 			  6, /* a chain batch that must outlast a freeze */
 		  SEEN_TREASURY = 7, /* it can make calls; its Safe */
+		  SEEN_DELAYED = 8,  /* the gateway has this chain batch */
 };
 
 /* Whether a report of this kind names an EVM transaction. */
 static inline bool chain_seen_has_transaction(uint32_t kind)
 {
 	return kind != SEEN_TAKEN && kind != SEEN_LOST && kind != SEEN_FROZEN &&
-	       kind != SEEN_TREASURY;
+	       kind != SEEN_TREASURY && kind != SEEN_DELAYED;
 }
 
 enum chain_outcome {

@@ -287,7 +287,13 @@ static bool report_any(struct generator *gen, struct payload_chain_report *r,
 		return report_lost_history(gen, r, c);
 	r->kind = 1 + gen_roll(gen,
 			       c->treasury_calls ? SEEN_FROZEN : SEEN_TREASURY);
+	if (r->kind == SEEN_TAKEN && gen->protocol >= PROTOCOL_DELAY_REPORTS &&
+	    c->settled < c->next_nonce && gen_one_in(gen, 2))
+		r->kind = SEEN_DELAYED;
 	switch ((enum chain_seen)r->kind) {
+	case SEEN_DELAYED:
+		r->number = c->settled;
+		return true;
 	case SEEN_BATCH:
 		return has_rollbacks(gen) && gen_one_in(gen, 3)
 			       ? report_late_execution(gen, r, c)

@@ -271,10 +271,10 @@ static const char *seen_name(uint32_t kind)
 		[SEEN_BATCH] = "batch",	      [SEEN_ANCHOR] = "anchor",
 		[SEEN_DEPOSIT] = "deposit",   [SEEN_TAKEN] = "taken",
 		[SEEN_LOST] = "lost",	      [SEEN_FROZEN] = "frozen",
-		[SEEN_TREASURY] = "treasury",
+		[SEEN_TREASURY] = "treasury", [SEEN_DELAYED] = "delayed",
 	};
 
-	return kind >= SEEN_BATCH && kind <= SEEN_TREASURY ? names[kind] : "?";
+	return kind >= SEEN_BATCH && kind <= SEEN_DELAYED ? names[kind] : "?";
 }
 
 static void tell_chain(FILE *out, const struct payload *p)
@@ -324,6 +324,12 @@ static void tell_chain(FILE *out, const struct payload *p)
 			"report that the treasury on chain %" PRIu64
 			" can make calls",
 			p->chain_report.chain);
+	} else if (p->kind == PAYLOAD_CHAIN_REPORT &&
+		   p->chain_report.kind == SEEN_DELAYED) {
+		fprintf(out,
+			"report that batch %" PRIu64 " of chain %" PRIu64
+			" is delayed",
+			p->chain_report.number, p->chain_report.chain);
 	} else if (p->kind == PAYLOAD_CHAIN_REPORT) {
 		fprintf(out,
 			"report the %s %" PRIu64 " of chain %" PRIu64

@@ -359,6 +359,7 @@ void chain_batches_turn(struct governance *g, struct chain_entry *c)
 		signatures_restart(&b->b.signatures);
 		signatures_restart(&b->b.cancel);
 		reports_fini(&b->reports);
+		b->delay_reports = (struct seats){0};
 		name_digests(g, b);
 		changed(g, b, 0);
 	}
@@ -490,6 +491,13 @@ void chain_recall(struct governance *g, struct entry *e)
 	if (e->batch && e->batch->b.settled.outcome == CHAIN_PENDING &&
 	    !e->batch->b.cancelling)
 		start_cancelling(g, e->batch);
+}
+
+void chain_batch_note_delay(struct governance *g, struct chain_batch_entry *b,
+			    uint32_t seat)
+{
+	seats_put(&b->delay_reports, seat, true);
+	changed(g, b, 0);
 }
 
 void chain_nonce_taken(struct governance *g, struct chain_entry *c,
@@ -665,6 +673,7 @@ static void conclude(struct governance *g, const struct governance_context *ctx,
 	signatures_drop(&b->b.signatures);
 	signatures_drop(&b->b.cancel);
 	reports_fini(&b->reports);
+	b->delay_reports = (struct seats){0};
 	while (c->s.settled < c->s.next_nonce &&
 	       c->batches[c->s.settled]->b.settled.outcome != CHAIN_PENDING)
 		c->s.settled++;

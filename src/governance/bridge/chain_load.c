@@ -89,13 +89,25 @@ static bool flags_fit(const struct chain_batch_entry *entry)
 		!b->closed && b->signatures.count == 0);
 }
 
+static bool delay_reports_fit(const struct governance *g,
+			      const struct chain_batch_entry *b)
+{
+	if (seats_are_none(&b->delay_reports))
+		return true;
+	for (uint32_t i = governance_seat_count(g); i < LIMIT_VALIDATORS; i++)
+		if (seats_have(&b->delay_reports, i))
+			return false;
+	return b->b.proposal != 0 && b->b.settled.outcome == CHAIN_PENDING;
+}
+
 static bool take_batch(struct governance *g, struct chain_batch_entry *b)
 {
 	const struct chains *c = &g->chains;
 	const struct chain_state *chain = governance_chain(g, b->b.chain);
 
-	if (!flags_fit(b) || (b->b.nonce < chain->first_nonce) !=
-				     (b->b.epoch < chain->first_epoch))
+	if (!flags_fit(b) || !delay_reports_fit(g, b) ||
+	    (b->b.nonce < chain->first_nonce) !=
+		    (b->b.epoch < chain->first_epoch))
 		return false;
 	if (is_past(&b->b.signatures, b->b.epoch, b->b.settled.outcome,
 		    chain) &&

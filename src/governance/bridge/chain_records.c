@@ -420,6 +420,44 @@ static void read_chain(struct governance *g, struct reader *r, uint64_t id)
 
 /* ---- Batches, anchors ---- */
 
+enum { TAIL_POSTPONED = 1, TAIL_DELAY_REPORTS = 2 };
+
+static uint8_t tail_flags(const struct chain_batch_entry *b)
+{
+	return (b->b.postponed ? TAIL_POSTPONED : 0) |
+	       (seats_are_none(&b->delay_reports) ? 0 : TAIL_DELAY_REPORTS);
+}
+
+static void write_batch_tail(struct writer *w,
+			     const struct chain_batch_entry *b)
+{
+	const uint8_t flags = tail_flags(b);
+
+	if (b->b.option || flags)
+		write_varint(w, b->b.option);
+	if (flags)
+		write_u8(w, flags);
+	if (flags & TAIL_DELAY_REPORTS)
+		for (size_t k = 0; k < LIMIT_VALIDATORS / 64; k++)
+			write_u64(w, b->delay_reports.bits[k]);
+}
+
+static void read_batch_tail(struct reader *r, struct chain_batch_entry *b)
+{
+	b->b.option = (uint32_t)read_varint_max(r, UINT16_MAX);
+	r->bad |= b->b.option != 0 && b->b.proposal == 0;
+	if (b->b.option != 0 && reader_left(r) == 0)
+		return;
+
+	const uint8_t flags = read_u8(r);
+
+	b->b.postponed = (flags & TAIL_POSTPONED) != 0;
+	if (flags & TAIL_DELAY_REPORTS)
+		for (size_t k = 0; k < LIMIT_VALIDATORS / 64; k++)
+			b->delay_reports.bits[k] = read_u64(r);
+	r->bad |= flags == 0 || flags != tail_flags(b);
+}
+
 static void write_batch(struct writer *w, const struct chain_batch_entry *b)
 {
 	bool has_more = b->b.pay_gas != chain_pay_gas(PROTOCOL_VERSION_FIRST);
@@ -444,10 +482,7 @@ static void write_batch(struct writer *w, const struct chain_batch_entry *b)
 	signatures_write(w, &b->b.cancel);
 	write_settled(w, &b->b.settled);
 	write_reports(w, &b->reports);
-	if (b->b.option || b->b.postponed)
-		write_varint(w, b->b.option);
-	if (b->b.postponed)
-		write_u8(w, 1);
+	write_batch_tail(w, b);
 }
 
 static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
@@ -486,13 +521,8 @@ static void read_batch(struct governance *g, struct reader *r, uint64_t chain,
 	signatures_read(r, &b->b.cancel);
 	read_settled(r, &b->b.settled);
 	read_reports(r, &b->reports);
-	if (reader_done(r))
-		return;
-	b->b.option = (uint32_t)read_varint_max(r, UINT16_MAX);
-	b->b.postponed = reader_left(r) > 0;
-	if (b->b.postponed)
-		r->bad |= read_u8(r) != 1;
-	r->bad |= b->b.option ? b->b.proposal == 0 : !b->b.postponed;
+	if (!reader_done(r))
+		read_batch_tail(r, b);
 }
 
 void anchor_fields_write(struct writer *w, const struct chain_anchor *a,

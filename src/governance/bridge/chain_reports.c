@@ -4,6 +4,7 @@
 
 #include "base/arena.h"
 #include "base/protocol.h"
+#include "governance/bridge/lost_nonces.h"
 #include "governance/bridge/stake_release.h"
 #include "governance/bridge/treasury_calls.h"
 #include "governance/internal.h"
@@ -170,7 +171,7 @@ bool chain_report_is_formed(const struct payload_chain_report *r)
 	static const struct public_key nobody;
 
 	if (r->chain == 0 || r->reason.size > CHAIN_REASON_BYTES ||
-	    r->kind < SEEN_BATCH || r->kind > SEEN_TREASURY || !fits_outcome(r))
+	    r->kind < SEEN_BATCH || r->kind > SEEN_DELAYED || !fits_outcome(r))
 		return false;
 	if (!chain_seen_has_transaction(r->kind) && !names_no_transaction(r))
 		return false;
@@ -307,6 +308,12 @@ static enum err find_thing(const struct governance *g, struct thing *out,
 	b = chain_batch_of(g, r->chain, r->number);
 	if (!b)
 		return unknown(r, text);
+	if (r->kind == SEEN_DELAYED) {
+		out->by = &b->delay_reports;
+		out->settled =
+			b->b.proposal == 0 || !batch_nonce_is_open(g, &b->b);
+		return ERR_OK;
+	}
 	out->reports = &b->reports;
 	out->settled = b->b.settled.outcome != CHAIN_PENDING &&
 		       !is_correction(g, r, &b->b);
@@ -410,6 +417,9 @@ void chain_report_apply(struct governance *g,
 		deposits_report_loss(g, seat, what);
 	} else if (r->kind == SEEN_TREASURY) {
 		treasury_report_apply(g, chain_of(g, r->chain), seat, what);
+	} else if (r->kind == SEEN_DELAYED) {
+		chain_batch_note_delay(
+			g, chain_batch_of(g, r->chain, r->number), seat);
 	} else if (r->kind == SEEN_ANCHOR) {
 		struct anchor_entry *a = anchor_of(g, r->number);
 

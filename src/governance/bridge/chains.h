@@ -44,6 +44,7 @@ struct reports {
 struct chain_batch_entry {
 	struct chain_batch b;
 	struct reports reports;
+	struct seats delay_reports;	     /* the senders of SEEN_DELAYED */
 	uint32_t withdrawals[LIMIT_ACTIONS]; /* numbers, ascending */
 	uint32_t withdrawal_count;
 	/* What it called, as its digest has it: kept of what is settled from
@@ -467,6 +468,9 @@ void chain_batch_release(struct governance *g, const uint32_t *numbers,
  * do, a foreign chain batch takes it. */
 void chain_nonce_taken(struct governance *g, struct chain_entry *c,
 		       uint32_t seat);
+/* Count a validator's report of kind SEEN_DELAYED. */
+void chain_batch_note_delay(struct governance *g, struct chain_batch_entry *b,
+			    uint32_t seat);
 /* What a thief has released, by the settled report of a chain batch, is no
  * longer in the vault. */
 void vault_write_off(struct governance *g, const struct said *said);

@@ -50,12 +50,34 @@ bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b)
 	return e && attempt_may_be_lost(g, chain_of(g, b->chain), &e->p);
 }
 
-bool lost_nonce_is_unsettled(const struct governance *g)
+bool batch_nonce_is_open(const struct governance *g,
+			 const struct chain_batch *b)
+{
+	const struct seats *by =
+		&chain_batch_of(g, b->chain, b->nonce)->delay_reports;
+
+	return b->settled.outcome == CHAIN_PENDING &&
+	       !is_quorum(&g->chains, seats_weight(&g->chains, by), false);
+}
+
+const struct chain_batch *lost_nonce_first_open(const struct governance *g)
 {
 	const struct chain_state *main = governance_main_chain(g);
 
-	return main && main->settled < main->next_nonce &&
-	       nonce_may_be_lost(g, main->id, main->settled);
+	if (!main)
+		return NULL;
+	for (uint64_t n = main->settled; n < main->next_nonce; n++) {
+		const struct chain_batch *b = governance_batch(g, main->id, n);
+
+		if (batch_nonce_is_open(g, b))
+			return nonce_may_be_lost(g, main->id, n) ? b : NULL;
+	}
+	return NULL;
+}
+
+bool lost_nonce_is_unsettled(const struct governance *g)
+{
+	return lost_nonce_first_open(g) != NULL;
 }
 
 bool withdrawal_may_be_paid(const struct governance *g,

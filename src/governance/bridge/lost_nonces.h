@@ -18,6 +18,13 @@ bool batch_proposal_precedes_gap(const struct governance *g,
 				 const struct chain_batch *b);
 /* Whether the chain batch belongs to a proposal that is in doubt. */
 bool batch_is_in_doubt(const struct governance *g, const struct chain_batch *b);
+/* Whether the gateway may have another chain batch under its nonce: it is
+ * unsettled, and no quorum has reported it as delayed. */
+bool batch_nonce_is_open(const struct governance *g,
+			 const struct chain_batch *b);
+/* The main chain's first chain batch with an open nonce, if that nonce may be
+ * lost; otherwise NULL. Withdrawals wait for it. */
+const struct chain_batch *lost_nonce_first_open(const struct governance *g);
 
 /* ---- Internal to governance ---- */
 

@@ -94,13 +94,11 @@ static uint32_t debit(struct governance *g, const struct stake_release *release)
 }
 
 /* Whether the outcome of an unsettled chain batch may cause a debit. */
-static bool has_pending_debit(const struct governance *g,
-			      const struct chain_state *main)
+static bool has_pending_debit(const struct governance *g)
 {
-	return lost_nonce_is_unsettled(g) &&
-	       allows_debit(
-		       g,
-		       governance_batch(g, main->id, main->settled)->made_ms);
+	const struct chain_batch *b = lost_nonce_first_open(g);
+
+	return b && allows_debit(g, b->made_ms);
 }
 
 /* Whether a report shows that the validators have read the chain since the long
@@ -149,7 +147,7 @@ enum err lost_releases_check_transfer(const struct governance *g,
 	char span[SPAN_BYTES];
 
 	if (!main || !main->open || main->vault == 0 ||
-	    (!may_find_debit(g, main, time_ms) && !has_pending_debit(g, main)))
+	    (!may_find_debit(g, main, time_ms) && !has_pending_debit(g)))
 		return ERR_OK;
 	return err_set(text, ERR_WRONG_STATE,
 		       "a restore may have lost paid withdrawals, so transfers "

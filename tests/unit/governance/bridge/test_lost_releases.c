@@ -136,6 +136,44 @@ static void a_lost_release_needs_a_quorum_for_one_list(void **state)
 	chain_fini(&c);
 }
 
+static void a_delayed_decision_blocks_no_withdrawal(void **state)
+{
+	const struct action payment = pay_on(CHAIN_MAIN, 1);
+	struct payload delayed = {
+		.kind = PAYLOAD_CHAIN_REPORT,
+		.chain_report = {.chain = CHAIN_MAIN, .kind = SEEN_DELAYED}};
+	struct test_chain c;
+
+	(void)state;
+	start(&c, PROTOCOL_DELAY_REPORTS - 1);
+	chain_deposit_of(&c, BOB, 9 * TOKEN);
+	chain_decide(&c, TYPE_TREASURY, &payment, 1);
+	assert_int_equal(chain_withdraw(&c, BOB, TOKEN), ERR_OK);
+	restore(&c, 10);
+	assert_int_equal(chain_report(&c, 0, &delayed), ERR_MALFORMED);
+	governance_set_protocol(c.n.g, PROTOCOL_DELAY_REPORTS);
+	assert_int_equal(chain_report(&c, 0, &delayed), ERR_OK);
+	assert_int_equal(chain_report(&c, 1, &delayed), ERR_OK);
+	assert_int_equal(chain_report(&c, 1, &delayed), ERR_CHAIN_SETTLED);
+	gov_sleep(&c.n, 2 * MS_DAY);
+	assert_null(batch(&c, 1));
+
+	/* A later nonce can still hide a release. */
+	take(&c, 1);
+	assert_int_equal(chain_report(&c, 2, &delayed), ERR_OK);
+	delayed.chain_report.number = 1;
+	assert_int_equal(chain_report(&c, 0, &delayed), ERR_CHAIN_SETTLED);
+	gov_sleep(&c.n, 10);
+	assert_null(batch(&c, 2));
+	chain_settle(&c, CHAIN_MAIN, 1, CHAIN_CANCELLED);
+	gov_sleep(&c.n, 10);
+	assert_int_equal(governance_withdrawal(c.n.g, 1)->state,
+			 WITHDRAWAL_LEAVING);
+	chain_settle(&c, CHAIN_MAIN, 0, CHAIN_EXECUTED);
+	chain_restart(&c);
+	chain_fini(&c);
+}
+
 /* Queue refunds of 1 to 20 tokens. The last is due an hour after the others. */
 static void queue_refunds(struct test_chain *c)
 {
@@ -496,6 +534,7 @@ TEST_SUITE(test_lost_releases)
 		cmocka_unit_test(transfers_wait_until_the_chain_has_been_read),
 		cmocka_unit_test(a_debit_never_takes_the_backing_of_others),
 		cmocka_unit_test(a_new_withdrawal_cannot_take_the_paid_backing),
+		cmocka_unit_test(a_delayed_decision_blocks_no_withdrawal),
 		cmocka_unit_test(a_second_restore_prevents_no_debit),
 		cmocka_unit_test(
 			a_lost_release_settles_only_its_own_withdrawal),
