@@ -35,6 +35,7 @@ EXTRA_DIST += contracts/README.md \
 	contracts/solc \
 	contracts/src/AssetCalls.sol \
 	contracts/src/Deployment.sol \
+	contracts/src/GatewayOrder.sol \
 	contracts/src/GatewayPolicy.sol \
 	contracts/src/GatewaySafeguards.sol \
 	contracts/src/GatewayState.sol \
@@ -64,8 +65,10 @@ EXTRA_DIST += contracts/README.md \
 	contracts/test/Recovery.t.sol \
 	contracts/test/Released.t.sol \
 	contracts/test/Replay.t.sol \
+	contracts/test/RetryInvariants.t.sol \
 	contracts/test/Rotation.t.sol \
 	contracts/test/Safe.t.sol \
+	contracts/test/SetAside.t.sol \
 	contracts/test/Sizes.t.sol \
 	contracts/test/Strays.t.sol \
 	contracts/test/Targets.sol \

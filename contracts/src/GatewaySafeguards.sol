@@ -329,7 +329,7 @@ contract GatewaySafeguards is GatewayPolicy {
         nextNonce = firstNonce = nonce;
         nextSince = uint64(block.timestamp);
         (lastAnchor, heldCount, aheadCount, lastLinked) = (0, 0, 0, 0);
-        (rotationsHeld, guardsRequests) = (0, 0);
+        (rotationsHeld, guardsRequests, lastTurn, lastCall, lastImmediateCall) = (0, 0, 0, 0, 0);
         firstSequence = StakeVault(vault).nextSequence();
         firstTotal = StakeVault(vault).total();
         emit IERC5267.EIP712DomainChanged();

@@ -26,6 +26,9 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// @param freezesLifted the number of freezes that had ended when the batch was delayed
     /// @param outlivesDeadline false for a batch that version 2 delayed. Such a batch keeps its
     /// deadline, so that an upgrade does not revive a batch that has expired.
+    /// @param urgent true for a delayed emergency batch, release of stake or request for guards
+    /// @param retriedUntil for a delayed batch that is set aside, the time from which a failure
+    /// is final; otherwise 0
     struct Wait {
         uint64 queuedAt;
         uint64 heldUntil;
@@ -33,6 +36,8 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
         uint32 signersRound;
         uint32 freezesLifted;
         bool outlivesDeadline;
+        bool urgent;
+        uint40 retriedUntil;
     }
 
     /// @dev The neighbours in a list of batches: a nonce plus 1, or 0 at an end of the list.
@@ -41,6 +46,13 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
         uint64 previous;
         uint64 next;
         uint64 previousSettledAt;
+    }
+
+    /// @param onArrival true if the batch used up a retry period before its delay
+    /// @param nextNonce the value of `nextNonce` when the batch was first set aside
+    struct Failure {
+        bool onArrival;
+        uint64 nextNonce;
     }
 
     /// @param firstAt the time of the first submission
@@ -223,6 +235,22 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// handover was its first.
     uint64 internal epochBeforeHandover;
 
+    // ---- Appended in version 4. Zero is the correct value of each variable after an upgrade.
+
+    /// @dev The end of the list in `turns`: a nonce plus 1, or 0 if the list is empty.
+    uint64 internal lastTurn;
+
+    /// @dev The highest nonce of an executed batch with calls, plus 1; otherwise 0. The first
+    /// counts delayed and emergency batches, and the second all others.
+    uint64 internal lastCall;
+    uint64 internal lastImmediateCall;
+
+    /// @dev The delayed batches for which later batches wait, in order of arrival (see `_key`).
+    mapping(uint256 key => Link) internal turns;
+
+    /// @dev The failures of the delayed batch with each nonce (see `_key`).
+    mapping(uint256 key => Failure) internal failures;
+
     /// @dev True while a batch is executing.
     bool internal transient running;
 
@@ -235,6 +263,10 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// @notice Emitted after the event above, for clients written for the first release.
     event Settled(uint64 indexed nonce, uint8 outcome, bytes reason);
     event Held(uint64 indexed nonce, bytes32 indexed digest, uint64 until);
+
+    /// @notice A failing batch lets later batches pass, and can be retried under its nonce.
+    /// @param until the time from which a failure is final
+    event SetAside(uint64 indexed nonce, uint64 until, bytes reason);
 
     /// @notice Precedes `Settled` if the signers, and not the guards, cancelled the batch.
     event CancelledByCertificate(uint64 indexed nonce);
@@ -292,6 +324,7 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     error NotOfRecoverySet();
     error HeldUntil(uint64 until);
     error NotHeld(uint64 nonce);
+    error BlocksNothing(uint64 nonce);
     error NotAGuard();
     error TooEarly(uint64 from);
     error NobodyNamed();
@@ -305,17 +338,18 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// @notice The network has already reached this epoch at this gateway, and must start above it.
     error WouldReplay(uint64 epoch);
 
-    /// @notice An earlier delayed batch that calls the gateway must be settled first.
+    /// @notice An earlier delayed batch must be settled or set aside first.
     error WaitsFor(uint64 nonce);
 
-    /// @param until the time from which a failure is final; 0 if the batch must be queued first
+    /// @param until the time from which a failure counts; 0 if the batch must be queued first
     error StillTried(uint64 until, bytes reason);
 
     /// @dev Raised by `run` if the batch would succeed but must be delayed.
     error BeyondLimit();
 
-    /// @dev The next three errors appear as the reason of a failed batch.
+    /// @dev The next four errors appear as the reason of a failed batch.
     error CodeChanged(address target);
+    error Overtaken(uint64 by);
     error NotTrue(address target);
     error EmergencyNotAllowed(address target, bytes4 selector);
 

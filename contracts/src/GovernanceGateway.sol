@@ -7,8 +7,8 @@ import {UUPSUpgradeable} from "@openzeppelin/contracts/proxy/utils/UUPSUpgradeab
 import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {movesAssets} from "./AssetCalls.sol";
+import {GatewayOrder} from "./GatewayOrder.sol";
 import {GatewayPolicy} from "./GatewayPolicy.sol";
-import {GatewayState} from "./GatewayState.sol";
 import {Certificate} from "./QuorumVerifier.sol";
 import {StakeVault} from "./StakeVault.sol";
 import {spend} from "./Terms.sol";
@@ -47,7 +47,16 @@ struct Batch {
 /// @dev The functions that decide who controls the gateway are in `GatewaySafeguards`, because
 /// one contract would exceed the code size limit (EIP-170). Callers reach them at the gateway's
 /// address, through `fallback`.
-contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
+contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
+    /// @dev The actions of a batch: only releases of stake, only payments from the treasury, a
+    /// single `replaceGuards`, or anything else. The last two kinds are "calls".
+    enum Kind {
+        Releases,
+        Payments,
+        GuardsRequest,
+        Other
+    }
+
     bytes32 private constant ACTION_TYPE =
         keccak256("Action(address target,uint256 value,bytes data,uint64 gas,bytes32 codeHash)");
     bytes32 private constant BATCH_TYPE = keccak256(
@@ -64,7 +73,19 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     uint8 private constant CANCELLED = 3;
 
     /// @notice The contract version. Gateways of the first release lack this function.
-    uint64 public constant version = 3;
+    uint64 public constant version = 4;
+
+    /// @dev How long a batch that is set aside can be retried, after its delay.
+    uint64 private constant SET_ASIDE_PERIOD = 14 days;
+
+    /// @dev The time for a last attempt after that period.
+    uint64 private constant LAST_ATTEMPT_PERIOD = 1 days;
+
+    /// @dev How long a batch that nobody executes keeps its turn; at least `Terms.retry`.
+    uint64 private constant TURN_MAX = 7 days;
+
+    /// @dev With a shorter `Terms.retry`, as on a test network, nothing is set aside.
+    uint32 private constant SET_ASIDE_RETRY_MIN = 1 minutes;
 
     /// @dev The maximum distance of an emergency batch's nonce above `nextNonce`.
     uint64 private constant AHEAD_MAX = 1024;
@@ -124,21 +145,35 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
 
     /// @notice Settle a queued batch that is next in order, or a delayed batch. A delayed batch
     /// remains valid after a rotation, because it has already been accepted.
-    /// A delayed batch that the guards have stopped is settled as cancelled.
+    /// A delayed batch that the guards have stopped is settled as cancelled. A batch that is set
+    /// aside can run before the end of its delay, but only within the limits.
     function executeQueued(Batch calldata batch) external {
-        uint64 until = _wait(batch.nonce).heldUntil;
+        Wait storage w = _wait(batch.nonce);
+        uint64 until = w.heldUntil;
         if (until == 0 && batch.epoch != epoch) revert EpochNotCurrent(epoch);
         bytes32 digest = batchDigest(batch);
         if (queued(batch.nonce) != digest) revert NotQueued(batch.nonce);
         if (until != 0) {
             if (_isStopped(batch.nonce)) return _end(batch.nonce, digest, CANCELLED, "");
             _requireNotFrozen();
-            if (until > block.timestamp) revert HeldUntil(until);
-            // If the previous batch was stopped in bulk, so were all batches before it.
-            uint64 previous = links[_key(batch.nonce)].previous;
-            if (previous != 0 && !_isStoppedInBulk(previous - 1)) revert WaitsFor(previous - 1);
+            bytes memory reason = _whyNotRetried(batch);
+            if (reason.length != 0) return _end(batch.nonce, digest, FAILED, reason);
+            if (until <= block.timestamp) _requireTurn(batch.nonce);
+            else if (w.retriedUntil == 0) revert HeldUntil(until);
         }
         _settle(batch, digest);
+    }
+
+    /// @notice Set a delayed batch aside that has blocked later batches for a week. Otherwise a
+    /// batch that fits into no transaction would block them for ever, because it never fails.
+    function setAside(uint64 nonce) external notRunning {
+        if (!_hasSuccessor(nonce)) revert BlocksNothing(nonce);
+        _requireNotFrozen();
+        _requireTurn(nonce);
+        uint64 from = _turnSince(nonce) + TURN_MAX;
+        if (block.timestamp < from) revert TooEarly(from);
+        _leaveOrder(nonce);
+        _setAside(nonce, block.timestamp, "");
     }
 
     /// @notice Cancel the next batch, or a delayed batch, with a certificate. If the batch has
@@ -242,6 +277,11 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
     {
         Wait storage w = _wait(nonce);
         return (queued(nonce) == 0 ? 0 : w.queuedAt, w.heldUntil, w.ahead);
+    }
+
+    /// @notice For a batch that is set aside, the time from which a failure is final; otherwise 0.
+    function retriedUntil(uint64 nonce) external view returns (uint64) {
+        return _wait(nonce).retriedUntil;
     }
 
     /// @notice Whether a guard has voted to cancel the delayed batch with this nonce.
@@ -348,7 +388,7 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
                 (a.codeHash != 0 && a.codeHash != a.target.codehash)
                     || (a.data.length != 0 && a.target.code.length == 0)
             ) _fail(abi.encodeWithSelector(CodeChanged.selector, a.target));
-            if (limited && !beyond) beyond = _isBeyond(a);
+            if (limited && !beyond) beyond = _isBeyond(a, _spend);
             if (a.value != 0) {
                 _call(treasury, 0, PROVIDE_GAS, abi.encodeCall(Treasury.provide, (a.value)));
             }
@@ -377,72 +417,83 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         if (block.timestamp > batch.deadline && !w.outlivesDeadline) {
             revert DeadlinePassed(batch.deadline);
         }
-        uint64 failsFrom = _failsFrom(batch, digest, w);
-        released = w.heldUntil != 0;
-        if (!released) {
+        Kind kind = _kind(batch);
+        uint64 failsFrom;
+        if (w.heldUntil == 0) {
+            failsFrom = _failsFrom(batch, digest, kind);
             _hear();
             _take(batch, w);
         }
+        released = w.heldUntil != 0 && w.heldUntil <= block.timestamp;
         try this.run(batch) {
+            if (_makesCalls(kind)) _noteCall(batch.nonce, batch.emergency);
             _end(batch.nonce, digest, EXECUTED, "");
         } catch (bytes memory failure) {
-            if (bytes4(failure) == BeyondLimit.selector) return _hold(batch, digest, w);
+            if (bytes4(failure) == BeyondLimit.selector) return _hold(batch, digest, kind);
             if (bytes4(failure) != ActionFailed.selector) revert GasTooLow();
             bytes memory reason;
             // The argument follows the length, the selector and the offset.
             assembly ("memory-safe") {
                 reason := add(failure, 0x44)
             }
+            if (w.heldUntil != 0) failsFrom = _delayedFailsFrom(batch.nonce, kind);
             if (failsFrom == 0 || block.timestamp < failsFrom) {
                 revert StillTried(failsFrom, reason);
             }
-            _end(batch.nonce, digest, FAILED, reason);
+            _recordFailure(batch, digest, kind, reason);
         }
         released = false;
     }
 
-    /// @dev Delays a batch whose actions would all succeed.
-    function _hold(Batch calldata batch, bytes32 digest, Wait storage w) private {
+    /// @dev Lets later batches pass a batch that has failed beyond its retry period.
+    function _recordFailure(Batch calldata batch, bytes32 digest, Kind kind, bytes memory reason)
+        private
+    {
+        Wait storage w = _wait(batch.nonce);
+        uint256 until = w.retriedUntil;
+        bool isFinal = until != 0
+            ? block.timestamp >= until
+            : _isUrgent(batch, kind) || current.retry < SET_ASIDE_RETRY_MIN;
+        if (isFinal) return _end(batch.nonce, digest, FAILED, reason);
+        if (w.heldUntil == 0) {
+            // It gets a turn after the earlier delayed batches, which may remove its obstacle.
+            _hold(batch, digest, kind);
+            failures[_key(batch.nonce)].onArrival = true;
+            // Such a batch could not have run yet, so later calls must not end it.
+            if (!_isAlwaysDelayed(batch)) _setAside(batch.nonce, w.heldUntil, reason);
+        } else {
+            _leaveOrder(batch.nonce);
+            _setAside(batch.nonce, block.timestamp, reason);
+        }
+    }
+
+    /// @param from the start of the period, which a second call does not extend
+    function _setAside(uint64 nonce, uint256 from, bytes memory reason) private {
+        Wait storage w = _wait(nonce);
+        if (w.retriedUntil == 0) {
+            w.retriedUntil = uint40(from + SET_ASIDE_PERIOD);
+            failures[_key(nonce)].nextNonce = nextNonce;
+        }
+        emit SetAside(nonce, w.retriedUntil, reason);
+    }
+
+    /// @dev Starts the delay of a batch. A request for guards must have passed a trial.
+    function _hold(Batch calldata batch, bytes32 digest, Kind kind) private {
+        Wait storage w = _wait(batch.nonce);
+        if (w.heldUntil != 0) revert HeldUntil(w.heldUntil);
         ++heldCount;
         w.queuedAt = uint64(block.timestamp);
         w.heldUntil = uint64(block.timestamp) + current.delay;
         w.freezesLifted = freezeRound / 2;
         w.outlivesDeadline = true;
+        w.urgent = _isUrgent(batch, kind);
         digests[_key(batch.nonce)] = digest;
         emit Held(batch.nonce, digest, w.heldUntil);
-        for (uint256 i = 0; i < batch.actions.length; ++i) {
-            Action calldata a = batch.actions[i];
-            if (a.target != address(this)) continue;
-            _link(batch.nonce);
-            if (batch.actions.length == 1 && bytes4(a.data) == GatewayPolicy.replaceGuards.selector)
-            {
-                GatewayPolicy(address(this)).recordGuardsRequest(batch.nonce, a.data[4:]);
-            }
-            return;
+        if (kind != Kind.Releases) _joinOrder(batch.nonce, _callsGateway(batch));
+        if (kind == Kind.GuardsRequest) {
+            bytes calldata arguments = batch.actions[0].data[4:];
+            GatewayPolicy(address(this)).recordGuardsRequest(batch.nonce, arguments);
         }
-    }
-
-    /// @dev Appends a batch to the list of delayed batches that call the gateway. They execute
-    /// in order, because an earlier decision could otherwise overwrite a later decision.
-    function _link(uint64 nonce) private {
-        uint64 last = lastLinked;
-        if (last != 0) {
-            links[_key(nonce)].previous = last;
-            links[_key(last - 1)].next = nonce + 1;
-        }
-        lastLinked = nonce + 1;
-    }
-
-    /// @dev Removes a batch from that list, if it is there.
-    function _unlink(uint64 nonce) private {
-        Link memory link = links[_key(nonce)];
-        if (link.previous != 0) links[_key(link.previous - 1)].next = link.next;
-        if (link.next != 0) {
-            Link storage next = links[_key(link.next - 1)];
-            (next.previous, next.previousSettledAt) = (link.previous, uint64(block.timestamp));
-        }
-        if (lastLinked == nonce + 1) lastLinked = link.previous;
-        delete links[_key(nonce)];
     }
 
     /// @dev Returns whether the batch had requested other guards. Forgetting that makes a
@@ -456,34 +507,84 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         return true;
     }
 
-    /// @dev Returns the time from which a failure is final, or 0 if the batch must be queued
+    /// @dev Returns the time from which a failure counts, or 0 if the batch must be queued
     /// first. The batch must have been executable for `retry` seconds, because otherwise anyone
     /// who can make it fail briefly could end it. A batch of stake releases fails immediately:
     /// the stake returns to its account, and anyone could otherwise block the queue by
     /// requesting a release that the token rejects.
-    function _failsFrom(Batch calldata batch, bytes32 digest, Wait storage w)
+    function _failsFrom(Batch calldata batch, bytes32 digest, Kind kind)
         private
         view
         returns (uint64)
     {
+        Wait storage w = _wait(batch.nonce);
         uint32 retry = current.retry;
-        if (retry == 0 || _onlyReleases(batch)) return uint64(block.timestamp);
-        if (w.heldUntil != 0) {
-            uint64 unblocked = links[_key(batch.nonce)].previousSettledAt;
-            return (unblocked > w.heldUntil ? unblocked : w.heldUntil) + retry;
-        }
+        if (retry == 0 || kind == Kind.Releases) return uint64(block.timestamp);
         uint64 since = w.queuedAt;
         if (since == 0 || queued(batch.nonce) != digest) return 0;
         if (!batch.emergency && since < nextSince) since = nextSince;
         return since + retry;
     }
 
-    function _onlyReleases(Batch calldata batch) private view returns (bool) {
-        for (uint256 i = 0; i < batch.actions.length; ++i) {
-            Action calldata a = batch.actions[i];
-            if (a.target != vault || bytes4(a.data) != StakeVault.release.selector) return false;
+    /// @dev The same for a delayed batch. An urgent batch does not wait for a second retry period
+    /// of its predecessor.
+    function _delayedFailsFrom(uint64 nonce, Kind kind) private view returns (uint64) {
+        Wait storage w = _wait(nonce);
+        if (w.retriedUntil != 0 && (block.timestamp < w.heldUntil || !_hasSuccessor(nonce))) {
+            return w.retriedUntil;
         }
-        return true;
+        if (kind == Kind.Releases || (failures[_key(nonce)].onArrival && _leadsToUrgent(nonce))) {
+            return w.heldUntil;
+        }
+        return _turnSince(nonce) + current.retry;
+    }
+
+    /// @dev The reason why a batch that is set aside must not run any more; otherwise empty. It
+    /// could repeat a decision that the network has given up, or overwrite a later decision.
+    function _whyNotRetried(Batch calldata batch) private view returns (bytes memory) {
+        uint64 until = _wait(batch.nonce).retriedUntil;
+        if (until == 0) return "";
+        uint64 by = _overtakenBy(batch.nonce);
+        if (by != 0 && _makesCalls(_kind(batch))) {
+            return abi.encodeWithSelector(Overtaken.selector, by);
+        }
+        until += LAST_ATTEMPT_PERIOD;
+        if (block.timestamp <= until) return "";
+        return abi.encodeWithSelector(DeadlinePassed.selector, until);
+    }
+
+    function _kind(Batch calldata batch) private view returns (Kind kind) {
+        for (uint256 i = 0; i < batch.actions.length; ++i) {
+            Kind next = _kindOfAction(batch.actions[i]);
+            if (i != 0 && (next != kind || _makesCalls(next))) return Kind.Other;
+            kind = next;
+        }
+    }
+
+    function _kindOfAction(Action calldata a) private view returns (Kind) {
+        bytes4 what = bytes4(a.data);
+        if (what == StakeVault.release.selector && a.target == vault) return Kind.Releases;
+        if (what == GatewayPolicy.replaceGuards.selector && a.target == address(this)) {
+            return Kind.GuardsRequest;
+        }
+        bool pays = what == Treasury.sendNative.selector || what == Treasury.sendToken.selector;
+        return pays && a.target == treasury ? Kind.Payments : Kind.Other;
+    }
+
+    function _makesCalls(Kind kind) private pure returns (bool) {
+        return kind == Kind.GuardsRequest || kind == Kind.Other;
+    }
+
+    /// @dev An urgent batch waits only for calls of the gateway, and its failure is final.
+    function _isUrgent(Batch calldata batch, Kind kind) private pure returns (bool) {
+        return batch.emergency || kind == Kind.Releases || kind == Kind.GuardsRequest;
+    }
+
+    function _callsGateway(Batch calldata batch) private view returns (bool) {
+        for (uint256 i = 0; i < batch.actions.length; ++i) {
+            if (batch.actions[i].target == address(this)) return true;
+        }
+        return false;
     }
 
     function _isStopped(uint64 nonce) private view returns (bool) {
@@ -494,16 +595,6 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
             if (stopping(nonce, guard) || stoppingAll[guard] >= _wait(nonce).queuedAt) ++agreed;
         }
         return agreed != 0 && agreed >= current.guardsNeeded;
-    }
-
-    /// @dev Whether `stopAll` or the end of a freeze has cancelled a delayed batch.
-    function _isStoppedInBulk(uint64 nonce) private view returns (bool) {
-        Wait storage w = _wait(nonce);
-        return w.queuedAt <= stoppedUpTo || w.freezesLifted != freezeRound / 2;
-    }
-
-    function _wait(uint64 nonce) private view returns (Wait storage) {
-        return waiting[_key(nonce)];
     }
 
     /// @dev Accepts batches in nonce order, except that an emergency batch may skip ahead.
@@ -537,35 +628,39 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
         Wait storage w = _wait(nonce);
         if (w.heldUntil != 0) {
             --heldCount;
-            _unlink(nonce);
+            _leaveOrder(nonce);
         }
-        waiting[_key(nonce)] = Wait(0, 0, w.ahead, 0, 0, false);
+        waiting[_key(nonce)] = Wait(0, 0, w.ahead, 0, 0, false, false, 0);
         emit Settled(nonce, digest, outcome, reason);
         emit Settled(nonce, outcome, reason);
     }
 
     /// @dev Whether the action must be delayed: it exceeds a spending limit, or it could change
-    /// permissions. A payment within its limit is counted against the limit.
-    function _isBeyond(Action calldata a) private returns (bool) {
+    /// permissions.
+    /// @param exceeds `_spend`, which counts a payment against its limit, or `_ignoreLimit`
+    function _isBeyond(Action calldata a, function(address, uint256) returns (bool) exceeds)
+        private
+        returns (bool)
+    {
         bytes4 what = bytes4(a.data);
         if (a.target == address(this)) return true;
         if (a.target == parameters && what == this.upgradeToAndCall.selector) return true;
-        if (a.value != 0 && _spend(address(0), a.value)) return true;
+        if (a.value != 0 && exceeds(address(0), a.value)) return true;
         if (a.target == vault) {
             if (what != StakeVault.release.selector || a.data.length < 68) return true;
             // Truncation is safe, because the vault rejects amounts that exceed uint64.
-            return _spend(vault, uint256(uint64(uint256(bytes32(a.data[36:68])))) * 1e12);
+            return exceeds(vault, uint256(uint64(uint256(bytes32(a.data[36:68])))) * 1e12);
         }
         if (a.target != treasury) {
             // The gateway itself can own assets, such as tokens that an action has bought.
             if (what != IERC20.transfer.selector) return movesAssets(what);
-            return a.data.length < 68 || _spend(a.target, uint256(bytes32(a.data[36:68])));
+            return a.data.length < 68 || exceeds(a.target, uint256(bytes32(a.data[36:68])));
         }
         if (what == Treasury.sendNative.selector && a.data.length >= 68) {
-            return _spend(address(0), uint256(bytes32(a.data[36:68])));
+            return exceeds(address(0), uint256(bytes32(a.data[36:68])));
         }
         if (what == Treasury.sendToken.selector && a.data.length >= 100) {
-            return _spend(
+            return exceeds(
                 address(uint160(uint256(bytes32(a.data[4:36])))), uint256(bytes32(a.data[68:100]))
             );
         }
@@ -574,6 +669,18 @@ contract GovernanceGateway is GatewayState, UUPSUpgradeable, IERC5267 {
 
     function _spend(address asset, uint256 amount) private returns (bool beyond) {
         return spend(limits[asset], amount);
+    }
+
+    function _ignoreLimit(address, uint256) private pure returns (bool beyond) {
+        return false;
+    }
+
+    /// @dev Whether the policy delays the batch whatever its amounts are.
+    function _isAlwaysDelayed(Batch calldata batch) private returns (bool) {
+        for (uint256 i = 0; i < batch.actions.length; ++i) {
+            if (_isBeyond(batch.actions[i], _ignoreLimit)) return current.delay != 0;
+        }
+        return false;
     }
 
     /// @dev The call gets exactly the signed gas (SPEC contracts 2). If it got all remaining gas,

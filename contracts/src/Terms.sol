@@ -2,7 +2,7 @@
 pragma solidity ^0.8.28;
 
 /// @notice The gateway policy: delays, guards and the recovery set.
-/// @param retry seconds for which a failing batch is retried, once it is queued and next in
+/// @param retry seconds for which a failing batch keeps its turn, once it is queued and next in
 /// order
 /// @param delay seconds for which a batch is delayed if it exceeds a limit or changes
 /// permissions; 0 disables the delay

@@ -26,11 +26,12 @@ contract DelaysTest is Protected {
         Batch memory second = _limitOf(800);
         Batch memory third = _limitOf(7);
         _skip(2 days);
-        _settlesAs(payment, 1);
+        _waitsFor(payment, first);
         _waitsFor(third, second);
         _cancel(second.nonce);
         _waitsFor(third, first);
         _settlesAs(first, 1);
+        _settlesAs(payment, 1);
         _settlesAs(third, 1);
         (uint112 most,,) = gateway.limits(address(0));
         assertEq(most, 7, "the latest decision applies");

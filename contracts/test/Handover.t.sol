@@ -112,9 +112,9 @@ contract HandoverTest is Protected {
 
     function test_successorInheritsFundsAndNothingElse() public {
         _as(ANYBODY, _anchorCall(9));
-        Batch memory delayed = _held(_payment(50 ether));
-        _as(0xa1, abi.encodeCall(gateway.stop, (0)));
         _enact(_handOver(SUCCESSOR, 1, 0));
+        Batch memory delayed = _held(_payment(50 ether));
+        _as(0xa1, abi.encodeCall(gateway.stop, (1)));
         _held(_decision(address(gateway), abi.encodeCall(safeguards.setLimit, (address(0), 0))));
         Batch memory queued = _payment(1);
         gateway.queue(queued, _certified(queued));
@@ -132,12 +132,13 @@ contract HandoverTest is Protected {
         (bytes32 checkpoint,,) = gateway.anchored(9);
         assertTrue(checkpoint == 0 && gateway.queued(queued.nonce) == 0, "no records");
         assertEq(safeguards.rotationFrom(keccak256(_signers(THIEVES))), 0, "no rotation");
-        _refusesQueued(delayed, abi.encodeWithSelector(GatewayState.NotQueued.selector, 0));
+        _refusesQueued(delayed, abi.encodeWithSelector(GatewayState.NotQueued.selector, 1));
 
         // The successor uses the same nonces, without the guard's vote or the order of calls.
-        Batch memory own = _held(_payment(20 ether));
-        _as(0xa2, abi.encodeCall(gateway.stop, (0)));
         _enact(abi.encodeCall(safeguards.setLimit, (address(0), 1)));
+        Batch memory own = _held(_payment(20 ether));
+        _as(0xa2, abi.encodeCall(gateway.stop, (1)));
+        _skip(2 days);
         _settlesAs(own, 1);
         assertEq(PAYEE.balance, 20 ether, "paid");
         _as(ANYBODY, _anchorCall(1));

@@ -23,6 +23,7 @@ contract InvariantsTest is WithSafe {
     /// @param due the end of the delay, if the gateway has delayed the batch; otherwise 0
     /// @param dead true once the batch has been cancelled in any way
     /// @param byCall true if a treasury call makes the payment
+    /// @param failed true if the gateway delayed the batch because it failed on arrival
     struct Payment {
         Asset asset;
         uint64 nonce;
@@ -30,6 +31,7 @@ contract InvariantsTest is WithSafe {
         bool paid;
         bool dead;
         bool byCall;
+        bool failed;
         uint256 amount;
         bytes32 digest;
         bytes relay;
@@ -89,7 +91,7 @@ contract InvariantsTest is WithSafe {
 
     /// @dev A step that is listed several times is chosen more often.
     function targetSelectors() public view returns (FuzzSelector[] memory targets) {
-        bytes4[18] memory steps = [
+        bytes4[20] memory steps = [
             this.deposit.selector,
             this.callReserved.selector,
             this.pay.selector,
@@ -99,6 +101,8 @@ contract InvariantsTest is WithSafe {
             this.pay.selector,
             this.relay.selector,
             this.relay.selector,
+            this.fail.selector,
+            this.fail.selector,
             this.cancel.selector,
             this.rotate.selector,
             this.freeze.selector,
@@ -149,14 +153,28 @@ contract InvariantsTest is WithSafe {
         b.deadline = type(uint64).max;
         b.emergency = !p.byCall && p.asset == Asset.Coin && _pick(seed, "emergency", 2) == 0;
         if (b.emergency) b.nonce += uint64(_pick(seed, "ahead", 3));
-        p.nonce = b.nonce;
-        p.digest = _digest(_hashBatch(b));
-        Certificate memory c = _certify(p.digest, ALL);
-        p.relay = abi.encodeCall(gateway.execute, (b, c));
-        p.relayQueued = abi.encodeCall(gateway.executeQueued, (b));
+        Certificate memory c = _record(p, b);
         if (b.emergency) _try(ANYBODY, p.relay);
         else if (_pick(seed, "queue", 4) == 0) gateway.queue(b, c);
         else _as(ANYBODY, p.relay);
+    }
+
+    /// @dev The funds are away for a retry period, in which a new payment and all open payments
+    /// of coins fail.
+    function fail(uint256 seed) external step {
+        uint256 funds = holder.balance;
+        vm.deal(holder, 0);
+        Payment storage p = payments.push();
+        (p.amount, p.failed) = ((1 + _pick(seed, "amount", 14)) * 1 ether, true);
+        p.byCall = _pick(seed, "call", 3) == 0;
+        Batch memory b = _batchOf(p, _payee(payments.length - 1));
+        gateway.queue(b, _record(p, b));
+        _pass(6 hours);
+        for (uint256 i = 0; i < payments.length; ++i) {
+            if (payments[i].asset == Asset.Coin) _try(ANYBODY, payments[i].relayQueued);
+        }
+        assertTrue(_isDelayed(p), "a failure was final");
+        vm.deal(holder, funds);
     }
 
     /// @dev An ordinary treasury call never reaches a contract that controls the funds. Each of
@@ -318,6 +336,7 @@ contract InvariantsTest is WithSafe {
     function _signersWithGuards() private {
         _tryAll(0xb1, _voteFor(_takeover(THIEVES, gateway.epoch() + 1)));
         _tryAll(_firstGuard(), abi.encodeCall(safeguards.unfreeze, ()));
+        _tryAll(_firstGuard(), abi.encodeCall(gateway.stopAll, ()));
         _as(ANYBODY, _anchorCall(gateway.lastAnchor() + 1));
         assertEq(gateway.recoveryFrom(), 0, "the recovery set is still taking over");
     }
@@ -345,6 +364,14 @@ contract InvariantsTest is WithSafe {
 
     // ---- bookkeeping
 
+    function _record(Payment storage p, Batch memory b) private returns (Certificate memory c) {
+        p.nonce = b.nonce;
+        p.digest = _digest(_hashBatch(b));
+        c = _certify(p.digest, ALL);
+        p.relay = abi.encodeCall(gateway.execute, (b, c));
+        p.relayQueued = abi.encodeCall(gateway.executeQueued, (b));
+    }
+
     function _observe(bool wasFrozen) private {
         ++stepCount;
         for (uint256 i = 0; i < payments.length; ++i) {
@@ -369,7 +396,8 @@ contract InvariantsTest is WithSafe {
     /// immediate payments of any period that ends with it.
     function _notePayment(Payment storage p) private {
         p.paid = true;
-        if (p.due != 0) return assertTrue(clock >= p.due, "paid during the delay");
+        if (p.due != 0 && clock >= p.due) return;
+        assertTrue(p.due == 0 || p.failed, "paid during the delay");
         assertTrue(!p.byCall, "a treasury call without the delay");
         Spending[] storage list = immediate[p.asset];
         list.push(Spending(uint128(clock), uint128(p.amount)));
@@ -407,7 +435,14 @@ contract InvariantsTest is WithSafe {
         return _decision(address(treasury), call);
     }
 
+    /// @dev A change waits for the earlier delayed payments, so those usually yield first.
     function _executeChanges() private {
+        uint64 count = stepCount % 4 == 0 ? 0 : uint64(payments.length);
+        for (uint256 i = 0; i < count; ++i) {
+            if (!_isDelayed(payments[i])) continue;
+            _pass(7 days);
+            _try(ANYBODY, abi.encodeCall(gateway.setAside, (payments[i].nonce)));
+        }
         for (uint256 i = 0; i < changes.length; ++i) {
             _try(ANYBODY, changes[i]);
         }

@@ -3,7 +3,7 @@ pragma solidity ^0.8.28;
 
 import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
 import {Deployment} from "../src/Deployment.sol";
-import {Setup, Takeover} from "../src/GatewaySafeguards.sol";
+import {Binding, Setup, Takeover} from "../src/GatewaySafeguards.sol";
 import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
 import {StakeVault} from "../src/StakeVault.sol";
@@ -44,7 +44,7 @@ abstract contract ReleasedTest is Protected {
 
     function test_releasedGatewayKeepsStateOnUpgrade() public {
         _upgrade();
-        assertEq(gateway.version(), 3, "version");
+        assertEq(gateway.version(), 4, "version");
         assertEq(gateway.standing()[3], 2, "settled");
         _signAs(1);
         assertEq(gateway.epoch(), 1, "epoch");
@@ -182,7 +182,7 @@ contract Version2Test is ReleasedTest {
         _skip(180 days);
         _recoverySet(abi.encodeCall(safeguards.recover, (_signers(HONEST), 9)));
         _settlesAs(b, 1);
-        assertEq(gateway.version(), 3, "version");
+        assertEq(gateway.version(), 4, "version");
         _skip(30 days);
         safeguards.completeRecovery(_signers(HONEST));
         _signAs(HONEST);
@@ -203,5 +203,56 @@ contract Version2Test is ReleasedTest {
         _freeze();
         _recover(_takeover(HONEST, 2));
         _signAs(HONEST);
+    }
+}
+
+contract Version3Test is ReleasedTest {
+    string private constant FILE = "released/3c6a407.json";
+
+    function setUp() public override {
+        super.setUp();
+        bytes memory code = vm.parseJsonBytes(vm.readFile(FILE), ".GovernanceGateway.creation");
+        _startReleased(FILE, _arguments(_create(code, "")));
+    }
+
+    function _arguments(address code) private view returns (bytes memory) {
+        Binding memory unbound;
+        return abi.encode(code, _packed(), 1, token, _terms(), true, unbound, new uint256[](0), 0);
+    }
+
+    function _upgrade() internal override {
+        assertEq(gateway.version(), 3, "version");
+        _enact(_upgradeCall(""));
+    }
+
+    function _change() private returns (Batch memory) {
+        return _held(_decision(address(gateway), abi.encodeCall(safeguards.setLimit, (PAYEE, 1))));
+    }
+
+    function test_upgradeKeepsBatchesInFlight() public {
+        Batch memory stopped = _held(_payment(1 ether));
+        _stopAll();
+        _skip(1);
+        Batch memory upgrade = _held(_decision(address(gateway), _upgradeCall("")));
+        Batch memory delayed = _held(_payment(2 ether));
+        Batch memory change = _change();
+        Batch memory queued = _payment(4 ether);
+        gateway.queue(queued, _certified(queued));
+        vm.deal(address(treasury), 0);
+        _skip(3 days);
+        _settlesAs(upgrade, 1);
+        _settlesAs(stopped, 3);
+        _executeQueued(delayed);
+        _executeQueued(queued);
+        Batch memory later = _change();
+        vm.deal(address(treasury), 100 ether);
+        _skip(13 days);
+        _settlesAs(delayed, 1);
+        _settlesAs(queued, 1);
+        _refusesQueued(later, abi.encodeWithSelector(GatewayState.WaitsFor.selector, change.nonce));
+        _settlesAs(change, 1);
+        _settlesAs(later, 1);
+        assertEq(PAYEE.balance, 6 ether, "paid");
+        assertEq(gateway.standing()[4], 0, "all are settled");
     }
 }

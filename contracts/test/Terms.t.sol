@@ -83,7 +83,7 @@ contract TermsTest is Network {
     }
 
     /// @dev The retry period starts when the batch is both queued and next in order.
-    function test_failureIsFinalAfterRetryPeriod() public {
+    function test_failureIsFinalAfterTwoWeeks() public {
         bytes memory reason = abi.encodeWithSignature("Error(string)", "closed");
         Batch memory first = _pay(TO, 1);
         Batch memory b = _pay(address(new Refuser()), 1 ether);
@@ -96,12 +96,15 @@ contract TermsTest is Network {
         gateway.queue(b, _certified(b));
         _isStillTried(b, START + 30 hours, reason);
         vm.warp(START + 1 days + 6 hours);
+        _executeQueued(b);
+        assertEq(gateway.nextNonce(), 3, "it blocks nothing");
+        _isStillTried(b, block.timestamp + 16 days, reason);
+        vm.warp(block.timestamp + 16 days);
         vm.expectEmit(address(gateway));
         emit GatewayState.Settled(2, _digest(_hashBatch(b)), 2, reason);
         vm.expectEmit(address(gateway));
         emit GatewayState.Settled(2, 2, reason);
         _executeQueued(b);
-        assertEq(gateway.nextNonce(), 3, "it holds up nobody");
     }
 
     function test_rotationRestartsRetryPeriod() public {
@@ -116,7 +119,7 @@ contract TermsTest is Network {
         _isStillTried(b, START + 30 hours, reason);
     }
 
-    function test_delayedBatchCanFailAfterRetryPeriod() public {
+    function test_delayedBatchCanFailAfterTwoWeeks() public {
         _limit(address(0), 1);
         Refuser to = new Refuser();
         Batch memory b = _pay(address(to), 1 ether);
@@ -127,6 +130,9 @@ contract TermsTest is Network {
         vm.warp(block.timestamp + 2 days + 6 hours - 1);
         _isStillTried(b, block.timestamp + 1, reason);
         vm.warp(block.timestamp + 1);
+        _executeQueued(b);
+        _isStillTried(b, block.timestamp + 14 days, reason);
+        vm.warp(block.timestamp + 14 days);
         vm.expectEmit(address(gateway));
         emit GatewayState.Settled(b.nonce, 2, reason);
         _executeQueued(b);

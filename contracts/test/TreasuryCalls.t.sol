@@ -61,6 +61,8 @@ abstract contract TreasuryCallsTest is WithSafe {
         Batch memory b = _held(_payAndBuy(pool, 20 ether));
         pool.buy{value: 1 ether}(0);
         _skip(9 days);
+        _executeQueued(b);
+        _skip(14 days);
         vm.expectEmit(address(gateway));
         emit GatewayState.Settled(b.nonce, 2, abi.encodeWithSignature("Error(string)", "price"));
         _executeQueued(b);
@@ -163,6 +165,8 @@ contract SafeTreasuryCallsTest is TreasuryCallsTest {
             Batch memory b = _held(_perform(extension, 0, "call"));
             _setAsSafe(setters[i], extension);
             _skip(9 days);
+            _executeQueued(b);
+            _skip(14 days);
             vm.expectEmit(address(gateway));
             emit GatewayState.Settled(
                 b.nonce, 2, _error(Treasury.ReservedTarget.selector, extension)

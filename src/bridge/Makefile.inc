@@ -4,6 +4,7 @@ libbridge_a_SOURCES = \
 	src/bridge/balance_trace.c src/bridge/balance_trace.h \
 	src/bridge/batch_order.c src/bridge/batch_order.h \
 	src/bridge/batch_retry.c src/bridge/batch_retry.h \
+	src/bridge/batch_unsent.c src/bridge/batch_unsent.h \
 	src/bridge/binding.c src/bridge/binding.h \
 	src/bridge/bridge.h \
 	src/bridge/cancellations.c src/bridge/cancellations.h \

@@ -3,8 +3,10 @@
 #include "bridge/chain_tasks.h"
 #include "bridge/lost_batch.h"
 #include "bridge/mainchain.h"
+#include "bridge/restored.h"
 #include "bridge/simulate.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 void batch_order_init(struct chain_task *t)
@@ -50,6 +52,22 @@ static bool is_due(const struct chain_task *t)
 	return is_delayed(t) && t->client->head.at.time_s >= t->hold.until_s;
 }
 
+static bool is_set_aside(const struct chain_task *t)
+{
+	assert(t->hold.retried_until_s == 0 || t->hold.until_s != 0);
+	return is_delayed(t) && t->hold.retried_until_s != 0;
+}
+
+static bool is_retried(const struct chain_task *t)
+{
+	return is_set_aside(t) || (is_delayed(t) && t->retry.yields);
+}
+
+static bool yields(const struct chain_task *t)
+{
+	return t->unsent.yields || (is_retried(t) && t->dry_run.fails);
+}
+
 /* Whether the call is due, or the gateway has settled it. */
 static bool supersedes(const struct chain_task *later)
 {
@@ -78,31 +96,69 @@ static bool precedes_urgent(const struct chain_task *t)
 	return false;
 }
 
+/* Without a delay, `t` waits only for a call that it would overtake. That call
+ * must be ready, because all later nonces wait too. */
+static bool is_ordered_after(const struct chain_task *t,
+			     const struct chain_task *earlier)
+{
+	return earlier->kind == CHAIN_BATCH && earlier->number < t->number &&
+	       (is_delayed(t) ||
+		(makes_calls(earlier) && is_set_aside(earlier) &&
+		 !earlier->order.is_blocked));
+}
+
 static bool must_precede(struct chain_task *earlier, const struct chain_task *t)
 {
+	assert(earlier->number < t->number);
 	if (task_batch(earlier)->proposal == 0 ||
 	    lost_batch_would_contradict(earlier))
 		return false;
 	if (!hold_is_known(earlier))
 		return true;
+	if (is_set_aside(earlier))
+		return !yields(earlier) &&
+		       (is_due(earlier) || !earlier->dry_run.held);
+	/* It can run only within the limits, like a new chain batch. */
+	if (is_set_aside(t) && !is_due(t))
+		return false;
 	/* With version 2, waiting for a longer delay could cost the deadline.
 	 */
 	if (!(t->client->head.version >= GATEWAY_WITH_FREEZE
 		      ? is_delayed(earlier)
 		      : is_due(earlier)))
 		return false;
-	return !earlier->retry.yields ||
-	       (makes_calls(earlier) && makes_calls(t));
+	return !yields(earlier) || (makes_calls(earlier) && makes_calls(t));
+}
+
+static bool keeps_order(const struct chain_task *t)
+{
+	return (is_delayed(t) || makes_calls(t)) && !t->hold.may_settle &&
+	       !batch_is_urgent(t) && !precedes_urgent(t);
 }
 
 const struct chain_task *batch_predecessor(const struct chain_task *t)
 {
-	if (!is_delayed(t) || batch_is_urgent(t) || precedes_urgent(t))
+	if (!keeps_order(t))
 		return NULL;
 	for (struct chain_task *x = t->client->tasks; x; x = x->next)
-		if (x->kind == CHAIN_BATCH && x->number < t->number &&
-		    must_precede(x, t))
+		if (is_ordered_after(t, x) && must_precede(x, t))
 			return x;
+	return NULL;
+}
+
+const struct chain_task *batch_order_unchecked(const struct chain_task *t)
+{
+	if (!keeps_order(t))
+		return NULL;
+	for (struct chain_task *x = t->client->tasks; x; x = x->next) {
+		if (!is_ordered_after(t, x) || !is_retried(x))
+			continue;
+		if (x->dry_run.started_ms < t->dry_run.started_ms)
+			dry_run_ask(x);
+		if (x->dry_run.state == DRY_RUN_ASKING ||
+		    dry_run_is_interrupted(&x->dry_run))
+			return x;
+	}
 	return NULL;
 }
 
@@ -118,10 +174,28 @@ static bool needs_turn(const struct chain_task *later)
 	return !relay_has_turn(later);
 }
 
+/* Whether both are failing payments that a delayed call may fund. Ending the
+ * first would not help the second. */
+static bool await_funding(const struct chain_task *t,
+			  const struct chain_task *later)
+{
+	if (!t->order.only_pays || !later->order.only_pays ||
+	    (later->dry_run.is_known && !later->dry_run.fails))
+		return false;
+	for (const struct chain_task *x = t->client->tasks; x; x = x->next)
+		if (x->number < t->number && makes_calls(x) &&
+		    (is_delayed(x) || !hold_is_current(x)))
+			return true;
+	return false;
+}
+
 bool batch_blocks_another(const struct chain_task *t)
 {
 	bool is_awaited = false;
 
+	assert(t->kind == CHAIN_BATCH);
+	if (restored_blocks_withdrawals(t))
+		return true;
 	if (t->order.is_superseded || is_delayed(t))
 		return t->order.is_superseded;
 	for (const struct chain_task *x = t->client->tasks; x; x = x->next) {
@@ -131,7 +205,8 @@ bool batch_blocks_another(const struct chain_task *t)
 		    !batch_predecessor(x) &&
 		    t->client->head.safety.frozen_since_s == 0)
 			return false;
-		is_awaited |= x->number > t->number && needs_turn(x);
+		is_awaited |= x->number > t->number && needs_turn(x) &&
+			      !await_funding(t, x);
 	}
 	return is_awaited;
 }

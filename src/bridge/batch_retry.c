@@ -5,12 +5,14 @@
 #include "bridge/mainchain.h"
 #include "chain/abi.h"
 
+#include <assert.h>
+
 /* A shorter retry period, as on a test network, requests prompt failures. */
 #define EXTENDED_FROM_S 60u
 /* The time before the deadline that is left for recording the failure. */
 #define SETTLE_S 3600u
 
-enum { TERMS, WAITS, STOPPED, STANDING };
+enum { TERMS, WAITS, STANDING };
 enum { QUEUED_AT, HELD_UNTIL, AHEAD, WAIT_WORDS };
 
 static uint64_t last_retry_s(const struct chain_task *t)
@@ -34,14 +36,6 @@ static bool can_fail(const uint64_t wait[WAIT_WORDS], uint32_t retry_s,
 	return start_s != 0 && now_s >= start_s + retry_s / 2;
 }
 
-static bool is_stopped(const uint64_t wait[WAIT_WORDS], const json_t *result)
-{
-	uint64_t up_to_s;
-
-	return wait[HELD_UNTIL] != 0 && view_number(&up_to_s, result) &&
-	       wait[QUEUED_AT] <= up_to_s;
-}
-
 static enum retry_verdict evaluate(struct chain_task *t, const json_t *results)
 {
 	uint64_t wait[WAIT_WORDS];
@@ -60,7 +54,6 @@ static enum retry_verdict evaluate(struct chain_task *t, const json_t *results)
 	}
 	if (terms.retry_s < EXTENDED_FROM_S ||
 	    !can_fail(wait, terms.retry_s, now.time_s) ||
-	    is_stopped(wait, json_array_get(results, STOPPED)) ||
 	    now.time_s >= last_retry_s(t) || batch_blocks_another(t))
 		return RETRY_SEND;
 	t->retry.yields = true;
@@ -93,15 +86,18 @@ enum retry_verdict batch_retry_check(struct chain_task *t)
 	const struct evm_address *gateway = &c->config->contracts.gateway;
 	const struct hash nonce = abi_number_word(t->number);
 
-	if (!c->head.at.has_terms || t->lost || batch_is_urgent(t))
+	assert(t->kind == CHAIN_BATCH && t->state == RELAY_CHECKING);
+	assert(t->accepted && t->dry_run.fails);
+	if (!c->head.at.has_terms ||
+	    c->head.version >= GATEWAY_WITH_SET_ASIDE || t->hold.may_settle ||
+	    t->lost || batch_is_urgent(t))
 		t->retry.verdict = RETRY_SEND;
 	if (t->retry.verdict != RETRY_UNCHECKED)
 		return t->retry.verdict;
 
 	json_t *requests = json_pack(
-		"[ooo]", view_request(gateway, "terms()", NULL),
-		view_request_with(gateway, "waits(uint64)", &nonce, 1, NULL),
-		view_request(gateway, "stoppedUpTo()", NULL));
+		"[oo]", view_request(gateway, "terms()", NULL),
+		view_request_with(gateway, "waits(uint64)", &nonce, 1, NULL));
 
 	view_add_standing(requests, gateway, true, NULL);
 	chain_rpc_each(c->rpc, requests, on_results, t);

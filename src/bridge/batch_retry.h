@@ -1,9 +1,15 @@
 /* Retries of a failing chain batch beyond the gateway's retry period (SPEC
  * main-chain 5).
  *
- * After that period, relaying a failing chain batch makes the failure final.
- * This relayer therefore withholds it while it blocks no other chain batch. It
- * keeps its nonce, so it cannot execute twice. */
+ * During that period, the gateway reverts a failing attempt. Afterwards,
+ * relaying it has an effect that depends on the gateway's version:
+ *
+ * - Version 4 sets the chain batch aside, and reverts further failing attempts
+ *   for two weeks. Whatever this gateway accepts is therefore sent.
+ * - Earlier versions make the failure final. This relayer withholds the chain
+ *   batch until it blocks another (batch_order.h) or its time runs out.
+ *
+ * In both cases it keeps its nonce, so it cannot execute twice. */
 #ifndef BCAI_BRIDGE_BATCH_RETRY_H
 #define BCAI_BRIDGE_BATCH_RETRY_H
 
@@ -21,7 +27,7 @@ enum retry_verdict {
 
 struct batch_retry {
 	enum retry_verdict verdict; /* reset for each try */
-	bool yields; /* it has failed beyond the gateway's retry period */
+	bool yields; /* it is withheld beyond the gateway's retry period */
 };
 
 /* Decide on a chain batch that fails its dry run, although the gateway accepts

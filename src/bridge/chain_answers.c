@@ -478,6 +478,16 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 	memcpy(out, t->problem.text, ERR_TEXT_BYTES);
 	if (t->state == RELAY_DONE)
 		return;
+	if (t->hold.retried_until_s > c->head.at.time_s && t->dry_run.fails &&
+	    t->state != RELAY_SENDING && !t->hold.may_settle)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "set aside: the batch currently fails and is retried "
+			 "for another %s%s: %.120s",
+			 head_time_left(span, c, t->hold.retried_until_s),
+			 t->order.only_pays
+				 ? ""
+				 : ", unless a later call overtakes it",
+			 t->dry_run.reason.text);
 	if (earlier && c->head.at.time_s >= t->hold.until_s)
 		snprintf(out, ERR_TEXT_BYTES,
 			 "waiting for delayed batch %" PRIu64
@@ -511,11 +521,24 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			 c->head.at.next_nonce);
 }
 
+/* A chain batch that is set aside outlives its deadline, so its progress
+ * matters more than that of the withheld cancellation. */
+static const struct chain_task *
+shown_task(const struct bridge_chain *c, enum chain_kind kind, uint64_t number)
+{
+	const struct chain_task *batch = task_find(c, CHAIN_BATCH, number);
+
+	if (kind == CHAIN_CANCEL && batch && batch->hold.retried_until_s != 0 &&
+	    !batch->objects)
+		return batch;
+	return task_find(c, kind, number);
+}
+
 bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 		     uint64_t number, struct admin_relay *out)
 {
 	struct bridge_chain *c = find_client(m, chain);
-	const struct chain_task *t = c ? task_find(c, kind, number) : NULL;
+	const struct chain_task *t = c ? shown_task(c, kind, number) : NULL;
 	struct chain_sent_info info;
 
 	memset(out, 0, sizeof(*out));

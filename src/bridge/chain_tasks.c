@@ -388,6 +388,7 @@ static void sign_look(struct chain_task *t)
 
 static void drop(struct chain_task *t)
 {
+	batch_unsent_reset(t);
 	relay_drop(t);
 	chain_rpc_forget(t->client->rpc, t);
 	lost_batch_free(&t->lost);
@@ -541,6 +542,7 @@ void tasks_look(struct bridge_chain *c)
 	switch_lost(c);
 	lost_batches_sign(c);
 	freeze_report(c);
+	restored_report_delay(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);
 		batch_order_poll(t);

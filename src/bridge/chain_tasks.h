@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "bridge/batch_order.h"
 #include "bridge/batch_retry.h"
+#include "bridge/batch_unsent.h"
 #include "bridge/delayed_batches.h"
 #include "bridge/dry_run.h"
 #include "bridge/proxy_check.h"
@@ -37,6 +38,7 @@ struct chain_task {
 	struct hold hold;
 	struct batch_order order;
 	struct batch_retry retry;
+	struct batch_unsent unsent;
 	struct relay_gas gas;
 	struct proxy_check proxies;
 	struct size_check size;

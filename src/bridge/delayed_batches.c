@@ -55,6 +55,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	static const struct hash NONE;
 	struct chain_task *t = context;
 	uint64_t wait[3]; /* queuedAt, heldUntil, ahead */
+	uint64_t retried_until_s = 0;
 	struct hash digest;
 
 	(void)data;
@@ -62,6 +63,8 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	t->hold.asking = false;
 	if (e != ERR_OK || !view_numbers(wait, 3, json_array_get(answers, 0)) ||
 	    !json_read_data(digest.b, HASH_BYTES, json_array_get(answers, 1)) ||
+	    (t->hold.asks_set_aside &&
+	     !view_number(&retried_until_s, json_array_get(answers, 2))) ||
 	    (!t->lost && !task_is_wanted(t->client, t->kind, t->number)))
 		return;
 	t->hold.seen_ms = t->hold.asked_ms;
@@ -69,7 +72,9 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
 	t->hold.since_s = wait[0];
 	t->hold.ahead = wait[2] != 0;
-	t->hold.may_settle = json_is_string(json_array_get(answers, 2));
+	t->hold.retried_until_s = t->hold.until_s ? retried_until_s : 0;
+	t->hold.may_settle = json_is_string(
+		json_array_get(answers, t->hold.asks_set_aside ? 3 : 2));
 	if (t->hold.until_s != 0 && t->kind == CHAIN_BATCH) {
 		t->hold.epoch = epoch_of(t, &digest);
 		/* If the gateway's epoch is ahead, the digest may come from
@@ -99,18 +104,20 @@ static bool may_withdraw_request(const struct chain_task *t)
 	       t->number < head->at.next_nonce;
 }
 
-/* Gateway version 3 accepts a chain batch that guards have stopped in bulk
- * before its delay ends, and cancels it. */
+/* A chain batch that is stopped or overtaken needs a call to settle it. */
 static bool may_be_stopped(const struct chain_task *t)
 {
 	return t->kind == CHAIN_BATCH && t->step == RELAY_HELD &&
-	       t->hold.epoch != 0 &&
-	       t->client->head.version >= GATEWAY_WITH_FREEZE;
+	       t->hold.epoch != 0;
 }
 
-/* No view function shows either condition, so the call is simulated. */
+/* No view function shows either condition, so the call is simulated. The
+ * gateway runs no chain batch for a sender with code, so a call from its own
+ * address succeeds only under these conditions. */
 static void ask_whether_accepted(json_t *questions, const struct chain_task *t)
 {
+	const struct evm_address *gateway =
+		&t->client->config->contracts.gateway;
 	struct arena arena;
 	struct bytes data;
 
@@ -119,10 +126,8 @@ static void ask_whether_accepted(json_t *questions, const struct chain_task *t)
 	arena_init(&arena, TASK_CALL_BYTES);
 	data = task_call_data(t, &arena);
 	if (data.data)
-		json_array_append_new(
-			questions,
-			view_call(NULL, &t->client->config->contracts.gateway,
-				  data, NULL));
+		json_array_append_new(questions,
+				      view_call(gateway, gateway, data, NULL));
 	arena_fini(&arena);
 }
 
@@ -162,7 +167,7 @@ void hold_look(struct chain_task *t)
 	}
 	if (!may_wait(t)) {
 		t->hold.seen_ms = 0;
-		t->hold.until_s = 0;
+		t->hold.until_s = t->hold.retried_until_s = 0;
 		t->hold.ahead = t->hold.may_settle = false;
 		return;
 	}
@@ -173,6 +178,11 @@ void hold_look(struct chain_task *t)
 	t->hold.asked_ms = clock_mono_ms();
 	questions = json_pack("[o,o]", question(t, "waits(uint64)"),
 			      question(t, "queued(uint64)"));
+	t->hold.asks_set_aside = t->kind == CHAIN_BATCH &&
+				 c->head.version >= GATEWAY_WITH_SET_ASIDE;
+	if (t->hold.asks_set_aside)
+		json_array_append_new(questions,
+				      question(t, "retriedUntil(uint64)"));
 	ask_whether_accepted(questions, t);
 	chain_rpc_each(c->rpc, questions, on_answers, t);
 }

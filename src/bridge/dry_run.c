@@ -97,8 +97,13 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 			out->reason = *text;
 		return;
 	}
-	out->is_known = true;
+	out->is_known = out->is_supported = true;
 	out->fails = out->state == DRY_RUN_BAD;
+}
+
+bool dry_run_is_interrupted(const struct dry_run *run)
+{
+	return run->state == DRY_RUN_UNKNOWN && run->is_supported;
 }
 
 static void on_answer(void *context, enum err e, const json_t *result,

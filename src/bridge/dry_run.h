@@ -1,4 +1,7 @@
-/* Dry runs, which test a chain batch at the gateway without a transaction. */
+/* Dry runs, which test a chain batch at the gateway without a transaction.
+ *
+ * The gateway is made to call its own run(). That tests the actions and the
+ * limits, but not the certificate, the nonce, the delay or the order. */
 #ifndef BCAI_BRIDGE_DRY_RUN_H
 #define BCAI_BRIDGE_DRY_RUN_H
 
@@ -26,11 +29,14 @@ struct dry_run {
 	bool held;		/* succeeds after the gateway's delay */
 	/* The last conclusive result, which outlasts an endpoint's failure. */
 	bool is_known, fails;
+	bool is_supported; /* an endpoint has once completed it */
 	uint64_t started_ms;
 };
 
 /* Start a dry run, unless one is in progress. */
 void dry_run_ask(struct chain_task *t);
+/* Whether the last dry run has no result, but a repetition can have one. */
+bool dry_run_is_interrupted(const struct dry_run *run);
 /* Build the request, and interpret the revert data of its response. */
 json_t *dry_run_question(const struct chain_batch_data *batch,
 			 const struct evm_address *gateway);

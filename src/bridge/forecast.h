@@ -1,5 +1,9 @@
 /* Periodic dry runs of passed decisions, from the start of the timelock until
- * their execution, so that operators can remove an obstacle in time. */
+ * their execution, so that operators can remove an obstacle in time.
+ *
+ * Each decision is simulated alone on the latest state, so it counts as failing
+ * even if an earlier decision will fund it. The results of proposals in their
+ * timelock only feed alerts. Those of tasks also inform batch_order.h. */
 #ifndef BCAI_BRIDGE_FORECAST_H
 #define BCAI_BRIDGE_FORECAST_H
 

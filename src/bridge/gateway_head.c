@@ -205,7 +205,9 @@ static void ask_after(struct bridge_chain *c, uint64_t interval_ms)
 	}
 	c->head.asking = true;
 	c->head.asked_ms = clock_mono_ms();
-	c->head.asks_version = head_version(c) == 0;
+	c->head.asks_version = c->head.version == 0 ||
+			       (c->head.version < GATEWAY_WITH_SET_ASIDE &&
+				c->head.version_settled != c->head.at.settled);
 	c->head.asks_safety =
 		c->head.asks_version || c->head.version >= GATEWAY_WITH_FREEZE;
 	questions = json_array();

@@ -34,7 +34,7 @@ bool head_is_seen(struct bridge_chain *c, uint64_t since_ms);
 const char *head_time_left(char out[SPAN_BYTES], const struct bridge_chain *c,
 			   uint64_t until_s);
 /* The gateway's version, or 0 if a chain batch may have changed it since it was
- * read. */
+ * read. From GATEWAY_WITH_FREEZE on, it is a lower bound instead. */
 uint64_t head_version(const struct bridge_chain *c);
 /* Whether the gateway is frozen, or a recovery or a handover is pending. */
 bool head_problem(const struct bridge_chain *c, struct err_text *text);

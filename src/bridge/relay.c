@@ -7,7 +7,7 @@
  * chain batch whose actions would fail is queued there and tried at each turn,
  * and is sent to record its failure when batch_retry.h decides so. Delayed
  * chain batches are sent again after their delay, in the order of
- * batch_order.h. */
+ * batch_order.h. Those that the gateway has set aside are tried throughout. */
 #include "bridge/relay.h"
 
 #include "base/arena.h"
@@ -29,6 +29,7 @@
 #include "chain/abi.h"
 #include "chain/values.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -92,6 +93,13 @@ static bool misses_lost(const struct bridge_chain *c)
 	return true;
 }
 
+/* A chain batch that is set aside needs its delay only beyond the limits. */
+static bool may_run(const struct chain_task *t)
+{
+	return t->client->head.at.time_s >= t->hold.until_s ||
+	       (t->hold.retried_until_s != 0 && !t->dry_run.held);
+}
+
 /* Its certificate must be by the members that the gateway has: so what makes
  * others its members comes before all that these have signed. */
 static bool is_next(const struct chain_task *t)
@@ -102,9 +110,7 @@ static bool is_next(const struct chain_task *t)
 		return false;
 	if (t->step == RELAY_HELD)
 		return t->hold.epoch != 0 &&
-		       (t->hold.may_settle ||
-			(!frozen &&
-			 t->client->head.at.time_s >= t->hold.until_s));
+		       (t->hold.may_settle || (!frozen && may_run(t)));
 	/* Past its deadline, a chain batch is of use only if it is delayed. */
 	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
 		return false;
@@ -156,6 +162,8 @@ static void try_later(struct chain_task *t)
 /* What is on its way is no longer wanted. */
 static void step_to(struct chain_task *t, enum relay_step step)
 {
+	if (step != t->step)
+		batch_unsent_reset(t);
 	relay_drop(t);
 	task_set_step(t, step);
 	set_state(t, RELAY_WAITING);
@@ -171,6 +179,8 @@ static void send(struct chain_task *t)
 	arena_init(&arena, TASK_CALL_BYTES);
 	data = task_call_data(t, &arena);
 	if (data.data) {
+		assert(t->step == RELAY_QUEUE ||
+		       (t->accepted && !batch_predecessor(t)));
 		log_info(CHAIN, "chain %" PRIu64 ": %s %s %" PRIu64,
 			 c->config->chain_id,
 			 t->step == RELAY_QUEUE ? "queueing"
@@ -188,10 +198,32 @@ static void send(struct chain_task *t)
 	arena_fini(&arena);
 }
 
+/* Without its own dry run, a chain batch could get too little gas. Without
+ * those of earlier chain batches, it could overtake a call that would succeed.
+ */
+static bool has_dry_runs(struct chain_task *t)
+{
+	if (t->dry_run.state == DRY_RUN_ASKING)
+		return false;
+
+	const struct chain_task *missing = dry_run_is_interrupted(&t->dry_run)
+						   ? t
+						   : batch_order_unchecked(t);
+
+	if (missing && missing->dry_run.state != DRY_RUN_ASKING) {
+		err_set(&t->problem, ERR_CHAIN_ANSWER,
+			"the RPC endpoint failed to simulate batch %" PRIu64,
+			missing->number);
+		try_later(t);
+	}
+	return !missing;
+}
+
 /* The certificate is accepted; is what it brings? */
 static void judge(struct chain_task *t)
 {
-	if (t->dry_run.state == DRY_RUN_ASKING)
+	assert(t->state == RELAY_CHECKING && t->accepted);
+	if (!has_dry_runs(t))
 		return;
 	if (lost_batch_would_contradict(t)) {
 		err_set(&t->problem, ERR_NOT_READY,
@@ -226,7 +258,8 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 {
 	char span[SPAN_BYTES];
 
-	if (until_s == 0) {
+	/* A response for an earlier step can arrive late. */
+	if (until_s == 0 && t->step != RELAY_HELD) {
 		step_to(t, RELAY_QUEUE);
 		return;
 	}
@@ -249,12 +282,19 @@ static void describe_revert(struct chain_task *t, const char *data)
 
 	dry_run_describe(&t->problem, data);
 	if (json_read_bytes(&raw, value)) {
-		if (abi_begin(&r, raw, "WaitsFor(uint64)"))
+		t->order.is_blocked = abi_begin(&r, raw, "WaitsFor(uint64)");
+		if (t->order.is_blocked)
 			err_set(&t->problem, ERR_NOT_READY,
 				"waiting for delayed batch %" PRIu64
-				", because batches that call the gateway are "
-				"executed in order",
+				", which the gateway received earlier",
 				word_read_u64(&r));
+		/* Its obstacle has ended, but it exceeds a limit. */
+		if (abi_begin(&r, raw, "HeldUntil(uint64)") &&
+		    t->hold.retried_until_s != 0) {
+			t->problem.text[0] = '\0';
+			t->dry_run.held = true;
+			t->dry_run.fails = false;
+		}
 		/* Gateway version 2 delayed it, so its deadline still applies.
 		 */
 		if (abi_begin(&r, raw, "DeadlinePassed(uint64)") &&
@@ -278,6 +318,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 	if (e == ERR_SHUTTING_DOWN || t->state != RELAY_CHECKING)
 		return;
 	mainchain_look(t->client->main);
+	t->order.is_blocked = false;
 	if (e == ERR_CHAIN_REVERTED &&
 	    dry_run_is_still_tried(&t->dry_run, &until_s, data)) {
 		keep_trying(t, until_s);
@@ -331,11 +372,13 @@ static void take_turn(struct chain_task *t)
 
 /* --- What was sent --- */
 
-/* Whether the guards stopped this node's rotation before the node saw it
- * pending. It must then be submitted again. */
-static bool rotation_was_stopped(struct chain_task *t)
+/* Whether the task is still open after its transaction was mined: the guards
+ * stopped a rotation before this node saw it pending, or the gateway has only
+ * set a delayed chain batch aside. */
+static bool needs_another_call(struct chain_task *t)
 {
-	if (t->kind != CHAIN_ROTATE || t->step != RELAY_CERTIFICATE)
+	if (t->kind == CHAIN_ROTATE ? t->step != RELAY_CERTIFICATE
+				    : t->hold.retried_until_s == 0)
 		return false;
 	if (t->mined_ms == 0) {
 		t->mined_ms = clock_mono_ms();
@@ -366,9 +409,13 @@ static void watch(struct chain_task *t)
 		    (t->dry_run.fails && t->step != RELAY_QUEUE &&
 		     t->retry.verdict != RETRY_SEND))
 			break;
+		/* A refused transaction would keep the sender from others. */
+		if (info.error == ERR_CHAIN_REFUSED && batch_unsent_note(t))
+			break;
 		return;
 	case CHAIN_SENT_MINED: /* The gateway was asked before that. */
-		if (t->step == RELAY_QUEUE || rotation_was_stopped(t))
+		batch_unsent_reset(t);
+		if (t->step == RELAY_QUEUE || needs_another_call(t))
 			break;
 		return;
 	case CHAIN_SENT_REVERTED:
@@ -390,6 +437,7 @@ static void stop_sending(struct chain_task *t)
 	    (info.attempts == 0 || info.state == CHAIN_SENT_STUCK ||
 	     info.state == CHAIN_SENT_REVERTED))
 		chain_send_drop(t->client->sender, &t->goal);
+	batch_unsent_reset(t);
 	t->problem.text[0] = '\0';
 	set_state(t, RELAY_DONE);
 }
@@ -431,6 +479,8 @@ void relay_now(struct chain_task *t)
 
 static void begin_anew(struct chain_task *t, enum relay_step step)
 {
+	if (step == RELAY_HELD)
+		t->problem.text[0] = '\0';
 	step_to(t, step);
 	t->epoch = task_epoch(t);
 	t->since_ms = 0;
@@ -460,8 +510,14 @@ void relay_look(struct chain_task *t)
 	    ((t->proxies.differs || freeze_keeps_back(t)) &&
 	     t->state != RELAY_WAITING))
 		begin_anew(t, held ? RELAY_HELD : RELAY_CERTIFICATE);
-	if (!is_next(t) ||
-	    (t->state != RELAY_SENDING && batch_predecessor(t))) {
+	batch_unsent_poll(t);
+
+	const bool is_blocked =
+		t->state != RELAY_SENDING && batch_predecessor(t);
+
+	if (is_blocked || t->since_ms == 0)
+		t->order.is_blocked = is_blocked;
+	if (is_blocked || !is_next(t)) {
 		/* The result of a check would be outdated afterwards. */
 		if (t->state == RELAY_CHECKING)
 			set_state(t, RELAY_WAITING);

@@ -5,6 +5,7 @@
 #include "chain/fees.h"
 #include "chain/values.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #define LIMITS 16u
@@ -71,6 +72,7 @@ static void evaluate(struct chain_task *t, const json_t *results)
 		}
 	}
 	t->gas.state = RELAY_GAS_UNKNOWN;
+	batch_unsent_note(t);
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
 		"found no gas limit with which the batch succeeds");
 }
@@ -93,6 +95,8 @@ static void on_results(void *context, enum err e, const json_t *results,
 
 enum relay_gas_state relay_gas_check(struct chain_task *t)
 {
+	assert(t->kind == CHAIN_BATCH && t->state == RELAY_CHECKING);
+	assert(t->dry_run.state == DRY_RUN_GOOD);
 	if (t->gas.state == RELAY_GAS_UNCHECKED)
 		request(t, 1);
 	return t->gas.state;

@@ -3,7 +3,9 @@
  * Under EIP-8037, a transaction's gas above FEES_GAS_MAX pays for new state,
  * beyond the signed gas of an action. Once the gateway accepts a failure,
  * eth_estimateGas finds the cheaper, failing outcome. The dry run is therefore
- * repeated with explicit limits. */
+ * repeated with explicit limits: first FEES_GAS_MAX, and if an action fails
+ * with that, a rising series. A chain batch whose dry run succeeds is never
+ * sent with a limit at which it is known to fail. */
 #ifndef BCAI_BRIDGE_RELAY_GAS_H
 #define BCAI_BRIDGE_RELAY_GAS_H
 

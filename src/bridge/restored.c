@@ -1,8 +1,10 @@
 #include "bridge/restored.h"
 
+#include "base/protocol.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/gateway_head.h"
 #include "bridge/mainchain.h"
+#include "bridge/reports.h"
 #include "governance/authority/gap.h"
 #include "governance/bridge/lost_nonces.h"
 
@@ -77,11 +79,39 @@ bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
 	for (uint64_t n = state->settled; n < nonce; n++) {
 		const struct chain_batch *b = governance_batch(g, state->id, n);
 
-		if (b->settled.outcome == CHAIN_PENDING &&
-		    batch_follows_gap(g, b))
+		if (batch_nonce_is_open(g, b) && batch_follows_gap(g, b))
 			return true;
 	}
 	return false;
+}
+
+void restored_report_delay(struct bridge_chain *c)
+{
+	const struct chain_batch *b =
+		lost_nonce_first_open(client_governance(c));
+
+	if (!b || b->proposal == 0 || !client_is_main(c) ||
+	    mainchain_protocol(c->main) < PROTOCOL_DELAY_REPORTS)
+		return;
+
+	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
+	const struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
+				  .chain_report = {.chain = b->chain,
+						   .kind = SEEN_DELAYED,
+						   .number = b->nonce}};
+
+	/* The state must first know every nonce that the gateway has used. */
+	if (t && t->hold.until_s != 0 && t->hold.epoch != 0 &&
+	    t->hold.since_s < c->finalised.time_s &&
+	    c->head.at.next_nonce <= client_state(c)->next_nonce)
+		reports_say(c, &p);
+}
+
+bool restored_blocks_withdrawals(const struct chain_task *t)
+{
+	return client_state(t->client)->leaving > 0 &&
+	       lost_nonce_first_open(client_governance(t->client)) ==
+		       task_batch(t);
 }
 
 bool restored_may_explain_anchor(const struct bridge_chain *c, uint64_t block)

@@ -777,13 +777,16 @@ static void explain_error(struct text *t, const char *signature)
 		 "the gateway is being handed over to another network"},
 		{"IsFrozen()", "the guards have frozen the gateway"},
 		{"NotTrue(address)", "the call did not return true"},
+		{"Overtaken(uint64)",
+		 "that later chain batch has made its calls, and a retry could "
+		 "undo them"},
 		{"RecipientRefused(address)",
 		 "nobody could use funds at that address"},
 		{"ReservedTarget(address)",
 		 "it can control the funds, so the call needs a constitutional "
 		 "proposal"},
 		{"WaitsFor(uint64)",
-		 "that earlier change of the gateway must be settled first"},
+		 "that earlier chain batch must be tried first"},
 		{"WouldReplay(uint64)",
 		 "the network has had this gateway epoch here; it must start "
 		 "with a later one"},

@@ -12,6 +12,8 @@
 /* The first gateway versions with these features. */
 #define GATEWAY_WITH_POLICY 2u
 #define GATEWAY_WITH_FREEZE 3u /* also binding, handover, delayed rotations */
+/* Also the order of all delayed chain batches. */
+#define GATEWAY_WITH_SET_ASIDE 4u
 
 #define VIEW_ARGUMENTS_MAX 2u
 #define VIEW_NUMBERS_MAX   8u

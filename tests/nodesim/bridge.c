@@ -106,7 +106,8 @@ void bridge_plan(void)
 	evm.genesis.is_salted =
 		world.genesis.protocol >= PROTOCOL_BOUND_GATEWAYS;
 	evm.genesis.delay = 10 * sim_below(3);
-	evm.genesis.retry = 10 * sim_below(2);
+	evm.genesis.retry = 5 * sim_below(3);
+	evm.genesis.version = sim_one_in(3) ? 3 : 4;
 	evm_start();
 }
 
@@ -241,16 +242,20 @@ static uint64_t progress(void)
 }
 
 /* The time for which the protocol makes the first unsettled chain batch wait:
- * until its deadline if it is to be replaced, and longer if it has expired. */
+ * until its deadline if it is to be replaced, and longer if it has expired. A
+ * payment that is set aside may wait only if it can never succeed. */
 static uint64_t prescribed_wait(void)
 {
 	const uint64_t nonce = payments.chain.settled;
+	const struct gateway_wait *w = &evm_latest()->waits[nonce];
 	const uint64_t now = sim_wall_ms() * MS;
 	uint64_t end = payments.deadline_s * SECOND;
 
 	if (nonce == payments.chain.next_nonce)
 		return 0;
-	if (now > end && nonce >= evm_latest()->next_nonce)
+	if (w->is_excessive)
+		end = w->retried_until * SECOND;
+	else if (now > end && nonce >= evm_latest()->next_nonce)
 		end += CANCELLATION_DELAY;
 	else if (!payments.is_postponed ||
 		 evm_finalised()->waits[nonce].outcome == CHAIN_PENDING ||
@@ -308,6 +313,26 @@ static void race_cancellation(void)
 	bridge_settle();
 }
 
+/* Random faults rarely outlast the retry period of a payment. */
+static void outlast_retry_period(void)
+{
+	const uint64_t nonce = payments.chain.next_nonce;
+
+	evm_faults_guard("drain()");
+
+	const struct payment *p =
+		bridge_decide(sim_one_in(2) ? PAYMENT_SMALL : PAYMENT_LARGE);
+	const bool is_set_aside =
+		AWAIT(evm_latest()->waits[nonce].retried_until, MINUTE);
+
+	evm_faults_end();
+	bridge_settle();
+	REQUIRE(!is_set_aside || p->state == STATE_EXECUTED,
+		"settlement: proposal %u is %s although its obstacle ended in "
+		"time",
+		p->submission->proposal, proposal_state_name(p->state));
+}
+
 /* A rotation can outlast the short deadline of a payment. */
 static void check_new_payment(void)
 {
@@ -340,7 +365,9 @@ void bridge_check_liveness(void)
 		return;
 	}
 	executed = payments_executed_count();
-	if (oracle.protocol >= PROTOCOL_POSTPONED_BATCHES)
+	if (evm.genesis.version >= 4 && evm.genesis.retry && sim_one_in(2))
+		outlast_retry_period();
+	else if (oracle.protocol >= PROTOCOL_POSTPONED_BATCHES)
 		race_cancellation();
 	if (payments_executed_count() == executed)
 		check_new_payment();

@@ -84,6 +84,11 @@ const char *evm_broadcast(struct evm_transaction *t)
 		return "nonce too low";
 	if (t->is_pending)
 		return "already known";
+	if (t->fee_cap > EVM_OFFER_MAX)
+		return "tx fee (1.64 ether) exceeds the configured cap (1.00 "
+		       "ether)";
+	if (evm.is_pool_full)
+		return "txpool is full";
 	EACH_EVM_TRANSACTION (rival) {
 		if (!rival->is_pending || rival->nonce != t->nonce ||
 		    !evm_address_equal(&rival->message.from, &t->message.from))
@@ -160,6 +165,7 @@ static void *mine(void *unused)
 		begin_block();
 		EACH_EVM_TRANSACTION (t) {
 			if (t->is_pending && !evm.is_congested &&
+			    t->fee_cap >= evm.base_fee &&
 			    t->nonce == evm_nonce(&t->message.from, evm.head))
 				include(t);
 		}
@@ -173,6 +179,7 @@ void evm_start(void)
 {
 	evm.blocks[0] = (struct evm_block){
 		unique_hash(), sim_wall_ms() / MS_SECOND, &evm.genesis};
+	evm.base_fee = EVM_GWEI;
 	task_spawn(NULL, mine, NULL);
 }
 

@@ -7,6 +7,9 @@
 
 #define EVM_BLOCKS_MAX	     20000u
 #define EVM_TRANSACTIONS_MAX 4000u
+#define EVM_GWEI	     UINT64_C(1000000000)
+/* Like geth, the pool refuses a transaction that could cost too much. */
+#define EVM_OFFER_MAX (100 * EVM_GWEI)
 
 struct evm_transaction {
 	struct gateway_message message;
@@ -34,6 +37,8 @@ struct evm {
 	unsigned transaction_count;
 	/* Faults: no blocks, no transactions from the pool, and no finality. */
 	bool is_halted, is_congested, is_finality_stalled;
+	bool is_pool_full;
+	uint64_t base_fee; /* in wei */
 };
 extern struct evm evm;
 

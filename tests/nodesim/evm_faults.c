@@ -99,6 +99,24 @@ static void congest(void)
 	evm.is_congested = true;
 }
 
+/* The pool refuses the offers for the upper half of this range. */
+static void raise_fees(void)
+{
+	evm.base_fee = EVM_GWEI + sim_below(EVM_OFFER_MAX);
+	sim_log("the base fee is %" PRIu64 " gwei", evm.base_fee / EVM_GWEI);
+}
+
+static void fill_pool(void)
+{
+	sim_log("the EVM chain refuses new transactions");
+	evm.is_pool_full = true;
+}
+
+static void drain(void)
+{
+	evm_faults_guard("drain()");
+}
+
 static void stall_finality(void)
 {
 	sim_log("the EVM chain stops finalising");
@@ -136,6 +154,10 @@ void evm_faults_inject(void)
 		break_all_endpoints,
 		halt,
 		congest,
+		raise_fees,
+		fill_pool,
+		drain,
+		drain,
 		stall_finality,
 		drop_pool,
 		reorganise,
@@ -153,6 +175,10 @@ void evm_faults_end(void)
 	sim_log("end the faults of the EVM chain");
 	endpoints_set_all(ENDPOINT_WORKS);
 	evm.is_halted = evm.is_congested = evm.is_finality_stalled = false;
+	evm.is_pool_full = false;
+	evm.base_fee = EVM_GWEI;
+	if (evm_latest()->is_short)
+		evm_faults_guard("refill()");
 	if (evm_latest()->frozen_since)
 		evm_faults_guard("unfreeze()");
 }

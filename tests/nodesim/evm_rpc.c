@@ -6,7 +6,6 @@
 
 #include <stdlib.h>
 
-#define GWEI	  UINT64_C(1000000000)
 #define CALL_GAS  900000u
 #define BLOCK_GAS 30000000u
 
@@ -59,12 +58,12 @@ static json_t *head_number(struct request *r)
 
 static json_t *tip(struct request *r)
 {
-	return json_quantity(GWEI);
+	return json_quantity(EVM_GWEI);
 }
 
 static json_t *gas_price(struct request *r)
 {
-	return json_quantity(2 * GWEI);
+	return json_quantity(evm.base_fee + EVM_GWEI);
 }
 
 static json_t *get_block(struct request *r)
@@ -85,7 +84,7 @@ static json_t *get_block(struct request *r)
 			 json_data(evm.blocks[number].hash.b, HASH_BYTES),
 			 "timestamp", json_quantity(evm.blocks[number].time),
 			 "gasLimit", json_quantity(BLOCK_GAS), "baseFeePerGas",
-			 json_quantity(GWEI), "transactions", hashes);
+			 json_quantity(evm.base_fee), "transactions", hashes);
 }
 
 /* An absent filter matches everything. */
@@ -232,7 +231,8 @@ static json_t *get_receipt(struct request *r)
 			 json_quantity(t->has_succeeded), "from",
 			 json_data(t->message.from.b, EVM_ADDRESS_BYTES),
 			 "gasUsed", json_quantity(CALL_GAS),
-			 "effectiveGasPrice", gas_price(r), "logs", t->logs);
+			 "effectiveGasPrice", json_quantity(2 * EVM_GWEI),
+			 "logs", t->logs);
 }
 
 /* --- Dispatch --- */

@@ -34,6 +34,7 @@ struct call {
 	uint64_t time;
 	struct writer *out;
 	json_t *logs;
+	bool sender_has_code;
 };
 
 struct batch {
@@ -313,6 +314,39 @@ static bool take(struct call *c, uint64_t nonce)
 	return true;
 }
 
+/* The next nonce in the order, or GATEWAY_NONCES. */
+static uint64_t successor(const struct gateway *g, uint64_t nonce)
+{
+	do
+		nonce++;
+	while (nonce < GATEWAY_NONCES && !g->waits[nonce].is_ordered);
+	return nonce;
+}
+
+static void leave_order(struct call *c, uint64_t nonce)
+{
+	const uint64_t next = successor(c->g, nonce);
+
+	if (c->g->waits[nonce].is_ordered && next < GATEWAY_NONCES)
+		c->g->waits[next].unblocked_at = c->time;
+	c->g->waits[nonce].is_ordered = false;
+}
+
+static bool is_stopped(const struct gateway *g, const struct gateway_wait *w)
+{
+	return w->queued_at <= g->stopped_up_to ||
+	       w->freezes_lifted != g->freeze_round / 2;
+}
+
+static bool require_turn(struct call *c, const struct batch *b)
+{
+	for (uint64_t n = b->nonce; b->wait->is_ordered && n-- > 0;)
+		if (c->g->waits[n].is_ordered &&
+		    !is_stopped(c->g, &c->g->waits[n]))
+			return revert(c, "WaitsFor(uint64)", WORDS(NUMBER(n)));
+	return true;
+}
+
 /* Failures have an empty reason. */
 static bool end(struct call *c, uint64_t nonce, struct hash digest,
 		enum chain_outcome outcome)
@@ -322,6 +356,7 @@ static bool end(struct call *c, uint64_t nonce, struct hash digest,
 	struct gateway_wait *w = wait_of(c, nonce);
 
 	c->g->held_count -= w->held_until != 0;
+	leave_order(c, nonce);
 	*w = (struct gateway_wait){.outcome = outcome};
 	emit(c, "Settled(uint64,bytes32,uint8,bytes)",
 	     WORDS(NUMBER(nonce), digest), data);
@@ -331,7 +366,11 @@ static bool end(struct call *c, uint64_t nonce, struct hash digest,
 
 static bool hold(struct call *c, const struct batch *b)
 {
+	if (b->wait->held_until)
+		return revert_held(c, b->wait->held_until);
 	c->g->held_count++;
+	b->wait->is_ordered = c->g->version >= 4;
+	b->wait->is_excessive = b->amount > GATEWAY_FUNDS;
 	b->wait->queued_at = c->time;
 	b->wait->held_until = c->time + c->g->delay;
 	b->wait->freezes_lifted = c->g->freeze_round / 2;
@@ -346,11 +385,17 @@ static uint64_t fails_from(const struct call *c, const struct batch *b)
 {
 	const struct gateway *g = c->g;
 	const uint64_t since = b->wait->queued_at;
+	const struct gateway_wait *w = b->wait;
 
+	if (w->retried_until && (c->time < w->held_until || !w->is_ordered ||
+				 successor(g, b->nonce) == GATEWAY_NONCES))
+		return w->retried_until;
 	if (g->retry == 0)
 		return c->time;
 	if (b->wait->held_until)
-		return b->wait->held_until + g->retry;
+		return g->retry + (w->unblocked_at > w->held_until
+					   ? w->unblocked_at
+					   : w->held_until);
 	if (!is_queued(g, b))
 		return 0;
 	return (since < g->next_since ? g->next_since : since) + g->retry;
@@ -358,7 +403,8 @@ static uint64_t fails_from(const struct call *c, const struct batch *b)
 
 static bool fails(const struct gateway *g, const struct batch *b)
 {
-	return b->amount > gateway_balance(g, &GATEWAY_CONTRACTS.treasury);
+	return g->is_short ||
+	       b->amount > gateway_balance(g, &GATEWAY_CONTRACTS.treasury);
 }
 
 /* The small payments of a run never add up to the limit. */
@@ -367,24 +413,46 @@ static bool is_beyond(const struct gateway *g, const struct batch *b)
 	return g->frozen_since || (g->delay && b->amount > GATEWAY_LIMIT);
 }
 
+static bool record_failure(struct call *c, const struct batch *b)
+{
+	struct gateway_wait *w = b->wait;
+	const uint64_t from = c->time + (w->held_until ? 0 : c->g->delay);
+
+	if (w->retried_until ? c->time >= w->retried_until
+			     : c->g->version < 4 || c->g->retry == 0)
+		return end(c, b->nonce, b->digest, CHAIN_FAILED);
+	if (w->held_until)
+		leave_order(c, b->nonce);
+	else
+		hold(c, b);
+	if (w->retried_until == 0)
+		w->retried_until = from + GATEWAY_SET_ASIDE_S;
+	emit(c, "SetAside(uint64,uint64,bytes)", WORDS(NUMBER(b->nonce)),
+	     WORDS(NUMBER(w->retried_until), NUMBER(2 * EVM_WORD_BYTES),
+		   NUMBER(0)));
+	return true;
+}
+
 static bool settle(struct call *c, const struct batch *b)
 {
 	struct gateway_payee *payee = &c->g->payees[b->payee.b[1]];
-	const bool is_released = b->wait->held_until != 0;
+	const bool is_new = b->wait->held_until == 0;
 	const uint64_t from = fails_from(c, b);
 
-	if (!is_released && c->time > b->deadline)
+	if (c->sender_has_code)
+		return revert(c, "RelayerHasCode()", NO_WORDS);
+	if (is_new && c->time > b->deadline)
 		return revert(c, "DeadlinePassed(uint64)",
 			      WORDS(NUMBER(b->deadline)));
-	if (!is_released && !take(c, b->nonce))
+	if (is_new && !take(c, b->nonce))
 		return false;
 	if (fails(c->g, b) && (from == 0 || c->time < from))
 		return revert(c, "StillTried(uint64,bytes)",
 			      WORDS(NUMBER(from), NUMBER(2 * EVM_WORD_BYTES),
 				    NUMBER(0)));
 	if (fails(c->g, b))
-		return end(c, b->nonce, b->digest, CHAIN_FAILED);
-	if (!is_released && is_beyond(c->g, b))
+		return record_failure(c, b);
+	if ((is_new || c->time < b->wait->held_until) && is_beyond(c->g, b))
 		return hold(c, b);
 	payee->balance += b->amount;
 	payee->payments++;
@@ -442,18 +510,20 @@ static bool execute_queued(struct call *c)
 		return revert(c, "NotQueued(uint64)", WORDS(NUMBER(b.nonce)));
 	if (until == 0)
 		return settle(c, &b);
-	if (b.wait->queued_at <= c->g->stopped_up_to ||
-	    b.wait->freezes_lifted != c->g->freeze_round / 2)
+	if (is_stopped(c->g, b.wait))
 		return end(c, b.nonce, b.digest, CHAIN_CANCELLED);
 	if (!require_not_frozen(c))
 		return false;
-	return until > c->time ? revert_held(c, until) : settle(c, &b);
+	if (until <= c->time)
+		return require_turn(c, &b) && settle(c, &b);
+	return b.wait->retried_until ? settle(c, &b) : revert_held(c, until);
 }
 
 static bool cancel(struct call *c)
 {
 	const uint64_t nonce = word_read_u64(&c->arguments);
-	const struct gateway_wait *w = wait_of(c, nonce);
+	struct gateway_wait *w = wait_of(c, nonce);
+	const bool is_set_aside = w->retried_until != 0;
 	struct hash message;
 
 	chain_cancel_digest(&message, NULL, c->g->epoch, nonce);
@@ -462,7 +532,9 @@ static bool cancel(struct call *c)
 		return false;
 	emit(c, "CancelledByCertificate(uint64)", WORDS(NUMBER(nonce)),
 	     NO_WORDS);
-	return end(c, nonce, queued(c->g, w), CHAIN_CANCELLED);
+	end(c, nonce, queued(c->g, w), CHAIN_CANCELLED);
+	w->was_revoked = is_set_aside;
+	return true;
 }
 
 /* --- Anchors and rotations --- */
@@ -611,6 +683,20 @@ static bool unfreeze(struct call *c)
 				  : revert(c, "NotFrozen()", NO_WORDS);
 }
 
+/* --- Changes by a Safe's owners, which are no functions of the gateway --- */
+
+static bool drain(struct call *c)
+{
+	c->g->is_short = true;
+	return true;
+}
+
+static bool refill(struct call *c)
+{
+	c->g->is_short = false;
+	return true;
+}
+
 /* --- Views --- */
 
 #define VIEW(name, ...)                                                        \
@@ -620,7 +706,7 @@ static bool unfreeze(struct call *c)
 	}
 
 VIEW(zero, NUMBER(0))
-VIEW(version, NUMBER(3))
+VIEW(version, NUMBER(c->g->version))
 VIEW(members, c->g->members)
 VIEW(epoch, NUMBER(c->g->epoch))
 VIEW(next_nonce, NUMBER(c->g->next_nonce))
@@ -637,7 +723,8 @@ VIEW(standing, NUMBER(c->g->next_nonce), NUMBER(c->g->last_anchor),
 VIEW(safety, NUMBER(c->g->frozen_since), NUMBER(0),
      NUMBER(c->g->rotations_held), NUMBER(0))
 VIEW(queued, queued(c->g, wait_of(c, word_read_u64(&c->arguments))))
-VIEW(stopped, NUMBER(c->g->stopped_up_to))
+VIEW(retried_until,
+     NUMBER(wait_of(c, word_read_u64(&c->arguments))->retried_until))
 VIEW(rotation_from, NUMBER(rotation_from(c->g, read_word(&c->arguments))))
 
 static bool view_waits(struct call *c)
@@ -681,7 +768,7 @@ static const struct function {
 } FUNCTIONS[] = {
 	{"standing()", view_standing},
 	{"terms()", view_policy},
-	{"stoppedUpTo()", view_stopped},
+	{"retriedUntil(uint64)", view_retried_until},
 	{"safety()", view_safety},
 	{"version()", view_version},
 	{"membersHash()", view_members},
@@ -713,6 +800,8 @@ static const struct function {
 	{"stopAll()", stop_all},
 	{"freeze()", freeze},
 	{"unfreeze()", unfreeze},
+	{"drain()", drain},
+	{"refill()", refill},
 };
 
 static const struct function *find_function(struct reader *arguments,
@@ -745,7 +834,8 @@ const char *gateway_function(const struct gateway_message *m)
 bool gateway_call(struct gateway *g, const struct gateway_message *m,
 		  uint64_t time, struct writer *out, json_t *logs)
 {
-	struct call c = {g, .time = time, .out = out, .logs = logs};
+	struct call c = {g, .time = time, .out = out, .logs = logs,
+			 .sender_has_code = gateway_has_code(g, &m->from)};
 	const struct function *f = find_function(&c.arguments, m);
 
 	if (!gateway_has_code(g, &m->to))

@@ -15,6 +15,8 @@
 /* In wei: the treasury's initial balance, and its daily spending limit. */
 #define GATEWAY_FUNDS 1000000u
 #define GATEWAY_LIMIT 1000u
+/* Scaled down, like `retry`: version 4 sets aside unless `retry` is 0. */
+#define GATEWAY_SET_ASIDE_S 1800u
 
 extern const struct chain_contracts GATEWAY_CONTRACTS;
 extern const struct evm_address GATEWAY_GUARD;
@@ -23,6 +25,11 @@ extern const struct evm_address GATEWAY_GUARD;
 struct gateway_wait {
 	struct hash digest;
 	uint64_t queued_at, held_until, epoch, freezes_lifted;
+	uint64_t retried_until, unblocked_at;
+	bool is_ordered;   /* later delayed chain batches wait for it */
+	bool is_excessive; /* the treasury can never pay it */
+	bool was_revoked;  /* a certificate cancelled it while it was set aside
+			    */
 	enum chain_outcome outcome;
 };
 
@@ -30,7 +37,8 @@ struct gateway_wait {
 struct gateway {
 	struct hash network, members;
 	bool is_salted;
-	uint64_t retry, delay;
+	bool is_short; /* the treasury's funds are away */
+	uint64_t version, retry, delay;
 	uint64_t epoch; /* 0: not deployed */
 	uint64_t next_nonce, next_since, last_anchor, held_count;
 	uint64_t frozen_since, freeze_round, stopped_up_to, rotations_held;

@@ -143,6 +143,11 @@ static void check_batch(const struct governance *g, const struct chain_batch *b)
 		"payments: the ledger has a false outcome of chain batch "
 		"%" PRIu64,
 		b->nonce);
+	REQUIRE(outcome == CHAIN_PENDING || b->postponed ||
+			!evm_finalised()->waits[b->nonce].was_revoked,
+		"payments: the validators cancelled proposal %u while it was "
+		"set aside",
+		b->proposal);
 	REQUIRE(is_last || outcome == CHAIN_CANCELLED ||
 			outcome == CHAIN_FAILED,
 		"payments: proposal %u is to be paid again, although chain "

@@ -12,6 +12,7 @@ static void start_without_gateway(unsigned validators)
 	bridge_plan();
 	world_set("execution.window_ms", 90 * SECOND / MS);
 	evm.genesis.delay = evm.genesis.retry = 20;
+	evm.genesis.version = 4;
 	start();
 	EXPECT(AWAIT(!hash_is_zero(&payments.signers), MINUTE));
 }
@@ -76,6 +77,32 @@ DIRECTED_TEST(stopped_failed_and_expired_payments_are_not_replaced)
 	p = bridge_decide(PAYMENT_SMALL);
 	task_sleep(100 * SECOND);
 	expect_end(p, STATE_EXPIRED, 1);
+}
+
+DIRECTED_TEST(a_payment_that_is_set_aside_outlives_its_deadline_and_signers)
+{
+	const struct payment *p;
+
+	start_with_gateway();
+	evm_faults_guard("drain()");
+	p = bridge_decide(PAYMENT_SMALL);
+	EXPECT(AWAIT(evm_latest()->waits[0].retried_until, 2 * MINUTE));
+	sim.now += 20 * MINUTE;
+	task_sleep(30 * SECOND);
+	leave(&hosts[3]);
+	EXPECT(AWAIT(evm_latest()->epoch == 2, 3 * MINUTE));
+	expect_end(p, STATE_EXECUTED, 1);
+}
+
+DIRECTED_TEST(a_payment_is_made_after_refused_offers)
+{
+	const struct payment *p;
+
+	start_with_gateway();
+	evm.base_fee = EVM_OFFER_MAX * 3 / 4;
+	p = bridge_decide(PAYMENT_SMALL);
+	EXPECT(!AWAIT(evm_faults_pending_execution(), 30 * SECOND));
+	expect_end(p, STATE_EXECUTED, 1);
 }
 
 DIRECTED_TEST(a_payment_that_a_freeze_cancels_is_replaced)

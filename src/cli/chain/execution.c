@@ -74,6 +74,10 @@ static const char *news_text(struct cli *cli, const json_t *row)
 			return json_get_flag(row, "foreign")
 				       ? "UNAUTHORISED, the gateway is frozen"
 				       : "the gateway is frozen";
+		if (json_get_text(json_object_get(row, "simulation"),
+				  "reason")[0] &&
+		    json_get_text(relay, "problem")[0])
+			return json_get_text(relay, "problem");
 		snprintf(cell, sizeof(cell), "%sdelayed until %s",
 			 json_get_flag(row, "foreign") ? "UNAUTHORISED, " : "",
 			 show_time(json_get_number(relay, "held_until_ms")));

@@ -182,7 +182,7 @@ struct cli_option {
 #define OPTION_RETRY                                                           \
 	{                                                                      \
 		"retry", "TIME", false,                                        \
-			"How long a failed chain batch is retried (default: "  \
+			"How long a failing batch blocks others (default: "    \
 			"unchanged, or 1h for a new gateway)",                 \
 			VALUE_DURATION                                         \
 	}

@@ -425,7 +425,7 @@ void terms_show(const json_t *value)
 	char may[160];
 
 	if (retry_ms)
-		printf("retry       a failed chain batch is retried for %s\n",
+		printf("retry       a failing batch blocks others for %s\n",
 		       show_duration(retry_ms));
 	else
 		puts("retry       none: a failed chain batch is not retried");

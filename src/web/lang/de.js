@@ -23,6 +23,8 @@ const phrases = {
 	"offline": "Keine Verbindung. Die Anzeige kann veraltet sein.",
 	"outcome.cancelled": "Die Ausführung wurde gestoppt oder hat ihre Frist verpasst.",
 	"outcome.delayed": "Bis {time} gilt eine Sicherheitsfrist.",
+	"outcome.failing": "Dies lässt sich zurzeit nicht ausführen. Es wird für begrenzte Zeit erneut versucht.",
+	"outcome.overtaken": "Ein späterer Beschluss wurde zuerst ausgeführt, daher gab es keinen neuen Versuch.",
 	"outcome.restored": "Dies wurde vielleicht vor der Wiederherstellung des Servers ausgeführt. Prüfen Sie das vor einem neuen Antrag.",
 	"print": "Drucken",
 	"reason": "Begründung",

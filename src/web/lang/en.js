@@ -22,6 +22,8 @@ const phrases = {
 	"offline": "No connection. What you see may be out of date.",
 	"outcome.cancelled": "The execution was stopped, or missed its deadline.",
 	"outcome.delayed": "A safety delay applies until {time}.",
+	"outcome.failing": "This cannot be carried out at the moment. It is retried for a limited time.",
+	"outcome.overtaken": "A later decision was carried out first, so this was not retried.",
 	"outcome.restored": "This may have been carried out before the server was restored. Check that before proposing it again.",
 	"print": "Print",
 	"reason": "Reason",

@@ -23,6 +23,8 @@ const phrases = {
 	"offline": "Sin conexión. Lo que ve puede estar desactualizado.",
 	"outcome.cancelled": "La ejecución se detuvo o superó su plazo.",
 	"outcome.delayed": "Hay un plazo de seguridad hasta el {time}.",
+	"outcome.failing": "Esto no se puede ejecutar por ahora. Se reintentará durante un tiempo limitado.",
+	"outcome.overtaken": "Antes se ejecutó una decisión posterior, por lo que esto no se reintentó.",
 	"outcome.restored": "Puede que esto se ejecutara antes de restaurar el servidor. Compruébelo antes de proponerlo de nuevo.",
 	"print": "Imprimir",
 	"reason": "Motivo",

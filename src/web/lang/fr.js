@@ -23,6 +23,8 @@ const phrases = {
 	"offline": "Pas de connexion. L’affichage n’est peut-être plus à jour.",
 	"outcome.cancelled": "L’exécution a été arrêtée ou a dépassé son délai.",
 	"outcome.delayed": "Un délai de sécurité s’applique jusqu’au {time}.",
+	"outcome.failing": "Ceci ne peut pas être exécuté pour le moment. Les tentatives continuent pour une durée limitée.",
+	"outcome.overtaken": "Une décision ultérieure a été exécutée en premier, donc ceci n’a pas été retenté.",
 	"outcome.restored": "Ceci a peut-être été exécuté avant la restauration du serveur. Vérifiez-le avant de le proposer à nouveau.",
 	"print": "Imprimer",
 	"reason": "Motif",

@@ -108,7 +108,7 @@
  * "chain.account": {has_code: boolean, balance_wei: string, nonce: string},
  * "chain.status": ChainStatus[],
  * "election.get": Paged & {state: string, work: string, result: any},
- * "execution.list": Paged & {executions: {state: string, relay?: {held_until_ms: Maybe}}[]},
+ * "execution.list": Paged & {executions: {state: string, relay?: {held_until_ms: Maybe}, simulation?: {ok: boolean}}[]},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "office.list": {offices: import("../protocol/offices.js").Office[], founder?: string | null},

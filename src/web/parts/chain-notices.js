@@ -39,12 +39,14 @@ const MAY_HAVE_RUN = "it may have been executed before a restore";
  * @param {Proposal} shown */
 export async function outcomeNotice({ proposal, state, actions, reason, submitted_ms }) {
 	const isForChain = possibleActions({ actions }).some(isOnChain);
+	if (state === "execution-failed" && reason?.includes("Overtaken(")) return notice("warn", t("outcome.overtaken"));
 	if (!["expired", "queued"].includes(state) || !isForChain) return null;
 	if (reason === MAY_HAVE_RUN) return notice("warn", t("outcome.restored"));
 	const [batch] = await askRows("execution.list", "executions", { proposal }).catch(() => []);
 	const isFromBackup = state === "queued" && !batch && Number(submitted_ms) <= Number(session.lostFrom);
 	if (isFromBackup && (await chainStatuses()).some((status) => status.keys_stolen))
 		return notice("warn", t("outcome.restored"));
+	if (state === "queued" && batch?.simulation?.ok === false) return notice("warn", t("outcome.failing"));
 	const until = batch?.relay?.held_until_ms;
 	if (state === "queued") return until && notice("warn", t("outcome.delayed", { time: moment(until) }));
 	return ["abandoned", "cancelled", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));

@@ -16,6 +16,8 @@ from lib.network import Network
 from lib.output import plain
 from lib.providers import behind
 from lib.relaying import pay, wait_delayed, wait_problem
+from lib.released_contracts import create, creation_code
+from lib.restored_chain import MATURITY, lost_blocks, wait_released, withdraw
 from lib.safeguards import GUARD, TERMS, as_guard, chain_health, send_as
 
 pytestmark = pytest.mark.idle
@@ -28,9 +30,10 @@ RECORDER_CODE = "0x5f5460081b600435175f5500"
 GATE_CODE = "0x365f541780600b575f5ffd5b5f5500"
 RECORDER, GATE = "0x" + "71" * 20, "0x" + "72" * 20
 EXTENDED = "unless it blocks a later batch"
+SET_ASIDE = "set aside: the batch currently fails"
 
 
-def start(context: Context, *params: str, validators: int = 1) -> Network:
+def start(context: Context, *params: str, validators: int = 1, version: int = 4) -> Network:
     """A gateway that retries for an hour, and delays calls and payments above 100 wei by a day."""
     net: Network
     net, _, main = verified_network(context, *params, validators=validators, stagger_ms=200)
@@ -39,6 +42,12 @@ def start(context: Context, *params: str, validators: int = 1) -> Network:
     send_as(main, main.gateway, main.gateway, "setLimit(address,uint112)", "0x" + "00" * 20, 100)
     main.rpc("anvil_setCode", RECORDER, RECORDER_CODE)
     main.rpc("anvil_setCode", GATE, GATE_CODE)
+    if version == 3:
+        send_as(main, main.gateway, main.gateway, "upgradeToAndCall(address,bytes)",
+                create(main, creation_code("GovernanceGateway", "3c6a407")), "0x")
+        for node in net.nodes:
+            node.stop()
+            node.start()
     return net
 
 
@@ -54,11 +63,12 @@ def recorded(net: Network) -> int:
     return int(net.chains[0].rpc("eth_getStorageAt", RECORDER, "0x0", "latest"), 16)
 
 
-@pytest.mark.parametrize("validators", [1, pytest.param(4, marks=pytest.mark.slow)])
-def test_due_decisions_keep_their_order(context: Context, validators: int) -> None:
+@pytest.mark.parametrize(("validators", "version"), [
+    (1, 4), *(pytest.param(*case, marks=pytest.mark.slow) for case in ((4, 4), (1, 3), (4, 3)))])
+def test_due_decisions_keep_their_order(context: Context, validators: int, version: int) -> None:
     """Calls that become due during an outage run in order. A failing call blocks them for the
     retry period and then ends, whereas a failing payment yields and is made later."""
-    net = start(context, validators=validators)
+    net = start(context, validators=validators, version=version)
     main, = net.chains
     payment, broken, *calls = in_order(net, pay(main, FRIEND, COIN), call(net, GATE, 1),
                                        *(call(net, RECORDER, value) for value in (1, 2, 3)))
@@ -72,36 +82,45 @@ def test_due_decisions_keep_their_order(context: Context, validators: int) -> No
     wait_problem(net, calls[0], "waiting for delayed batch 0")
     expect("calls during the retry period", recorded(net), 0)
     later(main, 2 * HOUR_S)
-    wait_outcome(net, broken, "execution-failed")
+    if version == 4:  # Each retry period starts with the chain batch's turn.
+        wait_problem(net, broken, "or longer")
+        later(main, 2 * HOUR_S)
+    reason = wait_outcome(net, broken, "execution-failed")["reason"]
+    expect("overtaken", "Overtaken(" in reason, version == 4)
     wait_outcome(net, calls[-1])
     expect("the order", recorded(net), 0x010203)
-    wait_problem(net, payment, EXTENDED)
+    wait_problem(net, payment, SET_ASIDE if version == 4 else EXTENDED)
     main.rpc("anvil_setCode", FRIEND, "0x")
     wait_outcome(net, payment)
     expect("the payment", main.balance(FRIEND), COIN)
 
 
 def test_payments_wait_for_their_funding(context: Context) -> None:
-    """A payment that depends on an earlier, delayed decision succeeds after its delay. Only the
-    last such payment is kept, so that a withdrawal never finds unused retry periods before it."""
+    """Payments that depend on an earlier, delayed decision let other payments pass. They are made
+    in order as soon as they are funded, although their own delays have not ended."""
     net = start(context)
     main, = net.chains
-    _, first, second = in_order(net, call(net, GATE, 1), pay(main, GATE, 3), pay(main, GATE, 4))
-    wait_problem(net, first, "currently fails")
-    later(main, 2 * HOUR_S)
-    wait_outcome(net, first, "execution-failed")
-    wait_problem(net, second, "or longer")
-    later(main, 2 * HOUR_S)
-    wait_problem(net, second, EXTENDED)
-    later(main, DAY_S)
-    wait_outcome(net, second)
-    expect("the payment", main.balance(GATE), 4)
+    _, *waiting, other = in_order(net, call(net, GATE, 1), pay(main, GATE, 3), pay(main, GATE, 4),
+                                  pay(main, OTHER, 5))
+    for number in waiting:
+        wait_problem(net, number, "or longer")
+        later(main, 2 * HOUR_S)
+        wait_problem(net, number, SET_ASIDE)
+    wait_outcome(net, other)
+    expect_in("set aside", plain(net, "execution", "list"))
+    later(main, 20 * HOUR_S)
+    for number in waiting:
+        wait_outcome(net, number)
+    expect("the payments", main.balance(GATE), 7)
+    first, second = (int(execution(net, number)["settled"]["block"]) for number in waiting)
+    assert first < second
 
 
-def test_retries_end(context: Context) -> None:
+@pytest.mark.slow
+def test_retries_end_with_version_3(context: Context) -> None:
     """A failure is settled when a payment needs its nonce, or when the period ends. A failing
     chain batch that the guards have stopped ends immediately."""
-    net = start(context, f"execution.window_ms={14 * DAY_S * 1000}")
+    net = start(context, f"execution.window_ms={14 * DAY_S * 1000}", version=3)
     main, = net.chains
     delayed, blocking = in_order(net, pay(main, FRIEND, COIN), pay(main, GATE, 3))
     wait_problem(net, blocking, "currently fails")
@@ -122,6 +141,88 @@ def test_retries_end(context: Context) -> None:
     wait_problem(net, stopped, EXTENDED)
     as_guard(main, "stopAll()")
     wait_outcome(net, stopped, "expired")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", [3, 4])
+def test_freeze_ends_a_failing_batch(context: Context, version: int) -> None:
+    """The end of a freeze cancels it, which is settled without waiting for its last retry."""
+    net = start(context, version=version)
+    main, = net.chains
+    number, = passed(net, pay(main, FRIEND, COIN))
+    wait_delayed(net, number)
+    main.rpc("anvil_setCode", FRIEND, REFUSING)
+    later(main, 2 * DAY_S)
+    wait_problem(net, number, SET_ASIDE if version == 4 else EXTENDED)
+    as_guard(main, "freeze()")
+    as_guard(main, "unfreeze()")
+    wait_outcome(net, number, "expired")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", [3, 4])
+def test_refused_batch_yields(context: Context, version: int) -> None:
+    """The endpoint refuses the transaction of one payment. Later payments pass it, and it is made
+    when the refusals end."""
+    net = start(context, version=version)
+    main, = net.chains
+    point, = behind(net, "plain")
+    refused, delayed = in_order(net, pay(main, FRIEND, COIN), pay(main, OTHER, COIN))
+    wait_delayed(net, delayed)
+
+    def refuse(params: Any, _head: object) -> None:
+        if FRIEND[2:] in params[0]:
+            raise Refusal("own", -32000, "tx fee (1.64 ether) exceeds the configured cap (1.00 ether)")
+    point.own_eth_sendRawTransaction = refuse
+    later(main, DAY_S)
+    wait_problem(net, refused, "exceeds the configured cap")
+    wait_problem(net, delayed, "waiting for delayed batch 0")
+    later(main, 2 * HOUR_S)
+    wait_outcome(net, passed(net, pay(main, OTHER, 5))[0])
+    if version == 4:
+        wait_problem(net, delayed, "which the gateway received earlier")
+        later(main, 7 * DAY_S)
+    wait_outcome(net, delayed)
+    del point.own_eth_sendRawTransaction
+    wait_outcome(net, refused)
+    expect("the payments", (main.balance(FRIEND), main.balance(OTHER)), (COIN, COIN + 5))
+
+
+@pytest.mark.slow
+def test_call_is_retried_before_a_later_call(context: Context) -> None:
+    """Two calls without a delay have the same obstacle. When it ends, the first is not overtaken,
+    even if the operator relays the second."""
+    net = start(context)
+    main, = net.chains
+    code = main.code_hash(RECORDER)[2:]
+    main.rpc("anvil_setCode", RECORDER, REFUSING)
+    first, second = in_order(net, *(("technical", "Call", [
+        f"call {main.id} {RECORDER} f(uint8) {value} gas=100000 code={code}"]) for value in (1, 2)))
+    wait_problem(net, first, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, first, SET_ASIDE)
+    wait_problem(net, second, "or longer")
+    main.rpc("anvil_setCode", RECORDER, RECORDER_CODE)
+    net.nodes[0].cli("execution", "retry", str(main.id), "1", expect=0)
+    wait_outcome(net, second)
+    expect("the order", recorded(net), 0x0102)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", [3, 4])
+def test_failure_after_a_restore_blocks_no_withdrawal(context: Context, version: int) -> None:
+    """Version 4 keeps the failing payment meanwhile, whereas version 3 must end it."""
+    net = start(context, MATURITY, version=version)
+    main, = net.chains
+    send_as(main, main.gateway, main.gateway, "setLimit(address,uint112)", main.vault, 100 * COIN)
+    with lost_blocks(net):
+        net.move_on(60)
+    number, = passed(net, pay(main, GATE, 3))
+    wait_problem(net, number, "or longer")
+    withdraw(net, FRIEND)
+    wait_released(net, FRIEND)
+    main.rpc("anvil_setCode", GATE, "0x")
+    wait_outcome(net, number, "executed" if version == 4 else "execution-failed")
 
 
 def test_failure_is_reported_during_the_timelock(context: Context) -> None:

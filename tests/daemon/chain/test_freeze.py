@@ -220,7 +220,8 @@ def test_replacement_after_a_lost_cancellation(context, is_relayed):
     expect("the next nonce", main.call(main.gateway, "nextNonce()(uint64)"), 1)
     if is_relayed:
         main.send(main.gateway, replacement)
-        main.rpc("evm_increaseTime", DAY_S + 60)
+        main.rpc("evm_increaseTime", 7 * DAY_S)
+        main.send(main.gateway, "setAside(uint64)", 0)
         execute_delayed(main, replacement)
     execute_delayed(main, original)
     wait_outcome(net, number)

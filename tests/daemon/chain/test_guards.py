@@ -550,7 +550,7 @@ def test_guards_upgrade_from_version_2(context):
     run_actions(chain, node.cli(*upgrade, expect=0).data["actions"])
     expect("version and network", (chain.call(old, "version()(uint64)"),
                                    chain.call(old, "binding()(bytes32)")),
-           (3, "0x" + node.status()["genesis_hash"]))
+           (4, "0x" + node.status()["genesis_hash"]))
     expect("actions that remain", node.cli(*upgrade, expect=0).data["actions"], [])
 
 

@@ -180,7 +180,7 @@ def test_rotations_of_a_released_gateway(context):
     expect("what a second one makes", node.cli(*words, expect=0).data,
            {**made, "gas": "0", "fee_wei": "0"})
     decide(net, [("constitutional", "New code", made["actions"])])
-    expect("version", main.call(main.gateway, "version()(uint64)"), 3)
+    expect("version", main.call(main.gateway, "version()(uint64)"), 4)
     expect("whether it is that of now",
            node.cli(*words, "--chain", str(main.id), "--endpoint", main.url,
                     expect=0).data["current"], True)

@@ -50,7 +50,7 @@ def new_terms(node, *words, more=()):
 @pytest.mark.critical
 def test_safeguards_retry_failing_payments(context):
     """A failing payment is retried until it succeeds, and an emergency batch overtakes
-    it. A payment that fails until shortly before its deadline ends with the reason."""
+    it. A payment that fails for two weeks ends with the reason."""
     net, node, main = network(context)
     decide(net, [new_terms(node, "--retry", "1h", more=[call(
         main, main.gateway, "allowEmergency(address,bytes4,bool)",
@@ -67,8 +67,9 @@ def test_safeguards_retry_failing_payments(context):
     main.rpc("anvil_setCode", FRIEND, WILLING)
     failing = wait_problem(net, never, ": InsufficientBalance")
     expect_in("is retried for another", failing["relay"]["problem"])
-    now_s = int(main.rpc("eth_getBlockByNumber", "latest", False)["timestamp"], 16)
-    later(main, int(failing["deadline_ms"]) // 1000 - 1800 - now_s)
+    later(main, 3600)
+    wait_problem(net, never, "set aside")
+    later(main, 14 * 86400)
     wait_outcome(net, never, "execution-failed")
     wait_outcome(net, first)
     expect("what was paid", main.balance(FRIEND), 7)

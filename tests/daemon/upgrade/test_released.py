@@ -100,7 +100,7 @@ def test_released_contracts_are_upgraded(context):
     before = inside(main)
     anchor = before.pop("anchor")
     enact_actions(net, "constitutional", *made["actions"])
-    expect("version", main.call(main.gateway, "version()(uint64)"), 3)
+    expect("version", main.call(main.gateway, "version()(uint64)"), 4)
     expect("the network", main.call(main.gateway, "binding()(bytes32)"),
            "0x" + node.status()["genesis_hash"])
     expect("terms", node.cli("chain", "policy", expect=0).data["terms"],

@@ -259,9 +259,11 @@ def call_the_safe(dao: Dao) -> None:
 
 
 def read_other_outcomes(app: App) -> None:
-    """The page reports a delay, a cancellation and an execution that a restore may have lost."""
+    """The page reports delays, failures, cancellations and an execution that a restore may have lost."""
     for proposal, batch, words in (
             ({"state": "queued"}, {"relay": {"held_until_ms": "1900000000000"}}, "A safety delay applies until"),
+            ({"state": "queued"}, {"simulation": {"ok": False}}, "retried for a limited time"),
+            ({"state": "execution-failed", "reason": "Overtaken(3)"}, {}, "A later decision was carried out"),
             ({"state": "expired"}, {"state": "cancelled"}, "The execution was stopped"),
             ({"state": "expired", "reason": "it may have been executed before a restore"}, {}, "was restored")):
         app.lie("execution.list", f"Object.assign(answer.executions[0], {json.dumps(batch)})")
