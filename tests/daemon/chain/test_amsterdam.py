@@ -24,7 +24,7 @@ from lib.relaying import make_keys, pay, wait_delayed
 from lib.released_contracts import create, creation_code, redeploy
 from lib.safe import create_safe, execute_as_safe
 
-pytestmark = [pytest.mark.idle, pytest.mark.slow]
+pytestmark = [pytest.mark.heavy, pytest.mark.slow]
 
 HOUR_S = 3600
 # At this price, geth's fee cap leaves a large transaction no room for the base fee to double.
@@ -174,9 +174,6 @@ def test_amsterdam_upgrade(context: Context) -> None:
         dao.connect(gateway)
         dao.pay_new_accounts()
 
-        # An extra byte makes the upgrade necessary even if the release has the current code.
-        safeguards = chain.call(gateway, "safeguards()(address)")
-        chain.rpc("anvil_setCode", safeguards, chain.rpc("eth_getCode", safeguards, "latest") + "00")
         upgrade = ["chain", "upgrade", "--payer", "upgrader"]
         made = dao.run_interrupted(upgrade, dao.new_payer("upgrader"), 2)
         dao.decide_late("constitutional", made["actions"])

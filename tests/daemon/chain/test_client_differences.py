@@ -59,7 +59,7 @@ def test_true_result_is_cancelled_on_an_older_gateway(context):
     net, node, main = verified_network(context)
     point, = behind(net, "plain")
     point.lie = lambda value: (
-        {**value, "result": f"0x{2:064x}"} if value.get("result") == f"0x{3:064x}" else value)
+        {**value, "result": f"0x{2:064x}"} if value.get("result") == f"0x{4:064x}" else value)
     use(node)
     wait_status(node, "the version is read", lambda row: row.get("gateway_version") == "2")
     approve = call(main, main.token, "approve(address,uint256)", FRIEND, 0)

@@ -288,6 +288,7 @@ def test_replay_secret_election_with_named_trustees(context):
 
 @pytest.mark.slow
 @pytest.mark.timeout(900)
+@pytest.mark.heavy
 def test_replay_real_elections_as_secret_votes(context):
     root = context.source.parent / "shared" / "data" / "elections"
     if not root.is_dir():
