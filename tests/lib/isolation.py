@@ -55,6 +55,8 @@ def isolate():
     processes.adopt()
     # A shell starts background jobs with SIGINT ignored, and programs inherit that.
     signal.signal(signal.SIGINT, signal.default_int_handler)
+    # nohup does the same with SIGHUP.
+    signal.signal(signal.SIGHUP, signal.SIG_DFL)
     # Otherwise another test can take the port of a node that is restarting.
     if can_isolate():
         enter_private_loopback()

@@ -51,8 +51,8 @@ def test_pages_calls(context: Context) -> None:
         pass_on_a_name(club)
         wait_proven(club.node)
         app.go("/minutes/1")
-        app.says("so voting was extended", "by the planned end: 2", "dev (")
-        for words in ("ben (", "outage"):
+        app.says("so voting was extended", "by the planned end: 2", "represented dev.")
+        for words in ("ben represented", "outage"):
             app.lacks(words)
 
 

@@ -101,7 +101,8 @@ def traces(app: App, name: str) -> dict[str, Any]:
     storage = json.dumps(app.run(STORAGE), sort_keys=True).replace(account(app.net, name), "KEY")
     # A kept ballot has only published values, whose lengths must not depend on the choice.
     storage = re.sub(r"[0-9a-f]{328}", "CIPHERTEXT", storage)
-    storage = re.sub(r'(height|time_ms)[\\":]+\d+', r"\1", storage)
+    storage = re.sub(r'(height|time_ms|valid_until_ms)[\\":]+\d+', r"\1", storage)
+    storage = re.sub(r"(voting keys \w{64}) \d+", r"\1 INDEX", storage)
     sizes = [len(body) for method, body in app.run("return posted") if method == "tx.submit"]
     return {"storage": re.sub(r"0\.\d+", "RANDOM", storage), "transactions": sizes}
 
