@@ -478,8 +478,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The gateway on chain {{ $labels.chain }} is delaying a payment or call, so that its guards can check it."
-          description: "It is executed after the delay, unless the guards stop it."
+          summary: "The gateway on chain {{ $labels.chain }} is delaying a payment or call, or has set it aside. Its guards should check it."
+          description: "It is executed after the delay, unless the guards stop it. If it is set aside, it can run at any time within the limits."
           first_command: "bcai-gov execution list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executiondelayed"
 

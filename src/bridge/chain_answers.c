@@ -488,6 +488,12 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 				 ? ""
 				 : ", unless a later call overtakes it",
 			 t->dry_run.reason.text);
+	if (!out[0] && t->hold.retried_until_s != 0 && t->dry_run.held &&
+	    t->hold.until_s > c->head.at.time_s)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "set aside: the batch can run in %s, or as soon as it "
+			 "is within the limits",
+			 head_time_left(span, c, t->hold.until_s));
 	if (earlier && c->head.at.time_s >= t->hold.until_s)
 		snprintf(out, ERR_TEXT_BYTES,
 			 "waiting for delayed batch %" PRIu64
@@ -550,7 +556,8 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 		return out->problem[0] != '\0';
 	}
 	out->state = relay_state_name(t->state);
-	out->held_until_s = t->hold.until_s;
+	/* Once set aside, it can run at any time within the limits. */
+	out->held_until_s = t->hold.retried_until_s ? 0 : t->hold.until_s;
 	say_why_it_waits(out->problem, t);
 	if (c->sender && chain_sent_info(c->sender, &t->goal, &info)) {
 		out->sent = info.attempts > 0;
@@ -574,9 +581,12 @@ static enum err find_task(struct chain_task **out, struct bridge_chain *c,
 
 	if (b && b->settled.outcome != CHAIN_PENDING) {
 		if (!c->lost || nonce < c->lost_nonce)
-			return err_set(
-				text, ERR_CHAIN_SETTLED,
-				"the chain batch is settled on the chain");
+			return err_set(text, ERR_CHAIN_SETTLED,
+				       "the chain batch %s",
+				       b->settled.outcome == CHAIN_FAILED &&
+						       b->proposal != 0
+					       ? "has failed permanently"
+					       : "is settled on the chain");
 		*out = task_of_lost(c, b, text);
 		return *out ? ERR_OK : ERR_NOT_READY;
 	}

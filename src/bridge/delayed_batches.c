@@ -41,9 +41,14 @@ static void tell(struct chain_task *t)
 		foreign_note(t->client, t->number);
 	} else if (!t->hold.told) {
 		log_info(CHAIN,
-			 "%s, batch %" PRIu64 ": delayed by the gateway for %s",
+			 "%s, batch %" PRIu64
+			 ": delayed by the gateway for %s%s",
 			 t->client->name, t->number,
-			 head_time_left(span, t->client, t->hold.until_s));
+			 head_time_left(span, t->client, t->hold.until_s),
+			 t->hold.retried_until_s
+				 ? ", but set aside: it can run earlier within "
+				   "the limits"
+				 : "");
 		client_alert(t->client, "batch-held", task_batch(t)->proposal);
 		t->hold.told = true;
 	}

@@ -377,14 +377,18 @@ static void take_turn(struct chain_task *t)
  * set a delayed chain batch aside. */
 static bool needs_another_call(struct chain_task *t)
 {
-	if (t->kind == CHAIN_ROTATE ? t->step != RELAY_CERTIFICATE
-				    : t->hold.retried_until_s == 0)
+	const bool is_rotation = t->kind == CHAIN_ROTATE;
+	const bool is_set_aside = t->hold.retried_until_s != 0;
+
+	/* Setting aside changes no counter, so only a new request shows it. */
+	if (is_rotation ? t->step != RELAY_CERTIFICATE
+			: !is_set_aside && !t->dry_run.fails)
 		return false;
 	if (t->mined_ms == 0) {
 		t->mined_ms = clock_mono_ms();
 		head_stir(t->client);
 	}
-	return t->hold.seen_ms > t->mined_ms &&
+	return (is_rotation || is_set_aside) && t->hold.seen_ms > t->mined_ms &&
 	       t->client->head.seen_ms > t->mined_ms;
 }
 

@@ -771,6 +771,8 @@ static void explain_error(struct text *t, const char *signature)
 	static const char *const ROWS[][2] = {
 		{"AlreadyBound(bytes32)",
 		 "the gateway is already bound to a network"},
+		{"DeadlinePassed(uint64)", "the time for executing or retrying "
+					   "the chain batch has ended"},
 		{"GroupsOverlap()",
 		 "an address is both a guard and in the recovery set"},
 		{"HandoverPending()",
@@ -778,8 +780,8 @@ static void explain_error(struct text *t, const char *signature)
 		{"IsFrozen()", "the guards have frozen the gateway"},
 		{"NotTrue(address)", "the call did not return true"},
 		{"Overtaken(uint64)",
-		 "that later chain batch has made its calls, and a retry could "
-		 "undo them"},
+		 "the later chain batch with that nonce has made its calls, "
+		 "and a retry could undo them"},
 		{"RecipientRefused(address)",
 		 "nobody could use funds at that address"},
 		{"ReservedTarget(address)",

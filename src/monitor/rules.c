@@ -589,14 +589,16 @@ static const struct rule RULES[RULE_COUNT] = {
 	"ExecutionDelayed", SEVERITY_WARNING,
 	.when = {METRIC_CHAIN_DELAYED, TEST_ABOVE, 0},
 	.summary = "The gateway on chain {label} is delaying a payment or "
-		"call, so that its guards can check it.",
-	.voters = "It is executed after the delay, unless the guards stop it.",
+		"call, or has set it aside. Its guards should check it.",
+	.voters = "It is executed after the delay, unless the guards stop it. "
+		"If it is set aside, it can run at any time within the limits.",
 	.command = "bcai-gov execution list",
 	.then = "Read each delayed proposal, and [cancel]"
 		"(guide/safeguards.md#cancel-a-delayed-payment) it if it is "
 		"harmful. Check the list daily while the alert fires, because "
 		"further chain batches do not raise it again.",
-	.wake = "Do not page. Notify the guards before the delay ends.",
+	.wake = "Do not page. Notify the guards before the delay ends, or "
+		"immediately if it is set aside.",
 },
 [RULE_EXECUTION_FAILING] = {
 	"ExecutionFailing", SEVERITY_WARNING,
@@ -609,7 +611,9 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov health",
 	.then = "The chain's row names the proposal and the cause. Remove the "
 		"cause, for example by refilling the treasury. The validators "
-		"[retry](guide/treasury.md#order-and-failures) automatically.",
+		"[retry](guide/treasury.md#order-and-failures) automatically. "
+		"The alert also ends with a final failure, so check the "
+		"proposal's state afterwards.",
 	.wake = "Page only if the proposal is due before the next working day.",
 },
 [RULE_DEPOSITS_UNSAFE] = {

@@ -609,7 +609,8 @@ static const struct rpc_field EXECUTION[] = {
 	 "batch"},
 	{"relay.held_until_ms", "time or null", UNIT_TIME,
 	 "Time until which the gateway delays the chain batch; null if it is "
-	 "not delayed"},
+	 "not delayed, or is set aside and can run at any time within the "
+	 "limits"},
 	{"relay.problem", "string", UNIT_NONE,
 	 "Reason why relaying cannot proceed; empty if there is no problem"},
 	{"simulation", "object or null", UNIT_NONE,

@@ -56,12 +56,24 @@ static bool is_frozen(struct cli *cli, const json_t *batch)
 	return frozen;
 }
 
+static bool is_set_aside(const json_t *batch)
+{
+	static const char PREFIX[] = "set aside:";
+	const json_t *relay = json_object_get(batch, "relay");
+
+	return strncmp(json_get_text(relay, "problem"), PREFIX,
+		       sizeof(PREFIX) - 1) == 0;
+}
+
 /* What came of it, or what keeps it. */
 static const char *news_text(struct cli *cli, const json_t *row)
 {
 	const json_t *settled = json_object_get(row, "settled");
 	const json_t *relay = json_object_get(row, "relay");
-	static char cell[64];
+	const char *problem = json_get_text(relay, "problem");
+	const char *failure =
+		json_get_text(json_object_get(row, "simulation"), "reason");
+	static char cell[64 + ERR_TEXT_BYTES];
 
 	if (unsettled_text(row))
 		return unsettled_text(row);
@@ -74,10 +86,8 @@ static const char *news_text(struct cli *cli, const json_t *row)
 			return json_get_flag(row, "foreign")
 				       ? "UNAUTHORISED, the gateway is frozen"
 				       : "the gateway is frozen";
-		if (json_get_text(json_object_get(row, "simulation"),
-				  "reason")[0] &&
-		    json_get_text(relay, "problem")[0])
-			return json_get_text(relay, "problem");
+		if (failure[0] && problem[0])
+			return problem;
 		snprintf(cell, sizeof(cell), "%sdelayed until %s",
 			 json_get_flag(row, "foreign") ? "UNAUTHORISED, " : "",
 			 show_time(json_get_number(relay, "held_until_ms")));
@@ -85,8 +95,14 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	}
 	if (json_get_flag(row, "foreign"))
 		return "UNAUTHORISED";
-	if (json_get_number(settled, "block") == 0)
-		return json_get_text(relay, "problem");
+	if (is_set_aside(row) && is_frozen(cli, row))
+		return "the gateway is frozen";
+	if (json_get_number(settled, "block") == 0) {
+		if (problem[0] || !failure[0])
+			return problem;
+		snprintf(cell, sizeof(cell), "would fail: %s", failure);
+		return cell;
+	}
 	snprintf(cell, sizeof(cell), "block %s",
 		 show_thousands(json_get_text(settled, "block")));
 	return cell;
@@ -245,7 +261,11 @@ static void show_execution(struct cli *cli, const json_t *o)
 	else
 		puts("purpose   stake withdrawals that were due");
 	show_calls(json_object_get(o, "calls"));
-	printf("deadline  %s\n", show_time(json_get_number(o, "deadline_ms")));
+	/* Retries outlast the signed deadline. */
+	if (!is_set_aside(o) &&
+	    strcmp(json_get_text(o, "state"), "failed") != 0)
+		printf("deadline  %s\n",
+		       show_time(json_get_number(o, "deadline_ms")));
 	printf("signed    by weight %s (%s required)\n",
 	       json_get_text(json_object_get(o, "signed"), "weight"),
 	       json_get_text(json_object_get(o, "signed"), "needed"));

@@ -33,6 +33,9 @@ const char *advice_for(const struct cli *cli, const struct admin_error *error)
 
 	if (strcmp(error->hint, error_info(code)->hint) != 0)
 		return NULL;
+	if (code == ERR_CHAIN_SETTLED &&
+	    strstr(error->message, "has failed permanently"))
+		return "the decision needs a new proposal and a new vote";
 	if (is_office_step(cli->command) &&
 	    (code == ERR_ACTION_NOT_ALLOWED || code == ERR_UNAUTHORISED ||
 	     code == ERR_WRONG_STATE))

@@ -140,6 +140,12 @@ static enum err check_binding(struct check *c)
 			    "the gateway is bound to this network, but only "
 			    "nodes enforce that; never copy chain keys to "
 			    "another network");
+	if (c->state.version == GATEWAY_WITH_FREEZE)
+		add_finding_warning(
+			c->findings, "upgrade",
+			"gateway version 3 does not enforce the order of "
+			"delayed decisions, and a temporary failure can end a "
+			"payment; run \"chain upgrade\"");
 	return ERR_OK;
 }
 

@@ -10,6 +10,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 
 #define LIST_BYTES (1u << 20)
@@ -87,6 +88,12 @@ static enum err read_asset(struct action_transfer *t, const char *token,
 		return err_set(text, ERR_MALFORMED,
 			       "token_type must be erc20 for a token, or "
 			       "native for the coin");
+	if (!is_coin && !strchr(token, ':') && strncasecmp(token, "0x", 2) != 0)
+		return err_set(
+			text, ERR_MALFORMED,
+			"token: \"%.64s\" is not an EVM address; use the "
+			"token's address, or \"coin\" for the native coin",
+			token);
 	t->has_token = !is_coin;
 	return is_coin ? ERR_OK
 		       : read_address(&t->token, "token", token, t->chain,

@@ -1,5 +1,6 @@
 """The order of delayed decisions, and decisions that fail temporarily. Skipped without anvil."""
 
+import subprocess
 from typing import Any
 
 import pytest
@@ -86,7 +87,7 @@ def test_due_decisions_keep_their_order(context: Context, validators: int, versi
         wait_problem(net, broken, "or longer")
         later(main, 2 * HOUR_S)
     reason = wait_outcome(net, broken, "execution-failed")["reason"]
-    expect("overtaken", "Overtaken(" in reason, version == 4)
+    expect("overtaken", "Overtaken(" in reason and "with that nonce" in reason, version == 4)
     wait_outcome(net, calls[-1])
     expect("the order", recorded(net), 0x010203)
     wait_problem(net, payment, SET_ASIDE if version == 4 else EXTENDED)
@@ -108,12 +109,31 @@ def test_payments_wait_for_their_funding(context: Context) -> None:
         wait_problem(net, number, SET_ASIDE)
     wait_outcome(net, other)
     expect_in("set aside", plain(net, "execution", "list"))
+    shown = plain(net, "execution", "show", str(waiting[0]))
+    assert "delayed " not in shown and "deadline " not in shown, shown
     later(main, 20 * HOUR_S)
     for number in waiting:
         wait_outcome(net, number)
     expect("the payments", main.balance(GATE), 7)
     first, second = (int(execution(net, number)["settled"]["block"]) for number in waiting)
     assert first < second
+
+
+@pytest.mark.slow
+def test_final_failure_is_explained(context: Context) -> None:
+    """A payment whose retries have ended has a reason in words, and needs a new vote."""
+    net = start(context)
+    main, = net.chains
+    number, = passed(net, pay(main, GATE, 3))
+    wait_problem(net, number, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, number, SET_ASIDE)
+    later(main, 21 * DAY_S)
+    expect_in("retrying the chain batch has ended", wait_outcome(net, number, "execution-failed")["reason"])
+    assert "deadline " not in plain(net, "execution", "show", str(number))
+    retry = subprocess.run([f"{net.build}/bcai-gov", "--data-dir", net.nodes[0].folder, "execution", "retry",
+                            str(main.id), "0"], capture_output=True, text=True, timeout=60, check=False)
+    expect_in("a new vote", retry.stderr)
 
 
 @pytest.mark.slow

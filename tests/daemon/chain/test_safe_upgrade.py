@@ -133,6 +133,8 @@ def test_safe_before_and_after_upgrade(context: Context, validators: int, protoc
     dao = Dao(context, validators, protocol)
     for version in (3, 4):
         expect("the gateway's version", dao.version(), version)
+        advice = [row["ok"] for row in dao.node.cli("chain", "doctor").data if row["name"] == "upgrade"]
+        expect("the advice to upgrade", advice, [True] if version == 3 else [])
         for sequence in (revoke_allowance, refill_late, wrap_and_pay):
             sequence(dao)
         if version == 3:
