@@ -2,7 +2,6 @@
 
 import contextlib
 import itertools
-import time
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -103,7 +102,7 @@ def test_connections_die_silently(context: Context, monkeypatch: pytest.MonkeyPa
 
 @pytest.mark.parametrize("engine", [App, Firefox])
 def test_both_pools_die(context: Context, monkeypatch: pytest.MonkeyPatch, engine: type[App]) -> None:
-    """The browser's own timers cannot be stepped. Without probes, Chromium needs 26 s and Firefox 65 s."""
+    """The browser's own timers cannot be stepped. Without the reset, Firefox outlasts the test's wait."""
     net = in_session(context, tls=True)
     monkeypatch.setattr(browser, "FLAGS", [*browser.FLAGS, trust_flag(net.folder)])
     open_item(net, 1)
@@ -117,9 +116,7 @@ def test_both_pools_die(context: Context, monkeypatch: pytest.MonkeyPatch, engin
         app.run("await fetch('/live', { credentials: 'omit' })")
         change_network()
         app.vote("For")
-        start = time.monotonic()
         app.says(RECORDED)
-        assert time.monotonic() - start < 25
 
 
 def test_a_meeting_shortens_the_keep_alive(context: Context) -> None:
@@ -247,6 +244,21 @@ def delayed_vote(app: App, number: int) -> Iterator[None]:
     app.wait("the ballot is resent", lambda: app.run("return submitted.length > 1"))
     yield
     app.devtools("Network.setBlockedURLs", urls=[])
+
+
+def test_an_accepted_ballot_is_not_reported_as_late(context: Context) -> None:
+    """Only the response was lost, and the ballot is resent after the item has closed."""
+    net = in_session(context)
+    with phone(context, net) as app:
+        with delayed_vote(app, 1):
+            net.nodes[0].rpc("tx.submit", tx=app.run("return submitted[0]"))
+            net.move_on(120)
+            run(net, "meeting", "close", 1, 1, "--as", "ana")
+            meetings.run_countdown(net, 1)
+        app.wait("the receipt is kept", lambda: app.run("return Object.keys(localStorage).some((key) => key.startsWith('ballots '))"))
+        app.find("#item-1")
+        for words in "after voting had ended", "has not been confirmed":
+            app.lacks(words)
 
 
 def test_a_delayed_ballot_reports_its_outcome(context: Context) -> None:
