@@ -556,7 +556,8 @@
 	  "anchor list` the anchors")                                          \
 	X(CHAIN_SETTLED, 612, "chain_settled",                                 \
 	  "this EVM chain operation is already recorded or complete",          \
-	  "no action is needed")                                               \
+	  "if a decision has failed, propose it again; otherwise no action "   \
+	  "is needed")                                                         \
 	X(VAULT_SHORT, 613, "vault_short",                                     \
 	  "the stake vault on the main chain has insufficient tokens",         \
 	  "withdraw a smaller amount, or wait until the vault is funded")      \
