@@ -75,6 +75,10 @@ bool cancellation_is_withheld(struct chain_task *t)
 		return true;
 	if (batch->hold.until_s == 0 || batch->hold.epoch == 0)
 		return false;
+	/* Closing would abandon it while the gateway still retries it. */
+	if (client_state(t->client)->closing &&
+	    batch->hold.retried_until_s != 0)
+		return false;
 	err_set(&t->problem, ERR_NOT_READY,
 		"not cancelled: the gateway accepted the batch before its "
 		"deadline, and executes it after the delay");

@@ -319,7 +319,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 		return;
 	mainchain_look(t->client->main);
 	t->order.is_blocked = false;
-	if (e == ERR_CHAIN_REVERTED &&
+	if (e == ERR_CHAIN_REVERTED && t->kind == CHAIN_BATCH &&
 	    dry_run_is_still_tried(&t->dry_run, &until_s, data)) {
 		keep_trying(t, until_s);
 		return;

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from lib.assertions import expect, expect_in
-from lib.chain_network import DAY_S, verified_network, wait_outcome
+from lib.chain_network import DAY_S, verified_network, wait_anchored, wait_outcome
 from lib.context import Context
 from lib.decisions import FRIEND, OTHER, execution, passed
 from lib.endpoint import Refusal
@@ -134,6 +134,41 @@ def test_final_failure_is_explained(context: Context) -> None:
     retry = subprocess.run([f"{net.build}/bcai-gov", "--data-dir", net.nodes[0].folder, "execution", "retry",
                             str(main.id), "0"], capture_output=True, text=True, timeout=60, check=False)
     expect_in("a new vote", retry.stderr)
+
+
+@pytest.mark.slow
+def test_closing_cancels_a_batch_that_is_set_aside(context: Context) -> None:
+    """Its retries would outlast the closing, after which a new vote could pay a second time."""
+    net = start(context, f"execution.window_ms={2 * DAY_S * 1000}")
+    main, = net.chains
+    number, = passed(net, pay(main, GATE, 3))
+    wait_problem(net, number, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, number, SET_ASIDE)
+    wait_outcome(net, passed(net, ("constitutional", "Close", [f"close-chain {main.id}"]))[0])
+    net.move_on(2 * DAY_S + HOUR_S)
+    wait_outcome(net, number, "expired")
+    expect("the outcome", execution(net, number)["state"], "cancelled")
+
+
+@pytest.mark.slow
+def test_anchor_survives_the_error_of_a_batch(context: Context) -> None:
+    """A faulty endpoint once returns `StillTried` for an anchor."""
+    net = start(context)
+    main, = net.chains
+    point, = behind(net, "plain")
+    selector = main.cast("sig", "anchor(uint64,bytes32,bytes32,bytes32,(bytes,uint256,bytes))")
+    refusal = Refusal("own", 3, "execution reverted")
+    refusal.error["data"] = main.cast("calldata", "StillTried(uint64,bytes)", "1", "0x")
+
+    def refuse(params: Any, _head: object) -> None:
+        if selector in str(params[0]) and not point.refused["own"]:
+            raise refusal
+    point.own_eth_call = refuse
+    number, = passed(net, pay(main, OTHER, 5))
+    wait_outcome(net, number)
+    wait_anchored(net.nodes[0], number)
+    expect("refusals", point.refused["own"], 1)
 
 
 @pytest.mark.slow
