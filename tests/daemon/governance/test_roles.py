@@ -112,9 +112,7 @@ def test_pages_minutes_and_ended_roles(context):
     club.open_vote()
     with App(context, club.net) as app:
         app.go("/minutes/1")
-        key = club.run("proposal", "proxies", 1)[0]["holder"]
-        app.look("minutes-people", f"dev ({key[:6]}…{key[-4:]}) represented cho (",
-                 "Veto by ana (", "Too dear")
+        app.look("minutes-people", "dev represented cho.", "Veto by ana", "Too dear")
         app.go("/proposal/2")
         app.says("Cancelled by dev")
         app.sign_in("ben")
