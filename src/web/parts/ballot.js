@@ -342,6 +342,7 @@ export class Ballot extends HTMLElement {
 		} catch (error) {
 			this.isLate = isRefusal(error, "not_voting");
 			if (error instanceof Overtaken && this.isConnected) {
+				forgetCast(this.shown, chosen);
 				this.update(latest);
 				this.toggleAttribute("data-touched", true);
 				this.prepend(h("p", { class: "notice warn", role: "alert" }, t("ballot.overtaken")));

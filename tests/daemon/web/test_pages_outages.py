@@ -267,6 +267,9 @@ def test_a_delayed_ballot_reports_its_outcome(context: Context) -> None:
         with delayed_vote(app, 1):
             run(net, "vote", 1, "against", "--as", "ben")
         app.says("recorded meanwhile", "You voted Against")
+        app.driver.refresh()
+        app.says("You voted Against")
+        assert not app.run("return document.querySelector('gov-ballot').isUnconfirmed")
         with delayed_vote(app, 2):
             run(net, "vote", 1, "abstain", "--as", "ben")
         app.says(RECORDED)

@@ -287,7 +287,7 @@ def check_secret_results(app: App) -> None:
     app.press("Save as spreadsheet")
     assert not re.search("Lake|Sea", app.download(".csv").read_text())
     app.go("/minutes/2")
-    app.look("secret-minutes", "This was a secret vote", ") represented cho (")
+    app.look("secret-minutes", "This was a secret vote", "ana represented cho.")
     app.lie("state.part", flip("answer.value"))
     app.refuses("Download the full record")
     app.press("Download the full record")
