@@ -20,10 +20,16 @@ abstract contract GatewayOrder is GatewayState {
     }
 
     function _requireTurn(uint64 nonce) internal view {
-        uint64 previous = links[_key(nonce)].previous;
-        if (_blocks(previous)) revert WaitsFor(previous - 1);
+        uint64 previous = _predecessor(nonce);
+        if (previous != 0) revert WaitsFor(previous - 1);
+    }
+
+    /// @dev The nonce of the batch for which this batch waits, plus 1; otherwise 0.
+    function _predecessor(uint64 nonce) internal view returns (uint64 previous) {
+        previous = links[_key(nonce)].previous;
+        if (_blocks(previous)) return previous;
         previous = turns[_key(nonce)].previous;
-        if (_blocks(previous) && !_leadsToUrgent(nonce)) revert WaitsFor(previous - 1);
+        if (!_blocks(previous) || _leadsToUrgent(nonce)) return 0;
     }
 
     function _hasSuccessor(uint64 nonce) internal view returns (bool) {
@@ -41,15 +47,18 @@ abstract contract GatewayOrder is GatewayState {
 
     /// @dev Records the execution of a batch with calls.
     function _noteCall(uint64 nonce, bool emergency) internal {
-        if (_wait(nonce).heldUntil == 0 && !emergency) lastImmediateCall = nonce + 1;
+        if (!released && !emergency) lastImmediateCall = nonce + 1;
         else if (lastCall <= nonce) lastCall = nonce + 1;
     }
 
     /// @dev The nonce of a call that has overtaken a batch that is set aside; otherwise 0. An
-    /// ordinary call that ran earlier during its delay would have preceded it in any case.
+    /// ordinary call that ran within the limits before the batch was set aside does not count,
+    /// because it would have preceded the batch without a failure too. Such calls execute in
+    /// nonce order, so the last has the highest nonce.
     function _overtakenBy(uint64 nonce) internal view returns (uint64) {
         if (lastCall > nonce) return lastCall - 1;
-        return lastImmediateCall > failures[_key(nonce)].nextNonce ? lastImmediateCall - 1 : 0;
+        uint64 last = lastImmediateCall;
+        return last > nonce && last != failures[_key(nonce)].lastImmediateCall ? last - 1 : 0;
     }
 
     /// @dev Whether `stopAll` or the end of a freeze has cancelled a delayed batch.

@@ -49,10 +49,10 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     }
 
     /// @param onArrival true if the batch used up a retry period before its delay
-    /// @param nextNonce the value of `nextNonce` when the batch was first set aside
+    /// @param lastImmediateCall the value of that variable when the batch was first set aside
     struct Failure {
         bool onArrival;
-        uint64 nextNonce;
+        uint64 lastImmediateCall;
     }
 
     /// @param firstAt the time of the first submission
@@ -241,7 +241,7 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     uint64 internal lastTurn;
 
     /// @dev The highest nonce of an executed batch with calls, plus 1; otherwise 0. The first
-    /// counts delayed and emergency batches, and the second all others.
+    /// counts emergency batches and those that ran in their turn, and the second all others.
     uint64 internal lastCall;
     uint64 internal lastImmediateCall;
 
@@ -254,7 +254,7 @@ abstract contract GatewayState is QuorumVerifier, Initializable {
     /// @dev True while a batch is executing.
     bool internal transient running;
 
-    /// @dev True while a batch whose delay has passed is executing.
+    /// @dev True while a delayed batch is executing in its turn, and so without limits.
     bool internal transient released;
 
     /// @param digest zero if the nonce was cancelled before the gateway received its batch

@@ -146,7 +146,7 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
     /// @notice Settle a queued batch that is next in order, or a delayed batch. A delayed batch
     /// remains valid after a rotation, because it has already been accepted.
     /// A delayed batch that the guards have stopped is settled as cancelled. A batch that is set
-    /// aside can run before the end of its delay, but only within the limits.
+    /// aside can run before the end of its delay and before its turn, but only within the limits.
     function executeQueued(Batch calldata batch) external {
         Wait storage w = _wait(batch.nonce);
         uint64 until = w.heldUntil;
@@ -158,8 +158,10 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
             _requireNotFrozen();
             bytes memory reason = _whyNotRetried(batch);
             if (reason.length != 0) return _end(batch.nonce, digest, FAILED, reason);
-            if (until <= block.timestamp) _requireTurn(batch.nonce);
-            else if (w.retriedUntil == 0) revert HeldUntil(until);
+            if (w.retriedUntil == 0) {
+                if (until > block.timestamp) revert HeldUntil(until);
+                _requireTurn(batch.nonce);
+            }
         }
         _settle(batch, digest);
     }
@@ -424,11 +426,13 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
             _hear();
             _take(batch, w);
         }
-        released = w.heldUntil != 0 && w.heldUntil <= block.timestamp;
+        bool isDue = w.heldUntil != 0 && w.heldUntil <= block.timestamp;
+        released = isDue && _predecessor(batch.nonce) == 0;
         try this.run(batch) {
             if (_makesCalls(kind)) _noteCall(batch.nonce, batch.emergency);
             _end(batch.nonce, digest, EXECUTED, "");
         } catch (bytes memory failure) {
+            if (isDue) _requireTurn(batch.nonce);
             if (bytes4(failure) == BeyondLimit.selector) return _hold(batch, digest, kind);
             if (bytes4(failure) != ActionFailed.selector) revert GasTooLow();
             bytes memory reason;
@@ -451,16 +455,22 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
     {
         Wait storage w = _wait(batch.nonce);
         uint256 until = w.retriedUntil;
+        // A failed release returns the stake, and the delay of a request for guards would be
+        // useless without the trial that records it.
         bool isFinal = until != 0
             ? block.timestamp >= until
-            : _isUrgent(batch, kind) || current.retry < SET_ASIDE_RETRY_MIN;
+            : kind == Kind.Releases || kind == Kind.GuardsRequest
+                || current.retry < SET_ASIDE_RETRY_MIN;
         if (isFinal) return _end(batch.nonce, digest, FAILED, reason);
         if (w.heldUntil == 0) {
             // It gets a turn after the earlier delayed batches, which may remove its obstacle.
             _hold(batch, digest, kind);
             failures[_key(batch.nonce)].onArrival = true;
-            // Such a batch could not have run yet, so later calls must not end it.
-            if (!_isAlwaysDelayed(batch)) _setAside(batch.nonce, w.heldUntil, reason);
+            // A batch that is always delayed could not have run yet, so later calls must not end
+            // it. An emergency is the exception, because its correction would have to wait for it.
+            if (batch.emergency || !_isAlwaysDelayed(batch)) {
+                _setAside(batch.nonce, w.heldUntil, reason);
+            }
         } else {
             _leaveOrder(batch.nonce);
             _setAside(batch.nonce, block.timestamp, reason);
@@ -472,7 +482,7 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
         Wait storage w = _wait(nonce);
         if (w.retriedUntil == 0) {
             w.retriedUntil = uint40(from + SET_ASIDE_PERIOD);
-            failures[_key(nonce)].nextNonce = nextNonce;
+            failures[_key(nonce)].lastImmediateCall = lastImmediateCall;
         }
         emit SetAside(nonce, w.retriedUntil, reason);
     }
@@ -530,17 +540,19 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
     /// of its predecessor.
     function _delayedFailsFrom(uint64 nonce, Kind kind) private view returns (uint64) {
         Wait storage w = _wait(nonce);
-        if (w.retriedUntil != 0 && (block.timestamp < w.heldUntil || !_hasSuccessor(nonce))) {
+        uint64 from = _turnSince(nonce) + current.retry;
+        if (w.retriedUntil > from && (block.timestamp < w.heldUntil || !_hasSuccessor(nonce))) {
             return w.retriedUntil;
         }
         if (kind == Kind.Releases || (failures[_key(nonce)].onArrival && _leadsToUrgent(nonce))) {
             return w.heldUntil;
         }
-        return _turnSince(nonce) + current.retry;
+        return from;
     }
 
     /// @dev The reason why a batch that is set aside must not run any more; otherwise empty. It
-    /// could repeat a decision that the network has given up, or overwrite a later decision.
+    /// could repeat a decision that the network has given up, or overwrite a later decision. A
+    /// batch does not expire before its turn, which may be its first chance to exceed the limits.
     function _whyNotRetried(Batch calldata batch) private view returns (bytes memory) {
         uint64 until = _wait(batch.nonce).retriedUntil;
         if (until == 0) return "";
@@ -548,7 +560,9 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
         if (by != 0 && _makesCalls(_kind(batch))) {
             return abi.encodeWithSelector(Overtaken.selector, by);
         }
-        until += LAST_ATTEMPT_PERIOD;
+        if (turns[_key(batch.nonce)].previous != 0) return "";
+        uint64 since = _turnSince(batch.nonce);
+        until = (since > until ? since : until) + LAST_ATTEMPT_PERIOD;
         if (block.timestamp <= until) return "";
         return abi.encodeWithSelector(DeadlinePassed.selector, until);
     }
@@ -575,7 +589,7 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
         return kind == Kind.GuardsRequest || kind == Kind.Other;
     }
 
-    /// @dev An urgent batch waits only for calls of the gateway, and its failure is final.
+    /// @dev An urgent batch waits only for calls of the gateway.
     function _isUrgent(Batch calldata batch, Kind kind) private pure returns (bool) {
         return batch.emergency || kind == Kind.Releases || kind == Kind.GuardsRequest;
     }

@@ -211,4 +211,14 @@ abstract contract Protected is Network {
         _skip(30 days);
         safeguards.completeRecovery(t.members);
     }
+
+    /// @dev The guards and the recovery set give the gateway to the network `SUCCESSOR`.
+    function _handToSuccessor() internal {
+        _freeze();
+        Takeover memory t = _takeover(HONEST, 1);
+        t.network = SUCCESSOR;
+        _recover(t);
+        _signAs(HONEST);
+        salt = SUCCESSOR;
+    }
 }

@@ -3,7 +3,7 @@ pragma solidity ^0.8.28;
 
 import {Initializable} from "@openzeppelin/contracts/proxy/utils/Initializable.sol";
 import {Deployment} from "../src/Deployment.sol";
-import {Binding, Setup, Takeover} from "../src/GatewaySafeguards.sol";
+import {Binding, Setup} from "../src/GatewaySafeguards.sol";
 import {GatewayState} from "../src/GatewayState.sol";
 import {Batch} from "../src/GovernanceGateway.sol";
 import {StakeVault} from "../src/StakeVault.sol";
@@ -102,12 +102,7 @@ abstract contract ReleasedTest is Protected {
 
     function test_upgradedGatewayCanBeFrozenAndHandedOver() public {
         _upgrade();
-        _freeze();
-        Takeover memory t = _takeover(HONEST, 1);
-        t.network = SUCCESSOR;
-        _recover(t);
-        _signAs(HONEST);
-        salt = SUCCESSOR;
+        _handToSuccessor();
         (,,, uint64 sequence, uint64 total) = gateway.binding();
         assertTrue(sequence == 1 && total == 100e6, "the counters of the old vault");
         _paysLater(_payment(100 ether));

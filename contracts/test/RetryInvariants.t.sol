@@ -38,13 +38,16 @@ contract RetryInvariantsTest is WithSafe {
     }
 
     /// @param failedAt the time of its first `SetAside` event; otherwise 0
-    /// @param overtaken true for a call that a later call has passed after a failure of either
+    /// @param overtaken true for a call that a later call has passed after that event
+    /// @param leftAt the time at which it left the order; otherwise 0
     struct Decision {
         Kind kind;
         Obstacle target;
         uint8 outcome;
         uint64 failedAt;
         bool overtaken;
+        bool isOrdered;
+        uint64 leftAt;
         bytes relay;
     }
 
@@ -142,13 +145,22 @@ contract RetryInvariantsTest is WithSafe {
         vm.prank(RELAYER, RELAYER);
         (bool done,) = address(gateway).call{gas: gas}(call);
         Vm.Log[] memory logs = vm.getRecordedLogs();
+        bool arrives;
         for (uint256 i = 0; done && i < logs.length; ++i) {
             bytes32[] memory topics = logs[i].topics;
             if (topics[0] == SETTLED) _noteOutcome(uint256(topics[1]), logs[i].data);
+            if (topics[0] == GatewayState.Held.selector) {
+                decisions[uint256(topics[1])].isOrdered = arrives = true;
+            }
             if (topics[0] != GatewayState.SetAside.selector) continue;
             Decision storage d = decisions[uint256(topics[1])];
             if (d.failedAt == 0) d.failedAt = uint64(block.timestamp);
+            if (!arrives) _leaveOrder(d);
         }
+    }
+
+    function _leaveOrder(Decision storage d) private {
+        if (d.isOrdered) (d.isOrdered, d.leftAt) = (false, uint64(block.timestamp));
     }
 
     function _noteOutcome(uint256 nonce, bytes memory data) private {
@@ -157,27 +169,30 @@ contract RetryInvariantsTest is WithSafe {
         assertEq(d.outcome, 0, "settled twice");
         d.outcome = outcome;
         if (outcome == 1) {
-            assertTrue(!d.overtaken || d.failedAt == 0, "a retry after a later call");
+            assertTrue(!d.overtaken, "a retry after a later call");
             if (d.kind >= Kind.Call) _overtakeEarlierCalls(nonce);
             for (uint256 i = 0; _isDelayed(d) && i < nonce; ++i) {
-                assertTrue(decisions[i].outcome != 0 || decisions[i].failedAt != 0, "out of order");
+                assertTrue(!decisions[i].isOrdered, "out of order");
             }
         } else if (bytes4(reason) == GatewayState.Overtaken.selector) {
-            assertTrue(d.overtaken && d.failedAt != 0, "not overtaken");
+            assertTrue(d.overtaken, "not overtaken");
         } else if (bytes4(reason) == GatewayState.DeadlinePassed.selector) {
             assertTrue(d.failedAt != 0 && block.timestamp > d.failedAt + 15 days, "expired early");
+            for (uint256 i = 0; d.isOrdered && i < nonce; ++i) {
+                Decision storage e = decisions[i];
+                assertTrue(!e.isOrdered && block.timestamp > e.leftAt + 1 days, "had no turn");
+            }
         } else {
             assertTrue(block.timestamp < d.target.endsAt(), "failed without an obstacle");
             assertTrue(d.failedAt != 0 && block.timestamp >= d.failedAt + 14 days, "failed early");
         }
+        _leaveOrder(d);
     }
 
     function _overtakeEarlierCalls(uint256 nonce) private {
         for (uint256 i = 0; i < nonce; ++i) {
             Decision storage d = decisions[i];
-            if (d.kind >= Kind.Call && d.failedAt + decisions[nonce].failedAt != 0) {
-                d.overtaken = true;
-            }
+            if (d.kind >= Kind.Call && d.failedAt != 0) d.overtaken = true;
         }
     }
 

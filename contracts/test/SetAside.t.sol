@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.28;
 
-import {Takeover} from "../src/GatewaySafeguards.sol";
 import {GatewayState} from "../src/GatewayState.sol";
 import {Action, Batch} from "../src/GovernanceGateway.sol";
 import {Terms} from "../src/Terms.sol";
@@ -200,6 +199,74 @@ contract SetAsideTest is Protected {
         );
     }
 
+    function test_paymentDoesNotExpireBeforeItsTurn() public {
+        Batch[3] memory earlier =
+            [_held(_payment(11 ether)), _held(_payment(12 ether)), _held(_payment(13 ether))];
+        Batch memory b = _failOnArrival(_pay(11 ether));
+        payee.set(true);
+        _skip(2 days);
+        for (uint256 i = 0; i < earlier.length; ++i) {
+            _skip(7 days);
+            _refused(b, GatewayState.WaitsFor.selector);
+            gateway.setAside(earlier[i].nonce);
+        }
+        payee.set(false);
+        _refused(b, GatewayState.StillTried.selector);
+        payee.set(true);
+        _skip(1 days);
+        uint256 snapshot = vm.snapshotState();
+        _settlesAs(b, 1);
+        vm.revertToState(snapshot);
+        _skip(1);
+        _endsWith(
+            b, abi.encodeWithSelector(GatewayState.DeadlinePassed.selector, block.timestamp - 1)
+        );
+    }
+
+    function test_retryWithinTheLimitsNeedsNoTurn() public {
+        _held(_payment(11 ether));
+        Batch memory first = _failOnArrival(_pay(6 ether));
+        Batch memory second = _failOnArrival(_pay(6 ether));
+        _skip(20 days);
+        _refused(first, GatewayState.WaitsFor.selector);
+        payee.set(true);
+        _settlesAs(first, 1);
+        _refused(second, GatewayState.WaitsFor.selector);
+    }
+
+    // ---- emergencies
+
+    function _emergency(Batch memory b) private pure returns (Batch memory) {
+        b.emergency = true;
+        return b;
+    }
+
+    /// @dev The contract cannot distinguish this from an attempt that lacks gas for new state.
+    function test_failingEmergencyIsRetried() public {
+        _enact(abi.encodeCall(gateway.allowEmergency, (address(diary), diary.write.selector, true)));
+        Batch memory b = _emergency(_write());
+        b.nonce += 1;
+        diary.close(true);
+        _failOnArrival(b);
+        _executes(_setFee());
+        diary.close(false);
+        _settlesAs(b, 1);
+        _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, b.nonce + 1));
+    }
+
+    function test_correctionOvertakesAFailingEmergency() public {
+        bytes4 perform = treasury.perform.selector;
+        _enact(abi.encodeCall(gateway.allowEmergency, (address(treasury), perform, true)));
+        diary.close(true);
+        Batch memory b = _failOnArrival(_emergency(_writeAsTreasury()));
+        assertTrue(gateway.retriedUntil(b.nonce) != 0, "set aside");
+        diary.close(false);
+        Batch memory correction = _held(_emergency(_writeAsTreasury()));
+        _skip(2 days);
+        _settlesAs(correction, 1);
+        _isOvertaken(b, correction.nonce);
+    }
+
     // ---- safeguards
 
     function test_limitsAndDelayApplyToRetries() public {
@@ -236,10 +303,7 @@ contract SetAsideTest is Protected {
         }
     }
 
-    function test_urgentFailuresAreFinal() public {
-        Batch memory b = _pay(1 ether);
-        b.emergency = true;
-        assertTrue(!_isHeld(_failOnArrival(b).nonce), "emergency");
+    function test_failingRequestForGuardsIsFinal() public {
         bytes memory call = abi.encodeCall(safeguards.replaceGuards, (_group(0xc1, 1), 2));
         assertTrue(!_isHeld(_failOnArrival(_decision(address(gateway), call)).nonce), "guards");
         assertEq(gateway.safety()[3], 0, "requests");
@@ -299,6 +363,32 @@ contract SetAsideTest is Protected {
         _settlesAs(b, 1);
     }
 
+    function test_retryDuringTheDelayOvertakesNothing() public {
+        Batch memory b = _held(_writeAsTreasury());
+        diary.close(true);
+        Batch memory retried = _failOnArrival(_write());
+        diary.close(false);
+        _settlesAs(retried, 1);
+        _skip(3 days);
+        diary.close(true);
+        _executeQueued(b);
+        diary.close(false);
+        _settlesAs(b, 1);
+    }
+
+    function test_retryOvertakesACallThatIsSetAside() public {
+        Batch memory b = _held(_writeAsTreasury());
+        diary.close(true);
+        Batch memory first = _failOnArrival(_write());
+        Batch memory second = _failOnArrival(_write());
+        _skip(2 days - 6 hours);
+        _executeQueued(b);
+        diary.close(false);
+        _settlesAs(second, 1);
+        _isOvertaken(first, second.nonce);
+        _isOvertaken(b, second.nonce);
+    }
+
     function test_delayedCallNeedNotSucceedOnArrival() public {
         diary.close(true);
         Batch memory b = _failOnArrival(_writeAsTreasury());
@@ -312,12 +402,7 @@ contract SetAsideTest is Protected {
     function test_handoverForgetsTheOrder() public {
         _held(_payment(11 ether));
         _executes(_setFee());
-        _freeze();
-        Takeover memory t = _takeover(HONEST, 1);
-        t.network = SUCCESSOR;
-        _recover(t);
-        _signAs(HONEST);
-        salt = SUCCESSOR;
+        _handToSuccessor();
         diary.close(true);
         Batch memory b = _failOnArrival(_write());
         diary.close(false);

@@ -386,16 +386,17 @@ static uint64_t fails_from(const struct call *c, const struct batch *b)
 	const struct gateway *g = c->g;
 	const uint64_t since = b->wait->queued_at;
 	const struct gateway_wait *w = b->wait;
+	const uint64_t turn = w->unblocked_at > w->held_until ? w->unblocked_at
+							      : w->held_until;
 
-	if (w->retried_until && (c->time < w->held_until || !w->is_ordered ||
-				 successor(g, b->nonce) == GATEWAY_NONCES))
+	if (w->retried_until > turn + g->retry &&
+	    (c->time < w->held_until || !w->is_ordered ||
+	     successor(g, b->nonce) == GATEWAY_NONCES))
 		return w->retried_until;
 	if (g->retry == 0)
 		return c->time;
 	if (b->wait->held_until)
-		return g->retry + (w->unblocked_at > w->held_until
-					   ? w->unblocked_at
-					   : w->held_until);
+		return turn + g->retry;
 	if (!is_queued(g, b))
 		return 0;
 	return (since < g->next_since ? g->next_since : since) + g->retry;
@@ -514,6 +515,8 @@ static bool execute_queued(struct call *c)
 		return end(c, b.nonce, b.digest, CHAIN_CANCELLED);
 	if (!require_not_frozen(c))
 		return false;
+	if (b.wait->retried_until && !fails(c->g, &b) && !is_beyond(c->g, &b))
+		return settle(c, &b);
 	if (until <= c->time)
 		return require_turn(c, &b) && settle(c, &b);
 	return b.wait->retried_until ? settle(c, &b) : revert_held(c, until);
