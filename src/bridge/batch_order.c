@@ -28,7 +28,8 @@ void batch_order_init(struct chain_task *t)
 	free(memory);
 }
 
-bool batch_is_urgent(const struct chain_task *t)
+/* Whether it is an emergency, a release of stake or a request for guards. */
+static bool batch_is_urgent(const struct chain_task *t)
 {
 	const struct chain_batch *b = task_batch(t);
 
@@ -96,15 +97,34 @@ static bool precedes_urgent(const struct chain_task *t)
 	return false;
 }
 
-/* Without a delay, `t` waits only for a call that it would overtake. That call
- * must be ready, because all later nonces wait too. */
+/* Without a delay, `t` waits only for a call that it could overtake. */
 static bool is_ordered_after(const struct chain_task *t,
 			     const struct chain_task *earlier)
 {
 	return earlier->kind == CHAIN_BATCH && earlier->number < t->number &&
-	       (is_delayed(t) ||
-		(makes_calls(earlier) && is_set_aside(earlier) &&
-		 !earlier->order.is_blocked));
+	       (is_delayed(t) || makes_calls(earlier));
+}
+
+/* Whether its next attempt is one within the limits, which needs no turn. */
+static bool needs_no_turn(const struct chain_task *t)
+{
+	return is_set_aside(t) &&
+	       (!is_due(t) || (t->dry_run.is_known && !t->dry_run.held));
+}
+
+/* Whether nothing but its transaction is missing. */
+static bool is_ready(const struct chain_task *t)
+{
+	return is_due(t) && !t->dry_run.fails && !t->problem.text[0] &&
+	       !t->proxies.problem.text[0] && !t->order.is_blocked &&
+	       t->client->head.safety.frozen_since_s == 0;
+}
+
+/* Whether it is set aside, and the gateway may execute it now. */
+static bool can_be_retried(const struct chain_task *t)
+{
+	return is_set_aside(t) && !yields(t) &&
+	       (!t->dry_run.held || (is_due(t) && !t->order.is_blocked));
 }
 
 static bool must_precede(struct chain_task *earlier, const struct chain_task *t)
@@ -115,12 +135,13 @@ static bool must_precede(struct chain_task *earlier, const struct chain_task *t)
 		return false;
 	if (!hold_is_known(earlier))
 		return true;
+	/* This wait must be short, because later nonces can depend on it. */
+	if (!is_delayed(t) || needs_no_turn(t))
+		return can_be_retried(earlier) ||
+		       (is_delayed(t) && is_ready(earlier));
 	if (is_set_aside(earlier))
 		return !yields(earlier) &&
 		       (is_due(earlier) || !earlier->dry_run.held);
-	/* It can run only within the limits, like a new chain batch. */
-	if (is_set_aside(t) && !is_due(t))
-		return false;
 	/* With version 2, waiting for a longer delay could cost the deadline.
 	 */
 	if (!(t->client->head.version >= GATEWAY_WITH_FREEZE
@@ -189,21 +210,31 @@ static bool await_funding(const struct chain_task *t,
 	return false;
 }
 
+/* The later emergency may be a correction, which is not signed before this
+ * emergency has ended. */
+static bool precedes_emergency(const struct chain_task *t)
+{
+	for (const struct chain_task *x = t->client->tasks; x; x = x->next)
+		if (x->kind == CHAIN_BATCH && x->number > t->number &&
+		    task_batch(t)->emergency && task_batch(x)->emergency)
+			return true;
+	return false;
+}
+
 bool batch_blocks_another(const struct chain_task *t)
 {
 	bool is_awaited = false;
 
 	assert(t->kind == CHAIN_BATCH);
+	if (precedes_emergency(t))
+		return true;
 	if (restored_blocks_withdrawals(t))
 		return true;
 	if (t->order.is_superseded || is_delayed(t))
 		return t->order.is_superseded;
 	for (const struct chain_task *x = t->client->tasks; x; x = x->next) {
 		/* After an outage, the funding may be just one block away. */
-		if (x->number < t->number && is_due(x) && !x->dry_run.fails &&
-		    !x->problem.text[0] && !x->proxies.problem.text[0] &&
-		    !batch_predecessor(x) &&
-		    t->client->head.safety.frozen_since_s == 0)
+		if (x->number < t->number && is_ready(x))
 			return false;
 		is_awaited |= x->number > t->number && needs_turn(x) &&
 			      !await_funding(t, x);

@@ -11,6 +11,10 @@
  * aside, because the gateway then ends it as overtaken. Otherwise its failure
  * is settled first.
  *
+ * A chain batch that is set aside needs no turn within the limits. It waits
+ * only for chain batches that can run now, so a later call can afford to wait
+ * for it.
+ *
  * Gateway version 4 enforces the order of the first attempts. The order of
  * retries, and of chain batches that earlier versions delayed, depends on this
  * module and does not bind other relayers. */
@@ -30,8 +34,6 @@ struct batch_order {
 
 void batch_order_init(struct chain_task *t);
 void batch_order_poll(struct chain_task *t);
-/* Whether it is an emergency, a release of stake or a request for guards. */
-bool batch_is_urgent(const struct chain_task *t);
 /* The chain batch that must be tried before `t`, or NULL. */
 const struct chain_task *batch_predecessor(const struct chain_task *t);
 /* A chain batch that has yielded to `t` and lacks a dry run as recent as that

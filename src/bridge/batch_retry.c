@@ -90,7 +90,7 @@ enum retry_verdict batch_retry_check(struct chain_task *t)
 	assert(t->accepted && t->dry_run.fails);
 	if (!c->head.at.has_terms ||
 	    c->head.version >= GATEWAY_WITH_SET_ASIDE || t->hold.may_settle ||
-	    t->lost || batch_is_urgent(t))
+	    t->lost || task_batch(t)->proposal == 0 || t->requests_guards)
 		t->retry.verdict = RETRY_SEND;
 	if (t->retry.verdict != RETRY_UNCHECKED)
 		return t->retry.verdict;

@@ -279,13 +279,14 @@ static bool share_a_target(const struct chain_task *a,
 }
 
 /* Anybody could bring two certified emergencies in the wrong order: a pause
- * behind its end. */
+ * after its end. One that is set aside cannot run after its successor. */
 static bool follows_emergency(struct chain_task *t)
 {
 	for (const struct chain_task *before = t->client->tasks;
 	     task_batch(t)->emergency && before != t; before = before->next) {
 		if (before->kind != CHAIN_BATCH ||
 		    !task_batch(before)->emergency || relay_is_met(before) ||
+		    before->hold.retried_until_s != 0 ||
 		    !share_a_target(before, t))
 			continue;
 		err_set(&t->problem, ERR_NOT_READY,

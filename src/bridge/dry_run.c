@@ -70,6 +70,7 @@ bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 		*until_s = word_read_u64(&r);
 		out->state = DRY_RUN_BAD;
 		out->is_known = out->fails = true;
+		out->held = false;
 		chain_revert_describe(out->reason.text,
 				      sizeof(out->reason.text),
 				      abi_read_bytes(&r));
@@ -78,32 +79,45 @@ bool dry_run_is_still_tried(struct dry_run *out, uint64_t *until_s,
 	return is;
 }
 
+/* Some endpoints apply EIP-3607 to eth_call, and so refuse every dry run. */
+static bool refuses_contract_sender(enum err e, const struct err_text *text)
+{
+	return e == ERR_CHAIN_REFUSED &&
+	       (strcasestr(text->text, " eoa") ||
+		strcasestr(text->text, "deployed code") ||
+		strcasestr(text->text, "eip-3607"));
+}
+
 void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 		   const struct err_text *text)
 {
 	struct bytes raw = revert_data(e == ERR_CHAIN_REVERTED ? data : NULL);
 	struct reader r;
 
-	out->held = abi_begin(&r, raw, "BeyondLimit()");
+	const bool held = abi_begin(&r, raw, "BeyondLimit()");
+
 	free((void *)raw.data);
-	if (e == ERR_OK || out->held) {
+	if (e == ERR_OK || held) {
 		out->state = DRY_RUN_GOOD;
 	} else if (e == ERR_CHAIN_REVERTED) {
 		out->state = DRY_RUN_BAD;
 		dry_run_describe(&out->reason, data);
 	} else {
 		out->state = DRY_RUN_UNKNOWN;
+		out->is_unsupported =
+			!out->is_known && refuses_contract_sender(e, text);
 		if (!out->fails)
 			out->reason = *text;
 		return;
 	}
-	out->is_known = out->is_supported = true;
+	out->is_known = true;
+	out->held = held;
 	out->fails = out->state == DRY_RUN_BAD;
 }
 
 bool dry_run_is_interrupted(const struct dry_run *run)
 {
-	return run->state == DRY_RUN_UNKNOWN && run->is_supported;
+	return run->state == DRY_RUN_UNKNOWN && !run->is_unsupported;
 }
 
 static void on_answer(void *context, enum err e, const json_t *result,

@@ -26,10 +26,10 @@ enum dry_run_state {
 struct dry_run {
 	enum dry_run_state state;
 	struct err_text reason; /* unless it is good */
-	bool held;		/* succeeds after the gateway's delay */
 	/* The last conclusive result, which outlasts an endpoint's failure. */
 	bool is_known, fails;
-	bool is_supported; /* an endpoint has once completed it */
+	bool held;	     /* succeeds after the gateway's delay */
+	bool is_unsupported; /* the endpoints refuse a contract as the sender */
 	uint64_t started_ms;
 };
 

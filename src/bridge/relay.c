@@ -212,8 +212,11 @@ static bool has_dry_runs(struct chain_task *t)
 
 	if (missing && missing->dry_run.state != DRY_RUN_ASKING) {
 		err_set(&t->problem, ERR_CHAIN_ANSWER,
-			"the RPC endpoint failed to simulate batch %" PRIu64,
-			missing->number);
+			"the RPC endpoint failed to simulate batch %" PRIu64
+			"%s%.160s",
+			missing->number, missing->dry_run.fails ? "" : ": ",
+			missing->dry_run.fails ? ""
+					       : missing->dry_run.reason.text);
 		try_later(t);
 	}
 	return !missing;

@@ -6,7 +6,9 @@
 #include "chain/values.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define LIMITS 16u
 /* For the gateway's own records, which a dry run does not write. */
@@ -56,10 +58,21 @@ static bool succeeds(const json_t *result)
 
 static void evaluate(struct chain_task *t, const json_t *results)
 {
+	const json_t *first = json_array_get(results, 0);
+	struct err_text text = {""};
+
+	/* A chain that refuses this much gas has no reserve above it. */
+	if (chain_result_error(first, &text) == ERR_CHAIN_REFUSED &&
+	    !strcasestr(text.text, "gas")) {
+		err_set(&t->problem, ERR_CHAIN_ANSWER,
+			"the RPC endpoint failed to simulate batch %" PRIu64
+			": %.160s",
+			t->number, text.text);
+		return;
+	}
 	t->gas.state = RELAY_GAS_KNOWN;
 	/* Any other error reverts the transaction, so an estimate avoids it. */
-	if (!dry_run_is_action_failure(
-		    chain_result_data(json_array_get(results, 0))))
+	if (!dry_run_is_action_failure(chain_result_data(first)))
 		return;
 	if (json_array_size(results) == 1) {
 		request(t, LIMITS);

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.basics import wait_until
 from lib.chain_network import DAY_S, verified_network, wait_anchored, wait_outcome
 from lib.context import Context
 from lib.decisions import FRIEND, OTHER, execution, passed
@@ -62,6 +63,10 @@ def in_order(net: Network, *proposals: tuple[str, str, list[str]]) -> list[int]:
 
 def recorded(net: Network) -> int:
     return int(net.chains[0].rpc("eth_getStorageAt", RECORDER, "0x0", "latest"), 16)
+
+
+def is_dry_run(main: Any, params: Any) -> bool:
+    return str(params[0].get("from")).lower() == main.gateway.lower()
 
 
 @pytest.mark.parametrize(("validators", "version"), [
@@ -249,10 +254,8 @@ def test_call_is_retried_before_a_later_call(context: Context) -> None:
     even if the operator relays the second."""
     net = start(context)
     main, = net.chains
-    code = main.code_hash(RECORDER)[2:]
     main.rpc("anvil_setCode", RECORDER, REFUSING)
-    first, second = in_order(net, *(("technical", "Call", [
-        f"call {main.id} {RECORDER} f(uint8) {value} gas=100000 code={code}"]) for value in (1, 2)))
+    first, second = in_order(net, technical_call(net, 1), technical_call(net, 2))
     wait_problem(net, first, "or longer")
     later(main, 2 * HOUR_S)
     wait_problem(net, first, SET_ASIDE)
@@ -261,6 +264,104 @@ def test_call_is_retried_before_a_later_call(context: Context) -> None:
     net.nodes[0].cli("execution", "retry", str(main.id), "1", expect=0)
     wait_outcome(net, second)
     expect("the order", recorded(net), 0x0102)
+
+
+def technical_call(net: Network, value: int, kind: str = "technical") -> tuple[str, str, list[str]]:
+    """A call of the recorder without a delay. Its code hash is that of `RECORDER_CODE`."""
+    main, = net.chains
+    code = main.cast("keccak", RECORDER_CODE)[2:]
+    return (kind, "Call", [f"call {main.id} {RECORDER} f(uint8) {value} gas=100000 code={code}"])
+
+
+@pytest.mark.slow
+def test_blocked_call_is_not_overtaken(context: Context) -> None:
+    """A call that is set aside has its turn after a failing payment. It still precedes a later call,
+    also if the node has just started and has not read its state yet."""
+    net = start(context)
+    node, main = net.nodes[0], net.chains[0]
+    main.rpc("anvil_setCode", RECORDER, REFUSING)
+    payment, first = in_order(net, pay(main, FRIEND, COIN), technical_call(net, 1))
+    wait_problem(net, first, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, first, SET_ASIDE)
+    later(main, DAY_S - 3 * HOUR_S)
+    second, = passed(net, technical_call(net, 2))
+    wait_problem(net, second, "or longer")
+    node.stop()
+    # The payment's retry period is still running when the first call becomes due.
+    send_as(main, main.gateway, main.gateway, f"amendTerms(uint8,{TERMS})", 1, f"({DAY_S},0,0,0,[],0,[],0)")
+    main.rpc("anvil_setCode", FRIEND, REFUSING)
+    main.rpc("anvil_setCode", RECORDER, RECORDER_CODE)
+    later(main, 4 * HOUR_S)
+    node.start()
+    wait_outcome(net, second)
+    wait_outcome(net, first)
+    expect("the order", recorded(net), 0x0102)
+    wait_problem(net, payment, "or longer")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", [3, 4])
+def test_failing_emergency_is_retried(context: Context, version: int) -> None:
+    """An emergency outlasts its retry period, but its correction does not wait for it."""
+    net = start(context, version=version)
+    main, = net.chains
+    send_as(main, main.gateway, main.gateway, "allowEmergency(address,bytes4,bool)", RECORDER,
+            main.cast("sig", "f(uint8)"), "true")
+
+    def fail_for_hours(value: int) -> int:
+        main.rpc("anvil_setCode", RECORDER, REFUSING)
+        number: int = passed(net, technical_call(net, value, "emergency"))[0]
+        wait_problem(net, number, "or longer")
+        later(main, 2 * HOUR_S)
+        wait_problem(net, number, SET_ASIDE if version == 4 else EXTENDED)
+        return number
+    retried = fail_for_hours(1)
+    main.rpc("anvil_setCode", RECORDER, RECORDER_CODE)
+    wait_outcome(net, retried)
+    wrong = fail_for_hours(2)
+    main.rpc("anvil_setCode", RECORDER, RECORDER_CODE + "00")  # Only the code hash fails now.
+    correction = ("emergency", "Correction", [f"call {main.id} {RECORDER} f(uint8) 3 gas=100000"])
+    wait_outcome(net, passed(net, correction)[0])
+    wait_outcome(net, wrong, "execution-failed")
+    expect("the calls", recorded(net), 0x0103)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("with_gas", [False, True])
+def test_failed_simulation_sends_nothing(context: Context, with_gas: bool) -> None:
+    """The endpoint aborts the dry runs, or only those of the gas search. With an estimate instead,
+    a gateway of version 3 could settle the decision as failed."""
+    net = start(context, version=3)
+    main, = net.chains
+    point, = behind(net, "plain")
+
+    def abort(params: Any, _head: object) -> None:
+        if is_dry_run(main, params) and ("gas" in params[0]) == with_gas:
+            raise Refusal("own", -32000, "execution aborted (timeout = 5s)")
+    point.own_eth_call = abort
+    number, = passed(net, pay(main, FRIEND, 7))
+    wait_problem(net, number, "failed to simulate batch 0: execution aborted")
+    seen = point.refused["own"]
+    wait_until("six more attempts", 60, lambda: point.refused["own"] >= seen + 6)
+    expect("the payment", main.balance(FRIEND), 0)
+    del point.own_eth_call
+    wait_outcome(net, number)
+
+
+@pytest.mark.slow
+def test_endpoint_without_dry_runs_can_relay(context: Context) -> None:
+    """The endpoint applies EIP-3607 to `eth_call`."""
+    net = start(context)
+    main, = net.chains
+    point, = behind(net, "plain")
+
+    def refuse(params: Any, _head: object) -> None:
+        if is_dry_run(main, params):
+            raise Refusal("own", -32000, "sender not an eoa")
+    point.own_eth_call = refuse
+    wait_outcome(net, passed(net, pay(main, FRIEND, 7))[0])
+    assert point.refused["own"]
 
 
 @pytest.mark.slow
