@@ -560,9 +560,9 @@ contract GovernanceGateway is GatewayOrder, UUPSUpgradeable, IERC5267 {
         if (by != 0 && _makesCalls(_kind(batch))) {
             return abi.encodeWithSelector(Overtaken.selector, by);
         }
-        if (turns[_key(batch.nonce)].previous != 0) return "";
-        uint64 since = _turnSince(batch.nonce);
-        until = (since > until ? since : until) + LAST_ATTEMPT_PERIOD;
+        if (_predecessor(batch.nonce) != 0) return "";
+        uint64 turnEnd = _turnSince(batch.nonce) + current.retry;
+        until = (turnEnd > until ? turnEnd : until) + LAST_ATTEMPT_PERIOD;
         if (block.timestamp <= until) return "";
         return abi.encodeWithSelector(DeadlinePassed.selector, until);
     }

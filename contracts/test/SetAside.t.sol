@@ -213,7 +213,7 @@ contract SetAsideTest is Protected {
         payee.set(false);
         _refused(b, GatewayState.StillTried.selector);
         payee.set(true);
-        _skip(1 days);
+        _skip(1 days + 6 hours);
         uint256 snapshot = vm.snapshotState();
         _settlesAs(b, 1);
         vm.revertToState(snapshot);
@@ -252,6 +252,15 @@ contract SetAsideTest is Protected {
         diary.close(false);
         _settlesAs(b, 1);
         _refuses(b, abi.encodeWithSelector(GatewayState.NonceNotNext.selector, b.nonce + 1));
+    }
+
+    function test_emergencyExpiresAlthoughAnEarlierBatchIsOpen() public {
+        _held(_payment(11 ether));
+        Batch memory b = _failOnArrival(_emergency(_write()));
+        _skip(17 days + 1);
+        _endsWith(
+            b, abi.encodeWithSelector(GatewayState.DeadlinePassed.selector, block.timestamp - 1)
+        );
     }
 
     function test_correctionOvertakesAFailingEmergency() public {
