@@ -112,18 +112,23 @@ static bool needs_no_turn(const struct chain_task *t)
 	       (!is_due(t) || (t->dry_run.is_known && !t->dry_run.held));
 }
 
+static bool is_frozen(const struct chain_task *t)
+{
+	return t->client->head.safety.frozen_since_s != 0;
+}
+
 /* Whether nothing but its transaction is missing. */
 static bool is_ready(const struct chain_task *t)
 {
 	return is_due(t) && !t->dry_run.fails && !t->problem.text[0] &&
 	       !t->proxies.problem.text[0] && !t->order.is_blocked &&
-	       t->client->head.safety.frozen_since_s == 0;
+	       !is_frozen(t);
 }
 
 /* Whether it is set aside, and the gateway may execute it now. */
 static bool can_be_retried(const struct chain_task *t)
 {
-	return is_set_aside(t) && !yields(t) &&
+	return is_set_aside(t) && !yields(t) && !is_frozen(t) &&
 	       (!t->dry_run.held || (is_due(t) && !t->order.is_blocked));
 }
 
@@ -172,7 +177,8 @@ const struct chain_task *batch_order_unchecked(const struct chain_task *t)
 	if (!keeps_order(t))
 		return NULL;
 	for (struct chain_task *x = t->client->tasks; x; x = x->next) {
-		if (!is_ordered_after(t, x) || !is_retried(x))
+		if (!is_ordered_after(t, x) || !is_retried(x) ||
+		    x->unsent.yields)
 			continue;
 		if (x->dry_run.started_ms < t->dry_run.started_ms)
 			dry_run_ask(x);

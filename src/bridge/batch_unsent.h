@@ -1,6 +1,7 @@
 /* Delayed chain batches that this relayer cannot send, although the gateway
  * would accept them (SPEC main-chain 5). For example, the fee may exceed an
- * endpoint's cap, or the gas may not fit into a block.
+ * endpoint's cap, the gas may not fit into a block, or its simulation may
+ * always time out.
  *
  * The gateway never sees such a chain batch fail, so no retry period ends its
  * turn. After an hour of refusals it yields within this relayer. Gateway
@@ -21,7 +22,8 @@ struct batch_unsent {
 	bool yields;
 };
 
-/* Record a refusal of the task's transaction. Returns whether it yields. */
+/* Record a refused transaction or a failed simulation. Returns whether it
+ * yields. */
 bool batch_unsent_note(struct chain_task *t);
 void batch_unsent_poll(struct chain_task *t);
 /* Forget the refusals, and stop sending setAside(). */

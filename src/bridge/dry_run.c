@@ -97,6 +97,7 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 	const bool held = abi_begin(&r, raw, "BeyondLimit()");
 
 	free((void *)raw.data);
+	out->is_unsupported = refuses_contract_sender(e, text);
 	if (e == ERR_OK || held) {
 		out->state = DRY_RUN_GOOD;
 	} else if (e == ERR_CHAIN_REVERTED) {
@@ -104,8 +105,6 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 		dry_run_describe(&out->reason, data);
 	} else {
 		out->state = DRY_RUN_UNKNOWN;
-		out->is_unsupported =
-			!out->is_known && refuses_contract_sender(e, text);
 		if (!out->fails)
 			out->reason = *text;
 		return;

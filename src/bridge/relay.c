@@ -217,6 +217,8 @@ static bool has_dry_runs(struct chain_task *t)
 			missing->number, missing->dry_run.fails ? "" : ": ",
 			missing->dry_run.fails ? ""
 					       : missing->dry_run.reason.text);
+		if (missing == t)
+			batch_unsent_note(t);
 		try_later(t);
 	}
 	return !missing;
@@ -228,6 +230,9 @@ static void judge(struct chain_task *t)
 	assert(t->state == RELAY_CHECKING && t->accepted);
 	if (!has_dry_runs(t))
 		return;
+	/* An earlier failure is outdated, because the gateway has accepted. */
+	if (t->dry_run.is_unsupported)
+		t->dry_run.is_known = t->dry_run.fails = false;
 	if (lost_batch_would_contradict(t)) {
 		err_set(&t->problem, ERR_NOT_READY,
 			"not resent: the ledger records the batch as failed, "
@@ -240,8 +245,10 @@ static void judge(struct chain_task *t)
 	if (!t->dry_run.fails)
 		t->retry.yields = false;
 	else if (batch_retry_check(t) != RETRY_SEND) {
-		if (t->retry.verdict == RETRY_KEEP)
+		if (t->retry.verdict == RETRY_KEEP) {
+			batch_unsent_reset(t);
 			try_later(t);
+		}
 		return;
 	}
 	if (t->kind == CHAIN_BATCH && t->dry_run.state != DRY_RUN_GOOD &&
@@ -253,8 +260,10 @@ static void judge(struct chain_task *t)
 	if (t->dry_run.state != DRY_RUN_GOOD ||
 	    relay_gas_check(t) == RELAY_GAS_KNOWN)
 		send(t);
-	else if (t->gas.state == RELAY_GAS_UNKNOWN)
+	else if (t->gas.state == RELAY_GAS_UNKNOWN) {
+		batch_unsent_note(t);
 		try_later(t);
+	}
 }
 
 static void keep_trying(struct chain_task *t, uint64_t until_s)
@@ -272,6 +281,7 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 		"%.160s",
 		head_time_left(span, t->client, until_s),
 		t->dry_run.reason.text);
+	batch_unsent_reset(t);
 	try_later(t);
 }
 
@@ -335,6 +345,8 @@ static void on_call(void *context, enum err e, const json_t *result,
 		describe_revert(t, data);
 	else
 		t->problem = *text;
+	if (e != ERR_OK && e != ERR_CHAIN_REVERTED)
+		batch_unsent_note(t);
 	if (e != ERR_OK)
 		try_later(t);
 	else if (t->kind == CHAIN_BATCH)

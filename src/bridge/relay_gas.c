@@ -85,7 +85,6 @@ static void evaluate(struct chain_task *t, const json_t *results)
 		}
 	}
 	t->gas.state = RELAY_GAS_UNKNOWN;
-	batch_unsent_note(t);
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
 		"found no gas limit with which the batch succeeds");
 }

@@ -350,9 +350,34 @@ def test_failed_simulation_sends_nothing(context: Context, with_gas: bool) -> No
 
 
 @pytest.mark.slow
-def test_endpoint_without_dry_runs_can_relay(context: Context) -> None:
-    """The endpoint applies EIP-3607 to `eth_call`."""
-    net = start(context)
+@pytest.mark.parametrize("request_kind", ["call", "dry run", "gas search"])
+def test_batch_without_a_simulation_yields(context: Context, request_kind: str) -> None:
+    """One kind of request always times out for the first of two delayed payments."""
+    net = start(context, version=3)
+    main, = net.chains
+    point, = behind(net, "plain")
+    stuck, delayed = in_order(net, pay(main, FRIEND, COIN), pay(main, OTHER, COIN))
+    wait_delayed(net, delayed)
+
+    def abort(params: Any, _head: object) -> None:
+        kind = "call" if not is_dry_run(main, params) else "gas search" if "gas" in params[0] else "dry run"
+        if kind == request_kind and FRIEND[2:] in str(params[0]):
+            raise Refusal("own", -32000, "execution aborted (timeout = 5s)")
+    point.own_eth_call = abort
+    later(main, DAY_S)
+    wait_problem(net, stuck, "execution aborted")
+    wait_problem(net, delayed, "waiting for delayed batch 0")
+    later(main, 2 * HOUR_S)
+    wait_outcome(net, delayed)
+    del point.own_eth_call
+    wait_outcome(net, stuck)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", [3, 4])
+def test_endpoint_without_dry_runs_can_relay(context: Context, version: int) -> None:
+    """The endpoint applies EIP-3607 to `eth_call`. A payment is made although it has failed once."""
+    net = start(context, version=version)
     main, = net.chains
     point, = behind(net, "plain")
 
@@ -360,7 +385,10 @@ def test_endpoint_without_dry_runs_can_relay(context: Context) -> None:
         if is_dry_run(main, params):
             raise Refusal("own", -32000, "sender not an eoa")
     point.own_eth_call = refuse
-    wait_outcome(net, passed(net, pay(main, FRIEND, 7))[0])
+    number, = passed(net, pay(main, GATE, 7))
+    wait_problem(net, number, "or longer")
+    main.rpc("anvil_setCode", GATE, "0x")
+    wait_outcome(net, number)
     assert point.refused["own"]
 
 
