@@ -1,4 +1,4 @@
-"""Small networks for record.py that stop during a meeting, a vote by balances and a withdrawal.
+"""Small networks for record.py that stop during a meeting, a vote, a withdrawal and an appeal period.
 
 test_stored_data.py continues them from the time of the stop."""
 
@@ -8,7 +8,7 @@ from hidden_networks import Plan
 from lib import chain_network, meetings
 from lib.basics import wait_until
 from lib.clock import Clock
-from lib.club import BOARD, HOUR_S, LONG_EPOCH, cooperative
+from lib.club import BOARD, HOUR_S, LONG_EPOCH, URL, cooperative
 from lib.context import Context
 from lib.decisions import FRIEND, OTHER
 from lib.network import Network
@@ -94,10 +94,39 @@ def use_restored(network: Network) -> None:
     withdraw(network, OTHER)
 
 
+def start_waiting(build: str, folder: str) -> Network:
+    return cooperative(
+        new_context(build, folder), preset="association",
+        params=["members.protection=1", "register.probation_ms=30d", "standard.voting_ms=7d",
+                "register.replace_delay_ms=3d", "halt.min_ms=365d", LONG_EPOCH]).net
+
+
+def use_waiting(network: Network) -> None:
+    """Leave result 1 waiting for appeals, because the newcomer eva has voted with a new link.
+    Leave the secret vote 2 open, with a ballot from dev's pending key."""
+    node = network.nodes[0]
+    link = node.cli("members", "invite", "--url", URL, "--as", "ana", expect=0).data["link"]
+    renewed = node.cli("members", "link", link, "--url", URL, "--as", "ana", expect=0).data
+    run(network, f"members accept {renewed['links'][0]['link']} --as eva")
+    network.wait_state(network.propose("ana"), "voting")
+    network.vote(["1", "for"], ["ana", "ben", "cho", "eva"])
+    network.end_vote(1)
+    network.wait_state(1, "queued")
+
+    run(network, "proposal submit --title Hall --privacy secret --as ana")
+    network.wait_state(2, "voting", seconds=120)
+    request = node.cli("members", "recover", "dev", "--new-key", "phone", expect=0).data["request"]
+    run(network, f"members recover {request} --as ana", "vote 2 for --as ana",
+        "vote 2 against --as phone")
+
+
 PLANS = {
     "meeting": Plan(start_meeting, use_meeting, {
         "gap": "tally 1", "meeting": "meeting show 1", "votes": "vote list 2",
         "advisory": "tally 4"}),
     "balances": Plan(start_balances, use_balances, {"tally": "tally 1", "votes": "vote list 1"}),
     "restored": Plan(start_restored, use_restored, {"block": "block 3"}),
+    "waiting": Plan(start_waiting, use_waiting, {
+        "result": "tally 1", "acts": "members acts", "newcomer": "members show eva",
+        "recovery": "members show dev", "votes": "vote list 2"}),
 }

@@ -5,6 +5,8 @@ import json
 import pytest
 
 from lib import columns, invariants, meetings
+from lib.app import DAY_S
+from lib.basics import wait_until
 from lib.chain_network import wait_status
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
@@ -118,6 +120,37 @@ def test_stored_withdrawal_is_paid_once(context, record):
         wait_status(node, "the vault matches", lambda row: (
             row["settled"] == "2" and row["vault"] and row["vault"]["equal"]))
         assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
+
+
+@pytest.mark.parametrize("record", small_networks("waiting"))
+def test_stored_pending_key_votes_and_waiting_result_becomes_final(context, record):
+    network = start_and_compare(context, record)
+    node = network.nodes[0]
+    again = node.cli("vote", "2", "for", "--as", "phone", expect=1)
+    assert again.data["error"]["name"] == "key_too_new"
+    new_key = node.cli("members", "show", "dev", expect=0).data["acts"][0]["new_key"]
+
+    network.move_on(3 * DAY_S)
+    network.wait_state(1, "passed")
+    wait_until("the recovery has taken effect", 60,
+               lambda: node.cli("members", "show", "dev", expect=0).data["account"] == new_key)
+
+    network.vote(["2", "for"], ["ben", "cho"])
+    network.end_vote(2)
+    network.wait_state(2, "queued", seconds=120)
+    assert voters(network, 2) == [3, 1, 0]
+    review = node.cli("tally", "2", expect=0).data["review"]
+    assert (review["established"], review["recent"]) == (3, 1)
+
+
+@pytest.mark.parametrize("record", small_networks("waiting"))
+def test_stored_waiting_result_can_be_appealed(context, record):
+    network = start_and_compare(context, record)
+    network.nodes[0].cli("proposal", "appeal", "1", "--as", "ben", expect=0)
+    network.wait_state(3, "voting")
+    network.vote(["3", "for"], ["ana", "ben", "cho"])
+    network.move_on(10 * DAY_S)
+    network.wait_state(1, "cancelled")
 
 
 def test_columns_with_proxies(context):
