@@ -89,8 +89,7 @@ def use_restored(network: Network) -> None:
     with lost_blocks(network):
         withdraw(network, FRIEND)
         wait_released(network, FRIEND)
-    chain_network.wait_status(node, "the vault matches", lambda row: (
-        row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+    chain_network.wait_vault(node, settled=1)
     withdraw(network, OTHER)
 
 

@@ -7,7 +7,7 @@ import pytest
 from lib import columns, invariants, meetings
 from lib.app import DAY_S
 from lib.basics import wait_until
-from lib.chain_network import wait_status
+from lib.chain_network import wait_vault
 from lib.decisions import FRIEND, OTHER
 from lib.evm import COIN
 from lib.liar import Liar
@@ -117,8 +117,7 @@ def test_stored_withdrawal_is_paid_once(context, record):
     assert "lost paid withdrawals" in refusal.out
     for main in network.chains:
         wait_released(network, OTHER)
-        wait_status(node, "the vault matches", lambda row: (
-            row["settled"] == "2" and row["vault"] and row["vault"]["equal"]))
+        wait_vault(node, settled=2)
         assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
 
 

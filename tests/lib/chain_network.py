@@ -59,6 +59,12 @@ def verified_network(context, *params, validators=1, stagger_ms=500, **options):
     return net, net.nodes[0], net.chains[0]
 
 
+def wait_vault(node, settled):
+    """Wait until that many chain batches have settled, and the vault matches the ledger."""
+    wait_status(node, "the vault matches", lambda row: (
+        row["settled"] == str(settled) and row["vault"] and row["vault"]["equal"]))
+
+
 def open_chains(net, seconds=60):
     """Wait until all chains are open and reachable for every node."""
     def ready(node):

@@ -10,7 +10,7 @@ from lib.assertions import expect
 from lib.backups import at
 from lib.basics import wait_until
 from lib.chain_network import (
-    verified_network, wait_anchored, wait_final, wait_outcome, wait_status)
+    verified_network, wait_anchored, wait_final, wait_outcome, wait_status, wait_vault)
 from lib.context import Context
 from lib.daemon_log import expect_logged
 from lib.decisions import FRIEND, OTHER, call, cast_ballots, decide, passed, propose
@@ -37,8 +37,7 @@ def test_withdrawal_and_deposit_count_once(context: Context) -> None:
         wait_released(net, FRIEND)
         wait_final(net, "the deposit is credited", lambda: stake(net) != before)
         expected = stake(net)
-    wait_status(node, "the vault matches", lambda row: (
-        row["settled"] == "2" and row["vault"] and row["vault"]["equal"]))
+    wait_vault(node, settled=2)
     expect("the stake", stake(net), expected)
     withdraw(net, OTHER)
     wait_released(net, OTHER)
@@ -76,8 +75,7 @@ def test_withdrawal_is_paid_only_after_its_backup(context: Context, tmp_path: Pa
     wait_final(net, "the stake is released", lambda: main.tokens(FRIEND) > 0)
     for _ in range(2):
         restore(net, backup)
-        wait_status(node, "the vault matches", lambda row: (
-            row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+        wait_vault(node, settled=1)
         expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
 
 
@@ -125,8 +123,7 @@ def test_lost_withdrawal_is_debited_from_its_owner(context: Context) -> None:
     refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
     assert "lost paid withdrawals" in refusal.out + refusal.err
     use(node, main.url)
-    wait_status(node, "the vault matches", lambda row: (
-        row["settled"] == "1" and row["vault"] and row["vault"]["equal"]))
+    wait_vault(node, settled=1)
     expect("the stake and the tokens", (stake(net), main.tokens(FRIEND)), (expected, 20 * COIN))
     expect_logged(node.log, "unrecorded release of 20 tokens")
     assert "lost in the restore" in str(node.rpc("execution.list"))
