@@ -576,8 +576,8 @@ struct admin_backend {
 				       uint64_t height, admin_tx_sink *sink,
 				       void *arg);
 
-	/* A record of the replicated state by its key ("X" number, …), as the
-	 * table in doc/internals/architecture.md names them, or a retired
+	/* A record of the replicated state by its key ("X" number, …), as
+	 * governance/records/records.h names them, or a retired
 	 * record. ERR_NOT_FOUND; ERR_NOT_READY if a retired record has yet to
 	 * be fetched from peers. */
 	enum err (*state_record)(void *ctx, struct bytes key,
