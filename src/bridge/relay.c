@@ -1,13 +1,3 @@
-/* Certificates on their way to the gateway. What counts is the goal, not the
- * transaction: a chain batch is done when the gateway is past its nonce, an
- * anchor when it has it or a later one, whoever brought it.
- *
- * A validator whose turn it is looks whether that is so, then whether the call
- * would work, and sends. A call that the gateway would refuse is never sent; a
- * chain batch whose actions would fail is queued there and tried at each turn,
- * and is sent to record its failure when batch_retry.h decides so. Delayed
- * chain batches are sent again after their delay, in the order of
- * batch_order.h. Those that the gateway has set aside are tried throughout. */
 #include "bridge/relay.h"
 
 #include "base/arena.h"

@@ -1,4 +1,19 @@
-/* Relaying of certificates to the gateway, in this validator's relayer slot. */
+/* The relayer, which brings certified messages to the gateway.
+ *
+ * A task is a goal and not a transaction: it is done when the gateway's state
+ * shows the message, whichever relayer sent it. The validators' relayer slots
+ * are staggered (turns.h), so one transaction usually suffices.
+ *
+ * In its slot, a task goes through the states below. The relayer checks with
+ * eth_call that the gateway accepts the call, makes a dry run of a chain batch
+ * (dry_run.h), finds its gas (relay_gas.h), and sends it. A call that the
+ * gateway would reject is never sent.
+ *
+ * A chain batch can need several calls, which are its steps. If it fails, it is
+ * queued and tried in every slot, until batch_retry.h decides to record the
+ * failure. If the gateway delays it or sets it aside, it is sent again in the
+ * order of batch_order.h. Its nonce never changes, so no sequence of attempts
+ * executes it twice. */
 #ifndef BCAI_BRIDGE_RELAY_H
 #define BCAI_BRIDGE_RELAY_H
 
