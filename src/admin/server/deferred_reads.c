@@ -156,30 +156,15 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 /* Returns false if the call must keep waiting. */
 static bool try_again(struct admin_server *s, const struct put_off *p)
 {
-	struct pending *waiting = submit_waiting(s, p->ticket);
 	struct rpc_call call = {.server = s,
-				.method = rpc_method(p->method),
 				.params = p->params,
-				.reads_hidden = p->reads_hidden,
-				.work = work_timer_start()};
-	enum err e;
+				.reads_hidden = p->reads_hidden};
 
 	/* A replay counts against the limit until its search ends, even if it
 	 * already has a response, because reads queue behind that search. */
 	if (!p->params)
 		return refuse_replay(s, p);
-	if (!waiting)
-		return true;
-	call.conn = waiting->conn;
-	call.id = waiting->id;
-	e = rpc_handle(&call, p->method);
-	if (e)
-		json_decref(call.result);
-	if (call.fetching)
-		waiting->unstored = call.unstored;
-	else
-		call_answer(&call, p->ticket, e);
-	return !call.fetching;
+	return call_repeat(&call, p->method, p->ticket);
 }
 
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)

@@ -28,32 +28,17 @@ static void forget(struct admin_server *s, struct paused_call *p)
 	free(p);
 }
 
-static void resume(const struct paused_call *p, const struct pending *waiting)
-{
-	struct rpc_call call = {.server = p->server,
-				.conn = waiting->conn,
-				.id = waiting->id,
-				.method = rpc_method(p->method),
-				.params = p->params,
-				.reads_hidden = p->reads_hidden,
-				.has_paused = true,
-				.work = work_timer_start()};
-	const enum err e = rpc_handle(&call, p->method);
-
-	if (e)
-		json_decref(call.result);
-	call_answer(&call, p->ticket, e);
-}
-
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct paused_call *p = w->data;
-	const struct pending *waiting = submit_waiting(p->server, p->ticket);
+	struct rpc_call call = {.server = p->server,
+				.params = p->params,
+				.reads_hidden = p->reads_hidden,
+				.has_paused = true};
 
 	(void)loop;
 	(void)events;
-	if (waiting)
-		resume(p, waiting);
+	call_repeat(&call, p->method, p->ticket);
 	forget(p->server, p);
 }
 

@@ -244,9 +244,12 @@ void submit_forget(struct admin_conn *c);
  * ERR_TIMEOUT comes. ERR_BUSY. */
 enum err call_later(struct rpc_call *call, uint32_t timeout_ms,
 		    uint64_t *ticket) MUST_USE;
-/* Like admin_answer, for a deferred call whose handler has run again. If the
- * handler used call_later, only its new ticket gets a response. */
-void call_answer(struct rpc_call *call, uint64_t ticket, enum err code);
+/* Run the handler of a deferred call again, and respond under `ticket`. The
+ * caller sets the call's server, parameters and flags. If the handler uses
+ * call_later, only its new ticket gets a response. Returns false if the call
+ * must keep waiting, because the node is fetching its data. */
+bool call_repeat(struct rpc_call *call, enum rpc_method_id method,
+		 uint64_t ticket);
 /* NULL: it has left, or was answered. */
 struct pending *submit_waiting(const struct admin_server *server,
 			       uint64_t ticket);

@@ -259,7 +259,7 @@ void admin_answer(struct admin_server *server, uint64_t ticket, enum err code,
 		rpc_answer(done.conn, &done.id, result);
 }
 
-void call_answer(struct rpc_call *call, uint64_t ticket, enum err code)
+static void call_answer(struct rpc_call *call, uint64_t ticket, enum err code)
 {
 	struct pending done;
 
@@ -267,6 +267,30 @@ void call_answer(struct rpc_call *call, uint64_t ticket, enum err code)
 		admin_answer(call->server, ticket, ERR_OK, NULL, call->result);
 	else if (take_waiting(call->server, ticket, &done) && code)
 		rpc_fail_call(call, code);
+}
+
+bool call_repeat(struct rpc_call *call, enum rpc_method_id method,
+		 uint64_t ticket)
+{
+	struct pending *waiting = submit_waiting(call->server, ticket);
+	enum err e;
+
+	if (!waiting)
+		return true;
+	call->conn = waiting->conn;
+	call->id = waiting->id;
+	call->method = rpc_method(method);
+	call->work = work_timer_start();
+	e = rpc_handle(call, method);
+	if (e)
+		json_decref(call->result);
+	/* Nothing repeats a paused call a second time. */
+	if (call->fetching && !call->has_paused) {
+		waiting->unstored = call->unstored;
+		return false;
+	}
+	call_answer(call, ticket, e);
+	return true;
 }
 
 /* --- Requests --- */
