@@ -199,6 +199,17 @@ static struct status replaced(const struct comparison *c, uint32_t voter,
 			       true};
 }
 
+json_t *recorded_name(struct proven *s, const struct proposal *p,
+		      uint32_t account)
+{
+	struct account_view a;
+
+	if (!record_account(s, &a, account) || a.name.size == 0 ||
+	    proposal_was_closed_at(p, a.profile.named_ms))
+		return json_null();
+	return json_text(a.name.data, a.name.size);
+}
+
 bool recorded_ballot(struct ballot_record *out,
 		     const struct recorded_vote *record, uint32_t voter)
 {

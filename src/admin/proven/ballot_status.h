@@ -34,6 +34,10 @@ bool account_has_had_key(const struct account_view *a,
 /* Whether the records prove that this is a token holder's current key. */
 bool is_voting_key(const struct proven *s, uint32_t account,
 		   const struct public_key *key);
+/* The account's name, or JSON null if it has none or received it after the
+ * vote. */
+json_t *recorded_name(struct proven *s, const struct proposal *p,
+		      uint32_t account);
 bool recorded_ballot(struct ballot_record *out,
 		     const struct recorded_vote *record, uint32_t voter);
 /* Compares the ciphertext, or else the choice, the marks and the reason. */

@@ -196,12 +196,7 @@ static json_t *voter_value(struct recount *c, uint32_t index)
 
 	json_put(o, "index", json_count(index));
 	json_put(o, "account", known ? json_key(&a.key) : json_null());
-	json_put(o, "name",
-		 known && a.name.size &&
-				 !proposal_was_closed_at(&c->proposal,
-							 a.profile.named_ms)
-			 ? json_text(a.name.data, a.name.size)
-			 : json_null());
+	json_put(o, "name", recorded_name(&c->state, &c->proposal, index));
 	return o;
 }
 

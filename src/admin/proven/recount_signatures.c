@@ -335,6 +335,23 @@ static enum verdict check_row(struct check *c, const json_t *row)
 				    : check_path(c, row, held.signer));
 }
 
+/* Names need not be unique, so the account's number stays. */
+static enum err report_mismatch(const struct check *c, uint32_t voter,
+				struct err_text *text)
+{
+	json_auto_t *name =
+		recorded_name(c->record->state, c->record->proposal, voter);
+	const bool is_named = json_is_string(name);
+
+	return err_set(text, ERR_CHECK_FAILED,
+		       "the vote of %s%saccount %u%s does not match its "
+		       "signatures: %s; if the file may have been edited, save "
+		       "the record again",
+		       is_named ? json_string_value(name) : "",
+		       is_named ? " (" : "", voter, is_named ? ")" : "",
+		       c->problem);
+}
+
 static enum err check_rows(struct check *c, const json_t *rows,
 			   struct err_text *text)
 {
@@ -355,12 +372,7 @@ static enum err check_rows(struct check *c, const json_t *rows,
 		const enum verdict v = check_row(c, row);
 
 		if (v == MISMATCH)
-			return err_set(
-				text, ERR_CHECK_FAILED,
-				"the vote of account %u does not match "
-				"its signatures: %s; if the file may have been "
-				"edited, save the record again",
-				voter, c->problem);
+			return report_mismatch(c, voter, text);
 		if (v == SIGNED_BY_OTHER_KEY)
 			json_push(c->other_keys, json_count(voter));
 	}
@@ -392,15 +404,9 @@ static json_t *names_of(const struct recorded_vote *record,
 	for (size_t i = 0; i < json_array_size(voters); i++) {
 		const uint32_t index =
 			(uint32_t)json_integer_value(json_array_get(voters, i));
-		struct account_view a;
-		const bool is_named =
-			record_account(record->state, &a, index) &&
-			a.name.size > 0 &&
-			!proposal_was_closed_at(record->proposal,
-						a.profile.named_ms);
 
-		json_push(names, is_named ? json_text(a.name.data, a.name.size)
-					  : json_null());
+		json_push(names, recorded_name(record->state, record->proposal,
+					       index));
 	}
 	return names;
 }

@@ -28,6 +28,7 @@ def test_dishonest_validator(context: Context, privacy: str) -> None:
         saved = site.node.cli("tally", str(number), "--save-record", path, expect=6 if record == "fails" else 0).data
         if record == "fails":
             assert "does not match its signatures" in saved["error"]["message"], case
+            assert " (account " in saved["error"]["message"], "the message names the member"
             continue
         if case == "honest":
             assert saved["signatures"]["signed_delegations"] == (1 if privacy == "secret" else 2)
