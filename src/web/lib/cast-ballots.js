@@ -47,8 +47,8 @@ export async function reviewBallots() {
 	reviewed = account + language;
 	const review = ++reviews;
 	try {
-		const notices =
-			account && votingKeys().length > 0 && (await (await loadBallotStatus()).lossNotices(...votingKeys()));
+		const keys = account ? votingKeys() : [];
+		const notices = keys.length > 0 && (await (await loadBallotStatus()).lossNotices(...keys));
 		if (review === reviews) fill(byId("lost-ballots"), notices);
 	} catch {
 		reviewed = "";
