@@ -351,6 +351,7 @@ struct admin_relay {
 	bool would_work;
 	char reason[ERR_TEXT_BYTES];
 	uint64_t held_until_s; /* by the chain's clock; 0: it is not held */
+	bool is_set_aside;
 };
 
 /* A call in words: terms name up to 64 addresses. */

@@ -558,6 +558,8 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 	out->state = relay_state_name(t->state);
 	/* Once set aside, it can run at any time within the limits. */
 	out->held_until_s = t->hold.retried_until_s ? 0 : t->hold.until_s;
+	out->is_set_aside =
+		t->hold.retried_until_s != 0 && t->state != RELAY_DONE;
 	say_why_it_waits(out->problem, t);
 	if (c->sender && chain_sent_info(c->sender, &t->goal, &info)) {
 		out->sent = info.attempts > 0;

@@ -522,6 +522,7 @@ static void put_relay(struct rpc_call *call, json_t *o,
 					: json_null());
 		json_put(relay, "problem",
 			 json_text(r.problem, strlen(r.problem)));
+		json_put_flag(relay, "set_aside", r.is_set_aside);
 	}
 	if (takes_part && r.tried) {
 		tried = json_object();

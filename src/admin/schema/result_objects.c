@@ -613,6 +613,9 @@ static const struct rpc_field EXECUTION[] = {
 	 "limits"},
 	{"relay.problem", "string", UNIT_NONE,
 	 "Reason why relaying cannot proceed; empty if there is no problem"},
+	{"relay.set_aside", "boolean or absent", UNIT_NONE,
+	 "True if the gateway has set the chain batch aside after a failure, "
+	 "so that it can run after its deadline; otherwise absent"},
 	{"simulation", "object or null", UNIT_NONE,
 	 "Result of this node's dry run of the chain batch; null if it has not "
 	 "run one"},

@@ -58,11 +58,7 @@ static bool is_frozen(struct cli *cli, const json_t *batch)
 
 static bool is_set_aside(const json_t *batch)
 {
-	static const char PREFIX[] = "set aside:";
-	const json_t *relay = json_object_get(batch, "relay");
-
-	return strncmp(json_get_text(relay, "problem"), PREFIX,
-		       sizeof(PREFIX) - 1) == 0;
+	return json_get_flag(json_object_get(batch, "relay"), "set_aside");
 }
 
 /* What came of it, or what keeps it. */

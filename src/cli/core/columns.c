@@ -59,6 +59,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "simulation.tokens",
 					   "scale",
 					   "review",
+					   "relay.set_aside",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains
