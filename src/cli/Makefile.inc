@@ -226,6 +226,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/address_spec.c src/cli/signing/address_spec.h \
 	src/cli/signing/amount_spec.c src/cli/signing/amount_spec.h \
 	src/cli/signing/assets.c src/cli/signing/assets.h \
+	src/cli/signing/payment_text.c src/cli/signing/payment_text.h \
 	src/cli/signing/agenda.c src/cli/signing/agenda.h \
 	src/cli/signing/ballot_id.c src/cli/signing/ballot_id.h \
 	src/cli/signing/earlier_ballots.c src/cli/signing/earlier_ballots.h \

@@ -5,6 +5,7 @@
 #include "cli/core/options.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/payment_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -208,8 +209,10 @@ static void show_trial(const json_t *s, bool frozen)
 }
 
 /* The description of a call that the node cannot decode is only its data. */
-static void show_calls(const json_t *calls)
+static void show_calls(struct cli *cli, const json_t *batch)
 {
+	const json_t *calls = json_object_get(batch, "calls");
+	struct payment_text payments = {.cli = cli};
 	const json_t *call;
 	size_t i;
 
@@ -220,7 +223,10 @@ static void show_calls(const json_t *calls)
 		if (strncmp(words, "0x", 2) == 0)
 			printf("             to %s\n",
 			       json_get_text(call, "target"));
+		payment_text_show_call(&payments,
+				       json_get_number(batch, "chain"), call);
 	}
+	assets_fini(&payments.assets);
 }
 
 static void show_proposal(struct cli *cli, uint64_t number)
@@ -256,7 +262,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 		     "validators' keys, but the ledger has no decision for it");
 	else
 		puts("purpose   stake withdrawals that were due");
-	show_calls(json_object_get(o, "calls"));
+	show_calls(cli, o);
 	/* Retries outlast the signed deadline. */
 	if (!is_set_aside(o) &&
 	    strcmp(json_get_text(o, "state"), "failed") != 0)

@@ -116,14 +116,17 @@ void show_simulation(FILE *out, const json_t *s)
 			json_get_text(s, "reason"));
 }
 
+void show_action(const char *label, size_t number, const json_t *action)
+{
+	printf("%s %-2zu %s\n", label, number, json_get_text(action, "words"));
+	call_text_print_json(stdout, action);
+}
+
 void show_actions(const char *label, const json_t *list)
 {
 	const json_t *row;
 	size_t i;
 
-	json_array_foreach (list, i, row) {
-		printf("%s %-2zu %s\n", label, i + 1,
-		       json_get_text(row, "words"));
-		call_text_print_json(stdout, row);
-	}
+	json_array_foreach (list, i, row)
+		show_action(label, i + 1, row);
 }

@@ -69,6 +69,7 @@ bool are_findings_good(const json_t *rows);
 
 /* Actions in words, numbered from 1. */
 void show_actions(const char *label, const json_t *list);
+void show_action(const char *label, size_t number, const json_t *action);
 
 /* What proposal.preview answers. */
 void show_changes(const json_t *preview);

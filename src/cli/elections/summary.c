@@ -10,6 +10,7 @@
 #include "cli/signing/action_spec.h"
 #include "cli/signing/election_text.h"
 #include "cli/signing/payload.h"
+#include "cli/signing/payment_text.h"
 #include "cli/signing/verified_proposal.h"
 
 #include <inttypes.h>
@@ -32,9 +33,11 @@ bool summary_show_definition(struct cli *cli, const json_t *proposal,
 	struct election_definition d;
 	struct arena arena;
 	const bool is_election = read_definition(&d, &arena, proposal);
+	struct payment_text payments = {.cli = cli};
 
 	if (is_election)
-		election_print(stdout, cli, &d, consents);
+		election_print(stdout, cli, &d, consents, &payments);
+	assets_fini(&payments.assets);
 	arena_fini(&arena);
 	return is_election;
 }

@@ -7,6 +7,7 @@
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
 #include "cli/signing/action_spec.h"
+#include "cli/signing/payment_text.h"
 #include "governance/offices/office.h"
 
 #include <inttypes.h>
@@ -140,8 +141,10 @@ static void show_act(struct cli *cli, const json_t *act)
 	if (vote)
 		printf("vote      proposal #%" PRIu64 ", %s\n", vote,
 		       json_get_text(act, "ratification_state"));
-	show_actions("action   ", json_object_get(act, "actions"));
-	show_actions("revert   ", json_object_get(act, "revert"));
+	payment_text_show_actions(cli, "action   ",
+				  json_object_get(act, "actions"));
+	payment_text_show_actions(cli, "revert   ",
+				  json_object_get(act, "revert"));
 }
 
 static int cmd_COUNCIL_SHOW(struct cli *cli)

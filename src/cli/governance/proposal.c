@@ -26,6 +26,7 @@
 #include "cli/elections/caveats.h"
 #include "cli/elections/summary.h"
 #include "cli/governance/representation.h"
+#include "cli/signing/payment_text.h"
 #include "governance/members/general_appeal.h"
 
 #include <inttypes.h>
@@ -616,10 +617,10 @@ static void show_preview(struct cli *cli, const json_t *p)
 	    cli_ask(cli, "proposal.preview",
 		    cli_params_number("proposal", number), &preview, &error))
 		return;
-	show_changes(preview);
+	enacted = summary_enacted_actions(p);
+	payment_text_show_changes(cli, preview, enacted);
 	validator_change_show(stdout, json_object_get(preview, "validators"));
 	json_decref(preview);
-	enacted = summary_enacted_actions(p);
 	simulation = cli_simulate(cli, enacted,
 				  cli_params_number("proposal", number));
 	if (simulation && pays_separately(cli, p))

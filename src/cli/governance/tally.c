@@ -26,6 +26,7 @@
 #include "cli/governance/review.h"
 #include "cli/governance/signature_report.h"
 #include "cli/meetings/meetings.h"
+#include "cli/signing/payment_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -643,8 +644,9 @@ void tally_show_contents(struct cli *cli, const json_t *o,
 		putchar('\n');
 	if (summary_show_definition(cli, o, consents))
 		return;
-	show_actions(json_get_number(o, "ratifies") ? "if rejected" : "action",
-		     actions);
+	payment_text_show_actions(
+		cli, json_get_number(o, "ratifies") ? "if rejected" : "action",
+		actions);
 	summary_show_dismissed(cli, o);
 }
 

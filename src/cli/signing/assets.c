@@ -9,10 +9,12 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* 10^78 does not fit into 256 bits. */
 #define DECIMALS_MAX 77
 
+#define SYMBOL_MAX    31u
 #define PRINT_WAIT_MS 4000u
 
 void assets_fini(struct assets *assets)
@@ -161,32 +163,88 @@ int assets_decimals(struct assets *assets, struct cli *cli,
 	return decimals_of(find_token(assets, cli, payment));
 }
 
-static void print_payment(struct assets *assets, struct cli *cli,
-			  const struct action *payment, uint32_t number)
+/* A symbol with spaces could imitate the rest of the sentence. */
+static bool is_plain_symbol(const char *symbol)
+{
+	const size_t size = strlen(symbol);
+
+	for (size_t i = 0; i < size; i++)
+		if (symbol[i] <= ' ' || symbol[i] > '~')
+			return false;
+	return size > 0 && size <= SYMBOL_MAX;
+}
+
+struct saved_timeout {
+	uint64_t ms;
+	bool is_given;
+};
+
+static struct saved_timeout shorten_timeout(struct cli *cli)
+{
+	const struct saved_timeout saved = {cli->timeout_ms,
+					    cli->timeout_given};
+
+	if (!saved.is_given)
+		cli->timeout_ms = PRINT_WAIT_MS;
+	cli->timeout_given = true;
+	return saved;
+}
+
+static void restore_timeout(struct cli *cli, struct saved_timeout saved)
+{
+	cli->timeout_ms = saved.ms;
+	cli->timeout_given = saved.is_given;
+}
+
+bool assets_format_amount(char out[ASSETS_AMOUNT_BYTES], struct assets *assets,
+			  struct cli *cli, const struct action *payment)
 {
 	const struct action_transfer *t = &payment->transfer;
+	const struct saved_timeout saved = shorten_timeout(cli);
 	const json_t *chain = find_chain(assets, cli, t->chain);
 	const json_t *balance = find_balance(chain, &t->token);
 	const json_t *token = find_token(assets, cli, payment);
 	const char *symbol = json_get_text(token, "symbol");
 	const bool is_known = balance && !json_get_flag(balance, "unverified");
-	char whole[U256_DECIMAL_BYTES], unit[32], to[EVM_ADDRESS_TEXT_BYTES];
 	const int decimals = decimals_of(token);
+	char digits[U256_TEXT_BYTES];
 
-	if (decimals < 0) {
+	restore_timeout(cli, saved);
+	if (decimals < 0)
+		return false;
+	u256_format(digits, &t->amount);
+	snprintf(out, ASSETS_AMOUNT_BYTES, "%s %s%s",
+		 show_decimal(digits, (unsigned)decimals),
+		 is_plain_symbol(symbol) ? symbol : "of a token",
+		 is_known ? "" : " (unverified)");
+	return true;
+}
+
+bool assets_is_treasury(struct assets *assets, struct cli *cli, uint64_t chain,
+			const char *address)
+{
+	const struct saved_timeout saved = shorten_timeout(cli);
+	const json_t *row = find_chain(assets, cli, chain);
+
+	restore_timeout(cli, saved);
+	return row && strcmp(json_get_text(row, "address"), address) == 0;
+}
+
+static void print_payment(struct assets *assets, struct cli *cli,
+			  const struct action *payment, uint32_t number)
+{
+	char amount[ASSETS_AMOUNT_BYTES], to[EVM_ADDRESS_TEXT_BYTES];
+
+	if (!assets_format_amount(amount, assets, cli, payment)) {
 		fprintf(stderr,
 			"action %u: the node cannot report the token's "
 			"decimals\n",
 			number);
 		return;
 	}
-	u256_format_decimal(whole, &t->amount, (unsigned)decimals);
-	snprintf(unit, sizeof(unit), "%s",
-		 symbol[0] ? symbol : "of that token");
-	make_harmless(unit);
-	evm_address_format(to, &t->to);
-	fprintf(stderr, "action %u pays %s %s%s to %s, according to the node\n",
-		number, whole, unit, is_known ? "" : " (unverified)", to);
+	evm_address_format(to, &payment->transfer.to);
+	fprintf(stderr, "action %u pays %s to %s, according to the node\n",
+		number, amount, to);
 }
 
 /* `option` is 0 outside an election. */
@@ -246,14 +304,10 @@ static void print_simulation(struct cli *cli, uint32_t proposal,
 void assets_print_payments(struct assets *assets, struct cli *cli,
 			   uint32_t proposal, const struct action_list *actions)
 {
-	const uint64_t timeout_ms = cli->timeout_ms;
-	const bool timeout_given = cli->timeout_given;
+	const struct saved_timeout saved = shorten_timeout(cli);
 
-	if (!timeout_given)
-		cli->timeout_ms = PRINT_WAIT_MS;
-	cli->timeout_given = true;
 	print_all(assets, cli, actions);
-	print_simulation(cli, proposal, actions);
-	cli->timeout_ms = timeout_ms;
-	cli->timeout_given = timeout_given;
+	if (proposal > 0)
+		print_simulation(cli, proposal, actions);
+	restore_timeout(cli, saved);
 }

@@ -32,10 +32,21 @@ bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain);
 int assets_decimals(struct assets *assets, struct cli *cli,
 		    const struct action *payment);
 
+#define ASSETS_AMOUNT_BYTES 192
+/* Write the amount of a token transfer as "1,500 DAI", followed by
+ * "(unverified)" if only proposals name the token. Returns false if the
+ * decimals are unknown. */
+bool assets_format_amount(char out[ASSETS_AMOUNT_BYTES], struct assets *assets,
+			  struct cli *cli, const struct action *payment);
+/* Whether `address`, as the node formats it, is the chain's treasury. */
+bool assets_is_treasury(struct assets *assets, struct cli *cli, uint64_t chain,
+			const char *address);
+
 /* Print each token payment in whole tokens, with its recipient, to stderr, or
  * that the token's decimals are unknown, and simulate treasury calls. Without
  * --timeout, each request waits only a few seconds, so that a hanging RPC
- * endpoint does not delay a vote. */
+ * endpoint does not delay a vote. `proposal` is 0 before the submission, which
+ * omits the simulation. */
 void assets_print_payments(struct assets *assets, struct cli *cli,
 			   uint32_t proposal,
 			   const struct action_list *actions);

@@ -7,6 +7,7 @@
 #include "cli/core/call_text.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
+#include "cli/signing/payment_text.h"
 #include "governance/prose.h"
 
 #include <string.h>
@@ -90,7 +91,8 @@ static void print_account(FILE *out, const struct cli *cli,
 }
 
 static void print_actions(FILE *out, const struct cli *cli,
-			  const struct election_option *option)
+			  const struct election_option *option,
+			  struct payment_text *payments)
 {
 	struct action room[ACTIONS_MAX];
 	const struct action_list actions =
@@ -101,6 +103,10 @@ static void print_actions(FILE *out, const struct cli *cli,
 		const struct action *a = &actions.list[i];
 		struct key_list seated = {NULL, 0};
 
+		if (payments &&
+		    payment_text_print(out, payments, INDENT "if it wins: ",
+				       (int)strlen(INDENT), a))
+			continue;
 		action_words(words, a, amounts_unit());
 		fprintf(out, INDENT "if it wins: %s\n", words);
 		call_text_print(out, a, words);
@@ -119,7 +125,8 @@ static void print_actions(FILE *out, const struct cli *cli,
 }
 
 void election_print(FILE *out, const struct cli *cli,
-		    const struct election_definition *d, const json_t *consents)
+		    const struct election_definition *d, const json_t *consents,
+		    struct payment_text *payments)
 {
 	print_rules(out, d);
 	for (uint32_t i = 0; i < d->option_count; i++) {
@@ -149,7 +156,7 @@ void election_print(FILE *out, const struct cli *cli,
 				strcmp(consent, "declined") == 0
 					? "declined"
 					: "not consented");
-		print_actions(out, cli, option);
+		print_actions(out, cli, option, payments);
 	}
 }
 

@@ -82,7 +82,7 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 	struct election_definition election;
 
 	if (election_of_actions(&election, actions)) {
-		election_print(out, NULL, &election, NULL);
+		election_print(out, NULL, &election, NULL, NULL);
 		return;
 	}
 	for (uint32_t i = 0; i < actions->count; i++) {

@@ -26,6 +26,7 @@
 #include "governance/proposals/actions.h"
 #include "proto/codec_tx.h"
 #include "cli/signing/option_trial.h"
+#include "cli/signing/payment_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -279,7 +280,8 @@ static void show_dry(struct cli *cli, const json_t *value)
 	const json_t *preview = json_object_get(value, "preview");
 	const json_t *outlook = json_object_get(preview, "validators");
 
-	show_changes(preview);
+	payment_text_show_changes(cli, preview,
+				  json_object_get(value, "actions"));
 	validator_change_show(stdout, outlook);
 	validator_change_warn_of_links(cli, outlook);
 	if (json_object_get(value, "simulation"))
@@ -386,6 +388,14 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 		show_simulation(stderr, result);
 	json_decref(result);
 	json_decref(actions);
+}
+
+static void print_payments(struct cli *cli, const struct action_list *actions)
+{
+	struct assets assets = {0};
+
+	assets_print_payments(&assets, cli, 0, actions);
+	assets_fini(&assets);
 }
 
 static int dry_run(struct cli *cli, const struct signer *s, struct bytes raw,
@@ -611,6 +621,8 @@ static int transact(struct cli *cli, const struct payload *payload,
 	arena_init(&arena, 2 * CODEC_TX_ARENA_BYTES);
 	if (!failed)
 		cli->has_shown = true;
+	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)
+		print_payments(cli, actions_of(payload));
 	if (!failed && !cli->dry_run && cli->format == FORMAT_TABLE)
 		tell_trial(cli, payload, &arena);
 	if (!failed && !cli->offline && cli->format == FORMAT_TABLE)

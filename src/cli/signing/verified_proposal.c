@@ -148,7 +148,7 @@ static void print_proposal(const struct verified_proposal *r,
 	if (json_get_number(r->shown, "ratifies"))
 		fputs("  if rejected:\n", stderr);
 	if (election_of_actions(&election, &r->actions))
-		election_print(stderr, cli, &election, NULL);
+		election_print(stderr, cli, &election, NULL, NULL);
 	else
 		payload_tell_actions(stderr, &r->actions);
 	election_print_dismissed(stderr, cli, &r->actions);

@@ -146,7 +146,7 @@ def test_safe_balances_and_token_payments(context):
         app.press("Submit for a vote")
         vote_for(net, [1], ["cho"])
         friend = chain.cast("to-check-sum-address", FRIEND)
-        expect_in(f"action 1 pays 1500.25 {symbol} to {friend}, according to the node", ballot_text(net, 1))
+        expect_in(f"action 1 pays 1,500.25 {symbol} to {friend}, according to the node", ballot_text(net, 1))
         net.end_vote(1)
         net.wait_state(1, "executed", seconds=120)
         expect("paid", chain.call(listed, "balanceOf(address)(uint256)", FRIEND), 1500_250000)
