@@ -495,6 +495,19 @@ groups:
           first_command: "bcai-gov health"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executionfailing"
 
+      - alert: DecisionNotExecuted
+        expr: |-
+          increase(bcai_governance_decisions_failed_total[1h]) > 0
+          or (bcai_governance_decisions_failed_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A passed proposal has ended without being executed."
+          description: "The decision is not retried, and needs a new vote."
+          first_command: "bcai-gov proposal list --state accepted"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#decisionnotexecuted"
+
       - alert: DepositsUnsafe
         expr: |-
           bcai_chain_deposits_unsafe > 0

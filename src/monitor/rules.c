@@ -612,9 +612,24 @@ static const struct rule RULES[RULE_COUNT] = {
 	.then = "The chain's row names the proposal and the cause. Remove the "
 		"cause, for example by refilling the treasury. The validators "
 		"[retry](guide/treasury.md#order-and-failures) automatically. "
-		"The alert also ends with a final failure, so check the "
-		"proposal's state afterwards.",
+		"If the failure becomes final, this alert ends and "
+		"DecisionNotExecuted fires.",
 	.wake = "Page only if the proposal is due before the next working day.",
+},
+[RULE_DECISION_NOT_EXECUTED] = {
+	"DecisionNotExecuted", SEVERITY_WARNING,
+	.when = {METRIC_DECISIONS_FAILED, TEST_GREW, HOUR},
+	.summary = "A passed proposal has ended without being executed.",
+	.voters = "The decision is not retried, and needs a new vote.",
+	.command = "bcai-gov proposal list --state accepted",
+	.then = "The node's alert names the latest proposal and its cause, and "
+		"the log has a line `passed, but` for each. Read "
+		"`bcai-gov proposal show NUMBER`, and inform the proposer. If "
+		"the result is unknown, or some winners of an election were "
+		"paid, check the chain before anybody proposes a payment "
+		"again. The alert ends after an hour or with a restart, "
+		"although the decision remains unexecuted.",
+	.wake = "Page only if the decision was urgent.",
 },
 [RULE_DEPOSITS_UNSAFE] = {
 	"DepositsUnsafe", SEVERITY_WARNING,

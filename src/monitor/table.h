@@ -327,6 +327,11 @@
 	  GAUGE, SECONDS, NONE, \
 	  "How long the oldest unexecuted proposal has been due. 0 if no " \
 	  "proposal is due.") \
+	X(DECISIONS_FAILED, "bcai_governance_decisions_failed_total", COUNTER, \
+	  NONE, NONE, \
+	  "Passed proposals whose execution failed permanently, or that " \
+	  "expired on their chain. Excludes blocks from before the node's " \
+	  "start.") \
 	X(ELECTIONS_DOUBTFUL, "bcai_governance_elections_doubtful", GAUGE, \
 	  NONE, NONE, \
 	  "Number of queued elections that were counted under protocol " \

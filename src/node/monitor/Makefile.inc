@@ -4,6 +4,8 @@ libnode_a_SOURCES += \
 	src/node/monitor/coverage.c src/node/monitor/coverage.h \
 	src/node/monitor/delays.c src/node/monitor/delays.h \
 	src/node/monitor/facts.c src/node/monitor/facts.h \
+	src/node/monitor/failed_decisions.c \
+	src/node/monitor/failed_decisions.h \
 	src/node/monitor/peer_reports.c src/node/monitor/peer_reports.h \
 	src/node/monitor/hooks.c src/node/monitor/hooks.h \
 	src/node/monitor/rule_changes.c \

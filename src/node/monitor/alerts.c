@@ -5,6 +5,7 @@
 #include "base/log.h"
 #include "node/api/backend.h"
 #include "node/monitor/coverage.h"
+#include "node/monitor/failed_decisions.h"
 #include "node/monitor/monitor.h"
 #include "node/state.h"
 
@@ -84,6 +85,8 @@ static void describe(struct node_alert *out, const struct node *n,
 	snprintf(out->label, sizeof(out->label), "%s", label ? label : "");
 	rule_sentence(out->sentence, out->rule, v->value, label);
 	refine(out, monitor_latest(n));
+	if (id == RULE_DECISION_NOT_EXECUTED)
+		failed_decisions_describe(out->sentence, n, (unsigned)v->value);
 }
 
 static void tell(void *arg, enum rule_id id, size_t series)

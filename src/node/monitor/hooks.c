@@ -151,6 +151,7 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 	counts[TX_RESULT_REFUSED] += refused;
 	delays_on_applied(n, up);
 	rule_changes_log(n, up);
+	failed_decisions_on_applied(n, up);
 }
 
 /* Record the time to finality, unless the clock was stepped since the previous

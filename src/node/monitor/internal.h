@@ -3,6 +3,7 @@
 #ifndef BCAI_NODE_MONITOR_INTERNAL_H
 #define BCAI_NODE_MONITOR_INTERNAL_H
 
+#include "node/monitor/failed_decisions.h"
 #include "node/monitor/hooks.h"
 #include "node/monitor/liveness.h"
 #include "node/monitor/missed_blocks.h"
@@ -60,6 +61,7 @@ struct monitor {
 	uint32_t alerts_seen;
 	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
 	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
+	struct failed_decisions failed;
 	double descriptors; /* NAN: not known */
 
 	struct readings latest;

@@ -76,6 +76,8 @@ void monitor_read_proposals(struct node *n, struct readings *out)
 	}
 	readings_set_counts(out, METRIC_DETECTOR_ALERTS,
 			    n->monitor->detector_alerts);
+	readings_set(out, METRIC_DECISIONS_FAILED,
+		     (double)n->monitor->failed.count);
 	/* While the node is catching up, its outdated state would show
 	 * executions as overdue. */
 	if (sync_is_level(n))

@@ -69,6 +69,7 @@ TROUBLES = [
     ("GatewayFrozen", 0, {'chain_frozen chain="1"': 1}),
     ("ExecutionDelayed", 0, {'chain_delayed_batches chain="1"': 1}),
     ("ExecutionFailing", 60, {'chain_failing_decisions chain="1"': 1}),
+    ("DecisionNotExecuted", 0, {"governance_decisions_failed_total": 1}),
     ("DepositsUnsafe", 3600, {'chain_deposits_unsafe chain="1"': 1}),
     ("DetectorAlert", 0, {'detector_alerts_total kind="replay"': 1}),
     ("HardwareKeySlow", 600, {"signing_recent_seconds": 0.16}),

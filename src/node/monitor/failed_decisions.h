@@ -1,0 +1,27 @@
+/* The record of passed proposals that ended without being executed, for the
+ * alert DecisionNotExecuted. */
+#ifndef BCAI_NODE_MONITOR_FAILED_DECISIONS_H
+#define BCAI_NODE_MONITOR_FAILED_DECISIONS_H
+
+#include "monitor/rules.h"
+
+#include <stdint.h>
+
+struct ledger_update;
+struct node;
+
+struct failed_decisions {
+	uint64_t count;
+	/* The proposal and the cause of the last failure. */
+	char latest[RULE_SENTENCE_BYTES];
+};
+
+/* Count and log the failures in a block that was applied. Blocks from before
+ * the node's start are skipped, so a replay repeats no alert. */
+void failed_decisions_on_applied(struct node *n,
+				 const struct ledger_update *up);
+/* Write the alert's sentence, given the number of recent failures. */
+void failed_decisions_describe(char out[RULE_SENTENCE_BYTES],
+			       const struct node *n, unsigned recent);
+
+#endif
