@@ -232,11 +232,9 @@ static void show_client(struct admin_chain *out, const struct bridge_chain *c)
 		out->signer = *evm_key_address(c->main->key);
 		out->payer = *evm_key_address(c->payer);
 	}
-	if (c->sender) {
-		out->balance_low =
-			chain_payer_balance(c->sender, &out->balance);
-		chain_payer_reserve(c->sender, &out->reserve);
-	}
+	if (c->sender)
+		out->balance_low = chain_payer_balance(c->sender, &out->balance,
+						       &out->reserve);
 	spending_show(out, &c->spending, clock_mono_ms());
 	out->vault_known = c->vault.known;
 	out->vault_equal = !vault_differs(c);

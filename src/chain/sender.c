@@ -1226,15 +1226,12 @@ bool chain_payer_is_seen(const struct chain_sender *s)
 	return s->market.known;
 }
 
-bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei)
+bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei,
+			 struct u256 *reserve)
 {
 	*wei = s->balance;
-	return fee_market_is_low(&s->market, &s->balance);
-}
-
-void chain_payer_reserve(const struct chain_sender *s, struct u256 *wei)
-{
-	fee_market_reserve(&s->market, wei);
+	fee_market_reserve(&s->market, reserve);
+	return memcmp(wei->b, reserve->b, U256_BYTES) < 0;
 }
 
 /* ---- beginning and end */

@@ -91,10 +91,9 @@ bool chain_sent_info(const struct chain_sender *s, const struct hash *goal,
 		     struct chain_sent_info *out);
 /* Has the chain told the payer's balance and its fees yet? */
 bool chain_payer_is_seen(const struct chain_sender *s);
-/* The payer's balance as last seen; true when it is low, as
- * fee_market_is_low() has it. */
-bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei);
-/* The smallest balance that is not low. */
-void chain_payer_reserve(const struct chain_sender *s, struct u256 *wei);
+/* Get the payer's last known balance, and its reserve (fee_market_reserve()).
+ * Returns whether the balance is below the reserve. */
+bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei,
+			 struct u256 *reserve);
 
 #endif

@@ -147,8 +147,8 @@ static void tell_status(const struct tool *t)
 static void tell_balance(const struct tool *t)
 {
 	char text[U256_TEXT_BYTES];
-	struct u256 wei;
-	bool low = chain_payer_balance(t->sender, &wei);
+	struct u256 wei, reserve;
+	bool low = chain_payer_balance(t->sender, &wei, &reserve);
 
 	u256_format(text, &wei);
 	print(json_pack("{sssb}", "wei", text, "low", low));
