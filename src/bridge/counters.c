@@ -8,6 +8,7 @@
 #include "bridge/mainchain.h"
 #include "bridge/replacements.h"
 #include "bridge/reports.h"
+#include "bridge/restored.h"
 #include "bridge/vault_check.h"
 #include "chain/abi.h"
 #include "chain/values.h"
@@ -21,8 +22,8 @@
 
 #define MICRO_TOKEN UINT64_C(1000000000000) /* base units */
 
-/* The vault's token balance, safety() and the gateway's counters follow, as far
- * as they apply. */
+/* The vault's token balance, safety(), queued() and the gateway's counters
+ * follow, as far as they apply. */
 enum { ASK_HEADER, ASK_TOTAL, ASK_SEQUENCE, ASK_OPTIONAL };
 
 static json_t *header_question(uint64_t block)
@@ -82,6 +83,10 @@ static bool read_optional(struct counter_reading *r, const json_t *answers,
 		r->has_safety = view_safety(&r->safety, answer);
 		if (chain_result_error(answer, NULL) == ERR_CHAIN_REFUSED)
 			return false;
+	}
+	if (r->has_queued) {
+		answer = json_array_get(answers, (*at)++);
+		r->has_queued = json_read_data(r->queued.b, HASH_BYTES, answer);
 	}
 	return true;
 }
@@ -157,6 +162,15 @@ static void on_counts(void *context, enum err e, const json_t *answers,
 	enter(r, READING_TAKEN);
 }
 
+static json_t *queued_question(const struct bridge_chain *c)
+{
+	const struct hash nonce = abi_number_word(c->reading.queued_nonce);
+
+	return view_request_with(&c->config->contracts.gateway,
+				 "queued(uint64)", &nonce, 1,
+				 &c->reading.block);
+}
+
 static void on_number(void *context, enum err e, const json_t *number,
 		      const char *data, const struct err_text *text)
 {
@@ -188,6 +202,9 @@ static void on_number(void *context, enum err e, const json_t *number,
 		json_array_append_new(
 			questions, view_request(&c->config->contracts.gateway,
 						"safety()", &r->block));
+	r->has_queued = restored_awaits_delay(c, &r->queued_nonce);
+	if (r->has_queued)
+		json_array_append_new(questions, queued_question(c));
 	view_add_standing(questions, &c->config->contracts.gateway,
 			  c->head.at.has_terms, &r->block);
 	chain_rpc_each(c->rpc, questions, on_counts, c);
@@ -221,6 +238,8 @@ static void conclude(struct bridge_chain *c)
 	c->finalised.block = r->block;
 	c->finalised.epoch = r->gateway.epoch;
 	c->finalised.time_s = r->gateway.time_s;
+	c->finalised.delayed =
+		restored_shows_delay(c, r) ? r->queued_nonce + 1 : 0;
 	if (client_is_main(c))
 		lost_deposits_compare(c, r);
 	r->calm = event_check_compare(c, r) &&

@@ -30,7 +30,10 @@ struct counter_reading {
 	uint64_t tokens;	  /* that balance, in micro-tokens */
 	bool has_safety;
 	struct gateway_safety safety;
-	bool calm; /* the last one agreed with the state */
+	bool has_queued; /* see restored_awaits_delay() */
+	uint64_t queued_nonce;
+	struct hash queued; /* the gateway's digest for that nonce, or zeros */
+	bool calm;	    /* the last one agreed with the state */
 	struct failures failures;
 };
 

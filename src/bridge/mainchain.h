@@ -78,6 +78,7 @@ struct bridge_chain {
 	/* The gateway in the last block whose counters were compared. */
 	struct {
 		uint64_t block, epoch, time_s;
+		uint64_t delayed; /* 1 + a nonce to report as delayed, or 0 */
 	} finalised;
 	bool undone;	     /* the gateway has settled less than the state */
 	bool lost;	     /* chain batches that were final are not there */

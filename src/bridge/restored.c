@@ -85,24 +85,41 @@ bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
 	return false;
 }
 
-void restored_report_delay(struct bridge_chain *c)
+bool restored_awaits_delay(const struct bridge_chain *c, uint64_t *nonce)
 {
 	const struct chain_batch *b =
 		lost_nonce_first_open(client_governance(c));
 
 	if (!b || b->proposal == 0 || !client_is_main(c) ||
 	    mainchain_protocol(c->main) < PROTOCOL_DELAY_REPORTS)
-		return;
+		return false;
+	*nonce = b->nonce;
+	return true;
+}
 
-	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
-	const struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
-				  .chain_report = {.chain = b->chain,
-						   .kind = SEEN_DELAYED,
-						   .number = b->nonce}};
+/* Below its next nonce, the gateway keeps only delayed chain batches. */
+bool restored_shows_delay(const struct bridge_chain *c,
+			  const struct counter_reading *r)
+{
+	const struct governance *g = client_governance(c);
+	const struct chain_state *state = client_state(c);
+
+	return r->has_queued && r->queued_nonce < r->gateway.next_nonce &&
+	       r->gateway.next_nonce <= state->next_nonce &&
+	       governance_batch_is(
+		       g, governance_batch(g, state->id, r->queued_nonce),
+		       &r->queued);
+}
+
+void restored_report_delay(struct bridge_chain *c)
+{
+	struct payload p = {.kind = PAYLOAD_CHAIN_REPORT,
+			    .chain_report = {.chain = c->config->chain_id,
+					     .kind = SEEN_DELAYED}};
 
 	/* The state must first know every nonce that the gateway has used. */
-	if (t && t->hold.until_s != 0 && t->hold.epoch != 0 &&
-	    t->hold.since_s < c->finalised.time_s &&
+	if (restored_awaits_delay(c, &p.chain_report.number) &&
+	    c->finalised.delayed == p.chain_report.number + 1 &&
 	    c->head.at.next_nonce <= client_state(c)->next_nonce)
 		reports_say(c, &p);
 }

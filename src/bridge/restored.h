@@ -8,6 +8,7 @@
 
 struct bridge_chain;
 struct chain_task;
+struct counter_reading;
 
 /* Whether the chain batch cannot repeat a lost one. Otherwise sets the task's
  * problem, and its objection if the chain batch must be cancelled. */
@@ -15,8 +16,15 @@ bool restored_allows_signing(struct chain_task *t);
 /* Whether the report of a foreign release must wait, because an earlier
  * unsettled nonce may change which withdrawals are waiting. */
 bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce);
-/* Report the delayed decision for which withdrawals wait. The gateway may
- * retry it for weeks, but its nonce cannot hide a lost release. */
+/* Whether withdrawals wait for a decision, and a report that the gateway delays
+ * it would end that wait. Sets *nonce to its nonce. */
+bool restored_awaits_delay(const struct bridge_chain *c, uint64_t *nonce);
+/* Whether the reading shows that the gateway delays that decision, and has used
+ * no nonce that the state lacks. */
+bool restored_shows_delay(const struct bridge_chain *c,
+			  const struct counter_reading *r);
+/* Report that delay once it is finalised. The gateway may retry the decision
+ * for weeks, but no lost release can take its nonce any more. */
 void restored_report_delay(struct bridge_chain *c);
 /* Whether pending withdrawals wait for the outcome of this chain batch. */
 bool restored_blocks_withdrawals(const struct chain_task *t);
