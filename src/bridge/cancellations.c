@@ -5,6 +5,7 @@
 #include "bridge/gateway_head.h"
 #include "bridge/mainchain.h"
 #include "bridge/relay.h"
+#include "bridge/restored.h"
 #include "bridge/size_check.h"
 #include "bridge/vault_check.h"
 
@@ -33,10 +34,18 @@ static bool needs_newer_gateway(const struct chain_task *t)
 	       !relay_is_met(t);
 }
 
+/* Before PROTOCOL_DELAY_REPORTS, withdrawals after a restore would wait for all
+ * retries. An earlier gateway settles such a chain batch as failed. */
+static bool retries_block_withdrawals(const struct chain_task *t)
+{
+	return t->hold.retried_until_s != 0 && t->dry_run.fails &&
+	       restored_blocks_withdrawals(t);
+}
+
 bool cancellation_is_needed(const struct chain_task *t)
 {
 	return t->objects || size_check_objects(t) || is_blocked_release(t) ||
-	       needs_newer_gateway(t);
+	       needs_newer_gateway(t) || retries_block_withdrawals(t);
 }
 
 /* The other reasons for cancelling are excluded as follows: a veto is possible

@@ -7,6 +7,7 @@
 #include "bridge/reports.h"
 #include "governance/authority/gap.h"
 #include "governance/bridge/lost_nonces.h"
+#include "governance/bridge/withdrawal_rounds.h"
 
 /* Whether a nonce that the gateway has used cannot hide a lost chain batch of
  * which the state knows nothing. */
@@ -126,9 +127,13 @@ void restored_report_delay(struct bridge_chain *c)
 
 bool restored_blocks_withdrawals(const struct chain_task *t)
 {
-	return client_state(t->client)->leaving > 0 &&
-	       lost_nonce_first_open(client_governance(t->client)) ==
-		       task_batch(t);
+	const struct governance *g = client_governance(t->client);
+	const bool will_be_reported =
+		t->hold.until_s != 0 &&
+		mainchain_protocol(t->client->main) >= PROTOCOL_DELAY_REPORTS;
+
+	return !will_be_reported && withdrawal_is_due(g) &&
+	       lost_nonce_first_open(g) == task_batch(t);
 }
 
 bool restored_may_explain_anchor(const struct bridge_chain *c, uint64_t block)

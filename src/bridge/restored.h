@@ -26,7 +26,8 @@ bool restored_shows_delay(const struct bridge_chain *c,
 /* Report that delay once it is finalised. The gateway may retry the decision
  * for weeks, but no lost release can take its nonce any more. */
 void restored_report_delay(struct bridge_chain *c);
-/* Whether pending withdrawals wait for the outcome of this chain batch. */
+/* Whether a withdrawal is due, and can leave only after this chain batch is
+ * settled. */
 bool restored_blocks_withdrawals(const struct chain_task *t);
 /* Whether an unknown anchor in this EVM block may be from the lost blocks. */
 bool restored_may_explain_anchor(const struct bridge_chain *c, uint64_t block);

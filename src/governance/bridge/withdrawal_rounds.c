@@ -109,6 +109,14 @@ uint64_t withdrawals_next_ms(const struct governance *g)
 	return first.time_ms;
 }
 
+bool withdrawal_is_due(const struct governance *g)
+{
+	struct deadline first;
+
+	return deadlines_first(&g->chains.due, &first) &&
+	       first.time_ms <= g->advance.time_ms;
+}
+
 static bool is_larger(const struct governance *g, uint32_t a, uint32_t b)
 {
 	const uint64_t first = governance_withdrawal(g, a)->amount;
