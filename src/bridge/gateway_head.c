@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/span.h"
+#include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
 
@@ -19,6 +20,16 @@ uint64_t head_version(const struct bridge_chain *c)
 			       c->head.version_settled == c->head.at.settled
 		       ? c->head.version
 		       : 0;
+}
+
+/* The state settles a chain batch only when its block is finalised. */
+bool head_sets_aside(const struct bridge_chain *c)
+{
+	for (const struct chain_task *t = c->tasks; t; t = t->next)
+		if (t->order.calls_gateway &&
+		    (relay_is_met(t) || !hold_is_current(t)))
+			return false;
+	return c->head.version >= GATEWAY_WITH_SET_ASIDE;
 }
 
 const char *head_time_left(char out[SPAN_BYTES], const struct bridge_chain *c,
@@ -149,8 +160,10 @@ static bool take_version(struct bridge_chain *c,
 	if (!view_version(&version, now, answer))
 		return false;
 	/* An upgrade may have bound the gateway. */
-	if (c->head.version != 0 && version != c->head.version)
+	if (c->head.version != 0 && version != c->head.version) {
 		c->contract_check.again_ms = 0;
+		head_stir(c);
+	}
 	c->head.version = version;
 	c->head.version_settled = c->head.at.settled;
 	return true;
@@ -191,6 +204,17 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 
 /* --- Scheduling --- */
 
+/* An unsettled chain batch may be an upgrade, which a reorganisation can undo
+ * without changing the gateway's counters. */
+static bool version_may_change(const struct bridge_chain *c)
+{
+	const struct chain_state *state = client_state(c);
+
+	return c->head.version == 0 ||
+	       c->head.version_settled != c->head.at.settled ||
+	       (state && state->settled < state->next_nonce);
+}
+
 static void ask_after(struct bridge_chain *c, uint64_t interval_ms)
 {
 	const struct evm_address *gateway = &c->config->contracts.gateway;
@@ -205,9 +229,7 @@ static void ask_after(struct bridge_chain *c, uint64_t interval_ms)
 	}
 	c->head.asking = true;
 	c->head.asked_ms = clock_mono_ms();
-	c->head.asks_version = c->head.version == 0 ||
-			       (c->head.version < GATEWAY_WITH_SET_ASIDE &&
-				c->head.version_settled != c->head.at.settled);
+	c->head.asks_version = version_may_change(c);
 	c->head.asks_safety =
 		c->head.asks_version || c->head.version >= GATEWAY_WITH_FREEZE;
 	questions = json_array();

@@ -36,6 +36,9 @@ const char *head_time_left(char out[SPAN_BYTES], const struct bridge_chain *c,
 /* The gateway's version, or 0 if a chain batch may have changed it since it was
  * read. From GATEWAY_WITH_FREEZE on, it is a lower bound instead. */
 uint64_t head_version(const struct bridge_chain *c);
+/* Whether the gateway sets a failing chain batch aside, even if a
+ * reorganisation replaces the blocks that are not finalised. */
+bool head_sets_aside(const struct bridge_chain *c);
 /* Whether the gateway is frozen, or a recovery or a handover is pending. */
 bool head_problem(const struct bridge_chain *c, struct err_text *text);
 
