@@ -88,8 +88,7 @@ enum retry_verdict batch_retry_check(struct chain_task *t)
 
 	assert(t->kind == CHAIN_BATCH && t->state == RELAY_CHECKING);
 	assert(t->accepted && t->dry_run.fails);
-	if (!c->head.at.has_terms ||
-	    c->head.version >= GATEWAY_WITH_SET_ASIDE || t->hold.may_settle ||
+	if (!c->head.at.has_terms || head_sets_aside(c) || t->hold.may_settle ||
 	    t->lost || task_batch(t)->proposal == 0 || t->requests_guards)
 		t->retry.verdict = RETRY_SEND;
 	if (t->retry.verdict != RETRY_UNCHECKED)
