@@ -63,6 +63,23 @@ bool batch_may_outlive_deadline(const struct bridge_chain *c,
 	       !governance_batch_is_duplicate(client_governance(c), b);
 }
 
+/* Whether closing may abandon a delayed chain batch that is past its deadline.
+ * It would stay executable, so a new vote could pay twice. Unless it is set
+ * aside, it gets half of the remaining time, and its cancellation the rest. */
+static bool would_be_abandoned(const struct chain_task *t)
+{
+	const struct bridge_chain *c = t->client;
+	const struct governance *g = client_governance(c);
+	const struct chain_batch *b = task_batch(t);
+	const uint64_t halfway_ms =
+		b->deadline_s * MS_SECOND / 2 + batch_abandon_ms(g, b) / 2;
+
+	return (ledger_last_block(c->main->host.ledger)->time_ms >=
+			halfway_ms &&
+		governance_closing_is_decided(g, client_state(c))) ||
+	       (client_state(c)->closing && t->hold.retried_until_s != 0);
+}
+
 bool cancellation_is_withheld(struct chain_task *t)
 {
 	struct chain_task *batch = task_find(t->client, CHAIN_BATCH, t->number);
@@ -84,9 +101,7 @@ bool cancellation_is_withheld(struct chain_task *t)
 		return true;
 	if (batch->hold.until_s == 0 || batch->hold.epoch == 0)
 		return false;
-	/* Closing would abandon it while the gateway still retries it. */
-	if (client_state(t->client)->closing &&
-	    batch->hold.retried_until_s != 0)
+	if (would_be_abandoned(batch))
 		return false;
 	err_set(&t->problem, ERR_NOT_READY,
 		"not cancelled: the gateway accepted the batch before its "

@@ -3,7 +3,9 @@
 #include "governance/bridge/chains.h"
 
 #include "governance/bridge/treasury_calls.h"
+#include "governance/elections/enact.h"
 #include "governance/internal.h"
+#include "governance/query/index.h"
 
 #include <string.h>
 
@@ -47,16 +49,46 @@ void close_chain_apply(struct governance *g, const struct action_close_chain *a)
 		anchors_skip_last(g);
 }
 
+static bool closes_chain(const struct governance *g, const struct entry *e,
+			 uint64_t chain)
+{
+	struct enactment enacted;
+
+	if (e->p.on_chain || enactment_of(&enacted, g, e) != ERR_OK)
+		return false;
+	for (uint32_t i = 0; i < enacted.actions.count; i++) {
+		const struct action *a = &enacted.actions.list[i];
+
+		if (a->kind == ACTION_CLOSE_CHAIN &&
+		    a->close_chain.chain == chain)
+			return true;
+	}
+	return false;
+}
+
+bool governance_closing_is_decided(const struct governance *g,
+				   const struct chain_state *chain)
+{
+	const struct index_query queued = {.states = 1U << STATE_QUEUED};
+	struct index_place place = {0, 0};
+	struct index_walk walk;
+
+	index_begin(&walk, governance_index(g), &queued, &place);
+	while (index_next(&walk, &place))
+		if (closes_chain(g, entry_of(g, place.number), chain->id))
+			return true;
+	return chain->closing;
+}
+
 /* ---- Steps ---- */
 
-/* By default this covers the longest delay and retry period of a gateway. */
-static uint64_t abandon_ms(const struct governance *g,
-			   const struct chain_batch_entry *b)
+uint64_t batch_abandon_ms(const struct governance *g,
+			  const struct chain_batch *b)
 {
 	const uint64_t window_ms =
 		governance_param_global(&g->params, PARAM_EXECUTION_WINDOW);
 
-	return later(b->b.deadline_s * MS_SECOND,
+	return later(b->deadline_s * MS_SECOND,
 		     window_ms > ABANDON_MIN_MS ? window_ms : ABANDON_MIN_MS);
 }
 
@@ -70,7 +102,7 @@ static uint64_t step_ms(const struct governance *g, const struct chain_entry *c)
 	if (!c->s.closing)
 		return UINT64_MAX;
 	if (c->s.settled < c->s.next_nonce)
-		return abandon_ms(g, c->batches[c->s.settled]);
+		return batch_abandon_ms(g, &c->batches[c->s.settled]->b);
 	if (rotation_of(g, c->s.id, c->s.epoch + 1) ||
 	    (c == g->chains.main && deadlines_first(&g->chains.due, &waiting)))
 		return UINT64_MAX;

@@ -317,6 +317,12 @@ enum chain_kind governance_batch_resend_kind(const struct governance *g,
 bool governance_batch_is(const struct governance *g,
 			 const struct chain_batch *b,
 			 const struct hash *digest);
+/* Whether the chain is closing, or a proposal that closes it is queued. */
+bool governance_closing_is_decided(const struct governance *g,
+				   const struct chain_state *chain);
+/* The time from which a closing chain abandons this unsettled chain batch. */
+uint64_t batch_abandon_ms(const struct governance *g,
+			  const struct chain_batch *b);
 /* Check that a validator may sign the chain batch, under any protocol version:
  * its proposal's type permits its calls, and it binds the gateway to no other
  * network. Returns ERR_ACTION_NOT_ALLOWED otherwise. */
