@@ -1,5 +1,6 @@
 #include "bridge/cancellations.h"
 
+#include "base/clock.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/delayed_batches.h"
 #include "bridge/gateway_head.h"
@@ -74,8 +75,7 @@ static bool would_be_abandoned(const struct chain_task *t)
 	const uint64_t halfway_ms =
 		b->deadline_s * MS_SECOND / 2 + batch_abandon_ms(g, b) / 2;
 
-	return (ledger_last_block(c->main->host.ledger)->time_ms >=
-			halfway_ms &&
+	return (clock_wall_ms() >= halfway_ms &&
 		governance_closing_is_decided(g, client_state(c))) ||
 	       (client_state(c)->closing && t->hold.retried_until_s != 0);
 }

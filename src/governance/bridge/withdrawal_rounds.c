@@ -109,12 +109,12 @@ uint64_t withdrawals_next_ms(const struct governance *g)
 	return first.time_ms;
 }
 
-bool withdrawal_is_due(const struct governance *g)
+bool withdrawal_is_due(const struct governance *g, uint64_t time_ms)
 {
 	struct deadline first;
 
 	return deadlines_first(&g->chains.due, &first) &&
-	       first.time_ms <= g->advance.time_ms;
+	       first.time_ms <= time_ms;
 }
 
 static bool is_larger(const struct governance *g, uint32_t a, uint32_t b)

@@ -18,8 +18,8 @@ enum err open_withdrawals_check(const struct governance *g, uint32_t account,
 bool rounds_apply(const struct governance *g);
 /* The time from which waiting withdrawals can leave; UINT64_MAX: unknown. */
 uint64_t withdrawals_next_ms(const struct governance *g);
-/* Whether a waiting withdrawal is due at the time of the last block. */
-bool withdrawal_is_due(const struct governance *g);
+/* Whether a waiting withdrawal is due at that time. */
+bool withdrawal_is_due(const struct governance *g, uint64_t time_ms);
 /* Select the largest due withdrawals, at most `count`. Returns their number. */
 uint32_t round_select_largest(const struct governance *g, uint32_t *numbers,
 			      uint32_t count);
