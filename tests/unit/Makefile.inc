@@ -59,7 +59,8 @@ tests_unit_admin_test_readers_LDADD = $(tests_unit_admin_suites_LDADD)
 # ---- backup
 
 UNIT_BACKUP = \
-	tests/unit/backup/test_backup.c
+	tests/unit/backup/test_backup.c \
+	tests/unit/backup/test_backup_faults.c
 UNIT_SUITES += $(UNIT_BACKUP:.c=)
 $(UNIT_BACKUP:.c=): tests/unit/backup/suites$(EXEEXT)
 check_PROGRAMS += tests/unit/backup/suites
@@ -529,6 +530,13 @@ $(UNIT_STATESYNC:.c=): tests/unit/statesync/suites$(EXEEXT)
 check_PROGRAMS += tests/unit/statesync/suites
 tests_unit_statesync_suites_SOURCES = $(UNIT_STATESYNC) $(UNIT_MAIN)
 tests_unit_statesync_suites_LDADD = $(UNIT_LIBS) libstatesync.a $(LEDGER_LIBS)
+
+UNIT_STANDALONE += tests/unit/statesync/test_join_faults
+tests_unit_statesync_test_join_faults_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=clock_mono_ms,--wrap=ev_run,--wrap=chain_ask,--wrap=endpoint_survey \
+	-Wl,--wrap=net_new,--wrap=net_free,--wrap=net_send \
+	-Wl,--wrap=net_peer_first,--wrap=net_set_validators
+tests_unit_statesync_test_join_faults_LDADD = $(UNIT_LIBS) $(bcai_govd_LDADD)
 
 # ---- storage
 
