@@ -316,9 +316,10 @@ static int cmd_ANCHOR_PROVE(struct cli *cli)
 	if (!json_get_number(o, "height")) {
 		json_decref(o);
 		json_decref(chains);
-		return cli_fail_code(cli, ERR_NOT_READY,
-				     "the outcome is not anchored yet; try "
-				     "again after the next anchor");
+		return cli_fail_with(cli, ERR_NOT_READY,
+				     "the outcome is not anchored, because the "
+				     "network has no main chain",
+				     "`bcai-gov chain deploy` sets one up");
 	}
 	holds = json_get_hash(json_object_get(o, "outcome_root"), &root) &&
 		anchor_proves(o, proposal, &root);
