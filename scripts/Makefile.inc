@@ -51,6 +51,7 @@ EXTRA_DIST += .ci/run \
 	scripts/wallet/.npmrc \
 	scripts/wallet/package-lock.json \
 	scripts/wallet/package.json \
+	scripts/web-coverage \
 	scripts/web/.npmrc \
 	scripts/web/copies.js \
 	scripts/web/eslint.js \

@@ -82,6 +82,7 @@ def origin_of(url):
 
 class Browser:
     running = 0
+    counts_lines = False
 
     def __init__(self, context, size=PHONE, dark=False, lang="en", full=False):
         """Start Chromium's headless shell, or with `full` the whole browser. The shell
@@ -144,7 +145,10 @@ class Browser:
         """Quit the browser and wait for its helper processes. They briefly
         outlive it and become children of this process. Their exit status is
         ignored."""
-        self.driver.quit()
+        try:
+            self.save_coverage()
+        finally:
+            self.driver.quit()
         Browser.running -= 1
         if not Browser.running:
             wait_until("the browser has ended", WAIT_S, lambda: not [
@@ -153,6 +157,26 @@ class Browser:
 
     def devtools(self, command, **params):
         return self.driver.execute_cdp_cmd(command, params)
+
+    # --- Line coverage, for scripts/web-coverage
+
+    def start_coverage(self) -> None:
+        """If $NODE_V8_COVERAGE is set, count the executed code of the scripts that the
+        current page loads from now on."""
+        if os.environ.get("NODE_V8_COVERAGE"):
+            self.devtools("Profiler.enable")
+            self.devtools("Profiler.startPreciseCoverage", callCount=True, detailed=True)
+            self.counts_lines = True
+
+    def save_coverage(self) -> None:
+        """Write the counters as Node.js does, and stop counting."""
+        if not self.counts_lines:
+            return
+        self.counts_lines = False
+        with tempfile.NamedTemporaryFile("w", suffix=".json", delete=False,
+                                         dir=os.environ["NODE_V8_COVERAGE"]) as file:
+            json.dump(self.devtools("Profiler.takePreciseCoverage"), file)
+        self.devtools("Profiler.stopPreciseCoverage")
 
     # --- Device emulation
 
@@ -190,6 +214,7 @@ class Browser:
     # --- User actions
 
     def open(self, url):
+        self.save_coverage()
         self.origins.add(origin_of(url))
         self.driver.get(url)
 

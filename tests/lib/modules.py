@@ -52,6 +52,7 @@ def load(browser, net, **keys):
     """Load the modules. `keys` maps a global variable to the name of the test
     network's key that it receives."""
     browser.open(net.up["nodes"][0]["http"] + "/icon.svg")
+    browser.start_coverage()
     browser.run(LOAD)
     for variable, name in keys.items():
         browser.run("""window[args[0]] = await keyFromSeed(
