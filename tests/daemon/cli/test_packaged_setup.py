@@ -10,6 +10,7 @@ from lib.context import Context
 from lib.one_server import DOMAIN
 from lib.packaged_site import BACKUPS, CADDYFILE, DATA, OTHER_SITE, UNITS, Machine, texts, write
 
+pytestmark = pytest.mark.core
 REFUSED, NOT_FOUND, CHECK_FAILED = 1, 5, 6
 SITE_FILE = CADDYFILE.with_name("bcai-gov.caddy")
 WITH_CADDY = ("--proxy", "caddy")
@@ -138,3 +139,26 @@ def test_packaged_site_without_a_proxy(context: Context) -> None:
         rows = machine.run("doctor", code=CHECK_FAILED)
     assert f"certbot has settings for {DOMAIN}" in texts(rows, "renewal")
     assert "systemctl disable --now caddy" in texts(rows, "proxy", ok=False)
+
+
+def test_package_without_systemd(context: Context) -> None:
+    """The commands are left to root, and Caddy's file is outside the service's directory."""
+    machine = Machine(context)
+    shutil.rmtree("/run/systemd")
+    shutil.rmtree(CADDYFILE.parent)
+    node, backup, caddy = (row["command"] for row in machine.setup("--votes", "days")["commands"])
+    assert all(command.startswith("/sbin/runuser -u bcai-gov -- ") for command in (node, backup))
+    assert caddy.endswith(f"--config {SITE_FILE}")
+    assert f"\n{DOMAIN} {{" in SITE_FILE.read_text("utf-8")
+    assert machine.calls == []
+
+
+def test_doctor_reports_stopped_mail_units(context: Context) -> None:
+    """A site with mail needs the sender, and the timer that mails alerts."""
+    machine = Machine(context)
+    machine.found()
+    write(DATA / "mail/config.yaml", f"server: smtp://localhost:1\nfrom: vote@{DOMAIN}\n"
+                                     f"url: https://{DOMAIN}\nadmin: admin@{DOMAIN}\n")
+    rows = machine.run("doctor", code=CHECK_FAILED, failing=("is-active bcai-gov-mail.service",))
+    assert "run: systemctl start bcai-gov-mail.service" in texts(rows, "mail", ok=False)
+    assert f"the recipient is admin@{DOMAIN}" in texts(rows, "alerts")

@@ -211,6 +211,35 @@ static void a_failed_write_leaves_no_file(void **state)
 	backup_output_fini(&o);
 }
 
+static void unreadable_mail_files_are_reported_and_left_out(void **state)
+{
+	struct passphrase *passphrase;
+	struct err_text omitted = {""};
+	struct bytes sealed;
+
+	(void)state;
+	make_file("passphrase", "a long enough passphrase\n");
+	OK(passphrase_from_file(&passphrase, in_dir("passphrase"), NULL));
+	make_dir("keys");
+	make_dir(BACKUP_MAIL);
+	make_file(BACKUP_MAIL "/password", "secret");
+	make_loop(BACKUP_MAIL "/link");
+	make_loop(BACKUP_REMINDERS);
+	OK(backup_secrets_seal(&sealed, dir, in_dir(BACKUP_CONFIG_NAME),
+			       passphrase, &omitted, NULL));
+	assert_string_equal(omitted.text, BACKUP_REMINDERS " and 1 more");
+	backup_secrets_forget(&sealed);
+
+	make_file("keys/node.key", "damaged");
+	assert_int_not_equal(backup_secrets_seal(&sealed, dir,
+						 in_dir(BACKUP_CONFIG_NAME),
+						 passphrase, &omitted, &text),
+			     ERR_OK);
+	expect_message("keys/node.key");
+	assert_null(sealed.data);
+	passphrase_free(&passphrase);
+}
+
 /* ---- Reading ---- */
 
 static void metadata_must_describe_the_contents(void **state)
@@ -392,6 +421,7 @@ TEST_SUITE(test_backup_faults)
 		CASE(a_missing_or_shrinking_file_fails_the_backup),
 		CASE(pruning_during_the_start_fails_the_backup),
 		CASE(a_failed_write_leaves_no_file),
+		CASE(unreadable_mail_files_are_reported_and_left_out),
 		CASE(metadata_must_describe_the_contents),
 		CASE(a_backup_that_changes_after_its_check_is_refused),
 		CASE(pages_report_a_lost_file_and_refuse_writes),

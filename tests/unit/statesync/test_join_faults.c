@@ -49,6 +49,8 @@ struct peer {
 	enum snapshot_topic topic;
 	enum cut cut;
 	uint32_t epoch; /* of its offer */
+	bool lags;	/* its offer is one block older */
+	bool garbles_checkpoints;
 	bool is_up;
 	struct public_key key;
 };
@@ -75,6 +77,8 @@ static struct {
 } world;
 
 static const struct hash GENESIS = {{7}};
+static const struct block_header EARLIER = {.height = HEIGHT - 1,
+					    .view = HEIGHT - 1};
 
 /* ---- The state ---- */
 
@@ -133,6 +137,7 @@ static void write_offer(struct writer *w, const struct peer *p)
 	struct writer certificate;
 
 	offer.epoch = p->epoch;
+	offer.height -= p->lags;
 	writer_init(&certificate, raw, sizeof(raw));
 	certify(&certificate, &offer);
 	write_blob(w, raw, certificate.size);
@@ -147,6 +152,11 @@ static void write_data(struct writer *w, const struct request *r)
 		write_offer(w, r->peer);
 	} else if (r->question.topic == SNAPSHOT_HEAD) {
 		write_bytes(w, s->head->raw, s->head->size);
+	} else if (r->question.topic == SNAPSHOT_HEADERS) {
+		block_header_write(w, &EARLIER);
+	} else if (r->question.topic == SNAPSHOT_CHECKPOINT &&
+		   r->peer->garbles_checkpoints) {
+		write_u8(w, 0);
 	} else if (r->question.topic == SNAPSHOT_CHUNK) {
 		const struct subtree *c = &s->head->chunks[r->question.index];
 
@@ -414,6 +424,43 @@ static void a_peer_cannot_evade_a_trusted_checkpoint_by_silence(void **state)
 	}
 }
 
+static void a_peer_with_an_older_snapshot_is_reported(void **state)
+{
+	(void)state;
+	OK(join((struct peer){FAULT_LACKS, SNAPSHOT_HEAD, .lags = true},
+		CORRECT));
+	assert_int_equal(world.result.checkpoint.height, HEIGHT);
+	expect_in("offered an older snapshot",
+		  world.result.peers[0].fault.text);
+}
+
+static void only_the_trusted_block_confirms_a_history(void **state)
+{
+	struct join_order order = order_for(world.dir);
+
+	(void)state;
+	order.compare_only = true;
+	order.witnesses[0] = (struct join_witness){EARLIER.height, GENESIS};
+	order.witness_count = 1;
+	world.peers[1] = ABSENT;
+	world.peers[0] = CORRECT;
+	assert_int_equal(join_run(&world.result, &order, &world.text),
+			 ERR_NO_SOURCE);
+	expect_in("has a different history", world.text.text);
+
+	/* The hash may be that of the checkpoint, so this is no conflict. */
+	world.peers[0] = (struct peer){.garbles_checkpoints = true};
+	assert_int_equal(join_run(&world.result, &order, &world.text),
+			 ERR_CHECK_FAILED);
+	expect_in("does not have the certificate yet", world.text.text);
+	assert_true(world.result.inconclusive);
+
+	block_digest(&order.witnesses[0].hash, &GENESIS, &EARLIER);
+	world.peers[0] = CORRECT;
+	OK(join_run(&world.result, &order, &world.text));
+	assert_true(world.result.compared);
+}
+
 static void a_full_replay_needs_a_response_from_a_named_peer(void **state)
 {
 	struct join_order order = order_for(world.dir);
@@ -507,6 +554,8 @@ int main(void)
 			a_full_replay_needs_a_response_from_a_named_peer),
 		cmocka_unit_test(
 			a_peer_cannot_evade_a_trusted_checkpoint_by_silence),
+		cmocka_unit_test(a_peer_with_an_older_snapshot_is_reported),
+		cmocka_unit_test(only_the_trusted_block_confirms_a_history),
 		cmocka_unit_test(a_faulty_chain_gives_no_anchor),
 	};
 
