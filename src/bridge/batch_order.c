@@ -108,8 +108,11 @@ static bool is_ordered_after(const struct chain_task *t,
 /* Whether its next attempt is one within the limits, which needs no turn. */
 static bool needs_no_turn(const struct chain_task *t)
 {
+	const struct dry_run *run = &t->dry_run;
+
 	return is_set_aside(t) &&
-	       (!is_due(t) || (t->dry_run.is_known && !t->dry_run.held));
+	       (!is_due(t) ||
+		(!run->held && (run->is_known || run->is_unsupported)));
 }
 
 static bool is_frozen(const struct chain_task *t)
@@ -177,13 +180,12 @@ const struct chain_task *batch_order_unchecked(const struct chain_task *t)
 	if (!keeps_order(t))
 		return NULL;
 	for (struct chain_task *x = t->client->tasks; x; x = x->next) {
-		if (!is_ordered_after(t, x) || !is_retried(x) ||
-		    x->unsent.yields)
+		if (!is_ordered_after(t, x) || !is_retried(x))
 			continue;
 		if (x->dry_run.started_ms < t->dry_run.started_ms)
 			dry_run_ask(x);
 		if (x->dry_run.state == DRY_RUN_ASKING ||
-		    dry_run_is_interrupted(&x->dry_run))
+		    (dry_run_is_interrupted(&x->dry_run) && !x->unsent.yields))
 			return x;
 	}
 	return NULL;
@@ -216,13 +218,14 @@ static bool await_funding(const struct chain_task *t,
 	return false;
 }
 
-/* The later emergency may be a correction, which is not signed before this
- * emergency has ended. */
+/* A later emergency for the same contract is not signed until this emergency
+ * has ended. */
 static bool precedes_emergency(const struct chain_task *t)
 {
 	for (const struct chain_task *x = t->client->tasks; x; x = x->next)
 		if (x->kind == CHAIN_BATCH && x->number > t->number &&
-		    task_batch(t)->emergency && task_batch(x)->emergency)
+		    task_batch(t)->emergency && task_batch(x)->emergency &&
+		    tasks_share_a_target(t, x))
 			return true;
 	return false;
 }

@@ -259,8 +259,8 @@ static void tell_dry_run(struct chain_task *t)
 			 t->dry_run.reason.text);
 }
 
-static bool share_a_target(const struct chain_task *a,
-			   const struct chain_task *b)
+bool tasks_share_a_target(const struct chain_task *a,
+			  const struct chain_task *b)
 {
 	struct chain_call calls[2][LIMIT_EXECUTED_ACTIONS];
 	struct chain_batch_data data[2];
@@ -287,7 +287,7 @@ static bool follows_emergency(struct chain_task *t)
 		if (before->kind != CHAIN_BATCH ||
 		    !task_batch(before)->emergency || relay_is_met(before) ||
 		    before->hold.retried_until_s != 0 ||
-		    !share_a_target(before, t))
+		    !tasks_share_a_target(before, t))
 			continue;
 		err_set(&t->problem, ERR_NOT_READY,
 			"not signed: waiting for emergency batch %" PRIu64

@@ -73,6 +73,9 @@ void task_batch_data(struct chain_batch_data *out,
 /* The digest that the signers of that gateway epoch sign. */
 void task_batch_digest(struct hash *out, const struct chain_task *t,
 		       uint64_t epoch);
+/* Whether two chain batches call a common contract. */
+bool tasks_share_a_target(const struct chain_task *a,
+			  const struct chain_task *b);
 /* Also sets t->goal, which differs for each step. */
 void task_set_step(struct chain_task *t, enum relay_step step);
 /* The gateway epoch whose signers sign the task. */

@@ -97,7 +97,8 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 	const bool held = abi_begin(&r, raw, "BeyondLimit()");
 
 	free((void *)raw.data);
-	out->is_unsupported = refuses_contract_sender(e, text);
+	out->is_unsupported =
+		!out->has_completed && refuses_contract_sender(e, text);
 	if (e == ERR_OK || held) {
 		out->state = DRY_RUN_GOOD;
 	} else if (e == ERR_CHAIN_REVERTED) {
@@ -109,7 +110,7 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 			out->reason = *text;
 		return;
 	}
-	out->is_known = true;
+	out->is_known = out->has_completed = true;
 	out->held = held;
 	out->fails = out->state == DRY_RUN_BAD;
 }

@@ -29,7 +29,8 @@ struct dry_run {
 	/* The last conclusive result, which outlasts an endpoint's failure. */
 	bool is_known, fails;
 	bool held;	     /* succeeds after the gateway's delay */
-	bool is_unsupported; /* the endpoints refuse a contract as the sender */
+	bool has_completed;  /* at some endpoint, at least once */
+	bool is_unsupported; /* never completed, because of EIP-3607 */
 	uint64_t started_ms;
 };
 

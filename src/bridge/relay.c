@@ -271,7 +271,6 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 		"%.160s",
 		head_time_left(span, t->client, until_s),
 		t->dry_run.reason.text);
-	batch_unsent_reset(t);
 	try_later(t);
 }
 
@@ -322,6 +321,10 @@ static void on_call(void *context, enum err e, const json_t *result,
 		return;
 	mainchain_look(t->client->main);
 	t->order.is_blocked = false;
+	if (e == ERR_CHAIN_REVERTED)
+		batch_unsent_reset(t);
+	else if (e != ERR_OK)
+		batch_unsent_note(t);
 	if (e == ERR_CHAIN_REVERTED && t->kind == CHAIN_BATCH &&
 	    dry_run_is_still_tried(&t->dry_run, &until_s, data)) {
 		keep_trying(t, until_s);
@@ -335,8 +338,6 @@ static void on_call(void *context, enum err e, const json_t *result,
 		describe_revert(t, data);
 	else
 		t->problem = *text;
-	if (e != ERR_OK && e != ERR_CHAIN_REVERTED)
-		batch_unsent_note(t);
 	if (e != ERR_OK)
 		try_later(t);
 	else if (t->kind == CHAIN_BATCH)

@@ -1231,7 +1231,7 @@ bool chain_payer_balance(const struct chain_sender *s, struct u256 *wei,
 {
 	*wei = s->balance;
 	fee_market_reserve(&s->market, reserve);
-	return memcmp(wei->b, reserve->b, U256_BYTES) < 0;
+	return fee_market_is_low(&s->market, wei);
 }
 
 /* ---- beginning and end */

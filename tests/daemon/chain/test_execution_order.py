@@ -376,7 +376,8 @@ def test_batch_without_a_simulation_yields(context: Context, request_kind: str) 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [3, 4])
 def test_endpoint_without_dry_runs_can_relay(context: Context, version: int) -> None:
-    """The endpoint applies EIP-3607 to `eth_call`. A payment is made although it has failed once."""
+    """The endpoint applies EIP-3607 to `eth_call`. A payment is made although it has failed, and
+    although an earlier payment still fails in its turn."""
     net = start(context, version=version)
     main, = net.chains
     point, = behind(net, "plain")
@@ -385,8 +386,15 @@ def test_endpoint_without_dry_runs_can_relay(context: Context, version: int) -> 
         if is_dry_run(main, params):
             raise Refusal("own", -32000, "sender not an eoa")
     point.own_eth_call = refuse
-    number, = passed(net, pay(main, GATE, 7))
+    earlier, number = in_order(net, pay(main, FRIEND, COIN), pay(main, GATE, 7))
     wait_problem(net, number, "or longer")
+    if version == 4:
+        main.rpc("anvil_setCode", FRIEND, REFUSING)
+        later(main, 2 * HOUR_S)
+        wait_problem(net, number, SET_ASIDE)
+        send_as(main, main.gateway, main.gateway, f"amendTerms(uint8,{TERMS})", 1, f"({DAY_S},0,0,0,[],0,[],0)")
+        later(main, DAY_S)
+        wait_problem(net, earlier, "or longer")
     main.rpc("anvil_setCode", GATE, "0x")
     wait_outcome(net, number)
     assert point.refused["own"]
