@@ -503,8 +503,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A passed proposal has ended without being executed."
-          description: "The decision is not retried, and needs a new vote."
+          summary: "A passed proposal has ended without a confirmed execution."
+          description: "The decision is not retried. Check on the chain what was paid before a new vote."
           first_command: "bcai-gov proposal list --state accepted"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#decisionnotexecuted"
 

@@ -619,8 +619,9 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_DECISION_NOT_EXECUTED] = {
 	"DecisionNotExecuted", SEVERITY_WARNING,
 	.when = {METRIC_DECISIONS_FAILED, TEST_GREW, HOUR},
-	.summary = "A passed proposal has ended without being executed.",
-	.voters = "The decision is not retried, and needs a new vote.",
+	.summary = "A passed proposal has ended without a confirmed execution.",
+	.voters = "The decision is not retried. Check on the chain what was "
+		  "paid before a new vote.",
 	.command = "bcai-gov proposal list --state accepted",
 	.then = "The node's alert names the latest proposal and its cause, and "
 		"the log has a line `passed, but` for each. Read "

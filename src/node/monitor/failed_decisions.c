@@ -27,8 +27,7 @@ static void describe_cause(char out[ERR_TEXT_BYTES], const struct proposal *p,
 		chain_revert_describe(out, ERR_TEXT_BYTES,
 				      (struct bytes){b->settled.reason,
 						     b->settled.reason_size});
-		if (out[0])
-			return;
+		return;
 	}
 	if (p->state == STATE_EXECUTION_FAILED)
 		cause = error_info(p->failure)->sentence;
