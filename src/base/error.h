@@ -602,8 +602,9 @@
 	  "df -i); also check quotas and the file size limit (ulimit -f)")     \
 	X(DATA_OTHER_KEY, 706, "data_other_key",                               \
 	  "the file was written for a different key",                          \
-	  "each key has its own sign log or transaction journal; restore the " \
-	  "latest one that was written with this key")                         \
+	  "each key has its own sign log or transaction journal; check that "  \
+	  "the key is the intended one, and never use an old copy of a sign "  \
+	  "log")                                                               \
 	X(FILE_EXISTS, 707, "file_exists",                                     \
 	  "the file, directory or setting already exists",                     \
 	  "choose another location; do not remove existing data unless you "   \

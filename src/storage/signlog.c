@@ -97,7 +97,9 @@ static enum err check_header(const uint8_t *data, size_t size,
 				  "network");
 	if (!public_key_equal(&found.key, &identity->key))
 		return err_set(text, ERR_DATA_OTHER_KEY,
-			       "the sign log belongs to a different key");
+			       "the sign log belongs to a different key; put "
+			       "that key back, or run \"bcai-gov key "
+			       "recover-sign-log --replace\" to keep this key");
 	return ERR_OK;
 }
 

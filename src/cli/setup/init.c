@@ -177,7 +177,8 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	if (given == (cli_option(cli, "chain-id") != NULL))
 		return err_set(text, ERR_USAGE,
 			       "give either --genesis FILE for an existing "
-			       "network or --chain-id ID for a new one");
+			       "network or --chain-id ID for a new one; with "
+			       "--genesis, --genesis-hash verifies the file");
 	if (given &&
 	    (cli_option(cli, "preset") || cli_option(cli, "registrars")))
 		return err_set(

@@ -341,7 +341,8 @@ static int cmd_KEY_RECALL(struct cli *cli)
 static const struct cli_option RECALL_OPTIONS[] = {
 	{"replace", NULL, false,
 	 "Also replace a valid sign log, in a rollback or for an old copy; it "
-	 "is kept as keys/sign.log.abandoned"},
+	 "is kept as keys/sign.log.abandoned, or as keys/sign.log.other-key "
+	 "if it belongs to another key"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_KEY_RECALL = {

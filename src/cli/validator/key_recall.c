@@ -15,24 +15,27 @@
 #include <stdlib.h>
 
 /* A valid log is more reliable than the records of other validators, so it
- * needs --replace. Rename a damaged log, so that it can be investigated. */
+ * needs --replace. A damaged log is renamed, so that it can be investigated. So
+ * is the log of another key, because that key may be the right one after all.
+ */
 static enum err make_way(const char *path,
-			 const struct signlog_identity *identity,
+			 const struct signlog_identity *identity, bool replaces,
 			 struct err_text *text)
 {
-	char aside[FILE_PATH_BYTES + sizeof(".damaged")];
+	char aside[FILE_PATH_BYTES + sizeof(".other-key")];
 	enum err e = signlog_check(path, identity, text);
 
-	if (e == ERR_OK)
+	if (e == ERR_OK && !replaces)
 		return err_set(text, ERR_FILE_EXISTS,
 			       "%s exists and is valid; start the node, or use "
 			       "--replace in a rollback or for an old copy",
 			       path);
 	if (e == ERR_NOT_FOUND)
 		return ERR_OK;
-	if (e != ERR_DATA_DAMAGED)
+	if (e != ERR_DATA_DAMAGED && !(e == ERR_DATA_OTHER_KEY && replaces))
 		return e;
-	snprintf(aside, sizeof(aside), "%s.damaged", path);
+	snprintf(aside, sizeof(aside), "%s.%s", path,
+		 e == ERR_DATA_DAMAGED ? "damaged" : "other-key");
 	return rename(path, aside) == 0
 		       ? ERR_OK
 		       : file_fail(text, errno, "rename", path);
@@ -77,10 +80,9 @@ static enum err prepare(const struct cli *cli, const char *path,
 					   .is_gap_local = old.is_gap_local,
 					   .is_sole = is_sole};
 
-	e = make_way(path, identity, text);
-	if (e == ERR_FILE_EXISTS && cli->command == CLI_KEY_RECALL &&
-	    cli_flag(cli, "replace"))
-		e = ERR_OK;
+	e = make_way(path, identity,
+		     cli->command == CLI_KEY_RECALL && cli_flag(cli, "replace"),
+		     text);
 	/* The operator can change the statement until the node has recovered.
 	 */
 	if (e == ERR_FILE_EXISTS && is_sole != old.is_sole &&

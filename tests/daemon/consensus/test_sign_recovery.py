@@ -85,6 +85,29 @@ def test_sign_recovery_second_process(context):
     nobody_contradicts(net)
 
 
+def test_sign_recovery_log_of_another_key(context):
+    """The operator has replaced the key, for example after a premature `join`. The refusal names a
+    command that works, and that keeps the other log."""
+    net, numbers = start(context)
+    victim, other = net.nodes[1], net.nodes[2]
+    victim.stop()
+    log = os.path.join(victim.folder, "keys", "sign.log")
+    with open(os.path.join(other.folder, "keys", "sign.log"), "rb") as file:
+        foreign = file.read()
+    with open(log, "wb") as file:
+        file.write(foreign)
+    words = ["--data-dir", victim.folder, "key", "recover-sign-log", "--yes"]
+    assert "recover-sign-log --replace" in net.cli(*words, expect=1).data["error"]["message"]
+    net.cli(*words, "--replace", expect=0)
+    with open(log + ".other-key", "rb") as file:
+        assert file.read() == foreign
+    victim.start()
+    with load(net, numbers) as work:
+        wait_until(f"{victim.name} signs again", 60, lambda: signs(victim))
+        work.wait_acknowledged(5)
+    nobody_contradicts(net)
+
+
 def test_sign_recovery_lost_log(context):
     """A validator with a lost or corrupt sign log signs again after its
     operator confirms that no other machine uses the key."""
