@@ -485,7 +485,7 @@
 	  "use at most 63 letters, digits, dots, dashes and underscores")      \
 	X(KEY_KIND, 507, "key_kind", "the key is of the wrong type",           \
 	  "accounts and nodes need an Ed25519 key, and EVM chains need a "     \
-	  "secp256k1 key")                                                     \
+	  "secp256k1 key, which `key new` and `key import` make with --evm")   \
 	X(SIGNATURE_RULE, 508, "signature_rule",                               \
 	  "the installed libsodium does not verify signatures as the network " \
 	  "requires",                                                          \

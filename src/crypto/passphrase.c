@@ -290,8 +290,9 @@ enum err passphrase_from_terminal(struct passphrase **out, const char *prompt,
 	enum err e;
 
 	if (fd < 0)
-		return err_set(text, ERR_KEY_NO_PASSPHRASE,
-			       "cannot prompt for it without a terminal");
+		return err_set(
+			text, ERR_KEY_NO_PASSPHRASE,
+			"cannot prompt for the passphrase without a terminal");
 	p = passphrase_new();
 	err_set(text, ERR_OK, "no passphrase was entered");
 	e = ask_once(p, fd, prompt);

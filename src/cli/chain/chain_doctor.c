@@ -526,21 +526,42 @@ static void check_deposits(struct doctor *d)
 }
 
 /* A node reads its chains from the configuration only when it starts. */
-static void report_unconfigured(struct doctor *d)
+static bool file_has_contracts(const struct doctor *d)
 {
 	struct config_set *set = config_new();
+	const struct config_chain *config = NULL;
 	char path[FILE_PATH_BYTES];
-	const bool is_in_file =
-		!file_path(path, d->cli->data_dir, "config.yaml") &&
-		chain_config_read(set, path,
-				  json_get_number(d->chain, "chain"));
 
+	if (!file_path(path, d->cli->data_dir, "config.yaml"))
+		config = chain_config_read(set, path,
+					   json_get_number(d->chain, "chain"));
+
+	const bool has =
+		config && !evm_address_is_zero(&config->contracts.gateway);
+
+	config_free(&set);
+	return has;
+}
+
+static void report_unconfigured(struct doctor *d)
+{
 	add_finding(d->findings, "config", false,
 		    "this validator does not sign or relay for the chain; %s",
-		    is_in_file ? "restart the node, which has not loaded the "
-				 "chain from config.yaml"
-			       : "run \"chain adopt\" and restart the node");
-	config_free(&set);
+		    file_has_contracts(d)
+			    ? "restart the node, which has not loaded the "
+			      "chain from config.yaml"
+			    : "run \"chain adopt\" and restart the node");
+}
+
+/* False for a chain that the running node uses only for its token. */
+static bool has_gateway(const json_t *chain)
+{
+	struct chain_contracts contracts;
+
+	return json_get_flag(chain, "open") ||
+	       (json_get_contracts(json_object_get(chain, "contracts"),
+				   &contracts) &&
+		!evm_address_is_zero(&contracts.gateway));
 }
 
 /* The node's chain keys serve all chains, so only the first chain has their
@@ -551,7 +572,9 @@ static void check_chain(struct doctor *d, bool is_first)
 	size_t before = json_array_size(d->findings);
 	const char *problem = json_get_text(d->chain, "problem");
 	const json_t *contracts = json_object_get(d->chain, "contracts");
-	bool has_contracts = json_get_contracts(contracts, &d->contracts);
+	const bool has_contracts =
+		json_get_contracts(contracts, &d->contracts) &&
+		!evm_address_is_zero(&d->contracts.gateway);
 
 	if (json_get_flag(d->chain, "closing"))
 		add_finding_warning(d->findings, "open",
@@ -562,6 +585,10 @@ static void check_chain(struct doctor *d, bool is_first)
 			    "the chain is closed; to open it again, remove it "
 			    "from the configuration and run \"chain deploy\" "
 			    "or \"chain adopt\"");
+	else if (!has_gateway(d->chain) && file_has_contracts(d))
+		add_finding(d->findings, "open", false,
+			    "the contracts are not checked yet; restart the "
+			    "node, which has not loaded them from config.yaml");
 	else if (!json_get_flag(d->chain, "open") && !is_configured)
 		add_finding(
 			d->findings, "open", false,
@@ -645,17 +672,6 @@ static int take_role(struct doctor *d)
 	return CLI_EXIT_OK;
 }
 
-/* A chain that is configured only for its token has nothing else to check. */
-static bool is_only_for_token(const json_t *chain)
-{
-	struct chain_contracts contracts;
-
-	return !json_get_flag(chain, "open") &&
-	       (!json_get_contracts(json_object_get(chain, "contracts"),
-				    &contracts) ||
-		evm_address_is_zero(&contracts.gateway));
-}
-
 static int examine(struct doctor *d, const json_t *chains)
 {
 	const struct power_token *token = cli_power_token(d->cli);
@@ -673,7 +689,7 @@ static int examine(struct doctor *d, const json_t *chains)
 	if (token)
 		diagnosis_add(d->findings, d->cli, token, d->validates);
 	json_array_foreach (chains, i, d->chain)
-		if (!token || !is_only_for_token(d->chain))
+		if (!token || has_gateway(d->chain) || file_has_contracts(d))
 			check_chain(d, i == 0);
 	well = are_findings_good(d->findings);
 	code = cli_emit(d->cli, d->findings, show_list);

@@ -120,6 +120,7 @@ class Site:
             step.expect_excerpts(trial, deployed)
             assert " ETH, for " in row(deployed, "paid") and "(Sepolia)" in deployed
             assert "in 0 transactions" in step.run(self.root, "chain deploy", without="--dry-run")
+            assert "restart the node" in self.root.run("bcai-gov chain doctor", code=CHECK_FAILED)
             key = pathlib.Path(self.root.node, "keys/chain.key")
             moved = key.rename(key.with_suffix(".away"))
             assert "put that key back" in step.run(self.root, "chain deploy", code=CHECK_FAILED)
