@@ -407,7 +407,8 @@ static void describe(struct smtp *s, CURLcode result, struct err_text *out)
 			s->stage == STAGE_CONNECT &&
 					result != CURLE_PEER_FAILED_VERIFICATION
 				? "; check server: port 587 usually needs "
-				  "smtp://, and port 465 smtps://"
+				  "smtp://, port 465 smtps://, and a local "
+				  "server tls=none"
 				: "");
 	mail_mask_secrets(out->text);
 }
