@@ -228,8 +228,8 @@ static enum err take_tokens(const struct spec *s, const char *word,
 			"decimals, and 1.5e18 if it has 18",
 			s->words[0], word,
 			decimals == DECIMALS_UNKNOWN
-				? "no node reports the token's decimals, so "
-				  "give"
+				? "no node reports the token's decimals; check "
+				  "its address, or give"
 				: "write 1.5tokens, or give");
 	warn_of_base_units(s, word, "token", decimals);
 	if (amount_spec_has_unit(word, "token"))

@@ -120,7 +120,8 @@ static enum err scale_amount(struct list *l, struct action *a, struct numeral n,
 
 	if (decimals < 0)
 		return err_set(text, ERR_MALFORMED,
-			       "the node does not report the token's decimals");
+			       "the node does not report the token's decimals; "
+			       "check the token's address");
 	if (n.places > (unsigned)decimals)
 		return err_set(text, ERR_MALFORMED,
 			       "the amount has more than %d decimal places",
@@ -186,6 +187,29 @@ static enum err read_row(struct list *l, struct action *a, size_t row,
 	return ERR_OK;
 }
 
+static bool is_same(const struct action_transfer *a,
+		    const struct action_transfer *b)
+{
+	return evm_address_equal(&a->to, &b->to) &&
+	       evm_address_equal(&a->token, &b->token) &&
+	       memcmp(a->amount.b, b->amount.b, U256_BYTES) == 0;
+}
+
+/* A row that was pasted twice would be paid twice. */
+static enum err check_repeats(const struct sheet *s, const struct action *rows,
+			      struct err_text *text)
+{
+	for (size_t row = 1; row < sheet_rows(s); row++)
+		for (size_t first = 0; first < row; first++)
+			if (is_same(&rows[first].transfer, &rows[row].transfer))
+				return sheet_fail(
+					s, row, text,
+					"repeats the payment of line %u; if "
+					"both are intended, add them up",
+					sheet_line(s, first));
+	return ERR_OK;
+}
+
 enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
 			   uint32_t *count, const char *path,
 			   struct err_text *text)
@@ -218,6 +242,8 @@ enum err payment_list_read(struct cli *cli, struct action actions[ACTIONS_MAX],
 		e = find_only_chain(&l, text);
 	for (size_t row = 0; !e && row < rows; row++)
 		e = read_row(&l, &actions[(*count)++], row, text);
+	if (!e)
+		e = check_repeats(l.sheet, &actions[*count - rows], text);
 	if (!e && l.assets.is_requested)
 		cli_note(cli, "token amounts are converted with the decimals "
 			      "that the node reports");

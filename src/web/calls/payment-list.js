@@ -111,7 +111,10 @@ export async function readPayments(text, { chains, most, decimalsOf }) {
 		if (token && !decimals.has(token)) decimals.set(token, await decimalsOf(chain, token));
 		const places = decimals.get(token);
 		if (typeof places !== "number") throw new ListError("payments.decimals", row.line, `${token}`);
-		actions.push({ kind: "transfer", chain, token, to, amount: baseUnits(amount, mark, places, row.line) });
+		const units = baseUnits(amount, mark, places, row.line);
+		const first = actions.findIndex((other) => other.to === to && other.token === token && other.amount === units);
+		if (first >= 0) throw new ListError("payments.repeated", row.line, rows[first].line);
+		actions.push({ kind: "transfer", chain, token, to, amount: units });
 	}
 	return actions;
 }

@@ -37,6 +37,7 @@ for (const [text, expected, chains] of [
     [`to,token,amount,token_type\n${to},${token},1,nft`, "type 2"],
     [head + good, "chain 2", ["1", "10"]],
     [`chain,${head}1,${good}10,${good}`, "chain 3", ["1", "10"]],
+    [`${head}${good}${to},coin,2\n${to},Coin,1.50`, "repeated 4"],
     [head + good.repeat(4), "count 1"],
     [head, "count 1"],
     [good, "header 1"],

@@ -83,6 +83,7 @@ const phrases = {
 	"payments.header": "Die Liste muss mit einer Kopfzeile mit den Spalten „recipient“, „amount“ und „token“ beginnen.",
 	"payments.other": "Zeile {line}: „{value}“ ist keine Zahlung. Entfernen Sie die Zeile.",
 	"payments.places": "Zeile {line}: Diese Währung hat nur {value} Dezimalstellen.",
+	"payments.repeated": "Zeile {line} wiederholt die Zahlung aus Zeile {value}. Falls beide gewollt sind, in einer Zeile zusammenfassen.",
 	"payments.to": "Zeile {line}: „{value}“ ist keine gültige Adresse auf dieser Chain.",
 	"payments.token": "Zeile {line}: „{value}“ ist weder die Adresse eines Tokens noch „coin“.",
 	"payments.type": "Zeile {line}: „token_type“ muss für einen Token „erc20“ und für den Coin „native“ sein.",

@@ -81,6 +81,7 @@ const phrases = {
 	"payments.header": "The list must start with a header that has the columns “recipient”, “amount” and “token”.",
 	"payments.other": "Line {line}: “{value}” is not a payment. Remove the line.",
 	"payments.places": "Line {line}: this asset has only {value} decimal places.",
+	"payments.repeated": "Line {line} repeats the payment of line {value}. If both are intended, add them up in one line.",
 	"payments.to": "Line {line}: “{value}” is not a valid address on this chain.",
 	"payments.token": "Line {line}: “{value}” is neither a token’s address nor “coin”.",
 	"payments.type": "Line {line}: “token_type” must be “erc20” for a token, or “native” for the coin.",

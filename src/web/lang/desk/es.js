@@ -83,6 +83,7 @@ const phrases = {
 	"payments.header": "La lista debe empezar por un encabezado con las columnas «recipient», «amount» y «token».",
 	"payments.other": "Línea {line}: «{value}» no es un pago. Elimine la línea.",
 	"payments.places": "Línea {line}: este activo solo tiene {value} decimales.",
+	"payments.repeated": "La línea {line} repite el pago de la línea {value}. Si ambos son intencionados, deben sumarse en una sola línea.",
 	"payments.to": "Línea {line}: «{value}» no es una dirección válida en esta cadena.",
 	"payments.token": "Línea {line}: «{value}» no es la dirección de un token ni «coin».",
 	"payments.type": "Línea {line}: «token_type» debe ser «erc20» para un token, o «native» para la moneda.",

@@ -83,6 +83,7 @@ const phrases = {
 	"payments.header": "La liste doit commencer par un en-tête avec les colonnes « recipient », « amount » et « token ».",
 	"payments.other": "Ligne {line} : « {value} » n’est pas un paiement. Supprimez la ligne.",
 	"payments.places": "Ligne {line} : cet actif n’a que {value} décimales.",
+	"payments.repeated": "La ligne {line} répète le paiement de la ligne {value}. Si les deux sont voulus, additionnez-les sur une seule ligne.",
 	"payments.to": "Ligne {line} : « {value} » n’est pas une adresse valide sur cette chaîne.",
 	"payments.token": "Ligne {line} : « {value} » n’est ni l’adresse d’un jeton ni « coin ».",
 	"payments.type": "Ligne {line} : « token_type » doit valoir « erc20 » pour un jeton, ou « native » pour la monnaie native.",
