@@ -7,7 +7,9 @@
 #include "governance/bridge/planned_calls.h"
 #include "governance/query/index.h"
 
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define INTERVAL_TURNS 20u /* times stagger_ms */
 
@@ -132,13 +134,28 @@ void forecast_poll(struct bridge_chain *c)
 			dry_run_ask(t);
 }
 
+/* The text has the cause of the first failure, and the numbers of as many other
+ * proposals as fit. */
 static void count_failure(unsigned *count, uint32_t proposal,
 			  const struct dry_run *run, struct err_text *text)
 {
-	if (run->fails && (*count)++ == 0)
+	if (!run->fails)
+		return;
+	if (++*count == 1) {
 		err_set(text, ERR_CHAIN_REVERTED,
-			"proposal %u has passed, but would fail now: %.180s",
+			"proposal %u has passed, but would fail now: %.150s",
 			proposal, run->reason.text);
+		return;
+	}
+
+	const size_t used = strlen(text->text);
+	char more[32];
+	const size_t size = (size_t)snprintf(
+		more, sizeof(more), "%s%u",
+		*count == 2 ? "; also failing: " : ", ", proposal);
+
+	if (used + size < ERR_TEXT_BYTES)
+		memcpy(text->text + used, more, size + 1);
 }
 
 unsigned forecast_failures(const struct bridge_chain *c, struct err_text *text)

@@ -708,6 +708,11 @@ static enum err call_batch(struct rpc_call *call,
 	else
 		*out = governance_batch(g, call_number(call, "chain", 0),
 					call_number(call, "nonce", 0));
+	if (!*out && proposal)
+		return err_set(&call->text, ERR_UNKNOWN_BATCH,
+			       "a proposal gets its chain batch when its "
+			       "timelock ends; until then, see \"proposal "
+			       "show\"");
 	return *out ? ERR_OK : ERR_UNKNOWN_BATCH;
 }
 

@@ -11,12 +11,26 @@
 #include <stdio.h>
 #include <string.h>
 
+/* The state discards the signatures at the deadline, which a delayed chain
+ * batch outlasts. */
+static bool has_lost_signatures(const json_t *row)
+{
+	const json_t *s = json_object_get(row, "signed");
+	const char *state = json_get_text(row, "state");
+
+	return json_get_number(s, "weight") == 0 &&
+	       !json_get_flag(row, "foreign") &&
+	       (!strcmp(state, "certified") || !strcmp(state, "executed"));
+}
+
 static const char *signed_text(struct cli *cli, const json_t *row)
 {
 	static char cell[64];
 	const json_t *s = json_object_get(row, "signed");
 
 	(void)cli;
+	if (has_lost_signatures(row))
+		return "yes";
 	snprintf(cell, sizeof(cell), "%s of %s", json_get_text(s, "weight"),
 		 json_get_text(s, "needed"));
 	return cell;
@@ -268,9 +282,13 @@ static void show_execution(struct cli *cli, const json_t *o)
 	    strcmp(json_get_text(o, "state"), "failed") != 0)
 		printf("deadline  %s\n",
 		       show_time(json_get_number(o, "deadline_ms")));
-	printf("signed    by weight %s (%s required)\n",
-	       json_get_text(json_object_get(o, "signed"), "weight"),
-	       json_get_text(json_object_get(o, "signed"), "needed"));
+	if (has_lost_signatures(o))
+		puts("signed    yes; the ledger no longer keeps the "
+		     "signatures");
+	else
+		printf("signed    by weight %s (%s required)\n",
+		       json_get_text(json_object_get(o, "signed"), "weight"),
+		       json_get_text(json_object_get(o, "signed"), "needed"));
 	json_array_foreach (who, i, key)
 		printf("          %s\n",
 		       show_account(cli, json_string_value(key)));

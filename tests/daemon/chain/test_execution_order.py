@@ -142,6 +142,23 @@ def test_final_failure_is_explained(context: Context) -> None:
 
 
 @pytest.mark.slow
+def test_retry_after_the_deadline_shows_as_signed(context: Context) -> None:
+    """The state discards the signatures at the deadline, which must not look like a forgery."""
+    net = start(context, f"execution.window_ms={2 * DAY_S * 1000}")
+    main, = net.chains
+    number, = passed(net, pay(main, GATE, 3))
+    wait_problem(net, number, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, number, SET_ASIDE)
+    net.move_on(2 * DAY_S + HOUR_S)
+    wait_until("the deadline has passed", 60, lambda: int(execution(net, number)["signed"]["weight"]) == 0)
+    main.rpc("anvil_setCode", GATE, "0x")
+    wait_outcome(net, number)
+    expect_in("signed    yes", plain(net, "execution", "show", str(number)))
+    assert " 0 of " not in plain(net, "execution", "list")
+
+
+@pytest.mark.slow
 def test_closing_cancels_a_batch_that_is_set_aside(context: Context) -> None:
     """Its retries would outlast the closing, after which a new vote could pay a second time."""
     net = start(context, f"execution.window_ms={2 * DAY_S * 1000}")
@@ -421,12 +438,14 @@ def test_failure_is_reported_during_the_timelock(context: Context) -> None:
     """The metric, `health` and the proposal show an obstacle for as long as it exists."""
     net = start(context, "treasury.timelock_ms=86400000")
     node, main = net.nodes[0], net.chains[0]
-    number, = passed(net, pay(main, FRIEND, COIN))
+    number, other = in_order(net, pay(main, FRIEND, COIN), pay(main, OTHER, COIN))
     metric = f"chain_failing_decisions:{main.id}"
     main.rpc("anvil_setBalance", main.treasury, "0x0")
-    wait_for(node, "the failure is counted", lambda values: values[metric] == 1)
+    wait_for(node, "the failure is counted", lambda values: values[metric] == 2)
     expect("chain batches", node.rpc("execution.list")["executions"], [])
     expect_in(f"proposal {number} has passed, but would fail now: Insufficient", str(chain_health(node)))
+    expect_in(f"; also failing: {other}", str(chain_health(node)))
+    expect_in("when its timelock ends", node.cli("execution", "show", str(number)).data["error"]["message"])
     expect_in("InsufficientBalance", plain(net, "proposal", "show", str(number)))
     main.rpc("anvil_setBalance", main.treasury, hex(COIN))
     wait_for(node, "the obstacle has ended", lambda values: values[metric] == 0)
