@@ -199,7 +199,7 @@ def test_rules_runbook(context):
         if anchor not in anchors(page.parent / path if path else page) | {""}:
             raise Failure(f"the runbook links to {path}#{anchor}")
     for command in set(re.findall(r"`bcai-gov ([^`]*)`", page.read_text())):
-        words = [word for word in shlex.split(command) if word.islower()]
+        words = [word for word in shlex.split(command.split(" --")[0]) if word.islower()]
         shown = cli(*words, "--help", expect=0).out
         if f"bcai-gov {' '.join(words)}" not in shown:
             raise Failure(f"there is no command {command}: {shown}")

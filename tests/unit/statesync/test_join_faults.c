@@ -334,7 +334,7 @@ static struct join_order order_for(const char *dir)
 /* Join into a new directory, which must get a store exactly on success. */
 static enum err join(struct peer first, struct peer second)
 {
-	char dir[FILE_PATH_BYTES];
+	char dir[FILE_PATH_BYTES] = "";
 	const struct join_order order = order_for(dir);
 
 	world.peers[0] = first;
