@@ -330,7 +330,8 @@ static const struct {
 	 "settled.relayer,settled.fee_wei,settled.reason,relay,"
 	 "simulation,settled,reported.weight,reported.total,"
 	 "relay.state,relay.tx,relay.attempts,relay.held_until,"
-	 "relay.problem,simulation.ok,simulation.reason,cause"},
+	 "relay.problem,simulation.ok,simulation.reason,cause,"
+	 "relay.set_aside"},
 	{CLI_HEALTH, "name,ok,text,warning"},
 	{CLI_KEY_LIST, "name,public_key,encrypted,address,pkcs11_uri,peer_key,"
 		       "retired,error"},

@@ -212,6 +212,7 @@ static bool is_tested_with_processes(const char *name)
 {
 	static const char *const NAMES[] = {
 		"waits_for_slot",
+		"relay.set_aside",
 		"upgrade_warning",
 		"forecast",
 		"key_wait_end_ms",
