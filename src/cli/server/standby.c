@@ -74,9 +74,10 @@ void standby_report(const char *data_dir, json_t *findings)
 			findings, "standby",
 			STANDBY_NOTE
 			"%s; if it has replaced the old server, you can "
-			"confirm with: bcai-gov setup %s --activate",
+			"confirm with: bcai-gov setup %s --activate "
+			"--data-dir %s",
 			standby_awaits(data_dir, url)
 				? " until its URL leads here"
 				: ", because the backup has another host name",
-			host ? host : "localhost");
+			host ? host : "localhost", data_dir);
 }
