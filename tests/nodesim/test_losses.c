@@ -163,6 +163,58 @@ DIRECTED_TEST(loss_of_a_payload_is_noticed_by_its_proposer)
 	roll_back_one_block(false);
 }
 
+/* All validators restore one backup, and keep their sign logs. The first
+ * `complete` logs lack no block, so those nodes rebuild the empty blocks after
+ * the backup. Their finalization belongs to a block whose body is lost. */
+static void roll_back_after_empty_blocks(unsigned complete)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 1000);
+	start();
+	task_sleep(SECOND / 2);
+	host_stop(hosts);
+	EXPECT(operator_back_up(hosts));
+
+	const uint64_t restored = operator_backup_height(hosts);
+
+	host_start(hosts);
+	EXPECT(AWAIT(oracle.height > restored + 3, LIVENESS_LIMIT));
+	for (struct host *h = hosts + complete; h < hosts + FOUNDERS; h++) {
+		host_stop(h);
+		finalise(hosts, 3);
+		host_start(h);
+		EXPECT(liveness_check_finality());
+	}
+	oracle.may_lose_from = restored + 1;
+	EACH_NODE (h)
+		host_kill(h);
+	for (struct host *h = hosts; h < hosts + FOUNDERS; h++) {
+		operator_restore_from(h, hosts);
+		host_start(h);
+	}
+	task_sleep(RESUME_PATIENCE);
+
+	const uint64_t rebuilt = commit_durable_height(hosts->node);
+
+	EXPECT(rebuilt > restored);
+	for (const struct host *h = hosts; h < hosts + FOUNDERS; h++)
+		EXPECT(commit_durable_height(h->node) == rebuilt);
+	EXPECT(resume_network(RISK_ROLLBACK) && liveness_check_finality());
+	for (const struct host *h = hosts; h < hosts + FOUNDERS; h++)
+		EXPECT(h->data_losses == 1);
+}
+
+/* Neither half is a quorum, so different heights would halt the network. */
+DIRECTED_TEST(loss_after_empty_blocks_that_two_validators_rebuild)
+{
+	roll_back_after_empty_blocks(2);
+}
+
+DIRECTED_TEST(loss_after_empty_blocks_that_one_validator_rebuilds)
+{
+	roll_back_after_empty_blocks(1);
+}
+
 /* With --first, this searches losses at a tenth of the cost of a seed. */
 DIRECTED_TEST(loss_at_random)
 {

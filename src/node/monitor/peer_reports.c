@@ -181,8 +181,8 @@ bool peer_reports_has_old_peer(const struct node *n)
 	return entry != NULL;
 }
 
-/* Such a peer may have rebuilt blocks from its sign log. It cannot serve them,
- * because their finalization belongs to a block that it lacks. */
+/* Such a peer may be unable to serve its last blocks, because their
+ * finalization belongs to a block that it lacks. */
 static bool lacks_data(const struct report_entry *entry)
 {
 	return entry->report.absence == ABSENCE_SIGN_LOG_AHEAD ||

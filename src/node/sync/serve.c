@@ -308,6 +308,42 @@ static bool close_with_seal(struct answer *a, uint64_t last)
 	return good;
 }
 
+/* The first queued block with a finalization, if the queue directly follows the
+ * stored blocks. A finalization may contain this node's own vote, which must be
+ * durable before it is sent. */
+static const struct commit_item *find_queued_proof(const struct node *n)
+{
+	const struct commit_item *item = n->commit.queue;
+
+	if (!item || item->header.height != commit_durable_height(n) + 1)
+		return NULL;
+	while (item && !item->certificate)
+		item = item->next;
+	if (item && item->release_after > n->drive.durable_position)
+		return NULL;
+	return item;
+}
+
+/* Prove the stored blocks with the finalization of a block that is not applied.
+ * Its body may be lost everywhere, for example after all nodes have restored a
+ * backup. Validators would then stay at different heights without this. */
+static bool close_with_queue(struct answer *a, uint64_t last)
+{
+	const struct commit_item *proof = find_queued_proof(a->n);
+
+	if (!proof || proof->header.epoch != a->epoch ||
+	    proof->header.height - last > WIRE_SYNC_HEADERS_MAX ||
+	    !add_headers(a, last, commit_durable_height(a->n)))
+		return false;
+	for (const struct commit_item *item = a->n->commit.queue;
+	     item != proof->next; item = item->next)
+		a->headers[a->m.header_count++] =
+			keep_header(&a->arena, &item->header);
+	a->m.certificate =
+		keep(&a->arena, proof->certificate, proof->certificate_size);
+	return true;
+}
+
 static bool is_of_epoch(const struct found_certificate *f, uint32_t epoch)
 {
 	struct certificate c;
@@ -331,6 +367,8 @@ static bool close_answer(struct answer *a, uint64_t first, uint64_t last)
 		last = f.height;
 	else if (scan_finalizations(a->n, last, 1, take_first, &f) != ERR_OK)
 		return false;
+	if (!f.data && close_with_queue(a, last))
+		return true;
 	if (!f.data || !is_of_epoch(&f, a->epoch)) {
 		free(f.data);
 		return close_with_seal(a, last);

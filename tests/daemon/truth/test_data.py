@@ -216,9 +216,9 @@ def test_truth_newer_data_exists(context, cure):
     nobody_contradicts(truth.net)
 
 
-def test_truth_peers_cannot_serve_their_blocks(context):
-    """Restored validators rebuild empty blocks from their sign logs, but cannot serve them without
-    a finalization. A validator with a gap in its log stays below them, and is not "syncing"."""
+def test_truth_peers_rebuild_empty_blocks(context):
+    """Restored validators rebuild empty blocks from their sign logs. A validator with a gap in
+    its log gets those blocks from them, and reports the lost block instead of "syncing"."""
     truth = Conditions(context)
     first, second, *_ = truth.nodes
     backup = os.path.join(context.folder, "old.backup")
@@ -238,6 +238,8 @@ def test_truth_peers_cannot_serve_their_blocks(context):
         output(node, "restore", backup, "--replace")
         node.start(ready=False)
     expect_never_ready(first)
+    wait_until("all validators have the same height", 60,
+               lambda: len({node.height() for node in truth.nodes}) == 1)
     for node in truth.nodes:
         output(node, "validator", "resume", "--yes")
     truth.check_cured("the halt", *truth.nodes)
