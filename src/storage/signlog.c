@@ -96,10 +96,12 @@ static enum err check_header(const uint8_t *data, size_t size,
 				: "the sign log belongs to a different "
 				  "network");
 	if (!public_key_equal(&found.key, &identity->key))
-		return err_set(text, ERR_DATA_OTHER_KEY,
-			       "the sign log belongs to a different key; put "
-			       "that key back, or run \"bcai-gov key "
-			       "recover-sign-log --replace\" to keep this key");
+		return err_set(
+			text, ERR_DATA_OTHER_KEY,
+			"the sign log is not for the current node key; "
+			"if that key is correct, run \"bcai-gov key "
+			"recover-sign-log --replace\" with this node's "
+			"--data-dir; otherwise restore the previous key");
 	return ERR_OK;
 }
 
