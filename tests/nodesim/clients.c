@@ -210,6 +210,17 @@ void clients_on_forward(struct bytes raw)
 			memcmp(s->raw.data, raw.data, raw.size) == 0;
 }
 
+/* The body of TX_RELAY begins with a count of hops. */
+WRAP(tx_relay_on_tx);
+void wrap_tx_relay_on_tx(struct node *n, const struct public_key *peer,
+			 struct bytes body)
+{
+	if (body.size > 0)
+		clients_on_forward(
+			(struct bytes){body.data + 1, body.size - 1});
+	real_tx_relay_on_tx(n, peer, body);
+}
+
 /* A refusal covers only its own submission of the bytes. */
 static bool are_all_refused(const struct hash *id)
 {

@@ -53,7 +53,7 @@ bool clients_is_confirmed(const struct submission *s);
  * The interval 0 stops. */
 void clients_generate(uint64_t interval);
 
-/* Call when a peer has forwarded a transaction to the current host. */
+/* Call when a peer has forwarded or relayed a transaction to this host. */
 void clients_on_forward(struct bytes raw);
 void clients_on_result(uint64_t height, const struct ledger_result *result);
 /* Forget the results in the blocks from `height` on. */
