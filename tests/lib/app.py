@@ -130,7 +130,8 @@ class App(Browser):
         self.wait(f"{words!r} is pressed", pressed)
 
     def labelled(self, label, within="main"):
-        return "#" + self.named(f"{within} label", label).get_dom_attribute("for")
+        return "#" + self.wait(f"the field of {label!r} is known", lambda: self.named(
+            f"{within} label", label).get_dom_attribute("for"))
 
     def enter(self, label, text, within="main"):
         self.type(self.labelled(label, within), text)

@@ -170,6 +170,9 @@ def elect_in_run_off(app: App) -> None:
     stand(app, 1, "ana")
     for name in "ben", "cho":
         run(net, "office", "stand", "Auditor", "--as", name)
+    # Each further candidate moves the button.
+    for name in "ben", "cho":
+        app.wait_text(name, "#item-1")
     app.press("Open voting", "#item-1")
     app.press("ana", "#ballot")
     for name in "ben", "cho":
