@@ -103,6 +103,7 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.heavy
 @pytest.mark.timeout(900)
 def test_large_vote_is_signed_by_default(context: Context) -> None:
     path = pathlib.Path(context.folder, "record.json")
