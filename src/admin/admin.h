@@ -613,7 +613,8 @@ struct admin_backend {
 	 * ERR_PRUNED, ERR_NOT_FOUND. */
 	enum err (*fetch)(void *ctx, struct admin_fetched *out,
 			  const struct admin_need *need, struct err_text *text);
-	/* ERR_NOT_FOUND for heights not held. */
+	/* ERR_NOT_FOUND for an unknown height, and ERR_PRUNED for an old block
+	 * that cannot be verified. */
 	enum err (*block)(void *ctx, uint64_t height, struct admin_block *out);
 	enum err (*tx_location)(void *ctx, const struct hash *id,
 				struct admin_location *out);

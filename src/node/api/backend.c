@@ -605,6 +605,9 @@ static enum err get_block(void *ctx, uint64_t height, struct admin_block *out)
 	if (height > commit_durable_height(n))
 		return ERR_NOT_FOUND;
 	e = archive_block(n, &shelf, height, NULL);
+	/* SPEC archive 4: a block's response cannot be marked as unverified. */
+	if (e == ERR_OK && shelf.has_unverified_account)
+		return ERR_PRUNED;
 	if (e == ERR_OK)
 		e = blockstore_load(shelf.store, &b, height);
 	if (e != ERR_OK)

@@ -96,6 +96,9 @@ static enum err borrow(struct node *n, struct shelf *out,
 	out->store = w->excerpt.store;
 	out->outcomes = &w->excerpt.outcomes;
 	out->told_by = w->confirmed ? NULL : &w->source;
+	out->has_unverified_account =
+		!w->confirmed && w->excerpt.unmatched &&
+		((w->excerpt.unmatched >> (q->height - w->excerpt.first)) & 1);
 	return ERR_OK;
 }
 

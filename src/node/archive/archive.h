@@ -30,6 +30,8 @@ struct shelf {
 	/* The peer whose events and result proposals are unconfirmed, or
 	 * NULL. */
 	const struct public_key *told_by;
+	/* Only that peer attests the account in a result of the block. */
+	bool has_unverified_account;
 	/* After a search without a match: the lowest height that it covered. */
 	uint64_t searched_from;
 };

@@ -221,8 +221,8 @@ static void take_tx(void *context, uint32_t index, struct bytes raw)
 		hash_equal(&tx.id, &r->id) && tx.nonce == r->nonce;
 	if (!c->txs_fit)
 		return;
-	c->x->signers[c->x->signer_count++] =
-		(struct block_range_signer){r->account, *tx_payer(&tx)};
+	c->x->signers[c->x->signer_count++] = (struct block_range_signer){
+		c->header.height, r->account, *tx_payer(&tx)};
 	blockstore_put_tx(&c->records, &r->id, c->header.height, index);
 }
 

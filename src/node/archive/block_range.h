@@ -14,6 +14,7 @@ enum block_range_entry { EXCERPT_BLOCK = 1, EXCERPT_HEADER = 2 };
 
 /* An account that a result names for a transaction signed by `key`. */
 struct block_range_signer {
+	uint64_t height;
 	uint32_t account;
 	struct public_key key;
 };
@@ -30,6 +31,8 @@ struct block_range {
 	struct block_range_signer *signers;
 	size_t signer_count;
 	struct hash witness;
+	/* Bit i: the state does not confirm a signer of block `first` + i. */
+	uint64_t unmatched;
 };
 
 /* Trusted data from the node itself. */

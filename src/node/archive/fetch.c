@@ -4,9 +4,11 @@
 #include "node/archive/internal.h"
 
 #include "base/clock.h"
+#include "governance/members/members.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -98,8 +100,11 @@ static enum err check(void *context, const atomic_bool *stop,
 				 text);
 }
 
-/* A key identifies its account permanently, also after a replacement. */
-static bool take_signers(const struct node *n, struct block_range *x)
+static_assert(ARCHIVE_BLOCKS_MAX <= 64, "`unmatched` has a bit for each block");
+
+/* A mismatch is no offence. The state forgets rejected pending keys and a token
+ * holder's oldest keys, and another account can then take them. */
+static void match_signers(const struct node *n, struct block_range *x)
 {
 	const struct governance *g = ledger_governance(n->ledger);
 
@@ -108,13 +113,13 @@ static bool take_signers(const struct node *n, struct block_range *x)
 			&x->signers[x->signer_count - 1];
 		uint32_t account;
 
-		if (!governance_find_account(g, &account, &s->key) ||
+		if ((!governance_find_account(g, &account, &s->key) &&
+		     !governance_find_pending_key(g, &account, &s->key)) ||
 		    account != s->account)
-			return false;
+			x->unmatched |= UINT64_C(1) << (s->height - x->first);
 	}
 	free(x->signers);
 	x->signers = NULL;
-	return true;
 }
 
 static void on_checked(void *context, enum err e, const char *text)
@@ -129,10 +134,8 @@ static void on_checked(void *context, enum err e, const char *text)
 		reject(a, e == ERR_CHECK_FAILED ? text : NULL);
 	} else if (q->topic == ARCHIVE_CHECKPOINT) {
 		end(a, ERR_OK);
-	} else if (!take_signers(a->node, x)) {
-		reject(a, "a result whose account is not the transaction's "
-			  "signer");
 	} else {
+		match_signers(a->node, x);
 		witnesses_begin(a, &f->witnesses, x, &f->want->source);
 		f->state = FETCH_CONFIRMING;
 		archive_stir(a);
@@ -189,7 +192,8 @@ static void confirm(struct archive *a)
 	} else if (!w->confirmed && !may_be_told(&a->fetch)) {
 		sources_shun(a, &w->source);
 		reject(a, NULL);
-	} else if (!w->excerpt.certified || w->excerpt.far_from_final) {
+	} else if (!w->excerpt.certified || w->excerpt.far_from_final ||
+		   (!w->confirmed && w->excerpt.unmatched)) {
 		keep_fallback(&a->fetch);
 		reject(a, NULL);
 	} else {

@@ -10,6 +10,7 @@ import subprocess
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.club import LONG_EPOCH, cooperative
 from lib.daemon import Daemon
 from lib.joining import Joiner, address, certified
 from lib.network import CommandLine, Rpc, all_rows, refuses, wait_until
@@ -222,7 +223,7 @@ def test_archive_liar(context):
     with Liar(context, first) as liar:
         for lie, blame in [("code", "results that do not match their checkpoint"),
                            ("uncertified", "differ from those of the validators"),
-                           ("account", "account is not the transaction's signer"),
+                           ("account", "differ from those of the validators"),
                            ("proposal", "differ from those of the validators"),
                            ("events", "differ from those of the validators"),
                            ("batch", "a transaction batch that its block does not list"),
@@ -297,6 +298,50 @@ def test_archive_one_source(context):
                 guest.meet(1)
                 refuses(guest.cli,
                         [(["block", old["height"]], NOT_FOUND, "no connected peer supplied")])
+        liar.how.write_text("account")
+        with Guest(context, folder) as guest:
+            guest.meet(1)
+            refuses(guest.cli, [(["block", old["height"]], NOT_FOUND, "has been pruned")])
+            expect("a transaction does not depend on the false account",
+                   guest.rpc("tx.get", tx=old["tx"]), old | mark)
+
+
+def test_archive_pending_key(context):
+    """The ballots of a pending and of a rejected key have receipts on a node
+    without their blocks, and the peer that supplies them is not penalised."""
+    club = cooperative(context, params=["members.protection=1", LONG_EPOCH], observers=1)
+    *validators, source = club.net.nodes
+    motion = club.open_vote()
+    ballots = []
+    for name in ("cho", "dev"):
+        request = club.members("recover", name, "--new-key", f"{name}2")["request"]
+        club.members("recover", request, "--as", "ana")
+        ballots.append(club.run("vote", motion, "for", "--as", f"{name}2"))
+    rejected, pending = ballots
+    last = int(club.members("object", 1, "--as", "cho")["height"])
+    for node in club.net.nodes:
+        wait_until("the objection is certified", 60,
+                   lambda node=node: int(node.rpc("checkpoint.get")["height"]) >= last)
+    folder, base = join(context, club.net.nodes)
+    assert base >= last
+
+    def check(peers, with_block):
+        with Guest(context, folder) as guest:
+            guest.meet(peers)
+            for ballot in ballots:
+                block = guest.cli("block", ballot["height"])
+                if ballot in with_block:
+                    expect("the block", agreed(block.data),
+                           agreed(source.cli("block", ballot["height"]).data))
+                else:
+                    expect("a block with an unverified account", block.code, NOT_FOUND)
+                assert proves_outcome(guest, ballot["tx"])
+        assert "sent invalid data" not in guest.text()
+
+    check(len(validators) + 1, [rejected, pending])
+    for node in validators:
+        node.stop()
+    check(1, [pending])
 
 
 @pytest.mark.slow
