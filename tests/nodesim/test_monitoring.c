@@ -136,3 +136,46 @@ DIRECTED_TEST(peers_show_new_heights_promptly)
 			EXPECT(peers[i].height >= s->height);
 	}
 }
+
+static bool drops_blocks(const struct host *from, const struct host *to,
+			 uint8_t kind)
+{
+	(void)from;
+	(void)to;
+	return kind == WIRE_SYNC_BLOCKS;
+}
+
+/* Both nodes are at height 0, and `upstream` passes on a view with a quorum. */
+static void wait_behind(struct host *upstream)
+{
+	struct host *const wiped[] = {upstream, OBSERVER};
+
+	plan();
+	start();
+	finalise(hosts, 10);
+	network.drops = drops_blocks;
+	EACH_NODE (h) {
+		if (h != upstream && h != OBSERVER)
+			network_block(h, OBSERVER);
+	}
+	for (unsigned i = 0; i < 2; i++) {
+		host_kill(wiped[i]);
+		operator_wipe(wiped[i], true);
+	}
+	host_start(upstream);
+	host_start(OBSERVER);
+	EXPECT(AWAIT(network_is_connected(upstream, OBSERVER), MINUTE));
+	EXPECT(!AWAIT(metric(OBSERVER, METRIC_READY) == 1, 10 * SECOND));
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
+}
+
+DIRECTED_TEST(an_observer_is_not_ready_behind_a_syncing_observer)
+{
+	wait_behind(&hosts[NODES - 1]);
+}
+
+DIRECTED_TEST(an_observer_is_not_ready_behind_a_syncing_validator)
+{
+	wait_behind(&hosts[1]);
+}

@@ -237,7 +237,7 @@ static bool has_heights(const struct node *n)
 {
 	if (node_is_validator(n))
 		return sync_is_current(n);
-	return n->monitor->reports.by_key != NULL;
+	return peer_reports_has_current_peer(n);
 }
 
 void facts_assess(struct assessment *out, struct health_facts *facts,

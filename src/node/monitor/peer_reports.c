@@ -181,6 +181,23 @@ bool peer_reports_has_old_peer(const struct node *n)
 	return entry != NULL;
 }
 
+/* A validator adopts a view only while it is catching up. An observer always
+ * does, and gives another reason when it is behind. */
+static bool is_behind(const struct report_entry *entry)
+{
+	return entry->has_report && entry->report.hops > 0 &&
+	       entry->report.absence != ABSENCE_OBSERVER;
+}
+
+bool peer_reports_has_current_peer(const struct node *n)
+{
+	const struct report_entry *entry = n->monitor->reports.by_key;
+
+	while (entry && is_behind(entry))
+		entry = entry->hh.next;
+	return entry != NULL;
+}
+
 /* Such a peer may be unable to serve its last blocks, because their
  * finalization belongs to a block that it lacks. */
 static bool lacks_data(const struct report_entry *entry)
