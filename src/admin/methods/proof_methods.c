@@ -200,8 +200,15 @@ enum err rpc_BLOCK_GET_handler(struct rpc_call *call)
 	if (height == 0)
 		height = s->height;
 	e = fetch_height(call, ADMIN_NEED_BLOCK, height);
-	if (!e)
+	if (!e) {
 		e = s->backend->block(s->ctx, height, &block);
+		if (e == ERR_PRUNED)
+			err_set(&call->text, e,
+				"too few validators confirmed the accounts in "
+				"block %llu; connect to validators that store "
+				"it",
+				(unsigned long long)height);
+	}
 	if (!e) {
 		call->result = block_value(&block);
 		put_node_name(call->result, "proposer", call);

@@ -12,6 +12,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+/* Bounds the work for each result of an excerpt. */
+#define ACTS_SEARCHED 32u
+
 /* Move on to the next peer. `lie` is the current peer's offence, or NULL. */
 static void reject(struct archive *a, const char *lie)
 {
@@ -36,6 +39,22 @@ static void end(struct archive *a, enum err result)
 	fetch_queue_end(a, &f->want, result);
 }
 
+static int unverified_blocks(const struct block_range *x, bool confirmed)
+{
+	return confirmed ? 0 : __builtin_popcountll(x->unmatched);
+}
+
+static bool improves_fallback(const struct fetch *f)
+{
+	const struct fetch_item *w = f->want;
+
+	return !w->excerpt.far_from_final &&
+	       (f->fallback.excerpt.far_from_final ||
+		unverified_blocks(&w->excerpt, w->confirmed) <=
+			unverified_blocks(&f->fallback.excerpt,
+					  f->fallback.confirmed));
+}
+
 static void keep_fallback(struct fetch *f)
 {
 	struct fetch_item *w = f->want;
@@ -43,7 +62,7 @@ static void keep_fallback(struct fetch *f)
 	/* A receipt without its outcome is better than none. */
 	if (!f->fallback.until_ms)
 		f->fallback.until_ms = clock_mono_ms() + SILENCE_MS;
-	else if (w->excerpt.far_from_final)
+	else if (!improves_fallback(f))
 		return;
 	block_range_fini(&f->fallback.excerpt);
 	f->fallback.excerpt = w->excerpt;
@@ -102,8 +121,30 @@ static enum err check(void *context, const atomic_bool *stop,
 
 static_assert(ARCHIVE_BLOCKS_MAX <= 64, "`unmatched` has a bit for each block");
 
-/* A mismatch is no offence. The state forgets rejected pending keys and a token
- * holder's oldest keys, and another account can then take them. */
+/* Only its register act names a pending key, also after a rejection. */
+static bool is_key_of_account(const struct governance *g,
+			      const struct block_range_signer *s)
+{
+	const struct register_act *act;
+	uint32_t account;
+
+	if (governance_find_account(g, &account, &s->key) &&
+	    account == s->account)
+		return true;
+	if (!governance_account(g, s->account))
+		return false;
+	act = governance_register_act(
+		g, governance_profile(g, s->account)->last_act);
+	for (unsigned i = 0; act && i < ACTS_SEARCHED; i++) {
+		if (public_key_equal(&act->new_key, &s->key))
+			return true;
+		act = governance_register_act(g, act->previous);
+	}
+	return false;
+}
+
+/* A mismatch is no offence, because the state forgets a token holder's oldest
+ * keys. */
 static void match_signers(const struct node *n, struct block_range *x)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -111,11 +152,8 @@ static void match_signers(const struct node *n, struct block_range *x)
 	for (; x->signer_count > 0; x->signer_count--) {
 		const struct block_range_signer *s =
 			&x->signers[x->signer_count - 1];
-		uint32_t account;
 
-		if ((!governance_find_account(g, &account, &s->key) &&
-		     !governance_find_pending_key(g, &account, &s->key)) ||
-		    account != s->account)
+		if (!is_key_of_account(g, s))
 			x->unmatched |= UINT64_C(1) << (s->height - x->first);
 	}
 	free(x->signers);
@@ -193,7 +231,7 @@ static void confirm(struct archive *a)
 		sources_shun(a, &w->source);
 		reject(a, NULL);
 	} else if (!w->excerpt.certified || w->excerpt.far_from_final ||
-		   (!w->confirmed && w->excerpt.unmatched)) {
+		   unverified_blocks(&w->excerpt, w->confirmed) > 0) {
 		keep_fallback(&a->fetch);
 		reject(a, NULL);
 	} else {

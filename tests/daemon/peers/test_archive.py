@@ -10,12 +10,14 @@ import subprocess
 import pytest
 
 from lib.assertions import expect, expect_in
+from lib.clock import Clock
 from lib.club import LONG_EPOCH, cooperative
 from lib.daemon import Daemon
 from lib.joining import Joiner, address, certified
 from lib.network import CommandLine, Rpc, all_rows, refuses, wait_until
 from lib.output import label, short_key
 from lib.payments import Payments, network as chain_network
+from lib.token_power import STEPPED, Token, Wallet, start_network, token_chain
 
 pytestmark = pytest.mark.idle
 
@@ -301,47 +303,66 @@ def test_archive_one_source(context):
         liar.how.write_text("account")
         with Guest(context, folder) as guest:
             guest.meet(1)
-            refuses(guest.cli, [(["block", old["height"]], NOT_FOUND, "has been pruned")])
+            refuses(guest.cli, [(["block", old["height"]], NOT_FOUND, "too few validators confirmed")])
             expect("a transaction does not depend on the false account",
                    guest.rpc("tx.get", tx=old["tx"]), old | mark)
+
+
+def check_old_transactions(context, net, sent, needs_validator):
+    """Read the transactions on a node that joins later: with the validator and
+    the observer as peers, and then with only the observer."""
+    validator, source = net.nodes
+    folder, base = join(context, [validator])
+    assert base >= max(int(each["height"]) for each in sent)
+    for peers in (2, 1):
+        if peers == 1:
+            certified(source)
+            validator.stop()
+        with Guest(context, folder) as guest:
+            guest.meet(peers)
+            for each in sent:
+                words = ["block", each["height"]]
+                if peers == 1 and needs_validator:
+                    refuses(guest.cli, [(words, NOT_FOUND, "too few validators confirmed")])
+                else:
+                    expect("the block", agreed(guest.cli(*words).data),
+                           agreed(source.cli(*words).data))
+                assert proves_outcome(guest, each["tx"])
+        assert "sent invalid data" not in guest.text()
 
 
 def test_archive_pending_key(context):
     """The ballots of a pending and of a rejected key have receipts on a node
     without their blocks, and the peer that supplies them is not penalised."""
     club = cooperative(context, params=["members.protection=1", LONG_EPOCH], observers=1)
-    *validators, source = club.net.nodes
     motion = club.open_vote()
     ballots = []
     for name in ("cho", "dev"):
         request = club.members("recover", name, "--new-key", f"{name}2")["request"]
         club.members("recover", request, "--as", "ana")
         ballots.append(club.run("vote", motion, "for", "--as", f"{name}2"))
-    rejected, pending = ballots
-    last = int(club.members("object", 1, "--as", "cho")["height"])
-    for node in club.net.nodes:
-        wait_until("the objection is certified", 60,
-                   lambda node=node: int(node.rpc("checkpoint.get")["height"]) >= last)
-    folder, base = join(context, club.net.nodes)
-    assert base >= last
+    club.members("object", 1, "--as", "cho")
+    check_old_transactions(context, club.net, ballots, needs_validator=False)
 
-    def check(peers, with_block):
-        with Guest(context, folder) as guest:
-            guest.meet(peers)
-            for ballot in ballots:
-                block = guest.cli("block", ballot["height"])
-                if ballot in with_block:
-                    expect("the block", agreed(block.data),
-                           agreed(source.cli("block", ballot["height"]).data))
-                else:
-                    expect("a block with an unverified account", block.code, NOT_FOUND)
-                assert proves_outcome(guest, ballot["tx"])
-        assert "sent invalid data" not in guest.text()
 
-    check(len(validators) + 1, [rejected, pending])
-    for node in validators:
-        node.stop()
-    check(1, [pending])
+def test_archive_forgotten_key(context):
+    """The same for a holder's first key, which nine later keys have displaced."""
+    holder = Wallet("ada")
+    with token_chain(context) as chain:
+        token = Token(chain)
+        token.fund(holder, 1000)
+        chain.finalise()
+        chain.finalise()
+        net = start_network(context, token, params=[*STEPPED, LONG_EPOCH], observers=1,
+                            clock=Clock(context).for_all_processes())
+        node, wallet = net.nodes[0], holder.save(net)
+        wait_until("the token is read", 60, lambda: node.rpc("power.get")["reading"])
+        node.cli("power", "link", "first", "--evm", wallet, expect=0)
+        poll = node.cli("proposal", "submit", "--title", "Poll", "--as", "first", expect=0).data
+        for number in range(9):
+            net.move_on(4 * 3600)
+            node.cli("power", "link", f"key{number}", "--evm", wallet, expect=0)
+        check_old_transactions(context, net, [poll], needs_validator=True)
 
 
 @pytest.mark.slow
