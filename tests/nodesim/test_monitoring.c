@@ -179,3 +179,29 @@ DIRECTED_TEST(an_observer_is_not_ready_behind_a_syncing_validator)
 {
 	wait_behind(&hosts[1]);
 }
+
+static bool drops_proposals(const struct host *from, const struct host *to,
+			    uint8_t kind)
+{
+	(void)to;
+	return from == &hosts[1] && kind == WIRE_PROPOSAL;
+}
+
+/* Without a heartbeat, no later leader slot would correct a wrong report. */
+DIRECTED_TEST(failed_leader_slots_do_not_hide_a_working_quorum)
+{
+	struct host *h = &hosts[1];
+
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	start();
+	task_sleep(10 * SECOND);
+	hosts[3].is_enabled = false;
+	host_kill(&hosts[3]);
+	task_sleep(10 * SECOND);
+	network.drops = drops_proposals;
+	finalise(hosts, 12);
+	task_sleep(MINUTE);
+	EXPECT(metric(h, METRIC_TURNS_FAILED) >= 2);
+	EXPECT(metric(h, METRIC_READY) == 1);
+}

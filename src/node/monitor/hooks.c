@@ -124,6 +124,17 @@ static void note_passed_over(struct node *n, const struct commit_item *item)
 	}
 }
 
+static bool have_others_quorum(const struct node *n)
+{
+	uint64_t weight = 0;
+
+	for (uint32_t v = 0; v < n->voters.count; v++) {
+		if (!is_own(n, v) && monitor_presence(n, v) == PRESENCE_ONLINE)
+			weight += n->voters.voters[v].weight;
+	}
+	return weight >= electorate_quorum(&n->voters);
+}
+
 void monitor_on_final(struct node *n, const struct commit_item *item)
 {
 	const struct block_header *h = &item->header;
@@ -134,6 +145,9 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 		return;
 	consensus_status(n->consensus, &c);
 	note_passed_over(n, item);
+	if (!missed_blocks_is_heard(&n->monitor->attendance) && !item->synced &&
+	    !have_others_quorum(n))
+		missed_blocks_vote_was_needed(&n->monitor->attendance);
 	missed_blocks_block(&n->monitor->attendance, h, &item->digest,
 			    is_own(n, h->proposer),
 			    3 * c.delta_ms +

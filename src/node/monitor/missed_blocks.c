@@ -53,6 +53,11 @@ void missed_blocks_turn_failed(struct missed_blocks *a, uint64_t view,
 		a->turns_unheard++;
 }
 
+void missed_blocks_vote_was_needed(struct missed_blocks *a)
+{
+	a->turns_unheard = 0;
+}
+
 bool missed_blocks_is_heard(const struct missed_blocks *a)
 {
 	return a->turns_unheard < TURNS_UNHEARD;
