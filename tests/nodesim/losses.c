@@ -100,7 +100,10 @@ static void check_gap(const struct host *h)
 
 	if (governance_protocol(g, oracle.lost.height) < PROTOCOL_HISTORY_GAPS)
 		lost_history_local_gap(h->node, &gap);
-	REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
+	/* A second confirmation marks a second gap, and only the last is kept.
+	 */
+	REQUIRE((gap.from_ms <= oracle.lost.from_ms ||
+		 oracle.lost.is_recorded) &&
 			gap.until_ms >= oracle.lost.until_ms,
 		"recovery: the blocks from %" PRIu64
 		" on are lost, but %s has no gap that covers them",

@@ -108,6 +108,8 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	oracle.validators = *governance_validators(g, epoch);
 	oracle.has_next_validators =
 		governance_validators(g, epoch + 1) != NULL;
+	oracle.lost.is_recorded |= gap_last(g).from_ms <= oracle.lost.from_ms &&
+				   gap_last(g).until_ms >= oracle.lost.until_ms;
 	record_votes(g);
 	sealed_on_block(g, &up->block);
 	for (size_t i = 0; i < up->result_count; i++)
@@ -131,6 +133,7 @@ static void abandon_blocks(uint64_t first)
 	sim_log("blocks %" PRIu64 " to %" PRIu64 " are lost", first,
 		oracle.height);
 	oracle.lost.height = first;
+	oracle.lost.is_recorded = false;
 	oracle.lost.from_ms = blocks[first].time_ms;
 	oracle.lost.until_ms = blocks[oracle.height].time_ms;
 	for (; oracle.height >= first; oracle.height--)

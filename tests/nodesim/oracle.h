@@ -25,6 +25,7 @@ struct oracle {
 	struct {
 		uint64_t height;	    /* of the first lost block, or 0 */
 		uint64_t from_ms, until_ms; /* of the first and the last */
+		bool is_recorded; /* as a gap, which a later gap may replace */
 	} lost;
 };
 extern struct oracle oracle;
