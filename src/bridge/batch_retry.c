@@ -48,8 +48,8 @@ static enum retry_verdict evaluate(struct chain_task *t, const json_t *results)
 	    !view_standing(&now, results, STANDING)) {
 		err_set(&t->problem, ERR_CHAIN_ANSWER,
 			"the batch currently fails, and the gateway's retry "
-			"period cannot be read: %.160s",
-			t->dry_run.reason.text);
+			"period cannot be read: %s",
+			dry_run_reason(&t->dry_run, 160).text);
 		return RETRY_KEEP;
 	}
 	if (terms.retry_s < EXTENDED_FROM_S ||
@@ -59,9 +59,9 @@ static enum retry_verdict evaluate(struct chain_task *t, const json_t *results)
 	t->retry.yields = true;
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
 		"the batch currently fails and is retried for another %s, "
-		"unless it blocks a later batch: %.140s",
+		"unless it blocks a later batch: %s",
 		head_time_left(span, t->client, last_retry_s(t)),
-		t->dry_run.reason.text);
+		dry_run_reason(&t->dry_run, 140).text);
 	return RETRY_KEEP;
 }
 

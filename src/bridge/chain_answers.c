@@ -480,12 +480,12 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 	    t->state != RELAY_SENDING && !t->hold.may_settle)
 		snprintf(out, ERR_TEXT_BYTES,
 			 "set aside: the batch currently fails and is retried "
-			 "for another %s%s: %.120s",
+			 "for another %s%s: %.128s",
 			 head_time_left(span, c, t->hold.retried_until_s),
 			 t->order.only_pays
 				 ? ""
 				 : ", unless a later call overtakes it",
-			 t->dry_run.reason.text);
+			 dry_run_reason(&t->dry_run, 128).text);
 	if (!out[0] && t->hold.retried_until_s != 0 && t->dry_run.held &&
 	    t->hold.until_s > c->head.at.time_s)
 		snprintf(out, ERR_TEXT_BYTES,

@@ -115,6 +115,22 @@ void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 	out->fails = out->state == DRY_RUN_BAD;
 }
 
+struct err_text dry_run_reason(const struct dry_run *run, size_t size)
+{
+	static const char MORE[] = "...";
+	struct err_text out = run->reason;
+
+	if (strlen(out.text) <= size)
+		return out;
+	size -= strlen(MORE);
+	out.text[size] = '\0';
+
+	char *space = strrchr(out.text, ' ');
+
+	memcpy(space ? space + 1 : out.text + size, MORE, sizeof(MORE));
+	return out;
+}
+
 bool dry_run_is_interrupted(const struct dry_run *run)
 {
 	return run->state == DRY_RUN_UNKNOWN && !run->is_unsupported;

@@ -42,6 +42,9 @@ bool dry_run_is_interrupted(const struct dry_run *run);
 json_t *dry_run_question(const struct chain_batch_data *batch,
 			 const struct evm_address *gateway);
 void dry_run_describe(struct err_text *out, const char *data);
+/* The reason in at most `size` bytes. A longer reason ends with "..." after a
+ * complete word, because a part of an amount would read as a smaller amount. */
+struct err_text dry_run_reason(const struct dry_run *run, size_t size);
 void dry_run_judge(struct dry_run *out, enum err e, const char *data,
 		   const struct err_text *text);
 /* Whether the revert data, which may be NULL, reports a failed action. */

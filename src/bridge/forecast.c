@@ -143,8 +143,8 @@ static void count_failure(unsigned *count, uint32_t proposal,
 		return;
 	if (++*count == 1) {
 		err_set(text, ERR_CHAIN_REVERTED,
-			"proposal %u has passed, but would fail now: %.150s",
-			proposal, run->reason.text);
+			"proposal %u has passed, but would fail now: %s",
+			proposal, dry_run_reason(run, 150).text);
 		return;
 	}
 

@@ -267,10 +267,9 @@ static void keep_trying(struct chain_task *t, uint64_t until_s)
 	}
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
 		"the batch currently fails and is retried for another %s or "
-		"longer: "
-		"%.160s",
+		"longer: %s",
 		head_time_left(span, t->client, until_s),
-		t->dry_run.reason.text);
+		dry_run_reason(&t->dry_run, 160).text);
 	try_later(t);
 }
 
@@ -531,6 +530,11 @@ void relay_look(struct chain_task *t)
 		/* The result of a check would be outdated afterwards. */
 		if (t->state == RELAY_CHECKING)
 			set_state(t, RELAY_WAITING);
+		/* It would now succeed, and no attempt replaces the last
+		 * problem before its delay ends. */
+		if (t->hold.retried_until_s != 0 && t->step == RELAY_HELD &&
+		    t->state == RELAY_WAITING && !may_run(t))
+			t->problem.text[0] = '\0';
 		t->since_ms = 0;
 		return;
 	}

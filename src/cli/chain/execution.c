@@ -20,7 +20,8 @@ static bool has_lost_signatures(const json_t *row)
 
 	return json_get_number(s, "weight") == 0 &&
 	       !json_get_flag(row, "foreign") &&
-	       (!strcmp(state, "certified") || !strcmp(state, "executed"));
+	       (!strcmp(state, "certified") || !strcmp(state, "executed") ||
+		!strcmp(state, "failed"));
 }
 
 static const char *signed_text(struct cli *cli, const json_t *row)
@@ -275,7 +276,8 @@ static void show_execution(struct cli *cli, const json_t *o)
 		puts("WARNING   unauthorised: this nonce was used with the "
 		     "validators' keys, but the ledger has no decision for it");
 	else
-		puts("purpose   stake withdrawals that were due");
+		puts("purpose   stake withdrawals that were due, refunds, or "
+		     "the vault's payout for close-chain");
 	show_calls(cli, o);
 	/* Retries outlast the signed deadline. */
 	if (!is_set_aside(o) &&

@@ -66,14 +66,46 @@ static void record(struct failed_decisions *failed, const struct governance *g,
 		 outcome_text(p, b), cause);
 }
 
+static const struct chain_state *main_chain(const struct node *n)
+{
+	return governance_main_chain(ledger_governance(n->ledger));
+}
+
+static bool is_closing(const struct node *n)
+{
+	return main_chain(n) && main_chain(n)->closing;
+}
+
+/* Its proposal counts as executed from the start of the closing, so no event
+ * reports this failure. SPEC main-chain 10. */
+static void record_closing(struct failed_decisions *failed, uint64_t chain)
+{
+	failed->count++;
+	snprintf(failed->latest, sizeof(failed->latest),
+		 "The proposal to close chain %" PRIu64 " passed, but the "
+		 "vault's payout failed or was cancelled, so the chain stays "
+		 "open",
+		 chain);
+	log_warn(NODE, "%s", failed->latest);
+}
+
+void failed_decisions_open(struct node *n)
+{
+	n->monitor->failed.was_closing = is_closing(n);
+}
+
 void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
 {
 	struct monitor *m = n->monitor;
+	const bool was_closing = m->failed.was_closing;
 
+	m->failed.was_closing = is_closing(n);
 	/* Once the node has been in sync, every block is new, whatever the
 	 * clock shows. */
 	if (!m->has_caught_up && up->block.time_ms < m->began_wall_ms)
 		return;
+	if (was_closing && !is_closing(n) && !main_chain(n)->closed)
+		record_closing(&m->failed, main_chain(n)->id);
 	for (size_t i = 0; i < up->event_count; i++)
 		if (is_failure(&up->events[i]))
 			record(&m->failed, ledger_governance(n->ledger),

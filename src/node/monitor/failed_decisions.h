@@ -14,8 +14,10 @@ struct failed_decisions {
 	uint64_t count;
 	/* The proposal and the cause of the last failure. */
 	char latest[RULE_SENTENCE_BYTES];
+	bool was_closing; /* the main chain, after the previous block */
 };
 
+void failed_decisions_open(struct node *n);
 /* Count and log the failures in a block that was applied. Blocks from before
  * the node's start are skipped, so a replay repeats no alert. */
 void failed_decisions_on_applied(struct node *n,

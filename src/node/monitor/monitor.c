@@ -38,6 +38,7 @@ void monitor_open(struct node *n)
 		m->made_wall_ms = (uint64_t)st.st_mtime * 1000;
 	m->alerts_seen = governance_alert_count(ledger_governance(n->ledger));
 	m->descriptors = (double)NAN;
+	failed_decisions_open(n);
 	readings_init(&m->latest);
 }
 

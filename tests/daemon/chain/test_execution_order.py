@@ -472,3 +472,50 @@ def test_gas_limit_covers_new_state(context: Context) -> None:
     sent = main.rpc("eth_getTransactionByHash", execution(net, number)["settled"]["tx"])
     assert 20_000_000 < int(sent["gas"], 16) < 24_000_000
     expect("the simulated call", node.rpc("action.simulate", proposal=number)["calls"][0]["ok"], True)
+
+
+@pytest.mark.slow
+def test_ended_failure_is_no_longer_reported(context: Context) -> None:
+    """A payment above the limit is set aside. Its last attempt times out, and then its obstacle ends."""
+    net = start(context)
+    main, = net.chains
+    point, = behind(net, "plain")
+    number, = passed(net, pay(main, GATE, COIN))
+    wait_problem(net, number, "or longer")
+    later(main, 2 * HOUR_S)
+    wait_problem(net, number, SET_ASIDE)
+
+    def abort(params: Any, _head: object) -> None:
+        if not is_dry_run(main, params) and GATE[2:] in str(params[0]):
+            raise Refusal("own", -32000, "execution aborted (timeout = 5s)")
+    point.own_eth_call = abort
+    wait_until("an attempt times out", 60, lambda: point.refused["own"])
+    main.rpc("anvil_setCode", GATE, "0x")
+    wait_problem(net, number, "the batch can run in")
+    del point.own_eth_call
+    later(main, DAY_S)
+    wait_outcome(net, number)
+
+
+@pytest.mark.slow
+def test_long_cause_is_not_cut_within_a_number(context: Context) -> None:
+    net = start(context)
+    main, = net.chains
+    # It reverts with ERC20InsufficientBalance(0, most, most).
+    most = 2 ** 200 - 1
+    main.rpc("anvil_setCode", GATE, f"0x63e450d38c60e01b5f5278{most:x}8060245260445260645ffd")
+    number, = passed(net, pay(main, GATE, 3))
+    problem = wait_problem(net, number, "or longer")["relay"]["problem"]
+    assert problem.endswith(f"{most}, ..."), problem
+
+
+@pytest.mark.slow
+def test_stopped_closing_raises_an_alert(context: Context) -> None:
+    """A guard stops the vault's payout, so the chain stays open although the proposal is executed."""
+    net = start(context)
+    node, main = net.nodes[0], net.chains[0]
+    wait_outcome(net, passed(net, ("constitutional", "Close", [f"close-chain {main.id} stake-to={OTHER}"]))[0])
+    wait_until("the payout is delayed", 60, lambda: "delayed until" in plain(net, "execution", "list"))
+    expect_in("close-chain", plain(net, "execution", "show", str(main.id), "0"))
+    as_guard(main, "stop(uint64)", 0)
+    wait_until("the alert fires", 60, lambda: "the chain stays open" in str(node.rpc("node.alerts")))
