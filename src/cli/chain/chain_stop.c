@@ -2,6 +2,7 @@
  *
  * The transaction goes directly to the EVM chain, because the command is needed
  * when the validators cannot be trusted. */
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/evm/gateway.h"
@@ -57,12 +58,35 @@ static enum err work(struct gateway *g, json_t *result)
 	return e;
 }
 
+/* A nonce is easily mistaken for a proposal's number. The node is queried last,
+ * so that it cannot delay the request. */
+static void show_proposal(struct cli *cli, const json_t *result)
+{
+	struct err_text ignored;
+	uint64_t nonce = 0;
+
+	if (cli_option(cli, "gateway") ||
+	    cli_word_number(cli, 0, &nonce, &ignored))
+		return;
+
+	json_t *batch = rules_lookup(
+		cli, "execution.show",
+		json_pack("{soso}", "chain",
+			  json_u64(json_get_number(result, "chain")), "nonce",
+			  json_u64(nonce)));
+
+	if (json_get_number(batch, "proposal"))
+		printf("proposal    #%" PRIu64 ", according to the node\n",
+		       json_get_number(batch, "proposal"));
+	json_decref(batch);
+}
+
 static void show(struct cli *cli, const json_t *result)
 {
 	const json_t *held = json_object_get(result, "still_held");
 
-	(void)cli;
 	gateway_show(result);
+	show_proposal(cli, result);
 	if (!gateway_show_sent(result))
 		return;
 	if (json_get_number(result, "stopped_up_to_ms"))
