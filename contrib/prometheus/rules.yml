@@ -278,7 +278,7 @@ groups:
           severity: warning
         annotations:
           summary: "A passed proposal has been due for {{ $value | humanizeDuration }} but has not been executed."
-          description: "The voters' decision has not taken effect. The proposal expires when `execution.window_ms` has elapsed."
+          description: "The voters' decision has not taken effect. It expires unless it reaches the gateway within `execution.window_ms`, or within a day for an emergency. A delayed decision can be executed later, so do not pay it by other means."
           first_command: "bcai-gov execution list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executionstuck"
 
@@ -418,7 +418,7 @@ groups:
           severity: warning
         annotations:
           summary: "The payer account on chain {{ $labels.chain }} has too low a balance to pay fees."
-          description: "Voters are not affected as long as another validator can pay. If no validator can, approved payments and anchors are delayed."
+          description: "Voters are not affected as long as another validator can pay. If no validator can, approved payments and anchors are delayed, and an emergency decision expires after a day."
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#payerpoor"
 

@@ -346,8 +346,10 @@ static const struct rule RULES[RULE_COUNT] = {
 	.for_s = MINUTE,
 	.summary = "A passed proposal has been due for {value} but has not "
 		"been executed.",
-	.voters = "The voters' decision has not taken effect. The proposal "
-		"expires when `execution.window_ms` has elapsed.",
+	.voters = "The voters' decision has not taken effect. It expires "
+		"unless it reaches the gateway within `execution.window_ms`, "
+		"or within a day for an emergency. A delayed decision can be "
+		"executed later, so do not pay it by other means.",
 	.command = "bcai-gov execution list",
 	.then = "Run `bcai-gov execution show NUMBER` to see what blocks the "
 		"execution: missing signatures, the EVM chain, a payer, or a "
@@ -509,12 +511,12 @@ static const struct rule RULES[RULE_COUNT] = {
 		"to pay fees.",
 	.voters = "Voters are not affected as long as another validator can "
 		"pay. If no validator can, approved payments and anchors are "
-		"delayed.",
+		"delayed, and an emergency decision expires after a day.",
 	.command = "bcai-gov chain status",
 	.then = "The output shows the payer's address and the balance that "
 		"it needs at the current fees. Send several times that amount "
 		"in the chain's native coin, because fees can rise.",
-	.wake = "Do not page.",
+	.wake = "Page only if an emergency decision is waiting.",
 },
 [RULE_HARDWARE_KEY_FAILING] = {
 	"HardwareKeyFailing", SEVERITY_WARNING,
@@ -609,7 +611,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	.voters = "Unless the cause ends in time, the decision needs a new "
 		"vote.",
 	.command = "bcai-gov health",
-	.then = "The chain's row names the proposal and the cause. Remove the "
+	.then = "The chain's row names the proposal and the cause, unless "
+		"the chain has another problem; fix that first. Remove the "
 		"cause, for example by refilling the treasury. The validators "
 		"[retry](guide/treasury.md#order-and-failures) automatically. "
 		"If the failure becomes final, this alert ends and "
