@@ -124,3 +124,15 @@ DIRECTED_TEST(an_epoch_begins_although_all_validators_are_killed)
 {
 	check_kills(FOUNDERS);
 }
+
+/* Descendants of an epoch's last block can have finalizations, although they
+ * are discarded. The test reports such a height as consensus would. */
+DIRECTED_TEST(a_discarded_finalization_does_not_halt_the_next_epoch)
+{
+	plan();
+	start();
+	sync_behind(host_enter(&hosts[1]), oracle.height + 100);
+	host_leave();
+	leave(&hosts[3]);
+	EXPECT(liveness_check_finality());
+}

@@ -205,6 +205,7 @@ void transition_if_due(struct node *n)
 	batchpool_set_origins(n->batches, n->epoch.origins,
 			      n->epoch.origin_count);
 	tell_net(n);
+	sync_on_new_epoch(n);
 	log_info(NODE,
 		 "consensus epoch %u begins after height %llu with %u "
 		 "validators",

@@ -426,6 +426,12 @@ void sync_behind(struct node *n, uint64_t height)
 	set_target(n);
 }
 
+void sync_on_new_epoch(struct node *n)
+{
+	n->sync.proven = 0;
+	set_target(n);
+}
+
 void sync_continue(struct node *n)
 {
 	if (!is_far_behind(n))

@@ -76,6 +76,9 @@ void sync_on_peer_down(struct node *n, const struct public_key *peer);
 /* Call when a finalization shows that this node is behind. `height` is 0 if
  * unknown. */
 void sync_behind(struct node *n, uint64_t height);
+/* Forget that height, because its block may be a discarded descendant of the
+ * old epoch's last block. SPEC consensus 17. */
+void sync_on_new_epoch(struct node *n);
 /* The greatest height that a certificate proves the network to have reached. */
 uint64_t sync_proven(const struct node *n);
 /* Call after a commit. Requests more blocks immediately while behind. */
