@@ -177,6 +177,29 @@ void losses_replace_disks(struct loss loss)
 	check_outcome(first);
 }
 
+/* A certificate that the backup lacks forms again only if a quorum can vote.
+ * Except for the backup's source, that needs all blocks. SPEC ledger 6.2. */
+static void waive_lost_certificates(const struct host *source, uint64_t height)
+{
+	unsigned voters = host_bit(source);
+
+	EACH_NODE (h) {
+		if (h->node && commit_base(h->node) == 0)
+			voters |= host_bit(h);
+	}
+	if (!source->node || oracle_is_quorum(voters))
+		return;
+	for (; height > commit_base(source->node); height--) {
+		const struct store_key key = key_checkpoint(height);
+
+		if (oracle_is_checkpoint(height) &&
+		    !blockstore_has(source->node->store, &key)) {
+			note("lost certificate");
+			oracle_waive_checkpoint(height);
+		}
+	}
+}
+
 void losses_roll_back(struct loss loss)
 {
 	unsigned validators = oracle_validator_hosts();
@@ -208,6 +231,7 @@ void losses_roll_back(struct loss loss)
 		task_sleep(sim_below(8 * SECOND));
 	}
 	check_outcome(source);
+	waive_lost_certificates(source, height);
 	restart_observers(loss.gone);
 }
 

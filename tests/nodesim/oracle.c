@@ -17,6 +17,7 @@ struct oracle oracle;
 static struct {
 	struct hash digest, results_root, checkpoint;
 	uint64_t checksum, time_ms;
+	bool is_waived;
 	bool is_checkpoint;
 } blocks[HEIGHTS_MAX];
 
@@ -36,7 +37,12 @@ const struct vote_times *oracle_vote(uint32_t proposal)
 
 bool oracle_is_checkpoint(uint64_t height)
 {
-	return blocks[height].is_checkpoint;
+	return blocks[height].is_checkpoint && !blocks[height].is_waived;
+}
+
+void oracle_waive_checkpoint(uint64_t height)
+{
+	blocks[height].is_waived = true;
 }
 
 bool oracle_is_validator(const struct host *h)

@@ -36,6 +36,8 @@ struct vote_times {
 };
 const struct vote_times *oracle_vote(uint32_t proposal);
 bool oracle_is_checkpoint(uint64_t height);
+/* Stop requiring a certificate for this height. */
+void oracle_waive_checkpoint(uint64_t height);
 /* Whether these hosts, one bit each, have a quorum of the validator set. */
 bool oracle_is_quorum(unsigned members);
 bool oracle_is_validator(const struct host *h);
