@@ -383,8 +383,15 @@ void sealed_on_rollback(uint64_t height)
 
 		for (size_t k = 0; k < COUNT(votes[i].phase_heights); k++)
 			heights[k] = heights[k] < height ? heights[k] : 0;
-		if (heights[HIDDEN_ENDED] == 0)
-			votes[i].trustees = (struct hidden_vote){0};
+		if (heights[HIDDEN_ENDED] != 0)
+			continue;
+
+		struct hidden_vote kept = {0};
+
+		/* A step that began before the loss does not begin again. */
+		if (votes[i].step_height < height)
+			kept.mix = votes[i].trustees.mix;
+		votes[i].trustees = kept;
 	}
 }
 
