@@ -177,6 +177,17 @@ void losses_replace_disks(struct loss loss)
 	check_outcome(first);
 }
 
+static bool has_any_certificate(uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+
+	EACH_NODE (h) {
+		if (h->node && blockstore_has(h->node->store, &key))
+			return true;
+	}
+	return false;
+}
+
 /* A certificate that the backup lacks forms again only if a quorum can vote.
  * Except for the backup's source, that needs all blocks. SPEC ledger 6.2. */
 static void waive_lost_certificates(const struct host *source, uint64_t height)
@@ -190,10 +201,8 @@ static void waive_lost_certificates(const struct host *source, uint64_t height)
 	if (!source->node || oracle_is_quorum(voters))
 		return;
 	for (; height > commit_base(source->node); height--) {
-		const struct store_key key = key_checkpoint(height);
-
 		if (oracle_is_checkpoint(height) &&
-		    !blockstore_has(source->node->store, &key)) {
+		    !has_any_certificate(height)) {
 			note("lost certificate");
 			oracle_waive_checkpoint(height);
 		}
