@@ -134,7 +134,11 @@ class App(Browser):
             f"{within} label", label).get_dom_attribute("for"))
 
     def enter(self, label, text, within="main"):
-        self.type(self.labelled(label, within), text)
+        """Until a field has the focus, a refresh can replace it and change its id."""
+        def entered():
+            self.type_into(self.shown(self.labelled(label, within)), text)
+            return True
+        self.wait(f"{label!r} is entered", entered)
 
     def choose(self, label, value, within="main"):
         """Set a select or date field by script, because WebDriver cannot

@@ -254,7 +254,9 @@ class Browser:
     def type(self, css, text):
         """Replace the content of a field with `text`. For a file field, `text`
         is a path."""
-        field = self.find(css)
+        self.type_into(self.find(css), text)
+
+    def type_into(self, field, text):
         if field.get_dom_attribute("type") == "file":
             field.send_keys(str(text))
             return

@@ -73,8 +73,7 @@ class OtherApp(App):
         self.driver.refresh()
         self.run(OBSERVER)
 
-    def type(self, css, text):
-        field = self.find(css)
+    def type_into(self, field, text):
         if field.get_dom_attribute("type") != "file":
             field.clear()
         if text:

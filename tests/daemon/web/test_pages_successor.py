@@ -31,6 +31,8 @@ def confirm_on_return(app, node):
     assert genesis not in app.run("return localStorage.network")
     answer(app, True)
     app.press("Trust the new network")
+    # An asynchronous script that the reload interrupts would never return.
+    app.wait("the page has reloaded", lambda: app.driver.execute_script("return !window.question"))
 
 
 def vote(app, site, name):
