@@ -11,14 +11,14 @@
 #include "governance/bridge/withdrawal_rounds.h"
 
 /* Whether a nonce that the gateway has used cannot hide a lost chain batch of
- * which the state knows nothing. */
+ * which the state knows nothing. A chain batch from before the last gap is no
+ * exception, because it may follow an earlier gap. */
 static bool is_explained(const struct bridge_chain *c,
 			 const struct chain_batch *b)
 {
 	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
 
-	return !batch_follows_gap(client_governance(c), b) ||
-	       b->settled.outcome != CHAIN_PENDING ||
+	return b->settled.outcome != CHAIN_PENDING ||
 	       (b->postponed && b->cancel_certified) ||
 	       (t && t->hold.until_s != 0 && t->hold.epoch != 0);
 }
@@ -56,21 +56,34 @@ static bool are_lost_nonces_known(struct bridge_chain *c)
 	return at->settled + at->held <= explained;
 }
 
+static bool withhold(struct chain_task *t)
+{
+	err_set(&t->problem, ERR_NOT_READY,
+		"not signed: the proposal may have been executed before the "
+		"restore");
+	return false;
+}
+
 bool restored_allows_signing(struct chain_task *t)
 {
 	const struct governance *g = client_governance(t->client);
 	const struct chain_batch *b = task_batch(t);
 
-	if (!batch_follows_gap(g, b) || !batch_proposal_precedes_gap(g, b))
+	if (!batch_proposal_precedes_gap(g, b))
 		return true;
+	/* The gateway may be delaying a chain batch of the backup. It must not
+	 * be cancelled, and its used nonce cannot repeat anything. */
+	if (!batch_follows_gap(g, b)) {
+		if (!hold_is_known(t))
+			return withhold(t);
+		if (b->nonce < t->client->head.at.next_nonce || t->hold.ahead)
+			return true;
+	}
 	if (batch_is_in_doubt(g, b))
 		t->objects = true;
 	else if (are_lost_nonces_known(t->client))
 		return true;
-	err_set(&t->problem, ERR_NOT_READY,
-		"not signed: the proposal may have been executed before the "
-		"restore");
-	return false;
+	return withhold(t);
 }
 
 bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
@@ -81,7 +94,7 @@ bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
 	for (uint64_t n = state->settled; n < nonce; n++) {
 		const struct chain_batch *b = governance_batch(g, state->id, n);
 
-		if (batch_nonce_is_open(g, b) && batch_follows_gap(g, b))
+		if (batch_nonce_is_open(g, b))
 			return true;
 	}
 	return false;

@@ -33,6 +33,7 @@ def lost_blocks(net: Network) -> Iterator[None]:
     """Make a backup, run the body, and restore the backup."""
     folder = Path(net.nodes[0].folder)
     backup = str(folder.parent / "backup")
+    Path(backup).unlink(missing_ok=True)
     at(net, folder)("backup", "create", backup)
     yield
     restore(net, backup)

@@ -157,8 +157,10 @@ def test_release_without_an_owner_stops_releases_until_repaired(context: Context
     wait_released(net, OTHER)
 
 
-def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) -> None:
-    """The paid proposal gets a free nonce before the node can read the gateway."""
+@pytest.mark.parametrize("restores", [1, 2])
+def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context, restores: int) -> None:
+    """The paid proposal gets a free nonce before the node can read the gateway.
+    A second restore makes both chain batches older than the last gap."""
     net, node, main = verified_network(context)
     # One at a time, because the order of submission decides the nonces.
     unpaid, = propose(net, [pay(main, OTHER, 1)])
@@ -171,6 +173,9 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context) ->
     cast_ballots(net, [unpaid])
     net.end_vote(paid)
     wait_batch(net, paid, "has a free nonce", lambda row: int(row["nonce"]) == 1)
+    if restores == 2:
+        with lost_blocks(net):
+            net.move_on(1)
     use(node, main.url)
     expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
     expect("the payment", main.balance(FRIEND), 5)
