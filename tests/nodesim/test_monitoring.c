@@ -180,6 +180,37 @@ DIRECTED_TEST(an_observer_is_not_ready_behind_a_syncing_validator)
 	wait_behind(&hosts[1]);
 }
 
+DIRECTED_TEST(observers_that_are_behind_do_not_make_each_other_ready)
+{
+	struct host *const sibling = &hosts[NODES - 1];
+	struct host *const wiped[] = {&hosts[1], OBSERVER, sibling};
+
+	plan();
+	start();
+	finalise(hosts, 10);
+	network.drops = drops_blocks;
+	for (struct host *h = hosts; h < OBSERVER; h++) {
+		if (h == wiped[0])
+			continue;
+		network_block(h, OBSERVER);
+		network_block(h, sibling);
+	}
+	for (unsigned i = 0; i < 3; i++) {
+		host_kill(wiped[i]);
+		operator_wipe(wiped[i], true);
+	}
+	for (unsigned i = 0; i < 3; i++)
+		host_start(wiped[i]);
+	EXPECT(AWAIT(network_is_connected(wiped[0], OBSERVER) &&
+			     network_is_connected(sibling, OBSERVER),
+		     MINUTE));
+	EXPECT(!AWAIT(metric(OBSERVER, METRIC_READY) == 1 ||
+			      metric(sibling, METRIC_READY) == 1,
+		      10 * SECOND));
+	network.drops = NULL;
+	EXPECT(liveness_check_finality());
+}
+
 static bool drops_proposals(const struct host *from, const struct host *to,
 			    uint8_t kind)
 {

@@ -261,7 +261,10 @@ static void limit_margin(struct assessment *a, const struct health_facts *f)
  * this node stay ready during an epoch transition. */
 static void complete_report(struct assessment *a, const struct health_facts *f)
 {
-	a->report.absence = a->own;
+	/* Otherwise its peers would take its height for the network's. */
+	a->report.absence = a->own == ABSENCE_OBSERVER && !f->has_heights
+				    ? ABSENCE_SYNCING
+				    : a->own;
 	if (!a->is_verified && a->report.hops != REPORT_NO_VIEW)
 		return;
 	a->report.epoch = f->voters->epoch;

@@ -42,8 +42,8 @@ void missed_blocks_vote(struct missed_blocks *a, const struct statement *s,
  * `is_alone` means that the block skipped no view of another online leader. */
 void missed_blocks_turn_failed(struct missed_blocks *a, uint64_t view,
 			       bool is_alone);
-/* Record that a block was finalised although the other validators lack a
- * quorum. They must therefore receive this validator's votes. */
+/* Record that a block was finalised although the other validators that this
+ * node reaches lack a quorum, which suggests that they receive its votes. */
 void missed_blocks_vote_was_needed(struct missed_blocks *a);
 /* Record a finalised block. Report the views that it skipped first. */
 void missed_blocks_block(struct missed_blocks *a, const struct block_header *h,

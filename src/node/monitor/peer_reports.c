@@ -182,10 +182,13 @@ bool peer_reports_has_old_peer(const struct node *n)
 }
 
 /* A validator adopts a view only while it is catching up. An observer always
- * does, and gives another reason when it is behind. */
+ * does, and gives another reason when it is behind. A node sends its first
+ * report after state sync. */
 static bool is_behind(const struct report_entry *entry)
 {
-	return entry->has_report && entry->report.hops > 0 &&
+	if (!entry->has_report)
+		return entry->sends_reports;
+	return entry->report.hops > 0 &&
 	       entry->report.absence != ABSENCE_OBSERVER;
 }
 
