@@ -18,6 +18,7 @@
 #include "bridge/mainchain.h"
 #include "bridge/rotations.h"
 #include "db/blockstore.h"
+#include "ledger/tx.h"
 #include "governance/elections/enact.h"
 #include "proto/codec_tx.h"
 
@@ -164,14 +165,18 @@ static void on_tx(void *context, uint32_t result, struct bytes raw)
 {
 	struct search *s = context;
 	const struct bridge_host *host = &s->task->client->main->host;
-	const struct governance *g = ledger_governance(host->ledger);
-	const struct ledger_result *r = &s->block->results[result];
-	const struct governance_account *a = governance_account(g, r->account);
+	struct signature signature;
+	struct public_key key;
+	struct bytes body;
 	struct tx tx;
 
-	if (r->code != ERR_OK || !a ||
-	    gateway_place(s->task->client, s->task->lost->epoch, &a->key,
-			  NULL) == UINT32_MAX)
+	/* Not the result's account, which a peer's block may leave unverified.
+	 */
+	if (s->block->results[result].code != ERR_OK ||
+	    tx_split(&body, &signature, raw, NULL) ||
+	    !tx_body_account(&key, body) ||
+	    gateway_place(s->task->client, s->task->lost->epoch, &key, NULL) ==
+		    UINT32_MAX)
 		return;
 	arena_reset(&s->arena);
 	if (codec_tx_decode_as(&tx, &s->arena, &host->genesis_hash, raw,

@@ -44,15 +44,24 @@ static int unverified_blocks(const struct block_range *x, bool confirmed)
 	return confirmed ? 0 : __builtin_popcountll(x->unmatched);
 }
 
+/* Lower is better. The first block is the requested one, so it outweighs the
+ * rest, which a peer can omit. */
+static int fallback_rank(const struct block_range *x, bool confirmed)
+{
+	return !confirmed && (x->unmatched & 1)
+		       ? (int)ARCHIVE_BLOCKS_MAX + 1
+		       : unverified_blocks(x, confirmed);
+}
+
 static bool improves_fallback(const struct fetch *f)
 {
 	const struct fetch_item *w = f->want;
 
 	return !w->excerpt.far_from_final &&
 	       (f->fallback.excerpt.far_from_final ||
-		unverified_blocks(&w->excerpt, w->confirmed) <=
-			unverified_blocks(&f->fallback.excerpt,
-					  f->fallback.confirmed));
+		fallback_rank(&w->excerpt, w->confirmed) <=
+			fallback_rank(&f->fallback.excerpt,
+				      f->fallback.confirmed));
 }
 
 static void keep_fallback(struct fetch *f)
