@@ -628,7 +628,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov proposal list --state accepted",
 	.then = "The node's alert names the latest proposal and its cause, and "
 		"the log has a line `passed, but` for each. Read "
-		"`bcai-gov proposal show NUMBER`, and inform the proposer. If "
+		"`bcai-gov proposal show NUMBER`, or `bcai-gov execution list` "
+		"for a failed closing, and inform the proposer. If "
 		"the result is unknown, or some winners of an election were "
 		"paid, check the chain before anybody proposes a payment "
 		"again. The alert ends after an hour or with a restart, "
