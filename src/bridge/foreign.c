@@ -30,29 +30,29 @@ struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 	return (struct bytes){out, w.size};
 }
 
-void foreign_describe(const struct bridge_chain *c, uint64_t nonce,
-		      struct err_text *text)
+void foreign_describe(const struct bridge_chain *c, const char *subject,
+		      uint64_t nonce, struct err_text *text)
 {
 	if (nonce_may_be_lost(client_governance(c), c->config->chain_id, nonce))
 		err_set(text, ERR_CHAIN_CONTRACTS,
-			"the gateway accepted batch %" PRIu64
+			"the gateway accepted %s %" PRIu64
 			", which was lost in the restore or signed with stolen "
 			"keys; every validator must run \"key rotate chain\", "
 			"and guards must stop the gateway unless they "
 			"recognise every payment",
-			nonce);
+			subject, nonce);
 	else
 		err_set(text, ERR_CHAIN_CONTRACTS,
-			"the gateway accepted batch %" PRIu64
+			"the gateway accepted %s %" PRIu64
 			", which this network did not approve: %s",
-			nonce, theft_advice(c));
+			subject, nonce, theft_advice(c));
 }
 
 bool foreign_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	if (c->foreign.epoch == 0 || !keys_still_count(c, c->foreign.epoch))
 		return false;
-	foreign_describe(c, c->foreign.nonce, text);
+	foreign_describe(c, "batch", c->foreign.nonce, text);
 	return true;
 }
 

@@ -34,9 +34,10 @@ void foreign_note(struct bridge_chain *c, uint64_t nonce);
 bool foreign_is_sure(const struct bridge_chain *c, uint64_t seen_ms);
 /* Whether the keys that signed a foreign chain batch still form a quorum. */
 bool foreign_problem(const struct bridge_chain *c, struct err_text *text);
-/* The alarm for a foreign chain batch, which a restore may explain. */
-void foreign_describe(const struct bridge_chain *c, uint64_t nonce,
-		      struct err_text *text);
+/* The alarm for a foreign chain batch or cancellation, which a restore may
+ * explain. */
+void foreign_describe(const struct bridge_chain *c, const char *subject,
+		      uint64_t nonce, struct err_text *text);
 /* The failure reason for a chain batch whose nonce was taken by `digest`. */
 struct bytes foreign_reason(uint8_t out[CHAIN_REASON_BYTES],
 			    const struct hash *digest);

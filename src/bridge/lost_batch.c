@@ -18,8 +18,8 @@
 #include "bridge/mainchain.h"
 #include "bridge/rotations.h"
 #include "db/blockstore.h"
-#include "ledger/tx.h"
 #include "governance/elections/enact.h"
+#include "ledger/tx.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>

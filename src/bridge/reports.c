@@ -991,6 +991,16 @@ uint64_t reports_deferred(const struct bridge_chain *c, uint64_t block)
 	return count;
 }
 
+bool reports_defers_own(const struct bridge_chain *c, uint64_t nonce)
+{
+	struct sighting *s;
+
+	DL_FOREACH (c->sightings, s)
+		if (s->report.number == nonce && is_deferred(s) && is_ours(s))
+			return true;
+	return false;
+}
+
 void reports_read_again(struct bridge_chain *c, uint64_t from)
 {
 	if (clock_mono_ms() < c->again_ms)

@@ -15,6 +15,9 @@ uint64_t reports_open(const struct bridge_chain *c, enum chain_seen kind,
 /* The outcomes up to `block` that are deliberately not reported yet (see
  * freeze_defers_outcome()). reports_open() does not count them. */
 uint64_t reports_deferred(const struct bridge_chain *c, uint64_t block);
+/* Whether such an outcome shows that the nonce was cancelled, or that the
+ * state's own chain batch failed under it. */
+bool reports_defers_own(const struct bridge_chain *c, uint64_t nonce);
 /* Read the logs again from that block, unless that was done recently. */
 void reports_read_again(struct bridge_chain *c, uint64_t from);
 /* Whether the gateway has an anchor that this network did not create. */

@@ -10,17 +10,23 @@
 #include "governance/bridge/lost_nonces.h"
 #include "governance/bridge/withdrawal_rounds.h"
 
+static bool is_delayed(const struct bridge_chain *c,
+		       const struct chain_batch *b)
+{
+	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
+
+	return t && t->hold.until_s != 0 && t->hold.epoch != 0;
+}
+
 /* Whether a nonce that the gateway has used cannot hide a lost chain batch of
  * which the state knows nothing. A chain batch from before the last gap is no
  * exception, because it may follow an earlier gap. */
 static bool is_explained(const struct bridge_chain *c,
 			 const struct chain_batch *b)
 {
-	const struct chain_task *t = task_find(c, CHAIN_BATCH, b->nonce);
-
 	return b->settled.outcome != CHAIN_PENDING ||
-	       (b->postponed && b->cancel_certified) ||
-	       (t && t->hold.until_s != 0 && t->hold.epoch != 0);
+	       (b->postponed && b->cancel_certified) || is_delayed(c, b) ||
+	       reports_defers_own(c, b->nonce);
 }
 
 /* Whether the gateway has accepted the chain batch out of order. */
@@ -56,11 +62,9 @@ static bool are_lost_nonces_known(struct bridge_chain *c)
 	return at->settled + at->held <= explained;
 }
 
-static bool withhold(struct chain_task *t)
+static bool withhold(struct chain_task *t, const char *reason)
 {
-	err_set(&t->problem, ERR_NOT_READY,
-		"not signed: the proposal may have been executed before the "
-		"restore");
+	err_set(&t->problem, ERR_NOT_READY, "not signed: %s", reason);
 	return false;
 }
 
@@ -75,7 +79,7 @@ bool restored_allows_signing(struct chain_task *t)
 	 * be cancelled, and its used nonce cannot repeat anything. */
 	if (!batch_follows_gap(g, b)) {
 		if (!hold_is_known(t))
-			return withhold(t);
+			return withhold(t, "waiting for the gateway's state");
 		if (b->nonce < t->client->head.at.next_nonce || t->hold.ahead)
 			return true;
 	}
@@ -83,7 +87,8 @@ bool restored_allows_signing(struct chain_task *t)
 		t->objects = true;
 	else if (are_lost_nonces_known(t->client))
 		return true;
-	return withhold(t);
+	return withhold(t, "the proposal may have been executed before the "
+			   "restore");
 }
 
 bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
@@ -94,7 +99,8 @@ bool restored_defers_release(const struct bridge_chain *c, uint64_t nonce)
 	for (uint64_t n = state->settled; n < nonce; n++) {
 		const struct chain_batch *b = governance_batch(g, state->id, n);
 
-		if (batch_nonce_is_open(g, b))
+		if (batch_nonce_is_open(g, b) &&
+		    !(b->proposal != 0 && is_delayed(c, b)))
 			return true;
 	}
 	return false;

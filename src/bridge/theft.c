@@ -93,6 +93,7 @@ static bool signers_problem(const struct bridge_chain *c, struct err_text *text)
 static bool forgery_problem(const struct bridge_chain *c, struct err_text *text)
 {
 	static const char *const SUBJECTS[] = {
+		[FORGED_BATCH] = "batch",
 		[FORGED_ROTATION] = "a rotation to epoch",
 		[FORGED_CANCELLATION] = "the cancellation of batch",
 	};
@@ -100,8 +101,8 @@ static bool forgery_problem(const struct bridge_chain *c, struct err_text *text)
 
 	if (f->epoch == 0 || !keys_still_count(c, f->epoch))
 		return false;
-	if (f->kind == FORGED_BATCH) {
-		foreign_describe(c, f->number, text);
+	if (f->kind == FORGED_BATCH || f->kind == FORGED_CANCELLATION) {
+		foreign_describe(c, SUBJECTS[f->kind], f->number, text);
 		return true;
 	}
 	err_set(text, ERR_CHAIN_CONTRACTS,

@@ -543,7 +543,7 @@ static const char *cause_text(const struct governance *g,
 {
 	const struct proposal *p = governance_proposal(g, b->proposal);
 
-	if (batch_has_taken_nonce(b) && batch_follows_gap(g, b) &&
+	if (batch_has_taken_nonce(b) &&
 	    nonce_may_be_lost(g, b->chain, b->nonce))
 		return "the gateway has a chain batch under this nonce that "
 		       "was lost in the restore or forged; check its "

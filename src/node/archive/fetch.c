@@ -48,9 +48,10 @@ static int unverified_blocks(const struct block_range *x, bool confirmed)
  * rest, which a peer can omit. */
 static int fallback_rank(const struct block_range *x, bool confirmed)
 {
-	return !confirmed && (x->unmatched & 1)
-		       ? (int)ARCHIVE_BLOCKS_MAX + 1
-		       : unverified_blocks(x, confirmed);
+	const bool lacks_first = !confirmed && (x->unmatched & 1);
+
+	return (lacks_first ? (int)ARCHIVE_BLOCKS_MAX : 0) +
+	       unverified_blocks(x, confirmed);
 }
 
 static bool improves_fallback(const struct fetch *f)

@@ -10,17 +10,18 @@ from lib.assertions import expect
 from lib.backups import at
 from lib.basics import wait_until
 from lib.chain_network import (
-    verified_network, wait_anchored, wait_final, wait_outcome, wait_status, wait_vault)
+    DAY_S, verified_network, wait_anchored, wait_final, wait_outcome, wait_status, wait_vault)
 from lib.context import Context
 from lib.daemon_log import expect_logged
-from lib.decisions import FRIEND, OTHER, call, cast_ballots, decide, passed, propose
+from lib.decisions import (
+    FRIEND, OTHER, call, cast_ballots, decide, execution, passed, propose, vote_for)
 from lib.evm import COIN
 from lib.network import Network
 from lib.providers import configure, use
 from lib.relaying import pay, status, wait_batch, wait_delayed
 from lib.restored_chain import (
     HOLDER, MATURITY, MATURITY_S, lost_blocks, restore, stake, wait_released, withdraw)
-from lib.safeguards import TERMS, send_as
+from lib.safeguards import TERMS, as_guard, send_as, set_delay
 
 BACKUP_WAIT_S = 3600
 MAY_HAVE_RUN = "it may have been executed before a restore"
@@ -179,6 +180,32 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context, re
     use(node, main.url)
     expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
     expect("the payment", main.balance(FRIEND), 5)
+
+
+def test_lost_postponement_blocks_no_emergency(context: Context) -> None:
+    """The cancelled chain batch stays pending until its deadline, but hides no lost payment."""
+    net, node, main = verified_network(context, f"execution.window_ms={30 * DAY_S * 1000}")
+    set_delay(main)
+    send_as(main, main.gateway, main.gateway, "allowEmergency(address,bytes4,bool)",
+            main.parameters, main.selector("pause()"), "true")
+    payer = status(node)["payer"]["address"]
+    main.rpc("anvil_setBalance", payer, "0x0")
+    postponed, = passed(net, pay(main, OTHER, 3))
+    wait_batch(net, postponed, "is certified", lambda row: row["state"] == "certified")
+    pause, = propose(net, [("emergency", "Pause", [call(main, main.parameters, "pause()")])])
+    with lost_blocks(net):
+        as_guard(main, "freeze()")
+        wait_status(node, "the gateway is frozen", lambda row: row.get("frozen_since_ms"))
+        main.rpc("anvil_setBalance", payer, hex(COIN))
+        net.move_on(16 * DAY_S)
+        wait_final(net, "the nonce is cancelled",
+                   lambda: main.call(main.gateway, "nextNonce()(uint64)") == 1)
+        as_guard(main, "unfreeze()")
+    wait_final(net, "the payment is postponed", lambda: (
+        "only after its deadline" in execution(net, postponed).get("cause", "")))
+    expect_logged(node.log, "the cancellation of batch 0, which was lost in the restore or")
+    vote_for(net, [pause])
+    wait_outcome(net, pause)
 
 
 def test_emergency_that_skipped_a_nonce_is_not_repeated(context: Context) -> None:
