@@ -525,15 +525,22 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			 c->head.at.next_nonce);
 }
 
-/* A chain batch that is set aside outlives its deadline, so its progress
- * matters more than that of the withheld cancellation. */
+static bool is_tried_after_delay(const struct chain_task *t)
+{
+	return t->hold.until_s != 0 &&
+	       t->client->head.at.time_s >= t->hold.until_s &&
+	       !task_batch(t)->postponed && !task_batch(t)->cancel_certified;
+}
+
+/* A chain batch that is delayed or set aside outlives its deadline. Once it is
+ * tried, its progress matters more than that of the withheld cancellation. */
 static const struct chain_task *
 shown_task(const struct bridge_chain *c, enum chain_kind kind, uint64_t number)
 {
 	const struct chain_task *batch = task_find(c, CHAIN_BATCH, number);
 
-	if (kind == CHAIN_CANCEL && batch && batch->hold.retried_until_s != 0 &&
-	    !batch->objects)
+	if (kind == CHAIN_CANCEL && batch && !batch->objects &&
+	    (batch->hold.retried_until_s != 0 || is_tried_after_delay(batch)))
 		return batch;
 	return task_find(c, kind, number);
 }

@@ -643,7 +643,8 @@ static bool can_pay(const struct chain_sender *s, struct goal *g, uint64_t gas,
 	if (memcmp(cost.b, s->balance.b, U256_BYTES) <= 0)
 		return true;
 	u256_format_decimal(need, &cost, U256_COIN_PLACES);
-	err_set(&text, ERR_CHAIN_PAYER_LOW, "the payer has %s and needs %s",
+	err_set(&text, ERR_CHAIN_PAYER_LOW,
+		"the payer has %s and needs at least %s",
 		coin_amount(s->config.chain, &s->balance).text, need);
 	set_stuck(g, ERR_CHAIN_PAYER_LOW, &text);
 	return false;

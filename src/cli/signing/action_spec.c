@@ -827,8 +827,8 @@ static const struct {
 	{ACTION_UPGRADE, 2, 4,
 	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
-	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT in base units, such "
-	 "as 1.5e18",
+	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT such as 1.5coins, "
+	 "1.5tokens or, in base units, 1.5e18",
 	 read_transfer},
 	{ACTION_TREASURY_CALL, 4, CALL_WORDS_MAX,
 	 "treasury-call CHAIN TARGET SIGNATURE [ARGUMENT…] [value=N], or the "

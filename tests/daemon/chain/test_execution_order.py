@@ -158,6 +158,18 @@ def test_retry_after_the_deadline_shows_as_signed(context: Context) -> None:
     assert " 0 of " not in plain(net, "execution", "list")
 
 
+def test_failure_after_the_deadline_shows_its_cause(context: Context) -> None:
+    """The withheld cancellation of a delayed payment must not hide why that payment fails."""
+    net = start(context, "execution.window_ms=600000")
+    main, = net.chains
+    number, = passed(net, pay(main, FRIEND, 101))
+    wait_delayed(net, number)
+    main.rpc("anvil_setCode", FRIEND, REFUSING)
+    net.move_on(DAY_S + 60)
+    wait_until("the failure is shown", 60, lambda: "FAIL" in plain(net, "execution", "show", str(number)))
+    assert not execution(net, number)["relay"].get("set_aside")
+
+
 @pytest.mark.slow
 def test_closing_cancels_a_batch_that_is_set_aside(context: Context) -> None:
     """Its retries would outlast the closing, after which a new vote could pay a second time."""
