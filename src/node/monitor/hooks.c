@@ -124,15 +124,21 @@ static void note_passed_over(struct node *n, const struct commit_item *item)
 	}
 }
 
-static bool have_others_quorum(const struct node *n)
+/* Whether the online validators are a quorum with this one, but not without. If
+ * they are none even with it, the votes came from validators that it cannot
+ * observe. */
+static bool completes_quorum(const struct node *n)
 {
-	uint64_t weight = 0;
+	const uint64_t quorum = electorate_quorum(&n->voters);
+	uint64_t own = 0, others = 0;
 
 	for (uint32_t v = 0; v < n->voters.count; v++) {
-		if (!is_own(n, v) && monitor_presence(n, v) == PRESENCE_ONLINE)
-			weight += n->voters.voters[v].weight;
+		if (is_own(n, v))
+			own = n->voters.voters[v].weight;
+		else if (monitor_presence(n, v) == PRESENCE_ONLINE)
+			others += n->voters.voters[v].weight;
 	}
-	return weight >= electorate_quorum(&n->voters);
+	return others < quorum && others + own >= quorum;
 }
 
 void monitor_on_final(struct node *n, const struct commit_item *item)
@@ -146,7 +152,7 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 	consensus_status(n->consensus, &c);
 	note_passed_over(n, item);
 	if (!missed_blocks_is_heard(&n->monitor->attendance) && !item->synced &&
-	    !have_others_quorum(n))
+	    completes_quorum(n))
 		missed_blocks_vote_was_needed(&n->monitor->attendance);
 	missed_blocks_block(&n->monitor->attendance, h, &item->digest,
 			    is_own(n, h->proposer),
