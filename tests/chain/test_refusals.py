@@ -114,4 +114,4 @@ def test_operator_fee(ctx):
     tool = payer(ctx, ctx.end_point(chain.url, l1_fee=1, operator_fee=(2 * 10 ** 18, 10 ** 14)))
     tool.send(GOAL, TARGET)
     info = tool.wait(GOAL, "stuck", error="payer_low", attempts=0)
-    assert "needs 4.100" in info["text"], info
+    assert "needs at least 4.100" in info["text"], info

@@ -874,7 +874,7 @@ def test_l1_fee(ctx):
     tool = payer(ctx, provider(ctx, chain, l1_fee=10 ** 15).url)
     tool.send(GOAL, TARGET, data="0x" + "ab" * 1000)
     info = tool.wait(GOAL, "stuck", error="payer_low", attempts=0)
-    assert "has 1 coin and needs 1.064" in info["text"], info
+    assert "has 1 coin and needs at least 1.064" in info["text"], info
     assert tool.ask("balance")["low"]
     transfer(tool, SECOND)
     pooled(chain, tool, SECOND)

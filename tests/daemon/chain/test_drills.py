@@ -496,6 +496,8 @@ def test_drill_move_to_new_contracts(context):
     with wait:
         net.wait_status("the chain is closed", lambda chain: chain.get("closed"))
         wait.expect_printed("closed", wait.run(net.members, "chain status"))
+        expect("the payment and the vault's payout",
+               wait.run(net.members, "execution list").count("executed"), 2)
     with disable:
         outputs = [disable.run(guard, "chain freeze") for guard in net.quorum("GUARD")]
         expect_in("the gateway is frozen", outputs[-1])
