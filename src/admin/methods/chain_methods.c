@@ -570,6 +570,11 @@ static const char *cause_text(const struct governance *g,
 		       "cancellation, after earlier postponed decisions";
 	if (b->settled.outcome != CHAIN_CANCELLED || b->foreign)
 		return "";
+	if (p && (p->reason == REASON_MAY_HAVE_RUN ||
+		  (p->on_chain && batch_is_in_doubt(g, b))))
+		return "the decision may have been executed before the "
+		       "restore; check \"treasury\" before you repeat a "
+		       "payment";
 	if (!b->cancelling)
 		return "not cancelled by this network, but by guards (by "
 		       "stopping it or by lifting a freeze) or with stolen "

@@ -180,6 +180,7 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context, re
     use(node, main.url)
     expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
     expect("the payment", main.balance(FRIEND), 5)
+    assert "before you repeat a payment" in execution(net, paid)["cause"]
 
 
 def test_lost_postponement_blocks_no_emergency(context: Context) -> None:
