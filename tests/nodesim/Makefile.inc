@@ -28,6 +28,7 @@ nodesim_SOURCES = \
 	tests/nodesim/evm_rpc.h \
 	tests/nodesim/faults.c \
 	tests/nodesim/faults.h \
+	tests/nodesim/file_times.c \
 	tests/nodesim/gateway.c \
 	tests/nodesim/gateway.h \
 	tests/nodesim/growth.c \

@@ -2,6 +2,9 @@
 #include "tests/nodesim/clock_jumps.h"
 #include "tests/nodesim/directed.h"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 #define MONTH_MS (30 * (int64_t)MS_DAY)
 
 static void start_in_mode(const char *mode, unsigned validators)
@@ -120,4 +123,27 @@ DIRECTED_TEST(checkpoints_continue_while_block_time_is_ahead)
 DIRECTED_TEST(empty_blocks_reach_the_checkpoint_of_an_older_protocol)
 {
 	check_checkpoints(PROTOCOL_UNTIMED_CHECKPOINTS - 1, 255);
+}
+
+static struct timespec modified(const char *name)
+{
+	struct stat st;
+
+	MUST(stat(host_path(hosts, name), &st));
+	return st.st_mtim;
+}
+
+DIRECTED_TEST(file_times_depend_only_on_the_simulation)
+{
+	const time_t start_s = (time_t)(sim_wall_ms() / 1000);
+	long before;
+
+	plan();
+	start();
+	EXPECT(modified("genesis.json").tv_sec == start_s);
+	before = modified("keys").tv_nsec;
+	MUST(mkdir(host_path(hosts, "keys/new"), 0700));
+	EXPECT(modified("keys").tv_nsec != before);
+	MUST(rmdir(host_path(hosts, "keys/new")));
+	EXPECT(modified("keys").tv_nsec == before);
 }

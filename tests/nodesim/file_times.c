@@ -1,0 +1,44 @@
+/* The modification times of files on the simulated disks.
+ *
+ * Real times would make a trace depend on the date, and on whether two changes
+ * fall into one tick of the kernel's clock. Every file therefore dates from the
+ * start of the run. Nodes compare a directory's time to detect new and removed
+ * files, so its nanoseconds are a hash of the entries' names. */
+#include "tests/nodesim/sim.h"
+
+#include <dirent.h>
+#include <sodium.h>
+#include <string.h>
+#include <sys/stat.h>
+
+/* A sum, because the order of the entries depends on the file system. */
+static uint64_t hash_names(const char *path)
+{
+	static const uint8_t KEY[crypto_shorthash_KEYBYTES];
+	DIR *directory = opendir(path);
+	const struct dirent *entry;
+	uint64_t sum = 0, hash;
+
+	MUST(!directory);
+	while ((entry = readdir(directory))) {
+		crypto_shorthash((uint8_t *)&hash,
+				 (const uint8_t *)entry->d_name,
+				 strlen(entry->d_name), KEY);
+		sum += hash;
+	}
+	closedir(directory);
+	return sum;
+}
+
+WRAP(stat);
+int wrap_stat(const char *path, struct stat *out)
+{
+	if (real_stat(path, out) != 0)
+		return -1;
+	out->st_mtim = (struct timespec){
+		.tv_sec = (time_t)((sim_wall_ms() - sim.now / MS) / 1000),
+		.tv_nsec = S_ISDIR(out->st_mode)
+				   ? (long)(hash_names(path) % (SECOND * 1000))
+				   : 0};
+	return 0;
+}
