@@ -1,9 +1,10 @@
 /* The modification times of files on the simulated disks.
  *
  * Real times would make a trace depend on the date, and on whether two changes
- * fall into one tick of the kernel's clock. Every file therefore dates from the
- * start of the run. Nodes compare a directory's time to detect new and removed
- * files, so its nanoseconds are a hash of the entries' names. */
+ * fall into one tick of the kernel's clock. stat() therefore dates every file
+ * from the start of the run. Nodes compare a directory's time to detect new and
+ * removed files, so a directory's tv_nsec is a hash of its entries' names.
+ * Replacing a file under the same name changes no time. */
 #include "tests/nodesim/sim.h"
 
 #include <dirent.h>
@@ -11,7 +12,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* A sum, because the order of the entries depends on the file system. */
+/* Hash the entries' names. The hashes are added, because their order depends on
+ * the file system. */
 static uint64_t hash_names(const char *path)
 {
 	static const uint8_t KEY[crypto_shorthash_KEYBYTES];
