@@ -166,6 +166,7 @@ def test_failure_after_the_deadline_shows_its_cause(context: Context) -> None:
     wait_delayed(net, number)
     main.rpc("anvil_setCode", FRIEND, REFUSING)
     net.move_on(DAY_S + 60)
+    wait_until("the deadline has passed", 60, lambda: execution(net, number)["cancelling"])
     wait_until("the failure is shown", 60, lambda: "FAIL" in plain(net, "execution", "show", str(number)))
     assert not execution(net, number)["relay"].get("set_aside")
 
