@@ -96,7 +96,9 @@ def pytest_collection_finish():
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config, items):
-    items.sort(key=lambda item: item.path.parent.name in SHORT)
+    # The end-to-end tests with an explicit `quick` marker are long, so they start first.
+    items.sort(key=lambda item: (item.path.parent.name in SHORT,
+                                 not item.get_closest_marker("quick")))
     for item in items:
         if item.path.resolve().parent == COMPAT and not item.get_closest_marker("slow"):
             item.add_marker(pytest.mark.quick)

@@ -54,6 +54,31 @@ def voters(network, proposal):
     return [choices[name]["voters"] for name in ("for", "against", "abstain")]
 
 
+# The longest tests come first, so that the quick part does not end by waiting for them.
+@pytest.mark.idle
+@pytest.mark.parametrize("record", small_networks("restored"))
+def test_stored_withdrawal_is_paid_once(context, record):
+    network = start_and_compare(context, record)
+    node = network.nodes[0]
+    assert int(stake(network)) == (1_000_000 - 2 * 20) * 10 ** 6
+    refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
+    assert "lost paid withdrawals" in refusal.out
+    for main in network.chains:
+        wait_released(network, OTHER)
+        wait_vault(node, settled=2)
+        assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
+
+
+@pytest.mark.idle
+@pytest.mark.parametrize("record", small_networks("association", "token"))
+def test_stored_hidden_vote_is_counted(context, record):
+    network = start_and_compare(context, record)
+    network.wait_state(2, "passed", seconds=120)
+    assert voters(network, 2) == [2, 1, 0]
+    if record in columns.NETWORKS:
+        columns.check(network, record, context.build)
+
+
 @pytest.mark.idle
 @pytest.mark.parametrize("record", records_with("net.tar.xz"))
 def test_stored_network_gives_the_same_answers_and_continues(context, record):
@@ -67,16 +92,6 @@ def test_stored_network_gives_the_same_answers_and_continues(context, record):
     observer.cli("vote", str(number), "for", "--as", "alice_whale", expect=0)
     invariants.same_history(network.nodes)
     invariants.same_state_root(network.nodes)
-
-
-@pytest.mark.idle
-@pytest.mark.parametrize("record", small_networks("association", "token"))
-def test_stored_hidden_vote_is_counted(context, record):
-    network = start_and_compare(context, record)
-    network.wait_state(2, "passed", seconds=120)
-    assert voters(network, 2) == [2, 1, 0]
-    if record in columns.NETWORKS:
-        columns.check(network, record, context.build)
 
 
 @pytest.mark.parametrize("record", small_networks("meeting"))
@@ -105,20 +120,6 @@ def test_stored_vote_by_balances_continues(context, record):
     network.end_vote(1)
     network.wait_state(1, "passed")
     assert voters(network, 1) == [1, 1, 0]
-
-
-@pytest.mark.idle
-@pytest.mark.parametrize("record", small_networks("restored"))
-def test_stored_withdrawal_is_paid_once(context, record):
-    network = start_and_compare(context, record)
-    node = network.nodes[0]
-    assert int(stake(network)) == (1_000_000 - 2 * 20) * 10 ** 6
-    refusal = node.cli("stake", "transfer", "bob_dev", "5", "--as", HOLDER, expect=1)
-    assert "lost paid withdrawals" in refusal.out
-    for main in network.chains:
-        wait_released(network, OTHER)
-        wait_vault(node, settled=2)
-        assert main.tokens(FRIEND) == main.tokens(OTHER) == 20 * COIN
 
 
 @pytest.mark.parametrize("record", small_networks("waiting"))
