@@ -60,6 +60,7 @@ libnode_a_SOURCES = \
 	src/node/mempool/tx_relay.c src/node/mempool/tx_relay.h \
 	src/node/mempool/seal.c src/node/mempool/seal.h \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
+	src/node/recovery/decision.c src/node/recovery/decision.h \
 	src/node/recovery/doubt.c src/node/recovery/recovery.h \
 	src/node/recovery/lost_history.c src/node/recovery/lost_history.h \
 	src/node/recovery/resume.c \

@@ -481,6 +481,7 @@ UNIT_NODE = \
 	tests/unit/node/test_pools.c \
 	tests/unit/node/test_quota.c \
 	tests/unit/node/test_receive.c \
+	tests/unit/node/test_recovery_decision.c \
 	tests/unit/node/test_sign_recovery.c \
 	tests/unit/node/test_signatures.c \
 	tests/unit/node/test_sync.c \

@@ -1,4 +1,4 @@
-/* The evidence against a validator's history, and the rule for signing. */
+/* The facts for the recovery decision, and the hold on signing. */
 #include "node/state.h"
 
 #include "backup/rotated.h"
@@ -100,29 +100,6 @@ static bool lacks_blocks(struct node *n)
 			return true;
 	}
 	return d.facts.is_log_ahead || !consensus_is_recovered(n->consensus);
-}
-
-enum doubt recovery_evidence(const struct node *n)
-{
-	const struct recovery_state *r = &n->recovery;
-	const uint64_t height = commit_final_height(n);
-
-	if (later_epoch_is_proven(n))
-		return DOUBT_LATER_SET;
-	if (!node_is_validator(n))
-		return monitor_has_seat(n) ? DOUBT_NO_SIGN_LOG : DOUBT_NONE;
-	if (r->lacking_s >= RECOVERY_LISTEN_S)
-		return DOUBT_LOST_BLOCKS;
-	if (r->saved.conflict_height > 0 && (is_alone(n) || !is_unknown(n)))
-		return DOUBT_CONFLICT;
-	if (is_alone(n) && (r->saved.peer_height > height ||
-			    (is_unknown(n) && sync_proven(n) > height)))
-		return DOUBT_PEER_AHEAD;
-	if (is_alone(n) && lost_history_is_old_copy(n))
-		return DOUBT_LATER_BACKUP;
-	return is_unknown(n) || (is_alone(n) && r->saved.is_outdated)
-		       ? DOUBT_SIGN_LOG
-		       : DOUBT_NONE;
 }
 
 static bool is_trusted(const struct node *n, const struct public_key *peer)
@@ -238,10 +215,16 @@ static void add_silent(const struct node *n, struct recovery_report *out,
 	label_of_key(out->silent[out->silent_count++].label, n, key);
 }
 
-size_t recovery_list_silent(const struct node *n, struct recovery_report *out)
+static bool is_disconnected_observer(const struct node *n,
+				     const struct net_peer_info *peer)
+{
+	return peer->is_added && peer->state != NET_PEER_UP &&
+	       electorate_find(&n->voters, &peer->key) < 0;
+}
+
+void recovery_list_silent(const struct node *n, struct recovery_report *out)
 {
 	struct consensus_status c;
-	size_t configured = 0;
 	size_t count = 0;
 	struct net_peer_info *all = is_alone(n) ? list_peers(n, &count) : NULL;
 
@@ -256,13 +239,10 @@ size_t recovery_list_silent(const struct node *n, struct recovery_report *out)
 			add_silent(n, out, key);
 	}
 	for (size_t i = 0; i < count; i++) {
-		configured += all[i].is_added;
-		if (all[i].is_added && all[i].state != NET_PEER_UP &&
-		    electorate_find(&n->voters, &all[i].key) < 0)
+		if (is_disconnected_observer(n, &all[i]))
 			add_silent(n, out, &all[i].key);
 	}
 	free(all);
-	return configured;
 }
 
 bool recovery_ignores(const struct node *n, const struct public_key *peer)
@@ -277,36 +257,76 @@ bool recovery_ignores(const struct node *n, const struct public_key *peer)
 	return voter >= 0 && voter_set_has(&c.untold, (uint32_t)voter);
 }
 
-/* --- The rule --- */
+/* --- The decision --- */
 
-static bool may_release(const struct node *n)
+static enum recovery_role role_of(const struct node *n)
+{
+	if (!node_is_validator(n))
+		return monitor_has_seat(n) ? ROLE_WITHOUT_LOG : ROLE_OBSERVER;
+	if (!is_alone(n))
+		return ROLE_NEEDS_OTHERS;
+	return n->voters.count > 1 ? ROLE_OWN_QUORUM : ROLE_ONLY_VALIDATOR;
+}
+
+static enum recovery_quiet quiet_of(uint32_t still_s)
+{
+	if (still_s >= CLAIM_S)
+		return QUIET_CLAIM_EXPIRED;
+	return still_s >= RECOVERY_LISTEN_S ? QUIET_LISTENED : QUIET_SHORT;
+}
+
+static void add_peer_facts(struct recovery_facts *f, const struct node *n)
+{
+	size_t count = 0;
+	struct net_peer_info *all = list_peers(n, &count);
+
+	for (uint32_t i = 0; i < n->voters.count; i++)
+		f->has_disconnected_validator |=
+			i != n->me &&
+			!net_peer_is_up(n->net, &n->voters.voters[i].key);
+	for (size_t i = 0; i < count; i++) {
+		f->has_configured_peer |= all[i].is_added;
+		f->has_disconnected_peer |=
+			is_disconnected_observer(n, &all[i]);
+	}
+	free(all);
+}
+
+struct recovery_decision recovery_current(const struct node *n)
 {
 	const struct recovery_state *r = &n->recovery;
-	struct recovery_report report = {.evidence = recovery_evidence(n)};
+	const uint64_t height = commit_final_height(n);
+	struct consensus_status c;
 
-	if (!node_is_validator(n) || report.evidence == DOUBT_LATER_SET)
-		return false;
-	if (!is_alone(n))
-		return r->up_s >= RECOVERY_LISTEN_S;
-	if (r->height < commit_final_height(n))
-		return false;
-	if (r->saved.is_confirmed)
-		return true;
-	if (r->still_s < RECOVERY_LISTEN_S)
-		return false;
-	if (report.evidence == DOUBT_PEER_AHEAD)
-		return r->still_s >= CLAIM_S && !is_unknown(n) &&
-		       !r->saved.is_outdated && !lost_history_is_old_copy(n);
-	if (report.evidence != DOUBT_SIGN_LOG &&
-	    report.evidence != DOUBT_LATER_BACKUP)
-		return report.evidence == DOUBT_NONE;
+	consensus_status(n->consensus, &c);
 
-	const size_t configured = recovery_list_silent(n, &report);
+	struct recovery_facts f = {
+		.role = role_of(n),
+		.has_later_set = later_epoch_is_proven(n),
+		.lacks_blocks = r->lacking_s >= RECOVERY_LISTEN_S,
+		.has_conflict = r->saved.conflict_height > 0,
+		.is_log_unknown = c.log_is_old,
+		.is_log_outdated = r->saved.is_outdated,
+		.has_claim = r->saved.peer_height > height,
+		.has_proven_height = sync_proven(n) > height,
+		.has_later_backup = lost_history_is_old_copy(n),
+		.exceeds_tolerance = lost_history_exceeds_tolerance(n),
+		.is_confirmed = r->saved.is_confirmed,
+		.is_declared_sole = r->was_sole,
+		.has_silent_validator = voter_set_count(&c.untold) > 0,
+		.has_listened = r->up_s >= RECOVERY_LISTEN_S,
+		.is_applying = r->height < height,
+		.quiet = quiet_of(r->still_s),
+	};
 
-	/* Observers may predate the election of other validators, too. */
-	return report.silent_count == 0 &&
-	       (r->was_sole || n->voters.count > 1 ||
-		(configured > 0 && !is_unknown(n)));
+	if (is_alone(n))
+		add_peer_facts(&f, n);
+	return recovery_decide(&f);
+}
+
+enum doubt recovery_evidence(const struct node *n)
+{
+	return recovery_current(n).evidence;
 }
 
 static void try_release(struct node *n)
@@ -325,7 +345,7 @@ static void try_release(struct node *n)
 		f->is_outdated = true;
 		recovery_save(n);
 	}
-	if (!may_release(n))
+	if (!recovery_current(n).may_sign)
 		return;
 	/* Observers may lack the last blocks, so they cannot rule out a gap. */
 	if (n->voters.count == 1 && is_unknown(n))

@@ -13,14 +13,15 @@
  * Evidence needs time to arrive, so a node whose data may be old first listens
  * for RECOVERY_LISTEN_S. The end of that period resolves no doubt.
  *
- * doubt.c applies the rule, resume.c serves the operator, and lost_history.c
- * records gaps. Only these files write the state. */
+ * decision.h has the rule, doubt.c applies it, resume.c serves the operator,
+ * and lost_history.c records gaps. On a stopped node, `validator resume` and
+ * `key recover-sign-log` also edit the stored state. */
 #ifndef BCAI_NODE_RECOVERY_RECOVERY_H
 #define BCAI_NODE_RECOVERY_RECOVERY_H
 
-#include "admin/recovery_report.h"
 #include "consensus/electorate.h"
 #include "net/net.h"
+#include "node/recovery/decision.h"
 #include "storage/recovery_file.h"
 
 /* Every running peer dials within this time. */
@@ -82,8 +83,9 @@ MUST_USE enum err recovery_resume(void *node, struct err_text *text);
 
 /* --- Within the module --- */
 
-/* Lists the silent peers, and returns the number of configured peers. */
-size_t recovery_list_silent(const struct node *n, struct recovery_report *out);
+struct recovery_decision recovery_current(const struct node *n);
+/* Add the peers that matter for `out->evidence`, and have not responded. */
+void recovery_list_silent(const struct node *n, struct recovery_report *out);
 /* Stops the node on failure, because a restart would forget the change. */
 void recovery_save(struct node *n);
 

@@ -138,13 +138,14 @@ void recovery_report(void *node, struct recovery_report *out)
 {
 	const struct node *n = node;
 	const struct recovery_state *r = &n->recovery;
-	const enum doubt evidence = recovery_evidence(n);
+	const struct recovery_decision d = recovery_current(n);
+	const enum doubt evidence = d.evidence;
 	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
 	/* Other validators may be making blocks all the time. */
 	const uint32_t waited_s =
 		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
 
-	*out = (struct recovery_report){.evidence = evidence};
+	*out = (struct recovery_report){.evidence = evidence, .risk = d.risk};
 	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
 		diagnosis_append(out->text,
 				 "the validators have another block %" PRIu64
@@ -154,7 +155,8 @@ void recovery_report(void *node, struct recovery_report *out)
 				 history_conflict(n));
 	else
 		describe(n, evidence, out->text);
-	if (evidence >= DOUBT_CONFLICT && r->saved.conflict_height > 0)
+	if (r->saved.conflict_height > 0 &&
+	    (evidence == DOUBT_CONFLICT || d.restarts))
 		describe_closed_votes(n, out->text);
 	out->is_pending =
 		r->restarts || r->up_s < RECOVERY_LISTEN_S ||
@@ -167,12 +169,8 @@ void recovery_report(void *node, struct recovery_report *out)
 	recovery_list_silent(n, out);
 	out->is_pending |= waited_s < RECOVERY_LISTEN_S;
 	out->obstacle = find_obstacle(n, out);
-	out->risk = evidence <= DOUBT_SIGN_LOG && !is_alone &&
-				    !lost_history_exceeds_tolerance(n)
-			    ? RISK_DOUBLE_SIGN
-			    : RISK_ROLLBACK;
 	/* Consensus is about to resume. */
-	if (!out->obstacle && evidence < DOUBT_LOST_BLOCKS &&
+	if (!out->obstacle && !d.replaces_log && !d.abandons_epochs &&
 	    (r->saved.is_confirmed ||
 	     (evidence == DOUBT_SIGN_LOG && !r->is_held &&
 	      out->silent_count == 0))) {
@@ -220,7 +218,7 @@ enum err recovery_resume(void *node, struct err_text *text)
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
 	struct node *n = node;
 	struct recovery_file *f = &n->recovery.saved;
-	const bool is_alone = epoch_is_own_quorum(n, &n->voters);
+	const struct recovery_decision d = recovery_current(n);
 	struct recovery_report report;
 
 	recovery_report(n, &report);
@@ -229,19 +227,15 @@ enum err recovery_resume(void *node, struct err_text *text)
 			       report.obstacle ? report.obstacle : report.text);
 	log_warn(NODE, "the operator resumes signing, although %s",
 		 report.text);
-	f->is_confirmed = is_alone || report.evidence == DOUBT_SIGN_LOG;
-	/* The log has the finalization of an epoch proof, too. */
-	f->replaces_log =
-		report.evidence >= DOUBT_LOST_BLOCKS && node_is_validator(n);
-	f->abandons_epochs = report.evidence == DOUBT_LATER_SET;
-	f->is_rolling_back |= f->replaces_log;
-	if (f->abandons_epochs)
+	f->is_confirmed = d.gives_up_peers;
+	f->replaces_log = d.replaces_log;
+	f->abandons_epochs = d.abandons_epochs;
+	f->is_rolling_back |= d.replaces_log;
+	if (d.abandons_epochs)
 		later_epoch_save(n);
 	f->peer_height = 0;
-	/* Only a restart makes every module forget the abandoned blocks. */
-	n->recovery.restarts = f->replaces_log || f->abandons_epochs ||
-			       report.evidence == DOUBT_PEER_AHEAD;
-	if (report.risk == RISK_ROLLBACK && node_is_validator(n)) {
+	n->recovery.restarts = d.restarts;
+	if (d.records_gap) {
 		backup_begin_series(n->config->data_dir);
 		lost_history_save(n);
 	} else {

@@ -1,0 +1,120 @@
+#include "node/recovery/decision.h"
+
+static bool is_validator(const struct recovery_facts *f)
+{
+	return f->role != ROLE_OBSERVER && f->role != ROLE_WITHOUT_LOG;
+}
+
+static bool is_alone(const struct recovery_facts *f)
+{
+	return f->role == ROLE_OWN_QUORUM || f->role == ROLE_ONLY_VALIDATOR;
+}
+
+/* No other validator can contradict a quorum alone, so weaker signs count. */
+static enum doubt evidence_alone(const struct recovery_facts *f)
+{
+	if (f->has_conflict)
+		return DOUBT_CONFLICT;
+	if (f->has_claim || (f->is_log_unknown && f->has_proven_height))
+		return DOUBT_PEER_AHEAD;
+	if (f->has_later_backup)
+		return DOUBT_LATER_BACKUP;
+	return f->is_log_unknown || f->is_log_outdated ? DOUBT_SIGN_LOG
+						       : DOUBT_NONE;
+}
+
+static enum doubt find_evidence(const struct recovery_facts *f)
+{
+	if (f->has_later_set)
+		return DOUBT_LATER_SET;
+	if (!is_validator(f))
+		return f->role == ROLE_WITHOUT_LOG ? DOUBT_NO_SIGN_LOG
+						   : DOUBT_NONE;
+	if (f->lacks_blocks)
+		return DOUBT_LOST_BLOCKS;
+	if (is_alone(f))
+		return evidence_alone(f);
+	if (f->is_log_unknown)
+		return DOUBT_SIGN_LOG;
+	return f->has_conflict ? DOUBT_CONFLICT : DOUBT_NONE;
+}
+
+/* Whether every node that may have later blocks is known, and has responded.
+ * Observers may predate the election of other validators, so they cannot
+ * replace the operator's statement if the sign log is unknown. */
+static bool have_all_responded(const struct recovery_facts *f,
+			       enum doubt evidence)
+{
+	if (f->has_disconnected_peer ||
+	    (evidence == DOUBT_SIGN_LOG ? f->has_silent_validator
+					: f->has_disconnected_validator))
+		return false;
+	return f->is_declared_sole || f->role == ROLE_OWN_QUORUM ||
+	       (f->has_configured_peer && !f->is_log_unknown);
+}
+
+static bool may_sign_alone(const struct recovery_facts *f, enum doubt evidence)
+{
+	if (f->is_applying)
+		return false;
+	if (f->is_confirmed)
+		return true;
+	if (f->quiet == QUIET_SHORT)
+		return false;
+	switch (evidence) {
+	case DOUBT_NONE:
+		return true;
+	case DOUBT_SIGN_LOG:
+	case DOUBT_LATER_BACKUP:
+		return have_all_responded(f, evidence);
+	case DOUBT_PEER_AHEAD: /* An unproven claim alone expires. */
+		return f->quiet == QUIET_CLAIM_EXPIRED && !f->is_log_unknown &&
+		       !f->is_log_outdated && !f->has_later_backup;
+	case DOUBT_NO_SIGN_LOG:
+	case DOUBT_CONFLICT:
+	case DOUBT_LOST_BLOCKS:
+	case DOUBT_LATER_SET:
+		break;
+	}
+	return false;
+}
+
+static bool may_sign(const struct recovery_facts *f, enum doubt evidence)
+{
+	if (!is_validator(f) || f->has_later_set)
+		return false;
+	return is_alone(f) ? may_sign_alone(f, evidence) : f->has_listened;
+}
+
+/* Within the tolerance, the other validators have every finalised block. */
+static enum recovery_risk find_risk(const struct recovery_facts *f,
+				    enum doubt evidence)
+{
+	if (evidence == DOUBT_NONE)
+		return RISK_NONE;
+	return (evidence == DOUBT_SIGN_LOG || evidence == DOUBT_NO_SIGN_LOG) &&
+			       !is_alone(f) && !f->exceeds_tolerance
+		       ? RISK_DOUBLE_SIGN
+		       : RISK_ROLLBACK;
+}
+
+struct recovery_decision recovery_decide(const struct recovery_facts *f)
+{
+	const enum doubt evidence = find_evidence(f);
+	struct recovery_decision d = {.evidence = evidence,
+				      .may_sign = may_sign(f, evidence),
+				      .risk = find_risk(f, evidence)};
+
+	if (evidence == DOUBT_NONE)
+		return d;
+	d.gives_up_peers = is_alone(f) || evidence == DOUBT_SIGN_LOG;
+	d.abandons_epochs = evidence == DOUBT_LATER_SET;
+	/* The log has the finalization of an epoch proof, too. */
+	d.replaces_log = is_validator(f) &&
+			 (evidence == DOUBT_LOST_BLOCKS || d.abandons_epochs);
+	/* Only a restart makes every module forget the abandoned blocks. */
+	d.restarts = d.replaces_log || d.abandons_epochs ||
+		     evidence == DOUBT_PEER_AHEAD;
+	d.records_gap = is_validator(f) && d.risk == RISK_ROLLBACK;
+	return d;
+}

@@ -1,0 +1,72 @@
+/* The recovery decision of a validator: its gravest evidence, its permission to
+ * sign, and the risk and effects of a confirmation. SPEC consensus 16.
+ *
+ * Pure: doubt.c collects the facts, and carries out the decision. */
+#ifndef BCAI_NODE_RECOVERY_DECISION_H
+#define BCAI_NODE_RECOVERY_DECISION_H
+
+#include "admin/recovery_report.h"
+
+enum recovery_role {
+	ROLE_OBSERVER,
+	ROLE_WITHOUT_LOG, /* has a seat, but no sign log */
+	ROLE_NEEDS_OTHERS,
+	ROLE_OWN_QUORUM, /* a quorum alone, in a set of several validators */
+	ROLE_ONLY_VALIDATOR,
+};
+
+/* The time for which the node's height has not changed. */
+enum recovery_quiet {
+	QUIET_SHORT,
+	QUIET_LISTENED,	     /* every running peer has had time to dial */
+	QUIET_CLAIM_EXPIRED, /* a peer has had time to prove its height */
+};
+
+struct recovery_facts {
+	enum recovery_role role;
+
+	/* Signs of lost history. */
+	bool has_later_set;   /* a proof that this epoch has ended */
+	bool lacks_blocks;    /* that are certified, and no peer serves */
+	bool has_conflict;    /* a finalization by this key, of another block */
+	bool is_log_unknown;  /* it was replaced, or lacks a vote */
+	bool is_log_outdated; /* a peer has served blocks beyond it */
+	bool has_claim;	      /* a configured peer reports a greater height */
+	bool has_proven_height; /* a greater height is certified */
+	bool has_later_backup;
+	bool exceeds_tolerance; /* more than f of the weight doubts its history
+				 */
+
+	/* The operator's statements. */
+	bool is_confirmed;
+	bool is_declared_sole;
+
+	/* Peers. The last two facts matter only for a quorum alone. */
+	bool has_silent_validator; /* it has not reported this key's votes */
+	bool has_disconnected_validator;
+	bool has_configured_peer;
+	bool has_disconnected_peer; /* that is configured, and no validator */
+
+	/* Time. */
+	bool has_listened; /* since the start of the process */
+	bool is_applying;  /* finalised blocks are waiting */
+	enum recovery_quiet quiet;
+};
+
+struct recovery_decision {
+	enum doubt evidence;
+	/* Whether a node that is held may sign again. Among several validators,
+	 * consensus then still counts the responses. */
+	bool may_sign;
+	enum recovery_risk risk;
+	/* The effects of a confirmation. */
+	bool gives_up_peers;
+	bool replaces_log;
+	bool abandons_epochs;
+	bool restarts;
+	bool records_gap;
+};
+
+struct recovery_decision recovery_decide(const struct recovery_facts *f);
+
+#endif
