@@ -28,7 +28,7 @@ static const struct argp_option OPTIONS[] = {
 	 "Measure the time to the result of a secret vote, with one core for "
 	 "each validator"},
 	{"planted", 'P', NULL, 0,
-	 "Check that the search finds each planted fault"},
+	 "Check that the search or a directed test finds each planted fault"},
 	{"plant", 'p', "NAME", 0, "Run with this planted fault"},
 	{"log", 'l', "LEVEL", 0,
 	 "Set the nodes' log level, such as debug or consensus=debug (default: "
@@ -68,16 +68,25 @@ static uint64_t parse_number(struct argp_state *state, const char *text,
 	return value;
 }
 
-static const struct directed_test *parse_test(struct argp_state *state,
-					      const char *name)
+static const struct directed_test *find_test(const char *name)
 {
 	for (size_t i = 0; i < directed_test_count; i++) {
 		if (strcmp(directed_tests[i].name, name) == 0)
 			return &directed_tests[i];
 	}
-	argp_error(state, "unknown test \"%s\"; --directed prints the names",
-		   name);
 	return NULL;
+}
+
+static const struct directed_test *parse_test(struct argp_state *state,
+					      const char *name)
+{
+	const struct directed_test *test = find_test(name);
+
+	if (!test)
+		argp_error(state,
+			   "unknown test \"%s\"; --directed prints the names",
+			   name);
+	return test;
 }
 
 static enum planted parse_plant(struct argp_state *state, const char *name)
@@ -243,6 +252,25 @@ static bool find_planted(enum planted plant)
 	return is_found;
 }
 
+static bool test_planted(enum planted plant)
+{
+	const struct directed_test *test = find_test(PLANTED_TESTS[plant]);
+
+	REQUIRE(test, "set-up: unknown test %s", PLANTED_TESTS[plant]);
+
+	const struct run plain = {test->run, test->name, options.first};
+	const struct run faulty = *run_again(&plain, plant);
+	const bool is_found = !faulty.has_passed &&
+			      run_again(&plain, PLANTED_NOTHING)->has_passed;
+
+	printf("%s: %s: %s: %s\n", is_found ? "ok" : "not ok",
+	       PLANTED_NAMES[plant], test->name,
+	       is_found		   ? faulty.verdict
+	       : faulty.has_passed ? "passes with this fault"
+				   : "also fails without this fault");
+	return is_found;
+}
+
 int main(int argc, char **argv)
 {
 	static const struct argp ARGP = {
@@ -257,6 +285,7 @@ int main(int argc, char **argv)
 		return run_all() ? EXIT_SUCCESS : EXIT_FAILURE;
 	options.tests = NULL;
 	for (enum planted p = PLANTED_NOTHING + 1; p < PLANTED_COUNT; p++)
-		has_passed &= find_planted(p);
+		has_passed &=
+			PLANTED_TESTS[p] ? test_planted(p) : find_planted(p);
 	return has_passed ? EXIT_SUCCESS : EXIT_FAILURE;
 }

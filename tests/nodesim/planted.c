@@ -18,6 +18,12 @@ enum planted planted;
 
 #define PLANTED_NAME(symbol, name) [PLANTED_##symbol] = (name),
 const char *const PLANTED_NAMES[PLANTED_COUNT] = {PLANTED_FAULTS(PLANTED_NAME)};
+const char *const PLANTED_TESTS[PLANTED_COUNT] = {
+	[PLANTED_ACCEPTED_BEFORE_WRITE] =
+		"an_accepted_transaction_survives_a_power_cut",
+	[PLANTED_RECALL_OMITS_NULLIFY] =
+		"a_nullify_vote_reveals_an_outdated_sign_log",
+};
 
 WRAP(store_tail_mend);
 enum err wrap_store_tail_mend(size_t *cut, const char *folder,
@@ -174,4 +180,12 @@ enum err wrap_trustee_seed_erase(const char *keys, uint32_t proposal,
 	return planted == PLANTED_SEEDS_KEPT
 		       ? ERR_OK
 		       : real_trustee_seed_erase(keys, proposal, text);
+}
+
+WRAP(txpool_pop);
+void wrap_txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
+{
+	real_txpool_pop(pool, batch, now_ms);
+	if (planted == PLANTED_ACCEPTED_BEFORE_WRITE && batch > 0)
+		txpool_kept(pool, batch);
 }

@@ -24,7 +24,9 @@
 	X(CAN_STOP_COUNTS_ITSELF, "can-stop-counts-itself")                    \
 	X(SIGNS_ON_OLD_DATA, "signs-on-old-data")                              \
 	X(ADMITS_BY_OLD_DATA, "admits-by-old-data")                            \
-	X(SEEDS_KEPT, "seeds-kept")
+	X(SEEDS_KEPT, "seeds-kept")                                            \
+	X(ACCEPTED_BEFORE_WRITE, "accepted-before-write")                      \
+	X(RECALL_OMITS_NULLIFY, "recall-omits-nullify")
 
 enum planted {
 	PLANTED_NOTHING,
@@ -35,5 +37,7 @@ enum planted {
 
 extern enum planted planted;
 extern const char *const PLANTED_NAMES[PLANTED_COUNT];
+/* The directed test that finds a fault, or NULL if the search must find it. */
+extern const char *const PLANTED_TESTS[PLANTED_COUNT];
 
 #endif

@@ -16,6 +16,8 @@
 
 /* Ends an endless loop. */
 #define CPU_SECONDS_MAX 120
+/* The multiple of that limit, in real time, that ends a blocked system call. */
+#define REAL_TIME_FACTOR 10
 
 static const int STOP_SIGNALS[] = {SIGINT, SIGTERM, SIGHUP, SIGPIPE};
 static volatile sig_atomic_t stop_signal;
@@ -76,6 +78,9 @@ static _Noreturn void run_child(struct run *r, int verdict_fd)
 	sim.is_steady = r->name != NULL;
 	handle_stop_signals(SIG_DFL);
 	setrlimit(RLIMIT_CPU, &cpu);
+	/* A replay may be waiting for a debugger or a pager. */
+	if (!sim.logs)
+		alarm((unsigned)seconds * REAL_TIME_FACTOR);
 	MUST(chdir(r->directory));
 	planted = r->planted;
 	sim_seed(r->seed);
@@ -105,6 +110,11 @@ static void collect(struct run *r, int status, const struct rusage *usage)
 
 	if (size > 0 && WIFEXITED(status))
 		r->verdict[size] = '\0';
+	else if (WIFSIGNALED(status) &&
+		 (WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGALRM))
+		snprintf(r->verdict, sizeof(r->verdict),
+			 "hang: the run exceeded its limit of %s time",
+			 WTERMSIG(status) == SIGXCPU ? "CPU" : "real");
 	else
 		snprintf(r->verdict, sizeof(r->verdict), "crash: %s",
 			 WIFSIGNALED(status) ? strsignal(WTERMSIG(status))

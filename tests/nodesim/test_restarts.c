@@ -378,3 +378,43 @@ DIRECTED_TEST(deferred_votes_outlast_the_pruning_of_their_blocks)
 	restart(h);
 	EXPECT(liveness_check_finality());
 }
+
+static struct consensus_status consensus_of(const struct host *h)
+{
+	struct consensus_status status = {0};
+
+	if (h->node)
+		consensus_status(h->node->consensus, &status);
+	return status;
+}
+
+/* Since the copy was made, the validator has signed only a NULLIFY vote. If it
+ * forgot that vote, it could sign FINALIZE in the same view. */
+DIRECTED_TEST(a_nullify_vote_reveals_an_outdated_sign_log)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 0);
+	start();
+	task_sleep(2 * MINUTE);
+
+	const struct consensus_status idle = consensus_of(hosts);
+	const struct host *leader =
+		host_with_key(&oracle.validators.list[idle.leader].key);
+	struct host *h = &hosts[(leader->identity + 1) % FOUNDERS];
+
+	host_stop(h);
+	operator_copy_directory(h);
+	host_start(h);
+	EXPECT(AWAIT(consensus_of(h).may_sign, MINUTE));
+	host_kill(&hosts[leader->identity]);
+	host_kill(&hosts[(leader->identity + 2) % FOUNDERS]);
+	clients_probe(h);
+	task_sleep(20 * SECOND);
+	EXPECT(consensus_of(h).view == idle.view);
+	host_kill(h);
+	operator_start_from_copy(h);
+	host_start(h);
+	EXPECT(AWAIT(consensus_of(h).log_is_old, MINUTE));
+	faults_end(NULL);
+	EXPECT(liveness_check_finality());
+}

@@ -36,3 +36,18 @@ DIRECTED_TEST(a_replay_is_refused_while_a_later_block_is_written)
 	EXPECT(is_writing_block(hosts->node));
 	EXPECT(AWAIT(again->answered, MINUTE) && again->error == ERR_REPLAY);
 }
+
+/* No peer has a copy, so only the validator's disk can keep the promise. */
+DIRECTED_TEST(an_accepted_transaction_survives_a_power_cut)
+{
+	const struct submission *s;
+
+	plan();
+	start();
+	network_isolate(hosts);
+	hosts->disk_stalled_until = sim.now + 2 * SECOND;
+	s = have_accepted(hosts, HOUR);
+	host_cut_power(hosts);
+	faults_end(NULL);
+	EXPECT(AWAIT(s->height, MINUTE));
+}

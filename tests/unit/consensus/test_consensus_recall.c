@@ -84,13 +84,20 @@ static struct consensus_status status(void)
 	return out;
 }
 
+/* The peers respond in turn, until the node has enough responses. */
+static void finish_recovery(uint32_t count)
+{
+	for (uint32_t i = 1; i < count && status().recalling; i++)
+		tell(i);
+	assert_false(status().recalling);
+}
+
 /* The node sends NULLIFY in view 1 to the peers from `first` on, and is then
  * restored from an earlier copy. */
 static void go_back_heard(uint32_t count, uint32_t first)
 {
 	begin(count);
-	for (uint32_t i = 1; status().recalling; i++)
-		tell(i);
+	finish_recovery(count);
 	bench_work(&asker, true);
 	bench_wait(&asker, 200);
 	assert_non_null(bench_sent_vote(&asker, VOTE_NULLIFY, 1));
@@ -131,6 +138,7 @@ static void the_last_view_is_finalized_after_recovery(void **state)
 	begin_with(16);
 	while (bench_view(&asker) != last) {
 		last = bench_view(&asker);
+		assert_in_range(last, 1, asker.config.window);
 		bench_certificate(&asker, OTHERS, VOTE_NULLIFY, last, NULL);
 	}
 	h = bench_block(&asker, last, NULL, 1);
@@ -139,8 +147,7 @@ static void the_last_view_is_finalized_after_recovery(void **state)
 	bench_certificate(&asker, OTHERS, VOTE_NOTARIZE, last, &d);
 	assert_int_equal(bench_view(&asker), last);
 	assert_null(bench_sent_vote(&asker, VOTE_FINALIZE, last));
-	for (uint32_t i = 1; status().recalling; i++)
-		tell(i);
+	finish_recovery(4);
 	assert_non_null(bench_sent_vote(&asker, VOTE_FINALIZE, last));
 	end(4);
 }
@@ -157,8 +164,7 @@ static void unread_log_records_do_not_mark_the_log_outdated(void **state)
 	(void)state;
 	begin_with(64);
 	genesis = asker.config.root;
-	for (uint32_t i = 1; status().recalling; i++)
-		tell(i);
+	finish_recovery(4);
 	for (uint64_t view = 1; view < 20; view++) {
 		/* The node leads this view but proposes nothing. */
 		if (view % 4 == 0) {
@@ -185,8 +191,7 @@ static void unread_log_records_do_not_mark_the_log_outdated(void **state)
 	assert_int_equal(consensus_root(asker.core)->view, 19);
 	assert_false(consensus_is_recovered(asker.core));
 	bench_vote(&asker, 0, VOTE_NULLIFY, 41, NULL);
-	while (asker.up.timer_ms == asker.now_ms)
-		bench_wait(&asker, 0);
+	bench_run_due_timers(&asker);
 	assert_true(consensus_is_recovered(asker.core));
 	tell(1);
 	tell(2);
@@ -433,6 +438,7 @@ static void a_response_is_limited_to_the_size_of_an_honest_one(void **state)
 	(void)state;
 	go_back(4);
 	answer_of(1, &ev);
+	assert_in_range(ev.records.size, 1, sizeof(many) / 2);
 	while (size + ev.records.size <= sizeof(many)) {
 		memcpy(many + size, ev.records.data, ev.records.size);
 		size += ev.records.size;

@@ -332,8 +332,7 @@ static void no_record_is_left_out_for_want_of_room(void **state)
 	b.config.window = 32;
 	bench_restart(&b);
 	assert_int_equal(b.up.timer_ms, b.now_ms);
-	while (b.up.timer_ms == b.now_ms)
-		bench_wait(&b, 0);
+	bench_run_due_timers(&b);
 	assert_int_equal(consensus_root(b.core)->view, 25);
 	assert_true(consensus_is_recovered(b.core));
 	assert_int_equal(bench_view(&b), 40);

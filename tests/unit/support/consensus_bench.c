@@ -130,6 +130,14 @@ void bench_wait(struct bench *b, uint64_t ms)
 	bench_step(b, &ev);
 }
 
+void bench_run_due_timers(struct bench *b)
+{
+	for (unsigned int steps = 0; b->up.timer_ms == b->now_ms; steps++) {
+		assert_true(steps < BENCH_RECORDS);
+		bench_wait(b, 0);
+	}
+}
+
 void bench_work(struct bench *b, bool work)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_WORK, .work = work};

@@ -48,6 +48,8 @@ void bench_fini(struct bench *b);
 void bench_step(struct bench *b, const struct consensus_event *ev);
 /* Let time pass and say TIMER. */
 void bench_wait(struct bench *b, uint64_t ms);
+/* Fire the timer until it is no longer due; fails if that does not end. */
+void bench_run_due_timers(struct bench *b);
 void bench_work(struct bench *b, bool work);
 void bench_sync(struct bench *b, bool syncing);
 void bench_vote(struct bench *b, uint32_t voter, enum vote_kind kind,
