@@ -33,6 +33,8 @@ struct bridge_host {
 	void (*wake_at)(void *context, uint64_t mono_ms);
 	bool (*is_in_sync)(void *context);
 	bool (*is_validator)(void *context);
+	/* Whether missing links keep the next validator set from starting. */
+	bool (*next_set_waits)(void *context);
 
 	/* --- Transactions of the node's own account --- */
 

@@ -86,6 +86,17 @@ static void sign_one(struct bridge_chain *c, const struct chain_rotation *r)
 		mainchain_say(m, &p);
 }
 
+/* Anybody can relay a signed rotation, which would take the gateway from the
+ * current validators while they still run the network. */
+static bool is_premature(const struct bridge_chain *c,
+			 const struct chain_rotation *r)
+{
+	const struct bridge_host *host = &c->main->host;
+
+	return r->epoch > client_state(c)->epoch &&
+	       host->next_set_waits(host->context);
+}
+
 void rotations_sign(struct bridge_chain *c)
 {
 	const struct governance *g = client_governance(c);
@@ -95,7 +106,7 @@ void rotations_sign(struct bridge_chain *c)
 		return;
 	for (uint64_t epoch = client_state(c)->first_epoch + 1;
 	     (r = governance_rotation(g, c->config->chain_id, epoch)); epoch++)
-		if (!r->certified)
+		if (!r->certified && !is_premature(c, r))
 			sign_one(c, r);
 }
 

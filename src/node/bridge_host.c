@@ -25,6 +25,11 @@ static bool is_validator(void *context)
 	return node_is_validator(context);
 }
 
+static bool next_set_waits(void *context)
+{
+	return seating_must_wait(context);
+}
+
 static bool submit(void *context, const struct payload *p)
 {
 	const struct node *n = context;
@@ -157,6 +162,7 @@ enum err bridge_host_open(struct node *n, struct err_text *text)
 		.wake_at = wake_at,
 		.is_in_sync = is_in_sync,
 		.is_validator = is_validator,
+		.next_set_waits = next_set_waits,
 		.submit = submit,
 		.forget = forget,
 		.rejection = rejection,

@@ -264,6 +264,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	evidence_judge(n);
 	link_reports_on_second(n);
 	link_health_on_second(n);
+	seating_on_second(n);
 	candidate_look(n);
 	/* The reports may show by now that the next set can start. */
 	if (governance_next_validators(ledger_governance(n->ledger)))

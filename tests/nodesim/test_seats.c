@@ -1,5 +1,6 @@
-/* Directed tests of the links that a new validator needs. SPEC governance
+/* Directed tests of the links that a new validator set needs. SPEC governance
  * 16.12. */
+#include "bridge/rotations.h"
 #include "tests/nodesim/bridge.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/growth.h"
@@ -260,10 +261,12 @@ DIRECTED_TEST(seats_without_links_cause_no_rotation)
 	EXPECT(evm_latest()->epoch > 2);
 }
 
+static const struct host *liar;
+
 static bool drops_reports(const struct host *from, const struct host *to,
 			  uint8_t kind)
 {
-	return from == &hosts[1] && kind == WIRE_LINKS;
+	return from == liar && kind == WIRE_LINKS;
 }
 
 static int compare_entries(const void *a, const void *b)
@@ -271,8 +274,8 @@ static int compare_entries(const void *a, const void *b)
 	return memcmp(a, b, LINK_ENTRY_BYTES);
 }
 
-/* From now on, host 1 claims links to the first `count` hosts. */
-static void lie(size_t count)
+/* From now on, the host claims links to the first `count` hosts. */
+static void lie(const struct host *h, size_t count)
 {
 	uint8_t entries[NODES][LINK_ENTRY_BYTES] = {0};
 
@@ -281,9 +284,10 @@ static void lie(size_t count)
 		       LINK_ENTRY_BYTES - 1);
 	qsort(entries, count, LINK_ENTRY_BYTES, compare_entries);
 	for (unsigned i = 0; i < NODES; i++)
-		network_send(network_of(&hosts[1]), i, NET_CONTROL, WIRE_LINKS,
+		network_send(network_of(h), i, NET_CONTROL, WIRE_LINKS,
 			     (struct bytes){(const uint8_t *)entries,
 					    count * LINK_ENTRY_BYTES});
+	liar = h;
 	network.drops = drops_reports;
 }
 
@@ -291,7 +295,7 @@ DIRECTED_TEST(seats_ignore_links_that_a_candidate_invents)
 {
 	plan_growth(PROTOCOL_VERSION, 1);
 	start_growth(1);
-	lie(NODES);
+	lie(&hosts[1], NODES);
 	create_unlinked_set();
 }
 
@@ -299,7 +303,7 @@ DIRECTED_TEST(seats_are_taken_although_a_validator_denies_its_links)
 {
 	plan_growth(PROTOCOL_VERSION, FOUNDERS);
 	start_growth(FOUNDERS);
-	lie(0);
+	lie(&hosts[1], 0);
 
 	const struct action action = weight_of(4, 1);
 
@@ -316,4 +320,334 @@ DIRECTED_TEST(seats_that_lose_their_link_are_named)
 	task_sleep(PROMPTLY);
 	EXPECT(links_row_has(hosts, "no quorum is fully connected"));
 	EXPECT(!strstr(reports_health_row(hosts, "quorum").text, "recovering"));
+}
+
+/* --- Removals. Without LEAVER, a quorum needs the link between B and C. --- */
+
+#define HOST_B (&hosts[1])
+#define HOST_C (&hosts[2])
+#define LEAVER (&hosts[3])
+/* Longer than the life of a next set, and than its wait for signatures. */
+#define BEYOND_LAPSE (11 * MINUTE)
+
+static void plan_removal(uint32_t protocol, unsigned validators)
+{
+	plan_with(protocol, validators);
+	growth_plan();
+	for (unsigned i = 0; i < validators; i++)
+		world.genesis.validators[i].weight = 100;
+	world_set("constitutional.delay_ms", 0);
+	world_set("constitutional.voting_ms", 10000);
+	world_set("constitutional.timelock_ms", 0);
+}
+
+static void cut_link(void)
+{
+	network_block(HOST_B, HOST_C);
+	task_sleep(10 * SECOND);
+}
+
+static void start_without_link(void)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS);
+	start();
+	cut_link();
+}
+
+static void send_leave(const struct host *h)
+{
+	const struct payload payload = {.kind = PAYLOAD_LEAVE};
+	const struct submission *s = clients_send(hosts, h->key, &payload,
+						  ADMIN_WAIT_FINALIZED, HOUR);
+
+	EXPECT(AWAIT(s->answered, MINUTE) && !s->error && !s->code);
+}
+
+static void vote_out(unsigned host)
+{
+	const struct action action = weight_of(host, 0);
+
+	growth_pass(TYPE_CONSTITUTIONAL, &action, 1);
+}
+
+/* A liar announces no set either, although its node knows the true links. */
+WRAP(epoch_may_name);
+bool wrap_epoch_may_name(struct node *n, uint64_t time_ms,
+			 struct hash *set_change)
+{
+	return sim.host != liar && real_epoch_may_name(n, time_ms, set_change);
+}
+
+static void expect_removal_after_repair(void)
+{
+	network_heal();
+	expect_set(3);
+	EXPECT(!oracle_is_validator(LEAVER));
+}
+
+static struct bytes sign_vote(uint8_t out[STATEMENT_BYTES],
+			      struct signature *signature, const struct host *h,
+			      uint8_t digest)
+{
+	const struct statement vote = {.kind = VOTE_NOTARIZE,
+				       .epoch = oracle.validators.epoch,
+				       .view = 1,
+				       .digest = {{digest}}};
+
+	statement_bytes(out, &world.genesis_hash, &vote);
+	sign_message(signature, h->key, out, STATEMENT_BYTES);
+	return (struct bytes){out, STATEMENT_BYTES};
+}
+
+/* Submit evidence that the host has signed two conflicting votes. */
+static void accuse(const struct host *h)
+{
+	const uint32_t index =
+		validator_set_find(&oracle.validators, host_key(h));
+	uint8_t statements[2][STATEMENT_BYTES], raw[1024];
+	struct evidence e = {.kind = EVIDENCE_TWO_NOTARIZE,
+			     .epoch = oracle.validators.epoch,
+			     .view = 1,
+			     .signer = index};
+	struct writer w;
+
+	e.first = sign_vote(statements[0], &e.first_signature, h, 1);
+	e.second = sign_vote(statements[1], &e.second_signature, h, 2);
+	writer_init(&w, raw, sizeof(raw));
+	evidence_write(&w, &e);
+
+	const struct payload payload = {.kind = PAYLOAD_EVIDENCE,
+					.evidence = {{raw, w.size}}};
+	const struct submission *s = clients_send(hosts, hosts->key, &payload,
+						  ADMIN_WAIT_FINALIZED, HOUR);
+
+	EXPECT(AWAIT(s->answered, MINUTE) && !s->error && !s->code);
+}
+
+static void check_departure(void)
+{
+	start();
+	cut_link();
+	EXPECT(links_row_has(LEAVER, "a removal may have to wait: no link"));
+	send_leave(LEAVER);
+	expect_set(4);
+	for (unsigned i = 0; i < FOUNDERS; i++)
+		EXPECT(links_row_has(&hosts[i], "a removal waits: no link"));
+	EXPECT(!reports_can_stop(LEAVER));
+	task_sleep(BEYOND_LAPSE - MINUTE);
+	expect_set(4);
+	EXPECT(links_row_has(hosts, "a removal waits: no link"));
+	/* The set has just lapsed and been created again. */
+	EXPECT(!reports_health_row(hosts, "validators").ok);
+	expect_removal_after_repair();
+	EXPECT(reports_can_stop(LEAVER));
+	EXPECT(reports_health_row(hosts, "validators").ok);
+}
+
+DIRECTED_TEST(removal_by_departure_waits_for_a_link)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS);
+	check_departure();
+}
+
+DIRECTED_TEST(removal_waits_under_an_old_protocol_without_a_heartbeat)
+{
+	plan_removal(8, FOUNDERS);
+	world_set("consensus.heartbeat_ms", 0);
+	check_departure();
+}
+
+DIRECTED_TEST(removal_by_vote_waits_for_a_link)
+{
+	start_without_link();
+	vote_out(3);
+	expect_set(4);
+	EXPECT(links_row_has(hosts, "a removal waits: no link"));
+	expect_removal_after_repair();
+}
+
+DIRECTED_TEST(removal_of_weight_waits_for_a_link)
+{
+	start_without_link();
+
+	const struct action actions[] = {weight_of(0, 1), weight_of(3, 1)};
+
+	growth_pass(TYPE_CONSTITUTIONAL, actions, 2);
+	expect_set(4);
+	EXPECT(oracle.validators.epoch == 0);
+	EXPECT(links_row_has(hosts, "a change of the set waits: no link"));
+	network_heal();
+	expect_set(4);
+	EXPECT(oracle.validators.epoch == 1);
+}
+
+DIRECTED_TEST(removal_of_an_end_of_the_missing_link_does_not_wait)
+{
+	start_without_link();
+	send_leave(HOST_C);
+	expect_set(3);
+}
+
+DIRECTED_TEST(removal_is_neither_forced_nor_prolonged_by_the_leavers_reports)
+{
+	start_without_link();
+	lie(LEAVER, 0);
+	send_leave(LEAVER);
+	expect_set(4);
+	expect_removal_after_repair();
+}
+
+DIRECTED_TEST(removal_keeps_waiting_across_restarts)
+{
+	start_without_link();
+	send_leave(LEAVER);
+	for (unsigned i = FOUNDERS; i-- > 0;) {
+		host_kill(&hosts[i]);
+		task_sleep(10 * SECOND);
+		host_start(&hosts[i]);
+		expect_set(4);
+	}
+	expect_removal_after_repair();
+}
+
+DIRECTED_TEST(removal_completes_although_the_leaver_has_stopped)
+{
+	start_without_link();
+	send_leave(LEAVER);
+	expect_set(4);
+	host_kill(LEAVER);
+	task_sleep(BEYOND_LAPSE);
+	expect_removal_after_repair();
+}
+
+DIRECTED_TEST(removal_ignores_a_link_that_one_end_invents)
+{
+	start_without_link();
+	lie(HOST_B, NODES);
+	send_leave(LEAVER);
+	expect_set(4);
+}
+
+DIRECTED_TEST(removal_ignores_a_liar_that_no_quorum_needs)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS + 1);
+	start();
+	lie(HOST_B, 0);
+	send_leave(LEAVER);
+	expect_set(4);
+}
+
+DIRECTED_TEST(removal_that_a_liar_delays_ends_with_a_vote_against_it)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS);
+	start();
+	lie(HOST_B, 0);
+	task_sleep(SECOND);
+	send_leave(LEAVER);
+	vote_out(1);
+	expect_set(4);
+	EXPECT(AWAIT(!oracle_is_validator(HOST_B), BEYOND_LAPSE));
+	expect_set(2);
+}
+
+DIRECTED_TEST(removal_for_evidence_does_not_wait)
+{
+	start_without_link();
+	accuse(LEAVER);
+	EXPECT(AWAIT(!oracle_is_validator(LEAVER), 10 * SECOND));
+	expect_removal_after_repair();
+}
+
+DIRECTED_TEST(removal_for_evidence_is_not_delayed_by_the_offenders_reports)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS);
+	start();
+	lie(HOST_B, 0);
+	task_sleep(SECOND);
+	send_leave(LEAVER);
+	expect_set(4);
+	accuse(HOST_B);
+	expect_set(2);
+	EXPECT(!oracle_is_validator(HOST_B));
+}
+
+/* The ledger removes an offender only while there is no next set. Starting the
+ * unlinked set would halt the network with the offender in it. */
+DIRECTED_TEST(removal_for_evidence_follows_the_lapse_of_a_waiting_set)
+{
+	start_without_link();
+	send_leave(LEAVER);
+	accuse(HOST_B);
+	expect_set(4);
+	EXPECT(AWAIT(!oracle_is_validator(HOST_B), BEYOND_LAPSE));
+	expect_set(2);
+}
+
+static const struct host *old_host;
+
+WRAP(net_peers);
+size_t wrap_net_peers(const struct net *net, struct net_peer_info *out,
+		      size_t capacity)
+{
+	const size_t count = real_net_peers(net, out, capacity);
+
+	for (size_t i = 0; old_host && i < count && i < capacity; i++) {
+		if (public_key_equal(&out[i].key, host_key(old_host)))
+			strcpy(out[i].version, "0.5.0");
+	}
+	return count;
+}
+
+DIRECTED_TEST(removal_is_not_promised_to_wait_beside_an_old_validator)
+{
+	start_without_link();
+	old_host = &hosts[FOUNDERS];
+	task_sleep(2 * SECOND);
+	EXPECT(links_row_has(LEAVER, "a removal may have to wait"));
+	old_host = hosts;
+	task_sleep(2 * SECOND);
+	EXPECT(links_row_has(LEAVER, "a removal can halt the network"));
+}
+
+static uint64_t signers_busy_until;
+
+WRAP(rotations_sign);
+void wrap_rotations_sign(struct bridge_chain *c)
+{
+	if (sim.now >= signers_busy_until)
+		real_rotations_sign(c);
+}
+
+/* The rotation to the gateway's second epoch, or NULL. */
+static const struct chain_rotation *first_rotation(void)
+{
+	const struct governance *g = ledger_governance(hosts->node->ledger);
+
+	return governance_rotation(g, governance_chain_at(g, 0)->id, 2);
+}
+
+DIRECTED_TEST(removal_waits_before_its_rotation_is_signed)
+{
+	plan_removal(PROTOCOL_VERSION, FOUNDERS);
+	bridge_plan();
+	start();
+	EXPECT(bridge_open(2 * MINUTE));
+	cut_link();
+	send_leave(LEAVER);
+	expect_set(4);
+	restart(hosts);
+	task_sleep(BEYOND_LAPSE);
+	EXPECT(first_rotation()->signatures.weight == 0);
+
+	const struct payment *p = bridge_decide(PAYMENT_SMALL);
+
+	EXPECT(AWAIT(p->state == STATE_EXECUTED, 5 * MINUTE));
+	EXPECT(evm_latest()->epoch == 1);
+	signers_busy_until = sim.now + 15 * SECOND;
+	network_heal();
+	EXPECT(AWAIT(!oracle_is_validator(LEAVER), PROMPTLY));
+	EXPECT(first_rotation()->certified);
+	host_kill(LEAVER);
+	bridge_settle();
+	EXPECT(AWAIT(evm_latest()->epoch == 2, 5 * MINUTE));
 }

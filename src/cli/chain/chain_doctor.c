@@ -246,7 +246,8 @@ static void check_rotations(struct doctor *d)
 			    json_get_text(s, "weight"),
 			    json_get_text(s, "needed"), missing,
 			    late ? "; start these nodes with their \"chain\" "
-				   "keys, or the gateway stays blocked"
+				   "keys, and repair any link that doctor "
+				   "names, or the gateway stays blocked"
 				 : "");
 	}
 }

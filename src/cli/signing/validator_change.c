@@ -141,7 +141,8 @@ const char *validator_change_wait_text(const char *wait)
 		return "a new validator to start, sync and reach the other "
 		       "validators; see validators --pending and doctor";
 	if (strcmp(wait, "chain") == 0)
-		return "signatures for the main chain (at most 10 minutes)";
+		return "signatures for the main chain (at most 10 minutes, "
+		       "unless doctor names missing links)";
 	return "enough validators to be online for the new validator set to "
 	       "make progress; doctor names missing links";
 }

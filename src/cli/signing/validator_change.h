@@ -11,7 +11,7 @@
 
 void validator_change_show(FILE *out, const json_t *outlook);
 /* Print the local node's missing links if the change takes weight from a
- * validator, because such a change does not wait for links. */
+ * validator, because such a change can wait for them. */
 void validator_change_warn_of_links(struct cli *cli, const json_t *outlook);
 /* Whether the change reduces the number of validator failures that the network
  * tolerates, even if only until all new validators have joined. */

@@ -462,7 +462,8 @@ static int weigh(struct cli *cli, const struct public_key *key)
 	outlook = json_object_get(preview, "validators");
 	if (strcmp(json_get_text(error, "name"), "not_validator") == 0)
 		failed = cli_fail_code(cli, ERR_NOT_VALIDATOR,
-				       "this node is not in the validator set");
+				       "this node is not in the validator set, "
+				       "or its removal is already decided");
 	else if (json_is_object(error))
 		failed = cli_fail_code(cli, ERR_BAD_ELECTORATE,
 				       json_get_text(error, "message"));
@@ -495,6 +496,10 @@ static int cmd_VALIDATOR_LEAVE(struct cli *cli)
 		failed = node_account_sign_as_node(cli);
 	if (failed)
 		return failed;
+	if (cli->format == FORMAT_TABLE)
+		cli_note(cli, "the removal can wait for the other validators; "
+			      "keep this node running until `validator "
+			      "can-stop` succeeds");
 	key_rotate_note_outgoing(cli, "this node");
 	seeds_warn(cli, "the duty continues after leaving, so keep the node "
 			"running until `validator can-stop` succeeds");
@@ -511,7 +516,9 @@ const struct cli_command COMMAND_VALIDATOR_LEAVE = {
 	.doc = "Remove this node from the validator set",
 	.details = "Asks for confirmation if the network would then tolerate "
 		   "fewer validator failures. Fails unless a quorum of the "
-		   "remaining validators is online.",
+		   "remaining validators is online. The removal waits until "
+		   "such a quorum reach each other, so keep the node running "
+		   "until `validator can-stop` succeeds.",
 	.options = LEAVE_OPTIONS,
 	.is_local = true,
 	.output = TX_OUTPUT,

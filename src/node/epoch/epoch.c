@@ -279,7 +279,7 @@ static bool lacks_links(const struct node *n, const struct validator_set *s)
 {
 	return s == governance_validators(ledger_governance(n->ledger),
 					  n->voters.epoch + 1) &&
-	       seating_must_wait(n, s);
+	       seating_must_wait(n);
 }
 
 bool epoch_can_begin(const struct node *n, const struct validator_set *s)
@@ -307,7 +307,7 @@ bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change)
 	if (!next || next->epoch != n->voters.epoch + 1 ||
 	    time_ms >= governance_next_until_ms(g))
 		return false;
-	if (!epoch_can_begin(n, next))
+	if (!epoch_can_begin(n, next) || seating_awaits_signatures(n))
 		return false;
 	if (set_change)
 		validator_set_hash(set_change, &n->genesis_hash, next);
@@ -343,8 +343,13 @@ bool epoch_is_stuck(const struct node *n)
 	const struct validator_term *next = governance_term(
 		ledger_governance(n->ledger), n->voters.epoch + 1);
 
-	return next && !epoch_can_begin(n, &next->set) &&
-	       clock_wall_ms() > next->made_ms + STUCK_MS;
+	if (!next || epoch_can_begin(n, &next->set))
+		return false;
+
+	const uint64_t since_ms =
+		n->epoch.pending_ms ? n->epoch.pending_ms : next->made_ms;
+
+	return clock_wall_ms() > since_ms + STUCK_MS;
 }
 
 /* True if the validator has an offence but was not removed yet because the set
@@ -393,6 +398,8 @@ void epoch_look(struct node *n)
 	epoch_update_neighbours(n);
 	net_set_epoch(n->net, n->voters.epoch,
 		      ledger_last_block(n->ledger)->time_ms);
+	if (!next || n->epoch.pending_ms == 0)
+		n->epoch.pending_ms = next ? next->made_ms : 0;
 	if (!lacks_proposers(n))
 		n->epoch.lacks_from = ledger_last_block(n->ledger)->height;
 	if (!next || (n->epoch.listed_epoch == next->set.epoch &&

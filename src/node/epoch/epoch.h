@@ -33,6 +33,9 @@ struct epoch_state {
 	bool due; /* the last block of this epoch is applied */
 	/* Height since which a connected validator has yet to propose. */
 	uint64_t lacks_from;
+	/* Block time since which there is a next set, or 0. A set that replaces
+	 * a lapsed set in the same block does not restart it. */
+	uint64_t pending_ms;
 };
 #define EPOCH_NO_ORIGIN UINT32_MAX
 
@@ -114,9 +117,9 @@ bool epoch_may_name(struct node *n, uint64_t time_ms, struct hash *set_change);
 /* Describe what a pending validator set change is waiting for, or return
  * NULL. */
 const char *epoch_waits_for(const struct node *n);
-/* True if the next set was created over two minutes ago and too few of its
- * validators are reachable. No further change takes effect until that set
- * starts or expires. */
+/* True if a next set has been pending for over two minutes, and too few of its
+ * validators are reachable or linked. No further change takes effect until that
+ * set starts or expires. */
 bool epoch_is_stuck(const struct node *n);
 /* True if a validator set change needs blocks. Either a new set or a removal is
  * waiting for connected validators to prove, by proposing, that they are

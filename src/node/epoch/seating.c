@@ -6,6 +6,8 @@
 
 /* Enough for a running node to connect, and for the reports to show it. */
 #define SETTLE_MS (2 * NET_REDIAL_MAX_MS + 2000U)
+/* Enough for running validators to sign a rotation. */
+#define SIGNING_MS 30000U
 
 /* The plan from the viewpoint of an elected node. */
 struct outlook {
@@ -57,26 +59,74 @@ bool seating_is_linked(const struct node *n, const struct validator_set *set)
 	return link_graph_finds(&graph, &usable, validator_set_quorum(set));
 }
 
-/* A replacement removes the old validator first. That intermediate set waits
- * only if it would lose the linked quorum that the current set has. */
-bool seating_must_wait(const struct node *n, const struct validator_set *next)
-{
-	const struct governance *g = ledger_governance(n->ledger);
-	struct validator_set plan;
-
-	if (!node_is_validator(n) || seating_is_linked(n, next))
-		return false;
-	seating_plan(&plan, n);
-	return seating_newcomers(n, next) > 0 ||
-	       (seating_newcomers(n, &plan) > 0 &&
-		seating_is_linked(n,
-				  governance_validators(g, n->voters.epoch)));
-}
-
 static bool contains(const struct validator_set *set,
 		     const struct public_key *key)
 {
 	return set && validator_set_find(set, key) < set->count;
+}
+
+static const struct validator_set *next_set(const struct node *n)
+{
+	return governance_validators(ledger_governance(n->ledger),
+				     n->voters.epoch + 1);
+}
+
+static bool removes_offender(const struct node *n,
+			     const struct validator_set *next)
+{
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+		const struct offence *o =
+			governance_offence(ledger_governance(n->ledger), key);
+
+		if (o && o->out == next->epoch && !contains(next, key))
+			return true;
+	}
+	return false;
+}
+
+/* The links of the current set are ignored on purpose. It has a linked quorum
+ * whenever it finalises a block, and a leaving validator could otherwise end
+ * the wait with a false report or a restart. */
+bool seating_must_wait(const struct node *n)
+{
+	const struct validator_set *next = next_set(n);
+
+	return next && node_is_validator(n) && !seating_is_linked(n, next) &&
+	       !removes_offender(n, next);
+}
+
+void seating_on_second(struct node *n)
+{
+	uint64_t *since_ms = &n->seating.may_sign_ms;
+
+	if (!next_set(n) || seating_must_wait(n))
+		*since_ms = 0;
+	else if (*since_ms == 0 || *since_ms > clocks_now_ms(n))
+		*since_ms = clocks_now_ms(n);
+}
+
+static bool has_unsigned_rotation(const struct governance *g)
+{
+	for (uint32_t i = 0; i < governance_chain_count(g); i++) {
+		const struct chain_state *c = governance_chain_at(g, i);
+		const struct chain_rotation *r =
+			governance_rotation(g, c->id, c->epoch + 1);
+
+		if (r && !r->certified)
+			return true;
+	}
+	return false;
+}
+
+/* The ledger's wait for signatures can expire while they are withheld. A
+ * leaving validator could then be shut down before it has signed. */
+bool seating_awaits_signatures(struct node *n)
+{
+	const uint64_t since_ms = n->seating.may_sign_ms;
+
+	return has_unsigned_rotation(ledger_governance(n->ledger)) &&
+	       (since_ms == 0 || clocks_now_ms(n) < since_ms + SIGNING_MS);
 }
 
 /* Faulty validators alone cannot make a node count as offline or online. */
@@ -170,8 +220,7 @@ static bool links_suffice(const struct outlook *o, bool expects_all)
 bool seating_may_declare(struct node *n)
 {
 	const struct public_key *own = secret_key_public(n->key);
-	const struct validator_set *next = governance_validators(
-		ledger_governance(n->ledger), n->voters.epoch + 1);
+	const struct validator_set *next = next_set(n);
 	const uint64_t since_ms = n->seating.sufficient_ms;
 	struct validator_set plan;
 

@@ -268,11 +268,22 @@ enum net_port link_reports_port(const struct node *n,
 		       : NET_PORT_UNKNOWN;
 }
 
+/* False reports must not let an offender delay its own removal. */
+static bool awaits_removal(const struct node *n, const struct public_key *key)
+{
+	const struct offence *o =
+		governance_offence(ledger_governance(n->ledger), key);
+
+	return o && o->out == 0;
+}
+
 void link_reports_graph(struct link_graph *out, const struct node *n,
 			const struct validator_set *set)
 {
 	*out = (struct link_graph){.set = *set};
 	for (uint32_t from = 0; from < set->count; from++) {
+		if (awaits_removal(n, &set->list[from].key))
+			continue;
 		for (uint32_t to = 0; to < set->count; to++) {
 			const enum link_claim claim = link_reports_claim(
 				n, &set->list[from].key, &set->list[to].key);

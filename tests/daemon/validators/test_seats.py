@@ -1,4 +1,4 @@
-"""New validators wait for their links (doc/spec/governance.md 16.12)."""
+"""New validator sets wait for their links (doc/spec/governance.md 16.12)."""
 
 import pytest
 
@@ -65,14 +65,15 @@ def test_seats_wait_behind_closed_ports(context):
 
 
 @pytest.mark.slow
-def test_a_removal_warns_of_missing_links(context):
-    """Two validators with closed ports are seated, but would halt a set of three."""
+def test_a_removal_waits_for_a_missing_link(context):
+    """Two validators with closed ports are seated, but would halt a set of three. A departure
+    waits, also beyond the lapse of its set, and takes effect when the firewall opens."""
     firewall = FaultProxy()
     with Grown(context) as net:
         founder = net.nodes[0]
         other, *closed = new = [net.join(founder), net.join_behind(firewall), net.join_behind(firewall)]
         leave = ("validator", "leave", "--dry-run")
-        warning = "a removal can halt the network: no link between"
+        warning = "a removal may have to wait: no link between"
         with firewall:
             net.decide(*(f"validators add {node.node_id} 100" for node in new))
             for node in (founder, other):
@@ -83,9 +84,25 @@ def test_a_removal_warns_of_missing_links(context):
                 "--type", "constitutional", "--title", "Three",
                 f"--action=validators remove {other.node_id}")[1]
 
+            epoch = int(founder.status()["epoch"])
+            code, text = command(other, "validator", "leave", "--yes")
+            assert code == 0 and "keep this node running" in text
+            for seconds in (0, 3600):
+                net.move_on(seconds)
+                net.propose(MEMBER, founder)
+                for node in (founder, other):
+                    doctor_row(node, "links", "a removal waits: no link between",
+                               *(each.node_id[:6] for each in closed))
+                assert int(founder.status()["epoch"]) == epoch
+            assert command(other, "validator", "can-stop")[0] == 6
+            assert "its removal is already decided" in command(other, *leave)[1]
+
             firewall.heal()
-            wait_online(net.nodes)
-            wait_until("the warning ends", 60, lambda: warning not in command(other, *leave)[1])
+            wait_online([founder, *closed], size=3)
+            wait_until("the former validator can stop", 60,
+                       lambda: command(other, "validator", "can-stop")[0] == 0)
+            other.stop()
+            net.propose(MEMBER, founder)
 
 
 @pytest.mark.slow
