@@ -130,6 +130,7 @@ libcli_a_SOURCES = \
 	src/cli/governance/proposal.c src/cli/governance/proposal.h \
 	src/cli/governance/repeat.c src/cli/governance/repeat.h \
 	src/cli/governance/representation.c src/cli/governance/representation.h \
+	src/cli/governance/certified_rules.c src/cli/governance/certified_rules.h \
 	src/cli/governance/signature_report.c src/cli/governance/signature_report.h \
 	src/cli/governance/stats.c \
 	src/cli/governance/record_download.c \

@@ -150,7 +150,7 @@ def read_ballot(data: bytes, voter: int, proposal: Proposal) -> Ballot:
     reader = Reader(data)
     choice, _ = reader.take(2)
     _, nonce, _, stake, _ = varints(reader, 5)
-    expect(stake <= 1 or proposal.mechanism != ONE_VOTE_PER_MEMBER, "a member has more than one vote")
+    expect(stake == 1 or proposal.mechanism != ONE_VOTE_PER_MEMBER, "a member does not have exactly one vote")
     reason = reader.take(reader.varint())
     marks = reader.take(reader.varint()) if reader.data else b""
     if not proposal.privacy:

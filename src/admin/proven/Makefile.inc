@@ -18,6 +18,7 @@ libadmin_a_SOURCES += \
 	src/admin/proven/proven.c src/admin/proven/proven.h \
 	src/admin/proven/records.c \
 	src/admin/proven/recount.c src/admin/proven/recount.h \
+	src/admin/proven/recount_binding.c src/admin/proven/recount_binding.h \
 	src/admin/proven/recount_parts.c src/admin/proven/recount_parts.h \
 	src/admin/proven/recount_hidden.c src/admin/proven/recount_hidden.h \
 	src/admin/proven/recount_marks.c src/admin/proven/recount_marks.h \

@@ -416,6 +416,20 @@ static void expect_forecast(json_t *o, const struct proposal *p,
 		expect_absent(o, said, (const char *const[]){"forecast", NULL});
 }
 
+/* A reader may sign this id for the text beside it, so it is computed from the
+ * text's hashes instead of being taken from the record. SPEC proofs 6.13. */
+static void put_id(json_t *o, const struct proven *s, const struct proposal *p)
+{
+	struct public_key proposer;
+	struct hash id;
+
+	if (!s->head ||
+	    !json_get_key(json_object_get(o, "proposer_key"), &proposer))
+		return;
+	proposal_compute_id(&id, &s->genesis_hash, &proposer, p);
+	json_put(o, "id", json_hash(&id));
+}
+
 json_t *expect_proposal(struct proven *s, const json_t *params,
 			const json_t *said)
 {
@@ -437,6 +451,9 @@ json_t *expect_proposal(struct proven *s, const json_t *params,
 	if (record_account(s, &proposer, p.proposer))
 		json_put(o, "proposer_key",
 			 account_key_then(&proposer, p.number));
+	else if (s->head)
+		json_put(o, "id", json_null());
+	put_id(o, s, &p);
 	json_put(o, "nonce", json_u64(p.nonce));
 	json_put(o, "starts_ms", json_time(p.starts_ms));
 	json_put(o, "ends_ms", json_time(p.ends_ms));

@@ -7,6 +7,7 @@
 #include "admin/proven/ballot_status.h"
 #include "admin/proven/internal.h"
 #include "admin/proven/proof.h"
+#include "admin/proven/recount_binding.h"
 #include "admin/proven/recount_hidden.h"
 #include "admin/proven/recount_marks.h"
 #include "admin/proven/recount_outcome.h"
@@ -32,8 +33,9 @@ struct recount {
 	struct tally tally;
 	json_t *ballots;
 	uint32_t own_ballots;
-	bool lacks_rules; /* as in struct recounted_vote */
-	uint64_t time_ms; /* of the first proof */
+	bool lacks_rules;  /* as in struct recounted_vote */
+	bool has_proposer; /* and therefore a verified id */
+	uint64_t time_ms;  /* of the first proof */
 	struct election_progress progress;
 	/* Both are NULL unless an election was counted. */
 	struct recount_marks *marks; /* Owned. */
@@ -118,8 +120,13 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (!proposal_was_opened(&c->proposal) ||
 	    proposal_needs_ballots(&c->proposal))
 		return refute(c, "the vote record is not for a completed vote");
+
+	json_auto_t *first = json_copy(c->state.records);
+
 	for (size_t i = 1; !e && i < json_array_size(proofs); i++)
 		e = take_proof(c, json_array_get(proofs, i));
+	/* A later proof must not replace the proposal that was just read. */
+	json_object_update(c->state.records, first);
 	return e;
 }
 
@@ -224,8 +231,8 @@ static bool count_ballot(struct recount *c, uint32_t index, struct bytes record)
 
 	if (ballot_record_read(&b, record) || !read_carried(c, &carried, index))
 		return false;
-	/* One signature must not add several members' votes. */
-	if (c->proposal.rules.mechanism == MECHANISM_HEADS && b.tokens > 1)
+	/* SPEC proofs 6.13. */
+	if (counts_heads(&c->state) && b.tokens != 1)
 		return false;
 	own = (struct power){b.tokens, power_quadratic(b.tokens), b.reputation};
 	tally_add(&c->tally, b.choice, &own);
@@ -404,6 +411,8 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 	const struct hidden_records records = {&c->state, p, c->closed,
 					       contents, c->parts};
 
+	if (binding_check(&c->has_proposer, &c->state, p, contents, c->text))
+		return ERR_CHECK_FAILED;
 	if (proposal_is_hidden(p) &&
 	    recount_hidden(&c->verified, c->bulletin, &c->anonymous, &records,
 			   c->text))
@@ -480,6 +489,12 @@ static enum err conclude(struct recount *c, json_t **out, const json_t *texts)
 					   c->decision->result));
 	expect_labels(o, &c->proposal);
 	election_put_support(o, &c->progress);
+	json_put(o, "binding",
+		 json_pack("{sbsb}", "id_verified", c->has_proposer,
+			   "lacks_rules", c->lacks_rules));
+	json_put(o, "certified",
+		 binding_certified_facts(&c->proposal,
+					 c->marks ? &c->progress : NULL, o));
 	*out = o;
 	return ERR_OK;
 }

@@ -114,14 +114,18 @@ static bool has_hash(const struct count_result *result,
 
 /* A rejected election has no winners, whatever its count gave. */
 static bool has_winners(const struct count_result *result,
-			const struct proposal *p)
+			const struct proposal *p,
+			const struct count_list *in_order)
 {
+	const uint32_t count =
+		p->state == STATE_REJECTED ? 0 : result->winners.count;
 	struct option_set winners = {{0}};
 
-	for (uint32_t i = 0; i < result->winners.count; i++)
-		option_set_put(&winners, result->winners.options[i],
-			       p->state != STATE_REJECTED);
-	return memcmp(&winners, &p->election.winners, sizeof(winners)) == 0;
+	for (uint32_t i = 0; i < count; i++)
+		option_set_put(&winners, result->winners.options[i], true);
+	return memcmp(&winners, &p->election.winners, sizeof(winners)) == 0 &&
+	       in_order->count == count &&
+	       memcmp(in_order->options, result->winners.options, count) == 0;
 }
 
 const struct count_decision *recount_marks_decide(struct recount_marks *r)
@@ -132,7 +136,8 @@ const struct count_decision *recount_marks_decide(struct recount_marks *r)
 
 	r->job = count_job_new(p, &r->definition, r->progress, source);
 	d = count_job_run(r->job, UINT64_MAX);
-	if (!has_hash(d->result, r->progress) || !has_winners(d->result, p) ||
+	if (!has_hash(d->result, r->progress) ||
+	    !has_winners(d->result, p, &r->progress->winners) ||
 	    (d->rejection && p->state != STATE_REJECTED) ||
 	    memcmp(&d->shortfalls, &r->progress->shortfalls,
 		   sizeof(d->shortfalls)) != 0)

@@ -79,8 +79,20 @@ static enum err check_decision(const struct recounted_vote *vote,
 		      proposal_reason_text(reason), text);
 }
 
+static bool has_fitting_reason(const struct proposal *p)
+{
+	if (p->state == STATE_PASSED || p->state == STATE_QUEUED ||
+	    p->state == STATE_EXECUTED)
+		return p->reason == REASON_NONE;
+	return p->state != STATE_DRAFT && p->state != STATE_SUBMITTED;
+}
+
 enum err outcome_check(const struct recounted_vote *vote, struct err_text *text)
 {
+	if (!has_fitting_reason(vote->proposal))
+		return refute(vote->proposal,
+			      "no vote ends with this state and reason", "",
+			      text);
 	if (outcome_was_decided(vote->proposal))
 		return check_decision(vote, text);
 	if (can_end_undecided(vote))

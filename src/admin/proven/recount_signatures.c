@@ -21,6 +21,9 @@ struct check {
 	struct arena arena;
 	json_t *carried; /* the number of signed delegations, by holder */
 	json_t *other_keys;
+	json_t *owners;	 /* the account of each key that has passed a check */
+	json_t *changed; /* the set of the accounts with an other key */
+	uint64_t ballots_with_id;
 	uint64_t delegations;
 	const char *problem;
 };
@@ -100,8 +103,8 @@ static bool read_signed(struct check *c, struct tx *tx, const json_t *row,
 
 /* --- Keys --- */
 
-static enum verdict check_key(const struct check *c, uint32_t account,
-			      const struct public_key *signer)
+static enum verdict find_key(const struct check *c, uint32_t account,
+			     const struct public_key *signer)
 {
 	struct proven *s = c->record->state;
 	struct governance_key key;
@@ -126,9 +129,36 @@ static enum verdict check_key(const struct check *c, uint32_t account,
 						     : UNPROVEN;
 }
 
-static enum verdict check_pending_key(const struct check *c, uint32_t account,
-				      const struct public_key *signer,
-				      const json_t *row)
+/* A public ballot does not name its account, so a key that two accounts share
+ * would let one signature count twice. Takes ownership of `name`. */
+static enum verdict claim(struct check *c, json_t *name, uint32_t account,
+			  enum verdict v)
+{
+	json_auto_t *owned = name;
+	const char *key = json_string_value(owned);
+	const struct index_name index = index_name(account);
+
+	if (v >= UNPROVEN)
+		return v;
+	if (json_object_get(c->owners, key) &&
+	    json_get_number(c->owners, key) != account)
+		return MISMATCH;
+	json_put(c->owners, key, json_count(account));
+	if (v == SIGNED_BY_OTHER_KEY)
+		json_put(c->changed, index.text, json_count(account));
+	return v;
+}
+
+static enum verdict check_key(struct check *c, uint32_t account,
+			      const struct public_key *signer)
+{
+	return claim(c, json_key(signer), account,
+		     find_key(c, account, signer));
+}
+
+static enum verdict find_pending_key(const struct check *c, uint32_t account,
+				     const struct public_key *signer,
+				     const json_t *row)
 {
 	struct governance_key key;
 	struct register_act act;
@@ -190,18 +220,20 @@ static bool is_recorded(const struct proposal *p, const struct ballot *b,
 	       memcmp(&field.key, &p->vote_key, sizeof(field.key)) == 0;
 }
 
-static bool casts(const struct check *c, const struct tx *tx, uint32_t voter,
-		  const struct ballot_record *held)
+/* Returns the transaction's ballot that `held` records, or NULL. */
+static const struct ballot *find_cast(const struct check *c,
+				      const struct tx *tx, uint32_t voter,
+				      const struct ballot_record *held)
 {
 	const struct payload_vote *v = &tx->payload.vote;
 
 	if (tx->payload.kind != PAYLOAD_VOTE || tx->nonce != held->nonce)
-		return false;
+		return NULL;
 	for (uint32_t i = 0; i < v->count; i++)
 		if (is_recorded(c->record->proposal, &v->ballots[i], voter,
 				held))
-			return has_right_ids(c, v);
-	return false;
+			return has_right_ids(c, v) ? &v->ballots[i] : NULL;
+	return NULL;
 }
 
 /* `mandate` is the verdict on the signer's right to cast this ballot. */
@@ -217,17 +249,26 @@ static enum verdict check_ballot(struct check *c, const json_t *row,
 		return worse(mandate, UNPROVEN);
 	if (!read_signed(c, &tx, row, "ballot"))
 		return mismatch(c, "its ballot has an invalid signature");
-	if (!casts(c, &tx, voter, held))
+
+	const struct ballot *cast = find_cast(c, &tx, voter, held);
+
+	if (!cast)
 		return mismatch(c, "the counted ballot differs from the signed "
 				   "ballot");
 
 	enum verdict v =
 		check_key(c, ballot_record_signer(held, voter), &tx.account);
 
+	/* A stopped replacement frees its key, so only the ballot is claimed.
+	 */
 	if (v == MISMATCH && tx.nonce >= PENDING_NONCE_MIN)
-		v = check_pending_key(c, voter, &tx.account, row);
+		v = find_pending_key(c, voter, &tx.account, row);
+	if (tx.nonce >= PENDING_NONCE_MIN)
+		v = claim(c, json_hash(&tx.id), voter, v);
 	if (v == MISMATCH)
 		return mismatch(c, "its ballot is signed with a foreign key");
+	if (v < UNPROVEN && (cast->has_id || tx.payload.vote.has_ids_hash))
+		c->ballots_with_id++;
 	if (worse(v, mandate) < UNPROVEN)
 		json_put(c->record->signed_ballots, name.text,
 			 json_pack("{sososb}", "key", json_key(&tx.account),
@@ -411,6 +452,24 @@ static json_t *names_of(const struct recorded_vote *record,
 	return names;
 }
 
+static void put_binding(json_t *binding, const struct check *c)
+{
+	json_t *changed = json_array();
+	const char *key = NULL;
+	json_t *index = NULL;
+
+	json_object_foreach (c->changed, key, index) {
+		json_t *name =
+			recorded_name(c->record->state, c->record->proposal,
+				      (uint32_t)json_integer_value(index));
+
+		json_push(changed,
+			  json_pack("{sOso}", "index", index, "name", name));
+	}
+	json_put(binding, "ballots_with_id", json_count(c->ballots_with_id));
+	json_put(binding, "changed_keys", changed);
+}
+
 enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 			    const json_t *file, struct err_text *text)
 {
@@ -419,7 +478,9 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 	struct check c = {.record = record,
 			  .ids = json_object_get(file, "proposal_ids"),
 			  .carried = json_object(),
-			  .other_keys = json_array()};
+			  .other_keys = json_array(),
+			  .owners = json_object(),
+			  .changed = json_object()};
 	json_t *o = json_object();
 	struct governance_key key;
 
@@ -445,7 +506,10 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 	if (json_array_size(c.other_keys) > 0)
 		json_put(tally, "other_key_names",
 			 names_of(record, c.other_keys));
+	put_binding(json_object_get(tally, "binding"), &c);
 	arena_fini(&c.arena);
+	json_decref(c.owners);
+	json_decref(c.changed);
 	json_decref(c.carried);
 	free(c.minutes);
 	return e;

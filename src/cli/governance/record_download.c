@@ -329,6 +329,11 @@ static enum err prove_voters(struct download *d)
 	const char *key = NULL;
 	json_t *unused = NULL;
 
+	/* The proposer's key is part of the id that the voters signed. */
+	json_auto_t *proposer = key_of(RECORD_ACCOUNT, d->proposal.proposer);
+
+	json_object_del(d->needed, json_string_value(proposer));
+	json_array_append(keys, proposer);
 	if (d->voter) {
 		governance_key_public_key(&index, d->voter);
 		json_push(keys, json_hex(index.data, index.size));

@@ -1,13 +1,39 @@
 #include "cli/governance/signature_report.h"
 
+#include "cli/governance/certified_rules.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 
-#define NAMES_MAX 10U
+#define NAMES_MAX 50U
 
 static uint64_t count(const json_t *tally, const char *name)
 {
 	return json_get_number(json_object_get(tally, "signatures"), name);
+}
+
+static const json_t *binding(const json_t *tally, const char *name)
+{
+	return json_object_get(json_object_get(tally, "binding"), name);
+}
+
+static uint64_t ballots_with_id(const json_t *tally)
+{
+	return (uint64_t)json_integer_value(binding(tally, "ballots_with_id"));
+}
+
+/* Returns why the text is not bound to the voters' signatures, or NULL. */
+static const char *text_gap(const json_t *tally)
+{
+	if (!json_is_true(binding(tally, "id_verified")))
+		return "the record lacks the proposer's key; save it again "
+		       "with "
+		       "this release";
+	if (ballots_with_id(tally) < count(tally, "signed_ballots"))
+		return "some ballots name the proposal only by its number";
+	if (ballots_with_id(tally) < count(tally, "ballots"))
+		return "some ballots lack their signatures";
+	return NULL;
 }
 
 enum err signature_report_require(struct cli *cli, const json_t *tally,
@@ -18,22 +44,28 @@ enum err signature_report_require(struct cli *cli, const json_t *tally,
 	const uint64_t delegations = count(tally, "delegations") -
 				     count(tally, "signed_delegations");
 
-	if (!cli_flag(cli, "require-signatures") || (!ballots && !delegations))
+	if (!cli_flag(cli, "require-signatures"))
 		return ERR_OK;
-	return err_set(text, ERR_CHECK_FAILED,
-		       "the vote record lacks the signatures of %s and %s",
-		       show_some(ballots, "ballot"),
-		       show_some(delegations, "delegated vote"));
+	if (ballots || delegations)
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the vote record lacks the signatures of %s and %s",
+			show_some(ballots, "ballot"),
+			show_some(delegations, "delegated vote"));
+	if (text_gap(tally))
+		return err_set(text, ERR_CHECK_FAILED,
+			       "the text is not bound to the voters' "
+			       "signatures: %s",
+			       text_gap(tally));
+	if (json_is_true(binding(tally, "lacks_rules")))
+		return err_set(
+			text, ERR_CHECK_FAILED,
+			"the vote record omits some of the vote's rules; "
+			"save it again with this release");
+	return ERR_OK;
 }
 
-static const json_t *other_keys(const json_t *tally)
-{
-	return json_object_get(json_object_get(tally, "signatures"),
-			       "other_keys");
-}
-
-static void show_share(const json_t *tally, uint64_t good, uint64_t all,
-		       const char *claim)
+static void show_share(uint64_t good, uint64_t all, const char *claim)
 {
 	if (good < all)
 		printf("warning: %s of %s %s; the validators could have forged "
@@ -41,64 +73,71 @@ static void show_share(const json_t *tally, uint64_t good, uint64_t all,
 		       show_count(good), show_count(all), claim);
 	else if (all > 0)
 		printf("%s of %s %s %s\n", show_count(good), show_count(all),
-		       claim,
-		       json_array_size(other_keys(tally)) > 0
-			       ? "(see the warning below)"
-			       : show_mark(true));
+		       claim, show_mark(true));
 }
 
-static void show_voter(const json_t *tally, size_t i)
+static void show_text(const json_t *tally)
 {
-	const json_t *name =
-		json_array_get(json_object_get(tally, "other_key_names"), i);
-
-	if (json_is_string(name))
-		fputs(json_string_value(name), stdout);
+	if (text_gap(tally))
+		printf("warning: the validators could have replaced the text, "
+		       "actions or options: %s\n",
+		       text_gap(tally));
+	else if (count(tally, "ballots") == 0)
+		puts("note: nobody voted, so no signature covers the text");
 	else
-		printf("account %" PRIu64,
-		       (uint64_t)json_integer_value(
-			       json_array_get(other_keys(tally), i)));
+		printf("the text, actions and options are those that the "
+		       "voters signed %s\n",
+		       show_mark(true));
 }
 
-static void show_other_keys(const json_t *tally)
+static void show_changed_keys(const json_t *members)
 {
-	const json_t *voters = other_keys(tally);
-	const size_t all = json_array_size(voters);
+	const size_t all = json_array_size(members);
 
 	if (all == 0)
 		return;
-	printf("warning: a former or pending key of a member or proxy is "
-	       "behind %s. That is normal after a change of device, but the "
-	       "validators could have invented the key; ask these members to "
-	       "confirm",
-	       show_some(all, "vote"));
+	fputs("note: the validators certify a former or pending key, as after "
+	      "a change of device, for",
+	      stdout);
 	for (size_t i = 0; i < all && i < NAMES_MAX; i++) {
-		fputs(i ? ", " : ": ", stdout);
-		show_voter(tally, i);
+		const json_t *member = json_array_get(members, i);
+
+		fputs(i ? ", " : " ", stdout);
+		if (*json_get_text(member, "name"))
+			put_folded(json_get_text(member, "name"));
+		else
+			printf("account %" PRIu64,
+			       json_get_number(member, "index"));
 	}
-	puts(all > NAMES_MAX ? ", …" : "");
+	if (all > NAMES_MAX)
+		printf(" and %zu more (see -o json)", all - NAMES_MAX);
+	putchar('\n');
 }
 
 void signature_report_show(const json_t *tally)
 {
 	const json_t *hidden = json_object_get(tally, "verified");
-	const char *claim = "ballots are signed by their voters";
 
-	if (json_array_size(other_keys(tally)) > 0)
-		claim = "ballots have valid signatures";
-	else if (json_get_number(hidden, "proxy_ballots") > 0)
-		claim = "ballots are signed by their voters or proxies";
-	show_share(tally, count(tally, "signed_ballots"),
-		   count(tally, "ballots"), claim);
-	show_share(tally, count(tally, "signed_delegations"),
+	show_share(count(tally, "signed_ballots"), count(tally, "ballots"),
+		   json_get_number(hidden, "proxy_ballots") > 0
+			   ? "ballots are signed by their voters or proxies"
+			   : "ballots are signed by their voters");
+	show_share(count(tally, "signed_delegations"),
 		   count(tally, "delegations"),
 		   "delegated votes have signed delegations");
 	if (count(tally, "signed_ballots") < count(tally, "ballots"))
-		puts("note: a node has no signatures from before release 0.5.0 "
-		     "or its state sync; another node may have them");
-	show_other_keys(tally);
+		puts("note: a node has signatures only for the blocks that it "
+		     "applied with release 0.5.0 or later, and none from "
+		     "before "
+		     "a state sync");
+	show_text(tally);
+	if (json_is_true(binding(tally, "lacks_rules")))
+		puts("warning: the record omits rules that can decide the "
+		     "outcome; save it again with this release");
+	certified_rules_show(tally);
 	printf("certified by the validators, not verified again: voting power, "
 	       "the owners of keys, %sand that no ballot or revocation is "
 	       "missing\n",
 	       hidden ? "the trustees and their signatures, " : "");
+	show_changed_keys(binding(tally, "changed_keys"));
 }

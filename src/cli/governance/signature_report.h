@@ -4,7 +4,7 @@
 
 #include "cli/core/render.h"
 
-/* With --require-signatures, a missing signature is ERR_CHECK_FAILED. */
+/* With --require-signatures, whatever gives a warning is ERR_CHECK_FAILED. */
 enum err signature_report_require(struct cli *cli, const json_t *tally,
 				  struct err_text *text) MUST_USE;
 void signature_report_show(const json_t *tally);

@@ -207,8 +207,7 @@ static const char *show_rule(uint64_t bp)
 	return text;
 }
 
-/* ">50%", "≥2/3" or "unanimity". */
-static const char *approval_rule(const json_t *tally)
+const char *tally_approval_rule(const json_t *tally)
 {
 	static char text[32];
 	const json_t *approval = json_object_get(tally, "approval");
@@ -231,7 +230,7 @@ static const char *floor_ballots(const json_t *tally)
 				 "marked options or voted blank");
 }
 
-static const char *quorum_ballots(const json_t *tally)
+const char *tally_quorum_ballots(const json_t *tally)
 {
 	const bool abstain = is(tally, "quorum", "counts_abstain");
 
@@ -277,7 +276,7 @@ static void show_rules(struct cli *cli, const json_t *tally)
 	show_verdict(cli, is(tally, "quorum", "met"));
 	printf("    approval %s of %s, needs %s ", share,
 	       wording(tally, "for+against", "marked+none"),
-	       approval_rule(tally));
+	       tally_approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (strcmp(json_get_text(floor, "required"), "0") != 0) {
 		printf("\ntoken floor  %s %s, needs %s ",
@@ -316,7 +315,7 @@ static void show_rules_in_heads(struct cli *cli, const json_t *tally)
 	printf("    approval %s of %s %s, needs %s ",
 	       show_count(heads_of(tally, "for")), show_count(cast),
 	       wording(tally, "for+against", "marked+none"),
-	       approval_rule(tally));
+	       tally_approval_rule(tally));
 	show_verdict(cli, is(tally, "approval", "met"));
 	if (json_get_number(floor, "required") > 0) {
 		printf("\nfloor    %s %s, needs %s ",
@@ -346,7 +345,7 @@ static void show_concealed(struct cli *cli, const json_t *tally)
 		putchar(' ');
 		show_verdict(cli, is(tally, "quorum", "met"));
 	}
-	printf("    approval hidden, needs %s\n", approval_rule(tally));
+	printf("    approval hidden, needs %s\n", tally_approval_rule(tally));
 }
 
 /* The quorum line of --explain, in members or in shares of the voting power. */
@@ -356,7 +355,7 @@ static void show_quorum(const json_t *tally)
 	const json_t *eligible = json_object_get(tally, "eligible");
 	uint64_t bp = json_get_number(quorum, "bp");
 
-	printf("quorum   counts %s: ", quorum_ballots(tally));
+	printf("quorum   counts %s: ", tally_quorum_ballots(tally));
 	if (json_is_null(json_object_get(quorum, "reached")))
 		printf("hidden, needs %s\n", show_rule(bp));
 	else if (counts_heads(tally))
@@ -690,7 +689,8 @@ static void show_further_sets(struct cli *cli, const json_t *tally)
 				json_object_get(tally, "election"));
 		printf("also     required for this effect: %s, with a quorum "
 		       "that counts %s\n",
-		       json_get_text(set, "mechanism"), quorum_ballots(set));
+		       json_get_text(set, "mechanism"),
+		       tally_quorum_ballots(set));
 		show_set(cli, set);
 		json_decref(set);
 	}
@@ -849,6 +849,16 @@ static enum err save_record(json_t *tally, const json_t *file, const char *path,
 	return e;
 }
 
+/* Released scripts count the columns of CSV output. */
+static void move_last(json_t *o, const char *name)
+{
+	json_t *value = json_incref(json_object_get(o, name));
+
+	json_object_del(o, name);
+	if (value)
+		json_put(o, name, value);
+}
+
 /* Nothing is saved unless the record is valid. */
 static int recount(struct cli *cli, const json_t *file, uint64_t number,
 		   const struct hash *genesis)
@@ -880,6 +890,8 @@ static int recount(struct cli *cli, const json_t *file, uint64_t number,
 			 result_warnings(json_object_get(tally, "result")));
 		json_object_del(tally, "result");
 	}
+	move_last(tally, "binding");
+	move_last(tally, "certified");
 	amounts_use_token(json_object_get(tally, "token"));
 	epochs_free(&epochs);
 	if (!e)
@@ -982,7 +994,7 @@ static const struct cli_option TALLY_OPTIONS[] = {
 	 "save it for --record"},
 	{"require-signatures", NULL, false,
 	 "Exit with 6 if the record lacks the signature of a ballot or "
-	 "delegation"},
+	 "delegation, or anything else that gives a warning"},
 	{"voter", "KEY", false,
 	 "With --save-record, identify this voter for \"receipt verify\"; "
 	 "needed above 50,000 ballots, or for a token holder's replaced key"},
@@ -1019,6 +1031,9 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("signatures.delegations", COUNT),
 	OUT("signatures.signed_delegations", COUNT),
 	OUT("signatures.other_keys", ID),
+	OUT("binding.ballots_with_id", COUNT),
+	OUT("binding.changed_keys.index", ID),
+	OUT("certified.delegation_cap_bp", BP),
 	OUT_END,
 };
 
@@ -1033,8 +1048,8 @@ const struct cli_command COMMAND_TALLY = {
 		   "fixed when voting opens. Approval is the share of \"for\" "
 		   "among \"for\" and \"against\". With --record the command "
 		   "works offline and exits with 6 if the record does not "
-		   "match the certified totals and outcome, or the voters' "
-		   "signatures. For a sealed or "
+		   "match the certified totals and outcome, the voters' "
+		   "signatures, or the text that they signed. For a sealed or "
 		   "secret vote it "
 		   "also verifies the key generation, the ballots' proofs, any "
 		   "shuffles, the decryption and the tie order.",

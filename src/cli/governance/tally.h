@@ -24,6 +24,11 @@ void tally_show_forecast(struct cli *cli, const json_t *forecast, bool explain);
 /* Print a tally.get result. `explain` adds the lines of --explain. */
 void tally_show_votes(struct cli *cli, const json_t *tally, bool explain);
 
+/* Return the approval threshold: ">50%", "≥2/3" or "unanimity". */
+const char *tally_approval_rule(const json_t *tally);
+/* Return the choices that count towards the quorum, as text. */
+const char *tally_quorum_ballots(const json_t *tally);
+
 /* Format `weight` as a percentage of the total voting power of a proposal,
  * which is fetched from the node. Returns NULL if voting has not opened or the
  * request fails. The result is valid as long as that of show_percent(). */

@@ -38,15 +38,15 @@ export const recountCommand = (proposal) =>
 	`bcai-gov tally ${proposal} --record ${recordName(proposal)} --genesis-hash ${session.client.genesisHash}`;
 
 /** @param {Proposal} shown */
-async function saveRecord({ proposal, id, privacy }) {
-	const { file, named, notices } = await (await loadBallotStatus()).checkRecord(proposal, id);
+async function saveRecord(shown) {
+	const { proposal } = shown;
+	const { file, named, notices } = await (await loadBallotStatus()).checkRecord(shown);
 	download(recordName(proposal), JSON.stringify(file), "application/json");
 	return h(
 		"div",
 		"stack",
 		notices,
-		quiet(t("record.limits"), " ", !named && t("record.unnamed")),
-		privacy && quiet(t(privacy === "secret" ? "tally.shuffles" : "tally.decryption")),
+		!named && quiet(t("record.unnamed")),
 		quiet(t("record.recount")),
 		h("code", "", recountCommand(proposal)),
 	);

@@ -1,34 +1,65 @@
 // The download of a vote's record, with notices on its ballots and signatures. Loaded on demand.
 import { h } from "../lib/dom.js";
-import { moment } from "../lib/format.js";
+import { readable } from "../lib/figures.js";
+import { moment, percent } from "../lib/format.js";
 import { failedImport } from "../lib/on-demand.js";
 import { session } from "../lib/session.js";
 import { loadPhrases, t } from "../lib/words.js";
+import { CheckFailed } from "../protocol/errors.js";
 import { voteRecord } from "../protocol/vote-record.js";
-import { notice } from "./basics.js";
+import { notice, quiet, said } from "./basics.js";
+
+/** @import { Proposal } from "../lib/answers.js" */
+/** @typedef {Awaited<ReturnType<typeof voteRecord>>} Checked */
 
 export const loadStatusPhrases = () => loadPhrases("status").catch(failedImport);
 
 /** The signatures and proofs of a larger vote could exhaust a phone's memory. */
 const NAMED_MAX = 10000;
 
-/** @param {"status.signedBallots" | "status.validBallots" | "status.signedProxies"} phrase
- * @param {number} signed @param {number} all @param {string} tone if none is missing */
-const signedShare = (phrase, signed, all, tone) =>
-	all > 0 && notice(signed < all ? "warn" : tone, h("p", "", t(phrase, { signed, all }), signed < all && ` ${t("status.lacksSignatures")}`));
+/** @param {"status.signedBallots" | "status.signedProxies"} phrase @param {number} signed @param {number} all */
+const signedShare = (phrase, signed, all) =>
+	all > 0 && notice(signed < all ? "warn" : "good", h("p", "", t(phrase, { signed, all }), signed < all && ` ${t("status.lacksSignatures")}`));
 
-/** @param {number} proposal @param {string} id */
-export async function checkRecord(proposal, id) {
-	const [{ file, count, named, time_ms, signatures }] = await Promise.all([voteRecord(session.client, proposal, id, NAMED_MAX), loadStatusPhrases()]);
-	const others = signatures.other_keys.length;
-	const tone = others ? "info" : "good";
+/** The figures that decide a vote, as one text. @param {Proposal} vote */
+const figures = ({ state, tally: { choices, eligible, quorum, approval } }) =>
+	[state === "rejected", ...["for", "against", "abstain", "hidden"].map((each) => choices[each]?.weight),
+		eligible.weight, quorum.required, approval.threshold_bp, approval.strict].join();
+
+/** @param {"status.withdrawn" | "status.changedKeys"} phrase @param {string[]} names */
+const nameList = (phrase, names) => names.length > 0 && quiet(t(phrase), " ", names.map((name, i) => [i > 0 && ", ", said(name)]));
+
+/** The facts that decide the outcome, but that this device cannot verify: SPEC proofs 6.14.
+ * @param {Proposal} shown @param {Checked} checked */
+function certifiedFacts({ tally }, { vote: { election, actions, privacy }, binding }) {
+	const options = /** @type {{label: string}[]} */ (election?.office ? actions[0].options : []);
+	return [
+		quiet(t("status.rules", {
+			approval: `${tally.approval.strict ? ">" : "≥"} ${percent(tally.approval.threshold_bp)}`,
+			quorum: readable(tally.quorum.required, tally),
+			base: readable(tally.eligible.weight, tally),
+		}), " ", t("record.limits")),
+		nameList("status.withdrawn", options.filter((_, i) => !election?.consented.includes(i + 1)).map(({ label }) => label)),
+		nameList("status.changedKeys", binding.changed_keys.map(({ index, name }) => name ?? `#${index}`)),
+		privacy && notice("info", t(privacy === "secret" ? "tally.shuffles" : "tally.decryption")),
+		election && notice("info", t("status.notRecounted")),
+	];
+}
+
+/** @param {Proposal} shown An ended vote. */
+export async function checkRecord(shown) {
+	const [checked] = await Promise.all([voteRecord(session.client, shown.proposal, shown.id, NAMED_MAX), loadStatusPhrases()]);
+	const { file, count, named, time_ms, signatures, binding, vote } = checked;
+	// The page has its figures from an earlier response, which the validators could have certified too.
+	if (figures(shown) !== figures(vote))
+		throw new CheckFailed("record", "the result on this page differs from the record");
+	const isBound = binding.ballots_with_id === count;
 	const notices = [
 		notice("good", t("record.checked", { count, time: moment(time_ms) })),
-		named
-			? signedShare(others ? "status.validBallots" : "status.signedBallots", signatures.signed_ballots, signatures.ballots, tone)
-			: notice("warn", t("status.tooMany")),
-		named && signedShare("status.signedProxies", signatures.signed_delegations, signatures.delegations, tone),
-		others > 0 && notice("warn", t("status.otherKeys", { number: others })),
+		named ? signedShare("status.signedBallots", signatures.signed_ballots, signatures.ballots) : notice("warn", t("status.tooMany")),
+		named && signedShare("status.signedProxies", signatures.signed_delegations, signatures.delegations),
+		named && count > 0 && notice(isBound ? "good" : "warn", t(isBound ? "status.signedText" : "status.unsignedText")),
+		certifiedFacts(shown, checked),
 	];
 	return { file, named, notices };
 }

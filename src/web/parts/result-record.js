@@ -120,11 +120,11 @@ const count = (shown, { state, privacy, spoiled, review, conditions: own }) =>
 
 /** Verifies the record's signatures on request. The result is outside the form, so that it is printed.
  * @param {Proposal} shown an ended vote */
-function signatureOffer({ proposal, id }) {
+function signatureOffer(shown) {
 	const result = h("div", { class: "stack", role: "status" });
 	const offer = action("signatures", t("minutes.checkSignatures"), async () => {
 		fill(result);
-		fill(result, (await (await loadBallotStatus()).checkRecord(proposal, id)).notices);
+		fill(result, (await (await loadBallotStatus()).checkRecord(shown)).notices);
 		result.toggleAttribute("data-touched", true);
 	});
 	return session.client.protocol >= PROTOCOL_CLOSED_VOTES && [offer, result];

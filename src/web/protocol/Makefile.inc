@@ -65,6 +65,7 @@ WEB_FILES += \
 	src/web/protocol/tx.js \
 	src/web/protocol/vault-checks.js \
 	src/web/protocol/vault-records.js \
+	src/web/protocol/vote-binding.js \
 	src/web/protocol/vote-record.js \
 	src/web/protocol/vote-signatures.js \
 	src/web/protocol/wallet-link.js \

@@ -204,5 +204,6 @@ export function checkElectionResult(result, { id, actions: [election] }, proven)
 			"the result's rules differ from the ledger");
 		demand(toHex(hash("bcai-gov/count-result/1", writeResult(result, election))) ===
 			proven.result_hash, "the result differs from the ledger");
+		demand(!proven.winners || `${proven.winners}` === `${result.winners}`, "the winners differ from the result");
 	});
 }

@@ -155,8 +155,10 @@ async function fetchResult(client, proposal) {
 /** @param {Client} client @param {number} proposal */
 async function provenItem(client, proposal) {
 	const { value: record } = await provenProposal(client, proposal);
-	const { value: text } = await provenText(client, proposal);
+	const { id, value: text } = await provenText(client, proposal);
 	demand(record && text, "an item of the meeting is missing");
+	// Nominations can change the id until voting opens.
+	demand(!record.snapshot_height || id === record.id, "the text differs from the ledger");
 	const count = record.election && (await provenElection(client, proposal)).value;
 	const item = { proposal, ...text, ...record, winners: count?.winners ?? null, result: null };
 	if (!count?.result_hash) return item;

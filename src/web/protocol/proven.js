@@ -74,7 +74,7 @@ async function retiredText(client, number) {
 	const { records: [record], ...asOf } =
 		await client.state.read([recordKey("P", number)]);
 	if (!record)
-		return { ...asOf, value: null };
+		return { ...asOf, id: null, value: null };
 	const { id } = decodeProposal(record);
 	const answer = await client.call("proposal.get", { proposal: number }).catch((error) => {
 		throw isRefusal(error, "needs_newer_client") ?
@@ -84,10 +84,25 @@ async function retiredText(client, number) {
 		throw new Refusal("not_proven", "the text does not match the proposal's id");
 	const { title, description, actions_layout: layout } = contentOf(answer);
 	const actions = layout ? decodeVerified(() => decodeActions(layout)) : [];
-	return { ...asOf, value: { title, description, actions } };
+	return { ...asOf, id, value: { title, description, actions } };
 }
 
 /**
+ * Checks that a text gives the id that voters sign: SPEC proofs 6.13.
+ * @param {Client} client
+ * @param {import("./records.js").ProposalRecord} proposal
+ * @param {{title: string, description: string, actions_layout: string}} text
+ * @param {import("./bytes.js").Bytes | null | undefined} proposer The record `A`.
+ */
+export function demandId(client, { id, nonce, type, privacy }, text, proposer) {
+	const { account, former_keys = [] } = proposer ? decodeAccount(proposer) : {};
+	if (!account || ![account, ...former_keys].some((proposer_key) =>
+		proposalId({ ...text, proposer_key, nonce: `${nonce}`, type, privacy }, client.genesisHash) === id))
+		throw new CheckFailed("proposal", "the text and actions do not match the proposal id");
+}
+
+/**
+ * Reads the texts and actions of a proposal, and returns the `id` that they give.
  * @param {Client} client
  * @param {number} number
  * @param {Integer} [minHeight]
@@ -95,12 +110,16 @@ async function retiredText(client, number) {
 export async function provenText(client, number, minHeight) {
 	// Request the text last, because the node ends its response after a long
 	// record.
-	const { records: [layout, text], ...asOf } = await client.state.read(
-		[recordKey("Y", number), recordKey("X", number)], minHeight);
-	if (!text)
+	const { records: [record, layout, text], ...asOf } = await client.state.read(
+		[..."PYX"].map((letter) => recordKey(letter, number)), minHeight);
+	if (!record || !text)
 		return retiredText(client, number);
 	const actions = layout ? decodeVerified(() => decodeActions(toHex(layout))) : [];
-	return { ...asOf, value: { ...decodeText(text), actions } };
+	const proposal = decodeProposal(record);
+	const texts = decodeText(text);
+	const [proposer] = (await client.state.read([recordKey("A", proposal.proposer_index)])).records;
+	demandId(client, proposal, { ...texts, actions_layout: layout ? toHex(layout) : "" }, proposer);
+	return { ...asOf, id: proposal.id, value: { ...texts, actions } };
 }
 
 /**

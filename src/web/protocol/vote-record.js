@@ -1,13 +1,15 @@
 // Download and verification of the full record of an ended vote: SPEC proofs 6.
+import { decodeActions } from "./actions.js";
 import { equal, fromHex, Reader, toHex, utf8 } from "./bytes.js";
 import { readClosed } from "./closed-ballots.js";
-import { checking, demand, Refusal } from "./errors.js";
+import { checking, decodeVerified, demand, Refusal } from "./errors.js";
 import { hash } from "./hash.js";
 import { persist, request } from "./http.js";
 import { decodeMinutes } from "./minutes.js";
-import { proposalId } from "./proposal.js";
-import { decodeClosed, decodeProposal, decodeTextSummary, recordKey } from "./records.js";
+import { demandId } from "./proven.js";
+import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, recordKey } from "./records.js";
 import { KEYS_A_REQUEST } from "./state.js";
+import { checkVote } from "./vote-binding.js";
 import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
@@ -31,28 +33,26 @@ const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
 function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
 		const keys = [...letters].map((letter) => recordKey(letter, number));
-		const { records: [record, closed, , , , summary, , , , , , partHashes], ...read } =
+		const { records: [record, closed, , layout, text, summary, , , sets, , , partHashes], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
 		return { ...read, proposal, partHashes, vote: closed && decodeClosed(closed),
-			summary: summary && decodeTextSummary(summary) };
+			summary: summary && decodeTextSummary(summary), sets: sets ? decodeThresholds(sets) : [],
+			text: text && { ...decodeText(text), actions_layout: layout ? toHex(layout) : "" } };
 	});
 }
 
 /**
- * Fetches and verifies the texts that have left the state: SPEC proofs 6.5.
+ * Fetches the texts that have left the state, and verifies only the reason: SPEC proofs 6.5.
  * @param {Client} client
  * @param {number} number
- * @param {string} id
  * @param {string | null} reasonHash
  */
-async function readRetired(client, number, id, reasonHash) {
+async function readRetired(client, number, reasonHash) {
 	const answer = await client.call("proposal.get", { proposal: number });
 	const { title, description, actions_layout, reason } = answer;
-	demand(proposalId(answer, client.genesisHash) === id,
-		"the text differs from the ledger");
 	if (!reasonHash)
 		return { title, description, actions_layout };
 	demand(toHex(hash("bcai-gov/reason/1", utf8(reason))) === reasonHash,
@@ -100,6 +100,13 @@ async function proveEach(client, keys) {
 	return proofs;
 }
 
+/** A name from after the vote is not shown: SPEC authority 1.3.
+ * @param {SignatureCheck["vote"]} vote @param {import("./bytes.js").Bytes | null | undefined} record */
+function nameIn({ voting_end_ms, ended_ms }, record) {
+	const account = record && decodeAccount(record);
+	return account && account.named_ms < Math.min(voting_end_ms, ended_ms || Infinity) ? account.name : null;
+}
+
 /**
  * Fetches the voters' accounts and signatures, unless the vote is too large, and verifies them.
  * @param {Client} client
@@ -115,17 +122,26 @@ async function proveVoters(client, vote, closed, count, isNamed) {
 	const holders = new Map(minutes ? decodeMinutes(fromHex(minutes)).proxies.map(([from, to]) => [from, to]) : []);
 	const named = isNamed ? [...new Set([...voters, ...holders.keys()])] : [];
 	const { rows, ids, keys } = await fetchSignatures(client, vote.number, named);
-	const needed = new Set([...named.map((voter) => toHex(recordKey("A", voter))), ...keys]);
+	// The proposer's key is part of the id that the voters signed.
+	const needed = new Set([...[vote.proposer_index, ...named].map((voter) => toHex(recordKey("A", voter))), ...keys]);
 	proofs.push(...await proveEach(client, [...needed].map((key) => fromHex(key))));
 	const records = new Map([...proofs.flatMap((each) => each.records), ...closed].map(({ key, value }) =>
 		[toHex(fromHex(key)), value === null ? null : fromHex(value)]));
-	const signatures = await new SignatureCheck(client, vote, records, ids).count(rows, voters, holders);
-	return { proofs, signatures, fields: { signatures: rows, proposal_ids: ids } };
+	const check = new SignatureCheck(client, vote, records, ids);
+	const signatures = await check.count(rows, voters, holders);
+	const changed_keys = [...check.changedKeys].map((index) => ({ index, name: nameIn(vote, check.record("A", index)) }));
+	return { proofs, signatures, proposer: check.record("A", vote.proposer_index),
+		binding: { ballots_with_id: check.ballotsWithId, changed_keys }, fields: { signatures: rows, proposal_ids: ids } };
 }
+
+/** Writes large integers as text, so that the result of `voteRecord` can be saved as JSON.
+ * @param {object} value @returns {any} */
+const asResponse = (value) => JSON.parse(JSON.stringify(value, (_, each) => typeof each === "bigint" ? `${each}` : each));
 
 /**
  * Builds the record file. `named` is true if it also proves the voters' keys
  * and names. `signatures` has the numbers of the votes and of their verified signatures.
+ * The voters have signed the text if `binding.ballots_with_id` equals `count`.
  * @param {Client} client
  * @param {number} number
  * @param {string} [id] Of the text that was shown, if the record must be about that text.
@@ -135,7 +151,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 	return checking("record", async () => {
 		const ended = await readEnded(client, number);
 		const { privacy } = ended.proposal;
-		const { proposal, vote, summary, partHashes, proofs, time_ms } =
+		const { proposal, vote, summary, partHashes, sets, text, proofs, time_ms } =
 			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
 		demand(id === undefined || proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
@@ -145,6 +161,12 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 		const named = count <= namedMax;
 		const voters = await proveVoters(client, { ...proposal, number }, closed, count, named);
 		proofs.push(...voters.proofs);
+		const texts = summary && await readRetired(client, number, summary.reason_hash);
+		const contents = texts ?? text;
+		demand(contents, "the text is missing");
+		demandId(client, proposal, contents, voters.proposer);
+		const actions = decodeVerified(() => decodeActions(contents.actions_layout || "00"));
+		const tally = checkVote({ ...proposal, number }, { sets, actions, closed, oneVoteEach: client.network.oneVoteEach });
 		if (client.token) {
 			const keys = [recordKey("i", proposal.snapshot_epoch)];
 			proofs.push((await persist(client.patienceMs, () => client.state.readSome(keys, 0))).proof);
@@ -158,9 +180,10 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 			closed,
 			...voters.fields,
 			...partHashes && { parts: await readParts(client, number, partHashes) },
-			...summary &&
-				{ texts: await readRetired(client, number, proposal.id, summary.reason_hash) },
+			...texts && { texts },
 		};
-		return { file, count, named, time_ms, signatures: voters.signatures };
+		return { file, count, named, time_ms, signatures: voters.signatures, binding: voters.binding,
+			vote: asResponse({ id: proposal.id, type: proposal.type, state: proposal.state, privacy, ratifies: proposal.ratifies,
+				election: proposal.election, title: contents.title, description: contents.description, actions, tally }) };
 	});
 }

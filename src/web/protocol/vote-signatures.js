@@ -73,6 +73,12 @@ export class SignatureCheck {
 		this.vote = vote;
 		this.records = records;
 		this.ids = { ...ids, [vote.number]: vote.id };
+		/** The account of each key that has passed a check. @type {Map<string, number>} */
+		this.owners = new Map();
+		/** The accounts with a former or pending key. @type {Set<number>} */
+		this.changedKeys = new Set();
+		/** The number of the signed ballots that name the proposal's id. */
+		this.ballotsWithId = 0;
 	}
 
 	/** @param {string} letter @param {...number} numbers */
@@ -85,34 +91,54 @@ export class SignatureCheck {
 		return decodeBody((await checkSignedTx(fromHex(raw), this.client.network.genesis)).body);
 	}
 
-	/** @param {number} index @param {string} key @param {Row} [pending] The row of a pending key's ballot. */
-	key(index, key, pending) {
+	/** A public ballot does not name its account, so a key that two accounts share would let one signature count twice.
+	 * @param {string} name Of a key or a transaction. @param {number} index @param {number} verdict */
+	claim(name, index, verdict) {
+		if (verdict === UNPROVEN)
+			return verdict;
+		demand((this.owners.get(name) ?? index) === index, `account ${index} shares a key with another account`);
+		this.owners.set(name, index);
+		if (verdict === OTHER_KEY)
+			this.changedKeys.add(index);
+		return verdict;
+	}
+
+	/** Returns null if the key is not the account's. @param {number} index @param {string} key */
+	findKey(index, key) {
 		const record = this.record("A", index);
 		const owner = record && decodeAccount(record);
 		if (owner?.account === key)
 			return SIGNED;
 		if (owner?.former_keys.includes(key))
 			return OTHER_KEY;
-		if (this.client.token) {
-			const holder = this.record("f", index);
-			if (holder && toHex(holder).startsWith(key))
-				return SIGNED;
-			const found = this.records.get(toHex(concat(recordKey("K"), fromHex(key))));
-			return found && new Reader(found).u32() === index ? OTHER_KEY : UNPROVEN;
-		}
+		if (!this.client.token)
+			return owner ? null : UNPROVEN;
+		const holder = this.record("f", index);
+		if (holder && toHex(holder).startsWith(key))
+			return SIGNED;
+		const found = this.records.get(toHex(concat(recordKey("K"), fromHex(key))));
+		return found && new Reader(found).u32() === index ? OTHER_KEY : UNPROVEN;
+	}
+
+	/** @param {number} index @param {string} key @param {Row} [pending] The row of a pending key's ballot. */
+	key(index, key, pending) {
+		const verdict = this.findKey(index, key);
+		if (verdict !== null)
+			return this.claim(key, index, verdict);
 		const named = pending && isActNumber(pending.act) && this.record("a", Number(pending.act));
-		if (!owner || (pending && !named))
+		if (pending && !named)
 			return UNPROVEN;
 		const act = named && decodeRegisterAct(named);
 		demand(act && act.new_key === key && act.account_index === pending?.voter, `account ${index} never had the key ${key}`);
 		return OTHER_KEY;
 	}
 
-	/** @param {Vote} cast @param {number} voter @param {Held} held */
-	casts({ ballots, ids_hash }, voter, held) {
+	/** Returns the transaction's ballot that `held` records.
+	 * @param {Vote} cast @param {number} voter @param {Held} held */
+	findCast({ ballots, ids_hash }, voter, held) {
 		const { number, id, vote_key } = this.vote;
 		return (!ids_hash || ids_hash === idsHash(ballots.map(({ proposal }) => this.ids[proposal]))) &&
-			ballots.some((each) => each.proposal === number && (each.id ?? id) === id && hasContents(each, held) &&
+			ballots.find((each) => each.proposal === number && (each.id ?? id) === id && hasContents(each, held) &&
 				(!each.hidden || (voterOf(each) === voter && each.hidden.slice(0, 64) === vote_key)));
 	}
 
@@ -145,10 +171,15 @@ export class SignatureCheck {
 		if (!row.ballot)
 			return { verdict: UNPROVEN, hasMandate, signed: null };
 		const body = await this.open(row.ballot);
-		demand(body.payload.vote && BigInt(body.nonce) === held.nonce && this.casts(body.payload.vote, row.voter, held),
-			`the counted ballot of account ${row.voter} differs from the signed ballot`);
+		const { vote } = body.payload;
+		const cast = vote && BigInt(body.nonce) === held.nonce && this.findCast(vote, row.voter, held);
+		demand(cast, `the counted ballot of account ${row.voter} differs from the signed ballot`);
 		const key = this.key(signer, body.account, isPendingNonce(held.nonce) ? row : undefined);
+		// A stopped replacement frees its key, so only the ballot is claimed.
+		if (isPendingNonce(held.nonce))
+			this.claim(toHex(fromHex(row.ballot)), row.voter, key);
 		const verdict = Math.max(key, mandate);
+		this.ballotsWithId += Number(key < UNPROVEN && Boolean(cast.id ?? vote.ids_hash));
 		return { verdict, hasMandate, signed: verdict < UNPROVEN ? { ...body, isCurrent: key === SIGNED } : null };
 	}
 
@@ -167,8 +198,6 @@ export class SignatureCheck {
 		const ballots = new Map();
 		for (const voter of voters) {
 			const held = decodeBallot(this.record("B", this.vote.number, voter) ?? concat());
-			demand(this.vote.rules.mechanism !== "one-member-one-vote" || held.stake <= 1n,
-				`the ballot of account ${voter} counts as several votes`);
 			ballots.set(voter, { held, left: this.carriedBy(voter) });
 			counts.delegations += this.carriedBy(voter) + Number((held.signer_index ?? voter) !== voter);
 		}

@@ -75,9 +75,9 @@ def test_signature_is_bound_to_its_vote(context: Context) -> None:
     assert "warning: 2 of 3 ballots" in plain(net, *save(node, 2, path.with_name("other.json")))
     verify = save(node, 1, path)
     report = plain(net, *verify)
-    assert "\n2 of 2 ballots have valid signatures (see the warning below)\n" in report
-    assert "\n1 of 1 delegated votes have signed delegations (see the warning below)\n" in report
-    assert "could have invented the key; ask these members to confirm: p1\n" in report
+    assert "\n2 of 2 ballots are signed by their voters" in report and "warning" not in report
+    assert "\n1 of 1 delegated votes have signed delegations" in report
+    assert "a change of device, for p1\n" in report
 
     record = json.loads(path.read_text())
     first, second, carried = record["signatures"]
@@ -115,23 +115,17 @@ def test_large_vote_is_signed_by_default(context: Context) -> None:
 LIMITS = """import assert from "node:assert/strict";
 const [source, base, tx] = process.argv.slice(1);
 const { ballotStatuses, castBallots, connect } = await import(`${source}/index.js`);
-const { SignatureCheck } = await import(`${source}/vote-signatures.js`);
 const client = await connect({ base });
 const ballots = castBallots((await client.receipt(tx)).proven);
 const status = (limit) => ballotStatuses(client, ballots, limit).then(([each]) => each.cause ?? each.status);
 assert.equal(await status(0), "counted");
 const plain = client.access.fetch.bind(client.access);
 client.access.fetch = (path, init) => plain(path.replace("state.ballots", "state.absent"), init);
-assert.deepEqual([await status(0), await status(1), await status()], ["large-vote", "counted", "counted"]);
-
-const count = (stake) => new SignatureCheck(client, { number: 1, rules: { mechanism: "one-member-one-vote" } },
-    new Map([["420000000100000000", Uint8Array.of(1, 0, 0, 0, 1, stake, 0, 0)]]), {}).count([], [0], new Map());
-assert.equal((await count(1)).ballots, 1);
-await assert.rejects(count(2), /counts as several votes/);"""
+assert.deepEqual([await status(0), await status(1), await status()], ["large-vote", "counted", "counted"]);"""
 
 
 def test_library_limits(context: Context) -> None:
-    """The download limit applies only without `state.ballots`, and a member's ballot is one vote."""
+    """The download limit applies only without `state.ballots`."""
     npm.require_node(20, 19)
     net = club(context, 4, 1)
     tx = run(net, "vote", open_vote(net, "p0", "Roof", "--privacy", "public"), "for", "--as", "p0")["tx"]
@@ -141,7 +135,7 @@ def test_library_limits(context: Context) -> None:
             f"{SOURCE}/src/web/protocol", net.up["nodes"][0]["http"], tx)
 
 
-def test_a_former_key_of_a_proxy_names_the_member(context: Context) -> None:
+def test_a_former_key_of_a_proxy_names_the_proxy(context: Context) -> None:
     net = club(context, 4, 1)
     run(net, "delegate", "set", "p0", "--as", "p2")
     number = open_vote(net, "p1", "Motion", "--privacy", "public")
@@ -149,4 +143,4 @@ def test_a_former_key_of_a_proxy_names_the_member(context: Context) -> None:
     run(net, "vote", number, "for", "--as", "newer")
     finish(net, number)
     report = plain(net, *save(net.nodes[0], number, pathlib.Path(context.folder, "record.json")))
-    assert "ask these members to confirm: p2\n" in report
+    assert "a change of device, for p0\n" in report

@@ -86,5 +86,9 @@ def test_pages_honest_changes(context: Context) -> None:
 
         app.go(f"/minutes/{kept}")
         app.press("Check the voters")
-        app.wait_text("1 of 1 ballots have valid signatures", ".evidence .info")
-        app.wait_text("could have invented", ".evidence .warn")
+        app.wait_text("1 of 1 ballots are signed", ".evidence .good + .good")
+        app.says("signed exactly this text", "after a change of device, for: p0", "quorum 1 of 4")
+        assert not app.run('return document.querySelector(".evidence .warn")')
+
+        app.lie("state.closed", "answer.records = []")
+        app.refuses("Check the voters")

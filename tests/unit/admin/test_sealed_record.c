@@ -583,6 +583,7 @@ static void a_false_outcome_is_refused(void **state)
 	altered.p.state = STATE_REJECTED;
 	altered.p.reason = REASON_NO_MAJORITY;
 	altered.p.election.winners = (struct option_set){{0}};
+	altered.progress.winners.count = 0;
 	assert_outcome("they pass it");
 	altered.p.state = STATE_EXPIRED;
 	altered.p.reason = REASON_NOT_DECRYPTED;

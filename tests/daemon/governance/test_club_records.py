@@ -1,0 +1,62 @@
+"""The records of an honest club, whose members lose phones and give standing proxies."""
+
+import pytest
+
+from lib import meetings
+from lib.club import HOUR_S, LONG_EPOCH, Club
+from lib.context import Context
+from lib.sealed_records import compare_library, save
+
+MEMBERS = "ana", "ben", "cho", "dev", "eva", "fay", "gus"
+PROXIES = {"fay": "ben", "gus": "cho"}
+DAY_S = 24 * HOUR_S
+# The privacy of each meeting's motion, the member who has lost a phone, whether the new key is
+# still pending at the meeting, and the members whom the record's note names.
+MEETINGS = [("public", "dev", True, "dev"), ("sealed", "ben", False, "ben"), ("secret", "eva", True, "ben eva"),
+            ("public", "gus", False, "ben gus"), ("secret", "cho", False, "ben cho gus")]
+
+
+def assert_no_warning(club: Club, number: int) -> set[str]:
+    """Save and verify the record, and return the members whose keys it reports as changed."""
+    path = club.folder / f"vote-{number}.json"
+    command = save(club.node, number, path)[2:]
+    report = club.prints(*command, "--require-signatures")
+    assert "warning" not in report and "options are those that the voters signed" in report, report
+    assert "\n2 of 2 delegated votes have signed delegations" in report, report
+    names = {member["name"] for member in club.run(*command)["binding"]["changed_keys"]}
+    assert set(report.split("a change of device, for ")[1].split("\n")[0].split(", ")) == names
+    compare_library(club.net, number, path)
+    return names
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(900)
+def test_five_meetings_without_a_warning(context: Context) -> None:
+    """No record warns, neither on the day of its meeting nor after later changes of keys."""
+    club = Club(context, voters=[(name, 1, 0) for name in MEMBERS], preset="association", registrars="threshold=1 ana",
+                settings=["http.access=public"],
+                params=["standard.voting_min_ms=1000", "standard.voting_ms=7d", "standard.carry_cap_bp=10000",
+                        "meeting.notice_ms=1h", "members.protection=1", "register.replace_delay_ms=3d", LONG_EPOCH])
+    keys = {name: name for name in MEMBERS}
+    for member, proxy in PROXIES.items():
+        club.run("delegate", "set", proxy, "--as", member)
+    for number, (privacy, loser, is_pending, named) in enumerate(MEETINGS, 1):
+        keys[loser] = f"{loser}-phone"
+        club.members("recover", club.members("recover", loser, "--new-key", keys[loser])["request"], "--as", "ana")
+        if not is_pending:
+            club.net.move_on(40 * DAY_S)
+        club.run("meeting", "call", "--as", "ana", "--title", f"Meeting {number}", "--from", meetings.date_in(club.net, 2 * HOUR_S),
+                 "--motion", f"Accounts {number}", "--privacy", privacy)
+        meetings.begin(club.net, number)
+        meetings.wait_for_key(club.net, number)
+        club.run("meeting", "open", number, number, "--as", "ana")
+        club.net.wait_state(number, "voting")
+        club.net.vote([str(number), "for"], [keys[name] for name in MEMBERS if name not in PROXIES])
+        club.run("meeting", "close", number, number, "--as", "ana")
+        meetings.run_countdown(club.net, number)
+        club.net.step_until("the ballots are counted", 0, lambda number=number: club.node.rpc(
+            "proposal.get", proposal=number)["state"] not in ("voting", "decrypting"))
+        assert assert_no_warning(club, number) == set(named.split())
+        club.net.move_on(40 * DAY_S)
+    for number in range(1, len(MEETINGS) + 1):
+        assert_no_warning(club, number)

@@ -1,0 +1,407 @@
+"""Every field of a vote record is verified, unused, or listed as only certified: SPEC proofs 6.13 and 6.14."""
+
+import copy
+import json
+import pathlib
+import re
+from collections.abc import Callable, Iterator
+from typing import Any, NamedTuple
+
+import pytest
+
+from lib import elections, npm, offices, wallet
+from lib.app import DAY_S, open_vote, run
+from lib.basics import wait_until
+from lib.context import SOURCE, Context
+from lib.forged_record import ForgedRecord, key_pair, sign
+from lib.output import plain
+from lib.pages import cooperative
+from lib.record_layouts import LAYOUTS
+from lib.sealed_records import save
+
+FAILS, WARNS, SAME, CHANGED = "fails", "warns", "same", "changed"
+PASSED, REJECTED, STATES = 4, 5, 12
+NOT_APPROVED, NO_WINNER = 4, 12
+ELECTION_FIELDS = 7
+
+# The command line reports every alteration of these fields. A letter alone is a whole record.
+VERIFIED = set("""
+    P P.format P.id P.text_hash P.actions_hash P.action_count P.proposer P.nonce P.type P.mechanism P.own P.carried P.privacy
+    P.vote_key P.method P.options P.seats P.office P.winners B.choice B.nonce B.stake B.reason B.marks B.spoiled B.signer
+    B.ciphertext C.stake b b.root a.kind a.member a.new_key X.title X.description Y.actions l.counted l.winners
+    l.result_hash k.phase k.opened k.spoiled k.count k.threshold k.attempt k.id k.number k.sent n.hashes
+    file.format file.head file.accounts_hash file.proofs file.closed file.parts file.signatures file.texts
+    file.closed.key file.closed.value file.proofs.certificate file.proofs.height file.proofs.records file.proofs.records.key
+    file.proofs.records.proof file.proofs.records.value file.signatures.ballot file.signatures.voter file.signatures.act
+    file.signatures.delegations file.signatures.delegations.from file.signatures.delegations.tx file.texts.title
+    """.split())
+# An alteration of these fields is reported, or changes no output.
+UNUSED = set("""
+    A A.flags A.history A.power B.changes B.height B.position P.appeals P.awaits_chair P.burnt P.call_subject P.contests
+    P.countdown_ms P.deposit P.failure P.has_own_slot P.holds_roll_ms P.is_overflow P.last_act P.on_chain P.overridden
+    P.proposer_stake P.undo_steps X Y a a.course b.ballots b.carried b.carriers k k.credit k.messages l.work n n.parts
+    v v.canceller v.flags v.height v.proxies v.vetoes x x.title x.flags 1.mechanism
+    file.epochs file.proofs.current file.proofs.node_height file.proposal_ids file.texts.actions_layout
+    file.texts.description file.texts.reason
+    """.split())
+
+
+def listed(heading: str) -> set[str]:
+    """Return the fields in the last column of the reference's table with that heading."""
+    text = (SOURCE / "doc/reference/vote-verification.md").read_text()
+    rows = text[text.index(f"| {heading} |"):].split("\n\n")[0].splitlines()
+    return {name for row in rows for name in re.findall("`(.+?)`", row.split("|")[-2])}
+
+
+class Case(NamedTuple):
+    """A forged file, with the `proposal.get` response that goes with it."""
+
+    name: str
+    file: dict[str, Any]
+    proposal: dict[str, Any]
+
+
+class Vote:
+    """An ended vote, and the verdicts of all verifiers on forgeries of its record."""
+
+    def __init__(self, net: Any, number: int) -> None:
+        node = net.nodes[0]
+        wait_until("the ballots are counted", 120,
+                   lambda: node.rpc("proposal.get", proposal=number)["state"] not in ("voting", "decrypting", "counting"))
+        self.net, self.path = net, pathlib.Path(net.folder, "record.json")
+        self.command = save(node, number, self.path)
+        self.file = json.loads(self.path.read_text())
+        self.response = node.rpc("proposal.get", proposal=number)
+        self.validator = key_pair(pathlib.Path(node.folder, "keys/node.key"))
+
+    def forge(self) -> ForgedRecord:
+        """Return a copy of the honest record."""
+        return ForgedRecord(self.file, bytes.fromhex(self.command[-1]), self.validator)
+
+    def case(self, name: str, record: ForgedRecord) -> Case:
+        """Certify the record."""
+        return Case(name, record.certified(), {**self.response, **record.file.get("texts", {})})
+
+    def report(self, file: dict[str, Any], *words: str) -> str:
+        """Return the text that `tally --record` prints."""
+        self.path.write_text(json.dumps(file))
+        return str(plain(self.net, *self.command, *words))
+
+    def tally(self, file: dict[str, Any]) -> Any:
+        """Return the output of `tally --record`, unless it fails or warns."""
+        self.path.write_text(json.dumps(file))
+        done = self.net.cli(*self.command)
+        if done.code:
+            assert done.code == 6, done.out
+            return FAILS
+        counts, binding = done.data["signatures"], done.data["binding"]
+        is_complete = (counts["ballots"] == counts["signed_ballots"] == binding["ballots_with_id"] and binding["id_verified"]
+                       and counts["delegations"] == counts["signed_delegations"] and not binding["lacks_rules"])
+        return done.data if is_complete else WARNS
+
+    def verdicts(self, cases: list[Case]) -> Iterator[tuple[str, dict[str, str]]]:
+        """Yield each case's name with the verdict of each verifier."""
+        cases = [self.case("honest", self.forge()), *cases]
+        batch = self.path.with_name("cases.json")
+        batch.write_text(json.dumps([case._asdict() for case in cases]))
+        outputs = json.loads(npm.run(batch.parent, "node", f"{SOURCE}/tests/lib/record_verifiers.mjs", str(batch),
+                                     self.net.up["nodes"][0]["http"]))
+        honest, *others = ({"tally": self.tally(case.file), **output} for case, output in zip(cases, outputs, strict=True))
+        assert all(isinstance(output, dict) for output in honest.values()), honest
+        for case, output in zip(cases[1:], others, strict=True):
+            yield case.name, {verifier: shown if isinstance(shown, str) else SAME if shown == honest[verifier] else CHANGED
+                              for verifier, shown in output.items()}
+
+
+def other_values(name: str, value: Any) -> list[Any]:
+    """Return the forgeries of a field's value."""
+    if name == "P.state":
+        return [state for state in range(1, STATES + 1) if state != value]
+    if name.endswith(".mechanism"):
+        return [1, 2, 3, 4]
+    if name == "P.flags":
+        return [value ^ 1 << bit for bit in range(6)]
+    if isinstance(value, int):
+        return [value + 1, *([value - 1] if value and name[0] in "BC" else [])]
+    if name in ("P.consented", "P.declined", "P.winners"):
+        return [bytes([value[0] ^ bits]) + value[1:] for bits in (1, 2, 3, 4)]
+    if name == "l.tie_order":
+        return [value[::-1]]
+    if name == "Y.actions":
+        return [re.sub(b"Slate|Yes", lambda found: found[0].upper(), value)]
+    return [value[:-1] + bytes([value[-1] ^ 1]) if value else b"x"]
+
+
+def cover_up(vote: Vote, name: str, record: ForgedRecord) -> Iterator[Case]:
+    """Yield the altered record, and then again after each step that makes dependent fields match."""
+    steps: list[Callable[[], None]] = []
+    if name[0] in "BC":
+        steps = [record.close, record.add_up, record.drop_signatures]
+    elif name.startswith(("X.", "Y.", "file.texts.")):
+        steps = [record.rehash, record.identify]
+    elif name in ("P.type", "P.nonce", "P.privacy"):
+        steps = [record.identify]
+    yield vote.case(name, record)
+    for step in steps:
+        step()
+        yield vote.case(name, record)
+
+
+def altered_records(vote: Vote, skipped: set[str]) -> Iterator[Case]:
+    """Alter each field, and omit each record. Of several records with one letter, each field is taken once."""
+    honest, seen = vote.forge(), set()
+    for key in honest.records:
+        letter = chr(key[0])
+        for is_proven_absent in (False, True) if honest[key] and letter not in "BC" else (False,):
+            record = vote.forge()
+            del record.records[key]
+            if is_proven_absent:
+                record.records[key] = None
+            yield from cover_up(vote, letter, record)
+        for i, field in enumerate(honest[key].fields if honest[key] else []):
+            name = f"{letter}.{field.name.split('[')[0]}"
+            if not field.name or name in skipped or (letter, field.name) in seen:
+                continue
+            seen.add((letter, field.name))
+            for value in other_values(name, field.value):
+                record = vote.forge()
+                record[key].fields[i].value = value
+                yield from cover_up(vote, name, record)
+
+
+def places(node: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
+    """Yield the path of each JSON value below `node`."""
+    for key in node if isinstance(node, dict) else range(len(node)) if isinstance(node, list) else ():
+        yield (*path, key)
+        yield from places(node[key], (*path, key))
+
+
+def altered_files(vote: Vote) -> Iterator[Case]:
+    """Alter and omit each kind of JSON value."""
+    honest = vote.forge().certified()
+    kinds = {".".join(["file", *(step for step in path if isinstance(step, str) and not step.isdigit())]): path
+             for path in reversed([*places(honest)])}
+    for name, (*parents, last) in [*kinds.items(), *(("file.parts", ("parts", i)) for i in range(len(honest.get("parts", []))))]:
+        for omits in False, True:
+            record = vote.forge()
+            holder = file = record.file if parents == ["texts"] else copy.deepcopy(honest)
+            for step in parents:
+                holder = holder[step]
+            value = holder[last]
+            if omits:
+                del holder[last]
+            elif isinstance(value, str):
+                holder[last] = value[:-2] + ("01" if value.endswith("00") else "00")
+            elif isinstance(value, int):
+                holder[last] += 1
+            else:
+                continue
+            yield from cover_up(vote, name, record) if file is record.file else [Case(name, file, vote.response)]
+
+
+def hold_votes(context: Context) -> dict[str, Vote]:
+    """Hold votes in each privacy mode, with a proxy, a former key, a pending key and an amended text."""
+    npm.require_node(20, 19)
+    net = cooperative(context, 1, "members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}", "standard.privacy=7",
+                      "standard.carry_cap_bp=10000", f"standard.voting_ms={2 * DAY_S * 1000}", "standard.quorum_bp=500",
+                      office="Board seats=1 nominations=1h")
+    node = net.nodes[0]
+    run(net, "delegate", "set", "ben", "--as", "dev")
+    office = run(net, "office", "elect", "Board", "--title", "Board", "--privacy", "sealed", "--as", "ana")["proposal"]
+    for name in "ana", "ben":
+        run(net, "office", "stand", "Board", "--as", name)
+    offices.open_voting(net, office)
+    amended = run(net, "proposal", "submit", "--draft", "--title", "A draft", "--privacy", "public", "--as", "ana")["proposal"]
+    run(net, "proposal", "amend", amended, "--title", "Keep the house", "--description", "We keep it.", "--action", "text Yes",
+        "--as", "ana")
+    run(net, "proposal", "publish", amended, "--as", "ana")
+    net.wait_state(amended, "voting")
+    secret = open_vote(net, "dev", "A secret motion", "--description", "In private", "--privacy", "secret")
+    election = elections.create(node, "ben", "approval", ["Slate", "Tiles", "Metal"], "--privacy", "public")
+    net.wait_state(election, "voting")
+    further = open_vote(net, "ana", "Another rule", "--type", "technical", "--action", "text Yes", "--privacy", "public")
+    run(net, "members", "recover", run(net, "members", "recover", "cho", "--new-key", "phone")["request"], "--as", "ana")
+    for name in "ana", "ben", "phone":
+        run(net, "vote", amended, "for", "--reason", "Why not", "--as", name)
+    for name in "ana", "ben":
+        run(net, "vote", secret, "for", further, "against", "--as", name)
+        elections.vote(node, election, name, 1)
+        elections.vote(node, office, name, 1)
+    run(net, "members", "replace-key", "--as", "ben", "--new-key", "newer", "--yes")
+    net.end_vote(election)
+    votes = {title: Vote(net, number) for title, number in (
+        ("waiting", amended), ("secret", secret), ("election", election), ("office", office), ("rejected", further))}
+    # A second set of thresholds is rare with one vote per member, so this record gets one.
+    record = votes["rejected"].forge()
+    record.records[b"1" + record.number] = bytes([1, 5, 0, 0, 5]) + b"".join(wallet.fixed(bp, 2) for bp in (100, 5000, 0))
+    votes["rejected"].file = record.certified()
+    assert votes["waiting"].response["state"] == "queued"
+    return votes
+
+
+@pytest.mark.critical
+@pytest.mark.timeout(900)
+def test_every_field_is_classified(context: Context) -> None:
+    """No verifier shows an altered text, count or outcome without a warning, unless the reference lists the field."""
+    certified, in_browser = listed("certified fact"), listed("certified in the browser")
+    known, met = VERIFIED | UNUSED | certified | in_browser, set()
+    assert not (VERIFIED | UNUSED) & certified
+    problems = set()
+    for title, vote in hold_votes(context).items():
+        # A certified field may change the output, so one vote is enough for it.
+        for name, verdicts in vote.verdicts([*altered_records(vote, certified & met), *altered_files(vote)]):
+            met.add(name)
+            if name not in known:
+                problems.add(f"{name} is not classified")
+            if name in VERIFIED and verdicts["tally"] == SAME:
+                problems.add(f"{name} is not verified by tally in the vote \"{title}\"")
+            excused = {"tally": certified, "library": certified | in_browser, "minutes": certified | in_browser, "text": set()}
+            problems |= {f"{name} changes the output of {verifier} in the vote \"{title}\""
+                         for verifier, verdict in verdicts.items() if verdict == CHANGED and name not in excused[verifier]}
+    assert not problems, "\n".join(sorted(problems))
+    assert LAYOUTS.keys() <= met and known == met, known - met
+
+
+def retitle(record: ForgedRecord) -> None:
+    record["X"]["title"] = b"Sell the house"
+    record.rehash()
+
+
+def hide_proposer(record: ForgedRecord) -> None:
+    """The text changes, and the signatures that could contradict it are omitted."""
+    retitle(record)
+    del record.records[b"A" + wallet.fixed(record["P"]["proposer"], 4)]
+
+
+def hide_signatures(record: ForgedRecord) -> None:
+    retitle(record)
+    record.identify()
+    record.file["signatures"] = []
+
+
+def exchange_candidates(record: ForgedRecord) -> None:
+    texts, ana, ben = record.file["texts"], wallet.blob(b"ana").hex(), wallet.blob(b"ben").hex()
+    texts["actions_layout"] = ben.join(part.replace(ben, ana) for part in texts["actions_layout"].split(ana))
+    record.rehash()
+
+
+def copy_ballot(record: ForgedRecord) -> None:
+    """An invented account has the key and the signed ballot of a real voter."""
+    key, other = record.keys("B")[0], 99
+    record.records[key[:5] + wallet.fixed(other, 4)] = record.records[key]
+    record.records[b"A" + wallet.fixed(other, 4)] = record.records[b"A" + key[5:]]
+    row = next(row for row in record.file["signatures"] if row["voter"] == int.from_bytes(key[5:], "big"))
+    record.file["signatures"].append({**row, "voter": other})
+    record["P"]["total[.stake]"] += 1
+    record.add_up()
+    record.close()
+
+
+def copy_pending_ballot(record: ForgedRecord) -> None:
+    """An invented act gives a pending key to a second account."""
+    row, other = next(row for row in record.file["signatures"] if "act" in row), 99
+    for letter, prefix, source in (b"B", record.number, row["voter"]), (b"A", b"", row["voter"]), (b"a", b"", row["act"]):
+        record.records[letter + prefix + wallet.fixed(other, 4)] = record.records[letter + prefix + wallet.fixed(source, 4)]
+    record[b"a" + wallet.fixed(other, 4)]["member"] = other
+    record.file["signatures"].append({**row, "voter": other, "act": other})
+    record.add_up()
+    record.close()
+
+
+def weigh_by_stake(record: ForgedRecord) -> None:
+    record["P"]["mechanism"], record["P"]["total[.stake]"] = 1, 9
+    record[record.keys("B")[0]]["stake"] = 4
+    record.add_up()
+    record.close()
+
+
+def hide_election(record: ForgedRecord) -> None:
+    del record["P"].fields[-ELECTION_FIELDS - 4:]
+
+
+def hide_rules(record: ForgedRecord) -> None:
+    """A rejection is blamed on thresholds that the file does not show."""
+    record["P"]["reason"] = NO_WINNER
+    del record.records[b"1" + record.number]
+    record["P"]["is_protected"] = 0
+
+
+def assign(**fields: int) -> Callable[[ForgedRecord], None]:
+    def forge(record: ForgedRecord) -> None:
+        for name, value in fields.items():
+            record["P"][name] = value
+    return forge
+
+
+def sign_without_id(vote: Vote, record: ForgedRecord) -> None:
+    """Replace ana's ballot by a ballot with only the proposal's number, as an offline signer can make it."""
+    pair = key_pair(pathlib.Path(vote.net.keys, "ana.key"))
+    index = record["P"]["proposer"]
+    held = record[b"B" + record.number + wallet.fixed(index, 4)]
+    body = wallet.tx_body(pair[32:], held["nonce"], wallet.vote([(vote.response["proposal"], 1, held["reason"])]))
+    row = next(row for row in record.file["signatures"] if row["voter"] == index)
+    row["ballot"] = (wallet.field_bytes(1, body) + wallet.field_bytes(2, sign(pair, wallet.tx_id(record.genesis, body)))).hex()
+
+
+# The vote, the forgery, and the verdicts of the command line and of the library.
+FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
+    ("waiting", retitle, FAILS, FAILS),
+    ("waiting", hide_proposer, WARNS, FAILS),
+    ("waiting", hide_signatures, WARNS, WARNS),
+    ("waiting", copy_ballot, FAILS, FAILS),
+    ("waiting", copy_pending_ballot, FAILS, FAILS),
+    ("waiting", weigh_by_stake, FAILS, FAILS),
+    ("waiting", assign(state=REJECTED, reason=NOT_APPROVED), FAILS, FAILS),
+    ("waiting", assign(reason=NOT_APPROVED), FAILS, FAILS),
+    ("waiting", assign(state=2), FAILS, FAILS),
+    ("waiting", assign(**{"total[.stake]": 1, "outside_base": 0}), FAILS, FAILS),
+    ("office", exchange_candidates, FAILS, FAILS),
+    ("election", hide_election, FAILS, FAILS),
+    ("rejected", assign(state=PASSED, reason=0), FAILS, FAILS),
+    ("rejected", hide_rules, WARNS, FAILS),
+    ("rejected", lambda record: record["1"].__setitem__("mechanism", 1), FAILS, FAILS),
+]
+
+
+def test_forgeries_of_several_fields(context: Context) -> None:
+    """A mismatch fails, and whatever cannot be bound gives a warning that `--require-signatures` makes a failure."""
+    votes = hold_votes(context)
+    for title, vote in votes.items():
+        cases, expected = [], []
+        for i, (_, forge, *verdicts) in enumerate(each for each in FORGERIES if each[0] == title):
+            forge(record := vote.forge())
+            cases.append(vote.case(f"{title} {i}", record))
+            expected.append((cases[-1].name, *verdicts))
+        assert [(name, found["tally"], found["library"]) for name, found in vote.verdicts(cases)] == expected
+        for case, (_, verdict, _) in zip(cases, expected, strict=True):
+            if verdict == WARNS:
+                assert "\nwarning: " in vote.report(case.file)
+                vote.net.cli(*vote.command, "--require-signatures", expect=6)
+
+    vote = votes["waiting"]
+    sign_without_id(vote, record := vote.forge())
+    assert [found["library"] for _, found in vote.verdicts([vote.case("no id", record)])] == [WARNS]
+    assert "name the proposal only by its number\n" in vote.report(record.certified())
+    vote.net.cli(*vote.command, "--require-signatures", expect=6)
+
+    # Released clients do not prove the account of a proposer who has no vote.
+    vote, record = votes["rejected"], votes["rejected"].forge()
+    record["P"]["proposer"] = 99
+    assert "the record lacks the proposer's key" in vote.report(record.certified())
+    vote.net.cli(*vote.command, "--require-signatures", expect=6)
+
+    record, other = vote.forge(), vote.forge()
+    assign(state=PASSED, reason=0)(other)
+    record.later[b"P" + record.number] = bytes(other["P"])
+    assert vote.tally(record.certified()) == vote.tally(vote.file), "a later proof replaced the proposal"
+
+    report = votes["office"].report(votes["office"].file, "--require-signatures")
+    for line in ("options are those that the voters signed", "  approval    >50%\n", "5.0% of 4 members, so 1; it counts",
+                 "  tie order   ", "as after a change of device, for ben\n"):
+        assert line in report, report
+    assert "warning" not in report
+
+    record = votes["office"].forge()
+    for key in record.keys("A"):
+        record[key]["name"] = b"\x1b[9A\nx"
+    assert not re.search("\x1b|\nx", votes["office"].report(record.certified())), "a name can overwrite the verdict"
