@@ -372,7 +372,7 @@ static const struct cli_option VERIFY_OPTIONS[] = {
 	 "proposal was counted, replaced by a later ballot or not counted"},
 	{"require-signatures", NULL, false,
 	 "With --record, exit with 6 if the record lacks the signature of a "
-	 "ballot or delegation, or does not prove a replacement"},
+	 "ballot or delegation, or does not prove its text or a replacement"},
 	{"epochs", "FILE", false,
 	 "Take the proofs of validator set changes from this later receipt"},
 	{"id", "ID", true,
