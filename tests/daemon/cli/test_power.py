@@ -362,7 +362,7 @@ def check_replaced_key(net):
     expect_in("4 of 4 ballots are signed by their voters", plain(net, *save(node, 1, path)))
     node.cli("power", "link", "laptop", "--evm", "carol-wallet", expect=0)
     wait_proven(node)
-    expect_in("key of a member or proxy is behind 1 vote.", plain(net, *save(node, 1, path)))
+    expect_in("as after a change of device, for account ", plain(net, *save(node, 1, path)))
     compare_library(net, 1, path)
 
 

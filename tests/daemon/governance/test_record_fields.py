@@ -14,9 +14,11 @@ from lib.app import DAY_S, open_vote, run
 from lib.basics import wait_until
 from lib.context import SOURCE, Context
 from lib.forged_record import ForgedRecord, key_pair, sign
+from lib.liar import Liar
 from lib.output import plain
 from lib.pages import cooperative
 from lib.record_layouts import LAYOUTS
+from lib.remote import Member, wait_proven
 from lib.sealed_records import save
 
 FAILS, WARNS, SAME, CHANGED = "fails", "warns", "same", "changed"
@@ -402,6 +404,35 @@ def test_forgeries_of_several_fields(context: Context) -> None:
     assert "warning" not in report
 
     record = votes["office"].forge()
+    record["P"]["consented"] = b"\1".ljust(32, b"\0")
+    assert 'for lack of consent: "ben"\n' in votes["office"].report(record.certified())
+
+    record = votes["office"].forge()
     for key in record.keys("A"):
         record[key]["name"] = b"\x1b[9A\nx"
     assert not re.search("\x1b|\nx", votes["office"].report(record.certified())), "a name can overwrite the verdict"
+
+
+def test_live_text_must_give_its_id(context: Context) -> None:
+    """A certified text that does not give the id is not shown beside that id, or for signing."""
+    net = cooperative(context, 1)
+    node = net.nodes[0]
+    number = open_vote(net, "ana", "Keep the house", "--privacy", "public")
+    wait_proven(node)
+    with Liar(net.up["nodes"][0]["http"]) as liar:
+        honest = liar.ask("proposal.get", {"proposal": number})
+        keys = [row["key"] for row in honest["proof"]["records"]] + [(letter + wallet.fixed(number, 4)).hex() for letter in (b"X", b"Y")]
+        file = {"proofs": [liar.ask("state.proof", {"keys": keys})], "closed": []}
+        record = ForgedRecord(file, bytes.fromhex(node.status()["genesis_hash"]),
+                              key_pair(pathlib.Path(node.folder, "keys/node.key")))
+
+        def answer(title: str) -> None:
+            proof = {**record.certified()["proofs"][0], "current": True}
+            liar.lies["proposal.get"] = lambda _: {**honest, "title": title, "proof": proof}
+        member = Member(net, liar.url)
+        answer("Keep the house")
+        member("proposal", "show", str(number))
+        retitle(record)
+        answer("Sell the house")
+        member("proposal", "show", str(number), expect=6)
+        member("vote", str(number), "for", "--as", "ben", "--yes", expect=6)

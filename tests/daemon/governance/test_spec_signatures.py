@@ -71,7 +71,9 @@ class Comparison:
         reported = output.get("signatures")
         if reported:
             reported["other_keys"].sort()
-            self.net.cli(*self.command, "--require-signatures", expect=0 if spec.is_complete(reported) else 6)
+            # A ballot without an id is signed, but does not bind the text: proofs.md 6.13.
+            is_complete = spec.is_complete(reported) and case != "no id"
+            self.net.cli(*self.command, "--require-signatures", expect=0 if is_complete else 6)
         else:
             assert "signature" in output["error"]["message"], case
         if (found, report) != (verdict, reported):
