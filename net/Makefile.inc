@@ -9,6 +9,7 @@ libnet_a_SOURCES = \
 	net/duplicate.c \
 	net/genesis.c \
 	net/incoming.c net/incoming.h \
+	net/inflow.c net/inflow.h net/meter.h \
 	net/internal.h \
 	net/introduction.c net/introduction.h \
 	net/link.c \

@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
+#include "base/transfer_timer.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -15,8 +16,6 @@
 #define STALL_MS	  500u
 /* Least time between two lookups, or two rounds over a host's addresses. */
 #define RETRY_MS 1000U
-/* What comes faster than this does not use up the time. */
-#define SLOWEST_BYTES_PER_MS 100u
 
 struct bytes genesis_answer(struct net *n, struct bytes body)
 {
@@ -71,21 +70,32 @@ struct fetch {
 	unsigned attempts;	   /* addresses dialled, counting repetitions */
 	uint64_t tried_ms;	   /* start of the latest lookup or attempt */
 	bool has_failed;	   /* the latest attempt */
+	int fd;			   /* of the latest connection */
+	bool has_gap; /* requests were lost, so later chunks are discarded */
+	struct transfer_pace pace;
+	struct transfer_timer download, chunk;
 };
+
+static bool ask_at(struct fetch *f, uint64_t offset)
+{
+	const struct wire_genesis_request r = {f->expected, offset,
+					       WIRE_CHUNK_BYTES_MAX};
+	uint8_t frame[128] = {WIRE_GENESIS_REQUEST};
+	struct bytes body;
+
+	arena_reset(&f->arena);
+	body = wire_encode_genesis_request(&f->arena, &r);
+	memcpy(frame + 1, body.data, body.size);
+	return zmq_send(f->socket, frame, 1 + body.size, ZMQ_DONTWAIT) >= 0;
+}
 
 static void ask(struct fetch *f)
 {
+	if (f->asked < f->have)
+		f->asked = f->have;
 	while (f->asked < f->have + WINDOW_CHUNKS * WIRE_CHUNK_BYTES_MAX &&
 	       (f->begun ? f->asked < f->total : f->asked == 0)) {
-		const struct wire_genesis_request r = {f->expected, f->asked,
-						       WIRE_CHUNK_BYTES_MAX};
-		uint8_t frame[128] = {WIRE_GENESIS_REQUEST};
-		struct bytes body;
-
-		arena_reset(&f->arena);
-		body = wire_encode_genesis_request(&f->arena, &r);
-		memcpy(frame + 1, body.data, body.size);
-		if (zmq_send(f->socket, frame, 1 + body.size, ZMQ_DONTWAIT) < 0)
+		if (!ask_at(f, f->asked))
 			return;
 		f->asked += WIRE_CHUNK_BYTES_MAX;
 	}
@@ -102,6 +112,7 @@ static enum err begin(struct fetch *f, uint64_t total, struct err_text *why)
 			       "the size limit");
 	f->total = total;
 	f->begun = true;
+	f->download.max_bytes += total;
 	f->data = malloc((size_t)total);
 	if (!f->data)
 		return err_set(why, ERR_NO_MEMORY,
@@ -138,10 +149,12 @@ static enum err take_chunk(struct fetch *f, struct bytes body,
 		return err_set(why, ERR_PEER_MALFORMED,
 			       "the peer sent a genesis chunk with an "
 			       "inconsistent size or offset");
+	f->has_gap |= c.offset > f->have;
 	if (c.offset != f->have || c.data.size == 0)
 		return ERR_OK; /* Asked for twice. */
 	memcpy(f->data + f->have, c.data.data, c.data.size);
 	f->have += c.data.size;
+	f->has_gap |= c.data.size < WIRE_CHUNK_BYTES_MAX;
 	return ERR_OK;
 }
 
@@ -170,14 +183,17 @@ static void watch(struct fetch *f)
 	int event, value;
 
 	while (socket_monitor_read(f->monitor, &event, &value)) {
-		if (event == ZMQ_EVENT_CONNECTED)
+		if (event == ZMQ_EVENT_CONNECTED) {
 			f->is_port_open = true;
-		else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED)
+			f->fd = value;
+		} else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
 			f->connected = true;
-		else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH)
+		} else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH) {
 			f->refusal = value;
-		else
-			f->has_failed = true;
+		} else {
+			f->has_failed = f->has_gap = true;
+			f->fd = -1;
+		}
 	}
 }
 
@@ -246,6 +262,7 @@ static void close_socket(struct fetch *f)
 	if (f->socket)
 		zmq_close(f->socket);
 	f->monitor = f->socket = NULL;
+	f->fd = -1;
 }
 
 /* A failed lookup is repeated, because a container's name appears only when the
@@ -299,18 +316,42 @@ static const char *place_of(char out[RESOLVE_PLACE_BYTES],
 	return resolve_place(out, f->host, f->port, &f->addresses, f->attempts);
 }
 
+static struct transfer_sample sample(const struct fetch *f)
+{
+	const uint64_t bytes = meter_socket_bytes(f->fd);
+
+	return (struct transfer_sample){clock_mono_ms(), bytes, bytes};
+}
+
+/* A busy peer drops requests. Without evidence of that, only one chunk is
+ * requested again, because the others may be on their way. */
+static void ask_again_if_stalled(struct fetch *f, struct transfer_sample s)
+{
+	struct transfer_pace pace = f->pace;
+
+	if (!transfer_timer_expired(&f->chunk, &pace, s))
+		return;
+	if (f->has_gap)
+		f->asked = f->have;
+	else if (f->asked > f->have)
+		ask_at(f, f->have);
+	f->has_gap = false;
+	transfer_timer_start(&f->chunk, s, STALL_MS, GENESIS_BYTES_MAX);
+}
+
 static enum err run(struct fetch *f, uint64_t timeout_ms, struct err_text *why)
 {
-	uint64_t deadline = clock_mono_ms() + timeout_ms;
-	uint64_t moved_ms = clock_mono_ms();
-	uint64_t before = 0;
 	char place[RESOLVE_PLACE_BYTES];
 
+	transfer_timer_start(&f->download, sample(f), timeout_ms,
+			     WIRE_CHUNK_BYTES_MAX);
+	transfer_timer_start(&f->chunk, sample(f), STALL_MS, GENESIS_BYTES_MAX);
 	while (!f->begun || f->have < f->total) {
-		uint64_t now = clock_mono_ms();
+		const struct transfer_sample s = sample(f);
+		const uint64_t now = s.now_ms;
 		enum err e;
 
-		if (now >= deadline)
+		if (transfer_timer_expired(&f->download, &f->pace, s))
 			return timed_out(f, place_of(place, f), why);
 		if (f->refusal == 400)
 			return err_set(why, ERR_PEER_BANNED,
@@ -323,14 +364,7 @@ static enum err run(struct fetch *f, uint64_t timeout_ms, struct err_text *why)
 			zmq_poll(NULL, 0, 10);
 			continue;
 		}
-		if (f->have > before) {
-			deadline += (f->have - before) / SLOWEST_BYTES_PER_MS;
-			before = f->have;
-			moved_ms = now;
-		} else if (now > moved_ms + STALL_MS) {
-			f->asked = f->have;
-			moved_ms = now;
-		}
+		ask_again_if_stalled(f, s);
 		ask(f);
 		zmq_poll((zmq_pollitem_t[]){{f->socket, 0, ZMQ_POLLIN, 0},
 					    {f->monitor, 0, ZMQ_POLLIN, 0}},
@@ -369,7 +403,7 @@ enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
 				  const struct secret_key *key,
 				  uint64_t timeout_ms, struct err_text *why)
 {
-	struct fetch f = {.expected = *expected};
+	struct fetch f = {.expected = *expected, .fd = -1};
 	struct secret_key *throw_away = NULL;
 	struct public_key server;
 	struct transport_cert cert;

@@ -10,6 +10,7 @@
 #include "net/book.h"
 #include "net/incoming.h"
 #include "net/introduction.h"
+#include "net/meter.h"
 #include "net/net.h"
 #include "net/probe.h"
 #include "net/queue.h"
@@ -63,6 +64,7 @@ struct link {
 	uint64_t heard_ms;	    /* monotonic, as all below */
 	uint64_t hello_ms;	    /* last sent */
 	uint64_t ping_ms;	    /* last sent */
+	struct link_meter meter;
 };
 
 /* A connection we made. */
@@ -171,6 +173,7 @@ struct peer {
 	bool is_admitted;
 	struct peer_sentry sentry;
 	struct peer_probes probes;
+	struct peer_meter meter;
 	struct {
 		uint64_t until_ms; /* the peer is dialled until then */
 		uint64_t since_ms; /* without success */
@@ -306,6 +309,7 @@ struct net {
 	struct net_sentry sentry;
 	struct tunnels tunnels;
 	struct probes probes;
+	struct net_meter meter;
 	struct introductions introductions;
 	uint64_t announced_ms;	/* the own certificate; monotonic */
 	unsigned announcements; /* since a validator has been missing */

@@ -383,7 +383,8 @@ static void deny(struct net *n, const struct public_key *key, struct peer *p,
 	trouble_denied(n, key, why->text);
 }
 
-static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body)
+static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body,
+			    int fd)
 {
 	struct peer *p = d->peer;
 	struct wire_hello h;
@@ -416,6 +417,7 @@ static void dealer_on_hello(struct net *n, struct dealer *d, struct bytes body)
 	if (duplicate_holds(n, p, &h, &DEALER_PATH, d->number))
 		return;
 	note_hello(n, p, &h, d->number);
+	meter_attach(&d->link, fd);
 	probes_on_accepted(d);
 	link_turn(n, &d->link, p, LINK_ACCEPTED, "");
 	if (!d->closing)
@@ -575,6 +577,7 @@ static void router_accept(struct net *n, struct arrival *a, struct peer *p,
 	r->link.cert = h->address.cert;
 	route_name(n, r, zmq_msg_get(&a->body, ZMQ_SRCFD), number_of(&a->body));
 	r->link.heard_ms = clock_mono_ms();
+	meter_attach(&r->link, zmq_msg_get(&a->body, ZMQ_SRCFD));
 	address_number(r->dialled, h->seen);
 	r->dialled_port = h->seen_port;
 	r->dialled_own_host =
@@ -632,6 +635,12 @@ static void reset_arena(struct net *n, size_t body_size)
 {
 	arena_reset(&n->arena);
 	n->arena.limit = wire_arena_limit(body_size);
+}
+
+static void note_message(struct link *l, struct bytes body)
+{
+	l->heard_ms = clock_mono_ms();
+	meter_on_message(l, 1 + body.size);
 }
 
 /* A peer that is no validator may not take more than its share. */
@@ -714,7 +723,7 @@ static void router_on_message(struct net *n, struct arrival *a)
 	}
 	reset_arena(n, body.size);
 	if (r)
-		r->link.heard_ms = clock_mono_ms();
+		note_message(&r->link, body);
 	else
 		incoming_note_message(n->incoming,
 				      zmq_msg_get(&a->body, ZMQ_SRCFD));
@@ -803,10 +812,10 @@ static void dealer_on_message(struct net *n, struct dealer *d, zmq_msg_t *m)
 	const uint8_t *data = zmq_msg_data(m);
 	struct bytes body = {data + 1, zmq_msg_size(m) - 1};
 
-	d->link.heard_ms = clock_mono_ms();
+	note_message(&d->link, body);
 	reset_arena(n, body.size);
 	if (data[0] == WIRE_HELLO)
-		dealer_on_hello(n, d, body);
+		dealer_on_hello(n, d, body, zmq_msg_get(m, ZMQ_SRCFD));
 	else if (data[0] == WIRE_DUPLICATE)
 		duplicate_on_notice(n, d->peer, &DEALER_PATH, body);
 	else if (d->link.state == LINK_UP)
@@ -1045,7 +1054,7 @@ static void dealer_tick(struct net *n, struct dealer *d, uint64_t now)
 		l->state == LINK_REFUSED ? NET_REFUSED_MS : NET_HELLO_MS;
 
 	arena_reset(&n->arena);
-	if (l->state == LINK_UP && now > l->heard_ms + NET_SILENCE_MS) {
+	if (l->state == LINK_UP && meter_is_silent(l, now)) {
 		peer_error(d->peer, "timeout: no message received for %u s",
 			   NET_SILENCE_MS / 1000);
 		link_turn(n, l, d->peer, LINK_LOST, "idle timeout");
@@ -1066,12 +1075,13 @@ void links_tick(struct net *n, uint64_t now_ms)
 	struct route *r, *next;
 	struct dealer *d;
 
+	meter_tick(n, now_ms);
 	for (d = n->dealers; d; d = d->next) {
 		if (!d->closing && d->socket.zmq)
 			dealer_tick(n, d, now_ms);
 	}
 	HASH_ITER (hh, n->routes, r, next) {
-		if (now_ms > r->link.heard_ms + NET_SILENCE_MS)
+		if (meter_is_silent(&r->link, now_ms))
 			route_free(n, r, "idle timeout");
 		else if (r->is_sentry && is_stranger(n, r->peer))
 			route_free(n, r, "no longer a sentry");

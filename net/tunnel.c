@@ -271,6 +271,10 @@ static bool take_data(struct tunnel_end *e, struct bytes data)
 		send_to(t->net, e->other, TUNNEL_DATA, data.data, data.size);
 		return true;
 	}
+	meter_on_tunnel_data(peer_find(t->net, t->local == &t->in
+						       ? &t->route.target
+						       : &t->route.origin),
+			     data.size);
 	t->pending = mem_resize(t->pending, t->pending_size + data.size);
 	memcpy(t->pending + t->pending_size, data.data, data.size);
 	t->pending_size += data.size;

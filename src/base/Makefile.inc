@@ -41,6 +41,7 @@ libbase_a_SOURCES = \
 	src/base/span.c src/base/span.h \
 	src/base/subprocess.c src/base/subprocess.h \
 	src/base/text.c src/base/text.h \
+	src/base/transfer_timer.c src/base/transfer_timer.h \
 	src/base/u128.c src/base/u128.h \
 	src/base/u256.c src/base/u256.h \
 	src/base/user_agent.h \

@@ -8,8 +8,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* After this time the chunk is also requested from another peer. */
-#define OVERDUE_MS 2000u
 /* Retry interval for a peer that did not have the snapshot's head. */
 #define HEAD_AGAIN_MS 500u
 /* Give up after this time without a peer that has or is creating the
@@ -234,6 +232,21 @@ static bool is_with_anybody(const struct download *d, uint32_t chunk)
 	return false;
 }
 
+/* A repeated request would only compete with the chunks that are arriving. */
+static bool is_link_busy(const struct download *d)
+{
+	for (size_t i = 0; i < d->sources->count; i++) {
+		const struct join_source *p = &d->sources->list[i];
+
+		for (size_t k = 0; serves(d, p) && k < JOIN_SOURCE_ASKS; k++) {
+			if (ask_is_arriving(&p->asks[k]) ||
+			    p->asks[k].state == ASK_HERE)
+				return true;
+		}
+	}
+	return false;
+}
+
 /* Pick a chunk that has not been requested yet, or else an overdue chunk. */
 static bool pick(struct download *d, const struct join_source *p,
 		 uint32_t *chunk)
@@ -246,7 +259,8 @@ static bool pick(struct download *d, const struct join_source *p,
 	*chunk = d->fresh;
 	for (uint32_t i = 0; *chunk == count && i < count; i++) {
 		if (d->asked_ms[i] != HERE && !is_asked_of(p, i) &&
-		    (now > d->asked_ms[i] + OVERDUE_MS ||
+		    ((now > d->asked_ms[i] + JOIN_OVERDUE_MS &&
+		      !is_link_busy(d)) ||
 		     !is_with_anybody(d, i)))
 			*chunk = i;
 	}
@@ -262,7 +276,9 @@ static void note_pace(struct download *d, struct join_source *p,
 	const uint64_t now = clock_mono_ms();
 
 	d->sources->chunk_ms = now;
-	if (now > ask->sent_ms + OVERDUE_MS)
+	transfer_pace_note(&d->sources->pace, ask->answer.size,
+			   now - ask->sent_ms);
+	if (now > ask->sent_ms + JOIN_OVERDUE_MS)
 		p->window = 0;
 	else if (p->window + 1 < JOIN_SOURCE_ASKS)
 		p->window++;
@@ -338,8 +354,9 @@ static void name_idle(const struct download *d, struct join_source *p)
 			p->offer.height);
 	for (size_t i = 0; i < JOIN_SOURCE_ASKS; i++) {
 		if (p->asks[i].state == ASK_SENT &&
-		    clock_mono_ms() >= p->asks[i].began_ms + OVERDUE_MS &&
-		    clock_mono_ms() >= p->heard_ms + OVERDUE_MS / 2)
+		    !ask_is_arriving(&p->asks[i]) &&
+		    clock_mono_ms() >= p->asks[i].began_ms + JOIN_OVERDUE_MS &&
+		    clock_mono_ms() >= p->heard_ms + JOIN_OVERDUE_MS / 2)
 			join_source_name(d->sources, p, "stopped responding");
 	}
 }

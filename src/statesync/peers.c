@@ -4,6 +4,8 @@
 #include "base/hex.h"
 #include "config/config.h"
 #include "config/version.h"
+#include "ledger/snapshot.h"
+#include "net/inflow.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -18,6 +20,12 @@
 bool ask_is_open(const struct ask *ask)
 {
 	return ask->state == ASK_SENT || ask->state == ASK_PUT_OFF;
+}
+
+bool ask_is_arriving(const struct ask *ask)
+{
+	return ask->state == ASK_SENT &&
+	       transfer_timer_is_receiving(&ask->timer);
 }
 
 void ask_clear(struct ask *ask)
@@ -192,6 +200,10 @@ static void send_ask(struct join_peers *s, struct join_source *p,
 		     WIRE_SNAPSHOT_REQUEST, raw, w.size);
 	ask->state = e ? ASK_PUT_OFF : ASK_SENT;
 	ask->sent_ms = clock_mono_ms();
+	/* Every peer may be sending a chunk over the same link. */
+	transfer_timer_start(
+		&ask->timer, net_inflow(s->net, &p->peer->key), JOIN_OVERDUE_MS,
+		(s->count + JOIN_SOURCE_ASKS) * SNAPSHOT_CHUNK_BYTES_MAX);
 }
 
 void join_source_ask(struct join_peers *s, struct join_source *p,
@@ -215,6 +227,16 @@ static bool is_due_again(const struct join_source *p, const struct ask *ask,
 	       (waited_ms > LOST_MS && quiet_ms > LOST_MS);
 }
 
+static void follow_progress(struct join_peers *s, const struct join_source *p,
+			    struct ask *ask)
+{
+	const struct transfer_sample sample = net_inflow(s->net, &p->peer->key);
+
+	if (!transfer_timer_expired(&ask->timer, &s->pace, sample) &&
+	    ask_is_arriving(ask))
+		s->chunk_ms = sample.now_ms;
+}
+
 static void follow_up(struct join_peers *s, struct join_source *p,
 		      struct ask *ask)
 {
@@ -226,6 +248,8 @@ static void follow_up(struct join_peers *s, struct join_source *p,
 	const uint64_t quiet =
 		now - (s->chunk_ms > p->heard_ms ? s->chunk_ms : p->heard_ms);
 
+	if (ask_is_arriving(ask) && age <= patience * MAKING_PATIENCE)
+		return;
 	if (age > patience &&
 	    (quiet > patience || !heavy || age > patience * MAKING_PATIENCE))
 		join_source_drop(s, p,
@@ -243,6 +267,8 @@ void join_peers_turn(struct join_peers *s)
 		struct join_source *p = &s->list[i];
 
 		for (size_t k = 0; k < JOIN_SOURCE_ASKS; k++) {
+			if (p->asks[k].state == ASK_SENT)
+				follow_progress(s, p, &p->asks[k]);
 			if (ask_is_open(&p->asks[k]))
 				follow_up(s, p, &p->asks[k]);
 		}
@@ -262,7 +288,11 @@ bool join_source_call(struct join_peers *s, struct join_source *p,
 			(struct snapshot_question){(uint8_t)topic, number, 0});
 	while (ask_is_open(ask))
 		join_peers_turn(s);
-	p->called_ms += clock_mono_ms() - began_ms;
+
+	const uint64_t took_ms = clock_mono_ms() - began_ms;
+	const uint64_t link_ms = transfer_pace_ms(&s->pace, ask->answer.size);
+
+	p->called_ms += took_ms > link_ms ? took_ms - link_ms : 0;
 	if (p->called_ms > PROVING_PATIENCE * s->order->patience_ms)
 		join_source_drop(s, p, "took too long to send its proofs");
 	*answer = ask->answer;

@@ -3,6 +3,7 @@
 #ifndef BCAI_STATESYNC_PEERS_H
 #define BCAI_STATESYNC_PEERS_H
 
+#include "base/transfer_timer.h"
 #include "statesync/epoch_proofs.h"
 #include "governance/node_label.h"
 #include "statesync/join.h"
@@ -16,6 +17,8 @@
 #define BROKEN_OFFERS_MAX 3u
 /* Timeout multiplier for a peer that is creating a snapshot. */
 #define MAKING_PATIENCE 8u
+/* After this time without data, a chunk is also requested from another peer. */
+#define JOIN_OVERDUE_MS 2000u
 
 enum ask_state { ASK_FREE, ASK_SENT, ASK_PUT_OFF, ASK_HERE, ASK_NONE };
 
@@ -24,6 +27,7 @@ struct ask {
 	enum ask_state state;
 	struct snapshot_question question;
 	uint64_t began_ms, sent_ms;
+	struct transfer_timer timer;
 	struct bytes answer; /* Owned; of ASK_HERE. */
 };
 
@@ -58,7 +62,8 @@ struct join_peers {
 	struct net *net;
 	struct join_source list[JOIN_PEERS_MAX];
 	size_t count;
-	uint64_t chunk_ms; /* arrival of the last chunk from any peer */
+	uint64_t chunk_ms; /* when a chunk was last arriving from any peer */
+	struct transfer_pace pace;
 };
 
 enum err join_peers_open(struct join_peers **out, struct join_result *result,
@@ -96,6 +101,8 @@ void join_source_drop(struct join_peers *s, struct join_source *p,
 	__attribute__((format(printf, 3, 4)));
 
 bool ask_is_open(const struct ask *ask);
+/* Whether the response is arriving at an acceptable rate. */
+bool ask_is_arriving(const struct ask *ask);
 void ask_clear(struct ask *ask);
 
 #endif

@@ -1,4 +1,6 @@
 /* The interface of net/net.h on the simulated network. */
+#include "base/clock.h"
+#include "net/inflow.h"
 #include "net/link_check.h"
 #include "net/peer_check.h"
 #include "tests/nodesim/admission.h"
@@ -130,6 +132,18 @@ static const struct peer *find(const struct net *net,
 bool net_peer_is_up(const struct net *net, const struct public_key *peer)
 {
 	return find(net, peer)->connections != 0;
+}
+
+/* Simulated messages arrive in one piece. */
+struct transfer_sample net_inflow(struct net *net,
+				  const struct public_key *peer)
+{
+	return (struct transfer_sample){.now_ms = clock_mono_ms()};
+}
+
+bool net_find_path_problem(const struct net *net, struct net_path_problem *out)
+{
+	return false;
 }
 
 bool net_peer_recalls(const struct net *net, const struct public_key *peer)

@@ -36,6 +36,10 @@ struct transfer {
 	uint64_t began_ms, asked_ms, until_ms;
 	uint64_t heard_ms; /* 0: not since it was asked */
 	bool refused;
+	struct transfer_timer timer; /* of the next piece */
+	uint32_t requested;	     /* the greatest offset requested */
+	uint64_t spare_ms; /* by which a slow link may still move `until_ms` */
+	uint64_t checked_ms;
 };
 
 /* The peers that have been tried for one request. */

@@ -5,6 +5,7 @@
 #ifndef BCAI_NODE_BLOCKPOOL_H
 #define BCAI_NODE_BLOCKPOOL_H
 
+#include "base/transfer_timer.h"
 #include "consensus/block.h"
 #include "crypto/keyed_uthash.h"
 #include "ledger/batch.h"
@@ -21,6 +22,9 @@ struct pooled_block {
 	uint32_t from;	   /* who sent it, and so holds its batches */
 	uint64_t asked_ms; /* for its batches */
 	uint32_t attempts;
+	struct public_key asked; /* the peer of the last of those requests */
+	struct transfer_timer timer;
+	uint32_t missing; /* batches, at the last check */
 	UT_hash_handle hh;
 };
 

@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "net/codec.h"
+#include "net/inflow.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
 #include "node/driver/drive.h"
@@ -24,7 +25,8 @@
 #include <string.h>
 
 /* Ask again for what did not come within this time. */
-#define ASK_AGAIN_MS 150
+#define ASK_AGAIN_MS  150
+#define GROWING_WAITS 4u
 
 static const struct public_key *peer_for(struct node *n, uint32_t preferred,
 					 uint32_t attempt)
@@ -67,7 +69,7 @@ void payload_request_block(struct node *n, const struct hash *digest,
 /* First from who sent the block that lists it, then from its origin, then from
  * the others. Of an old block the validators may have kept nothing. */
 static void request_batch(struct node *n, const struct batch_ref *ref,
-			  const struct pooled_block *b)
+			  struct pooled_block *b)
 {
 	const struct wire_batch_request m = {.origin = ref->origin,
 					     .sequence = ref->sequence,
@@ -80,7 +82,40 @@ static void request_batch(struct node *n, const struct batch_ref *ref,
 
 	if (!peer || net_peer_first(n->net, peer) > b->header.height)
 		peer = sync_pick_peer(n, b->header.height - 1);
+	if (peer)
+		b->asked = *peer;
 	ask_peer(n, peer, WIRE_BATCH_REQUEST, body);
+}
+
+static bool is_synced(const struct node *n, const struct pooled_block *b)
+{
+	const struct commit_item *next = n->commit.queue;
+
+	return next && next->synced && hash_equal(&next->digest, &b->digest);
+}
+
+/* The batches of a synced block come from several peers. */
+static struct transfer_sample batch_inflow(struct node *n,
+					   const struct pooled_block *b)
+{
+	return net_inflow(n->net, is_synced(n, b) ? NULL : &b->asked);
+}
+
+/* A repeated request duplicates the batches that are on their way. But a faulty
+ * leader must not delay consensus by sending slowly, so the wait for a live
+ * block only grows with each attempt: 150 ms, 600 ms, 2.4 s and so on. */
+static bool is_request_due(struct node *n, struct pooled_block *b, uint64_t now)
+{
+	struct transfer_pace pace = n->sync.pace;
+
+	if (now < b->asked_ms + ASK_AGAIN_MS)
+		return false;
+	if (b->attempts == 0 ||
+	    (!is_synced(n, b) && b->attempts <= GROWING_WAITS &&
+	     now >= b->asked_ms + ((uint64_t)ASK_AGAIN_MS
+				   << (2 * (b->attempts - 1)))))
+		return true;
+	return transfer_timer_expired(&b->timer, &pace, batch_inflow(n, b));
 }
 
 /* --- Batches that their origin should not have sent --- */
@@ -168,8 +203,8 @@ static void store_candidate(struct node *n, struct pooled_block *b)
 bool payload_complete(struct node *n, struct pooled_block *b)
 {
 	uint64_t now = clock_mono_ms();
-	bool ask = now >= b->asked_ms + ASK_AGAIN_MS;
-	bool complete = true;
+	bool ask = is_request_due(n, b, now);
+	uint32_t missing = 0;
 
 	for (uint32_t i = 0; i < b->ref_count; i++) {
 		const struct batch_ref *ref = &b->refs[i];
@@ -183,17 +218,24 @@ bool payload_complete(struct node *n, struct pooled_block *b)
 		 * reference to a nonexistent batch costs little. */
 		if (!batch && ask && pruning_has_batch(n, ref))
 			continue;
-		complete = false;
+		missing++;
 		if (!batch && ask)
 			request_batch(n, ref, b);
 	}
-	if (!complete && ask) {
+	if (missing > 0 && ask) {
 		b->asked_ms = now;
 		b->attempts++;
+		transfer_timer_start(&b->timer, batch_inflow(n, b),
+				     ASK_AGAIN_MS, (uint64_t)LIMIT_BATCH_BYTES);
+	} else if (missing < b->missing) {
+		/* Each batch that arrives leaves time for the next one. */
+		b->timer.max_bytes =
+			b->timer.credited_bytes + (uint64_t)LIMIT_BATCH_BYTES;
 	}
-	if (!complete)
+	b->missing = missing;
+	if (missing > 0)
 		payload_retry_later(n);
-	return complete;
+	return missing == 0;
 }
 
 /* What a later version of the protocol brings makes no sense before it:

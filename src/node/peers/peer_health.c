@@ -8,8 +8,11 @@
 #include "base/log.h"
 #include "base/span.h"
 #include "config/config_peers.h"
+#include "net/inflow.h"
+#include "node/peers/link_reports.h"
 #include "storage/rehearsal.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -17,6 +20,8 @@
 /* A running second process proves itself every three seconds at the latest. */
 #define DUPLICATE_RUNS_MS  10000u
 #define DUPLICATE_SHOWN_MS 600000u
+/* The end of an outage can look like a single stall. */
+#define STALLS_REPORTED 2U
 /* The penalty reason of block sync, which is the result of a rollback. */
 #define OTHER_BLOCKS "sent invalid blocks"
 /* `peer unban` accepts a prefix of the key. */
@@ -80,6 +85,70 @@ static bool check_identity(const struct node *n, struct admin_check *out)
 	return true;
 }
 
+static bool check_path(const struct node *n, struct admin_check *out)
+{
+	struct net_path_problem problem;
+	char label[NODE_LABEL_BYTES];
+
+	if (!net_find_path_problem(n->net, &problem) ||
+	    (problem.stalls > 0 && problem.stalls < STALLS_REPORTED))
+		return false;
+	label_of_key(label, n, &problem.peer);
+	out->ok = true;
+	out->is_warning = problem.stalls > 0;
+	if (problem.stalls > 0)
+		snprintf(out->text, sizeof(out->text),
+			 "connections with %.60s stall: small packets arrive, "
+			 "but large ones do not; lower the MTU of the network "
+			 "interface, or set net.ipv4.tcp_mtu_probing=1 on both "
+			 "machines",
+			 label);
+	else
+		snprintf(out->text, sizeof(out->text),
+			 "slow link: large messages from %.60s arrive at about "
+			 "%" PRIu64 " kbit/s; transfers continue at that rate",
+			 label, problem.slow_kbit_per_s);
+	return true;
+}
+
+static const struct public_key *find_unresponsive(const struct node *n)
+{
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		if (net_peer_is_up(n->net, key) &&
+		    !link_reports_reaches(n, key))
+			return key;
+	}
+	return NULL;
+}
+
+/* Replace a row's advice about the peer port if a connection was established,
+ * but delivers no messages. */
+static void correct_advice(const struct node *n, struct admin_check *out)
+{
+	const struct public_key *unresponsive = find_unresponsive(n);
+	char *advice = strchr(out->text, ';');
+	struct net_path_problem problem;
+	char label[NODE_LABEL_BYTES];
+
+	if (!advice ||
+	    (!strstr(advice, "peer port") && !strstr(advice, "firewall")))
+		return;
+
+	const size_t size = sizeof(out->text) - (size_t)(advice - out->text);
+
+	if (net_find_path_problem(n->net, &problem) && problem.stalls > 0)
+		snprintf(advice, size,
+			 "; check the MTU: large packets stall with %s",
+			 label_of_key(label, n, &problem.peer));
+	else if (unresponsive)
+		snprintf(advice, size,
+			 "; check for a slow link, a low MTU or a hung "
+			 "process: %s is connected but silent",
+			 label_of_key(label, n, unresponsive));
+}
+
 /* An observer works without incoming connections, so it only gets a warning. */
 static bool check_address(const struct node *n, struct admin_check *out)
 {
@@ -88,7 +157,9 @@ static bool check_address(const struct node *n, struct admin_check *out)
 	if (!net_is_undiallable(n->net, &why))
 		return false;
 	out->is_warning = !net_needs_address(n->net);
-	return row(out, out->is_warning, "%s", why.text);
+	row(out, out->is_warning, "%s", why.text);
+	correct_advice(n, out);
+	return true;
 }
 
 static bool check_history(const struct node *n, struct admin_check *out)
@@ -243,6 +314,14 @@ static bool check_privacy(const struct node *n, struct admin_check *out)
 		   "\"strangers: refuse\", and restart the node");
 }
 
+static bool check_links(const struct node *n, struct admin_check *out)
+{
+	if (!link_health_check(n, out))
+		return false;
+	correct_advice(n, out);
+	return true;
+}
+
 static const struct {
 	const char *name;
 	bool (*check)(const struct node *n, struct admin_check *out);
@@ -252,7 +331,7 @@ static const struct {
 	{"history", check_history, true},    {"banned", check_banned, true},
 	{"bans", check_bans, true},	     {"relay", check_relay, false},
 	{"sentries", check_sentries, false}, {"privacy", check_privacy, true},
-	{"links", link_health_check, true},
+	{"links", check_links, true},	     {"path", check_path, true},
 };
 
 size_t peer_health(const struct node *n,

@@ -7,7 +7,7 @@
 
 struct node;
 
-#define PEER_HEALTH_ROWS 9u
+#define PEER_HEALTH_ROWS 10u
 
 struct peer_health_state {
 	struct lasting logged[PEER_HEALTH_ROWS];

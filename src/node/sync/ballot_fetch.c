@@ -12,6 +12,7 @@
 #include "db/ballot_pages.h"
 #include "db/ballot_root.h"
 #include "db/stored_state.h"
+#include "net/inflow.h"
 #include "node/driver/drive.h"
 #include "node/sync/ballot_message.h"
 #include "node/sync/fetch_peer.h"
@@ -61,6 +62,8 @@ struct ballot_fetch {
 	struct peer_rotation rotation;
 	uint64_t credit_ms, asked_ms;
 	uint64_t waited_ms, pieces; /* in this attempt */
+	struct transfer_timer response;
+	bool is_link_slow; /* a peer that kept sending has run out of time */
 };
 
 static void go_on(struct ballot_fetch *f, enum fetch_step step, uint64_t in_ms)
@@ -212,6 +215,9 @@ static void send_request(struct ballot_fetch *f)
 
 	writer_init(&w, body, sizeof(body));
 	ballot_message_place_write(&w, &f->root->next);
+	transfer_timer_start(&f->response,
+			     net_inflow(f->n->net, &f->rotation.peer), AGAIN_MS,
+			     BALLOT_MESSAGE_BYTES_MAX);
 	if (net_send(f->n->net, &f->rotation.peer,
 		     wire_kind_class(WIRE_BALLOTS_REQUEST),
 		     WIRE_BALLOTS_REQUEST, body, w.size) == ERR_PEER_DOWN)
@@ -236,6 +242,7 @@ static bool is_in_time(struct ballot_fetch *f)
 	uint64_t waited_ms = clock_mono_ms() - f->asked_ms;
 
 	if (waited_ms > f->credit_ms) {
+		f->is_link_slow |= f->pieces > 0;
 		leave_peer(f, ROTATION_TIMED_OUT);
 		return false;
 	}
@@ -243,6 +250,33 @@ static bool is_in_time(struct ballot_fetch *f)
 	f->waited_ms += waited_ms;
 	f->credit_ms -= waited_ms;
 	return true;
+}
+
+/* The first of several peers gets no time for the transfer, because a vote can
+ * be large, and another peer may be faster. */
+static uint64_t piece_allowance_ms(const struct ballot_fetch *f, size_t size)
+{
+	const struct transfer_pace pace = f->n->sync.pace;
+	const uint64_t fixed_ms = f->rotation.timeout_ms / 8;
+	const uint64_t transfer_ms = transfer_pace_ms(&pace, size);
+
+	return (f->is_link_slow || f->rotation.peer_count == 1) &&
+			       transfer_ms > fixed_ms
+		       ? transfer_ms
+		       : fixed_ms;
+}
+
+static void check_timeout(struct ballot_fetch *f)
+{
+	struct transfer_pace pace = f->n->sync.pace;
+
+	if (!is_in_time(f))
+		return;
+	if (transfer_timer_expired(&f->response, &pace,
+				   net_inflow(f->n->net, &f->rotation.peer)))
+		send_request(f);
+	else
+		go_on(f, FETCH_WAIT, AGAIN_MS);
 }
 
 static void note_success(struct ballot_fetch *f)
@@ -254,6 +288,7 @@ static void note_success(struct ballot_fetch *f)
 	label_of_key(name, f->n, &f->rotation.peer);
 	log_debug(NODE, "peer %s served the ballots of proposal %u", name,
 		  f->number);
+	f->is_link_slow &= piece_ms > FAST_MS;
 	peer_rotation_succeed(&f->rotation, piece_ms);
 }
 
@@ -313,7 +348,7 @@ void ballot_fetch_on_piece(struct ballot_fetch *f,
 		note_success(f);
 		go_on(f, FETCH_INDEX, 0);
 	} else if (is_in_time(f)) {
-		f->credit_ms += f->rotation.timeout_ms / 8;
+		f->credit_ms += piece_allowance_ms(f, piece.size);
 		if (f->credit_ms > f->rotation.timeout_ms)
 			f->credit_ms = f->rotation.timeout_ms;
 		f->stored = f->root->taken;
@@ -371,8 +406,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 		ask(f);
 		break;
 	case FETCH_WAIT:
-		if (is_in_time(f))
-			send_request(f);
+		check_timeout(f);
 		break;
 	case FETCH_INDEX:
 		index_some(f);

@@ -11,6 +11,7 @@
 #include "base/log.h"
 #include "base/protocol.h"
 #include "counting/encoding.h"
+#include "net/inflow.h"
 #include "node/driver/drive.h"
 #include "node/sync/ballot_message.h"
 #include "node/sync/fetch_peer.h"
@@ -21,7 +22,7 @@
 
 #define SLICE_US 1000u
 #define REST_MS	 2u    /* after a write or a slice, unless a client waits */
-#define IDLE_MS	 250u  /* while no peer can be asked */
+#define IDLE_MS	 250u  /* without a peer, or during a long response */
 #define PASS_MS	 5000u /* between passes */
 /* A peer that responds within this time also gets the next request. */
 #define FAST_MS	   250u
@@ -62,6 +63,7 @@ struct retired_fetch {
 	struct retired_id id; /* being fetched */
 	struct peer_rotation rotation;
 	uint64_t asked_ms;
+	struct transfer_timer response;
 };
 
 static bool is_same(struct retired_id a, struct retired_id b)
@@ -257,6 +259,25 @@ static void leave_peer(struct retired_fetch *f, enum rotation_failure why)
 	go_on(f, FETCH_CHOOSE, IDLE_MS);
 }
 
+static void begin_waiting(struct retired_fetch *f)
+{
+	transfer_timer_start(&f->response,
+			     net_inflow(f->n->net, &f->rotation.peer),
+			     f->rotation.timeout_ms,
+			     f->id.kind == RECORD_COUNT_RESULT
+				     ? COUNT_RESULT_BYTES(COUNT_OPTIONS_MAX)
+				     : GOVERNANCE_RECORD_BYTES_MAX);
+	go_on(f, FETCH_WAIT, f->rotation.timeout_ms);
+}
+
+static void check_timeout(struct retired_fetch *f)
+{
+	if (sync_is_overdue(f->n, &f->response, &f->rotation.peer))
+		leave_peer(f, ROTATION_TIMED_OUT);
+	else
+		go_on(f, FETCH_WAIT, IDLE_MS);
+}
+
 static void ask(struct retired_fetch *f)
 {
 	f->asked_ms = clock_mono_ms();
@@ -266,7 +287,7 @@ static void ask(struct retired_fetch *f)
 			      f->id, (struct bytes){NULL, 0}))
 		leave_peer(f, ROTATION_NOT_SERVED);
 	else
-		go_on(f, FETCH_WAIT, f->rotation.timeout_ms);
+		begin_waiting(f);
 }
 
 static void blame(struct retired_fetch *f)
@@ -318,7 +339,7 @@ static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 		ask(f);
 		break;
 	case FETCH_WAIT:
-		leave_peer(f, ROTATION_TIMED_OUT);
+		check_timeout(f);
 		break;
 	case FETCH_WRITE:
 		break;

@@ -6,7 +6,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "ledger/epochs.h"
+#include "ledger/snapshot.h"
 #include "net/codec.h"
+#include "net/inflow.h"
 #include "node/commit/commit.h"
 
 #include <inttypes.h>
@@ -34,6 +36,8 @@ static void send_request(struct node *n, enum snapshot_topic topic,
 	s->request = (struct snapshot_question){(uint8_t)topic, number, 0};
 	s->is_pending = true;
 	s->sent_ms = clock_mono_ms();
+	transfer_timer_start(&s->timer, net_inflow(n->net, &s->peer),
+			     REQUEST_MS, SNAPSHOT_CHUNK_BYTES_MAX);
 	writer_init(&w, raw, sizeof(raw));
 	snapshot_question_write(&w, &s->request);
 	if (net_send(n->net, &s->peer, wire_kind_class(WIRE_SNAPSHOT_REQUEST),
@@ -116,6 +120,9 @@ static void request_proof(struct node *n, uint64_t height, uint64_t now_ms)
 	const struct public_key *peer;
 
 	if (now_ms < s->sent_ms + REQUEST_MS)
+		return;
+	if (s->is_pending && s->request.topic == SNAPSHOT_EPOCHS &&
+	    !sync_is_overdue(n, &s->timer, &s->peer))
 		return;
 	if (s->is_pending)
 		end_request(n);

@@ -11,6 +11,7 @@
 
 #include "base/bytes.h"
 #include "base/lasting.h"
+#include "base/transfer_timer.h"
 #include "consensus/electorate.h"
 #include "statesync/message.h"
 
@@ -26,6 +27,7 @@ struct stranded_state {
 	struct snapshot_question request;
 	bool is_pending;
 	uint64_t sent_ms;
+	struct transfer_timer timer; /* of that request */
 	uint64_t available_ms; /* when the next block was last available */
 	bool is_stranded;
 	struct lasting warning;

@@ -16,6 +16,7 @@
 #include "base/log.h"
 #include "ledger/epoch_seal.h"
 #include "net/codec.h"
+#include "net/inflow.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
 #include "node/epoch/later_epoch.h"
@@ -30,6 +31,9 @@
 #define ANSWER_TIMEOUT_MS 1500
 /* Who did not answer is asked last for so long. */
 #define SILENT_MS 10000
+/* A peer that has extended its timeout in vain is also asked last for this
+ * multiple of the extension. */
+#define WASTE_FACTOR 10
 /* Heights that net was told, in case a tip was lost. */
 #define LOOK_MS		1000
 #define LOOK_MAX	192
@@ -240,8 +244,11 @@ static void ask(struct node *n)
 	n->sync.asked = *peer;
 	body = wire_encode_sync_request(node_arena(n, 0), &m);
 	if (net_send(n->net, peer, wire_kind_class(WIRE_SYNC_REQUEST),
-		     WIRE_SYNC_REQUEST, body.data, body.size) == ERR_OK)
-		n->sync.asked_ms = clock_mono_ms();
+		     WIRE_SYNC_REQUEST, body.data, body.size) != ERR_OK)
+		return;
+	n->sync.asked_ms = clock_mono_ms();
+	transfer_timer_start(&n->sync.timer, net_inflow(n->net, peer),
+			     ANSWER_TIMEOUT_MS, (uint64_t)LIMIT_MESSAGE_BYTES);
 }
 
 static void tell_behind(struct node *n)
@@ -303,18 +310,37 @@ static bool has_room(const struct node *n)
 	return bytes < QUEUED_BYTES;
 }
 
+bool sync_is_overdue(struct node *n, struct transfer_timer *timer,
+		     const struct public_key *peer)
+{
+	return transfer_timer_expired(timer, &n->sync.pace,
+				      net_inflow(n->net, peer));
+}
+
+static bool is_worth_waiting(struct node *n)
+{
+	struct sync_state *s = &n->sync;
+
+	return !sync_is_overdue(n, &s->timer, &s->asked) &&
+	       !claims_has_better(&s->claims, &s->asked, needs_above(n),
+				  clock_mono_ms());
+}
+
+static void demote_asked_peer(struct sync_state *s)
+{
+	const uint64_t extension_ms = transfer_timer_extension_ms(&s->timer);
+
+	claims_silent(&s->claims, &s->asked,
+		      clock_mono_ms() + SILENT_MS +
+			      WASTE_FACTOR * extension_ms);
+}
+
 static void ask_if_free(struct node *n)
 {
-	uint64_t now = clock_mono_ms();
-
-	if (n->sync.checking)
-		return;
-	if (n->sync.asked_ms && now < n->sync.asked_ms + ANSWER_TIMEOUT_MS &&
-	    !claims_has_better(&n->sync.claims, &n->sync.asked, needs_above(n),
-			       now))
+	if (n->sync.checking || (n->sync.asked_ms && is_worth_waiting(n)))
 		return;
 	if (n->sync.asked_ms)
-		claims_silent(&n->sync.claims, &n->sync.asked, now + SILENT_MS);
+		demote_asked_peer(&n->sync);
 	n->sync.asked_ms = 0;
 	if (has_room(n))
 		ask(n);
@@ -840,8 +866,11 @@ void sync_on_blocks(struct node *n, const struct public_key *peer,
 				  "sent a malformed sync response");
 		return;
 	}
-	if (asked_for)
+	if (asked_for) {
+		transfer_pace_note(&n->sync.pace, body.size,
+				   clock_mono_ms() - n->sync.asked_ms);
 		n->sync.asked_ms = 0;
+	}
 	reader_init(&r, m.blocks[0].header.data, m.blocks[0].header.size);
 	block_header_read(&r, &first);
 	/* Consensus was faster, or wants what is behind it. */

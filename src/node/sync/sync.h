@@ -5,6 +5,7 @@
 #include "base/bytes.h"
 #include "base/error.h"
 #include "base/lasting.h"
+#include "base/transfer_timer.h"
 #include "crypto/hash.h"
 #include "node/sync/claims.h"
 
@@ -32,10 +33,12 @@ struct sync_state {
 	bool has_entered;
 	uint64_t looked_ms;   /* monotonic; last poll of the heights in net */
 	uint64_t seen_height; /* own height at the last tick */
-	struct public_key asked; /* peer of the pending request */
-	uint64_t asked_ms;	 /* monotonic; 0: no pending request */
-	struct import *checking; /* response being verified, or NULL */
-	bool lacked;		 /* a block body was missing at the last tick */
+	struct public_key asked;     /* peer of the pending request */
+	uint64_t asked_ms;	     /* monotonic; 0: no pending request */
+	struct transfer_timer timer; /* of that request */
+	struct transfer_pace pace;   /* also for the background fetches */
+	struct import *checking;     /* response being verified, or NULL */
+	bool lacked; /* a block body was missing at the last tick */
 	bool syncing;
 	struct lasting behind;
 	/* The finalization of a block that is known only by its header, kept
@@ -86,6 +89,9 @@ void sync_continue(struct node *n);
 /* Call after a new consensus instance has started, so that it does not vote
  * while the node is behind. */
 void sync_turn(struct node *n);
+/* Check the timer of any request to this peer, at the node's minimum rate. */
+bool sync_is_overdue(struct node *n, struct transfer_timer *timer,
+		     const struct public_key *peer);
 /* A peer that claims blocks above `height`, or NULL. */
 const struct public_key *sync_pick_peer(struct node *n, uint64_t height);
 /* Unverified; 0 if the peer has reported none. */
