@@ -75,6 +75,7 @@ UNIT_BASE = \
 	tests/unit/base/test_files.c \
 	tests/unit/base/test_json_bounds.c \
 	tests/unit/base/test_log_writer.c \
+	tests/unit/base/test_transfer_timer.c \
 	tests/unit/base/test_sheet.c \
 	tests/unit/base/test_work_timer.c
 UNIT_SUITES += $(UNIT_BASE:.c=)
