@@ -411,7 +411,8 @@ static enum err check_ballots(struct recount *c, const json_t *contents)
 	const struct hidden_records records = {&c->state, p, c->closed,
 					       contents, c->parts};
 
-	if (binding_check(&c->has_proposer, &c->state, p, contents, c->text))
+	if (recount_check_binding(&c->has_proposer, &c->state, p, contents,
+				  c->text))
 		return ERR_CHECK_FAILED;
 	if (proposal_is_hidden(p) &&
 	    recount_hidden(&c->verified, c->bulletin, &c->anonymous, &records,

@@ -68,9 +68,9 @@ static bool fits_total(const struct proposal *p)
 	return own <= p->total.power.tokens;
 }
 
-enum err binding_check(bool *has_proposer, struct proven *s,
-		       const struct proposal *p, const json_t *contents,
-		       struct err_text *text)
+enum err recount_check_binding(bool *has_proposer, struct proven *s,
+			       const struct proposal *p, const json_t *contents,
+			       struct err_text *text)
 {
 	struct account_view proposer;
 	const char *problem = NULL;

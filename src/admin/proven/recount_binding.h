@@ -11,9 +11,9 @@
 /* `contents` has the proposal's verified texts and actions. Fails with
  * ERR_CHECK_FAILED. A missing record of the proposer is no error, but leaves
  * the id unverified and *has_proposer false. */
-enum err binding_check(bool *has_proposer, struct proven *s,
-		       const struct proposal *p, const json_t *contents,
-		       struct err_text *text) MUST_USE;
+enum err recount_check_binding(bool *has_proposer, struct proven *s,
+			       const struct proposal *p, const json_t *contents,
+			       struct err_text *text) MUST_USE;
 
 /* Return the facts that can decide a vote, are only certified, and are not
  * part of a tally. `progress` is NULL unless an election was counted. */
