@@ -7,7 +7,7 @@ libnet_a_SOURCES = \
 	net/cut.c \
 	net/dial.c \
 	net/duplicate.c \
-	net/genesis.c \
+	net/genesis.c net/genesis.h \
 	net/incoming.c net/incoming.h \
 	net/inflow.c net/inflow.h net/meter.h \
 	net/internal.h \

@@ -1,9 +1,10 @@
-#include "net/internal.h"
+#include "net/genesis.h"
 
 #include "base/clock.h"
 #include "base/hex.h"
 #include "base/log.h"
 #include "base/transfer_timer.h"
+#include "net/internal.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -72,6 +73,7 @@ struct fetch {
 	bool has_failed;	   /* the latest attempt */
 	int fd;			   /* of the latest connection */
 	bool has_gap; /* requests were lost, so later chunks are discarded */
+	struct net_fetch_limit *limit;
 	struct transfer_pace pace;
 	struct transfer_timer download, chunk;
 };
@@ -353,6 +355,11 @@ static enum err run(struct fetch *f, uint64_t timeout_ms, struct err_text *why)
 
 		if (transfer_timer_expired(&f->download, &f->pace, s))
 			return timed_out(f, place_of(place, f), why);
+		if (f->limit->total_ms > 0 &&
+		    now >= f->download.started_ms + f->limit->total_ms) {
+			f->limit->received_bytes = f->download.credited_bytes;
+			return timed_out(f, place_of(place, f), why);
+		}
 		if (f->refusal == 400)
 			return err_set(why, ERR_PEER_BANNED,
 				       "%.160s has banned this key",
@@ -403,7 +410,21 @@ enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
 				  const struct secret_key *key,
 				  uint64_t timeout_ms, struct err_text *why)
 {
-	struct fetch f = {.expected = *expected, .fd = -1};
+	struct net_fetch_limit none = {0};
+
+	return net_fetch_genesis_within(data, size, notes, &none, address,
+					expected, key, timeout_ms, why);
+}
+
+enum err net_fetch_genesis_within(uint8_t **data, size_t *size,
+				  struct net_fetch_notes *notes,
+				  struct net_fetch_limit *limit,
+				  const char *address,
+				  const struct hash *expected,
+				  const struct secret_key *key,
+				  uint64_t timeout_ms, struct err_text *why)
+{
+	struct fetch f = {.expected = *expected, .limit = limit, .fd = -1};
 	struct secret_key *throw_away = NULL;
 	struct public_key server;
 	struct transport_cert cert;

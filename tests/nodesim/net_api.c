@@ -1,5 +1,6 @@
 /* The interface of net/net.h on the simulated network. */
 #include "base/clock.h"
+#include "net/genesis.h"
 #include "net/inflow.h"
 #include "net/link_check.h"
 #include "net/peer_check.h"
@@ -378,6 +379,18 @@ enum err net_peer_check_unban(struct net *net, const struct public_key *peer)
 
 enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
 				  struct net_fetch_notes *notes,
+				  const char *address,
+				  const struct hash *expected,
+				  const struct secret_key *key,
+				  uint64_t timeout_ms, struct err_text *why)
+{
+	*notes = (struct net_fetch_notes){0};
+	return ERR_PEER_UNKNOWN;
+}
+
+enum err net_fetch_genesis_within(uint8_t **data, size_t *size,
+				  struct net_fetch_notes *notes,
+				  struct net_fetch_limit *limit,
 				  const char *address,
 				  const struct hash *expected,
 				  const struct secret_key *key,

@@ -17,6 +17,7 @@
 #include "cli/setup/setup.h"
 #include "config/config_file.h"
 #include "crypto/keystore.h"
+#include "net/genesis.h"
 #include "storage/datadir.h"
 #include "storage/lastword.h"
 
@@ -136,43 +137,62 @@ static enum err contact_peers(struct joining *j,
 	return j->is_unanswered && switch_to_node_key(j) ? step(j) : e;
 }
 
-/* The genesis from the first peer that has the right one. */
+static enum err fetch_genesis_from(struct joining *j, const char *peer,
+				   struct net_fetch_limit *limit)
+{
+	const struct hash *wanted = &j->order.genesis_hash;
+	uint8_t *data = NULL;
+	struct hash hash;
+	size_t size;
+	enum err e = net_fetch_genesis_within(&data, &size, &j->notes, limit,
+					      peer, wanted, j->node_key,
+					      j->order.patience_ms, &j->text);
+
+	if (e)
+		return e;
+	genesis_fini(&j->genesis);
+	genesis_init(&j->genesis);
+	e = genesis_json_parse(&j->genesis, (struct bytes){data, size}, peer,
+			       &j->text);
+	free(data);
+	genesis_hash(&hash, &j->genesis);
+	if (!e && !hash_equal(&hash, wanted))
+		return err_set(&j->text, ERR_CHECK_FAILED,
+			       "%s sent a genesis that does not match %s", peer,
+			       j->hash_origin);
+	return e;
+}
+
+/* The genesis from the first peer that has the right one. Each of several peers
+ * first gets twice the timeout, so that a slow peer cannot hide a fast one. If
+ * that is not enough, the link is slow, and the best peer gets all the time. */
 static enum err fetch_genesis(struct joining *j)
 {
-	struct cli *cli = j->cli;
-	struct genesis *genesis = &j->genesis;
-	const struct hash *wanted = &j->order.genesis_hash;
-	struct err_text *text = &j->text;
+	const size_t count = j->order.peer_count;
+	struct net_fetch_limit best = {0};
+	const char *best_peer = NULL;
 	bool timed_out = false;
 	enum err e = ERR_NOT_FOUND;
 
-	for (size_t i = 0; e && i < j->order.peer_count; i++) {
-		uint8_t *data = NULL;
-		struct hash hash;
-		size_t size;
+	for (size_t i = 0; e && i < count; i++) {
+		struct net_fetch_limit limit = {
+			.total_ms = count > 1 ? 2 * j->order.patience_ms : 0};
 
-		e = net_fetch_genesis_noting(
-			&data, &size, &j->notes, j->order.peers[i], wanted,
-			j->node_key, j->order.patience_ms, text);
+		e = fetch_genesis_from(j, j->order.peers[i], &limit);
 		timed_out = timed_out || e == ERR_TIMEOUT;
-		if (!e) {
-			genesis_fini(genesis);
-			genesis_init(genesis);
-			e = genesis_json_parse(genesis,
-					       (struct bytes){data, size},
-					       j->order.peers[i], text);
-			genesis_hash(&hash, genesis);
-			if (!e && !hash_equal(&hash, wanted))
-				e = err_set(text, ERR_CHECK_FAILED,
-					    "%s sent a genesis that does not "
-					    "match %s",
-					    j->order.peers[i], j->hash_origin);
+		if (limit.received_bytes > best.received_bytes) {
+			best.received_bytes = limit.received_bytes;
+			best_peer = j->order.peers[i];
 		}
-		free(data);
-		if (e && i + 1 < j->order.peer_count)
-			cli_note(cli, "%s",
-				 text->text[0] ? text->text
-					       : error_info(e)->sentence);
+		if (e && (i + 1 < count || best_peer))
+			cli_note(j->cli, "%s",
+				 j->text.text[0] ? j->text.text
+						 : error_info(e)->sentence);
+	}
+	if (e && best_peer) {
+		cli_note(j->cli, "the link is slow; continuing with %s",
+			 best_peer);
+		e = fetch_genesis_from(j, best_peer, &best);
 	}
 	j->is_unanswered = e && timed_out;
 	return e;
