@@ -317,6 +317,12 @@ def weigh_by_stake(record: ForgedRecord) -> None:
     record.close()
 
 
+def remove_weight(record: ForgedRecord) -> None:
+    record[record.keys("B")[0]]["stake"] = 0
+    record.add_up()
+    record.close()
+
+
 def hide_election(record: ForgedRecord) -> None:
     del record["P"].fields[-ELECTION_FIELDS - 4:]
 
@@ -353,18 +359,22 @@ FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
     ("waiting", copy_ballot, FAILS, FAILS),
     ("waiting", copy_pending_ballot, FAILS, FAILS),
     ("waiting", weigh_by_stake, FAILS, FAILS),
+    ("waiting", remove_weight, FAILS, FAILS),
+    ("waiting", assign(**{"own[abstain.stake]": 1}), FAILS, FAILS),
     ("waiting", assign(state=REJECTED, reason=NOT_APPROVED), FAILS, FAILS),
     ("waiting", assign(reason=NOT_APPROVED), FAILS, FAILS),
     ("waiting", assign(state=2), FAILS, FAILS),
     ("waiting", assign(**{"total[.stake]": 1, "outside_base": 0}), FAILS, FAILS),
     ("office", exchange_candidates, FAILS, FAILS),
     ("election", hide_election, FAILS, FAILS),
+    ("election", lambda record: record["l"].__setitem__("winners", b"\1"), FAILS, SAME),
     ("rejected", assign(state=PASSED, reason=0), FAILS, FAILS),
     ("rejected", hide_rules, WARNS, FAILS),
     ("rejected", lambda record: record["1"].__setitem__("mechanism", 1), FAILS, FAILS),
 ]
 
 
+@pytest.mark.critical
 def test_forgeries_of_several_fields(context: Context) -> None:
     """A mismatch fails, and whatever cannot be bound gives a warning that `--require-signatures` makes a failure."""
     votes = hold_votes(context)
