@@ -1,6 +1,7 @@
 noinst_LIBRARIES += libadmin.a
 libadmin_a_SOURCES = \
 	src/admin/admin.h \
+	src/admin/advice.h \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
 	src/admin/json/belenios.c src/admin/json/belenios.h \
@@ -31,7 +32,9 @@ libadmin_a_SOURCES = \
 	src/admin/methods/chain_methods.c \
 	src/admin/methods/check_methods.c \
 	src/admin/methods/council_methods.c \
-	src/admin/methods/meeting_forecast.c \
+	src/admin/methods/forecast_methods.c \
+	src/admin/methods/forecast_methods.h \
+	src/admin/methods/meeting_outlook.c \
 	src/admin/methods/meeting_methods.c \
 	src/admin/methods/office_methods.c \
 	src/admin/methods/delegate_methods.c \

@@ -81,5 +81,13 @@ enum err err_set(struct err_text *text, enum err code, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text->text, sizeof(text->text), format, args);
 	va_end(args);
+	text->hint = NULL;
+	return code;
+}
+
+enum err err_advise(struct err_text *text, enum err code, const char *hint)
+{
+	if (text)
+		text->hint = hint;
 	return code;
 }

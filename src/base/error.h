@@ -653,6 +653,8 @@ enum err {
 #define ERR_TEXT_BYTES 256
 struct err_text {
 	char text[ERR_TEXT_BYTES];
+	/* A literal that replaces the general hint of the code, or NULL. */
+	const char *hint;
 };
 
 struct error_info {
@@ -683,6 +685,9 @@ bool error_leaves_outcome_unknown(enum err code);
 	"the mempool already has another transaction from this account with "  \
 	"the same nonce"
 
+#define HINT_ACTIVATE_VERSION                                                  \
+	"activate that version first; `bcai-gov health` prints the proposal"
+
 /* All rows, in the order of the table. */
 const struct error_info *error_table(size_t *count);
 
@@ -690,6 +695,9 @@ const struct error_info *error_table(size_t *count);
  * one line. `text` may be NULL. */
 enum err err_set(struct err_text *text, enum err code, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Give a hint to the error that err_set() has just written, and return `code`.
+ * `text` and `hint` may be NULL. */
+enum err err_advise(struct err_text *text, enum err code, const char *hint);
 
 #define MUST_USE __attribute__((warn_unused_result))
 

@@ -25,6 +25,7 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/eligibility.c \
 	src/governance/authority/eligibility.h \
 	src/governance/authority/forecast.c \
+	src/governance/authority/forecast.h \
 	src/governance/authority/exposure.c src/governance/authority/exposure.h \
 	src/governance/authority/floors.c src/governance/authority/floors.h \
 	src/governance/authority/parameters.h \
@@ -155,6 +156,8 @@ libgovernance_a_SOURCES = \
 	src/governance/meetings/meetings.c \
 	src/governance/meetings/meetings.h \
 	src/governance/meetings/notice.c \
+	src/governance/meetings/outlook.c \
+	src/governance/meetings/outlook.h \
 	src/governance/meetings/record.c \
 	src/governance/meetings/state.h \
 	src/governance/meetings/steps.c \

@@ -470,6 +470,15 @@ void reject_count(struct governance *g, struct entry *e,
 		  enum proposal_reason reason);
 /* Submit it: its rules and times as they are planned. */
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms);
+/* The parts of plan_voting before and after office_call. They change only `e`,
+ * so that forecasts can call them. */
+void submission_classify(const struct governance *g, struct entry *e);
+void submission_schedule(const struct governance *g, struct entry *e,
+			 uint64_t time_ms);
+/* Give `p`, a copy of the proposal of `e`, the rules, dates and cut-off of an
+ * opening at that time. */
+void opening_fix_rules(const struct governance *g, const struct entry *e,
+		       struct proposal *p, uint64_t time_ms);
 /* Move the opening of a submitted proposal to a later time, and its chosen end
  * by the same amount. */
 void postpone_voting(struct governance *g, struct entry *e, uint64_t start_ms);

@@ -1,5 +1,6 @@
 #include "admin/json/thresholds_json.h"
 
+#include "governance/authority/forecast.h"
 #include "governance/authority/thresholds.h"
 #include "governance/elections/definition.h"
 
@@ -92,9 +93,9 @@ void thresholds_put_preview(json_t *o, const struct governance *g,
 			    enum proposal_type type,
 			    const struct action_list *actions)
 {
-	unsigned raised;
-	const struct rules rules =
-		thresholds_forecast(g, type, actions, &raised);
+	const struct vote_plan plan = {.type = type, .actions = *actions};
+	const struct rules rules = forecast_rules(g, &plan);
+	const unsigned raised = thresholds_raised(g, type, actions);
 	json_t *sets = json_array();
 	const unsigned overridden = overridden_types(g, actions);
 

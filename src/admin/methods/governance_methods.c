@@ -7,12 +7,12 @@
 #include "admin/json/hidden_json.h"
 #include "admin/json/review_json.h"
 #include "admin/methods/election_methods.h"
+#include "admin/methods/forecast_methods.h"
 #include "admin/methods/retired_lookup.h"
 #include "admin/methods/values.h"
 #include "admin/proven/compare.h"
 #include "admin/server/rows.h"
 #include "base/arena.h"
-#include "governance/authority/eligibility.h"
 #include "governance/authority/short_vote.h"
 #include "governance/elections/enact.h"
 #include "governance/governance.h"
@@ -257,28 +257,6 @@ static json_t *provable_tally(const struct rpc_call *call,
 			 json_boolean(tally_would_pass(
 				 &p->tally, &first, &total_of(g, p)->power)));
 	return o;
-}
-
-/* Until voting opens, the tally refers to the members who have joined, because
- * only their number has a proof. */
-static void put_forecast(struct rpc_call *call, const struct proposal *p)
-{
-	if (p->state != STATE_SUBMITTED || !p->conditions.is_protected)
-		return;
-
-	const struct vote_forecast f =
-		eligibility_forecast(call_governance(call), p);
-	const struct power_sum total = {{.tokens = f.total}, f.total};
-	const char *kind = electorate_kind_name(f.kind);
-	struct proposal opened = *p;
-
-	opened.rules.outside_base = f.total - f.base;
-	json_put(call->result, "forecast",
-		 json_pack("{ss?sosososo}", "vote_kind", kind, "without_access",
-			   json_count(f.without_access), "on_probation",
-			   json_count(f.on_probation), "new_keys",
-			   json_count(f.new_keys), "tally",
-			   tally_value_of(&opened, &total)));
 }
 
 /* Read from the record: proposals that ended keep none in memory. */

@@ -2,6 +2,7 @@
 #include "admin/json/meeting_json.h"
 #include "admin/methods/values.h"
 #include "admin/schema/unknown_name.h"
+#include "governance/meetings/outlook.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -10,6 +11,35 @@ static void put_person(json_t *o, const char *field, void *call,
 		       uint32_t account)
 {
 	put_account(o, field, call_governance(call), account);
+}
+
+static bool has_waiting_item(const struct governance *g,
+			     const struct meeting *m)
+{
+	for (uint32_t i = 0; i < m->item_count; i++)
+		if (governance_proposal(g, m->items[i])->state ==
+		    STATE_SUBMITTED)
+			return true;
+	return false;
+}
+
+static json_t *row_value(struct rpc_call *call, const struct meeting *m)
+{
+	const struct governance *g = call_governance(call);
+	const struct meeting *next = meeting_postponed_to(g, m);
+	const struct meeting *before = meeting_postponed_from(g, m);
+	json_t *o = meeting_value(m, put_person, call);
+
+	if (next)
+		json_put(o, "postponed_to", json_count(next->number));
+	if (before)
+		json_put(o, "postponed_from", json_count(before->number));
+	json_put_flag(o, "postponed",
+		      next && next->announced_ms > 0 &&
+			      m->state == MEETING_CANCELLED);
+	json_put_flag(o, "elections_remain",
+		      m->state == MEETING_CANCELLED && has_waiting_item(g, m));
+	return o;
 }
 
 static void put_conveners(json_t *o, const struct governance *g)
@@ -65,7 +95,7 @@ enum err rpc_MEETING_LIST_handler(struct rpc_call *call)
 		const struct meeting *m = governance_meeting(g, (uint32_t)at);
 
 		if (state == 0 || m->state == state)
-			json_push(list, meeting_value(m, put_person, call));
+			json_push(list, row_value(call, m));
 	}
 	call->result = json_pack("{soso}", "meetings", list, "cursor",
 				 at > 0 ? json_u64(at) : json_null());
@@ -97,7 +127,7 @@ enum err rpc_MEETING_GET_handler(struct rpc_call *call)
 		json_push(agenda,
 			  proposal_value(call,
 					 governance_proposal(g, m->items[i])));
-	call->result = meeting_value(m, put_person, call);
+	call->result = row_value(call, m);
 	json_put(call->result, "agenda", agenda);
 	put_conveners(call->result, g);
 	if (has_account)

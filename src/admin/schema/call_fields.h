@@ -59,14 +59,38 @@
 			CSV_OMITTED                                            \
 	}
 
+/* The fields of `cannot_pass`. */
+#define FIELDS_CANNOT_PASS                                                     \
+	{"cannot_pass.cause", "vote_obstacle or absent", UNIT_NONE,            \
+	 "Rule that stops the vote (meetings.md 7.3)", CSV_OMITTED},           \
+		{"cannot_pass.voters", "number or absent", UNIT_COUNT,         \
+		 "Members who can vote; only for the cause `quorum`",          \
+		 CSV_OMITTED},                                                 \
+		{"cannot_pass.quorum_required", "number or absent",            \
+		 UNIT_COUNT,                                                   \
+		 "Votes that the quorum needs; only for the cause `quorum`",   \
+		 CSV_OMITTED},                                                 \
+	{                                                                      \
+		"cannot_pass.retry_ms", "time or null or absent", UNIT_TIME,   \
+			"Opening that avoids the cause; null if waiting does " \
+			"not help, "                                           \
+			"or the proposal has been submitted",                  \
+			CSV_OMITTED                                            \
+	}
+
+/* The node's reports on a vote that have no proof. */
 #define FIELD_REPORTED_LOSS                                                    \
 	{"repeated_in", "number or absent", UNIT_ID,                           \
 	 "For a vote that has lost its key: its first repetition among the "   \
 	 "next 4,096 proposals that was not cancelled; it has no proof"},      \
-	{                                                                      \
-		"reported_loss_ms", "time or absent", UNIT_TIME,               \
-			"Like `lost_from_ms`, for a restore that the "         \
-			"ledger does not record; it has no proof"              \
-	}
+		{"reported_loss_ms", "time or absent", UNIT_TIME,              \
+		 "Like `lost_from_ms`, for a restore that the "                \
+		 "ledger does not record; it has no proof"},                   \
+		{"cannot_pass", "object or absent", UNIT_NONE,                 \
+		 "Present in `proposal.get` and `tally.get` if the node "      \
+		 "expects "                                                    \
+		 "that no ballots can pass the vote; it has no proof",         \
+		 CSV_OMITTED},                                                 \
+		FIELDS_CANNOT_PASS
 
 #endif

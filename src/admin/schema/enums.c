@@ -3,6 +3,8 @@
 #include "admin/admin.h"
 #include "consensus/evidence.h"
 #include "counting/count.h"
+#include "governance/authority/forecast.h"
+#include "governance/meetings/outlook.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/detectors/detect.h"
 #include "governance/detectors/detect_payload.h"
@@ -75,7 +77,9 @@ static const struct rpc_enum ENUMS[] = {
 	{"election_method", method_name, NULL},
 	{"evidence_kind", evidence_name, NULL},
 	{"hidden_phase", hidden_phase_name, NULL},
+	{"item_fate", item_fate_name, NULL},
 	{"mechanism", mechanism_name, NULL},
+	{"vote_obstacle", vote_obstacle_name, NULL},
 	{"meeting_state", meeting_state_name, NULL},
 	{"meeting_step", meeting_event_name, NULL},
 	{"member_state", member_state_name, NULL},

@@ -1,6 +1,7 @@
 /* Descriptors of the methods for meetings. */
 #include "admin/schema/meetings.h"
 
+#include "admin/schema/call_fields.h"
 #include "admin/schema/descriptor.h"
 
 const struct rpc_field MEETING_FIELDS[] = {
@@ -47,6 +48,21 @@ const struct rpc_field MEETING_FIELDS[] = {
 	 "Member who has demanded a full ballot"},
 	{"demands[].name", "string or null", UNIT_TEXT,
 	 "Name of that member; null for none"},
+	{"postponed_to", "number or absent", UNIT_ID,
+	 "Later meeting with the same agenda, which can still await approval; "
+	 "it "
+	 "has no proof",
+	 CSV_OMITTED},
+	{"postponed_from", "number or absent", UNIT_ID,
+	 "Meeting that this meeting replaces; it has no proof", CSV_OMITTED},
+	{"postponed", "boolean or absent", UNIT_NONE,
+	 "True if the meeting is cancelled, and `postponed_to` has had its "
+	 "notice; it has no proof",
+	 CSV_OMITTED},
+	{"elections_remain", "boolean or absent", UNIT_NONE,
+	 "True if the meeting is cancelled, and an election on its agenda is "
+	 "yet to open; it has no proof",
+	 CSV_OMITTED},
 	FIELDS_END};
 
 #define FIELDS_CONVENERS                                                       \
@@ -151,6 +167,29 @@ static const struct rpc_field FORECAST_RESULT[] = {
 	 "The first 32 members of the last two groups"},
 	{"refused[].name", "string or null", UNIT_TEXT,
 	 "Name of that member; null for none"},
+	{"voters", "number", UNIT_COUNT,
+	 "Members who can vote, including those who must first accept a link"},
+	{"opens_ms", "time", UNIT_TIME,
+	 "Opening of the vote; for an item, its earliest opening"},
+	{"ends_ms", "time", UNIT_TIME,
+	 "End of the vote, unless a chair closes it or ballots extend it"},
+	{"attendance_required", "number or null", UNIT_COUNT,
+	 "Own ballots that a short vote needs to end on time; null for any "
+	 "other vote"},
+	{"continuation_ms", "decimal or null", UNIT_DURATION,
+	 "Time for which a short vote continues with fewer ballots"},
+	{"cannot_pass", "object or null", UNIT_NONE,
+	 "Cause for which no ballots can pass the vote; null if there is none"},
+	FIELDS_CANNOT_PASS,
+	{"awaits", "object or null", UNIT_NONE,
+	 "An item on the same subject that is still open. A notice before its "
+	 "end is no second meeting, and keeps the quorum"},
+	{"awaits.proposal", "number", UNIT_ID, "Number of that item"},
+	{"awaits.ends_ms", "time", UNIT_TIME, "End of its vote"},
+	{"lacks_candidates", "boolean", UNIT_NONE,
+	 "True if a submitted election is cancelled unless somebody stands"},
+	{"provisional", "boolean", UNIT_NONE,
+	 "True if a pending decision or register act can change the forecast"},
 	FIELDS_END};
 
 RPC_METHOD(MEETING_FORECAST, "meeting.forecast", RPC_READ, RPC_PUBLIC,
@@ -158,4 +197,75 @@ RPC_METHOD(MEETING_FORECAST, "meeting.forecast", RPC_READ, RPC_PUBLIC,
 		  "vote on it, if the register and the rules stay as they are.",
 	   .params = FORECAST_PARAMS, .result = FORECAST_RESULT,
 	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_WRONG_STATE,
+				ERR_ACTION_NOT_ALLOWED));
+
+static const struct rpc_param PLAN_PARAMS[] = {
+	{"proposal", RPC_NUMBER, false,
+	 "Number of a draft or a submitted proposal; required unless `type` is "
+	 "given"},
+	{"type", RPC_STRING, false,
+	 "Type of a proposal that does not exist yet", "proposal_type"},
+	{"actions", RPC_HEX, false,
+	 "Encoded actions of that proposal (governance.md 11) (default: none)"},
+	{"starts_ms", RPC_NUMBER, false,
+	 "Its chosen opening (default: after the delay of the type)"},
+	{"ends_ms", RPC_NUMBER, false,
+	 "Its chosen end (default: after the period of the type)"},
+	PARAMS_END};
+
+RPC_METHOD(PROPOSAL_FORECAST, "proposal.forecast", RPC_READ, RPC_PUBLIC,
+	   .doc = "Return the voters, quorum and dates of a proposal before it "
+		  "opens, and any cause for which it cannot pass. Needs one "
+		  "vote per member.",
+	   .params = PLAN_PARAMS, .result = FORECAST_RESULT,
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_WRONG_STATE,
+				ERR_ACTION_NOT_ALLOWED));
+
+static const struct rpc_param OUTLOOK_PARAMS[] = {
+	{"meeting", RPC_NUMBER, true, "Number of the meeting"},
+	{"starts_ms", RPC_NUMBER, false,
+	 "Fail unless `account` can postpone the meeting to this start"},
+	{"account", RPC_HASH, false,
+	 "Convener who would call the new meeting; required with `starts_ms`"},
+	PARAMS_END};
+
+static const struct rpc_field OUTLOOK_RESULT[] = {
+	{"items[].proposal", "number", UNIT_ID, "Number of an undecided item"},
+	{"items[].title", "string", UNIT_TEXT, "Its title"},
+	{"items[].fate", "item_fate", UNIT_NONE,
+	 "Its fate if the meeting is cancelled now or, in session, ended "
+	 "(meetings.md 7)"},
+	{"items[].opens_ms", "time or null", UNIT_TIME,
+	 "Opening of its vote; null if it is cancelled"},
+	{"items[].ends_ms", "time or null", UNIT_TIME,
+	 "End of its vote; null if it is cancelled"},
+	{"items[].may_have_run_off", "boolean", UNIT_NONE,
+	 "True if a run-off can follow it"},
+	{"items[].may_withdraw", "boolean", UNIT_NONE,
+	 "True if the chair can withdraw it during the session"},
+	{"items[].moves_candidates", "boolean", UNIT_NONE,
+	 "True if a new meeting must call this election without candidates, "
+	 "and then takes them over"},
+	{"missed_quorum[].proposal", "number", UNIT_ID,
+	 "Item that a second meeting can decide without a quorum"},
+	{"missed_quorum[].title", "string", UNIT_TEXT, "Its title"},
+	{"missed_quorum[].until_ms", "time", UNIT_TIME,
+	 "Latest start of that meeting"},
+	{"postponement", "object or null", UNIT_NONE,
+	 "Limits of a postponement; null if the meeting cannot be postponed"},
+	{"postponement.earliest_ms", "time", UNIT_TIME,
+	 "First permitted start, for a notice that is given now"},
+	{"postponement.latest_ms", "time", UNIT_TIME, "Last permitted start"},
+	{"postponement.needs_cancellation", "boolean", UNIT_NONE,
+	 "True if the new meeting can be called only after the cancellation"},
+	FIELDS_END};
+
+RPC_METHOD(MEETING_OUTLOOK, "meeting.outlook", RPC_READ, RPC_PUBLIC,
+	   .doc = "Return the fate of a meeting's items after its cancellation "
+		  "or end, and the dates to which it can be postponed.",
+	   .params = OUTLOOK_PARAMS, .result = OUTLOOK_RESULT,
+	   .errors = RPC_ERRORS(ERR_NOT_FOUND, ERR_UNKNOWN_ACCOUNT,
+				ERR_WRONG_STATE, ERR_BAD_DATES,
+				ERR_ELECTION_PENDING, ERR_UNAUTHORISED,
+				ERR_TOO_MANY_OPEN, ERR_NOT_MEMBER,
 				ERR_ACTION_NOT_ALLOWED));

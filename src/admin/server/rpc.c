@@ -144,7 +144,7 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		json_put(data, "hint",
 			 json_string(error_info(ERR_PRUNED)->hint));
 		json_put(data, "searched_from", json_u64(searched_from));
-	} else if (code == ERR_NOT_FOUND && hint) {
+	} else if (hint) {
 		json_put(json_object_get(error, "data"), "hint",
 			 json_string(hint));
 	}
@@ -162,7 +162,16 @@ void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 void rpc_fail_call(const struct rpc_call *call, enum err code)
 {
 	send_error(call->conn, &call->id, code, call->text.text,
-		   call->retry_after_ms, call->searched_from, call->hint);
+		   call->retry_after_ms, call->searched_from,
+		   code == ERR_NOT_FOUND && call->hint ? call->hint
+						       : call->text.hint);
+}
+
+void rpc_refuse(struct admin_conn *c, const struct rpc_id *id,
+		const struct admin_submit_result *result, const char *hint)
+{
+	send_error(c, id, result->refused, result->text, result->retry_after_ms,
+		   0, hint);
 }
 
 /* --- Parameters --- */

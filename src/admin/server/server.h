@@ -211,6 +211,9 @@ void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms);
 /* Like rpc_fail, with the details that the handler has put into `call`. */
 void rpc_fail_call(const struct rpc_call *call, enum err code);
+/* Send the refusal of a submission. `hint` may be NULL. */
+void rpc_refuse(struct admin_conn *c, const struct rpc_id *id,
+		const struct admin_submit_result *result, const char *hint);
 /* The line of an error without an id; `from_height` 0 for none. Returns its
  * length. */
 size_t rpc_error_line(char *out, size_t capacity, enum err code,

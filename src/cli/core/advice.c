@@ -20,10 +20,6 @@ static const char *register_advice(enum cli_command_id command,
 		return "choose a name that differs in more than case or "
 		       "spacing; if your former account has the name, free it "
 		       "with `bcai-gov members name --remove --as OLD_KEY`";
-	if (command == CLI_MEMBERS_EXCLUDE &&
-	    strstr(error->message, "ordinary exclusion"))
-		return "an exclusion is ordinary if its --reason begins with "
-		       "neither \"Death:\" nor \"Resignation:\"";
 	return NULL;
 }
 
@@ -33,9 +29,6 @@ const char *advice_for(const struct cli *cli, const struct admin_error *error)
 
 	if (strcmp(error->hint, error_info(code)->hint) != 0)
 		return NULL;
-	if (code == ERR_CHAIN_SETTLED &&
-	    strstr(error->message, "has failed permanently"))
-		return "the decision needs a new proposal and a new vote";
 	if (is_office_step(cli->command) &&
 	    (code == ERR_ACTION_NOT_ALLOWED || code == ERR_UNAUTHORISED ||
 	     code == ERR_WRONG_STATE))
@@ -45,16 +38,5 @@ const char *advice_for(const struct cli *cli, const struct admin_error *error)
 		return "voting also waits for the nomination period in "
 		       "`bcai-gov office show OFFICE`; omit --from and --until "
 		       "for the default dates";
-	if (code == ERR_TOO_MANY_DELEGATIONS &&
-	    strstr(error->message, "delegation.max_proxies"))
-		return "`bcai-gov delegates` lists who holds proxies";
-	if ((code == ERR_ACTION_NOT_ALLOWED || code == ERR_PARAMETER_BOUNDS) &&
-	    strstr(error->message, "requires protocol version"))
-		return "activate that version first; `bcai-gov health` prints "
-		       "the proposal";
-	if (code == ERR_PARAMETER_BOUNDS &&
-	    strstr(error->message, "successive votes"))
-		return "submit each step once the previous step is in force "
-		       "and parameter.cooldown_ms has passed";
 	return register_advice(cli->command, error);
 }

@@ -6,7 +6,14 @@
 
 #include "base/bytes.h"
 
-/* X(tag, type, field, maximum), in ascending order of the tags. */
+/* X(tag, type, field, maximum), in ascending order of the tags. SPEC authority
+ * 3 and SPEC meetings 6 define each field. Two of them have a second meaning:
+ *
+ * - `trusts_guardians` marks a list vote if the proposal has no
+ * `electorate_ms`. Read it with proposal_is_list_vote. In a roll vote, it means
+ * that a key which guardians have recovered counts immediately.
+ * - `base_before_ms` is the cut-off of the base. During a submission, it is
+ *   BASE_CUTOFF_PENDING until roll_set_cutoff has run. */
 #define VOTE_CONDITIONS(X)                                                     \
 	X(1, bool, is_protected, 1)                                            \
 	X(2, bool, is_on_authority, 1)                                         \
@@ -45,6 +52,18 @@ struct vote_conditions {
 	VOTE_CONDITIONS(CONDITION_FIELD)
 #undef CONDITION_FIELD
 };
+
+#define BASE_CUTOFF_PENDING 1U
+
+static inline void conditions_mark_list_vote(struct vote_conditions *c)
+{
+	c->trusts_guardians = true;
+}
+
+static inline void conditions_request_base_cutoff(struct vote_conditions *c)
+{
+	c->base_before_ms = BASE_CUTOFF_PENDING;
+}
 
 bool conditions_exist(const struct vote_conditions *c);
 void conditions_write(struct writer *w, const struct vote_conditions *c);

@@ -26,6 +26,23 @@ bool eligibility_has_list(const struct governance *g)
 	return protection_applies(g) && rule_applies(g, PROTOCOL_LIST_VOTES);
 }
 
+void eligibility_plan(const struct governance *g, struct proposal *out,
+		      const struct action_list *actions, uint64_t opens_ms)
+{
+	const uint64_t now_ms = g->advance.time_ms;
+
+	*out = (struct proposal){
+		.type = TYPE_STANDARD,
+		.state = STATE_SUBMITTED,
+		.submitted_ms = now_ms,
+		.voting_start_ms = opens_ms > now_ms ? opens_ms : now_ms,
+	};
+	rules_from_params(&out->rules, &g->params, out->type);
+	protection_classify_actions(g, actions, out);
+	out->electorate_ms = electorate_time_of(g, actions, now_ms);
+	roll_set_cutoff(g, out, out->electorate_ms > 0);
+}
+
 /* ---- Accounts ---- */
 
 static bool invitations_vote(const struct governance *g)
@@ -427,6 +444,13 @@ static enum err refuse_uncounted(const struct governance *g,
 static enum err refuse_pending_key(const struct proposal *p,
 				   struct err_text *text)
 {
+	if (eligibility_kind(p) == VOTE_ORDINARY)
+		return err_set(
+			text, ERR_KEY_TOO_NEW,
+			"proposal %u is an emergency vote, or was submitted "
+			"before protocol version %u, so a key cannot vote "
+			"on it while its recovery is pending",
+			p->number, PROTOCOL_LIST_VOTES);
 	if (proposal_is_list_vote(p))
 		return err_set(text, ERR_KEY_TOO_NEW,
 			       "the account has a ballot on proposal %u, which "

@@ -106,30 +106,9 @@ enum base_place eligibility_place(const struct governance *g,
 				  const struct snapshot *at, uint32_t account,
 				  struct power *power);
 
-/* ---- Forecasts: forecast.c ---- */
-
 /* Fill `out` with what eligibility needs of a vote on these actions that is
  * submitted now and opens at `opens_ms`. */
 void eligibility_plan(const struct governance *g, struct proposal *out,
 		      const struct action_list *actions, uint64_t opens_ms);
-
-/* Numbers of accounts, assuming no further change of the register. */
-struct vote_forecast {
-	enum electorate_kind kind;
-	uint32_t total, base; /* the quorum refers to the base */
-	/* Listed members who have not accepted a link. In a roll vote, only
-	 * those who could not vote even after accepting. */
-	uint32_t without_access;
-	uint32_t on_probation;
-	uint32_t new_keys; /* only a former key can vote */
-};
-
-/* For a draft or a submitted proposal. Linear in the number of accounts. */
-struct vote_forecast eligibility_forecast(const struct governance *g,
-					  const struct proposal *p);
-struct vote_forecast
-eligibility_forecast_actions(const struct governance *g,
-			     const struct action_list *actions,
-			     uint64_t opens_ms);
 
 #endif

@@ -55,7 +55,7 @@ static struct rules default_rules(const struct governance *g,
 	struct proposal fresh = *p;
 
 	rules_from_params(&fresh.rules, &g->params, p->type);
-	office_adapt_rules(g, &fresh);
+	office_adapt_rules(g, entry_of(g, p->number), &fresh);
 	appeal_adapt_rules(g, &fresh);
 	return fresh.rules;
 }

@@ -55,9 +55,10 @@ void protection_classify_actions(const struct governance *g,
 	    p->ratifies > 0)
 		return;
 	if (!c->is_protected && rule_applies(g, PROTOCOL_LIST_VOTES)) {
-		c->trusts_guardians = suits_list(actions, &has_text);
-		/* roll_set_cutoff replaces this mark with the time. */
-		c->base_before_ms = has_text;
+		if (suits_list(actions, &has_text))
+			conditions_mark_list_vote(c);
+		if (has_text)
+			conditions_request_base_cutoff(c);
 	}
 	c->is_protected = true;
 	c->is_on_authority = protection_concerns_authority(actions);

@@ -377,12 +377,21 @@ bool roll_counts_expired(const struct governance *g, uint32_t account,
 	       p->standing_ms > protected_ms && p->standing_ms <= s->time_ms;
 }
 
+static bool total_exceeds(const struct governance *g, const struct snapshot *at,
+			  uint32_t limit)
+{
+	struct power power;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < g->accounts.count && count <= limit; i++)
+		count += eligibility_place(g, at, i, &power) != NOT_IN_TOTAL;
+	return count > limit;
+}
+
 bool roll_exceeds(const struct governance *g, const struct action_list *actions,
 		  uint32_t limit)
 {
 	struct proposal planned;
-	struct power power;
-	uint32_t count = 0;
 
 	if (g->accounts.count <= limit)
 		return false;
@@ -390,9 +399,7 @@ bool roll_exceeds(const struct governance *g, const struct action_list *actions,
 
 	const struct snapshot at = eligibility_snapshot(g, &planned);
 
-	for (uint32_t i = 0; i < g->accounts.count && count <= limit; i++)
-		count += eligibility_place(g, &at, i, &power) != NOT_IN_TOTAL;
-	return count > limit;
+	return total_exceeds(g, &at, limit);
 }
 
 void roll_set_outside(struct proposal *p, uint32_t count)
@@ -400,15 +407,31 @@ void roll_set_outside(struct proposal *p, uint32_t count)
 	p->conditions.outside_base = p->rules.outside_base = count;
 }
 
+/* The largest roll with which the vote can close. */
+static uint32_t roll_limit(const struct proposal *p)
+{
+	return p->conditions.is_on_authority && p->appeals == 0 &&
+			       !proposal_is_list_vote(p)
+		       ? 2 * p->total.voters
+		       : UINT32_MAX;
+}
+
+bool roll_would_cancel(const struct governance *g, const struct proposal *p)
+{
+	const struct snapshot at = roll_at(g, g->advance.height + 1);
+
+	return g->accounts.count > roll_limit(p) &&
+	       total_exceeds(g, &at, roll_limit(p));
+}
+
 bool roll_stops_closing(struct governance *g, struct entry *e)
 {
 	const struct snapshot at = roll_at(g, g->advance.height);
-	const uint32_t limit = 2 * e->p.total.voters;
+	const uint32_t limit = roll_limit(&e->p);
 	struct power_sum now;
 	uint32_t outside = 0;
 
-	if (!e->p.conditions.is_on_authority || e->p.appeals > 0 ||
-	    proposal_is_list_vote(&e->p) || g->accounts.count <= limit)
+	if (g->accounts.count <= limit)
 		return false;
 	if (!electorate_count_some(g, &at, &now, &outside))
 		return true;

@@ -65,6 +65,9 @@ bool roll_counts_expired(const struct governance *g, uint32_t account,
 			 const struct snapshot *s);
 /* Set the number of eligible accounts that are not in the base. */
 void roll_set_outside(struct proposal *p, uint32_t count);
+/* Whether roll_stops_closing would cancel the vote in the next block. Linear in
+ * the number of accounts. */
+bool roll_would_cancel(const struct governance *g, const struct proposal *p);
 /* Cancel a due vote if the roll has more than doubled. Returns true if it is
  * cancelled, or must stay due because the count is incomplete. */
 bool roll_stops_closing(struct governance *g, struct entry *e);

@@ -86,19 +86,6 @@ void second_call_plan(const struct governance *g, struct entry *e)
 		count_attempts(g, &e->p, subject_of(g, e));
 }
 
-uint32_t second_call_forecast(const struct governance *g,
-			      const struct action_list *actions)
-{
-	const struct office *o = office_of_routine_call(g, actions);
-	struct proposal p = {0};
-
-	actions_hash(&p.actions_hash, actions);
-	count_attempts(g, &p,
-		       o ? (uint8_t)(o - g->offices + 1)
-			 : subject_of_actions(g, actions));
-	return p.conditions.quorum_halvings;
-}
-
 void second_call_halve(const struct governance *g, const struct entry *e,
 		       struct proposal *p)
 {

@@ -21,9 +21,6 @@ struct governance;
 uint64_t second_call_until_ms(const struct proposal *p);
 /* Find the earlier attempts of a proposal that is being submitted. */
 void second_call_plan(const struct governance *g, struct entry *e);
-/* The number of halvings for a proposal that would be submitted now. */
-uint32_t second_call_forecast(const struct governance *g,
-			      const struct action_list *actions);
 /* Lower the quorums that `p` has just taken from the parameters. `p` is the
  * proposal of `e` or a copy of it. */
 void second_call_halve(const struct governance *g, const struct entry *e,

@@ -3,7 +3,6 @@
 #include "governance/actions/descriptor.h"
 #include "governance/authority/protection.h"
 #include "governance/authority/resolutions.h"
-#include "governance/authority/second_call.h"
 #include "governance/elections/definition.h"
 #include "governance/offices/offices.h"
 
@@ -145,49 +144,16 @@ void thresholds_require(const struct governance *g, const struct entry *e,
 	assert(p->rules.further.count == 0 || thresholds_may_have_record(p));
 }
 
-static struct rules forecast_first_call(const struct governance *g,
-					enum proposal_type type,
-					const struct action_list *actions,
-					unsigned *raised)
+unsigned thresholds_raised(const struct governance *g, enum proposal_type type,
+			   const struct action_list *actions)
 {
-	struct proposal p = {.type = type,
-			     .appeals = appeal_of(actions),
-			     .conditions.is_protected = protection_applies(g)};
+	struct proposal p = {.type = type};
 
+	if (!rule_applies(g, PROTOCOL_REQUIRED_THRESHOLDS))
+		return TYPES_NONE;
 	rules_from_params(&p.rules, &g->params, type);
 	require_for(g, actions, &p);
-	*raised = rule_applies(g, PROTOCOL_REQUIRED_THRESHOLDS)
-			  ? compare_outcomes(&p.rules, NULL, g, actions)
-			  : TYPES_NONE;
-	if (office_of_routine_call(g, actions) ||
-	    dismissal_is_routine(actions)) {
-		p.rules.approval_bp = BP_ONE / 2;
-		p.rules.approval_strict = true;
-	}
-	if (p.appeals == APPEAL_RESULT)
-		p.conditions.contests = actions->list->appeal_result.proposal;
-	appeal_adapt_rules(g, &p);
-	return p.rules;
-}
-
-struct rules thresholds_of_first_call(const struct governance *g,
-				      enum proposal_type type,
-				      const struct action_list *actions)
-{
-	unsigned raised;
-
-	return forecast_first_call(g, type, actions, &raised);
-}
-
-struct rules thresholds_forecast(const struct governance *g,
-				 enum proposal_type type,
-				 const struct action_list *actions,
-				 unsigned *raised)
-{
-	struct rules rules = forecast_first_call(g, type, actions, raised);
-
-	rules_halve_quorums(&rules, second_call_forecast(g, actions));
-	return rules;
+	return compare_outcomes(&p.rules, NULL, g, actions);
 }
 
 /* --- Record --- */

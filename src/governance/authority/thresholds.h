@@ -21,17 +21,10 @@ struct entry;
 void thresholds_require(const struct governance *g, const struct entry *e,
 			struct proposal *p);
 
-/* The thresholds of a vote on valid actions that would be submitted now.
- * `raised` receives the types, as bits, that would get thresholds which this
- * vote need not meet. */
-struct rules thresholds_forecast(const struct governance *g,
-				 enum proposal_type type,
-				 const struct action_list *actions,
-				 unsigned *raised);
-/* The same without the halvings of a second call. */
-struct rules thresholds_of_first_call(const struct governance *g,
-				      enum proposal_type type,
-				      const struct action_list *actions);
+/* The types, as bits, to which valid actions would give thresholds that the
+ * vote on these actions need not meet. */
+unsigned thresholds_raised(const struct governance *g, enum proposal_type type,
+			   const struct action_list *actions);
 
 /* False if the proposal cannot have further thresholds, which saves a proof. */
 bool thresholds_may_have_record(const struct proposal *p);

@@ -54,9 +54,11 @@ enum err proxy_cap_check(const struct governance *g, const struct edge *made,
 	}
 	if (!is_full)
 		return ERR_OK;
-	return err_set(text, ERR_TOO_MANY_DELEGATIONS,
-		       "the delegate has reached the limit of %" PRIu64
-		       " proxies (delegation.max_proxies); choose another "
-		       "delegate",
-		       max);
+	err_set(text, ERR_TOO_MANY_DELEGATIONS,
+		"the delegate has reached the limit of %" PRIu64
+		" proxies (delegation.max_proxies); choose another "
+		"delegate",
+		max);
+	return err_advise(text, ERR_TOO_MANY_DELEGATIONS,
+			  "`bcai-gov delegates` lists who holds proxies");
 }

@@ -356,9 +356,10 @@ enum err election_check_type(const struct election_definition *d,
 		struct err_text why = {""};
 		enum err err = actions_check(&actions, type, protocol, &why);
 
-		if (err)
-			return err_set(text, err, "option %u: %s", i + 1,
-				       why.text);
+		if (!err)
+			continue;
+		err_set(text, err, "option %u: %s", i + 1, why.text);
+		return err_advise(text, err, why.hint);
 	}
 	return ERR_OK;
 }

@@ -5,8 +5,8 @@
 
 #include "governance/authority/protection.h"
 
-static enum err check_withdrawal(const struct governance *g,
-				 const struct entry *e, struct err_text *text)
+enum err withdrawal_check(const struct governance *g, const struct entry *e,
+			  struct err_text *text)
 {
 	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
@@ -77,7 +77,7 @@ enum err amendment_check(const struct governance *g,
 			 const struct payload_meeting *p, struct err_text *text)
 {
 	const struct entry *e = entry_of(g, p->proposal);
-	enum err err = check_withdrawal(g, e, text);
+	enum err err = withdrawal_check(g, e, text);
 
 	if (err || p->step == MEETING_WITHDRAW)
 		return err;

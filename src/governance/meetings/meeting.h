@@ -147,11 +147,10 @@ struct item_plan {
 /* The terms that a notice would now give to the item. */
 struct item_terms item_plan_terms(const struct governance *g,
 				  const struct item_plan *plan);
-/* The thresholds of the item with today's parameters. `terms` is NULL for an
- * item that has none, and for a motion from the floor. */
-struct rules item_plan_rules(const struct governance *g,
-			     const struct item_plan *plan,
-			     const struct item_terms *terms);
+/* The open item that the plan would repeat if that item had already missed its
+ * quorum, or 0. */
+uint32_t item_plan_awaited(const struct governance *g,
+			   const struct item_plan *plan);
 
 static inline bool meeting_is_pending(const struct meeting *m)
 {

@@ -71,10 +71,16 @@ void position_apply(struct governance *g, uint32_t sender,
 
 /* ---- notice.c: the step `call`, and the notice ---- */
 
+/* `postponed` is a meeting that counts as cancelled, or 0. */
 MUST_USE enum err notice_check_call(const struct governance *g,
 				    const struct governance_context *ctx,
 				    const struct payload_meeting *p,
-				    struct err_text *text);
+				    uint32_t postponed, struct err_text *text);
+/* The part of that check which depends on the date or on other meetings. */
+MUST_USE enum err notice_check_dates(const struct governance *g,
+				     const struct governance_context *ctx,
+				     const struct payload_meeting *p,
+				     uint32_t postponed, struct err_text *text);
 /* Returns the first item. */
 uint32_t notice_plan(struct governance *g, const struct governance_context *ctx,
 		     const struct payload_meeting *p);
@@ -124,6 +130,9 @@ enum err item_terms_load(struct governance *g, struct reader *key,
 
 /* ---- amendments.c: the steps `withdraw` and `amend` ---- */
 
+MUST_USE enum err withdrawal_check(const struct governance *g,
+				   const struct entry *e,
+				   struct err_text *text);
 MUST_USE enum err amendment_check(const struct governance *g,
 				  const struct governance_context *ctx,
 				  const struct payload_meeting *p,
@@ -135,6 +144,8 @@ uint32_t amendment_apply(struct governance *g,
 
 /* ---- ending.c: cancellation, expiry and the window's end ---- */
 
+bool item_survives_cancellation(const struct governance *g,
+				const struct entry *e);
 void meeting_cancel(struct governance *g, struct meeting *m);
 void meeting_end(struct governance *g, struct meeting *m);
 /* Do one unit of a block's work, before any halt is processed. Returns false if

@@ -13,6 +13,8 @@
 struct agenda_review {
 	struct governance_context author;
 	uint32_t meeting;
+	uint32_t postponed; /* a meeting that counts as cancelled, or 0 */
+	bool only_dates;
 	uint64_t starts_ms;
 	uint32_t items; /* checked so far */
 	bool elects[OFFICES_MAX];
@@ -42,7 +44,8 @@ static enum err check_calendar(const struct governance *g,
 			"a meeting needs a notice of %s (meeting.notice_ms)",
 			span_text(span, notice_ms(g)));
 	for (uint32_t i = 0; i < g->meetings.pending.count; i++)
-		announced += pending_at(g, i)->state == MEETING_ANNOUNCED;
+		announced += pending_at(g, i)->state == MEETING_ANNOUNCED &&
+			     pending_at(g, i)->number != r->postponed;
 	if (announced >= ANNOUNCED_MAX)
 		return err_set(text, ERR_TOO_MANY_OPEN,
 			       "%u meetings are already announced; hold or "
@@ -82,20 +85,22 @@ static enum err check_item(const struct governance *g, struct agenda_review *r,
 		.conditions.meeting = r->meeting,
 	};
 	struct err_text why = {""};
-	enum err err = check_question(g, &r->author, s, &why);
+	enum err err =
+		r->only_dates ? ERR_OK : check_question(g, &r->author, s, &why);
 
 	if (!err)
 		err = resolution_check_dates(g, s->type, &s->actions,
 					     expected_ms(&r->author),
 					     r->starts_ms, 0, &why);
 	if (!err)
-		err = office_check_call(g, &r->author, &planned, &s->actions,
-					&why);
+		err = office_check_call_after(g, &r->author, &planned,
+					      &s->actions, r->postponed, &why);
 	if (!err)
 		err = claim_office(g, r, &s->actions, &why);
 	r->items++;
-	return err ? err_set(text, err, "item %u: %s", r->items, why.text)
-		   : ERR_OK;
+	if (err)
+		err_set(text, err, "item %u: %s", r->items, why.text);
+	return err ? err_advise(text, err, why.hint) : ERR_OK;
 }
 
 /* A shared limit would let one convener block the plans of the others. */
@@ -114,24 +119,51 @@ static enum err check_no_plan(const struct governance *g, uint32_t author,
 	return ERR_OK;
 }
 
+static enum err check_call(const struct governance *g, struct agenda_review *r,
+			   const struct payload_meeting *p,
+			   struct err_text *text)
+{
+	const uint32_t author = r->author.account;
+	enum err err = convener_check(g, author, text);
+
+	if (!err)
+		err = check_author(g, author, text);
+	if (!err)
+		err = check_no_plan(g, author, text);
+	if (!err)
+		err = chair_check_candidate(g, &p->chair, text);
+	if (!err)
+		err = check_calendar(g, r, p->item_count, text);
+	for (uint32_t i = 0; !err && i < p->item_count; i++)
+		err = check_item(g, r, &p->items[i], text);
+	return err;
+}
+
 enum err notice_check_call(const struct governance *g,
 			   const struct governance_context *ctx,
-			   const struct payload_meeting *p,
+			   const struct payload_meeting *p, uint32_t postponed,
 			   struct err_text *text)
 {
 	struct agenda_review r = {.author = *ctx,
 				  .meeting = g->meetings.count + 1,
+				  .postponed = postponed,
 				  .starts_ms = p->starts_ms};
-	enum err err = convener_check(g, ctx->account, text);
 
-	if (!err)
-		err = check_author(g, ctx->account, text);
-	if (!err)
-		err = check_no_plan(g, ctx->account, text);
-	if (!err)
-		err = chair_check_candidate(g, &p->chair, text);
-	if (!err)
-		err = check_calendar(g, &r, p->item_count, text);
+	return check_call(g, &r, p, text);
+}
+
+enum err notice_check_dates(const struct governance *g,
+			    const struct governance_context *ctx,
+			    const struct payload_meeting *p, uint32_t postponed,
+			    struct err_text *text)
+{
+	struct agenda_review r = {.author = *ctx,
+				  .meeting = g->meetings.count + 1,
+				  .postponed = postponed,
+				  .only_dates = true,
+				  .starts_ms = p->starts_ms};
+	enum err err = check_calendar(g, &r, p->item_count, text);
+
 	for (uint32_t i = 0; !err && i < p->item_count; i++)
 		err = check_item(g, &r, &p->items[i], text);
 	return err;

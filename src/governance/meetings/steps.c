@@ -124,7 +124,7 @@ enum err meeting_tx_check(const struct governance *g,
 			       "the account cannot convene or chair while the "
 			       "recovery of its key can be appealed");
 	if (p->step == MEETING_CALL)
-		return notice_check_call(g, ctx, p, text);
+		return notice_check_call(g, ctx, p, 0, text);
 	if (p->step == MEETING_APPROVE || p->step == MEETING_CANCEL ||
 	    p->step == MEETING_CHAIR)
 		return position_check(g, ctx, p, text);

@@ -3,7 +3,6 @@
 #include "governance/meetings/meetings.h"
 
 #include "governance/authority/eligibility.h"
-#include "governance/authority/thresholds.h"
 #include "governance/offices/offices.h"
 
 static struct item_terms *terms_of(const struct governance *g,
@@ -140,6 +139,18 @@ struct item_terms item_plan_terms(const struct governance *g,
 	return terms;
 }
 
+uint32_t item_plan_awaited(const struct governance *g,
+			   const struct item_plan *plan)
+{
+	const struct subject s = subject_of(g, plan);
+	const struct proposal *p = latest_vote(g, &s);
+
+	return p && p->state == STATE_VOTING && proposal_is_list_vote(p) &&
+			       rule_applies(g, PROTOCOL_SECOND_MEETINGS)
+		       ? p->number
+		       : 0;
+}
+
 void terms_fix(const struct governance *g, struct meeting *m)
 {
 	m->has_terms = rule_applies(g, PROTOCOL_MEETING_TERMS);
@@ -179,19 +190,6 @@ void terms_adapt_rules(const struct governance *g, struct proposal *p)
 
 	if (terms && proposal_is_list_vote(p) && !p->conditions.is_from_floor)
 		replace_quorums(g, &p->rules, terms);
-}
-
-struct rules item_plan_rules(const struct governance *g,
-			     const struct item_plan *plan,
-			     const struct item_terms *terms)
-{
-	const struct subject s = subject_of(g, plan);
-	struct rules rules =
-		thresholds_of_first_call(g, plan->type, &plan->actions);
-
-	if (terms && is_list_vote(g, &s))
-		replace_quorums(g, &rules, terms);
-	return rules;
 }
 
 enum err item_terms_load(struct governance *g, struct reader *key,

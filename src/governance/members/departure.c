@@ -77,11 +77,15 @@ enum err departure_check(const struct governance *g,
 	if (!last || !was_stopped(g, last) ||
 	    g->advance.time_ms >= later(last->due_ms, bar_ms))
 		return ERR_OK;
-	return err_set(text, ERR_UNAUTHORISED,
-		       "act %u reported this member's death or resignation, "
-		       "and was stopped less than %s ago; wait, or propose an "
-		       "ordinary exclusion",
-		       last->number, span_text(span, bar_ms));
+	err_set(text, ERR_UNAUTHORISED,
+		"act %u reported this member's death or resignation, "
+		"and was stopped less than %s ago; wait, or propose an "
+		"ordinary exclusion",
+		last->number, span_text(span, bar_ms));
+	return err_advise(
+		text, ERR_UNAUTHORISED,
+		"an exclusion is ordinary if its --reason begins with "
+		"neither \"Death:\" nor \"Resignation:\"");
 }
 
 void departure_note_state(struct governance *g, const struct register_act *a)

@@ -4,7 +4,7 @@
 
 #include "base/span.h"
 #include "governance/authority/protection.h"
-#include "governance/meetings/meeting.h"
+#include "governance/meetings/meetings.h"
 #include "governance/offices/founding.h"
 #include "governance/proposals/dates.h"
 
@@ -85,10 +85,10 @@ static void plan_dates(const struct governance *g, const struct office *o,
 
 static enum err check_turn(const struct governance *g, const struct office *o,
 			   const struct proposal *p,
+			   const struct proposal *last,
 			   const struct election_definition *d, uint64_t now_ms,
 			   struct err_text *text)
 {
-	const struct proposal *last = governance_proposal(g, o->election);
 	char wait[SPAN_BYTES];
 
 	if (!last)
@@ -96,7 +96,7 @@ static enum err check_turn(const struct governance *g, const struct office *o,
 	if (office_election_is_pending(last) &&
 	    (protection_applies(g) || p->conditions.meeting > 0) &&
 	    is_routine(g, o, d) && d->option_count == 0)
-		return replacement_check_call(g, o, p, now_ms, text);
+		return replacement_check_call(g, o, p, last, now_ms, text);
 	if (office_election_is_pending(last))
 		return err_set(text, ERR_ELECTION_PENDING,
 			       "proposal %u elects the office \"%s\"",
@@ -206,6 +206,31 @@ enum err office_check_call(const struct governance *g,
 			   const struct action_list *actions,
 			   struct err_text *text)
 {
+	return office_check_call_after(g, ctx, p, actions, 0, text);
+}
+
+/* The office's latest election, as the cancellation of a meeting leaves it. */
+static const struct proposal *last_election(const struct governance *g,
+					    const struct office *o,
+					    uint32_t cancelled,
+					    struct proposal *storage)
+{
+	const struct entry *e = entry_of(g, o->election);
+
+	if (!e || !e->p.conditions.awaits_chair ||
+	    e->p.conditions.meeting != cancelled)
+		return e ? &e->p : NULL;
+	*storage = e->p;
+	storage->conditions.awaits_chair = false;
+	return item_survives_cancellation(g, e) ? storage : NULL;
+}
+
+enum err office_check_call_after(const struct governance *g,
+				 const struct governance_context *ctx,
+				 const struct proposal *p,
+				 const struct action_list *actions,
+				 uint32_t cancelled, struct err_text *text)
+{
 	struct election_definition d;
 
 	if (governance_protocol(g, ctx->height) < PROTOCOL_OFFICES ||
@@ -226,7 +251,8 @@ enum err office_check_call(const struct governance *g,
 			       "%u bytes; others can use `office stand`",
 			       COUNT_OPTIONS_MAX / 2, LIMIT_ELECTION_BYTES / 2);
 
-	const struct proposal *last = governance_proposal(g, o->election);
+	struct proposal released;
+	const struct proposal *last = last_election(g, o, cancelled, &released);
 	const bool is_item = d.office == OFFICE_NAMED &&
 			     p->conditions.meeting > 0 &&
 			     rule_applies(g, PROTOCOL_MEETING_ELECTIONS);
@@ -244,7 +270,7 @@ enum err office_check_call(const struct governance *g,
 		due_by_ms =
 			d.seats == o->rules.seats ? UINT64_MAX : p->starts_ms;
 
-	enum err err = check_turn(g, o, &planned, &d, now_ms, text);
+	enum err err = check_turn(g, o, &planned, last, &d, now_ms, text);
 
 	if (!err)
 		err = is_item || replaces_item
@@ -288,6 +314,43 @@ void office_call(struct governance *g, struct entry *e)
 	o->was_shortened = false;
 	power_nominations_opened(g, e);
 	office_touch(g, o);
+}
+
+uint64_t office_item_delay_ms(const struct governance *g,
+			      const struct payload_submit *s)
+{
+	struct election_definition d;
+	const struct office *o = election_of_actions(&d, &s->actions)
+					 ? office_of_election(g, &d)
+					 : NULL;
+
+	if (!o || (d.office == OFFICE_NAMED &&
+		   rule_applies(g, PROTOCOL_MEETING_ELECTIONS)))
+		return 0;
+	return delay_of(g, o, (enum proposal_type)s->type);
+}
+
+void office_plan_call(const struct governance *g, struct office *offices,
+		      struct entry *e)
+{
+	struct election_definition d;
+	const struct office *o =
+		contents_election(e, &d) ? office_of_election(g, &d) : NULL;
+
+	if (!o)
+		return;
+
+	const struct proposal *last = governance_proposal(g, o->election);
+
+	if (last && office_election_is_pending(last)) {
+		plan_dates(g, o, &e->p, g->advance.time_ms);
+		replacement_inherit(g, o, &e->p, last);
+	} else if (d.option_count == 0 && replacement_repeats(g, o, e)) {
+		e->p.conditions.quorum_halvings =
+			last->conditions.quorum_halvings;
+	}
+	offices[o - g->offices].is_routine = is_routine(g, o, &d);
+	offices[o - g->offices].election = e->p.number;
 }
 
 const struct office *office_of_routine_call(const struct governance *g,
@@ -343,13 +406,14 @@ void office_require_majority(const struct governance *g, struct proposal *p)
 				(s->method != COUNT_SINGLE || candidates == 1));
 }
 
-void office_adapt_rules(const struct governance *g, struct proposal *p)
+void office_adapt_rules(const struct governance *g, const struct entry *e,
+			struct proposal *p)
 {
 	const struct office *o = office_of_proposal(g, p->number);
 	struct action storage[ACTIONS_MAX];
 	struct action_list actions;
 
-	contents_actions(entry_of(g, p->number), &actions, storage);
+	contents_actions(e, &actions, storage);
 	if (o) {
 		p->rules.delay_ms = p->conditions.run_off_of > 0
 					    ? 0

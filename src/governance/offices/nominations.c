@@ -296,7 +296,7 @@ static bool keeps_seat(const struct governance *g, const struct office *o,
 
 	return rule_applies(g, PROTOCOL_MEETING_ELECTIONS) &&
 	       p->election.office == OFFICE_NAMED && seat != NO_SEAT &&
-	       !scope_includes(g, o, p, seat);
+	       office_seat_due_ms(o, seat) > scope_due_by_ms(g, p);
 }
 
 /* A shortlist would move the election out of its meeting, so options that
@@ -333,6 +333,31 @@ static struct option_set select_qualified(const struct governance *g,
 	return kept;
 }
 
+static struct option_set select_kept(const struct governance *g,
+				     const struct office *o,
+				     const struct election_definition *d)
+{
+	return o->shortlist > 0 ? shortlist_select(g, o, d)
+				: select_qualified(g, o, d);
+}
+
+uint32_t nominations_count(const struct governance *g, const struct entry *e)
+{
+	const struct office *o = office_of_proposal(g, e->p.number);
+	struct election_definition d;
+	uint32_t count = 0;
+
+	if (!o || e->p.conditions.run_off_of > 0)
+		return e->p.election.options;
+	read_definition(&d, e);
+
+	const struct option_set kept = select_kept(g, o, &d);
+
+	for (uint32_t i = 0; i < d.option_count; i++)
+		count += option_set_has(&kept, i);
+	return count;
+}
+
 static void drop_unqualified(struct governance *g, struct office *o,
 			     struct entry *e)
 {
@@ -342,9 +367,7 @@ static void drop_unqualified(struct governance *g, struct office *o,
 
 	read_definition(&d, e);
 
-	const struct option_set kept = o->shortlist > 0
-					       ? shortlist_select(g, o, &d)
-					       : select_qualified(g, o, &d);
+	const struct option_set kept = select_kept(g, o, &d);
 
 	s->consented = s->declined = (struct option_set){0};
 	d.option_count = 0;

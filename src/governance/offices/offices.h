@@ -45,6 +45,20 @@ MUST_USE enum err office_check_call(const struct governance *g,
 				    const struct proposal *p,
 				    const struct action_list *actions,
 				    struct err_text *text);
+/* The same, as if the meeting `cancelled` had been cancelled first. */
+MUST_USE enum err office_check_call_after(const struct governance *g,
+					  const struct governance_context *ctx,
+					  const struct proposal *p,
+					  const struct action_list *actions,
+					  uint32_t cancelled,
+					  struct err_text *text);
+/* The nomination period that an item needs besides its meeting's notice. */
+uint64_t office_item_delay_ms(const struct governance *g,
+			      const struct payload_submit *s);
+/* The effects of office_call on the rules and dates of `e`, for a forecast.
+ * `offices` is the table of `g`, which must be a copy. */
+void office_plan_call(const struct governance *g, struct office *offices,
+		      struct entry *e);
 /* Register a submitted proposal as its office's election, if it is one. */
 void office_call(struct governance *g, struct entry *e);
 /* The office whose latest valid election has that number, or NULL. */
@@ -53,7 +67,8 @@ struct office *office_of_proposal(const struct governance *g, uint32_t number);
 bool office_takes_nominations(const struct governance *g,
 			      const struct proposal *p);
 /* Adapt the rules that a proposal has just taken from its type. */
-void office_adapt_rules(const struct governance *g, struct proposal *p);
+void office_adapt_rules(const struct governance *g, const struct entry *e,
+			struct proposal *p);
 /* Decide whether the winners need a majority, once the list is final. */
 void office_require_majority(const struct governance *g, struct proposal *p);
 MUST_USE enum err office_check_cancel(const struct governance *g,
@@ -87,11 +102,14 @@ bool scope_survives(struct governance *g, struct office *o,
 
 /* Check a routine call while the office's election is pending. `p` has the
  * planned dates. */
-MUST_USE enum err replacement_check_call(const struct governance *g,
-					 const struct office *o,
-					 const struct proposal *p,
-					 uint64_t now_ms,
-					 struct err_text *text);
+MUST_USE enum err
+replacement_check_call(const struct governance *g, const struct office *o,
+		       const struct proposal *p, const struct proposal *last,
+		       uint64_t now_ms, struct err_text *text);
+/* Give `p` the seats, dates, mode and halvings of the election that it
+ * replaces. */
+void replacement_inherit(const struct governance *g, const struct office *o,
+			 struct proposal *p, const struct proposal *last);
 /* Cancel the pending election, and move its candidates to `e`, whose dates are
  * planned. */
 void replacement_take_over(struct governance *g, const struct office *o,
@@ -101,6 +119,9 @@ void replacement_take_over(struct governance *g, const struct office *o,
  * authority 2.9, 4.2. */
 bool replacement_repeat(struct governance *g, struct office *o,
 			struct entry *e);
+/* The result of replacement_repeat, without its effect. */
+bool replacement_repeats(const struct governance *g, const struct office *o,
+			 const struct entry *e);
 
 /* ---- run_off.c: the second round for a single seat ---- */
 
@@ -159,6 +180,8 @@ void nomination_apply(struct governance *g, struct office *o, uint32_t sender,
 MUST_USE enum err office_check_unbound_marks(const struct governance *g,
 					     uint32_t number,
 					     struct err_text *text);
+/* The candidates that an office's election would keep if it opened now. */
+uint32_t nominations_count(const struct governance *g, const struct entry *e);
 /* Fix the list as voting opens, or begin a shortlisting period. Returns the
  * reason to cancel the election, or REASON_NONE. */
 enum proposal_reason nominations_close(struct governance *g, struct entry *e);
@@ -166,6 +189,8 @@ enum proposal_reason nominations_close(struct governance *g, struct entry *e);
 /* ---- shortlist.c: more candidates than a hidden ballot can list ---- */
 
 bool shortlist_is_open(const struct governance *g, const struct proposal *p);
+uint64_t shortlist_period_ms(const struct governance *g,
+			     const struct proposal *p);
 void shortlist_begin(struct governance *g, struct office *o, struct entry *e);
 MUST_USE enum err shortlist_check(const struct governance *g,
 				  const struct office *o, uint32_t sender,

@@ -142,10 +142,10 @@ static bool drops_seats(const struct governance *g, const struct office *o,
 
 enum err replacement_check_call(const struct governance *g,
 				const struct office *o,
-				const struct proposal *p, uint64_t now_ms,
+				const struct proposal *p,
+				const struct proposal *last, uint64_t now_ms,
 				struct err_text *text)
 {
-	const struct proposal *last = governance_proposal(g, o->election);
 	const uint64_t gain_ms = least_gain_ms(g, p);
 	char span[SPAN_BYTES];
 
@@ -231,19 +231,26 @@ static void keep_title(struct governance *g, struct entry *e,
 	pending_texts(g, e, title, description);
 }
 
+void replacement_inherit(const struct governance *g, const struct office *o,
+			 struct proposal *p, const struct proposal *last)
+{
+	if (p->conditions.meeting == 0 && scope_is_announced(g, last))
+		p->election.seats = last->election.seats;
+	if (p->conditions.meeting == 0)
+		merge_dates(g, o, p, last);
+	if (p->privacy < last->privacy)
+		p->privacy = last->privacy;
+	p->conditions.replaces = last->number;
+	p->conditions.quorum_halvings = last->conditions.quorum_halvings;
+}
+
 void replacement_take_over(struct governance *g, const struct office *o,
 			   struct entry *e)
 {
 	struct entry *last = entry_of(g, o->election);
 	struct proposal *p = &e->p;
 
-	if (p->conditions.meeting == 0 && scope_is_announced(g, &last->p))
-		p->election.seats = last->p.election.seats;
-	if (p->conditions.meeting == 0)
-		merge_dates(g, o, p, &last->p);
-	if (p->privacy < last->p.privacy)
-		p->privacy = last->p.privacy;
-	p->conditions.replaces = last->p.number;
+	replacement_inherit(g, o, p, &last->p);
 	if (last->p.conditions.awaits_chair)
 		keep_title(g, e, last);
 	take_candidates(g, e, last, o->is_routine);
@@ -274,14 +281,22 @@ static bool is_recent(const struct governance *g, const struct proposal *p,
 	       (terms && terms->repeats == last->number);
 }
 
+bool replacement_repeats(const struct governance *g, const struct office *o,
+			 const struct entry *e)
+{
+	const struct proposal *last = governance_proposal(g, o->election);
+
+	return last &&
+	       (last->reason == REASON_KEY_LOST ||
+		is_second_call(g, o, e, last)) &&
+	       is_recent(g, &e->p, last);
+}
+
 bool replacement_repeat(struct governance *g, struct office *o, struct entry *e)
 {
 	const struct entry *last = entry_of(g, o->election);
 
-	if (!last ||
-	    (last->p.reason != REASON_KEY_LOST &&
-	     !is_second_call(g, o, e, &last->p)) ||
-	    !is_recent(g, &e->p, &last->p))
+	if (!replacement_repeats(g, o, e))
 		return false;
 	take_candidates(g, e, last, false);
 	/* The endorsements were discarded when its nominations closed. */

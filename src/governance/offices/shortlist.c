@@ -14,10 +14,15 @@ bool shortlist_is_open(const struct governance *g, const struct proposal *p)
 }
 
 /* The proposer's dates do not affect the length of the period. */
+uint64_t shortlist_period_ms(const struct governance *g,
+			     const struct proposal *p)
+{
+	return governance_param_type(&g->params, p->type, PARAM_TYPE_VOTING_MS);
+}
+
 void shortlist_begin(struct governance *g, struct office *o, struct entry *e)
 {
-	const uint64_t period_ms = governance_param_type(&g->params, e->p.type,
-							 PARAM_TYPE_VOTING_MS);
+	const uint64_t period_ms = shortlist_period_ms(g, &e->p);
 
 	o->shortlist = privacy_options_max(e);
 	power_nominations_opened(g, e);

@@ -272,13 +272,16 @@ enum err actions_check(const struct action_list *actions,
 				       "its proposal");
 		if (action_is_allowed(type, a, protocol))
 			continue;
-		if (parameter_since(a, protocol) > protocol)
-			return err_set(text, ERR_ACTION_NOT_ALLOWED,
-				       "%.*s requires protocol version %u, but "
-				       "the network runs version %u",
-				       (int)a->parameter.key.size,
-				       (const char *)a->parameter.key.data,
-				       parameter_since(a, protocol), protocol);
+		if (parameter_since(a, protocol) > protocol) {
+			err_set(text, ERR_ACTION_NOT_ALLOWED,
+				"%.*s requires protocol version %u, but "
+				"the network runs version %u",
+				(int)a->parameter.key.size,
+				(const char *)a->parameter.key.data,
+				parameter_since(a, protocol), protocol);
+			return err_advise(text, ERR_ACTION_NOT_ALLOWED,
+					  HINT_ACTIVATE_VERSION);
+		}
 		action_allowed_types(types, a, protocol);
 		err = err_set(text, ERR_ACTION_NOT_ALLOWED,
 			      "action %u (%s) is not allowed in a proposal of "

@@ -123,6 +123,16 @@ static void set_actions(struct governance *g, struct entry *e,
 	pending_actions(g, e, (struct bytes){e->actions, e->actions_size});
 }
 
+void contents_sketch(struct entry *e, const struct action_list *actions)
+{
+	e->p.action_count = actions->count;
+	e->p.appeals = appeal_of(actions);
+	e->p.election = summary_of(actions);
+	actions_hash(&e->p.actions_hash, actions);
+	if (actions->count > 0)
+		e->actions = contents_pack(actions, &e->actions_size);
+}
+
 void contents_set(struct governance *g, struct entry *e, struct bytes title,
 		  struct bytes description, const struct action_list *actions)
 {

@@ -44,6 +44,8 @@ void contents_actions(const struct entry *e, struct action_list *out,
 /* False unless the actions that are kept are an election. */
 bool contents_election(const struct entry *e, struct election_definition *out);
 void contents_drop(struct entry *e);
+/* Give actions to an entry that is not part of the state, for a forecast. */
+void contents_sketch(struct entry *e, const struct action_list *actions);
 
 /* Take actions back from their record. False: they are not the proposal's. */
 bool contents_load(struct entry *e, struct bytes actions);

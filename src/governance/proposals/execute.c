@@ -61,20 +61,26 @@ static enum err check_step(const struct stage *s,
 	if (param_check_range(info, to, token, text))
 		return ERR_PARAMETER_BOUNDS;
 	if (info->step != 0 && step > info->step)
-		return err_set(
-			text, ERR_PARAMETER_BOUNDS,
-			"%s would change from %s to %s; the largest allowed "
-			"step is %s, so this takes %" PRIu64
-			" successive votes, the first for %s",
-			info->name, param_format(info->unit, from, token).text,
-			param_format(info->unit, to, token).text,
-			param_format(info->unit, info->step, token).text,
-			(step - 1) / info->step + 1,
-			param_format(info->unit,
-				     to > from ? from + info->step
-					       : from - info->step,
-				     token)
-				.text);
+		return err_advise(
+			text,
+			err_set(text, ERR_PARAMETER_BOUNDS,
+				"%s would change from %s to %s; the largest "
+				"allowed "
+				"step is %s, so this takes %" PRIu64
+				" successive votes, the first for %s",
+				info->name,
+				param_format(info->unit, from, token).text,
+				param_format(info->unit, to, token).text,
+				param_format(info->unit, info->step, token)
+					.text,
+				(step - 1) / info->step + 1,
+				param_format(info->unit,
+					     to > from ? from + info->step
+						       : from - info->step,
+					     token)
+					.text),
+			"submit each step once the previous step is in force "
+			"and parameter.cooldown_ms has passed");
 	return ERR_OK;
 }
 
@@ -132,11 +138,11 @@ static enum err refuse_unknown(const struct stage *s, struct bytes name,
 			       "unknown or fixed parameter \"%.*s\"",
 			       (int)name.size, (const char *)name.data);
 	governance_param_info(&info, index);
-	return err_set(text, ERR_PARAMETER_BOUNDS,
-		       "%s requires protocol version %u, but the network runs "
-		       "version %u",
-		       info.name, info.since,
-		       governance_protocol(s->g, s->x->height));
+	err_set(text, ERR_PARAMETER_BOUNDS,
+		"%s requires protocol version %u, but the network runs "
+		"version %u",
+		info.name, info.since, governance_protocol(s->g, s->x->height));
+	return err_advise(text, ERR_PARAMETER_BOUNDS, HINT_ACTIVATE_VERSION);
 }
 
 /* A mistyped value could slow the network too much for a vote to correct it. */
@@ -819,10 +825,11 @@ static enum err stage_all(struct stage *s, const struct action_list *actions,
 
 		err = stage_one(s, &change, actions, i, &why);
 		if (err && actions_are_election(actions))
-			return err_set(text, err, "%s", why.text);
+			err_set(text, err, "%s", why.text);
+		else if (err)
+			err_set(text, err, "action %u: %s", i + 1, why.text);
 		if (err)
-			return err_set(text, err, "action %u: %s", i + 1,
-				       why.text);
+			return err_advise(text, err, why.hint);
 		if (out)
 			out[i] = change;
 		members = members || actions->list[i].kind == ACTION_VALIDATORS;

@@ -117,13 +117,17 @@ void end_proposal(struct governance *g, struct entry *e, enum proposal_state to,
 		appeal_ended(g, &e->p);
 }
 
-void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
+void submission_classify(const struct governance *g, struct entry *e)
 {
 	rules_from_params(&e->p.rules, &g->params, e->p.type);
 	protection_classify(g, e, &e->p);
 	thresholds_require(g, e, &e->p);
-	office_call(g, e);
-	office_adapt_rules(g, &e->p);
+}
+
+void submission_schedule(const struct governance *g, struct entry *e,
+			 uint64_t time_ms)
+{
+	office_adapt_rules(g, e, &e->p);
 	second_call_plan(g, e);
 	second_call_halve(g, e, &e->p);
 	slots_assign(g, e);
@@ -138,6 +142,13 @@ void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 		       e->p.starts_ms ? e->p.starts_ms : e->p.voting_start_ms);
 	roll_prepare(g, e, &e->p);
 	terms_adapt_rules(g, &e->p);
+}
+
+void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
+{
+	submission_classify(g, e);
+	office_call(g, e);
+	submission_schedule(g, e, time_ms);
 	if (e->p.ratifies == 0 && e->p.conditions.run_off_of == 0 &&
 	    e->p.conditions.meeting == 0 && !appeal_is_free(g, &e->p))
 		deposit_lock(g, e);
@@ -172,6 +183,23 @@ static bool continue_census(struct governance *g)
 	       !electorate_count_some(g, &at, &total, &outside);
 }
 
+void opening_fix_rules(const struct governance *g, const struct entry *e,
+		       struct proposal *p, uint64_t time_ms)
+{
+	rules_from_params(&p->rules, &g->params, p->type);
+	protection_classify(g, e, p);
+	thresholds_require(g, e, p);
+	office_adapt_rules(g, e, p);
+	second_call_halve(g, e, p);
+	appeal_adapt_rules(g, p);
+	dates_schedule(p, &g->params, time_ms);
+	short_vote_open(p, &e->p);
+	if (meeting_state_of(g, p) == MEETING_ANNOUNCED)
+		p->rules.late_window_ms = 0;
+	roll_prepare(g, e, p);
+	terms_adapt_rules(g, p);
+}
+
 /* The snapshot: rules and totals as of this block, and its height, as of which
  * accounts are read from now on. The proposal stays due, and unchanged, until
  * its electorate has been counted. */
@@ -184,20 +212,9 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 
 	if (outage_postpone(g, e) || continue_census(g))
 		return;
-	rules_from_params(&p.rules, &g->params, p.type);
-	protection_classify(g, e, &p);
-	thresholds_require(g, e, &p);
-	office_adapt_rules(g, &p);
-	second_call_halve(g, e, &p);
-	appeal_adapt_rules(g, &p);
-	dates_schedule(&p, &g->params, time_ms);
-	short_vote_open(&p, &e->p);
-	if (meeting_state_of(g, &p) == MEETING_ANNOUNCED)
-		p.rules.late_window_ms = 0;
+	opening_fix_rules(g, e, &p, time_ms);
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
-	roll_prepare(g, e, &p);
-	terms_adapt_rules(g, &p);
 	proposal_snapshot(&snapshot, &p);
 	if (!electorate_count_some(g, &snapshot, &p.total, &outside))
 		return;

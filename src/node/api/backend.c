@@ -1,6 +1,7 @@
 /* The admin socket's questions, answered from the node's parts. */
 #include "node/state.h"
 
+#include "admin/advice.h"
 #include "bridge/bridge.h"
 #include "node/api/backend.h"
 #include "base/arena.h"
@@ -384,7 +385,8 @@ void backend_answer(void *context, uint64_t ticket,
 	else if (own_txs_is_ticket(ticket))
 		own_txs_answer(n->own_txs, outcome, ticket);
 	else
-		admin_submit_done(n->admin, ticket, &result);
+		admin_submit_done_advising(n->admin, ticket, &result,
+					   outcome->hint);
 }
 
 /* --- Stored blocks and transactions --- */

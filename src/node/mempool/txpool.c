@@ -216,10 +216,13 @@ static void answer_all(struct txpool *pool, struct pooled *p,
 	}
 }
 
-static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
-		   enum err code, const char *text, uint32_t retry_after_ms)
+static void refuse_advising(struct txpool *pool, uint64_t ticket,
+			    const struct hash *id, enum err code,
+			    const char *text, const char *hint,
+			    uint32_t retry_after_ms)
 {
-	struct txpool_outcome outcome = {.refused = code, .text = text};
+	struct txpool_outcome outcome = {
+		.refused = code, .text = text, .hint = hint};
 
 	if (ticket == 0)
 		return;
@@ -228,6 +231,12 @@ static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
 	outcome.is_invalid = !id && code == ERR_MALFORMED;
 	outcome.retry_after_ms = retry_after_ms;
 	pool->config.answer(pool->config.context, ticket, &outcome);
+}
+
+static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
+		   enum err code, const char *text, uint32_t retry_after_ms)
+{
+	refuse_advising(pool, ticket, id, code, text, NULL, retry_after_ms);
 }
 
 /* --- Used nonces and replaced keys --- */
@@ -812,9 +821,10 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	if (e == ERR_OK)
 		e = admit_rates(pool, &tx, source, &retry_after_ms, &text);
 	if (e != ERR_OK) {
-		refuse(pool, ticket, &tx.id, e, text.text,
-		       e == ERR_BUSY || e == ERR_RATE_LIMITED ? retry_after_ms
-							      : 0);
+		refuse_advising(pool, ticket, &tx.id, e, text.text, text.hint,
+				e == ERR_BUSY || e == ERR_RATE_LIMITED
+					? retry_after_ms
+					: 0);
 		return;
 	}
 	keep(pool, &tx, until_final, ticket);

@@ -29,6 +29,7 @@ struct txpool_outcome {
 	enum err refused; /* ERR_OK: accepted, or final with what follows */
 	uint32_t retry_after_ms;
 	const char *text; /* borrowed; NULL for none */
+	const char *hint; /* as in struct err_text */
 	uint64_t height;  /* 0: accepted, not final */
 	uint32_t index;
 	uint32_t code;

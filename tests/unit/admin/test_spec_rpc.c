@@ -215,6 +215,15 @@ static bool is_tested_with_processes(const char *name)
 		"relay.set_aside",
 		"upgrade_warning",
 		"forecast",
+		"postponed_to",
+		"postponed_from",
+		"postponed",
+		"elections_remain",
+		"cannot_pass",
+		"cannot_pass.cause",
+		"cannot_pass.voters",
+		"cannot_pass.quorum_required",
+		"cannot_pass.retry_ms",
 		"key_wait_end_ms",
 		"link_act",
 		"link_expires_ms",
@@ -568,7 +577,8 @@ static bool needs_real_node(enum rpc_method_id id)
 	       id == RPC_PLAINTEXT_LIST || id == RPC_PROXY_LIST ||
 	       id == RPC_POWER_GET || id == RPC_POWER_HOLDER ||
 	       id == RPC_POWER_REQUEST || id == RPC_MEETING_GET ||
-	       id == RPC_MEETING_LIST || id == RPC_MEETING_FORECAST;
+	       id == RPC_MEETING_LIST || id == RPC_MEETING_FORECAST ||
+	       id == RPC_MEETING_OUTLOOK || id == RPC_PROPOSAL_FORECAST;
 }
 
 static void check_actions(struct fake *f)

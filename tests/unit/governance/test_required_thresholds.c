@@ -1,5 +1,6 @@
 /* Tests of the thresholds that an effect requires. The fixture also applies
  * every block to a reloaded state. SPEC authority 1.1 and 2.1. */
+#include "governance/authority/forecast.h"
 #include "governance/authority/thresholds.h"
 #include "governance/elections/support.h"
 #include "tests/unit/support/definition_fixture.h"
@@ -201,11 +202,9 @@ static void only_shared_rules_need_two_thirds(void **state)
 
 static uint16_t quorum_for(enum proposal_type type, struct action a)
 {
-	unsigned raised;
+	const struct vote_plan plan = {.type = type, .actions = {&a, 1}};
 
-	return thresholds_forecast(gov(), type, &(struct action_list){&a, 1},
-				   &raised)
-		.quorum_bp;
+	return forecast_rules(gov(), &plan).quorum_bp;
 }
 
 static uint16_t quorum_to_set(const char *key)

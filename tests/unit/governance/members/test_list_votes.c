@@ -1,6 +1,6 @@
 /* Tests of list votes, new links and pending keys. SPEC authority 2.2 and 2.5,
  * SPEC members 4.9, 5.3 and 6.9. */
-#include "governance/authority/eligibility.h"
+#include "governance/authority/forecast.h"
 #include "governance/authority/roll.h"
 #include "governance/members/general_appeal.h"
 #include "governance/members/key_limits.h"
@@ -171,11 +171,19 @@ static void newcomers_elect_a_named_office_from_version_12(void **state)
 		    ERR_NOT_ELIGIBLE);
 }
 
+static struct vote_forecast latest_forecast(void)
+{
+	struct vote_forecast f;
+
+	forecast_proposal(&f, gov(), proposal_of(latest()), 0);
+	return f;
+}
+
 static void assert_base(uint32_t base)
 {
 	const struct proposal *p = proposal_of(latest());
 
-	assert_int_equal(eligibility_forecast(gov(), p).base, base);
+	assert_int_equal(latest_forecast().base, base);
 	wait_until(p->voting_start_ms);
 	assert_int_equal(base_of(latest()), base);
 }
@@ -194,9 +202,7 @@ static void texts_and_elections_have_the_same_base(void **state)
 	assert_does(0, submit());
 	assert_base(11);
 	assert_does(0, stand(call_election()));
-	assert_int_equal(eligibility_forecast(gov(), proposal_of(latest()))
-				 .without_access,
-			 58);
+	assert_int_equal(latest_forecast().without_access, 58);
 	assert_base(11);
 	assert_does(0, new_council());
 	assert_base(3);

@@ -1,0 +1,315 @@
+#include "governance/meetings/outlook.h"
+
+#include "governance/authority/forecast.h"
+#include "governance/authority/resolutions.h"
+#include "governance/meetings/meetings.h"
+#include "governance/offices/offices.h"
+
+#include <string.h>
+
+/* Other meetings between a postponed meeting and its replacement. */
+#define NEIGHBOURS_MAX	16U
+#define SEARCH_LIMIT_MS (3650 * MS_DAY)
+#define MINUTE_MS	(60 * MS_SECOND)
+
+const char *item_fate_name(uint32_t fate)
+{
+	static const char *const NAMES[] = {
+		[FATE_CANCELLED] = "cancelled",
+		[FATE_OPENS] = "opens",
+		[FATE_OPENS_WITH_CANDIDATE] = "opens_with_candidate",
+		[FATE_OPENS_WITH_SEAT] = "opens_with_seat",
+		[FATE_CONTINUES] = "continues",
+	};
+
+	return fate < sizeof(NAMES) / sizeof(*NAMES) ? NAMES[fate] : NULL;
+}
+
+/* ---- The fate of the items ---- */
+
+static bool is_cancelled_with(const struct governance *g,
+			      const struct meeting *m, const struct entry *e,
+			      uint64_t now_ms)
+{
+	return m->state == MEETING_PLANNED ||
+	       (m->state == MEETING_ANNOUNCED && now_ms < m->starts_ms &&
+		!item_survives_cancellation(g, e));
+}
+
+static void foresee_opening(struct item_outlook *out,
+			    const struct governance *g, const struct entry *e,
+			    uint64_t now_ms)
+{
+	const struct proposal *p = &e->p;
+	struct vote_forecast f;
+
+	forecast_opening(&f, g, p,
+			 p->voting_start_ms > now_ms ? p->voting_start_ms
+						     : now_ms);
+	out->fate = f.lacks_candidates ? FATE_OPENS_WITH_CANDIDATE : FATE_OPENS;
+	if (f.obstacle == VOTE_OBSTACLE_NO_SEAT)
+		out->fate = FATE_OPENS_WITH_SEAT;
+	out->opens_ms = f.vote.voting_start_ms;
+	out->ends_ms = f.vote.voting_end_ms;
+	out->may_withdraw = withdrawal_check(g, e, NULL) == ERR_OK;
+}
+
+/* An announced election gets its number of seats only at the opening. */
+static bool may_have_run_off(const struct governance *g,
+			     const struct proposal *p)
+{
+	const struct office *o = office_of_proposal(g, p->number);
+
+	if (!o || p->conditions.run_off_of > 0)
+		return false;
+	if (proposal_was_opened(p))
+		return p->conditions.needs_majority && p->election.seats == 1;
+	return p->conditions.is_protected && !o->rules.plurality;
+}
+
+void meeting_outlook(struct meeting_outlook *out, const struct governance *g,
+		     const struct meeting *m, uint64_t now_ms)
+{
+	out->count = 0;
+	for (uint32_t i = 0; i < m->item_count; i++) {
+		const struct entry *e = entry_of(g, m->items[i]);
+		struct item_outlook *item = &out->items[out->count];
+
+		if (e->p.ended_ms > 0 || e->p.state == STATE_QUEUED)
+			continue;
+		out->count++;
+		*item = (struct item_outlook){e->p.number, FATE_CANCELLED};
+		if (is_cancelled_with(g, m, e, now_ms))
+			continue;
+		item->may_have_run_off = may_have_run_off(g, &e->p);
+		if (e->p.state == STATE_SUBMITTED) {
+			foresee_opening(item, g, e, now_ms);
+			continue;
+		}
+		item->fate = FATE_CONTINUES;
+		item->opens_ms = e->p.voting_start_ms;
+		item->ends_ms = e->p.voting_end_ms;
+	}
+}
+
+/* ---- The second meeting ---- */
+
+static bool is_repeated(const struct governance *g, const struct proposal *p)
+{
+	for (uint32_t n = p->conditions.meeting; n <= g->meetings.count; n++) {
+		const struct meeting *m = meeting_of(g, n);
+
+		for (uint32_t i = 0; i < m->item_count; i++)
+			if (m->terms[i].repeats == p->number &&
+			    governance_proposal(g, m->items[i])->state !=
+				    STATE_CANCELLED)
+				return true;
+	}
+	return false;
+}
+
+uint64_t item_repeatable_until_ms(const struct governance *g,
+				  const struct proposal *p, uint64_t now_ms)
+{
+	const uint64_t until_ms = later(p->ended_ms, MEETING_HORIZON_MS);
+	const uint64_t earliest_ms =
+		later(now_ms, governance_param_global(&g->params,
+						      PARAM_MEETING_NOTICE_MS));
+
+	return p->reason == REASON_BELOW_QUORUM && proposal_is_list_vote(p) &&
+			       !p->conditions.is_from_floor &&
+			       earliest_ms <= until_ms && !is_repeated(g, p)
+		       ? until_ms
+		       : 0;
+}
+
+/* ---- Postponed meetings ---- */
+
+static bool requests_cancellation(const struct meeting *m, uint32_t account)
+{
+	for (uint32_t i = 0; i < m->position_count; i++)
+		if (m->positions[i].account == account)
+			return m->positions[i].cancels;
+	return false;
+}
+
+/* The actions of an election change with its candidates. A more private call
+ * can replace it, and drops its description. */
+static bool is_same_item(const struct proposal *a, const struct proposal *b)
+{
+	if (a->type != b->type || a->election.office != b->election.office)
+		return false;
+	if (a->election.office != OFFICE_NONE)
+		return hash_equal(&a->text_hash, &b->text_hash) ||
+		       b->conditions.replaces > 0;
+	return hash_equal(&a->text_hash, &b->text_hash) &&
+	       hash_equal(&a->actions_hash, &b->actions_hash);
+}
+
+/* A meeting that was announced before the cancellation had its own notice. */
+static bool follows_in_time(const struct governance *g,
+			    const struct meeting *next, const struct meeting *m)
+{
+	const uint64_t notice_ms = next->state == MEETING_PLANNED
+					   ? g->advance.time_ms
+					   : next->announced_ms;
+
+	if (m->announced_ms == 0 || notice_ms == 0)
+		return false;
+	if (m->state == MEETING_ANNOUNCED)
+		return requests_cancellation(m, next->author);
+	return m->state == MEETING_CANCELLED && notice_ms >= m->ended_ms &&
+	       notice_ms <= later(m->starts_ms, MEETING_HORIZON_MS);
+}
+
+static bool replaces(const struct governance *g, const struct meeting *next,
+		     const struct meeting *m)
+{
+	if (!follows_in_time(g, next, m) || strcmp(next->title, m->title) != 0)
+		return false;
+
+	uint32_t place = 0;
+
+	/* The session can insert amendments and run-offs, and append motions.
+	 */
+	for (uint32_t i = 0; i < next->item_count; i++) {
+		const struct entry *e = entry_of(g, next->items[i]);
+
+		if (e->p.conditions.is_from_floor ||
+		    e->p.conditions.run_off_of > 0 || item_is_amendment(&e->p))
+			continue;
+		if (place == m->item_count ||
+		    !is_same_item(governance_proposal(g, m->items[place++]),
+				  &e->p))
+			return false;
+	}
+	return place == m->item_count;
+}
+
+const struct meeting *meeting_postponed_to(const struct governance *g,
+					   const struct meeting *m)
+{
+	for (uint32_t i = 1; i <= NEIGHBOURS_MAX; i++) {
+		const struct meeting *next = meeting_of(g, m->number + i);
+
+		if (!next || replaces(g, next, m))
+			return next;
+	}
+	return NULL;
+}
+
+const struct meeting *meeting_postponed_from(const struct governance *g,
+					     const struct meeting *m)
+{
+	for (uint32_t i = 1; i <= NEIGHBOURS_MAX && i < m->number; i++) {
+		const struct meeting *before = meeting_of(g, m->number - i);
+
+		if (replaces(g, m, before))
+			return meeting_postponed_to(g, before) == m ? before
+								    : NULL;
+	}
+	return NULL;
+}
+
+/* ---- A new date ---- */
+
+static enum err check_state(const struct meeting *m, uint64_t now_ms,
+			    struct err_text *text)
+{
+	if (m->announced_ms == 0)
+		return err_set(text, ERR_WRONG_STATE,
+			       "meeting %u has no notice; cancel the plan, and "
+			       "call the meeting again",
+			       m->number);
+	if (now_ms >= m->starts_ms)
+		return err_set(text, ERR_WRONG_STATE,
+			       "the start of meeting %u has passed", m->number);
+	return ERR_OK;
+}
+
+enum err postponement_check(const struct governance *g,
+			    const struct governance_context *ctx,
+			    const struct meeting *m,
+			    const struct payload_meeting *call,
+			    struct err_text *text)
+{
+	enum err err = check_state(m, expected_ms(ctx), text);
+
+	if (!err)
+		err = meeting_check_form(call, text);
+	return err ? err : notice_check_call(g, ctx, call, m->number, text);
+}
+
+static uint64_t earliest_start_ms(const struct governance *g,
+				  const struct payload_meeting *call,
+				  uint64_t now_ms)
+{
+	uint64_t wait_ms =
+		governance_param_global(&g->params, PARAM_MEETING_NOTICE_MS);
+
+	for (uint32_t i = 0; i < call->item_count; i++) {
+		const struct payload_submit *s = &call->items[i];
+		const uint64_t delay_ms =
+			resolution_delay_ms(g, s->type, &s->actions);
+		const uint64_t nomination_ms = office_item_delay_ms(g, s);
+		const uint64_t item_ms =
+			delay_ms > nomination_ms ? delay_ms : nomination_ms;
+
+		if (item_ms > wait_ms)
+			wait_ms = item_ms;
+	}
+	return (later(now_ms, wait_ms) / MINUTE_MS + 1) * MINUTE_MS;
+}
+
+enum err postponement_bounds(struct postponement *out,
+			     const struct governance *g,
+			     const struct meeting *m,
+			     const struct payload_meeting *call,
+			     uint64_t now_ms, struct err_text *text)
+{
+	const struct governance_context ctx = {.account = m->author,
+					       .height = g->advance.height + 1,
+					       .time_ms = now_ms};
+	struct payload_meeting moved = *call;
+	enum err err = check_state(m, now_ms, text);
+
+	moved.starts_ms = earliest_start_ms(g, call, now_ms);
+	if (!err)
+		err = notice_check_dates(g, &ctx, &moved, m->number, text);
+	if (err)
+		return err;
+	*out = (struct postponement){
+		.earliest_ms = moved.starts_ms,
+		.latest_ms = moved.starts_ms,
+		.needs_cancellation =
+			notice_check_dates(g, &ctx, &moved, 0, NULL) != ERR_OK,
+	};
+	for (uint64_t step = SEARCH_LIMIT_MS / MINUTE_MS; step > 0;) {
+		moved.starts_ms = out->latest_ms + step * MINUTE_MS;
+		if (notice_check_dates(g, &ctx, &moved, m->number, NULL) ==
+		    ERR_OK)
+			out->latest_ms = moved.starts_ms;
+		step = step > 1 ? (step + 1) / 2 : 0;
+	}
+	return ERR_OK;
+}
+
+bool postponement_moves_candidates(const struct governance *g,
+				   const struct proposal *item)
+{
+	return item->state == STATE_SUBMITTED &&
+	       item_survives_cancellation(g, entry_of(g, item->number));
+}
+
+enum err election_drop_candidates(struct action *out, struct arena *arena,
+				  const struct action_list *actions,
+				  struct err_text *text)
+{
+	struct election_definition d;
+
+	if (!election_of_actions(&d, actions))
+		return err_set(text, ERR_MALFORMED, "the item is no election");
+	d.option_count = 0;
+	d.max_choices = 0;
+	return election_pack(out, arena, &d, text);
+}
