@@ -61,6 +61,19 @@ test_authority_property_SOURCES = \
 	tests/generator/authority/world.c \
 	tests/generator/authority/world.h
 test_authority_property_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
+
+check_PROGRAMS += test_forecast_property
+TESTS += test_forecast_property
+test_forecast_property_SOURCES = \
+	tests/generator/authority/club.c \
+	tests/generator/authority/trace.c \
+	tests/generator/authority/world.c \
+	tests/generator/forecast/confirmations.c \
+	tests/generator/forecast/history.c \
+	tests/generator/forecast/promises.h \
+	tests/generator/forecast/test_forecast_property.c \
+	tests/generator/forecast/votes.c
+test_forecast_property_LDADD = $(GENERATOR_LIBS) $(CMOCKA_LIBS)
 endif
 
 EXTRA_DIST += tests/generator/README.md tests/generator/walk/test_replay.sh
