@@ -296,7 +296,8 @@ static enum err check_header(const struct sheet *s, struct err_text *text)
 		if (wanted->flags & SHEET_REQUIRED && !sheet_has(s, c))
 			return fail(s, h->line, text,
 				    "the header has no column \"%.*s\"%s", size,
-				    wanted->headers, advice);
+				    wanted->headers,
+				    wanted->advice ? wanted->advice : advice);
 		if (h->columns[c].rank > UNIT_RANK)
 			note(s, h->line,
 			     "reading \"%s\" as %.*s, without converting its "
@@ -330,7 +331,8 @@ static void note_unused(const struct sheet *s)
 				 used ? ", " : "", cell);
 		cell = sheet_next_field(cell);
 	}
-	if (list[0] && s->header.found < s->format.column_count)
+	if (list[0] && !s->format.expects_unused &&
+	    s->header.found < s->format.column_count)
 		note(s, s->header.line, "ignoring unused columns: %s", list);
 }
 

@@ -37,6 +37,7 @@ struct sheet_column {
 	 * Underscores are allowed, and matter only in error messages. */
 	const char *headers;
 	unsigned flags;
+	const char *advice; /* follows the error if it is missing, or NULL */
 };
 
 struct sheet_format {
@@ -47,7 +48,8 @@ struct sheet_format {
 	char decimal;	      /* '.' or ','; 0: the numbers must tell */
 	/* Callback for notes on skipped input and assumptions; may be NULL. */
 	void (*note)(const char *sentence);
-	const char *advice; /* follows errors about missing columns, or NULL */
+	const char *advice;  /* follows errors about missing columns, or NULL */
+	bool expects_unused; /* other columns get no note */
 	/* No column is matched before sheet_bind, and fields keep the
 	 * apostrophe of sheet_needs_guard. */
 	bool is_open;

@@ -115,6 +115,7 @@ libcli_a_SOURCES = \
 	src/cli/meetings/agenda.c \
 	src/cli/meetings/forecast.c \
 	src/cli/meetings/meetings.h \
+	src/cli/meetings/postpone.c \
 	src/cli/meetings/show.c \
 	src/cli/meetings/steps.c \
 	src/cli/offices/candidates.c \
@@ -252,6 +253,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
+	src/cli/signing/obstacle.c \
+	src/cli/signing/obstacle.h \
 	src/cli/signing/payment_list.c src/cli/signing/payment_list.h \
 	src/cli/signing/pending_key.c src/cli/signing/pending_key.h \
 	src/cli/signing/sealing.c src/cli/signing/sealing.h \

@@ -62,6 +62,7 @@ static const char *finding_label(const char *name)
 	return name;
 }
 
+/* A row's `label` is printed as it is, in place of its name. */
 void show_findings(const struct cli *cli, const json_t *rows, int width)
 {
 	const json_t *row;
@@ -77,7 +78,9 @@ void show_findings(const struct cli *cli, const json_t *rows, int width)
 		fputs(warns ? "!" : show_mark(ok), stdout);
 		color_end(cli);
 		printf(" %-*s %s\n", width,
-		       finding_label(json_get_text(row, "name")),
+		       json_object_get(row, "label")
+			       ? json_get_text(row, "label")
+			       : finding_label(json_get_text(row, "name")),
 		       json_get_text(row, "text"));
 	}
 }

@@ -165,6 +165,8 @@ static const char *outcome(const json_t *result, size_t option)
 {
 	if (lists(result, "winners", option))
 		return json_object_get(result, "budget") ? "funded" : "elected";
+	if (json_get_flag(item(result, "options", option), "unsupported"))
+		return "too little support";
 	return json_get_flag(item(result, "options", option), "withdrawn")
 		       ? "withdrawn"
 		       : "";
@@ -224,7 +226,11 @@ static void show_heading(const json_t *result)
 	putchar('\n');
 	for (size_t i = 0; i < length(result, "options"); i++) {
 		if (json_get_flag(item(result, "options", i), "withdrawn")) {
-			fputs("Withdrawn: ", stdout);
+			fputs(json_get_flag(item(result, "options", i),
+					    "unsupported")
+				      ? "Left out for too little support: "
+				      : "Withdrawn: ",
+			      stdout);
 			put_folded(label(result, i));
 			putchar('\n');
 		}

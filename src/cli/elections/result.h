@@ -1,6 +1,6 @@
 /* Presentation of an election result. Its only input is the JSON of
  * admin/json/count_json.h, with optional `title`, `assumptions`, `weight_unit`,
- * `weight_decimals`, and `name` and `id` for each option. */
+ * `weight_decimals`, and `name`, `id` and `unsupported` for each option. */
 #ifndef BCAI_CLI_ELECTIONS_RESULT_H
 #define BCAI_CLI_ELECTIONS_RESULT_H
 

@@ -83,6 +83,24 @@ static void show_tie_order(const json_t *order)
 		putchar('\n');
 }
 
+/* The count treats an option with too little support as withdrawn. */
+static void show_rounds(struct cli *cli, const json_t *view)
+{
+	json_auto_t *result = json_deep_copy(json_object_get(view, "result"));
+	const json_t *rows = json_object_get(json_object_get(view, "election"),
+					     "unsupported");
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		json_t *option = json_array_get(
+			json_object_get(result, "options"),
+			json_get_number(json_array_get(rows, i), "option") - 1);
+
+		if (option)
+			json_put_flag(option, "unsupported", true);
+	}
+	result_show(cli, result);
+}
+
 static void show_election(struct cli *cli, const json_t *view)
 {
 	const json_t *proposal = json_object_get(view, "proposal");
@@ -101,7 +119,7 @@ static void show_election(struct cli *cli, const json_t *view)
 				 false);
 	if (json_is_object(counted)) {
 		putchar('\n');
-		result_show(cli, json_object_get(view, "result"));
+		show_rounds(cli, view);
 	} else if (json_is_array(json_object_get(election, "winners"))) {
 		puts("result   the node did not return the rounds; try again, "
 		     "or see the winners with `tally`");

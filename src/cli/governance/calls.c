@@ -1,12 +1,9 @@
 #include "cli/governance/calls.h"
 
 #include "base/clock.h"
-#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/obstacle.h"
 #include "cli/signing/sign.h"
-#include "governance/authority/protection.h"
-#include "governance/authority/short_vote.h"
-#include "governance/elections/definition.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -55,52 +52,18 @@ void calls_show_repetition(const json_t *tally)
 		       show_time(until_ms));
 }
 
-static uint64_t period_of(const json_t *params, uint32_t type, const char *rule)
-{
-	char name[PARAM_NAME_BYTES];
-
-	(void)snprintf(name, sizeof(name), "%s.%s", proposal_type_name(type),
-		       rule);
-	return rules_listed_param(params, name);
-}
-
-/* Without a chosen start, only the ledger knows when nominations end. */
-static bool may_be_short(const json_t *params, const struct payload_submit *s)
-{
-	struct election_definition d;
-	const uint64_t start_ms =
-		s->starts_ms ? s->starts_ms
-			     : clock_wall_ms() +
-				       period_of(params, s->type, "delay_ms");
-
-	return (!s->starts_ms && election_of_actions(&d, &s->actions) &&
-		d.office != OFFICE_NONE) ||
-	       period_is_short(clock_span_ms(start_ms, s->ends_ms),
-			       period_of(params, s->type, "voting_ms"));
-}
-
 void calls_note_short_vote(struct cli *cli, const struct payload_submit *s)
 {
-	if (s->ends_ms == 0 || s->type == TYPE_EMERGENCY ||
-	    cli_signs_offline(cli))
-		return;
+	json_auto_t *f = s->ends_ms == 0 || cli_signs_offline(cli)
+				 ? NULL
+				 : obstacle_forecast(cli, s);
 
-	json_t *params = rules_lookup(cli, "params.list", NULL);
-	const uint64_t default_ms = period_of(params, s->type, "voting_ms");
-
-	if (rules_listed_param(params, "members.protection") &&
-	    may_be_short(params, s))
-		cli_note(cli,
-			 "note: a vote of less than %s ends on time only if %s "
-			 "cast their own ballots; otherwise it "
-			 "continues for %s",
-			 show_duration(default_ms < SHORT_VOTE_MS
-					       ? default_ms
-					       : SHORT_VOTE_MS),
-			 protection_concerns_authority(&s->actions)
-				 ? "two thirds of the members, plus one for "
-				   "each vote by proxy,"
-				 : "more than half of the members",
-			 show_duration(default_ms));
-	json_decref(params);
+	if (json_get_number(f, "continuation_ms") > 0)
+		cli_note(
+			cli,
+			"note: this short vote ends on time only if %s of %s "
+			"cast their own ballots; otherwise it continues for %s",
+			show_count(json_get_number(f, "attendance_required")),
+			show_some(json_get_number(f, "base"), "member"),
+			show_duration(json_get_number(f, "continuation_ms")));
 }

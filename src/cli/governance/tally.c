@@ -14,6 +14,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/calls.h"
+#include "cli/signing/obstacle.h"
 #include "cli/signing/privacy.h"
 #include "cli/signing/sign.h"
 #include "governance/voting/tally.h"
@@ -575,6 +576,14 @@ static void show_extension(struct cli *cli, const json_t *o)
 		       show_duration(json_get_number(o, "extended_ms")));
 }
 
+/* The verdict below a proposal's headline is computed from its nested tally. */
+static void show_obstacle(const json_t *o)
+{
+	obstacle_print(stdout, "warning   ", o);
+	json_object_set(json_object_get(o, "tally"), "cannot_pass",
+			json_object_get(o, "cannot_pass"));
+}
+
 /* "#41 "Raise the quorum"   VOTING   closes 2026-11-24 13:00:00 UTC (5 h)" */
 void tally_show_headline(struct cli *cli, const json_t *o)
 {
@@ -620,6 +629,7 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 	meeting_show_item(o);
 	repeat_show_losses(o);
 	review_show(o);
+	show_obstacle(o);
 	if (strcmp(state, "queued") == 0 && !review_shows_waiting(o) &&
 	    json_get_number(o, "execute_after_ms"))
 		printf("timelock  until %s\n",
@@ -767,6 +777,8 @@ void tally_show_votes(struct cli *cli, const json_t *tally, bool explain)
 		show_not_voted(cli, tally);
 	if (voting && conceals)
 		puts("the choices are hidden until voting ends");
+	else if (voting && json_object_get(tally, "cannot_pass"))
+		puts("if nothing changes: WILL BE CANCELLED");
 	else if (voting && json_is_false(member(tally, "attendance", "met")))
 		puts("if the time were up now: WOULD CONTINUE");
 	else if (voting)

@@ -1,6 +1,7 @@
 #include "cli/mail/agenda.h"
 
 #include "admin/json/json.h"
+#include "cli/mail/compose.h"
 #include "cli/mail/message.h"
 
 #include <string.h>
@@ -82,5 +83,27 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 	mail_add_line(out, json_get_text(found, "place"));
 	for (size_t i = 0; !e && i < json_array_size(agenda); i++)
 		e = add_item(node, out, p, found, i + 1);
+	return e;
+}
+
+enum err mail_remaining_elections(struct mail_node *node, struct buffer *out,
+				  const struct mail_phrases *p,
+				  uint64_t meeting)
+{
+	json_auto_t *outlook = NULL;
+	const enum err e =
+		mail_node_call(node, "meeting.outlook",
+			       cli_params_number("meeting", meeting), &outlook);
+	const json_t *item = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(outlook, "items"), i, item) {
+		buffer_print(out, "\n* ");
+		mail_add_unlinked(out, json_get_text(item, "title"));
+		buffer_print(out, "\n  %s", p->voting_period);
+		mail_add_local_time(out, json_get_number(item, "opens_ms"));
+		buffer_print(out, " – ");
+		mail_add_local_time(out, json_get_number(item, "ends_ms"));
+	}
 	return e;
 }

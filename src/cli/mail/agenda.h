@@ -10,5 +10,9 @@
  * motions stay usable, because the conveners have approved them. */
 enum err mail_agenda(struct mail_node *node, struct buffer *out,
 		     const struct mail_phrases *p, uint64_t meeting) MUST_USE;
+/* Likewise, the elections that open although the meeting is cancelled. */
+enum err mail_remaining_elections(struct mail_node *node, struct buffer *out,
+				  const struct mail_phrases *p,
+				  uint64_t meeting) MUST_USE;
 
 #endif

@@ -6,7 +6,7 @@
 
 #define ID_BYTES 16
 
-static void add_local_time(struct buffer *out, uint64_t ms)
+void mail_add_local_time(struct buffer *out, uint64_t ms)
 {
 	struct tm date = words_date(ms);
 	const time_t seconds = timegm(&date);
@@ -28,7 +28,8 @@ static void add_notice(struct buffer *out, const json_t *notice)
 	add_heading(out, notice);
 	buffer_print(out, "\n%s", json_get_text(notice, "body"));
 	if (json_get_number(notice, "deadline_ms"))
-		add_local_time(out, json_get_number(notice, "deadline_ms"));
+		mail_add_local_time(out,
+				    json_get_number(notice, "deadline_ms"));
 	buffer_print(out, "%s\n%s\n\n", json_get_text(notice, "agenda"),
 		     json_get_text(notice, "link"));
 }

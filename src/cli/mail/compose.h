@@ -15,6 +15,8 @@ json_t *mail_compose_test(const struct mail_settings *settings,
 /* Encode either result with this Message-ID. The caller drops the buffer. */
 struct buffer *mail_compose_encode(const struct mail_settings *settings,
 				   const json_t *letter, const char *id);
+/* Append a time in the time zone of the mail settings. */
+void mail_add_local_time(struct buffer *out, uint64_t ms);
 /* A random Message-ID, without its domain. */
 json_t *mail_compose_id(void);
 

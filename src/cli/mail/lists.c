@@ -37,9 +37,6 @@ static void print_note(const char *sentence)
 {
 	struct err_text text;
 
-	/* Lists have many columns that mail does not need. */
-	if (strstr(sentence, "ignoring unused columns"))
-		return;
 	snprintf(text.text, sizeof(text.text), "%s", sentence);
 	mail_mask_secrets(text.text);
 	input_note(text.text);
@@ -197,7 +194,8 @@ void mail_lists_parse(struct mail_lists *lists, struct bytes raw,
 	const struct sheet_format format = {.columns = columns,
 					    .column_count = COLUMNS,
 					    .encoding = encoding,
-					    .note = print_note};
+					    .note = print_note,
+					    .expects_unused = true};
 	struct reading r = {lists, settings, genesis, NULL};
 	struct err_text text = {""};
 	enum err e;

@@ -160,6 +160,18 @@ static bool put_agenda(const struct collector *c, json_t *notice,
 	return !e;
 }
 
+static bool put_elections(const struct collector *c, json_t *notice,
+			  uint64_t number)
+{
+	struct buffer *text = buffer_new("", 0);
+	const enum err e = mail_remaining_elections(
+		c->node, text, mail_phrases_of(c->words), number);
+
+	json_put(notice, "agenda", json_text(text->data, text->size));
+	buffer_drop(&text);
+	return !e;
+}
+
 /* A reminder takes the time of the vote's opening, because its own time moves
  * when the vote is extended. A continued or restored vote gets a second
  * reminder. */
@@ -190,8 +202,10 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	if (!is_wanted(c, entry, is_urgent))
 		return;
 	notice = new_notice(entry);
-	if (strcmp(entry->kind, "meeting") == 0 &&
-	    !put_agenda(c, notice, entry->number)) {
+	if ((strcmp(entry->kind, "meeting") == 0 &&
+	     !put_agenda(c, notice, entry->number)) ||
+	    (entry->body == c->words->election_remains &&
+	     !put_elections(c, notice, entry->number))) {
 		json_decref(notice);
 		return;
 	}

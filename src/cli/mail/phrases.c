@@ -49,6 +49,7 @@ static const struct mail_phrases LANGUAGES[] = {
 			     "new link or a new key cannot vote on this item.",
 		.second_meeting = "Second meeting: this item is decided "
 				  "without a quorum, and cannot be amended.",
+		.voting_period = "Voting period: ",
 		.readdressed = "Your email address was changed: ",
 		.only_warnings =
 			"A registrar has replaced this address. It now gets "
@@ -110,6 +111,7 @@ static const struct mail_phrases LANGUAGES[] = {
 		.second_meeting =
 			"Zweite Versammlung: Dieser Punkt wird ohne Quorum "
 			"entschieden und kann nicht geändert werden.",
+		.voting_period = "Abstimmungszeitraum: ",
 		.readdressed = "Ihre E-Mail-Adresse wurde geändert: ",
 		.only_warnings =
 			"Die Registerführung hat diese Adresse ersetzt. "
@@ -164,6 +166,7 @@ static const struct mail_phrases LANGUAGES[] = {
 			     "pueden votar este punto.",
 		.second_meeting = "Segunda convocatoria: este punto se decide "
 				  "sin cuórum y no admite enmiendas.",
+		.voting_period = "Periodo de votación: ",
 		.readdressed = "Su dirección de correo ha cambiado: ",
 		.only_warnings =
 			"Un registrador ha sustituido esta dirección. Aquí "
@@ -223,6 +226,7 @@ static const struct mail_phrases LANGUAGES[] = {
 			     "peuvent pas voter sur ce point.",
 		.second_meeting = "Seconde assemblée : ce point est décidé "
 				  "sans quorum et ne peut pas être amendé.",
+		.voting_period = "Période de vote : ",
 		.readdressed = "Votre adresse de courriel a été modifiée : ",
 		.only_warnings =
 			"Un responsable du registre a remplacé cette adresse. "

@@ -8,26 +8,12 @@
 #include "cli/signing/resolve_id.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/verified_proposal.h"
-#include "governance/meetings/meeting.h"
+#include "governance/meetings/outlook.h"
 
 #include <string.h>
 #include <strings.h>
 
 #define DEFAULT_WINDOW_MS (4 * MS_HOUR)
-
-/* The memory that an item borrows. */
-struct item_source {
-	struct verified_proposal draft;
-	struct action action;
-	struct election_request request; /* without an office for other items */
-	bool has_privacy;
-};
-
-struct agenda {
-	struct payload_submit items[MEETING_AGENDA_MAX];
-	struct item_source sources[MEETING_AGENDA_MAX];
-	uint32_t count;
-};
 
 static bool is_option(const struct cli_given *given, const char *name)
 {
@@ -80,6 +66,31 @@ static int add_item(struct cli *cli, struct agenda *a,
 	if (is_option(given, "elect"))
 		source->request.office = given->value;
 	return CLI_EXIT_OK;
+}
+
+int agenda_copy_item(struct cli *cli, struct agenda *a, uint32_t number,
+		     bool with_candidates)
+{
+	const struct cli_given copy = {.name = "copy", .number = number};
+	struct err_text text = {""};
+	const int failed = add_item(cli, a, &copy);
+
+	if (failed || with_candidates)
+		return failed;
+
+	struct payload_submit *item = &a->items[a->count - 1];
+	struct item_source *source = &a->sources[a->count - 1];
+	const enum err err = election_drop_candidates(
+		&source->action, &source->draft.arena, &item->actions, &text);
+
+	item->actions.list = &source->action;
+	return err ? cli_fail_code(cli, err, text.text) : CLI_EXIT_OK;
+}
+
+void agenda_fini(struct agenda *a)
+{
+	for (uint32_t i = 0; i < a->count; i++)
+		verified_proposal_fini(&a->sources[i].draft);
 }
 
 static int choose_seats(struct cli *cli, struct agenda *a, const char *word)
@@ -171,13 +182,12 @@ static int send_items(struct cli *cli, struct payload_meeting step)
 	step.item_count = a.count;
 	if (!failed)
 		failed = meeting_send(cli, step);
-	for (uint32_t i = 0; i < a.count; i++)
-		verified_proposal_fini(&a.sources[i].draft);
+	agenda_fini(&a);
 	return failed;
 }
 
-static enum err read_window(struct cli *cli, struct payload_meeting *step,
-			    struct err_text *text)
+enum err agenda_read_window(struct cli *cli, struct payload_meeting *step,
+			    uint64_t default_ms, struct err_text *text)
 {
 	const char *from = cli_option(cli, "from");
 	uint64_t day_end_ms = 0;
@@ -189,8 +199,7 @@ static enum err read_window(struct cli *cli, struct payload_meeting *step,
 		return err_set(text, ERR_USAGE,
 			       "--from needs a time of day, such as "
 			       "\"2027-03-12 19:00\"");
-	step->ends_ms =
-		cli_value(cli, "until", step->starts_ms + DEFAULT_WINDOW_MS);
+	step->ends_ms = cli_value(cli, "until", step->starts_ms + default_ms);
 	if (step->ends_ms <= step->starts_ms ||
 	    step->ends_ms - step->starts_ms > MEETING_WINDOW_MAX_MS)
 		return err_set(text, ERR_USAGE,
@@ -212,7 +221,7 @@ static int cmd_MEETING_CALL(struct cli *cli)
 	if (!signer || step.title.size == 0 || !cli_option(cli, "from"))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--as, --title and --from are required");
-	if (read_window(cli, &step, &text))
+	if (agenda_read_window(cli, &step, DEFAULT_WINDOW_MS, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 
 	const int failed = chair ? id_recipient(cli, chair, &step.chair)

@@ -1,10 +1,11 @@
-/* The expected quorum and voters of a meeting's items, as text. */
+/* The expected quorum, voters and fate of a meeting's items, as text. */
 #include "cli/meetings/meetings.h"
 
 #include "base/arena.h"
 #include "base/hex.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/signing/obstacle.h"
 #include "governance/proposals/actions.h"
 #include "governance/proposals/proposal.h"
 
@@ -37,6 +38,18 @@ static void print_refused(FILE *out, struct cli *cli, const json_t *f)
 	fputs(count > json_array_size(refused) ? " and others\n" : "\n", out);
 }
 
+static void print_awaited(FILE *out, const json_t *item)
+{
+	if (json_is_object(item))
+		fprintf(out,
+			"  warning: #%" PRIu64
+			" on the same subject is still open until %s; a second "
+			"meeting without a quorum can be called only after it "
+			"has missed its quorum\n",
+			json_get_number(item, "proposal"),
+			show_time(json_get_number(item, "ends_ms")));
+}
+
 /* Continues a line that names the item. */
 static void print_forecast(FILE *out, struct cli *cli, const json_t *f)
 {
@@ -64,6 +77,15 @@ static void print_forecast(FILE *out, struct cli *cli, const json_t *f)
 			is_roll_vote ? "cannot vote"
 				     : "must first accept a link");
 	print_refused(out, cli, f);
+	print_awaited(out, json_object_get(f, "awaits"));
+	obstacle_print(out, "  warning: ", f);
+	if (json_get_flag(f, "lacks_candidates"))
+		fputs("  no candidate yet; it is cancelled unless somebody "
+		      "stands\n",
+		      out);
+	if (json_get_flag(f, "provisional"))
+		fputs("  a pending decision or register act can change this\n",
+		      out);
 }
 
 static json_t *params_of(const struct payload_submit *item, uint64_t starts_ms)
@@ -128,4 +150,141 @@ void forecast_show_agenda(struct cli *cli, const json_t *meeting)
 		print_forecast(stdout, cli, f);
 		heading = "";
 	}
+}
+
+/* ---- The fate of the items ---- */
+
+static bool has_fate(const json_t *item, const char *fate)
+{
+	return strcmp(json_get_text(item, "fate"), fate) == 0;
+}
+
+static void print_fate(const json_t *item)
+{
+	const uint64_t opens_ms = json_get_number(item, "opens_ms");
+	const uint64_t ends_ms = json_get_number(item, "ends_ms");
+
+	fprintf(stderr, "  #%" PRIu64 " \"%s\"",
+		json_get_number(item, "proposal"),
+		json_get_text(item, "title"));
+	if (has_fate(item, "continues"))
+		fprintf(stderr, " stays open until %s", show_time(ends_ms));
+	else if (opens_ms > 0)
+		fprintf(stderr, " opens %s and runs until %s",
+			show_time(opens_ms), show_time(ends_ms));
+	if (has_fate(item, "opens_with_candidate"))
+		fputs(", but only if somebody stands first", stderr);
+	if (has_fate(item, "opens_with_seat"))
+		fputs(", but only if a seat is vacant or due by then", stderr);
+	fputs(json_get_flag(item, "may_have_run_off")
+		      ? "; a run-off can follow\n"
+		      : "\n",
+	      stderr);
+}
+
+void outlook_show(struct cli *cli, const json_t *outlook, const char *heading)
+{
+	const json_t *items = json_object_get(outlook, "items");
+
+	for (size_t i = 0; i < json_array_size(items); i++) {
+		if (has_fate(json_array_get(items, i), "cancelled"))
+			continue;
+		if (heading)
+			cli_note(cli, "%s", heading);
+		heading = NULL;
+		print_fate(json_array_get(items, i));
+	}
+}
+
+void outlook_show_limits(struct cli *cli, const json_t *outlook)
+{
+	const json_t *limits = json_object_get(outlook, "postponement");
+
+	if (json_is_object(limits))
+		cli_note(cli, "the new start can be from %s to %s",
+			 show_time(json_get_number(limits, "earliest_ms")),
+			 show_time(json_get_number(limits, "latest_ms")));
+}
+
+/* After a withdrawal, the chair still chooses the dates of the other items. */
+static json_t *remaining_items(const json_t *outlook,
+			       const struct payload_meeting *step)
+{
+	json_t *remaining = json_array();
+	json_t *item = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(outlook, "items"), i, item) {
+		if (has_fate(item, "cancelled") ||
+		    json_get_number(item, "proposal") == step->proposal)
+			continue;
+		if (step->step == MEETING_WITHDRAW &&
+		    !has_fate(item, "continues")) {
+			json_put(item, "opens_ms", json_null());
+			json_put(item, "ends_ms", json_null());
+		}
+		json_push(remaining, json_incref(item));
+	}
+	return remaining;
+}
+
+static void confirm_cancellation(struct cli *cli, const json_t *outlook,
+				 uint32_t meeting)
+{
+	outlook_show(
+		cli, outlook,
+		"warning: the cancellation does not stop these elections:");
+	if (!json_is_object(json_object_get(outlook, "postponement")))
+		return;
+	cli_note(cli,
+		 "to keep the agenda and the candidates for another date, run "
+		 "`bcai-gov meeting postpone %u --from DATE` instead",
+		 meeting);
+	outlook_show_limits(cli, outlook);
+}
+
+static void confirm_end(struct cli *cli, const json_t *outlook)
+{
+	const json_t *missed = json_object_get(outlook, "missed_quorum");
+
+	outlook_show(cli, outlook, "after the meeting, voting goes on:");
+	if (json_array_size(json_object_get(outlook, "items")) > 0)
+		cli_note(cli,
+			 "to drop a resolution, first run `bcai-gov meeting "
+			 "withdraw`; without a quorum, first open and close "
+			 "each item, so that a second meeting can repeat it");
+	for (size_t i = 0; i < json_array_size(missed); i++) {
+		const json_t *item = json_array_get(missed, i);
+
+		cli_note(cli,
+			 "#%" PRIu64
+			 " missed its quorum; a second meeting that "
+			 "starts by %s needs none",
+			 json_get_number(item, "proposal"),
+			 show_time(json_get_number(item, "until_ms")));
+	}
+}
+
+json_t *outlook_confirm(struct cli *cli, const struct payload_meeting *step)
+{
+	if (step->step != MEETING_CANCEL && step->step != MEETING_WITHDRAW &&
+	    step->step != MEETING_END)
+		return NULL;
+
+	json_auto_t *outlook =
+		rules_lookup(cli, "meeting.outlook",
+			     cli_params_number("meeting", step->meeting));
+
+	if (!outlook)
+		return NULL;
+	json_put(outlook, "items", remaining_items(outlook, step));
+	if (step->step == MEETING_CANCEL)
+		confirm_cancellation(cli, outlook, step->meeting);
+	else if (step->step == MEETING_END)
+		confirm_end(cli, outlook);
+	else
+		outlook_show(cli, outlook,
+			     "these items remain, and open at the latest when "
+			     "the meeting ends:");
+	return json_incref(json_object_get(outlook, "items"));
 }

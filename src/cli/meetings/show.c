@@ -140,6 +140,12 @@ static void show_notice(struct cli *cli, const json_t *m)
 		       show_some(json_get_number(m, "conveners_needed"),
 				 "convener"),
 		       show_time(json_get_number(m, "approve_by_ms")));
+	if (json_get_number(m, "postponed_from") > 0)
+		printf("replaces  meeting #%" PRIu64 "\n",
+		       json_get_number(m, "postponed_from"));
+	if (json_get_number(m, "postponed_to") > 0)
+		printf("new date  in meeting #%" PRIu64 "\n",
+		       json_get_number(m, "postponed_to"));
 	show_repetitions(json_object_get(m, "terms"));
 	if (json_get_flag(m, "full_ballot"))
 		puts("demands   full ballot: poorly attended items continue "

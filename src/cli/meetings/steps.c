@@ -44,7 +44,7 @@ static void print_privacy(const json_t *proposal)
 }
 
 /* A harmless title must not hide an item's actions from those who approve. */
-static int present_plan(struct cli *cli, uint32_t number)
+int meeting_present_plan(struct cli *cli, uint32_t number)
 {
 	json_auto_t *meeting = NULL;
 	struct assets assets = {0};
@@ -90,12 +90,14 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 
 	const struct payload payload = {.kind = PAYLOAD_MEETING,
 					.meeting = step};
+	json_auto_t *still_open =
+		cli_signs_offline(cli) ? NULL : outlook_confirm(cli, &step);
 	int failed = CLI_EXIT_OK;
 
 	if (step.step == MEETING_CALL && can_present(cli))
 		forecast_show_call(cli, &step);
 	if (step.step == MEETING_APPROVE && can_present(cli))
-		failed = present_plan(cli, step.meeting);
+		failed = meeting_present_plan(cli, step.meeting);
 	if (!failed)
 		failed = cli_transact(cli, &payload, &result);
 	if (failed || !result)
@@ -105,6 +107,9 @@ int meeting_send(struct cli *cli, struct payload_meeting step)
 		step.meeting ? step.meeting : called_number(cli, result);
 
 	json_put(result, "meeting", number ? json_count(number) : json_null());
+	if (still_open &&
+	    (cli->format == FORMAT_JSON || cli->format == FORMAT_NDJSON))
+		json_put(result, "still_open", json_incref(still_open));
 	if (cli->finalized)
 		present(cli, number);
 	return cli_emit(cli, result, cli_show_sent);
@@ -124,6 +129,12 @@ static int send_step(struct cli *cli, enum meeting_step kind)
 	return failed ? failed : meeting_send(cli, step);
 }
 
+static const struct cli_field STEP_OUTPUT[] = {
+	OUT_FROM("still_open", "meeting.outlook:items"),
+	OUT_GROUP("", TX_OUTPUT),
+	OUT_END,
+};
+
 /* Define the command of a step, which takes `count` arguments. */
 #define STEP_COMMAND(step, count, ...)                                         \
 	static int cmd_##step(struct cli *cli)                                 \
@@ -135,7 +146,7 @@ static int send_step(struct cli *cli, enum meeting_step kind)
 		.arguments_min = (count),                                      \
 		.arguments_max = (count),                                      \
 		.options = CLI_SIGN_OPTIONS,                                   \
-		.output = TX_OUTPUT,                                           \
+		.output = STEP_OUTPUT,                                         \
 		.run = cmd_##step,                                             \
 		__VA_ARGS__}
 
@@ -149,7 +160,10 @@ STEP_COMMAND(
 	MEETING_CANCEL, 1, .words = "meeting cancel", .arguments = "MEETING",
 	.doc = "Cancel a meeting before it starts",
 	.details = "The author can cancel a planned meeting. After the notice, "
-		   "as many conveners must agree as for the call.");
+		   "as many conveners must agree as for the call. An election "
+		   "with candidates still opens on the old date; the command "
+		   "lists such elections. To keep them for a new date, use "
+		   "\"meeting postpone\".");
 
 STEP_COMMAND(MEETING_CHAIR, 2, .words = "meeting chair",
 	     .arguments = "MEETING MEMBER",
@@ -188,5 +202,8 @@ STEP_COMMAND(
 
 STEP_COMMAND(MEETING_END, 1, .words = "meeting end", .arguments = "MEETING",
 	     .doc = "End a meeting early as the chair",
-	     .details = "Items that the chair has not closed run for their "
-			"default period.");
+	     .details =
+		     "Items that the chair has not opened then open for their "
+		     "default period; the command lists them. If the quorum "
+		     "is missing, first open and close each item, so that a "
+		     "second meeting can repeat it.");

@@ -16,7 +16,7 @@ static void show_checks(struct cli *cli, const json_t *value)
 		json_pack("[{sssbss}]", "name", "exposure", "warning", true,
 			  "text", json_get_text(exposure, "text"));
 	const char *warning = json_get_text(value, "upgrade_warning");
-	json_auto_t *upgrade = json_pack("[{sssbss}]", "name", "members",
+	json_auto_t *upgrade = json_pack("[{sssbss}]", "label", "members",
 					 "warning", true, "text", warning);
 
 	show_findings(cli, json_object_get(value, "checks"), LABEL_WIDTH);

@@ -238,16 +238,6 @@ static enum err take_row(struct list *l, size_t row)
 	return at_row(l, row, e, &why);
 }
 
-/* A list without stakes is usually meant for one vote per member. */
-static void suggest_preset(struct err_text *text)
-{
-	const size_t used = strlen(text->text);
-
-	if (strstr(text->text, "the header has no column \"stake\""))
-		snprintf(text->text + used, sizeof(text->text) - used,
-			 "; for one vote per member, use --preset members");
-}
-
 /* If `path` is NULL, read the demo voters. */
 static enum err take_list(struct list *l, const char *path)
 {
@@ -262,6 +252,8 @@ static enum err take_list(struct list *l, const char *path)
 	columns[PEOPLE_MAIL].flags |= SHEET_LOOSE;
 	if (!l->heads) {
 		columns[PEOPLE_MAIL].flags = SHEET_LOOSE;
+		columns[PEOPLE_STAKE].advice =
+			"; for one vote per member, use --preset members";
 		columns[PEOPLE_STATUS].flags |= SHEET_LOOSE;
 	}
 	format.column_count =
@@ -270,8 +262,6 @@ static enum err take_list(struct list *l, const char *path)
 			       format.column_count, l->text)
 		 : sheet_parse(&l->sheet, cli_bytes(DEMO_VOTERS), origin,
 			       &format, l->text);
-	if (e == ERR_MALFORMED)
-		suggest_preset(l->text);
 	if (!e)
 		e = people_check(l->sheet, l->text);
 	if (!e && sheet_rows(l->sheet) == 0)

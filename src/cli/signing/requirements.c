@@ -3,6 +3,7 @@
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/signing/call_defaults.h"
+#include "cli/signing/obstacle.h"
 #include "cli/signing/sign.h"
 #include "governance/actions/descriptor.h"
 #include "governance/proposals/contents.h"
@@ -204,4 +205,5 @@ void requirements_show(struct cli *cli, const struct payload *payload)
 				 proposal_type_name(type));
 	}
 	json_decref(result);
+	obstacle_warn(cli, payload);
 }

@@ -14,7 +14,11 @@
 #define ACTS_MAX      20
 #define CANCELLED_MAX 10
 #define BODY_BYTES    384
-#define ENDING_MS     UINT64_C(86400000)
+/* The times for which a cancellation waits for its new meeting: between the two
+ * transactions of one convener, and for the approvals of the others. */
+#define CALL_WAIT_MS	 UINT64_C(30000)
+#define APPROVAL_WAIT_MS UINT64_C(172800000)
+#define ENDING_MS	 UINT64_C(86400000)
 
 const struct rpc_param NEWS_PARAMS[] = {
 	{"account", RPC_HASH, false,
@@ -592,25 +596,62 @@ static bool take_agenda(struct digest *d, struct buffer *out, json_t *page)
 
 /* --- Meetings --- */
 
-static void add_meeting(struct news *n, struct buffer *out, const json_t *m)
+static void add_notice(struct news *n, struct buffer *out, const json_t *m)
 {
 	const struct words *w = n->feed.words;
-	const bool is_cancelled = says(m, "state", "cancelled");
+	const uint64_t before = json_get_number(m, "postponed_from");
 	const struct atom_entry entry = {
 		.page = "meeting",
 		.number = json_get_number(m, "meeting"),
-		.kind = is_cancelled ? "meeting-cancelled" : "meeting",
-		.time_ms = json_get_number(m, is_cancelled ? "ended_ms"
-							   : "announced_ms"),
-		.headline = is_cancelled ? w->meeting_cancelled : w->meeting,
+		.kind = "meeting",
+		.time_ms = json_get_number(m, "announced_ms"),
+		.headline = before > 0 ? w->meeting_postponed : w->meeting,
 		.title = json_get_text(m, "title"),
-		.body = is_cancelled ? w->was_planned : w->meeting_begins,
+		.body = w->meeting_begins,
 		.deadline_ms = json_get_number(m, "starts_ms"),
 	};
 
-	if (!is_cancelled)
+	json_array_extend(n->items, json_object_get(m, "items"));
+	add_entry(n, out, &entry);
+}
+
+/* A postponement is one message, so its cancellation waits for the new notice.
+ * It does not wait within a day of the old start. */
+static bool awaits_notice(const struct news *n, const json_t *m)
+{
+	const uint64_t waited_ms =
+		clock_span_ms(json_get_number(m, "ended_ms"), n->now_ms);
+
+	if (n->reader && waited_ms < CALL_WAIT_MS)
+		return true;
+	return json_get_number(m, "postponed_to") > 0 &&
+	       waited_ms < APPROVAL_WAIT_MS &&
+	       n->now_ms + ENDING_MS < json_get_number(m, "starts_ms");
+}
+
+static void add_cancellation(struct news *n, struct buffer *out,
+			     const json_t *m)
+{
+	const struct words *w = n->feed.words;
+	const struct atom_entry entry = {
+		.page = "meeting",
+		.number = json_get_number(m, "meeting"),
+		.kind = "meeting-cancelled",
+		.time_ms = json_get_number(m, "ended_ms"),
+		.headline = w->meeting_cancelled,
+		.title = json_get_text(m, "title"),
+		.body = json_get_flag(m, "elections_remain")
+				? w->election_remains
+				: w->was_planned,
+		.deadline_ms = json_get_number(m, "starts_ms"),
+	};
+
+	if (json_get_number(m, "announced_ms") == 0 ||
+	    json_get_flag(m, "postponed"))
+		return;
+	if (awaits_notice(n, m))
 		json_array_extend(n->items, json_object_get(m, "items"));
-	if (json_get_number(m, "announced_ms") > 0)
+	else
 		add_entry(n, out, &entry);
 }
 
@@ -631,8 +672,14 @@ static bool take_meetings(struct digest *d, struct buffer *out, json_t *page)
 {
 	const json_t *meetings = json_object_get(page, "meetings");
 
-	for (size_t i = 0; i < json_array_size(meetings); i++)
-		add_meeting((struct news *)d, out, json_array_get(meetings, i));
+	for (size_t i = 0; i < json_array_size(meetings); i++) {
+		const json_t *m = json_array_get(meetings, i);
+
+		if (says(m, "state", "cancelled"))
+			add_cancellation((struct news *)d, out, m);
+		else
+			add_notice((struct news *)d, out, m);
+	}
 	return false;
 }
 

@@ -17,6 +17,10 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "The meeting begins: ",
 		.meeting_cancelled = "Meeting cancelled: ",
 		.see_meeting = "Agenda and votes: ",
+		.meeting_postponed = "Meeting postponed: ",
+		.election_remains =
+			"The cancellation does not stop an election on its "
+			"agenda. Voting opens at the planned start: ",
 		.was_planned = "It was planned for ",
 		.votes = "Votes",
 		.ends_if_attended = "This short vote continues unless enough "
@@ -105,6 +109,10 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "Die Versammlung beginnt: ",
 		.meeting_cancelled = "Versammlung abgesagt: ",
 		.see_meeting = "Tagesordnung und Abstimmungen: ",
+		.meeting_postponed = "Versammlung verschoben: ",
+		.election_remains = "Eine Wahl auf der Tagesordnung findet "
+				    "trotz der Absage statt. Die Abstimmung "
+				    "öffnet zum geplanten Beginn: ",
 		.was_planned = "Geplanter Beginn: ",
 		.votes = "Abstimmungen",
 		.ends_if_attended =
@@ -205,6 +213,10 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "La asamblea comienza: ",
 		.meeting_cancelled = "Asamblea cancelada: ",
 		.see_meeting = "Orden del día y votaciones: ",
+		.meeting_postponed = "Asamblea aplazada: ",
+		.election_remains =
+			"La cancelación no detiene una elección del orden del "
+			"día. La votación se abre a la hora prevista: ",
 		.was_planned = "Inicio previsto: ",
 		.votes = "Votaciones",
 		.ends_if_attended =
@@ -301,6 +313,10 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "L’assemblée commence : ",
 		.meeting_cancelled = "Assemblée annulée : ",
 		.see_meeting = "Ordre du jour et votes : ",
+		.meeting_postponed = "Assemblée reportée : ",
+		.election_remains =
+			"L’annulation n’arrête pas une élection de l’ordre du "
+			"jour. Le vote ouvre à l’heure prévue : ",
 		.was_planned = "Début prévu : ",
 		.votes = "Votes",
 		.ends_if_attended = "Ce vote court sera prolongé si trop peu "

@@ -30,7 +30,7 @@ def test_short_vote_continues(context: Context) -> None:
 
         assert not mail_after(0)
         club.expect_text(["proposal", "submit", "--as", "ana", "--title", "Boats", "--until",
-                          in_an_hour(club), "--yes"], "only if more than half of the members")
+                          in_an_hour(club), "--yes"], "only if 3 of 4 members")
         club.net.wait_state(1, "voting")
         club.net.vote(["1", "for"], ["ana"])
         club.expect_text(["tally", 1], "attendance 1, needs 3 own ballots", "WOULD CONTINUE",

@@ -264,6 +264,7 @@ def test_one_notice_covers_all_items(context):
 
         club.run(*call_words(club, "--motion", "Trip"))
         step(club, "cancel", 2)
+        club.net.move_on(60)
         assert [each["Subject"] for each in mail()] == ["Meeting cancelled: General meeting"]
         meetings.begin(club.net, 1)
         open_item(club, 1)

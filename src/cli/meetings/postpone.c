@@ -1,0 +1,408 @@
+/* The command `meeting postpone`. It takes whichever steps of a postponement
+ * are left for its signer, so it can be repeated after an interruption.
+ * SPEC meetings 7.2. */
+#include "cli/meetings/meetings.h"
+
+#include "cli/core/network_rules.h"
+#include "cli/core/options.h"
+#include "cli/core/render.h"
+#include "cli/signing/resolve_id.h"
+#include "cli/signing/sign.h"
+#include "governance/elections/definition.h"
+#include "governance/meetings/outlook.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct postponing {
+	struct cli *cli;
+	uint32_t number;
+	struct public_key signer;
+	json_t *meeting, *outlook;
+	json_t *next; /* the new meeting, or NULL */
+	json_t *sent; /* the result of the latest transaction, or NULL */
+	struct payload_meeting call;
+	struct agenda agenda;
+};
+
+static bool is_in_state(const json_t *meeting, const char *state)
+{
+	return strcmp(json_get_text(meeting, "state"), state) == 0;
+}
+
+static bool has_position(const struct postponing *x, const json_t *meeting,
+			 const char *step)
+{
+	const json_t *positions = json_object_get(meeting, "positions");
+	json_auto_t *key = json_key(&x->signer);
+
+	for (size_t i = 0; i < json_array_size(positions); i++) {
+		const json_t *row = json_array_get(positions, i);
+
+		if (json_equal(json_object_get(row, "account"), key))
+			return json_get_flag(row, step);
+	}
+	return false;
+}
+
+static int fetch(struct cli *cli, json_t **meeting, uint64_t number)
+{
+	json_decref(*meeting);
+	*meeting = NULL;
+	return cli_call(cli, "meeting.get",
+			cli_params_number("meeting", number), meeting);
+}
+
+static int refresh(struct postponing *x)
+{
+	const int failed = fetch(x->cli, &x->meeting, x->number);
+	const uint64_t next = json_get_number(x->meeting, "postponed_to");
+
+	return failed || next == 0 ? failed : fetch(x->cli, &x->next, next);
+}
+
+/* The signer confirms once, with the first transaction. */
+static int send_step(struct postponing *x, const struct payload *payload)
+{
+	json_t *result = NULL;
+	const int failed = cli_transact(x->cli, payload, &result);
+
+	if (failed || !result)
+		return failed;
+	json_decref(x->sent);
+	x->sent = result;
+	x->cli->yes = true;
+	return refresh(x);
+}
+
+/* ---- The new call ---- */
+
+static bool moves_candidates(const json_t *outlook, uint64_t proposal)
+{
+	const json_t *items = json_object_get(outlook, "items");
+
+	for (size_t i = 0; i < json_array_size(items); i++)
+		if (json_get_number(json_array_get(items, i), "proposal") ==
+		    proposal)
+			return json_get_flag(json_array_get(items, i),
+					     "moves_candidates");
+	return false;
+}
+
+static int copy_agenda(struct postponing *x)
+{
+	const json_t *rows = json_object_get(x->meeting, "agenda");
+	int failed = CLI_EXIT_OK;
+
+	for (size_t i = 0; !failed && i < json_array_size(rows); i++) {
+		const uint64_t number =
+			json_get_number(json_array_get(rows, i), "proposal");
+
+		failed =
+			agenda_copy_item(x->cli, &x->agenda, (uint32_t)number,
+					 !moves_candidates(x->outlook, number));
+	}
+	return failed;
+}
+
+static int read_outlook(struct postponing *x, bool checks_date)
+{
+	json_t *params = cli_params_number("meeting", x->number);
+
+	if (checks_date) {
+		json_put(params, "starts_ms", json_u64(x->call.starts_ms));
+		json_put(params, "account", json_key(&x->signer));
+	}
+	json_decref(x->outlook);
+	x->outlook = NULL;
+	return cli_call(x->cli, "meeting.outlook", params, &x->outlook);
+}
+
+static int plan_call(struct postponing *x)
+{
+	struct cli *cli = x->cli;
+	const char *place = cli_option(cli, "place");
+	struct err_text text = {""};
+
+	if (!cli_option(cli, "from"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "give the new start with --from");
+	if (agenda_read_window(cli, &x->call,
+			       json_get_number(x->meeting, "ends_ms") -
+				       json_get_number(x->meeting, "starts_ms"),
+			       &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	x->call.step = MEETING_CALL;
+	x->call.place = cli_bytes(place);
+
+	int failed = read_outlook(x, true);
+
+	if (!failed)
+		failed = id_recipient(cli, json_get_text(x->meeting, "chair"),
+				      &x->call.chair);
+	return failed ? failed : copy_agenda(x);
+}
+
+static int send_call(struct postponing *x)
+{
+	struct payload payload = {PAYLOAD_MEETING, .meeting = x->call};
+	json_auto_t *old = json_incref(x->meeting);
+
+	payload.meeting.title = cli_bytes(json_get_text(old, "title"));
+	if (!cli_option(x->cli, "place"))
+		payload.meeting.place = cli_bytes(json_get_text(old, "place"));
+	payload.meeting.items = x->agenda.items;
+	payload.meeting.item_count = x->agenda.count;
+	return send_step(x, &payload);
+}
+
+static int check_same_plan(const struct postponing *x)
+{
+	const uint64_t starts_ms = json_get_number(x->next, "starts_ms");
+	struct err_text text;
+
+	if (cli_value(x->cli, "from", starts_ms) == starts_ms)
+		return CLI_EXIT_OK;
+	err_set(&text, ERR_WRONG_STATE,
+		"meeting %" PRIu64
+		" already replaces meeting %u, and starts %s",
+		json_get_number(x->next, "meeting"), x->number,
+		show_time(starts_ms));
+	return cli_fail_with(x->cli, ERR_WRONG_STATE, text.text,
+			     "omit --from to approve that date; for another "
+			     "date, cancel or postpone the newer meeting");
+}
+
+/* ---- Candidacies ---- */
+
+static bool has_consented(struct cli *cli, uint32_t election, uint32_t option)
+{
+	json_auto_t *found = rules_lookup(
+		cli, "election.get", cli_params_number("proposal", election));
+	const json_t *rows = json_object_get(found, "consents");
+
+	for (size_t i = 0; i < json_array_size(rows); i++)
+		if (json_get_number(json_array_get(rows, i), "option") ==
+		    option + 1)
+			return strcmp(json_get_text(json_array_get(rows, i),
+						    "consent"),
+				      "accepted") == 0;
+	return false;
+}
+
+/* The ledger cancels an election in which only the proposer has accepted. The
+ * new election lists the same candidates, who must accept again. */
+static int stand_again(struct postponing *x, uint32_t old, uint32_t election)
+{
+	struct payload payload = {
+		PAYLOAD_OFFICE, .office = {OFFICE_STAND, .proposal = election}};
+	struct election_definition d = {0};
+	struct verified_proposal item;
+	int failed = CLI_EXIT_OK;
+
+	verified_proposal_init(&item, old);
+	if (!verified_proposal_lookup(&item, x->cli) ||
+	    !election_of_actions(&d, &item.actions) || d.office == OFFICE_NONE)
+		d.option_count = 0;
+	for (uint32_t i = 0; !failed && i < d.option_count; i++) {
+		if (!public_key_equal(&d.options[i].account, &x->signer) ||
+		    !has_consented(x->cli, old, i) ||
+		    has_consented(x->cli, election, i))
+			continue;
+		(void)snprintf(payload.office.name, sizeof(payload.office.name),
+			       "%s", election_office_title(&d));
+		payload.office.statement = d.options[i].description;
+		failed = send_step(x, &payload);
+	}
+	verified_proposal_fini(&item);
+	return failed;
+}
+
+static int keep_own_candidacies(struct postponing *x)
+{
+	json_auto_t *before =
+		json_incref(json_object_get(x->meeting, "agenda"));
+	json_auto_t *after = json_incref(json_object_get(x->next, "agenda"));
+	int failed = CLI_EXIT_OK;
+
+	for (size_t i = 0; !failed && i < json_array_size(before); i++) {
+		const json_t *old = json_array_get(before, i);
+
+		if (json_object_get(old, "election"))
+			failed = stand_again(
+				x, (uint32_t)json_get_number(old, "proposal"),
+				(uint32_t)json_get_number(
+					json_array_get(after, i), "proposal"));
+	}
+	return failed;
+}
+
+/* ---- The steps ---- */
+
+static void present(const struct postponing *x)
+{
+	const uint64_t starts_ms =
+		x->next ? json_get_number(x->next, "starts_ms")
+			: x->call.starts_ms;
+
+	fprintf(stderr,
+		"this cancels meeting #%u, and announces its agenda and "
+		"candidates for %s\n",
+		x->number, show_time(starts_ms));
+	if (!x->next)
+		forecast_show_call(x->cli,
+				   &(struct payload_meeting){
+					   .starts_ms = starts_ms,
+					   .items = x->agenda.items,
+					   .item_count = x->agenda.count});
+}
+
+static int take_steps(struct postponing *x)
+{
+	struct payload step = {PAYLOAD_MEETING,
+			       .meeting = {MEETING_CANCEL, x->number}};
+	const bool needs_cancellation =
+		json_get_flag(json_object_get(x->outlook, "postponement"),
+			      "needs_cancellation");
+	int failed = CLI_EXIT_OK;
+
+	if (is_in_state(x->meeting, "announced") &&
+	    !has_position(x, x->meeting, "cancels"))
+		failed = send_step(x, &step);
+	if (failed || x->cli->dry_run ||
+	    (needs_cancellation && is_in_state(x->meeting, "announced")))
+		return failed;
+	step.meeting = (struct payload_meeting){
+		MEETING_APPROVE, (uint32_t)json_get_number(x->next, "meeting")};
+	if (!x->next)
+		failed = send_call(x);
+	else if (is_in_state(x->next, "planned") &&
+		 !has_position(x, x->next, "approves"))
+		failed = send_step(x, &step);
+	return failed || !is_in_state(x->next, "announced")
+		       ? failed
+		       : keep_own_candidacies(x);
+}
+
+static void advise(const struct postponing *x)
+{
+	if (!x->next)
+		cli_note(
+			x->cli,
+			"meeting #%u keeps its date until %s have run "
+			"`bcai-gov meeting postpone %u --from \"%s\"`; the new "
+			"notice then needs as many approvals",
+			x->number,
+			show_some(
+				json_get_number(x->meeting, "conveners_needed"),
+				"convener"),
+			x->number, cli_option(x->cli, "from"));
+	else if (is_in_state(x->next, "planned"))
+		cli_note(x->cli,
+			 "the new date needs approval: the other conveners run "
+			 "`bcai-gov meeting postpone %u`",
+			 x->number);
+	if (json_get_flag(x->meeting, "elections_remain"))
+		outlook_show(x->cli, x->outlook,
+			     "without that approval, these elections keep the "
+			     "old date:");
+}
+
+static int report(struct postponing *x)
+{
+	struct cli *cli = x->cli;
+
+	if (!x->sent)
+		return cli_fail_code(cli, ERR_WRONG_STATE,
+				     "the account has already taken its steps "
+				     "to postpone this meeting");
+	json_put(x->sent, "meeting",
+		 x->next ? json_count(json_get_number(x->next, "meeting"))
+			 : json_null());
+	if (cli->format == FORMAT_TABLE)
+		cli_emit(cli, json_incref(x->next ? x->next : x->meeting),
+			 meeting_show);
+	advise(x);
+	return cli_emit(cli, json_incref(x->sent), cli_show_sent);
+}
+
+static int postpone(struct postponing *x)
+{
+	struct cli *cli = x->cli;
+	int failed = cli_public_key(cli, cli_option(cli, "as"), &x->signer);
+
+	if (!failed)
+		failed = refresh(x);
+	if (!failed)
+		failed = read_outlook(x, false);
+	if (!failed && !x->next)
+		outlook_show_limits(cli, x->outlook);
+	if (!failed)
+		failed = x->next ? check_same_plan(x) : plan_call(x);
+	if (!failed && x->next && cli->format == FORMAT_TABLE)
+		failed = meeting_present_plan(
+			cli, (uint32_t)json_get_number(x->next, "meeting"));
+	if (!failed && cli->format == FORMAT_TABLE)
+		present(x);
+	if (!failed)
+		failed = take_steps(x);
+	return failed || cli->dry_run ? failed : report(x);
+}
+
+static int cmd_MEETING_POSTPONE(struct cli *cli)
+{
+	struct err_text text = {""};
+	uint32_t number = 0;
+
+	if (cli_word_ordinal(cli, 0, "meetings", &number, &text))
+		return cli_fail_code(cli, ERR_USAGE, text.text);
+	if (!cli_option(cli, "as"))
+		return cli_fail_code(cli, ERR_USAGE, "--as is required");
+
+	struct postponing *x = mem_alloc(sizeof(*x));
+
+	/* Each step depends on the result of the previous step. */
+	cli->finalized = true;
+	x->cli = cli;
+	x->number = number;
+
+	const int failed = postpone(x);
+
+	agenda_fini(&x->agenda);
+	json_decref(x->meeting);
+	json_decref(x->outlook);
+	json_decref(x->next);
+	json_decref(x->sent);
+	free(x);
+	return failed;
+}
+
+static const struct cli_option OPTIONS[] = {
+	OPTION_AS,
+	{"from", "DATE", false,
+	 "New start in local time (default: the start that another convener "
+	 "has planned)",
+	 VALUE_START_DATE, 1},
+	{"until", "DATE", false,
+	 "Latest end, at most 12 hours later (default: the same duration)",
+	 VALUE_END_DATE, 1},
+	{"place", "TEXT", false, "New place (default: unchanged)"},
+	OPTIONS_END};
+
+const struct cli_command COMMAND_MEETING_POSTPONE = {
+	.words = "meeting postpone",
+	.group = CLI_GROUP_GOVERNANCE,
+	.arguments_min = 1,
+	.arguments_max = 1,
+	.arguments = "MEETING",
+	.doc = "Move a meeting to another date as a convener",
+	.details = "It cancels the meeting, and calls a new meeting with the "
+		   "same agenda and candidates. It first prints the permitted "
+		   "dates, and signs nothing for any other date. If several "
+		   "conveners must agree, each runs this command. It also "
+		   "works for a cancelled meeting, until its start.",
+	.options = OPTIONS,
+	.output = TX_OUTPUT,
+	.run = cmd_MEETING_POSTPONE,
+};

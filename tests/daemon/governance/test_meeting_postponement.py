@@ -1,0 +1,156 @@
+"""Postponements, the confirmations of a meeting's end, and warnings of votes that cannot pass."""
+
+import pytest
+
+from lib import meetings
+from lib.club import HOUR_S, LONG_EPOCH, Club, cooperative
+from lib.context import Context
+from lib.mail import Mailer, MailServer
+from lib.network import refuses
+
+REFUSED, USAGE = 1, 3
+DAY_S = 24 * HOUR_S
+
+
+def new_club(context: Context, threshold: int = 1, *params: str) -> Club:
+    club: Club = cooperative(
+        context, threshold, preset="association", office="Board seats=2 term=365d",
+        settings=["http.access=public"],
+        params=["standard.voting_min_ms=1s", "standard.voting_ms=7d", "meeting.notice_ms=1h",
+                "members.protection=1", "halt.min_ms=365d", LONG_EPOCH, *params])
+    return club
+
+
+def call(club: Club, *items: object, days: float = 5) -> tuple[object, ...]:
+    return ("meeting", "call", "--as", "ana", "--title", "General meeting", "--place", "Hall",
+            "--from", meetings.date_in(club.net, days * DAY_S), *items)
+
+
+def postpone(club: Club, meeting: int, days: float, signer: str = "ana") -> tuple[str, ...]:
+    return ("meeting", "postpone", str(meeting), "--from", meetings.date_in(club.net, days * DAY_S),
+            "--as", signer)
+
+
+def states(club: Club) -> list[str]:
+    return [row["state"] for row in reversed(club.run("meeting", "list"))]
+
+
+def accepted(club: Club, election: int) -> list[str]:
+    options = club.node.rpc("proposal.get", proposal=election)["actions"][0]["options"]
+    return [options[row["option"] - 1]["label"]
+            for row in club.node.rpc("election.get", proposal=election)["consents"]
+            if row["consent"] == "accepted"]
+
+
+@pytest.mark.slow
+def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> None:
+    club = new_club(context)
+    with MailServer(club.folder) as server:
+        mailer = Mailer(club, server)
+        mailer.write_list("members.csv", [
+            "email,account", f"dev@example.org,{club.members('show', 'dev')['account']}"])
+
+        def mail():
+            club.net.move_on(60)
+            mailer.run("--once")
+            return server.take()
+
+        club.run(*call(club, "--motion", "Accounts", "--description", "Audited", "--elect", "Board"))
+        club.run("office", "stand", "Board", "--as", "ana")
+        mail()
+        refuses(club.node.cli, [(postpone(club, 1, 200), REFUSED, "item 1"),
+                                (postpone(club, 1, 9, "dev"), REFUSED, "only the registrars"),
+                                (("meeting", "postpone", "1", "--as", "ana"), USAGE, "--from")])
+        assert states(club) == ["announced"]
+
+        club.expect_text(postpone(club, 1, 9), "the new start can be from", "replaces  meeting #1")
+        assert accepted(club, 4) == ["ana"]
+        notice, = mail()
+        assert notice["Subject"] == "Meeting postponed: General meeting"
+        assert "Hall\n1. Accounts\n   Audited\n2. Board" in notice.text
+
+        club.run("office", "stand", "Board", "--as", "cho")
+        assert club.run(*postpone(club, 2, 12), "--place", "Barn", "--until",
+                        meetings.date_in(club.net, 12 * DAY_S + HOUR_S))["meeting"] == 3
+        assert accepted(club, 6) == ["ana", "cho"]
+        assert len(mail()) == 1
+
+        cancel = "meeting", "cancel", 3, "--as", "ana"
+        club.expect_text((*cancel, "--dry-run"), "does not stop these elections", '#6 "Board" opens',
+                         "meeting postpone 3 --from", absent=["Accounts"])
+        election, = club.run(*cancel)["still_open"]
+        assert (election["proposal"], election["fate"]) == (6, "opens")
+        notice, = mail()
+        assert "does not stop an election" in notice.text and "* Board\n  Voting period: " in notice.text
+        meetings.begin(club.net, 3)
+        club.net.wait_state(6, "voting")
+
+
+def test_several_conveners_postpone(context: Context) -> None:
+    club = new_club(context, 2)
+    club.run(*call(club, "--motion", "Accounts"))
+    club.run("meeting", "approve", 1, "--as", "ben")
+    club.expect_text(postpone(club, 1, 9), "the other conveners run")
+    refuses(club.node.cli, [(postpone(club, 1, 10, "ben"), REFUSED, "already replaces"),
+                            (("meeting", "postpone", "1", "--as", "ana"), REFUSED, "already taken")])
+    club.run("meeting", "postpone", 1, "--as", "ben")
+    assert states(club) == ["cancelled", "announced"]
+
+    # The ledger accepts a second call for an office only after the cancellation.
+    club.run(*call(club, "--elect", "Board", "--privacy", "public"))
+    club.run("meeting", "approve", 3, "--as", "ben")
+    club.run("office", "stand", "Board", "--as", "cho")
+    club.expect_text(postpone(club, 3, 20), "keeps its date until 2 conveners")
+    club.expect_text(postpone(club, 3, 20, "ben"), "these elections keep the old date", '#3 "Board"')
+    club.run("meeting", "postpone", 3, "--as", "ana")
+    assert states(club)[2:] == ["cancelled", "announced"]
+    assert accepted(club, 4) == ["cho"]
+
+
+def test_end_lists_what_opens(context: Context) -> None:
+    club = new_club(context)
+    club.run(*call(club, "--motion", "Accounts", "--motion", "Report", "--elect", "Board", days=0.1))
+    meetings.begin(club.net, 1)
+    left = club.run("meeting", "withdraw", 1, 2, "--as", "ana")["still_open"]
+    assert [(row["proposal"], row["fate"]) for row in left] == [(1, "opens"), (3, "opens_with_candidate")]
+    club.expect_text(("meeting", "end", 1, "--as", "ana"), '#1 "Accounts" opens',
+                     "only if somebody stands first", "first open and close each item")
+    club.net.wait_state(1, "voting")
+    club.expect_text((*call(club, "--copy", 1), "--dry-run"), "#1 on the same subject is still open")
+
+
+@pytest.mark.slow
+def test_hopeless_votes_are_reported(context: Context) -> None:
+    club = new_club(context, 1, "constitutional.voting_ms=14d", "constitutional.quorum_bp=50%",
+                    "constitutional.voting_min_ms=1h", "register.probation_ms=30d")
+    for name in "eva", "fay", "gus", "hal", "ivy":
+        club.run("members", "accept", club.invite()["link"], "--as", name, "--name", name, "--yes")
+    club.net.move_on(20 * DAY_S)
+    submit = ("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", "Registrar",
+              "--action", "registrars threshold=1 ana")
+    club.expect_text(submit, "it will be cancelled, because the voting membership more than doubles",
+                     "it can pass if voting opens")
+    club.net.wait_state(1, "voting")
+    for name in "ana", "ben", "cho":
+        club.run("vote", 1, "for", "--as", name)
+    club.expect_text(("tally", 1), "WILL BE CANCELLED", absent=["WOULD PASS"])
+    club.expect_text(("proposal", "show", 1), "WILL BE CANCELLED", absent=["WOULD PASS"])
+    club.expect_text((*submit, "--until", meetings.date_in(club.net, 2 * DAY_S), "--dry-run"),
+                     "ends on time only if 3 of 4 members")
+    club.net.move_on(15 * DAY_S)
+    club.net.wait_state(1, "cancelled")
+    club.expect_text(submit, absent=["warning"])
+
+    for _ in range(11):
+        club.invite()
+    club.net.move_on(31 * DAY_S)
+    club.expect_text((*submit, "--action", "text Statutes", "--dry-run"),
+                     "only 9 members can vote, and the quorum is 10", absent=["it can pass if"])
+
+
+def test_refusal_carries_its_own_hint(context: Context) -> None:
+    club = new_club(context, 1, "delegation.max_proxies=1")
+    club.run("delegate", "set", "ana", "--as", "ben")
+    for words in (), ("--dry-run",):
+        refusal = club.node.cli("delegate", "set", "ana", "--as", "cho", *words, expect=REFUSED).data
+        assert refusal["error"]["hint"] == "`bcai-gov delegates` lists who holds proxies"
