@@ -84,9 +84,12 @@ WEB_FILES = \
 	src/web/meeting/access.js \
 	src/web/meeting/agenda.js \
 	src/web/meeting/amend.js \
+	src/web/meeting/ending.js \
+	src/web/meeting/fates.js \
 	src/web/meeting/item-editor.js \
 	src/web/meeting/meeting.css \
 	src/web/meeting/plan.js \
+	src/web/meeting/postpone.js \
 	src/web/meeting/progress.js \
 	src/web/meeting/reads.js \
 	src/web/meeting/steps.js \
@@ -217,6 +220,7 @@ WEB_FILES = \
 	src/web/parts/exposure.js \
 	src/web/parts/filter.js \
 	src/web/parts/first-steps.js \
+	src/web/parts/forecast.js \
 	src/web/parts/form.js \
 	src/web/parts/frame.js \
 	src/web/parts/gate.js \

@@ -20,7 +20,8 @@
  *	review?: import("../protocol/review.js").Review}} Row */
 /** @import { Conveners, Forecast, Meeting, Terms } from "../protocol/meetings.js" */
 /** @typedef {Meeting & Conveners & {agenda: Row[], may_demand?: boolean,
- *	terms?: (Terms & {proposal: number})[]}} FullMeeting */
+ *	terms?: (Terms & {proposal: number})[],
+ *	postponed_to?: number, postponed_from?: number, postponed?: boolean, elections_remain?: boolean}} FullMeeting */
 /** @typedef {{mechanism?: string, quorum_bp: number, counts_abstain: boolean, counts_against: boolean,
  *	floor_bp?: number, approval_bp: number, strict: boolean}} Thresholds */
 /** @typedef {{required: string, reached: Maybe, met: boolean | null}} Hurdle */
@@ -37,6 +38,7 @@
 /** @typedef {Row & {description: string, submitted_ms: string,
  *	actions: Action[], actions_layout: string, tally: Tally,
  *	candidate_names?: Record<string, Maybe>,
+ *	forecast?: {vote_kind: Maybe}, cannot_pass?: CannotPass,
  *	extended_ms?: string, halted_ms?: string, reported_loss_ms?: string, repeated_in?: number,
  *	trustees?: {spoiled: number, list: {key: string, name: Maybe}[]} | null,
  *	starts_ms: Maybe, ends_ms: Maybe, ratifies: number | null,
@@ -45,6 +47,14 @@
  *	appeals: number | null, vetoes: {accounts: string[],
  *	accounts_names: Maybe[], reasons: string[], of_members: number,
  *	needed: number, overridden: boolean}}} Proposal */
+/** @typedef {{cause: string, voters?: number, quorum_required?: number, retry_ms: Maybe}} CannotPass */
+/** @typedef {Forecast & {voters: number, opens_ms: string, ends_ms: string, attendance_required: number | null,
+ *	continuation_ms: Maybe, cannot_pass: CannotPass | null, provisional: boolean,
+ *	awaits: {proposal: number, ends_ms: string} | null}} VoteForecast */
+/** @typedef {{proposal: number, title: string, fate: string, opens_ms: Maybe, ends_ms: Maybe,
+ *	may_have_run_off: boolean, may_withdraw: boolean, moves_candidates: boolean}} ItemOutlook */
+/** @typedef {{items: ItemOutlook[], missed_quorum: {proposal: number, title: string, until_ms: string}[],
+ *	postponement: {earliest_ms: string, latest_ms: string, needs_cancellation: boolean} | null}} Outlook */
 /** @typedef {{why: string, until_ms: Maybe, stake: Maybe}} Obstacle */
 /** @typedef {{choice: string, reason: string, weight: string,
  *	delegated?: string, spoiled?: boolean, proxy?: Maybe, proxy_name?: Maybe,
@@ -107,7 +117,7 @@
  *	time_ms: Maybe, figures: Record<string, string>}[]},
  * "chain.account": {has_code: boolean, balance_wei: string, nonce: string},
  * "chain.status": ChainStatus[],
- * "election.get": Paged & {state: string, work: string, result: any},
+ * "election.get": Paged & {state: string, work: string, result: any, consents?: {option: number, consent: string}[]},
  * "execution.list": Paged & {executions: {state: string, relay?: {held_until_ms: Maybe}, simulation?: {ok: boolean}}[]},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
@@ -119,7 +129,9 @@
  *	ballots: {proposal: number, choice: Maybe, reason: string,
  *	election?: boolean}[]})[]},
  * "delegation.list": Paged & {delegations: Delegation[]},
- * "meeting.forecast": Forecast,
+ * "meeting.forecast": VoteForecast,
+ * "meeting.outlook": Outlook,
+ * "proposal.forecast": VoteForecast,
  * "meeting.get": FullMeeting,
  * "meeting.list": Paged & Conveners & {meetings: Meeting[]},
  * "member.get": Member & {former_key: boolean, registrar: boolean,

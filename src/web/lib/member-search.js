@@ -1,11 +1,7 @@
 // Listing of members, and the search for the words of a name in any order.
 import { foldText } from "./fold.js";
-import { ask } from "./session.js";
 
-/** @import { Answers, Member } from "./answers.js" */
-
-const PAGES_MAX = 6;
-const PAGE_SIZE = 200;
+/** @import { Member } from "./answers.js" */
 
 /** The node matches one substring, so it gets the longest word as `search`. `fits` then
  * checks the other words.
@@ -17,19 +13,4 @@ export function nameQuery(text) {
 		fits: (/** @type {Member} */ { name }) =>
 			others.every((word) => foldText(name ?? "").includes(foldText(word))),
 	};
-}
-
-/** All matching members, or null if that takes too many requests.
- * @param {Record<string, unknown>} filter */
-export async function allMembers(filter) {
-	const members = [];
-	let cursor;
-	for (let i = 0; i < PAGES_MAX; i++) {
-		/** @type {Answers["member.list"]} */
-		const page = await ask("member.list", { ...filter, limit: PAGE_SIZE, cursor });
-		members.push(...page.members);
-		cursor = page.cursor;
-		if (!cursor) return members;
-	}
-	return null;
 }

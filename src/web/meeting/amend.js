@@ -6,8 +6,8 @@ import { fold, quiet } from "../parts/basics.js";
 import { action, field, form, input, readText, submit, textarea } from "../parts/form.js";
 import { isInSession } from "../parts/meeting-card.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
+import { readOutlook } from "./fates.js";
 import { explain, isChair, LINE_BYTES, take, TEXT_BYTES } from "./steps.js";
-import { isProtected, isResolution } from "./terms.js";
 
 /** @import { Action, FullMeeting, Proposal, Row } from "../lib/answers.js" */
 
@@ -41,9 +41,9 @@ function amendForm(meeting, { proposal, type, title, description, actions_layout
 export async function amendmentTools(meeting, { proposal }) {
 	const terms = meeting.terms?.find((each) => each.proposal === proposal);
 	if (!terms || !isChair(meeting) || !isInSession(meeting)) return null;
-	const shown = await readProposal(proposal);
-	if (!isResolution(shown.actions)) return null;
-	const mayAmend = !terms.repeats && (await isProtected());
+	const [shown, { items }] = await Promise.all([readProposal(proposal), readOutlook(meeting.meeting)]);
+	if (!items.some((each) => each.proposal === proposal && each.may_withdraw)) return null;
+	const mayAmend = !terms.repeats && shown.forecast?.vote_kind === "list";
 	const tools = fold(
 		t(mayAmend ? "meeting.change" : "meeting.withdraw"),
 		mayAmend && amendForm(meeting, shown),

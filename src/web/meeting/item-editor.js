@@ -15,7 +15,7 @@ import { hasMeetingTerms } from "../parts/meeting-card.js";
 import { officeName } from "../parts/office-rules.js";
 import { meetingElection, routineElection } from "../protocol/offices.js";
 import { proposalType } from "../protocol/proposal-type.js";
-import { ModeField, permittedModes } from "../sealed/mode.js";
+import { isPoll, ModeField, permittedModes } from "../sealed/mode.js";
 import { LINE_BYTES, TEXT_BYTES } from "./steps.js";
 
 /** @import { Action } from "../lib/answers.js" */
@@ -85,10 +85,12 @@ class ItemEditor extends HTMLElement {
 		for (const each of this.querySelectorAll("input")) if (each.type === "radio") each.name += `-${this.kind.serial}`;
 	}
 
-	showType() {
+	/** @param {Action[]} [actions] once they have been read */
+	showType(actions) {
 		const { rules } = this.context;
+		const isElection = Boolean(this.routine ?? this.election);
 		this.election?.update(this.type.value);
-		this.mode.permit(permittedModes(rules, this.type.value, this.routine, this.routine ?? this.election));
+		this.mode.permit(permittedModes(rules, this.type.value, this.routine, isElection && !isPoll(this.kind.purpose, actions)));
 		fill(this.thresholds, !this.routine && passingRules(this.type.value, rules));
 	}
 
@@ -105,7 +107,7 @@ class ItemEditor extends HTMLElement {
 		const type = await proposalType(session.client, this.readActions(startsMs), this.type.value);
 		if (![...this.type.options].some(({ value }) => value === type)) this.type.add(new Option(term("type", type), type));
 		this.type.value = type;
-		this.showType();
+		this.showType(this.readActions(startsMs));
 		const actions = this.readActions(startsMs);
 		if (this.election) await completeOptions(/** @type {any} */ (actions[0]), type);
 		return { type, title, description, ...this.mode.read(actions), actions: await completeCalls(actions, type) };

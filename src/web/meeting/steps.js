@@ -19,6 +19,7 @@ import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { provenMeeting } from "../protocol/meetings.js";
 import { provenProposal } from "../protocol/proven.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
+import { readOutlook, remainingElections } from "./fates.js";
 import { fullAgenda } from "./wording.js";
 
 /** @import { FullMeeting, Proposal, Row } from "../lib/answers.js" */
@@ -49,7 +50,7 @@ export const take = ({ meeting }, step, fields) => sendAndReload({ meeting: { st
 
 /** The support for a step among the current conveners. A convener can repeat a step only if that completes it.
  * @param {FullMeeting} meeting @param {(position: FullMeeting["positions"][0]) => boolean} agrees */
-function agreement({ positions, conveners, conveners_needed: needed }, agrees) {
+export function agreement({ positions, conveners, conveners_needed: needed }, agrees) {
 	const agreeing = positions.filter((each) => agrees(each) && conveners.some(({ account }) => account === each.account));
 	return {
 		text: t("meeting.agreed", { count: agreeing.length, needed }),
@@ -59,7 +60,7 @@ function agreement({ positions, conveners, conveners_needed: needed }, agrees) {
 
 /** An approval signs only a number, so the page is first compared with state proofs.
  * @param {FullMeeting} meeting @param {Proposal[]} items */
-async function checkPlan(meeting, items) {
+export async function checkPlan(meeting, items) {
 	const { value, height } = await provenMeeting(session.client, meeting.meeting, await nodeHeight());
 	const shown = { ...meeting, items: items.map(({ proposal }) => proposal) };
 	for (const name of /** @type {const} */ (["title", "place", "chair", "starts_ms", "ends_ms", "items"]))
@@ -70,6 +71,45 @@ async function checkPlan(meeting, items) {
 			throw new CheckFailed("proposal", "the text differs from the ledger");
 }
 
+/** Adds the member's request, unless it has been made. Returns whether the meeting is cancelled.
+ * @param {number} meeting */
+export async function requestCancellation(meeting) {
+	const { state, positions } = await ask("meeting.get", { meeting });
+	if (state !== "announced" || positions.some((each) => each.cancels && isMe(each))) return state === "cancelled";
+	await confirmed(await send({ meeting: { step: "cancel", meeting } }));
+	return (await ask("meeting.get", { meeting })).state === "cancelled";
+}
+
+/** @param {number} proposal an election */
+async function hasAccepted(proposal) {
+	const place = definitionOf(await readProposal(proposal)).options.findIndex(isMe);
+	const { consents = [] } = await ask("election.get", { proposal });
+	return consents.some(({ option, consent }) => option === place + 1 && consent === "accepted");
+}
+
+/** The ledger cancels an election in which only its proposer has accepted, so that candidacy is renewed.
+ * @param {number} number of a meeting that replaces another */
+export async function standAgain(number) {
+	const { state, agenda, postponed_from } = await ask("meeting.get", { meeting: number });
+	if (state !== "announced" || !postponed_from) return;
+	const { items } = await ask("meeting.get", { meeting: postponed_from });
+	for (const [i, { proposal, election }] of agenda.entries()) {
+		const { office: name, options } = (election && definitionOf(await readProposal(items[i]))) ?? {};
+		if (!name || !(await hasAccepted(items[i])) || (await hasAccepted(proposal))) continue;
+		await confirmed(await send({ office: { step: "stand", name, proposal, statement: options.find(isMe).description } }));
+	}
+}
+
+/** @param {FullMeeting} meeting one that is planned */
+async function replacementNotes({ postponed_from }) {
+	if (!postponed_from) return null;
+	const before = await ask("meeting.get", { meeting: postponed_from });
+	return [
+		notice("info", t("meeting.replaces", { time: moment(before.starts_ms) })),
+		before.elections_remain && remainingElections(await readOutlook(postponed_from), "meeting.unlessApproved"),
+	];
+}
+
 /** The card is refreshed as a whole, so that its button approves the agenda above it.
  * @param {FullMeeting} meeting one that is planned */
 export async function approvalCard(meeting) {
@@ -77,7 +117,11 @@ export async function approvalCard(meeting) {
 	const { text, mayAgree } = agreement(meeting, ({ approves }) => approves);
 	async function approve() {
 		await checkPlan(meeting, items);
-		await take(meeting, "approve").catch(explain("too_many_open", "meeting.tooMany"));
+		if (meeting.postponed_from) await requestCancellation(meeting.postponed_from);
+		const sent = await send({ meeting: { step: "approve", meeting: meeting.meeting } }).catch(explain("too_many_open", "meeting.tooMany"));
+		await confirmed(sent);
+		if (meeting.postponed_from) await standAgain(meeting.meeting);
+		reload(t("saved"));
 	}
 	return h(
 		"section",
@@ -85,6 +129,7 @@ export async function approvalCard(meeting) {
 		h("h2", "", t("meeting.agenda")),
 		quiet(t("meeting.window", { time: duration(Number(meeting.ends_ms) - Number(meeting.starts_ms)) })),
 		await fullAgenda(items, await Promise.all(items.map(({ proposal }) => ask("meeting.forecast", { proposal })))),
+		await replacementNotes(meeting),
 		notice("info", `${text} ${t("meeting.approveBy", { time: moment(meeting.approve_by_ms) })}`),
 		mayAgree && action("approve", t("meeting.approve"), approve, "primary"),
 	);
@@ -195,33 +240,24 @@ function chairForm(meeting) {
 	});
 }
 
-/** @param {FullMeeting} meeting */
-function cancelForm(meeting) {
-	const isOwnPlan = meeting.state === "planned" && isMe({ account: meeting.author });
-	const { text, mayAgree } = agreement(meeting, ({ cancels }) => cancels);
-	return [
-		!isOwnPlan && quiet(text),
-		(isOwnPlan || mayAgree) && action("cancel", t("meeting.cancel"), () => take(meeting, "cancel"), "danger"),
-	];
-}
-
-/** @param {"floor" | "proxy" | "demand" | "replace" | "cancel" | "end"} id
+/** @param {"floor" | "proxy" | "demand" | "replace" | "postpone" | "cancel" | "end"} id
  * @param {import("../lib/dom.js").Child[]} children */
-const tool = (id, ...children) => Object.assign(fold(t(`meeting.${id}`), ...children), { id });
+export const tool = (id, ...children) => Object.assign(fold(t(`meeting.${id}`), ...children), { id });
 
-/** The steps that the member can take, besides those on an item. @param {FullMeeting} meeting */
-export async function meetingTools(meeting) {
-	if (!isPending(meeting) && !(await mayDemand(meeting))) return null;
+/** The steps that the member can take, besides those on an item.
+ * @param {FullMeeting} meeting @param {(HTMLElement | false | null)[]} ending the tools of ending.js */
+export async function meetingTools(meeting, ending) {
+	const isOver = !isPending(meeting) && !(await mayDemand(meeting));
+	if (isOver && !ending.some(Boolean)) return null;
 	if (!session.me) return gate();
 	const presides = isChair(meeting) && isInSession(meeting);
 	const convenes = isPending(meeting) && meeting.conveners.some(isMe);
 	const tools = [
 		presides && tool("floor", await motionForm(meeting)),
 		meeting.state === "announced" && (await proxyTool(meeting)),
-		meeting.state !== "planned" && !meeting.full_ballot && demandTool(meeting),
+		!isOver && meeting.state !== "planned" && !meeting.full_ballot && demandTool(meeting),
 		convenes && tool("replace", chairForm(meeting)),
-		convenes && !isInSession(meeting) && tool("cancel", cancelForm(meeting)),
-		presides && tool("end", h("p", "", t("meeting.endHint")), action("end", t("meeting.end"), () => take(meeting, "end"), "danger")),
+		...ending,
 	];
 	return tools.some(Boolean) && h("div", { id: "tools", class: "card", "data-merge": true }, tools);
 }

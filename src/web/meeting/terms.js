@@ -1,27 +1,18 @@
 // The terms of an item that has not opened: its seats, its quorum, and the members who cannot vote on it.
 import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
-import { decimal } from "../lib/format.js";
-import { parameters } from "../lib/session.js";
+import { decimal, moment } from "../lib/format.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { notice, people, quiet } from "../parts/basics.js";
+import { obstacleNotice } from "../parts/forecast.js";
 import { hasMeetingTerms } from "../parts/meeting-card.js";
 
-/** @import { Action, FullMeeting, Row } from "../lib/answers.js" */
+/** @import { Action, FullMeeting, Row, VoteForecast } from "../lib/answers.js" */
 /** @import { Forecast } from "../protocol/meetings.js" */
-
-/** @param {Action[]} actions @returns {boolean} */
-export function isResolution(actions) {
-	const election = definitionOf({ actions });
-	if (!election) return actions.every(({ kind }) => kind === "text");
-	return !election.office && election.options.every((/** @type {{actions?: Action[]}} */ each) => isResolution(each.actions ?? []));
-}
 
 /** @param {{type: string, actions: Action[]}} item */
 const isNamedElection = (item) => item.type === "standard" && Boolean(definitionOf(item)?.office);
-
-export const isProtected = async () => Number((await parameters())["members.protection"]?.value) > 0;
 
 /** @param {Forecast} forecast */
 function refusedLine({ on_probation, new_keys, refused }) {
@@ -36,7 +27,7 @@ const termLines = ({ all_seats, repeats }, isNamedOffice) => [
 	Boolean(repeats) && notice("info", t("meeting.second")),
 ];
 
-/** @param {Forecast} forecast @param {{type: string, actions: Action[]}} item */
+/** @param {Forecast & Partial<VoteForecast>} forecast @param {{type: string, actions: Action[]}} item */
 export function forecastLines(forecast, item) {
 	const { vote_kind, base, quorum_required, without_access: count } = forecast;
 	const isRollVote = vote_kind === "roll";
@@ -46,15 +37,18 @@ export function forecastLines(forecast, item) {
 		isRollVote && quiet(t("meeting.rollVote")),
 		count > 0 && quiet(t(isRollVote ? "meeting.noAccessRoll" : "meeting.noAccess", { count })),
 		refusedLine(forecast),
+		forecast.awaits && notice("warn", t("meeting.stillOpen", { time: moment(forecast.awaits.ends_ms) })),
+		obstacleNotice(forecast),
+		forecast.provisional && quiet(t("forecast.provisional")),
 	];
 }
 
-/** The lines that the notice shows to every member. They need no forecast, which scans the register.
+/** The lines that the notice shows to every member.
  * @param {FullMeeting} meeting @param {Row} item */
 export async function itemTerms(meeting, { proposal, action_count }) {
 	const terms = meeting.terms?.find((each) => each.proposal === proposal);
 	if (!terms || !action_count) return terms && termLines(terms, false);
 	const shown = await readProposal(proposal);
-	const isRollVote = !isNamedElection(shown) && !isResolution(shown.actions) && (await isProtected());
-	return [termLines(terms, isNamedElection(shown)), isRollVote && quiet(t("meeting.rollVote"))];
+	const isRollVote = shown.forecast?.vote_kind === "roll";
+	return [termLines(terms, isNamedElection(shown)), isRollVote && quiet(t("meeting.rollVote")), obstacleNotice(shown)];
 }

@@ -10,10 +10,12 @@ import { locale, t, term } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
 import { depositNote } from "../parts/deposit.js";
 import { field, form, input, readText, readTime, select, submit, tick } from "../parts/form.js";
+import { confirmObstacle } from "../parts/forecast.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
 import { nominationMs, PROTOCOL_OFFICE_REMOVAL, routineElection } from "../protocol/offices.js";
+import { encodeActions } from "../protocol/actions.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 
 /** @import { Action } from "../lib/answers.js" */
@@ -64,6 +66,8 @@ async function modeField(type, actions) {
 
 /** @param {import("../protocol/payloads.js").Submit} content */
 async function propose(content) {
+	const { type = "standard", actions = [], starts_ms = 0, ends_ms = 0 } = content;
+	if (!(await confirmObstacle({ type, actions: encodeActions(actions), starts_ms: Number(starts_ms), ends_ms: Number(ends_ms) }))) return;
 	const { proposal } = await send({ submit: content });
 	go(`/proposal/${proposal}`, t("propose.submitted"));
 }

@@ -1,5 +1,6 @@
 // A meeting. #/meeting plans one, and #/meeting/NUMBER follows the open item, or else shows the
 // agenda. `?agenda=ITEM` shows the agenda while that item is open, and `?screen` suits a projector.
+// `?postpone=TIME` proposes a new start to a convener.
 import { qrCode } from "../desk/qr.js";
 import { standingIn } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
@@ -9,6 +10,7 @@ import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
 import { accessNotes } from "../meeting/access.js";
 import { agendaList, hasResult, itemResult } from "../meeting/agenda.js";
+import { endingParts } from "../meeting/ending.js";
 import { Progress, RefreshAt } from "../meeting/progress.js";
 import { prefetchAgenda, prefetchBallot, readMeeting } from "../meeting/reads.js";
 import { approvalCard, chairButton, isChair, meetingTools } from "../meeting/steps.js";
@@ -112,11 +114,13 @@ async function screenPage(meeting, shown) {
 	return [heading(meeting), h("div", { class: "projector", "data-merge": true }, text, code)];
 }
 
-/** @param {FullMeeting} meeting */
-async function agendaPage(meeting) {
-	const [agenda, tools, access] = await Promise.all([
+/** @param {FullMeeting} meeting @param {string | null} proposedMs */
+async function agendaPage(meeting, proposedMs) {
+	const ending = endingParts(meeting, proposedMs);
+	const [agenda, { notes }, tools, access] = await Promise.all([
 		meeting.state === "planned" ? approvalCard(meeting) : agendaList(meeting),
-		meetingTools(meeting),
+		ending,
+		ending.then((parts) => meetingTools(meeting, parts.tools)),
 		accessNotes(meeting),
 	]);
 	const links = row(
@@ -125,7 +129,7 @@ async function agendaPage(meeting) {
 		meeting.state === "announced" && linkButton(`/meeting/${meeting.meeting}?screen`, t("meeting.screen")),
 	);
 	const latest = isInSession(meeting) && (await latestResult(meeting, ITEMS_ON_FIRST_SCREEN));
-	return [heading(meeting), columns([latest, agenda], [access, tools, links], [])];
+	return [heading(meeting), columns([notes, latest, agenda], [access, tools, links], [])];
 }
 
 /** @param {Route} route */
@@ -146,5 +150,5 @@ export default async function meetingPage({ args: [number], query }) {
 	if (query.has("screen")) return screenPage(meeting, shown);
 	if (shown && showsBallot(shown)) return ballotPage(meeting, shown);
 	prefetchAgenda(meeting, height);
-	return agendaPage(meeting);
+	return agendaPage(meeting, query.get("postpone"));
 }

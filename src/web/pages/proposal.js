@@ -35,6 +35,7 @@ import { Countdown } from "../parts/countdown.js";
 import { depositNote } from "../parts/deposit.js";
 import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
+import { confirmObstacle, obstacleNotice } from "../parts/forecast.js";
 import { gate } from "../parts/gate.js";
 import { PROTOCOL_MEETINGS } from "../parts/meeting-card.js";
 import { prose, unformatted } from "../parts/prose.js";
@@ -92,7 +93,7 @@ const textCards = (inShort, discussion, rest) => [
 ];
 
 /** @param {Proposal} shown */
-const background = (shown) => [plannedDates(shown), extensions(shown), specialRules(shown), secondCall(shown)];
+const background = (shown) => [obstacleNotice(shown), plannedDates(shown), extensions(shown), specialRules(shown), secondCall(shown)];
 
 /** The cards in which an election and an ordinary vote differ.
  * @param {Proposal} shown @param {Standing | undefined} standing */
@@ -188,6 +189,7 @@ async function authorTools(shown) {
 					linkButton(`/propose/${proposal}`, t("edit")),
 				],
 				async () => {
+					if (!(await confirmObstacle({ proposal }))) return;
 					await send({ publish: { proposal } });
 					reload(t("propose.submitted"));
 				},

@@ -35,11 +35,12 @@ import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { electorateNote } from "../parts/electorate.js";
 import { remedyProposal } from "../parts/exposure.js";
+import { forecastProposal, obstacleNotice } from "../parts/forecast.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
 import { orNewer } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
-import { shortVoteNote } from "../parts/short-vote.js";
+import { attendanceLine } from "../parts/short-vote.js";
 import { Steps } from "../parts/steps.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
 import { modeNotice } from "../sealed/mode.js";
@@ -114,6 +115,8 @@ async function preview({
 				"stack",
 				actions.length > 0 && (await effects(decoded, { type, actions: layout }, true)),
 			);
+	const forecast = await forecastProposal({ type, actions: layout, starts_ms, ends_ms });
+	const attendance = attendanceLine(forecast, "short.forecast");
 	const isFirst = isResolution(decoded);
 	const inShort = definition ? [authorsLead(lead)] : brief(lead, does, Boolean(rest) && !isFirst);
 	const body = rest && [h("h3", "", t("proposal.text")), prose(rest)];
@@ -133,9 +136,10 @@ async function preview({
 		await upgradeDate(decoded),
 		await requirements(type, layout),
 		definition && quiet(t("elect.passing")),
-		ends_ms > 0 && (await shortVoteNote(type, { starts_ms, ends_ms })),
+		attendance && notice("info", attendance),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),
-		await electorateNote(decoded),
+		await electorateNote(forecast),
+		obstacleNotice(forecast),
 	);
 }
 

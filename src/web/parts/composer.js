@@ -15,11 +15,13 @@ import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
 import { utf8 } from "../protocol/bytes.js";
 import { proposalType } from "../protocol/proposal-type.js";
-import { ModeField, permittedModes } from "../sealed/mode.js";
+import { isPoll, ModeField, permittedModes } from "../sealed/mode.js";
 import { autosave } from "./autosave.js";
 import { button, fold, quiet, row } from "./basics.js";
 import { ActionList, kindsFor } from "./editor.js";
+import { forecastProposal } from "./forecast.js";
 import { field, input, localInput, readText, readTime, select, textarea, tick } from "./form.js";
+import { attendanceLine, SHORT_VOTE_MS } from "./short-vote.js";
 
 /** @import { ElectionEditor } from "../election/editor.js" */
 /** @import { Action, Proposal } from "../lib/answers.js" */
@@ -27,6 +29,7 @@ import { field, input, localInput, readText, readTime, select, textarea, tick } 
 
 /** @typedef {ReturnType<Composer["read"]>} Written */
 
+const HOUR_MS = 3_600_000;
 const TITLE_BYTES = 200;
 const ADDRESS_BYTES = 2000;
 const textBytes = () => (hasRegister() ? 256 : 16) * 1024;
@@ -56,6 +59,8 @@ export class Composer extends HTMLElement {
 	};
 	usual = h("span");
 	bounds = quiet();
+	attendance = quiet();
+	proposedEnd = "";
 	everything = h("input", { type: "checkbox", name: "everything" });
 	adders = row();
 
@@ -92,6 +97,7 @@ export class Composer extends HTMLElement {
 		};
 		this.fields.type.disabled = Boolean(draft);
 		this.fields.type.onchange = () => this.showType();
+		this.fields.starts.onchange = () => this.proposeEnd();
 		this.draw();
 		this.showType();
 		// Earlier releases saved the texts under the same subject and names.
@@ -124,7 +130,14 @@ export class Composer extends HTMLElement {
 				Object.values(uses()).includes(false) &&
 				tick(this.everything, t("propose.everything"), "quiet"),
 		);
+		const dates = fold(
+			t("propose.dates"),
+			h("div", "stack", field(t("propose.starts"), starts), field(t("propose.ends"), ends)),
+			this.attendance,
+			this.bounds,
+		);
 		more.open = Boolean(lead.value || discussion.value);
+		dates.open = this.isNewPoll();
 		fill(
 			this,
 			field(t("propose.heading"), title),
@@ -133,17 +146,7 @@ export class Composer extends HTMLElement {
 			this.mode?.element,
 			this.election ?? [h("h2", "", t("propose.actions")), this.actions, this.adders],
 			!this.election && this.context.chains.length > 0 && importField(this.actions),
-			hasRegister() &&
-				fold(
-					t("propose.dates"),
-					h(
-						"div",
-						"stack",
-						field(t("propose.starts"), starts),
-						field(t("propose.ends"), ends),
-					),
-					this.bounds,
-				),
+			hasRegister() && dates,
 			more,
 		);
 	}
@@ -180,11 +183,42 @@ export class Composer extends HTMLElement {
 		);
 	}
 
+	isNewPoll() {
+		return hasRegister() && !this.draft && this.election?.purpose === "choice";
+	}
+
+	/** Three days are the shortest period that needs no attendance. The further hours leave time to fill in the form. */
+	proposeEnd() {
+		const { starts, ends } = this.fields;
+		if (!this.isNewPoll() || ends.value !== this.proposedEnd) return;
+		const { delay, usual, least } = this.periods();
+		const opensMs = Date.parse(starts.value) || session.client.now() + delay + HOUR_MS;
+		const endMs = Math.ceil((opensMs + SHORT_VOTE_MS) / HOUR_MS) * HOUR_MS;
+		this.proposedEnd = least <= SHORT_VOTE_MS && endMs - opensMs + HOUR_MS < usual ? localInput(`${endMs}`) : "";
+		ends.value = this.proposedEnd;
+	}
+
+	async showAttendance() {
+		if (!this.isNewPoll()) return;
+		const { delay, least } = this.periods();
+		const plan = { type: this.fields.type.value, ends_ms: Math.round(session.client.now() + delay + least + HOUR_MS) };
+		// The preview has the same numbers, so the form can do without them.
+		const forecast = await forecastProposal(plan).catch(() => null);
+		fill(this.attendance, attendanceLine(forecast, "short.poll"));
+	}
+
+	/** @param {Action[]} [actions] once they have been read */
+	showMode(actions) {
+		const { election, context, fields } = this;
+		const isSecretByDefault = election && !isPoll(election.purpose, actions);
+		this.mode?.permit(permittedModes(context.rules, fields.type.value, election?.purpose === "office", isSecretByDefault ?? false));
+	}
+
 	showType() {
 		this.election?.update(this.fields.type.value);
-		this.mode?.permit(
-			permittedModes(this.context.rules, this.fields.type.value, this.election?.purpose === "office", this.election),
-		);
+		this.showMode();
+		this.proposeEnd();
+		this.showAttendance();
 		fill(
 			this.usual,
 			passingRules(this.fields.type.value, this.context.rules),
@@ -263,6 +297,7 @@ export class Composer extends HTMLElement {
 			...this.readDates(),
 			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
+		this.showMode(written.actions);
 		return { ...written, ...this.mode?.read(written.actions) };
 	}
 }

@@ -353,6 +353,7 @@ export class Tally extends HTMLElement {
 					(tally.state === "voting" &&
 						totalOf(tally, "voters") > 0n &&
 						tally.attendance?.met !== false &&
+						!this.proposal.cannot_pass &&
 						t(tally.election ? "count.later" : trend)),
 			),
 			tally.eligible.includes_invitations && quiet(t("tally.invitations")),

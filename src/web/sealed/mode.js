@@ -22,6 +22,11 @@ export function permittedModes(rules, type, office, election = office) {
 	return modesByDefault(mask, session.oneVoteEach, election);
 }
 
+/** Whether an election is a poll without effects, which is public by default.
+ * @param {string | undefined} purpose @param {Action[]} [actions] absent while they are being edited */
+export const isPoll = (purpose, actions = []) =>
+	purpose === "choice" && !definitionOf({ actions })?.options.some((/** @type {{actions?: Action[]}} */ each) => each.actions?.length);
+
 /** The limits that a mode sets for a proposal, if more than half of a limit is in use.
  * @param {string} mode @param {Action[]} actions */
 function limits(mode, actions) {

@@ -22,7 +22,7 @@ def test_pages_calls(context: Context) -> None:
         app.choose("Voting ends", app.run(
             "return new Date(Date.now() + 7200000).toLocaleString('sv').replace(' ', 'T').slice(0, 16)"))
         app.press("Preview")
-        app.says("A vote shorter than 1 day ends on time only if")
+        app.says("ends on time only if 3 of 4 members vote themselves. Otherwise it continues for 1 day")
 
         club.open_vote("--until", in_an_hour(club))
         club.net.vote(["1", "for"], ["ana", "ben"])

@@ -226,7 +226,7 @@ def propose_secret(app: App) -> None:
     app.run("bcai.session.voters = 4")
     expect("mode of an office", app.value("[name^=call-] [name=privacy]"), "secret")
     app.go("/propose?election=choice")
-    expect("mode of an election", app.value("[name=privacy]"), "secret")
+    expect("mode of a poll", app.value("[name=privacy]"), "public")
     app.go("/propose")
     expect("mode of a motion", app.value("[name=privacy]"), "public")
     app.enter("Title", "A cargo bike")
@@ -355,6 +355,7 @@ def submit_secret_election(app: App) -> int:
     app.enter("Title", "Chair")
     for place, name in ((1, "Ben"), (2, "Cho")):
         app.enter("Name", name, f".option-editor:nth-child({place})")
+    app.choose("Ballots", "secret")
     app.press("Preview")
     app.says("Secret vote")
     app.press("Save as draft")

@@ -72,7 +72,8 @@ def test_pages_electorate(context):
         app.choose("Rule", "register.probation_ms")
         app.enter("New value", "20")
         app.press("Preview")
-        app.look("preview-probation", "That leaves 3 of today’s 4 members")
+        # The excluded member still votes on the register, and the newcomer does not.
+        app.look("preview-probation", "New members cannot take part", "entitled to vote today: 4")
 
         app.sign_in("dev")
         app.says("1 proposal needs your vote", "It can vote only on appeals")
