@@ -448,7 +448,7 @@ enum err net_fetch_genesis_within(uint8_t **data, size_t *size,
 	if (e == ERR_OK)
 		e = run(&f, timeout_ms, why);
 	*notes = (struct net_fetch_notes){f.is_port_open, f.connected,
-					  f.is_private};
+					  f.is_private, f.addresses.count == 0};
 	close_fetch(&f);
 	secret_key_free(&throw_away);
 	if (e != ERR_OK) {

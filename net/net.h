@@ -376,9 +376,10 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 /* Observations of net_fetch_genesis_noting(), which are also set after an
  * error. */
 struct net_fetch_notes {
-	bool is_port_open; /* a TCP connection was established */
-	bool is_connected; /* the handshake succeeded */
-	bool is_private;   /* as the peer reported */
+	bool is_port_open;  /* a TCP connection was established */
+	bool is_connected;  /* the handshake succeeded */
+	bool is_private;    /* as the peer reported */
+	bool is_unresolved; /* the host name gave no address */
 };
 enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
 				  struct net_fetch_notes *notes,

@@ -643,8 +643,7 @@ static int fail(const struct joining *j, enum err e)
 			"transaction triggers a new snapshot");
 	if (e == ERR_TIMEOUT && j->site.peer[0] && j->is_unanswered &&
 	    !j->set_up && !j->order.is_hidden && !j->notes.is_connected)
-		return join_site_fail(j->cli, &j->site, &j->notes,
-				      j->text.text);
+		return join_site_fail(j->cli, &j->site, &j->notes);
 	if (e != ERR_TIMEOUT && !(e == ERR_NO_SOURCE && j->is_unanswered))
 		return cli_fail_code(j->cli, e, j->text.text);
 	if (j->is_unanswered && j->node_key)

@@ -94,7 +94,7 @@ int join_site_request(struct cli *cli)
 
 /* The handshake fails in the same way for a refused key and a wrong server. */
 int join_site_fail(const struct cli *cli, const struct fingerprint *f,
-		   const struct net_fetch_notes *notes, const char *cause)
+		   const struct net_fetch_notes *notes)
 {
 	const char *address = strchr(f->peer, '@') + 1;
 	char message[2 * ERR_TEXT_BYTES];
@@ -105,9 +105,8 @@ int join_site_fail(const struct cli *cli, const struct fingerprint *f,
 	if (!notes->is_port_open) {
 		snprintf(message, sizeof(message),
 			 "cannot connect to the peer port %s%s", address,
-			 strstr(cause, "cannot resolve")
-				 ? ": cannot resolve the host name"
-				 : "");
+			 notes->is_unresolved ? ": cannot resolve the host name"
+					      : "");
 		return cli_fail_with(cli, ERR_TIMEOUT, message,
 				     "the site's operator must start the node, "
 				     "and open that TCP port in the firewall "

@@ -17,7 +17,7 @@ const char *join_site_listen(void);
 int join_site_request(struct cli *cli);
 /* Report that the fingerprint's peer did not respond. Returns the exit code. */
 int join_site_fail(const struct cli *cli, const struct fingerprint *f,
-		   const struct net_fetch_notes *notes, const char *cause);
+		   const struct net_fetch_notes *notes);
 /* Close the site and the peer port in config.yaml. Returns ERR_CONFIG if that
  * file opens either of them. */
 enum err join_make_private(const struct cli *cli,
