@@ -425,12 +425,20 @@ static uint64_t named_tip(const char *said)
 	return 0;
 }
 
-/* Return the cap of geth's --rpc.txfeecap from an error message, or 0. */
+/* Return the cap of --rpc.txfeecap from an error message, or 0. Geth states it
+ * in ether, and Reth in wei. */
 static uint64_t named_total_gwei(const char *said)
 {
 	const char *at = strstr(said, "configured cap (");
-	char coins[10], hundredths[3];
+	char coins[10], hundredths[3], wei[29], unit[4];
 
+	if (at && sscanf(at, "configured cap (%28[0-9] %3s", wei, unit) == 2 &&
+	    strcmp(unit, "wei") == 0) {
+		const size_t places = strlen("000000000");
+
+		wei[strlen(wei) > places ? strlen(wei) - places : 0] = '\0';
+		return strtoull(wei, NULL, 10);
+	}
 	if (!at || sscanf(at, "configured cap (%9[0-9].%2[0-9]", coins,
 			  hundredths) != 2)
 		return 0;

@@ -89,13 +89,13 @@ def test_gas_without_an_estimate(ctx):
     tool.wait(THIRD, "stuck", text=words, attempts=0)
 
 
-@pytest.mark.parametrize("follows_larger", [False, True])
-def test_offer_fits_the_endpoints_fee_cap(ctx, follows_larger):
+@pytest.mark.parametrize("follows_larger, in_wei", [(False, False), (True, False), (False, True)])
+def test_offer_fits_the_endpoints_fee_cap(ctx, follows_larger, in_wei):
     """An offer keeps only as much room for a rising base fee as the cap allows.
     A transaction that cannot fit does not block the next."""
     chain = ctx.anvil(block_s=None)
     cap, gas = 10 ** 16, 8_000_000
-    point = ctx.end_point(chain.url, fee_cap=cap, tip=1)
+    point = ctx.end_point(chain.url, fee_cap=cap, cap_in_wei=in_wei, tip=1)
     tool = payer(ctx, point)
     if follows_larger:
         tool.send(SECOND, TARGET, 6, gas=2 * gas)

@@ -46,6 +46,7 @@ class Profile:
     indexing: int = 0  # Number of calls for which each receipt is not yet indexed.
     tip: int = None  # The suggested tip, in wei per gas.
     least_tip: int = 0  # A lower tip is rejected.
+    cap_in_wei: bool = False  # As Reth states it.
     fee_cap: int = None  # The most for the gas limit times the fee cap, in wei.
     l1_fee: int = 0  # The fee for data on the parent chain, in wei per byte.
     operator_fee: tuple = None  # In wei per transaction, and in wei per gas.
@@ -449,6 +450,9 @@ class EndPoint:
         if not self.profile.fees and raw[0] < 0x80:
             raise Refusal("fees", -32000, "transaction type not supported")
         if self.profile.fee_cap and most_fee_of(raw) > self.profile.fee_cap:
+            if self.profile.cap_in_wei:
+                raise Refusal("fee_cap", -32000, f"tx fee ({most_fee_of(raw)} wei) exceeds the "
+                                                 f"configured cap ({self.profile.fee_cap} wei)")
             raise Refusal("fee_cap", -32000,
                           f"tx fee ({most_fee_of(raw) / 1e18:.2f} ether) exceeds the "
                           f"configured cap ({self.profile.fee_cap / 1e18:.2f} ether)")
