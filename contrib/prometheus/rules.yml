@@ -491,7 +491,7 @@ groups:
           severity: warning
         annotations:
           summary: "A passed proposal fails in its simulation on chain {{ $labels.chain }}."
-          description: "Unless the cause ends in time, the decision needs a new vote."
+          description: "Unless the cause ends in time, the decision needs a new vote. Do not pay it by other means meanwhile."
           first_command: "bcai-gov health"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#executionfailing"
 

@@ -63,6 +63,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/rule_methods.c \
 	src/admin/methods/signature_methods.c \
 	src/admin/methods/state_methods.c src/admin/methods/state_methods.h \
+	src/admin/methods/repeated_payments.c \
 	src/admin/methods/retired_lookup.c src/admin/methods/retired_lookup.h \
 	src/admin/methods/titles.c \
 	src/admin/methods/treasury_methods.c \

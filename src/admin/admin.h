@@ -352,6 +352,13 @@ struct admin_relay {
 	char reason[ERR_TEXT_BYTES];
 	uint64_t held_until_s; /* by the chain's clock; 0: it is not held */
 	bool is_set_aside;
+	/* Also set by a node that does not relay. Times are the chain's. */
+	struct admin_waiting {
+		const char *cause;	     /* NULL: it is not known to wait */
+		char reason[ERR_TEXT_BYTES]; /* of a failure, or "" */
+		uint64_t next_s, last_s;     /* 0: there is no such date */
+		bool is_set_aside, has_stop_vote;
+	} waiting;
 };
 
 /* A call in words: terms name up to 64 addresses. */
@@ -371,6 +378,9 @@ struct json_t;
 void admin_answer(struct admin_server *server, uint64_t ticket, enum err code,
 		  const char *text, struct json_t *result);
 
+/* Set the `title` of an existing proposal in `o`. */
+void admin_put_title(struct admin_server *server, struct json_t *o,
+		     uint32_t proposal);
 /* A row of alert.list, and the `title` of its proposal. */
 struct alert;
 struct json_t *admin_alert_value(struct admin_server *server,

@@ -35,6 +35,9 @@ libbridge_a_SOURCES = \
 	src/bridge/lost_batch.c src/bridge/lost_batch.h \
 	src/bridge/lost_deposits.c src/bridge/lost_deposits.h \
 	src/bridge/mainchain.c src/bridge/mainchain.h \
+	src/bridge/module_check.c src/bridge/module_check.h \
+	src/bridge/notices.c \
+	src/bridge/payment_sums.c src/bridge/payment_sums.h \
 	src/bridge/observations.c src/bridge/observations.h \
 	src/bridge/power/calls.c src/bridge/power/calls.h \
 	src/bridge/power/confirm.c src/bridge/power/confirm.h \
@@ -62,6 +65,8 @@ libbridge_a_SOURCES = \
 	src/bridge/restored.c src/bridge/restored.h \
 	src/bridge/theft.c src/bridge/theft.h \
 	src/bridge/token_signer.c src/bridge/token_signer.h \
+	src/bridge/token_units.c src/bridge/token_units.h \
+	src/bridge/waiting.c src/bridge/waiting.h \
 	src/bridge/turns.c src/bridge/turns.h \
 	src/bridge/vault_check.c src/bridge/vault_check.h
 EXTRA_DIST += src/bridge/README.md tests/unit/bridge/recording.json

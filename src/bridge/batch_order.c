@@ -24,6 +24,9 @@ void batch_order_init(struct chain_task *t)
 		t->order.only_pays &= call_is_payment(&calls[i], ours);
 		t->order.calls_gateway |=
 			evm_address_equal(&calls[i].target, &ours->gateway);
+		t->order.uses_treasury |=
+			evm_address_equal(&calls[i].target, &ours->treasury) ||
+			!u256_is_zero(&calls[i].value);
 	}
 	free(memory);
 }
@@ -123,9 +126,9 @@ static bool is_frozen(const struct chain_task *t)
 /* Whether nothing but its transaction is missing. */
 static bool is_ready(const struct chain_task *t)
 {
-	return is_due(t) && !t->dry_run.fails && !t->problem.text[0] &&
-	       !t->proxies.problem.text[0] && !t->order.is_blocked &&
-	       !is_frozen(t);
+	return is_due(t) && !t->dry_run.fails && !t->order.is_obstructed &&
+	       !t->proxies.differs && !t->proxies.is_unreadable &&
+	       !t->order.is_blocked && !is_frozen(t);
 }
 
 /* Whether it is set aside, and the gateway may execute it now. */

@@ -28,6 +28,10 @@ struct chain_task;
 struct batch_order {
 	bool only_pays; /* every call is a payment from the treasury */
 	bool calls_gateway;
+	bool uses_treasury; /* a call targets it, or takes coins from it */
+	/* The last attempt to relay it failed or was put off. Later chain
+	 * batches that need no delay then do not wait for it. */
+	bool is_obstructed;
 	bool is_blocked;    /* by an earlier chain batch, at the last check */
 	bool is_superseded; /* a later call became ready while this call was */
 };

@@ -15,7 +15,7 @@
 enum { TERMS, WAITS, STANDING };
 enum { QUEUED_AT, HELD_UNTIL, AHEAD, WAIT_WORDS };
 
-static uint64_t last_retry_s(const struct chain_task *t)
+uint64_t batch_retry_end_s(const struct chain_task *t)
 {
 	const struct chain_batch *b = task_batch(t);
 
@@ -54,13 +54,13 @@ static enum retry_verdict evaluate(struct chain_task *t, const json_t *results)
 	}
 	if (terms.retry_s < EXTENDED_FROM_S ||
 	    !can_fail(wait, terms.retry_s, now.time_s) ||
-	    now.time_s >= last_retry_s(t) || batch_blocks_another(t))
+	    now.time_s >= batch_retry_end_s(t) || batch_blocks_another(t))
 		return RETRY_SEND;
 	t->retry.yields = true;
 	err_set(&t->problem, ERR_CHAIN_REVERTED,
 		"the batch currently fails and is retried for another %s, "
 		"unless it blocks a later batch: %s",
-		head_time_left(span, t->client, last_retry_s(t)),
+		head_time_left(span, t->client, batch_retry_end_s(t)),
 		dry_run_reason(&t->dry_run, 140).text);
 	return RETRY_KEEP;
 }

@@ -33,5 +33,7 @@ struct batch_retry {
 /* Decide on a chain batch that fails its dry run, although the gateway accepts
  * its transaction. Call again after RETRY_CHECKING. */
 enum retry_verdict batch_retry_check(struct chain_task *t);
+/* The end of the retries before gateway version 4, by the chain's clock. */
+uint64_t batch_retry_end_s(const struct chain_task *t);
 
 #endif

@@ -42,6 +42,11 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 /* Until when a gateway delays the proposal's chain batch, or a rotation for
  * which it waits, by the chain's clock; 0: no delay is known. */
 uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal);
+/* The notifications about single decisions: a new array of objects with `name`,
+ * `key` and `labels`. A row that applies now also has `summary`, and can have
+ * the untrusted text `cause`. Any other row is not resolved yet. Returns NULL
+ * while the node is not in sync. */
+struct json_t *mainchain_notices(struct mainchain *m);
 
 /* --- Requests; see the members of struct admin_backend with these names --- */
 

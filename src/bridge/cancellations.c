@@ -1,6 +1,7 @@
 #include "bridge/cancellations.h"
 
 #include "base/clock.h"
+#include "base/log.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/delayed_batches.h"
 #include "bridge/gateway_head.h"
@@ -9,6 +10,8 @@
 #include "bridge/restored.h"
 #include "bridge/size_check.h"
 #include "bridge/vault_check.h"
+
+#include <inttypes.h>
 
 /* A release is not signed while the vault differs from the ledger, and would
  * block every later chain batch. The check includes validators that signed it
@@ -41,6 +44,28 @@ static bool retries_block_withdrawals(const struct chain_task *t)
 {
 	return t->hold.retried_until_s != 0 && t->dry_run.fails &&
 	       restored_blocks_withdrawals(t);
+}
+
+/* Only a failure after the deadline counts. An emergency that was set aside
+ * because a relayer gave it too little gas is therefore still executed. */
+void cancellation_poll(struct chain_task *t)
+{
+	if (t->kind != CHAIN_BATCH || t->lost || t->objects ||
+	    !task_batch(t)->emergency || t->hold.retried_until_s == 0 ||
+	    t->client->head.at.time_s <= task_batch(t)->deadline_s)
+		return;
+	if (t->overdue_ms == 0)
+		t->overdue_ms = clock_mono_ms();
+	if (t->dry_run.started_ms < t->overdue_ms) {
+		if (t->state != RELAY_CHECKING)
+			dry_run_ask(t);
+	} else if (t->dry_run.state == DRY_RUN_BAD) {
+		t->objects = true;
+		log_warn(CHAIN,
+			 "%s, batch %" PRIu64 ": cancelling the emergency, "
+			 "because it still fails after its deadline: %s",
+			 t->client->name, t->number, t->dry_run.reason.text);
+	}
 }
 
 bool cancellation_is_needed(const struct chain_task *t)

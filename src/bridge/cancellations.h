@@ -15,6 +15,9 @@ struct chain_task;
  * does not apply if the gateway has already delayed it. */
 bool batch_may_outlive_deadline(const struct bridge_chain *c,
 				const struct chain_batch *b);
+/* Object to an emergency that is set aside and still fails after its deadline,
+ * because it would otherwise take effect when the incident is over. */
+void cancellation_poll(struct chain_task *t);
 /* Whether this validator should sign the cancellation of the chain batch of a
  * CHAIN_BATCH task, although the state does not require it. */
 bool cancellation_is_needed(const struct chain_task *t);

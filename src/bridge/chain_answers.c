@@ -27,6 +27,8 @@
 #include "bridge/simulate.h"
 #include "bridge/theft.h"
 #include "bridge/vault_check.h"
+#include "bridge/waiting.h"
+#include "governance/bridge/chain_names.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -273,8 +275,17 @@ static const char *complaint(const struct bridge_chain *c,
 		return NULL;
 	if (vault_problem(c, text))
 		return text->text;
-	if (seen->has_keys && seen->balance_low)
-		return "the payer's balance is too low";
+	if (seen->has_keys && seen->balance_low) {
+		char payer[EVM_ADDRESS_TEXT_BYTES];
+
+		evm_address_format(payer, &seen->payer);
+		err_set(text, ERR_CHAIN_REFUSED,
+			"the payer's balance is too low: %s has %.40s, and "
+			"needs at least %.40s",
+			payer, coin_amount(seen->chain, &seen->balance).text,
+			coin_amount(seen->chain, &seen->reserve).text);
+		return text->text;
+	}
 	return unbacked_problem(c, text) ? text->text : NULL;
 }
 
@@ -366,7 +377,8 @@ size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 		row->is_warning = !what && c.endpoint_warning[0];
 		if (row->is_warning)
 			what = c.endpoint_warning;
-		if (row->ok && forecast_failures(&m->clients[i], &text) > 0) {
+		if (row->ok && (forecast_failures(&m->clients[i], &text) > 0 ||
+				forecast_shortfall(&m->clients[i], &text))) {
 			row->is_warning = true;
 			what = text.text;
 		}
@@ -499,6 +511,15 @@ static void say_why_it_waits(char out[ERR_TEXT_BYTES],
 			 earlier->number);
 	if (t->proxies.problem.text[0])
 		memcpy(out, t->proxies.problem.text, ERR_TEXT_BYTES);
+	if (t->proxies.awaits_upgrade)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "waiting for batch %" PRIu64 ", which may upgrade the "
+			 "proxy: %.180s",
+			 t->proxies.upgrade_nonce, t->proxies.problem.text);
+	if (t->is_stopped_by_safe)
+		snprintf(out, ERR_TEXT_BYTES,
+			 "this validator signs the cancellation, because the "
+			 "Safe's module was disabled");
 	if (t->size.too_large)
 		memcpy(out, t->size.problem.text, ERR_TEXT_BYTES);
 	if (replacement_must_wait(t))
@@ -553,6 +574,8 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 	struct chain_sent_info info;
 
 	memset(out, 0, sizeof(*out));
+	if (c && (kind == CHAIN_BATCH || kind == CHAIN_CANCEL))
+		waiting_describe(&out->waiting, c, number);
 	if (!t) {
 		/* It has not even begun while there is no way to the chain. */
 		out->state = relay_state_name(RELAY_WAITING);

@@ -544,11 +544,13 @@ void tasks_look(struct bridge_chain *c)
 	lost_batches_sign(c);
 	freeze_report(c);
 	restored_report_delay(c);
+	module_check_poll(c);
 	for (struct chain_task *t = c->tasks; t; t = t->next) {
 		hold_look(t);
 		batch_order_poll(t);
 		proxy_check_look(t);
 		size_check_look(t);
+		cancellation_poll(t);
 		if (t->lost)
 			lost_batch_look(t);
 		else

@@ -42,8 +42,12 @@ struct chain_task {
 	struct relay_gas gas;
 	struct proxy_check proxies;
 	struct size_check size;
-	bool objects;	      /* this validator wants it cancelled */
-	bool requires_true;   /* a call needs gateway version 3 */
+	bool objects;		 /* this validator wants it cancelled */
+	bool is_stopped_by_safe; /* the reason for that is module_check.h */
+	bool has_stop_vote;	 /* of a guard, in a finalised block */
+	bool is_observed;    /* it is neither signed nor relayed (waiting.h) */
+	uint64_t overdue_ms; /* when an emergency was first past its deadline */
+	bool requires_true;  /* a call needs gateway version 3 */
 	bool requests_guards; /* it is sent even during a freeze */
 	uint64_t created_ms;
 	uint64_t mined_ms; /* when this node saw its transaction mined, or 0 */

@@ -84,7 +84,8 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		t->hold.epoch = epoch_of(t, &digest);
 		/* If the gateway's epoch is ahead, the digest may come from
 		 * signers that this node does not know yet. */
-		if (t->client->head.at.epoch <= client_state(t->client)->epoch)
+		if (!t->is_observed &&
+		    t->client->head.at.epoch <= client_state(t->client)->epoch)
 			tell(t);
 	}
 	mainchain_look(t->client->main);

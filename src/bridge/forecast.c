@@ -1,9 +1,11 @@
 #include "bridge/forecast.h"
 
+#include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/mainchain.h"
+#include "bridge/payment_sums.h"
 #include "governance/bridge/planned_calls.h"
 #include "governance/query/index.h"
 
@@ -107,6 +109,152 @@ static bool is_open_decision(const struct chain_task *t)
 	       task_batch(t)->proposal != 0;
 }
 
+const struct dry_run *forecast_of(struct bridge_chain *c, uint32_t proposal)
+{
+	const struct forecast_entry *entry = find(&c->forecast, proposal);
+
+	return entry ? &entry->run : NULL;
+}
+
+void forecast_refresh(struct chain_task *t)
+{
+	if (t->state != RELAY_CHECKING && is_stale(t->client, &t->dry_run))
+		dry_run_ask(t);
+}
+
+/* --- Decisions together --- */
+
+static bool would_succeed(const struct dry_run *run)
+{
+	return run->is_known && !run->fails;
+}
+
+/* The separate payments of an election are left out, because its planned calls
+ * include those that were made. */
+static uint32_t list_succeeding(const struct bridge_chain *c,
+				uint32_t out[FORECAST_PROPOSALS])
+{
+	uint32_t count = 0;
+
+	for (const struct chain_task *t = c->tasks; t; t = t->next)
+		if (count < FORECAST_PROPOSALS && is_open_decision(t) &&
+		    would_succeed(&t->dry_run) && task_batch(t)->option == 0)
+			out[count++] = task_batch(t)->proposal;
+	for (unsigned i = 0; i < FORECAST_PROPOSALS; i++)
+		if (count < FORECAST_PROPOSALS &&
+		    would_succeed(&c->forecast.entries[i].run))
+			out[count++] = c->forecast.entries[i].proposal;
+	return count;
+}
+
+static void add_payments(struct payment_sums *sums,
+			 const struct bridge_chain *c, uint32_t proposal)
+{
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint8_t *memory = NULL;
+	const uint32_t count =
+		governance_planned_calls(client_governance(c), client_state(c),
+					 proposal, calls, &memory);
+	struct asset_payment p;
+
+	for (uint32_t i = 0; i < count; i++)
+		if (payment_of_call(&p, &calls[i], &c->config->contracts))
+			payment_sums_add(sums, &p);
+	free(memory);
+}
+
+/* A total can also fail for other reasons than a lack of funds. */
+static void on_together(void *context, enum err e, const json_t *result,
+			const char *data, const struct err_text *text)
+{
+	struct dry_run *run = context;
+
+	(void)result;
+	if (e == ERR_SHUTTING_DOWN)
+		return;
+	dry_run_judge(run, e, data, text);
+	run->fails = run->fails && strcasestr(run->reason.text, "balance");
+}
+
+/* Simulate one payment of each asset's total. */
+static void ask_together(struct bridge_chain *c)
+{
+	struct dry_run *run = &c->forecast.together.run;
+	struct action *actions =
+		mem_alloc(LIMIT_EXECUTED_ACTIONS * sizeof(*actions));
+	struct action_list list = {actions, 0};
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	struct chain_batch_data batch = {.calls = calls};
+	struct payment_sums sums = {.count = 0};
+	uint8_t *memory = NULL;
+
+	for (uint32_t i = 0; i < c->forecast.together.count; i++)
+		add_payments(&sums, c, c->forecast.together.proposals[i]);
+	for (uint32_t i = 0; i < sums.count; i++)
+		if (sums.totals[i].count > 1)
+			actions[list.count++] = (struct action){
+				.kind = ACTION_TRANSFER,
+				.transfer = {.token = sums.totals[i].asset,
+					     .to = sums.totals[i].to,
+					     .amount = sums.totals[i].amount}};
+	run->started_ms = clock_mono_ms();
+	run->state = list.count ? DRY_RUN_ASKING : DRY_RUN_GOOD;
+	run->is_known |= list.count == 0;
+	if (list.count > 0) {
+		batch.call_count = chain_calls_of(
+			&c->config->contracts, &list, TYPE_TREASURY,
+			chain_pay_gas(mainchain_protocol(c->main)), calls,
+			&memory);
+		client_ask(
+			c,
+			dry_run_question(&batch, &c->config->contracts.gateway),
+			on_together, run);
+	}
+	free(memory);
+	free(actions);
+}
+
+static void poll_together(struct bridge_chain *c)
+{
+	struct forecast *f = &c->forecast;
+	uint32_t now[FORECAST_PROPOSALS] = {0};
+
+	f->together.count = list_succeeding(c, now);
+	if (memcmp(now, f->together.proposals, sizeof(now)) != 0) {
+		chain_rpc_forget(c->rpc, &f->together.run);
+		memcpy(f->together.proposals, now, sizeof(now));
+		f->together.run = (struct dry_run){0};
+	}
+	if (f->together.count < 2)
+		f->together.run.is_known = true;
+	else if (is_stale(c, &f->together.run))
+		ask_together(c);
+}
+
+bool forecast_shortfall(const struct bridge_chain *c, struct err_text *text)
+{
+	const struct forecast *f = &c->forecast;
+	char numbers[160] = "";
+	size_t used = 0;
+
+	if (!client_is_open(c) || mainchain_seat(c->main) == UINT32_MAX ||
+	    !f->together.run.fails)
+		return false;
+	for (uint32_t i = 0; i < f->together.count &&
+			     used + sizeof(", 4294967295") < sizeof(numbers);
+	     i++)
+		used += (size_t)snprintf(numbers + used, sizeof(numbers) - used,
+					 "%s%u", i ? ", " : "",
+					 f->together.proposals[i]);
+	err_set(text, ERR_CHAIN_REVERTED,
+		"proposals %s have passed, and together pay more than the "
+		"treasury has",
+		numbers);
+	return true;
+}
+
+/* --- Polling and reports --- */
+
 void forecast_poll(struct bridge_chain *c)
 {
 	const uint64_t height = ledger_last_block(c->main->host.ledger)->height;
@@ -129,9 +277,9 @@ void forecast_poll(struct bridge_chain *c)
 		add_proposals(c);
 	c->forecast.height = height;
 	for (struct chain_task *t = c->tasks; t; t = t->next)
-		if (is_open_decision(t) && t->state != RELAY_CHECKING &&
-		    is_stale(c, &t->dry_run))
-			dry_run_ask(t);
+		if (is_open_decision(t))
+			forecast_refresh(t);
+	poll_together(c);
 }
 
 /* The text has the cause of the first failure, and the numbers of as many other

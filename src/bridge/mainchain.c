@@ -22,6 +22,7 @@
 #include "bridge/shared_reads.h"
 #include "bridge/theft.h"
 #include "bridge/vault_check.h"
+#include "bridge/waiting.h"
 #include "crypto/chain_keystore.h"
 
 #include <inttypes.h>
@@ -56,7 +57,10 @@ static void forget_contracts(struct bridge_chain *c)
 	reports_free(c);
 	chain_follower_close(&c->follower);
 	tasks_free(c);
+	waiting_free(c);
 	chain_rpc_forget(c->rpc, c);
+	chain_rpc_forget(c->rpc, &c->module_check);
+	c->module_check = (struct module_check){0};
 	log_range_forget(c);
 	c->contract_check = (struct contract_check){0};
 	c->head = (struct gateway_head){0};
@@ -95,6 +99,7 @@ void mainchain_poll(struct mainchain *m)
 		if (client_is_open(c)) {
 			head_look(c);
 			tasks_look(c);
+			waiting_poll(c);
 			forecast_poll(c);
 			lost_deposits_look(c);
 			reports_look(c);
@@ -313,6 +318,7 @@ static void close_client(struct bridge_chain *c)
 	reports_free(c);
 	chain_follower_close(&c->follower);
 	tasks_free(c);
+	waiting_free(c);
 	chain_sender_close(&c->sender);
 	endpoint_watch_free(&c->endpoints);
 	if (c->rpc)

@@ -18,11 +18,13 @@
 #include "bridge/host.h"
 #include "bridge/log_range.h"
 #include "bridge/lost_deposits.h"
+#include "bridge/module_check.h"
 #include "bridge/power/routes.h"
 #include "bridge/safe_watch.h"
 #include "bridge/shared_reads.h"
 #include "bridge/spending.h"
 #include "bridge/theft.h"
+#include "bridge/token_units.h"
 #include "bridge/vault_check.h"
 #include "chain/endpoint_watch.h"
 #include "chain/follower.h"
@@ -56,7 +58,10 @@ struct bridge_chain {
 	struct vault_check vault;
 	struct safe_watch safe_watch; /* outlives the contracts' closing */
 	struct spending spending;
+	struct module_check module_check;
+	struct token_unit token_units[TOKEN_UNITS_KEPT];
 	struct chain_task *tasks;
+	struct chain_task *observed; /* see waiting.h */
 	struct sighting *sightings;
 	struct arrival *arrivals;
 	struct shared_reads inquiries[SHARED_READ_KINDS];

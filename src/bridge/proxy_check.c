@@ -61,6 +61,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 	for (uint32_t i = 0; i < p->count && !differs; i++) {
 		if (e != ERR_OK ||
 		    !proxy_read(&found, json_array_get(answers, i))) {
+			p->is_unreadable = true;
 			err_set(&p->problem, ERR_CHAIN_ANSWER,
 				"cannot read the implementation of a proxy "
 				"that the chain batch calls: %.160s",
@@ -76,6 +77,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		log_warn(CHAIN, "%s, batch %" PRIu64 ": %s", t->client->name,
 			 t->number, p->problem.text);
 	p->differs = differs;
+	p->is_unreadable = false;
 	p->seen_ms = p->asked_ms;
 	mainchain_look(t->client->main);
 }
@@ -98,6 +100,65 @@ void proxy_check_init(struct chain_task *t)
 	free(memory);
 }
 
+static bool names(const struct chain_call *call,
+		  const struct evm_address *address)
+{
+	return evm_address_equal(&call->target, address) ||
+	       (call->data.size > 0 && memmem(call->data.data, call->data.size,
+					      address->b, EVM_ADDRESS_BYTES));
+}
+
+/* An upgrade names the proxy or the implementation, also through a ProxyAdmin.
+ * Waiting for other calls would needlessly block all later nonces. */
+static bool may_upgrade(const struct chain_task *earlier,
+			const struct proxy_check *p)
+{
+	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	struct chain_batch_data batch;
+	uint8_t *memory;
+	bool found = false;
+
+	if (earlier->kind != CHAIN_BATCH || earlier->lost ||
+	    earlier->order.only_pays ||
+	    (earlier->hold.retried_until_s != 0 && earlier->dry_run.fails))
+		return false;
+	task_batch_data(&batch, calls, &memory, earlier);
+	for (uint32_t i = 0; i < batch.call_count; i++)
+		for (uint32_t k = 0; k < p->count; k++)
+			found |= names(&calls[i], &p->list[k].at) ||
+				 names(&calls[i], &p->list[k].implementation);
+	free(memory);
+	return found;
+}
+
+/* A task lasts until its outcome is finalised, so the wait also covers a
+ * reorganisation. */
+static void find_upgrade(struct chain_task *t)
+{
+	struct proxy_check *p = &t->proxies;
+
+	p->awaits_upgrade = false;
+	for (const struct chain_task *x = t->client->tasks; x; x = x->next) {
+		if (!p->differs || x->number >= t->number || !may_upgrade(x, p))
+			continue;
+		p->awaits_upgrade = true;
+		p->upgrade_nonce = x->number;
+		p->awaited_ms = clock_mono_ms();
+	}
+}
+
+/* Object only when this chain batch is next, and the endpoint has every block
+ * in which an earlier chain batch could install the implementation. */
+static bool is_hopeless(const struct chain_task *t)
+{
+	const struct proxy_check *p = &t->proxies;
+	const struct bridge_chain *c = t->client;
+
+	return p->differs && !p->awaits_upgrade && relay_has_turn(t) &&
+	       p->seen_ms >= c->head.stirred_ms && p->seen_ms > p->awaited_ms &&
+	       c->head.at.settled >= client_state(c)->settled;
+}
+
 void proxy_check_look(struct chain_task *t)
 {
 	struct proxy_check *p = &t->proxies;
@@ -105,10 +166,8 @@ void proxy_check_look(struct chain_task *t)
 
 	if (p->count == 0 || relay_is_met(t))
 		return;
-	/* Object only when this chain batch is next, because an earlier one may
-	 * still install the expected implementation. */
-	if (p->differs && relay_has_turn(t) &&
-	    p->seen_ms >= t->client->head.stirred_ms)
+	find_upgrade(t);
+	if (is_hopeless(t))
 		t->objects = true;
 	if (p->asking || p->asked_ms >= t->client->head.seen_ms)
 		return;

@@ -26,6 +26,11 @@ struct proxy_check {
 	uint64_t asked_ms;
 	uint64_t seen_ms; /* when the last answer was asked for */
 	bool differs;
+	bool is_unreadable; /* the last request failed */
+	/* An earlier chain batch may install the required implementation. */
+	bool awaits_upgrade;
+	uint64_t upgrade_nonce;
+	uint64_t awaited_ms; /* the last time that this was so */
 	struct err_text problem;
 };
 

@@ -137,7 +137,13 @@ static void set_state(struct chain_task *t, enum relay_state state)
 	t->state = state;
 }
 
-static void try_later(struct chain_task *t)
+static void clear_obstacle(struct chain_task *t)
+{
+	t->order.is_obstructed = false;
+	t->problem.text[0] = '\0';
+}
+
+static void schedule_retry(struct chain_task *t)
 {
 	uint64_t stagger_ms = t->client->config->stagger_ms;
 
@@ -147,6 +153,13 @@ static void try_later(struct chain_task *t)
 				       RETRY_TURNS * stagger_ms);
 	set_state(t, RELAY_WAITING);
 	mainchain_look_at(t->client->main, t->due_ms);
+}
+
+/* The attempt has met an obstacle, which t->problem describes. */
+static void try_later(struct chain_task *t)
+{
+	t->order.is_obstructed = true;
+	schedule_retry(t);
 }
 
 /* What is on its way is no longer wanted. */
@@ -292,7 +305,7 @@ static void describe_revert(struct chain_task *t, const char *data)
 		/* Its obstacle has ended, but it exceeds a limit. */
 		if (abi_begin(&r, raw, "HeldUntil(uint64)") &&
 		    t->hold.retried_until_s != 0) {
-			t->problem.text[0] = '\0';
+			clear_obstacle(t);
 			t->dry_run.held = true;
 			t->dry_run.fails = false;
 		}
@@ -330,6 +343,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 		return;
 	}
 	t->accepted = e == ERR_OK;
+	t->order.is_obstructed = !t->accepted;
 	/* On another chain no signature fits. */
 	if (e == ERR_CHAIN_REVERTED)
 		chain_rpc_doubt(t->client->rpc);
@@ -338,7 +352,7 @@ static void on_call(void *context, enum err e, const json_t *result,
 	else
 		t->problem = *text;
 	if (e != ERR_OK)
-		try_later(t);
+		schedule_retry(t);
 	else if (t->kind == CHAIN_BATCH)
 		dry_run_ask(t);
 }
@@ -407,9 +421,10 @@ static void watch(struct chain_task *t)
 	}
 	switch (info.state) {
 	case CHAIN_SENT_WAITING:
-		t->problem.text[0] = '\0';
+		clear_obstacle(t);
 		return;
 	case CHAIN_SENT_STUCK:
+		t->order.is_obstructed = true;
 		err_set(&t->problem, info.error, "%s%s%s",
 			error_info(info.error)->sentence,
 			info.text.text[0] ? ": " : "", info.text.text);
@@ -428,12 +443,13 @@ static void watch(struct chain_task *t)
 			break;
 		return;
 	case CHAIN_SENT_REVERTED:
+		t->order.is_obstructed = true;
 		err_set(&t->problem, ERR_CHAIN_REVERTED,
 			"the relay transaction reverted");
 		break;
 	}
 	step_to(t, t->step == RELAY_QUEUE ? RELAY_CERTIFICATE : t->step);
-	try_later(t);
+	schedule_retry(t);
 }
 
 /* What is on its way or there stays watched until the goal is settled: the
@@ -447,7 +463,7 @@ static void stop_sending(struct chain_task *t)
 	     info.state == CHAIN_SENT_REVERTED))
 		chain_send_drop(t->client->sender, &t->goal);
 	batch_unsent_reset(t);
-	t->problem.text[0] = '\0';
+	clear_obstacle(t);
 	set_state(t, RELAY_DONE);
 }
 
@@ -489,7 +505,7 @@ void relay_now(struct chain_task *t)
 static void begin_anew(struct chain_task *t, enum relay_step step)
 {
 	if (step == RELAY_HELD)
-		t->problem.text[0] = '\0';
+		clear_obstacle(t);
 	step_to(t, step);
 	t->epoch = task_epoch(t);
 	t->since_ms = 0;
@@ -534,7 +550,7 @@ void relay_look(struct chain_task *t)
 		 * problem before its delay ends. */
 		if (t->hold.retried_until_s != 0 && t->step == RELAY_HELD &&
 		    t->state == RELAY_WAITING && !may_run(t))
-			t->problem.text[0] = '\0';
+			clear_obstacle(t);
 		t->since_ms = 0;
 		return;
 	}

@@ -32,6 +32,7 @@
 #include "chain/values.h"
 #include "governance/bridge/lost_nonces.h"
 #include "governance/records/retired.h"
+#include "bridge/waiting.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -353,8 +354,10 @@ static void on_log(void *context, const struct chain_log *log)
 	arrivals_on_log(c, log);
 	if (client_log_is(c, log, "CancelledByCertificate(uint64)", 2))
 		c->certified_cancel = log_topic_u64(log, 1) + 1;
-	if (client_log_is(c, log, "Stopping(uint64,address)", 3))
+	if (client_log_is(c, log, "Stopping(uint64,address)", 3)) {
 		c->stop_vote = log_topic_u64(log, 1) + 1;
+		waiting_note_stop_vote(c, log_topic_u64(log, 1));
+	}
 	chain_event_decode(&event, log);
 	s = mem_alloc(sizeof(*s));
 	s->client = c;

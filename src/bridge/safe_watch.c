@@ -242,8 +242,9 @@ bool safe_watch_health(struct admin_check *out, const struct bridge_chain *c)
 			 c->name);
 	else if (seen.module_disabled)
 		snprintf(out->text, sizeof(out->text),
-			 "%s: payments fail until the Safe's owners enable the "
-			 "treasury as a module; see \"chain doctor\"",
+			 "%s: the Safe's module is disabled, so validators "
+			 "cancel payments that are due; \"chain doctor\" lists "
+			 "the decisions that could still execute",
 			 c->name);
 	return out->text[0] != '\0';
 }

@@ -453,6 +453,69 @@ static void check_gateway_version(struct simulation *s)
 	}
 }
 
+/* A long list divides its gas, and a payee that runs out of gas gives no
+ * reason.
+ */
+static void explain_shared_gas(struct simulation *s)
+{
+	const uint64_t most =
+		chain_pay_gas(mainchain_protocol(s->client->main));
+	const struct err_text bare = s->verdict.reason;
+
+	if (strncmp(bare.text, "FailedCall()", strlen("FailedCall()")) != 0 &&
+	    strcmp(bare.text, "no reason given") != 0)
+		return;
+	for (uint32_t i = 0; i < s->call_count; i++) {
+		const struct chain_call *call = &s->calls[i].call;
+
+		if (call_is_payment(call, &s->client->config->contracts) &&
+		    call->gas < most)
+			err_set(&s->verdict.reason, ERR_CHAIN_REVERTED,
+				"%.80s; each payment of this list gets only "
+				"%" PRIu64 " gas instead of %" PRIu64
+				", so pay a recipient that needs more in a "
+				"shorter list",
+				bare.text, call->gas, most);
+	}
+}
+
+/* Add whole tokens to ERC20InsufficientBalance, if it can concern only one
+ * token. */
+static void explain_token_shortfall(struct simulation *s)
+{
+	const struct simulated_call *first = &s->calls[0];
+	const struct err_text bare = s->verdict.reason;
+	char digits[2][U256_TEXT_BYTES], whole[2][U256_DECIMAL_BYTES];
+	const struct chain_contracts *ours = &s->client->config->contracts;
+	struct evm_address token;
+	struct u256 amount;
+
+	if (!chain_call_token(&token, &first->call, ours))
+		return;
+
+	const int decimals = evm_address_equal(&token, &ours->token)
+				     ? (int)U256_COIN_PLACES
+				     : first->decimals;
+
+	if (decimals < 0 ||
+	    sscanf(bare.text,
+		   "ERC20InsufficientBalance(%*[^,], %78[0-9], %78[0-9])",
+		   digits[0], digits[1]) != 2)
+		return;
+	for (uint32_t i = 0; i < s->call_count; i++)
+		if (s->first[i] != 0)
+			return;
+	for (size_t i = 0; i < 2; i++) {
+		if (!u256_parse_amount(&amount, digits[i]))
+			return;
+		u256_format_decimal(whole[i], &amount, (unsigned)decimals);
+	}
+	if (strlen(bare.text) + strlen(whole[0]) + strlen(whole[1]) < 200)
+		err_set(&s->verdict.reason, ERR_CHAIN_REVERTED,
+			"%s: %s tokens are available, but %s are needed",
+			bare.text, whole[0], whole[1]);
+}
+
 static void on_verdict(void *context, enum err e, const json_t *result,
 		       const char *data, const struct err_text *text)
 {
@@ -464,6 +527,10 @@ static void on_verdict(void *context, enum err e, const json_t *result,
 		return;
 	}
 	dry_run_judge(&s->verdict, e, data, text);
+	if (s->verdict.fails) {
+		explain_shared_gas(s);
+		explain_token_shortfall(s);
+	}
 	check_gateway_version(s);
 	for (uint32_t i = 0; i < s->call_count; i++)
 		if (proxy_differs(&s->targets[i], &s->behind[i],

@@ -773,6 +773,8 @@ static void explain_error(struct text *t, const char *signature)
 		 "the gateway is already bound to a network"},
 		{"DeadlinePassed(uint64)", "the time for executing or retrying "
 					   "the chain batch has ended"},
+		{"FailedCall()",
+		 "the recipient rejected the call, or ran out of gas"},
 		{"GroupsOverlap()",
 		 "an address is both a guard and in the recovery set"},
 		{"HandoverPending()",
@@ -780,8 +782,8 @@ static void explain_error(struct text *t, const char *signature)
 		{"IsFrozen()", "the guards have frozen the gateway"},
 		{"NotTrue(address)", "the call did not return true"},
 		{"Overtaken(uint64)",
-		 "the later chain batch with that nonce has made its calls, "
-		 "and a retry could undo them"},
+		 "it had failed, the later chain batch with that nonce has "
+		 "made its calls, and a retry could undo them"},
 		{"RecipientRefused(address)",
 		 "nobody could use funds at that address"},
 		{"ReservedTarget(address)",
@@ -802,6 +804,24 @@ static void explain_error(struct text *t, const char *signature)
 	}
 }
 
+/* InsufficientBalance always concerns the native coin. */
+static void explain_coins(struct text *t, struct bytes data)
+{
+	struct u256 balance, needed;
+	struct reader r;
+
+	if (!abi_begin(&r, data, "InsufficientBalance(uint256,uint256)"))
+		return;
+	read_copy(&r, balance.b, U256_BYTES);
+	read_copy(&r, needed.b, U256_BYTES);
+	if (r.bad)
+		return;
+	put(t, ": it needs ");
+	put(t, coin_amount(0, &needed).text);
+	put(t, ", but has ");
+	put(t, coin_amount(0, &balance).text);
+}
+
 void chain_revert_describe(char *out, size_t size, struct bytes data)
 {
 	struct text t;
@@ -820,6 +840,7 @@ void chain_revert_describe(char *out, size_t size, struct bytes data)
 
 			if (signature && put_named(&t, signature, data, true)) {
 				explain_error(&t, signature);
+				explain_coins(&t, data);
 				return;
 			}
 		}

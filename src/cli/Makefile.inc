@@ -17,6 +17,7 @@ libcli_a_SOURCES = \
 	src/cli/chain/chain_terms.c \
 	src/cli/chain/chain_upgrade.c \
 	src/cli/chain/execution.c \
+	src/cli/chain/open_decisions.c src/cli/chain/open_decisions.h \
 	src/cli/chain/own_node.c src/cli/chain/own_node.h \
 	src/cli/chain/stake.c \
 	src/cli/chain/wallet.c src/cli/chain/wallet.h \
@@ -59,6 +60,7 @@ libcli_a_SOURCES = \
 	src/cli/core/retry.c src/cli/core/retry.h \
 	src/cli/core/process.c src/cli/core/process.h \
 	src/cli/core/render.c src/cli/core/render.h \
+	src/cli/core/waiting_text.c src/cli/core/waiting_text.h \
 	src/cli/core/effects.c src/cli/core/findings.c src/cli/core/progress.c \
 	src/cli/core/output.c src/cli/core/output.h src/cli/core/shared_output.c \
 	src/cli/core/table.c src/cli/core/terminal.c \

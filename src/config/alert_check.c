@@ -25,12 +25,18 @@ bool alert_settings_omit(const struct alert_settings *s, const char *name)
 	return false;
 }
 
-/* Names of the rules, then of the detectors. Returns NULL after the last
- * name. */
+/* Names of the rules, of the notifications about decisions, and of the
+ * detectors. Returns NULL after the last name. */
 static const char *alert_name(unsigned i)
 {
-	return i < RULE_COUNT ? rule_get((enum rule_id)i)->name
-			      : detector_name(i - RULE_COUNT + 1);
+	static const char *const DECISIONS[] = {ALERT_DECISION_DELAYED,
+						ALERT_DECISION_FAILING};
+	const unsigned count = sizeof(DECISIONS) / sizeof(DECISIONS[0]);
+
+	if (i < RULE_COUNT)
+		return rule_get((enum rule_id)i)->name;
+	i -= RULE_COUNT;
+	return i < count ? DECISIONS[i] : detector_name(i - count + 1);
 }
 
 static enum err check_name(const char *word, struct err_text *text)

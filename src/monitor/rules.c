@@ -597,8 +597,10 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov execution list",
 	.then = "Read each delayed proposal, and [cancel]"
 		"(guide/safeguards.md#cancel-a-delayed-payment) it if it is "
-		"harmful. Check the list daily while the alert fires, because "
-		"further chain batches do not raise it again.",
+		"harmful. The node also sends [DecisionDelayed]"
+		"(reference/notifications.md#decisions) for each, with its "
+		"payments and the command that stops it. Prometheus does not, "
+		"so guards need the node's own notifications.",
 	.wake = "Do not page. Notify the guards before the delay ends, or "
 		"immediately if it is set aside.",
 },
@@ -609,12 +611,14 @@ static const struct rule RULES[RULE_COUNT] = {
 	.summary = "A passed proposal fails in its simulation on chain "
 		"{label}.",
 	.voters = "Unless the cause ends in time, the decision needs a new "
-		"vote.",
+		"vote. Do not pay it by other means meanwhile.",
 	.command = "bcai-gov health",
 	.then = "The chain's row names the proposal and the cause, unless "
 		"the chain has another problem; fix that first. Remove the "
 		"cause, for example by refilling the treasury. The validators "
 		"[retry](guide/treasury.md#order-and-failures) automatically. "
+		"The node also sends [DecisionFailing]"
+		"(reference/notifications.md#decisions) for each decision. "
 		"If the failure becomes final, this alert ends and "
 		"DecisionNotExecuted fires.",
 	.wake = "Page only if the proposal is due before the next working day.",

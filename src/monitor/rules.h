@@ -62,6 +62,11 @@ enum rule_id {
 	RULE_COUNT
 };
 
+/* The node sends these for each decision of the rules ExecutionDelayed and
+ * ExecutionFailing. Prometheus has no such alerts. */
+#define ALERT_DECISION_DELAYED "DecisionDelayed"
+#define ALERT_DECISION_FAILING "DecisionFailing"
+
 /* In ascending order. */
 enum severity {
 	SEVERITY_NONE,	   /* always firing: the watchdog */

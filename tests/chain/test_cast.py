@@ -275,7 +275,9 @@ def test_contracts(ctx):
     assert payer.chain.balance(receiver) == 800
     event = payer.execute(gateway, 1, (treasury, pays))
     assert (event["kind"], event["number"], event["outcome"]) == (1, 1, 2)
-    assert event["reason"] == "InsufficientBalance(200, 400)", event
+    assert event["reason"] == (
+        "InsufficientBalance(200, 400): it needs 0.0000000000000004 coins, "
+        "but has 0.0000000000000002 coins"), event
 
     account = "0x" + "cd" * 32
     payer.send("0x095ea7b3" + words(vault, 10 ** 20), to=token)

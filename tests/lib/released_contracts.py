@@ -38,8 +38,9 @@ def redeploy(chain: Chain, gateway: str, release: str | None = LATEST,
     return str(chain.call(factory, "gateway()(address)"))
 
 
-def move_to_released(net: Network, *options: str, release: str = LATEST) -> None:
+def move_to_released(net: Network, *options: str, release: str | None = LATEST) -> None:
     """Close the main chain of a `lib.chain_network` network, and open it with released contracts.
+    Without `release`, they are the current contracts.
     `options` are those of `chain deploy`. The chain's attributes get the new addresses; the
     treasury and the vault are empty, and a Safe has yet to enable the treasury."""
     chain, first = net.chains[0], net.nodes[0]
@@ -49,7 +50,9 @@ def move_to_released(net: Network, *options: str, release: str = LATEST) -> None
     scratch.write_text("role: auto\n")
     model = first.cli("chain", "deploy", "--payer", "faucet", "--token", chain.token, "--endpoint",
                       chain.url, "--config", str(scratch), *options, expect=0).data
-    chain.gateway = redeploy(chain, model["contracts"]["gateway"], release)
+    chain.gateway = model["contracts"]["gateway"]
+    if release:
+        chain.gateway = redeploy(chain, chain.gateway, release)
     for name in OWNED:
         setattr(chain, name, chain.call(chain.gateway, f"{name}()(address)"))
     for node in net.nodes:

@@ -113,6 +113,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_seats.c \
 	tests/nodesim/test_secret.c \
 	tests/nodesim/test_slowness.c \
+	tests/nodesim/test_stops.c \
 	tests/nodesim/test_submissions.c \
 	tests/nodesim/threads.c \
 	tests/nodesim/world.c \

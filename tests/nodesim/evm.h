@@ -38,7 +38,8 @@ struct evm {
 	/* Faults: no blocks, no transactions from the pool, and no finality. */
 	bool is_halted, is_congested, is_finality_stalled;
 	bool is_pool_full;
-	uint64_t base_fee; /* in wei */
+	bool lacks_finalised_state; /* at every endpoint */
+	uint64_t base_fee;	    /* in wei */
 };
 extern struct evm evm;
 

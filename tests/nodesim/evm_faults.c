@@ -179,6 +179,8 @@ void evm_faults_end(void)
 	evm.base_fee = EVM_GWEI;
 	if (evm_latest()->is_short)
 		evm_faults_guard("refill()");
+	if (evm_latest()->is_module_disabled)
+		evm_faults_guard("enableModule()");
 	if (evm_latest()->frozen_since)
 		evm_faults_guard("unfreeze()");
 }

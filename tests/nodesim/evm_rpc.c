@@ -158,6 +158,8 @@ static json_t *call(struct request *r)
 	struct writer w = {output, sizeof(output)};
 	bool has_succeeded;
 
+	if (evm.lacks_finalised_state && r->block <= r->view.finalised)
+		return fail(r, REFUSED, "missing trie node");
 	MUST(!json_read_bytes(&m.data, json_object_get(r->subject, "data")));
 	has_succeeded = gateway_call(&state, &m, b->time, &w, NULL);
 	free((void *)m.data.data);

@@ -22,6 +22,7 @@
 const struct chain_contracts GATEWAY_CONTRACTS = {
 	{{0xc0, 1}}, {{0xc0, 2}}, {{0xc0, 3}}, {{0xc0, 4}}, {{0xc0, 5}}};
 const struct evm_address GATEWAY_GUARD = {{0x6a}};
+static const struct evm_address SAFE = {{0xc0, 6}};
 
 struct stored_anchor {
 	struct chain_anchor_data data;
@@ -59,7 +60,13 @@ bool gateway_has_code(const struct gateway *g, const struct evm_address *a)
 				evm_address_equal(a, &c->treasury) ||
 				evm_address_equal(a, &c->vault) ||
 				evm_address_equal(a, &c->parameters) ||
-				evm_address_equal(a, &c->token));
+				evm_address_equal(a, &c->token) ||
+				(g->has_safe && evm_address_equal(a, &SAFE)));
+}
+
+static const struct evm_address *holder(const struct gateway *g)
+{
+	return g->has_safe ? &SAFE : &GATEWAY_CONTRACTS.treasury;
 }
 
 /* Every other account is a relayer, which never runs out of coins. */
@@ -74,8 +81,7 @@ uint64_t gateway_balance(const struct gateway *g, const struct evm_address *a)
 			return g->payees[i].balance;
 		left -= g->payees[i].balance;
 	}
-	return evm_address_equal(a, &GATEWAY_CONTRACTS.treasury) ? left
-								 : INT64_MAX;
+	return evm_address_equal(a, holder(g)) ? left : INT64_MAX;
 }
 
 /* --- Encoding --- */
@@ -404,8 +410,8 @@ static uint64_t fails_from(const struct call *c, const struct batch *b)
 
 static bool fails(const struct gateway *g, const struct batch *b)
 {
-	return g->is_short ||
-	       b->amount > gateway_balance(g, &GATEWAY_CONTRACTS.treasury);
+	return g->is_short || g->is_module_disabled ||
+	       b->amount > gateway_balance(g, holder(g));
 }
 
 /* The small payments of a run never add up to the limit. */
@@ -700,6 +706,18 @@ static bool refill(struct call *c)
 	return true;
 }
 
+static bool disable_module(struct call *c)
+{
+	c->g->is_module_disabled = true;
+	return true;
+}
+
+static bool enable_module(struct call *c)
+{
+	c->g->is_module_disabled = false;
+	return true;
+}
+
 /* --- Views --- */
 
 #define VIEW(name, ...)                                                        \
@@ -715,6 +733,7 @@ VIEW(epoch, NUMBER(c->g->epoch))
 VIEW(next_nonce, NUMBER(c->g->next_nonce))
 VIEW(last_anchor, NUMBER(c->g->last_anchor))
 VIEW(treasury, ADDRESS(GATEWAY_CONTRACTS.treasury))
+VIEW(safe, c->g->has_safe ? ADDRESS(SAFE) : NUMBER(0))
 VIEW(vault, ADDRESS(GATEWAY_CONTRACTS.vault))
 VIEW(parameters, ADDRESS(GATEWAY_CONTRACTS.parameters))
 VIEW(token, ADDRESS(GATEWAY_CONTRACTS.token))
@@ -729,6 +748,19 @@ VIEW(queued, queued(c->g, wait_of(c, word_read_u64(&c->arguments))))
 VIEW(retried_until,
      NUMBER(wait_of(c, word_read_u64(&c->arguments))->retried_until))
 VIEW(rotation_from, NUMBER(rotation_from(c->g, read_word(&c->arguments))))
+
+static bool view_is_module(struct call *c)
+{
+	struct evm_address module;
+
+	word_read_address(&c->arguments, &module);
+
+	const bool is_enabled =
+		!c->g->is_module_disabled &&
+		evm_address_equal(&module, &GATEWAY_CONTRACTS.treasury);
+
+	return reply(c, WORDS(NUMBER(is_enabled)));
+}
 
 static bool view_waits(struct call *c)
 {
@@ -790,7 +822,8 @@ static const struct function {
 	{"total()", view_zero, &GATEWAY_CONTRACTS.vault},
 	{"nextSequence()", view_zero, &GATEWAY_CONTRACTS.vault},
 	{"balanceOf(address)", view_zero, &GATEWAY_CONTRACTS.token},
-	{"safe()", view_zero, &GATEWAY_CONTRACTS.treasury},
+	{"safe()", view_safe, &GATEWAY_CONTRACTS.treasury},
+	{"isModuleEnabled(address)", view_is_module, &SAFE},
 	{"run(" BATCH ")", run},
 	{"execute(" BATCH "," CERTIFICATE ")", execute},
 	{"queue(" BATCH "," CERTIFICATE ")", queue},
@@ -805,6 +838,8 @@ static const struct function {
 	{"unfreeze()", unfreeze},
 	{"drain()", drain},
 	{"refill()", refill},
+	{"disableModule()", disable_module},
+	{"enableModule()", enable_module},
 };
 
 static const struct function *find_function(struct reader *arguments,

@@ -38,6 +38,8 @@ struct gateway {
 	struct hash network, members;
 	bool is_salted;
 	bool is_short; /* the treasury's funds are away */
+	bool has_safe; /* the treasury is the module of a Safe */
+	bool is_module_disabled;
 	uint64_t version, retry, delay;
 	uint64_t epoch; /* 0: not deployed */
 	uint64_t next_nonce, next_since, last_anchor, held_count;

@@ -80,7 +80,7 @@ static void vote_for(const struct payment *p)
 	}
 }
 
-const struct payment *payments_decide(enum payment_amount amount)
+static const struct payment *propose_and_vote(enum payment_amount amount)
 {
 	const struct payment *p = propose(amount);
 	const struct submission *s = p->submission;
@@ -90,8 +90,42 @@ const struct payment *payments_decide(enum payment_amount amount)
 	if (!s || p->state != STATE_VOTING)
 		return NULL;
 	vote_for(p);
+	return p;
+}
+
+const struct payment *payments_pass(enum payment_amount amount)
+{
+	const struct payment *p = propose_and_vote(amount);
+
+	return p && AWAIT(p->state == STATE_QUEUED, STEP_LIMIT) ? p : NULL;
+}
+
+const struct payment *payments_decide(enum payment_amount amount)
+{
+	const struct payment *p = propose_and_vote(amount);
+
+	if (!p)
+		return NULL;
 	AWAIT(p->batches > 0 || p->state == STATE_REJECTED, STEP_LIMIT);
 	return p->batches > 0 ? p : NULL;
+}
+
+void payments_plan_council(void)
+{
+	world.genesis.council =
+		(struct council){1, {*secret_key_public(treasurer)}, 1, 1};
+}
+
+void payments_veto(const struct payment *p)
+{
+	send_anywhere(&(struct payload){
+		.kind = PAYLOAD_VETO,
+		.veto = {p->submission->proposal, {(const uint8_t *)"No", 2}}});
+}
+
+void payments_expect_stop(const struct payment *p)
+{
+	payments.list[p - payments.list].is_stopped = true;
 }
 
 unsigned payments_executed_count(void)
@@ -108,6 +142,14 @@ unsigned payments_executed_count(void)
 static uint32_t proposal_of(const struct payment *p)
 {
 	return p->submission ? p->submission->proposal : 0;
+}
+
+static bool is_stopped(uint32_t proposal)
+{
+	for (unsigned i = 0; i < payments.count; i++)
+		if (proposal_of(&payments.list[i]) == proposal)
+			return payments.list[i].is_stopped;
+	return false;
 }
 
 void payments_check(void)
@@ -144,6 +186,7 @@ static void check_batch(const struct governance *g, const struct chain_batch *b)
 		"%" PRIu64,
 		b->nonce);
 	REQUIRE(outcome == CHAIN_PENDING || b->postponed ||
+			is_stopped(b->proposal) ||
 			!evm_finalised()->waits[b->nonce].was_revoked,
 		"payments: the validators cancelled proposal %u while it was "
 		"set aside",

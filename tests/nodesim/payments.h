@@ -17,6 +17,7 @@ struct payment {
 	const struct submission *submission;
 	enum proposal_state state; /* 0: there is no proposal yet */
 	unsigned batches;	   /* that the ledger has created for it */
+	bool is_stopped; /* on purpose, so the validators may cancel it */
 };
 
 /* As of the highest block that any node has applied. */
@@ -37,6 +38,12 @@ void payments_plan(void);
 /* Propose a payment, vote for it, and wait for its chain batch. Returns NULL if
  * that fails or takes long, in which case it may still be paid. */
 const struct payment *payments_decide(enum payment_amount amount);
+/* The same, but wait only until it has passed. */
+const struct payment *payments_pass(enum payment_amount amount);
+/* Make the deciding account the council. Call it after payments_plan. */
+void payments_plan_council(void);
+void payments_veto(const struct payment *p);
+void payments_expect_stop(const struct payment *p);
 unsigned payments_executed_count(void);
 
 void payments_on_block(const struct governance *g);

@@ -196,6 +196,7 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 			thresholds_put_preview(call->result,
 					       call_governance(call), p->x.type,
 					       &p->actions);
+		put_repeats(call, call->result, p);
 	} else {
 		json_decref(list);
 	}

@@ -454,6 +454,24 @@ void put_settled(json_t *o, const struct chain_settled *s)
 	json_put(o, "fee_wei", is_there ? json_u256(&s->fee) : json_null());
 }
 
+/* The gateway names a nonce, but people know the proposal. */
+static void name_overtaker(const struct governance *g, char out[ERR_TEXT_BYTES],
+			   const struct chain_batch *b)
+{
+	static const char LEAD[] = "Overtaken(";
+	const size_t used = strlen(out);
+	const struct chain_batch *later =
+		strncmp(out, LEAD, strlen(LEAD)) == 0
+			? governance_batch(
+				  g, b->chain,
+				  strtoull(out + strlen(LEAD), NULL, 10))
+			: NULL;
+
+	if (later && later->proposal)
+		snprintf(out + used, ERR_TEXT_BYTES - used,
+			 "; that was proposal %u", later->proposal);
+}
+
 void refusal_words(struct rpc_call *call, char out[ERR_TEXT_BYTES],
 		   const struct chain_batch *b)
 {
@@ -463,6 +481,7 @@ void refusal_words(struct rpc_call *call, char out[ERR_TEXT_BYTES],
 	if (b->settled.outcome == CHAIN_FAILED)
 		call->server->backend->describe_refusal(call->server->ctx, out,
 							ERR_TEXT_BYTES, reason);
+	name_overtaker(call_governance(call), out, b);
 }
 
 static json_t *settled_value(struct rpc_call *call, const struct chain_batch *b)
@@ -502,6 +521,27 @@ static json_t *reported_value(const struct governance *g,
 	return o;
 }
 
+static json_t *time_or_null(uint64_t time_s)
+{
+	return time_s ? json_u64(time_s * 1000) : json_null();
+}
+
+static void put_waiting(json_t *o, const struct admin_waiting *w)
+{
+	json_t *waiting;
+
+	if (!w->cause)
+		return;
+	waiting = json_object();
+	json_put(waiting, "cause", json_string(w->cause));
+	json_put(waiting, "reason", json_text(w->reason, strlen(w->reason)));
+	json_put(waiting, "next_ms", time_or_null(w->next_s));
+	json_put(waiting, "last_ms", time_or_null(w->last_s));
+	json_put(waiting, "set_aside", json_boolean(w->is_set_aside));
+	json_put(waiting, "stop_requested", json_boolean(w->has_stop_vote));
+	json_put(o, "waiting", waiting);
+}
+
 static void put_relay(struct rpc_call *call, json_t *o,
 		      const struct chain_batch *b)
 {
@@ -532,6 +572,7 @@ static void put_relay(struct rpc_call *call, json_t *o,
 	}
 	json_put(o, "relay", relay);
 	json_put(o, "simulation", tried);
+	put_waiting(o, &r.waiting);
 }
 
 /* Not the whole proposal: other winners of a budget may have been paid. */
@@ -576,16 +617,19 @@ static const char *cause_text(const struct governance *g,
 		       "restore; check \"treasury\" before you repeat a "
 		       "payment";
 	if (!b->cancelling)
-		return "not cancelled by this network, but by guards (by "
-		       "stopping it or by lifting a freeze) or with stolen "
-		       "keys" SUBMIT_AGAIN;
+		return "the guards stopped it or lifted a freeze, unless "
+		       "\"health\" reports a theft" SUBMIT_AGAIN;
 	if (!p)
 		return b->cancel_certified ? "the validators cancelled it" : "";
 	if (p->state == STATE_CANCELLED || p->overridden)
 		return "";
 	if (p->ended_ms / 1000 > b->deadline_s)
-		return "it was not executed before its deadline" SUBMIT_AGAIN;
-	return b->cancel_certified ? "the validators cancelled it" SUBMIT_AGAIN
+		return "it was not executed before its deadline, and was "
+		       "cancelled" SUBMIT_AGAIN;
+	return b->cancel_certified ? "the validators cancelled it, as they do "
+				     "on request, if the "
+				     "Safe's module is disabled or if a proxy "
+				     "has changed" SUBMIT_AGAIN
 				   : "cancelled and not replaced" SUBMIT_AGAIN;
 }
 

@@ -69,3 +69,11 @@ void put_title(struct rpc_call *call, json_t *o, const struct proposal *p,
 		remember(slot, &texts, title, description);
 	free(record.data);
 }
+
+void admin_put_title(struct admin_server *server, json_t *o, uint32_t proposal)
+{
+	struct rpc_call call = {.server = server};
+
+	put_title(&call, o,
+		  governance_proposal(call_governance(&call), proposal), false);
+}

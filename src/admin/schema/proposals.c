@@ -295,6 +295,14 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"overridden_types[]", "proposal_type or absent", UNIT_NONE,
 	 "With member protection: types that would get a quorum or approval "
 	 "threshold below that of standard, which still applies"},
+	{"repeats[]", "object or absent", UNIT_NONE,
+	 "Up to 16 other proposals with an equal payment or call, which could "
+	 "therefore be made twice; absent if there is no such proposal"},
+	{"repeats[].proposal", "number", UNIT_ID, "Number of the proposal"},
+	{"repeats[].status", "string", UNIT_NONE,
+	 "Its status: waiting (passed, and not executed yet), open (submitted "
+	 "earlier, and not decided yet) or unknown (it may have been "
+	 "executed)"},
 	FIELDS_END};
 
 RPC_METHOD(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, RPC_PUBLIC,

@@ -623,6 +623,24 @@ static const struct rpc_field EXECUTION[] = {
 	 "Whether the dry run succeeded"},
 	{"simulation.reason", "string", UNIT_TEXT,
 	 "Reason why the dry run failed; empty if it succeeded"},
+	{"waiting", "object or absent", UNIT_NONE,
+	 "Why the chain batch waits, according to this node, which need not be "
+	 "a validator; absent if no wait is known"},
+	{"waiting.cause", "string", UNIT_NONE,
+	 "Cause: delay, failure, order (an earlier decision comes first), "
+	 "freeze or cancellation"},
+	{"waiting.reason", "string", UNIT_TEXT,
+	 "Reason why the chain batch would fail now; otherwise empty"},
+	{"waiting.next_ms", "time or null", UNIT_TIME,
+	 "End of the gateway's delay; null if the chain batch is executed as "
+	 "soon as the cause ends"},
+	{"waiting.last_ms", "time or null", UNIT_TIME,
+	 "Time until which attempts are planned, which can move; null if no "
+	 "attempt is planned"},
+	{"waiting.set_aside", "boolean", UNIT_NONE,
+	 "Whether it can run before `next_ms`, within the limits"},
+	{"waiting.stop_requested", "boolean", UNIT_NONE,
+	 "Whether a guard has voted to stop this nonce in a finalised block"},
 	{"cause", "string or absent", UNIT_TEXT,
 	 "Reason why the chain batch was postponed or cancelled, or why its "
 	 "nonce was taken; absent otherwise, or if the state does not show the "

@@ -163,8 +163,9 @@ static void show_safeguards(const json_t *c)
 	if (json_get_text(c, "safe")[0])
 		printf("  Safe        %s\n", json_get_text(c, "safe"));
 	if (json_get_flag(c, "module_disabled"))
-		puts("  module      disabled: payments fail until the Safe's "
-		     "owners enable the treasury");
+		puts("  module      disabled: due payments are cancelled; "
+		     "\"chain "
+		     "doctor\" lists the decisions that could still execute");
 	if (json_get_text(c, "retired_module")[0])
 		printf("  ALARM       the closed contract %s can still spend "
 		       "the Safe %s; its owners must call disableModule\n",

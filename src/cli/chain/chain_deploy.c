@@ -418,7 +418,9 @@ static void show_next_steps(const json_t *o)
 	if (json_is_false(json_object_get(o, "module_enabled")))
 		printf("\nWhen \"chain doctor\" reports no other problem, the "
 		       "Safe's owners call\nenableModule(%s) on the Safe. That "
-		       "is the\ntreasury. Never enable the gateway.\n",
+		       "is the\ntreasury. Never enable the gateway.\n"
+		       "Any decision that \"chain doctor\" lists can then be "
+		       "executed.\n",
 		       json_get_text(contracts, "treasury"));
 	if (json_is_false(json_object_get(o, "module_enabled")))
 		printf("to          %s\nvalue       0\ndata       "

@@ -1,4 +1,5 @@
 /* What may be wrong between a node and its chains, and what to do. */
+#include "cli/chain/open_decisions.h"
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
@@ -565,6 +566,18 @@ static bool has_gateway(const json_t *chain)
 		!evm_address_is_zero(&contracts.gateway));
 }
 
+static void check_safety(struct doctor *d)
+{
+	json_t *decisions = open_decisions_read(d->cli, d->chain);
+	json_t *numbers = open_decisions_numbers(decisions);
+
+	safety_check(d->findings, d->cli, d->client, d->chain, &d->contracts,
+		     decisions ? json_string_value(numbers) : NULL);
+	open_decisions_report(d->findings, decisions);
+	json_decref(numbers);
+	json_decref(decisions);
+}
+
 /* The node's chain keys serve all chains, so only the first chain has their
  * row. */
 static void check_chain(struct doctor *d, bool is_first)
@@ -611,8 +624,7 @@ static void check_chain(struct doctor *d, bool is_first)
 		check_owned(d, "treasury", &d->contracts.treasury);
 		check_owned(d, "vault", &d->contracts.vault);
 		check_members(d);
-		safety_check(d->findings, d->cli, d->client, d->chain,
-			     &d->contracts);
+		check_safety(d);
 		check_deposits(d);
 	}
 	check_rotations(d);

@@ -1,7 +1,7 @@
 /* What was decided for chains, and what came of it there. */
 #include "cli/core/cli.h"
 
-#include "cli/core/network_rules.h"
+#include "cli/core/waiting_text.h"
 #include "cli/core/options.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
@@ -32,8 +32,8 @@ static const char *signed_text(struct cli *cli, const json_t *row)
 	(void)cli;
 	if (has_lost_signatures(row))
 		return "yes";
-	snprintf(cell, sizeof(cell), "%s of %s", json_get_text(s, "weight"),
-		 json_get_text(s, "needed"));
+	snprintf(cell, sizeof(cell), "%s (%s needed)",
+		 json_get_text(s, "weight"), json_get_text(s, "needed"));
 	return cell;
 }
 
@@ -110,6 +110,8 @@ static const char *news_text(struct cli *cli, const json_t *row)
 	if (is_set_aside(row) && is_frozen(cli, row))
 		return "the gateway is frozen";
 	if (json_get_number(settled, "block") == 0) {
+		if (!json_is_object(relay) && json_object_get(row, "waiting"))
+			return waiting_text_cause(row);
 		if (problem[0] || !failure[0])
 			return problem;
 		snprintf(cell, sizeof(cell), "would fail: %s", failure);
@@ -169,12 +171,15 @@ const struct cli_command COMMAND_EXECUTION_LIST = {
 
 static void show_settled(const json_t *batch)
 {
+	static const char TAKEN[] = "NonceTaken";
 	const json_t *s = json_object_get(batch, "settled");
 
 	if (!json_is_object(s))
 		return;
 	printf("%-9s in block %s, transaction %s\n",
-	       json_get_text(s, "outcome"),
+	       strncmp(json_get_text(s, "reason"), TAKEN, strlen(TAKEN)) == 0
+		       ? "not run:  another chain batch took its nonce"
+		       : json_get_text(s, "outcome"),
 	       show_thousands(json_get_text(s, "block")),
 	       json_get_text(s, "tx"));
 	if (json_get_text(s, "reason")[0])
@@ -303,6 +308,7 @@ static void show_execution(struct cli *cli, const json_t *o)
 		     "freeze cancels every delayed chain batch");
 	show_trial(json_object_get(o, "simulation"), frozen);
 	show_relay(json_object_get(o, "relay"), frozen);
+	waiting_text_show(o);
 	show_reported(o);
 	if (json_get_text(o, "cause")[0])
 		printf("cause     %s\n", json_get_text(o, "cause"));

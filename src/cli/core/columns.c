@@ -60,6 +60,7 @@ static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
 					   "scale",
 					   "review",
 					   "relay.set_aside",
+					   "waiting",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains
@@ -331,7 +332,8 @@ static const struct {
 	 "simulation,settled,reported.weight,reported.total,"
 	 "relay.state,relay.tx,relay.attempts,relay.held_until,"
 	 "relay.problem,simulation.ok,simulation.reason,cause,"
-	 "relay.set_aside"},
+	 "relay.set_aside,waiting.cause,waiting.reason,waiting.next,"
+	 "waiting.last,waiting.set_aside,waiting.stop_requested"},
 	{CLI_HEALTH, "name,ok,text,warning"},
 	{CLI_KEY_LIST, "name,public_key,encrypted,address,pkcs11_uri,peer_key,"
 		       "retired,error"},

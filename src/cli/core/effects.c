@@ -5,6 +5,7 @@
 #include "cli/core/call_text.h"
 #include "ledger/genesis.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -25,12 +26,33 @@ static bool show_parameter_change(const json_t *row)
 	return true;
 }
 
+void show_repeats(FILE *out, const json_t *preview)
+{
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
+		const char *status = json_get_text(row, "status");
+
+		fprintf(out,
+			"WARNING   this repeats a payment or call of proposal "
+			"#%" PRIu64 ", which %s, so it could be made twice\n",
+			json_get_number(row, "proposal"),
+			strcmp(status, "waiting") == 0
+				? "has passed and is still waiting"
+			: strcmp(status, "open") == 0
+				? "is not decided yet"
+				: "may have been executed");
+	}
+}
+
 void show_changes(const json_t *preview)
 {
 	const json_t *list = json_object_get(preview, "changes"), *row;
 	const json_t *error = json_object_get(preview, "error");
 	size_t i;
 
+	show_repeats(stdout, preview);
 	if (json_is_object(error))
 		printf("execution would fail now: %s\n%s\n",
 		       json_get_text(error, "message"),

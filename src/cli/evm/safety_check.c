@@ -1,5 +1,6 @@
 #include "cli/evm/safety_check.h"
 
+#include "admin/json/json.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
@@ -23,6 +24,7 @@ struct check {
 	const json_t *chain;
 	const struct chain_contracts *contracts;
 	struct gateway_state state;
+	const char *decisions;
 	struct err_text text;
 };
 
@@ -245,6 +247,35 @@ static enum err check_former_safe(struct check *c,
 	return e;
 }
 
+/* A payment cannot be recalled, so the advice names what it would let happen.
+ */
+static void report_disabled_module(struct check *c, const char *safe,
+				   const char *treasury)
+{
+	if (!c->decisions) {
+		add_finding(c->findings, "safe", false,
+			    "the treasury is not a module of %s; leave it so "
+			    "until the waiting decisions can be listed",
+			    safe);
+		return;
+	}
+	add_finding(c->findings, "safe", false,
+		    "every payment is cancelled until the owners of %s "
+		    "call enableModule(%s)",
+		    safe, treasury);
+
+	/* The list can exceed the length of a formatted finding. */
+	json_t *row =
+		json_array_get(c->findings, json_array_size(c->findings) - 1);
+
+	if (c->decisions[0])
+		json_put(row, "text",
+			 json_format("%s; that would let %s execute, so first "
+				     "wait until each unwanted decision has "
+				     "expired",
+				     json_get_text(row, "text"), c->decisions));
+}
+
 static enum err check_safe(struct check *c)
 {
 	char shown[EVM_ADDRESS_TEXT_BYTES], treasury[EVM_ADDRESS_TEXT_BYTES];
@@ -277,10 +308,7 @@ static enum err check_safe(struct check *c)
 		add_finding(c->findings, "safe", true,
 			    "the treasury is a module of %s", shown);
 	else
-		add_finding(c->findings, "safe", false,
-			    "every payment fails until the owners of %s call "
-			    "enableModule(%s)",
-			    shown, treasury);
+		report_disabled_module(c, shown, treasury);
 	return check_modules(c, &safe);
 }
 
@@ -370,7 +398,8 @@ static enum err check_stake(struct check *c)
 
 void safety_check(json_t *findings, struct cli *cli,
 		  struct chain_client *client, const json_t *chain,
-		  const struct chain_contracts *contracts)
+		  const struct chain_contracts *contracts,
+		  const char *decisions)
 {
 	static const struct {
 		const char *name;
@@ -384,7 +413,8 @@ void safety_check(json_t *findings, struct cli *cli,
 			  .cli = cli,
 			  .client = client,
 			  .chain = chain,
-			  .contracts = contracts};
+			  .contracts = contracts,
+			  .decisions = decisions};
 
 	if (gateway_state_read(&c.state, client, &contracts->gateway,
 			       &c.text)) {

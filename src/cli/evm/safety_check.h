@@ -6,8 +6,10 @@
 #include "cli/evm/chain_client.h"
 #include "governance/payload.h"
 
-/* Append the findings. `chain` is the chain's row of chain.status. */
+/* Append the findings. `chain` is the chain's row of chain.status. `decisions`
+ * names those that could still execute, and is NULL if they are unknown. */
 void safety_check(json_t *findings, struct cli *cli, struct chain_client *c,
-		  const json_t *chain, const struct chain_contracts *contracts);
+		  const json_t *chain, const struct chain_contracts *contracts,
+		  const char *decisions);
 
 #endif

@@ -4,6 +4,7 @@
 #include "admin/schema/unknown_name.h"
 #include "base/hex.h"
 #include "base/protocol.h"
+#include "cli/core/waiting_text.h"
 #include "cli/core/names.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/input.h"
@@ -656,6 +657,7 @@ static void show_execution(struct cli *cli, const json_t *p)
 	printf("%s%s\n", problem[0] ? ": " : "", problem);
 	if (json_get_text(o, "cause")[0])
 		printf("cause     %s\n", json_get_text(o, "cause"));
+	waiting_text_show(o);
 	json_decref(o);
 }
 

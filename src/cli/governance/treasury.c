@@ -60,8 +60,9 @@ static void show_chain(const json_t *chain)
 		printf("  Safe      %s owns these funds\n",
 		       json_get_text(chain, "safe"));
 	if (json_is_false(json_object_get(chain, "module_enabled")))
-		puts("  warning   payments fail until the Safe's owners enable "
-		     "the treasury as a module");
+		puts("  warning   the Safe's module is disabled, so due "
+		     "payments "
+		     "are cancelled; see \"chain doctor\"");
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
 		printf("  balance   %s, as of %s\n", amount_on(chain, row),
 		       show_time(json_get_number(row, "read_ms")));

@@ -4,6 +4,8 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
+#include "cli/core/network_rules.h"
+#include "cli/core/render.h"
 #include "cli/signing/sign.h"
 #include "governance/proposals/proposal.h"
 #include "cli/signing/verified_proposal.h"
@@ -63,7 +65,25 @@ struct binding {
 	struct hash genesis;
 	struct assets assets;
 	struct sealing *sealing;
+	bool has_several; /* signing previews only a single ballot */
 };
+
+static void warn_of_repeats(struct cli *cli, const struct verified_proposal *r)
+{
+	bool is_for_chain = false;
+
+	for (uint32_t i = 0; i < r->actions.count; i++)
+		is_for_chain |= action_chain(&r->actions.list[i]) != 0;
+	if (!is_for_chain || cli->format != FORMAT_TABLE)
+		return;
+
+	json_t *preview =
+		rules_lookup(cli, "proposal.preview",
+			     cli_params_number("proposal", r->number));
+
+	show_repeats(stderr, preview);
+	json_decref(preview);
+}
 
 /* Without a file, the proposal comes from the node. */
 static int bind_ballot(struct cli *cli, struct ballot *b, struct binding *with,
@@ -78,6 +98,8 @@ static int bind_ballot(struct cli *cli, struct ballot *b, struct binding *with,
 	if (!failed)
 		failed = verified_proposal_present(&r, cli, &with->assets,
 						   b->has_id ? &b->id : NULL);
+	if (!failed && with->has_several)
+		warn_of_repeats(cli, &r);
 	if (!failed && r.actions.count > 0 &&
 	    r.actions.list[0].kind == ACTION_ELECTION)
 		failed = check_election(cli, b);
@@ -97,7 +119,7 @@ static int bind_all(struct cli *cli, struct ballot *ballots, uint32_t count,
 {
 	const bool takes_ids =
 		json_get_number(network, "protocol") >= PROTOCOL_BALLOT_IDS;
-	struct binding with = {.sealing = sealing};
+	struct binding with = {.sealing = sealing, .has_several = count > 1};
 	int failed = CLI_EXIT_OK;
 
 	if (!json_get_hash(json_object_get(network, "genesis_hash"),

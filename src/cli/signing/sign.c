@@ -352,17 +352,29 @@ static void put_preview(struct cli *cli, json_t *o,
 		json_put(o, "simulation", result);
 }
 
-static void tell_outlook(struct cli *cli, json_t *params)
+static void tell_outlook(struct cli *cli, json_t *params, bool with_validators)
 {
 	struct admin_error error;
 	json_t *result;
 
 	if (cli_ask(cli, "proposal.preview", params, &result, &error))
 		return;
-	validator_change_show(stderr, json_object_get(result, "validators"));
-	validator_change_warn_of_links(cli,
-				       json_object_get(result, "validators"));
+	show_repeats(stderr, result);
+	if (with_validators) {
+		validator_change_show(stderr,
+				      json_object_get(result, "validators"));
+		validator_change_warn_of_links(
+			cli, json_object_get(result, "validators"));
+	}
 	json_decref(result);
+}
+
+static bool has_chain_actions(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (action_chain(&actions->list[i]) != 0)
+			return true;
+	return false;
 }
 
 /* What would become of the validators, and what a chain would make of it, for
@@ -375,13 +387,22 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 
 	/* With more of them nobody would know which it is about. */
 	if (payload->kind == PAYLOAD_VOTE && payload->vote.count == 1)
-		tell_outlook(cli, cli_params_number(
-					  "proposal",
-					  payload->vote.ballots[0].proposal));
+		tell_outlook(
+			cli,
+			cli_params_number("proposal",
+					  payload->vote.ballots[0].proposal),
+			true);
+	if (payload->kind == PAYLOAD_PUBLISH && !cli->offline)
+		tell_outlook(cli,
+			     cli_params_number("proposal",
+					       payload->publish.proposal),
+			     false);
 	if (!params)
 		return;
 	if (actions_have_flag(actions_of(payload), ACTION_AFFECTS_VALIDATORS))
-		tell_outlook(cli, json_copy(params));
+		tell_outlook(cli, json_copy(params), true);
+	else if (has_chain_actions(actions_of(payload)))
+		tell_outlook(cli, json_copy(params), false);
 	actions = actions_value(actions_of(payload), TOKEN_UNIT_UNKNOWN);
 	result = cli_simulate(cli, actions, params);
 	if (result)

@@ -11,6 +11,11 @@ static struct mainchain *bridge_of(const struct node *n)
 	return n->mainchain;
 }
 
+struct json_t *chains_notices(struct node *n)
+{
+	return mainchain_notices(bridge_of(n));
+}
+
 size_t backend_chains(void *ctx, struct admin_chain *out, size_t max)
 {
 	return mainchain_chains(bridge_of(ctx), out, max);

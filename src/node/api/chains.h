@@ -33,4 +33,9 @@ enum err backend_account(void *ctx, struct json_t **out, uint64_t chain,
 enum err backend_payments(void *ctx, struct json_t **out,
 			  const struct chain_batch *batch) MUST_USE;
 
+struct node;
+
+/* See mainchain_notices(). */
+struct json_t *chains_notices(struct node *n);
+
 #endif

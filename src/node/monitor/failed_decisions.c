@@ -1,11 +1,15 @@
 #include "node/monitor/failed_decisions.h"
 
+#include "base/clock.h"
 #include "base/log.h"
 #include "chain/describe.h"
 #include "node/monitor/internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+
+/* Older failures are not news, even to a node that was off. */
+#define MISSED_MAX_MS (30 * MS_DAY)
 
 /* An executed proposal expires if its chain loses the execution. A veto is
  * the council's decision, not a failure. */
@@ -15,6 +19,19 @@ static bool is_failure(const struct governance_event *e)
 	       (e->from == STATE_QUEUED || e->from == STATE_EXECUTED) &&
 	       (e->state == STATE_EXECUTION_FAILED ||
 		e->state == STATE_EXPIRED);
+}
+
+static const char *cancellation_text(const struct proposal *p,
+				     const struct chain_batch *b)
+{
+	if (b->settled.outcome == CHAIN_LOST)
+		return "the chain lost its chain batch";
+	if (!b->cancelling)
+		return "the guards cancelled it, unless a theft is reported";
+	return p->ended_ms / MS_SECOND > b->deadline_s
+		       ? "it was cancelled after its deadline"
+		       : "the validators cancelled it, as they do on request "
+			 "or if the Safe's module is disabled";
 }
 
 static void describe_cause(char out[ERR_TEXT_BYTES], const struct proposal *p,
@@ -32,9 +49,7 @@ static void describe_cause(char out[ERR_TEXT_BYTES], const struct proposal *p,
 	if (p->state == STATE_EXECUTION_FAILED)
 		cause = error_info(p->failure)->sentence;
 	else if (p->reason == REASON_NOT_CARRIED_OUT && b)
-		cause = b->settled.outcome == CHAIN_LOST
-				? "the chain lost its chain batch"
-				: "its chain batch expired or was cancelled";
+		cause = cancellation_text(p, b);
 	snprintf(out, ERR_TEXT_BYTES, "%s", cause ? cause : "unknown cause");
 }
 
@@ -91,7 +106,13 @@ static void record_closing(struct failed_decisions *failed, uint64_t chain)
 
 void failed_decisions_open(struct node *n)
 {
-	n->monitor->failed.was_closing = is_closing(n);
+	struct monitor *m = n->monitor;
+
+	m->failed.was_closing = is_closing(n);
+	m->failed.since_ms = m->began_wall_ms;
+	if (ledger_last_block(n->ledger)->height > 0)
+		m->failed.since_ms =
+			clock_span_ms(MISSED_MAX_MS, m->began_wall_ms);
 }
 
 void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
@@ -102,7 +123,7 @@ void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
 	m->failed.was_closing = is_closing(n);
 	/* Once the node has been in sync, every block is new, whatever the
 	 * clock shows. */
-	if (!m->has_caught_up && up->block.time_ms < m->began_wall_ms)
+	if (!m->has_caught_up && up->block.time_ms < m->failed.since_ms)
 		return;
 	if (was_closing && !is_closing(n) && !main_chain(n)->closed)
 		record_closing(&m->failed, main_chain(n)->id);

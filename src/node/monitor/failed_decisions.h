@@ -14,12 +14,13 @@ struct failed_decisions {
 	uint64_t count;
 	/* The proposal and the cause of the last failure. */
 	char latest[RULE_SENTENCE_BYTES];
-	bool was_closing; /* the main chain, after the previous block */
+	uint64_t since_ms; /* earlier blocks are history */
+	bool was_closing;  /* the main chain, after the previous block */
 };
 
 void failed_decisions_open(struct node *n);
-/* Count and log the failures in a block that was applied. Blocks from before
- * the node's start are skipped, so a replay repeats no alert. */
+/* Count and log the failures in a block that was applied. That includes
+ * blocks that the node missed while it was off, but not a replay of history. */
 void failed_decisions_on_applied(struct node *n,
 				 const struct ledger_update *up);
 /* Write the alert's sentence, given the number of recent failures. */

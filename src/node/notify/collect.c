@@ -9,6 +9,7 @@
 #include "node/commit/commit.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
+#include "node/notify/decisions.h"
 #include "node/notify/message.h"
 #include "node/notify/stale_alerts.h"
 #include "node/state.h"
@@ -25,6 +26,7 @@ struct collector {
 	uint64_t began_ms; /* monotonic */
 	uint64_t repeat_ms;
 	json_t *seen; /* keys of the alerts that fired since the start */
+	struct decision_notices decisions;
 	size_t count;
 	struct node_alert rows[ALERTS_MAX];
 };
@@ -44,6 +46,7 @@ struct collector *collector_new(struct node *n)
 void collector_free(struct collector **news)
 {
 	json_decref((*news)->seen);
+	decision_notices_fini(&(*news)->decisions);
 	free(*news);
 	*news = NULL;
 }
@@ -92,6 +95,7 @@ void collector_look(struct collector *news)
 {
 	char key[KEY_BYTES];
 
+	decision_notices_update(&news->decisions, news->n);
 	news->count = alerts_list(news->n, news->rows, ALERTS_MAX);
 	for (size_t i = 0; i < news->count; i++) {
 		if (is_told(news, &news->rows[i]))
@@ -179,11 +183,48 @@ static void enter_rules(const struct collector *news,
 		const struct rule *rule =
 			rule_named(json_get_text(told, "name"));
 
+		if (decision_notice_rule(json_get_text(told, "name")))
+			continue;
 		if (!rule || !is_wanted(news, rule))
 			delivery_state_forget(delivery, key);
 		else if (!holds(news, rule, key) &&
 			 (json_object_get(news->seen, key) ||
 			  !may_still_hold(news, rule, key, told)))
+			delivery_state_clear(delivery, key, now_ms);
+	}
+	json_decref(before);
+}
+
+/* --- Decisions --- */
+
+static bool is_decision_wanted(const struct collector *news,
+			       const json_t *notice)
+{
+	const char *name = json_get_text(notice, "name");
+
+	return is_wanted(news, decision_notice_rule(name)) &&
+	       !alert_settings_omit(&news->n->config->alerts, name);
+}
+
+static void enter_decisions(const struct collector *news,
+			    struct delivery_state *delivery)
+{
+	const uint64_t now_ms = clock_wall_ms();
+	json_t *current = news->decisions.current;
+	json_t *before = json_copy(delivery->firing), *notice;
+	const char *key;
+
+	json_object_foreach (current, key, notice) {
+		if (json_is_object(notice) && is_decision_wanted(news, notice))
+			delivery_state_fire(delivery, json_deep_copy(notice),
+					    news->repeat_ms, now_ms);
+	}
+	json_object_foreach (before, key, notice) {
+		if (!decision_notice_rule(json_get_text(notice, "name")))
+			continue;
+		if (!is_decision_wanted(news, notice))
+			delivery_state_forget(delivery, key);
+		else if (current && !json_object_get(current, key))
 			delivery_state_clear(delivery, key, now_ms);
 	}
 	json_decref(before);
@@ -240,5 +281,6 @@ static void enter_events(const struct collector *news,
 void collector_enter(struct collector *news, struct delivery_state *delivery)
 {
 	enter_rules(news, delivery);
+	enter_decisions(news, delivery);
 	enter_events(news, delivery);
 }

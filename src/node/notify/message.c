@@ -75,6 +75,14 @@ static void put_defused(FILE *out, const char *text)
 	fputs("”", out);
 }
 
+static void put_quoted(FILE *out, const char *label, const char *text)
+{
+	if (!text[0])
+		return;
+	fprintf(out, " | %s: ", label);
+	put_defused(out, text);
+}
+
 static void put_evidence(FILE *out, const json_t *evidence)
 {
 	const uint64_t proposal = json_get_number(evidence, "proposal");
@@ -96,6 +104,8 @@ static json_t *description_value(const json_t *notice)
 
 	assert(out);
 	fputs(json_get_text(notice, "summary"), out);
+	put_quoted(out, "Title", json_get_text(notice, "title"));
+	put_quoted(out, "Cause", json_get_text(notice, "cause"));
 	if (alert_message_is_event(notice))
 		put_evidence(out, json_object_get(notice, "evidence"));
 	fclose(out);

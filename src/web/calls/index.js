@@ -9,11 +9,14 @@ import { CallView } from "./call.js";
 import { digest } from "./digest.js";
 import { lookUp } from "./lookups.js";
 import { describePayment, foldedPayment, paymentList, paymentsHeadline, SENTENCES_MAX } from "./payments.js";
-import { simulation } from "./simulation.js";
+import { repeatNotices, simulation } from "./simulation.js";
+
+export { waitingNotice } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch } from "./amounts.js" */
+/** @import { Repeat } from "./simulation.js" */
 
 /** Gives the first of some actions the description of all.
  * @param {Action[]} actions @param {Child} description @returns {[Action, Child][]} */
@@ -53,8 +56,8 @@ export async function optionPayments(actions, chains) {
 }
 
 /** @param {Action[]} all @param {Record<string, unknown>} subject identifies the actions in RPC calls
- * @param {{effects?: Effect[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
-export async function chainEffects(all, subject, { effects, chains, ahead, isShort }) {
+ * @param {{effects?: Effect[], repeats?: Repeat[], chains: Chain[], ahead: boolean, isShort: boolean}} known */
+export async function chainEffects(all, subject, { effects, repeats, chains, ahead, isShort }) {
 	const actions = all.filter(isOnChain);
 	const chain = `${actions[0].chain}`;
 	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
@@ -67,5 +70,6 @@ export async function chainEffects(all, subject, { effects, chains, ahead, isSho
 	const described = new Map(isShort ? shortGroups(calls, batch) : fullGroups(batch));
 	for (const call of calls) if (!described.has(call.action)) described.set(call.action, call.describe(isShort));
 	for (const each of actions) if (!described.has(each)) described.set(each, describePayment(each, batch, isShort));
-	return { described, simulated: ahead && simulation(batch, isShort) };
+	const simulated = ahead && simulation(batch, isShort);
+	return { described, simulated: ahead && repeats ? h("div", "stack", repeatNotices(repeats), simulated) : simulated };
 }

@@ -1,17 +1,21 @@
-// The result of the node's simulation of a proposal, which is not verified.
+// The node's reports on whether and when a proposal can be carried out, which are not verified.
 import { fill, h } from "../lib/dom.js";
-import { decimal } from "../lib/format.js";
+import { decimal, moment } from "../lib/format.js";
 import { rich, t, term } from "../lib/words.js";
 import { address, asset, isListed, money } from "../parts/assets.js";
-import { fold, notice, quiet, said } from "../parts/basics.js";
+import { fold, link, notice, quiet, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
 import { change } from "../parts/effects.js";
 import { argumentsOf } from "../protocol/abi.js";
-import { claimedAsset, isSameAddress, isUnverified, series } from "./amounts.js";
+import { amountOf, claimedAsset, isSameAddress, isUnverified, series } from "./amounts.js";
 
 /** @import { Change } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch, Run } from "./amounts.js" */
+
+/** @typedef {{proposal: number, status: string}} Repeat */
+/** @typedef {{cause: string, reason: string, next_ms: string | null, last_ms: string | null,
+ *	set_aside: boolean, stop_requested: boolean}} Waiting */
 
 /** @param {Change} changed */
 const tokenOf = ({ kind, contract }) => (kind === "tokens" ? contract : null);
@@ -65,11 +69,50 @@ function balances({ ok, traced, treasury }, batch, isShort) {
 	];
 }
 
+const SHORTFALL = /^(?:ERC20)?InsufficientBalance\((?:0x\w+, )?(\d+), (\d+)\)/;
+
+/** A lack of funds is the most common failure. Its amounts have a unit only if all actions pay one asset.
+ * @param {string} reason @param {Batch} batch */
+function failure(reason, batch) {
+	const [, has, needs] = SHORTFALL.exec(reason) ?? [];
+	const token = batch.actions[0].token;
+	if (!has || !batch.actions.every((each) => each.kind === "transfer" && each.token === token))
+		return h("code", "", said(reason));
+	return h("p", "", rich("trial.short", { has: amountOf(batch, has, token), needs: amountOf(batch, needs, token) }));
+}
+
+/** @param {Repeat[]} repeats */
+export const repeatNotices = (repeats) =>
+	repeats.map(({ proposal, status }) => {
+		const named = { proposal: link(`/proposal/${proposal}`, t("proposal.number", { number: proposal })) };
+		const phrase = status === "waiting" ? "repeat.waiting" : status === "open" ? "repeat.open" : "repeat.unknown";
+		return notice("warn", h("p", "", rich(phrase, named)));
+	});
+
+/** @param {Waiting} waiting */
+function waitingLines({ cause, reason, next_ms, last_ms, set_aside, stop_requested }) {
+	if (cause === "cancellation" || cause === "freeze") return [term("waiting", cause)];
+	return [
+		cause === "failure" && t("outcome.failing"),
+		SHORTFALL.test(reason) && t("waiting.funds"),
+		cause === "order" && t("waiting.order"),
+		next_ms ? t("outcome.delayed", { time: moment(next_ms) }) : t("waiting.next"),
+		next_ms && set_aside && t("waiting.early"),
+		last_ms && t("waiting.last", { time: moment(last_ms) }),
+		stop_requested && t("waiting.stop"),
+	];
+}
+
+/** The simulation on the same page gives the details of a failure.
+ * @param {{state: string, waiting?: Waiting}} execution without `waiting` if the node knows no cause */
+export const waitingNotice = ({ waiting }) =>
+	notice("warn", waiting && h("p", "", waitingLines(waiting).filter(Boolean).join(" ")), h("p", "", t("waiting.warning")));
+
 /** The gateway executes a call that returns false, unless the action requires
  * true. That is never presented as a success.
- * @param {Run} run @param {boolean} isShort */
-function verdict(run, isShort) {
-	if (!run.ok) return notice("bad", t("trial.fails"), h("code", "", said(run.reason)));
+ * @param {Run} run @param {Batch} batch @param {boolean} isShort */
+function verdict(run, batch, isShort) {
+	if (!run.ok) return notice("bad", t("trial.fails"), failure(run.reason, batch));
 	if (run.calls.some((each) => each.ok === false))
 		return notice("bad", t("trial.false"));
 	if (run.frozen) return notice("bad", t("trial.frozen"));
@@ -111,7 +154,7 @@ export function simulation(batch, isShort) {
 	const place = h("div", "stack", !isShort && quiet(t("form.working")));
 	batch.run?.then((run) => {
 		if (!run) return fill(place, quiet(t("trial.none")));
-		const notes = [verdict(run, isShort), ...callNotes(run, batch), ...balances(run, batch, isShort)];
+		const notes = [verdict(run, batch, isShort), ...callNotes(run, batch), ...balances(run, batch, isShort)];
 		return isShort ? fill(place, [...concise(notes).children]) : fill(place, notes, otherChanges(run, batch));
 	});
 	return place;

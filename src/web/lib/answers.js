@@ -118,7 +118,7 @@
  * "chain.account": {has_code: boolean, balance_wei: string, nonce: string},
  * "chain.status": ChainStatus[],
  * "election.get": Paged & {state: string, work: string, result: any, consents?: {option: number, consent: string}[]},
- * "execution.list": Paged & {executions: {state: string, relay?: {held_until_ms: Maybe}, simulation?: {ok: boolean}}[]},
+ * "execution.list": Paged & {executions: {state: string, waiting?: import("../calls/simulation.js").Waiting}[]},
  * "council.act": CouncilAct & {actions: Action[], revert: Action[]},
  * "council.acts": Paged & {acts: CouncilAct[]},
  * "office.list": {offices: import("../protocol/offices.js").Office[], founder?: string | null},

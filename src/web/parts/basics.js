@@ -27,7 +27,7 @@ export const notice = (tone, ...children) =>
 /** @param {string} tone @param {string} text */
 export const badge = (tone, text) => h("span", `badge ${tone}`, text);
 
-/** @typedef {{state: string, election?: import("../lib/answers.js").Summary,
+/** @typedef {{state: string, reason?: string | null, election?: import("../lib/answers.js").Summary,
  *	review?: {waits_until_ms?: string}}} Status */
 
 /** An election with too few winners for its office stays queued until the timelock ends,
@@ -44,7 +44,7 @@ export function shownState(proposal) {
 export const stateName = (proposal) =>
 	term(
 		proposal.election ? "electionState" : "state",
-		shownState(proposal),
+		proposal.reason === "it was not executed on its chain" ? "cancelled" : shownState(proposal),
 		term("state", proposal.state),
 	);
 

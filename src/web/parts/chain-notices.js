@@ -4,9 +4,11 @@ import { chainName } from "../lib/chain-name.js";
 import { possibleActions } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
 import { ask, askRows, session } from "../lib/session.js";
+import { uses } from "../lib/site.js";
 import { t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { notice } from "./basics.js";
+import { loadCalls } from "./effects.js";
 
 /** @import { ChainStatus, Proposal } from "../lib/answers.js" */
 
@@ -30,7 +32,7 @@ export const chainNotices = (status) =>
 		status.closing && notice("warn", t("gateway.closing")),
 		status.closed &&
 			notice("warn", t("gateway.closed", { chain: chainName(status.chain) })),
-		status.deposits_refused && notice("warn", t("gateway.noDeposits")),
+		status.deposits_refused && uses().tokens && uses().stake && notice("warn", t("gateway.noDeposits")),
 	];
 
 const MAY_HAVE_RUN = "it may have been executed before a restore";
@@ -46,8 +48,6 @@ export async function outcomeNotice({ proposal, state, actions, reason, submitte
 	const isFromBackup = state === "queued" && !batch && Number(submitted_ms) <= Number(session.lostFrom);
 	if (isFromBackup && (await chainStatuses()).some((status) => status.keys_stolen))
 		return notice("warn", t("outcome.restored"));
-	if (state === "queued" && batch?.simulation?.ok === false) return notice("warn", t("outcome.failing"));
-	const until = batch?.relay?.held_until_ms;
-	if (state === "queued") return until && notice("warn", t("outcome.delayed", { time: moment(until) }));
+	if (state === "queued") return batch && (await loadCalls()).waitingNotice(batch);
 	return ["abandoned", "cancelled", "lost"].includes(batch?.state) && notice("warn", term("outcome", batch.state));
 }

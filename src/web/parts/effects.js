@@ -174,7 +174,7 @@ export async function effects(actions, subject, ahead, isShort = false) {
 		onChain ? loadCalls() : null,
 	]);
 	const known = { chains, ahead, isShort };
-	const batch = await calls?.chainEffects(actions, subject, { ...known, effects: preview?.effects });
+	const batch = await calls?.chainEffects(actions, subject, { ...known, ...preview });
 	const items = await Promise.all(
 		actions.map(async (action, i) => {
 			const description =

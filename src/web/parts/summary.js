@@ -51,9 +51,9 @@ const stateBadge = (about) => [
 ];
 
 /** @param {Row} about */
-export const labels = ({ state, type, proposal, election, privacy, advisory, review }) =>
+export const labels = ({ state, reason, type, proposal, election, privacy, advisory, review }) =>
 	row(
-		stateBadge({ state, election, advisory, review }),
+		stateBadge({ state, reason, election, advisory, review }),
 		h(
 			"span",
 			"quiet",

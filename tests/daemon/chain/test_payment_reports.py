@@ -40,6 +40,17 @@ def test_final_failure_raises_an_alert_once(context: Context) -> None:
     expect_logged(node.log, f"alert {ALERT}: ", times=1)
 
 
+def test_failure_while_the_node_was_off_raises_an_alert(context: Context) -> None:
+    net, _, main = verified_network(context, observers=1)
+    observer = net.nodes[-1]
+    observer.stop()
+    number, = passed(net, pay(main, FRIEND, 10 ** 30))
+    wait_outcome(net, number, "execution-failed")
+    observer.start()
+    wait_until("the alert fires", 30,
+               lambda: f"Proposal {number} passed, but" in str(observer.rpc("node.alerts")))
+
+
 def test_payments_are_shown_in_whole_tokens(context: Context) -> None:
     """Each view leads with whole tokens. The exact values stay, and JSON does not change."""
     net, node, main = verified_network(context)

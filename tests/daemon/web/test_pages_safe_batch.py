@@ -123,6 +123,23 @@ def test_file_that_succeeds_later(dao: Dao) -> None:
     assert app.net.nodes[0].rpc("proposal.get", proposal=1)["actions"][0]["gas"] == "500000"
 
 
+def test_repeated_payment_is_named(dao: Dao) -> None:
+    """The preview and the ballot name the earlier proposal, and explain a lack of funds in whole tokens."""
+    app = dao.app
+    dao.sign_in(ADA, "/propose")
+    for number in 1, 2:
+        app.go("/propose")
+        app.enter("Title", "The bill")
+        dao.upload(dao.payments(PEOPLE[:1], 4000 * MILLION))
+        app.says("Imported file")
+        app.press("Preview")
+        texts = ["needs 4,000 TEST, but the treasury has only 1,000 TEST"]
+        texts += ["repeats a payment or call of proposal No. 1"] * (number - 1)
+        app.says(*texts)
+        app.press("Submit for a vote")
+        app.says("Cast my vote", *texts)
+
+
 def test_look_alike_payments(dao: Dao) -> None:
     """A CSV file pays a token that copies our symbol. It has whole amounts and its mark on ballots, in an
     election's options, and after a cancellation or a payment."""
@@ -258,11 +275,17 @@ def call_the_safe(dao: Dao) -> None:
     dao.app.says("calls our Safe", "who controls all funds", "Subject\nStatutes")
 
 
+DELAYED = {"cause": "delay", "reason": "", "next_ms": "1900000000000", "last_ms": "1901209600000"}
+
+
 def read_other_outcomes(app: App) -> None:
     """The page reports delays, failures, cancellations and an execution that a restore may have lost."""
     for proposal, batch, words in (
-            ({"state": "queued"}, {"relay": {"held_until_ms": "1900000000000"}}, "A safety delay applies until"),
-            ({"state": "queued"}, {"simulation": {"ok": False}}, "retried for a limited time"),
+            ({"state": "queued"}, {"waiting": DELAYED}, "A safety delay applies until"),
+            ({"state": "queued"}, {"waiting": DELAYED}, "Attempts are planned until"),
+            ({"state": "queued"}, {}, "Do not pay it by other means"),
+            ({"state": "expired", "reason": "it was not executed on its chain"}, {}, "Cancelled"),
+            ({"state": "queued"}, {"waiting": {**DELAYED, "cause": "failure"}}, "retried for a limited time"),
             ({"state": "execution-failed", "reason": "Overtaken(3)"}, {}, "A later decision was carried out"),
             ({"state": "expired"}, {"state": "cancelled"}, "The execution was stopped"),
             ({"state": "expired", "reason": "it may have been executed before a restore"}, {}, "was restored")):

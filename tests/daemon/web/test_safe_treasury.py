@@ -181,9 +181,9 @@ def test_safe_balances_and_token_payments(context):
         wait_until("the disabled module is reported", 120,
                    lambda: net.nodes[0].rpc("treasury.get")["chains"][0].get("module_enabled")
                    is False)
-        expect_in("payments fail until the Safe's owners", plain(net, "treasury"))
+        expect_in("module is disabled, so due payments are cancelled", plain(net, "treasury"))
         app.open(f"{app.url}/#/treasury")
-        app.says("Payments fail until the Safe’s owners")
+        app.says("payments are cancelled when they are due")
 
     with chain.without_empty_blocks():
         net.nodes[0].cli("stake", "withdraw", FRIEND, "1", "--as", "cho", expect=0)

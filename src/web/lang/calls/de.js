@@ -96,6 +96,9 @@ const phrases = {
 	"refused.to": "Transaktion {row}: Die Adresse fehlt, ist 0 oder enthält einen Tippfehler.",
 	"refused.twice": "Diese Datei ist schon im Antrag.",
 	"refused.value": "Transaktion {row}: Der Betrag muss eine ganze Zahl in Wei sein, in Ziffern und Anführungszeichen.",
+	"repeat.open": "Dies wiederholt eine Zahlung oder einen Aufruf aus Antrag {proposal}, über den noch nicht entschieden ist. Werden beide angenommen, wird doppelt ausgeführt.",
+	"repeat.unknown": "Dies wiederholt eine Zahlung oder einen Aufruf aus Antrag {proposal}, der vielleicht schon ausgeführt wurde. Prüfen Sie das zuerst.",
+	"repeat.waiting": "Dies wiederholt eine Zahlung oder einen Aufruf aus Antrag {proposal}, der angenommen ist und noch wartet. Es könnte doppelt ausgeführt werden.",
 	"trial.balances": "Simulierte Bestände:",
 	"trial.cannotCheck": "Ein Aufruf würde auch dann als ausgeführt gelten, wenn er „false“ zurückgibt. Die Prüfung erfordert Protokollversion 9 und ein aktualisiertes Gateway (bcai-gov chain upgrade).",
 	"trial.code": "Code des Vertrags",
@@ -111,6 +114,7 @@ const phrases = {
 	"trial.parameter": "Einstellung",
 	"trial.partial": "Weitere Bestände können sich ändern.",
 	"trial.paused": "Angehalten:",
+	"trial.short": "Eine Zahlung erfordert {needs}, aber die Kasse hat dafür nur {has}.",
 	"trial.token": "Token",
 	"trial.tokens": "Bestand von",
 	"trial.unchanged": "Die Simulation fand keinen geänderten Kassenbestand.",
@@ -118,6 +122,15 @@ const phrases = {
 	"trial.unlisted": "ungeprüfte Token:",
 	"trial.untraced": "Die Bestände konnten nicht simuliert werden.",
 	"trial.zero": "In der Simulation hat ein Aufruf 0 zurückgegeben; das kann einen Fehlschlag bedeuten. Der Antrag würde trotzdem als ausgeführt gelten.",
+	"waiting.cancellation": "Dies wird gerade abgebrochen. Bis der Abbruch endgültig ist, kann es noch ausgeführt werden.",
+	"waiting.early": "Innerhalb der Ausgabengrenzen kann es früher ausgeführt werden.",
+	"waiting.freeze": "Dies wartet, weil die Wächter die Mittel eingefroren haben.",
+	"waiting.funds": "Die Mittel reichen nicht aus.",
+	"waiting.last": "Versuche sind bis {time} geplant.",
+	"waiting.next": "Es wird ausgeführt, sobald die Ursache entfällt.",
+	"waiting.order": "Ein früherer Beschluss geht vor.",
+	"waiting.stop": "Ein Wächter hat verlangt, es zu stoppen.",
+	"waiting.warning": "Zahlen Sie nicht auf anderem Weg, bevor diese Seite das Ende anzeigt.",
 };
 
 export default phrases;

@@ -94,6 +94,9 @@ const phrases = {
 	"refused.to": "Transaction {row}: the address is missing, zero or mistyped.",
 	"refused.twice": "This file is already in the proposal.",
 	"refused.value": "Transaction {row}: the value must be a whole number of wei, in digits and in quotes.",
+	"repeat.open": "This repeats a payment or call of proposal {proposal}, which is not decided yet. If both pass, it is made twice.",
+	"repeat.unknown": "This repeats a payment or call of proposal {proposal}, which may have been carried out. Check that first.",
+	"repeat.waiting": "This repeats a payment or call of proposal {proposal}, which has passed and is still waiting. It could be made twice.",
 	"trial.balances": "Simulated balances:",
 	"trial.cannotCheck": "A call would be recorded as carried out even if it returned “false”. Checking that needs protocol version 9 and an upgraded gateway (bcai-gov chain upgrade).",
 	"trial.code": "Code of contract",
@@ -109,6 +112,7 @@ const phrases = {
 	"trial.parameter": "Setting",
 	"trial.partial": "Other balances may change too.",
 	"trial.paused": "Paused:",
+	"trial.short": "A payment needs {needs}, but the treasury has only {has} for it.",
 	"trial.token": "token",
 	"trial.tokens": "Balance of",
 	"trial.unchanged": "The simulation found no changed treasury balance.",
@@ -116,6 +120,15 @@ const phrases = {
 	"trial.unlisted": "unverified tokens:",
 	"trial.untraced": "The balances could not be simulated.",
 	"trial.zero": "In the simulation, a call returned 0, which may mean that it failed. The proposal would still be recorded as carried out.",
+	"waiting.cancellation": "This is being cancelled. It can still be carried out until the cancellation is final.",
+	"waiting.early": "Within the spending limits, it can be carried out earlier.",
+	"waiting.freeze": "This waits because the guards froze the funds.",
+	"waiting.funds": "The funds are insufficient.",
+	"waiting.last": "Attempts are planned until {time}.",
+	"waiting.next": "It is carried out as soon as the cause ends.",
+	"waiting.order": "An earlier decision comes first.",
+	"waiting.stop": "A guard has requested that it be stopped.",
+	"waiting.warning": "Do not pay it by other means until this page shows that it has ended.",
 };
 
 export default phrases;

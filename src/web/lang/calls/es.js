@@ -96,6 +96,9 @@ const phrases = {
 	"refused.to": "Transacción {row}: la dirección falta, es cero o está mal escrita.",
 	"refused.twice": "Este archivo ya está en la propuesta.",
 	"refused.value": "Transacción {row}: el importe debe ser un número entero de wei, en cifras y entre comillas.",
+	"repeat.open": "Esto repite un pago o una llamada de la propuesta {proposal}, que aún no está decidida. Si se aprueban ambas, se hará dos veces.",
+	"repeat.unknown": "Esto repite un pago o una llamada de la propuesta {proposal}, que quizá ya se ejecutó. Compruébelo antes.",
+	"repeat.waiting": "Esto repite un pago o una llamada de la propuesta {proposal}, que está aprobada y sigue en espera. Podría hacerse dos veces.",
 	"trial.balances": "Saldos simulados:",
 	"trial.cannotCheck": "Una llamada constaría como ejecutada aunque devolviera «false». Comprobarlo requiere la versión 9 del protocolo y una pasarela actualizada (bcai-gov chain upgrade).",
 	"trial.code": "Código del contrato",
@@ -111,6 +114,7 @@ const phrases = {
 	"trial.parameter": "Ajuste",
 	"trial.partial": "Otros saldos también pueden cambiar.",
 	"trial.paused": "En pausa:",
+	"trial.short": "Un pago requiere {needs}, pero la tesorería solo tiene {has} para él.",
 	"trial.token": "token",
 	"trial.tokens": "Saldo de",
 	"trial.unchanged": "La simulación no halló cambios en los saldos de la tesorería.",
@@ -118,6 +122,15 @@ const phrases = {
 	"trial.unlisted": "tokens sin verificar:",
 	"trial.untraced": "No se pudieron simular los saldos.",
 	"trial.zero": "En la simulación, una llamada devolvió 0, lo que puede indicar un fallo. Aun así, la propuesta constaría como ejecutada.",
+	"waiting.cancellation": "Esto se está cancelando. Aún puede ejecutarse hasta que la cancelación sea definitiva.",
+	"waiting.early": "Dentro de los límites de gasto, puede ejecutarse antes.",
+	"waiting.freeze": "Esto espera porque los vigilantes congelaron los fondos.",
+	"waiting.funds": "Los fondos son insuficientes.",
+	"waiting.last": "Hay intentos previstos hasta el {time}.",
+	"waiting.next": "Se ejecutará en cuanto desaparezca la causa.",
+	"waiting.order": "Una decisión anterior va primero.",
+	"waiting.stop": "Un vigilante ha pedido detenerlo.",
+	"waiting.warning": "No lo pague por otros medios hasta que esta página indique que ha terminado.",
 };
 
 export default phrases;

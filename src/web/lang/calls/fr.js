@@ -96,6 +96,9 @@ const phrases = {
 	"refused.to": "Transaction {row} : l’adresse manque, vaut zéro ou est mal saisie.",
 	"refused.twice": "Ce fichier est déjà dans la proposition.",
 	"refused.value": "Transaction {row} : le montant doit être un nombre entier de wei, en chiffres et entre guillemets.",
+	"repeat.open": "Ceci répète un paiement ou un appel de la proposition {proposal}, qui n’est pas encore tranchée. Si les deux sont adoptées, il sera effectué deux fois.",
+	"repeat.unknown": "Ceci répète un paiement ou un appel de la proposition {proposal}, qui a peut-être déjà été exécutée. Vérifiez-le d’abord.",
+	"repeat.waiting": "Ceci répète un paiement ou un appel de la proposition {proposal}, qui est adoptée et encore en attente. Il pourrait être effectué deux fois.",
 	"trial.balances": "Soldes simulés :",
 	"trial.cannotCheck": "Un appel serait enregistré comme exécuté même s’il renvoyait « false ». Le vérifier exige la version 9 du protocole et une passerelle à jour (bcai-gov chain upgrade).",
 	"trial.code": "Code du contrat",
@@ -111,6 +114,7 @@ const phrases = {
 	"trial.parameter": "Réglage",
 	"trial.partial": "D’autres soldes peuvent aussi changer.",
 	"trial.paused": "En pause :",
+	"trial.short": "Un paiement demande {needs}, mais la trésorerie n’a que {has} pour celui-ci.",
 	"trial.token": "jeton",
 	"trial.tokens": "Solde de",
 	"trial.unchanged": "La simulation n’a trouvé aucun solde modifié dans la trésorerie.",
@@ -118,6 +122,15 @@ const phrases = {
 	"trial.unlisted": "jetons non vérifiés :",
 	"trial.untraced": "Les soldes n’ont pas pu être simulés.",
 	"trial.zero": "Dans la simulation, un appel a renvoyé 0, ce qui peut signifier un échec. La proposition serait tout de même enregistrée comme exécutée.",
+	"waiting.cancellation": "Ceci est en cours d’annulation. L’exécution reste possible tant que l’annulation n’est pas définitive.",
+	"waiting.early": "Dans les limites de dépense, l’exécution peut avoir lieu plus tôt.",
+	"waiting.freeze": "Ceci attend, car les surveillants ont gelé les fonds.",
+	"waiting.funds": "Les fonds sont insuffisants.",
+	"waiting.last": "Des tentatives sont prévues jusqu’au {time}.",
+	"waiting.next": "L’exécution aura lieu dès que la cause disparaît.",
+	"waiting.order": "Une décision antérieure passe d’abord.",
+	"waiting.stop": "Un surveillant a demandé son arrêt.",
+	"waiting.warning": "Ne payez pas par un autre moyen tant que cette page n’indique pas que c’est terminé.",
 };
 
 export default phrases;

@@ -145,7 +145,7 @@ const phrases = {
 	"treasury.kept": "An die Kasse verfallen",
 	"treasury.locked": "Derzeit gebunden",
 	"treasury.module": "Kassenvertrag, der nur zahlen kann, solange das Safe ihn als Modul zulässt:",
-	"treasury.moduleOff": "Zahlungen schlagen fehl, bis die Eigentümer des Safe den Kassenvertrag als Modul zulassen.",
+	"treasury.moduleOff": "Der Safe hat den Kassenvertrag nicht als Modul zugelassen. Zahlungen werden daher abgebrochen, sobald sie fällig sind.",
 	"treasury.none": "Dieses Netzwerk hat kein Guthaben auf einer Blockchain.",
 	"treasury.partial": "Weitere Token können fehlen.",
 	"treasury.payments": "Zahlungen",

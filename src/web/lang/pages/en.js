@@ -143,7 +143,7 @@ const phrases = {
 	"treasury.kept": "Forfeited to the treasury",
 	"treasury.locked": "Currently locked",
 	"treasury.module": "Treasury contract, which can pay only while the Safe has enabled it as a module:",
-	"treasury.moduleOff": "Payments fail until the Safe’s owners enable the treasury contract as a module.",
+	"treasury.moduleOff": "The Safe has not enabled the treasury contract as a module, so payments are cancelled when they are due.",
 	"treasury.none": "This network has no funds on a blockchain.",
 	"treasury.partial": "Other tokens may be missing.",
 	"treasury.payments": "Payments",

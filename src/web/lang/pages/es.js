@@ -145,7 +145,7 @@ const phrases = {
 	"treasury.kept": "Perdidos a favor de la tesorería",
 	"treasury.locked": "Retenidos ahora",
 	"treasury.module": "Contrato de la tesorería, que solo puede pagar mientras el Safe lo tenga habilitado como módulo:",
-	"treasury.moduleOff": "Los pagos fallarán hasta que los propietarios del Safe habiliten el contrato de la tesorería como módulo.",
+	"treasury.moduleOff": "El Safe no ha habilitado el contrato de la tesorería como módulo, por lo que los pagos se cancelan cuando llega su fecha.",
 	"treasury.none": "Esta red no tiene fondos en ninguna cadena.",
 	"treasury.partial": "Pueden faltar otros tokens.",
 	"treasury.payments": "Pagos",

@@ -145,7 +145,7 @@ const phrases = {
 	"treasury.kept": "Acquis à la trésorerie",
 	"treasury.locked": "Bloqués actuellement",
 	"treasury.module": "Contrat de la trésorerie, qui ne peut payer que si le Safe l’a activé comme module :",
-	"treasury.moduleOff": "Les paiements échouent tant que les propriétaires du Safe n’ont pas activé le contrat de la trésorerie comme module.",
+	"treasury.moduleOff": "Le Safe n’a pas activé le contrat de la trésorerie comme module, donc les paiements sont annulés à leur échéance.",
 	"treasury.none": "Ce réseau ne détient de fonds sur aucune chaîne.",
 	"treasury.partial": "D’autres jetons peuvent manquer.",
 	"treasury.payments": "Paiements",

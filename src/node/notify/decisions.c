@@ -1,0 +1,79 @@
+#include "node/notify/decisions.h"
+
+#include "admin/json/json.h"
+#include "base/clock.h"
+#include "node/api/chains.h"
+#include "node/notify/message.h"
+#include "node/state.h"
+
+#include <string.h>
+
+const struct rule *decision_notice_rule(const char *name)
+{
+	if (strcmp(name, ALERT_DECISION_DELAYED) == 0)
+		return rule_get(RULE_EXECUTION_DELAYED);
+	return strcmp(name, ALERT_DECISION_FAILING) == 0
+		       ? rule_get(RULE_EXECUTION_FAILING)
+		       : NULL;
+}
+
+static json_t *notice_of(const struct node *n, const json_t *row,
+			 const struct rule *rule)
+{
+	static const char *const COPIED[] = {"key", "labels", "cause"};
+	const uint64_t proposal =
+		json_get_number(json_object_get(row, "labels"), "proposal");
+	json_t *o = alert_message_new(
+		json_get_text(row, "name"), severity_name(rule->severity),
+		json_get_text(row, "summary"), clock_wall_ms());
+	char anchor[RULE_ANCHOR_BYTES];
+
+	json_put(o, "runbook",
+		 json_format(RUNBOOK_PATH "#%s", rule_anchor(anchor, rule)));
+	for (size_t i = 0; i < sizeof(COPIED) / sizeof(COPIED[0]); i++)
+		if (json_object_get(row, COPIED[i]))
+			json_object_set(o, COPIED[i],
+					json_object_get(row, COPIED[i]));
+	if (proposal)
+		admin_put_title(n->admin, o, (uint32_t)proposal);
+	return o;
+}
+
+void decision_notices_update(struct decision_notices *d, struct node *n)
+{
+	const uint64_t now_ms = clock_mono_ms();
+	json_t *rows = chains_notices(n);
+	struct decision_notices next = {rows ? json_object() : NULL,
+					json_object()};
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach (rows, i, row) {
+		const struct rule *rule =
+			decision_notice_rule(json_get_text(row, "name"));
+		const char *key = json_get_text(row, "key");
+		const uint64_t since_ms =
+			json_object_get(d->since, key)
+				? json_get_number(d->since, key)
+				: now_ms;
+		const uint64_t wait_s =
+			rule_for_s(rule, (uint32_t)n->config->alert_drill_s);
+		const bool applies = json_object_get(row, "summary") != NULL;
+
+		if (applies)
+			json_put(next.since, key, json_u64(since_ms));
+		json_put(next.current, key,
+			 applies && now_ms - since_ms >= wait_s * MS_SECOND
+				 ? notice_of(n, row, rule)
+				 : json_null());
+	}
+	json_decref(rows);
+	decision_notices_fini(d);
+	*d = next;
+}
+
+void decision_notices_fini(struct decision_notices *d)
+{
+	json_decref(d->current);
+	json_decref(d->since);
+}
