@@ -62,6 +62,7 @@ class ForgedRecord:
                                           for row in rows}
         self.number = next(key[1:] for key in self.records if key.startswith(b"P"))
         self.later: dict[bytes, bytes] = {}  # The records of a second proof.
+        self.unclosed: dict[bytes, bytes] = {}  # `B` and `C` records that are in the state, and not under the root in `b`.
 
     def __getitem__(self, key: bytes | str) -> Any:
         """Return a record for alteration. A letter stands for that record of the vote."""
@@ -141,6 +142,6 @@ class ForgedRecord:
 
     def certified(self) -> dict[str, Any]:
         """Return the file, with valid proofs for the altered records."""
-        state = {key: value for key, value in self.records.items() if chr(key[0]) not in "BC"}
+        state = {key: value for key, value in self.records.items() if chr(key[0]) not in "BC"} | self.unclosed
         return {**self.file, "proofs": [self.prove(each) for each in (state, self.later) if each],
                 "closed": [{"key": key.hex(), "value": value.hex()} for key, value in self.ballots().items()]}

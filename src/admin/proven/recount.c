@@ -261,9 +261,14 @@ static bool count_record(struct recount *c, const char *hex)
 	if (!hex_decode(key, sizeof(key), hex, strlen(hex)))
 		return false;
 	reader_init(&r, key, sizeof(key));
-	if (read_u8(&r) != RECORD_BALLOT)
+
+	const uint8_t letter = read_u8(&r);
+
+	if (read_u32(&r) != c->proposal.number)
+		return false;
+	if (letter == RECORD_CARRIED)
 		return true;
-	return read_u32(&r) == c->proposal.number &&
+	return letter == RECORD_BALLOT &&
 	       count_ballot(c, read_u32(&r),
 			    records_get(c->closed,
 					(struct bytes){key, sizeof(key)}));

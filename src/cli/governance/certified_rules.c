@@ -88,6 +88,11 @@ void certified_rules_show(const json_t *tally)
 	show_thresholds(tally);
 	for (size_t i = 0; i < json_array_size(further); i++)
 		show_thresholds(json_array_get(further, i));
+	if (strcmp(json_get_text(tally, "mechanism"),
+		   mechanism_name(MECHANISM_HEADS)) != 0)
+		puts("  weights     the mechanism and each ballot's own and "
+		     "delegated voting power are only certified; false weights "
+		     "could change the outcome");
 	if (cap_bp < BP_ONE)
 		printf("  delegates   each carries at most %s of all voting "
 		       "power\n",

@@ -5,7 +5,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define NAMES_MAX 50U
+#define NAMES_MAX	   50U
+#define BALLOTS_SIGNED	   "ballots are signed by their voters"
+#define DELEGATIONS_SIGNED "delegated votes have signed delegations"
 
 static uint64_t count(const json_t *tally, const char *name)
 {
@@ -65,29 +67,50 @@ enum err signature_report_require(struct cli *cli, const json_t *tally,
 	return ERR_OK;
 }
 
-static void show_share(uint64_t good, uint64_t all, const char *claim)
+static void warn_of_share(uint64_t good, uint64_t all, const char *claim)
 {
 	if (good < all)
 		printf("warning: %s of %s %s; the validators could have forged "
 		       "the others\n",
 		       show_count(good), show_count(all), claim);
-	else if (all > 0)
+}
+
+static void show_share(uint64_t good, uint64_t all, const char *claim)
+{
+	warn_of_share(good, all, claim);
+	if (good >= all && all > 0)
 		printf("%s of %s %s %s\n", show_count(good), show_count(all),
 		       claim, show_mark(true));
 }
 
-static void show_text(const json_t *tally)
+static void warn_of_binding(const json_t *tally)
 {
 	if (text_gap(tally))
 		printf("warning: the validators could have replaced the text, "
 		       "actions or options: %s\n",
 		       text_gap(tally));
-	else if (count(tally, "ballots") == 0)
+	if (json_is_true(binding(tally, "lacks_rules")))
+		puts("warning: the record omits rules that can decide the "
+		     "outcome; save it again with this release");
+}
+
+static void show_bound_text(const json_t *tally)
+{
+	if (count(tally, "ballots") == 0)
 		puts("note: nobody voted, so no signature covers the text");
 	else
 		printf("the text, actions and options are those that the "
 		       "voters signed %s\n",
 		       show_mark(true));
+}
+
+void signature_report_show_warnings(const json_t *tally)
+{
+	warn_of_share(count(tally, "signed_ballots"), count(tally, "ballots"),
+		      BALLOTS_SIGNED);
+	warn_of_share(count(tally, "signed_delegations"),
+		      count(tally, "delegations"), DELEGATIONS_SIGNED);
+	warn_of_binding(tally);
 }
 
 static void show_changed_keys(const json_t *members)
@@ -120,20 +143,18 @@ void signature_report_show(const json_t *tally)
 
 	show_share(count(tally, "signed_ballots"), count(tally, "ballots"),
 		   json_get_number(hidden, "proxy_ballots") > 0
-			   ? "ballots are signed by their voters or proxies"
-			   : "ballots are signed by their voters");
+			   ? BALLOTS_SIGNED " or proxies"
+			   : BALLOTS_SIGNED);
 	show_share(count(tally, "signed_delegations"),
-		   count(tally, "delegations"),
-		   "delegated votes have signed delegations");
+		   count(tally, "delegations"), DELEGATIONS_SIGNED);
 	if (count(tally, "signed_ballots") < count(tally, "ballots"))
 		puts("note: a node has signatures only for the blocks that it "
 		     "applied with release 0.5.0 or later, and none from "
 		     "before "
 		     "a state sync");
-	show_text(tally);
-	if (json_is_true(binding(tally, "lacks_rules")))
-		puts("warning: the record omits rules that can decide the "
-		     "outcome; save it again with this release");
+	if (!text_gap(tally))
+		show_bound_text(tally);
+	warn_of_binding(tally);
 	certified_rules_show(tally);
 	printf("certified by the validators, not verified again: voting power, "
 	       "the owners of keys, %sand that no ballot or revocation is "

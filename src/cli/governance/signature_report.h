@@ -8,5 +8,8 @@
 enum err signature_report_require(struct cli *cli, const json_t *tally,
 				  struct err_text *text) MUST_USE;
 void signature_report_show(const json_t *tally);
+/* Prints only the warnings of the report. It reads the fields "signatures" and
+ * "binding". */
+void signature_report_show_warnings(const json_t *tally);
 
 #endif

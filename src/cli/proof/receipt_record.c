@@ -63,9 +63,10 @@ enum err receipt_record_compare(struct cli *cli, json_t *o,
 				json_object_get(tally, "checkpoint_height"));
 		json_object_set(o, "ballots",
 				json_object_get(tally, "statuses"));
-		json_put_flag(o, "text_unverified",
-			      !json_get_flag(json_object_get(tally, "binding"),
-					     "id_verified"));
+		json_object_set(o, "signatures",
+				json_object_get(tally, "signatures"));
+		json_object_set(o, "binding",
+				json_object_get(tally, "binding"));
 	}
 	hidden_record_free(hidden);
 	epochs_free(&epochs);
@@ -179,10 +180,8 @@ void receipt_record_show(const json_t *o)
 			       ? "(warning: not proven)"
 			       : show_mark(is_good(row)));
 	}
-	if (json_get_flag(o, "text_unverified"))
-		puts("warning: the record lacks the proposer's key, so the "
-		     "validators could have replaced its text; save it again "
-		     "with this release");
-	if (rows)
-		record_show_height(json_get_text(o, "record_height"));
+	if (!rows)
+		return;
+	signature_report_show_warnings(o);
+	record_show_height(json_get_text(o, "record_height"));
 }

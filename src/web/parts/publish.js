@@ -40,15 +40,14 @@ export const recountCommand = (proposal) =>
 /** @param {Proposal} shown */
 async function saveRecord(shown) {
 	const { proposal } = shown;
-	const { file, named, notices } = await (await loadBallotStatus()).checkRecord(shown);
+	const { file, named, needsCommand, notices } = await (await loadBallotStatus()).checkRecord(shown, recountCommand(proposal));
 	download(recordName(proposal), JSON.stringify(file), "application/json");
 	return h(
 		"div",
 		"stack",
 		notices,
 		!named && quiet(t("record.unnamed")),
-		quiet(t("record.recount")),
-		h("code", "", recountCommand(proposal)),
+		!needsCommand && [quiet(t("record.recount")), h("code", "", recountCommand(proposal))],
 	);
 }
 

@@ -22,16 +22,16 @@ const signedShare = (phrase, signed, all) =>
 	all > 0 && notice(signed < all ? "warn" : "good", h("p", "", t(phrase, { signed, all }), signed < all && ` ${t("status.lacksSignatures")}`));
 
 /** The figures that decide a vote, as one text. @param {Proposal} vote */
-const figures = ({ state, tally: { choices, eligible, quorum, approval } }) =>
-	[state === "rejected", ...["for", "against", "abstain", "hidden"].map((each) => choices[each]?.weight),
-		eligible.weight, quorum.required, approval.threshold_bp, approval.strict].join();
+const figures = ({ state, tally: { mechanism, would_pass, choices, eligible, quorum, approval } }) =>
+	[state === "rejected", would_pass, mechanism, ...["for", "against", "abstain", "hidden"].map((each) => choices[each]?.weight),
+		eligible.weight, "bp" in quorum && quorum.bp, quorum.required, approval.threshold_bp, approval.strict].join();
 
 /** @param {"status.withdrawn" | "status.changedKeys"} phrase @param {string[]} names */
 const nameList = (phrase, names) => names.length > 0 && quiet(t(phrase), " ", names.map((name, i) => [i > 0 && ", ", said(name)]));
 
 /** The facts that decide the outcome, but that this device cannot verify: SPEC proofs 6.14.
  * @param {Proposal} shown @param {Checked} checked */
-function certifiedFacts({ tally }, { vote: { election, actions, privacy }, binding }) {
+function certifiedFacts({ tally }, { vote: { election, actions }, binding }) {
 	const options = /** @type {{label: string}[]} */ (election?.office ? actions[0].options : []);
 	return [
 		quiet(t("status.rules", {
@@ -41,25 +41,35 @@ function certifiedFacts({ tally }, { vote: { election, actions, privacy }, bindi
 		}), " ", t("record.limits")),
 		nameList("status.withdrawn", options.filter((_, i) => !election?.consented.includes(i + 1)).map(({ label }) => label)),
 		nameList("status.changedKeys", binding.changed_keys.map(({ index, name }) => name ?? `#${index}`)),
-		privacy && notice("info", t(privacy === "secret" ? "tally.shuffles" : "tally.decryption")),
-		election && notice("info", t("status.notRecounted")),
 	];
 }
 
-/** @param {Proposal} shown An ended vote. */
-export async function checkRecord(shown) {
+/** The notice for a result that this device cannot derive from the ballots.
+ * @param {Checked["vote"]} vote @param {string} command */
+const unverifiedResult = ({ privacy, election }, command) => notice("info",
+	h("p", "", h("strong", "", t("status.unverified"))),
+	h("p", "", [privacy && t(privacy === "secret" ? "tally.shuffles" : "tally.decryption"), election && t("status.notRecounted"),
+		t("status.verifyResult")].filter(Boolean).join(" ")),
+	h("code", "", command));
+
+/** `needsCommand` is true if the notices begin with `command`, because only the command verifies the result.
+ * @param {Proposal} shown An ended vote. @param {string} command Verifies the downloaded record. */
+export async function checkRecord(shown, command) {
 	const [checked] = await Promise.all([voteRecord(session.client, shown.proposal, shown.id, NAMED_MAX), loadStatusPhrases()]);
 	const { file, count, named, time_ms, signatures, binding, vote } = checked;
 	// The page has its figures from an earlier response, which the validators could have certified too.
 	if (figures(shown) !== figures(vote))
 		throw new CheckFailed("record", "the result on this page differs from the record");
 	const isBound = binding.ballots_with_id === count;
+	const needsCommand = Boolean(vote.privacy || vote.election);
 	const notices = [
-		notice("good", t("record.checked", { count, time: moment(time_ms) })),
+		needsCommand && unverifiedResult(vote, command),
+		vote.tally.mechanism !== "one-member-one-vote" && notice("info", t("status.weights")),
+		notice(binding.outcome_verified ? "good" : "info", t("record.checked", { count, time: moment(time_ms) })),
 		named ? signedShare("status.signedBallots", signatures.signed_ballots, signatures.ballots) : notice("warn", t("status.tooMany")),
 		named && signedShare("status.signedProxies", signatures.signed_delegations, signatures.delegations),
 		named && count > 0 && notice(isBound ? "good" : "warn", t(isBound ? "status.signedText" : "status.unsignedText")),
 		certifiedFacts(shown, checked),
 	];
-	return { file, named, notices };
+	return { file, named, needsCommand, notices };
 }

@@ -124,7 +124,7 @@ function signatureOffer(shown) {
 	const result = h("div", { class: "stack", role: "status" });
 	const offer = action("signatures", t("minutes.checkSignatures"), async () => {
 		fill(result);
-		fill(result, (await (await loadBallotStatus()).checkRecord(shown)).notices);
+		fill(result, (await (await loadBallotStatus()).checkRecord(shown, recountCommand(shown.proposal))).notices);
 		result.toggleAttribute("data-touched", true);
 	});
 	return session.client.protocol >= PROTOCOL_CLOSED_VOTES && [offer, result];

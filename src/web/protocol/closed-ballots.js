@@ -18,13 +18,16 @@ export async function readClosed(client, proposal, vote) {
 	/** @type {{key: string, value: string}[]} */
 	const rows = [];
 	const tree = new TreeStream();
+	const prefixes = [..."BC"].map((letter) => toHex(recordKey(letter, proposal)));
 	const params = { proposal, cursor: null };
 	do {
 		const page = await persist(client.patienceMs,
 			() => request(client.access, "state.closed", params));
 		demand(page.records?.length, "ballots are missing");
 		for (const { key, value } of page.records) {
-			tree.add(fromHex(key, 9), fromHex(value));
+			const name = fromHex(key, 9);
+			demand(prefixes.includes(toHex(name.subarray(0, 5))), "a record is not a ballot or a delegation of this vote");
+			tree.add(name, fromHex(value));
 			rows.push({ key, value });
 		}
 		params.cursor = page.cursor;

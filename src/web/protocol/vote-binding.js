@@ -11,10 +11,10 @@ import { tallyOf } from "./tally.js";
 const HEADS = "one-member-one-vote";
 const WHOLE_BP = 10000n;
 const UNITS = /** @type {const} */ (["stake", "quadratic", "reputation"]);
-/** The highest code of a reason for which the thresholds reject a vote. */
-const NOT_APPROVED = 4;
-/** The reasons for which a count rejects an election. */
-const NO_WINNER = [12, 19];
+/** The reasons for which the thresholds reject a vote. The lowest code that applies is recorded. */
+const [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED] = [1, 2, 3, 4];
+/** The reasons for which a count rejects an election. It applies the thresholds to the winner too: SPEC elections 3.5. */
+const NO_WINNER = [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED, 12, 19];
 /** The reasons for which a passed proposal is cancelled or expires. @type {Record<string, number[]>} */
 const AFTER_PASSING = { cancelled: [9, 24], expired: [10, 11, 23] };
 
@@ -86,26 +86,37 @@ function checkActions({ action_count, election: summary }, actions) {
 	"the certified proposal does not match its actions");
 }
 
+/** @param {Pick<ProposalRecord, "state" | "reason_code">} vote */
+const hasNoResult = ({ state, reason_code }) => state in AFTER_PASSING && !AFTER_PASSING[state].includes(reason_code);
+
+/** Whether `checkVote` derives the outcome from the ballots. @param {ProposalRecord} vote */
+export const isOutcomeVerified = (vote) => !vote.privacy && !vote.election && !hasNoResult(vote);
+
+/** The reason for the rejection of a tally that does not pass. @param {ReturnType<typeof tallyOf>} tally */
+const rejectionOf = (tally) => Math.min(...[tally, ...tally.further ?? []].map(({ eligible, quorum, floor }) =>
+	eligible.weight <= 0n ? NO_POWER : !quorum.met ? BELOW_QUORUM : !floor.met ? BELOW_FLOOR : NOT_APPROVED));
+
 /** @param {ProposalRecord} vote @param {ReturnType<typeof tallyOf>} tally */
 function checkOutcome({ state, reason_code, election, privacy }, tally) {
 	const isConcealed = "hidden" in tally.choices;
 	let follows;
-	if (state in AFTER_PASSING && !AFTER_PASSING[state].includes(reason_code))
+	if (hasNoResult({ state, reason_code }))
 		follows = reason_code > NOT_APPROVED && (isConcealed || !privacy || !Object.values(tally.choices).some(({ voters }) => voters));
 	else if (tally.attendance?.met === false)
 		follows = false;
 	else if (state !== "rejected")
 		follows = tally.would_pass && (["passed", "queued", "executed"].includes(state) ? !reason_code : !["draft", "submitted"].includes(state));
 	else if (isConcealed)
-		follows = privacy === "secret" && [tally, ...tally.further ?? []].some(({ quorum }) => tally.choices.hidden.weight < quorum.required);
+		follows = privacy === "secret" && reason_code === BELOW_QUORUM &&
+			[tally, ...tally.further ?? []].some(({ quorum }) => tally.choices.hidden.weight < quorum.required);
 	else
-		follows = !tally.would_pass || (election && NO_WINNER.includes(reason_code));
+		follows = tally.would_pass ? election && NO_WINNER.includes(reason_code) : reason_code === rejectionOf(tally);
 	demand(follows, `the certified outcome (${state}) does not follow from the ballots`);
 }
 
 /**
  * Verifies a vote's tally and outcome against its ballots, and returns the tally. It neither
- * decrypts ballots nor counts an election's marks.
+ * decrypts ballots nor counts an election's marks. `closed` must come from `readClosed`, which verifies its keys.
  * @param {ProposalRecord & {number: number}} vote
  * @param {{sets: Sets, actions: any[], closed: {key: string, value: string}[], oneVoteEach: boolean}} verified
  */

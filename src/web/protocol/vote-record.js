@@ -9,7 +9,7 @@ import { decodeMinutes } from "./minutes.js";
 import { demandId } from "./proven.js";
 import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, recordKey } from "./records.js";
 import { KEYS_A_REQUEST } from "./state.js";
-import { checkVote } from "./vote-binding.js";
+import { checkVote, isOutcomeVerified } from "./vote-binding.js";
 import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
@@ -125,7 +125,9 @@ async function proveVoters(client, vote, closed, count, isNamed) {
 	// The proposer's key is part of the id that the voters signed.
 	const needed = new Set([...[vote.proposer_index, ...named].map((voter) => toHex(recordKey("A", voter))), ...keys]);
 	proofs.push(...await proveEach(client, [...needed].map((key) => fromHex(key))));
-	const records = new Map([...proofs.flatMap((each) => each.records), ...closed].map(({ key, value }) =>
+	// The server chooses the keys of these proofs, so they must not add to the counted ballots and delegations.
+	const proven = proofs.flatMap((each) => each.records).filter(({ key }) => !/^4[23]/.test(key));
+	const records = new Map([...proven, ...closed].map(({ key, value }) =>
 		[toHex(fromHex(key)), value === null ? null : fromHex(value)]));
 	const check = new SignatureCheck(client, vote, records, ids);
 	const signatures = await check.count(rows, voters, holders);
@@ -142,6 +144,7 @@ const asResponse = (value) => JSON.parse(JSON.stringify(value, (_, each) => type
  * Builds the record file. `named` is true if it also proves the voters' keys
  * and names. `signatures` has the numbers of the votes and of their verified signatures.
  * The voters have signed the text if `binding.ballots_with_id` equals `count`.
+ * If `binding.outcome_verified` is false, the result and the winners are only certified, and could be false.
  * @param {Client} client
  * @param {number} number
  * @param {string} [id] Of the text that was shown, if the record must be about that text.
@@ -182,7 +185,8 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 			...partHashes && { parts: await readParts(client, number, partHashes) },
 			...texts && { texts },
 		};
-		return { file, count, named, time_ms, signatures: voters.signatures, binding: voters.binding,
+		return { file, count, named, time_ms, signatures: voters.signatures,
+			binding: { ...voters.binding, outcome_verified: isOutcomeVerified(proposal) },
 			vote: asResponse({ id: proposal.id, type: proposal.type, state: proposal.state, privacy, ratifies: proposal.ratifies,
 				election: proposal.election, title: contents.title, description: contents.description, actions, tally }) };
 	});

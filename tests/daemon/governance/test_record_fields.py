@@ -9,21 +9,22 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from lib import elections, npm, offices, wallet
+from lib import elections, meetings, npm, offices, wallet
 from lib.app import DAY_S, open_vote, run
 from lib.basics import wait_until
 from lib.context import SOURCE, Context
 from lib.forged_record import ForgedRecord, key_pair, sign
 from lib.liar import Liar
 from lib.output import plain
-from lib.pages import cooperative
+from lib.pages import cooperative, network
 from lib.record_layouts import LAYOUTS
 from lib.remote import Member, wait_proven
 from lib.sealed_records import save
 
 FAILS, WARNS, SAME, CHANGED = "fails", "warns", "same", "changed"
 PASSED, REJECTED, STATES = 4, 5, 12
-NOT_APPROVED, NO_WINNER = 4, 12
+BELOW_QUORUM, NOT_APPROVED, NO_WINNER = 2, 4, 12
+HEADS, OTHER_NUMBER = 5, wallet.fixed(99, 4)
 ELECTION_FIELDS = 7
 
 # The command line reports every alteration of these fields. A letter alone is a whole record.
@@ -32,7 +33,7 @@ VERIFIED = set("""
     P.vote_key P.method P.options P.seats P.office P.winners B.choice B.nonce B.stake B.reason B.marks B.spoiled B.signer
     B.ciphertext C.stake b b.root a.kind a.member a.new_key X.title X.description Y.actions l.counted l.winners
     l.result_hash k.phase k.opened k.spoiled k.count k.threshold k.attempt k.id k.number k.sent n.hashes
-    file.format file.head file.accounts_hash file.proofs file.closed file.parts file.signatures file.texts
+    file.format file.head file.accounts_hash file.proofs file.closed file.parts file.signatures
     file.closed.key file.closed.value file.proofs.certificate file.proofs.height file.proofs.records file.proofs.records.key
     file.proofs.records.proof file.proofs.records.value file.signatures.ballot file.signatures.voter file.signatures.act
     file.signatures.delegations file.signatures.delegations.from file.signatures.delegations.tx file.texts.title
@@ -43,7 +44,7 @@ UNUSED = set("""
     P.countdown_ms P.deposit P.failure P.has_own_slot P.holds_roll_ms P.is_overflow P.last_act P.on_chain P.overridden
     P.proposer_stake P.undo_steps X Y a a.course b.ballots b.carried b.carriers k k.credit k.messages l.work n n.parts
     v v.canceller v.flags v.height v.proxies v.vetoes x x.title x.flags 1.mechanism
-    file.epochs file.proofs.current file.proofs.node_height file.proposal_ids file.texts.actions_layout
+    file.epochs file.proofs.current file.proofs.node_height file.proposal_ids file.texts file.texts.actions_layout
     file.texts.description file.texts.reason
     """.split())
 
@@ -61,6 +62,9 @@ class Case(NamedTuple):
     name: str
     file: dict[str, Any]
     proposal: dict[str, Any]
+    earlier: dict[str, Any] | None = None  # The file that provides the first proof of `P` alone.
+    result: dict[str, Any] | None = None  # An election's count, as in `election.get`.
+    meeting: int | None = None  # A meeting that the file proves too.
 
 
 class Vote:
@@ -101,14 +105,18 @@ class Vote:
                        and counts["delegations"] == counts["signed_delegations"] and not binding["lacks_rules"])
         return done.data if is_complete else WARNS
 
+    def outputs(self, cases: list[Case]) -> Any:
+        """Return the outputs of the JavaScript verifiers for each case."""
+        batch = self.path.with_name("cases.json")
+        batch.write_text(json.dumps([case._asdict() for case in cases]))
+        return json.loads(npm.run(batch.parent, "node", f"{SOURCE}/tests/lib/record_verifiers.mjs", str(batch),
+                                  self.net.up["nodes"][0]["http"]))
+
     def verdicts(self, cases: list[Case]) -> Iterator[tuple[str, dict[str, str]]]:
         """Yield each case's name with the verdict of each verifier."""
         cases = [self.case("honest", self.forge()), *cases]
-        batch = self.path.with_name("cases.json")
-        batch.write_text(json.dumps([case._asdict() for case in cases]))
-        outputs = json.loads(npm.run(batch.parent, "node", f"{SOURCE}/tests/lib/record_verifiers.mjs", str(batch),
-                                     self.net.up["nodes"][0]["http"]))
-        honest, *others = ({"tally": self.tally(case.file), **output} for case, output in zip(cases, outputs, strict=True))
+        honest, *others = ({"tally": self.tally(case.file), **output}
+                           for case, output in zip(cases, self.outputs(cases), strict=True))
         assert all(isinstance(output, dict) for output in honest.values()), honest
         for case, output in zip(cases[1:], others, strict=True):
             yield case.name, {verifier: shown if isinstance(shown, str) else SAME if shown == honest[verifier] else CHANGED
@@ -120,7 +128,7 @@ def other_values(name: str, value: Any) -> list[Any]:
     if name == "P.state":
         return [state for state in range(1, STATES + 1) if state != value]
     if name.endswith(".mechanism"):
-        return [1, 2, 3, 4]
+        return [mechanism for mechanism in range(1, HEADS + 1) if mechanism != value]
     if name == "P.flags":
         return [value ^ 1 << bit for bit in range(6)]
     if isinstance(value, int):
@@ -160,6 +168,12 @@ def altered_records(vote: Vote, skipped: set[str]) -> Iterator[Case]:
             if is_proven_absent:
                 record.records[key] = None
             yield from cover_up(vote, letter, record)
+        if letter in "BC":
+            record = vote.forge()
+            record.records[key[:1] + OTHER_NUMBER + key[5:]] = record.records.pop(key)
+            record.add_up()
+            record.close()
+            yield vote.case("file.closed.key", record)
         for i, field in enumerate(honest[key].fields if honest[key] else []):
             name = f"{letter}.{field.name.split('[')[0]}"
             if not field.name or name in skipped or (letter, field.name) in seen:
@@ -201,12 +215,19 @@ def altered_files(vote: Vote) -> Iterator[Case]:
             yield from cover_up(vote, name, record) if file is record.file else [Case(name, file, vote.response)]
 
 
+def add_thresholds(vote: Vote, mechanism: int) -> None:
+    """Give the record a second set of thresholds, which few real votes have."""
+    record = vote.forge()
+    record.records[b"1" + record.number] = bytes([1, mechanism, 0, 0, 5]) + b"".join(wallet.fixed(bp, 2) for bp in (100, 5000, 0))
+    vote.file = record.certified()
+
+
 def hold_votes(context: Context) -> dict[str, Vote]:
     """Hold votes in each privacy mode, with a proxy, a former key, a pending key and an amended text."""
     npm.require_node(20, 19)
     net = cooperative(context, 1, "members.protection=1", f"register.probation_ms={30 * DAY_S * 1000}", "standard.privacy=7",
                       "standard.carry_cap_bp=10000", f"standard.voting_ms={2 * DAY_S * 1000}", "standard.quorum_bp=500",
-                      office="Board seats=1 nominations=1h")
+                      "standard.voting_min_ms=1000", "meeting.notice_ms=1h", office="Board seats=1 nominations=1h")
     node = net.nodes[0]
     run(net, "delegate", "set", "ben", "--as", "dev")
     office = run(net, "office", "elect", "Board", "--title", "Board", "--privacy", "sealed", "--as", "ana")["proposal"]
@@ -223,22 +244,49 @@ def hold_votes(context: Context) -> dict[str, Vote]:
     net.wait_state(election, "voting")
     further = open_vote(net, "ana", "Another rule", "--type", "technical", "--action", "text Yes", "--privacy", "public")
     run(net, "members", "recover", run(net, "members", "recover", "cho", "--new-key", "phone")["request"], "--as", "ana")
-    for name in "ana", "ben", "phone":
-        run(net, "vote", amended, "for", "--reason", "Why not", "--as", name)
+    sent = {}
+    for name in "ana", "phone", "ben":
+        sent[amended] = run(net, "vote", amended, "for", "--reason", "Why not", "--as", name)["tx"]
     for name in "ana", "ben":
-        run(net, "vote", secret, "for", further, "against", "--as", name)
+        sent[further] = run(net, "vote", secret, "for", further, "against", "--as", name)["tx"]
         elections.vote(node, election, name, 1)
         elections.vote(node, office, name, 1)
+    wait_proven(node)
+    for number, tx in sent.items():
+        run(net, "receipt", "get", tx, "--file", f"{net.folder}/receipt-{number}")
     run(net, "members", "replace-key", "--as", "ben", "--new-key", "newer", "--yes")
     net.end_vote(election)
     votes = {title: Vote(net, number) for title, number in (
         ("waiting", amended), ("secret", secret), ("election", election), ("office", office), ("rejected", further))}
-    # A second set of thresholds is rare with one vote per member, so this record gets one.
-    record = votes["rejected"].forge()
-    record.records[b"1" + record.number] = bytes([1, 5, 0, 0, 5]) + b"".join(wallet.fixed(bp, 2) for bp in (100, 5000, 0))
-    votes["rejected"].file = record.certified()
+    add_thresholds(votes["rejected"], HEADS)
     assert votes["waiting"].response["state"] == "queued"
     return votes
+
+
+def hold_item(net: Any) -> Vote:
+    """Hold meeting 1, whose only item is a public motion."""
+    run(net, "meeting", "call", "--as", "ana", "--title", "Meeting", "--from", meetings.date_in(net, 7200),
+        "--motion", "Accounts", "--privacy", "public")
+    item, = net.nodes[0].rpc("meeting.list")["meetings"][0]["items"]
+    number = int(item)
+    meetings.begin(net, 1)
+    meetings.hold_item(net, number, [f"vote {number} for --as {name}" for name in ("ana", "dev")], "passed")
+    return Vote(net, number)
+
+
+def hold_weighted_vote(context: Context) -> Vote:
+    """Hold a public vote by stake, with a delegation and a second set of thresholds."""
+    net = network(context, "technical.carry_cap_bp=10000",
+                  voters=[("ana", 12000, 5), ("ben", 90000, 50), ("cho", 20000, 10), ("dev", 30000, 0)])
+    run(net, "delegate", "set", "ben", "--as", "cho")
+    number = open_vote(net, "ben", "By stake", "--type", "technical", "--action", "text Yes")
+    for name, choice in ("ana", "against"), ("ben", "for"):
+        run(net, "vote", number, choice, "--as", name)
+    net.end_vote(number)
+    vote = Vote(net, number)
+    add_thresholds(vote, 1)
+    assert vote.forge().keys("C")
+    return vote
 
 
 @pytest.mark.critical
@@ -246,22 +294,30 @@ def hold_votes(context: Context) -> dict[str, Vote]:
 def test_every_field_is_classified(context: Context) -> None:
     """No verifier shows an altered text, count or outcome without a warning, unless the reference lists the field."""
     certified, in_browser = listed("certified fact"), listed("certified in the browser")
+    by_weight = listed("certified in a weighted vote")
     known, met = VERIFIED | UNUSED | certified | in_browser, set()
     assert not (VERIFIED | UNUSED) & certified
-    problems = set()
-    for title, vote in hold_votes(context).items():
+    problems, changed_by_weight = set(), set()
+    votes = hold_votes(context)
+    votes |= {"item": hold_item(votes["waiting"].net), "weighted": hold_weighted_vote(context)}
+    for title, vote in votes.items():
+        everywhere = certified | by_weight if title == "weighted" else certified
+        in_library = everywhere | in_browser if title in ("secret", "election", "office") else everywhere
+        excused = {"tally": everywhere, "library": in_library, "minutes": in_library, "text": set()}
         # A certified field may change the output, so one vote is enough for it.
         for name, verdicts in vote.verdicts([*altered_records(vote, certified & met), *altered_files(vote)]):
             met.add(name)
             if name not in known:
                 problems.add(f"{name} is not classified")
-            if name in VERIFIED and verdicts["tally"] == SAME:
+            if title == "weighted" and verdicts["tally"] == CHANGED:
+                changed_by_weight.add(name)
+            if name in VERIFIED - everywhere and verdicts["tally"] == SAME:
                 problems.add(f"{name} is not verified by tally in the vote \"{title}\"")
-            excused = {"tally": certified, "library": certified | in_browser, "minutes": certified | in_browser, "text": set()}
             problems |= {f"{name} changes the output of {verifier} in the vote \"{title}\""
                          for verifier, verdict in verdicts.items() if verdict == CHANGED and name not in excused[verifier]}
     assert not problems, "\n".join(sorted(problems))
     assert LAYOUTS.keys() <= met and known == met, known - met
+    assert by_weight <= changed_by_weight, by_weight - changed_by_weight
 
 
 def retitle(record: ForgedRecord) -> None:
@@ -323,6 +379,40 @@ def remove_weight(record: ForgedRecord) -> None:
     record.close()
 
 
+def flip_under_other_number(record: ForgedRecord) -> None:
+    """The root covers flipped ballots with another proposal's number, and the state has the signed ballots."""
+    record.unclosed = record.ballots()
+    for key in record.keys("B"):
+        record[key]["choice"] = 2
+    record.add_up()
+    assign(state=REJECTED, reason=NOT_APPROVED)(record)
+    for key in record.keys("BC"):
+        record.records[key[:1] + OTHER_NUMBER + key[5:]] = record.records.pop(key)
+    record.close()
+
+
+def add_foreign_delegation(record: ForgedRecord) -> None:
+    key = record.keys("C")[0]
+    record.records[b"C" + OTHER_NUMBER + key[5:]] = record.records[key]
+    record.add_up()
+    record.close()
+
+
+def add_unclosed_delegation(record: ForgedRecord) -> None:
+    """The state gives each voter a delegated vote, which no verifier may read."""
+    record.unclosed = {b"C" + key[1:]: record.ballots()[record.keys("C")[0]] for key in record.keys("B")}
+
+
+def name_other_signer(record: ForgedRecord) -> None:
+    """Only a secret vote has ballots that a proxy signs."""
+    record[record.keys("B")[0]]["signer"] = 99
+    record.close()
+
+
+def sign_as_validator(record: ForgedRecord) -> None:
+    sign_without_id(record, record.validator)
+
+
 def hide_election(record: ForgedRecord) -> None:
     del record["P"].fields[-ELECTION_FIELDS - 4:]
 
@@ -341,21 +431,24 @@ def assign(**fields: int) -> Callable[[ForgedRecord], None]:
     return forge
 
 
-def sign_without_id(vote: Vote, record: ForgedRecord) -> None:
-    """Replace ana's ballot by a ballot with only the proposal's number, as an offline signer can make it."""
-    pair = key_pair(pathlib.Path(vote.net.keys, "ana.key"))
+def sign_without_id(record: ForgedRecord, pair: bytes) -> None:
+    """Replace the proposer's ballot by a ballot with only the proposal's number, as an offline signer can make it."""
     index = record["P"]["proposer"]
     held = record[b"B" + record.number + wallet.fixed(index, 4)]
-    body = wallet.tx_body(pair[32:], held["nonce"], wallet.vote([(vote.response["proposal"], 1, held["reason"])]))
+    body = wallet.tx_body(pair[32:], held["nonce"], wallet.vote([(int.from_bytes(record.number, "big"), 1, held["reason"])]))
     row = next(row for row in record.file["signatures"] if row["voter"] == index)
     row["ballot"] = (wallet.field_bytes(1, body) + wallet.field_bytes(2, sign(pair, wallet.tx_id(record.genesis, body)))).hex()
 
 
-# The vote, the forgery, and the verdicts of the command line and of the library.
+# The vote, the forgery, and the verdicts of the command line and of the library and the minutes.
 FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
     ("waiting", retitle, FAILS, FAILS),
     ("waiting", hide_proposer, WARNS, FAILS),
     ("waiting", hide_signatures, WARNS, WARNS),
+    ("waiting", flip_under_other_number, FAILS, FAILS),
+    ("waiting", add_foreign_delegation, FAILS, FAILS),
+    ("waiting", add_unclosed_delegation, SAME, SAME),
+    ("waiting", sign_as_validator, FAILS, FAILS),
     ("waiting", copy_ballot, FAILS, FAILS),
     ("waiting", copy_pending_ballot, FAILS, FAILS),
     ("waiting", weigh_by_stake, FAILS, FAILS),
@@ -366,12 +459,23 @@ FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
     ("waiting", assign(state=2), FAILS, FAILS),
     ("waiting", assign(**{"total[.stake]": 1, "outside_base": 0}), FAILS, FAILS),
     ("office", exchange_candidates, FAILS, FAILS),
+    ("office", name_other_signer, FAILS, FAILS),
     ("election", hide_election, FAILS, FAILS),
-    ("election", lambda record: record["l"].__setitem__("winners", b"\1"), FAILS, SAME),
     ("rejected", assign(state=PASSED, reason=0), FAILS, FAILS),
+    ("rejected", assign(reason=BELOW_QUORUM), FAILS, FAILS),
+    ("rejected", assign(reason=NO_WINNER), FAILS, FAILS),
     ("rejected", hide_rules, WARNS, FAILS),
     ("rejected", lambda record: record["1"].__setitem__("mechanism", 1), FAILS, FAILS),
 ]
+
+
+def assert_warns(vote: Vote, file: dict[str, Any], words: str) -> None:
+    """`tally` and `receipt verify` print the same warnings, and fail with `--require-signatures`."""
+    verify = "receipt", "verify", f"{vote.net.folder}/receipt-{vote.response['proposal']}", *vote.command[4:]
+    of_tally, of_receipt = (re.findall("^warning: .*", report, re.MULTILINE) for report in (vote.report(file), plain(vote.net, *verify)))
+    assert of_tally == of_receipt and any(words in line for line in of_tally), (of_tally, of_receipt)
+    for command in vote.command, verify:
+        vote.net.cli(*command, "--require-signatures", expect=6)
 
 
 @pytest.mark.critical
@@ -383,24 +487,36 @@ def test_forgeries_of_several_fields(context: Context) -> None:
         for i, (_, forge, *verdicts) in enumerate(each for each in FORGERIES if each[0] == title):
             forge(record := vote.forge())
             cases.append(vote.case(f"{title} {i}", record))
-            expected.append((cases[-1].name, *verdicts))
-        assert [(name, found["tally"], found["library"]) for name, found in vote.verdicts(cases)] == expected
-        for case, (_, verdict, _) in zip(cases, expected, strict=True):
+            expected.append((cases[-1].name, *verdicts, verdicts[1]))
+        assert [(name, found["tally"], found["library"], found["minutes"]) for name, found in vote.verdicts(cases)] == expected
+        for case, (_, verdict, *_) in zip(cases, expected, strict=True):
             if verdict == WARNS:
                 assert "\nwarning: " in vote.report(case.file)
                 vote.net.cli(*vote.command, "--require-signatures", expect=6)
 
+    hide_rules(record := votes["rejected"].forge())
+    assert_warns(votes["rejected"], record.certified(), "omits rules")
+
     vote = votes["waiting"]
-    sign_without_id(vote, record := vote.forge())
-    assert [found["library"] for _, found in vote.verdicts([vote.case("no id", record)])] == [WARNS]
-    assert "name the proposal only by its number\n" in vote.report(record.certified())
-    vote.net.cli(*vote.command, "--require-signatures", expect=6)
+    record = vote.forge()
+    record.file["signatures"] = [row for row in record.file["signatures"] if row["voter"] != record["P"]["proposer"] and "ballot" in row]
+    assert_warns(vote, record.certified(), "0 of 1 delegated votes")
+    sign_without_id(record := vote.forge(), key_pair(pathlib.Path(vote.net.keys, "ana.key")))
+    assert [(found["library"], found["minutes"]) for _, found in vote.verdicts([vote.case("no id", record)])] == [(WARNS, WARNS)]
+    assert_warns(vote, record.certified(), "name the proposal only by its number")
+
+    # The library's record has no count, but the minutes compare the winners with the certified result.
+    vote, record = votes["election"], votes["election"].forge()
+    result = vote.net.nodes[0].rpc("election.get", proposal=vote.response["proposal"])["result"]
+    record["l"]["winners"] = b"\1"
+    cases = [vote.case("winners", each)._replace(result=result) for each in (vote.forge(), record)]
+    assert [(found["tally"], found["library"], found["minutes"]) for _, found in vote.verdicts(cases)] == [
+        (SAME, SAME, SAME), (FAILS, SAME, FAILS)]
 
     # Released clients do not prove the account of a proposer who has no vote.
     vote, record = votes["rejected"], votes["rejected"].forge()
     record["P"]["proposer"] = 99
-    assert "the record lacks the proposer's key" in vote.report(record.certified())
-    vote.net.cli(*vote.command, "--require-signatures", expect=6)
+    assert_warns(vote, record.certified(), "the record lacks the proposer's key")
 
     record, other = vote.forge(), vote.forge()
     assign(state=PASSED, reason=0)(other)
@@ -421,6 +537,49 @@ def test_forgeries_of_several_fields(context: Context) -> None:
     for key in record.keys("A"):
         record[key]["name"] = b"\x1b[9A\nx"
     assert not re.search("\x1b|\nx", votes["office"].report(record.certified())), "a name can overwrite the verdict"
+
+
+@pytest.mark.critical
+def test_minutes_state_their_limits(context: Context) -> None:
+    """The first notice names what only the validators certify, and a green notice never precedes it."""
+    votes = hold_votes(context) | {"weighted": hold_weighted_vote(context)}
+    for title, words in (("waiting", None), ("weighted", "False weights could change the result"),
+                         ("secret", "the shuffles or the decryption"), ("election", "not recounted the marks"),
+                         ("office", "the decryption. This device has not recounted the marks")):
+        output, = votes[title].outputs([votes[title].case(title, votes[title].forge())])
+        notices, is_verified = output["minutes"]["notices"], title in ("waiting", "weighted")
+        assert output["library"]["binding"]["outcome_verified"] == is_verified, title
+        assert notices[bool(words)].startswith(f"notice {'good' if is_verified else 'info'}: Ballots in the record"), notices
+        assert not words or words in notices[0], notices
+        assert bool(re.search("not verified the result or any winners, so they could be false.*COMMAND$", notices[0])) != is_verified
+        assert ("false weights could change the outcome" in votes[title].report(votes[title].file)) == (title == "weighted")
+
+    # The ledger can reject an election because its winner misses a threshold, which only the command verifies.
+    vote, record = votes["election"], votes["election"].forge()
+    assign(state=REJECTED, reason=NOT_APPROVED)(record)
+    assert not vote.outputs([vote.case("rejected", record)])[0]["library"]["binding"]["outcome_verified"]
+    assert vote.tally(record.certified()) == FAILS
+
+
+@pytest.mark.critical
+def test_minutes_compare_their_proofs(context: Context) -> None:
+    """A validator certifies one proposal for the page's figures, and another for the text or the record."""
+    npm.require_node(20, 19)
+    vote = hold_item(cooperative(context, 1, "standard.voting_min_ms=1000", "meeting.notice_ms=1h"))
+    record = vote.forge()
+    meeting, terms = (letter + wallet.fixed(1, 4) for letter in (b"5", b"6"))
+    with Liar(vote.net.up["nodes"][0]["http"]) as liar:
+        row, = liar.ask("state.proof", {"keys": [meeting.hex()]})["records"]
+    record.records |= {meeting: bytes.fromhex(row["value"]), terms: None}
+    cases = [vote.case("honest", record)._replace(meeting=1)]
+    for forge in (assign(**{"own[against.stake]": 1}), assign(state=REJECTED), assign(ballots_needed=9), assign(quorum_bp=1),
+                  lambda earlier: earlier["P"].__setitem__("id", bytes(32))):
+        forge(earlier := vote.forge())
+        cases.append(cases[0]._replace(earlier=earlier.certified()))
+    honest, *others = vote.outputs(cases)
+    assert honest["agenda"][0]["text"][0] == honest["minutes"]["text"]["title"] == "Accounts"
+    assert [(output["library"], output["minutes"]) for output in others] == [(honest["library"], FAILS)] * len(others)
+    assert others[-1]["agenda"] == FAILS
 
 
 def test_live_text_must_give_its_id(context: Context) -> None:

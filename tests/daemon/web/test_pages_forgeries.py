@@ -34,7 +34,8 @@ def test_pages_dishonest_validator(context: Context, privacy: str) -> None:
         for case, tone in ("honest", "good"), ("added-hidden", "warn"):
             section = f"#result-{site.numbers[case]}"
             app.press("Check the voters", section)
-            app.wait_text("ballots are signed", f"{section} .evidence .good + .{tone}")
+            app.wait_text("ballots are signed", f"{section} .evidence .{'good' if privacy == 'public' else 'info'} + .{tone}")
+            assert ("so they could be false" in app.text(f"{section} .evidence .notice")) == (privacy != "public")
         for case, number in site.numbers.items():
             record, receipt, device = CASES[case]
             found = app.run(RECORD, number)
