@@ -192,7 +192,9 @@ static struct status replaced(const struct comparison *c, uint32_t voter,
 		return (struct status){
 			"replaced",
 			"a later ballot was counted instead, signed with "
-			"another key that is certified for this voter"};
+			"another key that is certified for this voter. Did you "
+			"vote again with another device or key? If not, report "
+			"that ballot as forged"};
 	return (struct status){"replaced",
 			       "the validators certify a later ballot, but a "
 			       "former key signed it",

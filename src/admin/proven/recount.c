@@ -107,6 +107,34 @@ static enum err take_proof(struct recount *c, const json_t *proof)
 				  c->text);
 }
 
+static enum err refuse_number(struct recount *c, uint64_t wanted)
+{
+	uint8_t key[1 + sizeof(uint32_t)];
+	const char *hex;
+	json_t *unused;
+	struct reader r;
+
+	json_object_foreach (c->state.records, hex, unused) {
+		if (!hex_decode(key, sizeof(key), hex, strlen(hex)))
+			continue;
+		reader_init(&r, key, sizeof(key));
+		if (read_u8(&r) != RECORD_PROPOSAL)
+			continue;
+
+		const uint32_t number = read_u32(&r);
+
+		if (number == wanted)
+			break;
+		err_set(c->text, ERR_CHECK_FAILED,
+			"the vote record is for a different proposal, #%u",
+			number);
+		return err_advise(
+			c->text, ERR_CHECK_FAILED,
+			"check the proposal's number and the file name");
+	}
+	return refute(c, "the vote record lacks a valid proposal");
+}
+
 /* SPEC proofs 6.1: no record is from before the end of the vote. */
 static enum err take_proofs(struct recount *c, const json_t *proofs,
 			    uint64_t number)
@@ -116,7 +144,7 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (e)
 		return e;
 	if (!record_proposal(&c->state, &c->proposal, number))
-		return refute(c, "the vote record is for a different proposal");
+		return refuse_number(c, number);
 	if (!proposal_was_opened(&c->proposal) ||
 	    proposal_needs_ballots(&c->proposal))
 		return refute(c, "the vote record is not for a completed vote");

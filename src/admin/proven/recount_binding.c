@@ -59,6 +59,18 @@ static bool has_right_mechanism(const struct proven *s,
 	return true;
 }
 
+static bool has_possible_floor(const struct rules *rules)
+{
+	for (uint32_t i = 0; i <= rules->further.count; i++) {
+		const struct rules set = rules_of_set(rules, i);
+
+		if (set.floor_bp > 0 && set.mechanism != MECHANISM_QUADRATIC &&
+		    set.mechanism != MECHANISM_REPUTATION)
+			return false;
+	}
+	return true;
+}
+
 static bool fits_total(const struct proposal *p)
 {
 	uint64_t own = 0;
@@ -85,6 +97,9 @@ enum err recount_check_binding(bool *has_proposer, struct proven *s,
 	else if (!has_right_mechanism(s, &p->rules))
 		problem = "the vote's mechanism contradicts the genesis, which "
 			  "fixes whether each member has one vote";
+	else if (!has_possible_floor(&p->rules))
+		problem = "the vote has a floor of stake, but its mechanism "
+			  "has none";
 	else if (!fits_total(p))
 		problem = "the voters exceed the number or the voting power of "
 			  "the eligible accounts";
@@ -124,6 +139,8 @@ json_t *binding_certified_facts(const struct proposal *p,
 	json_t *o = json_object();
 
 	json_put(o, "delegation_cap_bp", json_count(p->rules.carry_cap_bp));
+	json_put(o, "voting_start_ms", json_u64(p->voting_start_ms));
+	json_put(o, "voting_end_ms", json_u64(p->voting_end_ms));
 	if (layout)
 		put_options(o, p, progress, &d);
 	free(layout);

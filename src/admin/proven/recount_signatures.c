@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define CLOCK_MARGIN_MS 3600000U
+
 /* From the best to the worst. A vote has the worst verdict of its parts. */
 enum verdict { SIGNED, SIGNED_BY_OTHER_KEY, UNPROVEN, MISMATCH };
 
@@ -99,6 +101,15 @@ static bool read_signed(struct check *c, struct tx *tx, const json_t *row,
 	       !codec_tx_decode(tx, &c->arena, &c->record->state->genesis_hash,
 				raw, NULL) &&
 	       sign_verify(&tx->account, tx->id.b, HASH_BYTES, &tx->signature);
+}
+
+/* SPEC proofs 6.12. Only admission limits the expiry, so a block can contain
+ * such a transaction, which is therefore unproven but no mismatch. */
+static bool is_signed_after(const struct tx *tx, uint64_t time_ms)
+{
+	return tx->valid_until_ms > time_ms &&
+	       tx->valid_until_ms - time_ms >
+		       LIMIT_VALIDITY_MS + CLOCK_MARGIN_MS;
 }
 
 /* --- Keys --- */
@@ -267,6 +278,8 @@ static enum verdict check_ballot(struct check *c, const json_t *row,
 		v = claim(c, json_hash(&tx.id), voter, v);
 	if (v == MISMATCH)
 		return mismatch(c, "its ballot is signed with a foreign key");
+	if (is_signed_after(&tx, c->record->proposal->voting_end_ms))
+		v = UNPROVEN;
 	if (v < UNPROVEN && (cast->has_id || tx.payload.vote.has_ids_hash))
 		c->ballots_with_id++;
 	if (worse(v, mandate) < UNPROVEN)
@@ -297,6 +310,8 @@ static enum verdict check_hop(struct check *c, const json_t *hop,
 
 	if (worse(from, to) == MISMATCH)
 		return mismatch(c, "a delegation is between other accounts");
+	if (is_signed_after(&tx, c->record->proposal->voting_start_ms))
+		return UNPROVEN;
 	return worse(from, to);
 }
 

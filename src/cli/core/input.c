@@ -34,8 +34,10 @@ static enum err read_genesis(struct cli *cli, struct hash *out,
 	enum err e;
 
 	if (given && !hex_decode(wanted.b, HASH_BYTES, given, strlen(given)))
-		return err_set(text, ERR_USAGE,
-			       "--genesis-hash must be 64 hex digits");
+		return err_set(
+			text, ERR_USAGE,
+			"--genesis-hash must be 64 hex digits; `bcai-gov "
+			"status -o json` prints the full hash as genesis_hash");
 	if (given && !file) {
 		*out = wanted;
 		return ERR_OK;
@@ -318,7 +320,13 @@ static enum err from_text(const char *plain, size_t size, const char *name,
 		return err_set(text, ERR_MALFORMED, "%s:%d: %s", origin,
 			       wrong.line, wrong.text);
 	e = input_hex(out, json_get_text(o, name), origin, NULL);
-	if (e)
+	if (e &&
+	    strcmp(json_get_text(o, "format"), "bcai-gov/vote-record/1") == 0)
+		err_set(text, e,
+			"%s is a vote record, not a %s; pass a vote record "
+			"with --record",
+			origin, name);
+	else if (e)
 		err_set(text, e, "%s is neither hex nor {\"%s\": …}", origin,
 			name);
 	json_decref(o);

@@ -77,6 +77,22 @@ static void show_election(const json_t *tally)
 	show_labels("  tie order   ", json_object_get(facts, "tie_order"));
 }
 
+static void show_proxies(const json_t *ballots)
+{
+	uint64_t most = 0;
+
+	for (size_t i = 0; i < json_array_size(ballots); i++) {
+		const uint64_t carried = json_get_number(
+			json_array_get(ballots, i), "delegated");
+
+		most = carried > most ? carried : most;
+	}
+	if (most > 0)
+		printf("  proxies     a member carries up to %s; the record "
+		       "has no limit on proxies\n",
+		       show_some(most, "delegated vote"));
+}
+
 void certified_rules_show(const json_t *tally)
 {
 	const json_t *further = json_object_get(tally, "further");
@@ -93,6 +109,12 @@ void certified_rules_show(const json_t *tally)
 		puts("  weights     the mechanism and each ballot's own and "
 		     "delegated voting power are only certified; false weights "
 		     "could change the outcome");
+	else
+		show_proxies(json_object_get(tally, "ballots"));
+	printf("  voting      from %s",
+	       show_time(number_in(tally, "certified", "voting_start_ms")));
+	printf(" until %s\n",
+	       show_time(number_in(tally, "certified", "voting_end_ms")));
 	if (cap_bp < BP_ONE)
 		printf("  delegates   each carries at most %s of all voting "
 		       "power\n",

@@ -835,9 +835,12 @@ static void show_recount(struct cli *cli, const json_t *tally)
 		       "and the certified rules %s\n",
 		       show_mark(true));
 	else
-		puts("the outcome is as the validators certified it: the vote "
-		     "ended without a decision, or the file omits some of its "
-		     "rules");
+		printf("the outcome is as the validators certified it: %s\n",
+		       json_get_flag(json_object_get(tally, "binding"),
+				     "lacks_rules")
+			       ? "the file omits some of the vote's rules"
+			       : "the vote was cancelled or expired without a "
+				 "decision");
 	signature_report_show(tally);
 	show_reading(tally);
 	hidden_record_show_limits(tally);
@@ -1046,6 +1049,8 @@ static const struct cli_field TALLY_OUTPUT[] = {
 	OUT("binding.ballots_with_id", COUNT),
 	OUT("binding.changed_keys.index", ID),
 	OUT("certified.delegation_cap_bp", BP),
+	OUT("certified.voting_start_ms", TIME),
+	OUT("certified.voting_end_ms", TIME),
 	OUT_END,
 };
 

@@ -31,14 +31,14 @@ const nameList = (phrase, names) => names.length > 0 && quiet(t(phrase), " ", na
 
 /** The facts that decide the outcome, but that this device cannot verify: SPEC proofs 6.14.
  * @param {Proposal} shown @param {Checked} checked */
-function certifiedFacts({ tally }, { vote: { election, actions }, binding }) {
+function certifiedFacts({ tally }, { vote: { election, actions, voting_start_ms, voting_end_ms }, binding }) {
 	const options = /** @type {{label: string}[]} */ (election?.office ? actions[0].options : []);
 	return [
 		quiet(t("status.rules", {
 			approval: `${tally.approval.strict ? ">" : "≥"} ${percent(tally.approval.threshold_bp)}`,
 			quorum: readable(tally.quorum.required, tally),
 			base: readable(tally.eligible.weight, tally),
-		}), " ", t("record.limits")),
+		}), " ", t("status.dates", { start: moment(voting_start_ms), end: moment(voting_end_ms) }), " ", t("record.limits")),
 		nameList("status.withdrawn", options.filter((_, i) => !election?.consented.includes(i + 1)).map(({ label }) => label)),
 		nameList("status.changedKeys", binding.changed_keys.map(({ index, name }) => name ?? `#${index}`)),
 	];

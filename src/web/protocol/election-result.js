@@ -55,7 +55,7 @@ function readExtension(reader, options) {
 
 /** Decodes the record `l`, which exists once voting has opened.
  * @param {Bytes | null} record */
-function decodeProgress(record) {
+export function decodeProgress(record) {
 	if (!record)
 		return { tie_order: null, work: 0n, winners: null, result_hash: null,
 			unsupported: [], payouts: [] };

@@ -15,6 +15,8 @@ const UNITS = /** @type {const} */ (["stake", "quadratic", "reputation"]);
 const [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED] = [1, 2, 3, 4];
 /** The reasons for which a count rejects an election. It applies the thresholds to the winner too: SPEC elections 3.5. */
 const NO_WINNER = [NO_POWER, BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED, 12, 19];
+const [NO_KEY, NOT_DECRYPTED, ROLL_DOUBLED, READING_LOST] = [13, 14, 17, 22];
+const WITH_FLOOR = ["quadratic", "reputation-weighted"];
 /** The reasons for which a passed proposal is cancelled or expires. @type {Record<string, number[]>} */
 const AFTER_PASSING = { cancelled: [9, 24], expired: [10, 11, 23] };
 
@@ -96,12 +98,19 @@ export const isOutcomeVerified = (vote) => !vote.privacy && !vote.election && !h
 const rejectionOf = (tally) => Math.min(...[tally, ...tally.further ?? []].map(({ eligible, quorum, floor }) =>
 	eligible.weight <= 0n ? NO_POWER : !quorum.met ? BELOW_QUORUM : !floor.met ? BELOW_FLOOR : NOT_APPROVED));
 
-/** @param {ProposalRecord} vote @param {ReturnType<typeof tallyOf>} tally */
-function checkOutcome({ state, reason_code, election, privacy }, tally) {
+/** Whether the vote can have ended without a result, for its certified reason. @param {ProposalRecord} vote */
+const canEndUndecided = ({ reason_code, privacy, conditions, electorate }) =>
+	reason_code > NOT_APPROVED && (privacy || ![NO_KEY, NOT_DECRYPTED].includes(reason_code)) &&
+	(reason_code !== ROLL_DOUBLED || conditions.is_on_authority) && (reason_code !== READING_LOST || !electorate.voters);
+
+/** @param {ProposalRecord} vote @param {ReturnType<typeof tallyOf>} tally @param {boolean} isCounted Of an election. */
+function checkOutcome(vote, tally, isCounted) {
+	const { state, reason_code, election, privacy } = vote;
 	const isConcealed = "hidden" in tally.choices;
 	let follows;
-	if (hasNoResult({ state, reason_code }))
-		follows = reason_code > NOT_APPROVED && (isConcealed || !privacy || !Object.values(tally.choices).some(({ voters }) => voters));
+	if (hasNoResult(vote))
+		follows = !isCounted && canEndUndecided(vote) &&
+			(isConcealed || !privacy || !Object.values(tally.choices).some(({ voters }) => voters));
 	else if (tally.attendance?.met === false)
 		follows = false;
 	else if (state !== "rejected")
@@ -118,14 +127,16 @@ function checkOutcome({ state, reason_code, election, privacy }, tally) {
  * Verifies a vote's tally and outcome against its ballots, and returns the tally. It neither
  * decrypts ballots nor counts an election's marks. `closed` must come from `readClosed`, which verifies its keys.
  * @param {ProposalRecord & {number: number}} vote
- * @param {{sets: Sets, actions: any[], closed: {key: string, value: string}[], oneVoteEach: boolean}} verified
+ * @param {{sets: Sets, actions: any[], closed: {key: string, value: string}[], isCounted: boolean, oneVoteEach: boolean}} verified
  */
-export function checkVote(vote, { sets, actions, closed, oneVoteEach }) {
+export function checkVote(vote, { sets, actions, closed, isCounted, oneVoteEach }) {
 	checkActions(vote, actions);
 	demand([vote.rules, ...sets].every(({ mechanism }) => (mechanism === HEADS) === oneVoteEach),
 		"the vote's mechanism contradicts the genesis");
+	demand([vote.rules, ...sets].every(({ mechanism, floor_bp }) => !floor_bp || WITH_FLOOR.includes(mechanism)),
+		"the vote has a floor of stake, but its mechanism has none");
 	const { sums, ownBallots } = addUp(vote, closed, oneVoteEach);
 	checkSums(vote, sums);
-	checkOutcome(vote, tallyOf({ ...vote, conditions: { ...vote.conditions, own_ballots: ownBallots } }, sets));
+	checkOutcome(vote, tallyOf({ ...vote, conditions: { ...vote.conditions, own_ballots: ownBallots } }, sets), isCounted);
 	return tallyOf(vote, sets);
 }

@@ -2,6 +2,7 @@
 import { decodeActions } from "./actions.js";
 import { equal, fromHex, Reader, toHex, utf8 } from "./bytes.js";
 import { readClosed } from "./closed-ballots.js";
+import { decodeProgress } from "./election-result.js";
 import { checking, decodeVerified, demand, Refusal } from "./errors.js";
 import { hash } from "./hash.js";
 import { persist, request } from "./http.js";
@@ -33,12 +34,12 @@ const HIDDEN_LETTERS = { sealed: "k", secret: "kn" };
 function readEnded(client, number, letters = LETTERS) {
 	return persist(client.patienceMs, async () => {
 		const keys = [...letters].map((letter) => recordKey(letter, number));
-		const { records: [record, closed, , layout, text, summary, , , sets, , , partHashes], ...read } =
+		const { records: [record, closed, , layout, text, summary, progress, , sets, , , partHashes], ...read } =
 			await client.state.readAll(keys, 0);
 		const proposal = record && decodeProposal(record);
 		if (!proposal?.snapshot_height || ["voting", "decrypting", "counting"].includes(proposal.state))
 			throw new Refusal("not_ready", "no checkpoint covers the vote's end yet");
-		return { ...read, proposal, partHashes, vote: closed && decodeClosed(closed),
+		return { ...read, proposal, partHashes, isCounted: Boolean(decodeProgress(progress).winners), vote: closed && decodeClosed(closed),
 			summary: summary && decodeTextSummary(summary), sets: sets ? decodeThresholds(sets) : [],
 			text: text && { ...decodeText(text), actions_layout: layout ? toHex(layout) : "" } };
 	});
@@ -154,7 +155,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 	return checking("record", async () => {
 		const ended = await readEnded(client, number);
 		const { privacy } = ended.proposal;
-		const { proposal, vote, summary, partHashes, sets, text, proofs, time_ms } =
+		const { proposal, vote, summary, partHashes, isCounted, sets, text, proofs, time_ms } =
 			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
 		demand(id === undefined || proposal.id === id, "the text differs from the ledger");
 		const count = Object.values(proposal.own)
@@ -169,7 +170,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 		demand(contents, "the text is missing");
 		demandId(client, proposal, contents, voters.proposer);
 		const actions = decodeVerified(() => decodeActions(contents.actions_layout || "00"));
-		const tally = checkVote({ ...proposal, number }, { sets, actions, closed, oneVoteEach: client.network.oneVoteEach });
+		const tally = checkVote({ ...proposal, number }, { sets, actions, closed, isCounted, oneVoteEach: client.network.oneVoteEach });
 		if (client.token) {
 			const keys = [recordKey("i", proposal.snapshot_epoch)];
 			proofs.push((await persist(client.patienceMs, () => client.state.readSome(keys, 0))).proof);
@@ -188,6 +189,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 		return { file, count, named, time_ms, signatures: voters.signatures,
 			binding: { ...voters.binding, outcome_verified: isOutcomeVerified(proposal) },
 			vote: asResponse({ id: proposal.id, type: proposal.type, state: proposal.state, privacy, ratifies: proposal.ratifies,
+				voting_start_ms: proposal.voting_start_ms, voting_end_ms: proposal.voting_end_ms,
 				election: proposal.election, title: contents.title, description: contents.description, actions, tally }) };
 	});
 }

@@ -21,6 +21,12 @@ const DIGITS_MAX = 64 << 20;
 /** The verdicts, from the best to the worst. A mismatch is an error. */
 const [SIGNED, OTHER_KEY, UNPROVEN] = [0, 1, 2];
 
+/** The longest validity that a node admits, and an hour for its clock: SPEC proofs 6.12. */
+const EXPIRY_MAX_MS = 25 * 3_600_000;
+
+/** @param {{valid_until_ms: import("./bytes.js").Integer}} body @param {number} timeMs */
+const isSignedAfter = ({ valid_until_ms }, timeMs) => Number(valid_until_ms) > timeMs + EXPIRY_MAX_MS;
+
 /** @param {unknown} act */
 const isActNumber = (act) => typeof act !== "object" && /^\d+$/.test(`${act}`) && Number(act) < 2 ** 32;
 
@@ -152,12 +158,14 @@ export class SignatureCheck {
 		`the delegations of account ${voter} do not lead to its proxy`);
 		let verdict = SIGNED;
 		for (const [i, { from, tx }] of delegations.entries()) {
-			const { account, payload } = await this.open(tx);
+			const body = await this.open(tx);
+			const { account, payload } = body;
 			const { kind, types, target, expires_ms } = payload.delegate ?? {};
 			demand(target && (!Number(expires_ms) || Number(expires_ms) > voting_start_ms) &&
 				(kind === "full" || (kind === "conditional" && types?.includes(type))),
 			`the delegation of account ${from} does not apply to this vote`);
-			verdict = Math.max(verdict, this.key(from, account), this.key(delegations[i + 1]?.from ?? holder, target));
+			verdict = Math.max(verdict, this.key(from, account), this.key(delegations[i + 1]?.from ?? holder, target),
+				isSignedAfter(body, voting_start_ms) ? UNPROVEN : SIGNED);
 		}
 		return verdict;
 	}
@@ -178,6 +186,8 @@ export class SignatureCheck {
 		// A stopped replacement frees its key, so only the ballot is claimed.
 		if (isPendingNonce(held.nonce))
 			this.claim(toHex(fromHex(row.ballot)), row.voter, key);
+		if (isSignedAfter(body, this.vote.voting_end_ms))
+			return { verdict: UNPROVEN, hasMandate, signed: null };
 		const verdict = Math.max(key, mandate);
 		this.ballotsWithId += Number(key < UNPROVEN && Boolean(cast.id ?? vote.ids_hash));
 		return { verdict, hasMandate, signed: verdict < UNPROVEN ? { ...body, isCurrent: key === SIGNED } : null };

@@ -22,8 +22,8 @@ from lib.remote import Member, wait_proven
 from lib.sealed_records import save
 
 FAILS, WARNS, SAME, CHANGED = "fails", "warns", "same", "changed"
-PASSED, REJECTED, STATES = 4, 5, 12
-BELOW_QUORUM, NOT_APPROVED, NO_WINNER = 2, 4, 12
+PASSED, REJECTED, CANCELLED, STATES = 4, 5, 6, 12
+BELOW_QUORUM, BELOW_FLOOR, NOT_APPROVED, BY_PROPOSER, NO_WINNER, NO_KEY = 2, 3, 4, 5, 12, 13
 HEADS, OTHER_NUMBER = 5, wallet.fixed(99, 4)
 ELECTION_FIELDS = 7
 
@@ -413,6 +413,13 @@ def sign_as_validator(record: ForgedRecord) -> None:
     sign_without_id(record, record.validator)
 
 
+def backdate(field: str) -> Callable[[ForgedRecord], None]:
+    """The signatures become later than this date of the vote, as if they were copied from a later vote."""
+    def forge(record: ForgedRecord) -> None:
+        record["P"][f"times[{field}]"] -= 9 * DAY_S * 1000
+    return forge
+
+
 def hide_election(record: ForgedRecord) -> None:
     del record["P"].fields[-ELECTION_FIELDS - 4:]
 
@@ -449,6 +456,12 @@ FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
     ("waiting", add_foreign_delegation, FAILS, FAILS),
     ("waiting", add_unclosed_delegation, SAME, SAME),
     ("waiting", sign_as_validator, FAILS, FAILS),
+    ("waiting", backdate("start"), WARNS, WARNS),
+    ("waiting", backdate("end"), WARNS, WARNS),
+    ("waiting", assign(floor_bp=9000, state=REJECTED, reason=BELOW_FLOOR), FAILS, FAILS),
+    ("waiting", assign(floor_bp=1), FAILS, FAILS),
+    ("waiting", assign(state=CANCELLED, reason=NO_KEY), FAILS, FAILS),
+    ("election", assign(state=CANCELLED, reason=BY_PROPOSER), FAILS, FAILS),
     ("waiting", copy_ballot, FAILS, FAILS),
     ("waiting", copy_pending_ballot, FAILS, FAILS),
     ("waiting", weigh_by_stake, FAILS, FAILS),
@@ -496,6 +509,7 @@ def test_forgeries_of_several_fields(context: Context) -> None:
 
     hide_rules(record := votes["rejected"].forge())
     assert_warns(votes["rejected"], record.certified(), "omits rules")
+    assert "certified it: the file omits some" in votes["rejected"].report(record.certified())
 
     vote = votes["waiting"]
     record = vote.forge()
@@ -525,7 +539,7 @@ def test_forgeries_of_several_fields(context: Context) -> None:
 
     report = votes["office"].report(votes["office"].file, "--require-signatures")
     for line in ("options are those that the voters signed", "  approval    >50%\n", "5.0% of 4 members, so 1; it counts",
-                 "  tie order   ", "as after a change of device, for ben\n"):
+                 "  voting      from 20", "carries up to 1 delegated vote;", "  tie order   ", "as after a change of device, for ben\n"):
         assert line in report, report
     assert "warning" not in report
 
@@ -580,6 +594,15 @@ def test_minutes_compare_their_proofs(context: Context) -> None:
     assert honest["agenda"][0]["text"][0] == honest["minutes"]["text"]["title"] == "Accounts"
     assert [(output["library"], output["minutes"]) for output in others] == [(honest["library"], FAILS)] * len(others)
     assert others[-1]["agenda"] == FAILS
+
+
+def test_mistakes_name_their_cause(context: Context) -> None:
+    vote = hold_weighted_vote(context)
+    genesis, path = vote.command[-1], str(vote.path)
+    for words, message in ((("tally", "2", "--record", path, "--genesis-hash", genesis), "a different proposal, #1"),
+                           (("receipt", "verify", path, "--genesis-hash", genesis), "is a vote record, not a receipt"),
+                           (("tally", "1", "--record", path, "--genesis-hash", "ab12-cd34"), "prints the full hash")):
+        assert message in vote.net.cli(*words).data["error"]["message"]
 
 
 def test_live_text_must_give_its_id(context: Context) -> None:

@@ -22,6 +22,7 @@ const phrases = {
 	"status.signedText": "Die Abstimmenden haben genau diesen Text mit seinen Aktionen und Optionen unterschrieben.",
 	"status.unsignedText": "Nicht jeder Stimmzettel ist für diesen Text unterschrieben. Die Server könnten ihn ausgetauscht haben.",
 	"status.rules": "Die Regeln bestätigen nur die Server. Vergleichen Sie sie mit Satzung und Mitgliederliste: Mehrheit {approval}, Quorum {quorum} von {base}.",
+	"status.dates": "Sie bestätigen auch, dass die Abstimmung vom {start} bis {end} lief.",
 	"status.withdrawn": "Nicht gezählt, weil die Server keine Zustimmung zur Kandidatur bestätigen:",
 	"status.changedKeys": "Die Server bestätigen einen früheren oder vorläufigen Schlüssel, wie nach einem Gerätewechsel, für:",
 	"status.unverified": "Dieses Gerät hat weder das Ergebnis noch etwaige Gewinner geprüft. Sie könnten falsch sein.",

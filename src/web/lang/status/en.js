@@ -20,6 +20,7 @@ const phrases = {
 	"status.signedText": "The voters signed exactly this text, with its actions and options.",
 	"status.unsignedText": "Not every ballot is signed for this text, so the servers could have replaced it.",
 	"status.rules": "Only the servers certify the rules, so compare them with your statutes and list of members: majority {approval}, quorum {quorum} of {base}.",
+	"status.dates": "They also certify that voting ran from {start} until {end}.",
 	"status.withdrawn": "Not counted, because the servers certify no consent to stand:",
 	"status.changedKeys": "The servers certify a former or pending key, as after a change of device, for:",
 	"status.unverified": "This device has not verified the result or any winners, so they could be false.",

@@ -22,6 +22,7 @@ const phrases = {
 	"status.signedText": "Los votantes firmaron exactamente este texto, con sus acciones y opciones.",
 	"status.unsignedText": "No todas las papeletas están firmadas para este texto, así que los servidores podrían haberlo sustituido.",
 	"status.rules": "Solo los servidores certifican las reglas; compárelas con sus estatutos y su lista de miembros: mayoría {approval}, cuórum {quorum} de {base}.",
+	"status.dates": "También certifican que la votación duró desde el {start} hasta el {end}.",
 	"status.withdrawn": "No se cuentan, porque los servidores no certifican que aceptaran la candidatura:",
 	"status.changedKeys": "Los servidores certifican una clave anterior o pendiente, como tras un cambio de dispositivo, para:",
 	"status.unverified": "Este dispositivo no ha verificado el resultado ni los posibles ganadores, así que podrían ser falsos.",

@@ -22,6 +22,7 @@ const phrases = {
 	"status.signedText": "Les votants ont signé exactement ce texte, avec ses actions et ses options.",
 	"status.unsignedText": "Tous les bulletins ne sont pas signés pour ce texte. Les serveurs pourraient l’avoir remplacé.",
 	"status.rules": "Seuls les serveurs certifient les règles. Comparez-les à vos statuts et à la liste des membres : majorité {approval}, quorum {quorum} sur {base}.",
+	"status.dates": "Ils certifient aussi que le vote a duré du {start} au {end}.",
 	"status.withdrawn": "Non comptés, car les serveurs ne certifient aucun accord de candidature :",
 	"status.changedKeys": "Les serveurs certifient une clé ancienne ou en attente, comme après un changement d’appareil, pour :",
 	"status.unverified": "Cet appareil n’a vérifié ni le résultat ni les éventuels gagnants, qui pourraient donc être faux.",
