@@ -191,10 +191,10 @@ static struct status replaced(const struct comparison *c, uint32_t voter,
 	if (json_get_flag(signature, "is_current"))
 		return (struct status){
 			"replaced",
-			"a later ballot was counted instead, signed with "
-			"another key that is certified for this voter. Did you "
-			"vote again with another device or key? If not, report "
-			"that ballot as forged"};
+			"a later ballot was counted instead (did you vote "
+			"again with another device or key? If not, report it "
+			"as forged), signed with another key that is certified "
+			"for this voter"};
 	return (struct status){"replaced",
 			       "the validators certify a later ballot, but a "
 			       "former key signed it",

@@ -605,6 +605,19 @@ def test_mistakes_name_their_cause(context: Context) -> None:
         assert message in vote.net.cli(*words).data["error"]["message"]
 
 
+def test_receipt_asks_about_another_key(context: Context) -> None:
+    """Only the voter can distinguish a new device from a key that the operator has invented."""
+    net = cooperative(context, 1)
+    number, receipt = open_vote(net, "ana", "Keep the house", "--privacy", "public"), f"{net.folder}/receipt"
+    tx = run(net, "vote", number, "for", "--as", "ben")["tx"]
+    wait_proven(net.nodes[0])
+    run(net, "receipt", "get", tx, "--file", receipt)
+    run(net, "members", "replace-key", "--as", "ben", "--new-key", "newer", "--yes")
+    run(net, "vote", number, "against", "--as", "newer")
+    net.end_vote(number)
+    assert "did you vote again with another device" in plain(net, "receipt", "verify", receipt, *Vote(net, number).command[4:])
+
+
 def test_live_text_must_give_its_id(context: Context) -> None:
     """A certified text that does not give the id is not shown beside that id, or for signing."""
     net = cooperative(context, 1)
