@@ -42,13 +42,26 @@ void transfer_pace_note(struct transfer_pace *pace, uint64_t bytes,
 				     bytes / (took_ms + 1) / TOLERANCE);
 }
 
+static bool is_fast(const struct transfer_pace *pace)
+{
+	return rate_of(pace) > (uint64_t)TOLERANCE * TRANSFER_RATE_DEFAULT;
+}
+
 static void lower(struct transfer_pace *pace)
 {
-	const uint64_t rate = rate_of(pace);
+	pace->rate = is_fast(pace) ? TRANSFER_RATE_DEFAULT
+				   : greater(rate_of(pace) / TOLERANCE,
+					     TRANSFER_RATE_LOWEST);
+}
 
-	pace->rate = rate > (uint64_t)TOLERANCE * TRANSFER_RATE_DEFAULT
-			     ? TRANSFER_RATE_DEFAULT
-			     : greater(rate / TOLERANCE, TRANSFER_RATE_LOWEST);
+/* A slow link loses packets when a response begins, and TCP then pauses for
+ * seconds. A response that has begun therefore gets extra time, once. */
+static uint64_t grace_ms(const struct transfer_timer *t,
+			 const struct transfer_pace *pace)
+{
+	return !is_fast(pace) && t->credited_bytes >= RECEIVING_BYTES
+		       ? TRANSFER_GRACE_MS
+		       : 0;
 }
 
 void transfer_timer_start(struct transfer_timer *t, struct transfer_sample s,
@@ -89,10 +102,12 @@ bool transfer_timer_expired(struct transfer_timer *t,
 			    struct transfer_sample s)
 {
 	credit(t, pace, s);
-	if (s.now_ms < t->deadline_ms)
+	t->grace_ms = greater(t->grace_ms, grace_ms(t, pace));
+	if (s.now_ms < t->deadline_ms + t->grace_ms)
 		return false;
 	if (!t->has_lowered_pace && t->credited_bytes >= RECEIVING_BYTES &&
-	    bytes_left(t) > 0 && s.now_ms < t->moved_ms + TRANSFER_PAUSE_MS) {
+	    bytes_left(t) > 0 &&
+	    s.now_ms < t->moved_ms + TRANSFER_PAUSE_MS + t->grace_ms) {
 		t->has_lowered_pace = true;
 		lower(pace);
 	}
@@ -101,11 +116,12 @@ bool transfer_timer_expired(struct transfer_timer *t,
 
 uint64_t transfer_timer_extension_ms(const struct transfer_timer *t)
 {
-	return growth(t->started_ms + t->timeout_ms, t->deadline_ms);
+	return growth(t->started_ms + t->timeout_ms,
+		      t->deadline_ms + t->grace_ms);
 }
 
 bool transfer_timer_is_receiving(const struct transfer_timer *t)
 {
 	return t->credited_bytes >= RECEIVING_BYTES &&
-	       t->last.now_ms < t->deadline_ms;
+	       t->last.now_ms < t->deadline_ms + t->grace_ms;
 }

@@ -16,6 +16,8 @@
 /* Data that has arrived excuses a pause of this length, such as a TCP
  * retransmission. */
 #define TRANSFER_PAUSE_MS 2000U
+/* Extra time for a response that has begun, unless a fast peer is known. */
+#define TRANSFER_GRACE_MS 6000U
 /* Allowance for other transfers that share the link. */
 #define TRANSFER_SHARED_BYTES (UINT64_C(512) * 1024)
 
@@ -32,7 +34,7 @@ struct transfer_pace {
 
 struct transfer_timer {
 	struct transfer_sample last;
-	uint64_t started_ms, timeout_ms, deadline_ms;
+	uint64_t started_ms, timeout_ms, deadline_ms, grace_ms;
 	uint64_t moved_ms; /* when the peer's bytes last grew */
 	uint64_t credited_bytes, max_bytes;
 	bool has_lowered_pace;

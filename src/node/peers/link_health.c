@@ -1,6 +1,8 @@
 #include "node/peers/link_health.h"
 
 #include "base/arena.h"
+#include "net/inflow.h"
+#include "node/api/diagnosis.h"
 #include "node/peers/link_reports.h"
 #include "node/state.h"
 
@@ -86,18 +88,54 @@ static void list_missing(struct list *l, const struct node *n,
 	}
 }
 
+static const struct public_key *find_unresponsive(const struct node *n)
+{
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		if (net_peer_is_up(n->net, key) &&
+		    !link_reports_reaches(n, key))
+			return key;
+	}
+	return NULL;
+}
+
+bool link_health_path_advice(char out[LINK_ADVICE_BYTES], const struct node *n)
+{
+	const struct public_key *unresponsive = find_unresponsive(n);
+	struct net_path_problem problem;
+	char label[NODE_LABEL_BYTES];
+
+	if (net_find_path_problem(n->net, &problem) && problem.stalls > 0) {
+		(void)snprintf(out, LINK_ADVICE_BYTES,
+			       "check the MTU: large packets stall with %.40s",
+			       label_of_key(label, n, &problem.peer));
+		return true;
+	}
+	if (unresponsive)
+		(void)snprintf(
+			out, LINK_ADVICE_BYTES,
+			"check for a slow link, a low MTU or a hung process: "
+			"%.32s is connected but silent",
+			label_of_key(label, n, unresponsive));
+	return unresponsive != NULL;
+}
+
 static bool explain_set(char out[ERR_TEXT_BYTES], const struct node *n,
 			const struct validator_set *set, const char *problem)
 {
+	char advice[LINK_ADVICE_BYTES] =
+		"both must run, and one needs an open peer port at its "
+		"advertised address";
 	struct list missing = {0};
 
 	list_missing(&missing, n, set);
 	if (!list_finish(&missing))
 		return false;
-	snprintf(out, ERR_TEXT_BYTES,
-		 "%.32s: no link between %s; both must run, and one needs an "
-		 "open peer port at its advertised address",
-		 problem, missing.text);
+	link_health_path_advice(advice, n);
+	out[0] = '\0';
+	diagnosis_append(out, "%.32s: no link between %s; %s", problem,
+			 missing.text, advice);
 	return true;
 }
 

@@ -53,10 +53,14 @@ static void the_wait_follows_the_data(void **state)
 		{"silent peer on a busy link", {0, 900, MIB, 0}, TIMEOUT_MS},
 		{"largest response", {60, 0, MIB, 0}, COMPLETE},
 		{"quarter of the link", {15, 45, MIB / 4, 0}, COMPLETE},
-		{"stops halfway", {60, 0, MIB, 5000}, 5000 + TRANSFER_PAUSE_MS},
-		{"trickle", {8, 0, MIB, 0}, 2000},
-		{"trickle on a busy link", {1, 900, MIB, 0}, 2000},
-		{"endless at the minimum", {32, 0, FOREVER, 0}, 50700},
+		{"stops halfway",
+		 {60, 0, MIB, 5000},
+		 5000 + TRANSFER_PAUSE_MS + TRANSFER_GRACE_MS},
+		{"trickle", {8, 0, MIB, 0}, 10000},
+		{"trickle on a busy link", {1, 900, MIB, 0}, 10000},
+		{"endless at the minimum",
+		 {32, 0, FOREVER, 0},
+		 50700 + TRANSFER_GRACE_MS},
 	};
 
 	(void)state;
@@ -81,6 +85,18 @@ static void a_fast_peer_ends_the_wait_for_a_slow_one(void **state)
 	assert_int_equal(run(&pace, slow), TIMEOUT_MS + STEP_MS);
 	/* The next peer is slow too, so this node's link has become slow. */
 	assert_int_equal(run(&pace, slow), COMPLETE);
+}
+
+/* TCP retransmits the first lost packets of a response after growing pauses. */
+static void a_response_may_pause_unless_a_fast_peer_is_known(void **state)
+{
+	const struct flow stalled = {.rate = 60, .size = MIB, .stops_ms = 300};
+	struct transfer_pace unknown = {0};
+	struct transfer_pace fast = {.rate = 1000};
+
+	(void)state;
+	assert_true(run(&unknown, stalled) > TIMEOUT_MS + TRANSFER_GRACE_MS);
+	assert_int_equal(run(&fast, stalled), TIMEOUT_MS + STEP_MS);
 }
 
 static void slower_links_need_few_attempts(void **state)
@@ -125,6 +141,8 @@ TEST_SUITE(test_transfer_timer)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_wait_follows_the_data),
 		cmocka_unit_test(a_fast_peer_ends_the_wait_for_a_slow_one),
+		cmocka_unit_test(
+			a_response_may_pause_unless_a_fast_peer_is_known),
 		cmocka_unit_test(slower_links_need_few_attempts),
 		cmocka_unit_test(
 			silence_floods_and_small_responses_keep_the_pace),
