@@ -43,7 +43,7 @@ LOGO = SOURCE / "src/web/icon.png"
 STORAGE_PORT, STORAGE_PASSWORD = 8090, "storage-password"
 REMOTE = f"offsite webdav url=http://localhost:{STORAGE_PORT} user=club pass={STORAGE_PASSWORD}"
 FIVE_MINUTES_S = 300
-RESTORED = "The server was restored from a backup"
+RESTORED = "The server was restored from older data"
 
 
 class Providers:

@@ -36,7 +36,7 @@ void repeat_show_losses(const json_t *o)
 		has(o, "state", "voting") || has(o, "state", "submitted");
 
 	if (from_ms > 0)
-		printf("restored  from a backup; ballots and candidacies "
+		printf("restored  from older data; ballots and candidacies "
 		       "between %s and the restore may be lost%s\n",
 		       show_time(from_ms),
 		       !is_reported

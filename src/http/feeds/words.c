@@ -28,20 +28,22 @@ static const struct words LANGUAGES[] = {
 		.continued =
 			"Voting continues, because too few members attended: ",
 		.restored = "Please vote again: ",
-		.vote_again = "The server was restored from a backup, so your "
-			      "ballot may be lost. Any result announced before "
-			      "the restore is void. Please vote again before ",
+		.vote_again =
+			"The server was restored from older data, so your "
+			"ballot may be lost. Any result announced before "
+			"the restore is void. Please vote again before ",
 		.at_risk = "Vote may have to be repeated: ",
-		.key_at_risk = "The server was restored from a backup. Any "
+		.key_at_risk = "The server was restored from older data. Any "
 			       "result announced before the restore is void. "
 			       "Backups omit the key for the ballots. If it is "
 			       "lost, this vote cannot be counted and must be "
 			       "proposed again. Voting ends on ",
-		.after_restore = "The server was restored from a backup during "
-				 "this vote. ",
+		.after_restore =
+			"The server was restored from older data during "
+			"this vote. ",
 		.key_lost = "The key for the ballots was lost, so there is no "
 			    "result. You can repeat the vote on its page.",
-		.site_restored = "The server was restored from a backup",
+		.site_restored = "The server was restored from older data",
 		.redo = "Please repeat any ballot, candidacy, proposal or "
 			"objection that you sent in this period: ",
 		.repeat = "The quorum was missed. A repetition within 30 days "
@@ -120,7 +122,7 @@ static const struct words LANGUAGES[] = {
 			"genug Mitglieder selbst abstimmen bis: ",
 		.continued = "Abstimmung wegen geringer Teilnahme verlängert: ",
 		.restored = "Bitte erneut abstimmen: ",
-		.vote_again = "Der Server wurde aus einer Sicherung "
+		.vote_again = "Der Server wurde aus älteren Daten "
 			      "wiederhergestellt, daher kann Ihre Stimme "
 			      "fehlen. Ein vor der Wiederherstellung "
 			      "verkündetes Ergebnis ist ungültig. Bitte "
@@ -133,12 +135,12 @@ static const struct words LANGUAGES[] = {
 			       "ausgezählt werden, und die Abstimmung muss neu "
 			       "beantragt werden. Sie endet am ",
 		.after_restore = "Der Server wurde während dieser Abstimmung "
-				 "aus einer Sicherung wiederhergestellt. ",
+				 "aus älteren Daten wiederhergestellt. ",
 		.key_lost = "Der Schlüssel für die Stimmen ging verloren, "
 			    "daher gibt es kein Ergebnis. Sie können die "
 			    "Abstimmung auf ihrer Seite wiederholen.",
-		.site_restored = "Der Server wurde aus einer Sicherung "
-				 "wiederhergestellt",
+		.site_restored =
+			"Der Server wurde aus älteren Daten wiederhergestellt",
 		.redo = "Bitte wiederholen Sie Ihre Stimmen, Kandidaturen, "
 			"Anträge und Einsprüche aus diesem Zeitraum: ",
 		.repeat = "Das Quorum wurde verfehlt. Für eine Wiederholung "
@@ -224,24 +226,24 @@ static const struct words LANGUAGES[] = {
 			"personalmente suficientes miembros antes de: ",
 		.continued = "Votación prorrogada por baja asistencia: ",
 		.restored = "Vuelva a votar: ",
-		.vote_again = "El servidor se restauró desde una copia de "
-			      "seguridad y su voto puede haberse perdido. "
+		.vote_again = "El servidor se restauró desde datos anteriores "
+			      "y su voto puede haberse perdido. "
 			      "Cualquier resultado anunciado antes de la "
 			      "restauración es nulo. Vuelva a votar antes del ",
 		.at_risk = "Puede que haya que repetir la votación: ",
 		.key_at_risk =
-			"El servidor se restauró desde una copia de seguridad. "
+			"El servidor se restauró desde datos anteriores. "
 			"Cualquier resultado anunciado antes de la "
 			"restauración es nulo. Las copias no incluyen la clave "
 			"de los votos. Si se perdió, no habrá recuento y habrá "
 			"que proponer la votación de nuevo. Termina el ",
-		.after_restore = "El servidor se restauró desde una copia de "
-				 "seguridad durante esta votación. ",
+		.after_restore = "El servidor se restauró desde datos "
+				 "anteriores durante esta votación. ",
 		.key_lost =
 			"Se perdió la clave de los votos, así que no hay "
 			"resultado. Puede repetir la votación en su página.",
 		.site_restored =
-			"El servidor se restauró desde una copia de seguridad",
+			"El servidor se restauró desde datos anteriores",
 		.redo = "Repita los votos, candidaturas, propuestas y "
 			"objeciones que envió en este periodo: ",
 		.repeat = "No hubo cuórum. Si se repite en 30 días, basta la "
@@ -323,8 +325,8 @@ static const struct words LANGUAGES[] = {
 				    "de membres votent eux-mêmes avant : ",
 		.continued = "Vote prolongé faute de participants : ",
 		.restored = "Veuillez revoter : ",
-		.vote_again = "Le serveur a été restauré depuis une "
-			      "sauvegarde, et votre bulletin a pu être perdu. "
+		.vote_again = "Le serveur a été restauré à un état antérieur, "
+			      "et votre bulletin a pu être perdu. "
 			      "Tout résultat annoncé avant la restauration est "
 			      "nul. Veuillez revoter avant le ",
 		.at_risk = "Vote peut-être à refaire : ",
@@ -334,13 +336,13 @@ static const struct words LANGUAGES[] = {
 			"omettent la clé des bulletins. Si elle est perdue, ce "
 			"vote ne peut pas être dépouillé et doit être proposé "
 			"à nouveau. Il se termine le ",
-		.after_restore = "Le serveur a été restauré depuis une "
-				 "sauvegarde pendant ce vote. ",
+		.after_restore = "Le serveur a été restauré à un état "
+				 "antérieur pendant ce vote. ",
 		.key_lost =
 			"La clé des bulletins est perdue, il n’y a donc pas de "
 			"résultat. Vous pouvez relancer le vote sur sa page.",
 		.site_restored =
-			"Le serveur a été restauré depuis une sauvegarde",
+			"Le serveur a été restauré à un état antérieur",
 		.redo = "Veuillez renvoyer vos bulletins, candidatures, "
 			"propositions et oppositions de cette période : ",
 		.repeat = "Le quorum a manqué. Si le vote est relancé sous 30 "

@@ -282,7 +282,7 @@ def test_rollback_is_mailed_immediately(context):
             wait_for_gap(node)
             site("mail", "--once")
         message, = server.take()
-        assert "restored from a backup" in message.text
+        assert "restored from older data" in message.text
 
 
 @pytest.mark.slow

@@ -44,7 +44,7 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
     tally = Member(net)("tally", "1").data
     assert int(tally["voting_end_ms"]) == int(tally["restored_ms"]) + 86_400_000
     assert tally["choices"]["for"]["voters"] == 1
-    club.expect_text(["tally", 1], "restored  from a backup", "do so again", absent=["halted"])
+    club.expect_text(["tally", 1], "restored  from older data", "do so again", absent=["halted"])
     club.expect_text(["election", "show", 2], "have lost the key", "proposal repeat 2")
     assert club.prints("proposal", "list", "-o", "csv", "--columns", "restored").split()[1:]
     assert node.cli("proposal", "repeat", "1", "--as", "dev").code != 0
@@ -59,13 +59,13 @@ def test_restore_restarts_a_motion_and_ends_a_secret_election(context: Context) 
         elections.vote(node, 3, name, "ben", "cho")
     net.end_vote(3)
     net.wait_state(3, "executed", seconds=90)
-    assert b"restored from a backup during this vote" in Listener(node).get("/api/feed.atom").body
+    assert b"restored from older data during this vote" in Listener(node).get("/api/feed.atom").body
     wait_proven(node)
     for number in ("1", "2"):
         record = str(club.folder / f"record-{number}")
         Member(net)("tally", number, "--save-record", record)
         club.expect_text(["tally", number, "--record", record, "--genesis-hash", node.rpc("node.status")["genesis_hash"]],
-                         "restored  from a backup", "is void", "as of the record's height")
+                         "restored  from older data", "is void", "as of the record's height")
     node.stop()
     at(net, node.folder)("db", "check")
     node.start()

@@ -10,7 +10,7 @@ from lib.lost_history import back_up, open_secret_election, restore
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
-RESTORED = "The server was restored from a backup"
+RESTORED = "The server was restored from older data"
 
 
 def test_pages_lost_history(context: Context) -> None:

@@ -6,7 +6,7 @@ const phrases = {
 	"private.what": "Nur Mitglieder von {name} können diese Website lesen.",
 	"private.invitation": "Diese Einladung ist benutzt, ersetzt, abgelaufen oder noch nicht bestätigt. Sind Sie nicht beigetreten, öffnen Sie Ihren neuesten Link oder fragen Sie den Absender.",
 	"private.former": "Der Schlüssel auf diesem Gerät hat keinen Zugang. Entweder ist Ihre Mitgliedschaft beendet, oder der Schlüssel wurde ersetzt oder gehörte nie einem Mitglied. Wenn Sie das nicht erwartet haben, wenden Sie sich sofort an die Registerführung.",
-	"private.restored": "Der Server wurde aus einer Sicherung wiederhergestellt. Falls Sie nach {time} beigetreten sind, gingen Ihr Beitritt und Ihre Stimmen verloren: Öffnen Sie Ihren Einladungslink, und stimmen Sie erneut ab. Gilt der Link nicht mehr oder haben Sie seitdem Ihren Schlüssel ersetzt, wenden Sie sich an die Registerführung.",
+	"private.restored": "Der Server wurde aus älteren Daten wiederhergestellt. Falls Sie nach {time} beigetreten sind, gingen Ihr Beitritt und Ihre Stimmen verloren: Öffnen Sie Ihren Einladungslink, und stimmen Sie erneut ab. Gilt der Link nicht mehr oder haben Sie seitdem Ihren Schlüssel ersetzt, wenden Sie sich an die Registerführung.",
 	"private.appealOffer": "Geschah das gegen Ihren Willen?",
 	"private.appealKey": "Ihr Konto hat einen neuen Schlüssel.",
 	"private.appealLeft": "Ihre Mitgliedschaft wurde mit Ihrem Schlüssel beendet.",

@@ -5,7 +5,7 @@ const phrases = {
 	"private.what": "Only members of {name} can read this site.",
 	"private.invitation": "This invitation has been used or replaced, has expired or awaits approval. If you have not joined, use your newest link or contact the sender.",
 	"private.former": "The key on this device has no access. Either your membership has ended, or the key was replaced or never belonged to a member. If you did not expect this, contact a registrar immediately.",
-	"private.restored": "The server was restored from a backup. If you joined after {time}, your joining and your ballots were lost: open your invitation link and vote again. If the link fails, or you replaced your key after that time, contact a registrar.",
+	"private.restored": "The server was restored from older data. If you joined after {time}, your joining and your ballots were lost: open your invitation link and vote again. If the link fails, or you replaced your key after that time, contact a registrar.",
 	"private.appealOffer": "Did this happen against your will?",
 	"private.appealKey": "Your account has a new key.",
 	"private.appealLeft": "Your membership was ended with your key.",

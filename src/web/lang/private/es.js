@@ -6,7 +6,7 @@ const phrases = {
 	"private.what": "Solo los miembros de {name} pueden leer este sitio.",
 	"private.invitation": "Esta invitación ya se usó, se sustituyó, caducó o espera aprobación. Si no se ha unido, use su enlace más reciente o avise al remitente.",
 	"private.former": "La clave de este dispositivo no tiene acceso. O bien ha dejado de ser miembro, o la clave fue sustituida o nunca perteneció a un miembro. Si no lo esperaba, contacte de inmediato con un registrador.",
-	"private.restored": "El servidor se restauró desde una copia de seguridad. Si se unió después del {time}, su alta y sus votos se perdieron: abra su enlace de invitación y vuelva a votar. Si el enlace falla o sustituyó su clave desde entonces, contacte con un registrador.",
+	"private.restored": "El servidor se restauró desde datos anteriores. Si se unió después del {time}, su alta y sus votos se perdieron: abra su enlace de invitación y vuelva a votar. Si el enlace falla o sustituyó su clave desde entonces, contacte con un registrador.",
 	"private.appealOffer": "¿Ha ocurrido contra su voluntad?",
 	"private.appealKey": "Su cuenta tiene una clave nueva.",
 	"private.appealLeft": "Se ha solicitado su baja con su clave.",

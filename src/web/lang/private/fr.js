@@ -6,7 +6,7 @@ const phrases = {
 	"private.what": "Seuls les membres de {name} peuvent consulter ce site.",
 	"private.invitation": "Cette invitation a servi, a été remplacée, a expiré ou attend une approbation. Si vous n’êtes pas inscrit, utilisez votre dernier lien ou contactez l’expéditeur.",
 	"private.former": "La clé de cet appareil n’a pas accès au site. Soit votre adhésion a pris fin, soit la clé a été remplacée ou n’a jamais appartenu à un membre. Si cela vous surprend, contactez immédiatement un responsable du registre.",
-	"private.restored": "Le serveur a été restauré depuis une sauvegarde. Si vous avez adhéré après le {time}, votre adhésion et vos votes sont perdus. Ouvrez votre lien d’invitation et votez à nouveau. Si le lien échoue ou si vous avez remplacé votre clé depuis, contactez un responsable du registre.",
+	"private.restored": "Le serveur a été restauré à un état antérieur. Si vous avez adhéré après le {time}, votre adhésion et vos votes sont perdus. Ouvrez votre lien d’invitation et votez à nouveau. Si le lien échoue ou si vous avez remplacé votre clé depuis, contactez un responsable du registre.",
 	"private.appealOffer": "Cela s’est-il produit contre votre gré ?",
 	"private.appealKey": "Votre compte a une nouvelle clé.",
 	"private.appealLeft": "Votre adhésion a été résiliée avec votre clé.",
