@@ -276,6 +276,25 @@ uint64_t consensus_last_own_finalize(const struct consensus *c)
 	return c->root.view;
 }
 
+const struct block_header *consensus_last_supported(const struct consensus *c)
+{
+	const uint32_t me = c->config.me;
+
+	if (me == CONSENSUS_OBSERVER)
+		return NULL;
+	for (uint64_t v = c->view; v > c->root.view; v--) {
+		const struct slot *s = views_peek(&c->views, v);
+		const struct held_block *block =
+			s && slot_has_voted(s, me, VOTE_NOTARIZE)
+				? views_block(&c->views, v, &s->notarized[me])
+				: NULL;
+
+		if (block)
+			return &block->header;
+	}
+	return NULL;
+}
+
 void consensus_status(const struct consensus *c, struct consensus_status *out)
 {
 	memset(out, 0, sizeof(*out));

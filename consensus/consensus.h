@@ -424,5 +424,8 @@ uint64_t consensus_view(const struct consensus *c);
 /* The last view with this validator's FINALIZE vote; at least the root's view.
  */
 uint64_t consensus_last_own_finalize(const struct consensus *c);
+/* The last block after the root with this validator's NOTARIZE vote, or NULL.
+ * Borrowed until the next step. */
+const struct block_header *consensus_last_supported(const struct consensus *c);
 
 #endif

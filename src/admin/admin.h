@@ -518,6 +518,8 @@ struct admin_backend {
 	/* Optional: the last restore, if the ledger could not record it. `out`
 	 * is zeroed. */
 	void (*local_gap)(void *ctx, struct history_gap *out);
+	/* Optional: let the last gap begin with a recent earlier gap. */
+	void (*extend_gap)(void *ctx, struct history_gap *gap);
 
 	size_t (*peers)(void *ctx, struct admin_peer *out, size_t max);
 	/* "PUBKEY@host:port" */

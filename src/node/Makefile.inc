@@ -62,11 +62,14 @@ libnode_a_SOURCES = \
 	src/node/mempool/txpool.c src/node/mempool/txpool.h \
 	src/node/recovery/decision.c src/node/recovery/decision.h \
 	src/node/recovery/doubt.c src/node/recovery/recovery.h \
+	src/node/recovery/gap_notice.c src/node/recovery/gap_notice.h \
 	src/node/recovery/lost_history.c src/node/recovery/lost_history.h \
 	src/node/recovery/resume.c \
+	src/node/recovery/rollback.c src/node/recovery/rollback.h \
 	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
 	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \
 	src/node/peers/history.c src/node/peers/history.h \
+	src/node/peers/quarantine.c src/node/peers/quarantine.h \
 	src/node/peers/link_health.c src/node/peers/link_health.h \
 	src/node/peers/link_reports.c src/node/peers/link_reports.h \
 	src/node/peers/peer_health.c src/node/peers/peer_health.h \

@@ -965,6 +965,7 @@ void node_free(struct node **pn)
 	auditlog_close(&n->audit);
 	local_anchors_close(n);
 	evidence_fini(n);
+	quarantine_fini(&n->quarantine);
 	link_reports_close(n);
 	epoch_close(n);
 	later_epoch_close(n);

@@ -45,6 +45,7 @@
 #include "node/peers/history.h"
 #include "node/peers/link_health.h"
 #include "node/peers/peer_health.h"
+#include "node/peers/quarantine.h"
 #include "node/recovery/lost_history.h"
 #include "node/recovery/recovery.h"
 #include "node/signer.h"
@@ -119,6 +120,7 @@ struct node {
 	struct forward_state forward;
 	struct tx_relay_state tx_relay;
 	struct history_state history;
+	struct quarantine quarantine;
 	struct peer_health_state peer_health;
 	struct sign_recovery_state recall;
 	struct recovery_state recovery;

@@ -32,6 +32,8 @@ void put_last_gap(struct rpc_call *call, json_t *status)
 		gap.from_ms = local_gap(call).from_ms;
 	if (gap.until_ms == 0)
 		return;
+	if (call->server->backend->extend_gap)
+		call->server->backend->extend_gap(call->server->ctx, &gap);
 	json_put(status, "lost_from_ms", json_u64(gap.from_ms));
 	json_put(status, "restored_ms", json_u64(gap.until_ms));
 }

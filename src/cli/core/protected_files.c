@@ -52,6 +52,7 @@ bool protected_is_node_entry(const char *name)
 					    "db",
 					    "db.rescued-[0-9]*",
 					    "db.rescuing",
+					    "earlier-gap",
 					    "from-genesis",
 					    "genesis.json",
 					    "history-gap",

@@ -29,7 +29,18 @@ static const char ROLLBACK[] =
 	"          the node that has them, or start that node if they do not "
 	"conflict.\n"
 	"          If validators still run elsewhere, this starts a second "
-	"history.";
+	"history.\n"
+	"          If all nodes run release 0.6.0 or later, a silent validator "
+	"that\n"
+	"          returns is ignored. But the abandoned signatures stay "
+	"valid:\n"
+	"          - A validator that deliberately replays abandoned votes can "
+	"halt the\n"
+	"            network, or have validators removed for double signing.\n"
+	"          - Abandoned receipts still verify offline.\n"
+	"          - A gateway still accepts an abandoned rotation or payment "
+	"that was\n"
+	"            signed.";
 
 static bool has(const json_t *o, const char *name, const char *value)
 {

@@ -492,7 +492,13 @@ static void queue_finalised(struct node *n, const struct consensus_update *up)
 
 static void raise_alarms(struct node *n, const struct consensus_update *up)
 {
-	for (size_t i = 0; i < up->evidence_count; i++)
+	const bool is_excused =
+		up->evidence_count > 0 && rollback_is_pending(n);
+
+	if (is_excused)
+		log_warn(CONSENSUS, "recorded no evidence for conflicting "
+				    "votes, because a rollback is in progress");
+	for (size_t i = 0; i < up->evidence_count && !is_excused; i++)
 		evidence_keep(n, &up->evidence[i]);
 	if (up->key_used_elsewhere)
 		node_fail(n, ERR_KEY_ELSEWHERE, NODE_KEY_ELSEWHERE);

@@ -437,7 +437,18 @@ static void on_tip(struct node *n, const struct public_key *peer,
 	proof_exchange_on_tip(n, peer, &m);
 	recovery_on_height(n, peer, m.height);
 	history_on_tip(n, peer, &m);
+	quarantine_on_tip(n, peer, &m);
 	sync_on_tip(n, peer, m.height);
+}
+
+static void on_sync_blocks(struct node *n, const struct public_key *peer,
+			   struct bytes body)
+{
+	const bool is_comparison = quarantine_on_blocks(n, peer, body);
+
+	history_on_blocks(n, peer, body);
+	if (!history_take_proof(n, peer, body) && !is_comparison)
+		sync_on_blocks(n, peer, body);
 }
 
 /* Consensus listens to validators only; a validator is never an observer's
@@ -529,7 +540,8 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 {
 	struct node *n = context;
 
-	if (n->stopping)
+	if (n->stopping || (!(kind == WIRE_BATCH && awaits_batches(n)) &&
+			    quarantine_holds(n, peer, kind, body)))
 		return;
 	switch (kind) {
 	case WIRE_LINKS:
@@ -540,15 +552,14 @@ void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		break;
 	case WIRE_STATUS:
 		peer_reports_on_message(n, peer, body);
+		quarantine_review(n, peer);
 		lost_history_watch(n, peer);
 		break;
 	case WIRE_SYNC_REQUEST:
 		serve_on_request(n, peer, body);
 		break;
 	case WIRE_SYNC_BLOCKS:
-		history_on_blocks(n, peer, body);
-		if (!history_take_proof(n, peer, body))
-			sync_on_blocks(n, peer, body);
+		on_sync_blocks(n, peer, body);
 		break;
 	case WIRE_BALLOTS_REQUEST:
 		closed_ballots_on_request(n, peer, body);
@@ -617,6 +628,7 @@ void receive_peer_again(void *context, const struct public_key *peer)
 	recovery_on_height(n, peer, net_peer_height(n->net, peer));
 	sign_recovery_on_peer(n, peer);
 	peer_reports_on_peer_up(n, peer);
+	quarantine_on_peer_up(n, peer);
 	history_on_peer_up(n, peer);
 	sync_on_peer_up(n);
 	epoch_on_peer_up(n);
@@ -640,6 +652,7 @@ void receive_peer_down(void *context, const struct public_key *peer)
 {
 	backend_publish_peer(context, peer, false);
 	peer_reports_on_peer_down(context, peer);
+	quarantine_on_peer_down(context, peer);
 	link_reports_on_peer_down(context, peer);
 	sync_on_peer_down(context, peer);
 	tx_relay_on_peer_down(context, peer);

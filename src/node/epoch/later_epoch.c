@@ -166,9 +166,10 @@ static void keep(struct later_epoch *l)
 	l->is_unsaved = true;
 }
 
-/* Stops at the first invalid proof. Returns ERR_OK or ERR_OTHER_HISTORY. */
+/* Stops at the first invalid proof, and at the first new proof whose epoch
+ * ended before `from_ms`. Returns ERR_OK or ERR_OTHER_HISTORY. */
 static enum err verify(struct node *n, struct bytes proofs, uint32_t budget,
-		       struct err_text *text)
+		       uint64_t from_ms, struct err_text *text)
 {
 	struct later_epoch *l = n->later;
 	struct reader r;
@@ -182,7 +183,8 @@ static enum err verify(struct node *n, struct bytes proofs, uint32_t budget,
 		if (!is_next && !may_be_own_fork(n, &set))
 			continue;
 		budget--;
-		if (epochs_step(&set, &height, l->proof, &n->genesis_hash))
+		if (l->seal.headers[0].time_ms < from_ms ||
+		    epochs_step(&set, &height, l->proof, &n->genesis_hash))
 			break;
 		keep(l);
 		if (!is_next)
@@ -241,7 +243,8 @@ bool later_epoch_take(struct node *n, struct bytes proofs)
 {
 	const uint32_t before = later_epoch_validators(n)->epoch;
 	struct err_text text = {""};
-	const enum err e = verify(n, proofs, VERIFICATIONS_MAX, &text);
+	const enum err e = verify(n, proofs, VERIFICATIONS_MAX,
+				  rollback_proofs_from_ms(n), &text);
 	const struct electorate *latest = later_epoch_validators(n);
 
 	if (!e && latest->epoch == before)
@@ -347,7 +350,7 @@ static enum err load_proofs(struct node *n, struct err_text *text)
 
 	if (e)
 		return e == ERR_NOT_FOUND ? ERR_OK : e;
-	e = verify(n, (struct bytes){data, size}, UINT32_MAX, text);
+	e = verify(n, (struct bytes){data, size}, UINT32_MAX, 0, text);
 	free(data);
 	if (!e && !later_epoch_is_proven(n))
 		forget(n);
@@ -357,7 +360,7 @@ static enum err load_proofs(struct node *n, struct err_text *text)
 static enum err load_signed(struct node *n, struct err_text *text)
 {
 	const struct bytes proofs = signed_epochs_load(n->config->data_dir);
-	const enum err e = verify(n, proofs, UINT32_MAX, text);
+	const enum err e = verify(n, proofs, UINT32_MAX, 0, text);
 
 	free((void *)proofs.data);
 	/* A copy in PROOFS_FILE would outlive the sign log. */

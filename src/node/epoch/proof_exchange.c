@@ -66,6 +66,16 @@ void proof_exchange_on_tip(struct node *n, const struct public_key *peer,
 		request(n, peer, 1);
 }
 
+/* After a rollback, a peer first shows the new history by block sync. A peer
+ * that has pruned the next block cannot, so only the time of its proofs counts.
+ */
+static bool must_show_history(const struct node *n,
+			      const struct public_key *peer)
+{
+	return rollback_proofs_from_ms(n) > 0 && !quarantine_admits(n, peer) &&
+	       net_peer_first(n->net, peer) <= commit_durable_height(n) + 1;
+}
+
 void proof_exchange_on_response(struct node *n, const struct public_key *peer,
 				struct bytes body)
 {
@@ -76,7 +86,8 @@ void proof_exchange_on_response(struct node *n, const struct public_key *peer,
 	reader_init(&r, body.data, body.size);
 	snapshot_question_read(&r, &q);
 	if (read_u8(&r) != SNAPSHOT_HERE || r.bad ||
-	    q.topic != SNAPSHOT_EPOCHS || !serve_may_read(n, peer))
+	    q.topic != SNAPSHOT_EPOCHS || must_show_history(n, peer) ||
+	    !serve_may_read(n, peer))
 		return;
 	serve_charge(n, peer, body.size);
 	proofs.size = reader_left(&r);

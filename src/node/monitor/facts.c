@@ -94,6 +94,8 @@ static enum absence signing_of(const struct node *n)
 	if (!node_is_validator(n))
 		return monitor_has_seat(n) ? ABSENCE_NO_SIGN_LOG
 					   : ABSENCE_OBSERVER;
+	if (n->recovery.is_outvoted)
+		return ABSENCE_RECALLING;
 	consensus_status(n->consensus, &c);
 	if (c.may_sign || c.syncing || consensus_root(n->consensus)->seals)
 		return signer_state(n->signer, NULL) > TOKEN_WORKS
@@ -257,7 +259,8 @@ void facts_assess(struct assessment *out, struct health_facts *facts,
 	f->is_syncing = n->sync.syncing || (!f->is_level && !m->has_caught_up);
 	f->is_outranked =
 		peer_health_has_duplicate(n) && net_duplicate(n->net)->outranks;
-	f->has_other_history = f->seat < 0 && history_conflict(n) > 0;
+	f->has_other_history =
+		f->seat < 0 ? history_conflict(n) > 0 : n->recovery.is_outvoted;
 	f->has_path = tx_relay_has_path(n);
 	f->is_stranded = sync_is_stranded(n);
 	f->is_log_ahead = is_log_ahead(n, f->signing);

@@ -115,7 +115,7 @@ void peer_reports_send(struct node *n, const struct status_report *report)
 	write_u8(&w, report->hops);
 	write_u8(&w, report->has_quorum);
 	write_bytes(&w, report->online.bits, VOTER_SET_BYTES);
-	write_u64(&w, n->recovery.saved.gap_until_ms);
+	write_u64(&w, rollback_end_ms(n));
 	write_u8(&w, n->recovery.still_s >= RECOVERY_LISTEN_S &&
 			     n->recovery.lacking_s == 0);
 	if (reports->sent_ms > 0 &&

@@ -86,10 +86,27 @@ void history_on_tip(struct node *n, const struct public_key *peer,
 
 	if (v >= 0)
 		n->history.validators[v].epoch = tip->epoch;
+	/* The last block needs no read, and ends a conflict without delay. */
 	if (v >= 0 && is_comparable(n, tip->height) &&
 	    !hash_is_zero(&tip->digest) &&
-	    is_due(&n->history.validators[v].tip_ms))
+	    (tip->height == commit_final_height(n) ||
+	     is_due(&n->history.validators[v].tip_ms)))
 		compare(n, v, tip->height, &tip->digest);
+}
+
+bool history_first_header(struct node *n, struct block_header *out,
+			  struct bytes response)
+{
+	struct wire_sync_blocks m;
+	struct reader r;
+
+	if (wire_decode_sync_blocks(&m, node_arena_in(n, 2 * response.size),
+				    response, NULL) != ERR_OK ||
+	    m.count == 0)
+		return false;
+	reader_init(&r, m.blocks[0].header.data, m.blocks[0].header.size);
+	block_header_read(&r, out);
+	return reader_done(&r);
 }
 
 void history_on_blocks(struct node *n, const struct public_key *peer,
@@ -97,29 +114,26 @@ void history_on_blocks(struct node *n, const struct public_key *peer,
 {
 	const int v = validator_of(n, peer);
 	struct block_header first;
-	struct wire_sync_blocks m;
-	struct reader r;
 
-	if (v < 0 || !is_due(&n->history.validators[v].blocks_ms) ||
-	    wire_decode_sync_blocks(&m, node_arena_in(n, 2 * body.size), body,
-				    NULL) != ERR_OK ||
-	    m.count == 0)
-		return;
-	reader_init(&r, m.blocks[0].header.data, m.blocks[0].header.size);
-	block_header_read(&r, &first);
-	if (reader_done(&r) && is_comparable(n, first.height - 1))
+	if (v >= 0 && is_due(&n->history.validators[v].blocks_ms) &&
+	    history_first_header(n, &first, body) &&
+	    is_comparable(n, first.height - 1))
 		compare(n, v, first.height - 1, &first.parent);
 }
 
-/* Other validators are compared by weight, unless this node outweighs them. */
+/* Other validators serve block sync, so their responses are only examined once
+ * a conflict is known, or if this node outweighs them. */
 static bool takes_proofs(struct node *n, const struct public_key *peer)
 {
-	return node_is_validator(n) && (validator_of(n, peer) < 0 ||
-					epoch_is_own_quorum(n, &n->voters));
+	const int v = validator_of(n, peer);
+
+	return node_is_validator(n) &&
+	       (v < 0 || n->history.validators[v].conflict > 0 ||
+		epoch_is_own_quorum(n, &n->voters));
 }
 
-static void request_block(struct node *n, const struct public_key *peer,
-			  uint64_t height)
+void history_request_block(struct node *n, const struct public_key *peer,
+			   uint64_t height)
 {
 	const struct wire_sync_request m = {.from_height = height,
 					    .max_blocks = 1};
@@ -129,6 +143,19 @@ static void request_block(struct node *n, const struct public_key *peer,
 	if (net_send(n->net, peer, wire_kind_class(WIRE_SYNC_REQUEST),
 		     WIRE_SYNC_REQUEST, body.data, body.size))
 		log_debug(NET, "failed to request a block for comparison");
+}
+
+void history_on_conflict(struct node *n, const struct public_key *peer,
+			 uint64_t height)
+{
+	const int v = validator_of(n, peer);
+
+	if (v < 0 || !is_comparable(n, height))
+		return;
+	n->history.validators[v].conflict = height;
+	if (takes_proofs(n, peer))
+		history_request_block(n, peer, height);
+	recovery_on_comparison(n);
 }
 
 static struct fork_search *search_of(struct node *n,
@@ -144,8 +171,8 @@ static struct fork_search *search_of(struct node *n,
 static void search_on(struct node *n, const struct fork_search *s)
 {
 	if (s->common < s->other)
-		request_block(n, &s->peer,
-			      s->other - (s->other - s->common) / 2);
+		history_request_block(n, &s->peer,
+				      s->other - (s->other - s->common) / 2);
 }
 
 /* The peer has another block at `height`. */
@@ -189,7 +216,7 @@ void history_on_peer_up(struct node *n, const struct public_key *peer)
 	if (s)
 		memset(s, 0, sizeof(*s));
 	if (own > 0 && other > 0 && takes_proofs(n, peer))
-		request_block(n, peer, other < own ? other : own);
+		history_request_block(n, peer, other < own ? other : own);
 }
 
 bool history_differs(const struct node *n, uint64_t height,
@@ -269,9 +296,7 @@ bool history_take_proof(struct node *n, const struct public_key *peer,
 	if (!set || block_seals(&first) ||
 	    certificate_verify(&c, set, &n->genesis_hash, drive_verify, n))
 		return false;
-	/* The others' signatures settle the history before their epoch. */
-	if (me == CONSENSUS_OBSERVER || !voter_set_has(&c.voters, me) ||
-	    (set != &n->voters && !epoch_is_own_quorum(n, &n->voters)))
+	if (me == CONSENSUS_OBSERVER || !voter_set_has(&c.voters, me))
 		return true;
 	recovery_on_conflict(n, peer, first.height - forks_below, !forks_below);
 	if (forks_below)
@@ -311,4 +336,20 @@ uint64_t history_conflict(const struct node *n)
 bool history_is_refuted(const struct node *n)
 {
 	return conflict_from(n, later_epoch_validators(n)->epoch) > 0;
+}
+
+bool history_is_outvoted(const struct node *n)
+{
+	uint64_t weight = 0;
+	uint32_t count = 0;
+
+	if (!node_is_validator(n) || n->history.epoch != n->voters.epoch)
+		return false;
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		if (n->history.validators[i].conflict > 0) {
+			weight += n->voters.voters[i].weight;
+			count++;
+		}
+	}
+	return count > 1 && weight > n->voters.total / 3;
 }

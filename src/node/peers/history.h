@@ -3,6 +3,7 @@
 #ifndef BCAI_NODE_PEERS_HISTORY_H
 #define BCAI_NODE_PEERS_HISTORY_H
 
+#include "consensus/block.h"
 #include "consensus/electorate.h"
 #include "net/codec.h"
 
@@ -30,7 +31,11 @@ void history_on_tip(struct node *n, const struct public_key *peer,
 		    const struct wire_tip *tip);
 void history_on_blocks(struct node *n, const struct public_key *peer,
 		       struct bytes body);
-/* On a validator, request an observer's block at the last common height. */
+/* The peer has another block at that height. */
+void history_on_conflict(struct node *n, const struct public_key *peer,
+			 uint64_t height);
+/* On a validator, request the last common block of a peer that may prove a
+ * conflict. */
 void history_on_peer_up(struct node *n, const struct public_key *peer);
 /* Repeat the requests of unfinished searches. */
 void history_on_second(struct node *n);
@@ -47,5 +52,15 @@ uint64_t history_conflict(const struct node *n);
 /* Whether those validators have reached the latest proven epoch. Otherwise they
  * may be the side with old data. */
 bool history_is_refuted(const struct node *n);
+/* Whether at least two validators of this validator's own set, with more than a
+ * third of its weight, have another history. */
+bool history_is_outvoted(const struct node *n);
+
+void history_request_block(struct node *n, const struct public_key *peer,
+			   uint64_t height);
+/* The header of the first block in a sync response; false if it is malformed.
+ */
+bool history_first_header(struct node *n, struct block_header *out,
+			  struct bytes response);
 
 #endif

@@ -9,7 +9,6 @@
 #include "base/span.h"
 #include "config/config_peers.h"
 #include "net/inflow.h"
-#include "node/peers/link_reports.h"
 #include "storage/rehearsal.h"
 
 #include <inttypes.h>
@@ -111,55 +110,40 @@ static bool check_path(const struct node *n, struct admin_check *out)
 	return true;
 }
 
-static const struct public_key *find_unresponsive(const struct node *n)
-{
-	for (uint32_t i = 0; i < n->voters.count; i++) {
-		const struct public_key *key = &n->voters.voters[i].key;
-
-		if (net_peer_is_up(n->net, key) &&
-		    !link_reports_reaches(n, key))
-			return key;
-	}
-	return NULL;
-}
-
-/* Replace a row's advice about the peer port if a connection was established,
- * but delivers no messages. */
-static void correct_advice(const struct node *n, struct admin_check *out)
-{
-	const struct public_key *unresponsive = find_unresponsive(n);
-	char *advice = strchr(out->text, ';');
-	struct net_path_problem problem;
-	char label[NODE_LABEL_BYTES];
-
-	if (!advice ||
-	    (!strstr(advice, "peer port") && !strstr(advice, "firewall")))
-		return;
-
-	const size_t size = sizeof(out->text) - (size_t)(advice - out->text);
-
-	if (net_find_path_problem(n->net, &problem) && problem.stalls > 0)
-		snprintf(advice, size,
-			 "; check the MTU: large packets stall with %s",
-			 label_of_key(label, n, &problem.peer));
-	else if (unresponsive)
-		snprintf(advice, size,
-			 "; check for a slow link, a low MTU or a hung "
-			 "process: %s is connected but silent",
-			 label_of_key(label, n, unresponsive));
-}
-
 /* An observer works without incoming connections, so it only gets a warning. */
 static bool check_address(const struct node *n, struct admin_check *out)
 {
+	char advice[LINK_ADVICE_BYTES];
 	struct err_text why;
 
 	if (!net_is_undiallable(n->net, &why))
 		return false;
 	out->is_warning = !net_needs_address(n->net);
-	row(out, out->is_warning, "%s", why.text);
-	correct_advice(n, out);
-	return true;
+	if (link_health_path_advice(advice, n))
+		return row(out, out->is_warning,
+			   "peers do not reach this node; %s", advice);
+	return row(out, out->is_warning, "%s", why.text);
+}
+
+/* Anybody can name another block, so this is only a warning. */
+static bool check_other_validators(const struct node *n,
+				   struct admin_check *out)
+{
+	char label[NODE_LABEL_BYTES];
+
+	for (uint32_t i = 0; node_is_validator(n) && i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		if (quarantine_conflict(n, key) == 0)
+			continue;
+		out->is_warning = true;
+		return row(out, true,
+			   "validator %s has another history, and is ignored; "
+			   "if it missed a rollback, its operator must "
+			   "follow " RECOVERY_REJOIN,
+			   label_of_key(label, n, key));
+	}
+	return false;
 }
 
 static bool check_history(const struct node *n, struct admin_check *out)
@@ -173,20 +157,25 @@ static bool check_history(const struct node *n, struct admin_check *out)
 			"finalised another block %llu; keep that peer's data, "
 			"and see \"bcai-gov validator resume\"",
 			(unsigned long long)n->recovery.saved.conflict_height);
-	if (height > 0 && !history_is_refuted(n))
+	if (n->recovery.is_outvoted)
+		return row(out, false, RECOVERY_OUTVOTED);
+	if (height == 0)
+		return check_other_validators(n, out);
+	if (!history_is_refuted(n))
 		return row(out, false,
 			   "validators have another block %llu, but this node "
 			   "has a later certified validator set than they "
 			   "have; keep its data, and see \"A second history\" "
 			   "in doc/operations/recovery.md",
 			   (unsigned long long)height);
-	return height > 0 &&
-	       row(out, false,
+	return row(out, false,
 		   "block %llu is not in the validators' history, as after a "
 		   "rollback; this node may have the only copy, so save it "
-		   "with \"bcai-gov backup create\"; then see \"Roll back the "
-		   "network\" in doc/operations/recovery.md",
-		   (unsigned long long)height);
+		   "with \"bcai-gov backup create\"; then see %s",
+		   (unsigned long long)height,
+		   node_is_validator(n) ? RECOVERY_REJOIN
+					: "\"Roll back the network\" in "
+					  "doc/operations/recovery.md");
 }
 
 /* A ban does not state its reason, so this row only points to it. */
@@ -314,14 +303,6 @@ static bool check_privacy(const struct node *n, struct admin_check *out)
 		   "\"strangers: refuse\", and restart the node");
 }
 
-static bool check_links(const struct node *n, struct admin_check *out)
-{
-	if (!link_health_check(n, out))
-		return false;
-	correct_advice(n, out);
-	return true;
-}
-
 static const struct {
 	const char *name;
 	bool (*check)(const struct node *n, struct admin_check *out);
@@ -331,7 +312,7 @@ static const struct {
 	{"history", check_history, true},    {"banned", check_banned, true},
 	{"bans", check_bans, true},	     {"relay", check_relay, false},
 	{"sentries", check_sentries, false}, {"privacy", check_privacy, true},
-	{"links", check_links, true},	     {"path", check_path, true},
+	{"links", link_health_check, true},  {"path", check_path, true},
 };
 
 size_t peer_health(const struct node *n,

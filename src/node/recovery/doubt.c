@@ -85,7 +85,8 @@ static bool lacks_blocks(struct node *n)
 {
 	struct diagnosis d;
 
-	if (!node_is_validator(n) || n->commit.apply || n->commit.root_due)
+	if (!node_is_validator(n) || n->recovery.is_outvoted ||
+	    n->commit.apply || n->commit.root_due)
 		return false;
 	diagnosis_make(&d, n);
 	if (d.facts.missing_ms > 0)
@@ -174,6 +175,20 @@ void recovery_on_conflict(struct node *n, const struct public_key *peer,
 	r->saved.is_confirmed = false;
 	r->is_held |= is_alone(n);
 	recovery_save(n);
+}
+
+void recovery_on_comparison(struct node *n)
+{
+	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
+
+	if (n->recovery.is_outvoted == history_is_outvoted(n))
+		return;
+	n->recovery.is_outvoted = !n->recovery.is_outvoted;
+	if (n->recovery.is_outvoted)
+		log_warn(NODE, "NOT SIGNING: " RECOVERY_OUTVOTED);
+	else
+		log_info(NODE, "the validators have this node's history again");
+	drive_event(n, &ev);
 }
 
 /* --- Responses --- */
@@ -406,6 +421,8 @@ void recovery_on_second(struct node *n)
 	r->lacking_s = r->still_s > 0 && lacks_blocks(n) ? r->lacking_s + 1 : 0;
 	lost_history_watch(n, NULL);
 	history_on_second(n);
+	quarantine_review(n, NULL);
+	recovery_on_comparison(n);
 	if (r->up_s % COMPARE_AGAIN_S == 0)
 		compare_again(n, r->up_s / COMPARE_AGAIN_S);
 	if (r->is_held)
@@ -467,5 +484,5 @@ bool recovery_holds(const struct node *n)
 {
 	return node_is_validator(n) &&
 	       (n->recovery.is_held || n->recovery.restarts ||
-		later_epoch_is_proven(n));
+		n->recovery.is_outvoted || later_epoch_is_proven(n));
 }

@@ -3,6 +3,9 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/monitor/peer_reports.h"
+#include "node/recovery/gap_notice.h"
+
+#include <sys/param.h>
 
 static bool can_record(const struct node *n)
 {
@@ -17,11 +20,18 @@ static struct history_gap saved_gap(const struct node *n)
 				    .until_ms = n->recovery.saved.gap_until_ms};
 }
 
+static void keep_local_gap(struct node *n)
+{
+	if (n->recovery.saved.is_gap_local)
+		gap_notice_keep(n, saved_gap(n));
+}
+
 /* The gap begins at the last applied block. */
 static void save(struct node *n, uint64_t until_ms, bool is_local)
 {
 	struct recovery_file *f = &n->recovery.saved;
 
+	keep_local_gap(n);
 	f->gap_from_ms = ledger_last_block(n->ledger)->time_ms;
 	f->gap_until_ms = until_ms;
 	f->is_gap_local = is_local;
@@ -42,6 +52,7 @@ void lost_history_save(struct node *n)
 	struct recovery_file *f = &n->recovery.saved;
 	const uint64_t conflict = f->conflict_height;
 
+	keep_local_gap(n);
 	/* The ledger's gap cannot reach back to a fork, so this node reports
 	 * that longer period itself. */
 	f->gap_from_ms = conflict > 0
@@ -115,7 +126,8 @@ static bool is_doubting(const struct node *n, const struct public_key *peer)
 		       r.absence == ABSENCE_NO_SIGN_LOG ||
 		       (r.gap_until_ms > final_ms &&
 			net_peer_height(n->net, peer) ==
-				commit_final_height(n));
+				commit_final_height(n) &&
+			quarantine_is_level(n, peer));
 	}
 	consensus_status(n->consensus, &c);
 	return c.log_is_old || n->recovery.saved.gap_until_ms > final_ms;
@@ -145,11 +157,30 @@ static void note_doubt(struct node *n, const struct public_key *peer)
 	node_update_work(n);
 }
 
+/* A validator with intact data takes part in a rollback without a confirmation
+ * of its own, and must then defend the new history like the others. One
+ * validator's reports suffice only if they would also justify a mark. */
+static void adopt_gap(struct node *n, const struct public_key *peer)
+{
+	const uint64_t last_ms = ledger_last_block(n->ledger)->time_ms;
+	const uint64_t until_ms = peer_reports_of(n, peer).report.gap_until_ms;
+
+	if (until_ms > last_ms && rollback_end_ms(n) <= last_ms &&
+	    lost_history_exceeds_tolerance(n) &&
+	    (voter_set_count(&n->recovery.doubting) > 1 ||
+	     may_lack_signers(n)) &&
+	    electorate_find(&n->voters, peer) >= 0 &&
+	    quarantine_is_level(n, peer))
+		save(n, MIN(until_ms, next_block_ms(n)), false);
+}
+
 void lost_history_watch(struct node *n, const struct public_key *peer)
 {
 	note_doubt(n, NULL);
-	if (peer)
-		note_doubt(n, peer);
+	if (!peer)
+		return;
+	note_doubt(n, peer);
+	adopt_gap(n, peer);
 }
 
 bool lost_history_is_old_copy(const struct node *n)
@@ -236,6 +267,8 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	const struct history_gap gap = saved_gap(n);
 	const uint64_t parent_ms = ledger_last_block(n->ledger)->time_ms;
 
+	if (block->follows_gap)
+		gap_notice_keep(n, gap_last(ledger_governance(n->ledger)));
 	compare_with_backups(n, block);
 	if (block->seals || block->time_ms >= n->recovery.doubting_ms)
 		n->recovery.doubting = (struct voter_set){0};

@@ -14,19 +14,29 @@
  * for RECOVERY_LISTEN_S. The end of that period resolves no doubt.
  *
  * decision.h has the rule, doubt.c applies it, resume.c serves the operator,
- * and lost_history.c records gaps. On a stopped node, `validator resume` and
- * `key recover-sign-log` also edit the stored state. */
+ * lost_history.c records gaps, and rollback.c defends the history after them.
+ * On a stopped node, `validator resume` and `key recover-sign-log` also edit
+ * the stored state. */
 #ifndef BCAI_NODE_RECOVERY_RECOVERY_H
 #define BCAI_NODE_RECOVERY_RECOVERY_H
 
+#include "base/lasting.h"
 #include "consensus/electorate.h"
+#include "governance/authority/gap.h"
 #include "net/net.h"
 #include "node/recovery/decision.h"
+#include "node/recovery/rollback.h"
 #include "storage/recovery_file.h"
 
 /* Every running peer dials within this time. */
 #define RECOVERY_LISTEN_S   (NET_REDIAL_MAX_MS / 1000 + 2)
 #define RECOVERY_FORKED_MAX 16U
+
+#define RECOVERY_REJOIN                                                        \
+	"\"Rejoin after a rollback\" in doc/operations/recovery.md"
+#define RECOVERY_OUTVOTED                                                      \
+	"validators with more than a third of the weight have another "        \
+	"history; keep this node's data, and follow " RECOVERY_REJOIN
 
 struct node;
 
@@ -52,6 +62,10 @@ struct recovery_state {
 	/* Configured peers whose heights belong to another history. */
 	struct public_key forked[RECOVERY_FORKED_MAX];
 	uint32_t forked_count;
+	bool is_outvoted; /* history_is_outvoted, as of the last tick */
+	struct history_gap earlier_gap; /* see gap_notice.h */
+	struct rollback_state rollback;
+	struct lasting abandoned_votes;
 };
 
 /* Call before the sign log is opened. */
@@ -67,6 +81,9 @@ void recovery_on_height(struct node *n, const struct public_key *peer,
  * `is_first`: its parent is in this node's history. */
 void recovery_on_conflict(struct node *n, const struct public_key *peer,
 			  uint64_t height, bool is_first);
+
+/* Call when a comparison of histories has found a conflict. */
+void recovery_on_comparison(struct node *n);
 
 /* The gravest evidence that applies now. */
 enum doubt recovery_evidence(const struct node *n);

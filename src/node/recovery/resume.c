@@ -8,10 +8,12 @@
 #include "node/api/diagnosis.h"
 #include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
+#include "node/recovery/gap_notice.h"
 
 #include <inttypes.h>
 
 #define LISTED_VOTES_MAX 5U
+#define LISTED_PEERS_MAX 2U
 
 static void describe(const struct node *n, enum doubt evidence, char *out)
 {
@@ -72,6 +74,36 @@ static void describe_closed_votes(const struct node *n, char *out)
 		diagnosis_append(out, " and %u more", count - LISTED_VOTES_MAX);
 }
 
+static bool waits_for_operator(enum absence absence)
+{
+	return absence == ABSENCE_NO_SIGN_LOG || absence == ABSENCE_RECALLING ||
+	       absence == ABSENCE_SIGN_LOG_OLD ||
+	       absence == ABSENCE_SIGN_LOG_AHEAD ||
+	       absence == ABSENCE_DATA_MISSING;
+}
+
+/* An operator often runs the command on a healthy node of a halted network. */
+static void describe_waiting_peers(const struct node *n, char *out)
+{
+	char label[NODE_LABEL_BYTES];
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < n->voters.count; i++) {
+		const struct public_key *key = &n->voters.voters[i].key;
+
+		if (waits_for_operator(
+			    peer_reports_of(n, key).report.absence) &&
+		    ++count <= LISTED_PEERS_MAX)
+			diagnosis_append(out, "%s %s",
+					 count > 1 ? "," : "; not signing:",
+					 label_of_key(label, n, key));
+	}
+	if (count > LISTED_PEERS_MAX)
+		diagnosis_append(out, " and %u more", count - LISTED_PEERS_MAX);
+	if (count > 0)
+		diagnosis_append(out, "; run this command there");
+}
+
 static bool is_later_set_running(const struct node *n)
 {
 	const struct electorate *set = later_epoch_validators(n);
@@ -90,6 +122,8 @@ static const char *find_obstacle(const struct node *n,
 {
 	uint64_t weight = n->voters.total;
 
+	if (n->recovery.is_outvoted)
+		return RECOVERY_OUTVOTED;
 	if (report->evidence == DOUBT_NO_SIGN_LOG)
 		return "stop the node, and run \"bcai-gov key "
 		       "recover-sign-log\"";
@@ -155,6 +189,8 @@ void recovery_report(void *node, struct recovery_report *out)
 				 history_conflict(n));
 	else
 		describe(n, evidence, out->text);
+	if (evidence == DOUBT_NONE && history_conflict(n) == 0)
+		describe_waiting_peers(n, out->text);
 	if (r->saved.conflict_height > 0 &&
 	    (evidence == DOUBT_CONFLICT || d.restarts))
 		describe_closed_votes(n, out->text);
@@ -185,6 +221,11 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	struct consensus_status c;
 
 	consensus_status(n->consensus, &c);
+	if (n->recovery.is_outvoted) {
+		out[0] = '\0';
+		diagnosis_append(out, "no: " RECOVERY_OUTVOTED);
+		return true;
+	}
 	if (!recovery_holds(n) && !c.log_is_old && !c.recalling &&
 	    report.evidence != DOUBT_LOST_BLOCKS)
 		return false;
@@ -205,11 +246,13 @@ bool recovery_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 		report.evidence = DOUBT_SIGN_LOG;
 	}
 	recovery_list_silent(n, &report);
-	for (uint32_t i = 0; i < report.silent_count && i < 2; i++)
+	for (uint32_t i = 0; i < report.silent_count && i < LISTED_PEERS_MAX;
+	     i++)
 		diagnosis_append(out, "%s %s", i ? "," : "; waiting for",
 				 report.silent[i].label);
-	if (report.silent_count > 2)
-		diagnosis_append(out, " and %u more", report.silent_count - 2);
+	if (report.silent_count > LISTED_PEERS_MAX)
+		diagnosis_append(out, " and %u more",
+				 report.silent_count - LISTED_PEERS_MAX);
 	return true;
 }
 
@@ -241,6 +284,7 @@ enum err recovery_resume(void *node, struct err_text *text)
 	} else {
 		recovery_save(n);
 	}
+	quarantine_review(n, NULL);
 	drive_event(n, &ev);
 	node_update_work(n);
 	return node_stopped_by(n);
@@ -255,6 +299,7 @@ enum err recovery_open(struct node *n, struct err_text *text)
 	uint8_t record[CONSENSUS_LOST_BYTES];
 	enum err e = recovery_file_load(f, dir, text);
 
+	gap_notice_open(n);
 	if (e || !f->replaces_log ||
 	    signlog_has_moved(node_path(n, "keys/sign.log")))
 		return e;

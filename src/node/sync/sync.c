@@ -191,6 +191,15 @@ static bool is_far_behind(const struct node *n)
 	return n->sync.target >= commit_final_height(n) + BEHIND_BLOCKS;
 }
 
+/* The height of another history is of no use to a validator. An observer keeps
+ * requesting blocks, because that is how it notices the conflict. */
+static bool has_other_history(const struct node *n,
+			      const struct public_key *peer)
+{
+	return node_is_validator(n) && quarantine_conflict(n, peer) > 0 &&
+	       electorate_find(&n->voters, peer) >= 0;
+}
+
 static void look_at_peers(struct node *n)
 {
 	struct net_peer_info *peers;
@@ -203,7 +212,8 @@ static void look_at_peers(struct node *n)
 	peers = mem_take(LOOK_MAX * sizeof(*peers));
 	count = net_peers(n->net, peers, LOOK_MAX);
 	for (size_t i = 0; i < count && i < LOOK_MAX; i++) {
-		if (peers[i].state != NET_PEER_UP)
+		if (peers[i].state != NET_PEER_UP ||
+		    has_other_history(n, &peers[i].key))
 			continue;
 		claims_note_at_least(&n->sync.claims, &peers[i].key,
 				     peers[i].height);
@@ -317,11 +327,17 @@ bool sync_is_overdue(struct node *n, struct transfer_timer *timer,
 				      net_inflow(n->net, peer));
 }
 
+/* A better peer replaces the request, unless a validator's response is
+ * arriving.
+ */
 static bool is_worth_waiting(struct node *n)
 {
 	struct sync_state *s = &n->sync;
 
-	return !sync_is_overdue(n, &s->timer, &s->asked) &&
+	if (sync_is_overdue(n, &s->timer, &s->asked))
+		return false;
+	return (transfer_timer_is_receiving(&s->timer) &&
+		electorate_find(&n->voters, &s->asked) >= 0) ||
 	       !claims_has_better(&s->claims, &s->asked, needs_above(n),
 				  clock_mono_ms());
 }
@@ -396,6 +412,11 @@ void sync_fini(struct node *n)
 
 void sync_on_tip(struct node *n, const struct public_key *peer, uint64_t height)
 {
+	if (has_other_history(n, peer)) {
+		claims_note(&n->sync.claims, peer, 0);
+		set_target(n);
+		return;
+	}
 	claims_note(&n->sync.claims, peer, height);
 	claims_note_first(&n->sync.claims, peer, net_peer_first(n->net, peer));
 	if (height > n->sync.target)
@@ -812,6 +833,14 @@ static bool still_follows(const struct node *n, const struct import *im)
 	       im->headers[0].epoch == n->voters.epoch && !is_turning(n);
 }
 
+static bool may_import(struct node *n, const struct import *im)
+{
+	const struct synced_run run = {im->headers, im->digests, im->count,
+				       im->certificate.what.view};
+
+	return rollback_permits_import(n, &im->peer, &run);
+}
+
 static void on_checked(void *context, enum err e, const struct err_text *text)
 {
 	struct import *im = context;
@@ -821,7 +850,7 @@ static void on_checked(void *context, enum err e, const struct err_text *text)
 		n->sync.checking = NULL;
 	if (!n->stopping && e != ERR_OK) {
 		refuse_answer(n, &im->peer, e, text);
-	} else if (!n->stopping && still_follows(n, im)) {
+	} else if (!n->stopping && still_follows(n, im) && may_import(n, im)) {
 		claims_answered(&n->sync.claims, &im->peer);
 		import_all(n, im);
 	}
@@ -839,6 +868,13 @@ static void take_answer(struct node *n, const struct public_key *peer,
 	struct err_text text = {""};
 	enum err e = check_answer(n, im, m, &text);
 
+	/* The request stays open, so that its timeout paces the next one. */
+	if (e == ERR_OK && !may_import(n, im)) {
+		if (asked_for)
+			n->sync.asked_ms = clock_mono_ms();
+		import_free(im);
+		return;
+	}
 	if (e == ERR_OK && asked_for &&
 	    batchcheck_start(im->batches, n->workers, on_checked, im)) {
 		n->sync.checking = im;
