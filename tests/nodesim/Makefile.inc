@@ -79,6 +79,8 @@ nodesim_SOURCES = \
 	tests/nodesim/reports.h \
 	tests/nodesim/resume.c \
 	tests/nodesim/resume.h \
+	tests/nodesim/returns.c \
+	tests/nodesim/returns.h \
 	tests/nodesim/rpc_client.c \
 	tests/nodesim/rpc_client.h \
 	tests/nodesim/run.c \
@@ -109,6 +111,7 @@ nodesim_SOURCES = \
 	tests/nodesim/test_recount.c \
 	tests/nodesim/test_recovery.c \
 	tests/nodesim/test_restarts.c \
+	tests/nodesim/test_returns.c \
 	tests/nodesim/test_sealed.c \
 	tests/nodesim/test_seats.c \
 	tests/nodesim/test_secret.c \

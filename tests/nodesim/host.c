@@ -162,6 +162,18 @@ static void *supervise(void *host)
 	return NULL;
 }
 
+static void *run_once(void *host)
+{
+	run_process(host);
+	return supervise(host);
+}
+
+void host_start_once(struct host *h)
+{
+	h->is_running = true;
+	task_spawn(h, run_once, h);
+}
+
 void host_start(struct host *h)
 {
 	h->is_enabled = true;

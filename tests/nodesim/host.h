@@ -69,6 +69,8 @@ void host_set_bootstrap(struct host *h, unsigned peers);
 
 /* Start the daemon, and start it again whenever it exits. */
 void host_start(struct host *h);
+/* Start one process of a stopped host, and leave the host disabled. */
+void host_start_once(struct host *h);
 /* These three leave the daemon stopped: SIGTERM, SIGKILL and power loss. */
 void host_stop(struct host *h);
 void host_kill(struct host *h);

@@ -1,6 +1,7 @@
 #include "tests/nodesim/losses.h"
 
 #include "governance/authority/gap.h"
+#include "node/recovery/gap_notice.h"
 #include "node/state.h"
 #include "tests/nodesim/clients.h"
 #include "tests/nodesim/crowd.h"
@@ -9,6 +10,7 @@
 #include "tests/nodesim/operator.h"
 #include "tests/nodesim/oracle.h"
 #include "tests/nodesim/resume.h"
+#include "tests/nodesim/returns.h"
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
@@ -18,7 +20,8 @@
 
 #define EVERYBODY ((1U << NODES) - 1)
 
-static char summary[128];
+static char summary[160];
+static struct host *returning;
 
 const char *losses_summary(void)
 {
@@ -100,10 +103,8 @@ static void check_gap(const struct host *h)
 
 	if (governance_protocol(g, oracle.lost.height) < PROTOCOL_HISTORY_GAPS)
 		lost_history_local_gap(h->node, &gap);
-	/* A second confirmation marks a second gap, and only the last is kept.
-	 */
-	REQUIRE((gap.from_ms <= oracle.lost.from_ms ||
-		 oracle.lost.is_recorded) &&
+	gap_notice_extend(h->node, &gap);
+	REQUIRE(gap.from_ms <= oracle.lost.from_ms &&
 			gap.until_ms >= oracle.lost.until_ms,
 		"recovery: the blocks from %" PRIu64
 		" on are lost, but %s has no gap that covers them",
@@ -128,6 +129,9 @@ static void check_outcome(struct host *witness)
 {
 	if (!resume_network(RISK_ROLLBACK) || !liveness_check_finality()) {
 		note("no quorum of keys");
+		if (returning)
+			returns_cancel(returning);
+		returning = NULL;
 		wipe_and_start(~liveness_enabled_hosts());
 		resume_network(RISK_ROLLBACK);
 		liveness_check_finality();
@@ -144,6 +148,22 @@ static void restart_observers(unsigned gone)
 {
 	wipe_and_start(~liveness_enabled_hosts() & ~gone);
 	liveness_check_finality();
+}
+
+static void schedule_return(struct loss loss)
+{
+	if (!loss.gone || loss.return_delay == 0)
+		return;
+	returning = &hosts[__builtin_ctz(loss.gone)];
+	returns_schedule(returning, loss.return_delay);
+}
+
+static void check_return(void)
+{
+	if (returning)
+		note(returns_check(returning) ? "return with abandoned blocks"
+					      : "return");
+	returning = NULL;
 }
 
 /* --- The losses --- */
@@ -174,7 +194,10 @@ void losses_replace_disks(struct loss loss)
 	}
 	if (is_tolerated)
 		resume_after_lost_logs(loss.disks);
+	else
+		schedule_return(loss);
 	check_outcome(first);
+	check_return();
 }
 
 static bool has_any_certificate(uint64_t height)
@@ -182,7 +205,8 @@ static bool has_any_certificate(uint64_t height)
 	const struct store_key key = key_checkpoint(height);
 
 	EACH_NODE (h) {
-		if (h->node && blockstore_has(h->node->store, &key))
+		if (h->is_enabled && h->node &&
+		    blockstore_has(h->node->store, &key))
 			return true;
 	}
 	return false;
@@ -195,7 +219,7 @@ static void waive_lost_certificates(const struct host *source, uint64_t height)
 	unsigned voters = host_bit(source);
 
 	EACH_NODE (h) {
-		if (h->node && commit_base(h->node) == 0)
+		if (h->is_enabled && h->node && commit_base(h->node) == 0)
 			voters |= host_bit(h);
 	}
 	if (!source->node || oracle_is_quorum(voters))
@@ -219,6 +243,8 @@ void losses_roll_back(struct loss loss)
 	const uint64_t height = back_up(source);
 
 	validators |= oracle_validator_hosts();
+	if (loss.is_gone_early)
+		cut_power(loss.gone);
 	if (loss.leaver) {
 		growth_leave(loss.leaver);
 		AWAIT(!oracle_is_validator(loss.leaver), MINUTE);
@@ -230,6 +256,7 @@ void losses_roll_back(struct loss loss)
 	cut_power(EVERYBODY);
 	oracle.may_lose_from = height + 1;
 	task_sleep(10 * SECOND + sim_below(2 * MINUTE));
+	schedule_return(loss);
 	EACH_NODE (h) {
 		if (!(validators & ~loss.gone & host_bit(h)))
 			continue;
@@ -242,6 +269,7 @@ void losses_roll_back(struct loss loss)
 	check_outcome(source);
 	waive_lost_certificates(source, height);
 	restart_observers(loss.gone);
+	check_return();
 }
 
 /* An observer whose last block is not provable counts as lost, once the
@@ -318,12 +346,16 @@ static unsigned any_of(unsigned members)
 static void roll_back_at_random(struct loss loss)
 {
 	const unsigned present = oracle_validator_hosts() & ~loss.gone;
+	const unsigned leaver = host_bit(&hosts[TWINNED]);
 
 	for (uint64_t i = sim_below(3); i > 0; i--)
 		loss.forgotten |= any_of(present);
-	if (!loss.gone && present != host_bit(&hosts[TWINNED]) &&
-	    oracle_is_validator(&hosts[TWINNED]) && sim_one_in(3))
+	if ((present & leaver) && present != leaver &&
+	    (!loss.gone || oracle_is_quorum(present & ~leaver) ||
+	     oracle.validators.count > FOUNDERS) &&
+	    sim_one_in(3))
 		loss.leaver = &hosts[TWINNED];
+	loss.is_gone_early = !loss.leaver && sim_one_in(4);
 	losses_roll_back(loss);
 }
 
@@ -332,12 +364,17 @@ void losses_inject(bool may_lose_blocks)
 	liveness_check_signing();
 
 	const unsigned validators = oracle_validator_hosts();
-	struct loss loss = {any_of(validators >> ARCHIVES << ARCHIVES)};
+	struct loss loss = {.gone = any_of(validators >> ARCHIVES << ARCHIVES)};
 
 	if (sim_one_in(4) || !oracle_is_quorum(~loss.gone))
 		loss.gone = 0;
 	if (loss.gone)
 		note("lost validator");
+	/* The operators confirm after about half a minute. */
+	if (loss.gone && !sim_one_in(4))
+		loss.return_delay =
+			sim_one_in(3) ? 1 + sim_below(MINUTE)
+				      : 40 * SECOND + sim_below(2 * MINUTE);
 
 	const unsigned others = validators & ~loss.gone & ~host_bit(hosts);
 

@@ -9,7 +9,11 @@
 #include "tests/nodesim/host.h"
 
 struct loss {
-	unsigned gone;	     /* validators that never return */
+	unsigned gone; /* validators that are absent during the recovery */
+	/* If not 0, the absent validator boots unchanged, this long after the
+	 * recovery has begun. */
+	uint64_t return_delay;
+	bool is_gone_early;  /* it stops just after the backup of a rollback */
 	unsigned disks;	     /* validators that keep only their keys */
 	unsigned forgotten;  /* validators that keep their sign logs in a
 				rollback */

@@ -35,6 +35,11 @@ const struct vote_times *oracle_vote(uint32_t proposal)
 	return &votes[proposal];
 }
 
+bool oracle_has_block(uint64_t height, const struct hash *digest)
+{
+	return hash_equal(&blocks[height].digest, digest);
+}
+
 bool oracle_is_checkpoint(uint64_t height)
 {
 	return blocks[height].is_checkpoint && !blocks[height].is_waived;
@@ -114,8 +119,6 @@ static void record_block(struct ledger *l, const struct ledger_update *up)
 	oracle.validators = *governance_validators(g, epoch);
 	oracle.has_next_validators =
 		governance_validators(g, epoch + 1) != NULL;
-	oracle.lost.is_recorded |= gap_last(g).from_ms <= oracle.lost.from_ms &&
-				   gap_last(g).until_ms >= oracle.lost.until_ms;
 	record_votes(g);
 	sealed_on_block(g, &up->block);
 	for (size_t i = 0; i < up->result_count; i++)
@@ -139,7 +142,6 @@ static void abandon_blocks(uint64_t first)
 	sim_log("blocks %" PRIu64 " to %" PRIu64 " are lost", first,
 		oracle.height);
 	oracle.lost.height = first;
-	oracle.lost.is_recorded = false;
 	oracle.lost.from_ms = blocks[first].time_ms;
 	oracle.lost.until_ms = blocks[oracle.height].time_ms;
 	for (; oracle.height >= first; oracle.height--)

@@ -25,7 +25,6 @@ struct oracle {
 	struct {
 		uint64_t height;	    /* of the first lost block, or 0 */
 		uint64_t from_ms, until_ms; /* of the first and the last */
-		bool is_recorded; /* as a gap, which a later gap may replace */
 	} lost;
 };
 extern struct oracle oracle;
@@ -35,6 +34,7 @@ struct vote_times {
 	uint64_t planned_end_ms, closed_ms;
 };
 const struct vote_times *oracle_vote(uint32_t proposal);
+bool oracle_has_block(uint64_t height, const struct hash *digest);
 bool oracle_is_checkpoint(uint64_t height);
 /* Stop requiring a certificate for this height. */
 void oracle_waive_checkpoint(uint64_t height);

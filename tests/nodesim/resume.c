@@ -79,11 +79,13 @@ static void wipe_validators_ahead(void)
 	uint64_t lowest = UINT64_MAX;
 
 	EACH_NODE (h) {
-		if (h->node && commit_durable_height(h->node) < lowest)
+		if (h->is_enabled && h->node &&
+		    commit_durable_height(h->node) < lowest)
 			lowest = commit_durable_height(h->node);
 	}
 	EACH_NODE (h) {
-		if (h->node && commit_durable_height(h->node) > lowest) {
+		if (h->is_enabled && h->node &&
+		    commit_durable_height(h->node) > lowest) {
 			host_stop(h);
 			operator_wipe(h, true);
 			operator_replace_sign_log(h, false);

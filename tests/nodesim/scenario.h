@@ -19,7 +19,7 @@ struct directed_test {
 	const char *name;
 	void (*run)(void);
 };
-#define DIRECTED_TESTS_MAX 256u
+#define DIRECTED_TESTS_MAX 512u
 extern struct directed_test directed_tests[DIRECTED_TESTS_MAX];
 extern size_t directed_test_count;
 
