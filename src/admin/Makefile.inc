@@ -1,7 +1,6 @@
 noinst_LIBRARIES += libadmin.a
 libadmin_a_SOURCES = \
 	src/admin/admin.h \
-	src/admin/advice.h \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
 	src/admin/json/belenios.c src/admin/json/belenios.h \

@@ -398,6 +398,7 @@ struct admin_submit_result {
 	enum err refused; /* not ERR_OK: not admitted; what follows is void */
 	uint32_t retry_after_ms;
 	const char *text; /* context of the refusal; NULL for none */
+	const char *hint; /* as in struct err_text */
 	uint64_t height;  /* these four only after ADMIN_WAIT_FINALIZED */
 	uint32_t index;
 	uint32_t code;	   /* enum err of the outcome */

@@ -1,5 +1,4 @@
 /* Transactions on their way: who waits for which, and for how long. */
-#include "admin/advice.h"
 #include "admin/server/server.h"
 
 #include "admin/json/json.h"
@@ -210,13 +209,6 @@ static void answer(struct admin_conn *c, const struct pending *p,
 void admin_submit_done(struct admin_server *server, uint64_t ticket,
 		       const struct admin_submit_result *result)
 {
-	admin_submit_done_advising(server, ticket, result, NULL);
-}
-
-void admin_submit_done_advising(struct admin_server *server, uint64_t ticket,
-				const struct admin_submit_result *result,
-				const char *hint)
-{
 	struct err_text text = {""};
 	struct pending done;
 	enum err refused;
@@ -228,7 +220,7 @@ void admin_submit_done_advising(struct admin_server *server, uint64_t ticket,
 		return;
 	refused = server_judge_unknown(server, result->refused, &text);
 	if (refused && refused == result->refused)
-		rpc_refuse(done.conn, &done.id, result, hint);
+		rpc_refuse(done.conn, &done.id, result, result->hint);
 	else if (refused)
 		rpc_fail(done.conn, &done.id, refused, text.text,
 			 result->retry_after_ms);

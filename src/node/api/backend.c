@@ -1,7 +1,6 @@
 /* The admin socket's questions, answered from the node's parts. */
 #include "node/state.h"
 
-#include "admin/advice.h"
 #include "bridge/bridge.h"
 #include "node/api/backend.h"
 #include "base/arena.h"
@@ -375,6 +374,7 @@ void backend_answer(void *context, uint64_t ticket,
 		.refused = outcome->refused,
 		.retry_after_ms = outcome->retry_after_ms,
 		.text = outcome->text,
+		.hint = outcome->hint,
 		.height = outcome->height,
 		.index = outcome->index,
 		.code = outcome->code,
@@ -386,8 +386,7 @@ void backend_answer(void *context, uint64_t ticket,
 	else if (own_txs_is_ticket(ticket))
 		own_txs_answer(n->own_txs, outcome, ticket);
 	else
-		admin_submit_done_advising(n->admin, ticket, &result,
-					   outcome->hint);
+		admin_submit_done(n->admin, ticket, &result);
 }
 
 /* --- Stored blocks and transactions --- */
