@@ -200,6 +200,32 @@ DIRECTED_TEST(return_to_validators_that_restart)
 	expect_unharmed(FOUNDERS);
 }
 
+/* The operator skips the step that replaces the sign log, while the new history
+ * is still short. */
+static void return_with_old_log(uint64_t lost, bool is_full)
+{
+	start_and_back_up(PROTOCOL_VERSION, FOUNDERS);
+	for (const uint64_t end = oracle.height + lost; oracle.height < end;)
+		finalise(hosts, 1);
+	restore(FOUNDERS, host_bit(ABSENT));
+	finish_rollback();
+	operator_wipe(ABSENT, is_full);
+	returns_schedule(ABSENT, 0);
+	make_blocks(lost + 20);
+	returns_check(ABSENT);
+	expect_unharmed(FOUNDERS);
+}
+
+DIRECTED_TEST(return_after_a_full_wipe_with_the_old_sign_log)
+{
+	return_with_old_log(60, true);
+}
+
+DIRECTED_TEST(return_after_state_sync_with_the_old_sign_log)
+{
+	return_with_old_log(60, false);
+}
+
 /* --- Before the marked block --- */
 
 static uint64_t prepare_confirmations(uint32_t protocol)

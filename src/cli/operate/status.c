@@ -129,7 +129,7 @@ static void show_signing(const json_t *s)
 		printf("signing   no%s",
 		       note[0] ? ""
 			       : ": this node is an observer, not a validator");
-	else if (!json_get_flag(s, "synced"))
+	else if (!json_get_flag(s, "synced") && !note[0])
 		printf("signing   paused until in sync, at consensus view %s "
 		       "(double-sign protection on)",
 		       show_thousands(json_get_text(s, "view")));

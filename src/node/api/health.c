@@ -136,6 +136,8 @@ static bool keeps_missing_blocks(const struct node *n)
  * would sign. */
 static const char *note_of(const struct node *n)
 {
+	if (n->recovery.is_outvoted)
+		return RECOVERY_OUTVOTED;
 	return peer_health_has_duplicate(n)
 		       ? "another process uses this node's key; stop the copy, "
 			 "as the row identity of bcai-gov health describes"
@@ -550,6 +552,8 @@ enum err health_is_whole(const struct node *n, struct err_text *text)
 {
 	if (sync_is_whole(n))
 		return ERR_OK;
+	if (n->recovery.is_outvoted)
+		return err_set(text, ERR_NOT_READY, RECOVERY_OUTVOTED);
 	if (n->sync.target <= commit_durable_height(n))
 		return err_set(text, ERR_NOT_READY,
 			       "not found on this node, which may be behind: "

@@ -588,6 +588,8 @@ void drive_event(struct node *n, struct consensus_event *ev)
 	ev->is_confirmed = n->recovery.saved.is_confirmed;
 	e = consensus_step(n->consensus, ev, &up);
 	(void)e; /* Among the judgements, if it is worth a word. */
+	if (rollback_discards_log(n, ev->kind == CONSENSUS_IMPORTED))
+		return;
 	if (n->signed_before.list && node_is_validator(n) &&
 	    consensus_is_recovered(n->consensus))
 		node_forget_records(n);

@@ -137,6 +137,14 @@ static bool check_other_validators(const struct node *n,
 		if (quarantine_conflict(n, key) == 0)
 			continue;
 		out->is_warning = true;
+		if (rollback_end_ms(n) == 0)
+			return row(out, true,
+				   "validator %s has another history, although "
+				   "this node knows no rollback; keep that "
+				   "validator's data, and check whether "
+				   "\"bcai-gov health\" reports lost history "
+				   "on the other validators",
+				   label_of_key(label, n, key));
 		return row(out, true,
 			   "validator %s has another history, and is ignored; "
 			   "if it missed a rollback, its operator must "

@@ -23,7 +23,7 @@ struct quarantined {
 	bool is_admitted;
 
 	struct {
-		uint64_t height, epoch, view;
+		uint64_t height;
 		struct hash digest;
 		enum { TIP_NONE, TIP_UNCOMPARED, TIP_OWN, TIP_OTHER } state;
 		uint64_t time_ms; /* of the block, in state TIP_OWN */
@@ -195,6 +195,14 @@ static bool may_admit(const struct node *n, const struct quarantined *p)
 	       clock_mono_ms() >= p->up_ms + HOLD_MS;
 }
 
+/* A peer that has shown an old block may have sent abandoned certificates, even
+ * if it follows the new history a moment later. */
+static bool may_keep_messages(const struct node *n, const struct quarantined *p)
+{
+	return is_validator(n, p) && p->conflict == 0 &&
+	       p->tip.state != TIP_OWN;
+}
+
 /* A delivered message can get the peer banned, which frees `p`. */
 static void review(struct node *n, struct quarantined *p)
 {
@@ -207,7 +215,8 @@ static void review(struct node *n, struct quarantined *p)
 		next_epoch_buffer_give(&p->held, receive_message, n);
 		return;
 	}
-	if (p->conflict > 0 || clock_mono_ms() >= p->held_since_ms + HOLD_MS)
+	if (!may_keep_messages(n, p) ||
+	    clock_mono_ms() >= p->held_since_ms + HOLD_MS)
 		next_epoch_buffer_forget(&p->held);
 	request_comparison(n, p);
 }
@@ -244,16 +253,6 @@ bool quarantine_is_level(const struct node *n, const struct public_key *peer)
 
 	return p && p->tip.state == TIP_OWN &&
 	       p->tip.height >= commit_durable_height(n);
-}
-
-bool quarantine_has_reached(const struct node *n, const struct public_key *peer,
-			    uint64_t view)
-{
-	const struct quarantined *p = find(n, peer);
-
-	return p && (p->tip.epoch == n->voters.epoch
-			     ? p->tip.view >= view
-			     : p->tip.epoch > n->voters.epoch);
 }
 
 uint64_t quarantine_conflict(const struct node *n,
@@ -297,7 +296,7 @@ bool quarantine_holds(struct node *n, const struct public_key *peer,
 		return !p;
 	if (p->held.count == 0)
 		p->held_since_ms = clock_mono_ms();
-	if (p->conflict > 0 || !is_validator(n, p) ||
+	if (!may_keep_messages(n, p) ||
 	    !next_epoch_buffer_keep(&p->held, peer, kind, body, BUFFER_SHARES))
 		log_debug(NET,
 			  "dropped a %s message: its sender has not shown "
@@ -356,8 +355,6 @@ void quarantine_on_tip(struct node *n, const struct public_key *peer,
 	if (!p || (tip->height > 0 && hash_is_zero(&tip->digest)))
 		return;
 	p->tip.height = tip->height;
-	p->tip.epoch = tip->epoch;
-	p->tip.view = tip->view;
 	p->tip.digest = tip->digest;
 	p->tip.state = TIP_UNCOMPARED;
 	review(n, p);

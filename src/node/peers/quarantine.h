@@ -36,9 +36,6 @@ bool quarantine_holds(struct node *n, const struct public_key *peer,
 bool quarantine_admits(const struct node *n, const struct public_key *peer);
 /* Whether the peer's last block is this node's last block. */
 bool quarantine_is_level(const struct node *n, const struct public_key *peer);
-/* Whether the peer's last block is from that view of this epoch, or later. */
-bool quarantine_has_reached(const struct node *n, const struct public_key *peer,
-			    uint64_t view);
 /* A height at which the peer has another block, or 0. */
 uint64_t quarantine_conflict(const struct node *n,
 			     const struct public_key *peer);

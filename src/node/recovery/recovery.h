@@ -20,7 +20,6 @@
 #ifndef BCAI_NODE_RECOVERY_RECOVERY_H
 #define BCAI_NODE_RECOVERY_RECOVERY_H
 
-#include "base/lasting.h"
 #include "consensus/electorate.h"
 #include "governance/authority/gap.h"
 #include "net/net.h"
@@ -65,7 +64,6 @@ struct recovery_state {
 	bool is_outvoted; /* history_is_outvoted, as of the last tick */
 	struct history_gap earlier_gap; /* see gap_notice.h */
 	struct rollback_state rollback;
-	struct lasting abandoned_votes;
 };
 
 /* Call before the sign log is opened. */

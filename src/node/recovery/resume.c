@@ -91,7 +91,8 @@ static void describe_waiting_peers(const struct node *n, char *out)
 	for (uint32_t i = 0; i < n->voters.count; i++) {
 		const struct public_key *key = &n->voters.voters[i].key;
 
-		if (waits_for_operator(
+		if (quarantine_conflict(n, key) == 0 &&
+		    waits_for_operator(
 			    peer_reports_of(n, key).report.absence) &&
 		    ++count <= LISTED_PEERS_MAX)
 			diagnosis_append(out, "%s %s",
@@ -179,7 +180,9 @@ void recovery_report(void *node, struct recovery_report *out)
 	const uint32_t waited_s =
 		is_alone || evidence == DOUBT_LATER_SET ? r->still_s : r->up_s;
 
-	*out = (struct recovery_report){.evidence = evidence, .risk = d.risk};
+	*out = (struct recovery_report){.evidence = evidence,
+					.risk = r->is_outvoted ? RISK_NONE
+							       : d.risk};
 	if (evidence == DOUBT_NONE && history_conflict(n) > 0)
 		diagnosis_append(out->text,
 				 "the validators have another block %" PRIu64
@@ -202,7 +205,8 @@ void recovery_report(void *node, struct recovery_report *out)
 		out->is_pending |= is_replaying(n);
 		return;
 	}
-	recovery_list_silent(n, out);
+	if (!r->is_outvoted)
+		recovery_list_silent(n, out);
 	out->is_pending |= waited_s < RECOVERY_LISTEN_S;
 	out->obstacle = find_obstacle(n, out);
 	/* Consensus is about to resume. */

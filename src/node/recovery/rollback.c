@@ -3,7 +3,6 @@
 #include "base/clock.h"
 #include "base/log.h"
 
-#include <inttypes.h>
 #include <sys/param.h>
 
 /* The time in which the other votes for a new block normally arrive. */
@@ -44,19 +43,20 @@ static const struct block_header *new_block(const struct node *n)
  * that block may be finalised elsewhere, unless more than f of the weight will
  * never sign FINALIZE for it. That holds for validators with the lost blocks,
  * and for this node if it takes them before it has signed. */
-static bool is_abandoned(struct node *n, const struct public_key *peer,
-			 const struct synced_run *run)
+bool rollback_permits_import(struct node *n, const struct public_key *peer,
+			     const struct hash *first,
+			     const struct block_header *last)
 {
 	const struct block_header *own = new_block(n);
 	const int voter = electorate_find(&n->voters, peer);
 	struct rollback_state *s = &n->recovery.rollback;
 
-	if (!own || run->headers[run->count - 1].time_ms >=
-			    MIN(own->time_ms, rollback_end_ms(n)))
-		return false;
-	if (!hash_equal(&s->offered, &run->digests[0]))
-		*s = (struct rollback_state){.offered = run->digests[0],
-					     .offered_ms = clock_mono_ms()};
+	if (!own || last->time_ms >= MIN(own->time_ms, rollback_end_ms(n)))
+		return true;
+	if (!hash_equal(&s->offered, first))
+		*s = (struct rollback_state){.offered = *first,
+					     .offered_ms = clock_mono_ms(),
+					     .discards_log = s->discards_log};
 	if (voter >= 0)
 		voter_set_add(&s->suppliers, (uint32_t)voter);
 
@@ -66,53 +66,37 @@ static bool is_abandoned(struct node *n, const struct public_key *peer,
 	    consensus_last_own_finalize(n->consensus) ==
 		    consensus_root(n->consensus)->view)
 		voter_set_add(&against, n->me);
-	return electorate_weight(&n->voters, &against) <=
+	return electorate_weight(&n->voters, &against) >
 	       electorate_faulty(&n->voters);
 }
 
-static bool contradicts_certificates(const struct consensus *c,
-				     const struct synced_run *run)
+/* A vote after the last finalised block is always for a descendant of that
+ * block, so the vote for an older block belongs to another history. */
+static bool has_abandoned_vote(const struct node *n)
 {
-	for (size_t i = 0; i < run->count; i++) {
-		const struct certificate *held = consensus_certificate(
-			c, VOTE_NOTARIZE, run->headers[i].view);
+	const struct consensus_root *root = consensus_root(n->consensus);
+	const struct block_header *h = consensus_last_supported(n->consensus);
 
-		if (held && !hash_equal(&held->what.digest, &run->digests[i]))
-			return true;
-	}
-	return consensus_certificate(c, VOTE_NULLIFY, run->certified_view);
+	return h && (h->time_ms < root->time_ms || h->height <= root->height);
 }
 
-/* A validator that missed a rollback may have no abandoned block, but still
- * have abandoned certificates. It would pass them on once its peers admit it,
- * so it follows only when the new history has passed their views. */
-static bool would_keep_abandoned_votes(struct node *n,
-				       const struct public_key *peer,
-				       const struct synced_run *run)
+/* Consensus would pass on the log's certificates, and peers admit this node
+ * once it has their blocks. A new log is safe, because the node then recovers
+ * its votes of this history from the other validators. */
+bool rollback_discards_log(struct node *n, bool has_imported)
 {
-	const struct block_header *last = &run->headers[run->count - 1];
-	const uint64_t view = consensus_view(n->consensus);
+	struct recovery_state *r = &n->recovery;
 
-	if (rollback_is_pending(n) || block_seals(last) || last->view >= view ||
-	    quarantine_has_reached(n, peer, view) ||
-	    !contradicts_certificates(n->consensus, run))
-		return false;
-	if (lasting_is_due(&n->recovery.abandoned_votes, clock_mono_ms()))
-		log_warn(NODE,
-			 "keys/sign.log has votes that a rollback has "
-			 "abandoned, so this node follows the network only "
-			 "from view %" PRIu64 " on; to follow sooner, stop it "
-			 "and run \"bcai-gov key recover-sign-log --replace\"",
-			 view);
+	/* Only these steps reveal the log's votes. A vote that a peer replays
+	 * must not cause a restart. */
+	if (r->rollback.discards_log ||
+	    !(has_imported || n->signed_before.list) || !has_abandoned_vote(n))
+		return r->rollback.discards_log;
+	log_warn(NODE, "keys/sign.log has votes of an abandoned history; "
+		       "restarting with a new sign log");
+	r->rollback.discards_log = r->restarts = r->saved.replaces_log = true;
+	recovery_save(n);
 	return true;
-}
-
-bool rollback_permits_import(struct node *n, const struct public_key *peer,
-			     const struct synced_run *run)
-{
-	return !node_is_validator(n) ||
-	       (!is_abandoned(n, peer, run) &&
-		!would_keep_abandoned_votes(n, peer, run));
 }
 
 /* One operator's word does not prove that a later validator set has stopped,

@@ -18,14 +18,7 @@ struct rollback_state {
 	struct hash offered;
 	uint64_t offered_ms; /* monotonic; of the first offer */
 	struct voter_set suppliers;
-};
-
-/* Verified blocks from block sync that extend this node's chain. */
-struct synced_run {
-	const struct block_header *headers;
-	const struct hash *digests;
-	size_t count;
-	uint64_t certified_view; /* of the finalization */
+	bool discards_log;
 };
 
 /* The end of the last gap that this node knows, or 0. Blocks of this time or
@@ -34,9 +27,15 @@ uint64_t rollback_end_ms(const struct node *n);
 /* Whether the node knows a gap, but no block after it. Conflicting votes are
  * then to be expected, and prove no fault. */
 bool rollback_is_pending(const struct node *n);
-/* Whether the node may import the run. Counts the peer as a supplier. */
+/* Whether the node may import verified blocks that extend its chain. Counts the
+ * peer as a supplier. */
 bool rollback_permits_import(struct node *n, const struct public_key *peer,
-			     const struct synced_run *run);
+			     const struct hash *first,
+			     const struct block_header *last);
+/* Call after each step of consensus. Returns true if the sign log belongs to an
+ * abandoned history, so that the output must be dropped. The node then restarts
+ * with a new log. */
+bool rollback_discards_log(struct node *n, bool has_imported);
 /* Epoch proofs count only if their epoch ended at this time or later. */
 uint64_t rollback_proofs_from_ms(const struct node *n);
 

@@ -835,10 +835,8 @@ static bool still_follows(const struct node *n, const struct import *im)
 
 static bool may_import(struct node *n, const struct import *im)
 {
-	const struct synced_run run = {im->headers, im->digests, im->count,
-				       im->certificate.what.view};
-
-	return rollback_permits_import(n, &im->peer, &run);
+	return rollback_permits_import(n, &im->peer, &im->digests[0],
+				       &im->headers[im->count - 1]);
 }
 
 static void on_checked(void *context, enum err e, const struct err_text *text)

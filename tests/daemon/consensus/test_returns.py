@@ -5,7 +5,8 @@ import shutil
 import pytest
 
 from lib.backups import at
-from lib.faults import nobody_contradicts, signs
+from lib.daemon_log import expect_logged
+from lib.faults import nobody_contradicts, signs, wait_signing
 from lib.network import wait_until
 from lib.truth.reports import command
 
@@ -82,7 +83,7 @@ def expect_harmless_return(absent, validators, payments):
     height = absent.status()["height"]
     pay(validators[0], payments)
     assert health(absent)[0] != 0 and not signs(absent) and absent.status()["height"] == height
-    assert REJOIN in health(validators[0])[1]
+    assert REJOIN in command(absent, "status")[1] and REJOIN in health(validators[0])[1]
     for node in validators:
         assert signs(node) and resume(node, "--dry-run")["evidence"] == "none"
         assert node.rpc("evidence.list")["evidence"] == []
@@ -111,6 +112,21 @@ def test_return_after_rollbacks(context, rollbacks):
     expect_harmless_return(absent, present, 25)
     rejoin(net, context, absent)
     assert REJOIN not in health(present[0])[1]
+
+
+def test_return_after_a_wipe_with_the_old_sign_log(context):
+    """The operator skips a step. The node replaces the log before it passes on a certificate."""
+    net = start_network(context, 4)
+    *present, absent = net.nodes
+    backup = back_up(net, context)
+    pay(absent, 25)
+    roll_back(net, backup, present)
+    at(net, absent.folder)("db", "wipe", "--yes")
+    absent.start(ready=False)
+    expect_logged(absent.log, "restarting with a new sign log")
+    pay(present[0], 30)
+    wait_signing(absent)
+    nobody_contradicts(net)
 
 
 @pytest.mark.slow
