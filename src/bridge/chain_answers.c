@@ -602,6 +602,18 @@ bool mainchain_relay(struct mainchain *m, uint64_t chain, enum chain_kind kind,
 	return true;
 }
 
+static enum err refuse_settled(const struct chain_batch *b,
+			       struct err_text *text)
+{
+	if (b->settled.outcome != CHAIN_FAILED || b->proposal == 0)
+		return err_set(text, ERR_CHAIN_SETTLED,
+			       "the chain batch is settled on the chain");
+	err_set(text, ERR_CHAIN_SETTLED,
+		"the chain batch has failed permanently");
+	return err_advise(text, ERR_CHAIN_SETTLED,
+			  "the decision needs a new proposal and a new vote");
+}
+
 /* What is settled is sent again only when the chain has lost it. */
 static enum err find_task(struct chain_task **out, struct bridge_chain *c,
 			  uint64_t nonce, struct err_text *text)
@@ -611,12 +623,7 @@ static enum err find_task(struct chain_task **out, struct bridge_chain *c,
 
 	if (b && b->settled.outcome != CHAIN_PENDING) {
 		if (!c->lost || nonce < c->lost_nonce)
-			return err_set(text, ERR_CHAIN_SETTLED,
-				       "the chain batch %s",
-				       b->settled.outcome == CHAIN_FAILED &&
-						       b->proposal != 0
-					       ? "has failed permanently"
-					       : "is settled on the chain");
+			return refuse_settled(b, text);
 		*out = task_of_lost(c, b, text);
 		return *out ? ERR_OK : ERR_NOT_READY;
 	}

@@ -151,7 +151,8 @@ static json_t *refusal_value(enum err e, const struct err_text *text)
 	json_put(o, "code", json_integer(e));
 	json_put(o, "name", json_string(error_name(e)));
 	json_put(o, "message", json_text(text->text, strlen(text->text)));
-	json_put(o, "hint", json_string(error_info(e)->hint));
+	json_put(o, "hint",
+		 json_string(text->hint ? text->hint : error_info(e)->hint));
 	return o;
 }
 
