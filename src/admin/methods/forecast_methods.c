@@ -138,9 +138,11 @@ static enum err read_plan(struct vote_plan *plan, struct rpc_call *call,
 	if (actions_check_form(&plan->actions, NULL))
 		return err_set(&call->text, ERR_RPC_PARAMS,
 			       "\"actions\" are not valid actions");
-	return actions_check(&plan->actions, plan->type, protocol, &call->text)
-		       ? ERR_ACTION_NOT_ALLOWED
-		       : ERR_OK;
+	/* meeting.forecast is released with a result for any valid actions. */
+	if (!plan->is_item &&
+	    actions_check(&plan->actions, plan->type, protocol, &call->text))
+		return ERR_ACTION_NOT_ALLOWED;
+	return ERR_OK;
 }
 
 static enum err forecast(struct rpc_call *call, const struct preview *preview,

@@ -13,7 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RETRY_STEPS 10U
+/* The search for a retry date reads every account in each step, and anybody can
+ * request it, so a large community gets fewer steps and a later date. */
+#define RETRY_STEPS_MAX 10U
+#define RETRY_READS_MAX (RETRY_STEPS_MAX * 4096U)
 
 const char *vote_obstacle_name(uint32_t obstacle)
 {
@@ -462,7 +465,9 @@ static uint64_t find_retry_ms(const struct governance *g,
 	if (settled_ms <= opens_ms ||
 	    !is_clear_after(g, plan, now_ms, clear_ms))
 		return 0;
-	for (uint32_t i = 0; i < RETRY_STEPS; i++) {
+	for (uint64_t step = 1; step <= RETRY_STEPS_MAX &&
+				step * g->accounts.count <= RETRY_READS_MAX;
+	     step++) {
 		const uint64_t wait_ms =
 			blocked_ms + (clear_ms - blocked_ms) / 2;
 

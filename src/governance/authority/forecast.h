@@ -27,7 +27,8 @@ enum vote_obstacle {
 /* NULL for VOTE_OBSTACLE_NONE and for an unknown number. */
 const char *vote_obstacle_name(uint32_t obstacle);
 
-/* A vote that has not been submitted. Its actions have passed actions_check. */
+/* A vote that has not been submitted. Its actions have passed
+ * actions_check_form. */
 struct vote_plan {
 	enum proposal_type type;
 	enum privacy privacy;
@@ -42,8 +43,8 @@ struct vote_forecast {
 	struct proposal vote;
 	enum vote_obstacle obstacle;
 	/* Only for a plan: an opening without the obstacle, or 0 if waiting
-	 * does not help. The first such time is at most a thousandth of the
-	 * probation earlier. */
+	 * does not help. With up to 4,096 accounts, the first such time is at
+	 * most a thousandth of the probation earlier. */
 	uint64_t retry_ms;
 	/* Only for a submitted election: it is cancelled unless somebody
 	 * stands. */

@@ -141,7 +141,6 @@ void thresholds_require(const struct governance *g, const struct entry *e,
 
 	contents_actions(e, &actions, storage);
 	require_for(g, &actions, p);
-	assert(p->rules.further.count == 0 || thresholds_may_have_record(p));
 }
 
 unsigned thresholds_raised(const struct governance *g, enum proposal_type type,

@@ -144,9 +144,17 @@ void submission_schedule(const struct governance *g, struct entry *e,
 	terms_adapt_rules(g, &e->p);
 }
 
+/* A forecast can break this, because it also takes actions that the type
+ * forbids. */
+static bool has_storable_thresholds(const struct proposal *p)
+{
+	return p->rules.further.count == 0 || thresholds_may_have_record(p);
+}
+
 void plan_voting(struct governance *g, struct entry *e, uint64_t time_ms)
 {
 	submission_classify(g, e);
+	assert(has_storable_thresholds(&e->p));
 	office_call(g, e);
 	submission_schedule(g, e, time_ms);
 	if (e->p.ratifies == 0 && e->p.conditions.run_off_of == 0 &&
@@ -213,6 +221,7 @@ static void open_voting(struct governance *g, struct entry *e, uint64_t height,
 	if (outage_postpone(g, e) || continue_census(g))
 		return;
 	opening_fix_rules(g, e, &p, time_ms);
+	assert(has_storable_thresholds(&p));
 	p.snapshot_height = height;
 	p.snapshot_epoch = power_snapshot_epoch(g);
 	proposal_snapshot(&snapshot, &p);

@@ -615,14 +615,14 @@ static void add_notice(struct news *n, struct buffer *out, const json_t *m)
 	add_entry(n, out, &entry);
 }
 
-/* A postponement is one message, so its cancellation waits for the new notice.
+/* A postponement is one mail, so its cancellation waits for the new notice.
  * It does not wait within a day of the old start. */
 static bool awaits_notice(const struct news *n, const json_t *m)
 {
 	const uint64_t waited_ms =
 		clock_span_ms(json_get_number(m, "ended_ms"), n->now_ms);
 
-	if (n->reader && waited_ms < CALL_WAIT_MS)
+	if (waited_ms < CALL_WAIT_MS)
 		return true;
 	return json_get_number(m, "postponed_to") > 0 &&
 	       waited_ms < APPROVAL_WAIT_MS &&
@@ -645,11 +645,12 @@ static void add_cancellation(struct news *n, struct buffer *out,
 				: w->was_planned,
 		.deadline_ms = json_get_number(m, "starts_ms"),
 	};
+	const bool is_mail = n->reader != NULL;
 
 	if (json_get_number(m, "announced_ms") == 0 ||
-	    json_get_flag(m, "postponed"))
+	    (is_mail && json_get_flag(m, "postponed")))
 		return;
-	if (awaits_notice(n, m))
+	if (is_mail && awaits_notice(n, m))
 		json_array_extend(n->items, json_object_get(m, "items"));
 	else
 		add_entry(n, out, &entry);
