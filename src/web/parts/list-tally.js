@@ -4,7 +4,7 @@ import { fill, h } from "../lib/dom.js";
 import { isConcealed, misses, totalOf } from "../lib/figures.js";
 import { decimal, percent, share } from "../lib/format.js";
 import { lastTally, news } from "../lib/live.js";
-import { session } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
 import { CHOICES, weight } from "../lib/units.js";
 import { t } from "../lib/words.js";
 import { hiddenLine } from "./counts.js";
@@ -16,7 +16,7 @@ function verdict(tally) {
 	const { state, would_pass } = tally;
 	if (misses(tally) && ["voting", "rejected"].includes(state)) return t("trend.quorum");
 	if (state === "voting" && tally.attendance?.met === false) return `${t("short.title")}: ${t("tally.unmet")}`;
-	return state === "voting" && t(would_pass ? "trend.pass" : "trend.fail");
+	return state === "voting" && would_pass !== null && t(would_pass ? "trend.pass" : "trend.fail");
 }
 
 /** An election has no running result.
@@ -76,7 +76,19 @@ export class ListTally extends HTMLElement {
 		super();
 		this.className = "field";
 		this.proposal = tally.proposal;
-		fill(this, figures(tally));
+		this.show(tally);
+	}
+
+	/** Lists and events lack the forecast, so a passing trend of a roll vote waits for it.
+	 * @param {Tally} tally */
+	async show(tally) {
+		this.latest = tally;
+		const isDoubtful = tally.state === "voting" && tally.would_pass && tally.eligible.members_before_ms;
+		fill(this, figures(isDoubtful ? { ...tally, would_pass: this.canPass ?? null } : tally));
+		if (!isDoubtful || this.canPass !== undefined) return;
+		this.canPass = null;
+		this.canPass = await ask("tally.get", { proposal: this.proposal }).then(({ cannot_pass }) => !cannot_pass, () => null);
+		this.show(this.latest);
 	}
 
 	connectedCallback() {
@@ -89,7 +101,7 @@ export class ListTally extends HTMLElement {
 	}
 
 	handleEvent() {
-		if (lastTally?.proposal === this.proposal) fill(this, figures(lastTally));
+		if (lastTally?.proposal === this.proposal) this.show(lastTally);
 	}
 }
 customElements.define("gov-list-tally", ListTally);
