@@ -56,10 +56,9 @@ static enum err copy_item(struct rpc_call *call, struct agenda_copy *a,
 		    &item->actions, memory->actions,
 		    (struct bytes){memory->layout.data, memory->layout.size}))
 		return ERR_DATA_DAMAGED;
-	if (!postponement_moves_candidates(call_governance(call), p))
-		return ERR_OK;
-	return election_drop_candidates(memory->actions, &a->arena,
-					&item->actions, &call->text);
+	return postponement_copy_actions(&item->actions, memory->actions,
+					 &a->arena, call_governance(call), p,
+					 call_now_ms(call));
 }
 
 static void copy_free(struct agenda_copy *a)
@@ -162,7 +161,8 @@ static json_t *items_value(struct rpc_call *call, const struct meeting *m)
 			 json_boolean(item->may_have_run_off));
 		json_put(row, "may_withdraw", json_boolean(item->may_withdraw));
 		json_put(row, "moves_candidates",
-			 json_boolean(postponement_moves_candidates(g, p)));
+			 json_boolean(postponement_moves_candidates(
+				 g, p, call_now_ms(call))));
 		json_push(rows, row);
 	}
 	return rows;

@@ -69,21 +69,21 @@ static int add_item(struct cli *cli, struct agenda *a,
 }
 
 int agenda_copy_item(struct cli *cli, struct agenda *a, uint32_t number,
-		     bool with_candidates)
+		     const struct option_set *dropped)
 {
 	const struct cli_given copy = {.name = "copy", .number = number};
 	struct err_text text = {""};
 	const int failed = add_item(cli, a, &copy);
 
-	if (failed || with_candidates)
+	if (failed)
 		return failed;
 
 	struct payload_submit *item = &a->items[a->count - 1];
 	struct item_source *source = &a->sources[a->count - 1];
-	const enum err err = election_drop_candidates(
-		&source->action, &source->draft.arena, &item->actions, &text);
+	const enum err err =
+		election_drop_candidates(&item->actions, &source->action,
+					 &source->draft.arena, dropped, &text);
 
-	item->actions.list = &source->action;
 	return err ? cli_fail_code(cli, err, text.text) : CLI_EXIT_OK;
 }
 

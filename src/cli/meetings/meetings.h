@@ -34,9 +34,11 @@ struct agenda {
 	uint32_t count;
 };
 
-/* Append a verified copy of a proposal. Returns the exit code. */
+/* Append a verified copy of a proposal, and return the exit code. The election
+ * of an office omits the candidates in `dropped`, or all candidates if it is
+ * NULL. */
 int agenda_copy_item(struct cli *cli, struct agenda *a, uint32_t number,
-		     bool with_candidates);
+		     const struct option_set *dropped);
 void agenda_fini(struct agenda *a);
 /* Read --from and --until. */
 enum err agenda_read_window(struct cli *cli, struct payload_meeting *step,

@@ -90,18 +90,44 @@ static bool moves_candidates(const json_t *outlook, uint64_t proposal)
 	return false;
 }
 
+static struct option_set find_consents(struct cli *cli, uint32_t election,
+				       const char *consent)
+{
+	json_auto_t *found = rules_lookup(
+		cli, "election.get", cli_params_number("proposal", election));
+	const json_t *rows = json_object_get(found, "consents");
+	struct option_set set = {0};
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const uint64_t option = json_get_number(row, "option") - 1;
+
+		if (option < COUNT_OPTIONS_MAX &&
+		    strcmp(json_get_text(row, "consent"), consent) == 0)
+			option_set_put(&set, (uint32_t)option, true);
+	}
+	return set;
+}
+
 static int copy_agenda(struct postponing *x)
 {
 	const json_t *rows = json_object_get(x->meeting, "agenda");
 	int failed = CLI_EXIT_OK;
 
+	agenda_fini(&x->agenda);
+	memset(&x->agenda, 0, sizeof(x->agenda));
 	for (size_t i = 0; !failed && i < json_array_size(rows); i++) {
-		const uint64_t number =
-			json_get_number(json_array_get(rows, i), "proposal");
+		const json_t *row = json_array_get(rows, i);
+		const uint32_t number =
+			(uint32_t)json_get_number(row, "proposal");
+		struct option_set declined = {0};
 
-		failed =
-			agenda_copy_item(x->cli, &x->agenda, (uint32_t)number,
-					 !moves_candidates(x->outlook, number));
+		if (json_object_get(row, "election"))
+			declined = find_consents(x->cli, number, "declined");
+		failed = agenda_copy_item(x->cli, &x->agenda, number,
+					  moves_candidates(x->outlook, number)
+						  ? NULL
+						  : &declined);
 	}
 	return failed;
 }
@@ -119,10 +145,34 @@ static int read_outlook(struct postponing *x, bool checks_date)
 	return cli_call(x->cli, "meeting.outlook", params, &x->outlook);
 }
 
+/* The result borrows from `meeting`. */
+static struct payload_meeting call_of(const struct postponing *x,
+				      const json_t *meeting)
+{
+	const char *place = cli_option(x->cli, "place");
+	struct payload_meeting call = x->call;
+
+	call.step = MEETING_CALL;
+	call.title = cli_bytes(json_get_text(meeting, "title"));
+	call.place = cli_bytes(place ? place : json_get_text(meeting, "place"));
+	call.items = x->agenda.items;
+	call.item_count = x->agenda.count;
+	return call;
+}
+
+/* The node has checked the date and the agenda, but not the new place. */
+static int check_form(const struct postponing *x)
+{
+	const struct payload_meeting call = call_of(x, x->meeting);
+	struct err_text text = {""};
+	const enum err err = meeting_check_form(&call, &text);
+
+	return err ? cli_fail_code(x->cli, err, text.text) : CLI_EXIT_OK;
+}
+
 static int plan_call(struct postponing *x)
 {
 	struct cli *cli = x->cli;
-	const char *place = cli_option(cli, "place");
 	struct err_text text = {""};
 
 	if (!cli_option(cli, "from"))
@@ -133,27 +183,31 @@ static int plan_call(struct postponing *x)
 				       json_get_number(x->meeting, "starts_ms"),
 			       &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	x->call.step = MEETING_CALL;
-	x->call.place = cli_bytes(place);
 
 	int failed = read_outlook(x, true);
 
 	if (!failed)
 		failed = id_recipient(cli, json_get_text(x->meeting, "chair"),
 				      &x->call.chair);
-	return failed ? failed : copy_agenda(x);
+	if (!failed)
+		failed = copy_agenda(x);
+	return failed ? failed : check_form(x);
 }
 
+/* The candidates can have changed since the first check. */
 static int send_call(struct postponing *x)
 {
-	struct payload payload = {PAYLOAD_MEETING, .meeting = x->call};
-	json_auto_t *old = json_incref(x->meeting);
+	int failed = read_outlook(x, false);
 
-	payload.meeting.title = cli_bytes(json_get_text(old, "title"));
-	if (!cli_option(x->cli, "place"))
-		payload.meeting.place = cli_bytes(json_get_text(old, "place"));
-	payload.meeting.items = x->agenda.items;
-	payload.meeting.item_count = x->agenda.count;
+	if (!failed)
+		failed = copy_agenda(x);
+	if (failed)
+		return failed;
+
+	json_auto_t *old = json_incref(x->meeting);
+	const struct payload payload = {PAYLOAD_MEETING,
+					.meeting = call_of(x, old)};
+
 	return send_step(x, &payload);
 }
 
@@ -178,17 +232,21 @@ static int check_same_plan(const struct postponing *x)
 
 static bool has_consented(struct cli *cli, uint32_t election, uint32_t option)
 {
-	json_auto_t *found = rules_lookup(
-		cli, "election.get", cli_params_number("proposal", election));
-	const json_t *rows = json_object_get(found, "consents");
+	const struct option_set accepted =
+		find_consents(cli, election, "accepted");
 
-	for (size_t i = 0; i < json_array_size(rows); i++)
-		if (json_get_number(json_array_get(rows, i), "option") ==
-		    option + 1)
-			return strcmp(json_get_text(json_array_get(rows, i),
-						    "consent"),
-				      "accepted") == 0;
-	return false;
+	return option_set_has(&accepted, option);
+}
+
+/* `d` has no options unless the proposal elects an office. It borrows from
+ * `item`, which the caller releases with verified_proposal_fini. */
+static void read_candidates(struct cli *cli, struct election_definition *d,
+			    struct verified_proposal *item, uint32_t number)
+{
+	verified_proposal_init(item, number);
+	if (!verified_proposal_lookup(item, cli) ||
+	    !election_of_actions(d, &item->actions) || d->office == OFFICE_NONE)
+		d->option_count = 0;
 }
 
 /* The ledger cancels an election in which only the proposer has accepted. The
@@ -201,10 +259,7 @@ static int stand_again(struct postponing *x, uint32_t old, uint32_t election)
 	struct verified_proposal item;
 	int failed = CLI_EXIT_OK;
 
-	verified_proposal_init(&item, old);
-	if (!verified_proposal_lookup(&item, x->cli) ||
-	    !election_of_actions(&d, &item.actions) || d.office == OFFICE_NONE)
-		d.option_count = 0;
+	read_candidates(x->cli, &d, &item, old);
 	for (uint32_t i = 0; !failed && i < d.option_count; i++) {
 		if (!public_key_equal(&d.options[i].account, &x->signer) ||
 		    !has_consented(x->cli, old, i) ||
@@ -217,6 +272,41 @@ static int stand_again(struct postponing *x, uint32_t old, uint32_t election)
 	}
 	verified_proposal_fini(&item);
 	return failed;
+}
+
+/* Only a candidate can sign the new acceptance. */
+static void warn_of_lost_consents(const struct postponing *x)
+{
+	const json_t *rows = json_object_get(x->meeting, "agenda");
+	const bool renews_own =
+		json_get_number(x->meeting, "conveners_needed") == 1;
+
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		const json_t *row = json_array_get(rows, i);
+		const uint32_t old = (uint32_t)json_get_number(row, "proposal");
+		struct election_definition d = {0};
+		struct verified_proposal item;
+
+		if (!json_object_get(row, "election") ||
+		    moves_candidates(x->outlook, old))
+			continue;
+		read_candidates(x->cli, &d, &item, old);
+		for (uint32_t j = 0; j < d.option_count; j++)
+			if (has_consented(x->cli, old, j) &&
+			    !(renews_own &&
+			      public_key_equal(&d.options[j].account,
+					       &x->signer)))
+				cli_note(
+					x->cli,
+					"warning: %.*s must accept the "
+					"candidacy again after the new notice, "
+					"by running `bcai-gov meeting postpone "
+					"%u`",
+					(int)d.options[j].label.size,
+					(const char *)d.options[j].label.data,
+					x->number);
+		verified_proposal_fini(&item);
+	}
 }
 
 static int keep_own_candidacies(struct postponing *x)
@@ -250,6 +340,8 @@ static void present(const struct postponing *x)
 		"this cancels meeting #%u, and announces its agenda and "
 		"candidates for %s\n",
 		x->number, show_time(starts_ms));
+	if (!is_in_state(x->next, "announced"))
+		warn_of_lost_consents(x);
 	if (!x->next)
 		forecast_show_call(x->cli,
 				   &(struct payload_meeting){
@@ -345,8 +437,15 @@ static int postpone(struct postponing *x)
 			cli, (uint32_t)json_get_number(x->next, "meeting"));
 	if (!failed && cli->format == FORMAT_TABLE)
 		present(x);
-	if (!failed)
-		failed = take_steps(x);
+	if (failed)
+		return failed;
+	failed = take_steps(x);
+	if (failed && is_in_state(x->meeting, "cancelled") &&
+	    !is_in_state(x->next, "announced"))
+		cli_note(cli,
+			 "warning: meeting #%u is cancelled, but has no new "
+			 "notice yet; run this command again",
+			 x->number);
 	return failed || cli->dry_run ? failed : report(x);
 }
 

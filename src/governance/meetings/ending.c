@@ -15,12 +15,6 @@ static void conclude(struct governance *g, struct meeting *m,
 }
 
 /* Conveners must not be able to cancel the election of their rivals. */
-bool item_survives_cancellation(const struct governance *g,
-				const struct entry *e)
-{
-	return office_check_cancel(g, e, NULL) != ERR_OK;
-}
-
 void meeting_cancel(struct governance *g, struct meeting *m)
 {
 	conclude(g, m, MEETING_CANCELLED, MEETING_EVENT_CANCELLED);
@@ -29,7 +23,7 @@ void meeting_cancel(struct governance *g, struct meeting *m)
 
 		if (e->p.ended_ms > 0)
 			continue;
-		if (item_survives_cancellation(g, e)) {
+		if (office_check_cancel(g, e, NULL)) {
 			item_release(g, e);
 			continue;
 		}

@@ -144,8 +144,6 @@ uint32_t amendment_apply(struct governance *g,
 
 /* ---- ending.c: cancellation, expiry and the window's end ---- */
 
-bool item_survives_cancellation(const struct governance *g,
-				const struct entry *e);
 void meeting_cancel(struct governance *g, struct meeting *m);
 void meeting_end(struct governance *g, struct meeting *m);
 /* Do one unit of a block's work, before any halt is processed. Returns false if

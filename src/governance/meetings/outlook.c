@@ -33,7 +33,7 @@ static bool is_cancelled_with(const struct governance *g,
 {
 	return m->state == MEETING_PLANNED ||
 	       (m->state == MEETING_ANNOUNCED && now_ms < m->starts_ms &&
-		!item_survives_cancellation(g, e));
+		!office_survives_at(g, e, now_ms));
 }
 
 static void foresee_opening(struct item_outlook *out,
@@ -295,21 +295,51 @@ enum err postponement_bounds(struct postponement *out,
 }
 
 bool postponement_moves_candidates(const struct governance *g,
-				   const struct proposal *item)
+				   const struct proposal *item, uint64_t now_ms)
 {
 	return item->state == STATE_SUBMITTED &&
-	       item_survives_cancellation(g, entry_of(g, item->number));
+	       item->election.office != OFFICE_NONE &&
+	       (!item->conditions.awaits_chair ||
+		office_survives_at(g, entry_of(g, item->number), now_ms));
 }
 
-enum err election_drop_candidates(struct action *out, struct arena *arena,
-				  const struct action_list *actions,
-				  struct err_text *text)
+enum err postponement_copy_actions(struct action_list *actions,
+				   struct action *storage, struct arena *arena,
+				   const struct governance *g,
+				   const struct proposal *item, uint64_t now_ms)
 {
 	struct election_definition d;
 
 	if (!election_of_actions(&d, actions))
-		return err_set(text, ERR_MALFORMED, "the item is no election");
-	d.option_count = 0;
+		return ERR_OK;
+
+	const struct election_summary then =
+		office_candidacies_at(g, item, &d, now_ms);
+
+	return election_drop_candidates(
+		actions, storage, arena,
+		postponement_moves_candidates(g, item, now_ms) ? NULL
+							       : &then.declined,
+		NULL);
+}
+
+enum err election_drop_candidates(struct action_list *actions,
+				  struct action *storage, struct arena *arena,
+				  const struct option_set *dropped,
+				  struct err_text *text)
+{
+	struct election_definition d;
+	uint32_t kept = 0;
+
+	if (!election_of_actions(&d, actions) || d.office == OFFICE_NONE)
+		return ERR_OK;
+	for (uint32_t i = 0; dropped && i < d.option_count; i++)
+		if (!option_set_has(dropped, i))
+			d.options[kept++] = d.options[i];
+	if (kept == d.option_count)
+		return ERR_OK;
+	d.option_count = kept;
 	d.max_choices = 0;
-	return election_pack(out, arena, &d, text);
+	actions->list = storage;
+	return election_pack(storage, arena, &d, text);
 }

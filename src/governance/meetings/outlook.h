@@ -77,12 +77,22 @@ MUST_USE enum err postponement_bounds(struct postponement *out,
 /* Whether the new call must omit the item's candidates, because the ledger
  * moves them to the new election. */
 bool postponement_moves_candidates(const struct governance *g,
-				   const struct proposal *item);
-/* The election of an office without its candidates. `out` borrows from the
- * arena. */
-MUST_USE enum err election_drop_candidates(struct action *out,
+				   const struct proposal *item,
+				   uint64_t now_ms);
+/* Turn the item's actions into those of the new call, which lists no candidate
+ * who is moved, has declined or has left. `storage` and `arena` are as below.
+ */
+MUST_USE enum err
+postponement_copy_actions(struct action_list *actions, struct action *storage,
+			  struct arena *arena, const struct governance *g,
+			  const struct proposal *item, uint64_t now_ms);
+/* Remove candidates from the election of an office: all, if `dropped` is NULL.
+ * Other actions stay as they are. The result can point to `storage`, which
+ * takes one action, and into the arena. */
+MUST_USE enum err election_drop_candidates(struct action_list *actions,
+					   struct action *storage,
 					   struct arena *arena,
-					   const struct action_list *actions,
+					   const struct option_set *dropped,
 					   struct err_text *text);
 
 #endif

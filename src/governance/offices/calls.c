@@ -4,7 +4,7 @@
 
 #include "base/span.h"
 #include "governance/authority/protection.h"
-#include "governance/meetings/meetings.h"
+#include "governance/meetings/meeting.h"
 #include "governance/offices/founding.h"
 #include "governance/proposals/dates.h"
 
@@ -212,7 +212,7 @@ enum err office_check_call(const struct governance *g,
 /* The office's latest election, as the cancellation of a meeting leaves it. */
 static const struct proposal *last_election(const struct governance *g,
 					    const struct office *o,
-					    uint32_t cancelled,
+					    uint32_t cancelled, uint64_t now_ms,
 					    struct proposal *storage)
 {
 	const struct entry *e = entry_of(g, o->election);
@@ -222,7 +222,7 @@ static const struct proposal *last_election(const struct governance *g,
 		return e ? &e->p : NULL;
 	*storage = e->p;
 	storage->conditions.awaits_chair = false;
-	return item_survives_cancellation(g, e) ? storage : NULL;
+	return office_survives_at(g, e, now_ms) ? storage : NULL;
 }
 
 enum err office_check_call_after(const struct governance *g,
@@ -252,7 +252,8 @@ enum err office_check_call_after(const struct governance *g,
 			       COUNT_OPTIONS_MAX / 2, LIMIT_ELECTION_BYTES / 2);
 
 	struct proposal released;
-	const struct proposal *last = last_election(g, o, cancelled, &released);
+	const struct proposal *last =
+		last_election(g, o, cancelled, now_ms, &released);
 	const bool is_item = d.office == OFFICE_NAMED &&
 			     p->conditions.meeting > 0 &&
 			     rule_applies(g, PROTOCOL_MEETING_ELECTIONS);

@@ -34,6 +34,38 @@ void office_end_candidacies(struct governance *g, struct entry *e)
 	}
 }
 
+struct election_summary
+office_candidacies_at(const struct governance *g, const struct proposal *p,
+		      const struct election_definition *d, uint64_t time_ms)
+{
+	struct election_summary s = p->election;
+
+	for (uint32_t i = 0;
+	     s.office != OFFICE_NONE && can_end_roles(g) && i < d->option_count;
+	     i++) {
+		const uint32_t account =
+			accounts_index(&g->accounts, &d->options[i].account);
+
+		if (!has_no_roles(g, account) &&
+		    member_departure_ms(g, account) > time_ms)
+			continue;
+		option_set_put(&s.consented, i, false);
+		option_set_put(&s.declined, i, true);
+	}
+	return s;
+}
+
+bool office_survives_at(const struct governance *g, const struct entry *e,
+			uint64_t time_ms)
+{
+	struct election_definition d;
+	struct entry then = *e;
+
+	if (contents_election(e, &d))
+		then.p.election = office_candidacies_at(g, &e->p, &d, time_ms);
+	return office_check_cancel(g, &then, NULL) != ERR_OK;
+}
+
 static uint32_t seats_in_use(const struct governance *g, uint32_t slot)
 {
 	const struct office *o = &g->offices[slot];

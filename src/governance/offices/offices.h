@@ -229,6 +229,14 @@ void appointment_apply(struct governance *g, struct office *o, uint32_t sender,
 
 /* Withdraw former members from one election. */
 void office_end_candidacies(struct governance *g, struct entry *e);
+/* For forecasts: the candidacies in a block at that time. An idle network makes
+ * no block for a candidate's departure, so the state can still list it. */
+struct election_summary
+office_candidacies_at(const struct governance *g, const struct proposal *p,
+		      const struct election_definition *d, uint64_t time_ms);
+/* Whether the item would survive its meeting's cancellation in that block. */
+bool office_survives_at(const struct governance *g, const struct entry *e,
+			uint64_t time_ms);
 /* End all seats and candidacies of former members. */
 void offices_end_roles(struct governance *g);
 /* The time at which that next ends a seat, or UINT64_MAX. */

@@ -19,11 +19,17 @@ import { agreement, checkPlan, explain, isMe, LINE_BYTES, requestCancellation, s
 /** @import { FullMeeting, Outlook, Proposal } from "../lib/answers.js" */
 /** @import { Item } from "./wording.js" */
 
-/** @param {Proposal} shown @param {boolean} movesCandidates whether the ledger takes them over @returns {Item} */
-function copyOf({ type, title, description, actions_layout, privacy = "public" }, movesCandidates) {
+/** A candidate who has declined or left is not listed again.
+ * @param {Proposal} shown @param {boolean} movesCandidates whether the ledger takes them over @returns {Promise<Item>} */
+async function copyOf({ proposal, type, title, description, actions_layout, privacy = "public" }, movesCandidates) {
 	const actions = decodeActions(actions_layout || "00");
 	const election = definitionOf({ actions });
-	if (movesCandidates && election?.office) Object.assign(election, { options: [], max_choices: 0 });
+	if (election?.office) {
+		const { consents = [] } = await ask("election.get", { proposal });
+		const isKept = (/** @type {unknown} */ _, /** @type {number} */ i) =>
+			!movesCandidates && !consents.some(({ option, consent }) => option === i + 1 && consent === "declined");
+		if (!election.options.every(isKept)) Object.assign(election, { options: election.options.filter(isKept), max_choices: 0 });
+	}
 	return { type, title, description, privacy, actions };
 }
 
@@ -71,7 +77,8 @@ async function postpone(meeting, date) {
 	if (!isCancelled && postponement?.needs_cancellation !== false)
 		return go(`/meeting/${number}?postpone=${date.starts_ms}`, t("saved"));
 	const { items: fates } = await readOutlook(number);
-	const items = shown.map((each) => copyOf(each, fates.some((fate) => fate.proposal === each.proposal && fate.moves_candidates)));
+	const items = await Promise.all(shown.map((each) =>
+		copyOf(each, fates.some((fate) => fate.proposal === each.proposal && fate.moves_candidates))));
 	const next = await callAgain(meeting, { ...date, title: meeting.title, items });
 	await standAgain(next);
 	return go(`/meeting/${next}`, t("saved"));
@@ -112,7 +119,8 @@ export function secondMeetingForm(meeting, { missed_quorum: missed }) {
 	return form("second", fields, submit(t("meeting.callSecond")), async () => {
 		const date = read();
 		const shown = await verifiedItems(meeting);
-		const items = shown.filter(({ proposal }) => missed.some((each) => each.proposal === proposal)).map((each) => copyOf(each, true));
+		const repeated = shown.filter(({ proposal }) => missed.some((each) => each.proposal === proposal));
+		const items = await Promise.all(repeated.map((each) => copyOf(each, true)));
 		const forecasts = await Promise.all(items.map((item) => forecastItem(session.client, item, date.starts_ms)));
 		if (forecasts.some(({ repeats }) => !repeats)) throw new Mistake("meeting.notRepeated");
 		go(`/meeting/${await callAgain(meeting, { ...date, title: meeting.title, items })}`, t("saved"));

@@ -2,9 +2,10 @@
 
 import pytest
 
-from lib import meetings
+from lib import meetings, wallet
 from lib.club import HOUR_S, LONG_EPOCH, Club, cooperative
 from lib.context import Context
+from lib.listener import Listener
 from lib.mail import Mailer, MailServer
 from lib.network import refuses
 
@@ -59,6 +60,7 @@ def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> N
         club.run("office", "stand", "Board", "--as", "ana")
         mail()
         refuses(club.node.cli, [(postpone(club, 1, 200), REFUSED, "item 1"),
+                                ((*postpone(club, 1, 9), "--place", "x" * 201), REFUSED, "place"),
                                 (postpone(club, 1, 9, "dev"), REFUSED, "only the registrars"),
                                 (("meeting", "postpone", "1", "--as", "ana"), USAGE, "--from")])
         assert states(club) == ["announced"]
@@ -68,6 +70,7 @@ def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> N
         notice, = mail()
         assert notice["Subject"] == "Meeting postponed: General meeting"
         assert "Hall\n1. Accounts\n   Audited\n2. Board" in notice.text
+        assert b"Meeting cancelled: General meeting" in Listener(club.node).get("/api/feed.atom").body
 
         club.run("office", "stand", "Board", "--as", "cho")
         assert club.run(*postpone(club, 2, 12), "--place", "Barn", "--until",
@@ -105,6 +108,28 @@ def test_several_conveners_postpone(context: Context) -> None:
     club.run("meeting", "postpone", 3, "--as", "ana")
     assert states(club)[2:] == ["cancelled", "announced"]
     assert accepted(club, 4) == ["cho"]
+
+
+def test_sole_candidate_is_named_and_can_accept_again(context: Context) -> None:
+    club = new_club(context)
+    club.run(*call(club, "--elect", "Board", "--privacy", "public"))
+    club.run("office", "stand", "Board", "--as", "ana")
+    club.run("office", "stand", "Board", "--as", "cho")
+    club.run("members", "leave", "--as", "cho", "--yes")
+    club.net.move_on(DAY_S)
+    club.expect_text(postpone(club, 1, 9, "ben"), "ana must accept the candidacy again")
+    assert len(club.node.rpc("election.get", proposal=2)["consents"]) == 1 and accepted(club, 2) == []
+    club.run("meeting", "postpone", 1, "--as", "ana")
+    assert accepted(club, 2) == ["ana"]
+
+
+def test_item_forecast_takes_actions_that_the_type_forbids(context: Context) -> None:
+    club = new_club(context, 1, "constitutional.quorum_bp=100%")
+    club.run("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", "Registrar",
+             "--action", "registrars threshold=1 ana")
+    layout = club.node.rpc("proposal.get", proposal=1)["actions_layout"]
+    forecast = club.node.rpc("meeting.forecast", type="standard", actions=layout)
+    assert (forecast["base"], forecast["quorum_required"]) == (4, 4)
 
 
 def test_end_lists_what_opens(context: Context) -> None:
@@ -154,3 +179,11 @@ def test_refusal_carries_its_own_hint(context: Context) -> None:
     for words in (), ("--dry-run",):
         refusal = club.node.cli("delegate", "set", "ana", "--as", "cho", *words, expect=REFUSED).data
         assert refusal["error"]["hint"] == "`bcai-gov delegates` lists who holds proxies"
+
+
+def test_preview_carries_the_hint_of_its_refusal(context: Context) -> None:
+    club = new_club(context)
+    key = b"standard.approval_bp"
+    actions = (b"\x01" + wallet.action_parameter(key, 6667).layout).hex()
+    refusal = club.node.rpc("proposal.preview", type="constitutional", actions=actions)["error"]
+    assert "submit each step" in refusal["hint"]

@@ -6,6 +6,7 @@ import zoneinfo
 
 import pytest
 
+from lib import club as clubs
 from lib import elections, meetings
 from lib.app import App, run
 from lib.basics import wait_until
@@ -165,3 +166,23 @@ def test_pages_poll_ends_on_time(context: Context) -> None:
         poll = net.nodes[0].rpc("proposal.get", proposal=1)
         days = (int(poll["voting_end_ms"]) - int(poll["voting_start_ms"])) / 1000 / DAY_S
         assert 3 <= days < 3.1 and "privacy" not in poll and "continuation_ms" not in poll["tally"]
+
+
+def test_pages_list_has_no_passing_trend_for_a_doomed_vote(context: Context) -> None:
+    club = clubs.cooperative(
+        context, 1, preset="association", settings=["http.access=public"],
+        params=["members.protection=1", "halt.min_ms=365d", clubs.LONG_EPOCH, "constitutional.voting_ms=14d",
+                "constitutional.quorum_bp=50%", "register.probation_ms=30d"])
+    for name in "eva", "fay", "gus", "hal", "ivy":
+        club.run("members", "accept", club.invite()["link"], "--as", name, "--name", name, "--yes")
+    for number, days in (1, 10), (2, 10):
+        club.net.move_on(days * DAY_S)
+        club.run("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", f"Registrar {number}",
+                 "--action", "registrars threshold=1 ana")
+        club.net.wait_state(number, "voting")
+        for name in "ana", "ben", "cho", "dev":
+            club.run("vote", number, "for", "--as", name)
+    with App(context, club.net) as app:
+        app.go("/?all")
+        app.wait("the trends are shown", lambda: "Would pass" in app.text("#proposal-1")
+                 and "Would not pass" in app.text("#proposal-2"))

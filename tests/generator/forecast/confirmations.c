@@ -170,10 +170,18 @@ static void copy_item(struct world *w, struct payload_submit *out,
 		contents_unpack(&out->actions, storage,
 				memcpy(layout, e->actions, e->actions_size),
 				e->actions_size);
-	if (postponement_moves_candidates(w->g, p) &&
-	    election_drop_candidates(storage, &w->gen->arena, &out->actions,
-				     NULL))
+	if (postponement_copy_actions(&out->actions, storage, &w->gen->arena,
+				      w->g, p, w->now_ms))
 		violate(w, "election #%u cannot be copied", p->number);
+}
+
+static uint32_t count_willing(const struct proposal *p)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < p->election.options; i++)
+		count += !option_set_has(&p->election.declined, i);
+	return count;
 }
 
 static void check_candidates(struct world *w, const struct meeting *before,
@@ -188,7 +196,7 @@ static void check_candidates(struct world *w, const struct meeting *before,
 		if (old->state != STATE_CANCELLED)
 			violate(w, "#%u outlives the postponement",
 				old->number);
-		if (p->election.options < old->election.options)
+		if (count_willing(p) < count_willing(old))
 			violate(w, "#%u has lost candidates", p->number);
 		if (old->reason == REASON_REPLACED)
 			w->sequence->situations |= CASE_KEPT_CANDIDATES;

@@ -334,6 +334,31 @@ struct club *history_new(struct sequence *s)
 	return c;
 }
 
+/* Members on probation double the roll, and members without access raise the
+ * quorum of a text. Random events rarely give enough of either. */
+struct actor *history_choose_strained(struct club *c, struct payload *out)
+{
+	struct world *w = &c->w;
+	const uint32_t first = c->count;
+	const uint64_t probation_ms =
+		world_param(w, PARAM_REGISTER_PROBATION_MS);
+	const bool do_join = world_one_in(w, 2);
+
+	/* Pending decisions would make the forecast provisional. */
+	world_wait(w, w->now_ms + 120 * MS_DAY);
+	club_invite(c,
+		    do_join ? 8 + world_roll(w, 20) : CLUB_PEOPLE_MAX - first,
+		    0);
+	for (uint32_t i = first; do_join && i < c->count; i++)
+		give_access(c, &c->people[i]);
+	world_wait(w, w->now_ms + MINUTE_MS +
+			      world_roll(w, 120) * probation_ms / 100);
+	*out = (struct payload){PAYLOAD_SUBMIT,
+				.submit = {.title = gen_text("Registrar")}};
+	change_registrars(c, &out->submit);
+	return c->people[0].key;
+}
+
 void history_free(struct club **c)
 {
 	world_fini(&(*c)->w);

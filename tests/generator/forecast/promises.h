@@ -42,6 +42,8 @@ void history_free(struct club **c);
 /* Generate a submission that the caller can then forecast and send. It lasts
  * until the world waits. Returns the signer, or NULL. */
 struct actor *history_choose_proposal(struct club *c, struct payload *out);
+/* The same for a vote on the registrars, after a wave of invitations. */
+struct actor *history_choose_strained(struct club *c, struct payload *out);
 /* The same for the call of a meeting. */
 struct actor *history_choose_call(struct club *c, struct payload *out);
 /* The title of the item in that place of every agenda. */

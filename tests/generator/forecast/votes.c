@@ -229,12 +229,14 @@ static void check_retry(struct club *c, const struct vote_forecast *f,
 	free(layout);
 }
 
-static bool check_proposal(struct club *c)
+static bool check_proposal(struct club *c, bool is_strained)
 {
 	struct world *w = &c->w;
 	struct vote_forecast f;
 	struct payload p;
-	const struct actor *signer = history_choose_proposal(c, &p);
+	const struct actor *signer = is_strained
+					     ? history_choose_strained(c, &p)
+					     : history_choose_proposal(c, &p);
 
 	if (!signer)
 		return false;
@@ -256,7 +258,9 @@ static bool check_proposal(struct club *c)
 	    !complete(w, &f, number))
 		return true;
 	note(w, true, CASE_EXACT_PLAN);
-	follow(c, &f, number, world_roll(w, 3));
+	follow(c, &f, number,
+	       is_strained && world_one_in(w, 2) ? EVERYBODY
+						 : world_roll(w, 3));
 	return true;
 }
 
@@ -297,13 +301,42 @@ static bool check_item(struct club *c)
 	return true;
 }
 
+/* meeting.forecast takes any type for any actions, and must not trip an
+ * assertion of the ledger. */
+static void check_any_type(struct club *c)
+{
+	struct world *w = &c->w;
+	struct vote_forecast f;
+	struct payload p;
+
+	if (!gen_payload(w->gen, &p, PAYLOAD_SUBMIT) ||
+	    actions_check_form(&p.submit.actions, NULL))
+		return;
+
+	struct vote_plan plan = {.type = TYPE_STANDARD,
+				 .actions = p.submit.actions,
+				 .starts_ms = w->now_ms,
+				 .is_item = true};
+
+	for (; proposal_type_name(plan.type); plan.type++) {
+		forecast_plan(&f, w->g, &plan, w->now_ms);
+		if (f.base > f.vote.total.voters)
+			violate(w, "the base exceeds the total for type %u",
+				plan.type);
+	}
+}
+
 void play_forecast(struct sequence *s)
 {
 	struct club *c = history_new(s);
 	const bool in_meeting = has_heads(&c->w) && world_one_in(&c->w, 3);
+	const bool is_strained = has_heads(&c->w) && world_one_in(&c->w, 3);
 
+	if (has_heads(&c->w))
+		check_any_type(c);
 	for (uint32_t i = 0; i < ATTEMPTS; i++)
-		if (in_meeting ? check_item(c) : check_proposal(c))
+		if (in_meeting ? check_item(c)
+			       : check_proposal(c, is_strained && i == 0))
 			break;
 	history_free(&c);
 }
