@@ -346,7 +346,8 @@ void office_plan_call(const struct governance *g, struct office *offices,
 	if (last && office_election_is_pending(last)) {
 		plan_dates(g, o, &e->p, g->advance.time_ms);
 		replacement_inherit(g, o, &e->p, last);
-	} else if (d.option_count == 0 && replacement_repeats(g, o, e)) {
+	} else if (last && d.option_count == 0 &&
+		   replacement_repeats(g, o, e)) {
 		e->p.conditions.quorum_halvings =
 			last->conditions.quorum_halvings;
 	}

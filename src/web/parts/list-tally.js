@@ -87,7 +87,7 @@ export class ListTally extends HTMLElement {
 		fill(this, figures(isDoubtful ? { ...tally, would_pass: this.canPass ?? null } : tally));
 		if (!isDoubtful || this.canPass !== undefined) return;
 		this.canPass = null;
-		this.canPass = await ask("tally.get", { proposal: this.proposal }).then(({ cannot_pass }) => !cannot_pass, () => null);
+		this.canPass = await ask("tally.get", { proposal: this.proposal }).then((full) => !("cannot_pass" in full), () => null);
 		this.show(this.latest);
 	}
 

@@ -147,6 +147,36 @@ static void check_open_vote(struct club *c, uint32_t number)
 	check_end(w, &f, governance_proposal(w->g, number));
 }
 
+/* Members who accept their links during the vote can double the roll, which no
+ * earlier forecast assumes. Returns false in that case, after comparing the
+ * statement of `tally` with the end. */
+static bool support_all(struct club *c, const struct vote_forecast *f,
+			uint32_t number)
+{
+	struct world *w = &c->w;
+	struct vote_forecast before;
+	struct vote_forecast after;
+
+	if (governance_proposal(w->g, number)->state != STATE_VOTING)
+		return true;
+	forecast_proposal(&before, w->g, governance_proposal(w->g, number),
+			  w->now_ms);
+	history_support(c, number, UINT32_MAX);
+	if (governance_proposal(w->g, number)->state != STATE_VOTING)
+		return true;
+	forecast_proposal(&after, w->g, governance_proposal(w->g, number),
+			  w->now_ms);
+	if (f->obstacle || before.obstacle ||
+	    after.obstacle != VOTE_OBSTACLE_ROLL_DOUBLES)
+		return true;
+	world_wait_while(w, number, STATE_VOTING);
+	if (!after.is_provisional &&
+	    governance_proposal(w->g, number)->reason != REASON_ROLL_DOUBLED)
+		violate(w, "#%u has outlived its announced cancellation",
+			number);
+	return false;
+}
+
 static void follow(struct club *c, const struct vote_forecast *f,
 		   uint32_t number, enum turnout turnout)
 {
@@ -159,8 +189,8 @@ static void follow(struct club *c, const struct vote_forecast *f,
 		check_open_vote(c, number);
 		return;
 	}
-	if (turnout == EVERYBODY)
-		history_support(c, number, UINT32_MAX);
+	if (turnout == EVERYBODY && !support_all(c, f, number))
+		return;
 	world_wait_while(w, number, STATE_VOTING);
 	world_wait_while(w, number, STATE_DECRYPTING);
 	if (turnout == NOBODY)
