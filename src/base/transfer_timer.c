@@ -3,6 +3,7 @@
 /* Less data fits into the burst of a rate limiter, and shows no rate. */
 #define MEASURED_BYTES	(UINT64_C(32) * 1024)
 #define RECEIVING_BYTES (UINT64_C(8) * 1024)
+#define LONG_TIMEOUT_MS 1000U
 /* A peer may be this many times slower than the fastest peer. */
 #define TOLERANCE 4U
 /* Other peers' data excuses a peer that has at least this share of the link. */
@@ -55,11 +56,13 @@ static void lower(struct transfer_pace *pace)
 }
 
 /* A slow link loses packets when a response begins, and TCP then pauses for
- * seconds. A response that has begun therefore gets extra time, once. */
+ * seconds. A response that has begun therefore gets extra time, once.
+ * A short timeout does not, because it serves to repeat a dropped request. */
 static uint64_t grace_ms(const struct transfer_timer *t,
 			 const struct transfer_pace *pace)
 {
-	return !is_fast(pace) && t->credited_bytes >= RECEIVING_BYTES
+	return t->timeout_ms >= LONG_TIMEOUT_MS && !is_fast(pace) &&
+			       t->credited_bytes >= RECEIVING_BYTES
 		       ? TRANSFER_GRACE_MS
 		       : 0;
 }

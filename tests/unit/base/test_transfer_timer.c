@@ -99,6 +99,20 @@ static void a_response_may_pause_unless_a_fast_peer_is_known(void **state)
 	assert_int_equal(run(&fast, stalled), TIMEOUT_MS + STEP_MS);
 }
 
+static void a_short_timeout_gets_no_extra_time(void **state)
+{
+	struct transfer_pace pace = {0};
+	struct transfer_timer t;
+
+	(void)state;
+	transfer_timer_start(&t, (struct transfer_sample){0}, 150, MIB);
+	assert_false(transfer_timer_expired(
+		&t, &pace, (struct transfer_sample){0, MIB / 2, MIB / 2}));
+	assert_true(transfer_timer_expired(
+		&t, &pace,
+		(struct transfer_sample){TRANSFER_PAUSE_MS, MIB / 2, MIB / 2}));
+}
+
 static void slower_links_need_few_attempts(void **state)
 {
 	const struct flow modem = {.rate = 6, .size = MIB / 4};
@@ -143,6 +157,7 @@ TEST_SUITE(test_transfer_timer)
 		cmocka_unit_test(a_fast_peer_ends_the_wait_for_a_slow_one),
 		cmocka_unit_test(
 			a_response_may_pause_unless_a_fast_peer_is_known),
+		cmocka_unit_test(a_short_timeout_gets_no_extra_time),
 		cmocka_unit_test(slower_links_need_few_attempts),
 		cmocka_unit_test(
 			silence_floods_and_small_responses_keep_the_pace),
