@@ -118,3 +118,15 @@ struct recovery_decision recovery_decide(const struct recovery_facts *f)
 	d.records_gap = is_validator(f) && d.risk == RISK_ROLLBACK;
 	return d;
 }
+
+/* A view with a finalization is never skipped, so every later vote supports a
+ * descendant of its block. Any other root can have a sibling in a later view.
+ */
+bool recovery_is_vote_abandoned(const struct later_vote *v)
+{
+	if (v->is_root_certified)
+		return v->time_ms < v->root_time_ms ||
+		       v->height <= v->root_height;
+	return v->time_ms < v->gap_until_ms &&
+	       v->gap_until_ms <= v->root_time_ms;
+}

@@ -69,4 +69,15 @@ struct recovery_decision {
 
 struct recovery_decision recovery_decide(const struct recovery_facts *f);
 
+/* An own vote in a view after the root, which is the last finalised block. */
+struct later_vote {
+	uint64_t height, time_ms; /* of the block that it supports */
+	uint64_t root_height, root_time_ms;
+	bool is_root_certified; /* directly, and not through a descendant */
+	uint64_t gap_until_ms;	/* of the last known gap, or 0 */
+};
+
+/* Whether the vote belongs to a history that a rollback has abandoned. */
+bool recovery_is_vote_abandoned(const struct later_vote *v);
+
 #endif

@@ -70,14 +70,21 @@ bool rollback_permits_import(struct node *n, const struct public_key *peer,
 	       electorate_faulty(&n->voters);
 }
 
-/* A vote after the last finalised block is always for a descendant of that
- * block, so the vote for an older block belongs to another history. */
 static bool has_abandoned_vote(const struct node *n)
 {
 	const struct consensus_root *root = consensus_root(n->consensus);
 	const struct block_header *h = consensus_last_supported(n->consensus);
+	const struct certificate *c =
+		consensus_certificate(n->consensus, VOTE_FINALIZE, root->view);
 
-	return h && (h->time_ms < root->time_ms || h->height <= root->height);
+	return h &&
+	       recovery_is_vote_abandoned(&(struct later_vote){
+		       .height = h->height,
+		       .time_ms = h->time_ms,
+		       .root_height = root->height,
+		       .root_time_ms = root->time_ms,
+		       .is_root_certified = c && c->what.view == root->view,
+		       .gap_until_ms = rollback_end_ms(n)});
 }
 
 /* Consensus would pass on the log's certificates, and peers admit this node
@@ -87,8 +94,8 @@ bool rollback_discards_log(struct node *n, bool has_imported)
 {
 	struct recovery_state *r = &n->recovery;
 
-	/* Only these steps reveal the log's votes. A vote that a peer replays
-	 * must not cause a restart. */
+	/* Only these steps reveal the log's votes. Checking others would let
+	 * each replayed vote cause a restart. */
 	if (r->rollback.discards_log ||
 	    !(has_imported || n->signed_before.list) || !has_abandoned_vote(n))
 		return r->rollback.discards_log;

@@ -179,6 +179,41 @@ static void an_ordinary_restart_never_needs_the_operator(void **state)
 	for_all(needs_a_sign);
 }
 
+static void only_a_vote_of_another_history_is_abandoned(void **state)
+{
+	static const struct {
+		const char *name;
+		struct later_vote vote;
+		bool is_abandoned;
+	} CASES[] = {
+		{"child", {11, 500, 10, 500, true, 0}, false},
+		{"child of the marked block",
+		 {11, 500, 10, 500, true, 500},
+		 false},
+		{"sibling of an uncertified root",
+		 {10, 499, 10, 500, false, 0},
+		 false},
+		{"that sibling after an old gap",
+		 {10, 499, 10, 500, false, 100},
+		 false},
+		{"before the marked block",
+		 {11, 499, 10, 400, false, 500},
+		 false},
+		{"older than a certified root",
+		 {30, 499, 10, 500, true, 0},
+		 true},
+		{"from a clock jump", {10, 900, 10, 500, true, 0}, true},
+		{"from before the gap", {30, 400, 10, 500, false, 450}, true},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof(CASES) / sizeof(CASES[0]); i++) {
+		if (recovery_is_vote_abandoned(&CASES[i].vote) !=
+		    CASES[i].is_abandoned)
+			fail_msg("%s", CASES[i].name);
+	}
+}
+
 TEST_SUITE(test_recovery_decision)
 {
 	const struct CMUnitTest tests[] = {
@@ -187,6 +222,7 @@ TEST_SUITE(test_recovery_decision)
 			a_validator_signs_only_without_a_reason_to_wait),
 		cmocka_unit_test(
 			a_confirmation_has_the_stated_risk_and_effects),
+		cmocka_unit_test(only_a_vote_of_another_history_is_abandoned),
 		cmocka_unit_test(an_ordinary_restart_never_needs_the_operator),
 	};
 
