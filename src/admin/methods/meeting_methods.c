@@ -34,6 +34,9 @@ static json_t *row_value(struct rpc_call *call, const struct meeting *m)
 		json_put(o, "postponed_to", json_count(next->number));
 	if (before)
 		json_put(o, "postponed_from", json_count(before->number));
+	if (before && m->state == MEETING_PLANNED &&
+	    before->starts_ms < m->approve_by_ms && has_waiting_item(g, before))
+		json_put(o, "replace_by_ms", json_u64(before->starts_ms));
 	json_put_flag(o, "postponed",
 		      next && next->announced_ms > 0 &&
 			      m->state == MEETING_CANCELLED);

@@ -55,6 +55,10 @@ const struct rpc_field MEETING_FIELDS[] = {
 	 CSV_OMITTED},
 	{"postponed_from", "number or absent", UNIT_ID,
 	 "Meeting that this meeting replaces; it has no proof", CSV_OMITTED},
+	{"replace_by_ms", "time or absent", UNIT_TIME,
+	 "Deadline of the approval if it is before `approve_by_ms`, because "
+	 "items of `postponed_from` open then; it has no proof",
+	 CSV_OMITTED},
 	{"postponed", "boolean or absent", UNIT_NONE,
 	 "True if the meeting is cancelled, and `postponed_to` has had its "
 	 "notice; it has no proof",

@@ -59,11 +59,11 @@ void calls_note_short_vote(struct cli *cli, const struct payload_submit *s)
 				 : obstacle_forecast(cli, s);
 
 	if (json_get_number(f, "continuation_ms") > 0)
-		cli_note(
-			cli,
-			"note: this short vote ends on time only if %s of %s "
-			"cast their own ballots; otherwise it continues for %s",
-			show_count(json_get_number(f, "attendance_required")),
-			show_some(json_get_number(f, "base"), "member"),
-			show_duration(json_get_number(f, "continuation_ms")));
+		cli_note(cli,
+			 "note: this short vote ends on time only if %s of %s "
+			 "cast their own ballots; otherwise it continues for "
+			 "%s; ballots of new members can raise that number",
+			 show_count(json_get_number(f, "attendance_required")),
+			 show_some(json_get_number(f, "base"), "member"),
+			 show_duration(json_get_number(f, "continuation_ms")));
 }

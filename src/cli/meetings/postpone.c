@@ -340,6 +340,10 @@ static void present(const struct postponing *x)
 		"this cancels meeting #%u, and announces its agenda and "
 		"candidates for %s\n",
 		x->number, show_time(starts_ms));
+	if (is_in_state(x->meeting, "announced") &&
+	    json_get_number(x->meeting, "conveners_needed") > 1)
+		cli_note(x->cli, "your request cannot be withdrawn, and also "
+				 "counts if the other conveners only cancel");
 	if (!is_in_state(x->next, "announced"))
 		warn_of_lost_consents(x);
 	if (!x->next)

@@ -139,7 +139,10 @@ static void show_notice(struct cli *cli, const json_t *m)
 		printf("notice    needs the approval of %s by %s\n",
 		       show_some(json_get_number(m, "conveners_needed"),
 				 "convener"),
-		       show_time(json_get_number(m, "approve_by_ms")));
+		       show_time(json_get_number(
+			       m, json_object_get(m, "replace_by_ms")
+					  ? "replace_by_ms"
+					  : "approve_by_ms")));
 	if (json_get_number(m, "postponed_from") > 0)
 		printf("replaces  meeting #%" PRIu64 "\n",
 		       json_get_number(m, "postponed_from"));

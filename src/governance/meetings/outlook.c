@@ -227,6 +227,27 @@ static enum err check_state(const struct meeting *m, uint64_t now_ms,
 	return ERR_OK;
 }
 
+/* The ledger would accept a later date, but restore the quorum. */
+static enum err check_repetitions(const struct governance *g,
+				  const struct meeting *m, uint64_t starts_ms,
+				  struct err_text *text)
+{
+	for (uint32_t i = 0; i < m->item_count; i++) {
+		const struct proposal *first =
+			governance_proposal(g, m->terms[i].repeats);
+
+		if (first &&
+		    starts_ms > later(first->ended_ms, MEETING_HORIZON_MS))
+			return err_set(
+				text, ERR_BAD_DATES,
+				"item %u repeats proposal %u without a quorum, "
+				"and would need the quorum again on that date; "
+				"choose an earlier date",
+				i + 1, first->number);
+	}
+	return ERR_OK;
+}
+
 enum err postponement_check(const struct governance *g,
 			    const struct governance_context *ctx,
 			    const struct meeting *m,
@@ -237,6 +258,8 @@ enum err postponement_check(const struct governance *g,
 
 	if (!err)
 		err = meeting_check_form(call, text);
+	if (!err)
+		err = check_repetitions(g, m, call->starts_ms, text);
 	return err ? err : notice_check_call(g, ctx, call, m->number, text);
 }
 
@@ -275,6 +298,8 @@ enum err postponement_bounds(struct postponement *out,
 
 	moved.starts_ms = earliest_start_ms(g, call, now_ms);
 	if (!err)
+		err = check_repetitions(g, m, moved.starts_ms, text);
+	if (!err)
 		err = notice_check_dates(g, &ctx, &moved, m->number, text);
 	if (err)
 		return err;
@@ -286,8 +311,9 @@ enum err postponement_bounds(struct postponement *out,
 	};
 	for (uint64_t step = SEARCH_LIMIT_MS / MINUTE_MS; step > 0;) {
 		moved.starts_ms = out->latest_ms + step * MINUTE_MS;
-		if (notice_check_dates(g, &ctx, &moved, m->number, NULL) ==
-		    ERR_OK)
+		if (check_repetitions(g, m, moved.starts_ms, NULL) == ERR_OK &&
+		    notice_check_dates(g, &ctx, &moved, m->number, NULL) ==
+			    ERR_OK)
 			out->latest_ms = moved.starts_ms;
 		step = step > 1 ? (step + 1) / 2 : 0;
 	}

@@ -711,7 +711,10 @@ static void add_plan(struct news *n, struct buffer *out, const json_t *m)
 		.headline = n->feed.words->meeting_planned,
 		.title = json_get_text(m, "title"),
 		.body = n->feed.words->approve_until,
-		.deadline_ms = json_get_number(m, "approve_by_ms"),
+		.deadline_ms =
+			json_get_number(m, json_object_get(m, "replace_by_ms")
+						   ? "replace_by_ms"
+						   : "approve_by_ms"),
 	};
 
 	snprintf(kind, sizeof(kind), "planned-%" PRIu64, entry.deadline_ms);

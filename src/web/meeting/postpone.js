@@ -102,7 +102,7 @@ export async function postponeForm(meeting, { postponement, items }, proposedMs)
 	const losesConsent = (await Promise.all(relisted.map(({ proposal }) => readProposal(proposal)))).some((each) => definitionOf(each).office);
 	const notes = [
 		h("p", "", t("meeting.postponeHint"), losesConsent && ` ${t("meeting.confirmAgain")}`),
-		isShared && isAnnounced && quiet(agreement(meeting, ({ cancels }) => cancels).text),
+		isShared && isAnnounced && quiet(agreement(meeting, ({ cancels }) => cancels).text, ` ${t("meeting.requestStays")}`),
 		isShared && postponement.needs_cancellation && quiet(t("meeting.twoRounds")),
 		isAnnounced && hasRequested && awaitingOthers(meeting, proposedMs),
 	];

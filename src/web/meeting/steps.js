@@ -130,7 +130,7 @@ export async function approvalCard(meeting) {
 		quiet(t("meeting.window", { time: duration(Number(meeting.ends_ms) - Number(meeting.starts_ms)) })),
 		await fullAgenda(items, await Promise.all(items.map(({ proposal }) => ask("meeting.forecast", { proposal })))),
 		await replacementNotes(meeting),
-		notice("info", `${text} ${t("meeting.approveBy", { time: moment(meeting.approve_by_ms) })}`),
+		notice("info", `${text} ${t("meeting.approveBy", { time: moment(meeting.replace_by_ms ?? meeting.approve_by_ms) })}`),
 		mayAgree && action("approve", t("meeting.approve"), approve, "primary"),
 	);
 }

@@ -16,7 +16,7 @@ import { decodeAccount, recordKey } from "./records.js";
  *   chair_name: string | null}} Position */
 /** A row of `meeting.list`.
  * @typedef {{meeting: number, title: string, place: string, state: string, author: string,
- *   author_name: string | null, chair: string, chair_name: string | null, approve_by_ms: string,
+ *   author_name: string | null, chair: string, chair_name: string | null, approve_by_ms: string, replace_by_ms?: string,
  *   announced_ms: string | null, starts_ms: string, ends_ms: string, ended_ms: string | null,
  *   full_ballot: boolean, demands_needed: number, items: number[], positions: Position[],
  *   demands: Person[]}} Meeting */

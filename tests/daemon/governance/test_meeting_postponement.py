@@ -105,6 +105,7 @@ def test_several_conveners_postpone(context: Context) -> None:
     club.run("office", "stand", "Board", "--as", "cho")
     club.expect_text(postpone(club, 3, 20), "keeps its date until 2 conveners")
     club.expect_text(postpone(club, 3, 20, "ben"), "these elections keep the old date", '#3 "Board"')
+    assert club.run("meeting", "show", 4)["replace_by_ms"] == club.run("meeting", "show", 3)["starts_ms"]
     club.run("meeting", "postpone", 3, "--as", "ana")
     assert states(club)[2:] == ["cancelled", "announced"]
     assert accepted(club, 4) == ["cho"]

@@ -184,6 +184,15 @@ static uint32_t count_willing(const struct proposal *p)
 	return count;
 }
 
+static uint32_t count_repetitions(const struct meeting *m)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < m->item_count; i++)
+		count += m->terms[i].repeats > 0;
+	return count;
+}
+
 static void check_candidates(struct world *w, const struct meeting *before,
 			     const struct meeting *after)
 {
@@ -236,7 +245,9 @@ static uint32_t postpone(struct club *c, uint32_t number)
 
 	late.meeting.starts_ms = bounds.latest_ms + MINUTE_MS;
 	late.meeting.ends_ms = late.meeting.starts_ms + MS_HOUR;
-	if (world_send(w, gen_owner(w->gen, m.author), &late))
+	/* The last date of a second meeting is not a limit of the ledger. */
+	if (count_repetitions(&m) == 0 &&
+	    world_send(w, gen_owner(w->gen, m.author), &late))
 		violate(w, "a date after the last permitted date is accepted");
 	else if (!world_send(w, gen_owner(w->gen, m.author), &p))
 		violate(w, "the offered date is refused: %s", w->refusal.text);
@@ -249,6 +260,9 @@ static uint32_t postpone(struct club *c, uint32_t number)
 	if (governance_meeting(w->g, next)->state != MEETING_ANNOUNCED)
 		return 0;
 	check_candidates(w, &m, governance_meeting(w->g, next));
+	if (count_repetitions(governance_meeting(w->g, next)) <
+	    count_repetitions(&m))
+		violate(w, "the postponement has restored a quorum");
 	if (meeting_postponed_to(w->g, governance_meeting(w->g, number)) !=
 	    governance_meeting(w->g, next))
 		violate(w, "meeting %u is not recognised as postponed", number);

@@ -73,6 +73,7 @@ const phrases = {
 	"meeting.confirmAgain": "Kandidierende müssen eventuell erneut zustimmen.",
 	"meeting.twoRounds": "Die Einberufenden geben zuerst den alten Termin auf und stimmen dann der neuen Einladung zu.",
 	"meeting.shareDate": "Der alte Termin gilt, bis genug Einberufende zustimmen. Senden Sie ihnen diesen Link:",
+	"meeting.requestStays": "Ihre Zustimmung lässt sich nicht zurücknehmen und zählt auch, wenn die anderen nur absagen.",
 	"meeting.newStart": "Neuer Beginn",
 	"meeting.dateRange": "Zwischen {from} und {until}.",
 	"meeting.postponed": "Die Einberufenden haben einen neuen Termin geplant.",

@@ -71,6 +71,7 @@ const phrases = {
 	"meeting.confirmAgain": "Candidates may be asked to accept again.",
 	"meeting.twoRounds": "The conveners first agree to give up the old date, and then approve the new notice.",
 	"meeting.shareDate": "The old date remains until enough conveners agree. Send them this link:",
+	"meeting.requestStays": "Your request cannot be withdrawn, and also counts if the others only cancel.",
 	"meeting.newStart": "New start",
 	"meeting.dateRange": "Between {from} and {until}.",
 	"meeting.postponed": "The conveners have planned a new date.",

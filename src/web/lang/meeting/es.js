@@ -73,6 +73,7 @@ const phrases = {
 	"meeting.confirmAgain": "Puede que los candidatos deban aceptar de nuevo.",
 	"meeting.twoRounds": "Los convocantes renuncian primero a la fecha anterior y después aprueban la nueva convocatoria.",
 	"meeting.shareDate": "La fecha anterior sigue vigente hasta que acepten suficientes convocantes. Envíeles este enlace:",
+	"meeting.requestStays": "Su solicitud no se puede retirar, y también cuenta si los demás solo cancelan.",
 	"meeting.newStart": "Nuevo inicio",
 	"meeting.dateRange": "Entre el {from} y el {until}.",
 	"meeting.postponed": "Los convocantes han previsto una nueva fecha.",

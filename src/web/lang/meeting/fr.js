@@ -73,6 +73,7 @@ const phrases = {
 	"meeting.confirmAgain": "Les candidats devront peut-être accepter de nouveau.",
 	"meeting.twoRounds": "Les convocateurs renoncent d’abord à l’ancienne date, puis approuvent la nouvelle convocation.",
 	"meeting.shareDate": "L’ancienne date reste valable jusqu’à l’accord d’assez de convocateurs. Envoyez-leur ce lien :",
+	"meeting.requestStays": "Votre demande ne peut pas être retirée, et compte aussi si les autres ne font qu’annuler.",
 	"meeting.newStart": "Nouveau début",
 	"meeting.dateRange": "Entre le {from} et le {until}.",
 	"meeting.postponed": "Les convocateurs ont prévu une nouvelle date.",
