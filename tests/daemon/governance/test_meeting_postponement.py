@@ -124,6 +124,20 @@ def test_sole_candidate_is_named_and_can_accept_again(context: Context) -> None:
     assert accepted(club, 2) == ["ana"]
 
 
+def test_postponed_second_meeting_still_needs_no_quorum(context: Context) -> None:
+    club = new_club(context, 1, "standard.delay_max_ms=365d")
+    club.run(*call(club, "--motion", "Accounts", days=0.1))
+    meetings.begin(club.net, 1)
+    club.run("meeting", "end", 1, "--as", "ana")
+    club.net.wait_state(1, "voting")
+    club.net.move_on(8 * DAY_S)
+    club.net.wait_state(1, "rejected")
+    club.run(*call(club, "--copy", 1, days=30))
+    refuses(club.node.cli, [(postpone(club, 2, 100), REFUSED, "would need the quorum again")])
+    club.run(*postpone(club, 2, 80))
+    assert club.node.rpc("meeting.forecast", proposal=3)["quorum_required"] == 0
+
+
 def test_item_forecast_takes_actions_that_the_type_forbids(context: Context) -> None:
     club = new_club(context, 1, "constitutional.quorum_bp=100%")
     club.run("proposal", "submit", "--as", "ana", "--type", "constitutional", "--title", "Registrar",
