@@ -227,23 +227,27 @@ static enum err check_state(const struct meeting *m, uint64_t now_ms,
 	return ERR_OK;
 }
 
-/* The ledger would accept a later date, but restore the quorum. */
+/* The ledger would accept such a call, but restore the quorum. */
 static enum err check_repetitions(const struct governance *g,
-				  const struct meeting *m, uint64_t starts_ms,
+				  const struct meeting *m,
+				  const struct payload_meeting *call,
 				  struct err_text *text)
 {
-	for (uint32_t i = 0; i < m->item_count; i++) {
-		const struct proposal *first =
-			governance_proposal(g, m->terms[i].repeats);
+	for (uint32_t i = 0; i < m->item_count && i < call->item_count; i++) {
+		const struct proposal *item =
+			governance_proposal(g, m->items[i]);
+		const struct item_plan plan = {item->type, item->text_hash,
+					       call->items[i].actions,
+					       call->starts_ms};
 
-		if (first &&
-		    starts_ms > later(first->ended_ms, MEETING_HORIZON_MS))
+		if (m->terms[i].repeats > 0 &&
+		    item_plan_terms(g, &plan).repeats == 0)
 			return err_set(
 				text, ERR_BAD_DATES,
-				"item %u repeats proposal %u without a quorum, "
-				"and would need the quorum again on that date; "
-				"choose an earlier date",
-				i + 1, first->number);
+				"item %u repeats proposal %u, and would need "
+				"the quorum again, because the date is too "
+				"late or another vote on it has opened",
+				i + 1, m->terms[i].repeats);
 	}
 	return ERR_OK;
 }
@@ -259,7 +263,7 @@ enum err postponement_check(const struct governance *g,
 	if (!err)
 		err = meeting_check_form(call, text);
 	if (!err)
-		err = check_repetitions(g, m, call->starts_ms, text);
+		err = check_repetitions(g, m, call, text);
 	return err ? err : notice_check_call(g, ctx, call, m->number, text);
 }
 
@@ -298,7 +302,7 @@ enum err postponement_bounds(struct postponement *out,
 
 	moved.starts_ms = earliest_start_ms(g, call, now_ms);
 	if (!err)
-		err = check_repetitions(g, m, moved.starts_ms, text);
+		err = check_repetitions(g, m, &moved, text);
 	if (!err)
 		err = notice_check_dates(g, &ctx, &moved, m->number, text);
 	if (err)
@@ -311,7 +315,7 @@ enum err postponement_bounds(struct postponement *out,
 	};
 	for (uint64_t step = SEARCH_LIMIT_MS / MINUTE_MS; step > 0;) {
 		moved.starts_ms = out->latest_ms + step * MINUTE_MS;
-		if (check_repetitions(g, m, moved.starts_ms, NULL) == ERR_OK &&
+		if (check_repetitions(g, m, &moved, NULL) == ERR_OK &&
 		    notice_check_dates(g, &ctx, &moved, m->number, NULL) ==
 			    ERR_OK)
 			out->latest_ms = moved.starts_ms;

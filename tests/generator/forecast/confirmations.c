@@ -279,7 +279,8 @@ void play_confirmation(struct sequence *s)
 	if (number > 0 && !world_param(w, PARAM_MEMBERS_EQUAL))
 		violate(w, "a weighted network has a meeting");
 	for (uint32_t n = world_roll(w, 3); number > 0 && n > 0; n--) {
-		world_wait(w, w->now_ms + world_span(w, 6 * MS_DAY));
+		world_wait(w,
+			   w->now_ms + MS_SECOND + world_span(w, 6 * MS_DAY));
 		if (governance_meeting(w->g, number)->state !=
 		    MEETING_ANNOUNCED)
 			break;
@@ -288,6 +289,9 @@ void play_confirmation(struct sequence *s)
 
 		number = next > 0 ? next : number;
 	}
+	/* A client reads a finished block, and its step enters a later block.
+	 */
+	world_wait(w, w->now_ms + MS_SECOND);
 	if (number > 0 &&
 	    meeting_is_pending(governance_meeting(w->g, number))) {
 		if (world_one_in(w, 2))
