@@ -3,6 +3,7 @@
 #include "bridge/chain_tasks.h"
 #include "bridge/lost_batch.h"
 #include "bridge/mainchain.h"
+#include "bridge/payment_sums.h"
 #include "bridge/restored.h"
 #include "bridge/simulate.h"
 
@@ -24,9 +25,7 @@ void batch_order_init(struct chain_task *t)
 		t->order.only_pays &= call_is_payment(&calls[i], ours);
 		t->order.calls_gateway |=
 			evm_address_equal(&calls[i].target, &ours->gateway);
-		t->order.uses_treasury |=
-			evm_address_equal(&calls[i].target, &ours->treasury) ||
-			!u256_is_zero(&calls[i].value);
+		t->order.uses_treasury |= call_uses_treasury(&calls[i], ours);
 	}
 	free(memory);
 }

@@ -13,6 +13,10 @@
 
 #include <inttypes.h>
 
+/* The time for repeating an attempt that another relayer spoilt with too little
+ * gas, just before an emergency's deadline. */
+#define EMERGENCY_GRACE_S 3600u
+
 /* A release is not signed while the vault differs from the ledger, and would
  * block every later chain batch. The check includes validators that signed it
  * earlier, because otherwise neither message might reach a quorum. A release
@@ -46,26 +50,48 @@ static bool retries_block_withdrawals(const struct chain_task *t)
 	       restored_blocks_withdrawals(t);
 }
 
-/* Only a failure after the deadline counts. An emergency that was set aside
- * because a relayer gave it too little gas is therefore still executed. */
+static bool is_overdue_emergency(const struct chain_task *t)
+{
+	return t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->emergency &&
+	       t->hold.retried_until_s != 0 &&
+	       t->client->head.at.time_s > task_batch(t)->deadline_s;
+}
+
+bool emergency_is_too_late(const struct chain_task *t)
+{
+	if (!is_overdue_emergency(t))
+		return false;
+
+	uint64_t last_s = task_batch(t)->deadline_s;
+
+	if (t->dry_run.held && t->hold.until_s > last_s)
+		last_s = t->hold.until_s;
+	return t->client->head.at.time_s > last_s + EMERGENCY_GRACE_S;
+}
+
+/* Only a dry run that starts after the deadline counts. If validators were
+ * offline then, nobody saw the failure, so a late success ends it too. */
 void cancellation_poll(struct chain_task *t)
 {
-	if (t->kind != CHAIN_BATCH || t->lost || t->objects ||
-	    !task_batch(t)->emergency || t->hold.retried_until_s == 0 ||
-	    t->client->head.at.time_s <= task_batch(t)->deadline_s)
+	const struct dry_run *run = &t->dry_run;
+
+	if (t->objects || !is_overdue_emergency(t))
 		return;
 	if (t->overdue_ms == 0)
 		t->overdue_ms = clock_mono_ms();
-	if (t->dry_run.started_ms < t->overdue_ms) {
+	if (run->started_ms < t->overdue_ms) {
 		if (t->state != RELAY_CHECKING)
 			dry_run_ask(t);
-	} else if (t->dry_run.state == DRY_RUN_BAD) {
-		t->objects = true;
+		return;
+	}
+	t->objects = run->state == DRY_RUN_BAD ||
+		     ((run->state == DRY_RUN_GOOD || run->is_unsupported) &&
+		      emergency_is_too_late(t));
+	if (t->objects)
 		log_warn(CHAIN,
 			 "%s, batch %" PRIu64 ": cancelling the emergency, "
-			 "because it still fails after its deadline: %s",
-			 t->client->name, t->number, t->dry_run.reason.text);
-	}
+			 "because it is still set aside after its deadline",
+			 t->client->name, t->number);
 }
 
 bool cancellation_is_needed(const struct chain_task *t)

@@ -15,8 +15,11 @@ struct chain_task;
  * does not apply if the gateway has already delayed it. */
 bool batch_may_outlive_deadline(const struct bridge_chain *c,
 				const struct chain_batch *b);
-/* Object to an emergency that is set aside and still fails after its deadline,
- * because it would otherwise take effect when the incident is over. */
+/* Whether it is an emergency that is set aside, and must no longer be relayed
+ * even if it would succeed, because the incident may be over. */
+bool emergency_is_too_late(const struct chain_task *t);
+/* Object to an emergency that is set aside, and is too late or still fails
+ * after its deadline. */
 void cancellation_poll(struct chain_task *t);
 /* Whether this validator should sign the cancellation of the chain batch of a
  * CHAIN_BATCH task, although the state does not require it. */

@@ -26,7 +26,7 @@ struct draft {
 	const struct chain_task *task; /* NULL during the timelock */
 	struct admin_waiting waiting;
 	FILE *out;
-	bool lacks_units;
+	bool lacks_units, uses_treasury;
 };
 
 static void print_time(FILE *out, const char *lead, uint64_t time_s)
@@ -57,9 +57,9 @@ static void print_payment(struct draft *d, const struct asset_payment *p)
 	fputs("pays ", d->out);
 	d->lacks_units |= !token_units_print(d->out, d->client, p);
 	if (p->count > 1)
-		fprintf(d->out, " in %" PRIu32 " payments", p->count);
-	else
-		print_address(d->out, " to", &p->to);
+		fprintf(d->out, " in %" PRIu32 " payments, the largest",
+			p->count);
+	print_address(d->out, " to", &p->to);
 }
 
 static void print_call(struct draft *d, const struct chain_call *call)
@@ -119,7 +119,9 @@ static void print_actions(struct draft *d)
 		const bool pays =
 			payment_of_call(&p, &calls[i], &c->config->contracts);
 
-		has_calls |= !pays;
+		has_calls |= !pays || calls[i].by_treasury;
+		d->uses_treasury |=
+			call_uses_treasury(&calls[i], &c->config->contracts);
 		if (count > LISTED_MAX)
 			continue;
 		fputs(i ? ", " : "", d->out);
@@ -149,25 +151,30 @@ static void print_subject(struct draft *d)
 		chain_label(d->client->config->chain_id).text);
 }
 
+/* The node does not know whether the gateway has guards. They cannot stop their
+ * own replacement. */
 static void print_stop(struct draft *d)
 {
 	const struct config_chain *config = d->client->config;
 
 	if (!d->task) {
 		fprintf(d->out,
-			" To stop it, the council runs: bcai-gov proposal veto "
-			"%" PRIu32 " --reason TEXT --as KEY",
+			" To stop it, the council, if there is one, runs: "
+			"bcai-gov proposal veto %" PRIu32
+			" --reason TEXT --as KEY",
 			d->proposal);
-		if (!evm_address_is_zero(&d->client->contract_check.safe))
+		if (d->uses_treasury &&
+		    !evm_address_is_zero(&d->client->contract_check.safe))
 			fputs(" (or the Safe's owners disable the module until "
 			      "the proposal has expired)",
 			      d->out);
-	} else if (d->task->hold.until_s == 0) {
-		fprintf(d->out,
-			" To stop it, the validators run: bcai-gov execution "
-			"cancel %" PRIu64 " %" PRIu64,
-			config->chain_id, d->task->number);
-	} else {
+		return;
+	}
+
+	const bool names_guards =
+		d->task->hold.until_s != 0 && !d->task->requests_guards;
+
+	if (names_guards) {
 		fprintf(d->out,
 			" To stop it, the guards run: bcai-gov chain stop "
 			"%" PRIu64,
@@ -175,6 +182,11 @@ static void print_stop(struct draft *d)
 		print_address(d->out, " --gateway", &config->contracts.gateway);
 		fputs(" --endpoint URL --from KEY", d->out);
 	}
+	fprintf(d->out,
+		" %s the validators run: bcai-gov execution cancel %" PRIu64
+		" %" PRIu64 "%s",
+		names_guards ? "(or" : "To stop it,", config->chain_id,
+		d->task->number, names_guards ? ")" : "");
 }
 
 static void print_delay(struct draft *d)
@@ -199,7 +211,10 @@ static void print_failure(struct draft *d)
 		print_time(d->out, " It is due at",
 			   p->execute_after_ms / MS_SECOND);
 	else
-		print_time(d->out, " Attempts are planned until",
+		print_time(d->out,
+			   d->waiting.is_set_aside
+				   ? " Attempts are planned until"
+				   : " Attempts are planned at least until",
 			   d->waiting.last_s);
 	if (d->waiting.next_s)
 		print_time(d->out, ", and its delay ends at",

@@ -1,6 +1,7 @@
 #include "bridge/payment_sums.h"
 
 #include "chain/abi.h"
+#include "chain/call_result.h"
 
 #include <limits.h>
 #include <string.h>
@@ -8,18 +9,31 @@
 bool payment_of_call(struct asset_payment *out, const struct chain_call *call,
 		     const struct chain_contracts *ours)
 {
+	const struct chain_call inner = call_as_proposed(call);
 	struct reader r;
 
 	*out = (struct asset_payment){.count = 1};
 	if (!evm_address_equal(&call->target, &ours->treasury))
 		return false;
-	if (abi_begin(&r, call->data, "sendToken(address,address,uint256)"))
+	if (call->by_treasury && u256_is_zero(&inner.value) &&
+	    abi_begin(&r, inner.data, "transfer(address,uint256)"))
+		out->asset = inner.target;
+	else if (abi_begin(&r, call->data,
+			   "sendToken(address,address,uint256)"))
 		word_read_address(&r, &out->asset);
 	else if (!abi_begin(&r, call->data, "sendNative(address,uint256)"))
 		return false;
 	word_read_address(&r, &out->to);
 	read_copy(&r, out->amount.b, U256_BYTES);
+	out->largest = out->amount;
 	return !r.bad;
+}
+
+bool call_uses_treasury(const struct chain_call *call,
+			const struct chain_contracts *ours)
+{
+	return evm_address_equal(&call->target, &ours->treasury) ||
+	       !u256_is_zero(&call->value);
 }
 
 static void add_saturating(struct u256 *sum, const struct u256 *amount)
@@ -41,6 +55,11 @@ void payment_sums_add(struct payment_sums *sums, const struct asset_payment *p)
 
 		if (evm_address_equal(&total->asset, &p->asset)) {
 			add_saturating(&total->amount, &p->amount);
+			if (memcmp(p->largest.b, total->largest.b, U256_BYTES) >
+			    0) {
+				total->largest = p->largest;
+				total->to = p->to;
+			}
 			total->count += p->count;
 			return;
 		}

@@ -7,9 +7,10 @@
 
 struct asset_payment {
 	struct evm_address asset; /* zeros: the native coin */
-	struct evm_address to;	  /* in a total: the first recipient */
+	struct evm_address to;	  /* of the largest payment */
 	struct u256 amount;	  /* a total saturates */
-	uint32_t count;		  /* of payments */
+	struct u256 largest;
+	uint32_t count; /* of payments */
 };
 
 struct payment_sums {
@@ -17,9 +18,13 @@ struct payment_sums {
 	uint32_t count;
 };
 
-/* Returns false unless the call is a payment from the treasury. */
+/* Returns false unless the call is a payment from the treasury, which includes
+ * the treasury's own call of a token's transfer(). */
 bool payment_of_call(struct asset_payment *out, const struct chain_call *call,
 		     const struct chain_contracts *ours);
+/* Whether the call targets the treasury, or takes coins from it. */
+bool call_uses_treasury(const struct chain_call *call,
+			const struct chain_contracts *ours);
 /* Further assets are ignored once `sums` is full. */
 void payment_sums_add(struct payment_sums *sums, const struct asset_payment *p);
 

@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "base/protocol.h"
+#include "bridge/cancellations.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
 #include "bridge/contract_check.h"
@@ -100,7 +101,8 @@ static bool is_next(const struct chain_task *t)
 		return false;
 	if (t->step == RELAY_HELD)
 		return t->hold.epoch != 0 &&
-		       (t->hold.may_settle || (!frozen && may_run(t)));
+		       (t->hold.may_settle ||
+			(!frozen && may_run(t) && !emergency_is_too_late(t)));
 	/* Past its deadline, a chain batch is of use only if it is delayed. */
 	if (t->kind == CHAIN_BATCH && !t->lost && task_batch(t)->cancelling)
 		return false;

@@ -330,8 +330,8 @@
 	X(DECISIONS_FAILED, "bcai_governance_decisions_failed_total", COUNTER, \
 	  NONE, NONE, \
 	  "Passed proposals whose execution failed permanently, or that " \
-	  "expired on their chain. Excludes blocks from before the node's " \
-	  "start.") \
+	  "expired on their chain. Includes blocks of the last 30 days that " \
+	  "the node missed while it was off.") \
 	X(ELECTIONS_DOUBTFUL, "bcai_governance_elections_doubtful", GAUGE, \
 	  NONE, NONE, \
 	  "Number of queued elections that were counted under protocol " \

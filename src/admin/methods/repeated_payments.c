@@ -4,6 +4,8 @@
 
 #include "base/arena.h"
 #include "governance/bridge/planned_calls.h"
+#include "crypto/evm_word.h"
+#include "governance/proposals/actions.h"
 #include "governance/query/index.h"
 
 #include <stdlib.h>
@@ -14,26 +16,71 @@
 #define STORED_MAX   8u	  /* reads of an ended proposal's actions */
 #define REPEATS_MAX  16u
 
+/* Offsets in the treasury's sendToken() and perform(), whose inner call follows
+ * four arguments and its length. */
+enum {
+	SELECTOR_BYTES = 4,
+	PAYEE_AND_AMOUNT_BYTES = 2 * EVM_WORD_BYTES,
+	SECOND_ARGUMENT_AT = SELECTOR_BYTES + EVM_WORD_BYTES,
+	INNER_CALL_AT = SELECTOR_BYTES + 5 * EVM_WORD_BYTES,
+};
+
+struct own_call {
+	struct chain_call call;
+	uint32_t option; /* numbered from 1; 0 outside an election */
+};
+
 struct search {
 	struct rpc_call *call;
 	const struct chain_state *chain;
-	uint32_t own; /* the previewed proposal, or 0 */
-	struct chain_call calls[LIMIT_EXECUTED_ACTIONS];
+	uint32_t own;		/* the previewed proposal, or 0 */
+	struct own_call *calls; /* sorted, because an election has many */
 	uint32_t count;
+	uint8_t *memory[1 + COUNT_OPTIONS_MAX]; /* of the calls, by option */
 	struct chain_call others[LIMIT_EXECUTED_ACTIONS];
 	struct enactment enacted;
 	uint32_t stored;
 	json_t *found;
 };
 
-static bool calls_are_equal(const struct chain_call *a,
-			    const struct chain_call *b)
+/* Give a token payment and the treasury's own call of transfer() one form. */
+static struct chain_call normalised(const struct search *s,
+				    const struct chain_call *call)
 {
-	return evm_address_equal(&a->target, &b->target) &&
-	       memcmp(&a->value, &b->value, sizeof(a->value)) == 0 &&
-	       a->data.size == b->data.size &&
-	       (a->data.size == 0 ||
-		memcmp(a->data.data, b->data.data, a->data.size) == 0);
+	static const uint8_t TRANSFER[SELECTOR_BYTES] = {0xa9, 0x05, 0x9c,
+							 0xbb};
+	const uint8_t *data = call->data.data;
+	struct chain_call out = {.data.size = PAYEE_AND_AMOUNT_BYTES};
+
+	if (call->data.size == SECOND_ARGUMENT_AT + PAYEE_AND_AMOUNT_BYTES &&
+	    chain_call_token(&out.target, call, &s->chain->contracts)) {
+		out.data.data = data + SECOND_ARGUMENT_AT;
+		return out;
+	}
+	if (!call->by_treasury ||
+	    call->data.size <
+		    INNER_CALL_AT + SELECTOR_BYTES + PAYEE_AND_AMOUNT_BYTES ||
+	    memcmp(data + INNER_CALL_AT, TRANSFER, SELECTOR_BYTES) != 0)
+		return *call;
+	memcpy(out.target.b, data + SECOND_ARGUMENT_AT - EVM_ADDRESS_BYTES,
+	       EVM_ADDRESS_BYTES);
+	out.data.data = data + INNER_CALL_AT + SELECTOR_BYTES;
+	return out;
+}
+
+/* The gas is ignored, because it depends on the length of a list. */
+static int compare_calls(const void *left, const void *right)
+{
+	const struct chain_call *a = left, *b = right;
+	int order = memcmp(&a->target, &b->target, sizeof(a->target));
+
+	if (order == 0)
+		order = memcmp(&a->value, &b->value, sizeof(a->value));
+	if (order == 0 && a->data.size != b->data.size)
+		order = a->data.size < b->data.size ? -1 : 1;
+	if (order == 0 && a->data.size > 0)
+		order = memcmp(a->data.data, b->data.data, a->data.size);
+	return order;
 }
 
 static uint64_t chain_of(const struct action_list *actions)
@@ -67,7 +114,23 @@ static uint32_t stored_calls(struct search *s, const struct proposal *p,
 	return count;
 }
 
-static bool is_repeated(struct search *s, const struct proposal *p)
+/* Mark the options that have this call. */
+static void mark_options(const struct search *s, struct chain_call call,
+			 bool repeats[1 + COUNT_OPTIONS_MAX])
+{
+	const struct own_call *at =
+		bsearch(&call, s->calls, s->count, sizeof(*at), compare_calls);
+
+	if (!at)
+		return;
+	while (at > s->calls && compare_calls(at - 1, &call) == 0)
+		at--;
+	for (; at < s->calls + s->count && compare_calls(at, &call) == 0; at++)
+		repeats[at->option] = true;
+}
+
+static void add_repeats(struct search *s, const struct proposal *p,
+			const char *status)
 {
 	uint8_t *memory = NULL;
 	const uint32_t count =
@@ -76,13 +139,19 @@ static bool is_repeated(struct search *s, const struct proposal *p)
 			: governance_planned_calls(call_governance(s->call),
 						   s->chain, p->number,
 						   s->others, &memory);
-	bool found = false;
+	bool repeats[1 + COUNT_OPTIONS_MAX] = {false};
 
-	for (uint32_t i = 0; i < s->count && !found; i++)
-		for (uint32_t k = 0; k < count && !found; k++)
-			found = calls_are_equal(&s->calls[i], &s->others[k]);
+	for (uint32_t i = 0; i < count; i++)
+		mark_options(s, normalised(s, &s->others[i]), repeats);
 	free(memory);
-	return found;
+	for (uint32_t option = 0; option <= COUNT_OPTIONS_MAX; option++)
+		if (repeats[option] && json_array_size(s->found) < REPEATS_MAX)
+			json_push(
+				s->found,
+				json_pack("{sossso*}", "proposal",
+					  json_count(p->number), "status",
+					  status, "option",
+					  option ? json_count(option) : NULL));
 }
 
 /* A later copy does not count until it has passed, because anybody could
@@ -108,31 +177,53 @@ static void search_states(struct search *s, uint32_t states, const char *status)
 	     n++) {
 		const struct proposal *p = governance_proposal(g, place.number);
 
-		if (p->action_count > 0 && is_candidate(s, p) &&
-		    is_repeated(s, p))
-			json_push(s->found, json_pack("{soss}", "proposal",
-						      json_count(p->number),
-						      "status", status));
+		if (p->action_count > 0 && is_candidate(s, p))
+			add_repeats(s, p, status);
 	}
 }
 
-void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
+/* Only the first chain is searched. */
+static void add_own_calls(struct search *s, const struct action_list *actions,
+			  enum proposal_type type, uint32_t option)
 {
-	const uint64_t id = chain_of(&p->enacted.actions);
-	const struct chain_state *chain =
-		id ? governance_chain(call_governance(call), id) : NULL;
-	uint8_t *memory = NULL;
-	struct search *s;
+	const uint64_t id = chain_of(actions);
 
-	if (!chain || !chain->open)
+	if (id != 0 && !s->chain)
+		s->chain = governance_chain(call_governance(s->call), id);
+	if (!s->chain || !s->chain->open || s->chain->id != id)
 		return;
-	s = mem_alloc(sizeof(*s));
-	s->call = call;
-	s->chain = chain;
-	s->own = p->x.decided ? (uint32_t)call_number(call, "proposal", 0) : 0;
-	s->count = chain_calls_of(&chain->contracts, &p->enacted.actions,
-				  p->x.type, 0, s->calls, &memory);
-	s->found = json_array();
+
+	const uint32_t count =
+		chain_calls_of(&s->chain->contracts, actions, type, 0,
+			       s->others, &s->memory[option]);
+
+	s->calls = mem_resize(s->calls, (s->count + count) * sizeof(*s->calls));
+	for (uint32_t i = 0; i < count; i++)
+		s->calls[s->count++] =
+			(struct own_call){normalised(s, &s->others[i]), option};
+}
+
+/* Until an election has winners, all its options count. */
+static void list_own_calls(struct search *s, const struct preview *p)
+{
+	struct election_definition *d = mem_alloc(sizeof(*d));
+
+	if (!election_of_actions(d, &p->enacted.actions)) {
+		d->option_count = 0;
+		add_own_calls(s, &p->enacted.actions, p->x.type, 0);
+	}
+	for (uint32_t i = 0; i < d->option_count; i++) {
+		const struct action_list actions = election_option_actions(
+			&d->options[i], s->enacted.room);
+
+		add_own_calls(s, &actions, p->x.type, i + 1);
+	}
+	free(d);
+}
+
+static void search_all(struct search *s)
+{
+	qsort(s->calls, s->count, sizeof(*s->calls), compare_calls);
 	search_states(s, 1U << STATE_QUEUED, "waiting");
 	search_states(s, 1U << STATE_EXPIRED, "unknown");
 	search_states(s,
@@ -140,9 +231,30 @@ void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
 			      1U << STATE_DECRYPTING | 1U << STATE_COUNTING |
 			      1U << STATE_PASSED,
 		      "open");
+}
+
+void put_repeats(struct rpc_call *call, json_t *o, const struct preview *p)
+{
+	struct err_text why;
+	struct search *s;
+
+	if (actions_check(
+		    &p->actions, p->x.type,
+		    governance_protocol(call_governance(call), p->x.height),
+		    &why))
+		return;
+	s = mem_alloc(sizeof(*s));
+	s->call = call;
+	s->own = p->x.decided ? (uint32_t)call_number(call, "proposal", 0) : 0;
+	s->found = json_array();
+	list_own_calls(s, p);
+	if (s->count > 0)
+		search_all(s);
 	if (json_array_size(s->found) > 0)
 		json_object_set(o, "repeats", s->found);
 	json_decref(s->found);
-	free(memory);
+	for (uint32_t i = 0; i <= COUNT_OPTIONS_MAX; i++)
+		free(s->memory[i]);
+	free(s->calls);
 	free(s);
 }

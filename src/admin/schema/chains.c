@@ -138,7 +138,7 @@ static const struct rpc_field CHAIN_STATUS_RESULT[] = {
 	 "Safe from which the treasury pays; absent for an ordinary treasury"},
 	{"[].module_disabled", "boolean or absent", UNIT_NONE,
 	 "True if this node has read that the treasury is not a module of its "
-	 "Safe, so that payments fail; otherwise absent"},
+	 "Safe, so that due payments are cancelled; otherwise absent"},
 	{"[].retired_module", "address or absent", UNIT_ADDRESS,
 	 "A closed treasury or gateway of this network that is still a module "
 	 "of a Safe; absent if this node has found none"},

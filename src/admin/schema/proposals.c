@@ -303,6 +303,9 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	 "Its status: waiting (passed, and not executed yet), open (submitted "
 	 "earlier, and not decided yet) or unknown (it may have been "
 	 "executed)"},
+	{"repeats[].option", "number or absent", UNIT_ID,
+	 "In an election without winners: the option that repeats it, numbered "
+	 "from 1. Each such option has its own row"},
 	FIELDS_END};
 
 RPC_METHOD(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, RPC_PUBLIC,

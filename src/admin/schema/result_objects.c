@@ -635,8 +635,8 @@ static const struct rpc_field EXECUTION[] = {
 	 "End of the gateway's delay; null if the chain batch is executed as "
 	 "soon as the cause ends"},
 	{"waiting.last_ms", "time or null", UNIT_TIME,
-	 "Time until which attempts are planned, which can move; null if no "
-	 "attempt is planned"},
+	 "Time until which attempts are planned, which is only a lower bound "
+	 "unless `set_aside` is true; null if no attempt is planned"},
 	{"waiting.set_aside", "boolean", UNIT_NONE,
 	 "Whether it can run before `next_ms`, within the limits"},
 	{"waiting.stop_requested", "boolean", UNIT_NONE,

@@ -164,8 +164,8 @@ static void show_safeguards(const json_t *c)
 		printf("  Safe        %s\n", json_get_text(c, "safe"));
 	if (json_get_flag(c, "module_disabled"))
 		puts("  module      disabled: due payments are cancelled; "
-		     "\"chain "
-		     "doctor\" lists the decisions that could still execute");
+		     "\"chain doctor\" lists the decisions that could still "
+		     "execute");
 	if (json_get_text(c, "retired_module")[0])
 		printf("  ALARM       the closed contract %s can still spend "
 		       "the Safe %s; its owners must call disableModule\n",

@@ -93,6 +93,10 @@ static const char *news_text(struct cli *cli, const json_t *row)
 		return json_get_text(row, "cause");
 	if (json_get_text(settled, "reason")[0])
 		return json_get_text(settled, "reason");
+	if (!json_get_flag(row, "foreign") &&
+	    strcmp(json_get_text(json_object_get(row, "waiting"), "cause"),
+		   "cancellation") == 0)
+		return waiting_text_cause(row);
 	if (json_get_number(relay, "held_until_ms")) {
 		if (is_frozen(cli, row))
 			return json_get_flag(row, "foreign")

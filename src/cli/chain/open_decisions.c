@@ -44,8 +44,8 @@ static bool add_batch(json_t *decisions, struct cli *cli, uint64_t chain,
 	return true;
 }
 
-static bool add_timelocked(json_t *decisions, struct cli *cli, uint64_t chain,
-			   uint64_t number)
+static bool add_proposal(json_t *decisions, struct cli *cli, uint64_t chain,
+			 uint64_t number)
 {
 	json_t *p = rules_lookup(cli, "proposal.get",
 				 cli_params_number("proposal", number));
@@ -58,7 +58,9 @@ static bool add_timelocked(json_t *decisions, struct cli *cli, uint64_t chain,
 	actions = summary_enacted_actions(p);
 	json_array_foreach (actions, i, action)
 		is_for_chain |= json_get_number(action, "chain") == chain;
-	if (is_for_chain)
+	if (is_for_chain && strcmp(json_get_text(p, "state"), "queued") != 0)
+		add(decisions, number, json_string("its vote has not ended"));
+	else if (is_for_chain)
 		add(decisions, number,
 		    json_format("due at %s", show_time(json_get_number(
 						     p, "execute_after_ms"))));
@@ -67,31 +69,50 @@ static bool add_timelocked(json_t *decisions, struct cli *cli, uint64_t chain,
 	return true;
 }
 
+/* The states are read in the order in which a proposal passes through them, so
+ * that a change meanwhile hides no proposal. Returns NULL after an error. */
+static json_t *read_proposals(struct cli *cli)
+{
+	static const char *const STATES[] = {
+		"submitted", "voting", "decrypting", "counting", "queued"};
+	json_t *all = json_array();
+
+	for (size_t i = 0; all && i < sizeof(STATES) / sizeof(STATES[0]); i++) {
+		json_t *rows = rules_lookup_rows(
+			cli, "proposal.list",
+			json_pack("{ss}", "state", STATES[i]), "proposals");
+
+		if (json_array_extend(all, rows) != 0) {
+			json_decref(all);
+			all = NULL;
+		}
+		json_decref(rows);
+	}
+	return all;
+}
+
 /* The proposals are read after `chain`, so a timelock that has ended meanwhile
  * hides no decision. */
 json_t *open_decisions_read(struct cli *cli, const json_t *chain)
 {
 	const uint64_t id = json_get_number(chain, "chain");
-	json_t *queued = rules_lookup_rows(cli, "proposal.list",
-					   json_pack("{ss}", "state", "queued"),
-					   "proposals");
+	json_t *proposals = read_proposals(cli);
 	json_t *decisions = json_array(), *row;
-	bool is_complete = queued != NULL;
+	bool is_complete = proposals != NULL;
 	size_t i;
 
 	for (uint64_t nonce = json_get_number(chain, "settled");
 	     is_complete && nonce < json_get_number(chain, "next_nonce");
 	     nonce++)
 		is_complete = add_batch(decisions, cli, id, nonce);
-	json_array_foreach (queued, i, row) {
+	json_array_foreach (proposals, i, row) {
 		const uint64_t number = json_get_number(row, "proposal");
 
 		if (is_complete &&
 		    !is_listed(decisions, number, json_array_size(decisions)))
-			is_complete =
-				add_timelocked(decisions, cli, id, number);
+			is_complete = add_proposal(decisions, cli, id, number);
 	}
-	json_decref(queued);
+	json_decref(proposals);
 	if (is_complete)
 		return decisions;
 	json_decref(decisions);

@@ -1,5 +1,5 @@
 /* The decisions that could still be executed on a chain, for `chain doctor`:
- * those with a pending chain batch, and those in their timelock. */
+ * those with a pending chain batch, in their timelock, or in an open vote. */
 #ifndef BCAI_CLI_CHAIN_OPEN_DECISIONS_H
 #define BCAI_CLI_CHAIN_OPEN_DECISIONS_H
 

@@ -26,6 +26,15 @@ static bool show_parameter_change(const json_t *row)
 	return true;
 }
 
+bool actions_may_repeat(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (action_chain(&actions->list[i]) != 0 ||
+		    actions->list[i].kind == ACTION_ELECTION)
+			return true;
+	return false;
+}
+
 void show_repeats(FILE *out, const json_t *preview)
 {
 	const json_t *row;
@@ -34,8 +43,13 @@ void show_repeats(FILE *out, const json_t *preview)
 	json_array_foreach (json_object_get(preview, "repeats"), i, row) {
 		const char *status = json_get_text(row, "status");
 
+		if (json_get_number(row, "option"))
+			fprintf(out, "WARNING   option %" PRIu64,
+				json_get_number(row, "option"));
+		else
+			fputs("WARNING   this", out);
 		fprintf(out,
-			"WARNING   this repeats a payment or call of proposal "
+			" repeats a payment or call of proposal "
 			"#%" PRIu64 ", which %s, so it could be made twice\n",
 			json_get_number(row, "proposal"),
 			strcmp(status, "waiting") == 0

@@ -73,6 +73,9 @@ void show_action(const char *label, size_t number, const json_t *action);
 
 /* What proposal.preview answers. */
 void show_changes(const json_t *preview);
+struct action_list;
+/* Whether a preview of the actions can have `repeats`. */
+bool actions_may_repeat(const struct action_list *actions);
 /* Warn of the proposals that a result of proposal.preview repeats. */
 void show_repeats(FILE *out, const json_t *preview);
 /* What action.simulate answers, or why it did not: {"error": {"message"}}. */

@@ -46,7 +46,8 @@ static void show_dates(const json_t *w)
 			       : "");
 	else
 		puts("next      as soon as the cause ends");
-	printf("last      attempts are planned until %s\n",
+	printf("last      attempts are planned %suntil %s\n",
+	       json_get_flag(w, "set_aside") ? "" : "at least ",
 	       show_time(json_get_number(w, "last_ms")));
 }
 
@@ -64,6 +65,5 @@ void waiting_text_show(const json_t *batch)
 		     "yet");
 	if (json_get_number(batch, "proposal"))
 		puts("warning   do not pay it by other means while its "
-		     "proposal "
-		     "is queued");
+		     "proposal is queued");
 }

@@ -632,6 +632,22 @@ static void show_preview(struct cli *cli, const json_t *p)
 	json_decref(enacted);
 }
 
+static void show_repeated_options(struct cli *cli, const json_t *p)
+{
+	const char *state = json_get_text(p, "state");
+
+	if (strcmp(state, "draft") != 0 && strcmp(state, "submitted") != 0 &&
+	    strcmp(state, "voting") != 0)
+		return;
+
+	json_t *preview = rules_lookup(
+		cli, "proposal.preview",
+		cli_params_number("proposal", json_get_number(p, "proposal")));
+
+	show_repeats(stdout, preview);
+	json_decref(preview);
+}
+
 /* What a chain has made of it, or how far it is on the way there and what keeps
  * it. Why it was refused stands at the top. */
 static void show_execution(struct cli *cli, const json_t *p)
@@ -759,6 +775,8 @@ static void show_proposal(struct cli *cli, const json_t *p)
 	if (!ratifies && (!choice_in_election(p) ||
 			  strcmp(json_get_text(p, "state"), "queued") == 0))
 		show_preview(cli, p);
+	else if (!ratifies)
+		show_repeated_options(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)
 		validator_change_show_result(stdout,
 					     json_object_get(p, "validators"));

@@ -61,8 +61,7 @@ static void show_chain(const json_t *chain)
 		       json_get_text(chain, "safe"));
 	if (json_is_false(json_object_get(chain, "module_enabled")))
 		puts("  warning   the Safe's module is disabled, so due "
-		     "payments "
-		     "are cancelled; see \"chain doctor\"");
+		     "payments are cancelled; see \"chain doctor\"");
 	json_array_foreach (json_object_get(chain, "balances"), i, row)
 		printf("  balance   %s, as of %s\n", amount_on(chain, row),
 		       show_time(json_get_number(row, "read_ms")));

@@ -70,11 +70,7 @@ struct binding {
 
 static void warn_of_repeats(struct cli *cli, const struct verified_proposal *r)
 {
-	bool is_for_chain = false;
-
-	for (uint32_t i = 0; i < r->actions.count; i++)
-		is_for_chain |= action_chain(&r->actions.list[i]) != 0;
-	if (!is_for_chain || cli->format != FORMAT_TABLE)
+	if (!actions_may_repeat(&r->actions) || cli->format != FORMAT_TABLE)
 		return;
 
 	json_t *preview =

@@ -369,14 +369,6 @@ static void tell_outlook(struct cli *cli, json_t *params, bool with_validators)
 	json_decref(result);
 }
 
-static bool has_chain_actions(const struct action_list *actions)
-{
-	for (uint32_t i = 0; i < actions->count; i++)
-		if (action_chain(&actions->list[i]) != 0)
-			return true;
-	return false;
-}
-
 /* What would become of the validators, and what a chain would make of it, for
  * whoever is about to send it. */
 static void tell_trial(struct cli *cli, const struct payload *payload,
@@ -401,7 +393,7 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 		return;
 	if (actions_have_flag(actions_of(payload), ACTION_AFFECTS_VALIDATORS))
 		tell_outlook(cli, json_copy(params), true);
-	else if (has_chain_actions(actions_of(payload)))
+	else if (actions_may_repeat(actions_of(payload)))
 		tell_outlook(cli, json_copy(params), false);
 	actions = actions_value(actions_of(payload), TOKEN_UNIT_UNKNOWN);
 	result = cli_simulate(cli, actions, params);

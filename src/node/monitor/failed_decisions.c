@@ -73,7 +73,7 @@ static void record(struct failed_decisions *failed, const struct governance *g,
 	if (p->state == STATE_EXECUTED)
 		return;
 	describe_cause(cause, p, b);
-	failed->count++;
+	failed->proposals[failed->count++ % FAILED_DECISIONS_NAMED] = number;
 	snprintf(failed->latest, sizeof(failed->latest),
 		 "Proposal %" PRIu32 " passed, but %s: %s", number,
 		 outcome_text(p, b), cause);
@@ -95,7 +95,7 @@ static bool is_closing(const struct node *n)
  * reports this failure. SPEC main-chain 10. */
 static void record_closing(struct failed_decisions *failed, uint64_t chain)
 {
-	failed->count++;
+	failed->proposals[failed->count++ % FAILED_DECISIONS_NAMED] = 0;
 	snprintf(failed->latest, sizeof(failed->latest),
 		 "The proposal to close chain %" PRIu64 " passed, but the "
 		 "vault's payout failed or was cancelled, so the chain stays "
@@ -133,15 +133,43 @@ void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
 			       up->events[i].proposal);
 }
 
+/* List the proposals that failed before the latest, as far as they fit. */
+static void name_earlier(char *out, size_t size,
+			 const struct failed_decisions *failed, unsigned recent)
+{
+	size_t used = 0;
+
+	for (unsigned i = 1;
+	     i < recent && i < FAILED_DECISIONS_NAMED && i < failed->count &&
+	     used + sizeof(", after proposal 4294967295") <= size;
+	     i++) {
+		const uint32_t number =
+			failed->proposals[(failed->count - 1 - i) %
+					  FAILED_DECISIONS_NAMED];
+
+		if (number != 0)
+			used += (size_t)snprintf(
+				out + used, size - used, ", %s%" PRIu32,
+				used ? "" : "after proposal ", number);
+	}
+}
+
 void failed_decisions_describe(char out[RULE_SENTENCE_BYTES],
 			       const struct node *n, unsigned recent)
 {
 	const char *latest = n->monitor->failed.latest;
+	char earlier[80] = "";
 
+	/* `recent` lacks the failures since the last measurement. */
+	recent +=
+		(unsigned)(n->monitor->failed.count -
+			   (uint64_t)readings_get(monitor_latest(n),
+						  METRIC_DECISIONS_FAILED, 0));
+	name_earlier(earlier, sizeof(earlier), &n->monitor->failed, recent);
 	if (recent > 1)
 		snprintf(out, RULE_SENTENCE_BYTES,
-			 "%.320s (the last of %u; the log has all).", latest,
-			 recent);
+			 "%.250s (the last of %u%s; the log has all).", latest,
+			 recent, earlier);
 	else
 		snprintf(out, RULE_SENTENCE_BYTES, "%.320s.", latest);
 }

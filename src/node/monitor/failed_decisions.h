@@ -10,8 +10,12 @@
 struct ledger_update;
 struct node;
 
+#define FAILED_DECISIONS_NAMED 16u
+
 struct failed_decisions {
 	uint64_t count;
+	/* A ring, indexed by `count`; 0 for the closing of a chain. */
+	uint32_t proposals[FAILED_DECISIONS_NAMED];
 	/* The proposal and the cause of the last failure. */
 	char latest[RULE_SENTENCE_BYTES];
 	uint64_t since_ms; /* earlier blocks are history */

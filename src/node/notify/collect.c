@@ -166,6 +166,20 @@ static bool may_still_hold(const struct collector *news,
 				    age_ms / 1000);
 }
 
+/* DecisionNotExecuted fires for an hour, and must not hide a further failure.
+ * Its sentence begins with the latest proposal's number. */
+static void forget_if_outdated(struct delivery_state *delivery,
+			       const struct node_alert *a)
+{
+	char key[KEY_BYTES];
+	const json_t *told = json_object_get(delivery->firing, key_of(key, a));
+
+	if (a->id == RULE_DECISION_NOT_EXECUTED && told &&
+	    strncmp(json_get_text(told, "summary"), a->sentence,
+		    strcspn(a->sentence, ",")) != 0)
+		delivery_state_forget(delivery, key);
+}
+
 static void enter_rules(const struct collector *news,
 			struct delivery_state *delivery)
 {
@@ -174,10 +188,11 @@ static void enter_rules(const struct collector *news,
 	const char *key;
 
 	for (size_t i = 0; i < news->count; i++) {
-		if (is_told(news, &news->rows[i]))
-			delivery_state_fire(delivery,
-					    firing_notice(&news->rows[i]),
-					    news->repeat_ms, now_ms);
+		if (!is_told(news, &news->rows[i]))
+			continue;
+		forget_if_outdated(delivery, &news->rows[i]);
+		delivery_state_fire(delivery, firing_notice(&news->rows[i]),
+				    news->repeat_ms, now_ms);
 	}
 	json_object_foreach (before, key, told) {
 		const struct rule *rule =
@@ -222,10 +237,14 @@ static void enter_decisions(const struct collector *news,
 	json_object_foreach (before, key, notice) {
 		if (!decision_notice_rule(json_get_text(notice, "name")))
 			continue;
-		if (!is_decision_wanted(news, notice))
+		if (!is_decision_wanted(news, notice)) {
 			delivery_state_forget(delivery, key);
-		else if (current && !json_object_get(current, key))
+		} else if (current && !json_object_get(current, key)) {
+			json_put(notice, "outcome",
+				 json_string(decision_notice_outcome(news->n,
+								     notice)));
 			delivery_state_clear(delivery, key, now_ms);
+		}
 	}
 	json_decref(before);
 }

@@ -34,6 +34,7 @@ static json_t *notice_of(const struct node *n, const json_t *row,
 		if (json_object_get(row, COPIED[i]))
 			json_object_set(o, COPIED[i],
 					json_object_get(row, COPIED[i]));
+	json_put(o, "of_decision", json_true());
 	if (proposal)
 		admin_put_title(n->admin, o, (uint32_t)proposal);
 	return o;
@@ -70,6 +71,31 @@ void decision_notices_update(struct decision_notices *d, struct node *n)
 	json_decref(rows);
 	decision_notices_fini(d);
 	*d = next;
+}
+
+const char *decision_notice_outcome(const struct node *n, const json_t *notice)
+{
+	const struct governance *g = ledger_governance(n->ledger);
+	const json_t *labels = json_object_get(notice, "labels");
+	const struct chain_batch *b =
+		json_object_get(labels, "nonce")
+			? governance_batch(g, json_get_number(labels, "chain"),
+					   json_get_number(labels, "nonce"))
+			: NULL;
+	const struct proposal *p = governance_proposal(
+		g, (uint32_t)json_get_number(labels, "proposal"));
+
+	if (b && b->settled.outcome == CHAIN_EXECUTED)
+		return "It was executed.";
+	if (b && b->settled.outcome == CHAIN_CANCELLED && !b->postponed)
+		return "It was cancelled.";
+	if (!p || json_object_get(labels, "option"))
+		return "";
+	if (p->state == STATE_QUEUED)
+		return "The proposal can still be executed.";
+	return p->state == STATE_EXECUTED ? "It was executed."
+					  : "The proposal has ended without a "
+					    "confirmed execution.";
 }
 
 void decision_notices_fini(struct decision_notices *d)

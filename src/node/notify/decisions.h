@@ -22,6 +22,8 @@ struct decision_notices {
 /* The rule that a notification of this name belongs to, or NULL. */
 const struct rule *decision_notice_rule(const char *name);
 void decision_notices_update(struct decision_notices *d, struct node *n);
+/* A sentence about a decision whose notice no longer applies, or "". */
+const char *decision_notice_outcome(const struct node *n, const json_t *notice);
 void decision_notices_fini(struct decision_notices *d);
 
 #endif

@@ -11,6 +11,9 @@
 /* For ranking, this many failed attempts of a rule's notice count as one failed
  * attempt of a detector's notice. */
 #define RULE_TRIES 3u
+/* A decision may have ended by the time the receiver is reachable, and its
+ * notice would then not be queued again. */
+#define DECISION_KEEP_MS (30 * MS_DAY)
 
 static bool is_delivery_state(const json_t *stored)
 {
@@ -269,7 +272,10 @@ uint32_t delivery_state_expire(struct delivery_state *d, uint64_t now_ms)
 		const char *key = json_get_text(notice, "key");
 
 		if (clock_span_ms(json_get_number(notice, "posted_ms"),
-				  now_ms) < DELIVERY_STATE_NEWS_MS)
+				  now_ms) <
+		    (json_get_flag(notice, "of_decision")
+			     ? DECISION_KEEP_MS
+			     : DELIVERY_STATE_NEWS_MS))
 			continue;
 		/* An alert that is still firing will be queued again. */
 		if (!alert_message_is_event(notice))

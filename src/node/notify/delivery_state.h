@@ -70,7 +70,7 @@ json_t *delivery_state_next(const struct delivery_state *d);
 bool delivery_state_was_tried(const json_t *notice);
 void delivery_state_delivered(struct delivery_state *d, const json_t *notice);
 void delivery_state_failed(json_t *notice);
-/* Drop the notices that have waited for DELIVERY_STATE_NEWS_MS, and return
+/* Drop the notices that have waited for too long, and return
  * their number. */
 uint32_t delivery_state_expire(struct delivery_state *d, uint64_t now_ms);
 

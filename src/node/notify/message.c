@@ -118,11 +118,13 @@ static json_t *text_value(const json_t *notice, const char *description,
 			  const struct alert_origin *from)
 {
 	const char *name = json_get_text(notice, "name");
+	const char *outcome = json_get_text(notice, "outcome");
 
 	if (is_resolved(notice))
-		return json_format(
-			"resolved: %s on %s (network %s). The alert was: %s",
-			name, from->node, from->network, description);
+		return json_format("resolved: %s on %s (network %s). %s%sThe "
+				   "alert was: %s",
+				   name, from->node, from->network, outcome,
+				   outcome[0] ? " " : "", description);
 	return json_format("%s%s: %s on %s (network %s): %s",
 			   json_get_flag(notice, "repeat") ? "still " : "",
 			   json_get_text(notice, "severity"), name, from->node,

@@ -3,8 +3,8 @@
  * The stored form, a notice, is a JSON object with name, severity, summary,
  * status (firing or resolved) and since_ms, and optionally runbook, labels,
  * until_ms and repeat. A rule's notice also has `key`, and a detector's notice
- * has `evidence`. A decision's notice has `key`, and can have the untrusted
- * texts `title` and `cause`. */
+ * has `evidence`. A decision's notice has `key` and `of_decision`, can have
+ * the untrusted texts `title` and `cause`, and has `outcome` once resolved. */
 #ifndef BCAI_NODE_NOTIFY_MESSAGE_H
 #define BCAI_NODE_NOTIFY_MESSAGE_H
 

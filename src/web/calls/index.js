@@ -11,7 +11,7 @@ import { lookUp } from "./lookups.js";
 import { describePayment, foldedPayment, paymentList, paymentsHeadline, SENTENCES_MAX } from "./payments.js";
 import { repeatNotices, simulation } from "./simulation.js";
 
-export { waitingNotice } from "./simulation.js";
+export { repeatNotices, waitingNotice } from "./simulation.js";
 
 /** @import { Action, Chain, Effect } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */

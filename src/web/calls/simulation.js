@@ -13,7 +13,7 @@ import { amountOf, claimedAsset, isSameAddress, isUnverified, series } from "./a
 /** @import { Child } from "../lib/dom.js" */
 /** @import { Batch, Run } from "./amounts.js" */
 
-/** @typedef {{proposal: number, status: string}} Repeat */
+/** @typedef {{proposal: number, status: string, option?: number}} Repeat */
 /** @typedef {{cause: string, reason: string, next_ms: string | null, last_ms: string | null,
  *	set_aside: boolean, stop_requested: boolean}} Waiting */
 
@@ -98,7 +98,7 @@ function waitingLines({ cause, reason, next_ms, last_ms, set_aside, stop_request
 		cause === "order" && t("waiting.order"),
 		next_ms ? t("outcome.delayed", { time: moment(next_ms) }) : t("waiting.next"),
 		next_ms && set_aside && t("waiting.early"),
-		last_ms && t("waiting.last", { time: moment(last_ms) }),
+		last_ms && t(set_aside ? "waiting.last" : "waiting.least", { time: moment(last_ms) }),
 		stop_requested && t("waiting.stop"),
 	];
 }

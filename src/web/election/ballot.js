@@ -51,7 +51,7 @@ const delegateBallots = ({ proposal, lent }) =>
 /** @param {Proposal} shown @param {Standing} [fetched] @returns {Promise<Format>} */
 export async function electionFormat(shown, fetched) {
 	const definition = definitionOf(shown);
-	const details = await optionDetails(definition, shown, "ballot");
+	const details = await optionDetails(definition, { ...shown, subject: { proposal: shown.proposal } }, "ballot");
 	return {
 		missing: "mark.choose",
 		lent: (standing) => [lentNotices(standing), delegateBallots(standing)],

@@ -1,6 +1,6 @@
 // The details of an option: its cost, description, candidate and actions.
 import { fill, h } from "../lib/dom.js";
-import { findMember } from "../lib/session.js";
+import { ask, findMember } from "../lib/session.js";
 import { rich, t } from "../lib/words.js";
 import { fold, person, quiet, quote, said } from "../parts/basics.js";
 import { concise } from "../parts/concise.js";
@@ -71,15 +71,28 @@ async function describer(all, { type, isShort, isLazy }) {
 				finish(await effects(actions, { type, actions: encodeActions(actions) }, false, isShort)));
 }
 
-/** @param {Election} definition @param {{type: string, candidate_names?: Record<string, string | null>}} proposal
+/** Returns the function that warns if an option repeats a payment of another proposal.
+ * @param {Record<string, unknown>} subject identifies the election in RPC calls */
+async function repeatWarner(subject) {
+	const [calls, preview] = await Promise.all([loadCalls(), ask("proposal.preview", subject).catch(() => null)]);
+	return (/** @type {number} */ number) =>
+		calls.repeatNotices(preview?.repeats?.filter(({ option }) => Number(option) === number) ?? []);
+}
+
+/** @param {Election} definition
+ * @param {{type: string, subject?: Record<string, unknown>, candidate_names?: Record<string, string | null>}} proposal
  * @param {"ballot" | "winners"} [place] A list of winners shows the cost itself, and may be printed.
  * @returns {Promise<(option: number) => Child>} */
-export async function optionDetails(definition, { type, candidate_names = {} }, place) {
+export async function optionDetails(definition, { type, subject, candidate_names = {} }, place) {
 	const won = place === "winners";
 	const isShort = place === "ballot";
 	const { options } = definition;
 	const isLazy = !won && options.length > LOADED_AT_ONCE;
-	const describe = await describer(options.flatMap(({ actions }) => actions), { type, isShort, isLazy });
+	const all = options.flatMap(({ actions }) => actions);
+	const [describe, warn] = await Promise.all([
+		describer(all, { type, isShort, isLazy }),
+		subject && all.some(isOnChain) ? repeatWarner(subject) : null,
+	]);
 	// A line that disappeared later would move the options under the member's finger.
 	const names = options.every(({ account }) => !account || candidate_names[account] !== undefined)
 		? options.map(({ account }) => account && candidate_names[account])
@@ -99,6 +112,7 @@ export async function optionDetails(definition, { type, candidate_names = {} }, 
 			account &&
 				(names ? line(names[number - 1]) : loaded(line(), isLazy, () => nameOf(option).then(line))),
 			actions.length > 0 && h("div", "change", !place && quiet(t("mark.actions")), describe(actions)),
+			warn?.(number),
 		];
 	};
 }

@@ -15,11 +15,12 @@ export const optionsTitle = ({ office, budget }) =>
 
 /** @param {Election} definition @param {string} type
  * @param {Proposal} [open] the proposal until voting ends; the list then has the voter's
- *	order and shows missing consent */
-export async function optionList(definition, type, open) {
+ *	order and shows missing consent
+ * @param {Record<string, unknown>} [subject] of an unsubmitted election, for warnings of repeated payments */
+export async function optionList(definition, type, open, subject) {
 	const { options, office } = definition;
 	if (!options.length) return quiet(t("noneYet"));
-	const details = await optionDetails(definition, { type, candidate_names: open?.candidate_names });
+	const details = await optionDetails(definition, { type, subject, candidate_names: open?.candidate_names });
 	const consents = open && office ? new ConsentNotes(open) : null;
 	const order = open ? voterOrder(open, options.length) : options.map((_, i) => i + 1);
 	/** @param {number} option */

@@ -61,9 +61,10 @@ const refusal = (error) =>
 
 /** @param {Election & Action} definition @param {string} type */
 export async function electionPreview(definition, type) {
+	const subject = { type, actions: encodeActions([definition]) };
 	const [options, { error }, funds] = await Promise.all([
-		optionList(definition, type),
-		ask("proposal.preview", { type, actions: encodeActions([definition]) }).catch((failure) => ({
+		optionList(definition, type, undefined, subject),
+		ask("proposal.preview", subject).catch((failure) => ({
 			// A long definition can exceed the limit for requests and still be valid.
 			error: failure.name === "request_too_large" ? null : failure,
 		})),

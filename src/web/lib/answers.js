@@ -144,7 +144,7 @@
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
  * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
- *	error: {name: string, message: string} | null},
+ *	repeats?: import("../calls/simulation.js").Repeat[], error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},
  * "register.acts": Paged & {acts: Act[]},

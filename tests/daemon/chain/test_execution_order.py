@@ -155,7 +155,7 @@ def test_retry_after_the_deadline_shows_as_signed(context: Context) -> None:
     main.rpc("anvil_setCode", GATE, "0x")
     wait_outcome(net, number)
     expect_in("signed    yes", plain(net, "execution", "show", str(number)))
-    assert " 0 of " not in plain(net, "execution", "list")
+    assert " 0 (" not in plain(net, "execution", "list")
 
 
 def test_failure_after_the_deadline_shows_its_cause(context: Context) -> None:

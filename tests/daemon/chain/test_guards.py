@@ -574,7 +574,7 @@ def test_guards_new_contracts_after_closing(context):
     wait_status(node, "the disabled module is reported", lambda row: row.get("module_disabled"))
     expect("the row of health", [(row["ok"], row.get("warning")) for row in safe_rows(node)],
            [(True, True)])
-    expect_in("disabled: payments fail", plain(world.net, "chain", "status"))
+    expect_in("disabled: due payments are cancelled", plain(world.net, "chain", "status"))
     enable(chain, safe, chain.treasury)
     decide(world.net, [("constitutional", "Close", [f"close-chain {chain.id} stake-to={OTHER}"])])
     wait_status(node, "the chain is closed", lambda row: row.get("closed"))

@@ -181,6 +181,9 @@ def test_payment_is_not_repeated_while_the_endpoint_is_down(context: Context, re
     expect("the reason", wait_outcome(net, paid, "expired")["reason"], MAY_HAVE_RUN)
     expect("the payment", main.balance(FRIEND), 5)
     assert "before you repeat a payment" in execution(net, paid)["cause"]
+    again, = propose(net, [pay(main, FRIEND, 5)])
+    expect("the warning", node.rpc("proposal.preview", proposal=again)["repeats"],
+           [{"proposal": paid, "status": "unknown"}])
 
 
 def test_lost_postponement_blocks_no_emergency(context: Context) -> None:

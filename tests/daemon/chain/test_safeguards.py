@@ -211,6 +211,7 @@ def test_safeguards_stolen_keys(context):
     steal(net, 6, stake=3)
     following, = passed(net, pay(main, OTHER, 2))
     expect_in("NonceTaken", wait_outcome(net, ours, "execution-failed")["reason"])
+    expect_in("another chain batch took its nonce", plain(net, "execution", "show", str(ours)))
     wait_outcome(net, following)
     expect("payments without a proposal", [
         (row["to"].lower(), row["token"], row["amount"])

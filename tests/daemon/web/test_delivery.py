@@ -104,7 +104,7 @@ def test_delivery_budget(context: Context) -> None:
         election = visit(app, cached=False, proposal=number)
         # On a busy machine the page reads its data again, so only the files have a limit.
         files = [(url, size) for url, size in election.transfers if "/api/" not in url]
-        assert sum(size for _, size in files) < 151_000, files
+        assert sum(size for _, size in files) < 154_000, files
         # Safari before 16.4 cannot adopt the style sheet of the script.
         app.before_pages("delete Document.prototype.adoptedStyleSheets")
         app.driver.refresh()

@@ -299,6 +299,28 @@ def refuse_too_many_payments(app: App, payee: str) -> None:
 
 
 @pytest.mark.slow
+def test_pages_option_repeats_a_payment(context: Context) -> None:
+    """The preview and the ballot warn of the one option that repeats an open proposal."""
+    net = chain_network.network(context, *PARAMS, "treasury.mechanism=1",
+                                "treasury.voting_ms=540000", validators=1, voters=VOTERS)
+    payees = [f"0x{digit * 40}" for digit in "12"]
+    run(net, "proposal", "submit", "--as", "ana", "--type", "treasury", "--title", "Garden",
+        "--action", f"transfer {net.chains[0].id} coin {payees[1]} 2e18")
+    warning = "repeats a payment or call of proposal No. 1"
+    with App(context, net) as app:
+        app.sign_in("cho")
+        app.go("/propose?election=budget")
+        app.enter("Title", "Projects")
+        app.enter("Budget", "5")
+        app.run(FILL, {"label": ["Roof", "Garden"], "cost": ["2", "2"], "to": payees})
+        app.press("Preview")
+        app.says(warning)
+        submit(app)
+        app.says("Cast my vote", warning)
+        expect("warnings on the ballot", app.text("main").count(warning), 1)
+
+
+@pytest.mark.slow
 def test_pages_budget_pays(context: Context) -> None:
     """A budget vote that is created and cast in the browser pays three projects on anvil."""
     net = chain_network.network(context, *PARAMS, "treasury.mechanism=1",

@@ -282,7 +282,9 @@ def read_other_outcomes(app: App) -> None:
     """The page reports delays, failures, cancellations and an execution that a restore may have lost."""
     for proposal, batch, words in (
             ({"state": "queued"}, {"waiting": DELAYED}, "A safety delay applies until"),
-            ({"state": "queued"}, {"waiting": DELAYED}, "Attempts are planned until"),
+            ({"state": "queued"}, {"waiting": DELAYED}, "Attempts are planned at least until"),
+            ({"state": "queued"}, {"waiting": {**DELAYED, "set_aside": True}}, "Attempts are planned until"),
+            ({"state": "queued"}, {"waiting": {**DELAYED, "stop_requested": True}}, "A guard has requested"),
             ({"state": "queued"}, {}, "Do not pay it by other means"),
             ({"state": "expired", "reason": "it was not executed on its chain"}, {}, "Cancelled"),
             ({"state": "queued"}, {"waiting": {**DELAYED, "cause": "failure"}}, "retried for a limited time"),
@@ -293,6 +295,12 @@ def read_other_outcomes(app: App) -> None:
         app.run("lies['proposal.get'] = (answer) => ({ ...answer, ...args[0] })", proposal)
         app.go("/proposal/1")
         app.says(words)
+    app.lie()
+    # Token holders make no deposits.
+    app.lie("chain.status", 'Object.assign(answer[0], {frozen_since_ms: "1", deposits_refused: true})')
+    app.go("/treasury")
+    app.says("The guards froze the funds")
+    app.lacks("Do not deposit")
     app.lie()
 
 

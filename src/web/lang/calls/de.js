@@ -127,6 +127,7 @@ const phrases = {
 	"waiting.freeze": "Dies wartet, weil die Wächter die Mittel eingefroren haben.",
 	"waiting.funds": "Die Mittel reichen nicht aus.",
 	"waiting.last": "Versuche sind bis {time} geplant.",
+	"waiting.least": "Versuche sind mindestens bis {time} geplant.",
 	"waiting.next": "Es wird ausgeführt, sobald die Ursache entfällt.",
 	"waiting.order": "Ein früherer Beschluss geht vor.",
 	"waiting.stop": "Ein Wächter hat verlangt, es zu stoppen.",

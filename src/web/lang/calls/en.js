@@ -125,6 +125,7 @@ const phrases = {
 	"waiting.freeze": "This waits because the guards froze the funds.",
 	"waiting.funds": "The funds are insufficient.",
 	"waiting.last": "Attempts are planned until {time}.",
+	"waiting.least": "Attempts are planned at least until {time}.",
 	"waiting.next": "It is carried out as soon as the cause ends.",
 	"waiting.order": "An earlier decision comes first.",
 	"waiting.stop": "A guard has requested that it be stopped.",

@@ -127,6 +127,7 @@ const phrases = {
 	"waiting.freeze": "Esto espera porque los vigilantes congelaron los fondos.",
 	"waiting.funds": "Los fondos son insuficientes.",
 	"waiting.last": "Hay intentos previstos hasta el {time}.",
+	"waiting.least": "Hay intentos previstos al menos hasta el {time}.",
 	"waiting.next": "Se ejecutará en cuanto desaparezca la causa.",
 	"waiting.order": "Una decisión anterior va primero.",
 	"waiting.stop": "Un vigilante ha pedido detenerlo.",

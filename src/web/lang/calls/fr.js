@@ -127,6 +127,7 @@ const phrases = {
 	"waiting.freeze": "Ceci attend, car les surveillants ont gelé les fonds.",
 	"waiting.funds": "Les fonds sont insuffisants.",
 	"waiting.last": "Des tentatives sont prévues jusqu’au {time}.",
+	"waiting.least": "Des tentatives sont prévues au moins jusqu’au {time}.",
 	"waiting.next": "L’exécution aura lieu dès que la cause disparaît.",
 	"waiting.order": "Une décision antérieure passe d’abord.",
 	"waiting.stop": "Un surveillant a demandé son arrêt.",
