@@ -72,6 +72,14 @@ static bool attend(struct attendance *a, struct host *h)
 	return is_done;
 }
 
+/* A validator that has returned during a rollback takes part in it, as step 6
+ * of the procedure demands if it has votes for lost blocks. */
+static bool must_join_rollback(struct host *h)
+{
+	return !h->is_enabled && h->node && oracle.lost.height == 0 &&
+	       resume_report(h).evidence == DOUBT_LOST_BLOCKS;
+}
+
 /* A validator may have applied blocks from a forgotten sign log, which it
  * cannot prove to the others. */
 static void wipe_validators_ahead(void)
@@ -106,7 +114,8 @@ bool resume_network(enum recovery_risk accepted)
 		if (!oracle_is_quorum(liveness_enabled_hosts()))
 			return false;
 		EACH_NODE (h) {
-			if (h->is_enabled && !attend(&a, h))
+			if ((h->is_enabled || must_join_rollback(h)) &&
+			    !attend(&a, h))
 				calm_s = 0;
 		}
 		if (calm_s == 0 && sim.now >= wipe_due &&

@@ -356,6 +356,13 @@ static void submit(void *ctx, struct bytes raw, enum admin_wait wait,
 {
 	struct node *n = ctx;
 
+	if (n->recovery.is_outvoted) {
+		const struct admin_submit_result refusal = {
+			.refused = ERR_NOT_READY, .text = RECOVERY_OUTVOTED};
+
+		admin_submit_done(n->admin, ticket, &refusal);
+		return;
+	}
 	txpool_submit(n->txpool, raw, wait == ADMIN_WAIT_FINALIZED, ticket,
 		      source);
 }

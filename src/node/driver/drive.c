@@ -506,7 +506,8 @@ static void raise_alarms(struct node *n, const struct consensus_update *up)
 		node_fail(n, ERR_EQUIVOCATION,
 			  "a certificate conflicts with the finalised chain: "
 			  "validators with more than one third of the weight "
-			  "are faulty");
+			  "are faulty, or were rolled back; see \"A second "
+			  "history\" in doc/operations/recovery.md");
 	if (up->behind)
 		sync_behind(n, up->behind_height);
 }

@@ -173,8 +173,8 @@ static bool is_level(const struct node *n, const struct quarantined *p,
 static bool may_admit(const struct node *n, const struct quarantined *p)
 {
 	const uint64_t gap_ms = rollback_end_ms(n);
-	const uint64_t reported_ms =
-		peer_reports_of(n, &p->key).report.gap_until_ms;
+	const struct peer_facts peer = peer_reports_of(n, &p->key);
+	const uint64_t reported_ms = peer.report.gap_until_ms;
 
 	if (p->conflict > 0)
 		return false;
@@ -189,8 +189,10 @@ static bool may_admit(const struct node *n, const struct quarantined *p)
 	if (gap_ms > 0)
 		return p->match_ms >= gap_ms || (p->tip.state == TIP_OWN &&
 						 reported_ms > p->tip.time_ms);
-	/* Machines can also return to snapshots without anybody's knowledge. */
-	return p->has_match || !node_is_validator(n) || !is_validator(n, p) ||
+	/* The peer's report may still reveal a gap, and machines can return to
+	 * snapshots without anybody's knowledge. */
+	return (p->has_match && (peer.has_report || !peer.sends_reports)) ||
+	       !node_is_validator(n) || !is_validator(n, p) ||
 	       commit_durable_height(n) == 0 || height_to_request(n, p) == 0 ||
 	       clock_mono_ms() >= p->up_ms + HOLD_MS;
 }

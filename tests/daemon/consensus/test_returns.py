@@ -84,6 +84,9 @@ def expect_harmless_return(absent, validators, payments):
     pay(validators[0], payments)
     assert health(absent)[0] != 0 and not signs(absent) and absent.status()["height"] == height
     assert REJOIN in command(absent, "status")[1] and REJOIN in health(validators[0])[1]
+    code, text = command(absent, "--keys", absent.network.keys, "stake", "transfer", "bob_dev", "1",
+                         "--as", "alice_whale", "--yes", "--timeout", "2")
+    assert code != 0 and REJOIN in text
     for node in validators:
         assert signs(node) and resume(node, "--dry-run")["evidence"] == "none"
         assert node.rpc("evidence.list")["evidence"] == []
