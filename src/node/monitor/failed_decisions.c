@@ -158,13 +158,14 @@ void failed_decisions_describe(char out[RULE_SENTENCE_BYTES],
 			       const struct node *n, unsigned recent)
 {
 	const char *latest = n->monitor->failed.latest;
+	const double measured =
+		readings_get(monitor_latest(n), METRIC_DECISIONS_FAILED, 0);
 	char earlier[80] = "";
 
 	/* `recent` lacks the failures since the last measurement. */
-	recent +=
-		(unsigned)(n->monitor->failed.count -
-			   (uint64_t)readings_get(monitor_latest(n),
-						  METRIC_DECISIONS_FAILED, 0));
+	if (measured >= 0)
+		recent += (unsigned)(n->monitor->failed.count -
+				     (uint64_t)measured);
 	name_earlier(earlier, sizeof(earlier), &n->monitor->failed, recent);
 	if (recent > 1)
 		snprintf(out, RULE_SENTENCE_BYTES,
