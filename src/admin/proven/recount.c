@@ -135,6 +135,18 @@ static enum err refuse_number(struct recount *c, uint64_t wanted)
 	return refute(c, "the vote record lacks a valid proposal");
 }
 
+/* SPEC proofs 6.13. Only a vote without a result can have stopped before its
+ * planned end. */
+static bool has_possible_dates(const struct proposal *p, uint64_t checkpoint_ms)
+{
+	const uint64_t reached_ms =
+		outcome_was_decided(p) ? p->voting_end_ms : p->voting_start_ms;
+
+	return p->voting_start_ms <= p->voting_end_ms &&
+	       reached_ms <= checkpoint_ms &&
+	       (p->ended_ms == 0 || reached_ms <= p->ended_ms);
+}
+
 /* SPEC proofs 6.1: no record is from before the end of the vote. */
 static enum err take_proofs(struct recount *c, const json_t *proofs,
 			    uint64_t number)
@@ -148,6 +160,9 @@ static enum err take_proofs(struct recount *c, const json_t *proofs,
 	if (!proposal_was_opened(&c->proposal) ||
 	    proposal_needs_ballots(&c->proposal))
 		return refute(c, "the vote record is not for a completed vote");
+	if (!has_possible_dates(&c->proposal, c->time_ms))
+		return refute(c, "the dates of the vote contradict each other "
+				 "or the checkpoint");
 
 	json_auto_t *first = json_copy(c->state.records);
 

@@ -27,6 +27,8 @@ struct check {
 	json_t *changed; /* the set of the accounts with an other key */
 	uint64_t ballots_with_id;
 	uint64_t delegations;
+	uint64_t late_votes;
+	bool is_late; /* The current row has a late transaction. */
 	const char *problem;
 };
 
@@ -278,8 +280,10 @@ static enum verdict check_ballot(struct check *c, const json_t *row,
 		v = claim(c, json_hash(&tx.id), voter, v);
 	if (v == MISMATCH)
 		return mismatch(c, "its ballot is signed with a foreign key");
-	if (is_signed_after(&tx, c->record->proposal->voting_end_ms))
+	if (is_signed_after(&tx, c->record->proposal->voting_end_ms)) {
+		c->is_late = true;
 		v = UNPROVEN;
+	}
 	if (v < UNPROVEN && (cast->has_id || tx.payload.vote.has_ids_hash))
 		c->ballots_with_id++;
 	if (worse(v, mandate) < UNPROVEN)
@@ -310,8 +314,10 @@ static enum verdict check_hop(struct check *c, const json_t *hop,
 
 	if (worse(from, to) == MISMATCH)
 		return mismatch(c, "a delegation is between other accounts");
-	if (is_signed_after(&tx, c->record->proposal->voting_start_ms))
+	if (is_signed_after(&tx, c->record->proposal->voting_start_ms)) {
+		c->is_late = true;
 		return UNPROVEN;
+	}
 	return worse(from, to);
 }
 
@@ -424,6 +430,7 @@ static enum err check_rows(struct check *c, const json_t *rows,
 				       "repeated voter",
 				       i + 1);
 		json_put(seen, name.text, json_true());
+		c->is_late = false;
 
 		const enum verdict v = check_row(c, row);
 
@@ -431,6 +438,7 @@ static enum err check_rows(struct check *c, const json_t *rows,
 			return report_mismatch(c, voter, text);
 		if (v == SIGNED_BY_OTHER_KEY)
 			json_push(c->other_keys, json_count(voter));
+		c->late_votes += c->is_late;
 	}
 	return ERR_OK;
 }
@@ -449,6 +457,30 @@ static uint64_t count_delegated(const struct recorded_vote *record)
 			  ballot_record_signer(&held, voter) != voter);
 	}
 	return count;
+}
+
+/* In a secret vote, a proxy signs a separate ballot for each member. */
+static uint64_t most_proxies(const struct recorded_vote *record)
+{
+	json_auto_t *cast_by = json_object();
+	struct ballot_record held;
+	uint64_t most = 0;
+
+	for (size_t i = 0; i < json_array_size(record->voters); i++) {
+		const uint32_t voter =
+			index_in(json_array_get(record->voters, i), "index");
+		uint64_t count = carried_by(record, voter);
+
+		if (recorded_ballot(&held, record, voter) &&
+		    ballot_record_signer(&held, voter) != voter) {
+			const struct index_name name = index_name(held.signer);
+
+			count = json_get_number(cast_by, name.text) + 1;
+			json_put(cast_by, name.text, json_count(count));
+		}
+		most = count > most ? count : most;
+	}
+	return most;
 }
 
 /* A member whose vote a proxy carried has no row among the ballots. */
@@ -482,6 +514,7 @@ static void put_binding(json_t *binding, const struct check *c)
 			  json_pack("{sOso}", "index", index, "name", name));
 	}
 	json_put(binding, "ballots_with_id", json_count(c->ballots_with_id));
+	json_put(binding, "late_votes", json_count(c->late_votes));
 	json_put(binding, "changed_keys", changed);
 }
 
@@ -522,6 +555,9 @@ enum err recount_signatures(json_t *tally, const struct recorded_vote *record,
 		json_put(tally, "other_key_names",
 			 names_of(record, c.other_keys));
 	put_binding(json_object_get(tally, "binding"), &c);
+	if (counts_heads)
+		json_put(json_object_get(tally, "certified"), "most_proxies",
+			 json_count(most_proxies(record)));
 	arena_fini(&c.arena);
 	json_decref(c.owners);
 	json_decref(c.changed);

@@ -7,7 +7,7 @@
 #include "governance/proposals/minutes.h"
 
 /* Verify the field `signatures` of the untrusted `file`. Adds the counts to
- * `tally` and its object `binding`, and the signed ballots to
+ * `tally` and its objects `binding` and `certified`, and the signed ballots to
  * record->signed_ballots. A missing signature is no error; a wrong signature is
  * ERR_CHECK_FAILED. */
 enum err recount_signatures(json_t *tally, const struct recorded_vote *record,

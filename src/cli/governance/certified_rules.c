@@ -77,16 +77,8 @@ static void show_election(const json_t *tally)
 	show_labels("  tie order   ", json_object_get(facts, "tie_order"));
 }
 
-static void show_proxies(const json_t *ballots)
+static void show_proxies(uint64_t most)
 {
-	uint64_t most = 0;
-
-	for (size_t i = 0; i < json_array_size(ballots); i++) {
-		const uint64_t carried = json_get_number(
-			json_array_get(ballots, i), "delegated");
-
-		most = carried > most ? carried : most;
-	}
 	if (most > 0)
 		printf("  proxies     a member carries up to %s; the record "
 		       "has no limit on proxies\n",
@@ -110,7 +102,7 @@ void certified_rules_show(const json_t *tally)
 		     "delegated voting power are only certified; false weights "
 		     "could change the outcome");
 	else
-		show_proxies(json_object_get(tally, "ballots"));
+		show_proxies(number_in(tally, "certified", "most_proxies"));
 	printf("  voting      from %s",
 	       show_time(number_in(tally, "certified", "voting_start_ms")));
 	printf(" until %s\n",

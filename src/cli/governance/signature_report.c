@@ -8,6 +8,9 @@
 #define NAMES_MAX	   50U
 #define BALLOTS_SIGNED	   "ballots are signed by their voters"
 #define DELEGATIONS_SIGNED "delegated votes have signed delegations"
+#define SIGNED_LATE                                                            \
+	"the ballot or delegation of %s was signed too late for the "          \
+	"certified voting period"
 
 static uint64_t count(const json_t *tally, const char *name)
 {
@@ -24,6 +27,11 @@ static uint64_t ballots_with_id(const json_t *tally)
 	return (uint64_t)json_integer_value(binding(tally, "ballots_with_id"));
 }
 
+static uint64_t late_votes(const json_t *tally)
+{
+	return (uint64_t)json_integer_value(binding(tally, "late_votes"));
+}
+
 /* Returns why the text is not bound to the voters' signatures, or NULL. */
 static const char *text_gap(const json_t *tally)
 {
@@ -34,7 +42,9 @@ static const char *text_gap(const json_t *tally)
 	if (ballots_with_id(tally) < count(tally, "signed_ballots"))
 		return "some ballots name the proposal only by its number";
 	if (ballots_with_id(tally) < count(tally, "ballots"))
-		return "some ballots lack their signatures";
+		return late_votes(tally) > 0
+			       ? "some ballots were not signed in time"
+			       : "some ballots lack their signatures";
 	return NULL;
 }
 
@@ -48,6 +58,9 @@ enum err signature_report_require(struct cli *cli, const json_t *tally,
 
 	if (!cli_flag(cli, "require-signatures"))
 		return ERR_OK;
+	if (late_votes(tally) > 0)
+		return err_set(text, ERR_CHECK_FAILED, SIGNED_LATE,
+			       show_some(late_votes(tally), "voter"));
 	if (ballots || delegations)
 		return err_set(
 			text, ERR_CHECK_FAILED,
@@ -85,6 +98,9 @@ static void show_share(uint64_t good, uint64_t all, const char *claim)
 
 static void warn_of_binding(const json_t *tally)
 {
+	if (late_votes(tally) > 0)
+		printf("warning: " SIGNED_LATE "\n",
+		       show_some(late_votes(tally), "voter"));
 	if (text_gap(tally))
 		printf("warning: the validators could have replaced the text, "
 		       "actions or options: %s\n",
@@ -147,7 +163,8 @@ void signature_report_show(const json_t *tally)
 			   : BALLOTS_SIGNED);
 	show_share(count(tally, "signed_delegations"),
 		   count(tally, "delegations"), DELEGATIONS_SIGNED);
-	if (count(tally, "signed_ballots") < count(tally, "ballots"))
+	if (count(tally, "signed_ballots") + late_votes(tally) <
+	    count(tally, "ballots"))
 		puts("note: a node has signatures only for the blocks that it "
 		     "applied with release 0.5.0 or later, and none from "
 		     "before "

@@ -68,6 +68,7 @@ export async function checkRecord(shown, command) {
 		notice(binding.outcome_verified ? "good" : "info", t("record.checked", { count, time: moment(time_ms) })),
 		named ? signedShare("status.signedBallots", signatures.signed_ballots, signatures.ballots) : notice("warn", t("status.tooMany")),
 		named && signedShare("status.signedProxies", signatures.signed_delegations, signatures.delegations),
+		binding.late_votes > 0 && notice("warn", t("status.late", { count: binding.late_votes })),
 		named && count > 0 && notice(isBound ? "good" : "warn", t(isBound ? "status.signedText" : "status.unsignedText")),
 		certifiedFacts(shown, checked),
 	];

@@ -98,6 +98,15 @@ export const isOutcomeVerified = (vote) => !vote.privacy && !vote.election && !h
 const rejectionOf = (tally) => Math.min(...[tally, ...tally.further ?? []].map(({ eligible, quorum, floor }) =>
 	eligible.weight <= 0n ? NO_POWER : !quorum.met ? BELOW_QUORUM : !floor.met ? BELOW_FLOOR : NOT_APPROVED));
 
+/** Only a vote without a result can have stopped before its planned end: SPEC proofs 6.13.
+ * @param {ProposalRecord} vote @param {number} checkpointMs Of the proof of `vote`. */
+export function checkDates(vote, checkpointMs) {
+	const { voting_start_ms, voting_end_ms, ended_ms } = vote;
+	const reachedMs = hasNoResult(vote) ? voting_start_ms : voting_end_ms;
+	demand(voting_start_ms <= voting_end_ms && reachedMs <= Math.min(checkpointMs, ended_ms || Infinity),
+		"the dates of the vote contradict each other or the checkpoint");
+}
+
 /** Whether the vote can have ended without a result, for its certified reason. @param {ProposalRecord} vote */
 const canEndUndecided = ({ reason_code, privacy, conditions, electorate }) =>
 	reason_code > NOT_APPROVED && (privacy || ![NO_KEY, NOT_DECRYPTED].includes(reason_code)) &&

@@ -10,7 +10,7 @@ import { decodeMinutes } from "./minutes.js";
 import { demandId } from "./proven.js";
 import { decodeAccount, decodeClosed, decodeProposal, decodeText, decodeTextSummary, decodeThresholds, recordKey } from "./records.js";
 import { KEYS_A_REQUEST } from "./state.js";
-import { checkVote, isOutcomeVerified } from "./vote-binding.js";
+import { checkDates, checkVote, isOutcomeVerified } from "./vote-binding.js";
 import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
@@ -134,7 +134,8 @@ async function proveVoters(client, vote, closed, count, isNamed) {
 	const signatures = await check.count(rows, voters, holders);
 	const changed_keys = [...check.changedKeys].map((index) => ({ index, name: nameIn(vote, check.record("A", index)) }));
 	return { proofs, signatures, proposer: check.record("A", vote.proposer_index),
-		binding: { ballots_with_id: check.ballotsWithId, changed_keys }, fields: { signatures: rows, proposal_ids: ids } };
+		binding: { ballots_with_id: check.ballotsWithId, late_votes: check.lateVoters.size, changed_keys },
+		fields: { signatures: rows, proposal_ids: ids } };
 }
 
 /** Writes large integers as text, so that the result of `voteRecord` can be saved as JSON.
@@ -158,6 +159,7 @@ export function voteRecord(client, number, id, namedMax = NAMED_MAX) {
 		const { proposal, vote, summary, partHashes, isCounted, sets, text, proofs, time_ms } =
 			privacy ? await readEnded(client, number, LETTERS + HIDDEN_LETTERS[privacy]) : ended;
 		demand(id === undefined || proposal.id === id, "the text differs from the ledger");
+		checkDates(proposal, Number(time_ms));
 		const count = Object.values(proposal.own)
 			.reduce((sum, { voters }) => sum + voters, proposal.unopened?.own.voters ?? 0);
 		demand(count === (vote?.ballots ?? 0), "ballots are missing");

@@ -85,6 +85,8 @@ export class SignatureCheck {
 		this.changedKeys = new Set();
 		/** The number of the signed ballots that name the proposal's id. */
 		this.ballotsWithId = 0;
+		/** The voters whose ballot or delegation was signed too late. @type {Set<number>} */
+		this.lateVoters = new Set();
 	}
 
 	/** @param {string} letter @param {...number} numbers */
@@ -164,8 +166,11 @@ export class SignatureCheck {
 			demand(target && (!Number(expires_ms) || Number(expires_ms) > voting_start_ms) &&
 				(kind === "full" || (kind === "conditional" && types?.includes(type))),
 			`the delegation of account ${from} does not apply to this vote`);
-			verdict = Math.max(verdict, this.key(from, account), this.key(delegations[i + 1]?.from ?? holder, target),
-				isSignedAfter(body, voting_start_ms) ? UNPROVEN : SIGNED);
+			verdict = Math.max(verdict, this.key(from, account), this.key(delegations[i + 1]?.from ?? holder, target));
+			if (isSignedAfter(body, voting_start_ms)) {
+				this.lateVoters.add(voter);
+				verdict = UNPROVEN;
+			}
 		}
 		return verdict;
 	}
@@ -186,8 +191,10 @@ export class SignatureCheck {
 		// A stopped replacement frees its key, so only the ballot is claimed.
 		if (isPendingNonce(held.nonce))
 			this.claim(toHex(fromHex(row.ballot)), row.voter, key);
-		if (isSignedAfter(body, this.vote.voting_end_ms))
+		if (isSignedAfter(body, this.vote.voting_end_ms)) {
+			this.lateVoters.add(row.voter);
 			return { verdict: UNPROVEN, hasMandate, signed: null };
+		}
 		const verdict = Math.max(key, mandate);
 		this.ballotsWithId += Number(key < UNPROVEN && Boolean(cast.id ?? vote.ids_hash));
 		return { verdict, hasMandate, signed: verdict < UNPROVEN ? { ...body, isCurrent: key === SIGNED } : null };

@@ -413,11 +413,24 @@ def sign_as_validator(record: ForgedRecord) -> None:
     sign_without_id(record, record.validator)
 
 
-def backdate(field: str) -> Callable[[ForgedRecord], None]:
-    """The signatures become later than this date of the vote, as if they were copied from a later vote."""
+def backdate(*fields: str) -> Callable[[ForgedRecord], None]:
+    """The signatures become later than these dates of the vote, as if they were copied from a later vote."""
     def forge(record: ForgedRecord) -> None:
-        record["P"][f"times[{field}]"] -= 9 * DAY_S * 1000
+        for field in fields:
+            record["P"][f"times[{field}]"] -= 9 * DAY_S * 1000
     return forge
+
+
+def postdate(field: str, after: str, by_ms: int = 1, **others: int) -> Callable[[ForgedRecord], None]:
+    """A later date would let late signatures pass."""
+    def forge(record: ForgedRecord) -> None:
+        record["P"][f"times[{field}]"] = record["P"][f"times[{after}]"] + by_ms
+        assign(**others)(record)
+    return forge
+
+
+def cancel_before_start(record: ForgedRecord) -> None:
+    postdate("ended", "start", -1, state=CANCELLED, reason=BY_PROPOSER)(record)
 
 
 def hide_election(record: ForgedRecord) -> None:
@@ -457,7 +470,12 @@ FORGERIES: list[tuple[str, Callable[[ForgedRecord], None], str, str]] = [
     ("waiting", add_unclosed_delegation, SAME, SAME),
     ("waiting", sign_as_validator, FAILS, FAILS),
     ("waiting", backdate("start"), WARNS, WARNS),
-    ("waiting", backdate("end"), WARNS, WARNS),
+    ("waiting", backdate("start", "end"), WARNS, WARNS),
+    ("waiting", postdate("start", "end"), FAILS, FAILS),
+    ("waiting", postdate("end", "end", 31 * DAY_S * 1000), FAILS, FAILS),
+    ("waiting", assign(**{"times[start]": 2**64 - 2, "times[end]": 2**64 - 1}), FAILS, FAILS),
+    ("rejected", postdate("ended", "end", -1), FAILS, FAILS),
+    ("waiting", cancel_before_start, FAILS, FAILS),
     ("waiting", assign(floor_bp=9000, state=REJECTED, reason=BELOW_FLOOR), FAILS, FAILS),
     ("waiting", assign(floor_bp=1), FAILS, FAILS),
     ("waiting", assign(state=CANCELLED, reason=NO_KEY), FAILS, FAILS),
@@ -519,6 +537,18 @@ def test_forgeries_of_several_fields(context: Context) -> None:
     assert [(found["library"], found["minutes"]) for _, found in vote.verdicts([vote.case("no id", record)])] == [(WARNS, WARNS)]
     assert_warns(vote, record.certified(), "name the proposal only by its number")
 
+    for dates, count in (("start",), "1 voter"), (("start", "end"), "4 voters"):
+        backdate(*dates)(record := vote.forge())
+        cause = f"of {count} was signed too late"
+        assert_warns(vote, record.certified(), cause)
+        assert cause in vote.net.cli(*vote.command, "--require-signatures").data["error"]["message"]
+        assert not re.search("lack|a node has signatures", vote.report(record.certified()))
+
+    # A cancelled vote keeps its planned end.
+    postdate("end", "end", 31 * DAY_S * 1000, state=CANCELLED, reason=BY_PROPOSER)(record := vote.forge())
+    (_, found), = vote.verdicts([vote.case("cancelled", record)])
+    assert found["tally"] == found["library"] == found["minutes"] == CHANGED
+
     # The library's record has no count, but the minutes compare the winners with the certified result.
     vote, record = votes["election"], votes["election"].forge()
     result = vote.net.nodes[0].rpc("election.get", proposal=vote.response["proposal"])["result"]
@@ -542,6 +572,7 @@ def test_forgeries_of_several_fields(context: Context) -> None:
                  "  voting      from 20", "carries up to 1 delegated vote;", "  tie order   ", "as after a change of device, for ben\n"):
         assert line in report, report
     assert "warning" not in report
+    assert "carries up to 1 delegated vote;" in votes["secret"].report(votes["secret"].file)
 
     record = votes["office"].forge()
     record["P"]["consented"] = b"\1".ljust(32, b"\0")

@@ -19,6 +19,7 @@ const phrases = {
 	"status.tooMany": "Die Unterschriften wurden nicht geprüft, weil diese Abstimmung für einen Browser zu groß ist.",
 	"status.signedProxies": "Für {signed} von {all} übertragenen Stimmen ist die Übertragung unterschrieben.",
 	"status.lacksSignatures": "Die übrigen könnten die Server gefälscht haben.",
+	"status.late": "Stimmzettel oder übertragene Stimmen, die für diese Abstimmung zu spät unterschrieben wurden: {count}.",
 	"status.signedText": "Die Abstimmenden haben genau diesen Text mit seinen Aktionen und Optionen unterschrieben.",
 	"status.unsignedText": "Nicht jeder Stimmzettel ist für diesen Text unterschrieben. Die Server könnten ihn ausgetauscht haben.",
 	"status.rules": "Die Regeln bestätigen nur die Server. Vergleichen Sie sie mit Satzung und Mitgliederliste: Mehrheit {approval}, Quorum {quorum} von {base}.",

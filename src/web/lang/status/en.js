@@ -17,6 +17,7 @@ const phrases = {
 	"status.tooMany": "The signatures were not checked, because this vote is too large for a browser.",
 	"status.signedProxies": "{signed} of {all} delegated votes have signed delegations.",
 	"status.lacksSignatures": "The servers could have forged the others.",
+	"status.late": "Ballots or delegated votes that were signed too late for this vote: {count}.",
 	"status.signedText": "The voters signed exactly this text, with its actions and options.",
 	"status.unsignedText": "Not every ballot is signed for this text, so the servers could have replaced it.",
 	"status.rules": "Only the servers certify the rules, so compare them with your statutes and list of members: majority {approval}, quorum {quorum} of {base}.",

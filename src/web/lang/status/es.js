@@ -19,6 +19,7 @@ const phrases = {
 	"status.tooMany": "No se comprobaron las firmas, porque esta votación es demasiado grande para un navegador.",
 	"status.signedProxies": "{signed} de {all} votos delegados tienen una delegación firmada.",
 	"status.lacksSignatures": "Los servidores podrían haber falsificado el resto.",
+	"status.late": "Papeletas o votos delegados que se firmaron demasiado tarde para esta votación: {count}.",
 	"status.signedText": "Los votantes firmaron exactamente este texto, con sus acciones y opciones.",
 	"status.unsignedText": "No todas las papeletas están firmadas para este texto, así que los servidores podrían haberlo sustituido.",
 	"status.rules": "Solo los servidores certifican las reglas; compárelas con sus estatutos y su lista de miembros: mayoría {approval}, cuórum {quorum} de {base}.",

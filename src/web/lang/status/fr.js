@@ -19,6 +19,7 @@ const phrases = {
 	"status.tooMany": "Les signatures n’ont pas été vérifiées, car ce vote est trop grand pour un navigateur.",
 	"status.signedProxies": "{signed} voix déléguées sur {all} ont une délégation signée.",
 	"status.lacksSignatures": "Les serveurs pourraient avoir falsifié les autres.",
+	"status.late": "Bulletins ou voix déléguées signés trop tard pour ce vote : {count}.",
 	"status.signedText": "Les votants ont signé exactement ce texte, avec ses actions et ses options.",
 	"status.unsignedText": "Tous les bulletins ne sont pas signés pour ce texte. Les serveurs pourraient l’avoir remplacé.",
 	"status.rules": "Seuls les serveurs certifient les règles. Comparez-les à vos statuts et à la liste des membres : majorité {approval}, quorum {quorum} sur {base}.",
