@@ -346,6 +346,9 @@ static void return_from_epoch(bool is_repeated)
 		leave(leaver);
 	returns_schedule(ABSENT, 0);
 	make_blocks(60);
+	/* A node without data must not meet the abandoned epoch. */
+	operator_wipe(&hosts[NODES - 1], false);
+	host_start(&hosts[NODES - 1]);
 	EXPECT(returns_check(ABSENT));
 	expect_unharmed(FOUNDERS + !is_repeated);
 }

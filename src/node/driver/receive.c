@@ -535,13 +535,25 @@ static void from_other(struct node *n, const struct public_key *peer,
 	}
 }
 
+/* A node with abandoned blocks must not hand them to a node that starts without
+ * data. Validators still get blocks, which may prove a loss to them. */
+static bool is_withheld(const struct node *n, const struct public_key *peer,
+			uint8_t kind)
+{
+	return n->recovery.is_outvoted &&
+	       (kind == WIRE_SNAPSHOT_REQUEST ||
+		(kind == WIRE_SYNC_REQUEST &&
+		 voter_of(n, peer) == CONSENSUS_OBSERVER));
+}
+
 void receive_message(void *context, const struct public_key *peer, uint8_t kind,
 		     struct bytes body)
 {
 	struct node *n = context;
 
-	if (n->stopping || (!(kind == WIRE_BATCH && awaits_batches(n)) &&
-			    quarantine_holds(n, peer, kind, body)))
+	if (n->stopping || is_withheld(n, peer, kind) ||
+	    (!(kind == WIRE_BATCH && awaits_batches(n)) &&
+	     quarantine_holds(n, peer, kind, body)))
 		return;
 	switch (kind) {
 	case WIRE_LINKS:

@@ -122,7 +122,7 @@ void proof_exchange_on_refusal(void *context, const struct public_key *peer)
 	struct writer w;
 	uint32_t choice;
 
-	if (n->stopping || n->voters.epoch == 0)
+	if (n->stopping || n->voters.epoch == 0 || n->recovery.is_outvoted)
 		return;
 	writer_init(&w, mem_take(MESSAGE_BYTES), MESSAGE_BYTES);
 	if (!proof_exchange_write(n, &w, 1)) {
