@@ -227,46 +227,6 @@ static enum err check_state(const struct meeting *m, uint64_t now_ms,
 	return ERR_OK;
 }
 
-/* The ledger would accept such a call, but restore the quorum. */
-static enum err check_repetitions(const struct governance *g,
-				  const struct meeting *m,
-				  const struct payload_meeting *call,
-				  struct err_text *text)
-{
-	for (uint32_t i = 0; i < m->item_count && i < call->item_count; i++) {
-		const struct proposal *item =
-			governance_proposal(g, m->items[i]);
-		const struct item_plan plan = {item->type, item->text_hash,
-					       call->items[i].actions,
-					       call->starts_ms};
-
-		if (m->terms[i].repeats > 0 &&
-		    item_plan_terms(g, &plan).repeats == 0)
-			return err_set(
-				text, ERR_BAD_DATES,
-				"item %u repeats proposal %u, and would need "
-				"the quorum again, because the date is too "
-				"late or another vote on it has opened",
-				i + 1, m->terms[i].repeats);
-	}
-	return ERR_OK;
-}
-
-enum err postponement_check(const struct governance *g,
-			    const struct governance_context *ctx,
-			    const struct meeting *m,
-			    const struct payload_meeting *call,
-			    struct err_text *text)
-{
-	enum err err = check_state(m, expected_ms(ctx), text);
-
-	if (!err)
-		err = meeting_check_form(call, text);
-	if (!err)
-		err = check_repetitions(g, m, call, text);
-	return err ? err : notice_check_call(g, ctx, call, m->number, text);
-}
-
 static uint64_t earliest_start_ms(const struct governance *g,
 				  const struct payload_meeting *call,
 				  uint64_t now_ms)
@@ -288,6 +248,55 @@ static uint64_t earliest_start_ms(const struct governance *g,
 	return (later(now_ms, wait_ms) / MINUTE_MS + 1) * MINUTE_MS;
 }
 
+/* The ledger would accept such a call, but restore the quorum. */
+static enum err check_repetitions(const struct governance *g,
+				  const struct meeting *m,
+				  const struct payload_meeting *call,
+				  uint64_t now_ms, struct err_text *text)
+{
+	for (uint32_t i = 0; i < m->item_count && i < call->item_count; i++) {
+		const struct proposal *item =
+			governance_proposal(g, m->items[i]);
+		struct item_plan plan = {item->type, item->text_hash,
+					 call->items[i].actions,
+					 call->starts_ms};
+
+		if (m->terms[i].repeats == 0 ||
+		    item_plan_terms(g, &plan).repeats > 0)
+			continue;
+		plan.starts_ms = earliest_start_ms(g, call, now_ms);
+
+		const bool has_date = item_plan_terms(g, &plan).repeats > 0;
+
+		err_set(text, ERR_BAD_DATES,
+			"item %u repeats proposal %u, and would need the "
+			"quorum again %s",
+			i + 1, m->terms[i].repeats,
+			has_date ? "on so late a date" : "on every new date");
+		return err_advise(
+			text, ERR_BAD_DATES,
+			has_date ? "choose an earlier start"
+				 : "keep the date; or, to accept the quorum, "
+				   "cancel the meeting and call a new meeting");
+	}
+	return ERR_OK;
+}
+
+enum err postponement_check(const struct governance *g,
+			    const struct governance_context *ctx,
+			    const struct meeting *m,
+			    const struct payload_meeting *call,
+			    struct err_text *text)
+{
+	enum err err = check_state(m, expected_ms(ctx), text);
+
+	if (!err)
+		err = meeting_check_form(call, text);
+	if (!err)
+		err = check_repetitions(g, m, call, expected_ms(ctx), text);
+	return err ? err : notice_check_call(g, ctx, call, m->number, text);
+}
+
 enum err postponement_bounds(struct postponement *out,
 			     const struct governance *g,
 			     const struct meeting *m,
@@ -302,7 +311,7 @@ enum err postponement_bounds(struct postponement *out,
 
 	moved.starts_ms = earliest_start_ms(g, call, now_ms);
 	if (!err)
-		err = check_repetitions(g, m, &moved, text);
+		err = check_repetitions(g, m, &moved, now_ms, text);
 	if (!err)
 		err = notice_check_dates(g, &ctx, &moved, m->number, text);
 	if (err)
@@ -315,7 +324,7 @@ enum err postponement_bounds(struct postponement *out,
 	};
 	for (uint64_t step = SEARCH_LIMIT_MS / MINUTE_MS; step > 0;) {
 		moved.starts_ms = out->latest_ms + step * MINUTE_MS;
-		if (check_repetitions(g, m, &moved, NULL) == ERR_OK &&
+		if (check_repetitions(g, m, &moved, now_ms, NULL) == ERR_OK &&
 		    notice_check_dates(g, &ctx, &moved, m->number, NULL) ==
 			    ERR_OK)
 			out->latest_ms = moved.starts_ms;
