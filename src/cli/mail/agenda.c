@@ -70,6 +70,20 @@ static enum err add_item(struct mail_node *node, struct buffer *out,
 	return e;
 }
 
+static enum err add_previous_start(struct mail_node *node, struct buffer *out,
+				   const struct mail_phrases *p,
+				   uint64_t meeting)
+{
+	json_auto_t *before = NULL;
+	const enum err e =
+		mail_node_call(node, "meeting.get",
+			       cli_params_number("meeting", meeting), &before);
+
+	buffer_print(out, "\n%s", p->previous_start);
+	mail_add_local_time(out, json_get_number(before, "starts_ms"));
+	return e;
+}
+
 enum err mail_agenda(struct mail_node *node, struct buffer *out,
 		     const struct mail_phrases *p, uint64_t meeting)
 {
@@ -78,7 +92,10 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 		mail_node_call(node, "meeting.get",
 			       cli_params_number("meeting", meeting), &found);
 	const json_t *agenda = json_object_get(found, "agenda");
+	const uint64_t before = json_get_number(found, "postponed_from");
 
+	if (before > 0)
+		e = add_previous_start(node, out, p, before);
 	buffer_print(out, "\n");
 	mail_add_line(out, json_get_text(found, "place"));
 	for (size_t i = 0; !e && i < json_array_size(agenda); i++)
@@ -104,6 +121,27 @@ enum err mail_remaining_elections(struct mail_node *node, struct buffer *out,
 		mail_add_local_time(out, json_get_number(item, "opens_ms"));
 		buffer_print(out, " – ");
 		mail_add_local_time(out, json_get_number(item, "ends_ms"));
+	}
+	return e;
+}
+
+enum err mail_second_meeting(struct mail_node *node, struct buffer *out,
+			     const struct mail_phrases *p, uint64_t meeting,
+			     uint64_t proposal)
+{
+	json_auto_t *outlook = NULL;
+	const enum err e =
+		mail_node_call(node, "meeting.outlook",
+			       cli_params_number("meeting", meeting), &outlook);
+	const json_t *item = NULL;
+	size_t i = 0;
+
+	json_array_foreach (json_object_get(outlook, "missed_quorum"), i,
+			    item) {
+		if (json_get_number(item, "proposal") != proposal)
+			continue;
+		buffer_print(out, "\n%s", p->second_meeting_by);
+		mail_add_local_time(out, json_get_number(item, "until_ms"));
 	}
 	return e;
 }

@@ -14,5 +14,9 @@ enum err mail_agenda(struct mail_node *node, struct buffer *out,
 enum err mail_remaining_elections(struct mail_node *node, struct buffer *out,
 				  const struct mail_phrases *p,
 				  uint64_t meeting) MUST_USE;
+/* Likewise, the last start of a second meeting, if it can repeat the item. */
+enum err mail_second_meeting(struct mail_node *node, struct buffer *out,
+			     const struct mail_phrases *p, uint64_t meeting,
+			     uint64_t proposal) MUST_USE;
 
 #endif

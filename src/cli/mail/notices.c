@@ -172,6 +172,19 @@ static bool put_elections(const struct collector *c, json_t *notice,
 	return !e;
 }
 
+static bool put_second_meeting(const struct collector *c, json_t *notice,
+			       const struct atom_entry *entry)
+{
+	struct buffer *text = buffer_new("", 0);
+	const enum err e =
+		mail_second_meeting(c->node, text, mail_phrases_of(c->words),
+				    entry->rejected_in, entry->number);
+
+	json_put(notice, "agenda", json_text(text->data, text->size));
+	buffer_drop(&text);
+	return !e;
+}
+
 /* A reminder takes the time of the vote's opening, because its own time moves
  * when the vote is extended. A continued or restored vote gets a second
  * reminder. */
@@ -205,7 +218,8 @@ static void add_entry(void *context, const struct atom_entry *entry)
 	if ((strcmp(entry->kind, "meeting") == 0 &&
 	     !put_agenda(c, notice, entry->number)) ||
 	    (entry->body == c->words->election_remains &&
-	     !put_elections(c, notice, entry->number))) {
+	     !put_elections(c, notice, entry->number)) ||
+	    (entry->rejected_in > 0 && !put_second_meeting(c, notice, entry))) {
 		json_decref(notice);
 		return;
 	}

@@ -50,6 +50,9 @@ static const struct mail_phrases LANGUAGES[] = {
 		.second_meeting = "Second meeting: this item is decided "
 				  "without a quorum, and cannot be amended.",
 		.voting_period = "Voting period: ",
+		.previous_start = "Previous date: ",
+		.second_meeting_by = "A second meeting can decide this item "
+				     "without a quorum. It must start by ",
 		.readdressed = "Your email address was changed: ",
 		.only_warnings =
 			"A registrar has replaced this address. It now gets "
@@ -112,6 +115,10 @@ static const struct mail_phrases LANGUAGES[] = {
 			"Zweite Versammlung: Dieser Punkt wird ohne Quorum "
 			"entschieden und kann nicht geändert werden.",
 		.voting_period = "Abstimmungszeitraum: ",
+		.previous_start = "Bisheriger Termin: ",
+		.second_meeting_by =
+			"Eine zweite Versammlung kann diesen Punkt ohne Quorum "
+			"entscheiden. Spätester Beginn: ",
 		.readdressed = "Ihre E-Mail-Adresse wurde geändert: ",
 		.only_warnings =
 			"Die Registerführung hat diese Adresse ersetzt. "
@@ -167,6 +174,10 @@ static const struct mail_phrases LANGUAGES[] = {
 		.second_meeting = "Segunda convocatoria: este punto se decide "
 				  "sin cuórum y no admite enmiendas.",
 		.voting_period = "Periodo de votación: ",
+		.previous_start = "Fecha anterior: ",
+		.second_meeting_by =
+			"Una segunda convocatoria puede decidir este punto sin "
+			"cuórum. Último inicio posible: ",
 		.readdressed = "Su dirección de correo ha cambiado: ",
 		.only_warnings =
 			"Un registrador ha sustituido esta dirección. Aquí "
@@ -227,6 +238,9 @@ static const struct mail_phrases LANGUAGES[] = {
 		.second_meeting = "Seconde assemblée : ce point est décidé "
 				  "sans quorum et ne peut pas être amendé.",
 		.voting_period = "Période de vote : ",
+		.previous_start = "Ancienne date : ",
+		.second_meeting_by = "Une seconde assemblée peut décider de ce "
+				     "point sans quorum. Début au plus tard : ",
 		.readdressed = "Votre adresse de courriel a été modifiée : ",
 		.only_warnings =
 			"Un responsable du registre a remplacé cette adresse. "

@@ -18,6 +18,7 @@ struct mail_phrases {
 	const char *join_first, *ask_for_link;
 	const char *joined, *object_to_joining;
 	const char *roll_vote, *second_meeting, *voting_period;
+	const char *previous_start, *second_meeting_by;
 	const char *readdressed, *only_warnings;
 	const char *unsubscribe;
 	const char *test, *test_body;

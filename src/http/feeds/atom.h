@@ -23,6 +23,7 @@ struct atom_entry {
 	 * HTML. */
 	const char *body;
 	uint64_t deadline_ms; /* follows the body, unless it is 0 */
+	uint64_t rejected_in; /* the meeting of a rejected item, or 0 */
 };
 
 void atom_begin(struct buffer *out, const struct atom_feed *feed,

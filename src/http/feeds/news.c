@@ -316,6 +316,7 @@ static struct atom_entry result_entry(const struct news *n, const json_t *vote,
 	entry.time_ms = json_get_number(vote, "ended_ms");
 	if (says(vote, "state", "rejected")) {
 		entry.headline = election ? w->no_winner : w->rejected;
+		entry.rejected_in = json_get_number(vote, "meeting");
 	} else if (says(vote, "state", "cancelled")) {
 		entry.headline = w->cancelled;
 	} else if (says(vote, "state", "expired")) {

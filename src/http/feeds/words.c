@@ -17,7 +17,7 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "The meeting begins: ",
 		.meeting_cancelled = "Meeting cancelled: ",
 		.see_meeting = "Agenda and votes: ",
-		.meeting_postponed = "Meeting postponed: ",
+		.meeting_postponed = "Meeting rescheduled: ",
 		.election_remains =
 			"The cancellation does not stop an election on its "
 			"agenda. Voting opens at the planned start: ",
@@ -47,7 +47,7 @@ static const struct words LANGUAGES[] = {
 		.redo = "Please repeat any ballot, candidacy, proposal or "
 			"objection that you sent in this period: ",
 		.repeat = "The quorum was missed. A repetition within 30 days "
-			  "needs half of it.",
+			  "outside a meeting needs half of it.",
 		.ends = "Voting ends: ",
 		.read = "Read the proposal and vote: ",
 		.opened = "Voting is open: ",
@@ -111,7 +111,7 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "Die Versammlung beginnt: ",
 		.meeting_cancelled = "Versammlung abgesagt: ",
 		.see_meeting = "Tagesordnung und Abstimmungen: ",
-		.meeting_postponed = "Versammlung verschoben: ",
+		.meeting_postponed = "Versammlung verlegt: ",
 		.election_remains = "Eine Wahl auf der Tagesordnung findet "
 				    "trotz der Absage statt. Die Abstimmung "
 				    "öffnet zum geplanten Beginn: ",
@@ -144,7 +144,8 @@ static const struct words LANGUAGES[] = {
 		.redo = "Bitte wiederholen Sie Ihre Stimmen, Kandidaturen, "
 			"Anträge und Einsprüche aus diesem Zeitraum: ",
 		.repeat = "Das Quorum wurde verfehlt. Für eine Wiederholung "
-			  "binnen 30 Tagen genügt die Hälfte.",
+			  "binnen 30 Tagen außerhalb einer Versammlung genügt "
+			  "die Hälfte.",
 		.ends = "Abstimmung endet: ",
 		.read = "Antrag lesen und abstimmen: ",
 		.opened = "Abstimmung eröffnet: ",
@@ -215,7 +216,7 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "La asamblea comienza: ",
 		.meeting_cancelled = "Asamblea cancelada: ",
 		.see_meeting = "Orden del día y votaciones: ",
-		.meeting_postponed = "Asamblea aplazada: ",
+		.meeting_postponed = "Asamblea con nueva fecha: ",
 		.election_remains =
 			"La cancelación no detiene una elección del orden del "
 			"día. La votación se abre a la hora prevista: ",
@@ -246,8 +247,8 @@ static const struct words LANGUAGES[] = {
 			"El servidor se restauró desde datos anteriores",
 		.redo = "Repita los votos, candidaturas, propuestas y "
 			"objeciones que envió en este periodo: ",
-		.repeat = "No hubo cuórum. Si se repite en 30 días, basta la "
-			  "mitad.",
+		.repeat = "No hubo cuórum. Si se repite en 30 días fuera de "
+			  "una asamblea, basta la mitad.",
 		.ends = "Fin de la votación: ",
 		.read = "Leer la propuesta y votar: ",
 		.opened = "Votación abierta: ",
@@ -315,7 +316,7 @@ static const struct words LANGUAGES[] = {
 		.meeting_begins = "L’assemblée commence : ",
 		.meeting_cancelled = "Assemblée annulée : ",
 		.see_meeting = "Ordre du jour et votes : ",
-		.meeting_postponed = "Assemblée reportée : ",
+		.meeting_postponed = "Assemblée déplacée : ",
 		.election_remains =
 			"L’annulation n’arrête pas une élection de l’ordre du "
 			"jour. Le vote ouvre à l’heure prévue : ",
@@ -346,7 +347,7 @@ static const struct words LANGUAGES[] = {
 		.redo = "Veuillez renvoyer vos bulletins, candidatures, "
 			"propositions et oppositions de cette période : ",
 		.repeat = "Le quorum a manqué. Si le vote est relancé sous 30 "
-			  "jours, la moitié suffit.",
+			  "jours hors assemblée, la moitié suffit.",
 		.ends = "Fin du vote : ",
 		.read = "Lire la proposition et voter : ",
 		.opened = "Vote ouvert : ",
