@@ -97,7 +97,11 @@ export class Composer extends HTMLElement {
 		};
 		this.fields.type.disabled = Boolean(draft);
 		this.fields.type.onchange = () => this.showType();
-		this.fields.starts.onchange = () => this.proposeEnd();
+		this.fields.starts.onchange = () => {
+			this.proposeEnd();
+			this.showUsual();
+		};
+		this.fields.ends.onchange = () => this.showUsual();
 		this.draw();
 		this.showType();
 		// Earlier releases saved the texts under the same subject and names.
@@ -214,20 +218,19 @@ export class Composer extends HTMLElement {
 		this.mode?.permit(permittedModes(context.rules, fields.type.value, election?.purpose === "office", isSecretByDefault ?? false));
 	}
 
+	/** The usual dates apply only while both date fields are empty. */
+	showUsual() {
+		const { type, starts, ends } = this.fields;
+		const dates = t(this.periods().delay ? "propose.usual" : "propose.atOnce", this.periodWords());
+		fill(this.usual, passingRules(type.value, this.context.rules), !starts.value && !ends.value && ` ${dates}`);
+	}
+
 	showType() {
 		this.election?.update(this.fields.type.value);
 		this.showMode();
 		this.proposeEnd();
 		this.showAttendance();
-		fill(
-			this.usual,
-			passingRules(this.fields.type.value, this.context.rules),
-			" ",
-			t(
-				this.periods().delay ? "propose.usual" : "propose.atOnce",
-				this.periodWords(),
-			),
-		);
+		this.showUsual();
 		const { delay, latest } = this.periods();
 		const undelayed = latest ? "propose.boundsWithin" : "propose.boundsNoDelay";
 		fill(this.bounds, t(delay ? "propose.bounds" : undelayed, this.periodWords()));
