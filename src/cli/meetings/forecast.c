@@ -228,9 +228,28 @@ static json_t *remaining_items(const json_t *outlook,
 	return remaining;
 }
 
+static void warn_of_lasting_request(struct cli *cli, uint32_t number)
+{
+	json_auto_t *meeting = rules_lookup(
+		cli, "meeting.get", cli_params_number("meeting", number));
+	const char *state = json_get_text(meeting, "state");
+
+	if (json_get_number(meeting, "conveners_needed") < 2)
+		return;
+	if (strcmp(state, "planned") == 0)
+		cli_note(cli,
+			 "only its author cancels a plan alone; another "
+			 "convener's request cannot be withdrawn, and still "
+			 "counts after the notice, when a cancellation no "
+			 "longer stops an election with candidates");
+	else if (strcmp(state, "announced") == 0)
+		cli_note(cli, "your request cannot be withdrawn");
+}
+
 static void confirm_cancellation(struct cli *cli, const json_t *outlook,
 				 uint32_t meeting)
 {
+	warn_of_lasting_request(cli, meeting);
 	outlook_show(
 		cli, outlook,
 		"warning: the cancellation does not stop these elections:");

@@ -30,6 +30,8 @@ function cancelForm(meeting, outlook) {
 		outlook.postponement && h("p", "", t("meeting.postponeFirst")),
 		remainingElections(outlook, "meeting.electionsRemain") || quiet(t("meeting.allCancelled")),
 		!isOwnPlan && quiet(text),
+		!isOwnPlan && meeting.conveners_needed > 1 &&
+			notice("warn", t("meeting.cancelStays"), meeting.state === "planned" && ` ${t("meeting.outlastsPlan")}`),
 		(isOwnPlan || mayAgree) && confirmButton(meeting, outlook, "cancel"),
 	];
 }

@@ -105,7 +105,7 @@ async function replacementNotes({ postponed_from }) {
 	if (!postponed_from) return null;
 	const before = await ask("meeting.get", { meeting: postponed_from });
 	return [
-		notice("info", t("meeting.replaces", { time: moment(before.starts_ms) })),
+		notice("info", t("meeting.replaces", { time: moment(before.starts_ms) }), before.state === "announced" && ` ${t("meeting.alsoCancels")}`),
 		before.elections_remain && remainingElections(await readOutlook(postponed_from), "meeting.unlessApproved"),
 	];
 }

@@ -1,5 +1,7 @@
 """Postponements, the confirmations of a meeting's end, and warnings of votes that cannot pass."""
 
+import time
+
 import pytest
 
 from lib import meetings, wallet
@@ -43,19 +45,32 @@ def accepted(club: Club, election: int) -> list[str]:
             if row["consent"] == "accepted"]
 
 
+def mailbox(club: Club, server: MailServer, member: str):
+    """Returns a function that sends and returns the member's new mail."""
+    mailer = Mailer(club, server)
+    mailer.write_list("members.csv", [
+        "email,account", f"{member}@example.org,{club.members('show', member)['account']}"])
+
+    def mail():
+        club.net.move_on(60)
+        mailer.run("--once")
+        return server.take()
+    return mail
+
+
+def minute(ms: str) -> str:
+    return time.strftime("%F %R", time.gmtime(int(ms) // 1000))
+
+
+def start(club: Club, meeting: int) -> str:
+    return minute(club.node.rpc("meeting.get", meeting=meeting)["starts_ms"])
+
+
 @pytest.mark.slow
 def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> None:
     club = new_club(context)
     with MailServer(club.folder) as server:
-        mailer = Mailer(club, server)
-        mailer.write_list("members.csv", [
-            "email,account", f"dev@example.org,{club.members('show', 'dev')['account']}"])
-
-        def mail():
-            club.net.move_on(60)
-            mailer.run("--once")
-            return server.take()
-
+        mail = mailbox(club, server, "dev")
         club.run(*call(club, "--motion", "Accounts", "--description", "Audited", "--elect", "Board"))
         club.run("office", "stand", "Board", "--as", "ana")
         mail()
@@ -68,7 +83,7 @@ def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> N
         club.expect_text(postpone(club, 1, 9), "the new start can be from", "replaces  meeting #1")
         assert accepted(club, 4) == ["ana"]
         notice, = mail()
-        assert notice["Subject"] == "Meeting postponed: General meeting"
+        assert notice["Subject"] == "Meeting rescheduled: General meeting"
         assert "Hall\n1. Accounts\n   Audited\n2. Board" in notice.text
         assert b"Meeting cancelled: General meeting" in Listener(club.node).get("/api/feed.atom").body
 
@@ -87,6 +102,84 @@ def test_postponement_keeps_candidates_and_sends_one_mail(context: Context) -> N
         assert "does not stop an election" in notice.text and "* Board\n  Voting period: " in notice.text
         meetings.begin(club.net, 3)
         club.net.wait_state(6, "voting")
+
+
+@pytest.mark.slow
+def test_earlier_date_is_mailed_with_the_previous_date(context: Context) -> None:
+    club = new_club(context)
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "dev")
+        club.run(*call(club, "--motion", "Accounts", days=20))
+        notice, = mail()
+        assert "Previous date" not in notice.text
+        club.run(*postpone(club, 1, 5))
+        notice, = mail()
+        assert notice["Subject"] == "Meeting rescheduled: General meeting"
+        assert f"The meeting begins: {start(club, 2)} UTC\nPrevious date: {start(club, 1)} UTC\nHall" in notice.text
+
+
+@pytest.mark.slow
+def test_approval_is_due_before_the_old_election_opens(context: Context) -> None:
+    """The mail and the command state the deadline that the ledger then enforces."""
+    club = new_club(context, 2)
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "ana")
+        club.run(*call(club, "--elect", "Board", "--privacy", "public"))
+        club.run("meeting", "approve", 1, "--as", "ben")
+        club.run("office", "stand", "Board", "--as", "cho")
+        mail()
+        club.run(*postpone(club, 1, 20))
+        deadline = f"needs the approval of 2 conveners by {start(club, 1)}"
+        club.expect_text(postpone(club, 1, 20, "ben"), deadline)
+        club.expect_text(("meeting", "show", 2), deadline)
+        notice, = mail()
+        assert f"approve it by {start(club, 1)} UTC" in notice.text
+
+    approve = "meeting", "approve", "2", "--as", "ana"
+    club.net.move_on(5 * DAY_S - HOUR_S)
+    club.run(*approve, "--dry-run")
+    meetings.begin(club.net, 1)
+    club.net.wait_state(1, "voting")
+    assert club.node.cli(*approve, expect=REFUSED).data["error"]["name"] == "election_pending"
+
+
+@pytest.mark.slow
+def test_missed_quorum_mail_names_the_second_meeting(context: Context) -> None:
+    club = new_club(context, 1, "standard.delay_max_ms=365d")
+    with MailServer(club.folder) as server:
+        mail = mailbox(club, server, "dev")
+        club.run(*call(club, "--motion", "Accounts", "--motion", "Fees", "--elect", "Board",
+                       "--privacy", "public", days=0.1))
+        club.run("office", "stand", "Board", "--as", "cho")
+        meetings.begin(club.net, 1)
+        club.run("meeting", "end", 1, "--as", "ana")
+        club.net.wait_state(2, "voting")
+        for name in "ana", "ben", "cho":
+            club.run("vote", 2, "against", "--as", name)
+        mail()
+        club.net.move_on(8 * DAY_S)
+        for item in 1, 2, 3:
+            club.net.wait_state(item, "rejected")
+        club.net.move_on(HOUR_S)  # A result waits for other notices.
+        results, = mail()
+    parts = {part.split("\n")[0]: part for part in results.text.split("\n\n")}
+    until_ms = club.node.rpc("meeting.outlook", meeting=1)["missed_quorum"][0]["until_ms"]
+    promise = f"without a quorum. It must start by {minute(until_ms)} UTC"
+    assert promise in parts["Rejected: Accounts"] and "quorum" not in parts["Rejected: Fees"]
+    assert promise in parts["Election without a winner: Board"]
+    assert "outside a meeting needs half" in parts["Election without a winner: Board"]
+    club.run("meeting", "call", "--as", "ana", "--title", "Second meeting", "--from", f"{minute(until_ms)} UTC",
+             "--copy", 1, "--elect", "Board", "--privacy", "public")
+    assert [club.node.rpc("meeting.forecast", proposal=item)["quorum_required"] for item in (4, 5)] == [0, 0]
+
+
+def test_request_to_cancel_is_announced_as_final(context: Context) -> None:
+    club = new_club(context, 2)
+    club.run(*call(club, "--motion", "Accounts"))
+    club.expect_text(("meeting", "cancel", 1, "--as", "ben"), "cannot be withdrawn, and still counts after the notice")
+    club.run("meeting", "approve", 1, "--as", "ben")
+    club.expect_text(("meeting", "cancel", 1, "--as", "ana"), "your request cannot be withdrawn")
+    assert states(club) == ["cancelled"]
 
 
 def test_several_conveners_postpone(context: Context) -> None:
@@ -133,8 +226,17 @@ def test_postponed_second_meeting_still_needs_no_quorum(context: Context) -> Non
     club.net.move_on(8 * DAY_S)
     club.net.wait_state(1, "rejected")
     club.run(*call(club, "--copy", 1, days=30))
-    refuses(club.node.cli, [(postpone(club, 2, 100), REFUSED, "would need the quorum again")])
+    refuses(club.node.cli, [(postpone(club, 2, 100), REFUSED, "would need the quorum again on so late a date")])
     club.run(*postpone(club, 2, 80))
+    assert club.node.rpc("meeting.forecast", proposal=3)["quorum_required"] == 0
+
+    # The announced meeting keeps its terms when another vote on the item opens.
+    club.run(*call(club, "--copy", 1, days=0.1))
+    meetings.begin(club.net, 4)
+    club.run("meeting", "end", 4, "--as", "ana")
+    club.net.wait_state(4, "voting")
+    refusal = club.node.cli(*postpone(club, 3, 70), expect=REFUSED).data["error"]
+    assert "on every new date" in str(refusal) and refusal["hint"].startswith("keep the date")
     assert club.node.rpc("meeting.forecast", proposal=3)["quorum_required"] == 0
 
 

@@ -142,12 +142,32 @@ def test_pages_conveners_postpone_together(context: Context) -> None:
         arrives(app, "/meeting/2")
         visit(app, "ana", "/meeting/2")
         app.says("This replaces the meeting of")
+        app.lacks("also cancels that meeting")
         app.press("Approve the notice")
         app.says("Notice given", "Saved")
         assert net.nodes[0].rpc("meeting.get", meeting=2)["starts_ms"] == link.split("=")[1]
         assert [row["consent"] for row in net.nodes[0].rpc("election.get", proposal=2)["consents"]] == ["accepted"]
         app.go("/meeting/1")
         app.says("have planned a new date")
+
+
+def test_pages_request_to_cancel_is_announced_as_final(context: Context) -> None:
+    net = cooperative(context, 2, *RULES)
+    run(net, "meeting", "call", "--as", "ana", "--title", "General meeting", "--motion", "Accounts",
+        "--from", meetings.date_in(net, 2 * DAY_S))
+    with App(context, net) as app:
+        app.sign_in("ben")
+        app.go("/meeting/1")
+        app.press("Cancel the meeting")
+        app.says("A request to cancel cannot be withdrawn. It still counts after the notice")
+        run(net, "meeting", "approve", 1, "--as", "ben")
+        visit(app, "ana", "/meeting/1")
+        app.press("Cancel the meeting")
+        app.says("A request to cancel cannot be withdrawn.")
+        app.lacks("It still counts")
+        run(net, "meeting", "postpone", 1, "--as", "ben", "--from", meetings.date_in(net, 9 * DAY_S))
+        app.go("/meeting/2")
+        app.says("Your approval also cancels that meeting.")
 
 
 def test_pages_poll_ends_on_time(context: Context) -> None:
@@ -159,6 +179,12 @@ def test_pages_poll_ends_on_time(context: Context) -> None:
         for place, name in (1, "Saturday"), (2, "Sunday"):
             app.enter("Name", name, f".option-editor:nth-child({place})")
         app.says("A poll of less than three days ends on time only if 3 of 4 members")
+        app.lacks("lasts 7 days")
+        proposed = app.value("[name=ends]")
+        app.choose("Voting ends", "")
+        app.says("lasts 7 days")
+        app.choose("Voting ends", proposed)
+        app.lacks("lasts 7 days")
         app.press("Preview")
         app.press("Submit for a vote")
         app.says("submitted")

@@ -217,6 +217,7 @@ static bool is_tested_with_processes(const char *name)
 		"forecast",
 		"postponed_to",
 		"postponed_from",
+		"replace_by_ms",
 		"postponed",
 		"elections_remain",
 		"cannot_pass",
