@@ -298,8 +298,9 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"repeats[]", "object or absent", UNIT_NONE,
 	 "Up to 16 other proposals with an equal payment or call, which could "
 	 "therefore be made twice; absent if there is no such proposal"},
-	{"repeats[].proposal", "number", UNIT_ID, "Number of the proposal"},
-	{"repeats[].status", "string", UNIT_NONE,
+	{"repeats[].proposal", "number or absent", UNIT_ID,
+	 "Number of the proposal"},
+	{"repeats[].status", "string or absent", UNIT_NONE,
 	 "Its status: waiting (passed, and not executed yet), open (submitted "
 	 "earlier, and not decided yet) or unknown (it may have been "
 	 "executed)"},

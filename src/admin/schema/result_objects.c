@@ -626,20 +626,20 @@ static const struct rpc_field EXECUTION[] = {
 	{"waiting", "object or absent", UNIT_NONE,
 	 "Why the chain batch waits, according to this node, which need not be "
 	 "a validator; absent if no wait is known"},
-	{"waiting.cause", "string", UNIT_NONE,
+	{"waiting.cause", "string or absent", UNIT_NONE,
 	 "Cause: delay, failure, order (an earlier decision comes first), "
 	 "freeze or cancellation"},
-	{"waiting.reason", "string", UNIT_TEXT,
+	{"waiting.reason", "string or absent", UNIT_TEXT,
 	 "Reason why the chain batch would fail now; otherwise empty"},
-	{"waiting.next_ms", "time or null", UNIT_TIME,
+	{"waiting.next_ms", "time or null or absent", UNIT_TIME,
 	 "End of the gateway's delay; null if the chain batch is executed as "
 	 "soon as the cause ends"},
-	{"waiting.last_ms", "time or null", UNIT_TIME,
+	{"waiting.last_ms", "time or null or absent", UNIT_TIME,
 	 "Time until which attempts are planned, which is only a lower bound "
 	 "unless `set_aside` is true; null if no attempt is planned"},
-	{"waiting.set_aside", "boolean", UNIT_NONE,
+	{"waiting.set_aside", "boolean or absent", UNIT_NONE,
 	 "Whether it can run before `next_ms`, within the limits"},
-	{"waiting.stop_requested", "boolean", UNIT_NONE,
+	{"waiting.stop_requested", "boolean or absent", UNIT_NONE,
 	 "Whether a guard has voted to stop this nonce in a finalised block"},
 	{"cause", "string or absent", UNIT_TEXT,
 	 "Reason why the chain batch was postponed or cancelled, or why its "
