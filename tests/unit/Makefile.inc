@@ -537,7 +537,7 @@ UNIT_STANDALONE += tests/unit/statesync/test_join_faults
 tests_unit_statesync_test_join_faults_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=clock_mono_ms,--wrap=ev_run,--wrap=chain_ask,--wrap=endpoint_survey \
 	-Wl,--wrap=net_new,--wrap=net_free,--wrap=net_send \
-	-Wl,--wrap=net_peer_first,--wrap=net_set_validators
+	-Wl,--wrap=net_inflow,--wrap=net_peer_first,--wrap=net_set_validators
 tests_unit_statesync_test_join_faults_LDADD = $(UNIT_LIBS) $(bcai_govd_LDADD)
 
 # ---- storage

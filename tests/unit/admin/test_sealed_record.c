@@ -373,11 +373,11 @@ static json_t *certified_file(struct hash *genesis)
 {
 	struct secret_key *key = secret_key_from_seed((uint8_t[SEED_BYTES]){1});
 	struct checkpoint_vote signed_vote;
-	struct checkpoint_certificate c = {.checkpoint = {.height = 1},
-					   .voters = {{1}},
-					   .count = 1,
-					   .signatures =
-						   &signed_vote.signature};
+	struct checkpoint_certificate c = {
+		.checkpoint = {.height = 1, .time_ms = club->time_ms},
+		.voters = {{1}},
+		.count = 1,
+		.signatures = &signed_vote.signature};
 	json_t *file = network_of(genesis, key);
 	struct hash closed_root;
 	uint8_t room[ROOM];

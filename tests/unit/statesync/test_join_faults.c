@@ -1,5 +1,6 @@
 /* Tests of state sync with faulty peers and a faulty main chain. The network,
  * the chain and the clock are replaced, so timeouts take no real time. */
+#include "net/inflow.h"
 #include "statesync/steps.h"
 
 #include "chain/blocking.h"
@@ -200,6 +201,7 @@ REPLACE(ev_run);
 REPLACE(net_new);
 REPLACE(net_free);
 REPLACE(net_send);
+REPLACE(net_inflow);
 REPLACE(net_peer_first);
 REPLACE(net_set_validators);
 REPLACE(chain_ask);
@@ -257,6 +259,15 @@ enum err fake_net_send(struct net *net, const struct public_key *peer,
 	reader_init(&r, data, size);
 	snapshot_question_read(&r, &request->question);
 	return ERR_OK;
+}
+
+/* Responses arrive whole, so no transfer shows progress. */
+struct transfer_sample fake_net_inflow(struct net *net,
+				       const struct public_key *peer)
+{
+	(void)net;
+	(void)peer;
+	return (struct transfer_sample){.now_ms = fake_clock()};
 }
 
 uint64_t fake_net_peer_first(const struct net *net,
