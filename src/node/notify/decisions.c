@@ -73,6 +73,17 @@ void decision_notices_update(struct decision_notices *d, struct node *n)
 	*d = next;
 }
 
+/* An earlier or lost chain batch may have executed the same decision, so the
+ * cancellation of this one must not invite a second payment. */
+static bool may_have_run_before(const struct governance *g,
+				const struct chain_batch *b,
+				const struct proposal *p)
+{
+	return governance_batch_is_duplicate(g, b) ||
+	       (p && (p->reason == REASON_MAY_HAVE_RUN ||
+		      p->reason == REASON_ABANDONED));
+}
+
 const char *decision_notice_outcome(const struct node *n, const json_t *notice)
 {
 	const struct governance *g = ledger_governance(n->ledger);
@@ -87,7 +98,8 @@ const char *decision_notice_outcome(const struct node *n, const json_t *notice)
 
 	if (b && b->settled.outcome == CHAIN_EXECUTED)
 		return "It was executed.";
-	if (b && b->settled.outcome == CHAIN_CANCELLED && !b->postponed)
+	if (b && b->settled.outcome == CHAIN_CANCELLED && !b->postponed &&
+	    !may_have_run_before(g, b, p))
 		return "It was cancelled.";
 	if (!p || json_object_get(labels, "option"))
 		return "";
