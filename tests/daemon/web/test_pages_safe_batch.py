@@ -158,13 +158,15 @@ def test_look_alike_payments(dao: Dao) -> None:
     dao.vote()
 
     payment = {"kind": "transfer", "chain": dao.chain.id, "token": str(copy), "to": str(ADA), "amount": str(1500 * COIN)}
+    # With the same amount, the ballot would also warn that the option repeats proposal 1.
+    prize = {**payment, "amount": str(1400 * COIN)}
     election = {"kind": "election", "method": "single", "seats": 1,
-                "options": [{"label": "Pay", "actions": [payment]}, {"label": "Wait"}]}
+                "options": [{"label": "Pay", "actions": [prize]}, {"label": "Wait"}]}
     for payload in ({"set_name": {"name": "Red Cross"}}, {"submit": {"title": "Choose", "actions": [election]}},
                     {"submit": {"title": "Again", "draft": True, "actions": [payment]}}, {"cancel": {"proposal": 3}}):
         app.run("await bcai.session.client.send(bcai.session.entry.key, args[0])", payload)
     app.go("/proposal/2")
-    app.look("option-payment", f"{line} (self-chosen name: “Red Cross”)")
+    app.look("option-payment", f"1,400 TEST (unverified) to {ADA} (self-chosen name: “Red Cross”)")
     check_ballot(app)
     sentence = f"Pays 1,500 TEST (unverified) from the treasury to {ADA}"
     app.go("/proposal/3")
