@@ -243,7 +243,7 @@ def test_request_for_guards_precedes_a_payment_before_version_10(context):
     as_guard(main, "unfreeze()")
     wait_outcome(net, number, "expired")
     shown = plain(net, "proposal", "show", str(number))
-    expect_in("lifting a freeze", shown)
+    expect_in("lifted a freeze", shown)
     expect_in("propose its actions again", " ".join(shown.split()))
 
 
