@@ -66,6 +66,8 @@ libnode_a_SOURCES = \
 	src/node/recovery/gap_notice.c src/node/recovery/gap_notice.h \
 	src/node/recovery/lost_history.c src/node/recovery/lost_history.h \
 	src/node/recovery/resume.c \
+	src/node/recovery/returned_epochs.c \
+	src/node/recovery/returned_epochs.h \
 	src/node/recovery/rollback.c src/node/recovery/rollback.h \
 	src/node/epoch/later_epoch.c src/node/epoch/later_epoch.h \
 	src/node/epoch/proof_exchange.c src/node/epoch/proof_exchange.h \

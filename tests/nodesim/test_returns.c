@@ -398,10 +398,17 @@ static void return_with_lost_epoch(bool restarts)
 	if (restarts) {
 		host_cut_power(&hosts[2]);
 		host_start(&hosts[2]);
+		task_sleep(SECOND);
 	}
+	/* A further lost epoch would need a recovery too. */
+	EXPECT(hosts[2].node->recovery.returned_until_ms > 0);
 	network.drops = NULL;
 	EXPECT(!returns_check(ABSENT) && oracle.lost.height == 0);
 	EXPECT(!hosts[2].node->recovery.saved.replaces_log);
+	host_stop(&hosts[2]);
+	host_start(&hosts[2]);
+	task_sleep(SECOND);
+	EXPECT(hosts[2].node->recovery.returned_until_ms == 0);
 	expect_unharmed(FOUNDERS);
 }
 

@@ -55,6 +55,7 @@ bool protected_is_node_entry(const char *name)
 					    "db.rescued-[0-9]*",
 					    "db.rescuing",
 					    "earlier-gap",
+					    "returned-epochs",
 					    "from-genesis",
 					    "genesis.json",
 					    "history-gap",

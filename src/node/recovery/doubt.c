@@ -381,7 +381,8 @@ static void finish(struct node *n)
 {
 	struct recovery_file *f = &n->recovery.saved;
 
-	if (!node_is_validator(n) || n->drive.writes || n->epoch.due ||
+	if (!node_is_validator(n) || n->drive.writes || n->commit.apply ||
+	    n->epoch.due ||
 	    !(f->is_sole || f->is_confirmed || f->is_rolling_back ||
 	      f->replaces_log))
 		return;

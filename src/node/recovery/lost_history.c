@@ -4,6 +4,7 @@
 #include "base/log.h"
 #include "node/monitor/peer_reports.h"
 #include "node/recovery/gap_notice.h"
+#include "node/recovery/returned_epochs.h"
 
 #include <sys/param.h>
 
@@ -236,14 +237,12 @@ bool lost_history_permits(struct node *n, const struct block_header *header)
 		 (can_record(n) && precedes_gap(n, &header->parent))));
 }
 
-/* The restored validators were the quorum of a set that has been replaced.
- * The key may have signed in the next epoch, so a restart before the end of
- * that epoch's recovery must not trust the sign log. */
+/* The restored validators were the quorum of a set that has been replaced. */
 static void discard_gap(struct node *n)
 {
 	struct recovery_file *f = &n->recovery.saved;
 
-	n->recovery.returned_until_ms = f->gap_until_ms;
+	returned_epochs_begin(n, f->gap_until_ms);
 	f->gap_from_ms = f->gap_until_ms = 0;
 	f->replaces_log = true;
 	recovery_save(n);
@@ -276,6 +275,7 @@ void lost_history_on_block(struct node *n, const struct ledger_block *block)
 	if (block->follows_gap)
 		gap_notice_keep(n, gap_last(ledger_governance(n->ledger)));
 	compare_with_backups(n, block);
+	returned_epochs_on_block(n, block);
 	if (block->seals || block->time_ms >= n->recovery.doubting_ms)
 		n->recovery.doubting = (struct voter_set){0};
 	if (block->time_ms >= gap.until_ms &&

@@ -58,9 +58,7 @@ struct recovery_state {
 	/* Validators with an unknown history since the last new block. */
 	struct voter_set doubting;
 	uint64_t doubting_ms;
-	/* The end of a gap whose lost blocks have returned and ended an epoch.
-	 */
-	uint64_t returned_until_ms;
+	uint64_t returned_until_ms; /* see returned_epochs.h */
 	/* Configured peers whose heights belong to another history. */
 	struct public_key forked[RECOVERY_FORKED_MAX];
 	uint32_t forked_count;

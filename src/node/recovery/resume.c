@@ -9,6 +9,7 @@
 #include "node/epoch/later_epoch.h"
 #include "node/monitor/peer_reports.h"
 #include "node/recovery/gap_notice.h"
+#include "node/recovery/returned_epochs.h"
 
 #include <inttypes.h>
 
@@ -302,6 +303,7 @@ enum err recovery_open(struct node *n, struct err_text *text)
 	enum err e = recovery_file_load(f, dir, text);
 
 	gap_notice_open(n);
+	returned_epochs_open(n);
 	if (e || !f->replaces_log ||
 	    signlog_has_moved(node_path(n, "keys/sign.log")))
 		return e;
