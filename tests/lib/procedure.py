@@ -66,6 +66,11 @@ class Step:
         if not error:
             expect("commands of the page that were not run", self.unused, set())
 
+    def substeps(self):
+        """The items of a numbered list inside this step."""
+        return [Step(text, self.values) for text in re.findall(
+            r"^   \d+\. (.*\n(?:      .*\n)*)", self.text, re.M)]
+
     def find(self, start, among):
         """The entry that equals `start`, or else the only entry that begins with it."""
         found = {entry for entry in among if entry.removeprefix("bcai-gov ").startswith(start)}

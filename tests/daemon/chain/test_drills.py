@@ -212,7 +212,7 @@ def test_drill_theft_stopped_in_time(context):
     the rotations to the new keys, and lift the freeze."""
     net, thief = rob(context)
     pending = take_the_rest(thief)
-    *first, install, unfreeze, repair = net.safeguards.steps("When keys are stolen")
+    *first, install, _remove, unfreeze, repair = net.safeguards.steps("When keys are stolen")
     freeze_and_replace_keys(net, *first)
     net.later(3 * DAY_S)
     with pytest.raises(Failure, match="revert"):
@@ -247,13 +247,13 @@ def test_drill_theft_after_the_thief_rotated(context):
     net.later(2 * DAY_S + 1)
     thief.complete_rotation()
     pending = take_the_rest(thief)
-    *first, install, _unfreeze, repair = net.safeguards.steps("When keys are stolen")
+    *first, install, remove, _unfreeze, repair = net.safeguards.steps("When keys are stolen")
     freeze_and_replace_keys(net, *first)
     with install:
         net.wait_output(install, net.operators[0], "chain doctor",
                         lambda output: install.quotes("did not choose") in row(output, "signers"))
         install.skip("chain approve")
-    recover(net, *net.safeguards.steps("When keys are lost")[2:5])
+    recover(net, *remove.substeps())
     repair_and_pay(net, repair, thief, pending)
 
 
