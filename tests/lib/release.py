@@ -10,6 +10,7 @@ import tempfile
 from lib.basics import Failure, Skip
 
 FIRST = "f22af8d85a777e9cfc8e1f1d85f97d8cb5c64add"
+PREVIOUS = "80a67f09ca70a42bfbc07eaf231d70f6c3fbdf56"
 PROGRAMS = ["bcai-gov", "bcai-govd"]
 
 # Run git at the top level, because in a subdirectory (such as an unpacked
