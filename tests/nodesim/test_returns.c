@@ -363,13 +363,15 @@ DIRECTED_TEST(return_from_an_epoch_that_both_histories_have)
 	return_from_epoch(true);
 }
 
-/* Any of these messages could reveal the old votes of the third validator. */
+/* Any of these messages could reveal the old votes of the third validator.
+ * Without proposals, no new block ends its doubt. */
 static bool hides_votes_of_third(const struct host *from, const struct host *to,
 				 uint8_t kind)
 {
-	return to == &hosts[2] &&
-	       (kind == WIRE_RECORDS || kind == WIRE_CERTIFICATE ||
-		kind == WIRE_PROPOSAL || kind == WIRE_VOTE);
+	return kind == WIRE_PROPOSAL ||
+	       (to == &hosts[2] &&
+		(kind == WIRE_RECORDS || kind == WIRE_CERTIFICATE ||
+		 kind == WIRE_VOTE));
 }
 
 /* One restored validator has recovered its votes from the others, which is no
