@@ -4,22 +4,41 @@
 #include "base/clock.h"
 #include "base/log.h"
 
-#define FILE_NAME "returned-epochs"
+#include <stdlib.h>
 
-/* The key signed the lost blocks before this process started. */
+#define FILE_NAME  "returned-epochs"
+#define FILE_BYTES 8U
+
 void returned_epochs_open(struct node *n)
 {
-	if (file_is_there(n->config->data_dir, FILE_NAME))
+	uint8_t *data = NULL;
+	size_t size = 0;
+	struct reader r;
+
+	if (file_read(&data, &size, node_path(n, FILE_NAME), FILE_BYTES,
+		      NULL) == ERR_NOT_FOUND)
+		return;
+	reader_init(&r, data, size);
+	n->recovery.returned_until_ms = read_u64(&r);
+	/* The file is damaged, but the lost blocks precede this process. */
+	if (!reader_done(&r))
 		n->recovery.returned_until_ms = clock_wall_ms();
+	free(data);
 }
 
 void returned_epochs_begin(struct node *n, uint64_t until_ms)
 {
+	uint8_t data[FILE_BYTES];
 	struct err_text text = {""};
-	const enum err e =
-		file_replace(node_path(n, FILE_NAME), "", 0, 0640, &text);
+	struct writer w;
 
 	n->recovery.returned_until_ms = until_ms;
+	writer_init(&w, data, sizeof(data));
+	write_u64(&w, until_ms);
+
+	const enum err e = file_replace(node_path(n, FILE_NAME), data, w.size,
+					0640, &text);
+
 	if (e)
 		node_fail(n, e, "failed to save the recovery: %s", text.text);
 }

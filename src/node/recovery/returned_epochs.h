@@ -5,7 +5,7 @@
  * the key may already have signed in the next epoch, and in any number of later
  * ones. Each of them needs another recovery, until a new block is applied.
  *
- * The empty file `returned-epochs` keeps this doubt across restarts. */
+ * The file `returned-epochs` keeps the gap's end across restarts. */
 #ifndef BCAI_NODE_RECOVERY_RETURNED_EPOCHS_H
 #define BCAI_NODE_RECOVERY_RETURNED_EPOCHS_H
 
