@@ -18,8 +18,7 @@ PROGRAMS = ["bcai-gov", "bcai-govd"]
 BUILD = """git -C "$(git -C "$1" rev-parse --show-toplevel)" archive "$2" | tar -x
 autoreconf -i
 ./configure --disable-dependency-tracking CFLAGS=-O0
-make proto/tx.pb-c.h proto/wire.pb-c.h
-[ ! -d src/cli/postgres ] || make cli/postgres/tables.inc
+echo 'generated: $(BUILT_SOURCES)' | make -f Makefile -f - generated
 make -j"$(nproc)" bcai-gov bcai-govd"""
 
 

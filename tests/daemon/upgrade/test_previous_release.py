@@ -17,12 +17,27 @@ from lib.upgrade import nobody_is_accused, replace_program
 pytestmark = [pytest.mark.slow, pytest.mark.idle, pytest.mark.timeout(1200)]
 
 VOTERS = decisions.VOTERS[:4]
+PARAMS = [*chain_network.PARAMS, "standard.privacy=7", "standard.delay_ms=0",
+          f"standard.voting_ms={chain_network.VOTING_S * 1000}"]
 
 
-def switch(net, node, programs):
-    node.stop()
-    replace_program(net, node, programs)
-    wait_until(f"{node.name} signs", 60, lambda: node.status()["signing"])
+def previous_network(context, **options):
+    net = Network(release.programs(context, release.PREVIOUS), os.path.join(context.folder, "net"),
+                  clock=chain_network.SharedClock(context), params=PARAMS, **options)
+    context.networks.append(net)
+    net.clock.chains += net.chains
+    return net
+
+
+def upgrade_half(context, net):
+    """Upgrade two validators, and the command line."""
+    net.build = context.build
+    for node in net.nodes[:2]:
+        node.stop()
+        node.start()
+        wait_until(f"{node.name} signs", 60, lambda node=node: node.status()["signing"])
+    releases = [node.status()["version"] for node in net.nodes]
+    expect("nodes with the first node's release", releases.count(releases[0]), 2)
 
 
 def pay(net, node, coins):
@@ -38,10 +53,10 @@ def pay(net, node, coins):
     expect("the payment", chain.balance(decisions.FRIEND) - before, coins * COIN)
 
 
-def elect_in_secret(net):
-    """Hold a secret election, whose trustees need turns from both releases."""
+def elect(net, privacy):
+    """Hold an election with encrypted ballots, whose count needs trustees of both releases."""
     number = elections.create(net.nodes[0], "henry_dao", "stv", ["Roof", "Pond", "Hall"],
-                              "--privacy", "secret")
+                              "--privacy", privacy)
     net.wait_state(number, "voting", seconds=120)
     for node, voter in zip(net.nodes, VOTERS, strict=True):
         invariants.height_everywhere(net.nodes)
@@ -59,33 +74,34 @@ def expect_agreement(net):
     nobody_is_accused(net)
 
 
-def test_both_releases_keep_equal_state_roots(context):
+def test_both_releases_agree_on_payments_and_stake(context):
     """The previous release founds a network and makes a payment. After half of the validators are
-    upgraded, both releases agree on stake, delegations, payments and a secret election. This
-    build then replays all blocks to the same roots, and an upgraded node can return."""
-    previous = release.programs(context, release.PREVIOUS)
-    clock = chain_network.SharedClock(context)
-    net = Network(previous, os.path.join(context.folder, "net"), chains=1, clock=clock, params=[
-        *chain_network.PARAMS, "standard.privacy=7", "standard.delay_ms=0",
-        f"standard.voting_ms={chain_network.VOTING_S * 1000}"])
-    context.networks.append(net)
-    clock.chains += net.chains
+    upgraded, both releases agree on stake, delegations, payments and a sealed election. This
+    build then replays all blocks to the same roots, and an upgraded node can be downgraded."""
+    net = previous_network(context, chains=1)
+    previous = net.build
     chain_network.open_chains(net)
     first, second, old, _ = net.nodes
     pay(net, old, 1)
 
-    for node in first, second:
-        switch(net, node, context.build)
-    net.build = context.build
+    upgrade_half(context, net)
     first.cli("stake", "transfer", "ivy_observer", "1234", "--as", "alice_whale", expect=0)
     old.cli("delegate", "set", "bob_dev", "--as", "frank_community", expect=0)
     pay(net, first, 2)
     pay(net, old, 3)
-    elect_in_secret(net)
+    elect(net, "sealed")
     expect_agreement(net)
 
     second.stop()
     net.cli("--data-dir", second.folder, "db", "check", expect=0)
     replace_program(net, second, previous)
     pay(net, second, 4)
+    expect_agreement(net)
+
+
+def test_both_releases_agree_on_a_secret_election(context):
+    """Trustees of both releases shuffle and decrypt the ballots of an association."""
+    net = previous_network(context, preset="members", registrars="threshold=1 alice_whale")
+    upgrade_half(context, net)
+    elect(net, "secret")
     expect_agreement(net)
