@@ -221,7 +221,7 @@ export default async function actPage({ args }) {
 		generalAppealLink(act),
 		particulars(act),
 		await replacementNotes(act),
-		departureOf(act) && notice("info", t(act.departure ? "act.reported" : "act.recorded")),
+		departureOf(act) && notice("info", t(act.departure && act.pending ? "act.reported" : "act.recorded")),
 		hasPeople && (await invitationReview(act)),
 		await approval(act),
 		retraction(act),

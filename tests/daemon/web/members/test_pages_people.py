@@ -154,6 +154,7 @@ def test_pages_people_departure(context: Context) -> None:
         app.lacks("Has left")
         app.run("window.confirm = () => true")
         app.press("Membership is ending")
+        app.says("can stop it")
         app.press("Withdraw this act")
         app.says("Withdrawn")
         open_menu(app, "cho")
@@ -161,6 +162,9 @@ def test_pages_people_departure(context: Context) -> None:
         app.lacks("Membership is ending")
         net.move_on(3 * DAY_S + 60)
         app.wait("dev has left", lambda: net.nodes[0].rpc("member.get", name="dev")["state"] == "excluded")
+        app.go("/act/2")
+        app.says("Membership ended", "The member has not signed this")
+        app.lacks("can stop it")
         app.sign_in("dev")
         app.wait_text("Your membership has ended", "#alarms")
 
