@@ -107,7 +107,7 @@ const proposeButtons = (offersMeeting) =>
 
 async function currentVotes() {
 	const meetings = meetingCards();
-	const [votes, { cards }, steps, decided, counting, decrypting, exposure, convenes] = await Promise.all([
+	const [votes, { cards, ended }, steps, decided, counting, decrypting, exposure, convenes] = await Promise.all([
 		myVotes(meetings).then(
 			async (mine) => mine ?? [h("h2", "", t("home.title")), await openVotes()],
 		),
@@ -126,7 +126,7 @@ async function currentVotes() {
 	return [
 		site.welcome && h("div", { id: "welcome" }, prose(site.welcome, 2)),
 		gate(),
-		...(results ? [columns(open, [results, minutes], [])] : open),
+		...(results ? [columns(open, [results, minutes, ...ended], [])] : [...open, ...ended]),
 		exposure,
 	];
 }

@@ -51,7 +51,7 @@ export const meetingLine = (meeting) =>
 		h("span", "", moment(meeting.starts_ms), meeting.place && [" · ", placeText(meeting.place)]),
 	);
 
-/** The cards of the pending meetings and of the last meeting, the pending meetings' items,
+/** The cards of the pending meetings, the card of the last ended meeting, the pending meetings' items,
  * and whether a plan awaits the member's approval. */
 export async function meetingCards() {
 	const all = hasMeetings() ? await askRows("meeting.list", "meetings", {}, MEETINGS_SEARCHED) : [];
@@ -60,14 +60,14 @@ export async function meetingCards() {
 	const unapproved = pending.filter(({ state, positions }) =>
 		state === "planned" && !positions.some(({ account, approves }) => approves && account === session.me?.account));
 	const awaited = unapproved.length > 0 && (await isConvener()) ? unapproved : [];
-	const cards = [...pending, ...all.filter(({ state }) => state === "ended").slice(-1)].map((each) =>
+	const card = (/** @type {Meeting} */ each) =>
 		h(
 			"article",
 			{ id: `meeting-${each.meeting}`, class: "card" },
 			h("h2", "", link(`/meeting/${each.meeting}`, said(each.title))),
 			meetingLine(each),
 			awaited.includes(each) && row(linkButton(`/meeting/${each.meeting}`, t("meeting.approveNow"), "primary")),
-		),
-	);
-	return { cards, items: new Set(pending.flatMap(({ items }) => items)), needsApproval: awaited.length > 0 };
+		);
+	const ended = all.filter(({ state }) => state === "ended").slice(-1).map(card);
+	return { cards: pending.map(card), ended, items: new Set(pending.flatMap(({ items }) => items)), needsApproval: awaited.length > 0 };
 }

@@ -117,6 +117,9 @@ def test_pages_meeting_with_bad_luck(context: Context) -> None:
         app.press("Call the second meeting")
         arrives(app, "/meeting/4")
         app.says("Second meeting: this item needs no quorum", "cho", "dev")
+        app.go("/")
+        app.find("#results ~ #meeting-3")
+        assert app.run("return document.querySelector('main article').id") == "meeting-4"
 
         meetings.begin(net, 4)
         assert holders(net) == []
