@@ -4,7 +4,7 @@ import { percent } from "./format.js";
 import { session } from "./session.js";
 import { uses } from "./site.js";
 import { CHOICES, TWO_THIRDS_BP, TYPES } from "./units.js";
-import { t } from "./words.js";
+import { t, term } from "./words.js";
 
 /** @import { Parameter, Thresholds } from "./answers.js" */
 
@@ -38,14 +38,15 @@ export function isRuleUsed({ name }) {
 	);
 }
 
-/** The majority and the quorum of a set, as text. @param {Thresholds} set */
-export function thresholdWords({ approval_bp, strict, quorum_bp, counts_abstain, counts_against }) {
+/** The majority and the quorum of a set, as text. An election has its own names for the choices.
+ * @param {Thresholds} set */
+export function thresholdWords({ approval_bp, strict, quorum_bp, counts_abstain, counts_against }, isElection = false) {
 	const share =
 		session.oneVoteEach && approval_bp === TWO_THIRDS_BP
 			? t("tally.twoThirds")
 			: percent(approval_bp);
 	const counts = { for: true, against: counts_against, abstain: counts_abstain };
-	const choices = CHOICES.filter((choice) => counts[choice]).map((choice) => t(`choice.${choice}`));
+	const choices = CHOICES.filter((choice) => counts[choice]).map((choice) => term(isElection ? "electionChoice" : "choice", choice));
 	return [
 		t(strict && approval_bp < UNANIMITY_BP ? "propose.moreThan" : "propose.atLeast", { share }),
 		t("propose.quorum", { share: percent(quorum_bp), choices: choices.join(", ") }),
@@ -54,7 +55,7 @@ export function thresholdWords({ approval_bp, strict, quorum_bp, counts_abstain,
 
 /** The same for the thresholds of a type.
  * @param {string} type @param {Record<string, Parameter>} rules */
-export function passingRules(type, rules) {
+export function passingRules(type, rules, isElection = false) {
 	const value = (/** @type {string} */ name) =>
 		Number(rules[`${type}.${name}`]?.value ?? 0);
 	return thresholdWords({
@@ -63,5 +64,5 @@ export function passingRules(type, rules) {
 		quorum_bp: value("quorum_bp"),
 		counts_abstain: value("quorum_counts_abstain") > 0,
 		counts_against: value("quorum_counts_against") > 0,
-	});
+	}, isElection);
 }

@@ -91,7 +91,7 @@ class ItemEditor extends HTMLElement {
 		const isElection = Boolean(this.routine ?? this.election);
 		this.election?.update(this.type.value);
 		this.mode.permit(permittedModes(rules, this.type.value, this.routine, isElection && !isPoll(this.kind.purpose, actions)));
-		fill(this.thresholds, !this.routine && passingRules(this.type.value, rules));
+		fill(this.thresholds, !this.routine && passingRules(this.type.value, rules, isElection));
 	}
 
 	/** @param {number} startsMs @returns {Action[]} */

@@ -65,14 +65,14 @@ async function sign({ type, ...content }, proposal, draft) {
 }
 
 /** The thresholds that the vote would really have.
- * @param {string} type @param {string} actions encoded */
-async function requirements(type, actions) {
+ * @param {string} type @param {string} actions encoded @param {boolean} isElection */
+async function requirements(type, actions, isElection) {
 	const answer = await ask("proposal.preview", { type, actions }).catch(() => null);
 	return [
 		answer?.thresholds?.map((set, i) =>
 			quiet(
 				i > 0 && `${t("tally.further")} `,
-				`${term("counting", `${set.mechanism}`)} ${thresholdWords(set)}`,
+				`${term("counting", `${set.mechanism}`)} ${thresholdWords(set, isElection)}`,
 				set.floor_bp ? ` ${t("tally.floor")}: ${percent(set.floor_bp)}.` : "",
 			),
 		),
@@ -135,7 +135,7 @@ async function preview({
 			[t("propose.ends"), ends_ms > 0 && moment(ends_ms)],
 		),
 		await upgradeDate(decoded),
-		await requirements(type, layout),
+		await requirements(type, layout, Boolean(definition)),
 		definition && quiet(t("elect.passing")),
 		attendance && notice("info", attendance),
 		privacy && privacy !== "public" && modeNotice(privacy, decoded),

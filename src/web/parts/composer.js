@@ -222,7 +222,7 @@ export class Composer extends HTMLElement {
 	showUsual() {
 		const { type, starts, ends } = this.fields;
 		const dates = t(this.periods().delay ? "propose.usual" : "propose.atOnce", this.periodWords());
-		fill(this.usual, passingRules(type.value, this.context.rules), !starts.value && !ends.value && ` ${dates}`);
+		fill(this.usual, passingRules(type.value, this.context.rules, Boolean(this.election)), !starts.value && !ends.value && ` ${dates}`);
 	}
 
 	showType() {

@@ -86,7 +86,7 @@ const phrases = {
 	"elect.unitHint": "For example EUR. The result is recorded, but nothing is paid automatically.",
 	"elect.budget": "Budget",
 	"elect.cost": "Cost",
-	"elect.passing": "A ballot that marks options counts as “For”, and “None of these” as “Against”.",
+	"elect.passing": "A ballot that marks options counts in favour, and “None of these” counts against.",
 	"elect.limits": "The possible winners can have at most 64 payments on one chain or 64 awards, but not both. All options together can have 512 effects, and a project’s payments must equal its cost.",
 	"elect.rules": "How this election works",
 	"elect.replaces": "The winners replace the current office holders. If nobody is elected, nothing changes.|The winners replace the current office holders. If fewer than {count} are elected, nothing changes.",

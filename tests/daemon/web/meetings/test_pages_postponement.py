@@ -181,7 +181,7 @@ def test_pages_poll_ends_on_time(context: Context) -> None:
         app.enter("Title", "Which day?")
         for place, name in (1, "Saturday"), (2, "Sunday"):
             app.enter("Name", name, f".option-editor:nth-child({place})")
-        app.says("A poll of less than three days ends on time only if 3 of 4 members")
+        app.says("A poll of less than three days ends on time only if 3 of 4 members", "counting: Made a choice")
         app.lacks("lasts 7 days")
         proposed = app.value("[name=ends]")
         app.choose("Voting ends", "")
@@ -189,6 +189,8 @@ def test_pages_poll_ends_on_time(context: Context) -> None:
         app.choose("Voting ends", proposed)
         app.lacks("lasts 7 days")
         app.press("Preview")
+        app.says("Submit for a vote", "counting: Made a choice")
+        app.lacks("Against")
         app.press("Submit for a vote")
         app.says("submitted")
         net.wait_state(1, "voting")
