@@ -5,7 +5,6 @@
 #include "cli/mail/phrases.h"
 #include "http/members/roster.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -290,10 +289,7 @@ static void put_name(json_t *row, const char *name)
 
 static const char *fold_address(char out[MAIL_ADDRESS_BYTES], const json_t *row)
 {
-	snprintf(out, MAIL_ADDRESS_BYTES, "%s", json_get_text(row, "address"));
-	for (char *at = out; *at; at++)
-		*at = (char)tolower((unsigned char)*at);
-	return out;
+	return mail_address_fold(out, json_get_text(row, "address"));
 }
 
 /* Only people who share an address are greeted by their name in the roster. */

@@ -4,14 +4,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-static const char *fold(char out[MAIL_ADDRESS_BYTES], const char *address)
-{
-	snprintf(out, MAIL_ADDRESS_BYTES, "%s", address);
-	for (char *at = out; *at; at++)
-		*at = (char)tolower((unsigned char)*at);
-	return out;
-}
-
 /* --- The listed addresses, as the keys of an object. The key "RECIPIENT
  * CHECKSUM" leads to the address that the checksum stands for. --- */
 
@@ -38,7 +30,8 @@ static void add_listed(json_t *listed, const json_t *row)
 	char folded[MAIL_ADDRESS_BYTES];
 
 	if (mail_address_parse(address, json_get_text(row, "address")))
-		json_object_set_new_nocheck(listed, fold(folded, address),
+		json_object_set_new_nocheck(listed,
+					    mail_address_fold(folded, address),
 					    json_true());
 }
 
@@ -74,7 +67,7 @@ static bool is_unlisted(const json_t *listed, const char *address)
 	char folded[MAIL_ADDRESS_BYTES];
 
 	return strchr(address, '@') &&
-	       !json_object_get(listed, fold(folded, address));
+	       !json_object_get(listed, mail_address_fold(folded, address));
 }
 
 /* A reply may quote the address or the name, so only its codes stay. */

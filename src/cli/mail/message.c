@@ -137,6 +137,14 @@ static bool join_address(char out[MAIL_ADDRESS_BYTES], const char *local,
 	return is_valid;
 }
 
+const char *mail_address_fold(char out[MAIL_ADDRESS_BYTES], const char *address)
+{
+	snprintf(out, MAIL_ADDRESS_BYTES, "%s", address);
+	for (char *at = out; *at; at++)
+		*at = (char)tolower((unsigned char)*at);
+	return out;
+}
+
 bool mail_address_parse(char out[MAIL_ADDRESS_BYTES], const char *cell)
 {
 	char copy[2 * MAIL_ADDRESS_BYTES], *start, *end;

@@ -24,6 +24,9 @@ struct buffer *mail_message_encode(const struct mail_message *m);
 /* Read exactly one address, also from "Name <address>" or "mailto:address".
  * The domain is converted to lower-case ASCII. */
 bool mail_address_parse(char out[MAIL_ADDRESS_BYTES], const char *cell);
+/* Copy an address in lower case, for comparisons. Returns `out`. */
+const char *mail_address_fold(char out[MAIL_ADDRESS_BYTES],
+			      const char *address);
 
 /* Append a user's text with spaces in place of its control characters. */
 void mail_add_line(struct buffer *out, const char *text);
