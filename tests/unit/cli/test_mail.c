@@ -6,6 +6,7 @@
 
 #include <cmocka.h>
 
+#include "cli/mail/erasure.h"
 #include "cli/mail/journal.h"
 #include "cli/mail/lists.h"
 #include "cli/mail/smtp.h"
@@ -202,6 +203,45 @@ static void a_deleted_journal_accepts_no_record(void **state)
 	assert_int_equal(mail_journal_add(&j, "sending", 2, m, NULL), ERR_IO);
 	mail_journal_fini(&j);
 	json_decref(m);
+}
+
+static bool has_address(const char *path, const char *address)
+{
+	char content[4096] = "";
+	FILE *in = fopen(path, "re");
+
+	assert_non_null(in);
+	assert_true(fread(content, 1, sizeof(content) - 1, in) > 0);
+	fclose(in);
+	return strstr(content, address) != NULL;
+}
+
+static void failed_erasure_is_repeated(void **state)
+{
+	char path[FILE_PATH_BYTES], away[FILE_PATH_BYTES];
+	json_auto_t *m = message_to("gone@example.org");
+	/* An erasure only checks that there is a client. */
+	struct mail_sender s = {.smtp = (void *)m,
+				.settings.dir = "/tmp/test_mail.XXXXXX"};
+	char *dir = s.settings.dir;
+	struct err_text text;
+
+	(void)state;
+	assert_int_equal(begin(&s.journal, mkdtemp(dir)), ERR_OK);
+	add(&s.journal, "sending", 2, m);
+	assert_false(file_path(path, dir, "journal.ndjson"));
+	assert_false(file_path(away, dir, "away"));
+
+	assert_false(rename(path, away));
+	assert_int_not_equal(mail_erase_unlisted(&s, &text), ERR_OK);
+	assert_false(rename(away, path));
+	assert_true(has_address(path, "gone@example.org"));
+
+	assert_int_equal(mail_erase_unlisted(&s, &text), ERR_OK);
+	assert_false(has_address(path, "gone@example.org"));
+	json_decref(s.listed);
+	mail_journal_fini(&s.journal);
+	assert_false(file_remove_tree("/tmp", strrchr(dir, '/') + 1, NULL));
 }
 
 static void journal_survives_any_truncation(void **state)
@@ -565,6 +605,7 @@ TEST_SUITE(test_mail)
 		cmocka_unit_test(long_text_is_folded_between_characters),
 		cmocka_unit_test(addresses_are_read_or_refused),
 		cmocka_unit_test(a_deleted_journal_accepts_no_record),
+		cmocka_unit_test(failed_erasure_is_repeated),
 		cmocka_unit_test(journal_survives_any_truncation),
 		cmocka_unit_test(corrected_address_gets_what_is_missing),
 		cmocka_unit_test(backoff_and_rate_follow_the_records),
