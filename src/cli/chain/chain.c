@@ -220,9 +220,11 @@ static void show_chains(struct cli *cli, const json_t *list)
 			       show_some(json_get_number(c, "said"),
 					 "validator"));
 		show_blocks(c);
-		printf("  settled     the first %s of %s chain batches\n",
-		       json_get_text(c, "settled"),
-		       json_get_text(c, "next_nonce"));
+		if (!json_get_flag(c, "closed"))
+			printf("  settled     the first %s of %s chain "
+			       "batches\n",
+			       json_get_text(c, "settled"),
+			       json_get_text(c, "next_nonce"));
 		if (json_get_number(c, "held"))
 			printf("  delayed     %s by the gateway; \"execution "
 			       "list\" shows until when\n",

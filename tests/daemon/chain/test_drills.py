@@ -495,7 +495,9 @@ def test_drill_move_to_new_contracts(context):
         net.outwait_delay()
     with wait:
         net.wait_status("the chain is closed", lambda chain: chain.get("closed"))
-        wait.expect_printed("closed", wait.run(net.members, "chain status"))
+        closed = wait.run(net.members, "chain status")
+        wait.expect_printed("closed", closed)
+        expect("the count of a closed chain, whose counters are reset", row(closed, "settled"), "")
         expect("the payment and the vault's payout",
                wait.run(net.members, "execution list").count("executed"), 2)
     with disable:
