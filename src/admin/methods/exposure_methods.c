@@ -50,6 +50,10 @@ static const char *risk(const struct exposure *x)
 
 static const char *next_step(const struct exposure *x)
 {
+	if (x->has_remedy && x->needs_upgrade)
+		return "install this release on all nodes and clients; "
+		       "UPGRADING.md then leads to the newest version with one "
+		       "vote, or else pass this proposal";
 	if (x->has_remedy)
 		return "install this release on all nodes and clients, and "
 		       "pass this proposal";

@@ -29,6 +29,7 @@ def test_association_becomes_protected_permanently(context: Context) -> None:
 def test_advice_before_the_upgrade(context: Context) -> None:
     net = exposed_network(context)
     assert "an idle network reaches its height in about 6 h 20 min" in warning(net)
+    assert "UPGRADING.md then leads to the newest version" in warning(net)
     for chosen in ([], ["--type", "constitutional"]):
         text = refusal(net, "proposal", "submit", "--as", "ana", "--title", "Early", *chosen,
                        "--action", "parameter members.protection=yes")
