@@ -143,10 +143,14 @@ class App(Browser):
     def choose(self, label, value, within="main"):
         """Set a select or date field by script, because WebDriver cannot
         operate the native pickers."""
-        self.run("""args[0].value = args[1];
-            for (const type of ["input", "change"])
-                args[0].dispatchEvent(new Event(type, { bubbles: true }));""",
-                 self.find(self.labelled(label, within)), value)
+        def chosen():
+            return self.run("""const field = document.querySelector(args[0]);
+                if (!field) return false;
+                field.value = args[1];
+                for (const type of ["input", "change"])
+                    field.dispatchEvent(new Event(type, { bubbles: true }));
+                return true;""", self.labelled(label, within), value)
+        self.wait(f"{label!r} is chosen", chosen)
 
     def pick(self, label, name, within="main"):
         self.enter(label, name, within)
