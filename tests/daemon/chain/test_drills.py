@@ -510,7 +510,9 @@ def test_drill_move_to_new_contracts(context):
         net.deploy(deploy.quotes("--token"), chain.token)
         net.adopt()
     with restore:
-        restore.run(net.members, "stake deposit", TOKENS=STAKE, KEY="faucet")
+        missing = unbacked(restore, restore.run(net.members, "chain status"))
+        expect("the unbacked stake", missing, str(STAKE))
+        restore.run(net.members, "stake deposit", TOKENS=missing, KEY="faucet")
         chain.send(chain.treasury, "--value", coins)
         chain.send(chain.token, "transfer(address,uint256)", chain.treasury, tokens)
         net.wait_backed()
