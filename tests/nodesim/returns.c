@@ -52,10 +52,15 @@ static bool has_abandoned_blocks(const struct host *h)
 	if (!h->node)
 		return true;
 
-	const struct ledger_block *last = ledger_last_block(h->node->ledger);
+	const struct ledger_block last = *ledger_last_block(h->node->ledger);
 
-	return last->height > 0 &&
-	       !oracle_has_block(last->height, &last->digest);
+	/* The oracle ignores this node, which may be the first to apply a new
+	 * block. */
+	if (last.height == oracle.height + 1) {
+		sim_log("%s is one block ahead", h->name);
+		task_sleep(SECOND);
+	}
+	return last.height > 0 && !oracle_has_block(last.height, &last.digest);
 }
 
 /* Whether the running validators of its own set suffice to stop the node. */
