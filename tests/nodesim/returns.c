@@ -10,6 +10,7 @@
 #include "tests/nodesim/task.h"
 #include "tests/nodesim/world.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static struct {
@@ -63,6 +64,12 @@ static bool has_abandoned_blocks(const struct host *h)
 	return last.height > 0 && !oracle_has_block(last.height, &last.digest);
 }
 
+/* The header of the next block identifies its parent. */
+static bool can_show_block(const struct host *peer, uint64_t height)
+{
+	return !peer->node || commit_base(peer->node) <= height;
+}
+
 /* Whether the running validators of its own set suffice to stop the node. */
 static bool must_stop(const struct host *h)
 {
@@ -73,11 +80,15 @@ static bool must_stop(const struct host *h)
 	for (uint32_t i = 0; i < set->count; i++) {
 		const struct host *peer = host_with_key(&set->voters[i].key);
 
-		if (peer->is_enabled && oracle_is_validator(peer)) {
+		if (peer->is_enabled && oracle_is_validator(peer) &&
+		    can_show_block(peer, commit_durable_height(h->node))) {
 			weight += set->voters[i].weight;
 			count++;
 		}
 	}
+	sim_log("validators with weight %" PRIu64 " of %" PRIu64
+		" can show %s another history",
+		weight, set->total, h->name);
 	return node_is_validator(h->node) && oracle_is_validator(h) &&
 	       count > 1 && 3 * weight > set->total;
 }
