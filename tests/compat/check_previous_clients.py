@@ -10,6 +10,7 @@ import pathlib
 import re
 import shlex
 import shutil
+import subprocess
 
 import pytest
 
@@ -286,8 +287,11 @@ def test_previous_library(context, founded, protocol):
     stage("verify", election)
 
 
-RELEASE = next(record for record in records_with(columns.FILE)
-               if f"protocol 1-{PREVIOUS}," in (RECORDS / record / "version").read_text())
+# Two releases can have the same protocol version, so the record is found by the release number.
+NUMBER = subprocess.check_output(
+    [f"{os.environ['PREVIOUS_BUILD']}/bcai-gov", "version"], text=True).split()[1]
+RELEASE, = (record for record in records_with(columns.FILE)
+            if (RECORDS / record / "version").read_text().split()[1] == NUMBER)
 RELEASED_NETWORKS = {line.partition("\t")[0]
                      for line in (RECORDS / RELEASE / columns.FILE).read_text().splitlines()}
 
