@@ -72,6 +72,35 @@ static void list_replacement(struct governance *g, struct register_act *a)
 	p->last_replacement = a->number;
 }
 
+/* Whether an executed replacement is known to have introduced the act's key. */
+static bool is_key_accounted_for(const struct governance *g,
+				 const struct register_act *a)
+{
+	for (const struct register_act *other = register_act_of(
+		     g, governance_profile(g, a->member)->last_replacement);
+	     other; other = register_act_of(g, other->previous_replacement))
+		if (public_key_equal(&other->new_key, &a->new_key))
+			return true;
+	return false;
+}
+
+/* Before version 9, the record of an overturned replacement does not show
+ * whether it was stopped or undone. It was undone if the account has had its
+ * key, unless a repetition of the act introduced that key. */
+void register_list_old_undone(struct governance *g)
+{
+	for (uint32_t number = g->roll.count; number > 0; number--) {
+		struct register_act *a = register_act_of(g, number);
+		uint32_t holder = NO_ACCOUNT;
+
+		if (a->kind == REGISTER_REPLACE &&
+		    a->state == REGISTER_OVERTURNED && !a->has_guardians &&
+		    accounts_find(&g->accounts, &holder, &a->new_key) &&
+		    holder == a->member && !is_key_accounted_for(g, a))
+			list_replacement(g, a);
+	}
+}
+
 static void enlist(struct governance *g, struct register_act *a)
 {
 	struct member_profile *p =

@@ -322,6 +322,9 @@ const struct register_effect *register_effect_of(const struct register_act *a);
 /* Append an act, taking ownership of its ground and keys. */
 struct register_act *register_add(struct governance *g,
 				  const struct register_act *like);
+/* Complete the accounts' lists of executed replacements, after all acts have
+ * been loaded. */
+void register_list_old_undone(struct governance *g);
 
 /* Set or clear the act's deadline according to its state and its appeals. */
 void register_arm(struct governance *g, const struct register_act *a);

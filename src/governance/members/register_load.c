@@ -106,6 +106,7 @@ bool register_load_registrars(struct governance *g, struct bytes value)
 
 	g->roll.begun = true;
 	joins_sort(&g->roll); /* This record follows all acts. */
+	register_list_old_undone(g);
 	reader_init(&r, value.data, value.size);
 	if (!registrars_read(&r, all) || !reader_done(&r))
 		return false;

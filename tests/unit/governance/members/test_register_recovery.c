@@ -4,6 +4,8 @@
  * Member 4 is the owner whose key was stolen, and NEW is the owner's new key.
  * Members 5 and 6 are the owner's guardians, and 7 and 8 help the thief. */
 #include "tests/unit/support/members_fixture.h"
+
+#include "governance/members/register.h"
 #include "tests/unit/support/suite.h"
 
 #define NEW    204
@@ -415,6 +417,35 @@ static void a_replacement_from_before_the_upgrade_moves_no_seat(void **state)
 	assert_true(governance_is_registrar(gov(), 2));
 }
 
+/* The account resigns, and a vote then overturns the replacement of its key.
+ * From version 10 on, the fixture's reloaded ledger must end the delegation in
+ * the same block as the running ledger. Returns whether it ended at once. */
+static bool departs_after_overturning(uint32_t replacement, uint32_t holder)
+{
+	assert_does(holder, delegate_to(5));
+	assert_does(holder, resign());
+	overturn(5, replacement);
+	for (unsigned version = 9; version <= 10; version++) {
+		club_schedule_upgrade();
+		club_upgrade();
+	}
+	club_wait(1);
+	return member_has_departed(gov(), 4);
+}
+
+static void a_reload_remembers_an_undone_replacement_of_version_8(void **state)
+{
+	(void)state;
+	assert_false(
+		departs_after_overturning(carry_through(replace(4, NEW)), NEW));
+}
+
+static void a_reload_ignores_a_stopped_replacement_of_version_8(void **state)
+{
+	(void)state;
+	assert_true(departs_after_overturning(enact(replace(4, NEW)), 4));
+}
+
 TEST_SUITE(test_register_recovery)
 {
 	const struct CMUnitTest tests[] = {
@@ -462,6 +493,10 @@ TEST_SUITE(test_register_recovery)
 			  pending_and_objected_acts_continue_after_the_upgrade),
 		HEADS_IN(8,
 			 a_replacement_from_before_the_upgrade_moves_no_seat),
+		HEADS_IN(8,
+			 a_reload_remembers_an_undone_replacement_of_version_8),
+		HEADS_IN(8,
+			 a_reload_ignores_a_stopped_replacement_of_version_8),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
