@@ -89,6 +89,17 @@ static void plan_sealed_votes(void)
 			CONDUCT_LIES_SOMETIMES;
 }
 
+/* An absent node may have responded before it left. */
+static bool awaits_absent_node(struct host *h)
+{
+	const struct recovery_report report = resume_report(h);
+
+	for (uint32_t i = 0; i < report.silent_count; i++)
+		if (!host_with_key(&report.silent[i].key)->is_enabled)
+			return report.evidence != DOUBT_NONE;
+	return false;
+}
+
 /* An observer that has lost its sign log rebuilds it when it takes a seat. If
  * the absent node's response is needed for that, the operator confirms. */
 static void resume_new_validators(void)
@@ -97,8 +108,7 @@ static void resume_new_validators(void)
 		const unsigned others = liveness_enabled_hosts() & ~host_bit(h);
 
 		if (h->node && h >= hosts + FOUNDERS && h->has_lost_sign_log &&
-		    !oracle_is_quorum(others) &&
-		    resume_report(h).evidence != DOUBT_NONE)
+		    !oracle_is_quorum(others) && awaits_absent_node(h))
 			resume_after_lost_logs(host_bit(h));
 	}
 }
