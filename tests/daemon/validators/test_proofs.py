@@ -101,7 +101,10 @@ def check_signers(node):
     then = {row["epoch"]: {(v["node_id"], v["weight"])
                            for v in row["validators"]} for row in rows}
     seen = {"block": set(), "checkpoint": set()}
-    heights = {"block": range(1, node.height() - 1), "checkpoint": [
+    # The last epoch may have only one block so far.
+    top = node.height()
+    wait_until("two further blocks are stored", 60, lambda: node.height() >= top + 2)
+    heights = {"block": range(1, top + 1), "checkpoint": [
         int(row["height"]) for row in node.rpc("anchor.list")["anchors"]]}
     for command, of in heights.items():
         for height in of:
