@@ -187,6 +187,11 @@ bool roles_end_some(struct governance *g, uint32_t budget)
 			withdraw_invitations(g, a);
 			g->roll.withdrawing = a->previous_invite;
 			budget -= a->count < budget ? a->count : budget - 1;
+		} else if (due.time_ms < g->advance.time_ms) {
+			/* Loading can change the times in the queue, so due
+			 * reviews must run in the order of their accounts. */
+			deadlines_set(&g->roll.reviews, due.number,
+				      g->advance.time_ms);
 		} else {
 			review(g, due.number - 1);
 		}

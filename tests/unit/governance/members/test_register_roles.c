@@ -308,6 +308,21 @@ static void test_damaged_minutes_are_refused(void **state)
 	assert_null(minutes_record_read(whole, 5));
 }
 
+/* Any other order would depend on whether the node has just restarted. */
+static void test_departures_of_one_block_follow_the_accounts(void **state)
+{
+	(void)state;
+	assert_does(4, delegate_to(6));
+	assert_does(5, delegate_to(6));
+	carry_through(exclude(5));
+	carry_through(exclude(4));
+	assert_int_equal(delegations_of(4) + delegations_of(5), 2);
+	club_wait(act_of(2)->appeal_until_ms - club->time_ms);
+	assert_int_equal(delegations_of(4) + delegations_of(5), 0);
+	assert_int_equal(club->up.events[club->up.event_count - 2].account, 4);
+	assert_int_equal(club->up.events[club->up.event_count - 1].account, 5);
+}
+
 #define BOTH(test) HEADS_IN(9, test), HEADS_IN(10, test)
 
 TEST_SUITE(test_register_roles)
@@ -315,6 +330,7 @@ TEST_SUITE(test_register_roles)
 	const struct CMUnitTest tests[] = {
 		BOTH(test_votes_do_not_pass_through_a_former_member),
 		HEADS_IN(10, test_an_exclusion_ends_roles_after_its_appeals),
+		HEADS_IN(10, test_departures_of_one_block_follow_the_accounts),
 		HEADS_IN(10, test_registrars_cannot_resign_for_a_member),
 		BOTH(test_invitations_end_with_their_author),
 		BOTH(test_a_former_member_cannot_stop_pending_business),
