@@ -5,6 +5,7 @@
 #include "tests/nodesim/returns.h"
 #include "tests/nodesim/rpc_client.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define ABSENT (&hosts[FOUNDERS - 1])
@@ -196,6 +197,67 @@ DIRECTED_TEST(return_to_validators_that_restart)
 		task_sleep(10 * SECOND);
 		host_start(h);
 	}
+	EXPECT(returns_check(ABSENT));
+	expect_unharmed(FOUNDERS);
+}
+
+static bool hides_checkpoints(const struct host *from, const struct host *to,
+			      uint8_t kind)
+{
+	return to == ABSENT &&
+	       (kind == WIRE_CHECKPOINT_VOTE || kind == WIRE_CHECKPOINT);
+}
+
+/* Any admitted peer could send it, for example one that syncs from the genesis.
+ * Returns false if the new history has no checkpoint at that height. */
+static bool deliver_certificate(uint64_t height)
+{
+	const struct store_key key = key_checkpoint(height);
+	struct node *n = host_enter(hosts);
+	const struct public_key sender = *secret_key_public(n->key);
+	uint8_t *raw = NULL;
+	size_t size = 0;
+	const bool exists = !blockstore_get(n->store, &key, &raw, &size);
+
+	host_leave();
+	if (exists && (n = host_enter(ABSENT))) {
+		checkpoints_on_certificate(n, &sender,
+					   (struct bytes){raw, size});
+		host_leave();
+	}
+	free(raw);
+	return exists;
+}
+
+/* The node lacks the certificates of its abandoned checkpoints. */
+DIRECTED_TEST(return_meets_other_checkpoints_without_exiting)
+{
+	plan();
+	world_set("checkpoint.blocks", 1);
+	start();
+	back_up();
+
+	const uint64_t first = oracle.height + 1;
+	unsigned delivered = 0;
+
+	network.drops = hides_checkpoints;
+	for (unsigned i = 0; i < 4; i++)
+		finalise(hosts, 1);
+	task_sleep(100 * MS);
+
+	const uint64_t last = oracle.height;
+
+	restore(FOUNDERS, host_bit(ABSENT));
+	finish_rollback();
+	while (oracle.height <= last)
+		finalise(hosts, 1);
+	returns_schedule(ABSENT, 0);
+	task_sleep(20 * SECOND);
+	for (uint64_t height = first; height <= last; height++)
+		delivered += deliver_certificate(height);
+	task_sleep(SECOND);
+	EXPECT(delivered > 0 && ABSENT->node);
+	network.drops = NULL;
 	EXPECT(returns_check(ABSENT));
 	expect_unharmed(FOUNDERS);
 }

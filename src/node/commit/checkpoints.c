@@ -323,6 +323,12 @@ static uint32_t epoch_of(const struct slot *s)
 	return s->votes.own.epoch;
 }
 
+/* Such a node signs nothing, so blocks of another history need not stop it. */
+static bool is_passive(const struct node *n)
+{
+	return !node_is_validator(n) || n->recovery.is_outvoted;
+}
+
 static void look(struct node *n, struct slot *s)
 {
 	struct electorate room;
@@ -337,7 +343,7 @@ static void look(struct node *n, struct slot *s)
 		certify(n, s);
 		break;
 	case CHECKPOINT_DIVERGED:
-		if (!node_is_validator(n) && history_conflict(n) > 0)
+		if (is_passive(n) && history_conflict(n) > 0)
 			break;
 		node_fail(n, ERR_ROOT_DIVERGED,
 			  "this node's state at height %llu differs from the "
@@ -977,9 +983,9 @@ void checkpoints_on_certificate(struct node *n, const struct public_key *peer,
 		return;
 	}
 	e = compare(n, &c.checkpoint, s ? &s->votes.own_digest : &w->digest);
-	/* An observer with other blocks may have their only copy. It keeps
+	/* A node with other blocks may have their only copy. It keeps
 	 * serving them, and its row `history` reports the conflict. */
-	if (!node_is_validator(n) &&
+	if (is_passive(n) &&
 	    history_differs(n, c.checkpoint.height, &c.checkpoint.block))
 		return;
 	if (e == ERR_ROOT_DIVERGED)
