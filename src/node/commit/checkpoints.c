@@ -323,7 +323,7 @@ static uint32_t epoch_of(const struct slot *s)
 	return s->votes.own.epoch;
 }
 
-/* Such a node signs nothing, so blocks of another history need not stop it. */
+/* Such a node signs no blocks, so another history need not stop it. */
 static bool is_passive(const struct node *n)
 {
 	return !node_is_validator(n) || n->recovery.is_outvoted;
