@@ -483,9 +483,13 @@ static void show_restored(struct cli *cli, const json_t *o)
 		       "--data-dir %s key recover-sign-log\n",
 		       dir);
 	else if (says(o, "kept_sign_log"))
-		puts("the existing sign log was kept; if it refers to blocks "
-		     "that no node has, signing stops until you run `validator "
-		     "resume`");
+		printf("the existing sign log was kept; if it refers to blocks "
+		       "that no node has, signing stops until you run "
+		       "`validator resume`\nif this is the only validator, or "
+		       "you are rolling back the network, run this before you "
+		       "start the node:\n  bcai-gov --data-dir %s key "
+		       "recover-sign-log --replace\n",
+		       dir);
 	else
 		puts("the node has a new key, so it is an observer");
 	if (says(o, "lacks_credentials"))

@@ -132,7 +132,8 @@ def test_restore_never_advises_deleting_keys(context):
         assert not re.search(r"\b(delet|remov|mov|wip|eras|discard|rm\b)", text, re.I), text
 
     restore(folder, 1, "keep the directory and its keys")
-    restore(folder, 0, "never keys/ or the sign log", "--replace")
+    restore(folder, 0, f"before you start the node: bcai-gov --data-dir {folder} key "
+            "recover-sign-log --replace", "--replace")
     original = {path.name: path.read_bytes() for path in folder.glob("db/before-restore/*")}
     for _ in range(2):
         restore(folder, 0, "never keys/ or the sign log", "--replace")
