@@ -103,8 +103,11 @@ bool pruning_health(const struct node *n, struct admin_check *out)
 			 "pruning is blocked: %.200s", d.blocked);
 	else
 		snprintf(out->text, sizeof(out->text),
-			 "%s, blocks stored from height %" PRIu64 "%s%s%s%s",
-			 n->config->keep, commit_base(n) + 1,
+			 "keep is %s; %s are stored from height %" PRIu64
+			 "%s%s%s%s",
+			 n->config->keep,
+			 keep == 0 ? "pruning is off, but blocks" : "blocks",
+			 commit_base(n) + 1,
 			 keep == 0 ? ", so this is not an archive node" : "",
 			 lacks_archive ? "; no connected peer keeps all blocks"
 				       : "",

@@ -187,8 +187,10 @@ def test_keep_changes(context):
     expect("a warning", (row["warning"], "7d or more is safer" in row["text"]), (True, True))
 
     restart(node, "all")
-    expect("its role", "not an archive node" in health(node)["text"], True)
     held = first(node)
+    assert health(node)["text"].startswith(
+        f"keep is all; pruning is off, but blocks are stored from height {held}, "
+        "so this is not an archive node")
     votes(net, 3)
     is_whole(node)
     expect("the first block", first(node), held)
