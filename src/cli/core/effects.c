@@ -89,12 +89,15 @@ static void show_calls(FILE *out, const json_t *list)
 	size_t i;
 
 	json_array_foreach (list, i, row) {
+		const bool is_unknown =
+			json_is_null(json_object_get(row, "ok"));
 		const char *reason = json_get_text(row, "reason");
 
+		if (is_unknown && !reason[0])
+			reason = "the RPC endpoint did not simulate this call "
+				 "separately";
 		fprintf(out, "on the chain  %s %s%s%s\n",
-			json_is_null(json_object_get(row, "ok"))
-				? "?"
-				: show_mark(json_get_flag(row, "ok")),
+			is_unknown ? "?" : show_mark(json_get_flag(row, "ok")),
 			json_get_text(row, "words"), reason[0] ? ": " : "",
 			reason);
 	}

@@ -255,7 +255,9 @@ def test_simulation_reports_only_what_it_has_read(context):
     def refuse(*_):
         raise Refusal("own", -32601, "no such method")
     dao.endpoint.own_eth_simulateV1 = refuse
-    expect_in("cannot simulate the changes", trial(dao.file([method(WRAPPER, "deposit", COIN)])))
+    shown = trial(dao.file([method(WRAPPER, "deposit", COIN)]))
+    expect_in("cannot simulate the changes", shown)
+    expect_in("the RPC endpoint did not simulate this call separately", shown)
 
 
 @pytest.mark.slow
