@@ -308,6 +308,21 @@ static void save_state(const struct rotation *r)
 			 text.text);
 }
 
+/* A run by hand easily omits the option of the scheduled job. Its backup is
+ * then the newest, but cannot restore the validator. */
+static void note_keys(struct rotation *r)
+{
+	const bool with_keys = cli_flag(r->cli, "with-keys");
+
+	if (!with_keys && json_get_flag(r->state, "with_keys"))
+		cli_note(r->cli,
+			 "warning: the previous backup in this directory "
+			 "included the keys, but the new backup does not; to "
+			 "include them, repeat the command with --with-keys "
+			 "and the same passphrase");
+	json_put(r->state, "with_keys", json_boolean(with_keys));
+}
+
 static int write_backup(struct rotation *r, json_t *content)
 {
 	const uint64_t began_ms = clock_mono_ms();
@@ -337,6 +352,7 @@ static int write_backup(struct rotation *r, json_t *content)
 		json_object_set(r->state, "content",
 				content ? content : json_null());
 		code = cli_emit(r->cli, result, checked_backup_show);
+		note_keys(r);
 	}
 	if (code == CLI_EXIT_OK && prune(r, name, &text)) {
 		cli_note(r->cli, "the backup was written, but: %s", text.text);

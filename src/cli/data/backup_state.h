@@ -6,6 +6,7 @@
  * - dir, keep: the directory and retention of the last run without
  * --if-changed.
  * - file, content: the last backup, and its backup_state_content().
+ * - with_keys: whether that backup includes the keys.
  * - chain_key: the address of the chain key in that backup, for the node.
  * - written: the struct history_end of that backup.
  * - saved: the same for the last backup that was copied, or needed no copy.

@@ -213,6 +213,16 @@ def test_backup_copy(context):
                                   expect=REFUSED).err
 
 
+def test_backup_warns_when_it_drops_the_keys(context):
+    """A backup without keys is reported if it succeeds a backup with keys."""
+    site = found(context)
+    keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
+    with site.running():
+        warned = ["included the keys" in site("backup", "rotate", site.backups, *options).err
+                  for options in ((), keys, keys, (), ())]
+    assert warned == [False, False, False, True, False]
+
+
 def test_frequent_backups_are_bounded_without_the_daily_job(context):
     site = found(context)
     with site.running():
