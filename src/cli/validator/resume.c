@@ -32,8 +32,10 @@ static const char ROLLBACK[] =
 	"history.\n"
 	"          If all nodes run release 0.6.0 or later, a silent validator "
 	"that\n"
-	"          returns is ignored. But the abandoned signatures stay "
-	"valid:\n"
+	"          returns after a quorum has confirmed is ignored. If it "
+	"returns\n"
+	"          earlier, the network takes its blocks. Abandoned "
+	"signatures stay valid:\n"
 	"          - A validator that deliberately replays abandoned votes can "
 	"halt the\n"
 	"            network, or have validators removed for double signing.\n"
@@ -130,8 +132,8 @@ static int confirm(struct cli *cli, const json_t *report, bool is_stopped)
 				     json_get_text(report, "obstacle"), GUIDE);
 	if (!cli_confirm(cli, "Accept this risk, and resume signing?"))
 		return cli_fail_with(cli, ERR_USAGE,
-				     "not confirmed; the question needs a "
-				     "\"y\" at a terminal",
+				     "not confirmed, so nothing has changed; "
+				     "to confirm, answer \"y\" at a terminal",
 				     GUIDE);
 	if (is_stopped)
 		return abandon_at_start(cli);
