@@ -39,8 +39,9 @@ void mainchain_measure(const struct mainchain *m, struct readings *out);
 /* Write the health checks of the chains and keys. Returns their number. */
 size_t mainchain_health(const struct mainchain *m, struct admin_check *out,
 			size_t max);
-/* Until when a gateway delays the proposal's chain batch, or a rotation for
- * which it waits, by the chain's clock; 0: no delay is known. */
+/* The end of the gateway's delay of the proposal's chain batch, or of a
+ * rotation for which it waits, by the chain's clock. The time can be in the
+ * past. Returns 0 if no delay is known. */
 uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal);
 /* The notifications about single decisions: a new array of objects with `name`,
  * `key` and `labels`. A row that applies now also has `summary`, and can have

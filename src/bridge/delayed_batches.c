@@ -54,6 +54,18 @@ static void tell(struct chain_task *t)
 	}
 }
 
+/* The proposal stays queued until its result is final on the chain, and the
+ * delay must not count as overdue time meanwhile. */
+static void set_delay(struct chain_task *t, uint64_t until_s)
+{
+	const uint64_t now_s = t->client->head.at.time_s;
+	struct hold *h = &t->hold;
+
+	if (h->until_s != 0 && until_s == 0)
+		h->ended_s = h->until_s < now_s ? h->until_s : now_s;
+	h->until_s = until_s;
+}
+
 static void on_answers(void *context, enum err e, const json_t *answers,
 		       const char *data, const struct err_text *text)
 {
@@ -74,7 +86,7 @@ static void on_answers(void *context, enum err e, const json_t *answers,
 		return;
 	t->hold.seen_ms = t->hold.asked_ms;
 	/* It may have been settled between the two calls. */
-	t->hold.until_s = hash_equal(&digest, &NONE) ? 0 : wait[1];
+	set_delay(t, hash_equal(&digest, &NONE) ? 0 : wait[1]);
 	t->hold.since_s = wait[0];
 	t->hold.ahead = wait[2] != 0;
 	t->hold.retried_until_s = t->hold.until_s ? retried_until_s : 0;
@@ -173,7 +185,8 @@ void hold_look(struct chain_task *t)
 	}
 	if (!may_wait(t)) {
 		t->hold.seen_ms = 0;
-		t->hold.until_s = t->hold.retried_until_s = 0;
+		set_delay(t, 0);
+		t->hold.retried_until_s = 0;
 		t->hold.ahead = t->hold.may_settle = false;
 		return;
 	}

@@ -18,6 +18,7 @@ struct hold {
 	bool ahead;	  /* before its turn */
 	uint64_t since_s; /* start of the delay, if `until_s` is set */
 	uint64_t until_s; /* by the chain's clock; 0: it is not held */
+	uint64_t ended_s; /* when the last delay ended, by that clock; or 0 */
 	uint64_t epoch;	  /* in which it came; 0: another chain batch did */
 	/* Not 0: the gateway has set it aside, and a failure is final then. */
 	uint64_t retried_until_s;

@@ -151,6 +151,27 @@ def test_safeguards_delay_large_payments(context):
     invariants.same_state_root(net.nodes)
 
 
+def test_delay_is_not_overdue_while_the_result_awaits_finality(context):
+    """A delayed payment is due from the end of its delay, also after the gateway has paid it.
+    Only the chain's clock moves, so that time is still ahead for the node."""
+    net, node, main = network(context, validators=1)
+    guard = funded_key(net, "guard")
+    decide(net, [new_terms(node, "--limit", "coin=10", "--limit", "stake=any", "--guards", guard)])
+    number, = passed(net, pay(main, FRIEND, 100))
+    wait_delayed(net, number)
+    main.rpc("evm_setIntervalMining", 0)
+    later(main, 2 * DAY_S)
+    wait_until("the payment is sent", 60, lambda: main.rpc("txpool_status")["pending"] != "0x0")
+    main.rpc("evm_mine")
+    expect("what was paid", main.balance(FRIEND), 100)
+    wait_until("the node sees the delay end", 60,
+               lambda: not execution(net, number)["relay"].get("held_until_ms"))
+    wait_for(node, "the payment is not overdue", lambda m: (
+        m["governance_proposals:queued"], m["governance_execution_overdue_seconds"]) == (1, 0))
+    main.rpc("evm_setIntervalMining", 1)
+    wait_outcome(net, number)
+
+
 def certificate(net, digest):
     """A certificate signed with all validators' keys, built without the programs under
     test."""
