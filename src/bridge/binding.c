@@ -58,9 +58,9 @@ enum err binding_check_unused(const struct bridge_chain *c, uint64_t epoch,
 			      &c->config->contracts.gateway) &&
 	    epoch != first_epoch)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
-			       "the chain is closed; to open it again, deploy "
-			       "new contracts with \"chain deploy\", or else "
-			       "remove it from the configuration");
+			       "the chain is closed; remove it from the "
+			       "configuration, and to open it again, then run "
+			       "\"chain deploy\" or \"chain adopt\"");
 	if (epoch != first_epoch || c->binding.nonce != first_nonce)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "gateway: it starts at epoch %" PRIu64
