@@ -59,8 +59,8 @@ enum err binding_check_unused(const struct bridge_chain *c, uint64_t epoch,
 	    epoch != first_epoch)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "the chain is closed; remove it from the "
-			       "configuration, and to open it again, then run "
-			       "\"chain deploy\" or \"chain adopt\"");
+			       "configuration; after that, \"chain deploy\" or "
+			       "\"chain adopt\" can open it again");
 	if (epoch != first_epoch || c->binding.nonce != first_nonce)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "gateway: it starts at epoch %" PRIu64

@@ -468,10 +468,10 @@ uint64_t mainchain_held_until_ms(const struct mainchain *m, uint32_t proposal)
 				continue;
 			if (t->hold.until_s > 0)
 				return t->hold.until_s * 1000;
-			if (t->hold.ended_s > 0)
-				return t->hold.ended_s * 1000;
 			if (task_epoch(t) > c->head.at.epoch)
 				return rotation_delayed_until_s(c) * 1000;
+			if (t->hold.ended_s > 0)
+				return t->hold.ended_s * 1000;
 		}
 	}
 	return 0;
