@@ -5,6 +5,7 @@
 #include "base/files.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <jansson.h>
@@ -31,7 +32,43 @@ void backup_begin_series(const char *data_dir)
 		(void)utimensat(AT_FDCWD, path, NULL, 0);
 }
 
-/* Returns an error to end the reading. */
+/* Pass pieces of the file to `visit`, until that returns an error. */
+static void read_start(int dir, const char *name, backup_visit *visit,
+		       void *out)
+{
+	const int fd = openat(dir, name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	struct backup_file *file = NULL;
+	struct err_text text;
+
+	if (fd < 0)
+		return;
+	if (!backup_file_open(&file, fd, 2, visit, out, &text))
+		backup_file_close(&file);
+	close(fd);
+}
+
+/* The secrets, if any, directly follow the metadata. */
+static enum err find_secrets(void *out, const struct backup_piece *piece,
+			     struct err_text *text)
+{
+	(void)text;
+	*(bool *)out = piece->kind == BACKUP_SECRETS;
+	return piece->kind == BACKUP_ABOUT ? ERR_OK : ERR_STALE;
+}
+
+bool backup_has_keys(const char *dir, const char *name)
+{
+	char path[FILE_PATH_BYTES];
+	bool has_keys = false;
+
+	if (file_path(path, dir, name))
+		return false;
+	if (faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) != 0)
+		return errno == EACCES;
+	read_start(AT_FDCWD, path, find_secrets, &has_keys);
+	return has_keys;
+}
+
 static enum err take_about(void *out, const struct backup_piece *piece,
 			   struct err_text *text)
 {
@@ -47,17 +84,9 @@ static enum err take_about(void *out, const struct backup_piece *piece,
 /* All zeros for an unreadable file. The field `config` is not valid. */
 static struct backup_about read_about(DIR *dir, const char *name)
 {
-	const int fd =
-		openat(dirfd(dir), name, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	struct backup_about about = {0};
-	struct backup_file *file = NULL;
-	struct err_text text;
 
-	if (fd < 0)
-		return about;
-	if (!backup_file_open(&file, fd, 2, take_about, &about, &text))
-		backup_file_close(&file);
-	close(fd);
+	read_start(dirfd(dir), name, take_about, &about);
 	return about;
 }
 

@@ -1,5 +1,5 @@
-/* The files of `backup rotate`, as evidence that a data directory is an old
- * copy. */
+/* The files of `backup rotate`: what they contain, and whether they show that a
+ * data directory is an old copy. */
 #ifndef BCAI_BACKUP_ROTATED_H
 #define BCAI_BACKUP_ROTATED_H
 
@@ -10,6 +10,9 @@
 #define BACKUP_STATE_FILE "backup-state.json"
 
 bool backup_has_rotated_name(const char *path);
+/* Reads only the start of the file. A file that this account may not read is
+ * assumed to have keys. */
+bool backup_has_keys(const char *dir, const char *name);
 /* The greatest height among this node's rotated backups that were made between
  * `after_ms` and now, or 0. Reads only the start of each file. */
 uint64_t backup_rotated_height(const char *data_dir, const struct hash *genesis,

@@ -192,6 +192,18 @@ static void record_later(const struct cli *cli, const struct config *config,
 		cli_note(cli, "warning: %s", text.text);
 }
 
+/* Records of older releases do not name the last copy with keys. The local
+ * backup with keys then shows it, because that is never deleted. */
+static bool has_last_keys(const json_t *state, const char *name)
+{
+	const char *last =
+		json_get_text(json_object_get(state, "copies"), "with_keys");
+
+	return last[0] ? strcmp(name, last) == 0
+		       : name[0] && backup_has_keys(json_get_text(state, "dir"),
+						    name);
+}
+
 /* Names never repeat, and only a recorded copy becomes obsolete. A snapshot of
  * the whole machine has no record of later copies, so it cannot remove them. */
 enum err backup_copy_run(const struct cli *cli, const struct config *config,
@@ -202,17 +214,25 @@ enum err backup_copy_run(const struct cli *cli, const struct config *config,
 	const char *path = json_get_text(state, "file");
 	json_t *copies = copies_of_series(state, series_ms ? series_ms
 							   : clock_wall_ms());
+	const bool with_keys =
+		backup_has_keys(json_get_text(state, "dir"), basename(path));
 	struct tm parts;
 	char day[4];
 
 	strftime(day, sizeof(day), "%d", gmtime_r(&now, &parts));
 	record_later(cli, config, state);
 
+	/* A copy without keys cannot replace the last copy with keys. */
+	const bool uses_spare =
+		!with_keys && has_last_keys(state, json_get_text(copies, day));
+	const char *slot = uses_spare ? "spare" : day;
 	const enum err e = run(cli, config->backup_copy, path,
-			       json_get_text(copies, day), NULL, text);
+			       json_get_text(copies, slot), NULL, text);
 
 	if (e)
 		return e;
-	json_object_set_new(copies, day, json_cstring(basename(path)));
+	json_object_set_new(copies, slot, json_cstring(basename(path)));
+	if (with_keys)
+		json_put(copies, "with_keys", json_cstring(basename(path)));
 	return ERR_OK;
 }

@@ -165,7 +165,8 @@ static bool rotates(const struct rotation *r, const char *name,
 /* Keep `fresh`, and the last backup of each of the latest other days. Counting
  * days keeps repeated runs from displacing the older backups. A restore begins
  * a new day, because the backup before it may have blocks that the ledger now
- * lacks. */
+ * lacks. The last backup with keys is never deleted, because a backup without
+ * keys cannot restore the validator. */
 static enum err prune(const struct rotation *r, const char *fresh,
 		      struct err_text *text)
 {
@@ -173,7 +174,7 @@ static enum err prune(const struct rotation *r, const char *fresh,
 		written_ms(r->cli->data_dir, "genesis.json");
 	char day[NAME_BYTES] = "";
 	struct dirent **list;
-	bool was_earlier = false;
+	bool was_earlier = false, keys_seen = backup_has_keys(r->dir, fresh);
 	uint64_t days = 1;
 	enum err e = ERR_OK;
 	int count = scandir(r->dir, &list, NULL, alphasort);
@@ -197,9 +198,15 @@ static enum err prune(const struct rotation *r, const char *fresh,
 			const bool is_kept =
 				days < r->keep &&
 				(is_last || (is_earlier && !was_earlier));
+			const bool has_last_keys =
+				!keys_seen && backup_has_keys(r->dir, name);
 
 			days += is_kept;
-			if (!is_kept)
+			keys_seen |= has_last_keys;
+			if (!is_kept && has_last_keys)
+				json_put(r->state, "spared",
+					 json_cstring(name));
+			else if (!is_kept)
 				e = delete_backup(r->dir, name, text);
 			else if (!is_last)
 				e = add_mark(r->dir, name, text);
@@ -214,6 +221,7 @@ static enum err prune(const struct rotation *r, const char *fresh,
 
 static uint64_t count_backups(const struct rotation *r)
 {
+	const char *spared = json_get_text(r->state, "spared");
 	DIR *d = opendir(r->dir);
 	char name[NAME_BYTES];
 	uint64_t count = 0;
@@ -222,7 +230,8 @@ static uint64_t count_backups(const struct rotation *r)
 		return 0;
 	make_name(name, &r->genesis);
 	for (struct dirent *f = readdir(d); f; f = readdir(d))
-		count += is_sibling(f->d_name, name);
+		count += is_sibling(f->d_name, name) &&
+			 strcmp(f->d_name, spared) != 0;
 	closedir(d);
 	return count;
 }
@@ -524,7 +533,8 @@ const struct cli_command COMMAND_BACKUP_ROTATE = {
 		   "network and the time in UTC. Once the new backup is "
 		   "verified, it deletes this network's other backups of the "
 		   "same day, and those beyond --keep. Days without a backup "
-		   "do not count. Files with other names are never deleted. "
+		   "do not count. The last backup that includes the keys, and "
+		   "files with other names, are never deleted. "
 		   "Backups with a future day get the suffix .misdated. While "
 		   "block time is ahead of the clock, all earlier backups are "
 		   "kept. It "

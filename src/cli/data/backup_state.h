@@ -7,6 +7,7 @@
  * --if-changed.
  * - file, content: the last backup, and its backup_state_content().
  * - with_keys: whether that backup includes the keys.
+ * - spared: the last backup that was kept only because of its keys.
  * - chain_key: the address of the chain key in that backup, for the node.
  * - written: the struct history_end of that backup.
  * - saved: the same for the last backup that was copied, or needed no copy.
@@ -16,7 +17,8 @@
  * - copies: the name of the last copy for each day of the month. Also
  *   known, the name up to which copies are expected, and later, the last result
  *   of backup_copy_find_later(). unlisted is the first copy since backup_list
- *   began to fail. */
+ *   began to fail. with_keys is the last copy that includes the keys, and spare
+ *   the last copy that would have superseded such a copy. */
 #ifndef BCAI_CLI_DATA_BACKUP_STATE_H
 #define BCAI_CLI_DATA_BACKUP_STATE_H
 

@@ -223,6 +223,53 @@ def test_backup_warns_when_it_drops_the_keys(context):
     assert warned == [False, False, False, True, False]
 
 
+def test_last_backup_with_keys_is_kept(context):
+    """Backups without keys displace neither the last backup with keys nor its copy."""
+    site = found(context)
+    remote = site.home / "remote"
+    remote.mkdir()
+    site.configure('backup_copy: cp "$1" "../remote/$2"; [ -z "$3" ] || rm "../remote/$3"')
+    keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
+
+    def rotate(*options):
+        return pathlib.Path(site("backup", "rotate", site.backups, "--keep", 1, *options).data["file"]).name
+
+    with site.running():
+        rotate(*keys)
+        full = rotate(*keys)
+        for _ in range(2):
+            plain = rotate()
+            assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
+        full = rotate(*keys)
+        assert os.listdir(site.backups) == [full]
+        assert set(os.listdir(remote)) == {full, plain}
+
+        # The record of 0.5.0 does not say which copy has the keys.
+        copies = json.loads((site.folder / "backup-state.json").read_text())["copies"]
+        del copies["with_keys"]
+        site.record(copies=copies)
+        plain = rotate()
+        assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
+
+
+def test_spared_backup_does_not_extend_the_retention(context):
+    """The frequent job derives its retention from the files, without the file that only its keys keep."""
+    site = found(context)
+    keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
+    with site.running():
+        full = pathlib.Path(site("backup", "rotate", site.home / "daily", *keys).data["file"])
+        site.backups.mkdir()
+        oldest = full.rename(site.backups / f"{full.name[:8]}-2019-01-01-000000000.backup")
+        for day in range(1, 21):
+            (site.backups / f"{full.name[:8]}-2020-01-{day:02}-000000000.backup").touch()
+        counts = []
+        for day in range(1, 4):
+            pathlib.Path(site.tick().data["file"]).rename(
+                site.backups / f"{full.name[:8]}-2021-01-{day:02}-000000000.backup")
+            counts.append(len(os.listdir(site.backups)))
+    assert counts == [22, 22, 22] and oldest.exists()
+
+
 def test_frequent_backups_are_bounded_without_the_daily_job(context):
     site = found(context)
     with site.running():
