@@ -777,8 +777,8 @@ static const struct cli_option SETUP_OPTIONS[] = {
 	 "that it sends mail and copies backups (default: wait until the "
 	 "site's URL leads here)"},
 	{"ledger", "FILE", false,
-	 "With --restore, take the ledger from this backup of an observer if "
-	 "it is newer"},
+	 "With --restore, take the ledger from this backup if it is newer. "
+	 "It needs no keys, and may come from an observer"},
 	OPTION_SUCCESSOR_OF,
 	{"http-port", "PORT", false,
 	 "Loopback port of the node's HTTP listener (default: 8080)",

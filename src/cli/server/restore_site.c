@@ -31,9 +31,11 @@ static enum err open_sources(struct cli *cli, struct sources *in,
 					 cli_option(cli, "restore"), -1, text);
 
 	if (!e && in->site->file->parts[BACKUP_SECRETS].size == 0)
-		return err_set(text, ERR_USAGE,
-			       "--restore needs a backup of the site with its "
-			       "keys; pass an observer's backup as --ledger");
+		return err_set(
+			text, ERR_USAGE,
+			"--restore needs a backup of the site with its "
+			"keys, but this file has none; pass an earlier backup "
+			"with keys as --restore, and this file as --ledger");
 	if (!e && ledger)
 		e = checked_backup_open(&in->observer, cli, ledger, -1, text);
 	if (!e && ledger &&
@@ -311,7 +313,10 @@ static enum err install(struct server *s, const struct sources *in,
 			    " from the %s backup of %s; later ballots are "
 			    "lost, and the site asks members to vote again",
 			    order.ledger->file->about.height,
-			    order.ledger == in->site ? "site's" : "observer's",
+			    public_key_equal(&order.ledger->file->about.node,
+					     &in->site->file->about.node)
+				    ? "site's"
+				    : "observer's",
 			    show_time(order.ledger->file->about.made_ms));
 	if (lacks_logo)
 		add_finding_warning(

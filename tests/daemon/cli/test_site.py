@@ -252,6 +252,21 @@ def test_last_backup_with_keys_is_kept(context):
         assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
 
 
+def test_restore_with_a_later_backup_without_keys(context):
+    """The refusal of such a backup names the command that keeps its ledger."""
+    site, new = found(context), Site(context, "new")
+    secret = "--passphrase-file", site.folder / "backup.pass"
+    with site.running():
+        full = site("backup", "rotate", site.backups, "--with-keys", *secret).data["file"]
+        site.act("proposal", "submit", "--title", "Roof")
+        site("wait", "proposal", 1, "voting")
+        plain = site("backup", "rotate", site.backups).data
+    refuses(new, [(("setup", DOMAIN, "--restore", plain["file"]), USAGE, "this file as --ledger")])
+    steps = new("setup", DOMAIN, "--restore", full, "--ledger", plain["file"], *secret, "--yes").data["steps"]
+    assert f"block {plain['height']} from the site's backup" in steps[0]["text"]
+    assert steps[1]["text"] == "#1 gets a full period again: Roof"
+
+
 def test_spared_backup_does_not_extend_the_retention(context):
     """The frequent job derives its retention from the files, without the file that only its keys keep."""
     site = found(context)
