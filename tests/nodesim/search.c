@@ -126,7 +126,13 @@ static void recover_without_one(struct host *unreliable)
 	host_kill(&hosts[NODES]);
 	faults_end(absent);
 	resume_new_validators();
+
+	const uint32_t epoch = oracle.validators.epoch;
+
 	liveness_check_finality();
+	/* SPEC consensus 17. A stale log can stay stale in the next epoch. */
+	if (oracle.validators.epoch != epoch)
+		resume_new_validators();
 	/* Without a quorum, that check does not wait for a frozen node. */
 	EACH_NODE (h) {
 		if (h->frozen_until > sim.now)
