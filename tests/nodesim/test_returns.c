@@ -415,6 +415,23 @@ static void return_from_epoch(bool is_repeated)
 	expect_unharmed(FOUNDERS + !is_repeated);
 }
 
+DIRECTED_TEST(return_stays_outvoted_when_the_set_changes)
+{
+	start_and_back_up(PROTOCOL_VERSION, FOUNDERS + 1);
+	make_blocks(2);
+	restore(FOUNDERS + 1, host_bit(ABSENT));
+	finish_rollback();
+	make_blocks(20);
+	returns_schedule(ABSENT, 0);
+	EXPECT(AWAIT(ABSENT->node && ABSENT->node->recovery.is_outvoted,
+		     MINUTE));
+	leave(&hosts[FOUNDERS]);
+	EXPECT(!AWAIT(ABSENT->node && !ABSENT->node->recovery.is_outvoted,
+		      MINUTE));
+	EXPECT(returns_check(ABSENT));
+	expect_unharmed(FOUNDERS);
+}
+
 DIRECTED_TEST(return_from_an_abandoned_epoch)
 {
 	return_from_epoch(false);

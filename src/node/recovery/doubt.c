@@ -181,7 +181,10 @@ void recovery_on_comparison(struct node *n)
 {
 	struct consensus_event ev = {.kind = CONSENSUS_TIMER};
 
-	if (n->recovery.is_outvoted == history_is_outvoted(n))
+	/* Once a later set is proven, the comparisons are with that set. They
+	 * cannot show that this node's own set has its history again. */
+	if (n->recovery.is_outvoted == history_is_outvoted(n) ||
+	    (n->recovery.is_outvoted && later_epoch_is_proven(n)))
 		return;
 	n->recovery.is_outvoted = !n->recovery.is_outvoted;
 	if (n->recovery.is_outvoted)
