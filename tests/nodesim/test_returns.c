@@ -1,5 +1,6 @@
 /* Validators that return with their old data after a rollback. */
 #include "governance/authority/gap.h"
+#include "node/epoch/later_epoch.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/resume.h"
 #include "tests/nodesim/returns.h"
@@ -426,6 +427,8 @@ DIRECTED_TEST(return_stays_outvoted_when_the_set_changes)
 	EXPECT(AWAIT(ABSENT->node && ABSENT->node->recovery.is_outvoted,
 		     MINUTE));
 	leave(&hosts[FOUNDERS]);
+	EXPECT(AWAIT(ABSENT->node && later_epoch_is_proven(ABSENT->node),
+		     MINUTE));
 	EXPECT(!AWAIT(ABSENT->node && !ABSENT->node->recovery.is_outvoted,
 		      MINUTE));
 	EXPECT(returns_check(ABSENT));

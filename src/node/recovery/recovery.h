@@ -62,7 +62,7 @@ struct recovery_state {
 	/* Configured peers whose heights belong to another history. */
 	struct public_key forked[RECOVERY_FORKED_MAX];
 	uint32_t forked_count;
-	bool is_outvoted; /* see recovery_on_comparison */
+	bool is_outvoted;		/* see recovery_on_comparison */
 	struct history_gap earlier_gap; /* see gap_notice.h */
 	struct rollback_state rollback;
 };
