@@ -5,7 +5,6 @@
 #include "base/files.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <jansson.h>
@@ -61,11 +60,8 @@ bool backup_has_keys(const char *dir, const char *name)
 	char path[FILE_PATH_BYTES];
 	bool has_keys = false;
 
-	if (file_path(path, dir, name))
-		return false;
-	if (faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) != 0)
-		return errno == EACCES;
-	read_start(AT_FDCWD, path, find_secrets, &has_keys);
+	if (!file_path(path, dir, name))
+		read_start(AT_FDCWD, path, find_secrets, &has_keys);
 	return has_keys;
 }
 

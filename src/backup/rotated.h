@@ -10,8 +10,7 @@
 #define BACKUP_STATE_FILE "backup-state.json"
 
 bool backup_has_rotated_name(const char *path);
-/* Reads only the start of the file. A file that this account may not read is
- * assumed to have keys. */
+/* Reads only the start of the file. False if the file is unreadable. */
 bool backup_has_keys(const char *dir, const char *name);
 /* The greatest height among this node's rotated backups that were made between
  * `after_ms` and now, or 0. Reads only the start of each file. */

@@ -192,8 +192,8 @@ static void record_later(const struct cli *cli, const struct config *config,
 		cli_note(cli, "warning: %s", text.text);
 }
 
-/* Records of older releases do not name the last copy with keys. The local
- * backup with keys then shows it, because that is never deleted. */
+/* Records of older releases do not name the last copy with keys. The last
+ * local backup with keys is never deleted, so its name identifies that copy. */
 static bool has_last_keys(const json_t *state, const char *name)
 {
 	const char *last =

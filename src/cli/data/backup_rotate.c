@@ -83,6 +83,15 @@ static uint64_t written_ms(const char *dir, const char *name)
 				 (uint64_t)st.st_mtim.tv_nsec / 1000000;
 }
 
+/* Another account's backup may have keys, and that account rotates it. */
+static bool is_readable(const char *dir, const char *name)
+{
+	char path[FILE_PATH_BYTES];
+
+	return !file_path(path, dir, name) &&
+	       faccessat(AT_FDCWD, path, R_OK, AT_EACCESS) == 0;
+}
+
 /* An empty file marks the last backup before a restore, so that it survives a
  * second restore on the same day. */
 static void name_mark(char out[MARK_BYTES], const char *name)
@@ -206,9 +215,10 @@ static enum err prune(const struct rotation *r, const char *fresh,
 			if (!is_kept && has_last_keys)
 				json_put(r->state, "spared",
 					 json_cstring(name));
-			else if (!is_kept)
+			else if (!is_kept &&
+				 (keys_seen || is_readable(r->dir, name)))
 				e = delete_backup(r->dir, name, text);
-			else if (!is_last)
+			else if (is_kept && !is_last)
 				e = add_mark(r->dir, name, text);
 			memcpy(day, name, DAY_BYTES);
 			was_earlier |= is_earlier;
@@ -231,7 +241,8 @@ static uint64_t count_backups(const struct rotation *r)
 	make_name(name, &r->genesis);
 	for (struct dirent *f = readdir(d); f; f = readdir(d))
 		count += is_sibling(f->d_name, name) &&
-			 strcmp(f->d_name, spared) != 0;
+			 strcmp(f->d_name, spared) != 0 &&
+			 is_readable(r->dir, f->d_name);
 	closedir(d);
 	return count;
 }

@@ -252,6 +252,20 @@ def test_last_backup_with_keys_is_kept(context):
         assert set(os.listdir(site.backups)) == set(os.listdir(remote)) == {full, plain}
 
 
+def test_unreadable_backup_is_not_displaced_by_one_without_keys(context):
+    """An unreadable backup may have keys, so it is neither deleted nor taken for the last one with keys."""
+    site = found(context)
+    keys = "--with-keys", "--passphrase-file", site.folder / "backup.pass"
+    with site.running():
+        full = site("backup", "rotate", site.backups, *keys).data["file"]
+        unreadable = site("backup", "rotate", site.backups).data["file"]
+        os.chmod(unreadable, 0)
+        if os.access(unreadable, os.R_OK):
+            pytest.skip("this account can read every file")
+        plain = site("backup", "rotate", site.backups).data["file"]
+    assert {str(path) for path in site.backups.iterdir()} == {full, unreadable, plain}
+
+
 def test_restore_with_a_later_backup_without_keys(context):
     """The refusal of such a backup names the command that keeps its ledger."""
     site, new = found(context), Site(context, "new")
