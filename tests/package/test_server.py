@@ -369,7 +369,8 @@ def test_server_snapshot(providers):
         assert system.gov("vote list 1") == []
         later = re.search(r"\S+\.backup", failures(system)["copy"])[0]
         shutil.copy(providers.copies / "club" / later, system.path("/root/FILE.backup"))
-        run_confirmed(system, "recovery", stop)
+        system.run(stop)
+        run_confirmed(system, "recovery", f"export BCAI_GOV_DATA_DIR={DATA}\nbcai-gov restore")
         await_health(system)
         assert len(system.gov("vote list 1")) == 1
         providers.await_mail("ben@example.org", RESTORED)
