@@ -125,15 +125,15 @@ static void wipe_and_start(unsigned members)
 }
 
 /* A vote from before the loss can make a stopped node necessary. */
-static void check_outcome(struct host *witness)
+static void check_outcome(struct host *witness, const struct host *source)
 {
-	if (!resume_network(RISK_ROLLBACK) || !liveness_check_finality()) {
+	if (!resume_rollback(source) || !liveness_check_finality()) {
 		note("no quorum of keys");
 		if (returning)
 			returns_cancel(returning);
 		returning = NULL;
 		wipe_and_start(~liveness_enabled_hosts());
-		resume_network(RISK_ROLLBACK);
+		resume_rollback(source);
 		liveness_check_finality();
 	}
 	if (oracle.lost.height > 0) {
@@ -196,7 +196,7 @@ void losses_replace_disks(struct loss loss)
 		resume_after_lost_logs(loss.disks);
 	else
 		schedule_return(loss);
-	check_outcome(first);
+	check_outcome(first, NULL);
 	check_return();
 }
 
@@ -266,7 +266,7 @@ void losses_roll_back(struct loss loss)
 		host_start(h);
 		task_sleep(sim_below(8 * SECOND));
 	}
-	check_outcome(source);
+	check_outcome(source, source);
 	waive_lost_certificates(source, height);
 	restart_observers(loss.gone);
 	check_return();
@@ -323,7 +323,7 @@ void losses_restore_sole(struct host *h, bool observer_survives)
 		"recovery: %s does not wait for its observer", h->name);
 	if (observer_survives)
 		return_observers(&report);
-	check_outcome(h);
+	check_outcome(h, h);
 	EACH_NODE (peer) {
 		if (world.is_private && peer != h)
 			operator_admit(h, peer);

@@ -81,10 +81,12 @@ static bool must_join_rollback(struct host *h)
 }
 
 /* A validator may have applied blocks from a forgotten sign log, which it
- * cannot prove to the others. */
-static void wipe_validators_ahead(void)
+ * cannot prove to the others. Without a backup, it downloads the chain again.
+ */
+static void reset_validators_ahead(const struct host *source)
 {
 	uint64_t lowest = UINT64_MAX;
+	unsigned ahead = 0;
 
 	EACH_NODE (h) {
 		if (h->is_enabled && h->node &&
@@ -94,18 +96,28 @@ static void wipe_validators_ahead(void)
 	EACH_NODE (h) {
 		if (h->is_enabled && h->node &&
 		    commit_durable_height(h->node) > lowest) {
+			ahead |= host_bit(h);
 			host_stop(h);
-			operator_wipe(h, true);
-			operator_replace_sign_log(h, false);
-			host_start(h);
 		}
+	}
+	EACH_NODE (h) {
+		if (!(ahead & host_bit(h)))
+			continue;
+		if (source)
+			operator_restore_from(h, source);
+		else
+			operator_wipe(h, true);
+		operator_replace_sign_log(h, false);
+		host_start(h);
 	}
 }
 
-bool resume_network(enum recovery_risk accepted)
+static bool attend_network(enum recovery_risk accepted,
+			   const struct host *source)
 {
 	struct attendance a = {accepted, sim.now + LIVENESS_LIMIT};
-	uint64_t wipe_due = oracle.may_lose_from ? sim.now + 2 * MINUTE : NEVER;
+	uint64_t reset_due =
+		oracle.may_lose_from ? sim.now + 2 * MINUTE : NEVER;
 
 	/* A node can meet new evidence when the others have resumed. Lost
 	 * blocks show only once a later block is finalised. */
@@ -118,14 +130,24 @@ bool resume_network(enum recovery_risk accepted)
 			    !attend(&a, h))
 				calm_s = 0;
 		}
-		if (calm_s == 0 && sim.now >= wipe_due &&
+		if (calm_s == 0 && sim.now >= reset_due &&
 		    oracle.lost.height == 0) {
-			wipe_validators_ahead();
-			wipe_due = NEVER;
+			reset_validators_ahead(source);
+			reset_due = NEVER;
 		}
 		task_sleep(SECOND);
 	}
 	return true;
+}
+
+bool resume_network(enum recovery_risk accepted)
+{
+	return attend_network(accepted, NULL);
+}
+
+bool resume_rollback(const struct host *source)
+{
+	return attend_network(RISK_ROLLBACK, source);
 }
 
 /* SPEC consensus 16. While a validator is silent, a stale log skips two views,

@@ -215,6 +215,60 @@ DIRECTED_TEST(loss_after_empty_blocks_that_one_validator_rebuilds)
 	roll_back_after_empty_blocks(1);
 }
 
+static struct host *const PRUNED = &hosts[FOUNDERS - 1];
+
+static bool drops_blocks_to_pruned(const struct host *from,
+				   const struct host *to, uint8_t kind)
+{
+	return to == PRUNED &&
+	       (kind == WIRE_SYNC_BLOCKS || kind == WIRE_PROPOSAL);
+}
+
+/* Three validators rebuild empty blocks, and lose the proof with their sign
+ * logs before the fourth has it. The fourth cannot serve a full download. */
+DIRECTED_TEST(loss_of_a_proof_is_repaired_when_the_lowest_validator_prunes)
+{
+	plan();
+	world_set("consensus.heartbeat_ms", 1000);
+	world_set("checkpoint.ms", 2000);
+	host_configure(PRUNED, "keep", "10s");
+	start();
+	EXPECT(AWAIT(commit_base(PRUNED->node) > 0, LIVENESS_LIMIT));
+	host_stop(hosts);
+	EXPECT(operator_back_up(hosts));
+
+	const uint64_t restored = operator_backup_height(hosts);
+
+	host_start(hosts);
+	EXPECT(AWAIT(oracle.height > restored + 3, LIVENESS_LIMIT));
+	finalise(hosts, 3);
+	oracle.may_lose_from = restored + 1;
+	EACH_NODE (h)
+		host_kill(h);
+	network.drops = drops_blocks_to_pruned;
+	for (struct host *h = hosts; h < hosts + FOUNDERS; h++) {
+		operator_restore_from(h, hosts);
+		if (h == PRUNED)
+			operator_replace_sign_log(h, false);
+		host_start(h);
+	}
+	task_sleep(RESUME_PATIENCE);
+	EXPECT(!operator_resume(PRUNED));
+	for (struct host *h = hosts; h < PRUNED; h++) {
+		EXPECT(AWAIT(!resume_report(h).obstacle, MINUTE));
+		EXPECT(!operator_resume(h));
+	}
+	task_sleep(RESUME_PATIENCE);
+	network.drops = NULL;
+	task_sleep(RESUME_PATIENCE);
+	EXPECT(commit_durable_height(hosts->node) > restored);
+	EXPECT(commit_durable_height(PRUNED->node) == restored);
+	EXPECT(commit_base(PRUNED->node) > 0);
+
+	EXPECT(resume_rollback(hosts) && liveness_check_finality());
+	EXPECT(has_gap() && commit_base(hosts->node) == 0);
+}
+
 /* With --first, this searches losses at a tenth of the cost of a seed. */
 DIRECTED_TEST(loss_at_random)
 {
