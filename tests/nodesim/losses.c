@@ -323,7 +323,7 @@ void losses_restore_sole(struct host *h, bool observer_survives)
 		"recovery: %s does not wait for its observer", h->name);
 	if (observer_survives)
 		return_observers(&report);
-	check_outcome(h, h);
+	check_outcome(h, NULL);
 	EACH_NODE (peer) {
 		if (world.is_private && peer != h)
 			operator_admit(h, peer);

@@ -81,8 +81,7 @@ static bool must_join_rollback(struct host *h)
 }
 
 /* A validator may have applied blocks from a forgotten sign log, which it
- * cannot prove to the others. Without a backup, it downloads the chain again.
- */
+ * cannot prove to the others. Without `source`, it downloads the chain. */
 static void reset_validators_ahead(const struct host *source)
 {
 	uint64_t lowest = UINT64_MAX;

@@ -13,8 +13,8 @@ struct recovery_report resume_report(struct host *h);
 /* Confirm up to the risk `accepted`, until no running node is in doubt. Returns
  * false if the running nodes are no quorum. */
 bool resume_network(enum recovery_risk accepted);
-/* The same with the risk of a rollback. The validators have restored the last
- * backup of `source`, which is NULL if they have restored none. */
+/* The same with the risk of a rollback. Validators that stay ahead restore the
+ * last backup of `source` again, or are wiped if `source` is NULL. */
 bool resume_rollback(const struct host *source);
 /* The same without a rollback, after the hosts in `stale` have lost their sign
  * logs. Checks that each waited for a confirmation if too few validators could
