@@ -4,6 +4,7 @@
 
 #include "base/clock.h"
 #include "base/span.h"
+#include "node/api/diagnosis.h"
 #include "node/commit/commit.h"
 #include "node/sync/snapshots.h"
 
@@ -98,22 +99,24 @@ bool pruning_health(const struct node *n, struct admin_check *out)
 	out->ok = !d.blocked;
 	out->is_warning = out->ok && (lacks_archive || is_short);
 	remark_on(remark, sizeof(remark), &d);
+	out->text[0] = '\0';
 	if (d.blocked)
-		snprintf(out->text, sizeof(out->text),
-			 "pruning is blocked: %.200s", d.blocked);
+		diagnosis_append(out->text, "pruning is blocked: %.200s",
+				 d.blocked);
 	else
-		snprintf(out->text, sizeof(out->text),
-			 "keep is %s; %s are stored from height %" PRIu64
-			 "%s%s%s%s",
-			 n->config->keep,
-			 keep == 0 ? "pruning is off, but blocks" : "blocks",
-			 commit_base(n) + 1,
-			 keep == 0 ? ", so this is not an archive node" : "",
-			 lacks_archive ? "; no connected peer keeps all blocks"
-				       : "",
-			 is_short ? "; 7d or more is safer, because peers go "
-				    "offline"
-				  : "",
-			 remark);
+		diagnosis_append(
+			out->text,
+			"keep is %s; %s are stored from height %" PRIu64
+			"%s%s%s%s",
+			n->config->keep,
+			keep == 0 ? "pruning is off, but blocks" : "blocks",
+			commit_base(n) + 1,
+			keep == 0 ? ", so this is not an archive node" : "",
+			lacks_archive ? "; no connected peer keeps all blocks"
+				      : "",
+			is_short ? "; 7d or more is safer, because peers go "
+				   "offline"
+				 : "",
+			remark);
 	return keep > 0 || commit_base(n) > 0;
 }
