@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Older releases report only the tolerance with all validators online. */
 static void show_margin(const json_t *result)
 {
 	const json_t *quorum = json_object_get(result, "quorum");
@@ -28,9 +27,7 @@ static void show_margin(const json_t *result)
 
 static void show_epoch(const json_t *result)
 {
-	const json_t *all = json_object_get(result, "may_fail_all_online");
-	const uint64_t now = json_get_number(result, all ? "may_fail_all_online"
-							 : "may_fail");
+	const uint64_t now = json_get_number(result, "may_fail_all_online");
 	const uint64_t next = json_get_number(result, "may_fail_next");
 	const char *wait = json_get_text(result, "waits_for");
 	const json_t *row;

@@ -34,10 +34,7 @@ static const char *unknown_text(struct cli *cli, const json_t *row)
 
 static void show_validators(struct cli *cli, const json_t *result)
 {
-	/* Older releases report neither field. */
-	const bool is_unverified =
-		json_object_get(result, "may_fail_all_online") &&
-		!json_object_get(result, "quorum");
+	const bool is_unverified = !json_object_get(result, "quorum");
 	const struct column columns[] = {
 		{"VALIDATOR", "node_id", CELL_UNIT, NULL},
 		{"WEIGHT", "weight", CELL_NUMBER, NULL},
