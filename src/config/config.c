@@ -48,7 +48,7 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(role, TEXT, "auto", 0, 0, "auto observer")                           \
 	X(strangers, TEXT, "allow", 0, 0, "allow refuse")                      \
 	X(grant_sites, TEXT, "", 0, 0, "")                                     \
-	X(clock_jumps, TEXT, "warn", 0, 0, "warn auto wait")                   \
+	X(clock_jumps, TEXT, "auto", 0, 0, "warn auto wait")                   \
 	X(keep, TEXT, "all", 0, 0, "")                                         \
 	X(vote_signatures, TEXT, "keep", 0, 0, "keep discard")                 \
 	X(log_level, TEXT, "info", 0, 0, "")                                   \

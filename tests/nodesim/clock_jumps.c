@@ -57,8 +57,6 @@ void clock_jumps_check(int64_t error_ms, bool reboots, uint64_t duration)
 void clock_jumps_plan(void)
 {
 	is_planned = sim_one_in(3);
-	if (is_planned)
-		clock_jumps_configure("auto");
 }
 
 void clock_jumps_step(void)

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+/* If this is set before the start, the hosts accept every jump by default. */
 extern bool time_servers_are_down;
 
 /* Set clock_jumps on all hosts, before they start. */
@@ -17,7 +18,7 @@ void clock_jumps_set(int64_t error_ms, bool reboots);
  * and the network must resume without an operator. */
 void clock_jumps_check(int64_t error_ms, bool reboots, uint64_t duration);
 
-/* In some seeds, configure the nodes as `setup` does. */
+/* Decide whether this seed has jumps. */
 void clock_jumps_plan(void);
 /* In those seeds, check one random jump. */
 void clock_jumps_step(void);

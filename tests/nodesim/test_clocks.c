@@ -84,6 +84,7 @@ DIRECTED_TEST(blocks_of_other_validators_end_the_wait_for_the_clock)
 DIRECTED_TEST(a_synchronised_validator_does_not_follow_a_wrong_median)
 {
 	plan_with(PROTOCOL_VERSION, 3);
+	clock_jumps_configure("warn");
 	host_configure(hosts, "clock_jumps", "auto");
 	world_found();
 	EXPECT(liveness_check_finality());
@@ -95,6 +96,7 @@ DIRECTED_TEST(a_synchronised_validator_does_not_follow_a_wrong_median)
 
 static void check_checkpoints(uint32_t protocol, uint64_t blocks_max)
 {
+	time_servers_are_down = true;
 	plan_with(protocol, FOUNDERS);
 	start();
 	clock_jumps_set(MS_HOUR, false);

@@ -1,4 +1,5 @@
 /* Directed tests of the pause in finality that one faulty validator causes. */
+#include "tests/nodesim/clock_jumps.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/latency.h"
 
@@ -136,6 +137,7 @@ DIRECTED_TEST(a_jumping_clock_causes_no_long_pause)
 
 DIRECTED_TEST(block_time_ahead_of_all_clocks_causes_no_pause)
 {
+	time_servers_are_down = true;
 	start_without_observers();
 	EACH_NODE (h)
 		h->clock_error_ms = HOUR / MS;

@@ -926,6 +926,7 @@ DIRECTED_TEST(confirmation_does_not_cover_a_later_fork)
 
 DIRECTED_TEST(confirmation_abandons_blocks_from_a_clock_jump)
 {
+	time_servers_are_down = true;
 	outdate_only_validator();
 	FOUNDER->is_forking = hosts->is_forking = true;
 	clock_jumps_set(24 * HOUR / MS, false);

@@ -274,7 +274,7 @@ static const struct doc_setting PEERS[] = {
 	 "forward by more than 10 minutes, and is not synchronised. warn "
 	 "accepts the time. wait stops voting until the clock is corrected, "
 	 "synchronised or confirmed. auto waits only on a machine that reports "
-	 "synchronisation; setup chooses it",
+	 "synchronisation",
 	 NULL},
 	{"strangers",
 	 "allow: accept any peer. refuse: accept only validators, their "

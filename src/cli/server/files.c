@@ -34,7 +34,6 @@
 #include <unistd.h>
 
 #define CONFIG_HEADER	 "# Added by bcai-gov setup."
-#define CLOCK_SETTING	 "clock_jumps: auto"
 #define HTTP_PORT	 8080
 #define PEER_PORT	 7946
 #define NODE_WEIGHT	 100
@@ -342,12 +341,6 @@ enum err server_plan(struct server *s, struct err_text *text)
 
 /* --- Writing --- */
 
-static bool lacks_clock_setting(const struct server *s)
-{
-	return !s->domain.is_trial &&
-	       !data_dir_config_sets(s->cli, "clock_jumps");
-}
-
 static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
@@ -362,8 +355,6 @@ static void put_settings(FILE *f, const struct server *s)
 		fprintf(f, "listen: \"%s:%u\"\nadvertise: \"%s:%u\"\n",
 			address_has_ipv6() ? "[::]" : "0.0.0.0", s->peer_port,
 			s->domain.name, s->peer_port);
-	if (lacks_clock_setting(s))
-		fputs(CLOCK_SETTING "\n", f);
 	if (is_private)
 		fputs("strangers: refuse\n", f);
 	if (s->genesis->token.source &&
@@ -383,8 +374,7 @@ static void put_settings(FILE *f, const struct server *s)
 	}
 }
 
-/* The package's file has comments, and may have other settings. A site that is
- * already configured gets only the clock setting. */
+/* The package's file has comments, and may have other settings. */
 static enum err write_config(const struct server *s, struct err_text *text)
 {
 	char path[FILE_PATH_BYTES], *old = NULL, *yaml = NULL;
@@ -399,10 +389,7 @@ static enum err write_config(const struct server *s, struct err_text *text)
 		e = text_read(&old, path, CONFIG_FILE_BYTES, text);
 	if (!e && old)
 		fprintf(f, "%s\n", old);
-	if (s->is_configured)
-		fputs(CLOCK_SETTING "\n", f);
-	else
-		put_settings(f, s);
+	put_settings(f, s);
 	fclose(f);
 	if (!e)
 		e = config_load_text(trial, path, yaml, text);
@@ -521,22 +508,6 @@ static enum err record_site(const struct server *s, struct err_text *text)
 	return e ? e : public_url_record(s->cli, s->url, s->steps, text);
 }
 
-/* An older backup or the operator's own file may lack the setting. A file that
- * cannot be extended must not keep the site offline. */
-static void add_clock_setting(const struct server *s)
-{
-	char path[FILE_PATH_BYTES];
-	struct err_text text;
-
-	if (lacks_clock_setting(s) &&
-	    (file_path(path, s->cli->data_dir, "config.yaml") ||
-	     check_link(path, &text) || write_config(s, &text)))
-		add_finding_warning(
-			s->steps, "clock",
-			"add \"" CLOCK_SETTING
-			"\" to config.yaml; see operations/clock.md");
-}
-
 /* The node trusts the date of the genesis, so it cannot detect this mistake. */
 static void check_founding_date(const struct server *s)
 {
@@ -559,9 +530,6 @@ enum err server_write(struct server *s, struct err_text *text)
 		e = file_remove_tree(s->cli->data_dir, STANDBY_FILE, text);
 	if (!e && !s->is_configured)
 		e = write_config(s, text);
-	else if (!e && (!s->is_founded ||
-			(s->is_restored && cli_option(s->cli, "restore"))))
-		add_clock_setting(s);
 	if (!e && !s->is_founded)
 		check_founding_date(s);
 	if (!e && !s->is_founded)

@@ -347,10 +347,7 @@ static void check_peers(struct admin_check *out, const struct diagnosis *d)
 
 	net_counters(n->net, &counters);
 	out->name = "peers";
-	out->ok =
-		counters.peers_up > 0 ||
-		(d->facts.seat >= 0 && n->voters.voters[d->facts.seat].weight >=
-					       electorate_quorum(&n->voters));
+	out->ok = counters.peers_up > 0 || epoch_is_own_quorum(n, &n->voters);
 	snprintf(out->text, sizeof(out->text), "%u connected",
 		 counters.peers_up);
 	if (refused_count > 0)
@@ -466,7 +463,7 @@ static void check_synced(struct admin_check *out, const struct diagnosis *d)
 	check_row(out, "synced", true,
 		  counters.peers_up == 0
 			  ? "this node is at height %llu and has no peers"
-		  : n->voters.count == 1 && node_is_validator(n)
+		  : epoch_is_own_quorum(n, &n->voters)
 			  ? "this node is at height %llu"
 			  : "this node is at height %llu, its peers at %llu",
 		  commit_durable_height(n), n->sync.target);

@@ -185,9 +185,11 @@ bool clock_hold_explain(const struct node *n, char out[ERR_TEXT_BYTES])
 	return true;
 }
 
+/* Other validators reject a block with a wrong date, unless they are not
+ * needed to finalise it. */
 static bool is_unprotected(const struct node *n)
 {
-	return node_is_validator(n) && has_mode(n, "auto") &&
+	return epoch_is_own_quorum(n, &n->voters) && has_mode(n, "auto") &&
 	       !must_wait(n, clock_sync_query());
 }
 

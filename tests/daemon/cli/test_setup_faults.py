@@ -98,13 +98,13 @@ def test_setup_prints_the_next_steps_as_text(context: Context) -> None:
 
 
 def test_setup_extends_a_prepared_configuration(context: Context) -> None:
-    """The operator's own settings are kept, and get only the missing clock setting."""
+    """The operator's own settings are kept."""
     site, other = found(context), Site(context, "other")
-    text = (site.folder / "config.yaml").read_text().replace("clock_jumps: auto\n", "")
+    text = (site.folder / "config.yaml").read_text() + "workers: 1\n"
     other.folder.mkdir()
     (other.folder / "config.yaml").write_text(text)
     other("setup", DOMAIN, "--votes", "days")
-    assert (other.folder / "config.yaml").read_text() == text + "\nclock_jumps: auto\n"
+    assert (other.folder / "config.yaml").read_text() == text
 
 
 @pytest.mark.slow

@@ -47,10 +47,6 @@ class Server:
             wait_until("the node responds", WAIT_S, lambda: self.node.rpc("node.status"))
             yield
 
-    def remove_setting(self):
-        path = self.folder / "config.yaml"
-        path.write_text(path.read_text().replace("clock_jumps: auto\n", ""))
-
     def open_vote(self):
         self.wait_ready()
         self("proposal", "submit", "--title", "Roof", "--as", "setup-link", "--yes")
@@ -108,6 +104,28 @@ def test_a_wrong_clock_leaves_no_trace(context):
         assert misdated.with_suffix(".backup.misdated").exists()
 
 
+@pytest.mark.parametrize("validators", [1, 4])
+def test_validators_wait_without_any_setting(context, validators):
+    """The protection does not depend on `setup`. Only a validator that alone has a quorum
+    warns of a machine without a report."""
+    clock = Clock(context)
+    node = context.network(validators=validators, clock=clock).nodes[0]
+
+    def row():
+        return finding(node.rpc("node.health")["checks"])
+
+    assert "clock_jumps" not in pathlib.Path(node.folder, "config.yaml").read_text()
+    clock.report(REFUSED)
+    assert ("reports no synchronisation" in row()["text"]) == (validators == 1)
+    clock.report(UNSYNCHRONISED)
+    clock.set(YEAR_S)
+    wait_until("the node waits", WAIT_S, lambda: "waiting for the clock" in row()["text"])
+    clock.set(0)
+    height = node.height()
+    wait_until("new blocks", WAIT_S, lambda: node.height() > height)
+    assert int(node.rpc("node.status")["block_time_ms"]) / 1000 < time.time() + 60
+
+
 def test_a_wrong_clock_replaces_no_copy(context):
     """A misdated backup is not uploaded, and the frequent timer replaces it after the correction."""
     server = Server(context)
@@ -127,12 +145,9 @@ def test_a_wrong_clock_replaces_no_copy(context):
 
 
 def test_a_restored_site_is_protected(context):
-    """`setup --restore` adds the setting that an older backup lacks, and names a wait."""
+    """`setup --restore` leads to a node that waits, and `setup` names the wait."""
     server = Server(context)
-    server.remove_setting()
     secret = ("--passphrase-file", server.folder / "backup.pass")
-    server("setup", DOMAIN)
-    assert "clock_jumps" not in (server.folder / "config.yaml").read_text()
     with server.running():
         server.open_vote()
         backup = server("backup", "rotate", server.backups, "--with-keys", *secret)["file"]
@@ -201,10 +216,9 @@ def test_a_host_without_a_report_warns_and_can_opt_in(context):
 
 @pytest.mark.slow
 def test_rollback_cures_a_jump(context):
-    """Without the setting the ledger jumps. The earlier backup survives, and restores the date."""
+    """With `warn` the ledger jumps. The earlier backup survives, and restores the date."""
     server = Server(context)
-    server.remove_setting()
-    with server.running():
+    with server.running("clock_jumps=warn"):
         server.open_vote()
         days, good = server.days_left(), server.back_up()
         server.jump(YEAR_S)
