@@ -52,6 +52,8 @@ static const struct rpc_field STATUS_EVENT[] = {
 	{"restored_ms", "time or absent", UNIT_TIME, "As in node.status"},
 	{"meeting_in_session", "boolean or absent", UNIT_NONE,
 	 "As in node.status"},
+	{"protocol_supported", "number", UNIT_ID,
+	 "Highest protocol version that the node supports"},
 	FIELDS_END};
 
 /* The types from EVENT_TALLY on. */

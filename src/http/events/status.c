@@ -61,6 +61,9 @@ static void on_status(void *arg, const struct answer *answer)
 		if (field)
 			json_put(value, f->name, json_incref(field));
 	}
+	json_put(value, "protocol_supported",
+		 json_incref(json_object_get(
+			 json_object_get(result, "protocol"), "version")));
 	json_decref(result);
 	s->missed = 0;
 	publish(s, value);

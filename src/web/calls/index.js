@@ -1,7 +1,7 @@
 // The descriptions of a proposal's payments and contract calls. parts/effects.js loads them on demand.
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
-import { ask, hasTreasuryCalls } from "../lib/session.js";
+import { ask } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { chainStatuses } from "../parts/chain-notices.js";
 import { isCall, isOnChain } from "../protocol/actions.js";
@@ -63,7 +63,7 @@ export async function chainEffects(all, subject, { effects, repeats, chains, ahe
 	const run = ahead ? ask("action.simulate", subject).catch(() => null) : undefined;
 	const [lookups, statuses] = await Promise.all([
 		lookUp(actions, chains, run),
-		actions.some(isCall) ? chainStatuses(hasTreasuryCalls() ? { treasury: true } : {}) : [],
+		actions.some(isCall) ? chainStatuses({ treasury: true }) : [],
 	]);
 	const batch = { actions, chain, chains, run, ...lookups, status: statuses.find((each) => each.chain === chain) };
 	const calls = all.flatMap((action, i) => (isCall(action) ? new CallView(action, batch, effects?.[i]) : []));

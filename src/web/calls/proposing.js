@@ -3,13 +3,13 @@ import { chainName } from "../lib/chain-name.js";
 import { fill, h, withoutOverrides } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { failedImport } from "../lib/on-demand.js";
-import { hasTreasuryCalls, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { balanceOf } from "../parts/assets.js";
 import { fold, said } from "../parts/basics.js";
 import { field, input } from "../parts/form.js";
 import { problem } from "../parts/problem.js";
-import { ACTIONS_MAX, CHAIN_ACTIONS_MAX, isCall } from "../protocol/actions.js";
+import { CHAIN_ACTIONS_MAX, isCall } from "../protocol/actions.js";
 import { completeCalls as complete } from "../protocol/call-defaults.js";
 import { BatchRefused, FILE_BYTES, importSafeBatch } from "../protocol/safe-batch.js";
 import { CallView } from "./call.js";
@@ -25,6 +25,7 @@ const QUOTED_LENGTH = 200;
 /** @param {unknown} error @returns {never} */
 function translate(error) {
 	if (!(error instanceof BatchRefused)) throw error;
+	if (error.reason === "encoding") throw new Mistake("error.encoding");
 	const { row = 0, found = "", expected = "" } = error.facts;
 	throw new Mistake(/** @type {Phrase} */ (`refused.${error.reason}`), {
 		row,
@@ -64,7 +65,7 @@ async function readFile(file, chains) {
 	const { importPayments } = await import("./list-import.js").catch(failedImport);
 	return importPayments(file, {
 		chains: chains.map(({ chain }) => chain),
-		most: hasTreasuryCalls() ? CHAIN_ACTIONS_MAX : ACTIONS_MAX,
+		most: CHAIN_ACTIONS_MAX,
 		decimalsOf: async (chain, token) => (balanceOf(chains, chain, token) ?? (await claimOf(chain, token)))?.decimals,
 	});
 }

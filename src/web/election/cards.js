@@ -3,7 +3,7 @@ import { nodeHeight } from "../lib/checks.js";
 import { fill, h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { moment } from "../lib/format.js";
-import { ask, hasOffices, session } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t, term } from "../lib/words.js";
 import { card, fold, link, notice, quiet, said } from "../parts/basics.js";
@@ -77,7 +77,6 @@ function courseNotices({ proposal }) {
 /** A notice for each office that takes nominations, or endorsements for its shortlist.
  * @param {number} [only] the election whose page shows the notice */
 export async function nominationPrompts(only) {
-	if (!hasOffices()) return [];
 	const { offices } = await ask("office.list");
 	const prompts = offices
 		.filter(({ nominations_end_ms, shortlist_end_ms }) => nominations_end_ms || shortlist_end_ms)

@@ -1,6 +1,6 @@
 // The fields of an election to the council or of the registrars.
 import { h } from "../lib/dom.js";
-import { hasOffices, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { link, quiet } from "../parts/basics.js";
 import { field, select } from "../parts/form.js";
@@ -51,7 +51,7 @@ export function officeFields(_context, draft) {
 	return {
 		content: [
 			field(t("elect.office"), office, powers),
-			hasOffices() && link("/offices", t("elect.otherOffices")),
+			link("/offices", t("elect.otherOffices")),
 			picker,
 			quiet(t("elect.consentHint")),
 		],

@@ -2,7 +2,6 @@
 import { fill, focusOn, h } from "../lib/dom.js";
 import { parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { changed } from "../parts/autosave.js";
 import { button, fold, quiet, row } from "../parts/basics.js";
@@ -199,10 +198,9 @@ export function choiceFields(context, draft) {
 				throw new Mistake("elect.badDefault", {}, (second ?? fallback).isDefault);
 			const showsApproval = fallback || ["single", "approval"].includes(method);
 			const hasMajority = seats === 1 && showsApproval;
-			const mayPay = showsApproval || !hasWinnerSupport();
 			const options = list.read((editor) => {
 				const option = editor.read();
-				const plain = mayPay ? PLAIN_KINDS : ["text"];
+				const plain = showsApproval ? PLAIN_KINDS : ["text"];
 				if (!hasMajority && option.actions.some(({ kind }) => !plain.includes(kind)))
 					throw new Mistake("elect.needsMajority", {}, editor.label);
 				return option;

@@ -2,7 +2,6 @@
 import { fill, h } from "../lib/dom.js";
 import { decimal, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasOffices, hasWinnerSupport } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { fold, link } from "../parts/basics.js";
 import { numberInput } from "../parts/editor.js";
@@ -48,8 +47,7 @@ export const purposeMenu = () =>
 	h(
 		"div",
 		"card menu",
-		hasOffices() &&
-			link("/offices", t("elect.otherOffices"), h("small", "", t("elect.otherOfficesHint"))),
+		link("/offices", t("elect.otherOffices"), h("small", "", t("elect.otherOfficesHint"))),
 		Object.keys(PURPOSES).map((purpose) =>
 			link(
 				`/propose?election=${purpose}`,
@@ -153,7 +151,7 @@ export class ElectionEditor extends HTMLElement {
 			points: ["points", "greedy"].includes(method),
 			max_choices: method !== "single",
 			stop: method === "greedy",
-			minimum: hasWinnerSupport(),
+			minimum: true,
 		};
 	}
 
@@ -175,8 +173,6 @@ export class ElectionEditor extends HTMLElement {
 		if (method === "irv" && seats > 1) throw new Mistake("elect.oneSeat", {}, controls.seats);
 		const own = this.fields.read({ type, method, seats });
 		const count = own.options.length;
-		if (seats > count && !hasWinnerSupport())
-			throw new Mistake("elect.tooManySeats", { count }, controls.seats);
 		return [
 			{
 				kind: "election",

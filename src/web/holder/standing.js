@@ -3,7 +3,6 @@
 import { agendaOf } from "../lib/agenda.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import { lacksPower, powerRequest } from "./requests.js";
 import { holder, settledKey } from "./session.js";
 
@@ -48,7 +47,6 @@ async function reported(proposal) {
 
 /** @param {HolderKey} entry @param {Standing} vote @returns {Promise<Standing>} */
 async function withRequest(entry, vote) {
-	if (isPlaceholder(vote)) return vote;
 	if (vote.may_vote && Number(vote.own?.weight) > 0) attested.set(vote.proposal, entry.account);
 	else attested.delete(vote.proposal);
 	const why = vote.obstacle?.why ?? "";

@@ -1,9 +1,8 @@
 // The member's status in votes, for the key in use. The node reports it for the
 // account's current key, but in a vote on the register a replaced key may cast
 // the ballot instead: SPEC members 5.4.
-import { isPlaceholder } from "../protocol/newer.js";
 import { followDelegates } from "./live.js";
-import { ask, askRows, hasElectorates, hasEligibility, session } from "./session.js";
+import { ask, askRows, session } from "./session.js";
 import { tokenPower } from "./token-power.js";
 
 /** @import { Standing } from "./answers.js" */
@@ -12,7 +11,7 @@ const BALLOT_CHANGES_MAX = 16;
 
 /** The account for which the key in use may be able to vote. */
 export const voter = () =>
-	session.me ?? session.pending ?? (hasElectorates() ? session.replaced : null);
+	session.me ?? session.pending ?? session.replaced;
 
 /** In a secret vote, a proxy's ballot is recorded as the member's. Pages show it like a
  * delegate's ballot in any other vote. @param {Standing} vote @returns {Standing} */
@@ -26,7 +25,6 @@ function withProxyAsDelegate(vote) {
 /** Returns nothing for a replaced key that has no part in the vote.
  * @param {Standing} reported @returns {Standing | undefined} */
 function forKeyInUse(reported) {
-	if (isPlaceholder(reported)) return reported;
 	if (reported.state === "voting") followDelegates(reported.lent.flatMap(({ to, chain }) => chain ?? to));
 	const vote = withProxyAsDelegate(reported);
 	const { entry, replaced } = session;
@@ -49,8 +47,7 @@ function forKeyInUse(reported) {
 /** @param {string} account */
 const agendaParams = (account) => ({
 	account,
-	indirect: true,
-	eligibility: hasEligibility() || undefined,
+	eligibility: true,
 	pending_key: account === session.pending?.account || undefined,
 });
 

@@ -11,7 +11,7 @@ const MISSING_MS = 600_000;
 
 /** @type {Call[]} */
 const queue = [];
-/** An older node lacks the route, and so may a proxy that lists the permitted routes. */
+/** A proxy that lists the permitted routes may refuse this route. */
 let missingUntilMs = 0;
 
 /** @param {Call[]} calls @returns {Promise<any[]>} no response for a call that must be sent alone */

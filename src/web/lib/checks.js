@@ -3,6 +3,7 @@
 // number or key matches what the page displayed.
 import { encodeActions } from "../protocol/actions.js";
 import { CheckFailed } from "../protocol/errors.js";
+import { PROTOCOL_MEMBERS } from "../protocol/network.js";
 import {
 	provenAccount,
 	provenCouncilAct,
@@ -12,7 +13,7 @@ import { departureOf, MARKS } from "./departure.js";
 import { HIDDEN } from "./hidden.js";
 import { stream } from "./live.js";
 import { Mistake } from "./mistake.js";
-import { findMember, noneIf, PROTOCOL_MEMBERS, session } from "./session.js";
+import { findMember, noneIf, session } from "./session.js";
 import { t } from "./words.js";
 
 /** @import { Answers, Who } from "./answers.js" */

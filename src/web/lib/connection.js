@@ -26,10 +26,10 @@ export function setOffline(value) {
 }
 
 /** @param {import("./session.js").Status} status */
-function noteStatus({ quorum, ready, now_ms }) {
+function noteStatus({ quorum, ready, now_ms, protocol_supported }) {
 	if (quorum === false) reported = "halted";
 	else reported = ready ? null : "unready";
-	session.client.confirmClock(now_ms);
+	session.client.confirmClock(now_ms, protocol_supported);
 	if (offline) markStale();
 	setOffline(false);
 }
@@ -41,7 +41,7 @@ const noteStream = () => session.client && stream?.status && noteStatus(stream.s
 async function readStatus() {
 	try {
 		const status = await session.client.call("node.status");
-		if (status.genesis_hash === session.client.genesisHash) noteStatus(status);
+		if (status.genesis_hash === session.client.genesisHash) noteStatus({ ...status, protocol_supported: status.protocol.version });
 		else location.reload();
 	} catch (error) {
 		if (error instanceof CheckFailed && error.step === "network") location.reload();

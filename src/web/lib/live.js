@@ -2,11 +2,10 @@
 // node's status arrive complete, so they need no request. Other events mark the
 // page as stale.
 import { isDenied } from "../protocol/access.js";
-import { isRefusal } from "../protocol/errors.js";
 import { listen as openStream } from "../protocol/events.js";
 import { access } from "./access.js";
 import { forgetReads } from "./reading.js";
-import { hasHaltExtension, session } from "./session.js";
+import { session } from "./session.js";
 import { recall } from "./storage.js";
 import { delayed } from "./timers.js";
 
@@ -58,8 +57,6 @@ let interest = { types: [] };
 let showsTally = false;
 /** The member's delegates in open votes. @type {Set<string>} */
 const delegates = new Set();
-/** During a rolling upgrade, a node may refuse `status`, `proof`, `voters` and `closing`. */
-let isOlderNode = false;
 /** @type {import("../protocol/events.js").Filter & {types: string[]}} */
 let filter = { types: [] };
 /** @type {(() => void) | undefined} */
@@ -95,11 +92,7 @@ function onState(live, error) {
 		lostTimer ||= setTimeout(() => tell("lost"), LOST_AFTER_MS);
 	}
 	gap = !live;
-	if (!live || isOlderNode) endOpening?.();
-	if (isRefusal(error, "invalid_params") && !isOlderNode) {
-		isOlderNode = true;
-		listen(interest);
-	}
+	if (!live) endOpening?.();
 }
 
 /** @typedef {{type: string, tally?: Tally, account?: string, act?: number,
@@ -175,7 +168,7 @@ export const expectedKey = () =>
  * @param {string} key */
 function followedVoters(key) {
 	const voters = new Set([key, (session.me ?? session.replaced ?? session.pending)?.account ?? key, ...delegates]);
-	return isOlderNode || voters.size > VOTERS_MAX ? undefined : [...voters];
+	return voters.size > VOTERS_MAX ? undefined : [...voters];
 }
 
 /** Every page receives the status, and events about proposals, about the member's own key and
@@ -187,16 +180,14 @@ function wantedFilter() {
 	const account = interest.everybody || session.me?.acts.length ? undefined : session.me?.account;
 	const types = new Set(["proposal"]);
 	if (key) types.add("register");
-	// Older nodes refuse a filter with this type.
-	if (!session.client || hasHaltExtension()) types.add("halt");
+	types.add("halt");
 	for (const type of interest.types) types.add(type);
 	if (voters || account) types.add("ballot");
 	// Without ballot events, any tally may be due to the member's ballot.
 	else if (key) types.add("tally");
 	if (showsTally) types.add("tally").add("proof");
-	if (isOlderNode) types.delete("proof");
-	else types.add("status");
-	const closing = interest.isMeeting && !isOlderNode && Boolean(voters || !key);
+	types.add("status");
+	const closing = interest.isMeeting && Boolean(voters || !key);
 	return { types: [...types], proposal: interest.proposal, account, voters, closing };
 }
 

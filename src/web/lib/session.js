@@ -1,10 +1,9 @@
 // Session state: the connected network, the key in use and its account.
-import { PROTOCOL_TREASURY_CALLS } from "../protocol/actions.js";
 import { connectThrough } from "../protocol/client.js";
 import { CheckFailed, isRefusal } from "../protocol/errors.js";
 import { persist, READ_PATIENCE_MS, request } from "../protocol/http.js";
+import { PROTOCOL_MEMBERS, PROTOCOL_VERSION } from "../protocol/network.js";
 import { findPendingMember } from "../protocol/pending-key.js";
-import { PROTOCOL_HIDDEN_VOTES } from "../protocol/proposal.js";
 import { access } from "./access.js";
 import { adoptRootStorage } from "./base.js";
 import { keepKey, listKeys } from "./keyring.js";
@@ -20,30 +19,28 @@ import { tokenPower } from "./token-power.js";
 /** @import { Entry } from "./keyring.js" */
 
 /** @typedef {Awaited<ReturnType<typeof connectThrough>>} Client */
-/** @typedef {{ready: boolean, quorum?: boolean, now_ms?: string, voters: number,
+/** @typedef {{ready: boolean, quorum?: boolean, now_ms?: string, protocol_supported?: number, voters: number,
  *	lost_from_ms?: string, restored_ms?: string}} Status */
 
-/** The version with the actions `reconcile` and `close-chain`. */
-const PROTOCOL_CHAIN_REPAIRS = 9;
 /** Shorter than the silence after which transport.js abandons a connection. */
 const FINALITY_MS = 5000;
 const RESTORE_NOTICE_MS = 14 * 86_400_000;
-/** The version with names, the register, dates and ballots that name ids. */
-export const PROTOCOL_MEMBERS = 6;
+/** Ended votes have a record: SPEC governance 17. */
+const PROTOCOL_CLOSED_VOTES = 5;
 /** Own and contested key replacements: SPEC members 4.5 and 4.6. */
 const PROTOCOL_KEY_RECOVERY = 9;
-/** Votes on the register have an earlier electorate: SPEC members 5.4. */
-const PROTOCOL_ELECTORATES = 9;
 /** A halt extends running deadlines: SPEC governance 19. */
 const PROTOCOL_HALT_EXTENSION = 9;
-const PROTOCOL_ELECTIONS = 9;
-/** Minimum support, and more seats than options: SPEC elections 4. */
+/** Minimum support: SPEC elections 4. */
 const PROTOCOL_WINNER_SUPPORT = 10;
 /** Guardians recover open votes and seats too: SPEC members 6.8. */
 const PROTOCOL_TRUSTED_RECOVERY = 10;
 const PROTOCOL_PACED_RECOVERY = 10;
 const PROTOCOL_OFFICES = 10;
-const PROTOCOL_DECLINED_PROXIES = 11;
+/** Calls keep their functions' signatures: SPEC governance 11. */
+const PROTOCOL_TREASURY_CALLS = 11;
+/** A meeting can elect a named office at any time: SPEC meetings 4. */
+const PROTOCOL_MEETING_TERMS = 12;
 /** List votes, new links and pending keys: SPEC authority 2.2. */
 const PROTOCOL_LIST_VOTES = 12;
 
@@ -74,23 +71,22 @@ export const session = {
 export const network = () =>
 	session.client ?? { genesisHash: access.genesisHash, chainId: communityName() };
 
-/** @param {number} version */
+/** Test a version only where the app would otherwise show or sign something wrong. The ledger
+ * refuses the features that a network lacks.
+ * @param {number} version */
 const since = (version) => () => session.client.protocol >= version;
 
+export const hasClosedVotes = since(PROTOCOL_CLOSED_VOTES);
 export const hasRegister = since(PROTOCOL_MEMBERS);
 export const hasKeyRecovery = since(PROTOCOL_KEY_RECOVERY);
+export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
+export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasTrustedRecovery = since(PROTOCOL_TRUSTED_RECOVERY);
 export const hasPacedRecovery = since(PROTOCOL_PACED_RECOVERY);
-export const hasElectorates = since(PROTOCOL_ELECTORATES);
-export const hasChainRepairs = since(PROTOCOL_CHAIN_REPAIRS);
-export const hasTreasuryCalls = since(PROTOCOL_TREASURY_CALLS);
-export const hasElections = since(PROTOCOL_ELECTIONS);
-export const hasWinnerSupport = since(PROTOCOL_WINNER_SUPPORT);
 export const hasOffices = since(PROTOCOL_OFFICES);
-export const hasDeclinedProxies = since(PROTOCOL_DECLINED_PROXIES);
-export const hasEligibility = since(PROTOCOL_LIST_VOTES);
-export const hasHiddenVotes = since(PROTOCOL_HIDDEN_VOTES);
-export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
+export const hasTreasuryCalls = since(PROTOCOL_TREASURY_CALLS);
+export const hasMeetingTerms = since(PROTOCOL_MEETING_TERMS);
+export const hasNewestRules = since(PROTOCOL_VERSION);
 
 /** Calls an RPC method. The result is not verified. A call need not wait for
  * the client to connect, which saves round trips at start-up.
@@ -98,15 +94,7 @@ export const hasHaltExtension = since(PROTOCOL_HALT_EXTENSION);
  * @param {Method} method @param {Record<string, any>} [params]
  * @returns {Promise<Answers[Method]>} */
 export async function ask(method, params) {
-	try {
-		return await (session.client?.call(method, params) ??
-			persist(READ_PATIENCE_MS, () => request(access, method, params ?? {})));
-	} catch (error) {
-		// Older nodes reject this request for more fields.
-		const { indirect, unused, ...rest } = params ?? {};
-		if ((indirect || unused) && isRefusal(error, "invalid_params")) return ask(method, rest);
-		throw error;
-	}
+	return session.client?.call(method, params) ?? persist(READ_PATIENCE_MS, () => request(access, method, params ?? {}));
 }
 
 /** A `catch` handler that turns the named errors into null.
@@ -264,13 +252,13 @@ export const send = async (payload) => (await sender())(payload);
 
 /** The parameters in force, by name. */
 export async function parameters() {
-	const { params } = await ask("params.list", { unused: true, known_protocol: session.client.protocol });
+	const { params } = await ask("params.list");
 	return Object.fromEntries(params.map((each) => [each.name, each]));
 }
 
 /** Whether every listed member votes on resolutions and named offices. */
 export const hasListVotes = async () =>
-	hasEligibility() && Boolean(Number((await parameters())["members.protection"]?.value));
+	session.client.protocol >= PROTOCOL_LIST_VOTES && Boolean(Number((await parameters())["members.protection"]?.value));
 
 /** Refuses a link that was cut short, or made for another network.
  * @param {string | undefined} genesisHash

@@ -6,7 +6,7 @@ import { provenRecord } from "../protocol/proven.js";
 import { hideProposal } from "./hidden.js";
 import { Mistake } from "./mistake.js";
 import { failedImport } from "./on-demand.js";
-import { hasHiddenVotes, hasRegister, sender, session } from "./session.js";
+import { hasRegister, sender, session } from "./session.js";
 import { loadPhrases } from "./words.js";
 
 /** @import { Mark } from "../protocol/marks.js" */
@@ -28,8 +28,7 @@ export const areSameMarks = (a = [], b = []) =>
 	a.length === b.length &&
 	a.every(({ option, value }, i) => option === b[i].option && value === b[i].value);
 
-export const loadSealedPhrases = async () =>
-	hasHiddenVotes() && loadPhrases("sealed").catch(failedImport);
+export const loadSealedPhrases = () => loadPhrases("sealed").catch(failedImport);
 
 /** Loads the code in sealed/ and its phrases. */
 export async function loadSealed() {

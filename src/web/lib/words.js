@@ -96,7 +96,7 @@ export function rich(key, values, table = phrases) {
 export const t = (key, values = {}) => rich(key, values).join("");
 
 /** Translates an enum value from the node. Returns `otherwise` for an unknown
- * value, which a newer node may send.
+ * value.
  * @param {string} group @param {string} word */
 export const term = (group, word, otherwise = word) =>
 	phrases[`${group}.${word}`] ?? otherwise;

@@ -10,6 +10,7 @@ import { ask, hasKeyRecovery, send, session, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { link, notice } from "../parts/basics.js";
 import { action, form, submit } from "../parts/form.js";
+import { upgradeOffer } from "../parts/problem.js";
 import { backupCard } from "./keyfile.js";
 import { passkeyChoice } from "./passkey.js";
 import { walletLimitNotice } from "../parts/wallet-limit.js";
@@ -64,7 +65,7 @@ const finishing = (old, successor) => [
 
 /** @param {import("../lib/answers.js").Answers["member.get"]} me */
 export async function rekey(me) {
-	if (!hasKeyRecovery()) return notice("info", t("rekey.none"), link("/lost", t("lost.title")));
+	if (!hasKeyRecovery()) return notice("info", upgradeOffer(), link("/lost", t("lost.title")));
 	const [keys, council, voter] = await Promise.all([
 		listKeys(),
 		ask("council.get"),

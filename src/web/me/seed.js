@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { findKey, keepKey } from "../lib/keyring.js";
 import { Mistake } from "../lib/mistake.js";
 import { unlockSeed } from "../lib/passkey.js";
-import { hasKeyRecovery, network, session, useKey } from "../lib/session.js";
+import { network, session, useKey } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { link, quiet } from "../parts/basics.js";
 import { field, form, input, submit } from "../parts/form.js";
@@ -57,7 +57,7 @@ export function seedForm(name, entry, label, work) {
 		return form(name, null, submit(label), async () => work(await seedOf(entry)));
 	const file = fileField();
 	const passphrase = secret("passphrase", "current-password");
-	const forgotten = session.me && hasKeyRecovery() && link("/me/rekey", t("key.forgotten"));
+	const forgotten = session.me && link("/me/rekey", t("key.forgotten"));
 	return form(
 		name,
 		[!entry.file && file.element, field(t("passkey.passphrase"), passphrase, forgotten)],

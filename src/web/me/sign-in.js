@@ -1,10 +1,9 @@
 // The ways to sign in, which also work while a members-only site refuses this device.
-import { privateSite } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { lacksBackup, newKey } from "../lib/keyring.js";
 import { newDerivedKey } from "../lib/passkey.js";
 import { go } from "../lib/route.js";
-import { hasRegister, session, useKey } from "../lib/session.js";
+import { session, useKey } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { card, fold, link, linkButton, quiet, row } from "../parts/basics.js";
@@ -21,7 +20,7 @@ export const signInCard = async (back) =>
 		await passkeySignIn(back),
 		codeSignIn(back),
 		fold(t("join.other"), h("p", "", t("device.how")), openKeyForm(back)),
-		(privateSite.isLocked || hasRegister()) && link("/lost", t("lost.title")),
+		link("/lost", t("lost.title")),
 	);
 
 /** On a network with tokens, a new key needs no invitation. */
@@ -44,6 +43,6 @@ async function newKeyCard() {
 export const signInPage = async (back) => [
 	h("h1", "", t("signIn")),
 	await signInCard(back),
-	!session.entry && hasRegister() && uses().register && quiet(t("key.invited")),
+	!session.entry && uses().register && quiet(t("key.invited")),
 	!session.entry && !session.oneVoteEach && (await newKeyCard()),
 ];

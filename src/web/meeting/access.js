@@ -2,7 +2,7 @@
 // registrars' way to the members without access.
 import { agenda } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
-import { askRows, hasEligibility, hasListVotes, session } from "../lib/session.js";
+import { askRows, hasListVotes, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { card, linkButton, row, said } from "../parts/basics.js";
 import { ignoredProxy, obstacle } from "../parts/summary.js";
@@ -26,4 +26,4 @@ async function missingAccess() {
 
 /** @param {FullMeeting} meeting */
 export const accessNotes = (meeting) =>
-	hasEligibility() && meeting.state === "announced" && Promise.all([ownLimits(meeting), missingAccess()]);
+	meeting.state === "announced" && Promise.all([ownLimits(meeting), missingAccess()]);

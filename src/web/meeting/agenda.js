@@ -11,10 +11,8 @@ import { t } from "../lib/words.js";
 import { badge, card, fold, link, linkButton, proposalLink, quiet, row, stateName } from "../parts/basics.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { keepsSeat } from "../parts/meeting-card.js";
-import { newerRow } from "../parts/newer.js";
 import { countSummary, provenVote, resultSummary } from "../parts/result-record.js";
 import { deadline } from "../parts/summary.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import { amendmentTools } from "./amend.js";
 import { Progress, RefreshAt } from "./progress.js";
 import { chairButton } from "./steps.js";
@@ -98,7 +96,6 @@ async function itemBody(meeting, item) {
 
 /** @param {FullMeeting} meeting @param {Row} item @param {boolean} isTitleOnly */
 async function itemRow(meeting, item, isTitleOnly) {
-	if (isPlaceholder(item)) return h("li", "", newerRow(item));
 	return h(
 		"li",
 		{ id: `item-${item.proposal}`, class: "stack", "data-merge": true },

@@ -8,7 +8,7 @@ import { Mistake } from "../lib/mistake.js";
 import { loadCallPhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
-import { ask, parameters, send, session } from "../lib/session.js";
+import { ask, hasMeetingTerms, parameters, send, session } from "../lib/session.js";
 import { TYPES } from "../lib/units.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t, term } from "../lib/words.js";
@@ -17,7 +17,7 @@ import { button, card, facts, link, nameOf, notice, people, quiet, row, said } f
 import { knownChains } from "../parts/effects.js";
 import { field, form, input, readText, readTime, select, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
-import { hasMeetingTerms, isPending, placeText } from "../parts/meeting-card.js";
+import { isPending, placeText } from "../parts/meeting-card.js";
 import { officeName } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
 import { presentHolders } from "../parts/registrars.js";

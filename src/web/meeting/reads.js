@@ -4,7 +4,7 @@
 import { agenda, standingIn } from "../lib/agenda.js";
 import { newsHeight } from "../lib/checks.js";
 import { prefetch, prefetchRecords } from "../lib/reading.js";
-import { ask, askAll, askRows, hasEligibility, parameters, session } from "../lib/session.js";
+import { ask, askAll, askRows, parameters, session } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { recordKey } from "../protocol/records.js";
 import { KEYS_A_REQUEST } from "../protocol/state.js";
@@ -43,7 +43,7 @@ function prefetchItem(item) {
 export function prefetchAgenda(meeting, height) {
 	const account = session.me?.account;
 	if (account && meeting.state === "announced")
-		prefetch(hasEligibility() && agenda(false), askRows("delegation.list", "delegations", { account }));
+		prefetch(agenda(false), askRows("delegation.list", "delegations", { account }));
 	if (awaitsFirstVote(meeting)) prefetch(receivedDelegations());
 	prefetchRecords(meeting.agenda.flatMap(prefetchItem).slice(0, KEYS_A_REQUEST), height);
 }

@@ -2,11 +2,11 @@
 import { h } from "../lib/dom.js";
 import { definitionOf } from "../lib/elections.js";
 import { decimal, moment } from "../lib/format.js";
+import { hasMeetingTerms } from "../lib/session.js";
 import { readProposal } from "../lib/voting.js";
 import { rich, t } from "../lib/words.js";
 import { notice, people, quiet } from "../parts/basics.js";
 import { obstacleNotice } from "../parts/forecast.js";
-import { hasMeetingTerms } from "../parts/meeting-card.js";
 
 /** @import { Action, FullMeeting, Row, VoteForecast } from "../lib/answers.js" */
 /** @import { Forecast } from "../protocol/meetings.js" */

@@ -4,7 +4,7 @@ import { h } from "../lib/dom.js";
 import { duration, fullKey, parseDecimal } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { go } from "../lib/route.js";
-import { hasHiddenVotes, parameters, send, sender, session } from "../lib/session.js";
+import { parameters, send, sender, session } from "../lib/session.js";
 import { loadSealedPhrases } from "../lib/voting.js";
 import { locale, t, term } from "../lib/words.js";
 import { fold, quiet } from "../parts/basics.js";
@@ -14,7 +14,7 @@ import { confirmObstacle } from "../parts/forecast.js";
 import { hasPowers, officeName, officePowers } from "../parts/office-rules.js";
 import { Picker } from "../parts/picker.js";
 import { shortVoteNote } from "../parts/short-vote.js";
-import { nominationMs, PROTOCOL_OFFICE_REMOVAL, routineElection } from "../protocol/offices.js";
+import { nominationMs, routineElection } from "../protocol/offices.js";
 import { encodeActions } from "../protocol/actions.js";
 import { ModeField, permittedModes } from "../sealed/mode.js";
 
@@ -23,7 +23,6 @@ import { ModeField, permittedModes } from "../sealed/mode.js";
 
 const DAY_MS = 86_400_000;
 const SEATS_MAX = 32;
-const PROTOCOL_MEETINGS = 11;
 const METHODS = ["approval", "meek", "stv", "schulze", "single", "irv"];
 const DEFAULTS = {
 	office: "",
@@ -36,7 +35,6 @@ const DEFAULTS = {
 	nomination_ms: 7 * DAY_MS,
 };
 
-const hasDismissals = () => session.client.protocol >= PROTOCOL_OFFICE_REMOVAL;
 const isProtected = async () => Number((await parameters())["members.protection"]?.value) > 0;
 
 /** The month keeps the title from raising a look-alike alert because of an earlier year's vote.
@@ -59,7 +57,6 @@ async function shortestPeriods(office, type) {
 
 /** @param {string} type @param {Action[]} [actions] of an election */
 async function modeField(type, actions) {
-	if (!hasHiddenVotes()) return null;
 	const [rules] = await Promise.all([parameters(), loadSealedPhrases()]);
 	return new ModeField(permittedModes(rules, type, actions), { actions });
 }
@@ -87,7 +84,7 @@ export async function callForm(office) {
 		field(t("office.closes"), ends, t("office.datesHint")),
 		quiet(await shortestPeriods(office, election.type)),
 		await shortVoteNote(election.type),
-		mode?.element,
+		mode.element,
 		await depositNote(),
 	];
 	return fold(
@@ -95,7 +92,7 @@ export async function callForm(office) {
 		form(`call-${office.office}`, fields, submit(t(office.proposal ? "propose.submit" : "office.openNominations")), () =>
 			propose({
 				...election,
-				...mode?.read(),
+				...mode.read(),
 				title: datedTitle("office.electionTitle", office.office),
 				starts_ms: readTime(starts, session.client.now()),
 				ends_ms: readTime(ends, session.client.now()),
@@ -107,7 +104,7 @@ export async function callForm(office) {
 /** Like an election, the vote is secret by default. @param {Office} office */
 export async function dismissForm({ office, holders }) {
 	const seated = holders.flatMap(({ account, name }) => (account ? [[account, name || fullKey(account)]] : []));
-	if (!hasDismissals() || !seated.length) return null;
+	if (!seated.length) return null;
 	const type = hasPowers(office) ? "constitutional" : "standard";
 	const [rules] = await Promise.all([parameters(), loadSealedPhrases()]);
 	const mode = new ModeField(permittedModes(rules, type, false, true));
@@ -148,7 +145,7 @@ async function ballotFields(method, current) {
 	const needs = [["", t("office.majority")], ["true", t("office.plurality")]];
 	const plurality = select("plurality", needs, current?.plurality ? "true" : "");
 	const fields = [
-		hasDismissals() && field(t("office.marks"), marks),
+		field(t("office.marks"), marks),
 		!hasPowers(current?.office ?? "") && (await isProtected()) && field(t("office.singleSeat"), plurality),
 	];
 	function read() {
@@ -183,7 +180,7 @@ async function ruleFields(current) {
 		field(t("office.nominations"), period.control, t("office.inDays")),
 		field(t("office.endorsers"), endorsers.control),
 		isNamed && field(t("office.vacancies"), appoints),
-		isNamed && session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS && tick(convenes, t("office.convenes")),
+		isNamed && session.oneVoteEach && tick(convenes, t("office.convenes")),
 	];
 	function read() {
 		const count = seats.read(1, method.value === "irv" ? 1 : SEATS_MAX);
@@ -258,7 +255,7 @@ export async function defineForm(offices, current) {
 			rules.fields,
 			h("h2", "", t("office.defineVote")),
 			quiet(t("office.defineHint"), " ", t("office.defineTime", { time: duration(total) })),
-			mode?.element,
+			mode.element,
 			await depositNote(),
 		],
 		[
@@ -270,7 +267,7 @@ export async function defineForm(offices, current) {
 			const title = abolishes ? "office.abolishTitle" : "office.rulesTitle";
 			return propose({
 				type: "constitutional",
-				...mode?.read(),
+				...mode.read(),
 				title: datedTitle(title, office),
 				actions: [{ kind: "office", office, ...(abolishes ? {} : rules.read()) }],
 			});

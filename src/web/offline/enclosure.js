@@ -1,6 +1,8 @@
 // Storage of a receipt inside a saved page, as JSON in a script element that is
 // never executed.
+import { decodeTextFile } from "../protocol/bytes.js";
 import { demand, Refusal } from "../protocol/errors.js";
+import { isBinaryReceipt, parseReceiptFile } from "../protocol/receipt.js";
 
 /** @import { Content } from "../protocol/proposal.js" */
 /** @import { ReceiptFile } from "../protocol/receipt.js" */
@@ -34,9 +36,9 @@ export function parseEnclosure(json) {
 	}
 }
 
-/** Extracts the receipt. Returns null if the text is not a receipt page.
- * @param {string} text */
-export function enclosureOf(text) {
-	const slot = SLOT.exec(text);
-	return slot && parseEnclosure(slot[2]);
+/** Reads a saved page, or a receipt in any other form.
+ * @param {Uint8Array} bytes @returns {Enclosure} */
+export function readReceiptFile(bytes) {
+	const slot = !isBinaryReceipt(bytes) && SLOT.exec(decodeTextFile(bytes));
+	return slot ? parseEnclosure(slot[2]) : { file: parseReceiptFile(bytes) };
 }

@@ -5,10 +5,10 @@ import { ballotKind, byPreference } from "../protocol/ballot-kind.js";
 import { CheckFailed, demand } from "../protocol/errors.js";
 import { fingerprint } from "../protocol/network.js";
 import { idsHash, proposalId } from "../protocol/proposal.js";
-import { checkReceipt, decodeTextFile, FILE_MAX, parseReceiptFile }
+import { checkReceipt, FILE_MAX }
 	from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
-import { enclosureOf, parseEnclosure } from "./enclosure.js";
+import { parseEnclosure, readReceiptFile } from "./enclosure.js";
 import { WORDS } from "./words.js";
 
 /** @import { Election } from "../protocol/election.js" */
@@ -245,9 +245,7 @@ async function examine(load) {
 /** @param {Blob} file @returns {Promise<Enclosure>} */
 async function readFile(file) {
 	demand(file.size <= FILE_MAX, "the file is too large for a receipt");
-	const bytes = new Uint8Array(await file.arrayBuffer());
-	return enclosureOf(decodeTextFile(bytes)) ??
-		{ file: parseReceiptFile(bytes) };
+	return readReceiptFile(new Uint8Array(await file.arrayBuffer()));
 }
 
 function start() {

@@ -7,7 +7,7 @@ import { failedImport } from "../lib/on-demand.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
 import { mayInsist, replacementsOf } from "../lib/register.js";
 import { go, reload } from "../lib/route.js";
-import { ask, hasElectorates, send, session } from "../lib/session.js";
+import { ask, send, session } from "../lib/session.js";
 import { loadPhrases, t, term } from "../lib/words.js";
 import {
 	actByline,
@@ -176,7 +176,7 @@ async function appeal(act) {
 	const title = t("act.appealTitle", { number: act.act });
 	return fold(
 		t("act.toVote"),
-		h("p", "", t(hasElectorates() ? "act.appealWho" : "act.appealWhat")),
+		h("p", "", t("act.appealWho")),
 		await appealForm(act.act, title, own),
 	);
 }

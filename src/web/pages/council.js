@@ -3,7 +3,7 @@ import { checkCouncilAct, councilTerms } from "../lib/checks.js";
 import { h } from "../lib/dom.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
-import { ask, findMember, hasRegister, send, session } from "../lib/session.js";
+import { ask, findMember, send, session } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { actByline, actDue, actLabels } from "../parts/acts.js";
 import {
@@ -101,7 +101,7 @@ async function oneAct(number, members) {
 /** A notice if the seat's key was replaced: SPEC members 6.5.
  * @param {string} seat */
 async function lostSeat(seat) {
-	const member = hasRegister() ? await findMember(seat) : null;
+	const member = await findMember(seat);
 	if (!member?.former_key) return null;
 	const name = nameOf(member.account, member.name);
 	return notice("warn", h("p", "", rich("council.seatLost", { name })));

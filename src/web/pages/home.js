@@ -3,7 +3,7 @@
 import { agenda, waitsForMe } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { loadElections } from "../lib/elections.js";
-import { askRows, hasElections, hasHiddenVotes, session } from "../lib/session.js";
+import { askRows, session } from "../lib/session.js";
 import { communityName, site, uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { actsToApprove } from "../parts/acts.js";
@@ -13,12 +13,10 @@ import { exposureNotice } from "../parts/exposure.js";
 import { firstSteps } from "../parts/first-steps.js";
 import { backupReminder, gate } from "../parts/gate.js";
 import { pagedList } from "../parts/list.js";
-import { hasMeetings, isConvener, meetingCards } from "../parts/meeting-card.js";
-import { newerRow } from "../parts/newer.js";
+import { isConvener, meetingCards } from "../parts/meeting-card.js";
 import { prose } from "../parts/prose.js";
 import { agendaRows, isChaired, restoreNotice } from "../parts/summary.js";
 import { voteSearch } from "../parts/vote-search.js";
-import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Row } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -26,7 +24,7 @@ import { isPlaceholder } from "../protocol/newer.js";
 /** Enough for the agenda of a general meeting. */
 const RESULTS_SHOWN = 12;
 
-export const live = () => ({ types: hasMeetings() ? ["tally", "meeting"] : ["tally"] });
+export const live = () => ({ types: session.oneVoteEach ? ["tally", "meeting"] : ["tally"] });
 
 /** @param {"waiting" | "represented" | "voted" | "open" | "coming" | "results"} id
  * @param {Row[]} votes @param {Set<number>} [items] those of the pending meetings */
@@ -58,15 +56,13 @@ async function myVotes(meetings) {
 	const [votes, approvals, { items, needsApproval }] = await Promise.all([agenda(), actsToApprove(), meetings]);
 	if (!session.me && !votes.length) return null;
 	const waiting = votes.filter((vote) => waitsForMe(vote) && !vote.represented);
-	const unknown = votes.filter(isPlaceholder);
-	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot && !isPlaceholder(vote));
+	const rest = votes.filter((vote) => !vote.may_vote && !vote.ballot);
 	const isAsked = votes.some(({ candidacy }) => candidacy?.consent === "pending");
 	const mayNominate = votes.some(({ state, election }) => election && state === "submitted");
 	const nominations = mayNominate ? await (await loadElections()).nominationPrompts() : [];
 	return [
 		isAsked && h("div", "stack", (await loadElections()).consentPrompts(votes)),
-		group("waiting", waiting, items) || (!unknown.length && !needsApproval && !approvals && !isAsked && quiet(t("home.done"))),
-		...unknown.map(newerRow),
+		group("waiting", waiting, items) || (!needsApproval && !approvals && !isAsked && quiet(t("home.done"))),
 		waiting.length > 0 &&
 			row(
 				linkButton(isChaired(waiting[0], items) ? `/meeting/${waiting[0].meeting}` : `/proposal/${waiting[0].proposal}`, t("home.vote"), "primary"),
@@ -101,7 +97,7 @@ const proposeButtons = (offersMeeting) =>
 	session.entry &&
 	row(
 		linkButton("/propose", t("propose.title")),
-		hasElections() && linkButton("/propose?election", t("election.new")),
+		linkButton("/propose?election", t("election.new")),
 		offersMeeting && linkButton("/meeting", t("meeting.plan")),
 	);
 
@@ -114,8 +110,8 @@ async function currentVotes() {
 		meetings,
 		firstSteps(),
 		proposalsWith({ state: "decided", sort: "closing" }, RESULTS_SHOWN),
-		hasElections() ? proposalsWith({ state: "counting" }) : [],
-		hasHiddenVotes() ? proposalsWith({ state: "decrypting" }) : [],
+		proposalsWith({ state: "counting" }),
+		proposalsWith({ state: "decrypting" }),
 		exposureNotice(),
 		isConvener(),
 	]);

@@ -7,8 +7,6 @@ import { mayInsist, replacementsOf } from "../lib/register.js";
 import { fullLink } from "../lib/route.js";
 import {
 	ask,
-	hasElectorates,
-	hasKeyRecovery,
 	hasListVotes,
 	hasTrustedRecovery,
 	parameters,
@@ -25,7 +23,6 @@ import {
 	actDue,
 	actLabels,
 	keyCode,
-	noRegister,
 	recoveryRisks,
 } from "../parts/acts.js";
 import {
@@ -53,7 +50,7 @@ export const live = () => ({ types: [] });
 /** The limits on the votes in which the new key can be used. */
 async function limits() {
 	if (!(await hasListVotes()))
-		return [t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"), hasElectorates() && ` ${t("lost.probation")}`];
+		return [t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"), ` ${t("lost.probation")}`];
 	const ms = Number((await parameters())["register.probation_ms"].value);
 	return [t("lost.listVotes"), ms > 0 && ` ${t("lost.rollVotes", { time: duration(ms) })}`];
 }
@@ -70,7 +67,7 @@ async function pendingPage(entry, { acts }) {
 }
 
 const walletChoice = () =>
-	uses().wallet && hasKeyRecovery() && row(linkButton("/wallet", t("lost.wallet")));
+	uses().wallet && row(linkButton("/wallet", t("lost.wallet")));
 
 async function begin() {
 	const passkey = await passkeyChoice();
@@ -174,13 +171,13 @@ export default async function lost(route) {
 	if (isLostLink(route) && !hasAnswered(route)) return lostLinkPage(route);
 	const heading = h("h1", "", t("lost.title"));
 	if (!entry?.replaces || replaced || route.args[0] === "anew")
-		return [heading, noRegister() || insecure() || (await begin())];
+		return [heading, insecure() || (await begin())];
 	if (me) await verifyKeyChange(entry.replaces, entry.account);
 	if (me)
 		return [
 			heading,
 			notice("good", t("lost.done"), " ", await limits()),
-			hasKeyRecovery() && me.guardians.length === 0 && link("/me/guardians", t("guardians.gone")),
+			me.guardians.length === 0 && link("/me/guardians", t("guardians.gone")),
 			backupCard(entry, "/"),
 			row(
 				linkButton("/", t("toStart")),

@@ -1,7 +1,7 @@
 // The Me tab: #/me[/SECTION]. It also has the steps for signing in and choosing the voter.
 import { fill, h } from "../lib/dom.js";
 import { lacksBackup } from "../lib/keyring.js";
-import { hasKeyRecovery, hasRegister, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { tokenPower } from "../lib/token-power.js";
 import { t } from "../lib/words.js";
@@ -36,8 +36,8 @@ function security(entry) {
 	return [
 		passkeyStatus(entry),
 		file && [h("h2", "", t("key.file")), file],
-		session.me && hasRegister() && linkButton("/me/guardians", t("guardians.title")),
-		session.me && hasKeyRecovery() && linkButton("/me/rekey", t("rekey.title")),
+		session.me && linkButton("/me/guardians", t("guardians.title")),
+		session.me && linkButton("/me/rekey", t("rekey.title")),
 		quiet(t("key.public"), " ", h("code", "", entry.account)),
 	];
 }
@@ -48,7 +48,7 @@ function sections(wanted) {
 	const { me, entry } = session;
 	// A token holder's wallet grants each device its own key.
 	const own = !entry?.holder && entry;
-	const member = !tokenPower.parts && hasRegister() && me;
+	const member = !tokenPower.parts && me;
 	return [
 		own && ["device", "device.title", () => deviceOffer(own)],
 		own && ["code", "code.title", () => codeOffer(own, "/me")],

@@ -6,6 +6,7 @@ import { standingIn } from "../lib/agenda.js";
 import { h } from "../lib/dom.js";
 import { failedImport, loadPagePhrases } from "../lib/on-demand.js";
 import { fullLink } from "../lib/route.js";
+import { session } from "../lib/session.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { loadPhrases, rich, t } from "../lib/words.js";
 import { accessNotes } from "../meeting/access.js";
@@ -20,7 +21,7 @@ import { wording } from "../meeting/wording.js";
 import { ballotView } from "../parts/ballot-view.js";
 import { badge, card, link, linkButton, notice, quiet, row, said, stateName } from "../parts/basics.js";
 import { columns } from "../parts/columns.js";
-import { hasMeetings, isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
+import { isInSession, isPending, meetingLine } from "../parts/meeting-card.js";
 import { loadOfficePhrases } from "../parts/office-rules.js";
 import { Refusal } from "../protocol/errors.js";
 
@@ -32,13 +33,13 @@ const NUMBER = /^\d{1,9}$/;
 
 /** @param {Route} route */
 export const live = ({ args, query }) => ({
-	types: args.length && hasMeetings() ? ["meeting", "office", "tally", ...(query.has("screen") ? ["proof"] : [])] : [],
+	types: args.length && session.oneVoteEach ? ["meeting", "office", "tally", ...(query.has("screen") ? ["proof"] : [])] : [],
 	everybody: true,
 	isMeeting: true,
 });
 
 /** @param {Route} route */
-export const firstReads = ({ args: [number] }) => hasMeetings() && NUMBER.test(number) && readMeeting(Number(number));
+export const firstReads = ({ args: [number] }) => session.oneVoteEach && NUMBER.test(number) && readMeeting(Number(number));
 
 /** The items whose voting has opened, latest first. @param {FullMeeting} meeting */
 const openedItems = ({ agenda }) =>
@@ -139,7 +140,7 @@ export default async function meetingPage({ args: [number], query }) {
 	// The bundle of the first file includes the others.
 	await loadPhrases("meeting").catch(failedImport);
 	await Promise.all([loadPagePhrases(), loadOfficePhrases(), loadSealedPhrases()]);
-	if (!hasMeetings())
+	if (!session.oneVoteEach)
 		return [
 			h("h1", "", t("meeting.plan")),
 			notice("info", t("meeting.unavailable"), row(linkButton("/propose", t("propose.title")))),

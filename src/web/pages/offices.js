@@ -1,11 +1,11 @@
 // The offices with their holders. `?define` proposes a new office, and `?define=NAME`
 // new rules for an office.
 import { h } from "../lib/dom.js";
-import { ask, askRows, hasOffices, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { officeCard } from "../offices/card.js";
 import { defineForm, foundForm } from "../offices/propose.js";
-import { card, linkButton, notice, quiet, row } from "../parts/basics.js";
+import { card, linkButton, quiet, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
 
@@ -14,7 +14,7 @@ import { hasPowers, loadOfficePhrases } from "../parts/office-rules.js";
 /** The acts that are searched for a reported death or resignation of a holder. */
 const RECENT_ACTS = 500;
 
-export const live = () => ({ types: hasOffices() ? ["office"] : [], everybody: true });
+export const live = () => ({ types: ["office"], everybody: true });
 
 /** Open nominations come first, and the built-in offices last.
  * @param {import("../protocol/offices.js").Office} office */
@@ -25,7 +25,6 @@ const rank = ({ nominations_end_ms, shortlist_end_ms, office }) =>
 export default async function officesPage({ query }) {
 	await loadOfficePhrases();
 	const heading = h("h1", "", t("offices.title"));
-	if (!hasOffices()) return [heading, notice("info", t("office.upgrade"))];
 	const { offices, founder } = await ask("office.list", { founder: true });
 	const isFounder = Boolean(founder) && founder === session.me?.account;
 	const define = t(isFounder ? "office.found" : "office.define");

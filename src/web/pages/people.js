@@ -1,10 +1,10 @@
 // The People tab: the list, #/people/ACCOUNT, and for registrars #/people/add and #/people/slips.
 import { h } from "../lib/dom.js";
 import { failedImport } from "../lib/on-demand.js";
-import { hasOffices, hasRegister, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { loadPhrases, t, term } from "../lib/words.js";
-import { actsToApprove, heldSeats, noRegister } from "../parts/acts.js";
+import { actsToApprove, heldSeats } from "../parts/acts.js";
 import { link, linkButton, notice, row } from "../parts/basics.js";
 import { gate } from "../parts/gate.js";
 import { addPage } from "../people/add.js";
@@ -18,7 +18,7 @@ export const live = () => ({ types: ["register", "member", "alert"], everybody: 
 
 const related = () =>
 	row(
-		hasOffices() && link("/offices", t("offices.title")),
+		link("/offices", t("offices.title")),
 		uses().council && link("/council", term("kind", "council")),
 		session.me?.registrar && link("/reminders", t("reminders.title")),
 	);
@@ -34,11 +34,11 @@ export default async function people(route) {
 		return [heading, related(), h("p", "", t(route.query.get("show") === "delegates" ? "holder.noDelegation" : "holder.noList"))];
 	if (view === "add" || view === "slips") {
 		if (me?.registrar) return view === "add" ? addPage(roster) : slipsPage(roster, subject);
-		return [heading, noRegister() || gate() || notice("info", t("registrar.only")), me && (await heldSeats(me.account))];
+		return [heading, gate() || notice("info", t("registrar.only")), me && (await heldSeats(me.account))];
 	}
 	if (roster.sender !== "none") followMail(roster);
 	if (view) return profilePage(view, roster);
-	const [approvals, list] = await Promise.all([hasRegister() && actsToApprove(), peopleList(route, roster)]);
+	const [approvals, list] = await Promise.all([actsToApprove(), peopleList(route, roster)]);
 	return [
 		h("div", "row spread", heading, me?.registrar && linkButton("/people/add", t("people.add"), "primary")),
 		related(),

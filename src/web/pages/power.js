@@ -3,7 +3,7 @@ import { h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { loadPagePhrases } from "../lib/on-demand.js";
 import { reload } from "../lib/route.js";
-import { ask, hasDeclinedProxies, send, session } from "../lib/session.js";
+import { ask, send, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { points, power, tokens } from "../lib/units.js";
 import { t, term } from "../lib/words.js";
@@ -113,11 +113,10 @@ const received = (each) =>
 		"div",
 		"stack",
 		split([person(each.principal, each.principal_name), scope(each)], each.amount && tokens(each.amount)),
-		hasDeclinedProxies() &&
-			action("decline", t("power.decline"), async () => {
-				await send({ undelegate: { principal: each.principal } });
-				reload(t("delegate.done"));
-			}),
+		action("decline", t("power.decline"), async () => {
+			await send({ undelegate: { principal: each.principal } });
+			reload(t("delegate.done"));
+		}),
 	);
 
 /** @param {string} account */

@@ -37,7 +37,6 @@ import { proposalEffects } from "../parts/effects.js";
 import { field, form, readText, submit, textarea } from "../parts/form.js";
 import { confirmObstacle, obstacleNotice } from "../parts/forecast.js";
 import { gate } from "../parts/gate.js";
-import { PROTOCOL_MEETINGS } from "../parts/meeting-card.js";
 import { prose, unformatted } from "../parts/prose.js";
 import { embedding, recordOffer } from "../parts/publish.js";
 import { resultAppeal } from "../parts/result-appeal.js";
@@ -65,8 +64,8 @@ export const live = ({ name, args }) => ({
 	types: [
 		"alert",
 		"veto",
-		// A chair can close the vote. Without meetings the type stays too, or the stream would reopen.
-		...(!session.client || session.client.protocol >= PROTOCOL_MEETINGS ? ["meeting"] : []),
+		// A chair can close the vote.
+		"meeting",
 		// A member usually gets the ballot, which shows no tally.
 		...(name === "proposal" && expectedKey() ? [] : ["tally", "proof"]),
 	],

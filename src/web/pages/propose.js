@@ -13,7 +13,7 @@ import { Mistake } from "../lib/mistake.js";
 import { loadCallPhrases, loadPagePhrases } from "../lib/on-demand.js";
 import { checkRecipients } from "../lib/recipients.js";
 import { go } from "../lib/route.js";
-import { ask, askRows, hasElections, parameters, sender, session } from "../lib/session.js";
+import { ask, askRows, parameters, sender, session } from "../lib/session.js";
 import { thresholdWords } from "../lib/subjects.js";
 import { tokenPower } from "../lib/token-power.js";
 import { TYPES, tokens } from "../lib/units.js";
@@ -38,7 +38,6 @@ import { remedyProposal } from "../parts/exposure.js";
 import { forecastProposal, obstacleNotice } from "../parts/forecast.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
-import { orNewer } from "../parts/newer.js";
 import { prose } from "../parts/prose.js";
 import { presentHolders, registrarProposal } from "../parts/registrars.js";
 import { attendanceLine } from "../parts/short-vote.js";
@@ -212,7 +211,7 @@ async function drafts(proposer) {
 	const mine = await askRows("proposal.list", "proposals", { proposer, state: "draft" });
 	return (
 		mine.length > 0 &&
-		card("drafts", t("propose.drafts"), mine.map(orNewer(proposalLink)))
+		card("drafts", t("propose.drafts"), mine.map((each) => proposalLink(each)))
 	);
 }
 
@@ -228,7 +227,7 @@ async function typesFor(rules, account) {
 /** @param {Route} route */
 export default async function propose({ args, query }) {
 	await loadPagePhrases();
-	const purpose = hasElections() && !args[0] ? query.get("election") : null;
+	const purpose = args[0] ? null : query.get("election");
 	const fresh = purpose === null ? "propose.title" : "election.new";
 	const heading = h("h1", "", t(args[0] ? "propose.edit" : fresh));
 	if (!session.me) return [heading, gate()];

@@ -10,7 +10,7 @@ import { ask, findMember, noneIf, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { areSameMarks, loadSealed, proveText, readProposal } from "../lib/voting.js";
 import { language, t } from "../lib/words.js";
-import { enclosureOf } from "../offline/enclosure.js";
+import { readReceiptFile } from "../offline/enclosure.js";
 import { receiptPage } from "../offline/save.js";
 import { ballotLines } from "../parts/ballot.js";
 import {
@@ -24,11 +24,12 @@ import {
 	row,
 } from "../parts/basics.js";
 import { field, form, submit } from "../parts/form.js";
+import { isEncodingError } from "../protocol/bytes.js";
 import { CheckFailed, Refusal } from "../protocol/errors.js";
 import { idsHash } from "../protocol/proposal.js";
 import { isPendingNonce, provenPendingAccount, provenPendingIndex } from "../protocol/pending-key.js";
 import { provenAccount } from "../protocol/proven.js";
-import { castBallots, checkReceipt, decodeTextFile, parseReceiptFile } from "../protocol/receipt.js";
+import { castBallots, checkReceipt } from "../protocol/receipt.js";
 import { voterOf } from "../protocol/tx.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
@@ -268,7 +269,9 @@ function fromFile() {
 				fill(result);
 				if (!chosen) throw new Mistake("form.file", {}, chooser);
 				const bytes = new Uint8Array(await chosen.arrayBuffer());
-				const receipt = await check(bytes).catch(() => null);
+				const receipt = await check(bytes).catch((error) => {
+					if (isEncodingError(error)) throw error;
+				});
 				focusOn(
 					fill(
 						result,
@@ -288,7 +291,7 @@ function fromFile() {
 
 /** @param {Uint8Array} bytes */
 async function check(bytes) {
-	const file = enclosureOf(decodeTextFile(bytes))?.file ?? parseReceiptFile(bytes);
+	const { file } = readReceiptFile(bytes);
 	return {
 		file,
 		proven: await checkReceipt(file, session.client.genesisHash),

@@ -84,7 +84,7 @@ export default async function recover({ args: [old, key, network, proof] }) {
 		rich("act.replace", { name: nameOf(old, member.name) }),
 	);
 	// A thief cannot escape a recovery by changing the key: SPEC members 4.5.
-	if (member.former_key && (!hasKeyRecovery() || (await findMember(key))))
+	if (member.former_key && (await findMember(key)))
 		return [heading, notice("info", t("error.key_replaced"))];
 	if (!me) return [heading, gate()];
 	if (act && (act.state !== "open" || act.approvals.includes(me.account)))

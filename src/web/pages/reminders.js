@@ -7,14 +7,10 @@ import { moment } from "../lib/format.js";
 import { failedImport } from "../lib/on-demand.js";
 import { askRows, noneIf } from "../lib/session.js";
 import { loadPhrases, locale, t, term } from "../lib/words.js";
-import { noRegister } from "../parts/acts.js";
 import { badge, button, card, nameOf, notice, proposalLink, quiet, row, said, split } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
 import { field, select } from "../parts/form.js";
-import { newerRow } from "../parts/newer.js";
 import { readRoster } from "../people/roster.js";
-import { demandKnown } from "../protocol/errors.js";
-import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Listed } from "../desk/listed.js" */
 /** @import { Member, Row } from "../lib/answers.js" */
@@ -49,7 +45,6 @@ async function readAbsentees(votes) {
 		const members = await askRows("member.list", "members", { not_voted: vote.proposal }, MEMBERS_MAX + 1)
 			.catch(noneIf("not_voting"));
 		if (!members) continue;
-		demandKnown(!members.some(isPlaceholder), "a member has an unknown state");
 		counts.set(vote, members.length);
 		for (const member of members) {
 			const listed = people.get(member.invitation ?? "");
@@ -150,11 +145,8 @@ function agendaOptions(votes) {
 export default async function reminders(route) {
 	await loadPhrases("desk").catch(failedImport);
 	const heading = h("h1", "", t("reminders.title"));
-	if (noRegister()) return [heading, noRegister()];
-	const rows = await askRows("proposal.list", "proposals", { state: "voting", ascending: true });
-	const unknown = rows.filter(isPlaceholder).map(newerRow);
-	const votes = rows.filter((vote) => !isPlaceholder(vote));
-	if (!votes.length) return [heading, unknown.length ? unknown : quiet(t("home.none"))];
+	const votes = await askRows("proposal.list", "proposals", { state: "voting", ascending: true });
+	if (!votes.length) return [heading, quiet(t("home.none"))];
 	const options = [
 		["", t("reminders.all")],
 		...agendaOptions(votes),
@@ -167,7 +159,6 @@ export default async function reminders(route) {
 	return [
 		heading,
 		quiet(t("reminders.rule")),
-		unknown,
 		await filtered(route, [field(t("reminders.votes"), choice)], () => report(votes.filter(isChosen))),
 	];
 }

@@ -4,11 +4,11 @@ import { h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { addsUp, countedWith, exact, isConcealed } from "../lib/figures.js";
 import { fullKey } from "../lib/format.js";
-import { ask, askRows, hasRegister, session } from "../lib/session.js";
+import { ask, askRows, session } from "../lib/session.js";
 import { weight } from "../lib/units.js";
 import { loadSealed, readProposal } from "../lib/voting.js";
 import { t } from "../lib/words.js";
-import { CheckFailed, demandKnown } from "../protocol/errors.js";
+import { CheckFailed } from "../protocol/errors.js";
 import {
 	card,
 	choiceBadge,
@@ -26,7 +26,6 @@ import {
 import { countsTable, hiddenLine, spoiledLine, turnoutLine } from "../parts/counts.js";
 import { action } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
-import { isPlaceholder } from "../protocol/newer.js";
 
 /** @import { Proposal } from "../lib/answers.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -39,7 +38,6 @@ async function save(shown) {
 	const elections = definition ? await loadElections() : null;
 	const tally = await ask("tally.get", { proposal });
 	const votes = await askRows("vote.list", "votes", { proposal });
-	demandKnown(!votes.some(isPlaceholder), "a ballot has an unknown choice");
 	const consistent = addsUp(votes, tally);
 	// Until voting ends, ballots can arrive between two requests.
 	if (!consistent && !["draft", "submitted", "voting", "decrypting"].includes(tally.state))
@@ -82,7 +80,7 @@ export default async function voters({ args }) {
 	return [
 		h("h1", "", t("voters.title")),
 		h("p", "", proposalLink(shown)),
-		shown.state === "voting" && hasRegister() && !session.client.token &&
+		shown.state === "voting" && !session.client.token &&
 			link(`/reminders?votes=${shown.proposal}`, t("reminders.title")),
 		shown.snapshot_height !== "0" &&
 			card(

@@ -8,27 +8,18 @@ import { go } from "../lib/route.js";
 import {
 	ask,
 	askRows,
-	hasKeyRecovery,
-	hasRegister,
 	hasTrustedRecovery,
 	session,
 } from "../lib/session.js";
 import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import { badge, isVacancy, link, nameOf, notice, person, quiet, row } from "./basics.js";
 import { tick } from "./form.js";
-import { newerRow } from "./newer.js";
 
 /** @import { Act, AnyAct } from "../lib/answers.js" */
 
 /** @type {Record<string, string>} */
 const TONES = { open: "info", delayed: "warn", done: "good", failed: "bad" };
-
-/** A notice if the protocol version has no membership register, otherwise
- * false. */
-export const noRegister = () =>
-	!hasRegister() && notice("info", t("register.none"));
 
 /** @param {Act} act */
 function titlePhrase(act) {
@@ -78,7 +69,7 @@ export const generalAppealLink = ({ general_appeal }) =>
 
 /** @param {Act} act */
 export const actCard = (act) =>
-	isPlaceholder(act) ? newerRow(act) : h(
+	h(
 		"article",
 		{ id: `act-${act.act}`, class: "card" },
 		actLabels(act),
@@ -90,10 +81,7 @@ export const actCard = (act) =>
 /** The acts that wait for the member as a registrar or a guardian. */
 export async function actsToApprove() {
 	const approver = session.me?.account;
-	const acts =
-		approver && hasRegister()
-			? await askRows("register.acts", "acts", { approver })
-			: [];
+	const acts = approver ? await askRows("register.acts", "acts", { approver }) : [];
 	return (
 		acts.length > 0 &&
 		h(
@@ -153,9 +141,7 @@ export async function recoveryRisks(key) {
 	return [
 		council.members.includes(member.account) &&
 			notice("warn", t("recover.council"), hasTrustedRecovery() && ` ${t("recover.keepsSeat")}`),
-		hasKeyRecovery() &&
-			member.guardians.length > 0 &&
-			notice("info", t("guardians.removal")),
+		member.guardians.length > 0 && notice("info", t("guardians.removal")),
 	];
 }
 

@@ -5,11 +5,10 @@ import { departureOf, shownGround } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
-import { hasKeyRecovery, send, session } from "../lib/session.js";
+import { send, session } from "../lib/session.js";
 import { language, rich, t } from "../lib/words.js";
 import { link, notice, person, quote } from "./basics.js";
 import { action } from "./form.js";
-import { orNewer } from "./newer.js";
 
 /** @import { Act } from "../lib/answers.js" */
 
@@ -27,9 +26,8 @@ const objection = ({ act, wallet, departure }) =>
 		t(departure ? "alarm.deny" : "alarm.object"),
 		async () => {
 			await confirmed(await send({ register_object: { act } }));
-			const stopped = hasKeyRecovery() ? "alarm.objectedForNow" : "alarm.objected";
 			if (departure) reload(t("alarm.denied"));
-			else reload(t(wallet ? "alarm.walletStopped" : stopped));
+			else reload(t(wallet ? "alarm.walletStopped" : "alarm.objectedForNow"));
 		},
 		"danger",
 	);
@@ -85,9 +83,7 @@ export function showAlarms() {
 	shown = now;
 	fill(
 		byId("alarms"),
-		me?.acts.map(
-			orNewer((act) => (act.kind === "replace" ? replacement : exclusion)(act)),
-		),
+		me?.acts.map((act) => (act.kind === "replace" ? replacement : exclusion)(act)),
 		me?.ended_roles?.map(({ role, account, name }) =>
 			notice(
 				"warn ended-role",

@@ -30,7 +30,7 @@ function statusNotice({ status, cause, unproven, unordered }) {
 	return notice(
 		status === "unknown" ? "warn" : "bad",
 		h("strong", "", t(`status.${status === "unknown" ? status : "not-counted"}`)),
-		cause !== "large-vote" && h("p", "", t(`status.${cause}`)),
+		h("p", "", t(`status.${cause}`)),
 	);
 }
 

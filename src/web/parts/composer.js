@@ -9,7 +9,7 @@ import { fill, focusOn, h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { LEAD_BYTES, joinLead, splitLead } from "../lib/lead.js";
 import { Mistake } from "../lib/mistake.js";
-import { hasHiddenVotes, hasRegister, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isTypeUsed, passingRules } from "../lib/subjects.js";
 import { t, term } from "../lib/words.js";
@@ -32,7 +32,7 @@ import { attendanceLine, SHORT_VOTE_MS } from "./short-vote.js";
 const HOUR_MS = 3_600_000;
 const TITLE_BYTES = 200;
 const ADDRESS_BYTES = 2000;
-const textBytes = () => (hasRegister() ? 256 : 16) * 1024;
+const TEXT_BYTES = 256 * 1024;
 
 /** Splits a draft's text into summary, body and link, but only as far as
  * joining them again reproduces it exactly. */
@@ -86,7 +86,7 @@ export class Composer extends HTMLElement {
 			ends: localInput(draft?.ends_ms),
 		};
 		const chosen = draft && (draft.privacy ?? "public");
-		this.mode = hasHiddenVotes() ? new ModeField([], { chosen }) : null;
+		this.mode = new ModeField([], { chosen });
 		this.offerTypes(context.template?.type);
 		for (const [name, control] of Object.entries(this.fields))
 			control.value = before[name] ?? "";
@@ -147,10 +147,10 @@ export class Composer extends HTMLElement {
 			field(t("propose.heading"), title),
 			!isTextFolded && text,
 			field(t("subject"), type, this.usual),
-			this.mode?.element,
+			this.mode.element,
 			this.election ?? [h("h2", "", t("propose.actions")), this.actions, this.adders],
 			!this.election && this.context.chains.length > 0 && importField(this.actions),
-			hasRegister() && dates,
+			dates,
 			more,
 		);
 	}
@@ -188,7 +188,7 @@ export class Composer extends HTMLElement {
 	}
 
 	isNewPoll() {
-		return hasRegister() && !this.draft && this.election?.purpose === "choice";
+		return !this.draft && this.election?.purpose === "choice";
 	}
 
 	/** Three days are the shortest period that needs no attendance. The further hours leave time to fill in the form. */
@@ -215,7 +215,7 @@ export class Composer extends HTMLElement {
 	showMode(actions) {
 		const { election, context, fields } = this;
 		const isSecretByDefault = election && !isPoll(election.purpose, actions);
-		this.mode?.permit(permittedModes(context.rules, fields.type.value, election?.purpose === "office", isSecretByDefault ?? false));
+		this.mode.permit(permittedModes(context.rules, fields.type.value, election?.purpose === "office", isSecretByDefault ?? false));
 	}
 
 	/** The usual dates apply only while both date fields are empty. */
@@ -285,7 +285,7 @@ export class Composer extends HTMLElement {
 			.filter(Boolean)
 			.reduce(
 				(left, part) => left - utf8(`${part}\n\n`).length,
-				textBytes(),
+				TEXT_BYTES,
 			);
 		const rest = readText(this.fields.description, room);
 		return joinDiscussion(joinLead(lead, rest), address);
@@ -301,7 +301,7 @@ export class Composer extends HTMLElement {
 			actions: /** @type {Action[]} */ ((this.election ?? this.actions).read()),
 		};
 		this.showMode(written.actions);
-		return { ...written, ...this.mode?.read(written.actions) };
+		return { ...written, ...this.mode.read(written.actions) };
 	}
 }
 customElements.define("gov-composer", Composer);

@@ -14,7 +14,7 @@ import {
 } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { parseWithUnit } from "../lib/parameter-input.js";
-import { hasChainRepairs, hasHiddenVotes, hasRegister, hasTreasuryCalls, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { isRuleUsed, isTypeUsed } from "../lib/subjects.js";
 import { MECHANISMS, parameterName, parameterValue, SHARE_UNSET } from "../lib/units.js";
@@ -77,18 +77,18 @@ export const kindsFor = ({ chains, everything = false }) =>
 		(kind) =>
 			({
 				reputation: !session.oneVoteEach && !session.client.token,
-				registrars: hasRegister() && !session.client.token && (everything || uses().register),
+				registrars: !session.client.token && (everything || uses().register),
 				council: everything || uses().council,
 				override: everything || uses().council,
 				validators: everything || isTypeUsed("technical"),
 				upgrade: everything || isTypeUsed("technical"),
-				trustees: hasHiddenVotes() && (everything || isTypeUsed("technical")),
+				trustees: everything || isTypeUsed("technical"),
 				transfer: chains.length > 0,
-				"treasury-call": chains.length > 0 && hasTreasuryCalls(),
+				"treasury-call": chains.length > 0,
 				imported: false,
 				call: chains.length > 0,
-				reconcile: chains.length > 0 && hasChainRepairs(),
-				"close-chain": chains.length > 0 && hasChainRepairs(),
+				reconcile: chains.length > 0,
+				"close-chain": chains.length > 0,
 			})[kind] ?? true,
 	);
 

@@ -1,6 +1,6 @@
 // The warning for a network that lacks the rules of authority, and the proposal that adds them.
 import { h } from "../lib/dom.js";
-import { ask, noneIf, session } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
@@ -11,7 +11,7 @@ let isSettled = false;
 
 async function readExposure() {
 	if (isSettled || (!session.oneVoteEach && session.client.protocol >= PROTOCOL_REQUIRED_THRESHOLDS)) return null;
-	const found = await ask("exposure.get").catch(noneIf("unknown_method"));
+	const found = await ask("exposure.get");
 	isSettled = !found?.needs_upgrade && !found?.needs_protection;
 	return isSettled ? null : found;
 }

@@ -3,7 +3,6 @@ import { h } from "../lib/dom.js";
 import { ask, askRows, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { badge, card, isVacancy, linkButton, split } from "./basics.js";
-import { hasMeetings } from "./meeting-card.js";
 
 /** @import { Office } from "../protocol/offices.js" */
 
@@ -37,7 +36,7 @@ async function readSteps(offices) {
 /** Returns null for other members, after the founding period, and when all steps are done. */
 export async function firstSteps() {
 	const { me } = session;
-	if (!me?.registrar || !hasMeetings()) return null;
+	if (!me?.registrar || !session.oneVoteEach) return null;
 	const { offices, founder } = await ask("office.list", { founder: true });
 	if (founder !== me.account) return null;
 	const steps = await readSteps(offices);

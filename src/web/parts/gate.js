@@ -1,7 +1,7 @@
 // Notices that explain why a visitor cannot sign, or could lose the ability to sign.
 import { h } from "../lib/dom.js";
 import { lacksBackup } from "../lib/keyring.js";
-import { hasElectorates, hasRegister, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { depositName, recall } from "../lib/storage.js";
 import { tokenPower } from "../lib/token-power.js";
@@ -20,10 +20,6 @@ export function backupReminder() {
 	return notice("info", t(entry.passkey ? "passkey.unsaved" : "key.unsaved"), link("/me/keep", t("code.title")));
 }
 
-/** The phrase about what a replaced key can still do. */
-export const replacedKey = () =>
-	hasElectorates() ? "gate.replacedMostly" : "gate.replaced";
-
 const hasStartedDeposit = () =>
 	session.entry && recall(depositName(session.client.genesisHash, session.entry.account));
 
@@ -39,7 +35,7 @@ export function gate() {
 			row(linkButton("/lost", t("lost.request"))),
 		);
 	const back = new URLSearchParams({ back: location.hash.slice(1) });
-	const why = session.replaced ? replacedKey() : "gate.unknown";
+	const why = session.replaced ? "gate.replacedMostly" : "gate.unknown";
 	const offersWallet = uses().wallet && !session.replaced;
 	if (offersWallet && hasStartedDeposit())
 		return notice("info", t("gate.depositing"), row(linkButton("/wallet", t("wallet.title"))));
@@ -49,7 +45,7 @@ export function gate() {
 		row(
 			offersWallet && linkButton("/wallet", t("deposit.title"), "primary"),
 			linkButton(`/me/sign-in?${back}`, t("signIn")),
-			hasRegister() && linkButton("/lost", t("lost.title")),
+			linkButton("/lost", t("lost.title")),
 		),
 	);
 }

@@ -4,6 +4,7 @@ import { fill, h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
 import { ListError } from "../lib/sheet.js";
 import { rich } from "../lib/words.js";
+import { decodeTextFile } from "../protocol/bytes.js";
 import { notice, said } from "./basics.js";
 import { field } from "./form.js";
 import { problem } from "./problem.js";
@@ -38,17 +39,14 @@ export const noteList = (tone, notes) => notes.length > 0 && notice(tone, senten
 export const listProblem = (error) =>
 	error instanceof ListError ? noteList("bad", [error.note]) : problem(error);
 
-/** Decodes UTF-8, or UTF-16 with a byte order mark. A code page is never guessed.
- * @param {File} file @param {boolean} canPaste whether the form also takes pasted cells */
+/** @param {File} file @param {boolean} canPaste whether the form also takes pasted cells */
 export async function textOf(file, canPaste = false) {
 	if (canPaste && WORKBOOKS.includes(`${new Uint8Array(await file.slice(0, 4).arrayBuffer())}`))
 		throw new Mistake("list.workbook");
 	if (file.size > LIST_SIZE_MAX) throw new Mistake("list.tooLarge");
-	const bytes = new Uint8Array(await file.arrayBuffer());
-	const mark = `${bytes.subarray(0, 2)}`;
-	const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[mark];
-	const text = new TextDecoder(encoding).decode(bytes);
-	if (text.includes("\0") || text.includes("\ufffd")) throw new Mistake("list.encoding");
+	const text = decodeTextFile(new Uint8Array(await file.arrayBuffer()));
+	// Another program has already misread the file.
+	if (text.includes("\ufffd")) throw new Mistake("error.encoding");
 	return text;
 }
 

@@ -3,27 +3,14 @@ import { focusOn, h } from "../lib/dom.js";
 import { ask } from "../lib/session.js";
 import { noteVisit } from "../lib/visit.js";
 import { t } from "../lib/words.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import { quiet } from "./basics.js";
 import { action } from "./form.js";
-import { newerRow } from "./newer.js";
 
 /** @import { Answers } from "../lib/answers.js" */
 
 const ROWS_SHOWN = 25;
 /** After this many calls, a list shows the rows that it has, to limit the delay. */
 const CALLS_TO_FILL = 5;
-
-/** Keeps placeholders away from `draw`, and in their positions.
- * @param {any} page @param {(page: any) => (HTMLElement | false)[]} draw */
-function drawPage(page, draw) {
-	for (const [field, rows] of Object.entries(page))
-		if (Array.isArray(rows) && rows.some(isPlaceholder))
-			return rows.flatMap((row) =>
-				isPlaceholder(row) ? newerRow(row) : draw({ ...page, [field]: [row] }),
-			);
-	return draw(page);
-}
 
 /**
  * Lists the results of a paginated RPC method, with a "Show more" button.
@@ -48,7 +35,7 @@ export async function pagedList(method, params, draw, empty, style = "stack") {
 		for (let calls = 0; !rows.length || (missing > 0 && calls < CALLS_TO_FILL); calls++) {
 			const limit = missing > 0 ? missing : size;
 			const page = await ask(method, { ...params, limit, cursor: position });
-			const drawn = drawPage(page, draw);
+			const drawn = draw(page);
 			missing -= drawn.length;
 			rows.push(...drawn.flatMap((each) => each || []));
 			position = /** @type {{cursor?: string}} */ (page).cursor;

@@ -2,7 +2,7 @@
 import { h, withoutOverrides } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { withLinks } from "../lib/links.js";
-import { ask, askRows, session } from "../lib/session.js";
+import { ask, askRows, hasMeetingTerms, session } from "../lib/session.js";
 import { t, term } from "../lib/words.js";
 import { badge, link, linkButton, row, said } from "./basics.js";
 
@@ -10,14 +10,7 @@ import { badge, link, linkButton, row, said } from "./basics.js";
 /** @import { Meeting } from "../protocol/meetings.js" */
 /** @import { Office, Seat } from "../protocol/offices.js" */
 
-export const PROTOCOL_MEETINGS = 11;
-const PROTOCOL_MEETING_TERMS = 12;
 const MEETINGS_SEARCHED = 100;
-
-export const hasMeetings = () => session.oneVoteEach && session.client.protocol >= PROTOCOL_MEETINGS;
-
-/** Whether a meeting can elect a named office at any time, and amend its resolutions. */
-export const hasMeetingTerms = () => session.client.protocol >= PROTOCOL_MEETING_TERMS;
 
 /** Whether the holder of a seat cannot stand, because the pending election does not fill that seat.
  * @param {Seat | undefined} seat @param {Office} office @param {Proposal} election */
@@ -27,7 +20,7 @@ export function keepsSeat(seat, office, { meeting, election, voting_start_ms }) 
 }
 
 export async function isConvener() {
-	if (!hasMeetings() || !session.me) return false;
+	if (!session.oneVoteEach || !session.me) return false;
 	const { conveners } = await ask("meeting.list", { limit: 1 });
 	return conveners.some(({ account }) => account === session.me?.account);
 }
@@ -54,7 +47,7 @@ export const meetingLine = (meeting) =>
 /** The cards of the pending meetings, the card of the last ended meeting, the pending meetings' items,
  * and whether a plan awaits the member's approval. */
 export async function meetingCards() {
-	const all = hasMeetings() ? await askRows("meeting.list", "meetings", {}, MEETINGS_SEARCHED) : [];
+	const all = session.oneVoteEach ? await askRows("meeting.list", "meetings", {}, MEETINGS_SEARCHED) : [];
 	all.sort((a, b) => Number(a.starts_ms) - Number(b.starts_ms));
 	const pending = all.filter(isPending);
 	const unapproved = pending.filter(({ state, positions }) =>

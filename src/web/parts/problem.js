@@ -2,10 +2,11 @@
 import { access } from "../lib/access.js";
 import { h } from "../lib/dom.js";
 import { Mistake } from "../lib/mistake.js";
-import { session } from "../lib/session.js";
+import { hasNewestRules, session } from "../lib/session.js";
 import { remember } from "../lib/storage.js";
 import { moveToSuccessor, successorClaim } from "../lib/successor.js";
 import { t, term } from "../lib/words.js";
+import { isEncodingError } from "../protocol/bytes.js";
 import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
 import { button, fold, linkButton, notice, row } from "./basics.js";
 
@@ -43,6 +44,15 @@ const LIKE = {
 export const explain = (name) =>
 	term("error", LIKE[name] ?? name, t("error.other"));
 
+/** The errors with which the ledger refuses a feature of a later protocol version. */
+const LACKING_FEATURE = ["malformed", "too_large", "action_not_allowed", "parameter_out_of_bounds"];
+
+/** The way from a feature that the network lacks to the upgrade. */
+export const upgradeOffer = () => [h("p", "", t("exposure.older")), row(linkButton("/propose?remedy", t("exposure.upgrade")))];
+
+/** @param {string} name of an error that the node has reported */
+export const upgradeAdvice = (name) => LACKING_FEATURE.includes(name) && session.client && !hasNewestRules() && upgradeOffer();
+
 /** @param {unknown} error */
 export function problem(error) {
 	if (error instanceof Mistake) return notice("bad mistake", error.message);
@@ -67,8 +77,9 @@ export function problem(error) {
 			),
 			details,
 		);
+	if (isEncodingError(error)) return notice("bad mistake", t("error.encoding"));
 	const isPruned = error instanceof Refusal && error.searchedFrom;
-	return notice("bad", h("p", "", explain(isPruned ? "pruned" : name)), details);
+	return notice("bad", h("p", "", explain(isPruned ? "pruned" : name)), Object(error).status && upgradeAdvice(name), details);
 }
 
 async function trustAnew() {

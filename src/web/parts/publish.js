@@ -3,9 +3,8 @@
 import { access } from "../lib/access.js";
 import { download, h } from "../lib/dom.js";
 import { failedImport } from "../lib/on-demand.js";
-import { session } from "../lib/session.js";
+import { hasClosedVotes, session } from "../lib/session.js";
 import { language, t } from "../lib/words.js";
-import { PROTOCOL_CLOSED_VOTES } from "../protocol/proposal.js";
 import { fold, quiet } from "./basics.js";
 import { action, field, textarea } from "./form.js";
 
@@ -59,7 +58,7 @@ async function saveRecord(shown) {
 
 /** @param {Proposal} shown one whose voting has opened */
 export const recordOffer = (shown) =>
-	session.client.protocol >= PROTOCOL_CLOSED_VOTES &&
+	hasClosedVotes() &&
 	(["voting", "decrypting", "counting"].includes(shown.state)
 		? quiet(t("record.later"))
 		: action("record", t("record.save"), () => saveRecord(shown)));

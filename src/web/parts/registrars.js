@@ -1,5 +1,5 @@
 // The present registrars and council, with which a proposal about them begins, because its list replaces theirs.
-import { ask, findMember, hasRegister, session } from "../lib/session.js";
+import { ask, findMember, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
 import { isVacancy } from "./basics.js";
@@ -18,7 +18,7 @@ async function currentHolders({ members: seats, threshold, threshold_delayed }) 
 /** The holders by the kind of action that replaces them. @returns {Promise<Record<string, Holders | undefined>>} */
 export async function presentHolders() {
 	const [registrars, council] = await Promise.all([
-		hasRegister() && !session.client.token ? ask("registrars.get").then(currentHolders) : undefined,
+		session.client.token ? undefined : ask("registrars.get").then(currentHolders),
 		uses().council ? ask("council.get").then(currentHolders) : undefined,
 	]);
 	return { registrars, council };

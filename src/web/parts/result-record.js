@@ -5,14 +5,13 @@ import { fill, h } from "../lib/dom.js";
 import { definitionOf, loadElections, withElection } from "../lib/elections.js";
 import { choicesOf, countsHeads, isConcealed, misses, readable } from "../lib/figures.js";
 import { decimal, moment } from "../lib/format.js";
-import { session } from "../lib/session.js";
+import { hasClosedVotes, session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { UNDECIDED } from "../lib/units.js";
 import { loadSealedPhrases, readProposal } from "../lib/voting.js";
 import { t, term } from "../lib/words.js";
 import { CheckFailed } from "../protocol/errors.js";
 import { provenProposal } from "../protocol/proven.js";
-import { PROTOCOL_CLOSED_VOTES } from "../protocol/proposal.js";
 import { choiceName, facts, notice, quiet, said, shownState, split, stateName } from "./basics.js";
 import { countsTable, countsUnit, hiddenLine, recentLine, spoiledLine, turnoutLine } from "./counts.js";
 import { proposalEffects } from "./effects.js";
@@ -126,13 +125,13 @@ function signatureOffer(shown) {
 		fill(result, (await verifyRecord(shown)).notices);
 		result.toggleAttribute("data-touched", true);
 	});
-	return session.client.protocol >= PROTOCOL_CLOSED_VOTES && [offer, result];
+	return hasClosedVotes() && [offer, result];
 }
 
 /** @param {Proposal} shown @param {{height: bigint, time_ms: number}} checkpoint */
 function evidence(shown, { height, time_ms }) {
 	const { proposal, id, tally } = shown;
-	const { genesisHash, protocol } = session.client;
+	const { genesisHash } = session.client;
 	const online = `bcai-gov ${tally.election ? "election" : "proposal"} show ${proposal} --node ${location.origin}${BASE} --genesis-hash ${genesisHash}`;
 	const weights = choicesOf(tally).map((each) => `${each} ${tally.choices[each].weight}`);
 	return h(
@@ -144,10 +143,7 @@ function evidence(shown, { height, time_ms }) {
 			[t("minutes.id"), h("code", "", id)],
 			[t("minutes.exact"), !countsHeads(tally) && h("code", "", weights.join(", "))],
 			[t("minutes.online"), h("code", "", online)],
-			[
-				t("minutes.offline"),
-				protocol >= PROTOCOL_CLOSED_VOTES && h("code", "", recountCommand(proposal)),
-			],
+			[t("minutes.offline"), hasClosedVotes() && h("code", "", recountCommand(proposal))],
 		),
 		signatureOffer(shown),
 		recordOffer(shown),

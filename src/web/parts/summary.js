@@ -2,11 +2,10 @@
 import { keptBallots, votingKeys, WATCH_MS } from "../lib/cast-ballots.js";
 import { h } from "../lib/dom.js";
 import { earlier, moment, timeLeft } from "../lib/format.js";
-import { hasElectorates, session } from "../lib/session.js";
+import { session } from "../lib/session.js";
 import { tokenPower } from "../lib/token-power.js";
 import { power, tokens } from "../lib/units.js";
 import { rich, t, term } from "../lib/words.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import {
 	badge,
 	choiceBadge,
@@ -24,7 +23,6 @@ import {
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
 import { ListTally } from "./list-tally.js";
-import { newerRow } from "./newer.js";
 import { reviewLine } from "./review-line.js";
 import { WinnersCheck } from "./winners-check.js";
 
@@ -185,8 +183,6 @@ export function obstacle(why) {
 				time: moment(why.until_ms),
 			})}`,
 		);
-	if (why?.why === "excluded" && hasElectorates())
-		return notice("warn", t("why.excludedMostly"));
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 
@@ -271,7 +267,7 @@ function winnersLine(about) {
 
 /** @param {Row} about @param {"h2" | "h3"} heading */
 export const summary = (about, heading = "h3") =>
-	isPlaceholder(about) ? newerRow(about) : h(
+	h(
 		"article",
 		{ id: `proposal-${about.proposal}`, class: "card" },
 		labels(about),
@@ -293,12 +289,11 @@ export const isChaired = ({ proposal, state, tally }, items) =>
  * @param {(Row | Standing)[]} votes @param {Set<number>} [items] those of the pending meetings */
 export const agendaRows = (votes, items) =>
 	votes.map((about, i) => {
-		if (isPlaceholder(about)) return newerRow(about);
 		const isOpen = ["submitted", "voting"].includes(about.state);
 		const above = votes[i - 1];
 		const inMeeting = isChaired(about, items);
 		const isNewDate =
-			!above || isPlaceholder(above) || inMeeting || isChaired(above, items) || deadlineKey(about) !== deadlineKey(above);
+			!above || inMeeting || isChaired(above, items) || deadlineKey(about) !== deadlineKey(above);
 		return h(
 			"article",
 			{ id: `proposal-${about.proposal}` },

@@ -26,8 +26,7 @@ const delayOf = (rules) => ({ delay: duration(rules["register.replace_delay_ms"]
 /** @param {Holder} mine @param {Wallet} wallet */
 function linkForm(mine, wallet) {
 	const isLinked = mine.address === wallet.address;
-	if (isLinked && !hasKeyRecovery()) return null;
-	const recovery = hasKeyRecovery() && !(isLinked && mine.recovery);
+	const recovery = isLinked ? !mine.recovery : hasKeyRecovery();
 	const toggle = recovery ? "wallet.allow" : "wallet.forbid";
 	return action(
 		"wallet-link",
@@ -56,7 +55,7 @@ export const linkCard = ({ mine, wallet, other, rules }) =>
 			? notice("good", t("wallet.recoveryOn"))
 			: notice("warn", t("wallet.recoveryOff")),
 		mine.recovery && walletLimitNotice(mine.former_keys.length),
-		hasKeyRecovery() && quiet(t("wallet.linkWhy", delayOf(rules))),
+		quiet(t("wallet.linkWhy", delayOf(rules))),
 		wallet && !other && linkForm(mine, wallet),
 	);
 

@@ -7,7 +7,7 @@ import { h } from "../lib/dom.js";
 import { duration } from "../lib/format.js";
 import { Mistake } from "../lib/mistake.js";
 import { fullLink, reload } from "../lib/route.js";
-import { ask, askRows, hasListVotes, hasRegister, parameters, send, session } from "../lib/session.js";
+import { ask, askRows, hasListVotes, parameters, send, session } from "../lib/session.js";
 import { nameSuffix } from "../lib/suggested-name.js";
 import { forgetUnsent } from "../lib/unsent.js";
 import { t } from "../lib/words.js";
@@ -23,7 +23,6 @@ import { unlockDesk } from "./roster.js";
 
 /** @import { Entry } from "./directory.js" */
 
-const PROTOCOL_NAME_REMOVAL = 11;
 /** Short, because a reference needs no more and an accusation should not fit. */
 const REFERENCE_BYTES = 200;
 
@@ -92,7 +91,7 @@ async function removeName({ account, name, row }) {
 
 /** @param {Entry} entry */
 const nameRemoval = (entry) =>
-	(entry.name ? session.client.protocol >= PROTOCOL_NAME_REMOVAL : entry.contact) &&
+	(entry.name || entry.contact) &&
 	fold(
 		t("people.removeName"),
 		quiet(t("people.removeHint")),
@@ -103,7 +102,7 @@ const nameRemoval = (entry) =>
 export async function personActions(entry, roster) {
 	const { me } = session;
 	const { account, state } = entry;
-	if (!me || !hasRegister()) return [];
+	if (!me) return [];
 	const address = me.registrar && state === "member" && !roster.isLocked && !roster.failure && contactForm(entry);
 	if (account === me.account) return [address];
 	if (WAITING.includes(state)) return me.registrar ? invitationActions(entry, roster) : [];

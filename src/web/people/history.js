@@ -2,10 +2,10 @@
 import { h } from "../lib/dom.js";
 import { duration, moment } from "../lib/format.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
-import { ask, askRows, hasElectorates, hasRegister, parameters, session } from "../lib/session.js";
+import { ask, askRows, parameters, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { t } from "../lib/words.js";
-import { actCard, heldSeats, noRegister } from "../parts/acts.js";
+import { actCard, heldSeats } from "../parts/acts.js";
 import { card, fold, notice, people, quiet } from "../parts/basics.js";
 import { pagedList } from "../parts/list.js";
 import { appealForm } from "../pages/act.js";
@@ -43,12 +43,11 @@ const generalAppeal = async () =>
 
 /** @param {(names: string) => boolean} fits */
 export async function historyList(fits) {
-	if (!hasRegister()) return h("div", "", noRegister());
 	const { members, members_names, threshold } = await ask("registrars.get");
 	return h(
 		"div",
 		"stack",
-		hasElectorates() && (await growthWarning()),
+		await growthWarning(),
 		uses().register &&
 			card(
 				"registrars",

@@ -3,7 +3,7 @@
 import { fill, focusOn, h } from "../lib/dom.js";
 import { foldText } from "../lib/fold.js";
 import { nameQuery } from "../lib/member-search.js";
-import { ask, hasOffices, session } from "../lib/session.js";
+import { ask, session } from "../lib/session.js";
 import { uses } from "../lib/site.js";
 import { noteVisit } from "../lib/visit.js";
 import { locale, t, term } from "../lib/words.js";
@@ -11,9 +11,7 @@ import { badge, button, link, quiet, row, said } from "../parts/basics.js";
 import { filtered } from "../parts/filter.js";
 import { field, input, select } from "../parts/form.js";
 import { pagedList } from "../parts/list.js";
-import { orNewer } from "../parts/newer.js";
 import { problem } from "../parts/problem.js";
-import { isPlaceholder } from "../protocol/newer.js";
 import { personActions } from "./actions.js";
 import { shareAddresses } from "./addresses.js";
 import { delegateList } from "./delegates.js";
@@ -44,9 +42,7 @@ const groupOf = (query) =>
 
 /** The names of each account's offices. */
 export async function readRoles() {
-	const offices = hasOffices()
-		? (await ask("office.list")).offices
-		: [{ office: "registrars", holders: (await ask("registrars.get")).members.map((account) => ({ account })) }];
+	const { offices } = await ask("office.list");
 	/** @type {Map<string | null, string[]>} */
 	const roles = new Map();
 	const titles = new Map([["registrars", t("member.registrar")], ["council", term("kind", "council")]]);
@@ -155,7 +151,7 @@ function controls(query) {
 export async function peopleList(route, roster) {
 	const roles = await readRoles();
 	const head = h("div", { id: "people-summary", class: "stack", "data-merge": true });
-	const draw = orNewer((/** @type {Entry} */ entry) => line(entry, roster, roles.get(entry.account)));
+	const draw = (/** @type {Entry} */ entry) => line(entry, roster, roles.get(entry.account));
 	/** @type {ReturnType<typeof searchIndex> | undefined} */
 	let index;
 	async function load() {
@@ -177,8 +173,7 @@ export async function peopleList(route, roster) {
 				withContacts(members, roster).map((entry) =>
 					(group === "everybody" ? !FORMER.includes(entry.state) : Boolean(belongs(entry))) && hasName(entry.label) && draw(entry)),
 			t("nothingFound"), "card lines");
-		const found = index.filter(({ entry, text }) =>
-			isPlaceholder(entry) || (belongs(entry) && (fits(text) || entry.account === words[0])));
+		const found = index.filter(({ entry, text }) => belongs(entry) && (fits(text) || entry.account === words[0]));
 		return rows(found.map(({ entry }) => entry), draw, `people ${query}`);
 	}
 	if (session.voters <= SMALL || hasKeptMembers()) await load();

@@ -11,7 +11,6 @@ import { nameSuffix } from "../lib/suggested-name.js";
 import { t } from "../lib/words.js";
 import { quiet } from "../parts/basics.js";
 import { action } from "../parts/form.js";
-import { hasMeetings } from "../parts/meeting-card.js";
 import { provenRegisterAct } from "../protocol/proven.js";
 import { isMailed, mailRequest } from "./addresses.js";
 import { forgetMembers, isUsable, readDirectory } from "./directory.js";
@@ -47,7 +46,7 @@ export const isInEffect = async ({ account }) => Boolean(await findMember(accoun
 /** The end of the last announced meeting through which a new link would work, or now. */
 async function neededUntil() {
 	const now = session.client.now();
-	const meetings = hasMeetings() ? await askRows("meeting.list", "meetings", { state: "announced" }) : [];
+	const meetings = session.oneVoteEach ? await askRows("meeting.list", "meetings", { state: "announced" }) : [];
 	const limit = now + Number((await parameters())["invitation.expiry_ms"].value);
 	return Math.max(now, ...meetings.map(({ ends_ms }) => Number(ends_ms)).filter((ms) => ms < limit));
 }

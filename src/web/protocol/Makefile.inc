@@ -34,7 +34,6 @@ WEB_FILES += \
 	src/web/protocol/minutes.js \
 	src/web/protocol/network.js \
 	src/web/protocol/conditions.js \
-	src/web/protocol/newer.js \
 	src/web/protocol/nonce.js \
 	src/web/protocol/offices.js \
 	src/web/protocol/own-writes.js \

@@ -23,8 +23,6 @@ export const ACTIONS_MAX = 16;
 export const CHAIN_ACTIONS_MAX = 64;
 export const CALL_BYTES = 8192;
 export const SIGNATURE_BYTES = 1024;
-/** The version with treasury calls, signatures and CHAIN_ACTIONS_MAX. */
-export const PROTOCOL_TREASURY_CALLS = 11;
 const SEATS_MAX = 32;
 export const TRUSTEES_MAX = 7;
 // Flags that the layout adds to the type number of a call.
@@ -199,7 +197,7 @@ const FIELDS = {
 	"treasury-call": CALL,
 	"appeal-result": { proposal: u32 },
 };
-export const ACTION_KINDS = Object.keys(FIELDS);
+const ACTION_KINDS = Object.keys(FIELDS);
 export const officeRules = pb.inOrder(FIELDS.office);
 const NESTED = "an option cannot contain an election";
 

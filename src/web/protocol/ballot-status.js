@@ -20,7 +20,7 @@ import { fetchSignatures, hasContents, SignatureCheck } from "./vote-signatures.
  * @property {"counted" | "replaced" | "not-counted" | "unknown"} status Until the vote has
  *   ended, `counted` means that the ballot is the one to be counted.
  * @property {"missing" | "other-ballot" | "other-vote" | "no-result" | "old-checkpoint" |
- *   "old-key" | "large-vote"} [cause]
+ *   "old-key"} [cause]
  * @property {boolean} [unproven] With `replaced`: no signature proves the later ballot.
  * @property {boolean} [unordered] With `unproven`: the counted ballot is signed, but is older unless it follows a restore.
  */
@@ -61,13 +61,11 @@ export const latestReader = async (client) => new SharedReader(client, (await cl
 /** The proven records of one vote, for the ballots that one key signed. */
 export class VoteBallots {
 	/** @param {Client} client @param {number} number @param {string} account @param {SharedReader} state */
-	constructor(client, number, account, state, downloadMax = Infinity) {
+	constructor(client, number, account, state) {
 		this.client = client;
 		this.number = number;
 		this.account = account;
 		this.state = state;
-		this.downloadMax = downloadMax;
-		this.isTooLarge = false;
 		/** @type {ProposalRecord | null} */
 		this.vote = null;
 		/** @type {ReturnType<typeof decodeClosed> | null} */
@@ -109,9 +107,8 @@ export class VoteBallots {
 		const open = this.closed ? [] : await this.readVote(voters.map((voter) => recordKey("B", this.number, voter)));
 		const { closed } = this;
 		const records = closed ?
-			await checking("record", () => readClosedBallots(this.client, this.number, closed, voters, this.downloadMax)) : open;
-		this.isTooLarge = !records;
-		this.held = new Map(records?.map((record, i) => [voters[i], record && decodeBallot(record)]));
+			await checking("record", () => readClosedBallots(this.client, this.number, closed, voters)) : open;
+		this.held = new Map(records.map((record, i) => [voters[i], record && decodeBallot(record)]));
 		return this;
 	}
 
@@ -150,8 +147,6 @@ export class VoteBallots {
 			return { status: "not-counted", cause: "other-vote" };
 		if (hasNoResult(vote))
 			return { status: "not-counted", cause: "no-result" };
-		if (this.isTooLarge)
-			return { status: "unknown", cause: "large-vote" };
 		if (held && isSame(cast, held))
 			return { status: "counted" };
 		// The ledger keeps only a token holder's latest keys, and no pending key that was stopped.
@@ -172,14 +167,13 @@ export class VoteBallots {
  * ended, and `time_ms` is the time of the proof.
  * @param {Client} client
  * @param {CastBallot[]} ballots From `castBallots`.
- * @param {number} [downloadMax] On a node without `state.ballots`, an ended vote with more ballots gives `unknown`.
  */
-export async function ballotStatuses(client, ballots, downloadMax) {
+export async function ballotStatuses(client, ballots) {
 	/** @type {Record<number, VoteBallots>} */
 	const votes = {};
 	const state = await latestReader(client);
 	for (const { proposal, account } of ballots)
-		votes[proposal] ??= await new VoteBallots(client, proposal, account, state, downloadMax)
+		votes[proposal] ??= await new VoteBallots(client, proposal, account, state)
 			.check(ballots.filter((each) => each.proposal === proposal));
 	return ballots.map((cast) => {
 		const vote = votes[cast.proposal];

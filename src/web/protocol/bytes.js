@@ -40,6 +40,25 @@ export function fromUtf8(bytes) {
 	}
 }
 
+/** Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark. No encoding is guessed.
+ * @param {Uint8Array} bytes */
+export function decodeTextFile(bytes) {
+	const encoding = { fffe: "utf-16le", feff: "utf-16be" }[toHex(bytes.subarray(0, 2))];
+	try {
+		const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+		// UTF-16 without a mark and UTF-32 can be valid in the chosen encoding, but contain zeros.
+		if (!text.includes("\0"))
+			return text;
+	} catch {
+		// Reported below.
+	}
+	throw new Refusal("malformed", "the file is neither UTF-8 nor UTF-16 with a byte order mark; save it as UTF-8",
+		{ field: "encoding" });
+}
+
+/** Whether `decodeTextFile` has thrown this error. @param {unknown} error @returns {error is Refusal & {field: "encoding"}} */
+export const isEncodingError = (error) => error instanceof Refusal && error.field === "encoding";
+
 /** @param {...ArrayLike<number>} parts @returns {Bytes} */
 export function concat(...parts) {
 	const size = parts.reduce((sum, part) => sum + part.length, 0);

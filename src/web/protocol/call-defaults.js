@@ -1,5 +1,5 @@
 // Defaults for the calls of a proposal. The proposer sees them in the preview.
-import { ACTIONS_MAX, actionsMax, encodeActions, isCall, isOnChain, PROTOCOL_TREASURY_CALLS } from "./actions.js";
+import { ACTIONS_MAX, actionsMax, encodeActions, isCall, isOnChain } from "./actions.js";
 import { BatchRefused, checkContracts, checkLimits, treasuries } from "./safe-batch.js";
 
 /** @import { Action } from "./actions.js" */
@@ -83,7 +83,7 @@ const isOpen = (action) => isCall(action) && (!action.gas || !action.code_hash |
 
 /** @param {Client} client @param {Action[]} actions */
 async function check(client, actions) {
-	checkLimits(actions, client.protocol >= PROTOCOL_TREASURY_CALLS ? actionsMax(actions) : ACTIONS_MAX);
+	checkLimits(actions, actionsMax(actions));
 	if (new Set(actions.filter(isOnChain).map(({ chain }) => `${chain}`)).size > 1)
 		throw new BatchRefused("chains", "a proposal can act on only one chain");
 	if (actions.some(({ kind }) => kind === "treasury-call"))

@@ -2,14 +2,12 @@
 // proposals, receipts and state records instead of trusting that node.
 import { Access, accessTo } from "./access.js";
 import { fromHex, toHex } from "./bytes.js";
-import { CheckFailed, checking, demand, isRefusal } from "./errors.js";
+import { checking, demand, demandKnown, isRefusal } from "./errors.js";
 import { listen } from "./events.js";
 import { backoffMs, pause, persist, READ_PATIENCE_MS, request }
 	from "./http.js";
-import { demandGenesisHash, Network } from "./network.js";
-import { screen } from "./newer.js";
-import { checkProposal, PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
-import { provenProposal, provenText } from "./proven.js";
+import { demandGenesisHash, Network, PROTOCOL_VERSION } from "./network.js";
+import { checkProposal } from "./proposal.js";
 import { checkReceipt } from "./receipt.js";
 import { Sender } from "./sender.js";
 import { StateReader } from "./state.js";
@@ -33,6 +31,15 @@ const EPOCHS_A_PAGE = 50;
 const PROVING = ["proposal.get", "tally.get", "voter.get", "council.get",
 	"council.act", "stats.get", "registrars.get", "member.get", "register.act",
 	"office.list", "meeting.get", "plaintext.list"];
+
+/** Calls network.get, and refuses a network whose rules this release does not know:
+ * SPEC proofs 4.9.
+ * @param {Access} access @param {number} patienceMs */
+async function readNetwork(access, patienceMs) {
+	const answer = await persist(patienceMs, () => request(access, "network.get", {}));
+	demandKnown(!(answer.protocol > PROTOCOL_VERSION), `the network runs protocol version ${answer.protocol}`);
+	return answer;
+}
 
 export class Client {
 	/** @param {Access | string} site @param {Network} network */
@@ -90,10 +97,11 @@ export class Client {
 		this.protocol = Math.max(this.protocol, answer.protocol);
 	}
 
-	/** Lets ballots omit `refresh` while `now()` is close to this time.
-	 * @param {string | undefined} nowMs From a status event. */
-	confirmClock(nowMs) {
-		this.clockConfirmedMs = Number(nowMs);
+	/** Lets ballots omit `refresh` while `now()` is close to this time, unless the node
+	 * could activate a protocol version that this client does not know.
+	 * @param {string | undefined} nowMs From a status event, like `supported`. */
+	confirmClock(nowMs, supported = 0) {
+		this.clockConfirmedMs = supported > PROTOCOL_VERSION ? 0 : Number(nowMs);
 	}
 
 	get isClockConfirmed() {
@@ -102,19 +110,18 @@ export class Client {
 
 	/** Fetches the node's time and protocol version again. */
 	async refresh() {
-		this.note(await this.call("network.get"));
+		this.note(await readNetwork(this.access, this.readPatienceMs));
 	}
 
 	/**
-	 * Calls an RPC method. The result is not verified. A row of an unknown kind
-	 * becomes a placeholder.
+	 * Calls an RPC method. The result is not verified.
 	 * @param {string} method A read-only method.
 	 * @param {object} [params] Null values are omitted.
 	 */
 	async call(method, params = {}) {
 		const plain = PROVING.includes(method) ? { proof: false } : {};
-		return screen(method, await persist(this.readPatienceMs,
-			() => request(this.access, method, { ...plain, ...params })));
+		return persist(this.readPatienceMs,
+			() => request(this.access, method, { ...plain, ...params }));
 	}
 
 	/**
@@ -149,24 +156,15 @@ export class Client {
 	 * actions.
 	 * @param {number} number */
 	async proposal(number) {
-		try {
-			const answer = await this.call("proposal.get", { proposal: number });
-			// The network may have been upgraded since the client connected.
-			if (answer.privacy)
-				this.protocol = Math.max(this.protocol, PROTOCOL_HIDDEN_VOTES);
-			const shown = await checkProposal(answer, number, this.genesisHash);
-			if (shown.actions[0]?.kind === "election")
-				this.lastElection = { id: shown.id, definition: structuredClone(shown.actions[0]) };
-			return shown;
-		} catch (error) {
-			if (!isRefusal(error, "needs_newer_client"))
-				throw error;
-		}
-		// The proven records must cause the same error: SPEC proofs 4.9.
-		const { height } = await this.call("node.status");
-		await provenProposal(this, number, height);
-		await provenText(this, number);
-		throw new CheckFailed("proposal", "the ledger does not have the reported kind");
+		const answer = await this.call("proposal.get", { proposal: number });
+		const shown = await checkProposal(answer, number, this.genesisHash).catch(async (error) => {
+			// An upgrade since the client connected is no reason to distrust the node.
+			const cause = await this.refresh().catch((failure) => failure);
+			throw isRefusal(cause, "needs_newer_client") ? cause : error;
+		});
+		if (shown.actions[0]?.kind === "election")
+			this.lastElection = { id: shown.id, definition: structuredClone(shown.actions[0]) };
+		return shown;
 	}
 
 	/** Verifies the validator sets of all consensus epochs up to `wanted`.
@@ -267,8 +265,7 @@ export async function connect(
 /** Like `connect`, for a caller whose other requests share the credentials.
  * @param {Access} access @param {string | null} [genesisHash] */
 export async function connectThrough(access, genesisHash, readPatienceMs = READ_PATIENCE_MS) {
-	const answer = await persist(readPatienceMs,
-		() => request(access, "network.get", {}));
+	const answer = await readNetwork(access, readPatienceMs);
 	return checking("network", () => {
 		const client = new Client(access, new Network(fromHex(answer.head),
 			fromHex(answer.accounts_hash, 32)));

@@ -1,6 +1,6 @@
 // The ballots of a closed vote, verified against the root in its record `b`.
 import { equal, fromHex, toHex } from "./bytes.js";
-import { demand, isRefusal } from "./errors.js";
+import { demand } from "./errors.js";
 import { persist, request } from "./http.js";
 import { checkRecord, TreeStream } from "./merkle.js";
 import { recordKey } from "./records.js";
@@ -37,8 +37,9 @@ export async function readClosed(client, proposal, vote) {
 	return rows;
 }
 
-/** @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
-async function readPaths(client, proposal, vote, voters) {
+/** The ballots of up to 256 voters, with null for a proven absence: SPEC proofs 5.1.
+ * @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
+export async function readClosedBallots(client, proposal, vote, voters) {
 	/** @type {(import("./bytes.js").Bytes | null)[]} */
 	const found = [];
 	while (found.length < voters.length) {
@@ -54,22 +55,4 @@ async function readPaths(client, proposal, vote, voters) {
 		}
 	}
 	return found;
-}
-
-/** The ballots of up to 256 voters, with null for a proven absence: SPEC proofs 5.1.
- * Returns null if that would require a download of more than `downloadMax` ballots.
- * @param {Client} client @param {number} proposal @param {Closed} vote @param {number[]} voters */
-export async function readClosedBallots(client, proposal, vote, voters, downloadMax = Infinity) {
-	try {
-		return await readPaths(client, proposal, vote, voters);
-	} catch (error) {
-		if (!isRefusal(error, "unknown_method"))
-			throw error;
-	}
-	// A node of an earlier release proves a ballot only with all others.
-	if (vote.ballots > downloadMax)
-		return null;
-	const rows = await readClosed(client, proposal, vote);
-	const values = new Map(rows.map(({ key, value }) => [toHex(fromHex(key)), fromHex(value)]));
-	return voters.map((voter) => values.get(toHex(recordKey("B", proposal, voter))) ?? null);
 }

@@ -68,14 +68,18 @@ export async function checking(step, work) {
 	}
 }
 
+/** @param {string} reason */
+const needsNewerClient = (reason) =>
+	new Refusal("needs_newer_client", reason, { hint: "install the latest release of this client" });
+
 /**
- * @param {unknown} isKnown Whether this release knows the kind or layout of a record.
+ * @param {unknown} isKnown Whether this release knows a protocol version or a record's layout.
  * @param {string} reason The error message if it does not.
  * @returns {asserts isKnown}
  */
 export function demandKnown(isKnown, reason) {
 	if (!isKnown)
-		throw new Refusal("needs_newer_client", reason);
+		throw needsNewerClient(reason);
 }
 
 /**
@@ -88,7 +92,7 @@ export function decodeVerified(decode) {
 		return decode();
 	} catch (error) {
 		if (isRefusal(error, "malformed", "too_large"))
-			throw new Refusal("needs_newer_client", error.message);
+			throw needsNewerClient(error.message);
 		throw error;
 	}
 }

@@ -8,6 +8,7 @@ const ANSWER_MS = 30000;
 const PAUSE_MAX_MS = 6000;
 const RETRY_AFTER_MAX_MS = 300000;
 const TOO_MANY_REQUESTS = 429;
+const HINT_OLD_NODE = "if the method's name is correct, upgrade and restart the node, or use another node";
 /** The default time limit for retrying a read. */
 export const READ_PATIENCE_MS = 10000;
 /** Errors of rate limits. The request was not processed. */
@@ -59,7 +60,8 @@ export function refusalOf({ status, headers }, answer) {
 		answer?.error ?? {};
 	const name = status === TOO_MANY_REQUESTS ? "too_many_requests" : "unreachable";
 	return Object.assign(new Refusal(data?.name ?? name, message, {
-		hint: data?.hint, searchedFrom: data?.searched_from,
+		hint: data?.name === "unknown_method" ? HINT_OLD_NODE : data?.hint,
+		searchedFrom: data?.searched_from,
 		retryAfterMs: Number(data?.retry_after_ms) || retryAfterMs(headers),
 	}), { status });
 }

@@ -26,7 +26,6 @@ import { decodeAccount, recordKey } from "./records.js";
  * @typedef {Terms & {vote_kind: string | null, base: number, quorum_required: number,
  *   without_access: number, on_probation: number, new_keys: number, refused: Person[]}} Forecast */
 
-export const PROTOCOL_MEETINGS = 11;
 export const REASON_WITHDRAWN = 25;
 const STATES = ["planned", "announced", "ended", "cancelled", "expired"];
 const ITEMS_MAX = 96;

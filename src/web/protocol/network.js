@@ -9,9 +9,12 @@ import { hash } from "./hash.js";
 /** @import { Bytes } from "./bytes.js" */
 /** @import { Header, Validator } from "./certificates.js" */
 
+/** The highest version that this release supports, as in src/base/protocol.h. */
+export const PROTOCOL_VERSION = 12;
 const VALIDATORS_MAX = 128;
 const LINEAGE_MAX = 8;
-const PROTOCOL_MEMBERS = 6;
+/** The version with names, the register, dates and ballots that name ids. */
+export const PROTOCOL_MEMBERS = 6;
 const FORMAT_WITH_OFFICES = 3;
 const FORMAT_WITH_TRUSTEES = 4;
 const FORMAT_WITH_LINEAGE = 5;

@@ -76,9 +76,7 @@ export async function findRival(client, account, nonce, after) {
 	const { index } = await client.call("voter.get", { account });
 	for (let height = after + 1; performance.now() < end; height++) {
 		for (const row of (await client.call("block.get", { height })).txs) {
-			// Nodes before release 0.3.0 list only the ids.
-			const mayBeRival = row.nonce === undefined ||
-				(row.account_index === index && row.nonce === String(nonce));
+			const mayBeRival = row.account_index === index && row.nonce === String(nonce);
 			const rival = mayBeRival && performance.now() < end &&
 				await proveRival(client, row.tx, account, nonce);
 			if (rival)

@@ -19,7 +19,6 @@ import { decodeAccount, recordKey } from "./records.js";
  *   shortlist_end_ms: string | null, shortlist_places: number,
  *   endorsed: {account: string, endorsers: number}[]}} Office */
 
-export const PROTOCOL_OFFICE_REMOVAL = 11;
 const DEFAULT_NOMINATION_MS = 3 * 86_400_000;
 const FIRST_NAMED_SLOT = 2;
 const SLOTS = 32;

@@ -5,7 +5,6 @@ import { decodeAccount, decodeRegisterAct, recordKey } from "./records.js";
 
 /** @import { Client } from "./client.js" */
 
-export const PROTOCOL_PENDING_KEYS = 12;
 const NONCE_MIN = 1n << 63n;
 
 /** @param {bigint | string | null} nonce */
@@ -16,8 +15,6 @@ export const pendingNonce = () => NONCE_MIN | toInteger(crypto.getRandomValues(n
 /** The unverified result of member.get for the key's future account, or null.
  * @param {Client} client @param {string} key */
 export async function findPendingMember(client, key) {
-	if (client.protocol < PROTOCOL_PENDING_KEYS)
-		return null;
 	return client.call("member.get", { pending_key: key }).catch((error) => {
 		if (isRefusal(error, "unknown_account"))
 			return null;

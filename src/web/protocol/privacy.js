@@ -3,13 +3,15 @@
 // refuses. Every ballot therefore needs a state proof of its vote's mode. The network's
 // protocol version is no reason to omit the proof, because a node can understate it.
 import { Refusal } from "./errors.js";
-import { PRIVACY_MODES, PROTOCOL_HIDDEN_VOTES } from "./proposal.js";
+import { PRIVACY_MODES } from "./proposal.js";
 import { decodeProposal, recordKey } from "./records.js";
 
 /** @import { Bytes } from "./bytes.js" */
 /** @import { Client } from "./client.js" */
 /** @import { ProposalRecord } from "./records.js" */
 /** @import { Ballot, Payload } from "./tx.js" */
+
+const PROTOCOL_HIDDEN_VOTES = 10;
 
 /** The encryption code, which only hidden votes need. */
 export const loadSealing = () => import("./sealing.js").catch((error) => {

@@ -25,8 +25,6 @@ export const CHOICES = /** @type {const} */ (["for", "against", "abstain"]);
 export const RECORDED_CHOICES = [...CHOICES, "hidden"];
 /** By number: SPEC hidden-votes 1. */
 export const PRIVACY_MODES = ["public", "sealed", "secret"];
-export const PROTOCOL_CLOSED_VOTES = 5;
-export const PROTOCOL_HIDDEN_VOTES = 10;
 
 /** @type {pb.Kind} */
 export const PRIVACY = {

@@ -3,7 +3,7 @@
 // record is proven absent. Before the first checkpoint they throw `not_proven`.
 import { decodeActions } from "./actions.js";
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
-import { CheckFailed, decodeVerified, isRefusal, Refusal } from "./errors.js";
+import { CheckFailed, decodeVerified, Refusal } from "./errors.js";
 import { notePrivacy } from "./privacy.js";
 import { contentOf, proposalId } from "./proposal.js";
 import { decodeAccount, decodeBallot, decodeCouncilAct, decodeProposal,
@@ -76,10 +76,7 @@ async function retiredText(client, number) {
 	if (!record)
 		return { ...asOf, id: null, value: null };
 	const { id } = decodeProposal(record);
-	const answer = await client.call("proposal.get", { proposal: number }).catch((error) => {
-		throw isRefusal(error, "needs_newer_client") ?
-			new CheckFailed("proposal", "the ledger does not have the reported kind") : error;
-	});
+	const answer = await client.call("proposal.get", { proposal: number });
 	if (proposalId(answer, client.genesisHash) !== id)
 		throw new Refusal("not_proven", "the text does not match the proposal's id");
 	const { title, description, actions_layout: layout } = contentOf(answer);

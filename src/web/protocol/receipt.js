@@ -1,5 +1,5 @@
 // Receipt verification, which needs only a trusted genesis hash: SPEC ledger 7.
-import { equal, fixed, fromHex, Reader, toHex } from "./bytes.js";
+import { decodeTextFile, equal, fixed, fromHex, Reader, toHex } from "./bytes.js";
 import { checkAncestry, checkCheckpoint, checkFinalization, readCheckpoint,
 	readHeaders } from "./certificates.js";
 import { CheckFailed, checking, demand, isRefusal, Refusal }
@@ -38,13 +38,8 @@ export const FILE_MAX = 16 << 20;
 const RECEIPT_MAX = 524288;
 const VERSION = 1;
 
-/** Decodes UTF-8, or UTF-16 as saved by editors and shells on Windows.
- * @param {Uint8Array} bytes */
-export function decodeTextFile(bytes) {
-	const mark = toHex(bytes.subarray(0, 2));
-	const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
-	return new TextDecoder(encoding).decode(bytes);
-}
+/** @param {Uint8Array} bytes of a file */
+export const isBinaryReceipt = (bytes) => bytes[0] === VERSION;
 
 /** @param {string} text @returns {ReceiptFile} */
 function parseJson(text) {
@@ -68,7 +63,7 @@ function parseJson(text) {
 export function parseReceiptFile(content) {
 	demand(content.length <= FILE_MAX, "the file is too large for a receipt");
 	if (typeof content !== "string")
-		return content[0] === VERSION ? { receipt: toHex(content) } :
+		return isBinaryReceipt(content) ? { receipt: toHex(content) } :
 			parseReceiptFile(decodeTextFile(content));
 	const text = content.replace(/\s/g, "");
 	demand(text, "the file is empty");

@@ -18,8 +18,8 @@ export const STATES = ["draft", "submitted", "voting", "passed", "rejected",
 export const MECHANISMS = ["token-weighted", "quadratic", "reputation-weighted",
 	"hybrid", "one-member-one-vote"];
 const STANDINGS = ["none", "invited", "excluded", "left", "withdrawn"];
-export const ACT_STATES = ["open", "delayed", "done", "failed", "expired", "objected", "retracted", "overturned"];
-export const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave", "link"];
+const ACT_STATES = ["open", "delayed", "done", "failed", "expired", "objected", "retracted", "overturned"];
+const ACT_KINDS = ["invite", "withdraw", "replace", "exclude", "leave", "link"];
 const ACT_STATE = { open: 1, delayed: 2 };
 const ACT_CONTESTED = 4n;
 const RULE_FLAGS = 63;

@@ -1,6 +1,6 @@
 // The import of a file from the Safe Transaction Builder as the actions of a proposal.
-import { ACTIONS_MAX, CALL_BYTES, CHAIN_ACTIONS_MAX, PROTOCOL_TREASURY_CALLS } from "./actions.js";
-import { fromHex, toHex, unsigned } from "./bytes.js";
+import { CALL_BYTES, CHAIN_ACTIONS_MAX } from "./actions.js";
+import { decodeTextFile, fromHex, isEncodingError, toHex, unsigned } from "./bytes.js";
 import { decodeCall, encodeCall, readCall } from "./call-data.js";
 import { demand, isRefusal, Refusal } from "./errors.js";
 import { checksumAddress } from "./evm.js";
@@ -41,14 +41,11 @@ function parse(file) {
 	if (file.length > FILE_BYTES)
 		throw new BatchRefused("size", "the file is larger than 1 MiB");
 	try {
-		if (typeof file === "string")
-			return parseJson(file.trim());
-		// JSON starts with an ASCII character, which reveals UTF-16 without a byte order mark.
-		const zero = file.subarray(0, 4).indexOf(0);
-		const encoding = ["utf-16be", "utf-16le"][zero % 2];
-		return parseJson(new TextDecoder(encoding, { fatal: true }).decode(file));
-	} catch {
-		throw new BatchRefused("format", "the file is not JSON in UTF-8 or UTF-16, or repeats a key");
+		return parseJson((typeof file === "string" ? file : decodeTextFile(file)).trim());
+	} catch (error) {
+		if (isEncodingError(error))
+			throw new BatchRefused("encoding", error.message);
+		throw new BatchRefused("format", "the file is not JSON, or repeats a key");
 	}
 }
 
@@ -181,10 +178,9 @@ function actionOf(chain, call) {
 		{ kind: "treasury-call", chain, ...call };
 }
 
-/** The rows of chain.status. Older nodes refuse its parameter `treasury`.
+/** The rows of chain.status, with `treasury_calls`.
  * @param {Client} client @returns {Promise<any[]>} */
-export const treasuries = (client) =>
-	client.call("chain.status", client.protocol >= PROTOCOL_TREASURY_CALLS ? { treasury: true } : {});
+export const treasuries = (client) => client.call("chain.status", { treasury: true });
 
 /** Throws if the deployed contracts cannot make the calls.
  * @param {Action[]} actions @param {{chain: string, treasury_calls?: boolean}[]} statuses From `treasuries`. */
@@ -201,7 +197,7 @@ export async function importSafeBatch(client, file) {
 	const statuses = await treasuries(client);
 	const { chain, calls } = readSafeBatch(file, Object.fromEntries(statuses
 		.filter(({ closed }) => !closed).map((each) => [each.chain, each.safe ?? each.contracts?.treasury])));
-	checkLimits(calls, client.protocol >= PROTOCOL_TREASURY_CALLS ? CHAIN_ACTIONS_MAX : ACTIONS_MAX);
+	checkLimits(calls, CHAIN_ACTIONS_MAX);
 	// The transaction that submits the proposal has the same limit as the call data.
 	if (calls.reduce((sum, { data, signature = "" }) => sum + ROW_BYTES + data.length / 2 + signature.length, 0) > BATCH_BYTES)
 		throw new BatchRefused("bytes", `the transactions exceed ${BATCH_BYTES} bytes`, { expected: BATCH_BYTES });

@@ -15,8 +15,6 @@ import { fetchSignatures, SignatureCheck } from "./vote-signatures.js";
 
 /** @import { Client } from "./client.js" */
 
-export { PROTOCOL_CLOSED_VOTES } from "./proposal.js";
-
 const LETTERS = "PbRYXxlm12";
 /** The proof of an account is some twenty times as long as its ballot. */
 const NAMED_MAX = 50000;

@@ -1,7 +1,7 @@
 // Download and verification of the signatures behind counted votes: SPEC proofs 6.11 and 6.12.
 // src/admin/proven/recount_signatures.c has the same rules.
 import { concat, fromHex, Reader, toHex } from "./bytes.js";
-import { demand, isRefusal } from "./errors.js";
+import { demand } from "./errors.js";
 import { persist, request } from "./http.js";
 import { isPendingNonce } from "./pending-key.js";
 import { idsHash } from "./proposal.js";
@@ -46,12 +46,7 @@ export async function fetchSignatures(client, proposal, voters) {
 	for (let digits = 0; found.rows.length < voters.length && digits < DIGITS_MAX;) {
 		const some = voters.slice(found.rows.length, found.rows.length + VOTERS_A_REQUEST);
 		const page = await persist(client.patienceMs,
-			() => request(client.access, "state.signatures", { proposal, voters: some.map(String) })).catch((error) => {
-			if (!isRefusal(error, "unknown_method"))
-				throw error;
-		});
-		if (!page)
-			break;
+			() => request(client.access, "state.signatures", { proposal, voters: some.map(String) }));
 		demand(page.signatures?.length > 0, "the response contains no voters");
 		for (const [i, { keys, ...row }] of page.signatures.entries()) {
 			demand(i < some.length && row.voter === some[i] && keys?.length <= KEYS_A_VOTER,

@@ -101,7 +101,7 @@ export class Phone extends Device {
 	}
 
 	standing(params) {
-		return ["voter.agenda", { account: this.account, indirect: true, eligibility: true, ...params }];
+		return ["voter.agenda", { account: this.account, eligibility: true, ...params }];
 	}
 
 	/** A proof can end early. The app then requests the missing records. */

@@ -6,13 +6,11 @@ from typing import Any
 
 import pytest
 
-from lib import npm
 from lib.app import open_vote, run
-from lib.context import SOURCE, Context
+from lib.context import Context
 from lib.daemon import Daemon
 from lib.forgeries import CASES, Forgeries
 from lib.output import plain
-from lib.remote import wait_proven
 from lib.sealed_records import club, compare_library, finish, large_vote, save
 
 
@@ -110,29 +108,6 @@ def test_large_vote_is_signed_by_default(context: Context) -> None:
     with large_vote(context, 10001) as net:
         assert "\n10,001 of 10,001 ballots are signed" in plain(net, *save(net.nodes[0], 1, path))
         compare_library(net, 1, path)
-
-
-LIMITS = """import assert from "node:assert/strict";
-const [source, base, tx] = process.argv.slice(1);
-const { ballotStatuses, castBallots, connect } = await import(`${source}/index.js`);
-const client = await connect({ base });
-const ballots = castBallots((await client.receipt(tx)).proven);
-const status = (limit) => ballotStatuses(client, ballots, limit).then(([each]) => each.cause ?? each.status);
-assert.equal(await status(0), "counted");
-const plain = client.access.fetch.bind(client.access);
-client.access.fetch = (path, init) => plain(path.replace("state.ballots", "state.absent"), init);
-assert.deepEqual([await status(0), await status(1), await status()], ["large-vote", "counted", "counted"]);"""
-
-
-def test_library_limits(context: Context) -> None:
-    """The download limit applies only without `state.ballots`."""
-    npm.require_node(20, 19)
-    net = club(context, 4, 1)
-    tx = run(net, "vote", open_vote(net, "p0", "Roof", "--privacy", "public"), "for", "--as", "p0")["tx"]
-    finish(net, 1)
-    wait_proven(net.nodes[0])
-    npm.run(pathlib.Path(context.folder), "node", "--input-type=module", "-e", LIMITS,
-            f"{SOURCE}/src/web/protocol", net.up["nodes"][0]["http"], tx)
 
 
 def test_a_former_key_of_a_proxy_names_the_proxy(context: Context) -> None:

@@ -45,7 +45,6 @@ const phrases = {
 	"list.unused": "Diese Spalten bleiben auf diesem Gerät: {value}",
 	"registrar.forgetSure": "Die Links bleiben gültig, lassen sich aber nicht wieder anzeigen. Entfernen?",
 	"registrar.withdraw": "Zurücknehmen",
-	"list.encoding": "Diese Datei ist nicht lesbar. Speichern Sie sie als „CSV UTF-8“.",
 	"list.more": "Das gilt auch für {count} weitere Zeile.|Das gilt auch für {count} weitere Zeilen.",
 	"list.tooLarge": "Die Liste ist größer als 1 MB. Teilen Sie sie, oder entfernen Sie Spalten.",
 	"registrar.notYet": "Die Links gelten, sobald genug Zustimmungen vorliegen.",

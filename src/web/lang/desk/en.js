@@ -43,7 +43,6 @@ const phrases = {
 	"list.unused": "These columns stay on this device: {value}",
 	"registrar.forgetSure": "The links stay valid but cannot be shown again. Remove them?",
 	"registrar.withdraw": "Withdraw",
-	"list.encoding": "This file cannot be read. Save it as “CSV UTF-8”.",
 	"list.more": "This also applies to {count} more line.|This also applies to {count} more lines.",
 	"list.tooLarge": "The list is larger than 1 MB. Split it, or remove columns.",
 	"registrar.notYet": "The links work once enough registrars have approved.",

@@ -45,7 +45,6 @@ const phrases = {
 	"list.unused": "Estas columnas se quedan en este dispositivo: {value}",
 	"registrar.forgetSure": "Los enlaces seguirán valiendo, pero no podrán mostrarse de nuevo. ¿Quitarlos?",
 	"registrar.withdraw": "Retirar",
-	"list.encoding": "No se puede leer este archivo. Guárdelo como «CSV UTF-8».",
 	"list.more": "Lo mismo ocurre en {count} línea más.|Lo mismo ocurre en {count} líneas más.",
 	"list.tooLarge": "La lista supera 1 MB. Divídala o elimine columnas.",
 	"registrar.notYet": "Los enlaces valdrán cuando haya suficientes aprobaciones.",

@@ -45,7 +45,6 @@ const phrases = {
 	"list.unused": "Ces colonnes restent sur cet appareil : {value}",
 	"registrar.forgetSure": "Les liens restent valables mais ne pourront plus être affichés. Les retirer ?",
 	"registrar.withdraw": "Retirer",
-	"list.encoding": "Ce fichier est illisible. Enregistrez-le au format « CSV UTF-8 ».",
 	"list.more": "Cela concerne aussi {count} autre ligne.|Cela concerne aussi {count} autres lignes.",
 	"list.tooLarge": "La liste dépasse 1 Mo. Divisez-la ou supprimez des colonnes.",
 	"registrar.notYet": "Les liens fonctionneront une fois les approbations réunies.",

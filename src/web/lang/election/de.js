@@ -39,7 +39,6 @@ const phrases = {
 	"elect.maxChoicesHint": "Ohne Angabe gibt es keine Grenze.",
 	"elect.stop": "Beim ersten Projekt aufhören, das nicht ins Budget passt",
 	"elect.oneSeat": "Die integrierte Stichwahl vergibt einen Sitz.",
-	"elect.tooManySeats": "Die Liste hat nur {count} Eintrag. Ergänzen Sie sie oder verringern Sie diese Zahl.|Die Liste hat nur {count} Einträge. Ergänzen Sie sie oder verringern Sie diese Zahl.",
 	"elect.range": "Geben Sie eine ganze Zahl von 1 bis {most} ein.",
 	"elect.amount": "Geben Sie einen Betrag über 0 und bis {most} ein.",
 	"elect.decimals": "Verwenden Sie höchstens {decimals} Nachkommastellen.",

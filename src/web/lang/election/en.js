@@ -37,7 +37,6 @@ const phrases = {
 	"elect.maxChoicesHint": "If this is empty, there is no limit.",
 	"elect.stop": "Stop at the first project that does not fit",
 	"elect.oneSeat": "Instant run-off has one winner.",
-	"elect.tooManySeats": "The list has only {count} entry. Add more, or lower this number.|The list has only {count} entries. Add more, or lower this number.",
 	"elect.range": "Enter a whole number from 1 to {most}.",
 	"elect.amount": "Enter an amount above 0 and up to {most}.",
 	"elect.decimals": "Use at most {decimals} decimal places.",

@@ -39,7 +39,6 @@ const phrases = {
 	"elect.maxChoicesHint": "Si se deja vacío, no hay límite.",
 	"elect.stop": "Parar en el primer proyecto que no quepa",
 	"elect.oneSeat": "La segunda vuelta instantánea tiene un solo ganador.",
-	"elect.tooManySeats": "La lista solo tiene {count} entrada. Añada más o reduzca este número.|La lista solo tiene {count} entradas. Añada más o reduzca este número.",
 	"elect.range": "Escriba un número entero de 1 a {most}.",
 	"elect.amount": "Escriba un importe mayor que 0 y de hasta {most}.",
 	"elect.decimals": "Use como máximo {decimals} decimales.",

@@ -39,7 +39,6 @@ const phrases = {
 	"elect.maxChoicesHint": "Si ce champ est vide, il n’y a pas de limite.",
 	"elect.stop": "S’arrêter au premier projet qui dépasse le budget",
 	"elect.oneSeat": "Le second tour instantané n’a qu’un gagnant.",
-	"elect.tooManySeats": "La liste n’a que {count} entrée. Complétez-la ou réduisez ce nombre.|La liste n’a que {count} entrées. Complétez-la ou réduisez ce nombre.",
 	"elect.range": "Saisissez un nombre entier de 1 à {most}.",
 	"elect.amount": "Saisissez un montant supérieur à 0 et d’au plus {most}.",
 	"elect.decimals": "Utilisez au plus {decimals} décimales.",

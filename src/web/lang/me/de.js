@@ -122,7 +122,6 @@ const phrases = {
 	"rekey.again": "Neu beginnen",
 	"rekey.council": "Ihr Sitz im Notfallrat gehört zu Ihrem jetzigen Schlüssel. Ein neuer Schlüssel hat erst einen Sitz, wenn eine Abstimmung ihn einsetzt.",
 	"rekey.done": "Ihr Schlüssel wurde ersetzt. Prüfen Sie Ihre Vertrauenspersonen, Vertretungen und Stimmen.",
-	"rekey.none": "In diesem Netzwerk können nur Vertrauenspersonen und die Registerführung einen Schlüssel ersetzen.",
 	"rekey.now": "Zum neuen Schlüssel wechseln",
 	"rekey.saveFirst": "Sichern Sie zuerst den neuen Notfallcode.",
 	"rekey.title": "Meinen Schlüssel ersetzen",

@@ -120,7 +120,6 @@ const phrases = {
 	"rekey.again": "Start again",
 	"rekey.council": "Your seat on the emergency council belongs to your current key. A new key has no seat until a vote appoints it.",
 	"rekey.done": "Your key was replaced. Check your guardians, delegations and ballots.",
-	"rekey.none": "In this network, only guardians and registrars can replace a key.",
 	"rekey.now": "Switch to the new key",
 	"rekey.saveFirst": "Keep the new recovery code first.",
 	"rekey.title": "Replace my key",

@@ -122,7 +122,6 @@ const phrases = {
 	"rekey.again": "Empezar de nuevo",
 	"rekey.council": "Su puesto en el consejo de emergencia pertenece a su clave actual. Una clave nueva no tiene puesto hasta que una votación la nombre.",
 	"rekey.done": "Su clave se ha sustituido. Revise sus personas de confianza, delegaciones y votos.",
-	"rekey.none": "En esta red, solo las personas de confianza y los registradores pueden sustituir una clave.",
 	"rekey.now": "Cambiar a la clave nueva",
 	"rekey.saveFirst": "Guarde primero el nuevo código de recuperación.",
 	"rekey.title": "Sustituir mi clave",

@@ -122,7 +122,6 @@ const phrases = {
 	"rekey.again": "Recommencer",
 	"rekey.council": "Votre siège au conseil d’urgence est lié à votre clé actuelle. Une nouvelle clé n’a pas de siège tant qu’un vote ne l’a pas désignée.",
 	"rekey.done": "Votre clé a été remplacée. Vérifiez vos personnes de confiance, délégations et bulletins.",
-	"rekey.none": "Dans ce réseau, seuls les personnes de confiance et les responsables du registre peuvent remplacer une clé.",
 	"rekey.now": "Passer à la nouvelle clé",
 	"rekey.saveFirst": "Conservez d’abord le nouveau code de secours.",
 	"rekey.title": "Remplacer ma clé",

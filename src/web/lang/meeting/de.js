@@ -2,7 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"meeting.unavailable": "Versammlungen erfordern eine Stimme je Mitglied und Protokollversion 11. Sie können jedem Antrag eigene Termine geben.",
+	"meeting.unavailable": "Versammlungen erfordern eine Stimme je Mitglied. Sie können jedem Antrag eigene Termine geben.",
 	"meeting.conveners": "Versammlungen werden einberufen von: {names}",
 	"meeting.starts": "Beginn",
 	"meeting.earliest": "Frühestens {time}.",

@@ -1,6 +1,6 @@
 // English phrases about meetings.
 const phrases = {
-	"meeting.unavailable": "Meetings need one vote per member and protocol version 11. You can give each proposal its own dates.",
+	"meeting.unavailable": "Meetings need one vote per member. You can give each proposal its own dates.",
 	"meeting.conveners": "Meetings are called by: {names}",
 	"meeting.starts": "Start",
 	"meeting.earliest": "Not before {time}.",

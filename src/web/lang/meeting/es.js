@@ -2,7 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"meeting.unavailable": "Las asambleas requieren un voto por miembro y la versión 11 del protocolo. Puede dar a cada propuesta sus propias fechas.",
+	"meeting.unavailable": "Las asambleas requieren un voto por miembro. Puede dar a cada propuesta sus propias fechas.",
 	"meeting.conveners": "Convocan las asambleas: {names}",
 	"meeting.starts": "Inicio",
 	"meeting.earliest": "No antes del {time}.",

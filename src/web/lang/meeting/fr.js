@@ -2,7 +2,7 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"meeting.unavailable": "Les assemblées exigent une voix par membre et la version 11 du protocole. Vous pouvez dater chaque proposition.",
+	"meeting.unavailable": "Les assemblées exigent une voix par membre. Vous pouvez dater chaque proposition.",
 	"meeting.conveners": "Les assemblées sont convoquées par : {names}",
 	"meeting.starts": "Début",
 	"meeting.earliest": "Pas avant le {time}.",

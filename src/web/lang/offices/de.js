@@ -2,7 +2,6 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"office.upgrade": "Für Ämter muss dieses Netzwerk aktualisiert werden.",
 	"office.name": "Name des Amtes",
 	"office.reserved": "Dieser Name gehört zu einem Amt mit Sonderrechten.",
 	"office.exists": "Dieses Amt gibt es schon. Um es zu ändern, öffnen Sie seine Regeln in der Liste der Ämter.",

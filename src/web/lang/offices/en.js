@@ -1,6 +1,5 @@
 // English phrases about offices.
 const phrases = {
-	"office.upgrade": "Offices need an upgrade of this network.",
 	"office.name": "Name of the office",
 	"office.reserved": "This name belongs to an office with special powers.",
 	"office.exists": "This office already exists. To change it, open its rules in the list of offices.",

@@ -2,7 +2,6 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"office.upgrade": "Los cargos requieren actualizar esta red.",
 	"office.name": "Nombre del cargo",
 	"office.reserved": "Este nombre pertenece a un cargo con facultades especiales.",
 	"office.exists": "Este cargo ya existe. Para cambiarlo, abra sus reglas en la lista de cargos.",

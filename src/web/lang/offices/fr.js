@@ -2,7 +2,6 @@
 
 /** @type {typeof import("./en.js").default} */
 const phrases = {
-	"office.upgrade": "Les fonctions nécessitent une mise à niveau de ce réseau.",
 	"office.name": "Nom de la fonction",
 	"office.reserved": "Ce nom désigne une fonction dotée de pouvoirs particuliers.",
 	"office.exists": "Cette fonction existe déjà. Pour la modifier, ouvrez ses règles dans la liste des fonctions.",

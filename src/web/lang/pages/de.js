@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Ende der Einspruchsfrist",
-	"act.appealWhat": "Alle Mitglieder stimmen über die Aufhebung ab. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
 	"act.appealWho": "Die Mitglieder stimmen über die Aufhebung ab. Kürzliche Aufnahmen, Ausschlüsse und Wiederherstellungen von Schlüsseln zählen dabei nicht. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
 	"act.approvals": "{approved} von {needed} Zustimmungen",
 	"act.approvedBy": "Zugestimmt haben",

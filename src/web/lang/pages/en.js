@@ -1,7 +1,6 @@
 // English phrases of the pages that are loaded on demand and have no phrase file of their own.
 const phrases = {
 	"act.appealUntil": "End of the appeal period",
-	"act.appealWhat": "All members will vote on whether to overturn this act. If it has not taken effect yet, it is suspended until the vote ends.",
 	"act.appealWho": "The members will vote on whether to overturn this act. Recent admissions, exclusions and key recoveries do not count in that vote. If the act has not taken effect yet, it is suspended until the vote ends.",
 	"act.approvals": "{approved} of {needed} approvals",
 	"act.approvedBy": "Approved by",

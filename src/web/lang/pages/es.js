@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Fin del plazo de recurso",
-	"act.appealWhat": "Todos los miembros votarán si se anula este acto. Si aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
 	"act.appealWho": "Los miembros votarán si se anula este acto. Las altas, exclusiones y recuperaciones de clave recientes no cuentan en esa votación. Si el acto aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
 	"act.approvals": "{approved} de {needed} aprobaciones",
 	"act.approvedBy": "Aprobado por",

@@ -3,7 +3,6 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Fin du délai de recours",
-	"act.appealWhat": "Tous les membres voteront sur l’annulation de cet acte. S’il n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
 	"act.appealWho": "Les membres voteront sur l’annulation de cet acte. Les admissions, exclusions et récupérations de clé récentes ne comptent pas dans ce scrutin. Si l’acte n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
 	"act.approvals": "Approbations : {approved} sur {needed}",
 	"act.approvedBy": "Approuvé par",

@@ -7,7 +7,7 @@ import re
 WEB = pathlib.Path(__file__).parents[4] / "src/web"
 ENGLISH = sorted(WEB.glob("lang/**/en.js"))
 # Groups whose keys end with a value from the node, which the app's code need not contain.
-NODE_VALUES = {"actState", "alert", "counting", "error", "mechanism", "rule", "why"}
+NODE_VALUES = {"actState", "alert", "counting", "error", "mechanism", "rule", "standing", "why"}
 
 
 def phrases(path: pathlib.Path) -> dict[str, str]:

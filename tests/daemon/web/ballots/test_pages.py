@@ -489,8 +489,7 @@ def test_pages_visitor(context):
     with App(context, net) as app:
         app.go("/")
         app.look("visitor", "Mend the roof", "To take part")
-        for path, words in (("/register", "no membership register"),
-                            ("/proposal/99", "nothing at this address"),
+        for path, words in (("/proposal/99", "nothing at this address"),
                             ("/proposal/-1", "nothing at this address"),
                             ("/../x", "nothing at this address"),
                             ("/treasury", "has no funds on a blockchain")):

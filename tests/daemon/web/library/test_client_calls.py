@@ -66,9 +66,11 @@ def test_files_are_imported() -> None:
         assert.deepEqual(read(text).map(({ data, signature, ...rest }, i) => ({
             ...rest, data: `0x${data}`, signature: signature ? parseSignature(signature).canonical : "",
             ...calls[i].named && { named: signature } })), calls, name);
-        for (const each of [text, marked])
-            for (const bytes of [each, Buffer.from(each), Buffer.from(each, "utf16le"), Buffer.from(each, "utf16le").swap16()])
-                assert.deepEqual(read(bytes), read(text), name);
+        const wide = (each) => [Buffer.from(each, "utf16le"), Buffer.from(each, "utf16le").swap16()];
+        for (const bytes of [marked, Buffer.from(text), Buffer.from(marked), ...wide(marked)])
+            assert.deepEqual(read(bytes), read(text), name);
+        for (const bytes of [...wide(text), Buffer.from(text.replace("{", '{"\xe9":1,'), "latin1")])
+            assert.throws(() => read(bytes), { reason: "encoding", message: /save it as UTF-8/ }, name);
         for (const junk of [null, 1.5, "", '["', [], [null], { toString: 1 }])
             for (let field = 0, seen = 1; field < seen; field++) {
                 seen = 0;
@@ -82,29 +84,29 @@ def test_files_are_imported() -> None:
 
 
 def test_import_limits() -> None:
-    """Payments need neither new contracts nor a new protocol version."""
+    """Payments need no new contracts."""
     check("""
-    const load = (count, row, protocol = 11, treasury_calls = true) => gov.importSafeBatch(
-        { protocol, call: async () => [{ chain: `${chain}`, safe, treasury_calls }] },
+    const load = (count, row, treasury_calls = true) => gov.importSafeBatch(
+        { call: async () => [{ chain: `${chain}`, safe, treasury_calls }] },
         JSON.stringify({ chainId: chain, transactions: Array(count).fill({ to: safe, ...row }) }));
     const payment = { data: gov.encodeCall("transfer(address,uint256)", [safe, 7]) };
     const bytes = (size) => ({ data: "11".repeat(size) });
     assert.equal(gov.decodeActions(gov.encodeActions(await load(64, payment)))[63].amount, 7n);
-    assert.equal((await load(16, payment, 10, false))[0].kind, "transfer");
+    assert.equal((await load(16, payment, false))[0].kind, "transfer");
     for (const row of [{ ...payment, value: 1 }, { data: `${payment.data}00` }, bytes(8192)])
         assert.equal((await load(7, row))[0].kind, "treasury-call");
     const [custom] = await load(1, { ...bytes(4), contractMethod: { name: "burn", inputs: [{ type: "uint8" }] } });
     assert.deepEqual([custom.data, custom.signature], ["11111111", undefined]);
-    for (const [reason, ...words] of [["count", 65, payment], ["count", 17, payment, 10], ["idle", 1, {}],
+    for (const [reason, ...words] of [["count", 65, payment], ["idle", 1, {}],
         ["callBytes", 1, bytes(8193)], ["bytes", 9, bytes(8192)], ["size", 64, bytes(8192)],
-        ["bytes", 64, bytes(1000)], ["contracts", 1, bytes(4), 11, false]])
+        ["bytes", 64, bytes(1000)], ["contracts", 1, bytes(4), false]])
         await assert.rejects(load(...words), { reason });""")
 
 
 def test_expensive_calls_get_enough_gas() -> None:
     """The node is a stand-in on which a call needs as much gas as it has value."""
     check("""
-    const client = { protocol: 11, async call(method, params) {
+    const client = { async call(method, params) {
         if (method === "chain.status") return [{ chain: `${chain}`, treasury_calls: true }];
         const calls = gov.decodeActions(params.actions).map(({ value, gas }) =>
             ({ gas_used: `${value}`, reverted: gas < value, returned: 0 }));
@@ -126,7 +128,7 @@ def test_approval_of_a_proxy_is_completed() -> None:
     check("""
     const implementation = `0x${"12".repeat(20)}`;
     const calls = [{ gas_used: null, boolean: true, code_hash: "34".repeat(32), implementation }];
-    const client = { protocol: 11, call: async (method, params) => method === "chain.status" ?
+    const client = { call: async (method, params) => method === "chain.status" ?
         [{ chain: `${chain}`, treasury_calls: params.treasury }] : { calls, ok: true, binds: true, checks_results: true } };
     const [action] = gov.decodeActions(gov.encodeActions(await gov.completeCalls(client, [{ kind: "treasury-call",
         chain, target: safe, value: 0, data: gov.encodeCall("approve(address,uint256)", [safe, 7]) }])));

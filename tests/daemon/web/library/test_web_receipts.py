@@ -81,6 +81,9 @@ def check_spellings(browser, file):
         expect_equal(content[:20], browser.run(
             "return parseReceiptFile(fromHex(args[0])).receipt", content.hex()),
             digits)
+    for content in text.encode("utf-16-le"), text.encode("utf-32"), f"{text} \xe9".encode("latin-1"):
+        assert "save it as UTF-8" in browser.run(
+            "try { parseReceiptFile(fromHex(args[0])) } catch (error) { return error.message }", content.hex())
 
 
 def check_saved_page(browser, genesis):

@@ -115,18 +115,6 @@ def test_pages_meeting_plan(context: Context) -> None:
 
 
 @pytest.mark.slow
-def test_pages_without_meetings(context: Context) -> None:
-    with App(context, cooperative(context, 1, "protocol=10")) as app:
-        app.sign_in("ana")
-        for path in "/together", "/minutes":
-            app.go(path)
-            app.find("[data-name=home]")
-            app.lacks("Plan a meeting")
-        app.go("/agenda")
-        app.look("meeting-unavailable", "protocol version 11")
-
-
-@pytest.mark.slow
 def test_pages_meeting_from_votes(context: Context) -> None:
     """The Votes tab shows no deadline that the chair overrides, and the countdown moves no choice."""
     net = cooperative(context, 1, *RULES, "standard.voting_min_ms=300000", office="Auditor seats=2 nominations=10min")

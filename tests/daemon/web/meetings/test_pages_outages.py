@@ -25,7 +25,7 @@ SPY = """{ const { fetch } = window;
 window.submitted = [];
 window.fetch = (url, options) => {
     if (`${url}`.endsWith("tx.submit")) submitted.push(JSON.parse(options.body).tx);
-    if (window.isOlder && `${url}`.endsWith("api/batch")) url = "/api/unknown";
+    if (window.isBatchBlocked && `${url}`.endsWith("api/batch")) url = "/api/unknown";
     return fetch(url, options);
 }; }"""
 
@@ -169,10 +169,10 @@ def ballot_outlasts_the_time_limits(app: App) -> None:
     app.run("bcai.session.client.patienceMs = 30000")
 
 
-def phone_wakes_on_an_older_node(app: App) -> None:
+def phone_wakes_without_the_batch_route(app: App) -> None:
     set_hidden(app, True)
     open_item(app.net, 2)
-    app.run("window.isOlder = true")
+    app.run("window.isBatchBlocked = true")
     set_hidden(app, False)
     app.find("#vote-2")
 
@@ -209,7 +209,7 @@ def test_pages_outlast_outages(context: Context) -> None:
     with phone(context, in_session(context)) as app:
         error_page_ends(app)
         ballot_outlasts_the_time_limits(app)
-        phone_wakes_on_an_older_node(app)
+        phone_wakes_without_the_batch_route(app)
         late_ballot_replaces_no_newer_one(app)
 
 

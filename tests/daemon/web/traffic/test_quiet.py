@@ -9,13 +9,11 @@ from lib.visit import network_with_vote
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 CHECKED = "This device has checked these figures"
-# `alter` changes the text of the stream, and `isOlder` refuses the types that are new.
+# `alter` changes the text of the stream.
 STREAM = """{
 const next = window.fetch;
 window.fetch = async (url, options) => {
     if (!`${url}`.includes("api/events")) return next(url, options);
-    if (window.isOlder && /status|proof|voters/.test(url))
-        return Response.json({ error: { data: { name: "invalid_params" } } }, { status: 400 });
     const response = await next(url, options);
     let rest = "";
     const transform = (text, out) => {
@@ -94,17 +92,6 @@ def delegate_votes(app: App) -> None:
     app.wait_text("Against", "gov-ballot .notice")
 
 
-def node_is_older(app: App) -> None:
-    app.run("window.isOlder = true")
-    app.go("/details/1")
-    run(app.net, "vote", 1, "for", "--as", "cho")
-    app.says("For 2 votes", CHECKED)
-    app.go("/proposal/1")
-    settle(app)
-    run(app.net, "vote", 1, "against", "--as", "ana")
-    app.says("You voted Against")
-
-
 def test_open_pages_are_quiet(context: Context) -> None:
     """Neither time nor other members' ballots cause a request, but every change is shown."""
     with App(context, network_with_vote(context)) as app:
@@ -115,4 +102,3 @@ def test_open_pages_are_quiet(context: Context) -> None:
         stream_falls_silent(app)
         proof_is_forged(app)
         delegate_votes(app)
-        node_is_older(app)
