@@ -51,6 +51,7 @@ struct admin_quorum {
  * backend. */
 struct admin_status {
 	const char *version;
+	struct build_info build;
 	const char *chain_id;
 	const char *role; /* "validator" or "observer" */
 	const char *note; /* e.g. why it does not sign; NULL for nothing */

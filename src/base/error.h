@@ -459,7 +459,7 @@
 	  "no action is needed; the page has settled or expired")              \
 	X(ABOVE_SUPPLY, 497, "above_supply",                                   \
 	  "the attested voting power would exceed the token's supply",         \
-	  "upgrade to protocol version 11, or raise power.supply")             \
+	  "upgrade the protocol version, or raise power.supply")               \
 	X(BAD_GRANT, 498, "bad_grant", "a signature of the grant is invalid",  \
 	  "sign the grant with the wallet of the holder's address")            \
 	/* Keys. */                                                            \
@@ -686,7 +686,8 @@ bool error_leaves_outcome_unknown(enum err code);
 	"the same nonce"
 
 #define HINT_ACTIVATE_VERSION                                                  \
-	"activate that version first; `bcai-gov health` prints the proposal"
+	"the members must first vote for the newest version: `bcai-gov "       \
+	"proposal submit --action upgrade --as KEY`"
 
 /* All rows, in the order of the table. */
 const struct error_info *error_table(size_t *count);

@@ -261,6 +261,8 @@ libcli_a_SOURCES = \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
+	src/cli/signing/newest_version.c \
+	src/cli/signing/newest_version.h \
 	src/cli/signing/nonce.c src/cli/signing/nonce.h \
 	src/cli/signing/obstacle.c \
 	src/cli/signing/obstacle.h \

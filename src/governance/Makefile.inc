@@ -51,6 +51,8 @@ libgovernance_a_SOURCES = \
 	src/governance/authority/second_call.h \
 	src/governance/authority/short_vote.c \
 	src/governance/authority/short_vote.h \
+	src/governance/authority/upgrade_effects.c \
+	src/governance/authority/upgrade_effects.h \
 	src/governance/authority/veto.c \
 	src/governance/authority/veto.h \
 	src/governance/token_text.c src/governance/token_text.h \

@@ -1,4 +1,4 @@
-"""The way from protocol version 10 to the rules of authority, as `health` describes it."""
+"""The way from protocol version 10 to the newest rules, as `health` describes it."""
 
 import shlex
 from collections.abc import Callable
@@ -13,13 +13,13 @@ from lib.output import plain
 MEMBERS = ["ana", "ben", "cho"]
 
 
-def exposed_network(context: Context, preset: str | None = "association", protocol: int = 10) -> Network:
+def exposed_network(context: Context, *params: str, preset: str | None = "association", protocol: int = 10) -> Network:
     """The long heartbeat keeps the suggested height of the upgrade low."""
     return context.network(
         validators=1, voters=[(name, 900000, 10) for name in MEMBERS], preset=preset,
         clock=Clock(context).for_all_processes(),
         params=[f"protocol={protocol}", "halt.min_ms=365d", "epoch.length_ms=1d",
-                "consensus.heartbeat_ms=10m",
+                "consensus.heartbeat_ms=10m", *params,
                 *(f"{kind}.{rule}" for kind in ("technical", "constitutional")
                   for rule in ("delay_ms=0", "voting_ms=10m", "timelock_ms=0"))])
 
@@ -50,7 +50,7 @@ def end_exposure(net: Network, is_association: bool) -> None:
     node = net.nodes[0]
     assert ("members.protection" in warning(net)) == is_association
     pass_remedy(net)
-    make_blocks_until(net, "the upgrade", lambda: node.rpc("network.get")["protocol"] == 11)
+    make_blocks_until(net, "the upgrade", lambda: node.rpc("network.get")["protocol"] == node.status()["protocol"]["version"])
     if is_association:
         assert warning(net).startswith("without members.protection")
         pass_remedy(net)

@@ -2,6 +2,7 @@
 #include "admin/methods/values.h"
 
 #include "base/clock.h"
+#include "governance/authority/exposure.h"
 #include "base/hex.h"
 #include "governance/bridge/mainchain.h"
 #include "governance/members/register.h"
@@ -49,9 +50,15 @@ static enum err check_tx(struct rpc_call *call, struct bytes raw)
 
 	arena_init(&arena, CODEC_TX_ARENA_BYTES);
 	e = codec_tx_decode(&tx, &arena, &any_network, raw, &call->text);
-	if (!e)
+	if (!e) {
 		e = ledger_admit(call_ledger(call), &account, &tx,
 				 clock_wall_ms(), &call->text);
+		if (e)
+			exposure_advise(
+				call_governance(call),
+				ledger_last_block(call_ledger(call))->height,
+				&tx.payload, &call->text);
+	}
 	/* The limit on the whole list is the more useful error. */
 	if (invitations > 0 && (!e || e == ERR_MEMBER_RATE)) {
 		const enum err all = check_quota(call_governance(call), account,

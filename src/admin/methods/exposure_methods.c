@@ -1,19 +1,37 @@
 #include "admin/methods/exposure_methods.h"
 
 #include "admin/json/action_json.h"
+#include "admin/methods/forecast_methods.h"
 #include "admin/methods/values.h"
-#include "base/protocol.h"
-#include "base/span.h"
+#include "base/clock.h"
+#include "base/hex.h"
 #include "governance/authority/exposure.h"
+#include "governance/authority/upgrade_effects.h"
 #include "ledger/ledger.h"
 
-#include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
-static struct exposure current(const struct rpc_call *call)
+static uint64_t last_height(const struct rpc_call *call)
 {
-	return exposure_of(call_governance(call),
-			   ledger_last_block(call_ledger(call))->height);
+	return ledger_last_block(call_ledger(call))->height;
+}
+
+/* The commit that `bcai-gov version` prints, followed by zeros. Unlike the hash
+ * of a program, it is the same on every platform. */
+static struct hash own_build(const struct rpc_call *call)
+{
+	struct admin_status status = {.version = ""};
+	struct hash build = {{0}};
+
+	call->server->backend->status(call->server->ctx, &status);
+
+	const char *commit = status.build.commit;
+	const size_t size = strspn(commit, "0123456789abcdef") / 2;
+
+	return size <= HASH_BYTES && hex_decode(build.b, size, commit, 2 * size)
+		       ? build
+		       : (struct hash){{0}};
 }
 
 static json_t *remedy_value(const struct exposure *x)
@@ -25,118 +43,152 @@ static json_t *remedy_value(const struct exposure *x)
 			 "proposal", json_ordinal(x->proposal));
 }
 
+static json_t *changes_value(const struct upgrade_effects *effects)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < effects->change_count; i++) {
+		const struct upgrade_change *c = &effects->changes[i];
+
+		json_push(list,
+			  json_pack("{sssoss}", "id", c->id, "version",
+				    json_count(c->version), "text", c->text));
+	}
+	return list;
+}
+
+static json_t *lockouts_value(const struct upgrade_effects *effects)
+{
+	json_t *list = json_array();
+
+	for (uint32_t i = 0; i < effects->lockout_count; i++) {
+		const struct upgrade_lockout *l = &effects->lockouts[i];
+
+		json_push(list,
+			  json_pack("{ssss?sososs}", "id", l->id, "type",
+				    proposal_type_name(l->type), "count",
+				    json_count(l->count), "limit",
+				    json_count(l->limit), "text", l->text));
+	}
+	return list;
+}
+
+static json_t *upgrade_value(const struct exposure *x,
+			     const struct rpc_call *call)
+{
+	const struct governance *g = call_governance(call);
+	/* An idle network makes about one block for each heartbeat. */
+	const uint64_t idle_ms =
+		(x->action.upgrade.height - last_height(call)) *
+		governance_settings(g)
+			->network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
+	struct upgrade_effects effects;
+	json_t *o = json_object();
+
+	upgrade_effects_find(&effects, g, x->protocol);
+	json_put(o, "from", json_count(x->protocol));
+	json_put(o, "to", json_count(x->action.upgrade.version));
+	json_put(o, "idle_ms", json_time(x->has_remedy ? idle_ms : 0));
+	json_put(o, "changes", changes_value(&effects));
+	json_put(o, "lockouts", lockouts_value(&effects));
+	return o;
+}
+
 enum err rpc_EXPOSURE_GET_handler(struct rpc_call *call)
 {
-	const struct exposure x = current(call);
+	const uint64_t now_ms = call_now_ms(call);
+	const struct vote_offsets dates = {
+		clock_span_ms(now_ms, call_number(call, "starts_ms", 0)),
+		clock_span_ms(now_ms, call_number(call, "ends_ms", 0))};
+	struct exposure x =
+		exposure_of(call_governance(call), last_height(call), dates);
 
+	if (x.needs_upgrade)
+		x.action.upgrade.build = own_build(call);
 	call->result = json_pack("{sbsbso}", "needs_upgrade", x.needs_upgrade,
 				 "needs_protection", x.needs_protection,
 				 "remedy", remedy_value(&x));
+	if (x.needs_upgrade)
+		json_put(call->result, "upgrade", upgrade_value(&x, call));
 	return ERR_OK;
 }
 
+/* --- node.health --- */
+
 static const char *risk(const struct exposure *x)
 {
-	if (!x->needs_protection)
-		return "before protocol version 11, a vote with little support "
-		       "can weaken the rules for payments";
-	if (x->needs_upgrade)
+	if (x->needs_protection && x->needs_upgrade)
 		return "a small minority can take over the register and the "
-		       "offices; this ends with protocol version 11 and then a "
+		       "offices; this ends with the newest protocol version "
+		       "and then a "
 		       "vote on members.protection";
-	return "without members.protection, a small minority can take over the "
-	       "register and the offices";
+	if (x->needs_protection)
+		return "without members.protection, a small minority can take "
+		       "over the "
+		       "register and the offices";
+	return x->lacks_thresholds
+		       ? "under this protocol version, a vote with little "
+			 "support "
+			 "can weaken the rules for payments"
+		       : "the network does not run the newest protocol version";
 }
 
 static const char *next_step(const struct exposure *x)
 {
 	if (x->has_remedy && x->needs_upgrade)
-		return "install this release on all nodes and clients; "
-		       "UPGRADING.md then leads to the newest version with one "
-		       "vote, or else pass this proposal";
+		return "install this release on all nodes and clients, and "
+		       "pass this proposal (with --dry-run, it only lists the "
+		       "rules that change):";
 	if (x->has_remedy)
 		return "install this release on all nodes and clients, and "
-		       "pass this proposal";
+		       "pass this proposal:";
 	return x->needs_upgrade
 		       ? "the upgrade is scheduled"
 		       : "protection starts with the next governance epoch";
 }
 
-static json_t *command_value(const struct exposure *x)
+static const char *command(const struct exposure *x)
 {
-	const struct action_upgrade *u = &x->action.upgrade;
-	char build[HASH_HEX_BYTES];
-
 	if (!x->has_remedy)
-		return json_null();
-	if (!x->needs_upgrade)
-		return json_string(
-			"bcai-gov proposal submit --type constitutional "
-			"--title 'Enable member protection' --action "
-			"'parameter members.protection=1' --as KEY");
-	hash_hex(build, &u->build);
-	return json_sprintf(
-		"bcai-gov proposal submit --type technical --title 'Activate "
-		"protocol version %u' --action 'upgrade %u %s %" PRIu64
-		"' --as KEY",
-		u->version, u->version, build, u->height);
+		return NULL;
+	return x->needs_upgrade
+		       ? "bcai-gov proposal submit --action upgrade --as KEY"
+		       : "bcai-gov proposal submit --type constitutional "
+			 "--title 'Enable member protection' --action "
+			 "'parameter members.protection=1' --as KEY";
 }
 
-/* An idle network makes about one block for each heartbeat. */
-static json_t *timing_value(const struct exposure *x,
-			    const struct rpc_call *call)
+static void put_expired_members(json_t *health, const struct governance *g,
+				uint32_t protocol)
 {
-	const uint64_t heartbeat_ms =
-		governance_settings(call_governance(call))
-			->network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
-	char span[SPAN_BYTES];
+	struct upgrade_effects effects;
 
-	if (!x->has_remedy || !x->needs_upgrade || heartbeat_ms == 0)
-		return json_string("");
-
-	const uint64_t blocks = x->action.upgrade.height -
-				ledger_last_block(call_ledger(call))->height;
-
-	return json_sprintf(
-		" (an idle network reaches its height in about %s; it fails if "
-		"that height comes before its execution)",
-		span_text(span, blocks * heartbeat_ms));
-}
-
-static void put_expired_members(json_t *health, const struct rpc_call *call)
-{
-	const uint32_t count = exposure_expired_members(call_governance(call));
-
-	if (count > 0)
-		json_put(health, "upgrade_warning",
-			 json_sprintf(
-				 "from protocol version %u, expired "
-				 "invitations count in the quorum of elections "
-				 "to named offices, and there are %u; before "
-				 "the upgrade, withdraw those of people who "
-				 "are not members (bcai-gov members list "
-				 "--state expired)",
-				 PROTOCOL_LISTED_INVITATIONS, count));
+	upgrade_effects_find(&effects, g, protocol);
+	for (uint32_t i = 0; i < effects.lockout_count; i++)
+		if (strcmp(effects.lockouts[i].id,
+			   LOCKOUT_EXPIRED_INVITATIONS) == 0)
+			json_put(health, "upgrade_warning",
+				 json_sprintf("before the protocol upgrade: %s",
+					      effects.lockouts[i].text));
 }
 
 void put_exposure(json_t *health, const struct rpc_call *call)
 {
-	const struct exposure x = current(call);
+	const struct governance *g = call_governance(call);
+	const struct exposure x =
+		exposure_of(g, last_height(call), (struct vote_offsets){0});
 	char submitted[64] = "";
-	json_auto_t *timing = timing_value(&x, call);
 
-	put_expired_members(health, call);
 	if (!x.needs_upgrade && !x.needs_protection)
 		return;
+	put_expired_members(health, g, x.protocol);
 	if (x.proposal)
 		snprintf(submitted, sizeof(submitted),
 			 "proposal %u is in progress; if it fails, ",
 			 x.proposal);
-	json_put(
-		health, "exposure",
-		json_pack("{soso}", "text",
-			  json_sprintf("%s; %s%s%s%s", risk(&x), submitted,
-				       next_step(&x), json_string_value(timing),
-				       x.has_remedy ? ":" : ""),
-			  "command", command_value(&x)));
+	json_put(health, "exposure",
+		 json_pack("{soss?}", "text",
+			   json_sprintf("%s; %s%s", risk(&x), submitted,
+					next_step(&x)),
+			   "command", command(&x)));
 }

@@ -1,4 +1,4 @@
-/* Reports on a network that lacks the rules of authority. */
+/* Reports on a network that lacks the newest rules. */
 #ifndef BCAI_ADMIN_METHODS_EXPOSURE_METHODS_H
 #define BCAI_ADMIN_METHODS_EXPOSURE_METHODS_H
 

@@ -47,9 +47,17 @@ RPC_METHOD(PARAMS_LIST, "params.list", RPC_READ, RPC_PUBLIC,
 	   .params = PARAMS_LIST_PARAMS, .result = PARAMS_LIST_RESULT,
 	   .errors = RPC_NO_ERRORS);
 
+static const struct rpc_param EXPOSURE_GET_PARAMS[] = {
+	{"starts_ms", RPC_NUMBER, false,
+	 "Chosen opening of the vote on an upgrade, which can raise its height "
+	 "(default: after the delay of the type)"},
+	{"ends_ms", RPC_NUMBER, false,
+	 "Chosen end of that vote (default: after the period of the type)"},
+	PARAMS_END};
+
 static const struct rpc_field EXPOSURE_GET_RESULT[] = {
 	{"needs_upgrade", "boolean", UNIT_NONE,
-	 "Whether the protocol version is below 11"},
+	 "Whether the protocol version is below the newest"},
 	{"needs_protection", "boolean", UNIT_NONE,
 	 "Whether the network has one vote per member without "
 	 "`members.protection`"},
@@ -61,12 +69,39 @@ static const struct rpc_field EXPOSURE_GET_RESULT[] = {
 	{"remedy.proposal", "number or null", UNIT_ID,
 	 "A recent proposal for this purpose that has not ended; null if none "
 	 "was found"},
+	{"upgrade", "object or absent", UNIT_NONE,
+	 "Effects of the upgrade on this network; present with "
+	 "`needs_upgrade`"},
+	{"upgrade.from", "number", UNIT_ID, "Protocol version in force"},
+	{"upgrade.to", "number", UNIT_ID, "Newest protocol version"},
+	{"upgrade.idle_ms", "decimal or null", UNIT_DURATION,
+	 "Time in which an idle network reaches the height of `remedy.action`; "
+	 "null without a remedy or a heartbeat"},
+	{"upgrade.changes[].id", "string", UNIT_TEXT,
+	 "Name of a rule that changes"},
+	{"upgrade.changes[].version", "number", UNIT_ID,
+	 "Protocol version that introduces it"},
+	{"upgrade.changes[].text", "string", UNIT_TEXT, "The new rule"},
+	{"upgrade.lockouts[].id", "string", UNIT_TEXT,
+	 "A case that could lock members out: `validators`, `council`, "
+	 "`registrars`, `quorum` or `expired_invitations`"},
+	{"upgrade.lockouts[].type", "string or null", UNIT_TEXT,
+	 "Proposal type of a quorum; otherwise null"},
+	{"upgrade.lockouts[].count", "number", UNIT_VARIES,
+	 "Number of validators, remaining seats or invitations; for a quorum, "
+	 "the best recent turnout in basis points"},
+	{"upgrade.lockouts[].limit", "number", UNIT_VARIES,
+	 "Approvals that an act needs, or the quorum in basis points; "
+	 "otherwise 0"},
+	{"upgrade.lockouts[].text", "string", UNIT_TEXT,
+	 "The risk, and the step that avoids it"},
 	FIELDS_END};
 
 RPC_METHOD(EXPOSURE_GET, "exposure.get", RPC_READ, RPC_PUBLIC,
-	   .doc = "Report whether the network lacks the rules against a "
-		  "takeover by a minority, and which proposal adds them.",
-	   .params = RPC_NO_PARAMS, .result = EXPOSURE_GET_RESULT,
+	   .doc = "Report whether the network lacks the newest protocol "
+		  "version or member protection, which proposal adds it, and "
+		  "what an upgrade changes.",
+	   .params = EXPOSURE_GET_PARAMS, .result = EXPOSURE_GET_RESULT,
 	   .errors = RPC_NO_ERRORS);
 
 static const struct rpc_field COUNCIL_GET_RESULT[] = {

@@ -210,14 +210,14 @@ static const struct rpc_field NODE_HEALTH_RESULT[] = {
 	{"checks[].text", "string", UNIT_TEXT,
 	 "Human-readable result of the check"},
 	{"exposure", "object or absent", UNIT_NONE,
-	 "Present if the network lacks the rules against a takeover by a "
-	 "minority; it does not affect `healthy`"},
+	 "Present if the network lacks the newest protocol version or member "
+	 "protection; it does not affect `healthy`"},
 	{"exposure.text", "string", UNIT_TEXT, "The risk and the next step"},
 	{"exposure.command", "string or null", UNIT_TEXT,
 	 "Command that submits the next proposal; null if its effect is "
 	 "already scheduled"},
 	{"upgrade_warning", "string or absent", UNIT_TEXT,
-	 "Present if the next protocol version makes expired invitations "
+	 "Present if the upgrade makes expired invitations "
 	 "members; it does not affect `healthy`"},
 	FIELDS_END};
 

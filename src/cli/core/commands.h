@@ -335,9 +335,12 @@ extern const struct cli_action CLI_ACTION_FORMS[];
 	X("appeal ACT", "Overturn an act of the membership register, or with " \
 			"\"all\" every appealable act of the registrars. The " \
 			"command members appeal proposes this action")         \
+	X("upgrade", "As the only action of proposal submit: schedule the "    \
+		     "newest protocol version, with the node's build and a "   \
+		     "height that lies after the vote")                        \
 	X("upgrade VERSION BUILD HEIGHT",                                      \
-	  "Schedule protocol version VERSION from block HEIGHT. BUILD is the " \
-	  "hash of a program that supports it")                                \
+	  "Schedule protocol version VERSION from block HEIGHT. BUILD is 64 "  \
+	  "hex digits that name a release to operators")                       \
 	X("transfer CHAIN TOKEN|coin TO AMOUNT",                               \
 	  "Pay from the treasury on an EVM chain. AMOUNT is in base units: "   \
 	  "1.5e18 is 1.5 native coins")                                        \

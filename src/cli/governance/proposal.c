@@ -18,6 +18,7 @@
 #include "cli/members/register.h"
 #include "cli/signing/action_spec.h"
 #include "cli/signing/call_defaults.h"
+#include "cli/signing/newest_version.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/requirements.h"
 #include "cli/signing/resolve_id.h"
@@ -148,7 +149,7 @@ enum err proposal_read_options(struct cli *cli, struct payload_submit *s,
 	if (s->type == 0)
 		return unknown_name_error(text, ERR_USAGE, "proposal type",
 					  type, proposal_type_name);
-	if (!title)
+	if (!title && !newest_version_is_requested(cli))
 		return err_set(text, ERR_USAGE, "--title is required");
 	e = take_description(cli, description, text);
 	if (!e)
@@ -181,20 +182,23 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	char *description = NULL;
 	struct arena arena;
 	enum err e;
-	int failed;
+	int failed = CLI_EXIT_OK;
 
 	arena_init(&arena, ACTION_SPECS_ARENA_BYTES);
 	e = proposal_read_options(cli, &payload.submit, &description, &text);
-	if (!e)
+	if (!e && newest_version_is_requested(cli))
+		failed = newest_version_fill(cli, &payload.submit, &arena);
+	else if (!e)
 		e = action_specs_take(cli, "action", &payload.submit.actions,
 				      &arena, &text);
-	if (!e && !cli_option(cli, "type"))
+	if (!e && !failed && !cli_option(cli, "type"))
 		e = requirements_derive_type(cli, &payload.submit.type,
 					     &payload.submit.actions, 1, &text);
-	if (!e)
+	if (!e && !failed)
 		e = proposal_check_actions(cli, &payload.submit, &text);
-	failed = e ? cli_fail_code(cli, e, text.text)
-		   : proposal_send(cli, &payload);
+	if (!failed)
+		failed = e ? cli_fail_code(cli, e, text.text)
+			   : proposal_send(cli, &payload);
 	free(description);
 	arena_fini(&arena);
 	return failed;
@@ -211,8 +215,8 @@ static int cmd_PROPOSAL_SUBMIT(struct cli *cli)
 	{                                                                      \
 		"allow-unsupported", NULL, false,                              \
 			"Allow an upgrade to a protocol version that the "     \
-			"node does not support, although a network before "    \
-			"version 9 cannot undo it"                             \
+			"node does not support, even if the network cannot "   \
+			"undo it"                                              \
 	}
 
 static const struct cli_option PROPOSE_OPTIONS[] = {
@@ -233,7 +237,11 @@ const struct cli_command COMMAND_PROPOSAL_SUBMIT = {
 	.group = CLI_GROUP_GOVERNANCE,
 	.arguments = "",
 	.doc = "Submit a proposal or save it as a draft",
-	.details = "Prints the number and the id of the new proposal.",
+	.details = "Prints the number and the id of the new proposal. With "
+		   "--action upgrade alone, it proposes the newest protocol "
+		   "version, needs no title, and lists the rules that change "
+		   "and the cases that could lock members out. Add --dry-run "
+		   "to read that list first.",
 	.options = PROPOSE_OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_PROPOSAL_SUBMIT,

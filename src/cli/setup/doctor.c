@@ -405,6 +405,16 @@ static bool has_clock_problem(const json_t *row, const json_t *status)
 	       (json_get_flag(row, "warning") && behind_ms <= CLOCK_MOST_MS);
 }
 
+static void add_exposure(json_t *list, const json_t *exposure)
+{
+	const char *command = json_get_text(exposure, "command");
+
+	if (exposure)
+		add_finding_warning(list, "exposure", "%s%s%s",
+				    json_get_text(exposure, "text"),
+				    command[0] ? " " : "", command);
+}
+
 /* The node sees more than this command; but a clock that it could not compare
  * with others is measured by the last block. */
 static void add_health(struct cli *cli, json_t *list, const json_t *status)
@@ -434,6 +444,7 @@ static void add_health(struct cli *cli, json_t *list, const json_t *status)
 		check_peers(list, status);
 	if (!compared)
 		doctor_check_clock(list, status, clock_wall_ms());
+	add_exposure(list, json_object_get(health, "exposure"));
 	json_decref(health);
 }
 

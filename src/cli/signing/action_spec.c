@@ -825,7 +825,9 @@ static const struct {
 	{ACTION_APPEAL_RESULT, 2, 2, "appeal-result NUMBER",
 	 read_appeal_result},
 	{ACTION_UPGRADE, 2, 4,
-	 "upgrade VERSION BUILD HEIGHT, or upgrade cancel", read_upgrade},
+	 "upgrade VERSION BUILD HEIGHT, upgrade cancel or, as the only action "
+	 "of proposal submit, upgrade",
+	 read_upgrade},
 	{ACTION_TRANSFER, 5, 5,
 	 "transfer CHAIN TOKEN|coin TO AMOUNT, with AMOUNT such as 1.5coins, "
 	 "1.5tokens or, in base units, 1.5e18",

@@ -1,30 +1,52 @@
 #include "governance/authority/exposure.h"
 
-#include "governance/authority/eligibility.h"
 #include "governance/authority/protection.h"
 #include "governance/internal.h"
+#include "governance/proposals/dates.h"
 
 /* SPEC consensus 10: a heartbeat can cause two empty blocks. */
 #define BLOCKS_PER_HEARTBEAT 2U
 #define BLOCKS_PER_BALLOT    4U
 #define SPARE_BLOCKS	     20U
-#define RECENT_PROPOSALS     256U
 
 static uint64_t technical(const struct governance *g, enum param_type which)
 {
 	return governance_param_type(&g->params, TYPE_TECHNICAL, which);
 }
 
+/* `least` prevails over `most`. */
+static uint64_t clamp(uint64_t value, uint64_t least, uint64_t most)
+{
+	if (value > most)
+		value = most;
+	return value > least ? value : least;
+}
+
+/* Dates can only lengthen the estimate, and only within their bounds. */
+static uint64_t ms_until_end(const struct governance *g,
+			     struct vote_offsets dates)
+{
+	const struct date_bounds bounds =
+		dates_bounds(&g->params, TYPE_TECHNICAL);
+	const uint64_t opens_ms =
+		clamp(dates.starts_ms, technical(g, PARAM_TYPE_DELAY_MS),
+		      bounds.delay_max_ms);
+
+	return clamp(dates.ends_ms,
+		     opens_ms + technical(g, PARAM_TYPE_VOTING_MS),
+		     bounds.delay_max_ms + bounds.voting_max_ms);
+}
+
 /* An upgrade fails if its height is reached before the execution. The margin
  * covers a late extension of the vote, and a ballot from every account. Without
  * a heartbeat, a running deadline causes a block every hour. */
-static uint64_t blocks_until_execution(const struct governance *g)
+static uint64_t blocks_until_execution(const struct governance *g,
+				       struct vote_offsets dates)
 {
 	const uint64_t heartbeat_ms =
 		g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS];
-	const uint64_t ms = technical(g, PARAM_TYPE_DELAY_MS) +
-			    technical(g, PARAM_TYPE_VOTING_MS) +
-			    technical(g, PARAM_TYPE_TIMELOCK_MS);
+	const uint64_t ms =
+		ms_until_end(g, dates) + technical(g, PARAM_TYPE_TIMELOCK_MS);
 
 	return BLOCKS_PER_HEARTBEAT * (ms + ms / 4) /
 		       (heartbeat_ms ? heartbeat_ms : MS_HOUR) +
@@ -53,31 +75,33 @@ static bool proposes(const struct entry *e, const struct exposure *x)
 static uint32_t find_proposal(const struct governance *g,
 			      const struct exposure *x)
 {
-	for (uint32_t i = 0; i < g->entry_count && i < RECENT_PROPOSALS; i++)
+	for (uint32_t i = 0; i < g->entry_count && i < EXPOSURE_RECENT; i++)
 		if (proposes(entry_of(g, g->entry_count - i), x))
 			return g->entry_count - i;
 	return 0;
 }
 
-struct exposure exposure_of(const struct governance *g, uint64_t height)
+struct exposure exposure_of(const struct governance *g, uint64_t height,
+			    struct vote_offsets dates)
 {
 	static const uint8_t KEY[] = "members.protection";
+	const uint32_t protocol = governance_protocol(g, height + 1);
 	struct exposure x = {
-		.needs_upgrade = governance_protocol(g, height + 1) <
-				 PROTOCOL_REQUIRED_THRESHOLDS,
+		.protocol = protocol,
+		.needs_upgrade = protocol < PROTOCOL_VERSION,
+		.lacks_thresholds = protocol < PROTOCOL_REQUIRED_THRESHOLDS,
 		.needs_protection =
 			governance_counts_heads(g) && !protection_applies(g),
 	};
 
 	if (x.needs_upgrade) {
-		x.has_remedy = g->settings.upgrade.version <
-			       PROTOCOL_REQUIRED_THRESHOLDS;
+		x.has_remedy = g->settings.upgrade.version < PROTOCOL_VERSION;
 		x.type = TYPE_TECHNICAL;
 		x.action = (struct action){
 			ACTION_UPGRADE,
-			.upgrade = {.version = PROTOCOL_REQUIRED_THRESHOLDS,
-				    .height = height +
-					      blocks_until_execution(g)}};
+			.upgrade = {.version = PROTOCOL_VERSION,
+				    .height = height + blocks_until_execution(
+							       g, dates)}};
 	} else if (x.needs_protection) {
 		x.has_remedy =
 			!g->settings.change[PARAM_MEMBERS_PROTECTION].pending;
@@ -91,14 +115,10 @@ struct exposure exposure_of(const struct governance *g, uint64_t height)
 	return x;
 }
 
-uint32_t exposure_expired_members(const struct governance *g)
+void exposure_advise(const struct governance *g, uint64_t height,
+		     const struct payload *payload, struct err_text *text)
 {
-	uint32_t count = 0;
-
-	if (!protection_applies(g) || links_are_separate(g))
-		return 0;
-	for (uint32_t i = 0; i < g->accounts.count; i++)
-		count += governance_member_state(g, i) == MEMBER_EXPIRED &&
-			 eligibility_is_listed(g, i);
-	return count;
+	if (text && !text->hint &&
+	    payload_since(payload) > governance_protocol(g, height))
+		text->hint = HINT_ACTIVATE_VERSION;
 }

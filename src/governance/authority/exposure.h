@@ -1,26 +1,39 @@
-/* The rules of authority that a network lacks, and the proposal that adds them.
- * This is advice for clients, and no part of the protocol. */
+/* The rules that a network lacks, and the proposal that adds them. This is
+ * advice for clients, and no part of the protocol. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_EXPOSURE_H
 #define BCAI_GOVERNANCE_AUTHORITY_EXPOSURE_H
 
 #include "governance/governance.h"
 
+/* The number of proposals that advice examines, from the newest. */
+#define EXPOSURE_RECENT 256U
+
 struct exposure {
-	bool needs_upgrade;
+	uint32_t protocol;     /* of the next block */
+	bool needs_upgrade;    /* to the newest version */
+	bool lacks_thresholds; /* SPEC authority 1.1 */
 	bool needs_protection;
 	/* False if nothing is needed, or if the next step is scheduled. */
 	bool has_remedy;
 	/* The next step. An upgrade comes first, because earlier versions
-	 * refuse a proposal that names members.protection. */
+	 * refuse a proposal that names members.protection. It has no build. */
 	enum proposal_type type;
 	struct action action;
 	uint32_t proposal; /* already submitted for that step, or 0 */
 };
 
+/* The time from now to a vote's chosen dates; 0 for the default. */
+struct vote_offsets {
+	uint64_t starts_ms, ends_ms;
+};
+
 /* `height` is that of the last block. */
-struct exposure exposure_of(const struct governance *g, uint64_t height);
-/* The expired invitations that PROTOCOL_LISTED_INVITATIONS would make members;
- * 0 once it applies. Linear in the number of accounts. */
-uint32_t exposure_expired_members(const struct governance *g);
+struct exposure exposure_of(const struct governance *g, uint64_t height,
+			    struct vote_offsets dates);
+
+/* If the network is too old for a refused payload, give the error the hint that
+ * leads to the upgrade. `text` may be NULL. */
+void exposure_advise(const struct governance *g, uint64_t height,
+		     const struct payload *payload, struct err_text *text);
 
 #endif

@@ -92,6 +92,7 @@ static void get_status(void *ctx, struct admin_status *out)
 	consensus_status(n->consensus, &c);
 	net_counters(n->net, &counters);
 	out->version = version_release();
+	out->build = version_build();
 	out->chain_id = n->genesis->chain_id;
 	out->role = node_is_validator(n) ? "validator" : "observer";
 	out->name = n->config->node_name;

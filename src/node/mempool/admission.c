@@ -3,6 +3,7 @@
 #include "node/mempool/admission.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "governance/authority/exposure.h"
 #include "governance/accounts/budget.h"
 #include "node/commit/commit.h"
 #include "node/driver/drive.h"
@@ -23,6 +24,10 @@ static enum err admit(void *context, const struct tx *tx, struct err_text *text)
 		return err_set(text, ERR_BUSY,
 			       "too many writes are waiting for the disk");
 	e = ledger_admit(n->ledger, NULL, tx, clock_wall_ms(), text);
+	if (e)
+		exposure_advise(ledger_governance(n->ledger),
+				ledger_last_block(n->ledger)->height,
+				&tx->payload, text);
 	/* No later state frees a nonce or restores an invitation's key. */
 	if (e == ERR_REPLAY ||
 	    (e == ERR_KEY_REPLACED && tx->payload.kind == PAYLOAD_ACCEPT))

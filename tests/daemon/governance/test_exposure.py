@@ -1,16 +1,29 @@
-"""The warning of `health` for a network without the rules of authority."""
+"""The vote for the newest protocol version, and the advice that leads to it."""
 
 import pytest
 
+from lib.app import run
+from lib.club import cooperative, in_days
 from lib.context import Context
-from lib.exposure import end_exposure, exposed_network, warning
-from lib.output import refusal
+from lib.exposure import MEMBERS, end_exposure, exposed_network, warning
+from lib.network import Network
+from lib.output import finding, refusal
 
 pytestmark = pytest.mark.slow
 
+STEP = "bcai-gov proposal submit --action upgrade --as KEY"
+UPGRADE = ["proposal", "submit", "--action", "upgrade", "--as", "ana"]
+
+
+def lockouts(net: Network) -> dict[str, tuple[int, int]]:
+    rows = net.nodes[0].rpc("exposure.get")["upgrade"]["lockouts"]
+    return {row["type"] or row["id"]: (row["count"], row["limit"]) for row in rows}
+
 
 def test_weighted_network_needs_only_the_upgrade(context: Context) -> None:
-    end_exposure(exposed_network(context, preset=None), is_association=False)
+    net = exposed_network(context, preset=None)
+    end_exposure(net, is_association=False)
+    assert "already runs the newest" in refusal(net, *UPGRADE)
 
 
 def test_association_becomes_protected_permanently(context: Context) -> None:
@@ -28,10 +41,62 @@ def test_association_becomes_protected_permanently(context: Context) -> None:
 
 def test_advice_before_the_upgrade(context: Context) -> None:
     net = exposed_network(context)
-    assert "an idle network reaches its height in about 6 h 20 min" in warning(net)
-    assert "UPGRADING.md then leads to the newest version" in warning(net)
+    assert "a small minority can take over" in warning(net)
+    assert STEP in finding(net.nodes[0].cli("doctor").data, "exposure")["text"]
     for chosen in ([], ["--type", "constitutional"]):
         text = refusal(net, "proposal", "submit", "--as", "ana", "--title", "Early", *chosen,
                        "--action", "parameter members.protection=yes")
         assert "requires protocol version 11" in text
-        assert "bcai-gov health" in text
+        assert STEP in text
+    for mode in [], ["--dry-run"]:
+        refused = net.nodes[0].cli("members", "name", "--remove", "--member", "ben", "--as", "ana", *mode, expect=1)
+        assert "requires protocol version 11" in refused.out
+        assert STEP in refused.data["error"]["hint"]
+
+
+def test_one_command_proposes_the_newest_version(context: Context) -> None:
+    net = exposed_network(context)
+    node = net.nodes[0]
+    assert "without --draft" in node.cli(*UPGRADE, "--draft", expect=3).out
+    listed = node.cli(*UPGRADE, "--dry-run", expect=0).err
+    assert "sets its thresholds" in listed
+    assert "in about 6 h 20 min" in listed
+    assert "budget of transaction bytes" not in listed
+    assert not run(net, "proposal", "list")
+
+    shown = run(net, "proposal", "show", run(net, *UPGRADE)["proposal"])
+    newest = node.status()["protocol"]["version"]
+    assert (shown["type"], shown["title"]) == ("technical", f"Activate protocol version {newest}")
+    assert "sets its thresholds" in shown["description"]
+    action, = shown["actions"]
+    assert action["version"] == newest
+    assert action["build"] == (run(net, "version")["commit"] or "")[:12].ljust(64, "0")
+
+    later = node.cli(*UPGRADE, "--until", in_days(5), "--dry-run", expect=0)
+    assert "proposal 1 for this upgrade is in progress" in later.err
+    assert int(later.data["actions"][0]["height"]) > 2 * 4 * 24 * 6
+
+
+def test_quorum_is_a_lockout_until_a_vote_reaches_it(context: Context) -> None:
+    net = exposed_network(context, "constitutional.quorum_bp=9000")
+    assert lockouts(net)["constitutional"] == (0, 9000)
+    number = run(net, "proposal", "submit", "--as", "ana", "--type", "technical", "--title", "Poll")["proposal"]
+    net.wait_state(number, "voting")
+    net.vote([str(number), "against"], MEMBERS[:2])
+    assert lockouts(net)["constitutional"] == (6666, 9000)
+    assert "constitutional quorum of 90%" in net.nodes[0].cli(*UPGRADE, "--dry-run", expect=0).err
+    net.vote([str(number), "against"], MEMBERS[2:])
+    assert not lockouts(net)
+
+
+def test_former_registrars_are_a_lockout(context: Context) -> None:
+    club = cooperative(context, params=["protocol=9"])
+    assert "registrars" not in lockouts(club.net)
+    registrars = club.net.nodes[0].rpc("registrars.get")
+    for name in registrars["members_names"]:
+        club.members("leave", "--as", name, "--yes")
+    assert lockouts(club.net)["registrars"] == (0, registrars["threshold"])
+
+
+def test_first_versions_do_not_wait_for_validators(context: Context) -> None:
+    assert lockouts(context.network(validators=1, params=["protocol=1"]))["validators"] == (1, 0)

@@ -164,6 +164,8 @@ def test_proxy_of_a_recovered_key(context: Any) -> None:
 
 def test_health_warns_before_the_upgrade(context: Any) -> None:
     club, link = with_expired_link(context, "protocol=11")
-    club.expect_text(["health"], "expired invitations count in the quorum", "there are 1")
+    club.expect_text(["health"], "Expired invitations will count in the quorum", "there are 1")
+    club.expect_text(["proposal", "submit", "--action", "upgrade", "--as", "ana", "--dry-run"],
+                     "there are 1", "Every listed member votes", absent=["sets its thresholds"])
     club.members("withdraw", link, "--as", "ana")
-    club.expect_text(["health"], absent=["expired invitations"])
+    club.expect_text(["health"], absent=["Expired invitations"])
