@@ -16,6 +16,8 @@ from lib.basics import Failure
 from lib.context import SOURCE, Context
 from lib.listener import Listener
 
+pytest.register_assert_rewrite("lib.stored_business")
+
 SOAK_TIMEOUT_S = 7200 + 60 * int(os.environ.get("SOAK_CHAOS_MINUTES", "0"))
 # Time for a test to clean up after its timeout, before it is killed.
 CLEANUP_S = 120
@@ -100,7 +102,8 @@ def pytest_collection_modifyitems(config, items):
     items.sort(key=lambda item: (item.path.parent.name in SHORT,
                                  not item.get_closest_marker("quick")))
     for item in items:
-        if item.path.resolve().parent == COMPAT and not item.get_closest_marker("slow"):
+        if item.path.resolve().parent == COMPAT and not any(
+                item.get_closest_marker(part) for part in ("slow", "critical")):
             item.add_marker(pytest.mark.quick)
         if item.get_closest_marker("root"):
             item.add_marker(pytest.mark.slow)

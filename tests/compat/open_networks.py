@@ -1,6 +1,6 @@
 """Small networks for record.py that stop during a meeting, a vote, a withdrawal and an appeal period.
 
-test_stored_data.py continues them from the time of the stop."""
+lib/stored_business.py continues them from the time of the stop."""
 
 import pathlib
 

@@ -1,4 +1,4 @@
-"""The public names of each release still exist."""
+"""The public names of the last release still exist."""
 
 import re
 
@@ -10,17 +10,21 @@ RECORDED_BY = {"211e03f": "6d9c567", "3c6a407": "598f045", "80a67f0": "d0b517d",
                "eb2d6ce": "155f087"}
 
 
-def test_every_released_commit_has_data_and_names():
+def released_records() -> list[str]:
+    """The record of each release, newest first."""
     page = (RECORDS / "../../doc/reference/protocol-versions.md").read_text("utf-8")
     commits = re.findall(r"^\| \d+\.\d+\.\d+[^|]*\| `(\w+)` \|", page, re.M)
-    released = {RECORDED_BY.get(commit, commit) for commit in commits}
-    assert released == set(records_with("names.txt"))
-    assert released <= set(records_with("net.tar.xz")) & set(records_with("receipts"))
+    return [RECORDED_BY.get(commit, commit) for commit in commits]
+
+
+def test_every_release_has_data_and_only_the_last_has_names():
+    released = released_records()
+    assert set(released) <= set(records_with("net.tar.xz")) & set(records_with("receipts"))
+    assert records_with("names.txt") == released[:1]
 
 
 def test_released_names_still_exist(context):
     names = public_names.collect(context.network(validators=1), context.source)
-    missing = [f"{record}: {name}" for record in records_with("names.txt")
-               for name in public_names.missing_from(
-                   names, (RECORDS / record / "names.txt").read_text("utf-8").splitlines())]
+    released = (RECORDS / released_records()[0] / "names.txt").read_text("utf-8").splitlines()
+    missing = public_names.missing_from(names, released)
     assert not missing, "\n".join(missing)

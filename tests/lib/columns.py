@@ -100,12 +100,6 @@ def released_headers(record, release="*"):
     return [line.split("\t")[1:] for line in sorted(lines)]
 
 
-def released_names(record, form, command):
-    """The columns that this list has in every release."""
-    return set.intersection(*(set(names.split(",")) for *case, names in released_headers(record)
-                              if case == [form, command]))
-
-
 def check(network, record, build, release="*"):
     """Each header that the command line in `build` prints starts with the released columns."""
     headers = released_headers(record, release)

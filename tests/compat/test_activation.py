@@ -1,0 +1,214 @@
+"""The upgrade of every recorded network to the newest protocol version."""
+
+import threading
+import time
+from typing import Any
+
+import pytest
+
+from lib import invariants
+from lib.app import WARNING, App, run
+from lib.basics import wait_until
+from lib.chain_network import SharedClock, open_chains, wait_final, wait_outcome
+from lib.context import Context
+from lib.evm import COIN
+from lib.recorded import RecordedNetwork, compare_answers, recorded_answers, stored_networks
+from lib.remote import Member, wait_proven
+from lib.stored_business import BUSINESS, Business, kind_of, voters
+from lib.upgrade import BUILD
+
+# The oldest protocol version, a secret vote, an open meeting and a waiting withdrawal.
+CRITICAL = "f22af8d", "6d9c567/association", "598f045/meeting", "598f045/restored"
+PAYEE = "0x" + "51" * 20
+WITHDRAWER = "0x" + "52" * 20
+MARGIN_S = 3
+SET_BACK_S = 30
+
+
+class TimeLimit:
+    """A context in which the network's clock does not pass `limit`, because recorded voting
+    periods are as short as 8 s. The clock is set back whenever it gets there. Block time almost
+    stops while the clock is behind it."""
+
+    def __init__(self, net: RecordedNetwork, limit: float) -> None:
+        self.net = net
+        self.limit = limit
+        self.latest = 0.0
+        self.is_over = threading.Event()
+        self.thread = threading.Thread(target=self.enforce)
+
+    def now(self) -> float:
+        return float(time.time() + self.net.ahead)
+
+    def enforce(self) -> None:
+        while not self.is_over.wait(0.1):
+            self.latest = max(self.latest, self.now())
+            if self.now() > self.limit:
+                self.net.move_on(-SET_BACK_S)
+
+    def __enter__(self) -> "TimeLimit":
+        self.thread.start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.is_over.set()
+        self.thread.join()
+        self.net.move_on(max(0, self.latest - self.now()))
+
+
+def while_open(net: RecordedNetwork, number: int) -> TimeLimit:
+    """Wait until voting begins, and return a context in which it does not end."""
+    row = net.wait_state(number, "voting", net.nodes[0], seconds=120)
+    return TimeLimit(net, int(row["voting_end_ms"]) / 1000 - MARGIN_S)
+
+
+def submit(net: RecordedNetwork, business: Business, *words: str) -> int:
+    return int(run(net, "proposal", "submit", "--as", business.members[0], "--title", "Next",
+                   *words)["proposal"])
+
+
+def version_in_force(net: RecordedNetwork) -> int:
+    return min(int(node.rpc("network.get")["protocol"]) for node in net.nodes)
+
+
+def shown_in_app(answers: dict[str, Any]) -> dict[str, list[str]]:
+    """The app's pages for these commands, each with the texts that it must show."""
+    pages: dict[str, list[str]] = {}
+    for command, answer in answers.items():
+        subject, _, number = command.rpartition(" ")
+        if subject == "proposal show":
+            pages[f"/proposal/{number}"] = [answer["title"]]
+        elif subject == "meeting show":
+            pages[f"/meeting/{number}"] = [answer["title"]]
+        elif subject == "tally":
+            pages[f"/details/{number}"] = ["This device has checked these figures"]
+        elif subject == "vote list":
+            pages[f"/voters/{number}"] = [text for vote in answer
+                                          for text in (vote["name"], vote["reason"]) if text]
+    return pages
+
+
+def read_everywhere(record: str, member: Member, app: App, changing: tuple[str, ...] = ()) -> None:
+    """The socket gives the recorded answers. The other clients give those of the socket, which
+    include the fields that are newer than the record."""
+    node = app.net.nodes[0]
+    answers = compare_answers(recorded_answers(record, changing), node.cli)
+    wait_proven(node)
+    compare_answers(answers, member)
+    for path, texts in shown_in_app(answers).items():
+        app.go(path)
+        app.says(*texts)
+        app.lacks(WARNING)
+
+
+def vote_remotely(business: Business, member: Member, app: App) -> None:
+    """Under the recorded version, one member votes in the app, and another through --node."""
+    net = app.net
+    number = submit(net, business, "--privacy", business.privacy)
+    with while_open(net, number):
+        app.go(f"/proposal/{number}")
+        app.vote("For")
+        member("vote", str(number), "for", "--as", business.members[1], "--wait", "accepted")
+        wait_until("both ballots are final", 120, lambda: len(
+            net.nodes[0].rpc("vote.list", proposal=number)["votes"]) == 2)
+    app.go("/me")
+
+
+def schedule_upgrade(net: RecordedNetwork, business: Business, version: int) -> None:
+    number = submit(net, business, "--type", "technical", "--action",
+                    f"upgrade {version} {BUILD} {net.nodes[0].height() + 120}")
+    with while_open(net, number):
+        net.vote([str(number), "for"], business.members)
+    net.end_vote(number)
+    net.wait_state(number, "executed", seconds=120)
+
+
+def vote_across_activation(net: RecordedNetwork, business: Business, version: int,
+                           *words: str) -> int:
+    """Open a vote, and activate the scheduled version. The last member votes afterwards."""
+    recorded = version_in_force(net)
+    *early, late = business.members
+    number = submit(net, business, "--privacy", business.privacy, *words)
+    with while_open(net, number) as time_limit:
+        assert version_in_force(net) == recorded
+        net.vote([str(number), "for"], early)
+        time_limit.limit = min(time_limit.limit, time_limit.now())
+        # Each ballot causes blocks. An idle network would need minutes to reach the height.
+        wait_until(f"version {version} is in force", 300, lambda: (
+            version_in_force(net) == version or not net.vote([str(number), "for"], early[:1])))
+        net.vote([str(number), "for"], [late])
+    return number
+
+
+def count_vote(net: RecordedNetwork, business: Business, number: int) -> None:
+    net.end_vote(number)
+    wait_until(f"the ballots of vote {number} are counted", 120, lambda: net.nodes[0].rpc(
+        "proposal.get", proposal=number)["state"] in ("queued", "passed", "executed"))
+    assert voters(net, number) == [len(business.members), 0, 0]
+
+
+def pay_across_activation(net: RecordedNetwork, business: Business, version: int) -> None:
+    """A withdrawal and a payment begin before the activation, and reach the chain after it."""
+    chain, = net.chains
+    chain.rpc("evm_setIntervalMining", 0)
+    run(net, "stake", "withdraw", WITHDRAWER, "20", "--as", "alice_whale")
+    number = vote_across_activation(net, business, version, "--type", "treasury",
+                                    "--action", f"transfer {chain.id} coin {PAYEE} 7")
+    count_vote(net, business, number)
+    assert chain.tokens(WITHDRAWER) == 0
+    chain.rpc("evm_setIntervalMining", 1)
+    wait_outcome(net, number, seconds=120)
+    wait_final(net, "the stake is released", lambda: chain.tokens(WITHDRAWER) > 0)
+    assert (chain.balance(PAYEE), chain.tokens(WITHDRAWER)) == (7, 20 * COIN)
+
+
+def replay(net: RecordedNetwork) -> None:
+    node = net.nodes[0]
+    height = invariants.same_history(net.nodes)
+    invariants.same_state_root(net.nodes)
+    for each in net.nodes:
+        each.stop()
+    found = net.cli("--data-dir", node.folder, "db", "check", expect=0).data
+    assert (found["first_height"], found["snapshot_height"]) == ("1", "0")
+    assert int(found["height"]) >= height
+
+
+def case(record: str) -> Any:
+    return pytest.param(record, marks=pytest.mark.critical if record in CRITICAL
+                        else pytest.mark.slow)
+
+
+@pytest.mark.parametrize("record", [case(record) for record in stored_networks()])
+def test_stored_network_crosses_the_activation(context: Context, record: str) -> None:
+    """The network gives its recorded answers to every client, votes for the newest version,
+    finishes its business, gives the same answers again, and replays from the genesis."""
+    business = BUSINESS[kind_of(record)]
+    clock = SharedClock(context)
+    net = RecordedNetwork(context, record, needs_chain=False, stagger_ms=300, clock=clock,
+                          http=True)
+    clock.chains += net.chains
+    for node in net.nodes:
+        node.wait_ready(60)
+    open_chains(net)
+    newest = net.nodes[0].status()["protocol"]["version"]
+    member = Member(net, options=["--read-as", business.members[1]])
+
+    with App(context, net) as app:
+        app.url = net.up["nodes"][0]["http"]
+        # With token power, the app shows a holder's address instead of a name.
+        app.sign_in("0x" if business.has_token else business.members[0],
+                    f"{net.keys}/{business.members[0]}.key")
+        read_everywhere(record, member, app)
+        business.finish_urgent(net)
+        vote_remotely(business, member, app)
+
+        if version_in_force(net) < newest:
+            schedule_upgrade(net, business, newest)
+        if net.chains and not kind_of(record):
+            pay_across_activation(net, business, newest)
+        else:
+            number = vote_across_activation(net, business, newest)
+            business.finish_rest(net)
+            count_vote(net, business, number)
+        read_everywhere(record, member, app, business.changing)
+    replay(net)
