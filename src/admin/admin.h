@@ -16,6 +16,7 @@
 #include "base/build_info.h"
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/refusal_cause.h"
 #include "crypto/hash.h"
 #include "crypto/sign.h"
 #include "crypto/transport_cert.h"
@@ -400,7 +401,8 @@ struct admin_submit_result {
 	uint32_t retry_after_ms;
 	const char *text; /* context of the refusal; NULL for none */
 	const char *hint; /* as in struct err_text */
-	uint64_t height;  /* these four only after ADMIN_WAIT_FINALIZED */
+	enum refusal_cause cause;
+	uint64_t height; /* these four only after ADMIN_WAIT_FINALIZED */
 	uint32_t index;
 	uint32_t code;	   /* enum err of the outcome */
 	uint32_t proposal; /* the proposal it made; 0 for none */

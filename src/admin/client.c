@@ -57,6 +57,19 @@ enum err admin_error_set(struct admin_error *error, enum err code,
 	return code;
 }
 
+/* This client calls only the methods of its own release. The remedy is in the
+ * message, because some callers report no hint. */
+static void explain_missing_method(struct admin_error *error)
+{
+	const size_t used = strlen(error->message);
+
+	snprintf(error->message + used, sizeof(error->message) - used,
+		 "; upgrade the node, whose release is too old for this "
+		 "bcai-gov");
+	snprintf(error->hint, sizeof(error->hint),
+		 "if the new release is already installed, restart the node");
+}
+
 enum err admin_error_take(struct admin_error *error, const json_t *object)
 {
 	const json_t *data = json_object_get(object, "data");
@@ -77,7 +90,21 @@ enum err admin_error_take(struct admin_error *error, const json_t *object)
 		(uint32_t)json_get_number(data, "retry_after_ms");
 	error->from_height = json_get_number(data, "from_height");
 	error->searched_from = json_get_number(data, "searched_from");
+	error->cause = refusal_cause_from_name(json_get_text(data, "cause"));
+	if (error->code == ERR_RPC_METHOD)
+		explain_missing_method(error);
 	return error->code;
+}
+
+const char *admin_error_context(const struct admin_error *error)
+{
+	const char *sentence = error_info(error->code)->sentence;
+	const size_t size = strlen(sentence);
+
+	return strncmp(error->message, sentence, size) == 0 &&
+			       strncmp(error->message + size, ": ", 2) == 0
+		       ? error->message + size + 2
+		       : error->message;
 }
 
 /* --- A node that hangs --- */
@@ -251,7 +278,7 @@ void admin_client_request(struct admin_client *client, uint64_t id,
 	json_put(line, "id", json_integer((json_int_t)id));
 	json_put(line, "method", json_cstring(method));
 	json_put(line, "params", params ? params : json_object());
-	/* Earlier nodes would refuse this as a parameter. */
+	/* Release 0.6.0 returns a hidden tally only with this member. */
 	if (strcmp(method, "proposal.get") == 0 ||
 	    strcmp(method, "tally.get") == 0)
 		json_put(line, "hidden", json_true());

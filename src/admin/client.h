@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "base/error.h"
+#include "base/refusal_cause.h"
 
 #include <jansson.h>
 #include <stdbool.h>
@@ -27,6 +28,7 @@ struct admin_error {
 	uint64_t from_height; /* of a slow reader's error; else 0 */
 	/* With ERR_NOT_FOUND: lower heights were not searched; otherwise 0. */
 	uint64_t searched_from;
+	enum refusal_cause cause;
 };
 
 /* Fill in an error of our own making; `context` may be NULL. Returns `code`. */
@@ -34,6 +36,10 @@ enum err admin_error_set(struct admin_error *error, enum err code,
 			 const char *context);
 /* The error object of an answer. Returns its code. */
 enum err admin_error_take(struct admin_error *error, const json_t *object);
+
+/* The message without the general sentence of its code; the complete message if
+ * it has no other part. */
+const char *admin_error_context(const struct admin_error *error);
 
 /* ERR_UNREACHABLE when nobody answers at `path` or access is denied
  * (ERR_RPC_FORBIDDEN). */

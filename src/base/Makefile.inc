@@ -32,6 +32,7 @@ libbase_a_SOURCES = \
 	src/base/prefetch.h \
 	src/base/protocol.h \
 	src/base/protocol_version.c \
+	src/base/refusal_cause.c src/base/refusal_cause.h \
 	src/base/radix.c src/base/radix.h \
 	src/base/rows.c src/base/rows.h \
 	src/base/cell.c src/base/cell.h \

@@ -679,12 +679,6 @@ enum err error_from_number(int number);
  * SPEC transactions 5. */
 bool error_leaves_outcome_unknown(enum err code);
 
-/* The context of ERR_RATE_LIMITED if a pending transaction has the nonce.
- * Clients recognise the case by this text. */
-#define ERROR_NONCE_PENDING                                                    \
-	"the mempool already has another transaction from this account with "  \
-	"the same nonce"
-
 #define HINT_ACTIVATE_VERSION                                                  \
 	"the members must first vote for the newest version: `bcai-gov "       \
 	"proposal submit --action upgrade --as KEY`"

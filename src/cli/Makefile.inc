@@ -52,7 +52,6 @@ libcli_a_SOURCES = \
 	src/cli/core/names.c src/cli/core/names.h \
 	src/cli/core/network_rules.c src/cli/core/network_rules.h \
 	src/cli/core/local_node.c src/cli/core/local_node.h \
-	src/cli/core/newer.c src/cli/core/newer.h \
 	src/cli/core/interrupt.c src/cli/core/interrupt.h \
 	src/cli/core/node.c \
 	src/cli/core/option_values.c src/cli/core/option_values.h \

@@ -24,6 +24,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Stored configurations have this key, which is no setting. */
+#define IGNORED_KEY	   "check_signatures"
 #define ENVIRONMENT_PREFIX "BCAI_GOVD_"
 #define NODE_NAME_MAX	   31u /* as much as a line of the log shows */
 #define NODE_NAME_LETTERS                                                      \
@@ -64,7 +66,6 @@ enum kind { KIND_TEXT, KIND_NUMBER, KIND_LIST, KIND_CHAINS };
 	X(backup_list, TEXT, "", 0, 0, "")                                     \
 	X(alert_drill_s, NUMBER, "0", 0, 3600, "")                             \
 	X(workers, NUMBER, "0", 0, 256, "")                                    \
-	X(check_signatures, TEXT, "auto", 0, 0, "auto all share")              \
 	X(batch_age_ms, NUMBER, "0", 0, 1000, "")                              \
 	X(batch_bytes, NUMBER, "262144", 1024, 458752, "")                     \
 	X(batch_txs, NUMBER, "1024", 1, 4096, "")                              \
@@ -488,6 +489,8 @@ enum err config_set_value(struct config_set *set, const char *key,
 	int i = find_key(key);
 	enum err e = ERR_OK;
 
+	if (strcmp(key, IGNORED_KEY) == 0)
+		return ERR_OK;
 	if (i < 0) {
 		e = err_set(text, ERR_CONFIG,
 			    "unknown key \"%s\"; did you mean \"%s\"?", key,
@@ -960,7 +963,7 @@ static enum err apply_file(struct config_set *set, const struct source *from,
 static enum err load_yaml(struct config_set *set, const struct source *from,
 			  struct err_text *text)
 {
-	cyaml_schema_field_t fields[KEY_COUNT + SECTION_COUNT + 1] = {0};
+	cyaml_schema_field_t fields[KEY_COUNT + SECTION_COUNT + 2] = {0};
 	cyaml_schema_field_t members[SECTION_COUNT][KEY_COUNT] = {0};
 	const cyaml_schema_value_t top = {
 		CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct file_config,
@@ -980,6 +983,9 @@ static enum err load_yaml(struct config_set *set, const struct source *from,
 	fill_schema(fields, from->outline);
 	for (size_t i = 0; i < SECTION_COUNT; i++)
 		fill_section(&SECTIONS[i], &fields[KEY_COUNT + i], members[i]);
+	fields[KEY_COUNT + SECTION_COUNT] =
+		(cyaml_schema_field_t)CYAML_FIELD_IGNORE(IGNORED_KEY,
+							 CYAML_FLAG_OPTIONAL);
 	failed =
 		cyaml_load_data((const uint8_t *)from->yaml, strlen(from->yaml),
 				&how, &top, (cyaml_data_t **)&file, NULL);

@@ -32,7 +32,6 @@ struct config {
 	char *strangers;			/* allow, refuse */
 	char *grant_sites;
 	char *clock_jumps;	/* warn, auto, wait */
-	char *check_signatures; /* no effect; accepted for compatibility */
 	char *log_level;	/* level, or subsystem=level, comma separated */
 	char *log_format;	/* text, json */
 	char *log_file;		/* empty = stderr */

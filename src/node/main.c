@@ -422,10 +422,6 @@ static int check(const struct config_set *set)
 
 	if (e == ERR_OK)
 		e = preflight_check(set, node_check_data, &text);
-	if (e == ERR_OK && strcmp(config->check_signatures, "auto") != 0)
-		fputs("warning: check_signatures has no effect, because this "
-		      "release always verifies every signature\n",
-		      stderr);
 	if (e == ERR_OK && config_is_private(config) &&
 	    config_serves_strangers(config))
 		fputs("warning: " CONFIG_PEER_PORT_OPEN "\n", stderr);

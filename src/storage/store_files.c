@@ -93,9 +93,11 @@ static void check_table(struct store_files *f, uint64_t number, uint64_t size)
 	/* A compaction may have removed the table since it was listed. */
 	snprintf(name, sizeof(name), "\n %" PRIu64 ":", number);
 	list = list_tables(f);
-	if (list && strstr(list, name))
+	if (list && strstr(list, name)) {
 		note_loss(f, table.path,
 			  exists ? "was overwritten" : "was deleted or moved");
+		f->has_overwritten_table = exists;
+	}
 	leveldb_free(list);
 }
 

@@ -26,6 +26,7 @@ struct store_files {
 	size_t tables;		     /* their number at that check */
 	size_t table_budget;
 	struct err_text loss; /* empty until the first loss, then constant */
+	bool has_overwritten_table;
 };
 
 enum store_files_moment {

@@ -36,6 +36,9 @@ struct store_methods {
 	/* NULL for a store without files. */
 	enum err (*verify_files)(struct store *s, bool is_periodic,
 				 struct err_text *text);
+	/* Whether verify_files has found a table with another size. NULL for a
+	 * store without files. */
+	bool (*has_overwritten_table)(struct store *s);
 	void (*compact)(struct store *s, struct bytes from, struct bytes to);
 	uint64_t (*size)(struct store *s);
 	uint64_t (*range_size)(struct store *s, struct bytes from,

@@ -244,6 +244,11 @@ static enum err write_all(struct ldb *l,
 	return store_files_check(&l->files, STORE_FILES_AFTER_WRITE, text);
 }
 
+static bool ldb_has_overwritten_table(struct store *s)
+{
+	return ldb_of(s)->files.has_overwritten_table;
+}
+
 static enum err ldb_verify_files(struct store *s, bool is_periodic,
 				 struct err_text *text)
 {
@@ -441,6 +446,7 @@ static const struct store_methods LEVELDB_METHODS = {
 	.last = ldb_last,
 	.check = ldb_check,
 	.verify_files = ldb_verify_files,
+	.has_overwritten_table = ldb_has_overwritten_table,
 	.compact = ldb_compact,
 	.size = ldb_size,
 	.range_size = ldb_range_size,

@@ -1,6 +1,7 @@
 #include "storage/store_rescue.h"
 
 #include "base/files.h"
+#include "storage/store_impl.h"
 
 #include <string.h>
 #include <sys/statvfs.h>
@@ -68,7 +69,7 @@ enum err store_rescue(struct store *s, const char *dir, const char *name,
 		return err_set(text, ERR_IO, "path too long");
 	/* Tables are mapped, so reading a truncated table raises SIGBUS. */
 	if (store_verify_files(s, true, &loss) &&
-	    strstr(loss.text, ".ldb was overwritten"))
+	    s->methods->has_overwritten_table(s))
 		return err_set(text, ERR_DATA_DAMAGED,
 			       "a table was overwritten");
 	if (size > STORE_BYTES_MAX)

@@ -45,8 +45,7 @@ json_t *json_outcome(uint32_t code);
 
 /* Set and steal; stops the process when out of memory. */
 void json_put(json_t *object, const char *name, json_t *value);
-/* Add a field that is true or absent. Older nodes never send such a field, so
- * their responses still verify. */
+/* Add a field that is true or absent. */
 void json_put_flag(json_t *object, const char *name, bool value);
 /* Add commit, protocol_min, protocol_max, schema_min and schema_max; each is
  * null if unknown. */

@@ -10,7 +10,7 @@
 void json_put_review(json_t *o, const struct review *r,
 		     const struct proposal *p);
 /* The same for a row of a list, which has it only if the result has waited.
- * Released clients would otherwise print new columns for ordinary votes. */
+ * Ordinary votes would otherwise get further CSV columns. */
 void json_put_review_in_row(json_t *o, const struct review *r,
 			    const struct proposal *p);
 /* The value of "appeals", which names only acts of the register. */

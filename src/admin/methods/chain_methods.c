@@ -259,8 +259,7 @@ static json_t *chain_value(const struct governance *g,
 	return o;
 }
 
-/* These fields are opt-in, because they would shift the last CSV columns of
- * older clients. The attested Safe is also known without an RPC endpoint. */
+/* The attested Safe is also known without an RPC endpoint. */
 static void put_treasury(json_t *o, const struct chain_state *state)
 {
 	json_put_flag(o, "treasury_calls", state->treasury_calls);
@@ -293,8 +292,7 @@ enum err rpc_CHAIN_STATUS_handler(struct rpc_call *call)
 		json_push(call->result,
 			  chain_value(g, state,
 				      find_seen(seen, count, state->id), from));
-		if (json_get_flag(call->params, "treasury"))
-			put_treasury(json_array_get(call->result, i), state);
+		put_treasury(json_array_get(call->result, i), state);
 	}
 	for (size_t i = 0; i < count && i < CHAINS_MAX; i++) {
 		if (!governance_chain(g, seen[i].chain))

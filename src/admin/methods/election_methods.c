@@ -120,7 +120,7 @@ enum err call_put_candidacy(struct rpc_call *call, json_t *o,
 	if (p->election.office == OFFICE_NONE ||
 	    (!proposal_is_open(p) && p->state != STATE_DRAFT))
 		return ERR_OK;
-	/* Released clients would print the field in the CSV of voter.power. */
+	/* The field would shift the CSV columns of `voter power`. */
 	if (call->method == rpc_method(RPC_VOTER_AGENDA) &&
 	    json_object_get(call->params, "proposal"))
 		json_put(o, "consents", consents_value(p));

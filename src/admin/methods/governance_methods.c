@@ -242,24 +242,6 @@ json_t *tally_value(const struct governance *g, const struct proposal *p)
 	return tally_value_of(p, total_of(g, p));
 }
 
-/* Released verifying clients compute `would_pass` from the first set alone, and
- * refuse any other value. They could then not even vote. SPEC authority 1.1. */
-static json_t *provable_tally(const struct rpc_call *call,
-			      const struct proposal *p)
-{
-	const struct governance *g = call_governance(call);
-	const struct rules first = rules_of_set(&p->rules, 0);
-	json_t *o = tally_value(g, p);
-
-	if (p->rules.further.count > 0 && !p->conditions.is_protected &&
-	    !proposal_conceals_choices(p) &&
-	    json_get_flag(call->params, "proof"))
-		json_put(o, "would_pass",
-			 json_boolean(tally_would_pass(
-				 &p->tally, &first, &total_of(g, p)->power)));
-	return o;
-}
-
 /* Read from the record: proposals that ended keep none in memory. */
 static void put_actions(struct rpc_call *call, json_t *o,
 			const struct proposal *p)
@@ -324,7 +306,7 @@ static json_t *said_value(struct rpc_call *call, uint32_t number)
 	return text;
 }
 
-/* Earlier clients show this text, but not the list of payments. */
+/* The reason names the failed payments, because a list row has no others. */
 static json_t *payouts_failure(const struct election_progress *p,
 			       uint32_t option, const char *refusal)
 {
@@ -379,7 +361,6 @@ void put_proposal_reason(struct rpc_call *call, json_t *o,
 			 const struct proposal *p)
 {
 	const char *text = proposal_reason_text(p->reason);
-	const char *released = proven_released_reason(p->reason);
 	json_t *said = p->state == STATE_CANCELLED ? said_value(call, p->number)
 						   : NULL;
 
@@ -389,8 +370,6 @@ void put_proposal_reason(struct rpc_call *call, json_t *o,
 		json_put(o, "reason", said);
 	else if (p->state == STATE_EXECUTION_FAILED)
 		json_put(o, "reason", failure_value(call, p));
-	else if (released && json_get_flag(call->params, "proof"))
-		json_put(o, "reason", json_string(released));
 	else
 		json_put(o, "reason", json_string(text ? text : ""));
 }
@@ -484,25 +463,10 @@ enum err call_proposal(struct rpc_call *call, const struct proposal **out)
 	return *out ? ERR_OK : call_unknown_proposal(call, number);
 }
 
-/* Over HTTP, earlier clients refuse the record of a hidden vote themselves. */
-static enum err call_tallied(struct rpc_call *call, const struct proposal **out)
-{
-	const enum err e = call_proposal(call, out);
-
-	if (e || call->reads_hidden || call->conn->is_public ||
-	    !proposal_conceals_choices(*out))
-		return e;
-	return err_set(
-		&call->text, ERR_DATA_NEWER,
-		"proposal %u is a %s vote, which needs a newer client, or "
-		"the parameter \"hidden\"",
-		(*out)->number, privacy_name((*out)->privacy));
-}
-
 enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 {
 	const struct proposal *p;
-	enum err e = call_tallied(call, &p);
+	enum err e = call_proposal(call, &p);
 
 	if (e)
 		return e;
@@ -517,7 +481,7 @@ enum err rpc_PROPOSAL_GET_handler(struct rpc_call *call)
 	put_council(call, call->result, p);
 	put_stored_title(call, call->result, p, true);
 	put_actions(call, call->result, p);
-	json_put(call->result, "tally", provable_tally(call, p));
+	json_put(call->result, "tally", tally_value(call_governance(call), p));
 	put_minutes(call->result, call_governance(call), p);
 	put_trustees(call, p);
 	put_forecast(call, p);
@@ -634,11 +598,11 @@ enum err rpc_TALLY_GET_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
 	const struct proposal *p;
-	enum err e = call_tallied(call, &p);
+	enum err e = call_proposal(call, &p);
 
 	if (e)
 		return e;
-	call->result = provable_tally(call, p);
+	call->result = tally_value(call_governance(call), p);
 	json_put(call->result, "type", json_word(proposal_type_name(p->type)));
 	put_title(call, call->result, p);
 	put_proposal_reason(call, call->result, p);
@@ -695,21 +659,6 @@ static void put_change(json_t *o, const struct param_change *c,
 	json_put(o, "pending_from_ms", json_time(next_epoch_ms));
 }
 
-/* The command line of an earlier release would return a row without a value
- * for a parameter that it does not know. */
-static bool is_listed(const struct rpc_call *call,
-		      const struct governance_param_info *info, size_t index)
-{
-	const struct governance *g = call_governance(call);
-
-	return (json_get_flag(call->params, "unused") &&
-		info->since <= call_number(call, "known_protocol",
-					   PROTOCOL_MEMBER_PROTECTION)) ||
-	       info->since < PROTOCOL_MEMBER_PROTECTION ||
-	       governance_params(g)->value[index] != info->value_default ||
-	       governance_settings(g)->change[index].changed_ms > 0;
-}
-
 enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 {
 	const struct governance *g = call_governance(call);
@@ -728,8 +677,6 @@ enum err rpc_PARAMS_LIST_handler(struct rpc_call *call)
 		json_t *row;
 
 		governance_param_info_in(&info, i, protocol);
-		if (!is_listed(call, &info, i))
-			continue;
 		power_adapt_step(&info, g, i);
 		row = param_value(&info, p->value[i]);
 		put_change(row, &settings->change[i], next_epoch_ms);

@@ -52,7 +52,6 @@ static json_t *member_value(const struct governance *g, uint32_t account)
 	return o;
 }
 
-/* Verifying clients of earlier releases require the invite's `expires_ms`. */
 void put_member_link(json_t *o, const struct member_profile *p)
 {
 	if (p->link_act > 0)

@@ -196,7 +196,7 @@ enum err rpc_LOG_LEVEL_handler(struct rpc_call *call)
 
 /* --- Lists --- */
 
-static json_t *peer_value(const struct admin_peer *p, bool with_admission)
+static json_t *peer_value(const struct admin_peer *p)
 {
 	json_t *o = json_object();
 
@@ -224,9 +224,7 @@ static json_t *peer_value(const struct admin_peer *p, bool with_admission)
 	json_put(o, "bytes_in", json_u64(p->bytes_in));
 	json_put(o, "bytes_out", json_u64(p->bytes_out));
 	json_put(o, "last_error", word(p->last_error));
-	/* Released clients print every field, before the node's name. */
-	if (with_admission)
-		json_put(o, "operator_admitted", json_boolean(p->is_added));
+	json_put(o, "operator_admitted", json_boolean(p->is_added));
 	return o;
 }
 
@@ -256,9 +254,7 @@ enum err rpc_PEER_LIST_handler(struct rpc_call *call)
 		    PEERS_MAX);
 	list = json_array();
 	for (; at < n && json_array_size(list) < limit; at++)
-		json_push(list,
-			  peer_value(&peers[at],
-				     json_get_flag(call->params, "admission")));
+		json_push(list, peer_value(&peers[at]));
 	free(peers);
 	put_node_names(list, "node_id", call);
 	put_page(call, "peers", list, at, n);

@@ -128,18 +128,9 @@ static json_t *ballot_value(const struct rpc_call *call, const struct part *x)
 	return o;
 }
 
-/* Released clients print every field of a list as a column, so the agenda has
- * the fields about indirect voting only on request. */
-static bool includes_indirect(const struct rpc_call *call)
-{
-	return call->method == rpc_method(RPC_VOTER_POWER) ||
-	       json_get_flag(call->params, "indirect");
-}
-
 static json_t *loans_value(const struct rpc_call *call, const struct part *x)
 {
 	const struct governance *g = call_governance(call);
-	const bool indirect = includes_indirect(call);
 	json_t *list = json_array();
 
 	for (uint32_t i = 0; i < x->standing.loan_count; i++) {
@@ -153,10 +144,10 @@ static json_t *loans_value(const struct rpc_call *call, const struct part *x)
 				 ? json_null()
 				 : json_word(
 					   recorded_choice_name(loan->choice)));
-		if (indirect && loan->chain_length > 1)
+		if (loan->chain_length > 1)
 			put_accounts(o, "chain", g, loan->chain,
 				     loan->chain_length);
-		json_put_flag(o, "stranded", indirect && loan->is_stranded);
+		json_put_flag(o, "stranded", loan->is_stranded);
 		json_push(list, o);
 	}
 	return list;
@@ -215,7 +206,7 @@ static enum err find_standing(struct rpc_call *call, json_t **out,
 	*out = e ? json_null() : standing_value(call, &part);
 	if (!e && part.has_voted && !proposal_is_open(p))
 		e = call_put_delegated(call, *out, p, account);
-	if (!e && includes_indirect(call))
+	if (!e)
 		json_put_flag(*out, "represented",
 			      governance_is_represented(call_governance(call),
 							p, account));

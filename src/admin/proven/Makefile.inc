@@ -10,7 +10,6 @@ libadmin_a_SOURCES += \
 	src/admin/proven/meetings.c \
 	src/admin/proven/members.c \
 	src/admin/proven/minutes.c \
-	src/admin/proven/placeholder.c src/admin/proven/placeholder.h \
 	src/admin/proven/name_filter.c src/admin/proven/name_filter.h \
 	src/admin/proven/offices.c \
 	src/admin/proven/proof.c src/admin/proven/proof.h \

@@ -242,8 +242,7 @@ json_t *expect_holder(struct proven *s, const json_t *params,
 	o = holder_value(s, &a, said);
 	maturing = put_lots(o, "lots", &a);
 	json_object_del(o, "lots");
-	/* An older node omits the field. */
-	if (json_object_get(said, "stake_maturing"))
+	if (maturing > 0 || json_object_get(said, "stake_maturing"))
 		json_put(o, "stake_maturing", json_u64(maturing));
 	return o;
 }
@@ -284,7 +283,7 @@ json_t *expect_voter(struct proven *s, const json_t *params, const json_t *said)
 	json_put_flag(o, "wallet_recovery",
 		      record_numbered(s, RECORD_LINK, a.index).size >
 			      EVM_ADDRESS_BYTES);
-	/* Nodes of earlier releases do not send it. */
+	/* A node reports only an unusually high number. */
 	if (json_object_get(said, "key_changes"))
 		json_put(o, "key_changes", json_count(a.former_count));
 	expect_absent(o, said, (const char *const[]){"wallet_recovery", NULL});

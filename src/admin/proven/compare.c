@@ -1,7 +1,6 @@
 #include "admin/proven/compare.h"
 
 #include "admin/json/json.h"
-#include "admin/proven/placeholder.h"
 #include "governance/proposals/proposal.h"
 
 #include <stdio.h>
@@ -9,32 +8,6 @@
 #include <string.h>
 
 #define PATH_BYTES 80
-
-/* SPEC proofs 4.8. Add a row whenever a text of proposal_reason_text() changes
- * after a release. */
-static const struct released_reason {
-	enum proposal_reason reason;
-	enum proposal_state state; /* of a proposal that ended for the reason */
-	const char *text;
-} RELEASED_REASONS[] = {
-	{REASON_NO_POWER, STATE_REJECTED, "nobody has power in this mechanism"},
-	{REASON_NOT_APPROVED, STATE_REJECTED, "approval not met"},
-	{REASON_BELOW_STAKE, STATE_CANCELLED,
-	 "its proposer no longer holds the least stake"},
-	{REASON_NOT_CARRIED_OUT, STATE_EXPIRED,
-	 "its chain did not carry it out in time"},
-};
-#define RELEASED_REASON_COUNT                                                  \
-	(sizeof(RELEASED_REASONS) / sizeof(RELEASED_REASONS[0]))
-
-const char *proven_released_reason(uint32_t reason)
-{
-	for (size_t i = 0; i < RELEASED_REASON_COUNT; i++) {
-		if (RELEASED_REASONS[i].reason == reason)
-			return RELEASED_REASONS[i].text;
-	}
-	return NULL;
-}
 
 static bool are_like_lists(const json_t *a, const json_t *b)
 {
@@ -63,39 +36,28 @@ static bool has_text(const json_t *o, const char *name, const char *text)
 	return strcmp(json_get_text(o, name), text) == 0;
 }
 
-/* Another release may word an action or a reason differently. That is not a
- * mismatch; the client displays its own wording. */
-static bool is_other_wording(const char *name, const json_t *said,
-			     const json_t *expected)
+static bool is_reason_text(const char *text)
 {
-	if (strcmp(name, "reason") != 0)
-		return strcmp(name, "words") == 0;
-	for (size_t i = 0; i < RELEASED_REASON_COUNT; i++) {
-		const struct released_reason *r = &RELEASED_REASONS[i];
+	for (uint32_t reason = 1; reason <= UINT8_MAX; reason++) {
+		const char *known = proposal_reason_text(reason);
 
-		if (has_text(expected, "state",
-			     proposal_state_name(r->state)) &&
-		    has_text(expected, name, proposal_reason_text(r->reason)))
-			return has_text(said, name, r->text);
+		if (known && strcmp(known, text) == 0)
+			return true;
 	}
 	return false;
 }
 
-/* Older releases omit these fields. The client takes them from the proof. */
-static bool is_omitted(const char *name, const json_t *said)
+/* The client derives these fields from the proven records and displays its own
+ * values, because a node of another release can derive them differently.
+ * SPEC proofs 4.8. */
+static bool is_derived(const char *name, const json_t *expected)
 {
-	return !json_object_get(said, name) &&
-	       (strcmp(name, "delegated") == 0 ||
-		strcmp(name, "extended_ms") == 0 ||
-		strcmp(name, "halted_ms") == 0);
-}
-
-/* The response has the outcome of the first set, for released clients. This
- * client displays the outcome that it computes. SPEC authority 1.1. */
-static bool is_first_outcome(const char *name, const json_t *expected)
-{
-	return strcmp(name, "would_pass") == 0 &&
-	       json_object_get(expected, "further");
+	if (strcmp(name, "reason") == 0)
+		return json_object_get(expected, "state") &&
+		       is_reason_text(json_get_text(expected, name));
+	if (strcmp(name, "would_pass") == 0)
+		return json_object_get(expected, "further");
+	return strcmp(name, "words") == 0;
 }
 
 static bool differs(const char *path, const json_t *said,
@@ -106,8 +68,6 @@ static bool differs(const char *path, const json_t *said,
 	const char *name;
 	size_t i;
 
-	if (is_placeholder(expected))
-		return false;
 	if (!are_like_lists(said, expected) &&
 	    !(json_is_object(said) && json_is_object(expected)))
 		return !json_equal(said, expected) &&
@@ -120,9 +80,7 @@ static bool differs(const char *path, const json_t *said,
 	json_object_foreach ((json_t *)(uintptr_t)expected, name, part) {
 		snprintf(below, sizeof(below), "%.50s%s%.28s", path,
 			 *path ? "." : "", name);
-		if (!is_other_wording(name, said, expected) &&
-		    !is_omitted(name, said) &&
-		    !is_first_outcome(name, expected) &&
+		if (!is_derived(name, expected) &&
 		    differs(below, json_object_get(said, name), part, text))
 			return true;
 	}
@@ -210,11 +168,6 @@ json_t *answer_settle(json_t *said, json_t *expected, json_t *unproven)
 	json_t *part;
 	size_t i;
 
-	if (is_placeholder(expected)) {
-		json_put(unproven, "rows that need a newer client",
-			 json_true());
-		return json_incref(expected);
-	}
 	if (!are_like_lists(said, expected) &&
 	    !(json_is_object(said) && json_is_object(expected)))
 		return json_incref(expected);

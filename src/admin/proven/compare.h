@@ -14,15 +14,6 @@
  * verbatim. SPEC proofs 3.6. */
 #define UNAVAILABLE_REASON "the reason has not been fetched from peers yet"
 
-/* Return the text that released clients require for a proposal's `reason`, or
- * NULL if that is still proposal_reason_text().
- *
- * Those clients compare the text verbatim and report any other as a false
- * response. They always send `proof: true`, so nodes return the released text
- * to such requests. Current clients accept both texts and display
- * proposal_reason_text(). */
-const char *proven_released_reason(uint32_t reason);
-
 /* Return true if an expected field is missing or has a different value. `text`
  * then names the first such field and both values. Fields that are not in
  * `expected` are ignored. */

@@ -8,7 +8,6 @@
 
 #include "admin/json/action_json.h"
 #include "admin/methods/values.h"
-#include "admin/proven/placeholder.h"
 #include "admin/proven/proven.h"
 #include "governance/members/records.h"
 #include "governance/records/records.h"
@@ -69,10 +68,6 @@ bool record_account_of(struct proven *s, struct account_view *out,
 json_t *account_key_then(const struct account_view *a, uint32_t proposals);
 
 /* --- proven.c --- */
-
-/* Return `row`, or a placeholder for `said` if a record was unreadable. Takes
- * ownership of `row`, and clears s->unreadable. */
-json_t *row_or_placeholder(struct proven *s, json_t *row, const json_t *said);
 
 /* Expect null for each of the optional fields `names` (NULL-terminated) that
  * the response has and the records do not support, so that an added field is a

@@ -3,7 +3,6 @@
 #include "admin/proven/compare.h"
 
 #include "admin/json/json.h"
-#include "admin/proven/placeholder.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -22,7 +21,7 @@ static void follow(const json_t *value, const char *path, const char *type,
 	if (*path == '[')
 		json_array_foreach (value, i, part)
 			follow(part, path + strlen("[]"), type, lacking);
-	if (!json_is_object(value) || is_placeholder(value))
+	if (!json_is_object(value))
 		return;
 	if (!*path)
 		answer_lacks(value, rpc_object_fields(type), lacking);

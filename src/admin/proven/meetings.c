@@ -55,8 +55,7 @@ static json_t *expect_item(struct proven *s, json_t *number, json_t *said)
 	json_object_update(claim, said);
 	json_object_set(claim, "proposal", number);
 
-	json_t *row = row_or_placeholder(s, expect_proposal_row(s, NULL, claim),
-					 claim);
+	json_t *row = expect_proposal_row(s, NULL, claim);
 
 	return row ? row : json_null();
 }

@@ -266,7 +266,6 @@ static json_t *acts_about(struct proven *s, uint32_t member, const json_t *rows)
 				row = act_value(s, &a, said);
 			register_act_fini(&a);
 		}
-		row = row_or_placeholder(s, row, said);
 		if (row)
 			json_push(list, row);
 	}
@@ -333,18 +332,17 @@ json_t *expect_member(struct proven *s, const json_t *params,
 	json_put(o, "guardians", guardians_value(s, &a.profile.guardians));
 	json_put(o, "guardians_threshold",
 		 json_count(a.profile.guardians.threshold));
-	if (a.profile.former_guardians_until_ms > 0)
+	if (a.profile.former_guardians_until_ms > 0) {
 		json_put(o, "guardians_from_ms",
 			 json_u64(a.profile.former_guardians_until_ms));
-	/* An older node omits these fields, and proves no record for them. */
-	if (json_object_get(said, "previous_guardians") ||
-	    json_object_get(said, "previous_threshold")) {
 		json_put(o, "previous_guardians",
 			 guardians_value(s, &a.profile.former_guardians));
 		json_put(o, "previous_threshold",
 			 json_count(a.profile.former_guardians.threshold));
 	}
 	expect_absent(o, said,
-		      (const char *const[]){"guardians_from_ms", NULL});
+		      (const char *const[]){"guardians_from_ms",
+					    "previous_guardians",
+					    "previous_threshold", NULL});
 	return o;
 }

@@ -39,7 +39,7 @@ static json_t *key_at(struct proven *s, const struct minutes *m,
 void expect_minutes(json_t *o, struct proven *s, const struct proposal *p,
 		    const json_t *said)
 {
-	/* A node of an earlier release has no such record. */
+	/* Most proposals have no minutes, so the record is read on demand. */
 	if (!json_object_get(said, "minutes"))
 		return;
 

@@ -81,7 +81,7 @@ static void add_names(struct proven *s, json_t *expected, const json_t *said)
 
 	json_array_foreach (expected, i, part)
 		add_names(s, part, json_array_get(said, i));
-	if (!json_is_object(expected) || is_placeholder(expected) || s->enough)
+	if (!json_is_object(expected) || s->enough)
 		return;
 	names = json_object();
 	json_object_foreach (expected, field, part) {
@@ -111,16 +111,6 @@ static json_t *expect_named(struct proven *s, const struct proven_method *m,
 	return expected;
 }
 
-/* SPEC proofs 4.9. */
-json_t *row_or_placeholder(struct proven *s, json_t *row, const json_t *said)
-{
-	if (!s->unreadable)
-		return row;
-	s->unreadable = false;
-	json_decref(row);
-	return placeholder_new(said);
-}
-
 json_t *proven_answer(struct proven *s, const struct proven_method *m,
 		      const json_t *params, const json_t *answer)
 {
@@ -133,11 +123,11 @@ json_t *proven_answer(struct proven *s, const struct proven_method *m,
 		return expect_named(s, m, params, answer);
 	said = json_object_get(answer, m->list);
 	rows = json_array();
-	for (size_t i = 0; i < json_array_size(said) && !s->enough; i++) {
+	for (size_t i = 0;
+	     i < json_array_size(said) && !s->enough && !s->unreadable; i++) {
 		json_t *row =
 			expect_named(s, m, params, json_array_get(said, i));
 
-		row = row_or_placeholder(s, row, json_array_get(said, i));
 		json_push(rows, row ? row : json_null());
 	}
 	return json_pack("{so}", m->list, rows);

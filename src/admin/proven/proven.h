@@ -55,8 +55,7 @@ extern const struct proven_method PROVEN_CHAINS;
 /* Returns NULL if the method's response cannot be proven. */
 const struct proven_method *proven_method(enum rpc_method_id method);
 /* Apply `expect` to a complete response and add the member names that accompany
- * its keys. A row for an item that does not exist becomes null, and a row
- * with an unreadable record becomes a placeholder. */
+ * its keys. A row for an item that does not exist becomes null. */
 json_t *proven_answer(struct proven *s, const struct proven_method *m,
 		      const json_t *params, const json_t *answer);
 /* Set each name that accompanies a key to the proven name of that account, even

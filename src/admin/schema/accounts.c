@@ -256,9 +256,7 @@ static const struct rpc_param AGENDA_PARAMS[] = {
 	PARAM_LIMIT,
 	PARAM_CURSOR,
 	PARAM_PROOF,
-	{"indirect", RPC_BOOL, false,
-	 "Include `represented`, `lent[].chain` and `lent[].stranded` "
-	 "(default: false)"},
+	{"indirect", RPC_BOOL, false, "Has no effect"},
 	ELIGIBILITY_PARAMS,
 	{"recent_ballots", RPC_BOOL, false,
 	 "Include `recent_ballots` in the first page (default: false)"},
@@ -286,7 +284,8 @@ static const struct rpc_param DELEGATES_PARAMS[] = {
 	PARAM_LIMIT,
 	PARAM_CURSOR,
 	{"indirect", RPC_BOOL, false,
-	 "Include `castable` and `castable_min` (default: false)"},
+	 "Include `castable` and `castable_min`, which are costly to compute "
+	 "(default: false)"},
 	PARAMS_END};
 
 static const struct rpc_field DELEGATE_LIST_RESULT[] = {

@@ -5,9 +5,7 @@ static const struct rpc_param CHAINS_PARAMS[] = {
 	{"rotation", RPC_NUMBER, false,
 	 "List up to 16 signer rotations, starting at this gateway epoch "
 	 "(default: the rotations that have not reached the gateway)"},
-	{"treasury", RPC_BOOL, false,
-	 "Include `treasury_calls`, and the attested `safe` even if this node "
-	 "does not read the chain (default: false)"},
+	{"treasury", RPC_BOOL, false, "Has no effect"},
 	PARAMS_END};
 
 static const struct rpc_field CHAIN_STATUS_RESULT[] = {

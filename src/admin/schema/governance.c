@@ -7,13 +7,8 @@ static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 
 static const struct rpc_param PARAMS_LIST_PARAMS[] = {
 	PARAM_PROOF,
-	{"unused", RPC_BOOL, false,
-	 "Include parameters from protocol version 11 on that were never set, "
-	 "which earlier clients cannot show (default: false)"},
-	{"known_protocol", RPC_NUMBER, false,
-	 "With `unused`: the latest protocol version whose parameters the "
-	 "client "
-	 "can show (default: 11)"},
+	{"unused", RPC_BOOL, false, "Has no effect"},
+	{"known_protocol", RPC_NUMBER, false, "Has no effect"},
 	PARAMS_END};
 
 static const struct rpc_field PARAMS_LIST_RESULT[] = {

@@ -4,8 +4,7 @@
 static const struct rpc_param PEER_LIST_PARAMS[] = {
 	PARAM_LIMIT,
 	PARAM_CURSOR,
-	{"admission", RPC_BOOL, false,
-	 "Include `operator_admitted` (default: false)"},
+	{"admission", RPC_BOOL, false, "Has no effect"},
 	PARAMS_END};
 
 static const struct rpc_field PEER_LIST_RESULT[] = {
@@ -62,9 +61,9 @@ static const struct rpc_field PEER_LIST_RESULT[] = {
 	{"peers[].last_error", "string", UNIT_NONE,
 	 "Latest connection error or protocol violation of the peer; empty if "
 	 "there was none"},
-	{"peers[].operator_admitted", "boolean or absent", UNIT_NONE,
+	{"peers[].operator_admitted", "boolean", UNIT_NONE,
 	 "True if the operator has admitted the peer, with `peer.add` or in "
-	 "the configuration; absent without `admission`"},
+	 "the configuration"},
 	{"cursor", "decimal or null", UNIT_ID,
 	 "Cursor for the next page; null on the last page"},
 	FIELDS_END};

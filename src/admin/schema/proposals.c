@@ -59,11 +59,7 @@ RPC_METHOD(
 
 static const struct rpc_param PROPOSAL_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},
-	{"hidden", RPC_BOOL, false,
-	 "Declare that the client understands `choices.hidden`. Otherwise the "
-	 "admin socket returns `data_newer` for such a tally, which earlier "
-	 "clients would show as zeros. The flag can also be a member of the "
-	 "request object, which earlier nodes ignore (default: false)"},
+	{"hidden", RPC_BOOL, false, "Has no effect"},
 	PARAM_PROOF,
 	PARAMS_END};
 
@@ -169,8 +165,7 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 RPC_METHOD(PROPOSAL_GET, "proposal.get", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return a proposal with its text, actions and tally.",
 	   .params = PROPOSAL_PARAMS, .result = PROPOSAL_GET_RESULT,
-	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_DATA_NEWER,
-				ERR_NOT_READY));
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY));
 
 static const struct rpc_param PREVIEW_PARAMS[] = {
 	{"proposal", RPC_NUMBER, false,
@@ -373,8 +368,7 @@ static const struct rpc_field TALLY_GET_RESULT[] = {
 RPC_METHOD(TALLY_GET, "tally.get", RPC_READ, RPC_PUBLIC,
 	   .doc = "Return the current tally of a proposal.",
 	   .params = PROPOSAL_PARAMS, .result = TALLY_GET_RESULT,
-	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_DATA_NEWER,
-				ERR_NOT_READY));
+	   .errors = RPC_ERRORS(ERR_UNKNOWN_PROPOSAL, ERR_NOT_READY));
 
 static const struct rpc_param VOTES_PARAMS[] = {
 	{"proposal", RPC_NUMBER, true, "Proposal number"},

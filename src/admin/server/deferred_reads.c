@@ -21,7 +21,7 @@
 struct put_off {
 	uint64_t ticket;
 	enum rpc_method_id method;
-	bool reads_hidden;
+	enum refusal_cause cause;
 	json_t *params; /* Owned. NULL for a submission rejected as a replay. */
 	struct hash tx; /* the replayed transaction */
 	struct err_text text; /* the text of the rejection */
@@ -96,7 +96,6 @@ enum err older_put_off(struct rpc_call *call, enum rpc_method_id method)
 	submit_waiting(s, ticket)->unstored = call->unstored;
 	p = add(s, ticket);
 	p->method = method;
-	p->reads_hidden = call->reads_hidden;
 	p->params = call->params ? json_deep_copy(call->params) : json_object();
 	return ERR_OK;
 }
@@ -109,23 +108,29 @@ static bool refuse_replay(struct admin_server *s, const struct put_off *p)
 {
 	const struct admin_need need = {.kind = ADMIN_NEED_TX, .tx = p->tx};
 	struct err_text text = p->text, why = {""};
+	struct admin_submit_result refusal = {
+		.refused = ERR_REPLAY, .text = text.text, .cause = p->cause};
 	struct admin_fetched got;
 	struct admin_location at;
 	enum err e = older_fetch(s, &got, &need, &why);
 
 	if (e == ERR_BUSY)
 		return false;
-	if (!e && got.is_older && !s->backend->tx_location(s->ctx, &p->tx, &at))
+	if (!e && got.is_older &&
+	    !s->backend->tx_location(s->ctx, &p->tx, &at)) {
+		refusal.cause = REFUSAL_FINALIZED;
 		err_set(&text, ERR_REPLAY,
 			"this transaction was already finalised in block "
 			"%" PRIu64 " with result %s",
 			at.height, error_name(error_from_number((int)at.code)));
-	else if (why.text[0])
+	} else if (why.text[0]) {
+		refusal.cause = REFUSAL_NOT_SEARCHED;
 		err_set(&text, ERR_REPLAY,
 			"the transaction may have been finalised in an older "
 			"block: %s",
 			why.text);
-	admin_answer(s, p->ticket, ERR_REPLAY, text.text, NULL);
+	}
+	submit_refuse(s, p->ticket, &refusal);
 	return true;
 }
 
@@ -145,6 +150,7 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 	p = add(s, ticket);
 	s->older.replays++;
 	p->tx = result->tx;
+	p->cause = result->cause;
 	err_set(&p->text, ERR_REPLAY, "%s", result->text ? result->text : "");
 	if (refuse_replay(s, p))
 		forget(s, p);
@@ -156,9 +162,7 @@ bool older_take_replay(struct admin_server *s, uint64_t ticket,
 /* Returns false if the call must keep waiting. */
 static bool try_again(struct admin_server *s, const struct put_off *p)
 {
-	struct rpc_call call = {.server = s,
-				.params = p->params,
-				.reads_hidden = p->reads_hidden};
+	struct rpc_call call = {.server = s, .params = p->params};
 
 	/* A replay counts against the limit until its search ends, even if it
 	 * already has a response, because reads queue behind that search. */

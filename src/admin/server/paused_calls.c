@@ -13,7 +13,6 @@ struct paused_call {
 	struct admin_server *server;
 	uint64_t ticket;
 	enum rpc_method_id method;
-	bool reads_hidden;
 	json_t *params;
 	ev_timer timer;
 	struct paused_call *prev, *next;
@@ -31,10 +30,8 @@ static void forget(struct admin_server *s, struct paused_call *p)
 static void on_timer(struct ev_loop *loop, ev_timer *w, int events)
 {
 	struct paused_call *p = w->data;
-	struct rpc_call call = {.server = p->server,
-				.params = p->params,
-				.reads_hidden = p->reads_hidden,
-				.has_paused = true};
+	struct rpc_call call = {
+		.server = p->server, .params = p->params, .has_paused = true};
 
 	(void)loop;
 	(void)events;
@@ -55,7 +52,6 @@ bool call_pause(struct rpc_call *call, enum rpc_method_id method, uint32_t ms)
 	*p = (struct paused_call){.server = s,
 				  .ticket = ticket,
 				  .method = method,
-				  .reads_hidden = call->reads_hidden,
 				  .params = json_deep_copy(call->params)};
 	ev_timer_init(&p->timer, on_timer, ms / 1000., 0.);
 	p->timer.data = p;

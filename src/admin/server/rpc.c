@@ -128,7 +128,8 @@ size_t rpc_error_line(char *out, size_t capacity, enum err code,
 
 static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		       enum err code, const char *text, uint32_t retry_after_ms,
-		       uint64_t searched_from, const char *hint)
+		       uint64_t searched_from, const char *hint,
+		       enum refusal_cause cause)
 {
 	struct err_text told;
 	json_t *error, *line;
@@ -149,6 +150,9 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		json_put(json_object_get(error, "data"), "hint",
 			 json_string(hint));
 	}
+	if (cause != REFUSAL_UNSPECIFIED)
+		json_put(json_object_get(error, "data"), "cause",
+			 json_string(refusal_cause_name(cause)));
 	line = error_object(id, error);
 	write_json(c, line);
 	json_decref(line);
@@ -157,7 +161,8 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms)
 {
-	send_error(c, id, code, text, retry_after_ms, 0, NULL);
+	send_error(c, id, code, text, retry_after_ms, 0, NULL,
+		   REFUSAL_UNSPECIFIED);
 }
 
 void rpc_fail_call(const struct rpc_call *call, enum err code)
@@ -165,14 +170,15 @@ void rpc_fail_call(const struct rpc_call *call, enum err code)
 	send_error(call->conn, &call->id, code, call->text.text,
 		   call->retry_after_ms, call->searched_from,
 		   code == ERR_NOT_FOUND && call->hint ? call->hint
-						       : call->text.hint);
+						       : call->text.hint,
+		   REFUSAL_UNSPECIFIED);
 }
 
 void rpc_refuse(struct admin_conn *c, const struct rpc_id *id,
 		const struct admin_submit_result *result, const char *hint)
 {
 	send_error(c, id, result->refused, result->text, result->retry_after_ms,
-		   0, hint);
+		   0, hint, result->cause);
 }
 
 /* --- Parameters --- */
@@ -500,8 +506,6 @@ static enum err take_request(struct rpc_call *call, const json_t *line,
 			       "params must be an object; positional "
 			       "parameters are not supported");
 	call->params = params;
-	call->reads_hidden = json_get_flag(line, "hidden") ||
-			     json_get_flag(params, "hidden");
 	*method = rpc_method_find(json_string_value(name),
 				  json_string_length(name));
 	if (*method == RPC_METHOD_COUNT)

@@ -177,12 +177,11 @@ struct rpc_call {
 	const struct rpc_method *method;
 	const json_t *params; /* an object of checked kinds */
 	struct rpc_id id;
-	json_t *result;	   /* set by the handler; stolen */
-	bool later;	   /* the answer comes from elsewhere */
-	bool fetching;	   /* it failed for now, and is made again */
-	bool unstored;	   /* it is void, whatever the handler returns */
-	bool reads_hidden; /* the client understands hidden tallies */
-	bool has_paused;   /* see paused_calls.h */
+	json_t *result;	 /* set by the handler; stolen */
+	bool later;	 /* the answer comes from elsewhere */
+	bool fetching;	 /* it failed for now, and is made again */
+	bool unstored;	 /* it is void, whatever the handler returns */
+	bool has_paused; /* see paused_calls.h */
 	/* Why a record for the result could not be read. The call then fails
 	 * with this error, whatever the handler returns. */
 	enum err unread;
@@ -258,6 +257,9 @@ bool call_repeat(struct rpc_call *call, enum rpc_method_id method,
 /* NULL: it has left, or was answered. */
 struct pending *submit_waiting(const struct admin_server *server,
 			       uint64_t ticket);
+/* End the wait of a submission with this refusal. */
+void submit_refuse(struct admin_server *server, uint64_t ticket,
+		   const struct admin_submit_result *refusal);
 void submit_init(struct admin_server *server);
 void submit_fini(struct admin_server *server);
 

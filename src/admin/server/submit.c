@@ -228,6 +228,15 @@ void admin_submit_done(struct admin_server *server, uint64_t ticket,
 		answer(done.conn, &done, result);
 }
 
+void submit_refuse(struct admin_server *server, uint64_t ticket,
+		   const struct admin_submit_result *refusal)
+{
+	struct pending done;
+
+	if (take_waiting(server, ticket, &done))
+		rpc_refuse(done.conn, &done.id, refusal, NULL);
+}
+
 /* --- Other calls that wait --- */
 
 enum err call_later(struct rpc_call *call, uint32_t timeout_ms,

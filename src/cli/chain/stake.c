@@ -108,7 +108,7 @@ struct deposit {
 };
 
 /* Only a validator reads the contracts' events, and it needs some time after
- * its start. A node of an earlier release looks for fewer signs of a theft. */
+ * its start. */
 static bool has_read_events(const json_t *chain)
 {
 	return json_is_object(json_object_get(chain, "vault")) &&

@@ -72,7 +72,8 @@ struct cli {
 	const json_t *voters;
 	struct power_token token; /* of cli_power_token() */
 	bool has_requested_token;
-	bool knows_token; /* or that the network has none */
+	bool knows_protocol; /* of the network at the socket */
+	bool knows_token;    /* or that the network has none */
 	/* Removes the command's unfinished work if memory runs out; or NULL. */
 	void (*undo)(const struct cli *cli);
 };
@@ -151,9 +152,13 @@ int cli_call(struct cli *cli, const char *method, json_t *params,
 /* The same, without telling. */
 enum err cli_ask(struct cli *cli, const char *method, json_t *params,
 		 json_t **result, struct admin_error *error) MUST_USE;
-/* Like cli_ask(), but keeps the records that need a newer client. */
+/* Like cli_ask(), but the socket may belong to any protocol version. */
 enum err cli_ask_raw(struct cli *cli, const char *method, json_t *params,
 		     json_t **result, struct admin_error *error) MUST_USE;
+/* Refuse a network with an unknown protocol version. cli_ask() does so before
+ * it reads the ledger. */
+enum err cli_check_protocol(struct cli *cli,
+			    struct admin_error *error) MUST_USE;
 /* What these actions (as the node writes them) would do on their chain now,
  * for show_simulation; NULL when they are for none. `params` of
  * action.simulate are stolen. */

@@ -1,6 +1,5 @@
 #include "cli/core/columns.h"
 
-#include "admin/proven/placeholder.h"
 #include "base/nearest.h"
 #include "cli/core/output.h"
 
@@ -12,8 +11,7 @@
 
 /* Scripts count columns, so these follow all others, unless FIXED_COLUMNS
  * places them. Append a column if tests/compat finds that it shifts another. */
-static const char *const LAST_COLUMNS[] = {PLACEHOLDER_FLAG,
-					   "castable",
+static const char *const LAST_COLUMNS[] = {"castable",
 					   "castable_min",
 					   "represented",
 					   "gateway_age_ms",
@@ -210,8 +208,7 @@ static bool is_column(const struct cli *cli, json_t *columns, const char *name)
 	const struct cli_command *c = cli_command(cli->command);
 
 	/* Without a header, there is nothing to compare the name with. */
-	if (json_object_get(columns, name) || json_object_size(columns) == 0 ||
-	    strcmp(name, PLACEHOLDER_FLAG) == 0)
+	if (json_object_get(columns, name) || json_object_size(columns) == 0)
 		return true;
 	if (cli->format == FORMAT_TSV)
 		return !strchr(name, '.') && cli_output_field(c, name);

@@ -18,7 +18,7 @@ int columns_arrange(const struct cli *cli, json_t *columns);
 
 /* The leading columns that the list has for any data, as keys; may be empty. */
 json_t *columns_fixed_in_csv(const struct cli *cli);
-/* In released clients, `vote list` and `election show` have a layout for each
+/* `vote list` and `election show` have a layout for each
  * kind of vote, on which a script can rely. Restore that layout in an arranged
  * CSV header, by moving the unused columns to the end. */
 void columns_keep_released(const struct cli *cli, json_t *columns,

@@ -1,6 +1,5 @@
 #include "cli/core/csv.h"
 
-#include "admin/proven/placeholder.h"
 #include "admin/schema/results.h"
 #include "base/arena.h"
 #include "base/assert.h"
@@ -486,7 +485,6 @@ void csv_move_elections_last(json_t *columns)
 	json_decref(before);
 }
 
-/* Placeholders come last, so that they shift no column. */
 static json_t *columns_of(struct cli *cli, const json_t *list)
 {
 	json_t *columns = columns_fixed_in_csv(cli), *item;
@@ -494,16 +492,8 @@ static json_t *columns_of(struct cli *cli, const json_t *list)
 
 	if (json_object_size(columns) == 0)
 		json_object_update_new(columns, columns_of_schema(cli));
-	json_array_foreach (list, i, item) {
-		if (!is_placeholder(item))
-			json_object_update_missing_new(columns,
-						       row_of(cli, item));
-	}
-	json_array_foreach (list, i, item) {
-		if (is_placeholder(item))
-			json_object_update_missing_new(columns,
-						       row_of(cli, item));
-	}
+	json_array_foreach (list, i, item)
+		json_object_update_missing_new(columns, row_of(cli, item));
 	drop_stake_of_heads(cli, columns);
 	csv_move_elections_last(columns);
 	return columns;

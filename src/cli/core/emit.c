@@ -6,7 +6,6 @@
 #include "cli/core/columns.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
-#include "cli/core/newer.h"
 #include "cli/core/protected_files.h"
 #include "cli/core/render.h"
 #include "governance/prose.h"
@@ -111,15 +110,8 @@ static int print_rows(const struct cli *cli, const json_t *list)
 	const char *name, *gap = "";
 	size_t i;
 
-	json_array_foreach (list, i, row) {
-		if (!is_placeholder(row))
-			json_object_update_missing(columns, row);
-	}
-	/* Placeholders come last, so that they shift no column. */
-	json_array_foreach (list, i, row) {
-		if (is_placeholder(row))
-			json_object_update_missing(columns, row);
-	}
+	json_array_foreach (list, i, row)
+		json_object_update_missing(columns, row);
 	move_names_last(columns);
 	csv_move_elections_last(columns);
 	if (columns_arrange(cli, columns)) {
@@ -190,7 +182,6 @@ static void disarm(json_t *value)
 int cli_emit(struct cli *cli, json_t *value,
 	     void (*table)(struct cli *cli, const json_t *value))
 {
-	const size_t unknown = placeholder_count(value);
 	int failed = CLI_EXIT_OK;
 
 	if (cli->format != FORMAT_JSON && cli->format != FORMAT_NDJSON) {
@@ -220,9 +211,6 @@ int cli_emit(struct cli *cli, json_t *value,
 		cli_note(cli, "cannot write to standard output");
 		return CLI_EXIT_REFUSED;
 	}
-	if (unknown > 0)
-		cli_note(cli, "a newer client is needed to show %s",
-			 show_some(unknown, "record"));
 	return failed;
 }
 
@@ -352,15 +340,13 @@ static bool has_own_advice(const struct admin_error *error)
 
 static void tell_people(const struct cli *cli, const struct admin_error *error)
 {
-	const char *sentence = error_info(error->code)->sentence;
+	const char *context = admin_error_context(error);
 	const char *message = error->message, *hint = error->hint;
 	const char *advice = advice_for(cli, error);
-	size_t size = strlen(sentence);
 
 	if ((advice || is_of_programs(cli, error->code)) &&
-	    strncmp(message, sentence, size) == 0 &&
-	    strncmp(message + size, ": ", 2) == 0) {
-		message += size + 2;
+	    context != message) {
+		message = context;
 		hint = advice ? advice : error_info(ERR_USAGE)->hint;
 	}
 	cli_note(cli, "%s", message);
@@ -390,6 +376,9 @@ static void tell(const struct cli *cli, const struct admin_error *error)
 			 json_integer(error->retry_after_ms));
 	if (error->searched_from)
 		json_put(o, "searched_from", json_u64(error->searched_from));
+	if (error->cause != REFUSAL_UNSPECIFIED)
+		json_put(o, "cause",
+			 json_string(refusal_cause_name(error->cause)));
 	line = json_object();
 	json_put(line, "error", o);
 	print_json(line,

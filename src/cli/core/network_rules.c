@@ -1,5 +1,9 @@
 #include "cli/core/network_rules.h"
 
+#include "base/protocol.h"
+
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 /* A remote node could return cursors forever. */
@@ -36,6 +40,43 @@ json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
 		return rows;
 	json_decref(rows);
 	return NULL;
+}
+
+enum err rules_fail_newer(struct admin_error *error, const char *unknown)
+{
+	admin_error_set(error, ERR_DATA_NEWER, NULL);
+	snprintf(error->message, sizeof(error->message),
+		 "%s that this release does not know; upgrade bcai-gov",
+		 unknown);
+	snprintf(error->hint, sizeof(error->hint),
+		 "install the release that the network runs");
+	return ERR_DATA_NEWER;
+}
+
+enum err rules_check_protocol(const json_t *network, struct admin_error *error)
+{
+	const uint64_t protocol = json_get_number(network, "protocol");
+	char unknown[ERR_TEXT_BYTES];
+
+	if (protocol <= protocol_version_supported())
+		return ERR_OK;
+	snprintf(unknown, sizeof(unknown),
+		 "the network runs a protocol version (%" PRIu64 ")", protocol);
+	return rules_fail_newer(error, unknown);
+}
+
+int rules_check_act(struct cli *cli, const char *method, uint64_t number)
+{
+	struct admin_error error;
+	json_auto_t *act = NULL;
+
+	/* The submission itself reports an act that does not exist. */
+	if (!cli->remote ||
+	    !cli_ask(cli, method, cli_params_number("act", number), &act,
+		     &error) ||
+	    cli_exit_of(error.code) == CLI_EXIT_NOT_FOUND)
+		return CLI_EXIT_OK;
+	return cli_fail(cli, &error);
 }
 
 uint64_t rules_protocol(struct cli *cli)

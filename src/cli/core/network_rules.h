@@ -15,6 +15,19 @@ json_t *rules_lookup(struct cli *cli, const char *method, json_t *params);
 json_t *rules_lookup_rows(struct cli *cli, const char *method, json_t *params,
 			  const char *field);
 
+/* Refuse a network whose protocol version this release does not know, because
+ * it could misread the records. `network` is the result of network.get. Returns
+ * ERR_DATA_NEWER. SPEC proofs 4.9. */
+enum err rules_check_protocol(const json_t *network,
+			      struct admin_error *error) MUST_USE;
+/* Set and return ERR_DATA_NEWER. `unknown` begins the message, which continues
+ * with "that this release does not know". */
+enum err rules_fail_newer(struct admin_error *error, const char *unknown);
+/* With --node, verify an act before its approval is signed, because the node's
+ * protocol version has no proof. `method` returns the act. Returns the exit
+ * code. */
+int rules_check_act(struct cli *cli, const char *method, uint64_t number);
+
 /* The protocol version, or 0 if the node does not report it. */
 uint64_t rules_protocol(struct cli *cli);
 

@@ -5,7 +5,7 @@
 #include "base/clock.h"
 #include "cli/core/input.h"
 #include "cli/core/local_node.h"
-#include "cli/core/newer.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
 #include "cli/remote/remote.h"
@@ -113,6 +113,7 @@ static enum err open_socket(struct cli *cli, struct admin_error *error)
 
 	if (e)
 		return fail_unreachable(cli, e, text.text, error);
+	cli->knows_protocol = false;
 	if (names_network(cli) || !hash_is_zero(&cli->link_genesis))
 		e = check_network(cli, error);
 	if (e)
@@ -133,12 +134,41 @@ enum err cli_ask_raw(struct cli *cli, const char *method, json_t *params,
 	return call_socket(cli, method, params, result, error);
 }
 
+enum err cli_check_protocol(struct cli *cli, struct admin_error *error)
+{
+	json_auto_t *network = NULL;
+	enum err e;
+
+	/* With --node, the first request has this check. */
+	if (cli->remote || (cli->client && cli->knows_protocol))
+		return ERR_OK;
+	e = cli_ask_raw(cli, "network.get", NULL, &network, error);
+	if (!e)
+		e = rules_check_protocol(network, error);
+	cli->knows_protocol = !e;
+	return e;
+}
+
+/* The other methods operate the node or pass its events on, which works under
+ * any protocol version. */
+static bool reads_ledger(const char *method)
+{
+	const enum rpc_method_id id = rpc_method_find(method, strlen(method));
+
+	return id != RPC_METHOD_COUNT &&
+	       rpc_method(id)->exposure == RPC_PUBLIC &&
+	       strncmp(method, "node.", strlen("node.")) != 0;
+}
+
 enum err cli_ask(struct cli *cli, const char *method, json_t *params,
 		 json_t **result, struct admin_error *error)
 {
-	const enum err e = cli_ask_raw(cli, method, params, result, error);
-
-	return e ? e : newer_screen(cli, method, result, error);
+	if (reads_ledger(method) && cli_check_protocol(cli, error)) {
+		json_decref(params);
+		*result = NULL;
+		return error->code;
+	}
+	return cli_ask_raw(cli, method, params, result, error);
 }
 
 int cli_call(struct cli *cli, const char *method, json_t *params,
@@ -197,14 +227,6 @@ enum err cli_ask_page(struct cli *cli, const char *method, json_t *params,
 	json_t *cursor;
 
 	while (cli_ask(cli, method, json_copy(params), page, error)) {
-		/* Nodes of earlier releases reject this request for more
-		 * fields. */
-		if (error->code == ERR_RPC_PARAMS &&
-		    (json_object_del(params, "indirect") == 0 ||
-		     json_object_del(params, "known_protocol") == 0 ||
-		     json_object_del(params, "unused") == 0 ||
-		     json_object_del(params, "admission") == 0))
-			continue;
 		if (!is_fetching(error) || error->retry_after_ms > *wait_ms) {
 			json_object_del(params, "cursor");
 			*page = NULL;
@@ -353,16 +375,12 @@ static bool changes_something(const char *method)
 static int check_request(struct cli *cli, const char *method, json_t *params)
 {
 	json_t *request = params ? json_copy(params) : json_object(), *result;
-	struct admin_error error;
-	enum err e;
+	int failed;
 
 	json_put(request, "method", json_cstring(method));
-	e = cli_ask(cli, "node.check", request, &result, &error);
+	failed = cli_call(cli, "node.check", request, &result);
 	json_decref(result);
-	if (e == ERR_RPC_METHOD)
-		cli_note(cli, "warning: the request was not checked: the node "
-			      "has no method node.check");
-	return e && e != ERR_RPC_METHOD ? cli_fail(cli, &error) : CLI_EXIT_OK;
+	return failed;
 }
 
 int cli_show(struct cli *cli, const char *method, json_t *params,
@@ -506,11 +524,9 @@ static void ask_token(struct cli *cli)
 			admin_client_call(client, "network.get", NULL,
 					  cli->timeout_ms, &network, &error);
 
-		/* A release without this method has no tokens either. */
 		cli->knows_token =
-			e == ERR_RPC_METHOD ||
-			(!e && proof_read_network(head, &accounts, &hash,
-						  network, &text));
+			!e && proof_read_network(head, &accounts, &hash,
+						 network, &text);
 		cli->has_requested_token = true;
 	}
 	if (cli->knows_token)

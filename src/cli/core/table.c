@@ -4,7 +4,6 @@
 #include "cli/core/amounts.h"
 #include "base/arena.h"
 #include "base/assert.h"
-#include "cli/core/newer.h"
 #include "governance/prose.h"
 
 #include <stdio.h>
@@ -176,26 +175,6 @@ static enum field_unit column_unit(const struct cli *cli, const char *source,
 	return field->unit;
 }
 
-/* The first column identifies the row, and the notice follows it. */
-static void put_placeholder(struct table *t, struct cli *cli, const json_t *row,
-			    const struct column *columns, int count,
-			    enum field_unit first_unit)
-{
-	const char *notice = NEWER_TEXT;
-
-	for (int k = 0; k < count; k++) {
-		struct column plain = columns[k];
-
-		plain.show = NULL;
-		if (k == 0 && json_object_get(row, plain.member)) {
-			table_cell(t, cell_text(cli, row, &plain, first_unit));
-		} else {
-			table_cell(t, notice);
-			notice = "";
-		}
-	}
-}
-
 void show_rows(struct cli *cli, const json_t *list,
 	       const struct column *columns, int count)
 {
@@ -219,10 +198,6 @@ void show_rows_of(struct cli *cli, const char *source, const json_t *list,
 			table_right(t, k);
 	}
 	json_array_foreach (list, i, row) {
-		if (is_placeholder(row)) {
-			put_placeholder(t, cli, row, columns, count, units[0]);
-			continue;
-		}
 		for (int k = 0; k < count; k++)
 			table_cell(t,
 				   cell_text(cli, row, &columns[k], units[k]));

@@ -293,10 +293,7 @@ static enum err tell_running(struct cli *cli, struct err_text *text)
 	admin_client_close(&cli->client);
 	e = cli_ask(cli, "backup.verified", NULL, &result, &error);
 	json_decref(result);
-	/* An older release does not record the time of the last backup. */
-	return !e || e == ERR_RPC_METHOD
-		       ? ERR_OK
-		       : err_set(text, e, "%s", error_info(e)->sentence);
+	return e ? err_set(text, e, "%s", error_info(e)->sentence) : ERR_OK;
 }
 
 /* Update the metric of the last backup. A failure does not affect the

@@ -56,12 +56,6 @@ static enum err take_refusal(struct cli *cli, struct admin_error *error)
 		admin_client_next(cli->client, cli->timeout_ms, &unused, error);
 
 	json_decref(unused);
-	if (e == ERR_RPC_METHOD)
-		return admin_error_set(
-			error, e,
-			"the running node's release does not support backups; "
-			"stop the node and run this command again to read its "
-			"data directly");
 	return e ? e : admin_error_set(error, ERR_RPC_PARSE, NULL);
 }
 

@@ -102,22 +102,18 @@ static void show_growth(const json_t *o)
 
 static void show_stats(struct cli *cli, const json_t *o)
 {
-	/* A node of an older release has the plain figures alone. */
-	if (json_object_get(o, "first_height")) {
-		show_sizes(o);
-		printf("retention  %s; %s of blocks stored, from height %s\n",
-		       json_get_number(o, "keep_ms") ? time_of(o, "keep_ms")
-						     : "all",
-		       time_of(o, "held_ms"),
-		       show_count(json_get_number(o, "first_height")));
-		show_delays(o);
-		show_growth(o);
-		set_aside_show(o);
-		if (!cli_flag(cli, "counters"))
-			return;
+	show_sizes(o);
+	printf("retention  %s; %s of blocks stored, from height %s\n",
+	       json_get_number(o, "keep_ms") ? time_of(o, "keep_ms") : "all",
+	       time_of(o, "held_ms"),
+	       show_count(json_get_number(o, "first_height")));
+	show_delays(o);
+	show_growth(o);
+	set_aside_show(o);
+	if (cli_flag(cli, "counters")) {
 		putchar('\n');
+		show_figures(cli, o);
 	}
-	show_figures(cli, o);
 }
 
 static void show_files(struct cli *cli, const json_t *o)

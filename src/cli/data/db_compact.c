@@ -165,14 +165,10 @@ static int compact_running(struct cli *cli, const json_t *first)
 	int code;
 
 	if (cli->dry_run) {
-		struct admin_error error;
-		const enum err e = cli_ask(
-			cli, "node.check",
-			cli_params_text("method", "db.compact"), &last, &error);
-
+		code = cli_call(cli, "node.check",
+				cli_params_text("method", "db.compact"), &last);
 		json_decref(last);
-		return e && e != ERR_RPC_METHOD ? cli_fail(cli, &error)
-						: emit(cli, before, before);
+		return code ? code : emit(cli, before, before);
 	}
 	make_room(cli);
 	code = cli_call(cli, "db.compact", NULL, &last);

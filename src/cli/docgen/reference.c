@@ -93,6 +93,15 @@ static void write_errors(FILE *out)
 	      "The error `not_found` has the additional field `searched_from` "
 	      "if the blocks below that height\nare pruned and could not be "
 	      "searched. The transaction may then exist in an older block.\n\n"
+	      "A refused transaction can have the additional field `cause`. "
+	      "Its absence rules out none of these cases.\n\n"
+	      "| error | `cause` | meaning |\n|---|---|---|\n"
+	      "| `rate_limited` | `nonce_pending` | Another pending "
+	      "transaction of the account has this nonce. |\n"
+	      "| `replay` | `finalized` | This transaction is already in a "
+	      "finalised block. |\n"
+	      "| `replay` | `not_searched` | This transaction may be in an "
+	      "older block that could not be searched. |\n\n"
 	      "The outcome of a transaction uses the same numbers. They are "
 	      "not the\n[exit codes](cli.md#exit-codes) of `bcai-gov`.\n",
 	      out);

@@ -296,11 +296,6 @@ static const struct doc_setting THROUGHPUT[] = {
 	{"workers",
 	 "Number of threads that verify signatures. 0 starts one per CPU core",
 	 NULL},
-	{"check_signatures",
-	 "Has no effect: a validator always verifies every transaction "
-	 "signature. The values auto, all and share are accepted for "
-	 "compatibility",
-	 NULL},
 	{"batch_age_ms",
 	 "Minimum time for which transactions are collected into a batch. The "
 	 "node builds the batch once this time has passed and its previous "

@@ -1,7 +1,6 @@
 /* The command `election export`. It writes ballots only after they have been
  * recounted to the ledger's result, so an incomplete list is never exported. */
 #include "admin/json/count_json.h"
-#include "cli/core/newer.h"
 #include "cli/core/render.h"
 #include "cli/elections/ballot_clean.h"
 #include "cli/elections/caveats.h"
@@ -88,9 +87,6 @@ static bool add_ballot(struct export_job *x, const json_t *row)
 	bool ok;
 
 	x->builder.line++;
-	if (is_placeholder(row))
-		return parser_fail(&x->builder,
-				   "the ballot needs a newer client");
 	if (!marking_from_json(&marks, &x->election->definition,
 			       json_object_get(row, "marks")))
 		return parser_fail(&x->builder, "the marks are invalid");

@@ -170,11 +170,8 @@ enum err members_ask_epoch(struct cli *cli, struct members *m,
 	json_put(params, "chain", json_u64(json_get_number(chain, "chain")));
 	result = rules_lookup(cli, "chain.members", params);
 	m->count = m->missing = 0;
-	/* A node of an earlier release reports only the current signers. */
-	if (json_object_get(result, "epoch"))
+	if (result)
 		e = take_result(m, result, text);
-	else if (epoch == json_get_number(chain, "epoch"))
-		e = members_ask(cli, m, text);
 	else
 		e = err_set(text, ERR_NOT_READY,
 			    "the node does not report the signers of gateway "

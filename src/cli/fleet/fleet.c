@@ -147,10 +147,6 @@ static void visit(struct watched *w)
 	json_t *overview = NULL;
 	enum err e = ask_overview(w, &overview, &error);
 
-	if (e == ERR_RPC_METHOD)
-		admin_error_set(&error, e,
-				"the node's release is too old to support "
-				"node.overview; upgrade it");
 	if (!e && !is_overview(overview))
 		e = admin_error_set(
 			&error, ERR_CHECK_FAILED,

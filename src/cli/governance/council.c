@@ -2,7 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "base/protocol.h"
-#include "cli/core/newer.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
@@ -191,8 +191,8 @@ static int cmd_COUNCIL_APPROVE(struct cli *cli)
 			     &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
 	if (!cli_signs_offline(cli))
-		failed = newer_refuse(cli, "council.act", "act",
-				      payload.council_approve.act);
+		failed = rules_check_act(cli, "council.act",
+					 payload.council_approve.act);
 	return failed ? failed : cli_transact_show(cli, &payload);
 }
 

@@ -52,12 +52,8 @@ static void show_delegates(struct cli *cli, const json_t *list)
 		{"RECENT VOTES", "ballots", CELL_TEXT, lately_text},
 		{"CAN CAST", "castable", heads ? CELL_NUMBER : CELL_UNIT, NULL},
 	};
-	int count = sizeof(columns) / sizeof(columns[0]);
 
-	/* Nodes of earlier releases do not report the last column. */
-	if (!json_object_get(json_array_get(list, 0), "castable"))
-		count--;
-	show_rows_of(cli, "delegate.list:delegates", list, columns, count);
+	SHOW_ROWS_OF(cli, "delegate.list:delegates", list, columns);
 }
 
 static int cmd_DELEGATES(struct cli *cli)

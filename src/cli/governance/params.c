@@ -220,10 +220,6 @@ static int emit_selected(struct cli *cli, const json_t *list,
 	if (json_array_size(rows) > 0 || !*prefix)
 		return cli_emit(cli, rows, table);
 	json_decref(rows);
-	if (genesis_param_find(prefix) < GENESIS_PARAM_COUNT)
-		return cli_fail_code(
-			cli, ERR_USAGE,
-			"the node's release does not have this parameter");
 	return cli_fail_code(cli, action_spec_unknown_parameter(prefix, &text),
 			     text.text);
 }

@@ -282,7 +282,6 @@ static void take_signatures(struct download *d, const json_t *page)
 	}
 }
 
-/* A node of an earlier release has no signatures. */
 static enum err fetch_signatures(struct download *d, const json_t *voters)
 {
 	json_t *rows = json_array();
@@ -302,7 +301,7 @@ static enum err fetch_signatures(struct download *d, const json_t *voters)
 		if (!e && json_array_size(rows) == next)
 			e = refute(d, "the node returned too few voters");
 	}
-	return e == ERR_RPC_METHOD ? ERR_OK : e;
+	return e;
 }
 
 /* A signature is worthless without the proof of its account. */

@@ -864,7 +864,7 @@ static enum err save_record(json_t *tally, const json_t *file, const char *path,
 	return e;
 }
 
-/* Released scripts count the columns of CSV output. */
+/* Scripts count the columns of CSV output. */
 static void move_last(json_t *o, const char *name)
 {
 	json_t *value = json_incref(json_object_get(o, name));

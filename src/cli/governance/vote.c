@@ -1,7 +1,6 @@
 /* Ballots: cast, and listed. */
 #include "cli/signing/sign.h"
 
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
@@ -152,16 +151,9 @@ static int cmd_VOTE_LIST(struct cli *cli)
 {
 	struct err_text text = {""};
 	uint32_t number;
-	int failed = CLI_EXIT_OK;
 
 	if (cli_word_ordinal(cli, 0, "proposals", &number, &text))
 		return cli_fail_code(cli, ERR_USAGE, text.text);
-	/* A ballot does not name the kind of its proposal, but its proof does.
-	 */
-	if (!cli->remote)
-		failed = newer_refuse(cli, "tally.get", "proposal", number);
-	if (failed)
-		return failed;
 	return cli_list(cli, "vote.list", cli_params_number("proposal", number),
 			"votes", show_votes);
 }

@@ -5,7 +5,6 @@
 #include "base/protocol.h"
 #include "cli/core/amounts.h"
 #include "cli/core/network_rules.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
@@ -35,9 +34,7 @@ static void show_recent_ballots(const json_t *list)
 
 	json_array_foreach (list, i, row) {
 		printf("%s#%" PRIu64 " %s", i ? ", " : "ballots     ",
-		       json_get_number(row, "proposal"),
-		       is_placeholder(row) ? NEWER_TEXT
-					   : choice_text(row, row));
+		       json_get_number(row, "proposal"), choice_text(row, row));
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -51,8 +48,6 @@ static void show_recent_proposals(const json_t *list)
 	json_array_foreach (list, i, row) {
 		const char *label = i ? "            " : "proposals   ";
 
-		if (newer_print(row, label, "proposal"))
-			continue;
 		printf("%s#%" PRIu64 " \"%s\" %s\n", label,
 		       json_get_number(row, "proposal"),
 		       json_get_text(row, "title"),
@@ -71,11 +66,8 @@ static void show_delegating(struct cli *cli, const json_t *v)
 		const char *to = json_get_text(row, "target");
 
 		fputs(i ? ", " : "delegates   ", stdout);
-		if (is_placeholder(row))
-			fputs(NEWER_TEXT, stdout);
-		else
-			printf("%s to %s", json_get_text(row, "kind"),
-			       to[0] ? show_account(cli, to) : "nobody");
+		printf("%s to %s", json_get_text(row, "kind"),
+		       to[0] ? show_account(cli, to) : "nobody");
 	}
 	if (json_array_size(list) > 0)
 		putchar('\n');
@@ -417,13 +409,8 @@ static int cmd_VOTER_BALLOT(struct cli *cli)
 	json_t *params;
 	int failed = take_params(cli, &params);
 
-	if (!failed && !cli->remote)
-		failed = newer_refuse(cli, "tally.get", "proposal",
-				      json_get_number(params, "proposal"));
-	if (!failed)
-		return cli_show(cli, "vote.get", params, voter_show_ballot);
-	json_decref(params);
-	return failed;
+	return failed ? failed
+		      : cli_show(cli, "vote.get", params, voter_show_ballot);
 }
 
 const struct cli_command COMMAND_VOTER_BALLOT = {

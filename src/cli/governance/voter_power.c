@@ -4,7 +4,6 @@
 #include "base/clock.h"
 #include "base/protocol.h"
 #include "cli/core/network_rules.h"
-#include "cli/core/newer.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
@@ -225,8 +224,6 @@ static void show_standing(struct cli *cli, const json_t *vote, bool heads)
 	const uint64_t proposal = json_get_number(vote, "proposal");
 	size_t i;
 
-	if (newer_print(vote, "proposal    ", "proposal"))
-		return;
 	show_heading(vote);
 	show_election(vote);
 	tally_show_overdue(cli, vote, 12);
@@ -298,8 +295,7 @@ static void show_delegation(struct cli *cli, const json_t *d, bool heads)
 	const json_t *type;
 	size_t i;
 
-	if (newer_print(d, "delegated   ", "serial") ||
-	    !json_get_text(d, "target")[0] || json_get_flag(d, "expired"))
+	if (!json_get_text(d, "target")[0] || json_get_flag(d, "expired"))
 		return;
 	printf("delegated   %s to %s", stake_of(d, heads),
 	       show_account(cli, json_get_text(d, "target")));

@@ -55,18 +55,7 @@ static enum err find(char hash[APP_HASH_BYTES], struct http_site *site,
 }
 
 enum err app_files_find(struct app_files *out, struct http_site *site,
-			bool has_scripts, struct err_text *text)
+			struct err_text *text)
 {
-	enum err e = find(out->version, site, "/", "\"v/", text);
-	char path[3 * APP_HASH_BYTES];
-
-	if (e || !has_scripts)
-		return e;
-	snprintf(path, sizeof(path), "/v/%s/app.js", out->version);
-	e = find(out->members, site, path, "./private-", text);
-	if (e)
-		return e;
-	snprintf(path, sizeof(path), "/v/%s/private-%s.js", out->version,
-		 out->members);
-	return find(out->chunk, site, path, "./chunk-", text);
+	return find(out->version, site, "/", "\"v/", text);
 }

@@ -1,5 +1,4 @@
-/* The hashes in the names of the app's files, which depend on the node's build.
- */
+/* The hash in the names of the app's files, which depends on the build. */
 #ifndef BCAI_CLI_LOAD_HTTP_APP_FILES_H
 #define BCAI_CLI_LOAD_HTTP_APP_FILES_H
 
@@ -9,14 +8,11 @@
 
 struct app_files {
 	char version[APP_HASH_BYTES]; /* $V: the directory of the bundles */
-	char members[APP_HASH_BYTES]; /* $M: the script for private sites */
-	char chunk[APP_HASH_BYTES];   /* $C: its first import */
 };
 
-/* Read the version from the site, and with `has_scripts` the other hashes. The
- * site's loop needs a periodic timer. Returns ERR_UNREACHABLE on any failure.
- */
+/* Read the version from the site, whose loop needs a periodic timer. Returns
+ * ERR_UNREACHABLE on any failure. */
 enum err app_files_find(struct app_files *out, struct http_site *site,
-			bool has_scripts, struct err_text *text) MUST_USE;
+			struct err_text *text) MUST_USE;
 
 #endif

@@ -25,13 +25,10 @@
 #define WARM_UP_US  (10 * SECOND_US)
 #define TICK_S	    0.2
 
-/* These values match the web app; those for polls match release 0.3.0. */
+/* These values match the web app. */
 #define SPREAD_US_PER_VOTER    10000u
 #define SPREAD_MAX_US	       (120 * SECOND_US)
 #define PROOF_LAG_US	       (3 * SECOND_US)
-#define STATUS_POLL_US	       (15 * SECOND_US)
-#define RELOAD_POLL_US	       (600 * SECOND_US)
-#define REVIEW_DELAY_US	       1300000u
 #define BACKOFF_US	       250000u
 #define CHECKPOINT_WAIT_MAX_MS 5000u
 #define ALL_EVENTS	       "events?types=block,tx,ballot,tally"
@@ -44,7 +41,7 @@ struct call {
 
 struct person {
 	struct crowd *crowd;
-	struct http_device device, anonymous;
+	struct http_device device;
 	struct call stream, calls[VISIT_ROUND_MAX];
 	ev_timer timer;
 	uint64_t due_us[VISIT_ACTS];
@@ -93,38 +90,18 @@ static uint64_t arrival_us(struct crowd *c, uint32_t number, uint64_t minute_us)
 	       random_below(c, WAVES[number % 3].minutes * minute_us);
 }
 
-static uint64_t poll_interval_us(struct crowd *c, enum visit_act act)
-{
-	const uint64_t spread_us =
-		(uint64_t)c->plan->clients * SPREAD_US_PER_VOTER;
-
-	if (act == VISIT_RELOAD)
-		return RELOAD_POLL_US;
-	return (act == VISIT_PROVE ? PROOF_LAG_US : STATUS_POLL_US) +
-	       random_below(c, spread_us < SPREAD_MAX_US ? spread_us
-							 : SPREAD_MAX_US);
-}
-
-/* Schedule the next poll of a page that began polling `age_us` ago. Polls run
- * in real time, not compressed time, and end with the run. */
-static void plan_poll(struct person *p, enum visit_act act, uint64_t now_us,
-		      uint64_t age_us)
+/* Polls run in real time, not compressed time, and end with the run. */
+static void plan_proof(struct person *p, uint64_t now_us)
 {
 	struct crowd *c = p->crowd;
-	uint64_t us = 0;
+	const uint64_t spread_us =
+		(uint64_t)c->plan->clients * SPREAD_US_PER_VOTER;
+	const uint64_t us =
+		now_us + PROOF_LAG_US +
+		random_below(c, spread_us < SPREAD_MAX_US ? spread_us
+							  : SPREAD_MAX_US);
 
-	if (!c->plan->visit->acts[act])
-		return;
-	while (us <= age_us)
-		us += poll_interval_us(c, act);
-	us += now_us - age_us;
-	p->due_us[act] = us < c->end_us ? us : NEVER;
-}
-
-static void plan_polls(struct person *p, uint64_t now_us, uint64_t age_us)
-{
-	for (enum visit_act act = VISIT_PROVE; act < VISIT_ACTS; act++)
-		plan_poll(p, act, now_us, age_us);
+	p->due_us[VISIT_PROVE] = us < c->end_us ? us : NEVER;
 }
 
 static uint64_t backoff_us(struct crowd *c, uint32_t attempt)
@@ -181,7 +158,7 @@ static void plan_hour(struct person *p, uint64_t start_us)
 	p->click_us = p->due_us[VISIT_READ] + minute_us +
 		      random_below(c, 2 * minute_us);
 	p->due_us[VISIT_CLICK] = p->click_us;
-	plan_polls(p, start_us, 0);
+	plan_proof(p, start_us);
 }
 
 static bool is_visitor(const struct person *p)
@@ -189,7 +166,6 @@ static bool is_visitor(const struct person *p)
 	return p->device.number < p->crowd->plan->arrivals;
 }
 
-/* Open pages have random ages, so that their polls have a steady rate. */
 static void plan_user(struct person *p, uint64_t start_us)
 {
 	struct crowd *c = p->crowd;
@@ -201,9 +177,6 @@ static void plan_user(struct person *p, uint64_t start_us)
 	else if (is_visitor(p))
 		p->due_us[VISIT_READ] =
 			start_us + random_below(c, c->end_us - start_us);
-	else
-		plan_polls(p, start_us,
-			   RELOAD_POLL_US + random_below(c, RELOAD_POLL_US));
 	c->busy++;
 	await_next_act(p);
 }
@@ -241,12 +214,9 @@ static void add_variable(struct buffer *out, const struct person *p, char name)
 		if (plan->protocol >= PROTOCOL_LIST_VOTES)
 			buffer_add_text(out, ",\"eligibility\":true");
 		break;
-	case 'V':
-		buffer_add_text(out, files->version);
-		break;
 	default:
-		buffer_add_text(out,
-				name == 'M' ? files->members : files->chunk);
+		assert(name == 'V');
+		buffer_add_text(out, files->version);
 	}
 }
 
@@ -295,9 +265,8 @@ static void send_step(struct person *p, struct call *call,
 		.is_stream = is_stream,
 		.needs_text = p->act == VISIT_RECEIPT || is_batch(step)};
 	p->crowd->report->requests += !is_stream || is_visitor(p);
-	http_device_send(step->flags & STEP_ANONYMOUS ? &p->anonymous
-						      : &p->device,
-			 &call->exchange, path->data, body ? body->data : NULL);
+	http_device_send(&p->device, &call->exchange, path->data,
+			 body ? body->data : NULL);
 	buffer_drop(&path);
 	buffer_drop(&body);
 }
@@ -310,9 +279,6 @@ static bool send_round(struct person *p)
 	for (; p->step->path &&
 	       (p->pending == 0 || (p->step->flags & STEP_ALONG));
 	     p->step++) {
-		if ((p->step->flags & STEP_PRIVATE) &&
-		    !p->crowd->plan->open_key)
-			continue;
 		assert(used < VISIT_ROUND_MAX);
 		p->pending++;
 		send_step(p,
@@ -400,12 +366,10 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 			p->click_us = now_us + THINKING_US +
 				      random_below(c, THINKING_US);
 			p->due_us[VISIT_CLICK] = p->click_us;
-			plan_polls(p, now_us, 0);
 		}
 	} else if (p->act == VISIT_CLICK) {
 		latencies_add(&c->report->finality, p->click_us, now_us);
 		p->due_us[VISIT_NEXT] = now_us + c->plan->visit->next_delay_us;
-		p->due_us[VISIT_REVIEW] = now_us + REVIEW_DELAY_US;
 		p->due_us[VISIT_RECEIPT] =
 			now_us + c->plan->visit->receipt_delay_us;
 	} else if (p->act == VISIT_RECEIPT && says_counted(c, answer)) {
@@ -414,8 +378,8 @@ static void end_act(struct person *p, const char *answer, uint64_t now_us)
 		p->due_us[VISIT_RECEIPT] =
 			now_us + checkpoint_wait_us(c, answer) +
 			backoff_us(c, p->receipts_asked++) / 2;
-	} else if (p->act >= VISIT_PROVE) {
-		plan_poll(p, p->act, now_us, 0);
+	} else if (p->act == VISIT_PROVE) {
+		plan_proof(p, now_us);
 	}
 	await_next_act(p);
 }
@@ -532,7 +496,6 @@ static void let_in(struct crowd *c, uint32_t number)
 					 .is_slow = number >= c->users};
 	if (p->device.is_slow)
 		p->device.number = c->plan->clients + number - c->users;
-	p->anonymous = p->device;
 	if (c->plan->open_key)
 		sign_pass(c, &p->device);
 	ev_timer_init(&p->timer, on_due, 0, 0);
@@ -648,10 +611,8 @@ static void on_tick(struct ev_loop *loop, ev_timer *timer, int events)
 
 static void disperse(struct crowd *c)
 {
-	for (uint32_t i = 0; i < c->count; i++) {
-		http_device_fini(&c->people[i].anonymous);
+	for (uint32_t i = 0; i < c->count; i++)
 		http_device_fini(&c->people[i].device);
-	}
 	http_site_fini(&c->site);
 	arena_fini(&c->arena);
 	free(c->people);
@@ -678,8 +639,7 @@ enum err http_users_run(struct http_users_report *out,
 	if (!e)
 		ev_timer_start(c.site.loop, &tick);
 	if (!e && plan->arrivals > 0)
-		e = app_files_find(&c.files, &c.site,
-				   plan->visit == &VISIT_0_3_0, text);
+		e = app_files_find(&c.files, &c.site, text);
 	if (!e)
 		e = gather(&c, text);
 	if (!e)

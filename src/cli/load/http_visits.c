@@ -4,17 +4,14 @@
 
 #define STEPS(...) ((const struct visit_step[]){__VA_ARGS__, {0, NULL, NULL}})
 
-#define MEMBER	   "member.get", "{'account':'$A','proof':false}"
-#define VOTER	   "voter.get", "{'account':'$A','proof':false}"
-#define NETWORK	   "network.get", "{}"
-#define STATUS	   "node.status", "{}"
-#define REGISTRARS "registrars.get", "{'proof':false}"
-#define COUNCIL	   "council.get", "{'proof':false}"
-#define PROPOSAL   "proposal.get", "{'proposal':$P,'proof':false}"
-#define ALERTS	   "alert.list", "{'proposal':$P,'limit':200}"
-#define PROOF	   "state.proof", "{'keys':['$K'],'min_height':0}"
-#define SUBMIT	   "tx.submit", "{'tx':'$B','timeout_ms':20000}"
-#define RECEIPT	   "receipt.get", "{'tx':'$T','when':true}"
+#define MEMBER	 "member.get", "{'account':'$A','proof':false}"
+#define VOTER	 "voter.get", "{'account':'$A','proof':false}"
+#define NETWORK	 "network.get", "{}"
+#define PROPOSAL "proposal.get", "{'proposal':$P,'proof':false}"
+#define ALERTS	 "alert.list", "{'proposal':$P,'limit':200}"
+#define PROOF	 "state.proof", "{'keys':['$K'],'min_height':0}"
+#define SUBMIT	 "tx.submit", "{'tx':'$B','timeout_ms':20000}"
+#define RECEIPT	 "receipt.get", "{'tx':'$T','when':true}"
 #define STANDING                                                               \
 	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true$E}"
 #define AGENDA                                                                 \
@@ -49,84 +46,26 @@ const struct visit VISIT_STRESS = {
 	.receipt_delay_us = 300000,
 };
 
-/* Open pages show the details with the live count, which cost the node most.
- * The arguments are the steps that read the proposal. */
-#define VISIT_OF_BALLOT(...) \
-	.events = EVENTS("meeting,ballot,status,tally,proof&voters=$A"), \
-	.acts[VISIT_READ] = STEPS( \
-		{STEP_FIRST, "/"}, \
-		{STEP_FIRST, "/v/$V/lang/en.js"}, \
-		{STEP_ALONG, "/v/$V/app.js"}, \
-		{STEP_FIRST, "/site.json"}, \
-		{STEP_FIRST | STEP_STREAM, \
-		 EVENTS("meeting,ballot,status&voters=$A")}, \
-		{STEP_ALONG, NETWORK}, \
-		{STEP_FIRST, MEMBER}, \
-		__VA_ARGS__, \
-		{STEP_FIRST, PROOF}), \
-	.acts[VISIT_CLICK] = STEPS( \
-		{STEP_FIRST, VOTER}, \
-		{STEP_FIRST | STEP_SUBMIT, SUBMIT}), \
-	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}), \
-	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA})
-
+/* Open pages show the details with the live count, which cost the node most. */
 const struct visit VISIT_CURRENT = {
-	VISIT_OF_BALLOT({STEP_FIRST, "batch", "{'calls':["
-		CALL(PROPOSAL) "," CALL(ALERTS) "," CALL(STANDING) "]}"}),
-	.next_delay_us = 10000,
-};
-
-const struct visit VISIT_0_4_0 = {
-	VISIT_OF_BALLOT({STEP_FIRST, PROPOSAL}, {STEP_ALONG, ALERTS},
-			{STEP_ALONG, STANDING}),
-	.next_delay_us = 310000,
-	.receipt_delay_us = 300000,
-};
-
-const struct visit VISIT_0_3_0 = {
-	.events = EVENTS("tally"),
+	.events = EVENTS("meeting,ballot,status,tally,proof&voters=$A"),
 	.acts[VISIT_READ] = STEPS(
 		{STEP_FIRST, "/"},
 		{STEP_FIRST, "/v/$V/lang/en.js"},
-		{STEP_ALONG, "/v/$V/app.css"},
-		{STEP_ALONG, "/site.json"},
 		{STEP_ALONG, "/v/$V/app.js"},
-		{STEP_ALONG | STEP_ANONYMOUS, "/app.webmanifest"},
-		{STEP_FIRST, "/icon.svg"},
-		{STEP_ALONG, "/icon.png"},
-		{STEP_ALONG | STEP_PRIVATE, "/v/$V/private-$M.js"},
-		{STEP_ALONG | STEP_PRIVATE, "/v/$V/lang/private/en.js"},
-		{STEP_FIRST | STEP_PRIVATE, "/v/$V/chunk-$C.js"},
-		{STEP_FIRST | STEP_STREAM, EVENTS("tally")},
-		{STEP_ALONG, MEMBER},
+		{STEP_FIRST, "/site.json"},
+		{STEP_FIRST | STEP_STREAM,
+		 EVENTS("meeting,ballot,status&voters=$A")},
 		{STEP_ALONG, NETWORK},
-		{STEP_ALONG, STATUS},
-		{STEP_ALONG, REGISTRARS},
-		{STEP_ALONG, COUNCIL},
-		{STEP_ALONG, "chain.status", "{}"},
-		{STEP_FIRST | STEP_PRIVATE, "/site.json"},
-		{STEP_FIRST, PROPOSAL},
-		{STEP_ALONG, ALERTS},
-		{STEP_ALONG, STANDING},
-		{STEP_FIRST, PROOF},
-		{STEP_ALONG, MEMBER},
-		{STEP_ALONG, STATUS},
-		{STEP_ALONG, "/icon.svg"}),
+		{STEP_FIRST, MEMBER},
+		{STEP_FIRST, "batch", "{'calls':["
+		 CALL(PROPOSAL) "," CALL(ALERTS) "," CALL(STANDING) "]}"},
+		{STEP_FIRST, PROOF}),
 	.acts[VISIT_CLICK] = STEPS(
 		{STEP_FIRST, VOTER},
-		{STEP_ALONG, NETWORK},
 		{STEP_FIRST | STEP_SUBMIT, SUBMIT}),
-	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA}),
 	.acts[VISIT_RECEIPT] = STEPS({STEP_FIRST, RECEIPT}),
-	.acts[VISIT_REVIEW] = STEPS({STEP_FIRST, STANDING}),
-	.acts[VISIT_PROVE] = STEPS({STEP_FIRST, PROOF}),
-	.acts[VISIT_STATUS] = STEPS({STEP_FIRST, STATUS}),
-	.acts[VISIT_RELOAD] = STEPS(
-		{STEP_FIRST, MEMBER},
-		{STEP_FIRST, PROPOSAL},
-		{STEP_ALONG, ALERTS},
-		{STEP_ALONG, STANDING},
-		{STEP_ALONG, COUNCIL}),
-	.receipt_delay_us = 300000,
+	.acts[VISIT_NEXT] = STEPS({STEP_FIRST, AGENDA}),
+	.next_delay_us = 10000,
 };
 /* clang-format on */

@@ -12,27 +12,22 @@ enum visit_act {
 	VISIT_CLICK,   /* casts the ballot */
 	VISIT_NEXT,    /* fetches the next open vote */
 	VISIT_RECEIPT, /* polls until the receipt has the result */
-	VISIT_REVIEW,  /* reads the recorded ballot */
 	VISIT_PROVE,   /* polls a proof of the tally */
-	VISIT_STATUS,  /* polls the node's status */
-	VISIT_RELOAD,  /* polls the page's data */
 	VISIT_ACTS,
 };
 
 enum visit_flag {
-	STEP_FIRST = 0,	    /* begins a round, after all earlier responses */
-	STEP_ALONG = 1,	    /* belongs to the round of the previous step */
-	STEP_PRIVATE = 2,   /* only on a members-only site */
-	STEP_ANONYMOUS = 4, /* shares no connection or TLS ticket */
-	STEP_STREAM = 8,    /* opens the event stream */
-	STEP_SUBMIT = 16,
+	STEP_FIRST = 0,	 /* begins a round, after all earlier responses */
+	STEP_ALONG = 1,	 /* belongs to the round of the previous step */
+	STEP_STREAM = 2, /* opens the event stream */
+	STEP_SUBMIT = 4,
 };
 
 /* A path without a leading slash is below /api/. In a body, ' stands for ".
  * Both can contain these variables:
  *
  *   $A  account       $P  proposal   $K  key of the proposal's state record
- *   $B  signed ballot $T  its id     $V, $M, $C  see struct app_files
+ *   $B  signed ballot $T  its id     $V  see struct app_files
  *   $E  the parameter "eligibility", if the protocol version has it */
 struct visit_step {
 	unsigned flags;
@@ -52,7 +47,5 @@ struct visit {
 extern const struct visit VISIT_STRESS;
 /* A first visit with the app of this release. */
 extern const struct visit VISIT_CURRENT;
-/* The same with the apps of earlier releases, for the benchmarks' baselines. */
-extern const struct visit VISIT_0_4_0, VISIT_0_3_0;
 
 #endif

@@ -300,18 +300,6 @@ static enum err run_users(json_t **figures, const struct lab *lab,
 	return ERR_OK;
 }
 
-static const struct visit *visit_for(const struct http_users_plan *plan,
-				     const json_t *status)
-{
-	if (plan->arrivals == 0)
-		return &VISIT_STRESS;
-	if (strcmp(json_get_text(status, "version"), "0.4.0") == 0)
-		return &VISIT_0_4_0;
-	return strcmp(json_get_text(status, "version"), "0.3.0") == 0
-		       ? &VISIT_0_3_0
-		       : &VISIT_CURRENT;
-}
-
 enum err load_http_run(json_t **figures, const struct lab *lab,
 		       struct http_users_plan plan, struct err_text *text)
 {
@@ -321,7 +309,7 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 
 	if (plan.arrivals > 0 || sites.count > HTTP_GROUPS_MAX)
 		sites.count = plan.arrivals > 0 ? 1 : HTTP_GROUPS_MAX;
-	plan.visit = visit_for(&plan, before);
+	plan.visit = plan.arrivals > 0 ? &VISIT_CURRENT : &VISIT_STRESS;
 	plan.protocol =
 		json_get_number(json_object_get(before, "protocol"), "version");
 	plan.cpu_us = sites_cpu_us;

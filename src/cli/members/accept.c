@@ -3,7 +3,6 @@
 #include "cli/members/register.h"
 
 #include "admin/proven/proof.h"
-#include "admin/proven/placeholder.h"
 #include "cli/signing/agenda.h"
 #include "cli/core/input.h"
 #include "cli/core/options.h"
@@ -72,9 +71,6 @@ static void show_joined(struct cli *cli, const json_t *o)
 		explain_probation(cli, json_get_text(o, "account"));
 		show_open_votes(agenda, true);
 		show_open_votes(agenda, false);
-		if (placeholder_count(agenda) > 0)
-			printf("votes that need a newer client: %zu\n",
-			       placeholder_count(agenda));
 		if (cli->remote && json_array_size(agenda) > 0)
 			puts("these votes are listed as the node reports them, "
 			     "without a proof");

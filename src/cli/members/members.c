@@ -3,7 +3,6 @@
 #include "cli/members/register.h"
 
 #include "cli/core/network_rules.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/proposal.h"
@@ -295,8 +294,7 @@ static int take_act(struct cli *cli, uint32_t *number)
 		return CLI_EXIT_OK;
 	if (cli->format != FORMAT_TABLE)
 		return cli->command == CLI_MEMBERS_APPROVE
-			       ? newer_refuse(cli, "register.act", "act",
-					      *number)
+			       ? rules_check_act(cli, "register.act", *number)
 			       : CLI_EXIT_OK;
 	if (cli_ask(cli, "register.act", cli_params_number("act", *number),
 		    &act, &error)) {

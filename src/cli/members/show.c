@@ -2,7 +2,6 @@
  * of registrars. */
 #include "cli/members/register.h"
 
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
@@ -105,8 +104,6 @@ static void show_member(struct cli *cli, const json_t *m)
 		explain_probation(cli, json_get_text(m, "account"));
 	show_guardians(cli, m);
 	json_array_foreach (json_object_get(m, "acts"), i, row) {
-		if (newer_print(row, "pending    act ", "act"))
-			continue;
 		fputs("pending    ", stdout);
 		register_tell_act(cli, stdout, row);
 		explain_replacement(cli, stdout, "           ", row);

@@ -3,7 +3,6 @@
 
 #include "base/clock.h"
 #include "base/hex.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/resolve_id.h"
@@ -104,9 +103,7 @@ static void show_open(const json_t *s)
 		}
 		printf("%s#%" PRIu64, i ? ", " : "",
 		       json_get_number(row, "proposal"));
-		if (is_placeholder(row))
-			printf(" " NEWER_TEXT);
-		else if (end > now)
+		if (end > now)
 			printf(" (closes in %s)", show_duration(end - now));
 		else
 			printf(" (overdue, not closed yet)");
@@ -203,17 +200,13 @@ static void show_quorum(const json_t *s)
 	const uint64_t online = json_get_number(s, "weight_online");
 	const uint64_t total = json_get_number(s, "weight_total");
 	const json_t *reported = json_object_get(s, "quorum");
-	/* Older releases report only the weights. */
-	const bool quorum =
-		reported ? json_is_true(reported)
-			 : total > 0 && online >= total - (total - 1) / 3;
 
-	if (!reported && json_object_get(s, "ready"))
+	if (!reported)
 		puts("quorum    unknown");
 	else
 		printf("quorum    %s: validators with weight %s of %s are "
 		       "online\n",
-		       quorum ? "reachable" : "NOT reachable",
+		       json_is_true(reported) ? "reachable" : "NOT reachable",
 		       show_count(online), show_count(total));
 }
 

@@ -9,7 +9,6 @@
 #include "cli/core/amounts.h"
 #include "cli/core/csv.h"
 #include "cli/core/names.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/operate/event_names.h"
@@ -105,8 +104,6 @@ static void show_event(struct cli *cli, const json_t *e)
 			show_text(cli, e, name, choice_text(e, e));
 		else if (strcmp(name, "marks") == 0)
 			printf("  marks %s", choice_marks(value));
-		else if (strcmp(name, PLACEHOLDER_FLAG) == 0)
-			fputs("  " NEWER_TEXT, stdout);
 		else if (strcmp(name, "election") == 0 ||
 			 strcmp(name, "advisory") == 0)
 			printf("  %s", name);
@@ -136,7 +133,6 @@ struct stream {
 static void emit_event(struct stream *s, json_t *event)
 {
 	s->seq++;
-	newer_screen_event(event);
 	names_learn(event);
 	if (s->cli->format == FORMAT_TABLE) {
 		show_event(s->cli, event);

@@ -1,6 +1,6 @@
 #include "cli/postgres/refresh.h"
 
-#include "cli/core/newer.h"
+#include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/postgres/lines.h"
 #include "cli/postgres/steps.h"
@@ -19,7 +19,6 @@ struct refresh {
 	struct lines batch; /* a JSON array without its closing bracket */
 	struct progress progress;
 	uint64_t of_step, of_all; /* rows */
-	bool has_warned;
 };
 
 static enum err store(struct refresh *r)
@@ -40,35 +39,11 @@ static void add_row(struct refresh *r, const json_t *row)
 	r->of_step++;
 }
 
-/* SPEC proofs 4.9. A row keeps the name of its kind, but the columns of a tally
- * would suggest an ordinary vote, so they become null. */
-static void screen(struct refresh *r, json_t *answer)
-{
-	json_t *placeholder;
-
-	if (!newer_is_in(r->step->method, answer))
-		return;
-	if (!r->has_warned)
-		cli_note(r->node->cli,
-			 "%s returned a record that needs a newer client, so "
-			 "its "
-			 "row is incomplete; upgrade bcai-gov and export to a "
-			 "new --schema",
-			 r->step->method);
-	r->has_warned = true;
-	if (strcmp(r->step->method, "tally.get") != 0)
-		return;
-	placeholder = placeholder_new(answer);
-	json_object_clear(answer);
-	json_object_update_new(answer, placeholder);
-}
-
 static enum err take(void *context, size_t index, json_t *answer)
 {
 	struct refresh *r = context;
 	const json_t *row;
 
-	screen(r, answer);
 	if (r->step->list) {
 		json_array_foreach (json_object_get(answer, r->step->list),
 				    index, row)
@@ -206,14 +181,26 @@ static enum err run_steps(struct refresh *r, bool is_first)
 	return e;
 }
 
+/* The network can activate a new protocol version while the export runs. */
+static enum err check_protocol(struct node_client *node)
+{
+	json_auto_t *params = json_object(), *network = NULL;
+	const enum err e =
+		node_client_call(node, "network.get", params, &network);
+
+	return e ? e : rules_check_protocol(network, node->error);
+}
+
 enum err refresh_state(struct database *db, struct node_client *node,
 		       struct export_cursor *cursor, uint64_t *count)
 {
 	char from[24] = "-1", to[24];
 	struct refresh r = {db, node, {from, to, NULL}};
 	struct export_cursor next = *cursor;
-	enum err e = database_run(db, "BEGIN");
+	enum err e = check_protocol(node);
 
+	if (!e)
+		e = database_run(db, "BEGIN");
 	if (cursor->has_state)
 		snprintf(from, sizeof(from), "%" PRIu64, cursor->state_height);
 	snprintf(to, sizeof(to), "%" PRIu64, cursor->height);

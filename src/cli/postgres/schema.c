@@ -13,10 +13,6 @@
 #define LOCK_WAIT_MS  3000u
 #define LOCK_AGAIN_MS 50u
 
-/* Releases that support this protocol version report delegated power in
- * vote.list, whichever version their network runs. */
-#define REPORTS_DELEGATED 9u
-
 static const char TABLES[] =
 #include "cli/postgres/tables.inc"
 	;
@@ -81,13 +77,12 @@ static const char END_UPGRADE[] =
 	" state_height = state_height - (state_height > 0)::integer; COMMIT";
 
 /* The keep-alives end the session of a vanished client, which releases its
- * lock. The refresh steps read bcai.has_delegated. */
+ * lock. */
 static const char SESSION[] =
 	"SELECT set_config('search_path', quote_ident($1), false),"
 	" set_config('standard_conforming_strings', 'on', false),"
 	" set_config('default_transaction_isolation', 'read committed', false),"
 	" set_config('statement_timeout', '0', false),"
-	" set_config('bcai.has_delegated', $2, false),"
 	" set_config('jit', 'off', false),"
 	" set_config('cursor_tuple_fraction', '1', false),"
 	" set_config('tcp_keepalives_idle', '30', false),"
@@ -293,15 +288,10 @@ enum err schema_open(struct export_cursor *out, struct database *db,
 		     const char *name, const json_t *status, uint64_t from,
 		     struct admin_error *error)
 {
-	const bool has_delegated =
-		json_get_number(json_object_get(status, "protocol"),
-				"version") >= REPORTS_DELEGATED;
 	json_t *rows = NULL;
 	bool exists = false;
-	enum err e = database_ask(
-		db, SESSION,
-		(const char *[]){name, has_delegated ? "on" : "off", NULL},
-		NULL);
+	enum err e =
+		database_ask(db, SESSION, (const char *[]){name, NULL}, NULL);
 
 	if (!e)
 		e = lock(db, name, error);

@@ -144,9 +144,6 @@
 	" 'scale', j -> 'scale'))" \
 	ROWS " WHERE proposal = " BIGINT("proposal")
 
-/* A node omits "delegated" if it is 0, but an older release always omits it. */
-#define HAS_DELEGATED "current_setting('bcai.has_delegated')::boolean"
-
 /* Requests for the selected ballots b, of at most one page each. */
 #define BALLOT_PAGES(from) \
 	"SELECT json_build_object('proposal', b.proposal," \
@@ -160,8 +157,7 @@
 	       TEXT("account") "," TEXT("choice") "," NUMBER("weight") "," \
 	       NUMBER("stake") "," NUMBER("reputation") "," \
 	       BIGINT("height") "," BIGINT("changes") "," TEXT("reason") "," \
-	       "coalesce(" NUMBER("delegated") "," \
-	       " CASE WHEN " HAS_DELEGATED " THEN 0 END), j -> 'marks'," \
+	       "coalesce(" NUMBER("delegated") ", 0), j -> 'marks'," \
 	       NUMBER("counted") ", j ? 'spoiled'," TEXT("proxy")) \
 	" ON CONFLICT (proposal, position) DO UPDATE" \
 	" SET account = excluded.account, choice = excluded.choice," \
@@ -347,9 +343,9 @@ const struct refresh_step REFRESH_STEPS[] = {
 	 "INSERT INTO anonymous_ballots SELECT " BIGINT("proposal") ","
 	 BIGINT("position") "," TEXT("choice") ", j -> 'marks', j ? 'spoiled'"
 	 ROWS " ON CONFLICT DO NOTHING"},
-	/* Rows from before an upgrade of the schema or of the node. */
+	/* Rows from before an upgrade of the schema. */
 	{"ballots", " block ",
-	 BALLOT_PAGES("ballots b WHERE delegated IS NULL AND " HAS_DELEGATED),
+	 BALLOT_PAGES("ballots b WHERE delegated IS NULL"),
 	 "vote.list", "votes", true, STORE_BALLOTS},
 
 	{"validators", " block ",

@@ -6,7 +6,6 @@
 #include "base/json_bounds.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/core/retry.h"
@@ -152,8 +151,7 @@ const struct cli_command COMMAND_RECEIPT_GET = {
 	.run = cmd_RECEIPT_GET,
 };
 
-/* Unknown content gets a placeholder, and is an error only with --id or
- * --record. */
+/* Unknown content is omitted, and is an error only with --id or --record. */
 static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 			    const struct hash *genesis, struct bytes raw,
 			    const struct receipt_facts *facts,
@@ -164,12 +162,10 @@ static enum err put_content(struct cli *cli, json_t *o, struct arena *arena,
 	if (cli_flag(cli, "require-signatures") && !cli_option(cli, "record"))
 		return err_set(text, ERR_USAGE,
 			       "--require-signatures needs --record");
-	if (codec_tx_decode(&tx, arena, genesis, raw, text)) {
-		json_put(o, "content", placeholder_new(NULL));
+	if (codec_tx_decode(&tx, arena, genesis, raw, text))
 		return cli_option(cli, "id") || cli_option(cli, "record")
 			       ? ERR_CHECK_FAILED
 			       : ERR_OK;
-	}
 	json_put(o, "content", tx_value(&tx));
 
 	const enum err e = ballots_check_pins(cli, &tx.payload, text);

@@ -6,7 +6,6 @@
 #include "cli/core/call_text.h"
 #include "cli/core/input.h"
 #include "cli/core/names.h"
-#include "cli/core/newer.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/dry_check.h"
@@ -168,9 +167,7 @@ static void list_actions(const char *label, const json_t *list)
 
 void tx_show_kind(const json_t *o)
 {
-	if (is_placeholder(o))
-		printf("%-12s " NEWER_TEXT "\n", "kind");
-	else if (json_get_text(o, "kind")[0])
+	if (json_get_text(o, "kind")[0])
 		printf("%-12s %s%s%s%s%s%s\n", "kind", json_get_text(o, "kind"),
 		       json_get_text(o, "type")[0] ? ", " : "",
 		       json_get_text(o, "type"),
@@ -262,8 +259,6 @@ static int cmd_TX_SHOW(struct cli *cli)
 		json_object_del(content, "tx");
 		json_object_update_missing(o, content);
 		json_decref(content);
-	} else if (raw.size > 0) {
-		json_put(o, PLACEHOLDER_FLAG, json_true());
 	}
 	arena_fini(&arena);
 	free((void *)(uintptr_t)raw.data);

@@ -2,7 +2,6 @@
  * the same bytes, so it cannot execute a transaction twice. */
 #include "cli/remote/internal.h"
 
-#include "admin/proven/placeholder.h"
 #include "base/clock.h"
 #include "cli/core/retry.h"
 #include "crypto/sign.h"
@@ -69,13 +68,7 @@ enum err remote_call(struct remote *r, const char *method, const json_t *params,
 	do
 		e = call_once(r, method, params, result);
 	while (remote_retries(r, e));
-	if (e || placeholder_count(*result) == 0)
-		return e;
-	/* SPEC proofs 4.9. Tables would hide the row, even a proven one. */
-	json_decref(*result);
-	*result = NULL;
-	return remote_refute(r, "%s: only a client may set " PLACEHOLDER_FLAG,
-			     method);
+	return e;
 }
 
 enum err remote_submit(struct remote *r, const json_t *params, json_t **result)

@@ -6,7 +6,7 @@
 #include "admin/proven/compare.h"
 #include "admin/proven/name_filter.h"
 #include "base/hex.h"
-#include "cli/core/newer.h"
+#include "cli/core/network_rules.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -165,7 +165,8 @@ static enum err read_state(struct check *c)
 				      : json_boolean(proven_exists(
 						&c->state, c->rule, c->params));
 		if (c->state.unreadable)
-			return newer_error(&c->r->error, c->method);
+			return rules_fail_newer(&c->r->error,
+						"a proven record has a layout");
 		if (!c->error && json_object_size(c->wanted) > 0)
 			c->error = fetch_wanted(c);
 		else if (c->answer && c->state.torn && c->mixed)
@@ -268,8 +269,7 @@ static bool is_repeated(json_t *listed, const json_t *row)
 {
 	char id[256];
 
-	/* The unproven identity of a placeholder must not displace a row. */
-	if (json_object_size(row) == 0 || is_placeholder(row))
+	if (json_object_size(row) == 0)
 		return false;
 	snprintf(id, sizeof(id),
 		 "%" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %.64s %.64s",

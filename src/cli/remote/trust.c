@@ -5,6 +5,7 @@
 #include "admin/json/genesis_json.h"
 #include "cli/core/epochs.h"
 #include "cli/core/input.h"
+#include "cli/core/network_rules.h"
 #include "ledger/ledger.h"
 
 #include <inttypes.h>
@@ -81,9 +82,10 @@ static enum err read_head(struct remote *r, struct genesis *head,
 		return e;
 	if (e)
 		return remote_lacks(r, "the genesis head");
-	if (!proof_read_network(head, &r->trust.accounts, hash, network,
-				&text) ||
-	    epochs_first(&r->trust.voters, head))
+	e = rules_check_protocol(network, &r->error);
+	if (!e && (!proof_read_network(head, &r->trust.accounts, hash, network,
+				       &text) ||
+		   epochs_first(&r->trust.voters, head)))
 		e = remote_refute(r, "invalid genesis head: %s", text.text);
 	json_decref(network);
 	return e;

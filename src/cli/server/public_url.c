@@ -80,19 +80,11 @@ static const char *mismatch(const json_t *served, const json_t *before,
 	return "it leads to a copy of this node, or to a cache";
 }
 
-/* Earlier releases refuse the parameter, so only a standby requires it. */
-static json_t *status_params(const struct cli *cli)
-{
-	return standby_is_on(cli->data_dir)
-		       ? json_pack("{s:b}", "instance", true)
-		       : json_object();
-}
-
 static enum err compare(struct cli *cli, struct transport *t,
 			struct admin_error *error)
 {
 	json_t *before = NULL, *served = NULL, *after = NULL;
-	json_auto_t *params = status_params(cli);
+	json_auto_t *params = json_pack("{sb}", "instance", true);
 	enum err e =
 		cli_ask(cli, "node.status", json_copy(params), &before, error);
 	const char *cause;

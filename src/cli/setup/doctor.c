@@ -525,7 +525,7 @@ static void check_unclean_exit(const struct cli *cli, json_t *list,
 	struct stat st;
 	long pid;
 
-	if (strstr(error->message, strerror(ECONNREFUSED)) &&
+	if (error->code == ERR_UNREACHABLE &&
 	    stat(cli->socket, &st) == 0 && S_ISSOCK(st.st_mode) &&
 	    !data_lock_is_held(cli->data_dir, &pid) &&
 	    !last_word_read(&word, cli->data_dir))

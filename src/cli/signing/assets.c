@@ -58,15 +58,12 @@ static const json_t *find_balance(const json_t *chain,
 	return NULL;
 }
 
-/* Returns false for release 0.2.0, which lists only the tokens whose balance it
- * can read. */
-static bool request_tokens(struct assets *assets, struct cli *cli)
+static void request_tokens(struct assets *assets, struct cli *cli)
 {
 	if (!assets->are_tokens_requested && !cli_signs_offline(cli))
 		assets->tokens = rules_lookup(cli, "treasury.get",
 					      json_pack("{sb}", "tokens", 1));
 	assets->are_tokens_requested = true;
-	return assets->tokens != NULL;
 }
 
 bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
@@ -76,9 +73,7 @@ bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 	const json_t *token;
 	size_t i;
 
-	if (!request_tokens(assets, cli))
-		return find_balance(find_chain(assets, cli, chain), address) !=
-		       NULL;
+	request_tokens(assets, cli);
 	json_array_foreach (
 		json_object_get(chain_row(assets->tokens, chain), "tokens"), i,
 		token)
@@ -91,9 +86,9 @@ bool assets_has_token(struct assets *assets, struct cli *cli, uint64_t chain,
 
 bool assets_are_listed(struct assets *assets, struct cli *cli, uint64_t chain)
 {
-	const json_t *row = request_tokens(assets, cli)
-				    ? chain_row(assets->tokens, chain)
-				    : find_chain(assets, cli, chain);
+	request_tokens(assets, cli);
+
+	const json_t *row = chain_row(assets->tokens, chain);
 
 	return row && !json_get_text(row, "problem")[0];
 }

@@ -198,9 +198,6 @@ int ballots_bind(struct cli *cli, uint32_t *protocol, struct ballot *ballots,
 		return CLI_EXIT_OK;
 	}
 	e = cli_ask(cli, "network.get", NULL, &network, &error);
-	/* A daemon without network.get predates ids in ballots. */
-	if (e == ERR_RPC_METHOD && !cli->remote && !ballots[0].has_id)
-		return CLI_EXIT_OK;
 	if (e)
 		return cli_fail(cli, &error);
 	*protocol = (uint32_t)json_get_number(network, "protocol");

@@ -211,7 +211,7 @@ static void fill_returns(const struct trial *t,
 	}
 	if (!is_boolean && !is_bit)
 		return;
-	/* Scripts for earlier releases give both the gas and the code hash. A
+	/* Scripts may give both the gas and the code hash. A
 	 * guess must not make their calls fail. */
 	if (!omitted->gas && !omitted->code && !is_certain) {
 		cli_note(t->cli,

@@ -31,14 +31,13 @@ int dry_check(struct cli *cli, struct bytes raw, uint64_t invitations)
 	json_decref(result);
 	if (!e)
 		return CLI_EXIT_OK;
-	if (e == ERR_RPC_METHOD || e == ERR_UNREACHABLE ||
-	    e == ERR_RPC_FORBIDDEN)
+	if (e == ERR_UNREACHABLE || e == ERR_RPC_FORBIDDEN)
 		cli_note(cli,
 			 "warning: the transaction was not checked against "
 			 "the ledger: %s",
 			 e == ERR_UNREACHABLE
 				 ? "no node is reachable"
-				 : "the node has no method tx.check");
+				 : "this connection does not permit tx.check");
 	else if (e == ERR_POWER_UNKNOWN)
 		cli_note(cli,
 			 "warning: the voting power is not attested yet; "

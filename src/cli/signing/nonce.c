@@ -136,12 +136,10 @@ static bool fetch_rival(struct cli *cli, struct search *s, const char *id)
 	       public_key_equal(tx_payer(&s->rival), &s->choice->key);
 }
 
-/* Nodes before release 0.3.0 list only the ids. */
 static bool may_be_rival(const json_t *row, const struct nonce_choice *choice)
 {
-	return !json_object_get(row, "nonce") ||
-	       (json_get_number(row, "nonce") == choice->nonce &&
-		json_get_number(row, "account_index") == choice->account);
+	return json_get_number(row, "nonce") == choice->nonce &&
+	       json_get_number(row, "account_index") == choice->account;
 }
 
 /* A node refuses a nonce as soon as it has applied the rival's block, but
@@ -247,17 +245,19 @@ static int fail_with_rival(const struct cli *cli, const struct search *s,
 	return cli_fail_with(cli, ERR_REPLAY, message, hint);
 }
 
-/* The node's message and hint suggest the next nonce, which could pay twice. */
-static int fail_without_rival(const struct cli *cli,
+/* The node's hint suggests the next nonce, which could pay twice. So does its
+ * message, unless the refusal has a cause. `nonce` is NULL if unknown. */
+static int fail_without_rival(const struct cli *cli, const uint64_t *nonce,
 			      const struct admin_error *refusal)
 {
-	struct admin_error error = *refusal;
-	char *advice = strstr(error.message, "; the next free nonce");
+	char message[ERR_TEXT_BYTES];
 
-	if (advice)
-		*advice = '\0';
+	snprintf(message, sizeof(message), nonce ? "%s: nonce %" PRIu64 : "%s",
+		 error_info(ERR_REPLAY)->sentence, nonce ? *nonce : 0);
 	return cli_fail_with(
-		cli, ERR_REPLAY, error.message,
+		cli, ERR_REPLAY,
+		refusal->cause == REFUSAL_UNSPECIFIED ? message
+						      : refusal->message,
 		"an earlier run of this command, even with another transaction "
 		"id, may have used the nonce and taken effect; check the "
 		"effect itself, such as the balance, because another nonce "
@@ -273,7 +273,7 @@ static int check_rival(struct cli *cli, struct search *s,
 	s->until_ms = clock_mono_ms() + cli->timeout_ms;
 	arena_init(&s->arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
 	if (!find_rival(cli, s, s->choice->height + 1, 1))
-		failed = fail_without_rival(cli, refusal);
+		failed = fail_without_rival(cli, &s->choice->nonce, refusal);
 	else if (!s->result && !is_idempotent(payload) &&
 		 may_be_same_request(payload, &s->rival.payload))
 		failed = fail_with_rival(cli, s, payload);
@@ -293,8 +293,7 @@ static int explain_used(struct cli *cli, const struct hash *genesis,
 	arena_init(&s.arena, CODEC_TX_ARENA_BYTES + LIMIT_TX_BYTES);
 	hash_hex(id, &tx->id);
 	/* The node recognises the same bytes, however old their block is. */
-	found = strstr(refusal->message, "already finalised") &&
-		fetch_rival(cli, &s, id);
+	found = refusal->cause == REFUSAL_FINALIZED && fetch_rival(cli, &s, id);
 	if (!found) {
 		const uint64_t latest =
 			peek_number(cli, "block.get", json_object(), "height");
@@ -308,7 +307,7 @@ static int explain_used(struct cli *cli, const struct hash *genesis,
 		found = find_rival(cli, &s, latest, -1);
 	}
 	failed = found ? fail_with_rival(cli, &s, &tx->payload)
-		       : fail_without_rival(cli, refusal);
+		       : fail_without_rival(cli, &tx->nonce, refusal);
 	arena_fini(&s.arena);
 	return failed;
 }
@@ -322,7 +321,7 @@ int nonce_fail_used(struct cli *cli, const struct hash *genesis,
 
 	arena_init(&arena, CODEC_TX_ARENA_BYTES);
 	failed = codec_tx_decode(&tx, &arena, genesis, raw, NULL)
-			 ? fail_without_rival(cli, refusal)
+			 ? fail_without_rival(cli, NULL, refusal)
 			 : explain_used(cli, genesis, &tx, refusal);
 	arena_fini(&arena);
 	return failed;

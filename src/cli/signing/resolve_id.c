@@ -296,11 +296,6 @@ static enum err find(struct cli *cli, enum id_kind kind, const char *word,
 		}
 		if (e && kind == ID_TX)
 			submission_explain_missing(error);
-	} else if (e == ERR_RPC_METHOD) {
-		e = cli_error_set(
-			error, ERR_USAGE,
-			"this node runs an older release that cannot look up "
-			"abbreviated ids; give all 64 digits");
 	}
 	json_decref(found);
 	return e;
@@ -389,11 +384,10 @@ static enum err check_clash(struct cli *cli, const struct public_key *local,
 		       word, word, word);
 }
 
-/* The node is unreachable, predates member names, or is still syncing. */
+/* The node is unreachable or still syncing. */
 static bool is_without_register(enum err e)
 {
-	return e == ERR_UNREACHABLE || e == ERR_RPC_METHOD ||
-	       e == ERR_NOT_READY;
+	return e == ERR_UNREACHABLE || e == ERR_NOT_READY;
 }
 
 static enum err resolve_name(struct cli *cli, struct public_key *out,

@@ -205,11 +205,14 @@ static int network_offline(struct cli *cli, struct hash *genesis,
 
 int cli_network(struct cli *cli, struct hash *genesis, uint64_t *now_ms)
 {
+	struct admin_error error;
 	json_t *status;
 	int failed;
 
 	if (cli_signs_offline(cli))
 		return network_offline(cli, genesis, now_ms);
+	if (cli_check_protocol(cli, &error))
+		return cli_fail(cli, &error);
 	failed = cli_call(cli, cli->remote ? "network.get" : "node.status",
 			  NULL, &status);
 	if (!failed &&
@@ -524,7 +527,7 @@ static bool pass_used_nonces(struct cli *cli, struct nonce_choice *choice)
 static bool is_nonce_taken(const struct admin_error *error)
 {
 	return error->code == ERR_REPLAY ||
-	       strstr(error->message, ERROR_NONCE_PENDING);
+	       error->cause == REFUSAL_NONCE_PENDING;
 }
 
 /* A busy node always has a transaction pending with its lowest free nonce, so

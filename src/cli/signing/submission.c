@@ -258,22 +258,40 @@ static int fail_unknown(const struct cli *cli, const struct submission *s)
 	return (int)(code == CLI_EXIT_REFUSED ? CLI_EXIT_UNREACHABLE : code);
 }
 
-static void explain_pending(const struct cli *cli, struct submission *s)
+static void explain_pending(struct admin_error *error)
 {
-	const struct admin_error original = s->error;
-	const char *pending = strstr(original.message, ERROR_NONCE_PENDING);
-	struct admin_error *error = &s->error;
+	const char *context = admin_error_context(error);
 
-	if (!pending)
-		return;
-	/* People would be shown the delay instead of the hint. */
-	if (!prints_json(cli))
-		error->retry_after_ms = 0;
-	snprintf(error->message, sizeof(error->message), "%s", pending);
+	memmove(error->message, context, strlen(context) + 1);
 	snprintf(error->hint, sizeof(error->hint),
 		 "the pending transaction may be an earlier run of this "
 		 "command; wait until `bcai-gov tx show` finds it, and "
 		 "check its contents");
+}
+
+/* A refusal without a cause can also be due to a pending transaction, for
+ * example if another node has forwarded it. */
+static void explain_limit(const struct cli *cli, struct submission *s)
+{
+	struct admin_error *error = &s->error;
+
+	if (error->cause == REFUSAL_NONCE_PENDING)
+		explain_pending(error);
+	else if (cli_takes(cli, "nonce"))
+		snprintf(error->hint, sizeof(error->hint),
+			 "try again %s%s with the same nonce (--nonce %" PRIu64
+			 "), because an earlier run of this command may be "
+			 "pending",
+			 error->retry_after_ms ? "in " : "later",
+			 error->retry_after_ms
+				 ? show_duration(error->retry_after_ms)
+				 : "",
+			 s->nonce);
+	else
+		return;
+	/* People would be shown the delay instead of the hint. */
+	if (!prints_json(cli))
+		error->retry_after_ms = 0;
 }
 
 void submission_explain_missing(struct admin_error *error)
@@ -302,7 +320,7 @@ int submission_fail(struct cli *cli, struct submission *s)
 	if (error->code == ERR_REPLAY)
 		return nonce_fail_used(cli, &s->genesis, s->raw, error);
 	if (error->code == ERR_RATE_LIMITED)
-		explain_pending(cli, s);
+		explain_limit(cli, s);
 	/* The node checks the expiry before the nonce. */
 	if (error->code == ERR_EXPIRED &&
 	    (cli->command == CLI_TX_SUBMIT || cli_takes(cli, "nonce")))

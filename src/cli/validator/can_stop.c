@@ -4,71 +4,11 @@
 #include "base/clock.h"
 #include "cli/core/options.h"
 
-#include <math.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define POLL_MS 200u
 /* Time for every validator to vote, if it takes part at all. */
 #define CONFIRM_MS 10000u
-#define OVERDUE_S  5
-
-/* Returns NAN if the node does not export the metric. */
-static double sample_of(const json_t *metrics, const char *name)
-{
-	const json_t *sample;
-	size_t i;
-
-	json_array_foreach (json_object_get(metrics, "samples"), i, sample) {
-		if (strcmp(json_get_text(sample, "name"), name) == 0)
-			return strtod(json_get_text(sample, "value"), NULL);
-	}
-	return (double)NAN;
-}
-
-/* Returns the reason against stopping, or NULL. */
-static const char *objection_of(const json_t *metrics, const json_t *ready)
-{
-	if (sample_of(metrics, "bcai_finality_overdue_seconds") >= OVERDUE_S)
-		return "the next finalised block is overdue";
-	if (sample_of(metrics, "bcai_is_validator") < 1)
-		return json_get_flag(ready, "ready")
-			       ? NULL
-			       : json_get_text(ready, "text");
-	return sample_of(metrics, "bcai_validators_may_fail") > 0
-		       ? NULL
-		       : "no further validator may fail";
-}
-
-/* A release without validator.can_stop still counts the validators that vote,
- * and a rolling upgrade begins with such a release. */
-static enum err ask_older_release(struct cli *cli, json_t **result,
-				  struct admin_error *error)
-{
-	const char *objection;
-	json_t *metrics, *ready;
-
-	if (cli_ask(cli, "node.metrics", NULL, &metrics, error))
-		return error->code;
-	if (cli_ask(cli, "node.ready", NULL, &ready, error)) {
-		json_decref(metrics);
-		return error->code;
-	}
-	objection = objection_of(metrics, ready);
-	*result = json_object();
-	json_put(*result, "can_stop", json_boolean(!objection));
-	json_put(*result, "text",
-		 json_sprintf(
-			 "according to the metrics of its older release, %s",
-			 objection ? objection
-				   : "a quorum remains without this node"));
-	if (sample_of(metrics, "bcai_is_validator") < 1)
-		json_put(*result, "observer", json_true());
-	json_decref(metrics);
-	json_decref(ready);
-	return ERR_OK;
-}
 
 static enum err ask(struct cli *cli, uint64_t elapsed_ms, json_t **result,
 		    struct admin_error *error)
@@ -76,10 +16,8 @@ static enum err ask(struct cli *cli, uint64_t elapsed_ms, json_t **result,
 	json_t *params = cli_params_number("max_age_ms", elapsed_ms < CONFIRM_MS
 								 ? elapsed_ms
 								 : CONFIRM_MS);
-	const enum err e =
-		cli_ask(cli, "validator.can_stop", params, result, error);
 
-	return e == ERR_RPC_METHOD ? ask_older_release(cli, result, error) : e;
+	return cli_ask(cli, "validator.can_stop", params, result, error);
 }
 
 static bool is_permitted(const struct cli *cli, const json_t *result)

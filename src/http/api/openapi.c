@@ -19,6 +19,9 @@ static const struct rpc_field REFUSAL[] = {
 	{"error.data.searched_from", "decimal or absent", UNIT_HEIGHT,
 	 "With `not_found`: blocks below this height are pruned and were not "
 	 "searched, so they may contain the transaction"},
+	{"error.data.cause", "string or absent", UNIT_TEXT,
+	 "For a refused transaction: nonce_pending, finalized or not_searched; "
+	 "see doc/reference/errors.md"},
 	FIELDS_END};
 
 static const char *stream_event_name(uint32_t type)

@@ -216,27 +216,25 @@ static void answer_all(struct txpool *pool, struct pooled *p,
 	}
 }
 
-static void refuse_advising(struct txpool *pool, uint64_t ticket,
-			    const struct hash *id, enum err code,
-			    const char *text, const char *hint,
-			    uint32_t retry_after_ms)
+static void send_refusal(struct txpool *pool, uint64_t ticket,
+			 const struct txpool_outcome *outcome)
 {
-	struct txpool_outcome outcome = {
-		.refused = code, .text = text, .hint = hint};
-
-	if (ticket == 0)
-		return;
-	if (id)
-		outcome.id = *id;
-	outcome.is_invalid = !id && code == ERR_MALFORMED;
-	outcome.retry_after_ms = retry_after_ms;
-	pool->config.answer(pool->config.context, ticket, &outcome);
+	if (ticket != 0)
+		pool->config.answer(pool->config.context, ticket, outcome);
 }
 
 static void refuse(struct txpool *pool, uint64_t ticket, const struct hash *id,
 		   enum err code, const char *text, uint32_t retry_after_ms)
 {
-	refuse_advising(pool, ticket, id, code, text, NULL, retry_after_ms);
+	struct txpool_outcome outcome = {.refused = code,
+					 .retry_after_ms = retry_after_ms,
+					 .text = text,
+					 .is_invalid =
+						 !id && code == ERR_MALFORMED};
+
+	if (id)
+		outcome.id = *id;
+	send_refusal(pool, ticket, &outcome);
 }
 
 /* --- Used nonces and replaced keys --- */
@@ -260,7 +258,11 @@ static void refuse_replay(struct txpool *pool, uint64_t ticket,
 			(unsigned long long)outcome->height,
 			error_name(error_from_number((int)outcome->code)));
 
-	refuse(pool, ticket, id, code, text.text, 0);
+	send_refusal(pool, ticket,
+		     &(struct txpool_outcome){.id = *id,
+					      .refused = code,
+					      .text = text.text,
+					      .cause = REFUSAL_FINALIZED});
 }
 
 /* `if_full` is the response if no more tickets can wait for the disk. */
@@ -398,7 +400,7 @@ static void finish(struct txpool *pool, struct pooled *p,
 	free(p);
 }
 
-/* Older clients print only this text, so it includes the id and the nonce. */
+/* A program may show only this text, so it includes the id and the nonce. */
 static const char *describe_stop(struct err_text *text, const struct hash *id,
 				 uint64_t nonce)
 {
@@ -492,7 +494,7 @@ static void now_kept(struct txpool *pool, struct pooled *p)
 }
 
 static bool is_slot_taken(const struct txpool *pool, const struct slot *slot,
-			  struct err_text *text)
+			  struct txpool_outcome *refusal, struct err_text *text)
 {
 	char id[HASH_HEX_BYTES];
 	struct pooled *p;
@@ -501,7 +503,12 @@ static bool is_slot_taken(const struct txpool *pool, const struct slot *slot,
 	if (!p)
 		return false;
 	hash_hex(id, &p->tx.id);
-	err_set(text, ERR_RATE_LIMITED, ERROR_NONCE_PENDING ": %s", id);
+	err_set(text, ERR_RATE_LIMITED,
+		"the mempool already has another transaction from this account "
+		"with the same nonce: %s",
+		id);
+	refusal->cause = REFUSAL_NONCE_PENDING;
+	refusal->retry_after_ms = SLOT_RETRY_MS;
 	return true;
 }
 
@@ -568,18 +575,16 @@ static enum err reserve_bytes(struct txpool *pool, struct pooled *p,
 
 /* The checks after the signature. */
 static enum err admit_signed(struct txpool *pool, struct pooled *p,
-			     uint64_t now_ms, uint32_t *retry_after_ms,
+			     uint64_t now_ms, struct txpool_outcome *refusal,
 			     struct err_text *text)
 {
 	enum err e;
 
-	if (is_slot_taken(pool, &p->slot, text)) {
-		*retry_after_ms = SLOT_RETRY_MS;
+	if (is_slot_taken(pool, &p->slot, refusal, text))
 		return ERR_RATE_LIMITED;
-	}
-	e = reserve_bytes(pool, p, now_ms, retry_after_ms, text);
+	e = reserve_bytes(pool, p, now_ms, &refusal->retry_after_ms, text);
 	if (e == ERR_OK && p->is_long && !take_long_turn(pool, now_ms)) {
-		*retry_after_ms = LONG_RETRY_MS;
+		refusal->retry_after_ms = LONG_RETRY_MS;
 		return err_set(text, ERR_BUSY, "%s", LONG_TEXT);
 	}
 	return e;
@@ -598,8 +603,8 @@ static void end_check(struct txpool *pool, struct pooled *p, bool good,
 		return;
 	}
 	if (good) {
-		outcome.refused = admit_signed(pool, p, now_ms,
-					       &outcome.retry_after_ms, &text);
+		outcome.refused =
+			admit_signed(pool, p, now_ms, &outcome, &text);
 		outcome.text = text.text;
 	}
 	if (outcome.refused == ERR_OK)
@@ -765,7 +770,8 @@ static void keep(struct txpool *pool, const struct tx *tx, bool until_final,
 
 /* The step before the signature. */
 static enum err admit_rates(struct txpool *pool, const struct tx *tx,
-			    struct bucket *source, uint32_t *retry_after_ms,
+			    struct bucket *source,
+			    struct txpool_outcome *refusal,
 			    struct err_text *text)
 {
 	const struct slot slot = slot_of(tx);
@@ -775,13 +781,11 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	/* A full bucket admits any transaction. */
 	const uint64_t tokens = cost < rate ? cost : rate;
 
-	if (is_slot_taken(pool, &slot, text)) {
-		*retry_after_ms = SLOT_RETRY_MS;
+	if (is_slot_taken(pool, &slot, refusal, text))
 		return ERR_RATE_LIMITED;
-	}
 	if (limited && source && rate > 0 &&
 	    !bucket_take(source, now, tokens, rate, rate)) {
-		*retry_after_ms =
+		refusal->retry_after_ms =
 			(uint32_t)bucket_wait_ms(source, tokens, rate);
 		return err_set(text, ERR_RATE_LIMITED,
 			       "the connection exceeded its limit of %llu "
@@ -790,14 +794,14 @@ static enum err admit_rates(struct txpool *pool, const struct tx *tx,
 	}
 	pool->quotas.paused = !limited;
 	return quota_take(&pool->quotas, &slot.account, cost, now,
-			  retry_after_ms, text);
+			  &refusal->retry_after_ms, text);
 }
 
 void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 		   uint64_t ticket, struct bucket *source)
 {
 	void *context = pool->config.context;
-	uint32_t retry_after_ms = BUSY_RETRY_MS;
+	struct txpool_outcome refusal = {.retry_after_ms = BUSY_RETRY_MS};
 	struct err_text text = {""};
 	struct tx tx;
 	enum err e;
@@ -819,12 +823,15 @@ void txpool_submit(struct txpool *pool, struct bytes raw, bool until_final,
 	if (e == ERR_OK && pool->bytes + raw.size > pool->config.bytes_max)
 		e = ERR_BUSY;
 	if (e == ERR_OK)
-		e = admit_rates(pool, &tx, source, &retry_after_ms, &text);
+		e = admit_rates(pool, &tx, source, &refusal, &text);
 	if (e != ERR_OK) {
-		refuse_advising(pool, ticket, &tx.id, e, text.text, text.hint,
-				e == ERR_BUSY || e == ERR_RATE_LIMITED
-					? retry_after_ms
-					: 0);
+		refusal.id = tx.id;
+		refusal.refused = e;
+		refusal.text = text.text;
+		refusal.hint = text.hint;
+		if (e != ERR_BUSY && e != ERR_RATE_LIMITED)
+			refusal.retry_after_ms = 0;
+		send_refusal(pool, ticket, &refusal);
 		return;
 	}
 	keep(pool, &tx, until_final, ticket);
@@ -872,7 +879,7 @@ void txpool_pop(struct txpool *pool, uint64_t batch, uint64_t now_ms)
 static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 {
 	const uint64_t now_ms = clock_mono_ms();
-	uint32_t retry_after_ms;
+	struct txpool_outcome refusal;
 	struct pooled *p;
 	struct slot slot;
 	struct tx tx;
@@ -884,9 +891,9 @@ static void restore_tx(struct txpool *pool, struct bytes raw, uint64_t batch)
 		return;
 	slot = slot_of(&tx);
 	pool->quotas.paused = true;
-	if (is_slot_taken(pool, &slot, NULL) ||
-	    quota_take(&pool->quotas, &slot.account, 1, now_ms, &retry_after_ms,
-		       NULL) != ERR_OK)
+	if (is_slot_taken(pool, &slot, &refusal, NULL) ||
+	    quota_take(&pool->quotas, &slot.account, 1, now_ms,
+		       &refusal.retry_after_ms, NULL) != ERR_OK)
 		return;
 	p = add(pool, &tx);
 	now_ready(pool, p, now_ms);

@@ -15,6 +15,7 @@
 #define BCAI_NODE_TXPOOL_H
 
 #include "base/bucket.h"
+#include "base/refusal_cause.h"
 #include "consensus/electorate.h"
 #include "ledger/tx.h"
 #include "node/workers.h"
@@ -30,7 +31,8 @@ struct txpool_outcome {
 	uint32_t retry_after_ms;
 	const char *text; /* borrowed; NULL for none */
 	const char *hint; /* as in struct err_text */
-	uint64_t height;  /* 0: accepted, not final */
+	enum refusal_cause cause;
+	uint64_t height; /* 0: accepted, not final */
 	uint32_t index;
 	uint32_t code;
 	uint32_t proposal;

@@ -10,7 +10,6 @@ import { ballotMaker } from "./ballots.js";
 import { startBallots } from "./count-ballots.js";
 import { Device } from "./device.js";
 import { Phone, proposalGet } from "./phone.js";
-import { PreviousPhone } from "./previous-phone.js";
 import { timeReceipts } from "./receipts.js";
 
 const HOUR_MS = 3_600_000;
@@ -99,10 +98,9 @@ const commands = {
 		for (const key of members.slice(1, count + 1)) await send(desk, key, { office: { step: "stand", name, proposal, statement: "I am ready." } });
 	},
 	async visit(count, seconds) {
-		const Kind = (await desk.call("node.status")).version === "0.4.0" ? PreviousPhone : Phone;
 		await findFiles();
 		site.size = members.length;
-		phones = await Promise.all(members.slice(0, count).map(async (key) => new Kind(site, key, await passOf(key))));
+		phones = await Promise.all(members.slice(0, count).map(async (key) => new Phone(site, key, await passOf(key))));
 		await within(seconds, (phone) => phone.visit());
 		return report();
 	},

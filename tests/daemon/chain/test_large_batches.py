@@ -83,6 +83,6 @@ def test_certified_oversized_batch_is_cancelled_after_an_update(context):
     for client in first.cli, Member(net):
         for command in ["proposal", "show"], ["tally"]:
             expect("the reason", client(*command, str(large), expect=0).data["reason"], REASON)
-    expect("the text that released clients verify",
+    expect("the reason with a proof",
            first.rpc("proposal.get", proposal=large, proof=True)["reason"],
-           "its chain did not carry it out in time")
+           REASON)

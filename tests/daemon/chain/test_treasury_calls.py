@@ -104,7 +104,7 @@ def test_safe_makes_calls_after_leaving_released_contracts(context: Context) -> 
     dao.close()
     dao.as_safe("disableModule(address,address)", f"0x{1:040x}", old)
     dao.deploy_with_calls()
-    assert "treasury_calls" not in node.rpc("chain.status")[0], "it shifts older clients' columns"
+    assert node.rpc("chain.status")[0]["treasury_calls"]
     approve = dao.call(chain.token, "approve(address,uint256)", FRIEND, "5")
     dao.decide_with_delay("treasury", ["text Invest", wrap, approve, *payments])
     expect("wrapped", chain.call(WRAPPER, "balanceOf(address)(uint256)", dao.safe), 3 * COIN)

@@ -8,6 +8,7 @@ import subprocess
 
 from lib.basics import wait_until
 from lib.inputs import key_of
+from lib.network import Rpc
 from lib.remote import Member
 from lib.socket_relay import listening, serve
 from lib.unsteady import Fault, UnsteadyProxy
@@ -123,6 +124,19 @@ def test_used_nonce_is_replaced_only_for_another_request(context):
     assert proxy.requests["node.status"][2].time < proxy.requests["voter.get"][-1].time
 
 
+def without_cause(forward, _):
+    """Respond like a node that does not report the cause of a refusal."""
+    response = forward()
+    del response["error"]["data"]["cause"]
+    return response
+
+
+def reworded(forward, _):
+    response = forward()
+    response["error"]["message"] = "in other words"
+    return response
+
+
 def test_given_nonce_names_the_transaction_that_used_it(context):
     net = context.network(validators=1, params=["checkpoint.ms=50"])
     node, again = net.nodes[0], [*pay(1), "--nonce", "0"]
@@ -139,6 +153,13 @@ def test_given_nonce_names_the_transaction_that_used_it(context):
         assert "different request" in error["message"] and "next free" in error["hint"]
         error = run("tx", "show", second["tx"], expect=5).data["error"]
         assert "in no finalised block" in error["message"] and "another id" in error["hint"]
+
+    with Rpc(node.socket) as rpc:
+        rpc.send("tx.submit", tx=first["raw"])
+        assert rpc.read_line()["error"]["data"]["cause"] == "finalized"
+    for change in without_cause, reworded:
+        error = intercepted(net, ["tx", "submit", first["raw"]], "tx.submit", change)[1]["error"]
+        assert f"{first['tx']}, which succeeded and may be an earlier" in error["message"]
 
     pruned, expired = failing(709), failing(405)
     code, output = intercepted(net, again, "block.get", pruned)
@@ -158,6 +179,11 @@ def test_pending_nonce_is_named(context):
     assert first.data["tx"] in error["message"]
     assert "try again" not in error["hint"]
     assert error["message"].startswith("the mempool already has")
+    assert error["cause"] == "nonce_pending"
+    error = intercepted(net, pay(1), "tx.submit", without_cause)[1]["error"]
+    assert "with the same nonce (--nonce 0)" in error["hint"]
+    error = intercepted(net, pay(1), "tx.submit", reworded)[1]["error"]
+    assert "the pending transaction may be an earlier run" in error["hint"]
     for word in first.data["tx"], first.data["tx"][:12]:
         assert "still take effect" in node.cli("tx", "show", word, expect=5).data["error"]["hint"]
     late = node.cli(*pay(1), "--nonce", "1", "--timeout", "1", expect=7)

@@ -118,11 +118,9 @@ def catches_every_field(liar, member, rows):
         for path in fields:
             liar.lies = {method: lambda a, path=path: altered(a, path)}
             got = member(*words.split(), expect=None)
-            if got.code == 6 or (path[-1] == "words" and got.out == truth.out):
+            if got.code == 6 or (path[-1] in ("words", "reason") and got.out == truth.out):
                 continue
-            # A parameter with an unknown name is reported as not proven.
-            if path != ("params", 0, "name") or "need a newer client" not in got.err:
-                raise Failure(f"{words}: {path} passed: {got}")
+            raise Failure(f"{words}: {path} passed: {got}")
 
 
 @pytest.mark.slow

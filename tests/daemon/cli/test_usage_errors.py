@@ -4,9 +4,7 @@ place of files, and missing programs."""
 import json
 import os
 import shutil
-import socket
 import subprocess
-import threading
 
 import pytest
 
@@ -142,37 +140,6 @@ def test_usage_mistakes(context):
         raise Failure("VOTING is not voting")
 
 
-class OldNode:
-    """A mock of an older release that serves tx.get but cannot look up abbreviated
-    ids."""
-
-    def __init__(self, path):
-        self.path = path
-        self.asked = []
-        self.listener = socket.socket(socket.AF_UNIX)
-        self.listener.bind(path)
-        self.listener.listen()
-        self.thread = threading.Thread(target=self.serve, daemon=True)
-        self.thread.start()
-
-    def serve(self):
-        while True:
-            connection, _ = self.listener.accept()
-            with connection, connection.makefile("rw") as lines:
-                for line in lines:
-                    call = json.loads(line)
-                    self.asked.append(call["method"])
-                    answer = {"jsonrpc": "2.0", "id": call["id"]}
-                    if call["method"] == "tx.get":
-                        answer["result"] = {"tx": call["params"]["tx"]}
-                    else:
-                        answer["error"] = {
-                            "code": -32601, "message": "no such method",
-                            "data": {"name": "unknown_method", "hint": ""}}
-                    lines.write(json.dumps(answer) + "\n")
-                    lines.flush()
-
-
 def run(context, *words, stdin=None, pass_fds=(), environment=None,
         program=None):
     done = subprocess.run(
@@ -181,19 +148,6 @@ def run(context, *words, stdin=None, pass_fds=(), environment=None,
         pass_fds=pass_fds, env={**os.environ, **(environment or {})},
         **({} if stdin is not None else {"stdin": subprocess.DEVNULL}))
     return done.returncode, done.stdout, done.stderr
-
-
-def test_usage_old_node(context):
-    """Full ids work with a node that cannot look up abbreviated ids."""
-    old = OldNode(os.path.join(context.folder, "old.sock"))
-    whole = "447e31" + 54 * "0" + "0180"
-    code, out, err = run(context, "--socket", old.path, "tx", "show", whole)
-    if code != 0 or whole not in out or old.asked[0] != "tx.get":
-        raise Failure(f"exit {code}: {out} {err} {old.asked}")
-    code, _, err = run(context, "--socket", old.path, "tx", "show",
-                       shortened(whole))
-    if code != 3 or "all 64 digits" not in err:
-        raise Failure(f"exit {code}: {err}")
 
 
 def piped(context, text, *words, code=0):

@@ -30,7 +30,7 @@ def test_forged_ballot_of_two_validators(context):
     counted, the other nodes record evidence against the origin of the batch, and
     voting continues."""
     net, number = start(context, BEAT, observers=1,
-                        settings=["check_signatures=share", "batch_age_ms=200"])
+                        settings=["batch_age_ms=200"])
     origin, accomplice, *honest = net.nodes
     names = [*(f"voter{i}" for i in range(8)), "witness"]
     txs = [origin.cli("--dry-run", "vote", str(number), "against", "--as", name,

@@ -83,7 +83,8 @@ def test_further_thresholds_are_proven(context: Context) -> None:
     assert not tally["would_pass"]
     assert [(each["mechanism"], each["quorum"]["met"]) for each in tally["further"]] == [
         ("quadratic", False)]
-    assert node.rpc("tally.get", proposal=1, proof=True)["would_pass"], "for released clients"
+    assert node.rpc("tally.get", proposal=1, proof=True)["would_pass"] is False
+    assert node.rpc("proposal.get", proposal=1, proof=True)["tally"]["would_pass"] is False
     proven = member("tally", "1", expect=0).data
     assert (proven["would_pass"], proven["further"]) == (False, tally["further"])
     assert "required for this effect: quadratic" in plain(net, "tally", "1")

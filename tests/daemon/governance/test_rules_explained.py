@@ -138,14 +138,14 @@ def test_timing_change(context):
     require(re.search(r"halt\.min_ms .* any +constitutional ", table), table)
 
 
-def test_setting_without_effect(context):
-    """`config check` accepts `check_signatures` but warns that it has no effect."""
+def test_former_setting_is_skipped(context):
+    """A configuration with `check_signatures` is valid, but one with another unknown key is not."""
     club = cooperative(context)
     check = ["config", "check", club.folder / "config.yaml", "--data-dir", club.folder]
-    check[2].write_text("workers: 1\n")
-    club.expect_text(check, "is valid", absent=["no effect"])
-    check[2].write_text("check_signatures: all\n")
-    club.expect_text(check, "is valid", "check_signatures has no effect")
+    check[2].write_text("check_signatures: all\nworkers: 1\n")
+    club.expect_text(check, "is valid", absent=["check_signatures"])
+    check[2].write_text("check_signature: all\n")
+    assert "check_signature" in club.node.cli(*map(str, check), expect=6).data["error"]["message"]
 
 
 def test_upgrade_cancelled(context):

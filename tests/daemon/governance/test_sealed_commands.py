@@ -14,7 +14,6 @@ from lib.basics import wait_until
 from lib.clock import Clock
 from lib.liar import Liar
 from lib.listener import Listener
-from lib.network import Rpc
 from lib.output import label, plain
 from lib.postgres import Postgres
 from lib.remote import Member, wait_proven
@@ -154,18 +153,11 @@ def check_false_responses(net, number):
         run(net, "tx", "submit", plain_ballot, "--public", expect=None))
 
 
-def check_earlier_clients(net, number):
-    """Requests as released clients send them get an error in place of a tally without choices."""
-    def request(method, **params):
-        with Rpc(net.nodes[0].socket) as rpc:
-            rpc.send_raw(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method,
-                                     "params": params}).encode() + b"\n")
-            return rpc.read_line()
-
+def check_socket(net, number):
+    """The socket returns a hidden tally with and without the parameter `hidden`."""
     for method in "proposal.get", "tally.get":
-        assert "needs a newer client" in request(method, proposal=number)["error"]["message"]
-        assert request(method, proposal=number, hidden=True)["result"]["privacy"] == "sealed"
-    assert request("proposal.list")["result"]["proposals"]
+        for params in {}, {"hidden": True}:
+            assert net.nodes[0].rpc(method, proposal=number, **params)["privacy"] == "sealed"
 
 
 def check_offline(net, folder, number):
@@ -239,7 +231,7 @@ def test_sealed_ballots_never_leave_unencrypted(context):
     assert net.wait_state(number, "voting", seconds=120)["privacy"] == "sealed"
     wait_proven(net.nodes[0])
     check_false_responses(net, number)
-    check_earlier_clients(net, number)
+    check_socket(net, number)
     check_offline(net, context.folder, number)
     assert "a reason would be public" in refusal(
         run(net, "vote", number, "for", "--as", "ana", "--reason", "Cheap", expect=None))

@@ -178,8 +178,7 @@ def test_join_private_site(context):
         expect("the row privacy", privacy(doctor()), [])
         require(any(row["node_id"] == request["node_id"] and row["operator_admitted"]
                     for row in node.cli("peers", expect=0).data), "no admission is listed")
-        require("operator_admitted" not in peer_row(node, request["node_id"]),
-                "released clients would print the field among their columns")
+        require(peer_row(node, request["node_id"])["operator_admitted"], "peer.list omits it")
     with Daemon(context, str(folder), "http.access=public") as new:
         wait_until("the node reports its private peer", 60, lambda: "a peer of this node is "
                    "private" in str(privacy(new.rpc("node.health")["checks"])))

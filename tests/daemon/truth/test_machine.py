@@ -191,6 +191,7 @@ def test_truth_unsupported_upgrade(context):
         replace_program(net, third, later, ready=False)
         old.alive = False
         old.wait_gone(60, code=TOO_OLD)
+        net.build = later
         truth.check_down("a missed upgrade", old, f"requires protocol version {version}")
         truth.check("a peer has missed the upgrade", first, finalises=True, can_stop=False,
                     missing=[old], alert="QuorumAtRisk")

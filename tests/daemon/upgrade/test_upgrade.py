@@ -77,6 +77,7 @@ def test_upgrade_missed(context):
         replace_program(net, node, folder)
         if doctor_says(net, node):
             raise Failure("doctor still reports the earlier exit")
+    net.build = folder
     net.propose("henry_dao", node=missed)
     nobody_is_accused(net)
     invariants.same_state_root(net.nodes)
@@ -101,6 +102,7 @@ def test_upgrade_missed_by_all(context):
         replace_program(net, node, folder, ready=False)
     for node in net.nodes:
         node.wait_ready()
+    net.build = folder
     net.propose("henry_dao")
     wait_until("it goes on", 30, lambda: net.nodes[0].height() > height)
     nobody_is_accused(net)
@@ -158,6 +160,8 @@ def test_upgrade_with_an_epoch(context):
         raise Failure(f"{last.name} does not say: {says}")
     if start_alone(context, last).returncode != TOO_OLD:
         raise Failure(f"{last.name} starts again")
+    assert first.cli("proposal", "list", expect=6).data["error"]["name"] == "data_newer"
+    net.build = folder
     net.propose("henry_dao")
     replace_program(net, last, folder)
     net.propose("henry_dao", node=last)

@@ -107,25 +107,6 @@ static void signatures_are_shown_with_the_weights_of_their_epoch(void **state)
 	history_end();
 }
 
-/* Released clients compare the `released` texts verbatim: never change them. */
-static const struct reworded {
-	enum proposal_reason reason;
-	enum proposal_state state;
-	const char *released, *current;
-} REWORDED[] = {
-	{REASON_NO_POWER, STATE_REJECTED, "nobody has power in this mechanism",
-	 "no account has voting power under this mechanism"},
-	{REASON_NOT_APPROVED, STATE_REJECTED, "approval not met",
-	 "approval threshold not met"},
-	{REASON_BELOW_STAKE, STATE_CANCELLED,
-	 "its proposer no longer holds the least stake",
-	 "its proposer no longer has the minimum stake"},
-	{REASON_NOT_CARRIED_OUT, STATE_EXPIRED,
-	 "its chain did not carry it out in time",
-	 "it was not executed on its chain"},
-};
-#define REWORDED_COUNT (sizeof(REWORDED) / sizeof(REWORDED[0]))
-
 static void assert_reason(struct fake *f, struct admin_client *c,
 			  const char *params, const char *reason)
 {
@@ -135,8 +116,9 @@ static void assert_reason(struct fake *f, struct admin_client *c,
 	json_decref(o);
 }
 
-static void a_request_with_proof_gets_the_released_reason(void **state)
+static void a_reason_is_the_same_with_a_proof(void **state)
 {
+	const char *text = proposal_reason_text(REASON_NOT_APPROVED);
 	struct fake *f = talkative_open();
 	struct admin_client *c;
 	struct proposal *p, original;
@@ -145,23 +127,13 @@ static void a_request_with_proof_gets_the_released_reason(void **state)
 	history_begin();
 	history_go_on();
 	c = connect_to(f, f->path);
-	/* Set the outcome directly instead of staging four histories. */
+	/* Set the outcome directly instead of staging a history. */
 	p = &entry_of(ledger_governance(TALKATIVE.ledger(f)), 1)->p;
 	original = *p;
-	for (size_t i = 0; i < REWORDED_COUNT; i++) {
-		const struct reworded *r = &REWORDED[i];
-
-		p->state = r->state;
-		p->reason = r->reason;
-		assert_reason(f, c, "\"proposal\":1,\"proof\":true",
-			      r->released);
-		assert_reason(f, c, "\"proposal\":1,\"proof\":false",
-			      r->current);
-		assert_reason(f, c, "\"proposal\":1", r->current);
-	}
 	p->state = STATE_REJECTED;
-	p->reason = REASON_BELOW_QUORUM;
-	assert_reason(f, c, "\"proposal\":1,\"proof\":true", "quorum not met");
+	p->reason = REASON_NOT_APPROVED;
+	assert_reason(f, c, "\"proposal\":1,\"proof\":true", text);
+	assert_reason(f, c, "\"proposal\":1", text);
 	*p = original;
 	admin_client_close(&c);
 	talkative_close(f);
@@ -187,29 +159,15 @@ static bool accepts(enum proposal_state state, const char *proven,
 	return !differs;
 }
 
-static void a_client_accepts_only_the_two_wordings_of_a_reason(void **state)
+static void a_client_compares_only_the_words_of_people(void **state)
 {
 	(void)state;
-	for (size_t i = 0; i < REWORDED_COUNT; i++) {
-		const struct reworded *r = &REWORDED[i];
-		const char *proven = proposal_reason_text(r->reason);
-
-		for (size_t k = 0; k < REWORDED_COUNT; k++) {
-			assert_int_equal(
-				accepts(r->state, proven, REWORDED[k].released),
-				k == i);
-			assert_int_equal(
-				accepts(r->state, proven, REWORDED[k].current),
-				k == i);
-		}
-		assert_false(accepts(r->state, proven, "quorum not met"));
-		assert_false(accepts(r->state, proven, ""));
-		assert_false(accepts(r->state, "quorum not met", r->released));
-	}
-	/* A proposer's own cancellation text has only one wording, even if it
-	 * equals the text of a rejection. */
-	assert_false(accepts(STATE_CANCELLED, "approval threshold not met",
-			     "approval not met"));
+	assert_true(accepts(STATE_REJECTED,
+			    proposal_reason_text(REASON_NOT_APPROVED),
+			    "in other words"));
+	assert_true(accepts(STATE_CANCELLED, "I withdraw", "I withdraw"));
+	assert_false(accepts(STATE_CANCELLED, "I withdraw", "in other words"));
+	assert_false(accepts(STATE_VOTING, "", "in other words"));
 }
 
 TEST_SUITE(test_admin_chains)
@@ -217,9 +175,8 @@ TEST_SUITE(test_admin_chains)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(
 			signatures_are_shown_with_the_weights_of_their_epoch),
-		cmocka_unit_test(a_request_with_proof_gets_the_released_reason),
-		cmocka_unit_test(
-			a_client_accepts_only_the_two_wordings_of_a_reason),
+		cmocka_unit_test(a_reason_is_the_same_with_a_proof),
+		cmocka_unit_test(a_client_compares_only_the_words_of_people),
 	};
 
 	if (crypto_init() != ERR_OK)

@@ -429,7 +429,6 @@ static void ask_early(struct fake *f, struct admin_client *c)
 		{RPC_MONITOR_TEST, ""},
 		{RPC_LOG_LEVEL, "\"level\":\"info\""},
 		{RPC_PEER_LIST, ""},
-		{RPC_PEER_LIST, "\"admission\":true"},
 		{RPC_PEER_ADD, "\"address\":\"x\""},
 		{RPC_EVIDENCE_LIST, ""},
 		{RPC_TALLY_GET, "\"proposal\":1"},
