@@ -247,6 +247,13 @@ struct admin_verdict {
 	char text[2 * ERR_TEXT_BYTES];
 };
 
+/* A proposal that changes the control of the network. */
+struct admin_control_proposal {
+	uint32_t proposal;
+	const char *kind;
+	char text[2 * ERR_TEXT_BYTES];
+};
+
 struct admin_figure {
 	const char *name;
 	uint64_t value;
@@ -682,6 +689,11 @@ struct admin_backend {
 				  struct err_text *text);
 	void (*metrics)(void *ctx, struct readings *out);
 	size_t (*verdicts)(void *ctx, struct admin_verdict *out, size_t max);
+	/* Write at most `max` rows, of which each kind has an equal share, and
+	 * return their number. *total includes the others. May be NULL. */
+	size_t (*control_proposals)(void *ctx,
+				    struct admin_control_proposal *out,
+				    size_t max, size_t *total);
 	/* Send a test alert; answer with admin_answer(ticket):
 	 * {receivers: [{name, ok, text}]}. */
 	void (*test_alerts)(void *ctx, uint64_t ticket);

@@ -22,6 +22,7 @@ libgovernance_a_SOURCES = \
 	src/governance/association_parameters.h \
 	src/governance/authority/conditions.c \
 	src/governance/authority/conditions.h \
+	src/governance/authority/control.c src/governance/authority/control.h \
 	src/governance/authority/eligibility.c \
 	src/governance/authority/eligibility.h \
 	src/governance/authority/forecast.c \
@@ -203,6 +204,7 @@ libgovernance_a_SOURCES = \
 	src/governance/records/runs.c src/governance/records/runs.h \
 	src/governance/validators/candidates.c src/governance/validators/candidates.h \
 	src/governance/validators/change_preview.c src/governance/validators/change_preview.h \
+	src/governance/validators/concentration.c src/governance/validators/concentration.h \
 	src/governance/validators/offences.c src/governance/validators/offences.h \
 	src/governance/validators/sponsor.c src/governance/validators/sponsor.h \
 	src/governance/validators/validators.c src/governance/validators/validators.h \

@@ -370,6 +370,39 @@ static const struct rule RULES[RULE_COUNT] = {
 		"every queued election of version 9. Upgrade to version 10.",
 	.wake = "Notify the council before the timelock ends.",
 },
+[RULE_CONTROL_PROPOSED] = {
+	"ControlProposed", SEVERITY_WARNING,
+	.when = {METRIC_CONTROL_PROPOSED, TEST_ABOVE, 0},
+	.summary = "An open proposal changes the control of the network: "
+		"{label}.",
+	.voters = "If it passes, it changes who finalises blocks, or how later "
+		"decisions are made. It may pass with few ballots if nobody "
+		"votes against it.",
+	.command = "bcai-gov validator status",
+	.then = "The output lists the proposals. Read the actions of each with "
+		"`bcai-gov proposal show NUMBER`, because a title can mislead. "
+		"If you object, vote against it and inform the other members. "
+		"The node sends a [notification]"
+		"(operations/notifications.md#changes-of-control) for each "
+		"proposal; Prometheus fires once for each kind.",
+	.wake = "Page only if voting ends before the next working day.",
+},
+[RULE_CONTROL_PASSED] = {
+	"ControlPassed", SEVERITY_WARNING,
+	.when = {METRIC_CONTROL_PASSED, TEST_ABOVE, 0},
+	.summary = "A proposal that changes the control of the network has "
+		"passed: {label}.",
+	.voters = "It takes effect after its timelock, unless the council "
+		"vetoes it.",
+	.command = "bcai-gov validator status",
+	.then = "The output lists the proposals, and when each is due. Prepare "
+		"your node for a new protocol version or new validators. If "
+		"the change is hostile, ask the council for a veto, and warn "
+		"the gateway guards. The alert ends an hour after the "
+		"execution, or with a restart after it.",
+	.wake = "Page the council if the change is unexpected and is due "
+		"before the next working day.",
+},
 [RULE_TRUSTEE_SEED_MISSING] = {
 	"TrusteeSeedMissing", SEVERITY_CRITICAL,
 	.when = {METRIC_TRUSTEE_SEEDS_MISSING, TEST_ABOVE, 0},
@@ -773,6 +806,12 @@ const struct rule *rule_get(enum rule_id id)
 bool rule_is_local(const struct rule *rule)
 {
 	return rule->when.test != TEST_GONE && rule->when.test != TEST_ALWAYS;
+}
+
+bool rule_is_about_control(const char *name)
+{
+	return strcmp(name, RULES[RULE_CONTROL_PROPOSED].name) == 0 ||
+	       strcmp(name, RULES[RULE_CONTROL_PASSED].name) == 0;
 }
 
 const char *severity_name(enum severity severity)

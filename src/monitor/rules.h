@@ -34,6 +34,8 @@ enum rule_id {
 	RULE_CERTIFICATE_EXPIRING,
 	RULE_EXECUTION_STUCK,
 	RULE_ELECTION_DOUBTFUL,
+	RULE_CONTROL_PROPOSED,
+	RULE_CONTROL_PASSED,
 	RULE_TRUSTEE_SEED_MISSING,
 	RULE_TRUSTEE_OVERDUE,
 	RULE_TRUSTEE_BARRED,
@@ -127,6 +129,8 @@ struct rule {
 const struct rule *rule_get(enum rule_id id);
 /* Returns true if a node can evaluate the rule without Prometheus. */
 bool rule_is_local(const struct rule *rule);
+/* Returns true for the names ControlProposed and ControlPassed. */
+bool rule_is_about_control(const char *name);
 /* "none", "info", "warning", "critical". */
 const char *severity_name(enum severity severity);
 

@@ -82,6 +82,16 @@
 	V(CHAIN_ALERT_EXECUTION, "execution-differs") \
 	V(CHAIN_ALERT_FROZEN, "gateway-frozen") \
 	V(CHAIN_ALERT_HANDOVER, "handover-begun")
+/* In the order of enum control_kind (src/governance/authority/control.h). */
+#define CONTROL_LABELS(V) \
+	V(CONTROL_LABEL_TWO_THIRDS, "two-thirds-of-weight") \
+	V(CONTROL_LABEL_ONE_THIRD, "one-third-of-weight") \
+	V(CONTROL_LABEL_VALIDATORS, "validators") \
+	V(CONTROL_LABEL_PROTOCOL, "protocol") \
+	V(CONTROL_LABEL_RULES, "voting-rules") \
+	V(CONTROL_LABEL_COUNCIL, "council") \
+	V(CONTROL_LABEL_REGISTRARS, "registrars") \
+	V(CONTROL_LABEL_TRUSTEES, "trustees")
 /* In the order of enum route_class (src/http/server.h). */
 #define ROUTE_LABELS(V) \
 	V(ROUTE_LABEL_FILE, "file") \
@@ -115,6 +125,7 @@
 	X(STATE, "state", STATE_LABELS) \
 	X(DETECTOR, "kind", DETECTOR_LABELS) \
 	X(CHAIN_ALERT, "kind", CHAIN_ALERTS) \
+	X(CONTROL, "kind", CONTROL_LABELS) \
 	X(RECEIVER, "receiver", RECEIVERS) \
 	X(ROUTE, "route", ROUTE_LABELS) \
 	X(STATUS, "status", STATUS_LABELS) \
@@ -336,6 +347,15 @@
 	  NONE, NONE, \
 	  "Number of queued elections that were counted under protocol " \
 	  "version 9 and may have a winner with little support.") \
+	X(CONTROL_PROPOSED, "bcai_governance_control_proposed", GAUGE, NONE, \
+	  CONTROL, \
+	  "Number of undecided proposals that change the control of the " \
+	  "network, by their most serious change. Absent until the node has " \
+	  "caught up.") \
+	X(CONTROL_PASSED, "bcai_governance_control_passed", GAUGE, NONE, \
+	  CONTROL, \
+	  "Number of such proposals that have passed and wait for their " \
+	  "execution, or whose execution the node saw in the last hour.") \
 	X(TRUSTEE_DUTIES, "bcai_trustee_duties", GAUGE, NONE, NONE, \
 	  "Number of running hidden votes that need a seed of this node.") \
 	X(TRUSTEE_SEEDS_MISSING, "bcai_trustee_seeds_missing", GAUGE, NONE, \

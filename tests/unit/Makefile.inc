@@ -308,6 +308,7 @@ UNIT_GOVERNANCE = \
 	tests/unit/governance/test_governance_carry.c \
 	tests/unit/governance/test_governance_cast.c \
 	tests/unit/governance/test_governance_change_preview.c \
+	tests/unit/governance/test_governance_control.c \
 	tests/unit/governance/test_governance_council.c \
 	tests/unit/governance/test_governance_damage.c \
 	tests/unit/governance/test_governance_delegate.c \

@@ -188,6 +188,11 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 			&p->actions, p->x.type,
 			governance_protocol(call_governance(call), p->x.height),
 			&why);
+
+	/* Actions that cannot be executed now may be executable after the vote.
+	 */
+	const bool is_valid = !e && !refused;
+
 	if (!e && !refused && !p->x.decided)
 		refused = actions_admit(&p->actions, &why);
 	if (!e && !refused && p->failure)
@@ -218,6 +223,9 @@ enum err rpc_PROPOSAL_PREVIEW_handler(struct rpc_call *call)
 					       call_governance(call), p->x.type,
 					       &p->actions);
 		put_repeats(call, call->result, p);
+		if (is_valid)
+			put_concentration(call, call->result,
+					  &p->enacted.actions);
 	} else {
 		json_decref(list);
 	}

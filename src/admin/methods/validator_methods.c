@@ -5,6 +5,7 @@
 #include "admin/methods/values.h"
 #include "base/arena.h"
 #include "consensus/evidence.h"
+#include "governance/authority/control.h"
 #include "governance/governance.h"
 #include "governance/validators/change_preview.h"
 #include "ledger/ledger.h"
@@ -14,6 +15,7 @@
 
 /* Anybody can declare a node, so only the most recent candidates are listed. */
 #define CANDIDATES_MAX	   256u
+#define CONTROL_ROWS_MAX   256u
 #define DEFAULT_MAX_AGE_MS 10000u
 
 json_t *linked_value(const struct governance *g, const struct public_key *key)
@@ -292,6 +294,34 @@ static void put_quorum(json_t *o, const struct rpc_call *call,
 	}
 }
 
+/* Like the alerts about them, the list is only for the operator. */
+static void put_control_proposals(json_t *o, const struct rpc_call *call)
+{
+	const struct admin_server *s = call->server;
+
+	if (call->conn->is_public || !s->backend->control_proposals)
+		return;
+
+	struct admin_control_proposal *rows =
+		mem_take(CONTROL_ROWS_MAX * sizeof(*rows));
+	json_t *list = json_array();
+	size_t total = 0;
+	const size_t count = s->backend->control_proposals(
+		s->ctx, rows, CONTROL_ROWS_MAX, &total);
+
+	for (size_t i = 0; i < count; i++)
+		json_push(list, json_pack("{so ss so}", "proposal",
+					  json_count(rows[i].proposal), "kind",
+					  rows[i].kind, "text",
+					  json_cstring(rows[i].text)));
+	free(rows);
+	if (total > 0) {
+		json_put(o, "control_proposals", json_incref(list));
+		json_put(o, "control_proposals_total", json_count(total));
+	}
+	json_decref(list);
+}
+
 enum err rpc_VALIDATOR_CAN_STOP_handler(struct rpc_call *call)
 {
 	struct admin_stop *stop = mem_alloc(sizeof(*stop));
@@ -346,6 +376,7 @@ enum err rpc_VALIDATOR_LIST_handler(struct rpc_call *call)
 		 offences_value(call_governance(call)));
 	put_node_names(json_object_get(call->result, "offences"), "node_id",
 		       call);
+	put_control_proposals(call->result, call);
 	return ERR_OK;
 }
 
@@ -436,6 +467,29 @@ json_t *outlook_value(struct rpc_call *call, const struct action_list *actions)
 	json_put(o, "height",
 		 json_u64(ledger_last_block(call_ledger(call))->height));
 	return o;
+}
+
+void put_concentration(struct rpc_call *call, json_t *o,
+		       const struct action_list *actions)
+{
+	const struct concentration c =
+		control_concentration(call_governance(call), actions);
+	const enum concentration_level level = concentration_level(&c);
+
+	if (level == CONCENTRATION_NONE)
+		return;
+
+	json_t *value = json_object();
+
+	json_put(value, "node_id", json_key(&c.key));
+	put_node_name(value, "node_id", call);
+	json_put(value, "weight", json_u64(c.weight));
+	json_put(value, "total", json_u64(c.total));
+	json_put(value, "quorum",
+		 json_boolean(level == CONCENTRATION_TWO_THIRDS));
+	json_put(value, "interim", json_boolean(c.is_interim));
+	json_put(value, "option", json_ordinal(c.option));
+	json_put(o, "concentration", value);
 }
 
 /* Preview a proposal that has not been executed as if it were executed now. */

@@ -155,6 +155,11 @@ enum err stored_actions(struct rpc_call *call, uint32_t proposal,
 json_t *linked_value(const struct governance *g, const struct public_key *key);
 /* What these actions would make of the validators, or null. */
 json_t *outlook_value(struct rpc_call *call, const struct action_list *actions);
+/* Add "concentration" if valid actions give one validator a third of the
+ * weight.
+ */
+void put_concentration(struct rpc_call *call, json_t *o,
+		       const struct action_list *actions);
 /* What a proposal with these actions makes, or made, of them, or null. */
 json_t *upshot_value(struct rpc_call *call, const struct proposal *p,
 		     const struct action_list *actions);

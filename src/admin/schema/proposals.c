@@ -305,6 +305,29 @@ static const struct rpc_field PROPOSAL_PREVIEW_RESULT[] = {
 	{"repeats[].option", "number or absent", UNIT_ID,
 	 "In an election without winners: the option that repeats it, numbered "
 	 "from 1. Each such option has its own row"},
+	{"concentration", "object or absent", UNIT_NONE,
+	 "A validator that would have at least one third of the weight after "
+	 "the actions, and could halt the network alone; absent if there is "
+	 "none, or if the actions do not change the validators"},
+	{"concentration.node_id", "hash or absent", UNIT_NODE,
+	 "Public key of the validator"},
+	{"concentration.node_id_name", "string or null or absent", UNIT_TEXT,
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none",
+	 CSV_OMITTED},
+	{"concentration.weight", "decimal or absent", UNIT_WEIGHT,
+	 "Weight of the validator after the change"},
+	{"concentration.total", "decimal or absent", UNIT_WEIGHT,
+	 "Total weight after the change"},
+	{"concentration.quorum", "boolean or absent", UNIT_NONE,
+	 "Whether the validator would have more than two thirds, and could "
+	 "finalise blocks and sign payments alone"},
+	{"concentration.interim", "boolean or absent", UNIT_NONE,
+	 "Whether `total` omits the other new validators, which may never "
+	 "join"},
+	{"concentration.option", "number or null or absent", UNIT_ID,
+	 "In an election without winners: the option with that effect, "
+	 "numbered from 1; otherwise null"},
 	FIELDS_END};
 
 RPC_METHOD(PROPOSAL_PREVIEW, "proposal.preview", RPC_READ, RPC_PUBLIC,

@@ -126,6 +126,19 @@ static const struct rpc_field VALIDATOR_LIST_RESULT[] = {
 	{"checkpoint", "hash or null", UNIT_ID,
 	 "Digest of the checkpoint at `checkpoint_height`; null if there is "
 	 "none"},
+	{"control_proposals[]", "object or absent", UNIT_NONE,
+	 "Open and recently passed proposals that change the control of the "
+	 "network, the most serious first and at most 32 of each kind; absent "
+	 "if there are none, over HTTP, and until the node has caught up"},
+	{"control_proposals[].proposal", "number or absent", UNIT_ID,
+	 "Number of the proposal"},
+	{"control_proposals[].kind", "string or absent", UNIT_NONE,
+	 "Its most serious change: two-thirds-of-weight, one-third-of-weight, "
+	 "validators, protocol, voting-rules, council, registrars or trustees"},
+	{"control_proposals[].text", "string or absent", UNIT_TEXT,
+	 "Description of its changes and its next deadline"},
+	{"control_proposals_total", "number or absent", UNIT_COUNT,
+	 "Number of such proposals, including those that are not listed"},
 	FIELDS_END};
 
 RPC_METHOD(VALIDATOR_LIST, "validator.list", RPC_READ, RPC_PUBLIC,

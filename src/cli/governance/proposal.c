@@ -629,6 +629,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 	enacted = summary_enacted_actions(p);
 	payment_text_show_changes(cli, preview, enacted);
 	validator_change_show(stdout, json_object_get(preview, "validators"));
+	validator_change_warn_of_weight(stdout, preview);
 	json_decref(preview);
 	simulation = cli_simulate(cli, enacted,
 				  cli_params_number("proposal", number));
@@ -640,7 +641,7 @@ static void show_preview(struct cli *cli, const json_t *p)
 	json_decref(enacted);
 }
 
-static void show_repeated_options(struct cli *cli, const json_t *p)
+static void warn_of_options(struct cli *cli, const json_t *p)
 {
 	const char *state = json_get_text(p, "state");
 
@@ -653,6 +654,7 @@ static void show_repeated_options(struct cli *cli, const json_t *p)
 		cli_params_number("proposal", json_get_number(p, "proposal")));
 
 	show_repeats(stdout, preview);
+	validator_change_warn_of_weight(stdout, preview);
 	json_decref(preview);
 }
 
@@ -784,7 +786,7 @@ static void show_proposal(struct cli *cli, const json_t *p)
 			  strcmp(json_get_text(p, "state"), "queued") == 0))
 		show_preview(cli, p);
 	else if (!ratifies)
-		show_repeated_options(cli, p);
+		warn_of_options(cli, p);
 	if (strcmp(json_get_text(p, "state"), "executed") == 0)
 		validator_change_show_result(stdout,
 					     json_object_get(p, "validators"));

@@ -17,12 +17,17 @@
 #define STATE_FILE  ".alerts.json"
 #define STATE_BYTES 8192u
 #define REPEAT_MS   UINT64_C(86400000)
+#define CONTROL_MS  UINT64_C(3600000)
 
 struct alerting {
 	struct mail_settings settings;
-	/* failed and mailed, two sets of names; sent_ms; probed_ms; error */
+	/* failed and mailed, two sets of names; control; sent_ms; probed_ms;
+	 * error */
 	json_t *state;
 	json_t *names; /* the set of current problems */
+	/* The alerts about changes of control, which are not in `names`: a hash
+	 * of the text, by rule and kind. */
+	json_t *control;
 	struct buffer *body;
 };
 
@@ -46,9 +51,24 @@ static enum err save(const struct alerting *a, struct err_text *text)
 	return e;
 }
 
+static void add_control_alert(struct alerting *a, const json_t *row)
+{
+	const char *text = json_get_text(row, "text");
+	json_t *key = json_format("%s/%s", json_get_text(row, "name"),
+				  json_get_text(row, "label"));
+	struct hash hash;
+
+	hash_bytes(&hash, "bcai-gov/mailed-alert/1", text, strlen(text));
+	json_put(a->control, json_string_value(key), json_hash(&hash));
+	json_decref(key);
+}
+
 static void add_problem(struct alerting *a, const json_t *row)
 {
-	json_put(a->names, json_get_text(row, "name"), json_true());
+	if (rule_is_about_control(json_get_text(row, "name")))
+		add_control_alert(a, row);
+	else
+		json_put(a->names, json_get_text(row, "name"), json_true());
 	buffer_print(a->body, "%s: ", json_get_text(row, "name"));
 	mail_add_line(a->body, json_get_text(row, "text"));
 	buffer_print(a->body, "\n\n");
@@ -111,27 +131,65 @@ static void add_node_alerts(struct alerting *a, struct cli *cli)
 	json_decref(result);
 }
 
+/* The difference is also large if the clock was set back. */
+static uint64_t since_last_mail_ms(const struct alerting *a)
+{
+	return clock_wall_ms() - json_get_number(a->state, "sent_ms");
+}
+
+/* A new kind of change is mailed immediately. Further proposals of that kind
+ * wait for an hour, because any member can submit them. */
+static bool has_control_news(const struct alerting *a)
+{
+	const json_t *mailed = json_object_get(a->state, "control"), *hash;
+	const char *key;
+
+	json_object_foreach (a->control, key, hash) {
+		const json_t *known = json_object_get(mailed, key);
+
+		if (!known || (!json_equal(known, hash) &&
+			       since_last_mail_ms(a) >= CONTROL_MS))
+			return true;
+	}
+	return false;
+}
+
+static void record_control_alerts(struct alerting *a)
+{
+	/* A kind that ends and returns within the hour is not new. */
+	if (since_last_mail_ms(a) < CONTROL_MS)
+		json_object_update_missing(
+			a->control, json_object_get(a->state, "control"));
+	json_object_set(a->state, "control", a->control);
+}
+
 static bool is_due(const struct alerting *a, bool checks_pass)
 {
 	const json_t *mailed = json_object_get(a->state, "mailed");
 	const bool has_failed = json_object_get(a->state, "error") != NULL;
 
+	if (has_control_news(a))
+		return true;
 	if (json_object_size(a->names) == 0)
 		return checks_pass &&
 		       (has_failed || json_object_size(mailed) > 0);
-	/* The difference is also large if the clock was set back. */
 	return has_failed || !json_equal(a->names, mailed) ||
-	       clock_wall_ms() - json_get_number(a->state, "sent_ms") >=
-		       REPEAT_MS;
+	       since_last_mail_ms(a) >= REPEAT_MS;
+}
+
+static const char *subject_of(const struct alerting *a)
+{
+	if (json_object_size(a->names) > 0)
+		return "The voting server needs attention";
+	return has_control_news(a)
+		       ? "A proposal changes the control of the network"
+		       : "The voting server passes its checks again";
 }
 
 static enum err deliver(struct alerting *a, struct err_text *text)
 {
 	const struct mail_settings *s = &a->settings;
-	const char *summary =
-		json_object_size(a->names) > 0
-			? "The voting server needs attention"
-			: "The voting server passes its checks again";
+	const char *summary = subject_of(a);
 	struct smtp *smtp;
 	enum err e = smtp_new(&smtp, s, text);
 	json_t *letter;
@@ -149,6 +207,7 @@ static enum err deliver(struct alerting *a, struct err_text *text)
 	if (mail_send_letter(smtp, s, letter, text)) {
 		json_object_del(a->state, "error");
 		json_object_set(a->state, "mailed", a->names);
+		record_control_alerts(a);
 		json_put(a->state, "sent_ms", json_u64(clock_wall_ms()));
 	} else {
 		e = ERR_IO;
@@ -198,6 +257,7 @@ enum err admin_alerts_send(struct cli *cli, const json_t *findings,
 		return e;
 	a.state = site_read_record(a.settings.dir, STATE_FILE);
 	a.names = json_object();
+	a.control = json_object();
 	a.body = buffer_new("", 0);
 	checks_pass = add_failed_checks(&a, findings);
 	add_node_alerts(&a, cli);
@@ -207,6 +267,7 @@ enum err admin_alerts_send(struct cli *cli, const json_t *findings,
 	unsaved = save(&a, e ? NULL : text);
 	buffer_drop(&a.body);
 	json_decref(a.names);
+	json_decref(a.control);
 	json_decref(a.state);
 	return e ? e : unsaved;
 }

@@ -8,6 +8,7 @@
 #include "cli/core/render.h"
 #include "cli/signing/sign.h"
 #include "governance/proposals/proposal.h"
+#include "cli/signing/validator_change.h"
 #include "cli/signing/verified_proposal.h"
 
 #include <inttypes.h>
@@ -68,9 +69,11 @@ struct binding {
 	bool has_several; /* signing previews only a single ballot */
 };
 
-static void warn_of_repeats(struct cli *cli, const struct verified_proposal *r)
+static void warn_of_effects(struct cli *cli, const struct verified_proposal *r)
 {
-	if (!actions_may_repeat(&r->actions) || cli->format != FORMAT_TABLE)
+	if (cli->format != FORMAT_TABLE ||
+	    (!actions_may_repeat(&r->actions) &&
+	     !actions_may_shift_weight(&r->actions)))
 		return;
 
 	json_t *preview =
@@ -78,6 +81,7 @@ static void warn_of_repeats(struct cli *cli, const struct verified_proposal *r)
 			     cli_params_number("proposal", r->number));
 
 	show_repeats(stderr, preview);
+	validator_change_warn_of_weight(stderr, preview);
 	json_decref(preview);
 }
 
@@ -95,7 +99,7 @@ static int bind_ballot(struct cli *cli, struct ballot *b, struct binding *with,
 		failed = verified_proposal_present(&r, cli, &with->assets,
 						   b->has_id ? &b->id : NULL);
 	if (!failed && with->has_several)
-		warn_of_repeats(cli, &r);
+		warn_of_effects(cli, &r);
 	if (!failed && r.actions.count > 0 &&
 	    r.actions.list[0].kind == ACTION_ELECTION)
 		failed = check_election(cli, b);

@@ -286,6 +286,7 @@ static void show_dry(struct cli *cli, const json_t *value)
 	payment_text_show_changes(cli, preview,
 				  json_object_get(value, "actions"));
 	validator_change_show(stdout, outlook);
+	validator_change_warn_of_weight(stdout, preview);
 	validator_change_warn_of_links(cli, outlook);
 	if (json_object_get(value, "simulation"))
 		show_simulation(stdout, json_object_get(value, "simulation"));
@@ -369,6 +370,7 @@ static void tell_outlook(struct cli *cli, json_t *params, bool with_validators)
 		validator_change_warn_of_links(
 			cli, json_object_get(result, "validators"));
 	}
+	validator_change_warn_of_weight(stderr, result);
 	json_decref(result);
 }
 
@@ -394,7 +396,7 @@ static void tell_trial(struct cli *cli, const struct payload *payload,
 			     false);
 	if (!params)
 		return;
-	if (actions_have_flag(actions_of(payload), ACTION_AFFECTS_VALIDATORS))
+	if (actions_may_shift_weight(actions_of(payload)))
 		tell_outlook(cli, json_copy(params), true);
 	else if (actions_may_repeat(actions_of(payload)))
 		tell_outlook(cli, json_copy(params), false);

@@ -2,6 +2,8 @@
 
 #include "cli/core/health_row.h"
 #include "cli/core/render.h"
+#include "governance/actions/descriptor.h"
+#include "governance/validators/concentration.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -119,6 +121,31 @@ void validator_change_show(FILE *out, const json_t *o)
 	}
 	if (wait_of(o))
 		fprintf(out, "%-*s%s\n", INDENT, "", wait_of(o));
+}
+
+bool actions_may_shift_weight(const struct action_list *actions)
+{
+	for (uint32_t i = 0; i < actions->count; i++)
+		if (actions->list[i].kind == ACTION_ELECTION ||
+		    actions->list[i].kind == ACTION_OVERRIDE)
+			return true;
+	return actions_have_flag(actions, ACTION_AFFECTS_VALIDATORS);
+}
+
+void validator_change_warn_of_weight(FILE *out, const json_t *preview)
+{
+	const json_t *o = json_object_get(preview, "concentration");
+	const struct concentration c = {
+		.weight = json_get_number(o, "weight"),
+		.total = json_get_number(o, "total"),
+		.is_interim = json_get_flag(o, "interim"),
+		.option = (uint32_t)json_get_number(o, "option"),
+	};
+	char text[CONCENTRATION_TEXT_BYTES];
+
+	if (concentration_level(&c) != CONCENTRATION_NONE)
+		fprintf(out, "%-*sWARNING: %s\n", INDENT, "weight",
+			concentration_text(text, &c, show_node(o, "node_id")));
 }
 
 void validator_change_warn_of_links(struct cli *cli, const json_t *o)

@@ -9,7 +9,14 @@
 
 #include <stdio.h>
 
+struct action_list;
+
 void validator_change_show(FILE *out, const json_t *outlook);
+/* Whether the preview of these actions can report a share of the weight. */
+bool actions_may_shift_weight(const struct action_list *actions);
+/* Warn if one validator would reach one or two thirds of the weight. `preview`
+ * is the entire result of proposal.preview, or NULL. */
+void validator_change_warn_of_weight(FILE *out, const json_t *preview);
 /* Print the local node's missing links if the change takes weight from a
  * validator, because such a change can wait for them. */
 void validator_change_warn_of_links(struct cli *cli, const json_t *outlook);

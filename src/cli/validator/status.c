@@ -80,6 +80,23 @@ static void show_offences(const json_t *list)
 	}
 }
 
+static void show_control_proposals(const json_t *result)
+{
+	const json_t *list = json_object_get(result, "control_proposals"), *row;
+	const uint64_t total =
+		json_get_number(result, "control_proposals_total");
+	size_t i;
+
+	if (total > 0)
+		puts("proposals that change the control of the network (see "
+		     "proposal show NUMBER):");
+	json_array_foreach (list, i, row)
+		printf("  %s\n", json_get_text(row, "text"));
+	if (total > json_array_size(list))
+		printf("  and %" PRIu64 " less urgent; see proposal list\n",
+		       total - json_array_size(list));
+}
+
 void validator_status_show(struct cli *cli, const json_t *result)
 {
 	(void)cli;
@@ -90,6 +107,12 @@ void validator_status_show(struct cli *cli, const json_t *result)
 	show_offences(json_object_get(result, "offences"));
 }
 
+static void show_status(struct cli *cli, const json_t *result)
+{
+	validator_status_show(cli, result);
+	show_control_proposals(result);
+}
+
 static int cmd_VALIDATOR_STATUS(struct cli *cli)
 {
 	json_t *result;
@@ -98,7 +121,7 @@ static int cmd_VALIDATOR_STATUS(struct cli *cli)
 	if (failed)
 		return failed;
 	json_object_del(result, "validators");
-	return cli_emit(cli, result, validator_status_show);
+	return cli_emit(cli, result, show_status);
 }
 
 const struct cli_command COMMAND_VALIDATOR_STATUS = {
@@ -110,7 +133,10 @@ const struct cli_command COMMAND_VALIDATOR_STATUS = {
 		"Shows the consensus epoch, how many validators may fail now, "
 		"which validators are offline, what a pending change of the "
 		"validator set is waiting for, and "
-		"which validators have evidence of misbehaviour against them.",
+		"which validators have evidence of misbehaviour against them. "
+		"It also lists the open and recently passed proposals that "
+		"change the validators, the protocol, the voting rules, the "
+		"council, the registrars or the trustees.",
 	.is_local = true,
 	.output = OUTPUT_OF("validator.list"),
 	.run = cmd_VALIDATOR_STATUS,

@@ -87,14 +87,14 @@ static uint64_t total_weight(const struct validator_set *s)
 	return total;
 }
 
-static uint64_t quorum_of(uint64_t total)
+uint64_t validator_quorum_of(uint64_t total)
 {
 	return total - (total - 1) / 3;
 }
 
 uint64_t validator_set_quorum(const struct validator_set *s)
 {
-	return quorum_of(total_weight(s));
+	return validator_quorum_of(total_weight(s));
 }
 
 static int heaviest_first(const void *a, const void *b)
@@ -496,7 +496,8 @@ static bool is_too_few(const struct governance *g, const struct draft *d)
 	const struct validator_set *now =
 		governance_validators(g, g->validators.running);
 
-	return d->lacks && total_weight(&d->set) < quorum_of(d->planned) &&
+	return d->lacks &&
+	       total_weight(&d->set) < validator_quorum_of(d->planned) &&
 	       d->stays < validator_set_quorum(now);
 }
 

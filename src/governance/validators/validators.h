@@ -39,6 +39,8 @@ uint32_t validator_set_find(const struct validator_set *s,
 /* The weight of a quorum: the total minus the weight that may be faulty, as in
  * struct electorate. */
 uint64_t validator_set_quorum(const struct validator_set *s);
+/* The same for a total weight above 0. */
+uint64_t validator_quorum_of(uint64_t total);
 /* So many may fail, whichever they are. */
 uint32_t validator_set_spare(const struct validator_set *s);
 

@@ -27,6 +27,7 @@
 #include "node/epoch/upgrade.h"
 #include "node/mempool/forward.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/control_watch.h"
 #include "node/monitor/monitor.h"
 #include "node/monitor/overview.h"
 #include "node/notify/notify.h"
@@ -925,6 +926,7 @@ const struct admin_backend NODE_BACKEND = {
 	.clock_confirm = clock_hold_confirm,
 	.metrics = get_metrics,
 	.verdicts = alerts_verdicts,
+	.control_proposals = control_watch_rows,
 	.test_alerts = notify_test,
 	.check_request = check_request,
 	.stop = stop,

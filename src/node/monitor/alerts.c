@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "base/log.h"
 #include "node/api/backend.h"
+#include "node/monitor/control_watch.h"
 #include "node/monitor/coverage.h"
 #include "node/monitor/failed_decisions.h"
 #include "node/monitor/monitor.h"
@@ -87,6 +88,7 @@ static void describe(struct node_alert *out, const struct node *n,
 	refine(out, monitor_latest(n));
 	if (id == RULE_DECISION_NOT_EXECUTED)
 		failed_decisions_describe(out->sentence, n, (unsigned)v->value);
+	control_watch_describe(out->sentence, n, id, series);
 }
 
 static void tell(void *arg, enum rule_id id, size_t series)
@@ -95,6 +97,10 @@ static void tell(void *arg, enum rule_id id, size_t series)
 	struct node_alert alert;
 
 	describe(&alert, n, id, series);
+	/* control_watch.c logs each proposal. */
+	if (alert.state == RULE_FIRING &&
+	    rule_is_about_control(alert.rule->name))
+		return;
 	if (alert.state != RULE_FIRING)
 		log_info(NODE, "alert %s resolved", alert.rule->name);
 	else if (alert.rule->severity >= SEVERITY_WARNING)

@@ -1,15 +1,11 @@
 #include "node/monitor/failed_decisions.h"
 
-#include "base/clock.h"
 #include "base/log.h"
 #include "chain/describe.h"
 #include "node/monitor/internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-/* Older failures are not news, even to a node that was off. */
-#define MISSED_MAX_MS (30 * MS_DAY)
 
 /* An executed proposal expires if its chain loses the execution. A veto is
  * the council's decision, not a failure. */
@@ -106,13 +102,7 @@ static void record_closing(struct failed_decisions *failed, uint64_t chain)
 
 void failed_decisions_open(struct node *n)
 {
-	struct monitor *m = n->monitor;
-
-	m->failed.was_closing = is_closing(n);
-	m->failed.since_ms = m->began_wall_ms;
-	if (ledger_last_block(n->ledger)->height > 0)
-		m->failed.since_ms =
-			clock_span_ms(MISSED_MAX_MS, m->began_wall_ms);
+	n->monitor->failed.was_closing = is_closing(n);
 }
 
 void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
@@ -121,9 +111,7 @@ void failed_decisions_on_applied(struct node *n, const struct ledger_update *up)
 	const bool was_closing = m->failed.was_closing;
 
 	m->failed.was_closing = is_closing(n);
-	/* Once the node has been in sync, every block is new, whatever the
-	 * clock shows. */
-	if (!m->has_caught_up && up->block.time_ms < m->failed.since_ms)
+	if (monitor_is_history(n, up))
 		return;
 	if (was_closing && !is_closing(n) && !main_chain(n)->closed)
 		record_closing(&m->failed, main_chain(n)->id);

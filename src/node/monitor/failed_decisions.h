@@ -18,8 +18,7 @@ struct failed_decisions {
 	uint32_t proposals[FAILED_DECISIONS_NAMED];
 	/* The proposal and the cause of the last failure. */
 	char latest[RULE_SENTENCE_BYTES];
-	uint64_t since_ms; /* earlier blocks are history */
-	bool was_closing;  /* the main chain, after the previous block */
+	bool was_closing; /* the main chain, after the previous block */
 };
 
 void failed_decisions_open(struct node *n);

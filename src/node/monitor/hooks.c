@@ -3,6 +3,7 @@
 #include "base/clock.h"
 #include "node/commit/commit.h"
 #include "node/driver/clocks.h"
+#include "node/monitor/control_watch.h"
 #include "node/monitor/delays.h"
 
 #include <stdlib.h>
@@ -172,6 +173,7 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 	delays_on_applied(n, up);
 	rule_changes_log(n, up);
 	failed_decisions_on_applied(n, up);
+	control_watch_on_applied(n, up);
 }
 
 /* Record the time to finality, unless the clock was stepped since the previous

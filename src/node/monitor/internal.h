@@ -25,6 +25,7 @@ struct monitor {
 	uint64_t began_ms;	/* monotonic */
 	uint64_t began_wall_ms; /* the same moment */
 	uint64_t made_wall_ms;	/* creation of the data directory */
+	uint64_t news_ms;	/* earlier blocks are history */
 	uint64_t seconds;	/* calls of monitor_on_second */
 	bool has_caught_up;	/* at least once since the start */
 	uint64_t seated_ms;	/* monotonic; validating in sync since, or 0 */
@@ -62,6 +63,7 @@ struct monitor {
 	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
 	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
 	struct failed_decisions failed;
+	struct control_watch *control;
 	double descriptors; /* NAN: not known */
 
 	struct readings latest;
@@ -75,6 +77,10 @@ static inline double seconds_of(uint64_t ms)
 /* Mean over the last minute in seconds, or 0 without an observation. */
 double recent_mean(const struct recent *r, uint64_t second,
 		   const struct histogram *h);
+
+/* Whether the node is replaying a block that is too old to report. A block
+ * that it missed while it was off is not. */
+bool monitor_is_history(const struct node *n, const struct ledger_update *up);
 
 /* --- facts.c --- */
 

@@ -11,6 +11,7 @@
 #include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/control_watch.h"
 #include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
 #include "node/notify/notify.h"
@@ -25,6 +26,8 @@
 /* Count descriptors only this often, because older kernels must list them
  * all. */
 #define DESCRIPTORS_EVERY_S 10u
+/* Older decisions are not news, even to a node that was off. */
+#define MISSED_MAX_MS (30 * MS_DAY)
 
 void monitor_open(struct node *n)
 {
@@ -38,16 +41,30 @@ void monitor_open(struct node *n)
 		m->made_wall_ms = (uint64_t)st.st_mtime * 1000;
 	m->alerts_seen = governance_alert_count(ledger_governance(n->ledger));
 	m->descriptors = (double)NAN;
+	m->news_ms = ledger_last_block(n->ledger)->height > 0
+			     ? clock_span_ms(MISSED_MAX_MS, m->began_wall_ms)
+			     : m->began_wall_ms;
 	failed_decisions_open(n);
+	control_watch_open(n);
 	readings_init(&m->latest);
 }
 
 void monitor_close(struct node *n)
 {
-	if (n->monitor)
-		peer_reports_fini(&n->monitor->reports);
+	if (!n->monitor)
+		return;
+	peer_reports_fini(&n->monitor->reports);
+	control_watch_close(n);
 	free(n->monitor);
 	n->monitor = NULL;
+}
+
+/* Once the node has been in sync, every block is new, whatever the clock shows.
+ */
+bool monitor_is_history(const struct node *n, const struct ledger_update *up)
+{
+	return !n->monitor->has_caught_up &&
+	       up->block.time_ms < n->monitor->news_ms;
 }
 
 /* This second's slot still contains the totals of
@@ -224,6 +241,7 @@ void monitor_read(struct node *n, struct readings *out)
 	read_queues(n, out);
 	read_disk(n, out);
 	monitor_read_proposals(n, out);
+	control_watch_read(n, out);
 	trustee_measure(out, &d);
 	mainchain_measure(n->mainchain, out);
 	read_token(n, out);
@@ -248,6 +266,7 @@ void monitor_on_second(struct node *n)
 	if (m->seconds % DESCRIPTORS_EVERY_S == 0)
 		m->descriptors = monitor_count_descriptors();
 	monitor_look_at_validators(n);
+	control_watch_on_second(n);
 	monitor_read(n, &m->latest);
 	recent_note(&m->recent_finality, m->seconds, &m->latest.finality);
 	recent_note(&m->recent_disk, m->seconds, &m->latest.disk_sync);

@@ -1,6 +1,7 @@
 libnode_a_SOURCES += \
 	src/node/notify/channel.c src/node/notify/channel.h \
 	src/node/notify/collect.c src/node/notify/collect.h \
+	src/node/notify/control.c src/node/notify/control.h \
 	src/node/notify/decisions.c src/node/notify/decisions.h \
 	src/node/notify/delivery_state.c src/node/notify/delivery_state.h \
 	src/node/notify/format.c src/node/notify/format.h \

@@ -3,13 +3,13 @@
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/clock.h"
-#include "base/installed.h"
 #include "base/span.h"
 #include "config/alert_check.h"
 #include "governance/detectors/detect.h"
 #include "node/commit/commit.h"
 #include "node/monitor/alerts.h"
 #include "node/monitor/monitor.h"
+#include "node/notify/control.h"
 #include "node/notify/decisions.h"
 #include "node/notify/message.h"
 #include "node/notify/stale_alerts.h"
@@ -64,19 +64,6 @@ static bool is_wanted(const struct collector *news, const struct rule *rule)
 	return false;
 }
 
-static json_t *rule_notice(const struct rule *rule, const char *name,
-			   const char *summary, uint64_t since_ms)
-{
-	json_t *o = alert_message_new(name, severity_name(rule->severity),
-				      summary, since_ms);
-	char path[FILE_PATH_BYTES], anchor[RULE_ANCHOR_BYTES];
-
-	json_put(o, "runbook",
-		 json_format("%s#%s", installed_path(path, RUNBOOK_PATH),
-			     rule_anchor(anchor, rule)));
-	return o;
-}
-
 /* --- Rules --- */
 
 static const char *key_of(char out[KEY_BYTES], const struct node_alert *a)
@@ -85,11 +72,12 @@ static const char *key_of(char out[KEY_BYTES], const struct node_alert *a)
 	return out;
 }
 
-/* DetectorAlert is left out because each detector alert is sent
- * individually. */
+/* DetectorAlert and the rules about control are left out because each detector
+ * alert and each proposal is sent individually. */
 static bool is_told(const struct collector *news, const struct node_alert *a)
 {
 	return a->state == RULE_FIRING && a->id != RULE_DETECTOR_ALERT &&
+	       !rule_is_about_control(a->rule->name) &&
 	       is_wanted(news, a->rule);
 }
 
@@ -108,8 +96,8 @@ void collector_look(struct collector *news)
 
 static json_t *firing_notice(const struct node_alert *a)
 {
-	json_t *o =
-		rule_notice(a->rule, a->rule->name, a->sentence, a->since_ms);
+	json_t *o = alert_message_of_rule(a->rule, a->rule->name, a->sentence,
+					  a->since_ms);
 	char key[KEY_BYTES];
 
 	json_put(o, "key", json_cstring(key_of(key, a)));
@@ -204,7 +192,8 @@ static void enter_rules(const struct collector *news,
 			continue;
 		if (!rule || !is_wanted(news, rule))
 			delivery_state_forget(delivery, key);
-		else if (!holds(news, rule, key) &&
+		else if (!rule_is_about_control(rule->name) &&
+			 !holds(news, rule, key) &&
 			 (json_object_get(news->seen, key) ||
 			  !may_still_hold(news, rule, key, told)))
 			delivery_state_clear(delivery, key, now_ms);
@@ -266,7 +255,8 @@ static json_t *event_notice(const struct collector *news,
 	    !is_wanted(news, rule) ||
 	    alert_settings_omit(&news->n->config->alerts, name))
 		return NULL;
-	o = rule_notice(rule, name, detector_sentence(a->kind), a->time_ms);
+	o = alert_message_of_rule(rule, name, detector_sentence(a->kind),
+				  a->time_ms);
 	json_put(o, "labels", json_pack("{so}", "number", json_u64(a->number)));
 	json_put(o, "evidence", admin_alert_value(news->n->admin, a));
 	return o;
@@ -303,5 +293,9 @@ void collector_enter(struct collector *news, struct delivery_state *delivery)
 {
 	enter_rules(news, delivery);
 	enter_decisions(news, delivery);
+	if (is_wanted(news, rule_get(RULE_CONTROL_PROPOSED)))
+		control_notices_enter(news->n, RULE_CONTROL_PROPOSED, delivery);
+	if (is_wanted(news, rule_get(RULE_CONTROL_PASSED)))
+		control_notices_enter(news->n, RULE_CONTROL_PASSED, delivery);
 	enter_events(news, delivery);
 }

@@ -2,7 +2,6 @@
 
 #include "admin/json/json.h"
 #include "base/clock.h"
-#include "base/installed.h"
 #include "node/api/chains.h"
 #include "node/notify/message.h"
 #include "node/state.h"
@@ -24,14 +23,10 @@ static json_t *notice_of(const struct node *n, const json_t *row,
 	static const char *const COPIED[] = {"key", "labels", "cause"};
 	const uint64_t proposal =
 		json_get_number(json_object_get(row, "labels"), "proposal");
-	json_t *o = alert_message_new(
-		json_get_text(row, "name"), severity_name(rule->severity),
-		json_get_text(row, "summary"), clock_wall_ms());
-	char path[FILE_PATH_BYTES], anchor[RULE_ANCHOR_BYTES];
+	json_t *o = alert_message_of_rule(rule, json_get_text(row, "name"),
+					  json_get_text(row, "summary"),
+					  clock_wall_ms());
 
-	json_put(o, "runbook",
-		 json_format("%s#%s", installed_path(path, RUNBOOK_PATH),
-			     rule_anchor(anchor, rule)));
 	for (size_t i = 0; i < sizeof(COPIED) / sizeof(COPIED[0]); i++)
 		if (json_object_get(row, COPIED[i]))
 			json_object_set(o, COPIED[i],

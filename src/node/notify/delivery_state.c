@@ -143,6 +143,27 @@ void delivery_state_forget(struct delivery_state *d, const char *key)
 		d->changed = true;
 }
 
+/* The state stores the time at which the quota is full again. */
+uint32_t delivery_state_take_quota(struct delivery_state *d, const char *name,
+				   uint64_t now_ms)
+{
+	const uint64_t capacity_ms = DELIVERY_STATE_QUOTA * MS_HOUR;
+	uint64_t used_ms = clock_span_ms(now_ms, json_get_number(d->all, name));
+
+	/* A clock that was set back must not suppress notices. */
+	if (used_ms > capacity_ms + MS_HOUR)
+		used_ms = 0;
+
+	const uint32_t available =
+		(uint32_t)(clock_span_ms(used_ms, capacity_ms) / MS_HOUR);
+
+	if (available > 0) {
+		json_put(d->all, name, json_u64(now_ms + used_ms + MS_HOUR));
+		d->changed = true;
+	}
+	return available;
+}
+
 uint32_t delivery_state_next_event(const struct delivery_state *d)
 {
 	const json_t *notice;

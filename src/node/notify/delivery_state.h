@@ -15,6 +15,8 @@
 #define DELIVERY_STATE_NEWS_MS (UINT64_C(24) * 3600 * 1000)
 /* Maximum number of queued detector alerts. The rest wait in the ledger. */
 #define DELIVERY_STATE_EVENTS_MAX 16u
+/* A quota allows this many notices at once, and then one an hour. */
+#define DELIVERY_STATE_QUOTA 8u
 
 struct delivery_state {
 	json_t *all;
@@ -37,6 +39,11 @@ void delivery_state_clear(struct delivery_state *d, const char *key,
 			  uint64_t now_ms);
 /* Drop all notices of a rule without sending a resolution. */
 void delivery_state_forget(struct delivery_state *d, const char *key);
+
+/* Take one notice from the quota of this name, which must start with "quota/".
+ * Returns the number that was available before, so 0 if none was taken. */
+uint32_t delivery_state_take_quota(struct delivery_state *d, const char *name,
+				   uint64_t now_ms);
 
 /* Returns the number of the next detector alert to examine, or 0 if the queue
  * is full. */

@@ -3,6 +3,8 @@
 #include "admin/json/json.h"
 #include "base/arena.h"
 #include "base/assert.h"
+#include "base/installed.h"
+#include "monitor/rules.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,6 +26,19 @@ json_t *alert_message_new(const char *name, const char *severity,
 	json_put(o, "summary", json_text(summary, strlen(summary)));
 	json_put(o, "status", json_string(ALERT_MESSAGE_FIRING));
 	json_put(o, "since_ms", json_u64(since_ms));
+	return o;
+}
+
+json_t *alert_message_of_rule(const struct rule *rule, const char *name,
+			      const char *summary, uint64_t since_ms)
+{
+	json_t *o = alert_message_new(name, severity_name(rule->severity),
+				      summary, since_ms);
+	char path[FILE_PATH_BYTES], anchor[RULE_ANCHOR_BYTES];
+
+	json_put(o, "runbook",
+		 json_format("%s#%s", installed_path(path, RUNBOOK_PATH),
+			     rule_anchor(anchor, rule)));
 	return o;
 }
 

@@ -4,7 +4,8 @@
  * status (firing or resolved) and since_ms, and optionally runbook, labels,
  * until_ms and repeat. A rule's notice also has `key`, and a detector's notice
  * has `evidence`. A decision's notice has `key` and `of_decision`, can have
- * the untrusted texts `title` and `cause`, and has `outcome` once resolved. */
+ * the untrusted texts `title` and `cause`, and has `outcome` once resolved. A
+ * notice about a change of control is a decision's, with `stage` and `kind`. */
 #ifndef BCAI_NODE_NOTIFY_MESSAGE_H
 #define BCAI_NODE_NOTIFY_MESSAGE_H
 
@@ -15,6 +16,8 @@
 #define ALERT_MESSAGE_FIRING   "firing"
 #define ALERT_MESSAGE_RESOLVED "resolved"
 
+struct rule;
+
 struct alert_origin {
 	char node[64];
 	const char *network; /* borrowed */
@@ -22,6 +25,9 @@ struct alert_origin {
 
 json_t *alert_message_new(const char *name, const char *severity,
 			  const char *summary, uint64_t since_ms);
+/* A notice with the severity and the runbook entry of a rule. */
+json_t *alert_message_of_rule(const struct rule *rule, const char *name,
+			      const char *summary, uint64_t since_ms);
 bool alert_message_is_event(const json_t *notice);
 
 /* Build the JSON message for a command's standard input or a webhook's body

@@ -259,6 +259,9 @@ const phrases = {
 	"does.stakeStays": "Token, die Mitglieder eingezahlt haben, bleiben im alten Tresor.",
 	"does.stakeTo": "Alle Token, die Mitglieder eingezahlt haben, werden zuvor an {to} gezahlt.",
 	"does.text": "Hält diesen Beschluss fest:",
+	"does.oneThird": "Der Prüfserver {key} hätte {share} des Gewichts. Ab einem Drittel könnte er allein alle Abstimmungen anhalten.",
+	"does.twoThirds": "Der Prüfserver {key} hätte {share} des Gewichts. Mit mehr als zwei Dritteln könnte er allein Ergebnisse bestätigen und Zahlungen signieren.",
+	"does.untilJoined": "Das gilt, bis neue Prüfserver beitreten, was vielleicht nie geschieht.",
 	"does.upgrade": "Stellt das Netzwerk ab Block {height} auf Version {version} um (Programm {build}).",
 	"does.validator": "Setzt das Gewicht des Prüfservers {key} auf {weight}.",
 

@@ -258,6 +258,9 @@ const phrases = {
 	"does.stakeStays": "Any tokens that members have deposited stay in the old vault.",
 	"does.stakeTo": "All tokens that members have deposited are first paid to {to}.",
 	"does.text": "Records this resolution:",
+	"does.oneThird": "Validator {key} would have {share} of the weight. With a third or more, it could stop all voting on its own.",
+	"does.twoThirds": "Validator {key} would have {share} of the weight. With more than two thirds, it could confirm results and sign payments on its own.",
+	"does.untilJoined": "This applies until new validators join, which may never happen.",
 	"does.upgrade": "Upgrades the rules to version {version}, starting at block {height} (program {build}).",
 	"does.validator": "Sets the weight of validator {key} to {weight}.",
 

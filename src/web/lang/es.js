@@ -259,6 +259,9 @@ const phrases = {
 	"does.stakeStays": "Los tokens que hayan depositado los miembros se quedan en la bóveda antigua.",
 	"does.stakeTo": "Antes se pagan a {to} todos los tokens que han depositado los miembros.",
 	"does.text": "Registra esta resolución:",
+	"does.oneThird": "El validador {key} tendría el {share} del peso. Con un tercio o más, podría detener por sí solo todas las votaciones.",
+	"does.twoThirds": "El validador {key} tendría el {share} del peso. Con más de dos tercios, podría confirmar resultados y firmar pagos por sí solo.",
+	"does.untilJoined": "Esto se aplica hasta que se incorporen nuevos validadores, lo que podría no ocurrir nunca.",
 	"does.upgrade": "Actualiza la red a la versión {version} a partir del bloque {height} (programa {build}).",
 	"does.validator": "Fija el peso del validador {key} en {weight}.",
 

@@ -259,6 +259,9 @@ const phrases = {
 	"does.stakeStays": "Les jetons déposés par les membres restent dans l’ancien coffre.",
 	"does.stakeTo": "Tous les jetons déposés par les membres sont d’abord versés à {to}.",
 	"does.text": "Consigne cette résolution :",
+	"does.oneThird": "Le validateur {key} aurait {share} du poids. À partir d’un tiers, il pourrait à lui seul bloquer tous les votes.",
+	"does.twoThirds": "Le validateur {key} aurait {share} du poids. Avec plus des deux tiers, il pourrait à lui seul confirmer des résultats et signer des paiements.",
+	"does.untilJoined": "Cela vaut jusqu’à l’arrivée de nouveaux validateurs, qui peut ne jamais avoir lieu.",
 	"does.upgrade": "Passe le réseau à la version {version} dès le bloc {height} (programme {build}).",
 	"does.validator": "Fixe le poids du validateur {key} à {weight}.",
 

@@ -94,6 +94,8 @@
 /** @typedef {{when: string, before: Maybe, after: Maybe, unit: Maybe,
  *	call: {contract: Maybe, function: Maybe,
  *	arguments: {type: string, value: string}[]} | null}} Effect */
+/** @typedef {{node_id: string, node_id_name: Maybe, weight: string, total: string,
+ *	quorum: boolean, interim: boolean}} Concentration */
 /** @typedef {{kind: string, contract: Maybe, holder: Maybe, key: Maybe,
  *	symbol?: Maybe, decimals: number | null, before: string, after: string}} Change */
 /** @typedef {{token: Maybe, symbol: Maybe, decimals: number | null,
@@ -143,7 +145,7 @@
  *	remedy: {type: string, action: Action, proposal: number | null} | null},
  * "params.list": {params: Parameter[]},
  * "proposal.list": Paged & {proposals: Row[]},
- * "proposal.preview": {effects: Effect[], thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
+ * "proposal.preview": {effects: Effect[], concentration?: Concentration, thresholds?: Thresholds[], raised_types?: string[], overridden_types?: string[],
  *	repeats?: import("../calls/simulation.js").Repeat[], error: {name: string, message: string} | null},
  * "register.act": Act & {invitations: {invitation: string, account: Maybe,
  *	name: Maybe, state: Maybe}[]},

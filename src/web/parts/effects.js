@@ -3,7 +3,7 @@
 // results come from the node and are not verified.
 import { chainName } from "../lib/chain-name.js";
 import { h } from "../lib/dom.js";
-import { TOKEN_PLACES, decimal } from "../lib/format.js";
+import { TOKEN_PLACES, decimal, percent } from "../lib/format.js";
 import { failedImport, loadCallPhrases } from "../lib/on-demand.js";
 import { GENERAL_APPEAL } from "../lib/register.js";
 import { ask, findMember, parameters } from "../lib/session.js";
@@ -12,11 +12,11 @@ import { rich, t, term } from "../lib/words.js";
 import { isOnChain } from "../protocol/actions.js";
 import { actTitle } from "./acts.js";
 import { address } from "./assets.js";
-import { link, notice, people, quiet, quote } from "./basics.js";
+import { link, notice, people, quiet, quote, said } from "./basics.js";
 import { explain } from "./problem.js";
 import { describeDismissal, describeOffice } from "./office-rules.js";
 
-/** @import { Action, Chain, Effect, Proposal } from "../lib/answers.js" */
+/** @import { Action, Chain, Concentration, Effect, Proposal } from "../lib/answers.js" */
 /** @import { Child } from "../lib/dom.js" */
 
 /** @typedef {{effect?: Effect, chains: Chain[], ahead: boolean, isShort?: boolean}} Known */
@@ -60,6 +60,17 @@ const named = async (accounts) =>
 
 /** @param {Action} action */
 export const describeResolution = ({ text }, isShort = false) => [!isShort && sentence("does.text", {}), quote(text)];
+
+/** @param {Concentration} concentration */
+const weightWarning = ({ node_id, node_id_name, weight, total, quorum, interim }) =>
+	notice(
+		"warn",
+		sentence(quorum ? "does.twoThirds" : "does.oneThird", {
+			key: node_id_name ? said(node_id_name) : code(node_id),
+			share: strong(percent(weight, total)),
+		}),
+		interim && h("p", "", t("does.untilJoined")),
+	);
 
 export const loadCalls = async () => (await Promise.all([import("../calls/index.js").catch(failedImport), loadCallPhrases()]))[0];
 
@@ -185,6 +196,8 @@ export async function effects(actions, subject, ahead, isShort = false) {
 	);
 	return [
 		h("ul", "lines", items),
+		// The options on an election's ballot are not `ahead`, because only the winners are carried out.
+		(ahead || isShort) && preview?.concentration && weightWarning(preview.concentration),
 		ahead &&
 			preview?.error &&
 			notice("warn", t("does.blocked"), " ", explain(preview.error.name)),

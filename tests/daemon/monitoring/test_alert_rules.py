@@ -32,7 +32,7 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(900)]
 
 BEAT = "consensus.heartbeat_ms=500"
 DAY_S = 86400
-RULES = 44  # The rules that a node evaluates itself.
+RULES = 46  # The rules that a node evaluates itself.
 
 
 def network(context, *params, settings=(), **options):
@@ -379,7 +379,8 @@ def test_rules_maintenance(context):
             fires()
             certify(net, 90)
 
-        with watch.trouble(on([node], "UpgradeNeeded"), on([node], GONE)) as fires:
+        with watch.trouble(on([node], "UpgradeNeeded", "ControlPassed"),
+                           on([node], GONE, "ControlProposed")) as fires:
             decide_upgrade(net, node.status()["protocol"]["version"] + 1, 10 ** 6)
             fires()
             node.stop()

@@ -53,6 +53,8 @@ TROUBLES = [
     ("CertificateExpiring", 3600, {"tls_certificate_expires_in_seconds": 6 * 86400}),
     ("ExecutionStuck", 60, {"governance_execution_overdue_seconds": 3601}),
     ("ElectionDoubtful", 0, {"governance_elections_doubtful": 1}),
+    ("ControlProposed", 0, {'governance_control_proposed kind="validators"': 1}),
+    ("ControlPassed", 0, {'governance_control_passed kind="voting-rules"': 1}),
     ("TrusteeSeedMissing", 5, {"trustee_seeds_missing": 1}),
     ("TrusteeOverdue", 5, {"trustee_awaited_seconds": 31}),
     ("TrusteeBarred", 0, {"trustees_barred_total": 1}),

@@ -33,8 +33,8 @@ HOSTILE = "@channel <!here> $(touch pwned) `id` \"'; *a* [b](http://c.invalid)"
 DRILL = "alert_drill_s=2"
 PARAMS = ["proposal.max_open=100", "detect.flood_account=128",
           "detect.flood_all=128"]
-# These alerts depend on the machine, not on the test.
-OMIT = "DiskAlmostFull,DiskFilling,DiskSlow,FinalitySlow,BackupOld"
+# These alerts depend on the machine, or have their tests in test_notify_control.py.
+OMIT = "DiskAlmostFull,DiskFilling,DiskSlow,FinalitySlow,BackupOld,ControlProposed,ControlPassed"
 
 
 def configure(node, **settings):

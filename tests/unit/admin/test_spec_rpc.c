@@ -468,6 +468,12 @@ static void ask_late(struct fake *f, struct admin_client *c)
 		 "1111111111111111111111111111111111111111111111111111111111111"
 		 "111"
 		 "0000000000000001\""},
+		/* a validator with most of the weight */
+		{RPC_PROPOSAL_PREVIEW,
+		 "\"type\":\"constitutional\",\"actions\":\"0104"
+		 "11111111111111111111111111111111"
+		 "11111111111111111111111111111111"
+		 "0000000000100000\""},
 		{RPC_VOTER_LIST, ""},
 		{RPC_VOTER_FIND, "\"begins\":\"0\""},
 		{RPC_TX_FIND, "\"begins\":\"0\""},

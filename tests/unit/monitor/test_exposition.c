@@ -129,6 +129,8 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_consensus_delta_seconds gauge -",
 		"bcai_halts_recent gauge -",
 		"bcai_governance_elections_doubtful gauge -",
+		"bcai_governance_control_proposed gauge kind",
+		"bcai_governance_control_passed gauge kind",
 		"bcai_trustee_duties gauge -",
 		"bcai_trustee_seeds_missing gauge -",
 		"bcai_trustee_awaited_seconds gauge -",

@@ -360,12 +360,42 @@ static void other_parameters_of_a_url_are_kept(void **state)
 	alert_request_fini(&r);
 }
 
+static void a_quota_allows_a_burst_and_then_one_notice_an_hour(void **state)
+{
+	const uint64_t hour_ms = 3600000;
+	struct delivery_state d, again;
+
+	(void)state;
+	delivery_state_init(&d, NULL, NOW);
+	for (uint32_t left = DELIVERY_STATE_QUOTA; left > 0; left--)
+		assert_int_equal(delivery_state_take_quota(&d, "quota/a", NOW),
+				 left);
+	delivery_state_init(&again, d.all, NOW);
+	delivery_state_fini(&d);
+	assert_int_equal(
+		delivery_state_take_quota(&again, "quota/a", NOW + hour_ms - 1),
+		0);
+	assert_int_equal(delivery_state_take_quota(&again, "quota/b", NOW),
+			 DELIVERY_STATE_QUOTA);
+	for (uint32_t left = 2; left-- > 0;)
+		assert_int_equal(delivery_state_take_quota(&again, "quota/a",
+							   NOW + hour_ms),
+				 left);
+	/* The clock was set back. */
+	assert_int_equal(
+		delivery_state_take_quota(&again, "quota/a", NOW - 9 * hour_ms),
+		DELIVERY_STATE_QUOTA);
+	delivery_state_fini(&again);
+}
+
 TEST_SUITE(test_notify)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_rule_is_repeated_and_cleared_once),
 		cmocka_unit_test(
 			a_flapping_rule_does_not_fill_the_delivery_state),
+		cmocka_unit_test(
+			a_quota_allows_a_burst_and_then_one_notice_an_hour),
 		cmocka_unit_test(a_failed_delivery_moves_to_the_end),
 		cmocka_unit_test(a_flood_of_events_does_not_starve_a_rule),
 		cmocka_unit_test(a_clock_that_was_ahead_hides_no_event),

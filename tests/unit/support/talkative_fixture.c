@@ -242,6 +242,18 @@ static size_t get_verdicts(void *ctx, struct admin_verdict *out, size_t max)
 	return 2;
 }
 
+static size_t get_control_proposals(void *ctx,
+				    struct admin_control_proposal *out,
+				    size_t max, size_t *total)
+{
+	(void)ctx;
+	(void)max;
+	out[0] = (struct admin_control_proposal){
+		5, "validators", "Proposal 5 changes the validators."};
+	*total = 1;
+	return 1;
+}
+
 static enum err confirm_clock(void *ctx, uint64_t time_ms,
 			      struct err_text *text)
 {
@@ -509,6 +521,7 @@ const struct admin_backend TALKATIVE = {
 	.overview = get_overview,
 	.health = get_health,
 	.verdicts = get_verdicts,
+	.control_proposals = get_control_proposals,
 	.ready = get_ready,
 	.whole = get_ready,
 	.db_stats = get_figures,
