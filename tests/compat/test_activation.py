@@ -15,7 +15,6 @@ from lib.evm import COIN
 from lib.recorded import RecordedNetwork, compare_answers, recorded_answers, stored_networks
 from lib.remote import Member, wait_proven
 from lib.stored_business import BUSINESS, Business, kind_of, voters
-from lib.upgrade import BUILD
 
 # The oldest protocol version, a secret vote, an open meeting and a waiting withdrawal.
 CRITICAL = "f22af8d", "6d9c567/association", "598f045/meeting", "598f045/restored"
@@ -114,13 +113,24 @@ def vote_remotely(business: Business, member: Member, app: App) -> None:
     app.go("/me")
 
 
-def schedule_upgrade(net: RecordedNetwork, business: Business, version: int) -> None:
-    number = submit(net, business, "--type", "technical", "--action",
-                    f"upgrade {version} {BUILD} {net.nodes[0].height() + 120}")
+def schedule_upgrade(net: RecordedNetwork, business: Business) -> None:
+    number = int(run(net, "proposal", "submit", "--action", "upgrade",
+                     "--as", business.members[0])["proposal"])
     with while_open(net, number):
         net.vote([str(number), "for"], business.members)
     net.end_vote(number)
     net.wait_state(number, "executed", seconds=120)
+
+
+def make_blocks(net: RecordedNetwork, business: Business, number: int) -> None:
+    """Approach the height of the upgrade, which an idle network would need minutes to reach."""
+    if business.has_stake:
+        run(net, "stake", "transfer", "bob_dev", "1", "--as", "alice_whale")
+    else:
+        # A ballot can be changed only 16 times. But while block time has stopped, versions 10
+        # and 11 make 250 blocks before its checkpoint.
+        net.vote([str(number), "for"], business.members[:1])
+        wait_proven(net.nodes[0])
 
 
 def vote_across_activation(net: RecordedNetwork, business: Business, version: int,
@@ -133,9 +143,8 @@ def vote_across_activation(net: RecordedNetwork, business: Business, version: in
         assert version_in_force(net) == recorded
         net.vote([str(number), "for"], early)
         time_limit.limit = min(time_limit.limit, time_limit.now())
-        # Each ballot causes blocks. An idle network would need minutes to reach the height.
-        wait_until(f"version {version} is in force", 300, lambda: (
-            version_in_force(net) == version or not net.vote([str(number), "for"], early[:1])))
+        while version_in_force(net) < version:
+            make_blocks(net, business, number)
         net.vote([str(number), "for"], [late])
     return number
 
@@ -203,7 +212,7 @@ def test_stored_network_crosses_the_activation(context: Context, record: str) ->
         vote_remotely(business, member, app)
 
         if version_in_force(net) < newest:
-            schedule_upgrade(net, business, newest)
+            schedule_upgrade(net, business)
         if net.chains and not kind_of(record):
             pay_across_activation(net, business, newest)
         else:
