@@ -34,8 +34,7 @@ enum err binding_check(const struct bridge_chain *c, struct err_text *text)
 	if (b->salted && mainchain_protocol(c->main) < PROTOCOL_BOUND_GATEWAYS)
 		return err_set(text, ERR_CHAIN_CONTRACTS,
 			       "gateway: its signatures cover the genesis "
-			       "hash, which requires protocol version %u",
-			       PROTOCOL_BOUND_GATEWAYS);
+			       "hash, which requires a newer protocol version");
 	if (client_is_open(c) &&
 	    (b->salted != state->salted || b->nonce != state->first_nonce))
 		return err_set(text, ERR_CHAIN_CONTRACTS,

@@ -42,7 +42,7 @@ static bool needs_newer_gateway(const struct chain_task *t)
 	       !relay_is_met(t);
 }
 
-/* Before PROTOCOL_DELAY_REPORTS, withdrawals after a restore would wait for all
+/* Without a report of the delay, withdrawals after a restore would wait for all
  * retries. An earlier gateway settles such a chain batch as failed. */
 static bool retries_block_withdrawals(const struct chain_task *t)
 {

@@ -684,11 +684,12 @@ enum err mainchain_object(struct mainchain *m, uint64_t chain, uint64_t nonce,
 			text, ERR_NOT_VALIDATOR,
 			"this node is not a gateway signer for chain %" PRIu64,
 			chain);
-	if (mainchain_protocol(c->main) < PROTOCOL_CANCELLATION)
-		return err_set(text, ERR_WRONG_STATE,
-			       "cancellation by validators requires protocol "
-			       "version %u",
-			       PROTOCOL_CANCELLATION);
+	if (mainchain_protocol(c->main) < PROTOCOL_CANCELLATION) {
+		err_set(text, ERR_WRONG_STATE,
+			"cancellation by validators requires a newer protocol "
+			"version");
+		return err_advise(text, ERR_WRONG_STATE, HINT_ACTIVATE_VERSION);
+	}
 	if (task_is_wanted(c, CHAIN_CANCEL, nonce) &&
 	    !task_is_wanted(c, CHAIN_BATCH, nonce))
 		return ERR_OK;

@@ -10,6 +10,7 @@
 #include "bridge/chain_keys.h"
 #include "bridge/contract_calls.h"
 #include "bridge/mainchain.h"
+#include "bridge/reports.h"
 #include "bridge/theft.h"
 #include "chain/abi.h"
 #include "chain/values.h"
@@ -140,7 +141,6 @@ static void report_treasury(struct bridge_chain *c, uint32_t seat)
 	if (!client_is_open(c) || state->treasury_calls ||
 	    !c->contract_check.treasury_calls ||
 	    !same_contracts(&state->contracts, &c->config->contracts) ||
-	    mainchain_protocol(c->main) < PROTOCOL_TREASURY_CALLS ||
 	    governance_chain_reported(client_governance(c), state->id,
 				      SEEN_TREASURY, state->epoch, seat))
 		return;
@@ -153,7 +153,7 @@ static void report_treasury(struct bridge_chain *c, uint32_t seat)
 				 .address = c->contract_check.safe},
 	};
 
-	mainchain_say(c->main, &report);
+	reports_say(c, &report);
 }
 
 /* --- What the contracts say --- */

@@ -25,9 +25,9 @@ bool unbacked_problem(const struct bridge_chain *c, struct err_text *text)
 		return false;
 	err_set(text, ERR_VAULT_SHORT,
 		"stake of %s is not backed by the vault and can withdraw other "
-		"members' deposits; fund the vault, or activate protocol "
-		"version %u",
-		token_text(amount, unbacked), PROTOCOL_BACKED_STAKE);
+		"members' deposits; fund the vault, or upgrade the protocol "
+		"version",
+		token_text(amount, unbacked));
 	return true;
 }
 

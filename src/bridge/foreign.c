@@ -2,7 +2,6 @@
 
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/protocol.h"
 #include "bridge/gateway_head.h"
 #include "bridge/log_range.h"
 #include "bridge/mainchain.h"
@@ -140,9 +139,7 @@ void foreign_look(struct bridge_chain *c)
 	observation_store(&f->stored, c, STORED_FILE, f->nonce, f->epoch);
 	/* Do not wait for finality. If the block is reverted, the only cost is
 	 * that an unused nonce is cancelled. */
-	if (mainchain_protocol(c->main) >= PROTOCOL_FOREIGN_BATCHES &&
-	    !state->closing &&
-	    (f->used > state->next_nonce ||
-	     c->head.at.next_nonce > state->next_nonce))
+	if (!state->closing && (f->used > state->next_nonce ||
+				c->head.at.next_nonce > state->next_nonce))
 		reports_say(c, &taken);
 }

@@ -53,7 +53,7 @@ bool lost_deposits_problem(const struct bridge_chain *c, struct err_text *text)
 		c->lost_deposits.number,
 		mainchain_protocol(c->main) >= PROTOCOL_LOST_DEPOSITS
 			? "a quorum of validators has reported the loss"
-			: "the network activates protocol version 9");
+			: "the network upgrades its protocol version");
 	return true;
 }
 
@@ -145,7 +145,6 @@ void lost_deposits_look(struct bridge_chain *c)
 
 	if (l->shift != client_state(c)->deposit_shift)
 		read_again(c);
-	else if (l->found &&
-		 mainchain_protocol(c->main) >= PROTOCOL_LOST_DEPOSITS)
+	else if (l->found)
 		reports_say(c, &report);
 }

@@ -3,7 +3,6 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
-#include "base/protocol.h"
 #include "bridge/cancellations.h"
 #include "bridge/chain_tasks.h"
 #include "bridge/contract_calls.h"
@@ -242,8 +241,7 @@ static void judge(struct chain_task *t)
 		err_set(&t->problem, ERR_NOT_READY,
 			"not resent: the ledger records the batch as failed, "
 			"and it might succeed now; it is cancelled after its "
-			"deadline, or immediately from protocol version %u on",
-			PROTOCOL_LOST_FAILURES);
+			"deadline, or immediately after a protocol upgrade");
 		try_later(t);
 		return;
 	}

@@ -683,7 +683,8 @@ void reports_say(struct bridge_chain *c, const struct payload *p)
 	const struct payload_chain_report *r = &p->chain_report;
 	uint32_t seat = mainchain_seat(c->main);
 
-	if (seat == UINT32_MAX)
+	if (seat == UINT32_MAX ||
+	    payload_since(p) > mainchain_protocol(c->main))
 		return;
 	if (governance_chain_reported(client_governance(c), r->chain,
 				      (enum chain_seen)r->kind, r->number,
@@ -947,10 +948,9 @@ bool reports_problem(const struct bridge_chain *c, struct err_text *text)
 			err_set(text, ERR_CHAIN_CONTRACTS,
 				"the chain executed batch %" PRIu64
 				", although the ledger records otherwise: do "
-				"not approve proposal %u again; protocol "
-				"version %u corrects the record",
-				s->report.number, batch_of(s)->proposal,
-				PROTOCOL_LOST_FAILURES);
+				"not approve proposal %u again; a protocol "
+				"upgrade corrects the record",
+				s->report.number, batch_of(s)->proposal);
 			return true;
 		}
 		if (!s->complete && !is_settled(c, &s->report) &&

@@ -27,15 +27,10 @@ static size_t execute_size(const struct chain_task *t, uint64_t epoch)
 	return size;
 }
 
-/* The text is kept for the gateway epoch, so it must stay true after a protocol
- * upgrade. */
 static const char *outlook(const struct chain_task *t)
 {
 	if (t->lost)
 		return "";
-	if (mainchain_protocol(t->client->main) < PROTOCOL_CANCELLATION)
-		return "; before protocol version 4, it is cancelled only "
-		       "after its deadline";
 	return "; it is cancelled once validators with more than two thirds of "
 	       "the weight have signed the cancellation";
 }

@@ -1,7 +1,6 @@
 #include "bridge/vault_check.h"
 
 #include "base/log.h"
-#include "base/protocol.h"
 #include "bridge/counters.h"
 #include "bridge/lost_deposits.h"
 #include "bridge/mainchain.h"
@@ -107,8 +106,8 @@ bool vault_reconcile_action(char out[ADMIN_RECONCILE_BYTES],
 
 	/* Lost deposits and lost chain batches have remedies of their own. */
 	if (!v->known || v->equal || c->lost_deposits.found || c->lost ||
-	    c->undone || mainchain_protocol(c->main) < PROTOCOL_RECONCILE ||
-	    correction > RECONCILE_MAX || correction < -RECONCILE_MAX)
+	    c->undone || correction > RECONCILE_MAX ||
+	    correction < -RECONCILE_MAX)
 		return false;
 	size = (uint64_t)(correction < 0 ? -correction : correction);
 	snprintf(out, ADMIN_RECONCILE_BYTES,

@@ -322,13 +322,19 @@ static json_t *pending_value(const struct governance *g,
 	return list;
 }
 
+static bool has_probation(const struct rpc_call *call)
+{
+	return governance_protocol(
+		       call_governance(call),
+		       ledger_last_block(call_ledger(call))->height) >=
+	       PROTOCOL_ELECTORATES;
+}
+
 static bool is_on_probation(const struct rpc_call *call, uint32_t account)
 {
 	const struct governance *g = call_governance(call);
 
-	return governance_protocol(
-		       g, ledger_last_block(call_ledger(call))->height) >=
-		       PROTOCOL_ELECTORATES &&
+	return has_probation(call) &&
 	       governance_member_state(g, account) == MEMBER_ACTIVE &&
 	       member_is_new(g, account);
 }
@@ -341,8 +347,7 @@ static void put_key_wait(json_t *o, const struct rpc_call *call,
 	const struct register_act *a = latest_recovery(g, account);
 	const uint64_t end_ms = a ? roll_entry_ms(g, a->due_ms) : 0;
 
-	if (end_ms > last->time_ms &&
-	    governance_protocol(g, last->height) >= PROTOCOL_ELECTORATES)
+	if (end_ms > last->time_ms && has_probation(call))
 		json_put(o, "key_wait_end_ms", json_u64(end_ms));
 }
 

@@ -81,7 +81,7 @@ static const struct rpc_field VOTER_GET_RESULT[] = {
 	 "(transactions.md 4)"},
 	{"bytes_used", "decimal or absent", UNIT_SIZE,
 	 "Part of the byte budget that the account has used in this governance "
-	 "epoch, from protocol version 9 on"},
+	 "epoch"},
 	{"bytes_limit", "decimal or absent", UNIT_SIZE,
 	 "The byte budget: account.bytes_per_epoch, or at most 16 KiB for a "
 	 "token holder below proposal.min_stake who is not on the council"},

@@ -203,7 +203,7 @@ static const struct rpc_field EPOCH_EVENT[] = {
 static const struct rpc_field HALT_EVENT[] = {
 	{"", "event", UNIT_NONE, ""},
 	{"extended_ms", "decimal", UNIT_DURATION,
-	 "Time by which the deadlines moved; from protocol version 10, a "
+	 "Time by which the deadlines moved; a "
 	 "deadline with less than 10 s left moved by up to 5 s more"},
 	FIELDS_END};
 

@@ -114,7 +114,7 @@ static const struct rpc_param PROOF_PARAMS[] = {PARAM_PROOF, PARAMS_END};
 static const struct rpc_field REGISTRARS_GET_RESULT[] = {
 	{"members[]", "hash", UNIT_ACCOUNT,
 	 "Public keys of the registrars. A former key cannot approve acts; "
-	 "from protocol version 9 on, a seat follows the account's key "
+	 "a seat follows the account's key "
 	 "(members.md 6.5)"},
 	{"members_names[]", "string or null", UNIT_TEXT,
 	 "Member names of `members`, in the same order; null for an account "

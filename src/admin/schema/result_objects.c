@@ -489,8 +489,7 @@ static const struct rpc_field REGISTER_ACT[] = {
 	 "True if the exclusion reports a death or a resignation, so that the "
 	 "member can object to it"},
 	{"appeal_until_ms", "decimal or absent", UNIT_TIME,
-	 "End of the appeal period of an act that is done, from protocol "
-	 "version 9 on"},
+	 "End of the appeal period of an act that is done"},
 	{"author", "hash", UNIT_ACCOUNT,
 	 "Public key of the account that proposed the act"},
 	{"author_name", "string or null", UNIT_TEXT,

@@ -114,11 +114,12 @@ static enum err check_state(const struct power_work *w, uint64_t *power,
 		governance_find_holder(g, NULL, &r->entry.address);
 
 	if (r->entry.grant.site[0] &&
-	    mainchain_protocol(w->main) < PROTOCOL_SITE_GRANTS)
-		return err_set(text, ERR_MALFORMED,
-			       "a revocation or a grant with a site requires "
-			       "protocol version %u",
-			       PROTOCOL_SITE_GRANTS);
+	    mainchain_protocol(w->main) < PROTOCOL_SITE_GRANTS) {
+		err_set(text, ERR_MALFORMED,
+			"a revocation or a grant with a site requires a newer "
+			"protocol version");
+		return err_advise(text, ERR_MALFORMED, HINT_ACTIVATE_VERSION);
+	}
 	if (r->entry.grant.kind != GRANT_LINK && has_grant(holder, &r->entry))
 		return ERR_ALREADY_KNOWN;
 	if (has_grant(holder, &r->entry)) {

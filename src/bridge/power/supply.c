@@ -81,8 +81,7 @@ static enum err take_exact(const struct power_work *w,
 	if (point->scale > 0 && !reads_supply(w))
 		return err_set(text, ERR_CHAIN_ANSWER,
 			       "its supply exceeds 2^56 units of power; "
-			       "upgrade to protocol version %u",
-			       PROTOCOL_READ_SUPPLY);
+			       "upgrade the protocol version");
 	if (point->base == 0)
 		return err_set(
 			text, ERR_CHAIN_ANSWER,

@@ -231,9 +231,7 @@ const struct cli_command COMMAND_CHAIN_HANDOVER = {
 		"\"chain oppose\". Then run the command with --from. The "
 		"successor gets the treasury and the vault, and this network "
 		"loses them. Given a genesis file, the command compares its "
-		"stake with the vault. The successor needs protocol version 9 "
-		"or "
-		"later.",
+		"stake with the vault.",
 	.options = CHAIN_HANDOVER_OPTIONS,
 	.output = GATEWAY_OUTPUT,
 	.run = cmd_CHAIN_HANDOVER,

@@ -2,7 +2,6 @@
 #include "cli/signing/sign.h"
 
 #include "base/hex.h"
-#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -185,13 +184,6 @@ static enum err check_deposit(struct cli *cli, struct deposit *d,
 		return check_contracts(cli, d, chain, text);
 	if (reason[0])
 		return err_set(text, ERR_WRONG_STATE, "%s", reason);
-	if (json_get_number(chain, "unbacked") &&
-	    rules_protocol(cli) < PROTOCOL_BACKED_STAKE)
-		return err_set(
-			text, ERR_WRONG_STATE,
-			"%s of stake are unbacked and could withdraw this "
-			"deposit; back them with \"stake deposit none\"",
-			show_tokens(json_get_text(chain, "unbacked")));
 	return check_contracts(cli, d, chain, text);
 }
 
@@ -266,13 +258,11 @@ static void warn_of_new_account(struct cli *cli, struct deposit *d)
 	json_decref(voter);
 }
 
-/* Backing that may be lost needs confirmation on a real chain. Earlier protocol
- * versions are exempt, because their nodes may not report unbacked stake. */
-static bool risks_real_backing(struct cli *cli, const struct deposit *d)
+/* Backing that may be lost needs confirmation on a real chain. */
+static bool risks_real_backing(const struct deposit *d)
 {
 	return d->is_backing &&
-	       !onboarding_is_test_chain(chain_client_id(d->client)) &&
-	       rules_protocol(cli) >= PROTOCOL_BACKED_STAKE;
+	       !onboarding_is_test_chain(chain_client_id(d->client));
 }
 
 /* Otherwise only a user at a terminal must confirm, so that scripts keep
@@ -290,7 +280,7 @@ static int confirm_warning(struct cli *cli, const struct deposit *d)
 		cli_note(cli, "note: %s", json_string_value(consequence));
 	if (d->warning[0]) {
 		cli_note(cli, "warning: %s", d->warning);
-		must_confirm = is_interactive || risks_real_backing(cli, d);
+		must_confirm = is_interactive || risks_real_backing(d);
 	} else {
 		must_confirm =
 			is_interactive && json_array_size(d->consequences) &&

@@ -94,8 +94,8 @@ const struct cli_command COMMAND_KEY_LINK = {
 	.doc = "Link a main-chain address to an account",
 	.details =
 		"Sends a transaction that both the account's key NAME and the "
-		"EVM key sign. With --recovery, which needs protocol version "
-		"9, the holder of the EVM key can take over the account with "
+		"EVM key sign. With --recovery, the holder of the EVM key can "
+		"take over the account with "
 		"\"key recover\" unless the account's key objects in time. A "
 		"link without the option turns recovery off.",
 	.options = LINK_OPTIONS,

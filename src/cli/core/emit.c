@@ -347,7 +347,8 @@ static void tell_people(const struct cli *cli, const struct admin_error *error)
 	if ((advice || is_of_programs(cli, error->code)) &&
 	    context != message) {
 		message = context;
-		hint = advice ? advice : error_info(ERR_USAGE)->hint;
+		if (strcmp(hint, error_info(error->code)->hint) == 0)
+			hint = advice ? advice : error_info(ERR_USAGE)->hint;
 	}
 	cli_note(cli, "%s", message);
 	if (error->retry_after_ms)

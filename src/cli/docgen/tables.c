@@ -329,7 +329,7 @@ static const struct doc_setting THROUGHPUT[] = {
 	 NULL},
 	{"closing_ballots",
 	 "Limit for the ballots of ended votes that the node repacks and "
-	 "indexes within one block. From protocol version 10 on, votes beyond "
+	 "indexes within one block. Votes beyond "
 	 "it are stored in the background. Results do not depend on it",
 	 NULL},
 	{NULL, NULL, NULL}};

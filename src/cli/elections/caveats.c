@@ -198,8 +198,7 @@ void caveat_warn_of_rules(struct cli *cli, const struct election_definition *d)
 			 "warning: an act needs %u winners, so a list of %s "
 			 "cannot take office; %s",
 			 d->threshold, show_some(d->option_count, "candidate"),
-			 !cli_signs_offline(cli) &&
-					 rules_protocol(cli) >= PROTOCOL_OFFICES
+			 !cli_signs_offline(cli)
 				 ? "more members must run `office stand` "
 				   "before voting opens"
 				 : "add candidates or lower --threshold");

@@ -506,7 +506,7 @@ const struct cli_command COMMAND_ELECTION_CREATE = {
 	.arguments = "",
 	.doc = "Submit an election with several options",
 	.details =
-		"An election is a proposal, and needs protocol version 9. A "
+		"An election is a proposal. A "
 		"CSV file has the column label, and optionally description, "
 		"cost, payee, account and action. Settings on the command line "
 		"override those of a JSON file, and options are appended.",

@@ -111,13 +111,8 @@ enum err policy_race_check(struct cli *cli, uint64_t chain,
 	if (cli->yes || cli->offline)
 		return ERR_OK;
 	for (size_t i = 0; !rival && i < sizeof(STATES) / sizeof(STATES[0]);
-	     i++) {
-		/* An earlier release refuses the name of a later state. */
-		if (strcmp(STATES[i], "decrypting") != 0 ||
-		    rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES)
-			rival = find_rival(cli, &complete, STATES[i], chain,
-					   gateway);
-	}
+	     i++)
+		rival = find_rival(cli, &complete, STATES[i], chain, gateway);
 	if (!rival && !complete)
 		cli_note(cli, "warning: cannot list all unfinished proposals; "
 			      "make sure that no other proposal changes the "

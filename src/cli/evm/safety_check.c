@@ -329,10 +329,8 @@ static enum err check_age(struct check *c)
 			c->findings, "old treasury",
 			"it cannot pay a token whose transfer returns false, "
 			"and it would pay the zero address or a token's own "
-			"contract; only the network refuses such payments, "
-			"from "
-			"protocol version %u",
-			PROTOCOL_USABLE_RECIPIENTS);
+			"contract; only the network refuses such payments, and "
+			"only under a recent protocol version");
 	if (treasury == CODE_WITHOUT_CALLS)
 		add_finding_warning(
 			c->findings, "old treasury",
@@ -367,8 +365,8 @@ static void check_backing(struct check *c)
 		add_finding(c->findings, "backing", false,
 			    "%s of stake are unbacked and can withdraw other "
 			    "members' deposits; back them with \"stake deposit "
-			    "none TOKENS\", or activate protocol version %u",
-			    show_tokens(unbacked), PROTOCOL_BACKED_STAKE);
+			    "none TOKENS\", or upgrade the protocol version",
+			    show_tokens(unbacked));
 }
 
 static enum err check_stake(struct check *c)

@@ -4,7 +4,6 @@
 #include "admin/json/hidden_json.h"
 #include "admin/proven/recount.h"
 #include "base/clock.h"
-#include "base/protocol.h"
 #include "base/text.h"
 #include "base/u128.h"
 #include "cli/core/amounts.h"
@@ -524,11 +523,8 @@ static const char *overdue_outlook(struct cli *cli)
 	if (cli_power_token(cli))
 		return "the validators must first confirm that they can read "
 		       "the token; if they cannot, voting reopens shortly";
-	return rules_protocol(cli) >= PROTOCOL_HALT_EXTENSION
-		       ? "if the network is halted, the vote is extended when "
-			 "it resumes, but only after a long halt"
-		       : "if the network is halted, the vote closes when it "
-			 "resumes";
+	return "if the network is halted, the vote is extended when it "
+	       "resumes, but only after a long halt";
 }
 
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent)

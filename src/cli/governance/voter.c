@@ -2,9 +2,7 @@
 #include "cli/core/cli.h"
 
 #include "base/arena.h"
-#include "base/protocol.h"
 #include "cli/core/amounts.h"
-#include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
@@ -169,7 +167,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 			show_holdings(v);
 		show_right(v);
 	}
-	voter_show_exclusion(cli, json_get_text(v, "state"));
+	voter_show_exclusion(json_get_text(v, "state"));
 	if (!cli_power_token(cli))
 		printf("voted on    %" PRIu64 " of %s\n",
 		       json_get_number(part, "voted"),
@@ -252,7 +250,7 @@ const struct cli_command COMMAND_VOTER_SHOW = {
 	.arguments_max = 1,
 	.arguments = "KEY|PUBKEY",
 	.doc = "Show an account's stake, nonce and recent activity",
-	.details = "From protocol version 9, also shows the account's byte "
+	.details = "Also shows the account's byte "
 		   "budget. The budget never prevents an objection, an "
 		   "appeal, a first ballot, or a changed ballot without "
 		   "--reason.",
@@ -338,13 +336,12 @@ static int take_params(struct cli *cli, json_t **params)
 	return 0;
 }
 
-/* Earlier nodes refuse the further parameters. */
 static int take_voter_params(struct cli *cli, json_t **params)
 {
 	struct public_key key, account;
 	const int failed = take_params(cli, params);
 
-	if (failed || rules_protocol(cli) < PROTOCOL_LIST_VOTES)
+	if (failed)
 		return failed;
 	if (cli->format == FORMAT_TABLE)
 		json_put(*params, "eligibility", json_true());

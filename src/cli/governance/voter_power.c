@@ -2,7 +2,6 @@
 
 #include "cli/core/amounts.h"
 #include "base/clock.h"
-#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/governance/tally.h"
@@ -325,10 +324,9 @@ static void show_matured(const json_t *v)
 	}
 }
 
-void voter_show_exclusion(struct cli *cli, const char *why)
+void voter_show_exclusion(const char *why)
 {
-	if (strcmp(why, "excluded") == 0 &&
-	    rules_protocol(cli) >= PROTOCOL_ELECTORATES)
+	if (strcmp(why, "excluded") == 0)
 		puts("            a recent exclusion does not count in votes "
 		     "on the register, nor in protected votes on authority; "
 		     "see voter agenda");
@@ -413,5 +411,5 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	representation_show_ended(cli, v, 12);
 	show_obstacle(json_object_get(v, "obstacle"), heads);
 	voter_show_exclusion(
-		cli, json_get_text(json_object_get(v, "obstacle"), "why"));
+		json_get_text(json_object_get(v, "obstacle"), "why"));
 }

@@ -210,10 +210,6 @@ static void add_variable(struct buffer *out, const struct person *p, char name)
 		buffer_print(out, "%02x%08" PRIx32, (unsigned)RECORD_PROPOSAL,
 			     plan->proposal);
 		break;
-	case 'E':
-		if (plan->protocol >= PROTOCOL_LIST_VOTES)
-			buffer_add_text(out, ",\"eligibility\":true");
-		break;
 	default:
 		assert(name == 'V');
 		buffer_add_text(out, files->version);

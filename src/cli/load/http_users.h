@@ -23,7 +23,6 @@ struct http_users_plan {
 	uint32_t arrivals;     /* the first users; 0 selects the stress test */
 	uint32_t first, users; /* the range of users who visit `url` */
 	uint32_t proposal;
-	uint64_t protocol;
 	const struct bulk *ballots;    /* one per voter */
 	const struct public_key *keys; /* one per user */
 	/* On a private site: returns a new copy of a user's key; else NULL. */

@@ -13,9 +13,11 @@
 #define SUBMIT	 "tx.submit", "{'tx':'$B','timeout_ms':20000}"
 #define RECEIPT	 "receipt.get", "{'tx':'$T','when':true}"
 #define STANDING                                                               \
-	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true$E}"
+	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true,'"      \
+			"eligibility':true}"
 #define AGENDA                                                                 \
-	"voter.agenda", "{'account':'$A','tallies':true,'indirect':true$E,'"   \
+	"voter.agenda", "{'account':'$A','tallies':true,'indirect':true,'"     \
+			"eligibility':true,'"                                  \
 			"limit':200}"
 
 #define CALL_OF(method, params) "{'method':'" method "','params':" params "}"

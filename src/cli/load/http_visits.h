@@ -27,8 +27,7 @@ enum visit_flag {
  * Both can contain these variables:
  *
  *   $A  account       $P  proposal   $K  key of the proposal's state record
- *   $B  signed ballot $T  its id     $V  see struct app_files
- *   $E  the parameter "eligibility", if the protocol version has it */
+ *   $B  signed ballot $T  its id     $V  see struct app_files */
 struct visit_step {
 	unsigned flags;
 	const char *path; /* NULL ends an act */

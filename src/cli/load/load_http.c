@@ -310,8 +310,6 @@ enum err load_http_run(json_t **figures, const struct lab *lab,
 	if (plan.arrivals > 0 || sites.count > HTTP_GROUPS_MAX)
 		sites.count = plan.arrivals > 0 ? 1 : HTTP_GROUPS_MAX;
 	plan.visit = plan.arrivals > 0 ? &VISIT_CURRENT : &VISIT_STRESS;
-	plan.protocol =
-		json_get_number(json_object_get(before, "protocol"), "version");
 	plan.cpu_us = sites_cpu_us;
 	plan.context = &sites;
 	*figures = NULL;

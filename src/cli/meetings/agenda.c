@@ -279,7 +279,7 @@ const struct cli_command COMMAND_MEETING_CALL = {
 		   "command first prints each item's expected quorum, and the "
 		   "members who cannot vote on it; add --dry-run to see only "
 		   "that. Needs "
-		   "protocol version 11 and one vote per member.",
+		   "one vote per member.",
 	.options = CALL_OPTIONS,
 	.output = TX_OUTPUT,
 	.run = cmd_MEETING_CALL,
@@ -401,7 +401,7 @@ const struct cli_command COMMAND_MEETING_AMEND = {
 	.doc = "Replace the text of an unopened resolution as the chair",
 	.details = "The new text is a new item with the same type and privacy, "
 		   "and the minutes keep both texts. If it passes, it waits "
-		   "three days for an appeal. Needs protocol version 12 and "
+		   "three days for an appeal. Needs "
 		   "member protection.",
 	.options = AMEND_OPTIONS,
 	.output = TX_OUTPUT,

@@ -192,7 +192,7 @@ STEP_COMMAND(MEETING_WITHDRAW, 2, .words = "meeting withdraw",
 	     .details =
 		     "The minutes keep its text. An election of an office, or "
 		     "an item with actions other than text, cannot be "
-		     "withdrawn. Needs protocol version 12.");
+		     "withdrawn.");
 
 STEP_COMMAND(
 	MEETING_DEMAND, 1, .words = "meeting demand", .arguments = "MEETING",

@@ -1,6 +1,5 @@
 #include "cli/members/explain.h"
 
-#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
@@ -70,7 +69,6 @@ static bool is_superseded(struct cli *cli, const json_t *act)
 static void explain_stopped(struct cli *cli, FILE *out, const char *indent,
 			    const json_t *act)
 {
-	const uint64_t protocol = rules_protocol(cli);
 	uint64_t window_ms;
 
 	if (json_get_flag(act, "wallet")) {
@@ -80,13 +78,7 @@ static void explain_stopped(struct cli *cli, FILE *out, const char *indent,
 			indent);
 		return;
 	}
-	if (protocol > 0 && protocol < PROTOCOL_KEY_RECOVERY &&
-	    has(act, "state", "objected"))
-		fprintf(out,
-			"%san objection is final; if a thief objected, exclude "
-			"the account and invite the member again\n",
-			indent);
-	if (protocol < PROTOCOL_KEY_RECOVERY || is_superseded(cli, act) ||
+	if (is_superseded(cli, act) ||
 	    !rules_param(cli, "register.appeal_ms", &window_ms))
 		return;
 	fprintf(out,
@@ -180,26 +172,6 @@ static bool lists_former_key(struct cli *cli, const json_t *body,
 	return is_listed;
 }
 
-static void warn_registrar(struct cli *cli, const char *who)
-{
-	const uint64_t protocol = rules_protocol(cli);
-
-	if (protocol >= PROTOCOL_SEATS_FOLLOW)
-		cli_note(cli,
-			 "%s is a registrar; unless the guardians approve, the "
-			 "seat follows the new key only after the appeal "
-			 "period",
-			 who);
-	else if (protocol > 0)
-		cli_note(cli,
-			 "warning: %s is a registrar, and under protocol "
-			 "version %" PRIu64
-			 " the seat does not follow a new key; only a "
-			 "constitutional proposal restores it, so check that "
-			 "enough registrars remain (members show)",
-			 who, protocol);
-}
-
 /* A recovery keeps the guardians only if the guardians who were in charge when
  * it was proposed are still the list that the member named last. */
 static void warn_guardians(struct cli *cli, const json_t *member)
@@ -272,11 +244,8 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 		cli_note(cli,
 			 "warning: %s is on the council, and that seat does "
 			 "not follow a new key; a proposal must name the new "
-			 "key%s",
-			 show_account(cli, key),
-			 rules_protocol(cli) >= PROTOCOL_TRUSTED_RECOVERY
-				 ? ", unless the guardians recover it"
-				 : "");
+			 "key, unless the guardians recover it",
+			 show_account(cli, key));
 	else if (lists_former_key(cli, council, member))
 		cli_note(cli,
 			 "warning: the council seat of %s has a former key and "
@@ -288,9 +257,12 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 	else
 		explain_recovery_waits(cli);
 	if (!is_own && json_get_flag(member, "registrar"))
-		warn_registrar(cli, show_account(cli, key));
-	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&
-	    rules_protocol(cli) >= PROTOCOL_KEY_RECOVERY)
+		cli_note(cli,
+			 "%s is a registrar; unless the guardians approve, the "
+			 "seat follows the new key only after the appeal "
+			 "period",
+			 show_account(cli, key));
+	if (!is_own && json_get_number(member, "guardians_threshold") > 0)
 		warn_guardians(cli, member);
 }
 
@@ -411,20 +383,15 @@ static json_t *lookup_unproven(struct cli *cli, const char *method,
 }
 
 /* The subjects of the votes in which probation applies. */
-static const char *roll_subjects(struct cli *cli, bool is_protected)
+static const char *roll_subjects(bool is_protected)
 {
-	if (!is_protected)
-		return "the register and appeals";
-	return rules_protocol(cli) >= PROTOCOL_LIST_VOTES
+	return is_protected
 		       ? "registrars, dismissals, payments, rules and appeals"
-		       : "offices, payments, rules and appeals";
+		       : "the register and appeals";
 }
 
 void explain_recovery_waits(struct cli *cli)
 {
-	if (rules_protocol(cli) < PROTOCOL_ELECTORATES)
-		return;
-
 	json_auto_t *rules = rules_lookup(cli, "params.list", NULL);
 	const bool is_protected =
 		rules_listed_param(rules, "members.protection");
@@ -433,7 +400,7 @@ void explain_recovery_waits(struct cli *cli)
 
 	if (!rules)
 		return;
-	if (is_protected && rules_protocol(cli) >= PROTOCOL_PENDING_KEYS)
+	if (is_protected)
 		cli_note(cli,
 			 "once approved, the new key can read, and vote on "
 			 "resolutions and named offices");
@@ -445,7 +412,7 @@ void explain_recovery_waits(struct cli *cli)
 			 "after a recovery by the registrars, it needs another "
 			 "%s for votes on %s",
 			 show_duration(probation_ms),
-			 roll_subjects(cli, is_protected));
+			 roll_subjects(is_protected));
 }
 
 void explain_recovered_proxy(struct cli *cli)
@@ -474,8 +441,7 @@ void explain_recovered_proxy(struct cli *cli)
 		 "that open before %s",
 		 key_ms > joined_ms ? "your key was recovered recently"
 				    : "you joined recently",
-		 roll_subjects(cli,
-			       rules_listed_param(rules, "members.protection")),
+		 roll_subjects(rules_listed_param(rules, "members.protection")),
 		 show_time(key_ms > joined_ms ? key_ms : joined_ms));
 }
 
@@ -506,8 +472,7 @@ void explain_inviter_leaves(struct cli *cli)
 	size_t count = 0;
 
 	if (!signer || cli_signs_offline(cli) ||
-	    cli_find_key(&key, cli->keys, signer, NULL) ||
-	    rules_protocol(cli) < PROTOCOL_ROLES_END)
+	    cli_find_key(&key, cli->keys, signer, NULL))
 		return;
 
 	json_auto_t *rows = rules_lookup_rows(
@@ -520,9 +485,7 @@ void explain_inviter_leaves(struct cli *cli)
 						  json_array_get(rows, i)),
 				      &inviter) &&
 			 public_key_equal(&inviter, &key);
-	if (count == 0)
-		return;
-	if (rules_protocol(cli) >= PROTOCOL_LISTED_INVITATIONS &&
+	if (count == 0 ||
 	    !rules_param(cli, "members.protection", &is_protected))
 		return;
 	cli_note(cli, "warning: leaving %s %s that you issued%s",
@@ -547,7 +510,6 @@ void explain_probation(struct cli *cli, const char *account)
 	json_auto_t *rules = lookup_unproven(cli, "params.list", json_object());
 
 	printf("probation  until %s for votes on %s%s\n", show_time(end_ms),
-	       roll_subjects(cli,
-			     rules_listed_param(rules, "members.protection")),
+	       roll_subjects(rules_listed_param(rules, "members.protection")),
 	       cli->remote ? " (reported by the node, without a proof)" : "");
 }

@@ -5,7 +5,6 @@
  * the invitations that the register does not have yet. */
 #include "cli/members/register.h"
 
-#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -348,8 +347,7 @@ static void show_first_votes(struct cli *cli)
 {
 	uint64_t may_vote = 0;
 
-	if (rules_protocol(cli) >= PROTOCOL_ELECTORATES &&
-	    !rules_param(cli, "invitation.may_vote", &may_vote))
+	if (!rules_param(cli, "invitation.may_vote", &may_vote))
 		return;
 	puts(may_vote && cli_counts_heads(cli)
 		     ? "an invitation counts in ordinary votes that open after "
@@ -362,8 +360,7 @@ static const char *renewal_advice(struct cli *cli)
 {
 	uint64_t is_protected = 0;
 
-	if (rules_protocol(cli) >= PROTOCOL_NEW_LINKS &&
-	    rules_param(cli, "members.protection", &is_protected) &&
+	if (rules_param(cli, "members.protection", &is_protected) &&
 	    is_protected)
 		return "renew an expired link with members link; to invite "
 		       "somebody again after a withdrawal, delete the row from "

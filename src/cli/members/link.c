@@ -147,8 +147,8 @@ const struct cli_command COMMAND_MEMBERS_LINK = {
 		"new links are secret, are printed once, and void the earlier "
 		"links. A member who accepts one can immediately vote on "
 		"resolutions and named offices, also in open votes, and on "
-		"everything else after register.probation_ms. Needs protocol "
-		"version 12 and members.protection. For a member who has lost "
+		"everything else after register.probation_ms. Needs "
+		"members.protection. For a member who has lost "
 		"the key, use \"members recover\".",
 	.options = MEMBERS_LINK_OPTIONS,
 	.output = TX_OUTPUT,

@@ -138,7 +138,7 @@ const struct cli_command COMMAND_MEMBERS_GUARDIANS = {
 	.arguments = "[MEMBER…]",
 	.doc = "Choose who can replace your key if you lose it",
 	.details = "Give up to 8 guardians. They replace any guardians that "
-		   "you chose before. From protocol version 9, the previous "
+		   "you chose before. The previous "
 		   "guardians stay in charge for register.replace_delay_ms, so "
 		   "that a thief cannot shut them out.",
 	.options = MEMBERS_GUARDIANS_OPTIONS,
@@ -163,7 +163,7 @@ const struct cli_command COMMAND_MEMBERS_LEAVE = {
 	.details =
 		"Takes effect immediately, without approvals. You can still "
 		"vote in votes that are already open, but not in later votes. "
-		"From protocol version 10, your seats and candidacies end, "
+		"Your seats and candidacies end, "
 		"and the unused links that you issued stop working. "
 		"To undo it, appeal against the act with \"members appeal\". "
 		"Your name stays until you run \"members name --remove\". On a "
@@ -350,7 +350,7 @@ const struct cli_command COMMAND_MEMBERS_OBJECT = {
 	.details = "Stops a pending act of the membership register that would "
 		   "replace your key, that reports your death or resignation, "
 		   "or that you created. ACT is a number "
-		   "from \"members acts\". From protocol version 9, guardians "
+		   "from \"members acts\". Guardians "
 		   "or registrars can repeat the replacement. It is then "
 		   "contested: you cannot object to it, but \"members appeal\" "
 		   "suspends it until the members have voted.",
@@ -428,7 +428,7 @@ const struct cli_command COMMAND_MEMBERS_APPEAL = {
 	.doc = "Put a register act to a vote",
 	.details =
 		"Submits a standard proposal. If the proposal passes, the "
-		"act is overturned. From protocol version 9, recent "
+		"act is overturned. Recent "
 		"admissions, exclusions and key recoveries do not count in "
 		"this vote (register.probation_ms). With members.protection, "
 		"the ACT \"all\" starts a general appeal against every act of "

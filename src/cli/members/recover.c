@@ -233,7 +233,7 @@ const struct cli_command COMMAND_MEMBERS_RECOVER = {
 		"out "
 		"the code before you approve. The current key can object "
 		"during "
-		"the delay. From protocol version 9, guardians or registrars "
+		"the delay. Guardians or registrars "
 		"can then insist: they approve the same request again within "
 		"register.appeal_ms, even if a thief has changed the key. That "
 		"act is contested: it waits for register.contested_delay_ms, "

@@ -1,7 +1,6 @@
 #include "cli/members/register.h"
 
 #include "base/arena.h"
-#include "base/protocol.h"
 #include "cli/core/names.h"
 #include "cli/core/render.h"
 #include "cli/members/explain.h"
@@ -34,11 +33,6 @@ int register_network(struct cli *cli, struct hash *genesis)
 		failed = cli_fail_code(
 			cli, ERR_RPC_PARSE,
 			"the node's response has no genesis hash");
-	else if (json_get_number(network, "protocol") < PROTOCOL_MEMBERS)
-		failed = cli_fail_code(
-			cli, ERR_MALFORMED,
-			"the membership register needs protocol version 6, and "
-			"this network has not upgraded to it");
 	else
 		failed = attestation_refuse(cli,
 					    "there is no membership register");

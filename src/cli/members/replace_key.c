@@ -17,12 +17,12 @@ static int check_protocol(struct cli *cli)
 	if (failed)
 		return failed;
 	if (json_get_number(network, "protocol") < PROTOCOL_KEY_RECOVERY)
-		failed = cli_fail_with(
-			cli, ERR_UNAUTHORISED,
-			"replacing your own key needs protocol version 9, and "
-			"this network has not upgraded to it",
-			"`bcai-gov members recover` requests a new key from "
-			"your guardians or the registrars");
+		failed =
+			cli_fail_with(cli, ERR_UNAUTHORISED,
+				      "replacing your own key requires a newer "
+				      "protocol version; until then, `bcai-gov "
+				      "members recover` requests a new key",
+				      HINT_ACTIVATE_VERSION);
 	json_decref(network);
 	return failed;
 }
@@ -128,7 +128,7 @@ const struct cli_command COMMAND_MEMBERS_REPLACE_KEY = {
 	.group = CLI_GROUP_MEMBERS,
 	.arguments = "",
 	.doc = "Replace your own key with a new key",
-	.details = "Needs protocol version 9. The replacement takes effect "
+	.details = "The replacement takes effect "
 		   "immediately, without approvals. The account keeps its "
 		   "name, stake, ballots, delegations, guardians, voting "
 		   "rights and a registrar's seat, but not a seat on the "

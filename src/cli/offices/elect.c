@@ -130,6 +130,11 @@ static enum err pack(struct payload_submit *s, struct action *election,
 	return election_pack(election, arena, d, text);
 }
 
+static bool meetings_elect_any_time(struct cli *cli)
+{
+	return rules_protocol(cli) >= PROTOCOL_MEETING_ELECTIONS;
+}
+
 int office_plan_election(struct cli *cli, struct payload_submit *s,
 			 struct action *election, struct arena *arena,
 			 const struct election_request *request)
@@ -145,12 +150,13 @@ int office_plan_election(struct cli *cli, struct payload_submit *s,
 	if (failed)
 		return failed;
 
-	const bool is_any_time =
-		rules_protocol(cli) >= PROTOCOL_MEETING_ELECTIONS;
+	const bool is_any_time = meetings_elect_any_time(cli);
 
 	if (!is_any_time && request->seats == SEATS_ALL)
-		return cli_fail_code(cli, ERR_USAGE,
-				     "--seats all needs protocol version 12");
+		return cli_fail_with(
+			cli, ERR_USAGE,
+			"--seats all requires a newer protocol version",
+			HINT_ACTIVATE_VERSION);
 
 	enum err err =
 		define(&d, office, now_ms, is_any_time ? request : NULL, &text);
@@ -171,7 +177,7 @@ static bool is_announced(struct cli *cli, const json_t *office)
 				       cli_params_number("proposal", number));
 
 	return json_get_number(pending, "meeting") > 0 &&
-	       rules_protocol(cli) >= PROTOCOL_MEETING_ELECTIONS;
+	       meetings_elect_any_time(cli);
 }
 
 static int call(struct cli *cli, const json_t *office, uint64_t now_ms)
@@ -242,7 +248,7 @@ const struct cli_command COMMAND_OFFICE_ELECT = {
 		"election that has not opened. The dates stay if a named "
 		"office's election ends within 30 days of its call or before "
 		"its winners can take over, or if a more private call chooses "
-		"no dates. Needs protocol version 10.",
+		"no dates.",
 	.options = OPTIONS,
 	.output = PROPOSED_OUTPUT,
 	.run = cmd_OFFICE_ELECT,

@@ -260,17 +260,15 @@ static void check_supply(const struct diagnosis *d)
 				    d->scale);
 	else if (d->scale > 0)
 		add_finding(d->findings, "supply", false,
-			    "it exceeds 2^56 units of voting power; upgrade to "
-			    "protocol version %u",
-			    PROTOCOL_READ_SUPPLY);
+			    "it exceeds 2^56 units of voting power; upgrade "
+			    "the protocol version");
 	else if (!is_read && d->token->source == TOKEN_SOURCE_COMPOUND &&
 		 rules_param(d->cli, "power.supply", &base) && d->base > base)
 		add_finding(d->findings, "supply", false,
 			    "the supply has grown to %s, so some holders may "
-			    "be unable to vote; upgrade to protocol version "
-			    "%u, or propose power.supply=%" PRIu64,
-			    power_text(supply, d->token, d->base),
-			    PROTOCOL_READ_SUPPLY, d->base);
+			    "be unable to vote; upgrade the protocol version, "
+			    "or propose power.supply=%" PRIu64,
+			    power_text(supply, d->token, d->base), d->base);
 }
 
 void diagnosis_add(json_t *findings, struct cli *cli,

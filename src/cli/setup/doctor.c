@@ -330,7 +330,7 @@ static void check_grant_sites(json_t *list, const char *printed)
 		add_finding_warning(
 			list, "phishing",
 			"another site can obtain a holder's vote without a "
-			"warning from the wallet; from protocol version 11, "
+			"warning from the wallet; "
 			"set grant_sites to your host names, without plain");
 }
 
@@ -525,9 +525,8 @@ static void check_unclean_exit(const struct cli *cli, json_t *list,
 	struct stat st;
 	long pid;
 
-	if (error->code == ERR_UNREACHABLE &&
-	    stat(cli->socket, &st) == 0 && S_ISSOCK(st.st_mode) &&
-	    !data_lock_is_held(cli->data_dir, &pid) &&
+	if (error->code == ERR_UNREACHABLE && stat(cli->socket, &st) == 0 &&
+	    S_ISSOCK(st.st_mode) && !data_lock_is_held(cli->data_dir, &pid) &&
 	    !last_word_read(&word, cli->data_dir))
 		add_finding_warning(
 			list, "stopped",

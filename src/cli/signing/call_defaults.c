@@ -222,15 +222,15 @@ static void fill_returns(const struct trial *t,
 	} else if (!t->simulation) {
 		cli_note(t->cli,
 			 "action %u would count as executed even if it returns "
-			 "false; add returns=true if the network has protocol "
-			 "version %u and gateway version 3",
-			 t->number, PROTOCOL_TRUE_RESULTS);
+			 "false; add returns=true if the network has the "
+			 "newest protocol version and gateway",
+			 t->number);
 	} else if (!json_get_flag(t->simulation, "checks_results")) {
 		cli_note(t->cli,
 			 "action %u would count as executed even if it returns "
-			 "false; checking the result needs protocol version %u "
-			 "and gateway version 3 (see \"chain upgrade\")",
-			 t->number, PROTOCOL_TRUE_RESULTS);
+			 "false; checking the result needs a newer protocol "
+			 "version or gateway (see \"chain upgrade\")",
+			 t->number);
 	} else {
 		t->call->require_true = true;
 		cli_note(t->cli, "action %u: returns=true, because %s",

@@ -132,10 +132,7 @@ int privacy_complete(struct cli *cli, struct payload_submit *s, bool is_chosen)
 				!privacy_is_always_permitted(&s->actions);
 	int failed = CLI_EXIT_OK;
 
-	/* The protocol version is not proven, so it must not decide whether an
-	 * election is secret. */
-	if (is_default && !cli_signs_offline(cli) &&
-	    (is_personal || rules_protocol(cli) >= PROTOCOL_HIDDEN_VOTES))
+	if (is_default && !cli_signs_offline(cli))
 		failed = find_default(cli, s, is_election ? &d : NULL);
 	else if (is_default && is_personal)
 		cli_note(cli,

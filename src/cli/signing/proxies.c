@@ -1,6 +1,5 @@
 #include "cli/signing/proxies.h"
 
-#include "base/protocol.h"
 #include "governance/actions/descriptor.h"
 
 static bool is_unbound(const struct action *a)
@@ -31,8 +30,8 @@ static void bind_all(const struct cli *cli, struct action *list, uint32_t count,
 				cli,
 				"action %u calls a proxy, whose implementation "
 				"could change undetected; binding a call to an "
-				"implementation needs protocol version %u",
-				i + 1, PROTOCOL_PROXY_BINDING);
+				"implementation needs a newer protocol version",
+				i + 1);
 	}
 }
 

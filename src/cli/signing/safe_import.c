@@ -3,7 +3,6 @@
 #include "admin/json/json.h"
 #include "base/files.h"
 #include "base/text.h"
-#include "cli/core/network_rules.h"
 #include "cli/signing/payment_list.h"
 #include "cli/signing/safe_batch.h"
 
@@ -28,9 +27,7 @@ static enum err check_treasury(struct cli *cli, const struct safe_batch *batch,
 {
 	struct admin_error error;
 	json_t *chains = NULL;
-	json_t *params = rules_protocol(cli) >= PROTOCOL_TREASURY_CALLS
-				 ? json_pack("{sb}", "treasury", 1)
-				 : NULL;
+	json_t *params = json_pack("{sb}", "treasury", 1);
 	enum err e = cli_ask(cli, "chain.status", params, &chains, &error);
 
 	if (e)

@@ -15,8 +15,9 @@
 #define BLOCKS_PER_HEARTBEAT 2u
 
 struct versions {
-	uint64_t in_force;  /* 0: the node does not report it */
+	uint64_t in_force;
 	uint64_t supported; /* the highest version of the node's release */
+	bool is_final;	    /* a scheduled version can only be raised */
 	bool is_scheduled;  /* an upgrade is waiting to activate */
 };
 
@@ -29,13 +30,12 @@ static bool is_cancellation(const struct action_upgrade *u)
 static int check_cancellation(struct cli *cli, struct action_upgrade *u,
 			      const struct versions *v)
 {
-	if (v->in_force < PROTOCOL_UPGRADE_CORRECTION)
-		return cli_fail_with(
-			cli, ERR_UPGRADE,
-			"cancelling an upgrade requires protocol version 9, "
-			"which this network does not run yet",
-			"before version 9, a scheduled version can only be "
-			"raised; see UPGRADING.md");
+	if (v->is_final)
+		return cli_fail_with(cli, ERR_UPGRADE,
+				     "cancelling an upgrade requires a newer "
+				     "protocol version",
+				     "on this network, a scheduled version can "
+				     "only be raised");
 	if (!v->is_scheduled)
 		return cli_fail_with(cli, ERR_UPGRADE,
 				     "no upgrade is scheduled",
@@ -54,10 +54,6 @@ static int check_cancellation(struct cli *cli, struct action_upgrade *u,
 static int check_version(struct cli *cli, uint32_t version,
 			 const struct versions *v)
 {
-	const bool is_final = v->in_force < PROTOCOL_UPGRADE_CORRECTION;
-	/* Such a node refuses it at admission. SPEC governance 11. */
-	const bool is_refused = v->supported >= PROTOCOL_UPGRADE_CORRECTION &&
-				version > v->supported + 1;
 	char message[ERR_TEXT_BYTES];
 
 	if (version <= v->supported)
@@ -66,15 +62,11 @@ static int check_version(struct cli *cli, uint32_t version,
 		 "version %" PRIu32 " may be mistyped: the node supports "
 		 "protocol versions up to %" PRIu64 "%s",
 		 version, v->supported,
-		 is_final ? ", and this network cannot lower or cancel a "
-			    "scheduled version"
-			  : "");
-	if (is_final && is_refused)
-		return cli_fail_with(cli, ERR_UPGRADE, message,
-				     "correct the version, or upgrade the "
-				     "network to version 9 first");
-	if (is_final && !(cli_takes(cli, "allow-unsupported") &&
-			  cli_flag(cli, "allow-unsupported")))
+		 v->is_final ? ", and this network cannot lower or cancel a "
+			       "scheduled version"
+			     : "");
+	if (v->is_final && !(cli_takes(cli, "allow-unsupported") &&
+			     cli_flag(cli, "allow-unsupported")))
 		return cli_fail_with(
 			cli, ERR_UPGRADE, message,
 			"correct the version, or install a release that "
@@ -135,6 +127,7 @@ static int check_upgrade(struct cli *cli, struct action_upgrade *u,
 		.supported = json_get_number(protocol, "version"),
 		.is_scheduled = json_get_flag(protocol, "waits"),
 	};
+	v.is_final = v.in_force < PROTOCOL_UPGRADE_CORRECTION;
 	failed = is_cancellation(u) ? check_cancellation(cli, u, &v)
 				    : check_version(cli, u->version, &v);
 	if (!failed && u->version > v.in_force)

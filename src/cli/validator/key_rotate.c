@@ -240,7 +240,7 @@ const struct cli_command COMMAND_KEY_ROTATE = {
 		"A running node loads the new key automatically, unless its "
 		"passphrase was typed at a terminal; then restart it. Each "
 		"further run creates another key and keeps all earlier keys. "
-		"From protocol version 9, a validator's address normally "
+		"A validator's address normally "
 		"changes at most twice in 30 days; the old key remains a "
 		"signer until it does.",
 	.options = ROTATE_OPTIONS,

@@ -96,7 +96,7 @@ def test_rollback_is_reported_before_version_9(context):
     replace_deposit(net, 100)
     wait_status(node, "the loss is reported",
                 lambda row: "lost finalised deposits" in row.get("deposits_refused", ""))
-    expect_in("activates protocol version 9", chain_health(node)["text"])
+    expect_in("upgrades its protocol version", chain_health(node)["text"])
 
 
 def test_unbacked_stake_fails_health_before_version_9(context):

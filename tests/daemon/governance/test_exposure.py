@@ -8,6 +8,7 @@ from lib.context import Context
 from lib.exposure import MEMBERS, end_exposure, exposed_network, warning
 from lib.network import Network
 from lib.output import finding, refusal
+from lib.remote import Member
 
 pytestmark = pytest.mark.slow
 
@@ -49,9 +50,9 @@ def test_advice_before_the_upgrade(context: Context) -> None:
         assert "requires protocol version 11" in text
         assert STEP in text
     for mode in [], ["--dry-run"]:
-        refused = net.nodes[0].cli("members", "name", "--remove", "--member", "ben", "--as", "ana", *mode, expect=1)
-        assert "requires protocol version 11" in refused.out
-        assert STEP in refused.data["error"]["hint"]
+        text = refusal(net, "members", "name", "--remove", "--member", "ben", "--as", "ana", *mode)
+        assert "requires protocol version 11" in text
+        assert STEP in text
 
 
 def test_one_command_proposes_the_newest_version(context: Context) -> None:
@@ -75,6 +76,14 @@ def test_one_command_proposes_the_newest_version(context: Context) -> None:
     later = node.cli(*UPGRADE, "--until", in_days(5), "--dry-run", expect=0)
     assert "proposal 1 for this upgrade is in progress" in later.err
     assert int(later.data["actions"][0]["height"]) > 2 * 4 * 24 * 6
+
+
+def test_member_without_a_node_proposes_the_upgrade(context: Context) -> None:
+    net = exposed_network(context, preset=None)
+    sent = Member(net)(*UPGRADE)
+    assert "sets its thresholds" in sent.err
+    shown = run(net, "proposal", "show", sent.data["proposal"])
+    assert (shown["actions"][0]["kind"], shown["description"]) == ("upgrade", "")
 
 
 def test_quorum_is_a_lockout_until_a_vote_reaches_it(context: Context) -> None:

@@ -96,22 +96,16 @@ def test_seat_is_held_back(context):
 
 
 def test_version_8(context):
-    """Under protocol version 8, the commands explain that an objection is final and
-    that a registrar's seat is lost."""
+    """Protocol version 8 would take an own replacement for a recovery, and a registrar's seat
+    does not follow a recovered key."""
     club = cooperative(context, params=["protocol=8"])
     refuses(club.node.cli, [
-        (["members", "replace-key", "--as", "dev", "--new-key", "x"], 1, "version 9")])
-    recover = ["members", "recover", request(club, "ben", "phone"), "--as", "ana"]
-    club.expect_text(recover, "the seat does not follow a new key")
-    club.expect_text(["members", "object", 1, "--as", "ben"], "an objection is final",
-                     absent=["insist"])
-    club.expect_text(recover, "members object 2", absent=["contested"])
-    club.wait_done(2)
+        (["members", "replace-key", "--as", "dev", "--new-key", "x"], 1, "newer protocol version")])
+    club.members("recover", request(club, "ben", "phone"), "--as", "ana")
+    club.wait_done(1)
     for words in [], ["phone"]:
         club.expect_text(["members", "show", *words], "seat unusable")
-    club.expect_text(["members", "acts", 2], "appeals   until")
-    club.expect_text(["members", "invite", "--as", "ana", "--url", URL],
-                     "only in votes that open after it is accepted")
+    club.expect_text(["members", "acts", 1], "appeals   until")
     club.expect_text(["tally", club.open_vote(), "--explain"], 'counts "for" and "abstain"',
                      absent=["invitation"])
     club.expect_text(["voter", "show", "ana"], absent=["budget"])

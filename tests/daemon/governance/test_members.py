@@ -313,7 +313,8 @@ def test_register_after_upgrade(context):
     club = Club(context, voters=[(name, 100000, 10) for name in BOARD],
                 params=[*PARAMS, "protocol=5", "consensus.heartbeat_ms=0"])
     expect("the names of the genesis", club.names("--limit", 4), BOARD)
-    refuses(club.node.cli, [(["members", "invite", "--as", "ana", "--url", URL], 1, "version 6"),
+    refuses(club.node.cli, [(["proposal", "submit", "--as", "ana", "--title", "Registrars", "--action",
+                              "registrars threshold=1 ana"], 1, "version 6"),
                             (["members", "name", "Ana", "--as", "ana"], 1, "version 6")])
     height = club.node.height() + 40
     number = club.open_vote("--type", "technical", "--action", f"upgrade 6 {'ab' * 32} {height}")

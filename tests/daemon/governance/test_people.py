@@ -20,15 +20,6 @@ def test_name_removal(context: Context) -> None:
     assert club.names() == ["ana", "ben", "cho", None]
 
 
-def test_name_removal_needs_version_11(context: Context) -> None:
-    club = cooperative(context, params=["protocol=10"])
-    club.members("leave", "--as", "dev")
-    refusal = club.node.cli("members", "name", "--remove", "--member", "dev", "--as", "ana",
-                            expect=None)
-    assert "version 11" in refusal.data["error"]["message"]
-    assert "dev" in club.names()
-
-
 def test_list_of_a_second_registrar(context: Context) -> None:
     """Members and the people of a review file are left out, but a listed namesake is not."""
     club = cooperative(context)

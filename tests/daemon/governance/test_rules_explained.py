@@ -90,11 +90,9 @@ def test_halt_event(context):
         (["proposal", "cancel", str(number), "--as", "ana"], 1, "only until voting opens")])
 
 
-@pytest.mark.parametrize(("protocol", "outcome"), [
-    (8, "closes when"), (9, "is extended when it resumes, but only after a long halt")])
-def test_overdue_vote(context, protocol, outcome):
+def test_overdue_vote(context):
     """A vote whose end passes during a halt is shown as not closed."""
-    club = cooperative(context, params=[f"protocol={protocol}"], validators=2)
+    club = cooperative(context, validators=2)
     number = club.open_vote()
     club.expect_text(["tally", number], absent=["overdue", "just ended"])
     end_s = int(club.run("tally", number)["voting_end_ms"]) / 1000
@@ -103,7 +101,7 @@ def test_overdue_vote(context, protocol, outcome):
     club.expect_text(["tally", number], "has just ended", absent=["overdue"])
     club.net.move_on(90 * 24 * HOUR_S)
     for words in ["tally", number], ["voter", "agenda", "ana"]:
-        club.expect_text(words, "no block has closed this vote yet", f"the vote {outcome}")
+        club.expect_text(words, "no block has closed this vote yet", "extended when it resumes")
 
 
 def test_draft_without_actions(context):
@@ -181,8 +179,8 @@ def test_upgrade_mistakes(context):
     for mode in [], ["--dry-run"]:
         refuses(club.node.cli, [
             ([*UPGRADE, later, "--yes", *mode], 1, "may be mistyped"),
-            ([*UPGRADE, far, "--allow-unsupported", *mode], 1, "may be mistyped"),
-            ([*UPGRADE, "upgrade cancel 8", *mode], 1, "requires protocol version 9")])
+            ([*UPGRADE, far, "--allow-unsupported", *mode], 1, "looks mistyped"),
+            ([*UPGRADE, "upgrade cancel 8", *mode], 1, "newer protocol version")])
     club.expect_text([*UPGRADE, later, "--allow-unsupported", "--dry-run"], "cannot lower",
                      absent=["the proposal fails if"])
     height = club.node.height() + 12
