@@ -367,7 +367,8 @@ static const struct rule RULES[RULE_COUNT] = {
 	.command = "bcai-gov proposal list",
 	.then = "Check the votes with `bcai-gov election show`. The council "
 		"can veto during the timelock. After a restart, a node reports "
-		"every queued election of version 9. Upgrade to version 10.",
+		"every queued election of version 9. Upgrade the protocol "
+		"version.",
 	.wake = "Notify the council before the timelock ends.",
 },
 [RULE_CONTROL_PROPOSED] = {
@@ -414,7 +415,7 @@ static const struct rule RULES[RULE_COUNT] = {
 	.then = "The `trustees` row names the file and the cause. Free disk "
 		"space or correct the permissions; no restart is needed. "
 		"The node reports a missing or corrupt seed in the ledger, if "
-		"it has a sign log and protocol version 11. Otherwise, inform "
+		"it has a sign log. Otherwise, inform "
 		"the other trustees' operators. A node that has "
 		"decrypted one list of ballots refuses any other, for example "
 		"after a rollback; repeat that vote. See [Sealed "
@@ -720,15 +721,13 @@ static const struct rule RULES[RULE_COUNT] = {
 	.for_s = MINUTE,
 	.summary = "Halts have extended the running deadlines {value} times "
 		"in the last hour.",
-	.voters = "Votes and timelocks end later than announced. On protocol "
-		"version 9 they may not end at all.",
+	.voters = "Votes and timelocks end later than announced.",
 	.command = "bcai-gov health",
 	.then = "Either the network keeps losing its quorum, or its blocks are "
 		"so slow that the gaps count as "
 		"[halts](operations/availability.md#if-the-network-halts). "
 		"Check the rows `quorum`, `signing` and `storage` on each "
-		"validator. If the network is only slow, upgrade it to "
-		"protocol version 10 or raise `halt.min_ms`.",
+		"validator. If the network is only slow, raise `halt.min_ms`.",
 	.wake = "Page only if an urgent decision is waiting.",
 },
 [RULE_CHECK_FAILING] = {

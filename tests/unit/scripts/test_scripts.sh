@@ -70,6 +70,17 @@ for file in open api/backend commit/apply; do
 	accepts "src/node/$file.c may open the bridge's door" \
 		src/node/$file.c '#include "bridge/bridge.h"'
 done
+for file in src/governance/b.c src/bridge/reports.c; do
+	accepts "$file may test the protocol version" $file \
+		'return version >= PROTOCOL_OFFICES;'
+done
+accepts "every file may name the newest version" src/cli/core/b.c \
+	'return version <= PROTOCOL_VERSION;'
+for file in src/cli/core/b.c src/admin/b.js; do
+	refuses "$file may not test the protocol version" $file \
+		'return version >= PROTOCOL_OFFICES;' \
+		'PROTOCOL_OFFICES: only the state machine and the files in version_gates test the protocol version'
+done
 refuses "the bridge does not include the node" src/bridge/b.c \
 	'#include "node/state.h"' 'bridge may not include node/state.h'
 refuses "the bridge does not declare the node" src/bridge/b.h \
