@@ -44,7 +44,7 @@ libbase_a_SOURCES = \
 	src/base/sheet_shape.c src/base/sheet_shape.h \
 	src/base/span.c src/base/span.h \
 	src/base/subprocess.c src/base/subprocess.h \
-	src/base/text.c src/base/text.h \
+	src/base/text.c src/base/text.h src/base/text_blanks.c \
 	src/base/transfer_timer.c src/base/transfer_timer.h \
 	src/base/trust_store.c src/base/trust_store.h \
 	src/base/u128.c src/base/u128.h \

@@ -9,9 +9,8 @@
 #include <string.h>
 #include <utf8proc.h>
 
-#define MARK	     "\xef\xbb\xbf"
-#define DOS_END	     0x1a
-#define SAMPLE_BYTES 4096u
+#define MARK	"\xef\xbb\xbf"
+#define DOS_END 0x1a
 /* Bytes of UTF-8 that one byte of a file may become. */
 #define GROWTH 4u
 
@@ -22,108 +21,32 @@ static bool begins(struct bytes raw, const char *start, size_t size)
 	return raw.size >= size && memcmp(raw.data, start, size) == 0;
 }
 
-static bool holds(struct bytes raw, const char *part, size_t size)
+/* The encoding that a byte order mark names, or NULL. */
+static const char *marked_encoding(struct bytes raw)
 {
-	return raw.size >= size && memmem(raw.data, raw.size, part, size);
+	if (begins(raw, LITERAL("\xff\xfe\0\0")) ||
+	    begins(raw, LITERAL("\0\0\xfe\xff")))
+		return "UTF-32";
+	if (begins(raw, LITERAL("\xff\xfe")) ||
+	    begins(raw, LITERAL("\xfe\xff")))
+		return "UTF-16";
+	return begins(raw, LITERAL(MARK)) ? "UTF-8" : NULL;
 }
 
-/* --- What kind of file it is --- */
-
-/* Recognise common non-text formats. Returns the format's name with advice on
- * converting it, or NULL. */
-static const char *other_kind(struct bytes raw)
+/* How many bytes from the start are UTF-8 without a byte below `lowest`. */
+static size_t good_size(const void *text, size_t size, uint8_t lowest)
 {
-	static const struct {
-		const char *start, *inside, *kind;
-	} KINDS[] = {
-		{"PK\3\4", "opendocument.spreadsheet",
-		 "a spreadsheet (.ods): save it as CSV in UTF-8"},
-		{"PK\3\4", "xl/work",
-		 "an Excel workbook (.xlsx): save it as CSV in UTF-8"},
-		{"PK\3\4", "opendocument.text",
-		 "a document (.odt): save it as plain text"},
-		{"PK\3\4", "word/document",
-		 "a Word document (.docx): save it as plain text"},
-		{"PK\3\4", "", "a ZIP archive: unpack it, or export it as CSV"},
-		{"\xd0\xcf\x11\xe0", "",
-		 "an Office file (.xls, .doc): save it as CSV or plain text"},
-		{"%PDF-", "", "a PDF: save its source as plain text"},
-		{"{\\rtf", "", "rich text (.rtf): save it as plain text"},
-		{"\x1f\x8b\x08", "", "compressed with gzip: unpack it"},
-	};
-
-	for (size_t i = 0; i < sizeof(KINDS) / sizeof(KINDS[0]); i++) {
-		if (begins(raw, KINDS[i].start, strlen(KINDS[i].start)) &&
-		    holds(raw, KINDS[i].inside, strlen(KINDS[i].inside)))
-			return KINDS[i].kind;
-	}
-	return NULL;
-}
-
-/* UTF-32 is tested first, because its byte order marks and characters also look
- * like UTF-16. */
-static const struct wide_form {
-	const char *name, *mark;
-	size_t unit;
-	bool big_endian;
-	/* Single-byte text rarely yields code units below this value. In UTF-16
-	 * the range covers Latin, Greek, Cyrillic, Hebrew and Arabic. */
-	uint32_t telling_below;
-} WIDE[] = {
-	{"UTF-32LE", "\xff\xfe\0\0", 4, false, 0x20000},
-	{"UTF-32BE", "\0\0\xfe\xff", 4, true, 0x20000},
-	{"UTF-16LE", "\xff\xfe", 2, false, 0x900},
-	{"UTF-16BE", "\xfe\xff", 2, true, 0x900},
-};
-#define WIDE_COUNT (sizeof(WIDE) / sizeof(WIDE[0]))
-
-static bool looks_wide(struct bytes raw, const struct wide_form *form)
-{
-	size_t size = raw.size < SAMPLE_BYTES ? raw.size : SAMPLE_BYTES;
-	size_t units = size / form->unit, telling = 0;
-
-	for (size_t i = 0; i < units; i++) {
-		const uint8_t *at = raw.data + i * form->unit;
-		uint32_t code = 0;
-
-		for (size_t k = 0; k < form->unit; k++)
-			code = code << 8 |
-			       at[form->big_endian ? k : form->unit - 1 - k];
-		telling += code > 0 && code < form->telling_below;
-	}
-	return 2 * telling > units;
-}
-
-/* The Unicode encoding indicated by a byte order mark or the first characters,
- * or NULL. */
-static const char *evident_encoding(struct bytes raw)
-{
-	if (begins(raw, LITERAL(MARK)))
-		return "UTF-8";
-	for (size_t i = 0; i < WIDE_COUNT; i++) {
-		if (begins(raw, WIDE[i].mark, WIDE[i].unit))
-			return WIDE[i].name;
-	}
-	for (size_t i = 0; i < WIDE_COUNT; i++) {
-		if (looks_wide(raw, &WIDE[i]))
-			return WIDE[i].name;
-	}
-	return NULL;
-}
-
-/* How many bytes from the start are UTF-8 without a NUL. */
-static size_t good_size(struct bytes raw)
-{
+	const uint8_t *data = text;
 	size_t at = 0;
 
-	while (at < raw.size && raw.data[at]) {
+	while (at < size && data[at] >= lowest) {
 		utf8proc_ssize_t step = 1;
 		utf8proc_int32_t code;
 
-		if (raw.data[at] >= 0x80)
-			step = utf8proc_iterate(
-				raw.data + at,
-				(utf8proc_ssize_t)(raw.size - at), &code);
+		if (data[at] >= 0x80)
+			step = utf8proc_iterate(data + at,
+						(utf8proc_ssize_t)(size - at),
+						&code);
 		if (step < 0)
 			break;
 		at += (size_t)step;
@@ -133,39 +56,11 @@ static size_t good_size(struct bytes raw)
 
 bool text_is_plain(struct bytes raw)
 {
-	return !other_kind(raw) && !evident_encoding(raw) &&
-	       good_size(raw) == raw.size && !holds(raw, LITERAL("\r")) &&
-	       !holds(raw, LITERAL(MARK)) &&
-	       (raw.size == 0 || raw.data[raw.size - 1] != DOS_END);
-}
-
-/* --- Decoding --- */
-
-struct decoded {
-	char *data; /* Owned; has room for a NUL behind `size`. */
-	size_t size;
-	bool whole; /* else it ends before what could not be converted */
-};
-
-static bool convert(struct decoded *d, struct bytes raw, const char *from)
-{
-	iconv_t converter = iconv_open("UTF-8", from);
-	char *in = (char *)(uintptr_t)raw.data, *to;
-	size_t left = raw.size;
-	size_t room = strcmp(from, "UTF-8") == 0 ? left : GROWTH * left;
-
-	if ((intptr_t)converter == -1 && errno == ENOMEM)
-		mem_exhausted();
-	if ((intptr_t)converter == -1)
-		return false;
-	to = d->data = mem_alloc(room + 1);
-	/* The second call flushes a last character that was held back for a
-	 * possible combining accent. */
-	d->whole = iconv(converter, &in, &left, &to, &room) != SIZE_MAX &&
-		   iconv(converter, NULL, NULL, &to, &room) != SIZE_MAX;
-	d->size = (size_t)(to - d->data);
-	iconv_close(converter);
-	return true;
+	return raw.size == 0 ||
+	       (good_size(raw.data, raw.size, '\t') == raw.size &&
+		!memchr(raw.data, '\r', raw.size) &&
+		!memmem(raw.data, raw.size, LITERAL(MARK)) &&
+		raw.data[raw.size - 1] != DOS_END);
 }
 
 /* Remove byte order marks anywhere, because files may have been concatenated.
@@ -191,54 +86,81 @@ static void make_plain(char *string)
 	memset(to, 0, (size_t)(at - to));
 }
 
-static unsigned last_line(const char *string)
+enum err text_convert(char **out, struct bytes raw, const char *encoding,
+		      uint8_t lowest, struct text_fault *fault)
 {
-	unsigned line = 1;
+	iconv_t converter = iconv_open("UTF-8", encoding);
+	char *in = (char *)(uintptr_t)raw.data, *plain, *to;
+	size_t left = raw.size, size, good;
+	size_t room = strcmp(encoding, "UTF-8") == 0 ? left : GROWTH * left;
+	bool is_complete;
 
-	for (; *string; string++)
-		line += *string == '\n';
-	return line;
+	*out = NULL;
+	if ((intptr_t)converter == -1 && errno == ENOMEM)
+		mem_exhausted();
+	if ((intptr_t)converter == -1)
+		return ERR_USAGE;
+	to = plain = mem_alloc(room + 1);
+	/* The second call flushes a last character that was held back for a
+	 * possible combining accent. */
+	is_complete = iconv(converter, &in, &left, &to, &room) != SIZE_MAX &&
+		      iconv(converter, NULL, NULL, &to, &room) != SIZE_MAX;
+	iconv_close(converter);
+	size = (size_t)(to - plain);
+	good = good_size(plain, size, lowest);
+	*fault = (struct text_fault){1, good < size &&
+						(uint8_t)plain[good] < lowest};
+	plain[good] = '\0';
+	make_plain(plain);
+	if (is_complete && good == size) {
+		*out = plain;
+		return ERR_OK;
+	}
+	for (const char *at = plain; *at; at++)
+		fault->line += *at == '\n';
+	explicit_bzero(plain, size);
+	free(plain);
+	return ERR_MALFORMED;
 }
 
 enum err text_decode(char **out, struct bytes raw, const char *origin,
 		     const char *encoding, struct err_text *text)
 {
-	const char *kind = other_kind(raw), *from = evident_encoding(raw);
-	struct decoded d;
-	size_t good;
-	bool nul;
+	const char *from = marked_encoding(raw);
+	/* UTF-16 without a mark can be valid UTF-8, but has control bytes. */
+	const uint8_t lowest = from ? 1 : '\t';
+	struct text_fault fault;
+	enum err e;
 
 	*out = NULL;
 	origin = text_origin(origin);
-	if (kind)
-		return err_set(text, ERR_MALFORMED, "%s is %s", origin, kind);
-	if (!from && encoding && encoding[0] && good_size(raw) < raw.size)
+	/* The only common document format that is also valid text. */
+	if (begins(raw, LITERAL("{\\rtf")))
+		return err_set(text, ERR_MALFORMED,
+			       "%s is rich text (.rtf): save it as plain text",
+			       origin);
+	if (!from && encoding && encoding[0] &&
+	    good_size(raw.data, raw.size, lowest) < raw.size)
 		from = encoding;
-	if (!convert(&d, raw, from ? from : "UTF-8"))
-		return err_set(text, ERR_USAGE,
+	e = text_convert(out, raw, from ? from : "UTF-8", lowest, &fault);
+	if (e == ERR_USAGE)
+		return err_set(text, e,
 			       "unknown encoding \"%.40s\"; `iconv -l` lists "
 			       "the encodings",
 			       from ? from : "UTF-8");
-	good = good_size((struct bytes){(const uint8_t *)d.data, d.size});
-	nul = good < d.size && d.data[good] == '\0';
-	d.data[good] = '\0';
-	make_plain(d.data);
-	if (d.whole && good == d.size) {
-		*out = d.data;
-		return ERR_OK;
-	}
-	err_set(text, ERR_MALFORMED,
-		"%s:%u: found %s that is not valid in %s text; save the file "
-		"as UTF-8%s",
-		origin, last_line(d.data), nul ? "a NUL byte" : "a byte",
+	if (e == ERR_OK)
+		return e;
+	return err_set(
+		text, e,
+		"%s:%u: found a %sbyte that is not valid in %s text; save the "
+		"file as UTF-8 (a workbook as CSV)%s%s",
+		origin, fault.line, fault.is_control ? "control " : "",
 		from ? from : "UTF-8",
 		from || !encoding ? ""
-		: nul ? ", or name its encoding, as in --encoding utf-16le"
-		      : ", or name its encoding, as in --encoding "
-			"windows-1252");
-	explicit_bzero(d.data, d.size);
-	free(d.data);
-	return ERR_MALFORMED;
+				  : ", or name its encoding, as in --encoding ",
+		from || !encoding  ? ""
+		: fault.is_control ? "utf-16le"
+				   : "windows-1252");
 }
 
 enum err text_read(char **out, const char *path, size_t max,
@@ -269,38 +191,4 @@ enum err text_read_once(char **out, const char *path, size_t max,
 	e = text_decode(out, (struct bytes){data, size}, path, encoding, text);
 	free(data);
 	return e;
-}
-
-/* --- Pieces --- */
-
-size_t text_blank_size(const char *at)
-{
-	static const char *const SPACES[] = {"\u00a0", "\u2009", "\u200b",
-					     "\u202f", "\u3000"};
-
-	if ((unsigned char)*at < 0x80)
-		return *at == ' ' || *at == '\t' || *at == '\n' || *at == '\r';
-	for (size_t i = 0; i < sizeof(SPACES) / sizeof(SPACES[0]); i++) {
-		if (strncmp(at, SPACES[i], strlen(SPACES[i])) == 0)
-			return strlen(SPACES[i]);
-	}
-	return 0;
-}
-
-char *text_trim(char *string)
-{
-	char *end;
-
-	while (text_blank_size(string))
-		string += text_blank_size(string);
-	end = string;
-	for (char *at = string; *at;) {
-		size_t blank = text_blank_size(at);
-
-		at += blank ? blank : 1;
-		if (!blank)
-			end = at;
-	}
-	*end = '\0';
-	return string;
 }

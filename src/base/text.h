@@ -1,8 +1,8 @@
 /* Decoder that normalises text files to plain text: well-formed UTF-8 with LF
  * line endings and no byte order mark or NUL.
  *
- * UTF-8, UTF-16 and UTF-32 are recognised, with or without a byte order mark. A
- * legacy code page is never guessed: the caller names it, or the file is
+ * A file is UTF-8, or the UTF-16 or UTF-32 that its byte order mark names. Any
+ * other encoding is never guessed: the caller names it, or the file is
  * rejected. */
 #ifndef BCAI_BASE_TEXT_H
 #define BCAI_BASE_TEXT_H
@@ -17,14 +17,24 @@
 #define TEXT_ENCODING_UNNAMED ""
 
 /* *out is the caller's and ends in a NUL; it is NULL after an error. `origin`
- * names the file in messages. `encoding` is iconv's name of the code page for
- * a file that is not Unicode, or NULL. No other copy of the text stays on the
- * heap, so it may be a secret.
+ * names the file in messages. `encoding` is iconv's name of the encoding of
+ * a file that is neither marked nor UTF-8, or NULL. No other copy of the text
+ * stays on the heap, so it may be a secret.
  *
- * ERR_MALFORMED  names the line, or the kind of file (.xlsx, PDF, …)
+ * ERR_MALFORMED  names the line and the remedy
  * ERR_USAGE      iconv does not know `encoding` */
 enum err text_decode(char **out, struct bytes raw, const char *origin,
 		     const char *encoding, struct err_text *text) MUST_USE;
+
+struct text_fault {
+	unsigned line;
+	bool is_control; /* The byte is valid, but below `lowest`. */
+};
+
+/* The conversion of text_decode, from exactly that encoding. Characters below
+ * `lowest`, which is at least 1, are invalid. ERR_MALFORMED sets `fault`. */
+enum err text_convert(char **out, struct bytes raw, const char *encoding,
+		      uint8_t lowest, struct text_fault *fault) MUST_USE;
 
 /* Whether text_decode would change nothing, so a large file needs no copy. */
 bool text_is_plain(struct bytes raw);

@@ -89,6 +89,13 @@ static void add_normalised(struct passphrase **list, const void *bytes,
 	sodium_free(codes);
 }
 
+static void add_text(struct passphrase **list, const void *bytes, size_t size)
+{
+	add_normalised(list, bytes, size, UTF8PROC_COMPOSE);
+	add_spelling(list, bytes, size);
+	add_normalised(list, bytes, size, UTF8PROC_DECOMPOSE);
+}
+
 struct passphrase *passphrase_copy(const struct passphrase *passphrase)
 {
 	struct passphrase *copy = NULL;
@@ -104,50 +111,88 @@ enum err passphrase_from_bytes(struct passphrase **out, const void *bytes,
 	if (size == 0 || size > PASSPHRASE_BYTES_MAX)
 		return ERR_KEY_NO_PASSPHRASE;
 	*out = NULL;
-	add_normalised(out, bytes, size, UTF8PROC_COMPOSE);
-	add_spelling(out, bytes, size);
-	add_normalised(out, bytes, size, UTF8PROC_DECOMPOSE);
+	add_text(out, bytes, size);
 	return ERR_OK;
 }
 
-/* The first line as text; then the bytes before the first LF as they stand;
- * then the line without the blanks that echo or an editor may have added. */
-static enum err from_first_line(struct passphrase **out, struct bytes file)
+/* Keys are sealed under files in these encodings without a byte order mark,
+ * which text_decode() refuses. */
+static const char *const UNMARKED[] = {"UTF-16LE", "UTF-16BE", "UTF-32LE",
+				       "UTF-32BE", "UTF-8"};
+#define UNMARKED_COUNT (sizeof(UNMARKED) / sizeof(UNMARKED[0]))
+
+/* Add the first line of `plain`; then `raw`; then the line without the blanks
+ * that echo or an editor may have added. Wipes and frees `plain`, and returns
+ * whether the line is empty. */
+static bool add_line(struct passphrase **list, char *plain, struct bytes raw)
 {
-	const uint8_t *end = memchr(file.data, '\n', file.size);
-	size_t size = end ? (size_t)(end - file.data) : file.size, whole;
-	char *plain;
-	enum err e;
+	const size_t whole = strlen(plain), size = strcspn(plain, "\n");
 
-	if (text_decode(&plain, file, "", NULL, NULL) != ERR_OK)
-		return passphrase_from_bytes(out, file.data, size);
-	whole = strlen(plain);
-	plain[strcspn(plain, "\n")] = '\0';
-	e = passphrase_from_bytes(out, plain, strlen(plain));
-	if (e == ERR_OK) {
-		const char *bare = text_trim(plain);
+	plain[size] = '\0';
+	if (size == 0) {
+		add_spelling(list, raw.data, raw.size);
+	} else if (size <= PASSPHRASE_BYTES_MAX) {
+		const char *bare;
 
-		add_spelling(out, file.data, size);
-		add_normalised(out, bare, strlen(bare), UTF8PROC_COMPOSE);
+		add_text(list, plain, size);
+		add_spelling(list, raw.data, raw.size);
+		bare = text_trim(plain);
+		add_normalised(list, bare, strlen(bare), UTF8PROC_COMPOSE);
 	}
 	secret_wipe(plain, whole);
 	free(plain);
-	return e == ERR_OK ? e : passphrase_from_bytes(out, file.data, size);
+	return size == 0;
+}
+
+/* Add the spellings of the file's first line, if the file is text. `raw` is the
+ * line as it is stored. Returns whether the line is empty. */
+static bool add_file(struct passphrase **list, struct bytes file,
+		     struct bytes raw)
+{
+	struct text_fault fault;
+	bool is_empty = false;
+	char *plain;
+
+	if (text_decode(&plain, file, "", NULL, NULL) == ERR_OK)
+		return add_line(list, plain, raw);
+	for (size_t i = 0; i < UNMARKED_COUNT; i++) {
+		if (text_convert(&plain, file, UNMARKED[i], 1, &fault))
+			continue;
+		/* Random bytes and the wrong byte order decode too, but grow by
+		 * half. They must not become the spelling that seals. */
+		if (4 * strlen(plain) <= 5 * file.size) {
+			is_empty |= add_line(list, plain, raw);
+		} else {
+			secret_wipe(plain, strlen(plain));
+			free(plain);
+		}
+	}
+	return is_empty;
+}
+
+static enum err from_first_line(struct passphrase **out, struct bytes file)
+{
+	const uint8_t *end = memchr(file.data, '\n', file.size);
+	const struct bytes raw = {file.data,
+				  end ? (size_t)(end - file.data) : file.size};
+
+	*out = NULL;
+	add_file(out, file, raw);
+	if (!*out)
+		return passphrase_from_bytes(out, raw.data, raw.size);
+	add_normalised(out, raw.data, raw.size, UTF8PROC_COMPOSE);
+	return ERR_OK;
 }
 
 bool passphrase_is_blank(const struct passphrase *passphrase)
 {
-	struct bytes bytes = {(const uint8_t *)passphrase->guarded,
-			      passphrase->size};
-	char *plain;
-	bool blank;
+	const struct bytes bytes = {(const uint8_t *)passphrase->guarded,
+				    passphrase->size};
+	struct passphrase *unused = NULL;
+	const bool is_blank = add_file(&unused, bytes, bytes);
 
-	if (text_decode(&plain, bytes, "", NULL, NULL) != ERR_OK)
-		return false;
-	blank = strcspn(plain, "\n") == 0;
-	secret_wipe(plain, strlen(plain));
-	free(plain);
-	return blank;
+	passphrase_free(&unused);
+	return is_blank;
 }
 
 static enum err from_file(struct passphrase **out, const char *path,

@@ -187,4 +187,4 @@ def test_count_names_other_formats(context: Any) -> None:
         ("poll\nid,title\n1,T\npoll_options\nid,name\n1,A\nvotes\nid,A\n1,1\n", "Loomio"),
         ('<?xml version="1.0"?>\n<a/>\n', "XML"),
         ('[\n{"a": 1}]\n', "JSON"),
-        ("PK\3\4xl/workbook.xml", ".xlsx")]])
+        ("PK\3\4xl/workbook.xml", "a workbook as CSV")]])

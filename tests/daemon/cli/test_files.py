@@ -17,10 +17,10 @@ from lib.network import Failure, refuses
 
 def spellings(context, text):
     """Save `text` with each common encoding and line ending, and return the paths."""
-    return [save(context, text.replace("\n", end).encode(encoding))
-            for encoding, end in [("utf-8-sig", "\r\n"), ("utf-8", "\r"),
-                                  ("utf-16", "\r\n"), ("utf-16-be", "\n"),
-                                  ("utf-32", "\n")]]
+    return [save(context, (mark + text).replace("\n", end).encode(encoding))
+            for encoding, mark, end in [("utf-8-sig", "", "\r\n"), ("utf-8", "", "\r"),
+                                        ("utf-16", "", "\r\n"), ("utf-16-be", "\ufeff", "\n"),
+                                        ("utf-32", "", "\n")]]
 
 
 def test_files_accounts(context):
@@ -34,6 +34,7 @@ def test_files_accounts(context):
     legacy = save(context, german.encode("cp1252"))
     for words in [*zip(spellings(context, german)),
                   [legacy, "--encoding", "windows-1252"],
+                  [save(context, german.encode("utf-16-le")), "--encoding", "utf-16le"],
                   [save(context, '"Public key","name","stake","reputation"\n'
                         f'0x{zoe.upper()},"Zoë Müller","1,200",.5\n,bo,7,0')]]:
         expect(words[0], accounts_of(context, here, *words), wanted)
@@ -44,6 +45,7 @@ def test_files_accounts(context):
         (init_words(context, "--accounts", save(context, content)), code, says)
         for content, code, says in [
             (german.encode("cp1252"), 6, "given:2: found a byte that is not valid in UTF-8"),
+            (german.encode("utf-16-le"), 6, "name its encoding, as in --encoding utf-16le"),
             ("name,stake\nbo,\n", 6, "given:2: stake is empty"),
             ("name,stake\n,1\n", 6, "given:2: the row has neither a name nor a key"),
             ("name;stake\nbo;1.200\n", 6, "--decimal"),
@@ -53,7 +55,7 @@ def test_files_accounts(context):
             (f"key,stake\n{bo[1:]},1\n", 6, "invalid public key"),
             ("name,stake\nbo,1\nnobody,1\n", 5, "given:3: no nobody.key"),
             (f"name,stake\nbo,x{'李' * 30}\n", 6, "is not a valid number"),
-            (b"PK\3\4\0xl/workbook.xml", 6, ".xlsx")]])
+            (b"PK\3\4\0xl/workbook.xml", 6, "a workbook as CSV")]])
 
 
 def test_files_names_of_keys(context):
@@ -130,13 +132,15 @@ def test_files_passphrase(context):
     here = people(context)
     words = init_words(context, "--passphrase-file", save(context, "Zoë\n"))
     here.cli(*words, expect=0)
-    for content, code in [("Zoe\u0308\r\n".encode("utf-16"), 0), ("Zoe", 78)]:
+    for content, code in [("Zoe\u0308\r\n".encode("utf-16"), 0),
+                          ("Zoë\n".encode("utf-16-le"), 0), ("Zoe", 78)]:
         expect("--check-config", subprocess.run(
             [os.path.join(context.build, "bcai-govd"), *words[:2], "--set",
              f"passphrase_file={save(context, content)}", "--check-config"],
             capture_output=True, check=False).returncode, code)
     refuses(here.cli, [(["key", "new", "x", "--passphrase-file",
-                         save(context, "\ufeff\r\n")], 4, "is empty")])
+                         save(context, blank)], 4, "is empty")
+                       for blank in ("\ufeff\r\n", "\r\n".encode("utf-16-le"))])
 
 
 def test_files_key_import(context):

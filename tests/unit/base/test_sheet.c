@@ -31,12 +31,8 @@ static void every_form_of_unicode_gives_the_same_text(void **state)
 		RAW("Zoë\n\xef\xbb\xbf"),
 		RAW("\xff\xfeZ\0o\0\xeb\0\r\0\n\0"),
 		RAW("\xfe\xff\0Z\0o\0\xeb\0\n"),
-		RAW("Z\0o\0\xeb\0\n\0"),
-		RAW("\0Z\0o\0\xeb\0\n"),
 		RAW("\xff\xfe\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n\0\0\0"),
 		RAW("\0\0\xfe\xff\0\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n"),
-		RAW("Z\0\0\0o\0\0\0\xeb\0\0\0\n\0\0\0"),
-		RAW("\0\0\0Z\0\0\0o\0\0\0\xeb\0\0\0\n"),
 	};
 
 	(void)state;
@@ -62,18 +58,23 @@ static void other_encodings_are_converted_by_name_or_refused(void **state)
 		{RAW("Zo\xeb \x80"), "windows-1252", "Zoë €"},
 		{RAW("Zo\x91"), "macintosh", "Zoë"},
 		{RAW("\xe3\xef"), "windows-1255", "דן"},
-		{RAW("\x14\x04\x30\x04"), NULL, "Да"},
+		{RAW("\x14\x04\x30\x04"), "utf-16le", "Да"},
+		{RAW("\0Z\0o\0\xeb"), "utf-16be", "Zoë"},
+		/* UTF-16 without a mark, even if it is valid UTF-8. */
+		{RAW("\x14\x04\x30\x04"), NULL, "save the file as UTF-8"},
+		{RAW("\x14\x04\x30\x04"), "windows-1252", "a control byte"},
+		{RAW("Z\0o\0"), TEXT_ENCODING_UNNAMED, "--encoding utf-16le"},
+		{RAW("\0\0\0Z"), NULL, "save the file as UTF-8"},
 		{RAW("a\rZo\xeb\r"), NULL,
 		 "f:2: found a byte that is not valid in UTF-8"},
 		{RAW("Zo\xeb"), TEXT_ENCODING_UNNAMED, "--encoding"},
 		{RAW("Zo\xeb"), "klingon", "unknown encoding \"klingon\""},
-		{RAW("one\ntwo\0three"), NULL, "f:2: found a NUL"},
+		{RAW("one\ntwo\0three"), NULL, "f:2: found a control byte"},
 		{RAW("\xff\xfeZ\0\n\0o"), NULL,
-		 "f:2: found a byte that is not valid in UTF-16LE"},
+		 "f:2: found a byte that is not valid in UTF-16"},
 		{RAW("\xed\xa0\x80"), NULL, "f:1: found a byte"},
-		{RAW("PK\3\4\0xl/workbook.xml"), NULL, ".xlsx"},
-		{RAW("PK\3\4\0opendocument.spreadsheet"), NULL, ".ods"},
-		{RAW("%PDF-1.7"), NULL, "a PDF"},
+		{RAW("PK\3\4\0xl/workbook.xml"), NULL, "a workbook as CSV"},
+		{RAW("%PDF-1.7\n%\xe2\xe3"), NULL, "f:2: found a byte"},
 		{RAW("{\\rtf1 words}"), NULL, ".rtf"},
 	};
 

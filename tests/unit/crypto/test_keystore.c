@@ -652,6 +652,16 @@ static void a_passphrase_seals_as_text_and_opens_as_bytes_too(void **state)
 		{"Zoe\u0308\n", 6, 5, "Zoë"},
 		{"\xff\xfeZ\0o\0\xeb\0\r\0\n\0", 12, 10, "Zoë"},
 		{"Z\r\x90\n", 4, 3, "Z\r\x90"},
+		/* No byte order mark. */
+		{"Z\0o\0\xeb\0\r\0\n\0", 10, 8, "Zoë"},
+		{"\0Z\0o\0\xeb", 6, 6, "Zoë"},
+		{"Z\0\0\0o\0\0\0\xeb\0\0\0", 12, 12, "Zoë"},
+		{"\0\0\0Z\0\0\0o\0\0\0\xeb", 12, 12, "Zoë"},
+		{"\x14\x04\x30\x04\xac\x20", 6, 6, "Да€"},
+		{"\x14\x04\x30\x04", 4, 4, "Да"},
+		{"Zo\1ë\r\n", 7, 6, "Zo\1ë"},
+		/* Random bytes are also valid UTF-16. */
+		{"\x91\x37\xc4\x5b\x82\xa9", 6, 6, "\x91\x37\xc4\x5b\x82\xa9"},
 	};
 	char path[FILE_PATH_BYTES];
 
@@ -667,6 +677,8 @@ static void a_passphrase_seals_as_text_and_opens_as_bytes_too(void **state)
 		copy = passphrase_copy(p);
 		assert_passphrase(&p, CASES[i].seals_as);
 		seal_under(CASES[i].file, CASES[i].sealed_size);
+		assert_opens(copy);
+		seal_under(CASES[i].seals_as, strlen(CASES[i].seals_as));
 		assert_opens(copy);
 		seal_under("Zoe", 3);
 		assert_refused(copy, ERR_KEY_PASSPHRASE);
