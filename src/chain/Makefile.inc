@@ -31,6 +31,7 @@ libchain_a_SOURCES += src/chain/throttle.c src/chain/throttle.h
 libchain_a_SOURCES += src/chain/terms.c src/chain/terms.h
 libchain_a_SOURCES += src/chain/token_history.c src/chain/token_history.h
 libchain_a_SOURCES += src/chain/token_votes.c src/chain/token_votes.h
+libchain_a_SOURCES += src/chain/url.c src/chain/url.h
 libchain_a_SOURCES += src/chain/values.c src/chain/values.h
 libchain_a_SOURCES += src/chain/views.c src/chain/views.h
 EXTRA_DIST += src/chain/README.md

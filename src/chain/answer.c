@@ -5,9 +5,9 @@
 #include "base/json_bounds.h"
 #include "chain/describe.h"
 #include "chain/rpc.h"
+#include "chain/url.h"
 #include "chain/values.h"
 
-#include <curl/curl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -477,23 +477,12 @@ void chain_answer_free(struct chain_answer *a)
 
 void chain_url_redact(char *out, size_t size, const char *url)
 {
-	CURLU *u = curl_url();
-	char *scheme = NULL, *host = NULL, *port = NULL;
+	struct url parts;
 
-	assert(u);
-	if (curl_url_set(u, CURLUPART_URL, url, CURLU_NON_SUPPORT_SCHEME) !=
-		    CURLUE_OK ||
-	    curl_url_get(u, CURLUPART_SCHEME, &scheme, 0) != CURLUE_OK ||
-	    curl_url_get(u, CURLUPART_HOST, &host, 0) != CURLUE_OK)
-		snprintf(out, size, "(no URL)");
-	else if (curl_url_get(u, CURLUPART_PORT, &port, 0) != CURLUE_OK)
-		snprintf(out, size, "%s://%s", scheme, host);
+	if (url_parse(&parts, url))
+		url_origin(out, size, &parts);
 	else
-		snprintf(out, size, "%s://%s:%s", scheme, host, port);
-	curl_free(scheme);
-	curl_free(host);
-	curl_free(port);
-	curl_url_cleanup(u);
+		snprintf(out, size, "(no URL)");
 }
 
 #define SECRET_BYTES_MIN 5

@@ -1,6 +1,7 @@
 #include "config/alert_check.h"
 
 #include "base/nearest.h"
+#include "chain/url.h"
 #include "governance/detectors/detect.h"
 #include "monitor/rules.h"
 
@@ -111,36 +112,34 @@ static enum err check_command(const char *path, struct err_text *text)
 #define MATRIX_API  "/_matrix/client/"
 #define MATRIX_SEND "/send/m.room.message"
 
-static bool has_host(const char *url, const char *host)
-{
-	const char *from = strstr(url, "://") + strlen("://");
-	const char *user_end = memrchr(from, '@', strcspn(from, "/?#"));
-
-	if (user_end)
-		from = user_end + 1;
-	return strcspn(from, ":/?#") == strlen(host) &&
-	       strncasecmp(from, host, strlen(host)) == 0;
-}
-
 /* A final slash is ignored. */
-static bool path_ends_with(const char *url, const char *end)
+static bool path_ends_with(const char *text, const char *end)
 {
-	size_t size = strcspn(url, "?#");
+	struct url url;
+	size_t size;
 
-	size -= url[size - 1] == '/';
+	if (!url_parse(&url, text))
+		return false;
+	size = strlen(url.path);
+	size -= url.path[size - 1] == '/';
 	return size >= strlen(end) &&
-	       memcmp(url + size - strlen(end), end, strlen(end)) == 0;
+	       memcmp(url.path + size - strlen(end), end, strlen(end)) == 0;
 }
 
 /* The format that a well-known service needs, or NULL. Slack's format, at
  * Discord too, and ntfy's templates also work with the default. */
 static const char *needed_format(const char *url)
 {
-	if (has_host(url, "discord.com") || has_host(url, "discordapp.com"))
+	struct url parts;
+
+	if (!url_parse(&parts, url))
+		return NULL;
+	if (url_has_host(&parts, "discord.com") ||
+	    url_has_host(&parts, "discordapp.com"))
 		return path_ends_with(url, "/slack") ? NULL : "discord";
-	if (has_host(url, "chat.googleapis.com"))
+	if (url_has_host(&parts, "chat.googleapis.com"))
 		return "google-chat";
-	if (has_host(url, "ntfy.sh"))
+	if (url_has_host(&parts, "ntfy.sh"))
 		return strstr(url, "tpl=") || strstr(url, "template=") ? NULL
 								       : "ntfy";
 	return strstr(url, MATRIX_API) ? "matrix" : NULL;

@@ -131,7 +131,8 @@ UNIT_CHAIN = \
 	tests/unit/chain/test_chain_freshness.c \
 	tests/unit/chain/test_chain_reader.c \
 	tests/unit/chain/test_fees.c \
-	tests/unit/chain/test_journal.c
+	tests/unit/chain/test_journal.c \
+	tests/unit/chain/test_url.c
 UNIT_SUITES += $(UNIT_CHAIN:.c=)
 $(UNIT_CHAIN:.c=): tests/unit/chain/suites$(EXEEXT)
 check_PROGRAMS += tests/unit/chain/suites

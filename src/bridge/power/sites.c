@@ -1,7 +1,9 @@
 #include "bridge/power/sites.h"
 
+#include "chain/url.h"
 #include "config/config.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -13,16 +15,17 @@ static const char PLAIN[] = "plain";
 static bool is_listed(const char *list, struct bytes host)
 {
 	while (*(list += strspn(list, ", "))) {
-		const char *end = list + strcspn(list, ", ");
-		const char *scheme = strstr(list, "://");
+		const size_t size = strcspn(list, ", ");
+		char item[URL_PATH_BYTES];
+		struct url url;
 
-		if (scheme && scheme < end)
-			list = scheme + strlen("://");
-		if (strncasecmp(list, (const char *)host.data, host.size) ==
-			    0 &&
-		    strchr(", :/", list[host.size]))
+		(void)snprintf(item, sizeof(item), "%.*s", (int)size, list);
+		if (url_parse_site(&url, item) &&
+		    strlen(url.host) == host.size &&
+		    strncasecmp(url.host, (const char *)host.data, host.size) ==
+			    0)
 			return true;
-		list = end;
+		list += size;
 	}
 	return false;
 }

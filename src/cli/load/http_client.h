@@ -17,7 +17,8 @@
 
 struct http_site {
 	struct ev_loop *loop;
-	const char *url, *authority; /* borrowed */
+	const char *url; /* borrowed */
+	char authority[sizeof("127.0.0.1:65535")];
 	uint16_t port;
 	gnutls_certificate_credentials_t credentials; /* NULL: no TLS */
 	gnutls_priority_t priority;

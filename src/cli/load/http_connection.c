@@ -2,10 +2,12 @@
 #include "cli/load/http_connection.h"
 
 #include "base/arena.h"
+#include "chain/url.h"
 
 #include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -19,19 +21,20 @@
 enum err http_site_init(struct http_site *site, const char *url,
 			struct err_text *text)
 {
-	static const char HOST[] = "://127.0.0.1:";
-	const char *host = strstr(url, HOST);
+	struct url parts;
 
 	*site = (struct http_site){.loop = ev_loop_new(EVFLAG_AUTO)};
 	if (!site->loop)
 		return err_set(text, ERR_IO, "cannot create an event loop");
-	if (!host)
+	if (!url_parse(&parts, url) || !url_has_host(&parts, "127.0.0.1") ||
+	    !parts.port[0])
 		return err_set(text, ERR_USAGE, "%s is not a loopback URL",
 			       url);
 	site->url = url;
-	site->authority = host + strlen("://");
-	site->port = (uint16_t)strtoul(host + strlen(HOST), NULL, 10);
-	if (strncmp(url, "https", strlen("https")) != 0)
+	(void)snprintf(site->authority, sizeof(site->authority),
+		       "127.0.0.1:%.5s", parts.port);
+	site->port = (uint16_t)strtoul(parts.port, NULL, 10);
+	if (strcmp(parts.scheme, "https") != 0)
 		return ERR_OK;
 	if (gnutls_certificate_allocate_credentials(&site->credentials) ||
 	    gnutls_priority_init(&site->priority, TLS_PRIORITY, NULL))

@@ -4,6 +4,7 @@
 #include "base/owner.h"
 #include "base/text.h"
 #include "chain/http_handle.h"
+#include "chain/url.h"
 
 #include <arpa/inet.h>
 #include <curl/curl.h>
@@ -49,48 +50,31 @@ struct smtp {
 
 /* --- Names --- */
 
-static bool has_part(CURLU *url, CURLUPart part)
-{
-	char *value = NULL;
-	const bool is_present = curl_url_get(url, part, &value, 0) == CURLUE_OK;
-
-	curl_free(value);
-	return is_present;
-}
-
 /* libcurl resolves "localhost" itself, always to a loopback address. */
-static bool is_loopback(CURLU *url)
+static bool is_loopback(const struct url *url)
 {
-	char *host = NULL;
 	struct in_addr ip;
-	const bool is_local = !curl_url_get(url, CURLUPART_HOST, &host, 0) &&
-			      (strcasecmp(host, "localhost") == 0 ||
-			       strcmp(host, "[::1]") == 0 ||
-			       (inet_pton(AF_INET, host, &ip) == 1 &&
-				ntohl(ip.s_addr) >> 24 == 127));
 
-	curl_free(host);
-	return is_local;
+	return url_has_host(url, "localhost") || url_has_host(url, "[::1]") ||
+	       (inet_pton(AF_INET, url->host, &ip) == 1 &&
+		ntohl(ip.s_addr) >> 24 == 127);
 }
 
 const char *smtp_check_server(const char *server, bool is_cleartext)
 {
-	CURLU *url = curl_url();
-	const char *problem = NULL;
+	struct url url;
 
-	if ((strncmp(server, "smtp://", strlen("smtp://")) != 0 &&
-	     strncmp(server, "smtps://", strlen("smtps://")) != 0) ||
-	    curl_url_set(url, CURLUPART_URL, server, 0))
-		problem = "server must be smtp://HOST:587 for STARTTLS, or "
-			  "smtps://HOST";
-	else if (has_part(url, CURLUPART_USER))
-		problem = "server must not contain credentials; use user and "
-			  "password_file";
-	else if (is_cleartext && !is_loopback(url))
-		problem = "tls: none is allowed only for a server at localhost "
-			  "or a loopback address";
-	curl_url_cleanup(url);
-	return problem;
+	if (!url_parse(&url, server) || (strcmp(url.scheme, "smtp") != 0 &&
+					 strcmp(url.scheme, "smtps") != 0))
+		return "server must be smtp://HOST:587 for STARTTLS, or "
+		       "smtps://HOST";
+	if (url.has_user)
+		return "server must not contain credentials; use user and "
+		       "password_file";
+	if (is_cleartext && !is_loopback(&url))
+		return "tls: none is allowed only for a server at localhost "
+		       "or a loopback address";
+	return NULL;
 }
 
 /* libcurl reads the domain in the locale's encoding. */
@@ -292,20 +276,25 @@ static int on_trace(CURL *easy, curl_infotype type, char *data, size_t size,
  * name. */
 static void set_url(CURL *easy, const struct mail_settings *c)
 {
-	const char *path = strchrnul(strstr(c->server, "//") + 2, '/');
-	const char *site = strstr(c->url, "//") + 2;
-	char host[MAIL_TEXT_BYTES], url[3 * MAIL_TEXT_BYTES];
+	char origin[MAIL_TEXT_BYTES], url[3 * MAIL_TEXT_BYTES];
+	struct url server, site;
 	struct in_addr ip;
+	const char *host;
 	bool is_address;
 
-	snprintf(host, sizeof(host), "%.*s", (int)strcspn(site, ":/"), site);
-	if (!strchr(host, '.'))
-		snprintf(host, sizeof(host), "127.0.0.1");
+	if (!url_parse(&server, c->server) || strlen(server.path) > 1) {
+		curl_easy_setopt(easy, CURLOPT_URL, c->server);
+		return;
+	}
+	url_origin(origin, sizeof(origin), &server);
+	host = url_parse(&site, c->url) && site.host[0] != '[' &&
+			       strchr(site.host, '.')
+		       ? site.host
+		       : "127.0.0.1";
 	is_address = inet_pton(AF_INET, host, &ip) == 1;
-	snprintf(url, sizeof(url), "%.*s/%s%s%s", (int)(path - c->server),
-		 c->server, is_address ? "%5B" : "", host,
-		 is_address ? "%5D" : "");
-	curl_easy_setopt(easy, CURLOPT_URL, strlen(path) > 1 ? c->server : url);
+	snprintf(url, sizeof(url), "%s/%s%s%s", origin, is_address ? "%5B" : "",
+		 host, is_address ? "%5D" : "");
+	curl_easy_setopt(easy, CURLOPT_URL, url);
 }
 
 static void prepare(struct smtp *s)

@@ -1,6 +1,7 @@
 /* The commands `power link`, `power revoke` and `power request`. SPEC
  * token-power 4. */
 #include "base/clock.h"
+#include "chain/url.h"
 #include "cli/core/amounts.h"
 #include "cli/core/input.h"
 #include "cli/core/network_rules.h"
@@ -132,11 +133,11 @@ static int choose_time(struct link *l)
 
 static void origin_of(char out[GRANT_SITE_BYTES], const char *url)
 {
-	const char *host = strstr(url, "://");
-	const size_t size =
-		host ? (size_t)(strchrnul(host + strlen("://"), '/') - url) : 0;
+	struct url parts;
 
-	(void)snprintf(out, GRANT_SITE_BYTES, "%.*s", (int)size, url);
+	out[0] = '\0';
+	if (url_parse(&parts, url))
+		url_origin(out, GRANT_SITE_BYTES, &parts);
 	for (char *c = out; *c; c++)
 		*c = (char)tolower((unsigned char)*c);
 }

@@ -2,6 +2,7 @@
 
 #include "base/files.h"
 #include "base/owner.h"
+#include "chain/url.h"
 #include "config/privacy.h"
 #include "storage/datadir.h"
 
@@ -55,10 +56,9 @@ const char *site_url(char out[SITE_URL_BYTES], const char *data_dir)
 
 bool site_url_has_host(const char *url, const char *host)
 {
-	const char *at = strstr(url, "//");
+	struct url parts;
 
-	return at && strcspn(at + 2, ":") == strlen(host) &&
-	       strncmp(at + 2, host, strlen(host)) == 0;
+	return url_parse(&parts, url) && url_has_host(&parts, host);
 }
 
 struct config_set *site_config(const char *data_dir)

@@ -1,6 +1,7 @@
 #include "cli/setup/fingerprint.h"
 
 #include "base/hex.h"
+#include "chain/url.h"
 #include "cli/remote/transport.h"
 #include "crypto/base64url.h"
 
@@ -21,10 +22,12 @@ enum err site_url_parse(struct site_url *out, const char *given,
 			struct err_text *text)
 {
 	struct transport *t = NULL;
-	const char *host;
+	struct url parts;
+	const char *host = parts.host;
 	size_t size;
 
 	if (transport_new(&t, given, NULL, text) ||
+	    !url_parse(&parts, transport_url(t)) ||
 	    strlen(transport_url(t)) >= sizeof(out->text)) {
 		transport_free(&t);
 		return err_set(text, ERR_USAGE,
@@ -33,8 +36,8 @@ enum err site_url_parse(struct site_url *out, const char *given,
 	}
 	snprintf(out->text, sizeof(out->text), "%s", transport_url(t));
 	transport_free(&t);
-	host = out->text + strcspn(out->text, ":") + strlen("://");
-	size = *host == '[' ? strcspn(++host, "]") : strcspn(host, ":/");
+	host += *host == '[';
+	size = strcspn(host, "]");
 	if (size > 0 && host[size - 1] == '.')
 		size--;
 	/* The URL is printed in a shell command. */
