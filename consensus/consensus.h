@@ -57,7 +57,6 @@ struct consensus_config {
 
 	uint64_t delta_ms;     /* The bound hoped for on one message. */
 	uint64_t delta_max_ms; /* Back-off never passes it. */
-	bool ignores_latency;  /* To simulate releases before 0.3.0. */
 	uint64_t heartbeat_ms; /* An empty block when idle so long; 0: never. */
 	uint64_t interval_ms;  /* Least time between two blocks; may be 0. */
 	uint64_t drift_ms;     /* How far ahead of our clock a block may be. */
@@ -140,7 +139,7 @@ enum consensus_event_kind {
 	CONSENSUS_BUILT,       /* .built: an answer to ASK_BUILD */
 	CONSENSUS_IMPORTED,    /* .imported: sync committed up to this block */
 	CONSENSUS_SYNCING,     /* .syncing: never vote while importing */
-	CONSENSUS_PEER,	       /* .mute: validator .from is in reach */
+	CONSENSUS_PEER,	       /* validator .from has connected */
 	CONSENSUS_RECALL,      /* .request: .from asks what its key signed */
 	CONSENSUS_RECORDS,     /* .records, checked: .from answers that */
 };
@@ -193,7 +192,6 @@ struct consensus_event {
 		struct certificate certificate;
 		struct certificate_request request;
 		struct bytes records; /* As MESSAGE_RECORDS had them. */
-		bool mute;	      /* Of a version that answers no RECALL. */
 		struct block_header block;
 		struct {
 			struct hash digest; /* Of the block. */

@@ -68,8 +68,6 @@ void latency_certified(struct consensus *c, const struct slot *s,
 	uint64_t *estimate_ms = &c->latency.by_leader_ms[leader];
 	uint64_t ms = sample_ms(c, s, kind);
 
-	if (c->config.ignores_latency)
-		return;
 	if (ms > limit_ms)
 		ms = limit_ms;
 	if (s->view >= c->view)

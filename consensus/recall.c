@@ -137,8 +137,7 @@ static void ask(struct consensus *c)
 				   ? c->now_ms + (c->config.delta_ms << shift)
 				   : CONSENSUS_NEVER;
 	for (uint32_t i = 0; i < c->voters.count; i++) {
-		if (i != c->config.me && !voter_set_has(&c->recall.told, i) &&
-		    !voter_set_has(&c->recall.mute, i))
+		if (i != c->config.me && !voter_set_has(&c->recall.told, i))
 			output_recall(c, i, c->resume_view);
 	}
 }
@@ -186,21 +185,13 @@ static void judge(struct consensus *c)
 {
 	uint64_t told = electorate_weight(&c->voters, &c->recall.told);
 	uint64_t quorum = electorate_quorum(&c->voters);
-	struct voter_set heard = c->recall.told;
 	bool all = have_all_told(c) ||
 		   (c->recall.is_confirmed && told + own_weight(c) >= quorum);
 	bool is_old = c->from_view == UINT64_MAX;
 
-	/* Peers that do not support RECALL count as heard. Such a peer may have
-	 * been upgraded since and be in both sets. */
-	for (uint32_t i = 0; i < c->voters.count; i++) {
-		if (voter_set_has(&c->recall.mute, i))
-			voter_set_add(&heard, i);
-	}
 	if (is_old && !all && told < quorum)
 		return;
-	if (!is_old && c->recall.open &&
-	    electorate_weight(&c->voters, &heard) + own_weight(c) < quorum)
+	if (!is_old && c->recall.open && told + own_weight(c) < quorum)
 		return;
 	if (c->recall.open && (!has_listened(c) || c->now_ms < others_due(c)))
 		return;
@@ -265,10 +256,6 @@ enum err recall_peer(struct consensus *c, const struct consensus_event *ev)
 		return drop(c, WHY_NO_VALIDATOR, ev->from);
 	if (!is_asking(c) || voter_set_has(&c->recall.told, ev->from))
 		return ERR_OK;
-	if (ev->mute) {
-		voter_set_add(&c->recall.mute, ev->from);
-		return ERR_OK;
-	}
 	if (!voter_set_has(&c->recall.up, ev->from)) {
 		voter_set_add(&c->recall.up, ev->from);
 		c->recall.up_ms = c->now_ms;

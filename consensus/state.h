@@ -52,12 +52,11 @@ struct output {
 struct recall {
 	bool open; /* Too few have told: nothing is signed. */
 	struct voter_set told;
-	bool is_confirmed;     /* As in the last event. */
-	struct voter_set mute; /* Of a version that cannot tell. */
-	struct voter_set up;   /* Linked since the start. */
-	uint64_t up_ms;	       /* The last of them. */
-	uint64_t ask_ms;       /* The next question, or NEVER. */
-	uint64_t asked_ms;     /* The last one. */
+	bool is_confirmed;   /* As in the last event. */
+	struct voter_set up; /* Linked since the start. */
+	uint64_t up_ms;	     /* The last of them. */
+	uint64_t ask_ms;     /* The next question, or NEVER. */
+	uint64_t asked_ms;   /* The last one. */
 	uint32_t rounds;
 	uint64_t listen_ms; /* Enough have told; 0: not yet. */
 	uint64_t root_view; /* At the start. */

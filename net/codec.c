@@ -209,7 +209,6 @@ enum err wire_decode_hello(struct wire_hello *out, struct arena *a,
 	out->protocol = m->protocol;
 	out->height = m->height;
 	out->answer = m->answer;
-	out->recalls = m->recalls;
 	out->is_private = m->is_private;
 	out->first = m->first;
 	if (!take_bytes(&out->version, WIRE_VERSION_BYTES_MAX, &m->version) ||
@@ -249,7 +248,7 @@ struct bytes wire_encode_hello(struct arena *a, const struct wire_hello *in)
 	m.address = &address;
 	m.height = in->height;
 	m.answer = in->answer;
-	m.recalls = in->recalls;
+	m.recalls = true;
 	m.is_private = in->is_private;
 	m.first = in->first;
 	m.seen = give_bytes(in->seen);

@@ -52,7 +52,6 @@ enum net_class { NET_CONSENSUS, NET_CONTROL, NET_BATCH, NET_SYNC };
 	X(LINKS, 30, "links", CONTROL, RAW)                                    \
 	X(BATCH, 32, "batch", BATCH, RAW)                                      \
 	X(BATCH_REQUEST, 33, "batch_request", CONTROL, PROTO)                  \
-	X(VOUCH, 34, "vouch", CONSENSUS, RAW)                                  \
 	X(SYNC_REQUEST, 48, "sync_request", CONTROL, PROTO)                    \
 	X(SYNC_BLOCKS, 49, "sync_blocks", SYNC, PROTO)                         \
 	X(TIP, 50, "tip", CONTROL, PROTO)                                      \
@@ -124,7 +123,6 @@ struct wire_hello {
 	bool answer;
 	struct bytes
 		seen;	/* where the sender sees the receiver; may be empty */
-	bool recalls;	/* the sender answers RECALL */
 	uint64_t first; /* the lowest block it holds; 0: it does not tell */
 	struct build_info build;
 	struct wire_instance instance;

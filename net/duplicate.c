@@ -130,7 +130,7 @@ bool duplicate_holds(struct net *n, struct peer *p, const struct wire_hello *h,
 	if (is_same(&h->instance, &p->instance))
 		return !p->up && rival->preferred_ms > 0 &&
 		       now < rival->preferred_ms + SILENT_MS;
-	/* An older release would not respond to a challenge. */
+	/* `join` sends no instance, and would not respond to a challenge. */
 	if (p->up && !is_missing(&p->instance)) {
 		release_closed(n, p, from);
 		if (p->up) {
@@ -381,12 +381,4 @@ void duplicate_on_notice(struct net *n, struct peer *p, const struct path *from,
 const struct net_duplicate *net_duplicate(const struct net *net)
 {
 	return &net->duplicate;
-}
-
-/* The field `instance` and STATUS were introduced in the same release. */
-bool net_peer_sends_status(const struct net *net, const struct public_key *peer)
-{
-	const struct peer *p = peer_find(net, peer);
-
-	return p && !is_missing(&p->instance);
 }

@@ -104,7 +104,7 @@ struct route {
 	char user_id[ZAP_USER_ID_BYTES];
 	/* The address at which the peer dialled this node. */
 	char dialled[ADDRESS_NUMBER_BYTES];
-	uint16_t dialled_port; /* 0: not reported */
+	uint16_t dialled_port;
 	bool is_sentry;	       /* it was accepted as a listed sentry */
 	bool dialled_own_host; /* by the advertised name */
 	struct link link;
@@ -165,7 +165,6 @@ struct peer {
 	bool validator;
 	bool neighbour;	    /* net_set_neighbours() */
 	bool is_remembered; /* as either, in a state that this node has lost */
-	bool recalls;	    /* as its last HELLO told */
 	bool is_private;    /* likewise */
 	bool wanted;	    /* to be dialled */
 	bool up;

@@ -9,14 +9,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* A build that supports this version of the ledger's protocol sends every kind
+ * of message that this node relies on. SPEC wire 2.2. */
+#define PEER_LEDGER_VERSION_MIN 12u
+
 static const char *const STATE_NAMES[LINK_STATES] = {"down", "greeting", "up",
 						     "refused"};
 static const char *const EVENT_NAMES[LINK_EVENTS] = {"connected", "accepted",
 						     "denied", "lost"};
 
 static const char TUNNEL_TIMEOUT[] =
-	"no response through the sentries: the validator or a sentry hangs, or "
-	"runs release 0.1.0";
+	"no response through the sentries: the validator or a sentry hangs";
 
 static const struct path DEALER_PATH = {.id_size = 0};
 
@@ -216,7 +219,6 @@ static struct bytes make_hello(struct net *n, bool answer, const char *seen,
 			       .key = n->self,
 			       .height = n->height,
 			       .first = n->first,
-			       .recalls = true,
 			       .is_private = n->is_private,
 			       .build = n->build,
 			       .instance = n->instance,
@@ -336,6 +338,12 @@ static enum err judge_hello(const struct net *n, const struct wire_hello *h,
 			       "but this node runs %s (wire protocol %u)",
 			       key, version, h->protocol, n->version,
 			       NET_PROTOCOL_VERSION);
+	if (h->build.protocols.max < PEER_LEDGER_VERSION_MIN)
+		return err_set(why, ERR_PEER_WRONG_VERSION,
+			       "peer %s runs release %s, which lacks messages "
+			       "that this node needs; upgrade that peer (see "
+			       "UPGRADING.md)",
+			       key, version);
 	if (!public_key_equal(&h->key, &h->address.key) ||
 	    address_from_wire(&record, &h->address) != ERR_OK ||
 	    !address_verify(&record, &n->genesis))
@@ -363,7 +371,6 @@ static void note_hello(struct net *n, struct peer *p,
 	p->build = h->build;
 	p->height = h->height;
 	p->first = h->first;
-	p->recalls = h->recalls;
 	p->is_private = h->is_private;
 	/* A protected validator dials its sentry at a private address. */
 	if (!p->sentry.is_protected)

@@ -5,8 +5,6 @@
 
 #define KEEP_DIALLING_MS 5000U
 #define CLOSED_AFTER_MS	 NET_REDIAL_MAX_MS
-/* The highest protocol version of the first release that sends LINKS. */
-#define LINKS_PROTOCOL_MAX 12U
 
 enum net_port net_check_port(struct net *net, const struct public_key *peer)
 {
@@ -27,11 +25,4 @@ enum net_port net_check_port(struct net *net, const struct public_key *peer)
 	return now_ms >= p->port_check.since_ms + CLOSED_AFTER_MS
 		       ? NET_PORT_CLOSED
 		       : NET_PORT_UNKNOWN;
-}
-
-bool net_peer_sends_links(const struct net *net, const struct public_key *peer)
-{
-	const struct peer *p = peer_find(net, peer);
-
-	return p && p->build.protocols.max >= LINKS_PROTOCOL_MAX;
 }

@@ -11,7 +11,5 @@ enum net_port { NET_PORT_UNKNOWN, NET_PORT_OPEN, NET_PORT_CLOSED };
  * result so far. The test continues while it is called every second. It admits
  * nobody, and has no result if either node is behind sentries. */
 enum net_port net_check_port(struct net *net, const struct public_key *peer);
-/* Whether the peer's release sends LINKS messages, according to its HELLO. */
-bool net_peer_sends_links(const struct net *net, const struct public_key *peer);
 
 #endif

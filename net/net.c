@@ -617,13 +617,6 @@ uint64_t net_peer_first(const struct net *net, const struct public_key *peer)
 	return p ? p->first : 0;
 }
 
-bool net_peer_recalls(const struct net *net, const struct public_key *peer)
-{
-	const struct peer *p = peer_find(net, peer);
-
-	return p && p->recalls;
-}
-
 size_t net_queued_bytes(const struct net *net, const struct public_key *peer,
 			enum net_class class_)
 {

@@ -26,7 +26,8 @@
 struct ev_loop;
 struct net; /* Opaque. */
 
-/* 2^16 for changes that older nodes cannot follow. */
+/* A node refuses a peer with another number, so a change ends rolling upgrades.
+ */
 #define NET_PROTOCOL_VERSION 1u
 
 #define NET_HOST_BYTES	  254 /* with the NUL */
@@ -224,14 +225,9 @@ enum net_origin net_peer_origin(const struct net *net,
 				const struct public_key *peer);
 /* As it last told; 0: it is no peer. */
 uint64_t net_peer_height(const struct net *net, const struct public_key *peer);
-/* The lowest block that it holds, as it last told. 0: it does not tell, as
- * releases do that keep all blocks and know no snapshots. */
+/* The lowest block that the peer has last reported to store. 0: it serves no
+ * blocks, as during `join`. */
 uint64_t net_peer_first(const struct net *net, const struct public_key *peer);
-/* Does it answer RECALL? Older versions do not. */
-bool net_peer_recalls(const struct net *net, const struct public_key *peer);
-/* Whether the peer's release sends STATUS messages, according to its HELLO. */
-bool net_peer_sends_status(const struct net *net,
-			   const struct public_key *peer);
 /* What waits in that queue to be sent to the peer. */
 size_t net_queued_bytes(const struct net *net, const struct public_key *peer,
 			enum net_class class_);

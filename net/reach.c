@@ -84,8 +84,7 @@ static bool is_own_number(const struct reach *r, const char *dialled)
 	return false;
 }
 
-/* A host name may resolve differently for a peer. Older releases report only
- * the IP address that they dialled. */
+/* A host name may resolve differently for a peer. */
 static bool is_confirmed_by_peer(const struct net *n)
 {
 	const struct route *r;
@@ -93,7 +92,7 @@ static bool is_confirmed_by_peer(const struct net *n)
 	for (r = n->routes; r; r = r->hh.next) {
 		if ((is_own_number(&n->reach, r->dialled) ||
 		     r->dialled_own_host) &&
-		    (r->dialled_port == n->own.port || r->dialled_port == 0))
+		    r->dialled_port == n->own.port)
 			return true;
 	}
 	return false;

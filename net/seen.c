@@ -225,7 +225,8 @@ void seen_close(struct net *n)
 	s->trying[0] = '\0';
 }
 
-/* Peers of older releases do not report this node's address. */
+/* A peer that is connected through a tunnel does not see this node's address.
+ */
 static bool is_untold(const struct net *n)
 {
 	const struct peer *p;

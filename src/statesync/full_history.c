@@ -9,7 +9,7 @@
 /* Time to discover an archive node after a named peer has connected. */
 #define DISCOVERY_MS 3000u
 
-/* A release without pruning reports no first height. */
+/* A peer that is joining reports no first height. */
 static uint64_t first_height(const struct join_peers *s,
 			     const struct join_source *p)
 {

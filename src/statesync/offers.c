@@ -52,7 +52,7 @@ static struct ask *offer_ask(struct join_source *p)
 	return &p->asks[1];
 }
 
-/* True if the peer has responded, or its release does not support snapshots. */
+/* True if the peer has responded, or serves no blocks. */
 static bool has_told(const struct join_peers *s, struct join_source *p)
 {
 	enum ask_state state = offer_ask(p)->state;

@@ -47,6 +47,7 @@ tests_bench_delay_proxy_LDADD = libbase.a
 check_PROGRAMS += tests/bench/scale
 tests_bench_scale_SOURCES = tests/bench/scale.c \
 	tests/bench/scale_costs.c tests/bench/scale_costs.h $(SIM_SCALE)
+tests_bench_scale_LDFLAGS = $(SIM_WRAP)
 tests_bench_scale_LDADD = $(SIM_LIBS) $(ZMQ_LIBS)
 
 EXTRA_DIST += tests/bench/election.py

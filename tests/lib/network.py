@@ -381,7 +381,7 @@ class Network(Nodes):
     def __init__(self, build, folder, validators=4, observers=0, voters=None,
                  fast=True, params=(), settings=(), council=None,
                  chains=0, chain_id=None, clock=None, preset=None,
-                 registrars=None, tls=False, released=False, office=None,
+                 registrars=None, tls=False, office=None,
                  words=()):
         super().__init__(build, folder)
         self.clock = clock
@@ -402,8 +402,8 @@ class Network(Nodes):
                 for name, stake, reputation in voters:
                     file.write(f"{name},{stake},{reputation}\n")
             words += ["--voters", path]
-        # Older programs and protocol versions do not have this parameter.
-        if clock and not released and not any("protocol=" in each for each in params):
+        # Older protocol versions do not have this parameter.
+        if clock and not any("protocol=" in each for each in params):
             params = [f"halt.min_ms={NEVER_A_HALT_MS}", *params]
         for param in params:
             words += ["--param", param]

@@ -90,7 +90,8 @@ class RawPeer(contextlib.AbstractContextManager):
                    + field_bytes(5, self.key.sign(digest)))
         self.request_genesis()
         self.send("hello", field_number(1, 1) + field_bytes(3, self.genesis)
-                  + field_bytes(4, public) + field_bytes(5, address))
+                  + field_bytes(4, public) + field_bytes(5, address)
+                  + field_number(12, 1) + field_number(13, 12))
         self.send("sync_request", field_number(1, height) + field_number(2, count))
 
     def send_every_kind(self):

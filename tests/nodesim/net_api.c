@@ -147,21 +147,6 @@ bool net_find_path_problem(const struct net *net, struct net_path_problem *out)
 	return false;
 }
 
-bool net_peer_recalls(const struct net *net, const struct public_key *peer)
-{
-	return net_peer_is_up(net, peer);
-}
-
-bool net_peer_sends_status(const struct net *net, const struct public_key *peer)
-{
-	return net_peer_is_up(net, peer);
-}
-
-bool net_peer_sends_links(const struct net *net, const struct public_key *peer)
-{
-	return net_peer_is_up(net, peer);
-}
-
 enum net_port net_check_port(struct net *net, const struct public_key *peer)
 {
 	if (!net_peer_is_up(net, peer))

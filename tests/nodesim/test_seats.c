@@ -583,32 +583,6 @@ DIRECTED_TEST(removal_for_evidence_follows_the_lapse_of_a_waiting_set)
 	expect_set(2);
 }
 
-static const struct host *old_host;
-
-WRAP(net_peers);
-size_t wrap_net_peers(const struct net *net, struct net_peer_info *out,
-		      size_t capacity)
-{
-	const size_t count = real_net_peers(net, out, capacity);
-
-	for (size_t i = 0; old_host && i < count && i < capacity; i++) {
-		if (public_key_equal(&out[i].key, host_key(old_host)))
-			strcpy(out[i].version, "0.5.0");
-	}
-	return count;
-}
-
-DIRECTED_TEST(removal_is_not_promised_to_wait_beside_an_old_validator)
-{
-	start_without_link();
-	old_host = &hosts[FOUNDERS];
-	task_sleep(2 * SECOND);
-	EXPECT(links_row_has(LEAVER, "a removal may have to wait"));
-	old_host = hosts;
-	task_sleep(2 * SECOND);
-	EXPECT(links_row_has(LEAVER, "a removal can halt the network"));
-}
-
 static uint64_t signers_busy_until;
 
 WRAP(rotations_sign);

@@ -403,6 +403,28 @@ static void say_judgements(const struct world *w, const struct instance *i,
 	}
 }
 
+/* Whether the core that is about to run is one of `config.unadapted`. */
+static bool is_unadapted;
+
+static void select_instance(const struct world *w, const struct instance *i)
+{
+	is_unadapted = w->config.unadapted >> (i - w->instances) & 1;
+}
+
+struct slot;
+void __real_latency_certified(struct consensus *c, const struct slot *s,
+			      enum vote_kind kind);
+void __wrap_latency_certified(struct consensus *c, const struct slot *s,
+			      enum vote_kind kind);
+
+/* An unadapted core gets no latency samples. */
+void __wrap_latency_certified(struct consensus *c, const struct slot *s,
+			      enum vote_kind kind)
+{
+	if (!is_unadapted)
+		__real_latency_certified(c, s, kind);
+}
+
 /* What can be concluded is concluded at once: with no news and at the same
  * moment a core has nothing to add. */
 static void check_concluded(struct world *w, struct instance *i)
@@ -417,6 +439,7 @@ static void check_concluded(struct world *w, struct instance *i)
 
 	if (w->failed || (i->timer_order != 0 && i->timer_ms <= w->now_ms))
 		return;
+	select_instance(w, i);
 	err = consensus_step(i->core, &ev, &up);
 	(void)err;
 	say_judgements(w, i, &up);
@@ -448,6 +471,7 @@ void host_step(struct world *w, struct instance *i,
 	timed.explain = w->trace != NULL;
 	timed.log_durable = i->disk.durable;
 	w->steps++;
+	select_instance(w, i);
 	err = consensus_step(i->core, &timed, &up);
 	(void)err; /* For counters; the update says it all. */
 	if (i->lent && consensus_is_recovered(i->core))
@@ -729,7 +753,7 @@ static bool configure(struct world *w, struct instance *i, uint32_t number,
 	config->me = i->voter;
 	config->delta_ms = w->config.delta_ms;
 	config->delta_max_ms = 16 * w->config.delta_ms;
-	config->ignores_latency = w->config.unadapted >> (i - w->instances) & 1;
+	select_instance(w, i);
 	config->heartbeat_ms = w->config.heartbeat_ms;
 	config->interval_ms = w->config.interval_ms;
 	config->drift_ms = DRIFT_MS;

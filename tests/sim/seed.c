@@ -551,7 +551,7 @@ bool seed_run(uint64_t seed, uint64_t steps_max, FILE *trace,
 	/* The validators then take turns, as they do in large sets. */
 	if (seed % 5 == 4)
 		config.announcers = 1;
-	/* Networks in which all or some nodes time out like older releases.
+	/* Networks in which all or some nodes keep their short timeouts.
 	 * With adapted timeouts, the window would hardly ever run short. */
 	if (seed % 8 == 1)
 		config.unadapted = UINT32_MAX;

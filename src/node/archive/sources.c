@@ -161,12 +161,9 @@ static bool name_peer(struct err_text *text, const struct node *n,
 	int size;
 
 	label_of_key(key, n, &p->key);
-	size = snprintf(text->text + used, room, "%s%s%s%s%s",
+	size = snprintf(text->text + used, room, "%s%s%s%s",
 			first ? PUBLIC_PEERS_FOLLOW : ", ", key,
-			p->address[0] ? " at " : "", p->address,
-			p->state == NET_PEER_UP && p->first == 0
-				? " (older release: query it directly)"
-				: "");
+			p->address[0] ? " at " : "", p->address);
 	if (size > 0 && (size_t)size < room)
 		return true;
 	text->text[used] = '\0';

@@ -113,49 +113,11 @@ static struct bytes encode(const struct evidence *e)
 	return (struct bytes){raw, w.size};
 }
 
-/* Whether the protocol version at that height has evidence of false vouches. */
-static bool knows_false_vouches(const struct node *n, uint64_t height)
-{
-	return governance_protocol(ledger_governance(n->ledger), height) >=
-	       PROTOCOL_VOUCHING;
-}
-
-/* A release that cannot decode evidence of a false vouch penalises the sender.
- * Such a release stops before the first block of that protocol version, so a
- * peer that has this block is newer. */
-static bool can_read(const struct node *n, const struct public_key *peer,
-		     uint8_t kind)
-{
-	return kind != EVIDENCE_FALSE_VOUCH ||
-	       knows_false_vouches(n, net_peer_height(n->net, peer));
-}
-
 static bool send_to(struct node *n, const struct public_key *peer,
 		    struct bytes raw)
 {
 	return net_send(n->net, peer, wire_kind_class(WIRE_EVIDENCE),
 			WIRE_EVIDENCE, raw.data, raw.size) == ERR_OK;
-}
-
-static void spread(struct node *n, uint8_t kind, struct bytes raw)
-{
-	struct net_peer_info *peers;
-	size_t count;
-
-	if (kind != EVIDENCE_FALSE_VOUCH) {
-		net_broadcast_peers(n->net, wire_kind_class(WIRE_EVIDENCE),
-				    WIRE_EVIDENCE, raw.data, raw.size);
-		return;
-	}
-	count = net_peers(n->net, NULL, 0);
-	peers = mem_alloc((count + 1) * sizeof(*peers));
-	net_peers(n->net, peers, count);
-	for (size_t i = 0; i < count; i++) {
-		if (peers[i].state == NET_PEER_UP &&
-		    can_read(n, &peers[i].key, kind))
-			send_to(n, &peers[i].key, raw);
-	}
-	free(peers);
 }
 
 void evidence_keep(struct node *n, const struct evidence *e)
@@ -188,7 +150,8 @@ void evidence_keep(struct node *n, const struct evidence *e)
 	job = write_job_new();
 	blockstore_put_evidence(&job->changes, e, raw);
 	drive_write(n, &job, NULL, NULL, NULL);
-	spread(n, e->kind, raw);
+	net_broadcast_peers(n->net, wire_kind_class(WIRE_EVIDENCE),
+			    WIRE_EVIDENCE, raw.data, raw.size);
 	admin_publish(n->admin, &event);
 	/* alert.list has it as an alert, too. */
 	event.type = ADMIN_EVENT_ALERT;
@@ -271,9 +234,6 @@ static bool tell_one(void *context, struct bytes key, struct bytes value)
 	reader_init(&r, key.data + 1, key.size - 1);
 	signer = read_u32(&r);
 	epoch = read_u32(&r);
-	read_u64(&r);
-	if (!can_read(t->n, t->peer, read_u8(&r)))
-		return true;
 	if (signer != t->signer || epoch != t->epoch)
 		t->of_signer = 0;
 	t->signer = signer;
@@ -360,25 +320,6 @@ static bool find_signer(const struct node *n, uint32_t origin,
 	return false;
 }
 
-/* Releases before version 6 may not read evidence of that size, and would blame
- * who passes it on. */
-static bool is_too_long_yet(const struct node *n, const struct evidence *e)
-{
-	uint64_t height = ledger_last_block(n->ledger)->height;
-
-	return e->kind == EVIDENCE_INVALID_BATCH &&
-	       e->second.size > LIMIT_SHORT_TX_BYTES &&
-	       governance_protocol(ledger_governance(n->ledger), height) <
-		       PROTOCOL_LONG_DESCRIPTIONS;
-}
-
-/* Who tells of it may be further, and is not blamed. */
-static bool is_premature(const struct node *n, const struct evidence *e)
-{
-	return e->kind == EVIDENCE_FALSE_VOUCH &&
-	       !knows_false_vouches(n, ledger_last_block(n->ledger)->height);
-}
-
 enum err evidence_take(struct node *n, struct bytes body)
 {
 	struct judging judging = {.n = n};
@@ -398,7 +339,7 @@ enum err evidence_take(struct node *n, struct bytes body)
 	evidence_read(&r, &e);
 	if (!reader_done(&r))
 		return ERR_PEER_MALFORMED;
-	if (is_known(n, &e) || is_too_long_yet(n, &e) || is_premature(n, &e))
+	if (is_known(n, &e))
 		return ERR_OK;
 	voters = epoch_voters(n, e.epoch, &room);
 	if (!voters)
@@ -433,9 +374,6 @@ void evidence_of_batch(struct node *n, struct bytes raw, uint32_t bad)
 	if (!find_signer(n, batch.origin, &e)) {
 		log_debug(NODE, "no evidence recorded for an invalid batch: "
 				"its origin is not a validator yet");
-	} else if (is_too_long_yet(n, &e)) {
-		log_debug(NODE, "no evidence recorded for an invalid batch: "
-				"the proof would be too large");
 	} else if (is_judged(n, &e)) {
 		evidence_keep(n, &e);
 	} else {

@@ -46,6 +46,8 @@ static bool is_my_turn(const struct node *n, struct evidence_count *c)
 	return now - c->counts_ms >= (uint64_t)(behind % TURNS) * TURN_MS;
 }
 
+/* A false vouch is the last choice, because some protocol versions refuse it.
+ * An offender could otherwise hide its equivocation behind one. */
 static bool copy_first(void *context, struct bytes key, struct bytes value)
 {
 	struct bytes *out = context;
@@ -53,25 +55,36 @@ static bool copy_first(void *context, struct bytes key, struct bytes value)
 
 	if (kind == EVIDENCE_INVALID_BATCH || value.size > LIMIT_EVIDENCE_BYTES)
 		return true;
+	free((void *)out->data);
 	out->data = mem_copy(value.data, value.size);
 	out->size = value.size;
-	return false;
+	return kind == EVIDENCE_FALSE_VOUCH;
 }
 
-static void bring(struct node *n, const struct evidence_count *c)
+struct bytes evidence_submit_select(const struct node *n, uint32_t epoch,
+				    uint32_t signer)
 {
-	struct payload p = {.kind = PAYLOAD_EVIDENCE};
+	struct bytes raw = {NULL, 0};
 	uint8_t prefix[9];
 	struct writer w;
 
 	writer_init(&w, prefix, sizeof(prefix));
 	write_u8(&w, 'e');
-	write_u32(&w, c->of.signer);
-	write_u32(&w, c->of.epoch);
+	write_u32(&w, signer);
+	write_u32(&w, epoch);
 	if (store_scan(n->store, (struct bytes){prefix, w.size},
-		       (struct bytes){NULL, 0}, 0, copy_first, &p.evidence.raw,
+		       (struct bytes){NULL, 0}, 0, copy_first, &raw,
 		       NULL) != ERR_OK)
 		log_error(STORAGE, "failed to read stored evidence");
+	return raw;
+}
+
+static void bring(struct node *n, const struct evidence_count *c)
+{
+	const struct payload p = {.kind = PAYLOAD_EVIDENCE,
+				  .evidence.raw = evidence_submit_select(
+					  n, c->of.epoch, c->of.signer)};
+
 	if (p.evidence.raw.data)
 		own_txs_say(n->own_txs, &p);
 	free((void *)p.evidence.raw.data);

@@ -487,8 +487,6 @@ static void from_validator(struct node *n, const struct public_key *peer,
 	case WIRE_BATCH:
 		on_batch(n, peer, body);
 		break;
-	case WIRE_VOUCH: /* Sent by release 0.1.0. SPEC consensus 18. */
-		break;
 	case WIRE_CHECKPOINT_VOTE:
 		checkpoints_on_vote(n, peer, body);
 		break;

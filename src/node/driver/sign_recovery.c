@@ -146,7 +146,6 @@ void sign_recovery_on_peer(struct node *n, const struct public_key *peer)
 		return;
 	pass_back_kept(n, peer, (uint32_t)voter);
 	ev.from = (uint32_t)voter;
-	ev.mute = !net_peer_recalls(n->net, peer);
 	drive_event(n, &ev);
 }
 

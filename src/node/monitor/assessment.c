@@ -71,7 +71,7 @@ static enum absence link_absence(const struct peer_facts *p, uint32_t epoch)
 		return ABSENCE_CONNECTING;
 	/* A node sends its first report after state sync. */
 	if (!p->has_report)
-		return p->sends_reports ? ABSENCE_SYNCING : ABSENCE_NONE;
+		return ABSENCE_SYNCING;
 	if (p->report_age_ms >= ASSESSMENT_TIMEOUT_MS)
 		return p->vote_age_ms >= ASSESSMENT_TIMEOUT_MS
 			       ? ABSENCE_UNRESPONSIVE
@@ -145,7 +145,7 @@ static bool is_linked_to_quorum(const struct health_facts *f)
 }
 
 /* Anybody can act as a relay, so its report must not override this node's own
- * connections to a quorum, even if those validators send no reports. */
+ * connections to a quorum, even if those validators have sent no report yet. */
 static const struct peer_facts *best_source(const struct health_facts *f)
 {
 	const struct peer_facts *best =
@@ -204,8 +204,7 @@ static void judge_by_reports(struct assessment *a, const struct health_facts *f)
 /* --- The result --- */
 
 /* Such an observer cannot distinguish a fault of its own connections from an
- * outage of all validators. A peer of an older release may reach validators
- * without reporting it. Validators with another history are of no use. */
+ * outage of all validators. Validators with another history are of no use. */
 static bool is_cut_off(const struct assessment *a, const struct health_facts *f)
 {
 	if (f->has_other_history)
@@ -214,8 +213,7 @@ static bool is_cut_off(const struct assessment *a, const struct health_facts *f)
 		if (f->validators[v].is_linked)
 			return false;
 	}
-	return f->seat < 0 && a->report.hops == REPORT_NO_VIEW &&
-	       !f->has_old_peer;
+	return f->seat < 0 && a->report.hops == REPORT_NO_VIEW;
 }
 
 static enum condition condition_of(const struct assessment *a,

@@ -57,8 +57,7 @@ struct status_report {
 
 struct peer_facts {
 	bool is_linked;
-	bool is_new;	    /* its first report may still be on the way */
-	bool sends_reports; /* false for older releases */
+	bool is_new; /* its first report may still be on the way */
 	bool has_report;
 	bool is_protected; /* this node is its sentry */
 	bool is_silent;	   /* see liveness.h */
@@ -81,8 +80,7 @@ struct health_facts {
 	bool has_other_history; /* an observer contradicts the validators */
 	/* Another process runs with this key, and takes precedence. */
 	bool is_outranked;
-	bool has_path;	   /* transactions can reach a validator */
-	bool has_old_peer; /* some peer's release sends no reports */
+	bool has_path; /* transactions can reach a validator */
 	/* The sign log has records of finalised blocks that the data lacks. */
 	bool is_log_ahead;
 	/* How long no peer has offered the next finalised block. */

@@ -231,7 +231,6 @@ static void gather_peers(struct health_facts *f, const struct node *n)
 		if (s->heard_ms > 0)
 			p->vote_age_ms = age_ms(s->heard_ms);
 	}
-	f->has_old_peer = peer_reports_has_old_peer(n);
 	f->relay = peer_reports_best_relay(n);
 }
 

@@ -11,14 +11,13 @@
 
 /* Just below a second, so that every tick of the second timer sends. */
 #define REPEAT_MS 900u
-/* A peer that sends no report in this time is in state sync, or runs a release
- * without reports. */
+/* A peer that sends no report in this time is in state sync. */
 #define FIRST_REPORT_MS 1000u
 
 struct report_entry {
 	struct public_key key;
 	uint64_t time_ms; /* monotonic; of the report, or else of connecting */
-	bool sends_reports, has_report;
+	bool has_report;
 	struct status_report report;
 	UT_hash_handle hh;
 };
@@ -48,7 +47,6 @@ void peer_reports_on_peer_up(struct node *n, const struct public_key *peer)
 		entry->time_ms = clock_mono_ms();
 		HASH_ADD(hh, reports->by_key, key, sizeof(entry->key), entry);
 	}
-	entry->sends_reports = net_peer_sends_status(n->net, peer);
 	if (reports->sent_ms > 0 &&
 	    net_send(n->net, peer, wire_kind_class(WIRE_STATUS), WIRE_STATUS,
 		     reports->sent, sizeof(reports->sent)) != ERR_OK)
@@ -137,7 +135,6 @@ static struct peer_facts facts_of(const struct report_entry *entry)
 	return (struct peer_facts){
 		.is_linked = true,
 		.is_new = !entry->has_report && age_ms < FIRST_REPORT_MS,
-		.sends_reports = entry->sends_reports,
 		.has_report = entry->has_report,
 		.report_age_ms = age_ms,
 		.vote_age_ms = AGE_NEVER,
@@ -172,22 +169,13 @@ struct peer_facts peer_reports_best_relay(const struct node *n)
 	return best;
 }
 
-bool peer_reports_has_old_peer(const struct node *n)
-{
-	const struct report_entry *entry = n->monitor->reports.by_key;
-
-	while (entry && entry->sends_reports)
-		entry = entry->hh.next;
-	return entry != NULL;
-}
-
 /* A validator adopts a view only while it is catching up. An observer always
  * does, and gives another reason when it is behind. A node sends its first
  * report after state sync. */
 static bool is_behind(const struct report_entry *entry)
 {
 	if (!entry->has_report)
-		return entry->sends_reports;
+		return true;
 	return entry->report.hops > 0 &&
 	       entry->report.absence != ABSENCE_OBSERVER;
 }

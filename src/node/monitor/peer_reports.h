@@ -34,8 +34,6 @@ struct peer_facts peer_reports_best_relay(const struct node *n);
 /* Whether any connected peer claims a block above this height. Peers that
  * report missing data themselves do not count. */
 bool peer_reports_has_higher(const struct node *n, uint64_t height);
-/* Whether a connected peer runs a release that sends no reports. */
-bool peer_reports_has_old_peer(const struct node *n);
 /* Whether a peer is connected that does not report being behind. The height of
  * any other peer is no evidence of the network's height. */
 bool peer_reports_has_current_peer(const struct node *n);

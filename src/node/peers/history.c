@@ -17,8 +17,7 @@
 #define LAG_BLOCKS 4u
 /* The charge to a peer's share for each byte of a certificate. */
 #define VERIFY_COST 64u
-/* A peer of 0.4.0 with another history ignores this node for a while, because
- * it takes this node's blocks for invalid. */
+/* How often a search repeats its request, which a peer may drop. */
 #define SEARCH_REPEATS 20u
 
 /* The index of that key in the latest proven validator set, or -1. */

@@ -11,10 +11,9 @@
 #include <string.h>
 
 /* Nodes that have just started or been elected need a moment to connect. */
-#define GRACE_SECONDS	      3U
-#define ITEMS_BYTES	      112U
-#define MORE_BYTES	      20U
-#define FIRST_WAITING_RELEASE "0.6.0"
+#define GRACE_SECONDS 3U
+#define ITEMS_BYTES   112U
+#define MORE_BYTES    20U
 
 /* A list that counts the items for which it has no space. */
 struct list {
@@ -171,32 +170,6 @@ static bool halts_without(const struct link_graph *g,
 	       !link_graph_finds(g, &usable, quorum);
 }
 
-/* A leader of an earlier release announces a removal whatever the links. */
-static bool has_old_validator(const struct node *n)
-{
-	const size_t count = net_peers(n->net, NULL, 0);
-	struct net_peer_info *peers = mem_alloc((count + 1) * sizeof(*peers));
-	bool is_found = false;
-
-	net_peers(n->net, peers, count);
-	for (size_t i = 0; i < count; i++)
-		is_found |=
-			peers[i].version[0] &&
-			electorate_find(&n->voters, &peers[i].key) >= 0 &&
-			strverscmp(peers[i].version, FIRST_WAITING_RELEASE) < 0;
-	free(peers);
-	return is_found;
-}
-
-static bool explain_wait(char out[ERR_TEXT_BYTES], const struct node *n,
-			 const struct validator_set *set, const char *problem)
-{
-	return explain_set(out, n, set,
-			   has_old_validator(n)
-				   ? "a removal can halt the network"
-				   : problem);
-}
-
 /* A decided change that adds nobody. The plan counts too, because the ledger
  * creates no set while a badly linked validator gets no block finalised. */
 static bool explain_pending(char out[ERR_TEXT_BYTES], const struct node *n,
@@ -204,10 +177,10 @@ static bool explain_pending(char out[ERR_TEXT_BYTES], const struct node *n,
 {
 	return set && node_is_validator(n) && seating_newcomers(n, set) == 0 &&
 	       !seating_is_linked(n, set) &&
-	       explain_wait(out, n, set,
-			    set->count < n->voters.count
-				    ? "a removal waits"
-				    : "a change of the set waits");
+	       explain_set(out, n, set,
+			   set->count < n->voters.count
+				   ? "a removal waits"
+				   : "a change of the set waits");
 }
 
 static bool explain_removal(char out[ERR_TEXT_BYTES], const struct node *n)
@@ -226,8 +199,8 @@ static bool explain_removal(char out[ERR_TEXT_BYTES], const struct node *n)
 	}
 	for (uint32_t i = 0; i < set->count; i++) {
 		if (halts_without(&graph, &online, i))
-			return explain_wait(out, n, set,
-					    "a removal may have to wait");
+			return explain_set(out, n, set,
+					   "a removal may have to wait");
 	}
 	return false;
 }

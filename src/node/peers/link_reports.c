@@ -136,8 +136,7 @@ bool link_reports_reaches(const struct node *n, const struct public_key *key)
 
 	if (!peer.is_linked)
 		return is_own(n, key);
-	return !peer.sends_reports ||
-	       (peer.has_report && peer.report_age_ms < ASSESSMENT_TIMEOUT_MS);
+	return peer.has_report && peer.report_age_ms < ASSESSMENT_TIMEOUT_MS;
 }
 
 static void update_own_report(struct node *n)
@@ -176,7 +175,7 @@ static void send_if_due(struct node *n)
 		return;
 	l->sent_ms = clock_mono_ms();
 	for (size_t i = 0; i < l->roster_count; i++) {
-		if (net_peer_sends_links(n->net, &l->roster[i]) &&
+		if (net_peer_is_up(n->net, &l->roster[i]) &&
 		    net_send(n->net, &l->roster[i], wire_kind_class(WIRE_LINKS),
 			     WIRE_LINKS, l->own.entries,
 			     l->own.count * sizeof(struct entry)) == ERR_BUSY)
@@ -233,12 +232,6 @@ void link_reports_on_message(struct node *n, const struct public_key *peer,
 		memcpy(report->entries, body.data, body.size);
 }
 
-static bool can_report(const struct node *n, const struct public_key *peer)
-{
-	return link_reports_reaches(n, peer) &&
-	       net_peer_sends_links(n->net, peer);
-}
-
 enum link_claim link_reports_claim(const struct node *n,
 				   const struct public_key *reporter,
 				   const struct public_key *peer)
@@ -248,7 +241,7 @@ enum link_claim link_reports_claim(const struct node *n,
 	if (is_own(n, reporter))
 		return link_reports_reaches(n, peer) ? LINK_CLAIM_UP
 						     : LINK_CLAIM_DOWN;
-	if (!can_report(n, reporter))
+	if (!link_reports_reaches(n, reporter))
 		return LINK_CLAIM_UNKNOWN;
 	if (!report)
 		return LINK_CLAIM_AWAITED;

@@ -191,9 +191,9 @@ static bool may_admit(const struct node *n, const struct quarantined *p)
 						 reported_ms > p->tip.time_ms);
 	/* The peer's report may still reveal a gap, and machines can return to
 	 * snapshots without anybody's knowledge. */
-	return (p->has_match && (peer.has_report || !peer.sends_reports)) ||
-	       !node_is_validator(n) || !is_validator(n, p) ||
-	       commit_durable_height(n) == 0 || height_to_request(n, p) == 0 ||
+	return (p->has_match && peer.has_report) || !node_is_validator(n) ||
+	       !is_validator(n, p) || commit_durable_height(n) == 0 ||
+	       height_to_request(n, p) == 0 ||
 	       clock_mono_ms() >= p->up_ms + HOLD_MS;
 }
 

@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/protocol.h"
 #include "consensus/certificate.h"
 #include "ledger/batch_fault.h"
 #include "ledger/checkpoint.h"
@@ -704,6 +705,7 @@ enum err byzantine_run(const struct byzantine_options *o, struct err_text *text)
 		.key = o->key,
 		.genesis = o->genesis,
 		.version = "0.0.0",
+		.build.protocols = {1, PROTOCOL_VERSION},
 		.bootstrap = o->addresses,
 		.bootstrap_count = o->addresses ? o->peer_count : 0,
 		.validators = o->peers,

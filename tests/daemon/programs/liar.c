@@ -6,6 +6,7 @@
  * claims HEIGHT ten times a second until it is ended. It answers nothing. */
 #include "base/arena.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "crypto/keystore.h"
 #include "net/net.h"
 
@@ -68,7 +69,9 @@ static enum err start(struct liar *l, struct net_config *config, char **words,
 int main(int argc, char **argv)
 {
 	struct ev_loop *loop = ev_default_loop(0);
-	struct net_config config = {.loop = loop, .version = "0.0.0"};
+	struct net_config config = {.loop = loop,
+				    .version = "0.0.0",
+				    .build.protocols = {1, PROTOCOL_VERSION}};
 	struct err_text text = {""};
 	struct secret_key *key = NULL;
 	struct liar l = {NULL, 0};

@@ -1,5 +1,4 @@
-"""A rolling upgrade of four validators from the first release to this build, while
-members vote."""
+"""Upgrades of four validators, one at a time, from earlier releases to this build."""
 
 import contextlib
 import json
@@ -10,7 +9,7 @@ import types
 import pytest
 
 from lib import invariants, release
-from lib.assertions import expect
+from lib.assertions import expect, expect_in
 from lib.clock import Clock
 from lib.founders import free_ports
 from lib.load import Load
@@ -23,9 +22,9 @@ pytestmark = [pytest.mark.idle, pytest.mark.timeout(1200)]  # The first run buil
 NAMES = [f"voter{i}" for i in range(60)]
 STAKE = 1000
 PEOPLE = [*((name, STAKE, 1) for name in NAMES), ("chair", 10000000, 100)]
-# The first release has no halt.min_ms. With a heartbeat of an hour, the step of the clock
+# Protocol version 1 has no halt.min_ms. With a heartbeat of an hour, the step of the clock
 # that ends the first vote is too short for a halt, and only transactions cause blocks.
-PARAMS = ["standard.delay_ms=0", "standard.voting_ms=3600000",
+PARAMS = ["protocol=1", "standard.delay_ms=0", "standard.voting_ms=3600000",
           "technical.delay_ms=0", "technical.voting_ms=600000",
           "technical.timelock_ms=0", "consensus.heartbeat_ms=3600000"]
 CHOICES = ["for", "against", "abstain"]
@@ -33,7 +32,7 @@ CHOICES = ["for", "against", "abstain"]
 
 class Monitoring(contextlib.ExitStack):
     """The shipped alert rules, evaluated by Prometheus and by the nodes. Covers only
-    upgraded nodes, because the first release has neither metrics nor rules."""
+    upgraded nodes."""
 
     def __init__(self, context, net):
         super().__init__()
@@ -125,15 +124,15 @@ def decide_version(net, version):
 
 @pytest.mark.slow
 def test_rolling_upgrade(context):
-    """During an open vote, four validators upgrade from the first release to this build
+    """During an open vote, four validators upgrade from the previous release to this build
     and then to its protocol version. Ballots are finalised throughout and none is lost,
     all tallies agree, old receipts verify, and no alert fires."""
-    old = release.programs(context)
+    old = release.programs(context, release.PREVIOUS)
     net = Network(old, os.path.join(context.folder, "net"), voters=PEOPLE,
-                  params=PARAMS, clock=Clock(context), released=True)
+                  params=PARAMS, clock=Clock(context))
     context.networks.append(net)
     first = net.nodes[0]
-    expect("the old version", first.status()["protocol"]["version"], 1)
+    expect("the old version", first.rpc("network.get")["protocol"], 1)
     number = net.propose("chair")
     net.wait_state(number, "voting")
 
@@ -184,3 +183,31 @@ def test_rolling_upgrade(context):
                                        genesis, expect=0)
     print(f"{len(voters.acknowledged)} ballots; the longest wait was "
           f"{voters.longest_wait(voters.times[0], voters.times[-1]):.1f} s")
+
+
+@pytest.mark.slow
+def test_a_refused_release_upgrades_with_a_pause(context):
+    """An upgraded validator refuses the peers of the first release, and names the remedy. The
+    network continues with the same history once a quorum is upgraded."""
+    net = Network(release.programs(context), os.path.join(context.folder, "net"))
+    context.networks.append(net)
+    first, *others = net.nodes
+    first.stop()
+    replace_program(net, first, context.build, ready=False)
+    refused = wait_until("the old peers are refused", 60, lambda: [
+        peer for peer in CommandLine(context.build).cli("--socket", first.socket, "peers").data or []
+        if peer["state"] == "refused"])
+    expect_in("runs release 0.1.0, which lacks messages that this node needs; upgrade that peer",
+              refused[0]["last_error"])
+    height = others[0].height()
+    wait_until("the old validators continue", 60, lambda: others[0].height() > height)
+
+    net.build = context.build
+    for node in others:
+        node.stop()
+        node.start(ready=False)
+    for node in net.nodes:
+        wait_until(f"{node.name} signs", 60, lambda node=node: node.status()["signing"])
+    net.propose("henry_dao")
+    invariants.same_history(net.nodes)
+    nobody_is_accused(net)

@@ -7,13 +7,10 @@ import subprocess
 
 import pytest
 
-from lib import release
 from lib.context import SOURCE
 from lib.metrics import metrics
-from lib.network import Network, wait_until
-from lib.upgrade import replace_program
+from lib.network import wait_until
 
-BUILD_FIELDS = ["commit", "protocol_min", "protocol_max", "schema_min", "schema_max"]
 SOURCE_FILES = ["Makefile.am", "configure.ac", "consensus/a.c", "m4/a.m4", "net/a.c",
                 "proto/a.proto", "src/a.c"]
 
@@ -63,29 +60,6 @@ def test_all_interfaces_report_the_same_build(context):
     assert {field: peer[field] for field in build} == build
     table = output(os.path.join(context.build, "bcai-gov"), "--socket", node.socket, "peers")
     assert {build["version"], protocols, schemas, commit or schemas} <= set(table.split())
-
-
-@pytest.mark.slow
-@pytest.mark.timeout(1200)  # The first run builds the old programs.
-def test_a_peer_of_the_first_release_connects_and_reports_only_its_release(context):
-    """A peer of the first release connects in both directions, and its build fields
-    other than the release are null."""
-    network = Network(release.programs(context), os.path.join(context.folder, "net"),
-                      validators=2)
-    context.networks.append(network)
-    old, new = network.nodes
-    new.stop()
-    replace_program(network, new, context.build)
-    network.build = context.build
-    # Each node has accepted the other's HELLO on both connections.
-    for node in old, new:
-        wait_until(f"{node.name} is connected in both directions", 30, lambda node=node: all(
-            node.status()[links] == 1 for links in ("peers_in", "peers_out")))
-    peer = connected_peer(new)
-    assert peer["version"] == "0.1.0"
-    assert [peer[field] for field in BUILD_FIELDS] == [None] * len(BUILD_FIELDS)
-    assert connected_peer(old)["version"] == new.status()["version"]
-    network.propose("henry_dao")
 
 
 def git(tree, *arguments):

@@ -217,29 +217,14 @@ static void a_peer_that_does_not_respond_is_asked_again(void **state)
 	end(4);
 }
 
-static void older_peers_do_not_block_an_intact_log(void **state)
+static void a_connection_is_no_response(void **state)
 {
-	struct consensus_event ev = {.kind = CONSENSUS_PEER, .mute = true};
+	struct consensus_event ev = {.kind = CONSENSUS_PEER};
 
 	(void)state;
 	begin(4);
-	ev.from = 1;
-	bench_step(&asker, &ev);
-	assert_false(status().may_sign);
-	ev.from = 2;
-	bench_step(&asker, &ev);
-	assert_true(status().may_sign);
-	end(4);
-}
-
-static void a_peer_that_responds_after_upgrading_counts_once(void **state)
-{
-	struct consensus_event ev = {
-		.kind = CONSENSUS_PEER, .from = 1, .mute = true};
-
-	(void)state;
-	begin(4);
-	bench_step(&asker, &ev);
+	for (ev.from = 1; ev.from <= 2; ev.from++)
+		bench_step(&asker, &ev);
 	tell(1);
 	assert_false(status().may_sign);
 	tell(2);
@@ -484,9 +469,7 @@ TEST_SUITE(test_consensus_recall)
 			unread_log_records_do_not_mark_the_log_outdated),
 		cmocka_unit_test(a_sole_validator_sends_no_request),
 		cmocka_unit_test(a_peer_that_does_not_respond_is_asked_again),
-		cmocka_unit_test(older_peers_do_not_block_an_intact_log),
-		cmocka_unit_test(
-			a_peer_that_responds_after_upgrading_counts_once),
+		cmocka_unit_test(a_connection_is_no_response),
 		cmocka_unit_test(
 			an_old_copy_waits_for_all_and_recovers_its_votes),
 		cmocka_unit_test(

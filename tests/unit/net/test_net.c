@@ -707,6 +707,47 @@ static void a_reason_that_changes_is_told_anew(void **state)
 	assert_true(bench_run(b, all_have_reasons, list, PATIENCE_MS));
 }
 
+static bool has_refused_host_1(struct bench *b, void *context)
+{
+	struct net_peer_info info;
+
+	(void)context;
+	return bench_info(b, 0, &b->keys[1], &info) &&
+	       info.state == NET_PEER_REFUSED;
+}
+
+/* Both hosts dial, so both ends of a link check the HELLO. */
+static void a_peer_that_lacks_messages_is_refused(void **state)
+{
+	struct bench *b = *state;
+	struct net_config c = bench_config(b, 1);
+	const char *bootstrap;
+	struct unreached list[] = {
+		{.name = "host 1",
+		 .reason = "runs release 1.2.3, which lacks messages that this "
+			   "node needs; upgrade that peer",
+		 .key = b->keys[1]},
+		{.name = NULL}};
+
+	bench_start(b, 0);
+	bootstrap = host_address(b, 0);
+	c.bootstrap = &bootstrap;
+	c.bootstrap_count = 1;
+	c.build.protocols.max = 11;
+	host_start(b, 1, &c);
+	assert_true(bench_run(b, all_have_reasons, list, PATIENCE_MS));
+	assert_int_equal(
+		net_peer_add(b->hosts[0].net, host_address(b, 1), NULL),
+		ERR_OK);
+	assert_true(bench_run(b, has_refused_host_1, NULL, PATIENCE_MS));
+	assert_int_equal(b->hosts[0].ups, 0);
+
+	host_stop(&b->hosts[1]);
+	c.build.protocols.max = 12;
+	host_start(b, 1, &c);
+	assert_true(bench_connect(b, 0, 1, PATIENCE_MS));
+}
+
 /* Under the name of its own address, and under another one. */
 static void a_node_leaves_itself_out_of_the_bootstrap_peers(void **state)
 {
@@ -842,6 +883,7 @@ TEST_SUITE(test_net)
 		NET_TEST(each_peer_that_is_not_reached_has_its_reason),
 		NET_TEST(a_reason_that_changes_is_told_anew),
 		NET_TEST(a_node_leaves_itself_out_of_the_bootstrap_peers),
+		NET_TEST(a_peer_that_lacks_messages_is_refused),
 		NET_TEST(what_cannot_start_says_why),
 		NET_TEST(validators_of_a_new_epoch_are_recognised),
 	};

@@ -4,6 +4,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "net/address.h"
 
 #include <setjmp.h>
@@ -140,6 +141,7 @@ static void greet(void *socket, const struct secret_key *key)
 	struct wire_hello h = {.protocol = NET_PROTOCOL_VERSION,
 			       .key = *secret_key_public(key),
 			       .version = {(const uint8_t *)"9.9", 3},
+			       .build.protocols = {1, PROTOCOL_VERSION},
 			       .answer = true};
 	struct address_record record = {.time_ms = 5};
 	uint8_t frame[2048] = {WIRE_HELLO};

@@ -30,7 +30,7 @@ static void the_offset_is_accurate_to_the_round_trip_time(void **state)
 	struct peer p = {0};
 
 	(void)state;
-	told(&p, 0, 10, 100); /* An older release reports no time. */
+	told(&p, 0, 10, 100); /* The peer reports no time. */
 	assert_int_equal(p.clock.heard_ms, 0);
 	told(&p, 500000, 40, 100);
 	expect(&p, 399999, 400041);

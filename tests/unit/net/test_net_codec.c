@@ -469,16 +469,19 @@ static void every_truncation_is_a_message_or_an_error(void **state)
 	struct wire_hello in = {.version = text("1"),
 				.address = some_address(5)};
 	struct bytes body = wire_encode_hello(&arena, &in);
+	/* The last field is optional. */
+	const size_t without_recalls = body.size - 2;
 
 	(void)state;
 	for (size_t size = 0; size < body.size; size++) {
 		struct wire_hello out;
 
 		arena.used = 0;
-		assert_int_equal(wire_decode_hello(
-					 &out, &arena,
-					 (struct bytes){body.data, size}, NULL),
-				 ERR_PEER_MALFORMED);
+		assert_int_equal(
+			wire_decode_hello(&out, &arena,
+					  (struct bytes){body.data, size},
+					  NULL),
+			size == without_recalls ? ERR_OK : ERR_PEER_MALFORMED);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "net/address.h"
 
 #include <arpa/inet.h>
@@ -164,7 +165,9 @@ static uint8_t raw_receive(struct bench *b, struct raw *r, unsigned patience_ms)
 static void raw_hello(struct raw *r, const struct public_key *named,
 		      const struct secret_key *signer, uint32_t protocol)
 {
-	struct wire_hello h = {.protocol = protocol, .key = *named};
+	struct wire_hello h = {.protocol = protocol,
+			       .key = *named,
+			       .build.protocols = {1, PROTOCOL_VERSION}};
 	struct address_record record = {.time_ms = 5};
 	struct arena arena;
 	struct bytes body;

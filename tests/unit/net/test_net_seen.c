@@ -187,7 +187,7 @@ static void an_unreachable_validator_warns_about_its_address(void **state)
 
 	assert_non_null(log);
 	start_everywhere(b, 0, 4);
-	tell(b, 1, ""); /* Behave like an older release. */
+	tell(b, 1, ""); /* The peer reports no address. */
 	log_set_fd(fileno(log));
 	for (uint64_t s = 0; s < 3000; s++)
 		seen_tick(b->hosts[0].net, clock_mono_ms() + s * 1000);

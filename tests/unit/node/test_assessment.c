@@ -82,13 +82,16 @@ static void a_connection_alone_does_not_count(void **state)
 	assert_int_equal(result.absences[3], ABSENCE_UNRESPONSIVE);
 }
 
-static void an_older_release_counts_while_it_votes(void **state)
+static void a_validator_counts_from_its_first_report(void **state)
 {
+	const struct peer_facts reporting = facts.validators[1];
+
 	(void)state;
 	facts.validators[1] =
 		(struct peer_facts){.is_linked = true, .is_new = true};
 	expect(CONDITION_READY, 0);
-	facts.validators[1].is_new = false;
+	assert_int_equal(result.absences[1], ABSENCE_CONNECTING);
+	facts.validators[1] = reporting;
 	expect(CONDITION_READY, 1);
 	assert_int_equal(weight_without_self(0), 3);
 	facts.validators[1].vote_age_ms = 1;
@@ -98,8 +101,7 @@ static void an_older_release_counts_while_it_votes(void **state)
 static void a_validator_in_state_sync_does_not_count(void **state)
 {
 	(void)state;
-	facts.validators[1] =
-		(struct peer_facts){.is_linked = true, .sends_reports = true};
+	facts.validators[1] = (struct peer_facts){.is_linked = true};
 	expect(CONDITION_READY, 0);
 	assert_int_equal(result.absences[1], ABSENCE_SYNCING);
 }
@@ -134,9 +136,6 @@ static void a_view_is_relayed_over_a_few_observers(void **state)
 	expect(CONDITION_CUT_OFF, -1);
 	assert_false(result.is_verified);
 	assert_false(result.is_synced);
-	facts.has_old_peer = true; /* It may still pass on new blocks. */
-	expect(CONDITION_NO_QUORUM, -1);
-	assert_true(result.is_synced);
 }
 
 static void a_lying_relay_cannot_deny_the_quorum(void **state)
@@ -152,8 +151,8 @@ static void a_lying_relay_cannot_deny_the_quorum(void **state)
 	assert_true(assessment_prefers(&voters, &honest, &facts.relay));
 	assert_false(assessment_prefers(&voters, &facts.relay, &honest));
 	for (uint32_t v = 0; v < COUNT; v++)
-		facts.validators[v].has_report = false; /* An older release. */
-	expect(CONDITION_READY, 1);
+		facts.validators[v].has_report = false;
+	expect(CONDITION_NO_QUORUM, -1);
 	assert_false(result.is_verified);
 }
 
@@ -284,7 +283,7 @@ TEST_SUITE(test_assessment)
 #define TEST(name) cmocka_unit_test_setup(name, be_well)
 	const struct CMUnitTest tests[] = {
 		TEST(a_connection_alone_does_not_count),
-		TEST(an_older_release_counts_while_it_votes),
+		TEST(a_validator_counts_from_its_first_report),
 		TEST(a_validator_in_state_sync_does_not_count),
 		TEST(an_observer_sees_a_split_that_it_spans),
 		TEST(a_view_is_relayed_over_a_few_observers),

@@ -6,6 +6,7 @@
 
 #include "base/protocol.h"
 #include "node/driver/evidence.h"
+#include "node/driver/evidence_submit.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/monitor.h"
 #include "tests/unit/support/batch_seal.h"
@@ -343,7 +344,8 @@ static void a_checkpoint_is_certified_even_after_later_ones(void **state)
 /* The liar claims that validator 1 voted for two blocks in one view. */
 static void accuse(struct scene *s, size_t signer)
 {
-	struct statement what = {.kind = VOTE_NOTARIZE, .view = 5};
+	struct statement what = {.kind = VOTE_NOTARIZE,
+				 .view = VOUCHED_SEQUENCE + 1};
 	uint8_t first[STATEMENT_BYTES], second[STATEMENT_BYTES], raw[1024];
 	struct evidence e = {.kind = EVIDENCE_TWO_NOTARIZE,
 			     .view = what.view,
@@ -438,13 +440,6 @@ static void a_possibly_newer_validator_is_not_accused(void **state)
 	scene_free(s);
 }
 
-static void set_protocol(struct scene *s, uint32_t version)
-{
-	governance_set_protocol((struct governance *)(uintptr_t)
-					ledger_governance(s->node->ledger),
-				version);
-}
-
 /* The liar claims that validator 1 vouched for a batch that contains a
  * forgery. */
 static void accuse_of_vouch(struct scene *s, bool forged)
@@ -460,17 +455,11 @@ static void accuse_of_vouch(struct scene *s, bool forged)
 	free((void *)raw.data);
 }
 
-static void vouch_evidence_is_accepted_once_its_version_is_active(void **state)
+static void vouch_evidence_is_verified(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 
 	(void)state;
-	set_protocol(s, PROTOCOL_VOUCHING - 1);
-	accuse_of_vouch(s, true);
-	accuse_of_vouch(s, false);
-	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 0);
-	assert_null(strstr(scene_blame(s, LIAR), "evidence"));
-	set_protocol(s, PROTOCOL_VOUCHING);
 	accuse_of_vouch(s, false);
 	assert_int_equal(kept(s, 1, EVIDENCE_FALSE_VOUCH), 0);
 	assert_string_equal(scene_blame(s, LIAR),
@@ -505,9 +494,7 @@ static bool has_stored_evidence(struct scene *s, void *kind)
 	return blockstore_has_evidence(s->node->store, &e);
 }
 
-/* The version activated with block 1, and the peer has no blocks. It may run an
- * older release that would blame this node. */
-static void vouch_evidence_is_not_sent_to_possibly_older_peers(void **state)
+static void vouch_evidence_is_sent_to_peers(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	enum evidence_kind kind = EVIDENCE_FALSE_VOUCH;
@@ -518,22 +505,37 @@ static void vouch_evidence_is_not_sent_to_possibly_older_peers(void **state)
 	s->b.hosts[0].hook = count_evidence;
 	s->b.hosts[0].hook_context = told;
 	scene_wait(s, is_linked, NULL);
-	import_blocks(s);
-	*(struct upgrade_plan *)(uintptr_t)upgrade_plan(s->node) =
-		(struct upgrade_plan){.version = PROTOCOL_VOUCHING,
-				      .height = 1};
 	accuse_of_vouch(s, true);
-	accuse(s, 1);
 	scene_wait(s, has_stored_evidence, &kind);
 	scene_wait(s, has_written, NULL);
 	evidence_tell(s->node, &s->b.keys[0]);
 	evidence_tell(s->node, &s->b.keys[0]);
-	scene_wait(s, has_three, &told[EVIDENCE_TWO_NOTARIZE]);
-	assert_int_equal(told[kind], 0);
-	set_protocol(s, PROTOCOL_VOUCHING);
-	for (int i = 0; i < 3; i++)
-		evidence_tell(s->node, &s->b.keys[0]);
 	scene_wait(s, has_three, &told[kind]);
+	scene_free(s);
+}
+
+static bool selects(struct scene *s, void *kind)
+{
+	const struct bytes raw = evidence_submit_select(s->node, 0, 1);
+	const bool is_kind =
+		raw.data && raw.data[0] == *(enum evidence_kind *)kind;
+
+	free((void *)raw.data);
+	return is_kind;
+}
+
+/* The vouch sorts first in the store. */
+static void a_false_vouch_does_not_hide_an_equivocation(void **state)
+{
+	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
+	enum evidence_kind kind = EVIDENCE_FALSE_VOUCH;
+
+	(void)state;
+	accuse_of_vouch(s, true);
+	scene_wait(s, selects, &kind);
+	accuse(s, 1);
+	kind = EVIDENCE_TWO_NOTARIZE;
+	scene_wait(s, selects, &kind);
 	scene_free(s);
 }
 
@@ -643,10 +645,9 @@ TEST_SUITE(test_receive)
 			nonsensical_values_are_refused_without_a_crash),
 		cmocka_unit_test(evidence_needs_the_signatures_of_the_accused),
 		cmocka_unit_test(a_possibly_newer_validator_is_not_accused),
-		cmocka_unit_test(
-			vouch_evidence_is_accepted_once_its_version_is_active),
-		cmocka_unit_test(
-			vouch_evidence_is_not_sent_to_possibly_older_peers),
+		cmocka_unit_test(vouch_evidence_is_verified),
+		cmocka_unit_test(a_false_vouch_does_not_hide_an_equivocation),
+		cmocka_unit_test(vouch_evidence_is_sent_to_peers),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -13,9 +13,8 @@
 
 #include "tests/unit/support/suite.h"
 
-#define VOTERS 4u
-#define ME     3u
-/* Release 0.1.0 relied on vouches for batches of this size. */
+#define VOTERS	  4u
+#define ME	  3u
 #define BATCH_TXS 8u
 
 static const uint64_t WEIGHTS[VOTERS] = {1, 1, 1, 1};
@@ -28,7 +27,6 @@ static void note_vote(struct host *h, const struct public_key *peer,
 {
 	(void)h;
 	(void)peer;
-	assert_int_not_equal(kind, WIRE_VOUCH);
 	if (kind == WIRE_VOTE && !first_vote)
 		first_vote = body.data[0];
 }
@@ -84,22 +82,6 @@ static void send_batches(struct scene *s, size_t from,
 		scene_say(s, from, WIRE_BATCH, b->batches[i]);
 }
 
-/* Send a VOUCH message as release 0.1.0 does. */
-static void vouch(struct scene *s, size_t from, const struct hash *digest)
-{
-	uint8_t raw[16 + 4 + HASH_BYTES + SIGNATURE_BYTES];
-	struct signature signature;
-	struct writer w;
-
-	writer_init(&w, raw, sizeof(raw));
-	write_bytes(&w, "bcai-gov/vouch/1", 16);
-	write_u32(&w, 0);
-	write_bytes(&w, digest->b, HASH_BYTES);
-	sign_message(&signature, s->b.hosts[from].key, raw, w.size);
-	write_bytes(&w, signature.b, SIGNATURE_BYTES);
-	scene_say(s, from, WIRE_VOUCH, (struct bytes){raw + 16, w.size - 16});
-}
-
 /* Check the node's vote on the proposed block, and free the scene. */
 static void expect_vote(struct scene *s, bool forged)
 {
@@ -110,26 +92,14 @@ static void expect_vote(struct scene *s, bool forged)
 	scene_free(s);
 }
 
-static void vouches_do_not_replace_verification(void **state)
+static void a_batch_from_its_origin_is_verified(void **state)
 {
-	static const char *const SETTINGS[] = {"share", "auto", "all"};
-
 	(void)state;
-	for (size_t round = 0; round < 6; round++) {
-		const bool forged = round % 2;
+	for (int forged = 0; forged <= 1; forged++) {
 		struct made_block b;
 		struct scene *s = begin(&b, forged);
 
-		assert_int_equal(config_set_value(s->config, "check_signatures",
-						  SETTINGS[round / 2],
-						  CONFIG_FLAG, NULL),
-				 ERR_OK);
-		scene_set_protocol(s, PROTOCOL_VOUCHING);
 		connect_peers(s);
-		for (size_t from = 0; from < ME; from++) {
-			for (size_t i = 0; i < MADE_BATCHES; i++)
-				vouch(s, from, &b.refs[i].digest);
-		}
 		send_batches(s, 0, &b);
 		propose(s, &b);
 		scene_wait(s, has_voted, NULL);
@@ -312,7 +282,7 @@ static void batches_of_one_origin_stay_in_order(void **state)
 TEST_SUITE(test_signatures)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(vouches_do_not_replace_verification),
+		cmocka_unit_test(a_batch_from_its_origin_is_verified),
 		cmocka_unit_test(a_fetched_batch_is_verified),
 		cmocka_unit_test(a_batch_from_the_store_is_verified),
 		cmocka_unit_test(only_verified_batches_stay_in_the_store),

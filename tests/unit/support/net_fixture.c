@@ -3,6 +3,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -79,6 +80,7 @@ struct net_config bench_config(struct bench *b, size_t index)
 		.loop = b->loop,
 		.key = b->hosts[index].key,
 		.version = "1.2.3",
+		.build.protocols = {1, PROTOCOL_VERSION},
 		.listen = "127.0.0.1:0",
 		.validators = b->keys,
 		.validator_count = b->count,
