@@ -15,7 +15,6 @@ from lib.network import SHORTER_THAN_A_HALT, wait_until
 from lib.procedure import Page, Party, row
 from lib.recorded import RecordedNetwork
 from lib.relaying import nobody_signed_another
-from lib.upgrade import BUILD
 from lib.validators import epoch_of
 
 pytestmark = pytest.mark.idle
@@ -128,11 +127,15 @@ def test_released_contracts_are_upgraded(context):
 
 
 def activate_newest_version(net):
-    step = Page(UPGRADING, {}).section("4. Activate the protocol version")
+    step = Page(UPGRADING, {"KEY": "henry_dao"}).section("4. Activate the protocol version")
     node = net.nodes[0]
     version = node.status()["protocol"]["version"]
-    height = node.height() + 150
-    enact_actions(net, "technical", step.action("upgrade", BUILD=BUILD, HEIGHT=height))
+    member = Party(net.build, net.keys, node.folder)
+    command = "proposal submit --as KEY --action upgrade"
+    with step:
+        expect_in("thresholds", step.run(member, f"{command} --dry-run"))
+        enact(net, lambda: proposal_number(step.run(member, command)))
+        expect_in(f"version {version}", step.run(member, "status"))
 
     def is_active():
         # An idle network would need minutes to reach the height.
