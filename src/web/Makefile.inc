@@ -149,6 +149,10 @@ WEB_FILES = \
 	src/web/lang/status/en.js \
 	src/web/lang/status/es.js \
 	src/web/lang/status/fr.js \
+	src/web/lang/upgrade/de.js \
+	src/web/lang/upgrade/en.js \
+	src/web/lang/upgrade/es.js \
+	src/web/lang/upgrade/fr.js \
 	src/web/calls/amounts.js \
 	src/web/calls/call.js \
 	src/web/calls/calls.css \
@@ -255,6 +259,7 @@ WEB_FILES = \
 	src/web/parts/steps.js \
 	src/web/parts/summary.js \
 	src/web/parts/tally.js \
+	src/web/parts/upgrade.js \
 	src/web/parts/vote-minutes.js \
 	src/web/parts/vote-search.js \
 	src/web/parts/wallet-basics.js \

@@ -13,10 +13,10 @@
 #define SUBMIT	 "tx.submit", "{'tx':'$B','timeout_ms':20000}"
 #define RECEIPT	 "receipt.get", "{'tx':'$T','when':true}"
 #define STANDING                                                               \
-	"voter.agenda", "{'account':'$A','proposal':$P,'indirect':true,'"      \
+	"voter.agenda", "{'account':'$A','proposal':$P,'"                      \
 			"eligibility':true}"
 #define AGENDA                                                                 \
-	"voter.agenda", "{'account':'$A','tallies':true,'indirect':true,'"     \
+	"voter.agenda", "{'account':'$A','tallies':true,'"                     \
 			"eligibility':true,'"                                  \
 			"limit':200}"
 

@@ -357,7 +357,6 @@ const phrases = {
 	"exposure.open": "Bereits beantragt: Nr. {number}",
 	"exposure.upgrade": "Abstimmungsregeln aktualisieren",
 	"exposure.protect": "Mitgliederschutz einschalten",
-	"exposure.upgradeLead": "Die Wirkung eines Antrags bestimmt künftig die nötige Mehrheit. Die Betreiber müssen zuerst alle Server aktualisieren.",
 	"exposure.protectLead": "Antragsteller können Stimmberechtigte, Regeln und Zeitpunkt nicht mehr wählen. Neue Mitglieder stimmen erst nach einer Wartezeit über Ämter und Zahlungen ab. Das ist endgültig.",
 	"form.empty": "Bitte ausfüllen.",
 	"form.file": "Wählen Sie zuerst eine Datei.",

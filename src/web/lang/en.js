@@ -356,7 +356,6 @@ const phrases = {
 	"exposure.open": "Already proposed: no. {number}",
 	"exposure.upgrade": "Upgrade the voting rules",
 	"exposure.protect": "Enable member protection",
-	"exposure.upgradeLead": "The effect of a proposal will determine the majority that it needs. Operators must update all servers first.",
 	"exposure.protectLead": "Proposers can no longer choose the voters, rules or hour of a vote. New members wait before they vote on offices and payments. This cannot be undone.",
 	"form.empty": "Please fill this in.",
 	"form.file": "Choose a file first.",

@@ -357,7 +357,6 @@ const phrases = {
 	"exposure.open": "Ya propuesto: n.º {number}",
 	"exposure.upgrade": "Actualizar las reglas de votación",
 	"exposure.protect": "Activar la protección de los miembros",
-	"exposure.upgradeLead": "El efecto de una propuesta determinará la mayoría que necesita. Los operadores deben actualizar antes todos los servidores.",
 	"exposure.protectLead": "Quien propone ya no puede elegir los votantes, las reglas ni la hora. Los nuevos miembros esperan antes de votar sobre cargos y pagos. No se puede deshacer.",
 	"form.empty": "Rellene este campo.",
 	"form.file": "Elija primero un archivo.",

@@ -357,7 +357,6 @@ const phrases = {
 	"exposure.open": "Déjà proposé (nº {number})",
 	"exposure.upgrade": "Mettre à niveau les règles de vote",
 	"exposure.protect": "Activer la protection des membres",
-	"exposure.upgradeLead": "L’effet d’une proposition déterminera la majorité requise. Les opérateurs doivent d’abord mettre à jour tous les serveurs.",
 	"exposure.protectLead": "L’auteur d’une proposition ne choisit plus les votants, les règles ni l’heure. Les nouveaux membres attendent avant de voter sur les mandats et les paiements. Ce choix est définitif.",
 	"form.empty": "Veuillez remplir ce champ.",
 	"form.file": "Choisissez d’abord un fichier.",

@@ -16,6 +16,7 @@ import { recall, remember } from "./storage.js";
  *	keyof typeof import("../lang/private/en.js").default |
  *	keyof typeof import("../lang/sealed/en.js").default |
  *	keyof typeof import("../lang/status/en.js").default |
+ *	keyof typeof import("../lang/upgrade/en.js").default |
  *	keyof typeof import("../lang/voting/en.js").default} Phrase */
 
 export const LANGUAGES = {

@@ -34,7 +34,7 @@ import { Composer } from "../parts/composer.js";
 import { depositNote } from "../parts/deposit.js";
 import { effects, knownChains } from "../parts/effects.js";
 import { electorateNote } from "../parts/electorate.js";
-import { remedyProposal } from "../parts/exposure.js";
+import { openRemedy, protectionProposal, readExposure } from "../parts/exposure.js";
 import { forecastProposal, obstacleNotice } from "../parts/forecast.js";
 import { form, submit } from "../parts/form.js";
 import { gate } from "../parts/gate.js";
@@ -42,8 +42,9 @@ import { prose } from "../parts/prose.js";
 import { presentHolders, registrarProposal } from "../parts/registrars.js";
 import { attendanceLine } from "../parts/short-vote.js";
 import { Steps } from "../parts/steps.js";
+import { upgradeText } from "../parts/upgrade.js";
 import { decodeActions, encodeActions } from "../protocol/actions.js";
-import { modeNotice } from "../sealed/mode.js";
+import { modeNotice, permittedModes } from "../sealed/mode.js";
 
 /** @import { Route } from "../lib/route.js" */
 /** @import { Written } from "../parts/composer.js" */
@@ -206,6 +207,21 @@ function steps(composer, proposal) {
 	return place;
 }
 
+/** The upgrade has nothing to fill in, so its page is the preview.
+ * @param {import("../parts/upgrade.js").Upgrade} upgrade @param {{type: string, action: Written["actions"][0]}} remedy
+ * @param {Awaited<ReturnType<typeof parameters>>} rules */
+async function upgradeForm(upgrade, { type, action }, rules) {
+	const [privacy] = permittedModes(rules, type);
+	const { kind, version, build, height } = action;
+	const written = { type, ...(await upgradeText(upgrade)), actions: [{ kind, version, build, height }], starts_ms: 0, ends_ms: 0, privacy };
+	return form(
+		"upgrade",
+		[await preview(written), await depositNote(), quiet(t("propose.final"))],
+		submit(t("propose.submit")),
+		async () => go(`/proposal/${await sign(written, undefined, false)}`, t("propose.submitted")),
+	);
+}
+
 /** @param {string} proposer */
 async function drafts(proposer) {
 	const mine = await askRows("proposal.list", "proposals", { proposer, state: "draft" });
@@ -259,7 +275,11 @@ export default async function propose({ args, query }) {
 	if (draft && (draft.state !== "draft" || draft.proposer !== account))
 		throw new Mistake("error.wrong_state");
 	if (draft?.text_hidden) return [heading, notice("info", t("hidden.notice"))];
-	const remedy = !draft && query.has("remedy") ? await remedyProposal() : undefined;
+	const exposure = !draft && query.has("remedy") ? await readExposure() : null;
+	if (exposure && !exposure.remedy) return [heading, notice("info", t("exposure.decided"))];
+	if (exposure?.remedy && exposure.upgrade)
+		return [h("h1", "", t("exposure.upgrade")), openRemedy(exposure), await upgradeForm(exposure.upgrade, exposure.remedy, rules)];
+	const remedy = exposure?.remedy ? protectionProposal(exposure.remedy) : undefined;
 	const { registrars } = holders;
 	const template = !draft && registrars && query.has("registrar") ? await registrarProposal(registrars, query.get("registrar")) : remedy;
 	const context = { rules, chains, template, holders, types: await typesFor(rules, account) };

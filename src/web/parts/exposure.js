@@ -1,20 +1,32 @@
-// The warning for a network that lacks the rules of authority, and the proposal that adds them.
+// The notice for a network that lacks the newest protocol version or member protection, and the
+// proposal that enables the protection.
 import { h } from "../lib/dom.js";
-import { ask, session } from "../lib/session.js";
+import { ask, hasNewestRules, session } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { linkButton, notice, row } from "./basics.js";
 
-const PROTOCOL_REQUIRED_THRESHOLDS = 11;
+/** @typedef {import("../lib/answers.js").Answers["exposure.get"]} Exposure */
 
 /** Neither an upgrade nor the protection can be undone, so no further request is needed. */
 let isSettled = false;
 
-async function readExposure() {
-	if (isSettled || (!session.oneVoteEach && session.client.protocol >= PROTOCOL_REQUIRED_THRESHOLDS)) return null;
+/** Returns null if nothing is missing. */
+export async function readExposure() {
+	if (isSettled || (!session.oneVoteEach && hasNewestRules())) return null;
 	const found = await ask("exposure.get");
-	isSettled = !found?.needs_upgrade && !found?.needs_protection;
+	isSettled = !found.needs_upgrade && !found.needs_protection;
 	return isSettled ? null : found;
 }
+
+/** @param {Exposure} found */
+function risk({ needs_protection, upgrade }) {
+	if (needs_protection) return "exposure.members";
+	return upgrade?.changes.some(({ id }) => id === "thresholds") ? "exposure.weighted" : null;
+}
+
+/** The link to a proposal that already takes the next step. @param {Exposure} found */
+export const openRemedy = ({ remedy }) =>
+	remedy?.proposal ? linkButton(`/proposal/${remedy.proposal}`, t("exposure.open", { number: remedy.proposal })) : null;
 
 /** Only members see it, because nobody else can act on it. A failed request must not keep
  * them from their votes. */
@@ -23,27 +35,19 @@ export async function exposureNotice() {
 	if (!found) return null;
 	const { needs_upgrade, needs_protection, remedy } = found;
 	return notice(
-		"warn",
-		h("p", "", t(needs_protection ? "exposure.members" : "exposure.weighted")),
+		risk(found) ? "warn" : "info",
+		h("p", "", t(risk(found) ?? "exposure.older")),
 		needs_upgrade && needs_protection && h("p", "", t("exposure.twoSteps")),
 		remedy
-			? row(
-					remedy.proposal !== null &&
-						linkButton(`/proposal/${remedy.proposal}`, t("exposure.open", { number: remedy.proposal })),
-					linkButton("/propose?remedy", t(needs_upgrade ? "exposure.upgrade" : "exposure.protect")),
-				)
+			? row(openRemedy(found), linkButton("/propose?remedy", t(needs_upgrade ? "exposure.upgrade" : "exposure.protect")))
 			: h("p", "", t("exposure.decided")),
 	);
 }
 
-/** The content of the next proposal, if one is needed. */
-export async function remedyProposal() {
-	const found = await readExposure();
-	if (!found?.remedy) return undefined;
-	return {
-		type: found.remedy.type,
-		title: t(found.needs_upgrade ? "exposure.upgrade" : "exposure.protect"),
-		lead: t(found.needs_upgrade ? "exposure.upgradeLead" : "exposure.protectLead"),
-		actions: [found.remedy.action],
-	};
-}
+/** @param {NonNullable<Exposure["remedy"]>} remedy */
+export const protectionProposal = ({ type, action }) => ({
+	type,
+	title: t("exposure.protect"),
+	lead: t("exposure.protectLead"),
+	actions: [action],
+});

@@ -75,7 +75,7 @@ export async function delegateList(fits) {
 	return h(
 		"div",
 		"stack",
-		await pagedList("delegate.list", {}, draw, t("nothingFound")),
+		await pagedList("delegate.list", { indirect: true }, draw, t("nothingFound")),
 		row(linkButton("/power", t("delegates.other"))),
 	);
 }

@@ -7,7 +7,8 @@ import re
 WEB = pathlib.Path(__file__).parents[4] / "src/web"
 ENGLISH = sorted(WEB.glob("lang/**/en.js"))
 # Groups whose keys end with a value from the node, which the app's code need not contain.
-NODE_VALUES = {"actState", "alert", "counting", "error", "mechanism", "rule", "standing", "why"}
+NODE_VALUES = {"actState", "alert", "change", "counting", "error", "lockout", "mechanism", "rule",
+               "standing", "why"}
 
 
 def phrases(path: pathlib.Path) -> dict[str, str]:
@@ -62,3 +63,10 @@ def test_parts_are_imported() -> None:
     imported = {(path.parent / name).resolve() for path in WEB.rglob("*.js")
                 for name in re.findall(r'"(\.[\w./-]+\.js)"', path.read_text("utf-8"))}
     assert not {path.resolve() for path in WEB.glob("parts/*.js")} - imported
+
+
+def test_upgrade_effects_have_phrases() -> None:
+    """A changed rule without a phrase would be shown in English."""
+    source = (WEB.parent / "governance/authority/upgrade_effects.c").read_text("utf-8")
+    changes = {f"change.{name}" for name in re.findall(r'\{\{"(\w+)",', source)}
+    assert changes == {key for key in phrases(WEB / "lang/upgrade/en.js") if key.startswith("change.")}

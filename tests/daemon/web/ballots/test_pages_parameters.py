@@ -1,4 +1,4 @@
-"""Browser tests of parameter values, and of the proposals that end a network's exposure."""
+"""Browser tests of parameter values, and of the proposal that enables member protection."""
 
 import pytest
 
@@ -16,16 +16,13 @@ def submit(app: App, *shown: str) -> None:
     app.says("Your proposal is submitted")
 
 
-@pytest.mark.parametrize("protocol, button, effect", [
-    (10, "Upgrade the voting rules", "Upgrades the rules to version 11"),
-    (11, "Enable member protection", "Sets “Member protection” to")])
-def test_home_page_offers_the_remedy(context: Context, protocol: int, button: str, effect: str) -> None:
-    with App(context, exposed_network(context, protocol=protocol)) as app:
+def test_home_page_offers_the_protection(context: Context) -> None:
+    with App(context, exposed_network(context, protocol=12)) as app:
         app.sign_in("ana")
         app.go("/")
         app.look("exposure", "a small minority can take over")
-        app.press(button)
-        submit(app, effect, *(["An idle network reaches this block around"] if protocol == 10 else []))
+        app.press("Enable member protection")
+        submit(app, "Sets “Member protection” to")
         app.go("/")
         app.says("Already proposed: no. 1")
 
