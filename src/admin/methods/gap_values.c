@@ -1,7 +1,10 @@
 #include "admin/methods/gap_values.h"
 
+#include "base/clock.h"
+
 /* Bounds the work for each row of a list. */
 #define REPETITION_SEARCH_MAX 4096u
+#define RESTORE_NOTICE_MS     (UINT64_C(30) * 86400000)
 
 static struct history_gap local_gap(const struct rpc_call *call)
 {
@@ -19,7 +22,7 @@ bool local_gap_affects(struct history_gap gap, const struct proposal *p)
 	return gap_affects(gap, p);
 }
 
-void put_last_gap(struct rpc_call *call, json_t *status)
+void put_last_gap(const struct rpc_call *call, json_t *status)
 {
 	struct history_gap gap = {0};
 
@@ -62,6 +65,17 @@ static void put_repetition(json_t *o, const struct governance *g,
 			return;
 		}
 	}
+}
+
+uint64_t recent_loss_ms(const struct rpc_call *call)
+{
+	json_auto_t *gap = json_object();
+
+	put_last_gap(call, gap);
+	if (json_get_number(gap, "restored_ms") + RESTORE_NOTICE_MS <
+	    clock_wall_ms())
+		return 0;
+	return json_get_number(gap, "lost_from_ms");
 }
 
 void put_reported_loss(struct rpc_call *call, json_t *o,

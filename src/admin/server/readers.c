@@ -232,20 +232,14 @@ static json_t *appeal_value(const struct admin_server *s,
 }
 
 /* A restore may have lost the key's admission. Every key gets the same text, so
- * that it discloses no membership. The web app reads the time from it. */
+ * that it discloses no membership. */
 static enum err refuse_unknown(struct rpc_call *call)
 {
-	const uint64_t notice_ms = UINT64_C(30) * 86400000;
-	json_auto_t *gap = json_object();
+	const time_t seconds = (time_t)(recent_loss_ms(call) / 1000);
 	struct tm parts;
 	char from[32];
-	time_t seconds;
 
-	put_last_gap(call, gap);
-	seconds = (time_t)(json_get_number(gap, "lost_from_ms") / 1000);
-	if (json_object_size(gap) == 0 ||
-	    json_get_number(gap, "restored_ms") + notice_ms < clock_wall_ms() ||
-	    !gmtime_r(&seconds, &parts))
+	if (seconds == 0 || !gmtime_r(&seconds, &parts))
 		return ERR_NO_ACCESS;
 	strftime(from, sizeof(from), "%FT%TZ", &parts);
 	return err_set(&call->text, ERR_NO_ACCESS,

@@ -3,6 +3,7 @@
 
 #include "admin/json/json.h"
 #include "admin/json/writer.h"
+#include "admin/methods/gap_values.h"
 #include "admin/methods/later_names.h"
 #include "admin/methods/state_methods.h"
 #include "base/json_bounds.h"
@@ -129,7 +130,7 @@ size_t rpc_error_line(char *out, size_t capacity, enum err code,
 static void send_error(struct admin_conn *c, const struct rpc_id *id,
 		       enum err code, const char *text, uint32_t retry_after_ms,
 		       uint64_t searched_from, const char *hint,
-		       enum refusal_cause cause)
+		       enum refusal_cause cause, uint64_t lost_from_ms)
 {
 	struct err_text told;
 	json_t *error, *line;
@@ -153,6 +154,9 @@ static void send_error(struct admin_conn *c, const struct rpc_id *id,
 	if (cause != REFUSAL_UNSPECIFIED)
 		json_put(json_object_get(error, "data"), "cause",
 			 json_string(refusal_cause_name(cause)));
+	if (lost_from_ms)
+		json_put(json_object_get(error, "data"), "lost_from_ms",
+			 json_u64(lost_from_ms));
 	line = error_object(id, error);
 	write_json(c, line);
 	json_decref(line);
@@ -162,7 +166,7 @@ void rpc_fail(struct admin_conn *c, const struct rpc_id *id, enum err code,
 	      const char *text, uint32_t retry_after_ms)
 {
 	send_error(c, id, code, text, retry_after_ms, 0, NULL,
-		   REFUSAL_UNSPECIFIED);
+		   REFUSAL_UNSPECIFIED, 0);
 }
 
 void rpc_fail_call(const struct rpc_call *call, enum err code)
@@ -171,14 +175,15 @@ void rpc_fail_call(const struct rpc_call *call, enum err code)
 		   call->retry_after_ms, call->searched_from,
 		   code == ERR_NOT_FOUND && call->hint ? call->hint
 						       : call->text.hint,
-		   REFUSAL_UNSPECIFIED);
+		   REFUSAL_UNSPECIFIED,
+		   code == ERR_NO_ACCESS ? recent_loss_ms(call) : 0);
 }
 
 void rpc_refuse(struct admin_conn *c, const struct rpc_id *id,
 		const struct admin_submit_result *result, const char *hint)
 {
 	send_error(c, id, result->refused, result->text, result->retry_after_ms,
-		   0, hint, result->cause);
+		   0, hint, result->cause, 0);
 }
 
 /* --- Parameters --- */

@@ -22,6 +22,9 @@ static const struct rpc_field REFUSAL[] = {
 	{"error.data.cause", "string or absent", UNIT_TEXT,
 	 "For a refused transaction: nonce_pending, finalized or not_searched; "
 	 "see doc/reference/errors.md"},
+	{"error.data.lost_from_ms", "time or absent", UNIT_TIME,
+	 "With `not_a_member`, for 30 days after a restore: the start of the "
+	 "lost history"},
 	FIELDS_END};
 
 static const char *stream_event_name(uint32_t type)

@@ -60,13 +60,9 @@ async function reason(route, error) {
 		);
 	if (route.name === "join" && route.args.length) return invitationRefused(route);
 	if (entry?.replaces && !wasAdmitted(entry)) return notice("info", link("/lost", t("gate.waiting")));
-	return (
-		entry && [
-			restoreNotice(error),
-			notice("warn", h("p", "", t("private.former")), row(checkAgain())),
-			await appealOffer(entry),
-		]
-	);
+	if (!entry) return undefined;
+	const appeal = await appealOffer(entry);
+	return [!appeal && restoreNotice(error), notice("warn", h("p", "", t("private.former")), row(checkAgain())), appeal];
 }
 
 /** @param {Route} route @param {Error} error @param {Entry[]} keys */

@@ -28,6 +28,6 @@ export async function refusalOfKey(seed) {
 /** The advice after a recent restore, whose time is in the refusal: SPEC http 11.
  * @param {Error} error */
 export function restoreNotice(error) {
-	const time = Date.parse(/restored to (\S+Z)/.exec(error.message)?.[1] ?? "");
+	const time = isRefusal(error, "not_a_member") ? Number(error.lostFromMs) : 0;
 	return time > 0 && notice("bad", h("p", "", t("private.restored", { time: moment(time) })));
 }

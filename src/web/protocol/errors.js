@@ -8,7 +8,7 @@ export class Refusal extends Error {
 	 * @param {string} name
 	 * @param {string} message
 	 * @param {{hint?: string, retryAfterMs?: number, field?: string,
-	 *   tx?: string, searchedFrom?: string}} [details]
+	 *   tx?: string, searchedFrom?: string, lostFromMs?: string}} [details]
 	 */
 	constructor(name, message, details = {}) {
 		super(message);
@@ -19,6 +19,8 @@ export class Refusal extends Error {
 		this.tx = details.tx;
 		/** Set if the blocks below this height are pruned and were not searched. */
 		this.searchedFrom = details.searchedFrom;
+		/** Set if a recent restore may have lost the key's access: the start of the gap. */
+		this.lostFromMs = details.lostFromMs;
 	}
 }
 

@@ -61,7 +61,7 @@ export function refusalOf({ status, headers }, answer) {
 	const name = status === TOO_MANY_REQUESTS ? "too_many_requests" : "unreachable";
 	return Object.assign(new Refusal(data?.name ?? name, message, {
 		hint: data?.name === "unknown_method" ? HINT_OLD_NODE : data?.hint,
-		searchedFrom: data?.searched_from,
+		searchedFrom: data?.searched_from, lostFromMs: data?.lost_from_ms,
 		retryAfterMs: Number(data?.retry_after_ms) || retryAfterMs(headers),
 	}), { status });
 }
