@@ -1,6 +1,7 @@
 noinst_LIBRARIES += libadmin.a
 libadmin_a_SOURCES = \
 	src/admin/admin.h \
+	src/admin/availability_report.h \
 	src/admin/client.c src/admin/client.h \
 	src/admin/json/action_json.c src/admin/json/action_json.h \
 	src/admin/json/belenios.c src/admin/json/belenios.h \
@@ -26,6 +27,7 @@ libadmin_a_SOURCES = \
 	src/admin/methods/action_methods.c \
 	src/admin/methods/alert_methods.c \
 	src/admin/methods/anchor_methods.c \
+	src/admin/methods/availability_methods.c \
 	src/admin/methods/backup_methods.c \
 	src/admin/methods/ballot_lookup.c src/admin/methods/ballot_lookup.h \
 	src/admin/methods/chain_methods.c \

@@ -31,6 +31,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+struct availability_request;
 struct ev_loop;
 struct ledger;
 struct power_progress;
@@ -554,6 +555,11 @@ struct admin_backend {
 
 	size_t (*validators)(void *ctx, struct admin_validator *out, size_t max,
 			     struct admin_quorum *quorum);
+	/* Respond with admin_answer_availability(ticket), or with an error
+	 * through admin_answer(ticket). */
+	void (*availability)(void *ctx,
+			     const struct availability_request *request,
+			     uint64_t ticket);
 	/* Is this node connected with it, or it itself, and how high is it? */
 	bool (*reaches)(void *ctx, const struct public_key *node,
 			uint64_t *height);

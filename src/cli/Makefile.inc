@@ -288,6 +288,8 @@ libcli_a_SOURCES = \
 	src/cli/validator/key_token_node.c src/cli/validator/key_token_node.h \
 	src/cli/validator/key_recall.c src/cli/validator/key_recall.h \
 	src/cli/validator/key_rotate.c src/cli/validator/key_rotate.h \
+	src/cli/validator/availability.c \
+	src/cli/validator/availability.h \
 	src/cli/validator/can_stop.c \
 	src/cli/validator/resume.c \
 	src/cli/validator/node_account.c src/cli/validator/node_account.h \

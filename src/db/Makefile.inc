@@ -1,5 +1,7 @@
 noinst_LIBRARIES += libdb.a
 libdb_a_SOURCES = \
+	src/db/availability_period.c src/db/availability_period.h \
+	src/db/availability_scan.c src/db/availability_scan.h \
 	src/db/ballot_check.c src/db/ballot_check.h \
 	src/db/ballot_index.c src/db/ballot_index.h \
 	src/db/ballot_packing.c src/db/ballot_packing.h \

@@ -183,6 +183,7 @@ libgovernance_a_SOURCES = \
 	src/governance/proposals/deposit.c \
 	src/governance/proposals/execute.c src/governance/proposals/execute.h \
 	src/governance/proposals/halt.c \
+	src/governance/proposals/halt.h \
 	src/governance/proposals/slots.c src/governance/proposals/slots.h \
 	src/governance/proposals/life.c \
 	src/governance/proposals/minutes.c src/governance/proposals/minutes.h \

@@ -11,7 +11,7 @@ static const char FRONT[] =
 	"\n"
 	"A node exports these metrics in the Prometheus text format. A "
 	"released metric name never changes\n"
-	"its kind or meaning. No label identifies a voter, a peer or a "
+	"its kind or meaning. No label identifies a voter, an observer or a "
 	"proposal, so a node has fewer than\n"
 	"500 series in a network of any size. The "
 	"[runbook](../runbook.md) describes the alerts that are\n"
@@ -158,7 +158,8 @@ void metrics_page_write(FILE *out)
 		write_label(out, info->label);
 		fprintf(out, " | %s |\n", info->help);
 	}
-	fputs("\nThe label `chain` is the ID of a configured EVM chain. The "
+	fputs("\nThe label `chain` is the ID of a configured EVM chain, and "
+	      "`validator` is a validator's public key. The "
 	      "upper bounds of the histogram buckets are",
 	      out);
 	for (unsigned i = 0; i < HISTOGRAM_BOUNDS; i++)

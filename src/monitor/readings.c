@@ -83,6 +83,8 @@ const char *readings_label(const struct readings *r, enum metric m,
 	const enum metric_label label = metric_info(m)->label;
 
 	assert(series < metric_info(m)->series);
+	if (label == LABEL_VALIDATOR)
+		return r->validators[series];
 	return label == LABEL_VERSION	? r->version
 	       : label == LABEL_COMMIT	? r->commit
 	       : label == LABEL_NETWORK ? r->network

@@ -32,6 +32,8 @@ struct readings {
 	char commit[READING_TEXT_BYTES];
 	char network[READING_TEXT_BYTES];
 	char chains[METRIC_CHAINS_MAX][READING_TEXT_BYTES]; /* chain IDs */
+	/* The public keys of the validators, in hex. */
+	char validators[METRIC_VALIDATORS_MAX][READING_TEXT_BYTES];
 	char not_ready[ERR_TEXT_BYTES]; /* the reason, if METRIC_READY is 0 */
 	/* The first row that METRIC_CHECKS_FAILING counts, with its name. */
 	char failing[READING_TEXT_BYTES + ERR_TEXT_BYTES];

@@ -18,6 +18,7 @@ static const struct {
 	      [LABEL_COMMIT] = {"commit", NULL, 0},
 	      [LABEL_NETWORK] = {"network", NULL, 0},
 	      [LABEL_CHAIN] = {"chain", NULL, 0},
+	      [LABEL_VALIDATOR] = {"validator", NULL, 0},
 #define TEXT(symbol, text) text,
 #define ROW(symbol, name, values)                                              \
 	[LABEL_##symbol] = {name, (const char *const[]){values(TEXT)},         \

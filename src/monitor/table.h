@@ -9,7 +9,8 @@
 
 #include <stddef.h>
 
-#define METRIC_CHAINS_MAX 4u
+#define METRIC_CHAINS_MAX     4u
+#define METRIC_VALIDATORS_MAX 128U
 
 /* The values of each label: V(symbol, text). */
 /* clang-format off */
@@ -112,8 +113,8 @@
 	V(STATUS_LABEL_429, "429") \
 	V(STATUS_LABEL_5XX, "5xx")
 
-/* X(symbol, name, values). The labels VERSION, COMMIT, NETWORK and CHAIN have
- * their values in the readings. */
+/* X(symbol, name, values). The labels VERSION, COMMIT, NETWORK, CHAIN and
+ * VALIDATOR have their values in the readings. */
 #define FIXED_LABELS(X) \
 	X(FAILURE, "reason", VIEW_FAILURES) \
 	X(BLOCK, "reason", SIGNING_BLOCKS) \
@@ -236,6 +237,19 @@
 	  "Number of further validator failures that the network can " \
 	  "tolerate, whichever validators fail. -1 if there is no quorum. " \
 	  "Validators only.") \
+	X(AVAILABILITY, "bcai_validator_availability_ratio", GAUGE, RATIO, \
+	  VALIDATOR, \
+	  "Share of the last 30 days in which each current validator filled " \
+	  "its turns as leader, without halts and missing blocks. Updated " \
+	  "every minute; absent until the node has read its blocks.") \
+	X(AVAILABILITY_HALTED, "bcai_availability_halted_seconds", GAUGE, \
+	  SECONDS, NONE, \
+	  "Time of the last 30 days that availability leaves out because the " \
+	  "network was halted.") \
+	X(AVAILABILITY_MISSING, "bcai_availability_missing_seconds", GAUGE, \
+	  SECONDS, NONE, \
+	  "Time of the last 30 days that availability leaves out because " \
+	  "this node does not have the blocks.") \
 	X(EQUIVOCATIONS, "bcai_equivocations_total", COUNTER, NONE, NONE, \
 	  "New pieces of evidence that a validator signed conflicting or " \
 	  "false messages.") \
@@ -488,6 +502,7 @@ enum {
 	LABEL_COMMIT_COUNT = 1,
 	LABEL_NETWORK_COUNT = 1,
 	LABEL_CHAIN_COUNT = METRIC_CHAINS_MAX,
+	LABEL_VALIDATOR_COUNT = METRIC_VALIDATORS_MAX,
 };
 
 enum metric_label {
@@ -496,6 +511,7 @@ enum metric_label {
 	LABEL_COMMIT,
 	LABEL_NETWORK,
 	LABEL_CHAIN,
+	LABEL_VALIDATOR,
 #define LABEL_ENUM(symbol, name, values) LABEL_##symbol,
 	FIXED_LABELS(LABEL_ENUM)
 #undef LABEL_ENUM

@@ -17,6 +17,10 @@ check_PROGRAMS += tests/bench/checking
 tests_bench_checking_SOURCES = tests/bench/checking.c
 tests_bench_checking_LDADD = $(tests_bench_lists_LDADD)
 
+check_PROGRAMS += tests/bench/availability
+tests_bench_availability_SOURCES = tests/bench/availability.c
+tests_bench_availability_LDADD = $(tests_bench_lists_LDADD)
+
 check_PROGRAMS += tests/bench/marking
 tests_bench_marking_SOURCES = tests/bench/marking.c
 tests_bench_marking_LDADD = $(PROTO_LIBS) $(LEDGER_LIBS)

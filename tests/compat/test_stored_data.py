@@ -26,6 +26,9 @@ def start_and_compare(context, record):
     for node in network.nodes:
         node.wait_ready(60)
     compare_answers(recorded_answers(record), network.nodes[0].cli)
+    # Availability needs nothing but the blocks that the earlier version stored.
+    rows = network.nodes[0].cli("validators", "--period", "366d", expect=0).data
+    assert any(row["availability_ppm"] for row in rows), rows
     return network
 
 

@@ -284,6 +284,14 @@ static void back_test_alerts(void *ctx, uint64_t ticket)
 	admin_answer(world.server, ticket, ERR_BUSY, "under way", NULL);
 }
 
+static void back_availability(void *ctx,
+			      const struct availability_request *request,
+			      uint64_t ticket)
+{
+	(void)request;
+	back_test_alerts(ctx, ticket);
+}
+
 static enum err back_log_level(void *ctx, const char *spec,
 			       struct err_text *text)
 {
@@ -382,6 +390,7 @@ static const struct admin_backend BACKEND = {
 	.clock_confirm = confirm_clock,
 	.metrics = back_metrics,
 	.test_alerts = back_test_alerts,
+	.availability = back_availability,
 	.stop = back_stop,
 	.audit = back_audit,
 	.audit_tail = back_audit_tail,

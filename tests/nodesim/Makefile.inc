@@ -99,6 +99,7 @@ nodesim_SOURCES = \
 	tests/nodesim/task.c \
 	tests/nodesim/task.h \
 	tests/nodesim/test_attacks.c \
+	tests/nodesim/test_availability.c \
 	tests/nodesim/test_bridge.c \
 	tests/nodesim/test_clocks.c \
 	tests/nodesim/test_epochs.c \

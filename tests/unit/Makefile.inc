@@ -246,6 +246,7 @@ tests_unit_crypto_test_vote_proofs_LDADD = $(tests_unit_crypto_suites_LDADD)
 # ---- db
 
 UNIT_DB = \
+	tests/unit/db/test_availability_period.c \
 	tests/unit/db/test_ballot_packing.c \
 	tests/unit/db/test_ballot_paths.c \
 	tests/unit/db/test_block_pack.c \

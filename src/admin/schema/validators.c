@@ -233,6 +233,58 @@ RPC_METHOD(VALIDATOR_HISTORY, "validator.history", RPC_READ, RPC_PUBLIC,
 	   .params = HISTORY_PARAMS, .result = VALIDATOR_HISTORY_RESULT,
 	   .errors = RPC_ERRORS(ERR_DATA_DAMAGED));
 
+static const struct rpc_param AVAILABILITY_PARAMS[] = {
+	{"period_ms", RPC_NUMBER, false,
+	 "Length of the period, at most 366 days; over HTTP, at least a day "
+	 "(default: 30 days)"},
+	{"until_ms", RPC_NUMBER, false,
+	 "End of the period; not accepted over HTTP (default: the time of the "
+	 "last finalised block)"},
+	PARAMS_END};
+
+static const struct rpc_field VALIDATOR_AVAILABILITY_RESULT[] = {
+	{"validators[].node_id", "hash", UNIT_NODE,
+	 "Public key of a node that was a validator in the period; only the "
+	 "512 most recent are listed"},
+	{"validators[].node_id_name", "string or null", UNIT_TEXT,
+	 "Name of the node, from the genesis or its account; null if it has "
+	 "none",
+	 CSV_OMITTED},
+	{"validators[].availability_ppm", "number or null", UNIT_PPM,
+	 "Share of `measured_ms` in which the validator filled its turns as "
+	 "leader, in millionths; null if no time was measured"},
+	{"validators[].measured_ms", "decimal", UNIT_DURATION,
+	 "Time in which the node was a validator, without halts, missing "
+	 "blocks and the time before its first turn in each consensus epoch"},
+	{"validators[].unavailable_ms", "decimal", UNIT_DURATION,
+	 "Part of `measured_ms` in which the validator's latest turn as leader "
+	 "had produced no finalised block"},
+	{"period_start_ms", "time", UNIT_TIME,
+	 "Start of the period, or the time of the genesis if that is later"},
+	{"period_end_ms", "time", UNIT_TIME,
+	 "End of the period, or the time of the last finalised block if that "
+	 "is earlier"},
+	{"halts", "number", UNIT_COUNT,
+	 "Number of halts of the network that overlap the period"},
+	{"network_halted_ms", "decimal", UNIT_DURATION,
+	 "Time of the period in which the network was halted"},
+	{"missing_blocks_ms", "decimal", UNIT_DURATION,
+	 "Time at the start of the period for which this node has no blocks, "
+	 "because it pruned them or joined by state sync"},
+	FIELDS_END};
+
+RPC_METHOD(VALIDATOR_AVAILABILITY, "validator.availability", RPC_READ,
+	   RPC_PUBLIC,
+	   .doc = "Return the share of time in which each validator filled its "
+		  "turns as leader, derived from finalised blocks. If reading "
+		  "the blocks takes more than 20 s, the error is `not_ready`, "
+		  "and a repeated request continues the work.",
+	   .params = AVAILABILITY_PARAMS,
+	   .result = VALIDATOR_AVAILABILITY_RESULT,
+	   .errors = RPC_ERRORS(ERR_NOT_READY, ERR_BUSY, ERR_TIMEOUT,
+				ERR_DATA_DAMAGED, ERR_IO),
+	   .in_dashboard = true);
+
 static const struct rpc_param PAGE_PARAMS[] = {PARAM_LIMIT, PARAM_CURSOR,
 					       PARAMS_END};
 

@@ -59,6 +59,17 @@ static const char *const LAST_COLUMNS[] = {"castable",
 					   "review",
 					   "relay.set_aside",
 					   "waiting",
+					   "availability_ppm",
+					   "availability_percent",
+					   "measured_ms",
+					   "unavailable_ms",
+					   "period_start",
+					   "period_start_ms",
+					   "period_end",
+					   "period_end_ms",
+					   "halts",
+					   "network_halted_ms",
+					   "missing_blocks_ms",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

@@ -139,6 +139,29 @@ static void add_votes(struct grid *g)
 		 json_pack("{ss ss}", "mode", "fixed", "fixedColor", "blue"));
 }
 
+/* Nodes that have the same blocks agree, so one value for each validator is
+ * enough. Its label is the key's short form, as in `bcai-gov validators`. */
+static void add_availability(struct grid *g)
+{
+	const struct metric_info *m = metric_info(METRIC_AVAILABILITY);
+	json_t *panel = place(g, "stat", "Availability of validators (30 days)",
+			      GRID_WIDTH, 4);
+	json_t *defaults = set_unit(panel, unit_of(m));
+	char query[QUERY_BYTES];
+
+	snprintf(query, sizeof(query),
+		 "label_replace(min by (validator) (%s" NODES "), \"key\", "
+		 "\"$1…$2\", \"validator\", \"(.{6}).*(.{4})\")",
+		 m->name);
+	json_put(panel, "description", json_string(m->help));
+	json_put(panel, "options",
+		 json_pack("{ss}", "textMode", "value_and_name"));
+	json_put(ask(panel, query, "{{key}}"), "instant", json_true());
+	json_put(defaults, "decimals", json_integer(2));
+	json_put(defaults, "color",
+		 json_pack("{ss ss}", "mode", "fixed", "fixedColor", "blue"));
+}
+
 static void add_alerts(struct grid *g)
 {
 	json_t *panel = place(g, "table", "Firing alerts", GRID_WIDTH, 6);
@@ -265,6 +288,7 @@ void grafana_dashboard_write(FILE *out)
 		add_answer(&g, &ANSWERS[i]);
 	add_votes(&g);
 	add_alerts(&g);
+	add_availability(&g);
 	add_graph(&g, METRIC_HEIGHT);
 	add_graph(&g, METRIC_FINALITY);
 	add_graph(&g, METRIC_TRANSACTIONS);

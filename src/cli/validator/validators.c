@@ -4,6 +4,7 @@
 #include "cli/core/epochs.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
+#include "cli/validator/availability.h"
 #include "cli/validator/status.h"
 
 #include <string.h>
@@ -62,7 +63,9 @@ static void show_validators(struct cli *cli, const json_t *result)
 	};
 	const json_t *list = json_object_get(result, "validators");
 
-	if (cli_flag(cli, "pending") || cli_flag(cli, "candidates"))
+	if (cli_option(cli, "period"))
+		validator_availability_show(cli, list);
+	else if (cli_flag(cli, "pending") || cli_flag(cli, "candidates"))
 		SHOW_ROWS_OF(cli, "validator.list:validators", list,
 			     WITH_OTHERS);
 	else
@@ -76,10 +79,14 @@ static int cmd_VALIDATORS(struct cli *cli)
 	int failed;
 
 	if (cli_flag(cli, "history") &&
-	    (cli_flag(cli, "pending") || cli_flag(cli, "candidates")))
+	    (cli_flag(cli, "pending") || cli_flag(cli, "candidates") ||
+	     cli_option(cli, "period")))
 		return cli_fail_code(cli, ERR_USAGE,
 				     "--history cannot be combined with "
-				     "--pending or --candidates");
+				     "--pending, --candidates or --period");
+	if (cli_option(cli, "until") && !cli_option(cli, "period"))
+		return cli_fail_code(cli, ERR_USAGE,
+				     "--until requires --period");
 	if (cli_flag(cli, "history"))
 		return epochs_show(cli);
 	if (cli_option(cli, "limit"))
@@ -91,9 +98,18 @@ static int cmd_VALIDATORS(struct cli *cli)
 	if (cli_flag(cli, "candidates"))
 		json_put(params, "candidates", json_true());
 	failed = cli_call(cli, "validator.list", params, &result);
-	if (failed || cli->format == FORMAT_TABLE)
-		return failed ? failed : cli_emit(cli, result, show_validators);
-	list = json_incref(json_object_get(result, "validators"));
+	if (failed)
+		return failed;
+	list = json_object_get(result, "validators");
+	if (cli_option(cli, "period"))
+		failed = validator_availability_add(cli, list);
+	if (failed) {
+		json_decref(result);
+		return failed;
+	}
+	if (cli->format == FORMAT_TABLE)
+		return cli_emit(cli, result, show_validators);
+	json_incref(list);
 	json_decref(result);
 	return cli_emit(cli, list, show_validators);
 }
@@ -105,6 +121,14 @@ static const struct cli_option VALIDATORS_OPTIONS[] = {
 	 "List the validator set of each consensus epoch, newest first"},
 	{"candidates", NULL, false,
 	 "Also list nodes that have declared themselves ready to validate"},
+	{"period", "TIME", false,
+	 "Report each validator's availability over this period, such as 30d; "
+	 "at most 366d",
+	 VALUE_DURATION, 1},
+	{"until", "DATE", false,
+	 "With --period, the end of the period (default: the last finalised "
+	 "block)",
+	 VALUE_END_DATE},
 	{"limit", "N", false,
 	 "With --history, show at most N epochs; 0 means all (default: "
 	 "0)",
@@ -114,6 +138,8 @@ static const struct cli_option VALIDATORS_OPTIONS[] = {
 static const struct cli_field VALIDATORS_OUTPUT[] = {
 	OUT_FROM("", "validator.list:validators"),
 	OUT_FROM("", "validator.history:epochs"),
+	OUT_FROM("", "validator.availability:validators"),
+	OUT_FROM("", "validator.availability"),
 	OUT_END,
 };
 
@@ -125,7 +151,10 @@ const struct cli_command COMMAND_VALIDATORS = {
 	.details = "NEW WEIGHT is a weight that has been decided but is not in "
 		   "effect yet. PROTOCOL is a validator's protocol version, "
 		   "LAST SIGNED the height of its last signature, and OWNER "
-		   "the key that can replace its key.",
+		   "the key that can replace its key. AVAILABILITY is the "
+		   "share of the MEASURED time in which a validator filled its "
+		   "turns as leader. Halts, and times for which this node has "
+		   "no blocks, are reported separately.",
 	.options = VALIDATORS_OPTIONS,
 	.output = VALIDATORS_OUTPUT,
 	.run = cmd_VALIDATORS,

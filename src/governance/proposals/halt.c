@@ -1,6 +1,8 @@
 /* Extension of running deadlines after a halt of the network, so that members
  * can still stand, vote, veto, object or appeal when it resumes.
  * SPEC governance 19. */
+#include "governance/proposals/halt.h"
+
 #include "governance/authority/roll.h"
 #include "governance/internal.h"
 #include "governance/offices/offices.h"
@@ -58,17 +60,22 @@ static uint64_t regular_wait_ms(const struct governance *g)
 	return 2 * pace_ms + SLOW_BLOCK_DELTAS * delta_ms;
 }
 
+uint64_t governance_halt_limit_ms(const struct governance *g)
+{
+	const uint64_t min_ms =
+		governance_param_global(&g->params, PARAM_HALT_MIN_MS);
+
+	return min_ms < regular_wait_ms(g) ? regular_wait_ms(g) : min_ms;
+}
+
 /* An idle network without a heartbeat makes a block only when the state needs
  * one, so only the delay of that block shows a halt. */
 static bool is_halt(const struct governance *g, uint64_t since_ms,
 		    uint64_t time_ms)
 {
-	uint64_t limit_ms =
-		governance_param_global(&g->params, PARAM_HALT_MIN_MS);
+	const uint64_t limit_ms = governance_halt_limit_ms(g);
 	uint64_t due_ms;
 
-	if (limit_ms < regular_wait_ms(g))
-		limit_ms = regular_wait_ms(g);
 	if (time_ms - since_ms <= limit_ms)
 		return false;
 	if (g->settings.network.value[NETWORK_CONSENSUS_HEARTBEAT_MS] > 0)

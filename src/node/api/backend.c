@@ -27,6 +27,7 @@
 #include "node/epoch/upgrade.h"
 #include "node/mempool/forward.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/availability.h"
 #include "node/monitor/control_watch.h"
 #include "node/monitor/monitor.h"
 #include "node/monitor/overview.h"
@@ -882,6 +883,7 @@ const struct admin_backend NODE_BACKEND = {
 	.peer_ban = peer_ban,
 	.peer_unban = peer_unban,
 	.validators = get_validators,
+	.availability = availability_submit,
 	.reaches = reaches,
 	.are_up = are_up,
 	.evidence = get_evidence,

@@ -66,6 +66,7 @@ struct monitor {
 	struct control_watch *control;
 	double descriptors; /* NAN: not known */
 
+	struct availability *availability;
 	struct readings latest;
 };
 

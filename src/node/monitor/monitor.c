@@ -11,6 +11,7 @@
 #include "node/driver/clocks.h"
 #include "node/epoch/upgrade.h"
 #include "node/monitor/alerts.h"
+#include "node/monitor/availability.h"
 #include "node/monitor/control_watch.h"
 #include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
@@ -45,6 +46,7 @@ void monitor_open(struct node *n)
 			     ? clock_span_ms(MISSED_MAX_MS, m->began_wall_ms)
 			     : m->began_wall_ms;
 	failed_decisions_open(n);
+	availability_open(n);
 	control_watch_open(n);
 	readings_init(&m->latest);
 }
@@ -53,6 +55,7 @@ void monitor_close(struct node *n)
 {
 	if (!n->monitor)
 		return;
+	availability_close(n);
 	peer_reports_fini(&n->monitor->reports);
 	control_watch_close(n);
 	free(n->monitor);
@@ -237,6 +240,7 @@ void monitor_read(struct node *n, struct readings *out)
 	read_finality(n, out);
 	read_condition(&d, out);
 	monitor_read_validators(n, &d.result, out);
+	availability_measure(n, out);
 	read_peers(n, out);
 	read_queues(n, out);
 	read_disk(n, out);
@@ -266,6 +270,7 @@ void monitor_on_second(struct node *n)
 	if (m->seconds % DESCRIPTORS_EVERY_S == 0)
 		m->descriptors = monitor_count_descriptors();
 	monitor_look_at_validators(n);
+	availability_on_second(n);
 	control_watch_on_second(n);
 	monitor_read(n, &m->latest);
 	recent_note(&m->recent_finality, m->seconds, &m->latest.finality);

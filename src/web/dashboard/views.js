@@ -65,6 +65,27 @@ function validators({ validators: rows, epoch, may_fail, quorum, waits_for }, o)
 }
 
 /** @type {Panel["draw"]} */
+function availability({ validators: rows, period_start_ms, period_end_ms, halts, network_halted_ms, missing_blocks_ms }) {
+	const time = (/** @type {string} */ ms) => roughly(Number(ms));
+	return [
+		quiet(
+			"The share of time in which each validator filled its turns as leader, ",
+			`from ${moment(period_start_ms)} to ${moment(period_end_ms)}.`,
+			halts > 0 && ` Not measured: ${time(network_halted_ms)} in ${halts} ${halts > 1 ? "halts" : "halt"} of the network.`,
+			missing_blocks_ms !== "0" &&
+				` Not measured: the first ${time(missing_blocks_ms)}, because this node does not have those blocks.`,
+		),
+		table(rows, "No time has been measured yet.", {
+			Validator: nodeName,
+			// Rounded down, so that only a validator without an outage shows 100%.
+			Availability: (v) => v.availability_ppm !== null && `${decimal(Math.floor(v.availability_ppm / 100), 2)}%`,
+			Unavailable: (v) => (v.unavailable_ms === "0" ? "never" : time(v.unavailable_ms)),
+			Measured: (v) => time(v.measured_ms),
+		}),
+	];
+}
+
+/** @type {Panel["draw"]} */
 function peers({ peers: rows, cursor }, o) {
 	const isBanned = (/** @type {any} */ p) => Number(p.banned_until_ms) > Number(o.now_ms);
 	const megabytes = (/** @type {string} */ bytes) => (Number(bytes) / 1e6).toFixed(1);
@@ -206,7 +227,10 @@ export const VIEWS = new Map([
 	["overview", []],
 	[
 		"validators",
-		[{ title: "Validators", method: "validator.list", params: { pending: true }, draw: validators }],
+		[
+			{ title: "Validators", method: "validator.list", params: { pending: true }, draw: validators },
+			{ title: "Availability in the last 30 days", method: "validator.availability", draw: availability },
+		],
 	],
 	[
 		"peers",

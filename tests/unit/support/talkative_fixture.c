@@ -1,5 +1,6 @@
 #include "tests/unit/support/talkative_fixture.h"
 
+#include "admin/availability_report.h"
 #include "admin/recovery_report.h"
 #include "base/protocol.h"
 #include "tests/unit/support/ledger_fixture.h"
@@ -285,6 +286,22 @@ static void test_alerts(void *ctx, uint64_t ticket)
 			       "command", "ok", 1, "text", "exit code 0"));
 }
 
+static void get_availability(void *ctx,
+			     const struct availability_request *request,
+			     uint64_t ticket)
+{
+	static const struct availability_report REPORT = {
+		.from_ms = 1000,
+		.to_ms = 2000,
+		.rows = {{{{1}}, 900, 100}, {{{2}}, 0, 0}},
+		.count = 2,
+	};
+
+	(void)request;
+	admin_answer_availability(((struct fake *)ctx)->server, ticket,
+				  &REPORT);
+}
+
 static enum err set_level(void *ctx, const char *spec, struct err_text *text)
 {
 	(void)ctx;
@@ -532,6 +549,7 @@ const struct admin_backend TALKATIVE = {
 	.clock_confirm = confirm_clock,
 	.metrics = get_metrics,
 	.test_alerts = test_alerts,
+	.availability = get_availability,
 	.stop = stop,
 	.audit = audit,
 	.chains = get_chains,

@@ -113,6 +113,8 @@ def as_the_public(page, net, proxies, last_url):
     for view, text in VIEWS.items():
         page.go(f"#/1/{view}", text)
         expect(f"buttons of {view}", page.run("return document.querySelector('button')"), None)
+        if view == "validators":
+            page.says("filled its turns as leader", "Unavailable", "never")
         if view == "security":
             page.says("not what the text names", "grace_investor", HOSTILE, "not public")
     told = "".join(page.run("return heard.filter((text) => !text.startsWith('{\"nodes'))"))
