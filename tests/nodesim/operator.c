@@ -320,23 +320,30 @@ void operator_copy_directory(struct host *h)
 	copy_tree(add_saved(copies, h, "copy")->path, h->name);
 }
 
-void operator_start_from_copy(struct host *h)
+static void start_from(struct host *h, const struct saved *copy)
 {
-	const struct saved *copy = any_saved(copies, h);
-
-	MUST(!copy);
 	operator_replace_machine(h);
 	sim_log("return to %s", copy->path);
 	copy_tree(h->name, copy->path);
 	host_set_bootstrap(h, copy->bootstrap);
 }
 
+void operator_start_from_copy(struct host *h)
+{
+	const struct saved_list *list = &copies[h - hosts];
+
+	MUST(list->count == 0);
+	start_from(h, &list->items[list->count - 1]);
+}
+
 bool operator_return_to_copy(struct host *h)
 {
-	if (copies[h - hosts].count == 0)
+	const struct saved *copy = any_saved(copies, h);
+
+	if (!copy)
 		return false;
 	MUST(rename(host_path(h, "keys/sign.log"), "sign.log"));
-	operator_start_from_copy(h);
+	start_from(h, copy);
 	MUST(rename("sign.log", host_path(h, "keys/sign.log")));
 	return true;
 }

@@ -30,7 +30,8 @@ void operator_copy_directory(struct host *h);
 /* Return to a random earlier copy, but keep the latest sign log. False if there
  * is no copy. */
 bool operator_return_to_copy(struct host *h);
-/* The same with the outdated sign log, against the advice of the manual. */
+/* Return to the latest copy with its outdated sign log, against the advice of
+ * the manual. */
 void operator_start_from_copy(struct host *h);
 
 /* Run `join` with these peers before the next start, until it succeeds. */
