@@ -270,6 +270,7 @@ static void on_second(struct ev_loop *loop, ev_timer *w, int events)
 	if (governance_next_validators(ledger_governance(n->ledger)))
 		node_update_work(n);
 	evidence_submit_tick(n);
+	own_txs_on_second(n->own_txs);
 	trustee_wake(n);
 	state_sync_on_second(n);
 }

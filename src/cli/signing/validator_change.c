@@ -70,8 +70,8 @@ static const char *wait_of(const json_t *o)
 	if (strcmp(wait, "joining") == 0)
 		return "a new validator joins when its node declares itself "
 		       "ready, which it does automatically once it is voted "
-		       "in, "
-		       "in sync and connected to the other validators";
+		       "in, in sync and connected to the other validators; "
+		       "with a main chain, it also needs its EVM keys";
 	return wait[0] ? "the change would wait until more of the remaining "
 			 "validators are online"
 		       : NULL;
@@ -165,8 +165,9 @@ void validator_change_warn_of_links(struct cli *cli, const json_t *o)
 const char *validator_change_wait_text(const char *wait)
 {
 	if (strcmp(wait, "joining") == 0)
-		return "a new validator to start, sync and reach the other "
-		       "validators; see validators --pending and doctor";
+		return "a new validator to start, sync, reach the other "
+		       "validators and, with a main chain, link its chain key; "
+		       "see validators --pending, and doctor on that node";
 	if (strcmp(wait, "chain") == 0)
 		return "signatures for the main chain (at most 10 minutes, "
 		       "unless doctor names missing links)";

@@ -1,5 +1,6 @@
 #include "cli/validator/status.h"
 
+#include "cli/core/health_row.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/signing/validator_change.h"
@@ -115,11 +116,14 @@ static void show_status(struct cli *cli, const json_t *result)
 
 static int cmd_VALIDATOR_STATUS(struct cli *cli)
 {
+	char refusal[ERR_TEXT_BYTES];
 	json_t *result;
 	int failed = cli_call(cli, "validator.list", NULL, &result);
 
 	if (failed)
 		return failed;
+	if (health_row_text(refusal, cli, "submissions"))
+		cli_note(cli, "warning: %s", refusal);
 	json_object_del(result, "validators");
 	return cli_emit(cli, result, show_status);
 }

@@ -15,6 +15,7 @@
 #include "node/driver/clocks.h"
 #include "node/driver/sign_recovery.h"
 #include "node/epoch/upgrade.h"
+#include "node/mempool/own_txs.h"
 #include "node/monitor/delays.h"
 #include "node/monitor/facts.h"
 #include "node/monitor/monitor.h"
@@ -423,6 +424,16 @@ static bool check_evidence(struct admin_check *out, const struct node *n)
 	return false;
 }
 
+/* Returns false if there is no row to show. */
+static bool check_submissions(struct admin_check *out, const struct node *n)
+{
+	if (!own_txs_explain(n->own_txs, out->text))
+		return false;
+	out->name = "submissions";
+	out->ok = false;
+	return true;
+}
+
 static void check_quorum(struct admin_check *out, const struct diagnosis *d)
 {
 	const struct assessment *a = &d->result;
@@ -531,6 +542,7 @@ size_t health_look(struct node *n, struct admin_check *out, size_t max)
 	check_peers(&rows[count++], &d);
 	count += peer_health(n, &rows[count]);
 	count += check_evidence(&rows[count], n);
+	count += check_submissions(&rows[count], n);
 	count += trustee_health(&rows[count], &d);
 	count += listeners_health(n->listeners, &rows[count]);
 	count += notify_health(n, &rows[count]);

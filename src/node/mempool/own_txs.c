@@ -3,11 +3,13 @@
 #include "base/arena.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/lasting.h"
 #include "base/log.h"
 #include "consensus/evidence.h"
 #include "proto/codec_tx.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,6 +18,11 @@
 #define VALID_MS     600000u
 #define FORGOTTEN_MS 60000u /* what nobody says any more */
 #define NONCE_WINDOW 64u
+/* A lost race with another validator ends before this many attempts, which take
+ * 7 s. */
+#define PERSISTENT_REFUSALS 4u
+/* A step that is not requested for this long is no longer needed. */
+#define NEEDED_MS 20000u
 
 /* What it is about. */
 struct subject {
@@ -32,6 +39,10 @@ struct item {
 	bool said;
 	enum err problem;
 	unsigned refusals;
+	/* The refusals that an operator may have to act on, and the last one's
+	 * cause and remedy. */
+	unsigned failures;
+	char cause[ERR_TEXT_BYTES];
 	uint64_t again_ms;
 	uint64_t wanted_ms;
 };
@@ -45,6 +56,7 @@ struct own_txs {
 	uint64_t first_height; /* of a finalised transaction; 0: none */
 	/* The body with the latest ticket, in `arena`, until it is signed. */
 	struct bytes unsigned_body;
+	struct lasting log;
 };
 
 struct own_txs *own_txs_new(const struct own_txs_config *config)
@@ -165,6 +177,91 @@ static struct item *add(struct own_txs *o, const struct payload *p,
 	return item;
 }
 
+/* --- Persistent failures --- */
+
+static const char *step_name(uint64_t kind)
+{
+	static const struct {
+		enum payload_kind kind;
+		const char *name;
+	} NAMES[] = {
+		{PAYLOAD_LINK, "link of its chain key"},
+		{PAYLOAD_CHAIN_WORD, "contract attestation"},
+		{PAYLOAD_CHAIN_SIGN, "signature"},
+		{PAYLOAD_CHAIN_REPORT, "report"},
+		{PAYLOAD_DECLARE, "declaration"},
+		{PAYLOAD_TRUSTEE, "trustee message"},
+	};
+
+	for (size_t i = 0; i < sizeof(NAMES) / sizeof(NAMES[0]); i++) {
+		if (NAMES[i].kind == kind)
+			return NAMES[i].name;
+	}
+	return payload_kind_name((enum payload_kind)kind);
+}
+
+/* `detail` and `hint` may be NULL. */
+static void note_failure(struct item *item, enum err e, const char *detail,
+			 const char *hint)
+{
+	if (item->subject.kind == PAYLOAD_DECLARE && e == ERR_NOT_LINKED)
+		hint = "run `key new chain --evm`, `key new payer --evm` and "
+		       "`chain adopt`, then restart; see "
+		       "doc/operations/validators.md";
+	item->failures++;
+	snprintf(item->cause, sizeof(item->cause), "%s; %s",
+		 detail && detail[0] ? detail : error_info(e)->sentence,
+		 hint ? hint : error_info(e)->hint);
+}
+
+static bool keeps_failing(const struct item *item, uint64_t now_ms)
+{
+	return !item->said && item->failures >= PERSISTENT_REFUSALS &&
+	       now_ms <= item->wanted_ms + NEEDED_MS;
+}
+
+bool own_txs_explain(const struct own_txs *o, char out[ERR_TEXT_BYTES])
+{
+	const uint64_t now_ms = clock_mono_ms();
+	const struct item *first = NULL;
+	struct err_text text;
+	char place[48] = "";
+
+	/* A link has the lowest kind, and its failure causes the others. */
+	for (size_t i = 0; i < o->count; i++) {
+		const struct item *item = &o->items[i];
+
+		if (keeps_failing(item, now_ms) &&
+		    (!first || item->subject.kind < first->subject.kind))
+			first = item;
+	}
+	if (!first)
+		return false;
+	if (first->subject.chain != 0)
+		snprintf(place, sizeof(place), " for chain %" PRIu64,
+			 first->subject.chain);
+	else if (first->subject.kind == PAYLOAD_TRUSTEE)
+		snprintf(place, sizeof(place), " for proposal %" PRIu64,
+			 first->subject.number);
+	err_set(&text, first->problem, "this node's %s%s is refused: %s",
+		step_name(first->subject.kind), place, first->cause);
+	memcpy(out, text.text, ERR_TEXT_BYTES);
+	return true;
+}
+
+void own_txs_on_second(struct own_txs *o)
+{
+	char text[ERR_TEXT_BYTES];
+
+	if (!own_txs_explain(o, text)) {
+		if (lasting_is_over(&o->log))
+			log_info(NODE, "this node's own transactions are no "
+				       "longer refused");
+	} else if (lasting_is_due(&o->log, clock_mono_ms())) {
+		log_warn(NODE, "%s", text);
+	}
+}
+
 /* --- Saying --- */
 
 static bool take_nonce(struct own_txs *o, uint64_t *out)
@@ -228,6 +325,8 @@ static void submit(struct own_txs *o, struct item *item,
 			  text.text);
 		item->problem = e;
 		item->again_ms = UINT64_MAX;
+		note_failure(item, e, text.text, text.hint);
+		item->failures = PERSISTENT_REFUSALS; /* It is not retried. */
 		return;
 	}
 	item->ticket = TICKET | ++o->tickets;
@@ -293,6 +392,9 @@ static void refused(struct item *item, const struct txpool_outcome *outcome,
 
 	item->problem = e;
 	item->refusals++;
+	/* Other health checks report a node that is overloaded or behind. */
+	if (!is_about_nonces(e) && e != ERR_BUSY && e != ERR_NOT_READY)
+		note_failure(item, e, outcome->text, outcome->hint);
 	item->again_ms =
 		clock_mono_ms() +
 		(is_about_nonces(e) ? 100 : own_txs_wait_ms(item->refusals));

@@ -44,6 +44,12 @@ void own_txs_take_back(struct own_txs *o, const struct payload *payload);
 enum err own_txs_problem(const struct own_txs *o,
 			 const struct payload *payload);
 
+/* Describe a transaction that is still needed and keeps being refused, with the
+ * cause and its remedy. Returns false if there is no such transaction. */
+bool own_txs_explain(const struct own_txs *o, char out[ERR_TEXT_BYTES]);
+/* Log such a transaction. */
+void own_txs_on_second(struct own_txs *o);
+
 /* The number of submitted transactions of that kind without an outcome. */
 size_t own_txs_pending(const struct own_txs *o, enum payload_kind kind);
 

@@ -14,6 +14,7 @@ from lib.chain_network import network, open_chains, wait_status
 from lib.clock import Clock
 from lib.decisions import FRIEND, decide, passed, propose, vote_for
 from lib.network import wait_until
+from lib.output import for_people
 from lib.providers import use
 from lib.relaying import known, nobody_signed_another
 from lib.validators import epoch_of, expect_role
@@ -120,6 +121,35 @@ def test_rotations_to_a_new_validator(context):
     expect("epoch of the gateway",
            main.call(main.gateway, "epoch()(uint64)"), 2)
     nobody_signed_another(net)
+
+
+def test_rotations_wait_for_a_missing_chain_key(context):
+    """An elected node without EVM keys names them in `doctor`, `validator status` and its log,
+    and following that advice gives it its seat."""
+    net = network(context, validators=1, observers=1)
+    first, new = net.nodes
+    remedy = "key new chain --evm"
+
+    def refusals():
+        return [row for row in net.cli("--data-dir", new.folder, "doctor").data
+                if row["name"] == "submissions"]
+
+    set_weight(net, new, 100)
+    wait_until("doctor reports the refusal", 90, refusals, 0.5)
+    row, = refusals()
+    assert not row["ok"] and row["text"].endswith("doc/operations/validators.md")
+    for text in row["text"], new.cli("validator", "status", expect=0).err:
+        expect_in("must link an address", text)
+        expect_in(remedy, text)
+    wait_until("the log has the remedy", 30, lambda: remedy in new.log())
+    expect_in("link its chain key", for_people(first, "validator", "status"))
+    for name in "chain", "payer":
+        net.cli("--keys", os.path.join(new.folder, "keys"), "key", "new", name, "--evm", expect=0)
+    new.stop()
+    new.start()
+    wait_epoch(net, 1)
+    expect_role(new, "validator")
+    expect("refusals", refusals(), [])
 
 
 def released_gateway(context, chain):

@@ -317,6 +317,57 @@ static void a_refusal_is_told_and_waited_out(void **state)
 	assert_waits(w, &p, 2000);
 }
 
+/* Request the step once a minute, which outlasts any pause between attempts. */
+static void repeat(struct world *w, const struct payload *p, unsigned times)
+{
+	for (unsigned i = 0; i < times; i++) {
+		now_ms += 60000;
+		assert_false(own_txs_say(w->own_txs, p));
+	}
+}
+
+static void a_persistent_refusal_is_explained_while_it_lasts(void **state)
+{
+	struct world *w = *state;
+	const struct payload p = word(7);
+	char text[ERR_TEXT_BYTES];
+
+	w->admits = ERR_BUSY;
+	repeat(w, &p, 5);
+	w->admits = ERR_NOT_VALIDATOR;
+	repeat(w, &p, 3);
+	assert_false(own_txs_explain(w->own_txs, text));
+	repeat(w, &p, 1);
+	assert_true(own_txs_explain(w->own_txs, text));
+	assert_non_null(strstr(text, "attestation for chain 7 is refused"));
+	assert_non_null(strstr(text, error_info(ERR_NOT_VALIDATOR)->sentence));
+	/* Nothing requests the step any more. */
+	now_ms += 21000;
+	assert_false(own_txs_explain(w->own_txs, text));
+	w->admits = ERR_OK;
+	repeat(w, &p, 1);
+	assert_true(own_txs_explain(w->own_txs, text));
+	finish(w, ERR_OK, ERR_OK);
+	assert_false(own_txs_explain(w->own_txs, text));
+}
+
+static void a_refused_link_is_explained_before_its_consequences(void **state)
+{
+	struct world *w = *state;
+	const struct payload p = word(1);
+	struct payload link = {.kind = PAYLOAD_LINK};
+	char text[ERR_TEXT_BYTES];
+
+	memset(&link.link.address, 1, sizeof(link.link.address));
+	w->admits = ERR_ADDRESS_TAKEN;
+	for (int i = 0; i < 4; i++) {
+		repeat(w, &p, 1);
+		assert_false(own_txs_say(w->own_txs, &link));
+	}
+	assert_true(own_txs_explain(w->own_txs, text));
+	assert_non_null(strstr(text, "link of its chain key is refused"));
+}
+
 static void a_nonce_that_was_used_is_soon_another(void **state)
 {
 	struct world *w = *state;
@@ -405,6 +456,12 @@ int main(void)
 			what_is_settled_need_not_be_said, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_refusal_is_told_and_waited_out, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_persistent_refusal_is_explained_while_it_lasts,
+			set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			a_refused_link_is_explained_before_its_consequences,
+			set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_nonce_that_was_used_is_soon_another, set_up,
 			tear_down),
