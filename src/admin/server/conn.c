@@ -98,11 +98,20 @@ void conn_kill(struct admin_conn *c)
 	conn_touch(c);
 }
 
+/* A paused client still gets its last lines and the error. Only the newest few
+ * such connections are kept, because each can hold the full output limit. */
 static void on_flush_timeout(struct ev_loop *loop, ev_timer *w, int events)
 {
+	const struct admin_conn *overdue = w->data;
+	unsigned count = 0;
+
 	(void)loop;
 	(void)events;
-	conn_kill(w->data);
+	for (struct admin_conn *c = overdue->server->conns; c; c = c->next) {
+		if (c->closing && !c->dead && !ev_is_active(&c->timer) &&
+		    ++count > ADMIN_OVERDUE_MAX)
+			conn_kill(c);
+	}
 }
 
 void conn_close(struct admin_conn *c)

@@ -28,6 +28,7 @@
 #define ADMIN_PENDING_MAX	65536u
 #define ADMIN_SUBSCRIPTIONS_MAX 16u  /* of one connection */
 #define ADMIN_FLUSH_S		10.0 /* for what is left when closing */
+#define ADMIN_OVERDUE_MAX	4u   /* closing connections kept beyond that */
 #define ADMIN_PAGE_DEFAULT	100u
 #define ADMIN_PAGE_MAX		200u /* below 5 ms, whatever the list */
 

@@ -373,23 +373,34 @@ static void who_does_not_read_is_not_read(void **state)
 	close(fd);
 }
 
-static void who_does_not_read_its_last_words_is_let_go(void **state)
+static void only_the_newest_overdue_readers_are_kept(void **state)
 {
 	struct fake *f =
 		open_fake((struct admin_config){.output_bytes = 10000});
 	struct admin_counters counters;
+	int fds[ADMIN_OVERDUE_MAX + 1];
 	size_t lines;
-	int fd = ask_on_and_on(f, 1, &lines);
 
 	(void)state;
+	for (unsigned i = 0; i <= ADMIN_OVERDUE_MAX; i++)
+		fds[i] = ask_on_and_on(f, 1, &lines);
 	admin_server_counters(f->server, &counters);
-	assert_int_equal(counters.slow_readers, 1);
-	assert_int_equal(counters.connections, 1);
-	/* As if its time were over. */
-	ev_invoke(f->loop, &f->server->conns->timer, EV_TIMER);
+	assert_int_equal(counters.slow_readers, ADMIN_OVERDUE_MAX + 1);
+	assert_int_equal(counters.connections, ADMIN_OVERDUE_MAX + 1);
+	/* As if their time were over. */
+	for (struct admin_conn *c = f->server->conns; c; c = c->next) {
+		ev_timer_stop(f->loop, &c->timer);
+		ev_invoke(f->loop, &c->timer, EV_TIMER);
+	}
+	admin_server_counters(f->server, &counters);
+	assert_int_equal(counters.connections, ADMIN_OVERDUE_MAX);
+	assert_false(f->server->conns->dead);
+	/* A client that exits frees its connection. */
+	for (unsigned i = 0; i <= ADMIN_OVERDUE_MAX; i++)
+		close(fds[i]);
+	turn(f, 10);
 	admin_server_counters(f->server, &counters);
 	assert_int_equal(counters.connections, 0);
-	close(fd);
 	tear_down((void **)&f);
 }
 
@@ -809,7 +820,7 @@ TEST_SUITE(test_admin)
 		TEST(many_small_requests_in_one_write_are_all_answered),
 		cmocka_unit_test(many_large_answers_to_one_write_all_come),
 		TEST(who_does_not_read_is_not_read),
-		cmocka_unit_test(who_does_not_read_its_last_words_is_let_go),
+		cmocka_unit_test(only_the_newest_overdue_readers_are_kept),
 		TEST(readers_may_not_operate_and_the_attempt_is_audited),
 		TEST(mutating_calls_are_audited_with_their_outcome),
 		cmocka_unit_test(roles_come_from_owner_root_and_every_group),

@@ -2,6 +2,8 @@
 #include "tests/unit/support/admin_fixture.h"
 #include "tests/unit/support/suite.h"
 
+#include "admin/server/server.h"
+
 /* --- Events --- */
 
 static void subscribe(struct fake *f, struct admin_client *c, const char *how)
@@ -203,6 +205,9 @@ static void a_slow_reader_is_told_where_to_go_on(void **state)
 		turn(f, 1);
 		admin_server_counters(f->server, &counters);
 	} while (counters.slow_readers == 0 && height < 1000000);
+	/* The client pauses for longer than ADMIN_FLUSH_S. */
+	ev_timer_stop(f->loop, &f->server->conns->timer);
+	ev_invoke(f->loop, &f->server->conns->timer, EV_TIMER);
 	while ((line = hear(f, c))) {
 		const json_t *error = json_object_get(line, "error");
 
