@@ -146,6 +146,11 @@ void trouble_turned(struct net *n, const struct peer *p)
 	uint64_t now = clock_mono_ms();
 	struct loss *l;
 
+	/* net_free() stops the tick before it closes the connections. */
+	if (!p->up && !ev_is_active(&n->tick)) {
+		tell_down(n, p, &p->key);
+		return;
+	}
 	if (!p->up) {
 		note_loss(n, p, now);
 		return;

@@ -238,6 +238,33 @@ static void a_flapping_peer_is_logged_at_intervals(void **state)
 	fclose(log);
 }
 
+static void a_clean_stop_reports_no_unstable_connection(void **state)
+{
+	FILE *log = tmpfile();
+	struct net *n;
+	struct peer *p;
+	struct bench b;
+
+	(void)state;
+	assert_non_null(log);
+	p = log_of_two(&b, log);
+	n = b.hosts[0].net;
+	bench_start(&b, 1);
+	assert_true(bench_connect(&b, 0, 1, PATIENCE_MS));
+	/* The peer was restarted two minutes ago. */
+	p->up = false;
+	trouble_turned(n, p);
+	p->up = true;
+	trouble_turned(n, p);
+	later_ms += 120000;
+	host_stop(&b.hosts[0]);
+	assert_int_equal(count_lines(log, "unstable"), 0);
+	assert_int_equal(count_lines(log, " disconnected"), 2);
+	log_set_fd(STDERR_FILENO);
+	bench_fini(&b);
+	fclose(log);
+}
+
 /* The peer's last disconnection had not been logged. */
 static void a_peer_that_does_not_return_is_logged_as_down(void **state)
 {
@@ -327,6 +354,7 @@ int main(void)
 		cmocka_unit_test(a_peer_that_hangs_is_disconnected),
 		cmocka_unit_test(a_persistent_error_is_logged_at_intervals),
 		cmocka_unit_test(a_flapping_peer_is_logged_at_intervals),
+		cmocka_unit_test(a_clean_stop_reports_no_unstable_connection),
 		cmocka_unit_test(a_peer_that_does_not_return_is_logged_as_down),
 		cmocka_unit_test(a_validator_without_an_address_is_logged),
 		cmocka_unit_test(refused_peers_do_not_flood_the_log),
