@@ -94,6 +94,15 @@ bool address_is_loopback(const char *host)
 	return strncmp(number, "127.", 4) == 0 || strcmp(number, "::1") == 0;
 }
 
+bool address_is_dialable(const char *host)
+{
+	char number[ADDRESS_NUMBER_BYTES];
+	const bool is_name =
+		!strchr(host, ':') && host[strspn(host, "0123456789.")];
+
+	return is_name || address_number_of(number, host);
+}
+
 static bool parse_port(uint16_t *port, const char *text)
 {
 	uint32_t value = 0;

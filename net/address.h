@@ -35,6 +35,10 @@ bool address_is_loopback(const char *host);
 /* address_number() for a string, which may be in brackets. */
 bool address_number_of(char out[ADDRESS_NUMBER_BYTES], const char *text);
 
+/* Whether other nodes could dial this host: a name, or a number that
+ * address_number() accepts. */
+bool address_is_dialable(const char *host);
+
 /* "host:port" or "[v6]:port". ERR_PEER_ADDRESS. */
 enum err address_split(char host[ADDRESS_HOST_BYTES], uint16_t *port,
 		       const char *text) MUST_USE;

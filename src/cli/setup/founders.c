@@ -6,6 +6,7 @@
 #include "base/json_bounds.h"
 #include "base/text.h"
 #include "cli/setup/setup.h"
+#include "net/address.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -89,7 +90,9 @@ enum err founder_make(struct founder *out, const char *chain_id,
 		      const char *name, uint64_t weight, const char *address,
 		      const struct secret_key *key, struct err_text *text)
 {
+	char host[ADDRESS_HOST_BYTES];
 	struct hash digest;
+	uint16_t port;
 	enum err e;
 
 	out->key = *secret_key_public(key);
@@ -97,6 +100,11 @@ enum err founder_make(struct founder *out, const char *chain_id,
 	e = fill(out, chain_id, name, weight, address, text);
 	if (e)
 		return e;
+	if (address_split(host, &port, address) || !address_is_dialable(host))
+		return err_set(text, ERR_GENESIS,
+			       "other nodes cannot connect to \"%.64s\"; give "
+			       "this machine's host name or IP address",
+			       address);
 	digest_of(&digest, out);
 	return sign_digest(&out->signature, key, &digest, text);
 }

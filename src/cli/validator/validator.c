@@ -69,6 +69,11 @@ static enum err take_declaration(struct cli *cli, char host[ADDRESS_HOST_BYTES],
 	if (address_split(host, &port, address) != ERR_OK || port == 0)
 		return err_set(text, ERR_USAGE,
 			       "--address takes HOST:PORT or [IPV6]:PORT");
+	if (!address_is_dialable(host))
+		return err_set(text, ERR_USAGE,
+			       "other nodes cannot connect to \"%.64s\"; give "
+			       "this machine's host name or IP address",
+			       address);
 	d->host = (struct bytes){(const uint8_t *)host, strlen(host)};
 	d->port = port;
 	return ERR_OK;

@@ -156,6 +156,11 @@ def test_founders_listen(context):
                     founders.at(i, "config", "show", expect=0).data}
         if settings["listen"] != wanted or settings["advertise"] != address:
             raise Failure(f"reached at {address}, it has {settings}")
+    for address in "0.0.0.0:7946", "[::]:7946", "0:7946", "224.0.0.1:7946":
+        for words in (("genesis", "entry", "--chain-id", "coop", "--name", "one"),
+                      ("validator", "declare")):
+            refusal = founders.at(0, *words, "--address", address, expect=3)
+            assert "other nodes cannot connect" in refusal.out + refusal.err
 
 
 def test_founders_defaults(context):
