@@ -1,10 +1,13 @@
 #include "config/config_file.h"
 
+#include "base/arena.h"
 #include "base/text.h"
+#include "config/config.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -60,6 +63,78 @@ enum err config_file_replace(const char *path, struct bytes yaml,
 	config_file_target(target, path);
 	return file_replace(target, yaml.data, yaml.size,
 			    config_file_mode(target), text);
+}
+
+static bool begins_with(const char *text, const char *start)
+{
+	return strncasecmp(text, start, strlen(start)) == 0;
+}
+
+/* Count the entries of `bootstrap` that have this node key. */
+static enum err count_bootstrap(unsigned *out, const char *path,
+				const char *yaml, const char *node_id,
+				struct err_text *text)
+{
+	struct config_set *set = config_new();
+	const enum err e = config_load_text(set, path, yaml, text);
+	const struct config_list *list = &config_get(set)->bootstrap;
+
+	*out = 0;
+	for (unsigned i = 0; !e && i < list->count; i++)
+		*out += begins_with(list->items[i], node_id);
+	config_free(&set);
+	return e;
+}
+
+/* Edits `yaml` in place. */
+static void drop_bootstrap_lines(char *yaml, const char *node_id)
+{
+	bool is_in_list = false;
+
+	for (char *line = yaml; *line;) {
+		const char *dash = line + strspn(line, " ");
+		char *next = line + strcspn(line, "\n");
+
+		next += *next == '\n';
+		if (!strchr(" #-\r\n", *line))
+			is_in_list = begins_with(line, "bootstrap:");
+		if (is_in_list && *dash == '-' &&
+		    begins_with(dash + strspn(dash, "- \"'"), node_id))
+			memmove(line, next, strlen(next) + 1);
+		else
+			line = next;
+	}
+}
+
+enum err config_file_drop_bootstrap(const char *path, const char *node_id,
+				    bool *is_changed, struct err_text *text)
+{
+	char target[FILE_PATH_BYTES], *yaml = NULL;
+	unsigned count = 0;
+	enum err e = text_read(&yaml, path, CONFIG_FILE_BYTES, text);
+
+	*is_changed = false;
+	if (!e)
+		e = count_bootstrap(&count, path, yaml, node_id, text);
+	if (!e && count > 0) {
+		config_file_target(target, path);
+		drop_bootstrap_lines(yaml, node_id);
+		/* Root must not copy the target of another user's link. */
+		if (config_file_is_link(target) ||
+		    count_bootstrap(&count, path, yaml, node_id, NULL) ||
+		    count > 0)
+			e = err_set(text, ERR_CONFIG,
+				    "%.150s cannot be edited automatically",
+				    path);
+		else
+			e = config_file_replace(
+				path,
+				(struct bytes){(uint8_t *)yaml, strlen(yaml)},
+				text);
+		*is_changed = !e;
+	}
+	free(yaml);
+	return e;
 }
 
 static bool has_only_comments(const char *yaml)

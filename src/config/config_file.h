@@ -27,6 +27,14 @@ bool config_file_is_link(const char *path);
 enum err config_file_replace(const char *path, struct bytes yaml,
 			     struct err_text *text) MUST_USE;
 
+/* Delete the entries of `bootstrap` that have this node key, given in hex, and
+ * keep all other lines. Sets *is_changed if the file had any. ERR_CONFIG if the
+ * list is not written with one entry on each line, or the file is a link that
+ * config_file_target() does not follow. */
+enum err config_file_drop_bootstrap(const char *path, const char *node_id,
+				    bool *is_changed,
+				    struct err_text *text) MUST_USE;
+
 /* Whether the file exists and contains only comments. */
 bool config_file_is_blank(const char *path);
 /* Replace a linked file that contains only comments, as the package installs

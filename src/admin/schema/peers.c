@@ -89,7 +89,8 @@ static const struct rpc_param NODE_PARAMS[] = {
 	{"node_id", RPC_HASH, true, "Public key of the peer"}, PARAMS_END};
 
 RPC_METHOD(PEER_REMOVE, "peer.remove", RPC_OPERATE, RPC_PRIVATE,
-	   .doc = "Remove a peer from the address book and disconnect from it.",
+	   .doc = "Remove a peer from the address book and disconnect from it. "
+		  "A peer in the setting bootstrap returns at the next start.",
 	   .params = NODE_PARAMS, .result = RPC_NO_FIELDS,
 	   .errors = RPC_ERRORS(ERR_PEER_UNKNOWN, ERR_CONFIG), .audited = true);
 

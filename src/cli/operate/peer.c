@@ -2,8 +2,11 @@
 #include "cli/signing/resolve_id.h"
 
 #include "cli/core/options.h"
+#include "config/config_file.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
 static void show_done(struct cli *cli, const json_t *value)
 {
@@ -47,17 +50,51 @@ static json_t *params_peer(struct cli *cli, int *failed)
 	return id_params(cli, ID_PEER, cli->words[0], failed);
 }
 
-static int change(struct cli *cli, const char *method)
+static enum err edit_config(const struct cli *cli, const char *node_id,
+			    bool *is_changed, struct err_text *text)
 {
-	int failed;
-	json_t *params = params_peer(cli, &failed);
+	const char *variable = getenv("BCAI_GOVD_BOOTSTRAP");
+	char path[FILE_PATH_BYTES];
 
-	return failed ? failed : cli_show(cli, method, params, show_done);
+	if (cli_names_socket_alone(cli) ||
+	    (cli_option(cli, "socket") && !cli_option(cli, "data-dir")))
+		return err_set(text, ERR_CONFIG,
+			       "config.yaml is not checked without --data-dir");
+	if (variable && strcasestr(variable, node_id))
+		return err_set(text, ERR_CONFIG,
+			       "BCAI_GOVD_BOOTSTRAP lists the peer");
+	if (!file_is_there(cli->data_dir, "config.yaml") ||
+	    file_path(path, cli->data_dir, "config.yaml"))
+		return ERR_OK;
+	return config_file_drop_bootstrap(path, node_id, is_changed, text);
+}
+
+/* The node adds the peers of `bootstrap` again at every start. */
+static void drop_from_bootstrap(const struct cli *cli, const char *node_id)
+{
+	struct err_text text = {""};
+	bool is_changed = false;
+
+	if (edit_config(cli, node_id, &is_changed, &text))
+		cli_note(cli,
+			 "warning: %s; the peer returns at the next start "
+			 "unless it is absent from the setting bootstrap",
+			 text.text);
+	else if (is_changed)
+		cli_note(cli, "deleted the peer from bootstrap in config.yaml");
 }
 
 static int cmd_PEER_REMOVE(struct cli *cli)
 {
-	return change(cli, "peer.remove");
+	int failed;
+	json_auto_t *params = params_peer(cli, &failed);
+
+	if (!failed)
+		failed = cli_show(cli, "peer.remove", json_incref(params),
+				  show_done);
+	if (!failed && !cli->dry_run)
+		drop_from_bootstrap(cli, json_get_text(params, "node_id"));
+	return failed;
 }
 
 const struct cli_command COMMAND_PEER_REMOVE = {
@@ -67,7 +104,8 @@ const struct cli_command COMMAND_PEER_REMOVE = {
 	.arguments_max = 1,
 	.arguments = "PUBKEY",
 	.doc = "Remove a peer from the address book",
-	.details = "A validator is connected again automatically; \"peer ban\" "
+	.details = "Also deletes the peer from bootstrap in config.yaml. A "
+		   "validator is connected again automatically; \"peer ban\" "
 		   "prevents that.",
 	.is_local = true,
 	.output = REQUEST_OUTPUT,
@@ -108,7 +146,10 @@ const struct cli_command COMMAND_PEER_BAN = {
 
 static int cmd_PEER_UNBAN(struct cli *cli)
 {
-	return change(cli, "peer.unban");
+	int failed;
+	json_t *params = params_peer(cli, &failed);
+
+	return failed ? failed : cli_show(cli, "peer.unban", params, show_done);
 }
 
 const struct cli_command COMMAND_PEER_UNBAN = {

@@ -2,6 +2,8 @@
 ledger."""
 
 import os
+import pathlib
+import re
 import time
 
 from lib.assertions import expect, expect_in
@@ -67,6 +69,36 @@ def test_peers_banned(context):
     expect("the ban is permanent", int(row["banned_until_ms"]) > before + 10**10, True)
     node.cli("peer", "unban", guest.node_id, expect=0)
     connected(node, guest)
+
+
+def test_peers_removed_from_bootstrap(context):
+    """A removed peer does not return with the next start, and other lines are kept."""
+    net = context.network(validators=1, observers=2)
+    node, first, second = net.nodes
+    config = pathlib.Path(node.folder, "config.yaml")
+    entries = [f'"{other.node_id}@127.0.0.1:{port}"' for port, other in ((1, first), (2, second))]
+    start = re.sub(r"bootstrap:\n( .*\n)*", "", config.read_text())
+
+    def remove(peer, *words):
+        return for_people(node, "--data-dir", node.folder, "peer", "remove", peer.node_id, *words)
+
+    for other in first, second:
+        other.stop()
+    config.write_text(f"{start}bootstrap: [{', '.join(entries)}]\n")
+    expect_in("returns at the next start", node.cli(
+        "--data-dir", node.folder, "peer", "remove", first.node_id, expect=0).err)
+    node.stop()
+    config.write_text(f"{start}bootstrap:\n  - {entries[0]}\n  # ours\n  - {entries[1]}\n")
+    node.start()
+    remove(first, "--dry-run")
+    expect_in(first.node_id, config.read_text())
+    remove(first)
+    expect("the file", config.read_text(), f"{start}bootstrap:\n  # ours\n  - {entries[1]}\n")
+    remove(second)
+    expect("the file without peers", config.read_text(), f"{start}bootstrap:\n  # ours\n")
+    node.stop()
+    node.start()
+    expect("peers after a restart", node.cli("peers", expect=0).data, [])
 
 
 def test_peers_removed(context):
