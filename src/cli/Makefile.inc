@@ -202,6 +202,7 @@ libcli_a_SOURCES = \
 	src/cli/operate/wait.c \
 	src/cli/operate/rollback.c src/cli/operate/rollback.h \
 	src/cli/operate/rpc.c \
+	src/cli/operate/rpc_help.c src/cli/operate/rpc_help.h \
 	src/cli/operate/rpc_params.c src/cli/operate/rpc_params.h \
 	src/cli/operate/watch.c \
 	src/cli/proof/audit.c \
@@ -259,6 +260,7 @@ libcli_a_SOURCES = \
 	src/cli/signing/requirements.c src/cli/signing/requirements.h \
 	src/cli/signing/option_trial.c src/cli/signing/option_trial.h \
 	src/cli/signing/recipients.c src/cli/signing/recipients.h \
+	src/cli/signing/resolve_node.c src/cli/signing/resolve_node.h \
 	src/cli/signing/resolve_id.c src/cli/signing/resolve_id.h \
 	src/cli/signing/newest_version.c \
 	src/cli/signing/newest_version.h \

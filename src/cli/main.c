@@ -6,6 +6,7 @@
 #include "cli/core/amounts.h"
 #include "cli/core/columns.h"
 #include "cli/core/help.h"
+#include "cli/operate/rpc_help.h"
 #include "cli/remote/remote.h"
 #include "cli/signing/submission.h"
 #include "crypto/sign.h"
@@ -19,6 +20,8 @@
 
 static int run(struct cli *cli)
 {
+	if (cli_flag(cli, "help") && cli->command == CLI_RPC)
+		return rpc_help_print(cli);
 	if (cli_flag(cli, "help")) {
 		if (cli->topic)
 			help_topic(stdout, cli->topic);

@@ -6,6 +6,7 @@
 #include "base/default_dir.h"
 #include "base/nearest.h"
 #include "base/span.h"
+#include "cli/core/help.h"
 #include "cli/core/option_values.h"
 #include "crypto/passphrase.h"
 
@@ -363,6 +364,46 @@ static enum err unknown_command(struct parse *p, const char *first,
 		       kind, first);
 }
 
+/* Whether the words begin a proposal action, as "validator add" and "upgrade"
+ * do. */
+static bool is_action(const char *first, const char *second)
+{
+	struct cli probe = {0};
+
+	if (!help_has_actions(first))
+		return false;
+	if (!cli_has_subcommands(first) && !select_command(&probe, first))
+		return true;
+	for (const struct cli_action *a = CLI_ACTION_FORMS; a->form; a++) {
+		const char *verb = strchr(a->form, ' ') + 1;
+
+		if (strncmp(a->form, first, strlen(first)) == 0 &&
+		    strcspn(verb, " ") == strlen(second) &&
+		    strncmp(verb, second, strlen(second)) == 0)
+			return true;
+	}
+	return false;
+}
+
+static enum err refuse_action(const char *first, const char *second,
+			      struct err_text *text)
+{
+	const char *other = command_with_word(first);
+
+	if (other)
+		return err_set(
+			text, ERR_USAGE,
+			"\"%s\" is an action of a proposal, which "
+			"\"bcai-gov help %s\" describes; or did you mean "
+			"\"%s\"?",
+			first, first, other);
+	return err_set(
+		text, ERR_USAGE,
+		"\"%s%s%.32s\" is no command, but an action of a proposal; "
+		"\"bcai-gov help %s\" shows how to submit it",
+		first, second[0] ? " " : "", second, first);
+}
+
 /* The first words name the command, the longest name first. */
 static enum err take_name(struct parse *p, const char *first)
 {
@@ -385,7 +426,8 @@ static enum err take_name(struct parse *p, const char *first)
 	if (select_command(p->cli, first))
 		return ERR_OK;
 	if (!second[0] && wants_help(p) &&
-	    (has_subcommands || cli_group_find(first) != CLI_GROUP_COUNT)) {
+	    (has_subcommands || cli_group_find(first) != CLI_GROUP_COUNT ||
+	     help_has_actions(first))) {
 		p->cli->topic = first;
 		return ERR_OK;
 	}
@@ -396,6 +438,8 @@ static enum err take_name(struct parse *p, const char *first)
 		return err_set(p->text, ERR_USAGE,
 			       "unknown command \"%s\"; did you mean \"%s\"?",
 			       both, intended);
+	if (is_action(first, second))
+		return refuse_action(first, second, p->text);
 	return has_subcommands ? unknown_subcommand(p, first, second)
 			       : unknown_command(p, first, both);
 }
@@ -425,6 +469,8 @@ static enum err check_words(const struct cli *cli, struct err_text *text)
 	if (cli->word_count >= c->arguments_min &&
 	    cli->word_count <= c->arguments_max)
 		return ERR_OK;
+	if (c->arguments_max == 0 && is_action(cli->name, cli->words[0]))
+		return refuse_action(cli->name, cli->words[0], text);
 	if (c->arguments_max == 0)
 		return err_set(
 			text, ERR_USAGE,

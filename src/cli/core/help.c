@@ -7,6 +7,7 @@
 #define USAGE	       "usage: bcai-gov [OPTION…] COMMAND [ARGUMENT…]\n"
 #define SUMMARY_COLUMN 24u
 #define OPTION_COLUMN  26u
+#define TASK_COLUMN    26
 #define ACTION_COLUMN  6u
 #define LINE_BYTES     256
 
@@ -149,6 +150,69 @@ static void print_actions(FILE *out)
 	}
 }
 
+/* Whether the action's first word is `word` or its plural. */
+static bool is_action_for(const struct cli_action *a, const char *word)
+{
+	const size_t size = strlen(word);
+	const char *rest = a->form + size;
+
+	return size > 0 && strncmp(a->form, word, size) == 0 &&
+	       rest[*rest == 's'] == ' ';
+}
+
+bool help_has_actions(const char *word)
+{
+	for (const struct cli_action *a = CLI_ACTION_FORMS; a->form; a++) {
+		if (is_action_for(a, word))
+			return true;
+	}
+	return false;
+}
+
+static void print_actions_for(FILE *out, const char *word)
+{
+	fputs("Changes that need a proposal:\n", out);
+	for (const struct cli_action *a = CLI_ACTION_FORMS; a->form; a++) {
+		char line[LINE_BYTES];
+
+		if (!is_action_for(a, word))
+			continue;
+		snprintf(line, sizeof(line),
+			 "bcai-gov proposal submit --action \"%s\"", a->form);
+		fputs("  ", out);
+		(void)wrap(out, line, 2, 2);
+		fputc('\n', out);
+		print_paragraph(out, a->doc, ACTION_COLUMN);
+	}
+}
+
+/* Append the actions to a page, if `word` has any. */
+static void append_actions_for(FILE *out, const char *word)
+{
+	if (!help_has_actions(word))
+		return;
+	fputc('\n', out);
+	print_actions_for(out, word);
+}
+
+/* List the commands whose second word is `word`. */
+static void append_namesakes(FILE *out, const char *word)
+{
+	const char *title = "\nCommands with a similar name:\n";
+
+	for (int id = 0; id < CLI_COMMAND_COUNT; id++) {
+		const struct cli_command *c =
+			cli_command((enum cli_command_id)id);
+		const char *space = strchr(c->words, ' ');
+
+		if (!space || strcmp(space + 1, word) != 0)
+			continue;
+		fputs(title, out);
+		title = "";
+		print_summary(out, c);
+	}
+}
+
 static void print_footer(FILE *out)
 {
 	fputs("\nRun \"bcai-gov help COMMAND\" for the arguments and options "
@@ -160,14 +224,25 @@ static void print_footer(FILE *out)
 
 void help_overview(FILE *out)
 {
-	static const enum cli_command_id COMMON[] = {
-		CLI_TESTNET_UP,	     CLI_JOIN, CLI_STATUS, CLI_PROPOSAL_LIST,
-		CLI_PROPOSAL_SUBMIT, CLI_VOTE, CLI_TALLY,  CLI_KEY_NEW};
+	static const char *const TASKS[][2] = {
+		{"Try a local network", "testnet up"},
+		{"Found a network",
+		 "setup (one server), or genesis entry, genesis make"},
+		{"Join a network", "join"},
+		{"Check a node", "status, doctor"},
+		{"Propose and vote",
+		 "key new, proposal submit, proposal list, vote, tally"},
+		{"Add or remove validators",
+		 "help validators, validator leave"},
+		{"Upgrade the protocol", "help upgrade"},
+		{"Call a socket method", "rpc"},
+	};
 	const int rows = (CLI_GROUP_COUNT + 1) / 2;
 
-	fputs(USAGE "\nCommon commands:\n", out);
-	for (size_t i = 0; i < sizeof(COMMON) / sizeof(COMMON[0]); i++)
-		print_summary(out, cli_command(COMMON[i]));
+	fputs(USAGE "\nCommon tasks:\n", out);
+	for (size_t i = 0; i < sizeof(TASKS) / sizeof(TASKS[0]); i++)
+		fprintf(out, "  %-*s%s\n", TASK_COLUMN, TASKS[i][0],
+			TASKS[i][1]);
 	fputs("\nCommand groups:\n", out);
 	for (int row = 0; row < rows; row++) {
 		for (int g = row; g < CLI_GROUP_COUNT; g += rows)
@@ -198,10 +273,15 @@ void help_all(FILE *out)
 
 void help_topic(FILE *out, const char *topic)
 {
-	if (cli_has_subcommands(topic))
+	if (cli_has_subcommands(topic)) {
 		print_subcommands(out, topic);
-	else
+		append_actions_for(out, topic);
+	} else if (cli_group_find(topic) != CLI_GROUP_COUNT) {
 		print_group(out, cli_group_find(topic));
+	} else {
+		print_actions_for(out, topic);
+		append_namesakes(out, topic);
+	}
 	print_footer(out);
 }
 
@@ -229,6 +309,7 @@ void help_command(FILE *out, const struct cli_command *command,
 	print_options(out, "Options", options);
 	if (cli_takes_actions(command))
 		print_actions(out);
+	append_actions_for(out, name);
 	fputs("\n\"bcai-gov help --all\" lists the global options.\n", out);
 	if (cli_has_subcommands(name)) {
 		fputc('\n', out);

@@ -1,6 +1,7 @@
 /* The command `rpc`, which calls any method of the admin socket. */
 #include "cli/core/cli.h"
 
+#include "cli/operate/rpc_help.h"
 #include "cli/operate/rpc_params.h"
 
 #include <string.h>
@@ -34,8 +35,9 @@ static int cmd_RPC(struct cli *cli)
 	}
 	if (!cli_ask_raw(cli, method, params, &result, &error))
 		return print_result(cli, result);
-	return strcmp(method, "tx.submit") == 0 ? cli_refused(cli, &error)
-						: cli_fail(cli, &error);
+	return strcmp(method, "tx.submit") == 0 && error.code != ERR_RPC_PARAMS
+		       ? cli_refused(cli, &error)
+		       : rpc_help_fail(cli, &error);
 }
 
 const struct cli_command COMMAND_RPC = {
@@ -47,8 +49,8 @@ const struct cli_command COMMAND_RPC = {
 	.doc = "Call any method of the admin socket",
 	.details =
 		"Prints the result as JSON. "
-		"\"rpc rpc.methods\" lists the node's methods and their "
-		"parameters. Values without a name go to the parameters in "
+		"\"rpc METHOD --help\" describes a method's parameters and "
+		"result. Values without a name go to the parameters in "
 		"that order, so \"rpc tally.get 1\" means \"rpc tally.get "
 		"proposal=1\". A value that contains \"=\" needs its name. "
 		"Write a boolean as true or false, and a list with commas. "

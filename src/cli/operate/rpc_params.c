@@ -2,6 +2,7 @@
 
 #include "base/arena.h"
 #include "base/text.h"
+#include "cli/operate/rpc_help.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,14 @@
 
 #define INPUT_BYTES_MAX (1U << 20)
 #define NAME_LETTERS	"abcdefghijklmnopqrstuvwxyz0123456789_"
+
+static int fail(const struct cli *cli, enum err code, const char *context)
+{
+	struct admin_error error;
+
+	cli_error_set(&error, code, context);
+	return rpc_help_fail(cli, &error);
+}
 
 /* --- Types, as the object `params` of rpc.methods --- */
 
@@ -40,8 +49,7 @@ static int request_types(json_t **out, struct cli *cli)
 			*out = json_incref(json_object_get(row, "params"));
 	}
 	json_decref(result);
-	return *out ? CLI_EXIT_OK
-		    : cli_fail_code(cli, ERR_RPC_METHOD, cli->words[0]);
+	return *out ? CLI_EXIT_OK : fail(cli, ERR_RPC_METHOD, cli->words[0]);
 }
 
 /* The length of NAME in NAME=VALUE, or 0 for any other argument. */
@@ -213,5 +221,6 @@ int rpc_params_take(json_t **out, struct cli *cli)
 		return CLI_EXIT_OK;
 	json_decref(*out);
 	*out = NULL;
-	return cli_fail_code(cli, e, text.text);
+	return e == ERR_USAGE ? fail(cli, e, text.text)
+			      : cli_fail_code(cli, e, text.text);
 }

@@ -18,6 +18,7 @@
 #include "cli/signing/call_defaults.h"
 #include "cli/signing/payload.h"
 #include "cli/signing/resolve_id.h"
+#include "cli/signing/resolve_node.h"
 #include "cli/signing/safe_import.h"
 #include "cli/signing/sign.h"
 #include "cli/signing/office_spec.h"
@@ -133,17 +134,32 @@ static enum err take_u32(const struct spec *s, const char *word, uint32_t *out)
 	return e;
 }
 
-static enum err take_account(const struct spec *s, char *word,
-			     struct public_key *out)
+static const char *unquote(char *word)
 {
 	size_t size = strlen(word);
 
-	if (size > 1 && word[0] == '"' && word[size - 1] == '"') {
-		word[size - 1] = '\0';
-		word++;
-	}
-	return s->cli ? id_resolve_candidate(s->cli, out, word, s->text)
-		      : cli_find_key(out, s->keys, word, s->text);
+	if (size < 2 || word[0] != '"' || word[size - 1] != '"')
+		return word;
+	word[size - 1] = '\0';
+	return word + 1;
+}
+
+static enum err take_account(const struct spec *s, char *word,
+			     struct public_key *out)
+{
+	const char *name = unquote(word);
+
+	return s->cli ? id_resolve_candidate(s->cli, out, name, s->text)
+		      : cli_find_key(out, s->keys, name, s->text);
+}
+
+static enum err take_node(const struct spec *s, char *word,
+			  struct public_key *out)
+{
+	const char *name = unquote(word);
+
+	return s->cli ? resolve_node(s->cli, out, name, s->text)
+		      : cli_find_key(out, s->keys, name, s->text);
 }
 
 static enum err take_hash(const struct spec *s, const char *word,
@@ -388,7 +404,7 @@ static enum err read_validators(struct spec *s, struct action *a)
 		return bad(s, "unknown operation", s->words[1]);
 	if (s->count != (adds ? 4 : 3))
 		return bad(s, "wrong number of arguments after", s->words[1]);
-	e = cli_find_key(&a->validators.key, s->keys, s->words[2], s->text);
+	e = take_node(s, s->words[2], &a->validators.key);
 	if (!e && adds)
 		e = take_number(s, s->words[3], LIMIT_VALIDATOR_WEIGHT,
 				&a->validators.weight);
@@ -483,8 +499,7 @@ static enum err read_trustees(struct spec *s, struct action *a)
 {
 	struct public_key *keys =
 		arena_alloc(s->arena, NAMED_TRUSTEES_MAX * sizeof(*keys));
-	char *rest = s->words[1];
-	const char *word = NULL;
+	char *rest = s->words[1], *word = NULL;
 	uint32_t count = 0;
 	enum err e = keys ? ERR_OK : ERR_NO_MEMORY;
 
@@ -494,7 +509,7 @@ static enum err read_trustees(struct spec *s, struct action *a)
 		if (count == NAMED_TRUSTEES_MAX)
 			return bad(s, "more than 7 trustees, starting at",
 				   word);
-		e = cli_find_key(&keys[count++], s->keys, word, s->text);
+		e = take_node(s, word, &keys[count++]);
 	}
 	if (!e && count == 0)
 		return bad(s, "missing node keys after", s->words[0]);

@@ -56,6 +56,32 @@ def test_help_overview_and_groups(program):
     assert len(commands) == len(set(commands)) > 100
 
 
+def test_help_overview_leads_to_the_common_tasks(program):
+    """Every entry has a page, and changes that need a proposal lead to their action."""
+    tasks = run(program, "help").split("Common tasks:\n")[1].split("\n\n")[0]
+    names = {name.removeprefix("help ") for line in tasks.splitlines()
+             for name in re.split(r"(?: \(.*\))?, (?:or )?", line[28:])}
+    assert names >= {"setup", "genesis make", "doctor", "rpc", "validators", "upgrade"}
+    pages = {name: run(program, f"help {name}") for name in names}
+    assert not too_wide("".join(pages.values()))
+    for page in pages["validators"], run(program, "help validator"):
+        assert '--action "validators add NODE WEIGHT"' in page
+        assert '--action "validators remove NODE"' in page
+    assert pages["upgrade"].index("upgrade VERSION") < pages["upgrade"].index("chain upgrade")
+
+
+def test_help_of_every_method(program):
+    """Each method has a page, without a node, that names all its parameters."""
+    methods = run(program, "rpc --help").split("Methods:\n")[1].split()
+    assert len(methods) > 50
+    for method in methods:
+        page = run(program, f"rpc {method} --help")
+        assert page.startswith(f"usage: bcai-gov rpc {method}") and not too_wide(page)
+    page = run(program, "help rpc tally.get")
+    assert "proposal=VALUE" in page and "proposal (number, required)" in page and "Result:" in page
+    assert "rpc --help` lists the methods" in run(program, "rpc tally.fetch --help", expect=1)
+
+
 def test_help_of_first_words(program):
     """A first word lists its subcommands, after its own help if it is a command."""
     commands = listed(run(program, "help --all"))
@@ -96,6 +122,9 @@ def test_help_of_every_command(program):
     ("status --format json", "did you mean --output?"),
     ("vote 1 for --key ann", "did you mean --as?"),
     ("status --tiemout 3", "did you mean --timeout?"),
+    ("validator add", 'an action of a proposal; "bcai-gov help validator" shows'),
+    ("validators remove delta", 'an action of a proposal; "bcai-gov help validators" shows'),
+    ("upgrade 13", '"bcai-gov help upgrade" describes; or did you mean "chain upgrade"?'),
     ("key tally", "the subcommands are"),
     ("frobnicate", "hint: `bcai-gov help` gives an overview"),
     ("key frobnicate --help", "the subcommands are: new, show"),

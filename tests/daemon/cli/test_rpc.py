@@ -47,6 +47,8 @@ def test_rpc_parameters_and_errors(context):
         (["tally.fetch", "1"], 1, "unknown RPC method"),
         (["tx.submit", "00"], 1, ""),
     ])
+    for words in ["tally.get"], ["tally.get", "1", "proposal=2"], ["tx.submit"]:
+        assert f"rpc {words[0]} --help" in rpc(*words, expect=3).data["error"]["hint"]
     assert rpc("node.stop", expect=0).data
     node.alive = False
     node.wait_gone(30, 0)

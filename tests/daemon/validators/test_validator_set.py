@@ -6,7 +6,7 @@ import pytest
 
 from lib import invariants
 from lib.network import Failure, wait_until
-from lib.output import for_people
+from lib.output import finding, for_people
 from lib.upgrade import nobody_is_accused
 from lib.validators import (accept, decide, epoch_of, expect_role, open_network, submit,
                             turn)
@@ -48,6 +48,30 @@ def test_validator_added_and_removed(context):
     net.propose("alice_whale", node=first)
     nobody_is_accused(net)
     invariants.same_state_root(net.nodes)
+
+
+def test_validator_named_in_actions(context):
+    """An action takes the name that `validators` prints, which an elected node sets itself.
+    A validator that alone has a quorum shows no height of its peers."""
+    net = open_network(context, validators=1, observers=1)
+    first, new = net.nodes
+    decide(net, "add KEY 10", new.node_id)
+    turn(net, 1)
+    assert "peers at" not in finding(first.rpc("node.health")["checks"], "synced")["text"]
+    new.cli("--keys", os.path.join(new.folder, "keys"), "members", "name", "New Town",
+            "--as", "node", expect=0)
+    assert "\nNew Town (" in for_people(first, "validators")
+
+    def propose(action, expect):
+        return first.cli("proposal", "submit", "--as", "henry_dao", "--title", "Change",
+                         "--action", f"validators {action}", expect=expect)
+
+    assert "no validator has that name" in propose("remove delta", None).out
+    net.cli("key", "new", first.name, expect=0)
+    assert "several validators or local keys" in propose(f"add {first.name} 5", 3).out
+    decide(net, "remove KEY", '"New Town"')
+    turn(net, 2)
+    expect_role(new, "observer")
 
 
 def test_validator_added_while_offline(context):
