@@ -70,6 +70,7 @@ static const char *const LAST_COLUMNS[] = {"castable",
 					   "halts",
 					   "network_halted_ms",
 					   "missing_blocks_ms",
+					   "treasury_calls",
 					   NULL};
 
 /* These follow in a list with items of meetings. Lists of events and chains

@@ -15,6 +15,7 @@ from lib.evm import COIN, IMPLEMENTATION
 from lib.gateway_calls import later, send_as
 from lib.network import refuses, wait_until
 from lib.relaying import wait_delayed
+from lib.output import printed
 from lib.released_contracts import redeploy
 from lib.safe import create_safe
 
@@ -105,6 +106,8 @@ def test_safe_makes_calls_after_leaving_released_contracts(context: Context) -> 
     dao.as_safe("disableModule(address,address)", f"0x{1:040x}", old)
     dao.deploy_with_calls()
     assert node.rpc("chain.status")[0]["treasury_calls"]
+    header = printed(node, "tsv", "chain", "status").splitlines()[0]
+    assert header.endswith("\ttreasury_calls"), "it shifts no other column"
     approve = dao.call(chain.token, "approve(address,uint256)", FRIEND, "5")
     dao.decide_with_delay("treasury", ["text Invest", wrap, approve, *payments])
     expect("wrapped", chain.call(WRAPPER, "balanceOf(address)(uint256)", dao.safe), 3 * COIN)
