@@ -1,7 +1,7 @@
 /* Installation of a backup into a data directory.
  *
- * No node starts while the marker WHOLE exists. Older releases do not know that
- * marker, so genesis.json is removed first and installed last. The store and
+ * No node starts while the marker WHOLE exists. As a second safeguard,
+ * genesis.json is removed first and installed last. The store and
  * the snapshots are staged inside their own directories, which may be on other
  * disks. */
 #include "backup/unpack.h"

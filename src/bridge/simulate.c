@@ -601,7 +601,7 @@ static void group_payments(uint32_t first[LIMIT_EXECUTED_ACTIONS],
 	}
 }
 
-/* Results for the actions of earlier releases keep their form and cost. */
+/* A trace is costly, and ordinary payments and calls need none. */
 static bool needs_trace(const struct chain_batch_data *batch)
 {
 	for (uint32_t i = 0; i < batch->call_count; i++)

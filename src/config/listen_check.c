@@ -97,8 +97,7 @@ static struct record read_record(const char *dir)
 	return r;
 }
 
-/* A running node without a record, such as an older release, may have any port.
- */
+/* A running node without a record may have any port. */
 static bool is_own_port(const struct record *r, uint16_t port)
 {
 	bool is_own = r->is_running && !r->is_known;

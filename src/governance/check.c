@@ -333,7 +333,7 @@ static enum err check_amend(const struct governance *g,
 	if (err == ERR_OK)
 		err = privacy_check(g, entry_of(g, a->proposal)->p.type,
 				    a->privacy, &a->actions, text);
-	/* An earlier client cannot name a mode, and must not reveal a vote. */
+	/* An amendment that names no mode must not reveal a vote. */
 	if (err == ERR_OK && a->privacy == PRIVACY_PUBLIC &&
 	    proposal_is_hidden(&entry_of(g, a->proposal)->p))
 		err = err_set(text, ERR_PRIVACY,

@@ -1,6 +1,6 @@
 /* The conditions that the rules of authority attach to a vote. Only values
  * other than 0 are stored, so a vote without conditions keeps the record format
- * that earlier clients can verify. SPEC authority 3. */
+ * of an ordinary vote. SPEC authority 3. */
 #ifndef BCAI_GOVERNANCE_AUTHORITY_CONDITIONS_H
 #define BCAI_GOVERNANCE_AUTHORITY_CONDITIONS_H
 

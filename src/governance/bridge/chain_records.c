@@ -657,7 +657,7 @@ static void write_withdrawal(struct writer *w, const struct chain_withdrawal *x)
 	write_varint(w, x->nonce);
 	if (x->claimed > 0 || x->names_owner)
 		write_varint(w, x->claimed);
-	/* Last, because released clients reject a new flag in the state. */
+	/* Last, so that a state without the flag keeps its layout. */
 	if (x->names_owner)
 		write_u8(w, 1);
 }

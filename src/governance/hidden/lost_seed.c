@@ -61,7 +61,7 @@ void lost_seed_apply(struct governance *g, struct entry *e, struct trustee *t)
 		renew_key(g, e);
 		return;
 	}
-	/* Released clients could not verify the vote with a new fault. */
+	/* The vote's records have no separate fault for a lost seed. */
 	t->fault = TRUSTEE_ABSENT;
 	hidden_report(g, e, TRUSTEE_EVENT_LOST, t->account);
 	if (hidden_sound_trustees(v) < v->dkg.threshold) {

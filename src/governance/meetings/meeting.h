@@ -102,7 +102,7 @@ struct meeting {
 	uint32_t demands[MEETING_DEMANDS_MAX]; /* accounts */
 
 	/* RECORD_ITEM_TERMS, which exists from a notice under
-	 * PROTOCOL_MEETING_TERMS. Released clients refuse a longer meeting. */
+	 * PROTOCOL_MEETING_TERMS. The meeting's own record has no terms. */
 	bool has_terms;
 	struct item_terms
 		terms[MEETING_ITEMS_MAX]; /* in the order of `items` */

@@ -41,7 +41,7 @@ static int compare_keys(const void *a, const void *b)
 	return public_key_compare(a, b);
 }
 
-/* Released clients refuse a list that is shorter than its threshold, and the
+/* A record is invalid if its list is shorter than its threshold, and the
  * threshold must not fall. */
 static void remove_key(struct public_key *keys, uint32_t *count,
 		       uint32_t threshold, uint32_t seat)

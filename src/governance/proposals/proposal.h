@@ -103,7 +103,7 @@ static inline bool proposal_is_election(const struct proposal *p)
 }
 
 /* Every other vote that trusts guardians has an electorate time, so a list vote
- * needs no condition that earlier clients would refuse. SPEC authority 3. */
+ * needs no condition of its own. SPEC authority 3. */
 static inline bool proposal_is_list_vote(const struct proposal *p)
 {
 	return p->conditions.trusts_guardians && p->electorate_ms == 0;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define RECORD_VERSION 4
-/* Of a hidden vote's proposal, which earlier clients must not misread. */
+/* Of a hidden vote's proposal. */
 #define HIDDEN_VERSION	 5
 #define WITH_CONDITIONS	 2 /* added to the version of a proposal */
 #define FLAG_ABSTAIN	 1u
