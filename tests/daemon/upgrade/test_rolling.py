@@ -9,9 +9,10 @@ import types
 import pytest
 
 from lib import invariants, release
-from lib.assertions import expect, expect_in
+from lib.assertions import expect
 from lib.clock import Clock
 from lib.founders import free_ports
+from lib.daemon_log import expect_logged
 from lib.load import Load
 from lib.network import CommandLine, Failure, Network, wait_until
 from lib.prometheus import Prometheus, Watch
@@ -194,11 +195,13 @@ def test_a_refused_release_upgrades_with_a_pause(context):
     first, *others = net.nodes
     first.stop()
     replace_program(net, first, context.build, ready=False)
-    refused = wait_until("the old peers are refused", 60, lambda: [
-        peer for peer in CommandLine(context.build).cli("--socket", first.socket, "peers").data or []
-        if peer["state"] == "refused"])
-    expect_in("runs release 0.1.0, which lacks messages that this node needs; upgrade that peer",
-              refused[0]["last_error"])
+    refusal = "runs release 0.1.0, which lacks messages that this node needs; upgrade that peer"
+
+    def refusals():
+        peers = CommandLine(context.build).cli("--socket", first.socket, "peers", expect=0).data
+        return [not peer["connected"] and refusal in (peer["last_error"] or "") for peer in peers]
+    wait_until("the old peers are refused", 60, lambda: refusals() == [True] * len(others))
+    expect_logged(first.log, refusal)
     height = others[0].height()
     wait_until("the old validators continue", 60, lambda: others[0].height() > height)
 
