@@ -10,6 +10,7 @@ import pytest
 from lib import chain_network, decisions, elections, invariants, release
 from lib.assertions import expect
 from lib.evm import COIN
+from lib.inputs import save
 from lib.network import Network, wait_until
 from lib.upgrade import nobody_is_accused, replace_program
 
@@ -105,3 +106,19 @@ def test_both_releases_agree_on_a_secret_election(context):
     upgrade_half(context, net)
     elect(net, "secret")
     expect_agreement(net)
+
+
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be", "utf-32-le", "utf-16"])
+def test_a_stored_passphrase_file_opens_its_backup(context, encoding):
+    """A passphrase file, with or without a byte order mark, opens the keys in a backup of the
+    previous release."""
+    net = previous_network(context, validators=1)
+    passphrase = save(context, "Zoë's пароль\r\n".encode(encoding))
+    backup = os.path.join(context.folder, "backup")
+    net.cli("--data-dir", net.nodes[0].folder, "backup", "create", backup, "--with-keys",
+            "--passphrase-file", passphrase, expect=0)
+    net.build = context.build
+    verify = ["backup", "verify", backup, "--with-keys", "--passphrase-file"]
+    net.cli(*verify, passphrase, expect=0)
+    wrong = net.cli(*verify, save(context, "Zoë"))
+    expect("another passphrase is accepted", wrong.code == 0, False)
