@@ -137,10 +137,10 @@ static const struct rpc_field ELECTION_GET_RESULT[] = {
 	FIELD_PROOF,
 	{"min_support_bp", "number or absent", UNIT_BP,
 	 "Minimum support (elections.md 4.2); absent before voting opens, and "
-	 "under the rules of protocol version 9"},
+	 "if the election's rules have none"},
 	{"opening_block", "hash or absent", UNIT_ID,
-	 "Digest of the block that drew the tie order; absent unless voting "
-	 "opened under protocol version 10 or later"},
+	 "Digest of the block that drew the tie order; absent unless the "
+	 "opening of the vote recorded it"},
 	{"unsupported", "array or absent", UNIT_NONE,
 	 "Options that the count omits for lack of support; absent if there "
 	 "are none"},

@@ -127,8 +127,7 @@ static const struct rpc_field GET_RESULT[] = {
 	{"may_demand", "boolean or absent", UNIT_NONE,
 	 "True if `account` is among the members who can demand a full ballot"},
 	{"terms", "array or absent", UNIT_NONE,
-	 "Terms of each item; absent without a notice under protocol version "
-	 "12"},
+	 "Terms of each item; absent without a notice that fixes them"},
 	{"terms[].proposal", "number", UNIT_ID, "Number of the item"},
 	FIELDS_TERMS("terms[]."),
 	FIELD_PROOF,

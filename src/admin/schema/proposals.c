@@ -151,8 +151,8 @@ static const struct rpc_field PROPOSAL_GET_RESULT[] = {
 	 "Number of the council act that the proposal ratifies; null if it is "
 	 "not a ratification"},
 	{"minutes", "minutes or absent", UNIT_NONE,
-	 "Facts recorded at the end of the vote; absent before, and if the "
-	 "proposal ended before protocol version 10"},
+	 "Facts recorded at the end of the vote; absent before, and if none "
+	 "were recorded"},
 	FIELD_VOTE_KEY,
 	FIELD_TRUSTEES,
 	FIELD_FORECAST,

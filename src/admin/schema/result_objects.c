@@ -733,8 +733,8 @@ static const struct rpc_field ENDED_ROLE[] = {
 
 static const struct rpc_field FORECAST[] = {
 	{"vote_kind", "string or null", UNIT_NONE,
-	 "list or roll (authority.md 2.2); null for a resolution that was "
-	 "submitted before protocol version 12"},
+	 "list or roll (authority.md 2.2); null for a resolution that is "
+	 "neither"},
 	{"without_access", "number", UNIT_COUNT,
 	 "Listed members who have not accepted a link; in a roll vote, only "
 	 "those who could not vote after accepting"},

@@ -143,26 +143,19 @@ static void origin_of(char out[GRANT_SITE_BYTES], const char *url)
 }
 
 /* A key file signs on this machine, without any site. */
-static int choose_site(struct link *l)
+static void choose_site(struct link *l)
 {
 	struct cli *cli = l->cli;
 	char url[SITE_URL_BYTES];
 
-	if (rules_protocol(cli) < PROTOCOL_SITE_GRANTS)
-		return l->grant.kind == GRANT_LINK
-			       ? CLI_EXIT_OK
-			       : cli_fail_with(
-					 cli, ERR_TOKEN_POWER,
-					 "a revocation requires protocol "
-					 "version 11",
-					 "`bcai-gov power link` with a new key "
-					 "replaces the linked key");
+	if (l->grant.kind == GRANT_LINK &&
+	    rules_protocol(cli) < PROTOCOL_SITE_GRANTS)
+		return;
 	(void)site_url(url, cli->data_dir);
 	origin_of(l->grant.site, cli->remote ? remote_url(cli->remote) : url);
 	if (!cli_option(cli, "address") ||
 	    grant_site_host(l->grant.site).size == 0)
 		origin_of(l->grant.site, LOCAL_SITE);
-	return CLI_EXIT_OK;
 }
 
 static int open_key(struct link *l)
@@ -223,7 +216,7 @@ static int prepare(struct link *l)
 			       l->scope.token->chain, &text))
 		failed = cli_fail_code(cli, ERR_USAGE, text.text);
 	if (!failed)
-		failed = choose_site(l);
+		choose_site(l);
 	if (!failed && !cli_option(cli, "issued"))
 		failed = has_wallet ? choose_time(l) : find_grant(l);
 	if (failed)

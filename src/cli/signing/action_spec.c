@@ -710,8 +710,7 @@ static void drop_unsupported_signature(const struct spec *s, struct action *a)
 	if (s->cli)
 		cli_note(s->cli,
 			 "the proposal omits the function signature, because "
-			 "no node reports protocol version %u",
-			 PROTOCOL_CALL_SIGNATURES);
+			 "no node reports a protocol version that stores it");
 }
 
 static enum err read_call(struct spec *s, struct action *a)

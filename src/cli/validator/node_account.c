@@ -1,7 +1,6 @@
 #include "cli/validator/node_account.h"
 
 #include "base/hex.h"
-#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/signing/resolve_id.h"
@@ -12,32 +11,15 @@
 #include <string.h>
 
 /* The way of creating an account that the connected network has. */
-enum account_way { BY_TRANSFER, BY_SPONSOR, BY_VALIDATOR, BY_ELECTION };
+enum account_way { BY_TRANSFER, BY_SPONSOR, BY_VALIDATOR };
 
-/* `params` is the result of params.list. If the version is unknown, the node
- * decides whether sponsoring is possible. */
-static enum account_way way_of(struct cli *cli, const json_t *params)
+/* `params` is the result of params.list. */
+static enum account_way way_of(const json_t *params)
 {
-	uint64_t protocol;
-
 	if (rules_listed_param(params, "power.token"))
 		return BY_VALIDATOR;
-	if (!rules_listed_param(params, "members.equal"))
-		return BY_TRANSFER;
-	protocol = rules_protocol(cli);
-	return protocol > 0 && protocol < PROTOCOL_SPONSORED_NODES ? BY_ELECTION
-								   : BY_SPONSOR;
-}
-
-static int refuse_old_protocol(struct cli *cli)
-{
-	return cli_fail_with(
-		cli, ERR_EQUAL_VOTES,
-		"before protocol version 10, only an election gives a "
-		"node key an account",
-		"pass a constitutional proposal with \"validators add NEW "
-		"WEIGHT\" (and \"validators remove OLD\" to replace a key); "
-		"the elected node declares itself; or upgrade to version 10");
+	return rules_listed_param(params, "members.equal") ? BY_SPONSOR
+							   : BY_TRANSFER;
 }
 
 /* Build the transaction that creates an account for `node`. */
@@ -50,7 +32,7 @@ static int make_payload(struct cli *cli, struct payload *out, bool *needs_proof,
 
 	if (failed)
 		return failed;
-	way = way_of(cli, params);
+	way = way_of(params);
 	*needs_proof = way == BY_VALIDATOR;
 	if (way == BY_TRANSFER)
 		*out = (struct payload){
@@ -62,7 +44,7 @@ static int make_payload(struct cli *cli, struct payload *out, bool *needs_proof,
 		*out = (struct payload){.kind = PAYLOAD_SPONSOR,
 					.sponsor.node = *node};
 	json_decref(params);
-	return way == BY_ELECTION ? refuse_old_protocol(cli) : CLI_EXIT_OK;
+	return CLI_EXIT_OK;
 }
 
 static int find_account(struct cli *cli, bool *exists,
@@ -174,20 +156,6 @@ int node_account_ensure(struct cli *cli, bool *exists,
 	return CLI_EXIT_OK;
 }
 
-void node_account_warn_owner(struct cli *cli)
-{
-	json_t *params = rules_lookup(cli, "params.list", NULL);
-
-	if (way_of(cli, params) == BY_ELECTION)
-		cli_note(cli,
-			 "warning: in a network with one vote per member, an "
-			 "owner cannot move the validator to a new node key "
-			 "before protocol version %u; until the upgrade, that "
-			 "needs a constitutional proposal",
-			 PROTOCOL_SPONSORED_NODES);
-	json_decref(params);
-}
-
 /* Only validators can sponsor here, so the node key signs by default. */
 static int take_proof(struct cli *cli, struct payload_sponsor *s)
 {
@@ -243,8 +211,8 @@ const struct cli_command COMMAND_VALIDATOR_SPONSOR = {
 	.doc = "Create an account for a node key, as a member",
 	.details = "A node needs an account to link an EVM address, declare "
 		   "itself or replace a validator. With one vote per member, "
-		   "the account has no vote, each member can sponsor 16 nodes, "
-		   "and the network needs protocol version 10. If voting power "
+		   "the account has no vote, and each member can sponsor 16 "
+		   "nodes. If voting power "
 		   "comes from a token, run it on a validator, whose node key "
 		   "signs. In other "
 		   "networks, the command transfers the minimum stake.",

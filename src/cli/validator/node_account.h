@@ -15,7 +15,4 @@ int node_account_ensure(struct cli *cli, bool *exists,
 /* Sign further transactions with the node key instead of a user's key. */
 int node_account_sign_as_node(struct cli *cli);
 
-/* Warn if an owner key could not replace a node key on this network. */
-void node_account_warn_owner(struct cli *cli);
-
 #endif

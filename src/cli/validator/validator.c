@@ -121,8 +121,6 @@ static int cmd_VALIDATOR_DECLARE(struct cli *cli)
 	failed = node_account_sign_as_node(cli);
 	if (!failed)
 		failed = declaration_fill(cli, &p.declare);
-	if (!failed && cli_option(cli, "owner"))
-		node_account_warn_owner(cli);
 	return failed ? failed : cli_transact_show(cli, &p);
 }
 

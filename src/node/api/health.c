@@ -66,15 +66,6 @@ static void unknown_row(struct admin_check *out, const char *name,
 
 #define LACKING_NAMED 4u
 
-/* Whether the scheduled version may be mistyped, and can still be corrected. */
-static bool may_be_mistyped(const struct node *n)
-{
-	return upgrade_plan(n)->version > protocol_version_supported() + 1 &&
-	       governance_protocol(ledger_governance(n->ledger),
-				   commit_durable_height(n)) >=
-		       PROTOCOL_UPGRADE_CORRECTION;
-}
-
 static void check_upgrade(struct admin_check *out, const struct node *n)
 {
 	const struct upgrade_plan *plan = upgrade_plan(n);
@@ -101,7 +92,7 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 		 "protocol version %u is required %s; this node supports up to "
 		 "version %u",
 		 plan->version, when, protocol_version_supported());
-	if (may_be_mistyped(n)) {
+	if (plan->version > protocol_version_supported() + 1) {
 		append(out, "; if the version is mistyped, a technical "
 			    "proposal can correct or cancel the upgrade");
 		return;

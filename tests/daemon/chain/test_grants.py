@@ -53,7 +53,7 @@ def test_grants_stay_plain_in_version_10(context: Context) -> None:
         node = net.nodes[0]
         assert attest(node, "https://a.org") == "malformed"
         node.cli("power", "link", "ada", "--evm", ADA.save(net), expect=0)
-        refuses(node.cli, [(["power", "revoke", "ada"], REFUSED, "protocol version 11")])
+        refuses(node.cli, [(["power", "revoke", "ada"], REFUSED, "newer protocol version")])
 
 
 def test_grants_are_revoked(context: Context) -> None:

@@ -94,10 +94,10 @@ def test_keys_stolen(context):
     invariants.same_state_root(net.nodes)
 
 
-def equal_network(context, **options):
+def equal_network(context):
     """One validator with an owner key, and an observer, with one vote per member."""
     net = context.network(validators=1, observers=1, preset="members",
-                          voters=[("ana", 1, 0), ("ben", 1, 0)], **options)
+                          voters=[("ana", 1, 0), ("ben", 1, 0)])
     net.cli("key", "new", "owner", expect=0)
     net.propose("ana")
     wait_checkpoint(*net.nodes)
@@ -129,16 +129,6 @@ def test_keys_one_vote_per_member(context):
         account = new.rpc("voter.get", account=key)
         assert (account["stake"], account["eligible"]) == ("0", False)
         assert account["state"] != "member"
-
-
-def test_keys_one_vote_per_member_before_version_10(context):
-    """The operator learns when naming the owner that a replacement needs a proposal."""
-    net, declared = equal_network(context, params=["protocol=9"])
-    old, new = net.nodes
-    assert "before protocol version 10" in declared.err
-    refusal = of_node(net, new, "replace-key", old.node_id, "--owner", "owner", "--as", "ana",
-                      expect=1).data["error"]
-    assert "validators add NEW" in refusal["hint"]
 
 
 def test_keys_declare(context):
