@@ -1,6 +1,9 @@
 /* Directed tests of the validators' availability. */
 #include "base/hex.h"
+#include "monitor/readings.h"
+#include "node/api/backend.h"
 #include "node/commit/commit.h"
+#include "node/monitor/availability.h"
 #include "tests/nodesim/directed.h"
 #include "tests/nodesim/rpc_client.h"
 
@@ -10,6 +13,28 @@
 /* Each cycle begins with load, which makes most of its views. */
 #define CYCLE (3 * MINUTE)
 #define LOAD  (10 * SECOND)
+
+/* The periodic job for the metrics runs only where a test reads them, because
+ * its wake-ups would change the random schedule of every other run. */
+static bool has_metrics;
+
+WRAP(availability_on_second);
+void wrap_availability_on_second(struct node *n)
+{
+	if (has_metrics)
+		real_availability_on_second(n);
+}
+
+static double metric(struct host *h, enum metric m, size_t series)
+{
+	struct node *n = host_enter(h);
+	struct readings r;
+
+	EXPECT(n);
+	NODE_BACKEND.metrics(n, &r);
+	host_leave();
+	return readings_get(&r, m, series);
+}
 
 static json_t *report_of(struct host *h, uint64_t period, uint64_t until_ms)
 {
@@ -111,6 +136,7 @@ DIRECTED_TEST(availability_reports_a_halt_separately)
 {
 	json_t *report;
 
+	has_metrics = true;
 	plan();
 	start();
 	task_sleep(2 * MINUTE);
@@ -124,6 +150,9 @@ DIRECTED_TEST(availability_reports_a_halt_separately)
 	EXPECT(json_get_number(report, "network_halted_ms") / 30000 == 10);
 	EXPECT(figure(report, hosts, "measured_ms") < 5 * MINUTE / MS);
 	expect_same_report(STOPPED, report);
+	EXPECT(metric(OBSERVER, METRIC_AVAILABILITY_HALTED, 0) ==
+	       (double)json_get_number(report, "network_halted_ms") / 1000);
+	EXPECT(metric(OBSERVER, METRIC_AVAILABILITY, 0) > 0.8);
 	json_decref(report);
 }
 

@@ -218,16 +218,13 @@ static void the_work_does_not_grow_with_the_blocks(void **state)
 
 static void the_result_depends_on_neither_cache_nor_later_blocks(void **state)
 {
-	static const struct phase PHASES[] = {{7 * MS_HOUR + 840, BUSY_MS},
-					      {MS_HOUR + 480, BUSY_MS, 2},
-					      {600000, IDLE_MS, 2},
-					      {5 * MS_HOUR + 120, BUSY_MS},
-					      {MS_HOUR + 360, BUSY_MS, 1},
-					      {16 * MS_HOUR, BUSY_MS},
-					      {0}};
+	/* With many outages, every shift of the samples changes the sums. */
+	static struct phase phases[401];
 
 	(void)state;
-	begin(PHASES);
+	for (uint32_t i = 0; i < 400; i++)
+		phases[i] = (struct phase){282000, BUSY_MS, i % VALIDATORS};
+	begin(phases);
 	measure(8 * MS_HOUR, 30 * MS_HOUR);
 
 	const struct result cached = measure(5000, 20 * MS_HOUR);
