@@ -48,7 +48,7 @@ def test_stream_status(context: Context) -> None:
     net = context.network(validators=2)
     with contextlib.closing(Listener(net.nodes[0]).stream("types=status")) as stream:
         first = stream.until(lambda event: event["ready"])[-1]
-        assert set(first) == {"type", "ready", "quorum", "now_ms", "voters"}
+        assert set(first) == {"type", "ready", "quorum", "now_ms", "voters", "protocol_supported"}
         net.nodes[1].stop()
         stream.until(lambda event: event.get("quorum") is False)
         net.nodes[1].start()
