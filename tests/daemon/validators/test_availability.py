@@ -38,7 +38,7 @@ def check_formats(node: Any, absent: str) -> None:
     text = for_people(node, "validators", "--period", "30d")
     line, = (line for line in text.splitlines() if absent in line)
     assert "AVAILABILITY" in text and "period: " in text, text
-    assert "%" in line and "100%" not in line and "never" not in line, text
+    assert "%" in line and "100.0%" not in line and "never" not in line, text
 
 
 def test_availability(context: Any) -> None:
