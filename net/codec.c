@@ -725,7 +725,9 @@ enum err wire_decode_genesis_chunk(struct wire_genesis_chunk *out,
 		unpack(&bcai__wire__genesis_chunk__descriptor, a, body);
 
 	if (!m || !data_take(out->genesis.b, HASH_BYTES, m->genesis) ||
-	    !take_bytes(&out->data, WIRE_CHUNK_BYTES_MAX, &m->data))
+	    !take_bytes(&out->data, WIRE_CHUNK_BYTES_MAX, &m->data) ||
+	    !take_bytes(&out->grant_sites, WIRE_CHUNK_BYTES_MAX,
+			&m->grant_sites))
 		return malformed(text, "cannot decode the genesis chunk");
 	out->total = m->total;
 	out->is_private = m->is_private;
@@ -741,6 +743,7 @@ struct bytes wire_encode_genesis_chunk(struct arena *a,
 	m.genesis = give(in->genesis.b, HASH_BYTES);
 	m.total = in->total;
 	m.is_private = in->is_private;
+	m.grant_sites = give_bytes(in->grant_sites);
 	m.offset = in->offset;
 	m.data = give_bytes(in->data);
 	return pack(a, &m.base);

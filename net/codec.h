@@ -235,6 +235,7 @@ struct wire_genesis_chunk {
 	uint64_t offset;
 	struct bytes data;
 	bool is_private;
+	struct bytes grant_sites;
 };
 
 /* An arena for decoding one body: LIMIT_DECODE_BYTES, or four times the body

@@ -36,10 +36,14 @@ struct bytes genesis_answer(struct net *n, struct bytes body)
 		return (struct bytes){0};
 	left = c.total - r.offset;
 	c.offset = r.offset;
+	if (r.offset == 0 && c.total > 0)
+		c.grant_sites = (struct bytes){(const uint8_t *)n->grant_sites,
+					       strlen(n->grant_sites)};
 	c.data.size = r.size < left ? r.size : (size_t)left;
 	if (c.data.size > 0)
 		c.data.data = n->genesis_file.data + r.offset;
-	if (!bucket_take(&n->genesis_bytes, clock_mono_ms(), c.data.size + 256,
+	if (!bucket_take(&n->genesis_bytes, clock_mono_ms(),
+			 c.data.size + c.grant_sites.size + 256,
 			 GIVE_BYTES_PER_S, GIVE_BYTES_PER_S))
 		return (struct bytes){0};
 	arena_reset(&n->arena);
@@ -62,6 +66,7 @@ struct fetch {
 	bool begun;	/* total is known */
 	bool connected;
 	bool is_port_open, is_private;
+	char grant_sites[NET_GRANT_SITES_BYTES];
 	int refusal; /* status of the handshake, or 0 */
 	const struct secret_key *key;
 	struct public_key node_id;
@@ -129,6 +134,21 @@ static enum err begin(struct fetch *f, uint64_t total, struct err_text *why)
 	return ERR_OK;
 }
 
+/* The text goes into config.yaml, so it may have only the characters of hosts
+ * and URLs. */
+static void take_grant_sites(struct fetch *f, struct bytes sites)
+{
+	static const char PERMITTED[] =
+		"abcdefghijklmnopqrstuvwxyz0123456789 ,.-_:/[]"
+		"ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+	memset(f->grant_sites, 0, sizeof(f->grant_sites));
+	if (sites.size > 0 && sites.size < sizeof(f->grant_sites))
+		memcpy(f->grant_sites, sites.data, sites.size);
+	if (strspn(f->grant_sites, PERMITTED) != sites.size)
+		f->grant_sites[0] = '\0';
+}
+
 static enum err take_chunk(struct fetch *f, struct bytes body,
 			   struct err_text *why)
 {
@@ -147,6 +167,8 @@ static enum err take_chunk(struct fetch *f, struct bytes body,
 			       ours);
 	}
 	f->is_private = c.is_private;
+	if (c.offset == 0)
+		take_grant_sites(f, c.grant_sites);
 	if (!f->begun)
 		e = begin(f, c.total, why);
 	if (e != ERR_OK)
@@ -404,7 +426,7 @@ int fetch_poll_items(zmq_pollitem_t out[FETCH_POLL_ITEMS],
 
 struct fetch_progress fetch_progress(const struct fetch *f)
 {
-	return (struct fetch_progress){
+	struct fetch_progress p = {
 		.notes = {f->is_port_open, f->connected, f->is_private,
 			  f->addresses.count == 0},
 		.is_turned_away =
@@ -413,6 +435,9 @@ struct fetch_progress fetch_progress(const struct fetch *f)
 		.received_bytes = f->download.credited_bytes,
 		.file = {f->data, f->have == f->total ? (size_t)f->total : 0},
 	};
+
+	memcpy(p.notes.grant_sites, f->grant_sites, sizeof(f->grant_sites));
+	return p;
 }
 
 enum err fetch_new(struct fetch **out, void *context,

@@ -269,6 +269,7 @@ struct net {
 	bool is_validator;
 	bool is_neighbour;
 	struct bytes genesis_file;
+	char grant_sites[NET_GRANT_SITES_BYTES];
 	struct net_limits limits;
 	struct net_callbacks callbacks;
 	uint64_t height;

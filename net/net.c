@@ -242,6 +242,8 @@ static void take_config(struct net *n, const struct net_config *c)
 	n->self = *secret_key_public(c->key);
 	n->genesis = c->genesis;
 	n->genesis_file = c->genesis_file;
+	if (c->grant_sites && strlen(c->grant_sites) < sizeof(n->grant_sites))
+		memcpy(n->grant_sites, c->grant_sites, strlen(c->grant_sites));
 	n->admit_strangers = c->admit_strangers && c->sentry_count == 0;
 	n->is_private = c->is_private && !n->admit_strangers;
 	n->guest = c->guest;

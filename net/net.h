@@ -119,6 +119,7 @@ struct net_config {
 	 * key, and that process receives no proof of a duplicate. */
 	bool yields;
 	struct bytes genesis_file; /* served to those who join; may be empty */
+	const char *grant_sites;   /* likewise; borrowed, and may be NULL */
 	struct net_limits limits;
 	struct net_callbacks callbacks;
 };
@@ -369,6 +370,8 @@ enum err net_fetch_genesis(uint8_t **data, size_t *size, const char *address,
 			   const struct secret_key *key, uint64_t timeout_ms,
 			   struct err_text *why) MUST_USE;
 
+#define NET_GRANT_SITES_BYTES 4096U
+
 /* Observations of net_fetch_genesis_noting(), which are also set after an
  * error. */
 struct net_fetch_notes {
@@ -376,6 +379,8 @@ struct net_fetch_notes {
 	bool is_connected;  /* the handshake succeeded */
 	bool is_private;    /* as the peer reported */
 	bool is_unresolved; /* the host name gave no address */
+	/* The peer's setting, or "" if it is no list of hosts. */
+	char grant_sites[NET_GRANT_SITES_BYTES];
 };
 enum err net_fetch_genesis_noting(uint8_t **data, size_t *size,
 				  struct net_fetch_notes *notes,

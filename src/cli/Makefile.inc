@@ -102,6 +102,7 @@ libcli_a_SOURCES = \
 	src/cli/evm/known_code.c src/cli/evm/known_code.h \
 	src/cli/evm/limits_spec.c src/cli/evm/limits_spec.h \
 	src/cli/evm/log_search.c src/cli/evm/log_search.h \
+	src/cli/evm/deposit_rules.c src/cli/evm/deposit_rules.h \
 	src/cli/evm/onboarding.c src/cli/evm/onboarding.h \
 	src/cli/evm/policy_race.c src/cli/evm/policy_race.h \
 	src/cli/evm/pool_check.c src/cli/evm/pool_check.h \
@@ -231,7 +232,10 @@ libcli_a_SOURCES = \
 	src/cli/setup/network_export.c src/cli/setup/network_export.h \
 	src/cli/setup/network_file.c src/cli/setup/network_file.h \
 	src/cli/setup/predecessor.c src/cli/setup/predecessor.h \
-	src/cli/setup/presets.c src/cli/setup/presets.h \
+	src/cli/setup/grant_sites.c src/cli/setup/grant_sites.h \
+	src/cli/setup/new_network.c src/cli/setup/new_network.h \
+	src/cli/setup/rules_text.c src/cli/setup/rules_text.h \
+	src/cli/setup/stake_rules.c src/cli/setup/stake_rules.h \
 	src/cli/setup/setup.c src/cli/setup/setup.h \
 	src/cli/signing/action_spec.c src/cli/signing/action_spec.h \
 	src/cli/signing/address_spec.c src/cli/signing/address_spec.h \

@@ -2,12 +2,19 @@
 
 #include "base/assert.h"
 
-#define MEETING_VOTE_MS	       (120 * MS_SECOND)
-#define ONE_SERVER_WORK_PER_MS 16U
+#define MEETING_VOTE_MS (120 * MS_SECOND)
+#define NEW_WORK_PER_MS 16U
 
 static size_t type_param(uint32_t type, enum param_type which)
 {
 	return PARAM_GLOBALS + (type - 1) * PARAM_TYPES + which;
+}
+
+static void set_for_all_types(struct governance_params *p,
+			      enum param_type which, uint64_t value)
+{
+	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++)
+		p->value[type_param(t, which)] = value;
 }
 
 /* Change a period unless --fast has shortened it. */
@@ -22,9 +29,9 @@ static void apply_tokens(struct genesis *genesis)
 {
 	struct governance_params *p = &genesis->governance;
 
+	set_for_all_types(p, PARAM_TYPE_MECHANISM, MECHANISM_TOKEN);
+	set_for_all_types(p, PARAM_TYPE_CARRY_CAP_BP, BP_ONE);
 	for (uint32_t t = 1; t <= PROPOSAL_TYPES; t++) {
-		p->value[type_param(t, PARAM_TYPE_MECHANISM)] = MECHANISM_TOKEN;
-		p->value[type_param(t, PARAM_TYPE_CARRY_CAP_BP)] = BP_ONE;
 		if (t == TYPE_EMERGENCY)
 			continue;
 		set_period(p, type_param(t, PARAM_TYPE_DELAY_MS), 3 * MS_DAY);
@@ -97,11 +104,43 @@ void preset_apply_setup(struct genesis *genesis, bool in_meetings)
 			      (t - 1) * PARAM_DATES] = MEETING_VOTE_MS;
 }
 
-/* The default protects the slowest validator of a network. With that rate, a
- * single server would be idle for most of a count. */
-void preset_apply_one_server(struct genesis *genesis)
+static bool is_small(const struct genesis *genesis)
 {
-	if (genesis->protocol >= PROTOCOL_HIDDEN_VOTES)
-		genesis->governance.value[PARAM_TRUSTEE_WORK] =
-			ONE_SERVER_WORK_PER_MS;
+	uint32_t staked = 0;
+
+	for (uint32_t i = 0; i < genesis->account_count; i++)
+		staked += genesis->accounts[i].stake > 0 &&
+			  !genesis->accounts[i].excluded;
+	return staked <= PRESET_SMALL_ACCOUNTS;
+}
+
+/* If other ballots counted towards the quorum, a minority could win with the
+ * help of an abstention. A cap would keep a majority from deciding through one
+ * delegate, and a proposal that misses so high a quorum would cost its deposit.
+ */
+static void require_majority(struct governance_params *p)
+{
+	set_for_all_types(p, PARAM_TYPE_QUORUM_BP, PRESET_MAJORITY_BP);
+	set_for_all_types(p, PARAM_TYPE_QUORUM_ABSTAIN, 0);
+	set_for_all_types(p, PARAM_TYPE_CARRY_CAP_BP, BP_ONE);
+	for (uint32_t t = 0; t < PROPOSAL_TYPES; t++)
+		p->value[PARAM_STANDARD_QUORUM_AGAINST + t] = 0;
+	p->value[PARAM_PROPOSAL_DEPOSIT] = 0;
+}
+
+/* doc/concepts.md gives the reason for each value. */
+void preset_apply_founding(struct genesis *genesis, enum preset preset)
+{
+	struct governance_params *p = &genesis->governance;
+
+	assert(genesis->protocol == PROTOCOL_VERSION);
+	p->value[PARAM_TRUSTEE_WORK] = NEW_WORK_PER_MS;
+	if (p->value[PARAM_MEMBERS_EQUAL]) {
+		p->value[PARAM_MEMBERS_PROTECTION] = 1;
+		return;
+	}
+	set_for_all_types(p, PARAM_TYPE_MECHANISM, MECHANISM_TOKEN);
+	if (preset != PRESET_TOKENS && !genesis->token.source &&
+	    is_small(genesis))
+		require_majority(p);
 }

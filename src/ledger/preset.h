@@ -4,6 +4,10 @@
 
 #include "ledger/genesis.h"
 
+/* A network with at most this many staked accounts gets that quorum. */
+#define PRESET_SMALL_ACCOUNTS 30U
+#define PRESET_MAJORITY_BP    5001U
+
 enum preset {
 	PRESET_NONE, /* the default parameters */
 	PRESET_MEMBERS,
@@ -18,7 +22,9 @@ const char *preset_name(enum preset preset);
 void preset_apply(struct genesis *genesis, enum preset preset);
 /* Apply the preset `association` and the periods of `setup --votes`. */
 void preset_apply_setup(struct genesis *genesis, bool in_meetings);
-/* Let a network with one validator decrypt ballots at the highest rate. */
-void preset_apply_one_server(struct genesis *genesis);
+/* Apply the rules that every new network gets, except a test network. Call this
+ * after the preset, the token and the last account, and before the founders'
+ * own parameters. */
+void preset_apply_founding(struct genesis *genesis, enum preset preset);
 
 #endif

@@ -651,6 +651,7 @@ static enum err open_net(struct node *n, struct err_text *text)
 		.admit_strangers = strcmp(c->strangers, "allow") == 0,
 		.is_private = config_is_private(c),
 		.genesis_file = n->genesis_file,
+		.grant_sites = c->grant_sites,
 		.callbacks = {.context = n,
 			      .on_message = receive_message,
 			      .on_peer_up = receive_peer_up,

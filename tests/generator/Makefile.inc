@@ -45,6 +45,7 @@ test_authority_property_SOURCES = \
 	tests/generator/authority/club.h \
 	tests/generator/authority/door.c \
 	tests/generator/authority/forgery.c \
+	tests/generator/authority/founders.c \
 	tests/generator/authority/game.c \
 	tests/generator/authority/game.h \
 	tests/generator/authority/group.c \

@@ -29,9 +29,9 @@ def site_text(network, site, address, key, issued_s):
 
 class Holder:
     """`sign` returns the wallet's signature of a text. Each `device` has its own voting key.
-    Without a `site`, the grant has the plain text."""
+    The grant names localhost by default. With `site=None`, or below version 11, it has the plain text."""
 
-    def __init__(self, node, address, sign, device="", site=None):
+    def __init__(self, node, address, sign, device="", site=""):
         self.address = str(address)
         self.seed = hashlib.sha256((self.address + device).encode()).digest()
         self.key = wallet.Key(self.seed)
@@ -46,6 +46,8 @@ class Holder:
             f"chain: {network['token']['chain']}\ntoken: {network['token']['address'].lower()}\n"
             f"holder: {self.address.lower()}\nkey: {self.key.public.hex()}\n"
             f"issued: {time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(issued_s))}")
+        if site == "" and network["protocol"] >= 11:
+            site = "http://localhost"
         if site:
             text = site_text(network, site, self.address, self.key.public.hex(), issued_s)
         digest = bytes.fromhex(cast("hash-message", text)[2:])

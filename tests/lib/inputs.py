@@ -7,6 +7,9 @@ import tempfile
 
 from lib.network import CommandLine
 
+# The options that give a new network a proposer. Nobody has that account's secret key.
+FIRST_ACCOUNT = ("--accounts", str(pathlib.Path(__file__).with_name("first-account.csv")))
+
 
 def people(context, *names):
     """A command runner whose key directory has new keys with these names."""
@@ -25,7 +28,8 @@ def save(context, content, name="given"):
 
 def init_words(context, *words):
     return ["--data-dir", tempfile.mkdtemp(dir=context.folder), "init",
-            "--chain-id", "coop", *words]
+            "--chain-id", "coop", "--param", "proposal.min_stake=0",
+            *(() if "--accounts" in words else FIRST_ACCOUNT), *words]
 
 
 def genesis_of(context, here, *words):

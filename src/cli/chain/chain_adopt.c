@@ -10,6 +10,7 @@
 #include "cli/evm/binding.h"
 #include "cli/evm/chain_config.h"
 #include "cli/evm/chain_members.h"
+#include "cli/evm/deposit_rules.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/known_code.h"
 #include "cli/evm/onboarding.h"
@@ -183,6 +184,15 @@ static enum err check_network(struct adoption *a)
 	return ERR_OK;
 }
 
+/* A handover rescues funds, so the successor's rules must not block it. */
+static bool was_handed_over(const struct adoption *a)
+{
+	const struct chain_binding *binding = &a->state.binding;
+
+	return binding->nonce > 0 || binding->first_total > 0 ||
+	       binding->first_sequence > 0;
+}
+
 /* The genesis describes the stake only until the network has used a vault. */
 static void check_stake(struct adoption *a)
 {
@@ -260,6 +270,9 @@ static enum err adopt(struct adoption *a)
 		e = check_network(a);
 	if (!e)
 		e = read_policy(a);
+	if (!e && onboarding_begins_deposits(&a->node, &a->spec) &&
+	    !was_handed_over(a))
+		e = deposit_rules_check_quorum(a->cli, &a->text);
 	if (!e)
 		e = onboarding_check_safeguards(&a->node, a->warnings, a->cli,
 						&a->spec, &a->found.contracts,

@@ -7,12 +7,12 @@
 #include "cli/evm/chain_config.h"
 #include "cli/evm/chain_members.h"
 #include "cli/evm/deploy_plan.h"
+#include "cli/evm/deposit_rules.h"
 #include "cli/evm/gateway.h"
 #include "cli/evm/onboarding.h"
 #include "cli/evm/succession.h"
 #include "cli/evm/terms_spec.h"
 #include "cli/power/founding.h"
-#include "cli/setup/presets.h"
 #include "cli/signing/address_spec.h"
 #include "cli/signing/sign.h"
 #include "governance/bridge/chain_names.h"
@@ -136,6 +136,17 @@ static enum err take_binding(struct deploy *d)
 		  json_string("no node or genesis was found, so the gateway is "
 			      "not bound to a network"));
 	return ERR_OK;
+}
+
+static enum err check_voting_rules(struct deploy *d)
+{
+	if (!onboarding_begins_deposits(&d->node, &d->spec))
+		return ERR_OK;
+	if (deposit_rules_check_quorum(d->cli, &d->text))
+		return ERR_CHECK_FAILED;
+	return may_be_unprotected(d)
+		       ? ERR_OK
+		       : deposit_rules_check_weights(d->cli, &d->text);
 }
 
 static enum err check_safeguards(struct deploy *d)
@@ -284,7 +295,9 @@ static enum err plan(struct deploy *d)
 		e = read_back(d);
 	} else {
 		warn_of_final_choices(d);
-		e = check_safeguards(d);
+		e = check_voting_rules(d);
+		if (!e)
+			e = check_safeguards(d);
 		if (!e)
 			e = chain_config_check(d->node.config, d->made.chain,
 					       &d->text);
@@ -356,8 +369,6 @@ static enum err deploy(struct deploy *d)
 			 "the node or %s has another main chain, so the vault "
 			 "on this chain will not accept stake",
 			 d->node.config);
-	if (!d->spec.is_second)
-		presets_warn_if_splittable(cli);
 	if (!e)
 		e = take_binding(d);
 	if (!e)
@@ -550,9 +561,11 @@ static const struct cli_option DEPLOY_OPTIONS[] = {
 	OPTION_NOTICE,
 	{"no-safeguards", NULL, false,
 	 "Deploy although the delay, the guards, the recovery set or the "
-	 "binding to a network is missing"},
+	 "binding to a network is missing, or deposits would vote "
+	 "quadratically"},
 	{"second-chain", NULL, false,
-	 "Deploy a vault that accepts no stake; implied if the node or the "
+	 "Deploy a closed vault, which accepts no stake, also on the main "
+	 "chain; implied if the node or the "
 	 "configuration has another main chain"},
 	OPTION_FINALITY_DEPTH,
 	OPTION_CONFIG_FILE,

@@ -519,9 +519,8 @@ static void check_deposits(struct doctor *d)
 				   : "the vault accepts deposits, but they "
 				     "give no votes and are refunded");
 	else if (is_main && closed)
-		add_finding(d->findings, "deposits", false,
-			    "the vault rejects deposits because it was "
-			    "deployed for a second chain");
+		add_finding(d->findings, "deposits", true,
+			    "none, because the vault is closed");
 	else if (!is_main && !closed)
 		add_finding(d->findings, "deposits", true,
 			    "the vault accepts deposits but no account is "

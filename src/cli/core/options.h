@@ -50,8 +50,8 @@ struct cli_option {
 			"one vote; the account list then needs no stake "      \
 			"column. \"association\" also limits each member to "  \
 			"two proxies, which are not passed on. "               \
-			"\"tokens\" means plain token weights for "            \
-			"every proposal type"                                  \
+			"\"tokens\" suits stake that anybody can deposit "     \
+			"from a main chain"                                    \
 	}
 #define OPTION_TOKEN                                                           \
 	{                                                                      \
@@ -134,8 +134,7 @@ struct cli_option {
 	{                                                                      \
 		"param", "KEY=VALUE", true,                                    \
 			"Set a genesis parameter; \"params --defaults\" "      \
-			"lists them. protocol=N selects the initial protocol " \
-			"version"                                              \
+			"lists them"                                           \
 	}
 #define OPTION_ENDPOINT                                                        \
 	{                                                                      \

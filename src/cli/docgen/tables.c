@@ -266,8 +266,9 @@ static const struct doc_setting PEERS[] = {
 	 "With voting power from a token: comma-separated hosts that a new "
 	 "grant may name, "
 	 "besides http.hosts and localhost. The item plain admits grants that "
-	 "name no site. Give all validators the same list. Empty accepts every "
-	 "grant",
+	 "name no site. Founding and joining write the list; keep it equal on "
+	 "all nodes. "
+	 "Empty accepts every grant, and fails doctor",
 	 "empty"},
 	{"clock_jumps",
 	 "Response of a validator to a clock that would move block time "

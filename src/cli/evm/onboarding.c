@@ -63,11 +63,13 @@ static enum err check_finality(const struct onboarding *o,
 		       said.text);
 }
 
-static void take_known_chain(struct deploy_spec *spec, const json_t *row)
+static void take_known_chain(struct onboarding *o, struct deploy_spec *spec,
+			     const json_t *row)
 {
 	struct chain_contracts contracts = {.gateway = {{0}}};
 
 	(void)json_get_contracts(json_object_get(row, "contracts"), &contracts);
+	o->known_vault = contracts.vault;
 	if (json_get_flag(row, "closed")) {
 		spec->epoch = json_get_number(row, "first_epoch");
 		spec->binding.nonce = json_get_number(row, "first_nonce");
@@ -76,7 +78,7 @@ static void take_known_chain(struct deploy_spec *spec, const json_t *row)
 	}
 }
 
-static void ask_network(const struct onboarding *o, struct deploy_spec *spec,
+static void ask_network(struct onboarding *o, struct deploy_spec *spec,
 			struct cli *cli)
 {
 	const uint64_t chain = chain_client_id(o->client);
@@ -87,7 +89,7 @@ static void ask_network(const struct onboarding *o, struct deploy_spec *spec,
 	spec->epoch = DEPLOY_EPOCH;
 	json_array_foreach (chains, i, row)
 		if (json_get_number(row, "chain") == chain)
-			take_known_chain(spec, row);
+			take_known_chain(o, spec, row);
 	/* The first chain that opens is the main chain. */
 	spec->is_second =
 		main_chain ? json_get_number(main_chain, "chain") != chain
@@ -117,6 +119,20 @@ enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
 bool onboarding_is_test_chain(uint64_t chain)
 {
 	return chain == 1337 || chain == 31337 || chain == 31338;
+}
+
+bool onboarding_begins_deposits(const struct onboarding *o,
+				const struct deploy_spec *spec)
+{
+	struct err_text unused;
+	bool was_closed = true;
+
+	if (spec->is_second)
+		return false;
+	return evm_address_is_zero(&o->known_vault) ||
+	       (!gateway_vault_is_closed(&was_closed, o->client,
+					 &o->known_vault, &unused) &&
+		was_closed);
 }
 
 /* A pending change counts if it lowers the value. */
@@ -311,8 +327,7 @@ void onboarding_show(const json_t *value)
 		puts("stake       none: holders vote with the tokens in their "
 		     "wallets");
 	else if (!json_get_flag(value, "takes_stake"))
-		puts("stake       not accepted: this is not the main chain, so "
-		     "its vault is closed");
+		puts("stake       not accepted: the vault is closed");
 	gateway_show_warnings(value);
 }
 

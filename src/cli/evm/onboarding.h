@@ -13,6 +13,8 @@ struct onboarding {
 	struct chain_client *client; /* The caller closes it. */
 	char config[FILE_PATH_BYTES];
 	struct power_token token; /* of the network; zeros without one */
+	struct evm_address
+		known_vault; /* that the network has used on this chain */
 	uint64_t finality_depth;
 	bool added; /* the configuration was changed */
 	struct group_readiness ready;
@@ -47,6 +49,11 @@ enum err onboarding_take_options(struct onboarding *o, const struct cli *cli,
  * in `spec`: epoch, binding.nonce, in_use and is_second. */
 enum err onboarding_open(struct onboarding *o, struct deploy_spec *spec,
 			 struct cli *cli, struct err_text *text) MUST_USE;
+/* Whether these contracts let a network accept deposits for the first time.
+ * Others must be able to follow or replace their vault, whatever their rules.
+ */
+bool onboarding_begins_deposits(const struct onboarding *o,
+				const struct deploy_spec *spec);
 /* Whether the chain ID is one that local development chains use. */
 bool onboarding_is_test_chain(uint64_t chain);
 /* Check the policy's groups, and the modules of the Safe if there is one.

@@ -350,10 +350,16 @@ static enum err check_age(struct check *c)
 static void check_backing(struct check *c)
 {
 	const char *unbacked = json_get_text(c->chain, "unbacked");
+	struct err_text unused;
+	bool is_closed = false;
 
-	/* A vault that is being given up must not be funded. */
+	/* A vault that is being given up must not be funded, and a closed vault
+	 * cannot be. */
 	if (!json_get_number(c->chain, "unbacked") ||
-	    json_get_flag(c->chain, "closing"))
+	    json_get_flag(c->chain, "closing") ||
+	    (!gateway_vault_is_closed(&is_closed, c->client,
+				      &c->contracts->vault, &unused) &&
+	     is_closed))
 		return;
 	if (rules_protocol(c->cli) >= PROTOCOL_BACKED_STAKE)
 		add_finding_warning(c->findings, "backing",

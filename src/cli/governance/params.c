@@ -245,8 +245,8 @@ static int cmd_PARAMS(struct cli *cli)
 
 static const struct cli_option PARAMS_OPTIONS[] = {
 	{"defaults", NULL, false,
-	 "List the defaults for a new network, which --param can change; works "
-	 "offline"},
+	 "List the ledger's defaults, which founding and --param override; "
+	 "works offline"},
 	OPTIONS_END};
 
 const struct cli_command COMMAND_PARAMS = {

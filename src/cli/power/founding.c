@@ -167,10 +167,6 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 		return err_set(text, ERR_USAGE,
 			       "--token excludes one vote for each member; "
 			       "omit --preset");
-	if (genesis->protocol < PROTOCOL_TOKEN_POWER)
-		return err_set(text, ERR_USAGE,
-			       "--token requires protocol version %u",
-			       PROTOCOL_TOKEN_POWER);
 
 	enum err e = ERR_OK;
 
@@ -179,7 +175,7 @@ enum err founding_take_token(struct cli *cli, struct genesis *genesis,
 	else
 		e = founding_probe(&facts, cli, word, text);
 	if (!e)
-		e = interview_source(&facts, cli, genesis, text);
+		e = interview_source(&facts, cli, text);
 	if (e)
 		return e;
 	founding_apply(genesis, &facts);

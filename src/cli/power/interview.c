@@ -113,12 +113,11 @@ static enum err choose(bool *is_first, const char *label,
 /* ---- The source ---- */
 
 enum err interview_source(struct token_facts *facts, const struct cli *cli,
-			  const struct genesis *genesis, struct err_text *text)
+			  struct err_text *text)
 {
 	static const char *const WORDS[] = {"delegated", "balances"};
 
-	if (!is_attended(cli) || facts->token.source == TOKEN_SOURCE_BALANCES ||
-	    genesis->protocol < PROTOCOL_TOKEN_BALANCES)
+	if (!is_attended(cli) || facts->token.source == TOKEN_SOURCE_BALANCES)
 		return ERR_OK;
 	(void)fputs("Which tokens vote? This cannot be changed later.\n"
 		    "  delegated  Only tokens that were delegated, even to "
@@ -321,7 +320,7 @@ static enum err put_questions(struct interview *v, bool *is_accepted)
 			return ERR_USAGE;
 
 	struct old_state unused;
-	enum err e = setup_only_params(v->cli, v->genesis, v->text);
+	enum err e = setup_params(v->cli, v->genesis, v->text);
 
 	if (!e && v->genesis->token.source == TOKEN_SOURCE_BALANCES)
 		e = founding_check_history(&unused, v->cli, v->genesis,

@@ -11,7 +11,6 @@
 
 /* Offer balances for a token with votes, and update `facts`. */
 enum err interview_source(struct token_facts *facts, const struct cli *cli,
-			  const struct genesis *genesis,
 			  struct err_text *text) MUST_USE;
 /* Change the result of founding_apply(). --param answers a question. */
 enum err interview_rules(struct genesis *genesis, struct cli *cli,

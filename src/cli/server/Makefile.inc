@@ -8,7 +8,6 @@ libcli_a_SOURCES += \
 	src/cli/server/proxy.c src/cli/server/proxy.h \
 	src/cli/server/public_url.c src/cli/server/public_url.h \
 	src/cli/server/review.c src/cli/server/review.h \
-	src/cli/server/rules.c src/cli/server/rules.h \
 	src/cli/server/restore_site.c \
 	src/cli/server/site.c src/cli/server/site.h \
 	src/cli/server/successor_site.c src/cli/server/successor_site.h \

@@ -15,10 +15,10 @@
 #include "cli/server/direct.h"
 #include "cli/server/host.h"
 #include "cli/server/public_url.h"
-#include "cli/server/rules.h"
 #include "cli/server/standby.h"
 #include "cli/setup/daemon.h"
 #include "cli/setup/predecessor.h"
+#include "cli/setup/rules_text.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/member_link.h"
 #include "cli/signing/resolve_id.h"
@@ -631,15 +631,11 @@ static void run_steps(struct server *s)
 static void show_report(struct cli *cli, const json_t *report)
 {
 	const json_t *steps = json_object_get(report, "steps");
-	const json_t *rules = json_object_get(report, "rules");
 	const json_t *row;
 	size_t i;
 
 	show_findings(cli, steps, 8);
-	if (json_array_size(rules) > 0)
-		puts("\nRules of the network:");
-	json_array_foreach (rules, i, row)
-		help_paragraph(stdout, "- ", json_string_value(row));
+	rules_print(stdout, json_object_get(report, "rules"));
 	if (json_get_text(report, "trust")[0]) {
 		putchar('\n');
 		help_paragraph(stdout, "", json_get_text(report, "trust"));

@@ -12,10 +12,10 @@
 #include "cli/server/direct.h"
 #include "cli/server/public_url.h"
 #include "cli/server/review.h"
-#include "cli/server/rules.h"
 #include "cli/server/successor_site.h"
 #include "cli/server/standby.h"
 #include "cli/setup/data_dir.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/office_spec.h"
 #include "config/config.h"
@@ -151,7 +151,7 @@ static enum err read_genesis(struct server *s, struct err_text *text)
 		e = genesis_json_read(s->genesis, path, text);
 	if (e)
 		return e;
-	e = rules_compare(s->cli, s->genesis, text);
+	e = new_network_compare(s->cli, s->genesis, text);
 	s->wants_other_rules = e == ERR_FILE_EXISTS;
 	return e;
 }
@@ -325,9 +325,7 @@ enum err server_plan(struct server *s, struct err_text *text)
 		 s->domain.name);
 	e = setup_genesis(s->genesis, id, false, text);
 	if (!e)
-		e = setup_offices(s->cli, s->genesis, text);
-	if (!e)
-		e = rules_choose(s->cli, s->genesis, text);
+		e = new_network_decide(s->cli, s->genesis, text);
 	if (!e)
 		e = check_offices(s->genesis, text);
 	if (!e && s->genesis->token.source)
@@ -345,8 +343,8 @@ static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
 	/* Lost settings may have made a token's site private too. */
-	const bool is_private = !s->genesis->token.source || s->is_founded ||
-				s->genesis->lineage.is_private;
+	const bool is_private =
+		s->is_founded || new_network_is_private(s->genesis);
 
 	fputs(CONFIG_HEADER "\n", f);
 	if (s->domain.is_trial)
@@ -359,8 +357,7 @@ static void put_settings(FILE *f, const struct server *s)
 		fputs("strangers: refuse\n", f);
 	if (s->genesis->token.source &&
 	    s->genesis->protocol >= PROTOCOL_SITE_GRANTS)
-		fprintf(f, "grant_sites: \"%s%s\"\n", s->domain.name,
-			s->is_reviewed ? "" : ", plain");
+		fprintf(f, "grant_sites: \"%s\"\n", s->domain.name);
 	fprintf(f, "http:\n  listen: \"%s\"\n  hosts: [\"%s\"]\n", s->upstream,
 		s->domain.name);
 	if (is_private)

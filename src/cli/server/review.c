@@ -2,7 +2,7 @@
 
 #include "cli/core/help.h"
 #include "cli/core/render.h"
-#include "cli/server/rules.h"
+#include "cli/setup/rules_text.h"
 #include "governance/param_value.h"
 
 #include <ctype.h>
@@ -117,10 +117,7 @@ void review_print(const struct cli *cli, const struct genesis *genesis)
 {
 	json_auto_t *rules = rules_in_words(genesis);
 
-	(void)fputs("\nRules of the network:\n", stderr);
-	for (size_t i = 0; i < json_array_size(rules); i++)
-		help_paragraph(stderr, "- ",
-			       json_string_value(json_array_get(rules, i)));
+	rules_print(stderr, rules);
 	print_parameters(cli, genesis);
 }
 

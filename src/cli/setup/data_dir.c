@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cli/server/site.h"
 #include "cli/setup/bootstrap_list.h"
+#include "cli/setup/rules_text.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_file.h"
@@ -105,6 +106,7 @@ static void put_settings(FILE *f, const struct data_dir_settings *settings)
 	put_setting(f, "role", settings->role);
 	put_setting(f, "strangers", settings->strangers);
 	put_setting(f, "http.access", settings->access);
+	put_setting(f, "grant_sites", settings->grant_sites);
 	if (settings->peer_count > 0)
 		fputs("bootstrap:\n", f);
 	for (int i = 0; i < settings->peer_count; i++)
@@ -194,6 +196,8 @@ enum err data_dir_config_add(const struct cli *cli,
 		rest.role = sets(old, "role") ? NULL : rest.role;
 		rest.strangers = sets(old, "strangers") ? NULL : rest.strangers;
 		rest.access = sets(old, "http.access") ? NULL : rest.access;
+		rest.grant_sites =
+			sets(old, "grant_sites") ? NULL : rest.grant_sites;
 		rest.peer_count = sets(old, "bootstrap") ? 0 : rest.peer_count;
 		fprintf(f, "%s\n", old);
 		put_settings(f, &rest);
@@ -269,10 +273,12 @@ static void show_made(struct cli *cli, const json_t *o)
 	(void)cli;
 	printf("data directory  %s\nnode            %s (%s)\n"
 	       "network         %s\n"
-	       "genesis hash    %s\n\nstart it: ",
+	       "genesis hash    %s\n",
 	       json_get_text(o, "dir"), json_get_text(o, "node_id"),
 	       json_get_text(o, "role"), json_get_text(o, "chain_id"),
 	       json_get_text(o, "genesis_hash"));
+	rules_print(stdout, json_object_get(o, "rules"));
+	fputs("\nstart it: ", stdout);
 	site_print_start(json_get_text(o, "dir"));
 }
 

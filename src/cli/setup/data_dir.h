@@ -31,7 +31,8 @@ struct data_dir_settings {
 	const char *advertise;
 	const char *role;
 	const char *strangers;
-	const char *access;	  /* http.access */
+	const char *access; /* http.access */
+	const char *grant_sites;
 	const char *const *peers; /* PUBKEY@HOST:PORT to dial first */
 	int peer_count;
 	/* If the file has `bootstrap`, the peers are added to it, unless: */

@@ -327,11 +327,11 @@ static void check_grant_sites(json_t *list, const char *printed)
 	while (at)
 		is_open |= strcasecmp(strsep(&at, ", "), "plain") == 0;
 	if (is_open)
-		add_finding_warning(
-			list, "phishing",
-			"another site can obtain a holder's vote without a "
-			"warning from the wallet; "
-			"set grant_sites to your host names, without plain");
+		add_finding(list, "phishing", false,
+			    "any site can obtain a holder's vote; in "
+			    "config.yaml, set grant_sites to the hosts of all "
+			    "sites on which holders sign in, without plain, "
+			    "and use that list on every node");
 }
 
 static void check_config(struct cli *cli, json_t *list)

@@ -10,9 +10,10 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/power/founding.h"
-#include "cli/setup/accounts.h"
 #include "cli/setup/founders.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/predecessor.h"
+#include "cli/setup/rules_text.h"
 #include "cli/setup/setup.h"
 #include "cli/signing/sign.h"
 #include "config/preflight.h"
@@ -327,6 +328,7 @@ static json_t *genesis_value(const char *file, const struct genesis *g,
 						      .office = g->offices[i]},
 				     token_unit_of(&g->token)));
 	predecessor_put(o, g);
+	json_put(o, "rules", rules_in_words(g));
 	return o;
 }
 
@@ -498,9 +500,6 @@ static void show_register(struct cli *cli, const json_t *o)
 		       json_get_number(registrars, "threshold"),
 		       json_array_size(members));
 		show_seats(cli, members);
-	} else if (heads) {
-		puts("\nThere are no registrars: nobody can be invited until a "
-		     "proposal appoints some.");
 	}
 }
 
@@ -527,6 +526,7 @@ static void show_genesis(struct cli *cli, const json_t *o)
 	if (json_object_get(o, "offices"))
 		show_actions("Office ", json_object_get(o, "offices"));
 	predecessor_show(o);
+	rules_print(stdout, json_object_get(o, "rules"));
 	printf("\nshort hash  %s\nAll founders must see the same hash. Compare "
 	       "it over a different channel from the one that delivered the "
 	       "file.\n",
@@ -560,19 +560,11 @@ static enum err make(struct cli *cli, struct genesis *genesis,
 					  text);
 	}
 	if (!e)
-		e = cli_option(cli, "successor-of")
-			    ? predecessor_take(cli, genesis, text)
-			    : setup_params(cli, genesis, text);
-	if (!e)
-		e = accounts_for_genesis(cli, genesis, text);
-	if (!e)
-		e = setup_council(cli, genesis, cli->keys, text);
+		e = new_network_decide(cli, genesis, text);
 	if (!e)
 		e = genesis_check(genesis, text);
 	if (!e)
 		e = preflight_genesis(genesis, text);
-	if (!e)
-		e = setup_review(cli, genesis, text);
 	return e ? e : genesis_json_write(genesis, file, text);
 }
 
@@ -669,6 +661,7 @@ static const struct cli_field GENESIS_OUTPUT[] = {
 	OUT("predecessor.genesis_hash", ID),
 	OUT("predecessor.height", HEIGHT),
 	OUT("predecessor.accounts_hash", ID),
+	OUT("rules", NONE),
 	OUT_END,
 };
 
@@ -702,7 +695,7 @@ const struct cli_command COMMAND_GENESIS_SHOW = {
 	.arguments_min = 1,
 	.arguments_max = 1,
 	.arguments = "FILE",
-	.doc = "Show a genesis and its short hash",
+	.doc = "Show a genesis, its rules and its short hash",
 	.details = "Founders compare the short hash to confirm that they all "
 		   "have the same genesis. Works offline.",
 	.options = SHOW_OPTIONS,

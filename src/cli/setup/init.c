@@ -7,11 +7,12 @@
 #include "cli/core/options.h"
 #include "cli/power/founding.h"
 #include "cli/server/site.h"
-#include "cli/setup/accounts.h"
 #include "cli/setup/data_dir.h"
 #include "cli/setup/founders.h"
+#include "cli/setup/grant_sites.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/predecessor.h"
-#include "cli/setup/presets.h"
+#include "cli/setup/rules_text.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_file.h"
@@ -49,21 +50,13 @@ static enum err new_network(struct cli *cli, struct genesis *genesis,
 	enum err e = setup_genesis(genesis, cli_option(cli, "chain-id"), false,
 				   text);
 
-	if (!e)
-		e = cli_option(cli, "successor-of")
-			    ? predecessor_take(cli, genesis, text)
-			    : setup_params(cli, genesis, text);
 	while (!e && (validator = cli_option_next(cli, "validator", &at)))
 		e = add_validator(genesis, validator, text);
 	if (!e && genesis->validator_count == 0)
 		e = genesis_add_validator(genesis, node, NODE_WEIGHT, "", text);
 	if (!e)
-		e = accounts_for_genesis(cli, genesis, text);
-	if (!e)
-		e = setup_council(cli, genesis, cli->keys, text);
-	if (!e)
-		e = genesis_check(genesis, text);
-	return e ? e : setup_review(cli, genesis, text);
+		e = new_network_decide(cli, genesis, text);
+	return e ? e : genesis_check(genesis, text);
 }
 
 static void warn_of_unchecked_genesis(const struct cli *cli,
@@ -146,12 +139,10 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
 {
-	const bool is_given =
-		cli_option(cli, "genesis") || genesis->lineage.count > 0;
-	const bool is_private = is_given ? presets_is_private_genesis(genesis)
-					 : presets_is_private(cli);
+	const bool is_private = new_network_is_private(genesis);
 	const struct founder *own = founders_find(founders, node);
 	const char *peers[CONFIG_BOOTSTRAP_MAX];
+	char sites[NET_GRANT_SITES_BYTES];
 	struct data_dir_settings settings = {
 		.listen = cli_option(cli, "listen"),
 		.advertise = cli_option(cli, "advertise"),
@@ -171,17 +162,23 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 			peers[count++] = founders->list[i].peer;
 	}
 	settings.peer_count = count;
-	if (is_private && is_given)
-		cli_note(cli,
-			 "this network is %s, so the node "
-			 "serves only members and admitted peers "
-			 "(http.access and strangers in config.yaml)",
-			 genesis->lineage.count > 0 ? "private"
-						    : "an association");
+	if (is_private)
+		cli_note(cli, "this network is private, so the node "
+			      "serves only members and admitted peers "
+			      "(http.access and strangers in config.yaml)");
 	if (own && !settings.listen)
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
 		settings.advertise = founder_address(own);
+	/* The other nodes of a running network may have any list. */
+	if (genesis->token.source &&
+	    (founders->count > 0 || setup_validator(genesis, node) ||
+	     !cli_option(cli, "genesis"))) {
+		if (grant_sites_of_founders(sites, founders, &settings, text))
+			return ERR_CONFIG;
+		settings.grant_sites = sites;
+		grant_sites_report(cli, sites);
+	}
 	return is_config_linked(cli) ? add_to_config(cli, &settings, text)
 				     : data_dir_config(cli, &settings, text);
 }
@@ -242,6 +239,29 @@ static enum err check_endpoint(struct cli *cli, const struct genesis *genesis,
 			: ERR_OK;
 }
 
+/* Such a validator would listen on loopback, and know no peer. */
+static enum err check_reachable(const struct cli *cli,
+				const struct genesis *genesis,
+				const struct public_key *node,
+				struct err_text *text)
+{
+	static const char *const KEYS[] = {"listen", "bootstrap"};
+
+	if (!cli_option(cli, "genesis") || cli_option(cli, "entries") ||
+	    genesis->validator_count == 1 || !setup_validator(genesis, node) ||
+	    data_dir_config_sets(cli, "sentries"))
+		return ERR_OK;
+	for (size_t i = 0; i < sizeof(KEYS) / sizeof(*KEYS); i++)
+		if (cli_option(cli, KEYS[i]) ||
+		    data_dir_config_sets(cli, KEYS[i]))
+			return ERR_OK;
+	return err_set(
+		text, ERR_USAGE,
+		"this node is a validator, and could not reach the others; add "
+		"--entries FILE "
+		"with the founders' entries, or --listen and --bootstrap");
+}
+
 /* Once the genesis is written, it may name the new key as a validator. */
 static void drop_unused_key(const struct cli *cli)
 {
@@ -249,7 +269,7 @@ static void drop_unused_key(const struct cli *cli)
 		data_dir_drop_key(cli);
 }
 
-/* A lost config.yaml must not publish the inherited register. */
+/* A lost config.yaml must not publish the register. */
 static enum err record_privacy(const struct cli *cli, struct err_text *text)
 {
 	struct config_set *set = site_config(cli->data_dir);
@@ -279,10 +299,12 @@ static enum err init(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = preflight_genesis(genesis, text);
 	if (!e)
+		e = check_reachable(cli, genesis, node, text);
+	if (!e)
 		e = check_endpoint(cli, genesis, node, text);
 	if (!e)
 		e = configure(cli, genesis, founders, node, text);
-	if (!e && genesis->lineage.is_private)
+	if (!e && new_network_is_private(genesis))
 		e = record_privacy(cli, text);
 	if (!e && cli_option(cli, "endpoint"))
 		e = founding_add_endpoint(cli, &genesis->token, NULL, text);
@@ -305,7 +327,11 @@ static int cmd_INIT(struct cli *cli)
 	genesis_init(genesis);
 	e = init(cli, genesis, founders, &node, &text);
 	code = e ? cli_fail_code(cli, e, text.text)
-		 : data_dir_emit(cli, &node, genesis, NULL);
+		 : data_dir_emit(cli, &node, genesis,
+				 cli_option(cli, "genesis")
+					 ? NULL
+					 : json_pack("{so}", "rules",
+						     rules_in_words(genesis)));
 	genesis_fini(genesis);
 	free(genesis);
 	free(founders);
@@ -351,7 +377,8 @@ const struct cli_command COMMAND_INIT = {
 	.arguments = "",
 	.doc = "Create a node's data directory",
 	.details = "Writes a node key (unless there is one), the genesis and "
-		   "config.yaml. Use --chain-id to create a new network, or "
+		   "config.yaml. Use --chain-id and --accounts to create a new "
+		   "network, or "
 		   "--genesis to set up a node for an existing one. Works "
 		   "offline, except with --endpoint.",
 	.options = INIT_OPTIONS,

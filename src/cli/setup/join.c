@@ -11,6 +11,7 @@
 #include "cli/core/options.h"
 #include "cli/core/render.h"
 #include "cli/setup/data_dir.h"
+#include "cli/setup/grant_sites.h"
 #include "cli/setup/join_reset.h"
 #include "cli/setup/join_site.h"
 #include "cli/setup/join_trust.h"
@@ -303,7 +304,11 @@ static enum err finish(struct joining *j)
 {
 	struct cli *cli = j->cli;
 	const char *listen = cli_option(cli, "listen");
+	const char *sites = j->genesis.token.source && j->notes.grant_sites[0]
+				    ? j->notes.grant_sites
+				    : NULL;
 	const struct data_dir_settings settings = {
+		.grant_sites = sites,
 		.listen = listen || !j->site.peer[0] ? listen
 						     : join_site_listen(),
 		.advertise = cli_option(cli, "advertise"),
@@ -313,8 +318,11 @@ static enum err finish(struct joining *j)
 		.replaces_peers =
 			cli_flag(cli, "reset") && join_reset_is_unfinished(cli),
 	};
-	enum err e = data_dir_config_merge(cli, &settings, &j->text);
+	enum err e;
 
+	if (sites)
+		grant_sites_report(cli, sites);
+	e = data_dir_config_merge(cli, &settings, &j->text);
 	if (!e)
 		e = join_mark_full(cli->data_dir, cli_flag(cli, "full"),
 				   &j->text);

@@ -2,7 +2,7 @@
 
 #include "base/arena.h"
 #include "cli/data/backup_verify.h"
-#include "cli/setup/presets.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/setup.h"
 #include "config/config.h"
 #include "config/config_peers.h"
@@ -44,7 +44,7 @@ static bool was_public(const struct checked_backup *b)
 {
 	const struct bytes raw = b->file->about.config;
 
-	if (raw.size == 0 || presets_is_private_genesis(&b->genesis))
+	if (raw.size == 0 || new_network_is_private(&b->genesis))
 		return false;
 
 	char *yaml = memcpy(mem_alloc(raw.size + 1), raw.data, raw.size);

@@ -6,10 +6,6 @@
 #include "base/hex.h"
 #include "base/protocol.h"
 #include "cli/core/input.h"
-#include "cli/core/render.h"
-#include "cli/power/founding.h"
-#include "cli/server/rules.h"
-#include "cli/setup/presets.h"
 #include "cli/setup/genesis_council.h"
 #include "crypto/keystore.h"
 #include "governance/param_value.h"
@@ -18,7 +14,6 @@
 #include "cli/signing/office_spec.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -175,24 +170,33 @@ enum err setup_council(struct cli *cli, struct genesis *genesis,
 		e = genesis_parse_registrars(genesis, keys, registrars, text);
 	if (!e && trustees)
 		e = genesis_parse_trustees(genesis, keys, trustees, text);
-	return e ? e : setup_offices(cli, genesis, text);
+	return e;
 }
 
-/* An earlier version lets operators rehearse an upgrade. */
-static enum err set_protocol(struct genesis *genesis, uint64_t value,
-			     struct err_text *text)
+/* Earlier versions have known faults. A test network may have them, so that
+ * operators can rehearse an upgrade. */
+static enum err set_protocol(const struct cli *cli, struct genesis *genesis,
+			     uint64_t value, struct err_text *text)
 {
 	if (value < PROTOCOL_VERSION_FIRST || value > PROTOCOL_VERSION)
 		return err_set(
 			text, ERR_PARAMETER_BOUNDS,
 			"protocol: this program supports versions %u to %u",
 			PROTOCOL_VERSION_FIRST, PROTOCOL_VERSION);
+	if (value != genesis->protocol && cli->command != CLI_TESTNET_UP)
+		return err_set(
+			text, ERR_USAGE,
+			"omit --param protocol: a new network gets the newest "
+			"version, and only a vote changes it; to rehearse an "
+			"upgrade, give that "
+			"parameter to `bcai-gov testnet up`");
 	genesis->protocol = (uint32_t)value;
 	return ERR_OK;
 }
 
-static enum err set_param(struct genesis *genesis, const char *name,
-			  const char *input, struct err_text *text)
+static enum err set_param(const struct cli *cli, struct genesis *genesis,
+			  const char *name, const char *input,
+			  struct err_text *text)
 {
 	const struct token_unit token = token_unit_of(&genesis->token);
 	const size_t index = genesis_param_find(name);
@@ -214,22 +218,7 @@ static enum err set_param(struct genesis *genesis, const char *name,
 		return ERR_PARAMETER_BOUNDS;
 	return index < GENESIS_PARAM_COUNT
 		       ? genesis_param_set(genesis, name, value, text)
-		       : set_protocol(genesis, value, text);
-}
-
-static enum err take_preset(struct cli *cli, struct genesis *genesis,
-			    struct err_text *text)
-{
-	const char *preset = cli_option(cli, "preset");
-	enum err e = preset ? presets_apply(genesis, preset, text) : ERR_OK;
-
-	if (e)
-		return e;
-	if (((preset && setup_counts_heads(genesis)) ||
-	     cli_option(cli, "registrars")) &&
-	    cli_takes(cli, "fast") && cli_flag(cli, "fast"))
-		genesis_register_fast(genesis);
-	return ERR_OK;
+		       : set_protocol(cli, genesis, value, text);
 }
 
 bool setup_counts_heads(const struct genesis *genesis)
@@ -258,7 +247,7 @@ static enum err take_params(struct cli *cli, struct genesis *genesis,
 			return ERR_NO_MEMORY;
 		if (!is_early || strcmp(name, "protocol") == 0 ||
 		    strcmp(name, "members.equal") == 0)
-			e = set_param(genesis, name, equals + 1, text);
+			e = set_param(cli, genesis, name, equals + 1, text);
 		free(name);
 	}
 	return e;
@@ -270,68 +259,10 @@ enum err setup_early_params(struct cli *cli, struct genesis *genesis,
 	return take_params(cli, genesis, true, text);
 }
 
-enum err setup_only_params(struct cli *cli, struct genesis *genesis,
-			   struct err_text *text)
-{
-	return take_params(cli, genesis, false, text);
-}
-
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text)
 {
-	enum err e = setup_early_params(cli, genesis, text);
-
-	if (!e)
-		e = take_preset(cli, genesis, text);
-	if (!e && cli_takes(cli, "token"))
-		e = founding_take_token(cli, genesis, text);
-	return e ? e : setup_only_params(cli, genesis, text);
-}
-
-void setup_warn_without_proposer(const struct cli *cli,
-				 const struct genesis *genesis)
-{
-	const uint64_t *value = genesis->governance.value;
-	const uint64_t least = value[PARAM_PROPOSAL_MIN_STAKE];
-	const uint64_t deposit = value[PARAM_PROPOSAL_DEPOSIT];
-	const uint64_t needed = least > deposit ? least : deposit;
-	char micro[24];
-
-	if (genesis->token.source || setup_counts_heads(genesis) || needed == 0)
-		return;
-	for (uint32_t i = 0; i < genesis->account_count; i++) {
-		if (genesis->accounts[i].stake >= needed &&
-		    !genesis->accounts[i].excluded)
-			return;
-	}
-	snprintf(micro, sizeof(micro), "%" PRIu64, needed);
-	cli_note(cli,
-		 "warning: nobody can submit a proposal, because no account "
-		 "has the %s that proposal.min_stake and proposal.deposit "
-		 "require, and only a proposal can change them later. Create "
-		 "the network again with an account that has this stake "
-		 "(--%s), or lower both parameters with --param",
-		 show_tokens(micro),
-		 cli_takes(cli, "voters") ? "voters" : "accounts");
-}
-
-/* A script gets only the warning, because it was released that way. */
-enum err setup_review(struct cli *cli, const struct genesis *genesis,
-		      struct err_text *text)
-{
-	rules_note_first_vote(cli, genesis);
-	setup_warn_without_proposer(cli, genesis);
-	if (!setup_counts_heads(genesis) || genesis->account_count > 0 ||
-	    genesis->registrars.count > 0)
-		return ERR_OK;
-	cli_note(cli, "warning: without --accounts or --registrars, nobody "
-		      "can ever become a member of this network; `bcai-gov "
-		      "setup DOMAIN` founds a network with a first member");
-	if (isatty(STDIN_FILENO) && isatty(STDERR_FILENO) &&
-	    !cli_confirm(cli, "Create it anyway?"))
-		return err_set(text, ERR_USAGE,
-			       "the network would have no members");
-	return ERR_OK;
+	return take_params(cli, genesis, false, text);
 }
 
 enum err setup_passphrase(struct cli *cli, struct passphrase **out,

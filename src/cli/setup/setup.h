@@ -33,24 +33,13 @@ enum err setup_check_hash(const char *given, const struct hash *hash,
 /* One member, one vote. */
 bool setup_counts_heads(const struct genesis *genesis);
 
-/* Apply --preset and --token, then --param KEY=VALUE…, before there are
- * accounts. ERR_USAGE, ERR_PARAMETER_BOUNDS. */
+/* Apply --param KEY=VALUE…. ERR_USAGE, ERR_PARAMETER_BOUNDS. */
 enum err setup_params(struct cli *cli, struct genesis *genesis,
 		      struct err_text *text) MUST_USE;
-/* The same for a command that has no --preset. */
-enum err setup_only_params(struct cli *cli, struct genesis *genesis,
-			   struct err_text *text) MUST_USE;
 /* Only the parameters on which a preset and a token depend. The others follow
  * them, because they override the preset and need the token's unit. */
 enum err setup_early_params(struct cli *cli, struct genesis *genesis,
 			    struct err_text *text) MUST_USE;
-/* Print a warning if no account has the stake that a proposal needs. */
-void setup_warn_without_proposer(const struct cli *cli,
-				 const struct genesis *genesis);
-/* Print notes on a valid new genesis. If nobody could ever join the network,
- * ask for confirmation on a terminal. ERR_USAGE if it is declined. */
-enum err setup_review(struct cli *cli, const struct genesis *genesis,
-		      struct err_text *text) MUST_USE;
 /* Apply --council and --registrars (genesis_council.h), behind the last
  * account. */
 enum err setup_council(struct cli *cli, struct genesis *genesis,

@@ -10,11 +10,12 @@
 #include "cli/core/render.h"
 #include "cli/evm/chain_client.h"
 #include "cli/setup/accounts.h"
-#include "cli/setup/presets.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/setup.h"
 #include "cli/testnet/demo_token.h"
 #include "cli/testnet/share.h"
 #include "config/config.h"
+#include "ledger/preset.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -62,6 +63,13 @@ static bool is_set(const struct cli *cli, const char *start)
 	return false;
 }
 
+static bool is_association(const struct cli *cli)
+{
+	const char *name = cli_option(cli, "preset");
+
+	return name && strcmp(name, preset_name(PRESET_ASSOCIATION)) == 0;
+}
+
 /* If there are too many observers to list, the validators must admit unknown
  * peers. */
 static void put_private(FILE *f, const struct cli *cli,
@@ -87,8 +95,13 @@ static enum err take_settings(struct cli *cli, char **out,
 
 	if (!f)
 		return ERR_NO_MEMORY;
-	if (presets_is_private(cli))
+	if (is_association(cli))
 		put_private(f, cli, spec);
+	/* Earlier versions have only grants that name no site. */
+	if (spec->genesis->token.source &&
+	    spec->genesis->protocol >= PROTOCOL_SITE_GRANTS &&
+	    !is_set(cli, "grant_sites="))
+		fputs("grant_sites: localhost\n", f);
 	while ((pair = cli_option_next(cli, "set", &at))) {
 		const char *equals = strchr(pair, '=');
 
@@ -187,7 +200,7 @@ static enum err take_share(const struct cli *cli, struct network_spec *spec,
 			       "--share excludes --set advertise, because each "
 			       "node announces its own port");
 	if (is_set(cli, "strangers=refuse") ||
-	    (presets_is_private(cli) && !is_set(cli, "strangers=")))
+	    (is_association(cli) && !is_set(cli, "strangers=")))
 		cli_note(cli, "warning: this network refuses unknown peers, so "
 			      "admit each guest's node key with `bcai-gov peer "
 			      "add`");
@@ -202,6 +215,7 @@ static enum err up(struct cli *cli, struct network *net,
 	uint64_t validators = 4, observers = 0;
 	char keys[FILE_PATH_BYTES], *settings = NULL;
 	struct network_spec spec;
+	struct err_text why;
 	json_t *earlier_keys;
 	enum err e;
 
@@ -231,7 +245,7 @@ static enum err up(struct cli *cli, struct network *net,
 		e = setup_genesis(genesis, name ? name : "testnet-1",
 				  cli_flag(cli, "fast"), text);
 	if (!e)
-		e = setup_params(cli, genesis, text);
+		e = new_network_for_test(cli, genesis, text);
 	if (!e)
 		e = file_path(keys, dir, "keys");
 	if (!e)
@@ -247,8 +261,9 @@ static enum err up(struct cli *cli, struct network *net,
 	spec.settings = settings;
 	if (!e)
 		e = network_up(net, cli, &spec, text);
-	if (!e && !spec.chains)
-		setup_warn_without_proposer(cli, genesis);
+	if (!e && !spec.chains &&
+	    new_network_check_proposer(cli, genesis, &why))
+		cli_note(cli, "warning: %s", why.text);
 	json_decref(earlier_keys);
 	free(settings);
 	return e;

@@ -69,7 +69,7 @@ def test_grants_are_revoked(context: Context) -> None:
         assert "revoked" in plain(net, "power", "show", ADA.address)
 
         # The owner has signed the plain text, as before an upgrade.
-        early = Holder(node, safe, lambda text: sign_as_safe(chain, safe, KEYS[0], text))
+        early = Holder(node, safe, lambda text: sign_as_safe(chain, safe, KEYS[0], text), site=None)
         net.cli("key", "import", "office", stdin=early.seed.hex(), expect=0)
         link = ["power", "link", "office", "--address", safe, "--issued",
                 str(early.grant["issued_s"]), "--signature", early.grant["grant"]]

@@ -11,7 +11,7 @@ import textwrap
 import pytest
 
 from lib.assertions import expect
-from lib.inputs import accounts_of, genesis_of, init_words, key_of, people, save
+from lib.inputs import FIRST_ACCOUNT, accounts_of, genesis_of, init_words, key_of, people, save
 from lib.network import Failure, refuses
 
 
@@ -87,7 +87,7 @@ def test_files_escapes(context):
     accounts = save(context, "name,stake,\x1b[2J\n")
     for words in [*(["genesis", "show", genesis, "-o", form]
                     for form in ("table", "tsv", "csv")),
-                  init_words(context, "--accounts", accounts)]:
+                  init_words(context, "--preset", "tokens", "--accounts", accounts)]:
         said = subprocess.check_output(
             [os.path.join(context.build, "bcai-gov"), *words],
             stderr=subprocess.STDOUT)
@@ -107,7 +107,7 @@ def test_files_of_a_node(context):
     entry = here.cli(*node, "genesis", "entry", "--chain-id", "coop", "--name",
                      "one", "--address", "127.0.0.1:1", expect=0).data
     for path in spellings(context, json.dumps(entry, indent=1)):
-        expect(path, here.cli("genesis", "make", path, "--file", path + ".json",
+        expect(path, here.cli("genesis", "make", path, "--file", path + ".json", *FIRST_ACCOUNT,
                               expect=0).data["validators"][0]["key"],
                made["node_id"])
     for path in spellings(context, "# für Zoë\nlog_level: debug\n"):

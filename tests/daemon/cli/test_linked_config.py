@@ -13,6 +13,7 @@ import pytest
 
 from lib.assertions import expect
 from lib.daemon import peer_address
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, Failure, refuses
 
 pytestmark = pytest.mark.idle
@@ -67,7 +68,7 @@ def test_linked_config_init(context):
     """`init` appends to a linked configuration, but refuses to override its settings or
     to use an existing regular config.yaml."""
     node = Packaged(context, "node", "role: auto\n")
-    new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
+    new = ["init", "--chain-id", "one", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0"]
     refuses(node.cli, [([*new, "--role", "observer"], 1, "omit --role")])
     node.cli(*new)
     expect("added", node.added(), ["role:", "auto", "listen:", '"127.0.0.1:0"'])
@@ -78,7 +79,7 @@ def test_linked_config_init(context):
 
 def test_linked_config_links(context):
     """`init` writes through a relative link, but not through a chain of two links."""
-    new = ["init", "--chain-id", "one", "--listen", "127.0.0.1:0"]
+    new = ["init", "--chain-id", "one", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0"]
     node = Packaged(context, "relative")
     (node.folder / "config.yaml").unlink()
     (node.folder / "config.yaml").symlink_to("../etc-relative/config.yaml")

@@ -11,16 +11,15 @@ import socket
 import subprocess
 import threading
 
-import pytest
 import yaml
 
 from lib.daemon import Daemon
 from lib.daemon_log import expect_logged
+from lib.inputs import FIRST_ACCOUNT
 from lib.joining import Joiner, Source, address
 from lib.network import CommandLine, refuses, wait_until
 from lib.processes import left_behind
 
-NOBODY = "nobody can submit a proposal"
 
 
 def command(context, folder):
@@ -32,32 +31,12 @@ def command(context, folder):
 
 def founded(context, name):
     folder = pathlib.Path(context.folder, name)
-    command(context, folder)("init", "--chain-id", "solo")
+    command(context, folder)("init", "--chain-id", "solo", *FIRST_ACCOUNT)
     return folder
 
 
 def bootstrap(folder):
     return yaml.safe_load((folder / "config.yaml").read_text())["bootstrap"]
-
-
-@pytest.mark.parametrize("stake, params, warns", [
-    (None, [], True),
-    (9999, [], True),
-    (10000, [], False),
-    (9999, ["proposal.deposit=9999tokens"], False),
-    (4999, ["proposal.deposit=0"], True),
-])
-def test_genesis_without_a_proposer(context, stake, params, warns):
-    """The warning appears exactly if no account has both the minimum stake and the deposit."""
-    run = command(context, pathlib.Path(context.folder, "node"))
-    keys = pathlib.Path(context.folder, "people")
-    accounts = pathlib.Path(context.folder, "accounts.csv")
-    accounts.write_text(f"name,stake,reputation\nanna,{stake},0\n")
-    run("--keys", keys, "key", "new", "anna")
-    notes = run("--keys", keys, "init", "--chain-id", "x", *(["--accounts", accounts] if stake else []),
-                *(f"--param={param}" for param in params)).err
-    assert (NOBODY in notes) == warns
-    assert ("proposal.min_stake and proposal.deposit" in notes) == warns
 
 
 def test_init_warns_without_a_genesis_hash(context):
@@ -174,7 +153,7 @@ def test_join_follows_a_reset(context):
 
     folder = pathlib.Path(joiner.folder("guest"))
     run = command(context, folder)
-    old = run("init", "--chain-id", node.status()["chain_id"], "--bootstrap", f"{node.node_id}@127.0.0.1:9").data
+    old = run("init", "--chain-id", node.status()["chain_id"], *FIRST_ACCOUNT, "--bootstrap", f"{node.node_id}@127.0.0.1:9").data
     member = run("key", "new", "chainsaw").data["public_key"]
     with Daemon(context, str(folder)):
         run("wait", "synced")

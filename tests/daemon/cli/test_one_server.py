@@ -14,6 +14,7 @@ import pytest
 
 from lib.basics import wait_until
 from lib.daemon import Daemon
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, refuses
 from lib.one_server import DOMAIN, haproxy, make_certificate, shell, use_private_hosts
 from lib.output import converse
@@ -160,8 +161,7 @@ def test_setup_raises_the_rate_of_decryption(context):
     """A given rate prevails, and `setup` can be repeated on a site with the rate of earlier releases."""
     http, peer = free_ports()
     words = ("setup", f"localhost:{http}", "--peer-port", peer, "--votes", "meetings")
-    for name, more, wanted in (("new", (), 16), ("given", ("--param", "trustee.work_per_ms=4"), 4),
-                               ("older", ("--param", "protocol=9"), 4)):
+    for name, more, wanted in (("new", (), 16), ("given", ("--param", "trustee.work_per_ms=4"), 4)):
         folder = pathlib.Path(context.folder, name)
         at(context, folder)(*words, *more)
         at(context, folder)(*words)
@@ -191,11 +191,10 @@ def test_setup_asks_for_the_quorum_of_meetings(context):
     assert found("abandoned", [], code=USAGE)[1] is False
     for name, answers, more, wanted in (
             ("given", ["y"], ["--param", "meeting.quorum_bp=1/4"], 2500),
-            ("unattended", [], ["--yes"], UNSET),
-            ("older", ["y"], ["--param", "protocol=11"], UNSET)):
+            ("unattended", [], ["--yes"], UNSET)):
         shown, quorum = found(name, answers, *more)
         assert ("Quorum of a meeting" in shown, quorum) == (False, wanted)
-        assert ("Every invited member can vote" in shown) == (name != "older")
+        assert "Every invited member can vote" in shown
 
 
 def test_founder_enters_the_sitting_board(context):
@@ -358,16 +357,11 @@ def test_one_server_other_proxy(context):
 
 
 def test_init_explains_a_new_network(context):
-    """`init` states when the first vote opens, and asks before it creates a network that
-    nobody can join."""
-    folder = pathlib.Path(context.folder, "node")
-    words = ("init", "--chain-id", "club", "--preset", "members")
-    assert on_terminal(context, folder, "n", *words)[0] == USAGE
-    assert not (folder / "genesis.json").exists()
-    done = subprocess.run([f"{context.build}/bcai-gov", "--data-dir", folder, *words], check=True,
+    """`init` prints the rules in words."""
+    done = subprocess.run([f"{context.build}/bcai-gov", "--data-dir", f"{context.folder}/node", "init",
+                           "--chain-id", "club", "--preset", "members", *FIRST_ACCOUNT], check=True,
                           stdin=subprocess.DEVNULL, capture_output=True, text=True)
-    assert "opens 1 day after its submission and lasts at least 3 days" in done.stderr
-    assert "nobody can ever become a member" in done.stderr
+    assert "An ordinary vote opens after 1 day. It lasts 7 days" in " ".join(done.stdout.split())
 
 
 def test_trial_with_certificate(context):

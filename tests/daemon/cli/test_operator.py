@@ -12,6 +12,7 @@ import time
 
 import pytest
 
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, Failure, Rpc, RpcError, Skip, wait_until
 
 PARAMS = ["standard.voting_ms=600000"]
@@ -98,7 +99,7 @@ def test_operator_encrypted_key(context):
             stdin=subprocess.DEVNULL, capture_output=True, text=True,
             timeout=30, env={**environment, **more}, start_new_session=True)
 
-    made = run("bcai-gov", "--data-dir", folder, "init", "--chain-id", "one",
+    made = run("bcai-gov", "--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT,
                "--encrypt", BCAI_GOV_PASSPHRASE="a long word")
     if made.returncode != 0:
         raise Failure(made.stderr)
@@ -249,7 +250,7 @@ def test_operator_hup_always(context):
     log = os.path.join(context.folder, "node.log")
     word = {"BCAI_GOV_PASSPHRASE": "a long word"}
     CommandLine(context.build).cli(
-        "--data-dir", folder, "init", "--chain-id", "one", "--encrypt",
+        "--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT, "--encrypt",
         expect=0, environment=word)
     with subprocess.Popen(
             [os.path.join(context.build, "bcai-govd"), "--data-dir", folder,
@@ -294,7 +295,7 @@ def test_operator_credentials(context):
     user = 65534
     folder = os.path.join(context.folder, "node")
     CommandLine(context.build).cli(
-        "--data-dir", folder, "init", "--chain-id", "one", "--encrypt",
+        "--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT, "--encrypt",
         expect=0, environment={"BCAI_GOV_PASSPHRASE": "a long word"})
     os.chmod(context.folder, 0o711)
     for path, _, names in os.walk(folder):

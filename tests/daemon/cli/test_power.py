@@ -99,10 +99,8 @@ def found_with_genesis(context, chain, token):
     make = ["genesis", "make", str(folder / "entry"), "--file", str(genesis)]
     refuses(cli, [
         ([*make, *source, "--preset", "members"], USAGE, "excludes one vote"),
-        ([*make, *source, "--param", "protocol=9"], USAGE, "protocol version 10"),
         ([*make, *source[2:]], USAGE, "requires --token"),
         ([*make, "--balances"], USAGE, "requires --token"),
-        ([*make, *source, "--balances", "--param", "protocol=10"], CHECK_FAILED, "version 11"),
         ([*make, *source, "--accounts", str(folder / "accounts.csv")], CHECK_FAILED,
          "must be 0"),
         ([*home, "init", "--genesis", str(genesis), *source], USAGE, "requires --chain-id"),
@@ -130,6 +128,7 @@ def found_with_genesis(context, chain, token):
     cli("--data-dir", str(folder / "alone"), "init", "--chain-id", "dao", *source, "--balances",
         expect=0)
     expect_in('"balances"', (folder / "alone/genesis.json").read_text())
+    expect_in('grant_sites: "localhost"', config("alone"))
     expect_in(chain.url, config("alone"))
 
 

@@ -1,11 +1,6 @@
 """The genesis preset `tokens`."""
 
-import os
-
-import pytest
-
 from lib.assertions import expect
-from lib.decisions import open_chains
 from lib.inputs import genesis_of, people
 
 TYPES = ("standard", "technical", "emergency", "constitutional", "treasury",
@@ -32,15 +27,3 @@ def test_preset_tokens_keeps_fast_periods(context):
     values = {row["name"]: int(row["value"]) for row in node.rpc("params.list")["params"]}
     expect("values", [values[f"treasury.{name}"] for name in (
         "mechanism", "delay_ms", "timelock_ms")], [1, 1000, 1000])
-
-
-@pytest.mark.parametrize(("preset", "warns"), [(None, True), ("tokens", False)])
-def test_deployment_warns_of_quadratic_weights(context, preset, warns):
-    """`chain deploy` names the proposal types in which splitting a deposit pays."""
-    net = context.network(validators=1, chains=1, preset=preset)
-    open_chains(net)
-    done = net.nodes[0].cli(
-        "chain", "deploy", "--dry-run", "--endpoint", net.chains[0].url, "--payer",
-        "faucet", "--config", os.path.join(net.nodes[0].folder, "config.yaml"))
-    expect(done.err + done.out, "quadratic weights: standard, constitutional, "
-           "treasury, crosschain." in done.err, warns)

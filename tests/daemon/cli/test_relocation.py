@@ -11,6 +11,7 @@ from lib.backups import at
 from lib.basics import wait_until
 from lib.context import Context
 from lib.daemon import Daemon
+from lib.inputs import FIRST_ACCOUNT
 from lib.mail import MailServer, make_certificate, setup_words
 from lib.network import CommandLine
 from lib.one_server import mount, use_private_hosts
@@ -45,7 +46,7 @@ def test_https_trusts_each_store(context: Context) -> None:
     read = ("--node", url, "--data-dir", str(folder / "reader"), "status",
             "--genesis-hash", net.nodes[0].rpc("node.status")["genesis_hash"])
     own = at(CommandLine(context.build), folder / "own")
-    own("init", "--chain-id", "own", "--listen", "127.0.0.1:0")
+    own("init", "--chain-id", "own", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0")
     hide_certificates(context)
     with Daemon(context, str(folder / "own"), f"alerts.webhook={url}/absent") as node:
         wait_until("the node runs", 60, lambda: node.rpc("node.ready")["ready"])

@@ -5,7 +5,7 @@ import os
 from lib.assertions import expect
 from lib.daemon import Daemon
 from lib.founders import free_ports
-from lib.inputs import people
+from lib.inputs import FIRST_ACCOUNT, people
 from lib.network import CommandLine, refuses, wait_until
 
 PASSPHRASE = "a long word"
@@ -89,7 +89,7 @@ def test_setup_validators(context):
     keys = [here.cli("key", "show", name, expect=0).data["public_key"]
             for name in ("ann", "bob")]
     folder = os.path.join(context.folder, "node")
-    here.cli("--data-dir", folder, "init", "--chain-id", "two", "--validator",
+    here.cli("--data-dir", folder, "init", "--chain-id", "two", *FIRST_ACCOUNT, "--validator",
              f"{keys[0]}=70", "--validator", f"{keys[1]}=30", expect=0)
     with Daemon(context, folder) as node:
         rows = wait_until("it runs", 20, lambda: node.rpc(
@@ -104,6 +104,7 @@ def test_setup_refused(context):
     here = people(context, "ann")
     folder = os.path.join(context.folder, "node")
     new = ["--data-dir", folder, "init", "--chain-id", "one"]
+    valid = [*new, *FIRST_ACCOUNT]
     unknown = write(context, "unknown.csv", "name,stake,reputation\nzoe,1,0\n")
     refuses(here.cli, [
         (new[:3], 3, "--genesis FILE for an existing network or --chain-id"),
@@ -113,13 +114,13 @@ def test_setup_refused(context):
         ([*new, "--param", "standard.quorum=1"], 1, "standard.quorum"),
         ([*new, "--param", "standard.quorum_bp=10001"], 1, "the allowed range is 0.01% to"),
         ([*new, "--validator", "ann=1"], 3, "--validator takes"),
-        ([*new, "--council", "threshold=2 ann"], 6, "not valid for 1 members"),
+        ([*valid, "--council", "threshold=2 ann"], 6, "not valid for 1 members"),
         ([*new, "--accounts", unknown], 5, "zoe"),
         ([*new, "--accounts", "none.csv"], 5, "none.csv"),
         ([*new[:3], "--genesis", unknown], 6, unknown),
     ])
-    here.cli(*new, expect=0)
-    refuses(here.cli, [(new, 1, "already contains a node")])
+    here.cli(*valid, expect=0)
+    refuses(here.cli, [(valid, 1, "already contains a node")])
     check = [*new[:2], "config", "check"]
     good = os.path.join(folder, "config.yaml")
     here.cli(*check, good, expect=0)

@@ -13,6 +13,7 @@ from lib.backups import at
 from lib.daemon import Daemon, main_chain
 from lib.daemon_log import expect_logged
 from lib.founders import free_ports
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, wait_until
 from lib.output import finding
 
@@ -22,7 +23,7 @@ SERVICE = 65534
 def new_node(context):
     folder = pathlib.Path(context.folder, "node")
     own = at(CommandLine(context.build), folder)
-    own("init", "--chain-id", "one", "--listen", "127.0.0.1:0")
+    own("init", "--chain-id", "one", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0")
     return folder, own
 
 
@@ -152,7 +153,7 @@ def test_check_loads_the_database_without_changing_it(context):
     folder, own = new_node(context)
     other, scratch = (pathlib.Path(context.folder, name) for name in ("other", "scratch"))
     scratch.mkdir()
-    at(CommandLine(context.build), other)("init", "--chain-id", "two", "--listen", "127.0.0.1:0")
+    at(CommandLine(context.build), other)("init", "--chain-id", "two", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0")
 
     def check(place, temporary=scratch):
         before = {path: path.read_bytes() for path in place.rglob("*") if path.is_file()}
@@ -288,7 +289,7 @@ def test_root_leaves_the_service_its_files(context):
         command(*map(str, words))
         check_owners(words)
 
-    own("init", "--chain-id", "one", "--listen", "127.0.0.1:0")
+    own("init", "--chain-id", "one", *FIRST_ACCOUNT, "--listen", "127.0.0.1:0")
     with Daemon(context, str(folder), f"log_file={folder}/log") as node:
         wait_until("the node runs", 60, lambda: node.rpc("node.ready")["ready"])
     check_owners("the daemon")

@@ -12,6 +12,7 @@ import pytest
 
 from lib import processes
 from lib.daemon import run_until_signal
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, wait_until
 from lib.preload import preload
 
@@ -20,7 +21,7 @@ from lib.preload import preload
 def test_clean_stop_as_soon_as_the_socket_exists(context, number):
     """A second signal does not interrupt the shutdown."""
     folder = os.path.join(context.folder, "node")
-    CommandLine(context.build).cli("--data-dir", folder, "init", "--chain-id", "one", expect=0)
+    CommandLine(context.build).cli("--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT, expect=0)
     log = run_until_signal(context, folder, at_listen=number, at_unlink=number)
     assert f"stopping on signal {number:d}" in log
     assert not os.path.exists(os.path.join(folder, "admin.sock"))
@@ -29,7 +30,7 @@ def test_clean_stop_as_soon_as_the_socket_exists(context, number):
 @pytest.mark.parametrize("typed", [True, False], ids=["Ctrl-C", "TERM"])
 def test_interrupted_passphrase_prompt_restores_the_terminal(context, typed):
     folder = os.path.join(context.folder, "node")
-    CommandLine(context.build).cli("--data-dir", folder, "init", "--chain-id", "one", "--encrypt",
+    CommandLine(context.build).cli("--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT, "--encrypt",
                                    environment={"BCAI_GOV_PASSPHRASE": "a long secret"}, expect=0)
     try:
         keyboard, terminal = pty.openpty()
@@ -62,7 +63,7 @@ def test_interrupted_first_start_is_not_corruption(context):
     messages = []
     for step in range(1, 40):
         folder = os.path.join(context.folder, str(step))
-        cli("--data-dir", folder, "init", "--chain-id", "one", expect=0)
+        cli("--data-dir", folder, "init", "--chain-id", "one", *FIRST_ACCOUNT, expect=0)
         killed = subprocess.run(
             [f"{context.build}/bcai-govd", "--data-dir", folder,
              "--set", "listen=127.0.0.1:0", "--set", "http.listen="], timeout=60, check=False,

@@ -67,9 +67,9 @@ def test_founding_questions(context: Context) -> None:
         assert not found("abandoned", ["", ""], code=USAGE)[1]
 
     operator = Party(context.build, f"{context.folder}/root/keys", f"{context.folder}/chosen")
-    for sites, warns in (("", True), ("a.org, Plain", True), ("plain.org", False)):
+    for sites, fails in (("", True), ("a.org, Plain", True), ("plain.org", False)):
         pathlib.Path(operator.node, "config.yaml").write_text(f'grant_sites: "{sites}"\n', "utf-8")
-        assert ("phishing" in operator.run("bcai-gov doctor", None)) == warns
+        assert ("✗ phishing" in operator.run("bcai-gov doctor", None)) == fails
 
 
 class Site:

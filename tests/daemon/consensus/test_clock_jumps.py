@@ -249,8 +249,7 @@ console.log((await client.receipt(tx)).proven.code);
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", [11, 12])
-def test_ballots_are_confirmed_while_block_time_is_ahead(context, protocol):
+def test_ballots_are_confirmed_while_block_time_is_ahead(context):
     """`vote --node` and the app's library verify a ballot although block time hardly advances."""
     npm.require_node(20)
     project = pathlib.Path(context.folder, "project")
@@ -258,7 +257,7 @@ def test_ballots_are_confirmed_while_block_time_is_ahead(context, protocol):
         shutil.copytree(SOURCE / "src/web" / name, project / name)
     (project / "package.json").write_text('{"type": "module"}')
     (project / "test.js").write_text(RECEIPT_SCRIPT)
-    server = Server(context, "--param", f"protocol={protocol}")
+    server = Server(context)
     remote = CommandLine(context.build, str(server.folder / "keys"))
     with server.running("http.access=public"):
         server.open_vote()

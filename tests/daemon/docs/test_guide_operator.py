@@ -116,9 +116,6 @@ def test_guide_operator(context):
             output = re.sub(r"^\[\d+\].*\n", "", output, flags=re.M)
             if PRESET in ("members", "association"):
                 output = re.sub(r".*ignoring unused columns: stake, reputation\n", "", output)
-            if "\nhalt.min_ms " in output:
-                output = re.sub(r"\nhalt\.min_ms .*", "", output).replace(
-                    "2 parameters changed", "1 parameter changed")
             for pattern in LEARNT:
                 found = re.search(pattern, output, re.M)
                 shown = re.search(pattern, shows, re.M)

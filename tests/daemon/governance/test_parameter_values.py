@@ -9,6 +9,7 @@ import pytest
 from lib.app import PARAMS, run
 from lib.clock import Clock
 from lib.context import Context
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine, Network
 from lib.output import plain
 from lib.remote import wait_proven
@@ -103,12 +104,12 @@ def is_protected(folder: str) -> bool:
 
 
 @pytest.mark.parametrize("param, expected", [
-    ("standard.voting_ms=10d", True), ("protocol=10", False), ("members.protection=no", False)])
+    ("standard.voting_ms=10d", True), ("members.protection=no", False)])
 def test_protection_at_the_founding(context: Context, param: str, expected: bool) -> None:
     cli = CommandLine(context.build).cli
     site, node = f"{context.folder}/site", f"{context.folder}/node"
     for _ in range(2):
         cli("--data-dir", site, "setup", "localhost", "--votes", "meetings", "--param", param, expect=0)
-    cli("--data-dir", node, "init", "--chain-id", "club", "--preset", "association",
+    cli("--data-dir", node, "init", "--chain-id", "club", *FIRST_ACCOUNT, "--preset", "association",
         "--param", param, expect=0)
     assert (is_protected(site), is_protected(node)) == (expected, expected)

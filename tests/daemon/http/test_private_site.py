@@ -433,7 +433,7 @@ def is_open(web):
         return None
 
 
-def test_init_makes_an_association_private(context):
+def test_init_makes_a_network_of_members_private(context):
     folder = pathlib.Path(context.folder)
     accounts = folder / "accounts.csv"
     accounts.write_text(f"name,key\nana,{AUDITOR.public.hex()}\n")
@@ -446,4 +446,4 @@ def test_init_makes_an_association_private(context):
         for each in (first, second):
             config = (each / "config.yaml").read_text()
             expect(each, ['strangers: "refuse"' in config, 'http.access: "members"' in config],
-                   [preset == "association"] * 2)
+                   [True] * 2)

@@ -19,6 +19,7 @@ from lib.backups import at, wait_snapshot
 from lib.daemon import Daemon
 from lib.faults import start
 from lib.guide import PRESET, follow
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import Rpc, refuses, wait_until
 from lib.page import Shell
 
@@ -111,7 +112,7 @@ def test_backup_refused(context):
         require("not enough disk space" in done.stderr, done)
     left = [path.name for path in target.rglob("*") if path.is_file()]
     require(left == ["LOCK"], left)
-    at(net, here / "other")("init", "--chain-id", "other")
+    at(net, here / "other")("init", "--chain-id", "other", *FIRST_ACCOUNT)
     refuses(at(net, here / "other"),
             [(["restore", good, "--replace"], 6, "differs from the genesis")])
 

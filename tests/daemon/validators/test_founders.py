@@ -7,6 +7,7 @@ import shutil
 
 from lib.daemon import Daemon
 from lib.founders import Founders
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import Failure, wait_until
 
 RECORDS = os.path.join(os.path.dirname(__file__), "..", "..", "compat")
@@ -49,7 +50,7 @@ def test_founders_keys_made_before(context):
     stop(founders)
     os.remove(os.path.join(founders.folders[1], "genesis.json"))
     os.remove(os.path.join(founders.folders[1], "config.yaml"))
-    again = founders.at(1, "init", "--chain-id", "another", expect=0)
+    again = founders.at(1, "init", "--chain-id", "another", *FIRST_ACCOUNT, expect=0)
     if "will not sign: the sign log belongs to a different network" not in again.err:
         raise Failure(f"init with a key that signed elsewhere: {again.err}")
 
@@ -61,7 +62,7 @@ def test_founders_key_without_log(context):
     key = founders.make_key(0)
     log = os.path.join(founders.folders[0], "keys", "sign.log")
     os.remove(log)
-    made = founders.at(0, "init", "--chain-id", "alone", expect=0)
+    made = founders.at(0, "init", "--chain-id", "alone", *FIRST_ACCOUNT, expect=0)
     if f"{log} is missing" not in made.err:
         raise Failure(f"init says nothing of the missing log: {made.err}")
     with Daemon(context, founders.folders[0]) as daemon:
@@ -88,7 +89,7 @@ def test_founders_ceremony(context):
     shown = founders.cli("genesis", "show", files[0], "--entries",
                          founders.entries, expect=0).data
     if shown != made[0] or shown["validators_may_fail"] != 1 or \
-            [p["value"] for p in shown["parameters"]] != ["600000"] or \
+            [p["value"] for p in shown["parameters"] if p["name"].endswith("voting_ms")] != ["600000"] or \
             [(v["address"], v["weight"]) for v in shown["validators"]] != \
             [(address, "3") for address in founders.addresses]:
         raise Failure(f"genesis show: {shown}")
@@ -149,7 +150,7 @@ def test_founders_listen(context):
             file.write(founders.at(i, "genesis", "entry", "--chain-id", "coop",
                                    "--name", "one", "--address", address,
                                    expect=0).out)
-        founders.cli("genesis", "make", entry, "--file", genesis, expect=0)
+        founders.cli("genesis", "make", entry, "--file", genesis, *FIRST_ACCOUNT, expect=0)
         founders.at(i, "init", "--genesis", genesis, "--entries", entry,
                     expect=0)
         settings = {row["key"]: row["value"] for row in
@@ -164,11 +165,11 @@ def test_founders_listen(context):
 
 
 def test_founders_defaults(context):
-    """`params --defaults` lists the parameters of a new network, without a
-    node."""
+    """`params --defaults` lists the parameters of a new network without a node, and their values
+    apart from the rules that test_founding.py checks."""
     founders = Founders(context, 1)
     rows = founders.at(0, "params", "--defaults", expect=0).data
-    founders.at(0, "init", "--chain-id", "alone", expect=0)
+    founders.at(0, "init", "--chain-id", "alone", *FIRST_ACCOUNT, expect=0)
     with open(os.path.join(founders.folders[0], "genesis.json")) as file:
         given = json.load(file)["parameters"]
     # SPEC governance 12: a genesis contains later parameters only if they are
@@ -177,6 +178,9 @@ def test_founders_defaults(context):
     differ = {(row["name"], row["default"]) for row in rows
               if f"\n| `{row['name']}` |" not in later} ^ \
         set(given.items())
+    differ = {(name, value) for name, value in differ if not name.endswith((
+        ".mechanism", ".quorum_bp", ".quorum_counts_abstain", ".carry_cap_bp", "proposal.deposit",
+        "trustee.work_per_ms"))}
     if differ:
         raise Failure(f"list and genesis differ in {differ}")
     row = next(r for r in rows if r["name"] == "standard.voting_ms")
@@ -189,7 +193,7 @@ def test_founders_doctor(context):
     """`doctor` detects a genesis or a sign log with which the daemon would not
     start."""
     founders = Founders(context, 1)
-    founders.at(0, "init", "--chain-id", "alone", expect=0)
+    founders.at(0, "init", "--chain-id", "alone", *FIRST_ACCOUNT, expect=0)
     genesis, log = [os.path.join(founders.folders[0], name)
                     for name in ("genesis.json", "keys/sign.log")]
 

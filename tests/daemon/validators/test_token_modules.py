@@ -11,6 +11,7 @@ import sys
 
 from lib.assertions import expect, expect_in
 from lib.basics import Skip
+from lib.inputs import FIRST_ACCOUNT
 from lib.network import CommandLine
 from lib.preload import preload
 from lib.softhsm import PIN, Token
@@ -39,7 +40,7 @@ class Node:
         self.folder = pathlib.Path(context.folder, "node")
         self.file = self.folder / "keys" / "node.key"
         self.cli = CommandLine(context.build, str(self.file.parent)).cli
-        self.run("init", "--chain-id", "trial")
+        self.run("init", "--chain-id", "trial", *FIRST_ACCOUNT)
         self.node_id = self.run("key", "show", "node").data["public_key"]
 
     def run(self, *words, code=0, device=""):

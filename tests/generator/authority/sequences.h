@@ -24,6 +24,9 @@ enum takeover {
 	TAKEOVER_BY_FORGED_RESOLUTION = 16,
 	/* Version 11: the group passed a short resolution on its own. */
 	TAKEOVER_BY_SHORT_RESOLUTION = 32,
+	/* Without the rules of founding: one founder, or the registrar. */
+	TAKEOVER_BY_FOUNDER = 64,
+	TAKEOVER_BY_REGISTRAR = 128,
 };
 
 /* Refusals of honest members under protocol version 11. */
@@ -83,6 +86,9 @@ struct sequence {
 void play_minority(struct sequence *s);
 /* The holders of a weighted network cast the same ballots in every vote. */
 void play_weighted(struct sequence *s);
+/* One of a few founders plays against others who only follow notifications. */
+void play_founders(struct sequence *s);
+void play_founders_with_ledger_defaults(struct sequence *s);
 /* Three members of an otherwise inactive club elect registrars. */
 void play_three_members(struct sequence *s);
 /* A club with a turnout of 15% runs for three years. */

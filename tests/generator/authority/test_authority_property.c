@@ -205,6 +205,14 @@ static void test_weighted_votes_need_the_support_of_their_effect(void **state)
 	require(play_weighted, 2);
 }
 
+static void test_one_founder_wins_nothing(void **state)
+{
+	(void)state;
+	search(play_founders_with_ledger_defaults, PROTOCOL_VERSION,
+	       TAKEOVER_BY_FOUNDER | TAKEOVER_BY_REGISTRAR);
+	require(play_founders, 2);
+}
+
 static void test_three_members_can_elect_registrars(void **state)
 {
 	(void)state;
@@ -232,6 +240,7 @@ int main(void)
 		cmocka_unit_test(test_version_11_still_protects_authority),
 		cmocka_unit_test(
 			test_weighted_votes_need_the_support_of_their_effect),
+		cmocka_unit_test(test_one_founder_wins_nothing),
 		cmocka_unit_test(test_three_members_can_elect_registrars),
 		cmocka_unit_test(test_an_honest_club_meets_no_dead_end),
 	};

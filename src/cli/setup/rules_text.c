@@ -1,22 +1,17 @@
-#include "cli/server/rules.h"
+#include "cli/setup/rules_text.h"
 
-#include "base/arena.h"
 #include "base/assert.h"
+#include "cli/core/help.h"
 #include "cli/core/render.h"
-#include "cli/power/founding.h"
+#include "cli/setup/new_network.h"
 #include "cli/setup/setup.h"
-#include "cli/signing/address_spec.h"
+#include "cli/setup/stake_rules.h"
 #include "cli/signing/office_spec.h"
 #include "counting/count.h"
 #include "governance/authority/short_vote.h"
 #include "governance/voting/tally.h"
-#include "ledger/preset.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-#include <strings.h>
-#include <unistd.h>
 
 #define MS_MINUTE (60 * MS_SECOND)
 
@@ -40,129 +35,6 @@ static uint64_t value_of(const struct genesis *g, uint32_t type,
 {
 	return g->governance.value[index_of(type, name)];
 }
-
-/* --- Choice --- */
-
-static const char *ask(char *answer, int size)
-{
-	if (!isatty(STDIN_FILENO) || !isatty(STDERR_FILENO))
-		return NULL;
-	fputs("How do your members vote?\n"
-	      "  meetings  A chair opens and closes each vote, within "
-	      "minutes.\n"
-	      "  days      A vote lasts at least 3 days.\n"
-	      "Type meetings or days: ",
-	      stderr);
-	if (!fgets(answer, size, stdin))
-		return NULL;
-	answer += strspn(answer, " ");
-	answer[strcspn(answer, " \r\n")] = '\0';
-	return answer;
-}
-
-static enum err apply(struct genesis *g, const char *votes,
-		      struct err_text *text)
-{
-	const bool in_meetings = strcasecmp(votes, "meetings") == 0 ||
-				 strcasecmp(votes, "meeting") == 0;
-
-	if (!in_meetings && strcasecmp(votes, "days") != 0)
-		return err_set(text, ERR_USAGE,
-			       "choose how votes are held, with --votes "
-			       "meetings or --votes days");
-	preset_apply_setup(g, in_meetings);
-	return ERR_OK;
-}
-
-static enum err choose(struct cli *cli, struct genesis *genesis,
-		       struct err_text *text)
-{
-	char answer[32];
-	const char *votes = cli_option(cli, "votes");
-	enum err e;
-
-	if (votes && (cli_option(cli, "token") || genesis->token.source))
-		return err_set(text, ERR_USAGE,
-			       "--votes does not apply to a network with a "
-			       "token; set periods with --param");
-	e = setup_early_params(cli, genesis, text);
-	if (!e)
-		e = founding_take_token(cli, genesis, text);
-	if (e || genesis->token.source)
-		return e ? e : setup_only_params(cli, genesis, text);
-	if (!votes)
-		votes = ask(answer, sizeof(answer));
-	e = apply(genesis, votes ? votes : "", text);
-	if (!e)
-		e = setup_only_params(cli, genesis, text);
-	if (!e && !setup_counts_heads(genesis))
-		e = err_set(text, ERR_USAGE,
-			    "members.equal must be 1; use init for a network "
-			    "with weighted votes");
-	return e;
-}
-
-/* The rate of decryption is not part of --votes, so that `setup` can be
- * repeated on a site that was founded with another rate. */
-enum err rules_choose(struct cli *cli, struct genesis *genesis,
-		      struct err_text *text)
-{
-	const enum err e = setup_early_params(cli, genesis, text);
-
-	if (e)
-		return e;
-	preset_apply_one_server(genesis);
-	return choose(cli, genesis, text);
-}
-
-static bool has_token(const struct genesis *genesis, const char *word)
-{
-	struct evm_address address;
-
-	return address_spec_parse(&address, word) && genesis->token.source &&
-	       evm_address_equal(&address, &genesis->token.address);
-}
-
-enum err rules_compare(struct cli *cli, const struct genesis *existing,
-		       struct err_text *text)
-{
-	struct genesis *wanted = mem_alloc(sizeof(*wanted));
-	struct governance_param_info info;
-	enum err e;
-
-	genesis_init(wanted);
-	wanted->protocol = existing->protocol;
-	wanted->network = existing->network;
-	wanted->governance = existing->governance;
-	wanted->token = existing->token;
-	e = cli_option(cli, "votes") ? choose(cli, wanted, text)
-				     : setup_only_params(cli, wanted, text);
-	if (!e && cli_option(cli, "token") &&
-	    !has_token(existing, cli_option(cli, "token")))
-		e = err_set(text, ERR_FILE_EXISTS,
-			    "the network was not founded with this token; omit "
-			    "--token");
-	if (!e && cli_flag(cli, "balances") &&
-	    existing->token.source != TOKEN_SOURCE_BALANCES)
-		e = err_set(text, ERR_FILE_EXISTS,
-			    "the network was not founded with balances; omit "
-			    "--balances");
-	for (size_t i = 0; !e && i < GENESIS_PARAM_COUNT; i++) {
-		genesis_param_info(&info, i);
-		if (genesis_param_get(wanted, i) !=
-		    genesis_param_get(existing, i))
-			e = err_set(text, ERR_FILE_EXISTS,
-				    "the network was founded with another "
-				    "value of %s, which only a vote can "
-				    "change; omit --votes and --param",
-				    info.name);
-	}
-	genesis_fini(wanted);
-	free(wanted);
-	return e;
-}
-
-/* --- Words --- */
 
 static struct phrase period(uint64_t ms)
 {
@@ -226,7 +98,9 @@ static json_t *describe_type(const struct genesis *g, uint32_t type,
 		period(value_of(g, type, "voting_ms")).text,
 		period(shortest_ms(g, type)).text, quorum_ballots(&rules),
 		show_bp(rules.quorum_bp),
-		g->token.source ? " of the supply" : "",
+		g->token.source		? " of the supply"
+		: setup_counts_heads(g) ? ""
+					: " of all voting power",
 		rules.approval_strict ? "more than" : "at least",
 		rules.approval_bp == BP_TWO_THIRDS ? "two thirds"
 						   : show_bp(rules.approval_bp),
@@ -256,6 +130,22 @@ static json_t *token_rules(const struct genesis *g)
 			      "validators,"));
 }
 
+static json_t *stake_rules(const struct genesis *g)
+{
+	json_t *list = json_pack(
+		"[oooo]", stake_rules_power(g),
+		describe_type(g, TYPE_STANDARD, "An ordinary vote"),
+		describe_type(g, TYPE_CONSTITUTIONAL,
+			      "A constitutional vote, for example on the "
+			      "validators,"),
+		stake_rules_least_support(g));
+	json_t *keys = stake_rules_vital_keys(g);
+
+	if (keys)
+		json_push(list, keys);
+	return list;
+}
+
 static bool permits_short_votes(const struct genesis *g)
 {
 	for (uint32_t type = 1; type <= PROPOSAL_TYPES; type++)
@@ -268,8 +158,7 @@ static bool permits_short_votes(const struct genesis *g)
 
 bool rules_have_meeting_quorum(const struct genesis *g)
 {
-	return g->protocol >= PROTOCOL_MEETING_QUORUM &&
-	       g->governance.value[PARAM_MEMBERS_PROTECTION] &&
+	return g->governance.value[PARAM_MEMBERS_PROTECTION] &&
 	       permits_short_votes(g);
 }
 
@@ -306,14 +195,12 @@ static json_t *describe_list_votes(void)
 static void add_protected_votes(json_t *list, const struct genesis *g)
 {
 	json_push(list,
-		  json_format("Changing the voting rules also needs the "
+		  json_string("Changing the voting rules also needs the "
 			      "constitutional turnout and majority. A routine "
 			      "election needs only a simple majority; if it "
 			      "misses its quorum, a repetition within 30 days "
-			      "needs half the turnout%s.",
-			      g->protocol >= PROTOCOL_MEETING_TERMS
-				      ? ", unless it is held in a meeting"
-				      : ""));
+			      "needs half the turnout, unless it is held in a "
+			      "meeting."));
 	if (permits_short_votes(g))
 		json_push(list,
 			  json_string(
@@ -336,6 +223,12 @@ static json_t *describe_meetings(const struct genesis *g)
 		period(g->governance.value[PARAM_MEETING_NOTICE_MS]).text);
 }
 
+/* SPEC authority 2.3. During its review, a site has no account yet. */
+static bool has_one_founder(const struct genesis *g)
+{
+	return g->account_count <= 1 && g->lineage.count == 0;
+}
+
 static json_t *describe_newcomers(const struct genesis *g)
 {
 	const uint64_t *value = g->governance.value;
@@ -346,29 +239,51 @@ static json_t *describe_newcomers(const struct genesis *g)
 		return json_string(
 			"New members vote on everything immediately, so a "
 			"registrar can win any vote by inventing members.");
-	if (value[PARAM_MEMBERS_PROTECTION] &&
-	    g->protocol < PROTOCOL_LIST_VOTES)
-		return json_format(
-			"Everybody invited within %s of the first invitation "
-			"can vote on everything. Later newcomers vote on "
-			"resolutions immediately, but wait %s to vote on "
-			"offices, payments, rules and appeals "
-			"(register.probation_ms).",
-			probation.text, probation.text);
 	if (!value[PARAM_MEMBERS_PROTECTION])
 		return json_format(
 			"For their first %s, new members cannot vote on "
 			"appeals, the registrars or the registrars' rules. "
-			"Until then, the first member decides those alone, "
+			"Until then, the earlier members decide those alone, "
 			"including later appeals against acts of that time.",
 			probation.text);
+
+	json_auto_t *founders =
+		has_one_founder(g)
+			? json_format("Everybody invited within %s of the "
+				      "first invitation can vote "
+				      "on everything with their first link",
+				      probation.text)
+			: json_string("The members in the genesis can vote on "
+				      "everything");
+
 	return json_format(
-		"Everybody invited within %s of the first invitation can vote "
-		"on everything with their first link. Other members vote on "
+		"%s. Other members vote on "
 		"resolutions and named offices immediately, but wait %s to "
 		"vote on registrars, dismissals, payments, rules and appeals "
 		"(register.probation_ms).",
-		probation.text, probation.text);
+		json_string_value(founders), probation.text);
+}
+
+static json_t *describe_registrars(const struct genesis *g)
+{
+	const uint64_t *value = g->governance.value;
+	const bool is_site = has_one_founder(g) && (g->account_count == 0 ||
+						    g->registrars.count == 1);
+
+	if (!is_site && g->registrars.count == 0)
+		return json_string("Nobody can be invited until a vote "
+				   "appoints registrars.");
+	return json_format(
+		"%s can also exclude a member (%s) or replace a "
+		"member's key (%s). Members can appeal.",
+		is_site ? "The first member is the only registrar, who invites "
+			  "the others and checks that they are real people. "
+			  "The "
+			  "registrar"
+			: "The registrars invite new members and check that "
+			  "they are real people. They",
+		wait_of(value[PARAM_REGISTER_EXCLUDE_DELAY_MS]).text,
+		wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text);
 }
 
 static json_t *member_rules(const struct genesis *g)
@@ -385,7 +300,7 @@ static json_t *member_rules(const struct genesis *g)
 	json_push(list, describe_type(g, TYPE_CONSTITUTIONAL,
 				      "A constitutional vote, for example on "
 				      "the registrars or validators,"));
-	if (g->protocol >= PROTOCOL_MEETINGS && permits_short_votes(g))
+	if (permits_short_votes(g))
 		json_push(list, describe_meetings(g));
 	if (rules_have_meeting_quorum(g))
 		json_push(list, describe_meeting_quorum(g));
@@ -397,20 +312,15 @@ static json_t *member_rules(const struct genesis *g)
 				  "Member protection is off, so a few members "
 				  "can take over by choosing the type or the "
 				  "hour of a vote (members.protection)."));
-	json_push(
-		list,
-		json_format(
-			"The first member is the only registrar, who invites "
-			"the others and checks that they are real people. The "
-			"registrar can also exclude a member (%s) or replace a "
-			"member's key (%s). Members can appeal.",
-			wait_of(value[PARAM_REGISTER_EXCLUDE_DELAY_MS]).text,
-			wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text));
-	if (g->protocol >= PROTOCOL_LIST_VOTES &&
-	    value[PARAM_MEMBERS_PROTECTION] &&
+	json_push(list, describe_registrars(g));
+	if (value[PARAM_MEMBERS_PROTECTION] &&
 	    value[PARAM_REGISTER_PROBATION_MS] > 0)
 		json_push(list, describe_list_votes());
 	json_push(list, describe_newcomers(g));
+	if (new_network_is_private(g))
+		json_push(list,
+			  json_string("The site is private: only members and "
+				      "admitted nodes can read the ledger."));
 	return list;
 }
 
@@ -452,7 +362,12 @@ static json_t *describe_office(const struct office_rules *r)
 
 json_t *rules_in_words(const struct genesis *g)
 {
-	json_t *list = g->token.source ? token_rules(g) : member_rules(g);
+	if (g->protocol != PROTOCOL_VERSION)
+		return json_array();
+
+	json_t *list = g->token.source	       ? token_rules(g)
+		       : setup_counts_heads(g) ? member_rules(g)
+					       : stake_rules(g);
 
 	for (uint32_t i = 0; i < g->office_count; i++)
 		if (g->offices[i].seats > 0)
@@ -460,16 +375,11 @@ json_t *rules_in_words(const struct genesis *g)
 	return list;
 }
 
-void rules_note_first_vote(const struct cli *cli, const struct genesis *g)
+void rules_print(FILE *out, const json_t *rules)
 {
-	const uint64_t delay_ms = value_of(g, TYPE_STANDARD, "delay_ms");
-
-	if (delay_ms >= MS_HOUR && cli->format == FORMAT_TABLE)
-		cli_note(cli,
-			 "note: an ordinary vote opens %s after its submission "
-			 "and lasts at least %s. Once the network runs, only a "
-			 "vote can change that; see the parameters "
-			 "standard.delay_ms and standard.voting_min_ms",
-			 period(delay_ms).text,
-			 period(shortest_ms(g, TYPE_STANDARD)).text);
+	if (json_array_size(rules) > 0)
+		(void)fputs("\nRules of the network:\n", out);
+	for (size_t i = 0; i < json_array_size(rules); i++)
+		help_paragraph(out, "- ",
+			       json_string_value(json_array_get(rules, i)));
 }
