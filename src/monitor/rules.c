@@ -687,6 +687,20 @@ static const struct rule RULES[RULE_COUNT] = {
 		"not to deposit until it is resolved.",
 	.wake = "Do not page.",
 },
+[RULE_MEMBERS_ADMITTED] = {
+	"MembersAdmitted", SEVERITY_INFO,
+	.when = {METRIC_ADMISSIONS, TEST_GREW, HOUR},
+	.unless = {METRIC_VALIDATORS, TEST_BELOW, 2},
+	.summary = "The registrars have invited members or issued new links.",
+	.voters = "After their probation, the holders of these links vote on "
+		"the validators and the rules. A registrar who invents a few "
+		"members each month raises no detector alert.",
+	.command = "bcai-gov members acts",
+	.then = "If nobody knows these people, [appeal against the act]"
+		"(guide/cooperative.md#probation-and-the-founding-period) "
+		"within `register.appeal_ms`, which is 30 days by default.",
+	.wake = "Do not page. Review the acts during working hours.",
+},
 [RULE_DETECTOR_ALERT] = {
 	"DetectorAlert", SEVERITY_INFO, .is_public = true,
 	.when = {METRIC_DETECTOR_ALERTS, TEST_GREW, HOUR},

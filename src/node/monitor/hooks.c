@@ -1,3 +1,4 @@
+#include "governance/members/members.h"
 #include "node/monitor/internal.h"
 
 #include "base/clock.h"
@@ -161,6 +162,23 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 				    2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
 }
 
+static void count_admissions(struct node *n, const struct ledger_update *up)
+{
+	for (size_t i = 0; i < up->event_count; i++) {
+		const struct governance_event *e = &up->events[i];
+
+		if (e->kind != EVENT_REGISTER || e->amount != REGISTER_DONE ||
+		    monitor_is_history(n, up))
+			continue;
+
+		const struct register_act *act = governance_register_act(
+			ledger_governance(n->ledger), e->from);
+
+		n->monitor->admissions += act->kind == REGISTER_INVITE ||
+					  act->kind == REGISTER_LINK;
+	}
+}
+
 void monitor_on_applied(struct node *n, const struct ledger_update *up,
 			size_t refused)
 {
@@ -174,6 +192,7 @@ void monitor_on_applied(struct node *n, const struct ledger_update *up,
 	rule_changes_log(n, up);
 	failed_decisions_on_applied(n, up);
 	control_watch_on_applied(n, up);
+	count_admissions(n, up);
 }
 
 /* Record the time to finality, unless the clock was stepped since the previous

@@ -60,6 +60,7 @@ struct monitor {
 	uint64_t mismatches, mismatch_height;
 	uint32_t protocol; /* of the next block; 0 until a block is applied */
 	uint32_t alerts_seen;
+	uint64_t admissions;
 	uint64_t detector_alerts[LABEL_DETECTOR_COUNT];
 	uint64_t chain_alerts[LABEL_CHAIN_ALERT_COUNT];
 	struct failed_decisions failed;

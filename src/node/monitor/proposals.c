@@ -74,6 +74,7 @@ void monitor_read_proposals(struct node *n, struct readings *out)
 			count += index_count(ix, t, s);
 		readings_set_at(out, METRIC_PROPOSALS, s - 1, count);
 	}
+	readings_set(out, METRIC_ADMISSIONS, (double)n->monitor->admissions);
 	readings_set_counts(out, METRIC_DETECTOR_ALERTS,
 			    n->monitor->detector_alerts);
 	readings_set(out, METRIC_DECISIONS_FAILED,

@@ -73,6 +73,7 @@ TROUBLES = [
     ("ExecutionFailing", 60, {'chain_failing_decisions chain="1"': 1}),
     ("DecisionNotExecuted", 0, {"governance_decisions_failed_total": 1}),
     ("DepositsUnsafe", 3600, {'chain_deposits_unsafe chain="1"': 1}),
+    ("MembersAdmitted", 0, {"governance_admissions_total": 1}),
     ("DetectorAlert", 0, {'detector_alerts_total kind="replay"': 1}),
     ("HardwareKeySlow", 600, {"signing_recent_seconds": 0.16}),
     ("HaltsRepeated", 60, {"halts_recent": 3}),

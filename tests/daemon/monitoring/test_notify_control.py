@@ -239,3 +239,26 @@ def test_weight_warnings(context: Context) -> None:
     expect_in(TWO_THIRDS, shown(net, "vote", "1", "against", "--as", "ben", "--yes"))
     both = shown(net, "vote", "1", "against", "2", "against", "--as", "cho", "--yes")
     assert both.index(TWO_THIRDS) < both.index(ONE_THIRD)
+
+
+@pytest.mark.parametrize("validators", [1, 2])
+def test_an_admission_is_reported_to_the_other_operators(context: Context, validators: int) -> None:
+    """One invitation is too few for a detector. A sole operator gets no such alert."""
+    net = context.network(validators=validators, voters=VOTERS, preset="members", registrars="ana")
+    node = net.nodes[-1]
+    names = pathlib.Path(context.folder, "new.csv")
+    names.write_text("name\nEve\n", "utf-8")
+
+    def state() -> str:
+        return str(next(row["state"] for row in node.rpc("node.alerts")["alerts"]
+                        if row["name"] == "MembersAdmitted"))
+
+    assert state() == "ok"
+    net.nodes[0].cli("members", "invite", "--from", str(names), "--file", f"{names}.links", "--url",
+                     "http://localhost", "--as", "ana", expect=0)
+    if validators > 1:
+        expect_logged(node.log, "alert MembersAdmitted")
+    else:
+        wait_until("the act is counted", 30, lambda: "bcai_governance_admissions_total 1" in
+                   shown(net, "monitor", "metrics"))
+        assert state() == "ok"

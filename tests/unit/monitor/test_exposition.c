@@ -105,6 +105,7 @@ static void released_names_keep_their_kind_and_label(void **state)
 		"bcai_governance_executions_due gauge -",
 		"bcai_governance_execution_overdue_seconds gauge -",
 		"bcai_governance_decisions_failed_total counter -",
+		"bcai_governance_admissions_total counter -",
 		"bcai_detector_alerts_total counter kind",
 		"bcai_chain_reachable gauge chain",
 		"bcai_chain_problem gauge chain",
