@@ -1,6 +1,6 @@
 /* The availability of validators in one interval of block time, derived from
- * the headers of stored blocks. SPEC consensus, "Availability". It only reads
- * the store. Usable from any thread. */
+ * the headers of stored blocks. See doc/spec/consensus.md#availability. It only
+ * reads the store. Usable from any thread. */
 #ifndef BCAI_DB_AVAILABILITY_SCAN_H
 #define BCAI_DB_AVAILABILITY_SCAN_H
 
