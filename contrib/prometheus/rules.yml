@@ -294,6 +294,30 @@ groups:
           first_command: "bcai-gov proposal list"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#electiondoubtful"
 
+      - alert: ControlProposed
+        expr: |-
+          bcai_governance_control_proposed > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "An open proposal changes the control of the network: {{ $labels.kind }}."
+          description: "If it passes, it changes who finalises blocks, or how later decisions are made. It may pass with few ballots if nobody votes against it."
+          first_command: "bcai-gov validator status"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#controlproposed"
+
+      - alert: ControlPassed
+        expr: |-
+          bcai_governance_control_passed > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A proposal that changes the control of the network has passed: {{ $labels.kind }}."
+          description: "It takes effect after its timelock, unless the council vetoes it."
+          first_command: "bcai-gov validator status"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#controlpassed"
+
       - alert: TrusteeSeedMissing
         expr: |-
           bcai_trustee_seeds_missing > 0
@@ -520,6 +544,19 @@ groups:
           first_command: "bcai-gov chain status"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#depositsunsafe"
 
+      - alert: MembersAdmitted
+        expr: |-
+          increase(bcai_governance_admissions_total[1h]) > 0
+          or (bcai_governance_admissions_total > 0 and on (job, instance) abs(time() - bcai_up_since_timestamp_seconds) < 3600)
+        for: 0s
+        labels:
+          severity: info
+        annotations:
+          summary: "The registrars have invited members or issued new links."
+          description: "After their probation, the holders of these links vote on the validators and the rules. A registrar who invents a few members each month raises no detector alert."
+          first_command: "bcai-gov members acts"
+          runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#membersadmitted"
+
       - alert: DetectorAlert
         expr: |-
           increase(bcai_detector_alerts_total[1h]) > 0
@@ -553,7 +590,7 @@ groups:
           severity: warning
         annotations:
           summary: "Halts have extended the running deadlines {{ $value }} times in the last hour."
-          description: "Votes and timelocks end later than announced. On protocol version 9 they may not end at all."
+          description: "Votes and timelocks end later than announced."
           first_command: "bcai-gov health"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#haltsrepeated"
 
