@@ -690,7 +690,6 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_MEMBERS_ADMITTED] = {
 	"MembersAdmitted", SEVERITY_INFO,
 	.when = {METRIC_ADMISSIONS, TEST_GREW, HOUR},
-	.unless = {METRIC_VALIDATORS, TEST_BELOW, 2},
 	.summary = "The registrars have invited members or issued new links.",
 	.voters = "After their probation, the holders of these links vote on "
 		"the validators and the rules. A registrar who invents a few "

@@ -390,7 +390,8 @@
 	  "and cannot spare another.") \
 	X(ADMISSIONS, "bcai_governance_admissions_total", COUNTER, NONE, NONE, \
 	  "Executed acts of the registrars that invite members or give a " \
-	  "member a new link, in the blocks that this node applied.") \
+	  "member a new link, in the blocks that this node applied " \
+	  "while the network had several validators.") \
 	X(DETECTOR_ALERTS, "bcai_detector_alerts_total", COUNTER, NONE, \
 	  DETECTOR, \
 	  "Detector alerts in the blocks that this node applied. Excludes " \

@@ -343,8 +343,8 @@ static void put_settings(FILE *f, const struct server *s)
 {
 	const char *name = cli_option(s->cli, "name");
 	/* Lost settings may have made a token's site private too. */
-	const bool is_private =
-		s->is_founded || new_network_is_private(s->genesis);
+	const bool is_private = s->is_founded || !s->genesis->token.source ||
+				new_network_is_private(s->genesis);
 
 	fputs(CONFIG_HEADER "\n", f);
 	if (s->domain.is_trial)

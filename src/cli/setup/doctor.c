@@ -331,7 +331,8 @@ static void check_grant_sites(json_t *list, const char *printed)
 			    "any site can obtain a holder's vote; in "
 			    "config.yaml, set grant_sites to the hosts of all "
 			    "sites on which holders sign in, without plain, "
-			    "and use that list on every node");
+			    "on every node (this needs the newest protocol "
+			    "version)");
 }
 
 static void check_config(struct cli *cli, json_t *list)

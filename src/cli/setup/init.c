@@ -3,7 +3,9 @@
 
 #include "admin/json/genesis_json.h"
 #include "base/arena.h"
+#include "base/clock.h"
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "cli/core/options.h"
 #include "cli/power/founding.h"
 #include "cli/server/site.h"
@@ -25,6 +27,7 @@
 #include <sys/stat.h>
 
 #define NODE_WEIGHT 100u
+#define FOUNDING_MS (30 * MS_DAY)
 
 /* "PUBKEY=WEIGHT" */
 static enum err add_validator(struct genesis *genesis, const char *word,
@@ -135,6 +138,18 @@ static enum err add_to_config(const struct cli *cli,
 	return data_dir_config_add(cli, settings, text);
 }
 
+/* Later, a founder who sets up a lost machine again would miss the sites that
+ * the others have added. */
+static bool is_founding(const struct cli *cli, const struct genesis *genesis,
+			const struct founders *founders,
+			const struct public_key *node)
+{
+	return !cli_option(cli, "genesis") ||
+	       ((founders->count > 0 || setup_validator(genesis, node)) &&
+		genesis->protocol == PROTOCOL_VERSION &&
+		clock_span_ms(genesis->time_ms, clock_wall_ms()) < FOUNDING_MS);
+}
+
 static enum err configure(struct cli *cli, const struct genesis *genesis,
 			  const struct founders *founders,
 			  const struct public_key *node, struct err_text *text)
@@ -170,14 +185,17 @@ static enum err configure(struct cli *cli, const struct genesis *genesis,
 		settings.listen = listen_for(founder_address(own));
 	if (own && !settings.advertise)
 		settings.advertise = founder_address(own);
-	/* The other nodes of a running network may have any list. */
 	if (genesis->token.source &&
-	    (founders->count > 0 || setup_validator(genesis, node) ||
-	     !cli_option(cli, "genesis"))) {
+	    is_founding(cli, genesis, founders, node)) {
 		if (grant_sites_of_founders(sites, founders, &settings, text))
 			return ERR_CONFIG;
 		settings.grant_sites = sites;
 		grant_sites_report(cli, sites);
+	} else if (genesis->token.source &&
+		   !data_dir_config_sets(cli, "grant_sites")) {
+		cli_note(cli, "copy the line grant_sites from another node's "
+			      "config.yaml, because only the running network "
+			      "knows its sites");
 	}
 	return is_config_linked(cli) ? add_to_config(cli, &settings, text)
 				     : data_dir_config(cli, &settings, text);

@@ -174,7 +174,7 @@ enum err new_network_decide(struct cli *cli, struct genesis *genesis,
 	if (!e)
 		e = setup_council(cli, genesis, cli->keys, text);
 	/* With that preset, the proposers deposit their stake later. */
-	return e || preset == PRESET_TOKENS
+	return e || (preset == PRESET_TOKENS && !setup_counts_heads(genesis))
 		       ? e
 		       : new_network_check_proposer(cli, genesis, text);
 }

@@ -107,6 +107,14 @@ static json_t *describe_type(const struct genesis *g, uint32_t type,
 		wait_of(value_of(g, type, "timelock_ms")).text);
 }
 
+static const char *access_text(const struct genesis *g)
+{
+	return new_network_is_private(g)
+		       ? "The site is private: only members and admitted nodes "
+			 "can read the ledger."
+		       : "The site is public.";
+}
+
 static json_t *token_rules(const struct genesis *g)
 {
 	const uint64_t *value = g->governance.value;
@@ -116,14 +124,15 @@ static json_t *token_rules(const struct genesis *g)
 	return json_pack(
 		"[ooo]",
 		json_format("A wallet needs %s%s to vote, and "
-			    "%s to submit a proposal. The site is public.",
+			    "%s to submit a proposal. %s",
 			    power_text(to_vote, &g->token,
 				       value[PARAM_VOTE_MIN_STAKE]),
 			    g->token.source == TOKEN_SOURCE_BALANCES
 				    ? ""
 				    : " of delegated votes",
 			    power_text(to_propose, &g->token,
-				       value[PARAM_PROPOSAL_MIN_STAKE])),
+				       value[PARAM_PROPOSAL_MIN_STAKE]),
+			    access_text(g)),
 		describe_type(g, TYPE_STANDARD, "An ordinary vote"),
 		describe_type(g, TYPE_CONSTITUTIONAL,
 			      "A constitutional vote, for example on the "
@@ -317,10 +326,6 @@ static json_t *member_rules(const struct genesis *g)
 	    value[PARAM_REGISTER_PROBATION_MS] > 0)
 		json_push(list, describe_list_votes());
 	json_push(list, describe_newcomers(g));
-	if (new_network_is_private(g))
-		json_push(list,
-			  json_string("The site is private: only members and "
-				      "admitted nodes can read the ledger."));
 	return list;
 }
 
@@ -369,6 +374,17 @@ json_t *rules_in_words(const struct genesis *g)
 		       : setup_counts_heads(g) ? member_rules(g)
 					       : stake_rules(g);
 
+	if (!g->token.source)
+		json_push(list, json_string(access_text(g)));
+	if (g->council.count > 0)
+		json_push(
+			list,
+			json_format(
+				"Without a vote, %u of the emergency council's "
+				"%s can veto proposals, and take emergency "
+				"measures that the members ratify afterwards.",
+				g->council.threshold_delayed,
+				show_some(g->council.count, "member")));
 	for (uint32_t i = 0; i < g->office_count; i++)
 		if (g->offices[i].seats > 0)
 			json_push(list, describe_office(&g->offices[i]));

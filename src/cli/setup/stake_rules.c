@@ -69,8 +69,7 @@ json_t *stake_rules_power(const struct genesis *g)
 			    : json_string("without a deposit");
 
 	return json_format(
-		"%s An account needs %s to submit a proposal, %s.%s The ledger "
-		"is public.",
+		"%s An account needs %s to submit a proposal, %s.%s",
 		json_string_value(mechanisms),
 		token_text(amount, stake_rules_proposer_stake(g)),
 		json_string_value(locked),
@@ -100,7 +99,7 @@ json_t *stake_rules_least_support(const struct genesis *g)
 	}
 	if (counts_only_support && quorum_bp >= PRESET_MAJORITY_BP)
 		return json_string(
-			"Every decision, also in an emergency vote, needs the "
+			"Every proposal, also an emergency, needs the "
 			"support of more than half of all "
 			"voting power. Not voting therefore counts as "
 			"opposition, and the network "

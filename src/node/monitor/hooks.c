@@ -162,13 +162,15 @@ void monitor_on_final(struct node *n, const struct commit_item *item)
 				    2 * params[NETWORK_CONSENSUS_DRIFT_MS]);
 }
 
+/* Members must trust a sole operator anyway, who is usually the registrar. */
 static void count_admissions(struct node *n, const struct ledger_update *up)
 {
+	if (n->voters.count < 2 || monitor_is_history(n, up))
+		return;
 	for (size_t i = 0; i < up->event_count; i++) {
 		const struct governance_event *e = &up->events[i];
 
-		if (e->kind != EVENT_REGISTER || e->amount != REGISTER_DONE ||
-		    monitor_is_history(n, up))
+		if (e->kind != EVENT_REGISTER || e->amount != REGISTER_DONE)
 			continue;
 
 		const struct register_act *act = governance_register_act(

@@ -5,6 +5,7 @@ import pathlib
 import pytest
 import yaml
 
+from lib.clock import Clock
 from lib.founders import Founders
 from lib.token_power import Token, Wallet, start_network, token_chain
 
@@ -35,6 +36,11 @@ def test_founders_get_the_same_sites(context):
     assert phishing(net.cli, net.folders[0]) == []
     net.cli("--data-dir", later, "init", "--genesis", genesis, "--role", "observer", expect=0)
     assert (sites_of(later), phishing(net.cli, later)) == (None, [False])
+    clock = Clock(context)
+    clock.set(31 * 86400)
+    net.cli("--data-dir", f"{later}2", "init", "--genesis", genesis, "--entries", net.entries,
+            environment=clock.environment, expect=0)
+    assert sites_of(f"{later}2") is None
 
 
 @pytest.mark.parametrize(("sites", "copied"), [

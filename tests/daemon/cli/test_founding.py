@@ -173,6 +173,7 @@ def test_a_useless_network_is_refused(context):
         ([*new, *FIRST_ACCOUNT, "--param", "proposal.deposit=10001tokens"], CHECK_FAILED, "10,001"),
         ([*new, "--param", "proposal.min_stake=0"], CHECK_FAILED, "nobody could submit"),
         ([*new, "--preset", "members"], CHECK_FAILED, "nobody could ever become a member"),
+        ([*new, "--preset", "tokens", "--param", "members.equal=1"], CHECK_FAILED, "become a member"),
         ([*new, *FIRST_ACCOUNT, "--param", "protocol=11"], USAGE, "testnet up"),
         ([*new[:2], "setup", "localhost", "--votes", "days", "--param", "protocol=11"], USAGE,
          "testnet up")])

@@ -259,6 +259,7 @@ def test_an_admission_is_reported_to_the_other_operators(context: Context, valid
     if validators > 1:
         expect_logged(node.log, "alert MembersAdmitted")
     else:
-        wait_until("the act is counted", 30, lambda: "bcai_governance_admissions_total 1" in
-                   shown(net, "monitor", "metrics"))
+        height = node.height()
+        wait_until("the metrics cover the act", 60, lambda: node.height() > height + 1)
+        assert "bcai_governance_admissions_total 0" in shown(net, "monitor", "metrics")
         assert state() == "ok"
