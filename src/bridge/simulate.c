@@ -463,7 +463,7 @@ static void explain_shared_gas(struct simulation *s)
 	const struct err_text bare = s->verdict.reason;
 
 	if (strncmp(bare.text, "FailedCall()", strlen("FailedCall()")) != 0 &&
-	    strcmp(bare.text, "no reason given") != 0)
+	    strcmp(bare.text, CHAIN_NO_REASON) != 0)
 		return;
 	for (uint32_t i = 0; i < s->call_count; i++) {
 		const struct chain_call *call = &s->calls[i].call;

@@ -722,8 +722,6 @@ static const char *panic_sentence(uint64_t code)
 	return NULL;
 }
 
-#define NO_REASON "no reason given"
-
 /* revert("…"), the commonest of all: the words alone. */
 static bool put_error(struct text *t, struct values *v)
 {
@@ -733,7 +731,7 @@ static bool put_error(struct text *t, struct values *v)
 	if (v->r.bad || (is_cut && reason.size == 0))
 		return false;
 	if (reason.size == 0)
-		put(t, NO_REASON);
+		put(t, CHAIN_NO_REASON);
 	put_string(t, reason, is_cut);
 	if (reason.size == 5 && memcmp(reason.data, "GS104", 5) == 0)
 		put(t, ": the Safe has not enabled the caller as a module");
@@ -828,7 +826,7 @@ void chain_revert_describe(char *out, size_t size, struct bytes data)
 
 	text_init(&t, out, size);
 	if (data.size == 0) {
-		put(&t, NO_REASON);
+		put(&t, CHAIN_NO_REASON);
 		return;
 	}
 	if (data.size >= ABI_SELECTOR_BYTES) {

@@ -38,6 +38,8 @@ void chain_call_describe_scaled(char *out, size_t size,
 json_t *chain_call_decode(const struct evm_address *target, struct bytes data,
 			  const struct chain_contracts *ours);
 
+/* The description of a revert without data. */
+#define CHAIN_NO_REASON "no reason given"
 /* Why a contract refused, by its revert data, which may be cut behind
  * CHAIN_REASON_BYTES: "paused", "NonceNotNext(7)". */
 void chain_revert_describe(char *out, size_t size, struct bytes data);

@@ -36,6 +36,8 @@ typedef enum err preflight_data_check(const struct config *config,
 	"genesis"
 /* The line on stdout if another process has locked the data directory. */
 #define PREFLIGHT_IN_USE "the database is in use, so it was not checked"
+/* The start of the line on stderr that has the remedy for a failed check. */
+#define PREFLIGHT_HINT "  hint: "
 
 /* Check everything that a start opens: ports, sockets, the log file,
  * permissions, free space, the genesis, the keys, the sign log, the audit log,

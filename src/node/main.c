@@ -433,6 +433,9 @@ static int check(const struct config_set *set)
 			     : "the configuration is valid");
 	else
 		fprintf(stderr, "bcai-govd: %s\n", text.text);
+	/* The exit code reports an invalid setting, but no setting helps. */
+	if (e == ERR_KEY_PERMISSIONS)
+		fprintf(stderr, PREFLIGHT_HINT "%s\n", error_info(e)->hint);
 	return exit_code(e);
 }
 

@@ -344,6 +344,12 @@ static json_t *failure_value(struct rpc_call *call, const struct proposal *p)
 
 	if (b)
 		refusal_words(call, words, b);
+	/* The state records only the error, not its details. */
+	if (p->failure == ERR_UPGRADE)
+		snprintf(words, sizeof(words),
+			 "its height was reached before the execution, or "
+			 "another upgrade had ruled out its version; submit a "
+			 "new proposal");
 	if (b && b->option)
 		return payouts_failure(
 			governance_election_progress(call_governance(call),

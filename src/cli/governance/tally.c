@@ -546,17 +546,6 @@ void tally_show_overdue(struct cli *cli, const json_t *o, int indent)
 		       "overdue", overdue_outlook(cli));
 }
 
-/* The state records only the error of a failed execution, not its details. */
-static void show_failed_upgrade(const json_t *o)
-{
-	if (strcmp(json_get_text(o, "state"), "execution-failed") == 0 &&
-	    strstr(json_get_text(o, "reason"),
-		   error_info(ERR_UPGRADE)->sentence))
-		puts("cause     the upgrade's height was reached before the "
-		     "execution, or another upgrade had ruled out its version; "
-		     "submit a new proposal");
-}
-
 /* The proposal's record does not show whether ballots or an alert moved the
  * end, and it shows a halt only for a vote with a fixed end. */
 static void show_extension(struct cli *cli, const json_t *o)
@@ -631,7 +620,6 @@ void tally_show_headline(struct cli *cli, const json_t *o)
 		printf("timelock  until %s\n",
 		       show_time(json_get_number(o, "execute_after_ms")));
 	tally_show_overdue(cli, o, 10);
-	show_failed_upgrade(o);
 	privacy_show(o);
 }
 

@@ -31,9 +31,6 @@ static int fail(struct cli *cli, enum err e, const struct err_text *text)
 {
 	struct admin_error error;
 
-	if (e == ERR_CONFIG && strstr(text->text, " has permissions "))
-		return cli_fail_with(cli, e, text->text,
-				     error_info(ERR_KEY_PERMISSIONS)->hint);
 	if (e != ERR_CHECK_FAILED)
 		return cli_fail_code(cli, e, text->text);
 	cli_error_set(&error, ERR_CONFIG, NULL);
@@ -51,8 +48,12 @@ static int cmd_CONFIG_CHECK(struct cli *cli)
 	json_t *o;
 	enum err e = daemon_ask(cli, "--check-config", out, sizeof(out), &text);
 
-	if (e)
-		return fail(cli, e, &text);
+	if (e) {
+		const char *hint = daemon_hint(out);
+
+		return hint ? cli_fail_with(cli, e, text.text, hint)
+			    : fail(cli, e, &text);
+	}
 	o = json_object();
 	json_put(o, "ok", json_true());
 	while ((line = strsep(&at, "\n"))) {

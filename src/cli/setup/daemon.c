@@ -2,6 +2,7 @@
 
 #include "cli/core/input.h"
 #include "cli/core/process.h"
+#include "config/preflight.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -18,6 +19,16 @@ const char *daemon_warning(const char *line)
 							: NULL;
 }
 
+const char *daemon_hint(char *out)
+{
+	char *line;
+
+	while ((line = strsep(&out, "\n")))
+		if (strncmp(line, PREFLIGHT_HINT, strlen(PREFLIGHT_HINT)) == 0)
+			return line + strlen(PREFLIGHT_HINT);
+	return NULL;
+}
+
 enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
 		    struct err_text *text)
 {
@@ -30,6 +41,7 @@ enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
 	ssize_t n;
 	pid_t pid;
 
+	out[0] = '\0';
 	if (file && input_check(file, text))
 		return ERR_CONFIG;
 	process_find(program, sizeof(program), "bcai-govd");
@@ -57,10 +69,9 @@ enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
 		return process_missing(text, program, ENOENT);
 	while (daemon_warning(out) && strchr(out, '\n'))
 		out = strchr(out, '\n') + 1;
-	out[strcspn(out, "\n")] = '\0';
 	return err_set(text,
 		       WIFEXITED(status) && WEXITSTATUS(status) == EX_CONFIG
 			       ? ERR_CONFIG
 			       : ERR_CHECK_FAILED,
-		       "%s", out);
+		       "%.*s", (int)strcspn(out, "\n"), out);
 }

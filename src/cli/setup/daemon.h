@@ -13,5 +13,7 @@ enum err daemon_ask(struct cli *cli, const char *what, char *out, size_t size,
 		    struct err_text *text) MUST_USE;
 /* The text of a warning in that output, or NULL for any other line. */
 const char *daemon_warning(const char *line);
+/* The remedy in the output of a failed check, or NULL. Splits `out`. */
+const char *daemon_hint(char *out);
 
 #endif

@@ -21,8 +21,6 @@
 #define DUPLICATE_SHOWN_MS 600000u
 /* The end of an outage can look like a single stall. */
 #define STALLS_REPORTED 2U
-/* The penalty reason of block sync, which is the result of a rollback. */
-#define OTHER_BLOCKS "sent invalid blocks"
 /* `peer unban` accepts a prefix of the key. */
 #define KEY_PREFIX_BYTES 6u
 #define KEY_TEXT_BYTES	 (2 * KEY_PREFIX_BYTES + 1)
@@ -214,7 +212,7 @@ static bool check_banned(const struct node *n, struct admin_check *out)
 static bool check_bans(const struct node *n, struct admin_check *out)
 {
 	struct net_ban ban;
-	const size_t count = net_bans(n->net, OTHER_BLOCKS, &ban);
+	const size_t count = net_bans(n->net, PENALTY_INVALID_BLOCKS, &ban);
 	char key[KEY_TEXT_BYTES], more[40] = "";
 
 	if (count == 0)
@@ -222,7 +220,7 @@ static bool check_bans(const struct node *n, struct admin_check *out)
 	key_prefix(key, &ban.key);
 	if (count > 1)
 		snprintf(more, sizeof(more), "; %zu more banned", count - 1);
-	if (strcmp(ban.reason, OTHER_BLOCKS) != 0)
+	if (strcmp(ban.reason, PENALTY_INVALID_BLOCKS) != 0)
 		return row(out, true,
 			   "peer %s is banned for an hour: %s; no action is "
 			   "needed%s",

@@ -8,6 +8,8 @@
 struct node;
 
 #define PEER_HEALTH_ROWS 10u
+/* The penalty reason of block sync, which is the result of a rollback. */
+#define PENALTY_INVALID_BLOCKS "sent invalid blocks"
 
 struct peer_health_state {
 	struct lasting logged[PEER_HEALTH_ROWS];

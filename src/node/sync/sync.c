@@ -21,6 +21,7 @@
 #include "node/driver/drive.h"
 #include "node/epoch/later_epoch.h"
 #include "node/epoch/transition.h"
+#include "node/peers/peer_health.h"
 #include "node/sync/batchcheck.h"
 #include "node/sync/serve.h"
 
@@ -810,7 +811,7 @@ static void refuse_answer(struct node *n, const struct public_key *peer,
 		claims_silent(&n->sync.claims, peer,
 			      clock_mono_ms() + SILENT_MS);
 	else
-		net_peer_penalise(n->net, peer, 50, "sent invalid blocks");
+		net_peer_penalise(n->net, peer, 50, PENALTY_INVALID_BLOCKS);
 }
 
 static void fill(struct node *n, const struct public_key *peer,
