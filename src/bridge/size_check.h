@@ -1,10 +1,9 @@
 /* Detection of chain batches that are too large for an EVM transaction.
  *
  * Nodes reject such proposals at submission, but they are valid in a block, so
- * a node of an older release or a faulty validator can include one. Its chain
- * batch cannot be relayed and would block all later ones until its deadline.
- * Since protocol version 4, validators therefore cancel it: SPEC main-chain 5.
- */
+ * a faulty validator can include one. Its chain batch cannot be relayed and
+ * would block all later ones until its deadline. Since protocol version 4,
+ * validators therefore cancel it: SPEC main-chain 5. */
 #ifndef BCAI_BRIDGE_SIZE_CHECK_H
 #define BCAI_BRIDGE_SIZE_CHECK_H
 

@@ -23,8 +23,7 @@
 	((chunks)*SNAPSHOT_ENTRY_BYTES + 4 + BLOCK_HEADER_BYTES +              \
 	 CHECKPOINT_CERTIFICATE_BYTES_MAX)
 #define SNAPSHOT_HEAD_BYTES_MAX SNAPSHOT_HEAD_BYTES(SNAPSHOT_CHUNKS_MAX)
-/* A head is sent in parts that list this many chunks each. Earlier releases
- * support only heads of one part. */
+/* A head is sent in parts that list this many chunks each. */
 #define SNAPSHOT_PART_CHUNKS 27000u
 
 /* Keys and records are valid only during the call. Return false to stop. */

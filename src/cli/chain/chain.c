@@ -119,7 +119,7 @@ static void show_money(const json_t *c)
 			       ? ": has code, so it cannot relay ✗"
 		       : json_get_flag(payer, "low") ? ": balance too low ✗"
 						     : "");
-	if (json_get_flag(payer, "low") && json_object_get(payer, "needed_wei"))
+	if (json_get_flag(payer, "low"))
 		printf("              needs at least %s at the current fees\n",
 		       show_coins(c, json_get_text(payer, "needed_wei")));
 	show_spending(c);

@@ -247,26 +247,14 @@ static enum err learn_id(struct lab *lab, uint32_t number,
 	return e;
 }
 
-/* Nodes that do not know the question know no ids in ballots either. */
-static uint32_t ask_protocol(const struct lab *lab)
-{
-	struct err_text unused;
-	json_t *network;
-	uint64_t protocol =
-		lab_call(lab, 0, "network.get", NULL, &network, &unused)
-			? 0
-			: json_get_number(network, "protocol");
-
-	json_decref(network);
-	return (uint32_t)protocol;
-}
-
 enum err lab_wait_voting(struct lab *lab, const uint32_t *numbers,
 			 uint32_t count, struct err_text *text)
 {
-	enum err e = ERR_OK;
+	json_t *network;
+	enum err e = lab_call(lab, 0, "network.get", NULL, &network, text);
 
-	lab->protocol = ask_protocol(lab);
+	lab->protocol = (uint32_t)json_get_number(network, "protocol");
+	json_decref(network);
 	for (uint32_t i = 0; !e && i < count; i++) {
 		e = wait_vote(lab, numbers[i], true, WAIT_MS, text);
 		if (!e && lab->protocol >= PROTOCOL_BALLOT_IDS)
