@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/log.h"
+#include "base/protocol.h"
 #include "node/mempool/own_txs.h"
 #include "node/sync/sync.h"
 
@@ -46,25 +47,31 @@ static bool is_my_turn(const struct node *n, struct evidence_count *c)
 	return now - c->counts_ms >= (uint64_t)(behind % TURNS) * TURN_MS;
 }
 
-/* A false vouch is the last choice, because some protocol versions refuse it.
- * An offender could otherwise hide its equivocation behind one. */
+struct selection {
+	uint32_t protocol;
+	struct bytes raw;
+};
+
+/* Skips evidence that the ledger would reject. */
 static bool copy_first(void *context, struct bytes key, struct bytes value)
 {
-	struct bytes *out = context;
+	struct selection *s = context;
 	uint8_t kind = key.data[key.size - 1];
 
-	if (kind == EVIDENCE_INVALID_BATCH || value.size > LIMIT_EVIDENCE_BYTES)
+	if (kind == EVIDENCE_INVALID_BATCH ||
+	    value.size > LIMIT_EVIDENCE_BYTES ||
+	    (kind == EVIDENCE_FALSE_VOUCH && s->protocol < PROTOCOL_VOUCHING))
 		return true;
-	free((void *)out->data);
-	out->data = mem_copy(value.data, value.size);
-	out->size = value.size;
-	return kind == EVIDENCE_FALSE_VOUCH;
+	s->raw = (struct bytes){mem_copy(value.data, value.size), value.size};
+	return false;
 }
 
 struct bytes evidence_submit_select(const struct node *n, uint32_t epoch,
 				    uint32_t signer)
 {
-	struct bytes raw = {NULL, 0};
+	struct selection s = {.protocol = governance_protocol(
+				      ledger_governance(n->ledger),
+				      ledger_last_block(n->ledger)->height)};
 	uint8_t prefix[9];
 	struct writer w;
 
@@ -73,10 +80,10 @@ struct bytes evidence_submit_select(const struct node *n, uint32_t epoch,
 	write_u32(&w, signer);
 	write_u32(&w, epoch);
 	if (store_scan(n->store, (struct bytes){prefix, w.size},
-		       (struct bytes){NULL, 0}, 0, copy_first, &raw,
+		       (struct bytes){NULL, 0}, 0, copy_first, &s,
 		       NULL) != ERR_OK)
 		log_error(STORAGE, "failed to read stored evidence");
-	return raw;
+	return s.raw;
 }
 
 static void bring(struct node *n, const struct evidence_count *c)

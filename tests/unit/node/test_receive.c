@@ -524,15 +524,25 @@ static bool selects(struct scene *s, void *kind)
 	return is_kind;
 }
 
-/* The vouch sorts first in the store. */
-static void a_false_vouch_does_not_hide_an_equivocation(void **state)
+static void set_protocol(struct scene *s, uint32_t version)
+{
+	governance_set_protocol((struct governance *)(uintptr_t)
+					ledger_governance(s->node->ledger),
+				version);
+}
+
+/* The vouch sorts first in the store, and must not hide the equivocation. */
+static void a_false_vouch_is_submitted_only_if_the_ledger_takes_it(void **state)
 {
 	struct scene *s = scene_new(WEIGHTS, VOTERS, ME);
 	enum evidence_kind kind = EVIDENCE_FALSE_VOUCH;
 
 	(void)state;
+	set_protocol(s, PROTOCOL_VOUCHING);
 	accuse_of_vouch(s, true);
 	scene_wait(s, selects, &kind);
+	set_protocol(s, PROTOCOL_VOUCHING - 1);
+	assert_null(evidence_submit_select(s->node, 0, 1).data);
 	accuse(s, 1);
 	kind = EVIDENCE_TWO_NOTARIZE;
 	scene_wait(s, selects, &kind);
@@ -646,7 +656,8 @@ TEST_SUITE(test_receive)
 		cmocka_unit_test(evidence_needs_the_signatures_of_the_accused),
 		cmocka_unit_test(a_possibly_newer_validator_is_not_accused),
 		cmocka_unit_test(vouch_evidence_is_verified),
-		cmocka_unit_test(a_false_vouch_does_not_hide_an_equivocation),
+		cmocka_unit_test(
+			a_false_vouch_is_submitted_only_if_the_ledger_takes_it),
 		cmocka_unit_test(vouch_evidence_is_sent_to_peers),
 	};
 
