@@ -3,7 +3,7 @@ import { access } from "../lib/access.js";
 import { confirmed } from "../lib/confirmed.js";
 import { h } from "../lib/dom.js";
 import { reload } from "../lib/route.js";
-import { send, sender } from "../lib/session.js";
+import { hasOffices, send, sender } from "../lib/session.js";
 import { t } from "../lib/words.js";
 import { fold, link, quiet } from "../parts/basics.js";
 import { action, form, submit, tick } from "../parts/form.js";
@@ -42,7 +42,7 @@ function leaving(name) {
 	const effect = t(access.isPrivate ? "account.leavePrivate" : "account.leaveWhat");
 	return fold(
 		t("account.leave"),
-		h("p", "", effect, " ", t("account.leaveSeats")),
+		h("p", "", effect, " ", hasOffices() && t("account.leaveSeats")),
 		form(
 			"resign",
 			name && tick(unname, [t("account.unname"), h("small", "", t("account.unnameHint"))]),

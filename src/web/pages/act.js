@@ -41,7 +41,7 @@ import {
 	textarea,
 } from "../parts/form.js";
 import { invitationReview } from "../parts/invite-review.js";
-import { explain } from "../parts/problem.js";
+import { explain, newestRule } from "../parts/problem.js";
 import { forgetMembers } from "../people/directory.js";
 
 /** @import { Answers, Say } from "../lib/answers.js" */
@@ -176,7 +176,7 @@ async function appeal(act) {
 	const title = t("act.appealTitle", { number: act.act });
 	return fold(
 		t("act.toVote"),
-		h("p", "", t("act.appealWho")),
+		h("p", "", t("act.appealWhat"), " ", newestRule(t("act.appealWho"))),
 		await appealForm(act.act, title, own),
 	);
 }

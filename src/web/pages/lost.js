@@ -8,7 +8,6 @@ import { fullLink } from "../lib/route.js";
 import {
 	ask,
 	hasListVotes,
-	hasTrustedRecovery,
 	parameters,
 	session,
 } from "../lib/session.js";
@@ -41,6 +40,7 @@ import {
 import { form, submit } from "../parts/form.js";
 import { insecure } from "../parts/gate.js";
 import { Picker } from "../parts/picker.js";
+import { newestRule } from "../parts/problem.js";
 
 /** @import { Entry } from "../lib/keyring.js" */
 /** @import { Route } from "../lib/route.js" */
@@ -49,8 +49,7 @@ export const live = () => ({ types: [] });
 
 /** The limits on the votes in which the new key can be used. */
 async function limits() {
-	if (!(await hasListVotes()))
-		return [t(hasTrustedRecovery() ? "lost.keeps" : "lost.later"), ` ${t("lost.probation")}`];
+	if (!(await hasListVotes())) return newestRule(`${t("lost.keeps")} ${t("lost.probation")}`);
 	const ms = Number((await parameters())["register.probation_ms"].value);
 	return [t("lost.listVotes"), ms > 0 && ` ${t("lost.rollVotes", { time: duration(ms) })}`];
 }

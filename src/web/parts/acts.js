@@ -15,6 +15,7 @@ import { rich, t, term } from "../lib/words.js";
 import { fingerprint } from "../protocol/network.js";
 import { badge, isVacancy, link, nameOf, notice, person, quiet, row } from "./basics.js";
 import { tick } from "./form.js";
+import { newestRule } from "./problem.js";
 
 /** @import { Act, AnyAct } from "../lib/answers.js" */
 
@@ -141,7 +142,7 @@ export async function recoveryRisks(key) {
 	return [
 		council.members.includes(member.account) &&
 			notice("warn", t("recover.council"), hasTrustedRecovery() && ` ${t("recover.keepsSeat")}`),
-		member.guardians.length > 0 && notice("info", t("guardians.removal")),
+		member.guardians.length > 0 && notice("info", newestRule(t("guardians.removal"))),
 	];
 }
 

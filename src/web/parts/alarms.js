@@ -5,7 +5,7 @@ import { departureOf, shownGround } from "../lib/departure.js";
 import { byId, fill, h } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { reload } from "../lib/route.js";
-import { send, session } from "../lib/session.js";
+import { hasNewestRules, send, session } from "../lib/session.js";
 import { language, rich, t } from "../lib/words.js";
 import { link, notice, person, quote } from "./basics.js";
 import { action } from "./form.js";
@@ -27,7 +27,8 @@ const objection = ({ act, wallet, departure }) =>
 		async () => {
 			await confirmed(await send({ register_object: { act } }));
 			if (departure) reload(t("alarm.denied"));
-			else reload(t(wallet ? "alarm.walletStopped" : "alarm.objectedForNow"));
+			else if (wallet) reload(t("alarm.walletStopped"));
+			else reload(t("alarm.objected") + (hasNewestRules() ? ` ${t("alarm.objectedForNow")}` : ""));
 		},
 		"danger",
 	);

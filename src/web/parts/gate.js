@@ -7,6 +7,7 @@ import { depositName, recall } from "../lib/storage.js";
 import { tokenPower } from "../lib/token-power.js";
 import { t } from "../lib/words.js";
 import { link, linkButton, notice, row } from "./basics.js";
+import { newestRule } from "./problem.js";
 
 /** A warning if the connection is too insecure for keys, otherwise false. */
 export const insecure = () =>
@@ -35,13 +36,13 @@ export function gate() {
 			row(linkButton("/lost", t("lost.request"))),
 		);
 	const back = new URLSearchParams({ back: location.hash.slice(1) });
-	const why = session.replaced ? "gate.replacedMostly" : "gate.unknown";
+	const why = session.replaced ? [t("gate.replaced"), " ", newestRule(t("gate.replacedMostly"))] : t("gate.unknown");
 	const offersWallet = uses().wallet && !session.replaced;
 	if (offersWallet && hasStartedDeposit())
 		return notice("info", t("gate.depositing"), row(linkButton("/wallet", t("wallet.title"))));
 	return notice(
 		"info",
-		offersWallet ? t("gate.wallet") : t(session.entry ? why : "gate.noKey"),
+		offersWallet ? t("gate.wallet") : session.entry ? why : t("gate.noKey"),
 		row(
 			offersWallet && linkButton("/wallet", t("deposit.title"), "primary"),
 			linkButton(`/me/sign-in?${back}`, t("signIn")),

@@ -8,7 +8,7 @@ import { moveToSuccessor, successorClaim } from "../lib/successor.js";
 import { t, term } from "../lib/words.js";
 import { isEncodingError } from "../protocol/bytes.js";
 import { CheckFailed, isRefusal, Refusal } from "../protocol/errors.js";
-import { button, fold, linkButton, notice, row } from "./basics.js";
+import { button, fold, link, linkButton, notice, row } from "./basics.js";
 
 /** Errors that share the message of another error, because the next step is
  * the same.
@@ -49,6 +49,11 @@ const LACKING_FEATURE = ["malformed", "too_large", "action_not_allowed", "parame
 
 /** The way from a feature that the network lacks to the upgrade. */
 export const upgradeOffer = () => [h("p", "", t("exposure.older")), row(linkButton("/propose?remedy", t("exposure.upgrade")))];
+
+/** An explanation of the newest rules. An older network gets the way to the upgrade instead.
+ * @param {string} text */
+export const newestRule = (text) =>
+	hasNewestRules() ? text : [t("exposure.older"), " ", link("/propose?remedy", t("exposure.upgrade"))];
 
 /** @param {string} name of an error that the node has reported */
 export const upgradeAdvice = (name) => LACKING_FEATURE.includes(name) && session.client && !hasNewestRules() && upgradeOffer();

@@ -23,6 +23,7 @@ import {
 } from "./basics.js";
 import { Countdown } from "./countdown.js";
 import { ListTally } from "./list-tally.js";
+import { newestRule } from "./problem.js";
 import { reviewLine } from "./review-line.js";
 import { WinnersCheck } from "./winners-check.js";
 
@@ -183,6 +184,7 @@ export function obstacle(why) {
 				time: moment(why.until_ms),
 			})}`,
 		);
+	if (why?.why === "excluded") return notice("warn", t("why.excluded"), " ", newestRule(t("why.excludedMostly")));
 	return why && notice("warn", term("why", why.why, t("error.not_eligible")));
 }
 

@@ -55,7 +55,7 @@ export const linkCard = ({ mine, wallet, other, rules }) =>
 			? notice("good", t("wallet.recoveryOn"))
 			: notice("warn", t("wallet.recoveryOff")),
 		mine.recovery && walletLimitNotice(mine.former_keys.length),
-		quiet(t("wallet.linkWhy", delayOf(rules))),
+		hasKeyRecovery() && quiet(t("wallet.linkWhy", delayOf(rules))),
 		wallet && !other && linkForm(mine, wallet),
 	);
 

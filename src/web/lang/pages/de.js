@@ -3,7 +3,8 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Ende der Einspruchsfrist",
-	"act.appealWho": "Die Mitglieder stimmen über die Aufhebung ab. Kürzliche Aufnahmen, Ausschlüsse und Wiederherstellungen von Schlüsseln zählen dabei nicht. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
+	"act.appealWhat": "Die Mitglieder stimmen über die Aufhebung ab. Ist der Vorgang noch nicht wirksam, ruht er bis zum Ende der Abstimmung.",
+	"act.appealWho": "Kürzliche Aufnahmen, Ausschlüsse und Wiederherstellungen von Schlüsseln zählen dabei nicht.",
 	"act.approvals": "{approved} von {needed} Zustimmungen",
 	"act.approvedBy": "Zugestimmt haben",
 	"act.own": "Dieser Austausch wurde mit dem bisherigen Schlüssel des Kontos signiert und brauchte daher keine weitere Zustimmung.",

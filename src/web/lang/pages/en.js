@@ -1,7 +1,8 @@
 // English phrases of the pages that are loaded on demand and have no phrase file of their own.
 const phrases = {
 	"act.appealUntil": "End of the appeal period",
-	"act.appealWho": "The members will vote on whether to overturn this act. Recent admissions, exclusions and key recoveries do not count in that vote. If the act has not taken effect yet, it is suspended until the vote ends.",
+	"act.appealWhat": "The members will vote on whether to overturn this act. If the act has not taken effect yet, it is suspended until the vote ends.",
+	"act.appealWho": "Recent admissions, exclusions and key recoveries do not count in that vote.",
 	"act.approvals": "{approved} of {needed} approvals",
 	"act.approvedBy": "Approved by",
 	"act.own": "This replacement was signed with the account’s previous key, so it needed no other approval.",

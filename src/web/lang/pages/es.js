@@ -3,7 +3,8 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Fin del plazo de recurso",
-	"act.appealWho": "Los miembros votarán si se anula este acto. Las altas, exclusiones y recuperaciones de clave recientes no cuentan en esa votación. Si el acto aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
+	"act.appealWhat": "Los miembros votarán si se anula este acto. Si el acto aún no ha surtido efecto, queda suspendido hasta el final de la votación.",
+	"act.appealWho": "Las altas, exclusiones y recuperaciones de clave recientes no cuentan en esa votación.",
 	"act.approvals": "{approved} de {needed} aprobaciones",
 	"act.approvedBy": "Aprobado por",
 	"act.own": "Esta sustitución se firmó con la clave anterior de la cuenta, por lo que no necesitó otra aprobación.",

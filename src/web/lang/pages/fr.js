@@ -3,7 +3,8 @@
 /** @type {typeof import("./en.js").default} */
 const phrases = {
 	"act.appealUntil": "Fin du délai de recours",
-	"act.appealWho": "Les membres voteront sur l’annulation de cet acte. Les admissions, exclusions et récupérations de clé récentes ne comptent pas dans ce scrutin. Si l’acte n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
+	"act.appealWhat": "Les membres voteront sur l’annulation de cet acte. Si l’acte n’a pas encore pris effet, il est suspendu jusqu’à la fin du scrutin.",
+	"act.appealWho": "Les admissions, exclusions et récupérations de clé récentes ne comptent pas dans ce scrutin.",
 	"act.approvals": "Approbations : {approved} sur {needed}",
 	"act.approvedBy": "Approuvé par",
 	"act.own": "Ce remplacement a été signé avec la clé précédente du compte et n’a donc demandé aucune autre approbation.",
