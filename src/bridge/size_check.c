@@ -31,8 +31,9 @@ static const char *outlook(const struct chain_task *t)
 {
 	if (t->lost)
 		return "";
-	return "; it is cancelled once validators with more than two thirds of "
-	       "the weight have signed the cancellation";
+	return "; it is cancelled after its deadline, or once the validators "
+	       "have signed the cancellation, if the protocol version allows "
+	       "it";
 }
 
 void size_check_look(struct chain_task *t)

@@ -2,6 +2,7 @@
 #include "cli/signing/sign.h"
 
 #include "base/hex.h"
+#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
 #include "cli/core/render.h"
@@ -184,6 +185,14 @@ static enum err check_deposit(struct cli *cli, struct deposit *d,
 		return check_contracts(cli, d, chain, text);
 	if (reason[0])
 		return err_set(text, ERR_WRONG_STATE, "%s", reason);
+	/* A node without a client for the chain reports no reason. */
+	if (json_get_number(chain, "unbacked") &&
+	    rules_protocol(cli) < PROTOCOL_BACKED_STAKE)
+		return err_set(
+			text, ERR_WRONG_STATE,
+			"%s of stake are unbacked and could withdraw this "
+			"deposit; back them with \"stake deposit none\"",
+			show_tokens(json_get_text(chain, "unbacked")));
 	return check_contracts(cli, d, chain, text);
 }
 

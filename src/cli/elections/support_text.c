@@ -60,6 +60,7 @@ static void print_needs(FILE *out, const struct election_definition *d,
 		      out);
 }
 
+/* `out` is NULL to print only the warning. */
 void support_print_rules(FILE *out, struct cli *cli,
 			 const struct election_definition *d,
 			 const json_t *state)
@@ -70,20 +71,36 @@ void support_print_rules(FILE *out, struct cli *cli,
 	const bool is_open = !state || stage == STATE_DRAFT ||
 			     stage == STATE_SUBMITTED || stage == STATE_VOTING;
 	uint64_t minimum_bp = json_get_number(state, "min_support_bp");
+	uint64_t protocol = 0;
 
 	if ((!needs.tally && !needs.minimum) || cli_signs_offline(cli))
 		return;
-	if (json_is_integer(json_object_get(state, "min_support_bp")) ||
-	    (is_open && rules_protocol(cli) >= PROTOCOL_WINNER_SUPPORT &&
-	     rules_param(cli, "election.min_support_bp", &minimum_bp)))
+	if (json_is_integer(json_object_get(state, "min_support_bp"))) {
+		if (out)
+			print_needs(out, d, state, minimum_bp);
+		return;
+	}
+	if (is_open)
+		protocol = rules_protocol(cli);
+	else if (stage == STATE_COUNTING || stage == STATE_QUEUED)
+		protocol = PROTOCOL_ELECTIONS;
+	if (protocol == PROTOCOL_ELECTIONS)
+		cli_note(cli,
+			 "warning: under protocol version 9, a winner needs no "
+			 "minimum support, so very few votes can win %s; %s",
+			 d->office ? "a seat" : "an option's actions",
+			 is_open ? "only `election vote --none` opposes that"
+				 : "the council can veto the result");
+	else if (out && protocol >= PROTOCOL_WINNER_SUPPORT &&
+		 rules_param(cli, "election.min_support_bp", &minimum_bp))
 		print_needs(out, d, state, minimum_bp);
 }
 
 void support_present(struct cli *cli, const struct election_definition *d,
 		     const json_t *state)
 {
-	if (cli->format == FORMAT_TABLE)
-		support_print_rules(stderr, cli, d, state);
+	support_print_rules(cli->format == FORMAT_TABLE ? stderr : NULL, cli, d,
+			    state);
 }
 
 static void show_option(const char *lead, const struct election_definition *d,

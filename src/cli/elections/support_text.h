@@ -6,12 +6,14 @@
 #include "cli/core/cli.h"
 #include "governance/elections/definition.h"
 
-/* Print the rules that apply to an election. `state` is a result of
- * election.get, or NULL. Prints nothing if the rules are unknown. */
+/* Print the rules that apply to an election, or a warning if its protocol
+ * version lacks them. `state` is a result of election.get, or NULL. Prints
+ * nothing if the rules are unknown. */
 void support_print_rules(FILE *out, struct cli *cli,
 			 const struct election_definition *d,
 			 const json_t *state);
-/* The same before signing. Programs get no such output. */
+/* The same before signing. With output for programs, only the warning is
+ * printed. */
 void support_present(struct cli *cli, const struct election_definition *d,
 		     const json_t *state);
 

@@ -523,8 +523,8 @@ static const char *overdue_outlook(struct cli *cli)
 	if (cli_power_token(cli))
 		return "the validators must first confirm that they can read "
 		       "the token; if they cannot, voting reopens shortly";
-	return "if the network is halted, the vote is extended when it "
-	       "resumes, but only after a long halt";
+	return "if the network is halted, the vote closes when it resumes, "
+	       "unless the network's rules extend it after a long halt";
 }
 
 void tally_show_overdue(struct cli *cli, const json_t *o, int indent)

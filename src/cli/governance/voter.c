@@ -167,7 +167,7 @@ static void show_voter(struct cli *cli, const json_t *v)
 			show_holdings(v);
 		show_right(v);
 	}
-	voter_show_exclusion(json_get_text(v, "state"));
+	voter_show_exclusion(cli, json_get_text(v, "state"));
 	if (!cli_power_token(cli))
 		printf("voted on    %" PRIu64 " of %s\n",
 		       json_get_number(part, "voted"),

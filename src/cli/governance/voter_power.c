@@ -4,6 +4,7 @@
 #include "base/clock.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
+#include "cli/members/explain.h"
 #include "cli/governance/tally.h"
 #include "cli/signing/resolve_id.h"
 #include "cli/elections/summary.h"
@@ -324,9 +325,9 @@ static void show_matured(const json_t *v)
 	}
 }
 
-void voter_show_exclusion(const char *why)
+void voter_show_exclusion(struct cli *cli, const char *why)
 {
-	if (strcmp(why, "excluded") == 0)
+	if (strcmp(why, "excluded") == 0 && explain_newest_rules(cli))
 		puts("            a recent exclusion does not count in votes "
 		     "on the register, nor in protected votes on authority; "
 		     "see voter agenda");
@@ -411,5 +412,5 @@ void voter_show_power(struct cli *cli, const json_t *v)
 	representation_show_ended(cli, v, 12);
 	show_obstacle(json_object_get(v, "obstacle"), heads);
 	voter_show_exclusion(
-		json_get_text(json_object_get(v, "obstacle"), "why"));
+		cli, json_get_text(json_object_get(v, "obstacle"), "why"));
 }

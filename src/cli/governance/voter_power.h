@@ -12,6 +12,6 @@ void voter_show_power(struct cli *cli, const json_t *v);
 void voter_show_agenda(struct cli *cli, const json_t *list);
 void voter_show_ballot(struct cli *cli, const json_t *ballot);
 /* If `why` is "excluded", print the exception of SPEC members 5.4. */
-void voter_show_exclusion(const char *why);
+void voter_show_exclusion(struct cli *cli, const char *why);
 
 #endif

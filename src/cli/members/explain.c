@@ -1,5 +1,6 @@
 #include "cli/members/explain.h"
 
+#include "base/protocol.h"
 #include "cli/core/network_rules.h"
 #include "cli/core/render.h"
 #include "cli/remote/remote.h"
@@ -42,6 +43,22 @@ static json_t *acts_about(struct cli *cli, const json_t *o)
 	return rules_lookup_rows(cli, "register.acts", params, "acts");
 }
 
+bool explain_newest_rules(struct cli *cli)
+{
+	static bool is_noted;
+	const uint64_t protocol = rules_protocol(cli);
+
+	if (protocol >= PROTOCOL_VERSION)
+		return true;
+	if (protocol > 0 && !is_noted) {
+		is_noted = true;
+		cli_note(cli, "this network has earlier rules (see "
+			      "doc/reference/protocol-versions.md); to change "
+			      "that, " HINT_ACTIVATE_VERSION);
+	}
+	return false;
+}
+
 /* --- Replacements --- */
 
 /* Whether a later act keeps a repetition of `act` from being contested. */
@@ -78,7 +95,7 @@ static void explain_stopped(struct cli *cli, FILE *out, const char *indent,
 			indent);
 		return;
 	}
-	if (is_superseded(cli, act) ||
+	if (!explain_newest_rules(cli) || is_superseded(cli, act) ||
 	    !rules_param(cli, "register.appeal_ms", &window_ms))
 		return;
 	fprintf(out,
@@ -172,6 +189,25 @@ static bool lists_former_key(struct cli *cli, const json_t *body,
 	return is_listed;
 }
 
+static void warn_registrar(struct cli *cli, const char *key)
+{
+	const uint64_t protocol = rules_protocol(cli);
+
+	if (protocol >= PROTOCOL_SEATS_FOLLOW)
+		cli_note(cli,
+			 "%s is a registrar; unless the guardians approve, the "
+			 "seat follows the new key only after the appeal "
+			 "period",
+			 show_account(cli, key));
+	else if (protocol > 0)
+		cli_note(cli,
+			 "warning: %s is a registrar, and on this network "
+			 "the seat does not follow a new key; only a "
+			 "constitutional proposal restores it, so check that "
+			 "enough registrars remain (members show)",
+			 show_account(cli, key));
+}
+
 /* A recovery keeps the guardians only if the guardians who were in charge when
  * it was proposed are still the list that the member named last. */
 static void warn_guardians(struct cli *cli, const json_t *member)
@@ -240,29 +276,32 @@ void explain_risks(struct cli *cli, const json_t *member, bool is_own)
 	const char *key = json_get_text(member, "account");
 	json_t *council = rules_lookup(cli, "council.get", NULL);
 
-	if (lists(council, key))
+	if (lists(council, key)) {
+		const char *exception =
+			explain_newest_rules(cli)
+				? ", unless the guardians recover it"
+				: "";
+
 		cli_note(cli,
 			 "warning: %s is on the council, and that seat does "
 			 "not follow a new key; a proposal must name the new "
-			 "key, unless the guardians recover it",
-			 show_account(cli, key));
-	else if (lists_former_key(cli, council, member))
+			 "key%s",
+			 show_account(cli, key), exception);
+	} else if (lists_former_key(cli, council, member)) {
 		cli_note(cli,
 			 "warning: the council seat of %s has a former key and "
 			 "cannot be used; a proposal must name the new key",
 			 show_account(cli, key));
+	}
 	json_decref(council);
 	if (is_own)
 		warn_wallet(cli, key);
 	else
 		explain_recovery_waits(cli);
 	if (!is_own && json_get_flag(member, "registrar"))
-		cli_note(cli,
-			 "%s is a registrar; unless the guardians approve, the "
-			 "seat follows the new key only after the appeal "
-			 "period",
-			 show_account(cli, key));
-	if (!is_own && json_get_number(member, "guardians_threshold") > 0)
+		warn_registrar(cli, key);
+	if (!is_own && json_get_number(member, "guardians_threshold") > 0 &&
+	    explain_newest_rules(cli))
 		warn_guardians(cli, member);
 }
 
@@ -383,11 +422,13 @@ static json_t *lookup_unproven(struct cli *cli, const char *method,
 }
 
 /* The subjects of the votes in which probation applies. */
-static const char *roll_subjects(bool is_protected)
+static const char *roll_subjects(struct cli *cli, bool is_protected)
 {
-	return is_protected
+	if (!is_protected)
+		return "the register and appeals";
+	return explain_newest_rules(cli)
 		       ? "registrars, dismissals, payments, rules and appeals"
-		       : "the register and appeals";
+		       : "some subjects";
 }
 
 void explain_recovery_waits(struct cli *cli)
@@ -398,7 +439,7 @@ void explain_recovery_waits(struct cli *cli)
 	const uint64_t probation_ms =
 		rules_listed_param(rules, "register.probation_ms");
 
-	if (!rules)
+	if (!rules || !explain_newest_rules(cli))
 		return;
 	if (is_protected)
 		cli_note(cli,
@@ -412,7 +453,7 @@ void explain_recovery_waits(struct cli *cli)
 			 "after a recovery by the registrars, it needs another "
 			 "%s for votes on %s",
 			 show_duration(probation_ms),
-			 roll_subjects(is_protected));
+			 roll_subjects(cli, is_protected));
 }
 
 void explain_recovered_proxy(struct cli *cli)
@@ -441,7 +482,8 @@ void explain_recovered_proxy(struct cli *cli)
 		 "that open before %s",
 		 key_ms > joined_ms ? "your key was recovered recently"
 				    : "you joined recently",
-		 roll_subjects(rules_listed_param(rules, "members.protection")),
+		 roll_subjects(cli,
+			       rules_listed_param(rules, "members.protection")),
 		 show_time(key_ms > joined_ms ? key_ms : joined_ms));
 }
 
@@ -485,7 +527,7 @@ void explain_inviter_leaves(struct cli *cli)
 						  json_array_get(rows, i)),
 				      &inviter) &&
 			 public_key_equal(&inviter, &key);
-	if (count == 0 ||
+	if (count == 0 || !explain_newest_rules(cli) ||
 	    !rules_param(cli, "members.protection", &is_protected))
 		return;
 	cli_note(cli, "warning: leaving %s %s that you issued%s",
@@ -510,6 +552,7 @@ void explain_probation(struct cli *cli, const char *account)
 	json_auto_t *rules = lookup_unproven(cli, "params.list", json_object());
 
 	printf("probation  until %s for votes on %s%s\n", show_time(end_ms),
-	       roll_subjects(rules_listed_param(rules, "members.protection")),
+	       roll_subjects(cli,
+			     rules_listed_param(rules, "members.protection")),
 	       cli->remote ? " (reported by the node, without a proof)" : "");
 }

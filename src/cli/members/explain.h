@@ -10,6 +10,10 @@
 
 #include <stdio.h>
 
+/* Whether the network has the newest rules, so that an explanation of them is
+ * true. Otherwise, one note per process on stderr leads to the upgrade. */
+bool explain_newest_rules(struct cli *cli);
+
 /* Print who can stop or repeat a key replacement, each line after `indent`.
  * Prints nothing for other acts. SPEC members 4.3, 4.6. */
 void explain_replacement(struct cli *cli, FILE *out, const char *indent,

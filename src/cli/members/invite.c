@@ -7,6 +7,7 @@
 
 #include "cli/core/network_rules.h"
 #include "cli/core/options.h"
+#include "cli/members/explain.h"
 #include "cli/core/render.h"
 #include "cli/members/invitations.h"
 #include "cli/members/site_check.h"
@@ -347,7 +348,8 @@ static void show_first_votes(struct cli *cli)
 {
 	uint64_t may_vote = 0;
 
-	if (!rules_param(cli, "invitation.may_vote", &may_vote))
+	if (!explain_newest_rules(cli) ||
+	    !rules_param(cli, "invitation.may_vote", &may_vote))
 		return;
 	puts(may_vote && cli_counts_heads(cli)
 		     ? "an invitation counts in ordinary votes that open after "
@@ -361,7 +363,7 @@ static const char *renewal_advice(struct cli *cli)
 	uint64_t is_protected = 0;
 
 	if (rules_param(cli, "members.protection", &is_protected) &&
-	    is_protected)
+	    is_protected && explain_newest_rules(cli))
 		return "renew an expired link with members link; to invite "
 		       "somebody again after a withdrawal, delete the row from "
 		       "that file, and repeat this command";

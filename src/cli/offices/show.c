@@ -109,7 +109,8 @@ void offices_warn_of_leaving(struct cli *cli)
 	struct public_key key;
 
 	if (!signer || cli_signs_offline(cli) ||
-	    cli_find_key(&key, cli->keys, signer, &text))
+	    cli_find_key(&key, cli->keys, signer, &text) ||
+	    rules_protocol(cli) < PROTOCOL_OFFICES)
 		return;
 
 	json_t *all = rules_lookup(cli, "office.list", NULL);

@@ -94,7 +94,7 @@ static void check_upgrade(struct admin_check *out, const struct node *n)
 		 plan->version, when, protocol_version_supported());
 	if (plan->version > protocol_version_supported() + 1) {
 		append(out, "; if the version is mistyped, a technical "
-			    "proposal can correct or cancel the upgrade");
+			    "proposal may be able to correct or cancel it");
 		return;
 	}
 	for (uint32_t i = 0; i < count && i < LACKING_NAMED; i++)

@@ -101,9 +101,10 @@ def test_rollback_is_reported_before_version_9(context):
 
 def test_unbacked_stake_fails_health_before_version_9(context):
     """Before version 9, genesis stake can withdraw what members deposit into an unfunded vault.
-    The node reports that and refuses deposits."""
-    net = context.network(validators=1, params=["protocol=8"])
-    node, = net.nodes
+    The node reports that and refuses deposits, and so does the command on an observer that has
+    no client for the chain."""
+    net = context.network(validators=1, observers=1, params=["protocol=8"])
+    node, observer = net.nodes
     with contextlib.closing(Anvil(context.folder, block_s=0.5)) as chain:
         keys = make_keys(chain, node)
         node.cli(*keys, "key", "link", "node", "--evm", "chain", expect=0)
@@ -115,6 +116,11 @@ def test_unbacked_stake_fails_health_before_version_9(context):
         expect_in("is not backed by the vault", row["deposits_refused"])
         wait_until("health reports it", 60,
                    lambda: "is not backed by the vault" in chain_health(node)["text"])
+        wait_until("the observer has the chain", 60,
+                   lambda: any(row["open"] for row in observer.rpc("chain.status")))
+        refused = observer.cli(*keys, "stake", "deposit", node.node_id, "1", "--from", "payer",
+                               "--endpoint", chain.url, expect=1)
+        expect_in("could withdraw this deposit", refused.out)
 
 
 def test_membership_network_refunds_deposits(context):

@@ -101,11 +101,17 @@ def test_version_8(context):
     club = cooperative(context, params=["protocol=8"])
     refuses(club.node.cli, [
         (["members", "replace-key", "--as", "dev", "--new-key", "x"], 1, "newer protocol version")])
-    club.members("recover", request(club, "ben", "phone"), "--as", "ana")
-    club.wait_done(1)
+    recover = ["members", "recover", request(club, "ben", "phone"), "--as", "ana"]
+    club.expect_text(recover, "the seat does not follow a new key", "--action upgrade",
+                     absent=["seat follows", "needs another"])
+    club.expect_text(["members", "object", 1, "--as", "ben"], "earlier rules", absent=["insist"])
+    club.expect_text(recover, "members object 2", absent=["contested"])
+    club.wait_done(2)
     for words in [], ["phone"]:
         club.expect_text(["members", "show", *words], "seat unusable")
-    club.expect_text(["members", "acts", 1], "appeals   until")
+    club.expect_text(["members", "acts", 2], "appeals   until")
+    club.expect_text(["members", "invite", "--as", "ana", "--url", URL], "earlier rules",
+                     absent=["an invitation counts"])
     club.expect_text(["tally", club.open_vote(), "--explain"], 'counts "for" and "abstain"',
                      absent=["invitation"])
     club.expect_text(["voter", "show", "ana"], absent=["budget"])

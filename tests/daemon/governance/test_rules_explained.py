@@ -101,7 +101,7 @@ def test_overdue_vote(context):
     club.expect_text(["tally", number], "has just ended", absent=["overdue"])
     club.net.move_on(90 * 24 * HOUR_S)
     for words in ["tally", number], ["voter", "agenda", "ana"]:
-        club.expect_text(words, "no block has closed this vote yet", "extended when it resumes")
+        club.expect_text(words, "no block has closed this vote yet", "closes when it resumes, unless")
 
 
 def test_draft_without_actions(context):
