@@ -37,7 +37,8 @@ static void print_request(const struct evm_key *wallet,
 	const struct grant_scope scope = {&genesis, &token,
 					  evm_key_address(wallet)};
 	const struct power_grant grant = {.key = *secret_key_public(key),
-					  .issued_s = clock_wall_ms() / 1000};
+					  .issued_s = clock_wall_ms() / 1000,
+					  .site = "http://localhost"};
 	struct evm_signature signature;
 	struct hash digest;
 	json_t *o = json_object();
@@ -47,6 +48,7 @@ static void print_request(const struct evm_key *wallet,
 	json_put(o, "address", json_address(scope.address));
 	json_put(o, "reading", json_count(reading));
 	json_put(o, "key", json_key(&grant.key));
+	json_put(o, "site", json_string(grant.site));
 	json_put(o, "issued_s", json_count(grant.issued_s));
 	json_put(o, "grant", json_hex(signature.b, sizeof(signature.b)));
 	grant_proof_digest(&digest, &digest);

@@ -49,7 +49,8 @@ class Holder:
         if site == "" and network["protocol"] >= 11:
             site = "http://localhost"
         if site:
-            text = site_text(network, site, self.address, self.key.public.hex(), issued_s)
+            text = site_text(network, site, cast("to-check-sum-address", self.address),
+                             self.key.public.hex(), issued_s)
         digest = bytes.fromhex(cast("hash-message", text)[2:])
         self.grant = {"issued_s": issued_s, "grant": sign(text), **({"site": site} if site else {}),
                       "proof": self.key.sign(wallet.keyed(b"bcai-gov/grant/1", digest)).hex()}

@@ -8,7 +8,6 @@ import pytest
 
 from lib.basics import wait_until
 from lib.containers import TIMEOUT_S, Machine, Mount, User
-from lib.inputs import FIRST_ACCOUNT
 
 ARBITRARY_USER = User(uid=1000770000, gid=0, fs_group=2000)
 # What Kubernetes sets for a Service named bcai-govd.
@@ -48,7 +47,7 @@ def test_node_runs_in_a_restricted_pod(context, privileged):
             return machine.start(link, command, mounts, {**SERVICE_VARIABLES, **environment},
                                  ARBITRARY_USER)
 
-        assert start(["bcai-gov", "init", "--chain-id", "pod", *FIRST_ACCOUNT]).wait() == 0
+        assert start(["bcai-gov", "init", "--chain-id", "pod", "--preset", "tokens"]).wait() == 0
         key = data / "node/keys/node.key"
         machine.project(secret, {"node.key": key.read_bytes()}, 0o440, ARBITRARY_USER.fs_group)
         key.unlink()
