@@ -552,7 +552,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "The registrars have invited members or issued new links."
+          summary: "The registrars have invited members or issued new links; verify these people before the appeal period ends."
           description: "After their probation, the holders of these links vote on the validators and the rules. A registrar who invents a few members each month raises no detector alert."
           first_command: "bcai-gov members acts"
           runbook_url: "file:///usr/share/doc/bcai-gov/runbook.md#membersadmitted"

@@ -690,7 +690,8 @@ static const struct rule RULES[RULE_COUNT] = {
 [RULE_MEMBERS_ADMITTED] = {
 	"MembersAdmitted", SEVERITY_INFO,
 	.when = {METRIC_ADMISSIONS, TEST_GREW, HOUR},
-	.summary = "The registrars have invited members or issued new links.",
+	.summary = "The registrars have invited members or issued new links; "
+		"verify these people before the appeal period ends.",
 	.voters = "After their probation, the holders of these links vote on "
 		"the validators and the rules. A registrar who invents a few "
 		"members each month raises no detector alert.",

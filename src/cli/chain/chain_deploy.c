@@ -143,7 +143,7 @@ static enum err check_voting_rules(struct deploy *d)
 	if (!onboarding_begins_deposits(&d->node, &d->spec))
 		return ERR_OK;
 	if (deposit_rules_check_quorum(d->cli, &d->text))
-		return ERR_CHECK_FAILED;
+		return ERR_USAGE;
 	return may_be_unprotected(d)
 		       ? ERR_OK
 		       : deposit_rules_check_weights(d->cli, &d->text);

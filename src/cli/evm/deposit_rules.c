@@ -54,7 +54,7 @@ enum err deposit_rules_check_quorum(struct cli *cli, struct err_text *text)
 				  PARAM_TYPE_QUORUM_BP) < PRESET_MAJORITY_BP)
 		return ERR_OK;
 	return err_set(
-		text, ERR_CHECK_FAILED,
+		text, ERR_USAGE,
 		"decisions need a majority of all stake, so depositors who "
 		"never vote could end them; "
 		"deploy a closed vault with `chain deploy --second-chain`, "
@@ -73,7 +73,7 @@ enum err deposit_rules_check_weights(struct cli *cli, struct err_text *text)
 					  PARAM_TYPE_MECHANISM) ==
 		    MECHANISM_QUADRATIC)
 			return err_set(
-				text, ERR_CHECK_FAILED,
+				text, ERR_USAGE,
 				"%s votes are quadratic, so a deposit that is "
 				"split over 100 keys has 10 times the "
 				"power; first vote to set each TYPE.mechanism "

@@ -6,7 +6,7 @@
 #include "cli/core/cli.h"
 
 /* Each reads the rules from the node, or else from the genesis, and returns
- * ERR_CHECK_FAILED with the remedies. Without either source it passes. */
+ * ERR_USAGE with the remedies. Without either source it passes. */
 
 /* Fails if depositors who never vote could make the quorum unreachable. */
 enum err deposit_rules_check_quorum(struct cli *cli,

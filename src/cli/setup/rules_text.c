@@ -295,6 +295,25 @@ static json_t *describe_registrars(const struct genesis *g)
 		wait_of(value[PARAM_REGISTER_REPLACE_DELAY_MS]).text);
 }
 
+static json_t *describe_unopposed(const struct genesis *g)
+{
+	const struct tally nobody = {0};
+	struct power total = {0};
+	struct tally_result result;
+	struct rules rules;
+
+	for (uint32_t i = 0; i < g->account_count; i++)
+		total.tokens += g->accounts[i].stake;
+	rules_from_params(&rules, &g->governance, TYPE_CONSTITUTIONAL);
+	tally_evaluate(&result, &nobody, &rules, &total);
+	return json_format("If nobody objects, %s of the %s in the genesis can "
+			   "change the validators or the rules "
+			   "(constitutional.quorum_bp). Every node notifies "
+			   "its operator of such a proposal.",
+			   show_count((uint64_t)result.quorum_required),
+			   show_some(total.tokens, "member"));
+}
+
 static json_t *member_rules(const struct genesis *g)
 {
 	const uint64_t *value = g->governance.value;
@@ -321,6 +340,8 @@ static json_t *member_rules(const struct genesis *g)
 				  "Member protection is off, so a few members "
 				  "can take over by choosing the type or the "
 				  "hour of a vote (members.protection)."));
+	if (!has_one_founder(g))
+		json_push(list, describe_unopposed(g));
 	json_push(list, describe_registrars(g));
 	if (value[PARAM_MEMBERS_PROTECTION] &&
 	    value[PARAM_REGISTER_PROBATION_MS] > 0)

@@ -66,7 +66,8 @@ struct binding {
 	struct hash genesis;
 	struct assets assets;
 	struct sealing *sealing;
-	bool has_several; /* signing previews only a single ballot */
+	bool has_several; /* signing previews only a single ballot that it sends
+			   */
 };
 
 static void warn_of_effects(struct cli *cli, const struct verified_proposal *r)
@@ -98,7 +99,7 @@ static int bind_ballot(struct cli *cli, struct ballot *b, struct binding *with,
 	if (!failed)
 		failed = verified_proposal_present(&r, cli, &with->assets,
 						   b->has_id ? &b->id : NULL);
-	if (!failed && with->has_several)
+	if (!failed && (with->has_several || (cli->dry_run && !cli->offline)))
 		warn_of_effects(cli, &r);
 	if (!failed && r.actions.count > 0 &&
 	    r.actions.list[0].kind == ACTION_ELECTION)

@@ -89,6 +89,10 @@ void payload_tell_actions(FILE *out, const struct action_list *actions)
 		action_words(words, &actions->list[i], amounts_unit());
 		fprintf(out, "  %u. %s\n", i + 1, words);
 		call_text_print(out, &actions->list[i], words);
+		if (actions->list[i].kind == ACTION_COUNCIL)
+			tell_keys(out, (struct key_list){
+					       actions->list[i].council.members,
+					       actions->list[i].council.count});
 		if (actions->list[i].kind == ACTION_REGISTRARS)
 			tell_keys(out, actions->list[i].registrars.members);
 		if (actions->list[i].kind == ACTION_TRUSTEES)

@@ -113,10 +113,11 @@ static enum err check_turn(const struct governance *g,
 	if (earlier == 0 || has_admitted_since(g, a, earlier))
 		earlier = appeal_individual(g, a);
 	if (earlier > 0)
-		return err_set(
-			text, ERR_NO_APPEAL,
-			"proposal %u is already an appeal against act %u",
-			earlier, a->number);
+		return err_set(text, ERR_NO_APPEAL,
+			       "proposal %u is already an appeal against act "
+			       "%u; a general appeal (members appeal all) can "
+			       "still cover a recent act",
+			       earlier, a->number);
 	if (a->state == REGISTER_DONE &&
 	    time_ms >= governance_appeal_end_ms(g, a))
 		return err_set(text, ERR_NO_APPEAL,

@@ -10,7 +10,7 @@ from lib.community import CHAIN_ID, PARAMS, Community
 from lib.evm import COIN
 from lib.inputs import FIRST_ACCOUNT, people, save
 
-CHECK_FAILED = 6
+USAGE = 3
 GROUPS = ("--guards", f"threshold=1 {ACCOUNTS[2]}", "--recovery", f"threshold=1 0x{'33' * 20}",
           "--limit", "stake=0")
 
@@ -36,12 +36,12 @@ def test_unsafe_rules_refuse_deposits(context, anvil):
 
     small = found("small")
     for more in ((), ("--yes", "--no-safeguards")):
-        refusal = small(*more, expect=CHECK_FAILED).out
+        refusal = small(*more, expect=USAGE).out
         expect_in("--second-chain", refusal)
         expect_in("--preset tokens", refusal)
     small("--second-chain", "--dry-run", expect=0)
     quadratic = found("quadratic", "--preset", "tokens", "--param", "treasury.mechanism=2")
-    expect_in("treasury votes are quadratic", quadratic(expect=CHECK_FAILED).out)
+    expect_in("treasury votes are quadratic", quadratic(expect=USAGE).out)
     quadratic("--no-safeguards", "--dry-run", expect=0)
     found("tokens", "--preset", "tokens")("--dry-run", expect=0)
     found("club", "--preset", "members", "--param", "constitutional.quorum_bp=60%")(

@@ -118,6 +118,7 @@ def test_one_vote_per_member_is_protected_and_private(context):
         assert (each["members.protection"], each["strangers"], each["access"]) == (
             1, "refuse", "members")
     expect_in("The members in the genesis can vote on everything", founder.rules)
+    expect_in("If nobody objects, 1 of the 2 members in the genesis can change", founder.rules)
 
 
 def test_a_few_stakeholders_are_the_same_in_every_way(context):

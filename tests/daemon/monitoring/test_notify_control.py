@@ -263,3 +263,14 @@ def test_an_admission_is_reported_to_the_other_operators(context: Context, valid
         wait_until("the metrics cover the act", 60, lambda: node.height() > height + 1)
         assert "bcai_governance_admissions_total 0" in shown(net, "monitor", "metrics")
         assert state() == "ok"
+
+
+def test_a_trial_ballot_shows_what_is_at_stake(context: Context) -> None:
+    net = context.network(validators=2, voters=VOTERS, params=[
+        "constitutional.delay_ms=0", "constitutional.voting_ms=600000"])
+    node = net.nodes[0]
+    number = submit(node, f"validators add {node.node_id} 1000", "council threshold=1 dev")
+    net.wait_state(number, "voting")
+    text = shown(net, "vote", str(number), "for", "--as", "ben", "--dry-run")
+    expect_in(TWO_THIRDS, text)
+    expect_in(node.cli("key", "show", "dev", expect=0).data["public_key"], text)
