@@ -138,9 +138,13 @@ def test_wait_notices_a_reused_number(context: Context) -> None:
             f"{context.build}/bcai-gov", "--socket", path, "wait", "proposal", "1", "passed"])
         for state, submitted_ms in (("voting", "1000"), ("passed", "2000")):
             with server.accept()[0] as connection, connection.makefile("rw") as file:
-                print(json.dumps({"jsonrpc": "2.0", "id": json.loads(file.readline())["id"],
-                                  "result": {"state": state, "submitted_ms": submitted_ms}}),
-                      file=file)
+                results = {"proposal.get": {"state": state, "submitted_ms": submitted_ms}}
+                for request in map(json.loads, file):
+                    print(json.dumps({"jsonrpc": "2.0", "id": request["id"],
+                                      "result": results.get(request["method"], {})}),
+                          file=file, flush=True)
+                    if request["method"] in results:
+                        break
         assert client.process.wait(60) == 6 and client.count("rolled back")
 
 

@@ -54,7 +54,7 @@ def test_minutes_include_proxies(context):
 
 
 def test_proxies_are_verified(context):
-    """A remote client rejects invented proxies, and restores omitted proxies from the proof."""
+    """A remote client rejects invented and omitted proxies."""
     club = cooperative(context, params=[LONG_EPOCH])
     number = vote_with_proxy(club)
     club.net.end_vote(int(number))
@@ -74,7 +74,7 @@ def test_proxies_are_verified(context):
         liar.lies = {"vote.list": invent}
         refuses(deceived, [(["vote", "list", number], 6, "delegated")])
         liar.lies = {"vote.list": omit}
-        expect("omitted", deceived("vote", "list", number).data, truth)
+        refuses(deceived, [(["vote", "list", number], 6, "delegated")])
 
 
 def test_cost_of_a_recovery(context):
