@@ -123,11 +123,35 @@ enum err text_convert(char **out, struct bytes raw, const char *encoding,
 	return ERR_MALFORMED;
 }
 
+/* Whether one byte is no character, as in UTF-16 and UTF-32 by any name. */
+static bool is_wide(const char *encoding)
+{
+	struct text_fault fault;
+	char *plain;
+	const enum err e =
+		text_convert(&plain, (struct bytes){(const uint8_t *)"\n", 1},
+			     encoding, 1, &fault);
+
+	free(plain);
+	return e == ERR_MALFORMED;
+}
+
+/* In UTF-16, a zero is usually the high byte of an ASCII character. */
+static const char *suggested_encoding(struct bytes raw, bool has_control)
+{
+	const uint8_t *zero = memchr(raw.data, 0, raw.size);
+
+	if (zero)
+		return (zero - raw.data) % 2 ? "utf-16le" : "utf-16be";
+	return has_control ? "utf-16le or utf-16be" : "windows-1252";
+}
+
 enum err text_decode(char **out, struct bytes raw, const char *origin,
 		     const char *encoding, struct err_text *text)
 {
 	const char *from = marked_encoding(raw);
-	/* UTF-16 without a mark can be valid UTF-8, but has control bytes. */
+	/* UTF-16 without a mark can be valid UTF-8, but most has control
+	 * bytes. */
 	const uint8_t lowest = from ? 1 : '\t';
 	struct text_fault fault;
 	enum err e;
@@ -140,7 +164,8 @@ enum err text_decode(char **out, struct bytes raw, const char *origin,
 			       "%s is rich text (.rtf): save it as plain text",
 			       origin);
 	if (!from && encoding && encoding[0] &&
-	    good_size(raw.data, raw.size, lowest) < raw.size)
+	    (is_wide(encoding) ||
+	     good_size(raw.data, raw.size, lowest) < raw.size))
 		from = encoding;
 	e = text_convert(out, raw, from ? from : "UTF-8", lowest, &fault);
 	if (e == ERR_USAGE)
@@ -158,9 +183,8 @@ enum err text_decode(char **out, struct bytes raw, const char *origin,
 		from ? from : "UTF-8",
 		from || !encoding ? ""
 				  : ", or name its encoding, as in --encoding ",
-		from || !encoding  ? ""
-		: fault.is_control ? "utf-16le"
-				   : "windows-1252");
+		from || !encoding ? ""
+				  : suggested_encoding(raw, fault.is_control));
 }
 
 enum err text_read(char **out, const char *path, size_t max,

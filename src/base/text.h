@@ -18,8 +18,8 @@
 
 /* *out is the caller's and ends in a NUL; it is NULL after an error. `origin`
  * names the file in messages. `encoding` is iconv's name of the encoding of
- * a file that is neither marked nor UTF-8, or NULL. No other copy of the text
- * stays on the heap, so it may be a secret.
+ * a file without a mark, or NULL. Valid UTF-8 overrides any name but UTF-16 and
+ * UTF-32. No other copy of the text stays on the heap, so it may be a secret.
  *
  * ERR_MALFORMED  names the line and the remedy
  * ERR_USAGE      iconv does not know `encoding` */

@@ -33,8 +33,8 @@ const struct cli_option CLI_GLOBAL_OPTIONS[] = {
 	 "Decimal mark in CSV: point, or comma with semicolons between fields "
 	 "(default for output: point)"},
 	{"encoding", "NAME", false,
-	 "Encoding of input lists and descriptions that are not Unicode, such "
-	 "as windows-1252"},
+	 "Encoding of input lists and descriptions without a byte order mark, "
+	 "such as windows-1252 or utf-16le"},
 	{"wait", "STAGE", false,
 	 "Wait until a transaction is accepted or finalized (default: "
 	 "finalized)"},
